@@ -42,7 +42,9 @@ const LessonsIndex = lazy(async () => ({
 const PlaylistSheet = lazy(async () => ({
   default: (await import('../ui/lecture/playlist/playlist-sheet.tsx')).PlaylistSheet,
 }));
-const MovePad = lazy(async () => ({ default: (await import('../ui/map/move-pad.tsx')).MovePad }));
+const MovePad = lazy(async () => ({
+  default: (await import('../ui/scene/cluster/input/move-pad.tsx')).MovePad,
+}));
 
 const sheets = {
   palette: Palette,

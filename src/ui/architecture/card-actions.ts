@@ -1,5 +1,10 @@
 /** What can be done with a card, and what is wrong with it. */
-import { machineFaultOn, type MachineFault, type PartFault, partFaultOn } from '../map/view/part-fault.ts';
+import {
+  machineFaultOn,
+  type MachineFault,
+  type PartFault,
+  partFaultOn,
+} from '../scene/cluster/model/part-fault.ts';
 import { openPanel } from '../session/open-terminal.ts';
 import type { Session } from '../session/session.ts';
 import type { Selection } from '../session/state.ts';

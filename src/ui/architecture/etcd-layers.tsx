@@ -3,7 +3,7 @@ import { type ReactNode, useCallback } from 'react';
 import type { EtcdDetail } from '../../protocol/view-state.ts';
 import { useText } from '../kit/i18n.ts';
 import { subjectAttribute } from '../kit/subject.ts';
-import { partFaultOn } from '../map/view/part-fault.ts';
+import { partFaultOn } from '../scene/cluster/model/part-fault.ts';
 import { useThrottledAtPlayhead } from '../session/hooks.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import css from './cards.module.css';

@@ -1,6 +1,6 @@
 /** The wires of the picture, and what a layer, a lesson step or the tour lights. */
 import type { Fault } from '../../protocol/fault.ts';
-import { isSevered, type Pair } from '../map/view/severed.ts';
+import { isSevered, type Pair } from '../scene/cluster/model/severed.ts';
 import type { ArchitectureLayer } from '../session/state.ts';
 import type { Card, Point } from './layout/geometry.ts';
 import type { Layout } from './layout/layout.ts';

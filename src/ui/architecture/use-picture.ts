@@ -1,7 +1,7 @@
 /** Reads the world at the playhead and turns it into a layout and a scene. */
 import { useCallback, useEffect, useMemo } from 'react';
 import type { ActiveFault } from '../../protocol/fault.ts';
-import { balancerAddressAt } from '../map/view/cloud-balancer.ts';
+import { balancerAddressAt } from '../scene/cluster/model/cloud-balancer.ts';
 import {
   useFaults,
   useObjects,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { avoidCorner } from './avoid-corner.ts';
+import { avoidCorner } from '../scene/cluster/input/avoid-corner.ts';
 import { fitViewport } from './camera.ts';
 
 const picture = { width: 780, height: 420 };
@@ -37,4 +37,10 @@ test('a card beside the zoom buttons moves clear of them, too', () => {
   const fitted = fitViewport(picture, room.width, room.height);
   expect(fitted.x).toBeLessThan(50);
   expect(avoidCorner(fitted, picture, [frame, kubectl], room, controls).x).toBeGreaterThanOrEqual(50);
+});
+
+test('the whole picture is shown, at its own size where it just fits', () => {
+  expect(fitViewport({ width: 1072, height: 500 }, 1104, 532)).toEqual({ x: 16, y: 16, zoom: 1 });
+  expect(fitViewport({ width: 1072, height: 500 }, 600, 508).zoom).toBeCloseTo(592 / 1072);
+  expect(fitViewport({ width: 100, height: 100 }, 2000, 2000).zoom).toBe(1.5);
 });

@@ -1,7 +1,7 @@
 import type { ReactFlowInstance, Viewport } from '@xyflow/react';
-import { avoidCorner } from './avoid-corner.ts';
+import { avoidCorner } from '../scene/cluster/input/avoid-corner.ts';
 import type { Layout } from './graph/layout.ts';
-import { offsetBy } from './graph/moved-cards.ts';
+import { offsetBy } from '../diagram/card-offsets.ts';
 import { PORTRAIT_MARGIN } from './graph/portrait-layout.ts';
 import type { Rect } from './graph/rect.ts';
 import { STORY_SIZES } from './graph/sizes.ts';

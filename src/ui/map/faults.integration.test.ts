@@ -5,8 +5,8 @@ import { TimedSession } from '../session/testing/timed-session.ts';
 import { memoryJournal } from '../storage/journal.ts';
 import { edgeFaultOf } from './edges/edge-fault.ts';
 import { buildGraph } from './graph/model.ts';
-import { balancerFaultAt, shownPartAt } from './view/card-fault.ts';
-import { balancerAddressAt, entrySharesAt } from './view/cloud-balancer.ts';
+import { balancerFaultAt, shownPartAt } from '../scene/cluster/model/card-fault.ts';
+import { balancerAddressAt, entrySharesAt } from '../scene/cluster/model/cloud-balancer.ts';
 import { droppedPacketAt } from './view/dropped-packets.ts';
 
 const REPLICAS = ['kube-apiserver/cp-1', 'kube-apiserver/cp-2', 'kube-apiserver/cp-3'] as const;

@@ -2,21 +2,12 @@ import { useReactFlow } from '@xyflow/react';
 import { type RefObject, useEffect, useMemo, useState } from 'react';
 import { useSession, useSessionState } from '../session/hooks.ts';
 import { flowNodes } from './flow-model.ts';
-import {
-  boundsOf,
-  nearestFreeOffset,
-  movableCards,
-  movedLayout,
-  nudgedOffset,
-  offsetBy,
-  cardOffsetsOf,
-  ZERO_OFFSET,
-  withCardOffset,
-} from './graph/moved-cards.ts';
+import { boundsOf, movableCards, movedLayout, cardOffsetsOf, withCardOffset } from './graph/moved-cards.ts';
+import { nearestFreeOffset, nudgedOffset, offsetBy, ZERO_OFFSET } from '../diagram/card-offsets.ts';
 import { movedRoutes } from './graph/moved-routes.ts';
 import type { Point } from './graph/path.ts';
 import type { Rect } from './graph/rect.ts';
-import { enclosingCard, type CardMover, listenForMoves } from './move-cards.ts';
+import { enclosingCard, type CardMover, listenForMoves } from '../scene/cluster/input/move-cards.ts';
 import type { Scene } from './use-scene.ts';
 
 const WAY_OF_COMMAND: Readonly<Record<string, Point>> = {

@@ -19,7 +19,7 @@ import type { RequestPathForm } from './graph/request-path-graph.ts';
 import type { FramePicture } from './overlay/message-layer.tsx';
 import { relevantMachines } from './view/relevant-machines.ts';
 import { backendMachinesReader, entryKernelReader } from './view/request-entry.ts';
-import { captionFocusAt } from './view/caption-focus.ts';
+import { captionFocusAt } from '../scene/cluster/model/caption-focus.ts';
 import { mostReadable, SMALLEST_COMPACT_TEXT, SMALLEST_TEXT, type TextSize } from './view/legible.ts';
 import { useSubjectEnds } from './cards/use-subject.ts';
 

@@ -7,14 +7,14 @@ import { PartIcon } from '../../kit/part-icon.tsx';
 import { formatDuration } from '../../kit/template.ts';
 import { useAtPlayhead, useViewState, useSessionState } from '../../session/hooks.ts';
 import { CANVAS_SIZES } from '../graph/sizes.ts';
-import { railRequest, type StageState, stagesAt } from '../view/stage-view.ts';
+import { railRequest, type StageState, stagesAt } from '../../scene/cluster/model/stage-view.ts';
 import css from './apiserver-card.module.css';
 import { ApiserverReplicas, ReplicasSpacer } from './apiserver-replicas.tsx';
 import { Card, FaultMark } from './card.tsx';
 import card from './card.module.css';
 import type { CardProps } from './card-data.ts';
-import { viewStateDetailOf } from '../view/view-state-detail.ts';
-import { usePartFault, useShownPart } from './use-part.ts';
+import { viewStateDetailOf } from '../../scene/cluster/model/view-state-detail.ts';
+import { usePartFault, useShownPart } from '../../scene/cluster/input/use-part.ts';
 import { resourceOf } from '../../trace/request-resource.ts';
 
 /** The ten stages while no request is on the rail and the part has not said its own. */

@@ -3,10 +3,10 @@ import type { PartId } from '../../../protocol/ids.ts';
 import { useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
 import { useViewState, useSession, useSessionState } from '../../session/hooks.ts';
-import { pointerHandlers } from '../pointer-handlers.ts';
-import { viewStateDetailOf } from '../view/view-state-detail.ts';
+import { pointerHandlers } from '../../scene/cluster/input/pointer-handlers.ts';
+import { viewStateDetailOf } from '../../scene/cluster/model/view-state-detail.ts';
 import css from './apiserver-replicas.module.css';
-import { useIsCaptionFocus, usePartFault } from './use-part.ts';
+import { useIsCaptionFocus, usePartFault } from '../../scene/cluster/input/use-part.ts';
 
 interface ReplicasProps {
   readonly servers: readonly PartId[];

@@ -2,7 +2,7 @@ import type { PartId } from '../../../protocol/ids.ts';
 import { useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
 import { useAtPlayhead } from '../../session/hooks.ts';
-import { balancerFaultAt } from '../view/card-fault.ts';
+import { balancerFaultAt } from '../../scene/cluster/model/card-fault.ts';
 import css from './card.module.css';
 
 /** "load balancer: stopped", or empty if the card has no load balancer or it is healthy. */

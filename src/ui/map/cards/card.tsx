@@ -3,13 +3,18 @@ import type { PartId } from '../../../protocol/ids.ts';
 import { useText } from '../../kit/i18n.ts';
 import { iconOf } from '../../kit/part-icon.tsx';
 import { useSession } from '../../session/hooks.ts';
-import { pointerHandlers } from '../pointer-handlers.ts';
+import { pointerHandlers } from '../../scene/cluster/input/pointer-handlers.ts';
 import { BalancerFaultTag, useBalancerFault } from './balancer-fault.tsx';
 import css from './card.module.css';
-import { type PartFault } from '../view/part-fault.ts';
-import { useIsHighlighted, useIsSelected, useIsCaptionFocus, usePartFault } from './use-part.ts';
+import { type PartFault } from '../../scene/cluster/model/part-fault.ts';
+import {
+  useIsHighlighted,
+  useIsSelected,
+  useIsCaptionFocus,
+  usePartFault,
+} from '../../scene/cluster/input/use-part.ts';
 import { subjectAttribute } from '../../kit/subject.ts';
-import { componentOf } from '../view/subjects.ts';
+import { componentOf } from '../../scene/cluster/model/map-element.ts';
 
 interface CardProps {
   readonly parts: readonly PartId[];

@@ -9,8 +9,8 @@ import { Card } from './card.tsx';
 import card from './card.module.css';
 import type { CardProps } from './card-data.ts';
 import css from './compare-card.module.css';
-import { partFaultOn } from '../view/part-fault.ts';
-import { useShownPart } from './use-part.ts';
+import { partFaultOn } from '../../scene/cluster/model/part-fault.ts';
+import { useShownPart } from '../../scene/cluster/input/use-part.ts';
 
 /** A part in one half of a comparison: its name, and in one line what it is about. */
 export const CompareCard = memo(function PairCard({ data }: CardProps) {

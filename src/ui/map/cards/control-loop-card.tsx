@@ -5,14 +5,14 @@ import { type Translate, useText } from '../../kit/i18n.ts';
 import { iconOf, PartIcon } from '../../kit/part-icon.tsx';
 import { useAtPlayhead, useViewState } from '../../session/hooks.ts';
 import { shortName } from '../../widgets/objects/short-name.ts';
-import { pointAtInstant } from '../view/stage-view.ts';
+import { pointAtInstant } from '../../scene/cluster/model/stage-view.ts';
 import { Card, FaultMark } from './card.tsx';
 import card from './card.module.css';
 import type { CardProps } from './card-data.ts';
 import css from './control-loop-card.module.css';
 import { shortWaitLabel } from './wait-label.ts';
-import { viewStateDetailOf } from '../view/view-state-detail.ts';
-import { usePartFault, useShownPart } from './use-part.ts';
+import { viewStateDetailOf } from '../../scene/cluster/model/view-state-detail.ts';
+import { usePartFault, useShownPart } from '../../scene/cluster/input/use-part.ts';
 
 /** scheduler and controller-manager: what is queued, what is worked on, what they wait for. */
 export const ControlLoopCard = memo(function LoopCard({ data }: CardProps) {

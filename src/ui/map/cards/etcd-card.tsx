@@ -3,13 +3,13 @@ import type { EtcdDetail, ViewState } from '../../../protocol/view-state.ts';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { iconOf, PartIcon } from '../../kit/part-icon.tsx';
 import { useAtPlayhead, useViewState } from '../../session/hooks.ts';
-import { type LogCell, logCells } from '../view/log-view.ts';
+import { type LogCell, logCells } from '../../scene/cluster/model/log-view.ts';
 import { Card, FaultMark } from './card.tsx';
 import card from './card.module.css';
 import type { CardProps } from './card-data.ts';
 import css from './etcd-card.module.css';
-import { viewStateDetailOf } from '../view/view-state-detail.ts';
-import { usePartFault } from './use-part.ts';
+import { viewStateDetailOf } from '../../scene/cluster/model/view-state-detail.ts';
+import { usePartFault } from '../../scene/cluster/input/use-part.ts';
 
 /** A member of etcd: its role, its term, the end of its log, and its disk. */
 export const EtcdCard = memo(function EtcdCard({ data }: CardProps) {

@@ -7,14 +7,14 @@ import { subjectAttribute } from '../../kit/subject.ts';
 import { useAtPlayhead, useSessionState } from '../../session/hooks.ts';
 import { subjectWires } from '../../widgets/subjects/subject-keys.ts';
 import { useSubjects } from '../../widgets/subjects/use-subjects.ts';
-import { partFaultOn } from '../view/part-fault.ts';
-import { componentOf } from '../view/subjects.ts';
+import { partFaultOn } from '../../scene/cluster/model/part-fault.ts';
+import { componentOf } from '../../scene/cluster/model/map-element.ts';
 import { Card, FaultMark } from './card.tsx';
 import type { CardProps } from './card-data.ts';
 import { ControlPlaneRequests } from './control-plane-requests.tsx';
 import css from './story-card.module.css';
 import chips from './story-chips.module.css';
-import { usePartFault, useShownPart } from './use-part.ts';
+import { usePartFault, useShownPart } from '../../scene/cluster/input/use-part.ts';
 import { useSubjectEnds } from './use-subject.ts';
 
 const NAMES: ReadonlyMap<string, string> = new Map([

@@ -2,7 +2,7 @@
 import type { CSSProperties } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { subjectAttribute } from '../../kit/subject.ts';
-import type { CountedBackend, ingressCardAt } from '../view/ingress-backends.ts';
+import type { CountedBackend, ingressCardAt } from '../../scene/cluster/model/ingress-backends.ts';
 import card from './card.module.css';
 import css from './request-path-card.module.css';
 

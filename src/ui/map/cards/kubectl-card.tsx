@@ -7,7 +7,7 @@ import { Card } from './card.tsx';
 import card from './card.module.css';
 import type { CardProps } from './card-data.ts';
 import css from './control-loop-card.module.css';
-import { viewStateDetailOf } from '../view/view-state-detail.ts';
+import { viewStateDetailOf } from '../../scene/cluster/model/view-state-detail.ts';
 import { resourceOf } from '../../trace/request-resource.ts';
 
 /** kubectl: the line that runs now and the answer it waits for. */

@@ -4,7 +4,7 @@ import { type Translate, useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import { pointerHandlers } from '../pointer-handlers.ts';
+import { pointerHandlers } from '../../scene/cluster/input/pointer-handlers.ts';
 import type { GraphNode } from '../graph/graph-node.ts';
 import card from './card.module.css';
 import type { CardProps } from './card-data.ts';
@@ -13,9 +13,9 @@ import css from './machine-card.module.css';
 import { PodSlots } from './pod-slots.tsx';
 import { SystemPodsToggle } from './system-pods.tsx';
 import { type MachineView, useMachine } from './use-machine.ts';
-import { type PartFault } from '../view/part-fault.ts';
-import { useIsHighlighted, useIsSelected, useIsCaptionFocus } from './use-part.ts';
-import { mapElementOf } from '../view/map-element.ts';
+import { type PartFault } from '../../scene/cluster/model/part-fault.ts';
+import { useIsHighlighted, useIsSelected, useIsCaptionFocus } from '../../scene/cluster/input/use-part.ts';
+import { mapElementOf } from '../../scene/cluster/model/map-element.ts';
 import { subjectAttribute } from '../../kit/subject.ts';
 
 /** Where a card's Pods begin, and the room below them, in px. */

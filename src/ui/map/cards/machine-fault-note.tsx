@@ -1,7 +1,7 @@
 /** Shows a fault on a machine that is still running. */
 import { ClockAlert, HardDrive } from 'lucide-react';
 import { useText } from '../../kit/i18n.ts';
-import type { MachineFault } from '../view/part-fault.ts';
+import type { MachineFault } from '../../scene/cluster/model/part-fault.ts';
 import card from './card.module.css';
 
 const ICONS = { 'disk-full': HardDrive, 'clock-skew': ClockAlert } as const;

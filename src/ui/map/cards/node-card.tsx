@@ -5,13 +5,13 @@ import { PartIcon } from '../../kit/part-icon.tsx';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { GraphNode } from '../graph/graph-node.ts';
-import { pointerHandlers } from '../pointer-handlers.ts';
-import { mapElementOf } from '../view/map-element.ts';
+import { pointerHandlers } from '../../scene/cluster/input/pointer-handlers.ts';
+import { mapElementOf } from '../../scene/cluster/model/map-element.ts';
 import card from './card.module.css';
 import { FaultMark } from './card.tsx';
 import { MachineFaultNote } from './machine-fault-note.tsx';
 import { type MachineView, useMachine } from './use-machine.ts';
-import { useIsCaptionFocus, useIsHighlighted } from './use-part.ts';
+import { useIsCaptionFocus, useIsHighlighted } from '../../scene/cluster/input/use-part.ts';
 
 interface NodeCard {
   readonly machine: MachineView;

@@ -3,7 +3,7 @@ import type { Pod } from '../../../kube/types/pod.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useAtPlayhead, useSessionState } from '../../session/hooks.ts';
 import { NODE_FACTS, nodeFactText } from '../view/node-fact.ts';
-import { podsByNode } from '../view/pods-by-node.ts';
+import { podsByNode } from '../../scene/cluster/model/pods-by-node.ts';
 import css from './story-card.module.css';
 
 /** A node's free CPU, taint or zone, while a lesson step is about it. */

@@ -2,9 +2,9 @@ import type { Node, NodeProps } from '@xyflow/react';
 import { memo } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
-import { countByStatus, nodeOf, podView } from '../view/pod-view.ts';
+import { countByStatus, nodeOf, podView } from '../../scene/cluster/model/pod-view.ts';
 import { AllSystemPodsToggle } from './system-pods.tsx';
-import { usePodFilter, useUnfoldedPods } from './use-machine.ts';
+import { usePodFilter, useUnfoldedPods } from '../../scene/cluster/input/use-pods.ts';
 import card from './card.module.css';
 import css from './tile-card.module.css';
 

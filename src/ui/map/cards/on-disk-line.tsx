@@ -3,10 +3,10 @@ import { memo } from 'react';
 import type { PartId } from '../../../protocol/ids.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useAtPlayhead } from '../../session/hooks.ts';
-import { durabilityOf } from '../view/log-view.ts';
+import { durabilityOf } from '../../scene/cluster/model/log-view.ts';
 import css from './etcd-card.module.css';
-import { viewStateDetailOf } from '../view/view-state-detail.ts';
-import { partFaultOn } from '../view/part-fault.ts';
+import { viewStateDetailOf } from '../../scene/cluster/model/view-state-detail.ts';
+import { partFaultOn } from '../../scene/cluster/model/part-fault.ts';
 
 export type OnDiskNode = Node<
   {

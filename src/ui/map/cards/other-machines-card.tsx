@@ -2,12 +2,12 @@
 import { memo } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
-import { countByStatus } from '../view/pod-view.ts';
+import { countByStatus } from '../../scene/cluster/model/pod-view.ts';
 import card from './card.module.css';
 import type { CardProps } from './card-data.ts';
 import css from './small-card.module.css';
 import { usePodsOn } from './use-machine.ts';
-import { useIsCaptionFocus } from './use-part.ts';
+import { useIsCaptionFocus } from '../../scene/cluster/input/use-part.ts';
 
 /** All machines that have no card of their own: how many, and their Pods by status. */
 export const OtherMachinesCard = memo(function RestCard({ data }: CardProps) {

@@ -2,7 +2,7 @@ import { memo } from 'react';
 import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
 import { isTraffic } from '../../trace/traffic/traffic-log.ts';
-import { isTooFastToFollow } from '../view/playback-speed.ts';
+import { isTooFastToFollow } from '../../scene/cluster/model/playback-speed.ts';
 import css from './request-path-card.module.css';
 
 /** The newest packet on its way, with where it comes from and where it goes. */

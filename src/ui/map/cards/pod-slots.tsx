@@ -5,9 +5,9 @@ import { PartIcon } from '../../kit/part-icon.tsx';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { useAppColours } from '../../widgets/objects/app-colour.ts';
-import { pointerHandlers } from '../pointer-handlers.ts';
+import { pointerHandlers } from '../../scene/cluster/input/pointer-handlers.ts';
 import { legibleAt } from '../view/legible.ts';
-import { mapElementOf } from '../view/map-element.ts';
+import { mapElementOf } from '../../scene/cluster/model/map-element.ts';
 import {
   arrangePods,
   halfOf,
@@ -17,13 +17,14 @@ import {
   type SlotSize,
   slotText,
 } from '../view/pod-slots.ts';
-import { type PodView, shortStatus } from '../view/pod-view.ts';
+import { type PodView, shortStatus } from '../../scene/cluster/model/pod-view.ts';
 import { useIsRequestTarget } from '../view/request-target.ts';
 import card from './card.module.css';
 import css from './pod-slots.module.css';
-import { podStatusLabel } from './pod-status-label.ts';
-import { type MachineView, useSecondsUntil } from './use-machine.ts';
-import { useIsCaptionFocus, useIsHighlighted } from './use-part.ts';
+import { podStatusLabel } from '../../scene/cluster/model/pod-status-label.ts';
+import { type MachineView } from './use-machine.ts';
+import { useSecondsUntil } from '../../scene/cluster/input/use-pods.ts';
+import { useIsCaptionFocus, useIsHighlighted } from '../../scene/cluster/input/use-part.ts';
 import { usePodSubject } from './use-subject.ts';
 
 interface PodSlotsProps {

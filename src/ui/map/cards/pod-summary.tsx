@@ -3,8 +3,8 @@ import { memo } from 'react';
 import type { Status } from '../../../protocol/view-state.ts';
 import { useText } from '../../kit/i18n.ts';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
-import { countByStatus, nodeOf, podView } from '../view/pod-view.ts';
-import { useUnfoldedPods } from './use-machine.ts';
+import { countByStatus, nodeOf, podView } from '../../scene/cluster/model/pod-view.ts';
+import { useUnfoldedPods } from '../../scene/cluster/input/use-pods.ts';
 import css from './card.module.css';
 
 export type PodSummaryNode = Node<Record<string, never>, 'podSummary'>;

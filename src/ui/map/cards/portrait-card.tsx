@@ -9,7 +9,7 @@ import { nodeStateOf, useNodeCard } from './node-card.tsx';
 import { PodSlots } from './pod-slots.tsx';
 import css from './portrait.module.css';
 import { StoryEtcdMembers } from './story-etcd-members.tsx';
-import { usePartFault, useShownPart } from './use-part.ts';
+import { usePartFault, useShownPart } from '../../scene/cluster/input/use-part.ts';
 import { subjectAttribute } from '../../kit/subject.ts';
 
 /** A role with more letters than this needs three lines. */

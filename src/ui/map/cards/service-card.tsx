@@ -14,7 +14,7 @@ import {
   serviceView,
 } from '../../trace/traffic/services.ts';
 import { isRequestPathForm, type RequestPathForm } from '../graph/request-path-graph.ts';
-import { pointerHandlers } from '../pointer-handlers.ts';
+import { pointerHandlers } from '../../scene/cluster/input/pointer-handlers.ts';
 import { foldEndpoints } from '../view/endpoint-rows.ts';
 import { useIsRequestTarget } from '../view/request-target.ts';
 import {
@@ -22,7 +22,7 @@ import {
   ingressCardAt,
   type IngressRule,
   isProxyPod,
-} from '../view/ingress-backends.ts';
+} from '../../scene/cluster/model/ingress-backends.ts';
 import { IngressRules } from './ingress-rules.tsx';
 import { useSubjectEnds } from './use-subject.ts';
 import { subjectAttribute } from '../../kit/subject.ts';
@@ -30,7 +30,7 @@ import { shortName } from '../../widgets/objects/short-name.ts';
 import card from './card.module.css';
 import type { CardProps } from './card-data.ts';
 import css from './request-path-card.module.css';
-import { useCaptionFocus, useIsHighlighted } from './use-part.ts';
+import { useCaptionFocus, useIsHighlighted } from '../../scene/cluster/input/use-part.ts';
 import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
 import { useTrafficDiagnosis } from '../../widgets/diagnosis/use-traffic-diagnosis.ts';
 import { StatusShape } from '../../kit/status-glyph.tsx';

@@ -3,16 +3,16 @@ import { useText } from '../../kit/i18n.ts';
 import { iconOf, PartIcon } from '../../kit/part-icon.tsx';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
 import { useViewState, useSession, useSessionState } from '../../session/hooks.ts';
-import { pointerHandlers } from '../pointer-handlers.ts';
+import { pointerHandlers } from '../../scene/cluster/input/pointer-handlers.ts';
 import { Card } from './card.tsx';
 import card from './card.module.css';
 import type { CardProps } from './card-data.ts';
 import { PartChips } from './machine-card.tsx';
 import css from './small-card.module.css';
 import { useMachine } from './use-machine.ts';
-import { viewStateDetailOf } from '../view/view-state-detail.ts';
-import { useIsHighlighted, usePartFault, useShownPart } from './use-part.ts';
-import { mapElementOf } from '../view/map-element.ts';
+import { viewStateDetailOf } from '../../scene/cluster/model/view-state-detail.ts';
+import { useIsHighlighted, usePartFault, useShownPart } from '../../scene/cluster/input/use-part.ts';
+import { mapElementOf } from '../../scene/cluster/model/map-element.ts';
 import { subjectAttribute } from '../../kit/subject.ts';
 
 /** A part beside the lists of Wire: its icon and its name; what it does stands in the lists. */

@@ -6,7 +6,7 @@ import type { CardProps } from './card-data.ts';
 import css from './story-card.module.css';
 import { StoryMachine } from './story-machine.tsx';
 import { StoryEtcdMembers } from './story-etcd-members.tsx';
-import { usePartFault, useShownPart } from './use-part.ts';
+import { usePartFault, useShownPart } from '../../scene/cluster/input/use-part.ts';
 import { StoryReplicas, useListsReplicas } from './story-replicas.tsx';
 
 /** One of the big cards of a Story: who it is and what it is for. */

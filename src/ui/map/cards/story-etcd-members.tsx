@@ -5,13 +5,13 @@ import { type Translate, useText } from '../../kit/i18n.ts';
 import { iconOf, PartIcon } from '../../kit/part-icon.tsx';
 import { useAtPlayhead, useSession } from '../../session/hooks.ts';
 import { STORY_SIZES } from '../graph/sizes.ts';
-import { pointerHandlers } from '../pointer-handlers.ts';
-import { etcdMembersViewAt, type EtcdMemberState } from '../view/etcd-members.ts';
+import { pointerHandlers } from '../../scene/cluster/input/pointer-handlers.ts';
+import { etcdMembersViewAt, type EtcdMemberState } from '../../scene/cluster/model/etcd-members.ts';
 import card from './card.module.css';
 import type { CardProps } from './card-data.ts';
 import portrait from './portrait.module.css';
 import css from './story-card.module.css';
-import { useIsHighlighted, useIsSelected, useIsCaptionFocus } from './use-part.ts';
+import { useIsHighlighted, useIsSelected, useIsCaptionFocus } from '../../scene/cluster/input/use-part.ts';
 import { useSubjectEnds } from './use-subject.ts';
 
 const ROOM = {

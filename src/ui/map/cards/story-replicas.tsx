@@ -4,12 +4,12 @@ import { useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
 import { useAtPlayhead, useSessionState, useViewState } from '../../session/hooks.ts';
 import type { GraphNode } from '../graph/graph-node.ts';
-import { partFaultOn } from '../view/part-fault.ts';
-import { viewStateDetailOf } from '../view/view-state-detail.ts';
+import { partFaultOn } from '../../scene/cluster/model/part-fault.ts';
+import { viewStateDetailOf } from '../../scene/cluster/model/view-state-detail.ts';
 import { Card } from './card.tsx';
 import story from './story-card.module.css';
 import css from './story-chips.module.css';
-import { usePartFault, useShownPart } from './use-part.ts';
+import { usePartFault, useShownPart } from '../../scene/cluster/input/use-part.ts';
 import { useSubjectEnds } from './use-subject.ts';
 
 const useBalancer = ({ kind }: GraphNode): PartId =>

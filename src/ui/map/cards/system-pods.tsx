@@ -2,9 +2,9 @@
 import { memo } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { useObjects, useSession, useSessionState } from '../../session/hooks.ts';
-import { isFoldable, podView } from '../view/pod-view.ts';
+import { isFoldable, podView } from '../../scene/cluster/model/pod-view.ts';
 import css from './pod-slots.module.css';
-import { useCanFoldSystem } from './use-machine.ts';
+import { useCanFoldSystem } from '../../scene/cluster/input/use-pods.ts';
 
 /** Shows or hides the system Pods on all nodes. `count` is how many it stands for. */
 export function SystemPodsToggle({

@@ -3,14 +3,14 @@ import { useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
-import { pointerHandlers } from '../pointer-handlers.ts';
-import { countByStatus, type PodView } from '../view/pod-view.ts';
+import { pointerHandlers } from '../../scene/cluster/input/pointer-handlers.ts';
+import { countByStatus, type PodView } from '../../scene/cluster/model/pod-view.ts';
 import card from './card.module.css';
 import type { CardProps } from './card-data.ts';
 import { PodCount } from './pod-count.tsx';
 import css from './tile-card.module.css';
 import { useMachine } from './use-machine.ts';
-import { useIsCaptionFocus } from './use-part.ts';
+import { useIsCaptionFocus } from '../../scene/cluster/input/use-part.ts';
 import { subjectAttribute } from '../../kit/subject.ts';
 
 /** A status more would not fit; the tooltip says them all. */

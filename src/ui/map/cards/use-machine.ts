@@ -3,23 +3,30 @@ import type { KubeletDetail } from '../../../protocol/view-state.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import { isHighlighted } from '../../session/highlight.ts';
 import { clientsAt } from '../../trace/traffic/responses.ts';
-import { useAtPlayhead, useViewState, useObject, useObjects, useSessionState } from '../../session/hooks.ts';
+import { useAtPlayhead, useViewState, useObject, useSessionState } from '../../session/hooks.ts';
 import type { ObjectNow } from '../../trace/trace-window.ts';
-import { type PodFilter, podFilter } from '../view/pod-filter.ts';
+import { useIsFoldingSystem, usePodFilter, useUnfoldedPods } from '../../scene/cluster/input/use-pods.ts';
 import type { GraphNode } from '../graph/graph-node.ts';
-import { isProxyPod } from '../view/ingress-backends.ts';
-import { mapElementOf } from '../view/map-element.ts';
+import { isProxyPod } from '../../scene/cluster/model/ingress-backends.ts';
+import { mapElementOf } from '../../scene/cluster/model/map-element.ts';
 import type { PodEmphasis } from '../view/pod-slots.ts';
-import { isFoldable, nodeOf, type NodeView, nodeView, type PodView, podView } from '../view/pod-view.ts';
-import { podsByNode } from '../view/pods-by-node.ts';
-import { viewStateDetailOf } from '../view/view-state-detail.ts';
+import {
+  isFoldable,
+  nodeOf,
+  type NodeView,
+  nodeView,
+  type PodView,
+  podView,
+} from '../../scene/cluster/model/pod-view.ts';
+import { podsByNode } from '../../scene/cluster/model/pods-by-node.ts';
+import { viewStateDetailOf } from '../../scene/cluster/model/view-state-detail.ts';
 import {
   isKubeletUnreachable,
   type MachineFault,
   machineFaultOn,
   type PartFault,
-} from '../view/part-fault.ts';
-import { useCaptionFocus, usePartFault } from './use-part.ts';
+} from '../../scene/cluster/model/part-fault.ts';
+import { useCaptionFocus, usePartFault } from '../../scene/cluster/input/use-part.ts';
 import { useLinkWires, useSubjectEnds } from './use-subject.ts';
 import { drawnKeyOf } from '../view/subjects.ts';
 import { subjectEnds } from '../../widgets/subjects/subject-keys.ts';
@@ -115,31 +122,6 @@ function useEmphasis(keys: readonly string[]): PodEmphasis {
   return { pinned: [selected, useCaptionFocus(keys)], highlighted: highlighted.split(' '), subjects, linked };
 }
 
-/** A lesson has only the add-ons that it is about, and a filter searches all Pods. */
-export const useCanFoldSystem = (): boolean =>
-  useSessionState(({ lesson, podFilter: text }) => lesson === null && !text);
-
-export function useIsFoldingSystem(): boolean {
-  const showSystem = useSessionState((state) => state.showSystem);
-  return useCanFoldSystem() && !showSystem;
-}
-
-/** The stored Pods of the whole cluster, without the folded ones. */
-export function useUnfoldedPods(): readonly ObjectNow[] {
-  const all = useObjects('pods/');
-  const isFolding = useIsFoldingSystem();
-  return useMemo(
-    () =>
-      isFolding
-        ? all.filter(
-            ({ key, object }) =>
-              key.startsWith('pods/default/') || !isFoldable(podView(key, object, undefined, true)),
-          )
-        : all,
-    [all, isFolding],
-  );
-}
-
 /** Pods bound to these machines, as the store has them: what their kubelets say is left out. */
 export function usePodsOn(machines: readonly string[]): readonly PodView[] {
   const all = useUnfoldedPods();
@@ -153,12 +135,6 @@ export function usePodsOn(machines: readonly string[]): readonly PodView[] {
   }, [all, machines, shown]);
 }
 
-/** The filter that a person has set; the same function while it says the same. */
-export function usePodFilter(): PodFilter {
-  const text = useSessionState((state) => state.podFilter ?? '');
-  return useMemo(() => podFilter(text), [text]);
-}
-
 /** Pods of one machine at an instant: all cards of a picture share one sorting of them. */
 function useStoredOn(machines: readonly string[]): readonly ObjectNow[] {
   const only = machines[0] ?? '';
@@ -166,8 +142,3 @@ function useStoredOn(machines: readonly string[]): readonly ObjectNow[] {
 }
 
 const NO_PODS: readonly ObjectNow[] = [];
-
-/** Whole seconds until an instant, for countdowns; 0 when it has passed. */
-export function useSecondsUntil(untilUs: number): number {
-  return useAtPlayhead((_, us) => (untilUs > us ? Math.ceil((untilUs - us) / 1_000_000) : 0));
-}

@@ -6,19 +6,19 @@ import { StatusGlyph } from '../../kit/status-glyph.tsx';
 import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
 import type { ObjectNow } from '../../trace/trace-window.ts';
 import type { MapForm } from '../graph/model.ts';
-import { pointerHandlers } from '../pointer-handlers.ts';
-import { podView, shortStatus } from '../view/pod-view.ts';
+import { pointerHandlers } from '../../scene/cluster/input/pointer-handlers.ts';
+import { podView, shortStatus } from '../../scene/cluster/model/pod-view.ts';
 import { shortName } from '../../widgets/objects/short-name.ts';
-import { unscheduledPods, unscheduledReasons } from '../view/unscheduled-pods.ts';
+import { unscheduledPods, unscheduledReasons } from '../../scene/cluster/model/unscheduled-pods.ts';
 import card from './card.module.css';
-import { useIsFoldingSystem, usePodFilter } from './use-machine.ts';
+import { useIsFoldingSystem, usePodFilter } from '../../scene/cluster/input/use-pods.ts';
 import {
   useIsHighlighted,
   useIsCaptionFocus,
   usePartFault,
   useShownPart,
   useCaptionFocus,
-} from './use-part.ts';
+} from '../../scene/cluster/input/use-part.ts';
 import css from './waiting-pods.module.css';
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { usePodSubject, useSubjectEnds } from './use-subject.ts';

@@ -3,7 +3,7 @@ import type { PartId } from '../../../protocol/ids.ts';
 import { useAtPlayhead } from '../../session/hooks.ts';
 import type { GraphEdge } from '../graph/graph-edge.ts';
 import { SERVICE_CARD_ID } from '../graph/request-path-graph.ts';
-import { isSevered } from '../view/severed.ts';
+import { isSevered } from '../../scene/cluster/model/severed.ts';
 
 export const useEdgeFault = (edge: GraphEdge): string =>
   useAtPlayhead((trace, us) =>

@@ -4,7 +4,7 @@ import { useText } from '../../kit/i18n.ts';
 import { useThrottledAtPlayhead } from '../../session/hooks.ts';
 import type { Route } from '../graph/lanes.ts';
 import type { Graph } from '../graph/model.ts';
-import { balancerAddressAt, entrySharesAt } from '../view/cloud-balancer.ts';
+import { balancerAddressAt, entrySharesAt } from '../../scene/cluster/model/cloud-balancer.ts';
 import { type DroppedPacket, droppedPacketAt } from '../view/dropped-packets.ts';
 import css from './entry-notes.module.css';
 

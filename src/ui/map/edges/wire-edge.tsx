@@ -5,14 +5,14 @@ import { type Translate, useText } from '../../kit/i18n.ts';
 import { iconOf } from '../../kit/part-icon.tsx';
 import { partName, partLocationOf } from '../../narration/captions/caption-names.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
-import { pointerHandlers } from '../pointer-handlers.ts';
+import { pointerHandlers } from '../../scene/cluster/input/pointer-handlers.ts';
 import type { Route } from '../graph/lanes.ts';
 import type { GraphEdge, EdgePattern } from '../graph/graph-edge.ts';
 import type { Point } from '../graph/path.ts';
 import { useEdgeFault } from './edge-fault.ts';
 import { type EdgeState, type EdgeStates, useEdgeState } from './edge-state.ts';
 import { CLIENTS_CARD_ID, stopAt } from '../graph/request-path-graph.ts';
-import { captionFocusAt } from '../view/caption-focus.ts';
+import { captionFocusAt } from '../../scene/cluster/model/caption-focus.ts';
 import css from './wire-edge.module.css';
 import { subjectAttribute } from '../../kit/subject.ts';
 

@@ -4,7 +4,7 @@ import type { Route } from './lanes.ts';
 import { directionAt } from './lut.ts';
 import type { Depth } from './model.ts';
 import { type PillSize, pillWidth } from './message-shape.ts';
-import { type ReadLabels, messageLabelsOf } from './message-labels.ts';
+import { type ReadLabels, messageLabelsOf } from '../../scene/cluster/model/message-labels.ts';
 
 interface Lane {
   readonly depth: Depth;

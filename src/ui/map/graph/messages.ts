@@ -16,7 +16,7 @@ import {
   pillTravelRange,
 } from './message-shape.ts';
 import { NUMBERED_PORTS, labelThatFits } from './message-label-fit.ts';
-import { carriesObject, type ReadLabels } from './message-labels.ts';
+import { carriesObject, type ReadLabels } from '../../scene/cluster/model/message-labels.ts';
 
 /** A message as it is drawn at one instant, in the picture's px. */
 export interface MapMessage {

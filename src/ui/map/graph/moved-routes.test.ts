@@ -4,15 +4,8 @@ import { crossesCard } from './orthogonal-route.ts';
 import { routeEdges } from './lanes.ts';
 import { layoutGraph } from './layout.ts';
 import { buildGraph, type MapForm } from './model.ts';
-import {
-  cardOfAnchor,
-  nearestFreeOffset,
-  movableCards,
-  movedLayout,
-  nudgedOffset,
-  cardOffsetsOf,
-  withCardOffset,
-} from './moved-cards.ts';
+import { cardOfAnchor, movableCards, movedLayout, cardOffsetsOf, withCardOffset } from './moved-cards.ts';
+import { nearestFreeOffset, nudgedOffset } from '../../diagram/card-offsets.ts';
 import { movedRoutes } from './moved-routes.ts';
 import type { Point } from './path.ts';
 import { podRoutes } from './pod-routes.ts';

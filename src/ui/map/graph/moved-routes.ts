@@ -3,7 +3,8 @@ import { orthogonalRoute, crossesCard, type RouteEnd } from './orthogonal-route.
 import { longestRun, type Route } from './lanes.ts';
 import type { Layout } from './layout.ts';
 import { lutOfSegments } from './lut.ts';
-import { cardOfAnchor, offsetBy, type CardOffsets, ZERO_OFFSET } from './moved-cards.ts';
+import { cardOfAnchor } from './moved-cards.ts';
+import { offsetBy, type CardOffsets, ZERO_OFFSET } from '../../diagram/card-offsets.ts';
 import { pathLength, type Point, roundedPath, svgPath } from './path.ts';
 import type { Rect } from './rect.ts';
 import { TRUNK } from './trunk.ts';

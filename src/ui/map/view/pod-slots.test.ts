@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { arrangePods, type PodArea, slotText } from './pod-slots.ts';
-import { isFoldable, type PodView, podView, shortStatus } from './pod-view.ts';
+import { isFoldable, type PodView, podView, shortStatus } from '../../scene/cluster/model/pod-view.ts';
 
 const STORY: PodArea = { width: 284, height: 78, fontSize: 16 };
 const COMPACT: PodArea = { width: 210, height: 52, fontSize: 12 };

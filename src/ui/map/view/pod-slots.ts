@@ -1,8 +1,8 @@
 /** Decides how a node's Pods share the room on its card: one by one, grouped by app, or partly counted. */
 import { shortName } from '../../widgets/objects/short-name.ts';
-import { type PodView, shortStatus } from './pod-view.ts';
+import { type PodView, shortStatus } from '../../scene/cluster/model/pod-view.ts';
 import { groupBy } from '../../../base/collections/group-by.ts';
-import { addonNameOf, addonPodNameOf } from './addon-name.ts';
+import { addonNameOf, addonPodNameOf } from '../../scene/cluster/model/addon-name.ts';
 
 /** The room for Pods on a card, in the map's px. */
 export interface PodArea {

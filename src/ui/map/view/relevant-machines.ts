@@ -4,8 +4,8 @@ import type { TraceEvent } from '../../../protocol/trace.ts';
 import { countUpTo } from '../../trace/sorted-index.ts';
 import type { Selection } from '../../session/state.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import { nodeOf } from './pod-view.ts';
-import { captionFocusHop } from './caption-focus.ts';
+import { nodeOf } from '../../scene/cluster/model/pod-view.ts';
+import { captionFocusHop } from '../../scene/cluster/model/caption-focus.ts';
 
 /** Events that are looked at backwards for what happened last. */
 const LOOK_BACK = 400;

@@ -2,7 +2,7 @@
 import { useAtPlayhead, useSession } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
 import { CLIENTS } from '../../trace/traffic/traffic-log.ts';
-import { isTooFastToFollow } from './playback-speed.ts';
+import { isTooFastToFollow } from '../../scene/cluster/model/playback-speed.ts';
 
 interface Known {
   readonly us: number;

@@ -3,7 +3,7 @@ import type { HopEvent } from '../../../protocol/trace.ts';
 import { linkRoute } from '../graph/link-route.ts';
 import { buildGraph, type MapForm } from '../graph/model.ts';
 import { fixtureRoster } from '../testing/fixture-roster.ts';
-import { ingressRulesOf } from './ingress-backends.ts';
+import { ingressRulesOf } from '../../scene/cluster/model/ingress-backends.ts';
 import { placeChips } from './node-chips.ts';
 import { stepFocusOf, subjectsOnEdge } from './subjects.ts';
 

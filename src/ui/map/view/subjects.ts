@@ -5,13 +5,10 @@ import { subjectWires } from '../../widgets/subjects/subject-keys.ts';
 import type { GraphEdge } from '../graph/graph-edge.ts';
 import type { Graph } from '../graph/model.ts';
 import { CLIENTS_CARD_ID, SERVICE_CARD_ID } from '../graph/request-path-graph.ts';
-import { mapElementOf } from './map-element.ts';
+import { componentOf, mapElementOf } from '../../scene/cluster/model/map-element.ts';
 
 /** A process is drawn as its Pod. */
 export const drawnKeyOf = (key: string): string => (key.startsWith('process/') ? mapElementOf(key) : key);
-
-/** The subject for all replicas of a part: `kube-scheduler/cp-1` → `kube-scheduler`, `etcd-2` → `etcd`. */
-export const componentOf = (part: PartId): string => part.replace(/\/.*|-\d+$/, '');
 
 const NODES = 'nodes/';
 

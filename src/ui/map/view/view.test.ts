@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { durabilityOf, logCells } from './log-view.ts';
-import { nodeView, podView } from './pod-view.ts';
-import { pointAtInstant, railRequest, stagesAt } from './stage-view.ts';
+import { durabilityOf, logCells } from '../../scene/cluster/model/log-view.ts';
+import { nodeView, podView } from '../../scene/cluster/model/pod-view.ts';
+import { pointAtInstant, railRequest, stagesAt } from '../../scene/cluster/model/stage-view.ts';
 import { resourceOf } from '../../trace/request-resource.ts';
 
 const STAGES = ['authn', 'authz', 'admit', 'etcd'];

@@ -1,6 +1,6 @@
 /** Finds how external clients reach the selection: by NodePort, load balancer or Ingress. */
-import { isProxyPod } from '../../map/view/ingress-backends.ts';
-import { type IngressRouteView, ingressRoutesOf } from '../../map/view/ingress-routes.ts';
+import { isProxyPod } from '../../scene/cluster/model/ingress-backends.ts';
+import { type IngressRouteView, ingressRoutesOf } from '../../scene/cluster/model/ingress-routes.ts';
 import type { Selection } from '../../session/state.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import {

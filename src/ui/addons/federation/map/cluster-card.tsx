@@ -23,7 +23,7 @@ import { useSubjects } from '../../../widgets/subjects/use-subjects.ts';
 import { subjectEnds } from '../../../widgets/subjects/subject-keys.ts';
 import { nameIn } from '../../../../protocol/cluster-id.ts';
 import { shortName } from '../../../widgets/objects/short-name.ts';
-import { shortStatus } from '../../../map/view/pod-view.ts';
+import { shortStatus } from '../../../scene/cluster/model/pod-view.ts';
 import { ControlPlaneParts } from './control-plane-parts.tsx';
 import { ObjectChips } from './object-chips.tsx';
 import { subjectObjectsOf } from './object-summaries.ts';

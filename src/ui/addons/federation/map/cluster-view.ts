@@ -6,7 +6,7 @@ import { clusterOf, localName, nameIn } from '../../../../protocol/cluster-id.ts
 import type { PartId, PartKind } from '../../../../protocol/ids.ts';
 import type { LinkEntry, RosterEntry } from '../../../../protocol/update.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
-import { nodeOf, podView } from '../../../map/view/pod-view.ts';
+import { nodeOf, podView } from '../../../scene/cluster/model/pod-view.ts';
 
 export interface WorldParts {
   readonly roster: readonly RosterEntry[];

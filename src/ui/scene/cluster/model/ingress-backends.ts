@@ -1,0 +1,130 @@
+/** The rules of the Ingresses, with the Services behind them, their weights and their response counts. */
+import type { KubeObject } from '../../../../kube/json/value.ts';
+import { groupBy } from '../../../../base/collections/group-by.ts';
+import type { TraceWindow } from '../../../trace/trace-window.ts';
+import { clientsAt, responseCountOfPod } from '../../../trace/traffic/responses.ts';
+import { endpointsAt, serviceForAddress, servicesAt } from '../../../trace/traffic/services.ts';
+import { ingressRoutesOf } from './ingress-routes.ts';
+
+export interface IngressBackend {
+  /** The keys of the Ingress that names it, and of the Service. */
+  readonly ingress: string;
+  readonly service: string;
+  readonly name: string;
+  /** Its share of the rule's requests, in percent; undefined for a rule without a canary. */
+  readonly weight?: number;
+}
+
+export interface IngressRule<Backend = IngressBackend> {
+  /** Empty for any host. */
+  readonly host: string;
+  readonly path: string;
+  readonly backends: readonly Backend[];
+}
+
+export type CountedBackend = IngressBackend & { readonly answers: number };
+
+/** The Ingress card has room for this many rules and backends together. */
+const LINES_MAX = 5;
+const CANARY = 'nginx.ingress.kubernetes.io/canary';
+
+/** True for a Pod that forwards requests instead of answering them, as an Ingress controller does. */
+export function isProxyPod(trace: TraceWindow, us: number, pod: string): boolean {
+  const programs = trace.dynamicComponents.inPod(pod, us);
+  return (
+    programs.length > 0 && programs.every((part) => trace.viewStateAt(part, us)?.title === 'ingress-nginx')
+  );
+}
+
+/** The Services that Ingresses send requests to, and how many each has answered. */
+export function ingressBackendViews(
+  trace: TraceWindow,
+  us: number,
+): readonly { readonly key: string; readonly name: string; readonly answers: number }[] {
+  const named = new Set(
+    trace.objectsAt(us, 'ingresses').flatMap(({ key, object }) => {
+      const namespace = key.split('/')[1] ?? '';
+      return ingressRoutesOf(object).map(({ service }) => `services/${namespace}/${service}`);
+    }),
+  );
+  return servicesAt(trace, us)
+    .filter(({ key }) => named.has(key))
+    .map((service) => ({
+      key: service.key,
+      name: service.name,
+      answers: endpointsAt(trace, us, service).reduce(
+        (sum, { pod }) => sum + responseCountOfPod(trace, pod, us),
+        0,
+      ),
+    }));
+}
+
+/** In percent; undefined for an Ingress that is not a canary. */
+function canaryWeightOf(ingress: unknown): number | undefined {
+  const { annotations = {} } = (ingress as KubeObject).metadata;
+  if (annotations[CANARY] !== 'true') return undefined;
+  const total = Math.max(100, Number(annotations[`${CANARY}-weight-total`]) || 0);
+  return Math.min(100, Math.round((100 * (Number(annotations[`${CANARY}-weight`]) || 0)) / total));
+}
+
+/** One rule for each host and path that has a primary backend. Those of `wantedHost` come first. */
+export function ingressRulesOf(
+  ingresses: readonly { readonly key: string; readonly object: unknown }[],
+  wantedHost: string,
+): readonly IngressRule[] {
+  const routes = ingresses.flatMap(({ key, object }) =>
+    ingressRoutesOf(object).map(({ host, path, service }) => ({
+      host,
+      path,
+      backend: {
+        ingress: key,
+        service: `services/${key.split('/')[1]}/${service}`,
+        name: service,
+        weight: canaryWeightOf(object),
+      },
+    })),
+  );
+  return [...groupBy(routes, ({ host, path }) => host + path).values()]
+    .flatMap((same) => {
+      const primary = same.find(({ backend }) => backend.weight === undefined);
+      const canary = same.find(({ backend }) => backend.weight !== undefined)?.backend;
+      if (primary === undefined) return [];
+      const { host, path, backend } = primary;
+      const backends = canary ? [{ ...backend, weight: 100 - (canary.weight ?? 0) }, canary] : [backend];
+      return [{ host, path, backends }];
+    })
+    .sort((a, b) => Number(b.host === wantedHost) - Number(a.host === wantedHost));
+}
+
+/** The rules that fit on the Ingress card, those with a `wanted` Service first, and how many do not fit. */
+export function ingressCardAt(
+  trace: TraceWindow,
+  us: number,
+  wanted?: readonly string[],
+): { readonly rules: readonly IngressRule<CountedBackend>[]; readonly more: number } {
+  const isWanted = ({ backends }: IngressRule) => backends.some(({ service }) => wanted?.includes(service));
+  const all = ingressRulesOf(trace.objectsAt(us, 'ingresses'), clientsAt(trace, us)?.host ?? '').toSorted(
+    (a, b) => Number(isWanted(b)) - Number(isWanted(a)),
+  );
+  const views = ingressBackendViews(trace, us);
+  const counted = (backend: IngressBackend): CountedBackend => ({
+    ...backend,
+    answers: views.find(({ key }) => key === backend.service)?.answers ?? 0,
+  });
+  // The description of a problem takes the room of the second rule.
+  let room = wanted === undefined ? LINES_MAX : 3;
+  const shown = all.filter(({ backends }) => (room -= backends.length + 1) >= 0);
+  return {
+    rules: shown.map((rule) => ({ ...rule, backends: rule.backends.map(counted) })),
+    more: all.length - shown.length,
+  };
+}
+
+/** The keys of the objects that the request path's Service or Ingress card shows. */
+export function keysOnServiceCard(trace: TraceWindow, us: number): readonly string[] {
+  const service = serviceForAddress(servicesAt(trace, us), clientsAt(trace, us)?.url ?? '');
+  if (service === undefined) return [];
+  if (!endpointsAt(trace, us, service).some(({ pod }) => isProxyPod(trace, us, pod))) return [service.key];
+  const backends = ingressCardAt(trace, us).rules.flatMap((rule) => rule.backends);
+  return [service.key, ...backends.flatMap((backend) => [backend.ingress, backend.service])];
+}
