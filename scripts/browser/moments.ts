@@ -62,7 +62,9 @@ export async function performAndAdvance(page: Page, action: Action, spanInUs: nu
       await session.act(wanted);
       session.playhead.pause();
       // Until the engine has heard of it, the future is that of before.
-      while (!session.trace.notes.some((note) => note.code === 'root.action' && note.atUs >= atUs))
+      while (
+        !session.trace.notes.some((note) => /^root\.(action|fault)$/.test(note.code) && note.atUs >= atUs)
+      )
         await new Promise((goOn) => {
           setTimeout(goOn, 50);
         });

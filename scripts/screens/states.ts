@@ -13,6 +13,7 @@ import {
 import { SCENE_EXAMPLES, type SceneExample } from '../../src/ui/scene/testing/examples.ts';
 import { openFirstPage, openScene } from '../browser/scene.ts';
 import { ARCHITECTURE_STATES } from './architecture-states.ts';
+import { CLUSTER_STATES } from './cluster-states.ts';
 import { CONTROL_PLANE_STATES } from './control-plane-states.ts';
 import { KUBELET_STATES } from './kubelet-states.ts';
 import { XRAY_STATES } from './xray-states.ts';
@@ -142,6 +143,7 @@ const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
   },
   ...NETWORK_STATES,
   ...MAP_STATES,
+  ...CLUSTER_STATES,
   'objects-empty': (page) => openPlayground(page, '&view=objects'),
   async 'objects-rollout'(page) {
     await applyManifest(page, WRONG_SELECTOR, 'objects');

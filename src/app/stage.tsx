@@ -1,9 +1,11 @@
 /** The canvas: the Cluster, Objects or Architecture view, an X-ray, or a scheduling decision. */
 import { lazy, Suspense, useMemo, useRef } from 'react';
+import { ClusterPicture } from '../ui/map/cluster-picture.tsx';
 import { useText } from '../ui/kit/i18n.ts';
 import { useIsPhone } from '../ui/kit/use-is-phone.ts';
 import { SelectionBar } from '../ui/panels/faults/selection-bar.tsx';
 import { usePermits, useSessionState, useTimeAttribute } from '../ui/session/hooks.ts';
+import { showsScene } from '../ui/session/permissions.ts';
 import { isPresentationLayout } from '../ui/session/presenting.ts';
 import type { SessionState } from '../ui/session/state.ts';
 import { TerminalButton } from '../ui/widgets/terminal-button.tsx';
@@ -13,9 +15,6 @@ import { RestoreCover } from './restore-cover.tsx';
 import css from './stage.module.css';
 import { ViewSwitch } from './view-switch.tsx';
 
-const ClusterCanvas = lazy(async () => ({
-  default: (await import('../ui/map/cluster-canvas.tsx')).ClusterCanvas,
-}));
 const ObjectsView = lazy(async () => ({
   default: (await import('../ui/objects/objects-view.tsx')).ObjectsView,
 }));
@@ -56,7 +55,10 @@ function switchPlacementOf(state: SessionState, isPhone: boolean): 'row' | 'floa
   if (state.xray !== null || state.inside !== null || isPresentationLayout(state)) return 'none';
   if (state.view === 'architecture') return state.lesson === null ? 'floating' : 'row';
   if (state.overlay === 'lesson-maker') return 'none';
-  const isComponents = state.depth === 2 && state.clusters.length === 0 && !isPhone;
+  const isComponents =
+    (state.depth === 2 || (state.depth === 1 && showsScene(state))) &&
+    state.clusters.length === 0 &&
+    !isPhone;
   return state.view === 'objects' || isComponents ? 'floating' : 'row';
 }
 
@@ -156,7 +158,7 @@ function ClusterView() {
   const isLive = useSessionState((state) => state.pace === 'live');
   return (
     <Suspense fallback={<span hidden aria-busy />}>
-      <ClusterCanvas />
+      <ClusterPicture />
       {!isPresentation && canBreak && <SelectionBar />}
       <Suspense fallback={null}>
         {!isPresentation && canSendTraffic && <TrafficButton />}

@@ -1,4 +1,5 @@
 import { lazy, Suspense, useRef } from 'react';
+import { ClusterPicture } from '../../ui/map/cluster-picture.tsx';
 import { createRoot } from 'react-dom/client';
 import { loadCatalog } from '../../ui/kit/catalog.ts';
 import { TextProvider, useText } from '../../ui/kit/i18n.ts';
@@ -20,9 +21,6 @@ import { RestoreCover } from '../restore-cover.tsx';
 import css from './embed.module.css';
 import { allowPageScroll } from './touch-scroll.ts';
 
-const ClusterCanvas = lazy(async () => ({
-  default: (await import('../../ui/map/cluster-canvas.tsx')).ClusterCanvas,
-}));
 const DecisionStory = lazy(async () => ({
   default: (await import('../../ui/xray/scheduler/decision-story.tsx')).DecisionStory,
 }));
@@ -110,7 +108,7 @@ function Map() {
           {inside !== null ? (
             <DecisionStory pod={inside} />
           ) : xray === null ? (
-            <ClusterCanvas fixed />
+            <ClusterPicture fixed />
           ) : (
             <XRay part={xray} />
           )}

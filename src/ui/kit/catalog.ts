@@ -25,6 +25,7 @@ import type enOutage from './i18n/en/outage.json';
 import enPanels from './i18n/en/panels.json';
 import type enPlaylist from './i18n/en/playlist.json';
 import type enPresenter from './i18n/en/presenter.json';
+import type enClusterScene from './i18n/en/cluster-scene.json';
 import type enScene from './i18n/en/scene.json';
 import type enSearch from './i18n/en/search.json';
 import enShare from './i18n/en/share.json';
@@ -87,6 +88,7 @@ export type TextCode =
   | keyof typeof enPanels
   | keyof typeof enPlaylist
   | keyof typeof enPresenter
+  | keyof typeof enClusterScene
   | keyof typeof enScene
   | keyof typeof enSearch
   | keyof typeof enShare

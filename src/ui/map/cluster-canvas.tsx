@@ -53,7 +53,6 @@ import { useScene } from './use-scene.ts';
 import { legibleAt, SMALLEST_COMPACT_TEXT, SMALLEST_TEXT } from './view/legible.ts';
 import { ZoomControls } from '../scene/cluster/input/zoom-controls.tsx';
 import { observeResize } from '../kit/resize.ts';
-import { fromAddons } from '../widgets/addon-registry.ts';
 
 const nodeTypes: NodeTypes = {
   apiserver: ApiserverCard,
@@ -97,16 +96,11 @@ interface ClusterCanvasProps {
 
 /** The map at the playhead: parts, wires and messages. With `beside` it is one half of a comparison. */
 export function ClusterCanvas({ beside = false, still = 0, fixed = false }: ClusterCanvasProps) {
-  const isAmongOthers = useSessionState((state) => state.clusters.length > 0);
-  const isFar = useSessionState((state) => state.allClusters);
-  const picture = (
+  return (
     <ReactFlowProvider>
       <Picture beside={beside} still={still} fixed={fixed} />
     </ReactFlowProvider>
   );
-  const [views] = fromAddons(({ multiClusterMap }) => multiClusterMap);
-  if (beside || !isAmongOthers || views === undefined) return picture;
-  return isFar ? <views.Overview /> : <views.Frame>{picture}</views.Frame>;
 }
 
 /** What a finger can hit, in px of the screen. */

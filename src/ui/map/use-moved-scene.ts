@@ -7,15 +7,13 @@ import { nearestFreeOffset, nudgedOffset, offsetBy, ZERO_OFFSET } from '../diagr
 import { movedRoutes } from './graph/moved-routes.ts';
 import type { Point } from './graph/path.ts';
 import type { Rect } from './graph/rect.ts';
-import { enclosingCard, type CardMover, listenForMoves } from '../scene/cluster/input/move-cards.ts';
+import {
+  DIRECTION_OF_COMMAND,
+  enclosingCard,
+  type CardMover,
+  listenForMoves,
+} from '../scene/cluster/input/move-cards.ts';
 import type { Scene } from './use-scene.ts';
-
-const WAY_OF_COMMAND: Readonly<Record<string, Point>> = {
-  'move-left': { x: -1, y: 0 },
-  'move-up': { x: 0, y: -1 },
-  'move-right': { x: 1, y: 0 },
-  'move-down': { x: 0, y: 1 },
-};
 
 export interface MovedScene {
   readonly scene: Scene;
@@ -76,7 +74,7 @@ function useHeldCard({ graph, layout }: Scene, root: RefObject<HTMLElement | nul
     };
     const stopPointer = listenForMoves(element, mover);
     const stopPad = session.onView((command) => {
-      const way = typeof command === 'string' ? WAY_OF_COMMAND[command] : undefined;
+      const way = typeof command === 'string' ? DIRECTION_OF_COMMAND[command] : undefined;
       const id = enclosingCard(element.querySelector('.react-flow__node [aria-pressed="true"]'));
       if (way !== undefined && id !== undefined && movable.has(id)) mover.nudge(id, way);
     });

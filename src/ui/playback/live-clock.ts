@@ -4,6 +4,8 @@ import type { TraceWindow } from '../trace/trace-window.ts';
 
 /** How long a wire glows after it has carried a message. */
 export const GLOW_IN_US = 900_000;
+/** How long after an event the scene may still be showing it. */
+export const LIVE_MOTION_IN_US = 4_000_000;
 /** An idle cluster needs frames only for its clock, which shows tenths of a second. */
 const IDLE_FRAME_IN_MS = 100;
 /** A longer gap between two frames means that the tab was hidden. */
@@ -35,6 +37,8 @@ export class LiveClock {
     const untilUs = us + IDLE_FRAME_IN_MS * 1_000 * speed;
     if (this.backlogInUs > 0 || frontierUs < untilUs) return 0;
     const latest = foreground[countUpTo(foreground, untilUs, (event) => event.atUs) - 1];
-    return latest !== undefined && latest.atUs > us - GLOW_IN_US * speed ? 0 : IDLE_FRAME_IN_MS;
+    return latest !== undefined && latest.atUs > us - Math.max(GLOW_IN_US * speed, LIVE_MOTION_IN_US)
+      ? 0
+      : IDLE_FRAME_IN_MS;
   }
 }

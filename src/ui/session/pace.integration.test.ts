@@ -9,7 +9,8 @@ const SECOND = 1_000_000;
 describe('Live', () => {
   test('an idle cluster runs in real time, on ten frames a second', async () => {
     const page = await TimedSession.open('live');
-    await page.wait(2);
+    // The scene may show the last events of the boot for four seconds.
+    await page.wait(6);
     const { playhead, state } = page.session;
     const [fromUs, frames] = [playhead.us, page.frames.count];
     await page.wait(4);

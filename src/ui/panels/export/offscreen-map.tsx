@@ -1,7 +1,8 @@
 /** Renders the map offscreen at any simulated time, for exported images and videos. */
+import { Suspense } from 'react';
 import { createRoot } from 'react-dom/client';
 import { flushSync } from 'react-dom';
-import { ClusterCanvas } from '../../map/cluster-canvas.tsx';
+import { ClusterPicture } from '../../map/cluster-picture.tsx';
 import { TextProvider } from '../../kit/i18n.ts';
 import { TooltipLayer } from '../../kit/tooltip.tsx';
 import { SessionProvider } from '../../session/hooks.ts';
@@ -83,7 +84,9 @@ export async function openOffscreenMap(
     <SessionProvider session={still.view}>
       <TextProvider locale={session.state.locale}>
         <TooltipLayer>
-          <ClusterCanvas still={tokenScale} />
+          <Suspense>
+            <ClusterPicture still={tokenScale} />
+          </Suspense>
         </TooltipLayer>
       </TextProvider>
     </SessionProvider>,
@@ -137,7 +140,7 @@ const nextFrame = (): Promise<void> =>
 
 async function untilThere(root: HTMLElement): Promise<void> {
   const untilMs = performance.now() + READY_WITHIN_MS;
-  while (root.querySelector('.react-flow__node') === null && root.querySelector('[data-far]') === null) {
+  while (root.querySelector('[data-card], [data-far]') === null) {
     if (performance.now() > untilMs) throw new Error('The map was not drawn in time.');
     await nextFrame();
   }
@@ -173,7 +176,9 @@ function drawnBox(
   root: HTMLElement,
   stage: { readonly left: number; readonly top: number } & OffscreenSize,
 ): { readonly x: number; readonly y: number } & OffscreenSize {
-  const rects = [...root.querySelectorAll('.react-flow__node')].map((node) => node.getBoundingClientRect());
+  const rects = [...root.querySelectorAll('.react-flow__node, [data-card]')].map((node) =>
+    node.getBoundingClientRect(),
+  );
   if (rects.length === 0) return { x: 0, y: 0, width: stage.width, height: stage.height };
   const x = Math.max(0, Math.min(...rects.map((rect) => rect.left)) - stage.left - MARGIN);
   const y = Math.max(0, Math.min(...rects.map((rect) => rect.top)) - stage.top - MARGIN);

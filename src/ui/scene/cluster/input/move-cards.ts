@@ -10,6 +10,13 @@ export interface CardMover {
   readonly nudge: (id: string, way: Point) => void;
 }
 
+export const DIRECTION_OF_COMMAND: Readonly<Record<string, Point>> = {
+  'move-left': { x: -1, y: 0 },
+  'move-up': { x: 0, y: -1 },
+  'move-right': { x: 1, y: 0 },
+  'move-down': { x: 0, y: 1 },
+};
+
 /** A click that slips by less stays a click; a finger that slips by less may still be a long press. */
 const SLIP_IN_PX = { mouse: 6, other: 12 } as const;
 

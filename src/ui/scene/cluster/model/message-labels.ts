@@ -49,7 +49,7 @@ const ASIDE: ReadonlySet<string> = new Set([
 const READS: ReadonlySet<string> = new Set(['GET', 'LIST', 'Range', 'BOOKMARK']);
 
 /** The object that a message brings, or null if it only asks or acknowledges. */
-function carriedObjectOf(hop: HopEvent): CarriedObject | null {
+export function carriedObjectOf(hop: HopEvent): CarriedObject | null {
   if (READS.has(hop.verb) || hop.role === 'answer') return null;
   const key = hop.subject === '' ? keyWritten(hop.label) : hop.subject;
   const [resource = '', ...names] = key.split('/');
@@ -67,7 +67,7 @@ export function carriesObject(hop: HopEvent): boolean {
 }
 
 /** `pods` → `Pod`, `deployments` → `Deployment`, as a reader says it. */
-function kindLabel(plural: string): string {
+export function kindLabel(plural: string): string {
   const known = KIND_WORDS.get(plural);
   if (known) return known;
   const single = plural.endsWith('s') ? plural.slice(0, -1) : plural;

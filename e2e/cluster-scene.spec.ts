@@ -1,0 +1,81 @@
+/** End-to-end tests of the scene as the Playground's Cluster view. */
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { performAndAdvance, waitForWorld } from '../scripts/browser/moments.ts';
+import { expectAccessible } from './support/axe.ts';
+import { typeLine } from './support/terminal.ts';
+import { expect, test } from './support/test-fixture.ts';
+
+const sceneOf = (page: Page) => page.getByRole('application', { name: 'Cluster' });
+const selectionOf = (page: Page) => page.evaluate(() => window.__orrery.state.selection?.id);
+
+test.beforeEach(async ({ page }) => {
+  await page.goto('/?mode=playground');
+  await waitForWorld(page);
+});
+
+test('a Pod travels to its node in Live, is selected, and is shown dead when its node loses power', async ({
+  page,
+}) => {
+  const scene = sceneOf(page);
+  await typeLine(page, 'kubectl run web --image=nginx:1.27');
+  await expect(scene.locator('[data-live-motion]')).toBeAttached();
+  await scene.getByRole('button', { name: 'Pod web, Running' }).click();
+  expect(await selectionOf(page)).toBe('pods/default/web');
+  await expectAccessible(page, 'the scene with a Pod');
+
+  const node = scene.getByRole('region', { name: /^node-\d, Ready, 1 Pod/ });
+  await node.getByRole('button', { name: /^node-\d/ }).click({ button: 'right', position: { x: 40, y: 14 } });
+  await page.getByRole('menuitem', { name: /^Switch off node-/ }).click();
+  await expect(node).toContainText('no power · API says Ready');
+  await expect(
+    scene.getByRole('button', { name: 'Pod web, not running, but the API says Running' }),
+  ).toBeVisible();
+});
+
+test('keys reach the components, zooming opens them, and a card can be dragged', async ({ page }) => {
+  const scene = sceneOf(page);
+  const member = scene.getByRole('button', { name: /^etcd-2,/ });
+  await page.keyboard.press('Shift');
+  await scene.focus();
+  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('Enter');
+  expect(await selectionOf(page)).toMatch(/^kube-apiserver/);
+  await page.evaluate(() => window.__orrery.select(null));
+
+  await expect(member).toHaveCount(0);
+  await expect(async () => {
+    await page.getByRole('button', { name: 'Zoom in' }).click();
+    await expect(member).toBeAttached({ timeout: 500 });
+  }).toPass();
+  await page.getByRole('button', { name: 'Fit to view' }).click();
+  await expect(member).toHaveCount(0);
+
+  const kubectl = scene.getByRole('button', { name: /^kubectl/ });
+  await kubectl.hover();
+  const { x = 0, y = 0 } = (await kubectl.boundingBox()) ?? {};
+  await page.mouse.down();
+  await page.mouse.move(x + 60, y + 140, { steps: 3 });
+  await page.mouse.up();
+  expect(await page.evaluate(() => Object.keys(window.__orrery.state.arrangement.moves))).toEqual([
+    'parts kubectl',
+  ]);
+  await page.getByRole('button', { name: 'Reset the layout' }).click();
+  await expect(page.getByRole('button', { name: 'Reset the layout' })).toHaveCount(0);
+});
+
+test('the exported picture is the scene', async ({ page }) => {
+  await performAndAdvance(
+    page,
+    { kind: 'kubectl', session: 't1', line: 'kubectl run web --image=nginx:1.27' },
+    8_000_000,
+  );
+  await page.evaluate(() => window.__orrery.set({ overlay: 'take-home' }));
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Picture of the map, SVG' }).click();
+  const svg = readFileSync(await (await download).path(), 'utf8');
+  (await import('node:fs')).writeFileSync('/tmp/export.svg', svg);
+  for (const text of ['kube-controller-manager', 'queue', 'node-3', 'web'])
+    expect(svg).toContain(`>${text}</text>`);
+  expect(svg).not.toContain('var(--');
+});

@@ -1,0 +1,158 @@
+/** The whole cluster as one scene on React Flow: the Cluster view of the Playground and of Labs. */
+import '@xyflow/react/dist/base.css';
+import './texts.ts';
+import { ReactFlow, ReactFlowProvider, type ReactFlowState, useStore, ViewportPortal } from '@xyflow/react';
+import { useCallback, useEffect, useMemo, useRef } from 'react';
+import { viewportFor, visibleRectOf } from '../../diagram/camera.ts';
+import { inflate, overlaps, type Size } from '../../diagram/geometry.ts';
+import { useText } from '../../kit/i18n.ts';
+import { useSession, useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+import css from './cluster-scene.module.css';
+import { listenForKeys } from './input/keyboard.ts';
+import { listenForLongPress } from './input/long-press.ts';
+import { PodFilterBar } from './input/pod-filter-bar.tsx';
+import { useCamera, ZOOM } from './input/use-camera.ts';
+import { useCardMoves } from './input/use-card-moves.ts';
+import { ZoomControls } from './input/zoom-controls.tsx';
+import { SERVICES_MAX } from './layers/traffic.tsx';
+import { type ClusterLayout, clusterLayoutOf, extentOf, isNodeCard } from './layout.ts';
+import { type Detail, OPEN_ZOOM, textSizeAt } from './model/detail.ts';
+import { sceneTrafficAt } from './model/services.ts';
+import { type Topology, topologyOf } from './model/topology.ts';
+import { Picture } from './picture.tsx';
+
+const OPTIONS = { hideAttribution: true } as const;
+const DEPTH_NAMES = { 1: 'story', 2: 'components', 3: 'wire' } as const;
+/** Inside another page the wheel belongs to that page, and zooms only with Ctrl or Cmd. */
+const IS_EMBEDDED = globalThis.window !== undefined && window.self !== window.top;
+/** The wide arrangement has more detail, so the stacked one must be this much larger to win. */
+const STACKED_GAIN_MIN = 1.3;
+/** Below this zoom, the wide arrangement loses its small labels. */
+const WIDE_ZOOM_MIN = 0.62;
+
+export interface ClusterSceneProps {
+  /** For an export: no controls, and no motion of its own. */
+  readonly isStill: boolean;
+  /** Cards cannot be moved, for a page that has no way to put them back. */
+  readonly isFixed: boolean;
+}
+
+const zoomFor = (layout: ClusterLayout, size: Size): number =>
+  viewportFor(extentOf(layout, false), size).zoom;
+
+function useGivenLayout(topology: Topology): ClusterLayout {
+  const [wide, stacked] = useMemo(
+    () => [clusterLayoutOf(topology, 'wide'), clusterLayoutOf(topology, 'stacked')] as const,
+    [topology],
+  );
+  return useStore((size) =>
+    zoomFor(wide, size) < WIDE_ZOOM_MIN && zoomFor(stacked, size) > zoomFor(wide, size) * STACKED_GAIN_MIN
+      ? stacked
+      : wide,
+  );
+}
+
+/** Components open as the user zooms in, and at the deeper levels whenever single messages can be followed. */
+function useDetail(isMoved: boolean): Detail {
+  const setting = useSessionState((state) => state.textSize);
+  const showsMessages = useSessionState(({ depth, pace }) => depth === 3 || (depth === 2 && pace !== 'live'));
+  const textSize = useStore(({ transform }) => textSizeAt(transform[2], setting));
+  const isOpen = useStore(({ transform }) => isMoved && transform[2] >= OPEN_ZOOM) || showsMessages;
+  return useMemo(() => ({ textSize, isOpen }), [textSize, isOpen]);
+}
+
+/** Nodes in a grid are drawn only while they are near the screen. */
+function hiddenNodesOf(
+  { cards, nodesFrame }: ClusterLayout,
+  { transform: [x, y, zoom], width, height }: ReactFlowState,
+): string {
+  if (nodesFrame === null) return '';
+  const visible = inflate(visibleRectOf({ x, y, zoom }, { width, height }), 200);
+  return [...cards].flatMap(([id, box]) => (isNodeCard(id) && !overlaps(box, visible) ? [id] : [])).join(' ');
+}
+
+function Scene({ isStill, isFixed }: ClusterSceneProps) {
+  const t = useText();
+  const session = useSession();
+  const root = useRef<HTMLDivElement>(null);
+  const roster = useSessionState((state) => state.roster);
+  const links = useSessionState((state) => state.links);
+  const depth = useSessionState((state) => state.depth);
+  const topology = useMemo(() => topologyOf(roster, links), [roster, links]);
+  const { layout, settled, hasMoves } = useCardMoves(useGivenLayout(topology), root, !isStill && !isFixed);
+  const servicesMax = SERVICES_MAX[layout.arrangement];
+  const traffic = useThrottledAtPlayhead(
+    useCallback((trace: TraceWindow, us: number) => sceneTrafficAt(trace, us, servicesMax), [servicesMax]),
+  );
+  const hasTraffic = traffic.hasUsers || traffic.services.length > 0;
+  const extent = useMemo(() => extentOf(settled, hasTraffic), [settled, hasTraffic]);
+  const camera = useCamera(root, settled, extent, isStill);
+  const detail = useDetail(camera.isMoved);
+  const hidden = useStore((flow) => hiddenNodesOf(layout, flow));
+  useEffect(() => {
+    const stops = root.current ? [listenForKeys(root.current), listenForLongPress(root.current)] : [];
+    return () => {
+      for (const stop of stops) stop();
+    };
+  }, []);
+  return (
+    <div
+      ref={root}
+      className={css.root}
+      role="application"
+      aria-label={t('canvas.label')}
+      aria-describedby="canvas-help"
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- one tab stop, with arrow keys inside
+      tabIndex={0}
+      data-depth={DEPTH_NAMES[depth]}
+      data-form={`scene-${layout.arrangement}`}
+      data-still={isStill}
+    >
+      <p id="canvas-help" className="unseen">
+        {t('canvas.help')}
+      </p>
+      <ReactFlow
+        proOptions={OPTIONS}
+        minZoom={ZOOM.min}
+        maxZoom={ZOOM.max}
+        disableKeyboardA11y
+        zoomOnDoubleClick={false}
+        zoomOnScroll={!IS_EMBEDDED}
+        preventScrolling={!IS_EMBEDDED}
+        zoomActivationKeyCode={IS_EMBEDDED ? ['Control', 'Meta'] : null}
+        panActivationKeyCode={null}
+        deleteKeyCode={null}
+        selectionKeyCode={null}
+        multiSelectionKeyCode={null}
+        onMove={camera.onMove}
+        onPaneClick={() => !session.state.pinned && session.select(null)}
+      >
+        <ViewportPortal>
+          {/* An export measures the element, so it needs a size. */}
+          <svg className={css.picture} width={1000} height={1000}>
+            {roster.length > 0 && (
+              <Picture
+                {...{ topology, layout, detail, traffic, hidden, isStill }}
+                onZoom={camera.zoomTo}
+                onSelectedAt={camera.follow}
+              />
+            )}
+          </svg>
+        </ViewportPortal>
+      </ReactFlow>
+      {!isStill && <PodFilterBar />}
+      {!isStill && (layout.arrangement === 'wide' || camera.isMoved) && (
+        <ZoomControls following={camera.isFollowing} canPutBack={hasMoves && !isFixed} level={depth === 3} />
+      )}
+    </div>
+  );
+}
+
+export function ClusterScene(props: ClusterSceneProps) {
+  return (
+    <ReactFlowProvider>
+      <Scene {...props} />
+    </ReactFlowProvider>
+  );
+}

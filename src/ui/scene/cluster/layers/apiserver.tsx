@@ -1,0 +1,111 @@
+/** kube-apiserver: its gates, the hub where all requests meet, and its replicas. */
+import { IdCard, KeyRound, ListChecks } from 'lucide-react';
+import { memo } from 'react';
+import type { PartId } from '../../../../protocol/ids.ts';
+import { point, rect, rectAround, rightOf } from '../../../diagram/geometry.ts';
+import { routeThrough } from '../../../diagram/route.ts';
+import { useText } from '../../../kit/i18n.ts';
+import { useAtPlayhead, useSessionState } from '../../../session/hooks.ts';
+import type { TraceWindow } from '../../../trace/trace-window.ts';
+import { GATE_XS, HUB } from '../../layout.ts';
+import { Box, Icon, Label, mix } from '../../shapes/basics.tsx';
+import { FAILED } from '../../shapes/block.tsx';
+import { usePartFault, useShownPart } from '../input/use-part.ts';
+import type { ClusterLayout } from '../layout.ts';
+import { withoutRepeats } from '../model/anchors.ts';
+import { isClose } from '../model/detail.ts';
+import { pointAtInstant, railRequest } from '../model/stage-view.ts';
+import { viewStateDetailOf } from '../model/view-state-detail.ts';
+import { Chip } from './card.tsx';
+import { ComponentCard, type ComponentProps, Replicas, useShowsReplicas } from './component.tsx';
+import { PartTarget } from './target.tsx';
+
+const GATES = [
+  { name: 'authentication', icon: IdCard, stages: ['authentication'] },
+  { name: 'authorization', icon: KeyRound, stages: ['authorization'] },
+  {
+    name: 'admission',
+    icon: ListChecks,
+    stages: ['mutating-admission', 'validation', 'validating-admission'],
+  },
+] as const;
+
+/** The stage of the selected request, or of the oldest one that is not background traffic. */
+function stageAt(trace: TraceWindow, us: number, part: PartId, selectedHop: number): string {
+  const requests = viewStateDetailOf(trace.viewStateAt(part, us), 'kube-apiserver')?.requests ?? [];
+  const request = railRequest(
+    requests,
+    trace.hopById(selectedHop)?.exchange ?? 0,
+    (id) => trace.hopById(id)?.background ?? true,
+  );
+  return pointAtInstant(request?.stages ?? [], us);
+}
+
+interface ApiserverProps extends ComponentProps {
+  readonly layout: ClusterLayout;
+  readonly balancer: PartId | undefined;
+}
+
+export const Apiserver = memo(function Apiserver({
+  layout: { hub, links },
+  balancer,
+  ...props
+}: ApiserverProps) {
+  const { component, box, detail } = props;
+  const t = useText();
+  const part = useShownPart(component.parts);
+  const isLive = useSessionState((state) => state.pace === 'live');
+  const selectedHop = useSessionState(({ selection }) =>
+    selection?.kind === 'hop' ? Number(selection.id) : 0,
+  );
+  const stage = useAtPlayhead((trace, us) => (isLive ? '' : stageAt(trace, us, part, selectedHop)));
+  const showsReplicas = useShowsReplicas(props);
+  const balancerFault = usePartFault(balancer ?? '');
+  const balancerText = balancerFault
+    ? t('canvas.api.balancerFault', { fault: t(`canvas.fault.${balancerFault}`) })
+    : t('canvas.api.balancer');
+  const balancerBox = rect(rightOf(box) - 78, box.y + 108, 30, 28);
+  const rails = new Set([...links.values()].map(({ rail }) => routeThrough(withoutRepeats(rail)).pathTo(1)));
+  const stageCode = `canvas.stage.${stage}`;
+  return (
+    <>
+      <ComponentCard
+        {...props}
+        showsReplicas={showsReplicas}
+        note={balancerFault ? { text: balancerText, colour: FAILED } : undefined}
+        description={t.has(stageCode) ? t.say({ code: stageCode }) : stage}
+      >
+        <path d={[...rails].join('')} stroke="var(--line2)" strokeWidth={1.5} />
+        <circle cx={hub.x} cy={hub.y} r={5} fill="var(--s2)" stroke="var(--line3)" strokeWidth={1.5} />
+        {GATES.map(({ name, icon, stages }, i) => {
+          const at = point(hub.x + (GATE_XS[i] ?? 0) - HUB.x, hub.y);
+          const isBusy = stages.some((one) => one === stage);
+          const colour = isBusy ? 'var(--now)' : 'var(--t2)';
+          return (
+            <g key={name}>
+              <Box
+                box={rectAround(at, 38, 50)}
+                radius={6}
+                fill={mix('var(--s3)', colour, isBusy ? 0.2 : 0)}
+                stroke={isBusy ? colour : 'var(--line3)'}
+                strokeWidth={1.4}
+              />
+              <Icon icon={icon} {...at} size={20} colour={colour} />
+              {(isBusy || (detail.isOpen && isClose(detail))) && !balancerFault && (
+                <Label x={at.x} y={at.y + 41} size={isBusy ? 15 : 13} anchor="middle" fill={colour}>
+                  {t(`scene.gate.${name}`)}
+                </Label>
+              )}
+            </g>
+          );
+        })}
+      </ComponentCard>
+      {showsReplicas && <Replicas {...props} />}
+      {balancer && showsReplicas && !balancerFault && (
+        <PartTarget part={balancer} box={balancerBox} label={balancerText}>
+          <Chip box={balancerBox} kind="load-balancer" text="" />
+        </PartTarget>
+      )}
+    </>
+  );
+});

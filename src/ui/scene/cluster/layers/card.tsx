@@ -1,0 +1,146 @@
+/** The frame of a component or a node, and the chips inside it. */
+import { Zap } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { bottomOf, centreOf, inflate, type Rect, rightOf } from '../../../diagram/geometry.ts';
+import { fitText, textWidth } from '../../../diagram/text-width.ts';
+import { iconOf } from '../../../kit/part-icon.tsx';
+import { Box, Icon, Label, mix } from '../../shapes/basics.tsx';
+import { FAILED } from '../../shapes/block.tsx';
+import { type Detail, isFar } from '../model/detail.ts';
+
+/** Diagonal lines over something that is not running. They are paths, because exports drop patterns. */
+export function Hatch({ box }: { readonly box: Rect }) {
+  const { x, y, width, height } = inflate(box, -3);
+  const lines = Array.from({ length: Math.floor((width + height) / 12) }, (_, i) => {
+    const d = (i + 1) * 12;
+    return `M${x + Math.max(0, d - height)} ${y + Math.min(d, height)}L${x + Math.min(d, width)} ${y + Math.max(0, d - width)}`;
+  });
+  return <path d={lines.join('')} stroke="var(--line2)" strokeWidth={1.25} opacity={0.6} />;
+}
+
+export interface Note {
+  readonly text: string;
+  readonly colour: string;
+}
+
+interface CardFrameProps {
+  readonly box: Rect;
+  readonly kind: string;
+  readonly title: string;
+  readonly detail: Detail;
+  readonly isBroken?: boolean;
+  readonly isDown?: boolean;
+  /** It stands for several replicas. */
+  readonly isStack?: boolean;
+  readonly titleWidthMax?: number;
+}
+
+export const titleSizeOf = (box: Rect, { textSize }: Detail): number =>
+  Math.max(box.width < 300 ? 17.5 : 20, textSize);
+
+function Title({ box, kind, title, detail, isBroken, titleWidthMax = box.width - 52 }: CardFrameProps) {
+  const size = titleSizeOf(box, detail);
+  const icon = { icon: isBroken ? Zap : iconOf(kind), colour: isBroken ? FAILED : 'var(--t2)' };
+  if (size > 20 && kind === 'node')
+    return (
+      <Label x={box.x + 20} y={box.y + 8 + Math.max(17, size * 0.5)} size={size} weight={600}>
+        {fitText(title, isFar(detail) ? box.width - 80 : titleWidthMax, size)}
+      </Label>
+    );
+  const hasIcon = box.width > 300 || box.width < 170 || (box.height > 70 && size < 20);
+  // A name that is too long for its card loses its prefix, and then gives way to the icon.
+  const text = [title, title.replace('kube-', '')].find((one) => textWidth(one, size) <= box.width - 36);
+  if (isFar(detail) || (size > 17.5 && text === undefined && kind !== 'node'))
+    return text === undefined ? (
+      <Icon {...icon} {...centreOf(box)} size={Math.min(box.height - 12, size * 1.5)} />
+    ) : (
+      <Label {...centreOf(box)} size={size} weight={600} anchor="middle" fill={isBroken ? FAILED : undefined}>
+        {text}
+      </Label>
+    );
+  return (
+    <>
+      {hasIcon && <Icon {...icon} x={box.x + 26} y={box.y + 25} size={20} />}
+      <Label x={box.x + (hasIcon ? 44 : 14)} y={box.y + 25} size={size} weight={600}>
+        {kind === 'node' ? fitText(title, titleWidthMax, size) : (text ?? title)}
+      </Label>
+    </>
+  );
+}
+
+export function CardFrame(props: CardFrameProps) {
+  const { box, isBroken = false, isDown = false, isStack = false } = props;
+  const stroke = isBroken ? mix('var(--line2)', FAILED, 0.75) : 'var(--line2)';
+  return (
+    <>
+      {isStack &&
+        [2, 1].map((i) => (
+          <Box
+            key={i}
+            box={{ ...box, x: box.x + i * 7, y: box.y - i * 4, width: box.width - i * 14 }}
+            radius={14}
+            fill="var(--s1)"
+            stroke="var(--line2)"
+          />
+        ))}
+      <Box
+        box={box}
+        radius={14}
+        fill={isDown ? 'var(--bg)' : 'var(--s2)'}
+        stroke={stroke}
+        strokeWidth={isBroken ? 2 : 1.25}
+      />
+      <Title {...props} />
+    </>
+  );
+}
+
+interface CornerNoteProps {
+  readonly box: Rect;
+  readonly note: Note;
+  readonly size: number;
+  /** The width that the title leaves. Without it, the note is below the title. */
+  readonly width?: number;
+}
+
+export function CardNote({ box, note: { text, colour }, size, width }: CornerNoteProps) {
+  const place =
+    width === undefined
+      ? { x: box.x + 16, y: Math.min(box.y + 49, bottomOf(box) - 13) }
+      : ({ x: rightOf(box) - 16, y: box.y + 25, anchor: 'end' } as const);
+  return (
+    <Label {...place} size={size} weight={colour === 'var(--t3)' ? 500 : 600} fill={colour}>
+      {fitText(text, width ?? box.width - 24, size)}
+    </Label>
+  );
+}
+
+interface ChipProps {
+  readonly box: Rect;
+  readonly kind?: string | undefined;
+  readonly text: string;
+  readonly isBroken?: boolean;
+  readonly isMuted?: boolean;
+  readonly children?: ReactNode;
+}
+
+/** A part inside a card. */
+export function Chip({ box, kind, text, isBroken = false, isMuted = false, children }: ChipProps) {
+  const y = box.y + Math.min(15, box.height / 2);
+  const icon = isBroken ? Zap : kind && iconOf(kind);
+  const x = box.x + (icon ? 28 : 10);
+  return (
+    <>
+      <Box
+        box={box}
+        fill={isBroken || isMuted ? 'var(--bg)' : 'var(--s3)'}
+        stroke={isBroken ? FAILED : 'var(--line2)'}
+      />
+      {icon && <Icon icon={icon} x={box.x + 15} y={y} size={15} colour={isBroken ? FAILED : 'var(--t2)'} />}
+      <Label x={x} y={y} size={15} fill={isBroken ? FAILED : isMuted ? 'var(--t2)' : 'var(--t1)'}>
+        {fitText(text, rightOf(box) - x, 14)}
+      </Label>
+      {children}
+    </>
+  );
+}

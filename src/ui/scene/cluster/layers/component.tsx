@@ -1,0 +1,149 @@
+/** A client or a component of the control plane, with its fault and its replicas. */
+import type { ReactNode } from 'react';
+import type { PartId } from '../../../../protocol/ids.ts';
+import { type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
+import { textWidth } from '../../../diagram/text-width.ts';
+import { type Translate, useText } from '../../../kit/i18n.ts';
+import { useAtPlayhead, useViewState } from '../../../session/hooks.ts';
+import { FAILED } from '../../shapes/block.tsx';
+import { usePartFault, useShownPart } from '../input/use-part.ts';
+import { isLow, rowOf, showsParts } from '../model/anchors.ts';
+import { type Detail, isFar, isNear } from '../model/detail.ts';
+import { type PartFault, partFaultOn } from '../model/part-fault.ts';
+import { BROWSER, type Component } from '../model/topology.ts';
+import { CardFrame, CardNote, Chip, type Note, titleSizeOf } from './card.tsx';
+import { PartTarget } from './target.tsx';
+
+export interface ComponentProps {
+  readonly component: Component;
+  readonly box: Rect;
+  readonly detail: Detail;
+}
+
+export const isDown = (fault: PartFault | null): boolean =>
+  fault === 'stop' || fault === 'crash' || fault === 'power-off';
+
+export const faultNoteOf = (t: Translate, fault: PartFault | null): Note | undefined =>
+  fault === null ? undefined : { text: t(`canvas.fault.${fault}`), colour: FAILED };
+
+const replicaNameOf = (part: PartId): string => part.slice(part.indexOf('/') + 1);
+
+function Replica({
+  part,
+  box,
+  title,
+}: {
+  readonly part: PartId;
+  readonly box: Rect;
+  readonly title: string;
+}) {
+  const t = useText();
+  const fault = usePartFault(part);
+  const detail = useViewState(part)?.detail;
+  const leads =
+    detail?.kind === 'kube-scheduler' || detail?.kind === 'kube-controller-manager'
+      ? detail.leader
+      : undefined;
+  const role =
+    leads === undefined ? undefined : t(leads ? 'canvas.replica.leader' : 'canvas.replica.standby');
+  const state = faultNoteOf(t, fault)?.text ?? role;
+  return (
+    <PartTarget
+      part={part}
+      box={box}
+      label={[`${title} ${replicaNameOf(part)}`, ...(state ? [state] : [])].join(', ')}
+    >
+      <Chip
+        box={box}
+        kind={leads ? 'leader' : undefined}
+        text={replicaNameOf(part)}
+        isBroken={fault !== null}
+        isMuted={leads === false}
+      />
+    </PartTarget>
+  );
+}
+
+/** Replicas fan out when the component is open, or one of them has a fault. */
+export function useShowsReplicas({ component: { parts }, box, detail }: ComponentProps): boolean {
+  const hasFault = useAtPlayhead((trace, us) => parts.some((part) => partFaultOn(trace, us, part) !== null));
+  return parts.length > 1 && (showsParts(box, detail) || (hasFault && isNear(detail) && !isLow(box)));
+}
+
+const REPLICA_WIDTH = 72;
+
+/** Beside the title if there is room, and else below it. */
+export function Replicas({ component: { parts, kind }, box }: ComponentProps) {
+  const width = parts.length * (REPLICA_WIDTH + 4) - 4;
+  const area =
+    box.width - width > 220
+      ? rect(rightOf(box) - 44 - width, box.y + 10, width, 28)
+      : rect(box.x + 6, box.y + 44, box.width - 12, 26);
+  const boxes = rowOf(area, parts.length, 4);
+  return parts.map((part, i) => <Replica key={part} part={part} box={boxes[i] as Rect} title={kind} />);
+}
+
+interface ComponentCardProps extends ComponentProps {
+  /** What it is doing, or what is wrong. A fault on the part that does the work takes its place. */
+  readonly note?: Note | undefined;
+  /** More for screen readers. */
+  readonly description?: string;
+  readonly showsReplicas?: boolean;
+  /** Drawn on the card, below the outline. */
+  readonly children?: ReactNode;
+}
+
+export function ComponentCard({
+  component,
+  box,
+  detail,
+  note,
+  description,
+  showsReplicas = false,
+  children,
+}: ComponentCardProps) {
+  const t = useText();
+  const { id, kind, parts } = component;
+  const part = useShownPart(parts);
+  const fault = usePartFault(part);
+  const working = useAtPlayhead(
+    (trace, us) => parts.filter((one) => partFaultOn(trace, us, one) === null).length,
+  );
+  const degraded = {
+    text: t('canvas.members.work', { n: working, of: parts.length }),
+    colour: 'var(--st-warning)',
+  };
+  const shown =
+    (note?.colour === FAILED ? note : faultNoteOf(t, fault)) ??
+    note ??
+    (working < parts.length && !showsReplicas ? degraded : undefined);
+  const title = id === BROWSER ? t('canvas.browser') : kind;
+  const room = box.width - textWidth(title, titleSizeOf(box, detail)) - 76;
+  const isBeside = box.width > 300 && room > 60;
+  const hasNoteRoom = !isFar(detail) && (isBeside || box.height > 56);
+  return (
+    <PartTarget
+      part={part}
+      keys={showsReplicas ? [id] : parts}
+      box={box}
+      radius={14}
+      label={[title, shown?.text, description].filter(Boolean).join(', ')}
+    >
+      <CardFrame
+        {...{ box, kind, title, detail }}
+        isBroken={shown?.colour === FAILED}
+        isDown={isDown(fault)}
+        isStack={parts.length > 1 && !showsReplicas}
+      />
+      {shown && hasNoteRoom && (
+        <CardNote
+          box={showsReplicas && id !== 'etcd' ? { ...box, y: box.y + (isBeside ? 100 : 44) } : box}
+          note={shown}
+          size={Math.max(15, detail.textSize)}
+          width={isBeside ? room : undefined}
+        />
+      )}
+      {!isFar(detail) && !isLow(box) && !isDown(fault) && children}
+    </PartTarget>
+  );
+}

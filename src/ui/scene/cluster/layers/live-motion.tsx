@@ -1,0 +1,118 @@
+/** What moves by itself in Live: the user's objects, and a sample of the requests. */
+import { useMemo } from 'react';
+import { glide, ramp } from '../../../diagram/easing.ts';
+import type { Point } from '../../../diagram/geometry.ts';
+import { routeThrough } from '../../../diagram/route.ts';
+import { useAtPlayhead, useSession } from '../../../session/hooks.ts';
+import { useAppColours } from '../../../widgets/objects/app-colour.ts';
+import { Fade, Place } from '../../shapes/basics.tsx';
+import { Trail } from '../../shapes/component.tsx';
+import { Tag } from '../../shapes/record.tsx';
+import { pathBetween, pathViaHub, type Places, withoutRepeats } from '../model/anchors.ts';
+import { FLIGHT_IN_US, type Flight, type FlightPlan } from '../model/flights.ts';
+import { REQUEST_IN_US, requestsAt, type SampledRequest } from '../model/requests.ts';
+import { ETCD } from '../model/topology.ts';
+import { Envelope, RecordCargo } from './cargo.tsx';
+
+/** No trail crosses a record. */
+const LAYERS = ['trails', 'cargo'] as const;
+const ORIGIN: Point = { x: 0, y: 0 };
+
+/** From afar, what travels keeps a size that can be seen. */
+export const cargoScaleOf = ({ detail }: Places): number => Math.max(1, detail.textSize / 20);
+
+function Cargo({
+  flight: { cargo, objectKind, name, from },
+  colour,
+}: {
+  readonly flight: Flight;
+  readonly colour: string;
+}) {
+  if (cargo.kind === 'binding') return <Tag at={ORIGIN} text={cargo.node} widthMax={130} />;
+  if (cargo.kind === 'status')
+    return <Tag at={ORIGIN} text={cargo.word} colour={`var(--st-${cargo.status})`} widthMax={170} />;
+  return (
+    <>
+      <RecordCargo kind={objectKind} name={name} colour={colour} isCopy={from === ETCD} />
+      {cargo.kind === 'delete' && (
+        <Tag at={{ x: 0, y: -36 }} text="DELETE" colour="var(--st-terminating)" scale={0.8} />
+      )}
+    </>
+  );
+}
+
+interface MotionProps {
+  readonly places: Places;
+  readonly us: number;
+}
+
+function FlyingObject({
+  flight,
+  places,
+  us,
+  layer,
+}: MotionProps & { readonly flight: Flight; readonly layer: (typeof LAYERS)[number] }) {
+  const { from, to, startUs } = flight;
+  const colour = useAppColours()(flight.app);
+  const route = useMemo(
+    () => routeThrough(withoutRepeats(pathViaHub(places.layout, from, to))),
+    [places, from, to],
+  );
+  const progress = (us - startUs) / FLIGHT_IN_US;
+  const share = glide(progress, 0, 1);
+  return (
+    <Fade opacity={ramp(progress, 0, 0.12) * ramp(progress, 1, 0.88)}>
+      {layer === 'trails' ? (
+        <Trail route={route} share={share} colour={colour} isWatch={from === ETCD} hasHead={false} />
+      ) : (
+        <Place at={route.at(share)} scale={cargoScaleOf(places)}>
+          <Cargo flight={flight} colour={colour} />
+        </Place>
+      )}
+    </Fade>
+  );
+}
+
+function FlyingRequest({
+  request: { stops, atUs, isDelivered },
+  places,
+  us,
+}: MotionProps & { readonly request: SampledRequest }) {
+  const points = withoutRepeats(
+    stops.slice(1).flatMap((stop, i) => pathBetween(places, stops[i] ?? stop, stop)),
+  );
+  if (points.length < 2) return null;
+  const progress = (us - atUs) / REQUEST_IN_US;
+  return (
+    <Fade opacity={ramp(progress, 0, 0.08) * ramp(progress, 1, 0.9)}>
+      <Place
+        at={routeThrough(points).at(ramp(progress, 0, isDelivered ? 1 : 0.7))}
+        scale={cargoScaleOf(places)}
+      >
+        <Envelope hasFailed={!isDelivered && progress > 0.7} />
+      </Place>
+    </Fade>
+  );
+}
+
+export function LiveMotion({ plan, places }: { readonly plan: FlightPlan; readonly places: Places }) {
+  const { trace } = useSession();
+  // It renders only while something moves.
+  const us = useAtPlayhead((_, now) => (plan.at(now).length + requestsAt(trace, now).length > 0 ? now : -1));
+  if (us < 0) return null;
+  return (
+    <g data-live-motion>
+      {LAYERS.map((layer) =>
+        plan
+          .at(us)
+          .map(
+            (flight) =>
+              flight.startUs <= us && <FlyingObject key={flight.id} {...{ flight, places, us, layer }} />,
+          ),
+      )}
+      {requestsAt(trace, us).map((request) => (
+        <FlyingRequest key={request.id} {...{ request, places, us }} />
+      ))}
+    </g>
+  );
+}

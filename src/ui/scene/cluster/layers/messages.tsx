@@ -1,0 +1,167 @@
+/** Messages at their true times, for slow motion and stepping. In Live, only those that are stuck. */
+import { type MouseEvent, useEffect, useMemo } from 'react';
+import type { KubeObject } from '../../../../kube/json/value.ts';
+import { appOf } from '../../../../kube/relations/app.ts';
+import { point, type Point, rectAround } from '../../../diagram/geometry.ts';
+import { useText } from '../../../kit/i18n.ts';
+import { hopGroupLabel, isAnswer } from '../../../narration/hop-labels.ts';
+import { useAtPlayhead, useSession, useSessionState } from '../../../session/hooks.ts';
+import { isTraffic } from '../../../trace/traffic/traffic-log.ts';
+import { useAppColours } from '../../../widgets/objects/app-colour.ts';
+import { Place } from '../../shapes/basics.tsx';
+import { Trail } from '../../shapes/component.tsx';
+import { Tag } from '../../shapes/record.tsx';
+import css from '../cluster-scene.module.css';
+import type { Places } from '../model/anchors.ts';
+import { captionFocusAt, captionFocusHop } from '../model/caption-focus.ts';
+import { carriedObjectOf, carriesObject, kindLabel } from '../model/message-labels.ts';
+import { messageReader, type PlacedMessage, placeMessages } from '../model/messages.ts';
+import { isTooFastToFollow } from '../model/playback-speed.ts';
+import { Pill, pillSizeOf, RecordCargo, recordSizeOf } from './cargo.tsx';
+import { cargoScaleOf } from './live-motion.tsx';
+
+const WIRE_COLOURS: Readonly<Record<string, string>> = {
+  http: 'http',
+  etcd: 'etcd',
+  raft: 'raft',
+  netlink: 'netlink',
+};
+
+interface MessageProps {
+  readonly message: PlacedMessage;
+  readonly scale: number;
+  readonly isSelected: boolean;
+  readonly isCurrent: boolean;
+}
+
+function Message({
+  message: { hop, count, route, share, at, hasArrived },
+  scale,
+  isSelected,
+  isCurrent,
+}: MessageProps) {
+  const t = useText();
+  const session = useSession();
+  const colours = useAppColours();
+  const thing =
+    hop.wire === 'http' && !hasArrived && hop.verb !== 'DELETE' && carriesObject(hop)
+      ? carriedObjectOf(hop)
+      : null;
+  const stored = session.trace.objectHistory(hop.subject).find(({ object }) => object !== null)?.object as
+    | KubeObject
+    | undefined;
+  const record = thing && {
+    kind: stored?.kind ?? kindLabel(thing.resource),
+    name: stored?.metadata.name ?? (hop.subject.split('/').length > 2 ? thing.name : '…'),
+  };
+  const colour =
+    record && stored
+      ? colours(appOf(stored))
+      : `var(--w-${WIRE_COLOURS[hop.wire] ?? (isTraffic(hop.wire) ? 'packet' : 'cri')})`;
+  const text = hopGroupLabel(hop) + (count > 1 ? ` +${count - 1}` : '');
+  const { width, height } = record ? recordSizeOf(record.kind, record.name) : pillSizeOf(text);
+  const label = t(count > 1 ? 'canvas.label.tokens' : 'canvas.label.token', {
+    verb: hop.verb,
+    label: hop.label,
+    from: hop.from,
+    to: hop.to,
+    n: count,
+  });
+  const selection = { kind: 'hop', id: String(hop.id) } as const;
+  // Both stop time, so that the message does not run away.
+  const onClick = () => {
+    session.playhead.pause();
+    session.select(selection);
+  };
+  const onContextMenu = (event: MouseEvent) => {
+    event.preventDefault();
+    session.playhead.pause();
+    session.openFaultMenu(selection, event.clientX, event.clientY);
+  };
+  return (
+    <>
+      <g opacity={hasArrived ? 0.45 : 1}>
+        <Trail
+          route={route}
+          share={share}
+          colour={colour}
+          isWatch={hop.wire === 'http' && hop.role === 'event'}
+          hasHead={false}
+          width={2.5}
+        />
+      </g>
+      <Place at={at} scale={scale}>
+        <g
+          role="button"
+          tabIndex={-1}
+          className={css.target}
+          aria-label={label}
+          aria-pressed={isSelected}
+          aria-current={isCurrent ? 'step' : undefined}
+          data-hop={hop.id}
+          data-focus={`hop:${hop.id}`}
+          onClick={onClick}
+          onContextMenu={onContextMenu}
+        >
+          <title>{label}</title>
+          {record ? (
+            <RecordCargo {...record} colour={colour} isCopy={hop.role === 'event'} />
+          ) : (
+            <Pill text={text} colour={colour} isFilled={!isAnswer(hop)} />
+          )}
+          {record && <Tag at={point(0, -37)} text={text} colour={colour} scale={0.84} />}
+          <rect
+            {...rectAround(point(0, 0), width + 4, height + 4)}
+            rx={record ? 7 : 16}
+            className={css.outline}
+          />
+        </g>
+      </Place>
+    </>
+  );
+}
+
+interface MessagesProps {
+  readonly places: Places;
+  /** Called with the selected message's position, for the camera to follow. */
+  readonly onSelectedAt: (at: Point) => void;
+}
+
+export function Messages({ places, onSelectedAt }: MessagesProps) {
+  const t = useText();
+  const session = useSession();
+  const read = useMemo(() => messageReader(session.trace), [session]);
+  const selected = useSessionState(({ selection }) => (selection?.kind === 'hop' ? Number(selection.id) : 0));
+  const isLive = useSessionState((state) => state.pace === 'live');
+  const isStill = useSessionState((state) => state.reducedMotion);
+  const showsBackground = useSessionState(
+    ({ depth, ambient }) => !isLive && (depth === 3 || (depth === 2 && ambient)),
+  );
+  const currentAt = (now: number) => captionFocusHop(captionFocusAt(session, now));
+  const hopsAt = (now: number) =>
+    read(now, {
+      isLive: isLive || isTooFastToFollow(session.playhead),
+      showsBackground,
+      selected,
+      current: currentAt(now),
+    });
+  // It renders only while there are messages.
+  const us = useAtPlayhead((_, now) => (hopsAt(now).length > 0 ? now : -1));
+  const current = us < 0 ? 0 : currentAt(us);
+  const messages = us < 0 ? [] : placeMessages(hopsAt(us), places, us, [selected, current], isStill);
+  const at = messages.find(({ hop }) => hop.id === selected)?.at;
+  useEffect(() => at && onSelectedAt(at), [at, onSelectedAt]);
+  return (
+    <g aria-label={t('canvas.tokens')} role="region">
+      {messages.map((message) => (
+        <Message
+          key={message.hop.id}
+          message={message}
+          scale={cargoScaleOf(places)}
+          isSelected={message.hop.id === selected}
+          isCurrent={message.hop.id === current}
+        />
+      ))}
+    </g>
+  );
+}

@@ -1,0 +1,265 @@
+/** A Pod on a node, or a stack of them. Its status is a word, a glyph and the shape of its body. */
+import { memo } from 'react';
+import { type Rect, rect } from '../../../diagram/geometry.ts';
+import { fitText, MONO_ADVANCE_IN_EM, textWidth } from '../../../diagram/text-width.ts';
+import { type Translate, useText } from '../../../kit/i18n.ts';
+import { useAtPlayhead, useSession, useThrottledAtPlayhead } from '../../../session/hooks.ts';
+import { clientsAt, isSending, responseCountOfPod } from '../../../trace/traffic/responses.ts';
+import { useAppColours } from '../../../widgets/objects/app-colour.ts';
+import { Box, Glyph, Label, mix } from '../../shapes/basics.tsx';
+import { WELL } from '../../shapes/block.tsx';
+import css from '../cluster-scene.module.css';
+import { podStatusLabel } from '../model/pod-status-label.ts';
+import { type PodView, shortStatus } from '../model/pod-view.ts';
+import { isFailing, squaresOf, type Tile, tileNameOf } from '../model/tiles.ts';
+import { viewStateDetailOf } from '../model/view-state-detail.ts';
+import { Hatch } from './card.tsx';
+import { Target } from './target.tsx';
+
+/** Repeated clicks on a stack go through its Pods. */
+export const nextAfter = (keys: readonly string[], selected = ''): string =>
+  keys.toSorted().find((key) => key > selected && keys.length > 1) ?? keys.toSorted()[0] ?? '';
+
+interface NameProps {
+  readonly tile: Tile;
+  readonly y: number;
+  readonly size: number;
+  readonly fill: string;
+}
+
+function Name({ tile, y, size, fill }: NameProps) {
+  const [name, suffix] = tileNameOf(
+    tile.pods,
+    Math.floor((tile.box.width - 14) / (size * MONO_ADVANCE_IN_EM)),
+  );
+  return (
+    <Label x={tile.box.width / 2} y={y} size={size} weight={700} anchor="middle" fill={fill} isMono>
+      {name}
+      {suffix !== '' && (
+        <tspan dx={size * 0.35} fontWeight={500} fontSize={Math.max(15, size * 0.88)}>
+          {suffix}
+        </tspan>
+      )}
+    </Label>
+  );
+}
+
+/** Short enough for a narrow tile, and still different. */
+const BACK_OFFS: Readonly<Record<string, string>> = {
+  CrashLoopBackOff: 'CrashLoop',
+  ImagePullBackOff: 'PullBackOff',
+};
+
+/** The ways to write a status, fullest first. None for a Pod that simply runs. */
+function statusWordsOf(
+  t: Translate,
+  pod: PodView,
+  isDead: boolean,
+  backoffInSeconds: number,
+): readonly string[] {
+  if (isDead) return [t('clusterScene.notRunning')];
+  if (!pod.heard) return [podStatusLabel(pod, t), t('canvas.pod.unheardShort')];
+  if (pod.word === 'Running')
+    return pod.restarts > 0 ? [podStatusLabel(pod, t), t('clusterScene.restarts', { n: pod.restarts })] : [];
+  const countdown =
+    backoffInSeconds > 0 ? [t('canvas.pod.retryIn', { word: pod.word, n: backoffInSeconds })] : [];
+  return [...countdown, pod.word, BACK_OFFS[pod.word] ?? shortStatus(pod.word)];
+}
+
+interface BodyProps {
+  readonly box: Rect;
+  readonly pod: PodView;
+  readonly colour: string;
+}
+
+/** Solid if it runs and is ready, outlined if its container is not serving, and dashed if it has none yet. */
+function Body({ box, pod, colour }: BodyProps) {
+  const half = rect(0, box.height / 2, box.width, box.height / 2);
+  if (pod.status === 'terminating')
+    return [0, 0.72, 0.82, 0.9, 0.96].map((from, i) => (
+      <Box
+        key={from}
+        box={rect(from * box.width, 0, box.width * ([0.7, 0.07, 0.05, 0.03, 0.015][i] ?? 0), box.height)}
+        radius={i ? 2 : 8}
+        fill={mix(WELL, colour, 0.26)}
+      />
+    ));
+  const hasContainer =
+    /Running|CrashLoop|Error$|OOMKilled|Completed/.test(pod.word) && !pod.word.startsWith('Create');
+  return (
+    <>
+      <Box box={box} fill={mix(WELL, colour, 0.14)} />
+      {isFailing(pod) && (
+        <path
+          d={`M0 ${half.y}H${box.width}v${half.height - 8}q0 8-8 8H8q-8 0-8-8Z`}
+          fill={`var(--st-${pod.status})`}
+        />
+      )}
+      <Box
+        box={box}
+        stroke={pod.word === 'Completed' ? 'var(--line3)' : colour}
+        strokeWidth={1.6}
+        strokeDasharray={hasContainer && pod.heard ? undefined : '5 5'}
+      />
+    </>
+  );
+}
+
+interface PodTileProps {
+  readonly tile: Tile;
+  readonly textSize: number;
+  readonly kubelet: string;
+  /** Its machine is off, whatever its record says. */
+  readonly isDead: boolean;
+  /** Its record is still on the way to the kubelet. */
+  readonly isAwaited: boolean;
+}
+
+function useBackoffInSeconds(kubelet: string, { key, status }: PodView): number {
+  return useAtPlayhead((trace, us) => {
+    if (status !== 'warning') return 0;
+    const row = viewStateDetailOf(trace.viewStateAt(kubelet, us), 'kubelet')?.pods.find(
+      (pod) => `pods/${pod.key}` === key,
+    );
+    return Math.ceil(
+      Math.max(0, ...(row?.containers.map(({ backoffUntilUs }) => backoffUntilUs - us) ?? [])) / 1_000_000,
+    );
+  });
+}
+
+function Face({ tile, textSize, kubelet, isDead }: PodTileProps) {
+  const t = useText();
+  const [pod] = tile.pods;
+  const box = rect(0, 0, tile.box.width, tile.box.height);
+  const colour = useAppColours()(pod.app);
+  const status = statusWordsOf(t, pod, isDead, useBackoffInSeconds(kubelet, pod));
+  const responses = useThrottledAtPlayhead((trace, us) =>
+    isSending(clientsAt(trace, us))
+      ? tile.pods.reduce((sum, { key }) => sum + responseCountOfPod(trace, key, us), 0)
+      : 0,
+  );
+  const words =
+    status.length === 0 && responses > 0
+      ? [t('clusterScene.responses', { n: responses }), String(responses)]
+      : status;
+  const isSolid = pod.status === 'ready' && pod.word === 'Running' && !isDead;
+  const isRoomy = box.width > 160 && box.height > 40;
+  const wordSize = Math.max(textSize, isRoomy ? 16 : 15);
+  const hasTwoLines = words.length > 0 && box.height >= 2 * wordSize;
+  const word =
+    words.find((one) => textWidth(one, wordSize) <= box.width - 2) ??
+    fitText(words.at(-1) ?? '', box.width - 2, wordSize);
+  const wordColour = pod.status === 'ready' || isDead ? 'var(--t1)' : `var(--st-${pod.status})`;
+  return (
+    <>
+      {tile.pods.length > 1 && (
+        <Box box={{ ...box, x: 4, y: -3, width: box.width - 8 }} fill={mix(colour, 'var(--s2)', 0.6)} />
+      )}
+      {isSolid ? (
+        <Box box={box} fill={pod.isSystem ? 'var(--line2)' : colour} />
+      ) : (
+        <Body box={box} pod={pod} colour={colour} />
+      )}
+      {isDead && <Hatch box={box} />}
+      <Name
+        tile={tile}
+        y={box.height * (hasTwoLines ? 0.27 : 0.5)}
+        size={Math.max(textSize, isRoomy && !pod.isSystem ? (hasTwoLines ? 17 : 20) : hasTwoLines ? 15 : 16)}
+        fill={pod.isSystem ? 'var(--t1)' : isSolid ? 'var(--pill-ink)' : colour}
+      />
+      {hasTwoLines && (
+        <Label
+          x={box.width / 2}
+          y={box.height * 0.75}
+          size={wordSize}
+          weight={600}
+          anchor="middle"
+          fill={(isSolid && !pod.isSystem) || isFailing(pod) ? 'var(--pill-ink)' : wordColour}
+        >
+          {word}
+        </Label>
+      )}
+      {!isSolid && (
+        <>
+          <circle cx={box.width - 5} cy={3} r={11} fill="var(--s2)" />
+          <Glyph status={isDead ? 'stopped' : pod.status} x={box.width - 5} y={3} size={18} />
+        </>
+      )}
+    </>
+  );
+}
+
+const REST_SQUARES_MAX = 30;
+
+/** The Pods without a tile are squares in their colours. */
+function Rest({
+  tile: {
+    box: { width, height },
+    pods,
+  },
+  size,
+}: {
+  readonly tile: Tile;
+  readonly size: number;
+}) {
+  const colours = useAppColours();
+  const text = `+${pods.length}`;
+  const left = textWidth(text, size) + 18;
+  const shown = pods.slice(0, REST_SQUARES_MAX);
+  const boxes = squaresOf(
+    rect(left, 8, Math.max(10, width - left - 6), height - 12),
+    Math.max(8, shown.length),
+  );
+  return (
+    <>
+      <Box box={rect(0, 0, width, height)} stroke="var(--line3)" />
+      <Label x={10} y={height / 2} size={size} fill="var(--t2)">
+        {text}
+      </Label>
+      {shown.map((pod, i) => (
+        <Box
+          key={pod.key}
+          box={boxes[i] as Rect}
+          radius={3}
+          fill={pod.status === 'ready' ? colours(pod.app) : 'none'}
+          stroke={colours(pod.app)}
+        />
+      ))}
+    </>
+  );
+}
+
+export const PodTile = memo(function PodTile(props: PodTileProps) {
+  const { tile, textSize, isDead, isAwaited } = props;
+  const t = useText();
+  const session = useSession();
+  const { pods, isRest } = tile;
+  const [pod] = pods;
+  const box = rect(0, 0, tile.box.width, tile.box.height);
+  const keys = pods.map(({ key }) => key);
+  const status = isDead ? t('clusterScene.dead', { status: pod.word }) : podStatusLabel(pod, t);
+  const isSingle = pods.length === 1 && !isRest;
+  const group = { n: pods.length, app: pod.app.name, namespace: pod.app.namespace, status };
+  const label = isRest
+    ? t('canvas.story.more', group)
+    : isSingle
+      ? t('canvas.label.pod', { name: pod.name, status })
+      : t('canvas.label.podGroup', group);
+  return (
+    <g
+      transform={`translate(${tile.box.x} ${tile.box.y})`}
+      className={css.tile}
+      data-pod={isSingle ? pod.name : undefined}
+    >
+      <Target
+        box={box}
+        label={label}
+        selection={{ kind: 'pod', id: pod.key }}
+        keys={keys}
+        onClick={() => session.select({ kind: 'pod', id: nextAfter(keys, session.state.selection?.id) })}
+      >
+        {isRest ? <Rest tile={tile} size={Math.max(17, textSize)} /> : !isAwaited && <Face {...props} />}
+      </Target>
+    </g>
+  );
+});

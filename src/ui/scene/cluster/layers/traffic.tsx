@@ -1,0 +1,240 @@
+/** The users beyond the nodes, and the Services. A Service is a dashed label, because it is not a process. */
+import { memo } from 'react';
+import { isFailedOutcome } from '../../../../protocol/request-outcome.ts';
+import { bottomOf, point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
+import { routeThrough } from '../../../diagram/route.ts';
+import { fitText, textWidth } from '../../../diagram/text-width.ts';
+import { useText } from '../../../kit/i18n.ts';
+import { useThrottledAtPlayhead } from '../../../session/hooks.ts';
+import { clientsAt } from '../../../trace/traffic/responses.ts';
+import { useTrafficDiagnosis } from '../../../widgets/diagnosis/use-traffic-diagnosis.ts';
+import { useAppColours } from '../../../widgets/objects/app-colour.ts';
+import { shortName } from '../../../widgets/objects/short-name.ts';
+import { Box, Label, mix } from '../../shapes/basics.tsx';
+import { FAILED } from '../../shapes/block.tsx';
+import type { ClusterLayout } from '../layout.ts';
+import { trafficPortOf, usersBoxOf, withoutRepeats } from '../model/anchors.ts';
+import { type Detail, isFar, isNear } from '../model/detail.ts';
+import type { SceneService, SceneTraffic } from '../model/services.ts';
+import { cardOfNode, USERS } from '../model/topology.ts';
+import { CardFrame, CardNote } from './card.tsx';
+import { PartTarget, Target } from './target.tsx';
+
+export const SERVICES_MAX = { wide: 5, stacked: 2 } as const;
+const SERVICE = { height: 60, gap: 14 } as const;
+const DOTS_MAX = 6;
+
+/** The latest responses are a row of marks, so that the share of failures is a length. */
+function Users({ box, detail }: { readonly box: Rect; readonly detail: Detail }) {
+  const t = useText();
+  const clients = useThrottledAtPlayhead(clientsAt);
+  const { health, isFailing, showDiagnosis } = useTrafficDiagnosis();
+  const [title, rate, status] = [
+    t('traffic.clients'),
+    t('traffic.rate', { n: clients?.perSecond ?? 0 }),
+    t(`traffic.health.${health}`),
+  ];
+  const size = Math.max(15, detail.textSize);
+  const isLow = box.height < 80;
+  const recent = clients?.recent.slice(-10) ?? [];
+  const pitch = (box.width - 30) / 10;
+  return (
+    <PartTarget
+      part={USERS}
+      box={box}
+      radius={14}
+      label={[title, rate, status].join(', ')}
+      onClick={isFailing ? showDiagnosis : undefined}
+    >
+      <CardFrame box={box} kind="clients" title={title} detail={detail} isBroken={isFailing} />
+      {!isFar(detail) && (
+        <CardNote
+          box={box}
+          note={{ text: isFailing ? status : rate, colour: isFailing ? FAILED : 'var(--t3)' }}
+          size={size}
+          width={isLow ? box.width - 150 : undefined}
+        />
+      )}
+      {!isLow &&
+        !isFar(detail) &&
+        recent.map((outcome, i) => {
+          const mark = rect(box.x + 16 + i * pitch, bottomOf(box) - 30, pitch - 4, 16);
+          return isFailedOutcome(outcome) ? (
+            <path
+              key={i}
+              d={`M${mark.x + 1} ${mark.y + 2}l12 12m0-12-12 12`}
+              stroke={FAILED}
+              strokeWidth={2.5}
+            />
+          ) : (
+            <Box key={i} box={mark} radius={4} fill="var(--st-ready)" />
+          );
+        })}
+    </PartTarget>
+  );
+}
+
+interface ServiceProps {
+  readonly service: SceneService;
+  readonly box: Rect;
+  readonly index: number;
+  readonly layout: ClusterLayout;
+  readonly detail: Detail;
+}
+
+/** A line to each node that has a ready endpoint. In a grid of nodes they would cross cards, so it has none. */
+function EndpointLines({ service, box, index, layout, colour }: ServiceProps & { readonly colour: string }) {
+  const start = trafficPortOf(layout, box);
+  const x = layout.laneX + 8 + index * 7;
+  const nodes =
+    layout.nodesFrame === null
+      ? new Set(service.endpoints.flatMap(({ node, isReady }) => (isReady ? [node] : [])))
+      : [];
+  return [...nodes].map((name) => {
+    const node = layout.cards.get(cardOfNode(name));
+    if (node === undefined) return null;
+    const end = point(rightOf(node), node.y + 46 + index * 12);
+    return (
+      <g key={name}>
+        <path
+          d={routeThrough(withoutRepeats([start, point(x, start.y), point(x, end.y), end]), 10).pathTo(1)}
+          stroke={mix(colour, 'var(--bg)', 0.25)}
+          strokeWidth={2}
+        />
+        <circle cx={end.x} cy={end.y} r={4.5} fill={colour} />
+      </g>
+    );
+  });
+}
+
+function Service(props: ServiceProps) {
+  const { service, box, detail } = props;
+  const { key, name, type, route, endpoints } = service;
+  const t = useText();
+  const colour = useAppColours()(service.app);
+  const ready = endpoints.filter(({ isReady }) => isReady).length;
+  const isUnserved = ready === 0 && type !== 'ExternalName';
+  const size = Math.max(15, detail.textSize);
+  const nameX = isNear(detail) ? textWidth('Service', size) + 18 : 12;
+  const nameSize = Math.max(17, size);
+  const dots = endpoints.length > DOTS_MAX ? [] : endpoints;
+  const noteX = 13 + dots.length * 15 + (dots.length > 0 ? 3 : 0);
+  const note = isUnserved
+    ? t(endpoints.length === 0 ? 'traffic.noEndpoints' : 'clusterScene.noneReady')
+    : `${dots.length === endpoints.length ? '' : `${ready}/${endpoints.length} `}${route || type}`;
+  return (
+    <>
+      <EndpointLines {...props} colour={colour} />
+      <Target
+        box={box}
+        radius={12}
+        label={t('clusterScene.service', {
+          name,
+          type: [type, route].filter(Boolean).join(', '),
+          ready,
+          all: endpoints.length,
+        })}
+        selection={{ kind: 'object', id: key }}
+      >
+        <Box
+          box={box}
+          radius={12}
+          fill={mix('var(--bg)', colour, 0.1)}
+          stroke={colour}
+          strokeWidth={1.5}
+          strokeDasharray="6 5"
+        />
+        {isNear(detail) && (
+          <Label x={box.x + 13} y={box.y + 19} size={size} fill="var(--t2)">
+            Service
+          </Label>
+        )}
+        <Label
+          x={box.x + nameX}
+          y={box.y + (isFar(detail) ? box.height / 2 : 19)}
+          size={nameSize}
+          weight={700}
+          fill={mix(colour, 'var(--t1)', 0.15)}
+          isMono
+        >
+          {shortName(name, Math.floor((box.width - nameX - 6) / (nameSize * 0.6)))}
+        </Label>
+        {!isFar(detail) && (
+          <>
+            {dots.map(({ address, isReady }, i) => (
+              <circle
+                key={address}
+                cx={box.x + 19 + i * 15}
+                cy={box.y + 43}
+                r={5}
+                fill={isReady ? colour : 'none'}
+                stroke={colour}
+                strokeWidth={1.5}
+              />
+            ))}
+            <Label
+              x={box.x + noteX}
+              y={box.y + 43}
+              size={size}
+              fill={isUnserved ? 'var(--st-warning)' : 'var(--t2)'}
+            >
+              {fitText(note, box.width - noteX - 4, size)}
+            </Label>
+          </>
+        )}
+      </Target>
+    </>
+  );
+}
+
+function serviceBoxOf(layout: ClusterLayout, index: number): Rect {
+  const { traffic, arrangement } = layout;
+  const top = bottomOf(usersBoxOf(layout));
+  if (arrangement === 'wide')
+    return rect(traffic.x, top + 26 + index * (SERVICE.height + SERVICE.gap), traffic.width, SERVICE.height);
+  const width = (traffic.width - 8) / 2;
+  return rect(rightOf(traffic) - width - index * (width + 8), top + 10, width, SERVICE.height);
+}
+
+interface TrafficProps {
+  readonly traffic: SceneTraffic;
+  readonly layout: ClusterLayout;
+  readonly detail: Detail;
+}
+
+export const Traffic = memo(function Traffic({
+  traffic: { hasUsers, services, more },
+  layout,
+  detail,
+}: TrafficProps) {
+  const t = useText();
+  const users = usersBoxOf(layout);
+  const first = serviceBoxOf(layout, 0);
+  const last = serviceBoxOf(layout, services.length - 1);
+  return (
+    <>
+      {services[0]?.isCalled && (
+        <path
+          d={`M${first.x + first.width / 2} ${bottomOf(users)}V${first.y}`}
+          stroke="var(--w-packet)"
+          strokeWidth={2}
+        />
+      )}
+      {hasUsers && <Users box={users} detail={detail} />}
+      {services
+        .map((service, index) => (
+          <Service
+            key={service.key}
+            box={serviceBoxOf(layout, index)}
+            {...{ service, index, layout, detail }}
+          />
+        ))
+        .toReversed()}
+      {more > 0 && (
+        <Label x={last.x + 13} y={bottomOf(last) + 14} size={Math.max(15, detail.textSize)} fill="var(--t3)">
+          {t('clusterScene.moreServices', { n: more })}
+        </Label>
+      )}
+    </>
+  );
+});

@@ -1,0 +1,100 @@
+/** Wires that can be selected and cut, with their faults where they happen. */
+import { memo } from 'react';
+import { point, type Point } from '../../../diagram/geometry.ts';
+import { routeThrough } from '../../../diagram/route.ts';
+import { useText } from '../../../kit/i18n.ts';
+import { iconOf } from '../../../kit/part-icon.tsx';
+import { useFaults, useSession, useSessionState } from '../../../session/hooks.ts';
+import { Icon, Place } from '../../shapes/basics.tsx';
+import { FAILED } from '../../shapes/block.tsx';
+import css from '../cluster-scene.module.css';
+import { pointerHandlers } from '../input/pointer-handlers.ts';
+import { useIsCaptionFocus, useIsHighlighted } from '../input/use-part.ts';
+import type { ClusterLayout } from '../layout.ts';
+import { withoutRepeats } from '../model/anchors.ts';
+import { linkFaultOf } from '../model/link-fault.ts';
+import type { Pair } from '../model/severed.ts';
+import { ETCD, type Topology } from '../model/topology.ts';
+
+interface LinkWireProps {
+  readonly wire: 'http' | 'etcd' | 'raft' | 'cri';
+  readonly pairs: readonly Pair[];
+  readonly points: readonly Point[];
+}
+
+/** Wires to many nodes share a trunk, so a fault is marked near the card's end. */
+const MARK_DISTANCE = 34;
+
+export function LinkWire({ wire, pairs, points }: LinkWireProps) {
+  const t = useText();
+  const session = useSession();
+  const route = routeThrough(withoutRepeats(points), wire === 'raft' ? 6 : 14);
+  const d = route.pathTo(1);
+  const fault = linkFaultOf(
+    t,
+    pairs,
+    useFaults().map((active) => active.fault),
+  );
+  const keys = pairs.flatMap(([a, b]) => [`${a}~${b}`, `${b}~${a}`]);
+  const isSelected = useSessionState(
+    ({ selection }) => selection?.kind === 'edge' && keys.includes(selection.id),
+  );
+  const isCurrent = useIsCaptionFocus(keys);
+  const isLit = useIsHighlighted(keys) || isSelected || isCurrent;
+  const [a, b] = pairs[0] ?? [];
+  const stroke = fault?.isSevered ? FAILED : isLit ? 'var(--now)' : 'var(--line2)';
+  const line = (
+    <path
+      d={d}
+      stroke={stroke}
+      strokeWidth={isLit ? 2.5 : 1.5}
+      strokeDasharray={fault?.isSevered ? '5 6' : undefined}
+    />
+  );
+  if (a === undefined || b === undefined) return line;
+  const ends = { wire: t(`canvas.legend.${wire}`), a, b };
+  const label = fault
+    ? t('canvas.label.edgeFault', { ...ends, fault: fault.text })
+    : t('canvas.label.edge', ends);
+  const selection = { kind: 'edge', id: `${a}~${b}` } as const;
+  const colour = fault?.isCut ? FAILED : 'var(--st-warning)';
+  return (
+    <g
+      role="button"
+      tabIndex={-1}
+      className={css.wire}
+      aria-label={label}
+      aria-pressed={isSelected}
+      aria-current={isCurrent ? 'step' : undefined}
+      data-focus={`edge:${selection.id}`}
+      {...pointerHandlers(session, selection, selection)}
+    >
+      <title>{label}</title>
+      <path d={d} className={css.touch} />
+      {line}
+      {fault && (
+        <Place at={route.at(wire === 'raft' ? 0.5 : Math.min(0.5, MARK_DISTANCE / route.length))}>
+          <circle r={12} fill="var(--bg)" stroke={colour} strokeWidth={1.5} />
+          <Icon icon={iconOf(fault.isCut ? 'cut' : 'fault')} {...point(0, 0)} size={15} colour={colour} />
+        </Place>
+      )}
+    </g>
+  );
+}
+
+export const Wires = memo(function Wires({
+  layout,
+  topology,
+}: {
+  readonly layout: ClusterLayout;
+  readonly topology: Topology;
+}) {
+  return [...layout.links].map(([card, { wire }]) => (
+    <LinkWire
+      key={card}
+      wire={card === ETCD ? 'etcd' : 'http'}
+      pairs={topology.pairsOf(card)}
+      points={wire}
+    />
+  ));
+});

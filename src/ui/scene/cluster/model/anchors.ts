@@ -1,0 +1,131 @@
+/** Where the parts inside a card are, and the paths that messages take between parts. */
+import type { PartId } from '../../../../protocol/ids.ts';
+import { bottomOf, centreOf, type Point, point, type Rect, rect } from '../../../diagram/geometry.ts';
+import { type ClusterLayout, isNodeCard, kubeletPortOf, networkPortOf } from '../layout.ts';
+import { type Detail, isFar, isNear } from './detail.ts';
+import { mapElementOf } from './map-element.ts';
+import { APISERVER, ETCD, type Topology, USERS } from './topology.ts';
+
+/** A card of the stacked arrangement has no room for inner parts. */
+export const isLow = (card: Rect): boolean => card.height < 110;
+
+export const showsParts = (card: Rect, detail: Detail): boolean =>
+  detail.isOpen && isNear(detail) && !isLow(card);
+
+export type NodePart = 'kubelet' | 'runtime' | 'proxy';
+const NODE_PART_COLUMNS = { kubelet: [20, 100], runtime: [166, 126], proxy: [302, 124] } as const;
+
+export function nodePartBoxOf(node: Rect, part: NodePart): Rect {
+  const [x, width] = NODE_PART_COLUMNS[part];
+  return rect(node.x + x, kubeletPortOf(node).y - 12, width, 30);
+}
+
+export function podAreaOf(node: Rect, detail: Detail): Rect {
+  const top = isFar(detail) ? Math.min(detail.textSize + 14, node.height / 2) : 45;
+  return rect(
+    node.x + 20,
+    node.y + top,
+    node.width - 34,
+    node.height - top - (showsParts(node, detail) ? 46 : 9),
+  );
+}
+
+/** Equal boxes side by side, for replicas and members. */
+export function rowOf(area: Rect, count: number, gap: number): readonly Rect[] {
+  const width = (area.width + gap) / count - gap;
+  return Array.from({ length: count }, (_, i) => ({ ...area, x: area.x + i * (width + gap), width }));
+}
+
+export const memberBoxesOf = (etcd: Rect, count: number): readonly Rect[] =>
+  rowOf(rect(etcd.x + 14, etcd.y + 46, etcd.width - 28, 62), count, count > 3 ? 6 : 14);
+
+/** A Raft link runs below the members. */
+export function raftWireOf(boxes: readonly Rect[], from: number, to: number): readonly Point[] {
+  const [a, b] = [boxes[from], boxes[to]] as [Rect, Rect];
+  const span = Math.abs(to - from);
+  const y = bottomOf(a) + (span === 1 ? 8 : 16);
+  const xOf = (box: Rect, towards: number) => centreOf(box).x + (span === 1 ? towards * box.width * 0.25 : 0);
+  const [start, end] = [xOf(a, Math.sign(to - from)), xOf(b, Math.sign(from - to))];
+  return [point(start, bottomOf(a)), point(start, y), point(end, y), point(end, bottomOf(b))];
+}
+
+export interface Places {
+  readonly layout: ClusterLayout;
+  readonly topology: Topology;
+  readonly detail: Detail;
+  /** Undefined for a Pod without a tile. */
+  readonly tileOf: (node: string, pod: string) => Rect | undefined;
+}
+
+export const usersBoxOf = ({ traffic, arrangement }: ClusterLayout): Rect =>
+  arrangement === 'wide' ? { ...traffic, height: 104 } : { ...traffic, height: 58 };
+
+/** The point on a traffic card that faces the packets' lane. */
+export const trafficPortOf = ({ laneX }: ClusterLayout, card: Rect): Point =>
+  point(card.x > laneX ? card.x : card.x + card.width, centreOf(card).y);
+
+/** From a card to kube-apiserver's hub. */
+function toHub({ links, hub }: ClusterLayout, card: string): readonly Point[] {
+  const link = links.get(card);
+  return link === undefined ? [hub] : [...link.wire, ...link.rail];
+}
+
+/** The control plane's cards talk only through kube-apiserver. */
+export const pathViaHub = (layout: ClusterLayout, from: string, to: string): readonly Point[] => [
+  ...toHub(layout, from),
+  ...toHub(layout, to).toReversed(),
+];
+
+function anchorOnNode({ detail, tileOf }: Places, card: string, node: Rect, part: PartId): Point {
+  if (part.startsWith('kernel/')) return networkPortOf(node);
+  if (part.startsWith('process/')) {
+    const tile = tileOf(card, mapElementOf(part));
+    // At the tile's edge, a message leaves its name legible.
+    return tile === undefined
+      ? centreOf(podAreaOf(node, detail))
+      : point(tile.x + tile.width - 14, bottomOf(tile) - 4);
+  }
+  const kind = part.startsWith('kubelet/') ? 'kubelet' : part.startsWith('kube-proxy/') ? 'proxy' : 'runtime';
+  return kind === 'kubelet' && !showsParts(node, detail)
+    ? kubeletPortOf(node)
+    : centreOf(nodePartBoxOf(node, kind));
+}
+
+function packetPath(
+  places: Places,
+  ends: readonly (readonly [card: string, part: PartId])[],
+): readonly Point[] {
+  const { layout } = places;
+  const [start, end] = ends.map(([card, part]) => {
+    const node = layout.cards.get(card);
+    return node === undefined
+      ? trafficPortOf(layout, usersBoxOf(layout))
+      : anchorOnNode(places, card, node, part);
+  }) as [Point, Point];
+  if (ends[0]?.[0] === ends[1]?.[0]) return [start, end];
+  return [start, point(layout.laneX, start.y), point(layout.laneX, end.y), end];
+}
+
+/** Empty if the message stays inside something that is not drawn open. */
+export function pathBetween(places: Places, from: PartId, to: PartId): readonly Point[] {
+  const { layout, topology, detail } = places;
+  const [a, b] = [topology.cardOf(from), topology.cardOf(to)];
+  if (a === undefined || b === undefined) return [];
+  if (a === APISERVER || b === APISERVER) return a === b ? [] : pathViaHub(layout, a, b);
+  const etcd = layout.cards.get(ETCD);
+  if (a === ETCD && b === ETCD && etcd !== undefined && showsParts(etcd, detail)) {
+    const members = topology.components.find(({ id }) => id === ETCD)?.parts ?? [];
+    return raftWireOf(memberBoxesOf(etcd, members.length), members.indexOf(from), members.indexOf(to));
+  }
+  const isOnNetwork = (card: string) => card === USERS || isNodeCard(card);
+  return isOnNetwork(a) && isOnNetwork(b)
+    ? packetPath(places, [
+        [a, from],
+        [b, to],
+      ])
+    : [];
+}
+
+/** Routes need distinct neighbours. */
+export const withoutRepeats = (points: readonly Point[]): readonly Point[] =>
+  points.filter(({ x, y }, i) => x !== points[i - 1]?.x || y !== points[i - 1]?.y);

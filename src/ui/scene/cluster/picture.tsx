@@ -1,0 +1,146 @@
+/** The whole cluster at the playhead, as SVG in the scene's coordinates. */
+import { memo, useCallback, useMemo, useRef, useState } from 'react';
+import type { Point, Rect } from '../../diagram/geometry.ts';
+import { useText } from '../../kit/i18n.ts';
+import { useAtPlayhead, useObjects, useSession, useSessionState } from '../../session/hooks.ts';
+import { Box, Label, mix } from '../shapes/basics.tsx';
+import { Apiserver } from './layers/apiserver.tsx';
+import { Client } from './layers/client.tsx';
+import type { ComponentProps } from './layers/component.tsx';
+import { Controllers } from './layers/controllers.tsx';
+import { Etcd } from './layers/etcd.tsx';
+import { Legend } from './layers/legend.tsx';
+import { LiveMotion } from './layers/live-motion.tsx';
+import { Messages } from './layers/messages.tsx';
+import { Node } from './layers/node.tsx';
+import { Scheduler } from './layers/scheduler.tsx';
+import { Traffic } from './layers/traffic.tsx';
+import { Wires } from './layers/wires.tsx';
+import { type ClusterLayout, isNodeCard } from './layout.ts';
+import type { Places } from './model/anchors.ts';
+import { type Detail, isNear } from './model/detail.ts';
+import { FlightPlan } from './model/flights.ts';
+import { groupByNode, type PodsByNode } from './model/pod-groups.ts';
+import type { SceneTraffic } from './model/services.ts';
+import type { Tile } from './model/tiles.ts';
+import { APISERVER, cardOfNode, CONTROLLERS, ETCD, SCHEDULER, type Topology } from './model/topology.ts';
+
+/** At a higher speed, a flight would be over in a few frames. */
+const MOTION_SPEED_MAX = 2;
+
+interface PictureProps {
+  readonly topology: Topology;
+  readonly layout: ClusterLayout;
+  readonly detail: Detail;
+  readonly traffic: SceneTraffic;
+  /** The cards of the nodes that are out of sight, joined by spaces. */
+  readonly hidden: string;
+  /** For an export, which shows messages at their true times. */
+  readonly isStill: boolean;
+  readonly onZoom: (box: Rect) => void;
+  readonly onSelectedAt: (at: Point) => void;
+}
+
+function usePodsByNode(): PodsByNode {
+  const pods = useObjects('pods/');
+  const known = useRef<PodsByNode>(undefined);
+  return useMemo(() => (known.current = groupByNode(pods, known.current)), [pods]);
+}
+
+function ComponentOf({
+  topology,
+  layout,
+  pods,
+  ...props
+}: ComponentProps & Pick<PictureProps, 'topology' | 'layout'> & { readonly pods: PodsByNode }) {
+  switch (props.component.id) {
+    case APISERVER:
+      return <Apiserver {...props} layout={layout} balancer={topology.balancer} />;
+    case ETCD:
+      return <Etcd {...props} pods={pods} />;
+    case SCHEDULER:
+      return <Scheduler {...props} unbound={pods.get('')} />;
+    case CONTROLLERS:
+      return <Controllers {...props} />;
+    default:
+      return <Client {...props} />;
+  }
+}
+
+export const Picture = memo(function Picture(props: PictureProps) {
+  const { topology, layout, detail, traffic, hidden, isStill, onZoom, onSelectedAt } = props;
+  const t = useText();
+  const { trace } = useSession();
+  const pods = usePodsByNode();
+  const [tiles] = useState(() => new Map<string, readonly Tile[]>());
+  const onTiles = useCallback((card: string, list: readonly Tile[]) => void tiles.set(card, list), [tiles]);
+  const places = useMemo((): Places => {
+    const tileOf = (card: string, pod: string) =>
+      tiles.get(card)?.find((tile) => tile.pods.some(({ key }) => key === pod))?.box;
+    return { layout, topology, detail, tileOf };
+  }, [layout, topology, detail, tiles]);
+  const plan = useMemo(() => new FlightPlan(trace, topology.cardOf), [trace, topology]);
+  const isMoving = useSessionState(
+    ({ pace, speed, reducedMotion }) =>
+      pace === 'live' && speed <= MOTION_SPEED_MAX && !reducedMotion && !isStill,
+  );
+  const awaited = useAtPlayhead((_, us) =>
+    (isMoving ? plan.at(us) : [])
+      .flatMap(({ to, key, cargo }) =>
+        isNodeCard(to) && cargo.kind === 'record' && key.startsWith('pods/') ? [key] : [],
+      )
+      .join(' '),
+  ).split(' ');
+  const serving = traffic.services.find(({ isCalled }) => isCalled)?.endpoints ?? [];
+  const outOfSight = new Set(hidden.split(' '));
+  const { controlPlane } = layout;
+  return (
+    <g fill="none" strokeLinecap="round" strokeLinejoin="round">
+      {controlPlane && (
+        <Box box={controlPlane} radius={22} fill={mix('var(--bg)', 'var(--s3)', 0.25)} stroke="var(--line)" />
+      )}
+      {controlPlane && isNear(detail) && (
+        <Label x={controlPlane.x + 18} y={229} size={16} fill="var(--t3)">
+          {t('scene.controlPlane')}
+        </Label>
+      )}
+      <Wires layout={layout} topology={topology} />
+      {topology.components.map((component) => (
+        <g key={component.id} data-card data-id={component.id}>
+          <ComponentOf
+            box={layout.cards.get(component.id) as Rect}
+            {...{ component, detail, topology, layout, pods }}
+          />
+        </g>
+      ))}
+      {topology.machines.map((machine) => {
+        const [card, own] = [cardOfNode(machine.name), pods.get(machine.name)];
+        return (
+          !outOfSight.has(card) && (
+            <Node
+              key={card}
+              box={layout.cards.get(card) as Rect}
+              pods={own}
+              serving={serving.flatMap(({ node, pod }) => (node === machine.name ? [pod] : [])).join(' ')}
+              awaited={awaited.filter((key) => own?.some(({ view }) => view.key === key)).join(' ')}
+              {...{ machine, detail, onTiles, onZoom }}
+            />
+          )
+        );
+      })}
+      <g data-card={traffic.hasUsers || traffic.services.length > 0 || undefined}>
+        <Traffic traffic={traffic} layout={layout} detail={detail} />
+      </g>
+      {layout.nodesFrame && layout.arrangement === 'wide' && (
+        <Legend
+          nodes={layout.nodesFrame}
+          nodeCount={topology.machines.length}
+          pods={pods}
+          size={Math.max(20, detail.textSize)}
+        />
+      )}
+      {isMoving && <LiveMotion plan={plan} places={places} />}
+      <Messages places={places} onSelectedAt={onSelectedAt} />
+    </g>
+  );
+});
