@@ -1,9 +1,8 @@
 /** Chooses how much detail a scene can afford. Text never shrinks, so detail gives way instead. */
 import type { Omission } from './graph/condense.ts';
-import type { Rect } from './layout/types.ts';
+import type { Size } from '../diagram/geometry.ts';
 import type { Labels } from './scene-edges.ts';
 
-type Size = Pick<Rect, 'width' | 'height'>;
 
 export interface Density {
   readonly labels: Labels;

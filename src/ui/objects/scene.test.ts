@@ -1,15 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { streamSeed, WordStream } from '../../base/hashing/random-stream.ts';
 import { testSize } from '../../base/testing/test-size.ts';
+import { overlaps, type Point, type Rect } from '../diagram/geometry.ts';
 import { faultHeight } from './cards/card-size.ts';
 import type { Folding } from './graph/fold.ts';
-import { NOTE_OVERHANG, type Point, type Rect } from './layout/types.ts';
+import { NOTE_OVERHANG } from './layout/types.ts';
 import type { Scene } from './scene.ts';
 import { objectOf, randomObjects } from './testing/random-objects.ts';
 import { sceneOf } from './testing/scene-of.ts';
-
-const overlap = (a: Rect, b: Rect): boolean =>
-  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
 const segment = (a: Point, b: Point): Rect => ({
   x: Math.min(a.x, b.x),
@@ -34,7 +32,7 @@ function defectsOf(scene: Scene): readonly string[] {
   const { cards, edges, layout } = scene;
   const obstacles = obstaclesOf(scene);
   const hits = (rect: Rect) =>
-    obstacles.filter((other) => other !== rect && overlap(rect, other)).map(({ id }) => id);
+    obstacles.filter((other) => other !== rect && overlaps(rect, other)).map(({ id }) => id);
   const isOutside = ({ x, y, width, height }: Rect) =>
     !(x >= 0 && y >= 0 && x + width <= layout.width && y + height <= layout.height);
   return [

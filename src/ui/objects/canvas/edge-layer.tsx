@@ -2,8 +2,10 @@
 import { useStore, ViewportPortal } from '@xyflow/react';
 import { memo } from 'react';
 import type { Relation } from '../../../kube/relations/relation.ts';
+import type { Point } from '../../diagram/geometry.ts';
+import { routeThrough } from '../../diagram/route.ts';
 import { StatusShape } from '../../kit/status-glyph.tsx';
-import type { Point, Route } from '../layout/types.ts';
+import type { Route } from '../layout/types.ts';
 import type { SceneEdge } from '../scene-edges.ts';
 import type { Scene } from '../scene.ts';
 import css from './edge.module.css';
@@ -15,24 +17,11 @@ const LABEL_LINE_HEIGHT = 13;
 /** Edges are culled in bands of this height, so that scrolling rarely renders the layer again. */
 const BAND = 400;
 
-const distance = (a: Point, b: Point): number => Math.abs(a.x - b.x) + Math.abs(a.y - b.y);
 const towards = (from: Point, to: Point, length: number): Point => ({
   x: from.x + Math.sign(to.x - from.x) * length,
   y: from.y + Math.sign(to.y - from.y) * length,
 });
 const at = ({ x, y }: Point): string => `${x} ${y}`;
-
-function roundedPath(points: readonly Point[]): string {
-  return points
-    .map((point, i) => {
-      const [before, after] = [points[i - 1], points[i + 1]];
-      if (before === undefined) return `M${at(point)}`;
-      if (after === undefined) return `L${at(point)}`;
-      const radius = Math.min(RADIUS, distance(before, point) / 2, distance(point, after) / 2);
-      return `L${at(towards(point, before, radius))}Q${at(point)} ${at(towards(point, after, radius))}`;
-    })
-    .join('');
-}
 
 function arrowHead(before: Point, tip: Point): string {
   const base = towards(tip, before, 7);
@@ -54,7 +43,7 @@ export function Arrow({ type, points, joinsAtEnd, hasHead = true, subject }: Arr
   const line = [...points.slice(0, -1), towards(tip, before, 5)];
   return (
     <g className={css.arrow} data-type={type} data-subject={subject}>
-      <path className={css.line} d={roundedPath(joinsAtEnd ? line.reverse() : line)} />
+      <path className={css.line} d={routeThrough(joinsAtEnd ? line.reverse() : line, RADIUS).pathTo(1)} />
       {type === 'owns' && <circle cx={start.x} cy={start.y} r={3.5} />}
       {hasHead && <path d={arrowHead(before, tip)} />}
     </g>

@@ -14,7 +14,7 @@ import { useSession } from '../../session/hooks.ts';
 import { useAppColours } from '../../widgets/objects/app-colour.ts';
 import { ObjectCard } from '../cards/object-card.tsx';
 import type { Folding } from '../graph/fold.ts';
-import type { Point, Rect } from '../layout/types.ts';
+import type { Point, Size } from '../../diagram/geometry.ts';
 import { type Emphasis, marksOf } from '../marks.ts';
 import type { Scene } from '../scene.ts';
 import { DIRECTIONS, firstCard, nextCard } from './camera.ts';
@@ -34,7 +34,7 @@ interface GraphCanvasProps {
   readonly emphasis: Emphasis;
   /** The keys to bring into view when they change, most important first. */
   readonly wanted: readonly string[];
-  readonly room: Pick<Rect, 'width' | 'height'>;
+  readonly room: Size;
   readonly baseZoom: number;
   readonly isCentred: boolean;
   readonly onFold: (lane: string, folding: Folding) => void;

@@ -1,6 +1,7 @@
 import { useStore } from '@xyflow/react';
 import type { PointerEvent } from 'react';
-import type { Layout, Point } from '../layout/types.ts';
+import type { Point } from '../../diagram/geometry.ts';
+import type { Layout } from '../layout/types.ts';
 import css from './canvas.module.css';
 
 interface ScrollbarProps {

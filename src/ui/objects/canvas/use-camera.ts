@@ -1,8 +1,10 @@
 import { useReactFlow, useStoreApi } from '@xyflow/react';
 import { useCallback, useEffect, useEffectEvent } from 'react';
+import { visibleRectOf } from '../../diagram/camera.ts';
+import { clamp, type Point, type Size } from '../../diagram/geometry.ts';
+import { revealMost } from '../../diagram/reveal.ts';
 import { useSession } from '../../session/hooks.ts';
-import type { Layout, Point, Rect } from '../layout/types.ts';
-import { revealMost } from './camera.ts';
+import type { Layout } from '../layout/types.ts';
 
 export const ZOOM_MIN = 0.4;
 export const ZOOM_MAX = 2;
@@ -17,7 +19,7 @@ interface Camera {
 /** The graph scrolls like a page. With `isCentred`, a graph that is smaller than the room is in its middle. */
 export function useCamera(
   layout: Layout,
-  room: Pick<Rect, 'width' | 'height'>,
+  room: Size,
   baseZoom: number,
   isCentred: boolean,
 ): Camera {
@@ -26,7 +28,7 @@ export function useCamera(
   const store = useStoreApi();
   const viewNow = useCallback(() => {
     const [x, y, zoom] = store.getState().transform;
-    return { x: -x / zoom, y: -y / zoom, width: room.width / zoom, height: room.height / zoom, zoom };
+    return { ...visibleRectOf({ x, y, zoom }, { width: room.width, height: room.height }), zoom };
   }, [store, room.width, room.height]);
   const move = useCallback(
     (corner: Partial<Point>, newZoom?: number) => {
@@ -35,7 +37,7 @@ export function useCamera(
       const offset = (wanted: number, size: number, roomSize: number) =>
         isCentred && size * zoom < roomSize
           ? Math.round((roomSize - size * zoom) / 2)
-          : -Math.round(Math.max(0, Math.min(wanted * zoom, size * zoom - roomSize)));
+          : -Math.round(clamp(wanted * zoom, 0, size * zoom - roomSize));
       const x = offset(corner.x ?? view.x, layout.width, room.width);
       void flow.setViewport({ x, y: offset(corner.y ?? view.y, layout.height, room.height), zoom });
     },
@@ -43,7 +45,7 @@ export function useCamera(
   );
   // The graph may have shrunk under the view.
   useEffect(() => move({}), [move]);
-  const zoomTo = useEffectEvent((zoom: number) => move({}, Math.min(ZOOM_MAX, Math.max(ZOOM_MIN, zoom))));
+  const zoomTo = useEffectEvent((zoom: number) => move({}, clamp(zoom, ZOOM_MIN, ZOOM_MAX)));
   useEffect(() => {
     zoomTo(baseZoom);
     return session.onView((command) => {

@@ -3,8 +3,9 @@
  * horizontal segments cross a column only where it is empty. Gap `n` is to the right of column `n`.
  */
 import { groupBy } from '../../../base/collections/group-by.ts';
+import type { Point } from '../../diagram/geometry.ts';
 import { type Connection, connect, type Port } from './ports.ts';
-import { COLUMN_COUNT, type Link, NOTE_OVERHANG, type Point, type Route, type Row } from './types.ts';
+import { COLUMN_COUNT, type Link, NOTE_OVERHANG, type Route, type Row } from './types.ts';
 
 const TRACK_SPACING = 8;
 const CLEARANCE = 3;

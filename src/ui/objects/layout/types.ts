@@ -1,3 +1,5 @@
+import type { Point, Rect } from '../../diagram/geometry.ts';
+
 /** Columns from left to right. One that holds no card takes no room. */
 export const COLUMN = { entry: 0, service: 1, pod: 2, replicaSet: 3, workload: 4, config: 5 } as const;
 export const COLUMN_COUNT = 6;
@@ -47,16 +49,6 @@ export interface Link {
   readonly fromOffset?: number;
   /** An optional label does not widen a gap. It is placed only on a straight edge that has room for it. */
   readonly label?: { readonly width: number; readonly at: 'from' | 'to'; readonly isOptional: boolean };
-}
-
-export interface Point {
-  readonly x: number;
-  readonly y: number;
-}
-
-export interface Rect extends Point {
-  readonly width: number;
-  readonly height: number;
 }
 
 export interface CardRect extends Rect {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { revealMost } from './camera.ts';
+import { revealMost } from './reveal.ts';
 
 const VIEW = { x: 0, y: 0, width: 400, height: 300 };
 const cardAt = (x: number) => ({ x, y: 10, width: 100, height: 50 });
