@@ -15,6 +15,12 @@ test('a node is guessed, the decision plays, and What if asks the scheduler agai
   await scene.getByRole('button', { name: 'I guess node-1' }).click();
   await expectAccessible(page, 'the scene');
 
+  // The guess outlasts a visit to Details.
+  await scene.getByRole('button', { name: 'Details' }).click();
+  await expect(scene).toHaveCount(0);
+  await page.getByRole('button', { name: 'Scene', exact: true }).click();
+  await expect(scene).toBeVisible();
+
   await goToStoryStep(page, 'scene.schedule.score');
   await page.getByRole('button', { name: 'Next step' }).click();
   await expect(scene).toHaveAttribute('data-motion', 'choose');

@@ -16,6 +16,7 @@ interface DecisionViewProps {
 
 export function DecisionView({ pod, loading }: DecisionViewProps) {
   const [showsDetails, setShowsDetails] = useState(false);
+  const [guess, setGuess] = useState({ pod, node: '' });
   const session = useSession();
   useEffect(() => session.onView((command) => command === 'leave' && setShowsDetails(false)), [session]);
   const isPhone = useIsPhone();
@@ -26,6 +27,13 @@ export function DecisionView({ pod, loading }: DecisionViewProps) {
   return showsDetails ? (
     <DecisionStory pod={pod} onScene={() => setShowsDetails(false)} />
   ) : (
-    <PodScene key={pod} pod={pod} loading={loading} onDetails={() => setShowsDetails(true)} />
+    <PodScene
+      key={pod}
+      pod={pod}
+      loading={loading}
+      guess={guess.pod === pod ? guess.node : ''}
+      onGuess={(node) => setGuess({ pod, node })}
+      onDetails={() => setShowsDetails(true)}
+    />
   );
 }

@@ -138,6 +138,7 @@ export class Playhead {
   play(): void {
     if (this.playing) return;
     this.#motion.stop();
+    this.#skipHold();
     this.isStepping = false;
     this.playing = true;
     this.#waitingStep = null;
@@ -226,6 +227,15 @@ export class Playhead {
     this.#lastStep = { fromUs, toUs: next, key: `${direction}${size}` };
     this.ambient = false;
     this.seek(next);
+  }
+
+  /** The caption of a held motion has been read while paused, so playing begins with the next motion. */
+  #skipHold(): void {
+    const next = this.#storySteps.findIndex(({ atUs }) => atUs > this.us);
+    const [held, coming] = [this.#storySteps[next - 1], this.#storySteps[next]];
+    if (this.mode === 'ratio' || held?.motionInSeconds === undefined || coming === undefined) return;
+    // The first step has nothing to play.
+    if (this.us >= held.standUs || next === 1) this.#move(coming.atUs);
   }
 
   /** Finishes an unfinished motion or plays the next one. Returns false if there is neither. */

@@ -1,7 +1,7 @@
 /** Everything that one frame of the scene is drawn from. */
 import type { Decision, ResourceAmounts } from '../../protocol/view-state.ts';
 import { ramp } from '../diagram/easing.ts';
-import type { Rect } from '../diagram/geometry.ts';
+import { bottomOf, lerp, type Rect } from '../diagram/geometry.ts';
 import type { Translate } from '../kit/i18n.ts';
 import type { AppColours } from '../widgets/objects/app-colour.ts';
 import { type NodePlace, nodePlacesOf, TRACK_WIDTH, trackOf } from './layout.ts';
@@ -9,6 +9,7 @@ import { largestOf, type SceneNode, type ScenePod, scenePodOf } from './model/cl
 import { relevanceTo } from './model/constraints.ts';
 import { type DecisionFrame, decisionFrameOf, WHAT_IF_SWITCH } from './model/decision-frame.ts';
 import { blockSlots, isCpuTheSubject, type NodeSlots, tileSlots } from './model/node-slots.ts';
+import { rawScoreOf } from './model/scores.ts';
 import type { Motion } from './story/motion.ts';
 import type { Timeline } from './timeline.ts';
 
@@ -30,6 +31,8 @@ export interface Frame {
   readonly showsCpu: boolean;
   /** The Pods fade out and in again while tiles become blocks. */
   readonly podOpacity: number;
+  /** Whether any Pod requests CPU or memory. */
+  readonly hasRequests: boolean;
   readonly deciding: DecisionFrame | undefined;
   readonly runtimeOf: (node: string) => string;
 }
@@ -66,6 +69,9 @@ export function frameOf({ nodes, alternative, ...input }: FrameInput): Frame | u
     // What if is about dragging the request, so there width always means CPU.
     showsCpu: hasBlocks || timeline.t('whatIf') > WHAT_IF_SWITCH,
     podOpacity: hasBlocks ? 1 : ramp(Math.abs(timeline.t('whatIf') - WHAT_IF_SWITCH), 0, 0.2),
+    hasRequests: [subject, ...nodes.flatMap(({ pods }) => pods)].some(
+      ({ requests }) => requests.milliCpu + requests.memoryInBytes > 0,
+    ),
     deciding,
   };
 }
@@ -76,11 +82,19 @@ export function trackIn({ showsCpu, largest }: Frame, node: PlacedNode): Rect {
   return { ...trackOf(node.box), width: TRACK_WIDTH * share };
 }
 
+/** In the scheduler's view, tiles also take the row below, unless it shows resources or a cached image. */
+function tileAreaIn({ deciding, hasRequests }: Frame, { box }: PlacedNode): Rect {
+  const track = trackOf(box);
+  const hasImage = deciding?.decision.nodes.some((node) => rawScoreOf(node, 'ImageLocality') > 0);
+  const grown = hasRequests || hasImage ? 0 : (deciding?.openness ?? 0);
+  return { ...track, height: lerp(track.height, bottomOf(box) - 12 - track.y, grown) };
+}
+
 /** `without` leaves out Pods, such as the victims of a preemption. */
 export function slotsIn(frame: Frame, node: PlacedNode, without: readonly string[] = []): NodeSlots {
   const { subject, showsCpu, largest, deciding, isRelevant } = frame;
   const pods = node.pods.filter(({ key }) => !without.includes(key));
-  if (!showsCpu) return tileSlots(trackOf(node.box), pods, subject.key, isRelevant);
+  if (!showsCpu) return tileSlots(tileAreaIn(frame, node), pods, subject.key, isRelevant);
   const { milliCpu } = deciding?.decision.asks ?? subject.requests;
   return blockSlots(trackOf(node.box), TRACK_WIDTH / largest.milliCpu, pods, { key: subject.key, milliCpu });
 }

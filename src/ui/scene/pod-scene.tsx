@@ -1,6 +1,6 @@
 /** The path of one Pod, from its creation to its start, as one continuous scene. */
 import { ChevronLeft, Table2 } from 'lucide-react';
-import { type ReactNode, useEffect, useLayoutEffect, useMemo, useState } from 'react';
+import { type ReactNode, useEffect, useLayoutEffect, useMemo } from 'react';
 import type { Size } from '../diagram/geometry.ts';
 import { Button } from '../kit/button.tsx';
 import { useText } from '../kit/i18n.ts';
@@ -63,18 +63,20 @@ function CornerButtons({ frame, hasMap, onDetails }: CornerProps) {
 interface PodSceneProps {
   /** The Pod's object key. */
   readonly pod: string;
+  /** The guessed node, or empty. The parent keeps it, so that it outlasts a visit to Details. */
+  readonly guess: string;
+  readonly onGuess: (node: string) => void;
   readonly onDetails: () => void;
   /** Set on the first page, where the Pod is sure to come and there is no map to return to. */
   readonly loading?: ReactNode;
 }
 
-export function PodScene({ pod, onDetails, loading }: PodSceneProps) {
+export function PodScene({ pod, guess, onGuess, onDetails, loading }: PodSceneProps) {
   const t = useText();
   const session = useSession();
   const story = useMemo(() => new PodStory(pod), [pod]);
   const { frame, whatIf, later, isGone } = useFrame(story, loading !== undefined);
   const { ref, size } = useSize<HTMLElement, Size>(NO_SIZE, sizeOf);
-  const [guess, setGuess] = useState('');
   const name = pod.split('/').at(-1) ?? pod;
   useSubjectColour(frame?.colour);
   useLayoutEffect(() => {
@@ -99,7 +101,7 @@ export function PodScene({ pod, onDetails, loading }: PodSceneProps) {
         ? (loading ?? <p className={css.empty}>{t('scene.empty', { name })}</p>)
         : size.width > 0 && (
             <SceneCanvas frame={frame} later={later} size={size}>
-              <GuessTargets frame={frame} guess={guess} onGuess={setGuess} />
+              <GuessTargets frame={frame} guess={guess} onGuess={onGuess} />
               {(frame.deciding?.whatIf ?? 0) > 0 && <WhatIfControls frame={frame} whatIf={whatIf} />}
             </SceneCanvas>
           )}

@@ -1,5 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { bottomOf } from '../diagram/geometry.ts';
 import { translatorFor } from '../kit/i18n.ts';
+import { slotsIn } from './frame.ts';
+import { PLACES } from './layout.ts';
+import { cameraAt } from './shots.ts';
 import type { MotionKind } from './story/motion.ts';
 import { SCENE_EXAMPLES, type SceneExample } from './testing/examples.ts';
 import { type PlayedScene, playScene, textsOf } from './testing/scene-harness.ts';
@@ -85,6 +89,7 @@ test('a preemption names its victim, and the Pod is then tried again', () => {
   expect(textsAfter(scene, 'preempt')).toEqual(
     expect.arrayContaining(['1 Pod preempted', 'priority 0; web has 1000']),
   );
+  expect(textsAfter(scene, 'choose')).toContain('Skipped: the nominated node-2 fits');
 });
 
 test('a controller counts the replicas that are left, and replaces a deleted one', () => {
@@ -93,6 +98,8 @@ test('a controller counts the replicas that are left, and replaces a deleted one
   expect(textsAfter(scene, 'reconcile')).toEqual(
     expect.arrayContaining(['ReplicaSet', 'found 2', 'missing 1', 'desired 3']),
   );
+  const { timeline } = scene.frameAt(scene.motions[1]?.untilUs ?? 0);
+  expect(cameraAt(timeline, undefined).y).toBeLessThan(PLACES.apiserver.y);
 });
 
 test('a replica comes from the controller, and its decision counts the replicas that are still being bound', () => {
@@ -113,4 +120,19 @@ test.each([
     ending: 'waits',
     concerns: ['pods/default/web'],
   });
+});
+
+test('a terminating replica says so, because the spread score does not count it', () => {
+  expect(textsAfter(play('replacement', 1_000_000), 'score')).toContain('Terminating');
+});
+
+test('tiles fill their card in the scheduler’s view', () => {
+  const { motions, frameAt } = play('selector', 1_000_000);
+  const frame = frameAt(motions.find(({ kind }) => kind === 'filter')?.untilUs ?? 0);
+  for (const node of frame.nodes)
+    expect(bottomOf(node.box) - bottomOf(slotsIn(frame, node).subject)).toBeLessThan(20);
+});
+
+test('the picture says that no node fits', () => {
+  expect(textsAfter(play('unschedulable', 1_000_000), 'unschedulable')).toContain('No node fits');
 });

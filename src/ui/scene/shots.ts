@@ -80,7 +80,7 @@ const ON_NODE = shot(intoNode, 0.38, ['node']);
 
 const SHOTS: Readonly<Record<MotionKind, Shot>> = {
   submit: shot(overview, 0.5, ['sender'], EVERYTHING),
-  reconcile: shot(framing(384, 474, 2.7), 0.34, ['controllers'], ['apiserver']),
+  reconcile: shot(framing(470, 408, 1.66), 0.34, ['controllers'], ['apiserver']),
   request: shot(framing(380, 380, 1.45), 0.45, ['apiserver'], ['sender']),
   admission: shot(framing(470, 324, 2.25), 0.18, ['apiserver']),
   store: shot(framing(488, 181, 2.25), 0.5, ['etcd'], ['apiserver']),

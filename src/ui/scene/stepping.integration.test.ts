@@ -60,6 +60,15 @@ test('Play gives a motion its own time, however short its events are', async () 
   expect((playhead.us - filter.atUs) / (filter.standUs - filter.atUs)).toBeCloseTo(0.5, 1);
 });
 
+test.each(['atUs', 'standUs'] as const)('Play moves at once from the first step’s %s', async (instant) => {
+  const { page, step } = await openAtFirstStep();
+  const { playhead } = page.session;
+  playhead.seek(step(0)[instant]);
+  playhead.play();
+  await page.wait(0.3);
+  expect(playhead.us).toBeGreaterThan(step(1).atUs);
+});
+
 test('closing the decision returns a Live cluster to now', async () => {
   const { session } = await runPod();
   const nowUs = Math.floor(session.playhead.us);

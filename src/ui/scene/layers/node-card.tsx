@@ -12,7 +12,7 @@ import { type Frame, type PlacedNode, slotsIn, trackIn } from '../frame.ts';
 import { partsYOf } from '../layout.ts';
 import type { Slot } from '../model/node-slots.ts';
 import { Box, Fade, Glyph, Icon, Label, mix } from '../shapes/basics.tsx';
-import { Block, Ghost, WELL } from '../shapes/block.tsx';
+import { Block, Ghost, TerminatingBlock, WELL } from '../shapes/block.tsx';
 import { Panel } from '../shapes/component.tsx';
 import { lightAt } from '../shots.ts';
 import { NodeEvidence } from './node-evidence.tsx';
@@ -52,6 +52,7 @@ function PodSlot({
     ease(timeline.t('request'), 0, 0.3) * (pods.some(isRelevant) ? 1 - (deciding?.openness ?? 0) : 1);
   const isSystem = pods.every((pod) => pod.isSystem);
   const name = isMixed ? t(isSystem ? 'scene.system' : 'scene.others') : app.name;
+  const suffix = pods.length > 1 ? ` ×${pods.length}` : '';
   const trouble = pods
     .map((pod) => objectStatus(pod.object))
     .find((one) => one?.glyph !== 'ready' && one?.glyph !== 'pending');
@@ -60,16 +61,12 @@ function PodSlot({
       <title>
         {pods.map((pod) => `${pod.object.metadata.name}: ${objectStatus(pod.object)?.word}`).join('\n')}
       </title>
-      {object.status?.phase !== 'Running' && pods.length === 1 ? (
+      {pods.every(({ isTerminating }) => isTerminating) ? (
+        <TerminatingBlock box={box} name={name} suffix={suffix} colour={colour} />
+      ) : object.status?.phase !== 'Running' && pods.length === 1 ? (
         <Ghost box={box} name={name} colour={colour} />
       ) : (
-        <Block
-          box={box}
-          name={name}
-          suffix={pods.length > 1 ? ` ×${pods.length}` : ''}
-          colour={colour}
-          muted={muted}
-        />
+        <Block box={box} name={name} suffix={suffix} colour={colour} muted={muted} />
       )}
       {trouble !== undefined && <Glyph status={trouble.glyph} x={rightOf(box) - 5} y={box.y + 3} size={17} />}
     </g>

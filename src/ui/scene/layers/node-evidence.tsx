@@ -7,6 +7,7 @@ import type { DecidedNode } from '../../narration/decision/checks.ts';
 import type { Frame, PlacedNode } from '../frame.ts';
 import { partsYOf } from '../layout.ts';
 import { labelKeysOf, podFactsOf, shortLabelKey } from '../model/constraints.ts';
+import { rawScoreOf } from '../model/scores.ts';
 import { Box, Label } from '../shapes/basics.tsx';
 import { ImageLayers } from '../shapes/image-layers.tsx';
 import { ThinTrack } from '../shapes/thin-track.tsx';
@@ -15,9 +16,6 @@ interface EvidenceProps {
   readonly frame: Frame;
   readonly node: PlacedNode;
 }
-
-const rawScoreOf = (node: DecidedNode | undefined, plugin: string): number =>
-  node?.scores.find((score) => score.plugin === plugin)?.raw ?? 0;
 
 /** True if the node passed VolumeBinding, and another did not. */
 function hasTheVolume({ deciding }: Frame, decided: DecidedNode | undefined): boolean {
@@ -77,11 +75,10 @@ function Resource({ frame, node, resource, x, width }: ResourceProps) {
 
 /** Thin tracks for the resources that the wide one does not show. Left out if no Pod requests anything. */
 function Resources(props: EvidenceProps) {
-  const { showsCpu, nodes, subject } = props.frame;
+  const { showsCpu, hasRequests } = props.frame;
   const { x } = props.node.box;
   if (showsCpu) return <Resource {...props} resource="memoryInBytes" x={x + 94} width={190} />;
-  const pods = [subject, ...nodes.flatMap((node) => node.pods)];
-  if (pods.every(({ requests }) => requests.milliCpu + requests.memoryInBytes === 0)) return null;
+  if (!hasRequests) return null;
   return (
     <>
       <Resource {...props} resource="milliCpu" x={x + 64} width={88} />

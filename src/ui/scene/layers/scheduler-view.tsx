@@ -1,11 +1,12 @@
 /** The scheduler opens in place: its outline grows around its cached view of the nodes. */
 import { ramp } from '../../diagram/easing.ts';
-import { bottomOf, lerp, point, rightOf } from '../../diagram/geometry.ts';
+import { bottomOf, lerp, point, rect, rightOf } from '../../diagram/geometry.ts';
 import { routeThrough } from '../../diagram/route.ts';
 import type { Frame } from '../frame.ts';
 import { PLACES, SCHEDULER_VIEW, WHAT_IF_ROW_HEIGHT } from '../layout.ts';
 import type { DecisionFrame } from '../model/decision-frame.ts';
-import { Fade, Glyph, Label, mix } from '../shapes/basics.tsx';
+import { Box, Fade, Glyph, Label, mix } from '../shapes/basics.tsx';
+import { FAILED } from '../shapes/block.tsx';
 import { Badge } from '../shapes/component.tsx';
 import { Tag } from '../shapes/record.tsx';
 
@@ -52,8 +53,8 @@ export function SchedulerResult({
   const right = rightOf(SCHEDULER_VIEW) - 30;
   const at =
     whatIf > 0
-      ? point(right - 120, SCHEDULER_VIEW.y - 36)
-      : point(PLACES.scheduler.x + 26, PLACES.scheduler.y - 24);
+      ? point(right - 138, SCHEDULER_VIEW.y - 42)
+      : point(PLACES.scheduler.x + 31, PLACES.scheduler.y - 54);
   return (
     <Fade opacity={ramp(openness, 0.85, 1)}>
       <Fade opacity={1 - ramp(whatIf, 0, 0.01)}>
@@ -66,9 +67,13 @@ export function SchedulerResult({
         />
       </Fade>
       <Fade opacity={pending}>
+        <Box box={rect(at.x - 22, at.y - 23, 178, 70)} radius={10} fill="var(--s1)" stroke={FAILED} />
         <Glyph status="pending" {...at} size={26} />
         <Label x={at.x + 22} y={at.y} size={26} weight={600} fill="var(--st-pending)">
           Pending
+        </Label>
+        <Label x={at.x + 22} y={at.y + 29} size={19} weight={600} fill={FAILED}>
+          {t('scene.noFit')}
         </Label>
       </Fade>
       {decision.chosen !== '' && (

@@ -13,11 +13,13 @@ import {
   rightOf,
 } from '../../diagram/geometry.ts';
 import { fitText, monoWidth } from '../../diagram/text-width.ts';
+import { shortName } from '../../widgets/objects/short-name.ts';
 import { type PlacedNode, slotsIn, trackIn } from '../frame.ts';
 import { RECORD_IN_QUEUE, SCHEDULER_VIEW, VERDICT_X } from '../layout.ts';
 import { type Rejection, rejectionOf } from '../model/rejection.ts';
 import { Box, Fade, Glyph, Icon, Label, mix } from '../shapes/basics.tsx';
 import { Block, clippedTo, FAILED, Ghost, WELL } from '../shapes/block.tsx';
+import { wentToNominatedNode } from '../story/motion.ts';
 import { victimsOn } from './node-card.tsx';
 import type { DecisionProps } from './scheduler-view.tsx';
 
@@ -132,7 +134,9 @@ function NodeVerdict({ frame, deciding, node }: NodeProps) {
     return (
       <Fade opacity={judged}>
         <Label x={VERDICT_X} y={y} size={20} fill="var(--t3)">
-          {t('scene.notChecked')}
+          {wentToNominatedNode(decision, frame.timeline.motions)
+            ? t('scene.skipped', { node: shortName(decision.chosen, 13) })
+            : t('scene.notChecked')}
         </Label>
       </Fade>
     );

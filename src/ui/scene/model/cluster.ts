@@ -16,6 +16,7 @@ export interface ScenePod {
   readonly app: App;
   readonly requests: ResourceAmounts;
   readonly isSystem: boolean;
+  readonly isTerminating: boolean;
 }
 
 export interface SceneNode {
@@ -34,6 +35,7 @@ export const scenePodOf = memoizeByIdentity((object: Pod): ScenePod => {
     app: appOf(object),
     requests: { milliCpu: requests.get('cpu') ?? 0, memoryInBytes: requests.get('memory') ?? 0 },
     isSystem: isSystemObject(object),
+    isTerminating: object.metadata.deletionTimestamp !== undefined,
   };
 });
 

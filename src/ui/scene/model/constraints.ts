@@ -42,9 +42,12 @@ export const hostPortsOf = ({ spec }: Pod): readonly number[] =>
 export function podFactsOf(subject: ScenePod, pods: readonly ScenePod[]): readonly string[] {
   const others = pods.filter(({ key }) => key !== subject.key);
   const neighbours = others.filter(({ app }) => app.namespace === subject.app.namespace);
-  const matches = podTermsOf(subject.object).flatMap(({ labelSelector }) => {
-    const { length } = neighbours.filter(({ object }) =>
-      matchesLabelSelector(labelSelector, object.metadata.labels),
+  const matches = podTermsOf(subject.object).flatMap((term) => {
+    const { labelSelector } = term;
+    // Topology spread does not count terminating Pods, but affinity does.
+    const { length } = neighbours.filter(
+      ({ object, isTerminating }) =>
+        !(isTerminating && 'maxSkew' in term) && matchesLabelSelector(labelSelector, object.metadata.labels),
     );
     return length === 0 ? [] : [`${length > 1 ? `${length} × ` : ''}${formatLabelSelector(labelSelector)}`];
   });

@@ -63,14 +63,14 @@ export function blockSlots(
 
 type Group = Omit<Slot, 'box'>;
 
-/** One tile for each Pod while they fit, then one for each app, and then the rest is counted. */
+/** One tile for each Pod while they fit, then one for each app's live or terminating Pods, and then the rest is counted. */
 function groupsOf(pods: readonly ScenePod[], isRelevant: (pod: ScenePod) => boolean): readonly Group[] {
   const own = pods.filter((pod) => !pod.isSystem || isRelevant(pod));
   const system = pods.filter((pod) => !own.includes(pod));
   const byApp = own.length + Math.min(1, system.length) > TILES_MAX;
   const groups = new Map<string, [ScenePod, ...ScenePod[]]>();
   for (const pod of [...own, ...system]) {
-    const id = system.includes(pod) ? 'system' : byApp ? pod.app.id : pod.key;
+    const id = system.includes(pod) ? 'system' : byApp ? `${pod.app.id} ${pod.isTerminating}` : pod.key;
     groups.set(id, [...(groups.get(id) ?? []), pod] as [ScenePod, ...ScenePod[]]);
   }
   const all = [...groups].map(([id, members]): Group => ({ id, pods: members, isMixed: id === 'system' }));

@@ -30,6 +30,9 @@ const DESCRIBED: ReadonlySet<string> = new Set([
 
 export const hasPluginText = (plugin: string): boolean => DESCRIBED.has(plugin);
 
+export const rawScoreOf = (node: DecidedNode | undefined, plugin: string): number =>
+  node?.scores.find((score) => score.plugin === plugin)?.raw ?? 0;
+
 function pointsOf({ scores }: DecidedNode, plugin: string): number {
   const score = scores.find((one) => one.plugin === plugin);
   return score === undefined ? 0 : score.normalized * score.weight;

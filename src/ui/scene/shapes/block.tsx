@@ -119,3 +119,38 @@ export function Ghost({
     </>
   );
 }
+
+const FRAYS = [0, 1, 2, 3, 4] as const;
+
+/** A Pod that is being deleted: faint, and dissolving at its right end. */
+export function TerminatingBlock({ box, name, suffix = '', colour }: Omit<BlockProps, 'muted'>) {
+  const fill = mix(WELL, colour, 0.24);
+  const hasWord = box.height >= 40 && box.width >= 96;
+  const nameBox = hasWord ? { ...box, y: centreOf(box).y - 22, height: 26 } : box;
+  return (
+    <>
+      <Box box={{ ...box, width: box.width * 0.76 }} radius={5} fill={fill} />
+      {FRAYS.map((i) => (
+        <Box
+          key={i}
+          box={{ ...box, x: box.x + box.width * (0.775 + i * 0.05), width: box.width * (0.036 - i * 0.007) }}
+          radius={0}
+          fill={fill}
+        />
+      ))}
+      <BlockName box={nameBox} name={name} suffix={suffix} fill={mix(colour, 'var(--t2)', 0.5)} />
+      {hasWord && (
+        <Label
+          x={centreOf(box).x}
+          y={centreOf(box).y + 11}
+          size={15}
+          weight={600}
+          anchor="middle"
+          fill="var(--st-terminating)"
+        >
+          Terminating
+        </Label>
+      )}
+    </>
+  );
+}

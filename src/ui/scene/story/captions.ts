@@ -7,7 +7,7 @@ import { milliCpuToCores } from '../../narration/decision/captions.ts';
 import { nodesInOrder, passesFilters } from '../../narration/decision/checks.ts';
 import { isCpuTheSubject } from '../model/node-slots.ts';
 import { decidingPluginOf, hasPluginText } from '../model/scores.ts';
-import { hasProblem, type Motion } from './motion.ts';
+import { hasProblem, type Motion, wentToNominatedNode } from './motion.ts';
 
 type Params = Readonly<Record<string, string | number>>;
 
@@ -89,7 +89,9 @@ function wordingOf(motion: Motion, motions: readonly Motion[]): Wording {
     case 'retry':
       return plain(`schedule.${motion.kind}`);
     case 'filter':
-      return filterWording(motion.decision);
+      return wentToNominatedNode(motion.decision, motions)
+        ? plain('schedule.filter.nominated', { node: motion.decision.chosen })
+        : filterWording(motion.decision);
     case 'score':
       return plain('schedule.score', { count: motion.decision.nodes.filter(passesFilters).length });
     case 'choose':

@@ -61,3 +61,8 @@ export type Motion<Kind extends MotionKind = MotionKind> = {
 }[Kind];
 
 export const hasProblem = ({ glyph }: PodRecord): boolean => glyph === 'warning' || glyph === 'failed';
+
+/** After a preemption, the scheduler tries the nominated node first, and checks no other if it fits. */
+export const wentToNominatedNode = (decision: Decision, motions: readonly Motion[]): boolean =>
+  decision.nodes.length === 1 &&
+  motions.some((one) => one.kind === 'preempt' && one.decision.preemption?.chosen?.node === decision.chosen);
