@@ -1,6 +1,6 @@
 /** Opens the scene for an example's Pod, in the built page. */
 import type { Page } from '@playwright/test';
-import type { SceneExample } from '../../src/ui/scene/testing/examples.ts';
+import { LATER_IN_US, type SceneExample } from '../../src/ui/scene/testing/examples.ts';
 import type { Session } from '../../src/ui/session/session.ts';
 import { performAndAdvance, waitForWorld } from './moments.ts';
 
@@ -15,13 +15,19 @@ const SETUP_IN_US = 30_000_000;
 const STORY_IN_US = 55_000_000;
 
 /** Leaves the playhead at the end of the first step. */
-export async function openScene(page: Page, { preset, setup, files, line }: SceneExample): Promise<void> {
+export async function openScene(
+  page: Page,
+  { preset, setup, files, line, fault, later }: SceneExample,
+): Promise<void> {
   await waitForWorld(page);
   await page.evaluate((name) => window.__orrery.changeWorld(name), preset);
   await page.waitForFunction((name) => window.__orrery.state.world === name, preset);
   await waitForWorld(page);
   await performAndAdvance(page, { kind: 'kubectl', session: 't1', line: setup, files }, SETUP_IN_US);
-  await performAndAdvance(page, { kind: 'kubectl', session: 't1', line, files }, STORY_IN_US);
+  if (fault !== undefined) await performAndAdvance(page, { kind: 'fault', fault }, 1000);
+  const spanInUs = later === undefined ? STORY_IN_US : LATER_IN_US;
+  await performAndAdvance(page, { kind: 'kubectl', session: 't1', line, files }, spanInUs);
+  if (later !== undefined) await performAndAdvance(page, later, STORY_IN_US);
   await page.evaluate(() => {
     const session = window.__orrery;
     const inside = session.trace.objectWrites

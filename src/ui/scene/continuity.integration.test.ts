@@ -83,7 +83,18 @@ test.each(SEEDS)('a random cluster is drawn without cuts or overlaps, seed %i', 
   }
 });
 
-test.each(['preemption', 'bad-image', 'deployment', 'replacement'])('the picture never cuts: %s', (name) => {
+test.each([
+  'preemption',
+  'bad-image',
+  'deployment',
+  'replacement',
+  'readiness',
+  'liveness',
+  'delete',
+  'delete-pending',
+  'stopped-scheduler',
+  'paused-kubelet',
+])('the picture never cuts: %s', (name) => {
   expectNoCuts(playScene(SCENE_EXAMPLES[name] as SceneExample));
 });
 

@@ -43,8 +43,10 @@ export interface FrameInput extends Pick<Frame, 'timeline' | 't' | 'colours' | '
 }
 
 function ownNodeNameOf(motions: readonly Motion[]): string | undefined {
-  const motion = motions.findLast((one) => one.kind === 'deliver' || one.kind === 'choose');
-  return motion?.kind === 'choose' ? motion.decision.chosen : motion?.node;
+  const motion = motions.findLast(
+    (one) => one.kind === 'store' || one.kind === 'bind' || one.kind === 'choose',
+  );
+  return motion?.kind === 'choose' ? motion.decision.chosen : motion?.record.node;
 }
 
 /** Undefined if the timeline is empty. */
@@ -67,8 +69,8 @@ export function frameOf({ nodes, alternative, ...input }: FrameInput): Frame | u
     ownNode: placed.find(({ name }) => name === ownName),
     largest: largestOf(nodes),
     // What if is about dragging the request, so there width always means CPU.
-    showsCpu: hasBlocks || timeline.t('whatIf') > WHAT_IF_SWITCH,
-    podOpacity: hasBlocks ? 1 : ramp(Math.abs(timeline.t('whatIf') - WHAT_IF_SWITCH), 0, 0.2),
+    showsCpu: hasBlocks || timeline.whatIf > WHAT_IF_SWITCH,
+    podOpacity: hasBlocks ? 1 : ramp(Math.abs(timeline.whatIf - WHAT_IF_SWITCH), 0, 0.2),
     hasRequests: [subject, ...nodes.flatMap(({ pods }) => pods)].some(
       ({ requests }) => requests.milliCpu + requests.memoryInBytes > 0,
     ),

@@ -3,6 +3,7 @@ import { ramp } from '../diagram/easing.ts';
 import { inflate, overlaps, type Rect } from '../diagram/geometry.ts';
 import type { Frame } from './frame.ts';
 import { ControlPlane, ControlPlaneArea, Gates } from './layers/control-plane.tsx';
+import { Faults } from './layers/faults.tsx';
 import { Funnel } from './layers/funnel.tsx';
 import { Messages } from './layers/messages.tsx';
 import { NodeCard, nodeOpennessOf } from './layers/node-card.tsx';
@@ -90,6 +91,7 @@ export function Picture({ frame, visible, later }: PictureProps) {
       <Gates frame={frame} nearness={nearness} />
       <TravellingRecord frame={frame} later={later} />
       <Messages frame={frame} />
+      <Faults frame={frame} />
     </g>
   );
 }

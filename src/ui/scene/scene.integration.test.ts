@@ -136,3 +136,78 @@ test('tiles fill their card in the scheduler’s view', () => {
 test('the picture says that no node fits', () => {
   expect(textsAfter(play('unschedulable', 1_000_000), 'unschedulable')).toContain('No node fits');
 });
+
+test.each([
+  [
+    'readiness',
+    'start status probe probe status summary whatIf',
+    'probe',
+    ['readinessProbe', 'failed', 'Running, not Ready'],
+    'web is Ready',
+    'done',
+  ],
+  [
+    'startup',
+    'start status probe probe status summary whatIf',
+    'probe',
+    ['startupProbe', 'failed 1 of 9'],
+    'The startup probe of web passes',
+    'done',
+  ],
+  [
+    'liveness',
+    'whatIf probe stop start status',
+    'probe',
+    ['livenessProbe', 'failed 3 of 3'],
+    'killed with SIGKILL',
+    'done',
+  ],
+  [
+    'delete',
+    'whatIf delete terminate stop remove',
+    'delete',
+    ['DELETE', 'deletionTimestamp', 'Terminating'],
+    'exits within its grace period',
+    'done',
+  ],
+  [
+    'delete-pending',
+    'unschedulable whatIf remove',
+    'remove',
+    ['DELETE', 'removed'],
+    'There is no grace period',
+    'done',
+  ],
+  [
+    'stopped-scheduler',
+    'store fault heal enqueue filter',
+    'fault',
+    ['Stopped'],
+    'kube-scheduler is stopped',
+    'done',
+  ],
+  [
+    'paused-kubelet',
+    'bind fault heal deliver sandbox',
+    'fault',
+    ['Paused'],
+    'The kubelet on node-2 catches up',
+    'done',
+  ],
+  ['cut-link', 'choose bind fault', 'fault', ['Link cut'], 'kubelet is cut off from kube-apiserver', 'waits'],
+] as const)(
+  'probes, deletion and faults are read from the trace: %s',
+  (name, kinds, kind, texts, caption, ending) => {
+    const scene = play(name);
+    expect(kindsOf(scene)).toContain(kinds);
+    expect(textsAfter(scene, kind)).toEqual(expect.arrayContaining([...texts]));
+    expect(captionsOf(scene)).toContain(caption);
+    expect(captionsOf(scene)).not.toMatch(/scene\.|[{}]/);
+    expect(scene.story.storySteps(scene.trace).at(-1)?.ending).toBe(ending);
+  },
+);
+
+test('a fault that the Pod does not depend on is not marked', () => {
+  const example = SCENE_EXAMPLES['readiness'] as SceneExample;
+  expect(kindsOf(playScene({ ...example, fault: { kind: 'stop', part: 'etcd-3' } }))).not.toContain('fault');
+});

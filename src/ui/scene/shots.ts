@@ -97,10 +97,20 @@ const SHOTS: Readonly<Record<MotionKind, Shot>> = {
   pull: ON_NODE,
   start: ON_NODE,
   status: shot(overview, 0.35, ['etcd'], ['apiserver', 'node']),
+  probe: ON_NODE,
+  stop: ON_NODE,
+  delete: shot(overview, 0.3, ['etcd'], EVERYTHING),
+  terminate: shot(towardsNode, 0.9, ['node'], ['etcd', 'apiserver']),
+  remove: shot(overview, 0.3, ['etcd'], EVERYTHING),
+  fault: shot(withNode, 0.6, [], EVERYTHING),
+  heal: shot(withNode, 0.6, [], EVERYTHING),
   stall: shot(withNode, 0.9, [], EVERYTHING),
   summary: shot(withNode, 0.12, ['apiserver'], ['sender', 'etcd', 'scheduler', 'node']),
   whatIf: shot(withSchedulerView(WHAT_IF_ROW_HEIGHT), 0.7, ['scheduler'], ['node', 'nodes']),
 };
+
+/** Whether a motion plays inside the Pod's opened node. */
+export const isOnNode = ({ kind }: Motion): boolean => SHOTS[kind] === ON_NODE;
 
 /** The previous and the current shot, and the progress of the current motion. */
 function shotsOf({ cues }: Timeline): readonly [Shot, Shot, number] {

@@ -1,5 +1,6 @@
 /** How far each motion has got at the playhead. Everything in a frame follows from this. */
 import { ease, ramp } from '../diagram/easing.ts';
+import { lerp } from '../diagram/geometry.ts';
 import type { Motion, MotionKind } from './story/motion.ts';
 import { lifeAround } from './story/pod-story.ts';
 
@@ -47,6 +48,19 @@ export class Timeline {
   /** The progress of the latest motion of a kind; 0 before the first. */
   t(...kinds: readonly MotionKind[]): number {
     return this.latest(...kinds)?.t ?? 0;
+  }
+
+  /** A level that starts at 0. Each motion with a target moves it there, between `from` and `to` of that motion. */
+  level(targetOf: (motion: Motion) => number | undefined, from: number, to: number): number {
+    return this.cues.reduce(
+      (level, { motion, t }) => lerp(level, targetOf(motion) ?? level, ease(t, from, to)),
+      0,
+    );
+  }
+
+  /** The progress of What if. It runs backwards when a restart or a deletion follows. */
+  get whatIf(): number {
+    return this.t('whatIf') * this.lasting(this.latest('whatIf'), [], 0.3);
   }
 
   /** 1 from a cue on, falling to 0 early in the first later motion that is not one of `through`. */

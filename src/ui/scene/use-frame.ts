@@ -18,7 +18,7 @@ interface SceneState {
   readonly whatIf: WhatIf;
   /** The Pod's record once the playhead is past the story. */
   readonly later: PodRecord | undefined;
-  /** The playhead is past the story, and the Pod has been deleted. */
+  /** The playhead is past the story, and the Pod has been deleted without a motion that shows it. */
   readonly isGone: boolean;
 }
 
@@ -43,7 +43,7 @@ export function useFrame(story: PodStory, isAlone: boolean): SceneState {
   const roster = useRoster();
   const reader = useMemo(() => new NodeReader(), []);
   const timeline = new Timeline(motions, us, isStill);
-  const whatIf = useWhatIf(timeline.latest('whatIf')?.motion);
+  const whatIf = useWhatIf(timeline.whatIf > 0 ? timeline.latest('whatIf')?.motion : undefined);
   const isRestoring = useSessionState((state) => state.isRestoring);
   const frame = isRestoring
     ? undefined
@@ -58,5 +58,6 @@ export function useFrame(story: PodStory, isAlone: boolean): SceneState {
       });
   const isPast = us > (timeline.motions.at(-1)?.untilUs ?? us);
   const pod = isPast ? (trace.objectAt(story.key, us)?.object as Pod | undefined) : undefined;
-  return { frame, whatIf, later: pod && podRecordOf(pod), isGone: isPast && pod === undefined };
+  const isGone = isPast && pod === undefined && timeline.latest('remove') === undefined;
+  return { frame, whatIf, later: pod && podRecordOf(pod), isGone };
 }

@@ -1,6 +1,6 @@
 /** The client and the components of the control plane. */
 import { IdCard, KeyRound, ListChecks, RefreshCw } from 'lucide-react';
-import { ease } from '../../diagram/easing.ts';
+import { ease, ramp } from '../../diagram/easing.ts';
 import { bottomOf, lerp, type Point, point, rect, rectAround, rightOf } from '../../diagram/geometry.ts';
 import { routeThrough } from '../../diagram/route.ts';
 import { fitText } from '../../diagram/text-width.ts';
@@ -179,8 +179,10 @@ function Scheduler({ frame: { timeline, deciding, t } }: { readonly frame: Frame
     'unschedulable',
     'retry',
     'stall',
+    'fault',
+    'heal',
   ]);
-  const isCovered = Math.max(isOccupied, ease(timeline.t('summary'), 0, 0.1));
+  const isCovered = Math.max(isOccupied, deciding?.whatIf ?? 0, timeline.during('summary', 0, 0.1));
   return (
     <Panel
       box={scheduler}
@@ -230,6 +232,13 @@ function commandLinesOf(line: string): readonly string[] {
 function Client({ frame: { timeline } }: { readonly frame: Frame }) {
   const part = timeline.latest('submit')?.motion.client ?? '';
   const name = senderOf(timeline.motions) === 'client' ? (part.split('/')[0] ?? part) : 'kubectl';
+  const deletion = timeline.cues.find(
+    ({ motion }) => (motion.kind === 'delete' || motion.kind === 'remove') && motion.line !== '',
+  );
+  // The command that deletes the Pod replaces the one that created it.
+  const swap = ramp(deletion?.t ?? 0, 0, 0.2);
+  const { motion: command } = (swap > 0.5 ? deletion : timeline.latest('submit')) ?? {};
+  const typed = senderOf(timeline.motions) === 'client' ? ease(timeline.t('request'), 0.64, 0.85) : 1;
   return (
     <Panel
       box={client}
@@ -237,8 +246,8 @@ function Client({ frame: { timeline } }: { readonly frame: Frame }) {
       title={fitText(name, client.width - 52, 20)}
       light={lightAt(timeline, 'client')}
     >
-      <Fade opacity={senderOf(timeline.motions) === 'client' ? ease(timeline.t('request'), 0.64, 0.85) : 1}>
-        {commandLinesOf(timeline.latest('submit')?.motion.line ?? '').map((text, i) => (
+      <Fade opacity={typed * Math.abs(2 * swap - 1)}>
+        {commandLinesOf(command !== undefined && 'line' in command ? command.line : '').map((text, i) => (
           <Label key={i} x={client.x + 14} y={client.y + 66 + i * 22} size={15} fill="var(--t2)" isMono>
             {text}
           </Label>

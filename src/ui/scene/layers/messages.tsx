@@ -1,10 +1,11 @@
-/** What travels after the Pod is stored: watch copies, the Binding and the status. */
+/** What travels after the Pod is stored: watch copies, the Binding, the status and the deletion. */
 import { ease, glide } from '../../diagram/easing.ts';
-import { lerp, lerpPoint, point } from '../../diagram/geometry.ts';
+import { lerp, lerpPoint, type Point, point, rightOf } from '../../diagram/geometry.ts';
 import { type Route, routeThrough } from '../../diagram/route.ts';
 import type { Frame, PlacedNode } from '../frame.ts';
 import {
   COLUMN_NODES_MAX,
+  ENTRANCE,
   HUB,
   PLACES,
   pointsToNode,
@@ -12,9 +13,10 @@ import {
   RECORD_IN_QUEUE,
   ROUTES,
 } from '../layout.ts';
-import { Fade } from '../shapes/basics.tsx';
+import { Fade, Glyph, Label } from '../shapes/basics.tsx';
 import { Badge, Trail } from '../shapes/component.tsx';
 import { foldedWidthOf, PodPaper, Tag } from '../shapes/record.tsx';
+import { hasProblem } from '../story/motion.ts';
 import { WINNER_TAG } from './funnel.tsx';
 import { colourOfStatus, NODE_FIELD, STAMPED_AT, STATUS_FIELD } from './write-path.tsx';
 
@@ -39,6 +41,7 @@ function HubStop({
   ) : null;
 }
 
+const TERMINATING = 'var(--st-terminating)';
 const QUEUED_SCALE = 0.82;
 const TAG_IN_QUEUE = point(670, 523);
 
@@ -62,6 +65,8 @@ function ToScheduler({ frame: { timeline, subject, colour, deciding } }: { reado
     'retry',
     'bind',
     'stall',
+    'fault',
+    'heal',
   ]);
   const isWaiting = isQueued * (1 - ease(timeline.t('bind'), 0.3, 0.5));
   return (
@@ -69,7 +74,12 @@ function ToScheduler({ frame: { timeline, subject, colour, deciding } }: { reado
       <Fade opacity={timeline.lasting(cue)}>
         <Trail route={ROUTES.enqueue} share={share} colour={colour} isWatch />
         <HubStop route={ROUTES.enqueue} share={share} colour={colour} />
-        <Badge at={point(HUB.x, 420)} number={3} text="watch" shown={ease(cue.t, 0.82, 0.96)} />
+        <Badge
+          at={point(HUB.x, 420)}
+          number={3}
+          text={cue.motion.isLate ? '' : 'watch'}
+          shown={ease(cue.t, 0.82, 0.96)}
+        />
       </Fade>
       <Fade opacity={Math.max(ease(cue.t, 0.02, 0.1) * isWaiting, deciding?.whatIf ?? 0)}>
         <PodPaper at={at} name={name} colour={colour} scale={lerp(1, QUEUED_SCALE, share)} isCopy />
@@ -99,7 +109,11 @@ function Binding({ frame: { timeline, nodes }, node }: { readonly frame: Frame; 
         <HubStop route={ROUTES.bind} share={share} colour="var(--now)" />
         <Badge at={point(HUB.x, 422)} number={5} text="Binding" shown={ease(t, 0.48, 0.58)} />
       </Fade>
-      <Fade opacity={t < STAMPED_AT ? ease(choose.t, 0.3, 0.45) * timeline.lasting(choose, ['bind']) : 0}>
+      <Fade
+        opacity={
+          t < STAMPED_AT ? ease(choose.t, 0.3, 0.45) * timeline.lasting(choose, ['bind', 'fault', 'heal']) : 0
+        }
+      >
         <Tag
           at={at}
           text={choose.motion.decision.chosen}
@@ -114,11 +128,13 @@ function Binding({ frame: { timeline, nodes }, node }: { readonly frame: Frame; 
 function ToKubelet({
   frame: { timeline, subject, colour },
   node,
+  kind,
 }: {
   readonly frame: Frame;
   readonly node: PlacedNode;
+  readonly kind: 'deliver' | 'terminate';
 }) {
-  const cue = timeline.latest('deliver');
+  const cue = timeline.latest(kind);
   if (cue === undefined) return null;
   const { name = '' } = subject.object.metadata;
   const route = routeThrough(pointsToNode(node));
@@ -130,10 +146,19 @@ function ToKubelet({
     <Fade opacity={timeline.lasting(cue, [], 0.3)}>
       <Trail route={route} share={share} colour={colour} isWatch />
       <HubStop route={route} share={share} colour={colour} />
-      <Badge at={point(HUB.x, 238)} number={6} text="watch" shown={ease(cue.t, 0.5, 0.6)} />
+      <Badge
+        at={point(HUB.x, 238)}
+        number={kind === 'deliver' ? 6 : 2}
+        text={cue.motion.isLate ? '' : 'watch'}
+        shown={ease(cue.t, 0.5, 0.6)}
+      />
       <Fade opacity={ease(cue.t, 0.08, 0.16)}>
         <PodPaper at={at} name={name} colour={colour} scale={0.86} isCopy />
-        <Tag at={point(at.x, at.y - 38)} text={node.name} scale={0.85} widthMax={116} />
+        {kind === 'deliver' ? (
+          <Tag at={point(at.x, at.y - 38)} text={node.name} scale={0.85} widthMax={116} />
+        ) : (
+          <Tag at={point(at.x - 30, at.y - 38)} text="deletionTimestamp" colour={TERMINATING} scale={0.8} />
+        )}
       </Fade>
     </Fade>
   );
@@ -144,6 +169,9 @@ function Status({ frame: { timeline, t }, node }: { readonly frame: Frame; reado
   if (cue === undefined) return null;
   const { record } = cue.motion;
   const colour = colourOfStatus(record);
+  const earlier = timeline.cues.filter((one) => one.motion.kind === 'status' && one !== cue);
+  const isRestart = timeline.latest('stop') !== undefined && !hasProblem(record);
+  const isNowReady = earlier.length > 0 && record.glyph === 'ready';
   const route = routeThrough(pointsToNode(node).toReversed());
   const share = viaHub(route, cue.t, 0.3, 0.8);
   return (
@@ -152,17 +180,68 @@ function Status({ frame: { timeline, t }, node }: { readonly frame: Frame; reado
       <HubStop route={route} share={share} colour={colour} />
       <Badge
         at={point(HUB.x, 238)}
-        number={8}
-        text={t('scene.trail.status')}
+        number={8 + earlier.length}
+        text={t(isRestart ? 'scene.trail.restarted' : 'scene.trail.status')}
         shown={ease(cue.t, 0.85, 0.95)}
       />
       <Fade opacity={cue.t < STAMPED_AT ? ease(cue.t, 0.24, 0.32) : 0}>
         <Tag
           at={lerpPoint(route.at(share), STATUS_FIELD, ease(cue.t, 0.78, STAMPED_AT))}
-          text={record.status}
+          text={isRestart ? 'restartCount' : isNowReady ? 'Ready' : record.status}
           colour={colour}
           scale={1.1}
         />
+      </Fade>
+    </Fade>
+  );
+}
+
+function pointsFrom(client: string, node: PlacedNode | undefined): readonly Point[] {
+  const etcd = ROUTES.store.at(1);
+  if (client.startsWith('kubelet/') && node !== undefined) return pointsToNode(node).toReversed();
+  if (client.startsWith('kube-scheduler')) return [ROUTES.bind.at(0), HUB, etcd];
+  return client.startsWith('kube-controller-manager')
+    ? [point(ENTRANCE.x, PLACES.controllers.y), ENTRANCE, HUB, etcd]
+    : [point(rightOf(PLACES.client), HUB.y), HUB, etcd];
+}
+
+/** The request that marks the record for deletion, or the one that removes it. */
+function Deletion({
+  frame: { timeline, ownNode, t },
+  kind,
+}: {
+  readonly frame: Frame;
+  readonly kind: 'delete' | 'remove';
+}) {
+  const cue = timeline.latest(kind);
+  if (cue === undefined) return null;
+  const { client, verb } = cue.motion;
+  const route = routeThrough(pointsFrom(client, ownNode));
+  const share = viaHub(route, cue.t, 0.34, 0.8);
+  const steps = timeline.cues.filter(({ motion }) => ['delete', 'terminate', 'remove'].includes(motion.kind));
+  return (
+    <Fade opacity={timeline.lasting(cue)}>
+      <Trail route={route} share={share} colour={TERMINATING} />
+      <HubStop route={route} share={share} colour={TERMINATING} />
+      <Badge
+        at={point(HUB.x, 238)}
+        number={steps.indexOf(cue) + 1}
+        text={verb}
+        shown={ease(cue.t, 0.85, 0.95)}
+      />
+      <Fade opacity={cue.t < STAMPED_AT ? ease(cue.t, 0.26, 0.34) : 0}>
+        <Tag
+          at={lerpPoint(route.at(share), STATUS_FIELD, ease(cue.t, 0.78, STAMPED_AT))}
+          text={verb}
+          colour={TERMINATING}
+          scale={1.1}
+        />
+      </Fade>
+      <Fade opacity={kind === 'remove' ? ease(cue.t, 0.92, 1) : 0}>
+        <Glyph status="terminating" x={RECORD_IN_ETCD.x - 46} y={RECORD_IN_ETCD.y} size={22} />
+        <Label x={RECORD_IN_ETCD.x - 28} y={RECORD_IN_ETCD.y} size={20} weight={600} fill={TERMINATING}>
+          {t('scene.removed')}
+        </Label>
       </Fade>
     </Fade>
   );
@@ -173,10 +252,13 @@ export function Messages({ frame }: { readonly frame: Frame }) {
   return (
     <>
       <ToScheduler frame={frame} />
+      <Deletion frame={frame} kind="delete" />
+      <Deletion frame={frame} kind="remove" />
       {node !== undefined && (
         <>
           <Binding frame={frame} node={node} />
-          <ToKubelet frame={frame} node={node} />
+          <ToKubelet frame={frame} node={node} kind="deliver" />
+          <ToKubelet frame={frame} node={node} kind="terminate" />
           <Status frame={frame} node={node} />
         </>
       )}

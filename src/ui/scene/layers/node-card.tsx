@@ -1,7 +1,7 @@
 /** A node: its Pods, its kubelet and its runtime. In the scheduler's view, its resources and labels instead. */
 import type { LucideIcon } from 'lucide-react';
 import { ease, ramp } from '../../diagram/easing.ts';
-import { bottomOf, clamp, lerpRect, type Rect, rect, rightOf } from '../../diagram/geometry.ts';
+import { bottomOf, clamp, lerp, lerpRect, type Rect, rect, rightOf } from '../../diagram/geometry.ts';
 import { fitText, textWidth } from '../../diagram/text-width.ts';
 import { iconOf } from '../../kit/part-icon.tsx';
 import { milliCpuToCores } from '../../narration/decision/captions.ts';
@@ -14,7 +14,7 @@ import type { Slot } from '../model/node-slots.ts';
 import { Box, Fade, Glyph, Icon, Label, mix } from '../shapes/basics.tsx';
 import { Block, Ghost, TerminatingBlock, WELL } from '../shapes/block.tsx';
 import { Panel } from '../shapes/component.tsx';
-import { lightAt } from '../shots.ts';
+import { isOnNode, lightAt } from '../shots.ts';
 import { NodeEvidence } from './node-evidence.tsx';
 
 const TICKS_MAX = 16;
@@ -25,10 +25,12 @@ interface NodeProps {
 }
 
 /** How far the Pod's own node is open, showing its sandbox. */
-export const nodeOpennessOf = ({ timeline }: Frame): number => {
-  const first = timeline.cues.find(({ motion }) => motion.kind === 'sandbox');
-  return ease(first?.t ?? 0, 0.15, 0.38) * timeline.lasting(first, ['pull', 'start'], 0.2);
-};
+export const nodeOpennessOf = ({ timeline }: Frame): number =>
+  timeline.cues.reduce(
+    (open, { motion, t }) =>
+      isOnNode(motion) ? lerp(open, 1, ease(t, 0.15, 0.38)) : open * (1 - ease(t, 0, 0.2)),
+    0,
+  );
 
 /** The keys of the Pods on a node that the scheduler preempts. */
 export function victimsOn({ deciding }: Frame, { name }: PlacedNode): readonly string[] {
@@ -159,7 +161,11 @@ function Parts({ frame, node }: NodeProps) {
   const selector = timeline.during('deliver', 0.1, 0.25);
   const [kubelet, runtime] = [kubeletBoxOf(node.box), runtimeBoxOf(node.box)];
   const y = partsYOf(node.box);
-  const isWorking = timeline.during('deliver', 0.85, 1, ['sandbox', 'pull', 'start', 'status']);
+  const isWorking = timeline.level(
+    (motion) => Number(isOnNode(motion) || ['deliver', 'terminate', 'status'].includes(motion.kind)),
+    0,
+    0.3,
+  );
   return (
     <>
       <Chip box={kubelet} icon={iconOf('kubelet')} text="kubelet" focus={isOwn ? isWorking : 0} />

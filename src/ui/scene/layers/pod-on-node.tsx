@@ -7,19 +7,24 @@ import { fitText, monoWidth } from '../../diagram/text-width.ts';
 import { type Frame, type PlacedNode, slotsIn } from '../frame.ts';
 import { partsYOf, trackOf } from '../layout.ts';
 import { Box, Fade, Glyph, Icon, Label, mix } from '../shapes/basics.tsx';
-import { Block, BlockName, FAILED, Ghost, WELL } from '../shapes/block.tsx';
+import { Block, BlockName, FAILED, Ghost, TerminatingBlock, WELL } from '../shapes/block.tsx';
 import { Badge, Trail } from '../shapes/component.tsx';
 import { ImageLayers } from '../shapes/image-layers.tsx';
-import { hasProblem } from '../story/motion.ts';
+import { isOnNode } from '../shots.ts';
+import { hasProblem, type Motion, type PodRecord } from '../story/motion.ts';
 import type { Cue, Timeline } from '../timeline.ts';
 import { kubeletBoxOf, nodeOpennessOf, runtimeBoxOf } from './node-card.tsx';
+import { Probes } from './probes.tsx';
+import { STAMPED_AT } from './write-path.tsx';
 
 const CRI = 'var(--w-cri)';
 const SANDBOX_WIDTH = 190;
+const UNREADY = ['pending', 'warning', 'failed'] as const;
 const CALLS = [
   { kind: 'sandbox', name: 'RunPodSandbox' },
   { kind: 'pull', name: 'PullImage' },
   { kind: 'start', name: 'StartContainer' },
+  { kind: 'stop', name: 'StopContainer' },
 ] as const;
 
 interface Props {
@@ -31,13 +36,22 @@ const line = (fromX: number, fromY: number, toX: number, toY: number) =>
   routeThrough([point(fromX, fromY), point(toX, toY)]);
 
 /** The share of a call's motion at which the call is made. The camera arrives during the first one. */
-const callAtOf = ({ motion }: Cue): number => (motion.kind === 'sandbox' ? 0.4 : 0.02);
+function callAtOf({ cues }: Timeline, cue: Cue): number {
+  const previous = cues[cues.indexOf(cue) - 1];
+  return previous !== undefined && isOnNode(previous.motion) ? 0.02 : 0.4;
+}
 
-/** The CRI calls so far. The current one is filled. */
+/** The motions since the node last opened. */
+function visitOf({ cues }: Timeline): readonly Cue[] {
+  const end = cues.findLastIndex(({ motion }) => isOnNode(motion)) + 1;
+  return cues.slice(cues.findLastIndex(({ motion }, i) => i < end && !isOnNode(motion)) + 1, end);
+}
+
+/** The CRI calls of this visit. The current one is filled. */
 function Calls({ timeline, box }: { readonly timeline: Timeline; readonly box: Rect }) {
   const made = CALLS.flatMap(({ kind, name }) => {
     const cue = timeline.latest(kind);
-    const first = timeline.cues.find(({ motion }) => motion.kind === kind);
+    const first = visitOf(timeline).find(({ motion }) => motion.kind === kind);
     return cue && first ? [{ name, cue, first, width: monoWidth(name, 10) + 32 }] : [];
   }).sort((a, b) => a.first.motion.fromUs - b.first.motion.fromUs);
   const y = bottomOf(box) + 17;
@@ -47,7 +61,7 @@ function Calls({ timeline, box }: { readonly timeline: Timeline; readonly box: R
     const ink = mix('var(--t2)', 'var(--pill-ink)', now);
     const { hasFailed } = cue.motion;
     return (
-      <Fade key={name} opacity={ease(first.t, callAtOf(first), callAtOf(first) + 0.14)}>
+      <Fade key={name} opacity={ease(first.t, callAtOf(timeline, first), callAtOf(timeline, first) + 0.14)}>
         <Box
           box={rect(x, y - 10, width, 20)}
           radius={10}
@@ -84,6 +98,9 @@ function handOver<Kind extends 'pull' | 'start'>(timeline: Timeline, kind: Kind)
     : { cue: current, opacity: ease(current.t, 0.1, 0.26) };
 }
 
+const isAfterStart = ({ kind }: Motion): number | undefined =>
+  kind === 'probe' || kind === 'stop' ? 1 : undefined;
+
 /** The image on the node's disk, and the registry that it comes from. */
 function Image({ frame: { timeline, colour, t }, node: { box } }: Props) {
   const pull = handOver(timeline, 'pull');
@@ -94,7 +111,7 @@ function Image({ frame: { timeline, colour, t }, node: { box } }: Props) {
   const hasFailed = pull?.cue.motion.hasFailed === true;
   const progress = pull?.cue.t ?? 1;
   return (
-    <Fade opacity={pull?.opacity ?? cached}>
+    <Fade opacity={(pull?.opacity ?? cached) * (1 - timeline.level(isAfterStart, 0, 0.1))}>
       <path d={`M${x} ${y}h34`} stroke="var(--line2)" strokeWidth={1.5} />
       <ImageLayers
         x={x + 34}
@@ -138,7 +155,10 @@ function Sandbox({ frame: { timeline, colour, t }, node, box }: Props & { readon
   if (sandbox === undefined) return null;
   const { ip, hasFailed } = sandbox.motion;
   const start = handOver(timeline, 'start');
-  const filled = start === undefined || start.cue.motion.hasFailed ? 0 : ease(start.cue.t, 0.5, 0.9);
+  const stop = timeline.after(start?.cue, 'stop');
+  const stopped = stop === undefined || stop.motion.hasFailed ? 0 : ease(stop.t, 0.66, 0.95);
+  const filled =
+    start === undefined || start.cue.motion.hasFailed ? 0 : ease(start.cue.t, 0.5, 0.9) * (1 - stopped);
   const container = rect(box.x + 49, box.y + 5, box.width - 54, box.height - 10);
   const note = rect(rightOf(node.box) - 216, node.box.y + 14, 164, 22);
   const stemX = clamp(note.x + 20, box.x + 12, rightOf(box) - 12);
@@ -209,7 +229,7 @@ function CallTrails({
   return timeline.cues
     .filter(({ motion }) => CALLS.some(({ kind }) => kind === motion.kind))
     .map((cue) => {
-      const at = callAtOf(cue);
+      const at = callAtOf(timeline, cue);
       return (
         <Fade key={cue.motion.fromUs} opacity={timeline.lasting(cue, [], 0.05)}>
           <Trail
@@ -240,32 +260,48 @@ export function PodOnNode({ frame, node }: Props) {
   const width = Math.max(SANDBOX_WIDTH, slot.width);
   const x = clamp(slot.x, track.x + 3, rightOf(track) - 3 - width);
   const box = lerpRect(slot, { ...slot, x, width }, open);
-  const status = timeline.latest('status');
-  const hasStarted = timeline.latest('start')?.motion.hasFailed === false;
-  const isBroken = status !== undefined && hasProblem(status.motion.record);
-  const running = hasStarted && !isBroken ? ease(status?.t ?? 0, 0.02, 0.2) : 0;
+  const hasStarted = timeline.cues.some(({ motion }) => motion.kind === 'start' && !motion.hasFailed);
+  const reported = (test: (record: PodRecord) => boolean) =>
+    timeline.level(
+      (motion) => (motion.kind === 'status' ? Number(test(motion.record)) : undefined),
+      0.02,
+      0.2,
+    );
+  const running = reported((record) => hasStarted && !hasProblem(record));
+  const stalled = timeline.level(({ kind }) => Number(kind === 'stall'), 0.5, 0.9);
+  const terminating = ease(timeline.t('delete'), STAMPED_AT, 1);
+  const present = 1 - ease(timeline.t('remove'), STAMPED_AT, 1);
+  const corner = { x: rightOf(box) - 5, y: box.y + 3, size: 20 };
+  const isFirstVisit = visitOf(timeline)[0]?.motion.kind === 'sandbox';
   // A Pod whose Binding fails goes back to the queue.
   const placing = timeline.latest('choose', 'deliver', 'retry');
   const isPlaced = placing !== undefined && placing.motion.kind !== 'retry';
   return (
-    <Fade opacity={isPlaced ? (1 - (deciding?.openness ?? 0)) * frame.podOpacity : 0}>
+    <Fade opacity={isPlaced ? (1 - (deciding?.openness ?? 0)) * frame.podOpacity * present : 0}>
       <g data-subject={subject.key}>
-        <Fade opacity={1 - running}>
-          <Ghost box={box} name={subject.app.name} colour={colour} />
+        <Fade opacity={1 - terminating}>
+          <Fade opacity={1 - running}>
+            <Ghost box={box} name={subject.app.name} colour={colour} />
+          </Fade>
+          <Fade opacity={running}>
+            <Block box={box} name={subject.app.name} colour={colour} />
+          </Fade>
+          <Fade opacity={1 - open}>
+            {UNREADY.map((glyph) => (
+              <Fade key={glyph} opacity={reported((record) => record.glyph === glyph)}>
+                <Glyph status={glyph} {...corner} />
+              </Fade>
+            ))}
+          </Fade>
         </Fade>
-        <Fade opacity={running}>
-          <Block box={box} name={subject.app.name} colour={colour} />
+        <Fade opacity={terminating}>
+          <TerminatingBlock box={box} name={subject.app.name} colour={colour} />
+          <Fade opacity={1 - open}>
+            <Glyph status="terminating" {...corner} />
+          </Fade>
         </Fade>
-        <Fade opacity={ease(timeline.t('stall'), 0.5, 0.9)}>
-          <Glyph status="warning" x={rightOf(box) - 5} y={box.y + 3} size={20} />
-        </Fade>
-        <Fade opacity={isBroken ? ease(status.t, 0.02, 0.2) : 0}>
-          <Glyph
-            status={status?.motion.record.glyph ?? 'failed'}
-            x={rightOf(box) - 5}
-            y={box.y + 3}
-            size={20}
-          />
+        <Fade opacity={stalled}>
+          <Glyph status="warning" {...corner} />
         </Fade>
       </g>
       <Fade opacity={ramp(open, 0.6, 1)}>
@@ -273,7 +309,13 @@ export function PodOnNode({ frame, node }: Props) {
         <Image frame={frame} node={node} />
         <CallTrails frame={frame} node={node} sandbox={box} />
         <Calls timeline={timeline} box={node.box} />
-        <Badge at={point(rightOf(node.box) - 28, node.box.y + 25)} number={7} shown={1} scale={0.6} />
+        <Probes frame={frame} node={node} sandbox={box} />
+        <Badge
+          at={point(rightOf(node.box) - 28, node.box.y + 25)}
+          number={7}
+          shown={Number(isFirstVisit)}
+          scale={0.6}
+        />
       </Fade>
     </Fade>
   );

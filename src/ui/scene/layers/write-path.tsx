@@ -68,31 +68,38 @@ function Ring({ at, t, colour }: { readonly at: Point; readonly t: number; reado
 export const colourOfStatus = ({ glyph }: PodRecord): string =>
   `var(--st-${glyph === 'stopped' ? 'failed' : glyph})`;
 
-function StatusField({ record }: { readonly record: PodRecord }) {
-  const x = hasProblem(record) ? -88 : 4;
-  const size = Math.min(17, (17 * (88 - x)) / textWidth(record.status, 17));
+function StatusField({ frame: { t }, record }: { readonly frame: Frame; readonly record: PodRecord }) {
+  if (record.glyph === 'terminating')
+    return (
+      <>
+        <Label x={-95} y={33} size={14} fill="var(--t2)" isMono>
+          deletionTimestamp
+        </Label>
+        <Tag at={point(77, 33)} text={t('scene.isSet')} colour={colourOfStatus(record)} scale={0.85} />
+      </>
+    );
+  const isUnready = record.status === 'Running' && record.glyph === 'pending';
+  const isWide = isUnready || hasProblem(record);
+  const text = isUnready ? t('scene.notReady') : record.status;
+  const x = isWide ? -88 : 4;
+  const size = Math.min(17, (17 * (88 - x)) / textWidth(text, 17));
   return (
     <>
-      {!hasProblem(record) && (
+      {!isWide && (
         <Label x={-95} y={33} size={14} fill="var(--t2)" isMono>
           phase
         </Label>
       )}
       <Glyph status={record.glyph} x={x} y={33} size={15} />
       <Label x={x + 13} y={33} size={size} weight={600} fill={colourOfStatus(record)}>
-        {record.status}
+        {text}
       </Label>
     </>
   );
 }
 
-function Fields({
-  frame: { timeline, colour },
-  record,
-}: {
-  readonly frame: Frame;
-  readonly record: PodRecord;
-}) {
+function Fields({ frame, record }: { readonly frame: Frame; readonly record: PodRecord }) {
+  const { timeline, colour } = frame;
   const [nodeAt, statusAt] = [point(42, 1), point(42, 33)];
   const isNew = timeline.lasting(timeline.latest('bind'), ['deliver']);
   return (
@@ -112,7 +119,7 @@ function Fields({
       ) : (
         <Tag at={nodeAt} text={record.node} colour={mix(colour, 'var(--now)', isNew)} widthMax={116} />
       )}
-      <StatusField record={record} />
+      <StatusField frame={frame} record={record} />
       <Ring at={nodeAt} t={timeline.t('bind')} colour="var(--now)" />
       <Ring at={statusAt} t={timeline.t('status')} colour={colourOfStatus(record)} />
     </>
@@ -231,7 +238,12 @@ export function TravellingRecord({
   return (
     <>
       {showsCpu && <RequestBlock frame={frame} />}
-      <Fade opacity={lerp(shown, opacityOf(lightAt(timeline, 'etcd')), filed)}>
+      <Fade
+        opacity={
+          lerp(shown, opacityOf(lightAt(timeline, 'etcd')), filed) *
+          (1 - ease(timeline.t('remove'), STAMPED_AT, 1))
+        }
+      >
         <PodPaper
           at={lerpPoint(travelling, RECORD_IN_ETCD, filed)}
           name={name}

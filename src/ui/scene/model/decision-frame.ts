@@ -55,8 +55,8 @@ export function decisionFrameOf(timeline: Timeline, alternative: Decision | null
   const whatIf = timeline.latest('whatIf');
   // After a decision without a node, the view is still open.
   const isOpen = timeline.cues.at(-2)?.motion.kind === 'unschedulable';
-  if (whatIf !== undefined && (isOpen || whatIf.t > 0.1))
-    return whatIfFrame(alternative ?? whatIf.motion.decision, whatIf.t, isOpen);
+  if (whatIf !== undefined && (isOpen || timeline.whatIf > 0.1))
+    return whatIfFrame(alternative ?? whatIf.motion.decision, timeline.whatIf, isOpen);
   const filter = timeline.latest('filter');
   const openness = timeline.during('filter', 0.04, LEAD_IN, DECIDING);
   if (filter === undefined || openness === 0) return undefined;

@@ -10,7 +10,7 @@ const NONE: SchedulerDetail['binding'] = [];
 /** What if shows the cluster as it was at the decision. So does the first step, for a playhead before it. */
 function instantOf(timeline: Timeline, us: number): number {
   const whatIf = timeline.latest('whatIf');
-  if (whatIf !== undefined && whatIf.t > WHAT_IF_SWITCH) return whatIf.motion.decision.startedAtUs;
+  if (whatIf !== undefined && timeline.whatIf > WHAT_IF_SWITCH) return whatIf.motion.decision.startedAtUs;
   return Math.max(us, timeline.motions[0]?.fromUs ?? us);
 }
 

@@ -7,7 +7,7 @@ import { milliCpuToCores } from '../../narration/decision/captions.ts';
 import { nodesInOrder, passesFilters } from '../../narration/decision/checks.ts';
 import { isCpuTheSubject } from '../model/node-slots.ts';
 import { decidingPluginOf, hasPluginText } from '../model/scores.ts';
-import { hasProblem, type Motion, wentToNominatedNode } from './motion.ts';
+import { type Blocker, follows, hasProblem, isFatal, type Motion, wentToNominatedNode } from './motion.ts';
 
 type Params = Readonly<Record<string, string | number>>;
 
@@ -63,9 +63,41 @@ function preemptWording({ preemption }: Decision): Wording {
   });
 }
 
-function statusWording({ record }: Motion<'status'>): Wording {
+function probeWording(motion: Motion<'probe'>): Wording {
+  const { probe, container, failures, failureThreshold } = motion;
+  const params = { container, failures, failureThreshold };
+  if (isFatal(motion)) return [`restart.${probe}`, 'restart.probe.why', params];
+  return plain(`run.${probe}.${failures === 0 ? 'passed' : 'failed'}`, params);
+}
+
+function stopWording(motion: Motion<'stop'>, motions: readonly Motion[]): Wording {
+  const { runtime, container, hasFailed, wasKilled } = motion;
+  const code = follows(motion, 'delete', motions) ? 'delete.stop' : 'restart.stop';
+  if (hasFailed) return [`${code}.failed`, 'run.retries', { runtime, container }];
+  return [code, wasKilled ? 'stop.killed' : 'stop.exited', { runtime, container }];
+}
+
+function removeWording(motion: Motion<'remove'>, motions: readonly Motion[]): Wording {
+  const params = { client: clientNameOf(motion.client) };
+  if (params.client === 'kubelet') return plain('delete.confirm');
+  return [
+    'delete.remove',
+    follows(motion, 'delete', motions) ? 'delete.remove.later' : 'delete.remove.why',
+    params,
+  ];
+}
+
+function faultParamsOf({ fault: { fault }, part }: Blocker): Params {
+  return { part: fault.kind === 'power-off' ? fault.machine : clientNameOf(part) };
+}
+
+function statusWording(motion: Motion<'status'>, motions: readonly Motion[]): Wording {
+  const { record } = motion;
   const params = { status: record.status };
+  if (follows(motion, 'stop', motions))
+    return hasProblem(record) ? ['restart.problem', 'run.problem.why', params] : plain('restart.status');
   if (hasProblem(record)) return plain('run.problem', params);
+  if (follows(motion, 'status', motions)) return plain('run.ready');
   return ['run.status', record.glyph === 'ready' ? 'run.status.why' : 'run.status.notReady', params];
 }
 
@@ -86,8 +118,9 @@ function wordingOf(motion: Motion, motions: readonly Motion[]): Wording {
     case 'store':
       return plain(motion.record.node === '' ? 'submit.store' : 'submit.storeBound');
     case 'enqueue':
+      return plain(motion.isLate ? 'schedule.late' : 'schedule.enqueue');
     case 'retry':
-      return plain(`schedule.${motion.kind}`);
+      return plain('schedule.retry');
     case 'filter':
       return wentToNominatedNode(motion.decision, motions)
         ? plain('schedule.filter.nominated', { node: motion.decision.chosen })
@@ -103,18 +136,36 @@ function wordingOf(motion: Motion, motions: readonly Motion[]): Wording {
     case 'bind':
       return plain('schedule.bind');
     case 'deliver':
-      return plain('run.deliver');
+      return plain(motion.isLate ? 'run.late' : 'run.deliver');
     case 'sandbox':
       return outcome('run.sandbox', motion.hasFailed, { runtime: motion.runtime });
     case 'pull':
       return outcome('run.pull', motion.hasFailed, { runtime: motion.runtime, image: motion.image });
     case 'start':
-      return outcome('run.start', motion.hasFailed, { runtime: motion.runtime, container: motion.container });
+      return outcome(follows(motion, 'stop', motions) ? 'restart.start' : 'run.start', motion.hasFailed, {
+        runtime: motion.runtime,
+        container: motion.container,
+      });
     case 'status':
-      return statusWording(motion);
+      return statusWording(motion, motions);
+    case 'probe':
+      return probeWording(motion);
+    case 'stop':
+      return stopWording(motion, motions);
+    case 'delete':
+      return plain('delete.request', { client: clientNameOf(motion.client), seconds: motion.graceInSeconds });
+    case 'terminate':
+      return [motion.isLate ? 'delete.terminate.late' : 'delete.terminate', 'delete.terminate.why'];
+    case 'remove':
+      return removeWording(motion, motions);
+    case 'fault':
+      return [`wait.${motion.fault.fault.kind}`, `wait.${motion.component}`, faultParamsOf(motion)];
+    case 'heal':
+      return plain('wait.over', faultParamsOf(motion));
     case 'stall':
+      return plain('wait.stall');
     case 'summary':
-      return plain(`run.${motion.kind}`);
+      return plain('run.summary');
     case 'whatIf':
       return plain('whatIf.ask');
   }

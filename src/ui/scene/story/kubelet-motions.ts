@@ -1,11 +1,13 @@
 /** The motions from the kubelet's watch event to the status that says how the start went. */
 import type { HopEvent } from '../../../protocol/trace.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
+import { arrivalAt } from './arrival.ts';
 import { hasProblem, type Motion } from './motion.ts';
-import { type PodLife, requestBehind } from './pod-lives.ts';
+import { nodeOf, type PodLife, type PodWrite, requestBehind } from './pod-lives.ts';
 import { podRecordOf } from './pod-record.ts';
 
 const CALLS: ReadonlySet<string> = new Set(['RunPodSandbox', 'PullImage', 'StartContainer']);
+const SIGKILL_EXIT_CODE = 137;
 
 function callMotion({ writes }: PodLife, call: HopEvent, answer: HopEvent): Motion {
   const facts = {
@@ -21,6 +23,12 @@ function callMotion({ writes }: PodLife, call: HopEvent, answer: HopEvent): Moti
   }
   const container = call.label.split('/').at(-1) ?? '';
   if (call.verb === 'StartContainer') return { kind: 'start', ...facts, container };
+  if (call.verb === 'StopContainer') {
+    const { status } = writes.find(({ event }) => event.atUs > answer.atUs)?.pod ?? {};
+    const { state, lastState } = status?.containerStatuses?.find(({ name }) => name === container) ?? {};
+    const wasKilled = (state?.terminated ?? lastState?.terminated)?.exitCode === SIGKILL_EXIT_CODE;
+    return { kind: 'stop', ...facts, container, wasKilled };
+  }
   const { containers, initContainers = [] } = writes[0].pod.spec;
   const image = [...initContainers, ...containers].find(({ name }) => name === container)?.image ?? '';
   return { kind: 'pull', ...facts, image };
@@ -36,23 +44,44 @@ export function firstCallsOf({ hops }: PodLife): readonly HopEvent[] {
   );
 }
 
+/** Empty until the runtime has answered. */
+export function callMotions(trace: TraceWindow, life: PodLife, call: HopEvent): readonly Motion[] {
+  const answer = trace.answerOf(call.id);
+  return answer === undefined ? [] : [callMotion(life, call, answer)];
+}
+
+/** The first StopContainer among `hops`. */
+export function stopMotions(trace: TraceWindow, life: PodLife, hops: readonly HopEvent[]): readonly Motion[] {
+  const call = hops.find(({ verb }) => verb === 'StopContainer');
+  return call === undefined ? [] : callMotions(trace, life, call);
+}
+
+/** Empty unless the Pod's kubelet made the write. */
+export function statusMotions(
+  trace: TraceWindow,
+  life: PodLife,
+  write: PodWrite | undefined,
+): readonly Motion[] {
+  const report = write && requestBehind(trace, write.event);
+  if (write === undefined || report?.from !== `kubelet/${nodeOf(life)}`) return [];
+  const span = { fromUs: report.atUs, untilUs: write.event.atUs, event: report.id };
+  return [{ kind: 'status', ...span, record: podRecordOf(write.pod) }];
+}
+
 export function kubeletMotions(trace: TraceWindow, life: PodLife): readonly Motion[] {
-  const delivery = life.hops.find(({ role, to }) => role === 'event' && to.startsWith('kubelet/'));
-  if (delivery === undefined) return [];
-  const node = delivery.to.slice('kubelet/'.length);
-  const motions: Motion[] = [
-    { kind: 'deliver', fromUs: delivery.atUs, untilUs: delivery.dueAtUs, event: delivery.id, node },
-  ];
+  const node = nodeOf(life);
+  const kubelet = `kubelet/${node}`;
+  const reaction = life.hops.find(({ from }) => from === kubelet);
+  const arrival = arrivalAt(trace, kubelet, life.hops, reaction);
+  if (arrival === undefined) return [];
   const result = life.writes.find(
     ({ pod }) => pod.status?.phase !== 'Pending' || hasProblem(podRecordOf(pod)),
   );
   const report = result && requestBehind(trace, result.event);
-  for (const call of firstCallsOf(life)) {
-    const answer = trace.answerOf(call.id);
-    if (answer !== undefined && call.atUs < (report?.atUs ?? Number.POSITIVE_INFINITY))
-      motions.push(callMotion(life, call, answer));
-  }
-  if (result === undefined || report?.from !== delivery.to) return motions;
-  const span = { fromUs: report.atUs, untilUs: result.event.atUs, event: report.id };
-  return [...motions, { kind: 'status', ...span, record: podRecordOf(result.pod) }];
+  const calls = firstCallsOf(life).filter(({ atUs }) => atUs < (report?.atUs ?? Number.POSITIVE_INFINITY));
+  return [
+    { kind: 'deliver', ...arrival, node },
+    ...calls.flatMap((call) => callMotions(trace, life, call)),
+    ...statusMotions(trace, life, result),
+  ];
 }

@@ -1,7 +1,8 @@
 /** The library of motions. Each kind shows one kind of trace event, and carries the facts that it draws. */
 import type { Pod } from '../../../kube/types/pod.ts';
+import type { ActiveFault } from '../../../protocol/fault.ts';
 import type { EventId, PartId } from '../../../protocol/ids.ts';
-import type { Decision, Status } from '../../../protocol/view-state.ts';
+import type { Decision, ProbeRow, Status } from '../../../protocol/view-state.ts';
 
 /** The fields of a Pod's API object that its record shows. */
 export interface PodRecord {
@@ -17,6 +18,28 @@ export interface Attempt {
   readonly decision: Decision;
 }
 
+/** A component that a Pod needs on its path. */
+export type Dependency = 'scheduler' | 'kubelet' | 'runtime' | 'apiserver' | 'etcd';
+
+/** A fault that takes out a component, or cuts it off from kube-apiserver. */
+export interface Blocker {
+  readonly fault: ActiveFault;
+  readonly component: Dependency;
+  readonly part: PartId;
+}
+
+/** `isLate`: a fault held up the watch event until the component had recovered. */
+export interface Arrival {
+  readonly isLate: boolean;
+}
+
+/** `line` is the command that led to the request, or empty. */
+interface Deletion {
+  readonly client: PartId;
+  readonly verb: string;
+  readonly line: string;
+}
+
 interface MotionFacts {
   /** The Pod at the client that is about to create it. `line` is the command that led to it, or empty. */
   readonly submit: { readonly client: PartId; readonly pod: Pod; readonly line: string };
@@ -26,7 +49,7 @@ interface MotionFacts {
   readonly admission: object;
   readonly store: { readonly record: PodRecord };
   /** A watch event puts the Pod into the scheduler's queue. */
-  readonly enqueue: object;
+  readonly enqueue: Arrival;
   /** The scheduler takes an unschedulable Pod from its queue again. */
   readonly retry: object;
   readonly filter: Attempt;
@@ -36,11 +59,33 @@ interface MotionFacts {
   readonly unschedulable: Attempt;
   readonly bind: { readonly record: PodRecord };
   /** A watch event reaches the kubelet. */
-  readonly deliver: { readonly node: string };
+  readonly deliver: Arrival & { readonly node: string };
   readonly sandbox: { readonly runtime: string; readonly ip: string; readonly hasFailed: boolean };
   readonly pull: { readonly runtime: string; readonly image: string; readonly hasFailed: boolean };
   readonly start: { readonly runtime: string; readonly container: string; readonly hasFailed: boolean };
   readonly status: { readonly record: PodRecord };
+  /** `failures` counts those in a row, and is 0 if the probe has passed. */
+  readonly probe: {
+    readonly container: string;
+    readonly probe: ProbeRow['kind'];
+    readonly failures: number;
+    readonly failureThreshold: number;
+  };
+  /** `wasKilled`: the process outlasted its grace period. */
+  readonly stop: {
+    readonly runtime: string;
+    readonly container: string;
+    readonly hasFailed: boolean;
+    readonly wasKilled: boolean;
+  };
+  /** A request sets the record's deletionTimestamp. */
+  readonly delete: Deletion & { readonly record: PodRecord; readonly graceInSeconds: number };
+  /** The kubelet learns of the deletionTimestamp. */
+  readonly terminate: Arrival;
+  /** A request removes the record from etcd. */
+  readonly remove: Deletion;
+  readonly fault: Blocker;
+  readonly heal: Blocker;
   /** Nothing more has happened for a long time. */
   readonly stall: object;
   readonly summary: object;
@@ -66,3 +111,11 @@ export const hasProblem = ({ glyph }: PodRecord): boolean => glyph === 'warning'
 export const wentToNominatedNode = (decision: Decision, motions: readonly Motion[]): boolean =>
   decision.nodes.length === 1 &&
   motions.some((one) => one.kind === 'preempt' && one.decision.preemption?.chosen?.node === decision.chosen);
+
+/** A startup or liveness probe that reaches its threshold ends the container. */
+export const isFatal = ({ probe, failures, failureThreshold }: Motion<'probe'>): boolean =>
+  probe !== 'readiness' && failures >= failureThreshold;
+
+/** Whether a motion of `kind` comes before this one. */
+export const follows = (motion: Motion, kind: MotionKind, motions: readonly Motion[]): boolean =>
+  motions.some((one) => one.kind === kind && one.fromUs < motion.fromUs);

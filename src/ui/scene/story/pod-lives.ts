@@ -1,5 +1,6 @@
 /** Collects the trace events of each Pod that has had a name. */
 import type { Pod } from '../../../kube/types/pod.ts';
+import type { EventId } from '../../../protocol/ids.ts';
 import type { HopEvent, ObjectEvent } from '../../../protocol/trace.ts';
 import { type SchedulingCycle, schedulingCyclesOf } from '../../narration/decision/cycles.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
@@ -14,16 +15,17 @@ export interface PodLife {
   readonly writes: readonly [PodWrite, ...PodWrite[]];
   readonly hops: readonly HopEvent[];
   readonly cycles: readonly SchedulingCycle[];
+  readonly removal: ObjectEvent | undefined;
   /** When the Pod was deleted, or else the end of the computed time. */
   readonly untilUs: number;
 }
 
 function writesByLife(trace: TraceWindow, key: string, events: readonly ObjectEvent[]) {
-  const lives: { writes: [PodWrite, ...PodWrite[]]; deletedAtUs?: number }[] = [];
+  const lives: { writes: [PodWrite, ...PodWrite[]]; removal?: ObjectEvent }[] = [];
   for (const event of events) {
     const pod = trace.objectAt(key, event.atUs)?.object as Pod | undefined;
     const life = lives.at(-1);
-    if (event.verb === 'DELETED' && life !== undefined) life.deletedAtUs = event.atUs;
+    if (event.verb === 'DELETED' && life !== undefined) life.removal = event;
     else if (pod !== undefined && event.verb === 'ADDED') lives.push({ writes: [{ event, pod }] });
     else if (pod !== undefined) life?.writes.push({ event, pod });
   }
@@ -38,7 +40,8 @@ export function podLivesOf(trace: TraceWindow, key: string): readonly PodLife[] 
   const hops = trace.hops.filter(({ subject }) => subject === key);
   const cycles = schedulingCyclesOf(trace, key);
   let fromUs = -1;
-  return writesByLife(trace, key, events).map(({ writes, deletedAtUs = trace.frontierUs }) => {
+  return writesByLife(trace, key, events).map(({ writes, removal }) => {
+    const deletedAtUs = removal?.atUs ?? trace.frontierUs;
     // Another API server may report a Pod before its own records the write, so a life starts where the last ended.
     const startUs = fromUs;
     const isWithin = (us: number) => us > startUs && us <= deletedAtUs;
@@ -47,6 +50,7 @@ export function podLivesOf(trace: TraceWindow, key: string): readonly PodLife[] 
       writes,
       hops: hops.filter(({ atUs }) => isWithin(atUs)),
       cycles: cycles.filter(({ decision }) => isWithin(decision.startedAtUs)),
+      removal,
       untilUs: deletedAtUs,
     };
   });
@@ -64,3 +68,12 @@ export function requestBehind(trace: TraceWindow, { atUs, part, cause }: ObjectE
       return trace.hopById(Number(event.subject.replace('req ', '')));
   return undefined;
 }
+
+/** The command line that led to an event, or empty. */
+export function commandBehind(trace: TraceWindow, id: EventId): string {
+  const root = trace.causesOf(id).at(-1);
+  return root?.kind === 'note' ? String(root.params['line'] ?? '') : '';
+}
+
+/** Empty if the Pod was never bound. */
+export const nodeOf = ({ writes }: PodLife): string => writes.at(-1)?.pod.spec.nodeName ?? '';

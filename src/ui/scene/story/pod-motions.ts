@@ -1,9 +1,12 @@
 /** Reads the path of a Pod from the trace, as a list of motions. */
 import type { TraceWindow } from '../../trace/trace-window.ts';
+import { deletionMotions } from './deletion-motions.ts';
+import { withFaults } from './fault-motions.ts';
 import { firstCallsOf, kubeletMotions } from './kubelet-motions.ts';
 import { hasProblem, type Motion } from './motion.ts';
-import { type PodLife, podLivesOf, requestBehind } from './pod-lives.ts';
+import { commandBehind, type PodLife, podLivesOf, requestBehind } from './pod-lives.ts';
 import { podRecordOf } from './pod-record.ts';
+import { probeMotions, waitsForProbes } from './probe-motions.ts';
 import { reconcileMotions } from './reconcile-motion.ts';
 import { schedulingMotions } from './scheduling-motions.ts';
 
@@ -21,8 +24,7 @@ function creationMotions(trace: TraceWindow, { writes: [{ event, pod }] }: PodLi
   const write = trace
     .eventsBetween(dueAtUs, event.atUs)
     .find((one) => one.kind === 'hop' && one.verb === 'Txn' && trace.eventById(one.cause)?.cause === id);
-  const root = trace.causesOf(id).at(-1);
-  const line = root?.kind === 'note' ? String(root.params['line'] ?? '') : '';
+  const line = commandBehind(trace, id);
   const admittedAtUs = write?.atUs ?? Math.floor((dueAtUs + event.atUs) / 2);
   return [
     { kind: 'submit', fromUs: atUs, untilUs: atUs, event: id, client, pod, line },
@@ -41,7 +43,7 @@ function closingMotions(trace: TraceWindow, life: PodLife, motions: readonly Mot
   const whatIfAfter = (us: number): readonly Motion[] =>
     attempt === undefined ? [] : [{ ...attempt, kind: 'whatIf', ...after(us) }];
   if (last.kind === 'unschedulable') return whatIfAfter(last.untilUs);
-  if (last.kind === 'status')
+  if (last.kind === 'status' && !(last.record.glyph === 'pending' && waitsForProbes(life)))
     return hasProblem(last.record)
       ? []
       : [{ kind: 'summary', ...after(last.untilUs) }, ...whatIfAfter(last.untilUs + CLOSING_IN_US)];
@@ -49,13 +51,37 @@ function closingMotions(trace: TraceWindow, life: PodLife, motions: readonly Mot
   return isBusy ? [] : [{ kind: 'stall', ...after(last.untilUs + STALLED_AFTER_IN_US) }];
 }
 
+/** A later episode cuts short the one before it. */
+const followedBy = (motions: readonly Motion[], episode: readonly Motion[]): readonly Motion[] => [
+  ...motions.filter(({ untilUs }) => untilUs <= (episode[0]?.fromUs ?? untilUs)),
+  ...episode,
+];
+
+/** A restart or a deletion that does not finish, because of a finalizer for example, ends in a stall. */
+function orStalled(episode: readonly Motion[]): readonly Motion[] {
+  const last = episode.at(-1);
+  if (last?.kind !== 'stop' && last?.kind !== 'delete') return episode;
+  const us = last.untilUs + STALLED_AFTER_IN_US;
+  return [...episode, { kind: 'stall', fromUs: us, untilUs: us + CLOSING_IN_US, event: last.event }];
+}
+
 function lifeMotions(trace: TraceWindow, life: PodLife): readonly Motion[] {
   const creation = creationMotions(trace, life);
   if (creation.length === 0) return [];
-  const motions = [...creation, ...schedulingMotions(life), ...kubeletMotions(trace, life)];
-  return [...motions, ...closingMotions(trace, life, motions)].filter(
-    ({ untilUs }) => untilUs <= life.untilUs,
+  const { readiness, restart } = probeMotions(trace, life);
+  const start = kubeletMotions(trace, life);
+  // If the probes pass at once, the first status already says Ready.
+  const probing = readiness.filter(
+    ({ kind, event }) => !start.some((one) => one.kind === kind && one.event === event),
   );
+  const onNode = [...start, ...probing].sort((a, b) => a.fromUs - b.fromUs);
+  const path = [...creation, ...schedulingMotions(trace, life), ...onNode];
+  const motions = followedBy(
+    followedBy([...path, ...closingMotions(trace, life, path)], orStalled(restart)),
+    orStalled(deletionMotions(trace, life)),
+  );
+  const isKnown = ({ untilUs }: Motion) => untilUs <= life.untilUs;
+  return withFaults(trace, life, motions.filter(isKnown)).filter(isKnown);
 }
 
 /** Events overlap, and some take no time. Motions follow each other, so earlier ones give way. */

@@ -3,7 +3,7 @@ import type { Chapter, Ending, StorySource, StoryStep } from '../../narration/st
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { shortName } from '../../widgets/objects/short-name.ts';
 import { captionOf } from './captions.ts';
-import { hasProblem, type Motion, type MotionKind } from './motion.ts';
+import { follows, hasProblem, type Motion, type MotionKind } from './motion.ts';
 import { podMotionsOf } from './pod-motions.ts';
 import '../texts.ts';
 
@@ -26,6 +26,13 @@ const PLAYBACK: Readonly<Record<MotionKind, readonly [seconds: number, chapter: 
   pull: [2.6, 'start'],
   start: [2.2, 'start'],
   status: [3, 'start'],
+  probe: [2.6, 'start'],
+  stop: [3, 'start'],
+  delete: [3, 'end'],
+  terminate: [2.8, 'end'],
+  remove: [3, 'end'],
+  fault: [1.6, 'end'],
+  heal: [1.2, 'end'],
   stall: [1.2, 'end'],
   summary: [3, 'end'],
   whatIf: [1.6, 'end'],
@@ -37,13 +44,15 @@ const NAME_LETTERS_MAX = 20;
 const isStuck = (motion: Motion | undefined): boolean =>
   motion?.kind === 'status'
     ? hasProblem(motion.record)
-    : motion?.kind === 'stall' || motion?.kind === 'unschedulable';
+    : motion?.kind === 'stall' || motion?.kind === 'fault' || motion?.kind === 'unschedulable';
 
 /** Only the last motion of a Pod can end its story. */
 function endingOf(motion: Motion, life: readonly Motion[]): Ending | undefined {
   if (motion !== life.at(-1)) return undefined;
   if (isStuck(motion.kind === 'whatIf' ? life.at(-2) : motion)) return 'waits';
-  return motion.kind === 'whatIf' || motion.kind === 'summary' ? 'done' : undefined;
+  // A status is the last motion after a restart, and also while the Pod waits for its first probe.
+  const isRestarted = motion.kind === 'status' && follows(motion, 'stop', life);
+  return isRestarted || ['whatIf', 'summary', 'remove'].includes(motion.kind) ? 'done' : undefined;
 }
 
 function stepsOf(key: string, motions: readonly Motion[]): readonly StoryStep[] {
@@ -51,7 +60,7 @@ function stepsOf(key: string, motions: readonly Motion[]): readonly StoryStep[] 
   let [life, node] = [motions, ''];
   return motions.map((motion, i): StoryStep => {
     if (motion.kind === 'submit') life = lifeAround(motions, i);
-    if (motion.kind === 'deliver') node = motion.node;
+    if ('record' in motion) node = motion.record.node;
     const [motionInSeconds, chapter] = PLAYBACK[motion.kind];
     const ending = endingOf(motion, life);
     return {
@@ -65,7 +74,7 @@ function stepsOf(key: string, motions: readonly Motion[]): readonly StoryStep[] 
       motionInSeconds,
       ...(ending === undefined ? {} : { ending }),
       // The diagnosis supplies the reason why a Pod is stuck.
-      ...(isStuck(motion) ? { root: motion.event, concerns: [key] } : {}),
+      ...(isStuck(motion) && motion.kind !== 'fault' ? { root: motion.event, concerns: [key] } : {}),
     };
   });
 }

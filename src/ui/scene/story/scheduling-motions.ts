@@ -1,5 +1,7 @@
 /** The motions from the scheduler's watch event to the Binding. */
 import type { SchedulingCycle } from '../../narration/decision/cycles.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+import { arrivalAt } from './arrival.ts';
 import type { Motion, MotionSpan } from './motion.ts';
 import type { PodLife } from './pod-lives.ts';
 import { podRecordOf } from './pod-record.ts';
@@ -47,18 +49,11 @@ function bindMotions({ writes, cycles }: PodLife): readonly Motion[] {
   return [{ kind: 'bind', ...span, untilUs: bound.event.atUs, record: podRecordOf(bound.pod) }];
 }
 
-export function schedulingMotions(life: PodLife): readonly Motion[] {
-  const watchEvent = life.hops.find(
-    ({ role, to }) => role === 'event' && to === (life.cycles[0]?.scheduler ?? ''),
-  );
-  const motions: Motion[] = [];
-  if (watchEvent !== undefined)
-    motions.push({
-      kind: 'enqueue',
-      fromUs: watchEvent.atUs,
-      untilUs: watchEvent.dueAtUs,
-      event: watchEvent.id,
-    });
+export function schedulingMotions(trace: TraceWindow, life: PodLife): readonly Motion[] {
+  const [first] = life.cycles;
+  const reaction = first && { atUs: first.decision.startedAtUs, id: first.marks[0]?.event ?? 0 };
+  const arrival = first && arrivalAt(trace, first.scheduler, life.hops, reaction);
+  const motions: Motion[] = arrival === undefined ? [] : [{ kind: 'enqueue', ...arrival }];
   let previous: SchedulingCycle | undefined;
   for (const cycle of life.cycles) {
     if (!isNews(cycle, previous)) continue;

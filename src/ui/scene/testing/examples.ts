@@ -1,5 +1,7 @@
 /** Clusters in which each kind of scheduling decision happens, for tests and film strips. */
 
+import type { Action } from '../../../protocol/action.ts';
+import type { Fault } from '../../../protocol/fault.ts';
 import { FIRST_POD } from '../first-pod.ts';
 
 export interface SceneExample {
@@ -9,7 +11,13 @@ export interface SceneExample {
   readonly files: Readonly<Record<string, string>>;
   /** Creates the Pod that the scene follows: the last one whose name starts with `web`. */
   readonly line: string;
+  /** Begins just before `line`. */
+  readonly fault?: Fault;
+  /** Happens `LATER_IN_US` after `line`. */
+  readonly later?: Action;
 }
+
+export const LATER_IN_US = 6_000_000;
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -109,6 +117,28 @@ const crowd = (nodes: number): readonly Fields[] =>
     app(`app-${i + 1}`, i + 1, 0.5 + ((i * 7) % 6) * 0.55, 1 + (i % 4)),
   );
 
+const check = (failureThreshold: number) => ({
+  exec: { command: ['cat', '/tmp/ok'] },
+  periodSeconds: 1,
+  failureThreshold,
+});
+
+/** `script` creates and removes the file that the probes look for. */
+const probed = (script: string, probes: Fields): SceneExample =>
+  example(
+    SMALL,
+    pod(
+      'web',
+      {},
+      { terminationGracePeriodSeconds: 1 },
+      { image: 'busybox:1.36', command: ['sh', '-c', `${script}; sleep 3600`], ...probes },
+    ),
+  );
+
+const ON_NODE_2 = example(SMALL, pod('web', {}, { nodeSelector: { 'kubernetes.io/hostname': 'node-2' } }));
+const DELETE: Action = { kind: 'kubectl', session: 't1', line: 'kubectl delete pod web' };
+const HEAL: Action = { kind: 'heal-all' };
+
 export const SCENE_EXAMPLES: Readonly<Record<string, SceneExample>> = {
   'first-pod': FIRST_POD,
   tie: { ...example([], {}), line: `kubectl run web --image=${IMAGE}` },
@@ -183,6 +213,14 @@ export const SCENE_EXAMPLES: Readonly<Record<string, SceneExample>> = {
     ...example(SMALL, {}, `kubectl create deployment web --image=${IMAGE} --replicas=3`),
     line: 'kubectl delete --wait=false $(kubectl get pods -l app=web -o name | head -1)',
   },
+  readiness: probed('sleep 2; touch /tmp/ok', { readinessProbe: check(3) }),
+  startup: probed('sleep 2; touch /tmp/ok', { startupProbe: check(9) }),
+  liveness: probed('touch /tmp/ok; sleep 2; rm /tmp/ok', { livenessProbe: check(3) }),
+  delete: { ...ON_NODE_2, later: DELETE },
+  'delete-pending': { ...example(SHOP, pod('web', { cpu: 64 })), later: DELETE },
+  'stopped-scheduler': { ...ON_NODE_2, fault: { kind: 'stop', part: 'kube-scheduler/cp-1' }, later: HEAL },
+  'paused-kubelet': { ...ON_NODE_2, fault: { kind: 'pause', part: 'kubelet/node-2' }, later: HEAL },
+  'cut-link': { ...ON_NODE_2, fault: { kind: 'cut', a: 'kubelet/node-2', b: 'kube-apiserver/cp-1' } },
   'bad-image': example(SHOP, pod('web', WEB, {}, { image: 'ngnix:1.27' })),
   'missing-volume': example(
     [],

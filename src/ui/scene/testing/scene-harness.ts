@@ -13,7 +13,7 @@ import { cameraAt } from '../shots.ts';
 import type { Motion } from '../story/motion.ts';
 import { PodStory } from '../story/pod-story.ts';
 import { Timeline } from '../timeline.ts';
-import type { SceneExample } from './examples.ts';
+import { LATER_IN_US, type SceneExample } from './examples.ts';
 
 export interface PlayedScene {
   readonly trace: TraceWindow;
@@ -23,14 +23,19 @@ export interface PlayedScene {
 }
 
 export function playScene(
-  { preset, setup, files, line }: SceneExample,
+  { preset, setup, files, line, fault, later }: SceneExample,
   seed = 1,
   spanInUs = 10_000_000,
 ): PlayedScene {
   const { trace, act, runTo } = openStoryHarness(seed, preset);
   act({ kind: 'kubectl', session: 't1', line: setup, files });
   runTo(trace.frontierUs + 8_000_000);
+  if (fault !== undefined) act({ kind: 'fault', fault });
   act({ kind: 'kubectl', session: 't1', line, files });
+  if (later !== undefined) {
+    runTo(trace.frontierUs + LATER_IN_US);
+    act(later);
+  }
   runTo(trace.frontierUs + spanInUs);
   const keys = new Set(
     trace.objectWrites.map(({ key }) => key).filter((key) => key.startsWith('pods/default/web')),

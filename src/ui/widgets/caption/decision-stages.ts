@@ -11,7 +11,9 @@ export type DecisionStageName =
   | 'submit'
   | 'schedule'
   | 'run'
-  | 'whatIf';
+  | 'whatIf'
+  | 'restart'
+  | 'delete';
 
 /** One mark of the strip: a step of the decision, or several where there are too many. */
 export interface DecisionMark {
@@ -31,6 +33,8 @@ const STAGE_OF: readonly (readonly [RegExp, DecisionStageName])[] = [
   [/^scene\.schedule\./, 'schedule'],
   [/^scene\.run\./, 'run'],
   [/^scene\.whatIf\./, 'whatIf'],
+  [/^scene\.restart\./, 'restart'],
+  [/^scene\.delete\./, 'delete'],
   [/^decision\.ask/, 'guess'],
   [/^decision\.(score|normalize|weigh|all\.(score|equal))/, 'score'],
   [/^decision\.sum/, 'sum'],
@@ -48,7 +52,9 @@ export function groupDecisionStages(
   for (const storyStep of storySteps) {
     const name = STAGE_OF.find(([codes]) => codes.test(storyStep.what.code))?.[1] ?? 'filter';
     const open = stages.at(-1);
-    if (open?.name === name) open.storySteps.push(storyStep);
+    // A wait belongs to the stage that it interrupts.
+    if (open !== undefined && (open.name === name || storyStep.what.code.startsWith('scene.wait.')))
+      open.storySteps.push(storyStep);
     else stages.push({ name, storySteps: [storyStep] });
   }
   const each = Math.max(1, Math.ceil(storySteps.length / marksMax));
