@@ -23,6 +23,7 @@ test('a Pod travels to its node in Live, is selected, and is shown dead when its
   await scene.getByRole('button', { name: 'Pod web, Running' }).click();
   expect(await selectionOf(page)).toBe('pods/default/web');
   await expectAccessible(page, 'the scene with a Pod');
+  await page.keyboard.press('Escape');
 
   const node = scene.getByRole('region', { name: /^node-\d, Ready, 1 Pod/ });
   await node.getByRole('button', { name: /^node-\d/ }).click({ button: 'right', position: { x: 40, y: 14 } });
@@ -74,7 +75,6 @@ test('the exported picture is the scene', async ({ page }) => {
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Picture of the map, SVG' }).click();
   const svg = readFileSync(await (await download).path(), 'utf8');
-  (await import('node:fs')).writeFileSync('/tmp/export.svg', svg);
   for (const text of ['kube-controller-manager', 'queue', 'node-3', 'web'])
     expect(svg).toContain(`>${text}</text>`);
   expect(svg).not.toContain('var(--');

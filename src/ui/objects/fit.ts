@@ -3,7 +3,6 @@ import type { Omission } from './graph/condense.ts';
 import type { Size } from '../diagram/geometry.ts';
 import type { Labels } from './scene-edges.ts';
 
-
 export interface Density {
   readonly labels: Labels;
   /** Cards leave out details that would widen their column. */

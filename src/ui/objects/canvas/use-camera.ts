@@ -17,12 +17,7 @@ interface Camera {
 }
 
 /** The graph scrolls like a page. With `isCentred`, a graph that is smaller than the room is in its middle. */
-export function useCamera(
-  layout: Layout,
-  room: Size,
-  baseZoom: number,
-  isCentred: boolean,
-): Camera {
+export function useCamera(layout: Layout, room: Size, baseZoom: number, isCentred: boolean): Camera {
   const session = useSession();
   const flow = useReactFlow();
   const store = useStoreApi();

@@ -1,5 +1,5 @@
 /** The whole cluster at the playhead, as SVG in the scene's coordinates. */
-import { memo, useCallback, useMemo, useRef, useState } from 'react';
+import { memo, useCallback, useMemo, useState } from 'react';
 import type { Point, Rect } from '../../diagram/geometry.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useAtPlayhead, useObjects, useSession, useSessionState } from '../../session/hooks.ts';
@@ -20,7 +20,7 @@ import { type ClusterLayout, isNodeCard } from './layout.ts';
 import type { Places } from './model/anchors.ts';
 import { type Detail, isNear } from './model/detail.ts';
 import { FlightPlan } from './model/flights.ts';
-import { groupByNode, type PodsByNode } from './model/pod-groups.ts';
+import { podGrouper, type PodsByNode } from './model/pod-groups.ts';
 import type { SceneTraffic } from './model/services.ts';
 import type { Tile } from './model/tiles.ts';
 import { APISERVER, cardOfNode, CONTROLLERS, ETCD, SCHEDULER, type Topology } from './model/topology.ts';
@@ -43,8 +43,8 @@ interface PictureProps {
 
 function usePodsByNode(): PodsByNode {
   const pods = useObjects('pods/');
-  const known = useRef<PodsByNode>(undefined);
-  return useMemo(() => (known.current = groupByNode(pods, known.current)), [pods]);
+  const [group] = useState(podGrouper);
+  return useMemo(() => group(pods), [group, pods]);
 }
 
 function ComponentOf({

@@ -9,6 +9,12 @@ import { podRecordOf } from './pod-record.ts';
 const CALLS: ReadonlySet<string> = new Set(['RunPodSandbox', 'PullImage', 'StartContainer']);
 const SIGKILL_EXIT_CODE = 137;
 
+function wasKilled(writes: PodLife['writes'], container: string, stoppedAtUs: number): boolean {
+  const { status } = writes.find(({ event }) => event.atUs > stoppedAtUs)?.pod ?? {};
+  const { state, lastState } = status?.containerStatuses?.find(({ name }) => name === container) ?? {};
+  return (state?.terminated ?? lastState?.terminated)?.exitCode === SIGKILL_EXIT_CODE;
+}
+
 function callMotion({ writes }: PodLife, call: HopEvent, answer: HopEvent): Motion {
   const facts = {
     fromUs: call.atUs,
@@ -23,12 +29,8 @@ function callMotion({ writes }: PodLife, call: HopEvent, answer: HopEvent): Moti
   }
   const container = call.label.split('/').at(-1) ?? '';
   if (call.verb === 'StartContainer') return { kind: 'start', ...facts, container };
-  if (call.verb === 'StopContainer') {
-    const { status } = writes.find(({ event }) => event.atUs > answer.atUs)?.pod ?? {};
-    const { state, lastState } = status?.containerStatuses?.find(({ name }) => name === container) ?? {};
-    const wasKilled = (state?.terminated ?? lastState?.terminated)?.exitCode === SIGKILL_EXIT_CODE;
-    return { kind: 'stop', ...facts, container, wasKilled };
-  }
+  if (call.verb === 'StopContainer')
+    return { kind: 'stop', ...facts, container, wasKilled: wasKilled(writes, container, answer.atUs) };
   const { containers, initContainers = [] } = writes[0].pod.spec;
   const image = [...initContainers, ...containers].find(({ name }) => name === container)?.image ?? '';
   return { kind: 'pull', ...facts, image };

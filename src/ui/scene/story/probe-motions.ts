@@ -1,4 +1,5 @@
 /** The probes that decide when a Pod is Ready, and the first restart that a probe causes. */
+import type { ContainerRow } from '../../../protocol/view-state.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { callMotions, statusMotions, stopMotions } from './kubelet-motions.ts';
 import { hasProblem, isFatal, type Motion } from './motion.ts';
@@ -7,6 +8,16 @@ import { podRecordOf } from './pod-record.ts';
 
 export const waitsForProbes = ({ writes: [{ pod }] }: PodLife): boolean =>
   pod.spec.containers.some(({ startupProbe, readinessProbe }) => startupProbe ?? readinessProbe);
+
+function containersAt(
+  trace: TraceWindow,
+  kubelet: string,
+  podUid: string | undefined,
+  us: number,
+): readonly ContainerRow[] {
+  const detail = trace.viewStateAt(kubelet, us)?.detail;
+  return detail?.kind === 'kubelet' ? (detail.pods.find(({ uid }) => uid === podUid)?.containers ?? []) : [];
+}
 
 /** The first failure, the first success and the fatal failure of each probe, up to the first fatal one. */
 function resultsOf(trace: TraceWindow, life: PodLife): readonly Motion<'probe'>[] {
@@ -24,9 +35,7 @@ function resultsOf(trace: TraceWindow, life: PodLife): readonly Motion<'probe'>[
       (subject === event.key || label.includes('/events')),
   );
   for (const { atUs, id } of reports) {
-    const detail = trace.viewStateAt(kubelet, atUs)?.detail;
-    const row = detail?.kind === 'kubelet' ? detail.pods.find(({ uid }) => uid === metadata.uid) : undefined;
-    for (const { name: container, probes = [] } of row?.containers ?? [])
+    for (const { name: container, probes = [] } of containersAt(trace, kubelet, metadata.uid, atUs))
       for (const { kind: probe, last, streak, failureThreshold } of probes) {
         const facts = { container, probe, failures: last ? 0 : streak, failureThreshold };
         const result: Motion<'probe'> = { kind: 'probe', fromUs: atUs, untilUs: atUs, event: id, ...facts };

@@ -15,13 +15,13 @@ function measureSurroundings(map: HTMLElement, sheet: HTMLElement): SheetSurroun
     return { x: x - origin.x, y: y - origin.y, width, height };
   };
   const things = [...map.querySelectorAll('[data-focus]:not([data-focus^="hop:"])')];
-  const wires = things.filter((thing) => thing instanceof SVGElement);
+  const wires = things.filter(isWire);
   const controls = [...(map.closest('main') ?? map).querySelectorAll('button:not([data-focus]), ul')].filter(
     (control) => !sheet.contains(control) && control.closest('[data-focus], .react-flow__viewport') === null,
   );
   const chosen = things.find((thing) => thing.getAttribute('aria-pressed') === 'true');
   const subject = chosen && cardOf(chosen);
-  const cards = new Set(things.filter((thing) => !(thing instanceof SVGElement)).map(cardOf));
+  const cards = new Set(things.filter((thing) => !isWire(thing)).map(cardOf));
   return {
     room: { width: origin.width, height: origin.height },
     subject: subject === undefined ? null : boxOf(subject),
@@ -32,7 +32,9 @@ function measureSurroundings(map: HTMLElement, sheet: HTMLElement): SheetSurroun
 }
 
 /** A machine's card is more than the button with its name. */
-const cardOf = (thing: Element): Element => thing.closest('.react-flow__node') ?? thing;
+const cardOf = (thing: Element): Element => thing.closest('.react-flow__node, [data-card][data-id]') ?? thing;
+
+const isWire = (thing: Element): boolean => thing.matches('[data-focus^="edge:"]');
 
 function pointsOf(wire: Element, origin: DOMRect): readonly { readonly x: number; readonly y: number }[] {
   const path = wire.querySelector('path');

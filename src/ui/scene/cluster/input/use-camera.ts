@@ -1,5 +1,5 @@
 /** The camera shows the whole cluster until the user pans or zooms. */
-import { useReactFlow, useStore } from '@xyflow/react';
+import { useReactFlow, useStore, useStoreApi } from '@xyflow/react';
 import { type RefObject, useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { type Viewport, viewportFor } from '../../../diagram/camera.ts';
 import { offsetBy } from '../../../diagram/card-offsets.ts';
@@ -51,6 +51,7 @@ export function useCamera(
 ): Camera {
   const session = useSession();
   const flow = useReactFlow();
+  const store = useStoreApi();
   const isReady = useStore((state) => state.panZoom !== null);
   const [isMoved, setMoved] = useState(false);
   const [isFollowing, setFollowing] = useState(false);
@@ -67,12 +68,12 @@ export function useCamera(
   );
   const zoomTo = useCallback(
     (box: Rect) => {
-      const { clientWidth: width = 0, clientHeight: height = 0 } = root.current ?? {};
+      const { width, height } = store.getState();
       const least = rect(box.x + box.width / 2 - width / ZOOM.max / 2, box.y, width / ZOOM.max, box.height);
       setMoved(true);
       show(viewportFor(inflate(box.width < least.width ? least : box, 40), { width, height }));
     },
-    [root, show],
+    [store, show],
   );
 
   useLayoutEffect(() => {

@@ -38,33 +38,57 @@ interface CardFrameProps {
 export const titleSizeOf = (box: Rect, { textSize }: Detail): number =>
   Math.max(box.width < 300 ? 17.5 : 20, textSize);
 
-function Title({ box, kind, title, detail, isBroken, titleWidthMax = box.width - 52 }: CardFrameProps) {
+const titleIconOf = ({ kind, isBroken }: CardFrameProps) =>
+  isBroken ? { icon: Zap, colour: FAILED } : { icon: iconOf(kind), colour: 'var(--t2)' };
+
+function TitleLine({
+  text,
+  hasIcon,
+  ...props
+}: CardFrameProps & { readonly text: string; readonly hasIcon: boolean }) {
+  const { box, detail } = props;
   const size = titleSizeOf(box, detail);
-  const icon = { icon: isBroken ? Zap : iconOf(kind), colour: isBroken ? FAILED : 'var(--t2)' };
-  if (size > 20 && kind === 'node')
-    return (
-      <Label x={box.x + 20} y={box.y + 8 + Math.max(17, size * 0.5)} size={size} weight={600}>
-        {fitText(title, isFar(detail) ? box.width - 80 : titleWidthMax, size)}
-      </Label>
-    );
-  const hasIcon = box.width > 300 || box.width < 170 || (box.height > 70 && size < 20);
-  // A name that is too long for its card loses its prefix, and then gives way to the icon.
-  const text = [title, title.replace('kube-', '')].find((one) => textWidth(one, size) <= box.width - 36);
-  if (isFar(detail) || (size > 17.5 && text === undefined && kind !== 'node'))
-    return text === undefined ? (
-      <Icon {...icon} {...centreOf(box)} size={Math.min(box.height - 12, size * 1.5)} />
-    ) : (
-      <Label {...centreOf(box)} size={size} weight={600} anchor="middle" fill={isBroken ? FAILED : undefined}>
-        {text}
-      </Label>
-    );
   return (
     <>
-      {hasIcon && <Icon {...icon} x={box.x + 26} y={box.y + 25} size={20} />}
-      <Label x={box.x + (hasIcon ? 44 : 14)} y={box.y + 25} size={size} weight={600}>
-        {kind === 'node' ? fitText(title, titleWidthMax, size) : (text ?? title)}
+      {hasIcon && <Icon {...titleIconOf(props)} x={box.x + 26} y={box.y + 25} size={20} />}
+      <Label x={box.x + (hasIcon ? 44 : 16)} y={box.y + Math.max(25, 8 + size / 2)} size={size} weight={600}>
+        {text}
       </Label>
     </>
+  );
+}
+
+function NodeTitle(props: CardFrameProps) {
+  const { box, title, detail, titleWidthMax = box.width } = props;
+  const size = titleSizeOf(box, detail);
+  return (
+    <TitleLine
+      {...props}
+      text={fitText(title, isFar(detail) ? box.width - 80 : titleWidthMax, size)}
+      hasIcon={size <= 20}
+    />
+  );
+}
+
+/** A name that is too long for its card loses its prefix, and then gives way to the icon. */
+function ComponentTitle(props: CardFrameProps) {
+  const { box, title, detail, isBroken } = props;
+  const size = titleSizeOf(box, detail);
+  const text = [title, title.replace('kube-', '')].find((one) => textWidth(one, size) <= box.width - 22);
+  if (text === undefined)
+    return <Icon {...titleIconOf(props)} {...centreOf(box)} size={Math.min(box.height - 12, size * 1.5)} />;
+  if (!isFar(detail))
+    return (
+      <TitleLine
+        {...props}
+        text={text}
+        hasIcon={textWidth(text, size) <= box.width - (box.height > 70 ? 36 : 56)}
+      />
+    );
+  return (
+    <Label {...centreOf(box)} size={size} weight={600} anchor="middle" fill={isBroken ? FAILED : undefined}>
+      {text}
+    </Label>
   );
 }
 
@@ -90,7 +114,7 @@ export function CardFrame(props: CardFrameProps) {
         stroke={stroke}
         strokeWidth={isBroken ? 2 : 1.25}
       />
-      <Title {...props} />
+      {props.kind === 'node' ? <NodeTitle {...props} /> : <ComponentTitle {...props} />}
     </>
   );
 }

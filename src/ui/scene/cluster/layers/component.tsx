@@ -10,7 +10,7 @@ import { usePartFault, useShownPart } from '../input/use-part.ts';
 import { isLow, rowOf, showsParts } from '../model/anchors.ts';
 import { type Detail, isFar, isNear } from '../model/detail.ts';
 import { type PartFault, partFaultOn } from '../model/part-fault.ts';
-import { BROWSER, type Component } from '../model/topology.ts';
+import { BROWSER, type Component, ETCD } from '../model/topology.ts';
 import { CardFrame, CardNote, Chip, type Note, titleSizeOf } from './card.tsx';
 import { PartTarget } from './target.tsx';
 
@@ -20,10 +20,10 @@ export interface ComponentProps {
   readonly detail: Detail;
 }
 
-export const isDown = (fault: PartFault | null): boolean =>
+const isDown = (fault: PartFault | null): boolean =>
   fault === 'stop' || fault === 'crash' || fault === 'power-off';
 
-export const faultNoteOf = (t: Translate, fault: PartFault | null): Note | undefined =>
+const faultNoteOf = (t: Translate, fault: PartFault | null): Note | undefined =>
   fault === null ? undefined : { text: t(`canvas.fault.${fault}`), colour: FAILED };
 
 const replicaNameOf = (part: PartId): string => part.slice(part.indexOf('/') + 1);
@@ -93,6 +93,46 @@ interface ComponentCardProps extends ComponentProps {
   readonly children?: ReactNode;
 }
 
+/** A failure comes first. Replicas that are not drawn are counted if some of them have a fault. */
+function useNote(
+  hiddenReplicas: readonly PartId[],
+  fault: PartFault | null,
+  note: Note | undefined,
+): Note | undefined {
+  const t = useText();
+  const working = useAtPlayhead(
+    (trace, us) => hiddenReplicas.filter((one) => partFaultOn(trace, us, one) === null).length,
+  );
+  if (note?.colour === FAILED) return note;
+  const count = {
+    text: t('canvas.members.work', { n: working, of: hiddenReplicas.length }),
+    colour: 'var(--st-warning)',
+  };
+  return faultNoteOf(t, fault) ?? note ?? (working < hiddenReplicas.length ? count : undefined);
+}
+
+interface ComponentNoteProps extends Pick<ComponentProps, 'box' | 'detail'> {
+  readonly title: string;
+  readonly note: Note;
+  readonly isBelowReplicas: boolean;
+}
+
+/** Beside the title if there is room, and else below it. */
+function ComponentNote({ box, detail, title, note, isBelowReplicas }: ComponentNoteProps) {
+  const room = box.width - textWidth(title, titleSizeOf(box, detail)) - 76;
+  const isBeside = box.width > 300 && room > 60;
+  if (!isBeside && box.height <= 56) return null;
+  const place = isBelowReplicas ? { ...box, y: box.y + (isBeside ? 100 : 44) } : box;
+  return (
+    <CardNote
+      box={place}
+      note={note}
+      size={Math.max(15, detail.textSize)}
+      width={isBeside ? room : undefined}
+    />
+  );
+}
+
 export function ComponentCard({
   component,
   box,
@@ -106,21 +146,8 @@ export function ComponentCard({
   const { id, kind, parts } = component;
   const part = useShownPart(parts);
   const fault = usePartFault(part);
-  const working = useAtPlayhead(
-    (trace, us) => parts.filter((one) => partFaultOn(trace, us, one) === null).length,
-  );
-  const degraded = {
-    text: t('canvas.members.work', { n: working, of: parts.length }),
-    colour: 'var(--st-warning)',
-  };
-  const shown =
-    (note?.colour === FAILED ? note : faultNoteOf(t, fault)) ??
-    note ??
-    (working < parts.length && !showsReplicas ? degraded : undefined);
+  const shown = useNote(showsReplicas ? [] : parts, fault, note);
   const title = id === BROWSER ? t('canvas.browser') : kind;
-  const room = box.width - textWidth(title, titleSizeOf(box, detail)) - 76;
-  const isBeside = box.width > 300 && room > 60;
-  const hasNoteRoom = !isFar(detail) && (isBeside || box.height > 56);
   return (
     <PartTarget
       part={part}
@@ -135,12 +162,11 @@ export function ComponentCard({
         isDown={isDown(fault)}
         isStack={parts.length > 1 && !showsReplicas}
       />
-      {shown && hasNoteRoom && (
-        <CardNote
-          box={showsReplicas && id !== 'etcd' ? { ...box, y: box.y + (isBeside ? 100 : 44) } : box}
+      {shown && !isFar(detail) && (
+        <ComponentNote
+          {...{ box, title, detail }}
           note={shown}
-          size={Math.max(15, detail.textSize)}
-          width={isBeside ? room : undefined}
+          isBelowReplicas={showsReplicas && id !== ETCD}
         />
       )}
       {!isFar(detail) && !isLow(box) && !isDown(fault) && children}

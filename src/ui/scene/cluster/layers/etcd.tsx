@@ -29,6 +29,20 @@ const PAPER_PITCH = 26;
 const PAPERS_PER_APP_MAX = 4;
 const APP_GAP = 16;
 
+function shelfPlacesOf(apps: readonly (readonly [string, readonly PodView[]])[], left: number, size: number) {
+  let end = left;
+  return apps.map(([id, members]) => {
+    const { app } = members[0] as PodView;
+    const text = shortName(app.name, 10) + (members.length > PAPERS_PER_APP_MAX ? ` ×${members.length}` : '');
+    const papers = members
+      .toSorted((a, b) => Number(isFailing(a)) - Number(isFailing(b)))
+      .slice(-PAPERS_PER_APP_MAX);
+    const x = end;
+    end += Math.max(papers.length * PAPER_PITCH, monoWidth(text, size)) + APP_GAP;
+    return { id, x, end, text, papers };
+  });
+}
+
 /** One record for each of the user's Pods, by app. */
 function Shelf({
   box,
@@ -48,17 +62,7 @@ function Shelf({
     return [...groupBy(own, ({ app }) => app.id)].sort(([a], [b]) => Number(a > b) - Number(a < b));
   }, [pods]);
   const y = bottomOf(box) - 13;
-  let end = box.x + 18;
-  const placed = apps.map(([id, members]) => {
-    const { app } = members[0] as PodView;
-    const text = shortName(app.name, 10) + (members.length > PAPERS_PER_APP_MAX ? ` ×${members.length}` : '');
-    const papers = members
-      .toSorted((a, b) => Number(isFailing(a)) - Number(isFailing(b)))
-      .slice(-PAPERS_PER_APP_MAX);
-    const x = end;
-    end += Math.max(papers.length * PAPER_PITCH, monoWidth(text, size)) + APP_GAP;
-    return { id, x, end, text, papers, colour: colours(app) };
-  });
+  const placed = shelfPlacesOf(apps, box.x + 18, size);
   const shown = placed.filter((app, i) => app.end <= rightOf(box) - (i === placed.length - 1 ? 0 : 36));
   return (
     <>
@@ -68,23 +72,25 @@ function Shelf({
           {t('clusterScene.noRecords')}
         </Label>
       )}
-      {shown.map(({ id, x, text, papers, colour }) => (
-        <g key={id}>
-          <Label x={x} y={y - 54} size={size} weight={600} fill={colour} isMono>
-            {text}
-          </Label>
-          {papers.map((pod, i) => (
-            <Place key={pod.key} at={point(x + 11.5 + i * PAPER_PITCH, y - 19)}>
-              <Paper width={22} height={31} fold={8} colour={colour} strokeWidth={1.3} />
-              {pod.status === 'ready' ? (
-                <path d="M-6 1H6M-6 8H2" stroke={colour} strokeWidth={1.4} opacity={0.6} />
-              ) : (
-                <Glyph status={pod.status} x={0} y={4} size={15} />
-              )}
-            </Place>
-          ))}
-        </g>
-      ))}
+      {shown
+        .map((app) => ({ ...app, colour: colours(app) }))
+        .map(({ id, x, text, papers, colour }) => (
+          <g key={id}>
+            <Label x={x} y={y - 54} size={size} weight={600} fill={colour} isMono>
+              {text}
+            </Label>
+            {papers.map((pod, i) => (
+              <Place key={pod.key} at={point(x + 11.5 + i * PAPER_PITCH, y - 19)}>
+                <Paper width={22} height={31} fold={8} colour={colour} strokeWidth={1.3} />
+                {pod.status === 'ready' ? (
+                  <path d="M-6 1H6M-6 8H2" stroke={colour} strokeWidth={1.4} opacity={0.6} />
+                ) : (
+                  <Glyph status={pod.status} x={0} y={4} size={15} />
+                )}
+              </Place>
+            ))}
+          </g>
+        ))}
       {shown.length < apps.length && (
         <Label x={rightOf(box) - 16} y={y - 20} size={size} anchor="end" fill="var(--t2)">
           +{apps.length - shown.length}

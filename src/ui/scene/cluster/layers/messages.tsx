@@ -1,11 +1,13 @@
 /** Messages at their true times, for slow motion and stepping. In Live, only those that are stuck. */
 import { type MouseEvent, useEffect, useMemo } from 'react';
 import type { KubeObject } from '../../../../kube/json/value.ts';
-import { appOf } from '../../../../kube/relations/app.ts';
+import { type App, appOf } from '../../../../kube/relations/app.ts';
+import type { HopEvent } from '../../../../protocol/trace.ts';
 import { point, type Point, rectAround } from '../../../diagram/geometry.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { hopGroupLabel, isAnswer } from '../../../narration/hop-labels.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../../../session/hooks.ts';
+import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { isTraffic } from '../../../trace/traffic/traffic-log.ts';
 import { useAppColours } from '../../../widgets/objects/app-colour.ts';
 import { Place } from '../../shapes/basics.tsx';
@@ -27,6 +29,21 @@ const WIRE_COLOURS: Readonly<Record<string, string>> = {
   netlink: 'netlink',
 };
 
+const wireColourOf = ({ wire }: HopEvent): string =>
+  `var(--w-${WIRE_COLOURS[wire] ?? (isTraffic(wire) ? 'packet' : 'cri')})`;
+
+/** The object that a message carries. One with a generated name has none until it is stored. */
+function recordIn(trace: TraceWindow, hop: HopEvent): { kind: string; name: string; app?: App } | undefined {
+  const thing =
+    hop.wire === 'http' && hop.verb !== 'DELETE' && carriesObject(hop) ? carriedObjectOf(hop) : null;
+  if (thing === null) return undefined;
+  const stored = trace.objectHistory(hop.subject).find(({ object }) => object !== null)?.object as
+    | KubeObject
+    | undefined;
+  if (stored !== undefined) return { kind: stored.kind, name: thing.name, app: appOf(stored) };
+  return { kind: kindLabel(thing.resource), name: hop.subject.split('/').length > 2 ? thing.name : '…' };
+}
+
 interface MessageProps {
   readonly message: PlacedMessage;
   readonly scale: number;
@@ -42,22 +59,9 @@ function Message({
 }: MessageProps) {
   const t = useText();
   const session = useSession();
+  const record = hasArrived ? undefined : recordIn(session.trace, hop);
   const colours = useAppColours();
-  const thing =
-    hop.wire === 'http' && !hasArrived && hop.verb !== 'DELETE' && carriesObject(hop)
-      ? carriedObjectOf(hop)
-      : null;
-  const stored = session.trace.objectHistory(hop.subject).find(({ object }) => object !== null)?.object as
-    | KubeObject
-    | undefined;
-  const record = thing && {
-    kind: stored?.kind ?? kindLabel(thing.resource),
-    name: stored?.metadata.name ?? (hop.subject.split('/').length > 2 ? thing.name : '…'),
-  };
-  const colour =
-    record && stored
-      ? colours(appOf(stored))
-      : `var(--w-${WIRE_COLOURS[hop.wire] ?? (isTraffic(hop.wire) ? 'packet' : 'cri')})`;
+  const colour = record?.app ? colours(record.app) : wireColourOf(hop);
   const text = hopGroupLabel(hop) + (count > 1 ? ` +${count - 1}` : '');
   const { width, height } = record ? recordSizeOf(record.kind, record.name) : pillSizeOf(text);
   const label = t(count > 1 ? 'canvas.label.tokens' : 'canvas.label.token', {
@@ -105,7 +109,12 @@ function Message({
         >
           <title>{label}</title>
           {record ? (
-            <RecordCargo {...record} colour={colour} isCopy={hop.role === 'event'} />
+            <RecordCargo
+              kind={record.kind}
+              name={record.name}
+              colour={colour}
+              isCopy={hop.role === 'event'}
+            />
           ) : (
             <Pill text={text} colour={colour} isFilled={!isAnswer(hop)} />
           )}

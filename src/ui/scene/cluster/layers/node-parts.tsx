@@ -18,7 +18,7 @@ const PARTS = ['kubelet', 'runtime', 'proxy'] as const;
 const ICON_KINDS = { kubelet: 'kubelet', runtime: 'runtime', proxy: 'kube-proxy' } as const;
 const PORT = { radius: 14, pitch: 31 } as const;
 
-export const programOf = (part: PartId): string => part.split('/')[0] ?? part;
+const programOf = (part: PartId): string => part.split('/')[0] ?? part;
 
 interface NodePartsProps {
   readonly machine: Machine;

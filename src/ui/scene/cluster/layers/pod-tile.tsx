@@ -127,29 +127,55 @@ function useBackoffInSeconds(kubelet: string, { key, status }: PodView): number 
   });
 }
 
-function Face({ tile, textSize, kubelet, isDead }: PodTileProps) {
+/** The status, or else the responses that the Pods have given to the users. */
+function useWords({ tile: { pods }, kubelet, isDead }: PodTileProps): readonly string[] {
   const t = useText();
+  const status = statusWordsOf(t, pods[0], isDead, useBackoffInSeconds(kubelet, pods[0]));
+  const responses = useThrottledAtPlayhead((trace, us) =>
+    isSending(clientsAt(trace, us))
+      ? pods.reduce((sum, { key }) => sum + responseCountOfPod(trace, key, us), 0)
+      : 0,
+  );
+  return status.length === 0 && responses > 0
+    ? [t('clusterScene.responses', { n: responses }), String(responses)]
+    : status;
+}
+
+function inksOf(
+  pod: PodView,
+  colour: string,
+  isSolid: boolean,
+): { readonly name: string; readonly word: string } {
+  const name = pod.isSystem ? 'var(--t1)' : isSolid ? 'var(--pill-ink)' : colour;
+  if (isSolid) return { name, word: name };
+  return { name, word: isFailing(pod) ? 'var(--pill-ink)' : `var(--st-${pod.status})` };
+}
+
+function Texts({ ink, ...props }: PodTileProps & { readonly ink: ReturnType<typeof inksOf> }) {
+  const { tile, textSize } = props;
+  const { width, height } = tile.box;
+  const words = useWords(props);
+  const isRoomy = width > 160 && height > 40 && !tile.pods[0].isSystem;
+  const size = Math.max(textSize, isRoomy ? 16 : 15);
+  if (words.length === 0 || height < 2 * size)
+    return <Name tile={tile} y={height / 2} size={Math.max(textSize, isRoomy ? 20 : 16)} fill={ink.name} />;
+  return (
+    <>
+      <Name tile={tile} y={height * 0.27} size={Math.max(textSize, isRoomy ? 17 : 15)} fill={ink.name} />
+      <Label x={width / 2} y={height * 0.75} size={size} weight={600} anchor="middle" fill={ink.word}>
+        {words.find((one) => textWidth(one, size) <= width - 2) ??
+          fitText(words.at(-1) ?? '', width - 2, size)}
+      </Label>
+    </>
+  );
+}
+
+function Face(props: PodTileProps) {
+  const { tile, isDead } = props;
   const [pod] = tile.pods;
   const box = rect(0, 0, tile.box.width, tile.box.height);
   const colour = useAppColours()(pod.app);
-  const status = statusWordsOf(t, pod, isDead, useBackoffInSeconds(kubelet, pod));
-  const responses = useThrottledAtPlayhead((trace, us) =>
-    isSending(clientsAt(trace, us))
-      ? tile.pods.reduce((sum, { key }) => sum + responseCountOfPod(trace, key, us), 0)
-      : 0,
-  );
-  const words =
-    status.length === 0 && responses > 0
-      ? [t('clusterScene.responses', { n: responses }), String(responses)]
-      : status;
   const isSolid = pod.status === 'ready' && pod.word === 'Running' && !isDead;
-  const isRoomy = box.width > 160 && box.height > 40;
-  const wordSize = Math.max(textSize, isRoomy ? 16 : 15);
-  const hasTwoLines = words.length > 0 && box.height >= 2 * wordSize;
-  const word =
-    words.find((one) => textWidth(one, wordSize) <= box.width - 2) ??
-    fitText(words.at(-1) ?? '', box.width - 2, wordSize);
-  const wordColour = pod.status === 'ready' || isDead ? 'var(--t1)' : `var(--st-${pod.status})`;
   return (
     <>
       {tile.pods.length > 1 && (
@@ -161,24 +187,7 @@ function Face({ tile, textSize, kubelet, isDead }: PodTileProps) {
         <Body box={box} pod={pod} colour={colour} />
       )}
       {isDead && <Hatch box={box} />}
-      <Name
-        tile={tile}
-        y={box.height * (hasTwoLines ? 0.27 : 0.5)}
-        size={Math.max(textSize, isRoomy && !pod.isSystem ? (hasTwoLines ? 17 : 20) : hasTwoLines ? 15 : 16)}
-        fill={pod.isSystem ? 'var(--t1)' : isSolid ? 'var(--pill-ink)' : colour}
-      />
-      {hasTwoLines && (
-        <Label
-          x={box.width / 2}
-          y={box.height * 0.75}
-          size={wordSize}
-          weight={600}
-          anchor="middle"
-          fill={(isSolid && !pod.isSystem) || isFailing(pod) ? 'var(--pill-ink)' : wordColour}
-        >
-          {word}
-        </Label>
-      )}
+      <Texts {...props} ink={inksOf(pod, colour, isSolid)} />
       {!isSolid && (
         <>
           <circle cx={box.width - 5} cy={3} r={11} fill="var(--s2)" />

@@ -12,7 +12,7 @@ import { pointerHandlers } from '../input/pointer-handlers.ts';
 import { useIsCaptionFocus, useIsHighlighted } from '../input/use-part.ts';
 import type { ClusterLayout } from '../layout.ts';
 import { withoutRepeats } from '../model/anchors.ts';
-import { linkFaultOf } from '../model/link-fault.ts';
+import { type LinkFault, linkFaultOf } from '../model/link-fault.ts';
 import type { Pair } from '../model/severed.ts';
 import { ETCD, type Topology } from '../model/topology.ts';
 
@@ -24,6 +24,16 @@ interface LinkWireProps {
 
 /** Wires to many nodes share a trunk, so a fault is marked near the card's end. */
 const MARK_DISTANCE = 34;
+
+function FaultMark({ fault: { isCut }, at }: { readonly fault: LinkFault; readonly at: Point }) {
+  const colour = isCut ? FAILED : 'var(--st-warning)';
+  return (
+    <Place at={at}>
+      <circle r={12} fill="var(--bg)" stroke={colour} strokeWidth={1.5} />
+      <Icon icon={iconOf(isCut ? 'cut' : 'fault')} {...point(0, 0)} size={15} colour={colour} />
+    </Place>
+  );
+}
 
 export function LinkWire({ wire, pairs, points }: LinkWireProps) {
   const t = useText();
@@ -57,7 +67,7 @@ export function LinkWire({ wire, pairs, points }: LinkWireProps) {
     ? t('canvas.label.edgeFault', { ...ends, fault: fault.text })
     : t('canvas.label.edge', ends);
   const selection = { kind: 'edge', id: `${a}~${b}` } as const;
-  const colour = fault?.isCut ? FAILED : 'var(--st-warning)';
+
   return (
     <g
       role="button"
@@ -73,10 +83,10 @@ export function LinkWire({ wire, pairs, points }: LinkWireProps) {
       <path d={d} className={css.touch} />
       {line}
       {fault && (
-        <Place at={route.at(wire === 'raft' ? 0.5 : Math.min(0.5, MARK_DISTANCE / route.length))}>
-          <circle r={12} fill="var(--bg)" stroke={colour} strokeWidth={1.5} />
-          <Icon icon={iconOf(fault.isCut ? 'cut' : 'fault')} {...point(0, 0)} size={15} colour={colour} />
-        </Place>
+        <FaultMark
+          fault={fault}
+          at={route.at(wire === 'raft' ? 0.5 : Math.min(0.5, MARK_DISTANCE / route.length))}
+        />
       )}
     </g>
   );

@@ -10,7 +10,7 @@ export interface StoredPod {
   readonly object: Pod;
 }
 
-export const storedPodOf = memoizeByIdentity(
+const storedPodOf = memoizeByIdentity(
   ({ key, object }: ObjectNow): StoredPod => ({
     view: podView(key, object, undefined, true),
     object: object as Pod,
@@ -27,7 +27,7 @@ const byAge = (a: StoredPod, b: StoredPod): number =>
  * Oldest first, so that a new Pod moves no other. Pods without a node are under ''. A node keeps its list from
  * `before` while none of its Pods has changed, so that only the changed nodes render.
  */
-export function groupByNode(pods: readonly ObjectNow[], before: PodsByNode | undefined): PodsByNode {
+function groupByNode(pods: readonly ObjectNow[], before: PodsByNode | undefined): PodsByNode {
   const groups: Map<string, readonly StoredPod[]> = groupBy(pods.map(storedPodOf), ({ object }) =>
     nodeOf(object),
   );
@@ -39,4 +39,9 @@ export function groupByNode(pods: readonly ObjectNow[], before: PodsByNode | und
     );
   }
   return groups;
+}
+
+export function podGrouper(): (pods: readonly ObjectNow[]) => PodsByNode {
+  let known: PodsByNode | undefined;
+  return (pods) => (known = groupByNode(pods, known));
 }
