@@ -1,9 +1,17 @@
 /** The camera shows the whole cluster until the user pans or zooms. */
-import { useReactFlow, useStore, useStoreApi } from '@xyflow/react';
+import { useReactFlow, useStore } from '@xyflow/react';
 import { type RefObject, useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { type Viewport, viewportFor } from '../../../diagram/camera.ts';
 import { offsetBy } from '../../../diagram/card-offsets.ts';
-import { clamp, inflate, type Point, point, type Rect, rect, type Size } from '../../../diagram/geometry.ts';
+import {
+  centreOf,
+  clamp,
+  inflate,
+  type Point,
+  point,
+  type Rect,
+  type Size,
+} from '../../../diagram/geometry.ts';
 import { observeResize } from '../../../kit/resize.ts';
 import { useSession } from '../../../session/hooks.ts';
 import type { ViewCommand } from '../../../session/view-command.ts';
@@ -34,6 +42,12 @@ function fittedViewport(
   return { x: clear.x - extent.x * clear.zoom, y: clear.y - extent.y * clear.zoom, zoom: clear.zoom };
 }
 
+function closeUpOf(box: Rect, { clientWidth: width, clientHeight: height }: HTMLElement): Viewport {
+  const { x, y } = centreOf(box);
+  const zoom = Math.min(ZOOM.max, viewportFor(inflate(box, 40), { width, height }).zoom);
+  return { x: width / 2 - x * zoom, y: height / 2 - y * zoom, zoom };
+}
+
 export interface Camera {
   /** The user has panned or zoomed. */
   readonly isMoved: boolean;
@@ -51,9 +65,11 @@ export function useCamera(
 ): Camera {
   const session = useSession();
   const flow = useReactFlow();
-  const store = useStoreApi();
+
   const isReady = useStore((state) => state.panZoom !== null);
-  const [isMoved, setMoved] = useState(false);
+  // The camera keeps the whole cluster or a box in view, also when the inspector narrows the canvas.
+  const [aim, setAim] = useState<'whole' | 'free' | Rect>('whole');
+  const isMoved = aim !== 'whole';
   const [isFollowing, setFollowing] = useState(false);
   const hasFitted = useRef(false);
   /** Where the camera returns to after a close-up. */
@@ -66,21 +82,14 @@ export function useCamera(
       }),
     [flow, session, isStill],
   );
-  const zoomTo = useCallback(
-    (box: Rect) => {
-      const { width, height } = store.getState();
-      const least = rect(box.x + box.width / 2 - width / ZOOM.max / 2, box.y, width / ZOOM.max, box.height);
-      setMoved(true);
-      show(viewportFor(inflate(box.width < least.width ? least : box, 40), { width, height }));
-    },
-    [store, show],
-  );
+  const zoomTo = useCallback((box: Rect) => setAim(box), []);
 
   useLayoutEffect(() => {
     const element = root.current;
-    if (element === null || !isReady || isMoved) return undefined;
+    if (element === null || !isReady || aim === 'free') return undefined;
     const fit = (isAnimated: boolean) =>
-      element.clientWidth > 0 && show(fittedViewport(extent, layout, element), isAnimated);
+      element.clientWidth > 0 &&
+      show(aim === 'whole' ? fittedViewport(extent, layout, element) : closeUpOf(aim, element), isAnimated);
     fit(hasFitted.current);
     hasFitted.current = true;
     let isFirst = true;
@@ -89,7 +98,7 @@ export function useCamera(
       if (!isFirst) fit(false);
       isFirst = false;
     });
-  }, [root, isReady, isMoved, extent, layout, show]);
+  }, [root, isReady, aim, extent, layout, show]);
 
   useEffect(() => {
     const closeUp = (near: Rect | null) => {
@@ -101,13 +110,15 @@ export function useCamera(
           width: near.width / flow.getZoom(),
           height: near.height / flow.getZoom(),
         });
-      else if (before?.isMoved) show(before.viewport);
-      else if (before) setMoved(false);
+      else if (before) {
+        setAim(before.isMoved ? 'free' : 'whole');
+        if (before.isMoved) show(before.viewport);
+      }
     };
     return session.onView((command: ViewCommand) => {
       if (typeof command === 'object') closeUp(command.near);
       else if (command === 'zoom-in' || command === 'zoom-out') {
-        setMoved(true);
+        setAim('free');
         const zoom = clamp(
           flow.getZoom() * (command === 'zoom-in' ? ZOOM.step : 1 / ZOOM.step),
           ZOOM.min,
@@ -116,10 +127,10 @@ export function useCamera(
         void flow.zoomTo(zoom, { duration: session.state.reducedMotion ? 0 : MOVE_IN_MS / 2 });
       } else if (command === 'follow') {
         setFollowing(!isFollowing);
-        setMoved(!isFollowing);
+        setAim(isFollowing ? 'whole' : 'free');
       } else if (command === 'fit' || (command === 'leave' && isFollowing)) {
         setFollowing(false);
-        setMoved(false);
+        setAim('whole');
       }
     });
   }, [session, flow, isMoved, isFollowing, show, zoomTo]);
@@ -132,7 +143,7 @@ export function useCamera(
   );
   const onMove = useCallback((event: unknown) => {
     if (!(event instanceof Event)) return;
-    setMoved(true);
+    setAim('free');
     setFollowing(false);
   }, []);
   return { isMoved, isFollowing, onMove, zoomTo, follow };

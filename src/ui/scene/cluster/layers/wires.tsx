@@ -50,15 +50,16 @@ export function LinkWire({ wire, pairs, points }: LinkWireProps) {
     ({ selection }) => selection?.kind === 'edge' && keys.includes(selection.id),
   );
   const isCurrent = useIsCaptionFocus(keys);
-  const isLit = useIsHighlighted(keys) || isSelected || isCurrent;
+  const isLit = [useIsHighlighted(keys), isSelected, isCurrent].includes(true);
   const [a, b] = pairs[0] ?? [];
-  const stroke = fault?.isSevered ? FAILED : isLit ? 'var(--now)' : 'var(--line2)';
+  const isSevered = fault?.isSevered === true;
+  const stroke = isSevered ? FAILED : isLit ? 'var(--now)' : 'var(--line2)';
   const line = (
     <path
       d={d}
       stroke={stroke}
       strokeWidth={isLit ? 2.5 : 1.5}
-      strokeDasharray={fault?.isSevered ? '5 6' : undefined}
+      strokeDasharray={isSevered ? '5 6' : undefined}
     />
   );
   if (a === undefined || b === undefined) return line;
