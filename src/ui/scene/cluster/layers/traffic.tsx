@@ -14,6 +14,7 @@ import { Box, Label, mix } from '../../shapes/basics.tsx';
 import { FAILED } from '../../shapes/block.tsx';
 import type { ClusterLayout } from '../layout.ts';
 import { trafficPortOf, usersBoxOf, withoutRepeats } from '../model/anchors.ts';
+import { balancerAddressAt } from '../model/cloud-balancer.ts';
 import { type Detail, isFar, isNear } from '../model/detail.ts';
 import type { SceneService, SceneTraffic } from '../model/services.ts';
 import { cardOfNode, USERS } from '../model/topology.ts';
@@ -209,16 +210,18 @@ export const Traffic = memo(function Traffic({
 }: TrafficProps) {
   const t = useText();
   const users = usersBoxOf(layout);
+  const hasBalancer = useThrottledAtPlayhead(balancerAddressAt) !== '' && hasUsers;
   const first = serviceBoxOf(layout, 0);
   const last = serviceBoxOf(layout, services.length - 1);
   return (
     <>
+      {hasBalancer && layout.arrangement === 'wide' && isNear(detail) && (
+        <Label x={first.x + 26} y={bottomOf(users) + 13} size={15} fill="var(--t2)">
+          {t('traffic.cloudBalancer')}
+        </Label>
+      )}
       {services[0]?.isCalled && (
-        <path
-          d={`M${first.x + first.width / 2} ${bottomOf(users)}V${first.y}`}
-          stroke="var(--w-packet)"
-          strokeWidth={2}
-        />
+        <path d={`M${first.x + 16} ${bottomOf(users)}V${first.y}`} stroke="var(--w-packet)" strokeWidth={2} />
       )}
       {hasUsers && <Users box={users} detail={detail} />}
       {services

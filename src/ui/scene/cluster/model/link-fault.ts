@@ -11,7 +11,7 @@ export interface LinkFault {
   readonly text: string;
 }
 
-function wordOf(t: Translate, fault: Fault): string {
+export function linkFaultWordOf(t: Translate, fault: Fault): string {
   if (fault.kind === 'delay') return t('canvas.edge.delay', { delay: fault.delayInUs });
   return fault.kind === 'loss'
     ? t('canvas.edge.loss', { share: Math.round(fault.share * 100) })
@@ -29,6 +29,6 @@ export function linkFaultOf(
   const ends = fault && endsOfFault(fault);
   if (!fault || !ends) return undefined;
   const name = (end: PartId) => (end === ANYONE ? t('fault.anyone') : end);
-  const text = `${name(ends.a)} ${ends.isOneWay ? '→' : '↔'} ${name(ends.b)}: ${wordOf(t, fault)}`;
+  const text = `${name(ends.a)} ${ends.isOneWay ? '→' : '↔'} ${name(ends.b)}: ${linkFaultWordOf(t, fault)}`;
   return { isSevered: false, isCut: fault.kind === 'cut', text };
 }

@@ -1,6 +1,8 @@
 /** What is true of a node, and what the API says about it. */
+import { endsOfFault } from '../../../../protocol/fault.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
+import { linkFaultWordOf } from './link-fault.ts';
 import { isKubeletUnreachable, machineFaultOn, partFaultOn } from './part-fault.ts';
 import { nodeView } from './pod-view.ts';
 import type { Machine } from './topology.ts';
@@ -16,6 +18,16 @@ export interface NodeState {
   /** The API still says Ready, although the kubelet no longer reports. */
   readonly isStale: boolean;
   readonly isCordoned: boolean;
+}
+
+/** Links between nodes have no wire, so their faults are noted on both nodes. */
+function networkFaultOf(t: Translate, trace: TraceWindow, us: number, node: string): string {
+  const kernel = `kernel/${node}`;
+  const found = trace.faultsAt(us).find(({ fault }) => {
+    const ends = endsOfFault(fault);
+    return ends?.a === kernel || ends?.b === kernel;
+  });
+  return found ? t('clusterScene.network', { fault: linkFaultWordOf(t, found.fault) }) : '';
 }
 
 function faultTextOf(
@@ -34,7 +46,7 @@ function faultTextOf(
       });
   }
   const fault = machineFaultOn(trace, us, name);
-  return fault ? t(`canvas.fault.${fault}`) : '';
+  return fault ? t(`canvas.fault.${fault}`) : networkFaultOf(t, trace, us, name);
 }
 
 export function nodeStateAt(t: Translate, trace: TraceWindow, us: number, machine: Machine): NodeState {
