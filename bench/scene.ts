@@ -1,5 +1,6 @@
-/** The scene's frame time while the camera moves, and how soon What if answers. The goals are 17 ms and 100 ms. */
+/** The scene's frame time in a story and in Live, and how soon What if answers. The goals are 17 ms and 100 ms. */
 import type { Page } from '@playwright/test';
+import { performAndAdvance, waitForWorld } from '../scripts/browser/moments.ts';
 import { openPageHarness } from '../scripts/browser/page.ts';
 import { openScene } from '../scripts/browser/scene.ts';
 import { SCENE_EXAMPLES, type SceneExample } from '../src/ui/scene/testing/examples.ts';
@@ -41,6 +42,33 @@ const timeWhatIf = (page: Page, milliCpu: number): Promise<number> =>
     return performance.now() - startInMs;
   }, milliCpu);
 
+const CLUSTERS = [
+  { preset: 'ha+dns', pods: 12 },
+  { preset: 'nodes-100', pods: 2_000 },
+] as const;
+
+/** The whole cluster in Live, while a rollout replaces its Pods. */
+async function timeLive(page: Page, { preset, pods }: (typeof CLUSTERS)[number]): Promise<Frames> {
+  const kubectl = (line: string, spanInUs: number) =>
+    performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, spanInUs);
+  await waitForWorld(page);
+  await page.evaluate((name) => window.__orrery.changeWorld(name), preset);
+  await waitForWorld(page);
+  await kubectl(
+    `kubectl create deployment shop --image=nginx:1.27 --replicas=${pods}`,
+    20_000_000 + pods * 55_000,
+  );
+  await kubectl('kubectl rollout restart deployment shop', 10_000);
+  await page.evaluate(() => window.__orrery.playhead.play());
+  return withWork(page, (live) =>
+    live.evaluate(
+      ([warm, frames]) =>
+        (window as unknown as { __timeFrames: FrameTimer }).__timeFrames(warm, frames, () => undefined),
+      [WARM_FRAMES, FRAMES] as const,
+    ),
+  );
+}
+
 export async function run(): Promise<void> {
   const harness = await openPageHarness();
   try {
@@ -59,6 +87,17 @@ export async function run(): Promise<void> {
       for (const milliCpu of REQUESTS_IN_MILLI_CPU) answers.push(await timeWhatIf(page, milliCpu));
       const result = { bench: 'scene', example: name, ...frames, what_if_ms: Math.round(medianOf(answers)) };
       process.stdout.write(`${JSON.stringify(result)}\n`);
+      await page.context().close();
+    }
+    for (const cluster of CLUSTERS) {
+      const page = await harness.open(
+        { viewport: { width: 1366, height: 768 } },
+        async (blank) => void (await blank.addInitScript(giveTimer)),
+        '/?mode=playground',
+      );
+      process.stdout.write(
+        `${JSON.stringify({ bench: 'scene', ...cluster, ...(await timeLive(page, cluster)) })}\n`,
+      );
       await page.context().close();
     }
   } finally {
