@@ -152,7 +152,8 @@ interface ChipProps {
 export function Chip({ box, kind, text, isBroken = false, isMuted = false, children }: ChipProps) {
   const y = box.y + Math.min(15, box.height / 2);
   const icon = isBroken ? Zap : kind && iconOf(kind);
-  const x = box.x + (icon ? 28 : 10);
+  const inset = text !== '' && box.width < 64 ? 11 : 15;
+  const x = box.x + (icon ? 2 * inset - 2 : 10);
   return (
     <>
       <Box
@@ -160,7 +161,9 @@ export function Chip({ box, kind, text, isBroken = false, isMuted = false, child
         fill={isBroken || isMuted ? 'var(--bg)' : 'var(--s3)'}
         stroke={isBroken ? FAILED : 'var(--line2)'}
       />
-      {icon && <Icon icon={icon} x={box.x + 15} y={y} size={15} colour={isBroken ? FAILED : 'var(--t2)'} />}
+      {icon && (
+        <Icon icon={icon} x={box.x + inset} y={y} size={15} colour={isBroken ? FAILED : 'var(--t2)'} />
+      )}
       <Label x={x} y={y} size={15} fill={isBroken ? FAILED : isMuted ? 'var(--t2)' : 'var(--t1)'}>
         {fitText(text, rightOf(box) - x, 14)}
       </Label>
