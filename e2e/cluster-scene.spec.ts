@@ -37,6 +37,8 @@ test('a Pod travels to its node in Live, is selected, and is shown dead when its
 test('keys reach the components, zooming opens them, and a card can be dragged', async ({ page }) => {
   const scene = sceneOf(page);
   const member = scene.getByRole('button', { name: /^etcd-2,/ });
+  // A gliding camera would move the card from under the pointer.
+  await page.evaluate(() => window.__orrery.set({ reducedMotion: true }));
   await page.keyboard.press('Shift');
   await scene.focus();
   await page.keyboard.press('ArrowRight');
