@@ -67,16 +67,23 @@ export const Apiserver = memo(function Apiserver({
   const balancerBox = rect(rightOf(box) - 78, box.y + 108, 30, 28);
   const rails = new Set([...links.values()].map(({ rail }) => routeThrough(withoutRepeats(rail)).pathTo(1)));
   const stageCode = `canvas.stage.${stage}`;
+  const stageName = t.has(stageCode) ? t.say({ code: stageCode }) : stage;
+  const isAtGate = GATES.some(({ stages }) => stages.some((one) => one === stage));
   return (
     <>
       <ComponentCard
         {...props}
         showsReplicas={showsReplicas}
         note={balancerFault ? { text: balancerText, colour: FAILED } : undefined}
-        description={t.has(stageCode) ? t.say({ code: stageCode }) : stage}
+        description={stageName}
       >
         <path d={[...rails].join('')} stroke="var(--line2)" strokeWidth={1.5} />
         <circle cx={hub.x} cy={hub.y} r={5} fill="var(--s2)" stroke="var(--line3)" strokeWidth={1.5} />
+        {stage !== '' && !isAtGate && (
+          <Label x={hub.x + GATE_XS[1] - HUB.x} y={hub.y + 59} size={15} anchor="middle" fill="var(--now)">
+            {stageName}
+          </Label>
+        )}
         {GATES.map(({ name, icon, stages }, i) => {
           const at = point(hub.x + (GATE_XS[i] ?? 0) - HUB.x, hub.y);
           const isBusy = stages.some((one) => one === stage);

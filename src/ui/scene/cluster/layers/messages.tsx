@@ -59,7 +59,7 @@ function Message({
 }: MessageProps) {
   const t = useText();
   const session = useSession();
-  const record = hasArrived ? undefined : recordIn(session.trace, hop);
+  const record = recordIn(session.trace, hop);
   const colours = useAppColours();
   const colour = record?.app ? colours(record.app) : wireColourOf(hop);
   const text = hopGroupLabel(hop) + (count > 1 ? ` +${count - 1}` : '');

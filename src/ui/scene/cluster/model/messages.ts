@@ -8,6 +8,7 @@ import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { isHandshake, isTraffic } from '../../../trace/traffic/traffic-log.ts';
 import { pathBetween, type Places, withoutRepeats } from './anchors.ts';
 import { lostMessageReader, pendingRequestReader } from './open-requests.ts';
+import { APISERVER } from './topology.ts';
 
 /** In Live, a message that takes less time would only flash. */
 const VISIBLE_IN_LIVE_IN_US = 150_000;
@@ -46,6 +47,15 @@ export function messageReader(trace: TraceWindow): MessageReader {
 const shareOf = ({ atUs, dueAtUs }: HopEvent, us: number): number =>
   dueAtUs <= atUs ? 1 : ramp(us, atUs, dueAtUs);
 
+/** A request stops at kube-apiserver's edge, because it has yet to pass the gates. */
+function pathOf(places: Places, { wire, role, from, to }: HopEvent): readonly Point[] {
+  const { layout, topology } = places;
+  const isRequest = wire === 'http' && role === 'request' && topology.cardOf(to) === APISERVER;
+  return isRequest
+    ? (layout.links.get(topology.cardOf(from) ?? '')?.wire ?? [])
+    : pathBetween(places, from, to);
+}
+
 export interface PlacedMessage {
   readonly hop: HopEvent;
   /** How many messages between the same two cards it stands for. */
@@ -68,7 +78,7 @@ export function placeMessages(
   const groups = groupBy(hops, (hop) => `${endOf(hop.from)} ${endOf(hop.to)} ${hop.dueAtUs <= us}`);
   const placed = [...groups.values()].flatMap((group): readonly PlacedMessage[] => {
     const hop = group.find(({ id }) => pinned.includes(id)) ?? (group[0] as HopEvent);
-    const points = withoutRepeats(pathBetween(places, hop.from, hop.to));
+    const points = withoutRepeats(pathOf(places, hop));
     if (points.length < 2) return [];
     const route = routeThrough(points);
     const hasArrived = hop.dueAtUs <= us;
