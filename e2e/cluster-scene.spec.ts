@@ -37,6 +37,7 @@ test('a Pod travels to its node in Live, is selected, and is shown dead when its
 test('keys reach the components, zooming opens them, and a card can be dragged', async ({ page }) => {
   const scene = sceneOf(page);
   const member = scene.getByRole('button', { name: /^etcd-2,/ });
+  const kubectl = scene.getByRole('button', { name: /^kubectl/ });
   // A gliding camera would move the card from under the pointer.
   await page.evaluate(() => window.__orrery.set({ reducedMotion: true }));
   await page.keyboard.press('Shift');
@@ -51,10 +52,15 @@ test('keys reach the components, zooming opens them, and a card can be dragged',
     await page.getByRole('button', { name: 'Zoom in' }).click();
     await expect(member).toBeAttached({ timeout: 500 });
   }).toPass();
+  const minimap = scene.getByRole('img', { name: 'Minimap' });
+  await minimap.click({ position: { x: 170, y: 40 } });
+  await expect(kubectl).not.toBeInViewport();
+  await minimap.click({ position: { x: 16, y: 40 } });
+  await expect(kubectl).toBeInViewport({ ratio: 1 });
   await page.getByRole('button', { name: 'Fit to view' }).click();
   await expect(member).toHaveCount(0);
+  await expect(minimap).toHaveCount(0);
 
-  const kubectl = scene.getByRole('button', { name: /^kubectl/ });
   await kubectl.hover();
   const { x = 0, y = 0 } = (await kubectl.boundingBox()) ?? {};
   await page.mouse.down();
@@ -65,6 +71,31 @@ test('keys reach the components, zooming opens them, and a card can be dragged',
   ]);
   await page.getByRole('button', { name: 'Reset the layout' }).click();
   await expect(page.getByRole('button', { name: 'Reset the layout' })).toHaveCount(0);
+});
+
+test('the load balancer shows each share, dropped packets are counted, and Step has a legend', async ({
+  page,
+}) => {
+  const scene = sceneOf(page);
+  await page.setViewportSize({ width: 1600, height: 1000 });
+  await page.evaluate(() => window.__orrery.changeWorld('standard+cloud'));
+  await waitForWorld(page);
+  const line = 'kubectl run web --image=nginx:1.27; kubectl expose pod web --port=80 --type=LoadBalancer';
+  await performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 10_000_000);
+  const traffic = { url: 'http://203.0.113.1/', perSecond: 10, keptConnections: 0, headers: [] };
+  await performAndAdvance(page, { kind: 'traffic', traffic }, 4_000_000);
+  await expect(scene.getByRole('img', { name: /^Cloud load balancer/ })).toContainText('node-3 33%');
+  await performAndAdvance(
+    page,
+    { kind: 'fault', fault: { kind: 'loss', a: 'clients', b: '*', share: 0.8 } },
+    5_000_000,
+  );
+  await expect(scene.getByText(/dropped \d×$/)).toBeVisible();
+
+  const legend = scene.getByRole('list', { name: 'Legend' });
+  await expect(legend).toHaveCount(0);
+  await page.getByRole('radio', { name: 'Step' }).click();
+  await expect(legend).toContainText('HTTP watch');
 });
 
 test('the exported picture is the scene', async ({ page }) => {

@@ -33,6 +33,13 @@ async function openWithApps(page: Page, preset: string, replicas: number): Promi
   await run(page, deployment('cache', 'redis:nope', 1), 25 + replicas / 10);
 }
 
+async function openBehindBalancer(page: Page, preset: string): Promise<void> {
+  await openWithApps(page, preset, 3);
+  await run(page, 'kubectl expose deployment frontend --port=80 --type=LoadBalancer', 8);
+  const traffic = { url: 'http://203.0.113.1/', perSecond: 10, keptConnections: 0, headers: [] };
+  await performAndAdvance(page, { kind: 'traffic', traffic }, SECOND_IN_US);
+}
+
 export const CLUSTER_STATES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
   async 'cluster-everyday'(page) {
     await openWithApps(page, 'ha+dns', 4);
@@ -62,6 +69,14 @@ export const CLUSTER_STATES: Readonly<Record<string, (page: Page) => Promise<voi
       headers: [['Host', 'shop.example.com']] as const,
     };
     await performAndAdvance(page, { kind: 'traffic', traffic }, 5 * SECOND_IN_US);
+  },
+  async 'cluster-load-balancer'(page) {
+    await openBehindBalancer(page, 'ha+dns+cloud');
+    await inject(page, { kind: 'cut', a: 'kernel/node-2', b: 'clients' }, 5);
+  },
+  async 'cluster-dropped-packets'(page) {
+    await openBehindBalancer(page, 'nodes-5+cloud');
+    await inject(page, { kind: 'loss', a: 'clients', b: '*', share: 0.8 }, 8);
   },
   async 'cluster-dead-node'(page) {
     await openWithApps(page, 'ha+dns', 3);

@@ -5,7 +5,7 @@ import { useThrottledAtPlayhead } from '../../session/hooks.ts';
 import type { Route } from '../graph/lanes.ts';
 import type { Graph } from '../graph/model.ts';
 import { balancerAddressAt, entrySharesAt } from '../../scene/cluster/model/cloud-balancer.ts';
-import { type DroppedPacket, droppedPacketAt } from '../view/dropped-packets.ts';
+import { type DroppedPacket, droppedPacketAt } from '../../scene/cluster/model/dropped-packets.ts';
 import css from './entry-notes.module.css';
 
 const COPIES_MAX = 6;

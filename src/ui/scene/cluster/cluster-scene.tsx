@@ -11,10 +11,12 @@ import type { TraceWindow } from '../../trace/trace-window.ts';
 import css from './cluster-scene.module.css';
 import { listenForKeys } from './input/keyboard.ts';
 import { listenForLongPress } from './input/long-press.ts';
+import { Minimap } from './input/minimap.tsx';
 import { PodFilterBar } from './input/pod-filter-bar.tsx';
 import { useCamera, ZOOM } from './input/use-camera.ts';
 import { useCardMoves } from './input/use-card-moves.ts';
 import { ZoomControls } from './input/zoom-controls.tsx';
+import { MessageLegend } from './layers/message-legend.tsx';
 import { SERVICES_MAX } from './layers/traffic.tsx';
 import { type ClusterLayout, clusterLayoutOf, extentOf, isNodeCard } from './layout.ts';
 import { type Detail, OPEN_ZOOM, textSizeAt } from './model/detail.ts';
@@ -142,6 +144,8 @@ function Scene({ isStill, isFixed }: ClusterSceneProps) {
         </ViewportPortal>
       </ReactFlow>
       {!isStill && <PodFilterBar />}
+      {!isStill && <MessageLegend layout={layout} />}
+      {!isStill && camera.isMoved && <Minimap layout={layout} extent={extent} />}
       {!isStill && (layout.arrangement === 'wide' || camera.isMoved) && (
         <ZoomControls following={camera.isFollowing} canPutBack={hasMoves && !isFixed} level={depth === 3} />
       )}

@@ -74,11 +74,12 @@ export const Picture = memo(function Picture(props: PictureProps) {
   const pods = usePodsByNode();
   const [tiles] = useState(() => new Map<string, readonly Tile[]>());
   const onTiles = useCallback((card: string, list: readonly Tile[]) => void tiles.set(card, list), [tiles]);
+  const hasBalancer = traffic.balancer !== '';
   const places = useMemo((): Places => {
     const tileOf = (card: string, pod: string) =>
       tiles.get(card)?.find((tile) => tile.pods.some(({ key }) => key === pod))?.box;
-    return { layout, topology, detail, tileOf };
-  }, [layout, topology, detail, tiles]);
+    return { layout, topology, detail, hasBalancer, tileOf };
+  }, [layout, topology, detail, hasBalancer, tiles]);
   const plan = useMemo(() => new FlightPlan(trace, topology.cardOf), [trace, topology]);
   const isMoving = useSessionState(
     ({ pace, speed, reducedMotion }) =>

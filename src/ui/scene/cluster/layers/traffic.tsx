@@ -13,12 +13,14 @@ import { shortName } from '../../../widgets/objects/short-name.ts';
 import { Box, Label, mix } from '../../shapes/basics.tsx';
 import { FAILED } from '../../shapes/block.tsx';
 import type { ClusterLayout } from '../layout.ts';
-import { trafficPortOf, usersBoxOf, withoutRepeats } from '../model/anchors.ts';
-import { balancerAddressAt } from '../model/cloud-balancer.ts';
+import { balancerBoxOf, trafficPortOf, usersBoxOf, withoutRepeats } from '../model/anchors.ts';
 import { type Detail, isFar, isNear } from '../model/detail.ts';
+import { droppedPacketAt } from '../model/dropped-packets.ts';
 import type { SceneService, SceneTraffic } from '../model/services.ts';
 import { cardOfNode, USERS } from '../model/topology.ts';
 import { CardFrame, CardNote } from './card.tsx';
+import { CloudBalancer } from './cloud-balancer.tsx';
+import { Retransmissions, retransmissionsLabelOf } from './retransmissions.tsx';
 import { PartTarget, Target } from './target.tsx';
 
 export const SERVICES_MAX = { wide: 5, stacked: 2 } as const;
@@ -29,6 +31,7 @@ const DOTS_MAX = 6;
 function Users({ box, detail }: { readonly box: Rect; readonly detail: Detail }) {
   const t = useText();
   const clients = useThrottledAtPlayhead(clientsAt);
+  const dropped = useThrottledAtPlayhead(droppedPacketAt);
   const { health, isFailing, showDiagnosis } = useTrafficDiagnosis();
   const [title, rate, status] = [
     t('traffic.clients'),
@@ -37,14 +40,14 @@ function Users({ box, detail }: { readonly box: Rect; readonly detail: Detail })
   ];
   const size = Math.max(15, detail.textSize);
   const isLow = box.height < 80;
-  const recent = clients?.recent.slice(-10) ?? [];
+  const recent = dropped ? [] : (clients?.recent.slice(-10) ?? []);
   const pitch = (box.width - 30) / 10;
   return (
     <PartTarget
       part={USERS}
       box={box}
       radius={14}
-      label={[title, rate, status].join(', ')}
+      label={[title, rate, status, ...(dropped ? [retransmissionsLabelOf(t, dropped)] : [])].join(', ')}
       onClick={isFailing ? showDiagnosis : undefined}
     >
       <CardFrame box={box} kind="clients" title={title} detail={detail} isBroken={isFailing} />
@@ -56,6 +59,7 @@ function Users({ box, detail }: { readonly box: Rect; readonly detail: Detail })
           width={isLow ? box.width - 150 : undefined}
         />
       )}
+      {dropped && !isFar(detail) && <Retransmissions packet={dropped} card={box} size={size} />}
       {!isLow &&
         !isFar(detail) &&
         recent.map((outcome, i) => {
@@ -188,13 +192,16 @@ function Service(props: ServiceProps) {
   );
 }
 
-function serviceBoxOf(layout: ClusterLayout, index: number): Rect {
+function serviceBoxOf(layout: ClusterLayout, index: number, hasBalancer: boolean): Rect {
   const { traffic, arrangement } = layout;
   const top = bottomOf(usersBoxOf(layout));
-  if (arrangement === 'wide')
-    return rect(traffic.x, top + 26 + index * (SERVICE.height + SERVICE.gap), traffic.width, SERVICE.height);
+  if (arrangement === 'wide') {
+    const first = hasBalancer ? bottomOf(balancerBoxOf(layout)) + 18 : top + 26;
+    return rect(traffic.x, first + index * (SERVICE.height + SERVICE.gap), traffic.width, SERVICE.height);
+  }
   const width = (traffic.width - 8) / 2;
-  return rect(rightOf(traffic) - width - index * (width + 8), top + 10, width, SERVICE.height);
+  const x = rightOf(traffic) - width - (index + Number(hasBalancer)) * (width + 8);
+  return rect(x, top + 10, width, SERVICE.height);
 }
 
 interface TrafficProps {
@@ -204,31 +211,28 @@ interface TrafficProps {
 }
 
 export const Traffic = memo(function Traffic({
-  traffic: { hasUsers, services, more },
+  traffic: { hasUsers, balancer, services, more },
   layout,
   detail,
 }: TrafficProps) {
   const t = useText();
   const users = usersBoxOf(layout);
-  const hasBalancer = useThrottledAtPlayhead(balancerAddressAt) !== '' && hasUsers;
-  const first = serviceBoxOf(layout, 0);
-  const last = serviceBoxOf(layout, services.length - 1);
+  const hasBalancer = balancer !== '';
+  const first = serviceBoxOf(layout, 0, hasBalancer);
+  const last = serviceBoxOf(layout, services.length - 1, hasBalancer);
+  const entry = hasBalancer ? balancerBoxOf(layout) : first;
   return (
     <>
-      {hasBalancer && layout.arrangement === 'wide' && isNear(detail) && (
-        <Label x={first.x + 26} y={bottomOf(users) + 13} size={15} fill="var(--t2)">
-          {t('traffic.cloudBalancer')}
-        </Label>
-      )}
       {services[0]?.isCalled && (
-        <path d={`M${first.x + 16} ${bottomOf(users)}V${first.y}`} stroke="var(--w-packet)" strokeWidth={2} />
+        <path d={`M${entry.x + 16} ${bottomOf(users)}V${first.y}`} stroke="var(--w-packet)" strokeWidth={2} />
       )}
+      {hasBalancer && <CloudBalancer address={balancer} box={entry} detail={detail} />}
       {hasUsers && <Users box={users} detail={detail} />}
       {services
         .map((service, index) => (
           <Service
             key={service.key}
-            box={serviceBoxOf(layout, index)}
+            box={serviceBoxOf(layout, index, hasBalancer)}
             {...{ service, index, layout, detail }}
           />
         ))

@@ -53,12 +53,24 @@ export interface Places {
   readonly layout: ClusterLayout;
   readonly topology: Topology;
   readonly detail: Detail;
+  /** The users' requests pass through a cloud load balancer. */
+  readonly hasBalancer: boolean;
   /** Undefined for a Pod without a tile. */
   readonly tileOf: (node: string, pod: string) => Rect | undefined;
 }
 
 export const usersBoxOf = ({ traffic, arrangement }: ClusterLayout): Rect =>
   arrangement === 'wide' ? { ...traffic, height: 104 } : { ...traffic, height: 58 };
+
+/** Below the users. */
+export function balancerBoxOf(layout: ClusterLayout): Rect {
+  const { x, width } = layout.traffic;
+  const top = bottomOf(usersBoxOf(layout));
+  const half = (width - 8) / 2;
+  return layout.arrangement === 'wide'
+    ? rect(x, top + 18, width, 148)
+    : rect(x + width - half, top + 10, half, 60);
+}
 
 /** The point on a traffic card that faces the packets' lane. */
 export const trafficPortOf = ({ laneX }: ClusterLayout, card: Rect): Point =>
@@ -91,19 +103,27 @@ function anchorOnNode({ detail, tileOf }: Places, card: string, node: Rect, part
     : centreOf(nodePartBoxOf(node, kind));
 }
 
+/** From the users to where their packets enter the lane. */
+function pathFromUsers({ layout, hasBalancer }: Places): readonly Point[] {
+  const users = usersBoxOf(layout);
+  if (!hasBalancer) return [trafficPortOf(layout, users)];
+  const balancer = balancerBoxOf(layout);
+  const port = trafficPortOf(layout, { ...balancer, height: 50 });
+  const x = balancer.x + 16;
+  return [point(x, bottomOf(users)), point(x, port.y), port];
+}
+
 function packetPath(
   places: Places,
   ends: readonly (readonly [card: string, part: PartId])[],
 ): readonly Point[] {
   const { layout } = places;
-  const [start, end] = ends.map(([card, part]) => {
+  const [start = [], end = []] = ends.map(([card, part]) => {
     const node = layout.cards.get(card);
-    return node === undefined
-      ? trafficPortOf(layout, usersBoxOf(layout))
-      : anchorOnNode(places, card, node, part);
-  }) as [Point, Point];
-  if (ends[0]?.[0] === ends[1]?.[0]) return [start, end];
-  return [start, point(layout.laneX, start.y), point(layout.laneX, end.y), end];
+    return node === undefined ? pathFromUsers(places) : [anchorOnNode(places, card, node, part)];
+  });
+  const lane = [start, end].map((path) => point(layout.laneX, path.at(-1)?.y ?? 0));
+  return [...start, ...(ends[0]?.[0] === ends[1]?.[0] ? [] : lane), ...end.toReversed()];
 }
 
 /** Empty if the message stays inside something that is not drawn open. */

@@ -15,6 +15,7 @@ test('a request that has just reached kube-apiserver has not passed its gates', 
     topology,
     layout: clusterLayoutOf(topology, 'wide'),
     detail: { textSize: 15, isOpen: true },
+    hasBalancer: false,
     tileOf: () => undefined,
   };
   const posts = trace.hops.filter(({ from, verb }) => from === 'kubectl' && verb === 'POST');

@@ -9,6 +9,7 @@ import {
   serviceForAddress,
   serviceView,
 } from '../../../trace/traffic/services.ts';
+import { balancerAddressAt } from './cloud-balancer.ts';
 import { ingressRulesOf } from './ingress-backends.ts';
 
 export interface SceneService {
@@ -25,6 +26,8 @@ export interface SceneService {
 
 export interface SceneTraffic {
   readonly hasUsers: boolean;
+  /** The address of the cloud load balancer that they call; empty if there is none. */
+  readonly balancer: string;
   readonly services: readonly SceneService[];
   /** How many Services got no room. */
   readonly more: number;
@@ -54,7 +57,10 @@ export function sceneTrafficAt(trace: TraceWindow, us: number, max: number): Sce
       ? ''
       : `${weight === undefined ? '' : `${weight}% `}${rule.host === clients?.host ? 'Ingress ' : rule.host}${rule.path}`;
   };
-  const services = own.slice(0, max).map(({ view, object }): SceneService => {
+  const balancer = hasUsers ? balancerAddressAt(trace, us) : '';
+  // The load balancer takes about half of the Services' room.
+  const shown = own.slice(0, balancer === '' ? max : Math.ceil(max / 2));
+  const services = shown.map(({ view, object }): SceneService => {
     const endpoints = endpointsAt(trace, us, view);
     // It has the colour of the Pods behind it.
     const backend = trace.objectAt(endpoints[0]?.pod ?? '', us)?.object as KubeObject | undefined;
@@ -68,5 +74,5 @@ export function sceneTrafficAt(trace: TraceWindow, us: number, max: number): Sce
       isCalled: view === called,
     };
   });
-  return { hasUsers, services, more: own.length - services.length };
+  return { hasUsers, balancer, services, more: own.length - services.length };
 }

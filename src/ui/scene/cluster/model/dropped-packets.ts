@@ -1,8 +1,8 @@
 /** Finds a packet between the clients and the cluster that TCP keeps retransmitting in vain. */
-import { groupBy } from '../../../base/collections/group-by.ts';
-import { countUpTo } from '../../trace/sorted-index.ts';
-import type { TraceWindow } from '../../trace/trace-window.ts';
-import { CLIENTS } from '../../trace/traffic/traffic-log.ts';
+import { groupBy } from '../../../../base/collections/group-by.ts';
+import { countUpTo } from '../../../trace/sorted-index.ts';
+import type { TraceWindow } from '../../../trace/trace-window.ts';
+import { CLIENTS } from '../../../trace/traffic/traffic-log.ts';
 
 export interface DroppedPacket {
   readonly verb: string;
