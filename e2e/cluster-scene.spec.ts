@@ -1,10 +1,11 @@
 /** End-to-end tests of the scene as the Playground's Cluster view. */
 import { readFileSync } from 'node:fs';
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { performAndAdvance, waitForWorld } from '../scripts/browser/moments.ts';
 import { expectAccessible } from './support/axe.ts';
 import { typeLine } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
+import { advanceBy, goToInstant, nowUs } from './support/time.ts';
 
 const sceneOf = (page: Page) => page.getByRole('application', { name: 'Cluster' });
 const selectionOf = (page: Page) => page.evaluate(() => window.__orrery.state.selection?.id);
@@ -96,6 +97,23 @@ test('the load balancer shows each share, dropped packets are counted, and Step 
   await expect(legend).toHaveCount(0);
   await page.getByRole('radio', { name: 'Step' }).click();
   await expect(legend).toContainText('HTTP watch');
+});
+
+test('a comparison draws the scene on both sides, and rings what differs', async ({ page }) => {
+  await advanceBy(page, 2_000_000);
+  const us = await nowUs(page);
+  await advanceBy(page, 3_000_000);
+  await goToInstant(page, us);
+  const fault = { kind: 'stop', part: 'kube-scheduler/cp-1' } as const;
+  await performAndAdvance(page, { kind: 'fault', fault }, 1_000_000);
+  await page.evaluate(() => window.__orrery.compare('main'));
+  const [a, b] = ['A', 'B'].map((letter) =>
+    page.getByRole('group', { name: `Map of branch ${letter}` }).locator('[data-form^="scene"]'),
+  ) as [Locator, Locator];
+  await expect(a.getByRole('button', { name: /^kube-scheduler/ })).not.toContainText('stopped');
+  await expect(b.getByRole('button', { name: /^kube-scheduler, stopped/ })).toHaveAttribute('data-lit');
+  await expect(a.locator('[data-lit]')).toHaveCount(0);
+  await expectAccessible(page, 'the comparison');
 });
 
 test('the exported picture is the scene', async ({ page }) => {

@@ -32,6 +32,9 @@ test('another page shows the first Pod in a sandbox, asks for its steps and hear
   await ask({ orrery: 'step', number: 100 });
   await expect(caption).toContainText('Pod web is Running.');
   expect((await heard('step'))?.sentence).toBe('Pod web is Running.');
+  await expect(
+    inside.locator('[data-form^="scene"]').getByRole('button', { name: 'Pod web, Running' }),
+  ).toBeVisible();
   expect(await heard('end')).toBeDefined();
   await ask({ orrery: 'dance' });
   await expect.poll(async () => (await heard('problem'))?.text).toContain('Unknown command “dance”');

@@ -50,7 +50,7 @@ export async function bootEmbedded(engine: EnginePort): Promise<void> {
       <SessionProvider session={session}>
         <TextProvider locale={locale}>
           <TooltipLayer>
-            <Embedded />
+            <Embedded hasLesson={lesson !== null} />
           </TooltipLayer>
         </TextProvider>
       </SessionProvider>
@@ -75,17 +75,17 @@ function connectToParent(session: Session): void {
   });
 }
 
-function Embedded() {
+function Embedded({ hasLesson }: { readonly hasLesson: boolean }) {
   return (
     <div className={css.page}>
-      <Map />
+      <Map hasLesson={hasLesson} />
       <EmbedBar />
     </div>
   );
 }
 
 /** The cluster, or what a lesson shows from inside. */
-function Map() {
+function Map({ hasLesson }: { readonly hasLesson: boolean }) {
   const t = useText();
   const xray = useSessionState((state) => state.xray);
   const inside = useSessionState((state) => state.inside);
@@ -108,7 +108,7 @@ function Map() {
           {inside !== null ? (
             <DecisionStory pod={inside} />
           ) : xray === null ? (
-            <ClusterPicture fixed />
+            <ClusterPicture fixed isScene={!hasLesson} />
           ) : (
             <XRay part={xray} />
           )}

@@ -14,17 +14,25 @@ interface ClusterPictureProps {
   readonly still?: number;
   /** Cards cannot be moved. */
   readonly fixed?: boolean;
+  /** Overrides the mode's choice between the scene and the map. */
+  readonly isScene?: boolean;
 }
 
-export function ClusterPicture({ still = 0, fixed = false }: ClusterPictureProps) {
-  const isScene = useSessionState(showsScene);
+/** One half of a comparison. Its session is a read-only view, which does not know the page's mode. */
+export function ComparedCluster({ isScene }: { readonly isScene: boolean }) {
+  return isScene ? <ClusterScene isStill={false} isFixed isCompared /> : <ClusterCanvas beside />;
+}
+
+export function ClusterPicture({ still = 0, fixed = false, isScene }: ClusterPictureProps) {
+  const isSceneMode = useSessionState(showsScene);
   const isAmongOthers = useSessionState((state) => state.clusters.length > 0);
   const showsAll = useSessionState((state) => state.allClusters);
-  const picture = isScene ? (
-    <ClusterScene isStill={still > 0} isFixed={fixed} />
-  ) : (
-    <ClusterCanvas still={still} fixed={fixed} />
-  );
+  const picture =
+    (isScene ?? isSceneMode) ? (
+      <ClusterScene isStill={still > 0} isFixed={fixed} />
+    ) : (
+      <ClusterCanvas still={still} fixed={fixed} />
+    );
   const [views] = fromAddons(({ multiClusterMap }) => multiClusterMap);
   if (!isAmongOthers || views === undefined) return picture;
   return showsAll ? <views.Overview /> : <views.Frame>{picture}</views.Frame>;

@@ -16,6 +16,11 @@ const shared = (state: SessionState) => ({
   cluster: state.cluster,
   allClusters: state.allClusters,
   depth: state.depth,
+  showSystem: state.showSystem,
+  // A paused playhead tells a new view nothing.
+  playheadUs: state.playheadUs,
+  pace: state.pace,
+  speed: state.speed,
   theme: state.theme,
   locale: state.locale,
   reducedMotion: state.reducedMotion,

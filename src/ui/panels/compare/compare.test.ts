@@ -90,6 +90,18 @@ describe('places that differ', () => {
     expect(differ({}, off)).toEqual([`nodes/${machine}`]);
   });
 
+  test('a stopped kube-proxy is a difference on its own node', () => {
+    const roster = ['node-1', 'node-2'].map(
+      (name) =>
+        ({ id: `kube-proxy/${name}`, kind: 'kube-proxy', title: 'kube-proxy', machine: name }) as const,
+    );
+    const fault = { kind: 'stop', part: 'kube-proxy/node-2' } as const;
+    const stopped = traceOf({ faults: [{ atUs: 2, faults: [{ id: 1, fault, sinceUs: 2, lost: 0 }] }] });
+    expect(mapDifferencesAt(traceOf({}), stopped, AT, roster).map(({ key }) => key)).toEqual([
+      'nodes/node-2',
+    ]);
+  });
+
   test('counters that always run apart are no difference, a closed watch is', () => {
     const api = sampleApiserver(1, 1, 0);
     const { detail } = api;

@@ -1,5 +1,6 @@
 import type { ViewState } from '../../../protocol/view-state.ts';
 import { endsOfFault, type Fault } from '../../../protocol/fault.ts';
+import type { PartKind } from '../../../protocol/ids.ts';
 import type { RosterEntry } from '../../../protocol/update.ts';
 import { nodeOf, nodeView, podView } from '../../scene/cluster/model/pod-view.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
@@ -30,6 +31,13 @@ export function mapDifferencesAt(
   return found;
 }
 
+const NODE_PARTS: ReadonlySet<PartKind> = new Set<PartKind>([
+  'kubelet',
+  'runtime',
+  'kube-proxy',
+  'node-kernel',
+]);
+
 interface MapItemState {
   readonly part: string;
   readonly machine: string;
@@ -46,7 +54,7 @@ function mapItemStates(
   const places = new Map<string, MapItemState>();
   for (const { id, kind, machine } of roster) {
     if (kind === 'kubectl') continue;
-    const inMachine = kind === 'kubelet' || kind === 'runtime';
+    const inMachine = NODE_PARTS.has(kind);
     const key = inMachine ? `nodes/${machine}` : (roster.find((entry) => entry.kind === kind)?.id ?? id);
     const known = places.get(key);
     const before = known?.said ?? (inMachine ? JSON.stringify(machineAt(trace, us, machine, pods)) : '');

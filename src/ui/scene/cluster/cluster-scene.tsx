@@ -38,6 +38,8 @@ export interface ClusterSceneProps {
   readonly isStill: boolean;
   /** Cards cannot be moved, for a page that has no way to put them back. */
   readonly isFixed: boolean;
+  /** One half of a comparison: no controls, and highlights mark the differences. */
+  readonly isCompared?: boolean;
 }
 
 const zoomFor = (layout: ClusterLayout, size: Size): number =>
@@ -74,7 +76,7 @@ function hiddenNodesOf(
   return [...cards].flatMap(([id, box]) => (isNodeCard(id) && !overlaps(box, visible) ? [id] : [])).join(' ');
 }
 
-function Scene({ isStill, isFixed }: ClusterSceneProps) {
+function Scene({ isStill, isFixed, isCompared = false }: ClusterSceneProps) {
   const t = useText();
   const session = useSession();
   const root = useRef<HTMLDivElement>(null);
@@ -91,6 +93,7 @@ function Scene({ isStill, isFixed }: ClusterSceneProps) {
   const extent = useMemo(() => extentOf(settled, hasTraffic), [settled, hasTraffic]);
   const camera = useCamera(root, settled, extent, isStill);
   const detail = useDetail(camera.isMoved);
+  const hasControls = !isStill && !isCompared;
   const hidden = useStore((flow) => hiddenNodesOf(layout, flow));
   useEffect(() => {
     const stops = root.current ? [listenForKeys(root.current), listenForLongPress(root.current)] : [];
@@ -110,6 +113,7 @@ function Scene({ isStill, isFixed }: ClusterSceneProps) {
       data-depth={DEPTH_NAMES[depth]}
       data-form={`scene-${layout.arrangement}`}
       data-still={isStill}
+      data-compared={isCompared}
     >
       <p id="canvas-help" className="unseen">
         {t('canvas.help')}
@@ -143,10 +147,10 @@ function Scene({ isStill, isFixed }: ClusterSceneProps) {
           </svg>
         </ViewportPortal>
       </ReactFlow>
-      {!isStill && <PodFilterBar />}
-      {!isStill && <MessageLegend layout={layout} />}
+      {hasControls && <PodFilterBar />}
+      {hasControls && <MessageLegend layout={layout} />}
       {!isStill && camera.isMoved && <Minimap layout={layout} extent={extent} />}
-      {!isStill && (layout.arrangement === 'wide' || camera.isMoved) && (
+      {hasControls && (layout.arrangement === 'wide' || camera.isMoved) && (
         <ZoomControls following={camera.isFollowing} canPutBack={hasMoves && !isFixed} level={depth === 3} />
       )}
     </div>

@@ -78,13 +78,7 @@ function ComponentTitle(props: CardFrameProps) {
   if (text === undefined)
     return <Icon {...titleIconOf(props)} {...centreOf(box)} size={Math.min(box.height - 12, size * 1.5)} />;
   if (!isFar(detail))
-    return (
-      <TitleLine
-        {...props}
-        text={text}
-        hasIcon={textWidth(text, size) <= box.width - (box.height > 70 ? 36 : 56)}
-      />
-    );
+    return <TitleLine {...props} text={text} hasIcon={textWidth(text, size) <= box.width - 56} />;
   return (
     <Label {...centreOf(box)} size={size} weight={600} anchor="middle" fill={isBroken ? FAILED : undefined}>
       {text}

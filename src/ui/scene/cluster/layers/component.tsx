@@ -151,7 +151,7 @@ export function ComponentCard({
   return (
     <PartTarget
       part={part}
-      keys={showsReplicas ? [id] : parts}
+      keys={showsReplicas ? [id] : [id, ...parts]}
       box={box}
       radius={14}
       label={[title, shown?.text, description].filter(Boolean).join(', ')}
