@@ -44,6 +44,7 @@ test('one click leads from an empty cluster to a running Pod', async ({ page }) 
   await expect(page.getByRole('button', { name: 'Pod web, Running' })).toBeVisible();
   await expectOneInstant(page);
   const latestUs = await nowUs(page);
+  await page.getByRole('button', { name: /^Pace/ }).click();
   await page.getByRole('button', { name: 'To the start' }).click();
   await page.getByRole('button', { name: 'To the latest moment' }).click();
   expect(await nowUs(page)).toBe(latestUs);
@@ -79,7 +80,9 @@ test('stepping back to the start and forward again leads through the same states
   const back = [endUs, ...(await stepUntil(page, -1, 0))];
   expect(back.length).toBeGreaterThan(100);
   expect(back.at(-1)).toBeLessThan(1_000);
+  await page.getByRole('button', { name: /^Pace/ }).click();
   await page.getByRole('button', { name: 'To the start' }).click();
+  await page.keyboard.press('Escape');
   expect(await nowUs(page)).toBe(0);
   await expect(podRow(page, 'web')).toHaveCount(0);
   await expect(terminalOf(page)).not.toContainText('pod/web created');
@@ -111,6 +114,7 @@ test('one press forward and one back is the same place, by message and by step',
     expect(await nowUs(page)).toBe(placeUs);
   }
   expect((await hashesAt(page, [placeUs]))[0]).toEqual(before);
+  await page.getByRole('button', { name: /^Pace/ }).click();
   await page.getByRole('button', { name: 'Next message' }).click();
   expect(await nowUs(page)).toBeGreaterThan(placeUs);
   await page.getByRole('button', { name: 'Previous message' }).click();

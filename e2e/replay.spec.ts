@@ -18,7 +18,7 @@ test('a replay shows the decision and the running Pod, and returns to Live', asy
   const caption = page.getByRole('region', { name: 'What happens and why' });
   await start.click();
   await expect(bar).toContainText(CREATE);
-  await bar.getByRole('button', { name: 'Pause' }).click();
+  await caption.getByRole('button', { name: 'Pause' }).click();
   await expectAccessible(page, 'replay');
 
   const position = bar.getByRole('slider', { name: 'Replay position' });
@@ -27,7 +27,7 @@ test('a replay shows the decision and the running Pod, and returns to Live', asy
   await expect(terminalOf(page)).toContainText('deployment.apps/web created');
   await position.press('End');
   await expect(caption).toContainText('Running');
-  await bar.getByRole('button', { name: 'Play' }).click();
+  await caption.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(page.getByRole('radio', { name: 'Live' })).toBeChecked();
 
   await start.click();
@@ -42,6 +42,21 @@ test('a replay shows the decision and the running Pod, and returns to Live', asy
   await expect
     .poll(() => page.evaluate(() => window.__orrery.state.branches.map(({ journal }) => journal.length)))
     .toEqual([2]);
+});
+
+test('Next in Live shows the caption, and neither the button nor the canvas moves', async ({ page }) => {
+  await typeLine(page, CREATE);
+  await expect(terminalOf(page)).toContainText('deployment.apps/web created');
+  const next = page.getByRole('button', { name: 'Next step' });
+  const boxes = async () => [await next.boundingBox(), await page.locator('#map').boundingBox()];
+  const before = await boxes();
+  await next.click();
+  await expect(page.getByRole('radio', { name: 'Step' })).toBeChecked();
+  await expect(page.getByRole('region', { name: 'What happens and why' })).toBeVisible();
+  await expect(next).toBeFocused();
+  expect(await boxes()).toEqual(before);
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await expect(page.getByRole('radio', { name: 'Slow motion' })).toBeChecked();
 });
 
 test('Skip ahead ends a long wait', { tag: '@full' }, async ({ page }) => {

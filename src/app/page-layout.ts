@@ -4,7 +4,7 @@ import { arePanelsOpen, usesDrawer } from '../ui/session/open-terminal.ts';
 import { isPresentationLayout } from '../ui/session/presenting.ts';
 import type { SessionState } from '../ui/session/state.ts';
 import { permits } from '../ui/session/permissions.ts';
-import type { CaptionLook } from '../ui/panels/caption/caption-bar.tsx';
+import type { CaptionLook } from '../ui/panels/caption/session-player.tsx';
 
 export interface PageLayout {
   /** Only the map, the presenter's caption and, if it was opened, the terminal. */

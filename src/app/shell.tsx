@@ -5,11 +5,10 @@ import { TextProvider, useText } from '../ui/kit/i18n.ts';
 import { KeyNames } from '../ui/kit/key-names.ts';
 import { Slot } from '../ui/kit/slot.tsx';
 import { TooltipLayer } from '../ui/kit/tooltip.tsx';
-import { CaptionBar } from '../ui/panels/caption/caption-bar.tsx';
+import { SessionPlayer } from '../ui/panels/caption/session-player.tsx';
 import { keyNamesOf } from '../ui/panels/commands/keys.ts';
 import { useShortcuts } from './palette/shortcut-listener.ts';
 import { TopBar } from '../ui/panels/top-bar/top-bar.tsx';
-import { Transport } from '../ui/panels/transport/transport.tsx';
 import { useTimeAttribute, useSessionState } from '../ui/session/hooks.ts';
 import { LessonCatalogContext } from '../ui/widgets/lesson-catalog-context.ts';
 import { Banners } from './banners.tsx';
@@ -123,9 +122,6 @@ function Shell() {
 function OwnCluster({ layout }: { readonly layout: PageLayout }) {
   const isNarrow = useIsNarrow();
   const { isPresentation, isComparison, isWire, caption, panels, side } = layout;
-  const captionBar = caption !== null && (
-    <CaptionBar look={caption} hasColumn={side === 'story'} hasTransport={layout.hasTransport} />
-  );
   return (
     <>
       <div className={isWire ? `${css.left} ${css.wire}` : css.left}>
@@ -135,9 +131,9 @@ function OwnCluster({ layout }: { readonly layout: PageLayout }) {
             <Presenter connect={connectEngine} />
           </Suspense>
         )}
-        {caption !== 'slim' && captionBar}
-        {layout.hasTransport && <Transport />}
-        {caption === 'slim' && captionBar}
+        {(caption !== null || layout.hasTransport) && (
+          <SessionPlayer look={caption} hasColumn={side === 'story'} hasTransport={layout.hasTransport} />
+        )}
         {panels !== null && <Panels key={`${isWire} ${isNarrow}`} layout={layout} />}
       </div>
       {side === 'story' && <StoryColumn />}

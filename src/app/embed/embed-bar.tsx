@@ -1,8 +1,9 @@
 import { FirstPodCommand } from '../../ui/widgets/kubectl/first-pod-button.tsx';
-import { ArrowUpRight, ChevronLeft, Pause, Play } from 'lucide-react';
+import { ArrowUpRight, Play } from 'lucide-react';
 import { useRef, useState } from 'react';
-import { Button, IconButton } from '../../ui/kit/button.tsx';
+import { Button } from '../../ui/kit/button.tsx';
 import { type TranslatableText, useText } from '../../ui/kit/i18n.ts';
+import { StepButtons } from '../../ui/panels/player/step-buttons.tsx';
 import { useStoryStep, useTimeAttribute, useSession, useSessionState } from '../../ui/session/hooks.ts';
 import { UnreadableLinkError } from '../../ui/storage/link/unreadable-link-error.ts';
 import type { Session } from '../../ui/session/session.ts';
@@ -67,35 +68,12 @@ function Steps({ isOver }: { readonly isOver: boolean }) {
   const t = useText();
   const session = useSession();
   const { playhead } = session;
-  const playing = useSessionState((state) => state.playing);
+  const playAgain = () => void goToStep(session, 1).then(() => playhead.play());
   return (
-    <>
-      <IconButton
-        round
-        look="plain"
-        className={css.play}
-        iconSize={20}
-        icon={playing ? Pause : Play}
-        label={t(playing ? 'transport.pause' : 'transport.play')}
-        onClick={() => playhead.toggle()}
-      />
-      <Button size="large" icon={ChevronLeft} onClick={() => playhead.step(-1, 'storyStep')}>
-        {t('shell.back')}
-      </Button>
-      {isOver ? (
-        <Button
-          key="again"
-          size="large"
-          onClick={() => void goToStep(session, 1).then(() => playhead.play())}
-        >
-          {t('shell.playAgain')}
-        </Button>
-      ) : (
-        <Button key="next" look="primary" size="large" onClick={() => playhead.step(1, 'storyStep')}>
-          {t('shell.next')}
-        </Button>
-      )}
-    </>
+    <StepButtons
+      onStep={(direction) => playhead.step(direction, 'storyStep')}
+      instead={isOver ? { look: 'fill', onClick: playAgain, children: t('shell.playAgain') } : undefined}
+    />
   );
 }
 

@@ -3,7 +3,7 @@ import { LayoutGrid, Network } from 'lucide-react';
 import { Suspense, useEffect, useRef, useState } from 'react';
 import { Button } from '../../ui/kit/button.tsx';
 import { useText } from '../../ui/kit/i18n.ts';
-import { CaptionBar, type Opening } from '../../ui/panels/caption/caption-bar.tsx';
+import { SessionPlayer, type Opening } from '../../ui/panels/caption/session-player.tsx';
 import { PlaygroundLink } from '../../ui/panels/caption/playground-link.tsx';
 import { FIRST_POD_KEY } from '../../ui/scene/first-pod.ts';
 import { SessionProvider, useSession, useSessionState, useStoryStep } from '../../ui/session/hooks.ts';
@@ -87,7 +87,7 @@ function Player({ page }: { readonly page: Session }) {
     </SessionProvider>
   );
   return (
-    <CaptionBar
+    <SessionPlayer
       look="story"
       hasColumn={false}
       hasTransport={false}

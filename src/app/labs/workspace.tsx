@@ -8,9 +8,8 @@ import { useIsPhone } from '../../ui/kit/use-is-phone.ts';
 import { Debrief } from '../../ui/labs/debrief/debrief.tsx';
 import { WaitButton } from '../../ui/labs/player/wait-button.tsx';
 import { useLabs } from '../../ui/labs/state/store.ts';
-import { CaptionBar } from '../../ui/panels/caption/caption-bar.tsx';
+import { SessionPlayer } from '../../ui/panels/caption/session-player.tsx';
 import { useShortcuts } from '../palette/shortcut-listener.ts';
-import { Transport } from '../../ui/panels/transport/transport.tsx';
 import { useAtPlayhead, usePermits, useSession, useSessionState } from '../../ui/session/hooks.ts';
 import { openTerminal } from '../../ui/session/open-terminal.ts';
 import type { SessionState } from '../../ui/session/state.ts';
@@ -104,8 +103,7 @@ function MapArea({ isStarting }: { readonly isStarting: boolean }) {
               </aside>
             )}
           </div>
-          <Transport />
-          {hasCaption && <CaptionBar look="slim" hasColumn={false} hasTransport />}
+          <SessionPlayer look={hasCaption ? 'slim' : null} hasColumn={false} hasTransport />
         </>
       )}
     </div>

@@ -14,3 +14,9 @@ export function setPace(session: Session, pace: Pace): void {
   if (pace === 'step' || (pace === 'slow' && session.state.reducedMotion)) playhead.pause();
   else playhead.play();
 }
+
+/** The player's Back and Next. Live shows no caption, so they switch to Step first. */
+export function stepStory(session: Session, direction: 1 | -1): void {
+  if (session.playhead.pace === 'live') setPace(session, 'step');
+  session.playhead.step(direction, 'storyStep');
+}

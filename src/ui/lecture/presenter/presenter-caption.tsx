@@ -1,21 +1,19 @@
 /** The caption below the map while presenting, with the steps and the touch buttons. */
-import { Ellipsis, Pause, Play } from 'lucide-react';
-import { type ReactNode, useRef } from 'react';
+import { Ellipsis, Play } from 'lucide-react';
 import { useArchitectureCaption } from '../../architecture/use-architecture-caption.ts';
 import { useText } from '../../kit/i18n.ts';
 import type { StoryStep } from '../../narration/story-step.ts';
-import { useTimeAttribute, useSessionState } from '../../session/hooks.ts';
-import { Announcer } from '../../widgets/caption/announcer.tsx';
+import { useSessionState } from '../../session/hooks.ts';
+import { Player } from '../../panels/player/player.tsx';
+import { PlayerIconButton, StepButtons } from '../../panels/player/step-buttons.tsx';
 import { useCaptionState } from '../../widgets/caption/caption-state.ts';
 import { type CaptionText, useCaptionText } from '../../widgets/caption/use-caption-text.ts';
-import { useFitText } from '../../widgets/caption/use-fit-text.ts';
 import { itemTitle } from '../playlist/item-title.ts';
 import { PlaylistStage } from '../playlist/playlist-stage.tsx';
-import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
 import { textIn } from '../playlist/playlist.ts';
 import { isCovered, type PlaylistRun, useActiveRun } from '../playlist/run.ts';
 import { type PresenterController, usePresenterState } from './presenter-controller.ts';
-import { type PresenterCommand, presenterCommands, presenterTools } from './presenter-commands.ts';
+import { presenterCommands, presenterTools } from './presenter-commands.ts';
 import { useKeyLabel } from './presenter-keys.ts';
 import css from './presenter.module.css';
 import { PresenterSteps } from './steps.tsx';
@@ -34,106 +32,44 @@ export function usePresenterCaption(step: StoryStep | undefined): CaptionText {
 }
 
 export function PresenterCaption({ controller }: { readonly controller: PresenterController }) {
-  const t = useText();
   const caption = useCaptionState();
   const run = useActiveRun();
-  const text = usePresenterCaption(caption.storyStep);
-  const { id, what, why } = text;
+  // The link to the diagnosis is left out, because a presentation has no inspector.
+  const text = { ...usePresenterCaption(caption.storyStep), problem: undefined };
   const architecture = useArchitectureCaption();
   const hasSteps = architecture === null && (run === null || !hasOwnCaption(run));
-  const box = useRef<HTMLElement>(null);
-  useTimeAttribute(box);
   const hasTools = usePresenterState(controller, (state) => state.hasTools);
   return (
-    <section
-      ref={box}
-      className={css.said}
-      data-short={architecture !== null}
-      aria-label={t('shell.caption')}
+    <Player
+      look="projector"
+      isShort={architecture !== null}
+      text={text}
+      buttons={<Buttons controller={controller} />}
     >
-      <div className={css.mark} />
-      <Sentences text={text} />
-      <Announcer id={id} text={`${what} ${why}`} />
-      <Buttons controller={controller} />
       {hasSteps && <PresenterSteps caption={caption} />}
       {run !== null && <PlaylistStage run={run} />}
       {hasTools && <Tools controller={controller} />}
-    </section>
-  );
-}
-
-function Sentences({ text: { what, why, marked } }: { readonly text: CaptionText }) {
-  const box = useRef<HTMLDivElement>(null);
-  useFitText(box, `${what} ${why}`);
-  return (
-    <div ref={box} className={css.sentences}>
-      <p className={css.what}>{marked ? <CodeText text={marked.what} /> : what}</p>
-      <p className={css.why}>{marked ? <CodeText text={marked.why} /> : why}</p>
-    </div>
+    </Player>
   );
 }
 
 function Buttons({ controller }: { readonly controller: PresenterController }) {
   const t = useText();
-  const playing = useSessionState((state) => state.playing);
   const run = useActiveRun();
   const isFirst = useSessionState((state) => run === null && !state.hasActed && state.lesson === null);
   const hasTools = usePresenterState(controller, (state) => state.hasTools);
-  const { back, play, next } = presenterCommands;
+  const onStep = (direction: 1 | -1) => presenterCommands[direction === 1 ? 'next' : 'back'].run(controller);
+  const first = { icon: Play, onClick: () => onStep(1), children: t('shell.runFirstPod') };
   return (
-    <div className={css.buttons}>
-      {isFirst ? (
-        <button type="button" className={css.first} onClick={() => next.run(controller)}>
-          <Play aria-hidden />
-          {t('shell.runFirstPod')}
-        </button>
-      ) : (
-        <>
-          <RoundButton command={back} controller={controller} />
-          <RoundButton
-            command={play}
-            controller={controller}
-            label={t(playing ? 'transport.pause' : 'transport.play')}
-          >
-            {playing ? <Pause aria-hidden /> : <Play aria-hidden />}
-          </RoundButton>
-          <RoundButton command={next} controller={controller} />
-        </>
-      )}
-      <button
-        type="button"
-        aria-label={t('presenter.tools')}
-        title={t('presenter.tools')}
+    <>
+      <PlayerIconButton
+        icon={Ellipsis}
+        label={t('presenter.tools')}
         aria-expanded={hasTools}
         onClick={() => controller.store.setState({ hasTools: !hasTools })}
-      >
-        <Ellipsis aria-hidden />
-      </button>
-    </div>
-  );
-}
-
-interface RoundButtonProps {
-  readonly command: PresenterCommand;
-  readonly controller: PresenterController;
-  readonly label?: string;
-  readonly children?: ReactNode;
-}
-
-function RoundButton({ command, controller, label, children }: RoundButtonProps) {
-  const shownKey = useKeyLabel();
-  const t = useText();
-  const name = label ?? t(command.name);
-  const Icon = command.icon;
-  return (
-    <button
-      type="button"
-      aria-label={name}
-      title={`${name} (${shownKey(command)})`}
-      onClick={() => command.run(controller)}
-    >
-      {children ?? <Icon aria-hidden />}
-    </button>
+      />
+      <StepButtons onStep={onStep} isAlone={isFirst} instead={isFirst ? first : undefined} />
+    </>
   );
 }
 

@@ -100,7 +100,7 @@ function leave(controller: PresenterController): void {
 export const presenterCommands = {
   next: {
     id: 'next',
-    name: 'presenter.next',
+    name: 'shell.next',
     icon: ChevronRight,
     keys: ['PageDown', 'ArrowRight', 'ArrowDown', ' ', 'n'],
     twin: 'step-forward',
@@ -108,7 +108,7 @@ export const presenterCommands = {
   },
   back: {
     id: 'back',
-    name: 'presenter.back',
+    name: 'shell.back',
     icon: ChevronLeft,
     keys: ['PageUp', 'ArrowLeft', 'ArrowUp'],
     run: (controller) => step(controller, -1),

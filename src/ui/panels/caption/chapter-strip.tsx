@@ -1,19 +1,18 @@
 /** The strip below the caption that shows the chapters of the run and which of them have been reached. */
-import { Pause, Play, Scale, Share2 } from 'lucide-react';
-import { lazy, type ReactNode, Suspense, useRef } from 'react';
-import { Button, IconButton } from '../../kit/button.tsx';
+import { Scale, Share2 } from 'lucide-react';
+import { lazy, type ReactNode, Suspense } from 'react';
+import { Button } from '../../kit/button.tsx';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { Slot } from '../../kit/slot.tsx';
-import { useObject, useSession, useSessionState } from '../../session/hooks.ts';
+import { useObject, useSession, useSessionState, useStorySteps } from '../../session/hooks.ts';
 import { openDecision } from '../../session/open-decision.ts';
 import { shortCommand } from './short-command.ts';
-import { DecisionMarks } from './decision-marks.tsx';
+import { DecisionMarks, pauseAt } from './decision-marks.tsx';
 import { goToMilestone } from '../../widgets/caption/go-to-milestone.ts';
-import { createsPods, type ActionRun, type Milestone } from '../../widgets/caption/milestones.ts';
-import { LessonProgress } from './lesson-progress.tsx';
+import { createsPods, type Milestone } from '../../widgets/caption/milestones.ts';
+import { Progress, type ProgressGroup, type ProgressMark, ProgressRow } from '../player/progress.tsx';
 import { PlaygroundLink } from './playground-link.tsx';
 import { TerminalButton } from '../../widgets/terminal-button.tsx';
-import { useFitLabels } from './use-fit-labels.ts';
 import css from './chapter-strip.module.css';
 import type { CaptionState } from '../../widgets/caption/caption-state.ts';
 
@@ -26,18 +25,15 @@ interface ChapterStripProps {
   readonly story: boolean;
   /** The lessons have a place beside the map. */
   readonly hasColumn: boolean;
-  readonly hasTransport: boolean;
   /** What stands at the right instead of the ways to look closer and to share. */
   readonly children: ReactNode;
 }
 
 /** What the first visit promises. */
-export const FIRST_VISIT_MILESTONES = (['ask', 'store', 'choose', 'end'] as const).map(
-  (name): Milestone => ({ name, state: 'later', isDone: false, afterUs: 0 }),
-);
+const FIRST_VISIT_CHAPTERS = ['ask', 'store', 'choose', 'end'] as const;
 
 /** The chapters of the run below its sentence: what was reached and when, where one stands, what comes. */
-export function ChapterStrip({ caption, story, hasColumn, hasTransport, children }: ChapterStripProps) {
+export function ChapterStrip({ caption, story, hasColumn, children }: ChapterStripProps) {
   const t = useText();
   const hasActed = useSessionState((state) => state.hasActed);
   const inside = useSessionState((state) => state.inside);
@@ -46,21 +42,10 @@ export function ChapterStrip({ caption, story, hasColumn, hasTransport, children
     (state) => state.xray !== null || state.inside !== null || state.view !== 'cluster',
   );
   const terminal = isOffMap && <TerminalButton className={css.terminal} />;
-  const strip = useRef<HTMLDivElement>(null);
-  useFitLabels(strip, story);
   if (!hasActed)
     return (
-      <div ref={strip} className={css.strip}>
-        <ol className={css.milestones} aria-label={t('story.promise')}>
-          {FIRST_VISIT_MILESTONES.map((milestone) => (
-            <li key={milestone.name} data-state="later">
-              <span className={css.milestone}>
-                <span className={css.dot} />
-                <span className={css.name}>{t(`story.chapter.${milestone.name}`)}</span>
-              </span>
-            </li>
-          ))}
-        </ol>
+      <ProgressRow>
+        <RunProgress caption={caption} />
         {hasColumn ? (
           <span className={css.length}>{t('story.aMinute')}</span>
         ) : (
@@ -71,58 +56,65 @@ export function ChapterStrip({ caption, story, hasColumn, hasTransport, children
         {terminal}
         <PlaygroundLink className={css.playground} label={t('shell.playground.skip')} />
         <Slot name="way" className={css.way} />
-      </div>
+      </ProgressRow>
     );
   return (
-    <div ref={strip} className={css.strip}>
-      {!hasTransport && <PlayButton />}
-      <Progress caption={caption} isDecision={inside !== null} />
+    <ProgressRow>
+      <RunProgress caption={caption} />
       <div className={css.end}>
         {children ||
           (decidedPodOf(caption, inside) === null ? (
             <ShareButton story={story} />
           ) : (
-            <LookInsideButton caption={caption} size={story ? 'large' : 'small'} />
+            <LookInsideButton caption={caption} size={story ? 'medium' : 'small'} />
           ))}
         {terminal}
       </div>
       <Slot name="way" className={css.way} />
-    </div>
+    </ProgressRow>
   );
 }
 
 /** The steps of the first page's scene, with links at the end. */
 export function SceneStrip({ children }: { readonly children: ReactNode }) {
   return (
-    <div className={css.strip} data-fit="0">
-      <PlayButton />
+    <ProgressRow>
       <DecisionMarks />
       <div className={css.end}>{children}</div>
-    </div>
+    </ProgressRow>
   );
 }
 
-function Progress({ caption, isDecision }: { readonly caption: CaptionState; readonly isDecision: boolean }) {
+/** The steps of an open decision or of a lesson, or else the chapters of the run. */
+export function RunProgress({ caption }: { readonly caption: CaptionState }) {
+  const t = useText();
+  const hasActed = useSessionState((state) => state.hasActed);
+  const isDecision = useSessionState((state) => state.inside !== null);
   const position = caption.storyStep?.position;
+  if (!hasActed) {
+    const names = FIRST_VISIT_CHAPTERS.map((chapter) => t(`story.chapter.${chapter}`));
+    const groups = names.map((name): ProgressGroup => ({ name, marks: [{ label: name, state: 'later' }] }));
+    return <Progress label={t('story.promise')} groups={groups} />;
+  }
   if (isDecision) return <DecisionMarks />;
   return position === undefined ? <Milestones caption={caption} /> : <LessonProgress {...position} />;
 }
 
-function PlayButton() {
+/** A step that has been played leads back to it. */
+function LessonProgress({ step, of }: { readonly step: number; readonly of: number }) {
   const t = useText();
   const { playhead } = useSession();
-  const playing = useSessionState((state) => state.playing);
+  const known = useStorySteps();
+  const marks = Array.from({ length: of }, (_, i): ProgressMark => {
+    const target = i < step ? known[i] : undefined;
+    return {
+      label: t('story.position', { step: i + 1, of }),
+      state: i + 1 === step ? 'now' : i < step ? 'past' : 'later',
+      go: target && pauseAt(playhead, target.standUs),
+    };
+  });
   return (
-    <IconButton
-      round
-      look="plain"
-      className={css.play}
-      iconSize={20}
-      icon={playing ? Pause : Play}
-      label={t(playing ? 'transport.pause' : 'transport.play')}
-      keyName="Space"
-      onClick={() => playhead.toggle()}
-    />
+    <Progress label={t('story.lessonSteps')} groups={[{ name: t('story.position', { step, of }), marks }]} />
   );
 }
 
@@ -134,7 +126,7 @@ const decidedPodOf = ({ storyStep }: CaptionState, inside: string | null): strin
 
 interface LookInsideProps {
   readonly caption: CaptionState;
-  readonly size: 'small' | 'medium' | 'large';
+  readonly size: 'small' | 'medium';
 }
 
 /** Opens the scheduler's decision while the caption is about one. */
@@ -172,59 +164,22 @@ function Milestones({ caption }: { readonly caption: CaptionState }) {
   const session = useSession();
   const { run, milestones, line } = caption;
   const node = useSubjectNode(caption);
-  return (
-    <ol className={css.milestones} aria-label={t('story.chapters')} data-count={milestones.length}>
-      <OtherRun run={run} way="before" />
-      {milestones.map((milestone) => (
-        <li
-          key={milestone.name}
-          data-name={milestone.name}
-          data-state={milestone.state}
-          data-done={milestone.isDone}
-        >
-          <button
-            type="button"
-            className={css.milestone}
-            title={milestoneLabel(milestone, caption, node, t)}
-            aria-current={milestone.state === 'now' ? 'step' : undefined}
-            onClick={() => void goToMilestone(session, milestone.name)}
-          >
-            <span className={css.dot} />
-            <span className={css.name}>{milestoneLabel(milestone, caption, node, t)}</span>
-            <span className={css.after} data-detail title={milestone.name === 'ask' ? line : undefined}>
-              {milestone.name === 'ask'
-                ? shortCommand(line)
-                : milestone.isDone && t('story.after', { span: Math.max(1, milestone.afterUs) })}
-            </span>
-          </button>
-        </li>
-      ))}
-      <OtherRun run={run} way="behind" />
-    </ol>
-  );
-}
-
-/** Long stories keep to one run; the others are one click away. */
-function OtherRun({ run, way }: { readonly run: ActionRun; readonly way: 'before' | 'behind' }) {
-  const t = useText();
-  const { playhead } = useSession();
-  const us = way === 'before' ? run.beforeUs : run.behindUs;
-  if (us === undefined) return null;
-  return (
-    <li className={css.other}>
-      <button
-        type="button"
-        className={css.milestone}
-        onClick={() => {
-          playhead.pause();
-          playhead.seek(us);
-        }}
-      >
-        <span className={css.count}>{run[way]}</span>
-        <span className={css.name}>{t(`story.${way}`)}</span>
-      </button>
-    </li>
-  );
+  const chapters = milestones.map((milestone): ProgressGroup => {
+    const name = milestoneLabel(milestone, caption, node, t);
+    const elapsed = milestone.isDone ? t('story.after', { span: Math.max(1, milestone.afterUs) }) : undefined;
+    const go = () => void goToMilestone(session, milestone.name);
+    const detail = milestone.name === 'ask' ? shortCommand(line) : elapsed;
+    return { name, detail, marks: [{ label: name, state: milestone.state, go }] };
+  });
+  // Only one run is shown. The others are one click away.
+  const otherRuns = (way: 'before' | 'behind', us: number | undefined): ProgressGroup[] => {
+    if (us === undefined) return [];
+    const name = `${run[way]} ${t(`story.${way}`)}`;
+    const state = way === 'before' ? 'past' : 'later';
+    return [{ name, marks: [{ label: name, state, go: pauseAt(session.playhead, us) }] }];
+  };
+  const groups = [...otherRuns('before', run.beforeUs), ...chapters, ...otherRuns('behind', run.behindUs)];
+  return <Progress label={t('story.chapters')} groups={groups} />;
 }
 
 /** The Pod that is spoken of, if it is the one for which the run has looked for a node; else empty. */
@@ -234,14 +189,14 @@ function chosenFor({ storyStep, run }: CaptionState): string {
 }
 
 /** The node on which that Pod stands at the playhead. */
-export function useSubjectNode(caption: CaptionState): string {
+function useSubjectNode(caption: CaptionState): string {
   const pod = useObject(chosenFor(caption))?.object as
     | { readonly spec?: { readonly nodeName?: string } }
     | undefined;
   return pod?.spec?.nodeName ?? '';
 }
 
-export function milestoneLabel(
+function milestoneLabel(
   { name, isDone, ending }: Milestone,
   caption: CaptionState,
   node: string,

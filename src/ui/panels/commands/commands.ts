@@ -90,8 +90,8 @@ export const pageCommands: readonly PageCommand[] = [
   command('take-home', 'do', 'shell.takeHome', '', (session) => session.set({ overlay: 'take-home' })),
   command('connect', 'do', 'terminal.title', '', (session) => session.set({ overlay: 'connect' })),
   command('play', 'time', 'shell.key.play', 'Space K', (session) => session.playhead.toggle()),
-  command('step-forward', 'time', 'transport.stepForward', 'PgDn N', step(1, 'storyStep')),
-  command('step-back', 'time', 'transport.stepBack', 'PgUp', step(-1, 'storyStep')),
+  command('step-forward', 'time', 'shell.next', 'PgDn N', step(1, 'storyStep')),
+  command('step-back', 'time', 'shell.back', 'PgUp', step(-1, 'storyStep')),
   command('hop-forward', 'time', 'transport.messageForward', '→', step(1, 'hop')),
   command('hop-back', 'time', 'transport.messageBack', '←', step(-1, 'hop')),
   command('request-forward', 'time', 'transport.requestForward', 'Shift →', (session) =>

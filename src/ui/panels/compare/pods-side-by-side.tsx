@@ -29,7 +29,7 @@ export function PodsSideBySide({
       <div className={css.none} data-t={us}>
         <p>{t('compare.pods.none')}</p>
         <Button size="small" onClick={() => session.playhead.step(1, 'storyStep')}>
-          {t('transport.stepForward')}
+          {t('shell.next')}
         </Button>
       </div>
     );

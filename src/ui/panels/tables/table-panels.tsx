@@ -64,7 +64,7 @@ export function NodesTable() {
   return (
     <FixedTable name="nodes">
       <p>{t('panels.nodes.none')}</p>
-      <Button onClick={() => session.playhead.step(1, 'storyStep')}>{t('transport.stepForward')}</Button>
+      <Button onClick={() => session.playhead.step(1, 'storyStep')}>{t('shell.next')}</Button>
     </FixedTable>
   );
 }

@@ -3,7 +3,6 @@ import { useText } from '../../kit/i18n.ts';
 import { SegmentedControl } from '../../kit/tabs.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { setPace } from '../../session/pace.ts';
-import { PaceMenu } from './pace-menu.tsx';
 import css from './transport.module.css';
 
 const PACES = [
@@ -12,7 +11,7 @@ const PACES = [
   { id: 'step', icon: StepForward },
 ] as const;
 
-/** Live, Slow motion or Step, and the button for the finer settings. */
+/** Live, Slow motion or Step. */
 export function PaceControl() {
   const t = useText();
   const session = useSession();
@@ -25,7 +24,6 @@ export function PaceControl() {
         options={PACES.map(({ id, icon }) => ({ id, icon, label: t(`transport.pace.${id}`) }))}
         onChange={(id) => setPace(session, id)}
       />
-      <PaceMenu />
     </div>
   );
 }

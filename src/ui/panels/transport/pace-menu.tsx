@@ -1,9 +1,10 @@
-import { CirclePause, SlidersHorizontal } from 'lucide-react';
-import { Button } from '../../kit/button.tsx';
+import { ChevronDown, ChevronLeft, ChevronRight, CirclePause, SkipBack, SkipForward } from 'lucide-react';
+import { Button, IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Popover } from '../../kit/popover.tsx';
 import { SegmentedControl } from '../../kit/tabs.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
+import { goToLatest } from '../../session/skip.ts';
 import { PAUSE_CONDITIONS } from '../../playback/pause-conditions.ts';
 import css from './pace-menu.module.css';
 import {
@@ -38,18 +39,18 @@ export function PaceMenu() {
       trigger={
         <Button
           look="quiet"
-          icon={SlidersHorizontal}
           className={css.trigger}
           aria-label={`${t('transport.pace.settings')}: ${name}`}
           title={`${t('transport.pace.settings')}: ${name}`}
         >
-          {speed !== 1 && `${formatSpeed(speed)}×`}
+          {formatSpeed(speed)}×
           {pauses > 0 && (
             <span className={css.pausing}>
               <CirclePause size={14} strokeWidth={1.75} aria-hidden />
               {pauses}
             </span>
           )}
+          <ChevronDown size={14} aria-hidden />
         </Button>
       }
     >
@@ -58,8 +59,43 @@ export function PaceMenu() {
         <Speed />
         {mode === 'human' && <HopLength />}
         <Pauses />
+        <Jumps />
       </div>
     </Popover>
+  );
+}
+
+function Jumps() {
+  const t = useText();
+  const session = useSession();
+  const { playhead } = session;
+  return (
+    <div className={css.row}>
+      <IconButton
+        icon={SkipBack}
+        label={t('transport.toStart')}
+        keyName="Home"
+        onClick={() => playhead.home()}
+      />
+      <IconButton
+        icon={ChevronLeft}
+        label={t('transport.messageBack')}
+        keyName="←"
+        onClick={() => playhead.step(-1, 'hop')}
+      />
+      <IconButton
+        icon={ChevronRight}
+        label={t('transport.messageForward')}
+        keyName="→"
+        onClick={() => playhead.step(1, 'hop')}
+      />
+      <IconButton
+        icon={SkipForward}
+        label={t('transport.toEnd')}
+        keyName="End"
+        onClick={() => void goToLatest(session)}
+      />
+    </div>
   );
 }
 

@@ -1,6 +1,6 @@
-import { ChevronLeft, ChevronRight, Snail } from 'lucide-react';
+import { Snail } from 'lucide-react';
 import { useEffect } from 'react';
-import { Button, IconButton } from '../../kit/button.tsx';
+import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { SegmentedControl } from '../../kit/tabs.tsx';
 import { endReplay } from '../../session/end-replay.ts';
@@ -8,9 +8,7 @@ import { useAtPlayhead, useSession, useSessionState, useStorySteps } from '../..
 import type { Session } from '../../session/session.ts';
 import type { Replay } from '../../session/state.ts';
 import { countUpTo } from '../../trace/sorted-index.ts';
-import { PlayButton } from './play-button.tsx';
 import css from './replay-controls.module.css';
-import transportCss from './transport.module.css';
 
 const SPEEDS = [0.5, 1, 2, 4];
 
@@ -24,21 +22,6 @@ export function ReplayControls({ replay }: { readonly replay: Replay }) {
   useEffect(restoreFocusLater, []);
   return (
     <>
-      <div className={transportCss.buttons}>
-        <IconButton
-          icon={ChevronLeft}
-          label={t('transport.stepBack')}
-          keyName="PgUp"
-          onClick={() => playhead.step(-1, 'storyStep')}
-        />
-        <PlayButton />
-        <IconButton
-          icon={ChevronRight}
-          label={t('transport.stepForward')}
-          keyName="PgDn"
-          onClick={() => playhead.step(1, 'storyStep')}
-        />
-      </div>
       <div className={css.subject}>
         <p className={css.title}>
           <Snail size={16} strokeWidth={1.75} aria-hidden />

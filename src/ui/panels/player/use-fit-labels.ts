@@ -5,7 +5,7 @@ import { observeResize } from '../../kit/resize.ts';
 const LEVELS = 4;
 
 /** Sets `data-fit` to the first level at which the strip's list fits, so that a label is dropped but never cut. */
-export function useFitLabels(strip: RefObject<HTMLElement | null>, isLarge: boolean): void {
+export function useFitLabels(strip: RefObject<HTMLElement | null>): void {
   useLayoutEffect(() => {
     const element = strip.current;
     if (element === null) return;
@@ -25,18 +25,13 @@ export function useFitLabels(strip: RefObject<HTMLElement | null>, isLarge: bool
       changes.disconnect();
       stopResize();
     };
-    // On a phone, the text size can change while the strip keeps its size.
-  }, [strip, isLarge]);
+  }, [strip]);
 }
 
 function fit(strip: HTMLElement): void {
   const list = strip.querySelector('ol');
   for (let level = 0; level < LEVELS; level += 1) {
     strip.dataset['fit'] = String(level);
-    // The typed command may end in an ellipsis, but only after the buttons have made room.
-    const details = level === 0 ? [...strip.querySelectorAll('[data-detail]')] : [];
-    if (list === null || [list, ...details].every(fits)) return;
+    if (list === null || list.scrollWidth <= list.clientWidth) return;
   }
 }
-
-const fits = (element: Element): boolean => element.scrollWidth <= element.clientWidth;

@@ -1,0 +1,173 @@
+import { Play } from 'lucide-react';
+import { lazy, type ReactNode, Suspense, useState } from 'react';
+import { useText } from '../../kit/i18n.ts';
+import { useSession, useSessionState } from '../../session/hooks.ts';
+import { stepStory } from '../../session/pace.ts';
+import { type CaptionState, useCaptionState } from '../../widgets/caption/caption-state.ts';
+import { type CaptionText, useCaptionText } from '../../widgets/caption/use-caption-text.ts';
+import { FirstPodCommand } from '../../widgets/kubectl/first-pod-button.tsx';
+import { Player, type PlayerLook } from '../player/player.tsx';
+import { PlayButton, StepButtons } from '../player/step-buttons.tsx';
+import { Transport } from '../transport/transport.tsx';
+import { ChapterStrip, LookInsideButton, SceneStrip } from './chapter-strip.tsx';
+
+// What is tried at an end is worked out from the whole cluster: the first picture needs none of it.
+const SuggestionRow = lazy(async () => ({
+  default: (await import('../suggestions/suggestion-row.tsx')).SuggestionRow,
+}));
+
+export type CaptionLook = Exclude<PlayerLook, 'projector'>;
+
+/** What the first page puts around its story. */
+export interface Opening {
+  /** The first button is shown instead of Back and Next. */
+  readonly isAtStart: boolean;
+  /** That button was pressed before the story was ready. */
+  readonly isWaiting: boolean;
+  readonly onStart: () => void;
+  readonly onEnd: () => void;
+  readonly links: ReactNode;
+}
+
+interface SessionPlayerProps {
+  /** Null for no caption. `slim` has no chapters. */
+  readonly look: CaptionLook | null;
+  /** The story column shows the suggestions at the end, so the bar does not. */
+  readonly hasColumn: boolean;
+  /** The row with the clock, the timeline and the pace. */
+  readonly hasTransport: boolean;
+  readonly opening?: Opening;
+}
+
+/** Until its story has been computed, the first page says what is coming. */
+function useBarText(step: CaptionState['storyStep'], opening: Opening | undefined): CaptionText {
+  const t = useText();
+  const text = useCaptionText(step);
+  const isComing = opening?.isAtStart === true && step?.motionInSeconds === undefined;
+  return isComing ? { id: '', what: t('shell.firstPage.what'), why: t('shell.firstPage.why') } : text;
+}
+
+/** The player of the first page, Learn, the Playground, Replay and Labs. */
+export function SessionPlayer({ look, hasColumn, hasTransport, opening }: SessionPlayerProps) {
+  const caption = useCaptionState();
+  const hasActed = useSessionState((state) => state.hasActed);
+  const { storyStep } = caption;
+  const isFirst = !hasActed || storyStep === undefined;
+  const text = useBarText(look === null ? undefined : storyStep, opening);
+  const isScene = storyStep?.motionInSeconds !== undefined || opening !== undefined;
+  return (
+    <Player
+      look={look ?? 'slim'}
+      text={look === null ? null : text}
+      code={isFirst ? 'shell.first' : storyStep.what.code}
+      event={isFirst || look === 'story' ? 0 : storyStep.event}
+      isScene={isScene}
+      buttons={
+        <>
+          {look === 'slim' && <LookInsideButton caption={caption} size="medium" />}
+          {hasActed || isScene || look === null ? (
+            <Buttons caption={look === null ? null : caption} opening={opening} />
+          ) : (
+            <FirstPod canPlay={hasTransport} />
+          )}
+        </>
+      }
+    >
+      {opening && <SceneStrip>{opening.links}</SceneStrip>}
+      {!opening && (look === 'story' || look === 'line') && (
+        <ChapterStrip caption={caption} story={look === 'story'} hasColumn={hasColumn}>
+          {!hasColumn && suggestionsAfter(caption)}
+        </ChapterStrip>
+      )}
+      {hasTransport && <Transport />}
+    </Player>
+  );
+}
+
+/** What to try after a story's end. The scene ends in What if instead. */
+function suggestionsAfter(caption: CaptionState): ReactNode {
+  const { ending, motionInSeconds } = caption.storyStep ?? {};
+  if (ending === undefined || motionInSeconds !== undefined) return false;
+  return (
+    <Suspense fallback={null}>
+      <SuggestionRow caption={caption} />
+    </Suspense>
+  );
+}
+
+/** The first screen's one button. It takes the click before the cluster is there. */
+function FirstPod({ canPlay }: { readonly canPlay: boolean }) {
+  const t = useText();
+  const session = useSession();
+  const [isAsked, setAsked] = useState(false);
+  const ask = () => {
+    if (isAsked) return;
+    setAsked(true);
+    void session.runFirstPod().finally(() => setAsked(false));
+  };
+  return (
+    <>
+      {canPlay && <PlayButton />}
+      <StepButtons
+        isAlone
+        onStep={ask}
+        instead={{
+          icon: Play,
+          'aria-busy': isAsked,
+          onClick: ask,
+          children: t(isAsked ? 'shell.firstPodComes' : 'shell.runFirstPod'),
+        }}
+      />
+      <FirstPodCommand />
+    </>
+  );
+}
+
+/** A wait may end by itself, and more may come of what was done: a node that is switched off loses its Pods minutes later. */
+const canContinue = ({ storyStep, run }: CaptionState): boolean =>
+  storyStep?.ending === undefined ||
+  storyStep.ending === 'waits' ||
+  (run.storySteps.at(-1)?.atUs ?? 0) > storyStep.atUs;
+
+interface ButtonsProps {
+  /** Null if no caption is shown. */
+  readonly caption: CaptionState | null;
+  readonly opening: Opening | undefined;
+}
+
+function Buttons({ caption, opening }: ButtonsProps) {
+  const t = useText();
+  const session = useSession();
+  const isReplay = useSessionState((state) => state.replay !== null);
+  const isTouring = useSessionState((state) => state.tour !== null && state.view === 'architecture');
+  const onStep = (direction: 1 | -1) => stepStory(session, direction);
+  // The guided tour has its own Back and Next.
+  if (caption === null) return isTouring ? <PlayButton /> : <StepButtons isQuiet onStep={onStep} />;
+  if (opening?.isAtStart) {
+    const { isWaiting, onStart } = opening;
+    const children = t(isWaiting ? 'shell.firstPodComes' : 'shell.runFirstPod');
+    return (
+      <StepButtons
+        isAlone
+        onStep={onStep}
+        instead={{ icon: Play, 'aria-busy': isWaiting, onClick: onStart, children }}
+      />
+    );
+  }
+  if (isReplay || canContinue(caption)) return <StepButtons onStep={onStep} />;
+  const playAgain = () => {
+    const first = caption.run.storySteps[0];
+    if (first !== undefined) session.playhead.seek(first.atUs);
+    session.playhead.play();
+  };
+  return (
+    <StepButtons
+      onStep={onStep}
+      instead={
+        opening
+          ? { onClick: opening.onEnd, children: t('shell.firstPage.next') }
+          : { look: 'fill', onClick: playAgain, children: t('shell.playAgain') }
+      }
+    />
+  );
+}

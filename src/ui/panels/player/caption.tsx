@@ -1,0 +1,67 @@
+import { CircleHelp } from 'lucide-react';
+import { type ReactNode, useRef } from 'react';
+import type { EventId } from '../../../protocol/ids.ts';
+import { useText } from '../../kit/i18n.ts';
+import { highlightHandlers, highlightKeysOf } from '../../session/highlight.ts';
+import { useSession } from '../../session/hooks.ts';
+import type { CaptionText } from '../../widgets/caption/use-caption-text.ts';
+import { useFitText } from '../../widgets/caption/use-fit-text.ts';
+import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
+import { openDiagnosis } from '../../widgets/diagnosis/open-diagnosis.ts';
+import css from './player.module.css';
+
+interface CaptionProps {
+  /** The event that the sentence shows when it is pressed, or 0. */
+  readonly event: EventId;
+  readonly text: CaptionText;
+}
+
+/** What happens and why. The text shrinks only if it would overflow. */
+export function Caption({ event, text: { what, why, problem, marked } }: CaptionProps) {
+  const t = useText();
+  const session = useSession();
+  const box = useRef<HTMLDivElement>(null);
+  useFitText(box, `${what} ${why} ${problem?.subject ?? ''}`);
+  const sentence = marked === undefined ? what : <CodeText text={marked.what} />;
+  const reason = problem?.why ?? marked?.why;
+  return (
+    <div ref={box} className={css.text} data-problem={problem !== undefined}>
+      <p className={css.what}>
+        {event === 0 || problem !== undefined ? sentence : <Mention event={event} text={sentence} />}
+        {problem !== undefined && (
+          <button
+            type="button"
+            className={css.diagnose}
+            onClick={() => openDiagnosis(session, problem.subject)}
+          >
+            <CircleHelp size="1em" strokeWidth={2} aria-hidden />
+            {t('story.diagnose')}
+          </button>
+        )}
+      </p>
+      <p className={css.why}>{reason === undefined ? why : <CodeText text={reason} />}</p>
+    </div>
+  );
+}
+
+/** Hovering highlights the sentence's subject, and a click selects its event. */
+function Mention({ event, text }: { readonly event: EventId; readonly text: ReactNode }) {
+  const t = useText();
+  const session = useSession();
+  const show = () => {
+    session.playhead.pause();
+    const kind = session.trace.hopById(event) === undefined ? 'event' : 'hop';
+    session.select({ kind, id: String(event) });
+  };
+  return (
+    <button
+      type="button"
+      className={css.about}
+      title={t('shell.caption.show')}
+      onClick={show}
+      {...highlightHandlers(session, highlightKeysOf(session.trace.eventById(event)))}
+    >
+      {text}
+    </button>
+  );
+}
