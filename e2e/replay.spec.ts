@@ -1,5 +1,5 @@
-/** End-to-end tests of the Live pace, Skip ahead and the replay of a command. */
-import { waitForWorld } from '../scripts/browser/moments.ts';
+/** End-to-end tests of the player: the Live pace, Skip ahead, the caption and the replay of a command. */
+import { performAndAdvance, waitForWorld } from '../scripts/browser/moments.ts';
 import { expectAccessible } from './support/axe.ts';
 import { terminalOf, typeLine } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
@@ -63,4 +63,36 @@ test('Skip ahead ends a long wait', { tag: '@full' }, async ({ page }) => {
   await typeLine(page, 'sleep 200 && kubectl get nodes -o name');
   await page.getByRole('button', { name: /^Skip ahead \d+ s$/ }).click();
   await expect(terminalOf(page)).toContainText('node/node-1');
+});
+
+test('the caption has one size in every mode, however long it is', async ({ page }) => {
+  const caption = page.locator('[data-caption]');
+  const sizes = () =>
+    caption.locator('p').evaluateAll((lines) => lines.slice(0, 2).map((p) => getComputedStyle(p).fontSize));
+  const line = 'kubectl run web --image=myapp:dev';
+  await performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 8_000_000);
+  await page.getByRole('radio', { name: 'Step' }).click();
+  await expect(caption).toContainText('cannot pull');
+  const inPlayground = await sizes();
+  await page.setViewportSize({ width: 800, height: 720 });
+  for (const depth of [1, 2] as const) {
+    await page.evaluate((shown) => window.__orrery.set({ mode: 'learn', depth: shown }), depth);
+    await expect(caption).toHaveAttribute('data-look', depth === 1 ? 'story' : 'line');
+    expect(await sizes()).toEqual(inPlayground);
+    const text = caption.locator('[data-problem]');
+    expect(await text.evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0);
+  }
+});
+
+test('the pace settings open clear of Back, Play and Next', async ({ page }) => {
+  await page.getByRole('radio', { name: 'Step' }).click();
+  await page.evaluate(() => window.__orrery.runFirstPod());
+  for (const width of [1280, 390]) {
+    await page.setViewportSize({ width, height: 720 });
+    await page.getByRole('button', { name: /^Pace/ }).click();
+    await expect(page.getByRole('dialog', { name: 'Pace' })).toBeInViewport({ ratio: 1 });
+    for (const name of ['Back', 'Play', 'Next step'])
+      await page.getByRole('button', { name, exact: true }).click({ trial: true, timeout: 10_000 });
+    await page.keyboard.press('Escape');
+  }
 });

@@ -10,6 +10,7 @@ interface PopoverProps {
   readonly side?: 'top' | 'bottom';
   /** It takes the focus itself: on a button of its own a tooltip would open, and use up the first Escape. */
   readonly isForReading?: boolean;
+  readonly className?: string;
   readonly children: ReactNode;
 }
 
@@ -25,6 +26,7 @@ export function Popover({
   align = 'start',
   side = 'bottom',
   isForReading,
+  className = '',
   children,
 }: PopoverProps) {
   return (
@@ -32,7 +34,7 @@ export function Popover({
       <Radix.Trigger asChild>{trigger}</Radix.Trigger>
       <Radix.Portal>
         <Radix.Content
-          className={css.popover}
+          className={`${css.popover} ${className}`}
           sideOffset={6}
           collisionPadding={8}
           align={align}

@@ -8,6 +8,7 @@ import { type CaptionText, useCaptionText } from '../../widgets/caption/use-capt
 import { FirstPodCommand } from '../../widgets/kubectl/first-pod-button.tsx';
 import { Player, type PlayerLook } from '../player/player.tsx';
 import { PlayButton, StepButtons } from '../player/step-buttons.tsx';
+import { PaceMenu } from '../transport/pace-menu.tsx';
 import { Transport } from '../transport/transport.tsx';
 import { ChapterStrip, LookInsideButton, SceneStrip } from './chapter-strip.tsx';
 
@@ -51,6 +52,7 @@ function useBarText(step: CaptionState['storyStep'], opening: Opening | undefine
 export function SessionPlayer({ look, hasColumn, hasTransport, opening }: SessionPlayerProps) {
   const caption = useCaptionState();
   const hasActed = useSessionState((state) => state.hasActed);
+  const isReplay = useSessionState((state) => state.replay !== null);
   const { storyStep } = caption;
   const isFirst = !hasActed || storyStep === undefined;
   const text = useBarText(look === null ? undefined : storyStep, opening);
@@ -65,6 +67,7 @@ export function SessionPlayer({ look, hasColumn, hasTransport, opening }: Sessio
       buttons={
         <>
           {look === 'slim' && <LookInsideButton caption={caption} size="medium" />}
+          {hasTransport && !isReplay && <PaceMenu />}
           {hasActed || isScene || look === null ? (
             <Buttons caption={look === null ? null : caption} opening={opening} />
           ) : (

@@ -1,11 +1,10 @@
 import { CircleHelp } from 'lucide-react';
-import { type ReactNode, useRef } from 'react';
+import type { ReactNode } from 'react';
 import type { EventId } from '../../../protocol/ids.ts';
 import { useText } from '../../kit/i18n.ts';
 import { highlightHandlers, highlightKeysOf } from '../../session/highlight.ts';
 import { useSession } from '../../session/hooks.ts';
 import type { CaptionText } from '../../widgets/caption/use-caption-text.ts';
-import { useFitText } from '../../widgets/caption/use-fit-text.ts';
 import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
 import { openDiagnosis } from '../../widgets/diagnosis/open-diagnosis.ts';
 import css from './player.module.css';
@@ -16,16 +15,14 @@ interface CaptionProps {
   readonly text: CaptionText;
 }
 
-/** What happens and why. The text shrinks only if it would overflow. */
+/** What happens and why. The type never shrinks: an unusually long caption makes the player taller. */
 export function Caption({ event, text: { what, why, problem, marked } }: CaptionProps) {
   const t = useText();
   const session = useSession();
-  const box = useRef<HTMLDivElement>(null);
-  useFitText(box, `${what} ${why} ${problem?.subject ?? ''}`);
   const sentence = marked === undefined ? what : <CodeText text={marked.what} />;
   const reason = problem?.why ?? marked?.why;
   return (
-    <div ref={box} className={css.text} data-problem={problem !== undefined}>
+    <div className={css.text} data-problem={problem !== undefined}>
       <p className={css.what}>
         {event === 0 || problem !== undefined ? sentence : <Mention event={event} text={sentence} />}
         {problem !== undefined && (

@@ -7,7 +7,7 @@ import type { CaptionText } from '../../widgets/caption/use-caption-text.ts';
 import { Caption } from './caption.tsx';
 import css from './player.module.css';
 
-/** `story` has the design's full size; `line` and `slim` leave room for panels; `projector` scales with the screen. */
+/** `story` is the roomy one; `line` and `slim` leave room for panels; `projector` scales with the screen. */
 export type PlayerLook = 'story' | 'line' | 'slim' | 'projector';
 
 interface PlayerProps {

@@ -19,7 +19,7 @@ import {
 const HOP_SECONDS = [0.25, 0.5, 1, 2, 4];
 const MODES = ['human', 'ratio'] as const;
 
-/** The finer settings behind the pace control, and the pause conditions. They can be changed during playback. */
+/** The finer settings behind the pace control, and the pause conditions. It opens away from the buttons to its right. */
 export function PaceMenu() {
   const t = useText();
   const mode = useSessionState((state) => state.paceMode);
@@ -36,6 +36,7 @@ export function PaceMenu() {
       label={t('transport.pace')}
       align="end"
       side="top"
+      className={css.popover}
       trigger={
         <Button
           look="quiet"
@@ -50,7 +51,7 @@ export function PaceMenu() {
               {pauses}
             </span>
           )}
-          <ChevronDown size={14} aria-hidden />
+          <ChevronDown className={css.chevron} size={14} aria-hidden />
         </Button>
       }
     >
@@ -58,9 +59,9 @@ export function PaceMenu() {
         <Mode />
         <Speed />
         {mode === 'human' && <HopLength />}
-        <Pauses />
         <Jumps />
       </div>
+      <Pauses />
     </Popover>
   );
 }

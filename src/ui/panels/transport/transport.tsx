@@ -4,7 +4,6 @@ import { useTimeAttribute, useSessionState } from '../../session/hooks.ts';
 import { BranchMenu } from './branch-menu.tsx';
 import { Clock } from './clock.tsx';
 import { PaceControl } from './pace-control.tsx';
-import { PaceMenu } from './pace-menu.tsx';
 import { Timeline } from './timeline.tsx';
 import css from './transport.module.css';
 
@@ -56,7 +55,6 @@ function Controls() {
       )}
       <div className={css.menus}>
         <BranchMenu />
-        <PaceMenu />
       </div>
     </>
   );
