@@ -35,25 +35,22 @@ export function etcdMemberOn(trace: TraceWindow, machine: string, us: number): P
   }
 }
 
-/** A role such as `kube-scheduler` is off only if all its replicas are. */
 function isPoweredOff(trace: TraceWindow, part: string, us: number): boolean {
   const machines = trace
     .faultsAt(us)
     .flatMap(({ fault }) => (fault.kind === 'power-off' ? [fault.machine] : []));
-  if (machines.length === 0) return false;
-  const isOff = (id: string) => machines.includes(id.split('/')[1] ?? trace.viewStateAt(id, us)?.place ?? '');
-  if (isOff(part)) return true;
-  const replicas = trace.parts().filter((id) => id.startsWith(`${part}/`));
-  return replicas.length > 0 && replicas.every(isOff);
+  return machines.includes(part.split('/')[1] ?? trace.viewStateAt(part, us)?.place ?? '');
 }
 
-/** Whether a part can do its work at an instant, as far as faults go. Without a place (`kube-scheduler`) it means any of its replicas. */
+/** Whether a fault keeps a part from working. A role such as `kube-scheduler` is blocked only if all its replicas are. */
 export function isBlockedByFault(trace: TraceWindow, part: string, us: number): boolean {
+  if (trace.faultsAt(us).length === 0) return false;
+  const replicas = trace.parts().filter((id) => id.startsWith(`${part}/`));
+  if (replicas.length > 0) return replicas.every((id) => isBlockedByFault(trace, id, us));
   if (isPoweredOff(trace, part, us)) return true;
   return trace.faultsAt(us).some(({ fault }) => {
     if (fault.kind === 'disk-full') return etcdMemberOn(trace, fault.machine, us) === part;
-    const ends = 'part' in fault ? [fault.part] : endsIn(fault);
-    return ends.some((end) => (end === part || end.startsWith(`${part}/`)) && holds(fault, end));
+    return holds(fault, part);
   });
 }
 

@@ -23,3 +23,11 @@ test('the captions of a full disk and a clock skew name what is affected', () =>
   expect(fill('cp-3')).toContain('exits on the next write. 2 of 3 remain');
   expect(fill('cp-2')).toContain('1 of 3');
 });
+
+test('a Pod does not wait for a stopped scheduler once a standby has taken over', () => {
+  const { trace, act, runTo, tell } = openStoryHarness(42, 'ha+dns+standbys');
+  act({ kind: 'fault', fault: { kind: 'stop', part: 'kube-scheduler/cp-1' } });
+  runTo(trace.frontierUs + 25_000_000);
+  const steps = tell({ kind: 'kubectl', session: 't1', line: 'kubectl run web --image=nginx' }, 1);
+  expect(steps.flatMap(({ ending }) => ending ?? [])).toEqual(['done']);
+});
