@@ -74,6 +74,55 @@ test('keys reach the components, zooming opens them, and a card can be dragged',
   await expect(page.getByRole('button', { name: 'Reset the layout' })).toHaveCount(0);
 });
 
+test("Next plays a step with a camera move, and the camera carries on into the Pod's story", async ({
+  page,
+}) => {
+  const scene = sceneOf(page);
+  const next = page.getByRole('button', { name: /^Next/ });
+  const zoom = () =>
+    page.locator('#map .react-flow__viewport').evaluate((one) => new DOMMatrix(one.style.transform).a);
+  const isInMotion = () => page.evaluate(() => window.__orrery.playhead.isInMotion);
+  const holdAt = (name: string) =>
+    page.evaluate((code) => {
+      const { playhead, storySteps } = window.__orrery;
+      playhead.seek(storySteps.find(({ what }) => what.code.includes(code))?.standUs ?? 0);
+    }, name);
+  await advanceBy(page, 15_000_000);
+  await performAndAdvance(
+    page,
+    { kind: 'kubectl', session: 't1', line: 'kubectl run web --image=nginx:1.27' },
+    8_000_000,
+  );
+  const wholeZoom = await zoom();
+  await page.getByRole('radio', { name: 'Step' }).click();
+
+  await holdAt('Score');
+  await expect(scene.locator('[data-verdict]')).toHaveCount(3);
+  await holdAt('token');
+  await next.click();
+  expect(await isInMotion()).toBe(true);
+  await expect.poll(isInMotion).toBe(false);
+  expect(await zoom()).toBeGreaterThan(1.5 * wholeZoom);
+  await expect(scene.locator('[data-sandbox="creating"]')).toBeInViewport();
+  await expectAccessible(page, 'a step in the scene');
+
+  const closeZoom = await zoom();
+  const firstZoom = await page.evaluate(
+    () =>
+      new Promise<number>((done) => {
+        new MutationObserver(() => {
+          const viewport = document.querySelector<HTMLElement>(
+            '#map [data-motion] .react-flow__viewport:has(svg)',
+          );
+          if (viewport) done(new DOMMatrix(viewport.style.transform).a);
+        }).observe(document.body, { childList: true, subtree: true });
+
+        window.__orrery.set({ inside: 'pods/default/web' });
+      }),
+  );
+  expect(firstZoom).toBeCloseTo(closeZoom, 1);
+});
+
 test('the load balancer shows each share, dropped packets are counted, and Step has a legend', async ({
   page,
 }) => {

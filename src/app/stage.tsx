@@ -1,5 +1,5 @@
 /** The canvas: the Cluster, Objects or Architecture view, an X-ray, or a scheduling decision. */
-import { lazy, Suspense, useMemo, useRef } from 'react';
+import { lazy, Suspense, useDeferredValue, useMemo, useRef } from 'react';
 import { ClusterPicture } from '../ui/map/cluster-picture.tsx';
 import { useText } from '../ui/kit/i18n.ts';
 import { useIsPhone } from '../ui/kit/use-is-phone.ts';
@@ -83,7 +83,9 @@ export function Stage() {
       {placement === 'row' && <TerminalButton className={css.terminal} />}
       <div className={css.canvas}>
         <ErrorBoundary resetKey={shown}>
-          <CurrentView />
+          <Suspense fallback={<Loading />}>
+            <CurrentView />
+          </Suspense>
           <Suspense fallback={null}>
             <LessonLayer />
           </Suspense>
@@ -93,29 +95,29 @@ export function Stage() {
   );
 }
 
-function CurrentView() {
+function Loading() {
   const t = useText();
-  const xray = useSessionState((state) => state.xray);
-  const inside = useSessionState((state) => state.inside);
-  const view = useSessionState((state) => state.view);
-  const hasExhibits = useSessionState((state) => state.exhibits.length > 0);
-  const loading = (
+  return (
     <p className={css.loading} aria-busy>
       {t('shell.loading')}
     </p>
   );
+}
+
+function CurrentView() {
+  const xray = useSessionState((state) => state.xray);
+  // The cluster stays until the story has loaded, so that the camera can move from one to the other.
+  const inside = useDeferredValue(useSessionState((state) => state.inside));
+  const view = useSessionState((state) => state.view);
+  const hasExhibits = useSessionState((state) => state.exhibits.length > 0);
+  const loading = <Loading />;
   if (hasExhibits && xray === null && inside === null)
     return (
       <Suspense fallback={loading}>
         <Exhibits />
       </Suspense>
     );
-  if (inside !== null)
-    return (
-      <Suspense fallback={loading}>
-        <DecisionView pod={inside} />
-      </Suspense>
-    );
+  if (inside !== null) return <DecisionView pod={inside} />;
   if (xray !== null)
     return (
       <Suspense fallback={loading}>

@@ -79,7 +79,10 @@ async function grant(session: Session, request: EmbedRequest): Promise<void> {
     playhead.pause();
     await session.waitForFrontier(us);
     playhead.seek(us);
-  } else if (request.orrery === 'next') playhead.step(1, 'storyStep');
-  else if (request.orrery === 'back') playhead.step(-1, 'storyStep');
+  } else if (request.orrery === 'next') {
+    // The host counts its commands, so each must advance one step.
+    playhead.finishMotion();
+    playhead.step(1, 'storyStep');
+  } else if (request.orrery === 'back') playhead.step(-1, 'storyStep');
   else playhead[request.orrery]();
 }

@@ -89,6 +89,8 @@ export class Playhead {
   readonly #live = new LiveClock();
   readonly #motion: MotionClock;
   #running = false;
+  /** How long Next takes for a step without a duration of its own. Each view that can draw a motion adds one. */
+  readonly #motionsInSeconds: number[] = [];
   /** Actions that have their time but are still being saved. */
   #holds = 0;
   #heldAtMs = 0;
@@ -132,6 +134,17 @@ export class Playhead {
   /** True while a step forward plays its motion. */
   get isInMotion(): boolean {
     return this.#motion.isRunning;
+  }
+
+  /** Makes Next play every story step as a motion. Returns a function that undoes it. */
+  playMotions(seconds: number): () => void {
+    this.#motionsInSeconds.push(seconds);
+    return () => void this.#motionsInSeconds.splice(this.#motionsInSeconds.indexOf(seconds), 1);
+  }
+
+  /** Goes to the end of the motion that is playing, if there is one. */
+  finishMotion(): void {
+    if (this.isInMotion) this.#stepByMotion(1);
   }
 
   /** Leaves the Step pace. */
@@ -242,12 +255,14 @@ export class Playhead {
   #stepByMotion(direction: 1 | -1): boolean {
     if (direction === -1) return false;
     const step = this.#storySteps.find(({ standUs }) => standUs > this.us);
-    if (step?.motionInSeconds === undefined) return false;
+    const isAlone = (this.#options.besideStorySteps?.().length ?? 0) === 0;
+    const seconds = step?.motionInSeconds ?? (isAlone ? this.#motionsInSeconds.at(-1) : undefined);
+    if (step === undefined || seconds === undefined) return false;
     this.#lastStep = null;
     this.ambient = false;
     if (this.us >= step.atUs || this.#options.playsMotions?.() === false) this.seek(step.standUs);
     else
-      this.#motion.start(step, step.motionInSeconds, (us) => {
+      this.#motion.start(step, seconds, (us) => {
         this.#move(us);
         this.#wantMore();
         this.#changed();

@@ -49,7 +49,7 @@ function pieceAt({ storySteps, secondsOf, knownUs, quiet }: ReadingPace, us: num
   if (storyStep.motionInSeconds !== undefined) return motionPiece(storyStep, next, us, words) ?? atEnd;
   if (words === 0) return null;
   // Who has just asked for something looks for the first thing that moves: there is nothing to look at before.
-  const isOpening = storyStep.chapter === 'ask' && storyStep.standUs === storyStep.atUs;
+  const isOpening = storyStep.chapter === 'ask' && storyStep.standUs - storyStep.atUs <= 1;
   const seconds = words + (isOpening ? 0 : LOOK_IN_SECONDS);
   const subjectEndUs = Math.min(2 * storyStep.standUs - storyStep.atUs, next?.atUs ?? knownUs);
   // Where the next beat follows on the message's heels, nothing is left to share the time with.

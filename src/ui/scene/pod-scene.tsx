@@ -9,6 +9,7 @@ import { useSession } from '../session/hooks.ts';
 import type { Session } from '../session/session.ts';
 import type { Frame } from './frame.ts';
 import { GuessFeedback, GuessTargets, MoreNodes } from './guess.tsx';
+import { usePreviousCamera } from './handover.ts';
 import css from './scene.module.css';
 import { SceneCanvas } from './scene-canvas.tsx';
 import { PodStory } from './story/pod-story.ts';
@@ -77,6 +78,7 @@ export function PodScene({ pod, guess, onGuess, onDetails, loading }: PodScenePr
   const story = useMemo(() => new PodStory(pod), [pod]);
   const { frame, whatIf, later, isGone } = useFrame(story, loading !== undefined);
   const { ref, size } = useSize<HTMLElement, Size>(NO_SIZE, sizeOf);
+  const previous = usePreviousCamera();
   const name = pod.split('/').at(-1) ?? pod;
   useSubjectColour(frame?.colour);
   useLayoutEffect(() => {
@@ -100,7 +102,7 @@ export function PodScene({ pod, guess, onGuess, onDetails, loading }: PodScenePr
       {frame === undefined
         ? (loading ?? <p className={css.empty}>{t('scene.empty', { name })}</p>)
         : size.width > 0 && (
-            <SceneCanvas frame={frame} later={later} size={size}>
+            <SceneCanvas frame={frame} later={later} size={size} previous={previous}>
               <GuessTargets frame={frame} guess={guess} onGuess={onGuess} />
               {(frame.deciding?.whatIf ?? 0) > 0 && <WhatIfControls frame={frame} whatIf={whatIf} />}
             </SceneCanvas>

@@ -5,6 +5,7 @@ import { type ReactNode, useState } from 'react';
 import { type Viewport, viewportFor, visibleRectOf } from '../diagram/camera.ts';
 import type { Rect, Size } from '../diagram/geometry.ts';
 import type { Frame } from './frame.ts';
+import { useArrivingCamera, useOfferedCamera } from './handover.ts';
 import { Picture } from './picture.tsx';
 import css from './scene.module.css';
 import { cameraAt } from './shots.ts';
@@ -14,6 +15,8 @@ interface SceneCanvasProps {
   readonly frame: Frame;
   readonly later: PodRecord | undefined;
   readonly size: Size;
+  /** Where the camera comes from when the scene opens. */
+  readonly previous: Rect | undefined;
   /** HTML controls, placed in the scene's coordinates. */
   readonly children: ReactNode;
 }
@@ -26,14 +29,15 @@ interface Moved {
 
 const OPTIONS = { hideAttribution: true } as const;
 
-export function SceneCanvas({ frame, later, size, children }: SceneCanvasProps) {
+export function SceneCanvas({ frame, later, size, previous, children }: SceneCanvasProps) {
   const { timeline, ownNode, t } = frame;
   const [moved, setMoved] = useState<Moved | null>(null);
   const step = timeline.cues.length;
   // The next motion takes the camera back from where the user left it.
   if (moved !== null && moved.step !== step && moved.step !== step - 1) setMoved(null);
   const camera = moved?.step === step ? moved.camera : cameraAt(timeline, ownNode?.box, moved?.camera);
-  const viewport = viewportFor(camera, size);
+  const viewport = viewportFor(useArrivingCamera(previous, camera), size);
+  useOfferedCamera(() => visibleRectOf(viewport, size));
   const onMove = (event: unknown, to: Viewport) => {
     // React Flow also reports the story's own camera moves, with a marker in place of an event.
     if (event instanceof Event) setMoved({ step, camera: visibleRectOf(to, size) });

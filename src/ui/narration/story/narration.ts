@@ -269,7 +269,8 @@ function add(
   run.chapter = Math.max(run.chapter, chapter);
   storySteps.push({
     atUs,
-    standUs: Math.max(atUs, middle),
+    // Even an instantaneous step needs some time to play its motion in.
+    standUs: Math.max(atUs + 1, middle),
     ...words,
     event: isLate ? 0 : said.event,
     lights: said.lights,

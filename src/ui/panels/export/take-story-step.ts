@@ -17,5 +17,6 @@ export async function takeStoryStep(session: Session, signal: AbortSignal): Prom
     await new Promise((done) => {
       setTimeout(done, POLL_IN_MS);
     });
+  playhead.finishMotion();
   return currentUs() > beforeUs;
 }

@@ -15,11 +15,12 @@ import { Minimap } from './input/minimap.tsx';
 import { PodFilterBar } from './input/pod-filter-bar.tsx';
 import { useCamera, ZOOM } from './input/use-camera.ts';
 import { useCardMoves } from './input/use-card-moves.ts';
+import { useStory } from './input/use-story.ts';
 import { ZoomControls } from './input/zoom-controls.tsx';
 import { MessageLegend } from './layers/message-legend.tsx';
 import { SERVICES_MAX } from './layers/traffic.tsx';
 import { type ClusterLayout, clusterLayoutOf, extentOf, isNodeCard } from './layout.ts';
-import { type Detail, OPEN_ZOOM, textSizeAt } from './model/detail.ts';
+import { CONTAINERS_ZOOM, type Detail, OPEN_ZOOM, textSizeAt } from './model/detail.ts';
 import { sceneTrafficAt } from './model/services.ts';
 import { type Topology, topologyOf } from './model/topology.ts';
 import { Picture } from './picture.tsx';
@@ -63,7 +64,8 @@ function useDetail(isMoved: boolean): Detail {
   const showsMessages = useSessionState(({ depth, pace }) => depth === 3 || (depth === 2 && pace !== 'live'));
   const textSize = useStore(({ transform }) => textSizeAt(transform[2], setting));
   const isOpen = useStore(({ transform }) => isMoved && transform[2] >= OPEN_ZOOM) || showsMessages;
-  return useMemo(() => ({ textSize, isOpen }), [textSize, isOpen]);
+  const showsContainers = useStore(({ transform }) => transform[2] >= CONTAINERS_ZOOM);
+  return useMemo(() => ({ textSize, isOpen, showsContainers }), [textSize, isOpen, showsContainers]);
 }
 
 /** Nodes in a grid are drawn only while they are near the screen. */
@@ -91,7 +93,8 @@ function Scene({ isStill, isFixed, isCompared = false }: ClusterSceneProps) {
   );
   const hasTraffic = traffic.hasUsers || traffic.services.length > 0;
   const extent = useMemo(() => extentOf(settled, hasTraffic), [settled, hasTraffic]);
-  const camera = useCamera(root, settled, extent, isStill);
+  const story = useStory(topology);
+  const camera = useCamera(root, { layout: settled, extent, story, isStill });
   const detail = useDetail(camera.isMoved);
   const hasControls = !isStill && !isCompared;
   const hidden = useStore((flow) => hiddenNodesOf(layout, flow));
@@ -139,7 +142,7 @@ function Scene({ isStill, isFixed, isCompared = false }: ClusterSceneProps) {
           <svg className={css.picture} width={1000} height={1000}>
             {roster.length > 0 && (
               <Picture
-                {...{ topology, layout, detail, traffic, hidden, isStill }}
+                {...{ topology, layout, detail, traffic, story, hidden, isStill }}
                 onZoom={camera.zoomTo}
                 onSelectedAt={camera.follow}
               />

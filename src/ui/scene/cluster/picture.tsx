@@ -4,17 +4,21 @@ import type { Point, Rect } from '../../diagram/geometry.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useAtPlayhead, useObjects, useSession, useSessionState } from '../../session/hooks.ts';
 import { Box, Label, mix } from '../shapes/basics.tsx';
+import type { Story } from './input/use-story.ts';
 import { Apiserver } from './layers/apiserver.tsx';
 import { Client } from './layers/client.tsx';
 import type { ComponentProps } from './layers/component.tsx';
 import { Controllers } from './layers/controllers.tsx';
 import { Etcd } from './layers/etcd.tsx';
 import { Legend } from './layers/legend.tsx';
+import { Lit } from './layers/lit.tsx';
 import { LiveMotion } from './layers/live-motion.tsx';
 import { Messages } from './layers/messages.tsx';
 import { Node } from './layers/node.tsx';
 import { Scheduler } from './layers/scheduler.tsx';
 import { Traffic } from './layers/traffic.tsx';
+import { Trails } from './layers/trails.tsx';
+import { Verdicts } from './layers/verdicts.tsx';
 import { Wires } from './layers/wires.tsx';
 import { type ClusterLayout, isNodeCard } from './layout.ts';
 import type { Places } from './model/anchors.ts';
@@ -33,6 +37,7 @@ interface PictureProps {
   readonly layout: ClusterLayout;
   readonly detail: Detail;
   readonly traffic: SceneTraffic;
+  readonly story: Story;
   /** The cards of the nodes that are out of sight, joined by spaces. */
   readonly hidden: string;
   /** For an export, which shows messages at their true times. */
@@ -51,11 +56,12 @@ function ComponentOf({
   topology,
   layout,
   pods,
+  story,
   ...props
-}: ComponentProps & Pick<PictureProps, 'topology' | 'layout'> & { readonly pods: PodsByNode }) {
+}: ComponentProps & Pick<PictureProps, 'topology' | 'layout' | 'story'> & { readonly pods: PodsByNode }) {
   switch (props.component.id) {
     case APISERVER:
-      return <Apiserver {...props} layout={layout} balancer={topology.balancer} />;
+      return <Apiserver {...props} layout={layout} balancer={topology.balancer} story={story} />;
     case ETCD:
       return <Etcd {...props} pods={pods} />;
     case SCHEDULER:
@@ -68,7 +74,7 @@ function ComponentOf({
 }
 
 export const Picture = memo(function Picture(props: PictureProps) {
-  const { topology, layout, detail, traffic, hidden, isStill, onZoom, onSelectedAt } = props;
+  const { topology, layout, detail, traffic, story, hidden, isStill, onZoom, onSelectedAt } = props;
   const t = useText();
   const { trace } = useSession();
   const pods = usePodsByNode();
@@ -108,24 +114,27 @@ export const Picture = memo(function Picture(props: PictureProps) {
       <Wires layout={layout} topology={topology} />
       {topology.components.map((component) => (
         <g key={component.id} data-card data-id={component.id}>
-          <ComponentOf
-            box={layout.cards.get(component.id) as Rect}
-            {...{ component, detail, topology, layout, pods }}
-          />
+          <Lit story={story} card={component.id}>
+            <ComponentOf
+              box={layout.cards.get(component.id) as Rect}
+              {...{ component, detail, topology, layout, pods, story }}
+            />
+          </Lit>
         </g>
       ))}
       {topology.machines.map((machine) => {
         const [card, own] = [cardOfNode(machine.name), pods.get(machine.name)];
         return (
           !outOfSight.has(card) && (
-            <Node
-              key={card}
-              box={layout.cards.get(card) as Rect}
-              pods={own}
-              serving={serving.flatMap(({ node, pod }) => (node === machine.name ? [pod] : [])).join(' ')}
-              awaited={awaited.filter((key) => own?.some(({ view }) => view.key === key)).join(' ')}
-              {...{ machine, detail, onTiles, onZoom }}
-            />
+            <Lit key={card} story={story} card={card}>
+              <Node
+                box={layout.cards.get(card) as Rect}
+                pods={own}
+                serving={serving.flatMap(({ node, pod }) => (node === machine.name ? [pod] : [])).join(' ')}
+                awaited={awaited.filter((key) => own?.some(({ view }) => view.key === key)).join(' ')}
+                {...{ machine, detail, onTiles, onZoom }}
+              />
+            </Lit>
           )
         );
       })}
@@ -141,7 +150,9 @@ export const Picture = memo(function Picture(props: PictureProps) {
         />
       )}
       {isMoving && <LiveMotion plan={plan} places={places} />}
-      <Messages places={places} onSelectedAt={onSelectedAt} />
+      <Verdicts story={story} places={places} />
+      <Trails story={story} places={places} />
+      <Messages places={places} story={story} onSelectedAt={onSelectedAt} />
     </g>
   );
 });

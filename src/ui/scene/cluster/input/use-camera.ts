@@ -1,7 +1,7 @@
-/** The camera shows the whole cluster until the user pans or zooms. */
+/** The camera shows the whole cluster or follows the story's steps, until the user pans or zooms. */
 import { useReactFlow, useStore } from '@xyflow/react';
 import { type RefObject, useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
-import { type Viewport, viewportFor } from '../../../diagram/camera.ts';
+import { type Viewport, viewportFor, visibleRectOf } from '../../../diagram/camera.ts';
 import { offsetBy } from '../../../diagram/card-offsets.ts';
 import {
   centreOf,
@@ -15,8 +15,11 @@ import {
 import { observeResize } from '../../../kit/resize.ts';
 import { useSession } from '../../../session/hooks.ts';
 import type { ViewCommand } from '../../../session/view-command.ts';
+import { HANDOVER_IN_MS, useOfferedCamera, usePreviousCamera } from '../../handover.ts';
 import type { ClusterLayout } from '../layout.ts';
+import { cameraAt } from '../model/shots.ts';
 import { avoidCorner, cornerControls, coveredCorner } from './avoid-corner.ts';
+import type { Story } from './use-story.ts';
 
 export const ZOOM = { min: 0.1, max: 3, step: 1.25 } as const;
 /** A large screen gets larger shapes, but no open components. */
@@ -28,7 +31,7 @@ function fittedViewport(
   { cards, controlPlane }: ClusterLayout,
   element: HTMLElement,
 ): Viewport {
-  const room: Size = { width: element.clientWidth, height: element.clientHeight };
+  const room = sizeOf(element);
   const zoom = Math.min(FIT_ZOOM_MAX, viewportFor(extent, room).zoom);
   const centred = {
     x: (room.width - extent.width * zoom) / 2,
@@ -57,11 +60,18 @@ export interface Camera {
   readonly follow: (at: Point) => void;
 }
 
+interface CameraSettings {
+  readonly layout: ClusterLayout;
+  readonly extent: Rect;
+  readonly story: Story;
+  readonly isStill: boolean;
+}
+
+const sizeOf = ({ clientWidth: width, clientHeight: height }: HTMLElement): Size => ({ width, height });
+
 export function useCamera(
   root: RefObject<HTMLElement | null>,
-  layout: ClusterLayout,
-  extent: Rect,
-  isStill: boolean,
+  { layout, extent, story, isStill }: CameraSettings,
 ): Camera {
   const session = useSession();
   const flow = useReactFlow();
@@ -71,13 +81,15 @@ export function useCamera(
   const [aim, setAim] = useState<'whole' | 'free' | Rect>('whole');
   const isMoved = aim !== 'whole';
   const [isFollowing, setFollowing] = useState(false);
+  const [wholeAtUs, setWholeAtUs] = useState<number>();
+  const previous = usePreviousCamera();
   const hasFitted = useRef(false);
   /** Where the camera returns to after a close-up. */
   const beforeCloseUp = useRef<{ readonly viewport: Viewport; readonly isMoved: boolean } | null>(null);
   const show = useCallback(
-    (viewport: Viewport, isAnimated = true) =>
+    (viewport: Viewport, durationInMs = MOVE_IN_MS) =>
       void flow.setViewport(viewport, {
-        duration: isAnimated && !isStill && !session.state.reducedMotion ? MOVE_IN_MS : 0,
+        duration: isStill || session.state.reducedMotion ? 0 : durationInMs,
         interpolate: 'linear',
       }),
     [flow, session, isStill],
@@ -87,18 +99,61 @@ export function useCamera(
   useLayoutEffect(() => {
     const element = root.current;
     if (element === null || !isReady || aim === 'free') return undefined;
-    const fit = (isAnimated: boolean) =>
-      element.clientWidth > 0 &&
-      show(aim === 'whole' ? fittedViewport(extent, layout, element) : closeUpOf(aim, element), isAnimated);
-    fit(hasFitted.current);
+    let screen = sizeOf(element);
+    let controls: readonly Size[] = [];
+    let resting: Viewport | undefined;
+    // An exported image shows the whole cluster, and a video follows the steps.
+    const frameNow = () =>
+      aim !== 'whole' || session.state.reducedMotion || (isStill && !session.playhead.playing)
+        ? undefined
+        : story();
+    let frame = frameNow();
+    const move = (durationInMs: number) => {
+      if (resting === undefined) return;
+      const whole = visibleRectOf(resting, screen);
+      show(
+        frame
+          ? viewportFor(cameraAt(frame, { layout, screen, whole, controls, wholeAtUs }), screen)
+          : resting,
+        durationInMs,
+      );
+    };
+    const fit = (durationInMs: number) => {
+      screen = sizeOf(element);
+      if (screen.width === 0) return;
+      controls = coveredCorner(element);
+      resting = aim === 'whole' ? fittedViewport(extent, layout, element) : closeUpOf(aim, element);
+      move(durationInMs);
+    };
+    const from = hasFitted.current || layout.arrangement !== 'wide' ? undefined : previous;
+    if (from) show(viewportFor(from, screen), 0);
+    fit(from ? HANDOVER_IN_MS : hasFitted.current ? MOVE_IN_MS : 0);
     hasFitted.current = true;
+    const followStory = () => {
+      const before = frame;
+      frame = frameNow();
+      if (frame !== before) move(frame && before ? 0 : MOVE_IN_MS);
+    };
     let isFirst = true;
-    return observeResize([element, ...cornerControls(element)], () => {
-      // The observer also reports the present size, which must not cut the move short.
-      if (!isFirst) fit(false);
-      isFirst = false;
-    });
-  }, [root, isReady, aim, extent, layout, show]);
+    const stops = [
+      session.playhead.subscribe(followStory),
+      session.store.subscribe(followStory),
+      observeResize([element, ...cornerControls(element)], () => {
+        // The observer also reports the present size, which must not cut the move short.
+        if (!isFirst) fit(0);
+        isFirst = false;
+      }),
+    ];
+    return () => {
+      for (const stop of stops) stop();
+    };
+  }, [root, session, isReady, aim, extent, layout, story, isStill, wholeAtUs, previous, show]);
+
+  useOfferedCamera(() =>
+    root.current && layout.arrangement === 'wide'
+      ? visibleRectOf(flow.getViewport(), sizeOf(root.current))
+      : undefined,
+  );
 
   useEffect(() => {
     const closeUp = (near: Rect | null) => {
@@ -129,11 +184,12 @@ export function useCamera(
         setFollowing(!isFollowing);
         setAim(isFollowing ? 'whole' : 'free');
       } else if (command === 'fit' || (command === 'leave' && isFollowing)) {
+        setWholeAtUs(story()?.current.step.atUs);
         setFollowing(false);
         setAim('whole');
       }
     });
-  }, [session, flow, isMoved, isFollowing, show, zoomTo]);
+  }, [session, flow, isMoved, isFollowing, show, zoomTo, story]);
 
   const follow = useCallback(
     ({ x, y }: Point) => {

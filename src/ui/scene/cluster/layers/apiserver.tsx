@@ -11,10 +11,12 @@ import { GATE_XS, HUB } from '../../layout.ts';
 import { Box, Icon, Label, mix } from '../../shapes/basics.tsx';
 import { FAILED } from '../../shapes/block.tsx';
 import { usePartFault, useShownPart } from '../input/use-part.ts';
+import type { Story } from '../input/use-story.ts';
 import type { ClusterLayout } from '../layout.ts';
 import { withoutRepeats } from '../model/anchors.ts';
 import { isClose } from '../model/detail.ts';
 import { pointAtInstant, railRequest } from '../model/stage-view.ts';
+import { hopOf } from '../model/story-frame.ts';
 import { viewStateDetailOf } from '../model/view-state-detail.ts';
 import { Chip } from './card.tsx';
 import { ComponentCard, type ComponentProps, Replicas, useShowsReplicas } from './component.tsx';
@@ -30,6 +32,18 @@ const GATES = [
   },
 ] as const;
 
+const GATES_PASSED: Readonly<Record<string, number>> = {
+  audit: 1,
+  'priority-and-fairness': 1,
+  authorization: 1,
+  'decode-and-default': 2,
+  'mutating-admission': 2,
+  validation: 2,
+  'validating-admission': 2,
+  registry: 3,
+  etcd: 3,
+};
+
 /** The stage of the selected request, or of the oldest one that is not background traffic. */
 function stageAt(trace: TraceWindow, us: number, part: PartId, selectedHop: number): string {
   const requests = viewStateDetailOf(trace.viewStateAt(part, us), 'kube-apiserver')?.requests ?? [];
@@ -44,11 +58,13 @@ function stageAt(trace: TraceWindow, us: number, part: PartId, selectedHop: numb
 interface ApiserverProps extends ComponentProps {
   readonly layout: ClusterLayout;
   readonly balancer: PartId | undefined;
+  readonly story: Story;
 }
 
 export const Apiserver = memo(function Apiserver({
   layout: { hub, links },
   balancer,
+  story,
   ...props
 }: ApiserverProps) {
   const { component, box, detail } = props;
@@ -58,7 +74,15 @@ export const Apiserver = memo(function Apiserver({
   const selectedHop = useSessionState(({ selection }) =>
     selection?.kind === 'hop' ? Number(selection.id) : 0,
   );
-  const stage = useAtPlayhead((trace, us) => (isLive ? '' : stageAt(trace, us, part, selectedHop)));
+  const stage = useAtPlayhead((trace, us) => {
+    // While a step is about something else, another request's stage would distract from it.
+    const { step, cards } = story()?.current ?? {};
+    const isElsewhere =
+      step !== undefined &&
+      cards?.size !== 0 &&
+      (hopOf(trace, step) !== undefined || !cards?.has(component.id));
+    return isLive || (isElsewhere && selectedHop === 0) ? '' : stageAt(trace, us, part, selectedHop);
+  });
   const showsReplicas = useShowsReplicas(props);
   const balancerFault = usePartFault(balancer ?? '');
   const balancerText = balancerFault
@@ -80,26 +104,39 @@ export const Apiserver = memo(function Apiserver({
         <path d={[...rails].join('')} stroke="var(--line2)" strokeWidth={1.5} />
         <circle cx={hub.x} cy={hub.y} r={5} fill="var(--s2)" stroke="var(--line3)" strokeWidth={1.5} />
         {stage !== '' && !isAtGate && (
-          <Label x={hub.x + GATE_XS[1] - HUB.x} y={hub.y + 59} size={15} anchor="middle" fill="var(--now)">
+          <Label
+            x={hub.x + GATE_XS[1] - HUB.x}
+            y={hub.y + 58}
+            size={isClose(detail) ? 13 : 15}
+            anchor="middle"
+            fill="var(--now)"
+          >
             {stageName}
           </Label>
         )}
         {GATES.map(({ name, icon, stages }, i) => {
           const at = point(hub.x + (GATE_XS[i] ?? 0) - HUB.x, hub.y);
           const isBusy = stages.some((one) => one === stage);
-          const colour = isBusy ? 'var(--now)' : 'var(--t2)';
+          const isPassed = i < (GATES_PASSED[stage] ?? 0);
+          const colour = isBusy ? 'var(--now)' : isPassed ? 'var(--st-ready)' : 'var(--t2)';
           return (
             <g key={name}>
               <Box
                 box={rectAround(at, 38, 50)}
                 radius={6}
                 fill={mix('var(--s3)', colour, isBusy ? 0.2 : 0)}
-                stroke={isBusy ? colour : 'var(--line3)'}
+                stroke={isBusy || isPassed ? colour : 'var(--line3)'}
                 strokeWidth={1.4}
               />
               <Icon icon={icon} {...at} size={20} colour={colour} />
-              {(isBusy || (detail.isOpen && isClose(detail))) && !balancerFault && (
-                <Label x={at.x} y={at.y + 41} size={isBusy ? 15 : 13} anchor="middle" fill={colour}>
+              {(isBusy || ((detail.isOpen || !isLive) && isClose(detail))) && !balancerFault && (
+                <Label
+                  x={at.x}
+                  y={at.y + 41}
+                  size={isBusy && !isClose(detail) ? 15 : 13}
+                  anchor="middle"
+                  fill={colour}
+                >
                   {t(`scene.gate.${name}`)}
                 </Label>
               )}

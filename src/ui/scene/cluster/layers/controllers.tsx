@@ -31,9 +31,11 @@ export const Controllers = memo(function Controllers(props: ComponentProps) {
     const loops = isLive
       ? []
       : viewStateDetailOf(trace.viewStateAt(part, us), 'kube-controller-manager')?.controllers;
-    return loops?.find((loop) => loop.working !== '')?.name ?? '';
+    const names = loops?.flatMap(({ name, working: key }) => (key === '' ? [] : [name])) ?? [];
+    // The ReplicaSet controller acts while the Deployment controller still updates its status.
+    return names.find((name) => name.startsWith('replicaset')) ?? names[0] ?? '';
   });
-  const isOpen = detail.isOpen && isClose(detail);
+  const isOpen = (detail.isOpen || !isLive) && isClose(detail);
   const note = working
     ? { text: t('clusterScene.reconciling', { controller: working }), colour: 'var(--now)' }
     : undefined;
@@ -48,7 +50,7 @@ export const Controllers = memo(function Controllers(props: ComponentProps) {
               <Place key={name} at={point(box.x + 37 + i * 49.5, box.y + 77)}>
                 <circle
                   cy={isOpen ? 1 : 0}
-                  r={isOpen ? 15 : 22}
+                  r={isOpen || working ? 15 : 22}
                   fill={WELL}
                   stroke={colour ?? 'var(--line)'}
                 />

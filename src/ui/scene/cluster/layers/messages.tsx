@@ -7,21 +7,25 @@ import { point, type Point, rectAround } from '../../../diagram/geometry.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { hopGroupLabel, isAnswer } from '../../../narration/hop-labels.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../../../session/hooks.ts';
+import { urlPathOfLabel } from '../../../trace/hop-path.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { isTraffic } from '../../../trace/traffic/traffic-log.ts';
 import { useAppColours } from '../../../widgets/objects/app-colour.ts';
 import { Place } from '../../shapes/basics.tsx';
-import { Trail } from '../../shapes/component.tsx';
+import { Badge, Trail } from '../../shapes/component.tsx';
 import { Tag } from '../../shapes/record.tsx';
 import css from '../cluster-scene.module.css';
+import type { Story } from '../input/use-story.ts';
 import type { Places } from '../model/anchors.ts';
 import { captionFocusAt, captionFocusHop } from '../model/caption-focus.ts';
 import { carriedObjectOf, carriesObject, kindLabel } from '../model/message-labels.ts';
-import { messageReader, type PlacedMessage, placeMessages } from '../model/messages.ts';
+import { isWatchEvent, messageReader, type PlacedMessage, placeMessages } from '../model/messages.ts';
 import { isTooFastToFollow } from '../model/playback-speed.ts';
+import { trailsAt } from '../model/trails.ts';
 import { Pill, pillSizeOf, RecordCargo, recordSizeOf } from './cargo.tsx';
 import { cargoScaleOf } from './live-motion.tsx';
 
+const DIMMED_OPACITY = 0.15;
 const WIRE_COLOURS: Readonly<Record<string, string>> = {
   http: 'http',
   etcd: 'etcd',
@@ -32,6 +36,13 @@ const WIRE_COLOURS: Readonly<Record<string, string>> = {
 const wireColourOf = ({ wire }: HopEvent): string =>
   `var(--w-${WIRE_COLOURS[wire] ?? (isTraffic(wire) ? 'packet' : 'cri')})`;
 
+/** A POST to these subresources of an object carries another kind. */
+const SUBRESOURCE_KINDS: Readonly<Record<string, string>> = {
+  binding: 'Binding',
+  eviction: 'Eviction',
+  token: 'TokenRequest',
+};
+
 /** The object that a message carries. One with a generated name has none until it is stored. */
 function recordIn(trace: TraceWindow, hop: HopEvent): { kind: string; name: string; app?: App } | undefined {
   const thing =
@@ -40,7 +51,9 @@ function recordIn(trace: TraceWindow, hop: HopEvent): { kind: string; name: stri
   const stored = trace.objectHistory(hop.subject).find(({ object }) => object !== null)?.object as
     | KubeObject
     | undefined;
-  if (stored !== undefined) return { kind: stored.kind, name: thing.name, app: appOf(stored) };
+  const sent = SUBRESOURCE_KINDS[urlPathOfLabel(hop.label).split('/').at(-1) ?? ''];
+  if (stored !== undefined)
+    return { kind: (hop.verb === 'POST' && sent) || stored.kind, name: thing.name, app: appOf(stored) };
   return { kind: kindLabel(thing.resource), name: hop.subject.split('/').length > 2 ? thing.name : '…' };
 }
 
@@ -49,6 +62,10 @@ interface MessageProps {
   readonly scale: number;
   readonly isSelected: boolean;
   readonly isCurrent: boolean;
+  /** It has nothing to do with the current story step. */
+  readonly isDimmed: boolean;
+  /** The number of the trail that it will leave. */
+  readonly number: number | undefined;
 }
 
 function Message({
@@ -56,6 +73,8 @@ function Message({
   scale,
   isSelected,
   isCurrent,
+  isDimmed,
+  number,
 }: MessageProps) {
   const t = useText();
   const session = useSession();
@@ -83,13 +102,14 @@ function Message({
     session.openFaultMenu(selection, event.clientX, event.clientY);
   };
   return (
-    <>
-      <g opacity={hasArrived ? 0.45 : 1}>
+    <g className={css.lit} opacity={isDimmed ? DIMMED_OPACITY : undefined}>
+      {/* A line from the kubelet to the runtime would cross out their names. */}
+      <g opacity={hop.wire === 'cri' ? 0 : hasArrived ? 0.45 : 1}>
         <Trail
           route={route}
           share={share}
           colour={colour}
-          isWatch={hop.wire === 'http' && hop.role === 'event'}
+          isWatch={isWatchEvent(hop)}
           hasHead={false}
           width={2.5}
         />
@@ -119,6 +139,9 @@ function Message({
             <Pill text={text} colour={colour} isFilled={!isAnswer(hop)} />
           )}
           {record && <Tag at={point(0, -37)} text={text} colour={colour} scale={0.84} />}
+          {number !== undefined && (
+            <Badge at={point(-width / 2 - 6, -height / 2)} number={number} shown={1} scale={0.85} />
+          )}
           <rect
             {...rectAround(point(0, 0), width + 4, height + 4)}
             rx={record ? 7 : 16}
@@ -126,17 +149,18 @@ function Message({
           />
         </g>
       </Place>
-    </>
+    </g>
   );
 }
 
 interface MessagesProps {
   readonly places: Places;
+  readonly story: Story;
   /** Called with the selected message's position, for the camera to follow. */
   readonly onSelectedAt: (at: Point) => void;
 }
 
-export function Messages({ places, onSelectedAt }: MessagesProps) {
+export function Messages({ places, story, onSelectedAt }: MessagesProps) {
   const t = useText();
   const session = useSession();
   const read = useMemo(() => messageReader(session.trace), [session]);
@@ -157,7 +181,19 @@ export function Messages({ places, onSelectedAt }: MessagesProps) {
   // It renders only while there are messages.
   const us = useAtPlayhead((_, now) => (hopsAt(now).length > 0 ? now : -1));
   const current = us < 0 ? 0 : currentAt(us);
-  const messages = us < 0 ? [] : placeMessages(hopsAt(us), places, us, [selected, current], isStill);
+  const frame = story();
+  const moment = { trace: session.trace, us, frame, pinned: [selected, current], isStill };
+  const messages = us < 0 ? [] : placeMessages(hopsAt(us), places, moment);
+  const trail =
+    frame && messages.length > 0
+      ? trailsAt(session.trace, session.storySteps, frame, places).find((one) => one.isCurrent)
+      : undefined;
+  const cards = frame?.current.cards;
+  const isDimmed = ({ hop }: PlacedMessage) =>
+    cards !== undefined &&
+    cards.size > 0 &&
+    !moment.pinned.includes(hop.id) &&
+    (current !== 0 || !cards.has(places.topology.cardOf(hop.to) ?? ''));
   const at = messages.find(({ hop }) => hop.id === selected)?.at;
   useEffect(() => at && onSelectedAt(at), [at, onSelectedAt]);
   return (
@@ -166,7 +202,9 @@ export function Messages({ places, onSelectedAt }: MessagesProps) {
         <Message
           key={message.hop.id}
           message={message}
-          scale={cargoScaleOf(places)}
+          scale={cargoScaleOf(places) * message.scale}
+          isDimmed={isDimmed(message)}
+          number={trail?.hop === message.hop ? trail.number : undefined}
           isSelected={message.hop.id === selected}
           isCurrent={message.hop.id === current}
         />

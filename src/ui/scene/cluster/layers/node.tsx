@@ -9,7 +9,13 @@ import { textWidth } from '../../../diagram/text-width.ts';
 import { type Translate, useText } from '../../../kit/i18n.ts';
 import { milliCpuToCores } from '../../../narration/decision/captions.ts';
 import { isHighlighted } from '../../../session/highlight.ts';
-import { useObject, useSession, useSessionState, useThrottledAtPlayhead } from '../../../session/hooks.ts';
+import {
+  useAtPlayhead,
+  useObject,
+  useSession,
+  useSessionState,
+  useThrottledAtPlayhead,
+} from '../../../session/hooks.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { useAppColours } from '../../../widgets/objects/app-colour.ts';
 import { scenePodOf } from '../../model/cluster.ts';
@@ -19,6 +25,7 @@ import { ThinTrack } from '../../shapes/thin-track.tsx';
 import css from '../cluster-scene.module.css';
 import { useCanFoldSystem, useIsFoldingSystem, usePodFilter } from '../input/use-pods.ts';
 import { podAreaOf } from '../model/anchors.ts';
+import { stepActorsAt } from '../model/caption-focus.ts';
 import { type Detail, isFar, isNear } from '../model/detail.ts';
 import { mapElementOf } from '../model/map-element.ts';
 import { type NodeState, nodeStateAt } from '../model/node-state.ts';
@@ -154,10 +161,13 @@ function Pods({
   isOff,
 }: NodeProps & { readonly shown: readonly PodView[]; readonly isOff: boolean }) {
   const t = useText();
-  const selected = useSessionState((state) => {
-    const key = mapElementOf(state.selection?.id ?? '');
-    return shown.some((pod) => pod.key === key) ? key : '';
-  });
+  const session = useSession();
+  const own = (key: string) => (key !== '' && shown.some((pod) => pod.key === key) ? key : '');
+  const chosen = useSessionState((state) => own(mapElementOf(state.selection?.id ?? '')));
+  const narrated = useAtPlayhead((_, us) =>
+    own(stepActorsAt(session, us).find((key) => key.startsWith('pods/')) ?? ''),
+  );
+  const selected = chosen || narrated;
   const tiles = useMemo(
     () => (isFar(detail) ? [] : tilesOf(podAreaOf(box, detail), shown, detail.textSize, selected)),
     [box, detail, shown, selected],
@@ -183,7 +193,8 @@ function Pods({
       key={tile.id}
       tile={tile}
       textSize={detail.textSize}
-      kubelet={machine.kubelet}
+      machine={machine}
+      isOpen={detail.showsContainers === true}
       isDead={isOff}
       isAwaited={!tile.isRest && tile.pods.every(({ key }) => waiting.includes(key))}
     />

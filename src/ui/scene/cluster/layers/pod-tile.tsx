@@ -1,19 +1,21 @@
 /** A Pod on a node, or a stack of them. Its status is a word, a glyph and the shape of its body. */
 import { memo } from 'react';
-import { type Rect, rect } from '../../../diagram/geometry.ts';
+import { point, type Rect, rect } from '../../../diagram/geometry.ts';
 import { fitText, MONO_ADVANCE_IN_EM, textWidth } from '../../../diagram/text-width.ts';
 import { type Translate, useText } from '../../../kit/i18n.ts';
 import { useAtPlayhead, useSession, useThrottledAtPlayhead } from '../../../session/hooks.ts';
 import { clientsAt, isSending, responseCountOfPod } from '../../../trace/traffic/responses.ts';
 import { useAppColours } from '../../../widgets/objects/app-colour.ts';
-import { Box, Glyph, Label, mix } from '../../shapes/basics.tsx';
+import { Box, Glyph, Label, mix, Place } from '../../shapes/basics.tsx';
 import { WELL } from '../../shapes/block.tsx';
 import css from '../cluster-scene.module.css';
+import { podRowAt } from '../model/pod-inside.ts';
 import { podStatusLabel } from '../model/pod-status-label.ts';
 import { type PodView, shortStatus } from '../model/pod-view.ts';
 import { isFailing, squaresOf, type Tile, tileNameOf } from '../model/tiles.ts';
-import { viewStateDetailOf } from '../model/view-state-detail.ts';
+import type { Machine } from '../model/topology.ts';
 import { Hatch } from './card.tsx';
+import { OpenPod } from './open-pod.tsx';
 import { Target } from './target.tsx';
 
 /** Repeated clicks on a stack go through its Pods. */
@@ -108,7 +110,9 @@ function Body({ box, pod, colour }: BodyProps) {
 interface PodTileProps {
   readonly tile: Tile;
   readonly textSize: number;
-  readonly kubelet: string;
+  readonly machine: Machine;
+  /** A single Pod shows its sandbox and containers. */
+  readonly isOpen: boolean;
   /** Its machine is off, whatever its record says. */
   readonly isDead: boolean;
   /** Its record is still on the way to the kubelet. */
@@ -118,9 +122,7 @@ interface PodTileProps {
 function useBackoffInSeconds(kubelet: string, { key, status }: PodView): number {
   return useAtPlayhead((trace, us) => {
     if (status !== 'warning') return 0;
-    const row = viewStateDetailOf(trace.viewStateAt(kubelet, us), 'kubelet')?.pods.find(
-      (pod) => `pods/${pod.key}` === key,
-    );
+    const row = podRowAt(trace, us, kubelet, key);
     return Math.ceil(
       Math.max(0, ...(row?.containers.map(({ backoffUntilUs }) => backoffUntilUs - us) ?? [])) / 1_000_000,
     );
@@ -128,7 +130,7 @@ function useBackoffInSeconds(kubelet: string, { key, status }: PodView): number 
 }
 
 /** The status, or else the responses that the Pods have given to the users. */
-function useWords({ tile: { pods }, kubelet, isDead }: PodTileProps): readonly string[] {
+function useWords({ tile: { pods }, machine: { kubelet }, isDead }: PodTileProps): readonly string[] {
   const t = useText();
   const status = statusWordsOf(t, pods[0], isDead, useBackoffInSeconds(kubelet, pods[0]));
   const responses = useThrottledAtPlayhead((trace, us) =>
@@ -170,15 +172,20 @@ function Texts({ ink, ...props }: PodTileProps & { readonly ink: ReturnType<type
   );
 }
 
-function Face(props: PodTileProps) {
-  const { tile, isDead } = props;
-  const [pod] = tile.pods;
-  const box = rect(0, 0, tile.box.width, tile.box.height);
-  const colour = useAppColours()(pod.app);
-  const isSolid = pod.status === 'ready' && pod.word === 'Running' && !isDead;
+function ClosedPod({
+  box,
+  colour,
+  isSolid,
+  ...props
+}: PodTileProps & Omit<BodyProps, 'pod'> & { readonly isSolid: boolean }) {
+  const {
+    tile: { pods },
+    isDead,
+  } = props;
+  const [pod] = pods;
   return (
     <>
-      {tile.pods.length > 1 && (
+      {pods.length > 1 && (
         <Box box={{ ...box, x: 4, y: -3, width: box.width - 8 }} fill={mix(colour, 'var(--s2)', 0.6)} />
       )}
       {isSolid ? (
@@ -188,13 +195,36 @@ function Face(props: PodTileProps) {
       )}
       {isDead && <Hatch box={box} />}
       <Texts {...props} ink={inksOf(pod, colour, isSolid)} />
-      {!isSolid && (
-        <>
-          <circle cx={box.width - 5} cy={3} r={11} fill="var(--s2)" />
-          <Glyph status={isDead ? 'stopped' : pod.status} x={box.width - 5} y={3} size={18} />
-        </>
-      )}
     </>
+  );
+}
+
+function Face(props: PodTileProps) {
+  const { tile, machine, isDead, isOpen } = props;
+  const [pod] = tile.pods;
+  const box = rect(0, 0, tile.box.width, tile.box.height);
+  const colour = useAppColours()(pod.app);
+  const isSolid = pod.status === 'ready' && pod.word === 'Running' && !isDead;
+  // A Binding only changes the record. The node has nothing until its kubelet sees that.
+  const isUnseen = useAtPlayhead(
+    (trace, us) => pod.word === 'Pending' && podRowAt(trace, us, machine.kubelet, pod.key) === undefined,
+  );
+  const showsInside = isOpen && tile.pods.length === 1 && pod.heard && !isDead;
+  const mark = showsInside ? { at: point(box.width - 2, 0), scale: 0.6 } : { at: point(box.width - 5, 3) };
+  return (
+    <g opacity={isUnseen ? 0.4 : undefined}>
+      {showsInside ? (
+        <OpenPod box={box} pod={pod} machine={machine} colour={pod.isSystem ? 'var(--t2)' : colour} />
+      ) : (
+        <ClosedPod {...props} {...{ box, colour, isSolid }} />
+      )}
+      {!isSolid && (
+        <Place {...mark}>
+          <circle r={11} fill="var(--s2)" />
+          <Glyph status={isDead ? 'stopped' : pod.status} x={0} y={0} size={18} />
+        </Place>
+      )}
+    </g>
   );
 }
 

@@ -3,7 +3,7 @@ import { memo } from 'react';
 import { bottomOf, centreOf, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
 import { fitText } from '../../../diagram/text-width.ts';
 import { useText } from '../../../kit/i18n.ts';
-import { useSession, useSessionState } from '../../../session/hooks.ts';
+import { useSession, useSessionState, useStoryStep } from '../../../session/hooks.ts';
 import { useAppColours } from '../../../widgets/objects/app-colour.ts';
 import { shortName } from '../../../widgets/objects/short-name.ts';
 import { Box, Glyph, Label, Place } from '../../shapes/basics.tsx';
@@ -32,7 +32,9 @@ function Waiting({ box, pods, size, idle }: WaitingProps) {
   const t = useText();
   const session = useSession();
   const selected = useSessionState((state) => state.selection?.id);
-  const { view, object } = pods.find((pod) => pod.view.key === selected) ?? pods[0];
+  const subject = useStoryStep()?.subject;
+  const find = (key?: string) => pods.find((pod) => pod.view.key === key);
+  const { view, object } = find(selected) ?? find(subject) ?? pods[0];
   const colour = useAppColours()(view.app);
   const reasons = unscheduledReasons(object).map((reason) => t.say(reason));
   const why =

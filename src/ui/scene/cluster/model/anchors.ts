@@ -1,10 +1,18 @@
 /** Where the parts inside a card are, and the paths that messages take between parts. */
 import type { PartId } from '../../../../protocol/ids.ts';
-import { bottomOf, centreOf, type Point, point, type Rect, rect } from '../../../diagram/geometry.ts';
+import {
+  bottomOf,
+  centreOf,
+  type Point,
+  point,
+  type Rect,
+  rect,
+  rightOf,
+} from '../../../diagram/geometry.ts';
 import { type ClusterLayout, isNodeCard, kubeletPortOf, networkPortOf } from '../layout.ts';
 import { type Detail, isFar, isNear } from './detail.ts';
 import { mapElementOf } from './map-element.ts';
-import { APISERVER, ETCD, type Topology, USERS } from './topology.ts';
+import { APISERVER, CONTROLLERS, ETCD, type Topology, USERS } from './topology.ts';
 
 /** A card of the stacked arrangement has no room for inner parts. */
 export const isLow = (card: Rect): boolean => card.height < 110;
@@ -82,10 +90,20 @@ function toHub({ links, hub }: ClusterLayout, card: string): readonly Point[] {
   return link === undefined ? [hub] : [...link.wire, ...link.rail];
 }
 
+/** Watch events and responses do not pass the gates, so they reach the controllers around them. */
+function fromHub(layout: ClusterLayout, card: string): readonly Point[] {
+  const { hub, cards, controlPlane } = layout;
+  const box = cards.get(card);
+  if (card !== CONTROLLERS || controlPlane === null || box === undefined)
+    return toHub(layout, card).toReversed();
+  const [x, y] = [rightOf(box) - 56, box.y - 26];
+  return [hub, point(hub.x, y), point(x, y), point(x, box.y)];
+}
+
 /** The control plane's cards talk only through kube-apiserver. */
 export const pathViaHub = (layout: ClusterLayout, from: string, to: string): readonly Point[] => [
   ...toHub(layout, from),
-  ...toHub(layout, to).toReversed(),
+  ...fromHub(layout, to),
 ];
 
 function anchorOnNode({ detail, tileOf }: Places, card: string, node: Rect, part: PartId): Point {
@@ -98,9 +116,10 @@ function anchorOnNode({ detail, tileOf }: Places, card: string, node: Rect, part
       : point(tile.x + tile.width - 14, bottomOf(tile) - 4);
   }
   const kind = part.startsWith('kubelet/') ? 'kubelet' : part.startsWith('kube-proxy/') ? 'proxy' : 'runtime';
-  return kind === 'kubelet' && !showsParts(node, detail)
-    ? kubeletPortOf(node)
-    : centreOf(nodePartBoxOf(node, kind));
+  if (kind === 'kubelet' && !showsParts(node, detail)) return kubeletPortOf(node);
+  const box = nodePartBoxOf(node, kind);
+  // A call waits in the gap in front of the runtime, where it covers no name.
+  return kind === 'runtime' ? point(box.x - 22, centreOf(box).y) : centreOf(box);
 }
 
 /** From the users to where their packets enter the lane. */

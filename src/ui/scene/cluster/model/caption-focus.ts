@@ -34,7 +34,7 @@ interface Known {
 const known = new WeakMap<Session, Known>();
 
 /** The Playground shows no caption in Live. */
-const hasCaption = (state: SessionState): boolean =>
+export const hasCaption = (state: SessionState): boolean =>
   (permits(state, 'story') || state.pace !== 'live') &&
   state.depth !== 3 &&
   (state.hasActed || state.lesson !== null);

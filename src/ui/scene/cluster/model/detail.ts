@@ -5,12 +5,16 @@ export interface Detail {
   readonly textSize: number;
   /** Components show their replicas and inner parts. */
   readonly isOpen: boolean;
+  /** Pods show their sandbox and containers. */
+  readonly showsContainers?: boolean;
 }
 
 const TEXT_SIZES = [11, 15, 17, 20, 24, 32, 44, 56] as const;
 const LEGIBLE_IN_PX = { normal: 10.5, large: 13 } as const;
 /** From this zoom on, components are open. */
 export const OPEN_ZOOM = 1.2;
+/** From this zoom on, Pods are open. The whole cluster is never shown this large. */
+export const CONTAINERS_ZOOM = 1.65;
 
 export const textSizeAt = (zoom: number, setting: keyof typeof LEGIBLE_IN_PX): number =>
   TEXT_SIZES.find((size) => size * zoom >= LEGIBLE_IN_PX[setting]) ?? 56;

@@ -19,6 +19,12 @@ test('a request that has just reached kube-apiserver has not passed its gates', 
     tileOf: () => undefined,
   };
   const posts = trace.hops.filter(({ from, verb }) => from === 'kubectl' && verb === 'POST');
-  const placed = placeMessages(posts, places, posts[0]?.dueAtUs ?? 0, [], false);
+  const placed = placeMessages(posts, places, {
+    trace,
+    us: posts[0]?.dueAtUs ?? 0,
+    frame: undefined,
+    pinned: [],
+    isStill: false,
+  });
   expect(placed.map(({ at }) => at.x)).toEqual([PLACES.apiserver.x]);
 });

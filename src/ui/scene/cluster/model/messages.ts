@@ -1,13 +1,18 @@
 /** The messages that are on their way at an instant, or wait for a response. */
 import { groupBy } from '../../../../base/collections/group-by.ts';
+import type { PartId } from '../../../../protocol/ids.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
-import { ramp } from '../../../diagram/easing.ts';
-import type { Point } from '../../../diagram/geometry.ts';
+import { glide, ramp } from '../../../diagram/easing.ts';
+import { lerp, type Point } from '../../../diagram/geometry.ts';
 import { type Route, routeThrough } from '../../../diagram/route.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { isHandshake, isTraffic } from '../../../trace/traffic/traffic-log.ts';
-import { pathBetween, type Places, withoutRepeats } from './anchors.ts';
+import { ENTRANCE, HUB } from '../../layout.ts';
+import type { Link } from '../layout.ts';
+import { pathBetween, type Places, showsParts, withoutRepeats } from './anchors.ts';
+import { railShareAt } from './gates.ts';
 import { lostMessageReader, pendingRequestReader } from './open-requests.ts';
+import { hopOf, type StoryFrame } from './story-frame.ts';
 import { APISERVER } from './topology.ts';
 
 /** In Live, a message that takes less time would only flash. */
@@ -47,13 +52,29 @@ export function messageReader(trace: TraceWindow): MessageReader {
 const shareOf = ({ atUs, dueAtUs }: HopEvent, us: number): number =>
   dueAtUs <= atUs ? 1 : ramp(us, atUs, dueAtUs);
 
-/** A request stops at kube-apiserver's edge, because it has yet to pass the gates. */
-function pathOf(places: Places, { wire, role, from, to }: HopEvent): readonly Point[] {
-  const { layout, topology } = places;
-  const isRequest = wire === 'http' && role === 'request' && topology.cardOf(to) === APISERVER;
-  return isRequest
-    ? (layout.links.get(topology.cardOf(from) ?? '')?.wire ?? [])
-    : pathBetween(places, from, to);
+export const isWatchEvent = ({ wire, role }: HopEvent): boolean => wire === 'http' && role === 'event';
+
+const requestLinkOf = ({ layout, topology }: Places, { wire, role, from, to }: HopEvent): Link | undefined =>
+  wire === 'http' && role === 'request' && topology.cardOf(to) === APISERVER
+    ? layout.links.get(topology.cardOf(from) ?? '')
+    : undefined;
+
+/** A request's path ends at kube-apiserver's edge, because it has yet to pass the gates. */
+export const pathOf = (places: Places, hop: HopEvent): readonly Point[] =>
+  withoutRepeats(requestLinkOf(places, hop)?.wire ?? pathBetween(places, ...endsOf(places, hop)));
+
+/** While a node's runtime is not drawn, a call to it goes to the Pod that it is about. */
+function endsOf(
+  { layout, topology, detail }: Places,
+  { wire, from, to, subject }: HopEvent,
+): readonly [PartId, PartId] {
+  const kubelet = [from, to].find((part) => part.startsWith('kubelet/'));
+  const node = layout.cards.get(topology.cardOf(from) ?? '');
+  if (wire !== 'cri' || kubelet === undefined || node === undefined || showsParts(node, detail))
+    return [from, to];
+  const [, namespace, name] = subject.split('/');
+  const pod = subject.startsWith('pods/') ? `process/${kubelet.split('/')[1]}/${namespace}/${name}` : kubelet;
+  return from === kubelet ? [from, pod] : [pod, to];
 }
 
 export interface PlacedMessage {
@@ -63,27 +84,86 @@ export interface PlacedMessage {
   readonly route: Route;
   readonly share: number;
   readonly at: Point;
+  /** Less than 1 between kube-apiserver's gates. */
+  readonly scale: number;
   readonly hasArrived: boolean;
 }
 
-/** Messages that share a path and have both arrived, or both not, are drawn as one. With `isStill`, none travels. */
+export interface MessageMoment {
+  readonly trace: TraceWindow;
+  readonly us: number;
+  readonly frame: StoryFrame | undefined;
+  /** These represent their groups, and are drawn on top. */
+  readonly pinned: readonly number[];
+  /** No message travels. */
+  readonly isStill: boolean;
+}
+
+/** A step's message holds this far before its destination, where it covers nothing. */
+const HOLD_DISTANCE = 34;
+const SCALE_AT_GATES = 0.52;
+/** From close up, a message inside a card fits between its parts. */
+const SCALE_INSIDE = 0.58;
+
+/** A step holds in the middle of its message's time. The message gets nearly all the way by then, unless a fault stops it. */
+function travelledOf(hop: HopEvent, hold: number, { trace, us, frame, isStill }: MessageMoment): number {
+  if (hop.dueAtUs <= us) return 1;
+  if (isStill) return 0.5;
+  const isStopped = trace
+    .effectsOf(hop.id)
+    .some((one) => one.kind === 'note' && one.code.startsWith('fault.'));
+  if (frame === undefined || isStopped || hopOf(trace, frame.current.step) !== hop) return shareOf(hop, us);
+
+  const { standUs } = frame.current.step;
+  return us <= standUs ? hold * glide(frame.progress, 0.2, 1) : lerp(hold, 1, ramp(us, standUs, hop.dueAtUs));
+}
+
+type Position = Pick<PlacedMessage, 'route' | 'share' | 'scale' | 'at'>;
+
+export const isInsideCard = ({ topology: { cardOf } }: Places, { from, to }: HopEvent): boolean =>
+  cardOf(from) === cardOf(to);
+
+/** A request that has arrived moves on through the gates, if its rail leads through them. */
+function positionOf(hop: HopEvent, places: Places, moment: MessageMoment): Position | undefined {
+  const points = pathOf(places, hop);
+  if (points.length < 2) return undefined;
+  const route = routeThrough(points);
+  const { arrangement, hub } = places.layout;
+  const rail = withoutRepeats(requestLinkOf(places, hop)?.rail ?? []);
+  const passesGates = arrangement === 'wide' && rail.some(({ x }) => x <= hub.x + ENTRANCE.x - HUB.x);
+  if (!passesGates || hop.dueAtUs > moment.us) {
+    const isInside = isInsideCard(places, hop);
+    const hold = rail.length > 0 || isInside ? 1 : Math.max(0.5, 1 - HOLD_DISTANCE / route.length);
+    const share = travelledOf(hop, hold, moment);
+    return {
+      route,
+      share,
+      at: route.at(share),
+      scale: isInside && places.detail.showsContainers ? SCALE_INSIDE : 1,
+    };
+  }
+  const whole = routeThrough(withoutRepeats([...points, ...rail]));
+  const railLength = whole.length - route.length;
+  const covered = railLength * railShareAt(moment.trace, hop, moment.us, moment.frame, railLength);
+  const scale = lerp(1, SCALE_AT_GATES, ramp(covered, 0, 30));
+  return { route, share: 1, at: whole.at((route.length + covered) / whole.length), scale };
+}
+
+/** Messages that share a path and have both arrived, or both not, are drawn as one. */
 export function placeMessages(
   hops: readonly HopEvent[],
   places: Places,
-  us: number,
-  pinned: readonly number[],
-  isStill: boolean,
+  moment: MessageMoment,
 ): readonly PlacedMessage[] {
+  const { us, pinned } = moment;
   const endOf = (part: string) => (part.startsWith('kube-') ? places.topology.cardOf(part) : part);
   const groups = groupBy(hops, (hop) => `${endOf(hop.from)} ${endOf(hop.to)} ${hop.dueAtUs <= us}`);
   const placed = [...groups.values()].flatMap((group): readonly PlacedMessage[] => {
     const hop = group.find(({ id }) => pinned.includes(id)) ?? (group[0] as HopEvent);
-    const points = withoutRepeats(pathOf(places, hop));
-    if (points.length < 2) return [];
-    const route = routeThrough(points);
-    const hasArrived = hop.dueAtUs <= us;
-    const share = isStill && !hasArrived ? 0.5 : shareOf(hop, us);
-    return [{ hop, count: group.length, route, share, at: route.at(share), hasArrived }];
+    const position = positionOf(hop, places, moment);
+    if (position === undefined) return [];
+
+    return [{ ...position, hop, count: group.length, hasArrived: hop.dueAtUs <= us }];
   });
   const rank = ({ hop, hasArrived }: PlacedMessage) => (pinned.includes(hop.id) ? 2 : Number(!hasArrived));
   // The last is drawn on top.

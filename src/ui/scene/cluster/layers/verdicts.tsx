@@ -1,0 +1,110 @@
+/** While the scheduler decides, each node has a note with its verdict or score. */
+import { useMemo } from 'react';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import { ease } from '../../../diagram/easing.ts';
+import { centreOf, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
+import { fitText } from '../../../diagram/text-width.ts';
+import { useText } from '../../../kit/i18n.ts';
+import { useAtPlayhead, useSession } from '../../../session/hooks.ts';
+import { rejectionOf } from '../../model/rejection.ts';
+import { Box, Fade, Glyph, Label } from '../../shapes/basics.tsx';
+import { FAILED } from '../../shapes/block.tsx';
+import type { Story } from '../input/use-story.ts';
+import type { Places } from '../model/anchors.ts';
+import { decisionOf } from '../model/step-decision.ts';
+import { cardOfNode } from '../model/topology.ts';
+
+interface NoteProps {
+  readonly box: Rect;
+  readonly size: number;
+}
+
+function Verdict({ box, size, reason }: NoteProps & { readonly reason: string | undefined }) {
+  const t = useText();
+  const { y } = centreOf(box);
+  return (
+    <>
+      <Glyph status={reason ? 'failed' : 'ready'} x={box.x + size} y={y} size={size} />
+      <Label x={box.x + 1.8 * size} y={y} size={size} weight={600} fill={reason ? FAILED : 'var(--st-ready)'}>
+        {fitText(reason ?? t('scene.fits'), box.width - 2 * size, size)}
+      </Label>
+    </>
+  );
+}
+
+interface ScoreProps extends NoteProps {
+  readonly total: number;
+  /** Of the highest total. */
+  readonly share: number;
+  readonly colour: string;
+}
+
+function Score({ box, size, total, share, colour }: ScoreProps) {
+  const { y } = centreOf(box);
+  const width = (box.width - 3.2 * size) * share;
+  return (
+    <>
+      <Box box={rect(box.x + size / 2, y - size * 0.4, width, size * 0.8)} radius={4} fill={colour} />
+      <Label x={rightOf(box) - size / 2} y={y} size={size} weight={700} anchor="end" fill={colour} isMono>
+        {total}
+      </Label>
+    </>
+  );
+}
+
+export function Verdicts({
+  story,
+  places: { layout, detail },
+}: {
+  readonly story: Story;
+  readonly places: Places;
+}) {
+  const t = useText();
+  const { trace } = useSession();
+  const step = useAtPlayhead(() => story()?.current.step);
+  const made = useMemo(() => step && decisionOf(trace, step), [trace, step]);
+  const progress = useAtPlayhead(() => (made ? (story()?.progress ?? 0) : 0));
+  const pod = step && (trace.objectAt(step.subject, step.atUs)?.object as Pod | undefined);
+  if (!made || !pod) return null;
+  const { decision, stage } = made;
+  const best = Math.max(...decision.nodes.map(({ total }) => total));
+  const size = Math.max(20, detail.textSize * 1.2);
+  return decision.nodes.map((node, i) => {
+    const card = layout.cards.get(cardOfNode(node.name));
+    if (card === undefined) return null;
+    const width = Math.min(card.width - 12, size * 13.5);
+    const box = rect(rightOf(card) - width - 6, card.y + 6, width, size * 1.8);
+    const reason = rejectionOf(t, node, pod)?.title;
+    const delay = 0.3 + (0.4 * i) / decision.nodes.length;
+    const shown = ease(progress, delay, delay + 0.3);
+    const isChosen = stage === 'choice' && node.name === decision.chosen;
+    // With a single feasible node, the scheduler skips scoring.
+    const isScored = stage !== 'filter' && reason === undefined && node.scores.length > 0;
+    return (
+      <Fade
+        key={node.name}
+        opacity={stage === 'filter' ? shown : stage === 'choice' && !isChosen ? 1 - 0.45 * shown : 1}
+      >
+        <g data-verdict={node.name}>
+          <Box
+            box={box}
+            fill="var(--bg)"
+            stroke={isChosen ? 'var(--now)' : 'var(--line3)'}
+            strokeWidth={1.5}
+            strokeDasharray={isChosen ? undefined : '5 5'}
+          />
+          {isScored ? (
+            <Score
+              {...{ box, size }}
+              total={node.total}
+              share={(node.total / best) * (stage === 'score' ? shown : 1)}
+              colour={isChosen ? 'var(--now)' : 'var(--t2)'}
+            />
+          ) : (
+            <Verdict {...{ box, size, reason }} />
+          )}
+        </g>
+      </Fade>
+    );
+  });
+}

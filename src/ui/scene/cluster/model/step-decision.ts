@@ -1,0 +1,27 @@
+/** The scheduling decision that a story step is about. */
+import type { Decision } from '../../../../protocol/view-state.ts';
+import { schedulingCyclesOf } from '../../../narration/decision/cycles.ts';
+import type { StoryStep } from '../../../narration/story-step.ts';
+import type { TraceWindow } from '../../../trace/trace-window.ts';
+
+export interface StepDecision {
+  readonly decision: Decision;
+  readonly stage: 'filter' | 'score' | 'choice';
+}
+
+const STAGES: Readonly<Record<string, StepDecision['stage']>> = {
+  Filter: 'filter',
+  unschedulable: 'filter',
+  Score: 'score',
+  Reserve: 'choice',
+};
+
+export function decisionOf(trace: TraceWindow, { event }: StoryStep): StepDecision | undefined {
+  const phase = trace.eventById(event);
+  const stage = phase?.kind === 'phase' && phase.chart === 'scheduling-cycle' ? STAGES[phase.to] : undefined;
+  if (phase?.kind !== 'phase' || stage === undefined) return undefined;
+  const cycle = schedulingCyclesOf(trace, phase.subject).findLast(
+    ({ decision }) => decision.startedAtUs <= phase.atUs,
+  );
+  return cycle && { decision: cycle.decision, stage };
+}

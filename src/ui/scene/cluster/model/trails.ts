@@ -1,0 +1,52 @@
+/** The numbered trails of the latest steps' messages, so that a still frame shows what happened. */
+import type { HopEvent } from '../../../../protocol/trace.ts';
+import { ease } from '../../../diagram/easing.ts';
+import type { StoryStep } from '../../../narration/story-step.ts';
+import type { TraceWindow } from '../../../trace/trace-window.ts';
+import type { Places } from './anchors.ts';
+import { isInsideCard, pathOf } from './messages.ts';
+import { hopOf, type StoryFrame } from './story-frame.ts';
+
+const TRAILS_MAX = 3;
+
+export interface StepTrail {
+  readonly hop: HopEvent;
+  /** Its place among the drawn messages of its command, from 1. */
+  readonly number: number;
+  readonly opacity: number;
+  /** The message of the current step draws its own line and number. */
+  readonly isCurrent: boolean;
+}
+
+/** Empty for a message that leaves no trail: a response, or one inside a card. */
+function pathKeyIn(places: Places, hop: HopEvent): string {
+  const path = hop.role === 'answer' || isInsideCard(places, hop) ? [] : pathOf(places, hop);
+  return path.length < 2 ? '' : JSON.stringify([path[0], path.at(-1)]);
+}
+
+/** A later trail replaces one on the same path. */
+export function trailsAt(
+  trace: TraceWindow,
+  steps: readonly StoryStep[],
+  { current: { step }, progress }: StoryFrame,
+  places: Places,
+): readonly StepTrail[] {
+  const pathKeyOf = (hop: HopEvent) => pathKeyIn(places, hop);
+  const hops = steps.flatMap((one) => {
+    const hop = one.root === step.root && one.atUs <= step.atUs ? hopOf(trace, one) : undefined;
+    return hop && pathKeyOf(hop) !== '' ? [hop] : [];
+  });
+  const isMoving = hopOf(trace, step) === hops.at(-1);
+  const keptOf = (all: readonly HopEvent[]) =>
+    all
+      .slice(-TRAILS_MAX)
+      .filter((hop, i, latest) => latest.slice(i + 1).every((later) => pathKeyOf(later) !== pathKeyOf(hop)));
+  const before = keptOf(isMoving ? hops.slice(0, -1) : hops);
+  const after = step.ending === undefined ? keptOf(hops) : [];
+  return [...new Set([...before, ...after])].map((hop) => ({
+    hop,
+    number: hops.indexOf(hop) + 1,
+    opacity: after.includes(hop) ? 1 : 1 - ease(progress, 0, 0.3),
+    isCurrent: isMoving && hop === hops.at(-1),
+  }));
+}

@@ -1,0 +1,44 @@
+/** The whole cluster and a Pod's story share their places, so each starts with the camera where the other had it. */
+import { useEffect, useLayoutEffect, useState } from 'react';
+import { glide } from '../diagram/easing.ts';
+import { lerpRect, type Rect } from '../diagram/geometry.ts';
+import { useSession } from '../session/hooks.ts';
+import type { Session } from '../session/session.ts';
+
+export const HANDOVER_IN_MS = 600;
+
+type CameraReader = () => Rect | undefined;
+
+const offered = new WeakMap<Session, CameraReader>();
+
+/** `read` returns the visible part of the scene, or undefined if the canvas has other places. */
+export function useOfferedCamera(read: CameraReader): void {
+  const session = useSession();
+  useLayoutEffect(() => {
+    offered.set(session, read);
+    return () => void (offered.get(session) === read && offered.delete(session));
+  }, [session, read]);
+}
+
+/** The camera of the canvas that this one replaces, which is still mounted during the first render. */
+export function usePreviousCamera(): Rect | undefined {
+  const session = useSession();
+  const [camera] = useState(() => (session.state.reducedMotion ? undefined : offered.get(session)?.()));
+  return camera;
+}
+
+/** Glides from `from` to `camera` after mounting. */
+export function useArrivingCamera(from: Rect | undefined, camera: Rect): Rect {
+  const [elapsedInMs, setElapsedInMs] = useState(0);
+  useEffect(() => {
+    if (from === undefined) return undefined;
+    let startMs: number | undefined;
+    let frame = requestAnimationFrame(function tick(nowInMs) {
+      startMs ??= nowInMs;
+      setElapsedInMs(nowInMs - startMs);
+      if (nowInMs - startMs < HANDOVER_IN_MS) frame = requestAnimationFrame(tick);
+    });
+    return () => cancelAnimationFrame(frame);
+  }, [from]);
+  return from === undefined ? camera : lerpRect(from, camera, glide(elapsedInMs, 0, HANDOVER_IN_MS));
+}
