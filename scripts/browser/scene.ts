@@ -63,7 +63,10 @@ export async function showSceneFrame(page: Page, index: number, share: number): 
       const { playhead, storySteps } = window.__orreryFirstPage ?? window.__orrery;
       const step = storySteps[at];
       if (step === undefined) throw new Error(`The scene has no step ${at + 1}.`);
-      playhead.seek(step.atUs + (step.standUs - step.atUs) * t);
+      const us = step.atUs + (step.standUs - step.atUs) * t;
+      playhead.seek(us);
+      // Seeking goes to whole microseconds, and a short motion has only a few.
+      if (step.standUs - step.atUs < 100) playhead.place(us, playhead.playedToUs);
       await document.fonts.ready;
       await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
     },

@@ -1,8 +1,10 @@
 /** Film strips of the scene: the start, middle and end of each step of an example. */
 import { join } from 'node:path';
+import type { Page } from '@playwright/test';
 import type { SceneExample } from '../../src/ui/scene/testing/examples.ts';
 import { FIRST_VISIT, type PageHarness } from '../browser/page.ts';
 import { openScene, showSceneFrame, waitForFirstPage } from '../browser/scene.ts';
+import { type ClusterStory, openClusterStory } from './cluster-stories.ts';
 import { type Screenshot, saveContactSheet } from './contact-sheet.ts';
 import type { LessonSheetOptions } from './lesson-sheets.ts';
 
@@ -15,24 +17,35 @@ export interface StripOptions extends Pick<LessonSheetOptions, 'folder' | 'size'
   readonly isQuick: boolean;
 }
 
+async function openPodStory(
+  page: Page,
+  example: SceneExample,
+  isFirstPage: boolean,
+): Promise<readonly number[]> {
+  await (isFirstPage ? waitForFirstPage(page) : openScene(page, example));
+  return page.evaluate(() => [...(window.__orreryFirstPage ?? window.__orrery).storySteps.keys()]);
+}
+
 /** Writes each frame to a folder named after the example, and a sheet with a row for each step beside it. */
 export async function renderSceneStrip(
   harness: PageHarness,
   name: string,
-  example: SceneExample,
+  example: SceneExample | ClusterStory,
   { folder, size, look, isBlind, isQuick }: StripOptions,
 ): Promise<void> {
   const isFirstPage = name === 'first-pod';
   const page = await harness.open({ viewport: size }, undefined, isFirstPage ? FIRST_VISIT : '/');
-  await (isFirstPage ? waitForFirstPage(page) : openScene(page, example));
+  const indexes = await ('state' in example
+    ? openClusterStory(page, example)
+    : openPodStory(page, example, isFirstPage));
   await page.evaluate((change) => window.__orrery.set(change), look);
   await page.waitForLoadState('networkidle');
-  const count = await page.evaluate(() => (window.__orreryFirstPage ?? window.__orrery).storySteps.length);
+
   const frames: Screenshot[] = [];
-  for (let index = 0; index < count; index += 1)
+  for (const [place, index] of indexes.entries())
     for (const [moment, share] of Object.entries(MOMENTS).slice(isQuick ? -1 : 0)) {
       await showSceneFrame(page, index, share);
-      const caption = `${String(index + 1).padStart(2, '0')}-${moment}`;
+      const caption = `${String(place + 1).padStart(2, '0')}-${moment}`;
       const png = await (isBlind ? page.locator('#map') : page).screenshot({
         path: join(folder, name, `${caption}.png`),
       });

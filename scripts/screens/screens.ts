@@ -11,6 +11,7 @@ import { openPageHarness, type PageHarness } from '../browser/page.ts';
 import { smallTexts } from '../browser/small-texts.ts';
 import { textProblems } from '../browser/text-problems.ts';
 import { lessonFolders, readLessonFolder } from '../build/lesson-files.ts';
+import { CLUSTER_STORIES, type ClusterStory } from './cluster-stories.ts';
 import { type Screenshot, saveContactSheet } from './contact-sheet.ts';
 import { renderLessonSheet } from './lesson-sheets.ts';
 import { renderSceneStrip } from './scene-strips.ts';
@@ -19,6 +20,9 @@ import { manifestState, type ScreenState, STATES } from './states.ts';
 const FOLDER = '.cache/screens';
 const OUTPUT = join(import.meta.dirname, '../..', FOLDER);
 const SMALLEST_TEXT_IN_PX = 11;
+
+type Example = SceneExample | ClusterStory;
+const EXAMPLES: Readonly<Record<string, Example>> = { ...SCENE_EXAMPLES, ...CLUSTER_STORIES };
 
 const SIZES = [
   { width: 1440, height: 900 },
@@ -46,7 +50,7 @@ const COMMAND = {
     'contains it; a manifest file is applied and shown in the Objects view. "lessons" renders one sheet per ' +
     "lesson with all its steps at 1280×720, and also fails if a step's subjects are not shown. " +
     '"labs" with IDs renders the start of each of those labs. ' +
-    '"scene" renders film strips of the scene for example Pods.',
+    '"scene" renders film strips of the scene for example Pods and clusters.',
   flags: [
     {
       name: 'quick',
@@ -130,13 +134,13 @@ function chooseLessons(ids: readonly string[]): readonly Lesson[] {
   return lessons.filter(({ id }) => ids.length === 0 || ids.includes(id));
 }
 
-function chooseExamples(names: readonly string[]): readonly (readonly [string, SceneExample])[] {
-  const unknown = names.find((name) => !Object.hasOwn(SCENE_EXAMPLES, name));
+function chooseExamples(names: readonly string[]): readonly (readonly [string, Example])[] {
+  const unknown = names.find((name) => !Object.hasOwn(EXAMPLES, name));
   if (unknown === undefined)
-    return Object.entries(SCENE_EXAMPLES).filter(([name]) => names.length === 0 || names.includes(name));
+    return Object.entries(EXAMPLES).filter(([name]) => names.length === 0 || names.includes(name));
   return exitWithUsage(
     COMMAND,
-    `There is no example "${unknown}". The examples are: ${Object.keys(SCENE_EXAMPLES).join(', ')}.`,
+    `There is no example "${unknown}". The examples are: ${Object.keys(EXAMPLES).join(', ')}.`,
   );
 }
 
@@ -176,7 +180,7 @@ async function renderLesson(harness: PageHarness, lesson: Lesson): Promise<void>
   report(`${name}/${lesson.id}`, problems);
 }
 
-async function renderScene(harness: PageHarness, name: string, example: SceneExample): Promise<void> {
+async function renderScene(harness: PageHarness, name: string, example: Example): Promise<void> {
   const folder = `scene${values.chinese ? '-chinese' : ''}${values.blind ? '-blind' : ''}`;
   await renderSceneStrip(harness, name, example, {
     folder: join(OUTPUT, folder),
