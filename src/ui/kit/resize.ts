@@ -1,4 +1,4 @@
-import { type RefObject, useEffect, useRef, useState } from 'react';
+import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
 
 /** Calls `onResize` after the first layout and whenever an element changes size. Returns the cleanup. */
 export function observeResize(
@@ -12,15 +12,20 @@ export function observeResize(
 
 /**
  * Tracks the content box of the element that gets `ref`. `measure` picks what the component needs, so that it
- * renders again only when that changes; define it outside the component.
+ * renders again only when that changes; define it outside the component. With `isImmediate`, an element without
+ * padding is also measured before the first paint.
  */
 export function useSize<E extends HTMLElement, Size>(
   initial: Size,
   measure: (box: DOMRectReadOnly) => Size,
+  isImmediate = false,
 ): { readonly ref: RefObject<E | null>; readonly size: Size } {
   const ref = useRef<E>(null);
   const [size, setSize] = useState(initial);
   useEffect(() => observeResize([ref.current], (entry) => setSize(measure(entry.contentRect))), [measure]);
+  useLayoutEffect(() => {
+    if (isImmediate && ref.current) setSize(measure(ref.current.getBoundingClientRect()));
+  }, [isImmediate, measure]);
   return { ref, size };
 }
 

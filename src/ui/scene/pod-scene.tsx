@@ -77,7 +77,7 @@ export function PodScene({ pod, guess, onGuess, onDetails, loading }: PodScenePr
   const session = useSession();
   const story = useMemo(() => new PodStory(pod), [pod]);
   const { frame, whatIf, later, isGone } = useFrame(story, loading !== undefined);
-  const { ref, size } = useSize<HTMLElement, Size>(NO_SIZE, sizeOf);
+  const { ref, size } = useSize<HTMLElement, Size>(NO_SIZE, sizeOf, true);
   const previous = usePreviousCamera();
   const name = pod.split('/').at(-1) ?? pod;
   useSubjectColour(frame?.colour);

@@ -100,7 +100,7 @@ export interface MessageMoment {
 }
 
 /** A step's message holds this far before its destination, where it covers nothing. */
-const HOLD_DISTANCE = 34;
+const HOLD_DISTANCE = 30;
 const SCALE_AT_GATES = 0.52;
 /** From close up, a message inside a card fits between its parts. */
 const SCALE_INSIDE = 0.58;

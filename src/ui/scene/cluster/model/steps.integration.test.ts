@@ -115,8 +115,8 @@ describe('a new Pod', () => {
     const trailsIn = ({ standUs }: StoryStep) =>
       trailsAt(trace, steps, frameAt(standUs), places).filter(({ opacity }) => opacity > 0);
     const trails = trailsIn(stepOf('watch-kubelet'));
-    expect(trails.map(({ hop }) => hop.verb)).toEqual(['ADDED', 'POST', 'ADDED']);
-    expect(trails.map(({ number }) => number - (trails[0]?.number ?? 0))).toEqual([0, 1, 2]);
+    expect(trails.map(({ hop }) => hop.verb)).toEqual(['POST', 'ADDED']);
+    expect(trails.map(({ number }) => number - (trails[0]?.number ?? 0))).toEqual([0, 1]);
     expect(trailsIn(steps.at(-1) as StoryStep)).toEqual([]);
   });
 

@@ -6,6 +6,7 @@ import type { TraceWindow } from '../../../trace/trace-window.ts';
 import type { Places } from './anchors.ts';
 import { isInsideCard, pathOf } from './messages.ts';
 import { hopOf, type StoryFrame } from './story-frame.ts';
+import { APISERVER } from './topology.ts';
 
 const TRAILS_MAX = 3;
 
@@ -21,10 +22,12 @@ export interface StepTrail {
 /** Empty for a message that leaves no trail: a response, or one inside a card. */
 function pathKeyIn(places: Places, hop: HopEvent): string {
   const path = hop.role === 'answer' || isInsideCard(places, hop) ? [] : pathOf(places, hop);
-  return path.length < 2 ? '' : JSON.stringify([path[0], path.at(-1)]);
+  // Both directions share the wire, so its end outside kube-apiserver names it.
+  const isOutgoing = places.topology.cardOf(hop.from) === APISERVER;
+  return path.length < 2 ? '' : JSON.stringify(path.at(isOutgoing ? -1 : 0));
 }
 
-/** A later trail replaces one on the same path. */
+/** A later trail replaces one on the same wire. */
 export function trailsAt(
   trace: TraceWindow,
   steps: readonly StoryStep[],
