@@ -1,5 +1,6 @@
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { goToStoryStep, settle } from '../scripts/browser/moments.ts';
+import { showSceneFrame, waitForFirstPage } from '../scripts/browser/scene.ts';
 import { smallTexts } from '../scripts/browser/small-texts.ts';
 import { textProblems } from '../scripts/browser/text-problems.ts';
 import { expect, test } from './support/test-fixture.ts';
@@ -7,12 +8,46 @@ import { advanceBy, expectActionCount } from './support/time.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
+/** The camera's zoom causes rounding errors. */
+const WHOLLY = { ratio: 0.99 };
+
+const sceneOf = (page: Page): Locator => page.getByRole('region', { name: 'The path of Pod web' });
+
 async function expectReadable(page: Page): Promise<void> {
   await settle(page);
   expect([...(await textProblems(page)), ...(await smallTexts(page, 11))]).toEqual([]);
 }
 
-test('the first Pod is readable on a phone, from the first tap to Running', async ({ stage: page }) => {
+test.describe('the first page', () => {
+  test.use({ hasFirstPage: true, reducedMotion: 'reduce' });
+
+  test('is the scene, and a guess and What if work by touch', async ({ page }) => {
+    await page.goto('/');
+    await waitForFirstPage(page);
+    const scene = sceneOf(page);
+    await expect(page.getByRole('banner').getByRole('button', { name: 'More' })).toBeInViewport({ ratio: 1 });
+    await scene.getByRole('button', { name: 'I guess node-2' }).tap();
+    await page.getByRole('button', { name: 'Run your first Pod' }).tap();
+    for (const motion of ['admission', 'store', 'enqueue', 'filter', 'score', 'choose']) {
+      await page.getByRole('button', { name: 'Next step' }).tap();
+      await expect(scene).toHaveAttribute('data-motion', motion);
+    }
+    for (const text of ['Insufficient cpu', '131', 'Free capacity', /^You guessed node-2/])
+      await expect(scene.getByText(text, { exact: true })).toBeInViewport(WHOLLY);
+
+    await showSceneFrame(page, 15, 1);
+    await scene.getByRole('button', { name: 'Taint node-3' }).tap();
+    await expect(scene).toContainText('The Pod would go to node-2.');
+    await scene.getByRole('slider', { name: 'CPU request' }).tap({ position: { x: 300, y: 20 } });
+    await expect(scene.getByText('No node fits')).toBeInViewport(WHOLLY);
+
+    await page.setViewportSize({ width: 844, height: 390 });
+    await expect(scene.getByRole('button', { name: 'Taint node-2' })).toBeInViewport(WHOLLY);
+    await expect(page.getByRole('button', { name: 'Choose a lesson' })).toBeInViewport(WHOLLY);
+  });
+});
+
+test('a Pod in the user’s own cluster is readable on a phone, up to Running', async ({ stage: page }) => {
   const apiserver = page.getByRole('button', { name: /^kube-apiserver/ });
   await expect(apiserver).toBeInViewport({ ratio: 1 });
   await expectReadable(page);
@@ -21,10 +56,13 @@ test('the first Pod is readable on a phone, from the first tap to Running', asyn
   await expectActionCount(page, 1);
   await advanceBy(page, 10_000_000);
   await page.evaluate(() => window.__orrery.set({ inside: 'pods/default/web' }));
+  await sceneOf(page).getByRole('button', { name: 'Details' }).tap();
+  await expect(sceneOf(page)).toHaveCount(0);
   await goToStoryStep(page, 'decision.winner');
   await expect(page.getByRole('columnheader', { name: 'Total' })).toBeInViewport({ ratio: 1 });
   await expectReadable(page);
 
+  await page.getByRole('button', { name: 'Scene', exact: true }).tap();
   await page.getByRole('button', { name: 'Map', exact: true }).tap();
   await goToStoryStep(page, 'story.end-pod');
   const pod = page.locator('[data-pod="web"]');

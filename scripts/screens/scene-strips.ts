@@ -15,6 +15,7 @@ export interface StripOptions extends Pick<LessonSheetOptions, 'folder' | 'size'
   readonly isBlind: boolean;
   /** Renders only the end of each step. */
   readonly isQuick: boolean;
+  readonly hasTouch: boolean;
 }
 
 async function openPodStory(
@@ -26,15 +27,15 @@ async function openPodStory(
   return page.evaluate(() => [...(window.__orreryFirstPage ?? window.__orrery).storySteps.keys()]);
 }
 
-/** Writes each frame to a folder named after the example, and a sheet with a row for each step beside it. */
+/** Writes each frame to a folder named after the example, and a sheet of them beside it. */
 export async function renderSceneStrip(
   harness: PageHarness,
   name: string,
   example: SceneExample | ClusterStory,
-  { folder, size, look, isBlind, isQuick }: StripOptions,
+  { folder, size, look, isBlind, isQuick, hasTouch }: StripOptions,
 ): Promise<void> {
   const isFirstPage = name === 'first-pod';
-  const page = await harness.open({ viewport: size }, undefined, isFirstPage ? FIRST_VISIT : '/');
+  const page = await harness.open({ viewport: size, hasTouch }, undefined, isFirstPage ? FIRST_VISIT : '/');
   const indexes = await ('state' in example
     ? openClusterStory(page, example)
     : openPodStory(page, example, isFirstPage));
@@ -51,8 +52,9 @@ export async function renderSceneStrip(
       });
       frames.push({ caption, png, widthInPx: size.width, hasProblems: false });
     }
-  const rows = Array.from({ length: Math.ceil(frames.length / 3) }, (_, row) =>
-    frames.slice(row * 3, row * 3 + 3),
+  const columns = size.width < size.height ? 6 : 3;
+  const rows = Array.from({ length: Math.ceil(frames.length / columns) }, (_, row) =>
+    frames.slice(row * columns, (row + 1) * columns),
   );
   await saveContactSheet(page, rows, join(folder, `${name}.png`));
   await page.context().close();

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { exitWithUsage, parseCommandLine } from '../../src/host/node/command-line.ts';
 import type { Lesson } from '../../src/lessons/format/lesson.ts';
+import type { Size } from '../../src/ui/diagram/geometry.ts';
 import { SCENE_EXAMPLES, type SceneExample } from '../../src/ui/scene/testing/examples.ts';
 import { openLab } from '../browser/labs.ts';
 import { settle } from '../browser/moments.ts';
@@ -30,7 +31,6 @@ const SIZES = [
   { width: 1280, height: 720 },
   { width: 390, height: 844 },
 ] as const;
-type Size = (typeof SIZES)[number];
 /** Narrower windows are rendered with a touch screen, whose controls are larger. */
 const TOUCH_BELOW_IN_PX = 600;
 
@@ -56,7 +56,11 @@ const COMMAND = {
       name: 'quick',
       description: 'Render only dark English and light Chinese; of the scene, only the end of each step.',
     },
-    { name: 'size', value: 'WIDTH', description: 'Render only the size with this width, such as 390.' },
+    {
+      name: 'size',
+      value: 'SIZE',
+      description: 'Render one size: a usual width, such as 390, or any WIDTHxHEIGHT.',
+    },
     { name: 'present', description: 'Render lessons in presenter mode.' },
     { name: 'chinese', description: 'Render lessons or the scene in light Chinese instead of dark English.' },
     { name: 'blind', description: 'Render the scene without its captions.' },
@@ -87,12 +91,14 @@ function chooseStates(operands: readonly string[]): readonly ScreenState[] {
   }
 }
 
-function chooseSizes(width: string | undefined): readonly Size[] {
-  const sizes = SIZES.filter((size) => width === undefined || String(size.width) === width);
+function chooseSizes(given: string | undefined): readonly Size[] {
+  const [, width, height] = /^([1-9]\d{2,3})x([1-9]\d{2,3})$/.exec(given ?? '') ?? [];
+  if (width !== undefined) return [{ width: Number(width), height: Number(height) }];
+  const sizes = SIZES.filter((size) => given === undefined || String(size.width) === given);
   if (sizes.length > 0) return sizes;
   return exitWithUsage(
     COMMAND,
-    `--size takes ${SIZES.map((size) => size.width).join(', ')}, not "${width}".`,
+    `--size takes ${SIZES.map((size) => size.width).join(', ')} or WIDTHxHEIGHT, not "${given}".`,
   );
 }
 
@@ -182,12 +188,14 @@ async function renderLesson(harness: PageHarness, lesson: Lesson): Promise<void>
 
 async function renderScene(harness: PageHarness, name: string, example: Example): Promise<void> {
   const folder = `scene${values.chinese ? '-chinese' : ''}${values.blind ? '-blind' : ''}`;
+  const size = sizes[0] ?? SIZES[0];
   await renderSceneStrip(harness, name, example, {
     folder: join(OUTPUT, folder),
-    size: sizes[0] ?? SIZES[0],
+    size,
     look: LOOKS[values.chinese ? 1 : 0],
     isBlind: values.blind,
     isQuick: values.quick,
+    hasTouch: Math.min(size.width, size.height) < TOUCH_BELOW_IN_PX,
   });
   console.log(`${FOLDER}/${folder}/${name}.png`);
 }

@@ -1,6 +1,5 @@
 /** A Pod's scheduling decision: the scene, or the table of every check. */
 import { lazy, type ReactNode, useEffect, useState } from 'react';
-import { useIsPhone } from '../ui/kit/use-is-phone.ts';
 import { useSession, useSessionState } from '../ui/session/hooks.ts';
 
 const PodScene = lazy(async () => ({ default: (await import('../ui/scene/pod-scene.tsx')).PodScene }));
@@ -19,11 +18,10 @@ export function DecisionView({ pod, loading }: DecisionViewProps) {
   const [guess, setGuess] = useState({ pod, node: '' });
   const session = useSession();
   useEffect(() => session.onView((command) => command === 'leave' && setShowsDetails(false)), [session]);
-  const isPhone = useIsPhone();
 
   // Lessons and replays have steps of their own, which follow the table.
   const hasOwnSteps = useSessionState((state) => state.lesson !== null || state.replay !== null);
-  if ((isPhone && loading === undefined) || hasOwnSteps) return <DecisionStory pod={pod} />;
+  if (hasOwnSteps) return <DecisionStory pod={pod} />;
   return showsDetails ? (
     <DecisionStory pod={pod} onScene={() => setShowsDetails(false)} />
   ) : (

@@ -77,13 +77,15 @@ function Player({ page }: { readonly page: Session }) {
   const openLessons = () => page.set({ overlay: 'lessons' });
   const links = (
     <SessionProvider session={page}>
-      <Button look="quiet" icon={LayoutGrid} onClick={openLessons}>
-        {t('lessons.all')}
-      </Button>
-      <Button look="quiet" icon={Network} onClick={() => chooseView(page, 'architecture')}>
-        {t('shell.view.architecture')}
-      </Button>
-      <PlaygroundLink label={t('shell.playground.skip')} />
+      <div className={css.links}>
+        <Button look="quiet" icon={LayoutGrid} onClick={openLessons}>
+          {t('lessons.all')}
+        </Button>
+        <Button look="quiet" icon={Network} onClick={() => chooseView(page, 'architecture')}>
+          {t('shell.view.architecture')}
+        </Button>
+        <PlaygroundLink label={t('shell.playground.skip')} />
+      </div>
     </SessionProvider>
   );
   return (

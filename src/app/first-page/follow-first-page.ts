@@ -43,7 +43,7 @@ export function followFirstPage(page: Session): void {
   const { search, hash } = location;
   const hasLeft = withStorage((storage) => storage.getItem(LEFT_KEY) !== null) ?? false;
   page.set({
-    isOnFirstPage: beginsOnFirstPage(page.state, { search, hash, widthInPx: innerWidth, hasLeft }),
+    isOnFirstPage: beginsOnFirstPage(page.state, { search, hash, hasLeft }),
   });
 }
 

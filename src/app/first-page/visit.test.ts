@@ -4,7 +4,7 @@ import { initialState, type SessionState } from '../../ui/session/state.ts';
 import { beginsOnFirstPage, leavesFirstPage, type Visit } from './visit.ts';
 
 const FRESH: SessionState = { ...initialState, depth: 1, world: '' };
-const PLAIN: Visit = { search: '', hash: '', widthInPx: 1280, hasLeft: false };
+const PLAIN: Visit = { search: '', hash: '', hasLeft: false };
 
 test.each<[Partial<Visit>, boolean]>([
   [{}, true],
@@ -13,7 +13,6 @@ test.each<[Partial<Visit>, boolean]>([
   [{ search: '?x=1&view=architecture' }, false],
   [{ search: '?lesson=my.lesson' }, false],
   [{ hash: '#first-pod@5' }, false],
-  [{ widthInPx: 390 }, false],
   [{ hasLeft: true }, false],
 ])('a visit with %j begins on the first page: %s', (visit, expected) => {
   expect(beginsOnFirstPage(FRESH, { ...PLAIN, ...visit })).toBe(expected);

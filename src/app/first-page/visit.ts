@@ -5,22 +5,18 @@ import type { SessionState } from '../../ui/session/state.ts';
 /** Opens the first page for anybody, whatever they have saved. */
 export const FIRST_PAGE_HASH = '#intro';
 
-/** Below this width, the scene's labels would be too small. */
-const WIDTH_MIN_IN_PX = 960;
-
 export interface Visit {
   readonly search: string;
   readonly hash: string;
-  readonly widthInPx: number;
   /** The user has already left the first page in this tab. */
   readonly hasLeft: boolean;
 }
 
 /** Whether a visit begins there. Saved work that turns up later ends it. */
-export function beginsOnFirstPage(state: SessionState, { search, hash, widthInPx, hasLeft }: Visit): boolean {
+export function beginsOnFirstPage(state: SessionState, { search, hash, hasLeft }: Visit): boolean {
   const asksForMore = hash !== '' || /[?&](?:mode|view|lab|lesson|sample)\b/.test(search);
   const isDefault = state.depth === 1 && state.presenting === null;
-  return isDefault && !asksForMore && !hasLeft && widthInPx >= WIDTH_MIN_IN_PX;
+  return isDefault && !asksForMore && !hasLeft;
 }
 
 /** Each of these changes is about the user's own cluster, which must then be shown. */

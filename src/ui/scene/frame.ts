@@ -1,10 +1,19 @@
 /** Everything that one frame of the scene is drawn from. */
 import type { Decision, ResourceAmounts } from '../../protocol/view-state.ts';
 import { ramp } from '../diagram/easing.ts';
-import { bottomOf, lerp, type Rect } from '../diagram/geometry.ts';
+import { bottomOf, lerp, lerpRect, type Rect, type Size } from '../diagram/geometry.ts';
 import type { Translate } from '../kit/i18n.ts';
 import type { AppColours } from '../widgets/objects/app-colour.ts';
-import { type NodePlace, nodePlacesOf, TRACK_WIDTH, trackOf } from './layout.ts';
+import {
+  NARROW_BELOW_IN_PX,
+  NARROW_NODE,
+  narrowViewOf,
+  type NodePlace,
+  nodePlacesOf,
+  SCHEDULER_VIEW,
+  TRACK_WIDTH,
+  trackOf,
+} from './layout.ts';
 import { largestOf, type SceneNode, type ScenePod, scenePodOf } from './model/cluster.ts';
 import { relevanceTo } from './model/constraints.ts';
 import { type DecisionFrame, decisionFrameOf, WHAT_IF_SWITCH } from './model/decision-frame.ts';
@@ -17,6 +26,11 @@ export interface PlacedNode extends SceneNode, NodePlace {}
 
 export interface Frame {
   readonly timeline: Timeline;
+  readonly canvas: Size;
+  /** The camera shows close-ups, and verdicts and scores are below their node. */
+  readonly isNarrow: boolean;
+  /** The scheduler's view when it is open. */
+  readonly view: Rect;
   readonly t: Translate;
   readonly colours: AppColours;
   /** The Pod of the story, and its colour. */
@@ -37,7 +51,7 @@ export interface Frame {
   readonly runtimeOf: (node: string) => string;
 }
 
-export interface FrameInput extends Pick<Frame, 'timeline' | 't' | 'colours' | 'runtimeOf'> {
+export interface FrameInput extends Pick<Frame, 'timeline' | 'canvas' | 't' | 'colours' | 'runtimeOf'> {
   readonly nodes: readonly SceneNode[];
   readonly alternative: Decision | null;
 }
@@ -56,12 +70,19 @@ export function frameOf({ nodes, alternative, ...input }: FrameInput): Frame | u
   if (submit === undefined) return undefined;
   const subject = scenePodOf(submit.motion.pod);
   const places = nodePlacesOf(nodes.length);
-  const placed = nodes.map((node, i): PlacedNode => ({ ...node, ...(places[i] as NodePlace) }));
   const hasBlocks = isCpuTheSubject(timeline.motions);
   const ownName = ownNodeNameOf(timeline.motions);
   const deciding = decisionFrameOf(timeline, alternative);
+  const isNarrow = input.canvas.width < NARROW_BELOW_IN_PX;
+  const grown = isNarrow ? (deciding?.openness ?? 0) : 0;
+  const placed = nodes.map((node, i): PlacedNode => {
+    const { box, wire } = places[i] as NodePlace;
+    return { ...node, wire, box: grown > 0 ? lerpRect(box, { ...box, ...NARROW_NODE }, grown) : box };
+  });
   return {
     ...input,
+    isNarrow,
+    view: isNarrow ? narrowViewOf(nodes.length) : SCHEDULER_VIEW,
     subject,
     colour: colours(subject.app),
     isRelevant: relevanceTo(subject),
@@ -84,11 +105,11 @@ export function trackIn({ showsCpu, largest }: Frame, node: PlacedNode): Rect {
   return { ...trackOf(node.box), width: TRACK_WIDTH * share };
 }
 
-/** In the scheduler's view, tiles also take the row below, unless it shows resources or a cached image. */
-function tileAreaIn({ deciding, hasRequests }: Frame, { box }: PlacedNode): Rect {
+/** In the scheduler's view, tiles also take the row below, unless it shows resources, a cached image or the verdict. */
+function tileAreaIn({ deciding, hasRequests, isNarrow }: Frame, { box }: PlacedNode): Rect {
   const track = trackOf(box);
   const hasImage = deciding?.decision.nodes.some((node) => rawScoreOf(node, 'ImageLocality') > 0);
-  const grown = hasRequests || hasImage ? 0 : (deciding?.openness ?? 0);
+  const grown = hasRequests || hasImage || isNarrow ? 0 : (deciding?.openness ?? 0);
   return { ...track, height: lerp(track.height, bottomOf(box) - 12 - track.y, grown) };
 }
 

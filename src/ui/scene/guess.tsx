@@ -1,7 +1,7 @@
 /** Before the decision, a click on a node is a guess. Afterwards, the user is told why that node won or lost. */
 import type { Decision } from '../../protocol/view-state.ts';
 import type { Frame } from './frame.ts';
-import { pluginTexts } from './layers/score-bars.tsx';
+import { pluginTexts } from './layers/score-legend.tsx';
 import { COLUMN_NODES_MAX } from './layout.ts';
 import { rejectionOf } from './model/rejection.ts';
 import { decidingPluginOf } from './model/scores.ts';

@@ -19,7 +19,9 @@ export const ENTRANCE = point(283, HUB.y);
 export const RECORD_IN_ETCD = point(610, 144);
 export const RECORD_IN_QUEUE = point(586, 523);
 
-const NODE = { width: 440, height: 162 } as const;
+export const NODE = { width: 440, height: 162 } as const;
+/** In the narrow form of the scheduler's view, a node's card also holds its verdict and its score. */
+export const NARROW_NODE = { width: 468, height: 170 } as const;
 const FIRST_NODE = point(820, 60);
 const PITCH = { x: 480, y: 178 } as const;
 const TRUNK_X = 768;
@@ -86,6 +88,13 @@ export const OVERVIEW = rect(0, 44, 1280, 546);
 
 /** The scheduler's view of the nodes covers the first column and the space to its right. */
 export const SCHEDULER_VIEW = rect(790, 46, 1038, 546);
+
+/** On a canvas narrower than this, the overview and the scheduler's view would be too small to read. */
+export const NARROW_BELOW_IN_PX = 920;
+
+/** The narrow form has its title above the nodes, and the legend or the funnel's ranking below them. */
+export const narrowViewOf = (count: number): Rect => rect(808, 8, 492, count > COLUMN_NODES_MAX ? 1110 : 700);
+
 /** What if adds a row of controls above it. */
 export const WHAT_IF_ROW_HEIGHT = 76;
 export const VERDICT_X = 1296;

@@ -59,7 +59,9 @@ function Nodes({ frame, visible }: PictureProps) {
 export function Picture({ frame, visible, later }: PictureProps) {
   const { deciding, nodes, ownNode } = frame;
   // 0 to 1, as the camera comes close enough for small labels.
-  const nearness = ramp(visible.height, 500, 420);
+  const nearness = frame.isNarrow
+    ? ramp(frame.canvas.width / visible.width, 1, 1.08)
+    : ramp(visible.height, 500, 420);
   const decision = deciding && { frame, deciding };
   return (
     <g fill="none" strokeLinecap="round" strokeLinejoin="round">

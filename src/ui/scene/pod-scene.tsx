@@ -1,8 +1,8 @@
 /** The path of one Pod, from its creation to its start, as one continuous scene. */
-import { ChevronLeft, Table2 } from 'lucide-react';
+import { ChevronLeft, type LucideIcon, Table2 } from 'lucide-react';
 import { type ReactNode, useEffect, useLayoutEffect, useMemo } from 'react';
 import type { Size } from '../diagram/geometry.ts';
-import { Button } from '../kit/button.tsx';
+import { Button, IconButton } from '../kit/button.tsx';
 import { useText } from '../kit/i18n.ts';
 import { useSize } from '../kit/resize.ts';
 import { useSession } from '../session/hooks.ts';
@@ -45,18 +45,18 @@ interface CornerProps {
 function CornerButtons({ frame, hasMap, onDetails }: CornerProps) {
   const t = useText();
   const session = useSession();
+  const button = (icon: LucideIcon, label: string, onClick: () => void) =>
+    frame?.isNarrow ? (
+      <IconButton icon={icon} label={label} look="fill" onClick={onClick} />
+    ) : (
+      <Button icon={icon} look="fill" onClick={onClick}>
+        {label}
+      </Button>
+    );
   return (
     <div className={css.buttons}>
-      {hasMap && (
-        <Button icon={ChevronLeft} look="fill" onClick={() => session.set({ inside: null })}>
-          {t('decision.map')}
-        </Button>
-      )}
-      {(hasMap || (frame?.deciding?.openness ?? 0) > 0) && (
-        <Button icon={Table2} look="fill" onClick={onDetails}>
-          {t('scene.details')}
-        </Button>
-      )}
+      {hasMap && button(ChevronLeft, t('decision.map'), () => session.set({ inside: null }))}
+      {(hasMap || (frame?.deciding?.openness ?? 0) > 0) && button(Table2, t('scene.details'), onDetails)}
     </div>
   );
 }
@@ -76,9 +76,9 @@ export function PodScene({ pod, guess, onGuess, onDetails, loading }: PodScenePr
   const t = useText();
   const session = useSession();
   const story = useMemo(() => new PodStory(pod), [pod]);
-  const { frame, whatIf, later, isGone } = useFrame(story, loading !== undefined);
   const { ref, size } = useSize<HTMLElement, Size>(NO_SIZE, sizeOf, true);
   const previous = usePreviousCamera();
+  const { frame, whatIf, later, isGone } = useFrame(story, size, loading !== undefined);
   const name = pod.split('/').at(-1) ?? pod;
   useSubjectColour(frame?.colour);
   useLayoutEffect(() => {
@@ -97,6 +97,7 @@ export function PodScene({ pod, guess, onGuess, onDetails, loading }: PodScenePr
       ref={ref}
       className={css.scene}
       aria-label={t('scene.title', { name })}
+      data-narrow={frame?.isNarrow}
       data-motion={frame?.timeline.current?.motion.kind}
     >
       {frame === undefined

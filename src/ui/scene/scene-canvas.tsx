@@ -4,11 +4,11 @@ import { ReactFlow, ViewportPortal } from '@xyflow/react';
 import { type ReactNode, useState } from 'react';
 import { type Viewport, viewportFor, visibleRectOf } from '../diagram/camera.ts';
 import type { Rect, Size } from '../diagram/geometry.ts';
+import { cameraOf } from './close-ups.ts';
 import type { Frame } from './frame.ts';
 import { useArrivingCamera, useOfferedCamera } from './handover.ts';
 import { Picture } from './picture.tsx';
 import css from './scene.module.css';
-import { cameraAt } from './shots.ts';
 import type { PodRecord } from './story/motion.ts';
 
 interface SceneCanvasProps {
@@ -30,12 +30,12 @@ interface Moved {
 const OPTIONS = { hideAttribution: true } as const;
 
 export function SceneCanvas({ frame, later, size, previous, children }: SceneCanvasProps) {
-  const { timeline, ownNode, t } = frame;
+  const { timeline, t } = frame;
   const [moved, setMoved] = useState<Moved | null>(null);
   const step = timeline.cues.length;
   // The next motion takes the camera back from where the user left it.
   if (moved !== null && moved.step !== step && moved.step !== step - 1) setMoved(null);
-  const camera = moved?.step === step ? moved.camera : cameraAt(timeline, ownNode?.box, moved?.camera);
+  const camera = moved?.step === step ? moved.camera : cameraOf(frame, moved?.camera);
   const viewport = viewportFor(useArrivingCamera(previous, camera), size);
   useOfferedCamera(() => visibleRectOf(viewport, size));
   const onMove = (event: unknown, to: Viewport) => {

@@ -2,6 +2,7 @@
 import { useMemo } from 'react';
 import { appOf } from '../../kube/relations/app.ts';
 import type { Pod } from '../../kube/types/pod.ts';
+import type { Size } from '../diagram/geometry.ts';
 import { useText } from '../kit/i18n.ts';
 import { useAtPlayhead, useRoster, useSession, useSessionState } from '../session/hooks.ts';
 import { type AppColours, useAppColours } from '../widgets/objects/app-colour.ts';
@@ -33,7 +34,7 @@ function withSubjectFirst(colours: AppColours, timeline: Timeline): AppColours {
 }
 
 /** With `isAlone`, no other view shows the same apps, so their colours need not match. */
-export function useFrame(story: PodStory, isAlone: boolean): SceneState {
+export function useFrame(story: PodStory, canvas: Size, isAlone: boolean): SceneState {
   const t = useText();
   const { trace } = useSession();
   const us = useAtPlayhead((_, now) => now);
@@ -49,6 +50,7 @@ export function useFrame(story: PodStory, isAlone: boolean): SceneState {
     ? undefined
     : frameOf({
         timeline,
+        canvas,
         t,
         colours: isAlone ? withSubjectFirst(colours, timeline) : colours,
         nodes: reader.read(trace, timeline, us),

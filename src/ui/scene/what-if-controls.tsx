@@ -4,12 +4,11 @@ import { type Rect, rect, rightOf } from '../diagram/geometry.ts';
 import { milliCpuToCores } from '../narration/decision/captions.ts';
 import type { Frame } from './frame.ts';
 import { binOf } from './layers/funnel.tsx';
-import { COLUMN_NODES_MAX, SCHEDULER_VIEW, TRACK_WIDTH, VERDICT_X } from './layout.ts';
+import { COLUMN_NODES_MAX, TRACK_WIDTH, VERDICT_X } from './layout.ts';
 import css from './scene.module.css';
 import type { WhatIf } from './use-what-if.ts';
 
 const STEP_IN_MILLI_CPU = 100;
-const SLIDER = rect(840, SCHEDULER_VIEW.y - 62, TRACK_WIDTH, 52);
 
 export const placedAt = ({ x, y, width, height }: Rect): CSSProperties => ({
   left: x,
@@ -28,7 +27,10 @@ export function WhatIfControls({
   readonly frame: Frame;
   readonly whatIf: WhatIf;
 }) {
-  const { nodes, largest, deciding, subject, t } = frame;
+  const { nodes, largest, deciding, subject, view, isNarrow, t } = frame;
+  // In the narrow form, the slider takes the place of the view's title, and its value is above it.
+  const slider = rect(840, view.y - (isNarrow ? 8 : 62), TRACK_WIDTH, 52);
+  const value = isNarrow ? rect(view.x + 14, view.y - 68, 196, 52) : { ...slider, x: VERDICT_X };
   const share = Math.min(1, changes.milliCpu / largest.milliCpu);
   const request = t('scene.whatIf.request', { cpu: milliCpuToCores(changes.milliCpu) });
   const toggle = (field: 'tainted' | 'cordoned', name: string) => ({
@@ -39,7 +41,7 @@ export function WhatIfControls({
   });
   return (
     <div className={`${css.controls} nopan`} style={{ opacity: deciding?.whatIf }}>
-      <div className={css.slider} style={placedAt(SLIDER)}>
+      <div className={css.slider} style={placedAt(slider)}>
         <span style={{ width: share * TRACK_WIDTH }}>{share > 0.2 && subject.app.name}</span>
         <input
           type="range"
@@ -52,7 +54,7 @@ export function WhatIfControls({
           onChange={({ target }) => change({ ...changes, milliCpu: target.valueAsNumber })}
         />
       </div>
-      <p className={css.request} style={placedAt({ ...SLIDER, x: VERDICT_X })} aria-hidden>
+      <p className={css.request} style={placedAt(value)} aria-hidden>
         {request}
       </p>
       {nodes.map(({ name, box }, i) =>
@@ -60,7 +62,7 @@ export function WhatIfControls({
           <button
             key={name}
             className={css.target}
-            style={placedAt(binOf(i, nodes.length))}
+            style={placedAt(binOf(frame, i, nodes.length))}
             {...toggle('tainted', name)}
           />
         ) : (

@@ -29,7 +29,7 @@ export const gateTurnOf = (index: number): readonly [from: number, to: number] =
 ];
 
 function Gate({
-  frame: { timeline, t },
+  frame: { timeline, isNarrow, t },
   index,
   nearness,
 }: {
@@ -73,7 +73,7 @@ function Gate({
           {t(`scene.gate.${name}`)}
         </Label>
         <Fade opacity={passed}>
-          <Label x={at.x} y={at.y + 55} size={10.5} anchor="middle" fill={PASSED}>
+          <Label x={at.x} y={at.y + 55} size={isNarrow ? 12 : 10.5} anchor="middle" fill={PASSED}>
             {t(`scene.gate.${name}.passed`)}
           </Label>
         </Fade>
@@ -122,7 +122,10 @@ function Apiserver({ frame, visibleX }: { readonly frame: Frame; readonly visibl
 }
 
 /** The shelf has one record for each Node, and then for each of the user's other Pods, as far as they fit. */
-function Etcd({ frame: { timeline, nodes, subject, colours } }: { readonly frame: Frame }) {
+function Etcd({ frame, visibleX }: { readonly frame: Frame; readonly visibleX: number }) {
+  const { timeline, nodes, subject, colours } = frame;
+  // The title stays left of the Pod's record.
+  const titleX = Math.min(visibleX, etcd.x + 166);
   const pods = nodes
     .flatMap((node) => node.pods)
     .filter(({ key, isSystem }) => !isSystem && key !== subject.key);
@@ -132,7 +135,7 @@ function Etcd({ frame: { timeline, nodes, subject, colours } }: { readonly frame
   ];
   const shelfY = bottomOf(etcd) - 11;
   return (
-    <Panel box={etcd} kind="etcd" title="etcd" light={lightAt(timeline, 'etcd')}>
+    <Panel box={etcd} kind="etcd" title="etcd" visibleX={titleX} light={lightAt(timeline, 'etcd')}>
       <path d={`M${etcd.x + 16} ${shelfY}H${rightOf(etcd) - 10}`} stroke="var(--line2)" strokeWidth={3} />
       {records.slice(-SHELF_RECORDS_MAX).map((colour, i) => (
         <Place key={i} at={point(etcd.x + 29 + i * 29, shelfY - 19)}>
@@ -290,7 +293,7 @@ export function ControlPlane({ frame, visibleX }: { readonly frame: Frame; reado
   return (
     <>
       <Client frame={frame} />
-      <Etcd frame={frame} />
+      <Etcd frame={frame} visibleX={visibleX} />
       <Apiserver frame={frame} visibleX={visibleX} />
       <Controllers frame={frame} />
       <Scheduler frame={frame} />

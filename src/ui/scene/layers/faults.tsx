@@ -19,7 +19,7 @@ interface Mark {
 
 const SCHEDULER_WIRE = [point(HUB.x, bottomOf(PLACES.apiserver)), point(HUB.x, PLACES.scheduler.y)];
 
-function markOf({ ownNode }: Frame, { component, fault: { fault } }: Blocker): Mark | undefined {
+export function markOf({ ownNode }: Frame, { component, fault: { fault } }: Blocker): Mark | undefined {
   const isLink = fault.kind === 'cut';
   if (component !== 'kubelet' && component !== 'runtime') {
     const box = PLACES[component];

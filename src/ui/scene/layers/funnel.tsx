@@ -1,34 +1,78 @@
 /** A decision among many nodes: all are filtered, the feasible ones are ranked, and one wins. */
 import { Ban } from 'lucide-react';
-import { ramp } from '../../diagram/easing.ts';
-import { bottomOf, centreOf, inflate, point, type Rect, rect, rightOf } from '../../diagram/geometry.ts';
+import {
+  bottomOf,
+  centreOf,
+  inflate,
+  type Point,
+  point,
+  type Rect,
+  rect,
+  rightOf,
+} from '../../diagram/geometry.ts';
 import { fitText } from '../../diagram/text-width.ts';
 import { nodesInOrder, passesFilters } from '../../narration/decision/checks.ts';
 import { shortName } from '../../widgets/objects/short-name.ts';
-import type { PlacedNode } from '../frame.ts';
+import type { Frame, PlacedNode } from '../frame.ts';
 import { type Rejection, rejectionOf } from '../model/rejection.ts';
 import { rankedRowsOf, type ScoreRow, scoreTableOf } from '../model/scores.ts';
 import { Box, Fade, Glyph, Icon, Label } from '../shapes/basics.tsx';
 import { FAILED } from '../shapes/block.tsx';
 import { ThinTrack } from '../shapes/thin-track.tsx';
 import type { DecisionProps } from './scheduler-view.tsx';
-import { pluginTexts, segmentsOf, toneOf } from './score-bars.tsx';
+import { segmentsOf } from './score-bars.tsx';
+import { LEGEND_ROW_HEIGHT, ScoreLegend, toneOf } from './score-legend.tsx';
 
-const BINS = rect(812, 116, 500, 462);
-const RANKING = rect(1380, 150, 430, 228);
+interface FunnelPlaces {
+  readonly bins: Rect;
+  readonly ranking: Rect;
+  readonly reasons: Point;
+}
+
+const WIDE_FUNNEL: FunnelPlaces = {
+  bins: rect(812, 116, 500, 462),
+  ranking: rect(1380, 150, 430, 228),
+  reasons: point(1380, 490),
+};
+/** It runs from top to bottom. */
+export const NARROW_FUNNEL: FunnelPlaces = {
+  bins: rect(812, 116, 484, 462),
+  ranking: rect(839, 780, 430, 228),
+  reasons: point(839, 612),
+};
 const RANKED_MAX = 6;
-const ROW_HEIGHT = RANKING.height / RANKED_MAX;
+const ROW_HEIGHT = WIDE_FUNNEL.ranking.height / RANKED_MAX;
 const LEGEND_LINES_MAX = 3;
+
+type Form = Pick<Frame, 'isNarrow'>;
+
+const placesOf = ({ isNarrow }: Form): FunnelPlaces => (isNarrow ? NARROW_FUNNEL : WIDE_FUNNEL);
+
 /** Where the winner's name appears: on the first row of the ranking. */
-export const WINNER_TAG = point(RANKING.x + 50, RANKING.y + ROW_HEIGHT / 2);
+export function winnerTagOf(frame: Frame): Point {
+  const { ranking } = placesOf(frame);
+  return point(ranking.x + 50, ranking.y + ROW_HEIGHT / 2);
+}
 
 /** The cell of the nth of `count` nodes. */
-export function binOf(index: number, count: number): Rect {
+export function binOf(form: Form, index: number, count: number): Rect {
+  const { bins } = placesOf(form);
   const columns = [8, 20, 36, 64].filter((most) => count > most).length + 1;
   const rows = Math.ceil(count / columns);
-  const [width, height] = [BINS.width / columns, Math.min(72, BINS.height / rows)];
-  const top = BINS.y + (BINS.height - rows * height) / 2;
-  return rect(BINS.x + Math.floor(index / rows) * width, top + (index % rows) * height, width, height);
+  const [width, height] = [bins.width / columns, Math.min(72, bins.height / rows)];
+  const top = bins.y + (bins.height - rows * height) / 2;
+  return rect(bins.x + Math.floor(index / rows) * width, top + (index % rows) * height, width, height);
+}
+
+/** The shape that narrows from all nodes to the feasible ones. */
+function outlineOf(frame: Frame): string {
+  const { bins, ranking } = placesOf(frame);
+  const [top, bottom] = [ranking.y, bottomOf(ranking)];
+  if (frame.isNarrow)
+    return `M${bins.x} ${top - 66}H${rightOf(bins)}L${rightOf(ranking)} ${top}V${bottom}H${ranking.x}V${top}Z`;
+  const [left, right] = [rightOf(bins) + 4, ranking.x - 6];
+  const middle = (left + right) / 2;
+  return `M${left} ${bins.y}C${middle} ${bins.y} ${middle} ${top} ${right} ${top}H${rightOf(ranking)}V${bottom}H${right}C${middle} ${bottom} ${middle} ${bottomOf(bins)} ${left} ${bottomOf(bins)}Z`;
 }
 
 const numberOf = (node: string): string => node.replace(/^node-/, '').slice(-4);
@@ -59,7 +103,7 @@ function Bin({
 }: DecisionProps & { readonly node: PlacedNode; readonly index: number }) {
   const { nodes, largest, colours, colour, subject, t } = frame;
   const { decision, chosen, preempted } = deciding;
-  const cell = binOf(index, nodes.length);
+  const cell = binOf(frame, index, nodes.length);
   const y = cell.y + cell.height / 2;
   const isWide = cell.width > 200;
   const x = cell.x + (isWide ? 100 : 34);
@@ -105,18 +149,18 @@ function Bin({
 }
 
 function Heading({
-  x,
+  above,
   count,
   text,
   fill = 'var(--t1)',
 }: {
-  readonly x: number;
+  readonly above: Rect;
   readonly count: number;
   readonly text: string;
   readonly fill?: string;
 }) {
   return (
-    <Label x={x} y={x === BINS.x ? 86 : 122} size={22} fill="var(--t2)">
+    <Label x={above.x + 10} y={above.y - 29} size={22} fill="var(--t2)">
       <tspan fontSize={38} fontWeight={700} fill={fill}>
         {count}
       </tspan>{' '}
@@ -126,20 +170,21 @@ function Heading({
 }
 
 /** The feasible nodes before they have scores. */
-function Feasible({ deciding: { decision, scoring } }: DecisionProps) {
+function Feasible({ frame, deciding: { decision, scoring } }: DecisionProps) {
+  const { ranking } = placesOf(frame);
   const names = nodesInOrder(decision)
     .filter(passesFilters)
     .map(({ name }) => name);
   const columns = Math.max(2, Math.ceil(Math.sqrt(names.length * 1.6)));
   const rows = Math.max(3, Math.ceil(names.length / columns));
-  const [width, height] = [(RANKING.width - 20) / columns, (RANKING.height - 20) / rows];
+  const [width, height] = [(ranking.width - 20) / columns, (ranking.height - 20) / rows];
   return (
     <Fade opacity={rankedRowsOf(decision).length > 0 ? 1 - scoring : 0}>
       {names.map((name, i) => {
         const box = inflate(
           rect(
-            RANKING.x + 10 + (i % columns) * width,
-            RANKING.y + 10 + Math.floor(i / columns) * height,
+            ranking.x + 10 + (i % columns) * width,
+            ranking.y + 10 + Math.floor(i / columns) * height,
             width,
             height,
           ),
@@ -159,7 +204,9 @@ function Feasible({ deciding: { decision, scoring } }: DecisionProps) {
 }
 
 /** The best of the feasible nodes, or the only one. */
-function Ranking({ frame: { t }, deciding }: DecisionProps) {
+function Ranking({ frame, deciding }: DecisionProps) {
+  const { t } = frame;
+  const { ranking } = placesOf(frame);
   const { decision, scoring, chosen } = deciding;
   const { plugins } = scoreTableOf(decision);
   const ranked = rankedRowsOf(decision);
@@ -172,7 +219,7 @@ function Ranking({ frame: { t }, deciding }: DecisionProps) {
   return (
     <Fade opacity={ranked.length > 0 ? scoring : deciding.judged(0, 1)}>
       {rows.slice(0, RANKED_MAX).map((row, at) => {
-        const box = rect(RANKING.x, RANKING.y + at * ROW_HEIGHT, RANKING.width, ROW_HEIGHT);
+        const box = rect(ranking.x, ranking.y + at * ROW_HEIGHT, ranking.width, ROW_HEIGHT);
         const y = box.y + ROW_HEIGHT / 2;
         const segments = segmentsOf(row, rect(box.x + 112, y - 12, 0, 24), widthPerPoint, grown);
         const last = segments.at(-1);
@@ -201,42 +248,38 @@ function Ranking({ frame: { t }, deciding }: DecisionProps) {
         );
       })}
       {rows.length > RANKED_MAX && (
-        <Label x={rightOf(RANKING)} y={RANKING.y - 22} size={17} anchor="end" fill="var(--t3)">
+        <Label x={rightOf(ranking)} y={ranking.y - 22} size={17} anchor="end" fill="var(--t3)">
           {t('scene.funnel.best', { count: RANKED_MAX })}
         </Label>
       )}
-      {plugins.slice(0, 4).map((plugin, i) => {
-        const at = point(RANKING.x + 10 + (i % 2) * 212, bottomOf(RANKING) + 22 + Math.floor(i / 2) * 26);
-        return (
-          <Fade key={plugin} opacity={ramp(grown[i] ?? 0, 0, 0.4)}>
-            <Box box={rect(at.x, at.y - 8, 16, 16)} radius={3} fill={toneOf(i).fill} />
-            <Label x={at.x + 23} y={at.y} size={17} fill="var(--t2)">
-              {fitText(pluginTexts(t, plugin)[0], 188, 17)}
-            </Label>
-          </Fade>
-        );
-      })}
+      <ScoreLegend
+        frame={frame}
+        deciding={deciding}
+        box={rect(ranking.x + 10, bottomOf(ranking) + 9, ranking.width - 10, 2 * LEGEND_ROW_HEIGHT)}
+      />
     </Fade>
   );
 }
 
 /** The reasons for rejection, the most frequent first. */
-function Reasons({ frame: { t, subject }, deciding: { decision } }: DecisionProps) {
+function Reasons({ frame, deciding: { decision } }: DecisionProps) {
+  const { t, subject } = frame;
+  const { ranking, reasons } = placesOf(frame);
   const all = decision.nodes.flatMap((node) => rejectionOf(t, node, subject.object) ?? []);
   const counted = [...new Map(all.map((rejection) => [rejection.title, rejection])).values()]
     .map((rejection) => ({ rejection, count: all.filter(({ title }) => title === rejection.title).length }))
     .sort((a, b) => b.count - a.count);
   return counted.slice(0, LEGEND_LINES_MAX).map(({ rejection, count }, i) => (
     <g key={rejection.title}>
-      <RejectionMark rejection={rejection} x={RANKING.x + 20} y={490 + i * 33} size={22} />
+      <RejectionMark rejection={rejection} x={reasons.x + 20} y={reasons.y + i * 33} size={22} />
       <Label
-        x={RANKING.x + 40}
-        y={490 + i * 33}
+        x={reasons.x + 40}
+        y={reasons.y + i * 33}
         size={21}
         weight={600}
         fill={rejection.lid === undefined ? FAILED : 'var(--st-warning)'}
       >
-        {fitText(`${count} × ${rejection.title}`, RANKING.width - 40, 21)}
+        {fitText(`${count} × ${rejection.title}`, ranking.width - 40, 21)}
       </Label>
     </g>
   ));
@@ -247,24 +290,18 @@ export function Funnel(props: DecisionProps) {
   const { nodes, t } = frame;
   const filtered = deciding.judged(nodes.length - 1, nodes.length);
   const feasible = deciding.decision.nodes.filter(passesFilters).length;
-  const [left, right] = [rightOf(BINS) + 4, RANKING.x - 6];
-  const middle = (left + right) / 2;
-  const [top, bottom] = [RANKING.y, bottomOf(RANKING)];
+  const { bins, ranking } = placesOf(frame);
   const victims = deciding.decision.preemption?.chosen;
   return (
     <>
-      <Heading x={BINS.x} count={nodes.length} text={t('scene.funnel.nodes')} />
+      <Heading above={bins} count={nodes.length} text={t('scene.funnel.nodes')} />
       {nodes.map((node, index) => (
         <Bin key={node.name} {...props} node={node} index={index} />
       ))}
       <Fade opacity={filtered}>
-        <path
-          d={`M${left} ${BINS.y}C${middle} ${BINS.y} ${middle} ${top} ${right} ${top}H${rightOf(RANKING)}V${bottom}H${right}C${middle} ${bottom} ${middle} ${bottomOf(BINS)} ${left} ${bottomOf(BINS)}Z`}
-          fill="var(--s3)"
-          opacity={0.5}
-        />
+        <path d={outlineOf(frame)} fill="var(--s3)" opacity={0.5} />
         <Heading
-          x={RANKING.x}
+          above={ranking}
           count={feasible}
           text={t('scene.funnel.feasible', { count: feasible })}
           fill={feasible > 0 ? 'var(--st-ready)' : FAILED}
@@ -275,7 +312,13 @@ export function Funnel(props: DecisionProps) {
       <Ranking {...props} />
       {victims && (
         <Fade opacity={deciding.preempted}>
-          <Label x={RANKING.x + 10} y={WINNER_TAG.y + 10} size={22} weight={600} fill="var(--st-terminating)">
+          <Label
+            x={ranking.x + 10}
+            y={winnerTagOf(frame).y + 10}
+            size={22}
+            weight={600}
+            fill="var(--st-terminating)"
+          >
             {`${shortName(victims.node, 12)}: ${t('scene.preempted', { count: victims.pods.length })}`}
           </Label>
         </Fade>

@@ -17,7 +17,7 @@ import { Fade, Glyph, Label } from '../shapes/basics.tsx';
 import { Badge, Trail } from '../shapes/component.tsx';
 import { foldedWidthOf, PodPaper, Tag } from '../shapes/record.tsx';
 import { hasProblem } from '../story/motion.ts';
-import { WINNER_TAG } from './funnel.tsx';
+import { winnerTagOf } from './funnel.tsx';
 import { colourOfStatus, NODE_FIELD, STAMPED_AT, STATUS_FIELD } from './write-path.tsx';
 
 /** The share of a route that a message has covered. It pauses in kube-apiserver, which sends it on. */
@@ -89,13 +89,15 @@ function ToScheduler({ frame: { timeline, subject, colour, deciding } }: { reado
 }
 
 /** The chosen node's name goes to the scheduler, and from there to the record. */
-function Binding({ frame: { timeline, nodes }, node }: { readonly frame: Frame; readonly node: PlacedNode }) {
+function Binding({ frame, node }: { readonly frame: Frame; readonly node: PlacedNode }) {
+  const { timeline, nodes } = frame;
   const choose = timeline.latest('choose');
   if (choose === undefined) return null;
   const bind = timeline.after(choose, 'bind');
   const t = bind?.t ?? 0;
   const share = viaHub(ROUTES.bind, t, 0.3, 0.76);
-  const origin = nodes.length > COLUMN_NODES_MAX ? WINNER_TAG : point(node.box.x + 82, node.box.y + 25);
+  const origin =
+    nodes.length > COLUMN_NODES_MAX ? winnerTagOf(frame) : point(node.box.x + 82, node.box.y + 25);
   const picked = lerpPoint(origin, TAG_IN_QUEUE, glide(choose.t, 0.45, 0.98));
   const at = lerpPoint(
     lerpPoint(picked, ROUTES.bind.at(share), ease(t, 0.14, 0.3)),
@@ -196,7 +198,8 @@ function Status({ frame: { timeline, t }, node }: { readonly frame: Frame; reado
   );
 }
 
-function pointsFrom(client: string, node: PlacedNode | undefined): readonly Point[] {
+/** The path of a client's request to etcd. */
+export function pointsFrom(client: string, node: PlacedNode | undefined): readonly Point[] {
   const etcd = ROUTES.store.at(1);
   if (client.startsWith('kubelet/') && node !== undefined) return pointsToNode(node).toReversed();
   if (client.startsWith('kube-scheduler')) return [ROUTES.bind.at(0), HUB, etcd];

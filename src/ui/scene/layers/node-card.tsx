@@ -133,18 +133,28 @@ function Chip({
   icon,
   text,
   focus,
+  isLarge,
 }: {
   readonly box: Rect;
   readonly icon: LucideIcon;
   readonly text: string;
   readonly focus: number;
+  /** The text is larger, and takes the icon's place. */
+  readonly isLarge: boolean;
 }) {
   const y = box.y + box.height / 2;
   return (
     <>
       <Box box={box} fill="var(--s3)" stroke={mix('var(--s3)', 'var(--now)', focus)} strokeWidth={1.1} />
-      <Icon icon={icon} x={box.x + 17} y={y} size={15} colour={mix('var(--t3)', 'var(--t1)', focus)} />
-      <Label x={box.x + 31} y={y} size={15} fill={mix('var(--t2)', 'var(--t1)', focus)}>
+      {!isLarge && (
+        <Icon icon={icon} x={box.x + 17} y={y} size={15} colour={mix('var(--t3)', 'var(--t1)', focus)} />
+      )}
+      <Label
+        x={box.x + (isLarge ? 16 : 31)}
+        y={y}
+        size={isLarge ? 17 : 15}
+        fill={mix('var(--t2)', 'var(--t1)', focus)}
+      >
         {text}
       </Label>
     </>
@@ -156,7 +166,7 @@ export const runtimeBoxOf = (box: Rect): Rect => rect(box.x + 150, partsYOf(box)
 
 /** While the watch event travels, each kubelet shows the field selector of its watch. */
 function Parts({ frame, node }: NodeProps) {
-  const { timeline, ownNode, t, runtimeOf } = frame;
+  const { timeline, ownNode, isNarrow, t, runtimeOf } = frame;
   const isOwn = node === ownNode;
   const selector = timeline.during('deliver', 0.1, 0.25);
   const [kubelet, runtime] = [kubeletBoxOf(node.box), runtimeBoxOf(node.box)];
@@ -168,7 +178,13 @@ function Parts({ frame, node }: NodeProps) {
   );
   return (
     <>
-      <Chip box={kubelet} icon={iconOf('kubelet')} text="kubelet" focus={isOwn ? isWorking : 0} />
+      <Chip
+        box={kubelet}
+        icon={iconOf('kubelet')}
+        text="kubelet"
+        focus={isOwn ? isWorking : 0}
+        isLarge={isNarrow}
+      />
       <Fade opacity={1 - ramp(selector, 0, 0.5)}>
         <path d={`M${rightOf(kubelet)} ${y}H${runtime.x}`} stroke="var(--line2)" strokeWidth={1.5} />
         <Chip
@@ -176,6 +192,7 @@ function Parts({ frame, node }: NodeProps) {
           icon={iconOf('runtime')}
           text={runtimeOf(node.name)}
           focus={isOwn ? nodeOpennessOf(frame) : 0}
+          isLarge={isNarrow}
         />
       </Fade>
       <Fade opacity={ramp(selector, 0.5, 1)}>
@@ -224,7 +241,7 @@ export function NodeCard({ frame, node }: NodeProps) {
   const isOut = (decided === undefined || !passesFilters(decided)) && victimsOn(frame, node).length === 0;
   const out = isOut ? inView * (deciding?.judged(nodes.indexOf(node), nodes.length) ?? 0) : 0;
   const light = lightAt(timeline, isOwn ? 'node' : 'nodes');
-  const box = { ...node.box, height: node.box.height + open * 40 };
+  const box = { ...node.box, height: node.box.height + open * (frame.isNarrow ? 116 : 40) };
   return (
     <Panel box={box} kind="node" title={nodeTitleOf(node.name)} light={light - clamp(light) * out * 0.45}>
       <Track frame={frame} node={node} />

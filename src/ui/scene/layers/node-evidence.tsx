@@ -5,10 +5,11 @@ import { fitText, textWidth } from '../../diagram/text-width.ts';
 import { milliCpuToCores } from '../../narration/decision/captions.ts';
 import type { DecidedNode } from '../../narration/decision/checks.ts';
 import type { Frame, PlacedNode } from '../frame.ts';
-import { partsYOf } from '../layout.ts';
+import { partsYOf, trackOf } from '../layout.ts';
 import { labelKeysOf, podFactsOf, shortLabelKey } from '../model/constraints.ts';
+import { type Rejection, rejectionOf } from '../model/rejection.ts';
 import { rawScoreOf } from '../model/scores.ts';
-import { Box, Label } from '../shapes/basics.tsx';
+import { Box, Fade, Label } from '../shapes/basics.tsx';
 import { ImageLayers } from '../shapes/image-layers.tsx';
 import { ThinTrack } from '../shapes/thin-track.tsx';
 
@@ -16,6 +17,13 @@ interface EvidenceProps {
   readonly frame: Frame;
   readonly node: PlacedNode;
 }
+
+/** In the narrow form, the thin tracks move up to leave a row for the verdict. */
+const rowYOf = ({ frame, node }: EvidenceProps): number => partsYOf(node.box) - (frame.isNarrow ? 15 : 0);
+
+/** Whether a thin track shows the resource that the node lacks. */
+export const isInThinTrack = ({ showsCpu }: Frame, { resource }: Rejection): boolean =>
+  resource === 'memory' || (resource === 'cpu' && !showsCpu);
 
 /** True if the node passed VolumeBinding, and another did not. */
 function hasTheVolume({ deciding }: Frame, decided: DecidedNode | undefined): boolean {
@@ -52,7 +60,7 @@ interface ResourceProps extends EvidenceProps {
 function Resource({ frame, node, resource, x, width }: ResourceProps) {
   const { deciding, largest, colours, colour, subject, nodes, t } = frame;
   const name = t(resource === 'milliCpu' ? 'scene.cpu' : 'scene.memory');
-  const y = partsYOf(node.box);
+  const y = rowYOf({ frame, node });
   const scale = width / largest[resource];
   const used = node.pods
     .filter(({ key, requests }) => key !== subject.key && requests[resource] > 0)
@@ -89,7 +97,7 @@ function Resources(props: EvidenceProps) {
 
 export function NodeEvidence({ nameWidth, ...props }: EvidenceProps & { readonly nameWidth: number }) {
   const { frame, node } = props;
-  const { deciding, showsCpu, colour, t } = frame;
+  const { deciding, showsCpu, colour, isNarrow, nodes, subject, t } = frame;
   const decided = deciding?.decision.nodes.find(({ name }) => name === node.name);
   const { box } = node;
   const [right, y] = [rightOf(box) - 20, partsYOf(box)];
@@ -100,7 +108,13 @@ export function NodeEvidence({ nameWidth, ...props }: EvidenceProps & { readonly
   const free = hasHeader && showsCpu && decided !== undefined && !isFreed ? t('scene.cpusFree', { cpu }) : '';
   const chipX = box.x + 56 + nameWidth;
   const chip = fitText(labelsText(props, decided), right - textWidth(free, 18) - chipX - 24, 17);
-
+  // In the narrow form, any other reason takes the place of the thin tracks.
+  const rejection = isNarrow && decided ? rejectionOf(t, decided, subject.object) : undefined;
+  const judged = deciding?.judged(nodes.indexOf(node), nodes.length) ?? 0;
+  const freed = deciding?.decision.preemption?.chosen?.node === node.name ? deciding.preempted : 0;
+  const replaced = rejection === undefined ? 0 : isInThinTrack(frame, rejection) ? freed : judged;
+  const image = isNarrow ? point(rightOf(trackOf(box)) + 9, box.y + 74) : point(right - 86, y);
+  const imageLabel = isNarrow ? point(rightOf(box) - 6, box.y + 114) : point(right, y);
   return (
     <>
       <Label x={right} y={box.y + 25} size={18} anchor="end" fill="var(--t2)">
@@ -119,11 +133,13 @@ export function NodeEvidence({ nameWidth, ...props }: EvidenceProps & { readonly
           </Label>
         </>
       )}
-      <Resources {...props} />
+      <Fade opacity={1 - replaced}>
+        <Resources {...props} />
+      </Fade>
       {rawScoreOf(decided, 'ImageLocality') > 0 && (
         <>
-          <ImageLayers x={right - 86} y={y} width={30} filled={1} colour={colour} />
-          <Label x={right} y={y} size={16} anchor="end" fill="var(--t2)">
+          <ImageLayers {...image} width={30} filled={1} colour={colour} />
+          <Label {...imageLabel} size={16} anchor="end" fill="var(--t2)">
             {t('scene.image')}
           </Label>
         </>

@@ -1,12 +1,21 @@
 /** The Pod of the story on its node: reserved, then opened into its sandbox, then running. */
 import { Check, CloudDownload, X } from 'lucide-react';
 import { ease, glide, ramp } from '../../diagram/easing.ts';
-import { bottomOf, clamp, lerpRect, point, type Rect, rect, rightOf } from '../../diagram/geometry.ts';
+import {
+  bottomOf,
+  centreOf,
+  clamp,
+  lerpRect,
+  point,
+  type Rect,
+  rect,
+  rightOf,
+} from '../../diagram/geometry.ts';
 import { routeThrough } from '../../diagram/route.ts';
 import { fitText, monoWidth } from '../../diagram/text-width.ts';
 import { type Frame, type PlacedNode, slotsIn } from '../frame.ts';
 import { partsYOf, trackOf } from '../layout.ts';
-import { Box, Fade, Glyph, Icon, Label, mix } from '../shapes/basics.tsx';
+import { Box, Fade, Glyph, Icon, Label, mix, Place } from '../shapes/basics.tsx';
 import { Block, BlockName, FAILED, Ghost, TerminatingBlock, WELL } from '../shapes/block.tsx';
 import { Badge, Trail } from '../shapes/component.tsx';
 import { ImageLayers } from '../shapes/image-layers.tsx';
@@ -19,6 +28,8 @@ import { STAMPED_AT } from './write-path.tsx';
 
 const CRI = 'var(--w-cri)';
 const SANDBOX_WIDTH = 190;
+/** The narrow form cannot zoom in on the small labels, so it enlarges them. */
+const NARROW_SCALE = 1.7;
 const UNREADY = ['pending', 'warning', 'failed'] as const;
 const CALLS = [
   { kind: 'sandbox', name: 'RunPodSandbox' },
@@ -48,39 +59,44 @@ function visitOf({ cues }: Timeline): readonly Cue[] {
 }
 
 /** The CRI calls of this visit. The current one is filled. */
-function Calls({ timeline, box }: { readonly timeline: Timeline; readonly box: Rect }) {
+function Calls({ frame: { timeline, isNarrow }, node: { box } }: Props) {
   const made = CALLS.flatMap(({ kind, name }) => {
     const cue = timeline.latest(kind);
     const first = visitOf(timeline).find(({ motion }) => motion.kind === kind);
     return cue && first ? [{ name, cue, first, width: monoWidth(name, 10) + 32 }] : [];
   }).sort((a, b) => a.first.motion.fromUs - b.first.motion.fromUs);
-  const y = bottomOf(box) + 17;
   return made.map(({ name, cue, first, width }, i) => {
-    const x = box.x + 20 + made.slice(0, i).reduce((sum, call) => sum + call.width + 5, 0);
+    const before = made.slice(0, i).reduce((sum, call) => sum + call.width + 5, 0);
+    const at = isNarrow
+      ? point(box.x + 20, bottomOf(box) + 14 + i * 38)
+      : point(box.x + 20 + before, bottomOf(box) + 17);
     const now = timeline.lasting(cue) * (cue === first ? 1 : ease(cue.t, 0, 0.15));
     const ink = mix('var(--t2)', 'var(--pill-ink)', now);
     const { hasFailed } = cue.motion;
     return (
       <Fade key={name} opacity={ease(first.t, callAtOf(timeline, first), callAtOf(timeline, first) + 0.14)}>
-        <Box
-          box={rect(x, y - 10, width, 20)}
-          radius={10}
-          fill={mix('var(--s2)', CRI, now)}
-          stroke={mix('var(--line2)', CRI, now)}
-          strokeWidth={0.8}
-        />
-        <Label x={x + 9} y={y} size={10} weight={600} fill={ink} isMono>
-          {name}
-        </Label>
-        <Fade opacity={Math.max(ease(cue.t, 0.92, 1), cue === first ? 0 : 1 - now)}>
-          <Icon
-            icon={hasFailed ? X : Check}
-            x={x + width - 13}
-            y={y}
-            size={11}
-            colour={mix(hasFailed ? FAILED : 'var(--st-ready)', 'var(--pill-ink)', now)}
+        <Place at={at} scale={isNarrow ? NARROW_SCALE : 1}>
+          {' '}
+          <Box
+            box={rect(0, -10, width, 20)}
+            radius={10}
+            fill={mix('var(--s2)', CRI, now)}
+            stroke={mix('var(--line2)', CRI, now)}
+            strokeWidth={0.8}
           />
-        </Fade>
+          <Label x={9} y={0} size={10} weight={600} fill={ink} isMono>
+            {name}
+          </Label>
+          <Fade opacity={Math.max(ease(cue.t, 0.92, 1), cue === first ? 0 : 1 - now)}>
+            <Icon
+              icon={hasFailed ? X : Check}
+              x={width - 13}
+              y={0}
+              size={11}
+              colour={mix(hasFailed ? FAILED : 'var(--st-ready)', 'var(--pill-ink)', now)}
+            />
+          </Fade>
+        </Place>
       </Fade>
     );
   });
@@ -102,7 +118,7 @@ const isAfterStart = ({ kind }: Motion): number | undefined =>
   kind === 'probe' || kind === 'stop' ? 1 : undefined;
 
 /** The image on the node's disk, and the registry that it comes from. */
-function Image({ frame: { timeline, colour, t }, node: { box } }: Props) {
+function Image({ frame: { timeline, colour, isNarrow, t }, node: { box } }: Props) {
   const pull = handOver(timeline, 'pull');
   const y = partsYOf(box);
   const [x, right] = [rightOf(runtimeBoxOf(box)), rightOf(box) - 20];
@@ -110,6 +126,15 @@ function Image({ frame: { timeline, colour, t }, node: { box } }: Props) {
   const cached = pull === undefined ? (start?.opacity ?? 0) : 0;
   const hasFailed = pull?.cue.motion.hasFailed === true;
   const progress = pull?.cue.t ?? 1;
+  const size = isNarrow ? 17 : 10.5;
+  // The registry is outside the node: to its right, or below it in the narrow form.
+  const registry = isNarrow ? point(right - 12, y + 172) : point(right + 66, y - 1);
+  const download = isNarrow
+    ? line(registry.x, registry.y - 17, registry.x, y + 18)
+    : line(right + 49, y, right + 3, y);
+  const label = isNarrow
+    ? ({ x: registry.x - 22, y: registry.y, anchor: 'end' } as const)
+    : ({ x: registry.x, y: y + 24, anchor: 'middle' } as const);
   return (
     <Fade opacity={(pull?.opacity ?? cached) * (1 - timeline.level(isAfterStart, 0, 0.1))}>
       <path d={`M${x} ${y}h34`} stroke="var(--line2)" strokeWidth={1.5} />
@@ -120,8 +145,16 @@ function Image({ frame: { timeline, colour, t }, node: { box } }: Props) {
         filled={hasFailed ? 0 : ramp(progress, 0.3, 0.95)}
         colour={colour}
       />
-      <Label x={right} y={y + 24} size={10.5} anchor="end" fill="var(--t2)">
-        {pull === undefined ? t('scene.imageCached') : fitText(pull.cue.motion.image, 240, 10.5)}
+      <Label
+        x={isNarrow && pull ? right - 24 : right}
+        y={y + 13.5 + size}
+        size={size}
+        anchor="end"
+        fill="var(--t2)"
+      >
+        {pull === undefined
+          ? t('scene.imageCached')
+          : fitText(pull.cue.motion.image, isNarrow ? 176 : 240, size)}
       </Label>
       <Trail
         route={line(x + 32, y, x + 2, y)}
@@ -131,18 +164,18 @@ function Image({ frame: { timeline, colour, t }, node: { box } }: Props) {
       />
       {pull !== undefined && (
         <Fade opacity={0.45 + 0.55 * timeline.lasting(pull.cue)}>
-          <Icon icon={CloudDownload} x={right + 66} y={y - 1} size={26} />
-          <Label x={right + 66} y={y + 24} size={10.5} anchor="middle" fill="var(--t2)">
+          <Icon icon={CloudDownload} {...registry} size={26} />
+          <Label {...label} size={size} fill="var(--t2)">
             {t('scene.registry')}
           </Label>
           <Trail
-            route={line(right + 49, y, right + 3, y)}
+            route={download}
             share={hasFailed ? 0 : glide(progress, 0.2, 0.32)}
             colour={colour}
             width={2}
           />
           <Fade opacity={hasFailed ? ease(progress, 0.5, 0.7) : 0}>
-            <Glyph status="failed" x={right + 35} y={y} size={16} />
+            <Glyph status="failed" {...download.at(0.3)} size={size + 5.5} />
           </Fade>
         </Fade>
       )}
@@ -150,7 +183,7 @@ function Image({ frame: { timeline, colour, t }, node: { box } }: Props) {
   );
 }
 
-function Sandbox({ frame: { timeline, colour, t }, node, box }: Props & { readonly box: Rect }) {
+function Sandbox({ frame: { timeline, colour, isNarrow, t }, node, box }: Props & { readonly box: Rect }) {
   const sandbox = timeline.latest('sandbox');
   if (sandbox === undefined) return null;
   const { ip, hasFailed } = sandbox.motion;
@@ -159,8 +192,16 @@ function Sandbox({ frame: { timeline, colour, t }, node, box }: Props & { readon
   const stopped = stop === undefined || stop.motion.hasFailed ? 0 : ease(stop.t, 0.66, 0.95);
   const filled =
     start === undefined || start.cue.motion.hasFailed ? 0 : ease(start.cue.t, 0.5, 0.9) * (1 - stopped);
-  const container = rect(box.x + 49, box.y + 5, box.width - 54, box.height - 10);
-  const note = rect(rightOf(node.box) - 216, node.box.y + 14, 164, 22);
+  const pause = rect(box.x + 5, box.y + 5, isNarrow ? 58 : 40, box.height - 10);
+  const container = { ...pause, x: rightOf(pause) + 4, width: box.width - pause.width - 14 };
+  const scale = isNarrow ? 1.48 : 1;
+  const note = rect(
+    rightOf(node.box) - 52 - 164 * scale,
+    node.box.y + 25 - 11 * scale,
+    164 * scale,
+    22 * scale,
+  );
+  const noteY = centreOf(note).y;
   const stemX = clamp(note.x + 20, box.x + 12, rightOf(box) - 12);
   if (hasFailed)
     return (
@@ -172,12 +213,8 @@ function Sandbox({ frame: { timeline, colour, t }, node, box }: Props & { readon
     <>
       <Fade opacity={ease(sandbox.t, 0.62, 0.8)}>
         <Box box={box} fill={mix(WELL, colour, 0.16)} stroke={colour} strokeWidth={1.5} />
-        <Box
-          box={rect(box.x + 5, box.y + 5, 40, box.height - 10)}
-          radius={4.5}
-          fill={mix(WELL, colour, 0.4)}
-        />
-        <Label x={box.x + 25} y={box.y + box.height / 2} size={10} anchor="middle" isMono>
+        <Box box={pause} radius={4.5} fill={mix(WELL, colour, 0.4)} />
+        <Label {...centreOf(pause)} size={isNarrow ? 17 : 10} anchor="middle" isMono>
           pause
         </Label>
         <Box
@@ -204,12 +241,18 @@ function Sandbox({ frame: { timeline, colour, t }, node, box }: Props & { readon
         </Fade>
       </Fade>
       <Fade opacity={ease(sandbox.t, 0.82, 0.98)}>
-        <path d={`M${stemX} ${box.y}V${note.y + 11}H${note.x}`} stroke={colour} strokeWidth={1.5} />
-        <Box box={note} radius={11} fill={mix('var(--s2)', colour, 0.12)} stroke={colour} strokeWidth={1.2} />
-        <Label x={note.x + 11} y={note.y + 11} size={12} weight={600} fill={colour}>
+        <path d={`M${stemX} ${box.y}V${noteY}H${note.x}`} stroke={colour} strokeWidth={1.5} />
+        <Box
+          box={note}
+          radius={note.height / 2}
+          fill={mix('var(--s2)', colour, 0.12)}
+          stroke={colour}
+          strokeWidth={1.2}
+        />
+        <Label x={note.x + 11} y={noteY} size={12 * scale} weight={600} fill={colour}>
           {t('scene.sandbox')}
         </Label>
-        <Label x={rightOf(note) - 10} y={note.y + 11} size={11.5} weight={600} anchor="end" isMono>
+        <Label x={rightOf(note) - 10} y={noteY} size={11.5 * scale} weight={600} anchor="end" isMono>
           {ip}
         </Label>
       </Fade>
@@ -308,13 +351,13 @@ export function PodOnNode({ frame, node }: Props) {
         <Sandbox frame={frame} node={node} box={box} />
         <Image frame={frame} node={node} />
         <CallTrails frame={frame} node={node} sandbox={box} />
-        <Calls timeline={timeline} box={node.box} />
+        <Calls frame={frame} node={node} />
         <Probes frame={frame} node={node} sandbox={box} />
         <Badge
           at={point(rightOf(node.box) - 28, node.box.y + 25)}
           number={7}
           shown={Number(isFirstVisit)}
-          scale={0.6}
+          scale={frame.isNarrow ? 1 : 0.6}
         />
       </Fade>
     </Fade>

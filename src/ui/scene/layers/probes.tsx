@@ -31,20 +31,21 @@ export function Probes({ frame, node, sandbox }: ProbesProps) {
     5,
   );
   const [x, y] = [rightOf(runtime) + 18, centreOf(runtime).y];
+  const size = frame.isNarrow ? 17 : 14;
   return timeline.cues.map((cue) => {
     const { motion, t } = cue;
     if (motion.kind !== 'probe') return null;
     const status = motion.failures === 0 ? 'ready' : 'failed';
     return (
       <Fade key={motion.fromUs} opacity={timeline.lasting(cue) * ease(t, 0.3, 0.42)}>
-        <Label x={x} y={y - 4} size={14} weight={600} isMono>
+        <Label x={x} y={y - 4} size={size} weight={600} isMono>
           {`${motion.probe}Probe`}
         </Label>
         <Trail route={route} share={glide(t, 0.4, 0.75)} colour="var(--now)" width={2} />
         <Fade opacity={ease(t, 0.75, 0.9)}>
           <Glyph status={status} x={rightOf(sandbox) - 4} y={sandbox.y + 3} size={20} />
-          <Glyph status={status} x={x + 7} y={y + 16} size={14} />
-          <Label x={x + 20} y={y + 16} size={14} weight={600} fill={`var(--st-${status})`}>
+          <Glyph status={status} x={x + 7} y={y + size + 2} size={14} />
+          <Label x={x + 20} y={y + size + 2} size={size} weight={600} fill={`var(--st-${status})`}>
             {resultOf(frame, motion)}
           </Label>
         </Fade>

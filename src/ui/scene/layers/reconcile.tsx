@@ -51,14 +51,14 @@ interface BracketProps {
 }
 
 function Bracket({ box, y, text, colour, anchor }: BracketProps) {
-  const [middle, half] = [centreOf(box).x, textWidth(text, 9) / 2 + 4];
+  const [middle, half] = [centreOf(box).x, textWidth(text, 10) / 2 + 4];
   const isNarrow = box.width < 2 * half + 6;
   const x = { start: box.x, end: rightOf(box), middle }[isNarrow && anchor ? anchor : 'middle'];
   const arms = `M${box.x} ${y - 4}v4H${middle - half}M${rightOf(box)} ${y - 4}v4H${middle + half}`;
   return (
     <>
       {!isNarrow && <path d={arms} stroke={colour} strokeWidth={0.8} />}
-      <Label x={x} y={y} size={9} weight={600} anchor={isNarrow && anchor ? anchor : 'middle'} fill={colour}>
+      <Label x={x} y={y} size={10} weight={600} anchor={isNarrow && anchor ? anchor : 'middle'} fill={colour}>
         {text}
       </Label>
     </>
@@ -99,7 +99,7 @@ export function Reconcile({ frame: { timeline, colour, t } }: { readonly frame: 
         >
           {owner}
         </Label>
-        <Label x={loop.x} y={ROW.y + 56} size={9} anchor="middle" fill="var(--t2)">
+        <Label x={loop.x} y={ROW.y + 56} size={10} anchor="middle" fill="var(--t2)">
           {t('scene.controller')}
         </Label>
         {boxesOf(motion, 0, found).map((box) => (

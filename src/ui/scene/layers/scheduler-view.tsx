@@ -3,9 +3,9 @@ import { ramp } from '../../diagram/easing.ts';
 import { bottomOf, lerp, point, rect, rightOf } from '../../diagram/geometry.ts';
 import { routeThrough } from '../../diagram/route.ts';
 import type { Frame } from '../frame.ts';
-import { PLACES, SCHEDULER_VIEW, WHAT_IF_ROW_HEIGHT } from '../layout.ts';
+import { PLACES, WHAT_IF_ROW_HEIGHT } from '../layout.ts';
 import type { DecisionFrame } from '../model/decision-frame.ts';
-import { Box, Fade, Glyph, Label, mix } from '../shapes/basics.tsx';
+import { Box, Fade, Glyph, Label, mix, Place } from '../shapes/basics.tsx';
 import { FAILED } from '../shapes/block.tsx';
 import { Badge } from '../shapes/component.tsx';
 import { Tag } from '../shapes/record.tsx';
@@ -15,12 +15,12 @@ export interface DecisionProps {
   readonly deciding: DecisionFrame;
 }
 
-export function SchedulerOutline({ deciding: { openness, whatIf } }: DecisionProps) {
+export function SchedulerOutline({ frame: { view }, deciding: { openness, whatIf } }: DecisionProps) {
   const { scheduler } = PLACES;
-  const left = SCHEDULER_VIEW.x;
-  const right = lerp(left + 40, rightOf(SCHEDULER_VIEW), openness);
-  const top = lerp(scheduler.y - 16, SCHEDULER_VIEW.y - whatIf * WHAT_IF_ROW_HEIGHT, openness);
-  const bottom = lerp(bottomOf(scheduler) + 13, bottomOf(SCHEDULER_VIEW), openness);
+  const left = view.x;
+  const right = lerp(left + 40, rightOf(view), openness);
+  const top = lerp(scheduler.y - 16, view.y - whatIf * WHAT_IF_ROW_HEIGHT, openness);
+  const bottom = lerp(bottomOf(scheduler) + 13, bottomOf(view), openness);
   const start = point(600, bottomOf(scheduler));
   const corners = [
     [scheduler.x, start.y],
@@ -45,40 +45,48 @@ export function SchedulerOutline({ deciding: { openness, whatIf } }: DecisionPro
   );
 }
 
-/** The view's name, and the result if no node is chosen or the user is asking what if. */
-export function SchedulerResult({
-  frame: { t },
-  deciding: { decision, openness, whatIf, pending },
-}: DecisionProps) {
-  const right = rightOf(SCHEDULER_VIEW) - 30;
-  const at =
+function NoFit({ frame: { t, view, isNarrow }, deciding: { whatIf } }: DecisionProps) {
+  const beside =
     whatIf > 0
-      ? point(right - 138, SCHEDULER_VIEW.y - 42)
+      ? point(rightOf(view) - 178, view.y - 42)
       : point(PLACES.scheduler.x + 31, PLACES.scheduler.y - 54);
+  const at = isNarrow ? point(view.x + 220, view.y - 49) : beside;
+  return (
+    <Place at={at} scale={isNarrow ? 0.82 : 1}>
+      <Box box={rect(-22, -23, 188, 70)} radius={10} fill="var(--s1)" stroke={FAILED} />
+      <Glyph status="pending" x={0} y={0} size={26} />
+      <Label x={22} y={0} size={26} weight={600} fill="var(--st-pending)">
+        Pending
+      </Label>
+      <Label x={22} y={29} size={19} weight={600} fill={FAILED}>
+        {t('scene.noFit')}
+      </Label>
+    </Place>
+  );
+}
+
+/** The view's name, and the result if no node is chosen or the user is asking what if. */
+export function SchedulerResult(props: DecisionProps) {
+  const { t, view, isNarrow } = props.frame;
+  const { decision, openness, whatIf, pending } = props.deciding;
+  const tagX = isNarrow ? view.x + 290 : rightOf(view) - 86;
   return (
     <Fade opacity={ramp(openness, 0.85, 1)}>
       <Fade opacity={1 - ramp(whatIf, 0, 0.01)}>
         <Badge
-          at={point(right, SCHEDULER_VIEW.y + 26)}
+          at={point(isNarrow ? view.x + 30 : rightOf(view) - 30, view.y + 26)}
           number={4}
           text={t('scene.view')}
-          side="left"
+          side={isNarrow ? 'right' : 'left'}
           shown={1}
         />
       </Fade>
       <Fade opacity={pending}>
-        <Box box={rect(at.x - 22, at.y - 23, 178, 70)} radius={10} fill="var(--s1)" stroke={FAILED} />
-        <Glyph status="pending" {...at} size={26} />
-        <Label x={at.x + 22} y={at.y} size={26} weight={600} fill="var(--st-pending)">
-          Pending
-        </Label>
-        <Label x={at.x + 22} y={at.y + 29} size={19} weight={600} fill={FAILED}>
-          {t('scene.noFit')}
-        </Label>
+        <NoFit {...props} />
       </Fade>
       {decision.chosen !== '' && (
         <Fade opacity={whatIf}>
-          <Tag at={point(right - 56, at.y)} text={decision.chosen} scale={1.4} widthMax={110} />
+          <Tag at={point(tagX, view.y - 42)} text={decision.chosen} scale={1.4} widthMax={110} />
         </Fade>
       )}
     </Fade>

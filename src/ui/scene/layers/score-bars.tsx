@@ -2,32 +2,22 @@
 import { ramp } from '../../diagram/easing.ts';
 import { bottomOf, centreOf, lerp, type Rect, rect, rightOf } from '../../diagram/geometry.ts';
 import { textWidth } from '../../diagram/text-width.ts';
-import type { Translate } from '../../kit/i18n.ts';
-import { SCHEDULER_VIEW, trackOf, VERDICT_X } from '../layout.ts';
+import { VERDICT_X } from '../layout.ts';
 import { placeScoreLabels } from '../model/score-labels.ts';
-import { hasPluginText, type ScoreRow, scoreTableOf } from '../model/scores.ts';
+import { type ScoreRow, scoreTableOf } from '../model/scores.ts';
 import { Box, Fade, Label, mix } from '../shapes/basics.tsx';
 import type { DecisionProps } from './scheduler-view.tsx';
+import { LEGEND_ROW_HEIGHT, pluginTexts, ScoreLegend, toneOf } from './score-legend.tsx';
+import { verdictPlaceOf } from './verdicts.tsx';
 
-const BAR_X = VERDICT_X + 22;
-const BAR_WIDTH_MAX = 380;
+/** The torn-off start of a bar stands for the points that every node got. */
+const FOLDED_WIDTH = 22;
+const BARS = {
+  wide: { widthMax: 380, height: 48, totalSizes: [30, 42] },
+  narrow: { widthMax: 340, height: 30, totalSizes: [24, 30] },
+} as const;
+const LEGEND_ROWS_MAX = 3;
 const WIDTH_PER_POINT_MAX = 3.5;
-
-/** Shades of one hue, because the other colours belong to apps and statuses. Neighbours differ in lightness. */
-const TONES = [
-  { fill: mix('var(--w-http)', 'var(--t1)', 0.5), ink: 'var(--pill-ink)' },
-  { fill: mix('var(--w-http)', 'var(--s1)', 0.5), ink: 'var(--t1)' },
-  { fill: mix('var(--t3)', 'var(--t1)', 0.7), ink: 'var(--pill-ink)' },
-  { fill: mix('var(--t3)', 'var(--s1)', 0.55), ink: 'var(--t1)' },
-] as const;
-
-export const toneOf = (index: number): (typeof TONES)[number] => TONES[index % TONES.length] ?? TONES[0];
-
-/** What a plugin rewards, and its name. */
-export function pluginTexts(t: Translate, plugin: string): readonly [meaning: string, name: string] {
-  const name = plugin.replace('NodeResourcesBalanced', 'Balanced');
-  return hasPluginText(plugin) ? [t.say({ code: `scene.plugin.${plugin}` }), name] : [name, ''];
-}
 
 /** `grown` says how far each segment has grown. */
 export function segmentsOf(
@@ -58,16 +48,17 @@ interface BarProps extends DecisionProps {
   readonly grown: readonly number[];
 }
 
-function Bar({ deciding: { decision, chosen }, row, segments, grown }: BarProps) {
+function Bar({ frame, deciding: { decision, chosen }, row, segments, grown }: BarProps) {
   const won = row.node === decision.chosen ? chosen : 0;
   const last = segments.at(-1) as Rect;
   const { y } = centreOf(last);
+  const { height, totalSizes } = BARS[frame.isNarrow ? 'narrow' : 'wide'];
   const total = row.points.reduce((sum, points, i) => sum + points * (grown[i] ?? 1), 0);
   return (
     <Fade opacity={1 - (chosen - won) * 0.3}>
       {scoreTableOf(decision).foldedPoints > 0 && (
         <path
-          d={`M${VERDICT_X} ${y - 24}h18l-6 8 6 8-6 8 6 8-6 8 6 8h-18Z`}
+          d={`M${(segments[0]?.x ?? 0) - FOLDED_WIDTH} ${last.y}h18${`l-6 ${height / 6} 6 ${height / 6}`.repeat(3)}h-18Z`}
           fill="var(--line3)"
           opacity={0.7}
         />
@@ -89,7 +80,7 @@ function Bar({ deciding: { decision, chosen }, row, segments, grown }: BarProps)
       <Label
         x={rightOf(last) + 12}
         y={y}
-        size={lerp(30, 42, won)}
+        size={lerp(totalSizes[0], totalSizes[1], won)}
         weight={700}
         fill={mix('var(--t2)', 'var(--now)', won)}
       >
@@ -99,19 +90,54 @@ function Bar({ deciding: { decision, chosen }, row, segments, grown }: BarProps)
   );
 }
 
+/** Each plugin is named beside one of its segments. `bars` has the segments at their full length. */
+function SegmentLabels({
+  frame: { t, view },
+  deciding,
+  bars,
+}: DecisionProps & { readonly bars: readonly (readonly Rect[])[] }) {
+  const texts = scoreTableOf(deciding.decision).plugins.map((plugin) => pluginTexts(t, plugin));
+  const [left, right] = [VERDICT_X + FOLDED_WIDTH, rightOf(view)];
+  const labels = placeScoreLabels(
+    texts.map(([meaning, name], i) => ({
+      labelWidth: Math.max(textWidth(meaning, 19), textWidth(name, 16)),
+      segments: bars.map((segments) => segments[i] as Rect),
+    })),
+    rect(left, view.y, right - 12 - left, view.height),
+    // The view's title.
+    [rect(right - 270, view.y, 270, 44)],
+  );
+  return labels.map(
+    (box, i) =>
+      box && (
+        <Fade key={i} opacity={ramp(deciding.grown(i, texts.length), 0, 0.4)}>
+          <Label x={box.x} y={box.y + 12} size={19} weight={600}>
+            {texts[i]?.[0]}
+          </Label>
+          <Label x={box.x} y={box.y + 35} size={16} weight={400} fill="var(--t2)">
+            {texts[i]?.[1]}
+          </Label>
+        </Fade>
+      ),
+  );
+}
+
 export function ScoreBars({ frame, deciding }: DecisionProps) {
-  const { nodes, t } = frame;
-  const { plugins, rows, foldedPoints } = scoreTableOf(deciding.decision);
+  const { nodes, view, isNarrow, t } = frame;
+  const { decision, chosen } = deciding;
+  const { plugins, rows, foldedPoints } = scoreTableOf(decision);
+  const { widthMax, height } = BARS[isNarrow ? 'narrow' : 'wide'];
   const widthPerPoint = Math.min(
     WIDTH_PER_POINT_MAX,
-    BAR_WIDTH_MAX / Math.max(1, ...rows.map(({ total }) => total)),
+    widthMax / Math.max(1, ...rows.map(({ total }) => total)),
   );
   const grown = plugins.map((_, i) => deciding.grown(i, plugins.length));
   const bars = rows.flatMap((row) => {
     const index = nodes.findIndex(({ name }) => name === row.node);
     const node = nodes[index];
     if (node === undefined || plugins.length === 0) return [];
-    const start = rect(BAR_X, trackOf(node.box).y + 4, 0, 48);
+    const { x, y } = verdictPlaceOf(frame, node);
+    const start = rect(x + FOLDED_WIDTH, y - height / 2, 0, height);
     return [
       {
         row,
@@ -121,51 +147,30 @@ export function ScoreBars({ frame, deciding }: DecisionProps) {
       },
     ];
   });
-  const texts = plugins.map((plugin) => pluginTexts(t, plugin));
-  const right = rightOf(SCHEDULER_VIEW);
-  const labels = placeScoreLabels(
-    texts.map(([meaning, name], i) => ({
-      labelWidth: Math.max(textWidth(meaning, 19), textWidth(name, 16)),
-      segments: bars.map(({ final }) => final[i] as Rect),
-    })),
-    rect(BAR_X, SCHEDULER_VIEW.y, right - 12 - BAR_X, SCHEDULER_VIEW.height),
-    // The view's title.
-    [rect(right - 270, SCHEDULER_VIEW.y, 270, 44)],
-  );
-  const { decision, chosen } = deciding;
+  const legendRows = Math.min(plugins.length, LEGEND_ROWS_MAX);
+  const legendY = bottomOf(nodes.at(-1)?.box ?? view) + 8;
+  const legend = rect(view.x + 32, legendY, view.width - 64, legendRows * LEGEND_ROW_HEIGHT);
+  const note = isNarrow
+    ? ({ x: legend.x, y: bottomOf(legend) + 14, size: 17 } as const)
+    : ({ x: rightOf(view) - 16, y: bottomOf(view) - 13, size: 16, anchor: 'end' } as const);
   return (
     <Fade opacity={deciding.scoring}>
       {bars.map(({ row, index, segments }, at) => (
         <g key={row.node}>
           {segments.map((from, i) => {
             const next = bars[at + 1];
-            const to = next?.index === index + 1 ? next.segments[i] : undefined;
+            const to = !isNarrow && next?.index === index + 1 ? next.segments[i] : undefined;
             return to && <Ribbon key={i} from={from} to={to} fill={toneOf(i).fill} />;
           })}
           <Bar frame={frame} deciding={deciding} row={row} segments={segments} grown={grown} />
         </g>
       ))}
-      {labels.map(
-        (box, i) =>
-          box && (
-            <Fade key={i} opacity={ramp(grown[i] ?? 0, 0, 0.4)}>
-              <Label x={box.x} y={box.y + 12} size={19} weight={600}>
-                {texts[i]?.[0]}
-              </Label>
-              <Label x={box.x} y={box.y + 35} size={16} weight={400} fill="var(--t2)">
-                {texts[i]?.[1]}
-              </Label>
-            </Fade>
-          ),
+      {isNarrow ? (
+        <ScoreLegend frame={frame} deciding={deciding} box={legend} />
+      ) : (
+        <SegmentLabels frame={frame} deciding={deciding} bars={bars.map(({ final }) => final)} />
       )}
-      <Label
-        x={right - 16}
-        y={bottomOf(SCHEDULER_VIEW) - 13}
-        size={16}
-        weight={400}
-        anchor="end"
-        fill="var(--t3)"
-      >
+      <Label {...note} weight={400} fill="var(--t3)">
         {decision.tied.length > 1 && chosen > 0.5
           ? t('scene.tie')
           : foldedPoints > 0

@@ -1,4 +1,4 @@
-/** The Pod is tried on each node, and the filters' verdict appears beside it. */
+/** The Pod is tried on each node, and the filters' verdict appears beside it, or below it in the narrow form. */
 import { Ban } from 'lucide-react';
 import { ramp } from '../../diagram/easing.ts';
 import {
@@ -6,6 +6,7 @@ import {
   lerp,
   lerpPoint,
   lerpRect,
+  type Point,
   point,
   type Rect,
   rect,
@@ -14,13 +15,14 @@ import {
 } from '../../diagram/geometry.ts';
 import { fitText, monoWidth } from '../../diagram/text-width.ts';
 import { shortName } from '../../widgets/objects/short-name.ts';
-import { type PlacedNode, slotsIn, trackIn } from '../frame.ts';
-import { RECORD_IN_QUEUE, SCHEDULER_VIEW, VERDICT_X } from '../layout.ts';
+import { type Frame, type PlacedNode, slotsIn, trackIn } from '../frame.ts';
+import { RECORD_IN_QUEUE, trackOf, VERDICT_X } from '../layout.ts';
 import { type Rejection, rejectionOf } from '../model/rejection.ts';
 import { Box, Fade, Glyph, Icon, Label, mix } from '../shapes/basics.tsx';
 import { Block, clippedTo, FAILED, Ghost, WELL } from '../shapes/block.tsx';
 import { wentToNominatedNode } from '../story/motion.ts';
 import { victimsOn } from './node-card.tsx';
+import { isInThinTrack } from './node-evidence.tsx';
 import type { DecisionProps } from './scheduler-view.tsx';
 
 const WARNING = 'var(--st-warning)';
@@ -28,6 +30,13 @@ const WARNING = 'var(--st-warning)';
 interface NodeProps extends DecisionProps {
   readonly node: PlacedNode;
 }
+
+/** A Pod that does not fit stays within its node's card in the narrow form. */
+const NARROW_OVERFLOW_MAX = 47;
+
+/** The middle of the left edge of a node's verdict or score. */
+export const verdictPlaceOf = ({ isNarrow }: Frame, { box }: PlacedNode): Point =>
+  isNarrow ? point(box.x + 20, box.y + 147) : point(VERDICT_X, centreOf(trackOf(box)).y);
 
 /** A taint or cordon covers only the free part of a node: Pods that run there stay. */
 function Lid({ box, text }: { readonly box: Rect; readonly text: string }) {
@@ -48,15 +57,19 @@ function Lid({ box, text }: { readonly box: Rect; readonly text: string }) {
 }
 
 function Reason({
-  x,
-  y,
-  rejection: { title, detail, lid },
+  frame,
+  at,
+  rejection,
 }: {
-  readonly x: number;
-  readonly y: number;
+  readonly frame: Frame;
+  readonly at: Point;
   readonly rejection: Rejection;
 }) {
-  const width = rightOf(SCHEDULER_VIEW) - x - 48;
+  const { title, detail, lid } = rejection;
+  // The thin track that shows the shortfall takes the line of its figures.
+  const isOneLine = frame.isNarrow && isInThinTrack(frame, rejection);
+  const [x, y] = [at.x, at.y - (isOneLine ? 0 : frame.isNarrow ? 24 : 8)];
+  const width = rightOf(frame.view) - x - 48;
   return (
     <>
       {lid === undefined ? (
@@ -68,7 +81,7 @@ function Reason({
         {fitText(title, width, 22)}
       </Label>
       <Label x={x + 33} y={y + 27} size={18} weight={400} fill="var(--t2)">
-        {fitText(detail, width, 18)}
+        {isOneLine ? '' : fitText(detail, width, 18)}
       </Label>
     </>
   );
@@ -81,14 +94,18 @@ function Victims({ frame, deciding: { preempted }, node }: NodeProps) {
   const keys = victimsOn(frame, node);
   const { others } = slotsIn(frame, node);
   const victims = node.pods.filter(({ key }) => keys.includes(key));
-  const { y } = trackIn(frame, node);
+  const { x, y } = verdictPlaceOf(frame, node);
+  const shown = victims.slice(0, VICTIMS_SHOWN_MAX - Number(frame.isNarrow));
+  const first = frame.isNarrow ? rect(x, y - 33, 84, 46) : rect(x, y - 24, 130, 48);
+  const pitch = first.width + 8;
+  const text = frame.isNarrow ? point(x + shown.length * pitch + 8, y - 24) : point(x, y + 48);
   const priority = Math.max(...victims.map(({ object }) => object.spec.priority ?? 0));
   const own = frame.subject.object.spec.priority ?? 0;
   return (
     <Fade opacity={ramp(preempted, 0, 0.1)}>
-      {victims.slice(0, VICTIMS_SHOWN_MAX).map(({ key, app }, i) => {
+      {shown.map(({ key, app }, i) => {
         const from = others.find(({ pods }) => pods.some((pod) => pod.key === key))?.box;
-        const to = rect(VERDICT_X + i * 138, y + 4, 130, 48);
+        const to = { ...first, x: x + i * pitch };
         const box = lerpRect(from ?? to, to, ramp(preempted, 0.05, 0.6));
         return (
           <g key={key}>
@@ -98,10 +115,10 @@ function Victims({ frame, deciding: { preempted }, node }: NodeProps) {
         );
       })}
       <Fade opacity={ramp(preempted, 0.6, 1)}>
-        <Label x={VERDICT_X} y={y + 76} size={22} weight={600} fill="var(--st-terminating)">
+        <Label {...text} size={22} weight={600} fill="var(--st-terminating)">
           {frame.t('scene.preempted', { count: keys.length })}
         </Label>
-        <Label x={VERDICT_X} y={y + 102} size={18} weight={400} fill="var(--t2)">
+        <Label x={text.x} y={text.y + 26} size={18} weight={400} fill="var(--t2)">
           {victims.length === 0
             ? ''
             : frame.t('scene.priorities', { priority, own, pod: frame.subject.app.name })}
@@ -129,11 +146,11 @@ function NodeVerdict({ frame, deciding, node }: NodeProps) {
   const [tried, judged] = [deciding.tried(...turn), deciding.judged(...turn)];
   const decided = decision.nodes.find(({ name }) => name === node.name);
   const track = trackIn(frame, node);
-  const y = centreOf(track).y;
+  const { x, y } = verdictPlaceOf(frame, node);
   if (decided === undefined)
     return (
       <Fade opacity={judged}>
-        <Label x={VERDICT_X} y={y} size={20} fill="var(--t3)">
+        <Label x={x} y={y} size={20} fill="var(--t3)">
           {wentToNominatedNode(decision, frame.timeline.motions)
             ? t('scene.skipped', { node: shortName(decision.chosen, 13) })
             : t('scene.notChecked')}
@@ -152,7 +169,9 @@ function NodeVerdict({ frame, deciding, node }: NodeProps) {
   const lid = rejection?.lid;
   const won = node.name === decision.chosen ? chosen : ramp(freed, 0.6, 1);
   const lost = node.name === decision.chosen ? 0 : chosen;
-  const reasonX = lid === undefined ? Math.max(VERDICT_X, rightOf(clippedTo(slot, endX)) + 14) : VERDICT_X;
+  const overflowMax = frame.isNarrow ? NARROW_OVERFLOW_MAX : undefined;
+  const clipped = clippedTo(slot, endX, overflowMax);
+  const reasonX = lid === undefined && !frame.isNarrow ? Math.max(x, rightOf(clipped) + 14) : x;
   return (
     <>
       <Fade opacity={won}>
@@ -164,11 +183,12 @@ function NodeVerdict({ frame, deciding, node }: NodeProps) {
         }
       >
         <Ghost
-          box={tried < 1 ? flightOf(clippedTo(slot, endX), tried) : slot}
+          box={tried < 1 ? flightOf(clipped, tried) : slot}
           name={subject.app.name}
           colour={colour}
           rejected={rejection ? judged * (1 - freed) : 0}
           endX={endX}
+          overflowMax={overflowMax}
         />
       </Fade>
       {lid !== undefined && (
@@ -181,14 +201,14 @@ function NodeVerdict({ frame, deciding, node }: NodeProps) {
       )}
       {rejection === undefined ? (
         <Fade opacity={judged * (1 - scoring)}>
-          <Glyph status="ready" x={VERDICT_X + 12} y={y} size={25} />
-          <Label x={VERDICT_X + 33} y={y} size={22} weight={600} fill="var(--st-ready)">
+          <Glyph status="ready" x={x + 12} y={y} size={25} />
+          <Label x={x + 33} y={y} size={22} weight={600} fill="var(--st-ready)">
             {t('scene.fits')}
           </Label>
         </Fade>
       ) : (
         <Fade opacity={judged * (1 - ramp(freed, 0, 0.2))}>
-          <Reason x={reasonX} y={y - 8} rejection={rejection} />
+          <Reason frame={frame} at={point(reasonX, y)} rejection={rejection} />
         </Fade>
       )}
       {victims.length > 0 && <Victims frame={frame} deciding={deciding} node={node} />}

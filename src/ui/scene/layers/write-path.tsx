@@ -16,7 +16,7 @@ import { routeThrough } from '../../diagram/route.ts';
 import { textWidth } from '../../diagram/text-width.ts';
 import { milliCpuToCores } from '../../narration/decision/captions.ts';
 import type { Frame } from '../frame.ts';
-import { ENTRANCE, GATE_XS, HUB, PLACES, RECORD_IN_ETCD, ROUTES, TRACK_WIDTH } from '../layout.ts';
+import { ENTRANCE, GATE_XS, HUB, PLACES, RECORD_IN_ETCD, ROUTES, TRACK_WIDTH, trackOf } from '../layout.ts';
 import { Box, Fade, Glyph, Label, mix } from '../shapes/basics.tsx';
 import { Ghost, WELL } from '../shapes/block.tsx';
 import { Badge, opacityOf, Trail } from '../shapes/component.tsx';
@@ -126,8 +126,9 @@ function Fields({ frame, record }: { readonly frame: Frame; readonly record: Pod
   );
 }
 
-/** A block as wide as the request, below the client, to compare with the nodes' tracks. */
-function RequestBlock({ frame: { subject, largest, colour, timeline, t } }: { readonly frame: Frame }) {
+/** A block as wide as the request, to compare with the nodes' tracks: below the client, or else above them. */
+function RequestBlock({ frame }: { readonly frame: Frame }) {
+  const { subject, largest, colour, timeline, nodes, isNarrow, t } = frame;
   const { x, width } = PLACES.client;
   const box = rect(
     x,
@@ -136,14 +137,19 @@ function RequestBlock({ frame: { subject, largest, colour, timeline, t } }: { re
     48,
   );
   if (box.width > width + 36 || senderOf(timeline.motions) !== 'client') return null;
+  const first = nodes[0]?.box;
+  const above = isNarrow && first ? { ...box, x: trackOf(first).x + 3, y: first.y - 60 } : undefined;
+  const label = above
+    ? ({ x: rightOf(above) + 12, y: centreOf(above).y, size: 18 } as const)
+    : ({ x: x + width / 2, y: bottomOf(box) + 20, size: 16, anchor: 'middle' } as const);
   return (
     <Fade opacity={1 - ease(timeline.t('request'), 0, 0.2)}>
       <Ghost
-        box={{ ...box, x: x + Math.max(0, (width - box.width) / 2) }}
+        box={above ?? { ...box, x: x + Math.max(0, (width - box.width) / 2) }}
         name={subject.app.name}
         colour={colour}
       />
-      <Label x={x + width / 2} y={bottomOf(box) + 20} size={16} anchor="middle" fill="var(--t2)">
+      <Label {...label} fill="var(--t2)">
         {t('scene.itsRequest')}
       </Label>
     </Fade>
@@ -151,8 +157,10 @@ function RequestBlock({ frame: { subject, largest, colour, timeline, t } }: { re
 }
 
 /** How far the record has moved along the rail from the entrance. It waits in front of each gate. */
-function distanceOnRail({ timeline }: Frame): number {
-  const stops = [ENTRANCE.x, ...GATE_XS.slice(1).map((x) => x - 50), HUB.x];
+function distanceOnRail({ timeline, isNarrow }: Frame): number {
+  // A close-up of the gates does not reach the hub, so there the record also waits behind the last one.
+  const end = isNarrow ? lerp(GATE_XS[2] + 50, HUB.x, glide(timeline.t('store'), 0, 0.1)) : HUB.x;
+  const stops = [ENTRANCE.x, ...GATE_XS.slice(1).map((x) => x - 50), end];
   const passed = (gate: number) => glide(timeline.t('admission'), ...gateTurnOf(gate));
   return GATE_XS.reduce((sum, _, i) => sum + passed(i) * ((stops[i + 1] ?? 0) - (stops[i] ?? 0)), 0);
 }

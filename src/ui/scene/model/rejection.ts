@@ -13,6 +13,8 @@ export interface Rejection {
   readonly detail: string;
   /** Set if the node is closed to the Pod: a taint's effect, or the word for a cordon. */
   readonly lid?: string;
+  /** Set if the node has too little of it. */
+  readonly resource?: string;
 }
 
 function amountText({ resource }: ResourceShortfall, amount: number): string {
@@ -27,6 +29,7 @@ function shortfallOf(t: Translate, lack: ResourceShortfall): Rejection {
   return {
     title: t(`scene.out.${code}`, { resource: lack.resource }),
     detail: t(code === 'cpu' ? 'scene.out.cpus' : 'scene.out.amounts', amounts),
+    resource: lack.resource,
   };
 }
 

@@ -73,9 +73,9 @@ export function Block({ colour, muted = 0, ...name }: BlockProps) {
 const OVERFLOW_MAX = 150;
 
 /** A block, cut off if it reaches far past the end of its track. */
-export const clippedTo = (box: Rect, endX: number): Rect => ({
+export const clippedTo = (box: Rect, endX: number, overflowMax = OVERFLOW_MAX): Rect => ({
   ...box,
-  width: Math.max(0, Math.min(rightOf(box), endX + OVERFLOW_MAX) - box.x),
+  width: Math.max(0, Math.min(rightOf(box), endX + overflowMax) - box.x),
 });
 
 interface GhostProps {
@@ -85,6 +85,7 @@ interface GhostProps {
   /** 0 to 1. It turns red, and what reaches past `endX` is hatched. */
   readonly rejected?: number;
   readonly endX?: number;
+  readonly overflowMax?: number | undefined;
 }
 
 export function Ghost({
@@ -93,8 +94,9 @@ export function Ghost({
   colour,
   rejected = 0,
   endX = Number.POSITIVE_INFINITY,
+  overflowMax,
 }: GhostProps) {
-  const box = clippedTo(whole, endX);
+  const box = clippedTo(whole, endX, overflowMax);
   const overflow = rightOf(box) - Math.max(endX, box.x);
   const inside = overflow > 0 && rejected > 0.5 ? { ...box, width: box.width - overflow } : box;
   const [top, right] = [box.y - 6, rightOf(box) - 16];

@@ -1,0 +1,51 @@
+/** Names the plugins of the score bars, where there is no room to label the bars themselves. */
+import { ramp } from '../../diagram/easing.ts';
+import { type Rect, rect, rightOf } from '../../diagram/geometry.ts';
+import { fitText } from '../../diagram/text-width.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { hasPluginText, scoreTableOf } from '../model/scores.ts';
+import { Box, Fade, Label, mix } from '../shapes/basics.tsx';
+import type { DecisionProps } from './scheduler-view.tsx';
+
+/** Shades of one hue, because the other colours belong to apps and statuses. Neighbours differ in lightness. */
+const TONES = [
+  { fill: mix('var(--w-http)', 'var(--t1)', 0.5), ink: 'var(--pill-ink)' },
+  { fill: mix('var(--w-http)', 'var(--s1)', 0.5), ink: 'var(--t1)' },
+  { fill: mix('var(--t3)', 'var(--t1)', 0.7), ink: 'var(--pill-ink)' },
+  { fill: mix('var(--t3)', 'var(--s1)', 0.55), ink: 'var(--t1)' },
+] as const;
+
+export const toneOf = (index: number): (typeof TONES)[number] => TONES[index % TONES.length] ?? TONES[0];
+
+/** What a plugin rewards, and its name. */
+export function pluginTexts(t: Translate, plugin: string): readonly [meaning: string, name: string] {
+  const name = plugin.replace('NodeResourcesBalanced', 'Balanced');
+  return hasPluginText(plugin) ? [t.say({ code: `scene.plugin.${plugin}` }), name] : [name, ''];
+}
+
+export const LEGEND_ROW_HEIGHT = 26;
+
+/** If the plugins need two columns, their names are left out. */
+export function ScoreLegend({ frame: { t }, deciding, box }: DecisionProps & { readonly box: Rect }) {
+  const { plugins } = scoreTableOf(deciding.decision);
+  const rows = Math.floor(box.height / LEGEND_ROW_HEIGHT);
+  const columns = plugins.length > rows ? 2 : 1;
+  return plugins.slice(0, rows * columns).map((plugin, i) => {
+    const [meaning, name] = pluginTexts(t, plugin);
+    const x = box.x + ((i % columns) * box.width) / 2;
+    const y = box.y + (Math.floor(i / columns) + 0.5) * LEGEND_ROW_HEIGHT;
+    return (
+      <Fade key={plugin} opacity={ramp(deciding.grown(i, plugins.length), 0, 0.4)}>
+        <Box box={rect(x, y - 8, 16, 16)} radius={3} fill={toneOf(i).fill} />
+        <Label x={x + 23} y={y} size={18}>
+          {fitText(meaning, box.width / columns - 23, 18)}
+        </Label>
+        {columns === 1 && (
+          <Label x={rightOf(box)} y={y} size={18} weight={400} anchor="end" fill="var(--t2)">
+            {name}
+          </Label>
+        )}
+      </Fade>
+    );
+  });
+}
