@@ -1,7 +1,5 @@
 /** Which tabs the panels offer, and which one is in front. */
 import { useEffect, useMemo } from 'react';
-import type { KubeObject } from '../kube/json/value.ts';
-import { isSystemObject } from '../kube/relations/app.ts';
 import { BROWSER_SESSION } from '../protocol/port-forward.ts';
 import {
   useAtPlayhead,
@@ -14,6 +12,7 @@ import {
 import { openPanel } from '../ui/session/open-terminal.ts';
 import type { BottomTab } from '../ui/session/state.ts';
 import { permits } from '../ui/session/permissions.ts';
+import { isSystemEntry } from '../ui/trace/system-entry.ts';
 import { forwardedPortsAt } from '../ui/trace/traffic/forwarded-ports.ts';
 import { addonPanels } from '../ui/widgets/addon-registry.ts';
 import type { PageLayout } from './page-layout.ts';
@@ -91,7 +90,7 @@ function useListedCount(prefix: string): number {
   const objects = useObjects(prefix);
   const showSystem = useSessionState((state) => state.showSystem);
   return useMemo(
-    () => objects.filter(({ object }) => showSystem || !isSystemObject(object as KubeObject)).length,
+    () => objects.filter((entry) => showSystem || !isSystemEntry(entry)).length,
     [objects, showSystem],
   );
 }

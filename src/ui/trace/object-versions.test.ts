@@ -28,3 +28,26 @@ test('lists stay sorted and without duplicates as keys are added, cut and added 
   add(5, 'pods/a');
   expect(listed()).toEqual(['pods/a', 'pods/b', 'pods/c']);
 });
+
+test('a long list is updated from the writes since it was last read, forwards and backwards', () => {
+  const versions = new ObjectVersions();
+  const keys = Array.from({ length: 300 }, (_, i) => `pods/${i}`);
+  for (const key of keys.slice(0, 200)) versions.add({ atUs: 0, key, object: {} });
+  // Creations, updates and deletions, with other kinds in between.
+  for (let atUs = 1; atUs <= 400; atUs += 1) {
+    const key = atUs % 5 === 0 ? 'nodes/n' : (keys[(atUs * 37) % 300] as string);
+    versions.add({ atUs, key, object: atUs % 3 === 0 ? null : { atUs } });
+  }
+  const expectListAt = (us: number) =>
+    expect(versions.listAt(us, 'pods/')).toEqual(
+      keys.toSorted().flatMap((key) => versions.at(key, us) ?? []),
+    );
+  for (const us of [0, 3, 20, 12, 400, 390, 399]) expectListAt(us);
+  const list = versions.listAt(399, 'pods/');
+  expect(versions.listAt(400, 'pods/')).toBe(list);
+  versions.add({ atUs: 5, key: 'pods/299', object: { isLate: true } });
+  expectListAt(400);
+  versions.cut(395);
+  versions.add({ atUs: 395, key: 'pods/0', object: null });
+  expectListAt(400);
+});

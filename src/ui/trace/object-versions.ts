@@ -1,11 +1,20 @@
 import { withStructuralSharing } from '../../base/encoding/json-change.ts';
 import type { ObjectAt } from '../../protocol/update.ts';
 import { cutLists, keptCount, listOf } from './timed-lists.ts';
-import { insertSorted, lastUpTo } from './sorted-index.ts';
+import { countUpTo, insertSorted, lastUpTo } from './sorted-index.ts';
 
 const timeOf = (entry: ObjectAt) => entry.atUs;
+const keyOf = (entry: ObjectAt) => entry.key;
 const NONE: readonly never[] = [];
 const PEER_VERSIONS_MAX = 8;
+/** A list of at least this length is kept and updated, because several views ask for it many times a second. */
+const KEPT_LIST_MIN = 100;
+
+interface KeptList {
+  /** How many writes it includes. */
+  readonly epoch: number;
+  readonly list: readonly ObjectAt[];
+}
 
 /** The versions of the API objects, by key and by time. */
 export class ObjectVersions {
@@ -17,6 +26,7 @@ export class ObjectVersions {
   /** The keys of `#byKey`. New ones are appended, and sorting an almost sorted list takes linear time. */
   #keys: string[] = [];
   #areKeysSorted = true;
+  readonly #listsByPrefix = new Map<string, KeptList>();
 
   /** Each version arrives as a full copy, so it is made to share what it can with its predecessor and a peer. */
   add({ atUs, key, object }: ObjectAt): void {
@@ -34,7 +44,7 @@ export class ObjectVersions {
       this.#areKeysSorted = false;
     }
     insertSorted(listOf(this.#byKey, version.key), version, timeOf);
-    insertSorted(this.all, version, timeOf);
+    if (insertSorted(this.all, version, timeOf) < this.all.length - 1) this.#listsByPrefix.clear();
   }
 
   replace(versions: readonly ObjectAt[]): void {
@@ -44,6 +54,7 @@ export class ObjectVersions {
 
   /** Drops the versions at or after `us`. */
   cut(us: number): void {
+    this.#listsByPrefix.clear();
     cutLists(this.#byKey, us);
     this.all.length = keptCount(this.all, us);
     this.#keys = this.#keys.filter((key) => this.#byKey.has(key));
@@ -60,10 +71,32 @@ export class ObjectVersions {
 
   /** The objects that exist at `us` and whose key begins with `prefix`, sorted by key. */
   listAt(us: number, prefix: string): readonly ObjectAt[] {
+    const kept = this.#listsByPrefix.get(prefix);
+    const epoch = countUpTo(this.all, us, timeOf);
+    const isClose = kept !== undefined && Math.abs(epoch - kept.epoch) < kept.list.length;
+    const list = isClose ? this.#updated(kept, epoch, us, prefix) : this.#list(us, prefix);
+    if (list.length >= KEPT_LIST_MIN) this.#listsByPrefix.set(prefix, { epoch, list });
+    return list;
+  }
+
+  #updated(kept: KeptList, epoch: number, us: number, prefix: string): readonly ObjectAt[] {
+    const writes = this.all.slice(Math.min(epoch, kept.epoch), Math.max(epoch, kept.epoch));
+    const keys = new Set(writes.map(keyOf).filter((key) => key.startsWith(prefix)));
+    if (keys.size === 0) return kept.list;
+    const list = [...kept.list];
+    for (const key of keys) {
+      const i = firstFrom(list, key, keyOf);
+      const version = this.at(key, us);
+      list.splice(i, Number(list[i]?.key === key), ...(version === undefined ? [] : [version]));
+    }
+    return list;
+  }
+
+  #list(us: number, prefix: string): readonly ObjectAt[] {
     const found: ObjectAt[] = [];
     const keys = this.#areKeysSorted ? this.#keys : this.#keys.sort();
     this.#areKeysSorted = true;
-    for (let i = firstFrom(keys, prefix); keys[i]?.startsWith(prefix) === true; i += 1) {
+    for (let i = firstFrom(keys, prefix, String); keys[i]?.startsWith(prefix) === true; i += 1) {
       const version = this.at(keys[i] as string, us);
       if (version !== undefined) found.push(version);
     }
@@ -71,13 +104,13 @@ export class ObjectVersions {
   }
 }
 
-/** The index of the first of the sorted `keys` that is not before `prefix`. */
-function firstFrom(keys: readonly string[], prefix: string): number {
+/** The index of the first of the sorted `entries` whose key is not before `prefix`. */
+function firstFrom<T>(entries: readonly T[], prefix: string, toKey: (entry: T) => string): number {
   let low = 0;
-  let high = keys.length;
+  let high = entries.length;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if ((keys[middle] as string) < prefix) low = middle + 1;
+    if (toKey(entries[middle] as T) < prefix) low = middle + 1;
     else high = middle;
   }
   return low;

@@ -4,17 +4,17 @@ import { qualifiedResource, type Resource, resources } from '../../../kube/kinds
 import { eventView } from '../../../kube/printers/events.ts';
 import { printerOf } from '../../../kube/printers/printers.ts';
 import type { Printer } from '../../../kube/printers/table.ts';
-import { isSystemObject } from '../../../kube/relations/app.ts';
 import { resourceOfKey } from '../../../kube/relations/object-index.ts';
 import { customPrinter } from '../../../kube/schema/custom-resources/custom-columns.ts';
 import { resourcesOfDefinition } from '../../../kube/schema/custom-resources/custom-resources.ts';
 import type { Definition } from '../../../kube/schema/custom-resources/definition.ts';
+import { isSystemEntry } from '../../trace/system-entry.ts';
 import type { ObjectNow } from '../../trace/trace-window.ts';
 
 const objectOf = ({ object }: ObjectNow) => object as KubeObject;
 
 /** Nodes are system objects, but nobody expects their table to be empty. */
-const isFoldable = (entry: ObjectNow) => !entry.key.startsWith('nodes/') && isSystemObject(objectOf(entry));
+const isFoldable = (entry: ObjectNow) => !entry.key.startsWith('nodes/') && isSystemEntry(entry);
 
 /** Both Event APIs serve the same objects. */
 const SECOND_EVENT_API = 'events.events.k8s.io';
