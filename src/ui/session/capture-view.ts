@@ -37,9 +37,17 @@ function playheadOf(main: Session): Playhead {
   return made;
 }
 
-/** The view of the page now, without what the reader points at. */
-export function openCaptureView(main: Session, look: Partial<SessionState>): CaptureView {
+const SLOW_MOTION = { mode: 'human', speed: 1, isStepping: false, ambient: false } as const;
+
+/** The view of the page now, without what the reader points at. It is in slow motion, unless it has the page's pace. */
+export function openCaptureView(
+  main: Session,
+  look: Partial<SessionState>,
+  hasPagePace = false,
+): CaptureView {
   const playhead = playheadOf(main);
+  const { mode, speed, isStepping, ambient } = hasPagePace ? main.playhead : SLOW_MOTION;
+  playhead.setPace({ mode, speed, isStepping });
   const view = new Session({
     port: deaf,
     frames: noFrames,
@@ -68,6 +76,7 @@ export function openCaptureView(main: Session, look: Partial<SessionState>): Cap
       playhead.playing = moving;
       playhead.place(Math.floor(us), Math.floor(us));
       follow();
+      if (ambient) view.set({ ambient });
     },
     advance: (seconds) => {
       playhead.advance(seconds);

@@ -23,6 +23,8 @@ interface OffscreenMapOptions {
   readonly look: 'light' | 'dark' | 'paper';
   /** px that a message is drawn with for one of the page: more than 1 stays sharp when the picture is enlarged. */
   readonly tokenScale: number;
+  /** The scene shows other things in Live than in slow motion. Without this, it is drawn in slow motion. */
+  readonly hasPagePace?: boolean;
 }
 
 /** The map, drawn beside the page where nobody sees it, at any instant that is computed. */
@@ -49,17 +51,21 @@ const READY_WITHIN_MS = 15_000;
 /** Rejects if the map does not come. */
 export async function openOffscreenMap(
   session: Session,
-  { size, look, tokenScale }: OffscreenMapOptions,
+  { size, look, tokenScale, hasPagePace = false }: OffscreenMapOptions,
 ): Promise<OffscreenMap> {
-  const still = openCaptureView(session, {
-    theme: look === 'dark' ? 'dark' : 'light',
-    textSize: 'normal',
-    reducedMotion: false,
-    hasActed: true,
-    // Of several clusters the one that is told of is drawn, as it would be alone.
-    clusters: [],
-    allClusters: false,
-  });
+  const still = openCaptureView(
+    session,
+    {
+      theme: look === 'dark' ? 'dark' : 'light',
+      textSize: 'normal',
+      reducedMotion: false,
+      hasActed: true,
+      // Of several clusters the one that is told of is drawn, as it would be alone.
+      clusters: [],
+      allClusters: false,
+    },
+    hasPagePace,
+  );
   still.show(session.playhead.us);
   const root = document.createElement('div');
   root.className = [css.stage, look === 'paper' ? css.paper : ''].join(' ');

@@ -128,16 +128,18 @@ function readPictures(stage: OffscreenMap): {
   readonly now: () => Promise<FramePicture>;
   readonly stop: () => void;
 } {
-  const observer = new MutationObserver(() => undefined);
+  let map: Promise<CanvasImageSource> | null = null;
+  const notice = (records: readonly MutationRecord[]): void => {
+    if (records.some(({ target }) => !isMessage(target))) map = null;
+  };
+  // Changes that React makes while a frame is being encoded go to the callback.
+  const observer = new MutationObserver(notice);
   observer.observe(stage.root, { subtree: true, childList: true, characterData: true, attributes: true });
-  let map: CanvasImageSource | null = null;
   return {
     now: async () => {
-      // Who asks takes the changes: the observer itself is never called for them.
-      const hasChanged = observer.takeRecords().some(({ target }) => !isMessage(target));
-      if (map === null || hasChanged)
-        map = await loadSvgImage(await svgFile(stage.svg('whole', { messages: false }), ''));
-      return { map, messages: stage.tokens() };
+      notice(observer.takeRecords());
+      map ??= svgFile(stage.svg('whole', { messages: false }), '').then(loadSvgImage);
+      return { map: await map, messages: stage.tokens() };
     },
     stop: () => observer.disconnect(),
   };
