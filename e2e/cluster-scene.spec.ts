@@ -177,5 +177,17 @@ test('the exported picture is the scene', async ({ page }) => {
   const svg = readFileSync(await (await download).path(), 'utf8');
   for (const text of ['kube-controller-manager', 'queue', 'node-3', 'web'])
     expect(svg).toContain(`>${text}</text>`);
+  // In Live, the page shows the components closed.
+  expect(svg).not.toContain('>etcd-2</text>');
   expect(svg).not.toContain('var(--');
+});
+
+test("Karmada's scene shows its two controller managers, and promises no Pods", async ({ page }) => {
+  await page.evaluate(() => window.__orrery.changeWorld('federation'));
+  await waitForWorld(page);
+  await page.evaluate(() => window.__orrery.lookInto('karmada'));
+  const scene = sceneOf(page);
+  await scene.getByRole('button', { name: /^karmada-controller-manager/ }).click();
+  expect(await selectionOf(page)).toMatch(/^karmada-controller-manager/);
+  await expect(scene).not.toContainText('will be stored');
 });

@@ -1,5 +1,6 @@
 /** kubectl with its latest command, or the browser that shows the Dashboard. */
 import { memo } from 'react';
+import { monoWidth } from '../../../diagram/text-width.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { useViewState } from '../../../session/hooks.ts';
 import { wrapText } from '../../../storage/export/wrap.ts';
@@ -8,18 +9,21 @@ import { isNear } from '../model/detail.ts';
 import { viewStateDetailOf } from '../model/view-state-detail.ts';
 import { ComponentCard, type ComponentProps } from './component.tsx';
 
-const COLUMNS = 16;
+/** The width of a line, in the scene's units. */
+const LINE_WIDTH = 144;
 const LINES_MAX = 4;
-
-const cut = (line: string): string => (line.length > COLUMNS ? `${line.slice(0, COLUMNS - 1)}…` : line);
+const COMMAND_LENGTH_MAX = 128;
 
 export const Client = memo(function Client(props: ComponentProps) {
   const { component, box, detail } = props;
   const t = useText();
   const sessions = viewStateDetailOf(useViewState(component.parts[0] ?? ''), 'kubectl')?.sessions;
   const session = sessions?.findLast(({ running }) => running) ?? sessions?.at(-1);
-  const line = session?.line.replace(/^kubectl /, '').slice(0, 2 * COLUMNS * LINES_MAX) ?? '';
-  const lines = wrapText(`$ ${line}`, COLUMNS, (text) => text.length);
+  const size = Math.max(15, detail.textSize);
+  const columns = Math.floor(LINE_WIDTH / monoWidth(' ', size));
+  const cut = (text: string) => (text.length > columns ? `${text.slice(0, columns - 1)}…` : text);
+  const line = session?.line.replace(/^kubectl /, '').slice(0, COMMAND_LENGTH_MAX) ?? '';
+  const lines = wrapText(`$ ${line}`, columns, (text) => text.length);
   const shown = [...lines.slice(0, LINES_MAX - 1), lines.slice(LINES_MAX - 1).join(' ')].map(cut);
   const state = sessions && t(session?.running ? 'canvas.kubectl.runs' : 'canvas.kubectl.ready');
   return (
@@ -30,7 +34,7 @@ export const Client = memo(function Client(props: ComponentProps) {
             key={i}
             x={box.x + 13}
             y={box.y + 58 + i * 22}
-            size={15}
+            size={size}
             fill={session?.running ? 'var(--t1)' : 'var(--t2)'}
             isMono
           >

@@ -26,18 +26,23 @@ const isDown = (fault: PartFault | null): boolean =>
 const faultNoteOf = (t: Translate, fault: PartFault | null): Note | undefined =>
   fault === null ? undefined : { text: t(`canvas.fault.${fault}`), colour: FAILED };
 
+/** Karmada has two controller managers. They share a card, but are not replicas. */
+const isMixed = ({ kind, parts }: Component): boolean =>
+  parts.length > 1 && parts.some((part) => !part.startsWith(kind));
+
 const replicaNameOf = (part: PartId): string => part.slice(part.indexOf('/') + 1);
 
 function Replica({
   part,
   box,
-  title,
+  component,
 }: {
   readonly part: PartId;
   readonly box: Rect;
-  readonly title: string;
+  readonly component: Component;
 }) {
   const t = useText();
+  const [kind = ''] = part.split('/');
   const fault = usePartFault(part);
   const detail = useViewState(part)?.detail;
   const leads =
@@ -51,12 +56,12 @@ function Replica({
     <PartTarget
       part={part}
       box={box}
-      label={[`${title} ${replicaNameOf(part)}`, ...(state ? [state] : [])].join(', ')}
+      label={[`${kind} ${replicaNameOf(part)}`, ...(state ? [state] : [])].join(', ')}
     >
       <Chip
         box={box}
-        kind={leads ? 'leader' : undefined}
-        text={replicaNameOf(part)}
+        kind={leads && !isMixed(component) ? 'leader' : undefined}
+        text={isMixed(component) ? kind.slice(0, kind.indexOf('-')) : replicaNameOf(part)}
         isBroken={fault !== null}
         isMuted={leads === false}
       />
@@ -65,22 +70,29 @@ function Replica({
 }
 
 /** Replicas fan out when the component is open, or one of them has a fault. */
-export function useShowsReplicas({ component: { parts }, box, detail }: ComponentProps): boolean {
+export function useShowsReplicas({ component, box, detail }: ComponentProps): boolean {
+  const { parts } = component;
   const hasFault = useAtPlayhead((trace, us) => parts.some((part) => partFaultOn(trace, us, part) !== null));
-  return parts.length > 1 && (showsParts(box, detail) || (hasFault && isNear(detail) && !isLow(box)));
+  return (
+    parts.length > 1 &&
+    (showsParts(box, detail) || ((hasFault || isMixed(component)) && isNear(detail) && !isLow(box)))
+  );
 }
 
 const REPLICA_WIDTH = 72;
 
 /** Beside the title if there is room, and else below it. */
-export function Replicas({ component: { parts, kind }, box }: ComponentProps) {
+export function Replicas({ component, box }: ComponentProps) {
+  const { parts } = component;
   const width = parts.length * (REPLICA_WIDTH + 4) - 4;
   const area =
     box.width - width > 220
       ? rect(rightOf(box) - 44 - width, box.y + 10, width, 28)
       : rect(box.x + 6, box.y + 44, box.width - 12, 26);
   const boxes = rowOf(area, parts.length, 4);
-  return parts.map((part, i) => <Replica key={part} part={part} box={boxes[i] as Rect} title={kind} />);
+  return parts.map((part, i) => (
+    <Replica key={part} part={part} box={boxes[i] as Rect} component={component} />
+  ));
 }
 
 interface ComponentCardProps extends ComponentProps {
@@ -147,7 +159,7 @@ export function ComponentCard({
   const part = useShownPart(parts);
   const fault = usePartFault(part);
   const shown = useNote(showsReplicas ? [] : parts, fault, note);
-  const title = id === BROWSER ? t('canvas.browser') : kind;
+  const title = id === BROWSER ? t('canvas.browser') : isMixed(component) ? 'controller-manager' : kind;
   return (
     <PartTarget
       part={part}

@@ -6,7 +6,7 @@ import type { PartId } from '../../../../protocol/ids.ts';
 import { bottomOf, point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
 import { fitText, monoWidth } from '../../../diagram/text-width.ts';
 import { type Translate, useText } from '../../../kit/i18n.ts';
-import { useAtPlayhead, useViewState } from '../../../session/hooks.ts';
+import { useAtPlayhead, useViewState, useSessionState } from '../../../session/hooks.ts';
 import { useAppColours } from '../../../widgets/objects/app-colour.ts';
 import { shortName } from '../../../widgets/objects/short-name.ts';
 import { Box, Glyph, Label, mix, Place } from '../../shapes/basics.tsx';
@@ -61,13 +61,15 @@ function Shelf({
     );
     return [...groupBy(own, ({ app }) => app.id)].sort(([a], [b]) => Number(a > b) - Number(a < b));
   }, [pods]);
+  // Karmada has no nodes, and stores no Pods.
+  const canRunPods = useSessionState(({ roster }) => roster.some(({ kind }) => kind === 'kubelet'));
   const y = bottomOf(box) - 13;
   const placed = shelfPlacesOf(apps, box.x + 18, size);
   const shown = placed.filter((app, i) => app.end <= rightOf(box) - (i === placed.length - 1 ? 0 : 36));
   return (
     <>
       <path d={`M${box.x + 16} ${y}H${rightOf(box) - 16}`} stroke="var(--line2)" strokeWidth={3} />
-      {apps.length === 0 && (
+      {apps.length === 0 && canRunPods && (
         <Label x={box.x + 18} y={y - 22} size={size} fill="var(--t3)">
           {t('clusterScene.noRecords')}
         </Label>

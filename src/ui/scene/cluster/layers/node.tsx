@@ -54,8 +54,10 @@ function CpuTrack({
   name,
   box,
   pods,
+  size,
 }: {
   readonly name: string;
+  readonly size: number;
   readonly box: Rect;
   readonly pods: readonly StoredPod[];
 }) {
@@ -75,7 +77,7 @@ function CpuTrack({
   const x = rightOf(box) - 18 - TRACK_WIDTH;
   return (
     <>
-      <Label x={x - 10} y={box.y + 25} size={15} anchor="end" fill="var(--t3)">
+      <Label x={x - 10} y={box.y + 25} size={size} anchor="end" fill="var(--t3)">
         {t('clusterScene.cpu', amounts)}
       </Label>
       <ThinTrack
@@ -247,7 +249,9 @@ export const Node = memo(function Node(props: NodeProps) {
             width={box.width - titleWidth - 64}
           />
         )}
-        {!note && isNear(detail) && <CpuTrack name={machine.name} box={box} pods={pods} />}
+        {!note && isNear(detail) && (
+          <CpuTrack name={machine.name} box={box} pods={pods} size={Math.max(15, detail.textSize)} />
+        )}
       </Target>
       {!note && isNear(detail) && (
         <SystemToggle

@@ -38,7 +38,7 @@ function Name({ tile, y, size, fill }: NameProps) {
     <Label x={tile.box.width / 2} y={y} size={size} weight={700} anchor="middle" fill={fill} isMono>
       {name}
       {suffix !== '' && (
-        <tspan dx={size * 0.35} fontWeight={500} fontSize={Math.max(15, size * 0.88)}>
+        <tspan dx={size * 0.35} fontWeight={500} fontSize={Math.max(Math.min(17, size), size * 0.88)}>
           {suffix}
         </tspan>
       )}

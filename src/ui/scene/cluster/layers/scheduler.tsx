@@ -118,7 +118,7 @@ export const Scheduler = memo(function Scheduler({
         {first === undefined && !fault && isNear(detail) && (
           <>
             <Box box={queue} radius={9} fill={WELL} stroke="var(--line)" />
-            <Label {...centreOf(queue)} size={16} anchor="middle" fill="var(--t3)">
+            <Label {...centreOf(queue)} size={Math.max(16, detail.textSize)} anchor="middle" fill="var(--t3)">
               {t('scene.queue')}
             </Label>
           </>

@@ -200,7 +200,7 @@ function serviceBoxOf(layout: ClusterLayout, index: number, hasBalancer: boolean
     return rect(traffic.x, first + index * (SERVICE.height + SERVICE.gap), traffic.width, SERVICE.height);
   }
   const width = (traffic.width - 8) / 2;
-  const x = rightOf(traffic) - width - (index + Number(hasBalancer)) * (width + 8);
+  const x = rightOf(traffic) - width - index * (width + 8);
   return rect(x, top + 10, width, SERVICE.height);
 }
 

@@ -75,9 +75,7 @@ export function balancerBoxOf(layout: ClusterLayout): Rect {
   const { x, width } = layout.traffic;
   const top = bottomOf(usersBoxOf(layout));
   const half = (width - 8) / 2;
-  return layout.arrangement === 'wide'
-    ? rect(x, top + 18, width, 148)
-    : rect(x + width - half, top + 10, half, 60);
+  return layout.arrangement === 'wide' ? rect(x, top + 18, width, 148) : rect(x, top + 10, half, 60);
 }
 
 /** The point on a traffic card that faces the packets' lane. */

@@ -16,8 +16,14 @@ export const OPEN_ZOOM = 1.2;
 /** From this zoom on, Pods are open. The whole cluster is never shown this large. */
 export const CONTAINERS_ZOOM = 1.65;
 
-export const textSizeAt = (zoom: number, setting: keyof typeof LEGIBLE_IN_PX): number =>
-  TEXT_SIZES.find((size) => size * zoom >= LEGIBLE_IN_PX[setting]) ?? 56;
+/** The next size, where it shows just as much. */
+const LARGER_SIZES: Readonly<Partial<Record<number, number>>> = { 15: 17, 20: 24 };
+const COMFORTABLE_IN_PX = 12;
+
+export function textSizeAt(zoom: number, setting: keyof typeof LEGIBLE_IN_PX): number {
+  const size = TEXT_SIZES.find((one) => one * zoom >= LEGIBLE_IN_PX[setting]) ?? 56;
+  return size * zoom < COMFORTABLE_IN_PX ? (LARGER_SIZES[size] ?? size) : size;
+}
 
 /** Pods are squares, and components show only their names. */
 export const isFar = ({ textSize }: Detail): boolean => textSize > 24;
