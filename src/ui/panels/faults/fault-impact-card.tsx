@@ -36,11 +36,11 @@ export function describeFaultImpactRow(
 }
 
 /** `web, shop-1 and 12 more`: the engine names a few and says how many there are. */
-function formatNames(names: string, count: number, t: Translate): string {
+export function formatNames(names: string, count: number, t: Translate): string {
   const list = names.split(' ');
   if (count > list.length)
     return t('blast.some', {
-      names: new Intl.ListFormat(t.locale, { type: 'unit', style: 'short' }).format(list),
+      names: new Intl.ListFormat(t.locale, { type: 'conjunction', style: 'narrow' }).format(list),
       more: count - list.length,
     });
   return new Intl.ListFormat(t.locale, { type: 'conjunction' }).format(list);
