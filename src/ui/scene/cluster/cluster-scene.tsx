@@ -35,7 +35,7 @@ const STACKED_GAIN_MIN = 1.3;
 const WIDE_ZOOM_MIN = 0.62;
 
 export interface ClusterSceneProps {
-  /** For an export: no controls, and no motion of its own. */
+  /** For an export: no controls, and no transitions. */
   readonly isStill: boolean;
   /** Cards cannot be moved, for a page that has no way to put them back. */
   readonly isFixed: boolean;
@@ -142,7 +142,7 @@ function Scene({ isStill, isFixed, isCompared = false }: ClusterSceneProps) {
           <svg className={css.picture} width={1000} height={1000}>
             {roster.length > 0 && (
               <Picture
-                {...{ topology, layout, detail, traffic, story, hidden, isStill }}
+                {...{ topology, layout, detail, traffic, story, hidden }}
                 onZoom={camera.zoomTo}
                 onSelectedAt={camera.follow}
               />

@@ -40,8 +40,6 @@ interface PictureProps {
   readonly story: Story;
   /** The cards of the nodes that are out of sight, joined by spaces. */
   readonly hidden: string;
-  /** For an export, which shows messages at their true times. */
-  readonly isStill: boolean;
   readonly onZoom: (box: Rect) => void;
   readonly onSelectedAt: (at: Point) => void;
 }
@@ -74,7 +72,7 @@ function ComponentOf({
 }
 
 export const Picture = memo(function Picture(props: PictureProps) {
-  const { topology, layout, detail, traffic, story, hidden, isStill, onZoom, onSelectedAt } = props;
+  const { topology, layout, detail, traffic, story, hidden, onZoom, onSelectedAt } = props;
   const t = useText();
   const { trace } = useSession();
   const pods = usePodsByNode();
@@ -88,8 +86,7 @@ export const Picture = memo(function Picture(props: PictureProps) {
   }, [layout, topology, detail, hasBalancer, tiles]);
   const plan = useMemo(() => new FlightPlan(trace, topology.cardOf), [trace, topology]);
   const isMoving = useSessionState(
-    ({ pace, speed, reducedMotion }) =>
-      pace === 'live' && speed <= MOTION_SPEED_MAX && !reducedMotion && !isStill,
+    ({ pace, speed, reducedMotion }) => pace === 'live' && speed <= MOTION_SPEED_MAX && !reducedMotion,
   );
   const awaited = useAtPlayhead((_, us) =>
     (isMoving ? plan.at(us) : [])
