@@ -22,8 +22,19 @@ test('a replay shows the decision and the running Pod, and returns to Live', asy
   await expectAccessible(page, 'replay');
 
   const position = bar.getByRole('slider', { name: 'Replay position' });
-  await position.fill(String(Math.floor(Number(await position.getAttribute('max')) / 2)));
+  const next = caption.getByRole('button', { name: 'Next step' });
+  const stepsBeforeScene = await page.evaluate(() =>
+    window.__orrery.storySteps.findIndex(({ what }) => what.code.startsWith('scene.')),
+  );
+  await position.fill(String(stepsBeforeScene));
+  await next.click();
+  await expect(page.locator('section[data-motion="enqueue"]')).toBeVisible();
+  await page.waitForFunction(() => !window.__orrery.playhead.isInMotion);
+  await next.click();
+  await expect(page.locator('section[data-motion="filter"]')).toBeVisible();
+  await page.getByRole('button', { name: 'Details' }).click();
   await expect(page.getByRole('heading', { name: /^Which node for Pod web-/ })).toBeVisible();
+  await expect(caption).toContainText('Filter: web-');
   await expect(terminalOf(page)).toContainText('deployment.apps/web created');
   await position.press('End');
   await expect(caption).toContainText('Running');

@@ -19,8 +19,8 @@ export function DecisionView({ pod, loading }: DecisionViewProps) {
   const session = useSession();
   useEffect(() => session.onView((command) => command === 'leave' && setShowsDetails(false)), [session]);
 
-  // Lessons and replays have steps of their own, which follow the table.
-  const hasOwnSteps = useSessionState((state) => state.lesson !== null || state.replay !== null);
+  // Lessons have steps of their own, which follow the table.
+  const hasOwnSteps = useSessionState((state) => state.lesson !== null && state.replay === null);
   if (hasOwnSteps) return <DecisionStory pod={pod} />;
   return showsDetails ? (
     <DecisionStory pod={pod} onScene={() => setShowsDetails(false)} />

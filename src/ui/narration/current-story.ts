@@ -11,7 +11,7 @@ export interface StorySettings {
   readonly locale: Locale;
   /** Key of the Pod whose scheduling decision is shown step by step, or null. */
   readonly inside: string | null;
-  /** A replay's steps take precedence over the narrator's and a lesson's. */
+  /** A replay's steps take precedence over all others. */
   readonly replay: { readonly story: StorySource } | null;
 }
 
@@ -37,27 +37,27 @@ export class CurrentStory {
     this.#cacheKey = '';
   }
 
-  /** While the scene is open, its steps replace all others. */
+  /** While the scene is open, its steps replace the narrator's and a lesson's. */
   setScene(scene: StorySource | null): void {
     this.#scene = scene;
   }
 
-  /** The source that is shown: the scene's, a replay's or a lesson's. */
+  /** The source that is shown: a replay's, the scene's or a lesson's. */
   activeSource({ replay }: StorySettings): StorySource | null {
-    return this.#scene ?? replay?.story ?? this.#source;
+    return replay?.story ?? this.#scene ?? this.#source;
   }
 
   /** Returns the same array until the trace, the source or the settings change. */
   steps(settings: StorySettings): readonly StoryStep[] {
     const { depth, inside, replay } = settings;
-    const source = this.activeSource(settings);
     const trace = this.#trace;
+    if (replay !== null) return replay.story.storySteps(trace);
+    const source = this.activeSource(settings);
     const key = `${trace.version} ${depth} ${inside ?? ''}`;
     if (this.#cacheKey !== key || this.#cachedSource !== source) {
       const steps = source?.storySteps(trace) ?? storyOf(trace, depth);
-      // The steps of a replay or the scene already include the decision.
-      const hasDecision = replay !== null || this.#scene !== null;
-      const decision = inside === null || hasDecision ? [] : decisionStorySteps(trace, inside);
+      // The steps of the scene already include the decision.
+      const decision = inside === null || this.#scene !== null ? [] : decisionStorySteps(trace, inside);
       this.#steps = withDecision(steps, decision);
       this.#cachedSource = source;
       this.#cacheKey = key;

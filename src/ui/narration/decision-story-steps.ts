@@ -8,8 +8,6 @@ import type { TraceWindow } from '../trace/trace-window.ts';
 /** A beat of a decision, and in which of the Pod's tries it belongs: what lies between two tries is told by others. */
 export interface DecisionStoryStep extends StoryStep {
   readonly attempt: number;
-  /** One plugin's verdict or score for one node. */
-  readonly isPerNode: boolean;
 }
 
 /** The scheduling decision for a Pod (`pods/default/web`) as a telling of its own: a beat for each check, each score, the sum, the winner, the binding. */
@@ -21,9 +19,8 @@ export function decisionStorySteps(trace: TraceWindow, pod: string): readonly De
       .filter(({ atUs }) => atUs <= trace.frontierUs)
       .map((check) => {
         const waits = check.kind === 'waits' && attempt === cycles.length - 1;
-        const isPerNode = check.plugin !== '' && check.node !== '';
         const ending = waits ? { ending: 'waits' as const } : {};
-        return { ...storyStepOf(cycle, check, pod), ...ending, attempt, isPerNode };
+        return { ...storyStepOf(cycle, check, pod), ...ending, attempt };
       }),
   );
 }

@@ -1,7 +1,7 @@
 /** The story steps of one command, from Enter until its effects have settled. */
 import type { EventId } from '../../protocol/ids.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
-import { type DecisionStoryStep, decisionStorySteps, withDecision } from './decision-story-steps.ts';
+import { type DecisionStoryStep, withDecision } from './decision-story-steps.ts';
 import type { Depth } from './depth.ts';
 import type { Ending, StoryStep } from './story-step.ts';
 import { storyOf } from './story.ts';
@@ -40,22 +40,44 @@ export function commandSteps(trace: TraceWindow, depth: Depth, root: EventId): C
   return { steps, isComplete: trace.frontierUs > untilUs };
 }
 
+/** The Pod whose scheduling the steps follow, as an object key. */
+export const scheduledPodOf = (steps: readonly StoryStep[]): string | undefined =>
+  steps.find(({ chapter, subject }) => chapter === 'choose' && subject.startsWith('pods/'))?.subject;
+
 export interface ReplaySteps {
   readonly steps: readonly StoryStep[];
-  /** The steps of the scheduler's decision for the Pod that the story follows. Empty if there is none. */
-  readonly decision: readonly DecisionStoryStep[];
+  /** The steps during which the Pod's scene is shown. */
+  readonly decision: readonly StoryStep[];
 }
 
-/** Adds the scheduler's last decision within the steps: earlier attempts found no node. */
-export function withSchedulingDecision(trace: TraceWindow, steps: readonly StoryStep[]): ReplaySteps {
-  const pod = steps.find(({ chapter, subject }) => chapter === 'choose' && subject.startsWith('pods/'));
-  const last = steps.at(-1);
-  if (pod === undefined || last === undefined) return { steps, decision: [] };
-  const checks = decisionStorySteps(trace, pod.subject).filter(
-    ({ atUs }) => atUs >= (steps[0]?.atUs ?? 0) && atUs <= last.standUs,
-  );
-  const attempt = checks.at(-1)?.attempt;
-  // The final caption stays, even if it begins together with the last check.
-  const decision = checks.filter((check) => check.attempt === attempt && check.atUs < last.atUs);
-  return { steps: [...withDecision(steps.slice(0, -1), decision), last], decision };
+/**
+ * Merges the scheduling motions of a Pod's story into a command's steps. What happens between two attempts, such as
+ * an eviction, stays in the cluster.
+ */
+export function withSchedulingDecision(
+  steps: readonly StoryStep[],
+  podSteps: readonly StoryStep[],
+): ReplaySteps {
+  const [first, last] = [steps[0], steps.at(-1)];
+  if (first === undefined || last === undefined) return { steps, decision: [] };
+  const motions = attemptsOf(podSteps).filter(({ atUs }) => atUs > first.standUs);
+  const lastAttempt = motions.findLast(({ atUs }) => atUs <= last.standUs)?.attempt ?? -1;
+  const decision = motions.filter(({ attempt }) => attempt <= lastAttempt);
+  const merged = withDecision(steps.slice(0, -1), decision);
+  const held = decision.at(-1);
+  if (held === undefined || held !== merged.at(-1)) return { steps: [...merged, last], decision };
+  // The final caption follows the decision at once, before the Pod's story goes on to What if.
+  const atUs = held.standUs + 1;
+  return { steps: [...merged, { ...last, atUs, standUs: Math.max(atUs + 1, last.standUs) }], decision };
+}
+
+/** The scheduling motions, numbered by attempt. None of them ends the replay. */
+function attemptsOf(podSteps: readonly StoryStep[]): readonly DecisionStoryStep[] {
+  let attempt = 0;
+  return podSteps
+    .filter(({ chapter }) => chapter === 'choose')
+    .map(({ ending: _ending, ...step }) => {
+      if (/^scene\.schedule\.(?:enqueue|retry)/.test(step.what.code)) attempt += 1;
+      return { ...step, attempt };
+    });
 }

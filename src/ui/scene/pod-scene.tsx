@@ -82,12 +82,14 @@ export function PodScene({ pod, guess, onGuess, onDetails, loading }: PodScenePr
   const name = pod.split('/').at(-1) ?? pod;
   useSubjectColour(frame?.colour);
   useLayoutEffect(() => {
+    // A replay has these motions among its own steps.
+    if (session.state.replay !== null) return undefined;
     session.narrateScene(story);
     return () => session.narrateScene(null);
   }, [session, story]);
   const hasFrame = frame !== undefined;
   useLayoutEffect(() => {
-    if (hasFrame) holdBeforeMotion(session);
+    if (hasFrame && session.state.replay === null) holdBeforeMotion(session);
   }, [session, hasFrame]);
   useEffect(() => {
     if (isGone) session.set({ inside: null });

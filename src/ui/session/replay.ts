@@ -7,29 +7,34 @@ import {
   commandSteps,
   REPLAY_MAX_IN_US,
   type ReplaySteps,
+  scheduledPodOf,
   withSchedulingDecision,
 } from '../narration/replay-steps.ts';
-import { readingSeconds, type StorySource, type StoryStep } from '../narration/story-step.ts';
+import { readingSeconds, type StorySource, type StoryStep, storyStepAt } from '../narration/story-step.ts';
 import { endReplay } from './end-replay.ts';
 import { lookAhead } from './look-ahead.ts';
 import { whenEngineIdle } from './run-action-at.ts';
 import type { Session } from './session.ts';
 import type { Replay, SessionState } from './state.ts';
 
-/** A decision has dozens of checks, and its table shows them all, so their captions need little time. */
-const CHECK_IN_SECONDS = 0.1;
+/** The scene's story of a Pod. The caller supplies it, because the session cannot import the scene. */
+type PodStoryOf = (pod: string) => StorySource;
 
 /** The Objects view cannot show Raft or the API server's stages, so it replays only the main steps. */
 const replayDepthOf = ({ view, depth }: SessionState): Depth => (view === 'objects' ? 1 : depth);
 
 /** `prompt` is the log event of the typed line. Resolves when the replay has started. */
-export async function replayCommand(session: Session, prompt: LogEvent): Promise<void> {
+export async function replayCommand(
+  session: Session,
+  prompt: LogEvent,
+  podStoryOf: PodStoryOf,
+): Promise<void> {
   const { playhead, trace } = session;
   if (focusClusterOf(session, prompt) || playhead.isActing) await whenEngineIdle(session);
   endReplay(session);
   if (playhead.isActing || session.wholeTrace.eventById(prompt.id)?.atUs !== prompt.atUs) return;
   const root = session.wholeTrace.causesOf(prompt.id).at(-1)?.id ?? 0;
-  const story = new ReplayStory(session, root);
+  const story = new ReplayStory(session, root, podStoryOf);
   const { mode, speed, isStepping, playing, playedToUs } = playhead;
   const replay: Replay = {
     prompt,
@@ -72,21 +77,27 @@ function focusClusterOf(session: Session, { source, text }: LogEvent): boolean {
 class ReplayStory implements StorySource {
   readonly #session: Session;
   readonly #root: EventId;
+  readonly #podStoryOf: PodStoryOf;
+  /** Whose decision is played. Until the user opens or closes one, it is that of the first Pod. */
+  pod: string | null | undefined;
   #cacheKey = '';
   #known: ReplaySteps = { steps: [], decision: [] };
 
-  constructor(session: Session, root: EventId) {
+  constructor(session: Session, root: EventId, podStoryOf: PodStoryOf) {
     this.#session = session;
     this.#root = root;
+    this.#podStoryOf = podStoryOf;
   }
 
   get current(): ReplaySteps {
     const { trace, state } = this.#session;
-    const key = `${trace.version} ${replayDepthOf(state)}`;
+    const key = `${trace.version} ${replayDepthOf(state)} ${this.pod}`;
     if (key === this.#cacheKey) return this.#known;
+    const own = commandSteps(trace, replayDepthOf(state), this.#root).steps;
+    const { pod = scheduledPodOf(own) } = this;
     const { steps, decision } = withSchedulingDecision(
-      trace,
-      commandSteps(trace, replayDepthOf(state), this.#root).steps,
+      own,
+      pod ? this.#podStoryOf(pod).storySteps(trace) : [],
     );
     // A caption lasts until the next step, so the last one is repeated. Reaching the copy ends the replay.
     const end = steps
@@ -101,33 +112,40 @@ class ReplayStory implements StorySource {
 
   readonly storySteps = (): readonly StoryStep[] => this.current.steps;
 
-  /** Where there are many steps, in a decision and below Story depth, only the first sentence is waited for. */
+  /** Below Story depth there are many steps, so only the first sentence is waited for. */
   readonly secondsOf = (step: StoryStep): number => {
-    if ('isPerNode' in step && step.isPerNode === true) return CHECK_IN_SECONDS;
     const depth = replayDepthOf(this.#session.state);
     const t = translatorFor(this.#session.state.locale);
-    const isReadInFull = (depth === 1 && !('attempt' in step)) || step.ending !== undefined;
+    const isReadInFull = depth === 1 || 'attempt' in step || step.ending !== undefined;
     return readingSeconds(isReadInFull ? `${t.say(step.what)} ${t.say(step.why)}` : t.say(step.what));
   };
 }
 
-/** Opens and closes the scheduler's decision, and ends the replay when the playhead leaves it. */
+/** Shows the scene during the steps of the decision, and ends the replay when the playhead leaves it. */
 function followReplay(session: Session, replay: Replay, story: ReplayStory): void {
   const { playhead } = session;
+  const isOver = () => session.state.replay !== replay || !playhead.isReplaying;
   let openPod: string | null = null;
-  const stop = playhead.subscribe(() => {
-    if (session.state.replay !== replay || !playhead.isReplaying) return stop();
+  const stopFollowingPlayhead = playhead.subscribe(() => {
+    if (isOver()) return stopFollowingPlayhead();
     const { steps, decision } = story.current;
     const { us } = playhead;
     if (us < replay.prompt.atUs) return endReplay(session, { staysHere: true });
     if (us >= (steps.at(-1)?.atUs ?? 0)) return endReplay(session);
-    const lastCheckUs = decision.at(-1)?.atUs ?? 0;
-    const closesAtUs = steps.find(({ atUs }) => atUs > lastCheckUs)?.atUs ?? 0;
-    const [first] = decision;
-    const pod = first !== undefined && us >= first.atUs && us < closesAtUs ? first.subject : null;
-    // Only on a change, so that the user can close the decision and keep watching the map.
+    const step = storyStepAt(steps, us);
+    const pod = step !== undefined && decision.includes(step) ? step.subject : null;
     if (pod === openPod) return;
     openPod = pod;
     session.set({ inside: pod });
+  });
+  const stopFollowingUser = session.store.subscribe(({ inside }) => {
+    if (isOver()) return stopFollowingUser();
+    if (inside === openPod) return;
+    // The user has opened a decision or gone back to the cluster.
+    story.pod = inside;
+    openPod = inside;
+    const { steps, decision } = story.current;
+    const step = inside === null ? storyStepAt(steps, playhead.us) : decision[0];
+    playhead.seek(step?.standUs ?? playhead.us);
   });
 }

@@ -8,7 +8,7 @@ import { StatusShape } from '../../kit/status-glyph.tsx';
 import { formatDuration } from '../../kit/template.ts';
 import { endReplay } from '../../session/end-replay.ts';
 import { usePermits, useSession, useSessionState } from '../../session/hooks.ts';
-import { replayCommand } from '../../session/replay.ts';
+import { startReplay } from '../transport/start-replay.ts';
 import { skipToResult } from '../../session/skip.ts';
 import type { TerminalCommand } from '../../trace/terminal-commands.ts';
 import { CommandMarks } from './command-marks.ts';
@@ -101,7 +101,7 @@ function ReplayButton({ command: { prompt }, isReplayed, isIconOnly }: ReplayBut
       className={css.rowButton}
       aria-label={`${label}: ${prompt.text.split('\n', 1).join('')}`}
       title={isIconOnly ? label : undefined}
-      onClick={() => (isReplayed ? endReplay(session) : void replayCommand(session, prompt))}
+      onClick={() => (isReplayed ? endReplay(session) : void startReplay(session, prompt))}
     >
       <Snail size={12} strokeWidth={1.75} aria-hidden />
       {!isIconOnly && label}

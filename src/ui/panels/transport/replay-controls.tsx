@@ -67,7 +67,9 @@ function Progress({ replay }: { readonly replay: Replay }) {
         aria-label={t('transport.replay.position')}
         aria-valuetext={text}
         data-own-arrows
-        onChange={(event) => session.playhead.seek(steps[event.currentTarget.valueAsNumber - 1]?.atUs ?? 0)}
+        onChange={(event) =>
+          session.playhead.seek(steps[event.currentTarget.valueAsNumber - 1]?.standUs ?? 0)
+        }
       />
       <span className="numbers">
         {text} · {span <= 1 ? t('transport.replay.atEnter') : t('transport.replay.elapsed', { span })}

@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
-import type { LogEvent } from '../../protocol/trace.ts';
-import { translatorFor } from '../kit/i18n.ts';
-import { type StoryStep, storyStepAt } from '../narration/story-step.ts';
-import { memoryJournal } from '../storage/journal.ts';
-import { endReplay } from './end-replay.ts';
-import { setPace } from './pace.ts';
-import { replayCommand } from './replay.ts';
-import { TimedSession } from './testing/timed-session.ts';
+import type { LogEvent } from '../../../protocol/trace.ts';
+import { translatorFor } from '../../kit/i18n.ts';
+import { type StoryStep, storyStepAt } from '../../narration/story-step.ts';
+import { memoryJournal } from '../../storage/journal.ts';
+import { endReplay } from '../../session/end-replay.ts';
+import { openDecision } from '../../session/open-decision.ts';
+import { setPace } from '../../session/pace.ts';
+import { startReplay } from './start-replay.ts';
+import { TimedSession } from '../../session/testing/timed-session.ts';
 
 const CREATE = 'kubectl create deployment web --image=nginx:1.27 --replicas=2';
 const t = translatorFor('en');
@@ -23,7 +24,7 @@ function snapshotOf({ session }: TimedSession) {
 async function watch(page: TimedSession, prompt: LogEvent) {
   const { session } = page;
   const before = snapshotOf(page);
-  await replayCommand(session, prompt);
+  await startReplay(session, prompt);
   expect(session.state).toMatchObject({ pace: 'slow', replay: { prompt, returnUs: before.us } });
   const planned = session.storySteps.slice(0, -1);
   const steps = new Set<StoryStep | undefined>();
@@ -51,7 +52,7 @@ test('a replay shows every step until the Pods run, with one decision, and can b
   const shown = await watch(page, prompt);
   expect(shown).toMatchObject({ ending: 'done', phases: ['Running', 'Running'] });
   expect(shown.decisions).toEqual([expect.stringMatching(/^pods\/default\/web-/)]);
-  expect(shown.captions.join('\n')).toMatch(/ReplicaSet[^]*TaintToleration/);
+  expect(shown.captions.join('\n')).toMatch(/ReplicaSet[^]*Filter: [^]*Score: /);
   expect(await watch(page, prompt)).toEqual(shown);
 });
 
@@ -61,7 +62,7 @@ test('the Objects view replays the main steps, whatever depth the map was left a
   await page.wait(20, 500);
   const stepCountIn = async (view: 'cluster' | 'objects', depth: 1 | 2) => {
     page.session.set({ view, depth });
-    await replayCommand(page.session, prompt);
+    await startReplay(page.session, prompt);
     return page.session.storySteps.length;
   };
   const inObjects = await stepCountIn('objects', 2);
@@ -129,7 +130,7 @@ test('a command that is typed during a replay runs at now, also in slow motion',
   await page.wait(2, 100);
   setPace(page.session, 'slow');
   const nowUs = page.session.playhead.us;
-  await replayCommand(page.session, prompt);
+  await startReplay(page.session, prompt);
   await page.wait(3, 100);
   expect((await page.type('kubectl get pods')).atUs).toBe(nowUs);
   expect(page.session.state).toMatchObject({ replay: null, branches: [{ id: 'main' }] });
@@ -141,7 +142,7 @@ test('a replay that interrupts another one still returns to now, and so does a r
   const prompt = await page.type(CREATE);
   await page.wait(10, 500);
   const before = snapshotOf(page);
-  await Promise.all([replayCommand(page.session, prompt), replayCommand(page.session, prompt)]);
+  await Promise.all([startReplay(page.session, prompt), startReplay(page.session, prompt)]);
   await page.wait(3, 100);
   await page.session.saveNow();
   const reloaded = await TimedSession.open('live', journal);
@@ -157,13 +158,13 @@ test('stepping through a replay ends it, and going back before it leaves it', as
   const prompt = await page.type('kubectl get nodes');
   await page.wait(1, 100);
   const before = snapshotOf(page);
-  await replayCommand(session, prompt);
+  await startReplay(session, prompt);
   for (let left = session.storySteps.length - 1; left > 0; left -= 1) {
     expect(session.state.replay).not.toBeNull();
     session.playhead.step(1, 'storyStep');
   }
   expect(snapshotOf(page)).toEqual(before);
-  await replayCommand(session, prompt);
+  await startReplay(session, prompt);
   session.playhead.home();
   expect(session.state).toMatchObject({ replay: null, playheadUs: 0, playing: false });
 });
@@ -181,4 +182,86 @@ test('with several clusters, a replay follows the cluster of its command', async
   page.session.lookInto(first);
   await page.wait(0.5, 100);
   expect((await watch(page, page.logs()[0] as LogEvent)).phases).toEqual(['Running']);
+});
+
+function runLarge(name: string, priorityClassName: string): string {
+  const containers = [{ name, image: 'nginx:1.27', resources: { requests: { cpu: '3' } } }];
+  const overrides = JSON.stringify({ spec: { priorityClassName, containers } });
+  return `kubectl run ${name} --image=nginx:1.27 --overrides='${overrides}'`;
+}
+
+/** A paused replay of the last line. `shown` names the step at the playhead and the open Pod. */
+async function pausedReplay(depth: 1 | 2, ...lines: readonly string[]) {
+  const page = await TimedSession.open('live');
+  const { session } = page;
+  session.set({ depth, reducedMotion: true });
+  let prompt: LogEvent | undefined;
+  for (const line of lines) {
+    prompt = await page.type(line);
+    await page.wait(10, 500);
+  }
+  await startReplay(session, prompt as LogEvent);
+  const step = () => storyStepAt(session.storySteps, session.playhead.us);
+  const shown = () => `${step()?.what.code} ${session.state.inside ?? 'cluster'}`;
+  const move = (direction: 1 | -1) => session.playhead.step(direction, 'storyStep');
+  const walk = (direction: 1 | -1, count: number) =>
+    Array.from({ length: count }, () => {
+      move(direction);
+      return shown();
+    });
+  return { page, session, step, shown, move, walk };
+}
+
+test.each([
+  ['a Pod that fits', 'enqueue filter score tie bind', ['kubectl run web --image=nginx:1.27']],
+  [
+    'a Pod that fits nowhere',
+    'enqueue filter pending',
+    [`kubectl run web --image=nginx --overrides='{"spec":{"nodeSelector":{"disk":"ssd"}}}'`],
+  ],
+  [
+    'a Pod that preempts another',
+    'enqueue filter preempt retry filter only bind',
+    [
+      'kubectl create priorityclass urgent --value=1000',
+      'kubectl cordon node-2 node-3',
+      runLarge('batch', ''),
+      runLarge('web', 'urgent'),
+    ],
+  ],
+])('Next and Back pass through the scene of %s', async (_name, motions, lines) => {
+  for (const depth of [1, 2] as const) {
+    const { session, shown, walk } = await pausedReplay(depth, ...lines);
+    session.playhead.seek(session.storySteps[0]?.standUs ?? 0);
+    const count = session.storySteps.length - 2;
+    const forward = [shown(), ...walk(1, count)];
+    const inScene = forward.filter((line) => line.endsWith('pods/default/web'));
+    expect(inScene.map((line) => line.split(/[. ]/)[2]).join(' ')).toBe(motions);
+    expect(forward.filter((line) => line.startsWith('scene.'))).toEqual(inScene);
+    expect(forward.at(-1)).toMatch(/cluster$/);
+    expect([shown(), ...walk(-1, count)]).toEqual(forward.toReversed());
+  }
+});
+
+test('going back to the cluster continues with its own steps, and any Pod’s decision can be opened', async () => {
+  const { page, session, step, shown, move, walk } = await pausedReplay(2, CREATE);
+  while (session.state.inside === null && session.state.replay !== null) move(1);
+  const first = session.state.inside;
+  walk(1, 2);
+  session.set({ inside: null });
+  expect(step()).toMatchObject({ standUs: session.playhead.us });
+  expect([shown(), ...walk(1, 4)].join()).not.toMatch(/scene\.|pods\//);
+
+  const pods = session.trace.objectsAt(session.playhead.us).map(({ key }) => key);
+  const other = pods.find((key) => key.startsWith('pods/default/') && key !== first) ?? '';
+  openDecision(session, other);
+  expect(shown()).toBe(`scene.schedule.enqueue ${other}`);
+  session.set({ reducedMotion: false });
+  move(1);
+  await page.wait(1);
+  expect(session.playhead.isInMotion).toBe(true);
+  expect(shown()).toBe(`scene.schedule.filter.all ${other}`);
+  session.set({ reducedMotion: true });
+  expect(walk(1, 5).at(-1)).toMatch(/^captions\..* cluster$/);
+  expect(session.state.replay).not.toBeNull();
 });
