@@ -38,6 +38,18 @@ test('a replay shows the decision and the running Pod, and returns to Live', asy
   await expect(terminalOf(page)).toContainText('deployment.apps/web created');
   await position.press('End');
   await expect(caption).toContainText('Running');
+  await page
+    .locator('#map')
+    .getByRole('button', { name: /^Pod web-/ })
+    .click();
+  await page
+    .getByRole('complementary', { name: 'Inspector' })
+    .getByRole('button', { name: 'Show scheduling' })
+    .click();
+  await expect(page.locator('section[data-motion="enqueue"]')).toBeVisible();
+  await page.getByRole('button', { name: 'Map', exact: true }).click();
+  await expect(page.locator('section[data-motion]')).toHaveCount(0);
+  await position.press('End');
   await caption.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(page.getByRole('radio', { name: 'Live' })).toBeChecked();
 

@@ -132,6 +132,8 @@ function followReplay(session: Session, replay: Replay, story: ReplayStory): voi
     const { us } = playhead;
     if (us < replay.prompt.atUs) return endReplay(session, { staysHere: true });
     if (us >= (steps.at(-1)?.atUs ?? 0)) return endReplay(session);
+    // Without motions, nothing says when to close a Pod that the user has opened.
+    if (story.pod && decision.length === 0) return;
     const step = storyStepAt(steps, us);
     const pod = step !== undefined && decision.includes(step) ? step.subject : null;
     if (pod === openPod) return;

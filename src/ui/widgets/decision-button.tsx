@@ -9,14 +9,16 @@ import { openDecision } from '../session/open-decision.ts';
 export function DecisionButton({ pod, size }: { readonly pod: string; readonly size: 'small' | 'medium' }) {
   const t = useText();
   const session = useSession();
-  const isFree = useSessionState(
-    ({ lab, lesson, replay, compare }) => (lab ?? lesson ?? replay ?? compare) === null,
-  );
-  const isDecided = useAtPlayhead(
-    (trace, us) =>
-      pod.startsWith('pods/') && (schedulingCyclesOf(trace, pod)[0]?.decision.startedAtUs ?? us + 1) <= us,
-  );
-  if (!isFree || !isDecided) return null;
+  const isFree = useSessionState(({ lab, lesson, compare }) => (lab ?? lesson ?? compare) === null);
+  // A replay cannot go back to before its command.
+  const earliestUs = useSessionState(({ replay }) => replay?.prompt.atUs ?? 0);
+  const firstUs = useAtPlayhead((trace, us) => {
+    const startUs = pod.startsWith('pods/')
+      ? schedulingCyclesOf(trace, pod)[0]?.decision.startedAtUs
+      : undefined;
+    return startUs !== undefined && startUs <= us ? startUs : -1;
+  });
+  if (!isFree || firstUs < earliestUs) return null;
   return (
     <Button size={size} icon={Scale} onClick={() => openDecision(session, pod)}>
       {t('decision.open')}

@@ -265,3 +265,11 @@ test('going back to the cluster continues with its own steps, and any Pod’s de
   expect(walk(1, 5).at(-1)).toMatch(/^captions\..* cluster$/);
   expect(session.state.replay).not.toBeNull();
 });
+
+test('a Pod that the replayed command did not schedule stays open until it is closed', async () => {
+  const { session, walk } = await pausedReplay(1, 'kubectl run web --image=nginx:1.27', CREATE);
+  openDecision(session, 'pods/default/web');
+  expect(walk(1, 1)).toEqual([expect.stringMatching(/ pods\/default\/web$/)]);
+  session.set({ inside: null });
+  expect(walk(1, 1)).toEqual([expect.stringMatching(/ cluster$/)]);
+});
