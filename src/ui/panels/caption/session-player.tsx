@@ -49,10 +49,10 @@ function useBarText(step: CaptionState['storyStep'], opening: Opening | undefine
 }
 
 /** The player of the first page, Learn, the Playground, Replay and Labs. */
-export function SessionPlayer({ look, hasColumn, hasTransport, opening }: SessionPlayerProps) {
+export function SessionPlayer(props: SessionPlayerProps) {
+  const { look, opening } = props;
   const caption = useCaptionState();
   const hasActed = useSessionState((state) => state.hasActed);
-  const isReplay = useSessionState((state) => state.replay !== null);
   const { storyStep } = caption;
   const isFirst = !hasActed || storyStep === undefined;
   const text = useBarText(look === null ? undefined : storyStep, opening);
@@ -64,26 +64,49 @@ export function SessionPlayer({ look, hasColumn, hasTransport, opening }: Sessio
       code={isFirst ? 'shell.first' : storyStep.what.code}
       event={isFirst || look === 'story' ? 0 : storyStep.event}
       isScene={isScene}
-      buttons={
-        <>
-          {look === 'slim' && <LookInsideButton caption={caption} size="medium" />}
-          {hasTransport && !isReplay && <PaceMenu />}
-          {hasActed || isScene || look === null ? (
-            <Buttons caption={look === null ? null : caption} opening={opening} />
-          ) : (
-            <FirstPod canPlay={hasTransport} />
-          )}
-        </>
-      }
+      buttons={<AllButtons {...props} caption={caption} hasSteps={hasActed || isScene} />}
     >
-      {opening && <SceneStrip>{opening.links}</SceneStrip>}
-      {!opening && (look === 'story' || look === 'line') && (
+      <Rows {...props} caption={caption} />
+    </Player>
+  );
+}
+
+interface PartProps extends SessionPlayerProps {
+  readonly caption: CaptionState;
+}
+
+function AllButtons({
+  look,
+  hasTransport,
+  opening,
+  caption,
+  hasSteps,
+}: PartProps & { readonly hasSteps: boolean }) {
+  const isReplay = useSessionState((state) => state.replay !== null);
+  return (
+    <>
+      {look === 'slim' && <LookInsideButton caption={caption} size="medium" />}
+      {hasTransport && !isReplay && <PaceMenu />}
+      {hasSteps || look === null ? (
+        <Buttons caption={look === null ? null : caption} opening={opening} />
+      ) : (
+        <FirstPod canPlay={hasTransport} />
+      )}
+    </>
+  );
+}
+
+function Rows({ look, hasColumn, hasTransport, opening, caption }: PartProps) {
+  if (opening) return <SceneStrip>{opening.links}</SceneStrip>;
+  return (
+    <>
+      {(look === 'story' || look === 'line') && (
         <ChapterStrip caption={caption} story={look === 'story'} hasColumn={hasColumn}>
           {!hasColumn && suggestionsAfter(caption)}
         </ChapterStrip>
       )}
       {hasTransport && <Transport />}
-    </Player>
+    </>
   );
 }
 
