@@ -27,6 +27,7 @@ import {
   HUB,
   NARROW_NODE,
   NODE,
+  NODE_MARGIN,
   OVERVIEW,
   PLACES,
   RECORD_IN_ETCD,
@@ -76,7 +77,7 @@ function crop({ area, core = area, fontSize, focus }: CloseUp, canvas: Size): Re
 const nodeOf = ({ ownNode }: Frame): Rect | undefined => ownNode && { ...ownNode.box, ...NODE };
 
 const along = (frame: Frame, fontSize: number, focus: Point): CloseUp => ({
-  area: boundsOf([EVERYTHING, inflate(nodeOf(frame) ?? PLACES.etcd, 12)]),
+  area: boundsOf([EVERYTHING, inflate(nodeOf(frame) ?? PLACES.etcd, NODE_MARGIN)]),
   fontSize,
   focus,
 });
@@ -164,7 +165,7 @@ function closeUpOf(frame: Frame, cue: Cue): CloseUp {
     case 'probe':
     case 'stop': {
       const area = rect(node.x - 12, node.y - 70, node.width + 24, node.height + 236);
-      return { area, fontSize: 17, focus: point(centreOf(node).x, node.y + 140) };
+      return { area, fontSize: 17, focus: point(centreOf(node).x, node.y + 160) };
     }
     case 'status':
       return along(frame, 14, follow(centreOf(node), RECORD, 0.15));
@@ -173,9 +174,9 @@ function closeUpOf(frame: Frame, cue: Cue): CloseUp {
       return along(frame, 14, follow(pointsFrom(motion.client, ownNode)[0] ?? RECORD, RECORD));
     case 'fault':
     case 'heal': {
-      const { box, label } = markOf(frame, motion) ?? { label: HUB };
-      const isOnNode = box !== undefined && box.x >= node.x && ownNode !== undefined;
-      return along(frame, 17, isOnNode ? centreOf(node) : label);
+      const isOnNode = motion.component === 'kubelet' || motion.component === 'runtime';
+      const onNode = point(node.x + 190, centreOf(node).y);
+      return along(frame, 17, isOnNode ? onNode : (markOf(frame, motion)?.label ?? HUB));
     }
     case 'stall':
       return along(frame, 17, centreOf(timeline.latest('choose', 'deliver') ? node : PLACES.scheduler));

@@ -22,6 +22,8 @@ export const RECORD_IN_QUEUE = point(586, 523);
 export const NODE = { width: 440, height: 162 } as const;
 /** In the narrow form of the scheduler's view, a node's card also holds its verdict and its score. */
 export const NARROW_NODE = { width: 468, height: 170 } as const;
+/** A fault's label and a watch copy's tag reach this far below a node. */
+export const NODE_MARGIN = 26;
 const FIRST_NODE = point(820, 60);
 const PITCH = { x: 480, y: 178 } as const;
 const TRUNK_X = 768;

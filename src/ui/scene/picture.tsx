@@ -5,7 +5,7 @@ import type { Frame } from './frame.ts';
 import { ControlPlane, ControlPlaneArea, Gates } from './layers/control-plane.tsx';
 import { Faults } from './layers/faults.tsx';
 import { Funnel } from './layers/funnel.tsx';
-import { Messages } from './layers/messages.tsx';
+import { DeletionTrails, Messages } from './layers/messages.tsx';
 import { NodeCard, nodeOpennessOf } from './layers/node-card.tsx';
 import { PodOnNode } from './layers/pod-on-node.tsx';
 import { Reconcile } from './layers/reconcile.tsx';
@@ -89,6 +89,7 @@ export function Picture({ frame, visible, later }: PictureProps) {
       )}
       <Reconcile frame={frame} />
       <WriteTrails frame={frame} />
+      <DeletionTrails frame={frame} />
       {ownNode && <Summary frame={frame} node={ownNode} />}
       <Gates frame={frame} nearness={nearness} />
       <TravellingRecord frame={frame} later={later} />

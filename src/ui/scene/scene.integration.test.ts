@@ -1,12 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { bottomOf } from '../diagram/geometry.ts';
+import { bottomOf, centreOf, point, type Rect } from '../diagram/geometry.ts';
 import { translatorFor } from '../kit/i18n.ts';
 import { slotsIn } from './frame.ts';
+import { markOf } from './layers/faults.tsx';
+import { kubeletBoxOf } from './layers/node-card.tsx';
 import { PLACES } from './layout.ts';
 import { cameraAt } from './shots.ts';
-import type { MotionKind } from './story/motion.ts';
+import type { Motion, MotionKind } from './story/motion.ts';
 import { SCENE_EXAMPLES, type SceneExample } from './testing/examples.ts';
-import { type PlayedScene, playScene, textsOf } from './testing/scene-harness.ts';
+import { type PlayedScene, playScene, shapesOf, textsOf } from './testing/scene-harness.ts';
 
 const play = (name: string, spanInUs?: number): PlayedScene =>
   playScene(SCENE_EXAMPLES[name] as SceneExample, 1, spanInUs);
@@ -210,4 +212,26 @@ test.each([
 test('a fault that the Pod does not depend on is not marked', () => {
   const example = SCENE_EXAMPLES['readiness'] as SceneExample;
   expect(kindsOf(playScene({ ...example, fault: { kind: 'stop', part: 'etcd-3' } }))).not.toContain('fault');
+});
+
+test('a DELETE passes under the gates, like every request', () => {
+  const { motions, frameAt } = play('delete');
+  const shapes = shapesOf(frameAt(motions.find(({ kind }) => kind === 'delete')?.untilUs ?? 0));
+  const trail = shapes.indexOf('g stroke="var(--st-terminating)">');
+  expect(trail).toBeGreaterThan(0);
+  expect(trail).toBeLessThan(shapes.findIndex((shape) => shape.includes('lucide-id-card')));
+});
+
+test.each(['paused-kubelet', 'cut-link'])('a fault on a kubelet is named right below it: %s', (name) => {
+  const { motions, frameAt } = play(name);
+  const fault = motions.find((motion) => motion.kind === 'fault') as Motion<'fault'>;
+  const frame = frameAt(fault.untilUs);
+  const kubelet = kubeletBoxOf(frame.ownNode?.box as Rect);
+  expect(markOf(frame, fault)?.label).toEqual(point(centreOf(kubelet).x, bottomOf(kubelet) + 16));
+});
+
+test('the end of a fault is marked for one step', () => {
+  const scene = play('stopped-scheduler');
+  expect(textsAfter(scene, 'heal')).toContain('Recovered');
+  expect(textsAfter(scene, 'enqueue')).not.toContain('Recovered');
 });

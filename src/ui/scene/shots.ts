@@ -13,7 +13,7 @@ import {
   rightOf,
   bottomOf,
 } from '../diagram/geometry.ts';
-import { OVERVIEW, type PLACES, SCHEDULER_VIEW, WHAT_IF_ROW_HEIGHT } from './layout.ts';
+import { NODE_MARGIN, OVERVIEW, type PLACES, SCHEDULER_VIEW, WHAT_IF_ROW_HEIGHT } from './layout.ts';
 import type { Motion, MotionKind } from './story/motion.ts';
 import type { Timeline } from './timeline.ts';
 
@@ -37,14 +37,14 @@ const framing = (x: number, y: number, zoom: number) => (): Rect =>
 
 const overview = (): Rect => OVERVIEW;
 const withNode = (node: Rect | undefined): Rect =>
-  node === undefined ? OVERVIEW : boundsOf([OVERVIEW, inflate(node, 12)]);
+  node === undefined ? OVERVIEW : boundsOf([OVERVIEW, inflate(node, NODE_MARGIN)]);
 /** A distant node would make everything tiny, so the camera follows the message there. */
 const towardsNode = (node: Rect | undefined): Rect =>
   node === undefined || withNode(node).width * withNode(node).height < 1.6 * OVERVIEW.width * OVERVIEW.height
     ? withNode(node)
     : rectAround(centreOf(node), OVERVIEW.width, OVERVIEW.height);
 const intoNode = (node: Rect | undefined): Rect =>
-  node === undefined ? OVERVIEW : rect(node.x - 24, node.y - 14, node.width + 134, node.height + 68);
+  node === undefined ? OVERVIEW : rect(node.x - 24, node.y - 26, node.width + 134, node.height + 76);
 
 const withSchedulerView = (above: number) => (): Rect =>
   rect(

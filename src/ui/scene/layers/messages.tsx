@@ -153,13 +153,19 @@ function ToKubelet({
         number={kind === 'deliver' ? 6 : 2}
         text={cue.motion.isLate ? '' : 'watch'}
         shown={ease(cue.t, 0.5, 0.6)}
+        side="left"
       />
       <Fade opacity={ease(cue.t, 0.08, 0.16)}>
         <PodPaper at={at} name={name} colour={colour} scale={0.86} isCopy />
         {kind === 'deliver' ? (
-          <Tag at={point(at.x, at.y - 38)} text={node.name} scale={0.85} widthMax={116} />
+          <Tag at={point(at.x, at.y + 38)} text={node.name} scale={0.85} widthMax={116} />
         ) : (
-          <Tag at={point(at.x - 30, at.y - 38)} text="deletionTimestamp" colour={TERMINATING} scale={0.8} />
+          <Tag
+            at={point(at.x + (foldedWidthOf(name) * 0.86) / 2 - 82, at.y + 38)}
+            text="deletionTimestamp"
+            colour={TERMINATING}
+            scale={0.8}
+          />
         )}
       </Fade>
     </Fade>
@@ -208,23 +214,35 @@ export function pointsFrom(client: string, node: PlacedNode | undefined): readon
     : [point(rightOf(PLACES.client), HUB.y), HUB, etcd];
 }
 
-/** The request that marks the record for deletion, or the one that removes it. */
+/** The request that marks the record for deletion, and the one that removes it. */
+const deletionsOf = ({ timeline, ownNode }: Frame) =>
+  (['delete', 'remove'] as const).flatMap((kind) => {
+    const cue = timeline.latest(kind);
+    if (cue === undefined) return [];
+    const route = routeThrough(pointsFrom(cue.motion.client, ownNode));
+    return [{ kind, cue, route, share: viaHub(route, cue.t, 0.34, 0.8) }];
+  });
+
+/** A layer of their own, so that they pass under the gates. */
+export function DeletionTrails({ frame }: { readonly frame: Frame }) {
+  return deletionsOf(frame).map(({ kind, cue, route, share }) => (
+    <Fade key={kind} opacity={frame.timeline.lasting(cue)}>
+      <Trail route={route} share={share} colour={TERMINATING} />
+    </Fade>
+  ));
+}
+
 function Deletion({
-  frame: { timeline, ownNode, t },
+  frame: { timeline, t },
   kind,
-}: {
-  readonly frame: Frame;
-  readonly kind: 'delete' | 'remove';
-}) {
-  const cue = timeline.latest(kind);
-  if (cue === undefined) return null;
-  const { client, verb } = cue.motion;
-  const route = routeThrough(pointsFrom(client, ownNode));
-  const share = viaHub(route, cue.t, 0.34, 0.8);
+  cue,
+  route,
+  share,
+}: { readonly frame: Frame } & ReturnType<typeof deletionsOf>[number]) {
+  const { verb } = cue.motion;
   const steps = timeline.cues.filter(({ motion }) => ['delete', 'terminate', 'remove'].includes(motion.kind));
   return (
     <Fade opacity={timeline.lasting(cue)}>
-      <Trail route={route} share={share} colour={TERMINATING} />
       <HubStop route={route} share={share} colour={TERMINATING} />
       <Badge
         at={point(HUB.x, 238)}
@@ -255,8 +273,9 @@ export function Messages({ frame }: { readonly frame: Frame }) {
   return (
     <>
       <ToScheduler frame={frame} />
-      <Deletion frame={frame} kind="delete" />
-      <Deletion frame={frame} kind="remove" />
+      {deletionsOf(frame).map((deletion) => (
+        <Deletion key={deletion.kind} frame={frame} {...deletion} />
+      ))}
       {node !== undefined && (
         <>
           <Binding frame={frame} node={node} />

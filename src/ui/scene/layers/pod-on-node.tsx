@@ -267,8 +267,11 @@ function CallTrails({
   sandbox,
 }: Props & { readonly sandbox: Rect }) {
   const [kubelet, runtime, y] = [kubeletBoxOf(box), runtimeBoxOf(box), partsYOf(box)];
-  const x = clamp(runtime.x + 60, sandbox.x + 14, rightOf(sandbox) - 14);
-  const up = routeThrough([point(runtime.x + 60, runtime.y - 1), point(x, bottomOf(sandbox) + 2)]);
+  // A call about a container points past the pause container.
+  const upTo = ({ kind }: Motion) => {
+    const x = clamp(runtime.x + 60, sandbox.x + (kind === 'sandbox' ? 14 : 84), rightOf(sandbox) - 14);
+    return line(clamp(x, runtime.x + 14, rightOf(runtime) - 14), runtime.y - 1, x, bottomOf(sandbox) + 2);
+  };
   return timeline.cues
     .filter(({ motion }) => CALLS.some(({ kind }) => kind === motion.kind))
     .map((cue) => {
@@ -283,7 +286,7 @@ function CallTrails({
           />
           {cue.motion.kind !== 'pull' && (
             <Trail
-              route={up}
+              route={upTo(cue.motion)}
               share={glide(cue.t, Math.max(0.38, at + 0.15), Math.max(0.5, at + 0.26))}
               colour={colour}
               width={2}
@@ -332,6 +335,7 @@ export function PodOnNode({ frame, node }: Props) {
           <Fade opacity={1 - open}>
             {UNREADY.map((glyph) => (
               <Fade key={glyph} opacity={reported((record) => record.glyph === glyph)}>
+                <circle cx={corner.x} cy={corner.y} r={13} fill="var(--s2)" />
                 <Glyph status={glyph} {...corner} />
               </Fade>
             ))}
