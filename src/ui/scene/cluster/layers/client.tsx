@@ -23,7 +23,9 @@ export const Client = memo(function Client(props: ComponentProps) {
   const columns = Math.floor(LINE_WIDTH / monoWidth(' ', size));
   const cut = (text: string) => (text.length > columns ? `${text.slice(0, columns - 1)}…` : text);
   const line = session?.line.replace(/^kubectl /, '').slice(0, COMMAND_LENGTH_MAX) ?? '';
-  const lines = wrapText(`$ ${line}`, columns, (text) => text.length);
+  // A long flag continues with its value on the next line.
+  const words = line.split(' ').map((word) => (word.length > columns ? word.replace('=', '= ') : word));
+  const lines = wrapText(`$ ${words.join(' ')}`, columns, (text) => text.length);
   const shown = [...lines.slice(0, LINES_MAX - 1), lines.slice(LINES_MAX - 1).join(' ')].map(cut);
   const state = sessions && t(session?.running ? 'canvas.kubectl.runs' : 'canvas.kubectl.ready');
   return (

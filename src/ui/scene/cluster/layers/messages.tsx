@@ -1,14 +1,10 @@
 /** Messages at their true times, for slow motion and stepping. In Live, only those that are stuck. */
 import { type MouseEvent, useEffect, useMemo } from 'react';
-import type { KubeObject } from '../../../../kube/json/value.ts';
-import { type App, appOf } from '../../../../kube/relations/app.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { point, type Point, rectAround } from '../../../diagram/geometry.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { hopGroupLabel, isAnswer } from '../../../narration/hop-labels.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../../../session/hooks.ts';
-import { urlPathOfLabel } from '../../../trace/hop-path.ts';
-import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { isTraffic } from '../../../trace/traffic/traffic-log.ts';
 import { useAppColours } from '../../../widgets/objects/app-colour.ts';
 import { Place } from '../../shapes/basics.tsx';
@@ -18,7 +14,7 @@ import css from '../cluster-scene.module.css';
 import type { Story } from '../input/use-story.ts';
 import type { Places } from '../model/anchors.ts';
 import { captionFocusAt, captionFocusHop } from '../model/caption-focus.ts';
-import { carriedObjectOf, carriesObject, kindLabel } from '../model/message-labels.ts';
+import { recordIn } from '../model/message-record.ts';
 import { isWatchEvent, messageReader, type PlacedMessage, placeMessages } from '../model/messages.ts';
 import { isTooFastToFollow } from '../model/playback-speed.ts';
 import { trailsAt } from '../model/trails.ts';
@@ -35,27 +31,6 @@ const WIRE_COLOURS: Readonly<Record<string, string>> = {
 
 const wireColourOf = ({ wire }: HopEvent): string =>
   `var(--w-${WIRE_COLOURS[wire] ?? (isTraffic(wire) ? 'packet' : 'cri')})`;
-
-/** A POST to these subresources of an object carries another kind. */
-const SUBRESOURCE_KINDS: Readonly<Record<string, string>> = {
-  binding: 'Binding',
-  eviction: 'Eviction',
-  token: 'TokenRequest',
-};
-
-/** The object that a message carries. One with a generated name has none until it is stored. */
-function recordIn(trace: TraceWindow, hop: HopEvent): { kind: string; name: string; app?: App } | undefined {
-  const thing =
-    hop.wire === 'http' && hop.verb !== 'DELETE' && carriesObject(hop) ? carriedObjectOf(hop) : null;
-  if (thing === null) return undefined;
-  const stored = trace.objectHistory(hop.subject).find(({ object }) => object !== null)?.object as
-    | KubeObject
-    | undefined;
-  const sent = SUBRESOURCE_KINDS[urlPathOfLabel(hop.label).split('/').at(-1) ?? ''];
-  if (stored !== undefined)
-    return { kind: (hop.verb === 'POST' && sent) || stored.kind, name: thing.name, app: appOf(stored) };
-  return { kind: kindLabel(thing.resource), name: hop.subject.split('/').length > 2 ? thing.name : '…' };
-}
 
 interface MessageProps {
   readonly message: PlacedMessage;
@@ -166,6 +141,7 @@ export function Messages({ places, story, onSelectedAt }: MessagesProps) {
   const read = useMemo(() => messageReader(session.trace), [session]);
   const selected = useSessionState(({ selection }) => (selection?.kind === 'hop' ? Number(selection.id) : 0));
   const isLive = useSessionState((state) => state.pace === 'live');
+  const isStoryDepth = useSessionState((state) => state.depth === 1);
   const isStill = useSessionState((state) => state.reducedMotion);
   const showsBackground = useSessionState(
     ({ depth, ambient }) => !isLive && (depth === 3 || (depth === 2 && ambient)),
@@ -193,22 +169,26 @@ export function Messages({ places, story, onSelectedAt }: MessagesProps) {
     cards !== undefined &&
     cards.size > 0 &&
     !moment.pinned.includes(hop.id) &&
-    (current !== 0 || !cards.has(places.topology.cardOf(hop.to) ?? ''));
+    (current !== 0 ||
+      !cards.has(places.topology.cardOf(hop.to) ?? '') ||
+      (hop.wire === 'cri' && hop.subject !== frame?.current.step.subject));
   const at = messages.find(({ hop }) => hop.id === selected)?.at;
   useEffect(() => at && onSelectedAt(at), [at, onSelectedAt]);
   return (
     <g aria-label={t('canvas.tokens')} role="region">
-      {messages.map((message) => (
-        <Message
-          key={message.hop.id}
-          message={message}
-          scale={cargoScaleOf(places) * message.scale}
-          isDimmed={isDimmed(message)}
-          number={trail?.hop === message.hop ? trail.number : undefined}
-          isSelected={message.hop.id === selected}
-          isCurrent={message.hop.id === current}
-        />
-      ))}
+      {messages
+        .filter((message) => !(isStoryDepth && isDimmed(message)))
+        .map((message) => (
+          <Message
+            key={message.hop.id}
+            message={message}
+            scale={cargoScaleOf(places) * message.scale}
+            isDimmed={isDimmed(message)}
+            number={trail?.hop === message.hop ? trail.number : undefined}
+            isSelected={message.hop.id === selected}
+            isCurrent={message.hop.id === current}
+          />
+        ))}
     </g>
   );
 }

@@ -68,14 +68,14 @@ interface OpenPodProps {
   readonly colour: string;
 }
 
-export function OpenPod({ box, pod: { key, name, word }, machine, colour }: OpenPodProps) {
+export function OpenPod({ box, pod: { key, name, word, status }, machine, colour }: OpenPodProps) {
   const t = useText();
   const { sandbox, ip, containers } = useThrottledAtPlayhead(
     useCallback((trace: TraceWindow, us: number) => podInsideAt(trace, us, machine, key), [machine, key]),
   );
   const top = box.height > 40 ? 19 : 15;
   const area = rect(PADDING, top, box.width - 2 * PADDING, box.height - top - PADDING + 1);
-  const note = sandbox === 'ready' ? ip : '';
+  const note = status === 'terminating' ? word : sandbox === 'ready' ? ip : '';
   const letters = Math.floor(
     (area.width - monoWidth(note, TEXT_SIZE) - 12) / (TEXT_SIZE * MONO_ADVANCE_IN_EM),
   );

@@ -2,15 +2,17 @@
 import { useMemo } from 'react';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { ease } from '../../../diagram/easing.ts';
-import { centreOf, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
-import { fitText } from '../../../diagram/text-width.ts';
+import { bottomOf, centreOf, point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
+import { fitText, textWidth } from '../../../diagram/text-width.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { useAtPlayhead, useSession } from '../../../session/hooks.ts';
 import { rejectionOf } from '../../model/rejection.ts';
 import { Box, Fade, Glyph, Label } from '../../shapes/basics.tsx';
 import { FAILED } from '../../shapes/block.tsx';
+import { Tag } from '../../shapes/record.tsx';
 import type { Story } from '../input/use-story.ts';
 import type { Places } from '../model/anchors.ts';
+import { isFar } from '../model/detail.ts';
 import { decisionOf } from '../model/step-decision.ts';
 import { cardOfNode } from '../model/topology.ts';
 
@@ -37,17 +39,37 @@ interface ScoreProps extends NoteProps {
   /** Of the highest total. */
   readonly share: number;
   readonly colour: string;
+  /** It has won a random tie-break. */
+  readonly isTied: boolean;
+  readonly hasLabel: boolean;
 }
 
-function Score({ box, size, total, share, colour }: ScoreProps) {
+function Score({ box, size, total, share, colour, isTied, hasLabel }: ScoreProps) {
   const { y } = centreOf(box);
-  const width = (box.width - 3.2 * size) * share;
+  const t = useText();
+  const label = t('clusterScene.score');
+  const left = hasLabel ? textWidth(label, size * 0.85) + size : size / 2;
+  const width = (box.width - left - 2.7 * size) * share;
   return (
     <>
-      <Box box={rect(box.x + size / 2, y - size * 0.4, width, size * 0.8)} radius={4} fill={colour} />
+      {hasLabel && (
+        <Label x={box.x + size / 2} y={y} size={size * 0.85} fill={colour}>
+          {label}
+        </Label>
+      )}
+      <Box box={rect(box.x + left, y - size * 0.4, width, size * 0.8)} radius={4} fill={colour} />
       <Label x={rightOf(box) - size / 2} y={y} size={size} weight={700} anchor="end" fill={colour} isMono>
         {total}
       </Label>
+      {isTied && (
+        <Tag
+          at={point(rightOf(box) - textWidth(t('scene.tie'), size) * 0.55, bottomOf(box) + size * 0.75)}
+          text={t('scene.tie')}
+          colour={colour}
+          scale={size / 23}
+          widthMax={400}
+        />
+      )}
     </>
   );
 }
@@ -81,10 +103,7 @@ export function Verdicts({
     // With a single feasible node, the scheduler skips scoring.
     const isScored = stage !== 'filter' && reason === undefined && node.scores.length > 0;
     return (
-      <Fade
-        key={node.name}
-        opacity={stage === 'filter' ? shown : stage === 'choice' && !isChosen ? 1 - 0.45 * shown : 1}
-      >
+      <Fade key={node.name} opacity={stage === 'filter' ? shown : 1}>
         <g data-verdict={node.name}>
           <Box
             box={box}
@@ -97,8 +116,10 @@ export function Verdicts({
             <Score
               {...{ box, size }}
               total={node.total}
+              isTied={isChosen && decision.tied.length > 1}
+              hasLabel={!isFar(detail)}
               share={(node.total / best) * (stage === 'score' ? shown : 1)}
-              colour={isChosen ? 'var(--now)' : 'var(--t2)'}
+              colour={isChosen ? 'var(--now)' : stage === 'choice' ? 'var(--t3)' : 'var(--t2)'}
             />
           ) : (
             <Verdict {...{ box, size, reason }} />

@@ -157,7 +157,11 @@ export function placeMessages(
 ): readonly PlacedMessage[] {
   const { us, pinned } = moment;
   const endOf = (part: string) => (part.startsWith('kube-') ? places.topology.cardOf(part) : part);
-  const groups = groupBy(hops, (hop) => `${endOf(hop.from)} ${endOf(hop.to)} ${hop.dueAtUs <= us}`);
+  const podOf = (hop: HopEvent) => (hop.wire === 'cri' && moment.frame !== undefined ? hop.subject : '');
+  const groups = groupBy(
+    hops,
+    (hop) => `${endOf(hop.from)} ${endOf(hop.to)} ${podOf(hop)} ${hop.dueAtUs <= us}`,
+  );
   const placed = [...groups.values()].flatMap((group): readonly PlacedMessage[] => {
     const hop = group.find(({ id }) => pinned.includes(id)) ?? (group[0] as HopEvent);
     const position = positionOf(hop, places, moment);

@@ -6,8 +6,10 @@ import { openStoryHarness } from '../../../narration/story/testing/story-harness
 import { GATE_XS, PLACES } from '../../layout.ts';
 import { clusterLayoutOf, extentOf } from '../layout.ts';
 import { pathViaHub } from './anchors.ts';
+import { recordIn } from './message-record.ts';
 import { placeMessages } from './messages.ts';
 import { podInsideAt } from './pod-inside.ts';
+import { nodeOf } from './pod-view.ts';
 import { cameraAt } from './shots.ts';
 import { hopOf, lightOf, type StoryFrame, storyReader } from './story-frame.ts';
 import { APISERVER, CONTROLLERS, topologyOf } from './topology.ts';
@@ -91,6 +93,14 @@ describe('a new Pod', () => {
     expect([xAt(atUs), xAt(standUs)]).toEqual([rightOf(PLACES.client), PLACES.apiserver.x]);
     const passed = (name: string) => GATE_XS.filter((x) => x < xAt(stepOf(name).standUs)).length;
     expect(['authentication', 'authorization', 'validation', 'fsync'].map(passed)).toEqual([0, 1, 2, 3]);
+  });
+
+  test('its Binding names the node', () => {
+    const hop = hopOf(trace, stepOf('.bind'));
+    expect(hop && recordIn(trace, hop)).toMatchObject({
+      kind: `Binding · ${nodeOf(trace.objectAt(POD, trace.frontierUs)?.object)}`,
+      name: 'web',
+    });
   });
 
   test('a watch event reaches the controllers without passing the gates', () => {

@@ -43,6 +43,7 @@ function cardsOf(trace: TraceWindow, { cardOf, machines }: Topology, step: Story
   const keys = [
     ...step.lights.flatMap((light) => light.split('~')),
     ...(hop ? [hop.from, hop.to] : []),
+    ...(hop?.verb === 'DELETE' ? [hop.subject] : []),
     ...candidates,
   ];
   const cards = new Set(
