@@ -1,5 +1,5 @@
 /** Messages at their true times, for slow motion and stepping. In Live, only those that are stuck. */
-import { type MouseEvent, useEffect, useMemo } from 'react';
+import { type MouseEvent, useDeferredValue, useEffect, useMemo } from 'react';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { point, type Point, rectAround } from '../../../diagram/geometry.ts';
 import { useText } from '../../../kit/i18n.ts';
@@ -156,6 +156,8 @@ export function Messages({ places, story, onSelectedAt }: MessagesProps) {
     });
   // It renders only while there are messages.
   const us = useAtPlayhead((_, now) => (hopsAt(now).length > 0 ? now : -1));
+  // Nodes report their tiles after rendering, so after a jump in time the messages are placed once more.
+  useDeferredValue(session.playhead.playing || session.playhead.isInMotion ? 0 : us);
   const current = us < 0 ? 0 : currentAt(us);
   const frame = story();
   const moment = { trace: session.trace, us, frame, pinned: [selected, current], isStill };

@@ -63,7 +63,10 @@ function Score({ box, size, total, share, colour, isTied, hasLabel }: ScoreProps
       </Label>
       {isTied && (
         <Tag
-          at={point(rightOf(box) - textWidth(t('scene.tie'), size) * 0.55, bottomOf(box) + size * 0.75)}
+          at={point(
+            rightOf(box) - textWidth(t('scene.tie'), size) * 0.55,
+            bottomOf(box) + size * (hasLabel ? 3.6 : 0.75),
+          )}
           text={t('scene.tie')}
           colour={colour}
           scale={size / 23}
