@@ -1,5 +1,4 @@
 /** The current story step as a motion: how far it has got, and which cards take part in it. */
-import type { Pod } from '../../../../kube/types/pod.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { ease, ramp } from '../../../diagram/easing.ts';
 import { lerp } from '../../../diagram/geometry.ts';
@@ -8,8 +7,9 @@ import { countUpTo } from '../../../trace/sorted-index.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { COLUMN_NODES_MAX } from '../../layout.ts';
 import { isNodeCard } from '../layout.ts';
+import { nodeOf } from './pod-view.ts';
 import { decisionOf } from './step-decision.ts';
-import { APISERVER, cardOfNode, ETCD, KUBECTL, type Topology } from './topology.ts';
+import { APISERVER, cardOfNode, KUBECTL, type Topology } from './topology.ts';
 
 export interface StepCards {
   readonly step: StoryStep;
@@ -34,34 +34,42 @@ export function hopOf(trace: TraceWindow, { lights }: StoryStep): HopEvent | und
   return light === undefined ? undefined : trace.hopById(Number(light.slice(HOP.length)));
 }
 
-function cardsOf(trace: TraceWindow, { cardOf, machines }: Topology, step: StoryStep): StepCards {
+/** The card of a part or a node, or that of the node that a Pod is on. */
+function cardOfKey(trace: TraceWindow, { cardOf }: Topology, key: string, us: number): string | undefined {
+  if (key.startsWith('nodes/')) return cardOfNode(key.slice('nodes/'.length));
+  if (!key.startsWith('pods/')) return cardOf(key);
+  const node = nodeOf(trace.objectAt(key, us)?.object);
+  return node === '' ? undefined : cardOfNode(node);
+}
+
+function keysOf({ lights, chapter }: StoryStep, hop: HopEvent | undefined): readonly string[] {
+  const keys = lights.flatMap((light) => light.split('~'));
+  return hop === undefined
+    ? keys
+    : [
+        ...keys,
+        hop.from,
+        hop.to,
+        ...(hop.verb === 'DELETE' ? [hop.subject] : []),
+        ...(chapter === 'store' && hop.role === 'answer' ? ['etcd-1'] : []),
+      ];
+}
+
+function cardsOf(trace: TraceWindow, topology: Topology, step: StoryStep): StepCards {
   if (step.ending !== undefined || !step.root) return { step, cards: new Set(), framed: [] };
   const hop = hopOf(trace, step);
+  const own = keysOf(step, hop).flatMap((key) => cardOfKey(trace, topology, key, step.standUs) ?? []);
   const made = decisionOf(trace, step);
-  const candidates =
-    made?.stage === 'choice' ? [] : (made?.decision.nodes.map(({ name }) => `nodes/${name}`) ?? []);
-  const keys = [
-    ...step.lights.flatMap((light) => light.split('~')),
-    ...(hop ? [hop.from, hop.to] : []),
-    ...(hop?.verb === 'DELETE' ? [hop.subject] : []),
-    ...candidates,
-  ];
-  const cards = new Set(
-    keys.flatMap((key) => {
-      if (key.startsWith('nodes/')) return cardOfNode(key.slice('nodes/'.length));
-      if (!key.startsWith('pods/')) return cardOf(key) ?? [];
-      const node = (trace.objectAt(key, step.standUs)?.object as Pod | undefined)?.spec.nodeName;
-      return node ? cardOfNode(node) : [];
-    }),
-  );
-  if (step.chapter === 'store' && hop?.role === 'answer') cards.add(ETCD);
-  // The choice is among the candidates, and a command is about to go to kube-apiserver.
-  const context =
-    made?.decision.nodes.map(({ name }) => cardOfNode(name)) ?? (cards.has(KUBECTL) ? [APISERVER] : []);
+  if (made !== undefined) {
+    const framed = [...own, ...made.decision.nodes.map(({ name }) => cardOfNode(name))];
+    return { step, cards: new Set(made.stage === 'choice' ? own : framed), framed };
+  }
   // In a grid, a node that is only mentioned may be too far from the message to show both.
-  const ends = hop && machines.length > COLUMN_NODES_MAX ? [cardOf(hop.from), cardOf(hop.to)] : undefined;
-  const near = [...cards].filter((id) => !isNodeCard(id) || (ends?.includes(id) ?? true));
-  return { step, cards, framed: [...near, ...context] };
+  const ends =
+    hop && topology.machines.length > COLUMN_NODES_MAX ? [hop.from, hop.to].map(topology.cardOf) : own;
+  const near = own.filter((id) => !isNodeCard(id) || ends.includes(id));
+  // A command is about to go to kube-apiserver.
+  return { step, cards: new Set(own), framed: own.includes(KUBECTL) ? [...near, APISERVER] : near };
 }
 
 export type StoryReader = (steps: readonly StoryStep[], us: number) => StoryFrame | undefined;
