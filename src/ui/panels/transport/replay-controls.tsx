@@ -72,7 +72,10 @@ function Progress({ replay }: { readonly replay: Replay }) {
         }
       />
       <span className="numbers">
-        {text} · {span <= 1 ? t('transport.replay.atEnter') : t('transport.replay.elapsed', { span })}
+        {text}{' '}
+        <span className={css.elapsed}>
+          · {span <= 1 ? t('transport.replay.atEnter') : t('transport.replay.elapsed', { span })}
+        </span>
       </span>
     </div>
   );
