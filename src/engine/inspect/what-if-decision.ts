@@ -42,10 +42,15 @@ function changedNode(info: NodeInfo, { tainted, cordoned }: SchedulingChanges): 
   return withNode(info, { ...info.node, spec });
 }
 
+export type PastDecision = SchedulerState['decision'];
+
 /** `simulator` is at the start of the decision. Null if the scheduler has made none. */
-export function whatIfDecisionOf(simulator: Simulator, request: WhatIfRequest): Decision | null {
-  const state = simulator.states[simulator.indexOf(request.scheduler)] as SchedulerState;
-  const original = state.cycle?.decision ?? state.decision;
+export function pastDecisionOf(simulator: Simulator, scheduler: WhatIfRequest['scheduler']): PastDecision {
+  const state = simulator.states[simulator.indexOf(scheduler)] as SchedulerState;
+  return state.cycle?.decision ?? state.decision;
+}
+
+export function whatIfDecisionOf(original: PastDecision, request: SchedulingChanges): Decision | null {
   if (original === null) return null;
   const { pod, snapshot, attempt, startedAtUs, tied, chosen, looked } = original;
   return decisionOf(

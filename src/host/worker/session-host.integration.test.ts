@@ -1,5 +1,6 @@
 import { BOOT_UNTIL_US, DEFAULT_WORLD } from '../../protocol/default-world.ts';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { Timeline } from '../../engine/sim/timeline.ts';
 import type { Action, SessionRecord, SessionStep } from '../../protocol/action.ts';
 import type { Command } from '../../protocol/command.ts';
 import type { TraceUpdate, Update } from '../../protocol/update.ts';
@@ -218,4 +219,20 @@ describe('a session behind commands and updates', () => {
       message: expect.stringContaining('send "start" first'),
     });
   });
+});
+
+test('What if replays to a decision once, until the run changes', () => {
+  const { send } = open([{ atUs: 4_000_000, action: RUN }], 6_000_000);
+  const replays = vi.spyOn(Timeline.prototype, 'at');
+  onTestFinished(() => replays.mockRestore());
+  const nodeFor = (milliCpu: number) => {
+    const request = { scheduler: 'kube-scheduler/cp-1', atUs: 5_000_000, tainted: [], cordoned: [] };
+    const [answer] = send({ kind: 'what-if', ...request, milliCpu });
+    return answer?.kind === 'what-if' ? answer.decision?.chosen : answer?.kind;
+  };
+  expect(nodeFor(100)).toMatch(/^node-/);
+  expect(nodeFor(64_000)).toBe('');
+  expect(replays).toHaveBeenCalledOnce();
+  send({ kind: 'act', atUs: 3_000_000, playedToUs: 6_000_000, action: CRASH });
+  expect(nodeFor(100)).toBeUndefined();
 });

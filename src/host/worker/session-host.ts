@@ -5,7 +5,11 @@ import type { Text } from '../../protocol/text.ts';
 import type { TraceUpdate, Update } from '../../protocol/update.ts';
 import { describeEvent } from '../../engine/inspect/event-detail.ts';
 import { faultImpactOf } from '../../engine/inspect/fault-impact/fault-impact.ts';
-import { whatIfDecisionOf } from '../../engine/inspect/what-if-decision.ts';
+import {
+  type PastDecision,
+  pastDecisionOf,
+  whatIfDecisionOf,
+} from '../../engine/inspect/what-if-decision.ts';
 import { answerAddOnQuery, createWorld, routeAction, type World } from '../../engine/world/world.ts';
 import { checkLab } from '../grader/grader.ts';
 import { externalResponsesIn } from './external-bridge.ts';
@@ -50,6 +54,8 @@ export class SessionHost {
   private ahead: Branches | undefined;
   /** The session's steps, including refused ones. */
   private steps: SessionStep[] = [];
+  /** Reaching a past decision takes a replay, so it is kept while the user drags the slider of What if. */
+  private lastWhatIf: { readonly key: string; readonly decision: PastDecision } | undefined;
   private readonly progress: ProgressReporter;
   private readonly snapshots: SnapshotCache;
   private readonly limits: TraceLimits;
@@ -91,6 +97,7 @@ export class SessionHost {
   }
 
   private carryOut(command: Command): void {
+    if (command.kind !== 'what-if' && command.kind !== 'run') this.lastWhatIf = undefined;
     switch (command.kind) {
       case 'start':
         return this.start(command);
@@ -166,8 +173,18 @@ export class SessionHost {
         });
       }
       case 'what-if': {
-        const decision = timeline.at(command.atUs, (simulator) => whatIfDecisionOf(simulator, command));
-        return this.post({ kind: 'what-if', id, decision });
+        const { atUs, scheduler } = command;
+        const key = `${scheduler} ${atUs}`;
+        if (this.lastWhatIf?.key !== key)
+          this.lastWhatIf = {
+            key,
+            decision: timeline.at(atUs, (simulator) => pastDecisionOf(simulator, scheduler)),
+          };
+        return this.post({
+          kind: 'what-if',
+          id,
+          decision: whatIfDecisionOf(this.lastWhatIf.decision, command),
+        });
       }
       case 'record': {
         const record = { version: 1, ...this.world, journal: timeline.journal } as const;

@@ -33,13 +33,15 @@ function Nodes({ frame, visible }: PictureProps) {
   const inView = deciding?.openness ?? 0;
   const seen = nodes.filter(({ box }) => overlaps(box, inflate(visible, 40)));
   const others = 1 - nodeOpennessOf(frame);
+  // From afar their labels are illegible, and drawing them for many nodes is slow.
+  const detail = ramp(frame.canvas.width / visible.width, 0.4, 0.5);
   return (
     <Fade opacity={nodes.length > COLUMN_NODES_MAX ? 1 - ramp(inView, 0, 0.5) : 1}>
       {seen.map(
         (node) =>
           node !== ownNode && (
             <Fade key={node.name} opacity={others}>
-              <NodeCard frame={frame} node={node} />
+              <NodeCard frame={frame} node={node} detail={detail} />
             </Fade>
           ),
       )}

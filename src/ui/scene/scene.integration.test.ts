@@ -7,7 +7,7 @@ import { kubeletBoxOf } from './layers/node-card.tsx';
 import { PLACES } from './layout.ts';
 import { cameraAt } from './shots.ts';
 import type { Motion, MotionKind } from './story/motion.ts';
-import { SCENE_EXAMPLES, type SceneExample } from './testing/examples.ts';
+import { example, pod, SCENE_EXAMPLES, type SceneExample } from './testing/examples.ts';
 import { type PlayedScene, playScene, shapesOf, textsOf } from './testing/scene-harness.ts';
 
 const play = (name: string, spanInUs?: number): PlayedScene =>
@@ -210,8 +210,10 @@ test.each([
 );
 
 test('a fault that the Pod does not depend on is not marked', () => {
-  const example = SCENE_EXAMPLES['readiness'] as SceneExample;
-  expect(kindsOf(playScene({ ...example, fault: { kind: 'stop', part: 'etcd-3' } }))).not.toContain('fault');
+  const readiness = SCENE_EXAMPLES['readiness'] as SceneExample;
+  expect(kindsOf(playScene({ ...readiness, fault: { kind: 'stop', part: 'etcd-3' } }))).not.toContain(
+    'fault',
+  );
 });
 
 test('a DELETE passes under the gates, like every request', () => {
@@ -234,4 +236,11 @@ test('the end of a fault is marked for one step', () => {
   const scene = play('stopped-scheduler');
   expect(textsAfter(scene, 'heal')).toContain('Recovered');
   expect(textsAfter(scene, 'enqueue')).not.toContain('Recovered');
+});
+
+test('from afar, dimmed nodes show only their names', () => {
+  const scene = playScene(example([], pod('web', {}, { nodeName: 'node-24' }), '', 'nodes-24'));
+  const texts = textsAfter(scene, 'summary');
+  expect(texts).toContain('node-12');
+  expect(texts.filter((text) => text === 'kubelet')).toHaveLength(1);
 });

@@ -106,7 +106,8 @@ function Apiserver({ frame, visibleX }: { readonly frame: Frame; readonly visibl
       box={apiserver}
       kind="kube-apiserver"
       title="kube-apiserver"
-      visibleX={visibleX}
+      // The title stays left of the trails to etcd.
+      visibleX={Math.min(visibleX, apiserver.x + 176)}
       light={lightAt(timeline, 'apiserver')}
     >
       <Fade opacity={(1 - timeline.during('summary', 0, 0.1)) * (1 - (deciding?.openness ?? 0))}>

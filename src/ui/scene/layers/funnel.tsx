@@ -1,5 +1,7 @@
 /** A decision among many nodes: all are filtered, the feasible ones are ranked, and one wins. */
 import { Ban } from 'lucide-react';
+import { memo } from 'react';
+import type { Decision } from '../../../protocol/view-state.ts';
 import {
   bottomOf,
   centreOf,
@@ -95,40 +97,57 @@ function RejectionMark({
   );
 }
 
-function Bin({
-  frame,
-  deciding,
-  node,
-  index,
-}: DecisionProps & { readonly node: PlacedNode; readonly index: number }) {
-  const { nodes, largest, colours, colour, subject, t } = frame;
-  const { decision, chosen, preempted } = deciding;
-  const cell = binOf(frame, index, nodes.length);
+/** Only values that stay the same between frames, so that a cell renders only while it changes. */
+interface BinProps
+  extends Pick<Frame, 'isNarrow' | 'subject' | 'colours' | 't'>,
+    Pick<PlacedNode, 'name' | 'pods' | 'allocatable'> {
+  readonly index: number;
+  readonly count: number;
+  readonly largestInMilliCpu: number;
+  readonly decision: Decision;
+  readonly judged: number;
+  readonly won: number;
+}
+
+const Bin = memo(function Bin(props: BinProps) {
+  const {
+    name,
+    pods,
+    allocatable,
+    index,
+    count,
+    largestInMilliCpu,
+    decision,
+    judged,
+    won,
+    subject,
+    colours,
+    t,
+  } = props;
+  const colour = colours(subject.app);
+  const cell = binOf(props, index, count);
   const y = cell.y + cell.height / 2;
   const isWide = cell.width > 200;
   const x = cell.x + (isWide ? 100 : 34);
   const mark = Math.min(22, cell.height - 6);
   const overflowMax = isWide ? 26 : 8;
-  const scale = (rightOf(cell) - x - overflowMax - mark - 14) / largest.milliCpu;
-  const judged = deciding.judged(index, nodes.length);
-  const decided = decision.nodes.find(({ name }) => name === node.name);
+  const scale = (rightOf(cell) - x - overflowMax - mark - 14) / largestInMilliCpu;
+  const decided = decision.nodes.find((node) => node.name === name);
   const rejection = decided && rejectionOf(t, decided, subject.object);
-  const used = node.pods
+  const used = pods
     .filter(({ key, requests }) => key !== subject.key && requests.milliCpu > 0)
     .map(({ app, requests }) => ({ width: requests.milliCpu * scale, colour: colours(app) }));
-  const won =
-    node.name === decision.chosen ? chosen : node.name === decision.preemption?.chosen?.node ? preempted : 0;
   const markX = rightOf(cell) - 8 - mark / 2;
   return (
     <>
       <Fade opacity={decided !== undefined && rejection === undefined ? 1 : 1 - judged * 0.4}>
         <Label x={x - 8} y={y} size={isWide ? 18 : 15} anchor="end" fill="var(--t2)">
-          {isWide ? shortName(node.name, 9) : numberOf(node.name)}
+          {isWide ? shortName(name, 9) : numberOf(name)}
         </Label>
         <ThinTrack
           at={point(x, y)}
           height={Math.min(40, cell.height - 7)}
-          capacity={node.allocatable.milliCpu * scale}
+          capacity={allocatable.milliCpu * scale}
           used={used}
           asked={{ width: decision.asks.milliCpu * scale, colour, opacity: rejection?.lid ? 0 : judged }}
           overflowMax={overflowMax}
@@ -146,6 +165,29 @@ function Bin({
       </Fade>
     </>
   );
+});
+
+function Bins({ frame, deciding }: DecisionProps) {
+  const { nodes, largest, isNarrow, subject, colours, t } = frame;
+  const { decision, chosen, preempted } = deciding;
+  const shared = {
+    isNarrow,
+    subject,
+    colours,
+    t,
+    decision,
+    count: nodes.length,
+    largestInMilliCpu: largest.milliCpu,
+  };
+  return nodes.map(({ name, pods, allocatable }, index) => (
+    <Bin
+      key={name}
+      {...shared}
+      {...{ name, pods, allocatable, index }}
+      judged={deciding.judged(index, nodes.length)}
+      won={name === decision.chosen ? chosen : name === decision.preemption?.chosen?.node ? preempted : 0}
+    />
+  ));
 }
 
 function Heading({
@@ -295,9 +337,7 @@ export function Funnel(props: DecisionProps) {
   return (
     <>
       <Heading above={bins} count={nodes.length} text={t('scene.funnel.nodes')} />
-      {nodes.map((node, index) => (
-        <Bin key={node.name} {...props} node={node} index={index} />
-      ))}
+      <Bins {...props} />
       <Fade opacity={filtered}>
         <path d={outlineOf(frame)} fill="var(--s3)" opacity={0.5} />
         <Heading

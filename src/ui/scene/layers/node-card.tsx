@@ -232,7 +232,8 @@ function Note({ frame: { t, showsCpu }, node }: NodeProps) {
   );
 }
 
-export function NodeCard({ frame, node }: NodeProps) {
+/** At a `detail` of 0, a dimmed node is only a frame with a name. */
+export function NodeCard({ frame, node, detail = 1 }: NodeProps & { readonly detail?: number }) {
   const { timeline, deciding, nodes, ownNode } = frame;
   const isOwn = node === ownNode;
   const inView = deciding?.openness ?? 0;
@@ -244,15 +245,17 @@ export function NodeCard({ frame, node }: NodeProps) {
   const box = { ...node.box, height: node.box.height + open * (frame.isNarrow ? 116 : 40) };
   return (
     <Panel box={box} kind="node" title={nodeTitleOf(node.name)} light={light - clamp(light) * out * 0.45}>
-      <Track frame={frame} node={node} />
-      <Fade opacity={1 - ramp(inView, 0, 0.5)}>
-        <Fade opacity={1 - open}>
-          <Note frame={frame} node={node} />
+      <Fade opacity={Math.max(detail, light)}>
+        <Track frame={frame} node={node} />
+        <Fade opacity={1 - ramp(inView, 0, 0.5)}>
+          <Fade opacity={1 - open}>
+            <Note frame={frame} node={node} />
+          </Fade>
+          <Parts frame={frame} node={node} />
         </Fade>
-        <Parts frame={frame} node={node} />
-      </Fade>
-      <Fade opacity={ramp(inView, 0.5, 1)}>
-        <NodeEvidence frame={frame} node={node} nameWidth={textWidth(nodeTitleOf(node.name), 20)} />
+        <Fade opacity={ramp(inView, 0.5, 1)}>
+          <NodeEvidence frame={frame} node={node} nameWidth={textWidth(nodeTitleOf(node.name), 20)} />
+        </Fade>
       </Fade>
     </Panel>
   );
