@@ -95,12 +95,34 @@ function Resources(props: EvidenceProps) {
   );
 }
 
+/** In the narrow form, a reason that the thin tracks do not show takes their place, and so do a preemption's victims. */
+function replacedOf({ frame, node }: EvidenceProps, decided: DecidedNode | undefined): number {
+  const { deciding, isNarrow, nodes, subject, t } = frame;
+  const rejection = isNarrow && decided ? rejectionOf(t, decided, subject.object) : undefined;
+  if (rejection === undefined || deciding === undefined) return 0;
+  if (!isInThinTrack(frame, rejection)) return deciding.judged(nodes.indexOf(node), nodes.length);
+  return deciding.decision.preemption?.chosen?.node === node.name ? deciding.preempted : 0;
+}
+
+function CachedImage({ frame: { isNarrow, colour, t }, node: { box } }: EvidenceProps) {
+  const label = isNarrow ? point(rightOf(box) - 6, box.y + 114) : point(rightOf(box) - 20, partsYOf(box));
+  const image = isNarrow ? point(rightOf(trackOf(box)) + 9, box.y + 74) : point(label.x - 86, label.y);
+  return (
+    <>
+      <ImageLayers {...image} width={30} filled={1} colour={colour} />
+      <Label {...label} size={16} anchor="end" fill="var(--t2)">
+        {t('scene.image')}
+      </Label>
+    </>
+  );
+}
+
 export function NodeEvidence({ nameWidth, ...props }: EvidenceProps & { readonly nameWidth: number }) {
   const { frame, node } = props;
-  const { deciding, showsCpu, colour, isNarrow, nodes, subject, t } = frame;
+  const { deciding, showsCpu, t } = frame;
   const decided = deciding?.decision.nodes.find(({ name }) => name === node.name);
   const { box } = node;
-  const [right, y] = [rightOf(box) - 20, partsYOf(box)];
+  const right = rightOf(box) - 20;
   const cpu = milliCpuToCores(Math.max(0, decided?.freeMilliCpu ?? 0));
   // What if has its switches in the header.
   const hasHeader = deciding?.whatIf === 0;
@@ -108,13 +130,6 @@ export function NodeEvidence({ nameWidth, ...props }: EvidenceProps & { readonly
   const free = hasHeader && showsCpu && decided !== undefined && !isFreed ? t('scene.cpusFree', { cpu }) : '';
   const chipX = box.x + 56 + nameWidth;
   const chip = fitText(labelsText(props, decided), right - textWidth(free, 18) - chipX - 24, 17);
-  // In the narrow form, any other reason takes the place of the thin tracks.
-  const rejection = isNarrow && decided ? rejectionOf(t, decided, subject.object) : undefined;
-  const judged = deciding?.judged(nodes.indexOf(node), nodes.length) ?? 0;
-  const freed = deciding?.decision.preemption?.chosen?.node === node.name ? deciding.preempted : 0;
-  const replaced = rejection === undefined ? 0 : isInThinTrack(frame, rejection) ? freed : judged;
-  const image = isNarrow ? point(rightOf(trackOf(box)) + 9, box.y + 74) : point(right - 86, y);
-  const imageLabel = isNarrow ? point(rightOf(box) - 6, box.y + 114) : point(right, y);
   return (
     <>
       <Label x={right} y={box.y + 25} size={18} anchor="end" fill="var(--t2)">
@@ -133,17 +148,10 @@ export function NodeEvidence({ nameWidth, ...props }: EvidenceProps & { readonly
           </Label>
         </>
       )}
-      <Fade opacity={1 - replaced}>
+      <Fade opacity={1 - replacedOf(props, decided)}>
         <Resources {...props} />
       </Fade>
-      {rawScoreOf(decided, 'ImageLocality') > 0 && (
-        <>
-          <ImageLayers {...image} width={30} filled={1} colour={colour} />
-          <Label {...imageLabel} size={16} anchor="end" fill="var(--t2)">
-            {t('scene.image')}
-          </Label>
-        </>
-      )}
+      {rawScoreOf(decided, 'ImageLocality') > 0 && <CachedImage {...props} />}
     </>
   );
 }

@@ -117,6 +117,26 @@ function handOver<Kind extends 'pull' | 'start'>(timeline: Timeline, kind: Kind)
 const isAfterStart = ({ kind }: Motion): number | undefined =>
   kind === 'probe' || kind === 'stop' ? 1 : undefined;
 
+/** The registry is outside the node: to its right, or below it in the narrow form. */
+const imagePlacesOf = (right: number, y: number, isNarrow: boolean) =>
+  isNarrow
+    ? ({
+        size: 17,
+        registry: point(right - 12, y + 172),
+        download: line(right - 12, y + 155, right - 12, y + 18),
+        label: { x: right - 34, y: y + 172, anchor: 'end' },
+        nameX: right - 24,
+        nameWidth: 176,
+      } as const)
+    : ({
+        size: 10.5,
+        registry: point(right + 66, y - 1),
+        download: line(right + 49, y, right + 3, y),
+        label: { x: right + 66, y: y + 24, anchor: 'middle' },
+        nameX: right,
+        nameWidth: 240,
+      } as const);
+
 /** The image on the node's disk, and the registry that it comes from. */
 function Image({ frame: { timeline, colour, isNarrow, t }, node: { box } }: Props) {
   const pull = handOver(timeline, 'pull');
@@ -126,15 +146,7 @@ function Image({ frame: { timeline, colour, isNarrow, t }, node: { box } }: Prop
   const cached = pull === undefined ? (start?.opacity ?? 0) : 0;
   const hasFailed = pull?.cue.motion.hasFailed === true;
   const progress = pull?.cue.t ?? 1;
-  const size = isNarrow ? 17 : 10.5;
-  // The registry is outside the node: to its right, or below it in the narrow form.
-  const registry = isNarrow ? point(right - 12, y + 172) : point(right + 66, y - 1);
-  const download = isNarrow
-    ? line(registry.x, registry.y - 17, registry.x, y + 18)
-    : line(right + 49, y, right + 3, y);
-  const label = isNarrow
-    ? ({ x: registry.x - 22, y: registry.y, anchor: 'end' } as const)
-    : ({ x: registry.x, y: y + 24, anchor: 'middle' } as const);
+  const { size, registry, download, label, nameX, nameWidth } = imagePlacesOf(right, y, isNarrow);
   return (
     <Fade opacity={(pull?.opacity ?? cached) * (1 - timeline.level(isAfterStart, 0, 0.1))}>
       <path d={`M${x} ${y}h34`} stroke="var(--line2)" strokeWidth={1.5} />
@@ -145,16 +157,8 @@ function Image({ frame: { timeline, colour, isNarrow, t }, node: { box } }: Prop
         filled={hasFailed ? 0 : ramp(progress, 0.3, 0.95)}
         colour={colour}
       />
-      <Label
-        x={isNarrow && pull ? right - 24 : right}
-        y={y + 13.5 + size}
-        size={size}
-        anchor="end"
-        fill="var(--t2)"
-      >
-        {pull === undefined
-          ? t('scene.imageCached')
-          : fitText(pull.cue.motion.image, isNarrow ? 176 : 240, size)}
+      <Label x={nameX} y={y + 13.5 + size} size={size} anchor="end" fill="var(--t2)">
+        {pull === undefined ? t('scene.imageCached') : fitText(pull.cue.motion.image, nameWidth, size)}
       </Label>
       <Trail
         route={line(x + 32, y, x + 2, y)}

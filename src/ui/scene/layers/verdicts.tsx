@@ -59,16 +59,20 @@ function Lid({ box, text }: { readonly box: Rect; readonly text: string }) {
 function Reason({
   frame,
   at,
+  tried,
   rejection,
 }: {
   readonly frame: Frame;
   readonly at: Point;
+  /** The Pod in the track. A reason beside the node gives way to its overflow. */
+  readonly tried: Rect;
   readonly rejection: Rejection;
 }) {
   const { title, detail, lid } = rejection;
   // The thin track that shows the shortfall takes the line of its figures.
   const isOneLine = frame.isNarrow && isInThinTrack(frame, rejection);
-  const [x, y] = [at.x, at.y - (isOneLine ? 0 : frame.isNarrow ? 24 : 8)];
+  const x = lid === undefined && !frame.isNarrow ? Math.max(at.x, rightOf(tried) + 14) : at.x;
+  const y = at.y - (isOneLine ? 0 : frame.isNarrow ? 24 : 8);
   const width = rightOf(frame.view) - x - 48;
   return (
     <>
@@ -171,7 +175,6 @@ function NodeVerdict({ frame, deciding, node }: NodeProps) {
   const lost = node.name === decision.chosen ? 0 : chosen;
   const overflowMax = frame.isNarrow ? NARROW_OVERFLOW_MAX : undefined;
   const clipped = clippedTo(slot, endX, overflowMax);
-  const reasonX = lid === undefined && !frame.isNarrow ? Math.max(x, rightOf(clipped) + 14) : x;
   return (
     <>
       <Fade opacity={won}>
@@ -208,7 +211,7 @@ function NodeVerdict({ frame, deciding, node }: NodeProps) {
         </Fade>
       ) : (
         <Fade opacity={judged * (1 - ramp(freed, 0, 0.2))}>
-          <Reason frame={frame} at={point(reasonX, y)} rejection={rejection} />
+          <Reason frame={frame} at={point(x, y)} tried={clipped} rejection={rejection} />
         </Fade>
       )}
       {victims.length > 0 && <Victims frame={frame} deciding={deciding} node={node} />}
