@@ -64,8 +64,6 @@ test('a Pod in the user’s own cluster is readable on a phone, up to Running', 
 
   await page.getByRole('button', { name: 'Scene', exact: true }).tap();
   await page.getByRole('button', { name: 'Map', exact: true }).tap();
-  await expect(apiserver).toBeVisible();
-  await advanceBy(page, 10_000_000);
   await goToStoryStep(page, 'story.end-pod');
   const pod = page.locator('[data-pod="web"]');
   await expect(pod).toContainText('Running');

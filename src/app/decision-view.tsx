@@ -1,8 +1,8 @@
 /** A Pod's scheduling decision: the scene, or the table of every check. */
 import { lazy, type ReactNode, useEffect, useState } from 'react';
 import { useSession, useSessionState } from '../ui/session/hooks.ts';
+import { podSceneComponent } from './load-pod-scene.ts';
 
-const PodScene = lazy(async () => ({ default: (await import('../ui/scene/pod-scene.tsx')).PodScene }));
 const DecisionStory = lazy(async () => ({
   default: (await import('../ui/xray/scheduler/decision-story.tsx')).DecisionStory,
 }));
@@ -16,6 +16,7 @@ interface DecisionViewProps {
 export function DecisionView({ pod, loading }: DecisionViewProps) {
   const [showsDetails, setShowsDetails] = useState(false);
   const [guess, setGuess] = useState({ pod, node: '' });
+  const [PodScene] = useState(podSceneComponent);
   const session = useSession();
   useEffect(() => session.onView((command) => command === 'leave' && setShowsDetails(false)), [session]);
 

@@ -1,5 +1,5 @@
 /** The canvas: the Cluster, Objects or Architecture view, an X-ray, or a scheduling decision. */
-import { lazy, Suspense, useDeferredValue, useMemo, useRef } from 'react';
+import { lazy, Suspense, useMemo, useRef } from 'react';
 import { ClusterPicture } from '../ui/map/cluster-picture.tsx';
 import { useText } from '../ui/kit/i18n.ts';
 import { useIsPhone } from '../ui/kit/use-is-phone.ts';
@@ -11,6 +11,7 @@ import type { SessionState } from '../ui/session/state.ts';
 import { TerminalButton } from '../ui/widgets/terminal-button.tsx';
 import { DecisionView } from './decision-view.tsx';
 import { ErrorBoundary } from './error-boundary.tsx';
+import { useIsPodSceneSettled } from './load-pod-scene.ts';
 import { RestoreCover } from './restore-cover.tsx';
 import css from './stage.module.css';
 import { ViewSwitch } from './view-switch.tsx';
@@ -107,7 +108,9 @@ function Loading() {
 function CurrentView() {
   const xray = useSessionState((state) => state.xray);
   // The cluster stays until the story has loaded, so that the camera can move from one to the other.
-  const inside = useDeferredValue(useSessionState((state) => state.inside));
+  const wanted = useSessionState((state) => state.inside);
+  const isWaiting = useSessionState((state) => state.inside !== null && showsScene(state));
+  const inside = useIsPodSceneSettled(isWaiting) || !isWaiting ? wanted : null;
   const view = useSessionState((state) => state.view);
   const hasExhibits = useSessionState((state) => state.exhibits.length > 0);
   const loading = <Loading />;

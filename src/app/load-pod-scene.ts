@@ -1,0 +1,27 @@
+/** Loads a Pod's scene so that it can replace the cluster without an empty frame in between. */
+import { type ComponentProps, type ComponentType, lazy, useEffect, useState } from 'react';
+import type { PodScene } from '../ui/scene/pod-scene.tsx';
+
+type Component = ComponentType<ComponentProps<typeof PodScene>>;
+
+let loaded: Component | undefined;
+
+async function load(): Promise<Component> {
+  loaded = (await import('../ui/scene/pod-scene.tsx')).PodScene;
+  return loaded;
+}
+
+const LazyPodScene = lazy(async () => ({ default: await load() }));
+
+/** A lazy component suspends once even if its module is there. */
+export const podSceneComponent = (): Component => loaded ?? LazyPodScene;
+
+/** True once the scene has loaded, or has failed to, which rendering it then reports. */
+export function useIsPodSceneSettled(isWanted: boolean): boolean {
+  const [isSettled, setSettled] = useState(loaded !== undefined);
+  useEffect(() => {
+    const settle = () => setSettled(true);
+    if (isWanted && !isSettled) void load().then(settle, settle);
+  }, [isWanted, isSettled]);
+  return isSettled;
+}
