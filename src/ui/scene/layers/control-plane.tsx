@@ -252,7 +252,7 @@ function Client({ frame: { timeline } }: { readonly frame: Frame }) {
     >
       <Fade opacity={typed * Math.abs(2 * swap - 1)}>
         {commandLinesOf(command !== undefined && 'line' in command ? command.line : '').map((text, i) => (
-          <Label key={i} x={client.x + 14} y={client.y + 66 + i * 22} size={15} fill="var(--t2)" isMono>
+          <Label key={i} x={client.x + 14} y={client.y + 66 + i * 22} size={15.3} fill="var(--t2)" isMono>
             {text}
           </Label>
         ))}

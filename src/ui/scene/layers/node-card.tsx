@@ -152,7 +152,7 @@ function Chip({
       <Label
         x={box.x + (isLarge ? 16 : 31)}
         y={y}
-        size={isLarge ? 17 : 15}
+        size={isLarge ? 17 : 15.3}
         fill={mix('var(--t2)', 'var(--t1)', focus)}
       >
         {text}

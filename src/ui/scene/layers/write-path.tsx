@@ -86,7 +86,7 @@ function StatusField({ frame: { t }, record }: { readonly frame: Frame; readonly
   return (
     <>
       {!isWide && (
-        <Label x={-95} y={33} size={14} fill="var(--t2)" isMono>
+        <Label x={-95} y={33} size={15.3} fill="var(--t2)" isMono>
           phase
         </Label>
       )}
@@ -104,7 +104,7 @@ function Fields({ frame, record }: { readonly frame: Frame; readonly record: Pod
   const isNew = timeline.lasting(timeline.latest('bind'), ['deliver']);
   return (
     <>
-      <Label x={-95} y={1} size={14} fill="var(--t2)" isMono>
+      <Label x={-95} y={1} size={15.3} fill="var(--t2)" isMono>
         nodeName
       </Label>
       {record.node === '' ? (
