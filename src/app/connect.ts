@@ -39,6 +39,7 @@ export function connectEngine(): DisposableEngine {
       withWorker((engine) => engine.terminate());
       worker = spawn();
     },
+    connectAnother: connectEngine,
     end: () => withWorker((engine) => engine.terminate()),
   };
 }

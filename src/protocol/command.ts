@@ -1,4 +1,5 @@
 import type { SessionRecord, SessionStep } from './action.ts';
+import type { Experiment } from './experiment.ts';
 import type { EventId, PartId } from './ids.ts';
 import type { CheckRequest } from './lab.ts';
 import type { AddOnQuery } from './addons/queries.ts';
@@ -79,6 +80,8 @@ export type Command =
   | ({ readonly kind: 'what-if'; readonly id: number } & WhatIfRequest)
   /** Evaluates a lab's checks on hidden branches; answers `lab-checked`. */
   | ({ readonly kind: 'check-lab'; readonly id: number } & CheckRequest)
+  /** Runs an experiment on a new cluster. It needs no `start`; answers `experiment`. */
+  | { readonly kind: 'experiment'; readonly id: number; readonly experiment: Experiment }
   /** Queries a server of an add-on; answered by an `AddOnAnswer`. */
   | (AddOnQuery & { readonly id: number })
   /** Only in test builds: makes the worker spin or throw, to show that the page notices. */

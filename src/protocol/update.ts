@@ -6,6 +6,7 @@ import type { ActiveFault, FaultImpactRow } from './fault.ts';
 import type { EventId, PartId, PartKind } from './ids.ts';
 import type { AddOnAnswer } from './addons/queries.ts';
 import type { ExternalMessage } from './external-client.ts';
+import type { Samples } from './experiment.ts';
 import type { CheckResult } from './lab.ts';
 import type { RequestFacts } from './request-facts.ts';
 import type { Text } from './text.ts';
@@ -212,6 +213,7 @@ export type Update =
   | { readonly kind: 'object'; readonly id: number; readonly key: string; readonly object: unknown }
   | { readonly kind: 'fault-impact'; readonly id: number; readonly rows: readonly FaultImpactRow[] }
   | { readonly kind: 'what-if'; readonly id: number; readonly decision: Decision | null }
+  | { readonly kind: 'experiment'; readonly id: number; readonly samples: Samples }
   | { readonly kind: 'lab-checked'; readonly id: number; readonly results: readonly CheckResult[] }
   | (AddOnAnswer & { readonly id: number })
   /**

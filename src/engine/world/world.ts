@@ -46,8 +46,8 @@ function groundOf(topology: Topology, seed: number): WorldBlueprint {
 }
 
 /** Builds the world that a session names. Throws an Error with a sentence when there is no such preset. */
-export function createWorld(preset: string, seed: number): World {
-  const topology = presetOf(preset);
+export function createWorld(preset: string, seed: number, settings: Partial<Topology> = {}): World {
+  const topology = { ...presetOf(preset), ...settings };
   const { objects, ...ground } =
     topology.clusters === undefined ? groundOf(topology, seed) : federationBlueprint(topology, seed);
   const { parts, links } = ground;

@@ -53,6 +53,7 @@ export class Inbox {
   /** A world that nobody has done anything in only goes its way. */
   private codeFor(command: Command): Promise<void> | undefined {
     if (command.kind === 'run') return undefined;
+    if (command.kind === 'experiment') return this.load(command.experiment.preset, 'soon');
     if (command.kind === 'check-lab' && command.record) return this.load(command.record.preset, 'soon');
     if (command.kind !== 'start') return this.preset === '' ? undefined : this.load(this.preset, 'soon');
     this.preset = command.record.preset;

@@ -1,11 +1,12 @@
 /** Loads the engine's lazy modules ahead of their use (docs/develop/lazy-loading.md). */
 import { lazyModulesOf, type Loader, type LoadStage } from '../../engine/world/lazy-modules.ts';
 
-/** The inspector's queries and the lab grader. Only the host uses them, and no world needs them to start. */
+/** The inspector's queries, the lab grader and the dials' experiments. Only the host uses them, and no world needs them to start. */
 const HOST_MODULES: readonly Loader[] = [
   () => import('../../engine/inspect/event-detail.ts'),
   () => import('../../engine/inspect/fault-impact/fault-impact.ts'),
   () => import('../grader/grader.ts'),
+  () => import('../experiment/experiment.ts'),
 ];
 
 const loaded = new Set<Loader>();

@@ -11,6 +11,7 @@ import {
   whatIfDecisionOf,
 } from '../../engine/inspect/what-if-decision.ts';
 import { answerAddOnQuery, createWorld, routeAction, type World } from '../../engine/world/world.ts';
+import { runExperiment } from '../experiment/experiment.ts';
 import { checkLab } from '../grader/grader.ts';
 import { externalResponsesIn } from './external-bridge.ts';
 import { unsampledSpanOf } from './unsampled-span.ts';
@@ -97,6 +98,8 @@ export class SessionHost {
   }
 
   private carryOut(command: Command): void {
+    if (command.kind === 'experiment')
+      return this.post({ kind: 'experiment', id: command.id, samples: runExperiment(command.experiment) });
     if (command.kind !== 'what-if' && command.kind !== 'run') this.lastWhatIf = undefined;
     switch (command.kind) {
       case 'start':
@@ -128,7 +131,17 @@ export class SessionHost {
   private answer(
     command: Exclude<
       Command,
-      { kind: 'start' | 'run' | 'open-at' | 'compare' | 'tell-again' | 'check-lab' | SessionStep['kind'] }
+      {
+        kind:
+          | 'start'
+          | 'run'
+          | 'open-at'
+          | 'compare'
+          | 'tell-again'
+          | 'check-lab'
+          | 'experiment'
+          | SessionStep['kind'];
+      }
     >,
   ): void {
     const branches = this.running();

@@ -2,11 +2,12 @@
 import * as v from 'valibot';
 import { mapping, orderedDictionary } from '../../base/schema/mappings.ts';
 import { boolean, integer, oneOf, oneOrMany, text, unchecked } from '../../base/schema/values.ts';
+import { durationInUs } from '../../lessons/format/action-schema.ts';
 import { presetSchema } from '../../lessons/format/lesson-schema.ts';
 import { COMPETENCIES } from '../competencies.ts';
 import { conditionSchema, conditionsSchema } from './condition-schema.ts';
 import { LAB_KINDS, LAB_LEVELS, LAB_TOPICS } from './lab.ts';
-import { attemptsSchema, durationInUs, setupStepSchema, stepSchema } from './step-schema.ts';
+import { attemptsSchema, setupStepSchema, stepSchema } from './step-schema.ts';
 import { plantSchema, variableSchema } from './variant-schema.ts';
 
 const setup = v.optional(oneOrMany(setupStepSchema), []);

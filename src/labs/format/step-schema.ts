@@ -1,23 +1,13 @@
 /** The steps of a setup, an experiment or a solution. */
 import * as v from 'valibot';
-import { parseDurationUs } from '../../base/go/duration.ts';
-import { complaint, expected, type Schema, sentence } from '../../base/schema/issue.ts';
+import { complaint, type Schema, sentence } from '../../base/schema/issue.ts';
 import { byKey, isMapping, mapping } from '../../base/schema/mappings.ts';
 import { boolean, convert, either, oneOrMany, text } from '../../base/schema/values.ts';
-import { ACTIONS } from '../../lessons/format/action-schema.ts';
+import { ACTIONS, durationInUs } from '../../lessons/format/action-schema.ts';
 import { toEngineAction } from '../../lessons/format/lesson-action.ts';
 import type { LessonAction } from '../../lessons/format/lesson.ts';
 import { isStudentAction, type LabStep } from '../../protocol/lab.ts';
 import { type Files, stepWithFiles } from './named-files.ts';
-
-const DURATION_MAX_IN_US = 3_600_000_000;
-
-export const durationInUs: Schema<number> = convert(text, (duration, report) => {
-  const us = parseDurationUs(duration) ?? -1;
-  return us >= 0 && us <= DURATION_MAX_IN_US
-    ? us
-    : report(expected('a duration of at most 1h, such as 30s or 10m'));
-});
 
 export interface TimedStep {
   readonly step: LabStep;

@@ -1,5 +1,6 @@
 /** An action in a lesson or a lab. */
 import * as v from 'valibot';
+import { parseDurationUs } from '../../base/go/duration.ts';
 import { LIMITS } from '../../base/limits.ts';
 import { complaint, expected, type Schema } from '../../base/schema/issue.ts';
 import {
@@ -23,6 +24,15 @@ const ACTION_KEYS = [
 
 const LINK = expected('two parts, such as "kube-apiserver/cp-1 ~ etcd-1", or one direction with " > "');
 const CLICK = expected('a dashboard action such as "list pods" or "delete pods/default/web"');
+
+const DURATION_MAX_IN_US = 3_600_000_000;
+
+export const durationInUs: Schema<number> = convert(text, (duration, report) => {
+  const us = parseDurationUs(duration) ?? -1;
+  return us >= 0 && us <= DURATION_MAX_IN_US
+    ? us
+    : report(expected('a duration of at most 1h, such as 30s or 10m'));
+});
 
 const link = convert(text, (ends, report): FaultLink => {
   const [from = '', to = ''] = ends.split(' > ');

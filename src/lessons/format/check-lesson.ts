@@ -1,4 +1,5 @@
 import type { FileProblem } from '../../base/schema/file-problem.ts';
+import { dialTextIds } from './dial.ts';
 import type { Lesson, LessonLocale, LessonStep } from './lesson.ts';
 
 type LinesOf = Readonly<Record<LessonLocale, ReadonlyMap<string, number>>>;
@@ -111,10 +112,11 @@ const isEvent = (step: LessonStep | undefined): boolean =>
   step !== undefined && (step.acts.length > 0 || step.until !== null);
 
 /** Ids of all texts that a lesson needs. */
-function textIdsOf({ steps, course, summary }: Lesson): ReadonlySet<string> {
+function textIdsOf({ steps, course, summary, dial }: Lesson): ReadonlySet<string> {
   return new Set([
     ...course.asks,
     ...summary.terms,
+    ...(dial === undefined ? [] : dialTextIds(dial)),
     ...steps.flatMap((step) => {
       const choices = Array.isArray(step.ask?.places) ? step.ask.places.map((choice) => choice.text) : [];
       const misconceptions = Object.values(step.ask?.wrong ?? {}).map((id) => `${step.text}.${id}`);

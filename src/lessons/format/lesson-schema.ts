@@ -5,6 +5,7 @@ import { dictionary, mapping } from '../../base/schema/mappings.ts';
 import { convert, integer, list, oneOf, text } from '../../base/schema/values.ts';
 import { presetName, readPreset } from '../../protocol/presets.ts';
 import { conditionSchema } from './condition-schema.ts';
+import { dialSchema } from './dial-schema.ts';
 import { EXAM_DOMAINS, type Lesson } from './lesson.ts';
 import { stepsSchema } from './step-schema.ts';
 import { fitting } from './step-view-schema.ts';
@@ -64,16 +65,15 @@ const lessonFields = mapping({
   terms: summaryItems,
   commands: summaryItems,
   docs: v.optional(v.pipe(v.string(URL), v.regex(/^https:\/\/\S+$/, URL))),
+  dial: v.optional(dialSchema(world)),
   renamed: v.optional(dictionary(mapping({ now: text, was: text })), {}),
 });
 
 export const lessonSchema: Schema<Plan> = convert(lessonFields, (fields, report) => {
   const { number = '', exams, after, asks, keywords, terms, commands, docs, ...plan } = fields;
-  if (terms === undefined && (commands ?? docs) !== undefined)
-    report(
-      complaint('is part of the summary, which also needs "terms"'),
-      commands === undefined ? 'docs' : 'commands',
-    );
+  const inSummary = (['commands', 'docs', 'dial'] as const).find((key) => fields[key] !== undefined);
+  if (terms === undefined && inSummary !== undefined)
+    report(complaint('is part of the summary, which also needs "terms"'), inSummary);
   return {
     ...plan,
     course: { number, exams, after, asks, keywords },

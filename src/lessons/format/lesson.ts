@@ -1,5 +1,6 @@
 import type { Traffic } from '../../protocol/action.ts';
 import type { DashboardClick } from '../../protocol/addons/dashboard.ts';
+import type { Counter } from '../../protocol/experiment.ts';
 import type { Fault } from '../../protocol/fault.ts';
 import type { ARCHITECTURE_LAYERS, CANVAS_VIEWS, Exhibit, MAP_DEPTHS } from '../../protocol/step-view.ts';
 
@@ -15,6 +16,7 @@ export interface Lesson {
   /** How the cluster has to be before the last step is told. */
   readonly goal: readonly Condition[];
   readonly summary: LessonSummary;
+  readonly dial?: Dial | undefined;
   /** Variables for object names that have changed, so that links and saved work with the old names still play. */
   readonly renamed: Readonly<Record<string, { readonly now: string; readonly was: string }>>;
   readonly texts: Readonly<Record<LessonLocale, LessonTexts>>;
@@ -28,6 +30,48 @@ export interface LessonSummary {
   readonly commands: readonly string[];
   /** The URL of the official documentation, or empty. */
   readonly docs: string;
+}
+
+export const DIAL_COLORS = [
+  'app-1',
+  'app-2',
+  'app-3',
+  'ready',
+  'pending',
+  'warning',
+  'terminating',
+  'failed',
+] as const;
+export const DIAL_MEASURES = ['total', 'last', 'percent', 'seconds-until'] as const;
+
+export type DialStep =
+  | LessonAction
+  | { readonly kind: 'wait'; readonly durationInUs: number }
+  /** A label on the time axis. */
+  | { readonly kind: 'mark'; readonly text: string };
+
+/** An experiment beside the summary. Its actions use the chosen value as `{value}`. */
+export interface Dial {
+  readonly values: readonly string[];
+  readonly start: string;
+  /** The default is the lesson's. */
+  readonly world?: string | undefined;
+  /** The value is the number of control plane machines. */
+  readonly setsControlPlanes: boolean;
+  readonly setup: readonly DialStep[];
+  readonly run: readonly DialStep[];
+  readonly intervalInUs: number;
+  /** Stacked from the bottom up. */
+  readonly plot: readonly {
+    readonly text: string;
+    readonly color: (typeof DIAL_COLORS)[number];
+    readonly counter: Counter;
+  }[];
+  readonly figure: {
+    readonly measure: (typeof DIAL_MEASURES)[number];
+    readonly counter: Counter;
+    readonly reaches: number;
+  };
 }
 
 /** Where a lesson stands among the others. */

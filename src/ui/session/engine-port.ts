@@ -11,6 +11,8 @@ export interface EnginePort {
   readonly onUpdate: (listen: (update: Update) => void) => void;
   /** Ends the engine, however stuck it is, and makes an empty one; what it was doing is lost. */
   readonly respawn: () => void;
+  /** Starts a second engine, for work that must not delay this one. */
+  readonly connectAnother?: () => DisposableEngine;
 }
 
 /** An extra engine, for a rehearsal or for grading. Its user ends it. */

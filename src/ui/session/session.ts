@@ -58,6 +58,7 @@ export class Session {
   readonly clusters = new Clusters();
   readonly playhead: Playhead;
   readonly draftScope: string | undefined;
+  readonly connectAnother: SessionOptions['port']['connectAnother'];
   /** True while a link or presenter mode changes settings, which must not be saved as preferences. */
   isLending = false;
   /** Unsubscribes from the playhead. Call it on a view that is no longer shown. */
@@ -80,6 +81,7 @@ export class Session {
   constructor(options: SessionOptions) {
     this.store = createStore<SessionState>(() => ({ ...initialState, ...options.settings }));
     this.draftScope = options.draftScope;
+    this.connectAnother = options.port.connectAnother;
     this.trace = options.trace ?? new TraceWindow();
     this.playhead = options.playhead ?? this.#createPlayhead(options);
     const { store, trace, beside, clusters, playhead } = this;

@@ -20,6 +20,6 @@ export function openWatchedSession(
     onBusy: (busy) => session.setBusy(busy),
     onHang: () => session.recover('hang'),
   });
-  const session = new Session({ port, frames: browserFrames, ...options });
+  const session = new Session({ port: { ...engine, ...port }, frames: browserFrames, ...options });
   return { session, stopWatching };
 }

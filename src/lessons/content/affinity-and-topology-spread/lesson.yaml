@@ -137,3 +137,53 @@ steps:
     subjects: ["filter:PodTopologySpread", rejected]
 
   - end: required-or-preferred
+
+dial:
+  values: [1, 2, 3, 4, 5, 6]
+  setup:
+    - kubectl: label node node-1 node-2 topology.kubernetes.io/zone=zone-a
+    - kubectl: label node node-3 topology.kubernetes.io/zone=zone-b
+    - kubectl: apply -f web.yaml
+      files:
+        web.yaml: |
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata: { name: web }
+          spec:
+            replicas: 0
+            selector: { matchLabels: { app: web } }
+            template:
+              metadata: { labels: { app: web } }
+              spec:
+                topologySpreadConstraints:
+                  - maxSkew: {value}
+                    topologyKey: topology.kubernetes.io/zone
+                    whenUnsatisfiable: DoNotSchedule
+                    labelSelector: { matchLabels: { app: web } }
+                containers:
+                  - name: web
+                    image: nginx:1.27
+    - kubectl: run web --image=nginx:1.27 --labels=app=web --overrides='{"spec":{"nodeName":"node-3"}}'
+    - kubectl: cordon node-3
+  run:
+    - wait: 5s
+    - kubectl: scale deployment web --replicas=1
+    - wait: 5s
+    - kubectl: scale deployment web --replicas=2
+    - wait: 5s
+    - kubectl: scale deployment web --replicas=3
+    - wait: 5s
+    - kubectl: scale deployment web --replicas=4
+    - wait: 5s
+    - kubectl: scale deployment web --replicas=5
+    - wait: 5s
+    - kubectl: scale deployment web --replicas=6
+    - wait: 5s
+    - kubectl: scale deployment web --replicas=7
+    - wait: 5s
+  every: 5s
+  plot:
+    - { text: zone-b, color: app-2, count: { objects: pods/default/*, has: { spec.nodeName: node-3 } } }
+    - { text: zone-a, color: app-1, count: { objects: pods/default/*, has: { spec.nodeName: [node-1, node-2] } } }
+    - { text: pending, color: warning, count: &pending { objects: pods/default/*, has: { "status.conditions[*].reason": Unschedulable } } }
+  figure: { measure: last, count: *pending }

@@ -106,3 +106,36 @@ steps:
     subjects: [services/kube-system/kube-dns, "pods/kube-system/coredns-*"]
 
   - end: the-ladder
+
+dial:
+  values: [1, 2, 3, 4, 5]
+  start: 5
+  setup:
+    - kubectl: apply -f visitor.yaml
+      files:
+        visitor.yaml: |
+          apiVersion: v1
+          kind: Pod
+          metadata: { name: visitor }
+          spec:
+            dnsConfig: { options: [{ name: ndots, value: "{value}" }] }
+            containers: [{ name: visitor, image: "busybox:1.36", command: [sleep, 1d] }]
+    - wait: 20s
+  run:
+    - mark: dots-1
+    - kubectl: exec visitor -- wget -qO- -T 2 http://example.com
+    - wait: 5s
+    - mark: dots-2
+    - kubectl: exec visitor -- wget -qO- -T 2 http://api.example.com
+    - wait: 5s
+    - mark: dots-3
+    - kubectl: exec visitor -- wget -qO- -T 2 http://eu.api.example.com
+    - wait: 5s
+    - mark: dots-4
+    - kubectl: exec visitor -- wget -qO- -T 2 http://v2.eu.api.example.com
+    - wait: 5s
+  every: 5s
+  plot:
+    - { text: answered, color: ready, count: { messages: NOERROR, to: "process/*/visitor/*" } }
+    - { text: wasted, color: failed, count: &wasted { messages: NXDOMAIN, to: "process/*/visitor/*" } }
+  figure: { measure: total, count: *wasted }

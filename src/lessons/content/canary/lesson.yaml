@@ -149,3 +149,25 @@ steps:
     subjects: ["pods/default/{v2}-*", ingresses.networking.k8s.io/default/shop]
 
   - end: small-steps
+
+dial:
+  values: [0, 5, 10, 25, 50, 75, 100]
+  start: 10
+  setup:
+    - kubectl: create deployment shop-v1 --image=nginx:1.27 --port=80
+    - kubectl: create deployment shop-v2 --image=nginx:1.28 --port=80
+    - kubectl: expose deployment shop-v1
+    - kubectl: expose deployment shop-v2
+    - kubectl: create ingress shop --class=nginx --rule='shop.example/*=shop-v1:80'
+    - kubectl: >-
+        create ingress canary --class=nginx --rule='shop.example/*=shop-v2:80'
+        --annotation nginx.ingress.kubernetes.io/canary=true --annotation nginx.ingress.kubernetes.io/canary-weight={value}
+    - wait: 30s
+  run:
+    - { traffic: "http://192.0.2.10:30080/", per-second: 16, headers: { Host: shop.example } }
+    - wait: 30s
+  every: 1s
+  plot:
+    - { text: new, color: app-2, count: &new { messages: GET, to: "process/*/shop-v2-*" } }
+    - { text: old, color: app-1, count: { messages: GET, to: "process/*/shop-v1-*" } }
+  figure: { measure: percent, count: *new }

@@ -72,3 +72,39 @@ steps:
     subjects: [kubectl]
 
   - end: open-it-again
+
+dial:
+  values: [0, 2, 3, 4, 5, 6]
+  start: 5
+  setup:
+    - kubectl: cordon node-2 node-3
+    - kubectl: apply -f shop.yaml
+      files:
+        shop.yaml: |
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata: { name: shop }
+          spec:
+            replicas: 6
+            selector: { matchLabels: { app: shop } }
+            template:
+              metadata: { labels: { app: shop } }
+              spec:
+                containers:
+                  - name: shop
+                    image: nginx:1.27
+                    readinessProbe: { initialDelaySeconds: 5, periodSeconds: 1, tcpSocket: { port: 80 } }
+    - kubectl: rollout status deployment/shop
+    - kubectl: uncordon node-2 node-3
+  run:
+    - kubectl: create poddisruptionbudget shop --selector=app=shop --min-available={value}
+    - wait: 4s
+    - mark: drain
+    - kubectl: drain node-1 --ignore-daemonsets
+    - wait: 76s
+  every: 2s
+  plot:
+    - { text: old, color: app-1, count: { objects: pods/default/*, state: ready, has: { spec.nodeName: node-1 } } }
+    - { text: moved, color: app-2, count: &moved { objects: pods/default/*, state: ready, has: { spec.nodeName: [node-2, node-3] } } }
+    - { text: starting, color: pending, count: { objects: pods/default/*, state: not-ready } }
+  figure: { measure: seconds-until, count: *moved, reaches: 6 }

@@ -66,3 +66,36 @@ steps:
     subjects: ["pods/default/{pod}", etcd-4]
 
   - end: as-with-three
+
+dial:
+  values: [1, 2, 3, 4, 5, 6, 7]
+  start: 4
+  world: standard
+  sets-control-planes: true
+  # A write follows each failure. The figure counts those that succeed.
+  run:
+    - wait: 10s
+    - mark: failures
+    - stop: etcd-1
+    - wait: 10s
+    - { kubectl: create configmap after-1 --request-timeout=8s }
+    - wait: 10s
+    - stop: etcd-2
+    - wait: 10s
+    - { kubectl: create configmap after-2 --request-timeout=8s }
+    - wait: 10s
+    - stop: etcd-3
+    - wait: 10s
+    - { kubectl: create configmap after-3 --request-timeout=8s }
+    - wait: 10s
+    - stop: etcd-4
+    - wait: 10s
+    - { kubectl: create configmap after-4 --request-timeout=8s }
+    - wait: 10s
+  every: 5s
+  plot:
+    - { text: leader, color: ready, count: { members: leader } }
+    - { text: follower, color: app-2, count: { members: follower } }
+    - { text: leaderless, color: warning, count: { members: leaderless } }
+    - { text: stopped, color: failed, count: { members: stopped } }
+  figure: { measure: last, count: { objects: configmaps/default/after-* } }

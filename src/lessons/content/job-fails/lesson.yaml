@@ -118,3 +118,27 @@ steps:
       - { logs: "pods/default/{first}", mark: [no data] }
 
   - end: a-job-ends
+
+dial:
+  values: [0, 1, 2, 3, 4, 5]
+  start: 2
+  run:
+    - kubectl: apply -f report.yaml
+      files:
+        report.yaml: |
+          apiVersion: batch/v1
+          kind: Job
+          metadata: { name: report }
+          spec:
+            backoffLimit: {value}
+            template:
+              spec:
+                restartPolicy: Never
+                containers: [{ name: report, image: "busybox:1.36", command: [sh, -c, "exit 1"] }]
+    - wait: 360s
+  every: 6s
+  plot:
+    - { text: failed, color: failed, count: { objects: pods/default/*, has: { status.phase: Failed } } }
+  figure:
+    measure: seconds-until
+    count: { objects: jobs.batch/default/report, has: { "status.conditions[*].type": Failed } }

@@ -111,3 +111,42 @@ steps:
       - { table: deployments.apps/default/shop, mark: [shop] }
 
   - end: a-loop-over-numbers
+
+dial:
+  values: [30, 50, 70, 100, 150]
+  start: 50
+  world: standard+fast-metrics
+  setup:
+    - kubectl: apply -f shop.yaml
+      files:
+        shop.yaml: |
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata: { name: shop }
+          spec:
+            replicas: 1
+            selector: { matchLabels: { app: shop } }
+            template:
+              metadata: { labels: { app: shop } }
+              spec:
+                containers:
+                  - name: shop
+                    image: registry.k8s.io/hpa-example
+                    resources: { requests: { cpu: 200m }, limits: { cpu: 500m } }
+          ---
+          apiVersion: v1
+          kind: Service
+          metadata: { name: shop }
+          spec: { type: NodePort, selector: { app: shop }, ports: [{ port: 80, nodePort: 30080 }] }
+    - wait: 60s
+  run:
+    - kubectl: autoscale deployment shop --min=1 --max=20 --cpu={value}%
+    - wait: 15s
+    - mark: load
+    - { traffic: "http://192.0.2.10:30080/", per-second: 10 }
+    - wait: 135s
+  every: 5s
+  plot:
+    - { text: ready, color: app-1, count: { objects: pods/default/*, state: ready } }
+    - { text: starting, color: pending, count: { objects: pods/default/*, state: not-ready } }
+  figure: { measure: last, count: { objects: deployments.apps/default/shop, sum: spec.replicas } }

@@ -95,3 +95,38 @@ steps:
 
   - end: it-stays-there
     until: { gone: "pods/default/{pod}" }
+
+dial:
+  values: [0, 30, 60, 120, 300]
+  start: 300
+  setup:
+    - kubectl: apply -f shop.yaml
+      files:
+        shop.yaml: |
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata: { name: shop }
+          spec:
+            replicas: 6
+            selector: { matchLabels: { app: shop } }
+            template:
+              metadata: { labels: { app: shop } }
+              spec:
+                tolerations:
+                  - { key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: {value} }
+                containers:
+                  - name: shop
+                    image: nginx:1.27
+    - kubectl: rollout status deployment/shop
+  run:
+    - wait: 20s
+    - mark: failure
+    - power-off: node-1
+    - wait: 380s
+  every: 10s
+  plot:
+    - { text: healthy, color: app-1, count: &healthy { objects: pods/default/*, has: { spec.nodeName: [node-2, node-3] } } }
+    - { text: believed, color: app-3, count: { objects: pods/default/*, state: ready, has: { spec.nodeName: node-1 } } }
+    - { text: waiting, color: warning, count: { objects: pods/default/*, state: not-ready, has: { spec.nodeName: node-1 } } }
+    - { text: evicted, color: terminating, count: { objects: pods/default/*, state: terminating } }
+  figure: { measure: seconds-until, count: *healthy, reaches: 6 }

@@ -135,3 +135,47 @@ steps:
     show: { yaml: pods/default/no-limit, mark: [status.reason], context: [spec.restartPolicy] }
 
   - end: summary
+
+dial:
+  values: [64Mi, 128Mi, 256Mi, 512Mi]
+  start: 128Mi
+  run:
+    - kubectl: apply -f pods.yaml
+      files:
+        pods.yaml: |
+          apiVersion: v1
+          kind: Pod
+          metadata: { name: uses-100 }
+          spec:
+            containers:
+              - name: app
+                image: polinux/stress
+                command: [stress, --vm, "1", --vm-bytes, 100M]
+                resources: { limits: { memory: {value} } }
+          ---
+          apiVersion: v1
+          kind: Pod
+          metadata: { name: uses-200 }
+          spec:
+            containers:
+              - name: app
+                image: polinux/stress
+                command: [stress, --vm, "1", --vm-bytes, 200M]
+                resources: { limits: { memory: {value} } }
+          ---
+          apiVersion: v1
+          kind: Pod
+          metadata: { name: uses-400 }
+          spec:
+            containers:
+              - name: app
+                image: polinux/stress
+                command: [stress, --vm, "1", --vm-bytes, 400M]
+                resources: { limits: { memory: {value} } }
+    - wait: 120s
+  every: 3s
+  plot:
+    - { text: running, color: app-2, count: { objects: pods/default/*, state: ready } }
+    - { text: down, color: warning, count: { objects: pods/default/*, state: not-ready } }
+    - { text: restarts, color: failed, count: &restarts { objects: pods/default/*, sum: "status.containerStatuses[0].restartCount" } }
+  figure: { measure: last, count: *restarts }

@@ -104,3 +104,42 @@ steps:
       context: [spec.template.spec.containers.0.image, spec.template.spec.terminationGracePeriodSeconds]
 
   - end: a-pause-before-the-end
+
+dial:
+  values: [0, 1, 2, 3, 5]
+  setup:
+    - kubectl: apply -f shop.yaml
+      files:
+        shop.yaml: |
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata: { name: shop }
+          spec:
+            replicas: 3
+            selector: { matchLabels: { app: shop } }
+            template:
+              metadata: { labels: { app: shop } }
+              spec:
+                containers:
+                  - name: shop
+                    image: nginx:1.27
+                    lifecycle: { preStop: { sleep: { seconds: {value} } } }
+          ---
+          apiVersion: v1
+          kind: Service
+          metadata: { name: shop }
+          spec: { type: NodePort, selector: { app: shop }, ports: [{ port: 80, nodePort: 30080 }] }
+    - kubectl: rollout status deployment/shop
+    - wait: 2s
+    - { delay: "kube-proxy/node-1 ~ kube-apiserver/cp-1", by-ms: 2000 }
+    - { traffic: "http://192.0.2.10:30080/", per-second: 30 }
+  run:
+    - wait: 1s
+    - mark: update
+    - kubectl: set image deployment/shop shop=nginx:1.28
+    - wait: 27s
+  every: 500ms
+  plot:
+    - { text: failed, color: failed, count: &failed { responses: "E*" } }
+    - { text: answered, color: app-1, count: { responses: 200 } }
+  figure: { measure: total, count: *failed }

@@ -147,3 +147,36 @@ steps:
     subjects: ["replicasets.apps/default/shop-*"]
 
   - end: back-again
+
+dial:
+  values: [1, 2, 3, 4, 8]
+  setup:
+    - kubectl: apply -f shop.yaml
+      files:
+        shop.yaml: |
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata: { name: shop }
+          spec:
+            replicas: 8
+            strategy: { rollingUpdate: { maxSurge: {value}, maxUnavailable: 0 } }
+            selector: { matchLabels: { app: shop } }
+            template:
+              metadata: { labels: { app: shop } }
+              spec:
+                containers:
+                  - name: shop
+                    image: nginx:1.27
+                    readinessProbe: { initialDelaySeconds: 4, periodSeconds: 1, tcpSocket: { port: 80 } }
+    - kubectl: rollout status deployment/shop
+  run:
+    - wait: 4s
+    - mark: update
+    - kubectl: set image deployment/shop shop=nginx:1.28
+    - wait: 56s
+  every: 1s
+  plot:
+    - { text: old, color: app-1, count: { objects: pods/default/*, state: ready, has: { "spec.containers[0].image": "nginx:1.27" } } }
+    - { text: new, color: app-2, count: &new { objects: pods/default/*, state: ready, has: { "spec.containers[0].image": "nginx:1.28" } } }
+    - { text: starting, color: pending, count: { objects: pods/default/*, state: not-ready } }
+  figure: { measure: seconds-until, count: *new, reaches: 8 }

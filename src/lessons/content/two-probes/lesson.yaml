@@ -114,3 +114,29 @@ steps:
     subjects: [readiness, "container:app", restarts]
 
   - end: which-one
+
+dial:
+  values: [1, 2, 3, 4, 5, 6]
+  start: 3
+  run:
+    - kubectl: apply -f app.yaml
+      files:
+        app.yaml: |
+          apiVersion: v1
+          kind: Pod
+          metadata: { name: app }
+          spec:
+            terminationGracePeriodSeconds: 1
+            containers:
+              - name: app
+                image: busybox:1.36
+                command: [sh, -c, "sleep 22; touch /tmp/well; sleep 3600"]
+                livenessProbe: { periodSeconds: 5, failureThreshold: {value}, exec: { command: [cat, /tmp/well] } }
+                readinessProbe: { periodSeconds: 1, exec: { command: [cat, /tmp/well] } }
+    - wait: 120s
+  every: 2s
+  plot:
+    - { text: ready, color: app-2, count: { objects: pods/default/app, state: ready } }
+    - { text: not-ready, color: pending, count: { objects: pods/default/app, state: not-ready } }
+    - { text: restarts, color: failed, count: &restarts { objects: pods/default/app, sum: "status.containerStatuses[0].restartCount" } }
+  figure: { measure: last, count: *restarts }

@@ -1,9 +1,12 @@
-/** The last picture of a lesson: its key terms, commands to try on a real cluster and the official docs. */
+/** The last picture of a lesson: its dial, key terms, commands to try on a real cluster and the official docs. */
 import { BookOpen, ExternalLink, Terminal } from 'lucide-react';
 import { type Exhibit, exhibitSubject } from '../../../protocol/step-view.ts';
 import { type Locale, useText } from '../../kit/i18n.ts';
+import { useLesson } from '../../lesson-state/current-lesson.ts';
+import { useSession } from '../../session/hooks.ts';
 import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
-import css from './exhibits.module.css';
+import { LessonDial } from '../dial/lesson-dial.tsx';
+import css from './lesson-summary.module.css';
 
 /** kubernetes.io has the same paths in Chinese. */
 const localUrl = (url: string, locale: Locale): string =>
@@ -14,9 +17,17 @@ const localUrl = (url: string, locale: Locale): string =>
 export function LessonSummary({ summary }: { readonly summary: Extract<Exhibit, { kind: 'summary' }> }) {
   const t = useText();
   const url = localUrl(summary.docs, t.locale);
+  const lesson = useLesson(summary.of);
+  const { connectAnother } = useSession();
+  // The layout depends on whether there is a dial.
+  if (lesson === null) return null;
+  const dial = connectAnother && lesson.dial && (
+    <LessonDial key={lesson.id} lesson={lesson} dial={lesson.dial} connect={connectAnother} />
+  );
   return (
-    <div className={css.summary}>
-      <section data-subject={exhibitSubject(0)}>
+    <div className={css.summary} data-has-dial={dial ? '' : undefined}>
+      {dial}
+      <section data-subject={dial ? undefined : exhibitSubject(0)}>
         <h2>
           <BookOpen size="1em" aria-hidden />
           {t('exhibit.terms')}
@@ -34,7 +45,7 @@ export function LessonSummary({ summary }: { readonly summary: Extract<Exhibit, 
           ))}
         </dl>
       </section>
-      <section>
+      <section className={css.further}>
         {summary.commands.length > 0 && (
           <h2>
             <Terminal size="1em" aria-hidden />
@@ -44,7 +55,12 @@ export function LessonSummary({ summary }: { readonly summary: Extract<Exhibit, 
         {summary.commands.map((command) => (
           <Command key={command} line={command} />
         ))}
-        {url !== '' && (
+        {url !== '' && dial && (
+          <a href={url} target="_blank" rel="noreferrer">
+            {t('exhibit.docs')} <ExternalLink size="0.9em" aria-hidden />
+          </a>
+        )}
+        {url !== '' && !dial && (
           <>
             <h2>
               <ExternalLink size="1em" aria-hidden />

@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest';
+import { lessonFolders, readLessonFolder } from '../../../scripts/build/lesson-files.ts';
+import { experimentOf, figureOf } from '../../lessons/format/dial.ts';
+import type { Experiment } from '../../protocol/experiment.ts';
+import type { Update } from '../../protocol/update.ts';
+import { SessionHost } from '../worker/session-host.ts';
+import { runExperiment } from './experiment.ts';
+
+const LESSONS = lessonFolders().map((folder) => readLessonFolder(folder).lesson);
+
+type Claim = (figureAt: (value: string) => number) => void;
+
+const rises =
+  (from: string, to: string): Claim =>
+  (at) =>
+    expect(at(to)).toBeGreaterThan(at(from));
+const falls = (from: string, to: string): Claim => rises(to, from);
+const vanishes =
+  (from: string, to: string): Claim =>
+  (at) =>
+    expect([at(from) > 0, at(to)]).toEqual([true, 0]);
+
+/** What each dial's text says about its figure. "Never" counts as infinity. */
+const CLAIMS: Readonly<Record<string, Claim>> = {
+  'affinity-and-topology-spread': vanishes('1', '6'),
+  'an-outside-name': vanishes('5', '1'),
+  canary: (at) => expect([at('0'), at('100')]).toEqual([0, 100]),
+  'drain-and-budget': (at) => expect([at('0') < 30, at('6')]).toEqual([true, Number.POSITIVE_INFINITY]),
+  'four-are-no-safer': (at) => expect(['1', '3', '4', '7'].map(at)).toEqual([0, 1, 1, 3]),
+  'job-fails': rises('0', '5'),
+  'more-people-more-pods': falls('30', '150'),
+  'node-unplugged': (at) => expect([at('0'), at('300')].map((n) => Math.round(n / 60))).toEqual([1, 6]),
+  'requests-limits-oomkilled': vanishes('64Mi', '512Mi'),
+  'rolling-update': falls('1', '8'),
+  'rolling-update-loses-requests': vanishes('0', '5'),
+  'two-probes': vanishes('1', '6'),
+};
+
+test.each(LESSONS.flatMap(({ id, world, dial }) => (dial ? [{ id, world, dial }] : [])))(
+  'the dial of $id does what its text says',
+  ({ id, world, dial }) => {
+    expect(CLAIMS).toHaveProperty([id]);
+    CLAIMS[id]?.((value) => {
+      expect(dial.values).toContain(value);
+      return figureOf(dial, runExperiment(experimentOf(dial, world, value))) ?? Number.POSITIVE_INFINITY;
+    });
+  },
+);
+
+test('a setup that fails is refused with its output', () => {
+  const experiment: Experiment = {
+    preset: 'standard',
+    setup: [{ kind: 'run', line: 'kubectl get pod missing', files: {}, mayFail: false }],
+    run: [],
+    intervalInUs: 1_000_000,
+    counters: [],
+  };
+  const updates: Update[] = [];
+  new SessionHost((update) => updates.push(update)).handle({ kind: 'experiment', id: 7, experiment });
+  expect(updates).toEqual([
+    { kind: 'refused', id: 7, message: expect.stringContaining('"missing" not found') },
+  ]);
+});
