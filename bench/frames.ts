@@ -4,7 +4,6 @@ import { buildIfStale, serve } from '../scripts/cli/serve.ts';
 import { FRAMES, type Frames, type FrameTimer, giveTimer, WARM_FRAMES, withWork } from './frame-timer.ts';
 
 const PORT = 4192;
-const TOKENS = 500;
 const NODES = 50;
 const PODS = 500;
 /** By then all Pods are Running. */
@@ -18,12 +17,11 @@ const INSTALLED_IN_US = 90_000_000;
 /** Speeds at which people look at requests: true time, as the panel "Send requests" sets it, slower, and so slow that one request can be followed. */
 const SPEEDS = [1, 0.1, 0.01, 0.001] as const;
 
-/** What the page holds for benchmarks: see src/ui/map/overlay/bench-hook.ts and src/app/main.tsx. */
+/** What the page holds for benchmarks: see src/app/main.tsx. */
 interface BenchWindow {
   __timeFrames: FrameTimer;
-  __orreryBench: { canvas?: { setExtra: (hops: readonly unknown[]) => void } };
   __orrery: {
-    state: { engine: string; links: readonly { a: string; b: string; wire: string }[] };
+    state: { engine: string };
     trace: {
       frontierUs: number;
       objectAt: (key: string, us: number) => { object: unknown } | undefined;
@@ -44,7 +42,7 @@ interface BenchWindow {
 }
 
 /**
- * 95th percentile of the time between frames: with 500 messages on the wires of the first world (the goal is 16.7 ms), in a world with every add-on, with 500 Pods on 50 nodes, and while
+ * 95th percentile of the time between frames: in a world with every add-on, with 500 Pods on 50 nodes, and while
  * people outside send a thousand requests a second through a Service, at the speeds at which one looks at them. The baseline is a page with nothing on it: no page can be quicker than the screen's clock.
  */
 export async function run(): Promise<void> {
@@ -54,27 +52,17 @@ export async function run(): Promise<void> {
   try {
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
     // tsx names the functions that it compiles with a helper of its own, which the page must have, too.
-    await page.addInitScript('globalThis.__name = (made) => made; globalThis.__orreryBench = {};');
+    await page.addInitScript('globalThis.__name = (made) => made;');
     await page.addInitScript(giveTimer);
     await page.goto('about:blank');
     const blank = await blankFrames(page);
-    await page.goto(url);
+    await page.goto(`${url}?mode=playground`);
     await page.waitForFunction(
-      () => {
-        const at = globalThis as unknown as BenchWindow;
-        return (
-          at.__orrery?.state.engine === 'ready' &&
-          at.__orrery.state.links.length > 0 &&
-          at.__orreryBench.canvas !== undefined
-        );
-      },
+      () => (globalThis as unknown as BenchWindow).__orrery?.state.engine === 'ready',
       null,
       { timeout: 60_000 },
     );
-    const times = await withWork(page, framesOf);
-    process.stdout.write(
-      `${JSON.stringify({ bench: 'frames', tokens: TOKENS, ...times, blank_p95_ms: blank.p95_ms })}\n`,
-    );
+    process.stdout.write(`${JSON.stringify({ bench: 'frames', blank_p95_ms: blank.p95_ms })}\n`);
     const world = await withWork(page, addOnFrames);
     process.stdout.write(`${JSON.stringify({ bench: 'frames', world: EVERY_ADD_ON, ...world })}\n`);
     await growWorld(page);
@@ -193,46 +181,5 @@ function playedFrames(page: Page): Promise<Frames> {
       return times;
     },
     { warm: WARM_FRAMES, frames: FRAMES, fromUs: PLAYED_FROM_US },
-  );
-}
-
-/** Keeps so many messages on the way, spread over all wires in both directions, and times the frames. */
-function framesOf(page: Page): Promise<Frames> {
-  return page.evaluate(
-    async ({ tokens, warm, frames }) => {
-      const at = globalThis as unknown as BenchWindow;
-      const { links } = at.__orrery.state;
-      const verbs = ['GET', 'PUT', 'POST', 'PATCH', 'ADDED', 'Txn', '200', '201'];
-      at.__orrery.playhead.play();
-      const times = await at.__timeFrames(warm, frames, (nowInMs) => {
-        const { us } = at.__orrery.playhead;
-        const hops = Array.from({ length: tokens }, (_, index) => {
-          const link = links[index % links.length] ?? { a: '', b: '', wire: '' };
-          const back = Math.floor(index / links.length) % 2 === 1;
-          const share = (index / tokens + nowInMs / 2_000) % 1;
-          return {
-            kind: 'hop',
-            id: 1_000_000 + index,
-            atUs: us - share * 1_000,
-            dueAtUs: us + (1 - share) * 1_000,
-            cause: 0,
-            background: false,
-            from: back ? link.b : link.a,
-            to: back ? link.a : link.b,
-            wire: link.wire,
-            verb: verbs[index % verbs.length],
-            label: '',
-            role: back ? 'answer' : 'request',
-            exchange: 1_000_000 + index,
-            subject: '',
-            sizeInBytes: 0,
-          };
-        });
-        at.__orreryBench.canvas?.setExtra(hops);
-      });
-      at.__orreryBench.canvas?.setExtra([]);
-      return times;
-    },
-    { tokens: TOKENS, warm: WARM_FRAMES, frames: FRAMES },
   );
 }

@@ -15,13 +15,30 @@ export function subjectProblems(page: Page): Promise<readonly string[]> {
         if (overflow !== 'visible' && !['inline', 'contents'].includes(display))
           boxes.push(at.getBoundingClientRect());
       }
-      return boxes.some(
-        ({ left, top, right, bottom }) =>
-          Math.max(left - own.left, top - own.top, own.right - right, own.bottom - bottom) > TOLERANCE_IN_PX,
+      const evidence = document.querySelector('[data-evidence]');
+      const cover = evidence?.contains(element) === false ? evidence.getBoundingClientRect() : new DOMRect();
+      const overlap = Math.min(
+        own.right - cover.left,
+        cover.right - own.left,
+        own.bottom - cover.top,
+        cover.bottom - own.top,
+      );
+      return (
+        overlap > TOLERANCE_IN_PX ||
+        boxes.some(
+          ({ left, top, right, bottom }) =>
+            Math.max(left - own.left, top - own.top, own.right - right, own.bottom - bottom) >
+            TOLERANCE_IN_PX,
+        )
       );
     };
 
+    const opacityOf = (element: Element | null): number =>
+      element === null ? 1 : Number(getComputedStyle(element).opacity) * opacityOf(element.parentElement);
+
     const isHighlighted = (element: Element): boolean => {
+      // The scene dims everything else.
+      if (element.closest('[data-form^="scene"]')) return opacityOf(element) > 0.95;
       if (!element.matches(`g, ${SHAPES}`)) return getComputedStyle(element).outlineStyle === 'solid';
       return [element, ...element.children].some(
         (shape) => shape.matches(SHAPES) && Number.parseFloat(getComputedStyle(shape).strokeWidth) >= 3,
@@ -36,7 +53,7 @@ export function subjectProblems(page: Page): Promise<readonly string[]> {
       );
     };
 
-    const marked = [...document.querySelectorAll('#map [data-subject]')];
+    const marked = [...document.querySelectorAll('#map [data-subject]:not([inert] *)')];
     return window.__orrery.state.subjects.flatMap((subject) => {
       const drawn = marked.filter((element) =>
         element.getAttribute('data-subject')?.split(' ').includes(subject),

@@ -24,7 +24,8 @@ const TOLERANCE_IN_PX = 2;
 function readVisibleTexts(page: Page): Promise<readonly VisibleText[]> {
   return page.evaluate((tolerance) => {
     const IGNORED = '.unseen, script, style, title, option, .xterm-accessibility, .xterm-helpers';
-    const POPUPS = 'dialog, [role=dialog], [role=menu], [role=tooltip], [role=listbox]';
+    const POPUPS =
+      'dialog, [role=dialog], [role=menu], [role=tooltip], [role=listbox], [data-evidence], [data-inside-panel], [data-view-switch][data-compact=true]';
     const layers: Element[] = [];
 
     const layerOf = (element: Element): number => {

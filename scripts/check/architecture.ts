@@ -22,7 +22,7 @@ const UI_STATE = [
   'ui/storage',
   'ui/session',
 ];
-const UI_VIEWS = [...UI_STATE, 'ui/diagram', 'ui/widgets', 'ui/scene', 'ui/map', 'ui/objects', 'ui/xray'];
+const UI_VIEWS = [...UI_STATE, 'ui/diagram', 'ui/widgets', 'ui/scene', 'ui/objects', 'ui/xray'];
 const UI_SHARED = [...UI_VIEWS, 'lessons', 'ui/lesson-state', 'ui/search', 'ui/architecture'];
 const UI_FEATURES = [...UI_SHARED, 'ui/panels', 'ui/addons', 'ui/learn', 'ui/lecture'];
 
@@ -60,7 +60,6 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'ui/diagram': [],
   'ui/widgets': UI_STATE,
   'ui/scene': [...UI_STATE, 'ui/diagram', 'ui/widgets'],
-  'ui/map': [...UI_STATE, 'ui/diagram', 'ui/widgets', 'ui/scene'],
   'ui/objects': [...UI_STATE, 'ui/diagram', 'ui/widgets'],
   'ui/xray': [...UI_STATE, 'ui/widgets'],
   'ui/lesson-state': [...UI_STATE, 'lessons'],

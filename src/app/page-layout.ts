@@ -14,6 +14,8 @@ export interface PageLayout {
   readonly isWire: boolean;
   readonly caption: CaptionLook | null;
   readonly hasTransport: boolean;
+  /** A lesson's questions and feedback are in the caption band. */
+  readonly hasBandCallout: boolean;
   /** `collapsed` leaves the row of tabs. */
   readonly panels: 'open' | 'collapsed' | null;
   readonly isDrawer: boolean;
@@ -37,6 +39,7 @@ const BESIDE_EDITOR: PageLayout = {
   isWire: false,
   caption: null,
   hasTransport: false,
+  hasBandCallout: false,
   panels: null,
   isDrawer: true,
   isDocked: true,
@@ -56,15 +59,18 @@ function usualLayoutOf(state: SessionState, input: LayoutInput): PageLayout {
   const closedPanels = isDrawer && hasStoryLayout ? null : 'collapsed';
   const hasCaption = !isPresentation && !isComparison && needsCaption(state, isWire);
   const isStory = isPresentation || (hasStoryLayout && isStoryShown(state));
+  const side = isPresentation || isComparison ? null : sideOf(state, input);
   return {
     isPresentation,
     isComparison,
     isWire,
     caption: hasCaption ? captionOf(state, isStory && !isOpen) : null,
     hasTransport: hasTransportOf(state, isStory, input.isPhone && hasCaption),
+    hasBandCallout:
+      state.lesson !== null && !input.isNarrow && (isPresentation || (hasCaption && isStory && !isOpen)),
     panels: isOpen ? 'open' : closedPanels,
     isDrawer,
-    side: isPresentation || isComparison ? null : sideOf(state, input),
+    side,
   };
 }
 
@@ -90,9 +96,8 @@ function sideOf(state: SessionState, { isNarrow, hasSelection }: LayoutInput): P
   if (state.inside !== null || isArchitectureAlone(state)) return null;
   if (state.xray !== null) return 'xray-inspector';
   if (!usesDrawer(state)) return hasSelection && !isNarrow ? 'inspector' : null;
-  // The Story map describes its selection in place; the Objects view needs the inspector.
-  if (state.view === 'objects' && hasSelection) return 'inspector';
-  // A lesson's wide views need the column's space.
-  if (state.lesson !== null && state.view !== 'cluster') return null;
+  if (hasSelection && (state.view === 'objects' || !isNarrow)) return 'inspector';
+  // A lesson's picture needs the column's space.
+  if (state.lesson !== null) return null;
   return isNarrow || state.textSize === 'large' ? null : 'story';
 }

@@ -121,18 +121,27 @@ function Shell() {
 
 function OwnCluster({ layout }: { readonly layout: PageLayout }) {
   const isNarrow = useIsNarrow();
-  const { isPresentation, isComparison, isWire, caption, panels, side } = layout;
+  const { isPresentation, isComparison, isWire, caption, panels, side, hasBandCallout } = layout;
   return (
     <>
       <div className={isWire ? `${css.left} ${css.wire}` : css.left}>
-        {isComparison ? <Comparison /> : <CanvasRow isWire={isWire} hasColumn={side === 'story'} />}
+        {isComparison ? (
+          <Comparison />
+        ) : (
+          <CanvasRow isWire={isWire} hasCallout={side !== 'story' && !hasBandCallout} />
+        )}
         {isPresentation && (
           <Suspense fallback={null}>
-            <Presenter connect={connectEngine} />
+            <Presenter connect={connectEngine} hasCallout={hasBandCallout} />
           </Suspense>
         )}
         {(caption !== null || layout.hasTransport) && (
-          <SessionPlayer look={caption} hasColumn={side === 'story'} hasTransport={layout.hasTransport} />
+          <SessionPlayer
+            look={caption}
+            hasColumn={side === 'story'}
+            hasTransport={layout.hasTransport}
+            hasCallout={hasBandCallout}
+          />
         )}
         {panels !== null && <Panels key={`${isWire} ${isNarrow}`} layout={layout} />}
       </div>
@@ -143,13 +152,13 @@ function OwnCluster({ layout }: { readonly layout: PageLayout }) {
   );
 }
 
-/** The canvas, with a lesson's card unless the story column holds it, and the request list at Wire depth. */
-function CanvasRow({ isWire, hasColumn }: { readonly isWire: boolean; readonly hasColumn: boolean }) {
+/** The canvas, with a lesson's card unless it has a place elsewhere, and the request list at Wire depth. */
+function CanvasRow({ isWire, hasCallout }: { readonly isWire: boolean; readonly hasCallout: boolean }) {
   return (
     <div className={css.stage}>
       <div className={css.mapAndPlate}>
         <Stage />
-        {!hasColumn && <Slot name="plate" className={css.plate} />}
+        {hasCallout && <Slot name="plate" className={css.plate} />}
       </div>
       {isWire && <Requests />}
     </div>

@@ -1,16 +1,16 @@
 /** The canvas: the Cluster, Objects or Architecture view, an X-ray, or a scheduling decision. */
 import { lazy, Suspense, useMemo, useRef } from 'react';
-import { ClusterPicture } from '../ui/map/cluster-picture.tsx';
+import { ClusterPicture } from '../ui/scene/cluster/cluster-picture.tsx';
 import { useText } from '../ui/kit/i18n.ts';
 import { useIsPhone } from '../ui/kit/use-is-phone.ts';
 import { SelectionBar } from '../ui/panels/faults/selection-bar.tsx';
 import { usePermits, useSessionState, useTimeAttribute } from '../ui/session/hooks.ts';
-import { showsScene } from '../ui/session/permissions.ts';
 import { isPresentationLayout } from '../ui/session/presenting.ts';
 import type { SessionState } from '../ui/session/state.ts';
 import { TerminalButton } from '../ui/widgets/terminal-button.tsx';
 import { DecisionView } from './decision-view.tsx';
 import { ErrorBoundary } from './error-boundary.tsx';
+import { InsidePanel, useIsInsideViewBesideScene } from './inside-panel.tsx';
 import { useIsPodSceneSettled } from './load-pod-scene.ts';
 import { RestoreCover } from './restore-cover.tsx';
 import css from './stage.module.css';
@@ -49,18 +49,15 @@ const CompareRuntimesButton = lazy(async () => ({
 }));
 
 /**
- * The view switch gets a row of its own, or floats over the canvas: the Components map needs all the height,
+ * The view switch gets a row of its own, or floats over the canvas: the scene needs all the height,
  * and the Objects and Architecture views put their toolbars in the same row.
  */
 function switchPlacementOf(state: SessionState, isPhone: boolean): 'row' | 'floating' | 'none' {
   if (state.xray !== null || state.inside !== null || isPresentationLayout(state)) return 'none';
   if (state.view === 'architecture') return state.lesson === null ? 'floating' : 'row';
   if (state.overlay === 'lesson-maker') return 'none';
-  const isComponents =
-    (state.depth === 2 || (state.depth === 1 && showsScene(state))) &&
-    state.clusters.length === 0 &&
-    !isPhone;
-  return state.view === 'objects' || isComponents ? 'floating' : 'row';
+  const hasFreeCorner = state.depth !== 3 && state.clusters.length === 0 && !isPhone;
+  return state.view === 'objects' || hasFreeCorner ? 'floating' : 'row';
 }
 
 export function Stage() {
@@ -81,7 +78,7 @@ export function Stage() {
     >
       <RestoreCover />
       {placement !== 'none' && <ViewSwitch />}
-      {placement === 'row' && <TerminalButton className={css.terminal} />}
+      {placement === 'row' && isPhone && <TerminalButton className={css.terminal} />}
       <div className={css.canvas}>
         <ErrorBoundary resetKey={shown}>
           <Suspense fallback={<Loading />}>
@@ -105,59 +102,76 @@ function Loading() {
   );
 }
 
+/** YAML and output are evidence beside the scene. A summary has the canvas to itself. */
+function exhibitPlacementOf({
+  exhibits,
+  xray,
+  inside,
+  view,
+  allClusters,
+  clusters,
+}: SessionState): 'none' | 'beside' | 'alone' {
+  if (exhibits.length === 0 || xray !== null || inside !== null) return 'none';
+  const isScene = view === 'cluster' && !(allClusters && clusters.length > 0);
+  return isScene && exhibits[0]?.kind !== 'summary' ? 'beside' : 'alone';
+}
+
 function CurrentView() {
   const xray = useSessionState((state) => state.xray);
   // The cluster stays until the story has loaded, so that the camera can move from one to the other.
   const wanted = useSessionState((state) => state.inside);
-  const isWaiting = useSessionState((state) => state.inside !== null && showsScene(state));
+  const isWaiting = useSessionState((state) => state.inside !== null && state.lesson === null);
   const inside = useIsPodSceneSettled(isWaiting) || !isWaiting ? wanted : null;
   const view = useSessionState((state) => state.view);
-  const hasExhibits = useSessionState((state) => state.exhibits.length > 0);
-  const loading = <Loading />;
-  if (hasExhibits && xray === null && inside === null)
-    return (
-      <Suspense fallback={loading}>
-        <Exhibits />
-      </Suspense>
-    );
+  const exhibits = useSessionState(exhibitPlacementOf);
+  const isBesideScene = useIsInsideViewBesideScene();
+  if (exhibits === 'alone') return <Exhibits />;
   if (inside !== null) return <DecisionView pod={inside} />;
-  if (xray !== null)
-    return (
-      <Suspense fallback={loading}>
-        {xray === 'outage' ? (
-          <OutageView />
-        ) : xray === 'lost-requests' ? (
-          <TerminationView />
-        ) : (
-          <XRay part={xray} />
-        )}
+  if (xray !== null && !isBesideScene) return <InsideView part={xray} />;
+  if (xray === null && view !== 'cluster') return view === 'objects' ? <ObjectsView /> : <ArchitectureView />;
+  return (
+    <>
+      <div className={css.canvas} inert={xray !== null} aria-hidden={xray !== null || undefined}>
+        <ClusterView />
+      </div>
+      {xray !== null && (
+        <InsidePanel>
+          <InsideView part={xray} />
+        </InsidePanel>
+      )}
+      <Suspense fallback={<span hidden aria-busy />}>
+        {exhibits === 'beside' && <Exhibits isEvidence />}
       </Suspense>
-    );
-  if (view === 'objects')
-    return (
-      <Suspense fallback={loading}>
-        <ObjectsView />
-      </Suspense>
-    );
-  if (view === 'architecture')
-    return (
-      <Suspense fallback={loading}>
-        <ArchitectureView />
-      </Suspense>
-    );
-  return <ClusterView />;
+    </>
+  );
+}
+
+function InsideView({ part }: { readonly part: string }) {
+  return (
+    <Suspense fallback={<Loading />}>
+      {part === 'outage' ? (
+        <OutageView />
+      ) : part === 'lost-requests' ? (
+        <TerminationView />
+      ) : (
+        <XRay part={part} />
+      )}
+    </Suspense>
+  );
 }
 
 /** Whether the world has Prometheus or the logging stack. */
 const hasObservability = ({ world }: SessionState): boolean => /\+(?:prometheus|logs)\b/.test(world);
 
 function ClusterView() {
+  const isCovered = useSessionState((state) => state.xray !== null || state.exhibits.length > 0);
   const isPresentation = useSessionState(isPresentationLayout);
   const roster = useSessionState((state) => state.roster);
   const hasRuntimeChains = useMemo(() => roster.some(({ kind }) => kind === 'runc'), [roster]);
   const isObservable = useSessionState(hasObservability);
   const canBreak = usePermits('faults');
-  const canSendTraffic = usePermits('anyAction');
+  const isFree = useSessionState((state) => state.lesson === null);
+  const canSendTraffic = usePermits('anyAction') && isFree;
   const hasAllViews = usePermits('allViews');
 
   const isLive = useSessionState((state) => state.pace === 'live');
@@ -168,8 +182,8 @@ function ClusterView() {
       <Suspense fallback={null}>
         {!isPresentation && canSendTraffic && <TrafficButton />}
         {isLive && !isPresentation && hasAllViews && <ProblemsButton />}
-        {hasRuntimeChains && <CompareRuntimesButton />}
-        {isObservable && hasAllViews && <OutageButton />}
+        {hasRuntimeChains && !isCovered && <CompareRuntimesButton />}
+        {isObservable && hasAllViews && !isCovered && <OutageButton />}
       </Suspense>
     </Suspense>
   );

@@ -14,6 +14,8 @@ function onResize(listen: () => void): () => void {
 export const useIsNarrow = (): boolean =>
   useSyncExternalStore(onResize, () => window.innerWidth < NARROW_BELOW_IN_PX);
 
+export const useWindowWidth = (): number => useSyncExternalStore(onResize, () => window.innerWidth);
+
 export const useWindowHeight = (): number => useSyncExternalStore(onResize, () => window.innerHeight);
 
 export function usePageLayout(): PageLayout {

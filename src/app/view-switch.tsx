@@ -19,6 +19,7 @@ export function ViewSwitch() {
   const depth = useSessionState((state) => state.depth);
   const isFirstScreen = useSessionState((state) => permits(state, 'story') && !state.hasActed);
   const hasAllViews = usePermits('allViews');
+  const isCompact = useSessionState((state) => state.lesson !== null && view === 'cluster' && depth === 1);
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const element = ref.current;
@@ -27,7 +28,13 @@ export function ViewSwitch() {
     return observeResize([element], () => publishBounds(element));
   }, []);
   return (
-    <div ref={ref} className={css.switches} data-view-switch data-quiet={isFirstScreen && depth === 1}>
+    <div
+      ref={ref}
+      className={css.switches}
+      data-view-switch
+      data-compact={isCompact}
+      data-quiet={isFirstScreen && depth === 1}
+    >
       <SegmentedControl
         label={t('shell.view')}
         options={[
@@ -40,7 +47,7 @@ export function ViewSwitch() {
         value={view}
         onChange={(id) => chooseView(session, id)}
       />
-      {view === 'cluster' && hasAllViews && (
+      {view === 'cluster' && hasAllViews && !isCompact && (
         <SegmentedControl
           small
           label={t('shell.depth')}

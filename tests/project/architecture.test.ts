@@ -27,7 +27,7 @@ test.each([
   ['engine/addons/logs/a.ts', '../dns/b.ts', 'no add-on may import another add-on'],
   ['ui/addons/logs/panel/a.ts', '../../monitoring/b.ts', 'no add-on may import another add-on'],
   ['engine/node/kubelet/a.ts', '../../cli/kubectl/b.ts', 'engine/node must not import engine/cli'],
-  ['ui/map/a.ts', '../../engine/sim/b.ts', 'ui/map must not import engine/sim'],
+  ['ui/scene/a.ts', '../../engine/sim/b.ts', 'ui/scene must not import engine/sim'],
   ['ui/learn/player/a.ts', '../../panels/caption/b.ts', 'ui/learn must not import ui/panels'],
   ['ui/panels/caption/a.ts', '../../learn/player/b.ts', 'ui/panels must not import ui/learn'],
   ['kube/a.ts', './testing/b.ts', 'product code must not import test code'],

@@ -1,5 +1,5 @@
 import { lazy, Suspense, useRef } from 'react';
-import { ClusterPicture } from '../../ui/map/cluster-picture.tsx';
+import { ClusterPicture } from '../../ui/scene/cluster/cluster-picture.tsx';
 import { createRoot } from 'react-dom/client';
 import { loadCatalog } from '../../ui/kit/catalog.ts';
 import { TextProvider, useText } from '../../ui/kit/i18n.ts';
@@ -50,7 +50,7 @@ export async function bootEmbedded(engine: EnginePort): Promise<void> {
       <SessionProvider session={session}>
         <TextProvider locale={locale}>
           <TooltipLayer>
-            <Embedded hasLesson={lesson !== null} />
+            <Embedded />
           </TooltipLayer>
         </TextProvider>
       </SessionProvider>
@@ -75,17 +75,17 @@ function connectToParent(session: Session): void {
   });
 }
 
-function Embedded({ hasLesson }: { readonly hasLesson: boolean }) {
+function Embedded() {
   return (
     <div className={css.page}>
-      <Map hasLesson={hasLesson} />
+      <Map />
       <EmbedBar />
     </div>
   );
 }
 
 /** The cluster, or what a lesson shows from inside. */
-function Map({ hasLesson }: { readonly hasLesson: boolean }) {
+function Map() {
   const t = useText();
   const xray = useSessionState((state) => state.xray);
   const inside = useSessionState((state) => state.inside);
@@ -108,7 +108,7 @@ function Map({ hasLesson }: { readonly hasLesson: boolean }) {
           {inside !== null ? (
             <DecisionStory pod={inside} />
           ) : xray === null ? (
-            <ClusterPicture fixed isScene={!hasLesson} />
+            <ClusterPicture isFixed />
           ) : (
             <XRay part={xray} />
           )}

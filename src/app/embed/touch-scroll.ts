@@ -2,7 +2,7 @@
 
 /**
  * One finger on the map scrolls the surrounding page; two move and zoom the map. The map takes every touch that it hears of, so it must not hear of those.
- * Returns the way to end it. (The wheel is the map's own matter: `ui/map` leaves it to the page unless Ctrl or Cmd is held.)
+ * Returns the way to end it. (The scene itself leaves the wheel to the page unless Ctrl or Cmd is held.)
  */
 export function allowPageScroll(map: HTMLElement): () => void {
   const hear = (event: TouchEvent) => {

@@ -7,6 +7,8 @@ import type { StoryStep } from '../narration/story-step.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import type { LessonMoment } from '../../lessons/format/lesson-moment.ts';
 import { type LearnerCommand, learnerCommandsOf, postponeSteps } from './learner-commands.ts';
+import { stepMotionOf } from './step-motion.ts';
+import { isInScene, stepSubjectsOf } from './step-subjects.ts';
 
 /** Code of a lesson's text in the catalogs; its reason has `.why` behind it. */
 export const lessonTextCode = (lesson: Lesson, text: string): string => `lesson.${lesson.id}.${text}`;
@@ -36,11 +38,30 @@ function storyStepOf(lesson: Lesson, moment: LessonMoment): StoryStep {
     event,
     lights,
     chapter: step.chapter,
+    isInside: step.xray !== null,
     position: { step: lesson.steps.indexOf(step) + 1, of: lesson.steps.length },
     // Behind a counter-world the lesson goes on: nothing ends there.
     ...(step.kind === 'end' && lesson.steps[0]?.kind === 'question' ? { ending: 'done' as const } : {}),
     subject: lights.find((light) => light.startsWith('pods/') || light.startsWith('deployments')) ?? '',
   };
+}
+
+/** A step's motion begins where the playhead was held: at the step before it, or after the learner's latest command. */
+function storyStepsOf(
+  lesson: Lesson,
+  trace: TraceWindow,
+  moments: readonly LessonMoment[],
+  commands: readonly LearnerCommand[],
+): readonly StoryStep[] {
+  return moments.map((moment, i) => {
+    const step = { ...storyStepOf(lesson, moment), subjects: stepSubjectsOf(trace, moment) };
+    const before = moments[i - 1];
+    if (before === undefined) return { ...step, motionInSeconds: 0 };
+    const answers = commands.flatMap(({ answeredAtUs: us }) => (us !== null && us < moment.atUs ? [us] : []));
+    const isCut = !isInScene(before.step) && !isInScene(moment.step);
+    const heldUs = Math.max(before.standUs, ...answers);
+    return { ...step, ...stepMotionOf(trace, moment, { heldUs, isCut, subjects: step.subjects }) };
+  });
 }
 
 /** The step that is current at `us`. */
@@ -58,6 +79,9 @@ export interface LessonNarration {
 const isSameMoment = (a: LessonMoment, b: LessonMoment | undefined): boolean =>
   a.atUs === b?.atUs && (a.postponedFrom ?? a) === (b.postponedFrom ?? b);
 
+const answersOf = (commands: readonly LearnerCommand[]): string =>
+  commands.map(({ answeredAtUs }) => answeredAtUs).join();
+
 export function lessonNarrationOf(lesson: Lesson): LessonNarration {
   const follow = followLesson(lesson, BOOT_UNTIL_US);
   let known: {
@@ -74,13 +98,15 @@ export function lessonNarrationOf(lesson: Lesson): LessonNarration {
     const next = moments.length < found.moments.length ? 'time' : found.next;
     const before = known?.progress.moments ?? [];
     const same =
-      before.length === moments.length && moments.every((one, i) => isSameMoment(one, before[i]))
+      answersOf(commands) === answersOf(known?.commands ?? []) &&
+      before.length === moments.length &&
+      moments.every((one, i) => isSameMoment(one, before[i]))
         ? known
         : null;
     known = {
       version: trace.version,
       progress: { ...found, next, moments: same?.progress.moments ?? moments },
-      storySteps: same?.storySteps ?? moments.map((moment) => storyStepOf(lesson, moment)),
+      storySteps: same?.storySteps ?? storyStepsOf(lesson, trace, moments, commands),
       commands,
     };
     return known;

@@ -36,7 +36,41 @@ export interface StoryStep {
   readonly concerns?: readonly string[];
   /** Set if the step is a motion that runs from `atUs` to `standUs`: how long it takes on screen. */
   readonly motionInSeconds?: number;
+  /** How the motion's time on screen is divided. Without them, virtual time runs evenly. */
+  readonly keyframes?: readonly Keyframe[];
+  /** In a lesson: what the step points at. */
+  readonly subjects?: readonly string[];
+  /** In a lesson: the step opens a component's inside view. */
+  readonly isInside?: boolean;
+  /** In a lesson: the messages that led to the step, in order. */
+  readonly hops?: readonly EventId[];
 }
+
+/** An instant, and the share of a motion that has played by then. Both increase from one keyframe to the next. */
+export type Keyframe = readonly [us: number, progress: number];
+
+type Motion = Pick<StoryStep, 'atUs' | 'standUs' | 'keyframes'>;
+
+function interpolate({ atUs, standUs, keyframes }: Motion, value: number, from: 0 | 1): number {
+  const all: readonly Keyframe[] = keyframes ?? [
+    [atUs, 0],
+    [standUs, 1],
+  ];
+  const to = from === 0 ? 1 : 0;
+  const index = all.findIndex((keyframe) => keyframe[from] > value);
+  const [before, after] = [all.at(index < 0 ? -1 : Math.max(0, index - 1)) as Keyframe, all[index]];
+  if (after === undefined || index === 0) return before[to];
+  return before[to] + ((after[to] - before[to]) * (value - before[from])) / (after[from] - before[from]);
+}
+
+/** 0 to 1. It stays 1 after the motion. */
+export const progressAt = (step: Motion, us: number): number => interpolate(step, us, 0);
+
+export const instantAtProgress = (step: Motion, progress: number): number => interpolate(step, progress, 1);
+
+/** A step of a Pod's story, which has a picture and a progress row of its own. */
+export const isPodMotion = (step: StoryStep | undefined): boolean =>
+  step?.motionInSeconds !== undefined && step.position === undefined;
 
 /** Whoever tells what is seen: the free story, a scheduling decision from inside, a lesson. Beats are sorted by time and pure functions of the trace. */
 export interface StorySource {

@@ -1,5 +1,5 @@
-/** Plays the motion of one story step: virtual time runs evenly from its start to where it holds. */
-import type { StoryStep } from '../narration/story-step.ts';
+/** Plays the motion of one story step: virtual time runs from its start to where it holds. */
+import { instantAtProgress, type StoryStep } from '../narration/story-step.ts';
 import type { FrameSource } from './frames.ts';
 
 /** After a slow frame, the motion takes longer instead of skipping ahead. */
@@ -18,7 +18,7 @@ export class MotionClock {
   }
 
   /** Calls `moveTo` in every frame. In the last call, `isRunning` is already false. */
-  start({ atUs, standUs }: StoryStep, seconds: number, moveTo: (us: number) => void): void {
+  start(step: StoryStep, seconds: number, moveTo: (us: number) => void): void {
     this.stop();
     let lastMs = this.#frames.nowInMs();
     let share = 0;
@@ -26,10 +26,10 @@ export class MotionClock {
       share += Math.min(FRAME_MAX_IN_SECONDS, Math.max(0, nowInMs - lastMs) / 1000) / seconds;
       lastMs = nowInMs;
       this.#cancelFrame = share < 1 ? this.#frames.request(tick) : null;
-      moveTo(share < 1 ? atUs + (standUs - atUs) * share : standUs);
+      moveTo(instantAtProgress(step, share));
     };
     this.#cancelFrame = this.#frames.request(tick);
-    moveTo(atUs);
+    moveTo(step.atUs);
   }
 
   stop(): void {

@@ -217,7 +217,11 @@ export class Playhead {
 
   /** Pauses and goes one step; at the end of what is known it asks the engine for more and goes on when that has come. */
   step(direction: 1 | -1, size: StepSize): void {
+    // Pausing rounds the time down, which can be before the start of a motion that takes no virtual time.
+    const moving =
+      size === 'storyStep' && this.isInMotion ? storyStepAt(this.#storySteps, this.us) : undefined;
     this.pause();
+    if (moving && this.us < moving.atUs) return this.seek(direction === 1 ? moving.standUs : this.us);
     if (size === 'storyStep' && this.#stepByMotion(direction)) return;
     const key = `${-direction}${size}`;
     const back = this.#lastStep;

@@ -1,4 +1,4 @@
-import { type StoryStep, storyStepAt } from '../narration/story-step.ts';
+import { instantAtProgress, progressAt, type StoryStep, storyStepAt } from '../narration/story-step.ts';
 import type { PaceMap } from './pace.ts';
 import { countUpTo } from '../trace/sorted-index.ts';
 
@@ -23,20 +23,21 @@ interface Piece {
   readonly fromUs: number;
   readonly toUs: number;
   readonly seconds: number;
-  /** A motion runs evenly, whatever happens in its time. */
-  readonly isEven?: true;
+  /** A motion follows its own keyframes, whatever happens in its time. */
+  readonly motion?: Pick<StoryStep, 'atUs' | 'standUs' | 'keyframes'>;
 }
 
 /** A step plays its motion, and then holds until its caption has been read. */
 function motionPiece(
-  { atUs, standUs, motionInSeconds = 0 }: StoryStep,
+  step: StoryStep,
   next: StoryStep | undefined,
   us: number,
   readingInSeconds: number,
 ): Piece | undefined {
-  if (us < standUs) return { fromUs: atUs, toUs: standUs, seconds: motionInSeconds, isEven: true };
+  const { atUs, standUs, motionInSeconds = 0 } = step;
+  if (us < standUs) return { fromUs: atUs, toUs: standUs, seconds: motionInSeconds, motion: step };
   const seconds = Math.max(0, readingInSeconds - motionInSeconds) + LOOK_IN_SECONDS;
-  return next && { fromUs: standUs, toUs: next.atUs, seconds, isEven: true };
+  return next && { fromUs: standUs, toUs: next.atUs, seconds, motion: { atUs: standUs, standUs: next.atUs } };
 }
 
 /** Where a piece of a beat ends and how long it lasts; null where no beat says how fast time goes: then things last as long as they take to be seen. */
@@ -64,15 +65,17 @@ function pieceAt({ storySteps, secondsOf, knownUs, quiet }: ReadingPace, us: num
 }
 
 /** How much of a piece lies behind an instant, 0 to 1: by the pace where something happens in it, else evenly. */
-function shareAt(pace: PaceMap, { fromUs, toUs, isEven }: Piece, us: number): number {
+function shareAt(pace: PaceMap, { fromUs, toUs, motion }: Piece, us: number): number {
+  if (motion) return progressAt(motion, us);
   const from = pace.toSeconds(fromUs);
-  const length = isEven ? 0 : pace.toSeconds(toUs) - from;
+  const length = pace.toSeconds(toUs) - from;
   return length > 0 ? (pace.toSeconds(us) - from) / length : (us - fromUs) / (toUs - fromUs);
 }
 
-function instantAt(pace: PaceMap, { fromUs, toUs, isEven }: Piece, share: number): number {
+function instantAt(pace: PaceMap, { fromUs, toUs, motion }: Piece, share: number): number {
+  if (motion) return instantAtProgress(motion, share);
   const from = pace.toSeconds(fromUs);
-  const length = isEven ? 0 : pace.toSeconds(toUs) - from;
+  const length = pace.toSeconds(toUs) - from;
   const us = length > 0 ? pace.toUs(from + share * length) : fromUs + share * (toUs - fromUs);
   return Math.min(toUs, Math.max(fromUs, us));
 }

@@ -70,7 +70,3 @@ export function activeModeOf({ mode, lab }: ModeState): ActiveMode {
 
 export const permits = (state: ModeState, permission: Permission): boolean =>
   PERMISSIONS[activeModeOf(state)].includes(permission);
-
-/** Whether the Cluster view is the scene. Learn and its lessons draw the map. */
-export const showsScene = (state: ModeState & Pick<SessionState, 'lesson'>): boolean =>
-  !permits(state, 'story') && state.lesson === null;

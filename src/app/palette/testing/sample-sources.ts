@@ -5,7 +5,7 @@ import { ObjectIndex } from '../../../kube/relations/object-index.ts';
 import { DEFAULT_WORLD } from '../../../protocol/default-world.ts';
 import { ADDONS } from '../../../ui/addons/addons.ts';
 import { loadCatalog, registerTranslations } from '../../../ui/kit/catalog.ts';
-import { fixtureRoster } from '../../../ui/map/testing/fixture-roster.ts';
+import { fixtureRoster } from '../../../ui/scene/testing/fixture-roster.ts';
 import { objectOf } from '../../../ui/objects/testing/random-objects.ts';
 import { registerAddons } from '../../../ui/widgets/addon-registry.ts';
 import { paletteCommands } from '../../../ui/panels/commands/commands.ts';

@@ -1,10 +1,12 @@
-/** What a lesson step shows in place of the canvas, sized to fill it. */
-import type { CSSProperties } from 'react';
+/** A lesson step's YAML, output or summary: a card of evidence beside the scene, or the whole canvas. */
+import { type CSSProperties, useRef } from 'react';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { exhibitSubject } from '../../../protocol/step-view.ts';
 import { useText } from '../../kit/i18n.ts';
-import { useSession, useSessionState } from '../../session/hooks.ts';
+import { useAtPlayhead, useSession, useSessionState, useStoryStep } from '../../session/hooks.ts';
 import { useCurrentLesson } from '../../lesson-state/current-lesson.ts';
+import { progressAt } from '../../narration/story-step.ts';
+import { useEvidenceRoom } from '../../widgets/subjects/evidence-room.ts';
 import css from './exhibits.module.css';
 import { FieldGraph } from './field-graph.tsx';
 import { LessonSummary } from './lesson-summary.tsx';
@@ -14,8 +16,11 @@ import './texts.ts';
 
 const LINES_MAX = 12;
 
-function arrange(listings: readonly (Listing | null)[]): CSSProperties {
-  const { direction, columns, rows } = layOutPanels(listings);
+/** The evidence appears once the step's messages have arrived. */
+const EVIDENCE_FROM_PROGRESS = 0.8;
+
+function arrange(listings: readonly (Listing | null)[], isEvidence: boolean): CSSProperties {
+  const { direction, columns, rows } = layOutPanels(listings, isEvidence);
   return { flexDirection: direction, '--columns': columns, '--rows': rows } as CSSProperties;
 }
 
@@ -26,11 +31,16 @@ const filesOf = (lesson: Lesson | null): ReadonlyMap<string, string> =>
       .flatMap((action) => (action.kind === 'kubectl' ? Object.entries(action.files) : [])),
   );
 
-export function Exhibits() {
+export function Exhibits({ isEvidence = false }: { readonly isEvidence?: boolean }) {
   const t = useText();
   const { trace } = useSession();
   const exhibits = useSessionState((state) => state.exhibits);
-  const us = useSessionState((state) => state.playheadUs);
+  const step = useStoryStep();
+  // During the step's motion, the card already has its final content, so that the camera knows its size.
+  const us = useSessionState((state) => Math.max(state.playheadUs, step?.standUs ?? 0));
+  const hasArrived = useAtPlayhead((_, now) => !step || progressAt(step, now) >= EVIDENCE_FROM_PROGRESS);
+  const card = useRef<HTMLDivElement>(null);
+  useEvidenceRoom(card, isEvidence ? step?.what.code : undefined);
   const epochSeconds = useSessionState((state) => state.epochSeconds);
   const files = filesOf(useCurrentLesson());
   const [first] = exhibits;
@@ -43,11 +53,23 @@ export function Exhibits() {
   );
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it may scroll
-    <section className={css.exhibits} aria-label={t('exhibit.label')} tabIndex={0} data-exhibits>
+    <section
+      className={isEvidence ? css.evidence : css.exhibits}
+      aria-label={t('exhibit.label')}
+      tabIndex={isEvidence ? undefined : 0}
+      data-exhibits
+    >
       {first.kind === 'summary' ? (
         <LessonSummary summary={first} />
       ) : (
-        <div className={css.panels} style={arrange(listings)}>
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it may scroll
+        <div
+          ref={card}
+          className={css.panels}
+          style={arrange(listings, isEvidence)}
+          tabIndex={isEvidence ? 0 : undefined}
+          data-evidence={isEvidence ? hasArrived : undefined}
+        >
           {exhibits.map((exhibit, i) => {
             const listing = listings[i] ?? null;
             const key = `${i} ${exhibit.of}`;

@@ -13,7 +13,7 @@ export interface PanelLayout extends Size {
 }
 
 /** Running text, such as an error message, may wrap earlier. */
-const TEXT_WIDTHS = [COLUMNS_MAX, 76, 60];
+const TEXT_WIDTHS = [COLUMNS_MAX, 76, 60, 48];
 /** A panel's padding and heading. */
 const FRAME: Size = { columns: 6, rows: 3.4 };
 const GRAPH: Size = { columns: 44, rows: 11 };
@@ -35,11 +35,12 @@ function sizeOf(listing: Listing | null, textWidth: number): Size {
 
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b);
 
-/** A canvas holds about five times as many characters across as lines down. */
-const roomFor = ({ columns, rows }: Size): number => Math.max(columns, rows * 5);
+/** A canvas holds about five times as many characters across as lines down, and the room beside the scene half as many. */
+const roomFor = ({ columns, rows }: Size, isBesideScene: boolean): number =>
+  Math.max(columns, rows * (isBesideScene ? 2.4 : 5));
 
 /** A null listing is a graph. */
-export function layOutPanels(listings: readonly (Listing | null)[]): PanelLayout {
+export function layOutPanels(listings: readonly (Listing | null)[], isBesideScene = false): PanelLayout {
   const layouts = TEXT_WIDTHS.flatMap((textWidth): PanelLayout[] => {
     const sizes = listings.map((listing) => sizeOf(listing, textWidth));
     const columns = sizes.map((size) => size.columns);
@@ -49,5 +50,7 @@ export function layOutPanels(listings: readonly (Listing | null)[]): PanelLayout
       { direction: 'column', columns: Math.max(...columns), rows: sum(rows) },
     ];
   });
-  return layouts.reduce((best, layout) => (roomFor(layout) < roomFor(best) ? layout : best));
+  return layouts.reduce((best, layout) =>
+    roomFor(layout, isBesideScene) < roomFor(best, isBesideScene) ? layout : best,
+  );
 }

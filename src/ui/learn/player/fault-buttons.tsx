@@ -1,6 +1,5 @@
-/** The buttons of a lesson step that invite the reader to break something, shown next to their target. */
+/** The buttons of a lesson step that invite the reader to break something. */
 import { Zap } from 'lucide-react';
-import type { RefObject } from 'react';
 import type { LessonAction } from '../../../lessons/format/lesson.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
@@ -15,29 +14,11 @@ import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 
 const NONE: readonly LessonAction[] = [];
 
-/** A kubelet has no card of its own in a Story: its node stands for it. */
-function cardIdsOfPart(part: string | undefined): readonly string[] {
-  if (part === undefined) return ['kubectl'];
-  return part.startsWith('kubelet/') ? [part, part.replace('kubelet/', 'nodes/')] : [part];
-}
-
-/** What it is done to, so that its button stands there. */
-function targetOf(act: LessonAction | undefined): readonly string[] {
-  if (act?.kind === 'heal') return cardIdsOfPart(act.parts?.[0]);
-  const fault = act?.kind === 'faults' ? act.faults[0] : undefined;
-  if (fault === undefined) return cardIdsOfPart(undefined);
-  return 'machine' in fault
-    ? [`nodes/${fault.machine}`]
-    : cardIdsOfPart('part' in fault ? fault.part : undefined);
-}
-
 /** Something to break: a button at the thing itself. The next step does it, too. */
 export function LessonFaultButtons({
-  layer,
   played,
   moment,
 }: {
-  readonly layer: RefObject<HTMLDivElement | null>;
   readonly played: LessonPlayer;
   readonly moment: LessonMoment;
 }) {
@@ -49,11 +30,7 @@ export function LessonFaultButtons({
   const acts = isLast && typeof next !== 'string' ? next : NONE;
   if (acts.length === 0) return null;
   return (
-    <Callout
-      layer={layer}
-      about={targetOf(acts[0])}
-      label={t.say({ code: lessonTextCode(lesson, moment.step.text), params: moment.names })}
-    >
+    <Callout label={t.say({ code: lessonTextCode(lesson, moment.step.text), params: moment.names })}>
       <div className={css.offers}>
         {acts.map((act) => (
           <Button key={act.text} icon={Zap} size="large" onClick={() => played.act(act)}>

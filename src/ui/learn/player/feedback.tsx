@@ -1,5 +1,5 @@
 import { ArrowRight, Check } from 'lucide-react';
-import { type RefObject, useEffect } from 'react';
+import { useEffect } from 'react';
 import { feedbackOf, misconceptionOf, type Verdict } from '../../../lessons/format/measure.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
@@ -16,14 +16,12 @@ import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 
 /** What the run did, said to who expected something: kindly, and at the thing that answered. */
 export function AnswerFeedback({
-  layer,
   played,
   question,
   verdict,
   said,
   onRead,
 }: {
-  readonly layer: RefObject<HTMLDivElement | null>;
   readonly played: LessonPlayer;
   readonly question: LessonMoment;
   readonly verdict: Verdict;
@@ -40,7 +38,7 @@ export function AnswerFeedback({
   // It can only be read when nothing else goes on.
   useEffect(() => session.playhead.pause(), [session]);
   return (
-    <Callout layer={layer} about={[...aboutOf(answer), ...moment.lights]} label={t('lessons.answer')}>
+    <Callout label={t('lessons.answer')}>
       {said === NO_ANSWER && moment.step !== question.step && (
         <p className={css.why}>
           <CodeText
@@ -61,23 +59,21 @@ export function AnswerFeedback({
       <p className={css.why}>
         <CodeText text={{ code: `${code}.why`, params }} />
       </p>
-      {misconception !== undefined && (
-        <WhatIfButton lessonId={played.lesson.id} misconception={misconception} />
-      )}
-      <Button
-        icon={ArrowRight}
-        size="large"
-        onClick={() => {
-          onRead();
-          continuePlayback(session);
-        }}
-      >
-        {t('lessons.on')}
-      </Button>
+      <div className={css.actions}>
+        {misconception !== undefined && (
+          <WhatIfButton lessonId={played.lesson.id} misconception={misconception} />
+        )}
+        <Button
+          icon={ArrowRight}
+          size="large"
+          onClick={() => {
+            onRead();
+            continuePlayback(session);
+          }}
+        >
+          {t('lessons.on')}
+        </Button>
+      </div>
     </Callout>
   );
 }
-
-/** The card that was the answer, if it was one. */
-const aboutOf = (answer: string): readonly string[] =>
-  /^node-\d+$/.test(answer) ? [`nodes/${answer}`] : answer.includes('-') || answer === 'etcd' ? [answer] : [];

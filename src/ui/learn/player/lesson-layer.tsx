@@ -4,7 +4,7 @@ import { type RefObject, useEffect, useRef } from 'react';
 import { lessonCards } from '../../../lessons/catalog.ts';
 import { IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
+import { useAtPlayhead, useSession, useSessionState, useStoryStep } from '../../session/hooks.ts';
 import { SubjectHighlight } from '../../widgets/subjects/subject-highlight.tsx';
 import { SetupNote } from './setup-note.tsx';
 import { useWhatIfRun } from './what-if-run.ts';
@@ -75,6 +75,8 @@ function RunningLesson({ played }: { readonly played: LessonPlayer }) {
   const moment = useAtPlayhead((_, us) =>
     lessonMomentAt(reading.progress(session.wholeTrace).moments, session.state.replay?.returnUs ?? us),
   );
+  // What was asked at the previous step goes as soon as the next motion begins.
+  const captioned = useStoryStep()?.position?.step;
   const isReplaying = useSessionState((state) => state.replay !== null);
   const step = moment === undefined ? 0 : lesson.steps.indexOf(moment.step) + 1;
   useEffect(() => {
@@ -90,7 +92,7 @@ function RunningLesson({ played }: { readonly played: LessonPlayer }) {
           {t('lessons.leave')}
         </button>
       </LessonExitSlot>
-      {moment !== undefined && !isReplaying && (
+      {moment !== undefined && !isReplaying && (captioned ?? step) === step && (
         <AtMoment key={moment.step.text} {...{ layer, played, moment, progress }} />
       )}
     </div>
@@ -124,12 +126,12 @@ function AtMoment({
     const isRight = right[text] === true || said[text] === due.verdict.answer;
     const onRead = () =>
       saveProgress(played.lesson.id, { read: [...read, text], right: { ...right, [text]: isRight } });
-    return <AnswerFeedback key={text} {...{ layer, played, ...due, onRead }} said={said[text] ?? ''} />;
+    return <AnswerFeedback key={text} {...{ played, ...due, onRead }} said={said[text] ?? ''} />;
   }
-  if (isBehindTry(played, moment)) return <GoalReached {...{ layer, moment }} />;
-  if (step.kind === 'break') return <LessonFaultButtons {...{ layer, played, moment }} />;
-  if (step.kind === 'try') return <YourTurn {...{ layer, played, moment }} />;
-  if (step.isStaged) return <SetupNote {...{ layer, played, moment }} />;
+  if (isBehindTry(played, moment)) return <GoalReached {...{ moment }} />;
+  if (step.kind === 'break') return <LessonFaultButtons {...{ played, moment }} />;
+  if (step.kind === 'try') return <YourTurn {...{ played, moment }} />;
+  if (step.isStaged) return <SetupNote {...{ played, moment }} />;
   return step.ask !== null && said[step.text] === undefined ? (
     <QuestionOnMap {...{ layer, played, moment }} ask={step.ask} />
   ) : null;

@@ -2,10 +2,11 @@
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { translatorFor } from '../../kit/i18n.ts';
-import { readingSeconds } from '../../narration/story-step.ts';
+import { readingSeconds, storyStepAt } from '../../narration/story-step.ts';
 import type { FrameSource } from '../../playback/frames.ts';
 import type { Session } from '../../session/session.ts';
 import { lessonMomentAt, type LessonNarration, lessonTextCode } from '../../lesson-state/lesson-narration.ts';
+import { isInScene } from '../../lesson-state/step-subjects.ts';
 import { directView } from './direct-view.ts';
 
 /** An action discards the computed future, and with it briefly the current step. Finding it again is no news. */
@@ -17,6 +18,19 @@ interface StepOptions {
   readonly onPaused: (moment: LessonMoment) => void;
 }
 
+/** The step whose view is shown. It changes as a motion begins, but the scene stays until the motion has arrived. */
+function directedMomentOf(
+  { wholeTrace, playhead }: Session,
+  reading: LessonNarration,
+): LessonMoment | undefined {
+  const { moments } = reading.progress(wholeTrace);
+  const reached = lessonMomentAt(moments, playhead.us);
+  const coming = moments[(storyStepAt(reading.storySteps(wholeTrace), playhead.us)?.position?.step ?? 0) - 1];
+  if (reached === undefined || coming === undefined) return reached;
+  const leavesScene = isInScene(reached.step) && (!isInScene(coming.step) || coming.step.kind === 'end');
+  return leavesScene ? reached : coming;
+}
+
 /** Pauses at steps that need the learner, and opens the views that a step asks for. Returns a stop function. */
 export function followSteps(
   session: Session,
@@ -26,13 +40,20 @@ export function followSteps(
 ): () => void {
   const { playhead } = session;
   let current = lessonMomentAt(reading.progress(session.wholeTrace).moments, playhead.us);
-  directView(session, lesson, current, undefined);
+  let directed: LessonMoment | undefined;
+  const direct = () => {
+    const [before, now] = [directed, directedMomentOf(session, reading)];
+    if (now?.step === before?.step) return;
+    directed = now;
+    directView(session, lesson, now, before);
+  };
+  direct();
   const unsubscribe = playhead.subscribe(() => {
     if (session.state.replay !== null) return;
     const { moments } = reading.progress(session.wholeTrace);
     const before = current;
     const now = lessonMomentAt(moments, playhead.us);
-    if (now?.step === before?.step) return;
+    if (now?.step === before?.step) return direct();
     if (playhead.playing && isCutOff(before, now, playhead.us)) return;
     current = now;
     const passed = playhead.playing
@@ -45,7 +66,7 @@ export function followSteps(
       playhead.pause();
       playhead.seek(stop.standUs);
     }
-    directView(session, lesson, current, before);
+    direct();
   });
   return () => {
     unsubscribe();

@@ -62,7 +62,7 @@ export function QuestionOnMap({ layer, played, moment, ask }: Props) {
       </>
     );
   return (
-    <Callout layer={layer} about={moment.lights} label={question}>
+    <Callout label={question}>
       <Asked question={asked} />
       <div className={css.choices}>
         {choicesAt(moment).map((choice) => (
@@ -98,9 +98,6 @@ function Asked({ question }: { readonly question: TranslatableText }) {
 const valueOf = (card: CardBox, kind: 'node' | 'part'): string =>
   card.id.startsWith('machine/') ? (kind === 'node' ? card.id.slice('machine/'.length) : 'kubelet') : card.id;
 
-/** Room for Pods that wait and for a remark: nobody is to be chosen there. */
-const NO_PARTS: ReadonlySet<string> = new Set(['waiting', 'note', 'objects']);
-
 function AnswerMarkers({
   layer,
   kind,
@@ -112,9 +109,7 @@ function AnswerMarkers({
   readonly question: string;
   readonly onChoose: (value: string) => void;
 }) {
-  const cards = useCardBoxes(layer, true).filter(({ id }) =>
-    kind === 'part' ? !NO_PARTS.has(id) : id.startsWith('machine/'),
-  );
+  const cards = useCardBoxes(layer, true).filter(({ id }) => kind === 'part' || id.startsWith('machine/'));
   return (
     <div role="group" aria-label={question}>
       {cards.map((card) => (

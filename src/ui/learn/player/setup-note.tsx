@@ -1,5 +1,4 @@
 /** Tells the reader what a lesson has set up so that its effect occurs. */
-import type { RefObject } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import css from './player.module.css';
 import { lessonTextCode } from '../../lesson-state/lesson-narration.ts';
@@ -9,18 +8,16 @@ import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 
 /** A stage direction is no secret: what was arranged, so that the thing to be seen does happen. */
 export function SetupNote({
-  layer,
   played,
   moment,
 }: {
-  readonly layer: RefObject<HTMLDivElement | null>;
   readonly played: LessonPlayer;
   readonly moment: LessonMoment;
 }) {
   const t = useText();
   const code = lessonTextCode(played.lesson, `${moment.step.text}.stage`);
   return (
-    <Callout layer={layer} about={moment.lights} label={t('lesson-aids.arranged')}>
+    <Callout label={t('lesson-aids.arranged')}>
       <strong className={css.arranged}>{t('lesson-aids.arranged')}</strong>
       <p className={css.why}>{t.say({ code, params: moment.names })}</p>
     </Callout>

@@ -1,5 +1,4 @@
 import { Keyboard, Play, SquareTerminal } from 'lucide-react';
-import type { RefObject } from 'react';
 import { useStore } from 'zustand';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
@@ -16,11 +15,9 @@ import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 
 /** A task that the learner can solve in any way, with hints and the lesson's own solution on request. */
 export function YourTurn({
-  layer,
   played,
   moment,
 }: {
-  readonly layer: RefObject<HTMLDivElement | null>;
   readonly played: LessonPlayer;
   readonly moment: LessonMoment;
 }) {
@@ -43,11 +40,7 @@ export function YourTurn({
   const progress = isTyped ? 'lesson-aids.typed' : hasTried ? 'lesson-aids.tried' : null;
   const said = isSkipRequested ? 'lesson-aids.confirmSkip' : progress;
   return (
-    <Callout
-      layer={layer}
-      about={moment.lights}
-      label={t.say({ code: lessonTextCode(lesson, moment.step.text), params: moment.names })}
-    >
+    <Callout label={t.say({ code: lessonTextCode(lesson, moment.step.text), params: moment.names })}>
       {said !== null && (
         <p className={css.why} role="status">
           {t(said)}
@@ -72,17 +65,11 @@ export function YourTurn({
 }
 
 /** Says how many commands it took to solve the task. */
-export function GoalReached({
-  layer,
-  moment,
-}: {
-  readonly layer: RefObject<HTMLDivElement | null>;
-  readonly moment: LessonMoment;
-}) {
+export function GoalReached({ moment }: { readonly moment: LessonMoment }) {
   const t = useText();
   const said = t('lesson-aids.reached', { n: moment.actsTaken });
   return (
-    <Callout layer={layer} about={moment.lights} label={said}>
+    <Callout label={said}>
       <p className={css.why} role="status">
         {said}
       </p>

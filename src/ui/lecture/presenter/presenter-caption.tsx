@@ -31,7 +31,13 @@ export function usePresenterCaption(step: StoryStep | undefined): CaptionText {
   return { id: `item ${run.index}`, what: itemTitle(run.item, t), why };
 }
 
-export function PresenterCaption({ controller }: { readonly controller: PresenterController }) {
+export function PresenterCaption({
+  controller,
+  hasCallout,
+}: {
+  readonly controller: PresenterController;
+  readonly hasCallout: boolean;
+}) {
   const caption = useCaptionState();
   const run = useActiveRun();
   // The link to the diagnosis is left out, because a presentation has no inspector.
@@ -44,6 +50,7 @@ export function PresenterCaption({ controller }: { readonly controller: Presente
       look="projector"
       isShort={architecture !== null}
       text={text}
+      hasCallout={hasCallout}
       buttons={<Buttons controller={controller} />}
     >
       {hasSteps && <PresenterSteps caption={caption} />}

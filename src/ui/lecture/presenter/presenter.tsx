@@ -13,7 +13,13 @@ import { enableSpeakerView } from './speaker/open-speaker.ts';
 import './texts.ts';
 
 /** What a class sees below the map, and what the speaker lays over both: pen, halo, keys, a code for the last row. */
-export function Presenter({ connect }: { readonly connect: () => DisposableEngine }) {
+export function Presenter({
+  connect,
+  hasCallout,
+}: {
+  readonly connect: () => DisposableEngine;
+  readonly hasCallout: boolean;
+}) {
   const session = useSession();
   const [controller] = useState(() => presenterControllerOf(session, connect));
   const lesson = useCurrentLesson();
@@ -24,7 +30,7 @@ export function Presenter({ connect }: { readonly connect: () => DisposableEngin
   useEnd(controller);
   return (
     <>
-      <PresenterCaption controller={controller} />
+      <PresenterCaption controller={controller} hasCallout={hasCallout} />
       <DrawingLayer controller={controller} />
       {!isCovered && <PointerHighlight />}
       <PressedKeys controller={controller} />

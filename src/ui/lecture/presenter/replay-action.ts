@@ -7,7 +7,8 @@ import type { Session } from '../../session/session.ts';
 import type { PageBox } from '../../session/view-command.ts';
 import { countUpTo } from '../../trace/sorted-index.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import { relativeBox, findCard, measureCards } from '../../learn/player/use-cards.ts';
+import { boundsOf } from '../../diagram/geometry.ts';
+import { subjectSelector } from '../../kit/subject.ts';
 import type { PresenterController } from './presenter-controller.ts';
 
 /** The last thing that somebody did, from its first message to its answer. */
@@ -141,26 +142,14 @@ export function replayAction(
   return () => stop();
 }
 
-/** The place on the page that holds all of these things; null if the map shows none. */
+/** The bounds on the page of the cards that hold these things; null if the scene shows none. */
 function boundingBoxOf(about: readonly string[]): PageBox | null {
-  const map = document.querySelector('#map');
-  if (map === null) return null;
-  const cards = measureCards(map, new DOMRect());
-  const layer = map.firstElementChild as HTMLElement | null;
-  const found = about.map((id) => findCard(layer, cards, [id])).filter((card) => card !== undefined);
-  const boxes = found.length > 0 ? found : [...map.querySelectorAll('[aria-current="step"]')].map(boxOnPage);
-  if (boxes.length === 0) return null;
-  const x = Math.min(...boxes.map((box) => box.x));
-  const y = Math.min(...boxes.map((box) => box.y));
-  return {
-    x,
-    y,
-    width: Math.max(...boxes.map((box) => box.x + box.width)) - x,
-    height: Math.max(...boxes.map((box) => box.y + box.height)) - y,
-  };
+  const cards = about.flatMap(
+    (id) => document.querySelector(`#map ${subjectSelector(id)}`)?.closest('[data-card]') ?? [],
+  );
+  const found = cards.length > 0 ? cards : [...document.querySelectorAll('#map [aria-current="step"]')];
+  return found.length === 0 ? null : boundsOf(found.map((element) => element.getBoundingClientRect()));
 }
-
-const boxOnPage = (element: Element): PageBox => relativeBox(new DOMRect(), element);
 
 /** Shows the last act again, slower and nearer, and then the class is back where it was. Asked again meanwhile, it ends. */
 export function toggleReplay(controller: PresenterController): void {

@@ -4,6 +4,7 @@ import { lazy, type ReactNode, Suspense } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { Slot } from '../../kit/slot.tsx';
+import { useIsPhone } from '../../kit/use-is-phone.ts';
 import { useObject, useSession, useSessionState, useStorySteps } from '../../session/hooks.ts';
 import { openDecision } from '../../session/open-decision.ts';
 import { shortCommand } from './short-command.ts';
@@ -37,11 +38,11 @@ export function ChapterStrip({ caption, story, hasColumn, children }: ChapterStr
   const t = useText();
   const hasActed = useSessionState((state) => state.hasActed);
   const inside = useSessionState((state) => state.inside);
-  // Above the Story map there is a free corner for the terminal button.
+  // On a phone, the terminal button is beside the view switch.
   const isOffMap = useSessionState(
     (state) => state.xray !== null || state.inside !== null || state.view !== 'cluster',
   );
-  const terminal = isOffMap && <TerminalButton className={css.terminal} />;
+  const terminal = (!useIsPhone() || isOffMap) && <TerminalButton className={css.terminal} />;
   if (!hasActed)
     return (
       <ProgressRow>

@@ -1,6 +1,7 @@
 import { Play } from 'lucide-react';
 import { lazy, type ReactNode, Suspense, useState } from 'react';
 import { useText } from '../../kit/i18n.ts';
+import { isPodMotion } from '../../narration/story-step.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { stepStory } from '../../session/pace.ts';
 import { type CaptionState, useCaptionState } from '../../widgets/caption/caption-state.ts';
@@ -37,6 +38,7 @@ interface SessionPlayerProps {
   readonly hasColumn: boolean;
   /** The row with the clock, the timeline and the pace. */
   readonly hasTransport: boolean;
+  readonly hasCallout?: boolean;
   readonly opening?: Opening;
 }
 
@@ -56,7 +58,7 @@ export function SessionPlayer(props: SessionPlayerProps) {
   const { storyStep } = caption;
   const isFirst = !hasActed || storyStep === undefined;
   const text = useBarText(look === null ? undefined : storyStep, opening);
-  const isScene = storyStep?.motionInSeconds !== undefined || opening !== undefined;
+  const isScene = isPodMotion(storyStep) || opening !== undefined;
   return (
     <Player
       look={look ?? 'slim'}
@@ -64,6 +66,7 @@ export function SessionPlayer(props: SessionPlayerProps) {
       code={isFirst ? 'shell.first' : storyStep.what.code}
       event={isFirst || look === 'story' ? 0 : storyStep.event}
       isScene={isScene}
+      hasCallout={props.hasCallout === true}
       buttons={<AllButtons {...props} caption={caption} hasSteps={hasActed || isScene} />}
     >
       <Rows {...props} caption={caption} />
@@ -112,8 +115,7 @@ function Rows({ look, hasColumn, hasTransport, opening, caption }: PartProps) {
 
 /** What to try after a story's end. The scene ends in What if instead. */
 function suggestionsAfter(caption: CaptionState): ReactNode {
-  const { ending, motionInSeconds } = caption.storyStep ?? {};
-  if (ending === undefined || motionInSeconds !== undefined) return false;
+  if (caption.storyStep?.ending === undefined || isPodMotion(caption.storyStep)) return false;
   return (
     <Suspense fallback={null}>
       <SuggestionRow caption={caption} />

@@ -1,3 +1,4 @@
+import { isPodMotion } from '../../narration/story-step.ts';
 import { ANY_TARGET } from '../../session/any-target.ts';
 import type { TextCode } from '../../kit/i18n.ts';
 import type { Session } from '../../session/session.ts';
@@ -38,7 +39,7 @@ function command(
 /** While the Architecture view's tour is on screen, the step keys move through it instead of through time. */
 const step = (direction: 1 | -1, size: 'storyStep' | 'hop') => (session: Session) => {
   // The scene shows no single messages.
-  const isScene = session.storySteps[0]?.motionInSeconds !== undefined;
+  const isScene = isPodMotion(session.storySteps[0]);
   const stepInTime = () => session.playhead.step(direction, isScene ? 'storyStep' : size);
   if (session.state.tour === null) return stepInTime();
   void import('../../architecture/tour.ts').then(

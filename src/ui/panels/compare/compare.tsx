@@ -2,7 +2,7 @@ import type { CompareSide } from './side.ts';
 import { ScanEye, X, Zap } from 'lucide-react';
 import { type ReactNode, Suspense, useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import type { BranchInfo } from '../../../protocol/update.ts';
-import { ComparedCluster } from '../../map/cluster-picture.tsx';
+import { ComparedCluster } from '../../scene/cluster/cluster-picture.tsx';
 import { Button, IconButton } from '../../kit/button.tsx';
 import { Chip } from '../../kit/chip.tsx';
 import { useText } from '../../kit/i18n.ts';
@@ -10,7 +10,6 @@ import { SegmentedControl } from '../../kit/tabs.tsx';
 import { formatClock } from '../../kit/template.ts';
 import { topologyOf } from '../../scene/cluster/model/topology.ts';
 import { SessionProvider, useFaults, useSession, useSessionState } from '../../session/hooks.ts';
-import { showsScene } from '../../session/permissions.ts';
 import { openReadOnlyView } from '../../session/read-only-view.ts';
 import { describeFault } from '../../narration/fault-labels.ts';
 import { LostRequests, useHasRequests } from '../../widgets/lost-requests/lost-requests.tsx';
@@ -104,11 +103,10 @@ interface MapsProps {
 function Maps({ a, b, us, choice }: MapsProps) {
   const roster = useSessionState((state) => state.roster);
   const differences = mapDifferencesAt(a.view.trace, b.view.trace, us, roster);
-  const isScene = useSessionState(showsScene);
   const { cardOf } = useMemo(() => topologyOf(roster, []), [roster]);
-  // In the scene, a part's id would mark one replica, although any of them may differ.
+  // A part's id would mark one replica, although any of them may differ.
   const keys = differences
-    .map(({ key }) => (isScene && !key.startsWith('nodes/') ? (cardOf(key) ?? key) : key))
+    .map(({ key }) => (key.startsWith('nodes/') ? key : (cardOf(key) ?? key)))
     .join(' ');
   useEffect(() => {
     b.view.highlight(keys === '' ? [] : keys.split(' '));
@@ -159,7 +157,6 @@ function useSides(): readonly [CompareSide, CompareSide] | null {
 function Half({ side, children }: { readonly side: CompareSide; readonly children: ReactNode }) {
   const t = useText();
   const { letter, branch, view } = side;
-  const isScene = useSessionState(showsScene);
   const us = useSessionState((state) => state.playheadUs);
   return (
     <section className={css.half} aria-label={t('compare.side', { letter, name: branch.name })} data-t={us}>
@@ -175,7 +172,7 @@ function Half({ side, children }: { readonly side: CompareSide; readonly childre
       >
         <SessionProvider session={view}>
           <Suspense fallback={<span hidden aria-busy />}>
-            <ComparedCluster isScene={isScene} />
+            <ComparedCluster />
           </Suspense>
         </SessionProvider>
       </div>

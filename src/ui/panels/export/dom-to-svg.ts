@@ -7,25 +7,19 @@ import { lineRuns, selectedRun, type TextRun } from './text-runs.ts';
 const SVG = 'http://www.w3.org/2000/svg';
 const XML = 'http://www.w3.org/XML/1998/namespace';
 
-export interface SvgOptions {
-  /** False leaves out what is painted on a canvas: the messages. */
-  readonly messages?: boolean;
-}
-
 interface Walk {
   /** Upper left corner of the picture on the page. */
   readonly left: number;
   readonly top: number;
   /** px of the picture for one px of style: React Flow's zoom. */
   readonly scale: number;
-  readonly messages: boolean;
 }
 
 /** How an element looks, as children of an SVG document whose first px is the element's own. */
-export function elementToSvg(element: Element, { messages = true }: SvgOptions = {}): DocumentFragment {
+export function elementToSvg(element: Element): DocumentFragment {
   const { left, top } = element.getBoundingClientRect();
   const out = document.createDocumentFragment();
-  drawElement(element, out, { left, top, scale: 1, messages });
+  drawElement(element, out, { left, top, scale: 1 });
   return out;
 }
 
@@ -43,7 +37,6 @@ function drawElement(element: Element, out: ParentNode, walk: Walk): void {
   const style = getComputedStyle(element);
   if (style.display === 'none' || style.visibility === 'hidden' || element.classList.contains('unseen'))
     return;
-  if (element instanceof HTMLCanvasElement) return drawCanvas(element, out, walk);
   if (element instanceof SVGSVGElement) return drawDrawing(element, out, walk);
   const inner = { ...walk, scale: walk.scale * scaleOf(style) };
   const target = style.opacity === '1' ? out : out.appendChild(shape('g', { opacity: style.opacity }));
@@ -68,13 +61,6 @@ function inPaintingOrder(element: Element): readonly ChildNode[] {
     z: node instanceof Element ? Number.parseInt(getComputedStyle(node).zIndex, 10) || 0 : 0,
   }));
   return layers.sort((one, two) => one.z - two.z).map(({ node }) => node);
-}
-
-function drawCanvas(canvas: HTMLCanvasElement, out: ParentNode, { left, top, messages }: Walk): void {
-  if (!messages || canvas.width === 0 || canvas.height === 0) return;
-  const { x, y, width, height } = canvas.getBoundingClientRect();
-  const href = canvas.toDataURL('image/png');
-  out.append(shape('image', { x: x - left, y: y - top, width, height, href }));
 }
 
 const SIDES = ['Top', 'Right', 'Bottom', 'Left'] as const;

@@ -7,7 +7,6 @@ import { SegmentedControl } from '../../kit/tabs.tsx';
 import { formatClock } from '../../kit/template.ts';
 import { exportFileName } from '../../storage/export/file-name.ts';
 import { useSession } from '../../session/hooks.ts';
-import { showsScene } from '../../session/permissions.ts';
 import type { Session } from '../../session/session.ts';
 import { type OffscreenMap, openOffscreenMap, type OffscreenSize } from './offscreen-map.tsx';
 import { svgToPng, svgFile } from './image-files.ts';
@@ -43,8 +42,7 @@ async function takePicture(session: Session, size: Size): Promise<SVGSVGElement>
   const stage = await openOffscreenMap(session, {
     size: size === 'page' ? sizeOnPage() : SLIDE,
     look: 'light',
-    tokenScale: PNG_SCALE,
-    hasPagePace: showsScene(session.state),
+    hasPagePace: true,
   });
   try {
     if (size === 'full') await growToFull(stage);

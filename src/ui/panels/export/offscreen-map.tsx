@@ -2,13 +2,13 @@
 import { Suspense } from 'react';
 import { createRoot } from 'react-dom/client';
 import { flushSync } from 'react-dom';
-import { ClusterPicture } from '../../map/cluster-picture.tsx';
+import { ClusterPicture } from '../../scene/cluster/cluster-picture.tsx';
 import { TextProvider } from '../../kit/i18n.ts';
 import { TooltipLayer } from '../../kit/tooltip.tsx';
 import { SessionProvider } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
 import { openCaptureView } from '../../session/capture-view.ts';
-import { elementToSvg, type SvgOptions } from './dom-to-svg.ts';
+import { elementToSvg } from './dom-to-svg.ts';
 import css from './export.module.css';
 
 /** px of the page. */
@@ -21,8 +21,6 @@ interface OffscreenMapOptions {
   readonly size: OffscreenSize;
   /** `paper` has no colours at all: shapes, patterns and words say everything there. */
   readonly look: 'light' | 'dark' | 'paper';
-  /** px that a message is drawn with for one of the page: more than 1 stays sharp when the picture is enlarged. */
-  readonly tokenScale: number;
   /** The scene shows other things in Live than in slow motion. Without this, it is drawn in slow motion. */
   readonly hasPagePace?: boolean;
 }
@@ -37,12 +35,10 @@ export interface OffscreenMap {
   readonly advance: (seconds: number) => number;
   readonly resize: (size: OffscreenSize) => Promise<void>;
   /** The map as shapes: `whole` the stage, or only as much of it as is drawn on. */
-  readonly svg: (extent: 'whole' | 'drawn', options?: SvgOptions) => SVGSVGElement;
+  readonly svg: (extent: 'whole' | 'drawn') => SVGSVGElement;
   /** px on the stage for one of the map. */
   readonly zoom: () => number;
   readonly root: HTMLElement;
-  /** What messages are painted on. */
-  readonly tokens: () => HTMLCanvasElement | null;
   readonly close: () => void;
 }
 
@@ -51,7 +47,7 @@ const READY_WITHIN_MS = 15_000;
 /** Rejects if the map does not come. */
 export async function openOffscreenMap(
   session: Session,
-  { size, look, tokenScale, hasPagePace = false }: OffscreenMapOptions,
+  { size, look, hasPagePace = false }: OffscreenMapOptions,
 ): Promise<OffscreenMap> {
   const still = openCaptureView(
     session,
@@ -91,7 +87,7 @@ export async function openOffscreenMap(
       <TextProvider locale={session.state.locale}>
         <TooltipLayer>
           <Suspense>
-            <ClusterPicture still={tokenScale} />
+            <ClusterPicture isStill />
           </Suspense>
         </TooltipLayer>
       </TextProvider>
@@ -123,9 +119,8 @@ export async function openOffscreenMap(
       await waitForPaint();
       await waitForPaint();
     },
-    svg: (extent, options = {}) => snapshotOf(root, extent, options),
+    svg: (extent) => snapshotOf(root, extent),
     zoom: () => zoomOf(root),
-    tokens: () => root.querySelector('canvas'),
     close,
   };
 }
@@ -146,7 +141,7 @@ const nextFrame = (): Promise<void> =>
 
 async function untilThere(root: HTMLElement): Promise<void> {
   const untilMs = performance.now() + READY_WITHIN_MS;
-  while (root.querySelector('[data-card], [data-far]') === null) {
+  while (root.querySelector('[data-card]') === null) {
     if (performance.now() > untilMs) throw new Error('The map was not drawn in time.');
     await nextFrame();
   }
@@ -161,11 +156,7 @@ function zoomOf(root: HTMLElement): number {
 const MARGIN = 12;
 
 /** An element of the page as an SVG picture. */
-export function snapshotOf(
-  root: HTMLElement,
-  extent: 'whole' | 'drawn',
-  options: SvgOptions = {},
-): SVGSVGElement {
+export function snapshotOf(root: HTMLElement, extent: 'whole' | 'drawn'): SVGSVGElement {
   const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
   const { left, top, width, height } = root.getBoundingClientRect();
   const box =
@@ -173,7 +164,7 @@ export function snapshotOf(
   svg.setAttribute('viewBox', [box.x, box.y, box.width, box.height].map(Math.round).join(' '));
   svg.setAttribute('width', String(Math.round(box.width)));
   svg.setAttribute('height', String(Math.round(box.height)));
-  svg.append(elementToSvg(root, options));
+  svg.append(elementToSvg(root));
   return svg;
 }
 
@@ -182,9 +173,7 @@ function drawnBox(
   root: HTMLElement,
   stage: { readonly left: number; readonly top: number } & OffscreenSize,
 ): { readonly x: number; readonly y: number } & OffscreenSize {
-  const rects = [...root.querySelectorAll('.react-flow__node, [data-card]')].map((node) =>
-    node.getBoundingClientRect(),
-  );
+  const rects = [...root.querySelectorAll('[data-card]')].map((node) => node.getBoundingClientRect());
   if (rects.length === 0) return { x: 0, y: 0, width: stage.width, height: stage.height };
   const x = Math.max(0, Math.min(...rects.map((rect) => rect.left)) - stage.left - MARGIN);
   const y = Math.max(0, Math.min(...rects.map((rect) => rect.top)) - stage.top - MARGIN);

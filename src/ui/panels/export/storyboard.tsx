@@ -62,7 +62,7 @@ async function drawPanels(
   { add, signal }: { readonly add: (panel: Panel) => void; readonly signal: AbortSignal },
 ): Promise<void> {
   if (storySteps.length === 0 || signal.aborted) return;
-  const stage = await openOffscreenMap(session, { size: STAGE, look: 'paper', tokenScale: 3 });
+  const stage = await openOffscreenMap(session, { size: STAGE, look: 'paper' });
   try {
     for (const storyStep of storySteps) {
       await stage.show(storyStep.standUs);

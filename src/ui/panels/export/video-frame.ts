@@ -1,4 +1,4 @@
-/** Paints one frame of an exported video: the map, its messages and the caption. */
+/** Paints one frame of an exported video: the scene and its caption. */
 import type { Translate } from '../../kit/i18n.ts';
 import { formatClock } from '../../kit/template.ts';
 import { type StoryStep, storyStepAt } from '../../narration/story-step.ts';
@@ -15,16 +15,9 @@ const INK = '#12171f';
 const SECOND = '#3b4554';
 const RULE = '#d8dee7';
 
-export interface FramePicture {
-  /** Everything of the map but its messages. */
-  readonly map: CanvasImageSource;
-  readonly messages: CanvasImageSource | null;
-}
-
-/** Paints one frame: the map, the messages on it, and below it what is told at that instant. */
 export function paintFrame(
   paint: CanvasRenderingContext2D,
-  { map, messages }: FramePicture,
+  map: CanvasImageSource,
   {
     us,
     storySteps,
@@ -36,7 +29,6 @@ export function paintFrame(
   paint.fillStyle = '#ffffff';
   paint.fillRect(0, 0, width, height);
   paint.drawImage(map, 0, 0, width, top);
-  if (messages !== null) paint.drawImage(messages, 0, 0, width, top);
   paint.fillStyle = '#ffffff';
   paint.fillRect(0, top, width, CAPTION_HEIGHT);
   paint.fillStyle = RULE;

@@ -13,7 +13,7 @@ import { storyStepAt, readingSeconds } from '../../narration/story-step.ts';
 import type { RunSpan } from '../../storage/export/run-span.ts';
 import type { Session } from '../../session/session.ts';
 import { exportedSteps } from './exported-steps.ts';
-import { CAPTION_HEIGHT, VIDEO_FORMAT, type FramePicture, paintFrame } from './video-frame.ts';
+import { CAPTION_HEIGHT, VIDEO_FORMAT, paintFrame } from './video-frame.ts';
 import { type OffscreenMap, openOffscreenMap } from './offscreen-map.tsx';
 import { loadSvgImage, svgFile } from './image-files.ts';
 
@@ -73,7 +73,6 @@ export async function renderVideo(
   const stage = await openOffscreenMap(session, {
     size: { width, height: height - CAPTION_HEIGHT },
     look: 'light',
-    tokenScale: 1,
   });
   const t = translatorFor(session.state.locale);
   const pictures = readPictures(stage);
@@ -123,30 +122,26 @@ function changeReader(paint: CanvasRenderingContext2D): () => boolean {
   };
 }
 
-/** The map is drawn anew only when something on it has changed; messages move in every frame. */
+/** The picture is rendered again only after something in it has changed. */
 function readPictures(stage: OffscreenMap): {
-  readonly now: () => Promise<FramePicture>;
+  readonly now: () => Promise<CanvasImageSource>;
   readonly stop: () => void;
 } {
-  let map: Promise<CanvasImageSource> | null = null;
-  const notice = (records: readonly MutationRecord[]): void => {
-    if (records.some(({ target }) => !isMessage(target))) map = null;
-  };
+  let picture: Promise<CanvasImageSource> | null = null;
   // Changes that React makes while a frame is being encoded go to the callback.
-  const observer = new MutationObserver(notice);
+  const observer = new MutationObserver(() => {
+    picture = null;
+  });
   observer.observe(stage.root, { subtree: true, childList: true, characterData: true, attributes: true });
   return {
-    now: async () => {
-      notice(observer.takeRecords());
-      map ??= svgFile(stage.svg('whole', { messages: false }), '').then(loadSvgImage);
-      return { map: await map, messages: stage.tokens() };
+    now: () => {
+      if (observer.takeRecords().length > 0) picture = null;
+      picture ??= svgFile(stage.svg('whole'), '').then(loadSvgImage);
+      return picture;
     },
     stop: () => observer.disconnect(),
   };
 }
-
-const isMessage = (node: Node): boolean =>
-  node instanceof HTMLCanvasElement || (node instanceof Element && node.closest('[role="group"]') !== null);
 
 /** About how long a film of a run will be, in seconds: each step stays as long as it takes to read it. */
 export function estimateVideoSeconds(session: Session, { fromUs, toUs }: RunSpan): number {

@@ -1,6 +1,7 @@
 import { type ReactNode, useRef } from 'react';
 import type { EventId } from '../../../protocol/ids.ts';
 import { useText } from '../../kit/i18n.ts';
+import { Slot } from '../../kit/slot.tsx';
 import { useTimeAttribute } from '../../session/hooks.ts';
 import { Announcer } from '../../widgets/caption/announcer.tsx';
 import type { CaptionText } from '../../widgets/caption/use-caption-text.ts';
@@ -21,6 +22,8 @@ interface PlayerProps {
   readonly isScene?: boolean;
   /** On a projector: there is no progress row, and the picture gets its room. */
   readonly isShort?: boolean;
+  /** It has a place for a lesson's questions and feedback. */
+  readonly hasCallout?: boolean;
   readonly buttons: ReactNode;
   /** The rows below the caption: the progress, the timeline or both. */
   readonly children: ReactNode;
@@ -34,6 +37,7 @@ export function Player({
   event = 0,
   isScene = false,
   isShort,
+  hasCallout = false,
   buttons,
   children,
 }: PlayerProps) {
@@ -47,11 +51,13 @@ export function Player({
       aria-label={t(text === null ? 'transport.player' : 'shell.caption')}
       data-look={text === null ? 'row' : look}
       data-scene={isScene}
+      data-callout={hasCallout}
       data-short={isShort}
       data-caption={text === null ? undefined : code}
     >
       {text !== null && <Caption event={event} text={text} />}
       {text !== null && <Announcer id={text.id} text={`${text.what} ${text.why}`} />}
+      {hasCallout && <Slot name="plate" className={css.callout} />}
       <div className={css.buttons}>{buttons}</div>
       <div className={css.rows}>{children}</div>
     </section>

@@ -6,7 +6,6 @@ import { switchMode } from '../../lesson-state/switch-mode.ts';
 import { useSession } from '../../session/hooks.ts';
 import { type CaptionState, useCaptionState } from '../../widgets/caption/caption-state.ts';
 import css from './ending.module.css';
-import { NextLessonButton } from './next-lesson-button.tsx';
 import { StoryHistory } from './story-history.tsx';
 import { SuggestionCommands } from './suggestion-commands.tsx';
 import { SuggestionIcon } from './suggestion-icon.tsx';
@@ -29,7 +28,6 @@ function Ending({ caption }: { readonly caption: CaptionState }) {
   const tries = useSuggestions(caption);
   return (
     <>
-      <NextLessonButton />
       <div className={css.head}>
         <h2 className={css.title}>{t('story.tryNext')}</h2>
         <SuggestionCommands tries={tries} />

@@ -5,6 +5,7 @@ import { Menu } from '../../kit/menu.tsx';
 import { useSession } from '../../session/hooks.ts';
 import type { CaptionState } from '../../widgets/caption/caption-state.ts';
 import css from './ending.module.css';
+import { NextLessonButton } from './next-lesson-button.tsx';
 import { SuggestionCommands } from './suggestion-commands.tsx';
 import { runSuggestion } from './run-suggestion.ts';
 import { useSuggestions } from './use-suggestions.ts';
@@ -46,6 +47,7 @@ export function SuggestionRow({ caption }: { readonly caption: CaptionState }) {
         </Menu>
       </div>
       <SuggestionCommands size="small" tries={tries} />
+      <NextLessonButton />
     </div>
   );
 }

@@ -1,4 +1,4 @@
-/** The whole cluster as one scene on React Flow: the Cluster view of the Playground and of Labs. */
+/** The whole cluster as one scene on React Flow: the Cluster view of every mode. */
 import '@xyflow/react/dist/base.css';
 import './texts.ts';
 import { ReactFlow, ReactFlowProvider, type ReactFlowState, useStore, ViewportPortal } from '@xyflow/react';
@@ -24,7 +24,9 @@ import { CONTAINERS_ZOOM, type Detail, OPEN_ZOOM, textSizeAt } from './model/det
 import { sceneTrafficAt } from './model/services.ts';
 import { type Topology, topologyOf } from './model/topology.ts';
 import { Picture } from './picture.tsx';
+import { TOPICS } from './topics.ts';
 
+const TOPIC_SHOTS = TOPICS.map(({ shotOf }) => shotOf);
 const OPTIONS = { hideAttribution: true } as const;
 const DEPTH_NAMES = { 1: 'story', 2: 'components', 3: 'wire' } as const;
 /** Inside another page the wheel belongs to that page, and zooms only with Ctrl or Cmd. */
@@ -85,6 +87,7 @@ function Scene({ isStill, isFixed, isCompared = false }: ClusterSceneProps) {
   const roster = useSessionState((state) => state.roster);
   const links = useSessionState((state) => state.links);
   const depth = useSessionState((state) => state.depth);
+  const isLesson = useSessionState((state) => state.lesson !== null);
   const topology = useMemo(() => topologyOf(roster, links), [roster, links]);
   const { layout, settled, hasMoves } = useCardMoves(useGivenLayout(topology), root, !isStill && !isFixed);
   const servicesMax = SERVICES_MAX[layout.arrangement];
@@ -93,7 +96,7 @@ function Scene({ isStill, isFixed, isCompared = false }: ClusterSceneProps) {
   );
   const hasTraffic = traffic.hasUsers || traffic.services.length > 0;
   const extent = useMemo(() => extentOf(settled, hasTraffic), [settled, hasTraffic]);
-  const story = useStory(topology);
+  const story = useStory(topology, settled, TOPIC_SHOTS);
   const camera = useCamera(root, { layout: settled, extent, story, isStill });
   const detail = useDetail(camera.isMoved);
   const hasControls = !isStill && !isCompared;
@@ -115,6 +118,7 @@ function Scene({ isStill, isFixed, isCompared = false }: ClusterSceneProps) {
       tabIndex={0}
       data-depth={DEPTH_NAMES[depth]}
       data-form={`scene-${layout.arrangement}`}
+      data-lesson={isLesson}
       data-still={isStill}
       data-compared={isCompared}
     >
@@ -153,7 +157,7 @@ function Scene({ isStill, isFixed, isCompared = false }: ClusterSceneProps) {
       {hasControls && <PodFilterBar />}
       {hasControls && <MessageLegend layout={layout} />}
       {!isStill && camera.isMoved && <Minimap layout={layout} extent={extent} />}
-      {hasControls && (layout.arrangement === 'wide' || camera.isMoved) && (
+      {hasControls && ((layout.arrangement === 'wide' && !isLesson) || camera.isMoved) && (
         <ZoomControls following={camera.isFollowing} canPutBack={hasMoves && !isFixed} level={depth === 3} />
       )}
     </div>

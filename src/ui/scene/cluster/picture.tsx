@@ -16,6 +16,7 @@ import { LiveMotion } from './layers/live-motion.tsx';
 import { Messages } from './layers/messages.tsx';
 import { Node } from './layers/node.tsx';
 import { Scheduler } from './layers/scheduler.tsx';
+import { SubjectArrows } from './layers/subject-arrows.tsx';
 import { Traffic } from './layers/traffic.tsx';
 import { Trails } from './layers/trails.tsx';
 import { Verdicts } from './layers/verdicts.tsx';
@@ -26,8 +27,19 @@ import { type Detail, isNear } from './model/detail.ts';
 import { FlightPlan } from './model/flights.ts';
 import { podGrouper, type PodsByNode } from './model/pod-groups.ts';
 import type { SceneTraffic } from './model/services.ts';
+import { unfoldedIn } from './model/story-frame.ts';
+import { CONTROL_PLANE } from './model/subjects.ts';
 import type { Tile } from './model/tiles.ts';
-import { APISERVER, cardOfNode, CONTROLLERS, ETCD, SCHEDULER, type Topology } from './model/topology.ts';
+import {
+  APISERVER,
+  cardOfNode,
+  CONTROLLERS,
+  ETCD,
+  SCHEDULER,
+  type Topology,
+  USERS,
+} from './model/topology.ts';
+import { TOPICS } from './topics.ts';
 
 /** At a higher speed, a flight would be over in a few frames. */
 const MOTION_SPEED_MAX = 2;
@@ -55,13 +67,18 @@ function ComponentOf({
   layout,
   pods,
   story,
+  records,
   ...props
-}: ComponentProps & Pick<PictureProps, 'topology' | 'layout' | 'story'> & { readonly pods: PodsByNode }) {
+}: ComponentProps &
+  Pick<PictureProps, 'topology' | 'layout' | 'story'> & {
+    readonly pods: PodsByNode;
+    readonly records: readonly string[];
+  }) {
   switch (props.component.id) {
     case APISERVER:
       return <Apiserver {...props} layout={layout} balancer={topology.balancer} story={story} />;
     case ETCD:
-      return <Etcd {...props} pods={pods} />;
+      return <Etcd {...props} pods={pods} records={records} />;
     case SCHEDULER:
       return <Scheduler {...props} unbound={pods.get('')} />;
     case CONTROLLERS:
@@ -78,12 +95,15 @@ export const Picture = memo(function Picture(props: PictureProps) {
   const pods = usePodsByNode();
   const [tiles] = useState(() => new Map<string, readonly Tile[]>());
   const onTiles = useCallback((card: string, list: readonly Tile[]) => void tiles.set(card, list), [tiles]);
+  const unfolded = useAtPlayhead(() => unfoldedIn(story()));
+  const openDetail = useMemo(() => ({ ...detail, isOpen: true }), [detail]);
+  const nodeDetail = unfolded.opensNodes ? openDetail : detail;
   const hasBalancer = traffic.balancer !== '';
   const places = useMemo((): Places => {
     const tileOf = (card: string, pod: string) =>
       tiles.get(card)?.find((tile) => tile.pods.some(({ key }) => key === pod))?.box;
-    return { layout, topology, detail, hasBalancer, tileOf };
-  }, [layout, topology, detail, hasBalancer, tiles]);
+    return { layout, topology, detail: nodeDetail, hasBalancer, tileOf };
+  }, [layout, topology, nodeDetail, hasBalancer, tiles]);
   const plan = useMemo(() => new FlightPlan(trace, topology.cardOf), [trace, topology]);
   const isMoving = useSessionState(
     ({ pace, speed, reducedMotion }) => pace === 'live' && speed <= MOTION_SPEED_MAX && !reducedMotion,
@@ -101,7 +121,14 @@ export const Picture = memo(function Picture(props: PictureProps) {
   return (
     <g fill="none" strokeLinecap="round" strokeLinejoin="round">
       {controlPlane && (
-        <Box box={controlPlane} radius={22} fill={mix('var(--bg)', 'var(--s3)', 0.25)} stroke="var(--line)" />
+        <g data-subject={CONTROL_PLANE}>
+          <Box
+            box={controlPlane}
+            radius={22}
+            fill={mix('var(--bg)', 'var(--s3)', 0.25)}
+            stroke="var(--line)"
+          />
+        </g>
       )}
       {controlPlane && isNear(detail) && (
         <Label x={controlPlane.x + 18} y={229} size={16} fill="var(--t3)">
@@ -114,7 +141,9 @@ export const Picture = memo(function Picture(props: PictureProps) {
           <Lit story={story} card={component.id}>
             <ComponentOf
               box={layout.cards.get(component.id) as Rect}
-              {...{ component, detail, topology, layout, pods, story }}
+              detail={unfolded.opened.includes(component.id) ? openDetail : detail}
+              records={unfolded.records}
+              {...{ component, topology, layout, pods, story }}
             />
           </Lit>
         </g>
@@ -129,14 +158,17 @@ export const Picture = memo(function Picture(props: PictureProps) {
                 pods={own}
                 serving={serving.flatMap(({ node, pod }) => (node === machine.name ? [pod] : [])).join(' ')}
                 awaited={awaited.filter((key) => own?.some(({ view }) => view.key === key)).join(' ')}
-                {...{ machine, detail, onTiles, onZoom }}
+                detail={nodeDetail}
+                {...{ machine, unfolded, onTiles, onZoom }}
               />
             </Lit>
           )
         );
       })}
       <g data-card={traffic.hasUsers || traffic.services.length > 0 || undefined}>
-        <Traffic traffic={traffic} layout={layout} detail={detail} />
+        <Lit story={story} card={USERS}>
+          <Traffic traffic={traffic} layout={layout} detail={detail} />
+        </Lit>
       </g>
       {layout.nodesFrame && layout.arrangement === 'wide' && (
         <Legend
@@ -147,6 +179,10 @@ export const Picture = memo(function Picture(props: PictureProps) {
         />
       )}
       {isMoving && <LiveMotion plan={plan} places={places} />}
+      <SubjectArrows {...{ story, places, traffic }} />
+      {TOPICS.map(({ Layer }, i) => (
+        <Layer key={i} story={story} places={places} />
+      ))}
       <Verdicts story={story} places={places} />
       <Trails story={story} places={places} />
       <Messages places={places} story={story} onSelectedAt={onSelectedAt} />

@@ -34,7 +34,8 @@ export function SubjectHighlight() {
   const subjects = useSubjects();
   useEffect(() => {
     if (subjects.length === 0) return undefined;
-    const selector = `:is(${subjects.map(subjectSelector).join(', ')})`;
+    // The scene lights its subjects by dimming the rest.
+    const selector = `:is(${subjects.map(subjectSelector).join(', ')}):not([data-form^="scene"] *)`;
     const style = document.createElement('style');
     document.head.append(style);
     for (const rule of styleSheetOf(selector).split(/(?<=\})/)) style.sheet?.insertRule(rule);

@@ -13,8 +13,9 @@ import {
   type Size,
 } from '../../../diagram/geometry.ts';
 import { observeResize } from '../../../kit/resize.ts';
-import { useSession } from '../../../session/hooks.ts';
+import { useSession, useStoryStep } from '../../../session/hooks.ts';
 import type { ViewCommand } from '../../../session/view-command.ts';
+import { evidenceRoom } from '../../../widgets/subjects/evidence-room.ts';
 import { HANDOVER_IN_MS, useOfferedCamera, usePreviousCamera } from '../../handover.ts';
 import type { ClusterLayout } from '../layout.ts';
 import { cameraAt } from '../model/shots.ts';
@@ -103,17 +104,31 @@ export function useCamera(
     let controls: readonly Size[] = [];
     let resting: Viewport | undefined;
     // An exported image shows the whole cluster, and a video follows the steps.
-    const frameNow = () =>
-      aim !== 'whole' || session.state.reducedMotion || (isStill && !session.playhead.playing)
-        ? undefined
-        : story();
+    const frameNow = () => {
+      const { state, playhead } = session;
+      // A lesson needs its framing also without motion.
+      const isFixed =
+        (state.reducedMotion && story()?.current.step.position === undefined) ||
+        (isStill && !playhead.playing);
+      return aim !== 'whole' || isFixed ? undefined : story();
+    };
     let frame = frameNow();
     const move = (durationInMs: number) => {
       if (resting === undefined) return;
       const whole = visibleRectOf(resting, screen);
       show(
         frame
-          ? viewportFor(cameraAt(frame, { layout, screen, whole, controls, wholeAtUs }), screen)
+          ? viewportFor(
+              cameraAt(frame, {
+                layout,
+                screen,
+                whole,
+                controls,
+                wholeAtUs,
+                evidence: isStill ? {} : evidenceRoom.getState(),
+              }),
+              screen,
+            )
           : resting,
         durationInMs,
       );
@@ -138,6 +153,7 @@ export function useCamera(
     const stops = [
       session.playhead.subscribe(followStory),
       session.store.subscribe(followStory),
+      evidenceRoom.subscribe(() => move(0)),
       observeResize([element, ...cornerControls(element)], () => {
         // The observer also reports the present size, which must not cut the move short.
         if (!isFirst) fit(0);
@@ -148,6 +164,14 @@ export function useCamera(
       for (const stop of stops) stop();
     };
   }, [root, session, isReady, aim, extent, layout, story, isStill, wholeAtUs, previous, show]);
+
+  // In a lesson, the camera returns to the subject with the next step.
+  const lessonStep = useStoryStep()?.position?.step;
+  const [aimedAtStep, setAimedAtStep] = useState(lessonStep);
+  if (lessonStep !== aimedAtStep) {
+    setAimedAtStep(lessonStep);
+    setAim('whole');
+  }
 
   useOfferedCamera(() =>
     root.current && layout.arrangement === 'wide'

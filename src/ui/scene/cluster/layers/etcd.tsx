@@ -3,7 +3,7 @@ import { memo, useMemo } from 'react';
 import { groupBy } from '../../../../base/collections/group-by.ts';
 import { endsOfFault, type Fault } from '../../../../protocol/fault.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
-import { bottomOf, point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
+import { bottomOf, centreOf, point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
 import { fitText, monoWidth } from '../../../diagram/text-width.ts';
 import { type Translate, useText } from '../../../kit/i18n.ts';
 import { useAtPlayhead, useViewState, useSessionState } from '../../../session/hooks.ts';
@@ -12,7 +12,7 @@ import { shortName } from '../../../widgets/objects/short-name.ts';
 import { Box, Glyph, Label, mix, Place } from '../../shapes/basics.tsx';
 import { FAILED } from '../../shapes/block.tsx';
 import { Paper } from '../../shapes/record.tsx';
-import { isLow, memberBoxesOf, raftWireOf, showsParts } from '../model/anchors.ts';
+import { isLow, memberBoxesOf, raftWireOf, rowOf, showsParts } from '../model/anchors.ts';
 import { isNear } from '../model/detail.ts';
 import { type EtcdMemberState, type EtcdMembersView, etcdMembersViewAt } from '../model/etcd-members.ts';
 import { LOG_CELLS, logCells } from '../model/log-view.ts';
@@ -22,6 +22,7 @@ import { isFailing } from '../model/tiles.ts';
 import { viewStateDetailOf } from '../model/view-state-detail.ts';
 import { Chip, type Note } from './card.tsx';
 import { ComponentCard, type ComponentProps } from './component.tsx';
+import { StoredRecord } from './stored-record.tsx';
 import { PartTarget } from './target.tsx';
 import { LinkWire } from './wires.tsx';
 
@@ -102,6 +103,31 @@ function Shelf({
   );
 }
 
+const RECORDS_MAX = 3;
+
+/** The objects that a lesson step is about, in place of the shelf. */
+function Records({ box, keys }: { readonly box: Rect; readonly keys: readonly string[] }) {
+  const shown = keys.length > RECORDS_MAX ? keys.slice(0, RECORDS_MAX - 1) : keys;
+  const area = isLow(box)
+    ? rect(box.x + 96, box.y + 3, box.width - 104, box.height - 6)
+    : rect(box.x + 16, box.y + 48, box.width - 32, box.height - 60);
+  const boxes = rowOf(area, Math.min(RECORDS_MAX, keys.length), 10);
+  return (
+    <>
+      {shown.map((key, i) => (
+        <StoredRecord key={key} objectKey={key} box={boxes[i] as Rect} />
+      ))}
+      {shown.length < keys.length && (
+        <g data-subject={keys.slice(shown.length).join(' ')}>
+          <Label {...centreOf(boxes.at(-1) as Rect)} size={22} anchor="middle">
+            +{keys.length - shown.length}
+          </Label>
+        </g>
+      )}
+    </>
+  );
+}
+
 const ROLES = ['leads', 'follows', 'votes', 'waits', 'outside', 'cut'] as const;
 const isRole = (state: EtcdMemberState): state is (typeof ROLES)[number] =>
   ROLES.some((role) => role === state);
@@ -166,7 +192,11 @@ function quorumNoteOf(t: Translate, { working, voters, canWrite, isElecting }: E
     : { text: count + t('canvas.members.noWrites'), colour: FAILED };
 }
 
-export const Etcd = memo(function Etcd({ pods, ...props }: ComponentProps & { readonly pods: PodsByNode }) {
+export const Etcd = memo(function Etcd({
+  pods,
+  records,
+  ...props
+}: ComponentProps & { readonly pods: PodsByNode; readonly records: readonly string[] }) {
   const { component, box, detail } = props;
   const t = useText();
   // As text, so that the card renders only when the members change.
@@ -176,7 +206,10 @@ export const Etcd = memo(function Etcd({ pods, ...props }: ComponentProps & { re
   const hasLinkFault = useAtPlayhead((trace, us) =>
     trace.faultsAt(us).some(({ fault }) => hasEndIn(fault, component.parts)),
   );
-  const isOpen = showsParts(box, detail) || ((!view.agree || hasLinkFault) && isNear(detail) && !isLow(box));
+  const hasRecords = records.length > 0;
+  const isOpen =
+    !hasRecords &&
+    (showsParts(box, detail) || ((!view.agree || hasLinkFault) && isNear(detail) && !isLow(box)));
   const boxes = memberBoxesOf(box, component.parts.length);
   return (
     <>
@@ -185,8 +218,9 @@ export const Etcd = memo(function Etcd({ pods, ...props }: ComponentProps & { re
         note={isOpen || !view.agree ? quorumNoteOf(t, view) : undefined}
         showsReplicas={isOpen}
       >
-        {!isOpen && <Shelf box={box} pods={pods} size={Math.max(15, detail.textSize)} />}
+        {!isOpen && !hasRecords && <Shelf box={box} pods={pods} size={Math.max(15, detail.textSize)} />}
       </ComponentCard>
+      {hasRecords && <Records box={box} keys={records} />}
       {isOpen &&
         component.parts.flatMap((a, i) =>
           component.parts

@@ -17,6 +17,7 @@ import { captionFocusAt, captionFocusHop } from '../model/caption-focus.ts';
 import { recordIn } from '../model/message-record.ts';
 import { isWatchEvent, messageReader, type PlacedMessage, placeMessages } from '../model/messages.ts';
 import { isTooFastToFollow } from '../model/playback-speed.ts';
+import type { StoryFrame } from '../model/story-frame.ts';
 import { trailsAt } from '../model/trails.ts';
 import { Pill, pillSizeOf, RecordCargo, recordSizeOf } from './cargo.tsx';
 import { cargoScaleOf } from './live-motion.tsx';
@@ -128,6 +129,12 @@ function Message({
   );
 }
 
+/** A lesson shows the messages that lead to its step, and a topic draws its own. */
+function onlyOf(frame: StoryFrame | undefined, isStoryDepth: boolean): readonly number[] | undefined {
+  if (frame?.current.area) return [];
+  return isStoryDepth && frame?.current.step.position ? (frame.current.step.hops ?? []) : undefined;
+}
+
 interface MessagesProps {
   readonly places: Places;
   readonly story: Story;
@@ -153,6 +160,7 @@ export function Messages({ places, story, onSelectedAt }: MessagesProps) {
       showsBackground,
       selected,
       current: currentAt(now),
+      only: onlyOf(story(), isStoryDepth),
     });
   // It renders only while there are messages.
   const us = useAtPlayhead((_, now) => (hopsAt(now).length > 0 ? now : -1));
@@ -162,13 +170,12 @@ export function Messages({ places, story, onSelectedAt }: MessagesProps) {
   const frame = story();
   const moment = { trace: session.trace, us, frame, pinned: [selected, current], isStill };
   const messages = us < 0 ? [] : placeMessages(hopsAt(us), places, moment);
-  const trail =
-    frame && messages.length > 0
-      ? trailsAt(session.trace, session.storySteps, frame, places).find((one) => one.isCurrent)
-      : undefined;
+  const trails =
+    frame && messages.length > 0 ? trailsAt(session.trace, session.storySteps, frame, places) : [];
   const cards = frame?.current.cards;
   const isDimmed = ({ hop }: PlacedMessage) =>
     cards !== undefined &&
+    !frame?.current.step.hops?.includes(hop.id) &&
     cards.size > 0 &&
     !moment.pinned.includes(hop.id) &&
     (current !== 0 ||
@@ -186,7 +193,7 @@ export function Messages({ places, story, onSelectedAt }: MessagesProps) {
             message={message}
             scale={cargoScaleOf(places) * message.scale}
             isDimmed={isDimmed(message)}
-            number={trail?.hop === message.hop ? trail.number : undefined}
+            number={trails.find(({ hop, isCurrent }) => isCurrent && hop === message.hop)?.number}
             isSelected={message.hop.id === selected}
             isCurrent={message.hop.id === current}
           />

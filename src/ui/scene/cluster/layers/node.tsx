@@ -31,9 +31,11 @@ import { mapElementOf } from '../model/map-element.ts';
 import { type NodeState, nodeStateAt } from '../model/node-state.ts';
 import type { StoredPod } from '../model/pod-groups.ts';
 import { isFoldable, type PodView } from '../model/pod-view.ts';
+import type { Unfolded } from '../model/subjects.ts';
 import { type Tile, tilesOf } from '../model/tiles.ts';
 import { cardOfNode, type Machine } from '../model/topology.ts';
 import { CardFrame, CardNote, type Note, titleSizeOf } from './card.tsx';
+import { Fact, HiddenParts } from './node-notes.tsx';
 import { NodeParts } from './node-parts.tsx';
 import { PodSquares } from './pod-squares.tsx';
 import { PodTile } from './pod-tile.tsx';
@@ -148,6 +150,7 @@ export interface NodeProps {
   /** Keys, joined by spaces: the Pods behind the Service that users call, and those whose record has not arrived yet. */
   readonly serving: string;
   readonly awaited: string;
+  readonly unfolded: Unfolded;
   /** Tells the message layer where the Pods are. */
   readonly onTiles: (card: string, tiles: readonly Tile[]) => void;
   readonly onZoom: (box: Rect) => void;
@@ -159,6 +162,7 @@ function Pods({
   detail,
   awaited,
   onTiles,
+  unfolded,
   shown,
   isOff,
 }: NodeProps & { readonly shown: readonly PodView[]; readonly isOff: boolean }) {
@@ -167,7 +171,11 @@ function Pods({
   const own = (key: string) => (key !== '' && shown.some((pod) => pod.key === key) ? key : '');
   const chosen = useSessionState((state) => own(mapElementOf(state.selection?.id ?? '')));
   const narrated = useAtPlayhead((_, us) =>
-    own(stepActorsAt(session, us).find((key) => key.startsWith('pods/')) ?? ''),
+    own(
+      (unfolded.pods.length > 0 ? unfolded.pods : stepActorsAt(session, us)).find(
+        (key) => key.startsWith('pods/') && own(key) !== '',
+      ) ?? '',
+    ),
   );
   const selected = chosen || narrated;
   const tiles = useMemo(
@@ -198,19 +206,23 @@ function Pods({
       machine={machine}
       isOpen={detail.showsContainers === true}
       isDead={isOff}
+      isDimmed={unfolded.pods.length > 0 && !tile.pods.some(({ key }) => unfolded.pods.includes(key))}
       isAwaited={!tile.isRest && tile.pods.every(({ key }) => waiting.includes(key))}
     />
   ));
 }
 
 export const Node = memo(function Node(props: NodeProps) {
-  const { machine, box, detail, pods = NO_PODS, serving, onZoom } = props;
+  const { machine, box, detail, pods = NO_PODS, serving, unfolded, onZoom } = props;
   const t = useText();
   const state = useThrottledAtPlayhead(
     useCallback((trace: TraceWindow, us: number) => nodeStateAt(t, trace, us, machine), [t, machine]),
   );
   const shown = useShownPods(pods, serving, state.isHeard);
+  const hiddenParts = unfolded.hiddenParts.filter((part) => part.endsWith(`/${machine.name}`));
+  const isHeaderTaken = unfolded.fact !== undefined || hiddenParts.length > 0;
   const note = noteOf(t, state);
+  const hasTrack = !note && !isHeaderTaken && isNear(detail);
   const key = `nodes/${machine.name}`;
   const titleWidth = Math.min(isNear(detail) ? 150 : 220, textWidth(machine.name, titleSizeOf(box, detail)));
   const label = t('canvas.label.node', { name: machine.name, status: state.word, pods: shown.length });
@@ -241,7 +253,7 @@ export const Node = memo(function Node(props: NodeProps) {
             size={detail.textSize}
           />
         )}
-        {note && !isFar(detail) && (
+        {note && !isHeaderTaken && !isFar(detail) && (
           <CardNote
             box={box}
             note={note}
@@ -249,11 +261,21 @@ export const Node = memo(function Node(props: NodeProps) {
             width={box.width - titleWidth - 64}
           />
         )}
-        {!note && isNear(detail) && (
+        {hasTrack && (
           <CpuTrack name={machine.name} box={box} pods={pods} size={Math.max(15, detail.textSize)} />
         )}
       </Target>
-      {!note && isNear(detail) && (
+      {unfolded.fact && (
+        <Fact
+          fact={unfolded.fact}
+          name={machine.name}
+          box={box}
+          pods={pods}
+          width={box.width - titleWidth - 70}
+        />
+      )}
+      <HiddenParts parts={hiddenParts} box={box} />
+      {hasTrack && (
         <SystemToggle
           x={box.x + 48 + titleWidth}
           y={box.y + 25}

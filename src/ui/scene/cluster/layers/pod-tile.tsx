@@ -8,6 +8,7 @@ import { clientsAt, isSending, responseCountOfPod } from '../../../trace/traffic
 import { useAppColours } from '../../../widgets/objects/app-colour.ts';
 import { Box, Glyph, Label, mix, Place } from '../../shapes/basics.tsx';
 import { WELL } from '../../shapes/block.tsx';
+import { opacityOf } from '../../shapes/component.tsx';
 import css from '../cluster-scene.module.css';
 import { podRowAt } from '../model/pod-inside.ts';
 import { podStatusLabel } from '../model/pod-status-label.ts';
@@ -117,6 +118,8 @@ interface PodTileProps {
   readonly isDead: boolean;
   /** Its record is still on the way to the kubelet. */
   readonly isAwaited: boolean;
+  /** The step is about other Pods. */
+  readonly isDimmed: boolean;
 }
 
 function useBackoffInSeconds(kubelet: string, { key, status }: PodView): number {
@@ -269,7 +272,7 @@ function Rest({
 }
 
 export const PodTile = memo(function PodTile(props: PodTileProps) {
-  const { tile, textSize, isDead, isAwaited } = props;
+  const { tile, textSize, isDead, isAwaited, isDimmed } = props;
   const t = useText();
   const session = useSession();
   const { pods, isRest } = tile;
@@ -288,6 +291,7 @@ export const PodTile = memo(function PodTile(props: PodTileProps) {
     <g
       transform={`translate(${tile.box.x} ${tile.box.y})`}
       className={css.tile}
+      opacity={isDimmed ? opacityOf(0) : undefined}
       data-pod={isSingle ? pod.name : undefined}
     >
       <Target

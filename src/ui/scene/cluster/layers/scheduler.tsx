@@ -32,7 +32,8 @@ function Waiting({ box, pods, size, idle }: WaitingProps) {
   const t = useText();
   const session = useSession();
   const selected = useSessionState((state) => state.selection?.id);
-  const subject = useStoryStep()?.subject;
+  const step = useStoryStep();
+  const subject = pods.find((pod) => step?.subjects?.includes(pod.view.key))?.view.key ?? step?.subject;
   const find = (key?: string) => pods.find((pod) => pod.view.key === key);
   const { view, object } = find(selected) ?? find(subject) ?? pods[0];
   const colour = useAppColours()(view.app);

@@ -192,7 +192,7 @@ function Service(props: ServiceProps) {
   );
 }
 
-function serviceBoxOf(layout: ClusterLayout, index: number, hasBalancer: boolean): Rect {
+export function serviceBoxOf(layout: ClusterLayout, index: number, hasBalancer: boolean): Rect {
   const { traffic, arrangement } = layout;
   const top = bottomOf(usersBoxOf(layout));
   if (arrangement === 'wide') {

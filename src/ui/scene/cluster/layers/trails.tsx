@@ -10,7 +10,6 @@ import type { Places } from '../model/anchors.ts';
 import { isWatchEvent, pathOf } from '../model/messages.ts';
 import { trailsAt } from '../model/trails.ts';
 
-const COLOUR = 'var(--t2)';
 /** Requests and watch events share a wire, so their numbers go to opposite sides of it. */
 const BADGE_GAP = 24;
 
@@ -18,6 +17,8 @@ export function Trails({ story, places }: { readonly story: Story; readonly plac
   const { trace, storySteps } = useSession();
   const frame = useAtPlayhead(story);
   if (frame === undefined) return null;
+  // In a lesson, the trails are the step's own.
+  const colour = frame.current.step.position ? 'var(--now)' : 'var(--t2)';
   return trailsAt(trace, storySteps, frame, places).map(({ hop, number, opacity, isCurrent }) => {
     if (isCurrent) return null;
     const route = routeThrough(pathOf(places, hop));
@@ -33,9 +34,9 @@ export function Trails({ story, places }: { readonly story: Story; readonly plac
     const at = point(from.x + Math.sin(angle) * BADGE_GAP, from.y - Math.cos(angle) * BADGE_GAP);
     return (
       <Fade key={hop.id} opacity={opacity}>
-        <Trail route={route} share={1} colour={COLOUR} isWatch={isWatch} width={2.5} />
+        <Trail route={route} share={1} colour={colour} isWatch={isWatch} width={2.5} />
         <g data-trail={number}>
-          <Badge at={at} number={number} shown={1} scale={0.85} colour={COLOUR} />
+          <Badge at={at} number={number} shown={1} scale={0.85} colour={colour} />
         </g>
       </Fade>
     );

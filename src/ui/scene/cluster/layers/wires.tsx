@@ -50,7 +50,8 @@ export function LinkWire({ wire, pairs, points }: LinkWireProps) {
     ({ selection }) => selection?.kind === 'edge' && keys.includes(selection.id),
   );
   const isCurrent = useIsCaptionFocus(keys);
-  const isLit = [useIsHighlighted(keys), isSelected, isCurrent].includes(true);
+  const isSubject = useSessionState(({ subjects }) => subjects.some((key) => keys.includes(key)));
+  const isLit = [useIsHighlighted(keys), isSelected, isCurrent, isSubject].includes(true);
   const [a, b] = pairs[0] ?? [];
   const isSevered = fault?.isSevered === true;
   const stroke = isSevered ? FAILED : isLit ? 'var(--now)' : 'var(--line2)';
@@ -78,6 +79,7 @@ export function LinkWire({ wire, pairs, points }: LinkWireProps) {
       aria-pressed={isSelected}
       aria-current={isCurrent ? 'step' : undefined}
       data-focus={`edge:${selection.id}`}
+      data-subject={keys.join(' ')}
       {...pointerHandlers(session, selection, selection)}
     >
       <title>{label}</title>

@@ -9,6 +9,7 @@ import {
   rect,
   rightOf,
 } from '../../../diagram/geometry.ts';
+import { textWidth } from '../../../diagram/text-width.ts';
 import { type ClusterLayout, isNodeCard, kubeletPortOf, networkPortOf } from '../layout.ts';
 import { type Detail, isFar, isNear } from './detail.ts';
 import { mapElementOf } from './map-element.ts';
@@ -26,6 +27,22 @@ const NODE_PART_COLUMNS = { kubelet: [20, 100], runtime: [166, 126], proxy: [302
 export function nodePartBoxOf(node: Rect, part: NodePart): Rect {
   const [x, width] = NODE_PART_COLUMNS[part];
   return rect(node.x + x, kubeletPortOf(node).y - 12, width, 30);
+}
+
+/** Chips in the node's header, from its right edge. */
+export function hiddenPartBoxesOf(
+  node: Rect,
+  parts: readonly PartId[],
+): readonly (readonly [PartId, Rect])[] {
+  let right = rightOf(node) - 14;
+  return parts
+    .toSorted((a, b) => Number(b.startsWith('kernel/')) - Number(a.startsWith('kernel/')))
+    .map((part) => {
+      const width = textWidth(part.split('/')[0] ?? part, 15) + 40;
+      const box = rect(right - width, node.y + 8, width, 30);
+      right = box.x - 34;
+      return [part, box];
+    });
 }
 
 export function podAreaOf(node: Rect, detail: Detail): Rect {

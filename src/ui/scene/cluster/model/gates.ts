@@ -32,7 +32,8 @@ export function railShareAt(
     const x = STOPS[stage];
     if (x === undefined || atUs > us) return share;
     const step = frame?.current.step;
-    const isInStep = step !== undefined && atUs >= step.atUs - LATE_MAX_IN_US && atUs < step.standUs;
+    const isInStep =
+      step !== undefined && !step.keyframes && atUs >= step.atUs - LATE_MAX_IN_US && atUs < step.standUs;
     const moved = isInStep
       ? glide(us, Math.max(atUs, step.atUs), step.standUs)
       : glide(us, atUs, atUs + MOVE_IN_US);

@@ -25,6 +25,8 @@ export interface MessageFilter {
   /** The selected message and the one in the caption, or 0. They are always shown. */
   readonly selected: number;
   readonly current: number;
+  /** If set, no others are shown. */
+  readonly only?: readonly number[] | undefined;
 }
 
 export type MessageReader = (us: number, filter: MessageFilter) => readonly HopEvent[];
@@ -36,15 +38,19 @@ const isStuck = (hop: HopEvent, us: number): boolean =>
 export function messageReader(trace: TraceWindow): MessageReader {
   const isLost = lostMessageReader(trace);
   const pendingAt = pendingRequestReader(trace, isLost);
-  return (us, { isLive, showsBackground, selected, current }) => {
+  return (us, { isLive, showsBackground, selected, current, only }) => {
     const isShown = (hop: HopEvent) =>
-      hop.id === current ||
-      ((showsBackground || !(hop.background || (isTraffic(hop.wire) && isHandshake(hop)))) &&
-        (!isLive || isStuck(hop, us)));
+      only
+        ? only.includes(hop.id)
+        : hop.id === current ||
+          ((showsBackground || !(hop.background || (isTraffic(hop.wire) && isHandshake(hop)))) &&
+            (!isLive || isStuck(hop, us)));
     // A lost message gets halfway.
     const flying = trace.hopsInFlight(us).filter((hop) => shareOf(hop, us) <= 0.5 || !isLost(hop));
     const chosen = trace.hopById(selected);
-    const all = [...flying, ...pendingAt(us)].filter((hop) => hop.id !== selected && isShown(hop));
+    // A request that waits would distract from the one message that moves.
+    const waiting = only && flying.some(isShown) ? [] : pendingAt(us);
+    const all = [...flying, ...waiting].filter((hop) => hop.id !== selected && isShown(hop));
     return chosen !== undefined && chosen.atUs <= us ? [chosen, ...all] : all;
   };
 }
@@ -108,14 +114,15 @@ const SCALE_INSIDE = 0.58;
 /** A step holds in the middle of its message's time. The message gets nearly all the way by then, unless a fault stops it. */
 function travelledOf(hop: HopEvent, hold: number, { trace, us, frame, isStill }: MessageMoment): number {
   if (hop.dueAtUs <= us) return 1;
-  if (isStill) return 0.5;
+  if (isStill && !frame?.current.step.position) return 0.5;
   const isStopped = trace
     .effectsOf(hop.id)
     .some((one) => one.kind === 'note' && one.code.startsWith('fault.'));
   if (frame === undefined || isStopped || hopOf(trace, frame.current.step) !== hop) return shareOf(hop, us);
 
-  const { standUs } = frame.current.step;
-  return us <= standUs ? hold * glide(frame.progress, 0.2, 1) : lerp(hold, 1, ramp(us, standUs, hop.dueAtUs));
+  const { standUs, keyframes } = frame.current.step;
+  const travelled = keyframes ? glide(us, hop.atUs, standUs) : glide(frame.progress, 0.2, 1);
+  return us <= standUs ? hold * travelled : lerp(hold, 1, ramp(us, standUs, hop.dueAtUs));
 }
 
 type Position = Pick<PlacedMessage, 'route' | 'share' | 'scale' | 'at'>;

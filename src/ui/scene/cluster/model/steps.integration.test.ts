@@ -40,7 +40,7 @@ function runPod(preset: string) {
     hasBalancer: false,
     tileOf: () => undefined,
   };
-  const read = storyReader(trace, topology);
+  const read = storyReader({ trace, topology, layout });
   const frameAt = (us: number) => read(steps, us) as StoryFrame;
   const whole = visibleRectOf(viewportFor(extentOf(layout, false), SCREEN), SCREEN);
   const camera = (us: number, wholeAtUs?: number) =>

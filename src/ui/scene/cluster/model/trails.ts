@@ -1,11 +1,11 @@
 /** The numbered trails of the latest steps' messages, so that a still frame shows what happened. */
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { ease } from '../../../diagram/easing.ts';
-import type { StoryStep } from '../../../narration/story-step.ts';
+import { instantAtProgress, type StoryStep } from '../../../narration/story-step.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import type { Places } from './anchors.ts';
 import { isInsideCard, pathOf } from './messages.ts';
-import { hopOf, type StoryFrame } from './story-frame.ts';
+import { hopOf, type StepCards, type StoryFrame } from './story-frame.ts';
 import { APISERVER } from './topology.ts';
 
 const TRAILS_MAX = 3;
@@ -27,13 +27,37 @@ function pathKeyIn(places: Places, hop: HopEvent): string {
   return path.length < 2 ? '' : JSON.stringify(path.at(isOutgoing ? -1 : 0));
 }
 
+/** A lesson step's messages leave their trails as they arrive, and the previous step's fade. */
+function lessonTrailsAt(
+  trace: TraceWindow,
+  { current, previous, progress }: StoryFrame,
+  places: Places,
+): readonly StepTrail[] {
+  const trailsOf = (one: StepCards | undefined, us: number, opacity: number) =>
+    (one?.area ? [] : (one?.step.hops ?? []))
+      .flatMap((id) => trace.hopById(id) ?? [])
+      .filter((hop) => !isInsideCard(places, hop) && pathOf(places, hop).length > 1)
+      .map((hop, i) => ({ hop, number: i + 1, opacity, isCurrent: hop.dueAtUs > us }))
+      .filter(({ hop }) => hop.atUs <= us && opacity > 0);
+  return [
+    ...trailsOf(previous, Number.POSITIVE_INFINITY, 1 - ease(progress, 0, 0.15)),
+    ...trailsOf(current, instantAtProgress(current.step, progress), 1),
+  ];
+}
+
 /** A later trail replaces one on the same wire. */
 export function trailsAt(
   trace: TraceWindow,
   steps: readonly StoryStep[],
-  { current: { step }, progress }: StoryFrame,
+  frame: StoryFrame,
   places: Places,
 ): readonly StepTrail[] {
+  const {
+    current: { step, area },
+    progress,
+  } = frame;
+  if (step.position) return lessonTrailsAt(trace, frame, places);
+  if (area) return [];
   const pathKeyOf = (hop: HopEvent) => pathKeyIn(places, hop);
   const hops = steps.flatMap((one) => {
     const hop = one.root === step.root && one.atUs <= step.atUs ? hopOf(trace, one) : undefined;

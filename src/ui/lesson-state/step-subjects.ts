@@ -1,0 +1,55 @@
+/** What a lesson step points at in the cluster scene. */
+import { objectsMatching } from '../../lessons/format/condition.ts';
+import type { LessonMoment } from '../../lessons/format/lesson-moment.ts';
+import type { LessonStep, XrayView } from '../../lessons/format/lesson.ts';
+import { interpolateVariables, matchesWildcard } from '../../lessons/format/pattern.ts';
+import type { Exhibit } from '../../protocol/step-view.ts';
+import type { TraceWindow } from '../trace/trace-window.ts';
+
+/** The step's picture is the cluster scene, possibly with evidence beside it. */
+export const isInScene = ({ view, xray, inside }: LessonStep): boolean =>
+  view === 'cluster' && xray === null && inside === '';
+
+function expand(trace: TraceWindow, us: number, subject: string): readonly string[] {
+  if (!subject.includes('*')) return [subject];
+  const [from = '', to] = subject.split('~');
+  if (to !== undefined)
+    return expand(trace, us, from).flatMap((a) => expand(trace, us, to).map((b) => `${a}~${b}`));
+  return [
+    ...trace.parts().filter((id) => matchesWildcard(id, subject)),
+    ...objectsMatching(trace, us, subject).map(({ key }) => key),
+  ];
+}
+
+/** Output and manifest files belong to kubectl, and a container's log to its Pod. */
+function sourceOf({ kind, of }: Exhibit): string {
+  if (kind === 'output' || !of.includes('/')) return 'kubectl';
+  return kind === 'logs' ? of.split('/').slice(0, 3).join('/') : of;
+}
+
+/** An add-on is drawn as its Pods, and a kubelet without a name is that of the Pod. */
+function placesOfXray(trace: TraceWindow, us: number, { part, about }: XrayView): readonly string[] {
+  const addons = trace.dynamicComponents.presentAt(us).filter(({ kind }) => kind === part);
+  if (addons[0]) return [`pods/${addons[0].id.split('/').slice(2, 4).join('/')}`];
+  return part === 'kubelet' || part === 'runtimes' || part === 'lost-requests' ? [about] : [part];
+}
+
+function patternsOf(trace: TraceWindow, us: number, step: LessonStep): readonly string[] {
+  const { xray, inside, subjects, show } = step;
+  // Every card is a possible answer.
+  if (typeof step.ask?.places === 'string') return [];
+  if (inside !== '') return ['kube-scheduler'];
+  // The camera goes to the component before it opens.
+  if (xray !== null) return placesOfXray(trace, us, xray);
+  return subjects.length > 0 ? subjects : show.map(sourceOf);
+}
+
+export function stepSubjectsOf(
+  trace: TraceWindow,
+  { step, names, standUs }: LessonMoment,
+): readonly string[] {
+  const subjects = patternsOf(trace, standUs, step).flatMap((one) =>
+    expand(trace, standUs, interpolateVariables(one, names)),
+  );
+  return [...new Set(subjects)];
+}

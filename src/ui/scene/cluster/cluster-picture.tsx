@@ -1,0 +1,27 @@
+/** The cluster at the playhead, or the overview of several clusters. The scene loads on demand. */
+import { lazy } from 'react';
+import { useSessionState } from '../../session/hooks.ts';
+import { fromAddons } from '../../widgets/addon-registry.ts';
+
+const ClusterScene = lazy(async () => ({ default: (await import('./cluster-scene.tsx')).ClusterScene }));
+
+interface ClusterPictureProps {
+  /** For an export. */
+  readonly isStill?: boolean;
+  /** Cards cannot be moved. */
+  readonly isFixed?: boolean;
+}
+
+/** One half of a comparison. */
+export function ComparedCluster() {
+  return <ClusterScene isStill={false} isFixed isCompared />;
+}
+
+export function ClusterPicture({ isStill = false, isFixed = false }: ClusterPictureProps) {
+  const isAmongOthers = useSessionState((state) => state.clusters.length > 0);
+  const showsAll = useSessionState((state) => state.allClusters);
+  const picture = <ClusterScene isStill={isStill} isFixed={isFixed} />;
+  const [views] = fromAddons(({ multiClusterMap }) => multiClusterMap);
+  if (!isAmongOthers || views === undefined) return picture;
+  return showsAll ? <views.Overview /> : <views.Frame>{picture}</views.Frame>;
+}

@@ -1,0 +1,63 @@
+/** What a lesson step adds to a node's header: a fact that the scheduler considers, or parts that are usually hidden. */
+import type { Node } from '../../../../kube/types/node.ts';
+import type { PartId } from '../../../../protocol/ids.ts';
+import { type Rect, rightOf } from '../../../diagram/geometry.ts';
+import { fitText } from '../../../diagram/text-width.ts';
+import { useText } from '../../../kit/i18n.ts';
+import { useObject } from '../../../session/hooks.ts';
+import { Label } from '../../shapes/basics.tsx';
+import { hiddenPartBoxesOf } from '../model/anchors.ts';
+import { type NodeFact, nodeFactText } from '../model/node-fact.ts';
+import type { StoredPod } from '../model/pod-groups.ts';
+import { Chip } from './card.tsx';
+import { PartTarget } from './target.tsx';
+
+const FACT_SIZE = 21;
+
+interface FactProps {
+  readonly fact: NodeFact;
+  readonly name: string;
+  readonly box: Rect;
+  readonly pods: readonly StoredPod[];
+  readonly width: number;
+}
+
+export function Fact({ fact, name, box, pods, width }: FactProps) {
+  const t = useText();
+  const node = useObject(`nodes/${name}`)?.object as Node | undefined;
+  const text = node
+    ? nodeFactText(
+        fact,
+        node,
+        pods.map(({ object }) => object),
+        t,
+      )
+    : '';
+  return (
+    text !== '' && (
+      <g data-subject={fact}>
+        <Label
+          x={rightOf(box) - 16}
+          y={box.y + 25}
+          size={FACT_SIZE}
+          weight={600}
+          anchor="end"
+          fill="var(--now)"
+        >
+          {fitText(text, width, FACT_SIZE)}
+        </Label>
+      </g>
+    )
+  );
+}
+
+export function HiddenParts({ parts, box }: { readonly parts: readonly PartId[]; readonly box: Rect }) {
+  return hiddenPartBoxesOf(box, parts).map(([part, chip]) => {
+    const [name = part] = part.split('/');
+    return (
+      <PartTarget key={part} part={part} box={chip} label={part}>
+        <Chip box={chip} kind={name} text={name} />
+      </PartTarget>
+    );
+  });
+}

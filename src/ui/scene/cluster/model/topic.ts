@@ -1,0 +1,22 @@
+/** A topic is a part of the scene that opens for certain subjects, such as a packet's path. */
+import type { Rect } from '../../../diagram/geometry.ts';
+import type { StoryStep } from '../../../narration/story-step.ts';
+import type { TraceWindow } from '../../../trace/trace-window.ts';
+import type { ClusterLayout } from '../layout.ts';
+import type { Topology } from './topology.ts';
+
+export interface SceneContext {
+  readonly trace: TraceWindow;
+  readonly layout: ClusterLayout;
+  readonly topology: Topology;
+}
+
+export interface TopicShot {
+  /** These are lit. The users and the Services are the card `USERS`. */
+  readonly cards: readonly string[];
+  /** What the camera shows. */
+  readonly area: Rect;
+}
+
+/** Undefined for a step that is not about the topic. Otherwise the topic draws the step's messages itself. */
+export type ShotOf = (step: StoryStep, context: SceneContext) => TopicShot | undefined;

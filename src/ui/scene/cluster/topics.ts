@@ -1,0 +1,13 @@
+/** The topics of the scene. The first one that has a shot for a step gets it. */
+import type { ComponentType } from 'react';
+import type { Story } from './input/use-story.ts';
+import type { Places } from './model/anchors.ts';
+import type { ShotOf } from './model/topic.ts';
+
+export interface Topic {
+  readonly shotOf: ShotOf;
+  /** Always mounted, above the cards, so that it can also close at the start of the next step. */
+  readonly Layer: ComponentType<{ readonly story: Story; readonly places: Places }>;
+}
+
+export const TOPICS: readonly Topic[] = [];
