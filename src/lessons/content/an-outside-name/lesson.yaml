@@ -126,13 +126,13 @@ dial:
     - kubectl: exec visitor -- wget -qO- -T 2 http://example.com
     - wait: 5s
     - mark: dots-2
-    - kubectl: exec visitor -- wget -qO- -T 2 http://api.example.com
+    - kubectl: exec visitor -- wget -qO- -T 2 http://a.example.com
     - wait: 5s
     - mark: dots-3
-    - kubectl: exec visitor -- wget -qO- -T 2 http://eu.api.example.com
+    - kubectl: exec visitor -- wget -qO- -T 2 http://a.b.example.com
     - wait: 5s
     - mark: dots-4
-    - kubectl: exec visitor -- wget -qO- -T 2 http://v2.eu.api.example.com
+    - kubectl: exec visitor -- wget -qO- -T 2 http://a.b.c.example.com
     - wait: 5s
   every: 5s
   plot:
