@@ -18,7 +18,7 @@ const LINE = 'kubectl run web --image=nginx:1.27';
 
 test('without a scheduler a Pod waits Pending; healed, it is bound and runs', async ({ stage: page }) => {
   await playAtMaxSpeed(page);
-  await page.getByRole('button', { name: /^scheduler, / }).click({ button: 'right' });
+  await page.getByRole('button', { name: /^kube-scheduler/ }).click({ button: 'right' });
   const menu = page.getByRole('dialog', { name: 'Break the selected item' });
   await menu.getByRole('menuitem', { name: 'Stop scheduler' }).click();
   await expect(menu).toHaveCount(0);
@@ -27,7 +27,7 @@ test('without a scheduler a Pod waits Pending; healed, it is bound and runs', as
   await page.getByRole('tab', { name: /^Pods/ }).click();
   await expect(podRow(page, 'web')).toContainText('Pending');
   expect(await nodeOf(page, 'web')).toBe('');
-  await expect(page.getByRole('button', { name: /^scheduler, .*stopped/i })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^kube-scheduler, .*stopped/i })).toBeVisible();
 
   await openFaults(page);
   await expect(tray(page)).toContainText('scheduler stopped');

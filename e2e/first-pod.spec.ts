@@ -166,7 +166,7 @@ test('a double click on a part shows it from inside; a click on a Pod, a wire an
     .getByRole('button', { name: 'HTTP request from kubectl to load-balancer' })
     .click({ force: true });
   await expect(inspector.getByRole('heading', { name: 'Link' })).toBeVisible();
-  await page.getByRole('button', { name: /^scheduler, / }).dblclick();
+  await page.getByRole('button', { name: /^kube-scheduler/ }).dblclick();
   const xray = page.getByRole('region', { name: /^Inside / });
   await expect(xray).toBeVisible();
   await expect(xray.getByRole('table')).toContainText('TaintToleration');

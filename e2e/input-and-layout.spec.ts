@@ -4,9 +4,10 @@ import { settle, waitForWorld } from '../scripts/browser/moments.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { actionCount } from './support/time.ts';
 
-const card = (page: Page, id: string) => page.locator(`.react-flow__node[data-id="${id}"]`);
+const card = (page: Page, id: string) => page.locator(`[data-card][data-id="${id}"]`);
 /** Where a card stands in the picture, wherever the camera is. */
-const cardTransformOf = (page: Page, id: string) => card(page, id).evaluate(({ style }) => style.transform);
+const cardTransformOf = (page: Page, id: string) =>
+  card(page, id).evaluate((one: SVGGElement) => `${one.getBBox().x} ${one.getBBox().y}`);
 const cameraOf = (page: Page) =>
   page.locator('.react-flow__viewport').evaluate(({ style }) => style.transform);
 

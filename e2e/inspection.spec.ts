@@ -78,7 +78,7 @@ test('a Pod and every mention of it light each other, and its lines can be searc
   await chip.hover();
   await expect(podRow(page, 'web')).toHaveAttribute('data-lit', 'true');
   await podRow(page, 'web').hover();
-  await expect(chip).toHaveClass(/lit/);
+  await expect(chip).toHaveAttribute('data-lit');
   // The caption is a mention, too: it shows what it speaks of.
   await page
     .getByRole('region', { name: 'What happens and why' })
@@ -99,7 +99,7 @@ test('a Pod and every mention of it light each other, and its lines can be searc
 });
 
 test('a part says where it is simpler than the real one', { tag: '@full' }, async ({ stage: page }) => {
-  await page.getByRole('button', { name: /^scheduler, / }).click();
+  await page.getByRole('button', { name: /^kube-scheduler/ }).click();
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
   await inspector.getByText('≈ simplified').click();
   await expect(inspector).toContainText('The real scheduler can also allocate a specific device');

@@ -19,7 +19,7 @@ const running = (page: Page) => page.locator('[data-step]');
 const coveredBy = (thing: Locator): Promise<readonly string[]> =>
   thing.evaluate((element) => {
     const own = element.getBoundingClientRect();
-    return [...document.querySelectorAll<HTMLElement>('.react-flow__node')].flatMap((card) => {
+    return [...document.querySelectorAll<HTMLElement>('[data-card][data-id]')].flatMap((card) => {
       const { left, right, top, bottom } = card.getBoundingClientRect();
       const isUnder = left < own.right && own.left < right && top < own.bottom && own.top < bottom;
       return isUnder ? [card.dataset['id'] ?? ''] : [];

@@ -27,10 +27,10 @@ test('external requests reach a Service once it has a node port, and every Pod s
   const clients = page.getByRole('button', { name: /^Clients, 10 requests\/s/ });
   await expect(clients).toBeVisible();
   await advanceBy(page, 10_000_000);
-  await expect(clients).toHaveAccessibleName(/, 200 \d+$/);
-  const service = page.getByRole('button', { name: /^Service web, / });
-  await expect(service).toHaveAccessibleName(/(web-\S+: [1-9]\d* responses?(, )?){3}$/);
-  await expect(page.getByText(/^0 of \d+ requests came here$/)).toBeVisible();
+  await expect(clients).toHaveAccessibleName(/, Requests succeed$/);
+  await expect(page.getByRole('button', { name: /^Service web, .*3 of 3 endpoints ready/ })).toBeVisible();
+  await expect(page.locator('[data-pod^="web-"]', { hasText: /[1-9]\d* responses?/ })).toHaveCount(3);
+  await expect(page.getByRole('button', { name: /^kube-apiserver, 0 of \d+ came here/ })).toBeVisible();
   await expect(panel.getByRole('row', { name: /^200 \d+$/ })).toBeVisible();
 
   await expectAccessible(page, 'requests on the map');

@@ -56,20 +56,20 @@ test('etcd is one card until a member differs; then each can be chosen and broke
   tag: '@full',
 }, async ({ stage: page }) => {
   await page.evaluate(() => window.__orrery.set({ depth: 1 }));
-  const one = map(page).getByRole('button', { name: 'etcd: stores cluster state' });
+  const one = map(page).getByRole('button', { name: /^etcd$/ });
   const members = map(page).getByRole('button', { name: /^etcd-\d, / });
   await expect(one).toBeVisible();
   await expect(members).toHaveCount(0);
 
   await actAndWait(page, { kind: 'fault', fault: { kind: 'crash', part: 'etcd-1' } }, 5);
-  await expect(map(page).getByRole('region', { name: 'etcd: 2 of 3 up' })).toBeVisible();
+  await expect(map(page).getByRole('button', { name: 'etcd, 2 of 3 up' })).toBeVisible();
   await expect(members).toHaveCount(3);
-  await expect(map(page).getByRole('button', { name: 'etcd-1, crashed' })).toBeVisible();
+  await expect(map(page).getByRole('button', { name: /^etcd-1, crashed/ })).toBeVisible();
   await members.last().click();
   await expect.poll(() => page.evaluate(() => window.__orrery.state.selection?.id)).toBe('etcd-3');
 
   await actAndWait(page, { kind: 'fault', fault: { kind: 'crash', part: 'etcd-3' } }, 5);
-  await expect(map(page).getByRole('region', { name: 'etcd: 1 of 3 up: writes are blocked' })).toBeVisible();
+  await expect(map(page).getByRole('button', { name: 'etcd, 1 of 3 up: writes are blocked' })).toBeVisible();
 
   await actAndWait(page, { kind: 'heal-all' }, 15);
   await expect(one).toBeVisible();
@@ -81,7 +81,10 @@ test('what the caption speaks of is the one lit thing, and the map keeps its pla
 }) => {
   await page.evaluate(() => window.__orrery.set({ depth: 1 }));
   const place = () =>
-    map(page).getByRole('button', { name: "kube-apiserver: the cluster's API" }).boundingBox();
+    map(page)
+      .locator('[data-id="kube-apiserver"] rect')
+      .first()
+      .evaluate((one) => [one.getAttribute('x'), one.getAttribute('y')]);
   await expect(spokenOf(page)).toHaveCount(0);
   const first = await place();
   await page.evaluate(async () => {

@@ -5,9 +5,13 @@ test('system Pods are folded away until they are asked for or selected', async (
   await page.goto('/');
   await waitForWorld(page);
   const pods = page.locator('[data-pod]');
-  await page.getByRole('button', { name: '+3 system Pods' }).click();
-  await expect(pods).toHaveText([/CoreDNS/, /CoreDNS/, /metrics-server/]);
-  await page.getByRole('button', { name: 'Hide system Pods' }).click();
+  await page
+    .getByRole('button', { name: /^\+\d system Pods?$/ })
+    .first()
+    .click();
+  await expect(pods.filter({ hasText: 'CoreDNS' })).toHaveCount(2);
+  await expect(pods.filter({ hasText: 'metrics-server' })).toHaveCount(1);
+  await page.getByRole('button', { name: 'Hide system Pods' }).first().click();
   await expect(pods).toHaveCount(0);
   await page.evaluate(() => {
     const session = window.__orrery;
@@ -24,6 +28,6 @@ test('the note that a node without power is still Ready is on that node', async 
     window.__orrery.act({ kind: 'fault', fault: { kind: 'power-off', machine: 'node-1' } }),
   );
   await performAndAdvance(page, { kind: 'kubectl', session: 't1', line: 'kubectl get nodes' }, 5_000_000);
-  await expect(page.getByRole('region', { name: /^node-1,/ })).toContainText('Still Ready');
-  await expect(page.getByText('Still Ready')).toHaveCount(1);
+  await expect(page.getByRole('region', { name: /^node-1,/ })).toContainText('API says Ready');
+  await expect(page.locator('text', { hasText: 'API says Ready' })).toHaveCount(1);
 });

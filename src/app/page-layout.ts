@@ -60,19 +60,22 @@ function usualLayoutOf(state: SessionState, input: LayoutInput): PageLayout {
   const hasCaption = !isPresentation && !isComparison && needsCaption(state, isWire);
   const isStory = isPresentation || (hasStoryLayout && isStoryShown(state));
   const side = isPresentation || isComparison ? null : sideOf(state, input);
+  const caption = hasCaption ? captionOf(state, isStory && !isOpen) : null;
   return {
     isPresentation,
     isComparison,
     isWire,
-    caption: hasCaption ? captionOf(state, isStory && !isOpen) : null,
+    caption,
     hasTransport: hasTransportOf(state, isStory, input.isPhone && hasCaption),
-    hasBandCallout:
-      state.lesson !== null && !input.isNarrow && (isPresentation || (hasCaption && isStory && !isOpen)),
+    hasBandCallout: hasBandCalloutOf(state, input, caption),
     panels: isOpen ? 'open' : closedPanels,
     isDrawer,
     side,
   };
 }
+
+const hasBandCalloutOf = (state: SessionState, input: LayoutInput, caption: CaptionLook | null): boolean =>
+  state.lesson !== null && !input.isNarrow && (isPresentationLayout(state) || caption === 'story');
 
 const needsCaption = (state: SessionState, isWire: boolean): boolean =>
   state.replay !== null || !(isWire || isArchitectureAlone(state));

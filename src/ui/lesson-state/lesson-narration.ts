@@ -59,7 +59,9 @@ function storyStepsOf(
     if (before === undefined) return { ...step, motionInSeconds: 0 };
     const answers = commands.flatMap(({ answeredAtUs: us }) => (us !== null && us < moment.atUs ? [us] : []));
     const isCut = !isInScene(before.step) && !isInScene(moment.step);
-    const heldUs = Math.max(before.standUs, ...answers);
+    // A scheduling decision fills the time until the next step with steps of its own.
+    const decidedUs = before.step.inside === '' ? 0 : moment.atUs - 1;
+    const heldUs = Math.max(before.standUs, decidedUs, ...answers);
     return { ...step, ...stepMotionOf(trace, moment, { heldUs, isCut, subjects: step.subjects }) };
   });
 }

@@ -217,12 +217,10 @@ export class Playhead {
 
   /** Pauses and goes one step; at the end of what is known it asks the engine for more and goes on when that has come. */
   step(direction: 1 | -1, size: StepSize): void {
-    // Pausing rounds the time down, which can be before the start of a motion that takes no virtual time.
-    const moving =
-      size === 'storyStep' && this.isInMotion ? storyStepAt(this.#storySteps, this.us) : undefined;
+    const moving = this.isInMotion ? storyStepAt(this.#storySteps, this.us) : undefined;
     this.pause();
-    if (moving && this.us < moving.atUs) return this.seek(direction === 1 ? moving.standUs : this.us);
-    if (size === 'storyStep' && this.#stepByMotion(direction)) return;
+    if (size === 'storyStep' && (this.#leaveMotion(moving, direction) || this.#stepByMotion(direction)))
+      return;
     const key = `${-direction}${size}`;
     const back = this.#lastStep;
     if (back !== null && back.toUs === this.us && back.key === key) {
@@ -253,6 +251,13 @@ export class Playhead {
     if (this.mode === 'ratio' || held?.motionInSeconds === undefined || coming === undefined) return;
     // The first step has nothing to play.
     if (this.us >= held.standUs || next === 1) this.#move(coming.atUs);
+  }
+
+  /** Pausing rounds the time down, which can be before the start of a motion that takes no virtual time. */
+  #leaveMotion(moving: StoryStep | undefined, direction: 1 | -1): boolean {
+    if (moving === undefined || this.us >= moving.atUs) return false;
+    this.seek(direction === 1 ? moving.standUs : this.us);
+    return true;
   }
 
   /** Finishes an unfinished motion or plays the next one. Returns false if there is neither. */

@@ -62,11 +62,11 @@ export function Exhibits({ isEvidence = false }: { readonly isEvidence?: boolean
       {first.kind === 'summary' ? (
         <LessonSummary summary={first} />
       ) : (
-        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it may scroll
         <div
           ref={card}
           className={css.panels}
           style={arrange(listings, isEvidence)}
+          // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it may scroll
           tabIndex={isEvidence ? 0 : undefined}
           data-evidence={isEvidence ? hasArrived : undefined}
         >

@@ -30,7 +30,10 @@ async function open(lesson: Lesson) {
   const next = async () => {
     const before = step();
     session.playhead.step(1, 'storyStep');
-    await until(() => step() !== before);
+    await until(() => {
+      session.playhead.finishMotion();
+      return step() !== before;
+    });
   };
   /** Enters a line. No frame passes, so whatever it prints did not wait for the animation. */
   const enter = async (line: string) => {

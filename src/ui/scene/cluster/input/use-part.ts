@@ -8,10 +8,6 @@ import { captionFocusAt } from '../model/caption-focus.ts';
 export const useShownPart = (parts: readonly PartId[]): PartId =>
   useAtPlayhead((trace, us) => shownPartAt(trace, us, parts));
 
-export function useIsSelected(parts: readonly PartId[]): boolean {
-  return useSessionState((state) => state.selection?.kind === 'part' && parts.includes(state.selection.id));
-}
-
 export function useIsHighlighted(keys: readonly string[]): boolean {
   return useSessionState((state) => keys.some((key) => isHighlighted(state, key)));
 }
@@ -20,14 +16,6 @@ export function useIsHighlighted(keys: readonly string[]): boolean {
 export function useIsCaptionFocus(keys: readonly string[]): boolean {
   const session = useSession();
   return useAtPlayhead((_, us) => keys.includes(captionFocusAt(session, us)));
-}
-
-const ofThese = (keys: readonly string[], key: string): string => (keys.includes(key) ? key : '');
-
-/** That of these which the caption speaks of; empty if none. */
-export function useCaptionFocus(keys: readonly string[]): string {
-  const session = useSession();
-  return useAtPlayhead((_, us) => ofThese(keys, captionFocusAt(session, us)));
 }
 
 export function usePartFault(part: PartId): PartFault | null {

@@ -1,6 +1,6 @@
 /** Which Pods are shown: system Pods are folded away, and the filter hides others. */
 import { useMemo } from 'react';
-import { useAtPlayhead, useObjects, useSessionState } from '../../../session/hooks.ts';
+import { useObjects, useSessionState } from '../../../session/hooks.ts';
 import type { ObjectNow } from '../../../trace/trace-window.ts';
 import { type PodFilter, podFilter } from '../model/pod-filter.ts';
 import { isFoldable, podView } from '../model/pod-view.ts';
@@ -34,9 +34,4 @@ export function useUnfoldedPods(): readonly ObjectNow[] {
 export function usePodFilter(): PodFilter {
   const text = useSessionState((state) => state.podFilter ?? '');
   return useMemo(() => podFilter(text), [text]);
-}
-
-/** Whole seconds until an instant, for countdowns; 0 when it has passed. */
-export function useSecondsUntil(untilUs: number): number {
-  return useAtPlayhead((_, us) => (untilUs > us ? Math.ceil((untilUs - us) / 1_000_000) : 0));
 }

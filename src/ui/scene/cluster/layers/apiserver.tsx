@@ -5,8 +5,9 @@ import type { PartId } from '../../../../protocol/ids.ts';
 import { point, rect, rectAround, rightOf } from '../../../diagram/geometry.ts';
 import { routeThrough } from '../../../diagram/route.ts';
 import { useText } from '../../../kit/i18n.ts';
-import { useAtPlayhead, useSessionState } from '../../../session/hooks.ts';
+import { useAtPlayhead, useSessionState, useThrottledAtPlayhead } from '../../../session/hooks.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
+import { clientsAt, isSending } from '../../../trace/traffic/responses.ts';
 import { GATE_XS, HUB } from '../../layout.ts';
 import { Box, Icon, Label, mix } from '../../shapes/basics.tsx';
 import { FAILED } from '../../shapes/block.tsx';
@@ -18,7 +19,7 @@ import { isClose } from '../model/detail.ts';
 import { pointAtInstant, railRequest } from '../model/stage-view.ts';
 import { hopOf } from '../model/story-frame.ts';
 import { viewStateDetailOf } from '../model/view-state-detail.ts';
-import { Chip } from './card.tsx';
+import { Chip, type Note } from './card.tsx';
 import { ComponentCard, type ComponentProps, Replicas, useShowsReplicas } from './component.tsx';
 import { PartTarget } from './target.tsx';
 
@@ -55,6 +56,21 @@ function stageAt(trace: TraceWindow, us: number, part: PartId, selectedHop: numb
   return pointAtInstant(request?.stages ?? [], us);
 }
 
+/** While users send requests, the count shows that none of them passes the control plane. */
+function useUserRequestsNote(): Note | undefined {
+  const t = useText();
+  const { sent, here } = useThrottledAtPlayhead(userRequestsAt);
+  return sent === 0
+    ? undefined
+    : { text: t('traffic.hereShort', { n: here, of: sent }), colour: 'var(--t3)' };
+}
+
+function userRequestsAt(trace: TraceWindow, us: number) {
+  const clients = clientsAt(trace, us);
+  const sent = isSending(clients) ? clients.sent : 0;
+  return { sent, here: sent === 0 ? 0 : trace.traffic.strayCount(trace.traffic.sinceUs(us), us) };
+}
+
 interface ApiserverProps extends ComponentProps {
   readonly layout: ClusterLayout;
   readonly balancer: PartId | undefined;
@@ -84,6 +100,7 @@ export const Apiserver = memo(function Apiserver({
     return isLive || (isElsewhere && selectedHop === 0) ? '' : stageAt(trace, us, part, selectedHop);
   });
   const showsReplicas = useShowsReplicas(props);
+  const requestsNote = useUserRequestsNote();
   const balancerFault = usePartFault(balancer ?? '');
   const balancerText = balancerFault
     ? t('canvas.api.balancerFault', { fault: t(`canvas.fault.${balancerFault}`) })
@@ -98,7 +115,9 @@ export const Apiserver = memo(function Apiserver({
       <ComponentCard
         {...props}
         showsReplicas={showsReplicas}
-        note={balancerFault ? { text: balancerText, colour: FAILED } : undefined}
+        note={
+          balancerFault ? { text: balancerText, colour: FAILED } : showsReplicas ? undefined : requestsNote
+        }
         description={stageName}
       >
         <path d={[...rails].join('')} stroke="var(--line2)" strokeWidth={1.5} />

@@ -184,7 +184,7 @@ export function Messages({ places, story, onSelectedAt }: MessagesProps) {
   const at = messages.find(({ hop }) => hop.id === selected)?.at;
   useEffect(() => at && onSelectedAt(at), [at, onSelectedAt]);
   return (
-    <g aria-label={t('canvas.tokens')} role="region">
+    <g aria-label={t('canvas.tokens')} role="group">
       {messages
         .filter((message) => !(isStoryDepth && isDimmed(message)))
         .map((message) => (

@@ -212,6 +212,29 @@ function Pods({
   ));
 }
 
+function NodeNote({
+  note,
+  box,
+  detail,
+  titleWidth,
+}: Pick<NodeProps, 'box' | 'detail'> & { readonly note: Note; readonly titleWidth: number }) {
+  return isFar(detail) ? (
+    <Glyph
+      status={note.colour === FAILED ? 'stopped' : 'warning'}
+      x={rightOf(box) - 40}
+      y={box.y + 40}
+      size={detail.textSize}
+    />
+  ) : (
+    <CardNote
+      box={box}
+      note={note}
+      size={Math.max(15, detail.textSize)}
+      width={box.width - titleWidth - 64}
+    />
+  );
+}
+
 export const Node = memo(function Node(props: NodeProps) {
   const { machine, box, detail, pods = NO_PODS, serving, unfolded, onZoom } = props;
   const t = useText();
@@ -245,22 +268,7 @@ export const Node = memo(function Node(props: NodeProps) {
           isBroken={note?.colour === FAILED}
           isDown={state.isOff}
         />
-        {note && isFar(detail) && (
-          <Glyph
-            status={note.colour === FAILED ? 'stopped' : 'warning'}
-            x={rightOf(box) - 40}
-            y={box.y + 40}
-            size={detail.textSize}
-          />
-        )}
-        {note && !isHeaderTaken && !isFar(detail) && (
-          <CardNote
-            box={box}
-            note={note}
-            size={Math.max(15, detail.textSize)}
-            width={box.width - titleWidth - 64}
-          />
-        )}
+        {note && (isFar(detail) || !isHeaderTaken) && <NodeNote {...{ note, box, detail, titleWidth }} />}
         {hasTrack && (
           <CpuTrack name={machine.name} box={box} pods={pods} size={Math.max(15, detail.textSize)} />
         )}

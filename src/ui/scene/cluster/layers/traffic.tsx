@@ -6,6 +6,7 @@ import { routeThrough } from '../../../diagram/route.ts';
 import { fitText, textWidth } from '../../../diagram/text-width.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { useThrottledAtPlayhead } from '../../../session/hooks.ts';
+import { wrapText } from '../../../storage/export/wrap.ts';
 import { clientsAt } from '../../../trace/traffic/responses.ts';
 import { useTrafficDiagnosis } from '../../../widgets/diagnosis/use-traffic-diagnosis.ts';
 import { useAppColours } from '../../../widgets/objects/app-colour.ts';
@@ -83,6 +84,9 @@ interface ServiceProps {
   readonly service: SceneService;
   readonly box: Rect;
   readonly index: number;
+  /** Why requests to it fail; empty if they do not. */
+  readonly problem: string;
+  readonly onClick: (() => void) | undefined;
   readonly layout: ClusterLayout;
   readonly detail: Detail;
 }
@@ -113,7 +117,7 @@ function EndpointLines({ service, box, index, layout, colour }: ServiceProps & {
 }
 
 function Service(props: ServiceProps) {
-  const { service, box, detail } = props;
+  const { service, box, detail, problem, onClick } = props;
   const { key, name, type, route, endpoints } = service;
   const t = useText();
   const colour = useAppColours()(service.app);
@@ -127,18 +131,20 @@ function Service(props: ServiceProps) {
   const note = isUnserved
     ? t(endpoints.length === 0 ? 'traffic.noEndpoints' : 'clusterScene.noneReady')
     : `${dots.length === endpoints.length ? '' : `${ready}/${endpoints.length} `}${route || type}`;
+  const summary = t('clusterScene.service', {
+    name,
+    type: [type, route].filter(Boolean).join(', '),
+    ready,
+    all: endpoints.length,
+  });
   return (
     <>
       <EndpointLines {...props} colour={colour} />
       <Target
         box={box}
         radius={12}
-        label={t('clusterScene.service', {
-          name,
-          type: [type, route].filter(Boolean).join(', '),
-          ready,
-          all: endpoints.length,
-        })}
+        label={[summary, problem].filter(Boolean).join(', ')}
+        onClick={onClick}
         selection={{ kind: 'object', id: key }}
       >
         <Box
@@ -204,6 +210,26 @@ export function serviceBoxOf(layout: ClusterLayout, index: number, hasBalancer: 
   return rect(x, top + 10, width, SERVICE.height);
 }
 
+const PROBLEM_LINES_MAX = 5;
+
+function Problem({
+  text,
+  below,
+  size,
+}: {
+  readonly text: string;
+  readonly below: Rect;
+  readonly size: number;
+}) {
+  return wrapText(text, below.width - 4, (line) => textWidth(line, size))
+    .slice(0, PROBLEM_LINES_MAX)
+    .map((line, i) => (
+      <Label key={i} x={below.x + 2} y={bottomOf(below) + 20 + i * size * 1.3} size={size} fill={FAILED}>
+        {line}
+      </Label>
+    ));
+}
+
 interface TrafficProps {
   readonly traffic: SceneTraffic;
   readonly layout: ClusterLayout;
@@ -216,6 +242,9 @@ export const Traffic = memo(function Traffic({
   detail,
 }: TrafficProps) {
   const t = useText();
+  const { chain, showDiagnosis } = useTrafficDiagnosis();
+  const claim = hasUsers ? chain?.links.at(-1)?.claim : undefined;
+  const problem = claim ? t.say(claim).replaceAll('`', '') : '';
   const users = usersBoxOf(layout);
   const hasBalancer = balancer !== '';
   const first = serviceBoxOf(layout, 0, hasBalancer);
@@ -233,10 +262,15 @@ export const Traffic = memo(function Traffic({
           <Service
             key={service.key}
             box={serviceBoxOf(layout, index, hasBalancer)}
+            problem={service.isCalled ? problem : ''}
+            onClick={service.isCalled && claim ? showDiagnosis : undefined}
             {...{ service, index, layout, detail }}
           />
         ))
         .toReversed()}
+      {claim && more === 0 && layout.arrangement === 'wide' && !isFar(detail) && (
+        <Problem text={problem} below={last} size={Math.max(15, detail.textSize)} />
+      )}
       {more > 0 && (
         <Label x={last.x + 13} y={bottomOf(last) + 14} size={Math.max(15, detail.textSize)} fill="var(--t3)">
           {t('clusterScene.moreServices', { n: more })}

@@ -73,10 +73,6 @@ function isOnMap(session: Session, us: number, key: string): boolean {
 export const captionFocusHop = (key: string): EventId =>
   key.startsWith(HOP) ? Number(key.slice(HOP.length)) : 0;
 
-/** The message at which the current step stands, even if it has arrived; 0 if there is none. */
-export const stepHopAt = (session: Session, us: number): EventId =>
-  captionFocusHop(storyStepAt(session.storySteps, us)?.lights.find((light) => light.startsWith(HOP)) ?? '');
-
 /** What takes part in the step that the caption describes. */
 export const stepActorsAt = (session: Session, us: number): readonly string[] =>
   hasCaption(session.state) ? (storyStepAt(session.storySteps, us)?.lights ?? []) : [];

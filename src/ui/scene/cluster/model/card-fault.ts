@@ -1,10 +1,8 @@
-/** Which replica a shared card shows, and which fault. */
+/** Which replica a shared card shows. */
 import type { PartId } from '../../../../protocol/ids.ts';
 import type { ViewState } from '../../../../protocol/view-state.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
-import { type PartFault, partFaultOn } from './part-fault.ts';
-
-const BALANCER: PartId = 'load-balancer';
+import { partFaultOn } from './part-fault.ts';
 
 const isApiserver = (part: PartId): boolean => part.startsWith('kube-apiserver/');
 
@@ -22,10 +20,3 @@ export function shownPartAt(trace: TraceWindow, us: number, parts: readonly Part
   const busy = [...healthy, ...candidates].find((part) => isBusy(trace.viewStateAt(part, us)));
   return busy ?? healthy[0] ?? running[0] ?? parts[0] ?? '';
 }
-
-/** The API load balancer has no card of its own, so kube-apiserver's card shows its fault. */
-export const balancerFaultAt = (
-  trace: TraceWindow,
-  us: number,
-  parts: readonly PartId[],
-): PartFault | null => (parts.some(isApiserver) ? partFaultOn(trace, us, BALANCER) : null);

@@ -119,12 +119,3 @@ export function ingressCardAt(
     more: all.length - shown.length,
   };
 }
-
-/** The keys of the objects that the request path's Service or Ingress card shows. */
-export function keysOnServiceCard(trace: TraceWindow, us: number): readonly string[] {
-  const service = serviceForAddress(servicesAt(trace, us), clientsAt(trace, us)?.url ?? '');
-  if (service === undefined) return [];
-  if (!endpointsAt(trace, us, service).some(({ pod }) => isProxyPod(trace, us, pod))) return [service.key];
-  const backends = ingressCardAt(trace, us).rules.flatMap((rule) => rule.backends);
-  return [service.key, ...backends.flatMap((backend) => [backend.ingress, backend.service])];
-}

@@ -1,37 +1,5 @@
-/** The labels that a message can show on the map at each depth. */
+/** The object that a message carries, and the name of its kind. */
 import type { HopEvent } from '../../../../protocol/trace.ts';
-import { hopGroupLabel, isAnswer } from '../../../narration/hop-labels.ts';
-
-/** What a Story calls a message that carries no thing: a read, and what comes back. In the reader's language. */
-export interface ReadLabels {
-  readonly question: string;
-  readonly answer: string;
-}
-
-/** What a token may say, the fullest first; a short lane takes the first that it has room for. */
-export function messageLabelsOf(
-  hop: HopEvent,
-  depth: 'story' | 'components' | 'wire',
-  reads: ReadLabels,
-): readonly string[] {
-  if (depth === 'story') return storyLabels(hop, reads);
-  if (depth === 'components') return [hopGroupLabel(hop)];
-  return [
-    ...new Set([`${hop.verb} ${hop.exchange > 0 ? hop.exchange : hop.id}`, hop.verb, hopGroupLabel(hop)]),
-  ];
-}
-
-const NAME_MAX = 12;
-
-/** "Pod web", the name alone, or the kind alone: a Story's token carries a thing and never a verb. */
-function storyLabels(hop: HopEvent, reads: ReadLabels): readonly string[] {
-  if (hop.wire === 'packet' || hop.wire === 'syscall') return [hop.verb];
-  const thing = carriedObjectOf(hop);
-  if (thing === null) return [isAnswer(hop) ? reads.answer : reads.question];
-  const kind = kindLabel(thing.resource);
-  const { name } = thing;
-  return [...(name.length <= NAME_MAX ? [`${kind} ${name}`, name] : []), kind];
-}
 
 interface CarriedObject {
   readonly resource: string;

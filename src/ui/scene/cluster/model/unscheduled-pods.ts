@@ -1,21 +1,10 @@
-/** Lists the Pods that have no node yet, with the reasons. */
+/** Why a Pod has no node yet. */
 import { podRequests } from '../../../../kube/pods/pod-requests.ts';
 import { quantityText, scaledInt64 } from '../../../../kube/notation/quantity.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Text } from '../../../../protocol/text.ts';
-import type { ObjectNow, TraceWindow } from '../../../trace/trace-window.ts';
-import { podsByNode } from './pods-by-node.ts';
 
-const OVER = new Set(['Succeeded', 'Failed']);
-const NONE: readonly ObjectNow[] = [];
 const asPod = (object: unknown): Pod => object as Pod;
-
-/** Pods that no node has been chosen for, in the order of their keys. The same list while none of them changes. */
-export function unscheduledPods(trace: TraceWindow, us: number): readonly ObjectNow[] {
-  const homeless = podsByNode(trace, us).get('') ?? NONE;
-  const waits = (pod: ObjectNow): boolean => !OVER.has(asPod(pod.object).status?.phase ?? '');
-  return homeless.every(waits) ? homeless : homeless.filter(waits);
-}
 
 /** What the scheduler's reasons are about, as they stand in a Pod's condition after their number. */
 const KINDS: readonly (readonly [string, string])[] = [
