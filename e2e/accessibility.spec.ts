@@ -37,12 +37,9 @@ async function show(page: Page, state: Partial<SessionState>): Promise<void> {
 /** The page is light and a message is on its way when the system forces white on black, with yellow links. */
 async function expectForcedColours(page: Page): Promise<void> {
   await page.emulateMedia({ forcedColors: 'active', colorScheme: 'dark' });
-  const yellowPixels = () =>
-    page.locator('.react-flow canvas').evaluate((canvas: HTMLCanvasElement) => {
-      const { data } = canvas.getContext('2d')?.getImageData(0, 0, canvas.width, canvas.height) ?? {};
-      return new Uint32Array(data?.buffer ?? new ArrayBuffer(0)).filter((abgr) => abgr === 0xff00ffff).length;
-    });
-  await expect.poll(yellowPixels).toBeGreaterThan(300);
+  const scene = page.getByRole('application', { name: 'Cluster' });
+  await expect(scene.locator('text', { hasText: 'kube-apiserver' })).toHaveCSS('fill', 'rgb(255, 255, 255)');
+  await expect(scene.locator('[data-id="kube-apiserver"] rect').first()).toHaveCSS('fill', 'rgb(0, 0, 0)');
   await expect(page.locator('body')).toHaveCSS('background-color', 'rgb(0, 0, 0)');
   await expect(page.locator('[data-caption] p').first()).toHaveCSS('color', 'rgb(255, 255, 255)');
   const button = (name: string) => page.getByRole('button', { name }).first();

@@ -71,7 +71,7 @@ test('on the Story map a node is switched off by one click, and the count of fau
 test('every member of etcd can be broken from the Story map, by keyboard alone', async ({ stage: page }) => {
   await depth(page, 'Story');
   await page.evaluate(() => window.__orrery.playhead.pause());
-  await page.getByRole('button', { name: /^etcd/ }).first().focus();
+  await page.getByRole('button', { name: /^etcd$/ }).focus();
   await page.keyboard.press('Enter');
   const more = page.getByRole('region', { name: /^Selected: etcd-/ }).getByRole('button', { name: 'More …' });
   await more.press('Enter');

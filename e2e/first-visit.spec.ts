@@ -32,6 +32,8 @@ test('one button, the demos and a promise; Next step alone leads to Running', as
     await nextStep(page).click();
     presses += 1;
     await expect.poll(() => caption(page).getAttribute('data-caption')).not.toBe(told);
+    // A press during a motion only finishes it.
+    await page.evaluate(() => window.__orrery.playhead.finishMotion());
     heights.add((await caption(page).boundingBox())?.height);
     expect(presses).toBeLessThanOrEqual(14);
   }

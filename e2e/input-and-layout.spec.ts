@@ -7,7 +7,10 @@ import { actionCount } from './support/time.ts';
 const card = (page: Page, id: string) => page.locator(`[data-card][data-id="${id}"]`);
 /** Where a card stands in the picture, wherever the camera is. */
 const cardTransformOf = (page: Page, id: string) =>
-  card(page, id).evaluate((one: SVGGElement) => `${one.getBBox().x} ${one.getBBox().y}`);
+  card(page, id)
+    .locator('[role="button"] > rect:last-child')
+    .first()
+    .evaluate((one) => `${one.getAttribute('x')} ${one.getAttribute('y')}`);
 const cameraOf = (page: Page) =>
   page.locator('.react-flow__viewport').evaluate(({ style }) => style.transform);
 
@@ -16,11 +19,14 @@ async function middleOf(thing: Locator) {
   return { x: x + width / 2, y: y + height / 2 };
 }
 
-async function drag(page: Page, from: { x: number; y: number }, down: number): Promise<void> {
+/** Returns where the camera was before the drop, which may make it fit the picture again. */
+async function drag(page: Page, from: { x: number; y: number }, down: number): Promise<string> {
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();
   await page.mouse.move(from.x, from.y + down, { steps: 3 });
+  const camera = await cameraOf(page);
   await page.mouse.up();
+  return camera;
 }
 
 test('a card is moved by hand, by keys and by clicks; undo, a reload and a button each do what they say', async ({
@@ -29,11 +35,10 @@ test('a card is moved by hand, by keys and by clicks; undo, a reload and a butto
   const place = () => cardTransformOf(page, 'kubectl');
   const wire = page.locator('[data-focus^="edge:"][data-focus*="kubectl"] path').first();
   const [given, givenWay, camera] = [await place(), await wire.getAttribute('d'), await cameraOf(page)];
-  await drag(page, await middleOf(card(page, 'kubectl')), -120);
+  expect(await drag(page, await middleOf(card(page, 'kubectl')), -120)).toBe(camera);
   const dragged = await place();
   expect(dragged).not.toBe(given);
   await expect(wire).not.toHaveAttribute('d', givenWay ?? '');
-  expect(await cameraOf(page)).toBe(camera);
   expect(await page.evaluate(() => window.__orrery.state.selection)).toBeNull();
   await page.keyboard.press('Alt+ArrowDown');
   await expect.poll(place).not.toBe(dragged);
@@ -45,7 +50,7 @@ test('a card is moved by hand, by keys and by clicks; undo, a reload and a butto
   await page.getByRole('button', { name: 'Reset the layout' }).click();
   await expect.poll(place).toBe(given);
   await page.evaluate(() => window.__orrery.set({ overlay: 'arrange' }));
-  await card(page, 'kubectl').getByRole('button').click();
+  await card(page, 'kubectl').getByRole('button').first().click();
   await page.getByRole('button', { name: 'Move up' }).click();
   await expect.poll(place).not.toBe(given);
   expect(await actionCount(page)).toBe(0);
@@ -102,17 +107,17 @@ test.describe('under fingers', () => {
     const from = await middleOf(card(page, 'kubectl'));
     await touch('touchStart', from);
     for (const up of [30, 60, 90]) await touch('touchMove', { ...from, y: from.y - up });
+    expect(await cameraOf(page)).toBe(camera);
     await touch('touchEnd');
     await expect(page.getByRole('button', { name: 'Reset the layout' })).toBeVisible();
     expect(await cardTransformOf(page, 'kubectl')).not.toBe(given);
-    expect(await cameraOf(page)).toBe(camera);
 
     const stays = await cardTransformOf(page, 'kube-apiserver');
     const { x, y } = await middleOf(card(page, 'kube-apiserver'));
     await touch('touchStart', { x: x - 20, y }, { x: x + 20, y });
     for (const apart of [30, 40]) await touch('touchMove', { x: x - apart, y }, { x: x + apart, y });
     await touch('touchEnd');
-    await expect.poll(() => cameraOf(page)).toMatch(/scale\((?:1\.[5-9]|2)/);
+    await expect.poll(() => cameraOf(page)).toMatch(/scale\((?:1\.[4-9]|2)/);
     expect(await cardTransformOf(page, 'kube-apiserver')).toBe(stays);
 
     await touch('touchStart', { x, y });

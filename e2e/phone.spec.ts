@@ -67,7 +67,7 @@ test('a Pod in the user’s own cluster is readable on a phone, up to Running', 
   await goToStoryStep(page, 'story.end-pod');
   const pod = page.locator('[data-pod="web"]');
   await expect(pod).toContainText('Running');
-  await expect(pod).toBeInViewport({ ratio: 1 });
+  await expect(pod).toBeInViewport(WHOLLY);
   expect((await pod.boundingBox())?.y).toBeGreaterThan((await apiserver.boundingBox())?.y ?? Infinity);
   await expectReadable(page);
 

@@ -1,6 +1,7 @@
 /** Plays a running lesson step by step, as a clicker does. */
 import type { Page } from '@playwright/test';
 import type { Lesson, LessonStep } from '../../src/lessons/format/lesson.ts';
+import { motionProblems } from './motion-problems.ts';
 import { subjectProblems } from './subject-problems.ts';
 
 const STEP_TIMEOUT_IN_MS = 120_000;
@@ -60,7 +61,7 @@ async function settledSubjectProblems(page: Page): Promise<readonly string[]> {
   return problems;
 }
 
-/** Starts at the lesson's first step. `visit` gets each step with the subjects that the page fails to show. */
+/** Starts at the lesson's first step. `visit` gets each step with what the page fails to show or to move. */
 export async function playLessonSteps(
   page: Page,
   { steps }: Lesson,
@@ -77,6 +78,7 @@ export async function playLessonSteps(
     await waitForStep(page, step).catch((cause: unknown) => {
       throw new Error(`The lesson did not reach the step "${step.text}".`, { cause });
     });
-    await visit(step, await settledSubjectProblems(page));
+    const missing = await settledSubjectProblems(page);
+    await visit(step, [...missing, ...(await motionProblems(page))]);
   }
 }

@@ -1,10 +1,11 @@
 /** Checks that the page shows what the current lesson step says it is about. */
 import type { Page } from '@playwright/test';
 
-/** One line for each subject that has no visible, highlighted and unclipped element. */
+/** One line for each subject that has no visible, highlighted and unclipped element, or is too small in Present. */
 export function subjectProblems(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
     const TOLERANCE_IN_PX = 2;
+    const PRESENTED_TEXT_MIN_IN_PX = 19.5;
     const SHAPES = 'path, line, polyline, rect, circle';
 
     const isClipped = (element: Element): boolean => {
@@ -53,6 +54,14 @@ export function subjectProblems(page: Page): Promise<readonly string[]> {
       );
     };
 
+    /** A subject in the scene needs one label that the back row can read, unless it has none at all. */
+    const isLegible = (element: Element): boolean => {
+      const sizes = [...element.querySelectorAll<SVGTextElement>('[data-form^="scene"] text')].map(
+        (text) => Number.parseFloat(getComputedStyle(text).fontSize) * (text.getScreenCTM()?.a ?? 0),
+      );
+      return sizes.length === 0 || Math.max(...sizes) >= PRESENTED_TEXT_MIN_IN_PX;
+    };
+
     const marked = [...document.querySelectorAll('#map [data-subject]:not([inert] *)')];
     return window.__orrery.state.subjects.flatMap((subject) => {
       const drawn = marked.filter((element) =>
@@ -60,7 +69,11 @@ export function subjectProblems(page: Page): Promise<readonly string[]> {
       );
       const visible = drawn.filter(isVisible);
       const whole = visible.filter((element) => !isClipped(element));
-      if (whole.some(isHighlighted)) return [];
+      const shown = whole.filter(isHighlighted);
+      if (shown.length > 0)
+        return window.__orrery.state.presenting === null || shown.some(isLegible)
+          ? []
+          : [`${subject} is too small to present`];
       if (visible.length === 0) return [`${subject} is not ${drawn.length === 0 ? 'drawn' : 'visible'}`];
       return [`${subject} is ${whole.length === 0 ? 'clipped' : 'not highlighted'}`];
     });

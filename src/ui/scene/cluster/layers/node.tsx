@@ -117,7 +117,7 @@ function SystemToggle({ x, y, count }: { readonly x: number; readonly y: number;
   );
 }
 
-/** A folded system Pod appears while it is selected, highlighted or serves the users' requests. */
+/** A folded system Pod appears while it is selected, highlighted, a step's subject or serves the users' requests. */
 function useShownPods(pods: readonly StoredPod[], serving: string, isHeard: boolean) {
   const isFolding = useIsFoldingSystem();
   const filter = usePodFilter();
@@ -241,7 +241,7 @@ export const Node = memo(function Node(props: NodeProps) {
   const state = useThrottledAtPlayhead(
     useCallback((trace: TraceWindow, us: number) => nodeStateAt(t, trace, us, machine), [t, machine]),
   );
-  const shown = useShownPods(pods, serving, state.isHeard);
+  const shown = useShownPods(pods, [serving, ...unfolded.pods].join(' '), state.isHeard);
   const hiddenParts = unfolded.hiddenParts.filter((part) => part.endsWith(`/${machine.name}`));
   const isHeaderTaken = unfolded.fact !== undefined || hiddenParts.length > 0;
   const note = noteOf(t, state);

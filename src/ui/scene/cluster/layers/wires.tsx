@@ -13,6 +13,7 @@ import { useIsCaptionFocus, useIsHighlighted } from '../input/use-part.ts';
 import type { ClusterLayout } from '../layout.ts';
 import { withoutRepeats } from '../model/anchors.ts';
 import { type LinkFault, linkFaultOf } from '../model/link-fault.ts';
+import { componentOf } from '../model/map-element.ts';
 import type { Pair } from '../model/severed.ts';
 import { ETCD, type Topology } from '../model/topology.ts';
 
@@ -35,6 +36,16 @@ function FaultMark({ fault: { isCut }, at }: { readonly fault: LinkFault; readon
   );
 }
 
+/** A lesson may name an end by its replica, its component or its Node. */
+function keysOf(pairs: readonly Pair[]): readonly string[] {
+  const namesOf = (part: string) => [
+    part,
+    part.startsWith('kubelet/') ? part.replace('kubelet', 'nodes') : componentOf(part),
+  ];
+  const ends = pairs.flatMap(([a, b]) => namesOf(a).flatMap((from) => namesOf(b).map((to) => [from, to])));
+  return [...new Set(ends.flatMap(([a, b]) => (a === b ? [] : [`${a}~${b}`, `${b}~${a}`])))];
+}
+
 export function LinkWire({ wire, pairs, points }: LinkWireProps) {
   const t = useText();
   const session = useSession();
@@ -45,7 +56,7 @@ export function LinkWire({ wire, pairs, points }: LinkWireProps) {
     pairs,
     useFaults().map((active) => active.fault),
   );
-  const keys = pairs.flatMap(([a, b]) => [`${a}~${b}`, `${b}~${a}`]);
+  const keys = keysOf(pairs);
   const isSelected = useSessionState(
     ({ selection }) => selection?.kind === 'edge' && keys.includes(selection.id),
   );

@@ -1,6 +1,5 @@
 /** Finds the one map element that the current caption refers to. */
 import type { EventId } from '../../../../protocol/ids.ts';
-import type { HopEvent } from '../../../../protocol/trace.ts';
 import { storyStepAt } from '../../../narration/story-step.ts';
 import type { Session } from '../../../session/session.ts';
 import type { SessionState } from '../../../session/state.ts';
@@ -53,20 +52,19 @@ function findCaptionFocus(session: Session, us: number): string {
 function holderOf(session: Session, us: number, light: string): string {
   const hop = session.trace.hopById(Number(light.slice(HOP.length)));
   if (!hop) return '';
-  if (us < hop.atUs) return hop.from;
-  if (us >= hop.dueAtUs) return hop.to;
-  return session.state.depth === 1 && isInside(hop) ? hop.from : light;
+  // At Story depth, Raft stays inside etcd's card, and the runtime is not drawn.
+  if (session.state.depth === 1 && hop.wire === 'cri') return hop.role === 'request' ? hop.from : hop.to;
+  if (us < hop.atUs || (session.state.depth === 1 && hop.wire === 'raft')) return hop.from;
+  return us >= hop.dueAtUs ? hop.to : light;
 }
-
-/** In a Story these stay inside one card. */
-const isInside = (hop: HopEvent): boolean => hop.wire === 'raft' || hop.wire === 'cri';
 
 /** Of all that a cluster stores the map shows Pods and Nodes. */
 function isOnMap(session: Session, us: number, key: string): boolean {
   if (key.startsWith(HOP) || key.includes('~')) return true;
   if (key.startsWith('pods/') || key.startsWith('nodes/'))
     return session.trace.objectAt(key, us) !== undefined;
-  return session.state.roster.some((entry) => entry.id === key);
+  const { roster, depth } = session.state;
+  return roster.some(({ id, kind }) => id === key && (depth > 1 || kind !== 'runtime'));
 }
 
 /** The message that is spoken of, or 0. */

@@ -2,8 +2,8 @@
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { groupBy } from '../../../../base/collections/group-by.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
-import { clientsAt, responseCountOfPod } from '../../../trace/traffic/responses.ts';
-import { endpointsAt, serviceForAddress, servicesAt } from '../../../trace/traffic/services.ts';
+import { responseCountOfPod } from '../../../trace/traffic/responses.ts';
+import { endpointsAt, servicesAt } from '../../../trace/traffic/services.ts';
 import { ingressRoutesOf } from './ingress-routes.ts';
 
 export interface IngressBackend {
@@ -15,17 +15,13 @@ export interface IngressBackend {
   readonly weight?: number;
 }
 
-export interface IngressRule<Backend = IngressBackend> {
+export interface IngressRule {
   /** Empty for any host. */
   readonly host: string;
   readonly path: string;
-  readonly backends: readonly Backend[];
+  readonly backends: readonly IngressBackend[];
 }
 
-export type CountedBackend = IngressBackend & { readonly answers: number };
-
-/** The Ingress card has room for this many rules and backends together. */
-const LINES_MAX = 5;
 const CANARY = 'nginx.ingress.kubernetes.io/canary';
 
 /** True for a Pod that forwards requests instead of answering them, as an Ingress controller does. */
@@ -94,28 +90,4 @@ export function ingressRulesOf(
       return [{ host, path, backends }];
     })
     .sort((a, b) => Number(b.host === wantedHost) - Number(a.host === wantedHost));
-}
-
-/** The rules that fit on the Ingress card, those with a `wanted` Service first, and how many do not fit. */
-export function ingressCardAt(
-  trace: TraceWindow,
-  us: number,
-  wanted?: readonly string[],
-): { readonly rules: readonly IngressRule<CountedBackend>[]; readonly more: number } {
-  const isWanted = ({ backends }: IngressRule) => backends.some(({ service }) => wanted?.includes(service));
-  const all = ingressRulesOf(trace.objectsAt(us, 'ingresses'), clientsAt(trace, us)?.host ?? '').toSorted(
-    (a, b) => Number(isWanted(b)) - Number(isWanted(a)),
-  );
-  const views = ingressBackendViews(trace, us);
-  const counted = (backend: IngressBackend): CountedBackend => ({
-    ...backend,
-    answers: views.find(({ key }) => key === backend.service)?.answers ?? 0,
-  });
-  // The description of a problem takes the room of the second rule.
-  let room = wanted === undefined ? LINES_MAX : 3;
-  const shown = all.filter(({ backends }) => (room -= backends.length + 1) >= 0);
-  return {
-    rules: shown.map((rule) => ({ ...rule, backends: rule.backends.map(counted) })),
-    more: all.length - shown.length,
-  };
 }

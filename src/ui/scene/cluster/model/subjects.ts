@@ -74,7 +74,9 @@ export function unfoldedOf({ trace, topology }: SceneContext, { subjects, standU
     opensNodes: keys.some((key) => programs.has(key)),
     opened: [
       ...topology.components.flatMap(({ id, parts }) =>
-        parts.length > 1 && subjects.some((key) => parts.includes(key)) ? [id] : [],
+        parts.length > 1 && subjects.some((key) => key.split('~').every((end) => parts.includes(end)))
+          ? [id]
+          : [],
       ),
       ...(topology.balancer && keys.includes(topology.balancer) ? [APISERVER] : []),
     ],
