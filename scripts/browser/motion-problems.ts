@@ -14,7 +14,9 @@ export function motionProblems(page: Page): Promise<readonly string[]> {
       return document.querySelector('#map .react-flow__viewport')?.outerHTML;
     };
     const heldUs = playhead.us;
-    const [start, hold] = [await pictureAt(step.atUs), await pictureAt(heldUs)];
+    // The playhead seeks whole microseconds. A motion that is shorter starts from the previous hold.
+    const startUs = Math.min(Math.ceil(step.atUs), heldUs - 1);
+    const [start, hold] = [await pictureAt(startUs), await pictureAt(heldUs)];
     return hold !== undefined && (start === hold || !step.motionInSeconds)
       ? ['the step plays no motion']
       : [];

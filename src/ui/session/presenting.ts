@@ -15,7 +15,7 @@ function setTemporarily(session: Session, change: Partial<SessionState>): void {
   session.isLending = false;
 }
 
-/** Begins to present, or ends it: then depth, theme and size of text are what they were. */
+/** Starts or ends Present. Ending it restores the depth, theme and text size. */
 export function togglePresenting(session: Session): void {
   const { presenting, depth, textSize, theme } = session.state;
   if (presenting !== null) return session.set({ ...presenting.before, presenting: null });
@@ -23,7 +23,6 @@ export function togglePresenting(session: Session): void {
     presenting: { before: { depth, textSize, theme }, sinceMs: Date.now() },
     depth: 1,
     textSize: 'large',
-    theme: 'light',
   });
 }
 

@@ -8,7 +8,13 @@ import css from './playlist-stage.module.css';
 import { plannedMinutes, textIn } from './playlist.ts';
 import { isCovered, type PlaylistRun, rememberTourStep, reopenAfterReload } from './run.ts';
 
-export function PlaylistStage({ run }: { readonly run: PlaylistRun }) {
+interface PlaylistStageProps {
+  readonly run: PlaylistRun;
+  /** A lesson's progress row shows the position itself. */
+  readonly hasPosition: boolean;
+}
+
+export function PlaylistStage({ run, hasPosition }: PlaylistStageProps) {
   const session = useSession();
   const isReady = useSessionState((state) => state.engine === 'ready');
   useEffect(() => {
@@ -22,7 +28,11 @@ export function PlaylistStage({ run }: { readonly run: PlaylistRun }) {
   return (
     <>
       {isCovered(run) && <Slide run={run} />}
-      <Position run={run} />
+      {hasPosition && (
+        <p className={css.position}>
+          <PlaylistPosition run={run} />
+        </p>
+      )}
     </>
   );
 }
@@ -43,14 +53,14 @@ function Slide({ run: { playlist, item, shown, problem } }: { readonly run: Play
   );
 }
 
-function Position({ run: { playlist, index, sinceMs } }: { readonly run: PlaylistRun }) {
+export function PlaylistPosition({ run: { playlist, index, sinceMs } }: { readonly run: PlaylistRun }) {
   const t = useText();
   const elapsed = formatElapsed(useNowInMs() - sinceMs);
   return (
-    <p className={css.position} role="timer">
+    <span role="timer">
       {t('playlist.position', { at: index + 1, n: playlist.items.length })}
       {' · '}
       {t('playlist.clock', { elapsed, minutes: plannedMinutes(playlist) })}
-    </p>
+    </span>
   );
 }

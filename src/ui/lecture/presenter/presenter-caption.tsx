@@ -44,6 +44,7 @@ export function PresenterCaption({
   const text = { ...usePresenterCaption(caption.storyStep), problem: undefined };
   const architecture = useArchitectureCaption();
   const hasSteps = architecture === null && (run === null || !hasOwnCaption(run));
+  const isLessonStep = useSessionState(({ lesson, inside }) => lesson !== null && inside === null);
   const hasTools = usePresenterState(controller, (state) => state.hasTools);
   return (
     <Player
@@ -54,7 +55,7 @@ export function PresenterCaption({
       buttons={<Buttons controller={controller} />}
     >
       {hasSteps && <PresenterSteps caption={caption} />}
-      {run !== null && <PlaylistStage run={run} />}
+      {run !== null && <PlaylistStage run={run} hasPosition={!hasSteps || !isLessonStep} />}
       {hasTools && <Tools controller={controller} />}
     </Player>
   );

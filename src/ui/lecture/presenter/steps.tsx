@@ -5,6 +5,7 @@ import { useStorySteps, useSession, useSessionState } from '../../session/hooks.
 import { RunProgress } from '../../panels/caption/chapter-strip.tsx';
 import { Progress, type ProgressMark, ProgressRow } from '../../panels/player/progress.tsx';
 import type { CaptionState } from '../../widgets/caption/caption-state.ts';
+import { PlaylistPosition } from '../playlist/playlist-stage.tsx';
 import { stepRangeOf } from '../playlist/references.ts';
 import { useActiveRun } from '../playlist/run.ts';
 import { lessonTextCode } from '../../lesson-state/lesson-narration.ts';
@@ -34,7 +35,8 @@ function LessonSteps({ lesson }: { readonly lesson: Lesson }) {
   const session = useSession();
   const storySteps = useStorySteps();
   const now = useStepIndex(lesson);
-  const item = useActiveRun()?.item;
+  const run = useActiveRun();
+  const item = run?.item;
   const [first, last] = item?.kind === 'lesson' ? stepRangeOf(item, lesson) : [0, lesson.steps.length - 1];
   const markOf = (index: number): ProgressMark => {
     const id = lesson.steps[index]?.text ?? '';
@@ -59,7 +61,7 @@ function LessonSteps({ lesson }: { readonly lesson: Lesson }) {
     <>
       <Progress label={t('story.lessonSteps')} groups={groups} />
       <p className={css.place}>
-        <span>{lesson.texts[t.locale].title}</span>
+        {run === null ? <span>{lesson.texts[t.locale].title}</span> : <PlaylistPosition run={run} />}
         <strong>{t('story.position', { step: Math.max(1, now - first + 1), of: last - first + 1 })}</strong>
       </p>
     </>

@@ -7,6 +7,7 @@ import { useSession } from '../../session/hooks.ts';
 import type { CaptionText } from '../../widgets/caption/use-caption-text.ts';
 import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
 import { openDiagnosis } from '../../widgets/diagnosis/open-diagnosis.ts';
+import { colourOfName } from '../../widgets/objects/app-colour.ts';
 import css from './player.module.css';
 
 interface CaptionProps {
@@ -19,7 +20,8 @@ interface CaptionProps {
 export function Caption({ event, text: { what, why, problem, marked } }: CaptionProps) {
   const t = useText();
   const session = useSession();
-  const sentence = marked === undefined ? what : <CodeText text={marked.what} />;
+  const colourOf = (name: string) => colourOfName(session.trace, name);
+  const sentence = marked === undefined ? what : <CodeText text={marked.what} colourOf={colourOf} />;
   const reason = problem?.why ?? marked?.why;
   return (
     <div className={css.text} data-problem={problem !== undefined}>
@@ -36,7 +38,7 @@ export function Caption({ event, text: { what, why, problem, marked } }: Caption
           </button>
         )}
       </p>
-      <p className={css.why}>{reason === undefined ? why : <CodeText text={reason} />}</p>
+      <p className={css.why}>{reason === undefined ? why : <CodeText text={reason} colourOf={colourOf} />}</p>
     </div>
   );
 }

@@ -7,6 +7,7 @@ import { viewportFor, visibleRectOf } from '../../diagram/camera.ts';
 import { inflate, overlaps, type Size } from '../../diagram/geometry.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useSession, useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
+import { isPresentationLayout } from '../../session/presenting.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import css from './cluster-scene.module.css';
 import { listenForKeys } from './input/keyboard.ts';
@@ -20,7 +21,7 @@ import { ZoomControls } from './input/zoom-controls.tsx';
 import { MessageLegend } from './layers/message-legend.tsx';
 import { SERVICES_MAX } from './layers/traffic.tsx';
 import { type ClusterLayout, clusterLayoutOf, extentOf, isNodeCard } from './layout.ts';
-import { CONTAINERS_ZOOM, type Detail, OPEN_ZOOM, textSizeAt } from './model/detail.ts';
+import { CONTAINERS_ZOOM, type Detail, OPEN_ZOOM, PRESENTED_NAME_SIZE, textSizeAt } from './model/detail.ts';
 import { sceneTrafficAt } from './model/services.ts';
 import { type Topology, topologyOf } from './model/topology.ts';
 import { Picture } from './picture.tsx';
@@ -67,7 +68,11 @@ function useDetail(isMoved: boolean): Detail {
   const textSize = useStore(({ transform }) => textSizeAt(transform[2], setting));
   const isOpen = useStore(({ transform }) => isMoved && transform[2] >= OPEN_ZOOM) || showsMessages;
   const showsContainers = useStore(({ transform }) => transform[2] >= CONTAINERS_ZOOM);
-  return useMemo(() => ({ textSize, isOpen, showsContainers }), [textSize, isOpen, showsContainers]);
+  const nameSize = useSessionState(isPresentationLayout) ? PRESENTED_NAME_SIZE : undefined;
+  return useMemo(
+    () => ({ textSize, isOpen, showsContainers, nameSize }),
+    [textSize, isOpen, showsContainers, nameSize],
+  );
 }
 
 /** Nodes in a grid are drawn only while they are near the screen. */

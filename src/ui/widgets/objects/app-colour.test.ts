@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { TraceWindow } from '../../trace/trace-window.ts';
-import { appColoursOf } from './app-colour.ts';
+import { appColoursOf, colourOfName } from './app-colour.ts';
 
 function cluster() {
   const trace = new TraceWindow();
@@ -12,7 +12,7 @@ function cluster() {
     const rest = { events: [], viewStates: [], faults: [], keptEvents: 0, hash: '' };
     trace.apply({ kind: 'trace', branch: 'main', rewindToUs: -1, frontierUs: atUs, objects, ...rest });
   };
-  return { write, colourOf: (id: string) => appColoursOf(trace)({ id }) };
+  return { trace, write, colourOf: (id: string) => appColoursOf(trace)({ id }) };
 }
 
 const EIGHT = ['h', 'g', 'f', 'e', 'd', 'c', 'b', 'a'];
@@ -25,6 +25,14 @@ test('the first eight apps differ, and system apps take no colour', () => {
     EIGHT.map((_, i) => `var(--app-${i + 1})`),
   );
   expect(colourOf('kube-system/coredns')).toBe('var(--t3)');
+});
+
+test("a caption's name has its app's colour, and any other word has none", () => {
+  const { trace, write, colourOf } = cluster();
+  write('web', {});
+  write('db', {});
+  expect(colourOfName(trace, 'db')).toBe(colourOf('default/db'));
+  expect(colourOfName(trace, 'spec.nodeName')).toBeUndefined();
 });
 
 test('an app keeps its colour, and the ninth takes one that a deleted app left', () => {

@@ -19,6 +19,8 @@ class Palette {
   readonly #colourOfLabel = new Map<string, number>();
   /** The colours of the workloads and Pods that exist, by object key. */
   readonly #inUse = new Map<string, number>();
+  /** By the name of the first workload or Pod that had it. */
+  readonly colourOfName = new Map<string, number>();
 
   constructor(cuts: number) {
     this.cuts = cuts;
@@ -41,6 +43,8 @@ class Palette {
     const colour = this.#colourOfApp.get(id) ?? this.#nextColour();
     this.#colourOfApp.set(id, colour);
     this.#inUse.set(key, colour);
+    const { name = '' } = object.metadata;
+    if (!this.colourOfName.has(name)) this.colourOfName.set(name, colour);
     const label = appLabelOf(object.metadata.labels);
     const labelId = `${namespace}/${label}`;
     if (label !== undefined && !this.#colourOfLabel.has(labelId)) this.#colourOfLabel.set(labelId, colour);
@@ -70,6 +74,13 @@ export function appColoursOf(trace: TraceWindow): AppColours {
   if (palette?.cuts !== trace.cuts) palettes.set(trace, (palette = new Palette(trace.cuts)));
   palette.read(trace);
   return palette.colours;
+}
+
+/** The colour of the workload or Pod with this name, if there is one. */
+export function colourOfName(trace: TraceWindow, name: string): string | undefined {
+  appColoursOf(trace);
+  const colour = palettes.get(trace)?.colourOfName.get(name);
+  return colour === undefined ? undefined : `var(--app-${colour + 1})`;
 }
 
 /** `useAppColours()(appOf(object))` is a CSS colour, for icon tiles and replica cells only. */

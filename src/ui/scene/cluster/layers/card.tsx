@@ -35,8 +35,8 @@ interface CardFrameProps {
   readonly titleWidthMax?: number;
 }
 
-export const titleSizeOf = (box: Rect, { textSize }: Detail): number =>
-  Math.max(box.width < 300 ? 17.5 : 20, textSize);
+export const titleSizeOf = (box: Rect, { textSize, nameSize = 0 }: Detail): number =>
+  Math.max(box.width < 300 ? 17.5 : 20, textSize, nameSize);
 
 const titleIconOf = ({ kind, isBroken }: CardFrameProps) =>
   isBroken ? { icon: Zap, colour: FAILED } : { icon: iconOf(kind), colour: 'var(--t2)' };
@@ -65,7 +65,7 @@ function NodeTitle(props: CardFrameProps) {
     <TitleLine
       {...props}
       text={fitText(title, isFar(detail) ? box.width - 80 : titleWidthMax, size)}
-      hasIcon={size <= 20}
+      hasIcon={detail.textSize <= 20}
     />
   );
 }
@@ -137,13 +137,14 @@ interface ChipProps {
   readonly box: Rect;
   readonly kind?: string | undefined;
   readonly text: string;
+  readonly size?: number;
   readonly isBroken?: boolean;
   readonly isMuted?: boolean;
   readonly children?: ReactNode;
 }
 
 /** A part inside a card. */
-export function Chip({ box, kind, text, isBroken = false, isMuted = false, children }: ChipProps) {
+export function Chip({ box, kind, text, size = 15, isBroken = false, isMuted = false, children }: ChipProps) {
   const y = box.y + Math.min(15, box.height / 2);
   const icon = isBroken ? Zap : kind && iconOf(kind);
   const inset = text !== '' && box.width < 64 ? 11 : 15;
@@ -158,7 +159,7 @@ export function Chip({ box, kind, text, isBroken = false, isMuted = false, child
       {icon && (
         <Icon icon={icon} x={box.x + inset} y={y} size={15} colour={isBroken ? FAILED : 'var(--t2)'} />
       )}
-      <Label x={x} y={y} size={15} fill={isBroken ? FAILED : isMuted ? 'var(--t2)' : 'var(--t1)'}>
+      <Label x={x} y={y} size={size} fill={isBroken ? FAILED : isMuted ? 'var(--t2)' : 'var(--t1)'}>
         {fitText(text, rightOf(box) - x, 14)}
       </Label>
       {children}

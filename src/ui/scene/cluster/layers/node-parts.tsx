@@ -16,6 +16,8 @@ import { LinkWire } from './wires.tsx';
 
 const PARTS = ['kubelet', 'runtime', 'proxy'] as const;
 const ICON_KINDS = { kubelet: 'kubelet', runtime: 'runtime', proxy: 'kube-proxy' } as const;
+/** In Present, the icon makes room for a larger name. */
+const PRESENTED_SIZE = 20;
 const PORT = { radius: 14, pitch: 31 } as const;
 
 const programOf = (part: PartId): string => part.split('/')[0] ?? part;
@@ -42,7 +44,13 @@ function Part({
     const chip = nodePartBoxOf(box, role);
     return (
       <PartTarget part={part} box={chip} label={label}>
-        <Chip box={chip} kind={ICON_KINDS[role]} text={name} isBroken={fault !== null} />
+        <Chip
+          box={chip}
+          kind={detail.nameSize ? undefined : ICON_KINDS[role]}
+          text={name}
+          size={detail.nameSize && fault === null ? PRESENTED_SIZE : 15}
+          isBroken={fault !== null}
+        />
       </PartTarget>
     );
   }

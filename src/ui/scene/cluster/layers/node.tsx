@@ -203,6 +203,7 @@ function Pods({
       key={tile.id}
       tile={tile}
       textSize={detail.textSize}
+      nameSize={detail.nameSize}
       machine={machine}
       isOpen={detail.showsContainers === true}
       isDead={isOff}

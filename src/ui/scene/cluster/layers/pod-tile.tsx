@@ -30,6 +30,13 @@ interface NameProps {
   readonly fill: string;
 }
 
+/** The largest size up to `wanted` at which the app's name is not shortened. */
+function fittedNameSize({ pods, box }: Tile, wanted: number): number {
+  const [name, suffix] = tileNameOf(pods, Infinity);
+  const letters = name.length + Math.min(3, suffix.length) + 0.1;
+  return Math.min(wanted, (box.width - 14) / (letters * MONO_ADVANCE_IN_EM));
+}
+
 function Name({ tile, y, size, fill }: NameProps) {
   const [name, suffix] = tileNameOf(
     tile.pods,
@@ -111,6 +118,7 @@ function Body({ box, pod, colour }: BodyProps) {
 interface PodTileProps {
   readonly tile: Tile;
   readonly textSize: number;
+  readonly nameSize: number | undefined;
   readonly machine: Machine;
   /** A single Pod shows its sandbox and containers. */
   readonly isOpen: boolean;
@@ -157,16 +165,22 @@ function inksOf(
 }
 
 function Texts({ ink, ...props }: PodTileProps & { readonly ink: ReturnType<typeof inksOf> }) {
-  const { tile, textSize } = props;
+  const { tile, textSize, nameSize = 0 } = props;
   const { width, height } = tile.box;
   const words = useWords(props);
   const isRoomy = width > 160 && height > 40 && !tile.pods[0].isSystem;
   const size = Math.max(textSize, isRoomy ? 16 : 15);
+  const fitted = Math.max(textSize, fittedNameSize(tile, nameSize));
   if (words.length === 0 || height < 2 * size)
-    return <Name tile={tile} y={height / 2} size={Math.max(textSize, isRoomy ? 20 : 16)} fill={ink.name} />;
+    return <Name tile={tile} y={height / 2} size={Math.max(fitted, isRoomy ? 20 : 16)} fill={ink.name} />;
   return (
     <>
-      <Name tile={tile} y={height * 0.27} size={Math.max(textSize, isRoomy ? 17 : 15)} fill={ink.name} />
+      <Name
+        tile={tile}
+        y={height * 0.27}
+        size={Math.max(height > 40 ? fitted : textSize, isRoomy ? 17 : 15)}
+        fill={ink.name}
+      />
       <Label x={width / 2} y={height * 0.75} size={size} weight={600} anchor="middle" fill={ink.word}>
         {words.find((one) => textWidth(one, size) <= width - 2) ??
           fitText(words.at(-1) ?? '', width - 2, size)}

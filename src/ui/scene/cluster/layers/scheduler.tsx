@@ -23,12 +23,13 @@ interface WaitingProps {
   readonly box: Rect;
   readonly pods: readonly [StoredPod, ...StoredPod[]];
   readonly size: number;
+  readonly nameSize: number;
   /** Why the scheduler does nothing, if it has a fault. */
   readonly idle: string;
 }
 
 /** Names one Pod and counts the others. Clicks go through them. */
-function Waiting({ box, pods, size, idle }: WaitingProps) {
+function Waiting({ box, pods, size, nameSize: wanted, idle }: WaitingProps) {
   const t = useText();
   const session = useSession();
   const selected = useSessionState((state) => state.selection?.id);
@@ -44,6 +45,10 @@ function Waiting({ box, pods, size, idle }: WaitingProps) {
   const keys = pods.map((pod) => pod.view.key);
   const more = pods.length > 1 ? ` +${pods.length - 1}` : '';
   const hasTwoLines = box.height >= 2 * size + 10;
+  const nameSize = Math.max(
+    size,
+    Math.min(wanted, box.height / 2, (box.width - 24) / ((view.name + more).length * 0.61)),
+  );
   const label = t('canvas.label.waiting', { name: view.name, status: view.word, why });
   return (
     <g data-pod={view.name}>
@@ -61,12 +66,12 @@ function Waiting({ box, pods, size, idle }: WaitingProps) {
         <Label
           x={box.x + 9}
           y={hasTwoLines ? box.y + box.height * 0.29 : centreOf(box).y}
-          size={size}
+          size={nameSize}
           weight={700}
           fill={colour}
           isMono
         >
-          {shortName(view.name, Math.max(2, Math.floor((box.width - 24) / (size * 0.6)) - more.length)) +
+          {shortName(view.name, Math.max(2, Math.floor((box.width - 24) / (nameSize * 0.6)) - more.length)) +
             more}
         </Label>
         {hasTwoLines && (
@@ -131,6 +136,7 @@ export const Scheduler = memo(function Scheduler({
           box={queue}
           pods={[first, ...others]}
           size={Math.max(15, detail.textSize)}
+          nameSize={detail.nameSize ?? 0}
           idle={fault && fault !== 'slow' ? t(`canvas.fault.${fault}`) : ''}
         />
       )}

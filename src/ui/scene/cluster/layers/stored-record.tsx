@@ -8,6 +8,7 @@ import { useAppColours } from '../../../widgets/objects/app-colour.ts';
 import { shortName } from '../../../widgets/objects/short-name.ts';
 import { Label, Place } from '../../shapes/basics.tsx';
 import { Paper } from '../../shapes/record.tsx';
+import { PRESENTED_NAME_SIZE } from '../model/detail.ts';
 import { Target } from './target.tsx';
 
 const INSET = 12;
@@ -20,8 +21,8 @@ export function StoredRecord({ objectKey, box }: { readonly objectKey: string; r
   const { kind } = object;
   const name = objectKey.slice(objectKey.lastIndexOf('/') + 1);
   const colour = colours(appOf(object));
-  const isRoomy = box.height > 60 && monoWidth(name, 22) + 2 * INSET <= box.width;
-  const [kindSize, nameSize] = isRoomy ? [19, 22] : [15, 16];
+  const isRoomy = box.height > 60 && monoWidth(name, PRESENTED_NAME_SIZE) + 2 * INSET <= box.width;
+  const [kindSize, nameSize] = isRoomy ? [19, PRESENTED_NAME_SIZE] : [15, 16];
   const needed = Math.max(textWidth(kind, kindSize) + 16, monoWidth(name, nameSize)) + 2 * INSET;
   const own = { ...box, width: Math.min(box.width, needed) };
   const room = own.width - 2 * INSET + 2;

@@ -125,7 +125,11 @@ function Service(props: ServiceProps) {
   const isUnserved = ready === 0 && type !== 'ExternalName';
   const size = Math.max(15, detail.textSize);
   const nameX = isNear(detail) ? textWidth('Service', size) + 18 : 12;
-  const nameSize = Math.max(17, size);
+  const nameSize = Math.max(
+    17,
+    size,
+    Math.min(detail.nameSize ?? 0, (box.width - nameX - 6) / (name.length * 0.61)),
+  );
   const dots = endpoints.length > DOTS_MAX ? [] : endpoints;
   const noteX = 13 + dots.length * 15 + (dots.length > 0 ? 3 : 0);
   const note = isUnserved

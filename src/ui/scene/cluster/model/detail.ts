@@ -7,7 +7,12 @@ export interface Detail {
   readonly isOpen: boolean;
   /** Pods show their sandbox and containers. */
   readonly showsContainers?: boolean;
+  /** In Present: the size of the names of cards, Pods and records, wherever they fit. */
+  readonly nameSize?: number | undefined;
 }
+
+/** It is 20 px when the whole cluster is shown at 1280x720. */
+export const PRESENTED_NAME_SIZE = 23;
 
 const TEXT_SIZES = [11, 15, 17, 20, 24, 32, 44, 56] as const;
 const LEGIBLE_IN_PX = { normal: 10.5, large: 13 } as const;

@@ -23,6 +23,7 @@ const ZOOM_MAX = 1.9;
 const LESSON_ZOOM_MAX = 1.6;
 /** A smaller gain in size is not worth a move. */
 const GAIN_MIN = 1.25;
+const LESSON_GAIN_MIN = 1.08;
 const MARGIN = 20;
 const NARROW_ROOM_IN_PX = 600;
 /** The camera arrives in this share of a step. */
@@ -77,19 +78,21 @@ function shotOfBoxes(
   return offsetBy(visibleRectOf(clear, screen), subject);
 }
 
-function shotOf(one: StepCards | undefined, settings: ShotSettings, hasEvidence = true): Rect {
+/** While messages travel, the shot includes the cards that they pass. At the hold, it closes in on the subjects. */
+function shotOf(one: StepCards | undefined, settings: ShotSettings, isHeld = true): Rect {
   const { layout, whole, wholeAtUs, evidence } = settings;
   if (one === undefined || one.step.atUs === wholeAtUs) return whole;
-  const covered = hasEvidence ? evidence?.[one.step.what.code] : undefined;
+  const covered = isHeld ? evidence?.[one.step.what.code] : undefined;
   if (one.area) return shotOfBoxes([one.area], ZOOM_MAX, settings, covered);
-  const ids = covered ? one.framed : [...one.framed, ...(one.passed ?? [])];
+  const ids = isHeld ? one.framed : [...one.framed, ...(one.passed ?? [])];
   const boxes = ids.flatMap((id) => (id === USERS ? layout.traffic : (layout.cards.get(id) ?? [])));
   const zoomMax = one.step.position ? LESSON_ZOOM_MAX : ZOOM_MAX;
   if (covered)
     return shotOfBoxes(boxes.length > 0 ? boxes : [...layout.cards.values()], zoomMax, settings, covered);
   if (boxes.length === 0) return whole;
   const shot = shotOfBoxes(boxes, zoomMax, settings);
-  return shot.width * GAIN_MIN >= whole.width && !ids.includes(USERS) ? whole : shot;
+  const gainMin = one.step.position ? LESSON_GAIN_MIN : GAIN_MIN;
+  return shot.width * gainMin >= whole.width && !ids.includes(USERS) ? whole : shot;
 }
 
 export function cameraAt({ previous, current, progress }: StoryFrame, settings: ShotSettings): Rect {
