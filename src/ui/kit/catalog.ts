@@ -34,6 +34,7 @@ import enSimplified from './i18n/en/simplified.json';
 import type enState from './i18n/en/state.json';
 import enStorage from './i18n/en/storage.json';
 import enStory from './i18n/en/story.json';
+import type enEntrance from './i18n/en/entrance.json';
 import type enExport from './i18n/en/export.json';
 import type enTables from './i18n/en/tables.json';
 import type enBrowser from './i18n/en/browser.json';
@@ -69,6 +70,7 @@ export type TextCode =
   | keyof typeof enLessonsIndex
   | keyof typeof enDecision
   | keyof typeof enEmbed
+  | keyof typeof enEntrance
   | keyof typeof enFaults
   | keyof typeof enGrading
   | keyof typeof enInspector

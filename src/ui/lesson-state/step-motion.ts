@@ -61,6 +61,11 @@ const concerns = ({ from, to, subject }: HopEvent, key: string): boolean =>
     (one) => one === key || one.startsWith(`${key}/`) || one.endsWith(key.replace(/^(?:nodes|pods)/, '')),
   );
 
+const isAboutRequests = ({ step }: LessonMoment, subjects: readonly string[]): boolean =>
+  subjects.some(
+    (key) => (step.until?.kind === 'requests' && key === 'clients') || /^(?:entrance|kubectl):/.test(key),
+  );
+
 export type StepMotion = Required<Pick<StoryStep, 'atUs' | 'keyframes' | 'hops' | 'motionInSeconds'>>;
 
 interface MotionContext {
@@ -77,6 +82,11 @@ export function stepMotionOf(
   { heldUs, isCut, subjects }: MotionContext,
 ): StepMotion {
   const [atUs, endUs] = [heldUs + MARGIN_IN_US, moment.standUs - MARGIN_IN_US];
+  // These draw their requests themselves, so time runs evenly and slowly.
+  if (!isCut && isAboutRequests(moment, subjects)) {
+    const keyframes = [[atUs, 0] as const, [moment.standUs, 1] as const];
+    return { atUs, keyframes, hops: [], motionInSeconds: SECONDS.max };
+  }
   const causes = causingHopsOf(trace, moment, atUs);
   const isRelevant = (hop: HopEvent) =>
     hop.id === moment.event || subjects.flatMap((key) => key.split('~')).some((key) => concerns(hop, key));

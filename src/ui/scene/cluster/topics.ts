@@ -1,6 +1,9 @@
 /** The topics of the scene. The first one that has a shot for a step gets it. */
 import type { ComponentType } from 'react';
+import { EntranceLayer } from './entrance/layer.tsx';
+import { entranceShotOf } from './entrance/shot.ts';
 import type { Story } from './input/use-story.ts';
+import { KUBECTL_REQUEST_TOPIC } from './kubectl-request/topic.tsx';
 import type { Places } from './model/anchors.ts';
 import type { ShotOf } from './model/topic.ts';
 
@@ -10,4 +13,8 @@ export interface Topic {
   readonly Layer: ComponentType<{ readonly story: Story; readonly places: Places }>;
 }
 
-export const TOPICS: readonly Topic[] = [];
+export const TOPICS: readonly Topic[] = [
+  KUBECTL_REQUEST_TOPIC,
+  // Last, because it also opens for any step about the nodes while clients send requests.
+  { shotOf: entranceShotOf, Layer: EntranceLayer },
+];

@@ -207,6 +207,7 @@ function Pods({
       machine={machine}
       isOpen={detail.showsContainers === true}
       isDead={isOff}
+      hidesResponses={unfolded.hasTopic === true}
       isDimmed={unfolded.pods.length > 0 && !tile.pods.some(({ key }) => unfolded.pods.includes(key))}
       isAwaited={!tile.isRest && tile.pods.every(({ key }) => waiting.includes(key))}
     />

@@ -128,6 +128,7 @@ interface PodTileProps {
   readonly isAwaited: boolean;
   /** The step is about other Pods. */
   readonly isDimmed: boolean;
+  readonly hidesResponses: boolean;
 }
 
 function useBackoffInSeconds(kubelet: string, { key, status }: PodView): number {
@@ -141,7 +142,12 @@ function useBackoffInSeconds(kubelet: string, { key, status }: PodView): number 
 }
 
 /** The status, or else the responses that the Pods have given to the users. */
-function useWords({ tile: { pods }, machine: { kubelet }, isDead }: PodTileProps): readonly string[] {
+function useWords({
+  tile: { pods },
+  machine: { kubelet },
+  isDead,
+  hidesResponses,
+}: PodTileProps): readonly string[] {
   const t = useText();
   const status = statusWordsOf(t, pods[0], isDead, useBackoffInSeconds(kubelet, pods[0]));
   const responses = useThrottledAtPlayhead((trace, us) =>
@@ -149,7 +155,7 @@ function useWords({ tile: { pods }, machine: { kubelet }, isDead }: PodTileProps
       ? pods.reduce((sum, { key }) => sum + responseCountOfPod(trace, key, us), 0)
       : 0,
   );
-  return status.length === 0 && responses > 0
+  return status.length === 0 && responses > 0 && !hidesResponses
     ? [t('clusterScene.responses', { n: responses }), String(responses)]
     : status;
 }

@@ -117,7 +117,7 @@ function EndpointLines({ service, box, index, layout, colour }: ServiceProps & {
 }
 
 function Service(props: ServiceProps) {
-  const { service, box, detail, problem, onClick } = props;
+  const { service, box, detail, index, problem, onClick } = props;
   const { key, name, type, route, endpoints } = service;
   const t = useText();
   const colour = useAppColours()(service.app);
@@ -150,6 +150,7 @@ function Service(props: ServiceProps) {
         label={[summary, problem].filter(Boolean).join(', ')}
         onClick={onClick}
         selection={{ kind: 'object', id: key }}
+        keys={[key, ...(index === 0 ? ['service'] : []), ...(route === '' ? [] : ['ingress'])]}
       >
         <Box
           box={box}

@@ -12,7 +12,7 @@ import { nodeOf } from './pod-view.ts';
 import { decisionOf } from './step-decision.ts';
 import { cardsOfKey, FOLDED, type Unfolded, unfoldedOf } from './subjects.ts';
 import type { SceneContext, ShotOf } from './topic.ts';
-import { APISERVER, cardOfNode, KUBECTL, type Topology } from './topology.ts';
+import { APISERVER, cardOfNode, KUBECTL, type Topology, USERS } from './topology.ts';
 
 export interface StepCards {
   readonly step: StoryStep;
@@ -24,6 +24,8 @@ export interface StepCards {
   readonly passed?: readonly string[];
   /** Set if a topic draws the step: the camera shows this instead of the cards. */
   readonly area?: Rect;
+  /** Cards whose room the topic takes. */
+  readonly covered?: readonly string[];
   readonly unfolded: Unfolded;
 }
 
@@ -95,7 +97,10 @@ function cardsOf(context: SceneContext, topics: readonly ShotOf[], step: StorySt
   const unfolded = unfoldedOf(context, step);
   for (const shotOf of topics) {
     const shot = shotOf(step, context);
-    if (shot) return { step, unfolded, cards: new Set(shot.cards), framed: shot.cards, area: shot.area };
+    if (shot === undefined) continue;
+    const cards = new Set(shot.cards);
+    const covered = [...(shot.covered ?? []), ...(cards.has(USERS) ? [] : [USERS])];
+    return { ...shot, step, unfolded: { ...unfolded, hasTopic: true }, cards, framed: shot.cards, covered };
   }
   return { step, unfolded, ...(step.position ? lessonCardsOf : narratedCardsOf)(context, step) };
 }
@@ -127,4 +132,10 @@ export function lightOf(frame: StoryFrame | undefined, card: string): number {
   const levelIn = (one?: StepCards) =>
     !one?.cards.size || one.cards.has(card) ? 1 : one.passed?.includes(card) ? PASSED_LIGHT : 0;
   return frame ? lerp(levelIn(frame.previous), levelIn(frame.current), ease(frame.progress, 0, 0.3)) : 1;
+}
+
+/** 0 for a card that a topic covers, and otherwise 1. */
+export function visibilityOf(frame: StoryFrame | undefined, card: string): number {
+  const levelIn = (one?: StepCards) => (one?.covered?.includes(card) ? 0 : 1);
+  return frame ? lerp(levelIn(frame.previous), levelIn(frame.current), ease(frame.progress, 0, 0.2)) : 1;
 }

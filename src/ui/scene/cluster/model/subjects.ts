@@ -5,7 +5,16 @@ import { subjectEnds } from '../../../widgets/subjects/subject-keys.ts';
 import { NODE_FACTS, type NodeFact } from './node-fact.ts';
 import { nodeOf } from './pod-view.ts';
 import type { SceneContext } from './topic.ts';
-import { APISERVER, cardOfNode, CONTROLLERS, ETCD, SCHEDULER, type Topology, USERS } from './topology.ts';
+import {
+  APISERVER,
+  cardOfNode,
+  CONTROLLERS,
+  ETCD,
+  KUBECTL,
+  SCHEDULER,
+  type Topology,
+  USERS,
+} from './topology.ts';
 
 export const CONTROL_PLANE = 'control-plane';
 const TRAFFIC_SUBJECTS = new Set([USERS, 'service', 'ingress', 'cloud-load-balancer', 'dropped-packets']);
@@ -21,7 +30,9 @@ export function cardsOfKey(
 ): readonly string[] {
   if (layout.cards.has(key)) return [key];
   if (key === CONTROL_PLANE) return [APISERVER, ETCD, SCHEDULER, CONTROLLERS];
+  if (key === 'kubectl:request') return [KUBECTL, APISERVER];
   if (isFact(key)) return topology.machines.map(({ name }) => cardOfNode(name));
+  if (key.startsWith('entrance:')) return [USERS, ...topology.machines.map(({ name }) => cardOfNode(name))];
   if (TRAFFIC_SUBJECTS.has(key) || isService(key)) return [USERS];
   if (key.startsWith('nodes/')) return [cardOfNode(key.slice('nodes/'.length))];
   const stored = trace.objectAt(key, us);
@@ -44,6 +55,8 @@ export interface Unfolded {
   readonly opensNodes: boolean;
   /** Components that show their replicas. */
   readonly opened: readonly string[];
+  /** A topic draws the step, with its own counts of responses. */
+  readonly hasTopic?: boolean;
 }
 
 export const FOLDED: Unfolded = {

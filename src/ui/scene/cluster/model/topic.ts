@@ -14,6 +14,8 @@ export interface SceneContext {
 export interface TopicShot {
   /** These are lit. The users and the Services are the card `USERS`. */
   readonly cards: readonly string[];
+  /** These fade out. So does `USERS`, unless it is lit. */
+  readonly covered?: readonly string[];
   /** What the camera shows. */
   readonly area: Rect;
 }
