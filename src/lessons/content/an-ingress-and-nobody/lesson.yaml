@@ -15,8 +15,6 @@ goal:
   - { object: ingresses.networking.k8s.io/default/shop }
 steps:
   - question: why-does-nobody-open
-    view: architecture
-    layer: traffic
 
   - say: a-door-on-paper
     do:
@@ -59,7 +57,7 @@ steps:
       - { value: "0", text: no-page }
     answer: { requests: "200", at: refused }
     wrong: { "1+": M16 }
-    show: { table: "pods/default/shop-*", mark: [Running] }
+    subjects: [clients, "pods/default/shop-*"]
 
   - say: refused
     do: { traffic: "http://192.0.2.10:30080/", headers: { Host: shop.example } }
@@ -74,18 +72,15 @@ steps:
   - say: it-runs
     chapter: start
     until: { object: deployments.apps/ingress-nginx/ingress-nginx-controller, has: { status.readyReplicas: 1 } }
-    xray: { part: ingress }
-    subjects: [rules]
+    subjects: [ingress]
 
   - say: pages-at-last
     until: { requests: "200", count: 20 }
-    xray: { part: ingress }
-    subjects: [matched-rule, response]
+    subjects: ["entrance:stream", ingress]
 
   - say: two-layers
     numbered: no
-    xray: { part: ingress, view: layers }
-    subjects: [layer-4, layer-7]
+    subjects: ["entrance:layer-7"]
 
   - check: without-the-paper
     choose:
@@ -93,15 +88,13 @@ steps:
       - { value: "1+", text: not-found }
     answer: { requests: "404", at: nobody-knows-it }
     wrong: { "0": it-follows }
-    xray: { part: ingress, view: layers }
-    subjects: [layer-7]
+    subjects: [ingress]
 
   - say: nobody-knows-it
     chapter: control
     do: { kubectl: "delete ingress shop" }
     until: { requests: "404", count: 10 }
-    xray: { part: ingress }
-    subjects: [default-backend, response]
+    subjects: ["entrance:stream", ingress]
 
   - say: written-again
     do:
@@ -118,7 +111,6 @@ steps:
                 http:
                   paths: [{ path: /, pathType: Prefix, backend: { service: { name: shop, port: { number: 80 } } } }]
     until: { requests: "200", count: 10 }
-    xray: { part: ingress }
-    subjects: [matched-rule, response]
+    subjects: ["entrance:stream", ingress]
 
   - end: paper-and-porter

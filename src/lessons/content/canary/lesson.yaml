@@ -18,8 +18,6 @@ goal:
   - { object: "deployments.apps/default/{v2}", has: { status.readyReplicas: 1 } }
 steps:
   - question: who-tries-it-first
-    view: architecture
-    layer: traffic
 
   - say: two-versions
     do:
@@ -64,20 +62,22 @@ steps:
                 http:
                   paths: [{ path: /, pathType: Prefix, backend: { service: { name: {v1}, port: { number: 80 } } } }]
     until: { object: "deployments.apps/default/*", has: { status.readyReplicas: 1 }, count: 2 }
-    view: objects
-    subjects: ["services/default/{v1}", "services/default/{v2}", ingresses.networking.k8s.io/default/shop]
+    subjects: ["pods/default/{v1}-*", "pods/default/{v2}-*", "services/default/{v1}", "services/default/{v2}"]
 
   # nginx loads new endpoints up to 4.3 s after the Pods are ready, and returns 503 until then.
   - say: published
     numbered: no
     until: { object: ingresses.networking.k8s.io/default/shop, has: { status.loadBalancer.ingress.0.ip: "*" } }
-    show: { table: ingresses.networking.k8s.io/default/shop, mark: [shop.example] }
+    subjects: [ingress, ingresses.networking.k8s.io/default/shop]
 
   - say: all-to-the-old
     do: { traffic: "http://192.0.2.10:30080/", per-second: 20, headers: { Host: shop.example } }
     until: { requests: "200", count: 40 }
-    xray: { part: ingress }
-    subjects: [matched-rule, "services/default/{v1}"]
+    subjects: ["entrance:stream", "services/default/{v1}"]
+
+  - say: two-layers
+    numbered: no
+    subjects: ["entrance:layer-7"]
 
   - predict: how-many-of-a-hundred
     chapter: control
@@ -86,8 +86,7 @@ steps:
       - { value: 1+, text: about-ten }
     answer: { messages: { message: GET, to: "process/*/default/{v2}-*" }, since: a-tenth, at: counted }
     wrong: { "0": both-answer }
-    xray: { part: ingress }
-    subjects: [matched-rule]
+    subjects: ["entrance:stream"]
 
   - say: a-tenth
     do:
@@ -108,45 +107,36 @@ steps:
                 http:
                   paths: [{ path: /, pathType: Prefix, backend: { service: { name: {v2}, port: { number: 80 } } } }]
     until: { message: GET, to: "process/*/default/{v2}-*" }
-    xray: { part: ingress }
-    subjects: [canary, weight]
+    subjects: ["entrance:split"]
 
   - say: counted
     until: { requests: "200", count: 100 }
-    xray: { part: ingress }
-    subjects: [weight, measured]
+    subjects: ["entrance:split"]
 
   - break: go-on
     offer:
       - { text: half, kubectl: "annotate ingress canary nginx.ingress.kubernetes.io/canary-weight=50 --overwrite" }
       - { text: everybody, kubectl: "annotate ingress canary nginx.ingress.kubernetes.io/canary-weight=100 --overwrite" }
-    show:
-      yaml: ingresses.networking.k8s.io/default/canary
-      mark: [metadata.annotations.nginx.ingress.kubernetes.io/canary-weight]
-      context: [metadata.annotations.nginx.ingress.kubernetes.io/canary, spec.rules.0.host]
+    subjects: ["entrance:split"]
 
   - say: more
     until: { requests: "200", count: 200 }
-    xray: { part: ingress }
-    subjects: [weight, measured]
+    subjects: ["entrance:split"]
 
   - say: back
     do: { kubectl: delete ingress canary }
     until: { requests: "200", count: 120 }
-    xray: { part: ingress }
-    subjects: [matched-rule, "services/default/{v1}"]
+    subjects: ["entrance:split"]
 
   - check: still-there
     choose: [0, 1]
     answer: { count: "pods/default/{v2}-*", has: { status.phase: Running } }
     wrong: { "0": only-the-way }
-    xray: { part: ingress }
-    subjects: [matched-rule]
+    subjects: [ingress]
 
   - say: still-running
     numbered: no
-    view: objects
-    subjects: ["pods/default/{v2}-*", ingresses.networking.k8s.io/default/shop]
+    subjects: [ingress, "pods/default/{v2}-*"]
 
   - end: small-steps
 

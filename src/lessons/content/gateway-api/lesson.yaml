@@ -15,8 +15,6 @@ goal:
   - { object: httproutes.gateway.networking.k8s.io/default/shop, has: { status.parents.0.conditions.0.reason: Accepted } }
 steps:
   - question: intro
-    view: architecture
-    layer: traffic
 
   - say: gateway-class
     until: { object: deployments.apps/ingress-nginx/ingress-nginx-controller, has: { status.readyReplicas: 1 } }
@@ -49,7 +47,8 @@ steps:
       - { value: "False", text: does-not-attach }
     answer: { field: status.parents.0.conditions.0.status, of: httproutes.gateway.networking.k8s.io/default/shop, at: not-accepted }
     wrong: { "True": both-must-agree }
-    show: { table: gateways.gateway.networking.k8s.io/infra/public, mark: [public] }
+    view: objects
+    subjects: [gateways.gateway.networking.k8s.io/infra/public, gatewayclasses.gateway.networking.k8s.io/nginx]
 
   - say: route
     do:
@@ -102,10 +101,8 @@ steps:
 
   - say: not-accepted
     until: { object: httproutes.gateway.networking.k8s.io/default/shop, has: { status.parents.0.conditions.0.reason: "*" } }
-    show:
-      yaml: httproutes.gateway.networking.k8s.io/default/shop
-      mark: [status.parents.0.conditions.0.status, status.parents.0.conditions.0.reason]
-      context: [status.parents.0.conditions.0.type]
+    view: objects
+    subjects: [httproutes.gateway.networking.k8s.io/default/shop, gateways.gateway.networking.k8s.io/infra/public]
 
   - break: allow-routes
     offer:
@@ -126,23 +123,19 @@ steps:
 
   - say: accepted
     until: { object: httproutes.gateway.networking.k8s.io/default/shop, has: { status.parents.0.conditions.0.reason: Accepted } }
-    show:
-      yaml: httproutes.gateway.networking.k8s.io/default/shop
-      mark: [status.parents.0.conditions.0.status, status.parents.0.conditions.0.reason]
-      context: [status.parents.0.conditions.0.type]
+    view: objects
+    subjects: [httproutes.gateway.networking.k8s.io/default/shop, gateways.gateway.networking.k8s.io/infra/public]
 
   # The proxy loads a change up to 4.3 s after it is stored.
   - say: loaded
     do: { terminal: "sleep 5; kubectl get httproute" }
     until: { prints: shop.example }
-    xray: { part: ingress, about: httproutes.gateway.networking.k8s.io/default/shop }
-    subjects: [httproutes.gateway.networking.k8s.io/default/shop, weight]
+    subjects: ["entrance:split", httproutes.gateway.networking.k8s.io/default/shop]
 
   - say: split
     do: { traffic: "http://192.0.2.10:30080/", per-second: 20, headers: { Host: shop.example, X-Beta: "true" } }
     until: { requests: "200", count: 100 }
-    xray: { part: ingress }
-    subjects: [weight, measured]
+    subjects: ["entrance:split"]
 
   - check: which-rule
     choose:
@@ -150,8 +143,7 @@ steps:
       - { value: "0", text: header-rule }
     answer: { messages: { message: GET, to: "process/*/default/shop-v1-*" }, since: header-match, at: most-specific }
     wrong: { 1+: order-breaks-ties }
-    xray: { part: ingress }
-    subjects: [request, matched-rule]
+    subjects: ["entrance:split"]
 
   - say: header-match
     do:
@@ -178,7 +170,6 @@ steps:
 
   - say: most-specific
     until: { requests: "200", count: 40 }
-    xray: { part: ingress }
-    subjects: [matched-rule, services/default/shop-v2]
+    subjects: ["entrance:split", services/default/shop-v2]
 
   - end: summary

@@ -49,18 +49,18 @@ steps:
             nodeName: node-2
             containers: [{ name: client, image: "busybox:1.36", command: [sleep, 1d] }]
     until: { object: "pods/default/*", has: { status.containerStatuses.0.ready: true }, count: 3 }
-    show: { table: "pods/default/shop-*", wide: yes, mark: [shop] }
+    subjects: ["entrance:types", "pods/default/shop-*"]
 
   - say: cluster-ip
     do: { terminal: "kubectl expose deployment shop --port=80; sleep 2; kubectl get service shop" }
     until: { prints: ClusterIP }
     names: { clusterIp: { field: spec.clusterIP, of: services/default/shop } }
-    show: { table: services/default/shop, mark: [ClusterIP] }
+    subjects: ["entrance:types", "pods/default/shop-*"]
 
   - say: from-inside
     do: { kubectl: "exec client -- wget -qO- -T 3 http://{clusterIp}" }
     until: { prints: "Welcome to nginx" }
-    show: { output: wget, mark: ["Welcome to nginx"] }
+    subjects: ["entrance:types"]
 
   - say: node-port
     do:
@@ -68,7 +68,7 @@ steps:
         kubectl patch service shop -p '{"spec":{"type":"NodePort","ports":[{"port":80,"nodePort":30080}]}}';
         sleep 2; kubectl get service shop
     until: { prints: "80:30080" }
-    show: { yaml: services/default/shop, mark: [spec.type, spec.ports.0.nodePort], context: [spec.ports.0.port] }
+    subjects: ["entrance:types"]
 
   - predict: node-without-pod
     choose:
@@ -76,13 +76,12 @@ steps:
       - { value: "0", text: they-are-refused }
     answer: { requests: "200", at: any-node }
     wrong: { "0": every-node }
-    subjects: [nodes/node-1, "pods/default/shop-*"]
+    subjects: ["entrance:types", nodes/node-1, "pods/default/shop-*"]
 
   - say: any-node
     do: { traffic: "http://192.0.2.10:30080/" }
     until: { requests: "200", count: 20 }
-    xray: { part: kernel/node-1, view: rules }
-    subjects: [packet, dnat]
+    subjects: ["entrance:types", "pods/default/shop-*"]
 
   - say: load-balancer
     do:
@@ -91,7 +90,7 @@ steps:
         sleep 2; kubectl get service shop
     until: { prints: "80:30080" }
     names: { externalIp: { field: status.loadBalancer.ingress.0.ip, of: services/default/shop } }
-    show: { yaml: services/default/shop, mark: [spec.type, status.loadBalancer.ingress.0.ip] }
+    subjects: ["entrance:types", cloud-load-balancer]
 
   - check: still-a-node-port
     choose:
@@ -99,25 +98,23 @@ steps:
       - { value: "0", text: replaces-both }
     answer: { count: services/default/shop, has: { spec.clusterIP: "{clusterIp}", spec.ports.0.nodePort: 30080 } }
     wrong: { "0": nested }
-    show: { yaml: services/default/shop, mark: [spec.type, status.loadBalancer.ingress.0.ip] }
+    subjects: ["entrance:types"]
 
   - say: three-ways-in
-    show: { table: services/default/shop, mark: [LoadBalancer] }
+    subjects: ["entrance:addresses"]
 
   - say: through-the-balancer
     do: { traffic: "http://{externalIp}/" }
     until: { requests: "200", count: 30 }
-    view: architecture
-    layer: traffic
-    subjects: [cloud-load-balancer, entry-wires]
+    subjects: ["entrance:types", cloud-load-balancer, "pods/default/shop-*"]
 
   - break: lose-a-node
     offer:
       - { text: power-off, power-off: node-1 }
-    subjects: [cloud-load-balancer, nodes/node-1]
+    subjects: ["entrance:types", "entrance:stream", nodes/node-1]
 
   - say: still-reachable
     until: { requests: "200", count: 50 }
-    subjects: [cloud-load-balancer, nodes/node-1]
+    subjects: ["entrance:types", "entrance:stream", nodes/node-1]
 
   - end: summary
