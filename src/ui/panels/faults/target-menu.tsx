@@ -1,4 +1,6 @@
-import { useEffect, useRef } from 'react';
+import { Ellipsis } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { CommandFold } from '../../widgets/kubectl/command-button.tsx';
@@ -21,6 +23,10 @@ const terminalOption = (machine: string): FaultOption => ({
   action: null,
 });
 
+/** A node offers the faults of all its programs. A menu that long starts with only its first groups. */
+const OPTIONS_MAX = 40;
+const FIRST_GROUPS = 2;
+
 interface TargetMenuProps {
   readonly target: Selection;
   readonly onDone: () => void;
@@ -33,6 +39,16 @@ export function TargetMenu({ target, onDone }: TargetMenuProps) {
   const scene = useFaultContext();
   const box = useRef<HTMLDivElement>(null);
   const groups = faultGroups(target, scene);
+  const [unfolded, setUnfolded] = useState<string>();
+  const isLong = groups.flatMap(({ options }) => options).length > OPTIONS_MAX;
+  const shown = isLong && unfolded !== target.id ? groups.slice(0, FIRST_GROUPS) : groups;
+  const unfold = () => {
+    flushSync(() => setUnfolded(target.id));
+    box.current
+      ?.querySelectorAll('[role="menu"] > [role="group"]')
+      [FIRST_GROUPS]?.querySelector('button')
+      ?.focus();
+  };
   const machine = sshMachineOf(target, scene.roster);
   useEffect(() => {
     const frame = requestAnimationFrame(() => box.current?.querySelector<HTMLElement>('button')?.focus());
@@ -56,7 +72,7 @@ export function TargetMenu({ target, onDone }: TargetMenuProps) {
           aria-label={t('fault.how')}
           onKeyDown={(event) => moveFocus(event, event.currentTarget)}
         >
-          {groups.map((group) => (
+          {shown.map((group) => (
             <FaultOptionGroup
               key={group.id}
               title={t.say(group.title)}
@@ -67,6 +83,12 @@ export function TargetMenu({ target, onDone }: TargetMenuProps) {
               }}
             />
           ))}
+          {shown.length < groups.length && (
+            <button type="button" role="menuitem" className={css.option} onClick={unfold}>
+              <Ellipsis size={16} strokeWidth={1.75} aria-hidden />
+              <span className={css.optionName}>{t('fault.menu.more')}</span>
+            </button>
+          )}
           {machine !== '' && (
             <FaultOptionGroup
               title={t('shell.tab.terminal')}
