@@ -10,9 +10,12 @@ test('the Architecture view opens from the first page, explains a component and 
   await page.getByRole('radio', { name: 'Architecture' }).click();
   await waitForArchitecture(page);
   await expect(page).toHaveURL(/\/\?view=architecture$/);
-  const picture = page.getByRole('region', { name: 'Cluster architecture' });
+  const picture = page.getByRole('application', { name: 'Cluster architecture' });
   await page.getByRole('radio', { name: 'Traffic' }).click();
-  await expect(picture.locator('[data-hop][data-flow="route"]:visible').first()).toBeVisible();
+  const steps = page.getByRole('list', { name: 'Steps of the storyline' });
+  await expect(steps.getByRole('listitem').nth(1)).toContainText('Ingress controller');
+  await expect(picture.locator('[data-storyline="traffic"] [data-trail="2"]')).toHaveText('2');
+  await page.getByRole('radio', { name: 'Control' }).click();
 
   await picture.getByRole('button', { name: /^kube-scheduler/ }).press('Enter');
   const details = page.getByRole('dialog', { name: 'kube-scheduler' });
@@ -20,12 +23,18 @@ test('the Architecture view opens from the first page, explains a component and 
   await expectAccessible(page, 'the Architecture view');
   await details.getByRole('button', { name: 'Break…' }).click();
   await page.getByRole('dialog').getByRole('menuitem', { name: /^Stop/ }).first().click();
-  await expect(picture.getByRole('button', { name: /^kube-scheduler stopped/ })).toBeVisible();
+  await expect(picture.getByRole('button', { name: /^kube-scheduler, stopped/ })).toBeVisible();
+  await expect(details).toHaveCount(0);
+  await expect(page.getByRole('region', { name: 'About this picture' })).toContainText('You stopped');
 
+  const apiserver = picture.getByRole('button', { name: 'kube-apiserver', exact: true });
+  const widthOfApiserver = async () => (await apiserver.boundingBox())?.width ?? 0;
+  const before = await widthOfApiserver();
   await page.getByRole('button', { name: 'Guided tour' }).click();
-  await expect(picture.getByRole('button')).toHaveCount(3);
+  await expect.poll(widthOfApiserver).toBeGreaterThan(1.5 * before);
   await page.keyboard.press('PageDown');
-  await expect(picture.getByRole('button', { name: /^kubectl/ })).toBeVisible();
+  await expect(picture.locator('[data-kind="kubectl"]')).toHaveAttribute('opacity', '1');
+  await expect(picture.getByRole('button', { name: /^kubectl/ })).toBeInViewport({ ratio: 0.99 });
   await page.getByRole('button', { name: 'Present' }).click();
   await page.getByRole('region', { name: 'What happens and why' }).waitFor();
   await page.keyboard.press('PageDown');
@@ -38,14 +47,39 @@ test('the whole picture stays visible above the terminal and the Logs panel', { 
   await page.setViewportSize({ width: 1366, height: 768 });
   await page.goto('/?view=architecture');
   await waitForArchitecture(page);
-  const picture = page.getByRole('region', { name: 'Cluster architecture' });
+  const picture = page.getByRole('application', { name: 'Cluster architecture' });
+  const expectWholePicture = async () => {
+    for (const name of ['kubectl', 'node-3', 'Web UI'])
+      await expect(picture.getByRole('button', { name: new RegExp(`^${name}`) })).toBeInViewport({
+        ratio: 0.99,
+      });
+  };
   await page.getByRole('tab', { name: 'Terminal' }).click();
   await expect(page.getByRole('tabpanel', { name: 'Terminal' })).toBeVisible();
-  await expect(picture).toBeInViewport({ ratio: 0.995 });
+  await expectWholePicture();
 
   await page.setViewportSize({ width: 1280, height: 720 });
-  await picture.getByRole('button', { name: 'Kibana (not simulated)' }).click();
+  await picture.getByRole('button', { name: 'Kibana' }).click();
   await page.getByRole('button', { name: 'Open the Logs panel' }).click();
   await expect(page.getByRole('tabpanel', { name: 'Logs' })).toBeVisible();
-  await expect(picture).toBeInViewport({ ratio: 0.995 });
+  await expectWholePicture();
+});
+
+test("a node's fault menu starts short, and a request to a dead node gets no response", {
+  tag: '@full',
+}, async ({ page }) => {
+  await page.goto('/?view=architecture');
+  await waitForArchitecture(page);
+  await page.getByRole('radio', { name: 'Traffic' }).click();
+  await page.getByRole('button', { name: /^node-1/ }).press('Enter');
+  await page.getByRole('button', { name: 'Break…' }).click();
+  const items = page.getByRole('menuitem');
+  await expect(items.first()).toBeFocused();
+  expect(await items.count()).toBeLessThan(16);
+  await page.getByRole('menuitem', { name: 'Show more faults' }).click();
+  await expect(items.and(page.locator(':focus'))).toContainText(/^(Crash|Stop) /);
+  await page.getByRole('menuitem', { name: /^Switch off node-1/ }).click();
+  const caption = page.getByRole('region', { name: 'About this picture' });
+  await expect(caption).toContainText('You switched off node-1.');
+  await expect(caption).toContainText('No response');
 });

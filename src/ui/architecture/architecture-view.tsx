@@ -1,23 +1,33 @@
-/** The whole architecture of the current world in one picture. */
-import type { CSSProperties } from 'react';
+/** The whole architecture of the current world: the cluster scene, zoomed out, with every system named. */
+import '@xyflow/react/dist/base.css';
+import '../scene/cluster/texts.ts';
+import { ReactFlow, ReactFlowProvider, useReactFlow, ViewportPortal } from '@xyflow/react';
+import { useEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import type { Viewport } from '../diagram/camera.ts';
+import type { Size } from '../diagram/geometry.ts';
 import { useText } from '../kit/i18n.ts';
 import { useSize } from '../kit/resize.ts';
-import { useSession, useSessionState } from '../session/hooks.ts';
+import scene from '../scene/cluster/cluster-scene.module.css';
+import { listenForKeys } from '../scene/cluster/input/keyboard.ts';
+import { listenForLongPress } from '../scene/cluster/input/long-press.ts';
+import { useSession, useSessionState, useStoryStep } from '../session/hooks.ts';
 import { isPresentationLayout } from '../session/presenting.ts';
+import { evidenceRoom } from '../widgets/subjects/evidence-room.ts';
 import css from './architecture-view.module.css';
 import { Caption, Toolbar } from './bars.tsx';
-import { CardButton } from './card-button.tsx';
+import { viewportOf } from './camera.ts';
 import { CardDetails } from './card-details.tsx';
-import { ControlPlaneFrame, NodeFrame } from './frames.tsx';
-import { detailSizeOf, type Size } from './layout/geometry.ts';
-import { fitPicture } from './layout/layout.ts';
-import { isPodKind } from './model/components.ts';
-import { API_GROUP } from './model/links.ts';
-import { TokenLayer } from './token-layer.tsx';
-import { addedAt } from './tour.ts';
+import { Picture } from './picture.tsx';
+import type { Step } from './storylines/step.ts';
+import { useStepIndex, useStoryline } from './use-architecture-caption.ts';
 import { usePicture } from './use-picture.ts';
-import { Legend, WireLayer } from './wire-layer.tsx';
-import wires from './wires.module.css';
+
+const OPTIONS = { hideAttribution: true } as const;
+const CAMERA_IN_MS = 700;
+const NO_STEPS: readonly Step[] = [];
+/** Inside another page the wheel belongs to that page. */
+const IS_EMBEDDED = globalThis.window !== undefined && window.self !== window.top;
 
 const sizeOf = ({ width, height }: DOMRectReadOnly): Size => ({ width, height });
 
@@ -36,7 +46,11 @@ export function ArchitectureView() {
             {t('architecture.starting')}
           </p>
         ) : (
-          size !== null && <Picture space={size} />
+          size !== null && (
+            <ReactFlowProvider>
+              <Scene size={size} />
+            </ReactFlowProvider>
+          )
         )}
       </div>
       {!isPresentation && <Caption />}
@@ -44,67 +58,85 @@ export function ArchitectureView() {
   );
 }
 
-function Picture({ space }: { readonly space: Size }) {
+/** Moves the camera whenever its target changes. In between, the user may pan and zoom. */
+function useCamera({ x, y, zoom }: Viewport, { width, height }: Size): void {
+  const { setViewport } = useReactFlow();
+  const isStill = useSessionState((state) => state.reducedMotion);
+  const lastSize = useRef('');
+  useEffect(() => {
+    const isResized = lastSize.current !== `${width} ${height}`;
+    lastSize.current = `${width} ${height}`;
+    void setViewport(
+      { x, y, zoom },
+      isStill || isResized ? {} : { duration: CAMERA_IN_MS, interpolate: 'linear' },
+    );
+  }, [setViewport, x, y, zoom, width, height, isStill]);
+}
+
+/** What a lesson's evidence card leaves of the screen. */
+function useRoom({ width, height }: Size): Size {
+  const code = useStoryStep()?.what.code ?? '';
+  const covered = useStore(evidenceRoom, (rooms) => rooms[code]);
+  return { width: width - (covered?.right ?? 0), height: height - (covered?.bottom ?? 0) };
+}
+
+function Scene({ size }: { readonly size: Size }) {
   const t = useText();
   const session = useSession();
-  const isCrowded = useSessionState((state) => /\+(?:prometheus|logs)\b/.test(state.world));
+  const root = useRef<HTMLDivElement>(null);
   const tour = useSessionState((state) => (state.lesson === null ? state.tour : null));
-  const selectedId = useSessionState((state) => state.selection?.id);
-  const { scale, ...size } = fitPicture(space, isCrowded);
-  const picture = usePicture(size, tour);
-  const { layout, scene } = picture;
-  const { cards, nodes } = scene;
-  const selected = [...cards, ...nodes.map(({ frame }) => frame)].find(({ id }) => id === selectedId);
-  const cardsIn = (node: string) =>
-    cards
-      .filter((card) => card.node === node)
-      .map((card) => (
-        <CardButton
-          key={card.id}
-          card={card}
-          fontSize={isPodKind(card.kind) ? layout.podFontSize : layout.fontSize}
-          isLit={scene.litCards.has(card.id)}
-          isNew={addedAt(tour).includes(card.kind)}
-          isSelected={card === selected}
-        />
-      ));
+  const isInLesson = useSessionState((state) => state.lesson !== null);
+  const selected = useSessionState((state) => state.selection?.id);
+  const storyline = useStoryline();
+  const steps = storyline?.steps ?? NO_STEPS;
+  const { layout, focus } = usePicture(steps, tour);
+  const viewport = viewportOf(layout, focus, steps[useStepIndex(storyline)] ?? steps.at(-1), useRoom(size));
+  const [first] = useState(viewport);
+  useCamera(viewport, size);
+  useEffect(() => {
+    const stops = root.current ? [listenForKeys(root.current), listenForLongPress(root.current)] : [];
+    return () => {
+      for (const stop of stops) stop();
+    };
+  }, []);
+  const card = layout.index.get(selected ?? '');
   return (
     <>
       <div
-        className={css.scroller}
-        onPointerDown={({ target }) => (target as Element).closest('button') ?? session.select(null)}
+        ref={root}
+        className={scene.root}
+        // The caption's subject is lit by dimming the rest, as in a lesson's scene, and is not outlined.
+        data-lesson
+        data-form={isInLesson ? 'scene-architecture' : undefined}
+        role="application"
+        aria-label={t('architecture.title')}
+        aria-describedby="architecture-help"
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- one tab stop, with arrow keys inside
+        tabIndex={0}
       >
-        <div className={css.extent} style={{ width: size.width * scale, height: size.height * scale }}>
-          <section
-            className={`${css.picture} ${wires.flows}`}
-            style={
-              {
-                ...size,
-                '--detail': `${detailSizeOf(size.fontSize)}px`,
-                transform: `scale(${scale})`,
-              } as CSSProperties
-            }
-            aria-label={t('architecture.title')}
-          >
-            <ControlPlaneFrame
-              layout={layout.controlPlane}
-              fontSize={layout.fontSize}
-              isLit={tour === 0 || scene.litCards.has(API_GROUP)}
-            />
-            {cardsIn('')}
-            {nodes.map((node) => (
-              <div key={node.frame.id}>
-                <NodeFrame layout={node} isSelected={node.frame === selected} />
-                {cardsIn(node.frame.id)}
-              </div>
-            ))}
-            <WireLayer layout={layout} scene={scene} />
-            <Legend bounds={layout.legend} scene={scene} />
-            <TokenLayer picture={picture} />
-          </section>
-        </div>
+        <p id="architecture-help" className="unseen">
+          {t('architecture.help')}
+        </p>
+        <ReactFlow
+          proOptions={OPTIONS}
+          defaultViewport={first}
+          minZoom={0.2}
+          maxZoom={3}
+          disableKeyboardA11y
+          zoomOnDoubleClick={false}
+          zoomOnScroll={!IS_EMBEDDED}
+          preventScrolling={!IS_EMBEDDED}
+          panActivationKeyCode={null}
+          onPaneClick={() => session.select(null)}
+        >
+          <ViewportPortal>
+            <svg className={`${scene.picture} ${css.picture}`} width={1000} height={1000}>
+              <Picture {...{ layout, focus, storyline, tour }} />
+            </svg>
+          </ViewportPortal>
+        </ReactFlow>
       </div>
-      {selected && <CardDetails key={selected.id} card={selected} />}
+      {card && <CardDetails key={card.id} card={card} />}
     </>
   );
 }

@@ -1,42 +1,66 @@
 import { beforeAll, expect, test, vi } from 'vitest';
 import { lessonCards } from '../../lessons/catalog.ts';
 import { FULL_PRESET } from '../../protocol/default-world.ts';
+import type { Fault } from '../../protocol/fault.ts';
 import { ARCHITECTURE_LAYERS } from '../../protocol/step-view.ts';
+import { inflate, overlaps, rectAround } from '../diagram/geometry.ts';
+import { topologyOf } from '../scene/cluster/model/topology.ts';
+import { viewStateDetailOf } from '../scene/cluster/model/view-state-detail.ts';
+import { setPace } from '../session/pace.ts';
 import type { Session } from '../session/session.ts';
+import type { SessionState } from '../session/state.ts';
 import { TimedSession } from '../session/testing/timed-session.ts';
 import { clientsAt } from '../trace/traffic/responses.ts';
+import { viewportOf } from './camera.ts';
 import { faultOn, LESSONS } from './card-actions.ts';
-import { layOut } from './layout/layout.ts';
-import { ADD_ON_KINDS, FLOW_LAYERS } from './model/components.ts';
+import { faultStepAt } from './fault-story.ts';
+import { type FocusInput, focusOf } from './focus.ts';
+import { layOut, NAME_SIZE } from './layout.ts';
+import { ADD_ON_KINDS } from './model/components.ts';
 import { inventoryOf } from './model/inventory.ts';
-import { legsOf } from './model/links.ts';
-import { MessageLog } from './model/message-log.ts';
-import type { Message } from './model/messages.ts';
-import { chainOf, TOKENS_MAX, tokensInFlight, tokensReplayed } from './model/tokens.ts';
 import { openArchitecture } from './open-architecture.ts';
+import { badgesOf, cardsAlong, waysOf } from './routes.ts';
 import { SAMPLE_APP_KEY } from './sample-app.ts';
-import { sceneOf, wiresOf } from './scene.ts';
+import { progressOf, STEP_IN_US, storylineOf } from './storylines/player.ts';
 import { revealedAt, stepArchitecture, stepTour, TOUR } from './tour.ts';
 
-const SECONDS = Array.from({ length: 55 }, (_, i) => 19 + i);
 const END_IN_US = 75_000_000;
+/** The picture's room in Present at 1280×720. */
+const PROJECTOR = { width: 1280, height: 550 };
 let session: Session;
 
 function layoutAt(us: number) {
-  const { trace, state } = session;
-  const [pods, nodes] = [trace.objectsAt(us, 'pods/'), trace.objectsAt(us, 'nodes/')];
-  const inventory = inventoryOf({
-    roster: state.roster,
-    pods,
-    nodes,
-    leaders: [],
-    otherClusters: null,
-    pinned: [],
-  });
-  return layOut(inventory, { width: 1240, height: 460, fontSize: 15 }, []);
+  const { roster, links } = session.state;
+  const pods = session.trace.objectsAt(us, 'pods/');
+  const inventory = inventoryOf({ roster, pods, leaders: [], otherClusters: null, pinned: [] });
+  return layOut(inventory, topologyOf(roster, links), []);
 }
 
-const logOf = () => new MessageLog(session.trace, session.clusters.trace, '');
+function storylineAt(us: number, change: Partial<SessionState>) {
+  session.playhead.pause();
+  session.playhead.seek(us);
+  session.set({ tour: null, ...change });
+  return storylineOf(session);
+}
+
+/** Each step, with the kinds of the cards that it passes. */
+function outlineAt(us: number, change: Partial<SessionState>): readonly string[] {
+  const layout = layoutAt(us);
+  return storylineAt(us, change).steps.map(({ id, stops }) =>
+    [`${id}:`, ...cardsAlong(layout, stops).map(({ kind }) => kind)].join(' '),
+  );
+}
+
+const focusAt = (us: number, input: Partial<FocusInput>, layout = layoutAt(us)) =>
+  focusOf(layout, {
+    layer: 'control',
+    tour: null,
+    subjects: [],
+    steps: [],
+    seen: [],
+    affected: null,
+    ...input,
+  });
 
 beforeAll(async () => {
   const page = await TimedSession.open('live');
@@ -48,70 +72,105 @@ beforeAll(async () => {
 
 test('the full cluster shows every add-on, and the sample app answers every request', () => {
   expect(session.state.world).toBe(FULL_PRESET);
-  const kinds = new Set(layoutAt(END_IN_US).cards.map(({ kind }) => kind));
+  const { cards } = layoutAt(END_IN_US);
+  const kinds = new Set(cards.map(({ kind }) => kind));
   expect(ADD_ON_KINDS.filter((kind) => !kinds.has(kind))).toEqual(['prometheus-operator']);
   expect(kinds.has('more-pods')).toBe(false);
-  expect(new Set(SECONDS.map((second) => layoutAt(second * 1e6).podFontSize))).toEqual(new Set([14]));
+  const leaves = cards.filter(({ kind, isReplica }) => kind !== 'node' && !isReplica);
+  expect(leaves.filter((a) => leaves.some((b) => a !== b && overlaps(a.box, b.box)))).toEqual([]);
   expect(clientsAt(session.trace, END_IN_US)?.answers.map(({ code }) => code)).toEqual(['200']);
   const prompts = session.trace.logsOf('t1', END_IN_US).filter(({ stream }) => stream === 'prompt');
   expect(prompts.filter(({ text }) => text.includes('apply'))).toHaveLength(1);
 });
 
-test('messages travel between the components that really talk', () => {
-  const { index } = layoutAt(END_IN_US);
-  const log = logOf();
-  const legs = SECONDS.flatMap((second) => log.inSecond(second)).flatMap((message) => legsOf(message, index));
-  const pairs = (layer: string) =>
-    new Set(
-      legs
-        .filter(({ flow }) => FLOW_LAYERS[flow] === layer)
-        .map(({ from, to }) => `${index.get(from)?.kind} ${index.get(to)?.kind}`),
-    );
-  expect(pairs('traffic')).toEqual(
-    new Set(['users kernel', 'kernel ingress', 'ingress app', 'app coredns', 'app app']),
-  );
-  expect(pairs('logs')).toEqual(new Set(['runtime filebeat', 'filebeat logstash', 'logstash elasticsearch']));
-  expect([...pairs('metrics')]).toEqual(expect.arrayContaining(['prometheus app', 'metrics-server kubelet']));
-  expect([...pairs('control')]).toEqual(
-    expect.arrayContaining(['browser dashboard', 'kubelet runtime', 'apiserver etcd', 'etcd etcd']),
-  );
-});
-
-test('Live replays a request in causal order, and slow motion shows it where it is', () => {
-  const { index } = layoutAt(END_IN_US);
-  const log = logOf();
-  const traffic = (message: Message) =>
-    legsOf(message, index).filter(({ flow }) => FLOW_LAYERS[flow] === 'traffic');
-  const chainIn = (second: number) => chainOf(log.inSecond(second), second, traffic);
-  const chain = SECONDS.map(chainIn).find((stages) => stages[0]?.message.from === 'clients') ?? [];
-  expect(chain.map(({ legs }) => legs[0]?.flow).join(' ')).toBe('entry route dns dns call call route entry');
-  const counts = SECONDS.map((second) => tokensReplayed(second * 1e6 + 500_000, chainIn).length);
-  expect(Math.max(...counts)).toBeLessThanOrEqual(TOKENS_MAX);
-  expect(Math.min(...counts.slice(5))).toBeGreaterThan(0);
-  const messages = chain.map(({ message }) => message);
-  const { atUs = 0, dueAtUs = 0 } = messages[1] ?? {};
-  expect(tokensInFlight(messages, (atUs + dueAtUs) / 2, traffic)).toMatchObject([
-    { message: messages[1], progress: 0.5 },
+test('each layer reads its storyline from the trace, between the components that really talk', () => {
+  expect(outlineAt(END_IN_US, { layer: 'control' })).toEqual([
+    'submit: kubectl load-balancer apiserver',
+    'store: apiserver etcd',
+    'notice: apiserver controller-manager',
+    'create: controller-manager apiserver',
+    'queue: apiserver scheduler',
+    'bind: scheduler apiserver',
+    'assign: apiserver kubelet',
+    'start: kubelet runtime app',
+  ]);
+  expect(outlineAt(END_IN_US, { layer: 'traffic' })).toEqual([
+    'enter: users kernel',
+    'ingress: kernel ingress',
+    'route: ingress app',
+    'lookup: app coredns',
+    'call: app app',
+    'respond: ingress users',
+  ]);
+  expect(outlineAt(END_IN_US, { layer: 'metrics' })).toEqual([
+    'scrape: prometheus app',
+    'expose: app prometheus',
+    'up: prometheus',
+    'inactive: prometheus',
+  ]);
+  expect(outlineAt(END_IN_US, { layer: 'logs' })).toEqual([
+    'print: app runtime',
+    'read: runtime filebeat',
+    'ship: filebeat logstash',
+    'index: logstash elasticsearch',
+    'search: elasticsearch kibana',
   ]);
 });
 
-test("each layer lights its own wires, and a lesson's subjects light only theirs", () => {
-  const layout = layoutAt(END_IN_US);
-  const lit = (layer: (typeof ARCHITECTURE_LAYERS)[number], subjects: readonly string[] = []) => [
-    ...sceneOf(layout, wiresOf(layout, [], subjects), {
-      layer,
-      subjects,
-      isShown: () => true,
-      added: [],
-    }).litWires.values(),
-  ];
+test("numbers never hide each other, and a user's request never crosses kube-proxy", () => {
+  for (const us of [71, 72, 73, 74].map((second) => second * 1e6))
+    for (const layer of ['control', 'traffic', 'metrics', 'logs'] as const) {
+      const layout = layoutAt(us);
+      const journeys = storylineAt(us, { layer }).steps.map(({ stops }) => stops);
+      const ways = waysOf(layout, journeys);
+      const boxes = badgesOf(layout, ways).flatMap((at) => (at ? [rectAround(at, 26, 26)] : []));
+      expect(boxes.length).toBeGreaterThan(1);
+      expect(boxes.filter((a) => boxes.some((b) => a !== b && overlaps(a, b)))).toEqual([]);
+      const crossed = layout.cards.filter(
+        ({ kind, box }) =>
+          kind === 'kube-proxy' &&
+          ways.some(({ stretches }) => stretches.some((one) => overlaps(inflate(one, 1), box))),
+      );
+      expect(crossed).toEqual([]);
+    }
+});
+
+test('Live replays one step at a time, and slow motion shows a message where it is', () => {
+  const storyline = storylineAt(END_IN_US, { layer: 'traffic' });
+  expect(progressOf(storyline, END_IN_US)).toEqual([1, 1, 1, 1, 1, 1]);
+  expect(progressOf(storyline, (storyline.startUs ?? 0) + 2.5 * STEP_IN_US)).toEqual([1, 1, 0.5, 0, 0, 0]);
+  const { atUs = 0, dueAtUs = 0 } = storyline.steps[2] ?? {};
+  const us = Math.round((atUs + dueAtUs) / 2);
+  setPace(session, 'step');
+  const progress = progressOf(storylineAt(us, { layer: 'traffic' }), us);
+  setPace(session, 'live');
+  expect(progress.slice(0, 4).map((one) => Math.round(one * 10))).toEqual([10, 10, 5, 0]);
+});
+
+test("without a storyline a layer lights its own wires, and a lesson's subjects light only theirs", () => {
   for (const layer of ARCHITECTURE_LAYERS)
-    expect(new Set(lit(layer).map(({ flow }) => FLOW_LAYERS[flow]))).toEqual(new Set([layer]));
+    expect(new Set(focusAt(END_IN_US, { layer }).wires.map((wire) => wire.layer))).toEqual(new Set([layer]));
   const subjects = ['kube-apiserver/cp-2~kubelet/node-3', 'kube-proxy/node-1', 'kernel/node-1'];
-  expect(lit('control', subjects).map(({ id }) => id)).toEqual([
-    'watch kubelet/node-3 kube-apiserver',
-    'rules kube-proxy/node-1 kernel/node-1',
+  expect(focusAt(END_IN_US, { subjects }).wires.map(({ flow, from, to }) => [flow, from.id, to.id])).toEqual([
+    ['watch', 'kube-apiserver', 'kubelet/node-3'],
+    ['rules', 'kube-proxy/node-1', 'kernel/node-1'],
   ]);
+});
+
+test('the tour zooms in on its subject, and plays its messages', () => {
+  const layout = layoutAt(END_IN_US);
+  const shots = TOUR.map(({ id, layer }, tour) => {
+    const { steps } = storylineAt(END_IN_US, { tour, layer });
+    const focus = focusAt(END_IN_US, { tour, layer, steps }, layout);
+    const sizeInPx = viewportOf(layout, focus, undefined, PROJECTOR).zoom * NAME_SIZE;
+    return { id, steps, sizeInPx, kinds: [...focus.lit].map(({ kind }) => kind) };
+  });
+  const idsOf = (some: typeof shots) => some.map(({ id }) => id);
+  expect(idsOf(shots.filter(({ steps }) => steps.length === 0))).toEqual(['apiserver', 'karmada']);
+  expect(idsOf(shots.filter(({ sizeInPx }) => sizeInPx < 16))).toEqual(['dashboard', 'all']);
+  expect(Math.min(...shots.slice(0, 4).map(({ sizeInPx }) => sizeInPx))).toBeGreaterThan(20);
+  expect(shots.find(({ id }) => id === 'scheduler')?.kinds).toEqual(expect.arrayContaining(['node', 'app']));
+  expect(shots.find(({ id }) => id === 'kube-proxy')?.steps.at(-1)?.label).toMatch(/^\w+ 10\.\d+\.\d+\.\d+$/);
 });
 
 test('the tour ends with every card, and after it the clicker changes layers', async () => {
@@ -126,28 +185,44 @@ test('the tour ends with every card, and after it the clicker changes layers', a
   expect(session.state).toMatchObject({ tour: null, layer: 'traffic' });
 });
 
-test("CoreDNS's queries to its upstream server are not drawn as traffic from users", async () => {
+/** Returns the fault's instant, once ten more seconds have been computed. */
+async function breakNow(fault: Fault): Promise<number> {
+  const atUs = session.playhead.us;
+  await session.act({ kind: 'fault', fault });
+  session.playhead.pause();
+  await vi.waitFor(() => expect(session.trace.faultsAt(atUs).at(-1)?.fault).toEqual(fault));
+  await session.waitForFrontier(atUs + 10e6);
+  return atUs;
+}
+
+const narratedAt = (us: number) => faultStepAt(session.trace, session.storySteps, us);
+
+test("crashing etcd's leader is narrated up to the next leader, one sentence at a time", async () => {
   session.playhead.seek(END_IN_US);
-  const line = 'kubectl run lookup --image=busybox:1.36 --restart=Never -- nslookup example.com';
-  await session.act({ kind: 'kubectl', session: 't1', line });
-  await session.waitForFrontier(END_IN_US + 10_000_000);
-  const { index } = layoutAt(END_IN_US);
-  const log = logOf();
-  const upstream = Array.from({ length: 10 }, (_, i) => log.inSecond(END_IN_US / 1e6 + i))
-    .flat()
-    .filter(({ via, from, to }) => via !== '' && `${from} ${to}`.includes('coredns'));
-  expect(upstream.length).toBeGreaterThan(0);
-  expect(upstream.flatMap((message) => legsOf(message, index))).toEqual([]);
+  const part = ['etcd-1', 'etcd-2', 'etcd-3'].find(
+    (id) => viewStateDetailOf(session.trace.viewStateAt(id, END_IN_US), 'etcd')?.role === 'Leader',
+  );
+  const us = await breakNow({ kind: 'crash', part: part ?? '' });
+  const codes = [-1, 1, 4e6, 8e6].map((afterUs) =>
+    narratedAt(us + afterUs)
+      ?.what.code.split('.')
+      .at(-2),
+  );
+  expect(codes).toEqual([undefined, 'fault-crash', 'election', 'elected']);
+  const { lit } = focusAt(us, { affected: narratedAt(us + 1)?.lights ?? [] });
+  expect([...lit].map(({ id }) => id)).toEqual(['etcd-1', 'etcd-2', 'etcd-3']);
+  session.playhead.seek(us + 10e6);
 });
 
-test('a node without power marks all of its cards, and no others', async () => {
-  await session.act({ kind: 'fault', fault: { kind: 'power-off', machine: 'node-2' } });
-  const us = session.playhead.us + 1000;
-  await vi.waitFor(() => expect(session.trace.faultsAt(us)).toHaveLength(1));
-  const { cards } = layoutAt(us);
-  expect(cards.filter((card) => faultOn(session.trace, us, card) !== null)).toEqual(
-    cards.filter(({ node }) => node === 'nodes/node-2'),
-  );
+test('a node without power is narrated and marks only its cards, and the next request fails there', async () => {
+  const us = await breakNow({ kind: 'power-off', machine: 'node-1' });
+  const { cards } = layoutAt(us + 1000);
+  expect(
+    cards.filter((card) => card.kind !== 'etcd' && faultOn(session.trace, us + 1000, card) !== null),
+  ).toEqual(cards.filter(({ node }) => node === 'nodes/node-1'));
+  expect(narratedAt(us + 1e6)?.what.code).toMatch(/fault-power-off/);
+  expect(outlineAt(us + 1000, { layer: 'traffic' })).toEqual([]);
+  expect(outlineAt(us + 5e6, { layer: 'traffic' })).toEqual(['enter: users kernel', 'stuck: kernel']);
 });
 
 test("a banner leads back to the user's own cluster, with their work in it", async () => {
@@ -157,6 +232,19 @@ test("a banner leads back to the user's own cluster, with their work in it", asy
   expect(session.trace.objectHistory('pods/default/mine')).not.toEqual([]);
   expect(session.trace.objectHistory(SAMPLE_APP_KEY)).toEqual([]);
 });
+
+test('in a federation, Karmada divides the Deployment among three clusters', async () => {
+  await openArchitecture(session, { layer: 'federation' });
+  const us = session.playhead.us + 5e6;
+  await session.waitForFrontier(us);
+  session.lookInto('east');
+  expect(storylineAt(us, { layer: 'federation' }).steps.map(({ id, label }) => `${id}: ${label}`)).toEqual([
+    'template: web ×6',
+    'divide: 2 + 2 + 2',
+    ...Array.from({ length: 3 }, () => 'propagate: web ×2'),
+    'run: ADDED Pod',
+  ]);
+}, 120_000);
 
 test('the lessons that the cards link to exist', () => {
   const ids = new Set(lessonCards.map(({ id }) => id));

@@ -11,8 +11,9 @@ import { Announcer } from '../widgets/caption/announcer.tsx';
 import css from './architecture-view.module.css';
 import { openArchitecture } from './open-architecture.ts';
 import { SAMPLE_APP_KEY } from './sample-app.ts';
+import { StepList } from './step-list.tsx';
 import { stepTour, TOUR } from './tour.ts';
-import { useArchitectureCaption } from './use-architecture-caption.ts';
+import { useArchitectureCaption, useStoryline } from './use-architecture-caption.ts';
 
 const LAYER_ICONS = {
   control: Route,
@@ -27,20 +28,25 @@ export function Toolbar() {
   const session = useSession();
   const layer = useSessionState((state) => state.layer);
   const tour = useSessionState((state) => state.tour);
+  const storyline = useStoryline();
   const choose = (id: ArchitectureLayer) => session.set({ layer: id, tour: null });
   return (
     <div className={css.toolbar}>
-      <h2 className={css.heading}>{t('architecture.title')}</h2>
-      <SegmentedControl
-        label={t('architecture.layers')}
-        options={ARCHITECTURE_LAYERS.map((id) => ({
-          id,
-          label: t(`architecture.layer.${id}`),
-          icon: LAYER_ICONS[id],
-        }))}
-        value={layer}
-        onChange={choose}
-      />
+      {/* The tour's caption has no room for the numbers' legend, and its last step is about the layers. */}
+      {tour !== null && tour < TOUR.length - 1 ? (
+        <div className={css.legend}>{storyline && <StepList storyline={storyline} />}</div>
+      ) : (
+        <SegmentedControl
+          label={t('architecture.layers')}
+          options={ARCHITECTURE_LAYERS.map((id) => ({
+            id,
+            label: t(`architecture.layer.${id}`),
+            icon: LAYER_ICONS[id],
+          }))}
+          value={layer}
+          onChange={choose}
+        />
+      )}
       <span className={css.end}>
         {tour === null ? (
           <>
@@ -108,16 +114,19 @@ export function Caption() {
   const t = useText();
   const caption = useArchitectureCaption();
   const tour = useSessionState((state) => state.tour);
-  const isLive = useSessionState((state) => state.pace === 'live');
   if (caption === null) return null;
   return (
     <section className={css.caption} aria-label={t('architecture.caption')} data-tour={tour !== null}>
       <div>
-        <p className={css.what}>{caption.what}</p>
-        <p className={css.why}>{caption.why}</p>
+        <p className={css.what}>{caption.isStepCurrent ? caption.why : caption.what}</p>
+        {caption.storyline ? (
+          <StepList storyline={caption.storyline} />
+        ) : (
+          <p className={css.why}>{caption.why}</p>
+        )}
       </div>
       <Announcer id={caption.id} text={`${caption.what} ${caption.why}`} />
-      {tour === null ? isLive && <small>{t('architecture.sampled')}</small> : <TourButtons tour={tour} />}
+      {tour !== null && <TourButtons tour={tour} />}
     </section>
   );
 }

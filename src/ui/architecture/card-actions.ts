@@ -9,7 +9,7 @@ import { openPanel } from '../session/open-terminal.ts';
 import type { Session } from '../session/session.ts';
 import type { Selection } from '../session/state.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
-import type { Card } from './layout/geometry.ts';
+import type { Card } from './layout.ts';
 import { type ComponentKind, isPodKind } from './model/components.ts';
 
 export function selectionOf({ id, kind }: Card): Selection {

@@ -2,6 +2,7 @@
 import { GraduationCap, ScanSearch, X, Zap } from 'lucide-react';
 import { type MouseEvent, useEffect, useLayoutEffect, useRef } from 'react';
 import { lessonCards } from '../../lessons/catalog.ts';
+import { clamp } from '../diagram/geometry.ts';
 import { Button, IconButton } from '../kit/button.tsx';
 import { useText } from '../kit/i18n.ts';
 import { startLesson } from '../lesson-state/lesson-lifecycle.ts';
@@ -9,20 +10,21 @@ import { useSession, useSessionState } from '../session/hooks.ts';
 import type { Session } from '../session/session.ts';
 import css from './architecture-view.module.css';
 import { canBreak, LESSONS, lookInside, selectionOf } from './card-actions.ts';
-import { nameOf } from './card-look.ts';
-import { type Card, clamp } from './layout/geometry.ts';
+import { nameOf } from './layers/card.tsx';
+import type { Card } from './layout.ts';
 
 const GAP = 10;
 
-const elementOf = (id: string) => document.querySelector<HTMLElement>(`[data-card="${CSS.escape(id)}"]`);
+const elementOf = (id: string) =>
+  document.querySelector<SVGElement>(`[data-architecture] [data-id="${CSS.escape(id)}"] [role="button"]`);
 
 function close(session: Session, id: string): void {
-  elementOf(id)?.focus();
+  elementOf(id)?.focus({ preventScroll: true });
   session.select(null);
 }
 
 /** Beside the card, on the side with more room, and within the view. */
-function placeBeside(popover: HTMLElement, anchor: HTMLElement): void {
+function placeBeside(popover: HTMLElement, anchor: Element): void {
   const view = popover.offsetParent?.getBoundingClientRect() ?? new DOMRect();
   const card = anchor.getBoundingClientRect();
   const { offsetWidth: width, offsetHeight: height } = popover;
@@ -54,6 +56,8 @@ export function CardDetails({ card }: { readonly card: Card }) {
   }, [session, card.id]);
   const openFaultMenu = ({ currentTarget }: MouseEvent) => {
     const { left, bottom } = currentTarget.getBoundingClientRect();
+    // The popover would cover what the fault causes.
+    close(session, card.id);
     session.openFaultMenu(selectionOf(card), left, bottom + 4);
   };
   const look = lookInside(session, card);

@@ -1,4 +1,4 @@
-/** The guided tour, which builds the picture one component at a time. */
+/** The guided tour, which introduces one component at a time. */
 import { FULL_PRESET } from '../../protocol/default-world.ts';
 import { ARCHITECTURE_LAYERS } from '../../protocol/step-view.ts';
 import { isArchitectureAlone } from '../session/mode.ts';
@@ -10,41 +10,54 @@ interface TourStep {
   readonly id: string;
   readonly layer: ArchitectureLayer;
   readonly adds: readonly ComponentKind[];
+  /** The storyline, if it is not the layer's, and the part of it that this step plays. */
+  readonly storyline?: 'raft' | 'rules' | 'dashboard' | 'usage';
+  readonly plays?: readonly string[];
   /** Gives a component that is otherwise idle something to do. */
   readonly command?: string;
 }
 
 export const TOUR: readonly TourStep[] = [
-  { id: 'apiserver', layer: 'control', adds: ['apiserver'] },
-  { id: 'kubectl', layer: 'control', adds: ['kubectl', 'load-balancer'], command: 'kubectl get pods' },
-  { id: 'etcd', layer: 'control', adds: ['etcd'] },
-  { id: 'controller-manager', layer: 'control', adds: ['controller-manager'] },
-  { id: 'scheduler', layer: 'control', adds: ['scheduler', 'unscheduled'] },
-  { id: 'kubelet', layer: 'control', adds: ['node', 'kubelet', 'more-nodes'] },
+  { id: 'apiserver', layer: 'control', adds: ['apiserver'], plays: [] },
+  { id: 'kubectl', layer: 'control', adds: ['kubectl', 'load-balancer'], plays: ['submit'] },
+  { id: 'etcd', layer: 'control', adds: ['etcd'], storyline: 'raft' },
+  { id: 'controller-manager', layer: 'control', adds: ['controller-manager'], plays: ['notice', 'create'] },
+  { id: 'scheduler', layer: 'control', adds: ['scheduler', 'unscheduled'], plays: ['queue', 'bind'] },
+  { id: 'kubelet', layer: 'control', adds: ['node', 'kubelet', 'more-nodes'], plays: ['assign'] },
   {
     id: 'runtime',
     layer: 'control',
     adds: ['runtime', 'app', 'more-pods'],
+    plays: ['start'],
     command: 'kubectl scale deployment web --replicas=3',
   },
   {
     id: 'kube-proxy',
     layer: 'control',
     adds: ['kube-proxy', 'kernel'],
+    storyline: 'rules',
     command: 'kubectl scale deployment web --replicas=2',
   },
-  { id: 'dashboard', layer: 'control', adds: ['dashboard', 'browser'] },
-  { id: 'coredns', layer: 'traffic', adds: ['coredns'] },
-  { id: 'ingress', layer: 'traffic', adds: ['ingress', 'users', 'cloud-load-balancer'] },
-  { id: 'metrics-server', layer: 'metrics', adds: ['metrics-server'] },
+  { id: 'dashboard', layer: 'control', adds: ['dashboard', 'browser'], storyline: 'dashboard' },
+  { id: 'coredns', layer: 'traffic', adds: ['coredns'], plays: ['lookup', 'call'] },
+  {
+    id: 'ingress',
+    layer: 'traffic',
+    adds: ['ingress', 'users', 'cloud-load-balancer'],
+    plays: ['enter', 'ingress', 'route'],
+  },
+  { id: 'metrics-server', layer: 'metrics', adds: ['metrics-server'], storyline: 'usage' },
   { id: 'prometheus', layer: 'metrics', adds: ['prometheus', 'alertmanager', 'prometheus-operator'] },
-  { id: 'filebeat', layer: 'logs', adds: ['filebeat'] },
-  { id: 'elasticsearch', layer: 'logs', adds: ['logstash', 'elasticsearch', 'kibana'] },
+  { id: 'filebeat', layer: 'logs', adds: ['filebeat'], plays: ['print', 'read'] },
+  {
+    id: 'elasticsearch',
+    layer: 'logs',
+    adds: ['logstash', 'elasticsearch', 'kibana'],
+    plays: ['ship', 'index', 'search'],
+  },
   { id: 'karmada', layer: 'federation', adds: ['karmada', 'member'] },
   { id: 'all', layer: 'control', adds: [] },
 ];
-
-export const addedAt = (step: number | null): readonly ComponentKind[] => TOUR[step ?? -1]?.adds ?? [];
 
 export const revealedAt = (step: number): ReadonlySet<ComponentKind> =>
   new Set(TOUR.slice(0, step + 1).flatMap(({ adds }) => adds));

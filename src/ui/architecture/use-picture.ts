@@ -1,7 +1,8 @@
-/** Reads the world at the playhead and turns it into a layout and a scene. */
+/** Reads the world at the playhead and turns it into a layout and a focus. */
 import { useCallback, useEffect, useMemo } from 'react';
 import type { ActiveFault } from '../../protocol/fault.ts';
 import { balancerAddressAt } from '../scene/cluster/model/cloud-balancer.ts';
+import { topologyOf } from '../scene/cluster/model/topology.ts';
 import {
   useFaults,
   useObjects,
@@ -11,26 +12,28 @@ import {
 } from '../session/hooks.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { useSubjects } from '../widgets/subjects/use-subjects.ts';
-import type { Card, PictureSize } from './layout/geometry.ts';
-import { type Layout, layOut } from './layout/layout.ts';
+import { type Focus, focusOf } from './focus.ts';
+import { type Layout, layOut } from './layout.ts';
 import { type Inventory, inventoryOf } from './model/inventory.ts';
-import type { Link } from './model/links.ts';
-import { MessageLog } from './model/message-log.ts';
-import { observedLinksReader } from './model/observed-links.ts';
-import { type Scene, sceneOf, wiresOf } from './scene.ts';
-import { addedAt, revealedAt } from './tour.ts';
+import { seenPairsAt } from './model/links.ts';
+import type { Step } from './storylines/step.ts';
+import { useFaultStep } from './use-architecture-caption.ts';
 
 function faultTarget({ fault }: ActiveFault): readonly string[] {
   if ('machine' in fault) return [`nodes/${fault.machine}`];
   return 'part' in fault ? [fault.part] : [];
 }
 
-function usePinned(): readonly string[] {
+function usePinned(steps: readonly Step[]): readonly string[] {
   const subjects = useSubjects();
   const faults = useFaults();
   return useMemo(
-    () => [...subjects.flatMap((subject) => subject.split('~')), ...faults.flatMap(faultTarget)],
-    [subjects, faults],
+    () => [
+      ...subjects.flatMap((subject) => subject.split('~')),
+      ...faults.flatMap(faultTarget),
+      ...steps.flatMap(({ stops, about = [] }) => [...stops, ...about]),
+    ],
+    [subjects, faults, steps],
   );
 }
 
@@ -54,7 +57,6 @@ function useOtherClusters(): readonly string[] | null {
 function useInventory(pinned: readonly string[]): Inventory {
   const roster = useSessionState((state) => state.roster);
   const pods = useObjects('pods/');
-  const nodes = useObjects('nodes/');
   const otherClusters = useOtherClusters();
   const hasCloudBalancer = useThrottledAtPlayhead(balancerAddressAt) !== '';
   const leaders = useThrottledAtPlayhead(
@@ -71,46 +73,37 @@ function useInventory(pinned: readonly string[]): Inventory {
     ),
   );
   return useMemo(
-    () => inventoryOf({ roster, pods, nodes, leaders, otherClusters, hasCloudBalancer, pinned }),
-    [roster, pods, nodes, leaders, otherClusters, hasCloudBalancer, pinned],
+    () => inventoryOf({ roster, pods, leaders, otherClusters, hasCloudBalancer, pinned }),
+    [roster, pods, leaders, otherClusters, hasCloudBalancer, pinned],
   );
 }
 
-function useObservedLinks(log: MessageLog, { index }: Layout): readonly Link[] {
-  const linksAt = useMemo(() => observedLinksReader(log, index), [log, index]);
-  return useThrottledAtPlayhead(useCallback((_: TraceWindow, us: number) => linksAt(us), [linksAt]));
-}
+const NONE: readonly string[] = [];
 
-export interface Picture {
-  readonly layout: Layout;
-  readonly scene: Scene;
-  readonly log: MessageLog;
-}
-
-export function usePicture({ width, height, fontSize }: PictureSize, tour: number | null): Picture {
-  const session = useSession();
-  const cluster = useSessionState((state) => state.cluster);
+export function usePicture(steps: readonly Step[], tour: number | null): { layout: Layout; focus: Focus } {
+  const roster = useSessionState((state) => state.roster);
+  const links = useSessionState((state) => state.links);
   const layer = useSessionState((state) => state.layer);
   const subjects = useSubjects();
-  const pinned = usePinned();
+  const pinned = usePinned(steps);
   const inventory = useInventory(pinned);
   const layout = useMemo(
-    () => layOut(inventory, { width, height, fontSize }, pinned),
-    [inventory, width, height, fontSize, pinned],
+    () => layOut(inventory, topologyOf(roster, links), pinned),
+    [inventory, roster, links, pinned],
   );
-  const log = useMemo(
-    () => new MessageLog(session.trace, session.clusters.trace, cluster),
-    [session, cluster],
+  const hasSteps = steps.length > 0;
+  const seen = useThrottledAtPlayhead(
+    useCallback((trace: TraceWindow, us: number) => (hasSteps ? NONE : seenPairsAt(trace, us)), [hasSteps]),
   );
-  const observed = useObservedLinks(log, layout);
-  const wires = useMemo(() => wiresOf(layout, observed, subjects), [layout, observed, subjects]);
-  const isInLesson = useSessionState((state) => state.lesson !== null);
-  const scene = useMemo(() => {
-    const revealed = tour === null ? null : revealedAt(tour);
-    // A lesson shows the outline of a federation only where that is its topic.
-    const hidesAbsent = isInLesson && layer !== 'federation';
-    const isShown = ({ kind, isAbsent }: Card) => revealed?.has(kind) ?? !(hidesAbsent && isAbsent);
-    return sceneOf(layout, wires, { layer, subjects, isShown, added: addedAt(tour) });
-  }, [layout, wires, layer, subjects, tour, isInLesson]);
-  return { layout, scene, log };
+  const faults = useFaults();
+  const lights = useFaultStep()?.lights;
+  const affected = useMemo(
+    () => (lights === undefined ? null : [...lights, ...faults.flatMap(faultTarget)]),
+    [lights, faults],
+  );
+  const focus = useMemo(
+    () => focusOf(layout, { layer, tour, subjects, steps, seen, affected }),
+    [layout, layer, tour, subjects, steps, seen, affected],
+  );
+  return { layout, focus };
 }

@@ -1,18 +1,17 @@
 /** The kinds of card in the picture. */
-import type { ArchitectureLayer } from '../../session/state.ts';
 
-/** Add-ons that run as Pods, by a word in their image. The order is their order in a node's tray. */
+/** Add-ons that run as Pods, by a word in their image. The order is their order on a node. */
 const ADD_ON_IMAGES = {
   filebeat: '/filebeat',
-  ingress: 'ingress-nginx/controller',
-  dashboard: '/headlamp',
-  coredns: 'coredns',
+  logstash: 'logstash',
+  elasticsearch: 'elasticsearch',
   'metrics-server': 'metrics-server',
   'prometheus-operator': 'prometheus-operator',
   alertmanager: 'alertmanager',
   prometheus: '/prometheus:',
-  logstash: 'logstash',
-  elasticsearch: 'elasticsearch',
+  dashboard: '/headlamp',
+  coredns: 'coredns',
+  ingress: 'ingress-nginx/controller',
 } as const;
 
 export type AddOnKind = keyof typeof ADD_ON_IMAGES;
@@ -55,7 +54,7 @@ export const PRODUCT_NAMES: Partial<Readonly<Record<ComponentKind, string>>> = {
   kubelet: 'kubelet',
   'kube-proxy': 'kube-proxy',
   filebeat: 'Filebeat',
-  ingress: 'Ingress',
+  ingress: 'Ingress controller',
   dashboard: 'Dashboard',
   coredns: 'CoreDNS',
   'metrics-server': 'metrics-server',
@@ -66,28 +65,3 @@ export const PRODUCT_NAMES: Partial<Readonly<Record<ComponentKind, string>>> = {
   elasticsearch: 'Elasticsearch',
   karmada: 'Karmada',
 };
-
-/** The kinds of wire, with the layer that lights each. The order is that of the legend. */
-export const FLOW_LAYERS = {
-  api: 'control',
-  watch: 'control',
-  etcd: 'control',
-  raft: 'control',
-  cri: 'control',
-  rules: 'control',
-  entry: 'traffic',
-  route: 'traffic',
-  call: 'traffic',
-  dns: 'traffic',
-  scrape: 'metrics',
-  usage: 'metrics',
-  alert: 'metrics',
-  read: 'logs',
-  ship: 'logs',
-  index: 'logs',
-  search: 'logs',
-  propagate: 'federation',
-} as const satisfies Readonly<Record<string, ArchitectureLayer>>;
-
-export type Flow = keyof typeof FLOW_LAYERS;
-export const FLOWS = Object.keys(FLOW_LAYERS) as readonly Flow[];

@@ -1,10 +1,8 @@
 /** What the picture shows of a cluster: its components, nodes and Pods. */
-import { isPodTerminal, printedPodStatus } from '../../../kube/pods/pod-status.ts';
-import type { Node } from '../../../kube/types/node.ts';
+import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { RosterEntry } from '../../../protocol/update.ts';
-import type { Status } from '../../../protocol/view-state.ts';
-import { podGlyph } from '../../widgets/objects/pod-glyph.ts';
+import { type PodView, podView } from '../../scene/cluster/model/pod-view.ts';
 import { type ComponentKind, PRODUCT_NAMES, podKindOf } from './components.ts';
 
 export interface Component {
@@ -15,7 +13,8 @@ export interface Component {
   readonly name: string;
   /** Other IDs that this card stands for, such as standbys or folded Pods. */
   readonly aliases: readonly string[];
-  readonly state?: { readonly status: Status; readonly word: string };
+  /** The Pods that it stands for. */
+  readonly pods?: readonly PodView[];
   /** Not part of this world; drawn as an outline. */
   readonly isAbsent?: boolean;
 }
@@ -34,7 +33,7 @@ export interface Inventory {
   readonly etcd: readonly Component[];
   readonly managers: readonly Component[];
   readonly nodes: readonly NodeInventory[];
-  /** The row above the nodes, from right to left. */
+  /** The cards outside the nodes that only some worlds have. */
   readonly outside: readonly Component[];
   readonly karmada: Component;
   readonly members: readonly Component[];
@@ -43,7 +42,6 @@ export interface Inventory {
 export interface InventoryInput {
   readonly roster: readonly RosterEntry[];
   readonly pods: readonly { readonly key: string; readonly object: unknown }[];
-  readonly nodes: readonly { readonly key: string; readonly object: unknown }[];
   /** The parts that hold their leader election Lease. */
   readonly leaders: readonly string[];
   /** The other member clusters; null outside a federation. */
@@ -62,21 +60,9 @@ function component(kind: ComponentKind, id: string, more: Partial<Component> = {
 }
 
 function podComponent(key: string, pod: Pod): Component {
+  const view = podView(key, pod, undefined, true);
   const kind = podKindOf(pod.spec.containers[0]?.image ?? '');
-  const { name = '' } = pod.metadata;
-  const word = printedPodStatus(pod).status;
-  return component(kind, key, {
-    ...(kind === 'app' ? { name } : {}),
-    state: { status: podGlyph(word, pod), word },
-  });
-}
-
-function nodeState(node: Node | undefined): NonNullable<Component['state']> {
-  const ready = node?.status?.conditions?.find(({ type }) => type === 'Ready')?.status;
-  if (ready !== 'True') return { status: ready === 'False' ? 'failed' : 'unknown', word: 'NotReady' };
-  return node?.spec?.unschedulable
-    ? { status: 'warning', word: 'Ready,SchedulingDisabled' }
-    : { status: 'ready', word: 'Ready' };
+  return component(kind, key, { pods: [view], ...(kind === 'app' ? { name: view.name } : {}) });
 }
 
 function agentsOf(parts: readonly RosterEntry[]): readonly Component[] {
@@ -132,9 +118,8 @@ export function inventoryOf(input: InventoryInput): Inventory {
   const chosen = chooseNodes(input, machines);
   const nodes = chosen.map((name): NodeInventory => {
     const key = `nodes/${name}`;
-    const state = nodeState(input.nodes.find((node) => node.key === key)?.object as Node | undefined);
     return {
-      node: component('node', key, { name, state }),
+      node: component('node', key, { name }),
       agents: agentsOf(roster.filter(({ machine }) => machine === name)),
       pods: pods.filter(({ pod }) => pod.spec.nodeName === name).map((one) => podComponent(one.key, one.pod)),
     };

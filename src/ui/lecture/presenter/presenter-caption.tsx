@@ -1,5 +1,6 @@
 /** The caption below the map while presenting, with the steps and the touch buttons. */
 import { Ellipsis, Play } from 'lucide-react';
+import { StepList } from '../../architecture/step-list.tsx';
 import { useArchitectureCaption } from '../../architecture/use-architecture-caption.ts';
 import { useText } from '../../kit/i18n.ts';
 import type { StoryStep } from '../../narration/story-step.ts';
@@ -55,6 +56,7 @@ export function PresenterCaption({
       buttons={<Buttons controller={controller} />}
     >
       {hasSteps && <PresenterSteps caption={caption} />}
+      {architecture?.storyline && <StepList storyline={architecture.storyline} />}
       {run !== null && <PlaylistStage run={run} hasPosition={!hasSteps || !isLessonStep} />}
       {hasTools && <Tools controller={controller} />}
     </Player>

@@ -1,0 +1,92 @@
+/** The whole architecture at the playhead, as SVG in the scene's coordinates. */
+import { memo } from 'react';
+import { centreOf, type Rect } from '../diagram/geometry.ts';
+import { useText } from '../kit/i18n.ts';
+import { CardFrame } from '../scene/cluster/layers/card.tsx';
+import { Wires } from '../scene/cluster/layers/wires.tsx';
+import { PLACES } from '../scene/layout.ts';
+import { Box, Label, mix } from '../scene/shapes/basics.tsx';
+import { useSessionState } from '../session/hooks.ts';
+import { useSubjects } from '../widgets/subjects/use-subjects.ts';
+import { type Focus, opacityOf } from './focus.ts';
+import { CardView, TITLES } from './layers/card.tsx';
+import { GateIcons } from './layers/contents.tsx';
+import { LessonWires, LitWires, StorylineTrails } from './layers/trails.tsx';
+import { type Card, HEADING_Y, type Layout } from './layout.ts';
+import type { Storyline } from './storylines/player.ts';
+
+interface PictureProps {
+  readonly layout: Layout;
+  readonly focus: Focus;
+  readonly storyline: Storyline | undefined;
+  readonly tour: number | null;
+}
+
+function Heading({ area, text }: { readonly area: Rect; readonly text: string }) {
+  return (
+    <>
+      <Label x={centreOf(area).x} y={HEADING_Y} size={22} weight={600} anchor="middle" fill="var(--t2)">
+        {text}
+      </Label>
+      <path d={`M${area.x} ${HEADING_Y + 24}v-7h${area.width}v7`} stroke="var(--line2)" strokeWidth={1.5} />
+    </>
+  );
+}
+
+export const Picture = memo(function Picture({ layout, focus, storyline, tour }: PictureProps) {
+  const t = useText();
+  const cluster = useSessionState((state) => state.cluster);
+  const isInLesson = useSessionState((state) => state.lesson !== null);
+  const isFederationLayer = useSessionState((state) => state.layer === 'federation');
+  const subjects = useSubjects();
+  const { cards, topology, nodesArea, outsideArea } = layout;
+  const opacity = (card: Card) => opacityOf(card, focus, tour, isInLesson || tour !== null);
+  const brightest = (kind: string) => Math.max(0, ...cards.filter((card) => card.kind === kind).map(opacity));
+  const hasFederation = isFederationLayer || subjects.some((one) => /karmada|^cluster\//.test(one));
+  const isDrawn = (card: Card) => hasFederation || !(card.kind === 'member' || (isInLesson && card.isAbsent));
+  const controlPlane = t('scene.controlPlane');
+  const gates = (
+    <g data-id="gates" opacity={brightest('apiserver')}>
+      <GateIcons />
+    </g>
+  );
+  return (
+    <g fill="none" strokeLinecap="round" strokeLinejoin="round">
+      {/* A close-up would cut through them. */}
+      <g data-id="headings" opacity={focus.area.y < HEADING_Y ? 1 : 0}>
+        <Heading area={PLACES.controlPlane} text={cluster ? `${cluster} · ${controlPlane}` : controlPlane} />
+        <Heading area={nodesArea} text={t('architecture.nodes')} />
+        <Heading area={outsideArea} text={t('architecture.outside')} />
+      </g>
+      <g data-subject="control-plane">
+        <Box
+          box={PLACES.controlPlane}
+          radius={22}
+          fill={mix('var(--bg)', 'var(--s3)', 0.25)}
+          stroke="var(--line)"
+        />
+      </g>
+      <Wires layout={layout.cluster} topology={topology} />
+      {layout.index.has('load-balancer') && (
+        <path d={`M${centreOf(PLACES.client).x} 268v36`} stroke="var(--line2)" strokeWidth={1.5} />
+      )}
+      <g data-id="etcd" opacity={brightest('etcd')}>
+        <CardFrame box={PLACES.etcd} kind="etcd" title="etcd" detail={TITLES} />
+      </g>
+      {cards.filter(isDrawn).map((card) => (
+        <CardView
+          key={card.id}
+          card={card}
+          machine={topology.machines.find(({ name }) => card.node === `nodes/${name}`)}
+          opacity={opacity(card)}
+        />
+      ))}
+      {isInLesson ? (
+        <LessonWires wires={focus.wires} layout={layout} />
+      ) : (
+        <LitWires wires={focus.wires} layout={layout} />
+      )}
+      {storyline ? <StorylineTrails storyline={storyline} layout={layout} gates={gates} /> : gates}
+    </g>
+  );
+});

@@ -1,0 +1,151 @@
+/** Storylines of the control plane: a Pod is created, etcd replicates a write, and kube-proxy writes rules. */
+import type { KubeObject } from '../../../kube/json/value.ts';
+import { appOf, isSystemObject } from '../../../kube/relations/app.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import type { EndpointSlice, Service } from '../../../kube/types/service.ts';
+import type { HopEvent } from '../../../protocol/trace.ts';
+import { countUpTo } from '../../trace/sorted-index.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+import { isWrite, lastHop, lastSegmentOf, nextHop, type Step, type StorylineReader, stepOf } from './step.ts';
+
+/** A command that is older than this did not cause the Pod. */
+const COMMAND_AGE_MAX_IN_SECONDS = 5;
+const WRITES_MAX = 5_000;
+const RULES_AGE_MAX_IN_SECONDS = 600;
+
+interface Owned {
+  readonly key: string;
+  readonly object: KubeObject;
+  readonly atUs: number;
+}
+
+const controllerOf = ({ metadata }: KubeObject) => metadata.ownerReferences?.find((one) => one.controller);
+
+/** A CronJob's Pods would soon replace every other, so they are the last choice. */
+function latestPod(trace: TraceWindow, us: number): Owned | undefined {
+  const end = countUpTo(trace.objectWrites, us, ({ atUs }) => atUs);
+  const created = trace.objectWrites
+    .slice(Math.max(0, end - WRITES_MAX), end)
+    .filter((write) => write.key.startsWith('pods/') && trace.objectHistory(write.key)[0] === write)
+    .map(({ key, object, atUs }) => ({ key, atUs, object: object as KubeObject }))
+    .filter(({ object, atUs }) => object !== null && atUs >= trace.startUs && !isSystemObject(object));
+  const existing = created.filter(({ key }) => trace.objectAt(key, us) !== undefined);
+  return existing.findLast(({ object }) => controllerOf(object)?.kind !== 'Job') ?? created.at(-1);
+}
+
+/** The workload at the top of an object's controllers, or the object itself. */
+function topOwnerOf(trace: TraceWindow, owned: Owned, depth = 3): Owned {
+  const { apiVersion = '', kind = '', name } = controllerOf(owned.object) ?? {};
+  const key = `${kind.toLowerCase()}s.${apiVersion.split('/')[0]}/${owned.object.metadata.namespace}/${name}`;
+  const object = trace.objectAt(key, owned.atUs)?.object as KubeObject | undefined;
+  return object === undefined || depth === 0
+    ? owned
+    : topOwnerOf(trace, { ...owned, key, object }, depth - 1);
+}
+
+const isTxn = ({ verb, role }: HopEvent): boolean => verb === 'Txn' && role === 'request';
+const txnOf = (trace: TraceWindow, request: HopEvent | undefined): HopEvent | undefined =>
+  request &&
+  trace
+    .effectsOf(request.id)
+    .flatMap((event) => [event, ...trace.effectsOf(event.id)])
+    .find((event): event is HopEvent => event.kind === 'hop' && isTxn(event));
+
+const nodeNameAt = (trace: TraceWindow, key: string, us: number): string | undefined =>
+  (trace.objectAt(key, us)?.object as Pod | undefined)?.spec.nodeName;
+
+export const podStoryline: StorylineReader = (trace, beginUs, nowUs) => {
+  const pod = latestPod(trace, beginUs);
+  if (pod === undefined) return [];
+  const owner = topOwnerOf(trace, pod);
+  const about = (
+    key: string,
+    after: { readonly atUs: number } | undefined,
+    test: (hop: HopEvent) => boolean,
+  ) => nextHop(trace, after, nowUs, (hop) => hop.subject === key && test(hop));
+  // A generated name is known only from the response.
+  const created = nextHop(trace, pod, Infinity, ({ subject, verb }) => subject === pod.key && verb === '201');
+  const post = created && trace.hopById(created.exchange);
+  const isDirect = owner.key === pod.key;
+  const command = isDirect
+    ? post
+    : lastHop(
+        trace,
+        pod.atUs,
+        COMMAND_AGE_MAX_IN_SECONDS,
+        (hop) => hop.subject === owner.key && isWrite(hop) && !hop.from.startsWith('kube-controller'),
+      );
+  const seen = about(
+    owner.key,
+    command,
+    ({ role, to }) => role === 'event' && to.startsWith('kube-controller'),
+  );
+  const queued = about(pod.key, pod, ({ verb, to }) => verb === 'ADDED' && to.startsWith('kube-scheduler'));
+  const bound = about(pod.key, pod, (hop) => isWrite(hop) && hop.label.endsWith('/binding'));
+  const assigned = about(pod.key, pod, ({ verb, to }) => verb === 'ADDED' && to.startsWith('kubelet/'));
+  const started = about(pod.key, assigned, ({ verb }) => verb === 'StartContainer');
+  const { kind } = owner.object;
+  const node = nodeNameAt(trace, pod.key, nowUs) ?? lastSegmentOf(assigned?.to ?? '');
+  const params = { kind, name: lastSegmentOf(owner.key), app: appOf(pod.object).name, node };
+  return [
+    ...stepOf(command, 'submit', `${command?.verb} ${kind}`, { params }),
+    ...stepOf(txnOf(trace, command), 'store', `Txn ${kind}`, { params }),
+    ...(isDirect ? [] : stepOf(seen, 'notice', `${seen?.verb} ${kind}`, { params })),
+    ...(isDirect ? [] : stepOf(post, 'create', 'POST Pod', { params })),
+    ...stepOf(queued, 'queue', 'ADDED Pod', { params }),
+    ...stepOf(bound, 'bind', `Binding ${node}`, { params, about: [pod.key] }),
+    ...stepOf(assigned, 'assign', 'ADDED Pod', { params }),
+    ...stepOf(started, 'start', 'StartContainer', {
+      params,
+      stops: [started?.from ?? '', started?.to ?? '', pod.key],
+    }),
+  ];
+};
+
+export const raftStoryline: StorylineReader = (trace, beginUs, nowUs) => {
+  const txn = lastHop(trace, beginUs, 30, isTxn);
+  const proposal = txn && trace.effectsOf(txn.id).find((one) => one.kind === 'hop' && one.verb === 'MsgProp');
+  const appends = trace
+    .effectsOf((proposal ?? txn)?.id ?? -1)
+    .filter((one): one is HopEvent => one.kind === 'hop' && one.verb === 'MsgApp' && one.atUs <= nowUs);
+  return [
+    ...stepOf(txn, 'write', 'Txn'),
+    ...stepOf(proposal?.kind === 'hop' ? proposal : undefined, 'propose', 'Propose'),
+    ...appends.flatMap((hop) => stepOf(hop, 'replicate', 'Append', { params: { member: hop.to } })),
+  ];
+};
+
+/** The Service that the new rules implement, and its ready Pods. */
+function serviceStepOf(trace: TraceWindow, event: HopEvent, write: HopEvent): readonly Step[] {
+  const slice = trace.objectAt(event.subject, event.atUs)?.object as EndpointSlice | undefined;
+  if (!slice) return [];
+  const { namespace, labels } = slice.metadata;
+  const name = labels?.['kubernetes.io/service-name'] ?? '';
+  const service = trace.objectAt(`services/${namespace}/${name}`, event.atUs)?.object as Service | undefined;
+  const ip = service?.spec.clusterIP ?? 'None';
+  const about = (slice.endpoints ?? [])
+    .filter(({ conditions }) => conditions?.ready !== false)
+    .map(({ targetRef }) => `pods/${namespace}/${targetRef?.name}`);
+  const params = { name, ip, n: about.length };
+  return ip === 'None' ? [] : stepOf(write, 'service', `${name} ${ip}`, { params, stops: [write.to], about });
+}
+
+export const rulesStoryline: StorylineReader = (trace, beginUs, nowUs) => {
+  const event = lastHop(
+    trace,
+    beginUs,
+    RULES_AGE_MAX_IN_SECONDS,
+    ({ to, subject }) => to.startsWith('kube-proxy/') && subject.startsWith('endpointslices'),
+  );
+  const write = nextHop(
+    trace,
+    event,
+    nowUs,
+    ({ from, to }) => from === event?.to && to.startsWith('kernel/'),
+  );
+  return [
+    ...stepOf(event, 'endpoints', `${event?.verb} EndpointSlice`),
+    ...stepOf(write, 'rules', write?.verb ?? ''),
+    ...(event && write ? serviceStepOf(trace, event, write) : []),
+  ];
+};

@@ -1,0 +1,112 @@
+/** Storylines of requests from outside: a user's, and a click in the Dashboard. */
+import type { KubeObject } from '../../../kube/json/value.ts';
+import { appOf } from '../../../kube/relations/app.ts';
+import type { HopEvent } from '../../../protocol/trace.ts';
+import { isAnswer, isStream } from '../../narration/hop-labels.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+import { CLIENTS, isHandshake } from '../../trace/traffic/traffic-log.ts';
+import {
+  cardOfPart,
+  deliveriesAfter,
+  isProgram,
+  lastHop,
+  lastSegmentOf,
+  SECOND_IN_US,
+  type Step,
+  type StorylineReader,
+  stepOf,
+} from './step.ts';
+
+const CALLS_MAX = 5;
+const PATIENCE_IN_US = 2 * SECOND_IN_US;
+
+export function appNameOf(trace: TraceWindow, key: string, us: number): string {
+  const pod = trace.objectAt(key, us)?.object as KubeObject | undefined;
+  return pod === undefined ? lastSegmentOf(key) : appOf(pod).name;
+}
+
+const requestLineOf = ({ verb, label }: HopEvent): string => `${verb} ${label.split(/[ ?]/)[0]}`;
+
+function callStepOf(trace: TraceWindow, hop: HopEvent, kernel: string): readonly Step[] {
+  const to = cardOfPart(hop.to);
+  const params = {
+    from: appNameOf(trace, cardOfPart(hop.from), hop.atUs),
+    app: appNameOf(trace, to, hop.atUs),
+  };
+  if (hop.verb === 'A?') {
+    const [name = ''] = hop.label.split('.');
+    return stepOf(hop, 'lookup', `A? ${name}`, { params: { ...params, name } });
+  }
+  if (hop.from === CLIENTS) {
+    const id = isProgram(hop.to, 'controller') ? 'ingress' : 'forward';
+    return stepOf(hop, id, requestLineOf(hop), { params, stops: [kernel, to] });
+  }
+  return stepOf(hop, isProgram(hop.from, 'controller') ? 'route' : 'call', requestLineOf(hop), { params });
+}
+
+/** The response, or the place where the request got stuck. */
+function endingOf(
+  trace: TraceWindow,
+  first: HopEvent,
+  steps: readonly Step[],
+  nowUs: number,
+): readonly Step[] {
+  const response = trace
+    .byExchange(first.exchange)
+    .find((hop) => hop.to === CLIENTS && !isHandshake(hop) && hop.atUs <= nowUs);
+  if (response !== undefined) {
+    const { verb: code } = response;
+    const isFailure = !/^[23]\d\d$/.test(code);
+    const stops = [steps[1]?.stops.at(-1) ?? first.to, CLIENTS];
+    return stepOf(response, isFailure ? 'error' : 'respond', code, { params: { code }, stops, isFailure });
+  }
+  const atUs = first.atUs + PATIENCE_IN_US;
+  const stops = steps.at(-1)?.stops.slice(-1) ?? [];
+  return nowUs < atUs
+    ? []
+    : stepOf(first, 'stuck', 'timeout', { stops, atUs, dueAtUs: atUs, isFailure: true });
+}
+
+export const requestStoryline: StorylineReader = (trace, beginUs, nowUs) => {
+  const first = lastHop(
+    trace.traffic,
+    beginUs,
+    60,
+    ({ from, role }) => from === CLIENTS && role === 'request',
+  );
+  if (first === undefined) return [];
+  const calls = deliveriesAfter(trace, first, nowUs).filter(
+    (hop) => hop.to.startsWith('process/') && /^(?:A\?|[A-Z]+)$/.test(hop.verb) && !isAnswer(hop),
+  );
+  // A resolver may try several names, and a proxy several times.
+  const distinct = calls.filter(
+    (hop, i) => hop.verb !== calls[i + 1]?.verb || hop.from !== calls[i + 1]?.from,
+  );
+  const label = distinct[0] === undefined ? first.verb : requestLineOf(distinct[0]);
+  const steps = [
+    ...stepOf(first, 'enter', label, { params: { node: lastSegmentOf(first.to) } }),
+    ...distinct.slice(0, CALLS_MAX).flatMap((hop) => callStepOf(trace, hop, first.to)),
+  ];
+  return [...steps, ...endingOf(trace, first, steps, nowUs)];
+};
+
+export const dashboardStoryline: StorylineReader = (trace, beginUs, nowUs) => {
+  const click = lastHop(
+    trace.traffic,
+    beginUs,
+    Infinity,
+    (hop) => hop.from === 'browser' && hop.label.startsWith('/clusters/') && !isStream(hop),
+  );
+  if (click === undefined) return [];
+  const hops = deliveriesAfter(trace, click, nowUs);
+  const arrival = hops.find(({ from }) => from === 'browser');
+  const request = hops.find(({ to }) => to.startsWith('kube-apiserver'));
+  const response = request && trace.answerOf(request.exchange);
+  const label = `${click.verb} ${lastSegmentOf(requestLineOf(click))}`;
+  const params = { request: request === undefined ? '' : requestLineOf(request), code: response?.verb ?? '' };
+  return [
+    ...stepOf(arrival, 'click', label),
+    ...stepOf(request, 'proxy', label, { params }),
+    ...stepOf(response, 'answer', params.code, { params, isFailure: !params.code.startsWith('2') }),
+  ];
+};
