@@ -23,6 +23,7 @@ import type enObjectInspector from './i18n/en/object-inspector.json';
 import type enObjects from './i18n/en/objects.json';
 import type enOutage from './i18n/en/outage.json';
 import enPanels from './i18n/en/panels.json';
+import type enGates from './i18n/en/gates.json';
 import type enPlaylist from './i18n/en/playlist.json';
 import type enPresenter from './i18n/en/presenter.json';
 import type enClusterScene from './i18n/en/cluster-scene.json';
@@ -88,6 +89,7 @@ export type TextCode =
   | keyof typeof enObjects
   | keyof typeof enOutage
   | keyof typeof enPanels
+  | keyof typeof enGates
   | keyof typeof enPlaylist
   | keyof typeof enPresenter
   | keyof typeof enClusterScene

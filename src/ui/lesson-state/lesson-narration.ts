@@ -8,7 +8,7 @@ import type { TraceWindow } from '../trace/trace-window.ts';
 import type { LessonMoment } from '../../lessons/format/lesson-moment.ts';
 import { type LearnerCommand, learnerCommandsOf, postponeSteps } from './learner-commands.ts';
 import { stepMotionOf } from './step-motion.ts';
-import { isInScene, stepSubjectsOf } from './step-subjects.ts';
+import { isInScene, type SubjectReader, subjectReader } from './step-subjects.ts';
 
 /** Code of a lesson's text in the catalogs; its reason has `.why` behind it. */
 export const lessonTextCode = (lesson: Lesson, text: string): string => `lesson.${lesson.id}.${text}`;
@@ -52,9 +52,10 @@ function storyStepsOf(
   trace: TraceWindow,
   moments: readonly LessonMoment[],
   commands: readonly LearnerCommand[],
+  subjectsOf: SubjectReader,
 ): readonly StoryStep[] {
   return moments.map((moment, i) => {
-    const step = { ...storyStepOf(lesson, moment), subjects: stepSubjectsOf(trace, moment) };
+    const step = { ...storyStepOf(lesson, moment), subjects: subjectsOf(trace, moment) };
     const before = moments[i - 1];
     if (before === undefined) return { ...step, motionInSeconds: 0 };
     const answers = commands.flatMap(({ answeredAtUs: us }) => (us !== null && us < moment.atUs ? [us] : []));
@@ -86,6 +87,7 @@ const answersOf = (commands: readonly LearnerCommand[]): string =>
 
 export function lessonNarrationOf(lesson: Lesson): LessonNarration {
   const follow = followLesson(lesson, BOOT_UNTIL_US);
+  const subjectsOf = subjectReader();
   let known: {
     readonly version: number;
     readonly progress: LessonProgress;
@@ -108,7 +110,7 @@ export function lessonNarrationOf(lesson: Lesson): LessonNarration {
     known = {
       version: trace.version,
       progress: { ...found, next, moments: same?.progress.moments ?? moments },
-      storySteps: same?.storySteps ?? storyStepsOf(lesson, trace, moments, commands),
+      storySteps: same?.storySteps ?? storyStepsOf(lesson, trace, moments, commands, subjectsOf),
       commands,
     };
     return known;

@@ -1,5 +1,6 @@
 /** The motion of a lesson step: from the previous step's hold to its own, along the messages that caused it. */
 import type { LessonMoment } from '../../lessons/format/lesson-moment.ts';
+import { matchesWildcard } from '../../lessons/format/pattern.ts';
 import type { HopEvent } from '../../protocol/trace.ts';
 import type { Keyframe, StoryStep } from '../narration/story-step.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
@@ -89,7 +90,9 @@ export function stepMotionOf(
   }
   const causes = causingHopsOf(trace, moment, atUs);
   const isRelevant = (hop: HopEvent) =>
-    hop.id === moment.event || subjects.flatMap((key) => key.split('~')).some((key) => concerns(hop, key));
+    hop.id === moment.event ||
+    moment.step.show.some(({ of }) => matchesWildcard(hop.subject, of)) ||
+    subjects.flatMap((key) => key.split('~')).some((key) => concerns(hop, key));
   const hops = subjects.length === 0 || causes.some(isRelevant) ? causes : [];
   const marks: (readonly [us: number, seconds: number])[] = [
     [atUs + MARGIN_IN_US, SECONDS.rest],

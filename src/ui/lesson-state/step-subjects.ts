@@ -3,8 +3,8 @@ import { objectsMatching } from '../../lessons/format/condition.ts';
 import type { LessonMoment } from '../../lessons/format/lesson-moment.ts';
 import type { LessonStep, XrayView } from '../../lessons/format/lesson.ts';
 import { interpolateVariables, matchesWildcard } from '../../lessons/format/pattern.ts';
-import type { Exhibit } from '../../protocol/step-view.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
+import { exhibitSourcesOf } from './exhibit-sources.ts';
 
 /** The step's picture is the cluster scene, possibly with evidence beside it. */
 export const isInScene = ({ view, xray, inside }: LessonStep): boolean =>
@@ -21,12 +21,6 @@ function expand(trace: TraceWindow, us: number, subject: string): readonly strin
   ];
 }
 
-/** Output and manifest files belong to kubectl, and a container's log to its Pod. */
-function sourceOf({ kind, of }: Exhibit): string {
-  if (kind === 'output' || !of.includes('/')) return 'kubectl';
-  return kind === 'logs' ? of.split('/').slice(0, 3).join('/') : of;
-}
-
 /** An add-on is drawn as its Pods, and a kubelet without a name is that of the Pod. */
 function placesOfXray(trace: TraceWindow, us: number, { part, about }: XrayView): readonly string[] {
   const addons = trace.dynamicComponents.presentAt(us).filter(({ kind }) => kind === part);
@@ -34,22 +28,38 @@ function placesOfXray(trace: TraceWindow, us: number, { part, about }: XrayView)
   return part === 'kubelet' || part === 'runtimes' || part === 'lost-requests' ? [about] : [part];
 }
 
-function patternsOf(trace: TraceWindow, us: number, step: LessonStep): readonly string[] {
+function patternsOf(trace: TraceWindow, { step, names, standUs: us }: LessonMoment): readonly string[] {
   const { xray, inside, subjects, show } = step;
   // Every card is a possible answer.
   if (typeof step.ask?.places === 'string') return [];
   if (inside !== '') return ['kube-scheduler'];
   // The camera goes to the component before it opens.
   if (xray !== null) return placesOfXray(trace, us, xray);
-  return subjects.length > 0 ? subjects : show.map(sourceOf);
+  if (subjects.length > 0) return subjects;
+  const fill = (text: string) => interpolateVariables(text, names);
+  return show.flatMap((one) =>
+    exhibitSourcesOf(trace, us, { ...one, of: fill(one.of), marks: one.marks.map(fill) }),
+  );
 }
 
-export function stepSubjectsOf(
-  trace: TraceWindow,
-  { step, names, standUs }: LessonMoment,
-): readonly string[] {
-  const subjects = patternsOf(trace, standUs, step).flatMap((one) =>
+function stepSubjectsOf(trace: TraceWindow, moment: LessonMoment): readonly string[] {
+  const { names, standUs } = moment;
+  const subjects = patternsOf(trace, moment).flatMap((one) =>
     expand(trace, standUs, interpolateVariables(one, names)),
   );
   return [...new Set(subjects)];
+}
+
+export type SubjectReader = (trace: TraceWindow, moment: LessonMoment) => readonly string[];
+
+/** All steps are read again whenever one is added, and finding an object's Pods is costly. */
+export function subjectReader(): SubjectReader {
+  const known = new Map<string, readonly string[]>();
+  return (trace, moment) => {
+    const { step, event, standUs, names } = moment;
+    const key = JSON.stringify([step.text, event, standUs, names, trace.objectEpoch(standUs)]);
+    const subjects = known.get(key) ?? stepSubjectsOf(trace, moment);
+    known.set(key, subjects);
+    return subjects;
+  };
 }

@@ -23,6 +23,16 @@ export function commandsIn(logs: readonly LogEvent[]): readonly TerminalCommand[
   return commands;
 }
 
+export const latestCommandContaining = (
+  trace: TraceWindow,
+  us: number,
+  text: string,
+): TerminalCommand | undefined =>
+  TERMINALS.flatMap((id) => commandsIn(trace.logsOf(id, us)))
+    .filter(({ prompt }) => prompt.text.includes(text))
+    .toSorted((a, b) => a.prompt.atUs - b.prompt.atUs)
+    .at(-1);
+
 /** The prompt event of the command that is running in a terminal at `us`. */
 export function runningPrompt(trace: TraceWindow, terminal: string, us: number): LogEvent | null {
   const last = trace.logsOf(terminal, us).findLast(({ stream }) => stream === 'prompt' || stream === 'exit');

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { engineIdle } from '../../../src/host/testing/whole-session.ts';
 import type { KubeObject } from '../../../src/kube/json/value.ts';
-import { authorizationOf } from '../../../src/ui/xray/apiserver/authorization.ts';
-import { requestModelOf } from '../../../src/ui/xray/apiserver/request-model.ts';
-import { requestAt } from '../../../src/ui/xray/apiserver/requests.ts';
+import { authorizationOf } from '../../../src/ui/trace/api-requests/authorization.ts';
+import { requestModelOf } from '../../../src/ui/trace/api-requests/request-model.ts';
+import { requestAt } from '../../../src/ui/trace/api-requests/requests.ts';
 import { watchesModelOf } from '../../../src/ui/xray/apiserver/watches-model.ts';
-import { parseAbout } from '../../../src/ui/xray/stages/about.ts';
-import { watchEventsOf } from '../../../src/ui/xray/stages/watch-events.ts';
+import { parseAbout } from '../../../src/ui/trace/api-requests/about.ts';
+import { watchEventsOf } from '../../../src/ui/trace/api-requests/watch-events.ts';
 import { startRun, type XrayRun } from './xray-run.ts';
 
 const SERVER = 'kube-apiserver/cp-1';

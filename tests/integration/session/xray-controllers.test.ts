@@ -3,7 +3,7 @@ import { resourceOf } from '../../../src/ui/trace/request-resource.ts';
 import { isReconciling, loopModelOf } from '../../../src/ui/xray/controllers/loop-model.ts';
 import { matchingRuns, pickRun } from '../../../src/ui/xray/controllers/pick-run.ts';
 import { runsOf } from '../../../src/ui/xray/controllers/runs.ts';
-import { parseAbout } from '../../../src/ui/xray/stages/about.ts';
+import { parseAbout } from '../../../src/ui/trace/api-requests/about.ts';
 import { startRun, type XrayRun } from './xray-run.ts';
 
 const MANAGER = 'kube-controller-manager/cp-1';

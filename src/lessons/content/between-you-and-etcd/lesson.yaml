@@ -21,25 +21,21 @@ steps:
     chapter: store
     do: { kubectl: "run web --image=nginx:1.27" }
     until: { prints: created }
-    xray: { part: kube-apiserver }
-    subjects: [request, response]
+    subjects: ["gate:request", "gate:response"]
 
   - say: access-checks
     numbered: no
-    xray: { part: kube-apiserver }
-    subjects: [authentication, authorization]
+    subjects: ["gate:authentication", "gate:authorization"]
 
   - say: more-than-you-wrote
     until: { object: pods/default/web, has: { spec.serviceAccountName: "*" } }
     names: { account: spec.serviceAccountName }
-    xray: { part: kube-apiserver }
-    subjects: [defaulting, mutating-admission]
+    subjects: ["gate:mutation"]
 
   - say: checked-and-stored
     numbered: no
     until: { object: pods/default/web, has: { status.phase: Running } }
-    xray: { part: kube-apiserver }
-    subjects: [checks, storage, watch]
+    subjects: ["gate:validation", "gate:admission", "gate:storage"]
 
   - say: a-strict-rule
     do: { kubectl: "label namespace default pod-security.kubernetes.io/enforce=restricted" }
@@ -58,25 +54,23 @@ steps:
   - say: name-first
     do: { kubectl: "run Shop --image=nginx:1.27" }
     until: { prints: "is invalid" }
-    xray: { part: kube-apiserver }
-    subjects: [validation, response]
+    subjects: ["gate:validation", "gate:response"]
 
   - break: proper-name
     offer:
       - { text: small-letter, kubectl: "run shop --image=nginx:1.27" }
-    show: { output: "run Shop", mark: [metadata.name] }
+    subjects: ["gate:validation"]
 
   - say: then-the-rule
     until: { prints: Forbidden }
-    xray: { part: kube-apiserver }
-    subjects: [validating-admission, response]
+    subjects: ["gate:admission", "gate:response"]
 
   - check: how-many-stored
     chapter: store
     choose: [1, 2, 3]
     answer: { count: "pods/default/*" }
     wrong: { "2": nothing-left, "3": nothing-left }
-    show: { output: "run shop", mark: [Forbidden] }
+    subjects: ["gate:admission"]
 
   - say: rule-is-off
     do: { kubectl: "label namespace default pod-security.kubernetes.io/enforce-" }
@@ -89,7 +83,6 @@ steps:
     numbered: no
     do: { kubectl: "run shop --image=nginx:1.27" }
     until: { prints: pod/shop created }
-    xray: { part: kube-apiserver }
-    subjects: [storage, response]
+    subjects: ["gate:storage", "gate:response"]
 
   - end: gate-by-gate

@@ -32,8 +32,7 @@ steps:
   - say: created
     do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=4" }
     until: { prints: "created" }
-    xray: { part: kube-apiserver }
-    subjects: [request, response]
+    subjects: ["gate:request", "gate:response"]
 
   - say: refused
     chapter: control

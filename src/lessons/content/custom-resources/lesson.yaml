@@ -93,8 +93,7 @@ steps:
             database: shop
             keepDays: 0
     until: { prints: "is invalid" }
-    xray: { part: kube-apiserver }
-    subjects: [validation, refusal]
+    subjects: ["gate:validation", "gate:response"]
 
   - predict: how-many-pods
     choose:
@@ -117,8 +116,7 @@ steps:
             database: shop
             keepDays: 7
     until: { prints: "nightly created" }
-    xray: { part: kube-apiserver }
-    subjects: [request, storage]
+    subjects: ["gate:storage", "gate:response"]
 
   - say: only-data
     chapter: control

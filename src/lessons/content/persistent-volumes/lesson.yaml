@@ -78,7 +78,6 @@ steps:
                   - name: data
                     persistentVolumeClaim: { claimName: db-data }
     until: { object: deployments.apps/default/db, has: { status.readyReplicas: 1 } }
-    view: objects
     subjects: ["pods/default/db-*", persistentvolumeclaims/default/db-data, "persistentvolumes/*"]
 
   - say: mounted
@@ -91,11 +90,13 @@ steps:
     do: { kubectl: "exec {pod} -- sh -c 'echo order-42 > /data/orders; cat /data/orders'" }
     until: { prints: order-42 }
     show: { output: "echo order-42", mark: [order-42] }
+    subjects: ["pods/default/{pod}", "persistentvolumes/*"]
 
   - say: data-survives
     do: { terminal: "kubectl delete pod {pod}; sleep 10; kubectl exec deploy/db -- cat /data/orders" }
     until: { prints: order-42 }
     show: { output: delete pod, mark: [order-42] }
+    subjects: ["pods/default/db-*", "persistentvolumes/*"]
 
   - break: another-node
     chapter: choose
@@ -115,7 +116,6 @@ steps:
       - { value: "0", text: volume-is-deleted }
     answer: { count: "persistentvolumes/*", at: reclaimed }
     wrong: { "1": only-with-retain }
-    view: objects
     subjects: [persistentvolumeclaims/default/db-data, "persistentvolumes/*"]
 
   - say: reclaimed

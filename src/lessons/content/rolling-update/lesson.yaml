@@ -68,14 +68,12 @@ steps:
                     image: nginx:1.28
     until: { object: "replicasets.apps/default/shop-*", count: 2 }
     names: { second: metadata.name }
-    view: objects
-    subjects: ["replicasets.apps/default/{second}"]
+    subjects: ["replicasets.apps/default/shop-*", kube-controller-manager]
 
   - say: one-more
     until: { object: "pods/default/shop-*", has: { spec.containers.0.image: "nginx:1.28", spec.nodeName: "*" } }
     names: { first: metadata.name }
-    view: objects
-    subjects: ["pods/default/{first}"]
+    subjects: ["pods/default/shop-*"]
 
   - say: the-limits
     numbered: no
@@ -88,13 +86,11 @@ steps:
     chapter: start
     until: { object: "pods/default/shop-*", has: { spec.containers.0.image: "nginx:1.27", metadata.deletionTimestamp: "*" } }
     names: { old: metadata.name }
-    view: objects
-    subjects: ["pods/default/{first}", "pods/default/{old}"]
+    subjects: ["pods/default/shop-*"]
 
   - say: all-new
     until: { object: "pods/default/shop-*", has: { spec.containers.0.image: "nginx:1.27" }, count: 0 }
-    view: objects
-    subjects: ["replicasets.apps/default/shop-*"]
+    subjects: ["replicasets.apps/default/shop-*", "pods/default/shop-*"]
 
   - break: a-bad-one
     chapter: control
@@ -116,14 +112,12 @@ steps:
                   containers:
                     - name: shop
                       image: ngnix:1.29
-    view: objects
-    subjects: [deployments.apps/default/shop]
+    subjects: ["pods/default/shop-*"]
 
   - say: it-stops-there
     until: { object: "pods/default/shop-*", has: { status.containerStatuses.0.state.waiting.reason: "Err*" } }
     names: { bad: metadata.name }
-    view: objects
-    subjects: ["pods/default/{bad}"]
+    subjects: ["pods/default/shop-*"]
 
   - check: how-many-serve
     choose: [0, 2, 3]

@@ -12,7 +12,7 @@ import { logSourcesOf } from '../../widgets/listings/log-lines.ts';
 import { listingOf } from '../../widgets/listings/kube-rows.ts';
 import { listedResources, printerFor } from '../../widgets/listings/listed-resources.ts';
 import { sanitizeTerminalText } from '../../../base/encoding/terminal-text.ts';
-import { commandsIn, TERMINALS } from '../../trace/terminal-commands.ts';
+import { latestCommandContaining } from '../../trace/terminal-commands.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { dropLastColumns, markLines, narrowColumns, type TextBlock, wrapLastColumn } from './blocks.ts';
 import { yamlExcerpt } from './yaml-excerpt.ts';
@@ -55,10 +55,7 @@ const tableLines = (rows: readonly (readonly string[])[]): readonly string[] =>
   splitLines(alignColumns(rows));
 
 function outputOf({ of, marks }: Exhibit, { trace, us, linesMax, t }: ListingInput): Listing {
-  const command = TERMINALS.flatMap((id) => commandsIn(trace.logsOf(id, us)))
-    .filter(({ prompt }) => prompt.text.includes(of))
-    .toSorted((a, b) => a.prompt.atUs - b.prompt.atUs)
-    .at(-1);
+  const command = latestCommandContaining(trace, us, of);
   if (command === undefined) return { command: of, blocks: note(t('exhibit.notRun')) };
   const printed = command.output.flatMap(({ text }) => splitLines(text));
   const isWideTable = printed.length <= linesMax && /^[A-Z ]{90,}$/.test(printed[0] ?? '');

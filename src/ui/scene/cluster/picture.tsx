@@ -2,7 +2,13 @@
 import { memo, useCallback, useMemo, useState } from 'react';
 import type { Point, Rect } from '../../diagram/geometry.ts';
 import { useText } from '../../kit/i18n.ts';
-import { useAtPlayhead, useObjects, useSession, useSessionState } from '../../session/hooks.ts';
+import {
+  useAtPlayhead,
+  useObjects,
+  useSession,
+  useSessionState,
+  useThrottledAtPlayhead,
+} from '../../session/hooks.ts';
 import { Box, Label, mix } from '../shapes/basics.tsx';
 import type { Story } from './input/use-story.ts';
 import { Apiserver } from './layers/apiserver.tsx';
@@ -39,6 +45,7 @@ import {
   type Topology,
   USERS,
 } from './model/topology.ts';
+import { volumesAt } from './model/volumes.ts';
 import { TOPICS } from './topics.ts';
 
 /** At a higher speed, a flight would be over in a few frames. */
@@ -93,6 +100,7 @@ export const Picture = memo(function Picture(props: PictureProps) {
   const t = useText();
   const { trace } = useSession();
   const pods = usePodsByNode();
+  const volumes = useThrottledAtPlayhead(volumesAt);
   const [tiles] = useState(() => new Map<string, readonly Tile[]>());
   const onTiles = useCallback((card: string, list: readonly Tile[]) => void tiles.set(card, list), [tiles]);
   const unfolded = useAtPlayhead(() => unfoldedIn(story()));
@@ -159,7 +167,7 @@ export const Picture = memo(function Picture(props: PictureProps) {
                 serving={serving.flatMap(({ node, pod }) => (node === machine.name ? [pod] : [])).join(' ')}
                 awaited={awaited.filter((key) => own?.some(({ view }) => view.key === key)).join(' ')}
                 detail={nodeDetail}
-                {...{ machine, unfolded, onTiles, onZoom }}
+                {...{ machine, unfolded, volumes, onTiles, onZoom }}
               />
             </Lit>
           )

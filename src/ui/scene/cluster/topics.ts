@@ -2,6 +2,7 @@
 import type { ComponentType } from 'react';
 import { EntranceLayer } from './entrance/layer.tsx';
 import { entranceShotOf } from './entrance/shot.ts';
+import { GATES_TOPIC } from './gates/topic.tsx';
 import type { Story } from './input/use-story.ts';
 import { KUBECTL_REQUEST_TOPIC } from './kubectl-request/topic.tsx';
 import type { Places } from './model/anchors.ts';
@@ -14,6 +15,7 @@ export interface Topic {
 }
 
 export const TOPICS: readonly Topic[] = [
+  GATES_TOPIC,
   KUBECTL_REQUEST_TOPIC,
   // Last, because it also opens for any step about the nodes while clients send requests.
   { shotOf: entranceShotOf, Layer: EntranceLayer },

@@ -6,7 +6,12 @@ import { useSubjects } from './use-subjects.ts';
 const SVG_SHAPES = ':is(path, line, polyline, rect, circle)';
 
 const styleSheetOf = (selector: string): string => `
-  ${selector}:not(${SVG_SHAPES}, g) { outline: 2px solid var(--now) !important; outline-offset: 1px !important; }
+  ${selector}:not(${SVG_SHAPES}, g) {
+    outline: 1px solid color-mix(in srgb, var(--now) 55%, transparent) !important;
+    outline-offset: 0 !important;
+    box-shadow: inset 0 0 0 100vmax color-mix(in srgb, var(--now) 9%, transparent),
+      0 0 14px 2px color-mix(in srgb, var(--now) 28%, transparent) !important;
+  }
   ${selector}${SVG_SHAPES}, g${selector} > ${SVG_SHAPES}:not(.react-flow__edge-interaction) {
     stroke-width: 3.5px !important;
     opacity: 1 !important;

@@ -6,7 +6,7 @@ import { useText } from '../../kit/i18n.ts';
 import { subjectAttribute } from '../../kit/subject.ts';
 import { useSession } from '../../session/hooks.ts';
 import { nameOfKey } from '../stages/names.ts';
-import { authorizationOf } from './authorization.ts';
+import { authorizationOf } from '../../trace/api-requests/authorization.ts';
 import css from './request.module.css';
 import { Refusal, Row, type StageProps } from './stage-parts.tsx';
 

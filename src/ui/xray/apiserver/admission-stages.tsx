@@ -1,15 +1,12 @@
 import type { ReactNode } from 'react';
 import type { FieldChange } from '../../../protocol/request-facts.ts';
 import { useText } from '../../kit/i18n.ts';
-import { firstOfList } from '../stages/names.ts';
+import { byNotability, shortPathOf, shortValueOf } from '../../trace/api-requests/field-changes.ts';
 import { StageMark } from '../stages/stage-card.tsx';
 import css from './request.module.css';
 import { Refusal, type StageProps } from './stage-parts.tsx';
 
 const LINES_MAX = 4;
-/** The fields that explain the most, shown first. */
-const NOTABLE =
-  /(serviceAccountName|restartPolicy|schedulerName|tolerations|volumes|replicas|strategy\.type|resources\..*)$/;
 
 export function Mutation({ model, facts }: StageProps): ReactNode {
   const t = useText();
@@ -53,8 +50,7 @@ interface ChangesProps {
 
 function Changes({ subject, title, changes, lines }: ChangesProps): ReactNode {
   const t = useText();
-  const sorted =
-    changes?.toSorted((a, b) => Number(NOTABLE.test(b.path)) - Number(NOTABLE.test(a.path))) ?? [];
+  const sorted = byNotability(changes ?? []);
   const all = sorted.map(({ sign, path, value }) => `${sign} ${path}: ${value}`).join('\n');
   return (
     <div className={css.changes} data-subject={subject} title={all}>
@@ -65,11 +61,10 @@ function Changes({ subject, title, changes, lines }: ChangesProps): ReactNode {
         </span>
       </h4>
       <ul>
-        {sorted.slice(0, lines).map(({ sign, path, value }) => (
-          <li key={path} data-sign={sign}>
+        {sorted.slice(0, lines).map((change) => (
+          <li key={change.path} data-sign={change.sign}>
             <code>
-              {sign} {path.replace(/^spec\.(template\.spec\.)?(containers\[\d+\]\.)?/, '')}:{' '}
-              <b>{firstOfList(value).replace('node.kubernetes.io/', '')}</b>
+              {change.sign} {shortPathOf(change)}: <b>{shortValueOf(change)}</b>
             </code>
           </li>
         ))}

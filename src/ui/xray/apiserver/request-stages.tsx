@@ -3,11 +3,11 @@ import type { ReactNode } from 'react';
 import type { RequestFacts } from '../../../protocol/request-facts.ts';
 import { type TextCode, useText } from '../../kit/i18n.ts';
 import { StageCard } from '../stages/stage-card.tsx';
-import type { StageState } from '../stages/stage-state.ts';
+import type { StageState } from '../../trace/api-requests/stage-state.ts';
 import { Authentication, Authorization } from './access-stages.tsx';
 import { Mutation, Validation } from './admission-stages.tsx';
 import css from './request.module.css';
-import { jointState, type RequestModel } from './request-model.ts';
+import { jointState, type RequestModel } from '../../trace/api-requests/request-model.ts';
 import { FanOut, Storage } from './storage-stages.tsx';
 
 const CARDS = [

@@ -1,21 +1,21 @@
-import { type ReactNode, useEffect, useState } from 'react';
-import type { RequestFacts } from '../../../protocol/request-facts.ts';
+import type { ReactNode } from 'react';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
 import { subjectAttribute } from '../../kit/subject.ts';
-import { useSession, useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
+import { useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import { resourceOf } from '../../trace/request-resource.ts';
+import { useRequestFacts } from '../../widgets/use-request-facts.ts';
 import { XrayControls } from '../frame/view-switch.tsx';
-import { parseAbout } from '../stages/about.ts';
+import { parseAbout } from '../../trace/api-requests/about.ts';
 import { clientKind, clientName } from '../stages/names.ts';
 import { Picker, useChoice } from '../stages/picker.tsx';
 import { formatTimeSpan } from '../time-format.ts';
 import css from './request.module.css';
-import { type RequestModel, requestModelOf } from './request-model.ts';
+import { type RequestModel, requestModelOf } from '../../trace/api-requests/request-model.ts';
 import { RequestStages } from './request-stages.tsx';
-import { answerAt, isApiRequest, recentRequests, requestAt } from './requests.ts';
-import { statusText } from './status-text.ts';
+import { answerAt, isApiRequest, recentRequests, requestAt } from '../../trace/api-requests/requests.ts';
+import { statusText } from '../../trace/api-requests/status-text.ts';
 
 /** One request, from the client through the stages to the watchers. */
 export function RequestView(): ReactNode {
@@ -62,21 +62,6 @@ export function RequestView(): ReactNode {
 function optionLabel({ from, verb, label, subject }: HopEvent, answer: HopEvent | undefined): string {
   const name = subject.split('/')[2] ?? '';
   return [`${clientName(from)}:`, verb, resourceOf(label), name, answer ? `→ ${answer.verb}` : ''].join(' ');
-}
-
-/** Fetches the facts from the engine. Those of the request's previous phase stand in until they arrive. */
-function useRequestFacts(model: RequestModel | null): RequestFacts | undefined {
-  const session = useSession();
-  const phase = model?.phase ?? 0;
-  const detail = useSessionState((state) => state.details[phase]);
-  useEffect(() => {
-    if (phase !== 0 && detail === undefined) session.inspect(phase);
-  }, [session, phase, detail]);
-  const request = model?.request.id;
-  const facts = detail?.request;
-  const [last, setLast] = useState({ request, facts });
-  if (facts !== undefined && facts !== last.facts) setLast({ request, facts });
-  return facts ?? (last.request === request ? last.facts : undefined);
 }
 
 function RequestLine({ model }: { readonly model: RequestModel }): ReactNode {

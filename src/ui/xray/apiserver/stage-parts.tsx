@@ -2,8 +2,8 @@
 import type { ReactNode } from 'react';
 import type { RequestFacts } from '../../../protocol/request-facts.ts';
 import css from './request.module.css';
-import type { RequestModel } from './request-model.ts';
-import { statusText } from './status-text.ts';
+import { reasonOf, type RequestModel } from '../../trace/api-requests/request-model.ts';
+import { statusText } from '../../trace/api-requests/status-text.ts';
 
 export interface StageProps {
   readonly model: RequestModel;
@@ -24,8 +24,7 @@ const shorten = (text: string, length: number): string =>
   text.length <= length ? text : `${text.slice(0, length).replace(/\s+\S*$/, '')}…`;
 
 export function Refusal({ model, lines, children }: RefusalProps): ReactNode {
-  // The request line already names the object.
-  const message = model.message.replace(/^.{0,120}? is (forbidden|invalid): /, '');
+  const message = reasonOf(model);
   return (
     <p
       className={css.refusal}

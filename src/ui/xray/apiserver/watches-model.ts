@@ -6,8 +6,8 @@ import type { ApiserverDetail } from '../../../protocol/view-state.ts';
 import { incrementalReader } from '../../trace/incremental-reader.ts';
 import { resourceOf } from '../../trace/request-resource.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import { watchEventsOf } from '../stages/watch-events.ts';
-import { answerAt, isWatch, requestList } from './requests.ts';
+import { watchEventsOf } from '../../trace/api-requests/watch-events.ts';
+import { answerAt, isWatch, requestList } from '../../trace/api-requests/requests.ts';
 
 const CHANGES_MAX = 5;
 /** A client that has not reopened its watch for this long is no longer drawn. */

@@ -6,7 +6,7 @@ import { useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts'
 import { shortName } from '../../widgets/objects/short-name.ts';
 import { useSubjects } from '../../widgets/subjects/use-subjects.ts';
 import { XrayControls } from '../frame/view-switch.tsx';
-import { parseAbout } from '../stages/about.ts';
+import { parseAbout } from '../../trace/api-requests/about.ts';
 import { clientKind, clientName, firstOfList, nameOfKey } from '../stages/names.ts';
 import { Picker, useChoice } from '../stages/picker.tsx';
 import css from './watches.module.css';

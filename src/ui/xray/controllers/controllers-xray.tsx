@@ -4,7 +4,7 @@ import { useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts'
 import { resourceOf } from '../../trace/request-resource.ts';
 import { useXrayView, XrayControls, XrayViewSwitch } from '../frame/view-switch.tsx';
 import { GenericXray } from '../generic/generic-xray.tsx';
-import { parseAbout } from '../stages/about.ts';
+import { parseAbout } from '../../trace/api-requests/about.ts';
 import { nameOfKey } from '../stages/names.ts';
 import { Picker, useChoice } from '../stages/picker.tsx';
 import { roundPlayhead } from '../time-format.ts';

@@ -2,7 +2,7 @@
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { countUpTo } from '../../trace/sorted-index.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import { type About, matchesAny } from '../stages/about.ts';
+import { type About, matchesAny } from '../../trace/api-requests/about.ts';
 import { CONTROLLER_KINDS, objectKeyOf } from './controller-kinds.ts';
 import { type Run, runsOf } from './runs.ts';
 

@@ -1,7 +1,7 @@
 import { Check, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useText } from '../../kit/i18n.ts';
-import type { StageState } from './stage-state.ts';
+import type { StageState } from '../../trace/api-requests/stage-state.ts';
 import css from './stages.module.css';
 
 interface StageCardProps {

@@ -137,18 +137,28 @@ interface ChipProps {
   readonly box: Rect;
   readonly kind?: string | undefined;
   readonly text: string;
-  readonly size?: number;
+  /** In Present: the icon makes room for a name that fills the chip. */
+  readonly isLarge?: boolean;
   readonly isBroken?: boolean;
   readonly isMuted?: boolean;
   readonly children?: ReactNode;
 }
 
 /** A part inside a card. */
-export function Chip({ box, kind, text, size = 15, isBroken = false, isMuted = false, children }: ChipProps) {
+export function Chip({
+  box,
+  kind,
+  text,
+  isLarge = false,
+  isBroken = false,
+  isMuted = false,
+  children,
+}: ChipProps) {
   const y = box.y + Math.min(15, box.height / 2);
-  const icon = isBroken ? Zap : kind && iconOf(kind);
+  const icon = isLarge ? undefined : isBroken ? Zap : kind && iconOf(kind);
+  const size = isLarge ? Math.min(22, (box.width - 14) / textWidth(text, 1)) : 15;
   const inset = text !== '' && box.width < 64 ? 11 : 15;
-  const x = box.x + (icon ? 2 * inset - 2 : 10);
+  const x = box.x + (icon ? 2 * inset - 2 : 8);
   return (
     <>
       <Box

@@ -5,6 +5,7 @@ import { point, type Point, rectAround } from '../../../diagram/geometry.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { hopGroupLabel, isAnswer } from '../../../narration/hop-labels.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../../../session/hooks.ts';
+import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { isTraffic } from '../../../trace/traffic/traffic-log.ts';
 import { useAppColours } from '../../../widgets/objects/app-colour.ts';
 import { Place } from '../../shapes/basics.tsx';
@@ -17,7 +18,7 @@ import { captionFocusAt, captionFocusHop } from '../model/caption-focus.ts';
 import { recordIn } from '../model/message-record.ts';
 import { isWatchEvent, messageReader, type PlacedMessage, placeMessages } from '../model/messages.ts';
 import { isTooFastToFollow } from '../model/playback-speed.ts';
-import type { StoryFrame } from '../model/story-frame.ts';
+import { hasOpenedInside, type StoryFrame } from '../model/story-frame.ts';
 import { trailsAt } from '../model/trails.ts';
 import { Pill, pillSizeOf, RecordCargo, recordSizeOf } from './cargo.tsx';
 import { cargoScaleOf } from './live-motion.tsx';
@@ -130,9 +131,16 @@ function Message({
 }
 
 /** A lesson shows the messages that lead to its step, and a topic draws its own. */
-function onlyOf(frame: StoryFrame | undefined, isStoryDepth: boolean): readonly number[] | undefined {
-  if (frame?.current.area) return [];
-  return isStoryDepth && frame?.current.step.position ? (frame.current.step.hops ?? []) : undefined;
+function onlyOf(
+  trace: TraceWindow,
+  us: number,
+  frame: StoryFrame | undefined,
+  isStoryDepth: boolean,
+): readonly number[] | undefined {
+  if (frame?.current.area || (frame && hasOpenedInside(frame))) return [];
+  if (!isStoryDepth || !frame?.current.step.position) return undefined;
+  // One that has arrived has left its trail, even if it still waits for its response.
+  return (frame.current.step.hops ?? []).filter((id) => (trace.hopById(id)?.dueAtUs ?? 0) > us);
 }
 
 interface MessagesProps {
@@ -160,7 +168,7 @@ export function Messages({ places, story, onSelectedAt }: MessagesProps) {
       showsBackground,
       selected,
       current: currentAt(now),
-      only: onlyOf(story(), isStoryDepth),
+      only: onlyOf(session.trace, now, story(), isStoryDepth),
     });
   // It renders only while there are messages.
   const us = useAtPlayhead((_, now) => (hopsAt(now).length > 0 ? now : -1));

@@ -51,12 +51,18 @@ export function Fact({ fact, name, box, pods, width }: FactProps) {
   );
 }
 
-export function HiddenParts({ parts, box }: { readonly parts: readonly PartId[]; readonly box: Rect }) {
+interface HiddenPartsProps {
+  readonly parts: readonly PartId[];
+  readonly box: Rect;
+  readonly isLarge: boolean;
+}
+
+export function HiddenParts({ parts, box, isLarge }: HiddenPartsProps) {
   return hiddenPartBoxesOf(box, parts).map(([part, chip]) => {
     const [name = part] = part.split('/');
     return (
       <PartTarget key={part} part={part} box={chip} label={part}>
-        <Chip box={chip} kind={name} text={name} />
+        <Chip box={chip} kind={name} text={name} isLarge={isLarge} />
       </PartTarget>
     );
   });

@@ -16,8 +16,6 @@ import { LinkWire } from './wires.tsx';
 
 const PARTS = ['kubelet', 'runtime', 'proxy'] as const;
 const ICON_KINDS = { kubelet: 'kubelet', runtime: 'runtime', proxy: 'kube-proxy' } as const;
-/** In Present, the icon makes room for a larger name. */
-const PRESENTED_SIZE = 20;
 const PORT = { radius: 14, pitch: 31 } as const;
 
 const programOf = (part: PartId): string => part.split('/')[0] ?? part;
@@ -46,9 +44,9 @@ function Part({
       <PartTarget part={part} box={chip} label={label}>
         <Chip
           box={chip}
-          kind={detail.nameSize ? undefined : ICON_KINDS[role]}
+          kind={ICON_KINDS[role]}
           text={name}
-          size={detail.nameSize && fault === null ? PRESENTED_SIZE : 15}
+          isLarge={detail.nameSize !== undefined}
           isBroken={fault !== null}
         />
       </PartTarget>

@@ -34,12 +34,14 @@ import { isFoldable, type PodView } from '../model/pod-view.ts';
 import type { Unfolded } from '../model/subjects.ts';
 import { type Tile, tilesOf } from '../model/tiles.ts';
 import { cardOfNode, type Machine } from '../model/topology.ts';
+import type { SceneVolume } from '../model/volumes.ts';
 import { CardFrame, CardNote, type Note, titleSizeOf } from './card.tsx';
 import { Fact, HiddenParts } from './node-notes.tsx';
 import { NodeParts } from './node-parts.tsx';
 import { PodSquares } from './pod-squares.tsx';
 import { PodTile } from './pod-tile.tsx';
 import { Target } from './target.tsx';
+import { Volumes, VOLUMES_WIDTH } from './volumes.tsx';
 
 const NO_PODS: readonly StoredPod[] = [];
 const NO_REQUEST = { width: 0, colour: 'none', opacity: 0 } as const;
@@ -151,6 +153,8 @@ export interface NodeProps {
   readonly serving: string;
   readonly awaited: string;
   readonly unfolded: Unfolded;
+  /** Those of all nodes. */
+  readonly volumes: readonly SceneVolume[];
   /** Tells the message layer where the Pods are. */
   readonly onTiles: (card: string, tiles: readonly Tile[]) => void;
   readonly onZoom: (box: Rect) => void;
@@ -163,6 +167,7 @@ function Pods({
   awaited,
   onTiles,
   unfolded,
+  volumes,
   shown,
   isOff,
 }: NodeProps & { readonly shown: readonly PodView[]; readonly isOff: boolean }) {
@@ -178,14 +183,18 @@ function Pods({
     ),
   );
   const selected = chosen || narrated;
-  const tiles = useMemo(
-    () => (isFar(detail) ? [] : tilesOf(podAreaOf(box, detail), shown, detail.textSize, selected)),
-    [box, detail, shown, selected],
-  );
+  const [volume, ...more] = volumes.filter(({ node }) => node === machine.name);
+  const taken = volume ? VOLUMES_WIDTH : 0;
+  const tiles = useMemo(() => {
+    const all = podAreaOf(box, detail);
+    return isFar(detail)
+      ? []
+      : tilesOf({ ...all, width: all.width - taken }, shown, detail.textSize, selected);
+  }, [box, detail, taken, shown, selected]);
   useLayoutEffect(() => onTiles(cardOfNode(machine.name), tiles), [onTiles, machine, tiles]);
   const area = podAreaOf(box, detail);
   if (isFar(detail)) return <PodSquares area={area} pods={shown} textSize={detail.textSize} />;
-  if (shown.length === 0)
+  if (shown.length === 0 && !volume)
     return (
       <Label
         x={box.x + box.width / 2}
@@ -198,7 +207,7 @@ function Pods({
       </Label>
     );
   const waiting = awaited.split(' ');
-  return tiles.map((tile) => (
+  const drawn = tiles.map((tile) => (
     <PodTile
       key={tile.id}
       tile={tile}
@@ -212,6 +221,13 @@ function Pods({
       isAwaited={!tile.isRest && tile.pods.every(({ key }) => waiting.includes(key))}
     />
   ));
+  const nameSize = Math.max(17, detail.textSize, detail.nameSize ?? 0);
+  return (
+    <>
+      {volume && <Volumes volumes={[volume, ...more]} {...{ area, tiles, nameSize }} />}
+      {drawn}
+    </>
+  );
 }
 
 function NodeNote({
@@ -284,7 +300,7 @@ export const Node = memo(function Node(props: NodeProps) {
           width={box.width - titleWidth - 70}
         />
       )}
-      <HiddenParts parts={hiddenParts} box={box} />
+      <HiddenParts parts={hiddenParts} box={box} isLarge={detail.nameSize !== undefined} />
       {hasTrack && (
         <SystemToggle
           x={box.x + 48 + titleWidth}

@@ -1,16 +1,18 @@
 /** A Pod on a node, or a stack of them. Its status is a word, a glyph and the shape of its body. */
-import { memo } from 'react';
+import { memo, useCallback } from 'react';
 import { point, type Rect, rect } from '../../../diagram/geometry.ts';
 import { fitText, MONO_ADVANCE_IN_EM, textWidth } from '../../../diagram/text-width.ts';
 import { type Translate, useText } from '../../../kit/i18n.ts';
 import { useAtPlayhead, useSession, useThrottledAtPlayhead } from '../../../session/hooks.ts';
 import { clientsAt, isSending, responseCountOfPod } from '../../../trace/traffic/responses.ts';
+import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { useAppColours } from '../../../widgets/objects/app-colour.ts';
 import { Box, Glyph, Label, mix, Place } from '../../shapes/basics.tsx';
 import { WELL } from '../../shapes/block.tsx';
 import { opacityOf } from '../../shapes/component.tsx';
 import css from '../cluster-scene.module.css';
 import { podRowAt } from '../model/pod-inside.ts';
+import { type PodRevision, podRevisionAt } from '../model/pod-revision.ts';
 import { podStatusLabel } from '../model/pod-status-label.ts';
 import { type PodView, shortStatus } from '../model/pod-view.ts';
 import { isFailing, squaresOf, type Tile, tileNameOf } from '../model/tiles.ts';
@@ -141,7 +143,18 @@ function useBackoffInSeconds(kubelet: string, { key, status }: PodView): number 
   });
 }
 
-/** The status, or else the responses that the Pods have given to the users. */
+const useRevision = (pod: PodView): PodRevision | null =>
+  useThrottledAtPlayhead(
+    useCallback((trace: TraceWindow, us: number) => podRevisionAt(trace, us, pod), [pod]),
+  );
+
+function revisionWordsOf(t: Translate, revision: PodRevision | null): readonly string[] {
+  if (revision === null) return [];
+  const { image, number } = revision;
+  return image === '' ? [t('clusterScene.revision', { n: number })] : [image, image.replace(/.*[:/]/, '')];
+}
+
+/** The status, or else the responses that the Pods have given to the users, or their revision. */
 function useWords({
   tile: { pods },
   machine: { kubelet },
@@ -155,9 +168,11 @@ function useWords({
       ? pods.reduce((sum, { key }) => sum + responseCountOfPod(trace, key, us), 0)
       : 0,
   );
-  return status.length === 0 && responses > 0 && !hidesResponses
+  const revision = useRevision(pods[0]);
+  if (status.length > 0) return status;
+  return responses > 0 && !hidesResponses
     ? [t('clusterScene.responses', { n: responses }), String(responses)]
-    : status;
+    : revisionWordsOf(t, revision);
 }
 
 function inksOf(
@@ -222,11 +237,14 @@ function ClosedPod({
   );
 }
 
+const OLD_REVISION_GREY = 0.8;
+
 function Face(props: PodTileProps) {
   const { tile, machine, isDead, isOpen } = props;
   const [pod] = tile.pods;
   const box = rect(0, 0, tile.box.width, tile.box.height);
-  const colour = useAppColours()(pod.app);
+  const own = useAppColours()(pod.app);
+  const colour = useRevision(pod)?.isOld ? mix(own, 'var(--t3)', OLD_REVISION_GREY) : own;
   const isSolid = pod.status === 'ready' && pod.word === 'Running' && !isDead;
   // A Binding only changes the record. The node has nothing until its kubelet sees that.
   const isUnseen = useAtPlayhead(

@@ -24,12 +24,13 @@ interface WaitingProps {
   readonly pods: readonly [StoredPod, ...StoredPod[]];
   readonly size: number;
   readonly nameSize: number;
+  readonly hasText: boolean;
   /** Why the scheduler does nothing, if it has a fault. */
   readonly idle: string;
 }
 
 /** Names one Pod and counts the others. Clicks go through them. */
-function Waiting({ box, pods, size, nameSize: wanted, idle }: WaitingProps) {
+function Waiting({ box, pods, size, nameSize: wanted, hasText, idle }: WaitingProps) {
   const t = useText();
   const session = useSession();
   const selected = useSessionState((state) => state.selection?.id);
@@ -63,17 +64,21 @@ function Waiting({ box, pods, size, nameSize: wanted, idle }: WaitingProps) {
         <Place at={centreOf(box)}>
           <Paper width={box.width} height={box.height} fold={10} colour={colour} isCopy strokeWidth={1.6} />
         </Place>
-        <Label
-          x={box.x + 9}
-          y={hasTwoLines ? box.y + box.height * 0.29 : centreOf(box).y}
-          size={nameSize}
-          weight={700}
-          fill={colour}
-          isMono
-        >
-          {shortName(view.name, Math.max(2, Math.floor((box.width - 24) / (nameSize * 0.6)) - more.length)) +
-            more}
-        </Label>
+        {hasText && (
+          <Label
+            x={box.x + 9}
+            y={hasTwoLines ? box.y + box.height * 0.29 : centreOf(box).y}
+            size={nameSize}
+            weight={700}
+            fill={colour}
+            isMono
+          >
+            {shortName(
+              view.name,
+              Math.max(2, Math.floor((box.width - 24) / (nameSize * 0.6)) - more.length),
+            ) + more}
+          </Label>
+        )}
         {hasTwoLines && (
           <Label
             x={box.x + 9}
@@ -111,7 +116,7 @@ export const Scheduler = memo(function Scheduler({
       // A system Pod appears once the scheduler has found no node for it.
       (!isFolding || !pod.view.isSystem || unscheduledReasons(pod.object).length > 0),
   );
-  const top = isLow(box) ? (fault ? 52 : 38) : showsReplicas || fault ? 74 : isFar(detail) ? 40 : 48;
+  const top = isLow(box) ? (fault ? 52 : 38) : showsReplicas || fault ? 74 : isFar(detail) ? 82 : 48;
   const queue = rect(
     box.x + 12,
     box.y + top,
@@ -137,6 +142,7 @@ export const Scheduler = memo(function Scheduler({
           pods={[first, ...others]}
           size={Math.max(15, detail.textSize)}
           nameSize={detail.nameSize ?? 0}
+          hasText={!isFar(detail)}
           idle={fault && fault !== 'slow' ? t(`canvas.fault.${fault}`) : ''}
         />
       )}

@@ -105,6 +105,10 @@ function cardsOf(context: SceneContext, topics: readonly ShotOf[], step: StorySt
   return { step, unfolded, ...(step.position ? lessonCardsOf : narratedCardsOf)(context, step) };
 }
 
+/** Beside an inside view, there is no room for messages and their trails. */
+export const hasOpenedInside = ({ current, progress }: StoryFrame): boolean =>
+  current.step.isInside === true && progress > 0.9;
+
 export const unfoldedIn = (frame: StoryFrame | undefined): Unfolded => frame?.current.unfolded ?? FOLDED;
 
 export type StoryReader = (steps: readonly StoryStep[], us: number) => StoryFrame | undefined;

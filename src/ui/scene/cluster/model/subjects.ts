@@ -1,6 +1,7 @@
 /** Finds a step's subjects in the scene. */
 import type { PartId } from '../../../../protocol/ids.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
+import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { subjectEnds } from '../../../widgets/subjects/subject-keys.ts';
 import { NODE_FACTS, type NodeFact } from './node-fact.ts';
 import { nodeOf } from './pod-view.ts';
@@ -15,12 +16,18 @@ import {
   type Topology,
   USERS,
 } from './topology.ts';
+import { volumesAt } from './volumes.ts';
 
 export const CONTROL_PLANE = 'control-plane';
 const TRAFFIC_SUBJECTS = new Set([USERS, 'service', 'ingress', 'cloud-load-balancer', 'dropped-packets']);
 
 const isService = (key: string): boolean => key.startsWith('services/default/');
 const isFact = (key: string): key is NodeFact => NODE_FACTS.some((fact) => fact === key);
+
+const nodesOfVolume = (trace: TraceWindow, us: number, key: string): readonly string[] =>
+  key.startsWith('persistentvolume')
+    ? volumesAt(trace, us).flatMap(({ keys, node }) => (keys.includes(key) ? [node] : []))
+    : [];
 
 /** The cards that draw a part or an object. An object without a shape of its own is a record in etcd. */
 export function cardsOfKey(
@@ -29,12 +36,15 @@ export function cardsOfKey(
   us: number,
 ): readonly string[] {
   if (layout.cards.has(key)) return [key];
+  if (key.startsWith('gate:')) return [APISERVER];
   if (key === CONTROL_PLANE) return [APISERVER, ETCD, SCHEDULER, CONTROLLERS];
   if (key === 'kubectl:request') return [KUBECTL, APISERVER];
   if (isFact(key)) return topology.machines.map(({ name }) => cardOfNode(name));
   if (key.startsWith('entrance:')) return [USERS, ...topology.machines.map(({ name }) => cardOfNode(name))];
   if (TRAFFIC_SUBJECTS.has(key) || isService(key)) return [USERS];
   if (key.startsWith('nodes/')) return [cardOfNode(key.slice('nodes/'.length))];
+  const volumeNodes = nodesOfVolume(trace, us, key);
+  if (volumeNodes.length > 0) return volumeNodes.map(cardOfNode);
   const stored = trace.objectAt(key, us);
   if (key.startsWith('pods/')) {
     const node = nodeOf(stored?.object);
@@ -79,7 +89,13 @@ export function unfoldedOf({ trace, topology }: SceneContext, { subjects, standU
   const isOnNode = (key: string) => topology.cardOf(key)?.startsWith(cardOfNode('')) === true;
   return {
     pods: keys.filter((key) => key.startsWith('pods/')),
-    records: keys.filter((key) => !/^(?:pods|nodes)\//.test(key) && !isService(key) && isStored(key)),
+    records: keys.filter(
+      (key) =>
+        !/^(?:pods|nodes)\//.test(key) &&
+        !isService(key) &&
+        isStored(key) &&
+        nodesOfVolume(trace, standUs, key).length === 0,
+    ),
     hiddenParts: keys.filter(
       (key) => isOnNode(key) && !programs.has(key) && !/^(?:nodes|process)\//.test(key) && !isStored(key),
     ),

@@ -1,4 +1,4 @@
-/** Divides a node's area among its Pods: tiles while they fit, then a stack for each app and status. */
+/** Divides a node's area among its Pods: tiles while they fit, then a stack for each app, revision and status. */
 import { groupBy } from '../../../../base/collections/group-by.ts';
 import { type Rect, rect } from '../../../diagram/geometry.ts';
 import { shortName } from '../../../widgets/objects/short-name.ts';
@@ -29,8 +29,10 @@ interface Group {
 }
 
 function groupsOf(pods: readonly PodView[], capacity: number, selected: string): readonly Group[] {
-  const keyOf = ({ key, app, word }: PodView) =>
-    pods.length <= capacity || key === selected ? key : `${app.id} ${word}`;
+  const keyOf = ({ key, app, word, owner }: PodView) =>
+    pods.length <= capacity || key === selected
+      ? key
+      : `${app.id} ${word} ${owner.startsWith('ReplicaSet/') ? owner : ''}`;
   const groups = [...groupBy(pods, keyOf)].map(([id, members]) => ({ id, pods: members as unknown as Pods }));
   if (groups.length <= capacity) return groups;
   const rank = ({ id, pods: [first] }: Group) =>

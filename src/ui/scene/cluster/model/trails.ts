@@ -5,7 +5,7 @@ import { instantAtProgress, type StoryStep } from '../../../narration/story-step
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import type { Places } from './anchors.ts';
 import { isInsideCard, pathOf } from './messages.ts';
-import { hopOf, type StepCards, type StoryFrame } from './story-frame.ts';
+import { hasOpenedInside, hopOf, type StepCards, type StoryFrame } from './story-frame.ts';
 import { APISERVER } from './topology.ts';
 
 const TRAILS_MAX = 3;
@@ -33,14 +33,21 @@ function lessonTrailsAt(
   { current, previous, progress }: StoryFrame,
   places: Places,
 ): readonly StepTrail[] {
+  const wayOf = ({ from, to }: HopEvent) => [from, to].map(places.topology.cardOf).join();
   const trailsOf = (one: StepCards | undefined, us: number, opacity: number) =>
     (one?.area ? [] : (one?.step.hops ?? []))
       .flatMap((id) => trace.hopById(id) ?? [])
       .filter((hop) => !isInsideCard(places, hop) && pathOf(places, hop).length > 1)
+      // A later message the same way would draw its number on top of this one's.
+      .filter((hop, i, all) => !all.slice(i + 1).some((later) => wayOf(later) === wayOf(hop)))
       .map((hop, i) => ({ hop, number: i + 1, opacity, isCurrent: hop.dueAtUs > us }))
       .filter(({ hop }) => hop.atUs <= us && opacity > 0);
   return [
-    ...trailsOf(previous, Number.POSITIVE_INFINITY, 1 - ease(progress, 0, 0.15)),
+    ...trailsOf(
+      previous?.step.isInside ? undefined : previous,
+      Number.POSITIVE_INFINITY,
+      1 - ease(progress, 0, 0.15),
+    ),
     ...trailsOf(current, instantAtProgress(current.step, progress), 1),
   ];
 }
@@ -56,6 +63,7 @@ export function trailsAt(
     current: { step, area },
     progress,
   } = frame;
+  if (hasOpenedInside(frame)) return [];
   if (step.position) return lessonTrailsAt(trace, frame, places);
   if (area) return [];
   const pathKeyOf = (hop: HopEvent) => pathKeyIn(places, hop);

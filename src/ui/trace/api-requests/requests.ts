@@ -1,10 +1,10 @@
 /** Finds the request that the view shows. */
 import type { HopEvent } from '../../../protocol/trace.ts';
-import { incrementalReader } from '../../trace/incremental-reader.ts';
-import { resourceOf } from '../../trace/request-resource.ts';
-import { countUpTo } from '../../trace/sorted-index.ts';
-import type { TraceWindow } from '../../trace/trace-window.ts';
-import { type About, matchesAny } from '../stages/about.ts';
+import { incrementalReader } from '../incremental-reader.ts';
+import { resourceOf } from '../request-resource.ts';
+import { countUpTo } from '../sorted-index.ts';
+import type { TraceWindow } from '../trace-window.ts';
+import { type About, matchesAny } from './about.ts';
 
 const DISCOVERY = /^\/(api(\/[^/?]+)?|apis(\/[^/?]+){0,2}|version|openapi[^?]*)(\?|$)/;
 const RECENT_MAX = 6;

@@ -2,7 +2,7 @@
 import { allows } from '../../../kube/api/rbac-rules.ts';
 import type { PolicyRule, Role, RoleBinding, Subject } from '../../../kube/types/rbac.ts';
 import type { RequestFacts } from '../../../protocol/request-facts.ts';
-import type { TraceWindow } from '../../trace/trace-window.ts';
+import type { TraceWindow } from '../trace-window.ts';
 
 const GROUP = 'rbac.authorization.k8s.io';
 

@@ -1,7 +1,7 @@
 /** Links a write to the watch events that it caused. */
 import { groupBy } from '../../../base/collections/group-by.ts';
 import type { HopEvent, ObjectEvent, TraceEvent } from '../../../protocol/trace.ts';
-import type { TraceWindow } from '../../trace/trace-window.ts';
+import type { TraceWindow } from '../trace-window.ts';
 
 /** How far apart kube-apiservers may learn of one write and still be matched to it. */
 const SKEW_IN_US = 50_000;

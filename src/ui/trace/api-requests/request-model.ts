@@ -2,9 +2,9 @@
 import type { KubeObject } from '../../../kube/json/value.ts';
 import type { HopEvent, PhaseEvent } from '../../../protocol/trace.ts';
 import type { StageMark } from '../../../protocol/view-state.ts';
-import type { TraceWindow } from '../../trace/trace-window.ts';
-import type { StageState } from '../stages/stage-state.ts';
-import { watchEventsOf, writeOf } from '../stages/watch-events.ts';
+import type { TraceWindow } from '../trace-window.ts';
+import type { StageState } from './stage-state.ts';
+import { watchEventsOf, writeOf } from './watch-events.ts';
 import { answerAt } from './requests.ts';
 
 const STEPS = [
@@ -158,3 +158,7 @@ export function jointState(first: StageState, second: StageState): StageState {
   if (first !== 'done') return first === 'skipped' && second === 'done' ? second : first;
   return second === 'failed' || second === 'now' ? second : first;
 }
+
+/** Why the request was rejected, without the object's name in front. */
+export const reasonOf = ({ message }: RequestModel): string =>
+  message.replace(/^.{0,120}? is (forbidden|invalid): /, '');

@@ -1,0 +1,42 @@
+/** What a step's evidence is about in the scene, so that the picture shows the things that the text describes. */
+import { objectsMatching } from '../../lessons/format/condition.ts';
+import type { Exhibit } from '../../protocol/step-view.ts';
+import { latestCommandContaining } from '../trace/terminal-commands.ts';
+import type { TraceWindow } from '../trace/trace-window.ts';
+import { podsOf } from '../widgets/objects/pods-of.ts';
+import { relationsAt } from '../widgets/objects/relations-at.ts';
+
+/** The kinds whose names a command or its output may mention, most specific first. */
+const NAMED = ['pods/default/', 'nodes/', 'services/default/', 'deployments.apps/default/'] as const;
+/** These have a shape of their own beside their Pods. */
+const DRAWN = /^(?:services\/default|persistentvolumes|persistentvolumeclaims)\//;
+
+/** An object that governs Pods is shown by them. Any other stands for itself. */
+function withPods(trace: TraceWindow, us: number, key: string): readonly string[] {
+  if (/^(?:pods|nodes|namespaces)\//.test(key)) return [key];
+  const { index, relations } = relationsAt(trace, us);
+  const pods = podsOf(key, index, relations);
+  return pods.length === 0 || DRAWN.test(key) ? [key, ...pods] : pods;
+}
+
+function sourcesOfOutput(trace: TraceWindow, us: number, { of, marks }: Exhibit): readonly string[] {
+  const command = latestCommandContaining(trace, us, of);
+  const lines = command?.output.flatMap(({ text }) => text.split('\n')) ?? [];
+  if (lines.some((line) => /^(?:Error from server|error:|The \w+ ".*" is invalid)/.test(line)))
+    return ['kubectl', 'kube-apiserver'];
+  const marked = lines.filter((line) => marks.length === 0 || marks.some((mark) => line.includes(mark)));
+  const words = new Set([command?.prompt.text ?? '', ...marked].flatMap((line) => line.split(/[^\w-]+/)));
+  const named = NAMED.flatMap((prefix) => trace.objectsAt(us, prefix))
+    .map(({ key }) => key)
+    .filter((key) => words.has(key.slice(key.lastIndexOf('/') + 1)) && !key.endsWith('/kubernetes'));
+  return named.length === 0 ? ['kubectl'] : named.flatMap((key) => withPods(trace, us, key));
+}
+
+export function exhibitSourcesOf(trace: TraceWindow, us: number, exhibit: Exhibit): readonly string[] {
+  const { kind, of } = exhibit;
+  if (kind === 'output') return sourcesOfOutput(trace, us, exhibit);
+  // A manifest file belongs to kubectl, and a container's log to its Pod.
+  if (!of.includes('/')) return ['kubectl'];
+  const pattern = kind === 'logs' ? of.split('/').slice(0, 3).join('/') : of;
+  return objectsMatching(trace, us, pattern).flatMap(({ key }) => withPods(trace, us, key));
+}

@@ -1,0 +1,35 @@
+/** kube-apiserver opened wide: its gates on one rail, which leads on to etcd. */
+import {
+  boundsOf,
+  centreOf,
+  type Point,
+  point,
+  type Rect,
+  rect,
+  rightOf,
+} from '../../../diagram/geometry.ts';
+import { routeThrough } from '../../../diagram/route.ts';
+import { HUB, PLACES } from '../../layout.ts';
+import { GATES } from './passage.ts';
+
+export const PANEL = rect(PLACES.apiserver.x, 232, 900, 346);
+export const AREA: Rect = boundsOf([PLACES.client, PLACES.etcd, PANEL]);
+export const NOTES_TOP = 468;
+
+const PITCH = 166;
+const START = point(rightOf(PLACES.client), HUB.y);
+const TURN_X = rightOf(PANEL) - 40;
+const ETCD_Y = centreOf(PLACES.etcd).y;
+
+export const gateAt = (index: number): Point => point(PANEL.x + 112 + index * PITCH, HUB.y);
+
+export const RAIL = routeThrough(
+  [START, point(TURN_X, HUB.y), point(TURN_X, ETCD_Y), point(rightOf(PLACES.etcd) + 4, ETCD_Y)],
+  22,
+);
+
+export const shareOfGate = (index: number): number => (gateAt(index).x - START.x) / RAIL.length;
+
+/** Where on the rail a request rests after passing this many stages. */
+export const restingShareOf = (passed: number): number =>
+  passed > GATES.length ? 1 - 90 / RAIL.length : shareOfGate(passed) - PITCH / 2 / RAIL.length;

@@ -1,0 +1,185 @@
+/** A request passes kube-apiserver's gates one by one, and is stored or turned back. */
+import { Database, FilePlus2, IdCard, KeyRound, ListChecks, ShieldCheck } from 'lucide-react';
+import type { RequestFacts } from '../../../../protocol/request-facts.ts';
+import { ease, glide } from '../../../diagram/easing.ts';
+import { bottomOf, centreOf, lerp, lerpRect, point, rect, rectAround } from '../../../diagram/geometry.ts';
+import { fitText, textWidth } from '../../../diagram/text-width.ts';
+import { useText } from '../../../kit/i18n.ts';
+import { iconOf } from '../../../kit/part-icon.tsx';
+import { useSession } from '../../../session/hooks.ts';
+import { wrapText } from '../../../storage/export/wrap.ts';
+import { statusText } from '../../../trace/api-requests/status-text.ts';
+import { resourceOf } from '../../../trace/request-resource.ts';
+import { colourOfName } from '../../../widgets/objects/app-colour.ts';
+import { useRequestFacts } from '../../../widgets/use-request-facts.ts';
+import { PLACES } from '../../layout.ts';
+import { Box, Fade, Glyph, Icon, Label, mix, Place } from '../../shapes/basics.tsx';
+import { FAILED } from '../../shapes/block.tsx';
+import { Trail } from '../../shapes/component.tsx';
+import { Pill, RecordCargo } from '../layers/cargo.tsx';
+import { gateAt, NOTES_TOP, PANEL, RAIL, restingShareOf, shareOfGate } from './geometry.ts';
+import { notesOf } from './notes.ts';
+import { GATE_PREFIX, GATES, type Passage } from './passage.ts';
+
+const ICONS = {
+  authentication: IdCard,
+  authorization: KeyRound,
+  mutation: FilePlus2,
+  validation: ListChecks,
+  admission: ShieldCheck,
+  storage: Database,
+} as const;
+const PASSED = 'var(--st-ready)';
+const TEXT_SIZE = 22;
+const NOTE = { linesMax: 3, pitch: 33, width: PANEL.width - 96 } as const;
+/** The share of the step in which the request travels, and in which its response returns. */
+const TRAVEL = [0.2, 0.72] as const;
+const RETURN = [0.74, 0.98] as const;
+
+interface GateProps {
+  readonly index: number;
+  readonly passage: Passage;
+  /** How far along the rail the request is. */
+  readonly share: number;
+  readonly hasArrived: boolean;
+}
+
+function Gate({ index, passage: { states, subjects, failed }, share, hasArrived }: GateProps) {
+  const t = useText();
+  const name = GATES[index] ?? 'authentication';
+  const at = gateAt(index);
+  const hasFailed = name === failed && hasArrived;
+  const hasPassed = share > shareOfGate(index) && states[name] === 'done';
+  const colour = hasFailed ? FAILED : hasPassed ? PASSED : 'var(--t3)';
+  const isLit = subjects.length === 0 || subjects.includes(name);
+  return (
+    <g data-subject={GATE_PREFIX + name}>
+      <Box
+        box={rectAround(at, 54, 80)}
+        fill={mix('var(--s3)', colour, hasFailed || (isLit && hasPassed) ? 0.24 : 0)}
+        stroke={colour}
+        strokeWidth={isLit ? 2.5 : 1.4}
+      />
+      <Icon icon={ICONS[name]} {...at} size={30} colour={colour} />
+      {(hasFailed || hasPassed) && (
+        <Glyph status={hasFailed ? 'failed' : 'ready'} x={at.x + 27} y={at.y - 40} size={22} />
+      )}
+      {wrapText(t(`gates.${name}`), 160, (line) => textWidth(line, 18)).map((line, i) => (
+        <Label
+          key={line}
+          x={at.x}
+          y={at.y + 64 + i * 25}
+          size={21}
+          weight={isLit ? 650 : 500}
+          anchor="middle"
+          fill={hasFailed ? FAILED : isLit ? 'var(--t1)' : 'var(--t3)'}
+        >
+          {line}
+        </Label>
+      ))}
+    </g>
+  );
+}
+
+function Notes({ passage, facts }: { readonly passage: Passage; readonly facts: RequestFacts }) {
+  const t = useText();
+  const { trace } = useSession();
+  const lines = (passage.failed ? [passage.failed] : passage.subjects).flatMap((stage) =>
+    notesOf(stage, { t, trace, passage, facts })
+      .flatMap((note) => wrapText(note, NOTE.width, (line) => textWidth(line, TEXT_SIZE)))
+      .map((text, i) => ({ text, icon: i === 0 ? ICONS[stage] : undefined })),
+  );
+  const colour = passage.failed ? FAILED : PASSED;
+  return lines.slice(0, NOTE.linesMax).map(({ text, icon }, i) => {
+    const y = NOTES_TOP + 16 + i * NOTE.pitch;
+    const isCut = i === NOTE.linesMax - 1 && lines.length > NOTE.linesMax;
+    return (
+      <g key={i}>
+        {icon && <Icon icon={icon} x={PANEL.x + 38} y={y} size={22} colour={colour} />}
+        <Label x={PANEL.x + 62} y={y} size={TEXT_SIZE}>
+          {isCut ? fitText(`${text} …`, NOTE.width, TEXT_SIZE) : text}
+        </Label>
+      </g>
+    );
+  });
+}
+
+/** It returns to below kubectl. */
+function Response({
+  passage: { model, failed },
+  fromX,
+  share,
+}: {
+  readonly passage: Passage;
+  readonly fromX: number;
+  readonly share: number;
+}) {
+  const at = point(lerp(fromX, centreOf(PLACES.client).x, share), bottomOf(PLACES.client) + 30);
+  return (
+    <g data-subject={`${GATE_PREFIX}response`}>
+      <Place at={at} scale={1.4}>
+        <Pill text={statusText(model.code)} colour={failed ? FAILED : PASSED} isFilled />
+      </Place>
+    </g>
+  );
+}
+
+export interface OpenApiserverProps {
+  readonly passage: Passage;
+  /** How many stages the request had passed before this step; undefined if it is a new one. */
+  readonly passedBefore: number | undefined;
+  readonly progress: number;
+  readonly openness: number;
+}
+
+export function OpenApiserver({ passage, passedBefore, progress, openness }: OpenApiserverProps) {
+  const { trace } = useSession();
+  const { model, passed, showsResponse } = passage;
+  const facts = useRequestFacts(model);
+  const panel = lerpRect(PLACES.apiserver, PANEL, openness);
+  const from = passedBefore === undefined ? 0 : restingShareOf(passedBefore);
+  const share = lerp(from, restingShareOf(passed), glide(progress, ...TRAVEL));
+  const isStored = passed > GATES.length;
+  const name = (model.written?.key ?? model.request.subject).split('/').at(-1) ?? '';
+  const colour = colourOfName(trace, name) ?? 'var(--w-http)';
+  return (
+    <>
+      <Box box={rect(760, 40, 900, 560)} fill="var(--bg)" opacity={openness} />
+      <Box box={panel} radius={14} fill="var(--s2)" stroke="var(--line3)" strokeWidth={1.25} />
+      <Icon icon={iconOf('kube-apiserver')} x={panel.x + 26} y={panel.y + 25} size={20} />
+      <Label x={panel.x + 44} y={panel.y + 25} size={23} weight={600}>
+        kube-apiserver
+      </Label>
+      <Fade opacity={ease(openness, 0.6, 1)}>
+        <path d={RAIL.pathTo(1)} stroke="var(--line2)" strokeWidth={2} />
+        <g data-subject={`${GATE_PREFIX}storage`}>
+          <Trail
+            route={RAIL}
+            share={isStored ? share / restingShareOf(passed) : share}
+            colour={colour}
+            hasHead={isStored}
+          />
+        </g>
+        {GATES.map((gate, index) => (
+          <Gate key={gate} {...{ index, passage, share }} hasArrived={progress >= TRAVEL[1]} />
+        ))}
+        <Fade opacity={ease(progress, TRAVEL[1] - 0.1, TRAVEL[1] + 0.1)}>
+          {facts && <Notes passage={passage} facts={facts} />}
+        </Fade>
+        <g data-subject={`${GATE_PREFIX}request`}>
+          <Place at={RAIL.at(share)} scale={passed === 0 || isStored ? 1.3 : 1}>
+            <RecordCargo
+              kind={model.request.verb}
+              name={name || resourceOf(model.request.label)}
+              colour={colour}
+              isCopy={false}
+            />
+          </Place>
+        </g>
+        {showsResponse && progress > RETURN[0] && (
+          <Response passage={passage} fromX={RAIL.at(share).x} share={glide(progress, ...RETURN)} />
+        )}
+      </Fade>
+    </>
+  );
+}

@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest';
+import { openStoryHarness } from '../../../narration/story/testing/story-harness.ts';
+import { passageOf } from './passage.ts';
+
+const { trace, act, runTo } = openStoryHarness();
+
+function passage(line: string, ...subjects: readonly string[]) {
+  act({ kind: 'kubectl', session: 't1', line });
+  runTo(trace.frontierUs + 1_000_000);
+  return passageOf(trace, { subjects, standUs: trace.frontierUs });
+}
+
+test.each([
+  ['kubectl run a --image=nginx', 'gate:request', 0, undefined, false],
+  ['kubectl run b --image=nginx', 'gate:authorization', 2, undefined, false],
+  ['kubectl run c --image=nginx', 'gate:response', 6, undefined, true],
+  ['kubectl run d --image=nginx --as=nobody', 'gate:response', 1, 'authorization', true],
+  ['kubectl run E --image=nginx', 'gate:mutation', 3, undefined, false],
+  ['kubectl run F --image=nginx', 'gate:storage', 3, 'validation', true],
+  ['kubectl run a --image=nginx', 'gate:response', 5, 'storage', true],
+])('%s with the subject %s passes %i stages', (line, subject, passed, failed, showsResponse) => {
+  expect(passage(line, subject)).toMatchObject({ passed, failed, showsResponse });
+});
+
+test('a step with other subjects does not open kube-apiserver', () => {
+  expect(passage('kubectl get pods', 'kube-apiserver')).toBeUndefined();
+});
