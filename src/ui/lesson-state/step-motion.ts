@@ -64,7 +64,8 @@ const concerns = ({ from, to, subject }: HopEvent, key: string): boolean =>
 
 const isAboutRequests = ({ step }: LessonMoment, subjects: readonly string[]): boolean =>
   subjects.some(
-    (key) => (step.until?.kind === 'requests' && key === 'clients') || /^(?:entrance|kubectl):/.test(key),
+    (key) =>
+      (step.until?.kind === 'requests' && key === 'clients') || /^(?:entrance|gate|kubectl):/.test(key),
   );
 
 export type StepMotion = Required<Pick<StoryStep, 'atUs' | 'keyframes' | 'hops' | 'motionInSeconds'>>;

@@ -28,18 +28,28 @@ function placesOfXray(trace: TraceWindow, us: number, { part, about }: XrayView)
   return part === 'kubelet' || part === 'runtimes' || part === 'lost-requests' ? [about] : [part];
 }
 
+/** Beside the evidence there is room for one part of the cluster: the nodes, or else the control plane. */
+function nearestOf(sources: readonly string[]): readonly string[] {
+  const onNodes = sources.filter((key) => /^(?:pods|nodes|services\/default)\//.test(key));
+  if (onNodes.length > 0)
+    return [...onNodes, ...sources.filter((key) => key.startsWith('persistentvolumes/'))];
+  return sources.some((key) => key.includes('/')) ? sources.filter((key) => key !== 'kubectl') : sources;
+}
+
 function patternsOf(trace: TraceWindow, { step, names, standUs: us }: LessonMoment): readonly string[] {
   const { xray, inside, subjects, show } = step;
-  // Every card is a possible answer.
-  if (typeof step.ask?.places === 'string') return [];
+  // Every card is a possible answer, so only the facts that decide it are shown.
+  if (typeof step.ask?.places === 'string')
+    return subjects.filter((key) => /^(?:free-cpu|taints|zones)$/.test(key));
   if (inside !== '') return ['kube-scheduler'];
   // The camera goes to the component before it opens.
   if (xray !== null) return placesOfXray(trace, us, xray);
   if (subjects.length > 0) return subjects;
   const fill = (text: string) => interpolateVariables(text, names);
-  return show.flatMap((one) =>
+  const sources = show.flatMap((one) =>
     exhibitSourcesOf(trace, us, { ...one, of: fill(one.of), marks: one.marks.map(fill) }),
   );
+  return nearestOf(sources);
 }
 
 function stepSubjectsOf(trace: TraceWindow, moment: LessonMoment): readonly string[] {

@@ -123,7 +123,7 @@ steps:
     choose: [0, 2, 3]
     answer: { running: "default/shop-*" }
     wrong: { "2": one-was-taken }
-    show: { table: "pods/default/{bad}", mark: ["{bad}"] }
+    subjects: ["pods/default/shop-*"]
 
   - try: way-out
     numbered: no

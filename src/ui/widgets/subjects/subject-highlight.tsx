@@ -9,7 +9,7 @@ const styleSheetOf = (selector: string): string => `
   ${selector}:not(${SVG_SHAPES}, g) {
     outline: 1px solid color-mix(in srgb, var(--now) 55%, transparent) !important;
     outline-offset: 0 !important;
-    box-shadow: inset 0 0 0 100vmax color-mix(in srgb, var(--now) 9%, transparent),
+    box-shadow: inset 0 0 0 100vmax color-mix(in srgb, var(--now) 5%, transparent),
       0 0 14px 2px color-mix(in srgb, var(--now) 28%, transparent) !important;
   }
   ${selector}${SVG_SHAPES}, g${selector} > ${SVG_SHAPES}:not(.react-flow__edge-interaction) {

@@ -12,8 +12,15 @@ import { routeThrough } from '../../../diagram/route.ts';
 import { HUB, PLACES } from '../../layout.ts';
 import { GATES } from './passage.ts';
 
-export const PANEL = rect(PLACES.apiserver.x, 232, 900, 346);
+export const PANEL = rect(PLACES.apiserver.x, 218, 900, 360);
 export const AREA: Rect = boundsOf([PLACES.client, PLACES.etcd, PANEL]);
+/** The wires to the nodes, which would lead nowhere while the nodes are hidden. */
+export const NODE_WIRES = rect(
+  rightOf(PLACES.controlPlane) + 2,
+  PLACES.controlPlane.y,
+  120,
+  PLACES.controlPlane.height,
+);
 export const NOTES_TOP = 468;
 
 const PITCH = 166;

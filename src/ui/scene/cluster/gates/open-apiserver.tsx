@@ -2,7 +2,7 @@
 import { Database, FilePlus2, IdCard, KeyRound, ListChecks, ShieldCheck } from 'lucide-react';
 import type { RequestFacts } from '../../../../protocol/request-facts.ts';
 import { ease, glide } from '../../../diagram/easing.ts';
-import { bottomOf, centreOf, lerp, lerpRect, point, rect, rectAround } from '../../../diagram/geometry.ts';
+import { bottomOf, centreOf, lerp, lerpRect, point, rectAround } from '../../../diagram/geometry.ts';
 import { fitText, textWidth } from '../../../diagram/text-width.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { iconOf } from '../../../kit/part-icon.tsx';
@@ -17,7 +17,7 @@ import { Box, Fade, Glyph, Icon, Label, mix, Place } from '../../shapes/basics.t
 import { FAILED } from '../../shapes/block.tsx';
 import { Trail } from '../../shapes/component.tsx';
 import { Pill, RecordCargo } from '../layers/cargo.tsx';
-import { gateAt, NOTES_TOP, PANEL, RAIL, restingShareOf, shareOfGate } from './geometry.ts';
+import { gateAt, NODE_WIRES, NOTES_TOP, PANEL, RAIL, restingShareOf, shareOfGate } from './geometry.ts';
 import { notesOf } from './notes.ts';
 import { GATE_PREFIX, GATES, type Passage } from './passage.ts';
 
@@ -144,7 +144,7 @@ export function OpenApiserver({ passage, passedBefore, progress, openness }: Ope
   const colour = colourOfName(trace, name) ?? 'var(--w-http)';
   return (
     <>
-      <Box box={rect(760, 40, 900, 560)} fill="var(--bg)" opacity={openness} />
+      <Box box={NODE_WIRES} fill="var(--bg)" opacity={openness} />
       <Box box={panel} radius={14} fill="var(--s2)" stroke="var(--line3)" strokeWidth={1.25} />
       <Icon icon={iconOf('kube-apiserver')} x={panel.x + 26} y={panel.y + 25} size={20} />
       <Label x={panel.x + 44} y={panel.y + 25} size={23} weight={600}>

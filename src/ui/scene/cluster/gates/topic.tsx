@@ -7,7 +7,7 @@ import { useAtPlayhead, useSession } from '../../../session/hooks.ts';
 import type { Story } from '../input/use-story.ts';
 import type { Places } from '../model/anchors.ts';
 import type { ShotOf } from '../model/topic.ts';
-import { APISERVER, ETCD, KUBECTL } from '../model/topology.ts';
+import { ETCD, KUBECTL } from '../model/topology.ts';
 import { AREA } from './geometry.ts';
 import { OpenApiserver } from './open-apiserver.tsx';
 import { GATES, isAboutGates, passageOf } from './passage.ts';
@@ -16,9 +16,9 @@ const OPENING = 0.22;
 
 const shotOf: ShotOf = (step, { trace, layout }) => {
   const passage = layout.arrangement === 'wide' ? passageOf(trace, step) : undefined;
-  return (
-    passage && { cards: [KUBECTL, APISERVER, ...(passage.passed > GATES.length ? [ETCD] : [])], area: AREA }
-  );
+  if (passage === undefined) return undefined;
+  const covered = [...layout.cards.keys()].filter((card) => card !== KUBECTL && card !== ETCD);
+  return { cards: [KUBECTL, ...(passage.passed > GATES.length ? [ETCD] : [])], covered, area: AREA };
 };
 
 function usePassage(step: StoryStep | undefined) {

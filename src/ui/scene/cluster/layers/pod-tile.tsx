@@ -237,14 +237,15 @@ function ClosedPod({
   );
 }
 
-const OLD_REVISION_GREY = 0.8;
+/** Both themes' ink is legible on it. */
+const OLD_REVISION_GREY = '#787878';
 
 function Face(props: PodTileProps) {
   const { tile, machine, isDead, isOpen } = props;
   const [pod] = tile.pods;
   const box = rect(0, 0, tile.box.width, tile.box.height);
   const own = useAppColours()(pod.app);
-  const colour = useRevision(pod)?.isOld ? mix(own, 'var(--t3)', OLD_REVISION_GREY) : own;
+  const colour = useRevision(pod)?.isOld ? mix(own, OLD_REVISION_GREY, 0.85) : own;
   const isSolid = pod.status === 'ready' && pod.word === 'Running' && !isDead;
   // A Binding only changes the record. The node has nothing until its kubelet sees that.
   const isUnseen = useAtPlayhead(
@@ -253,7 +254,7 @@ function Face(props: PodTileProps) {
   const showsInside = isOpen && tile.pods.length === 1 && pod.heard && !isDead;
   const mark = showsInside ? { at: point(box.width - 2, 0), scale: 0.6 } : { at: point(box.width - 5, 3) };
   return (
-    <g opacity={isUnseen ? 0.4 : undefined}>
+    <g opacity={isUnseen ? 0.7 : undefined}>
       {showsInside ? (
         <OpenPod box={box} pod={pod} machine={machine} colour={pod.isSystem ? 'var(--t2)' : colour} />
       ) : (

@@ -1,7 +1,7 @@
 /** An API object in etcd, with its kind, its name and what it reports. */
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { appOf } from '../../../../kube/relations/app.ts';
-import { centreOf, type Rect, rightOf } from '../../../diagram/geometry.ts';
+import { centreOf, clamp, type Rect, rightOf } from '../../../diagram/geometry.ts';
 import { fitText, monoWidth, textWidth } from '../../../diagram/text-width.ts';
 import { useObject } from '../../../session/hooks.ts';
 import { useAppColours } from '../../../widgets/objects/app-colour.ts';
@@ -23,11 +23,17 @@ export function StoredRecord({ objectKey, box }: { readonly objectKey: string; r
   const name = objectKey.slice(objectKey.lastIndexOf('/') + 1);
   const colour = colours(appOf(object));
   const isRoomy = box.height > 60 && monoWidth(name, PRESENTED_NAME_SIZE) + 2 * INSET <= box.width;
-  const [kindSize, nameSize] = isRoomy ? [19, PRESENTED_NAME_SIZE] : [15, 16];
   const status = objectStatus(object);
   const heading = [kind, status?.desired === undefined ? status?.word : `${status.ready}/${status.desired}`]
     .filter(Boolean)
     .join(' · ');
+  // A long name is small, and the kind is large instead.
+  const fitted = clamp(
+    (box.width - 2 * INSET) / textWidth(heading, 1),
+    15,
+    box.height > 60 ? PRESENTED_NAME_SIZE : 15,
+  );
+  const [kindSize, nameSize] = isRoomy ? [19, PRESENTED_NAME_SIZE] : [Math.floor(fitted), 16];
   const needed = Math.max(textWidth(heading, kindSize) + 16, monoWidth(name, nameSize)) + 2 * INSET;
   const own = { ...box, width: Math.min(box.width, needed) };
   const room = own.width - 2 * INSET + 2;
