@@ -3,8 +3,8 @@ import { objectsMatching } from '../../lessons/format/condition.ts';
 import type { Exhibit } from '../../protocol/step-view.ts';
 import { latestCommandContaining } from '../trace/terminal-commands.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
-import { podsOf } from '../widgets/objects/pods-of.ts';
-import { relationsAt } from '../widgets/objects/relations-at.ts';
+import { podsOf } from '../trace/pods-of.ts';
+import { relationsAt } from '../trace/relations-at.ts';
 
 /** The kinds whose names a command or its output may mention, most specific first. */
 const NAMED = ['pods/default/', 'nodes/', 'services/default/', 'deployments.apps/default/'] as const;

@@ -4,7 +4,7 @@ import type { Action } from '../../protocol/action.ts';
 import { translatorFor } from '../kit/i18n.ts';
 import { realEngine } from '../session/testing/real-engine.ts';
 import { TraceWindow } from '../trace/trace-window.ts';
-import { relationsAt } from '../widgets/objects/relations-at.ts';
+import { relationsAt } from '../trace/relations-at.ts';
 import { marksOf } from './marks.ts';
 import { rejectionAt } from './rejection.ts';
 import { type Activity, activityAt } from './strip/activity.ts';

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { useSession } from '../session/hooks.ts';
 import type { Session } from '../session/session.ts';
 import { listeningPortsAt } from '../trace/listening-ports.ts';
-import { type RelatedObjects, relationsAt } from '../widgets/objects/relations-at.ts';
+import { type RelatedObjects, relationsAt } from '../trace/relations-at.ts';
 
 export interface Snapshot extends RelatedObjects {
   readonly atUs: number;

@@ -3,7 +3,7 @@ import { StatusGlyph } from '../../kit/status-glyph.tsx';
 import { useViewState, useRoster, useSession, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import { highlightHandlers } from '../../session/highlight.ts';
 import { endpointsAt, serviceView } from '../../trace/traffic/services.ts';
-import { useRelations } from '../../widgets/objects/relations-at.ts';
+import { useRelations } from '../../widgets/objects/use-relations.ts';
 import { OpenInBrowser } from '../browser/open-button.tsx';
 import css from './inspector.module.css';
 import own from './request-path-view.module.css';

@@ -27,7 +27,7 @@ import { useYamlEditor } from './use-yaml-editor.ts';
 import { goToDiagnostic, type EditorDiagnostic, replaceText, showDiagnostics } from './yaml-editor.ts';
 import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
 import { manifestWarnings } from './manifest-warnings.ts';
-import { useRelations } from '../../widgets/objects/relations-at.ts';
+import { useRelations } from '../../widgets/objects/use-relations.ts';
 
 const APPLY_LINE = `kubectl apply -f ${MANIFEST_NAME}`;
 const DRY_RUN_LINE = `${APPLY_LINE} --dry-run=server`;

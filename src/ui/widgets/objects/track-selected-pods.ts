@@ -1,7 +1,7 @@
 import { jsonEqual } from '../../../kube/json/value.ts';
 import type { Session } from '../../session/session.ts';
-import { podsOf } from './pods-of.ts';
-import { type RelatedObjects, relationsAt } from './relations-at.ts';
+import { podsOf } from '../../trace/pods-of.ts';
+import { type RelatedObjects, relationsAt } from '../../trace/relations-at.ts';
 
 /** Keeps `state.selectedPods` up to date for one object. Returns a function that stops and clears it. */
 export function trackSelectedPods(session: Session, key: string): () => void {

@@ -7,7 +7,7 @@ import { useSession } from '../../../session/hooks.ts';
 import { CodeText } from '../../../widgets/diagnosis/code-text.tsx';
 import { diagnosisStoreOf } from '../../../widgets/diagnosis/diagnosis-store.ts';
 import { chainId, useShownChain } from '../../../widgets/diagnosis/shown-chain.ts';
-import { useRelations } from '../../../widgets/objects/relations-at.ts';
+import { useRelations } from '../../../widgets/objects/use-relations.ts';
 import { describeCommand } from '../object-actions.ts';
 import { ChainView, CommandLine } from './chain-view.tsx';
 import css from './diagnosis.module.css';

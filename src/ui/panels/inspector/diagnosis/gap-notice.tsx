@@ -1,6 +1,6 @@
 import { gapName, gapsOf } from '../../../../kube/support/gaps.ts';
 import { useText } from '../../../kit/i18n.ts';
-import { useRelations } from '../../../widgets/objects/relations-at.ts';
+import { useRelations } from '../../../widgets/objects/use-relations.ts';
 import css from './diagnosis.module.css';
 
 /** A workload and its Pods have the same gaps, under longer and shorter paths. */

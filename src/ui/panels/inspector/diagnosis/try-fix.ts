@@ -9,7 +9,7 @@ import type { Selection } from '../../../session/state.ts';
 import { answered, applyActionHere } from '../../../session/what-if.ts';
 import { chainId } from '../../../widgets/diagnosis/shown-chain.ts';
 import { isInShell } from '../../../widgets/kubectl/run-in-terminal.ts';
-import { relationsAt } from '../../../widgets/objects/relations-at.ts';
+import { relationsAt } from '../../../trace/relations-at.ts';
 import { selectionOfSubject } from '../../../widgets/diagnosis/open-diagnosis.ts';
 import { waitingFor } from './waiting.ts';
 

@@ -3,8 +3,8 @@ import { isWorkload } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { TextCode } from '../../../kit/i18n.ts';
 import { objectStatus } from '../../../widgets/objects/object-status.ts';
-import { podsOf } from '../../../widgets/objects/pods-of.ts';
-import type { RelatedObjects } from '../../../widgets/objects/relations-at.ts';
+import { podsOf } from '../../../trace/pods-of.ts';
+import type { RelatedObjects } from '../../../trace/relations-at.ts';
 
 export interface Waiting {
   readonly code: TextCode;

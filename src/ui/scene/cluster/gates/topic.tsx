@@ -2,12 +2,13 @@
 import './texts.ts';
 import { useMemo } from 'react';
 import { ease } from '../../../diagram/easing.ts';
+import { boundsOf } from '../../../diagram/geometry.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
 import { useAtPlayhead, useSession } from '../../../session/hooks.ts';
 import type { Story } from '../input/use-story.ts';
 import type { Places } from '../model/anchors.ts';
 import type { ShotOf } from '../model/topic.ts';
-import { ETCD, KUBECTL } from '../model/topology.ts';
+import { APISERVER, ETCD, KUBECTL } from '../model/topology.ts';
 import { AREA } from './geometry.ts';
 import { OpenApiserver } from './open-apiserver.tsx';
 import { GATES, isAboutGates, passageOf } from './passage.ts';
@@ -15,8 +16,12 @@ import { GATES, isAboutGates, passageOf } from './passage.ts';
 const OPENING = 0.22;
 
 const shotOf: ShotOf = (step, { trace, layout }) => {
-  const passage = layout.arrangement === 'wide' ? passageOf(trace, step) : undefined;
+  const passage = passageOf(trace, step);
   if (passage === undefined) return undefined;
+  if (layout.arrangement !== 'wide') {
+    const cards = [KUBECTL, APISERVER, ETCD];
+    return { cards, area: boundsOf(cards.flatMap((card) => layout.cards.get(card) ?? [])) };
+  }
   const covered = [...layout.cards.keys()].filter((card) => card !== KUBECTL && card !== ETCD);
   return { cards: [KUBECTL, ...(passage.passed > GATES.length ? [ETCD] : [])], covered, area: AREA };
 };

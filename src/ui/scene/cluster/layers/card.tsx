@@ -144,6 +144,8 @@ interface ChipProps {
   readonly children?: ReactNode;
 }
 
+const chipIconOf = (kind: string | undefined, isBroken: boolean) => (isBroken ? Zap : kind && iconOf(kind));
+
 /** A part inside a card. */
 export function Chip({
   box,
@@ -155,7 +157,7 @@ export function Chip({
   children,
 }: ChipProps) {
   const y = box.y + Math.min(15, box.height / 2);
-  const icon = isLarge ? undefined : isBroken ? Zap : kind && iconOf(kind);
+  const icon = isLarge ? undefined : chipIconOf(kind, isBroken);
   const size = isLarge ? Math.min(22, (box.width - 14) / textWidth(text, 1)) : 15;
   const inset = text !== '' && box.width < 64 ? 11 : 15;
   const x = box.x + (icon ? 2 * inset - 2 : 8);

@@ -1,6 +1,6 @@
 /** Which revision of its Deployment a Pod belongs to, so that a rollout can be seen. */
 import type { KubeObject } from '../../../../kube/json/value.ts';
-import { fieldAtPath } from '../../../../lessons/format/pattern.ts';
+import type { ReplicaSet } from '../../../../kube/types/workload.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import type { PodView } from './pod-view.ts';
 
@@ -15,7 +15,7 @@ export interface PodRevision {
 
 const revisionOf = ({ metadata }: KubeObject): number => Number(metadata.annotations?.[REVISION] ?? 0);
 const imageOf = (set: KubeObject): string =>
-  String(fieldAtPath(set, 'spec.template.spec.containers.0.image'));
+  (set as ReplicaSet).spec.template?.spec?.containers[0]?.image ?? '';
 const ownerOf = ({ metadata }: KubeObject): string | undefined => metadata.ownerReferences?.[0]?.uid;
 
 /** Null unless its Deployment has several revisions. */

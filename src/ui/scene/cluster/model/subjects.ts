@@ -36,7 +36,6 @@ export function cardsOfKey(
   us: number,
 ): readonly string[] {
   if (layout.cards.has(key)) return [key];
-  if (key.startsWith('gate:')) return [APISERVER];
   if (key === CONTROL_PLANE) return [APISERVER, ETCD, SCHEDULER, CONTROLLERS];
   if (key === 'kubectl:request') return [KUBECTL, APISERVER];
   if (isFact(key)) return topology.machines.map(({ name }) => cardOfNode(name));

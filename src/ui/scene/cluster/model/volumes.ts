@@ -2,7 +2,6 @@
 import { isPodTerminal } from '../../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { PersistentVolume } from '../../../../kube/types/storage.ts';
-import { fieldAtPath } from '../../../../lessons/format/pattern.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 
 export interface SceneVolume {
@@ -18,6 +17,10 @@ export interface SceneVolume {
 }
 
 const HOSTNAME = 'kubernetes.io/hostname';
+
+const claimNameOf = (volume: object): string | undefined =>
+  (volume as { readonly persistentVolumeClaim?: { readonly claimName?: string } }).persistentVolumeClaim
+    ?.claimName;
 
 function pinnedNodeOf({ spec }: PersistentVolume): string | undefined {
   const terms = spec.nodeAffinity?.required?.nodeSelectorTerms ?? [];
@@ -36,11 +39,7 @@ export function volumesAt(trace: TraceWindow, us: number): readonly SceneVolume[
     const { namespace, name } = volume.spec.claimRef ?? {};
     const users = (name === undefined ? [] : trace.objectsAt(us, `pods/${namespace}/`))
       .map((pod) => ({ key: pod.key, pod: pod.object as Pod }))
-      .filter(
-        ({ pod }) =>
-          !isPodTerminal(pod) &&
-          pod.spec.volumes?.some((one) => fieldAtPath(one, 'persistentVolumeClaim.claimName') === name),
-      );
+      .filter(({ pod }) => !isPodTerminal(pod) && pod.spec.volumes?.some((one) => claimNameOf(one) === name));
     const pinned = pinnedNodeOf(volume);
     const nodes =
       pinned === undefined ? new Set(users.flatMap(({ pod }) => pod.spec.nodeName ?? [])) : [pinned];

@@ -1,9 +1,8 @@
-import { type KeyedObject, ObjectIndex } from '../../../kube/relations/object-index.ts';
-import type { Relation } from '../../../kube/relations/relation.ts';
-import { relationsOf } from '../../../kube/relations/relations.ts';
-import { useSession, useSessionState } from '../../session/hooks.ts';
-import { listeningPortsAt } from '../../trace/listening-ports.ts';
-import type { TraceWindow } from '../../trace/trace-window.ts';
+import { type KeyedObject, ObjectIndex } from '../../kube/relations/object-index.ts';
+import type { Relation } from '../../kube/relations/relation.ts';
+import { relationsOf } from '../../kube/relations/relations.ts';
+import { listeningPortsAt } from './listening-ports.ts';
+import type { TraceWindow } from './trace-window.ts';
 
 /** The objects at one instant and the edges between them. */
 export interface RelatedObjects {
@@ -24,10 +23,4 @@ export function relationsAt(trace: TraceWindow, us: number): RelatedObjects {
   const value = { index, relations: relationsOf(index, listeningPortsAt(trace, us)) };
   latest.set(trace, { stamp, value });
   return value;
-}
-
-/** Follows the store's playhead, which moves about ten times a second. */
-export function useRelations(): RelatedObjects {
-  const { trace } = useSession();
-  return useSessionState((state) => relationsAt(trace, state.playheadUs));
 }

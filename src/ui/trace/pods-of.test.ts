@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { ObjectIndex } from '../../../kube/relations/object-index.ts';
-import { relationsOf } from '../../../kube/relations/relations.ts';
+import { ObjectIndex } from '../../kube/relations/object-index.ts';
+import { relationsOf } from '../../kube/relations/relations.ts';
 import { podsOf } from './pods-of.ts';
 
 function stored(resource: string, kind: string, name: string, spec: object = {}, owner = '') {

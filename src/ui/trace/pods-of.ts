@@ -1,7 +1,7 @@
-import { isWorkload } from '../../../kube/relations/app.ts';
-import type { ObjectIndex } from '../../../kube/relations/object-index.ts';
-import type { Relation } from '../../../kube/relations/relation.ts';
-import type { Pod } from '../../../kube/types/pod.ts';
+import { isWorkload } from '../../kube/relations/app.ts';
+import type { ObjectIndex } from '../../kube/relations/object-index.ts';
+import type { Relation } from '../../kube/relations/relation.ts';
+import type { Pod } from '../../kube/types/pod.ts';
 
 const isPod = (key: string) => key.startsWith('pods/');
 
