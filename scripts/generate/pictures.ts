@@ -43,7 +43,7 @@ interface Shot {
   readonly isLost?: true;
   /** A run of `src/engine/world/scenarios`, up to an instant in seconds. */
   readonly scenario?: readonly [name: string, untilInSeconds: number];
-  /** An animation of the Architecture view in this language, instead of a screenshot. */
+  /** An animation of the first Pod's story in this language, instead of a screenshot. */
   readonly animation?: SessionState['locale'];
   /** A state of `npm run screens`. */
   readonly state?: string;
