@@ -101,7 +101,7 @@ items:
 
         Misconception: a new admission policy removes Pods that violate it. It only checks new requests.
       zh-CN: |-
-        把顺序写在黑板上：认证、鉴权、变更性准入、校验、验证性准入、存储。请求在第一个失败的阶段就结束。
+        把顺序写在黑板上：认证、鉴权、变更准入、对象验证、验证准入、存储。请求在第一个失败的阶段就结束。
 
         提问：401、403、422 分别来自哪个阶段？RBAC 和准入控制都可能返回 403，所以必须看错误信息。
 
@@ -189,7 +189,7 @@ items:
 
         如果这段历史已被压缩，客户端会收到 410 Gone，然后重新 list。Informer 会自动完成这些。
 
-        常见误解：各组件在轮询 API 服务器。它们先 list 一次，之后一直 watch。
+        常见误解：各组件在轮询 API 服务器。它们先 list 一次，之后一直监视。
 
   - component: etcd-1
     view: stores
