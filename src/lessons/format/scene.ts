@@ -7,6 +7,7 @@ const PODS_MAX = 3;
 
 /** The places that a part, a machine, an object or a pattern for them stands for. */
 function mapLocationsOf(name: string): readonly string[] {
+  if (name.startsWith('raft:')) return MEMBERS;
   if (name.startsWith('etcd')) return MEMBERS.filter((member) => name === member || !/-\d$/.test(name));
   if (/^cp-\d/.test(name)) return name === 'cp-1' ? [...CONTROL, 'etcd-1'] : [`etcd-${name.at(-1)}`];
   const kind = name.split('/')[0] ?? '';

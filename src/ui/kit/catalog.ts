@@ -28,6 +28,7 @@ import type enPlaylist from './i18n/en/playlist.json';
 import type enPresenter from './i18n/en/presenter.json';
 import type enClusterScene from './i18n/en/cluster-scene.json';
 import type enScene from './i18n/en/scene.json';
+import type enRaft from './i18n/en/raft.json';
 import type enSearch from './i18n/en/search.json';
 import enShare from './i18n/en/share.json';
 import enShell from './i18n/en/shell.json';
@@ -94,6 +95,7 @@ export type TextCode =
   | keyof typeof enPresenter
   | keyof typeof enClusterScene
   | keyof typeof enScene
+  | keyof typeof enRaft
   | keyof typeof enSearch
   | keyof typeof enShare
   | keyof typeof enShell

@@ -111,6 +111,8 @@ export function stepMotionOf(
     if (us > lastUs) elapsed.push([us, before + seconds]);
   }
   const [, total] = elapsed.at(-1) as Keyframe;
+  // The open etcd shows several Raft messages that are not among the hops.
+  const isRaft = endUs - atUs > 1 && subjects.some((key) => key.startsWith('raft:'));
   return {
     atUs,
     keyframes: elapsed.map(([us, seconds]) => [us, seconds / total]),
@@ -118,6 +120,6 @@ export function stepMotionOf(
     motionInSeconds:
       isCut && moment.standUs - heldUs <= 1
         ? CUT_IN_SECONDS
-        : Math.min(SECONDS.max, Math.max(SECONDS.min, total)),
+        : Math.min(SECONDS.max, Math.max(isRaft ? SECONDS.max : SECONDS.min, total)),
   };
 }

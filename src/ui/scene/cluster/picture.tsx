@@ -33,7 +33,7 @@ import { type Detail, isNear } from './model/detail.ts';
 import { FlightPlan } from './model/flights.ts';
 import { podGrouper, type PodsByNode } from './model/pod-groups.ts';
 import type { SceneTraffic } from './model/services.ts';
-import { unfoldedIn } from './model/story-frame.ts';
+import { unfoldedIn, visibilityOf } from './model/story-frame.ts';
 import { CONTROL_PLANE } from './model/subjects.ts';
 import type { Tile } from './model/tiles.ts';
 import {
@@ -104,6 +104,7 @@ export const Picture = memo(function Picture(props: PictureProps) {
   const [tiles] = useState(() => new Map<string, readonly Tile[]>());
   const onTiles = useCallback((card: string, list: readonly Tile[]) => void tiles.set(card, list), [tiles]);
   const unfolded = useAtPlayhead(() => unfoldedIn(story()));
+  const isEtcdCovered = useAtPlayhead(() => visibilityOf(story(), ETCD) === 0);
   const openDetail = useMemo(() => ({ ...detail, isOpen: true }), [detail]);
   const nodeDetail = unfolded.opensNodes ? openDetail : detail;
   const hasBalancer = traffic.balancer !== '';
@@ -138,7 +139,7 @@ export const Picture = memo(function Picture(props: PictureProps) {
           />
         </g>
       )}
-      {controlPlane && isNear(detail) && (
+      {controlPlane && isNear(detail) && !isEtcdCovered && (
         <Label x={controlPlane.x + 18} y={229} size={16} fill="var(--t3)">
           {t('scene.controlPlane')}
         </Label>

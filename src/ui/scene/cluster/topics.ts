@@ -7,6 +7,7 @@ import type { Story } from './input/use-story.ts';
 import { KUBECTL_REQUEST_TOPIC } from './kubectl-request/topic.tsx';
 import type { Places } from './model/anchors.ts';
 import type { ShotOf } from './model/topic.ts';
+import { RAFT_TOPIC } from './raft/topic.tsx';
 
 export interface Topic {
   readonly shotOf: ShotOf;
@@ -17,6 +18,7 @@ export interface Topic {
 export const TOPICS: readonly Topic[] = [
   GATES_TOPIC,
   KUBECTL_REQUEST_TOPIC,
+  RAFT_TOPIC,
   // Last, because it also opens for any step about the nodes while clients send requests.
   { shotOf: entranceShotOf, Layer: EntranceLayer },
 ];

@@ -78,15 +78,18 @@ function shotOfBoxes(
   return offsetBy(visibleRectOf(clear, screen), subject);
 }
 
+const zoomMaxOf = ({ zoomMax, area, step }: StepCards): number =>
+  zoomMax ?? (step.position && !area ? LESSON_ZOOM_MAX : ZOOM_MAX);
+
 /** While messages travel, the shot includes the cards that they pass. At the hold, it closes in on the subjects. */
 function shotOf(one: StepCards | undefined, settings: ShotSettings, isHeld = true): Rect {
   const { layout, whole, wholeAtUs, evidence } = settings;
   if (one === undefined || one.step.atUs === wholeAtUs) return whole;
   const covered = isHeld ? evidence?.[one.step.what.code] : undefined;
-  if (one.area) return shotOfBoxes([one.area], ZOOM_MAX, settings, covered);
+  const zoomMax = zoomMaxOf(one);
+  if (one.area) return shotOfBoxes([one.area], zoomMax, settings, covered);
   const ids = isHeld ? one.framed : [...one.framed, ...(one.passed ?? [])];
   const boxes = ids.flatMap((id) => (id === USERS ? layout.traffic : (layout.cards.get(id) ?? [])));
-  const zoomMax = one.step.position ? LESSON_ZOOM_MAX : ZOOM_MAX;
   if (covered)
     return shotOfBoxes(boxes.length > 0 ? boxes : [...layout.cards.values()], zoomMax, settings, covered);
   if (boxes.length === 0) return whole;

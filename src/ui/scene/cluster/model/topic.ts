@@ -18,6 +18,8 @@ export interface TopicShot {
   readonly covered?: readonly string[];
   /** What the camera shows. */
   readonly area: Rect;
+  /** For a topic that opens inside one card, and so needs a closer camera. */
+  readonly zoomMax?: number;
 }
 
 /** Undefined for a step that is not about the topic. Otherwise the topic draws the step's messages itself. */

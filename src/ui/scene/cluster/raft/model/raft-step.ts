@@ -1,0 +1,37 @@
+/** What a lesson step's subjects ask the open etcd to show. */
+import type { StoryStep } from '../../../../narration/story-step.ts';
+
+const PREFIX = 'raft:';
+
+/** `logs` has the members' logs, `layers` the layers inside each member, and `history` the stored revisions. */
+export type RaftForm = 'logs' | 'layers' | 'history';
+
+const PARTS_OF_FORMS: readonly (readonly [RaftForm, readonly string[]])[] = [
+  ['layers', ['layers', 'wal', 'majority', 'store']],
+  ['history', ['v2', 'v3', 'watch']],
+];
+
+export interface RaftStep {
+  readonly form: RaftForm;
+  /** The topic's subjects, without their prefix. */
+  readonly parts: readonly string[];
+  /** The key of the object whose entries are named, or empty. */
+  readonly object: string;
+  /** The object's latest write is drawn from request to response. */
+  readonly isFollowed: boolean;
+  /** Links between members, as `a~b`. */
+  readonly links: readonly string[];
+}
+
+export function raftStepOf({ subjects = [] }: Pick<StoryStep, 'subjects'>): RaftStep | undefined {
+  const parts = subjects.flatMap((key) => (key.startsWith(PREFIX) ? [key.slice(PREFIX.length)] : []));
+  if (parts.length === 0) return undefined;
+  const form = PARTS_OF_FORMS.find(([, own]) => own.some((part) => parts.includes(part)))?.[0] ?? 'logs';
+  return {
+    form,
+    parts,
+    object: subjects.find((key) => key.includes('/')) ?? '',
+    isFollowed: form === 'layers' || parts.includes('commit'),
+    links: subjects.filter((key) => key.includes('~')),
+  };
+}
