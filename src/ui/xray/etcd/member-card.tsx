@@ -143,7 +143,17 @@ function Log({ detail, part }: SectionProps) {
   const slots = useSessionState(({ roster }) =>
     roster.filter(({ kind }) => kind === 'etcd').length > 3 ? 5 : 8,
   );
-  const cells = detail.log.slice(-slots);
+  // All members show the same indices, so that a shorter log looks shorter.
+  const { roster } = useSession().state;
+  const newest = useAtPlayhead((trace, us) =>
+    Math.max(
+      ...roster.map(({ id, kind }) => {
+        const other = kind === 'etcd' ? trace.viewStateAt(id, us)?.detail : undefined;
+        return other?.kind === 'etcd' && other.clusterId === detail.clusterId ? other.lastIndex : 0;
+      }),
+    ),
+  );
+  const cells = detail.log.filter(({ index }) => index > newest - slots).slice(-slots);
   const shareUpTo = (index: number) => (cells.findIndex((cell) => cell.index === index) + 1) / slots;
   return (
     <div data-subject={`log log:${part}`}>

@@ -12,8 +12,6 @@ import css from './store-comparison.module.css';
 import { Tree } from './tree.tsx';
 
 const FACTS = ['history', 'keys', 'watches', 'disk'] as const;
-/** A step with no other subjects shows only the history, enlarged. */
-const HISTORY_SUBJECTS = new Set(['history', 'watch-answer', 'gone']);
 
 interface StoresProps {
   readonly members: readonly string[];
@@ -37,13 +35,11 @@ export function StoreComparison({ members, view, awayInUs }: StoresProps) {
   // Side by side in a lesson, there is room for two of the four facts.
   const wanted = FACTS.filter((fact) => subjects.includes(fact));
   const facts = [...new Set([...wanted, ...FACTS])].slice(0, Math.max(2, wanted.length));
-  const isAboutHistory = subjects.length > 0 && subjects.every((subject) => HISTORY_SUBJECTS.has(subject));
   const card = { us, awayInUs: Math.min(us, awayInUs), rows: comparison.rows };
   return (
     <section
       className={css.cards}
       data-view={view}
-      data-focus={isAboutHistory}
       data-facts={facts.join(' ')}
       aria-label={t('xray.etcd.view.stores')}
     >
@@ -157,16 +153,11 @@ function Reach({
   readonly sinceUs: number;
   readonly awayInUs: number;
 }) {
-  const t = useText();
   const shareOf = (atUs: number) => `${(atUs / Math.max(1, us)) * 100}%`;
   return (
     <div className={css.reach} aria-hidden>
       <i style={{ left: shareOf(sinceUs) }} />
-      <b style={{ left: shareOf(us - awayInUs) }} data-late={awayInUs < us / 2}>
-        <span>{t('xray.etcd.reach.watch')}</span>
-      </b>
-      {sinceUs > 0 && <span>{t('xray.etcd.reach.compacted')}</span>}
-      <span data-now>{t('xray.etcd.reach.now')}</span>
+      <b style={{ left: shareOf(us - awayInUs) }} />
     </div>
   );
 }
