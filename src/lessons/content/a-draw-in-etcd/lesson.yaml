@@ -14,76 +14,64 @@ docs: https://etcd.io/docs/v3.6/op-guide/failures/
 steps:
   - question: who-leads-next
     names: { leader: { leader: etcd } }
-    xray: { part: etcd-1, view: members }
-    subjects: ["{leader}"]
+    subjects: ["raft:members", "{leader}"]
 
   - predict: how-many-votes
     choose: [0, 1, 2]
     answer: { messages: { message: MsgVoteResp, about: "* yes" }, at: elected }
     wrong: { "0": not-by-itself, "2": all-needed }
     hints: 2
-    xray: { part: etcd-1, view: members }
-    subjects: [members]
+    subjects: ["raft:members"]
 
   - break: crash-it
     offer:
       - { text: crash-the-leader, crash: "{leader}" }
-    xray: { part: etcd-1, view: members }
-    subjects: ["{leader}", timer]
+    subjects: ["raft:timers", "{leader}"]
 
   - say: silence
     chapter: store
     until: { state: PreCandidate, chart: raft-role }
-    xray: { part: etcd-1, view: members }
-    subjects: [precandidate]
+    subjects: ["raft:timers"]
 
   - say: elected
     until: { state: Leader, chart: raft-role }
     names: { second: { leader: etcd } }
-    xray: { part: etcd-1, view: members }
-    subjects: ["{second}", "term:{second}"]
+    subjects: ["raft:votes", "raft:timers", "{second}"]
 
   - say: three-again
     do: { heal: all }
     until: { message: MsgHeartbeatResp, from: "{leader}" }
     names: { one: { leader: etcd, nth: 1 }, other: { leader: etcd, nth: 2 } }
-    xray: { part: etcd-1, view: members }
-    subjects: ["{leader}"]
+    subjects: ["raft:log:{leader}", "{leader}"]
 
   - say: slow-wire
     stage: { delay: "{one} ~ {other}", by-ms: 1000 }
-    xray: { part: etcd-1, view: members }
-    subjects: ["{one}~{other}"]
+    subjects: ["raft:members", "{one}~{other}"]
 
   - say: both-stand
     do: { crash: "{second}" }
     until: { state: Candidate, chart: raft-role }
-    xray: { part: etcd-1, view: members }
-    subjects: ["{one}", "{other}"]
+    subjects: ["raft:timers", "raft:votes"]
 
   - say: a-draw
     until: { message: MsgVoteResp, about: "* no" }
-    xray: { part: etcd-1, view: members }
-    subjects: [candidate]
+    subjects: ["raft:timers", "raft:votes"]
 
   - say: next-round
     do: { heal: links }
     until: { state: Leader, chart: raft-role }
-    xray: { part: etcd-1, view: members }
-    subjects: [term]
+    subjects: ["raft:timers", "raft:votes"]
 
   - check: who-leads-now
     choose: [etcd-1, etcd-2, etcd-3]
     answer: { leader: etcd }
     wrong: { "{second}": still-off }
-    xray: { part: etcd-1, view: members }
-    subjects: [members]
+    subjects: ["raft:members"]
 
   - say: write-succeeds
     numbered: no
     do: { kubectl: "run web --image=nginx:1.27" }
     until: { object: pods/default/web }
-    xray: { part: etcd-1, view: request, about: pods/default/web }
-    subjects: [wal, majority]
+    subjects: ["raft:commit", pods/default/web]
 
   - end: it-writes-again

@@ -17,8 +17,7 @@ commands:
 docs: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
 steps:
   - question: how-many-may-go
-    xray: { part: etcd-1, view: members }
-    subjects: [members]
+    subjects: ["raft:members"]
 
   - predict: with-two-left
     choose:
@@ -26,25 +25,21 @@ steps:
       - { value: "0", text: not-stored }
     answer: { count: "pods/default/{pod1}", at: one-is-stored }
     wrong: { "0": all-needed }
-    xray: { part: etcd-1, view: members }
-    subjects: [etcd-3]
+    subjects: ["raft:members", etcd-3]
 
   - break: one-goes
     offer:
       - { text: off-3, stop: etcd-3 }
-    xray: { part: etcd-1, view: members }
-    subjects: [etcd-3]
+    subjects: ["raft:members", etcd-3]
 
   - say: two-are-left
-    xray: { part: etcd-1, view: members }
-    subjects: [etcd-3, quorum]
+    subjects: ["raft:quorum", etcd-3]
 
   - say: one-is-stored
     chapter: store
     do: { kubectl: "run {pod1} --image=nginx:1.27" }
     until: { object: "pods/default/{pod1}" }
-    xray: { part: etcd-1, view: request, about: "pods/default/{pod1}" }
-    subjects: [wal, majority]
+    subjects: ["raft:commit", "pods/default/{pod1}"]
 
   - say: one-runs
     until: { object: "pods/default/{pod1}", has: { status.phase: Running } }
@@ -52,13 +47,12 @@ steps:
 
   - say: another-goes
     do: { stop: etcd-2 }
-    xray: { part: etcd-1, view: members }
-    subjects: [etcd-1, quorum]
+    subjects: ["raft:quorum", etcd-1]
 
   - say: no-majority
     do: { kubectl: "run {pod2} --image=nginx:1.27" }
     until: { prints: "rror" }
-    show: { output: "run {pod2}", mark: [rror] }
+    subjects: ["raft:quorum", "pods/default/{pod2}"]
 
   - check: what-of-the-first
     choose:
@@ -66,8 +60,7 @@ steps:
       - { value: "0", text: it-stopped }
     answer: { running: "default/{pod1}" }
     wrong: { "0": M12 }
-    xray: { part: etcd-1, view: members }
-    subjects: [quorum]
+    subjects: ["raft:quorum"]
 
   - say: still-running
     numbered: no
@@ -76,13 +69,12 @@ steps:
   - say: they-are-back
     do: { heal: all }
     until: { state: Leader, chart: raft-role }
-    xray: { part: etcd-1, view: members }
-    subjects: [leader, quorum]
+    subjects: ["raft:quorum", "raft:votes"]
 
   - say: write-succeeds
     numbered: no
     do: { kubectl: "run {pod2} --image=nginx:1.27" }
     until: { object: "pods/default/{pod2}", has: { status.phase: Running } }
-    subjects: ["pods/default/{pod2}", etcd]
+    subjects: ["pods/default/{pod2}"]
 
   - end: more-than-half

@@ -16,8 +16,7 @@ commands:
 docs: https://etcd.io/docs/v3.6/faq/
 steps:
   - question: is-four-safer
-    xray: { part: etcd-1, view: members }
-    subjects: [members]
+    subjects: ["raft:members"]
 
   - predict: with-two-left
     choose:
@@ -26,24 +25,21 @@ steps:
     answer: { count: "pods/default/{pod}", at: refused }
     wrong: { "1": M25 }
     hints: 1
-    xray: { part: etcd-1, view: members }
-    subjects: [etcd-3, etcd-4]
+    subjects: ["raft:members", etcd-3, etcd-4]
 
   - break: two-go
     offer:
       - { text: off-two, stop: [etcd-3, etcd-4] }
-    xray: { part: etcd-1, view: members }
-    subjects: [etcd-3, etcd-4]
+    subjects: ["raft:members", etcd-3, etcd-4]
 
   - say: half-is-left
-    xray: { part: etcd-1, view: members }
-    subjects: [quorum]
+    subjects: ["raft:quorum"]
 
   - say: refused
     chapter: store
     do: { kubectl: "run {pod} --image=nginx:1.27" }
     until: { prints: "rror" }
-    show: { output: "run {pod}", mark: [rror] }
+    subjects: ["raft:quorum", "pods/default/{pod}"]
 
   - check: with-one-more
     choose:
@@ -51,19 +47,18 @@ steps:
       - { value: "0", text: not-stored }
     answer: { count: "pods/default/{pod}", at: write-succeeds }
     wrong: { "0": one-may-be-off }
-    subjects: [etcd-3]
+    subjects: ["raft:quorum", etcd-3]
 
   - say: three-of-four
     do: { heal: [etcd-3] }
     until: { state: Leader, chart: raft-role }
-    xray: { part: etcd-1, view: members }
-    subjects: [leader, quorum]
+    subjects: ["raft:quorum", "raft:votes"]
 
   - say: write-succeeds
     numbered: no
     do: { kubectl: "run {pod} --image=nginx:1.27" }
     until: { object: "pods/default/{pod}", has: { status.phase: Running } }
-    subjects: ["pods/default/{pod}", etcd-4]
+    subjects: ["pods/default/{pod}"]
 
   - end: as-with-three
 

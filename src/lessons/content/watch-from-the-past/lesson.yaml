@@ -17,8 +17,7 @@ commands:
 docs: https://kubernetes.io/docs/reference/using-api/api-concepts/
 steps:
   - question: what-was-missed
-    view: architecture
-    subjects: [kube-apiserver, etcd-wires]
+    subjects: [kube-apiserver, etcd, kube-apiserver~etcd]
 
   - say: every-write-counts
     do: { kubectl: "run {pod} --image=busybox:1.36 --restart=Never -- sleep 60" }
@@ -55,8 +54,7 @@ steps:
   - say: changes-meanwhile
     chapter: control
     until: { object: "pods/default/{pod}", has: { status.phase: Succeeded } }
-    xray: { part: etcd-1, view: keys }
-    subjects: ["pods/default/{pod}", watches]
+    subjects: ["raft:v3", "raft:watch"]
 
   - say: stale-cache
     numbered: no
@@ -67,29 +65,24 @@ steps:
     chapter: store
     do: { heal: all }
     until: { message: "*", from: "etcd-*", to: kube-apiserver/cp-1, about: "*/registry/pods/*" }
-    xray: { part: etcd-1, view: v3, about: "60" }
-    subjects: [history]
+    subjects: ["raft:v3", "raft:watch"]
 
   - say: the-old-store
-    xray: { part: etcd-1, view: stores, about: "60" }
-    subjects: [history]
+    subjects: ["raft:v2", "raft:v3"]
 
   - say: away-for-longer
     do: { isolate: kube-apiserver/cp-1 }
     until: { message: Compact }
-    xray: { part: etcd-1, view: v3, about: "600" }
-    subjects: [history]
+    subjects: ["raft:v3", "raft:watch"]
 
   - say: forgotten
     until: { message: Compact }
-    xray: { part: etcd-1, view: v3, about: "900" }
-    subjects: [history]
+    subjects: ["raft:v3", "raft:watch"]
 
   - say: refused
     do: { heal: all }
     until: { message: canceled, from: "etcd-*", to: kube-apiserver/cp-1 }
-    xray: { part: etcd-1, view: v3, about: "900" }
-    subjects: [watch-answer, gone]
+    subjects: ["raft:v3", "raft:watch"]
 
   - check: and-now
     choose:
@@ -97,8 +90,7 @@ steps:
       - { value: "1+", text: read-all }
     answer: { messages: { message: Range, from: kube-apiserver/cp-1, to: "etcd-*" }, since: refused, at: everything-anew }
     wrong: { "0": M36 }
-    xray: { part: etcd-1, view: v3, about: "900" }
-    subjects: [watch-answer]
+    subjects: ["raft:v3", "raft:watch"]
 
   - say: everything-anew
     until: { message: Range, from: kube-apiserver/cp-1, to: "etcd-*" }

@@ -19,30 +19,25 @@ steps:
   - question: when-is-it-safe
     # The API server asks etcd-1, which must not be the one that is cut off.
     names: { leader: { leader: etcd }, other: { leader: etcd, nth: 1 }, one: { leader: etcd, nth: 2 } }
-    xray: { part: etcd-1, view: members }
-    subjects: [wal]
+    subjects: ["raft:logs"]
 
   - say: sent-to-all
     chapter: store
     do: { kubectl: "run {pod1} --image=nginx:1.27" }
     until: { message: MsgApp, from: "{leader}", about: "pods/default/{pod1}" }
-    xray: { part: etcd-1, view: request, about: "pods/default/{pod1}" }
-    subjects: [raft, wal]
+    subjects: ["raft:commit", "pods/default/{pod1}"]
 
   - say: on-disk-first
     until: { message: MsgAppResp, to: "{leader}" }
-    xray: { part: etcd-1, view: request, about: "pods/default/{pod1}" }
-    subjects: [wal, fsync]
+    subjects: ["raft:wal", "pods/default/{pod1}"]
 
   - say: two-have-it
     until: { object: "pods/default/{pod1}" }
-    xray: { part: etcd-1, view: request, about: "pods/default/{pod1}" }
-    subjects: [commit, majority]
+    subjects: ["raft:majority", "raft:store", "pods/default/{pod1}"]
 
   - say: wal-records
     numbered: no
-    xray: { part: etcd-1, view: disk, about: "{leader}" }
-    subjects: [wal]
+    subjects: ["raft:commit", "pods/default/{pod1}"]
 
   - predict: must-all-have-it
     choose:
@@ -51,44 +46,43 @@ steps:
     answer: { messages: { message: MsgAppResp, from: "{one}" }, since: one-is-deaf, at: stored-without-it }
     wrong: { 1+: not-for-the-last }
     hints: 1
-    xray: { part: etcd-1, view: members }
-    subjects: ["{leader}~{one}", "{one}"]
+    subjects: ["raft:logs", "{leader}~{one}", "{one}"]
 
   - break: cut-the-wire
     offer:
       - { text: cut-it, cut: "{leader} ~ {one}" }
-    xray: { part: etcd-1, view: members }
-    subjects: ["{leader}~{one}"]
+    subjects: ["raft:logs", "{leader}~{one}"]
 
   - say: one-is-deaf
-    xray: { part: etcd-1, view: members }
-    subjects: ["{leader}~{one}", "{one}"]
+    subjects: ["raft:logs", "{leader}~{one}", "{one}"]
 
   - say: stored-without-it
     do: { kubectl: "run {pod2} --image=nginx:1.27" }
     until: { object: "pods/default/{pod2}" }
-    xray: { part: etcd-1, view: request, about: "pods/default/{pod2}" }
-    subjects: ["{one}", majority]
+    subjects: ["raft:log:{one}", "raft:commit", "pods/default/{pod2}"]
 
   - check: who-can-lead
     choose: ["{other}", "{one}"]
     answer: { leader: etcd, at: only-the-whole-log }
     wrong: { "{one}": it-lacks-two }
     hints: 2
-    xray: { part: etcd-1, view: members }
-    subjects: ["log:{one}", "log:{other}"]
+    subjects: ["raft:log:{one}", "raft:log:{other}", "pods/default/{pod2}"]
 
   - say: only-the-whole-log
     do: { crash: "{leader}" }
     until: { state: Leader, chart: raft-role }
     names: { next: { leader: etcd } }
-    xray: { part: etcd-1, view: members }
-    subjects: ["{next}", "log:{one}"]
+    subjects: ["raft:votes", "raft:timers", "{next}", "pods/default/{pod2}"]
+
+  - say: catches-up
+    numbered: no
+    until: { message: MsgAppResp, from: "{one}", about: "* has *" }
+    subjects: ["raft:log:{one}", "pods/default/{pod2}"]
 
   - say: pod-survived
     numbered: no
     do: { heal: all }
     until: { object: "pods/default/{pod2}", has: { status.phase: Running } }
-    show: { table: "pods/default/*", mark: ["{pod2}"] }
+    subjects: ["pods/default/{pod2}"]
 
   - end: nothing-was-lost

@@ -171,8 +171,8 @@ items:
         常见误解：成员越多 etcd 越快。增加成员可以提高容错能力，写入反而更慢。
 
   - lesson: watch-from-the-past
-    to: the-old-store
-    minutes: 4
+    to: only-what-it-missed
+    minutes: 3
     notes:
       en: |-
         Connect the revision to something that students have seen: an object's resourceVersion is the revision at which it last changed.
@@ -191,21 +191,17 @@ items:
 
         常见误解：各组件在轮询 API 服务器。它们先 list 一次，之后一直监视。
 
-  - component: etcd-1
-    view: stores
-    caption:
-      en: The same writes in etcd v2 and v3. v2 keeps the last 1,000 events; v3 keeps every revision until compaction.
-      zh-CN: 同样的写入在 etcd v2 和 v3 中的样子：v2 只保留最近 1000 个事件，v3 在压缩之前保留每个 revision。
-    minutes: 2
+  - lesson: etcd-v2-and-v3
+    minutes: 3
     notes:
       en: |-
-        Compare the two sides. v2 is an in-memory tree behind an HTTP and JSON API. v3 is a flat, multi-version key space on disk behind gRPC.
+        Compare the two bars. v2 is an in-memory tree behind an HTTP and JSON API. v3 is a flat, multi-version key space on disk behind gRPC.
 
         Ask why a fixed number of events fails at scale. The busier the cluster, the less time those events cover, so watchers that fall behind must list everything again.
 
         Misconception: v3 replaced Raft. Both versions use it. Kubernetes has defaulted to v3 since 1.6, and dropped v2 in 1.13.
       zh-CN: |-
-        对比两边：v2 是内存中的树，接口是 HTTP 加 JSON；v3 是磁盘上扁平的多版本键空间，接口是 gRPC。
+        对比两行：v2 是内存中的树，接口是 HTTP 加 JSON；v3 是磁盘上扁平的多版本键空间，接口是 gRPC。
 
         提问：为什么固定的事件数量撑不住大集群？集群越忙，这些事件覆盖的时间越短，watch 一旦落后，客户端就得重新全量 list。
 
