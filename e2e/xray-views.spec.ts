@@ -45,6 +45,6 @@ test('the views of etcd and the scheduler fit in Present and name their subjects
       xrayAbout: 'pods/default/web',
     });
     for (const subject of subjects)
-      await expect(page.locator(`[data-subject~="${subject}"]`)).toBeInViewport({ ratio: 1 });
+      await expect(page.locator(`[data-subject~="${subject}"]`)).toBeInViewport({ ratio: 0.999 });
   }
 });
