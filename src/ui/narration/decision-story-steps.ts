@@ -1,6 +1,6 @@
 /** Turns a scheduling decision into story steps and merges them into the current story. */
 import type { StoryStep } from './story-step.ts';
-import type { DecisionCheck } from './decision/checks.ts';
+import type { CheckKind, DecisionCheck } from './decision/checks.ts';
 import { type SchedulingCycle, schedulingCyclesOf } from './decision/cycles.ts';
 import { captionForCheck } from './decision/captions.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
@@ -8,6 +8,8 @@ import type { TraceWindow } from '../trace/trace-window.ts';
 /** A beat of a decision, and in which of the Pod's tries it belongs: what lies between two tries is told by others. */
 export interface DecisionStoryStep extends StoryStep {
   readonly attempt: number;
+  /** It decides nothing by itself, so a lesson does not stop at it. */
+  readonly isDetail?: boolean;
 }
 
 /** The scheduling decision for a Pod (`pods/default/web`) as a telling of its own: a beat for each check, each score, the sum, the winner, the binding. */
@@ -20,9 +22,17 @@ export function decisionStorySteps(trace: TraceWindow, pod: string): readonly De
       .map((check) => {
         const waits = check.kind === 'waits' && attempt === cycles.length - 1;
         const ending = waits ? { ending: 'waits' as const } : {};
-        return { ...storyStepOf(cycle, check, pod), ...ending, attempt };
+        return { ...storyStepOf(cycle, check, pod), ...ending, attempt, isDetail: isDetail(cycle, check) };
       }),
   );
+}
+
+const DETAILS: ReadonlySet<CheckKind> = new Set(['skip', 'score', 'normalize', 'weigh']);
+
+function isDetail({ decision }: SchedulingCycle, { kind, node, plugin }: DecisionCheck): boolean {
+  if (kind !== 'filter') return DETAILS.has(kind);
+  const nodes = decision.nodes.filter(({ name }) => node === '' || name === node);
+  return nodes.every(({ filters }) => filters.every((verdict) => verdict.plugin !== plugin || verdict.fits));
 }
 
 function storyStepOf({ decision, scheduler }: SchedulingCycle, check: DecisionCheck, pod: string): StoryStep {
@@ -68,8 +78,10 @@ function withLessonOpening(
 /** Merges a decision into a story. Its steps replace those that fall into its time. */
 export function withDecision(
   storySteps: readonly StoryStep[],
-  decision: readonly DecisionStoryStep[],
+  checks: readonly DecisionStoryStep[],
 ): readonly StoryStep[] {
+  const isLesson = storySteps[0]?.position !== undefined;
+  const decision = isLesson ? checks.filter((check) => !check.isDetail) : checks;
   const all: StoryStep[] = [];
   let next = 0;
   for (let first = 0; first < decision.length; ) {

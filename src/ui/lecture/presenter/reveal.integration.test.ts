@@ -61,6 +61,7 @@ test('a lesson that opens a scheduling decision shows its own caption, and asks 
     expect.arrayContaining(['lesson.how-the-scheduler-chooses.from-inside', 'decision.winner.what']),
   );
   expect(captions).not.toContain('decision.ask.what');
+  expect(captions.length, captions.join()).toBeLessThanOrEqual(11);
 });
 
 test('going back hides an answer, and the question can be asked again', async () => {
