@@ -103,6 +103,6 @@ steps:
     numbered: no
     do: { heal: all }
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
-    subjects: [nodes/node-3, "pods/default/shop-*"]
+    subjects: [control-plane, nodes/node-3, "pods/default/shop-*"]
 
   - end: nothing-changes

@@ -14,6 +14,8 @@ import type { Backend } from './entrance.ts';
 import { type Geometry, pathToPort, portOf, TEXT_SIZE } from './geometry.ts';
 import { Cross, routeOf } from './stream.tsx';
 
+/** It stays legible when the camera also shows the control plane. */
+const CLIENTS_SIZE = 26;
 const CARD = { radius: 14, fill: 'var(--s2)', stroke: 'var(--t3)', strokeWidth: 1.5 } as const;
 
 export function Clients({ box }: { readonly box: Rect }) {
@@ -30,7 +32,7 @@ export function Clients({ box }: { readonly box: Rect }) {
     >
       <Box box={box} {...CARD} radius={box.height / 2} />
       <Icon icon={iconOf('clients')} x={box.x + 29} y={y} size={26} colour="var(--t1)" />
-      <Label x={box.x + 51} y={y} size={TEXT_SIZE} weight={600}>
+      <Label x={box.x + 50} y={y} size={CLIENTS_SIZE} weight={600}>
         {t('traffic.clients')}
       </Label>
     </PartTarget>

@@ -54,7 +54,7 @@ export function geometryOf({ cards }: ClusterLayout, widths: Widths): Geometry {
     busX: edgeX + 128,
     outside,
     balancer: rect(outside.x, y - 32, 182, 64),
-    clients: rect(rightOf(outside) - 144, y - 28, 144, 56),
+    clients: rect(rightOf(outside) - 152, y - 28, 152, 56),
   };
 }
 

@@ -63,13 +63,14 @@ describe('a stream to a node port', () => {
   });
 
   test('a Pod has served a request whose response is lost', () => {
-    const { send, breakIt } = openShop('standard', 1);
+    const { send, kubectl, breakIt } = openShop('standard', 1);
     send(NODE_PORT, '', 1);
     const plan = breakIt({ kind: 'cut', from: 'kernel/node-1', to: 'clients' });
     expect(pilesIn(plan).map(({ failure, requests }) => `${failure} ${requests.length}`)).toEqual([
       ' 1',
       'pending 1',
     ]);
+    expect(failuresIn(kubectl('get pods', 0.1))).toEqual(['pending node-1']);
   });
 
   test('paths to Pods close when the Service loses them, and the refusals end when it has them again', () => {

@@ -23,15 +23,22 @@ export interface Plan {
   readonly followed: TracedRequest | undefined;
 }
 
+const isClients = (part: string): boolean => part === CLIENTS;
+
 const INSTANT_IN_US = 1000;
 /** A shorter step has too few requests of its own, so it shows those of the last two seconds. */
 const SPAN_IN_US = { min: 700_000, short: 2_000_000 } as const;
 
 /** A step that takes no time, such as a question, repeats the requests of the step before it. */
-function startOf(holdsUs: readonly number[]): number {
+function startOf(trace: TraceWindow, holdsUs: readonly number[]): number {
   const last = holdsUs.findLastIndex((us, i) => us - (holdsUs[i - 1] ?? 0) > INSTANT_IN_US);
   const [fromUs = 0, toUs = 0] = [holdsUs[last - 1], holdsUs[last]];
-  return toUs - fromUs < SPAN_IN_US.min ? toUs - SPAN_IN_US.short : fromUs;
+  if (last < 0 || toUs - fromUs >= SPAN_IN_US.min) return fromUs;
+  const recent = { fromUs: toUs - SPAN_IN_US.short, toUs };
+  // Clients that wait on a kept connection send nothing for longer than that.
+  return tracedRequestsIn(trace, recent, isClients).length > 0
+    ? recent.fromUs
+    : startOf(trace, holdsUs.slice(0, last));
 }
 
 export function formOf(subjects: readonly string[]): Form {
@@ -84,8 +91,8 @@ export function planOf(trace: TraceWindow, subjects: readonly string[], holdsUs:
   const form = formOf(subjects);
   const toUs = holdsUs.at(-1) ?? 0;
   const entrance = entranceAt(trace, toUs, subjects);
-  const span = { fromUs: Math.max(startOf(holdsUs), trace.traffic.sinceUs(toUs)), toUs };
-  const requests = entrance.address === '' ? [] : tracedRequestsIn(trace, span, (part) => part === CLIENTS);
+  const span = { fromUs: Math.max(startOf(trace, holdsUs), trace.traffic.sinceUs(toUs)), toUs };
+  const requests = entrance.address === '' ? [] : tracedRequestsIn(trace, span, isClients);
   const isStream = form === 'stream' || subjects.includes('entrance:stream');
   const stream = isStream ? requests : [];
   const own = { fromUs: holdsUs.at(-2) ?? 0, toUs };

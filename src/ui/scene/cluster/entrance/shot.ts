@@ -19,7 +19,7 @@ export interface Opening {
   readonly widths: Widths;
 }
 
-/** It opens for its own subjects, and for any step about the nodes while clients send requests. */
+/** It opens for its own subjects, and for any step about the nodes while clients send requests, unless that names another Service. */
 export function openingOf(step: StoryStep, context: SceneContext): Opening | undefined {
   const { trace, layout, topology } = context;
   const isColumn =
@@ -27,6 +27,8 @@ export function openingOf(step: StoryStep, context: SceneContext): Opening | und
   if (step.subjects === undefined || step.isInside === true || !isColumn) return undefined;
   const keys = subjectEnds(step.subjects);
   const entrance = entranceAt(trace, step.standUs, keys);
+  const drawn = [entrance.service, ...(entrance.controller?.backends ?? [])].map((one) => one?.key);
+  if (keys.some((key) => key.startsWith('services/') && !drawn.includes(key))) return undefined;
   const others = keys
     .filter((key) => entrance.controller === undefined || !isRoute(key))
     .flatMap((key) => cardsOfKey(context, key, step.standUs))
