@@ -83,3 +83,20 @@ test("a node's fault menu starts short, and a request to a dead node gets no res
   await expect(caption).toContainText('You switched off node-1.');
   await expect(caption).toContainText('No response');
 });
+
+test('the tour prints as slides, each with its finished trail', { tag: '@full' }, async ({ page }) => {
+  await page.goto('/?playlist=architecture');
+  await expect(page.getByRole('textbox', { name: 'Playlist title' })).toHaveValue(/90 minutes/);
+  await waitForWorld(page);
+  const buffer = Buffer.from('playlist: 1\ntitle: Tour\nitems: [{ architecture: tour }]');
+  const dialog = page.getByRole('dialog');
+  await dialog
+    .locator('input[type="file"]')
+    .setInputFiles({ name: 'tour.playlist.yaml', mimeType: 'application/yaml', buffer });
+  await expect(page.getByRole('textbox', { name: 'Playlist title' })).toHaveValue('Tour');
+  await page.getByRole('button', { name: 'Print slides' }).click();
+  await expect(page.getByRole('button', { name: 'Print or save as PDF' })).toBeEnabled({ timeout: 180_000 });
+  const slides = dialog.getByRole('article');
+  await expect(slides).toHaveCount(17);
+  await expect(slides.nth(7)).toContainText(/10\.\d+\.\d+\.\d+/);
+});

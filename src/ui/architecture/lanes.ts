@@ -28,9 +28,9 @@ const DETOUR_MAX = 60;
 /** Free rows, from a node's top: the gap above it, its title row, and the row between its Pods and its programs. */
 const LANES = { above: -8, title: 18, middle: 101 } as const;
 
-function exitsOf({ index }: Layout, { box, kind, node }: Card): readonly Exit[] {
+function exitsOf({ index }: Layout, { box, kind, node }: Card, other: Card): readonly Exit[] {
   const { x, y } = centreOf(box);
-  const shares = kind === 'etcd' ? [0, -0.2, 0.2, -0.4, 0.4] : [0, -0.3, 0.3];
+  const shares = kind === 'etcd' ? [0, -0.2, 0.2, 0.4] : [0, -0.3, 0.3];
   const across = (edge: number, lanes: readonly number[]) =>
     lanes.flatMap((lane) => shares.map((share) => ({ port: point(x + share * box.width, edge), lane })));
   const beside = (edge: number, offsets = [0]) =>
@@ -39,10 +39,12 @@ function exitsOf({ index }: Layout, { box, kind, node }: Card): readonly Exit[] 
   if (kind === 'apiserver') return beside(rightOf(box), [-48, 48]);
   const frame = index.get(node)?.box;
   if (frame === undefined) return beside(box.x, [0, -22, 22]);
+  const far = index.get(other.node)?.box ?? frame;
+  const belowFar = bottomOf(far) < frame.y ? [bottomOf(far) - LANES.above] : [];
   if (box.y < frame.y + LANES.middle)
     return [
       ...across(bottomOf(box), [frame.y + LANES.middle]),
-      ...across(box.y, [frame.y + LANES.title, frame.y + LANES.above]),
+      ...across(box.y, [frame.y + LANES.title, frame.y + LANES.above, ...belowFar]),
     ];
   return [...beside(box.x), ...beside(rightOf(box)), ...across(box.y, [frame.y + LANES.middle])];
 }
@@ -89,8 +91,8 @@ function candidatesOf(layout: Layout, from: Card, to: Card): readonly (readonly 
   const isUpright = ({ port, lane }: Exit) => port.y !== lane;
   const isOver = ({ box }: Card, { port }: Exit) => port.x > box.x + 10 && port.x < rightOf(box) - 10;
   const alignedWith = (other: Exit, exit: Exit) => ({ ...exit, port: point(other.port.x, exit.port.y) });
-  const ends = exitsOf(layout, to);
-  return exitsOf(layout, from).flatMap((start) =>
+  const ends = exitsOf(layout, to, from);
+  return exitsOf(layout, from, to).flatMap((start) =>
     ends.flatMap((end) => {
       const via = (a: Exit, b: Exit, x: number) =>
         cornersOf([
@@ -106,7 +108,12 @@ function candidatesOf(layout: Layout, from: Card, to: Card): readonly (readonly 
       return [
         ...(isStraight && isOver(from, end) ? [via(alignedWith(end, start), end, end.port.x)] : []),
         ...(isStraight && isOver(to, start) ? [via(start, alignedWith(start, end), start.port.x)] : []),
-        ...[...uprights, ...corridors].map((x) => via(start, end, x)),
+        ...[...uprights, ...corridors].map((x) => {
+          // A port moves to a corridor next to it, which saves a tiny bend.
+          const isNear =
+            isUpright(end) && Math.abs(x - end.port.x) < 12 && isOver(to, { ...end, port: point(x, 0) });
+          return via(start, isNear ? { ...end, port: point(x, end.port.y) } : end, x);
+        }),
       ];
     }),
   );
@@ -117,7 +124,7 @@ export function cheapestPath(layout: Layout, from: Card, to: Card, taken: readon
   const isOwn = (label: Rect) => overlaps(label, from.box) || overlaps(label, to.box);
   // The margin keeps a path from squeezing between two tiles.
   const labels = [
-    ...labelsOf(layout).flatMap((label) => (isOwn(label) ? [] : inflate(label, 3))),
+    ...labelsOf(layout).flatMap((label) => (isOwn(label) ? [] : inflate(label, 6))),
     ...[from, to].map(({ box }) => inflate(box, -1)),
   ];
   const trails = taken.map((stretch) => inflate(stretch, TRAIL_CLEARANCE));

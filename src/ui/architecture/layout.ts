@@ -29,7 +29,7 @@ export interface Layout {
 }
 
 export const NAME_SIZE = 18;
-const NODE_WIDTH_MIN = 590;
+const NODE_WIDTH_MIN = 610;
 const NODE_PADDING = 14;
 const GAP = 5;
 /** Room for two or three apps beside the add-ons. */
@@ -88,13 +88,13 @@ export const trackOf = (node: Rect): Rect =>
 
 /** From a node's left edge. The kernel takes the rest of the row, because every packet passes through it. */
 const AGENTS: Partial<Record<ComponentKind, readonly [x: number, width?: number]>> = {
-  kubelet: [14, 88],
-  runtime: [140, 120],
-  'kube-proxy': [278, 124],
-  kernel: [440],
+  kubelet: [14, 96],
+  runtime: [146, 130],
+  'kube-proxy': [294, 136],
+  kernel: [466],
 };
 /** The gaps between those programs, where a trail can cross the row. */
-export const CORRIDORS = [121, 269, 421];
+export const CORRIDORS = [128, 285, 448];
 export const KERNEL_LABEL_WIDTH = 80;
 
 /** Add-ons are on the left. The Ingress controller is on the right, where requests enter, and the apps are next to it. */

@@ -7,6 +7,7 @@ import {
   type Point,
   point,
   type Rect,
+  rect,
   rectAround,
   rightOf,
 } from '../diagram/geometry.ts';
@@ -87,13 +88,20 @@ export function waysOf(
     .flatMap((stops) => (stops.length === 1 ? cardsAlong(layout, stops) : []))
     .filter(({ kind }) => kind !== 'kernel')
     .map(({ box }) => rectAround(point(centreOf(box).x, box.y - 20), 240, 20));
+  // Arrows end below these, and a trail that passes there would seem to join them.
+  const receivers = journeys
+    .flatMap((stops) => cardsAlong(layout, stops).slice(-1))
+    .filter(({ pods }) => !isBundled && pods !== undefined);
   const ways: Way[] = [];
   for (const stops of journeys) {
     const cards = cardsAlong(layout, stops);
     const sharesEnd = (other: readonly string[] = []) =>
       other[0] === stops[0] || other.at(-1) === stops.at(-1);
     const others = ways.filter((_, i) => !(isBundled && sharesEnd(journeys[i])));
-    const taken = [...notes, ...others.flatMap(({ stretches }) => stretches)];
+    const arrows = receivers
+      .filter((card) => !cards.includes(card))
+      .map(({ box }) => rect(box.x, bottomOf(box), box.width, 10));
+    const taken = [...notes, ...arrows, ...others.flatMap(({ stretches }) => stretches)];
     const paths = cards.slice(1).map((to, i) => pathOf(layout, cards[i] as Card, to, taken));
     ways.push({
       legs: paths.map((points) => routeThrough(points, 12)),

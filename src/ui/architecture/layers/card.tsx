@@ -85,7 +85,7 @@ function Lines({
 
 function nameSizeOf({ kind, isReplica, box }: Card, name: string): number {
   if (isPodKind(kind)) return NAME_SIZE;
-  return isReplica ? 16 : Math.min(TITLE_SIZE, (box.width - 2) / textWidth(name, 1));
+  return isReplica ? 16 : Math.min(TITLE_SIZE, (box.width - 10) / textWidth(name, 1));
 }
 
 /** An add-on's Pod, a program on a node, or a replica. */
