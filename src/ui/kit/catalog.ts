@@ -27,6 +27,7 @@ import type enGates from './i18n/en/gates.json';
 import type enPlaylist from './i18n/en/playlist.json';
 import type enPresenter from './i18n/en/presenter.json';
 import type enClusterScene from './i18n/en/cluster-scene.json';
+import type enPacket from './i18n/en/packet.json';
 import type enScene from './i18n/en/scene.json';
 import type enRaft from './i18n/en/raft.json';
 import type enSearch from './i18n/en/search.json';
@@ -94,6 +95,7 @@ export type TextCode =
   | keyof typeof enPlaylist
   | keyof typeof enPresenter
   | keyof typeof enClusterScene
+  | keyof typeof enPacket
   | keyof typeof enScene
   | keyof typeof enRaft
   | keyof typeof enSearch

@@ -65,7 +65,8 @@ const concerns = ({ from, to, subject }: HopEvent, key: string): boolean =>
 const isAboutRequests = ({ step }: LessonMoment, subjects: readonly string[]): boolean =>
   subjects.some(
     (key) =>
-      (step.until?.kind === 'requests' && key === 'clients') || /^(?:entrance|gate|kubectl):/.test(key),
+      (step.until?.kind === 'requests' && key === 'clients') ||
+      /^(?:entrance:|gate:|kubectl:|packet:(?!network|cidr))/.test(key),
   );
 
 export type StepMotion = Required<Pick<StoryStep, 'atUs' | 'keyframes' | 'hops' | 'motionInSeconds'>>;

@@ -24,6 +24,8 @@ const MOMENTS = {
   read: ['ask', ALL],
   logs: ['ask', ALL],
   exec: ['ask', ALL],
+  // At Wire depth, each of a request's messages has a caption of its own.
+  packet: ['ask', [1, 2]],
   lookup: ['ask', DEEP],
   create: ['ask', ALL],
   change: ['ask', ALL],

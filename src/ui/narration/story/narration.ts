@@ -35,6 +35,8 @@ export interface StepDraft {
   readonly why?: string;
   readonly params?: Params;
   readonly lights: readonly string[];
+  /** For a topic of the scene, such as `packet:dnat`. */
+  readonly subjects?: readonly string[];
   readonly subject: string;
   readonly event: EventId;
   readonly atUs: number;
@@ -279,6 +281,7 @@ function add(
     subject: said.subject,
     root: run.root,
     ...(said.concerns && { concerns: said.concerns }),
+    ...(said.subjects && { subjects: said.subjects }),
   });
   return true;
 }

@@ -14,6 +14,7 @@ import { onAction, onLost, onMachine } from './on-note.ts';
 import { onObject } from './on-object.ts';
 import { onExternalKubectl } from './on-external-kubectl.ts';
 import { onPhase } from './on-phase.ts';
+import { onPodResponse } from './on-pod-request.ts';
 import { onForwardedRequest } from './on-port-forward.ts';
 import { onRequest, onTraffic } from './on-traffic.ts';
 import { runOfPod, newRun, type StoryRun } from './run.ts';
@@ -137,7 +138,10 @@ export class Narrator {
   #tellClick(hop: HopEvent, root: EventId): void {
     const run = this.#telling.memory.runs.get(root);
     if (run?.verb === CLICK_VERB) onDashboardRequest(this.#telling, run, hop);
-    else if (run?.kind === 'line') onForwardedRequest(this.#telling, run, hop);
+    else if (run?.kind === 'line') {
+      onForwardedRequest(this.#telling, run, hop);
+      onPodResponse(this.#telling, run, hop);
+    }
   }
 
   #isFromOutside(hop: HopEvent): boolean {

@@ -1,6 +1,7 @@
 import type { LogEvent } from '../../../protocol/trace.ts';
 import { endRunIfComplete } from './endings.ts';
 import { isOwnRefusal, explainKubectlError } from './kubectl-error.ts';
+import { onPodCommandExit } from './on-pod-request.ts';
 import type { StoryRun } from './run.ts';
 import { narrateEnding, type StepDraft, type NarrationContext } from './narration.ts';
 import { narrateWait } from './waits.ts';
@@ -39,6 +40,7 @@ export function onLog(telling: NarrationContext, run: StoryRun, event: LogEvent)
 }
 
 function onExit(telling: NarrationContext, run: StoryRun, event: LogEvent): void {
+  onPodCommandExit(telling, run, event);
   run.exit = event.text;
   if (run.ending === 'waits' && run.goals.size === 0) run.ending = '';
   if (event.text === '0') {

@@ -46,6 +46,7 @@ import {
   USERS,
 } from './model/topology.ts';
 import { volumesAt } from './model/volumes.ts';
+import { useHasOpenNodes } from './packet/topic.tsx';
 import { TOPICS } from './topics.ts';
 
 /** At a higher speed, a flight would be over in a few frames. */
@@ -126,6 +127,7 @@ export const Picture = memo(function Picture(props: PictureProps) {
   ).split(' ');
   const serving = traffic.services.find(({ isCalled }) => isCalled)?.endpoints ?? [];
   const outOfSight = new Set(hidden.split(' '));
+  const hasOpenNodes = useHasOpenNodes(story);
   const { controlPlane } = layout;
   return (
     <g fill="none" strokeLinecap="round" strokeLinejoin="round">
@@ -160,6 +162,7 @@ export const Picture = memo(function Picture(props: PictureProps) {
       {topology.machines.map((machine) => {
         const [card, own] = [cardOfNode(machine.name), pods.get(machine.name)];
         return (
+          !hasOpenNodes &&
           !outOfSight.has(card) && (
             <Lit key={card} story={story} card={card}>
               <Node

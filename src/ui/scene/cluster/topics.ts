@@ -8,6 +8,7 @@ import { KUBECTL_REQUEST_TOPIC } from './kubectl-request/topic.tsx';
 import type { Places } from './model/anchors.ts';
 import type { ShotOf } from './model/topic.ts';
 import { RAFT_TOPIC } from './raft/topic.tsx';
+import { PACKET_TOPIC } from './packet/topic.tsx';
 
 export interface Topic {
   readonly shotOf: ShotOf;
@@ -19,6 +20,7 @@ export const TOPICS: readonly Topic[] = [
   GATES_TOPIC,
   KUBECTL_REQUEST_TOPIC,
   RAFT_TOPIC,
+  PACKET_TOPIC,
   // Last, because it also opens for any step about the nodes while clients send requests.
   { shotOf: entranceShotOf, Layer: EntranceLayer },
 ];

@@ -6,6 +6,7 @@ import { isNodeCard } from '../layout.ts';
 import { cardsOfKey } from '../model/subjects.ts';
 import type { SceneContext, ShotOf } from '../model/topic.ts';
 import { USERS } from '../model/topology.ts';
+import { partOf } from '../packet/model/packet-step.ts';
 import { entranceAt, isRoute } from './entrance.ts';
 import { geometryOf, type Widths } from './geometry.ts';
 import { formOf, widthsOf } from './plan.ts';
@@ -25,6 +26,7 @@ export function openingOf(step: StoryStep, context: SceneContext): Opening | und
   const isColumn =
     layout.arrangement === 'wide' && layout.nodesFrame === null && topology.machines.length > 0;
   if (step.subjects === undefined || step.isInside === true || !isColumn) return undefined;
+  if (partOf(step) !== undefined) return undefined;
   const keys = subjectEnds(step.subjects);
   const entrance = entranceAt(trace, step.standUs, keys);
   const drawn = [entrance.service, ...(entrance.controller?.backends ?? [])].map((one) => one?.key);

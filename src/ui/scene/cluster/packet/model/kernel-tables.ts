@@ -1,0 +1,130 @@
+/** What a node's kernel holds at an instant: a Service's rules, and the NetworkPolicies of its Pods. */
+import { formatLabelSelector, matchesLabelSelector } from '../../../../../kube/notation/labels.ts';
+import type { NetworkPolicy, NetworkPolicyPeer } from '../../../../../kube/types/network.ts';
+import type { Pod } from '../../../../../kube/types/pod.ts';
+import type { EndpointSlice, Service } from '../../../../../kube/types/service.ts';
+import { countUpTo } from '../../../../trace/sorted-index.ts';
+import type { TraceWindow } from '../../../../trace/trace-window.ts';
+
+/** A Service and the position of one of its ports. */
+export interface ServicePortKey {
+  readonly key: string;
+  readonly port: number;
+}
+
+export interface ServiceRules {
+  /** The ClusterIP and port. */
+  readonly address: string;
+  readonly endpoints: readonly string[];
+}
+
+const SLICES = 'endpointslices.discovery.k8s.io/';
+
+/** The rules of a Service port as its objects describe them. Undefined without a ClusterIP. */
+export function desiredRulesAt(
+  trace: TraceWindow,
+  { key, port }: ServicePortKey,
+  us: number,
+): ServiceRules | undefined {
+  const service = trace.objectAt(key, us)?.object as Service | undefined;
+  const own = service?.spec.ports?.[port];
+  if (service === undefined || own === undefined || !/^\d/.test(service.spec.clusterIP ?? ''))
+    return undefined;
+  const endpoints = trace.objectsAt(us, `${SLICES}${service.metadata.namespace}/`).flatMap(({ object }) => {
+    const { metadata, ports, endpoints: listed } = object as EndpointSlice;
+    const target = ports?.find(({ name = '' }) => name === (own.name ?? ''));
+    if (metadata.labels?.['kubernetes.io/service-name'] !== service.metadata.name || !target) return [];
+    return (listed ?? [])
+      .filter(({ conditions }) => conditions?.ready !== false)
+      .map(({ addresses }) => `${addresses[0]}:${target.port}`);
+  });
+  return { address: `${service.spec.clusterIP}:${own.port}`, endpoints: endpoints.sort() };
+}
+
+/**
+ * The instant whose objects a node's rules reflect: that of the last change that its kube-proxy had
+ * received when it began its last complete sync.
+ */
+export function syncedAtUs(trace: TraceWindow, node: string, us: number): number {
+  const proxy = `kube-proxy/${node}`;
+  const phases = trace.phasesOf(proxy);
+  const end = phases.findLast(({ from, atUs }) => from === 'writing' && atUs <= us);
+  const begin = end && phases.findLast(({ to, id }) => to === 'writing' && id < end.id);
+  if (begin === undefined) return trace.startUs;
+  for (let i = countUpTo(trace.hops, begin.atUs, ({ atUs }) => atUs) - 1; i >= 0; i -= 1) {
+    const hop = trace.hops[i];
+    if (hop?.to !== proxy || hop.wire !== 'http' || hop.dueAtUs > begin.atUs) continue;
+    if (hop.role === 'answer' || hop.subject.startsWith(SLICES) || hop.subject.startsWith('services/'))
+      return hop.atUs;
+  }
+  return begin.atUs;
+}
+
+/** The Service port that an address belongs to. `isNodeAddress` allows node ports. */
+export function servicePortFor(
+  trace: TraceWindow,
+  destination: string,
+  isNodeAddress: boolean,
+  us: number,
+): ServicePortKey | undefined {
+  const [address, number] = destination.split(':');
+  for (const { key, object } of trace.objectsAt(us, 'services/')) {
+    const { spec, status } = object as Service;
+    const isOwn =
+      spec.clusterIP === address || status?.loadBalancer?.ingress?.some(({ ip }) => ip === address);
+    const port = (spec.ports ?? []).findIndex((one) => (isOwn ? one.port : one.nodePort) === Number(number));
+    if (isOwn || (isNodeAddress && port >= 0)) return { key, port: Math.max(0, port) };
+  }
+  return undefined;
+}
+
+export type Direction = 'Ingress' | 'Egress';
+
+export interface PolicyLine {
+  readonly name: string;
+  readonly direction: Direction;
+  /** The peers that it allows, `*` for all. Empty if it allows nothing. */
+  readonly peers: readonly string[];
+}
+
+function peerTextOf({ ipBlock, podSelector, namespaceSelector }: NetworkPolicyPeer): string {
+  const selectors = [namespaceSelector, podSelector].flatMap((one) => (one ? formatLabelSelector(one) : []));
+  return ipBlock?.cidr ?? selectors.join(' ').replaceAll('<none>', '*');
+}
+
+/** The policies that isolate a Pod in one direction. */
+export function policiesOf(
+  trace: TraceWindow,
+  podKey: string,
+  direction: Direction,
+  us: number,
+): readonly PolicyLine[] {
+  const pod = trace.objectAt(podKey, us)?.object as Pod | undefined;
+  if (pod === undefined) return [];
+  const prefix = `networkpolicies.networking.k8s.io/${pod.metadata.namespace}/`;
+  return trace.objectsAt(us, prefix).flatMap(({ object }) => {
+    const { metadata, spec } = object as NetworkPolicy;
+    if (!spec.policyTypes?.includes(direction)) return [];
+    if (!matchesLabelSelector(spec.podSelector ?? {}, pod.metadata.labels)) return [];
+    const rules = (direction === 'Ingress' ? spec.ingress : spec.egress) ?? [];
+    const peers = rules.flatMap(({ from, to }) => (from ?? to ?? [{ podSelector: {} }]).map(peerTextOf));
+    return [{ name: metadata.name ?? '', direction, peers }];
+  });
+}
+
+export interface ServiceTable {
+  /** How many Service ports have a ClusterIP. */
+  readonly size: number;
+  /** Where the request's entry is. A node port comes after all of them. */
+  readonly index: number;
+}
+
+/** iptables lists the Services in the order of their keys. */
+export function serviceTableAt(trace: TraceWindow, destination: string, us: number): ServiceTable {
+  const addresses = trace.objectsAt(us, 'services/').flatMap(({ object }) => {
+    const { clusterIP = '', ports = [] } = (object as Service).spec;
+    return /^\d/.test(clusterIP) ? ports.map(({ port }) => `${clusterIP}:${port}`) : [];
+  });
+  const index = addresses.indexOf(destination);
+  return { size: addresses.length, index: index < 0 ? addresses.length : index };
+}

@@ -1,0 +1,221 @@
+import { describe, expect, test } from 'vitest';
+import type { Action } from '../../../../../protocol/action.ts';
+import type { StoryStep } from '../../../../narration/story-step.ts';
+import { openStoryHarness } from '../../../../narration/story/testing/story-harness.ts';
+import { addressOf, type Connection } from '../../../../trace/traffic/connection.ts';
+import { dnsAnswerOf } from '../../../../trace/traffic/dns-answer.ts';
+import { clusterLayoutOf } from '../../layout.ts';
+import { topologyOf } from '../../model/topology.ts';
+import { serviceTableAt } from './kernel-tables.ts';
+import { type PacketStep, packetStepOf } from './packet-step.ts';
+import { legsOf, phasesAt, rowOf } from './paths.ts';
+import { type OpenNode, pictureOf, rulesBefore, vethOf } from './picture.ts';
+import { requestCountsOf } from './request-counts.ts';
+import { stageOf } from './stage.ts';
+
+const pod = (name: string, node: string, image: string) => `
+apiVersion: v1
+kind: Pod
+metadata: { name: ${name}, labels: { app: ${name} } }
+spec:
+  nodeName: ${node}
+  containers: [{ name: main, image: "${image}"${image.startsWith('busybox') ? ', command: [sleep, 1d]' : ''} }]
+---`;
+
+const policy = (type: string) => `
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: { name: deny }
+spec: { podSelector: {}, policyTypes: [${type}] }`;
+
+/** `web` and `near` run on node-2, and `far` on node-1. The Service `web` maps port 8080 and node port 30080 to port 80. */
+function openCluster(preset = 'standard') {
+  const { trace, roster, act, runTo } = openStoryHarness(42, preset);
+  const run = (action: Action, seconds = 3) => {
+    const us = trace.frontierUs + seconds * 1_000_000;
+    act(action);
+    runTo(us);
+  };
+  const kubectl = (line: string, seconds?: number, file = '') =>
+    run({ kind: 'kubectl', session: 't1', line: `kubectl ${line}`, files: { 'f.yaml': file } }, seconds);
+  const pods = [
+    pod('web', 'node-2', 'nginx:1.27'),
+    pod('far', 'node-1', 'busybox:1.36'),
+    pod('near', 'node-2', 'busybox:1.36'),
+  ];
+  kubectl('apply -f f.yaml', 10, pods.join(''));
+  kubectl('create service nodeport web --tcp=8080:80 --node-port=30080');
+  const stepOf = (...subjects: string[]) =>
+    packetStepOf(trace, {
+      standUs: trace.frontierUs,
+      event: 0,
+      subjects,
+    } as unknown as StoryStep) as PacketStep;
+  const topology = topologyOf(roster, []);
+  const draw = (step: PacketStep) =>
+    pictureOf(
+      trace,
+      step,
+      stageOf(step, clusterLayoutOf(topology, 'wide'), topology),
+      trace.objectsAt(step.us, 'pods/'),
+    );
+  const field = (key: string, name: string) =>
+    new RegExp(`"${name}":"([^"]+)"`).exec(JSON.stringify(trace.objectAt(key, trace.frontierUs)))?.[1] ?? '';
+  const get = (client: string, host: string) => {
+    kubectl(`exec ${client} -- wget -qO- -T 2 http://${host}`);
+    return stepOf('packet:route')?.connection as Connection;
+  };
+  const [clusterIp, web] = [field('services/default/web', 'clusterIP'), field('pods/default/web', 'podIP')];
+  return { trace, run, kubectl, stepOf, draw, get, field, clusterIp, web };
+}
+
+describe.each(['standard', 'standard+ipvs', 'standard+nftables'])('in %s', (preset) => {
+  test('a request to a Service is rewritten on the client’s node, and rejected once there are no endpoints', () => {
+    const { kubectl, stepOf, draw, get, clusterIp, web } = openCluster(preset);
+    const rewritten = {
+      destination: `${clusterIp}:8080`,
+      newDestination: `${web}:80`,
+      server: 'pods/default/web',
+      serverNode: 'node-2',
+      outcome: 'answered',
+      isTracked: false,
+    };
+    expect(get('near', `${clusterIp}:8080`)).toMatchObject({ ...rewritten, node: 'node-2' });
+    expect(get('far', `${clusterIp}:8080`)).toMatchObject({ ...rewritten, node: 'node-1' });
+    expect(draw(stepOf('packet:dnat')).rows.map(({ rules }) => rules?.endpoints)).toEqual([
+      [`${web}:80`],
+      [`${web}:80`],
+      [`${web}:80`],
+    ]);
+    kubectl('label pod web app=other --overwrite');
+    expect(get('far', `${clusterIp}:8080`)).toMatchObject({
+      destination: `${clusterIp}:8080`,
+      outcome: 'rejected',
+    });
+    expect(draw(stepOf('packet:drop')).rows[0]?.rules?.endpoints).toEqual([]);
+  });
+});
+
+test('a request between Pod IPs keeps its addresses, and each failure is found where it happened', () => {
+  const { run, kubectl, stepOf, draw, get, field, clusterIp, web } = openCluster();
+  const source = field('pods/default/far', 'podIP');
+  expect(get('far', web)).toMatchObject({
+    source,
+    newSource: source,
+    destination: `${web}:80`,
+    newDestination: `${web}:80`,
+    outcome: 'answered',
+  });
+  expect(stepOf('packet:route').service).toBeUndefined();
+  expect(['far', 'near'].map((client) => get(client, `${web}:81`).outcome)).toEqual(['refused', 'refused']);
+  expect(get('far', web.replace(/\d+$/, '99'))).toMatchObject({ outcome: 'unclaimed', serverNode: 'node-2' });
+  kubectl(`exec far -- ping -c 1 -W 1 ${clusterIp}`);
+  expect(stepOf('packet:drop')).toMatchObject({
+    service: { key: 'services/default/web' },
+    connection: {
+      destination: clusterIp,
+      newDestination: clusterIp,
+      newSource: '192.0.2.10',
+      serverNode: '',
+      outcome: 'left',
+    },
+  });
+  const policyNodes = () =>
+    draw(stepOf('packet:drop')).rows.flatMap(({ node, policies }) => policies.map(() => node));
+  kubectl('apply -f f.yaml', 3, policy('Ingress'));
+  for (const client of ['near', 'far'])
+    expect(get(client, web)).toMatchObject({
+      destination: `${web}:80`,
+      outcome: 'dropped',
+      serverNode: 'node-2',
+    });
+  expect(policyNodes()).toEqual(['node-2']);
+  kubectl('apply -f f.yaml', 3, policy('Egress'));
+  expect(get('far', web)).toMatchObject({ outcome: 'dropped', serverNode: 'node-1' });
+  expect(policyNodes()).toEqual(['node-1']);
+  kubectl('delete networkpolicy deny');
+  run({ kind: 'fault', fault: { kind: 'cut', from: 'kernel/node-1', to: 'kernel/node-2' } }, 1);
+  expect(get('far', web).outcome).toBe('lost');
+});
+
+test('a lookup lists the names that this command tried, and ends with the ClusterIP', () => {
+  const { trace, stepOf, get, clusterIp } = openCluster('standard+dns');
+  const lookup = (host: string) => {
+    get('far', `${host}:8080`);
+    return stepOf('packet:dns').queries.map((query) => [query.first.label, dnsAnswerOf(trace, query)]);
+  };
+  expect(lookup('nothing').map(([, answer]) => answer)).toEqual([
+    'NXDOMAIN',
+    'NXDOMAIN',
+    'NXDOMAIN',
+    'NXDOMAIN',
+  ]);
+  expect(lookup('web.default')).toEqual([
+    ['web.default.default.svc.cluster.local.', 'NXDOMAIN'],
+    ['web.default.svc.cluster.local.', clusterIp],
+  ]);
+  expect(stepOf('packet:dns').connection?.server).toMatch(/^pods\/kube-system\/coredns-/);
+});
+
+const traffic = (keptConnections: number): Action => ({
+  kind: 'traffic',
+  traffic: { url: 'http://192.0.2.10:30080/', perSecond: 10, keptConnections, headers: [] },
+});
+
+test('requests from outside get SNAT, a kept connection skips the rules, and a stopped kube-proxy leaves stale ones', () => {
+  const { trace, run, kubectl, stepOf, draw, web } = openCluster();
+  const fromUs = trace.frontierUs;
+  run(traffic(1), 1.95);
+  expect(stepOf('packet:route').connection).toMatchObject({
+    client: '',
+    isTracked: true,
+    newSource: '192.0.2.10',
+    newDestination: `${web}:80`,
+  });
+  const counts = requestCountsOf(trace, ['pods/default/web', 'pods/default/far'], fromUs, trace.frontierUs);
+  expect([...counts.values()]).toEqual([20, 0]);
+  run(traffic(0), 1);
+  expect(stepOf('packet:route')).toMatchObject({
+    service: { key: 'services/default/web' },
+    connection: { isTracked: false },
+  });
+  expect(serviceTableAt(trace, '192.0.2.10:30080', trace.frontierUs)).toEqual({ size: 2, index: 2 });
+  run({ kind: 'fault', fault: { kind: 'stop', part: 'kube-proxy/node-1' } }, 1);
+  kubectl('delete pod web', 5);
+  expect(draw(stepOf('packet:rules')).rows.map(({ rules }) => rules?.stale.map(addressOf))).toEqual([
+    [web],
+    [],
+    [],
+  ]);
+  expect(stepOf('packet:drop').connection?.outcome).toBe('unclaimed');
+});
+
+test('a step that changes no rules shows them being written, except where kube-proxy is down', () => {
+  const { trace, run, kubectl, stepOf, draw, web } = openCluster();
+  run({ kind: 'fault', fault: { kind: 'stop', part: 'kube-proxy/node-1' } }, 1);
+  const us = trace.frontierUs;
+  const before = () =>
+    [...rulesBefore(trace, draw(stepOf('packet:rules')), us)].map(
+      ([node, rules]) => `${node} ${rules?.endpoints.join()}`,
+    );
+  expect(before()).toEqual([`node-1 ${web}:80`]);
+  kubectl('delete pod web', 5);
+  expect(before()).toEqual([1, 2, 3].map((n) => `node-${n} ${web}:80`));
+});
+
+test('the packet goes from the client’s veth to the server’s without a jump, and a step continues the one before', () => {
+  const { stepOf, draw, get, clusterIp } = openCluster('nodes-10');
+  const connection = get('far', `${clusterIp}:8080`);
+  const [dnat, route] = [stepOf('packet:dnat'), stepOf('packet:route')];
+  const picture = draw(route);
+  const [first, last] = ['node-1', 'node-2'].map((node) => rowOf(picture, node)) as [OpenNode, OpenNode];
+  const legs = legsOf(picture, first, connection);
+  const routes = [...legs.values()].filter((leg) => leg !== undefined);
+  const starts = [...routes.map((leg) => leg.at(0)), vethOf(last, connection.server)[0]];
+  expect(starts).toEqual([vethOf(first, connection.client)[0], ...routes.map((leg) => leg.at(1))]);
+  const phasesOf = (...args: [PacketStep, PacketStep | undefined, number]) =>
+    [...legs.keys()].map(phasesAt(legs, ...args));
+  expect(phasesOf(dnat, undefined, 1)).toEqual([1, 1, 1, 1, 1, 1, 0, 0]);
+  expect(phasesOf(route, dnat, 0)).toEqual(phasesOf(dnat, undefined, 1));
+  expect(phasesOf(route, undefined, 0)).toEqual([0, 0, 0, 0, 0, 0, 0, 0]);
+});

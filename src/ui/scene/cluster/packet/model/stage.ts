@@ -1,0 +1,92 @@
+/** Where things are in an opened node: its Pods on a bridge, and its kernel to their right. */
+import { boundsOf, type Point, point, type Rect, rect, rightOf } from '../../../../diagram/geometry.ts';
+import { NODE } from '../../../layout.ts';
+import type { ClusterLayout } from '../../layout.ts';
+import { cardOfNode, type Topology } from '../../model/topology.ts';
+import { isMode, type PacketStep } from './packet-step.ts';
+
+/** Every label has this size, so that it is about 20 px high when three nodes fill a projector. */
+export const TEXT = 21.5;
+export const WIDTH = 1000;
+const ROWS_MAX = 3;
+const PITCH = 178;
+const SPINE_GAP = 22;
+
+/** Offsets from a node's top left corner. */
+export const AT = {
+  podsY: 43,
+  podHeight: 54,
+  laneY: 137,
+  /** The gaps above and below the node. */
+  aboveY: -8,
+  belowY: 170,
+  kernelX: 446,
+  forkX: 460,
+  serviceX: 592,
+  serviceY: 78,
+  endpointX: 862,
+  joinX: 980,
+} as const;
+
+export const SLOTS = 3;
+export const podBoxOf = (slot: number): Rect => rect(14 + slot * 143, AT.podsY, 138, AT.podHeight);
+export const PROXY_BOX = rect(276, 7, 162, 30);
+
+export const ENDPOINTS_MAX = 4;
+export const endpointYOf = (index: number, count: number): number =>
+  count < ENDPOINTS_MAX ? AT.serviceY + (index - (count - 1) / 2) * (count < 3 ? 36 : 30) : 25 + index * 27;
+
+export interface Row extends Point {
+  readonly node: string;
+  /** The node's closed card. */
+  readonly card: Rect;
+}
+
+export interface Stage {
+  readonly rows: readonly Row[];
+  /** The network between the nodes runs down this line. */
+  readonly spineX: number;
+  /** Stands for everything outside the cluster. */
+  readonly outside: Rect;
+}
+
+export const within = (row: Point, x: number, y: number): Point => point(row.x + x, row.y + y);
+export const boxOf = (row: Point): Rect => rect(row.x, row.y, WIDTH, NODE.height);
+
+/** A column of nodes opens in place. From a grid or a stack, up to three nodes move into a column. */
+export function stageOf(step: PacketStep, layout: ClusterLayout, { machines }: Topology): Stage {
+  const names = machines.map(({ name }) => name);
+  const isColumn = layout.arrangement === 'wide' && layout.nodesFrame === null;
+  const wanted = [...new Set([...step.nodes.filter((name) => names.includes(name)), ...names])];
+  const shown = names.filter((name) => wanted.slice(0, ROWS_MAX).includes(name));
+  const cardOf = (name = '') => layout.cards.get(cardOfNode(name)) ?? rect(0, 0, 0, 0);
+  const origin = cardOf(names[0]);
+  const rows = shown.map((node, i): Row => {
+    const card = cardOf(node);
+    return { node, card, ...(isColumn ? point(card.x, card.y) : point(origin.x, origin.y + i * PITCH)) };
+  });
+  const spineX = Math.max(...rows.map(({ x }) => x)) + WIDTH + SPINE_GAP;
+  const top = rows.find(({ node }) => node === step.connection?.node)?.y ?? origin.y;
+  return { rows, spineX, outside: rect(spineX + SPINE_GAP, top + 18, 132, 80) };
+}
+
+export const hasOutside = ({ connection, part }: PacketStep): boolean =>
+  connection !== undefined && !isMode(part) && (connection.client === '' || connection.serverNode === '');
+
+/** The comparison of kube-proxy's modes grows out of a kernel, over all nodes. */
+export const lookupBoxOf = ({ rows: [first] }: Stage): Rect =>
+  rect((first?.x ?? 0) + 156, (first?.y ?? 0) + 42, WIDTH - 100, 400);
+
+/** What the camera shows. */
+export function areaOf(step: PacketStep, stage: Stage, { hub }: ClusterLayout): Rect {
+  const { part, connection } = step;
+  if (isMode(part)) return lookupBoxOf(stage);
+  const nodes = part === 'dnat' && connection ? [connection.node] : part === 'send' ? [] : step.nodes;
+  const rows = stage.rows.filter(({ node }) => nodes.length === 0 || nodes.includes(node));
+  const { x, y, width, height } = boundsOf((rows.length > 0 ? rows : stage.rows).map(boxOf));
+  const right = hasOutside(step) ? rightOf(stage.outside) : Math.max(x + width, stage.spineX);
+  const left = part === 'rules' || part === 'policy' ? Math.min(hub.x - 70, x - 40) : x;
+  // The camera's margin is mostly given back, except above a node where a request from outside comes in.
+  const above = connection?.client === '' && rows[0]?.node === connection.node ? 8 : -8;
+  return rect(left, y - above, right - left, height + above - (above > 0 ? 16 : 10));
+}

@@ -1,0 +1,171 @@
+/** One packet step: the opened nodes, and the step's motion on them. */
+import { useMemo } from 'react';
+import { ease, ramp } from '../../../diagram/easing.ts';
+import { boundsOf, lerp, type Point, rect } from '../../../diagram/geometry.ts';
+import type { StoryStep } from '../../../narration/story-step.ts';
+import { useAtPlayhead, useObjects, useSession } from '../../../session/hooks.ts';
+import { useAppColours } from '../../../widgets/objects/app-colour.ts';
+import { Box, Fade, Place } from '../../shapes/basics.tsx';
+import type { Places } from '../model/anchors.ts';
+import { Dns } from './layers/dns.tsx';
+import { POLICY, RuleTracks } from './layers/kernel.tsx';
+import { Kernels } from './layers/kernels.tsx';
+import { Modes } from './layers/modes.tsx';
+import type { MotionProps } from './layers/motion.ts';
+import { Network } from './layers/network.tsx';
+import { OpenNodeCard } from './layers/open-node.tsx';
+import { BridgeLabels, Counts, Namespaces, Request } from './layers/request.tsx';
+import { SourceRewrite } from './layers/source-rewrite.tsx';
+import { Sync } from './layers/sync.tsx';
+import { isNodeLit, isPodLit, kernelViewOf } from './model/lights.ts';
+import { isMode, type PacketStep } from './model/packet-step.ts';
+import { type Legs, legsOf, phasesAt, rowOf } from './model/paths.ts';
+import { type PacketPicture, pictureOf, rulesBefore } from './model/picture.ts';
+import { requestCountsOf } from './model/request-counts.ts';
+import { boxOf, stageOf } from './model/stage.ts';
+
+/** The share of a step in which the nodes open or close, and the lights change. */
+export const OPENING = 0.25;
+const NO_LEGS: Legs = new Map();
+
+interface PacketSceneProps {
+  readonly storyStep: StoryStep;
+  readonly step: PacketStep;
+  readonly previous: PacketStep | undefined;
+  readonly places: Places;
+  readonly progress: number;
+  /** 0 to 1. */
+  readonly openness: number;
+}
+
+type PictureProps = PacketSceneProps & { readonly picture: PacketPicture };
+
+const writerOf = ({ part }: PacketStep): string => (part === 'policy' ? 'network-agent' : 'kube-proxy');
+
+function Nodes({ picture, previous, progress, openness }: PictureProps) {
+  const { step } = picture;
+  const lightOf = (isLit: (one: PacketStep) => boolean) =>
+    lerp(Number(isLit(previous ?? step)), Number(isLit(step)), ease(progress, 0, OPENING));
+  return picture.rows.map((row) => {
+    const view = kernelViewOf(step, row);
+    const writer = writerOf(step);
+    return (
+      <g key={row.node}>
+        <OpenNodeCard
+          {...{ row, openness, writer }}
+          light={lightOf((one) => isNodeLit(one, row.node))}
+          podLight={(pod) => lightOf((one) => isPodLit(one, row, pod))}
+          writerLight={lightOf(
+            ({ part, subjects }) =>
+              part === 'rules' || part === 'policy' || subjects.includes(`${writer}/${row.node}`),
+          )}
+        />
+        {row.rules && view.endsWith('rules') && (step.part !== 'rules' || progress > 0.88) && (
+          <Fade opacity={ramp(openness, 0.9, 1)}>
+            <Place at={row}>
+              <RuleTracks rules={row.rules} light={Number(view === 'rules')} />
+            </Place>
+          </Fade>
+        )}
+      </g>
+    );
+  });
+}
+
+/** A step that lets a stream of requests run counts them on the Pods among its subjects. */
+function StreamCounts({
+  picture,
+  storyStep,
+}: {
+  readonly picture: PacketPicture;
+  readonly storyStep: StoryStep;
+}) {
+  const { trace } = useSession();
+  const us = useAtPlayhead((_, now) => Math.min(now, storyStep.standUs));
+  const pods = picture.step.subjects.filter((key) => key.startsWith('pods/'));
+  const counts = requestCountsOf(trace, pods, storyStep.atUs, us);
+  return [...counts.values()].some((count) => count > 0) && <Counts rows={picture.rows} counts={counts} />;
+}
+
+/** A step without a request: rules are written, or the network is only shown. */
+function AtRest({ hub, colour, ...motion }: MotionProps & { readonly hub: Point; readonly colour: string }) {
+  const { step, rows } = motion.picture;
+  if (step.part === 'rules' || step.part === 'policy')
+    return (
+      <Sync {...motion} hub={hub} writer={writerOf(step)} colour={step.part === 'policy' ? POLICY : colour} />
+    );
+  const named = rows.flatMap((row) =>
+    row.shown.filter((pod) => isPodLit(step, row, pod)).map(({ view }) => ({ row, pod: view.key })),
+  );
+  return (
+    <g data-subject={`packet:${step.part}`}>
+      {motion.children}
+      {step.part === 'cidr' ? named[0] && <BridgeLabels {...named[0]} /> : <Namespaces pods={named} />}
+    </g>
+  );
+}
+
+/** The motion begins once the nodes are open. A question about the request on screen does not play it again. */
+function progressOf({ step: { part, connection }, previous, progress }: PacketSceneProps): number {
+  if (connection && previous?.part === part && previous.connection?.first.id === connection.first.id)
+    return 1;
+  return ramp(progress, previous && !isMode(part) ? 0.08 : OPENING, 0.98);
+}
+
+function Motion(props: PictureProps) {
+  const { picture, step, storyStep, previous, places } = props;
+  const { trace } = useSession();
+  const { part, connection, service } = step;
+  const colour = useAppColours()({ id: service?.key.replace('services/', '') ?? '' });
+  const before = useMemo(
+    () => (step.part === 'rules' ? rulesBefore(trace, picture, storyStep.atUs) : undefined),
+    [trace, picture, step, storyStep],
+  );
+  const progress = progressOf(props);
+  const row = connection && rowOf(picture, connection.node);
+  const legs = row ? legsOf(picture, row, connection) : NO_LEGS;
+  const at = phasesAt(legs, step, previous, progress);
+  const motion = { picture, progress, children: <Kernels {...{ picture, progress, at, colour, before }} /> };
+  if (!row) return <AtRest {...motion} hub={places.layout.hub} colour={colour} />;
+  const request = { ...motion, row, connection };
+  if (isMode(part)) {
+    const openness = isMode(previous?.part) ? 1 : ease(props.progress, 0, OPENING + 0.1);
+    return <Modes {...request} {...{ colour, openness }} mode={part} />;
+  }
+  if (part === 'dns') return <Dns {...request} />;
+  if (part === 'reply' || part === 'snat') return <SourceRewrite {...request} />;
+  return (
+    <>
+      <Request {...request} legs={legs} at={at} />
+      {connection.client === '' && <StreamCounts picture={picture} storyStep={storyStep} />}
+    </>
+  );
+}
+
+export function PacketScene(props: PacketSceneProps) {
+  const { step, places, openness } = props;
+  const { trace } = useSession();
+  const { layout, topology } = places;
+  const pods = useObjects('pods/');
+  const picture = useMemo(
+    () => pictureOf(trace, step, stageOf(step, layout, topology), pods),
+    [trace, step, layout, topology, pods],
+  );
+  // The closed nodes, the users and the Services' labels lie where the nodes open.
+  const covered = boundsOf([...picture.rows.map(boxOf), layout.traffic, layout.nodesFrame ?? layout.traffic]);
+  const backdrop = rect(covered.x, covered.y - 22, covered.width + 82, covered.height + 44);
+  return (
+    <g pointerEvents="none" data-topic="packet">
+      <Fade opacity={openness * 3}>
+        <Box box={backdrop} radius={0} fill="var(--bg)" />
+        <Fade opacity={ramp(openness, 0.9, 1)}>
+          <Network picture={picture} fromUs={props.storyStep.atUs} progress={props.progress} />
+        </Fade>
+        <Nodes {...props} picture={picture} />
+      </Fade>
+      <Fade opacity={ramp(openness, 0.9, 1)}>
+        <Motion {...props} picture={picture} />
+      </Fade>
+    </g>
+  );
+}
