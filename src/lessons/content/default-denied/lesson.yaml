@@ -49,12 +49,12 @@ steps:
           spec:
             containers: [{ name: customer, image: "busybox:1.36", command: [sleep, 1d] }]
     until: { object: "pods/*", has: { status.containerStatuses.0.ready: true }, count: 3 }
-    show: { table: "pods/*/*", mark: [elsewhere] }
+    subjects: ["packet:network", pods/default/shop, pods/default/customer, pods/elsewhere/stranger]
 
   - say: its-address
     until: { object: pods/default/shop, has: { status.podIP: "*" } }
     names: { address: status.podIP, node: spec.nodeName }
-    show: { table: "pods/default/*", wide: yes, mark: ["{address}"] }
+    subjects: ["packet:network", pods/default/shop]
 
   - predict: from-elsewhere
     choose:
@@ -62,12 +62,12 @@ steps:
       - { value: 1+, text: the-page }
     answer: { messages: { message: "200", from: "process/*/default/shop/*" }, at: no-walls }
     wrong: { "0": M30 }
-    subjects: [pods/elsewhere/stranger, pods/default/shop, pods/elsewhere/stranger~pods/default/shop]
+    subjects: ["packet:network", pods/elsewhere/stranger, pods/default/shop]
 
   - say: no-walls
     do: { kubectl: "exec -n elsewhere stranger -- wget -qO- -T 5 http://{address}" }
     until: { prints: "Welcome to nginx" }
-    show: { output: "stranger", mark: ["Welcome to nginx"] }
+    subjects: ["packet:route", pods/elsewhere/stranger, pods/default/shop]
 
   - break: close-the-door
     offer:
@@ -82,11 +82,11 @@ steps:
             spec:
               podSelector: {}
               policyTypes: [Ingress]
-    subjects: [pods/default/shop, pods/default/customer]
+    subjects: ["packet:network", pods/default/shop, pods/default/customer]
 
   - say: the-agent-writes
     until: { message: iptables-restore, from: "network-agent/{node}" }
-    subjects: ["network-agent/{node}", "network-agent/{node}~kernel/{node}", pods/default/shop]
+    subjects: ["packet:policy", networkpolicies.networking.k8s.io/default/default-deny, pods/default/shop, pods/default/customer]
 
   - say: empty-policy
     numbered: no
@@ -95,7 +95,7 @@ steps:
   - say: silence
     do: { kubectl: "exec customer -- wget -qO- -T 3 http://{address}" }
     until: { prints: "timed out" }
-    show: { output: "exec customer", mark: ["timed out"] }
+    subjects: ["packet:drop", pods/default/customer, pods/default/shop]
 
   - say: customers-may
     do:
@@ -117,7 +117,7 @@ steps:
   - say: the-customer-again
     do: { kubectl: "exec customer -- wget -qO- -T 3 http://{address}" }
     until: { prints: "Welcome to nginx" }
-    show: { output: "exec customer", mark: ["Welcome to nginx"] }
+    subjects: ["packet:route", pods/default/customer, pods/default/shop]
 
   - check: and-the-stranger
     choose:
@@ -125,11 +125,11 @@ steps:
       - { value: 1+, text: the-page }
     answer: { messages: { message: "200", from: "process/*/default/shop/*" }, since: and-the-stranger, at: still-outside }
     wrong: { 1+: only-who-is-named }
-    subjects: [pods/elsewhere/stranger, pods/default/shop, pods/elsewhere/stranger~pods/default/shop]
+    subjects: ["packet:network", pods/elsewhere/stranger, pods/default/shop]
 
   - say: still-outside
     do: { kubectl: "exec -n elsewhere stranger -- wget -qO- -T 3 http://{address}" }
     until: { prints: "timed out" }
-    show: { output: "stranger", mark: ["timed out"] }
+    subjects: ["packet:drop", pods/elsewhere/stranger, pods/default/shop]
 
   - end: only-what-is-named

@@ -15,7 +15,6 @@ goal:
   - { object: "services/default/extra-*", count: 20 }
 steps:
   - question: intro
-    view: architecture
 
   - say: three-modes
     do:
@@ -45,25 +44,25 @@ steps:
             selector: { app: shop }
             ports: [{ port: 80, nodePort: 30080 }]
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
-    view: architecture
     subjects: [kube-proxy/node-1, kernel/node-1, kube-proxy/node-1~kernel/node-1]
 
   - say: find-the-service
     do: { traffic: "http://192.0.2.10:30080/" }
     until: { requests: "200", count: 20 }
-    xray: { part: kernel/node-1, view: rules }
-    subjects: [mode, "chain:service", rules-checked]
+    subjects: ["packet:iptables"]
 
   - say: pick-a-pod
-    xray: { part: kernel/node-1, view: rules }
-    subjects: ["chain:pod", random, dnat]
+    subjects: ["packet:dnat"]
+
+  - say: masquerade
+    numbered: no
+    subjects: ["packet:snat"]
 
   - predict: which-nodes
     choose: [2, 3]
     answer: { receivers: { message: iptables-restore, to: "kernel/*" }, since: which-nodes, at: longer-list }
     wrong: { "2": any-client }
-    view: objects
-    subjects: [services/default/shop, "pods/default/shop-*"]
+    subjects: ["packet:network", "pods/default/shop-*"]
 
   - break: add-services
     offer:
@@ -94,31 +93,26 @@ steps:
               - { apiVersion: v1, kind: Service, metadata: { name: extra-18 }, spec: { selector: { app: shop }, ports: [{ port: 80 }] } }
               - { apiVersion: v1, kind: Service, metadata: { name: extra-19 }, spec: { selector: { app: shop }, ports: [{ port: 80 }] } }
               - { apiVersion: v1, kind: Service, metadata: { name: extra-20 }, spec: { selector: { app: shop }, ports: [{ port: 80 }] } }
-    xray: { part: kernel/node-1, view: rules }
-    subjects: [rules-checked]
+    subjects: ["packet:iptables"]
 
   - say: longer-list
     until: { requests: "200", count: 50 }
-    xray: { part: kernel/node-1, view: rules }
-    subjects: [skipped-rules, rules-checked]
+    subjects: ["packet:iptables"]
 
   - say: iptables-at-scale
     xray: { part: kernel/node-1, view: cost }
     subjects: [iptables]
 
   - say: ipvs
-    xray: { part: kernel/node-1, view: cost }
-    subjects: [ipvs]
+    subjects: ["packet:ipvs"]
 
   - say: nftables
-    xray: { part: kernel/node-1, view: cost }
-    subjects: [nftables]
+    subjects: ["packet:nftables"]
 
   - check: where-to-switch
     choose: [kube-apiserver, kubelet, kube-proxy]
     answer: { sender: { message: iptables-restore, to: kernel/node-1 } }
     wrong: { kube-apiserver: not-in-the-api, kubelet: not-the-kubelet }
-    view: architecture
-    subjects: [kernel]
+    subjects: ["packet:network", services/default/shop]
 
   - end: summary

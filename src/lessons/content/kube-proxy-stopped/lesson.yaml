@@ -43,15 +43,16 @@ steps:
             selector: { app: shop }
             ports: [{ port: 80, nodePort: 30080 }]
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
-    view: architecture
-    subjects: [kube-proxy, kube-proxy/node-1~kube-apiserver, kube-proxy/node-1~kernel/node-1]
+    subjects: [services/default/shop, "pods/default/shop-*"]
 
   - say: people-come
     do: { traffic: "http://192.0.2.10:30080/" }
-    until: { requests: "200", count: 10 }
-    view: architecture
-    layer: traffic
-    subjects: [clients~kernel/node-1, "kernel/node-1~pods/default/shop-*", "pods/default/shop-*"]
+    until: { requests: "200", count: 20 }
+    subjects: ["packet:route", clients, "pods/default/shop-*"]
+
+  - say: rules-written
+    numbered: no
+    subjects: ["packet:rules", services/default/shop]
 
   - predict: is-any-lost
     choose:
@@ -59,45 +60,49 @@ steps:
       - { value: 1+, text: they-are-lost }
     answer: { requests: "E*", at: still-served }
     wrong: { 1+: M14 }
-    subjects: [kube-proxy/node-1]
+    subjects: ["packet:network", services/default/shop, kube-proxy/node-1]
 
   - break: switch-it-off
     offer:
       - { text: stop-it, stop: kube-proxy/node-1 }
-    subjects: [kube-proxy/node-1]
+    subjects: ["packet:network", services/default/shop, kube-proxy/node-1]
 
   - say: still-served
     until: { requests: "200", count: 120 }
-    subjects: [kube-proxy/node-1, clients]
+    subjects: ["packet:route", kube-proxy/node-1, "pods/default/shop-*"]
 
   - say: rules-remain
     numbered: no
-    xray: { part: kernel/node-1, view: rules }
-    subjects: ["chain:pod", dnat]
+    subjects: ["packet:dnat", kube-proxy/node-1]
 
   - say: new-pods
     do: { kubectl: "rollout restart deployment shop" }
     until: { object: deployments.apps/default/shop, has: { status.observedGeneration: 2, status.updatedReplicas: 2, status.replicas: 2, status.readyReplicas: 2 } }
-    show: { table: "pods/default/shop-*", wide: yes, mark: [Running] }
+    subjects: ["packet:network", services/default/shop, kube-proxy/node-1, "pods/default/shop-*"]
+
+  - say: stale-rules
+    numbered: no
+    until: { requests: "E*", count: 12 }
+    subjects: ["packet:rules", "packet:stale", services/default/shop, kube-proxy/node-1]
 
   - say: in-vain
-    until: { requests: "E*", count: 20 }
-    subjects: [clients, kube-proxy/node-1]
+    until: { requests: "E*", count: 8 }
+    subjects: ["packet:drop", kube-proxy/node-1]
 
   - check: how-many-get-requests
     choose: [0, 2]
     answer: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: new-pods }
     wrong: { "2": old-addresses }
-    show: { table: "pods/default/shop-*", wide: yes, mark: [Running] }
-
-  - say: stale-rules
-    numbered: no
-    xray: { part: kernel/node-1, view: sync }
-    subjects: [last-sync, connections]
+    subjects: ["packet:drop", kube-proxy/node-1, "pods/default/shop-*"]
 
   - say: it-is-back
     do: { heal: all }
     until: { requests: "200", count: 5 }
-    subjects: [kube-proxy/node-1, kube-proxy/node-1~kernel/node-1, "pods/default/shop-*"]
+    subjects: ["packet:rules", services/default/shop, kube-proxy/node-1]
+
+  - say: served-again
+    numbered: no
+    until: { requests: "200", count: 10 }
+    subjects: ["packet:route", "pods/default/shop-*"]
 
   - end: rules-grow-old

@@ -15,8 +15,6 @@ goal:
   - { object: pods/default/visitor, has: { status.phase: Running } }
 steps:
   - question: why-not-for-me
-    view: architecture
-    layer: traffic
 
   - say: a-bakery
     do:
@@ -51,9 +49,8 @@ steps:
             selector: { app: bread }
             ports: [{ port: 80 }]
     until: { object: "pods/*", has: { status.containerStatuses.0.ready: true }, count: 3 }
-    show:
-      - { table: services/bakery/bread, mark: [bread] }
-      - { table: "pods/bakery/bread-*" }
+    subjects: ["pods/bakery/bread-*", "pods/kube-system/coredns-*"]
+    show: { table: services/bakery/bread, mark: [bread] }
 
   - say: two-who-ask
     do:
@@ -70,14 +67,16 @@ steps:
           metadata: { name: visitor, namespace: default }
           spec: { containers: [{ name: visitor, image: "busybox:1.36", command: [sleep, 1d] }] }
     until: { object: "pods/*", has: { status.containerStatuses.0.ready: true }, count: 5 }
-    view: objects
-    subjects: [pods/bakery/baker, pods/default/visitor]
+    subjects: ["packet:network", pods/bakery/baker, pods/default/visitor]
 
   - say: the-baker-finds-it
     do: { kubectl: "exec -n bakery baker -- wget -qO- -T 5 http://bread" }
     until: { prints: "Welcome to nginx" }
-    xray: { part: coredns, about: pods/bakery/baker }
-    subjects: [query-1, lookup-result]
+    subjects: ["packet:dns", pods/bakery/baker]
+
+  - say: to-the-cluster-ip
+    numbered: no
+    subjects: ["packet:route", pods/bakery/baker]
 
   - predict: and-the-visitor
     choose:
@@ -85,8 +84,7 @@ steps:
       - { value: 1+, text: no-such-name }
     answer: { messages: { message: NXDOMAIN, from: "process/*/kube-system/coredns-*" }, since: the-baker-finds-it, at: a-bad-address }
     wrong: { "0": one-name-for-all }
-    view: objects
-    subjects: [pods/default/visitor, services/bakery/bread]
+    subjects: ["packet:network", pods/bakery/baker, pods/default/visitor]
 
   - break: ask-the-same
     offer:
@@ -101,23 +99,21 @@ steps:
 
   - say: a-bad-address
     until: { prints: "bad address" }
-    xray: { part: coredns, about: pods/default/visitor }
-    subjects: [lookup-result, query-count]
+    subjects: ["packet:dns", pods/default/visitor]
 
   - say: with-its-namespace
     do: { kubectl: "exec visitor -- wget -qO- -T 5 http://bread.bakery" }
     until: { prints: "Welcome to nginx" }
-    show: { output: bread.bakery, mark: [Welcome to nginx] }
+    subjects: ["packet:route", pods/default/visitor]
 
   - check: how-many-names
     choose: [1, 2, 4]
     answer: { messages: { message: "A?", from: "process/*/default/visitor/*" }, since: a-bad-address }
     wrong: { "1": its-own-first }
-    show: { output: bread.bakery, mark: [Welcome to nginx] }
+    subjects: ["packet:route", pods/default/visitor]
 
   - say: second-domain
     numbered: no
-    xray: { part: coredns, about: pods/default/visitor }
-    subjects: [query-1, query-2]
+    subjects: ["packet:dns", pods/default/visitor]
 
   - end: three-ends

@@ -59,8 +59,7 @@ steps:
   - say: four-are-ready
     do: { kubectl: "scale deployment shop --replicas=4" }
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 4 } }
-    view: objects
-    subjects: ["endpointslices.discovery.k8s.io/default/shop-*", "pods/default/shop-*"]
+    subjects: [service, "pods/default/shop-*"]
 
   - say: still-one
     until: { requests: "200", count: 50 }
@@ -69,8 +68,7 @@ steps:
   - say: tracked
     numbered: no
     until: { requests: "200", count: 3 }
-    xray: { part: kernel/node-1, view: rules }
-    subjects: [packet, conntrack]
+    subjects: ["packet:route", "packet:conntrack"]
 
   - break: cut-it
     offer:

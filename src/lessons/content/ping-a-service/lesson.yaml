@@ -53,64 +53,69 @@ steps:
   - say: an-address
     until: { object: services/default/shop }
     names: { address: spec.clusterIP }
-    show: { table: services/default/shop, mark: ["{address}"] }
+    subjects: ["packet:rules", services/default/shop]
 
   - say: a-page
     do: { kubectl: "exec visitor -- wget -qO- -T 5 http://{address}" }
     until: { prints: "Welcome to nginx" }
-    show: { output: "wget", mark: ["Welcome to nginx"] }
+    subjects: ["packet:send", pods/default/visitor]
 
   - say: rewritten
     numbered: no
-    xray: { part: "kernel/{node}", view: rules }
-    subjects: ["chain:service", dnat]
+    subjects: ["packet:dnat", pods/default/visitor]
+
+  - say: delivered
+    numbered: no
+    subjects: ["packet:route", pods/default/visitor]
+
+  - say: replied
+    numbered: no
+    subjects: ["packet:reply", pods/default/visitor]
 
   - predict: how-many-pings
     choose: [0, 2]
     answer: { messages: { message: echo-reply, to: "process/*/default/visitor/*" }, at: silence }
     wrong: { "2": M13 }
-    subjects: [pods/default/visitor, services/default/shop, pods/default/visitor~services/default/shop]
+    subjects: ["packet:reply", pods/default/visitor]
 
   - say: silence
     do: { kubectl: "exec visitor -- ping -c 2 -W 2 {address}" }
     until: { prints: "packet loss" }
-    show: { output: "ping", mark: ["packet loss"] }
+    subjects: ["packet:drop", pods/default/visitor]
 
   - say: one-pod
     until: { object: "pods/default/shop-*", has: { status.phase: Running } }
     names: { pod: metadata.name, ip: status.podIP }
-    show: { table: "pods/default/shop-*", wide: yes, mark: ["{pod}"] }
+    subjects: ["packet:network", pods/default/visitor, "pods/default/{pod}"]
 
   - say: a-pod-answers
     do: { kubectl: "exec visitor -- ping -c 2 -W 2 {ip}" }
     until: { prints: "packet loss" }
-    show: { output: "ping", mark: ["bytes from"] }
+    subjects: ["packet:reply", pods/default/visitor, "pods/default/{pod}"]
 
   - check: who-has-it
     choose: [0, 1, 2]
     answer: { count: "pods/*", has: { status.podIP: "{address}" } }
     wrong: { "1": no-machine, "2": no-machine }
-    subjects: [services/default/shop, "pods/default/shop-*"]
+    subjects: ["packet:network", services/default/shop, "pods/default/shop-*"]
 
   - break: close-it
     offer:
       - { text: no-pods, kubectl: "scale deployment shop --replicas=0" }
-    subjects: ["pods/default/shop-*"]
+    subjects: ["packet:network", services/default/shop, "pods/default/shop-*"]
 
   - say: nobody-there
     until: { gone: "pods/default/shop-*" }
-    show:
-      - { table: services/default/shop, mark: ["{address}"] }
-      - { table: "endpointslices.discovery.k8s.io/default/shop-*", mark: [shop] }
+    subjects: ["packet:rules", services/default/shop]
 
   - say: the-same-silence
     do: { kubectl: "exec visitor -- ping -c 3 -W 2 {address}" }
     until: { prints: "packet loss" }
-    show: { output: "ping", mark: ["packet loss"] }
+    subjects: ["packet:drop", pods/default/visitor]
 
   - say: refused
     do: { kubectl: "exec visitor -- wget -qO- -T 5 http://{address}" }
     until: { prints: "refused" }
-    show: { output: "wget", mark: ["refused"] }
+    subjects: ["packet:drop", pods/default/visitor]
 
   - end: ask-its-port

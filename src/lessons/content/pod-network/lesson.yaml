@@ -19,7 +19,7 @@ steps:
     do: { kubectl: "get nodes -o custom-columns=NAME:.metadata.name,POD-CIDR:.spec.podCIDR" }
     until: { prints: POD-CIDR }
     names: { cidr: { field: spec.podCIDR, of: nodes/node-2 } }
-    show: { output: "get nodes", mark: [node-2] }
+    subjects: ["packet:cidr", nodes/node-2]
 
   - say: sandbox
     do:
@@ -57,8 +57,7 @@ steps:
             containers: [{ name: client, image: "busybox:1.36", command: [sleep, 1d] }]
     until: { object: pods/default/client, has: { status.phase: Running } }
     names: { clientIp: status.podIP }
-    xray: { part: kubelet, view: network, about: pods/default/client }
-    subjects: [pod-ip, pod-cidr]
+    subjects: ["packet:cidr", pods/default/client, pods/default/web]
 
   - predict: which-source
     choose:
@@ -66,38 +65,36 @@ steps:
       - { value: "0", text: the-node-ip }
     answer: { messages: { message: SYN, to: kernel/node-2, about: "*{clientIp}:*{webIp}:80" }, at: routed }
     wrong: { "0": no-nat }
-    subjects: [pods/default/client, pods/default/web, pods/default/client~pods/default/web]
+    subjects: ["packet:network", pods/default/client, pods/default/web]
 
   - say: routed
     do: { kubectl: "exec client -- wget -qO- -T 3 http://{webIp}" }
     until: { prints: "Welcome to nginx" }
-    show:
-      - { yaml: pods/default/web, mark: [status.podIP] }
-      - { output: "get nodes", mark: [node-2] }
+    subjects: ["packet:route", pods/default/client, pods/default/web]
 
   - say: access-log
     do: { kubectl: "logs web --tail=1" }
     until: { prints: "GET /" }
-    show: { logs: pods/default/web, mark: ["{clientIp}"] }
+    subjects: ["packet:reply", pods/default/client, pods/default/web]
 
   - break: cut-the-link
     offer:
       - { text: cut-button, cut: "kernel/node-1 ~ kernel/node-2" }
-    subjects: [kernel/node-1, kernel/node-2, kernel/node-1~kernel/node-2]
+    subjects: ["packet:network", pods/default/client, pods/default/web, kernel/node-1~kernel/node-2]
 
   - say: link-down
-    subjects: [kernel/node-1~kernel/node-2]
+    subjects: ["packet:network", pods/default/client, pods/default/web, kernel/node-1~kernel/node-2]
 
   - say: timed-out
     do: { kubectl: "exec client -- wget -qO- -T 60 http://{webIp}" }
     until: { prints: "exit code 1" }
-    show: { output: wget, mark: ["timed out"] }
+    subjects: ["packet:drop", pods/default/client, pods/default/web]
 
   - check: how-many-ready
     choose: [0, 1, 2]
     answer: { count: "pods/default/*", has: { status.containerStatuses.0.ready: true } }
     wrong: { "0": local-check, "1": local-check }
-    show: { output: wget, mark: ["timed out"] }
+    subjects: ["packet:drop", pods/default/client, pods/default/web]
 
   - say: looks-healthy
     do: { kubectl: get nodes }

@@ -53,8 +53,7 @@ steps:
   - say: translated
     do: { terminal: "sleep 2; kubectl exec client -- wget -qO- -T 3 http://{address}:8080" }
     until: { prints: "Welcome to nginx" }
-    xray: { part: kernel/node-1, view: rules }
-    subjects: [packet, dnat]
+    subjects: ["packet:route", pods/default/client, pods/default/shop]
 
   - predict: without-target-port
     choose: [80, 8080]
@@ -79,13 +78,13 @@ steps:
   - say: refused
     do: { terminal: "sleep 2; kubectl exec client -- wget -qO- -T 3 http://{address}:8080" }
     until: { prints: "exit code 1" }
-    show: { output: wget, mark: [refused] }
+    subjects: ["packet:drop", pods/default/client, pods/default/shop]
 
   - check: any-endpoints
     choose: [0, 1]
     answer: { count: "endpointslices.discovery.k8s.io/default/shop-*", has: { endpoints.0.conditions.ready: true } }
     wrong: { "0": not-tested }
-    show: { output: wget, mark: [refused] }
+    subjects: ["packet:reply", pods/default/client, pods/default/shop]
 
   - say: wrong-port
     do: { kubectl: get endpointslices }
@@ -112,6 +111,6 @@ steps:
   - say: works-again
     do: { terminal: "sleep 2; kubectl exec client -- wget -qO- -T 3 http://{clusterIp}:{port}" }
     until: { prints: "Welcome to nginx" }
-    show: { output: wget, mark: ["Welcome to nginx"] }
+    subjects: ["packet:route", pods/default/client, pods/default/shop]
 
   - end: summary
