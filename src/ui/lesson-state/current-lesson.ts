@@ -49,6 +49,8 @@ export function lessonPosition(
 /** The index of the lesson's step at the playhead; -1 without a lesson. */
 export function useStepIndex(lesson: Lesson | null): number {
   const session = useSession();
-  useStoryStep();
-  return lesson === null ? -1 : lessonPosition(session, lesson).index;
+  // A step begins with its motion, before its event.
+  const position = useStoryStep()?.position;
+  if (lesson === null) return -1;
+  return position ? position.step - 1 : lessonPosition(session, lesson).index;
 }
