@@ -159,7 +159,7 @@ export function PacketScene(props: PacketSceneProps) {
       <Fade opacity={openness * 3}>
         <Box box={backdrop} radius={0} fill="var(--bg)" />
         <Fade opacity={ramp(openness, 0.9, 1)}>
-          <Network picture={picture} fromUs={props.storyStep.atUs} progress={props.progress} />
+          <Network picture={picture} storyStep={props.storyStep} progress={props.progress} />
         </Fade>
         <Nodes {...props} picture={picture} />
       </Fade>

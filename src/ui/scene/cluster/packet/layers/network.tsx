@@ -3,6 +3,7 @@ import { Globe, Scissors, UsersRound } from 'lucide-react';
 import { ease } from '../../../../diagram/easing.ts';
 import { centreOf, point } from '../../../../diagram/geometry.ts';
 import { useText } from '../../../../kit/i18n.ts';
+import type { StoryStep } from '../../../../narration/story-step.ts';
 import { useFaults } from '../../../../session/hooks.ts';
 import { CLIENTS } from '../../../../trace/traffic/traffic-log.ts';
 import { subjectAttribute } from '../../../../kit/subject.ts';
@@ -15,16 +16,16 @@ import { AT, hasOutside, TEXT, WIDTH, within } from '../model/stage.ts';
 
 interface NetworkProps {
   readonly picture: PacketPicture;
-  /** The step's start and progress. A cut that was made since then grows with it. */
-  readonly fromUs: number;
+  /** A cut that was made during the step grows with its progress. One made at its hold belongs to the next step. */
+  readonly storyStep: StoryStep;
   readonly progress: number;
 }
 
-export function Network({ picture: { rows, spineX, outside, step }, fromUs, progress }: NetworkProps) {
+export function Network({ picture: { rows, spineX, outside, step }, storyStep, progress }: NetworkProps) {
   const t = useText();
   const active = useFaults();
-  const faults = active.map(({ fault }) => fault);
-  const older = active.flatMap(({ fault, sinceUs }) => (sinceUs < Math.floor(fromUs) ? [fault] : []));
+  const faultsBefore = (us: number) => active.flatMap(({ fault, sinceUs }) => (sinceUs < us ? [fault] : []));
+  const [older, faults] = [faultsBefore(Math.floor(storyStep.atUs)), faultsBefore(storyStep.standUs)];
   const links = rows.flatMap((a, i) =>
     rows.slice(i + 1).map((b) => ({ a, b, ends: [`kernel/${a.node}`, `kernel/${b.node}`] as const })),
   );
