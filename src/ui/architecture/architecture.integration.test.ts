@@ -147,6 +147,20 @@ test('Live replays one step at a time, and slow motion shows a message where it 
   expect(progress.slice(0, 4).map((one) => Math.round(one * 10))).toEqual([10, 10, 5, 0]);
 });
 
+test("in slow motion, a Pod's storyline begins with the command, before the Pod exists", () => {
+  const { atUs = 0, dueAtUs = 0 } = storylineAt(END_IN_US, { layer: 'control' }).steps[0] ?? {};
+  const us = Math.round((atUs + dueAtUs) / 2);
+  setPace(session, 'step');
+  const storyline = storylineAt(us, { layer: 'control' });
+  setPace(session, 'live');
+  expect(storyline.steps[0]).toMatchObject({ id: 'submit', atUs });
+  expect(
+    progressOf(storyline, us)
+      .slice(0, 2)
+      .map((one) => Math.round(one * 10)),
+  ).toEqual([5, 0]);
+});
+
 test("without a storyline a layer lights its own wires, and a lesson's subjects light only theirs", () => {
   for (const layer of ARCHITECTURE_LAYERS)
     expect(new Set(focusAt(END_IN_US, { layer }).wires.map((wire) => wire.layer))).toEqual(new Set([layer]));

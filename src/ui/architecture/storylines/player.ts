@@ -90,7 +90,9 @@ function play(session: Session, key: string, tick: string, last: Playing | undef
   const { us, speed } = playhead;
   const id = storylineIdOf(state);
   if (playhead.pace !== 'live') {
-    const steps = readSteps(session, id, us, us + LOOK_AHEAD_IN_US);
+    const aheadUs = us + LOOK_AHEAD_IN_US;
+    // A Pod's storyline is found from the Pod, which exists only after its first steps.
+    const steps = readSteps(session, id, id === 'control' ? aheadUs : us, aheadUs);
     return { key, tick, beginUs: us, storyline: { id, steps, speed, startUs: null } };
   }
   const beginUs = us - (AGES_IN_US[id] ?? 0);
