@@ -35,7 +35,7 @@ export function FaultMenuLayer() {
     return () => {
       document.removeEventListener('pointerdown', onPointerDown, true);
       element?.removeEventListener('keydown', onKeyDown);
-      if (before instanceof HTMLElement) before.focus();
+      if (before instanceof HTMLElement || before instanceof SVGElement) before.focus();
     };
   }, [menu, session]);
   if (menu === null) return null;
