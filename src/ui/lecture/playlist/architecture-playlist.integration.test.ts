@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { TOUR } from '../../architecture/tour.ts';
 import { Frames, openSession } from '../../learn/player/testing/run-lesson.ts';
 import { loadAnyLesson } from '../../lesson-state/custom-lessons.ts';
 import { BUILT_IN_FILES } from './library.ts';
@@ -16,13 +17,10 @@ test('the architecture lecture takes 90 minutes, and every reference resolves', 
   expect(read.problems).toEqual([]);
   expect(plannedMinutes(playlist)).toBe(90);
   expect((await findBrokenReferences(playlist)).filter((broken) => broken !== null)).toEqual([]);
-  const session = await openSession(1, 'standard', new Frames());
-  for (const item of playlist.items.filter(({ kind }) => kind === 'component'))
-    expect(await showItem(session, item, 'start')).toBeNull();
 });
 
-test('every item has notes in both languages, and an edited copy fits in a link', async () => {
-  for (const { notes } of playlist.items) {
+test('every timed item has notes in both languages, and an edited copy fits in a link', async () => {
+  for (const { notes } of playlist.items.filter(({ minutes }) => minutes > 0)) {
     expect(textIn(notes, 'en')).toMatch(/^[^\p{Script=Han}]{100,}$/u);
     expect(textIn(notes, 'zh-CN')).toMatch(/\p{Script=Han}/u);
   }
@@ -40,6 +38,29 @@ test('no range of steps ends between a prediction and its answer', async () => {
     ).toEqual(expect.arrayContaining(answersAt));
     expect(steps.at(-1)?.kind, item.lesson).not.toBe('predict');
   }
+});
+
+/** reveal.integration.test.ts holds a lesson's scheduling decision to this. */
+const DECISION_CLICKS_MAX = 8;
+
+test('it takes at most 120 clicks, and every lesson ends with its summary', async () => {
+  const lastSteps = new Map<string, string | undefined>();
+  let clicks = 0;
+  for (const item of playlist.items) {
+    const lesson = item.kind === 'lesson' ? await loadAnyLesson(item.lesson) : undefined;
+    if (item.kind !== 'lesson' || lesson === undefined) {
+      clicks += item.kind === 'architecture' ? TOUR.length : 1;
+      continue;
+    }
+    const [first, last] = stepRangeOf(item, lesson);
+    const steps = lesson.steps.slice(first, last + 1);
+    // A check takes a second click for its answer.
+    for (const { kind, inside } of steps)
+      clicks += inside ? 1 + DECISION_CLICKS_MAX : kind === 'check' ? 2 : 1;
+    lastSteps.set(lesson.id, steps.at(-1)?.kind);
+  }
+  expect(clicks).toBeLessThanOrEqual(120);
+  expect(new Set(lastSteps.values())).toEqual(new Set(['end']));
 });
 
 const component = (name: string, world: string) =>

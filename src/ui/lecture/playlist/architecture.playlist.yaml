@@ -51,8 +51,9 @@ items:
         常见误解：控制平面向节点下达命令。实际上，每个组件都是自己发起 watch，再根据读到的内容行动。
 
   - lesson: first-pod
+    from: asked
     to: runs
-    minutes: 4
+    minutes: 5
     notes:
       en: |-
         Stop when kubectl prints "created" and ask: "Is anything running now?" Most will say yes. The Pod is only a record in etcd.
@@ -70,6 +71,7 @@ items:
         请学生数一数有几方写过这个 Pod：kubectl 创建，调度器绑定，kubelet 上报状态。它们之间从不互相调用。
 
         常见误解：调度器负责启动 Pod。它只负责选节点。
+  - { lesson: first-pod, from: that-is-it }
 
   - slide:
       en: 1. The control plane
@@ -89,7 +91,8 @@ items:
         答案是不会：已经在运行的 Pod 照常提供服务。停下来的是各种变更，比如调度、扩缩容和替换故障 Pod。
 
   - lesson: between-you-and-etcd
-    to: how-many-stored
+    from: access-checks
+    to: name-first
     minutes: 5
     notes:
       en: |-
@@ -108,14 +111,15 @@ items:
         指出一个没人写过却被保存下来的字段。这就是 kubectl get -o yaml 的输出比清单长的原因。
 
         常见误解：新的准入策略会清除违规的 Pod。它只检查新的请求。
+  - { lesson: between-you-and-etcd, from: gate-by-gate }
 
   - lesson: it-comes-back
-    minutes: 6
+    from: how-many-then
+    to: it-runs
+    minutes: 5
     notes:
       en: |-
         Draw the loop: observe, compare actual state with desired state, act, repeat. Every controller works this way, and so does every operator.
-
-        While the controller manager is off, ask: "It missed the deletion. How will it find out?" It lists the current state when it starts. This is called level-triggered reconciliation.
 
         Point at the new Pod's name and IP address.
 
@@ -123,18 +127,18 @@ items:
       zh-CN: |-
         画出控制循环：观察，比较实际状态与期望状态，行动，再重复。每个控制器都这样工作，Operator 也一样。
 
-        控制器管理器停止期间提问：“它错过了删除事件，之后怎么知道？”它启动时会重新 list 当前状态，这叫水平触发的调谐。
-
         指出新 Pod 的名称和 IP 地址。
 
         常见误解：Kubernetes 会重启或迁移被删除的 Pod。其实是 ReplicaSet 控制器另建了一个。
+  - { lesson: it-comes-back, from: it-counts-again }
 
   - lesson: how-the-scheduler-chooses
+    from: your-guess
     to: chosen
-    minutes: 5
+    minutes: 6
     notes:
       en: |-
-        Let students work out the free CPU on each node and commit to an answer. The decision then takes one click per check, about 30 in all: move quickly, and stop where a node is rejected.
+        Let students work out the free CPU on each node and commit to an answer. Then stop where a node is rejected, and again at the totals.
 
         Keep the two phases apart. Filtering is yes or no, and no score can rescue a node that failed it. Scoring ranks the rest.
 
@@ -142,16 +146,19 @@ items:
 
         Misconception: the scheduler looks at CPU usage. It adds up requests, so an idle node can be full.
       zh-CN: |-
-        让学生先算出每个节点的剩余 CPU，再给出答案。接下来每项检查要按一次翻页笔，共 30 次左右：可以快速带过，在节点被排除的地方停下来讲。
+        让学生先算出每个节点的剩余 CPU，再给出答案。之后在节点被排除的地方和算出总分的地方各停一次。
 
         分清两个阶段：过滤只有通过和不通过，没通过的节点不参与打分；打分只给剩下的节点排序。
 
         提问：“如果没有节点通过过滤呢？”Pod 会保持 Pending，除非它能抢占优先级更低的 Pod。
 
         常见误解：调度器看的是 CPU 实际用量。它累加的是 requests，所以空闲的节点也可能已经排满。
+  - { lesson: how-the-scheduler-chooses, from: that-is-how }
 
   - lesson: when-a-write-is-safe
-    minutes: 6
+    from: sent-to-all
+    to: two-have-it
+    minutes: 4
     notes:
       en: |-
         Name the terms as they appear: Raft, leader, write-ahead log, quorum. Point at the commit: the leader learns that two of the three disks have the entry.
@@ -169,30 +176,30 @@ items:
         每次写入都要等 fsync，因此 etcd 的磁盘一慢，整个 API 都会变慢。
 
         常见误解：成员越多 etcd 越快。增加成员可以提高容错能力，写入反而更慢。
+  - { lesson: when-a-write-is-safe, from: nothing-was-lost }
 
-  - lesson: watch-from-the-past
-    to: only-what-it-missed
+  - lesson: a-draw-in-etcd
+    from: crash-it
+    to: elected
     minutes: 3
     notes:
       en: |-
-        Connect the revision to something that students have seen: an object's resourceVersion is the revision at which it last changed.
+        Point at the election timers before you crash the leader. Every heartbeat resets them, so they never run out while it is alive.
 
-        Ask: "Your watch broke at revision 500. What do you request when you reconnect?" Everything after 500.
+        Ask why the timeouts are random. If they were equal, both followers would become candidates at once and split the vote.
 
-        If that history has been compacted, the client gets 410 Gone and lists again. Informers do this automatically.
-
-        Misconception: components poll the API server. They list once and then watch.
+        Misconception: the Pods stop during an election. Only writes wait, for a second or two.
       zh-CN: |-
-        把 revision 和学生见过的东西联系起来：对象的 resourceVersion 就是它最后一次变更时的 revision。
+        让领导者崩溃之前，先指出选举计时器：每次心跳都会把它重置，所以只要领导者还在，它就不会到期。
 
-        提问：“watch 在 revision 500 处断开了，重连时该请求什么？”500 之后的所有变更。
+        提问：超时时间为什么是随机的？如果完全相同，两个跟随者会同时成为候选者，导致平票。
 
-        如果这段历史已被压缩，客户端会收到 410 Gone，然后重新 list。Informer 会自动完成这些。
-
-        常见误解：各组件在轮询 API 服务器。它们先 list 一次，之后一直监视。
+        常见误解：选举期间 Pod 会停止。其实只有写入需要等待一两秒。
+  - { lesson: a-draw-in-etcd, from: it-writes-again }
 
   - lesson: etcd-v2-and-v3
-    minutes: 3
+    from: window-fills
+    minutes: 4
     notes:
       en: |-
         Compare the two bars. v2 is an in-memory tree behind an HTTP and JSON API. v3 is a flat, multi-version key space on disk behind gRPC.
@@ -225,8 +232,9 @@ items:
         请一位学生用三个动词概括控制平面。参考答案：存储、调谐、调度。其中没有一个是运行容器。
 
   - lesson: two-probes
+    from: how-many-restart
     to: started-anew
-    minutes: 5
+    minutes: 4
     notes:
       en: |-
         Stress that the kubelet runs the probes and restarts containers by itself, without the control plane.
@@ -244,10 +252,12 @@ items:
         提问：“存活探针应该检查数据库吗？”不应该：数据库一出故障，所有副本都会被重启，问题却解决不了。
 
         常见误解：就绪探针失败会重启容器。它只会让 Service 不再把流量发给这个 Pod。
+  - { lesson: two-probes, from: which-one }
 
   - lesson: is-docker-gone
-    to: built-with-docker
-    minutes: 5
+    from: same-call
+    to: native-cri
+    minutes: 4
     notes:
       en: |-
         Ask who heard that "Kubernetes dropped Docker", and what they thought they had to change.
@@ -265,67 +275,65 @@ items:
         分清两个标准：CRI 是 kubelet 与运行时之间的接口，OCI 规定镜像格式和运行方式。
 
         常见误解：镜像必须重新构建。真正受影响的是依赖节点上 Docker socket 的工具；在节点上请改用 crictl。
+  - { lesson: is-docker-gone, from: only-one-way-is-gone }
 
-  - architecture: traffic
-    minutes: 2
-    notes:
-      en: |-
-        Follow one request with the pen, from the users to a Pod.
-
-        Ask: "Which control plane components did it pass through?" None. The control plane configures this path but is not on it.
-
-        Announce the next three topics in this picture: Service rules in the kernel, DNS, and the Ingress controller.
-      zh-CN: |-
-        用画笔跟踪一个请求，从用户一直到 Pod。
-
-        提问：“它经过了哪些控制平面组件？”一个也没有。控制平面负责配置这条路径，自己并不在路径上。
-
-        在图上预告接下来的三个主题：内核中的 Service 规则、DNS 和 Ingress 控制器。
-
-  - lesson: kube-proxy-stopped
-    minutes: 6
-    notes:
-      en: |-
-        Take a vote before you stop kube-proxy. The name leads most people to expect an outage.
-
-        Point at the addresses in the kernel's rules, then at the new Pods' addresses. The requests fail only because the rules are stale.
-
-        Ask how they would notice this in production: requests fail through only one node, and only after the Pods change.
-
-        Misconception: packets pass through kube-proxy. It writes iptables, IPVS or nftables rules, and the kernel forwards the packets.
-      zh-CN: |-
-        停止 kube-proxy 之前先投票。因为名字里有 proxy，多数人会以为服务要中断。
-
-        先指出内核规则里的地址，再指出新 Pod 的地址。故障的全部原因就是规则没人更新。
-
-        提问：在生产环境里怎么发现这个问题？特征是只有经过某个节点的请求失败，而且发生在 Pod 变动之后。
-
-        常见误解：数据包要经过 kube-proxy。它只写入 iptables、IPVS 或 nftables 规则，转发由内核完成。
-
-  - lesson: an-outside-name
-    to: found
+  - lesson: name-of-another-namespace
+    from: two-who-ask
+    to: to-the-cluster-ip
     minutes: 4
     notes:
       en: |-
-        Have the class count the queries aloud. With ndots:5, a name with fewer than five dots is tried with each search domain first.
+        Keep the two steps apart. CoreDNS turns the Service's name into its ClusterIP. The node's kernel then turns the ClusterIP into a Pod's IP.
 
-        Ask what the search list is good for. It lets a Pod reach a Service by its short name.
-
-        Give the two remedies for external names: a trailing dot, or a lower ndots in dnsConfig.
+        Ask why the short name is enough. The Pod's search list adds its own namespace and svc.cluster.local.
 
         Misconception: lookups go to the API server. CoreDNS watches Services and answers from memory.
       zh-CN: |-
-        让全班一起数查询次数。在 ndots:5 的设置下，少于五个点的域名会先依次拼上各个搜索域。
+        分清两步：CoreDNS 把 Service 名称解析成 ClusterIP，节点的内核再把 ClusterIP 改写成某个 Pod 的 IP。
 
-        提问：搜索域有什么用？它让 Pod 可以用短名称访问 Service。
-
-        给出优化外部域名解析的两种办法：在末尾加一个点，或在 dnsConfig 中调低 ndots。
+        提问：为什么写短名称就够了？Pod 的搜索域会自动补上它所在的命名空间和 svc.cluster.local。
 
         常见误解：域名解析要经过 API 服务器。CoreDNS 监视 Service，直接用内存中的数据应答。
+  - { lesson: name-of-another-namespace, from: three-ends }
+
+  - lesson: kube-proxy-stopped
+    from: rules-written
+    to: still-served
+    minutes: 5
+    notes:
+      en: |-
+        Follow the change from the EndpointSlice through kube-proxy into the kernel's rules. Ask what would go wrong if nobody updated them.
+
+        Take a vote before you stop kube-proxy. The name leads most people to expect an outage.
+
+        Misconception: packets pass through kube-proxy. It writes iptables, IPVS or nftables rules, and the kernel forwards the packets.
+      zh-CN: |-
+        跟踪一次变更：从 EndpointSlice 经过 kube-proxy，进入内核的规则。提问：如果没人更新这些规则会怎样？
+
+        停止 kube-proxy 之前先投票。因为名字里有 proxy，多数人会以为服务要中断。
+
+        常见误解：数据包要经过 kube-proxy。它只写入 iptables、IPVS 或 nftables 规则，转发由内核完成。
+  - { lesson: kube-proxy-stopped, from: rules-grow-old }
+
+  - lesson: kube-proxy-modes
+    from: iptables-at-scale
+    to: nftables
+    minutes: 3
+    notes:
+      en: |-
+        Compare the shapes: iptables walks a list, while IPVS and nftables look the Service up. The difference matters with thousands of Services.
+
+        Misconception: every packet pays this cost. Only a connection's first packet does; conntrack handles the rest.
+      zh-CN: |-
+        对比三种结构：iptables 逐条遍历列表，IPVS 和 nftables 直接查表。Service 多到几千个时，差别才明显。
+
+        常见误解：每个数据包都要付出这个开销。其实只有连接的第一个包需要，其余的由 conntrack 处理。
+  - { lesson: kube-proxy-modes, from: summary }
 
   - lesson: canary
+    from: two-layers
     to: counted
-    minutes: 4
+    minutes: 5
     notes:
       en: |-
         Contrast this with the Service in the kube-proxy lesson. A Service balances connections at layer 4. An Ingress controller reads HTTP, so it can route each request by host, path or weight.
@@ -343,26 +351,38 @@ items:
         灰度注解是 ingress-nginx 特有的，该项目已于 2026 年 3 月退役；在 Gateway API 中，权重是标准字段。
 
         常见误解：Ingress 对象自己会转发流量。没有控制器，它不起任何作用。
+  - { lesson: canary, from: small-steps }
 
   - slide:
-      en: 3. Observability and multiple clusters
-      zh-CN: 3. 可观测性与多集群
+      en: Kubernetes architecture in 90 minutes
+      zh-CN: 90 分钟了解 Kubernetes 架构
     caption:
-      en: Prometheus, the log pipeline, the dashboard and federation
-      zh-CN: Prometheus、日志管道、Dashboard 和集群联邦
-    minutes: 1
+      en: |-
+        1. The control plane
+        2. Nodes and networking
+        3. Observability and multiple clusters
+      zh-CN: |-
+        1. 控制平面
+        2. 节点与网络
+        3. 可观测性与多集群
+    minutes: 2
     notes:
       en: |-
-        Ask which of these four ship with Kubernetes. None does: they are applications that use the same API as everyone else.
+        Ask for a show of hands: who has run kubectl apply? Who can name everything that happens next?
 
-        If you are behind schedule, skip the dashboard or federation. Nothing later depends on them.
+        Write two questions on the board and return to them for each component: "What does it watch?" and "What breaks when it stops?"
+
+        Say that this is a simulation of Kubernetes v1.36: every message on screen is computed, and students can repeat each lesson in a browser.
       zh-CN: |-
-        提问：这四样里哪些是 Kubernetes 自带的？一个也不是，它们都是普通应用，用的是同一套 API。
+        请学生举手：谁用过 kubectl apply？谁能说出之后发生的每一件事？
 
-        如果进度落后，可以跳过 Dashboard 或集群联邦，后面的内容不依赖它们。
+        在黑板上写两个问题，每讲一个组件都回头问一遍：“它监视什么？”“它停了会怎样？”
+
+        向学生说明，这是对 Kubernetes v1.36 的模拟：屏幕上的每条消息都是计算出来的，学生课后可以在浏览器里重做每一节课。
 
   - lesson: who-wakes-you
-    to: total-delay
+    from: samples
+    to: it-rings
     minutes: 4
     notes:
       en: |-
@@ -381,9 +401,11 @@ items:
         提问：为什么要设置 for？为了避免短暂的抖动也把人叫醒。
 
         常见误解：kubectl top 和 HPA 的数据来自 Prometheus。默认情况下它们用的是 metrics-server。
+  - { lesson: who-wakes-you, from: pull-and-wait }
 
   - lesson: where-logs-live
-    to: still-found
+    from: log-file
+    to: also-sent
     minutes: 4
     notes:
       en: |-
@@ -402,8 +424,10 @@ items:
         再问：如果应用把日志写到容器内部的文件里呢？这条管道就采集不到。
 
         常见误解：Kubernetes 会保存日志。kubectl logs 读的是节点上的文件，它会随 Pod 一起删除。
+  - { lesson: where-logs-live, from: logs-that-stay }
 
   - lesson: just-a-client
+    from: signed-in
     to: refused
     minutes: 3
     notes:
@@ -419,8 +443,10 @@ items:
         提问：“给 Dashboard 自己的 ServiceAccount 绑定 cluster-admin 并跳过登录，为什么危险？”任何能打开页面的人都能控制整个集群。
 
         常见误解：Dashboard 是控制平面的一部分。它只是客户端，你的令牌能做什么由 RBAC 决定。
+  - { lesson: just-a-client, from: only-the-page }
 
   - lesson: one-deployment-three-clusters
+    from: only-a-template
     to: each-runs-its-own
     minutes: 4
     notes:
@@ -440,6 +466,7 @@ items:
         较早的资料讲的是 KubeFed，该项目已经归档。
 
         常见误解：联邦把多个集群合成了一个大集群。每个成员集群仍有自己的 etcd 和网络，离开 Karmada 也能继续运行。
+  - { lesson: one-deployment-three-clusters, from: plain-objects }
 
   - slide:
       en: Three things to remember
