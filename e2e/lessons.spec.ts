@@ -9,6 +9,7 @@ test.use({ depth: 1 });
 const LESSONS = lessonFolders().map((folder) => readLessonFolder(folder).lesson);
 /** `npm test` plays only these, unless LESSONS_OF_DAY=all is set. */
 const IN_EVERY_RUN = ['api-server-dies'];
+const PRESENTED_IN_EVERY_RUN = 'between-you-and-etcd';
 const isInEveryRun = (id: string): boolean =>
   process.env['LESSONS_OF_DAY'] === 'all' || IN_EVERY_RUN.includes(id);
 
@@ -44,6 +45,19 @@ for (const lesson of LESSONS) {
         await expect(page.getByText('Solved with one command')).toBeVisible();
     });
     await expect(page.getByText('Try next', { exact: true }).filter({ visible: true })).toBeVisible();
+  });
+}
+
+for (const lesson of LESSONS) {
+  const tag = lesson.id === PRESENTED_IN_EVERY_RUN ? [] : ['@full'];
+  test(`in Present, every step of ${lesson.id} moves and is legible`, { tag }, async ({ page }) => {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.goto(`/#${lesson.id}@1`);
+    await expect(running(page)).toHaveAttribute('data-lesson-id', lesson.id);
+    await page.keyboard.press('p');
+    await expect(caption(page)).toHaveAttribute('data-look', 'projector');
+    await playLessonSteps(page, lesson, (step, problems) => expect.soft(problems, step.text).toEqual([]));
   });
 }
 

@@ -38,5 +38,8 @@ export function exhibitSourcesOf(trace: TraceWindow, us: number, exhibit: Exhibi
   // A manifest file belongs to kubectl, and a container's log to its Pod.
   if (!of.includes('/')) return ['kubectl'];
   const pattern = kind === 'logs' ? of.split('/').slice(0, 3).join('/') : of;
-  return objectsMatching(trace, us, pattern).flatMap(({ key }) => withPods(trace, us, key));
+  const found = objectsMatching(trace, us, pattern);
+  // What does not exist is missing from the nodes, or from etcd.
+  if (found.length === 0) return [of.startsWith('pods/') ? 'nodes/*' : 'etcd'];
+  return found.flatMap(({ key }) => withPods(trace, us, key));
 }

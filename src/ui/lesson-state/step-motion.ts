@@ -93,7 +93,9 @@ export function stepMotionOf(
   const causes = causingHopsOf(trace, moment, atUs);
   const isRelevant = (hop: HopEvent) =>
     hop.id === moment.event ||
-    moment.step.show.some(({ of }) => matchesWildcard(hop.subject, of)) ||
+    moment.step.show.some(({ kind, of }) =>
+      matchesWildcard(hop.subject, kind === 'events' ? 'events/*' : of),
+    ) ||
     subjects.flatMap((key) => key.split('~')).some((key) => concerns(hop, key));
   const hops = subjects.length === 0 || causes.some(isRelevant) ? causes : [];
   const marks: (readonly [us: number, seconds: number])[] = [

@@ -30,10 +30,12 @@ function placesOfXray(trace: TraceWindow, us: number, { part, about }: XrayView)
 
 /** Beside the evidence there is room for one part of the cluster: the nodes, or else the control plane. */
 function nearestOf(sources: readonly string[]): readonly string[] {
-  const onNodes = sources.filter((key) => /^(?:pods|nodes|services\/default)\//.test(key));
+  const onNodes = sources.filter((key) => /^(?:pods|nodes|services\/default)\/[^*]/.test(key));
   if (onNodes.length > 0)
     return [...onNodes, ...sources.filter((key) => key.startsWith('persistentvolumes/'))];
-  return sources.some((key) => key.includes('/')) ? sources.filter((key) => key !== 'kubectl') : sources;
+  const records = sources.filter((key) => key.includes('/') && key !== 'nodes/*');
+  if (records.length > 0) return records;
+  return sources.includes('nodes/*') ? ['nodes/*'] : sources;
 }
 
 function patternsOf(trace: TraceWindow, { step, names, standUs: us }: LessonMoment): readonly string[] {

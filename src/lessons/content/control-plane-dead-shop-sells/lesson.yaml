@@ -75,8 +75,7 @@ steps:
 
   - say: rules-remain
     numbered: no
-    xray: { part: kernel/node-1, view: rules }
-    subjects: ["chain:pod", dnat]
+    subjects: ["packet:dnat"]
 
   - say: a-node-too
     do: { power-off: node-3 }

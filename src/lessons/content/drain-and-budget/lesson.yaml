@@ -42,8 +42,7 @@ steps:
 
   - say: refused
     until: { message: "429", to: kubectl, about: "pods/default/shop-*" }
-    xray: { part: kube-apiserver, about: "POST pods/eviction" }
-    subjects: [request, refusal]
+    subjects: ["gate:storage", "gate:response"]
 
   - say: asks-again
     until: { message: POST, from: kubectl, about: "*/eviction" }
@@ -58,8 +57,7 @@ steps:
   - say: may-go
     until: { message: "201", to: kubectl, about: "pods/default/shop-*" }
     names: { pod: metadata.name }
-    xray: { part: kube-apiserver, about: "POST pods/eviction" }
-    subjects: [request, response]
+    subjects: [kubectl, kube-apiserver, "pods/default/shop-*"]
 
   - say: empty
     until: { prints: "node/node-1 drained" }

@@ -105,7 +105,9 @@ export const Picture = memo(function Picture(props: PictureProps) {
   const [tiles] = useState(() => new Map<string, readonly Tile[]>());
   const onTiles = useCallback((card: string, list: readonly Tile[]) => void tiles.set(card, list), [tiles]);
   const unfolded = useAtPlayhead(() => unfoldedIn(story()));
-  const isEtcdCovered = useAtPlayhead(() => visibilityOf(story(), ETCD) === 0);
+  const isLabelCovered = useAtPlayhead(() =>
+    [ETCD, APISERVER].some((card) => visibilityOf(story(), card) === 0),
+  );
   const openDetail = useMemo(() => ({ ...detail, isOpen: true }), [detail]);
   const nodeDetail = unfolded.opensNodes ? openDetail : detail;
   const hasBalancer = traffic.balancer !== '';
@@ -141,7 +143,7 @@ export const Picture = memo(function Picture(props: PictureProps) {
           />
         </g>
       )}
-      {controlPlane && isNear(detail) && !isEtcdCovered && (
+      {controlPlane && isNear(detail) && !isLabelCovered && (
         <Label x={controlPlane.x + 18} y={229} size={16} fill="var(--t3)">
           {t('scene.controlPlane')}
         </Label>

@@ -136,7 +136,9 @@ function Member({
   part,
   state,
   box,
+  isLarge,
 }: {
+  readonly isLarge: boolean;
   readonly part: PartId;
   readonly state: EtcdMemberState;
   readonly box: Rect;
@@ -155,7 +157,13 @@ function Member({
       box={box}
       label={[t('canvas.label.member', { name: part, word }), log].filter(Boolean).join(', ')}
     >
-      <Chip box={box} kind={state === 'leads' ? 'leader' : undefined} text={part} isBroken={isBroken} />
+      <Chip
+        box={box}
+        kind={state === 'leads' ? 'leader' : undefined}
+        text={part}
+        isBroken={isBroken}
+        isLarge={isLarge && state !== 'leads'}
+      />
       {detail && (state === 'leads' || state === 'follows') ? (
         logCells(detail).map((cell, i) => (
           <Box
@@ -236,7 +244,13 @@ export const Etcd = memo(function Etcd({
         )}
       {isOpen &&
         view.states.map(([part, state], i) => (
-          <Member key={part} part={part} state={state} box={boxes[i] as Rect} />
+          <Member
+            key={part}
+            part={part}
+            state={state}
+            box={boxes[i] as Rect}
+            isLarge={detail.nameSize !== undefined}
+          />
         ))}
     </>
   );
