@@ -32,7 +32,13 @@ function sourcesOfOutput(trace: TraceWindow, us: number, { of, marks }: Exhibit)
   return named.length === 0 ? ['kubectl'] : named.flatMap((key) => withPods(trace, us, key));
 }
 
-export function exhibitSourcesOf(trace: TraceWindow, us: number, exhibit: Exhibit): readonly string[] {
+/** In a quiz, an object stands for itself, because its Pods might give the answer away. */
+export function exhibitSourcesOf(
+  trace: TraceWindow,
+  us: number,
+  exhibit: Exhibit,
+  isQuiz = false,
+): readonly string[] {
   const { kind, of } = exhibit;
   if (kind === 'output') return sourcesOfOutput(trace, us, exhibit);
   // A manifest file belongs to kubectl, and a container's log to its Pod.
@@ -41,5 +47,6 @@ export function exhibitSourcesOf(trace: TraceWindow, us: number, exhibit: Exhibi
   const found = objectsMatching(trace, us, pattern);
   // What does not exist is missing from the nodes, or from etcd.
   if (found.length === 0) return [of.startsWith('pods/') ? 'nodes/*' : 'etcd'];
-  return found.flatMap(({ key }) => withPods(trace, us, key));
+  const shown = kind === 'table' || of.startsWith('pods/') ? found : found.slice(0, 1);
+  return shown.flatMap(({ key }) => (isQuiz ? [key] : withPods(trace, us, key)));
 }

@@ -39,6 +39,7 @@ function storyStepOf(lesson: Lesson, moment: LessonMoment): StoryStep {
     lights,
     chapter: step.chapter,
     isInside: step.xray !== null,
+    asksForCard: typeof step.ask?.places === 'string',
     position: { step: lesson.steps.indexOf(step) + 1, of: lesson.steps.length },
     // Behind a counter-world the lesson goes on: nothing ends there.
     ...(step.kind === 'end' && lesson.steps[0]?.kind === 'question' ? { ending: 'done' as const } : {}),

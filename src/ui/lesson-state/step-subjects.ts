@@ -40,16 +40,18 @@ function nearestOf(sources: readonly string[]): readonly string[] {
 
 function patternsOf(trace: TraceWindow, { step, names, standUs: us }: LessonMoment): readonly string[] {
   const { xray, inside, subjects, show } = step;
-  // Every card is a possible answer, so only the facts that decide it are shown.
-  if (typeof step.ask?.places === 'string')
-    return subjects.filter((key) => /^(?:free-cpu|taints|zones)$/.test(key));
   if (inside !== '') return ['kube-scheduler'];
   // The camera goes to the component before it opens.
   if (xray !== null) return placesOfXray(trace, us, xray);
   if (subjects.length > 0) return subjects;
   const fill = (text: string) => interpolateVariables(text, names);
   const sources = show.flatMap((one) =>
-    exhibitSourcesOf(trace, us, { ...one, of: fill(one.of), marks: one.marks.map(fill) }),
+    exhibitSourcesOf(
+      trace,
+      us,
+      { ...one, of: fill(one.of), marks: one.marks.map(fill) },
+      step.kind === 'check',
+    ),
   );
   return nearestOf(sources);
 }

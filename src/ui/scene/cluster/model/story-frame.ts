@@ -96,6 +96,7 @@ function narratedCardsOf({ trace, topology }: SceneContext, step: StoryStep): Ca
 
 function cardsOf(context: SceneContext, topics: readonly ShotOf[], step: StoryStep): StepCards {
   const unfolded = unfoldedOf(context, step);
+  if (step.asksForCard) return { step, unfolded: { ...unfolded, pods: [] }, cards: new Set(), framed: [] };
   for (const shotOf of topics) {
     const shot = shotOf(step, context);
     if (shot === undefined) continue;
