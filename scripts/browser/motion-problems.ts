@@ -4,10 +4,12 @@ import type { Page } from '@playwright/test';
 /** A step that an event in the trace leads to must look different at the start of its motion and at its hold. */
 export function motionProblems(page: Page): Promise<readonly string[]> {
   return page.evaluate(async () => {
-    const { playhead, storySteps, state } = window.__orrery;
+    const { playhead, storySteps, state, trace } = window.__orrery;
     const step = storySteps.findLast(({ atUs }) => atUs <= playhead.us);
     const isSceneAlone = state.view === 'cluster' && state.xray === null && state.inside === null;
-    if (step === undefined || step.event === 0 || step.position?.step === 1 || !isSceneAlone) return [];
+    // A fault has no cause, and takes effect at once.
+    const hasCause = Boolean(trace.eventById(step?.event ?? 0)?.cause);
+    if (step === undefined || !hasCause || step.position?.step === 1 || !isSceneAlone) return [];
     const pictureAt = async (us: number) => {
       playhead.seek(us);
       for (let frame = 0; frame < 2; frame += 1) await new Promise(requestAnimationFrame);

@@ -56,9 +56,9 @@ export function subjectProblems(page: Page): Promise<readonly string[]> {
 
     /** A subject in the scene needs one label that the back row can read, unless it has none at all. */
     const isLegible = (element: Element): boolean => {
-      const sizes = [...element.querySelectorAll<SVGTextElement>('[data-form^="scene"] text')].map(
-        (text) => Number.parseFloat(getComputedStyle(text).fontSize) * (text.getScreenCTM()?.a ?? 0),
-      );
+      const sizes = [...element.querySelectorAll<SVGTextElement>('[data-form^="scene"] text')]
+        .filter((text) => text.textContent !== '')
+        .map((text) => Number.parseFloat(getComputedStyle(text).fontSize) * (text.getScreenCTM()?.a ?? 0));
       return sizes.length === 0 || Math.max(...sizes) >= PRESENTED_TEXT_MIN_IN_PX;
     };
 

@@ -22,7 +22,9 @@ function withPods(trace: TraceWindow, us: number, key: string): readonly string[
 function sourcesOfOutput(trace: TraceWindow, us: number, { of, marks }: Exhibit): readonly string[] {
   const command = latestCommandContaining(trace, us, of);
   const lines = command?.output.flatMap(({ text }) => text.split('\n')) ?? [];
-  if (lines.some((line) => /^(?:Error from server|error:|The \w+ ".*" is invalid)/.test(line)))
+  if (
+    lines.some((line) => /^(?:Error from server|error:|The connection to|The \w+ ".*" is invalid)/.test(line))
+  )
     return ['kubectl', 'kube-apiserver'];
   const marked = lines.filter((line) => marks.length === 0 || marks.some((mark) => line.includes(mark)));
   const words = new Set([command?.prompt.text ?? '', ...marked].flatMap((line) => line.split(/[^\w-]+/)));

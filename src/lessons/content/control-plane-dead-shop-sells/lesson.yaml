@@ -84,7 +84,6 @@ steps:
 
   - say: nobody-takes-it-out
     until: { requests: "E*", count: 30 }
-    names: { lost: { requests: "E*" } }
     subjects: [control-plane, nodes/node-3, clients]
 
   - check: how-many-serve

@@ -50,7 +50,6 @@ steps:
   - say: a-command-too
     do: { kubectl: "exec {pod} -- hostname" }
     until: { prints: "{pod}" }
-    view: architecture
     subjects: ["kubectl~kube-apiserver/cp-1", "kube-apiserver~kubelet/node-1", "kubelet/node-1~containerd/node-1", "pods/default/{pod}"]
 
   - break: nobody-there

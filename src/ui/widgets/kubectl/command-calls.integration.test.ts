@@ -93,8 +93,9 @@ test('every line that a lesson offers as a button has its calls', () => {
     const { steps } = readLessonFolder(folder).lesson;
     return steps.flatMap(({ acts }, i) => (['break', 'try'].includes(steps[i - 1]?.kind ?? '') ? acts : []));
   });
+  // `kubectl config` edits a file and sends no request.
   const lines = offered.flatMap((act) =>
-    act.kind === 'kubectl' && act.line.startsWith('kubectl') ? [act] : [],
+    act.kind === 'kubectl' && /^kubectl (?!config )/.test(act.line) ? [act] : [],
   );
   expect(lines.length).toBeGreaterThan(30);
   const without = lines.filter(

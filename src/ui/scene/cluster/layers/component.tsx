@@ -36,7 +36,9 @@ function Replica({
   part,
   box,
   component,
+  isLarge,
 }: {
+  readonly isLarge: boolean;
   readonly part: PartId;
   readonly box: Rect;
   readonly component: Component;
@@ -64,6 +66,7 @@ function Replica({
         text={isMixed(component) ? kind.slice(0, kind.indexOf('-')) : replicaNameOf(part)}
         isBroken={fault !== null}
         isMuted={leads === false}
+        isLarge={isLarge && !leads}
       />
     </PartTarget>
   );
@@ -82,16 +85,22 @@ export function useShowsReplicas({ component, box, detail }: ComponentProps): bo
 const REPLICA_WIDTH = 72;
 
 /** Beside the title if there is room, and else below it. */
-export function Replicas({ component, box }: ComponentProps) {
+export function Replicas({ component, box, detail }: ComponentProps) {
   const { parts } = component;
   const width = parts.length * (REPLICA_WIDTH + 4) - 4;
   const area =
     box.width - width > 220
-      ? rect(rightOf(box) - 44 - width, box.y + 10, width, 28)
+      ? rect(rightOf(box) - (detail.nameSize ? 14 : 44) - width, box.y + 10, width, 28)
       : rect(box.x + 6, box.y + 44, box.width - 12, 26);
   const boxes = rowOf(area, parts.length, 4);
   return parts.map((part, i) => (
-    <Replica key={part} part={part} box={boxes[i] as Rect} component={component} />
+    <Replica
+      key={part}
+      part={part}
+      box={boxes[i] as Rect}
+      component={component}
+      isLarge={detail.nameSize !== undefined}
+    />
   ));
 }
 
