@@ -104,7 +104,7 @@ const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
   'lesson-objects-rollout': (page) => openLesson(page, 'why-three-objects@7'),
   'lesson-objects-rbac': (page) => openLesson(page, 'who-are-you-may-you@7'),
   'lesson-objects-storage': (page) => openLesson(page, 'what-stays-the-same@4'),
-  'lesson-objects-namespaces': (page) => openLesson(page, 'name-of-another-namespace@3'),
+  'lesson-packet-namespaces': (page) => openLesson(page, 'name-of-another-namespace@3'),
   async 'lessons-index'(page) {
     await waitForWorld(page);
     await show(page, { overlay: 'lessons' });
