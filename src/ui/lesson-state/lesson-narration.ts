@@ -39,6 +39,7 @@ function storyStepOf(lesson: Lesson, moment: LessonMoment): StoryStep {
     lights,
     chapter: step.chapter,
     isInside: step.xray !== null,
+    hasEvidence: step.show.length > 0,
     asksForCard: typeof step.ask?.places === 'string',
     position: { step: lesson.steps.indexOf(step) + 1, of: lesson.steps.length },
     // Behind a counter-world the lesson goes on: nothing ends there.

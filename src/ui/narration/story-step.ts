@@ -42,6 +42,8 @@ export interface StoryStep {
   readonly subjects?: readonly string[];
   /** In a lesson: the step opens a component's inside view. */
   readonly isInside?: boolean;
+  /** In a lesson: YAML or output takes about half of the canvas. */
+  readonly hasEvidence?: boolean;
   /** In a lesson: the step asks to click a card, so none is dimmed. */
   readonly asksForCard?: boolean;
   /** In a lesson: the messages that led to the step, in order. */

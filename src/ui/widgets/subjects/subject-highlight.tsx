@@ -7,7 +7,7 @@ const SVG_SHAPES = ':is(path, line, polyline, rect, circle)';
 
 const styleSheetOf = (selector: string): string => `
   ${selector}:not(${SVG_SHAPES}, g) {
-    outline: 1px solid color-mix(in srgb, var(--now) 55%, transparent) !important;
+    outline: 1.5px solid color-mix(in srgb, var(--now) 80%, transparent) !important;
     outline-offset: 0 !important;
     box-shadow: inset 0 0 0 100vmax color-mix(in srgb, var(--now) 5%, transparent),
       0 0 14px 2px color-mix(in srgb, var(--now) 28%, transparent) !important;

@@ -20,7 +20,8 @@ export interface Opening {
   readonly widths: Widths;
 }
 
-/** It opens for its own subjects, and for any step about the nodes while clients send requests, unless that names another Service. */
+/** It opens for its own subjects, and for any step about the nodes while clients send requests, unless that
+ * names another Service or has evidence beside it. */
 export function openingOf(step: StoryStep, context: SceneContext): Opening | undefined {
   const { trace, layout, topology } = context;
   const isColumn =
@@ -36,7 +37,10 @@ export function openingOf(step: StoryStep, context: SceneContext): Opening | und
     .flatMap((key) => cardsOfKey(context, key, step.standUs))
     .filter((card) => card !== USERS && !isNodeCard(card));
   const isAboutNodes =
-    entrance.address !== '' && others.length === 0 && !keys.some((key) => TOPIC_SUBJECT.test(key));
+    !step.hasEvidence &&
+    entrance.address !== '' &&
+    others.length === 0 &&
+    !keys.some((key) => TOPIC_SUBJECT.test(key));
   if (!isAboutNodes && !keys.some((key) => OWN_SUBJECT.test(key))) return undefined;
   return { others, widths: widthsOf(formOf(keys), entrance, others.length > 0) };
 }

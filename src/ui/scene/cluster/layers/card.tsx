@@ -137,12 +137,14 @@ interface ChipProps {
   readonly box: Rect;
   readonly kind?: string | undefined;
   readonly text: string;
-  /** In Present: the icon makes room for a name that fills the chip. */
+  /** In Present: the name fills the chip, and the icon stays only if there is room. */
   readonly isLarge?: boolean;
   readonly isBroken?: boolean;
   readonly isMuted?: boolean;
   readonly children?: ReactNode;
 }
+
+const LARGE_CHIP_SIZE = 22;
 
 const chipIconOf = (kind: string | undefined, isBroken: boolean) => (isBroken ? Zap : kind && iconOf(kind));
 
@@ -157,8 +159,12 @@ export function Chip({
   children,
 }: ChipProps) {
   const y = box.y + Math.min(15, box.height / 2);
-  const icon = isLarge ? undefined : chipIconOf(kind, isBroken);
-  const size = isLarge ? Math.min(22, (box.width - 14) / textWidth(text, 1)) : 15;
+  const fitted = (box.width - 14) / textWidth(text, 1);
+  const icon =
+    isLarge && (box.width - 32) / textWidth(text, 1) < LARGE_CHIP_SIZE
+      ? undefined
+      : chipIconOf(kind, isBroken);
+  const size = isLarge ? Math.min(LARGE_CHIP_SIZE, fitted) : 15;
   const inset = text !== '' && box.width < 64 ? 11 : 15;
   const x = box.x + (icon ? 2 * inset - 2 : 8);
   return (

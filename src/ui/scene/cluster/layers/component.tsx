@@ -66,7 +66,7 @@ function Replica({
         text={isMixed(component) ? kind.slice(0, kind.indexOf('-')) : replicaNameOf(part)}
         isBroken={fault !== null}
         isMuted={leads === false}
-        isLarge={isLarge && !leads}
+        isLarge={isLarge}
       />
     </PartTarget>
   );

@@ -162,7 +162,7 @@ function Member({
         kind={state === 'leads' ? 'leader' : undefined}
         text={part}
         isBroken={isBroken}
-        isLarge={isLarge && state !== 'leads'}
+        isLarge={isLarge}
       />
       {detail && (state === 'leads' || state === 'follows') ? (
         logCells(detail).map((cell, i) => (

@@ -14,6 +14,7 @@ import { useIsFoldingSystem, usePodFilter } from '../input/use-pods.ts';
 import { isLow } from '../model/anchors.ts';
 import { isFar, isNear } from '../model/detail.ts';
 import type { StoredPod } from '../model/pod-groups.ts';
+import { tileNameOf } from '../model/tiles.ts';
 import { unscheduledReasons } from '../model/unscheduled-pods.ts';
 import { ComponentCard, type ComponentProps, Replicas, useShowsReplicas } from './component.tsx';
 import { nextAfter } from './pod-tile.tsx';
@@ -46,10 +47,15 @@ function Waiting({ box, pods, size, nameSize: wanted, hasText, idle }: WaitingPr
   const keys = pods.map((pod) => pod.view.key);
   const more = pods.length > 1 ? ` +${pods.length - 1}` : '';
   const hasTwoLines = box.height >= 2 * size + 10;
-  const nameSize = Math.max(
-    size,
-    Math.min(wanted, box.height / 2, (box.width - 24) / ((view.name + more).length * 0.61)),
-  );
+  const nameSize = Math.max(size, Math.min(wanted, box.height / 2));
+  const letters = Math.max(2, Math.floor((box.width - 24) / (nameSize * 0.6)) - more.length);
+  // In Present, there is room only for the app and the end of a generated name.
+  const name =
+    nameSize > size
+      ? tileNameOf([view], letters - 1)
+          .join(' ')
+          .trim()
+      : shortName(view.name, letters);
   const label = t('canvas.label.waiting', { name: view.name, status: view.word, why });
   return (
     <g data-pod={view.name}>
@@ -73,10 +79,7 @@ function Waiting({ box, pods, size, nameSize: wanted, hasText, idle }: WaitingPr
             fill={colour}
             isMono
           >
-            {shortName(
-              view.name,
-              Math.max(2, Math.floor((box.width - 24) / (nameSize * 0.6)) - more.length),
-            ) + more}
+            {name + more}
           </Label>
         )}
         {hasTwoLines && (
