@@ -25,6 +25,7 @@ import { usePicture } from './use-picture.ts';
 
 const OPTIONS = { hideAttribution: true } as const;
 const CAMERA_IN_MS = 700;
+const PRESENTED_TEXT_IN_PX = 20;
 const NO_STEPS: readonly Step[] = [];
 /** Inside another page the wheel belongs to that page. */
 const IS_EMBEDDED = globalThis.window !== undefined && window.self !== window.top;
@@ -91,6 +92,8 @@ function Scene({ size }: { readonly size: Size }) {
   const steps = storyline?.steps ?? NO_STEPS;
   const { layout, focus } = usePicture(steps, tour);
   const viewport = viewportOf(layout, focus, steps[useStepIndex(storyline)] ?? steps.at(-1), useRoom(size));
+  const isPresentation = useSessionState(isPresentationLayout);
+  const subjectSize = isPresentation ? PRESENTED_TEXT_IN_PX / viewport.zoom : 0;
   const [first] = useState(viewport);
   useCamera(viewport, size);
   useEffect(() => {
@@ -131,7 +134,7 @@ function Scene({ size }: { readonly size: Size }) {
         >
           <ViewportPortal>
             <svg className={`${scene.picture} ${css.picture}`} width={1000} height={1000}>
-              <Picture {...{ layout, focus, storyline, tour }} />
+              <Picture {...{ layout, focus, storyline, tour, subjectSize }} />
             </svg>
           </ViewportPortal>
         </ReactFlow>

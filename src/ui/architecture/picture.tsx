@@ -8,11 +8,12 @@ import { PLACES } from '../scene/layout.ts';
 import { Box, Label, mix } from '../scene/shapes/basics.tsx';
 import { useSessionState } from '../session/hooks.ts';
 import { useSubjects } from '../widgets/subjects/use-subjects.ts';
-import { type Focus, opacityOf } from './focus.ts';
+import { type Focus, opacityOf, subjectsOfCard } from './focus.ts';
 import { CardView, TITLES } from './layers/card.tsx';
 import { GateIcons } from './layers/contents.tsx';
 import { LessonWires, LitWires, StorylineTrails } from './layers/trails.tsx';
 import { type Card, HEADING_Y, type Layout } from './layout.ts';
+import { isPodKind } from './model/components.ts';
 import type { Storyline } from './storylines/player.ts';
 
 interface PictureProps {
@@ -20,6 +21,8 @@ interface PictureProps {
   readonly focus: Focus;
   readonly storyline: Storyline | undefined;
   readonly tour: number | null;
+  /** The font size that a lesson's subjects need at the camera's zoom; 0 outside Present. */
+  readonly subjectSize: number;
 }
 
 function Heading({ area, text }: { readonly area: Rect; readonly text: string }) {
@@ -33,7 +36,7 @@ function Heading({ area, text }: { readonly area: Rect; readonly text: string })
   );
 }
 
-export const Picture = memo(function Picture({ layout, focus, storyline, tour }: PictureProps) {
+export const Picture = memo(function Picture({ layout, focus, storyline, tour, subjectSize }: PictureProps) {
   const t = useText();
   const cluster = useSessionState((state) => state.cluster);
   const isInLesson = useSessionState((state) => state.lesson !== null);
@@ -44,6 +47,10 @@ export const Picture = memo(function Picture({ layout, focus, storyline, tour }:
   const brightest = (kind: string) => Math.max(0, ...cards.filter((card) => card.kind === kind).map(opacity));
   const hasFederation = isFederationLayer || subjects.some((one) => /karmada|^cluster\//.test(one));
   const isDrawn = (card: Card) => hasFederation || !(card.kind === 'member' || (isInLesson && card.isAbsent));
+  const sizeOf = (card: Card) =>
+    subjectsOfCard(card).some((one) => subjects.includes(one)) ? subjectSize : 0;
+  // An enlarged tile lies over its neighbors.
+  const layerOf = (card: Card) => Number(isPodKind(card.kind) && sizeOf(card) > 0);
   const controlPlane = t('scene.controlPlane');
   const gates = (
     <g data-id="gates" opacity={brightest('apiserver')}>
@@ -73,14 +80,18 @@ export const Picture = memo(function Picture({ layout, focus, storyline, tour }:
       <g data-id="etcd" opacity={brightest('etcd')}>
         <CardFrame box={PLACES.etcd} kind="etcd" title="etcd" detail={TITLES} />
       </g>
-      {cards.filter(isDrawn).map((card) => (
-        <CardView
-          key={card.id}
-          card={card}
-          machine={topology.machines.find(({ name }) => card.node === `nodes/${name}`)}
-          opacity={opacity(card)}
-        />
-      ))}
+      {cards
+        .filter(isDrawn)
+        .toSorted((a, b) => layerOf(a) - layerOf(b))
+        .map((card) => (
+          <CardView
+            key={card.id}
+            card={card}
+            machine={topology.machines.find(({ name }) => card.node === `nodes/${name}`)}
+            opacity={opacity(card)}
+            sizeMin={sizeOf(card)}
+          />
+        ))}
       {isInLesson ? (
         <LessonWires wires={focus.wires} layout={layout} />
       ) : (

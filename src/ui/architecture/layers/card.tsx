@@ -1,7 +1,7 @@
 /** One card as a button, drawn with the cluster scene's frames and tiles. */
 import { ChartColumn, Layers, type LucideIcon, PanelTop } from 'lucide-react';
 import { memo, type ReactNode, useCallback } from 'react';
-import { bottomOf, centreOf, type Rect } from '../../diagram/geometry.ts';
+import { bottomOf, centreOf, type Rect, rightOf } from '../../diagram/geometry.ts';
 import { fitText, monoWidth, textWidth } from '../../diagram/text-width.ts';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { iconOf } from '../../kit/part-icon.tsx';
@@ -45,6 +45,8 @@ const ICONS: Partial<Record<ComponentKind, LucideIcon>> = {
 };
 
 const TITLE_SIZE = 22;
+const FRAME_TITLE_SIZE_MAX = 24;
+const SCALE_MAX = 1.4;
 export const TITLES = { textSize: 20, isOpen: false } as const;
 const NODE_TITLES = { ...TITLES, nameSize: TITLE_SIZE } as const;
 
@@ -54,6 +56,7 @@ interface FaceProps {
   /** The fault or the status, if there is something wrong. */
   readonly problem: string;
   readonly isLit: boolean;
+  readonly sizeMin?: number;
 }
 
 function Lines({
@@ -142,7 +145,7 @@ function Emblem({ card, name, problem, icon }: FaceProps & { readonly icon: Luci
   );
 }
 
-function Framed({ card, name, problem, kind }: FaceProps & { readonly kind: string }) {
+function Framed({ card, name, problem, kind, sizeMin = 0 }: FaceProps & { readonly kind: string }) {
   const t = useText();
   const { box } = card;
   const role = `architecture.role.${card.isAbsent ? 'absent' : card.kind}`;
@@ -153,7 +156,11 @@ function Framed({ card, name, problem, kind }: FaceProps & { readonly kind: stri
       <CardFrame
         {...{ box, kind }}
         title={name}
-        detail={card.kind === 'node' ? NODE_TITLES : TITLES}
+        detail={
+          card.kind === 'node'
+            ? NODE_TITLES
+            : { ...TITLES, nameSize: Math.min(sizeMin, FRAME_TITLE_SIZE_MAX) }
+        }
         isBroken={problem !== ''}
         isStack={card.kind !== 'apiserver' && card.aliases.length > 0}
       />
@@ -208,6 +215,8 @@ interface CardProps {
   readonly card: Card;
   readonly machine: Machine | undefined;
   readonly opacity: number;
+  /** The font size that its name needs, or 0. */
+  readonly sizeMin: number;
 }
 
 function NodeCard({ card, machine }: { readonly card: Card; readonly machine: Machine }) {
@@ -254,7 +263,7 @@ function AppCard({ card, machine, isDead }: { card: Card; machine: Machine; isDe
   );
 }
 
-function CardBody({ card, machine, opacity }: CardProps) {
+function CardBody({ card, machine, opacity, sizeMin }: CardProps) {
   const t = useText();
   const fault = useFault(card);
   const { kind, box, pods } = card;
@@ -269,10 +278,20 @@ function CardBody({ card, machine, opacity }: CardProps) {
     .join(', ');
   return (
     <Button card={card} label={label}>
-      <Face {...{ card, name, problem }} isLit={opacity === 1} />
+      <Face {...{ card, name, problem, sizeMin }} isLit={opacity === 1} />
       {fault === 'power-off' && <Hatch box={box} />}
     </Button>
   );
+}
+
+/** A frame has room for a larger title. A Pod or an emblem grows as a whole. */
+function enlargementOf({ card: { kind, box }, sizeMin }: CardProps): string | undefined {
+  const scale = Math.min(SCALE_MAX, sizeMin / (isPodKind(kind) ? NAME_SIZE : 20));
+  if (scale <= 1 || !(isPodKind(kind) || kind in ICONS)) return undefined;
+  const { x, y } = centreOf(box);
+  // An emblem is at the picture's edge, so it grows inwards.
+  const originX = kind === 'karmada' || isPodKind(kind) ? x : rightOf(box);
+  return `translate(${originX * (1 - scale)} ${y * (1 - scale)}) scale(${scale})`;
 }
 
 export const CardView = memo(function CardView(props: CardProps) {
@@ -285,6 +304,7 @@ export const CardView = memo(function CardView(props: CardProps) {
       data-absent={card.isAbsent}
       data-subject={subjectAttribute(...subjectsOfCard(card))}
       opacity={opacity}
+      transform={enlargementOf(props)}
     >
       <CardBody {...props} />
     </g>
