@@ -146,6 +146,11 @@ interface ChipProps {
 
 const LARGE_CHIP_SIZE = 22;
 
+const largeChipOf = ({ width }: Rect, text: string) => ({
+  size: Math.min(LARGE_CHIP_SIZE, (width - 14) / textWidth(text, 1)),
+  hasIcon: textWidth(text, LARGE_CHIP_SIZE) <= width - 32,
+});
+
 const chipIconOf = (kind: string | undefined, isBroken: boolean) => (isBroken ? Zap : kind && iconOf(kind));
 
 /** A part inside a card. */
@@ -159,12 +164,8 @@ export function Chip({
   children,
 }: ChipProps) {
   const y = box.y + Math.min(15, box.height / 2);
-  const fitted = (box.width - 14) / textWidth(text, 1);
-  const icon =
-    isLarge && (box.width - 32) / textWidth(text, 1) < LARGE_CHIP_SIZE
-      ? undefined
-      : chipIconOf(kind, isBroken);
-  const size = isLarge ? Math.min(LARGE_CHIP_SIZE, fitted) : 15;
+  const { size, hasIcon } = isLarge ? largeChipOf(box, text) : { size: 15, hasIcon: true };
+  const icon = hasIcon ? chipIconOf(kind, isBroken) : undefined;
   const inset = text !== '' && box.width < 64 ? 11 : 15;
   const x = box.x + (icon ? 2 * inset - 2 : 8);
   return (
