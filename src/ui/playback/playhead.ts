@@ -144,7 +144,7 @@ export class Playhead {
 
   /** Goes to the end of the motion that is playing, if there is one. */
   finishMotion(): void {
-    if (this.isInMotion) this.#stepByMotion(1);
+    if (this.isInMotion) this.#stepByMotion(1, true);
   }
 
   /** Leaves the Step pace. */
@@ -219,7 +219,10 @@ export class Playhead {
   step(direction: 1 | -1, size: StepSize): void {
     const moving = this.isInMotion ? storyStepAt(this.#storySteps, this.us) : undefined;
     this.pause();
-    if (size === 'storyStep' && (this.#leaveMotion(moving, direction) || this.#stepByMotion(direction)))
+    if (
+      size === 'storyStep' &&
+      (this.#leaveMotion(moving, direction) || this.#stepByMotion(direction, moving !== undefined))
+    )
       return;
     const key = `${-direction}${size}`;
     const back = this.#lastStep;
@@ -261,9 +264,11 @@ export class Playhead {
   }
 
   /** Finishes an unfinished motion or plays the next one. Returns false if there is neither. */
-  #stepByMotion(direction: 1 | -1): boolean {
+  #stepByMotion(direction: 1 | -1, wasMoving = false): boolean {
     if (direction === -1) return false;
-    const step = this.#storySteps.find(({ standUs }) => standUs > this.us);
+    // After an action, the playhead rests at the start of its step. Going on by a microsecond would show nothing.
+    const restUs = wasMoving ? this.us : this.us + 1;
+    const step = this.#storySteps.find(({ atUs, standUs }) => atUs > this.us || standUs > restUs);
     const isAlone = (this.#options.besideStorySteps?.().length ?? 0) === 0;
     const seconds = step?.motionInSeconds ?? (isAlone ? this.#motionsInSeconds.at(-1) : undefined);
     if (step === undefined || seconds === undefined) return false;

@@ -88,7 +88,7 @@ steps:
 
   - say: in-vain
     until: { requests: "E*", count: 3 }
-    xray: { part: lost-requests, about: "pods/default/{old}" }
+    xray: { part: lost-requests }
     subjects: [requests, lost-count]
 
   - say: all-new

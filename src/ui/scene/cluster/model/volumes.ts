@@ -1,5 +1,6 @@
-/** The PersistentVolumes on the nodes, and the Pods that mount them. */
+/** The user's PersistentVolumes on the nodes, and the Pods that mount them. */
 import { isPodTerminal } from '../../../../kube/pods/pod-status.ts';
+import { isSystemObject } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { PersistentVolume } from '../../../../kube/types/storage.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
@@ -36,6 +37,7 @@ function pinnedNodeOf({ spec }: PersistentVolume): string | undefined {
 export function volumesAt(trace: TraceWindow, us: number): readonly SceneVolume[] {
   return trace.objectsAt(us, 'persistentvolumes/').flatMap(({ key, object }) => {
     const volume = object as PersistentVolume;
+    if (isSystemObject(volume)) return [];
     const { namespace, name } = volume.spec.claimRef ?? {};
     const users = (name === undefined ? [] : trace.objectsAt(us, `pods/${namespace}/`))
       .map((pod) => ({ key: pod.key, pod: pod.object as Pod }))
