@@ -63,3 +63,10 @@ test('the code of an add-on is fetched when a cluster comes to have it, and no s
   await openPresets(page);
   await expect(page.getByRole('button', { name: 'Uninstall ingress-nginx' })).toBeVisible();
 });
+
+test("a lesson fetches its later steps' views at its first step", async ({ page }) => {
+  const insideView = page.waitForRequest(/\/kubelet-xray-/);
+  await page.goto('/#first-pod@1');
+  await insideView;
+  await expect(page.locator('[data-step]')).toHaveAttribute('data-step', 'from-command-to-running');
+});

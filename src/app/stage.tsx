@@ -10,36 +10,31 @@ import type { SessionState } from '../ui/session/state.ts';
 import { TerminalButton } from '../ui/widgets/terminal-button.tsx';
 import { DecisionView } from './decision-view.tsx';
 import { ErrorBoundary } from './error-boundary.tsx';
+import {
+  ArchitectureView,
+  Exhibits,
+  ObjectsView,
+  OutageView,
+  TerminationView,
+  XRay,
+} from './canvas-views.ts';
 import { InsidePanel, useIsInsideViewBesideScene } from './inside-panel.tsx';
 import { useIsPodSceneSettled } from './load-pod-scene.ts';
 import { RestoreCover } from './restore-cover.tsx';
 import css from './stage.module.css';
 import { ViewSwitch } from './view-switch.tsx';
 
-const ObjectsView = lazy(async () => ({
-  default: (await import('../ui/objects/objects-view.tsx')).ObjectsView,
-}));
-const Exhibits = lazy(async () => ({
-  default: (await import('../ui/learn/exhibits/exhibits.tsx')).Exhibits,
-}));
-const ArchitectureView = lazy(async () => ({
-  default: (await import('../ui/architecture/architecture-view.tsx')).ArchitectureView,
-}));
 const LessonLayer = lazy(async () => ({
   default: (await import('../ui/learn/player/lesson-layer.tsx')).LessonLayer,
+}));
+const LessonPreloader = lazy(async () => ({
+  default: (await import('./lesson-preloader.ts')).LessonPreloader,
 }));
 const TrafficButton = lazy(async () => ({
   default: (await import('../ui/panels/traffic/traffic-button.tsx')).TrafficButton,
 }));
 const ProblemsButton = lazy(async () => ({
   default: (await import('../ui/widgets/diagnosis/problems-button.tsx')).ProblemsButton,
-}));
-const XRay = lazy(async () => ({ default: (await import('../ui/xray/xray.tsx')).XRay }));
-const OutageView = lazy(async () => ({
-  default: (await import('../ui/learn/case-studies/outage/outage.tsx')).OutageView,
-}));
-const TerminationView = lazy(async () => ({
-  default: (await import('../ui/learn/case-studies/lost-requests/termination-view.tsx')).TerminationView,
 }));
 const OutageButton = lazy(async () => ({
   default: (await import('../ui/learn/case-studies/outage/outage-button.tsx')).OutageButton,
@@ -86,6 +81,7 @@ export function Stage() {
           </Suspense>
           <Suspense fallback={null}>
             <LessonLayer />
+            <LessonPreloader />
           </Suspense>
         </ErrorBoundary>
       </div>

@@ -24,7 +24,7 @@ type XrayCards = {
   readonly [Detail in ViewStateDetail as Detail['kind']]?: ComponentType<{ readonly detail: Detail }>;
 };
 
-/** Descriptors are part of the first load, so every component in one must be `lazy`. */
+/** Descriptors are part of the first load, so every component in one must be lazy. A lesson preloads a `lazyView`. */
 export interface Addon {
   /** Offered as checkboxes in the Presets sheet. Each needs the texts `shell.preset.NAME`, `.why` and `.also`. */
   readonly presets?: readonly AddOnName[];

@@ -1,4 +1,5 @@
-import { type ComponentType, lazy } from 'react';
+import type { ComponentType } from 'react';
+import { lazyView } from '../kit/lazy-view.ts';
 import { fromAddons } from '../widgets/addon-registry.ts';
 import { GenericXray } from './generic/generic-xray.tsx';
 
@@ -6,18 +7,20 @@ type PartView = ComponentType<{ readonly part: string }>;
 
 /** By part kind. Add-ons list theirs in their descriptors. */
 const VIEWS: Readonly<Record<string, PartView>> = {
-  etcd: lazy(async () => ({ default: (await import('./etcd/etcd-xray.tsx')).EtcdXray })),
-  'kube-apiserver': lazy(async () => ({
+  etcd: lazyView(async () => ({ default: (await import('./etcd/etcd-xray.tsx')).EtcdXray })),
+  'kube-apiserver': lazyView(async () => ({
     default: (await import('./apiserver/apiserver-xray.tsx')).ApiserverXray,
   })),
-  'kube-controller-manager': lazy(async () => ({
+  'kube-controller-manager': lazyView(async () => ({
     default: (await import('./controllers/controllers-xray.tsx')).ControllersXray,
   })),
-  'kube-scheduler': lazy(async () => ({
+  'kube-scheduler': lazyView(async () => ({
     default: (await import('./scheduler/scheduler-xray.tsx')).SchedulerXray,
   })),
-  kubelet: lazy(async () => ({ default: (await import('./kubelet/kubelet-xray.tsx')).KubeletXray })),
-  'node-kernel': lazy(async () => ({ default: (await import('./node-kernel/kernel-xray.tsx')).KernelXray })),
+  kubelet: lazyView(async () => ({ default: (await import('./kubelet/kubelet-xray.tsx')).KubeletXray })),
+  'node-kernel': lazyView(async () => ({
+    default: (await import('./node-kernel/kernel-xray.tsx')).KernelXray,
+  })),
 };
 
 /** The view of a kind of part; the generic one if it has none of its own. */

@@ -26,7 +26,7 @@ steps:
     chapter: start
     until: { object: "pods/default/shop-*", has: { status.phase: Running }, count: 3 }
     names: { pod: metadata.name }
-    subjects: ["pods/default/shop-*", "replicasets.apps/default/shop-*"]
+    subjects: ["pods/default/shop-*"]
 
   - predict: how-many-then
     choose: [2, 3]

@@ -1,5 +1,5 @@
 import { AppWindow, LayoutDashboard } from 'lucide-react';
-import { lazy } from 'react';
+import { lazyView } from '../../kit/lazy-view.ts';
 import { useSessionState } from '../../session/hooks.ts';
 import type { Addon } from '../../widgets/addon-registry.ts';
 import en from './i18n/en/addon.json';
@@ -14,7 +14,7 @@ declare module '../../kit/catalog.ts' {
 const useHasBrowser = (): boolean =>
   useSessionState((state) => state.roster.some(({ kind }) => kind === 'browser'));
 
-const DashboardXray = lazy(async () => ({
+const DashboardXray = lazyView(async () => ({
   default: (await import('./xray/dashboard-xray.tsx')).DashboardXray,
 }));
 
@@ -30,6 +30,6 @@ export const dashboard: Addon = {
     id: 'dashboard',
     label: 'shell.tab.dashboard',
     useIsInstalled: useHasBrowser,
-    View: lazy(async () => ({ default: (await import('./panel/dashboard-panel.tsx')).DashboardPanel })),
+    View: lazyView(async () => ({ default: (await import('./panel/dashboard-panel.tsx')).DashboardPanel })),
   },
 };

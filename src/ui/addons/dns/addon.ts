@@ -1,5 +1,5 @@
 import { BookA } from 'lucide-react';
-import { lazy } from 'react';
+import { lazyView } from '../../kit/lazy-view.ts';
 import type { Addon } from '../../widgets/addon-registry.ts';
 import en from './i18n/en/addon.json';
 import zhCN from './i18n/zh-CN/addon.json';
@@ -14,5 +14,5 @@ export const dns: Addon = {
   presets: ['dns'],
   texts: { en, 'zh-CN': zhCN },
   icons: { coredns: { icon: BookA, wire: 'dns' } },
-  xrays: { coredns: lazy(async () => ({ default: (await import('./xray/dns-xray.tsx')).DnsXray })) },
+  xrays: { coredns: lazyView(async () => ({ default: (await import('./xray/dns-xray.tsx')).DnsXray })) },
 };

@@ -1,5 +1,5 @@
 import { FileSearch, Funnel, ScrollText } from 'lucide-react';
-import { lazy } from 'react';
+import { lazyView } from '../../kit/lazy-view.ts';
 import type { Addon } from '../../widgets/addon-registry.ts';
 import en from './i18n/en/addon.json';
 import zhCN from './i18n/zh-CN/addon.json';
@@ -11,7 +11,7 @@ declare module '../../kit/catalog.ts' {
   }
 }
 
-const Xray = lazy(async () => ({ default: (await import('./xray/logs-xray.tsx')).LogsXray }));
+const Xray = lazyView(async () => ({ default: (await import('./xray/logs-xray.tsx')).LogsXray }));
 
 export const logs: Addon = {
   presets: ['logs'],
@@ -26,11 +26,11 @@ export const logs: Addon = {
     label: 'shell.tab.logs',
     useIsInstalled: useHasElasticsearch,
     opensWhenMissing: true,
-    View: lazy(async () => ({ default: (await import('./panel/logs-panel.tsx')).LogsPanel })),
+    View: lazyView(async () => ({ default: (await import('./panel/logs-panel.tsx')).LogsPanel })),
   },
   xrays: { 'log-agent': Xray, logstash: Xray, elasticsearch: Xray },
   xrayCards: {
-    'log-agent': lazy(async () => ({ default: (await import('./pipeline/log-agent.tsx')).LogAgent })),
-    logstash: lazy(async () => ({ default: (await import('./pipeline/logstash.tsx')).Logstash })),
+    'log-agent': lazyView(async () => ({ default: (await import('./pipeline/log-agent.tsx')).LogAgent })),
+    logstash: lazyView(async () => ({ default: (await import('./pipeline/logstash.tsx')).Logstash })),
   },
 };

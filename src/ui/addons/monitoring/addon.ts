@@ -1,5 +1,5 @@
 import { BellRing, ChartLine, FileCog } from 'lucide-react';
-import { lazy } from 'react';
+import { lazyView } from '../../kit/lazy-view.ts';
 import type { Addon } from '../../widgets/addon-registry.ts';
 import en from './i18n/en/addon.json';
 import zhCN from './i18n/zh-CN/addon.json';
@@ -11,7 +11,7 @@ declare module '../../kit/catalog.ts' {
   }
 }
 
-const Xray = lazy(async () => ({ default: (await import('./xray/prometheus-xray.tsx')).PrometheusXray }));
+const Xray = lazyView(async () => ({ default: (await import('./xray/prometheus-xray.tsx')).PrometheusXray }));
 
 export const monitoring: Addon = {
   presets: ['prometheus', 'prometheus-operator'],
@@ -25,7 +25,7 @@ export const monitoring: Addon = {
     id: 'metrics',
     label: 'shell.tab.metrics',
     useIsInstalled: useHasPrometheus,
-    View: lazy(async () => ({ default: (await import('./panel/metrics-panel.tsx')).MetricsPanel })),
+    View: lazyView(async () => ({ default: (await import('./panel/metrics-panel.tsx')).MetricsPanel })),
   },
   xrays: { prometheus: Xray, alertmanager: Xray, 'prometheus-operator': Xray },
 };

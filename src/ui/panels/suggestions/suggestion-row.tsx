@@ -2,7 +2,7 @@
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Menu } from '../../kit/menu.tsx';
-import { useSession } from '../../session/hooks.ts';
+import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { CaptionState } from '../../widgets/caption/caption-state.ts';
 import css from './ending.module.css';
 import { NextLessonButton } from './next-lesson-button.tsx';
@@ -14,10 +14,11 @@ import { useSuggestions } from './use-suggestions.ts';
 export function SuggestionRow({ caption }: { readonly caption: CaptionState }) {
   const t = useText();
   const session = useSession();
+  const isLesson = useSessionState((state) => state.lesson !== null);
   const tries = useSuggestions(caption);
   if (tries.length === 0) return null;
   return (
-    <div className={css.row}>
+    <div className={css.row} data-lesson={isLesson}>
       <div className={css.sideBySide} role="group" aria-label={t('story.tryNext')}>
         <span aria-hidden>{t('story.tryNext')}</span>
         {tries.map((entry) => (

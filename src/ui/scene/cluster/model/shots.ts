@@ -94,7 +94,7 @@ function shotOf(one: StepCards | undefined, settings: ShotSettings, isHeld = tru
     return shotOfBoxes(boxes.length > 0 ? boxes : [...layout.cards.values()], zoomMax, settings, covered);
   if (boxes.length === 0) return whole;
   const shot = shotOfBoxes(boxes, zoomMax, settings);
-  const gainMin = one.step.position ? LESSON_GAIN_MIN : GAIN_MIN;
+  const gainMin = one.step.position && layout.arrangement === 'wide' ? LESSON_GAIN_MIN : GAIN_MIN;
   return shot.width * gainMin >= whole.width && !ids.includes(USERS) ? whole : shot;
 }
 

@@ -1,0 +1,36 @@
+/** Fetches the views of a lesson's steps when it starts, so that no step waits for one. */
+import { useEffect } from 'react';
+import type { LessonStep } from '../lessons/format/lesson.ts';
+import { preloadView } from '../ui/kit/lazy-view.ts';
+import { useCurrentLesson } from '../ui/lesson-state/current-lesson.ts';
+import {
+  ArchitectureView,
+  Exhibits,
+  ObjectsView,
+  OutageView,
+  TerminationView,
+  XRay,
+} from './canvas-views.ts';
+
+async function viewsOf({ view, xray }: LessonStep): Promise<readonly object[]> {
+  if (xray === null)
+    return view === 'cluster' ? [Exhibits] : [view === 'objects' ? ObjectsView : ArchitectureView];
+  if (xray.part === 'outage') return [OutageView];
+  if (xray.part === 'lost-requests') return [TerminationView];
+  const { xrayViewOf } = await import('../ui/xray/views.ts');
+  const kind = xray.part.replace(/\/.*|-\d+$/, '');
+  return [XRay, xrayViewOf(kind === 'kernel' ? 'node-kernel' : kind)];
+}
+
+export function LessonPreloader(): null {
+  const lesson = useCurrentLesson();
+  useEffect(() => {
+    for (const step of lesson?.steps ?? [])
+      viewsOf(step).then(
+        (views) => views.forEach(preloadView),
+        // The step reports the failure when it opens its view.
+        () => undefined,
+      );
+  }, [lesson]);
+  return null;
+}
