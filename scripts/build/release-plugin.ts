@@ -8,7 +8,7 @@ const ROOT = join(import.meta.dirname, '../..');
 const MODULE_ID = '\0release';
 
 /** The code that decides how a run goes. */
-const ENGINE_FILE = /^src\/(base|kube|protocol|engine|host\/worker)\/.*\.(ts|json)$/;
+const ENGINE_FILE = /^src\/(base|kube|protocol|engine|host\/(worker|experiment))\/.*\.(ts|json)$/;
 /** The code that reads, checks and scores a lab. Labs share their action format with lessons. */
 const GRADING_FILE = /^src\/(host\/grader|labs|lessons\/format)\/.*\.ts$/;
 /** A built-in lab's plan and the files that it uses. */

@@ -14,10 +14,10 @@ const open = () =>
     settings: { depth: 3, theme: 'dark', textSize: 'normal' },
   });
 
-test('presenting shows the Story in large text on a light ground, and gives back what was chosen', () => {
+test('Present shows the Story in large text, keeps the theme, and restores the settings', () => {
   const session = open();
   togglePresenting(session);
-  expect(session.state).toMatchObject({ depth: 1, theme: 'light', textSize: 'large' });
+  expect(session.state).toMatchObject({ depth: 1, theme: 'dark', textSize: 'large' });
   expect(isPresentationLayout(session.state)).toBe(true);
   restartSpeakerTimer(session);
   togglePresenting(session);
