@@ -48,20 +48,17 @@ steps:
       - { value: "0", text: it-is-gone }
     answer: { count: deployments.apps/default/shop, at: refused }
     wrong: { "0": M35 }
-    xray: { part: dashboard }
-    subjects: [signed-in-user, identity]
+    subjects: [browser, "pods/headlamp/headlamp-*", deployments.apps/default/shop]
 
   - say: refused
     do: { dashboard: "delete deployments.apps/default/shop" }
     until: { message: "403", to: browser }
-    xray: { part: dashboard }
-    subjects: [authorization, error]
+    subjects: [browser, "gate:authorization", "gate:response"]
 
   - break: take-it-away
     offer:
       - { text: no-dashboard, kubectl: "scale deployment headlamp -n headlamp --replicas=0" }
-    xray: { part: dashboard }
-    subjects: [dashboard]
+    subjects: [browser, "pods/headlamp/headlamp-*"]
 
   - say: page-is-gone
     until: { gone: "pods/headlamp/headlamp-*" }

@@ -1,5 +1,6 @@
 /** kube-apiserver opened wide: its gates on one rail, which leads on to etcd. */
 import {
+  bottomOf,
   boundsOf,
   centreOf,
   type Point,
@@ -8,7 +9,7 @@ import {
   rect,
   rightOf,
 } from '../../../diagram/geometry.ts';
-import { routeThrough } from '../../../diagram/route.ts';
+import { type Route, routeThrough } from '../../../diagram/route.ts';
 import { HUB, PLACES } from '../../layout.ts';
 import { GATES } from './passage.ts';
 
@@ -23,6 +24,20 @@ export const NODE_WIRES = rect(
 );
 export const NOTES_TOP = 468;
 
+/** The browser and the Headlamp Pod cover the clients' own wires. */
+export const CLIENT_WIRES = rect(
+  PLACES.client.x,
+  HUB.y - 10,
+  PLACES.controlPlane.x - PLACES.client.x - 2,
+  140,
+);
+export const WINDOW = rect(PLACES.client.x, PLACES.etcd.y, 200, 148);
+export const HEADLAMP = rect(centreOf(WINDOW).x - 68, HUB.y - 28, 136, 56);
+export const TO_HEADLAMP = routeThrough([
+  point(centreOf(WINDOW).x, bottomOf(WINDOW)),
+  point(centreOf(WINDOW).x, HEADLAMP.y),
+]);
+
 const PITCH = 166;
 const START = point(rightOf(PLACES.client), HUB.y);
 const TURN_X = rightOf(PANEL) - 40;
@@ -36,6 +51,13 @@ export const RAIL = routeThrough(
 );
 
 export const shareOfGate = (index: number): number => (gateAt(index).x - START.x) / RAIL.length;
+
+/** A response returns to below kubectl, or through Headlamp to the browser. */
+export function returnRouteOf(fromX: number, isClick: boolean): Route {
+  const y = bottomOf(PLACES.client) + 30;
+  const { x } = centreOf(isClick ? WINDOW : PLACES.client);
+  return routeThrough([point(fromX, y), point(x, y), ...(isClick ? [point(x, bottomOf(WINDOW) - 4)] : [])]);
+}
 
 /** Where on the rail a request rests after passing this many stages. */
 export const restingShareOf = (passed: number): number =>

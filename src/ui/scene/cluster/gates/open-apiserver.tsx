@@ -1,8 +1,8 @@
 /** A request passes kube-apiserver's gates one by one, and is stored or turned back. */
 import { Database, FilePlus2, IdCard, KeyRound, ListChecks, ShieldCheck } from 'lucide-react';
 import type { RequestFacts } from '../../../../protocol/request-facts.ts';
-import { ease, glide } from '../../../diagram/easing.ts';
-import { bottomOf, centreOf, lerp, lerpRect, point, rectAround } from '../../../diagram/geometry.ts';
+import { ease, glide, ramp } from '../../../diagram/easing.ts';
+import { centreOf, lerp, lerpPoint, lerpRect, rectAround } from '../../../diagram/geometry.ts';
 import { fitText, textWidth } from '../../../diagram/text-width.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { iconOf } from '../../../kit/part-icon.tsx';
@@ -17,7 +17,18 @@ import { Box, Fade, Glyph, Icon, Label, mix, Place } from '../../shapes/basics.t
 import { FAILED } from '../../shapes/block.tsx';
 import { Trail } from '../../shapes/component.tsx';
 import { Pill, RecordCargo } from '../layers/cargo.tsx';
-import { gateAt, NODE_WIRES, NOTES_TOP, PANEL, RAIL, restingShareOf, shareOfGate } from './geometry.ts';
+import { DashboardClient } from './dashboard-client.tsx';
+import {
+  gateAt,
+  NODE_WIRES,
+  NOTES_TOP,
+  PANEL,
+  RAIL,
+  restingShareOf,
+  returnRouteOf,
+  shareOfGate,
+  WINDOW,
+} from './geometry.ts';
 import { notesOf } from './notes.ts';
 import { GATE_PREFIX, GATES, type Passage } from './passage.ts';
 
@@ -35,6 +46,9 @@ const NOTE = { linesMax: 3, pitch: 33, width: PANEL.width - 96 } as const;
 /** The share of the step in which the request travels, and in which its response returns. */
 const TRAVEL = [0.2, 0.72] as const;
 const RETURN = [0.74, 0.98] as const;
+/** A click and the way to Headlamp take the first part of the travel. */
+const PRESS = [0.18, 0.32] as const;
+const SEND = [0.3, 0.48] as const;
 
 interface GateProps {
   readonly index: number;
@@ -104,9 +118,8 @@ function Notes({ passage, facts }: { readonly passage: Passage; readonly facts: 
   });
 }
 
-/** It returns to below kubectl. */
 function Response({
-  passage: { model, failed },
+  passage: { model, failed, click },
   fromX,
   share,
 }: {
@@ -114,10 +127,9 @@ function Response({
   readonly fromX: number;
   readonly share: number;
 }) {
-  const at = point(lerp(fromX, centreOf(PLACES.client).x, share), bottomOf(PLACES.client) + 30);
   return (
     <g data-subject={`${GATE_PREFIX}response`}>
-      <Place at={at} scale={1.4}>
+      <Place at={returnRouteOf(fromX, click !== undefined).at(share)} scale={1.4}>
         <Pill text={statusText(model.code)} colour={failed ? FAILED : PASSED} isFilled />
       </Place>
     </g>
@@ -132,13 +144,25 @@ export interface OpenApiserverProps {
   readonly openness: number;
 }
 
+/** How far the click, the request's way to Headlamp and its way along the rail have got. */
+function travelOf({
+  passage: { passed, click },
+  passedBefore,
+  progress,
+}: Omit<OpenApiserverProps, 'openness'>) {
+  const from = passedBefore === undefined ? 0 : restingShareOf(passedBefore);
+  const shareAfter = (start: number) => lerp(from, restingShareOf(passed), glide(progress, start, TRAVEL[1]));
+  return click === undefined || passedBefore !== undefined
+    ? { pressed: 1, sent: 1, share: shareAfter(TRAVEL[0]) }
+    : { pressed: ramp(progress, ...PRESS), sent: glide(progress, ...SEND), share: shareAfter(SEND[1]) };
+}
+
 export function OpenApiserver({ passage, passedBefore, progress, openness }: OpenApiserverProps) {
   const { trace } = useSession();
-  const { model, passed, showsResponse } = passage;
+  const { model, passed, showsResponse, click } = passage;
   const facts = useRequestFacts(model);
   const panel = lerpRect(PLACES.apiserver, PANEL, openness);
-  const from = passedBefore === undefined ? 0 : restingShareOf(passedBefore);
-  const share = lerp(from, restingShareOf(passed), glide(progress, ...TRAVEL));
+  const { pressed, sent, share } = travelOf({ passage, passedBefore, progress });
   const isStored = passed > GATES.length;
   const name = (model.written?.key ?? model.request.subject).split('/').at(-1) ?? '';
   const colour = colourOfName(trace, name) ?? 'var(--w-http)';
@@ -151,6 +175,7 @@ export function OpenApiserver({ passage, passedBefore, progress, openness }: Ope
         kube-apiserver
       </Label>
       <Fade opacity={ease(openness, 0.6, 1)}>
+        {click && <DashboardClient {...{ click, colour, pressed, sent }} forwarded={ramp(share, 0, 0.05)} />}
         <path d={RAIL.pathTo(1)} stroke="var(--line2)" strokeWidth={2} />
         <g data-subject={`${GATE_PREFIX}storage`}>
           <Trail
@@ -167,7 +192,10 @@ export function OpenApiserver({ passage, passedBefore, progress, openness }: Ope
           {facts && <Notes passage={passage} facts={facts} />}
         </Fade>
         <g data-subject={`${GATE_PREFIX}request`}>
-          <Place at={RAIL.at(share)} scale={passed === 0 || isStored ? 1.3 : 1}>
+          <Place
+            at={lerpPoint(centreOf(WINDOW), RAIL.at(share), sent)}
+            scale={(passed === 0 || isStored ? 1.3 : 1) * ramp(sent, 0, 0.3)}
+          >
             <RecordCargo
               kind={model.request.verb}
               name={name || resourceOf(model.request.label)}

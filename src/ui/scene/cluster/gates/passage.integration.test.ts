@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { DashboardOperation } from '../../../../protocol/addons/dashboard.ts';
 import { openStoryHarness } from '../../../narration/story/testing/story-harness.ts';
 import { passageOf } from './passage.ts';
 
@@ -24,4 +25,27 @@ test.each([
 
 test('a step with other subjects does not open kube-apiserver', () => {
   expect(passage('kubectl get pods', 'kube-apiserver')).toBeUndefined();
+});
+
+test("a click in the Dashboard is its request's client, until kubectl sends the next one", () => {
+  const cluster = openStoryHarness(1, 'standard+dashboard');
+  const later = () => {
+    cluster.runTo(cluster.trace.frontierUs + 2_000_000);
+    return passageOf(cluster.trace, { subjects: ['gate:response'], standUs: cluster.trace.frontierUs });
+  };
+  const kubectl = (line: string) => {
+    cluster.act({ kind: 'kubectl', session: 't1', line });
+    return later();
+  };
+  const click = (operation: DashboardOperation, on: string) => {
+    cluster.act({ kind: 'dashboard', click: { do: operation, on, value: '' } });
+    return later();
+  };
+  kubectl('kubectl create token viewer -n headlamp');
+  click('sign-in', 'headlamp/viewer');
+  expect(click('delete', 'deployments.apps/default/shop')).toMatchObject({
+    failed: 'authorization',
+    click: { do: 'delete', on: 'deployments.apps/default/shop' },
+  });
+  expect(kubectl('kubectl get pods')).toMatchObject({ failed: undefined, click: undefined });
 });

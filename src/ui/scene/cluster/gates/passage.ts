@@ -1,10 +1,13 @@
 /** How far the user's latest request gets through kube-apiserver's gates in a lesson step. */
+import { type DashboardClick, readClick } from '../../../../protocol/addons/dashboard.ts';
+import type { HopEvent } from '../../../../protocol/trace.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
 import { parseAbout } from '../../../trace/api-requests/about.ts';
 import { jointState, type RequestModel, requestModelOf } from '../../../trace/api-requests/request-model.ts';
 import { requestAt } from '../../../trace/api-requests/requests.ts';
 import type { StageState } from '../../../trace/api-requests/stage-state.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
+import { BROWSER } from '../model/topology.ts';
 
 export const GATE_PREFIX = 'gate:';
 export const GATES = ['authentication', 'authorization', 'mutation', 'validation', 'admission'] as const;
@@ -22,10 +25,18 @@ export interface Passage {
   /** The stage that rejects it in this step. */
   readonly failed: Stage | undefined;
   readonly showsResponse: boolean;
+  /** Set if the Dashboard sent the request, and not kubectl. */
+  readonly click: DashboardClick | undefined;
 }
 
 export const isAboutGates = ({ subjects = [] }: Pick<StoryStep, 'subjects'>): boolean =>
   subjects.some((key) => key.startsWith(GATE_PREFIX));
+
+function clickBehind(trace: TraceWindow, { from, atUs }: HopEvent): DashboardClick | undefined {
+  const detail = trace.viewStateAt(BROWSER, atUs)?.detail;
+  if (from.startsWith('kubectl') || detail?.kind !== 'browser') return undefined;
+  return readClick(detail.page.requests.find(({ click }) => click !== '')?.click ?? '');
+}
 
 export function passageOf(
   trace: TraceWindow,
@@ -53,5 +64,6 @@ export function passageOf(
     passed,
     failed,
     showsResponse: model.code !== '' && (failed !== undefined || isSubject('response')),
+    click: clickBehind(trace, request),
   };
 }

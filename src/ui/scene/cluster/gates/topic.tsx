@@ -8,7 +8,7 @@ import { useAtPlayhead, useSession } from '../../../session/hooks.ts';
 import type { Story } from '../input/use-story.ts';
 import type { Places } from '../model/anchors.ts';
 import type { ShotOf } from '../model/topic.ts';
-import { APISERVER, ETCD, KUBECTL } from '../model/topology.ts';
+import { APISERVER, BROWSER, ETCD, KUBECTL } from '../model/topology.ts';
 import { AREA } from './geometry.ts';
 import { OpenApiserver } from './open-apiserver.tsx';
 import { GATES, isAboutGates, passageOf } from './passage.ts';
@@ -19,10 +19,13 @@ const shotOf: ShotOf = (step, { trace, layout }) => {
   const passage = passageOf(trace, step);
   if (passage === undefined) return undefined;
   if (layout.arrangement !== 'wide') {
-    const cards = [KUBECTL, APISERVER, ETCD];
+    const cards = [passage.click ? BROWSER : KUBECTL, APISERVER, ETCD];
     return { cards, area: boundsOf(cards.flatMap((card) => layout.cards.get(card) ?? [])) };
   }
-  const covered = [...layout.cards.keys()].filter((card) => card !== KUBECTL && card !== ETCD);
+  // The topic draws the Dashboard's client itself.
+  const covered = [...layout.cards.keys()].filter(
+    (card) => card !== ETCD && (card !== KUBECTL || passage.click),
+  );
   return { cards: [KUBECTL, ...(passage.passed > GATES.length ? [ETCD] : [])], covered, area: AREA };
 };
 
