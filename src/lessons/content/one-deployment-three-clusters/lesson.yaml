@@ -58,15 +58,15 @@ steps:
               - { key: cluster.karmada.io/not-ready, effect: NoExecute }
     until:
       { object: "karmada:resourcebindings.work.karmada.io/default/shop-deployment", has: { spec.clusters.2.name: "*" } }
-    subjects: ["karmada:propagationpolicies.policy.karmada.io/default/everywhere", "karmada:karmada-scheduler", "karmada:resourcebindings.work.karmada.io/default/shop-deployment"]
+    subjects: ["karmada:deployments.apps/default/shop", "karmada:propagationpolicies.policy.karmada.io/default/everywhere", "karmada:karmada-scheduler", "karmada:resourcebindings.work.karmada.io/default/shop-deployment"]
 
   - say: each-runs-its-own
     until: { object: "karmada:deployments.apps/default/shop", has: { status.readyReplicas: 3 } }
-    subjects: ["karmada:works.work.karmada.io/karmada-es-east/shop*", "east:kube-scheduler", "east:pods/default/shop-*", "karmada~east"]
+    subjects: ["karmada:resourcebindings.work.karmada.io/default/shop-deployment", "karmada:works.work.karmada.io/*/shop*", "east:kube-scheduler", "*:pods/default/shop-*"]
 
   - say: failover-is-opt-in
     numbered: no
-    show: { yaml: clustertaintpolicies.policy.karmada.io/leave-lost-clusters, mark: [spec.addOnConditions, spec.taints] }
+    subjects: ["karmada:clustertaintpolicies.policy.karmada.io/leave-lost-clusters"]
 
   - break: lose-one
     offer:
@@ -77,7 +77,7 @@ steps:
     until:
       object: "karmada:resourcebindings.work.karmada.io/default/shop-deployment"
       has: { spec.gracefulEvictionTasks.0.fromCluster: east }
-    subjects: ["karmada:clusters.cluster.karmada.io/east", "karmada~east"]
+    subjects: ["karmada:clusters.cluster.karmada.io/east", "karmada~east", "east:kube-apiserver/cp-1", "karmada:resourcebindings.work.karmada.io/default/shop-deployment"]
 
   - say: made-anew-elsewhere
     until:
@@ -90,16 +90,16 @@ steps:
     choose: [0, 1]
     answer: { running: "east:default/shop-*" }
     wrong: { "0": nobody-told-it }
-    show: { yaml: resourcebindings.work.karmada.io/default/shop-deployment, mark: [spec.clusters] }
+    subjects: ["karmada:resourcebindings.work.karmada.io/default/shop-deployment"]
 
   - say: four-pods
     numbered: no
     until: { object: "*:pods/default/shop-*", has: { status.phase: Running }, count: 4 }
-    subjects: ["east:pods/default/shop-*", "north:pods/default/shop-*", "west:pods/default/shop-*"]
+    subjects: ["karmada:deployments.apps/default/shop", "east:pods/default/shop-*", "north:pods/default/shop-*", "west:pods/default/shop-*"]
 
   - say: east-is-back
     do: { heal: all }
     until: { gone: "east:pods/default/shop-*" }
-    subjects: [east, "karmada:clusters.cluster.karmada.io/east", "karmada:resourcebindings.work.karmada.io/default/shop-deployment"]
+    subjects: [east, "*:pods/default/shop-*", "karmada:clusters.cluster.karmada.io/east", "karmada:resourcebindings.work.karmada.io/default/shop-deployment"]
 
   - end: plain-objects

@@ -1,176 +1,125 @@
-import { Globe, Power, Scissors, ZoomIn } from 'lucide-react';
-import { useCallback } from 'react';
-import { type Translate, useText } from '../../../kit/i18n.ts';
-import { IconButton } from '../../../kit/button.tsx';
-import { PartIcon } from '../../../kit/part-icon.tsx';
-import { StatusGlyph } from '../../../kit/status-glyph.tsx';
-import { useSession, useSessionState } from '../../../session/hooks.ts';
-import type { TraceWindow } from '../../../trace/trace-window.ts';
-import { useAllClusters } from './use-all-clusters.ts';
-import {
-  type ClusterView,
-  clusterView,
-  outageFaultsFor,
-  clusterFaultIds,
-  type NodeOfCluster,
-  type Outage,
-  type PodOfCluster,
-  type WorldParts,
-} from './cluster-view.ts';
-import { ClusterName } from './cluster-name.tsx';
-import css from './federation.module.css';
-import { useSubjects } from '../../../widgets/subjects/use-subjects.ts';
-import { subjectEnds } from '../../../widgets/subjects/subject-keys.ts';
+/** A member cluster with its control plane and nodes, and the Pods of all members. */
 import { nameIn } from '../../../../protocol/cluster-id.ts';
-import { shortName } from '../../../widgets/objects/short-name.ts';
+import { centreOf, lerpRect, point, rectAround, rightOf } from '../../../diagram/geometry.ts';
+import { fitText } from '../../../diagram/text-width.ts';
+import { useText } from '../../../kit/i18n.ts';
 import { shortStatus } from '../../../scene/cluster/model/pod-view.ts';
+import { Box, Fade, Glyph, Label, mix } from '../../../scene/shapes/basics.tsx';
+import { BlockName, FAILED, WELL } from '../../../scene/shapes/block.tsx';
 import { ControlPlaneParts } from './control-plane-parts.tsx';
-import { ObjectChips } from './object-chips.tsx';
-import { subjectObjectsOf } from './object-summaries.ts';
+import { CELL, type Column, TEXT_SIZE } from './layout.ts';
+import type { Move } from './motion.ts';
+import type { Member } from './overview.ts';
+import { nodesOf, sheetsIn, type Tile } from './pieces.ts';
+import { ClusterFrame, PaperSheet, PhaseBadge } from './shapes.tsx';
+import type { Frame } from './use-frame.ts';
 
-const PODS_NAMED_MAX = 3;
-const POD_NAME_LETTERS = 9;
+export interface MemberProps {
+  readonly frame: Frame;
+  readonly member: Member;
+  readonly column: Column;
+}
 
-/** A member cluster with its control plane, nodes and Pods. A click selects it; Enter or a double click opens it. */
-export function ClusterCard({ name, world }: { readonly name: string; readonly world: WorldParts }) {
+const nodeKeyOf = (member: string, node: string): string => nameIn(member, `nodes/${node}`);
+
+export function ClusterCard({ frame, member, column }: MemberProps) {
   const t = useText();
-  const session = useSession();
-  const isTold = useSessionState((state) => state.cluster === name && state.subjects.length === 0);
-  const read = useCallback(
-    (trace: TraceWindow, us: number) => clusterView(trace, us, world, name),
-    [world, name],
-  );
-  const view = useAllClusters(read, 'sometimes');
-  const lookInto = () => session.lookInto(name);
+  const moves = frame.motion.tiles.filter(({ piece }) => piece.member === member.name);
+  const changed = moves.find(({ from, to }) => !from || !to)?.piece.box;
   return (
-    <section
-      className={[css.cluster, view.outage === null ? '' : css.lost, isTold ? css.told : ''].join(' ')}
-      aria-label={name}
-      data-subject={name}
-    >
-      <header className={css.head}>
-        <ClusterName cluster={name} title={name} icon={Globe} />
-        <span className={css.end}>
-          <ClusterState view={view} />
-          <OutageButton outage="cut" view={view} world={world} />
-          <OutageButton outage="off" view={view} world={world} />
-          <IconButton
-            icon={ZoomIn}
-            size="small"
-            label={t('canvas.clusters.lookInto', { name })}
-            keyName="Enter"
-            onClick={lookInto}
-          />
-        </span>
-      </header>
-      <ControlPlaneParts cluster={name} parts={view.parts} />
-      <ObjectChips cluster={name} read={subjectObjectsOf} />
-      <div className={css.nodes}>
-        {view.nodes.map((node) => (
-          <NodeBox key={node.name} cluster={name} node={node} isHeard={view.outage === null} />
-        ))}
-      </div>
-      {view.waiting.length > 0 && <Pods pods={view.waiting} isHeard={view.outage === null} />}
-    </section>
-  );
-}
-
-/** In words how the cluster is, as seen from outside of it. */
-function ClusterState({ view }: { readonly view: ClusterView }) {
-  const t = useText();
-  if (view.outage !== null)
-    return <StatusGlyph status="unknown" word={t(`canvas.clusters.${view.outage}Seen`)} tiny />;
-  return view.isUp ? (
-    <StatusGlyph status="ready" word="Ready" tiny />
-  ) : (
-    <StatusGlyph status="failed" word={t('canvas.clusters.apiDown')} tiny />
-  );
-}
-
-interface OutageButtonProps {
-  readonly outage: Outage;
-  readonly view: ClusterView;
-  readonly world: WorldParts;
-}
-
-/** Cuts a whole cluster off, or takes its power; once more gives both back. */
-function OutageButton({ outage, view, world }: OutageButtonProps) {
-  const t = useText();
-  const session = useSession();
-  const isOn = view.outage === outage;
-  const change = () => {
-    const heal = clusterFaultIds(session.clusters.trace, session.playhead.us, world, view.name);
-    const begin = isOn ? [] : outageFaultsFor(outage, world, view.name);
-    // A lost cluster is the business of the one above it.
-    session.lookInto(session.state.clusters[0] ?? '', { fromAfar: true });
-    void session.actAsIs({ kind: 'faults', begin, heal });
-  };
-  return (
-    <IconButton
-      icon={outage === 'cut' ? Scissors : Power}
-      size="small"
-      label={labelOf(t, outage, isOn, view.name)}
-      pressed={isOn}
-      onClick={change}
-    />
-  );
-}
-
-const labelOf = (t: Translate, outage: Outage, isOn: boolean, name: string): string =>
-  t(isOn ? `canvas.clusters.${outage}.end` : `canvas.clusters.${outage}`, { name });
-
-interface NodeBoxProps {
-  readonly cluster: string;
-  readonly node: NodeOfCluster;
-  readonly isHeard: boolean;
-}
-
-function NodeBox({ cluster, node, isHeard }: NodeBoxProps) {
-  const t = useText();
-  return (
-    <section className={css.node} aria-label={node.name} data-subject={nameIn(cluster, `nodes/${node.name}`)}>
-      <h4>
-        <PartIcon kind="node" size={14} />
-        {node.name}
-        {!node.isReady && isHeard && (
-          <StatusGlyph status="failed" word={t('canvas.clusters.notReady')} tiny />
-        )}
-      </h4>
-      <Pods pods={node.pods} isHeard={isHeard} />
-    </section>
-  );
-}
-
-function Pods({ pods, isHeard }: { readonly pods: readonly PodOfCluster[]; readonly isHeard: boolean }) {
-  const t = useText();
-  const subjects = subjectEnds(useSubjects());
-  // Several running Pods take one line each.
-  const isBrief = (word: string) => pods.length > 1 && isHeard && word === 'Running';
-  const named = pods.filter(
-    ({ key }, i) => pods.length <= PODS_NAMED_MAX || i < PODS_NAMED_MAX - 1 || subjects.includes(key),
-  );
-  return (
-    <ul className={css.pods}>
-      {named.map(({ key, name, status, word }) => (
-        <li
-          key={key}
-          className={css.pod}
-          title={`${name}: ${word}`}
-          data-heard={isHeard}
-          data-brief={isBrief(word)}
-          data-subject={key}
-        >
-          <span className={css.podName}>{shortName(name, POD_NAME_LETTERS)}</span>
-          <StatusGlyph
-            status={status}
-            word={isBrief(word) ? null : isHeard ? shortStatus(word) : t('canvas.pod.unheard', { word })}
-            tiny
-          />
-        </li>
+    <g role="group" aria-label={member.name}>
+      <ClusterFrame frame={frame} view={member} box={column.box} />
+      <ControlPlaneParts frame={frame} view={member} row={column.parts} />
+      {sheetsIn({ ...column.objects, height: column.objects.height - 6 }, member.objects).map((sheet) => (
+        <PaperSheet key={sheet.key} sheet={sheet} />
       ))}
-      {named.length < pods.length && (
-        <li className={css.more}>{t('canvas.clusters.morePods', { n: pods.length - named.length })}</li>
+      {nodesOf(member, column, frame.layout).map(({ name, isReady, box }) => {
+        const key = nodeKeyOf(member.name, name);
+        const isLost = !isReady && member.outage === null;
+        return (
+          <g key={name} data-subject={key} opacity={frame.opacity(member.name, key)}>
+            {isLost && <title>{t('canvas.clusters.notReady')}</title>}
+            <Box
+              box={box}
+              radius={10}
+              fill={WELL}
+              stroke={isLost ? FAILED : 'var(--line2)'}
+              strokeDasharray={name === '' ? '5 5' : undefined}
+            />
+            <Label x={box.x + 10} y={box.y + 17} size={TEXT_SIZE} fill="var(--t2)">
+              {fitText(name || t('canvas.clusters.noNode'), box.width - 16, TEXT_SIZE)}
+            </Label>
+            {isLost && <Glyph status="failed" x={rightOf(box) - 16} y={box.y + 17} size={18} />}
+          </g>
+        );
+      })}
+      {moves.map(
+        ({ piece, to }) =>
+          !to && <Box key={piece.key} box={piece.box} stroke="var(--t3)" strokeDasharray="5 5" />,
       )}
-    </ul>
+      {moves.map((move) => (
+        <Pod key={move.piece.key} {...{ frame, member, column, move }} />
+      ))}
+      {changed && <PhaseBadge frame={frame} phase="run" at={point(rightOf(changed) - 10, changed.y - 12)} />}
+    </g>
+  );
+}
+
+/** A Pod that Karmada asked for grows out of the cell that has come down the wire. */
+function Pod({
+  frame,
+  member,
+  column,
+  move: { piece, from, to },
+}: MemberProps & { readonly move: Move<Tile> }) {
+  const t = useText();
+  const { key, name, node } = piece;
+  const share = frame.during('run');
+  const isSent = !from && frame.motion.sent.has(member.name);
+  const port = rectAround(point(column.wireX, column.box.y), CELL.width, CELL.height);
+  const box = lerpRect(from ?? (isSent ? port : piece.box), piece.box, share);
+  const word = member.outage === null ? shortStatus(piece.word) : t('canvas.pod.unheardShort');
+  const shown = !to ? 1 - share : from ? 1 : isSent ? Math.ceil(share) : share;
+  return (
+    <Fade opacity={shown}>
+      <g
+        role="img"
+        data-subject={key}
+        opacity={frame.opacity(member.name, nodeKeyOf(member.name, node), key)}
+      >
+        <title>{t('canvas.label.pod', { name, status: word })}</title>
+        <PodShape tile={{ ...piece, box, word }} />
+      </g>
+    </Fade>
+  );
+}
+
+/** Solid if it is ready, and otherwise dashed, with as much of its status as fits. */
+function PodShape({ tile: { box, app, colour, status, word } }: { readonly tile: Tile }) {
+  const isSolid = status === 'ready';
+  const hasWord = !isSolid && box.height > 44 && box.width > 100;
+  return (
+    <>
+      <Box
+        box={box}
+        fill={mix(WELL, colour, isSolid ? 1 : 0.14)}
+        stroke={colour}
+        strokeWidth={1.6}
+        strokeDasharray={isSolid ? undefined : '5 5'}
+      />
+      {box.height >= 18 && (
+        <BlockName
+          box={hasWord ? { ...box, height: 30 } : box}
+          name={app}
+          fill={isSolid ? 'var(--pill-ink)' : colour}
+        />
+      )}
+      {hasWord && (
+        <Label x={centreOf(box).x} y={box.y + 39} size={18} anchor="middle" fill={`var(--st-${status})`}>
+          {fitText(word, box.width - 4, 18)}
+        </Label>
+      )}
+      {!isSolid && box.height >= 18 && <Glyph status={status} x={rightOf(box) - 4} y={box.y + 3} size={18} />}
+    </>
   );
 }

@@ -7,6 +7,7 @@ import type { PartId, PartKind } from '../../../../protocol/ids.ts';
 import type { LinkEntry, RosterEntry } from '../../../../protocol/update.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { nodeOf, podView } from '../../../scene/cluster/model/pod-view.ts';
+import { appColoursOf } from '../../../widgets/objects/app-colour.ts';
 
 export interface WorldParts {
   readonly roster: readonly RosterEntry[];
@@ -28,6 +29,8 @@ export interface PodOfCluster {
   readonly name: string;
   readonly status: Status;
   readonly word: string;
+  readonly app: string;
+  readonly colour: string;
 }
 
 export interface NodeOfCluster {
@@ -99,7 +102,7 @@ function keyOf(fault: Fault): string {
 }
 
 /** An outage needs all of its faults: with one way left, the cluster is reached. */
-export function outageOf(
+function outageOf(
   trace: TraceWindow,
   us: number,
   world: WorldParts,
@@ -117,7 +120,7 @@ export function outageOf(
   return { outage: null, sinceUs: 0 };
 }
 
-export function controlPlaneOf(
+function controlPlaneOf(
   trace: TraceWindow,
   us: number,
   world: WorldParts,
@@ -136,12 +139,12 @@ export function clusterView(trace: TraceWindow, us: number, world: WorldParts, c
   const parts = controlPlaneOf(trace, us, world, cluster);
   const byNode = new Map<string, PodOfCluster[]>();
   for (const { key, object } of trace.objectsAt(us, nameIn(cluster, 'pods/'))) {
-    const { name, status, word } = podView(localName(key), object, undefined, outage.outage === null);
+    const { name, status, word, app } = podView(localName(key), object, undefined, outage.outage === null);
     const node = nodeOf(object);
     const there = byNode.get(node);
     // What runs for the cluster itself is not what people want to see from afar.
     if (localName(key).startsWith('pods/kube-system/')) continue;
-    const pod = { key, name, status, word };
+    const pod = { key, name, status, word, app: app.name, colour: appColoursOf(trace)(app) };
     if (there === undefined) byNode.set(node, [pod]);
     else there.push(pod);
   }

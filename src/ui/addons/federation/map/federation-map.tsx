@@ -1,57 +1,89 @@
-import { ZoomIn } from 'lucide-react';
-import { type ReactNode, useMemo } from 'react';
+import { type CSSProperties, type ReactNode, useMemo } from 'react';
+import { bottomOf, type Rect, rect, type Size } from '../../../diagram/geometry.ts';
 import { useText } from '../../../kit/i18n.ts';
+import { useSize } from '../../../kit/resize.ts';
 import { useSession, useSessionState } from '../../../session/hooks.ts';
-import { ClusterCard } from './cluster-card.tsx';
 import { ClusterBreadcrumb } from './cluster-breadcrumb.tsx';
+import { ClusterCard } from './cluster-card.tsx';
+import { KarmadaHeader, MemberHeader } from './cluster-header.tsx';
 import css from './federation.module.css';
 import { KarmadaFrame } from './karmada-frame.tsx';
-import { Lane } from './lane.tsx';
+import { Lane, Messages } from './lane.tsx';
+import { type Column, TEXT_SIZE } from './layout.ts';
+import type { Federation } from './overview.ts';
+import { useFrame } from './use-frame.ts';
 import '../texts.ts';
 
-/** All clusters from afar: the control plane above them, what goes from it to each, and each with its nodes and Pods, in one grid from top to bottom. */
+const sizeOf = ({ width, height }: Size): Size => ({ width, height });
+
+/** All clusters at once: Karmada at the top, and each member below its share of the replicas. */
 export function FederationMap() {
   const t = useText();
   const session = useSession();
   const names = useSessionState((state) => state.clusters);
-  const isStory = useSessionState((state) => state.depth === 1);
-  const [above = '', ...members] = names;
-  const world = useMemo(() => (names.length > 0 ? session.clusters.world : null), [names, session]);
-  if (world === null) return null;
+  const isLesson = useSessionState((state) => state.lesson !== null);
+  const federation = useMemo(() => ({ names, world: session.clusters.world }), [names, session]);
+  const { ref, size } = useSize<HTMLDivElement, Size>({ width: 0, height: 0 }, sizeOf, true);
   return (
-    <div className={css.room}>
-      <div className={css.map} data-story={isStory} role="group" aria-label={t('canvas.clusters.label')}>
-        <div className={css.top}>
-          <ClusterBreadcrumb />
-          <span className={css.hint}>
-            <ZoomIn size={14} strokeWidth={1.75} aria-hidden />
-            {t('canvas.clusters.into')}
-            <kbd>Enter</kbd>
-          </span>
-        </div>
-        <KarmadaFrame name={above} members={members} world={world} />
-        <div className={css.columns}>
-          {members.map((name) => (
-            <Lane key={name} cluster={name} above={above} world={world} />
-          ))}
-        </div>
-        <div className={`${css.columns} ${css.clusters}`}>
-          {members.map((name) => (
-            <ClusterCard key={name} name={name} world={world} />
-          ))}
-        </div>
+    <div className={`${css.within} ${css.overview}`} role="group" aria-label={t('canvas.clusters.label')}>
+      {!isLesson && <ClusterBreadcrumb />}
+      <div ref={ref} className={css.canvas} data-form="scene-federation">
+        {size.width > 0 && <Picture federation={federation} canvas={size} />}
       </div>
     </div>
   );
 }
 
-/** One cluster as it is drawn where it is alone, and the way back to all. */
+function Picture({ federation, canvas }: { readonly federation: Federation; readonly canvas: Size }) {
+  const frame = useFrame(federation, canvas);
+  const { now, layout } = frame;
+  const { scale, width, height } = layout;
+  const members = now.members.map((member, i) => ({ frame, member, column: layout.columns[i] as Column }));
+  const styleOf = (box: Rect, opacity = 1): CSSProperties => ({
+    left: box.x * scale,
+    top: box.y * scale,
+    width: box.width * scale,
+    height: box.height * scale,
+    opacity,
+  });
+  const laneY = bottomOf(layout.karmada) + 18;
+  return (
+    <div
+      className={css.picture}
+      style={{ width: width * scale, height: Math.floor(height * scale), fontSize: TEXT_SIZE * scale }}
+      data-narrow={layout.isNarrow}
+    >
+      <svg viewBox={`0 0 ${width} ${height}`} fill="none" strokeLinecap="round" strokeLinejoin="round">
+        <KarmadaFrame frame={frame} />
+        {members.map((props) => (
+          <g key={props.member.name}>
+            <ClusterCard {...props} />
+            <Lane {...props} />
+          </g>
+        ))}
+      </svg>
+      <div className={css.header} style={styleOf(layout.header, frame.frameOpacity(now.karmada.name))}>
+        <KarmadaHeader view={now.karmada} />
+      </div>
+      {members.map(({ member, column: { header, wireX, box } }) => (
+        <div key={member.name}>
+          <div className={css.lane} style={styleOf(rect(wireX, laneY, 0, box.y - laneY))}>
+            <Messages frame={frame} member={member} />
+          </div>
+          <div className={css.header} style={styleOf(header, frame.frameOpacity(member.name))}>
+            <MemberHeader view={member} />
+          </div>
+        </div>
+      ))}
+    </div>
+  );
+}
+
+/** One cluster's own scene, below the way back to all clusters. */
 export function SingleClusterMap({ children }: { readonly children: ReactNode }) {
   return (
     <div className={css.within}>
-      <div className={css.bar}>
-        <ClusterBreadcrumb />
-      </div>
+      <ClusterBreadcrumb />
       <div>{children}</div>
     </div>
   );

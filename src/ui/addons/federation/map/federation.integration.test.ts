@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest';
+import { centreOf } from '../../../diagram/geometry.ts';
 import { clusterView, outageFaultsFor, clusterFaultIds } from './cluster-view.ts';
+import { layoutOf } from './layout.ts';
 import { messagesInFlight } from './messages.ts';
+import { motionOf } from './motion.ts';
+import { type Overview, overviewAt } from './overview.ts';
 import { memberClusterStatus, placementsOf } from './placement.ts';
 import { tracedFederation } from './testing/traced-federation.ts';
 import { karmadaInputsOf, subjectObjectsOf } from './object-summaries.ts';
@@ -71,4 +75,56 @@ test('a whole cluster is cut off, joined again and switched off, and Karmada not
   pass(1);
   expect(seen('north').outage).toBeNull();
   expect(seen('east')).toMatchObject({ outage: 'off', isUp: false });
+});
+
+const FAILOVER = `---
+apiVersion: policy.karmada.io/v1alpha1
+kind: ClusterTaintPolicy
+metadata: {name: lost}
+spec:
+  addOnConditions: [{conditionType: Ready, operator: NotIn, statusValues: ["True"]}]
+  taints: [{key: cluster.karmada.io/not-ready, effect: NoExecute}]
+`;
+
+test('cells leave the template, become Pods, and move to another member after a failure', () => {
+  const { trace, world, act, pass } = tracedFederation();
+  const look = (...subjects: readonly string[]) =>
+    overviewAt(trace, trace.frontierUs, { world, names: ['karmada', ...MEMBERS] }, subjects);
+  const motionSince = (before: Overview) => {
+    const layout = layoutOf({ width: 1280, height: 532 }, look());
+    const motion = motionOf(before, look(), layout);
+    const sourceOf = (y: number, x: number) =>
+      y < layout.binding.y ? 'template' : MEMBERS[layout.columns.findLastIndex(({ box }) => box.x < x)];
+    const trips = motion.cells.flatMap(({ piece, from, route }) =>
+      from && route ? [`${sourceOf(from.y, centreOf(from).x)} to ${piece.member}`] : [],
+    );
+    return { phases: motion.phases, trips, sent: [...motion.sent.keys()] };
+  };
+  const empty = look();
+  const files = { 'shop.yaml': SHOP.replace('replicas: 5', 'replicas: 2') + FAILOVER };
+  act({ kind: 'kubectl', session: 't1', line: 'kubectl apply -f shop.yaml', files });
+  pass(20);
+  expect(motionSince(empty)).toEqual({
+    phases: ['store', 'divide', 'send', 'run'],
+    trips: ['template to east', 'template to north'],
+    sent: ['east', 'north'],
+  });
+  expect(look('karmada:clustertaintpolicies.policy.karmada.io/lost').inputs).toMatchObject([
+    { name: 'shop' },
+    { rule: 'Ready ≠ True → NoExecute' },
+  ]);
+
+  const running = look();
+  act({ kind: 'kubectl', session: 't1', line: 'kubectl --context north delete pods --all', files });
+  pass(20);
+  expect(motionSince(running)).toEqual({ phases: ['run'], trips: [], sent: [] });
+
+  const healthy = look();
+  act({ kind: 'faults', begin: outageFaultsFor('cut', world, 'east'), heal: [] });
+  pass(100);
+  expect(motionSince(healthy)).toEqual({
+    phases: ['probe', 'divide', 'send', 'run'],
+    trips: ['east to north'],
+    sent: ['north'],
+  });
 });

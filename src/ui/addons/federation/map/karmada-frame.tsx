@@ -1,165 +1,133 @@
-import { Box, Layers, Split } from 'lucide-react';
-import { useCallback } from 'react';
-import { useText } from '../../../kit/i18n.ts';
-import { StatusGlyph } from '../../../kit/status-glyph.tsx';
-import { useSessionState } from '../../../session/hooks.ts';
-import type { TraceWindow } from '../../../trace/trace-window.ts';
-import { useAllClusters } from './use-all-clusters.ts';
-import { ClusterName } from './cluster-name.tsx';
-import css from './federation.module.css';
-import {
-  type MemberClusterStatus,
-  memberClusterStatus,
-  type ClusterShare,
-  type TemplatePlacement,
-  placementsOf,
-} from './placement.ts';
-import { useSubjects } from '../../../widgets/subjects/use-subjects.ts';
-import { subjectEnds } from '../../../widgets/subjects/subject-keys.ts';
+/** Karmada's control plane: its templates and policies, and the binding that divides the replicas among the members. */
 import { nameIn } from '../../../../protocol/cluster-id.ts';
-import { controlPlaneOf, type WorldParts } from './cluster-view.ts';
+import { bottomOf, centreOf, lerpRect, point, rectAround, rightOf } from '../../../diagram/geometry.ts';
+import { useText } from '../../../kit/i18n.ts';
+import { subjectAttribute } from '../../../kit/subject.ts';
+import { Box, Fade, Label, Place } from '../../../scene/shapes/basics.tsx';
+import { Trail } from '../../../scene/shapes/component.tsx';
+import { Paper } from '../../../scene/shapes/record.tsx';
 import { ControlPlaneParts } from './control-plane-parts.tsx';
-import { ObjectChips } from './object-chips.tsx';
-import { karmadaInputsOf } from './object-summaries.ts';
+import { CELL, TEXT_SIZE } from './layout.ts';
+import type { Move } from './motion.ts';
+import { assignedCountOf, type Cell } from './pieces.ts';
+import { ClusterFrame, PaperSheet, PhaseBadge, ReplicaCell } from './shapes.tsx';
+import type { Frame } from './use-frame.ts';
 
-interface KarmadaFrameProps {
-  readonly name: string;
-  readonly members: readonly string[];
-  readonly world: WorldParts;
+interface Props {
+  readonly frame: Frame;
 }
 
-/** Karmada's control plane: its templates and policies, each member's share, and the Work sent to that member. */
-export function KarmadaFrame({ name, members, world }: KarmadaFrameProps) {
-  const t = useText();
-  const isTold = useSessionState((state) => state.cluster === name && state.subjects.length === 0);
-  const subjects = subjectEnds(useSubjects());
-  const readParts = useCallback(
-    (trace: TraceWindow, us: number) => controlPlaneOf(trace, us, world, name),
-    [world, name],
-  );
-  const parts = useAllClusters(readParts, 'sometimes');
-  const readSpreads = useCallback(
-    (trace: TraceWindow, us: number) => placementsOf(trace, us, name, members),
-    [name, members],
-  );
-  const readWords = useCallback(
-    (trace: TraceWindow, us: number) => members.map((member) => memberClusterStatus(trace, us, name, member)),
-    [name, members],
-  );
-  const spreads = useAllClusters(readSpreads, 'sometimes');
-  const words = useAllClusters(readWords, 'sometimes');
+export function KarmadaFrame({ frame }: Props) {
+  const { now, layout, motion } = frame;
+  const { karmada } = now;
+  const stored = frame.during('store');
+  const parts = karmada.parts.filter(({ kind }) => kind !== 'kube-controller-manager');
   return (
-    <section
-      className={isTold ? `${css.karmada} ${css.told}` : css.karmada}
-      aria-label={name}
-      data-subject={name}
-    >
-      <header className={css.head}>
-        <ClusterName cluster={name} title="Karmada" icon={Layers} />
-        <ControlPlaneParts
-          cluster={name}
-          parts={parts.filter(({ kind }) => kind !== 'kube-controller-manager')}
-        />
-        <b className={css.end}>{t('canvas.clusters.noPods')}</b>
-      </header>
-      <ObjectChips cluster={name} read={karmadaInputsOf} />
-      {spreads.length === 0 && <p className={css.empty}>{t('canvas.clusters.nothing')}</p>}
-      {spreads.map((spread) => (
-        <PlacementRow key={spread.key} subject={nameIn(name, spread.key)} spread={spread} members={members} />
+    <g role="group" aria-label={karmada.name}>
+      <ClusterFrame frame={frame} view={karmada} box={layout.karmada} />
+      <ControlPlaneParts frame={frame} view={{ ...karmada, parts }} row={layout.parts} />
+      {motion.sheets.map(({ piece, from, to }) => (
+        <Fade key={piece.key} opacity={to ? (from ? 1 : stored) : 1 - 2 * stored}>
+          <Place at={point(0, from ? 0 : -70 * (1 - stored))}>
+            <g opacity={frame.opacity(karmada.name, piece.key)}>
+              <PaperSheet sheet={piece} />
+            </g>
+          </Place>
+          {!from && <PhaseBadge frame={frame} phase="store" at={point(piece.box.x - 6, piece.box.y + 6)} />}
+        </Fade>
       ))}
-      {words.some(
-        (word) => word !== null && (!word.isReady || word.taints.length > 0 || subjects.includes(word.key)),
-      ) && (
-        <div className={css.columns}>
-          {members.map((member, i) => (
-            <MemberStatusLabel key={member} member={member} word={words[i] ?? null} />
-          ))}
-        </div>
-      )}
-    </section>
+      <Binding frame={frame} />
+    </g>
   );
 }
 
-/** A binding: one column a cluster, with a square for each replica. */
-function PlacementRow({
-  subject,
-  spread,
-  members,
-}: {
-  readonly subject: string;
-  readonly spread: TemplatePlacement;
-  readonly members: readonly string[];
-}) {
-  const t = useText();
-  const us = useSessionState((state) => state.playheadUs);
+function MovingCell({ frame, move: { piece, from, to, route } }: Props & { readonly move: Move<Cell> }) {
+  const share = frame.during('divide');
+  const box = lerpRect(from ?? piece.box, to ?? piece.box, share);
   return (
-    <div className={css.spread} data-subject={subject}>
-      <div className={css.spreadHead}>
-        <Split size={14} strokeWidth={1.75} aria-hidden />
-        <span>
-          ResourceBinding <b>{spread.key.split('/').at(-1)}</b>
-        </span>
-        <span className={css.end}>{t('canvas.clusters.divided', { since: us - spread.atUs })}</span>
-      </div>
-      <div className={css.columns}>
-        {members.map((member) => (
-          <ShareOf key={member} member={member} share={spread.shares[member]} />
-        ))}
-      </div>
-    </div>
-  );
-}
-
-const SQUARES_MAX = 8;
-
-function ShareOf({ member, share }: { readonly member: string; readonly share: ClusterShare | undefined }) {
-  const t = useText();
-  if (share === undefined) return null;
-  const { replicas, before, work, workKey } = share;
-  const [now, was] = [replicas ?? 0, before ?? replicas ?? 0];
-  const squares = Math.min(SQUARES_MAX, Math.max(now, was));
-  return (
-    <div className={css.share}>
-      <span className={css.shareName}>{member}</span>
-      <span className={css.squares} aria-hidden>
-        {Array.from({ length: squares }, (_, i) => (
-          // A square that was there before is grey, one that came wears the lamp, one that went is an outline.
-          // oxlint-disable-next-line react/no-array-index-key -- squares have no other name
-          <i key={i} data-square={i >= now ? 'gone' : i >= was ? 'new' : 'there'} />
-        ))}
-      </span>
-      <span>
-        {before === null || before === replicas ? now : t('canvas.clusters.was', { n: now, before: was })}
-      </span>
-      <span className={css.work} data-work={work} data-subject={workKey}>
-        <Box size={12} strokeWidth={1.75} aria-hidden />
-        {t(`canvas.clusters.work.${work}`)}
-      </span>
-    </div>
-  );
-}
-
-/** What Karmada itself has heard of a cluster. */
-function MemberStatusLabel({
-  member,
-  word,
-}: {
-  readonly member: string;
-  readonly word: MemberClusterStatus | null;
-}) {
-  const t = useText();
-  if (word === null) return <span />;
-  return (
-    <span className={css.memberWord} data-subject={word.key}>
-      Cluster <span className="unseen">{member}</span>
-      <StatusGlyph
-        status={word.isReady ? 'ready' : 'failed'}
-        word={word.isReady ? 'Ready' : t('canvas.clusters.notReady')}
-        tiny
+    <Fade opacity={from && to ? 1 : to ? share : 1 - share}>
+      <ReplicaCell
+        box={route ? rectAround(route.at(share), box.width, box.height) : box}
+        colour={piece.placement.colour}
+        evicted={piece.isEvicted ? share : 0}
       />
-      {word.taints.length > 0 && (
-        <span>{word.taints.includes('NoExecute') ? 'NoExecute' : word.taints[0]}</span>
-      )}
-    </span>
+    </Fade>
+  );
+}
+
+/** Each member's number of replicas. They read as a sum if one template is divided. */
+function Counts({ frame }: Props) {
+  const { layout, motion } = frame;
+  const { placements, members } = frame.during('divide') < 0.9 ? frame.before : frame.now;
+  const [first, second] = placements;
+  if (first === undefined) return null;
+  const isSum = second === undefined && assignedCountOf(first) <= (first.replicas ?? -1) && !layout.isNarrow;
+  const y = bottomOf(layout.binding) - 11 - CELL.height / 2;
+  return layout.columns.map(({ box, wireX }, i) => {
+    const name = members[i]?.name ?? '';
+    const last = motion.cells.findLast(({ piece, to }) => to && piece.member === name);
+    return (
+      <g key={name}>
+        <Label x={last ? rightOf(last.piece.box) + 10 : wireX + 30} y={y} size={28} weight={700}>
+          {placements.reduce((sum, { shares }) => sum + (shares[name]?.replicas ?? 0), 0)}
+        </Label>
+        {isSum && i > 0 && (
+          <Label x={box.x + 14} y={y} size={28} anchor="middle" fill="var(--t2)">
+            +
+          </Label>
+        )}
+      </g>
+    );
+  });
+}
+
+function Binding({ frame }: Props) {
+  const t = useText();
+  const { before, now, layout, motion } = frame;
+  const { binding } = layout;
+  const share = frame.during('divide');
+  const keys = now.placements.map(({ key }) => nameIn(now.karmada.name, key));
+  const shown = keys.length === 0 ? 0 : before.placements.length > 0 ? 1 : Math.min(1, share * 3);
+  const routed = motion.cells.flatMap(({ piece, route }) => (route ? [{ piece, route }] : []));
+  const evicted = motion.cells.find(({ piece }) => piece.isEvicted)?.piece.box;
+  const badgeX = routed[0]?.route.at(0.5).x ?? evicted?.x ?? centreOf(binding).x;
+  return (
+    <g opacity={frame.opacity(now.karmada.name, ...keys)}>
+      <Fade opacity={1 - 2 * shown}>
+        <Box box={binding} stroke="var(--line3)" strokeDasharray="5 6" />
+        <Label {...centreOf(binding)} size={TEXT_SIZE} anchor="middle" fill="var(--t2)">
+          {t('canvas.clusters.nothing')}
+        </Label>
+      </Fade>
+      <Fade opacity={shown}>
+        <g data-subject={subjectAttribute(...keys)}>
+          <title>{now.placements.map(({ kind, name }) => `${kind} ${name}`).join(', ')}</title>
+          <Place at={centreOf(binding)}>
+            <Paper width={binding.width} height={binding.height} fold={16} colour="var(--t3)" />
+          </Place>
+          <Label
+            x={binding.x + (layout.isNarrow ? 56 : 10)}
+            y={binding.y + (layout.isNarrow ? 18 : 28)}
+            size={TEXT_SIZE}
+            fill="var(--t2)"
+          >
+            ResourceBinding
+          </Label>
+          <Counts frame={frame} />
+        </g>
+      </Fade>
+      {routed.map(({ piece, route }) => (
+        <Trail
+          key={piece.id}
+          route={route}
+          share={Math.min(share, 1 - CELL.height / 2 / route.length)}
+          colour={piece.placement.colour}
+        />
+      ))}
+      {motion.cells.map((move) => (
+        <MovingCell key={move.piece.id} frame={frame} move={move} />
+      ))}
+      <PhaseBadge frame={frame} phase="divide" at={point(badgeX, binding.y - 17)} />
+    </g>
   );
 }

@@ -7,12 +7,21 @@ export interface ObjectSummary {
   readonly key: string;
   readonly kind: string;
   readonly name: string;
+  readonly isTemplate: boolean;
   readonly replicas?: number;
+  /** When a taint policy adds which taint. */
+  readonly rule?: string;
   /** How a propagation policy places replicas. */
   readonly placement?: 'duplicated' | 'divided';
 }
 
 interface Spec {
+  readonly addOnConditions?: readonly {
+    readonly conditionType?: string;
+    readonly operator?: string;
+    readonly statusValues?: readonly string[];
+  }[];
+  readonly taints?: readonly { readonly effect?: string }[];
   readonly replicas?: number;
   readonly placement?: { readonly replicaScheduling?: { readonly replicaSchedulingType?: string } };
 }
@@ -23,9 +32,18 @@ const POLICIES = ['propagationpolicies.policy.karmada.io/', 'clusterpropagationp
 const DRAWN_ELSEWHERE = /^(?:pods|nodes|clusters\.cluster\.karmada\.io|\w+\.work\.karmada\.io)\//;
 const LISTED_MAX = 2;
 
+function ruleOf({ addOnConditions: [condition] = [], taints = [] }: Spec): string {
+  const effects = `→ ${taints.map(({ effect }) => effect).join(', ')}`;
+  if (condition === undefined) return effects;
+  const { conditionType = '', operator, statusValues = [] } = condition;
+  return `${conditionType} ${operator === 'NotIn' ? '≠' : '='} ${statusValues.join(', ')} ${effects}`;
+}
+
 function summaryOf(key: string, stored: unknown): ObjectSummary {
   const { kind, metadata, spec = {} } = stored as KubeObject & { readonly spec?: Spec };
-  const summary = { key, kind, name: metadata.name ?? '' };
+  const isTemplate = TEMPLATES.some((prefix) => localName(key).startsWith(prefix));
+  const summary = { key, kind, name: metadata.name ?? '', isTemplate };
+  if (kind === 'ClusterTaintPolicy') return { ...summary, rule: ruleOf(spec) };
   if (!kind.endsWith('PropagationPolicy')) return { ...summary, replicas: spec.replicas };
   // Without `replicaScheduling`, every cluster gets all replicas. Within it, the type defaults to Divided.
   const scheduling = spec.placement?.replicaScheduling;
@@ -46,7 +64,7 @@ export const subjectObjectsOf = (
     return found === undefined ? [] : [summaryOf(key, found.object)];
   });
 
-/** Resource templates, then propagation policies, then any other subjects. */
+/** Resource templates, then propagation policies, then any other subjects. Those take the place of policies that are not subjects. */
 export function karmadaInputsOf(
   trace: TraceWindow,
   us: number,
@@ -60,5 +78,9 @@ export function karmadaInputsOf(
       .map(({ key, object }) => summaryOf(key, object)),
   );
   const others = subjects.filter((subject) => !listed.some(({ key }) => key === subject));
-  return [...listed, ...subjectObjectsOf(trace, us, cluster, others)];
+  const added = subjectObjectsOf(trace, us, cluster, others);
+  const kept = listed.filter(
+    ({ key, isTemplate }) => added.length === 0 || isTemplate || subjects.includes(key),
+  );
+  return [...kept, ...added];
 }
