@@ -227,7 +227,7 @@ function ClosedPod({
         <Box box={{ ...box, x: 4, y: -3, width: box.width - 8 }} fill={mix(colour, 'var(--s2)', 0.6)} />
       )}
       {isSolid ? (
-        <Box box={box} fill={pod.isSystem ? 'var(--line2)' : colour} />
+        <Box box={box} fill={pod.isSystem ? mix('var(--s2)', 'var(--t3)', 0.3) : colour} />
       ) : (
         <Body box={box} pod={pod} colour={colour} />
       )}
