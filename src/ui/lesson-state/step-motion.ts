@@ -69,6 +69,13 @@ const isAboutRequests = ({ step }: LessonMoment, subjects: readonly string[]): b
       /^(?:entrance:|gate:|kubectl:|packet:(?!network|cidr))/.test(key),
   );
 
+/** The inside views of Prometheus and of a log line move with the step's progress. */
+const opensMovingView = ({ step: { xray } }: LessonMoment): boolean =>
+  xray !== null &&
+  (xray.view === ''
+    ? /prometheus(?!-operator)|alertmanager|logstash|log-agent|filebeat/.test(xray.part)
+    : ['pipeline', 'line'].includes(xray.view));
+
 export type StepMotion = Required<Pick<StoryStep, 'atUs' | 'keyframes' | 'hops' | 'motionInSeconds'>>;
 
 interface MotionContext {
@@ -86,7 +93,7 @@ export function stepMotionOf(
 ): StepMotion {
   const [atUs, endUs] = [heldUs + MARGIN_IN_US, moment.standUs - MARGIN_IN_US];
   // These draw their requests themselves, so time runs evenly and slowly.
-  if (!isCut && isAboutRequests(moment, subjects)) {
+  if (opensMovingView(moment) || (!isCut && isAboutRequests(moment, subjects))) {
     const keyframes = [[atUs, 0] as const, [moment.standUs, 1] as const];
     return { atUs, keyframes, hops: [], motionInSeconds: SECONDS.max };
   }

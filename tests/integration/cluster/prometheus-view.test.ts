@@ -3,6 +3,7 @@ import { queryPrometheus } from '../../../src/engine/addons/monitoring/query-pro
 import { terminal } from '../../../src/engine/world/testing/terminal.ts';
 import type { MetricsAnswer, MetricsTarget } from '../../../src/protocol/addons/metrics.ts';
 import { monitorProgressOf } from '../../../src/ui/addons/monitoring/xray/monitor-model.ts';
+import { pipelineFrameOf } from '../../../src/ui/addons/monitoring/xray/pipeline-frame.ts';
 import {
   alertPipelineOf,
   sampleQueriesOf,
@@ -67,6 +68,28 @@ test('a failed node goes through scrape, rule, pending, firing and notification 
   expect(samples.map(({ isUp }) => isUp)).toEqual(samples.map(({ atUs }) => atUs < 45 * SECOND));
   const gaps = samples.slice(1).map(({ atUs }, i) => Math.round((atUs - (samples[i]?.atUs ?? 0)) / SECOND));
   expect(new Set(gaps)).toEqual(new Set([15]));
+});
+
+test('the picture sends an alert only once it fires, and a notification only after group_wait', () => {
+  const { act, wait, answerAt } = monitored('standard+prometheus');
+  wait(40);
+  act({ kind: 'fault', fault: { kind: 'stop', part: 'kubelet/node-2' } });
+  wait(150);
+  const pipeline = alertPipelineOf(answerAt(190 * SECOND), 'kubelet node-2');
+  const { firesAtUs } = pipeline;
+  const step = { atUs: 40 * SECOND, standUs: firesAtUs + SECOND, subjects: ['alert'] };
+  const frames = [0, 0.5, 0.8, 1].map((progress) => pipelineFrameOf(pipeline, { ...step, progress }));
+  expect(frames.map(({ state }) => state)).toEqual(['inactive', 'pending', 'firing', 'firing']);
+  expect(frames.map(({ alert }) => Math.ceil(alert * 2))).toEqual([0, 0, 1, 2]);
+  expect(frames.map(({ notification }) => notification)).toEqual([0, 0, 0, 0]);
+  expect(pipelineFrameOf(pipeline, 190 * SECOND)).toMatchObject({ alert: 1, notification: 1 });
+
+  const healthy = alertPipelineOf(answerAt(190 * SECOND), 'kubelet node-1');
+  const after = (seconds: number) =>
+    pipelineFrameOf(healthy, (healthy.target?.scrapedAtUs ?? 0) + seconds * SECOND);
+  expect(after(1.5)).toMatchObject({ request: 1, response: 0 });
+  expect(after(4)).toMatchObject({ request: 1, response: 1 });
+  expect(after(19), 'a scrape that has not ended').toMatchObject({ request: 1, response: 0 });
 });
 
 test('a ServiceMonitor that loses its label leaves the Secret first, and Prometheus later', () => {

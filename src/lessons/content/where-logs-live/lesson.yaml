@@ -59,7 +59,7 @@ steps:
 
   - say: also-sent
     xray: { part: logstash, view: line, about: pods/default/shop }
-    subjects: [logstash, shard]
+    subjects: [logstash, shard, search]
 
   - say: on-its-node
     do: { kubectl: logs shop }

@@ -37,11 +37,15 @@ function withAnswer<Q, A extends Timed>(
   return { query, now, later: later ?? null };
 }
 
-/** Asks again whenever the playhead or the question changes. Answers with the same `about` are comparable. */
+/**
+ * Asks again whenever the playhead or the question changes. Answers with the same `about` are comparable.
+ * With `fixedUs`, it asks at that instant instead of the playhead.
+ */
 export function useServerQuery<Q extends Timed, A extends Timed>(
   adapter: QueryAdapter<Q, A>,
   about: string,
   question: Omit<Q, 'atUs'>,
+  fixedUs?: number,
 ): QueryResults<A> {
   const session = useSession();
   const [kept, setKept] = useState<Answers<Q, A>>({ query: null, now: undefined, later: null });
@@ -50,7 +54,7 @@ export function useServerQuery<Q extends Timed, A extends Timed>(
   const cuts = useAtPlayhead((trace) => trace.cuts);
   const isReady = useSessionState(({ engine }) => engine === 'ready' || engine === 'busy');
   const atUs = useSessionState(({ playing, playheadUs }) =>
-    Math.floor(playing ? Math.floor(playheadUs / SECOND) * SECOND : playheadUs),
+    Math.floor(fixedUs ?? (playing ? Math.floor(playheadUs / SECOND) * SECOND : playheadUs)),
   );
   const isPlaying = useSessionState((state) => state.playing);
   const subject = [branch, cuts, about].join('\n');

@@ -59,27 +59,6 @@ export function Snippet({ children }: { readonly children: ReactNode }) {
   return <div className={css.snippet}>{children}</div>;
 }
 
-interface MeterProps {
-  readonly label: ReactNode;
-  readonly value: ReactNode;
-  /** From 0 to 1. */
-  readonly share: number;
-  readonly isWarning?: boolean;
-}
-
-/** A labelled bar: how much of a wait has passed, or how full a queue is. */
-export function Meter({ label, value, share, isWarning = false }: MeterProps) {
-  return (
-    <div className={css.meter} data-warning={isWarning}>
-      <span>{label}</span>
-      <b>{value}</b>
-      <span className={css.bar} aria-hidden>
-        <i style={{ width: `${Math.min(1, Math.max(0, share)) * 100}%` }} />
-      </span>
-    </div>
-  );
-}
-
 interface SubjectPickerProps {
   readonly label: string;
   readonly value: string;

@@ -1,7 +1,7 @@
 /** Works out where a log line is in the pipeline, and which links are blocked. */
 import type { LogLineAnswer } from '../../../../protocol/addons/logs.ts';
 
-const STAGES = ['stdout', 'file', 'filebeat', 'logstash', 'shard', 'search'] as const;
+export const STAGES = ['stdout', 'file', 'filebeat', 'logstash', 'shard', 'search'] as const;
 export type LineStageName = (typeof STAGES)[number];
 
 /** `here` is the furthest stage that holds the line. */

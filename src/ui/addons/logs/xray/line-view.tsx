@@ -8,11 +8,12 @@ import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { Notice, Updating } from '../../../widgets/server-query/query-panel.tsx';
 import type { QueryAdapter } from '../../../widgets/server-query/query-runner.ts';
 import { useServerQuery } from '../../../widgets/server-query/use-server-query.ts';
-import { SubjectPicker, Stages } from '../../../widgets/stages/stages.tsx';
+import { SubjectPicker } from '../../../widgets/stages/stages.tsx';
+import { useInsideStep } from '../../../xray/frame/picture.tsx';
 import { XrayControls } from '../../../xray/frame/view-switch.tsx';
-import { LogstashStage, SearchStage, ShardStage } from './central-stages.tsx';
+import { LineFacts } from './line-facts.tsx';
 import { lineJourneyOf } from './line-model.ts';
-import { FilebeatStage, FileStage, OutputStage } from './node-stages.tsx';
+import { LinePicture } from './line-picture.tsx';
 import { type PickedLine, pickLine, podsWithLogs } from './pick-line.ts';
 
 const PIPELINE: QueryAdapter<LogLineQuery, LogLineAnswer> = {
@@ -21,16 +22,17 @@ const PIPELINE: QueryAdapter<LogLineQuery, LogLineAnswer> = {
 };
 
 /** One log line on its way from a container to a search result. */
-export function LineView({ about }: { readonly about: string }) {
+export function LineView({ about, isDetails }: { readonly about: string; readonly isDetails: boolean }) {
   const t = useText();
+  const holdUs = useInsideStep()?.standUs;
   const picked = useThrottledAtPlayhead(
-    useCallback((trace: TraceWindow, us: number) => pickLine(trace, us, about), [about]),
+    useCallback((trace: TraceWindow, us: number) => pickLine(trace, holdUs ?? us, about), [about, holdUs]),
   );
   if (picked === undefined) return <Notice>{t('logLine.noPod')}</Notice>;
   return (
     <>
       <LineControls picked={picked} />
-      <LineStages picked={picked} />
+      <FollowedLine picked={picked} isDetails={isDetails} />
     </>
   );
 }
@@ -73,23 +75,17 @@ function LineControls({ picked: { key, number, lineCount } }: { readonly picked:
 
 const NO_LINE: PrintedLine = { pod: '', container: '', atUs: 0, text: '' };
 
-function LineStages({ picked }: { readonly picked: PickedLine }) {
+function FollowedLine({ picked, isDetails }: { readonly picked: PickedLine; readonly isDetails: boolean }) {
   const t = useText();
+  const step = useInsideStep();
   const { node, line = NO_LINE } = picked;
-  const { now: answer, isOutdated } = useServerQuery(PIPELINE, picked.key, { node, line });
+  const { now: answer, isOutdated } = useServerQuery(PIPELINE, picked.key, { node, line }, step?.standUs);
   if (!answer) return <Notice>{t('discover.asking')}</Notice>;
   const props = { picked, answer, journey: lineJourneyOf(answer) };
   return (
     <>
       <Updating isOutdated={isOutdated} />
-      <Stages label={t('logLine.view.line')}>
-        <OutputStage {...props} />
-        <FileStage {...props} />
-        <FilebeatStage {...props} />
-        <LogstashStage {...props} />
-        <ShardStage {...props} />
-        <SearchStage {...props} />
-      </Stages>
+      {isDetails ? <LineFacts {...props} /> : <LinePicture {...props} />}
     </>
   );
 }

@@ -9,12 +9,13 @@ const PROMETHEUS: QueryAdapter<MetricsQuery, MetricsAnswer> = {
   answerIn: (update) => (update.kind === 'metrics' ? update.answer : undefined),
 };
 
-/** What Prometheus knows at the playhead. */
+/** What Prometheus knows at the playhead, or at `fixedUs`. */
 export function useMetrics(
   queries: readonly string[],
   fromUs: number,
   stepInUs: number,
+  fixedUs?: number,
 ): MetricsQueryResults {
   const about = [stepInUs, ...queries].join('\n');
-  return useServerQuery(PROMETHEUS, about, { fromUs, stepInUs, queries });
+  return useServerQuery(PROMETHEUS, about, { fromUs, stepInUs, queries }, fixedUs);
 }

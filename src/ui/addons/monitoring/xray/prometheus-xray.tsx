@@ -1,16 +1,17 @@
 import './texts.ts';
 import { useText } from '../../../kit/i18n.ts';
-import { useObjects, useRosterEntry, useSessionState } from '../../../session/hooks.ts';
+import { useObjects, useRosterEntry, useSession, useSessionState } from '../../../session/hooks.ts';
 import { Notice, Updating } from '../../../widgets/server-query/query-panel.tsx';
-import { Stages } from '../../../widgets/stages/stages.tsx';
-import { useXrayView, XrayViewSwitch } from '../../../xray/frame/view-switch.tsx';
+import { Note, SubjectPicker } from '../../../widgets/stages/stages.tsx';
+import { useInsideStep } from '../../../xray/frame/picture.tsx';
+import { useXrayView, XrayControls, XrayViewSwitch } from '../../../xray/frame/view-switch.tsx';
 import { GenericXray } from '../../../xray/generic/generic-xray.tsx';
 import { useMetrics } from '../panel/use-metrics.ts';
-import { AlertStage, NotificationStage, RuleStage } from './alert-stages.tsx';
 import { GraphView } from './graph-view.tsx';
 import { MonitorView } from './monitor-view.tsx';
+import { PipelineFacts } from './pipeline-facts.tsx';
 import { alertPipelineOf } from './pipeline-model.ts';
-import { DiscoveryStage, SamplesStage, ScrapeStage } from './scrape-stages.tsx';
+import { PipelinePicture } from './pipeline-picture.tsx';
 
 const VIEWS = {
   plain: ['pipeline', 'graph', 'details'],
@@ -29,7 +30,9 @@ export function PrometheusXray({ part }: { readonly part: string }) {
   return (
     <>
       <XrayViewSwitch views={views} labelOf={(id) => t(`prometheus.view.${id}`)} clearsAbout />
-      {view === 'pipeline' && <PipelineView about={about} />}
+      {(view === 'pipeline' || view === 'details') && (
+        <PipelineView about={about} isDetails={view === 'details'} />
+      )}
       {view === 'graph' && <GraphView query={about || 'up'} />}
       {view === 'monitors' && <MonitorView about={about} />}
       {view === 'details' && <GenericXray part={part} />}
@@ -37,23 +40,33 @@ export function PrometheusXray({ part }: { readonly part: string }) {
   );
 }
 
-function PipelineView({ about }: { readonly about: string }) {
+function PipelineView({ about, isDetails }: { readonly about: string; readonly isDetails: boolean }) {
   const t = useText();
-  const { now, isOutdated } = useMetrics([], 0, 1);
+  const session = useSession();
+  const step = useInsideStep();
+  const { now, isOutdated } = useMetrics([], 0, 1, step?.standUs);
   if (!now)
     return <Notice>{t(now === null && !isOutdated ? 'metrics.notRunning' : 'metrics.asking')}</Notice>;
-  const props = { pipeline: alertPipelineOf(now, about), us: now.atUs };
+  const pipeline = alertPipelineOf(now, about);
   return (
     <>
       <Updating isOutdated={isOutdated} />
-      <Stages label={t('prometheus.view.pipeline')}>
-        <DiscoveryStage {...props} />
-        <ScrapeStage {...props} about={about} />
-        <SamplesStage {...props} />
-        <RuleStage {...props} />
-        <AlertStage {...props} />
-        <NotificationStage {...props} />
-      </Stages>
+      <XrayControls>
+        <SubjectPicker
+          label={t('prometheus.scrape.jobs')}
+          value={pipeline.target?.labels['job'] ?? ''}
+          options={pipeline.jobs.map(({ name }) => name)}
+          onChange={(xrayAbout) => session.set({ xrayAbout })}
+        />
+      </XrayControls>
+      {pipeline.target === undefined && (
+        <Note>{about === '' ? t('metrics.noTargets') : t('prometheus.scrape.noMatch', { about })}</Note>
+      )}
+      {isDetails ? (
+        <PipelineFacts pipeline={pipeline} us={now.atUs} />
+      ) : (
+        <PipelinePicture pipeline={pipeline} />
+      )}
     </>
   );
 }

@@ -1,14 +1,12 @@
 import { formatDuration } from '../../../kit/template.ts';
 import type { GlyphStatus } from '../../../kit/status-glyph.tsx';
-import type { MetricsTarget } from '../../../../protocol/addons/metrics.ts';
+import type { MetricsNotice, MetricsTarget } from '../../../../protocol/addons/metrics.ts';
 import type { StageLook } from '../../../widgets/stages/stages.tsx';
-import type { AlertPipeline } from './pipeline-model.ts';
 
-export interface PipelineStageProps {
-  readonly pipeline: AlertPipeline;
-  /** The time of the answer that the pipeline was computed from. */
-  readonly us: number;
-}
+const ROLE_KINDS = ['Node', 'Pod', 'Service', 'Endpoints', 'EndpointSlice', 'Ingress'];
+
+export const roleKindOf = (role: string): string =>
+  ROLE_KINDS.find((kind) => kind.toLowerCase() === role) ?? 'static_configs';
 
 export const HEALTH_STATUS: Readonly<Record<MetricsTarget['health'], GlyphStatus>> = {
   up: 'ready',
@@ -25,3 +23,9 @@ export const wholeSeconds = (us: number): string =>
 
 /** A duration as a configuration file has it: `1m`, `15s`. */
 export const settingText = (us: number): string => wholeSeconds(us).replaceAll(' ', '');
+
+/** An alert that joins a group after its first notification waits for the next group_interval. */
+export const waitTextOf = ({ startsAtUs, toldAtUs, groupWaitInUs }: MetricsNotice): string =>
+  toldAtUs - startsAtUs > groupWaitInUs + 1_000_000
+    ? 'group_interval'
+    : `group_wait: ${settingText(groupWaitInUs)}`;

@@ -1,0 +1,58 @@
+/** An inside view that is one picture, drawn and lit like the scene. */
+import type { ReactNode } from 'react';
+import { useWidth } from '../../kit/resize.ts';
+import { progressAt, type StoryStep, storyStepAt } from '../../narration/story-step.ts';
+import { useAtPlayhead, useSession } from '../../session/hooks.ts';
+import { useSubjects } from '../../widgets/subjects/use-subjects.ts';
+import css from './frame.module.css';
+
+/** At 1280×720 in Present, a unit of the wide picture is slightly more than a pixel. */
+const WIDE = { width: 960, height: 450 };
+const NARROW = { width: 480, height: 650 };
+const NARROW_BELOW_IN_PX = 600;
+
+export interface PlayedStep extends Pick<StoryStep, 'atUs' | 'standUs'> {
+  readonly progress: number;
+  readonly subjects: readonly string[];
+}
+
+/** The lesson step that this view is playing or holding. Undefined where the view just follows the playhead. */
+export function useInsideStep(): StoryStep | undefined {
+  const session = useSession();
+  return useAtPlayhead((_, us) => {
+    const step = storyStepAt(session.storySteps, us);
+    return step?.isInside && us < step.standUs + 1 ? step : undefined;
+  });
+}
+
+/** How far that step has played, and what it is about. */
+export function usePlayedStep(): PlayedStep | undefined {
+  const [step, subjects] = [useInsideStep(), useSubjects()];
+  const progress = useAtPlayhead((_, us) => (step ? progressAt(step, us) : 1));
+  return step && { atUs: step.atUs, standUs: step.standUs, progress, subjects };
+}
+
+type PictureProps = { readonly label: string; readonly children: (isNarrow: boolean) => ReactNode };
+
+export function XrayPicture({ label, children }: PictureProps) {
+  const { ref, width } = useWidth<HTMLDivElement>(WIDE.width);
+  const size = width < NARROW_BELOW_IN_PX ? NARROW : WIDE;
+  return (
+    <div ref={ref} className={css.picture} data-form="scene-inside">
+      <svg viewBox={`0 0 ${size.width} ${size.height}`} role="group" aria-label={label}>
+        {children(size === NARROW)}
+      </svg>
+    </div>
+  );
+}
+
+/** Dims its children while the step is about something else. `subject` may list several names. */
+export function Lit({ subject, children }: { readonly subject: string; readonly children: ReactNode }) {
+  const subjects = useSubjects();
+  const isLit = subjects.length === 0 || subject.split(' ').some((name) => subjects.includes(name));
+  return (
+    <g className={css.lit} data-subject={subject} data-lit={isLit}>
+      {children}
+    </g>
+  );
+}
