@@ -18,6 +18,7 @@ const BENCHES: readonly (readonly [name: string, run: Bench])[] = [
   ['scene', async () => (await import('./scene.ts')).run()],
   ['objects', async () => (await import('./objects.ts')).run()],
   ['architecture', async () => (await import('./architecture.ts')).run()],
+  ['lessons', async () => (await import('./lessons.ts')).run()],
   ['labs', async () => (await import('./labs.ts')).run()],
   ['hand-ins', async () => (await import('./hand-ins.ts')).run()],
   ['long-run', async () => (await import('./long-run/long-run.ts')).run(longRunRows, scale)],

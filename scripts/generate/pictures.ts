@@ -98,7 +98,7 @@ const CLASS: readonly Shot[] = [
     { name: `lesson-${theme}`, lesson: 'node-unplugged@6', view: { depth: 1, theme }, size: LAPTOP },
     {
       name: `presenter-${theme}`,
-      lesson: 'it-comes-back@6',
+      lesson: 'service-types@11',
       view: { depth: 1, theme },
       press: 'p',
       size: { width: 1920, height: 1080 },
@@ -225,8 +225,6 @@ async function take(stage: PageHarness, shot: Shot, path: string): Promise<void>
   if (overlay !== null) await dress(page, { overlay });
   if (overlay === 'share') await page.getByRole('dialog').locator('figure svg').waitFor();
   if (shot.press !== undefined) await press(page, shot.press, overlay);
-  // Presenting begins in the light theme.
-  if (shot.press === 'p') await dress(page, { theme: view.theme });
   await page.screenshot({ path, animations: 'disabled' });
   await page.context().close();
 }
