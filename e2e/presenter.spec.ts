@@ -26,6 +26,8 @@ test('a class reads everything from the last row, and the speaker steers it from
   // A clicker's key, while the focus is on the map.
   await page.getByRole('application', { name: 'Cluster' }).focus();
   await page.keyboard.press('PageDown');
+  // A press during the motion would only finish it.
+  await page.waitForFunction(() => !window.__orrery.playhead.isInMotion);
   await expectLarge(page);
   const popup = page.waitForEvent('popup');
   await page.keyboard.press('w');
