@@ -150,8 +150,10 @@ test('Next step leads from a silent node to the Pod that takes the place of its 
   await expect(caption).toContainText('You crashed kubelet');
   await next.click();
   await expect(caption).toContainText('node-1 is now NotReady.');
+  await page.evaluate(() => window.__orrery.playhead.finishMotion());
   await next.click();
   await expect(caption).toContainText('A Pod of Deployment shop is evicted from its node.');
+  await page.evaluate(() => window.__orrery.playhead.finishMotion());
   await advanceBy(page, 5_000_000);
   await expect(caption).toContainText('node-1 cannot confirm that it stopped');
   await expect(page.getByRole('list', { name: 'Chapters' }).getByText('Scheduled')).toBeVisible();
