@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { toEngineAction, interpolateAction } from '../../lessons/format/lesson-action.ts';
 import { lessonCards, openLesson } from '../../lessons/catalog.ts';
+import { hasStepId } from '../../lessons/format/step-ids.ts';
 import type { JournalEntry } from '../../protocol/action.ts';
 import { encodeMomentHash } from '../../ui/storage/link/url-hash.ts';
 import { toMomentRecord } from '../../ui/storage/link/moment-record.ts';
@@ -62,7 +63,10 @@ test.each(Object.entries(NUMBERED_STEPS))(
   async (id, steps) => {
     const lesson = await openLesson(id);
     if (lesson === undefined) throw new Error(`there is no ${id}`);
-    const found = steps.split(' ').map((_, i) => lesson.steps[stepsUpTo(lesson, i + 1) - 1]?.text);
+    const found = steps.split(' ').map((text, i) => {
+      const step = lesson.steps[stepsUpTo(lesson, i + 1) - 1];
+      return step && hasStepId(step, text) ? text : step?.text;
+    });
     expect(found.join(' ')).toBe(steps);
   },
 );

@@ -38,7 +38,7 @@ const inPlan = (text: string): FileProblem => ({ file: 'lesson.yaml', line: 1, t
 
 function planProblems({ steps, goal }: Lesson): readonly FileProblem[] {
   const count = (kind: LessonStep['kind']) => steps.filter((step) => step.kind === kind).length;
-  const told = steps.map((step) => step.text);
+  const told = steps.flatMap((step) => [step, ...step.replaces]).map(({ text }) => text);
   const twice = told.find((text, i) => told.indexOf(text) !== i);
   const found = [
     count('question') !== 1 || steps[0]?.kind !== 'question'

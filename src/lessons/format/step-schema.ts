@@ -24,6 +24,18 @@ const choice: Schema<Choice> = either(
   convert(text, (value) => ({ value, text: '' })),
 );
 
+const numbered = v.optional(oneOf(['yes', 'no']), 'yes');
+
+/** `old-step`, or `{ step: old-step, numbered: no }` if it had no number. */
+const replacedStep: Schema<LessonStep['replaces'][number]> = either(
+  isMapping,
+  convert(mapping({ step: text, numbered }), (old) => ({
+    text: old.step,
+    isNumbered: old.numbered === 'yes',
+  })),
+  convert(text, (id) => ({ text: id, isNumbered: true })),
+);
+
 const COMMON = {
   do: v.optional(actionSchema),
   stage: v.optional(actionSchema),
@@ -31,7 +43,8 @@ const COMMON = {
   names: v.optional(dictionary(either(isMapping, measureSchema, text)), {}),
   chapter: v.optional(oneOf(STEP_CHAPTERS)),
   ...VIEW_ENTRIES,
-  numbered: v.optional(oneOf(['yes', 'no']), 'yes'),
+  numbered,
+  replaces: v.optional(list(replacedStep)),
 };
 
 const hints = v.optional(integer(1, HINTS_MAX));
@@ -84,6 +97,7 @@ function step<Entries extends v.ObjectEntries>(
         ask,
         hints: hintCount,
         isNumbered: fields.numbered === 'yes',
+        replaces: fields.replaces ?? [],
         isStaged: fields.stage !== undefined,
         offered,
       };

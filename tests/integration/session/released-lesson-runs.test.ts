@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { IS_FULL_RUN } from '../../../src/base/testing/test-size.ts';
 import { openLesson } from '../../../src/lessons/catalog.ts';
+import { hasStepId } from '../../../src/lessons/format/step-ids.ts';
 import { RELEASED_ACTIONS } from '../../../src/lessons/format/testing/released-actions.ts';
 import { parseMomentRecord } from '../../../src/ui/storage/link/moment-record.ts';
 import { lessonNarrationOf } from '../../../src/ui/lesson-state/lesson-narration.ts';
@@ -78,8 +79,11 @@ test.each(RUNS.filter(({ lesson }) => IS_FULL_RUN || IN_EVERY_RUN.includes(lesso
     expect(moments.map(({ step }) => step.text)).toEqual(lesson.steps.map(({ text }) => text));
     const slackInUs = (MOVED_BY_SECONDS[run.lesson] ?? 2) * 1_000_000;
     const isShownNear = (text: string, us: number) => {
-      const i = moments.findIndex(({ step }) => step.text === text);
-      const [fromUs = Infinity, untilUs = Infinity] = moments.slice(i, i + 2).map(({ atUs }) => atUs);
+      const i = moments.findIndex(({ step }) => hasStepId(step, text));
+      if (i < 0) return false;
+      // A merged step's time is part of the motion that leads to the step that replaces it.
+      const fromUs = moments[moments[i]?.step.text === text ? i : i - 1]?.atUs ?? 0;
+      const untilUs = moments[i + 1]?.atUs ?? Infinity;
       return fromUs <= us + slackInUs && untilUs >= us - slackInUs;
     };
     expect(Object.entries(run.steps).filter(([text, us]) => !isShownNear(text, us))).toEqual([]);

@@ -119,7 +119,7 @@ function Tile({
 }) {
   const t = useText();
   const isDone = progress?.isDone === true;
-  const step = isDone ? 0 : (progress?.step ?? 0);
+  const step = isDone ? 0 : Math.min(progress?.step ?? 0, outline.steps.length);
   const minutes = t('index.minutes', { n: card.minutes });
   return (
     <button

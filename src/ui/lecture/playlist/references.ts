@@ -1,5 +1,6 @@
 /** Checks that the lessons, steps, views and clusters that a playlist names exist. */
 import type { Lesson } from '../../../lessons/format/lesson.ts';
+import { hasStepId } from '../../../lessons/format/step-ids.ts';
 import type { TranslatableText } from '../../kit/i18n.ts';
 import { isPreset } from '../../storage/worlds.ts';
 import { loadAnyLesson } from '../../lesson-state/custom-lessons.ts';
@@ -21,7 +22,7 @@ const broken = (field: string, code: string, params: Record<string, string>): Br
 
 /** The indexes of the item's first and last step; -1 for an ID that the lesson does not have. */
 export function stepRangeOf({ from, to }: ItemOf<'lesson'>, { steps }: Lesson): readonly [number, number] {
-  const indexOf = (id: string) => steps.findIndex(({ text }) => text === id);
+  const indexOf = (id: string) => steps.findIndex((step) => hasStepId(step, id));
   return [from === '' ? 0 : indexOf(from), to === '' ? steps.length - 1 : indexOf(to)];
 }
 
