@@ -22,7 +22,11 @@ export interface CatalogueImage {
   readonly newest: readonly [number, number];
   /** The highest minor number of an earlier major version, if it is unusually high. */
   readonly pastMinorMax?: number;
-  /** Tags other than versions. */
+  /** Major versions that were never released, from and to. */
+  readonly skippedMajors?: readonly [number, number];
+  /** It gets no new releases, so only `tags` exist. */
+  readonly isFrozen?: true;
+  /** Tags other than plausible versions. */
   readonly tags: readonly string[];
   readonly entrypoint: readonly string[];
   readonly cmd: readonly string[];

@@ -13,12 +13,16 @@ export type Site =
       readonly type?: string;
       /** CPU time of an answer, for a page that is computed. */
       readonly workInUs?: number;
+      /** The application whose line it logs for each request. */
+      readonly log?:
+        | { readonly as: 'hello-app' | 'serve-hostname' }
+        | { readonly as: 'bootcamp'; readonly startedAtEpochSeconds: number };
     }
   | { readonly kind: 'nginx'; readonly servers: readonly NginxServer[]; readonly upstreams: NginxUpstreams }
-  /** The test image of Kubernetes: /hostname, /clientip, /echo and others. `serve-hostname` says its name whatever is asked. */
-  | { readonly kind: 'agnhost'; readonly command: string }
-  /** Says what it was asked. */
-  | { readonly kind: 'echo' }
+  /** `agnhost netexec`: /hostname, /clientip, /echo and others. */
+  | { readonly kind: 'agnhost' }
+  /** Repeats the request: as JSON, or in one of the text layouts of registry.k8s.io/echoserver. */
+  | { readonly kind: 'echo'; readonly text?: { readonly isOld: boolean; readonly pod: readonly string[] } }
   | {
       readonly kind: 'redis';
       readonly password?: string;

@@ -11,15 +11,19 @@ import {
 } from './known-images/official-images.ts';
 import { OTHER_IMAGES } from './known-images/other-images.ts';
 import { tagExists, variantOf } from './known-images/tags.ts';
+import { canonicalRepository, TUTORIAL_IMAGES } from './known-images/tutorial-images.ts';
 
 const BY_REPOSITORY = new Map(
-  [...OFFICIAL_IMAGES, ...OTHER_IMAGES].map((image) => [image.repository, image]),
+  [...OFFICIAL_IMAGES, ...OTHER_IMAGES, ...TUTORIAL_IMAGES].map((image) => [image.repository, image]),
 );
+
+const builtInImage = (repository: string) =>
+  BY_REPOSITORY.get(repository) ?? BY_REPOSITORY.get(canonicalRepository(repository));
 
 /** Looks an image up in the given catalogue and among the built-in images. */
 export function catalogued(catalogue: Catalogue, reference: ImageReference): CatalogueImage | undefined {
   const repository = `${reference.registry}/${reference.repository}`;
-  const builtIn = BY_REPOSITORY.get(repository);
+  const builtIn = builtInImage(repository);
   return catalogue.images.get(repository) ?? (builtIn && variantOf(builtIn, reference.tag));
 }
 
@@ -116,7 +120,8 @@ function digestOf(text: string): string {
 
 function userOf(catalogue: Catalogue, reference: ImageReference): CriImage['user'] {
   const repository = `${reference.registry}/${reference.repository}`;
-  if (BY_REPOSITORY.has(repository)) return BY_REPOSITORY.get(repository)?.user;
+  const builtIn = builtInImage(repository);
+  if (builtIn) return builtIn.user;
   const name = repository.replace('docker.io/library/', '');
   if (OTHER_OFFICIAL_NAMES.has(name) && !NON_ROOT_OFFICIAL_NAMES.has(name)) return undefined;
   return catalogue.images.get(repository)?.user ?? null;

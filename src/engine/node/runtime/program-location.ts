@@ -24,9 +24,8 @@ function resolverOf(state: RuntimeState, record: ContainerRecord): Resolver {
 function nslookupOf(state: RuntimeState, record: ContainerRecord): Pick<ProgramEnvironment, 'nslookup'> {
   const { image } = record.spec;
   if (/busyboxplus|(^|\/)busybox:1\.(\d|1\d|2[0-8])\b/.test(image)) return { nslookup: 'busybox-1.28' };
-  const isBusybox =
-    imageOfContainer(state, record)?.shell === 'busybox' && !/netshoot|agnhost|dnsutils/.test(image);
-  return isBusybox ? {} : { nslookup: 'bind' };
+  const known = imageOfContainer(state, record);
+  return known?.shell === 'busybox' && !known.tools?.includes('nslookup') ? {} : { nslookup: 'bind' };
 }
 
 const CLIENT_VARIABLE =

@@ -58,11 +58,14 @@ export function fails(steps: readonly Step[], code = 1): Program {
 }
 
 /** Stands in for an unknown program. Its log and its responses say so, or they would pass for the real ones. */
-export const standIn = (what: string): readonly Step[] => [
+export const standIn = (what: string, { hostname }: { readonly hostname: string }): readonly Step[] => [
   ...stdout(
     `(Kube Orrery does not know what ${what} does: it runs, answers on every port, and ends on SIGTERM)`,
   ),
-  listen(0, fixedResponse(`This is a stand-in: Kube Orrery does not simulate ${what}.\n`)),
+  listen(
+    0,
+    fixedResponse(`This is a stand-in in the Pod ${hostname}: Kube Orrery does not simulate ${what}.\n`),
+  ),
 ];
 
 export const isStandIn = ({ steps }: Program): boolean =>

@@ -4,10 +4,11 @@ import type { Catalogue, CatalogueImage, CatalogueProgram, Startup } from '../..
 import { absolute } from '../../os/files/paths.ts';
 import { stderr, stdout } from '../../os/program-steps.ts';
 import type { CriContainerSpec } from '../../wires/cri.ts';
-import { openFiles, readScript } from './files.ts';
+import { type Files, openFiles, readScript } from './files.ts';
+import { SHELL_OFFICIAL_NAMES } from './known-images/official-images.ts';
 import { withBindings } from './listeners.ts';
 import { ends, fails, finishedTask, isStandIn, type Program, server, standIn } from './program.ts';
-import type { StartupEnv } from './servers/launch.ts';
+import type { Launch, StartupEnv } from './servers/launch.ts';
 import { startKnownProgram } from './servers/servers.ts';
 import { holdsProgram } from './shell/image-programs.ts';
 import { createContainerShell, runsInShell } from './shell/start.ts';
@@ -77,6 +78,21 @@ function shellProgram(
   );
 }
 
+/** With standard input open, the image may be a server or a toolbox, so the stand-in is both. */
+function unknownEntrypoint(
+  env: ReadonlyMap<string, string>,
+  cwd: string,
+  place: StartupEnv,
+  isOpen: boolean,
+): Program {
+  const shell = shellProgram(['bash'], undefined, env, cwd, place, isOpen);
+  if (SHELL_OFFICIAL_NAMES.has(place.imageName.replace(/^.*library\/|[:@].*/g, ''))) return shell;
+  return {
+    ...server(standIn(place.imageName, place), ends(0, 80_000)),
+    ...(shell.prompt && { prompt: shell.prompt }),
+  };
+}
+
 const isEntrypoint = (word: string) => word.endsWith('entrypoint.sh');
 
 /** An entrypoint script runs its arguments. Except for nginx, flags and file names go to the default command. */
@@ -111,6 +127,20 @@ export function programOfArguments(...args: Parameters<typeof chooseProgram>): P
   }
 }
 
+/** The kernel runs the interpreter of the first line, and a carriage return there is part of its name. */
+function scriptFailure(
+  typed: string,
+  path: string,
+  files: Files,
+  image: CatalogueImage | undefined,
+): Program | StartFailure | undefined {
+  if (!openFiles(files).can('execute', path)) return execFailure(typed, 'permission denied');
+  const interpreter = /^#![ \t]*([^ \t\n]+)/.exec(readScript(files, path) ?? '')?.[1];
+  if (interpreter === undefined) return undefined;
+  const isMissing = interpreter.endsWith('\r') || !holdsProgram(interpreter.split('/').pop() ?? '', image);
+  return isMissing ? fails(stderr(`exec ${typed}: no such file or directory`), 255) : undefined;
+}
+
 function chooseProgram(
   catalogue: Catalogue,
   line: readonly string[],
@@ -127,21 +157,26 @@ function chooseProgram(
   const hasEntrypoint = isEntrypoint(head) && line.length > 1 && scriptAt(head) === undefined;
   const argv = hasEntrypoint ? behindEntrypoint(line, image) : line;
   const first = argv[0];
-  if (first === undefined) return server(standIn(place.imageName), ends(0, 80_000));
+  // Flags go to the image's entrypoint.
+  if (first === undefined || (image === undefined && first.startsWith('-')))
+    return unknownEntrypoint(env, cwd, place, isOpen && first === undefined);
   const name = first.split('/').pop() ?? first;
   const inShell = () => shellProgram(argv, image, env, cwd, place, isOpen);
-  if (scriptAt(first))
-    return openFiles(files).can('execute', absolute(first, cwd))
-      ? inShell()
-      : execFailure(first, 'permission denied');
+  if (scriptAt(first)) return scriptFailure(first, absolute(first, cwd), files, image) ?? inShell();
   if (!holdsProgram(name, image)) return programMissing(first, hasEntrypoint && head);
   if (SHELLS.has(name)) return inShell();
+  const launch = { ...place, argv, env, cwd, image, hasEntrypoint, isStdinOpen: isOpen };
+  return application(catalogue, name, launch) ?? inShell();
+}
+
+/** Undefined for a tool that the shell runs. */
+function application(catalogue: Catalogue, name: string, launch: Launch): Program | undefined {
+  const { argv, env, image } = launch;
   const addOn = addOnProgram(catalogue, name, image);
-  const known = addOn
-    ? catalogueProgram(addOn, addOn.start(argv, env))
-    : startKnownProgram(name, { ...place, argv, env, cwd, image, hasEntrypoint, isStdinOpen: isOpen });
+  const known = addOn ? catalogueProgram(addOn, addOn.start(argv, env)) : startKnownProgram(name, launch);
   if (known) return { ...known, steps: withBindings(known.steps, name, argv) };
-  return runsInShell(name) ? inShell() : server(standIn(first), ends(0, 80_000));
+  if (runsInShell(name)) return undefined;
+  return server(standIn(argv.slice(0, name === 'agnhost' ? 2 : 1).join(' '), launch), ends(0, 80_000));
 }
 
 /** The variables that a container's processes start with. */
@@ -168,7 +203,9 @@ export function programOf(
   const asPid1 = { ...place, isPid1: true };
   const found = programOfArguments(catalogue, argv, image, env, spec.workingDir ?? '/', asPid1, spec.stdin);
   if ('error' in found) return found;
-  const program = spec.isTask && isStandIn(found) ? finishedTask(argv[0] ?? spec.image) : found;
+  const named = argv[0]?.startsWith('-') ? undefined : argv[0];
+  const program =
+    spec.isTask && isStandIn(found) && !found.prompt ? finishedTask(named ?? spec.image) : found;
   if (spec.security?.isUserAssumed !== true) return program;
   return { ...program, steps: [...USER_NOTICE, ...program.steps] };
 }

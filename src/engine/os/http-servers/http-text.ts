@@ -1,5 +1,5 @@
 /** How servers write dates, lengths and the words behind their codes, which HTTP lets each choose. */
-import { timeText } from '../../../kube/notation/time.ts';
+import { microTimeText, timeText } from '../../../kube/notation/time.ts';
 
 export interface Clock {
   readonly nowUs: number;
@@ -39,6 +39,16 @@ export function logDate(clock: Clock): string {
 export function slashedDate(clock: Clock): string {
   const { date, time } = partsOf(clock);
   return `${date.replaceAll('-', '/')} ${time}`;
+}
+
+/** `2026-01-05T09:00:00.123Z`, as JavaScript prints a date. */
+export const milliTime = ({ nowUs, epochSeconds }: Clock): string =>
+  `${microTimeText(nowUs, epochSeconds).slice(0, 23)}Z`;
+
+/** `I0105 09:00:00.123456       1 main.go:26]` */
+export function klogPrefix({ nowUs, epochSeconds }: Clock, source: string): string {
+  const time = microTimeText(nowUs, epochSeconds);
+  return `I${time.slice(5, 7)}${time.slice(8, 10)} ${time.slice(11, 26)}       1 ${source}]`;
 }
 
 const REASONS: Readonly<Record<number, string>> = {

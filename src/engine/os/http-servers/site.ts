@@ -3,7 +3,15 @@ import type { Listener, Site } from '../../wires/program.ts';
 import type { WebResponse } from '../../wires/web.ts';
 import { answerFiles, filesLogLine } from './file-servers.ts';
 import { answerNginx, nginxLogLine, nginxPage } from './nginx.ts';
-import { answerAgnhost, answerEcho, answerFixed, answerShop } from './test-servers.ts';
+import {
+  agnhostLogLine,
+  answerAgnhost,
+  answerEcho,
+  answerEchoText,
+  answerFixed,
+  answerShop,
+  demoLogLine,
+} from './test-servers.ts';
 import type { SiteRequest, SiteAnswer } from './types.ts';
 import { answerWordPress } from './wordpress.ts';
 
@@ -16,9 +24,9 @@ export function answerSite(site: Site, asked: SiteRequest): SiteAnswer {
     case 'fixed':
       return answerFixed(asked, site.code, site.body, site.type);
     case 'agnhost':
-      return answerAgnhost(site.command, asked);
+      return answerAgnhost(asked);
     case 'echo':
-      return answerEcho(asked);
+      return site.text ? answerEchoText(site.text, asked) : answerEcho(asked);
     case 'shop':
       return answerShop(site, asked);
     case 'wordpress':
@@ -44,6 +52,9 @@ export function answerListener({ port, site, speaks }: Listener, asked: SiteRequ
 export function logLineOf(site: Site, asked: SiteRequest, response: WebResponse | null): string | undefined {
   if (site.kind === 'nginx') return nginxLogLine(asked, response);
   if (response === null) return undefined;
+  if (site.kind === 'fixed') return demoLogLine(site, asked);
+  if (site.kind === 'agnhost') return agnhostLogLine(asked);
+  if (site.kind === 'echo' && site.text) return nginxLogLine(asked, response);
   if (site.kind === 'files') return filesLogLine(site, asked, response);
   if (site.kind === 'wordpress')
     return filesLogLine({ kind: 'files', root: '', server: 'httpd' }, asked, response);

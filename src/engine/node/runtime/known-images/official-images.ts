@@ -77,7 +77,7 @@ export const OFFICIAL_IMAGES: readonly CatalogueImage[] = [
   }),
   official('busybox', 2.2, [1, 37], ['sh'], {
     shell: 'busybox',
-    tags: [...USUAL, 'musl', 'glibc', 'uclibc'],
+    tags: [...USUAL, 'musl', 'glibc', 'uclibc', 'unstable'],
     files: { '/var/www': directory() },
   }),
   official('alpine', 3.8, [3, 23], ['/bin/sh'], { shell: 'busybox', isMusl: true, tags: [...USUAL, 'edge'] }),
@@ -114,7 +114,11 @@ export const OFFICIAL_IMAGES: readonly CatalogueImage[] = [
       changes: { env: { PGDATA: '/var/lib/postgresql/18/docker' }, volumes: ['/var/lib/postgresql'] },
     },
   }),
-  official('mysql', 235, [9, 4], ['mysqld'], { ...MYSQL, tools: names('curl gosu mysqldump mysqlsh') }),
+  official('mysql', 235, [26, 7], ['mysqld'], {
+    ...MYSQL,
+    skippedMajors: [10, 25],
+    tools: names('curl gosu mysqldump mysqlsh'),
+  }),
   official('mariadb', 115, [12, 0], ['mariadbd'], {
     ...MYSQL,
     tools: [...MARIADB_TOOLS, 'mysql', 'mysqladmin', 'mysqldump'],
@@ -133,9 +137,9 @@ export const OFFICIAL_IMAGES: readonly CatalogueImage[] = [
     tools: names('bash rabbitmq-plugins rabbitmqctl'),
   }),
   official('python', 360, [3, 14], ['python3'], { tools: names('curl git pip pip3 wget') }),
-  official('node', 390, [24, 9], ['node'], {
+  official('node', 390, [26, 9], ['node'], {
     entrypoint: ENTRYPOINT,
-    tags: [...USUAL, ...names('lts current erbium fermium gallium hydrogen iron jod krypton')],
+    tags: [...USUAL, ...names('lts current erbium fermium gallium hydrogen iron jod krypton lithium')],
     tools: names('curl git npm npx wget yarn'),
     accounts: [account('node', 1000, '/home/node')],
     files: { '/home/node': directory(0o755, 1000) },
@@ -163,6 +167,13 @@ export const OTHER_OFFICIAL_NAMES: ReadonlySet<string> = new Set(
   photon php phpmyadmin plone postfixadmin pypy r-base rakudo-star redmine registry rethinkdb rocket.chat rockylinux ros ruby rust sapmachine satosa silverpeas
   solr sonarqube spark spiped storm swift swipl teamspeak telegraf tomcat tomee unit varnish vault websphere-liberty xwiki yourls znc zookeeper`.split(
     /\s+/,
+  ),
+);
+
+/** Those of them that are a base system, whose default command is a shell. */
+export const SHELL_OFFICIAL_NAMES: ReadonlySet<string> = new Set(
+  names(
+    'almalinux amazonlinux archlinux bash buildpack-deps centos fedora gcc oraclelinux photon rockylinux rust',
   ),
 );
 

@@ -22,36 +22,6 @@ export const OTHER_IMAGES: readonly CatalogueImage[] = [
     shell: 'none',
   },
   {
-    // Its real command is nginx with a Lua script.
-    repository: 'registry.k8s.io/echoserver',
-    compressedInBytes: 46 * MB,
-    newest: [1, 10],
-    tags: [],
-    entrypoint: [],
-    cmd: ['echoserver'],
-    shell: 'debian',
-  },
-  {
-    // Its real command is Apache's; the name tells it from other sites.
-    repository: 'registry.k8s.io/hpa-example',
-    compressedInBytes: 180 * MB,
-    newest: [0, 0],
-    tags: ['latest'],
-    entrypoint: [],
-    cmd: ['hpa-example'],
-    shell: 'debian',
-  },
-  {
-    repository: 'registry.k8s.io/e2e-test-images/agnhost',
-    compressedInBytes: 56 * MB,
-    newest: [2, 60],
-    tags: [],
-    entrypoint: ['/agnhost'],
-    cmd: ['pause'],
-    shell: 'busybox',
-    isMusl: true,
-  },
-  {
     repository: 'docker.io/hashicorp/http-echo',
     compressedInBytes: 3.1 * MB,
     newest: [1, 0],
@@ -105,15 +75,6 @@ export const OTHER_IMAGES: readonly CatalogueImage[] = [
     tags: ['latest'],
     entrypoint: ['/shop'],
     cmd: [],
-    shell: 'busybox',
-  },
-  {
-    repository: 'docker.io/polinux/stress',
-    compressedInBytes: 4_100_000,
-    newest: [1, 0],
-    tags: ['latest'],
-    entrypoint: [],
-    cmd: ['stress'],
     shell: 'busybox',
   },
 ];

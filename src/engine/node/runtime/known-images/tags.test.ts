@@ -6,7 +6,9 @@ import { resolveImage } from '../images.ts';
 const pulls = (name: string) => resolveImage(EMPTY_CATALOGUE, parseImageReference(name) as ImageReference).ok;
 
 test.each(
-  `curlimages/curl:7.88.1 node:iron-alpine node:lts-jod
+  `curlimages/curl:7.88.1 node:iron-alpine node:lts-jod node:24.19-alpine node:30.12 mysql:26.7 mysql:26 alpine:20260805 busybox:unstable nginx:1.41
+  gcr.io/google-samples/kubernetes-bootcamp:v1 jocatalin/kubernetes-bootcamp:v2 k8s.gcr.io/echoserver:1.4
+  us-docker.pkg.dev/google-samples/containers/gke/gb-redis-follower:v2 nicolaka/netshoot:v0.13
   redis:8.10.1 redis:9 nginx:1.31-alpine3.23-slim nginx:1.7.9 nginx:stable-alpine postgres:19beta1 ubuntu:26.04
   ubuntu:noble-20250101 node:26-bookworm-slim python:3.15-rc mysql:8.0.43-oraclelinux9 wordpress:6.2.1-php8.1-apache`.split(
     /\s+/,
@@ -17,7 +19,8 @@ test.each(
 
 test.each(
   `nginx:v1.27 nginx:1.999 nginx:1.91 nginx:1.161 nginx:2 nginx:does-not-exist nginx:1.27-alpne nginx:latst nginx:1.27.999
-  redis:7.999 redis:99 busybox:1.99`.split(/\s+/),
+  redis:7.999 redis:99 busybox:1.99 nginx:1.72 mysql:15 gcr.io/google-samples/kubernetes-bootcamp:v10
+  gcr.io/google-samples/kubernetes-bootcamp:v2 gcr.io/google-samples/hello-app:3.0`.split(/\s+/),
 )('%s is not found', (name) => {
   expect(pulls(name)).toBe(false);
 });

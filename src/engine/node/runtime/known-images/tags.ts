@@ -3,14 +3,14 @@ import type { CatalogueImage } from '../../../os/catalogue.ts';
 
 /** Releases of Debian and Ubuntu, and the other words that tags are made of. A version may follow a word. */
 const TAG_WORDS = new Set(
-  `jessie wheezy stretch buster bullseye bookworm trixie forky sid trusty xenial bionic focal jammy noble oracular
+  `jessie wheezy stretch buster bullseye bookworm trixie forky duke sid trusty xenial bionic focal jammy noble oracular
   plucky questing resolute alpine slim perl fpm apache cli zts jdk jre management bin php debian ubuntu oracle
   oraclelinux ubi distroless busybox threaded backports rc alpha beta amd arm`.split(/\s+/),
 );
 
-/** How far a plausible release may be ahead of the newest one that the model knows. */
-const MAJORS_AHEAD = 2;
-const MINORS_AHEAD = 8;
+/** How far a plausible release may be ahead of the newest known one: years of releases, but not `nginx:1.72`. */
+const MAJORS_AHEAD = 10;
+const MINORS_AHEAD = 20;
 /** The highest minor and patch numbers that past releases have reached. */
 const MINOR_MAX = 45;
 const PATCH_MAX = 98;
@@ -22,18 +22,22 @@ export function versionOf(tag: string): readonly number[] | undefined {
 
 function isPlausible(
   [major = 0, minor = 0, patch = 0]: readonly number[],
-  { newest, pastMinorMax = MINOR_MAX }: CatalogueImage,
+  { newest, pastMinorMax = MINOR_MAX, skippedMajors }: CatalogueImage,
 ) {
   if (patch > PATCH_MAX) return false;
+  if (skippedMajors && major >= skippedMajors[0] && major <= skippedMajors[1]) return false;
   if (major < newest[0]) return minor <= pastMinorMax;
   if (major === newest[0]) return minor <= newest[1] + MINORS_AHEAD;
   // Projects at version 1 or 2, such as nginx, BusyBox and Apache httpd, have stayed there for decades.
-  return newest[0] >= 3 && major <= newest[0] + MAJORS_AHEAD && minor <= 12;
+  return newest[0] >= 3 && major <= newest[0] + MAJORS_AHEAD && minor <= MINOR_MAX;
 }
 
 export function tagExists(image: CatalogueImage, tag: string): boolean {
   const { tags } = image;
   if (tag === '' || tags.includes(tag)) return true;
+  if (image.isFrozen) return false;
+  // Snapshots are tagged with their date.
+  if (/^20[1-4]\d[01]\d[0-3]\d$/.test(tag)) return tags.includes('edge');
   // Of Docker's official images, only Traefik writes its versions with a `v`.
   if (/^v\d/.test(tag) && /(^|\/)library\/(?!traefik$)/.test(image.repository)) return false;
   const version = versionOf(tag);

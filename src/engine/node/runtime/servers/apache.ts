@@ -58,7 +58,7 @@ function serve(launch: Launch, ports: readonly number[], pidPath: string, site: 
 
 /** Of httpd.conf, only `Listen`, `DocumentRoot` and `PidFile` are read. */
 export const apache: Server = (launch) => {
-  if (launch.image === undefined) return server(standIn(`Apache in ${launch.imageName}`));
+  if (launch.image === undefined) return server(standIn(`Apache in ${launch.imageName}`, launch));
   const text = readIfThere(fileSystemOf(launch), CONFIGURATION);
   if (text === undefined)
     return fails(
@@ -89,7 +89,7 @@ function databaseOf(launch: Launch): DatabaseTarget {
 }
 
 export const wordpress: Server = (launch) => {
-  if (launch.image === undefined) return server(standIn(`Apache in ${launch.imageName}`));
+  if (launch.image === undefined) return server(standIn(`Apache in ${launch.imageName}`, launch));
   const failure = firstFailure(launch, [
     { do: 'use', path: '/var/www/html', error: 'tar: {path}/index.php: Cannot open: {reason}' },
   ]);

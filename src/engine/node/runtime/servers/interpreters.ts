@@ -43,5 +43,5 @@ export const interpreter: Server = (launch) => {
   const steps = readOneLiner(argv);
   if (steps !== undefined) return { steps, onTerm: null, shell: null };
   if (argv.includes('http.server')) return httpServer(launch);
-  return missingScript(launch) ?? server(standIn(argv.join(' ')), null);
+  return missingScript(launch) ?? server(standIn(argv.join(' '), launch), null);
 };

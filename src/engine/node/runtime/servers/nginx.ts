@@ -192,12 +192,12 @@ export const nginx: Server = (launch) => {
   if (launch.argv.some((word) => /^-[vV]$/.test(word)))
     return fails(stderr(`nginx version: nginx/${versionOf(launch)}`), 0);
   if (launch.image === undefined && files.stat(path) === undefined)
-    return server(standIn(`nginx in ${launch.imageName}`));
+    return server(standIn(`nginx in ${launch.imageName}`, launch));
   const before = launch.hasEntrypoint ? runEntrypoint(files, launch.env) : [];
   const configuration = readNginx(files, path);
   // An unknown image may well contain the file that is included.
   if ('error' in configuration && launch.image === undefined && configuration.error.includes('(2: '))
-    return server(standIn(`nginx in ${launch.imageName}`));
+    return server(standIn(`nginx in ${launch.imageName}`, launch));
   if ('error' in configuration)
     return fails([...before, ...stderr(...startupLines('emerg', configuration.error))]);
   if (!launch.argv.some((word) => /^-[tT]$/.test(word))) return serve(launch, configuration, before);

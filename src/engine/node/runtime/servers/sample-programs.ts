@@ -1,29 +1,8 @@
 /** Test and demo programs. */
-import { lookupTable } from '../../../../base/lookup.ts';
-import { fixedResponse, listen, stderr, stdout, type Step, valueOfFlag } from '../../../os/program-steps.ts';
+import { fixedResponse, listen, stderr, stdout, valueOfFlag } from '../../../os/program-steps.ts';
 import type { DatabaseTarget, Site } from '../../../wires/program.ts';
-import { ends, fails, server } from '../program.ts';
+import { fails, server } from '../program.ts';
 import type { Server } from './launch.ts';
-
-const UNITS: Readonly<Record<string, number>> = lookupTable({ K: 2 ** 10, M: 2 ** 20, G: 2 ** 30 });
-
-/** The default of `--vm-bytes`. */
-const STRESS_IN_BYTES = 256 * 2 ** 20;
-
-export const stress: Server = ({ argv }) => {
-  const countOf = (long: string, short: string) =>
-    Number(valueOfFlag(argv, long) ?? valueOfFlag(argv, short)) || 0;
-  const cpu = countOf('--cpu', '-c');
-  const vm = countOf('--vm', '-m');
-  const text = valueOfFlag(argv, '--vm-bytes') ?? '';
-  const each = Number.parseFloat(text) * (UNITS[text.slice(-1).toUpperCase()] ?? 1) || STRESS_IN_BYTES;
-  const steps: Step[] = [
-    ...stdout(`stress: info: [1] dispatching hogs: ${cpu} cpu, 0 io, ${vm} vm, 0 hdd`),
-    { do: 'sleep', inUs: 120_000 },
-    ...(vm === 0 ? [] : [{ do: 'hog', bytes: vm * each } as const]),
-  ];
-  return { steps, onTerm: ends(0, 5_000), shell: null, cores: cpu + vm };
-};
 
 const HELLO = [
   '',
@@ -39,48 +18,6 @@ export const portsOnly =
 
 export const memcached: Server = ({ argv }) =>
   server([listen(Number(valueOfFlag(argv, '-p') ?? valueOfFlag(argv, '--port')) || 11_211)]);
-
-/** The test image of Kubernetes; `liveness` is healthy for ten seconds, as the documentation's example wants it. */
-export const agnhost: Server = ({ argv }) => {
-  const port = Number(valueOfFlag(argv, '--http-port') ?? valueOfFlag(argv, '--port') ?? 8080);
-  switch (argv[1]) {
-    case 'liveness':
-      return server([
-        listen(8080, fixedResponse('ok')),
-        { do: 'sleep', inUs: 10_000_000 },
-        listen(8080, fixedResponse('error: 10.', 500)),
-      ]);
-    case 'netexec':
-      return server([
-        ...stderr(`Started HTTP server on port ${port}`),
-        listen(port, { kind: 'agnhost', command: 'netexec' }),
-      ]);
-    case 'serve-hostname':
-      return server([
-        ...stderr('Serving on port 9376.'),
-        listen(9376, { kind: 'agnhost', command: 'serve-hostname' }),
-      ]);
-    case 'test-webserver':
-      return server([listen(port, { kind: 'files', root: '/', server: 'busybox' })]);
-    case 'grpc-health-checking':
-      return server([
-        listen(Number(valueOfFlag(argv, '--port')) || 5000, { kind: 'other' }, 'grpc'),
-        listen(8080, fixedResponse('ok')),
-      ]);
-    default:
-      return server([]);
-  }
-};
-
-/** The page of the documentation's example for autoscaling adds up a million square roots. */
-export const hpaExample: Server = () =>
-  server([
-    ...stderr(
-      "AH00558: apache2: Could not reliably determine the server's fully qualified domain name",
-      '[mpm_prefork:notice] AH00163: Apache/2.4.10 (Debian) PHP/5.6.14 configured -- resuming normal operations',
-    ),
-    listen(80, { kind: 'fixed', code: 200, body: 'OK!', type: 'text/html', workInUs: 50_000 }),
-  ]);
 
 /** hashicorp/http-echo: one text, whatever is asked. */
 export const httpEcho: Server = ({ argv, env }) => {

@@ -192,7 +192,7 @@ test('Redis takes its password from a flag or its configuration file', () => {
 
 test('an unknown image says in its response that it is a stand-in', () => {
   expect(startProgram('acme/app:1').site).toMatchObject({
-    body: 'This is a stand-in: Kube Orrery does not simulate acme/app:1.\n',
+    body: 'This is a stand-in in the Pod pod: Kube Orrery does not simulate acme/app:1.\n',
   });
 });
 

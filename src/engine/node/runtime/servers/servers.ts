@@ -10,18 +10,9 @@ import { interpreter } from './interpreters.ts';
 import type { Launch } from './launch.ts';
 import { nginx } from './nginx.ts';
 import { redis } from './redis.ts';
-import {
-  agnhost,
-  echoServer,
-  hello,
-  hpaExample,
-  httpEcho,
-  memcached,
-  portsOnly,
-  shop,
-  stress,
-} from './sample-programs.ts';
+import { echoServer, hello, httpEcho, memcached, portsOnly, shop } from './sample-programs.ts';
 import { busyboxHttpd, netcat, socat } from './tool-servers.ts';
+import { TUTORIAL_PROGRAMS } from './tutorial-programs.ts';
 
 const NO_KUBECTL =
   'Kube Orrery: kubectl inside a container is not simulated. Call https://kubernetes.default.svc with curl and the mounted token.';
@@ -34,19 +25,15 @@ const SERVERS = new Map<string, (launch: Launch) => Program | undefined>([
     (launch) => (launch.image?.repository.endsWith('/httpd') ? apache(launch) : busyboxHttpd(launch)),
   ],
   ['apache2-foreground', wordpress],
-  ['hpa-example', hpaExample],
   ['redis-server', redis],
   ['postgres', postgres],
   ['mysqld', mysql],
   ['mariadbd', mariadb],
   ['mongod', mongo],
   ['hello', hello],
-  ['stress', stress],
   ['pause', portsOnly()],
-  ['agnhost', agnhost],
   ['http-echo', httpEcho],
   ['echo-server', echoServer],
-  ['echoserver', () => server([listen(8080, { kind: 'echo' })])],
   ['shop', shop],
   ['memcached', memcached],
   ['rabbitmq-server', portsOnly(5672, 15_672)],
@@ -59,6 +46,7 @@ const SERVERS = new Map<string, (launch: Launch) => Program | undefined>([
         : server([listen(80, fixedResponse('404 page not found\n', 404)), listen(8080, fixedResponse('ok'))]),
   ],
   ['kubectl', () => fails(stderr(NO_KUBECTL))],
+  ...TUTORIAL_PROGRAMS,
   ['nc', netcat],
   ['socat', socat],
   ...[...INTERPRETERS].map((name) => [name, interpreter] as const),
