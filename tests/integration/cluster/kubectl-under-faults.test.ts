@@ -93,6 +93,40 @@ describe('--request-timeout', () => {
   });
 });
 
+describe('long-running requests', () => {
+  test('a command in a container outlasts the request timeout', () => {
+    const { type } = terminal();
+    type('kubectl run shell --image=busybox -- sleep 999', 8);
+    expect(type('kubectl exec shell -- sh -c "sleep 90; echo done"', 95)).toEqual({
+      text: 'done',
+      code: '0',
+      afterS: 90,
+    });
+  });
+
+  test.each([1, 50])('they fail if the node has been off for %i s', (seconds) => {
+    const { type, broken, wait } = terminal();
+    type(`kubectl run shell --image=busybox --overrides='{"spec":{"nodeName":"node-2"}}' -- sleep 999`, 8);
+    broken({ kind: 'power-off', machine: 'node-2' });
+    wait(seconds - 1);
+    const { text, afterS } = type('kubectl exec shell -- hostname', 35);
+    expect(text).toMatch(/dial tcp [\d.]+:10250: i\/o timeout/);
+    expect(afterS).toBeGreaterThanOrEqual(30);
+  });
+
+  test('a command ends with an error if its node loses power meanwhile', () => {
+    const { type, broken, wait, timeline } = terminal();
+    type(`kubectl run shell --image=busybox --overrides='{"spec":{"nodeName":"node-2"}}' -- sleep 999`, 8);
+    type('kubectl exec shell -- sleep 500', 5);
+    broken({ kind: 'power-off', machine: 'node-2' });
+    wait(60);
+    const exits = timeline.simulator.trace
+      .events()
+      .flatMap((e) => (e.kind === 'log' && e.part === 'kubectl' && e.stream === 'exit' ? [e.text] : []));
+    expect(exits).toEqual(['0', '1']);
+  });
+});
+
 describe('kubectl in trouble says what the real one says', () => {
   test('over a cut link: no connection within 30 s, and nothing that was never sent is done later', () => {
     const { type, broken, heal, wait } = terminal();

@@ -179,8 +179,28 @@ export function onKubeletGone(env: Env, flight: InFlightRequest): void {
     });
     return;
   }
+  refuse(call, env, dialErrorOf(call, 'connect: connection refused'), 0);
+}
+
+function dialErrorOf(call: Call, cause: string): Status {
   const pod = call.object as Pod | undefined;
   const address = `${pod?.status?.hostIP ?? pod?.spec.nodeName ?? ''}:10250`;
-  const url = `https://${address}${rootOf(call)}`;
-  refuse(call, env, plainError(`Get "${url}": dial tcp ${address}: connect: connection refused`), 0);
+  return plainError(`Get "https://${address}${rootOf(call)}": dial tcp ${address}: ${cause}`);
+}
+
+const LONG_RUNNING: ReadonlySet<string> = new Set(['attach', 'exec', 'log', 'portforward']);
+/** The timeout of client-go's dialer (transport/cache.go). */
+const DIAL_TIMEOUT_IN_US = 30_000_000;
+
+/** The request timeout does not apply to these. Models LongRunningFunc in pkg/controlplane/apiserver/config.go. */
+export const isLongRunning = ({ waitsFor, call }: InFlightRequest): boolean =>
+  waitsFor === 'kubelet' && LONG_RUNNING.has(call.info.subresource);
+
+/** Ends the request if its kubelet has been unreachable ever since it was sent, for the whole dial timeout. */
+export function failDial(env: Env, flight: InFlightRequest): void {
+  if (env.context.nowUs < flight.sentAtUs + DIAL_TIMEOUT_IN_US) return;
+  const silence = env.context.silenceOf(flight.kubelet);
+  if (silence?.kind !== 'cut' || silence.sinceUs > flight.sentAtUs) return;
+  removeInFlight(env, flight);
+  refuse(flight.call, env, dialErrorOf(flight.call, 'i/o timeout'), 0);
 }

@@ -4,6 +4,7 @@ import { closeWatches, loseConnection, readTimeoutError } from './etcd-connectio
 import { endpointOf, TCP_TIMEOUT_IN_US } from './etcd-client.ts';
 import { isGranting } from './event-lease.ts';
 import { deadlineOf, removeInFlight, SWEEP_IN_US } from './in-flight.ts';
+import { failDial, isLongRunning } from './kubelet-proxy.ts';
 import { releaseSeat, resumeLeased } from './requests.ts';
 import { noSeat, takeOverdue } from './seats.ts';
 import type { Call, Env, InFlightRequest } from './types.ts';
@@ -27,7 +28,9 @@ function timeoutOf({ info }: Call): Status {
 export function sweep(env: Env): void {
   const { draft, context } = env;
   for (const call of takeOverdue(draft, context.nowUs)) refuse(call, env, noSeat(), 0);
-  const late = (flight: InFlightRequest) => flight.deadlineUs <= context.nowUs && !flight.streaming;
+  for (const flight of draft.flights.filter(isLongRunning)) failDial(env, flight);
+  const late = (flight: InFlightRequest) =>
+    flight.deadlineUs <= context.nowUs && !flight.streaming && !isLongRunning(flight);
   for (const flight of draft.flights.filter(late)) {
     removeInFlight(env, flight);
     refuse(flight.call, env, timeoutOf(flight.call), 0);
