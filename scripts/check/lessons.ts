@@ -1,10 +1,13 @@
 /**
  * `npm run lessons` plays every lesson without a browser, by stepping and at three speeds, and compares the
- * captions. `npm run lessons -- validate PATH…` checks lessons against the format.
+ * captions. It also runs each value of a dial. `npm run lessons -- validate PATH…` checks lessons against the format.
  */
 import { basename } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { runExperiment } from '../../src/host/experiment/experiment.ts';
 import { parseCommandLine } from '../../src/host/node/command-line.ts';
+import { CommandRefusal } from '../../src/host/worker/branches.ts';
+import { experimentOf, figureOf } from '../../src/lessons/format/dial.ts';
 import type { Lesson } from '../../src/lessons/format/lesson.ts';
 import { answerProblems } from '../../src/ui/learn/player/testing/answer-problems.ts';
 import { type PlaybackMode, runLesson } from '../../src/ui/learn/player/testing/run-lesson.ts';
@@ -62,6 +65,25 @@ async function playOne(lesson: Lesson, isTold: boolean): Promise<boolean> {
   return complaints.length === 0;
 }
 
+/** Prints the figure of each value, and fails if a command of the setup does. */
+function runDial({ id, world, dial }: Lesson): boolean {
+  if (dial === undefined) return true;
+  const figures: string[] = [];
+  for (const value of dial.values) {
+    try {
+      figures.push(
+        `${value} → ${figureOf(dial, runExperiment(experimentOf(dial, world, value))) ?? 'never'}`,
+      );
+    } catch (error) {
+      if (!(error instanceof CommandRefusal)) throw error;
+      console.log(`✗ ${id.padEnd(24)} the dial fails at ${value}\n    ${error.message}`);
+      return false;
+    }
+  }
+  console.log(`✓ ${id.padEnd(24)} dial: ${figures.join(', ')}`);
+  return true;
+}
+
 /** The misconceptions that a lesson meets, as far as they have a counter-world. */
 function counterWorldsOf({ steps }: Lesson): readonly string[] {
   const named = new Set(
@@ -70,7 +92,7 @@ function counterWorldsOf({ steps }: Lesson): readonly string[] {
   return counterexampleFolders().filter((folder) => named.has(basename(folder)));
 }
 
-async function play(folders: readonly string[], isTold: boolean): Promise<boolean> {
+async function play(folders: readonly string[], isTold: boolean, runsDials: boolean): Promise<boolean> {
   let isSound = true;
   const met = new Map<string, Lesson>();
   for (const folder of folders) {
@@ -78,6 +100,7 @@ async function play(folders: readonly string[], isTold: boolean): Promise<boolea
     for (const problem of problems) console.log(problemLine(problem));
     if (problems.length > 0) isSound = false;
     else isSound = (await playOne(lesson, isTold)) && isSound;
+    if (problems.length === 0 && runsDials) isSound = runDial(lesson) && isSound;
     for (const scene of counterWorldsOf(lesson)) {
       const { lesson: told } = readLessonFolder(scene);
       met.set(`${told.id} in ${lesson.world}`, { ...told, world: lesson.world });
@@ -93,12 +116,16 @@ async function main(): Promise<boolean> {
     operands: '[validate] [path]...',
     description:
       'Play lessons without a browser, step by step and at three speeds, and check that every run shows the ' +
-      'same text. With "validate", only check the lesson files. A path is a lesson folder, a .lesson file or ' +
+      'same text. Then run each value of their dials. With "validate", only check the lesson files. A path is a lesson folder, a .lesson file or ' +
       'a folder of lessons; the default is all built-in lessons.',
-    flags: [{ name: 'told', description: 'Also print the text of each lesson as it plays.' }],
+    flags: [
+      { name: 'told', description: 'Also print the text of each lesson as it plays.' },
+      { name: 'skip-dials', description: 'Do not run the dials.' },
+    ],
   });
   if (positionals[0] === 'validate') return validate(positionals.slice(1));
-  return play(positionals.length > 0 ? positionals.flatMap(lessonPathsAt) : lessonFolders(), values.told);
+  const folders = positionals.length > 0 ? positionals.flatMap(lessonPathsAt) : lessonFolders();
+  return play(folders, values.told, !values['skip-dials']);
 }
 
 try {

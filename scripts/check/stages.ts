@@ -87,11 +87,11 @@ async function runEndToEnd(isFull: boolean): Promise<Tally> {
   return sumOf([built, withExitStatus(readPlaywrightTally(report, startedAtMs), outcome)]);
 }
 
-/** `npm run lessons`, split into batches so that every core has work until the end. */
+/** `npm run lessons`, split into batches so that every core has work until the end. The dials have a test of their own. */
 function runLessons(): Promise<Tally> {
   const folders = lessonFolders().map((folder) => relative(ROOT, folder));
   const count = Math.min(folders.length, 2 * workerCount());
-  const script = ['--import', './scripts/check/strip-types.mjs', 'scripts/check/lessons.ts'];
+  const script = ['--import', './scripts/check/strip-types.mjs', 'scripts/check/lessons.ts', '--skip-dials'];
   const batches = Array.from(
     { length: count },
     (_, batch): Step => ({
