@@ -100,3 +100,36 @@ test('the tour prints as slides, each with its finished trail', { tag: '@full' }
   await expect(slides).toHaveCount(17);
   await expect(slides.nth(7)).toContainText(/10\.\d+\.\d+\.\d+/);
 });
+
+test('the camera moves on from the Cluster view and back, without a cut', async ({ page }) => {
+  await page.goto('/?mode=playground');
+  await waitForWorld(page);
+  const zoom = () =>
+    page.evaluate(() => {
+      const viewport = [...document.querySelectorAll('.react-flow__viewport')].at(-1) as Element;
+      return new DOMMatrix(getComputedStyle(viewport).transform).a;
+    });
+  /** Every zoom that the next canvas is given. */
+  const zoomsAfter = async (view: string) => {
+    const zooms = await page.evaluateHandle(() => {
+      const [old, seen] = [document.querySelector('.react-flow__viewport'), [] as number[]];
+      new MutationObserver(() => {
+        const viewport = [...document.querySelectorAll<HTMLElement>('.react-flow__viewport')].at(-1);
+        if (viewport && viewport !== old) seen.push(new DOMMatrix(viewport.style.transform).a);
+      }).observe(document.body, { subtree: true, childList: true, attributeFilter: ['style'] });
+      return seen;
+    });
+    await page.getByRole('radio', { name: view, exact: true }).click();
+    return () => zooms.jsonValue();
+  };
+  for (const view of ['Architecture', 'Cluster']) {
+    const fitted = await zoom();
+    await page.locator('.react-flow__pane').hover();
+    await page.mouse.wheel(0, -600);
+    await expect.poll(zoom).toBeGreaterThan(2 * fitted);
+    const zooms = await zoomsAfter(view);
+    await expect.poll(async () => (await zooms()).at(-1)).toBeLessThan(1.4 * fitted);
+    await expect.poll(async () => Math.max(...(await zooms()))).toBeGreaterThan(1.6 * fitted);
+    await page.waitForFunction(() => document.querySelectorAll('.react-flow__viewport').length === 1);
+  }
+});

@@ -4,13 +4,14 @@ import '../scene/cluster/texts.ts';
 import { ReactFlow, ReactFlowProvider, useReactFlow, ViewportPortal } from '@xyflow/react';
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import type { Viewport } from '../diagram/camera.ts';
-import type { Size } from '../diagram/geometry.ts';
+import { type Viewport, viewportFor, visibleRectOf } from '../diagram/camera.ts';
+import type { Rect, Size } from '../diagram/geometry.ts';
 import { useText } from '../kit/i18n.ts';
 import { useSize } from '../kit/resize.ts';
 import scene from '../scene/cluster/cluster-scene.module.css';
 import { listenForKeys } from '../scene/cluster/input/keyboard.ts';
 import { listenForLongPress } from '../scene/cluster/input/long-press.ts';
+import { useOfferedCamera, usePreviousCamera } from '../scene/handover.ts';
 import { useSession, useSessionState, useStoryStep } from '../session/hooks.ts';
 import { isPresentationLayout } from '../session/presenting.ts';
 import { evidenceRoom } from '../widgets/subjects/evidence-room.ts';
@@ -38,6 +39,7 @@ export function ArchitectureView() {
   const isInLesson = useSessionState((state) => state.lesson !== null);
   const isPresentation = useSessionState(isPresentationLayout);
   const isStarting = useSessionState((state) => state.engine === 'starting');
+  const previous = usePreviousCamera();
   return (
     <div className={css.view} data-architecture data-presentation={isPresentation}>
       {!isInLesson && <Toolbar />}
@@ -49,7 +51,7 @@ export function ArchitectureView() {
         ) : (
           size !== null && (
             <ReactFlowProvider>
-              <Scene size={size} />
+              <Scene size={size} previous={previous} />
             </ReactFlowProvider>
           )
         )}
@@ -61,9 +63,10 @@ export function ArchitectureView() {
 
 /** Moves the camera whenever its target changes. In between, the user may pan and zoom. */
 function useCamera({ x, y, zoom }: Viewport, { width, height }: Size): void {
-  const { setViewport } = useReactFlow();
+  const { setViewport, getViewport } = useReactFlow();
+  useOfferedCamera(() => visibleRectOf(getViewport(), { width, height }));
   const isStill = useSessionState((state) => state.reducedMotion);
-  const lastSize = useRef('');
+  const lastSize = useRef(`${width} ${height}`);
   useEffect(() => {
     const isResized = lastSize.current !== `${width} ${height}`;
     lastSize.current = `${width} ${height}`;
@@ -81,7 +84,13 @@ function useRoom({ width, height }: Size): Size {
   return { width: width - (covered?.right ?? 0), height: height - (covered?.bottom ?? 0) };
 }
 
-function Scene({ size }: { readonly size: Size }) {
+interface SceneProps {
+  readonly size: Size;
+  /** What the Cluster view showed. The camera starts there, because both views have the same places. */
+  readonly previous: Rect | undefined;
+}
+
+function Scene({ size, previous }: SceneProps) {
   const t = useText();
   const session = useSession();
   const root = useRef<HTMLDivElement>(null);
@@ -94,7 +103,7 @@ function Scene({ size }: { readonly size: Size }) {
   const viewport = viewportOf(layout, focus, steps[useStepIndex(storyline)] ?? steps.at(-1), useRoom(size));
   const isPresentation = useSessionState(isPresentationLayout);
   const subjectSize = isPresentation ? PRESENTED_TEXT_IN_PX / viewport.zoom : 0;
-  const [first] = useState(viewport);
+  const [first] = useState(previous ? viewportFor(previous, size) : viewport);
   useCamera(viewport, size);
   useEffect(() => {
     const stops = root.current ? [listenForKeys(root.current), listenForLongPress(root.current)] : [];

@@ -1,5 +1,5 @@
-/** The whole cluster and a Pod's story share their places, so each starts with the camera where the other had it. */
-import { useEffect, useLayoutEffect, useState } from 'react';
+/** The whole cluster, a Pod's story and the Architecture view share their places, so each takes over the other's camera. */
+import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { glide } from '../diagram/easing.ts';
 import { lerpRect, type Rect } from '../diagram/geometry.ts';
 import { useSession } from '../session/hooks.ts';
@@ -9,21 +9,35 @@ export const HANDOVER_IN_MS = 600;
 
 type CameraReader = () => Rect | undefined;
 
-const offered = new WeakMap<Session, CameraReader>();
+const offered = new WeakMap<Session, RefObject<CameraReader>>();
 
 /** `read` returns the visible part of the scene, or undefined if the canvas has other places. */
 export function useOfferedCamera(read: CameraReader): void {
   const session = useSession();
+  const latest = useRef(read);
   useLayoutEffect(() => {
-    offered.set(session, read);
-    return () => void (offered.get(session) === read && offered.delete(session));
-  }, [session, read]);
+    latest.current = read;
+  });
+  // While the next view's code loads, this canvas is hidden and can no longer be measured.
+  useLayoutEffect(
+    () => () => {
+      const camera = latest.current();
+      latest.current = () => camera;
+    },
+    [],
+  );
+  useEffect(() => {
+    offered.set(session, latest);
+    return () => void (offered.get(session) === latest && offered.delete(session));
+  }, [session]);
 }
 
 /** The camera of the canvas that this one replaces, which is still mounted during the first render. */
 export function usePreviousCamera(): Rect | undefined {
   const session = useSession();
-  const [camera] = useState(() => (session.state.reducedMotion ? undefined : offered.get(session)?.()));
+  const [camera] = useState(() =>
+    session.state.reducedMotion ? undefined : offered.get(session)?.current(),
+  );
   return camera;
 }
 
