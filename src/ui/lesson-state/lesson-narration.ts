@@ -1,5 +1,6 @@
 /** Registers a lesson's texts and turns its progress in a trace into story steps. */
 import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
+import { readPreset } from '../../protocol/presets.ts';
 import { followLesson, type LessonProgress } from '../../lessons/format/follow-lesson.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import { markedCode, registerTexts } from '../kit/catalog.ts';
@@ -56,6 +57,7 @@ function storyStepsOf(
   commands: readonly LearnerCommand[],
   subjectsOf: SubjectReader,
 ): readonly StoryStep[] {
+  const isFederation = readPreset(lesson.world).kind === 'federation';
   return moments.map((moment, i) => {
     const step = { ...storyStepOf(lesson, moment), subjects: subjectsOf(trace, moment) };
     const before = moments[i - 1];
@@ -65,7 +67,10 @@ function storyStepsOf(
     // A scheduling decision fills the time until the next step with steps of its own.
     const decidedUs = before.step.inside === '' ? 0 : moment.atUs - 1;
     const heldUs = Math.max(before.standUs, decidedUs, ...answers);
-    return { ...step, ...stepMotionOf(trace, moment, { heldUs, isCut, subjects: step.subjects }) };
+    return {
+      ...step,
+      ...stepMotionOf(trace, moment, { heldUs, isCut, subjects: step.subjects, isFederation }),
+    };
   });
 }
 

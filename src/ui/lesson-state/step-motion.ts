@@ -84,12 +84,14 @@ interface MotionContext {
   /** The camera has nothing to do. */
   readonly isCut: boolean;
   readonly subjects: readonly string[];
+  /** The picture is the overview of a federation. */
+  readonly isFederation: boolean;
 }
 
 export function stepMotionOf(
   trace: TraceWindow,
   moment: LessonMoment,
-  { heldUs, isCut, subjects }: MotionContext,
+  { heldUs, isCut, subjects, isFederation }: MotionContext,
 ): StepMotion {
   const [atUs, endUs] = [heldUs + MARGIN_IN_US, moment.standUs - MARGIN_IN_US];
   // These draw their requests themselves, so time runs evenly and slowly.
@@ -121,8 +123,8 @@ export function stepMotionOf(
     if (us > lastUs) elapsed.push([us, before + seconds]);
   }
   const [, total] = elapsed.at(-1) as Keyframe;
-  // The open etcd shows several Raft messages that are not among the hops.
-  const isRaft = endUs - atUs > 1 && subjects.some((key) => key.startsWith('raft:'));
+  // The open etcd and a federation's overview play several phases that are not among the hops.
+  const hasPhases = endUs - atUs > 1 && (isFederation || subjects.some((key) => key.startsWith('raft:')));
   return {
     atUs,
     keyframes: elapsed.map(([us, seconds]) => [us, seconds / total]),
@@ -130,6 +132,6 @@ export function stepMotionOf(
     motionInSeconds:
       isCut && moment.standUs - heldUs <= 1
         ? CUT_IN_SECONDS
-        : Math.min(SECONDS.max, Math.max(isRaft ? SECONDS.max : SECONDS.min, total)),
+        : Math.min(SECONDS.max, Math.max(hasPhases ? SECONDS.max : SECONDS.min, total)),
   };
 }

@@ -5,6 +5,7 @@ import { layoutOf } from './layout.ts';
 import { messagesInFlight } from './messages.ts';
 import { motionOf } from './motion.ts';
 import { type Overview, overviewAt } from './overview.ts';
+import { replicasIn } from './pieces.ts';
 import { memberClusterStatus, placementsOf } from './placement.ts';
 import { tracedFederation } from './testing/traced-federation.ts';
 import { karmadaInputsOf, subjectObjectsOf } from './object-summaries.ts';
@@ -127,4 +128,6 @@ test('cells leave the template, become Pods, and move to another member after a 
     trips: ['east to north'],
     sent: ['north'],
   });
+  expect(replicasIn(running.placements, 'north')).toEqual({ former: 1, count: 1 });
+  expect(replicasIn(look().placements, 'north')).toEqual({ former: 1, count: 2 });
 });

@@ -1,6 +1,7 @@
 /** Karmada's control plane: its templates and policies, and the binding that divides the replicas among the members. */
 import { nameIn } from '../../../../protocol/cluster-id.ts';
 import { bottomOf, centreOf, lerpRect, point, rectAround, rightOf } from '../../../diagram/geometry.ts';
+import { textWidth } from '../../../diagram/text-width.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { subjectAttribute } from '../../../kit/subject.ts';
 import { Box, Fade, Label, Place } from '../../../scene/shapes/basics.tsx';
@@ -9,7 +10,7 @@ import { Paper } from '../../../scene/shapes/record.tsx';
 import { ControlPlaneParts } from './control-plane-parts.tsx';
 import { CELL, TEXT_SIZE } from './layout.ts';
 import type { Move } from './motion.ts';
-import { assignedCountOf, type Cell } from './pieces.ts';
+import { assignedCountOf, type Cell, replicasIn } from './pieces.ts';
 import { ClusterFrame, PaperSheet, PhaseBadge, ReplicaCell } from './shapes.tsx';
 import type { Frame } from './use-frame.ts';
 
@@ -55,7 +56,7 @@ function MovingCell({ frame, move: { piece, from, to, route } }: Props & { reado
   );
 }
 
-/** Each member's number of replicas. They read as a sum if one template is divided. */
+/** Each member's number of replicas, after the one that it had before the latest decision. They read as a sum if one template is divided. */
 function Counts({ frame }: Props) {
   const { layout, motion } = frame;
   const { placements, members } = frame.during('divide') < 0.9 ? frame.before : frame.now;
@@ -66,10 +67,16 @@ function Counts({ frame }: Props) {
   return layout.columns.map(({ box, wireX }, i) => {
     const name = members[i]?.name ?? '';
     const last = motion.cells.findLast(({ piece, to }) => to && piece.member === name);
+    const { count, former } = replicasIn(placements, name);
+    const x = last ? rightOf(last.piece.box) + 10 : wireX + 30;
+    const change = former === count ? '' : `${former}→`;
     return (
       <g key={name}>
-        <Label x={last ? rightOf(last.piece.box) + 10 : wireX + 30} y={y} size={28} weight={700}>
-          {placements.reduce((sum, { shares }) => sum + (shares[name]?.replicas ?? 0), 0)}
+        <Label x={x} y={y} size={TEXT_SIZE} fill="var(--t2)">
+          {change}
+        </Label>
+        <Label x={x + textWidth(change, TEXT_SIZE + 4)} y={y} size={28} weight={700}>
+          {count}
         </Label>
         {isSum && i > 0 && (
           <Label x={box.x + 14} y={y} size={28} anchor="middle" fill="var(--t2)">

@@ -48,6 +48,14 @@ export interface Cell {
 export const assignedCountOf = ({ shares }: TemplatePlacement): number =>
   Object.values(shares).reduce((sum, { replicas }) => sum + (replicas ?? 0), 0);
 
+/** A member's replicas now, and before the latest decision, which is the first placement. */
+export function replicasIn(placements: readonly TemplatePlacement[], member: string) {
+  const [latest, ...others] = placements.map(({ shares }) => shares[member]);
+  const rest = others.reduce((sum, share) => sum + (share?.replicas ?? 0), 0);
+  const count = rest + (latest?.replicas ?? 0);
+  return { count, former: rest + (latest?.before ?? count - rest) };
+}
+
 export function cellsOf({ placements, members }: Overview, { binding, columns }: Layout): readonly Cell[] {
   return members.flatMap(({ name: member }, i) => {
     const own = placements.flatMap((placement) => {
@@ -65,7 +73,7 @@ export function cellsOf({ placements, members }: Overview, { binding, columns }:
     });
     const { wireX, box } = columns[i] as Column;
     const x = wireX - CELL.width / 2;
-    const row = rect(x, bottomOf(binding) - 11 - CELL.height, rightOf(box) - 56 - x, CELL.height);
+    const row = rect(x, bottomOf(binding) - 11 - CELL.height, rightOf(box) - 84 - x, CELL.height);
     return own.map((cell, j) => ({ ...cell, box: cellBox(row, j, own.length) }));
   });
 }
