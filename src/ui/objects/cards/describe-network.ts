@@ -127,6 +127,25 @@ export const describeRoutes: Describe = (object, key, context) => {
   return { paths, lines: status === undefined || status.glyph === 'ready' ? [] : [{ status }] };
 };
 
+interface Listener {
+  readonly protocol?: string;
+  readonly port?: number;
+  readonly allowedRoutes?: { readonly namespaces?: { readonly from?: string } };
+}
+
+/** A line for each listener, and one more if it admits routes from other namespaces. */
+export const describeGateway: Describe = (object) => {
+  const listeners = fieldsAt({ path: '', value: object }, 'spec.listeners[]').flatMap(({ value }) => {
+    const { protocol, port, allowedRoutes } = value as Listener;
+    const from = allowedRoutes?.namespaces?.from ?? 'Same';
+    return [
+      { strong: protocol, text: `:${port}` },
+      ...(from === 'Same' ? [] : [{ text: `allowedRoutes: ${from}` }]),
+    ];
+  });
+  return { lines: [{ status: objectStatus(object) }, ...listeners] };
+};
+
 export const describeNetworkPolicy: Describe = (object, key, { t, relationsFrom }) => {
   const { policyTypes = [] } = (object['spec'] ?? {}) as { policyTypes?: readonly string[] };
   const n = relationsFrom(key).filter(({ to }) => to.startsWith('pods/')).length;

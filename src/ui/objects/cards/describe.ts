@@ -12,6 +12,7 @@ import type { GraphNode } from '../graph/object-graph.ts';
 import type { CardContent, Details } from './content.ts';
 import {
   describeEndpointSlice,
+  describeGateway,
   describeNetworkPolicy,
   describeRoutes,
   describeService,
@@ -87,6 +88,8 @@ const BY_KIND = new Map<string, Describe>(
     Lease: (object) => ({ lines: [{ text: textAt(object, 'spec.holderIdentity')?.split('_')[0] }] }),
     Ingress: describeRoutes,
     HTTPRoute: describeRoutes,
+    Gateway: describeGateway,
+    GatewayClass: (object) => ({ lines: [{ text: textAt(object, 'spec.controllerName') }] }),
     NetworkPolicy: describeNetworkPolicy,
     PodDisruptionBudget: describeBudget,
     ConfigMap: describeData,
