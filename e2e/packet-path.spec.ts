@@ -1,5 +1,6 @@
 /** End-to-end test of a packet's path in the user's own cluster. */
 import { performAndAdvance, waitForWorld } from '../scripts/browser/moments.ts';
+import { expectAccessible } from './support/axe.ts';
 import { expect, test } from './support/test-fixture.ts';
 
 test('Next follows a request from a Pod through DNS, DNAT and back, and the nodes close afterwards', async ({
@@ -32,6 +33,7 @@ test('Next follows a request from a Pod through DNS, DNAT and back, and the node
   await next();
   await expect(subject('dnat')).toHaveText(/:80to10\.244\.\d+\.\d+:80$/);
   await expect(subject('conntrack')).toContainText(clusterIp);
+  await expectAccessible(page, 'a packet in the kernel');
   await next();
   await expect(subject('route')).toBeVisible();
   await next();

@@ -102,7 +102,12 @@ export function Letter({
   lastStage,
 }: LetterProps) {
   const t = useText();
-  const { method = '', path = '', host = '' } = controller?.request ?? {};
+  const { method = '', path = '', host = '', headers = [] } = controller?.request ?? {};
+  // A header that the rule matches on says more than the host.
+  const conditions = controller?.rule?.conditions.map((one) => one.toLowerCase()) ?? [];
+  const matched = headers.find(([name]) =>
+    conditions.some((one) => one.startsWith(`${name.toLowerCase()}:`)),
+  );
   const cover = rect(outside.x + outside.width - 320, clients.y - 158, 320, 116);
   const { x } = centreOf(cover);
   const top = lerp(cover.y + 4, cover.y - 122, ease(read, 0, 1));
@@ -122,7 +127,7 @@ export function Letter({
         <Label x={sheet.x + 16} y={top + 26} size={TEXT_SIZE} weight={700} fill="black">
           {t('entrance.layer7')}
         </Label>
-        {[`${method} ${path}`, `Host: ${host}`].map((line, i) => (
+        {[`${method} ${path}`, (matched ?? ['Host', host]).join(': ')].map((line, i) => (
           <Label
             key={line}
             x={sheet.x + 14}

@@ -24,6 +24,7 @@ export interface StepCards {
   readonly passed?: readonly string[];
   /** Set if a topic draws the step: the camera shows this instead of the cards. */
   readonly area?: Rect;
+  readonly passedArea?: Rect | undefined;
   readonly zoomMax?: number;
   /** Cards whose room the topic takes. */
   readonly covered?: readonly string[];

@@ -18,6 +18,8 @@ export interface TopicShot {
   readonly covered?: readonly string[];
   /** What the camera shows. */
   readonly area: Rect;
+  /** On a phone, the camera follows the motion through this before it settles on `area`. */
+  readonly passedArea?: Rect | undefined;
   /** For a topic that opens inside one card, and so needs a closer camera. */
   readonly zoomMax?: number;
 }

@@ -9,6 +9,7 @@ import type { Places } from '../model/anchors.ts';
 import type { StepCards } from '../model/story-frame.ts';
 import type { ShotOf } from '../model/topic.ts';
 import { APISERVER, cardOfNode } from '../model/topology.ts';
+import { narrowShotOf } from './model/narrow-shot.ts';
 import { packetStepOf, partOf } from './model/packet-step.ts';
 import { areaOf, stageOf } from './model/stage.ts';
 import { OPENING, PacketScene } from './packet-scene.tsx';
@@ -18,9 +19,10 @@ const shotOf: ShotOf = (storyStep, { trace, layout, topology }) => {
   if (step === undefined || topology.machines.length === 0) return undefined;
   const stage = stageOf(step, layout, topology);
   const watched = step.part === 'rules' || step.part === 'policy' ? [APISERVER] : [];
+  const area = areaOf(step, stage, layout);
   return {
     cards: [...watched, ...stage.rows.map(({ node }) => cardOfNode(node))],
-    area: areaOf(step, stage, layout),
+    ...(stage.isNarrow ? narrowShotOf(step, stage, area) : { area }),
   };
 };
 

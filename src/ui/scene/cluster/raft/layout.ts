@@ -43,15 +43,25 @@ export function panelOf({ cards, arrangement }: ClusterLayout, { height }: Rows)
   return rect(x, bottom - height * SCALE, WIDTH * SCALE, height * SCALE);
 }
 
-/** A phone has room only for the columns that the step is about. */
-function narrowRangeOf({ form, parts }: RaftStep): readonly [left: number, right: number] {
-  if (form !== 'logs') return [form === 'layers' ? 390 : 220, WIDTH];
-  if (parts.includes('quorum')) return [540, WIDTH];
-  return parts.some((part) => part === 'commit' || part.startsWith('log')) ? [210, PORT_X] : [0, 560];
+/** On a phone, the history's axis ends here, so that it fits beside its names. */
+export const NARROW_AXIS_END = 600;
+/** At this width, labels are about 13 px on a screen of 390 px. */
+const NARROW_WIDTH = 570;
+
+/** A phone has room only for some columns: the left edge of those that the motion passes, and of those where it ends. */
+function narrowEdgesOf({ form, parts }: RaftStep): readonly [passed: number, held: number] {
+  const last = WIDTH - 16 - NARROW_WIDTH;
+  if (form === 'history') return [40, 40];
+  if (form === 'layers') return [400, last];
+  if (parts.includes('quorum') || parts.includes('commit')) return [parts.includes('votes') ? 20 : 230, last];
+  return parts.some((part) => part.startsWith('log')) ? [230, 230] : [20, 20];
 }
 
 /** What the camera shows, with kube-apiserver's name below. It is inset, because the camera's margin is wide at this zoom. */
-export function areaOf(panel: Rect, step: RaftStep, { arrangement }: ClusterLayout): Rect {
-  const [left, right] = arrangement === 'wide' ? [24, WIDTH - 24] : narrowRangeOf(step);
-  return rect(panel.x + left * SCALE, panel.y + 16, (right - left) * SCALE, Math.max(166, panel.height - 4));
+export function areasOf(panel: Rect, step: RaftStep, { arrangement }: ClusterLayout) {
+  const areaAt = (left: number, width: number) =>
+    rect(panel.x + left * SCALE, panel.y + 16, width * SCALE, Math.max(166, panel.height - 4));
+  if (arrangement === 'wide') return { area: areaAt(24, WIDTH - 48) };
+  const [passed, held] = narrowEdgesOf(step);
+  return { area: areaAt(held, NARROW_WIDTH), passedArea: areaAt(passed, NARROW_WIDTH) };
 }

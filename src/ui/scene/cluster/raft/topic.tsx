@@ -19,7 +19,7 @@ import { MemberLayers } from './layers/member-layers.tsx';
 import { Members, Quorum } from './layers/members.tsx';
 import { Rejection } from './layers/rejection.tsx';
 import { Votes } from './layers/votes.tsx';
-import { areaOf, AVATAR_X, panelOf, rowsOf, SCALE } from './layout.ts';
+import { areasOf, AVATAR_X, NARROW_AXIS_END, panelOf, rowsOf, SCALE } from './layout.ts';
 import { historyAt } from './model/history.ts';
 import { motionOf, poseAt } from './model/motion.ts';
 import { raftStepOf } from './model/raft-step.ts';
@@ -33,7 +33,7 @@ const membersOf = ({ components }: Topology) => components.find(({ id }) => id =
 const shotOf: ShotOf = (storyStep, { layout, topology }) => {
   const step = raftStepOf(storyStep);
   const panel = step && panelOf(layout, rowsOf(membersOf(topology).length));
-  return panel && { cards: [ETCD], covered: [ETCD], area: areaOf(panel, step, layout), zoomMax: ZOOM_MAX };
+  return panel && { cards: [ETCD], covered: [ETCD], ...areasOf(panel, step, layout), zoomMax: ZOOM_MAX };
 };
 
 function opennessOf({ current, previous, progress }: StoryFrame): number {
@@ -42,7 +42,8 @@ function opennessOf({ current, previous, progress }: StoryFrame): number {
   return wasOpen ? 1 - ease(progress, 0, 0.2) : 0;
 }
 
-function useContent(storyStep: StoryStep | undefined, topology: Topology) {
+function useContent(storyStep: StoryStep | undefined, { topology, layout }: Places) {
+  const axisEnd = layout.arrangement === 'wide' ? undefined : NARROW_AXIS_END;
   const { trace } = useSession();
   // A step can begin before the engine has computed its hold.
   const standUs = useAtPlayhead(({ frontierUs }) => Math.min(frontierUs, storyStep?.standUs ?? 0));
@@ -53,9 +54,10 @@ function useContent(storyStep: StoryStep | undefined, topology: Topology) {
     if (step.form !== 'history') return { step, motion: motionOf(trace, ids, { atUs, standUs }, step) };
     return {
       step,
+      axisEnd,
       history: [historyAt(trace, ids, Math.floor(atUs)), historyAt(trace, ids, standUs)] as const,
     };
-  }, [trace, storyStep, standUs, topology]);
+  }, [trace, storyStep, standUs, topology, axisEnd]);
 }
 
 type StepContent = ReturnType<typeof useContent>;
@@ -65,8 +67,8 @@ interface ContentProps {
   readonly progress: number;
 }
 
-function Content({ content: { step, motion, history }, progress }: ContentProps) {
-  if (history) return <HistoryBars {...{ history, progress }} hasV2={step.parts.includes('v2')} />;
+function Content({ content: { step, motion, history, axisEnd }, progress }: ContentProps) {
+  if (history) return <HistoryBars {...{ history, progress, axisEnd }} hasV2={step.parts.includes('v2')} />;
   const pose = poseAt(motion, progress);
   const hasQuorum = step.parts.includes('quorum');
   return (
@@ -108,14 +110,15 @@ function Transition({ current, previous, progress }: TransitionProps) {
   );
 }
 
-function Layer({ story, places: { layout, topology } }: { readonly story: Story; readonly places: Places }) {
+function Layer({ story, places }: { readonly story: Story; readonly places: Places }) {
+  const { layout, topology } = places;
   // Other steps do not render this layer in every frame.
   const frame = useAtPlayhead(() => {
     const now = story();
     return now?.current.area || now?.previous?.area ? now : undefined;
   });
-  const current = useContent(frame?.current.step, topology);
-  const previous = useContent(frame?.previous?.step, topology);
+  const current = useContent(frame?.current.step, places);
+  const previous = useContent(frame?.previous?.step, places);
   const panel = panelOf(layout, rowsOf(membersOf(topology).length));
   if (!frame || !panel || !(current ?? previous)) return null;
   const openness = opennessOf(frame);

@@ -137,10 +137,31 @@ export const POLICY = 'var(--w-netlink)';
 const POLICIES_MAX = 2;
 const PAPER = { width: 510, lineHeight: 27 } as const;
 
+const COLUMN_X = { selector: TITLE.x + 184, peers: TITLE.x + 324 } as const;
+
+interface PoliciesProps {
+  readonly lines: readonly PolicyLine[];
+  readonly gate: string;
+  /** Ingress policies become a table, which has room for their selectors. */
+  readonly showsSelectors: boolean;
+}
+
 /** The policies as the agent's copy, and the gate that they make on the lane. */
-export function Policies({ lines, gate }: { readonly lines: readonly PolicyLine[]; readonly gate: string }) {
+export function Policies({ lines, gate, showsSelectors }: PoliciesProps) {
   const t = useText();
   const shown = lines.slice(0, POLICIES_MAX);
+  const isTable = showsSelectors && shown.every(({ direction }) => direction === 'Ingress');
+  const cell = (x: number, y: number, right: number, text: string, fill?: string) => (
+    <Label x={x} y={y} size={TEXT} weight={fill ? 500 : 600} fill={fill}>
+      {fitText(text, right - x, TEXT)}
+    </Label>
+  );
+  const cells = (y: number, selector: string, peers: string, fill?: string) => (
+    <>
+      {cell(COLUMN_X.selector, y, COLUMN_X.peers - 4, selector, fill)}
+      {cell(COLUMN_X.peers, y, AT.forkX + PAPER.width, peers, fill)}
+    </>
+  );
   const height = 40 + shown.length * PAPER.lineHeight;
   const more = lines.length - shown.length;
   return (
@@ -151,8 +172,9 @@ export function Policies({ lines, gate }: { readonly lines: readonly PolicyLine[
       <Label x={TITLE.x + 2} y={32} size={TEXT} fill="var(--t2)">
         {more > 0 ? `NetworkPolicy +${more}` : 'NetworkPolicy'}
       </Label>
-      {shown.map(({ name, direction, peers }, i) => {
-        const [y, title] = [59 + i * PAPER.lineHeight, shortName(name, 16)];
+      {isTable && cells(32, 'podSelector', t('packet.allowIngress', { peers: '' }), 'var(--t2)')}
+      {shown.map(({ name, direction, selector, peers }, i) => {
+        const [y, title] = [59 + i * PAPER.lineHeight, shortName(name, isTable ? 13 : 16)];
         const x = TITLE.x + 16 + Math.max(monoWidth(title, TEXT), 156);
         const text = t(peers.length === 0 ? `packet.deny${direction}` : `packet.allow${direction}`, {
           peers: peers.join(', '),
@@ -169,9 +191,9 @@ export function Policies({ lines, gate }: { readonly lines: readonly PolicyLine[
             >
               {title}
             </Label>
-            <Label x={x} y={y} size={TEXT} weight={600}>
-              {fitText(text, AT.forkX + PAPER.width - x, TEXT)}
-            </Label>
+            {isTable
+              ? cells(y, selector || t('packet.allPods'), peers.join(', ') || t('packet.noPeers'))
+              : cell(x, y, AT.forkX + PAPER.width, text)}
           </g>
         );
       })}

@@ -4,6 +4,7 @@ import { point, rect } from '../../../../diagram/geometry.ts';
 import { useText } from '../../../../kit/i18n.ts';
 import { Box, Fade, Label, mix, Place } from '../../../shapes/basics.tsx';
 import { FAILED } from '../../../shapes/block.tsx';
+import { usePartFault } from '../../input/use-part.ts';
 import { kernelViewOf, showsChoice } from '../model/lights.ts';
 import type { Phase } from '../model/paths.ts';
 import type { OpenNode, PacketPicture, ShownRules } from '../model/picture.ts';
@@ -90,10 +91,32 @@ function Range({ picture: { rows }, row }: KernelProps) {
   );
 }
 
+/** While a policy is being written, the older ones stay. */
+function NodePolicies({ picture: { step }, row, progress, at }: KernelProps) {
+  const isDropped = step.connection?.outcome === 'dropped' && step.connection.serverNode === row.node;
+  const gate = mix(POLICY, isDropped ? FAILED : 'var(--st-ready)', ramp(at('deliver'), 0.8, 1));
+  const isWritten = step.part === 'policy';
+  const named = step.subjects.flatMap((key) =>
+    key.startsWith('networkpolicies.') ? key.split('/').slice(-1) : [],
+  );
+  const older = row.policies.filter(({ name }) => !named.includes(name));
+  const hasOlder = isWritten && older.length > 0 && older.length < row.policies.length;
+  return (
+    <Fade opacity={isWritten && !hasOlder ? ramp(progress, WRITTEN - 0.1, WRITTEN) : 1}>
+      <Policies
+        lines={hasOlder && progress < WRITTEN ? older : row.policies}
+        gate={gate}
+        showsSelectors={isWritten}
+      />
+    </Fade>
+  );
+}
+
 function Kernel(props: KernelProps) {
   const { picture, row, progress, at } = props;
   const t = useText();
   const { step, rows } = picture;
+  if (usePartFault(`kernel/${row.node}`) === 'power-off') return <KernelTitle text={t('packet.off')} />;
   switch (kernelViewOf(step, row)) {
     case 'rules':
       return <Rules {...props} light={1} />;
@@ -113,15 +136,8 @@ function Kernel(props: KernelProps) {
           />
         </>
       );
-    case 'policies': {
-      const isDropped = step.connection?.outcome === 'dropped' && step.connection.serverNode === row.node;
-      const gate = mix(POLICY, isDropped ? FAILED : 'var(--st-ready)', ramp(at('deliver'), 0.8, 1));
-      return (
-        <Fade opacity={step.part === 'policy' ? ramp(progress, WRITTEN - 0.1, WRITTEN) : 1}>
-          <Policies lines={row.policies} gate={gate} />
-        </Fade>
-      );
-    }
+    case 'policies':
+      return <NodePolicies {...props} />;
     default:
       return null;
   }

@@ -26,10 +26,12 @@ function PodBlock({
   readonly slot: number;
   readonly light: number;
 }) {
+  const t = useText();
   const colour = useAppColours()(pod.view.app);
+  const isServing = pod.isReady && !pod.isTerminating;
   const box = podBoxOf(slot);
   const { x, y } = centreOf(box);
-  const ink = light > 0.5 && !pod.isTerminating ? INK : mix(colour, 'var(--t1)', 0.25);
+  const ink = light > 0.5 && isServing ? INK : mix(colour, 'var(--t1)', 0.25);
   const [name, suffix] = tileNameOf([pod.view], NAME_LETTERS - 1);
   const label = suffix === '' ? name : `${name}-${suffix}`;
   const sizeOf = (text: string) => Math.min(TEXT, (box.width - 9) / monoWidth(text, 1));
@@ -37,7 +39,7 @@ function PodBlock({
     <g data-subject={light > 0.5 ? pod.view.key : undefined}>
       <path d={`M${x} ${AT.podsY + AT.podHeight}V${AT.laneY}`} stroke="var(--line3)" strokeWidth={2} />
       <circle cx={x} cy={AT.laneY} r={4.5} fill="var(--s2)" stroke="var(--line3)" strokeWidth={1.5} />
-      {pod.isTerminating ? (
+      {!isServing ? (
         <Box box={box} fill="var(--s2)" stroke={colour} strokeDasharray="5 4" />
       ) : (
         <Box box={box} fill={mix('var(--s2)', colour, lerp(0.22, 1, light))} />
@@ -49,6 +51,11 @@ function PodBlock({
         <Label x={x} y={y + 13} size={sizeOf(pod.address)} weight={600} anchor="middle" fill={ink} isMono>
           {pod.address}
         </Label>
+        {!pod.isReady && !pod.isTerminating && (
+          <Label x={x + 9} y={AT.laneY - 24} size={TEXT} weight={600} fill="var(--st-warning)">
+            {t('packet.notReady')}
+          </Label>
+        )}
       </Fade>
     </g>
   );
@@ -100,6 +107,7 @@ interface OpenNodeProps {
 }
 
 export function OpenNodeCard({ row, openness, light, podLight, writer, writerLight }: OpenNodeProps) {
+  const isOff = usePartFault(`kernel/${row.node}`) === 'power-off';
   const box = rect(0, 0, lerp(NODE.width, WIDTH, openness), NODE.height);
   const kernel = rect(AT.kernelX, 6, rightOf(box) - AT.kernelX - 6, NODE.height - 12);
   return (
@@ -109,7 +117,7 @@ export function OpenNodeCard({ row, openness, light, podLight, writer, writerLig
           box={box}
           radius={14}
           fill={mix('var(--s1)', 'var(--s2)', light)}
-          stroke={mix('var(--line)', 'var(--line2)', light)}
+          stroke={isOff ? FAILED : mix('var(--line)', 'var(--line2)', light)}
         />
         <Box box={kernel} radius={9} fill={WELL} />
       </g>

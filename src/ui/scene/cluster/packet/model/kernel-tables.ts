@@ -83,6 +83,8 @@ export type Direction = 'Ingress' | 'Egress';
 export interface PolicyLine {
   readonly name: string;
   readonly direction: Direction;
+  /** Empty if it selects every Pod of its namespace. */
+  readonly selector: string;
   /** The peers that it allows, `*` for all. Empty if it allows nothing. */
   readonly peers: readonly string[];
 }
@@ -108,7 +110,8 @@ export function policiesOf(
     if (!matchesLabelSelector(spec.podSelector ?? {}, pod.metadata.labels)) return [];
     const rules = (direction === 'Ingress' ? spec.ingress : spec.egress) ?? [];
     const peers = rules.flatMap(({ from, to }) => (from ?? to ?? [{ podSelector: {} }]).map(peerTextOf));
-    return [{ name: metadata.name ?? '', direction, peers }];
+    const selector = formatLabelSelector(spec.podSelector ?? {}).replace('<none>', '');
+    return [{ name: metadata.name ?? '', direction, selector, peers }];
   });
 }
 

@@ -1,4 +1,5 @@
 /** Chooses the Pods that an opened node has room for. */
+import { isPodReady } from '../../../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../../../kube/types/pod.ts';
 import type { ObjectNow } from '../../../../trace/trace-window.ts';
 import { nodeOf, type PodView, podView } from '../../model/pod-view.ts';
@@ -8,6 +9,7 @@ export interface BridgedPod {
   readonly view: PodView;
   readonly address: string;
   readonly isTerminating: boolean;
+  readonly isReady: boolean;
 }
 
 export interface NodePods {
@@ -28,7 +30,8 @@ export function podsOn(node: string, pods: readonly ObjectNow[], wanted: readonl
     if (place < 0 && (status.phase !== 'Running' || (view.isSystem && !isDns(view)))) return [];
     const rank = place < 0 ? wanted.length + Number(view.isSystem) : place;
     const isTerminating = metadata.deletionTimestamp !== undefined;
-    return [{ view, address: status.podIP, isTerminating, rank, created: metadata.creationTimestamp ?? '' }];
+    const [isReady, created] = [isPodReady(object as Pod), metadata.creationTimestamp ?? ''];
+    return [{ view, address: status.podIP, isTerminating, isReady, rank, created }];
   });
   const ranked = own.toSorted((a, b) => a.rank - b.rank);
   return {

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Action } from '../../../../../protocol/action.ts';
+import { type Rect, rightOf } from '../../../../diagram/geometry.ts';
 import type { StoryStep } from '../../../../narration/story-step.ts';
 import { openStoryHarness } from '../../../../narration/story/testing/story-harness.ts';
 import { addressOf, type Connection } from '../../../../trace/traffic/connection.ts';
@@ -7,11 +8,12 @@ import { dnsAnswerOf } from '../../../../trace/traffic/dns-answer.ts';
 import { clusterLayoutOf } from '../../layout.ts';
 import { topologyOf } from '../../model/topology.ts';
 import { serviceTableAt } from './kernel-tables.ts';
+import { narrowShotOf } from './narrow-shot.ts';
 import { type PacketStep, packetStepOf } from './packet-step.ts';
 import { legsOf, phasesAt, rowOf } from './paths.ts';
 import { type OpenNode, pictureOf, rulesBefore, vethOf } from './picture.ts';
 import { requestCountsOf } from './request-counts.ts';
-import { stageOf } from './stage.ts';
+import { AT, boxOf, stageOf, TEXT } from './stage.ts';
 
 const pod = (name: string, node: string, image: string) => `
 apiVersion: v1
@@ -201,6 +203,35 @@ test('a step that changes no rules shows them being written, except where kube-p
   expect(before()).toEqual([`node-1 ${web}:80`]);
   kubectl('delete pod web', 5);
   expect(before()).toEqual([1, 2, 3].map((n) => `node-${n} ${web}:80`));
+});
+
+test('a step that writes rules plays the sync that is due, but not where kube-proxy is cut off', () => {
+  const { run, kubectl, stepOf, draw, web } = openCluster();
+  const endpoints = (part: string) =>
+    draw(stepOf(part, 'services/default/web')).rows.map(({ rules }) => rules?.endpoints.join());
+  const retarget = (port: number, seconds: number) =>
+    kubectl(`patch service web -p '{"spec":{"ports":[{"port":8080,"targetPort":${port}}]}}'`, seconds);
+  run({ kind: 'fault', fault: { kind: 'cut', a: 'kube-proxy/node-1', b: 'kube-apiserver/cp-1' } }, 1);
+  retarget(81, 3);
+  retarget(82, 0.3);
+  retarget(83, 0.2);
+  expect(endpoints('packet:network')[1]).not.toBe(`${web}:83`);
+  expect(endpoints('packet:rules')).toEqual([`${web}:80`, `${web}:83`, `${web}:83`]);
+});
+
+test('on a phone, the camera passes the kernel and rests on the server, close enough to read', () => {
+  const { stepOf, draw, get, clusterIp } = openCluster();
+  const { server } = get('far', `${clusterIp}:8080`);
+  const step = stepOf('packet:route');
+  const picture = draw(step);
+  const row = rowOf(picture, 'node-2') as OpenNode;
+  const { area, passedArea } = narrowShotOf(step, picture, boxOf(row));
+  const shows = (shot: Rect | undefined, x: number) => shot && shot.x < x && x < rightOf(shot);
+  expect([shows(passedArea, row.x + AT.endpointX), shows(area, vethOf(row, server)[0].x)]).toEqual([
+    true,
+    true,
+  ]);
+  expect((390 / area.width) * TEXT).toBeGreaterThan(14);
 });
 
 test('the packet goes from the client’s veth to the server’s without a jump, and a step continues the one before', () => {

@@ -32,7 +32,7 @@ export function approachOf(picture: PacketPicture, row: OpenNode, { client }: Co
   if (client !== '') return vethOf(row, client);
   const { x } = centreOf(picture.outside);
   const y = row.y + AT.aboveY;
-  return [point(x, picture.outside.y), point(x, y), point(row.x + AT.endpointX - 20, y)];
+  return [point(x, picture.outside.y), point(x, y), point(row.x + AT.serviceX + 44, y)];
 }
 
 /** From the lane of the first node to the server's end, which may be outside the cluster. */

@@ -37,10 +37,23 @@ export interface PacketPicture extends Stage {
   readonly rows: readonly OpenNode[];
 }
 
+/** kube-proxy syncs at most once a second, and then needs time to write. */
+const SYNC_LAG_IN_US = 2_000_000;
+
+/** A step that shows rules being written also plays the sync that is due, unless that node's kube-proxy has fallen behind. */
+function writtenAtUs(trace: TraceWindow, { part, service }: PacketStep, node: string, us: number): number {
+  const syncedUs = syncedAtUs(trace, node, us);
+  if (part !== 'rules' || !service || partFaultOn(trace, us, `kube-proxy/${node}`) !== null) return syncedUs;
+  const [written, due] = [syncedUs, Math.max(syncedUs, us - SYNC_LAG_IN_US)].map((atUs) =>
+    JSON.stringify(desiredRulesAt(trace, service, atUs)),
+  );
+  return written === due ? us : syncedUs;
+}
+
 /** The rules as kube-proxy last wrote them on a node. The request's own endpoint always has a row. */
 function rulesOn(trace: TraceWindow, step: PacketStep, node: string, us: number): ShownRules | undefined {
   const { service, connection } = step;
-  const rules = service && desiredRulesAt(trace, service, syncedAtUs(trace, node, us));
+  const rules = service && desiredRulesAt(trace, service, writtenAtUs(trace, step, node, us));
   if (!service || !rules) return undefined;
   const isOwn = connection?.node === node && isTranslated(connection);
   // conntrack keeps an endpoint that the rules have lost.

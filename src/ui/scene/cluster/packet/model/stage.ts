@@ -48,6 +48,7 @@ export interface Stage {
   readonly spineX: number;
   /** Stands for everything outside the cluster. */
   readonly outside: Rect;
+  readonly isNarrow: boolean;
 }
 
 export const within = (row: Point, x: number, y: number): Point => point(row.x + x, row.y + y);
@@ -67,15 +68,18 @@ export function stageOf(step: PacketStep, layout: ClusterLayout, { machines }: T
   });
   const spineX = Math.max(...rows.map(({ x }) => x)) + WIDTH + SPINE_GAP;
   const top = rows.find(({ node }) => node === step.connection?.node)?.y ?? origin.y;
-  return { rows, spineX, outside: rect(spineX + SPINE_GAP, top + 18, 132, 80) };
+  const outside = rect(spineX + SPINE_GAP, top + 18, 132, 80);
+  return { rows, spineX, outside, isNarrow: layout.arrangement === 'stacked' };
 }
 
 export const hasOutside = ({ connection, part }: PacketStep): boolean =>
   connection !== undefined && !isMode(part) && (connection.client === '' || connection.serverNode === '');
 
 /** The comparison of kube-proxy's modes grows out of a kernel, over all nodes. */
-export const lookupBoxOf = ({ rows: [first] }: Stage): Rect =>
-  rect((first?.x ?? 0) + 156, (first?.y ?? 0) + 42, WIDTH - 100, 400);
+export const lookupBoxOf = ({ rows: [first], isNarrow }: Stage): Rect =>
+  isNarrow
+    ? rect((first?.x ?? 0) + 400, (first?.y ?? 0) + 6, 590, 440)
+    : rect((first?.x ?? 0) + 156, (first?.y ?? 0) + 42, WIDTH - 100, 400);
 
 /** What the camera shows. */
 export function areaOf(step: PacketStep, stage: Stage, { hub }: ClusterLayout): Rect {
