@@ -1,1 +1,1 @@
-answers: ["1", "etcd-3"]
+answers: ["1", "1"]

@@ -62,10 +62,14 @@ steps:
     until: { state: Leader, chart: raft-role }
     subjects: ["raft:timers", "raft:votes"]
 
-  - check: who-leads-now
-    choose: [etcd-1, etcd-2, etcd-3]
-    answer: { leader: etcd }
-    wrong: { "{second}": still-off }
+  - check: can-it-write
+    numbered: no
+    replaces: [who-leads-now]
+    choose:
+      - { value: "1", text: stored }
+      - { value: "0", text: not-stored }
+    answer: { count: pods/default/web, at: write-succeeds }
+    wrong: { "0": quorum-is-enough }
     subjects: ["raft:members"]
 
   - say: write-succeeds

@@ -16,13 +16,10 @@ goal:
   - { object: "pods/kube-system/coredns-*", has: { status.containerStatuses.0.ready: true }, count: 2 }
 steps:
   - question: how-often
-    view: architecture
-    layer: traffic
 
   - say: two-who-know
     until: { object: "pods/kube-system/coredns-*", has: { status.containerStatuses.0.ready: true }, count: 2 }
-    view: objects
-    subjects: [services/kube-system/kube-dns, "pods/kube-system/coredns-*"]
+    subjects: ["pods/kube-system/coredns-*"]
 
   - say: a-visitor
     do: { kubectl: "run visitor --image=busybox:1.36 -- sleep 1d" }
@@ -37,26 +34,18 @@ steps:
     xray: { part: coredns, about: pods/default/visitor }
     subjects: [resolv-conf]
 
-  - say: first
+  - say: no-such-name
+    replaces: [first]
     do: { kubectl: "exec visitor -- wget -qO- -T 5 http://example.com" }
-    until: { message: "A?", from: "process/*/default/visitor/*", about: "example.com.default.svc.cluster.local.*" }
+    until: { message: NXDOMAIN, to: "process/*/default/visitor/*" }
     xray: { part: coredns, about: pods/default/visitor }
     subjects: [ndots, query-1]
 
-  - say: no-such-name
-    until: { message: NXDOMAIN, to: "process/*/default/visitor/*" }
-    xray: { part: coredns, about: pods/default/visitor }
-    subjects: [query-1, coredns]
-
-  - say: second
-    until: { message: "A?", from: "process/*/default/visitor/*", about: "example.com.svc.cluster.local.*" }
-    xray: { part: coredns, about: pods/default/visitor }
-    subjects: [query-2]
-
   - say: third
+    replaces: [second]
     until: { message: "A?", from: "process/*/default/visitor/*", about: "example.com.cluster.local.*" }
     xray: { part: coredns, about: pods/default/visitor }
-    subjects: [query-3]
+    subjects: [query-2, query-3]
 
   - say: fourth
     until: { message: "A?", to: clients }
@@ -102,8 +91,7 @@ steps:
     numbered: no
     do: { kubectl: "scale deployment coredns -n kube-system --replicas=2" }
     until: { object: deployments.apps/kube-system/coredns, has: { status.readyReplicas: 2 } }
-    view: objects
-    subjects: [services/kube-system/kube-dns, "pods/kube-system/coredns-*"]
+    subjects: ["pods/kube-system/coredns-*"]
 
   - end: the-ladder
 

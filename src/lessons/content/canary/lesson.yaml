@@ -123,20 +123,18 @@ steps:
     until: { requests: "200", count: 200 }
     subjects: ["entrance:split"]
 
+  - check: after-rollback
+    numbered: no
+    choose: [0, 1]
+    answer: { count: "pods/default/{v2}-*", has: { status.phase: Running }, at: back }
+    wrong: { "0": only-the-way }
+    subjects: ["entrance:split"]
+
   - say: back
+    replaces: [still-there, { step: still-running, numbered: no }]
     do: { kubectl: delete ingress canary }
     until: { requests: "200", count: 120 }
     subjects: ["entrance:split"]
-
-  - check: still-there
-    choose: [0, 1]
-    answer: { count: "pods/default/{v2}-*", has: { status.phase: Running } }
-    wrong: { "0": only-the-way }
-    subjects: [ingress]
-
-  - say: still-running
-    numbered: no
-    subjects: [ingress, "pods/default/{v2}-*"]
 
   - end: small-steps
 

@@ -15,7 +15,6 @@ goal:
   - { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
 steps:
   - question: does-the-shop-close
-    view: architecture
 
   - say: three-serve
     do:
@@ -45,7 +44,6 @@ steps:
             selector: { app: shop }
             ports: [{ port: 80, nodePort: 30080 }]
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
-    view: architecture
     subjects: [control-plane, "pods/default/shop-*"]
 
   - say: people-come
@@ -60,13 +58,12 @@ steps:
       - { value: 1+, text: they-are-lost }
     answer: { requests: "E*", at: still-sold }
     wrong: { 1+: M12 }
-    view: architecture
-    subjects: [control-plane]
+    subjects: [control-plane, clients]
 
   - break: all-three-machines
     offer:
       - { text: switch-them-off, power-off: [cp-1, cp-2, cp-3] }
-    subjects: [control-plane]
+    subjects: [control-plane, clients]
 
   - say: still-sold
     until: { requests: "200", count: 120 }
@@ -77,25 +74,22 @@ steps:
     numbered: no
     subjects: ["packet:dnat"]
 
-  - say: a-node-too
-    do: { power-off: node-3 }
-    until: { requests: "E*", count: 3 }
-    subjects: [nodes/node-3, clients]
-
   - say: nobody-takes-it-out
+    replaces: [a-node-too]
+    do: { power-off: node-3 }
     until: { requests: "E*", count: 30 }
     subjects: [control-plane, nodes/node-3, clients]
 
   - check: how-many-serve
     choose: [2, 3]
-    answer: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: a-node-too }
+    answer: { running: "default/shop-*" }
     wrong: { "3": nobody-replaces-it }
-    show: { yaml: deployments.apps/default/shop, mark: [spec.replicas] }
+    subjects: [deployments.apps/default/shop]
 
   - say: power-again
     do: { heal: [cp-1, cp-2, cp-3] }
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
-    subjects: [control-plane, nodes/node-3]
+    subjects: [control-plane, nodes/node-3, clients]
 
   - say: node-is-back
     numbered: no

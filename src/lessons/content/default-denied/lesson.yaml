@@ -16,6 +16,7 @@ steps:
   - question: who-may-come
 
   - say: a-shop
+    replaces: [its-address]
     do:
       kubectl: apply -f shop.yaml
       files:
@@ -50,11 +51,9 @@ steps:
             containers: [{ name: customer, image: "busybox:1.36", command: [sleep, 1d] }]
     until: { object: "pods/*", has: { status.containerStatuses.0.ready: true }, count: 3 }
     subjects: ["packet:network", pods/default/shop, pods/default/customer, pods/elsewhere/stranger]
-
-  - say: its-address
-    until: { object: pods/default/shop, has: { status.podIP: "*" } }
-    names: { address: status.podIP, node: spec.nodeName }
-    subjects: ["packet:network", pods/default/shop]
+    names:
+      address: { field: status.podIP, of: pods/default/shop }
+      node: { field: spec.nodeName, of: pods/default/shop }
 
   - predict: from-elsewhere
     choose:
@@ -85,12 +84,9 @@ steps:
     subjects: ["packet:network", pods/default/shop, pods/default/customer]
 
   - say: the-agent-writes
+    replaces: [{ step: empty-policy, numbered: no }]
     until: { message: iptables-restore, from: "network-agent/{node}" }
     subjects: ["packet:policy", networkpolicies.networking.k8s.io/default/default-deny, pods/default/shop, pods/default/customer]
-
-  - say: empty-policy
-    numbered: no
-    show: { yaml: networkpolicies.networking.k8s.io/default/default-deny, mark: [spec.podSelector, spec.policyTypes, spec.ingress] }
 
   - say: silence
     do: { kubectl: "exec customer -- wget -qO- -T 3 http://{address}" }
@@ -112,7 +108,7 @@ steps:
               - from: [{ podSelector: { matchLabels: { app: customer } } }]
                 ports: [{ port: 80 }]
     until: { message: iptables-restore, from: "network-agent/{node}" }
-    show: { yaml: networkpolicies.networking.k8s.io/default/customers-may, mark: [spec.ingress], context: [spec.podSelector] }
+    subjects: ["packet:policy", networkpolicies.networking.k8s.io/default/customers-may, pods/default/shop, pods/default/customer]
 
   - say: the-customer-again
     do: { kubectl: "exec customer -- wget -qO- -T 3 http://{address}" }

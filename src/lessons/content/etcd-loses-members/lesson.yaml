@@ -75,6 +75,6 @@ steps:
     numbered: no
     do: { kubectl: "run {pod2} --image=nginx:1.27" }
     until: { object: "pods/default/{pod2}", has: { status.phase: Running } }
-    subjects: ["pods/default/{pod2}"]
+    subjects: ["pods/default/{pod2}", etcd-2]
 
   - end: more-than-half

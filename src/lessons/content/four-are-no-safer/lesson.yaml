@@ -58,7 +58,7 @@ steps:
     numbered: no
     do: { kubectl: "run {pod} --image=nginx:1.27" }
     until: { object: "pods/default/{pod}", has: { status.phase: Running } }
-    subjects: ["pods/default/{pod}"]
+    subjects: ["pods/default/{pod}", etcd-4]
 
   - end: as-with-three
 

@@ -18,7 +18,8 @@ steps:
 
   - say: gateway-class
     until: { object: deployments.apps/ingress-nginx/ingress-nginx-controller, has: { status.readyReplicas: 1 } }
-    show: { yaml: gatewayclasses.gateway.networking.k8s.io/nginx, mark: [spec.controllerName] }
+    view: objects
+    subjects: [gatewayclasses.gateway.networking.k8s.io/nginx]
 
   - say: gateway
     do:
@@ -36,10 +37,8 @@ steps:
             gatewayClassName: nginx
             listeners: [{ name: http, protocol: HTTP, port: 80 }]
     until: { object: gateways.gateway.networking.k8s.io/infra/public, has: { status.addresses.0.value: "*" } }
-    show:
-      yaml: gateways.gateway.networking.k8s.io/infra/public
-      mark: [spec.listeners.0.protocol, spec.listeners.0.port]
-      context: [spec.gatewayClassName, status.addresses.0.value]
+    view: objects
+    subjects: [gateways.gateway.networking.k8s.io/infra/public, gatewayclasses.gateway.networking.k8s.io/nginx]
 
   - predict: will-it-attach
     choose:
@@ -50,7 +49,8 @@ steps:
     view: objects
     subjects: [gateways.gateway.networking.k8s.io/infra/public, gatewayclasses.gateway.networking.k8s.io/nginx]
 
-  - say: route
+  - say: not-accepted
+    replaces: [route]
     do:
       kubectl: apply -f shop.yaml
       files:
@@ -94,13 +94,6 @@ steps:
                   - { name: shop-v1, port: 80, weight: 90 }
                   - { name: shop-v2, port: 80, weight: 10 }
     until: { object: "deployments.apps/default/*", has: { status.readyReplicas: 1 }, count: 2 }
-    show:
-      yaml: httproutes.gateway.networking.k8s.io/default/shop
-      mark: [spec.parentRefs.0.name, spec.parentRefs.0.namespace, spec.rules.0.backendRefs.0.name, spec.rules.0.backendRefs.1.name]
-      context: [spec.rules.0.backendRefs.0.weight, spec.rules.0.backendRefs.1.weight]
-
-  - say: not-accepted
-    until: { object: httproutes.gateway.networking.k8s.io/default/shop, has: { status.parents.0.conditions.0.reason: "*" } }
     view: objects
     subjects: [httproutes.gateway.networking.k8s.io/default/shop, gateways.gateway.networking.k8s.io/infra/public]
 
@@ -116,10 +109,8 @@ steps:
             spec:
               gatewayClassName: nginx
               listeners: [{ name: http, protocol: HTTP, port: 80, allowedRoutes: { namespaces: { from: All } } }]
-    show:
-      yaml: gateways.gateway.networking.k8s.io/infra/public
-      mark: [spec.listeners.0.allowedRoutes.namespaces.from]
-      context: [spec.listeners.0.name]
+    view: objects
+    subjects: [httproutes.gateway.networking.k8s.io/default/shop, gateways.gateway.networking.k8s.io/infra/public]
 
   - say: accepted
     until: { object: httproutes.gateway.networking.k8s.io/default/shop, has: { status.parents.0.conditions.0.reason: Accepted } }
@@ -163,10 +154,7 @@ steps:
               - matches: [{ headers: [{ name: X-Beta, value: "true" }] }]
                 backendRefs: [{ name: shop-v2, port: 80 }]
     until: { prints: shop.example }
-    show:
-      yaml: httproutes.gateway.networking.k8s.io/default/shop
-      mark: [spec.rules.1.matches.0.headers.0.name, spec.rules.1.matches.0.headers.0.value, spec.rules.1.backendRefs.0.name]
-      context: [spec.rules.0.backendRefs.0.name, spec.rules.0.backendRefs.1.name]
+    subjects: ["entrance:layer-7"]
 
   - say: most-specific
     until: { requests: "200", count: 40 }

@@ -16,25 +16,20 @@ goal:
   - { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
 steps:
   - question: has-it-power
-    view: architecture
 
   - say: a-page-in-a-pod
     until: { object: deployments.apps/headlamp/headlamp, has: { status.readyReplicas: 1 } }
-    view: architecture
-    subjects: [dashboard, browser, kube-apiserver]
+    subjects: [browser, "pods/headlamp/headlamp-*"]
 
   - say: two-pods
     do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=2" }
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
-    view: architecture
     subjects: ["pods/default/shop-*"]
 
   - say: a-token
     do: { kubectl: "create token viewer -n headlamp" }
     until: { prints: eyJ }
-    show:
-      - { output: "create token" }
-      - { yaml: "clusterrolebindings.rbac.authorization.k8s.io/*viewer*", mark: [roleRef.name, subjects.0.name] }
+    show: { yaml: "clusterrolebindings.rbac.authorization.k8s.io/*viewer*", mark: [roleRef.name, subjects.0.name] }
 
   - say: signed-in
     do: { dashboard: "sign-in headlamp/viewer" }
@@ -62,7 +57,7 @@ steps:
 
   - say: page-is-gone
     until: { gone: "pods/headlamp/headlamp-*" }
-    show: { table: "deployments.apps/*/*", mark: [headlamp, shop] }
+    subjects: [deployments.apps/headlamp/headlamp, deployments.apps/default/shop, "pods/default/shop-*"]
 
   - check: who-refused
     click: part

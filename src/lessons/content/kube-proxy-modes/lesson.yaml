@@ -96,12 +96,9 @@ steps:
     subjects: ["packet:iptables"]
 
   - say: longer-list
+    replaces: [iptables-at-scale]
     until: { requests: "200", count: 50 }
     subjects: ["packet:iptables"]
-
-  - say: iptables-at-scale
-    xray: { part: kernel/node-1, view: cost }
-    subjects: [iptables]
 
   - say: ipvs
     subjects: ["packet:ipvs"]

@@ -68,20 +68,14 @@ steps:
     subjects: ["packet:network", services/default/shop, kube-proxy/node-1]
 
   - say: still-served
+    replaces: [{ step: rules-remain, numbered: no }]
     until: { requests: "200", count: 120 }
     subjects: ["packet:route", kube-proxy/node-1, "pods/default/shop-*"]
 
-  - say: rules-remain
-    numbered: no
-    subjects: ["packet:dnat", kube-proxy/node-1]
-
-  - say: new-pods
-    do: { kubectl: "rollout restart deployment shop" }
-    until: { object: deployments.apps/default/shop, has: { status.observedGeneration: 2, status.updatedReplicas: 2, status.replicas: 2, status.readyReplicas: 2 } }
-    subjects: ["packet:network", services/default/shop, kube-proxy/node-1, "pods/default/shop-*"]
-
   - say: stale-rules
     numbered: no
+    replaces: [new-pods]
+    do: { kubectl: "rollout restart deployment shop" }
     until: { requests: "E*", count: 12 }
     subjects: ["packet:rules", "packet:stale", services/default/shop, kube-proxy/node-1]
 
@@ -91,7 +85,7 @@ steps:
 
   - check: how-many-get-requests
     choose: [0, 2]
-    answer: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: new-pods }
+    answer: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: stale-rules }
     wrong: { "2": old-addresses }
     subjects: ["packet:drop", kube-proxy/node-1, "pods/default/shop-*"]
 

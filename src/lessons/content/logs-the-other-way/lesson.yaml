@@ -15,24 +15,21 @@ goal:
   - { object: nodes/node-1, has: { status.conditions.3.status: "True" } }
 steps:
   - question: who-calls-whom
-    view: architecture
-    subjects: [kube-apiserver, kubelet]
+    subjects: [kube-apiserver, "kubelet/node-*"]
 
   - say: one-each
     do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=3" }
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
     subjects: ["pods/default/shop-*"]
 
-  - say: this-one
-    until: { object: "pods/default/shop-*", has: { spec.nodeName: node-1 } }
-    names: { pod: metadata.name }
-    subjects: ["pods/default/{pod}"]
-
   - say: the-usual-way
+    replaces: [this-one]
     until: { message: PUT, from: kubelet/node-1, to: "kube-apiserver/*" }
     subjects: [kubelet/node-1, "kubelet/node-1~kube-apiserver"]
 
   - predict: who-asks-the-kubelet
+    until: { object: "pods/default/shop-*", has: { spec.nodeName: node-1 } }
+    names: { pod: metadata.name }
     click: part
     answer: { sender: { message: GET, to: kubelet/node-1 } }
     wrong: { kubectl: not-directly, etcd: M34, kube-scheduler: M03 }
@@ -64,6 +61,7 @@ steps:
     do: { kubectl: "logs {pod}" }
     until: { prints: "10250" }
     show: { output: "logs {pod}", mark: ["10250"] }
+    subjects: [kubelet/node-1]
 
   - check: does-it-run
     choose:
@@ -72,14 +70,11 @@ steps:
     answer: { running: "default/shop-*" }
     wrong: { "2": M12 }
     show: { output: "logs {pod}", mark: ["10250"] }
-
-  - say: still-running
-    numbered: no
-    view: architecture
-    subjects: [containerd/node-1, "pods/default/{pod}"]
+    subjects: [kube-apiserver]
 
   - say: kubelet-is-back
     numbered: no
+    replaces: [{ step: still-running, numbered: no }]
     do: { heal: all }
     until: { message: PUT, from: kubelet/node-1, to: "kube-apiserver/*" }
     subjects: [kubelet/node-1, "kubelet/node-1~kube-apiserver", "pods/default/{pod}"]

@@ -89,15 +89,10 @@ steps:
   - break: ask-the-same
     offer:
       - { text: ask-it, kubectl: "exec visitor -- wget -qO- -T 5 http://bread" }
-    xray: { part: coredns, about: pods/default/visitor }
-    subjects: [search-list]
-
-  - say: another-name
-    until: { message: "A?", from: "process/*/default/visitor/*", about: "bread.default.*" }
-    xray: { part: coredns, about: pods/default/visitor }
-    subjects: [search-list, query-1]
+    subjects: ["packet:network", pods/bakery/baker, pods/default/visitor]
 
   - say: a-bad-address
+    replaces: [another-name]
     until: { prints: "bad address" }
     subjects: ["packet:dns", pods/default/visitor]
 

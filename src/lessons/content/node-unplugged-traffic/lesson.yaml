@@ -43,8 +43,7 @@ steps:
             selector: { app: shop }
             ports: [{ port: 80, nodePort: 30080 }]
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
-    view: objects
-    subjects: [services/default/shop, "endpointslices.discovery.k8s.io/default/shop-*"]
+    subjects: ["packet:rules", services/default/shop]
 
   - say: people-come
     do: { traffic: "http://192.0.2.10:30080/", per-second: 5 }
@@ -66,19 +65,14 @@ steps:
       - { text: switch-it-off, power-off: node-3 }
     subjects: [nodes/node-3]
 
-  - say: still-sent-there
-    until: { object: "pods/default/shop-*", has: { spec.nodeName: node-3 } }
-    view: objects
-    subjects: ["endpointslices.discovery.k8s.io/default/shop-*"]
-
   - say: in-vain
+    replaces: [still-sent-there]
     until: { requests: "E*", count: 5 }
     subjects: [clients, nodes/node-3]
 
   - say: taken-out
     until: { message: MODIFIED, to: kube-proxy/node-1, about: "endpointslices.discovery.k8s.io/default/shop-*" }
-    view: objects
-    subjects: ["endpointslices.discovery.k8s.io/default/shop-*", nodes/node-3]
+    subjects: ["packet:rules", services/default/shop, nodes/node-3]
 
   - say: all-answered
     until: { requests: "200", count: 68 }
@@ -89,14 +83,14 @@ steps:
     choose: [2, 3]
     answer: { count: "pods/default/shop-*", has: { status.phase: Running } }
     wrong: { "2": last-heard }
-    show: { table: "nodes/node-*", mark: [node-3] }
+    subjects: [clients, nodes/node-3]
 
   - say: quiet
     do: { traffic: "http://192.0.2.10:30080/", per-second: 0 }
-    show: { table: "pods/default/shop-*", wide: yes, mark: [node-3] }
+    show: { table: "pods/default/shop-*", mark: [Running] }
 
   - say: the-new-one
     until: { object: "pods/default/shop-*", has: { status.phase: Pending } }
-    show: { table: "pods/default/shop-*", mark: [Terminating, Pending] }
+    subjects: ["pods/default/shop-*"]
 
   - end: two-clocks-run

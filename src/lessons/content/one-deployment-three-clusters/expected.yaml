@@ -1,1 +1,1 @@
-answers: ["east:kube-scheduler", "1"]
+answers: ["east:kube-scheduler", "4"]

@@ -86,10 +86,12 @@ steps:
       about: "/apis/apps/v1/namespaces/default/deployments/shop"
     subjects: ["karmada:karmada-scheduler", "karmada:resourcebindings.work.karmada.io/default/shop-deployment"]
 
-  - check: what-runs-in-east
-    choose: [0, 1]
-    answer: { running: "east:default/shop-*" }
-    wrong: { "0": nobody-told-it }
+  - check: pods-in-all
+    numbered: no
+    replaces: [what-runs-in-east]
+    choose: [3, 4]
+    answer: { count: "*:pods/default/shop-*", has: { status.phase: Running }, at: four-pods }
+    wrong: { "3": nobody-told-it }
     subjects: ["karmada:resourcebindings.work.karmada.io/default/shop-deployment"]
 
   - say: four-pods

@@ -59,7 +59,7 @@ steps:
   - say: four-are-ready
     do: { kubectl: "scale deployment shop --replicas=4" }
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 4 } }
-    subjects: [service, "pods/default/shop-*"]
+    subjects: ["packet:rules", services/default/shop]
 
   - say: still-one
     until: { requests: "200", count: 50 }
@@ -81,15 +81,13 @@ steps:
 
   - say: again-one
     until: { requests: "200", count: 50 }
-    xray: { part: kernel/node-1, view: rules }
-    subjects: [packet, rules-checked]
+    subjects: ["packet:route", "packet:conntrack"]
 
   - check: and-now
     choose: [1, 4]
     answer: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: torn }
     wrong: { "4": one-lot }
-    view: objects
-    subjects: [services/default/shop, "pods/default/shop-*"]
+    subjects: ["packet:network", services/default/shop, "pods/default/shop-*"]
 
   - say: pinned-again
     numbered: no

@@ -44,15 +44,11 @@ steps:
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
     subjects: [services/default/shop, "pods/default/shop-*"]
 
-  - say: a-visitor
+  - say: an-address
+    replaces: [a-visitor]
     do: { kubectl: "run visitor --image=busybox:1.36 -- sleep 1d" }
     until: { object: pods/default/visitor, has: { status.phase: Running } }
-    names: { node: spec.nodeName }
-    subjects: [pods/default/visitor]
-
-  - say: an-address
-    until: { object: services/default/shop }
-    names: { address: spec.clusterIP }
+    names: { node: spec.nodeName, address: { field: spec.clusterIP, of: services/default/shop } }
     subjects: ["packet:rules", services/default/shop]
 
   - say: a-page

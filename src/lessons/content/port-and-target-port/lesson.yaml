@@ -46,9 +46,9 @@ steps:
 
   - say: two-ports
     do: { kubectl: "expose pod shop --port=8080 --target-port=80" }
-    until: { object: services/default/shop }
-    names: { address: spec.clusterIP }
-    show: { yaml: services/default/shop, mark: [spec.ports.0.port, spec.ports.0.targetPort], context: [spec.clusterIP] }
+    until: { object: "endpointslices.discovery.k8s.io/default/shop-*", has: { ports.0.port: 80 } }
+    names: { address: { field: spec.clusterIP, of: services/default/shop } }
+    subjects: ["packet:rules", services/default/shop]
 
   - say: translated
     do: { terminal: "sleep 2; kubectl exec client -- wget -qO- -T 3 http://{address}:8080" }
@@ -59,21 +59,17 @@ steps:
     choose: [80, 8080]
     answer: { field: spec.ports.0.targetPort, of: services/default/shop, at: defaulted }
     wrong: { "80": not-from-the-pod }
-    show:
-      - { yaml: services/default/shop, mark: [spec.ports.0.port, spec.ports.0.targetPort] }
-      - { yaml: pods/default/shop, mark: [spec.containers.0.ports.0.containerPort] }
+    subjects: ["packet:network", services/default/shop, pods/default/shop]
 
   - break: omit-it
     offer:
       - text: remove-target-port
         kubectl: patch service shop --type=json -p '[{"op":"remove","path":"/spec/ports/0/targetPort"}]'
-    show: { yaml: services/default/shop, mark: [spec.ports.0.targetPort], context: [spec.ports.0.port] }
+    subjects: ["packet:network", services/default/shop, pods/default/shop]
 
   - say: defaulted
-    until: { object: services/default/shop, has: { spec.ports.0.targetPort: 8080 } }
-    show:
-      - { yaml: services/default/shop, mark: [spec.ports.0.targetPort], context: [spec.ports.0.port] }
-      - { yaml: pods/default/shop, mark: [spec.containers.0.ports.0.containerPort] }
+    until: { object: "endpointslices.discovery.k8s.io/default/shop-*", has: { ports.0.port: 8080 } }
+    subjects: ["packet:rules", services/default/shop]
 
   - say: refused
     do: { terminal: "sleep 2; kubectl exec client -- wget -qO- -T 3 http://{address}:8080" }
@@ -90,6 +86,7 @@ steps:
     do: { kubectl: get endpointslices }
     until: { prints: ADDRESSTYPE }
     show: { table: "endpointslices.discovery.k8s.io/default/shop-*", mark: ["8080"] }
+    subjects: [services/default/shop, pods/default/shop]
 
   - try: fix-it
     hints: 3
@@ -104,9 +101,7 @@ steps:
     names:
       port: { field: spec.ports.0.port, of: services/default/shop }
       clusterIp: { field: spec.clusterIP, of: services/default/shop }
-    show:
-      - { yaml: services/default/shop, mark: [spec.ports.0.targetPort], context: [spec.ports.0.port] }
-      - { table: "endpointslices.discovery.k8s.io/default/shop-*", mark: ["80"] }
+    subjects: ["packet:rules", services/default/shop]
 
   - say: works-again
     do: { terminal: "sleep 2; kubectl exec client -- wget -qO- -T 3 http://{clusterIp}:{port}" }

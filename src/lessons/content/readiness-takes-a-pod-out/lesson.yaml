@@ -48,19 +48,17 @@ steps:
 
   - say: people-come
     do: { traffic: "http://192.0.2.10:30080/", per-second: 20 }
-    until: { requests: "200", count: 20 }
+    until: { requests: "200", count: 80 }
     subjects: [service, "pods/default/shop-*"]
 
-  - say: this-one
+  - predict: how-many-get-requests
+    replaces: [this-one]
     until: { object: "pods/default/shop-*", has: { status.phase: Running } }
     names: { ill: metadata.name }
-    subjects: ["pods/default/{ill}"]
-
-  - predict: how-many-get-requests
     choose: [2, 3]
     answer: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: it-is-forgotten, at: left-alone }
     wrong: { "3": it-still-runs }
-    subjects: ["pods/default/shop-*"]
+    subjects: ["pods/default/{ill}"]
 
   - break: lose-the-page
     offer:
@@ -79,8 +77,7 @@ steps:
   - say: it-is-forgotten
     chapter: control
     until: { requests: "200", count: 40 }
-    view: objects
-    subjects: ["endpointslices.discovery.k8s.io/default/shop-*", "pods/default/{ill}"]
+    subjects: ["packet:rules", services/default/shop, "pods/default/{ill}"]
 
   - say: left-alone
     until: { requests: "200", count: 60 }

@@ -47,7 +47,7 @@ steps:
 
   - say: people-come
     do: { traffic: "http://192.0.2.10:30080/", per-second: 40 }
-    until: { requests: "200", count: 5 }
+    until: { requests: "200", count: 120 }
     subjects: [clients, service, "pods/default/shop-*"]
 
   - predict: is-any-lost
@@ -57,10 +57,7 @@ steps:
       - { value: 1+, text: some }
     answer: { requests: "E*", at: in-vain }
     wrong: { "0": three-at-all-times }
-    show:
-      yaml: deployments.apps/default/shop
-      mark: [spec.strategy.rollingUpdate.maxUnavailable]
-      context: [spec.replicas, spec.strategy.rollingUpdate.maxSurge]
+    subjects: [clients, "pods/default/shop-*"]
 
   - break: a-new-version
     offer:
@@ -70,8 +67,7 @@ steps:
   - say: two-messages
     until: { object: "pods/default/shop-*", has: { metadata.deletionTimestamp: "*" } }
     names: { old: metadata.name, node: spec.nodeName }
-    view: architecture
-    subjects: ["kubelet/{node}", controller-manager, kube-proxy]
+    subjects: ["pods/default/{old}", "kube-apiserver~kubelet/{node}", kube-apiserver~kube-controller-manager]
 
   - say: too-early
     chapter: start

@@ -61,27 +61,19 @@ steps:
     choose:
       - { value: shop, text: refuses-it }
       - { value: shpo, text: takes-it }
-    answer: { field: spec.selector.app, of: services/default/shop, at: nobody-complains }
+    answer: { field: spec.selector.app, of: services/default/shop, at: an-empty-list }
     wrong: { shop: any-word }
-    show:
-      - { yaml: services/default/shop, mark: [spec.selector.app] }
-      - { yaml: "pods/default/shop-*", mark: [metadata.labels.app] }
+    view: objects
+    subjects: [services/default/shop, "pods/default/shop-*"]
 
   - break: two-letters
     offer:
       - { text: mistype-it, kubectl: "set selector service shop app=shpo" }
-    show:
-      - { yaml: services/default/shop, mark: [spec.selector.app] }
-      - { yaml: "pods/default/shop-*", mark: [metadata.labels.app] }
-
-  - say: nobody-complains
-    until: { object: services/default/shop, has: { spec.selector.app: shpo } }
-    names: { address: spec.clusterIP }
-    show:
-      - { yaml: services/default/shop, mark: [spec.selector.app] }
-      - { yaml: "pods/default/shop-*", mark: [metadata.labels.app] }
+    view: objects
+    subjects: [services/default/shop, "pods/default/shop-*"]
 
   - say: an-empty-list
+    replaces: [nobody-complains]
     chapter: control
     until: { object: "endpointslices.discovery.k8s.io/default/shop-*", has: { endpoints.length: 3 }, count: 0 }
     view: objects
@@ -89,24 +81,21 @@ steps:
 
   - say: refused
     until: { requests: ECONNREFUSED, count: 5 }
-    subjects: [clients, kube-proxy/node-1~kernel/node-1, kernel/node-1]
+    subjects: [clients, service]
 
-  - say: nobody-gets-in
+  - check: which-pod-refused
+    replaces: [nobody-gets-in]
     until: { requests: ECONNREFUSED, count: 20 }
     show:
       - { table: "pods/default/shop-*", mark: [Running] }
       - { table: "endpointslices.discovery.k8s.io/default/shop-*" }
-
-  - check: which-pod-refused
     choose: [0, 1, 3]
     answer: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: refused }
     wrong: { "1": the-node-did, "3": the-node-did }
-    subjects: [clients, "pods/default/shop-*"]
 
   - say: reject-rule
     numbered: no
-    xray: { part: kernel/node-1, view: rules }
-    subjects: [reject-rule, rejected]
+    subjects: ["packet:drop"]
 
   - try: bring-them-back
     numbered: no
@@ -119,8 +108,7 @@ steps:
   - say: listed-again
     numbered: no
     until: { object: "endpointslices.discovery.k8s.io/default/shop-*", has: { endpoints.length: 3 } }
-    view: objects
-    subjects: [services/default/shop, "endpointslices.discovery.k8s.io/default/shop-*"]
+    subjects: ["packet:rules", services/default/shop]
 
   - say: back-again
     until: { requests: "200", count: 10 }

@@ -48,18 +48,13 @@ steps:
     subjects: [kube-apiserver/cp-1]
 
   - say: it-hears-nothing
-    xray: { part: kube-apiserver/cp-1, view: watches }
-    subjects: [watch-cache]
+    subjects: ["raft:v3", "raft:watch"]
 
   - say: changes-meanwhile
+    replaces: [{ step: stale-cache, numbered: no }]
     chapter: control
     until: { object: "pods/default/{pod}", has: { status.phase: Succeeded } }
     subjects: ["raft:v3", "raft:watch"]
-
-  - say: stale-cache
-    numbered: no
-    xray: { part: kube-apiserver/cp-1, view: watches }
-    subjects: [watch-cache]
 
   - say: only-what-it-missed
     chapter: store

@@ -83,6 +83,6 @@ steps:
     numbered: no
     do: { heal: all }
     until: { object: "pods/default/{pod2}", has: { status.phase: Running } }
-    subjects: ["pods/default/{pod2}"]
+    subjects: ["pods/default/{pod2}", "{leader}"]
 
   - end: nothing-was-lost

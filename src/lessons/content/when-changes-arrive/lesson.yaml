@@ -63,21 +63,23 @@ steps:
     xray: { part: kubelet, view: volumes, about: "pods/default/shop" }
     subjects: ["volume:settings"]
 
+  - check: variable-later
+    numbered: no
+    choose: [5, 7]
+    answer: { field: metadata.labels.price, of: pods/default/shop, at: it-says }
+    wrong: { "7": only-at-the-start }
+    xray: { part: kubelet, view: volumes, about: "pods/default/shop" }
+    subjects: ["env:PRICE"]
+
   - say: the-file-follows
     chapter: start
     do: { terminal: "sleep 90; kubectl exec shop -- cat /etc/shop/price" }
     until: { prints: "7" }
-    show:
-      - { yaml: configmaps/default/shop, mark: [data.price] }
-      - { output: /etc/shop/price, mark: ["7"] }
-
-  - check: and-the-variable
-    choose: [5, 7]
-    answer: { field: metadata.labels.price, of: pods/default/shop, at: it-says }
-    wrong: { "7": only-at-the-start }
-    show: { yaml: pods/default/shop, mark: [spec.containers.0.env] }
+    xray: { part: kubelet, view: volumes, about: "pods/default/shop" }
+    subjects: ["volume:settings"]
 
   - say: it-says
+    replaces: [and-the-variable]
     do: { terminal: "kubectl label pod shop price=$(kubectl exec shop -- printenv PRICE)" }
     until: { object: pods/default/shop, has: { metadata.labels.price: "*" } }
     names: { price: metadata.labels.price }

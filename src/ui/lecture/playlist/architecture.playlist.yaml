@@ -316,7 +316,7 @@ items:
   - { lesson: kube-proxy-stopped, from: rules-grow-old }
 
   - lesson: kube-proxy-modes
-    from: iptables-at-scale
+    from: longer-list
     to: nftables
     minutes: 3
     notes:
