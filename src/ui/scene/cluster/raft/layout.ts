@@ -49,12 +49,17 @@ export const NARROW_AXIS_END = 600;
 const NARROW_WIDTH = 570;
 
 /** A phone has room only for some columns: the left edge of those that the motion passes, and of those where it ends. */
-function narrowEdgesOf({ form, parts }: RaftStep): readonly [passed: number, held: number] {
+function narrowEdgesOf({
+  form,
+  parts,
+  links,
+}: RaftStep): readonly [passed: number, held: number, width?: number] {
   const last = WIDTH - 16 - NARROW_WIDTH;
   if (form === 'history') return [40, 40];
   if (form === 'layers') return [400, last];
   if (parts.includes('quorum') || parts.includes('commit')) return [parts.includes('votes') ? 20 : 230, last];
-  return parts.some((part) => part.startsWith('log')) ? [230, 230] : [20, 20];
+  // Links and votes are in the left margin. Logs need the members' names and the newest entry.
+  return links.length === 0 && parts.some((part) => part.startsWith('log')) ? [224, 224, 630] : [20, 20];
 }
 
 /** What the camera shows, with kube-apiserver's name below. It is inset, because the camera's margin is wide at this zoom. */
@@ -62,6 +67,6 @@ export function areasOf(panel: Rect, step: RaftStep, { arrangement }: ClusterLay
   const areaAt = (left: number, width: number) =>
     rect(panel.x + left * SCALE, panel.y + 16, width * SCALE, Math.max(166, panel.height - 4));
   if (arrangement === 'wide') return { area: areaAt(24, WIDTH - 48) };
-  const [passed, held] = narrowEdgesOf(step);
-  return { area: areaAt(held, NARROW_WIDTH), passedArea: areaAt(passed, NARROW_WIDTH) };
+  const [passed, held, width = NARROW_WIDTH] = narrowEdgesOf(step);
+  return { area: areaAt(held, width), passedArea: areaAt(passed, width) };
 }

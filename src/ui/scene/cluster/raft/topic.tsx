@@ -11,7 +11,7 @@ import type { Story } from '../input/use-story.ts';
 import type { Places } from '../model/anchors.ts';
 import { type StoryFrame, visibilityOf } from '../model/story-frame.ts';
 import type { ShotOf } from '../model/topic.ts';
-import { ETCD, type Topology } from '../model/topology.ts';
+import { ETCD, KUBECTL, type Topology } from '../model/topology.ts';
 import { HistoryBars } from './layers/history.tsx';
 import { Links } from './layers/links.tsx';
 import { Logs } from './layers/logs.tsx';
@@ -33,7 +33,8 @@ const membersOf = ({ components }: Topology) => components.find(({ id }) => id =
 const shotOf: ShotOf = (storyStep, { layout, topology }) => {
   const step = raftStepOf(storyStep);
   const panel = step && panelOf(layout, rowsOf(membersOf(topology).length));
-  return panel && { cards: [ETCD], covered: [ETCD], ...areasOf(panel, step, layout), zoomMax: ZOOM_MAX };
+  const covered = layout.arrangement === 'wide' ? [ETCD] : [ETCD, KUBECTL];
+  return panel && { cards: [ETCD], covered, ...areasOf(panel, step, layout), zoomMax: ZOOM_MAX };
 };
 
 function opennessOf({ current, previous, progress }: StoryFrame): number {
