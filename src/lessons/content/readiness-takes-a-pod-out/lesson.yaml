@@ -48,7 +48,7 @@ steps:
 
   - say: people-come
     do: { traffic: "http://192.0.2.10:30080/", per-second: 20 }
-    until: { requests: "200", count: 80 }
+    until: { requests: "200", count: 20 }
     subjects: [service, "pods/default/shop-*"]
 
   - predict: how-many-get-requests

@@ -83,6 +83,15 @@ steps:
     until: { requests: "200", count: 20 }
     subjects: ["entrance:types", "pods/default/shop-*"]
 
+  - check: keeps-cluster-ip
+    numbered: no
+    choose:
+      - { value: "1", text: keeps-both }
+      - { value: "0", text: replaces-both }
+    answer: { count: services/default/shop, has: { spec.clusterIP: "{clusterIp}", spec.ports.0.nodePort: 30080 }, at: load-balancer }
+    wrong: { "0": nested }
+    subjects: ["entrance:types"]
+
   - say: load-balancer
     do:
       terminal: >-
@@ -92,15 +101,8 @@ steps:
     names: { externalIp: { field: status.loadBalancer.ingress.0.ip, of: services/default/shop } }
     subjects: ["entrance:types", cloud-load-balancer]
 
-  - check: still-a-node-port
-    choose:
-      - { value: "1", text: keeps-both }
-      - { value: "0", text: replaces-both }
-    answer: { count: services/default/shop, has: { spec.clusterIP: "{clusterIp}", spec.ports.0.nodePort: 30080 } }
-    wrong: { "0": nested }
-    subjects: ["entrance:types"]
-
   - say: three-ways-in
+    replaces: [still-a-node-port]
     subjects: ["entrance:addresses"]
 
   - say: through-the-balancer

@@ -40,12 +40,12 @@ steps:
       - { value: "1+", text: they-are-refused }
     answer: { messages: { message: canceled, from: "etcd-*", to: kube-apiserver/cp-1 }, since: cut-off, at: only-what-it-missed }
     wrong: { "1+": all-anew }
-    subjects: [kube-apiserver/cp-1, etcd]
+    subjects: ["raft:v3"]
 
   - break: cut-off
     offer:
       - { text: cut-cp-1, isolate: kube-apiserver/cp-1 }
-    subjects: [kube-apiserver/cp-1]
+    subjects: ["raft:v3"]
 
   - say: it-hears-nothing
     subjects: ["raft:v3", "raft:watch"]
