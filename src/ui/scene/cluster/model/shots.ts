@@ -87,7 +87,7 @@ function shotOf(one: StepCards | undefined, settings: ShotSettings, isHeld = tru
   if (one === undefined || one.step.atUs === wholeAtUs) return whole;
   const covered = isHeld ? evidence?.[one.step.what.code] : undefined;
   const zoomMax = zoomMaxOf(one);
-  if (one.area) return shotOfBoxes([(!isHeld && one.passedArea) || one.area], zoomMax, settings, covered);
+  if (one.area) return shotOfBoxes([one.area], zoomMax, settings, covered);
   const ids = isHeld ? one.framed : [...one.framed, ...(one.passed ?? [])];
   const boxes = ids.flatMap((id) => (id === USERS ? layout.traffic : (layout.cards.get(id) ?? [])));
   if (covered)
@@ -104,7 +104,7 @@ export function cameraAt({ previous, current, progress }: StoryFrame, settings: 
     return lerpRect(from, to, glide(progress, 0, CAMERA_SHARE));
   const following = lerpRect(
     from,
-    shotOf(current, settings, false),
+    shotOf({ ...current, area: current.passedArea ?? current.area }, settings, false),
     glide(progress, 0, FOLLOWING_SHARE.arrival),
   );
   return lerpRect(following, to, glide(progress, FOLLOWING_SHARE.evidence, 1));
