@@ -86,7 +86,6 @@ steps:
     do: { kubectl: get endpointslices }
     until: { prints: ADDRESSTYPE }
     show: { table: "endpointslices.discovery.k8s.io/default/shop-*", mark: ["8080"] }
-    subjects: [services/default/shop, pods/default/shop]
 
   - try: fix-it
     hints: 3

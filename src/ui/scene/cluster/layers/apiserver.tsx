@@ -56,11 +56,15 @@ function stageAt(trace: TraceWindow, us: number, part: PartId, selectedHop: numb
   return pointAtInstant(request?.stages ?? [], us);
 }
 
+const isPacketSubject = (key: string): boolean => key.startsWith('packet:');
+
 /** While users send requests, the count shows that none of them passes the control plane. */
-function useUserRequestsNote(): Note | undefined {
+function useUserRequestsNote(story: Story): Note | undefined {
   const t = useText();
   const { sent, here } = useThrottledAtPlayhead(userRequestsAt);
-  return sent === 0
+  // A packet's path shows only the card's edge, and names the card there.
+  const isCropped = useAtPlayhead(() => story()?.current.step.subjects?.some(isPacketSubject) === true);
+  return sent === 0 || isCropped
     ? undefined
     : { text: t('traffic.hereShort', { n: here, of: sent }), colour: 'var(--t3)' };
 }
@@ -100,7 +104,7 @@ export const Apiserver = memo(function Apiserver({
     return isLive || (isElsewhere && selectedHop === 0) ? '' : stageAt(trace, us, part, selectedHop);
   });
   const showsReplicas = useShowsReplicas(props);
-  const requestsNote = useUserRequestsNote();
+  const requestsNote = useUserRequestsNote(story);
   const balancerFault = usePartFault(balancer ?? '');
   const balancerText = balancerFault
     ? t('canvas.api.balancerFault', { fault: t(`canvas.fault.${balancerFault}`) })
