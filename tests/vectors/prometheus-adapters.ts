@@ -2,7 +2,7 @@
 import { STATUS_CODES } from 'node:http';
 import { isDeepStrictEqual } from 'node:util';
 import { readScrapeConfig } from '../../src/engine/addons/monitoring/prometheus/config/scrape-config.ts';
-import { apiFloat, apiTime } from '../../src/engine/addons/monitoring/prometheus/go/float.ts';
+import { apiFloat, apiTime } from '../../src/base/go/float.ts';
 import {
   type Labels,
   labelsOf,

@@ -65,3 +65,16 @@ export function decodeBase64(text: string): string | undefined {
   const digits = text.replace(/[\r\n]/g, '').replace(/=+$/, '');
   return digits.length % 4 === 1 || digits.search(NOT_A_DIGIT) >= 0 ? undefined : textOfBase64(digits);
 }
+
+/** The error of Go's decoder, which requires padding. */
+export function base64Error(text: string): string | undefined {
+  const plain = text.replaceAll('\n', '').replaceAll('\r', '');
+  for (let i = 0; i < plain.length; i += 1) {
+    const c = plain[i] as string;
+    const isCode =
+      (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c === '+' || c === '/';
+    if (!isCode && !(c === '=' && i >= plain.length - 2 && i % 4 >= 2))
+      return `illegal base64 data at input byte ${i}`;
+  }
+  return plain.length % 4 === 0 ? undefined : `illegal base64 data at input byte ${plain.length}`;
+}

@@ -73,8 +73,10 @@ const files: readonly FlagSpec[] = [
   flag('kustomize', 'required', { short: 'k' }),
   yes('recursive', 'R'),
 ];
+const templating: readonly FlagSpec[] = [flag('template'), yes('allow-missing-template-keys')];
 const printing: readonly FlagSpec[] = [
-  output(['yaml', 'json', 'name', 'jsonpath=']),
+  output(['yaml', 'json', 'name', 'jsonpath=', 'go-template=']),
+  ...templating,
   yes('show-managed-fields'),
 ];
 /** What every command that changes objects takes. */
@@ -120,7 +122,8 @@ export const COMMANDS: readonly CommandSpec[] = [
     args: 'resource',
     flags: [
       ...files,
-      output(['wide', 'yaml', 'json', 'name', 'jsonpath=', 'custom-columns=']),
+      output(['wide', 'yaml', 'json', 'name', 'jsonpath=', 'go-template=', 'custom-columns=']),
+      ...templating,
       yes('show-managed-fields'),
       allNamespaces,
       selector,
@@ -478,7 +481,7 @@ export const COMMANDS: readonly CommandSpec[] = [
   {
     name: 'config view',
     args: 'none',
-    flags: [output(['yaml', 'json', 'jsonpath=']), yes('minify'), yes('raw'), yes('flatten')],
+    flags: [output(['yaml', 'json', 'jsonpath=']), ...templating, yes('minify'), yes('raw'), yes('flatten')],
   },
   { name: 'config current-context', args: 'none', flags: [] },
   { name: 'config get-contexts', args: 'context', flags: [yes('no-headers'), output(['name'])] },

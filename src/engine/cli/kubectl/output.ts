@@ -1,4 +1,6 @@
 /** What `-o` asks for, and objects printed that way. Models cli-runtime genericclioptions/print_flags.go and pkg/cmd/get/customcolumn.go. */
+import type { Template } from '../../../base/go/template/nodes.ts';
+import { lookupTable } from '../../../base/lookup.ts';
 import { goSyntax, goText } from '../../../kube/json/go-json.ts';
 import {
   findJsonPath,
@@ -12,7 +14,11 @@ import { alignColumns } from '../../../kube/printers/print-table.ts';
 import { outputObject, printJson, printYaml } from '../../../kube/printers/yaml-json.ts';
 import type { JsonObject, KubeObject } from '../../../kube/json/value.ts';
 import { isOn, valueOfFlag, type CommandLine } from './command-line.ts';
+import { parseGoTemplate, printGoTemplate } from './go-template.ts';
+import { readLocalFile } from './local-files.ts';
 import { objectName } from './resource-args.ts';
+import { print, printExact } from './script.ts';
+import type { Shell, Step } from './types.ts';
 
 interface Column {
   readonly header: string;
@@ -28,21 +34,20 @@ export type Format =
       readonly template: string;
       readonly asJson: boolean;
     }
+  | { readonly kind: 'go-template'; readonly template: Template }
   | { readonly kind: 'columns'; readonly columns: readonly Column[] };
 
 const TEMPLATES =
   'go-template,go-template-file,json,jsonpath,jsonpath-as-json,jsonpath-file,kyaml,name,template,templatefile';
 const ALLOWED = `${TEMPLATES},yaml`;
 const ALLOWED_OF_GET = `custom-columns,custom-columns-file,${TEMPLATES},wide,yaml`;
-const NOT_YET = [
-  'go-template',
-  'template',
-  'templatefile',
-  'go-template-file',
-  'kyaml',
-  'custom-columns-file',
-  'jsonpath-file',
-];
+const FILE_FORMATS: Readonly<Record<string, string>> = lookupTable({
+  'go-template-file': 'go-template',
+  templatefile: 'go-template',
+  'jsonpath-file': 'jsonpath',
+  'custom-columns-file': 'custom-columns',
+});
+const NO_TEMPLATE = 'error: template format specified but no template given';
 
 function columnsOf(spec: string): Format | string {
   if (spec === '') return 'error: custom-columns format specified but no custom columns given';
@@ -59,33 +64,67 @@ function columnsOf(spec: string): Format | string {
 }
 
 function jsonPathOf(template: string, asJson: boolean): Format | string {
-  if (template === '') return 'error: template format specified but no template given';
+  if (template === '') return NO_TEMPLATE;
   const path = parseJsonPath(template);
   return typeof path === 'string'
     ? `error: error parsing jsonpath ${template}, ${path}`
     : { kind: 'json-path', path, template, asJson };
 }
 
+function goTemplateOf(text: string): Format | string {
+  const template = text === '' ? NO_TEMPLATE : parseGoTemplate(text);
+  return typeof template === 'string' ? template : { kind: 'go-template', template };
+}
+
+/** The format's name and its argument, from `-o NAME=ARGUMENT` or `--template`. */
+function outputOf(line: CommandLine): readonly [name: string, argument: string] {
+  const [output, template] = [valueOfFlag(line, 'output'), valueOfFlag(line, 'template')];
+  if (template !== '') return [output || 'go-template', template];
+  const equals = output.indexOf('=');
+  return equals < 0 ? [output, ''] : [output.slice(0, equals), output.slice(equals + 1)];
+}
+
+/** The file has a line of headers and a line of paths. */
+function columnsSpecOf(text: string): string {
+  const [headers = [], paths = []] = text.split('\n', 2).map((row) => row.trim().split(/\s+/));
+  return headers.map((header, i) => (paths[i] ? `${header}:${paths[i]}` : header)).join(',');
+}
+
+/** Replaces a format that names a file by one with the file's text. A string is kubectl's error. */
+export function withTemplateFile(line: CommandLine, shell: Shell): CommandLine | string {
+  const [name, path] = outputOf(line);
+  const inline = FILE_FORMATS[name];
+  const isColumns = inline === 'custom-columns';
+  if (inline === undefined || (isColumns && line.command.name !== 'get')) return line;
+  if (path === '') return NO_TEMPLATE;
+  const text = readLocalFile(shell, path);
+  if (text === undefined)
+    return `error: error reading ${isColumns ? '' : '--'}template ${path}, open ${path}: no such file or directory`;
+  const template = isColumns ? columnsSpecOf(text) : text;
+  return { ...line, flags: new Map([...line.flags, ['output', [inline]], ['template', [template]]]) };
+}
+
 /** The format that a line asks for, or what is wrong with it. */
 export function formatOf(line: CommandLine): Format | string {
-  const output = valueOfFlag(line, 'output');
-  const equals = output.indexOf('=');
-  const name = equals < 0 ? output : output.slice(0, equals);
-  const rest = equals < 0 ? '' : output.slice(equals + 1);
+  const [name, argument] = outputOf(line);
   const ofGet = line.command.name === 'get';
   if (name === '' || (ofGet && name === 'wide')) return { kind: 'text' };
   if (name === 'yaml' || name === 'json' || name === 'name') return { kind: name };
-  if (name === 'jsonpath' || name === 'jsonpath-as-json') return jsonPathOf(rest, name !== 'jsonpath');
-  if (ofGet && name === 'custom-columns') return columnsOf(rest);
-  if (NOT_YET.includes(name))
-    return `kube-orrery: -o ${name} is not simulated yet: use yaml, json, name or jsonpath`;
-  return `error: unable to match a printer suitable for the output format "${output}", allowed formats are: ${ofGet ? ALLOWED_OF_GET : ALLOWED}`;
+  if (name === 'go-template' || name === 'template') return goTemplateOf(argument);
+  if (name === 'jsonpath' || name === 'jsonpath-as-json')
+    return isOn(line, 'allow-missing-template-keys', true)
+      ? jsonPathOf(argument, name !== 'jsonpath')
+      : 'kube-orrery: --allow-missing-template-keys=false is not simulated for JSONPath';
+  if (ofGet && name === 'custom-columns') return columnsOf(argument);
+  if (name === 'kyaml') return 'kube-orrery: -o kyaml is not simulated. Use -o yaml or -o json.';
+  return `error: unable to match a printer suitable for the output format "${valueOfFlag(line, 'output')}", allowed formats are: ${ofGet ? ALLOWED_OF_GET : ALLOWED}`;
 }
 
 function pathText(format: Extract<Format, { kind: 'json-path' }>, value: JsonObject): Printed {
   const found = findJsonPath(format.path, value);
   if (typeof found === 'string')
     return {
+      text: '',
       error: `error: error executing jsonpath ${JSON.stringify(format.template)}: Error executing template: ${found}. Printing more information for debugging the template:\n\ttemplate was:\n\t\t${format.template}\n\tobject given to jsonpath engine was:\n\t\t${goSyntax(value)}\n\n`,
     };
   if (format.asJson) return { text: found.map((values) => printJson(values)).join('') };
@@ -98,10 +137,12 @@ function cellOf(column: Column, object: KubeObject): string {
   return values.length === 0 ? '<none>' : values.map(goText).join(',');
 }
 
-export type Printed = { readonly text: string } | { readonly error: string };
+interface Printed {
+  readonly text: string;
+  readonly error?: string;
+}
 
-/** Objects as `-o` wants them; `asList` wraps them in a List where the format has one. */
-export function printObjects(
+function formatObjects(
   line: CommandLine,
   format: Exclude<Format, { kind: 'text' | 'name' }>,
   objects: readonly KubeObject[],
@@ -114,8 +155,23 @@ export function printObjects(
     return { text: alignColumns([...header, ...rows]) };
   }
   if (format.kind === 'json-path') return pathText(format, outputObject(plain, asList, true));
+  if (format.kind === 'go-template')
+    return printGoTemplate(
+      format.template,
+      outputObject(plain, asList, true),
+      isOn(line, 'allow-missing-template-keys', true),
+    );
   const value = outputObject(plain, asList, isOn(line, 'show-managed-fields'));
   return { text: format.kind === 'json' ? printJson(value) : printYaml(value) };
+}
+
+/** Prints objects as `-o` says. `asList` wraps them in a List. A failing template makes the command fail. */
+export function* printObjects(...args: Parameters<typeof formatObjects>): Step<void> {
+  const { text, error } = formatObjects(...args);
+  const { kind } = args[1];
+  yield* kind === 'json-path' || kind === 'go-template' ? printExact(text) : print(text);
+  if (error !== undefined)
+    yield { do: 'print', stream: 'stderr', text: error.replace(/\n$/, ''), isFailure: true };
 }
 
 /** none, client or server. */
@@ -131,17 +187,16 @@ export function dryRunMark(line: CommandLine): string {
 }
 
 /** What was done to an object, or would be: one line, or the object when `-o` asks for it. */
-export function operationResultText(
+export function* printResult(
   line: CommandLine,
   resource: Resource,
   object: KubeObject,
   done: string,
   mark = dryRunMark(line),
-): string {
+): Step<void> {
   const name = objectName(resource, object.metadata.name ?? '');
   const format = formatOf(line);
-  if (typeof format === 'string' || format.kind === 'text') return `${name} ${done}${mark}`;
-  if (format.kind === 'name') return name;
-  const printed = printObjects(line, format, [object], false);
-  return 'text' in printed ? printed.text : printed.error;
+  if (typeof format === 'string' || format.kind === 'text') yield* print(`${name} ${done}${mark}`);
+  else if (format.kind === 'name') yield* print(name);
+  else yield* printObjects(line, format, [object], false);
 }

@@ -166,6 +166,8 @@ export type Yield =
       readonly stream: 'stdout' | 'stderr';
       readonly text: string;
       readonly isExact?: true;
+      /** kubectl goes on, but ends with exit code 1. */
+      readonly isFailure?: true;
     }
   /** A token was printed, for whoever is to sign in with it. */
   | { readonly do: 'copy'; readonly text: string }

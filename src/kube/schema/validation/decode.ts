@@ -1,4 +1,5 @@
 /** What Go's decoder says of a body: wrong types stop it at once, unknown fields are collected for strict validation. */
+import { base64Error } from '../../../base/encoding/base64.ts';
 import { lookupTable } from '../../../base/lookup.ts';
 import { isAllDigits } from '../../../base/go/digits.ts';
 import {
@@ -92,18 +93,6 @@ function microTimeError(value: string): string | undefined {
   return sixDigits && rest.length > 7
     ? undefined
     : `parsing time ${goQuote(value)} as "${MICRO_LAYOUT}": cannot parse ${goQuote(rest)} as ".000000"`;
-}
-
-function base64Error(text: string): string | undefined {
-  const plain = text.replaceAll('\n', '').replaceAll('\r', '');
-  for (let i = 0; i < plain.length; i += 1) {
-    const c = plain[i] as string;
-    const isCode =
-      (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c === '+' || c === '/';
-    if (!isCode && !(c === '=' && i >= plain.length - 2 && i % 4 >= 2))
-      return `illegal base64 data at input byte ${i}`;
-  }
-  return plain.length % 4 === 0 ? undefined : `illegal base64 data at input byte ${plain.length}`;
 }
 
 function scalarError(value: unknown, type: SchemaType, owner: Schema, goPath: string): string | undefined {

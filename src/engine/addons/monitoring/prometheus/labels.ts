@@ -2,7 +2,7 @@
  * Labels of a series: name, value, name, value …, sorted by name, without empty values. One flat array is the smallest
  * form that can be compared, printed and cut without a lookup. Models model/labels of Prometheus.
  */
-import { quote } from './go/quote.ts';
+import { quote } from '../../../../base/go/quote.ts';
 
 export type Labels = readonly string[];
 

@@ -3,7 +3,7 @@ import { outputObject } from '../../../../kube/printers/yaml-json.ts';
 import type { JsonObject, KubeObject } from '../../../../kube/json/value.ts';
 import { isOn, namespaceOf, takesFiles, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { LAST_APPLIED } from '../last-applied.ts';
-import { dryRunOf, formatOf, operationResultText, printObjects } from '../output.ts';
+import { dryRunOf, formatOf, printResult, printObjects } from '../output.ts';
 import { pathOf, subjectOf } from '../resource-args.ts';
 import { ask, isDown, learnKinds, endWithErrors, fail, JSON_ONLY, print } from '../script.ts';
 import { bodyOf, codeOf, failureOf, type Problem, problemOf } from '../status-text.ts';
@@ -137,8 +137,7 @@ function* printApplied(line: CommandLine, objects: readonly KubeObject[]): Step<
   const list = { ...outputObject(all, true, isOn(line, 'show-managed-fields')), metadata: {} };
   const [only] = objects;
   const shown = objects.length === 1 && only ? only : (list as unknown as KubeObject);
-  const printed = printObjects(line, format, [shown], false);
-  yield* print('text' in printed ? printed.text : printed.error);
+  yield* printObjects(line, format, [shown], false);
 }
 
 /** The checks that `apply`, `create`, `diff` and `replace` share. */
@@ -167,7 +166,7 @@ export function* apply(line: CommandLine, shell: Shell): Script {
       continue;
     }
     objects.push(applied.object);
-    if (tells) yield* print(operationResultText(line, item.resource, applied.object, applied.done));
+    if (tells) yield* printResult(line, item.resource, applied.object, applied.done);
   }
   yield* printApplied(line, objects);
   return yield* endWithErrors([...errors, ...failed]);

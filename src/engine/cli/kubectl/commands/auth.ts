@@ -176,7 +176,6 @@ export function* whoAmI(line: CommandLine): Script {
     yield* print(userTable(body.status?.userInfo ?? {}));
     return 0;
   }
-  const printed = printObjects(line, format, [body], false);
-  yield* print('text' in printed ? printed.text : printed.error);
+  yield* printObjects(line, format, [body], false);
   return 0;
 }

@@ -6,10 +6,10 @@ import {
 } from '../../../../kube/api/signing-request.ts';
 import { type CommandLine, isOn, takesFiles } from '../command-line.ts';
 import { type Found, visitObjects } from '../objects.ts';
-import { operationResultText } from '../output.ts';
+import { printResult } from '../output.ts';
 import { namesError } from '../path-segments.ts';
 import { pathOf, subjectOf } from '../resource-args.ts';
-import { ask, endWithErrors, fail, print, TYPED } from '../script.ts';
+import { ask, endWithErrors, fail, TYPED } from '../script.ts';
 import { failureOf } from '../status-text.ts';
 import type { Script, Shell, Step } from '../types.ts';
 
@@ -40,7 +40,7 @@ function* decide(line: CommandLine, { resource, object }: Found): Step<readonly 
     const failure = failureOf(answer);
     if (failure !== undefined) return [failure];
   }
-  yield* print(operationResultText(line, resource, object, type.toLowerCase()));
+  yield* printResult(line, resource, object, type.toLowerCase());
   return [];
 }
 

@@ -1,10 +1,11 @@
 import { editDistance } from '../../../../base/edit-distance.ts';
-import { commandOf, COMMANDS } from '../../../../kube/cli/kubectl-grammar.ts';
+import { commandOf, COMMANDS, flagOf } from '../../../../kube/cli/kubectl-grammar.ts';
 import { UNSUPPORTED_COMMANDS } from '../kubectl-unsupported.ts';
 import { isOn, parseCommand, positionalArgs, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { authenticated } from '../credentials.ts';
 import { impersonating } from '../impersonation.ts';
 import { namedContextOf, serverOf } from '../kubeconfig.ts';
+import { formatOf, withTemplateFile } from '../output.ts';
 import { withRequestTimeout } from '../request-timeout.ts';
 import { fail, print } from '../script.ts';
 import type { Script, Shell } from '../types.ts';
@@ -245,10 +246,12 @@ function isOneStream(name: string): boolean {
 function* withWarnings(line: CommandLine, shell: Shell, script: Script): Script {
   yield* kustomizeWarnings(line, shell);
   const told = new Set<string>();
+  let hasFailed = false;
   let step = script.next();
   while (!step.done) {
     const todo = step.value;
     const answer = yield todo;
+    hasFailed ||= todo.do === 'print' && todo.isFailure === true;
     if (todo.do === 'request' && answer?.kind === 'http')
       for (const warning of answer.response.warnings) {
         if (told.has(warning)) continue;
@@ -257,7 +260,7 @@ function* withWarnings(line: CommandLine, shell: Shell, script: Script): Script 
       }
     step = script.next(answer);
   }
-  return step.value;
+  return step.value || Number(hasFailed);
 }
 
 /** The script of a command line (the words behind `kubectl`). */
@@ -278,7 +281,16 @@ export function scriptOf(shell: Shell): Script {
     return fail(`error: context ${JSON.stringify(named)} does not exist`);
   if (!context && !name.startsWith('config '))
     return fail(`Error in configuration: context was not found for specified context: ${currentContext}`);
-  return carriedOut(line, shell, context?.user ?? '');
+  return withFormat(line, shell, context?.user ?? '');
+}
+
+/** A bad output format stops the command before it changes anything. */
+function withFormat(given: CommandLine, shell: Shell, user: string): Script {
+  if (!flagOf(given.command, 'template', false)) return carriedOut(given, shell, user);
+  const line = withTemplateFile(given, shell);
+  if (typeof line === 'string') return fail(line);
+  const format = formatOf(line);
+  return typeof format === 'string' ? fail(format) : carriedOut(line, shell, user);
 }
 
 function carriedOut(line: CommandLine, shell: Shell, user: string): Script {

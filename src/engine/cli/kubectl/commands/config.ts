@@ -58,9 +58,7 @@ export function* configView(line: CommandLine, { environment: { kubeconfig } }: 
     isOn(line, 'raw') || isOn(line, 'flatten'),
   );
   const shown = format.kind === 'text' || format.kind === 'name' ? ({ kind: 'yaml' } as const) : format;
-  const printed = printObjects(line, shown, [file], false);
-  if ('error' in printed) return yield* fail(printed.error);
-  yield* print(printed.text);
+  yield* printObjects(line, shown, [file], false);
   return 0;
 }
 

@@ -2,9 +2,9 @@
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { isOn, namespaceOf, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { withLastApplied } from '../last-applied.ts';
-import { dryRunOf, operationResultText } from '../output.ts';
+import { dryRunOf, printResult } from '../output.ts';
 import { pathOf, subjectOf } from '../resource-args.ts';
-import { ask, isDown, learnKinds, endWithErrors, fail, JSON_ONLY, print } from '../script.ts';
+import { ask, isDown, learnKinds, endWithErrors, fail, JSON_ONLY } from '../script.ts';
 import { bodyOf, failureOf, type Problem, problemOf } from '../status-text.ts';
 import type { Script, Shell, Step } from '../types.ts';
 import { fileError } from './apply.ts';
@@ -40,7 +40,7 @@ function* writeOne(line: CommandLine, item: ManifestItem, writing: Writing): Ste
     namespace === '' ? item.object : { ...item.object, metadata: { ...item.object.metadata, namespace } };
   const object = isOn(line, 'save-config') ? withLastApplied(placed) : placed;
   if (dryRunOf(line) === 'client') {
-    yield* print(operationResultText(line, resource, object, writing.done));
+    yield* printResult(line, resource, object, writing.done);
     return undefined;
   }
   const name = object.metadata.name ?? '';
@@ -59,8 +59,7 @@ function* writeOne(line: CommandLine, item: ManifestItem, writing: Writing): Ste
     subject: subjectOf(resource, namespace, name),
   });
   const failure = problemOf(answer, writing.during === '' ? '' : `${writing.during} "${source}"`);
-  if (failure === undefined)
-    yield* print(operationResultText(line, resource, bodyOf<KubeObject>(answer), writing.done));
+  if (failure === undefined) yield* printResult(line, resource, bodyOf<KubeObject>(answer), writing.done);
   return failure;
 }
 

@@ -9,7 +9,7 @@ import { createTwoWayPatch } from '../../../../kube/patch/three-way.ts';
 import { outputObject, printYaml } from '../../../../kube/printers/yaml-json.ts';
 import type { CommandLine } from '../command-line.ts';
 import { findObjects, type Found, patchObject, resourceAndName } from '../objects.ts';
-import { operationResultText } from '../output.ts';
+import { printResult } from '../output.ts';
 import { endWithErrors, fail, MERGE_PATCH, print, STRATEGIC_PATCH, writeLocalFiles } from '../script.ts';
 import { bodyOf, codeOf, failureOf } from '../status-text.ts';
 import { editFile } from '../terminal/editor.ts';
@@ -80,9 +80,7 @@ function* patchEdited(line: CommandLine, found: Found, before: JsonObject, after
     if (failure !== undefined)
       return { failure: `${resourceAndName(found)} could not be patched: ${failure}` };
   }
-  yield* print(
-    operationResultText(line, resource, object, jsonEqual(before, after) ? 'skipped' : 'edited', ''),
-  );
+  yield* printResult(line, resource, object, jsonEqual(before, after) ? 'skipped' : 'edited', '');
   return {};
 }
 

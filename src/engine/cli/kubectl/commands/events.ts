@@ -83,8 +83,7 @@ export function* events(line: CommandLine, shell: Shell): Script {
   else if (format.kind === 'text' || format.kind === 'name')
     yield* print(tableOf(line, found, shell.epochSeconds * 1_000_000 + answer.atUs));
   else {
-    const printed = printObjects(line, format, found, true);
-    yield* print('text' in printed ? printed.text : printed.error);
+    yield* printObjects(line, format, found, true);
   }
   return 0;
 }

@@ -19,7 +19,6 @@ import {
   JSON_ONLY,
   JSON_OR_ANY,
   print,
-  printExact,
   TABLE,
 } from '../script.ts';
 import { bodyOf, codeOf, failureOf, listFailureOf } from '../status-text.ts';
@@ -195,11 +194,8 @@ function* getObjects(line: CommandLine, targets: Targets, format: Exclude<Format
   }
   const single = targets.targets.length === 1 && targets.targets[0]?.name !== '';
   if (format.kind === 'name') yield* print(namesOf(objects, targets));
-  else if (objects.length > 0 || (errors.length === 0 && !single)) {
-    const printed = printObjects(line, format, objects, !single);
-    if ('text' in printed) yield* (format.kind === 'json-path' ? printExact : print)(printed.text);
-    else errors.push(printed.error);
-  }
+  else if (objects.length > 0 || (errors.length === 0 && !single))
+    yield* printObjects(line, format, objects, !single);
   return yield* endWithErrors(errors);
 }
 

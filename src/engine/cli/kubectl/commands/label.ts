@@ -4,7 +4,7 @@ import { labelValueErrors } from '../../../../kube/notation/names.ts';
 import { parseApiVersion, type KubeObject } from '../../../../kube/json/value.ts';
 import { isOn, takesFiles, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { type Found, findObjects, patchObject, visitObjects } from '../objects.ts';
-import { dryRunOf, operationResultText } from '../output.ts';
+import { dryRunOf, printResult } from '../output.ts';
 import { endWithErrors, fail, MERGE_PATCH, print } from '../script.ts';
 import { failureOf } from '../status-text.ts';
 import type { Script, Shell, Step } from '../types.ts';
@@ -135,9 +135,7 @@ function* changeOne(
     const failure = failureOf(answer);
     if (failure !== undefined) return [failure];
   }
-  yield* print(
-    operationResultText(line, found.resource, object, kind.done(fresh.length > 0, gone.length > 0)),
-  );
+  yield* printResult(line, found.resource, object, kind.done(fresh.length > 0, gone.length > 0));
   return [];
 }
 

@@ -11,8 +11,8 @@ import { strategicMergePatch } from '../../../../kube/patch/strategic-merge-patc
 import { jsonEqual, type JsonObject, type KubeObject } from '../../../../kube/json/value.ts';
 import { valueOfFlag, type CommandLine } from '../command-line.ts';
 import { type Found, patchObject, visitObjects } from '../objects.ts';
-import { dryRunOf, operationResultText } from '../output.ts';
-import { endWithErrors, fail, JSON_PATCH, MERGE_PATCH, print, STRATEGIC_PATCH } from '../script.ts';
+import { dryRunOf, printResult } from '../output.ts';
+import { endWithErrors, fail, JSON_PATCH, MERGE_PATCH, STRATEGIC_PATCH } from '../script.ts';
 import { bodyOf, failureOf } from '../status-text.ts';
 import { readLocalFile } from '../local-files.ts';
 import type { Script, Shell, Step } from '../types.ts';
@@ -93,7 +93,7 @@ function* patchOne(line: CommandLine, found: Found, wanted: Wanted): Step<readon
   if (typeof patched === 'string') return [patched];
   const done = jsonEqual(found.object, patched) ? 'patched (no change)' : 'patched';
   // Whether it is a dry run kubectl does not say here.
-  yield* print(operationResultText(line, patchedResource(found, subresource), patched, done, ''));
+  yield* printResult(line, patchedResource(found, subresource), patched, done, '');
   return [];
 }
 

@@ -6,8 +6,8 @@ import type { Container, PodSpec } from '../../../../kube/types/pod.ts';
 import { isObject, type JsonObject, type KubeObject } from '../../../../kube/json/value.ts';
 import { isOn, type CommandLine } from '../command-line.ts';
 import { type Found, patchObject } from '../objects.ts';
-import { dryRunOf, operationResultText } from '../output.ts';
-import { print, STRATEGIC_PATCH } from '../script.ts';
+import { dryRunOf, printResult } from '../output.ts';
+import { STRATEGIC_PATCH } from '../script.ts';
 import { bodyOf, reasonOf } from '../status-text.ts';
 import type { Step } from '../types.ts';
 
@@ -107,12 +107,12 @@ export function* sendChange(
   );
   if (Object.keys(patch).length === 0) return unchanged === undefined ? [] : [`error: ${unchanged}`];
   if (dryRunOf(line) === 'client' || isOn(line, 'local')) {
-    yield* print(operationResultText(line, found.resource, to, done));
+    yield* printResult(line, found.resource, to, done);
     return [];
   }
   const answer = yield* patchObject(line, found, { contentType: STRATEGIC_PATCH, body: patch, manager });
   const reason = reasonOf(answer);
   if (reason !== undefined) return [`error: ${failing}${reason}`];
-  yield* print(operationResultText(line, found.resource, bodyOf<KubeObject>(answer), done));
+  yield* printResult(line, found.resource, bodyOf<KubeObject>(answer), done);
   return [];
 }

@@ -4,9 +4,9 @@ import { kindOf, type Resource } from '../../../../kube/kinds/kinds.ts';
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { isOn, namedNamespaceOf, namespaceOf, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { withLastApplied } from '../last-applied.ts';
-import { dryRunOf, operationResultText } from '../output.ts';
+import { dryRunOf, printResult } from '../output.ts';
 import { pathOf, subjectOf } from '../resource-args.ts';
-import { ask, JSON_OR_ANY, print } from '../script.ts';
+import { ask, JSON_OR_ANY } from '../script.ts';
 import { bodyOf, codeOf, failureOf, reasonOf } from '../status-text.ts';
 import type { Answer, Step } from '../types.ts';
 
@@ -57,7 +57,7 @@ export function* postObject(line: CommandLine, posting: Posting): Step<string | 
       : posting.object;
   const object = isOn(line, 'save-config') ? withLastApplied(placed) : placed;
   if (dry === 'client') {
-    yield* print(operationResultText(line, resource, object, done));
+    yield* printResult(line, resource, object, done);
     return undefined;
   }
   const answer = yield* ask({
@@ -74,7 +74,7 @@ export function* postObject(line: CommandLine, posting: Posting): Step<string | 
   });
   const error = errorOf(answer, failing);
   if (error === undefined && !isSilent) {
-    yield* print(operationResultText(line, resource, bodyOf<KubeObject>(answer), done));
+    yield* printResult(line, resource, bodyOf<KubeObject>(answer), done);
   }
   return error;
 }

@@ -14,7 +14,7 @@ import {
 import { mergePatch } from '../../../../kube/patch/merge-patch.ts';
 import { valueOfFlag, type CommandLine } from '../command-line.ts';
 import { type Found, visitObjects } from '../objects.ts';
-import { dryRunOf, formatOf, operationResultText } from '../output.ts';
+import { dryRunOf, formatOf, printResult } from '../output.ts';
 import { pathOf, subjectOf } from '../resource-args.ts';
 import { ask, endWithErrors, fail, JSON_PATCH, print, STRATEGIC_PATCH, TYPED } from '../script.ts';
 import { bodyOf, failureOf, reasonOf } from '../status-text.ts';
@@ -139,13 +139,13 @@ function* showHistory(line: CommandLine, found: Found): Step<readonly string[]> 
   const format = formatOf(line);
   if (typeof format !== 'string' && format.kind !== 'text') {
     for (const { keeper } of chosen ? [chosen] : history.revisions)
-      yield* print(operationResultText(line, found.resource, { ...keeper, apiVersion: 'apps/v1' }, ''));
+      yield* printResult(line, found.resource, { ...keeper, apiVersion: 'apps/v1' }, '');
     return [];
   }
   const text = chosen
     ? `with revision #${wanted}\n${templateOf(chosen)}`
     : `\n${overview(history.revisions)}`;
-  yield* print(`${operationResultText(line, found.resource, found.object, text)}\n`);
+  yield* printResult(line, found.resource, found.object, `${text}\n`);
   return [];
 }
 
@@ -240,7 +240,7 @@ function* undoOne(line: CommandLine, found: Found): Step<readonly string[]> {
   if (unknown !== undefined) return [unknown];
   const result = yield* rollBack(line, found);
   if (typeof result === 'string') return [result];
-  yield* print(operationResultText(line, resource, object, result.done));
+  yield* printResult(line, resource, object, result.done);
   return [];
 }
 

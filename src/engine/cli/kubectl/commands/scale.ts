@@ -2,9 +2,9 @@
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { valueOfFlag, type CommandLine } from '../command-line.ts';
 import { type Found, visitObjects } from '../objects.ts';
-import { dryRunOf, operationResultText } from '../output.ts';
+import { dryRunOf, printResult } from '../output.ts';
 import { pathOf, subjectOf } from '../resource-args.ts';
-import { ask, endWithErrors, fail, JSON_OR_ANY, MERGE_PATCH, print } from '../script.ts';
+import { ask, endWithErrors, fail, JSON_OR_ANY, MERGE_PATCH } from '../script.ts';
 import { failureOf } from '../status-text.ts';
 import type { Script, Shell, Step } from '../types.ts';
 
@@ -34,7 +34,7 @@ function* scaleOne(line: CommandLine, found: Found, replicas: number): Step<read
     const failure = failureOf(answer);
     if (failure !== undefined) return [failure];
   }
-  yield* print(operationResultText(line, resource, scaled(object, replicas), 'scaled'));
+  yield* printResult(line, resource, scaled(object, replicas), 'scaled');
   return [];
 }
 

@@ -7,7 +7,7 @@ import { ask, discover, fail, JSON_ONLY, print, STRATEGIC_PATCH } from '../scrip
 import { bodyOf, failureOf } from '../status-text.ts';
 import type { Script, Shell, Step } from '../types.ts';
 import { chosenNodes, NODES } from './chosen-nodes.ts';
-import { dryRunOf, operationResultText } from '../output.ts';
+import { dryRunOf, printResult } from '../output.ts';
 import { conflictsOf, isTaintArg, parseTaints, retaint, type TaintChanges } from './taint-spec.ts';
 
 interface Wanted {
@@ -64,9 +64,7 @@ function* taintOne(line: CommandLine, node: Node, changes: TaintChanges): Step<s
   const { taints, operation } = next;
   const dry = dryRunOf(line);
   if (dry === 'client') {
-    yield* print(
-      operationResultText(line, NODES, { ...node, spec: { ...node.spec, taints } } as Node, operation),
-    );
+    yield* printResult(line, NODES, { ...node, spec: { ...node.spec, taints } } as Node, operation);
     return undefined;
   }
   const answer = yield* ask({
@@ -84,7 +82,7 @@ function* taintOne(line: CommandLine, node: Node, changes: TaintChanges): Step<s
     subject: subjectOf(NODES, '', name),
   });
   const failure = failureOf(answer);
-  if (failure === undefined) yield* print(operationResultText(line, NODES, bodyOf<Node>(answer), operation));
+  if (failure === undefined) yield* printResult(line, NODES, bodyOf<Node>(answer), operation);
   return failure;
 }
 

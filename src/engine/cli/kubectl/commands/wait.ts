@@ -3,8 +3,8 @@ import { durationError, parseDurationUs } from '../../../../base/go/duration.ts'
 import { qualifiedResource } from '../../../../kube/kinds/kinds.ts';
 import { valueOfFlag, type CommandLine } from '../command-line.ts';
 import { type Found, findObjects, visitObjects } from '../objects.ts';
-import { operationResultText } from '../output.ts';
-import { endWithErrors, fail, print, sleep } from '../script.ts';
+import { printResult } from '../output.ts';
+import { endWithErrors, fail, sleep } from '../script.ts';
 import { failureOf } from '../status-text.ts';
 import type { Script, Shell, Step, WaitCondition } from '../types.ts';
 import { readCondition, checkCondition } from './wait-condition.ts';
@@ -98,7 +98,7 @@ function* waitForOne(line: CommandLine, found: Found, wish: WaitOptions): Step<r
   if (condition === 'delete') error = yield* waitForGone(found, wish);
   else if (condition !== 'create') error = yield* waitForCondition(found, condition, wish);
   if (error !== undefined) return [error];
-  yield* print(operationResultText(line, found.resource, found.object, 'condition met'));
+  yield* printResult(line, found.resource, found.object, 'condition met');
   return [];
 }
 

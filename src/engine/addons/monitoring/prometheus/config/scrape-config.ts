@@ -4,7 +4,7 @@ import { intervalError } from '../../../../../base/limits.ts';
 import { parseDuration } from '../../../../../protocol/addons/prometheus-operator/duration.ts';
 import { isObject, type JsonObject } from '../../../../../kube/json/value.ts';
 import { encodeBase64 } from '../../../../../base/encoding/base64.ts';
-import { quote } from '../go/quote.ts';
+import { quote } from '../../../../../base/go/quote.ts';
 import { readRelabelRules, type RelabelRule } from '../relabel/rule.ts';
 import type { MediaType } from '../text/content-type.ts';
 import { fieldsProblem, type Shape } from './shape.ts';

@@ -6,7 +6,7 @@ import { tryPattern } from '../../../../../base/pattern/pattern.ts';
 import { parseManifestValue } from '../../../../../kube/manifest/manifest.ts';
 import { parseDuration } from '../../../../../protocol/addons/prometheus-operator/duration.ts';
 import { isObject, type JsonObject } from '../../../../../kube/json/value.ts';
-import { quote } from '../go/quote.ts';
+import { quote } from '../../../../../base/go/quote.ts';
 import { type Labels, labelsOf } from '../labels.ts';
 import { readRelabelRules, type RelabelRule } from '../relabel/rule.ts';
 import { readRuleGroups, type RuleGroup } from '../rules/rule-file.ts';

@@ -1,7 +1,7 @@
 /** An entry of `kubernetes_sd_configs`: what is watched for it. Models discovery/kubernetes/kubernetes.go of Prometheus. */
 import { isObject, type JsonObject } from '../../../../../kube/json/value.ts';
 import type { InformerConfig } from '../../../../client-go/informer.ts';
-import { quote } from '../go/quote.ts';
+import { quote } from '../../../../../base/go/quote.ts';
 
 export type Role = 'node' | 'pod' | 'service' | 'endpoints' | 'endpointslice' | 'ingress';
 export type Resource = Role | 'namespace';

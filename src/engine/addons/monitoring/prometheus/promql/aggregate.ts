@@ -1,6 +1,6 @@
 /** Aggregations: many series become few. Models aggregation, aggregationK and aggregationCountValues of promql/engine.go of Prometheus. */
 import { lookupTable } from '../../../../../base/lookup.ts';
-import { generalFloat, plainFloat } from '../go/float.ts';
+import { generalFloat, plainFloat } from '../../../../../base/go/float.ts';
 import { keeping, keyOf, type Labels, METRIC_NAME, withLabel, without } from '../labels.ts';
 import { newRow, QueryProblem, type Row } from './rows.ts';
 import { Mean, quantileOf, sortedValues, Sum } from './sums.ts';

@@ -1,6 +1,6 @@
 /** Remarks that come with a result. Models util/annotations of Prometheus, with its words. */
-import { generalFloat, roundedFloat } from '../go/float.ts';
-import { quote } from '../go/quote.ts';
+import { generalFloat, roundedFloat } from '../../../../../base/go/float.ts';
+import { quote } from '../../../../../base/go/quote.ts';
 import { formatSeconds } from '../../../../../kube/notation/time.ts';
 import { textPosition } from './position.ts';
 

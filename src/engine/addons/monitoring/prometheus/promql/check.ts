@@ -1,5 +1,5 @@
 /** Whether the parts of an expression fit together. Models checkAST of promql/parser/parse.go of Prometheus. */
-import { quote } from '../go/quote.ts';
+import { quote } from '../../../../../base/go/quote.ts';
 import { compileMatcher } from '../store/matcher.ts';
 import {
   type Aggregation,

@@ -1,5 +1,5 @@
 /** Quantiles and fractions of histograms whose buckets are series with a label `le`. Models promql/quantile.go of Prometheus. */
-import { parseFloat64 } from '../go/float.ts';
+import { parseFloat64 } from '../../../../../base/go/float.ts';
 import { keyOf, type Labels, valueOf, without } from '../labels.ts';
 import type { Annotations } from './annotations.ts';
 import { merged, newRow, type Row } from './rows.ts';

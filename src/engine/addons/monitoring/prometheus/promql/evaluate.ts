@@ -1,6 +1,6 @@
 /** Computes expressions at one time or over a span. Models promql/engine.go of Prometheus; native histograms are left out. */
 import { lookupTable } from '../../../../../base/lookup.ts';
-import { openMetricsFloat } from '../go/float.ts';
+import { openMetricsFloat } from '../../../../../base/go/float.ts';
 import { type Labels, NO_LABELS, valueOf, withLabel, withoutMetric } from '../labels.ts';
 import { aggregate, aggregateQuantile, countValues, selectRows } from './aggregate.ts';
 import { Annotations } from './annotations.ts';

@@ -5,9 +5,9 @@
  */
 import { lookupTable } from '../../../../../base/lookup.ts';
 import { describeLimit, LIMITS } from '../../../../../base/limits.ts';
-import { fixedFloat, parseFloat64 } from '../go/float.ts';
+import { fixedFloat, parseFloat64 } from '../../../../../base/go/float.ts';
 import { parseDuration } from '../../../../../protocol/addons/prometheus-operator/duration.ts';
-import { quote, unquote } from '../go/quote.ts';
+import { quote, unquote } from '../../../../../base/go/quote.ts';
 import { type Matcher, matcherProblem, type MatchOperator } from '../store/matcher.ts';
 import { typeProblems } from './check.ts';
 import { FUNCTIONS, type FunctionSignature } from './signatures.ts';

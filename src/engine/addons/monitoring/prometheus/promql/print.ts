@@ -1,7 +1,7 @@
 /** Expressions as text again, in Prometheus' own style, on one line or on several. Models promql/parser/printer.go and prettier.go. */
-import { fixedFloat, plainFloat } from '../go/float.ts';
+import { fixedFloat, plainFloat } from '../../../../../base/go/float.ts';
 import { printDuration } from '../../../../../protocol/addons/prometheus-operator/duration.ts';
-import { quote } from '../go/quote.ts';
+import { quote } from '../../../../../base/go/quote.ts';
 import { nameText } from '../labels.ts';
 import { matcherText } from '../store/matcher.ts';
 import {

@@ -1,6 +1,6 @@
 /** Functions over the samples of a window of time. Models promql/functions.go of Prometheus. */
 import { lookupTable } from '../../../../../base/lookup.ts';
-import { fixedFloat } from '../go/float.ts';
+import { fixedFloat } from '../../../../../base/go/float.ts';
 import { QueryProblem } from './rows.ts';
 import { Mean, quantileOf, sortedValues, Sum } from './sums.ts';
 

@@ -1,6 +1,6 @@
 /** `limit_ratio`: a share of the series, the same ones every time. Models HashRatioSampler of promql/engine.go of Prometheus. */
 import { utf8Bytes } from '../../../../../base/encoding/utf8.ts';
-import { generalFloat } from '../go/float.ts';
+import { generalFloat } from '../../../../../base/go/float.ts';
 import { xxhash64 } from '../go/xxhash.ts';
 import type { Labels } from '../labels.ts';
 import type { Annotations } from './annotations.ts';

@@ -1,5 +1,5 @@
 /** Splits an expression into its words. Models promql/parser/lex.go of Prometheus, with its errors word for word. */
-import { quote, quoteChar } from '../go/quote.ts';
+import { quote, quoteChar } from '../../../../../base/go/quote.ts';
 
 export type TokenKind =
   | 'error'

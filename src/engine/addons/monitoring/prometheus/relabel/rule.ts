@@ -1,7 +1,7 @@
 /** Entries of `relabel_configs` and `metric_relabel_configs`: read, completed and checked. Models model/relabel (Config) of Prometheus. */
 import { compileAnchored, type GoRegexp } from '../../../../../base/go/regexp.ts';
 import { isObject } from '../../../../../kube/json/value.ts';
-import { quote } from '../go/quote.ts';
+import { quote } from '../../../../../base/go/quote.ts';
 import { fieldsProblem, type Shape } from '../config/shape.ts';
 
 const ACTIONS = [

@@ -2,7 +2,7 @@
 import { percentEncode } from '../../../../../base/go/url.ts';
 import { parseDuration, printDuration } from '../../../../../protocol/addons/prometheus-operator/duration.ts';
 import type { ScrapeConfig } from '../config/scrape-config.ts';
-import { quote } from '../go/quote.ts';
+import { quote } from '../../../../../base/go/quote.ts';
 import { type Labels, labelsFrom, valueOf } from '../labels.ts';
 import { type LabelMap, relabel } from './relabel.ts';
 

@@ -1,7 +1,7 @@
 /** Alerting rules: what is pending, what fires, and what the Alertmanager is told. Models rules/alerting.go of Prometheus. */
-import { GoStruct } from '../go/value.ts';
+import { GoStruct } from '../../../../../base/go/value.ts';
 import { keyOf, type Labels, labelsOf, METRIC_NAME, recordOf, withLabel } from '../labels.ts';
-import { expand, type TemplateContext, type TemplateSample } from '../template/expand.ts';
+import { expand, labelMapOf, type TemplateContext, type TemplateSample } from '../template/expand.ts';
 import { type AlertingRule, TEMPLATE_VARIABLES } from './rule-file.ts';
 
 export type AlertState = 'inactive' | 'pending' | 'firing';
@@ -41,8 +41,8 @@ const DATA_TYPE =
 /** One result as the alert that it would be. */
 function alertOf(rule: AlertingRule, { labels, value }: TemplateSample, context: AlertingContext): Alert {
   const data = new GoStruct(DATA_TYPE, {
-    Labels: recordOf(labels),
-    ExternalLabels: recordOf(context.externalLabels),
+    Labels: labelMapOf(labels),
+    ExternalLabels: labelMapOf(context.externalLabels),
     ExternalURL: context.externalUrl,
     Value: value,
   });

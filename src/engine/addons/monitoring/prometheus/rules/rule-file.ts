@@ -3,7 +3,7 @@ import { intervalError } from '../../../../../base/limits.ts';
 import { parseDuration } from '../../../../../protocol/addons/prometheus-operator/duration.ts';
 import { isObject, type JsonObject } from '../../../../../kube/json/value.ts';
 import { fieldsProblem, type Shape } from '../config/shape.ts';
-import { quote } from '../go/quote.ts';
+import { quote } from '../../../../../base/go/quote.ts';
 import { parseExpression } from '../promql/parser.ts';
 import { textPosition } from '../promql/position.ts';
 import type { Expression } from '../promql/syntax.ts';

@@ -1,7 +1,7 @@
 /** Limits of what a target may serve. Models verifyLabelLimits of scrape/scrape.go of Prometheus. */
 import { utf8Bytes } from '../../../../../base/encoding/utf8.ts';
 import type { ScrapeLimits } from '../config/scrape-config.ts';
-import { quote } from '../go/quote.ts';
+import { quote } from '../../../../../base/go/quote.ts';
 import { type Labels, valueOf } from '../labels.ts';
 
 const LONGEST_SHOWN = 50;

@@ -3,7 +3,7 @@
  * scrape loop of scrape/scrape.go of Prometheus. A scrape counts as a whole: one mistake, and nothing of it is stored.
  */
 import { utf8Bytes } from '../../../../../base/encoding/utf8.ts';
-import { quote } from '../go/quote.ts';
+import { quote } from '../../../../../base/go/quote.ts';
 import { keyOf, type Labels, labelsText, METRIC_NAME, valueOf } from '../labels.ts';
 import type { SampleValue } from '../store/chunk.ts';
 import { Appender, type Store } from '../store/store.ts';

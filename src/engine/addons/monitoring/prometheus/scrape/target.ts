@@ -2,8 +2,8 @@
 import { LIMITS } from '../../../../../base/limits.ts';
 import { parseDuration } from '../../../../../protocol/addons/prometheus-operator/duration.ts';
 import type { ScrapeConfig } from '../config/scrape-config.ts';
-import { plainFloat } from '../go/float.ts';
-import { quote } from '../go/quote.ts';
+import { plainFloat } from '../../../../../base/go/float.ts';
+import { quote } from '../../../../../base/go/quote.ts';
 import { type Labels, labelsFrom, METRIC_NAME, valueOf, withLabel } from '../labels.ts';
 import { relabel } from '../relabel/relabel.ts';
 import type { LabelPairs } from '../text/parse.ts';

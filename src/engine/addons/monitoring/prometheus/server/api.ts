@@ -4,8 +4,8 @@ import { parseDuration, printDuration } from '../../../../../protocol/addons/pro
 import { formatSeconds, parseTimeUs } from '../../../../../kube/notation/time.ts';
 import { METRICS_TYPE, metricsText } from '../../../../os/metrics.ts';
 import type { WebRequest, WebResponse } from '../../../../wires/web.ts';
-import { apiFloat, apiTime } from '../go/float.ts';
-import { quote } from '../go/quote.ts';
+import { apiFloat, apiTime } from '../../../../../base/go/float.ts';
+import { quote } from '../../../../../base/go/quote.ts';
 import { type Labels, recordOf } from '../labels.ts';
 import type { QueryResult } from '../promql/evaluate.ts';
 import { parseExpression } from '../promql/parser.ts';

@@ -3,7 +3,7 @@ import type { Context } from '../../../../sim/part.ts';
 import type { ClientEvent } from '../../../../client-go/client.ts';
 import { callWeb, type WebReply, type WebResult } from '../../../../os/net/web-client.ts';
 import type { HttpResponse } from '../../../../wires/http.ts';
-import { quote } from '../go/quote.ts';
+import { quote } from '../../../../../base/go/quote.ts';
 import { type ScrapeReply, takeScrape } from '../scrape/scrape.ts';
 import { requestOf, type Target, timingOf } from '../scrape/target.ts';
 import { askComponent, componentAt, userAgent } from './components.ts';

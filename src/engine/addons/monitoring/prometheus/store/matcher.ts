@@ -1,6 +1,6 @@
 /** Conditions on a label: `job="node"`, `code=~"5.."`. Models model/labels/matcher.go of Prometheus. */
 import { compileAnchored, regexpError } from '../../../../../base/go/regexp.ts';
-import { quote } from '../go/quote.ts';
+import { quote } from '../../../../../base/go/quote.ts';
 import { nameText } from '../labels.ts';
 
 export type MatchOperator = '=' | '!=' | '=~' | '!~';

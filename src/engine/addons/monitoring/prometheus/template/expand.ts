@@ -2,12 +2,23 @@
 import { compileRegexp } from '../../../../../base/go/regexp.ts';
 import { parseDuration } from '../../../../../protocol/addons/prometheus-operator/duration.ts';
 import { toLower, toUpper } from '../go/case.ts';
-import { generalFloat, parseFloat64, roundedFloat } from '../go/float.ts';
-import { GoDuration, GoInt, GoStruct, GoTime, type GoValue } from '../go/value.ts';
+import { generalFloat, parseFloat64, roundedFloat } from '../../../../../base/go/float.ts';
+import { GoInt, GoStruct, type GoValue, STRING_MAP, withType } from '../../../../../base/go/value.ts';
 import { type Labels, recordOf } from '../labels.ts';
-import { executeTemplate, type Functions } from './execute.ts';
-import { BUILT_IN, CallProblem, escapeQuery, type TemplateFunction } from './functions.ts';
-import { parseTemplate } from './parse.ts';
+import { executeTemplate, type Functions } from '../../../../../base/go/template/execute.ts';
+import {
+  BUILT_IN,
+  CallProblem,
+  escapeQuery,
+  type TemplateFunction,
+} from '../../../../../base/go/template/functions.ts';
+import { parseTemplate } from '../../../../../base/go/template/parse.ts';
+import { GoDuration, GoTime } from './time.ts';
+
+const VECTOR = 'template.queryResult';
+const SAMPLE = '*template.sample';
+
+export const labelMapOf = (labels: Labels): GoValue => withType(STRING_MAP, { ...recordOf(labels) });
 
 export interface TemplateSample {
   readonly labels: Labels;
@@ -113,7 +124,7 @@ function replaceAll(pattern: GoValue, replacement: GoValue, text: GoValue): stri
 }
 
 function sampleOf({ labels, value }: TemplateSample): GoStruct {
-  return new GoStruct('*template.sample', { Labels: recordOf(labels), Value: value });
+  return new GoStruct(SAMPLE, { Labels: labelMapOf(labels), Value: value });
 }
 
 function fieldOf(sample: GoValue, name: string): GoValue {
@@ -138,16 +149,16 @@ const number = (call: (value: number) => GoValue): TemplateFunction => ({
 const PURE: Functions = {
   ...BUILT_IN,
   first: {
-    takes: ['vector'],
+    takes: [VECTOR],
     call: (vector) => {
       const [sample] = vector as readonly GoValue[];
       if (sample === undefined) throw new CallProblem('first() called on vector with no elements');
       return sample;
     },
   },
-  label: { takes: ['string', 'sample'], call: (label, sample) => labelOf(sample, label) },
-  value: { takes: ['sample'], call: (sample) => fieldOf(sample, 'Value') },
-  strvalue: { takes: ['sample'], call: (sample) => labelOf(sample, '__value__') },
+  label: { takes: ['string', SAMPLE], call: (label, sample) => labelOf(sample, label) },
+  value: { takes: [SAMPLE], call: (sample) => fieldOf(sample, 'Value') },
+  strvalue: { takes: [SAMPLE], call: (sample) => labelOf(sample, '__value__') },
   args: {
     takes: ['any'],
     isVariadic: true,
@@ -170,9 +181,9 @@ const PURE: Functions = {
   graphLink: text((value) => `/graph?g0.expr=${escapeQuery(value)}&g0.tab=0`),
   tableLink: text((value) => `/graph?g0.expr=${escapeQuery(value)}&g0.tab=1`),
   sortByLabel: {
-    takes: ['string', 'vector'],
+    takes: ['string', VECTOR],
     call: (label, vector) =>
-      [...(vector as readonly GoValue[])].sort((a, b) => {
+      withType(VECTOR, [...(vector as readonly GoValue[])]).sort((a, b) => {
         const [left, right] = [labelOf(a, label), labelOf(b, label)];
         return left < right ? -1 : left > right ? 1 : 0;
       }),
@@ -203,7 +214,7 @@ function functionsIn({ atMs, externalUrl, query }: TemplateContext): Functions {
     query: text((expression) => {
       const result = query(expression);
       if ('error' in result) throw new CallProblem(result.error);
-      return result.map(sampleOf);
+      return withType(VECTOR, result.map(sampleOf));
     }),
     now: { takes: [], call: () => atMs / 1000 },
     pathPrefix: { takes: [], call: () => /^[a-z]+:\/\/[^/]*(\/.*)?$/i.exec(externalUrl)?.[1] ?? '' },
@@ -233,6 +244,6 @@ export function expand(
 ): { readonly text: string } | { readonly error: string } {
   const parsed = parseTemplate(name, template, NAMES);
   if ('error' in parsed) return { error: `error parsing template ${name}: ${parsed.error}` };
-  const result = executeTemplate(parsed, functionsIn(context), data);
-  return 'error' in result ? { error: `error executing template ${name}: ${result.error}` } : result;
+  const result = executeTemplate(parsed, functionsIn(context), data, 'zero');
+  return result.error === undefined ? result : { error: `error executing template ${name}: ${result.error}` };
 }

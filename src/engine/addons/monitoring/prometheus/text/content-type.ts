@@ -1,5 +1,5 @@
 /** Which format an answer is in. Models extractMediaType of model/textparse, and as much of Go's mime.ParseMediaType as decides. */
-import { quote } from '../go/quote.ts';
+import { quote } from '../../../../../base/go/quote.ts';
 
 export type MediaType = 'text/plain' | 'application/openmetrics-text' | 'application/vnd.google.protobuf';
 

@@ -2,8 +2,8 @@
  * Reads what a target serves, in the classic text format and in OpenMetrics. Models model/textparse (promparse.go, openmetricsparse.go) of Prometheus,
  * with its errors word for word.
  */
-import { quote } from '../go/quote.ts';
-import { openMetricsFloat, parseFloat64 } from '../go/float.ts';
+import { quote } from '../../../../../base/go/quote.ts';
+import { openMetricsFloat, parseFloat64 } from '../../../../../base/go/float.ts';
 import { fromByteText, hasForeignBytes, toByteText } from './bytes.ts';
 import { CLASSIC, OPEN_METRICS, Scanner, type TokenKind } from './tokens.ts';
 

@@ -1,42 +1,20 @@
 /** Values that Go's templates and formats tell apart, though JavaScript does not. A plain number is a float64. */
-import { formatDuration } from '../../../../../base/go/duration.ts';
-import { formatSeconds } from '../../../../../kube/notation/time.ts';
 import { generalFloat } from './float.ts';
 
 export class GoInt {
   readonly value: number;
+  readonly type: string;
 
-  constructor(value: number) {
+  constructor(value: number, type = 'int') {
     this.value = value;
+    this.type = type;
   }
 }
 
-/** A time in UTC, to the millisecond. */
-export class GoTime {
-  readonly unixMs: number;
-
-  constructor(unixMs: number) {
-    this.unixMs = unixMs;
-  }
-
-  toString(): string {
-    return timeText(this.unixMs);
-  }
-}
-
-export class GoDuration {
-  readonly nanoseconds: number;
-
-  constructor(nanoseconds: number) {
-    this.nanoseconds = nanoseconds;
-  }
-
-  toString(): string {
-    // Converting NaN or an infinity to int64 gives the smallest value on amd64.
-    return formatDuration(
-      Number.isFinite(this.nanoseconds) ? BigInt(Math.trunc(this.nanoseconds)) : -(2n ** 63n),
-    );
-  }
+/** A value of another type, which prints itself. */
+export abstract class GoStringer {
+  abstract readonly type: string;
+  abstract toString(): string;
 }
 
 /** A struct: its fields in their order, and how Go names its type. */
@@ -60,20 +38,28 @@ export type GoValue =
   | boolean
   | undefined
   | GoInt
-  | GoTime
-  | GoDuration
+  | GoStringer
   | GoStruct
   | readonly GoValue[]
   | GoMap;
 
-/** `2026-05-01 12:00:00.25 +0000 UTC`, as Go's Time prints itself. */
-export function timeText(unixMs: number): string {
-  const seconds = Math.floor(unixMs / 1000);
-  const part = String(unixMs - seconds * 1000)
-    .padStart(3, '0')
-    .replace(/0+$/, '');
-  const [day, time] = formatSeconds(seconds).slice(0, -1).split('T');
-  return `${day} ${time}${part === '' ? '' : `.${part}`} +0000 UTC`;
+const TYPES = new WeakMap<object, string>();
+
+export const STRING_MAP = 'map[string]string';
+
+/** Gives a new map or slice its type. Without one, its elements are `interface {}`. */
+export function withType<T extends GoMap | readonly GoValue[]>(type: string, value: T): T {
+  TYPES.set(value, type);
+  return value;
+}
+
+/** JSON as Kubernetes decodes it: whole numbers are int64. */
+export function fromJson(value: unknown): GoValue {
+  if (typeof value === 'number') return Number.isInteger(value) ? new GoInt(value, 'int64') : value;
+  if (typeof value !== 'object' || value === null) return (value ?? undefined) as GoValue;
+  if (Array.isArray(value)) return value.map(fromJson);
+  const fields = Object.entries(value).filter(([, field]) => field !== undefined);
+  return Object.fromEntries(fields.map(([key, field]) => [key, fromJson(field)]));
 }
 
 export function isGoMap(value: GoValue): value is GoMap {
@@ -88,7 +74,7 @@ export function valueText(value: GoValue): string {
   if (typeof value === 'number') return generalFloat(value);
   if (typeof value !== 'object') return String(value);
   if (value instanceof GoInt) return String(value.value);
-  if (value instanceof GoTime || value instanceof GoDuration) return value.toString();
+  if (value instanceof GoStringer) return value.toString();
   if (value instanceof GoStruct) return `{${[...value.fields.values()].map(valueText).join(' ')}}`;
   if (isGoMap(value))
     return `map[${Object.keys(value)
@@ -104,12 +90,6 @@ export function typeName(value: GoValue): string {
   if (typeof value === 'number') return 'float64';
   if (typeof value === 'boolean') return 'bool';
   if (typeof value === 'string') return 'string';
-  if (value instanceof GoInt) return 'int';
-  if (value instanceof GoTime) return '*time.Time';
-  if (value instanceof GoDuration) return '*time.Duration';
-  if (value instanceof GoStruct) return value.type;
-  if (!isGoMap(value)) return 'template.queryResult';
-  return Object.values(value).every((one) => typeof one === 'string')
-    ? 'map[string]string'
-    : 'map[string]interface {}';
+  if (value instanceof GoInt || value instanceof GoStringer || value instanceof GoStruct) return value.type;
+  return TYPES.get(value) ?? (isGoMap(value) ? 'map[string]interface {}' : '[]interface {}');
 }

@@ -1,8 +1,8 @@
 /** A template as a tree. Models text/template/parse of Go. */
-import type { GoValue } from '../go/value.ts';
+import type { GoValue } from '../value.ts';
 
 /** Where it stands in the text, and as messages show it. */
-interface Placed {
+export interface Placed {
   readonly at: number;
   readonly text: string;
 }
@@ -38,7 +38,7 @@ export interface Branch {
 export type TemplateNode =
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'action'; readonly pipeline: Pipeline }
-  | { readonly kind: 'template'; readonly name: string; readonly at: number; readonly pipeline?: Pipeline }
+  | (Placed & { readonly kind: 'template'; readonly name: string; readonly pipeline?: Pipeline })
   | { readonly kind: 'break' }
   | { readonly kind: 'continue' }
   | Branch;

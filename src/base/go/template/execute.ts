@@ -1,10 +1,9 @@
 /** Fills a template with data. Models text/template/exec.go of Go. */
-import { ownValue } from '../../../../../base/lookup.ts';
-import { describeLimit, LIMITS } from '../../../../../base/limits.ts';
-import { quote } from '../go/quote.ts';
-import { GoInt, GoStruct, type GoValue, isGoMap, typeName, valueText } from '../go/value.ts';
+import { describeLimit, LIMITS } from '../../limits.ts';
+import { quote } from '../quote.ts';
+import { GoInt, GoStruct, type GoValue, isGoMap, STRING_MAP, typeName, valueText } from '../value.ts';
 import { CallProblem, isTrue, type TemplateFunction } from './functions.ts';
-import type { Branch, Command, Operand, Pipeline, Template, TemplateNode } from './nodes.ts';
+import type { Branch, Command, Operand, Pipeline, Placed, Template, TemplateNode } from './nodes.ts';
 
 export type Functions = Readonly<Record<string, TemplateFunction>>;
 
@@ -19,7 +18,6 @@ class LeavesLoop extends Error {
   }
 }
 
-const LONGEST_CONTEXT = 20;
 const MOST_DEPTH = 1000;
 
 interface Variable {
@@ -27,19 +25,8 @@ interface Variable {
   value: GoValue;
 }
 
-/** Whether a value can be given for what a function takes; sets of results are lists of samples. */
-function fits(value: GoValue, kind: TemplateFunction['takes'][number]): boolean {
-  if (kind === 'any') return true;
-  if (kind === 'string') return typeof value === 'string';
-  return kind === 'vector' ? Array.isArray(value) : value instanceof GoStruct;
-}
-
-const KIND_NAMES = {
-  any: 'interface {}',
-  string: 'string',
-  vector: 'template.queryResult',
-  sample: '*template.sample',
-};
+/** Go's option `missingkey`: what a field that a map lacks evaluates to. */
+export type MissingKey = 'default' | 'zero' | 'error';
 
 class Executor {
   output = '';
@@ -47,10 +34,16 @@ class Executor {
   private name: string;
   private depth = 0;
   private steps = 0;
+  /** The operand that was evaluated last. Some errors are reported there. */
+  private current: Placed = { at: 0, text: '' };
+  /** Whether dot is an element of type `interface {}`. Errors name that type, and not the value's. */
+  private isDotBoxed = false;
+  private readonly missingKey: MissingKey;
   private readonly template: Template;
   private readonly functions: Functions;
 
-  constructor(template: Template, functions: Functions, data: GoValue) {
+  constructor(template: Template, functions: Functions, data: GoValue, missingKey: MissingKey) {
+    this.missingKey = missingKey;
     this.template = template;
     this.functions = functions;
     this.name = template.name;
@@ -64,10 +57,7 @@ class Executor {
     const before = this.template.text.slice(0, at);
     const line = before.split('\n').length;
     const column = at - (before.lastIndexOf('\n') + 1);
-    const context =
-      text === undefined
-        ? ''
-        : ` at <${text.length > LONGEST_CONTEXT ? `${text.slice(0, LONGEST_CONTEXT)}...` : text}>`;
+    const context = text === undefined ? '' : ` at <${text}>`;
     return new ExecutionProblem(
       `template: ${this.template.name}:${line}:${column}: executing ${quote(this.name)}${context}: ${message}`,
     );
@@ -94,6 +84,16 @@ class Executor {
     }
   }
 
+  private walkWith(nodes: readonly TemplateNode[], dot: GoValue, isBoxed = false): void {
+    const { isDotBoxed } = this;
+    this.isDotBoxed = isBoxed;
+    try {
+      this.walk(nodes, dot);
+    } finally {
+      this.isDotBoxed = isDotBoxed;
+    }
+  }
+
   private call(node: Extract<TemplateNode, { kind: 'template' }>, dot: GoValue): void {
     const nodes = this.template.definitions.get(node.name);
     if (nodes === undefined) throw this.problem(node, `template ${quote(node.name)} not defined`);
@@ -103,7 +103,7 @@ class Executor {
     const { name, variables } = this;
     this.name = node.name;
     this.variables = [{ name: '$', value: data }];
-    this.walk(nodes, data);
+    this.walkWith(nodes, data);
     this.name = name;
     this.variables = variables;
     this.depth -= 1;
@@ -113,12 +113,13 @@ class Executor {
     const known = this.variables.length;
     const value = this.pipeline(node.pipeline, dot);
     if (node.kind === 'range') this.range(node, value, dot);
-    else if (isTrue(value)) this.walk(node.body, node.kind === 'with' ? value : dot);
-    else this.walk(node.otherwise, dot);
+    else if (!isTrue(value)) this.walk(node.otherwise, dot);
+    else if (node.kind === 'with') this.walkWith(node.body, value);
+    else this.walk(node.body, dot);
     this.variables.length = known;
   }
 
-  private items(node: Branch, value: GoValue): readonly (readonly [GoValue, GoValue])[] {
+  private items(value: GoValue): readonly (readonly [GoValue, GoValue])[] {
     if (value === undefined) return [];
     if (value instanceof GoInt) {
       this.count(Math.max(0, value.value));
@@ -129,11 +130,11 @@ class Executor {
       return Object.keys(value)
         .sort()
         .map((key) => [key, value[key]] as const);
-    throw this.problem(node.pipeline, `range can't iterate over ${valueText(value)}`);
+    throw this.problem(this.current, `range can't iterate over ${valueText(value)}`);
   }
 
   private range(node: Branch, value: GoValue, dot: GoValue): void {
-    const items = this.items(node, value);
+    const items = this.items(value);
     if (items.length === 0) {
       this.walk(node.otherwise, dot);
       return;
@@ -142,9 +143,9 @@ class Executor {
     const known = this.variables.length;
     for (const [key, item] of items) {
       const values = variables.length === 1 ? [item] : [key, item];
-      variables.forEach((name, i) => this.assign(name, values[i], true));
+      variables.forEach((name, i) => this.assign(name, values[i], !node.pipeline.isAssignment));
       try {
-        this.walk(node.body, item);
+        this.walkWith(node.body, item, typeName(value).endsWith('interface {}'));
       } catch (error) {
         if (!(error instanceof LeavesLoop)) throw error;
         if (!error.goesOn) return;
@@ -173,47 +174,61 @@ class Executor {
   private command(command: Command, dot: GoValue, last: readonly GoValue[]): GoValue {
     const [first, ...others] = command.operands;
     if (first.kind === 'function') return this.invoke(first.name, command, others, dot, last);
+    if (first.text === 'nil') throw this.problem(first, 'nil is not a command');
     if (others.length + last.length > 0) {
-      if (first.kind === 'constant')
-        throw this.problem(command, `can't give argument to non-function ${first.text}`);
-      if (first.kind !== 'pipeline')
-        throw this.problem(first, `${first.text} is not a method but has arguments`);
+      const field = first.kind === 'constant' ? undefined : first.fields.at(-1);
+      throw this.problem(
+        first,
+        field === undefined
+          ? `can't give argument to non-function ${first.text}`
+          : `${field} is not a method but has arguments`,
+      );
     }
     return this.value(first, dot);
   }
 
   private value(operand: Operand, dot: GoValue): GoValue {
+    this.current = operand;
     switch (operand.kind) {
       case 'constant':
         return operand.value;
       case 'dot':
-        return this.fieldsOf(dot, operand.fields, operand);
+        return this.fieldsOf(dot, operand.fields, this.isDotBoxed);
       case 'variable': {
         const variable = this.variables.findLast(({ name }) => name === operand.name);
-        return this.fieldsOf(variable?.value, operand.fields, operand);
+        return this.fieldsOf(variable?.value, operand.fields);
       }
       case 'function':
         return this.invoke(operand.name, operand, [], dot, []);
       case 'pipeline':
-        return this.fieldsOf(this.pipeline(operand.pipeline, dot), operand.fields, operand);
+        return this.fieldsOf(this.pipeline(operand.pipeline, dot), operand.fields);
     }
   }
 
-  private fieldsOf(value: GoValue, fields: readonly string[], operand: Operand): GoValue {
-    let inner = value;
+  private fieldsOf(value: GoValue, fields: readonly string[], startsBoxed = false): GoValue {
+    let [inner, isBoxed] = [value, startsBoxed];
     for (const field of fields) {
-      if (inner === undefined) throw this.problem(operand, `nil data; no entry for key ${quote(field)}`);
-      if (inner instanceof GoStruct && inner.fields.has(field)) inner = inner.fields.get(field);
-      else if (isGoMap(inner))
-        // As with the option missingkey=zero: the zero value of the map's type.
-        inner = Object.hasOwn(inner, field)
-          ? ownValue(inner, field)
-          : typeName(inner) === 'map[string]string'
-            ? ''
-            : undefined;
-      else throw this.problem(operand, `can't evaluate field ${field} in type ${typeName(inner)}`);
+      if (inner === undefined) return this.fieldOfNil(field, isBoxed);
+      if (inner instanceof GoStruct && inner.fields.has(field))
+        [inner, isBoxed] = [inner.fields.get(field), false];
+      else if (!isGoMap(inner))
+        throw this.problem(
+          this.current,
+          `can't evaluate field ${field} in type ${isBoxed ? 'interface {}' : typeName(inner)}`,
+        );
+      else if (Object.hasOwn(inner, field)) [inner, isBoxed] = [inner[field], typeName(inner) !== STRING_MAP];
+      else if (this.missingKey === 'error')
+        throw this.problem(this.current, `map has no entry for key ${quote(field)}`);
+      else if (this.missingKey === 'default') return undefined;
+      else [inner, isBoxed] = typeName(inner) === STRING_MAP ? ['', false] : [undefined, true];
     }
     return inner;
+  }
+
+  private fieldOfNil(field: string, isBoxed: boolean): undefined {
+    if (isBoxed) throw this.problem(this.current, `nil pointer evaluating interface {}.${field}`);
+    if (this.missingKey === 'error')
+      throw this.problem(this.current, `nil data; no entry for key ${quote(field)}`);
   }
 
   private invoke(
@@ -229,18 +244,18 @@ class Executor {
     const least = isVariadic === true ? takes.length - 1 : takes.length;
     if (count < least || (isVariadic !== true && count > least))
       throw this.problem(
-        node,
+        { at: node.at, text: name },
         `wrong number of args for ${name}: want ${isVariadic === true ? 'at least ' : ''}${least} got ${count}`,
       );
     const args: GoValue[] = [];
     for (const operand of operands) {
       const value = this.value(operand, dot);
-      this.checkKind(value, called, args.length, operand);
+      this.checkType(value, called, args.length, operand);
       args.push(value);
       if ((name === 'and' && !isTrue(value)) || (name === 'or' && isTrue(value))) return value;
     }
     for (const value of last) {
-      this.checkKind(value, called, args.length, node);
+      this.checkType(value, called, args.length, { at: node.at, text: node.text });
       args.push(value);
     }
     try {
@@ -251,29 +266,29 @@ class Executor {
     }
   }
 
-  private checkKind(
-    value: GoValue,
-    { takes }: TemplateFunction,
-    i: number,
-    node: { readonly at: number; readonly text: string },
-  ): void {
-    const kind = takes[Math.min(i, takes.length - 1)] ?? 'any';
-    if (!fits(value, kind))
-      throw this.problem(node, `wrong type for value; expected ${KIND_NAMES[kind]}; got ${typeName(value)}`);
+  private checkType(value: GoValue, { takes }: TemplateFunction, i: number, node: Placed | Operand): void {
+    const type = takes[Math.min(i, takes.length - 1)] ?? 'any';
+    if (type === 'any' || type === typeName(value)) return;
+    if ('kind' in node && node.kind === 'constant')
+      throw this.problem(node, `expected ${type}; found ${node.text}`);
+    if (value === undefined) throw this.problem(node, `invalid value; expected ${type}`);
+    throw this.problem(node, `wrong type for value; expected ${type}; got ${typeName(value)}`);
   }
 }
 
+/** After an error, `text` is what was written before it. */
 export function executeTemplate(
   template: Template,
   functions: Functions,
   data: GoValue,
-): { readonly text: string } | { readonly error: string } {
-  const executor = new Executor(template, functions, data);
+  missingKey: MissingKey,
+): { readonly text: string; readonly error?: string } {
+  const executor = new Executor(template, functions, data, missingKey);
   try {
     executor.walk(template.nodes, data);
     return { text: executor.output };
   } catch (error) {
-    if (error instanceof ExecutionProblem) return { error: error.message };
+    if (error instanceof ExecutionProblem) return { text: executor.output, error: error.message };
     throw error;
   }
 }

@@ -1,7 +1,7 @@
 /** Reads templates. Models text/template/parse (lex.go, parse.go) of Go, with its words about the mistakes that people make. */
-import { parseFloat64 } from '../go/float.ts';
-import { quote, unquote } from '../go/quote.ts';
-import { GoInt, type GoValue } from '../go/value.ts';
+import { parseFloat64 } from '../float.ts';
+import { quote, unquote } from '../quote.ts';
+import { GoInt, type GoValue } from '../value.ts';
 import type { Branch, Command, Operand, Pipeline, Template, TemplateNode } from './nodes.ts';
 
 class TemplateProblem extends Error {}
@@ -41,6 +41,26 @@ function shown(word: Word): string {
   if (word.kind === 'end') return 'EOF';
   if (KEYWORDS.has(word.text)) return `<${word.text}>`;
   return word.text.length > 10 ? `${quote(word.text.slice(0, 10))}...` : quote(word.text);
+}
+
+function strayCharacterError(rest: string): string {
+  if (rest.startsWith('"')) return 'unterminated quoted string';
+  if (rest.startsWith('`')) return 'unterminated raw quoted string';
+  if (!rest.startsWith("'")) return `unexpected ${quote(rest.charAt(0))} in command`;
+  const [constant] = /^'[^'\n]*'/.exec(rest) ?? [];
+  return constant === undefined
+    ? 'unterminated character constant'
+    : `malformed character constant: ${constant}`;
+}
+
+const ESCAPE =
+  /\\(?:[abfnrtv\\"]|[0-3][0-7]{2}|x[\da-fA-F]{2}|u[\da-fA-F]{4}|U00(?:0[\da-fA-F]|10)[\da-fA-F]{4})/g;
+
+function wordError({ kind, text }: Word, next: string): string | undefined {
+  if (text.startsWith('"')) return text.replace(ESCAPE, '').includes('\\') ? 'invalid syntax' : undefined;
+  if (!['variable', 'field', 'identifier'].includes(kind) || /^(?:[\s.,|:()]|\}\}|$)/.test(next))
+    return undefined;
+  return `bad character U+${next.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')} '${next.charAt(0)}'`;
 }
 
 const KEYWORDS: ReadonlySet<string> = new Set([
@@ -116,10 +136,11 @@ class Parser {
 
   private action(open: number, inside: number): { readonly at: number; readonly isTrimmed: boolean } {
     this.words.push({ kind: 'open', text: '{{', at: open });
-    let at = inside;
+    let [at, parens] = [inside, 0];
     for (;;) {
       const close = /^(?:\s+-)?\}\}/.exec(this.text.slice(at));
       if (close !== null) {
+        if (parens > 0) throw this.problem('unclosed left paren', at);
         this.words.push({ kind: 'close', text: '}}', at });
         return { at: at + close[0].length, isTrimmed: close[0].length > 2 };
       }
@@ -128,13 +149,13 @@ class Parser {
         pattern.lastIndex = at;
         return pattern.test(this.text);
       });
-      if (found === undefined) {
-        const char = this.text[at] as string;
-        if (char === '"') throw this.problem('unterminated quoted string', at);
-        throw this.problem(`unexpected ${quote(char)} in command`, at);
-      }
+      if (found === undefined) throw this.problem(strayCharacterError(this.text.slice(at)), at);
       const end = found[1].lastIndex;
-      this.words.push({ kind: found[0], text: this.text.slice(at, end), at });
+      const word = { kind: found[0], text: this.text.slice(at, end), at };
+      parens += Number(word.text === '(') - Number(word.text === ')');
+      const error = parens < 0 ? 'unexpected right paren' : wordError(word, this.text.slice(end, end + 2));
+      if (error !== undefined) throw this.problem(error, at);
+      this.words.push(word);
       at = end;
     }
   }
@@ -253,6 +274,7 @@ class Parser {
 
   private template(isBlock: boolean): TemplateNode {
     const context = isBlock ? 'block clause' : 'template clause';
+    this.skipSpace();
     const { at } = this.peek();
     const name = this.templateName(context);
     this.skipSpace();
@@ -260,7 +282,8 @@ class Parser {
     const pipeline = hasData ? this.pipeline(context) : undefined;
     if (!hasData) this.take();
     if (isBlock) this.definitions.set(name, this.definition(context));
-    return { kind: 'template', name, at, ...(pipeline === undefined ? {} : { pipeline }) };
+    const text = `{{template ${quote(name)}${pipeline === undefined ? '' : ` ${pipeline.text}`}}}`;
+    return { kind: 'template', name, at, text, ...(pipeline === undefined ? {} : { pipeline }) };
   }
 
   /** Up to the closing braces, or the closing parenthesis of an inner one. */
@@ -278,7 +301,13 @@ class Parser {
         const text = commands.map((command) => command.text).join(' | ');
         return { at, text, variables, isAssignment, commands };
       }
-      commands.push(this.command(context));
+      const command = this.command(context);
+      if (
+        commands.length > 0 &&
+        (command.operands[0].kind === 'constant' || command.operands[0].text === '.')
+      )
+        throw this.problem(`non executable command in pipeline stage ${commands.length + 1}`);
+      commands.push(command);
     }
   }
 
@@ -312,8 +341,6 @@ class Parser {
       if (word.kind === 'close' || word.text === ')') break;
       if (word.text === '|') {
         this.take();
-        this.skipSpace();
-        if (this.peek().kind === 'close') throw this.problem(`missing value for ${context}`);
         break;
       }
       operands.push(this.operand(context));
@@ -334,7 +361,8 @@ class Parser {
 
   private operand(context: string): Operand {
     const word = this.take();
-    const placed = { at: word.at, text: word.text };
+    // Go places a chain of fields at its second link.
+    const placed = { at: this.peek().kind === 'field' ? this.peek().at : word.at, text: word.text };
     const constant = (value: GoValue): Operand => ({ ...placed, kind: 'constant', value });
     switch (word.kind) {
       case 'string':
@@ -383,6 +411,7 @@ class Parser {
   private number(text: string): GoValue {
     const digits = text.replaceAll('_', '');
     if (/^[+-]?(?:0|[1-9]\d*)$/.test(digits) || /^[+-]?0x/i.test(digits)) return new GoInt(Number(digits));
+    if (/^0[0-7]+$/.test(digits)) return new GoInt(Number.parseInt(digits, 8));
     const value = parseFloat64(digits);
     if (typeof value !== 'number') throw this.problem(`bad number syntax: ${quote(text)}`);
     return value;

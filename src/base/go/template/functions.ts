@@ -1,15 +1,16 @@
 /** Functions of every Go template. Models text/template/funcs.go. */
-import { percentEncode } from '../../../../../base/go/url.ts';
-import { lookupTable } from '../../../../../base/lookup.ts';
-import { sprint, sprintf } from '../go/printf.ts';
-import { GoInt, type GoValue, isGoMap, valueText } from '../go/value.ts';
+import { percentEncode } from '../url.ts';
+import { utf8Bytes, utf8Size, utf8Text } from '../../encoding/utf8.ts';
+import { lookupTable, ownValue } from '../../lookup.ts';
+import { sprint, sprintf } from '../printf.ts';
+import { GoInt, type GoValue, isGoMap, STRING_MAP, typeName, valueText, withType } from '../value.ts';
 
 /** Told in the template's own error, behind `error calling …:`. */
 export class CallProblem extends Error {}
 
-/** What a function wants to be called with; the last kind stands for all that follow when `isVariadic`. */
+/** `takes` holds Go's type names, or `any`. If `isVariadic`, the last one repeats. */
 export interface TemplateFunction {
-  readonly takes: readonly ('any' | 'string' | 'vector' | 'sample')[];
+  readonly takes: readonly string[];
   readonly isVariadic?: boolean;
   readonly call: (...args: readonly GoValue[]) => GoValue;
 }
@@ -34,9 +35,12 @@ function basicOf(value: GoValue): Basic {
   throw new CallProblem('invalid type for comparison');
 }
 
+const incompatible = (left: GoValue, right: GoValue) =>
+  new CallProblem(`incompatible types for comparison: ${typeName(left)} and ${typeName(right)}`);
+
 function compared(left: GoValue, right: GoValue, compare: (a: Basic[1], b: Basic[1]) => boolean): boolean {
   const [a, b] = [basicOf(left), basicOf(right)];
-  if (a[0] !== b[0]) throw new CallProblem('incompatible types for comparison');
+  if (a[0] !== b[0]) throw incompatible(left, right);
   return compare(a[1], b[1]);
 }
 
@@ -52,43 +56,64 @@ function ordered(compare: (a: Basic[1], b: Basic[1]) => boolean): TemplateFuncti
 
 function equals(first: GoValue, others: readonly GoValue[]): boolean {
   if (others.length === 0) throw new CallProblem('missing argument for comparison');
-  return others.some((other) => compared(first, other, (a, b) => a === b));
+  return others.some((other) => isEqual(first, other));
 }
 
-function indexed(value: GoValue, keys: readonly GoValue[]): GoValue {
-  let item = value;
-  for (const key of keys) {
-    if (item === undefined) throw new CallProblem('index of untyped nil');
-    if (isGoMap(item)) {
-      item =
-        item[String(valueText(key))] ??
-        (Object.values(item).every((one) => typeof one === 'string') ? '' : undefined);
-      continue;
-    }
-    const at = key instanceof GoInt ? key.value : Number.NaN;
-    if (!Array.isArray(item) && typeof item !== 'string')
-      throw new CallProblem("can't index item of type " + typeof item);
-    if (!Number.isInteger(at)) throw new CallProblem(`cannot index slice/array with type ${typeof key}`);
-    if (at < 0 || at >= item.length) throw new CallProblem(`index out of range: ${at}`);
-    item = typeof item === 'string' ? new GoInt(item.charCodeAt(at)) : (item[at] as GoValue);
+const isCollection = (value: GoValue) => Array.isArray(value) || isGoMap(value);
+
+function isEqual(left: GoValue, right: GoValue): boolean {
+  if (left === undefined || right === undefined) return left === right;
+  if (isCollection(left) !== isCollection(right)) throw incompatible(left, right);
+  if (isCollection(right))
+    throw new CallProblem(`non-comparable type ${valueText(right)}: ${typeName(right)}`);
+  return compared(left, right, (a, b) => a === b);
+}
+
+function position(key: GoValue, length: number): number {
+  if (key === undefined) throw new CallProblem('cannot index slice/array with nil');
+  if (!(key instanceof GoInt)) throw new CallProblem(`cannot index slice/array with type ${typeName(key)}`);
+  if (key.value < 0 || key.value > length) throw new CallProblem(`index out of range: ${key.value}`);
+  return key.value;
+}
+
+function element(item: GoValue, key: GoValue): GoValue {
+  if (item === undefined) throw new CallProblem('index of nil pointer');
+  if (isGoMap(item)) {
+    if (key === undefined) throw new CallProblem('value is nil; should be of type string');
+    if (typeof key !== 'string') throw new CallProblem(`value has type ${typeName(key)}; should be string`);
+    return ownValue(item, key) ?? (typeName(item) === STRING_MAP ? '' : undefined);
   }
-  return item;
+  if (!Array.isArray(item) && typeof item !== 'string')
+    throw new CallProblem(`can't index item of type ${typeName(item)}`);
+  const items = typeof item === 'string' ? utf8Bytes(item) : item;
+  const at = position(key, items.length);
+  if (at === items.length)
+    throw new CallProblem(`reflect: ${typeof item === 'string' ? 'string' : 'slice'} index out of range`);
+  return typeof item === 'string' ? new GoInt(items[at] as number, 'uint8') : (items[at] as GoValue);
+}
+
+export function indexed(value: GoValue, keys: readonly GoValue[]): GoValue {
+  if (value === undefined) throw new CallProblem('index of untyped nil');
+  return keys.reduce(element, value);
 }
 
 function lengthOf(value: GoValue): GoValue {
-  if (typeof value === 'string' || Array.isArray(value)) return new GoInt(value.length);
-  if (value !== undefined && isGoMap(value)) return new GoInt(Object.keys(value).length);
-  throw new CallProblem(value === undefined ? 'len of nil pointer' : `len of type ${typeof value}`);
+  if (value === undefined) throw new CallProblem('reflect: call of reflect.Value.Type on zero Value');
+  if (typeof value === 'string') return new GoInt(utf8Size(value));
+  if (isCollection(value)) return new GoInt(Object.keys(value).length);
+  throw new CallProblem(`len of type ${typeName(value)}`);
 }
 
 function sliced(value: GoValue, bounds: readonly GoValue[]): GoValue {
+  if (value === undefined) throw new CallProblem('slice of untyped nil');
   if (typeof value !== 'string' && !Array.isArray(value))
-    throw new CallProblem("can't slice item of this type");
-  const [from = 0, to = value.length] = bounds.map((bound) =>
-    bound instanceof GoInt ? bound.value : Number.NaN,
-  );
-  if (!(from >= 0 && to <= value.length && from <= to)) throw new CallProblem(`index out of range: ${from}`);
-  return value.slice(from, to) as GoValue;
+    throw new CallProblem(`can't slice item of type ${typeName(value)}`);
+  const length = typeof value === 'string' ? utf8Size(value) : value.length;
+  const [from = 0, to = length] = bounds.map((bound) => position(bound, length));
+  if (from > to) throw new CallProblem(`invalid slice index: ${from} > ${to}`);
+  return typeof value === 'string'
+    ? utf8Text(utf8Bytes(value).slice(from, to))
+    : withType(typeName(value), value.slice(from, to) as GoValue[]);
 }
 
 const HTML: Readonly<Record<string, string>> = lookupTable({
@@ -98,6 +123,11 @@ const HTML: Readonly<Record<string, string>> = lookupTable({
   "'": '&#39;',
   '"': '&#34;',
 });
+
+const escapeForScript = (char: string) =>
+  `\\'"`.includes(char)
+    ? `\\${char}`
+    : `\\u${char.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`;
 
 export function escapeQuery(text: string): string {
   return percentEncode(text)
@@ -133,8 +163,6 @@ export const BUILT_IN: Readonly<Record<string, TemplateFunction>> = lookupTable(
     call: (format, ...args) => sprintf(String(format), args),
   },
   html: anything((...args) => sprint(args).replace(/[<>&'"]/g, (char) => HTML[char] as string)),
-  js: anything((...args) =>
-    sprint(args).replace(/[\\'"<>&=\n]/g, (char) => (char === '\n' ? String.raw`\u000A` : `\\${char}`)),
-  ),
+  js: anything((...args) => sprint(args).replace(/[\\'"<>&=\n\r\t]/g, escapeForScript)),
   urlquery: anything((...args) => escapeQuery(sprint(args))),
 });

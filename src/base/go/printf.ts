@@ -1,7 +1,8 @@
 /** Like Go's fmt.Sprintf, for the verbs that templates use. */
 import { fixedFloat, generalFloat, roundedFloat } from './float.ts';
 import { quote, quoteChar } from './quote.ts';
-import { GoInt, type GoValue, typeName, valueText } from './value.ts';
+import { utf8Bytes } from '../encoding/utf8.ts';
+import { GoInt, type GoValue, isGoMap, typeName, valueText } from './value.ts';
 
 const VERB = /%([-+# 0]*)(\d+)?(?:\.(\d*))?([a-zA-Z%])/g;
 const DEFAULT_PRECISION = 6;
@@ -42,11 +43,13 @@ function intText(value: number, verb: string): string | undefined {
 function stringText(value: string, verb: string, precision: number | undefined): string | undefined {
   const text = precision === undefined ? value : Array.from(value).slice(0, precision).join('');
   if (verb === 's' || verb === 'v') return text;
+  if (verb === 'x') return Array.from(utf8Bytes(text), (byte) => byte.toString(16).padStart(2, '0')).join('');
   return verb === 'q' ? quote(text) : undefined;
 }
 
 /** The value by a verb; undefined where they do not go together. */
 function verbText(value: GoValue, verb: string, precision: number | undefined): string | undefined {
+  if (verb === 'T') return typeName(value);
   if (typeof value === 'number') return floatText(value, verb, precision);
   if (value instanceof GoInt) return intText(value.value, verb);
   if (typeof value === 'string') return stringText(value, verb, precision);
@@ -62,6 +65,21 @@ function padded(text: string, flags: string, width: number, isNumber: boolean): 
   return sign + signed.slice(sign.length).padStart(width - sign.length, '0');
 }
 
+/** A verb applies to each element of a slice or a map. */
+function formatted(value: GoValue, verb: string, flags: string, width: number, precision?: number): string {
+  const inner = (item: GoValue) =>
+    item === undefined ? '<nil>' : formatted(item, verb, flags, width, precision);
+  if (verb !== 'T' && Array.isArray(value)) return `[${(value as readonly GoValue[]).map(inner).join(' ')}]`;
+  if (verb !== 'T' && isGoMap(value)) {
+    const keys = Object.keys(value).sort();
+    return `map[${keys.map((key) => `${inner(key)}:${inner(value[key])}`).join(' ')}]`;
+  }
+  const shown = verbText(value, verb, precision);
+  if (shown !== undefined)
+    return padded(shown, flags, width, typeof value === 'number' || value instanceof GoInt);
+  return value === undefined ? `%!${verb}(<nil>)` : `%!${verb}(${typeName(value)}=${valueText(value)})`;
+}
+
 export function sprintf(format: string, args: readonly GoValue[]): string {
   let next = 0;
   const text = format.replace(
@@ -74,11 +92,7 @@ export function sprintf(format: string, args: readonly GoValue[]): string {
       if (Number(width) > 1e6) return '%!(BADWIDTH)';
       if (Number(precision) > 1e6) return '%!(BADPREC)';
       const digits = precision === undefined ? undefined : Number(precision);
-      const shown = verbText(value, verb, digits);
-      if (shown === undefined) {
-        return value === undefined ? `%!${verb}(<nil>)` : `%!${verb}(${typeName(value)}=${valueText(value)})`;
-      }
-      return padded(shown, flags, Number(width ?? 0), typeof value === 'number' || value instanceof GoInt);
+      return formatted(value, verb, flags, Number(width ?? 0), digits);
     },
   );
   if (next >= args.length) return text;

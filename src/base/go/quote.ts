@@ -2,7 +2,7 @@
  * Texts in quotes as Go writes and reads them (package strconv; util/strutil/quote.go of Prometheus). Bytes that are no UTF-8 stand in a
  * text as lone surrogates U+DC80 … U+DCFF, one for each byte.
  */
-import { lookupTable } from '../../../../../base/lookup.ts';
+import { lookupTable } from '../lookup.ts';
 
 const ESCAPES: Readonly<Record<string, string>> = lookupTable({
   '\u0007': String.raw`\a`,
