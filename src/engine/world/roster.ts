@@ -341,7 +341,10 @@ export function partsOf(topology: Topology, bootstrap: readonly BootstrapEntry[]
         etcd: etcdEndpoints(topology, i),
         kubelets,
         ...(hasNetwork(topology)
-          ? { programOf: (node: string, container: string) => `process/${node}/${container}` }
+          ? {
+              programOf: (node: string, container: string) => `process/${node}/${container}`,
+              kernelOf: (name: string) => kernelOf({ name }),
+            }
           : {}),
         components,
         hasPeers: apiservers.length > 1,

@@ -10,6 +10,7 @@ import type { Context, Delivery, Part } from '../../sim/part.ts';
 import type { EtcdRequest, EtcdResponse } from '../../wires/etcd.ts';
 import type { HttpMessage, HttpRequest } from '../../wires/http.ts';
 import type { ComponentLaunch } from '../../wires/machine.ts';
+import type { SocketEvent } from '../../wires/syscall.ts';
 import { isAggregatedRequest, onAggregatedServerGone } from './aggregation.ts';
 import { requestChart } from './apiserver.chart.ts';
 import {
@@ -37,6 +38,7 @@ import { onClientFrame, onKubeletMessage, onKubeletGone } from './kubelet-proxy.
 import { abandonWrite, onAbandonedResponse } from './abandoned-writes.ts';
 import { onEtcdResponse } from './etcd-responses.ts';
 import { removeInFlight } from './in-flight.ts';
+import { failProxy, onProxySocket } from './pod-proxy.ts';
 import { recoverFromPanic } from './panic.ts';
 import { advance, executePlan, releaseSeat, receive } from './requests.ts';
 import { DEFAULT_LEVELS } from './priority-levels.ts';
@@ -122,12 +124,15 @@ function start(
 function handle(env: Env, delivery: Delivery): void {
   switch (delivery.kind) {
     case 'message':
+      if (delivery.wire === 'syscall') return onProxySocket(env, delivery.from, delivery.body as SocketEvent);
       return delivery.wire === 'etcd'
         ? onEtcd(env, delivery.body as EtcdResponse, delivery.from)
         : onHttp(env, delivery);
     case 'timer':
       return onTimer(env, delivery.name, delivery.data);
     case 'refused':
+      // A connection to a Pod whose node is off runs into the request's deadline.
+      if (delivery.wire === 'syscall') return undefined;
       return delivery.wire === 'etcd'
         ? onRefused(env, delivery.to, delivery.body as EtcdRequest)
         : onKubeletRefused(env, delivery.body as HttpMessage);
@@ -232,6 +237,7 @@ function resume(env: Env, prefix: string): void {
 /** Who was asked is not there, or went away. */
 function onGone(env: Env, flight: InFlightRequest): void {
   if (flight.call.plan.kind === 'components') onComponentHealth(env, flight, undefined);
+  else if (flight.waitsFor === 'pod') failProxy(env, flight, 'i/o timeout');
   else if (isAggregatedRequest(flight)) onAggregatedServerGone(env, flight);
   else onKubeletGone(env, flight);
 }

@@ -4,6 +4,7 @@ import { type Resource, resourceOf } from '../../../kube/kinds/kinds.ts';
 import { plainError, type Status, tooManyRequests } from '../../../kube/api/status.ts';
 import type { Delivery } from '../../sim/part.ts';
 import { type HttpRequest, queryValue } from '../../wires/http.ts';
+import { proxyToPod } from './pod-proxy.ts';
 import { proxyToAggregatedApi } from './aggregation.ts';
 import { refuse, renderResponseObject, respond, tracePhases } from './response.ts';
 import { requestChart } from './apiserver.chart.ts';
@@ -161,6 +162,10 @@ export function executePlan(env: Env, call: Call, afterInUs: number, fromState: 
     }
     case 'refusal':
       return refuse(call, env, plan.status, afterInUs);
+    case 'proxy':
+      // It is a long-running request, which takes no seat.
+      proxyToPod(env, call, plan, afterInUs, fromState);
+      return releaseSeat(env, call);
     case 'list':
     case 'watch':
       return serveFromCache(env, call, afterInUs, fromState);

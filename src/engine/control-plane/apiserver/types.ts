@@ -9,6 +9,7 @@ import type { KubeObject } from '../../../kube/json/value.ts';
 import type { StageMark } from '../../../protocol/view-state.ts';
 import type { EventId, PartId } from '../../../protocol/ids.ts';
 import type { Context } from '../../sim/part.ts';
+import type { Endpoint } from '../../wires/packet.ts';
 import type { EtcdRequest } from '../../wires/etcd.ts';
 import type { HttpRequest, HttpResponse } from '../../wires/http.ts';
 import type { DeniedRequest } from '../../../protocol/request-outcome.ts';
@@ -20,6 +21,8 @@ export interface ApiserverConfig {
   readonly machine: string;
   readonly etcd: readonly PartId[];
   readonly kubelets: ReadonlyMap<string, PartId>;
+  /** A node's kernel, where Pods have a network. */
+  readonly kernelOf?: (node: string) => PartId;
   /** The program of a container, by node and `namespace/pod/container`, where programs can be reached. */
   readonly programOf?: (node: string, container: string) => PartId;
   /** What runs beside it on its machine, by the name of its ComponentStatus. */
@@ -103,6 +106,14 @@ export type Plan =
   | { readonly kind: 'watch' }
   /** Handed on to the kubelet of the Pod's node. */
   | { readonly kind: 'kubelet' }
+  /** Sent on to a port of a Pod. */
+  | {
+      readonly kind: 'proxy';
+      readonly node: string;
+      readonly nodeAddress: string;
+      readonly to: Endpoint;
+      readonly isTls: boolean;
+    }
   | { readonly kind: 'token' }
   /** Components are asked one after the other; `found` is how those before `next` are. */
   | { readonly kind: 'components'; readonly next: string; readonly found: readonly KubeObject[] }
@@ -244,7 +255,7 @@ export interface InFlightRequest {
   /** Id of what was sent; 0 while it waits for a cache. */
   readonly id: number;
   readonly call: Call;
-  readonly waitsFor: 'etcd' | 'kubelet' | 'cache' | 'lease';
+  readonly waitsFor: 'etcd' | 'kubelet' | 'pod' | 'cache' | 'lease';
   readonly etcd: EtcdRequest | null;
   readonly label: string;
   /** False while it waits for a connection. */

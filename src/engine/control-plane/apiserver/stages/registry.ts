@@ -25,7 +25,7 @@ import { planDeletion } from './deletion.ts';
 import { isDryRun } from './dry-run.ts';
 import { escalationRefusal } from './escalation.ts';
 import { evictPod } from './eviction.ts';
-import { proxyRefusal } from './proxying.ts';
+import { planProxy } from './proxying.ts';
 import { planReview } from './reviews.ts';
 import { routingRefusal } from './routing.ts';
 import { applyScale, writtenScale } from './scale.ts';
@@ -90,10 +90,10 @@ function planGet(call: Call): Plan {
   return { kind: 'get' };
 }
 
-/** Streams to a Pod go through its kubelet. `proxy` is not modelled. */
+/** Streams to a Pod go through its kubelet. */
 function planConnect(call: Call, world: StageWorld): Plan | Status {
   if (RUNS.has(call.info.subresource)) return { kind: 'kubelet' };
-  return proxyRefusal(call.info, world);
+  return planProxy(call.info, world);
 }
 
 function planDelete(call: Call, world: StageWorld): Plan | Status {
