@@ -1,7 +1,7 @@
 /** The page's Content Security Policy. */
 
 /**
- * What the page may load and run: its own files and nothing else. Styles may be inline because CodeMirror, xterm and radix write
+ * What the page may load and run: its own files, and no code from elsewhere. Styles may be inline because CodeMirror, xterm and radix write
  * `<style>` elements of their own; scripts may not. A worker may come from a blob: in a frame with `sandbox` there is no other way. The server sends it as a header, the build writes it into index.html.
  */
 export const contentSecurityPolicy = [
@@ -10,7 +10,8 @@ export const contentSecurityPolicy = [
   "style-src 'self' 'unsafe-inline'",
   "img-src 'self' data: blob:",
   "font-src 'self' data:",
-  "connect-src 'self'",
+  // For the files that a typed command names. The user agrees to each host first.
+  "connect-src 'self' https:",
   "worker-src 'self' blob:",
   "manifest-src 'self'",
   "base-uri 'none'",

@@ -16,6 +16,8 @@ function labelOf(action: Input, t: Translate, nameOf: (part: string) => string):
       return action.line;
     case 'editor':
       return editorRequestText(action);
+    case 'download':
+      return action.url;
     case 'http':
       return `${action.request.method} ${action.request.uri}`;
     case 'interrupt':

@@ -1,4 +1,5 @@
 import type { DashboardClick } from './addons/dashboard.ts';
+import type { DownloadResult } from './download.ts';
 import type { Fault } from './fault.ts';
 import type { ExternalRequest } from './external-client.ts';
 import type { EditorRequest } from './terminal.ts';
@@ -41,6 +42,15 @@ type PlainAction =
       readonly files?: Readonly<Record<string, string>>;
       /** The line was typed on the page, so `vi` can wait for `editor` actions. */
       readonly hasEditor?: true;
+      /** The line may wait for `download` actions. The page downloads only for a key that it has just made up. */
+      readonly downloadKey?: number;
+    }
+  /** What the page got for an address that the session's line asked for. */
+  | {
+      readonly kind: 'download';
+      readonly session: string;
+      readonly url: string;
+      readonly result: DownloadResult;
     }
   /** Saves the file that a terminal's editor has open, or closes it. */
   | ({ readonly kind: 'editor'; readonly session: string } & EditorRequest)

@@ -2,6 +2,7 @@
  * View state: the small, serialisable description of a part that the page renders, with the details for each
  * kind of part.
  */
+import type { PendingDownload } from './download.ts';
 import type { ForwardedPort } from './port-forward.ts';
 import type { DashboardPage } from './addons/dashboard.ts';
 import type { CorednsDetail } from './addons/dns.ts';
@@ -97,6 +98,7 @@ export interface TerminalSession {
   /** The user's aliases and functions. */
   readonly commands?: readonly string[];
   readonly editor?: OpenFile;
+  readonly download?: PendingDownload;
 }
 
 export interface KubectlDetail {

@@ -76,5 +76,7 @@ export function base64Error(text: string): string | undefined {
     if (!isCode && !(c === '=' && i >= plain.length - 2 && i % 4 >= 2))
       return `illegal base64 data at input byte ${i}`;
   }
-  return plain.length % 4 === 0 ? undefined : `illegal base64 data at input byte ${plain.length}`;
+  return plain.length % 4 === 0
+    ? undefined
+    : `illegal base64 data at input byte ${plain.length - (plain.length % 4)}`;
 }

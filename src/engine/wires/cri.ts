@@ -400,3 +400,6 @@ export interface CriLogLine {
   readonly stream: 'stdout' | 'stderr';
   readonly text: string;
 }
+
+/** As the input of an `Attach`: the container's terminal sends SIGINT to its foreground processes. */
+export const CTRL_C = '\x03';

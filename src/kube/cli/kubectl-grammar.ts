@@ -74,6 +74,8 @@ const files: readonly FlagSpec[] = [
   yes('recursive', 'R'),
 ];
 const templating: readonly FlagSpec[] = [flag('template'), yes('allow-missing-template-keys')];
+const record = yes('record');
+const timeout = flag('timeout', 'required', { type: 'duration' });
 const printing: readonly FlagSpec[] = [
   output(['yaml', 'json', 'name', 'jsonpath=', 'go-template=']),
   ...templating,
@@ -101,6 +103,7 @@ const changing: readonly FlagSpec[] = [...locally, selector];
 const rolling: readonly FlagSpec[] = [...files, ...printing, selector];
 const pairs: readonly FlagSpec[] = [
   ...changing,
+  record,
   allNamespaces,
   fieldSelector,
   yes('overwrite'),
@@ -164,6 +167,7 @@ export const COMMANDS: readonly CommandSpec[] = [
       flag('restart', 'required', { values: ['Always', 'OnFailure', 'Never'] }),
       ...writing,
       yes('save-config'),
+      record,
       yes('command'),
       yes('expose'),
       flag('overrides'),
@@ -176,7 +180,7 @@ export const COMMANDS: readonly CommandSpec[] = [
       ...attaching,
     ],
   },
-  { name: 'create', args: 'none', flags: [...files, ...creating, selector] },
+  { name: 'create', args: 'none', flags: [...files, ...creating, selector, record] },
   create('deployment', needed(flag('image')), number('replicas', 'r'), number('port')),
   {
     name: 'create token',
@@ -245,6 +249,7 @@ export const COMMANDS: readonly CommandSpec[] = [
       selector,
       fieldSelector,
       ...deleting,
+      timeout,
       yes('now'),
       yes('ignore-not-found'),
       dryRun,
@@ -258,6 +263,7 @@ export const COMMANDS: readonly CommandSpec[] = [
       ...files,
       needed(number('replicas')),
       number('current-replicas'),
+      record,
       selector,
       yes('all'),
       dryRun,
@@ -273,6 +279,7 @@ export const COMMANDS: readonly CommandSpec[] = [
       yes('save-config'),
       flag('port'),
       flag('target-port'),
+      record,
       flag('protocol', 'required', { values: ['TCP', 'UDP', 'SCTP'] }),
       flag('name'),
       flag('type', 'required', { values: ['ClusterIP', 'NodePort', 'LoadBalancer', 'ExternalName'] }),
@@ -295,6 +302,7 @@ export const COMMANDS: readonly CommandSpec[] = [
       yes('save-config'),
       needed(number('max')),
       number('min'),
+      record,
       flag('cpu'),
       flag('memory'),
       number('cpu-percent'),
@@ -310,6 +318,7 @@ export const COMMANDS: readonly CommandSpec[] = [
       validating,
       selector,
       yes('overwrite'),
+      record,
       yes('server-side'),
       yes('force-conflicts'),
     ],
@@ -318,7 +327,7 @@ export const COMMANDS: readonly CommandSpec[] = [
   {
     name: 'replace',
     args: 'none',
-    flags: [...files, ...creating, ...deleting],
+    flags: [...files, ...creating, ...deleting, timeout],
   },
   {
     name: 'patch',
@@ -328,14 +337,16 @@ export const COMMANDS: readonly CommandSpec[] = [
       ...writing,
       flag('patch', 'required', { short: 'p' }),
       flag('patch-file'),
+      yes('local'),
+      record,
       flag('type', 'required', { values: ['strategic', 'merge', 'json'] }),
       flag('subresource', 'required', { values: ['scale', 'status'] }),
     ],
   },
-  { name: 'edit', args: 'resource', flags: files },
+  { name: 'edit', args: 'resource', flags: [...files, record] },
   { name: 'label', args: 'resource', flags: pairs },
   { name: 'annotate', args: 'resource', flags: pairs },
-  { name: 'set image', args: 'resource', flags: changing },
+  { name: 'set image', args: 'resource', flags: [...changing, record] },
   {
     name: 'set env',
     args: 'resource',
@@ -356,12 +367,13 @@ export const COMMANDS: readonly CommandSpec[] = [
     flags: [
       ...changing,
       flag('containers', 'required', { short: 'c' }),
+      record,
       flag('limits', 'required', { values: ['cpu=', 'memory='] }),
       flag('requests', 'required', { values: ['cpu=', 'memory='] }),
     ],
   },
-  { name: 'set serviceaccount', args: 'resource', flags: locally },
-  { name: 'set selector', args: 'resource', flags: locally },
+  { name: 'set serviceaccount', args: 'resource', flags: [...locally, record] },
+  { name: 'set selector', args: 'resource', flags: [...locally, record] },
   { name: 'set subject', args: 'resource', flags: [...changing, ...subjects] },
   {
     name: 'logs',
@@ -392,6 +404,7 @@ export const COMMANDS: readonly CommandSpec[] = [
     args: 'pod',
     flags: [flag('address'), flag('pod-running-timeout', 'required', { type: 'duration' })],
   },
+  { name: 'proxy', args: 'none', flags: [number('port', 'p'), flag('address')] },
   {
     name: 'debug',
     args: 'pod',
@@ -424,6 +437,7 @@ export const COMMANDS: readonly CommandSpec[] = [
       ...printing,
       allNamespaces,
       flag('for'),
+      yes('watch', 'w'),
       flag('types', 'required', { values: ['Warning', 'Normal'] }),
       yes('no-headers'),
     ],

@@ -21,6 +21,8 @@ export type Permission =
   | 'lessons'
   /** `kubectl edit` opens the manifest editor instead of vi. */
   | 'manifestEdit'
+  /** Downloading a public file for a typed command. */
+  | 'downloads'
   /** The map with its timeline, and their shortcuts. */
   | 'map'
   /** Going back in time: seeking, replaying and undo. */
@@ -49,6 +51,7 @@ const OWN_CLUSTER = [
   'allKeys',
   'lessons',
   'manifestEdit',
+  'downloads',
 ] as const;
 const LOOKING = ['map', 'rewind', 'diagnosis'] as const;
 

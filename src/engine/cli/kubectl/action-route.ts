@@ -19,6 +19,9 @@ export const routeKubectlAction: ActionRouter = (action) => {
       return { part, params: { line: action.line } };
     case 'editor':
       return { part, params: { line: editorRequestText(action), editor: action.session } };
+    case 'download':
+      // Like a save in the editor, it continues a command.
+      return { part, params: { line: action.url, editor: action.session } };
     case 'http':
       return { part, params: describeRequest(action.request) };
     case 'interrupt':

@@ -1,12 +1,6 @@
 import { durationError } from '../../../base/go/duration.ts';
-import {
-  commandOf,
-  type CommandSpec,
-  flagOf,
-  type FlagSpec,
-  GLOBAL_FLAGS,
-} from '../../../kube/cli/kubectl-grammar.ts';
-import { isUnsupportedFlag } from './kubectl-unsupported.ts';
+import { commandOf, type CommandSpec, flagOf, type FlagSpec } from '../../../kube/cli/kubectl-grammar.ts';
+import { isRealFlag, realFlagsOf } from './kubectl-unsupported.ts';
 
 export interface CommandLine {
   readonly command: CommandSpec;
@@ -61,7 +55,7 @@ function readLong(reading: Reading, i: number): number | string {
   const equals = word.indexOf('=');
   const name = equals < 0 ? word : word.slice(0, equals);
   const spec = flagOf(reading.command, name, false);
-  if (!spec && isUnsupportedFlag(reading.command.name, name))
+  if (!spec && isRealFlag(reading.command.name, name))
     return `kube-orrery: the flag --${name} of "kubectl ${reading.command.name}" is not simulated yet`;
   if (!spec) return unknownFlag(reading.command, `unknown flag: --${name}`);
   if (equals >= 0) return put(reading, spec, word.slice(equals + 1)) ?? 1;
@@ -87,7 +81,7 @@ function readShort(reading: Reading, i: number): number | string {
   for (let at = 0; at < letters.length; at += 1) {
     const letter = letters[at] as string;
     const spec = flagOf(reading.command, letter, true);
-    if (!spec && isUnsupportedFlag(reading.command.name, letter))
+    if (!spec && isRealFlag(reading.command.name, letter))
       return `kube-orrery: the flag -${letter} of "kubectl ${reading.command.name}" is not simulated yet`;
     if (!spec) return unknownFlag(reading.command, `unknown shorthand flag: '${letter}' in -${letters}`);
     const tail = letters.slice(at + 1);
@@ -100,11 +94,17 @@ function readShort(reading: Reading, i: number): number | string {
 }
 
 /** Flags that may stand in front of the command and take the word behind them. */
-const LEADING = new Set(
-  GLOBAL_FLAGS.filter(({ value }) => value === 'required').flatMap(({ name, short }) =>
-    short === undefined ? [`--${name}`] : [`--${name}`, `-${short}`],
+const LEADING = new Set([
+  ...realFlagsOf('').flatMap(({ name, short, needsValue }) =>
+    needsValue ? [`--${name}`, ...(short === undefined ? [] : [`-${short}`])] : [],
   ),
-);
+  // cobra also accepts a command's own flags there.
+  '-o',
+  '--output',
+  '-l',
+  '--selector',
+  '--filename',
+]);
 
 /** The words that are neither flags nor values of those that may stand in front of the command. */
 export function positionalArgs(words: readonly string[]): readonly string[] {

@@ -1,10 +1,11 @@
 /** What is done with the messages of a stream that a command follows. */
-import { printTable } from '../../../kube/printers/print-table.ts';
+import { alignColumns, printTable } from '../../../kube/printers/print-table.ts';
 import { tableOf } from '../../../kube/printers/printers.ts';
 import type { Table } from '../../../kube/printers/table.ts';
 import { parseApiVersion, type KubeObject } from '../../../kube/json/value.ts';
 import { isFailure } from '../../../kube/api/status.ts';
 import type { HttpStreamEvent } from '../../wires/http.ts';
+import { eventRow, isOfType } from './commands/event-rows.ts';
 import { rolloutStatus } from './commands/rollout-status-text.ts';
 import { checkCondition } from './commands/wait-condition.ts';
 import { statusText } from './status-text.ts';
@@ -44,13 +45,33 @@ function tableStep(follow: Extract<Follow, { kind: 'table' }>, object: unknown, 
   return { follow: { ...follow, seen }, stdout: shown.join('\n'), done: false };
 }
 
+function eventsStep(
+  follow: Extract<Follow, { kind: 'events' }>,
+  { type, object }: HttpStreamEvent,
+  nowUs: number,
+): FollowStep {
+  if (type === 'BOOKMARK' || type === 'DELETED' || !isOfType(object as KubeObject, follow.types))
+    return { follow, stdout: '', done: false };
+  const rows = [...follow.rows, eventRow(object as KubeObject, follow.everywhere, nowUs)].slice(
+    -ROWS_REMEMBERED,
+  );
+  const lines = alignColumns([...follow.header, ...rows])
+    .trimEnd()
+    .split('\n');
+  const shown = lines.slice(rows.length === 1 ? 0 : -(rows.at(-1) ?? []).join('').split('\n').length);
+  return { follow: { ...follow, rows }, stdout: shown.join('\n'), done: false };
+}
+
+export const prefixLines = (text: string, prefix = ''): string =>
+  prefix === '' || text === '' ? text : prefix + text.replaceAll('\n', `\n${prefix}`);
+
 /** Text comes in chunks; what ends in the middle of a line waits for the rest. */
 function logStep(follow: Extract<Follow, { kind: 'log' }>, chunk: string): FollowStep {
   const text = follow.open + chunk;
   const end = text.lastIndexOf('\n');
   return {
     follow: { ...follow, open: text.slice(end + 1) },
-    stdout: end < 0 ? '' : text.slice(0, end),
+    stdout: end < 0 ? '' : prefixLines(text.slice(0, end), follow.prefix),
     done: false,
   };
 }
@@ -108,6 +129,8 @@ export function followStep(
       return event.type === 'BOOKMARK'
         ? { follow, stdout: '', done: false }
         : tableStep(follow, event.object, nowUs);
+    case 'events':
+      return eventsStep(follow, event, nowUs);
     case 'log':
       return logStep(follow, String(event.object));
     case 'deleted':

@@ -26,7 +26,7 @@ describe('the template formats', () => {
     ['get cm a -o go-template-file=name.tmpl', 'a'],
     ['get cm a -o templatefile --template=name.tmpl', 'a'],
     ['get cm a -o jsonpath-file=name.path', 'a'],
-    ['get cm a -o custom-columns-file=columns.txt', 'N   K\na   v'],
+    ['get cm a -o custom-columns-file=columns.txt', 'N     K\na     v'],
     [`create ns b --dry-run=client -o template='{{.kind}}'; echo !`, 'Namespace!'],
   ])('print kubectl %s', (line, out) => {
     expect(type(`kubectl ${line}`, files)).toMatchObject({ out, err: '', code: '0' });

@@ -5,7 +5,7 @@ import type { CommandRequest, Script, Yield } from './types.ts';
 
 /** A step with more to its request, or to those of the shell in a container that it opens. */
 export function withRequestFields(todo: Yield, more: Partial<CommandRequest>): Yield {
-  if (todo.do === 'request' || todo.do === 'follow') return { ...todo, ask: { ...todo.ask, ...more } };
+  if ('ask' in todo) return { ...todo, ask: { ...todo.ask, ...more } };
   return todo.do === 'enter' && todo.inside !== null && 'ask' in todo.inside
     ? { ...todo, inside: { ...todo.inside, ask: { ...todo.inside.ask, ...more } } }
     : todo;

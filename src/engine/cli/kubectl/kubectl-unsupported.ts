@@ -2,7 +2,8 @@
  * Commands and flags of the real kubectl that are not simulated yet. They are reported as unsupported, not as
  * typos.
  */
-import { lookupTable } from '../../../base/lookup.ts';
+import { lookupTable, ownValue } from '../../../base/lookup.ts';
+import REAL_FLAGS from './real-flags.json' with { type: 'json' };
 
 /** Commands of the real kubectl that are not simulated yet, each with the nearest line that is; empty if none comes near. */
 export const UNSUPPORTED_COMMANDS: Readonly<Record<string, string>> = lookupTable({
@@ -11,7 +12,6 @@ export const UNSUPPORTED_COMMANDS: Readonly<Record<string, string>> = lookupTabl
   kuberc: 'kubectl config view',
   options: 'kubectl help',
   plugin: '',
-  proxy: 'kubectl get --raw PATH',
   'apply edit-last-applied': 'kubectl apply -f FILE',
   'apply set-last-applied': 'kubectl apply -f FILE',
   'apply view-last-applied': 'kubectl get TYPE NAME -o yaml',
@@ -23,47 +23,42 @@ export const UNSUPPORTED_COMMANDS: Readonly<Record<string, string>> = lookupTabl
   'config unset': 'kubectl config set-context --current --namespace=',
 });
 
-/** Flags of the real kubectl that are not simulated yet, long names and letters, by command. */
-const FLAGS_NOT_YET: Readonly<Record<string, string>> = lookupTable({
-  'api-resources': 'show-managed-fields',
-  apply: 'all cascade force grace-period openapi-patch prune prune-allowlist subresource timeout wait',
-  'config set-context': 'namespace n',
-  'config set-credentials':
-    'auth-provider auth-provider-arg exec-api-version exec-arg exec-command exec-env exec-interactive-mode exec-provide-cluster-info',
-  'config view': 'merge show-managed-fields',
-  cp: 'retries',
-  create: 'edit raw windows-line-endings',
-  'create configmap': 'append-hash',
-  'create secret generic': 'append-hash',
-  'create secret tls': 'append-hash',
-  'create secret docker-registry': 'append-hash',
-  debug: 'custom filename f',
-  delete: 'interactive i raw timeout',
-  diff: 'concurrency force-conflicts prune prune-allowlist server-side show-managed-fields show-secrets',
-  drain: 'skip-wait-for-delete-timeout',
-  edit: 'field-manager o output output-patch save-config show-managed-fields subresource validate windows-line-endings',
-  attach: 'detach-keys',
-  events: 'chunk-size watch w',
-  exec: 'filename f',
-  get: 'output-watch-events server-print',
-  patch: 'local',
-  replace: 'raw subresource timeout',
-  'rollout status': 'revision',
-  run: 'cascade detach-keys filename f force grace-period recursive R timeout wait',
-  scale: 'resource-version timeout',
-  'set env': 'resolve',
-  'set selector': 'resource-version',
-  taint: 'validate',
-  'top node': 'show-capacity show-swap use-protocol-buffers',
-  'top pod': 'show-swap sum use-protocol-buffers',
-  wait: 'local',
+/** Flags that are accepted, by command. They tune how kubectl works, so it goes on after a notice. */
+const WITHOUT_EFFECT: Readonly<Record<string, string>> = lookupTable({
+  'api-resources': 'cached',
+  apply: 'overwrite',
+  attach: 'pod-running-timeout',
+  debug: 'pod-running-timeout',
+  describe: 'chunk-size',
+  drain: 'chunk-size',
+  exec: 'pod-running-timeout',
+  get: 'chunk-size',
+  logs: 'pod-running-timeout',
+  'port-forward': 'pod-running-timeout',
 });
 
-/** Flags that every command takes, or many do. */
-const ANYWHERE_NOT_YET =
-  'allow-missing-template-keys as-user-extra cache-dir certificate-authority client-certificate client-key cluster disable-compression insecure-skip-tls-verify k kubeconfig kuberc kustomize log-flush-frequency match-server-version password profile profile-output s server template tls-server-name username vmodule warnings-as-errors';
+export const hasNoEffect = (command: string, name: string): boolean =>
+  WITHOUT_EFFECT[command]?.split(' ').includes(name) ?? false;
 
-/** Whether the real command knows a flag that the simulated one does not. */
-export function isUnsupportedFlag(command: string, name: string): boolean {
-  return `${FLAGS_NOT_YET[command] ?? ''} ${ANYWHERE_NOT_YET}`.split(' ').includes(name);
+interface RealFlag {
+  readonly name: string;
+  readonly short: string | undefined;
+  readonly needsValue: boolean;
+}
+
+/** A command's own flags in the real kubectl. The empty name gives the global ones. */
+export function realFlagsOf(command: string): readonly RealFlag[] {
+  const text = ownValue(REAL_FLAGS as Readonly<Record<string, string>>, command) ?? '';
+  return [...text.matchAll(/([\w-]+)(?:\/(\w))?(=?)/g)].map(([, name = '', short, equals]) => ({
+    name,
+    short,
+    needsValue: equals !== '',
+  }));
+}
+
+/** Whether the real command has a flag with this name or letter. */
+export function isRealFlag(command: string, name: string): boolean {
+  return [...realFlagsOf(command), ...realFlagsOf('')].some(
+    (flag) => flag.name === name || flag.short === name,
+  );
 }

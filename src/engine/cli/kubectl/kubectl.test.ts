@@ -156,8 +156,8 @@ describe('kubectl against a real API server', () => {
       /"Request" verb="GET" url="\S+" headers=<\n\tAccept: .+\n\tKubectl-Command: kubectl get\n\tUser-Agent: kubectl\/v1\.36\.3\n >\n[^]*"Response" status="200 OK" headers=<\n[^]*"Response Body" body=<\n\t\{/,
     );
     expect(c.type('kubectl get ns default -v7').err).not.toContain('Body');
-    expect(c.type('kubectl -n x proxy').err).toBe(
-      'kube-orrery: "kubectl proxy" is not simulated yet.\nNearest: kubectl get --raw PATH\nWhat is: kubectl help',
+    expect(c.type('kubectl -n x kuberc').err).toBe(
+      'kube-orrery: "kubectl kuberc" is not simulated yet.\nNearest: kubectl config view\nWhat is: kubectl help',
     );
     expect(c.type('kubectl auth reconcile -f a').err).toContain(
       '"kubectl auth reconcile" is not simulated yet',

@@ -54,13 +54,15 @@ function handle(
 
 function sessionViewOf(
   { jobs }: KubectlState,
-  { id, line, running, machine, cwd, commands }: Session,
+  { id, line, running, machine, cwd, commands, downloadKey: key }: Session,
 ): TerminalSession {
   const own = [...jobs.values()].filter(({ session }) => session === id);
   const ask = own.findLast(({ pending }) => pending !== null)?.pending?.ask;
   const editor = own.find((job) => job.editor !== null)?.editor;
   const waitsFor = ask ? `${ask.method} ${uriOf({ path: ask.path, query: ask.query ?? [] })}` : '';
-  return { id, line, waitsFor, running, machine, cwd, commands, ...(editor && { editor }) };
+  const url = own.find((job) => job.download !== undefined)?.download;
+  const download = url !== undefined && key !== undefined && { download: { url, key } };
+  return { id, line, waitsFor, running, machine, cwd, commands, ...(editor && { editor }), ...download };
 }
 
 function viewStateOf(config: KubectlConfig, state: KubectlState): ViewState {

@@ -177,7 +177,8 @@ export function* printObjects(...args: Parameters<typeof formatObjects>): Step<v
 /** none, client or server. */
 export function dryRunOf(line: CommandLine): string {
   const value = valueOfFlag(line, 'dry-run');
-  return value === '' || value === 'none' ? 'none' : value === 'unchanged' ? 'client' : value;
+  if (/^(?:|0|f|false)$/i.test(value)) return 'none';
+  return /^(?:unchanged|1|t|true)$/i.test(value) ? 'client' : value;
 }
 
 /** ` (dry run)` behind what was not done. */

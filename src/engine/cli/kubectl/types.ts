@@ -2,6 +2,7 @@ import type { LineSession } from '../../shell/line-session.ts';
 import type { Resource } from '../../../kube/kinds/kinds.ts';
 import type { Table } from '../../../kube/printers/table.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
+import type { DownloadResult } from '../../../protocol/download.ts';
 import type { EventId, PartId } from '../../../protocol/ids.ts';
 import type { EditorRequest, OpenFile } from '../../../protocol/terminal.ts';
 import type { MountedLogs } from '../../os/files/store.ts';
@@ -47,6 +48,8 @@ export interface CommandRequest {
   readonly accept?: string;
   readonly contentType?: string;
   readonly body?: unknown;
+  /** A body that is sent as it is. The response is then left as it is, too. */
+  readonly text?: string;
   readonly subject?: string;
   /** `--request-timeout`: the client gives up after this long, also in the middle of a stream. */
   readonly timeoutInUs?: number;
@@ -92,6 +95,8 @@ export type Answer = { readonly server?: string } & (
   /** `error` is empty after a success. */
   | { readonly kind: 'written'; readonly atUs: number; readonly error: string }
   | { readonly kind: 'edited'; readonly atUs: number; readonly request: EditorRequest }
+  | { readonly kind: 'interrupted'; readonly atUs: number }
+  | { readonly kind: 'downloaded'; readonly atUs: number; readonly result: DownloadResult }
   | { readonly kind: 'connected'; readonly atUs: number; readonly result: IoResult }
   /** A pause that the command itself made. */
   | { readonly kind: 'slept'; readonly atUs: number }
@@ -105,9 +110,20 @@ export type Follow =
       readonly showLabels: boolean;
       readonly withNamespace: boolean;
       readonly noHeaders: boolean;
+      readonly labelColumns?: readonly string[];
+      readonly namePrefix?: string;
       readonly seen: Table | null;
     }
-  | { readonly kind: 'log'; readonly open: string }
+  /** `rows` are the latest ones, which keep the columns as wide as they were. */
+  | {
+      readonly kind: 'events';
+      readonly everywhere: boolean;
+      readonly types: readonly string[];
+      readonly header: readonly (readonly string[])[];
+      readonly rows: readonly (readonly string[])[];
+    }
+  /** With `isTty`, Ctrl-C does not end the command, which is answered with `interrupted`. */
+  | { readonly kind: 'log'; readonly open: string; readonly prefix?: string; readonly isTty?: boolean }
   /** Listens on each port at each of the `hosts`. A local port 0 is chosen when the tunnel opens. */
   | {
       readonly kind: 'port-forward';
@@ -155,6 +171,10 @@ export type Yield =
       readonly connectInUs?: number;
       readonly withinUs?: number;
     }
+  /** Listens as `kubectl proxy`, and sends each request with the credentials of `ask`. It is answered only if the port is taken. */
+  | { readonly do: 'proxy'; readonly host: string; readonly port: number; readonly ask: CommandRequest }
+  /** Waits until the page has downloaded a file. */
+  | { readonly do: 'download'; readonly url: string }
   /** Waits for so long, or until a virtual time. */
   | { readonly do: 'sleep'; readonly inUs: number }
   | { readonly do: 'sleep'; readonly untilUs: number }
@@ -270,6 +290,8 @@ export interface Shell {
   readonly disk: DiskFiles;
   readonly cwd: string;
   readonly hasEditor: boolean;
+  /** Whether the page will download files for the command. */
+  readonly canDownload?: boolean;
   /** Whether the command has the terminal to itself: its output is not redirected, and it is not in the background. */
   readonly isForeground: boolean;
   /** Whether the discovery cache is fresh. */

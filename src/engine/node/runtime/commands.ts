@@ -4,6 +4,7 @@
  */
 import { LIMITS } from '../../../base/limits.ts';
 import type { Context } from '../../sim/part.ts';
+import { CTRL_C } from '../../wires/cri.ts';
 import { answer, answerError, answerMissing, withContainer } from './answers.ts';
 import { absolute } from '../../os/files/paths.ts';
 import type { Output } from '../../shell/host.ts';
@@ -22,6 +23,7 @@ import { etcdToolResultOf, isEtcdTool } from './etcd-tools.ts';
 import {
   endContainer,
   endOf,
+  interruptProgram,
   noticeText,
   outputLinesOf,
   runProgram,
@@ -137,6 +139,10 @@ export function attach(
   if (reader) {
     answer(context, reply, { method: 'ExecSync', id: reply.id, stdout: '', stderr: '', exitCode: 0 });
     return runProgram(withContainer(state, { ...record, shell: reader }), call.container, context);
+  }
+  if (call.stdin === CTRL_C && record?.info.state === 'RUNNING') {
+    answer(context, reply, { method: 'ExecSync', id: reply.id, stdout: '', stderr: '', exitCode: 0 });
+    return withContainer(state, interruptProgram(state, record, context));
   }
   const prompt = record?.program?.prompt;
   if (!prompt || record?.info.state !== 'RUNNING') {

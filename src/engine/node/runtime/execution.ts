@@ -388,6 +388,18 @@ export function signal(state: RuntimeState, record: ContainerRecord, context: Co
   return waitFor(told, context.work(onTerm.afterInUs), onTerm.exitCode, context);
 }
 
+/** Ctrl-C on the container's terminal. Unlike a signal to PID 1, it also reaches a shell's children. */
+export function interruptProgram(
+  state: RuntimeState,
+  record: ContainerRecord,
+  context: Context,
+): ContainerRecord {
+  if (!record.shell) return signal(state, record, context);
+  const next = draftOfRecord(record);
+  next.shell = withSignal(record.shell, 'interrupt');
+  return waitFor(next, 1_000, -1, context);
+}
+
 /** A shell does not pass signals on to the applications that it has started. */
 export function signalShell(
   record: ContainerRecord,

@@ -88,6 +88,8 @@ function record(journal: readonly JournalEntry[], index: number, trace: TraceWin
       return recordSave(action, atUs, trace);
     case 'http':
       return action.request.method === 'GET' ? undefined : writeCausedAt(trace, atUs);
+    case 'download':
+      return { step: null, label: action.url };
     case 'dashboard':
       return writeCausedAt(trace, atUs);
     case 'interrupt':

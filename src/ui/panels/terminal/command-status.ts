@@ -19,12 +19,22 @@ const EXPLAIN_AFTER_IN_US = 1_000_000;
 const STUCK_AFTER_IN_US = 5_000_000;
 /** Commands that run until Ctrl+C. */
 const ENDLESS = /^watch\s|\s(-w|--watch|--watch-only|--follow)(=true)?(\s|$)|\slogs\s(.*\s)?-f(\s|$)/;
+/** Commands that serve until Ctrl+C. */
+const SERVER = /^(?:kubectl|k|minikube)\s(?:.*\s)?(?:proxy|port-forward|tunnel)(?:\s[^&;|]*)?$/;
 const STREAM = /[?&](watch|follow)=(true|1)/;
 
-/** The request that kubectl is waiting for, such as `GET /api/v1/pods`; empty if there is none. */
-function pendingRequest(trace: TraceWindow, { part, source }: LogEvent, us: number): string {
+function terminalAt(trace: TraceWindow, { part, source }: LogEvent, us: number) {
   const detail = trace.viewStateAt(part, us)?.detail;
-  return detail?.kind === 'kubectl' ? (detail.sessions.find(({ id }) => id === source)?.waitsFor ?? '') : '';
+  return detail?.kind === 'kubectl' ? detail.sessions.find(({ id }) => id === source) : undefined;
+}
+
+/** The status of a command that waits for the user or the page, and not for the cluster. */
+function idleStatusOf(trace: TraceWindow, prompt: LogEvent, us: number): CommandStatus | null {
+  const offers = { canSkip: false, isStuck: false };
+  if (terminalAt(trace, prompt, us)?.download)
+    return { text: { code: 'terminal.status.download' }, ...offers };
+  const isServing = SERVER.test(prompt.text) && trace.logsOf(prompt.source, us).at(-1)?.stream === 'stdout';
+  return isServing ? { text: { code: 'terminal.status.serving' }, ...offers } : null;
 }
 
 /** Follows the request to the innermost call that is still open, such as the API server's call to etcd. */
@@ -62,7 +72,9 @@ export function commandStatusOf(
 ): CommandStatus | null {
   const { pace, playing, playheadUs } = playback;
   const waitedInUs = playheadUs - prompt.atUs;
-  const request = pendingRequest(trace, prompt, playheadUs);
+  const idle = idleStatusOf(trace, prompt, playheadUs);
+  if (idle !== null) return idle;
+  const request = terminalAt(trace, prompt, playheadUs)?.waitsFor ?? '';
   const isWaitingForChange = request === '' || STREAM.test(request);
   const isWatching = ENDLESS.test(prompt.text) && isWaitingForChange;
   const offers = { canSkip: !isWatching, isStuck: !isWatching && waitedInUs >= STUCK_AFTER_IN_US };

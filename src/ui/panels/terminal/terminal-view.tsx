@@ -7,6 +7,7 @@ import { onSystemColoursChange } from '../../kit/theme-colours.ts';
 import { endReplay } from '../../session/end-replay.ts';
 import { usePermits, useSession, useSessionState, useViewState } from '../../session/hooks.ts';
 import { permits } from '../../session/permissions.ts';
+import { DownloadQuestion } from './download-question.tsx';
 import { EditorLayer } from './editor/editor-layer.tsx';
 import { FirstCommands } from './first-commands.tsx';
 import { liveAreaOf } from './live-area.ts';
@@ -96,6 +97,7 @@ export function TerminalView({ id }: TerminalViewProps) {
         <div ref={host} className={css.host} />
         {screen !== null && <RowButtons screen={screen} running={running} status={status} />}
       </div>
+      <DownloadQuestion downloads={input.downloads} onAnswered={() => screen?.xterm.focus()} />
       <Candidates candidates={candidates} onTake={take} />
       {suggests && logs.length === 0 && candidates.length === 0 && <FirstCommands onRun={run} />}
       <Suspense fallback={null}>{lesson !== null && <LessonSuggestion id={lesson} />}</Suspense>

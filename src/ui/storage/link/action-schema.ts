@@ -15,6 +15,7 @@ import {
 } from '../../../base/schema/values.ts';
 import type { Action, NameNotes } from '../../../protocol/action.ts';
 import { DASHBOARD_OPERATIONS } from '../../../protocol/addons/dashboard.ts';
+import { DOWNLOAD_FAILURES } from '../../../protocol/download.ts';
 import { type Fault, type FaultKind, SKEW_MAX_IN_SECONDS } from '../../../protocol/fault.ts';
 import { readRecord } from './read-record.ts';
 
@@ -91,10 +92,12 @@ const ACTIONS: Readonly<Record<Action['kind'], Schema<Action>>> = {
       line: string,
       files: v.optional(dictionary(string)),
       hasEditor: flag,
+      downloadKey: v.optional(id),
     }),
-    ({ hasEditor, missing, ...action }) => ({
+    ({ hasEditor, downloadKey, missing, ...action }) => ({
       ...action,
       ...(hasEditor && { hasEditor }),
+      ...(downloadKey !== undefined && { downloadKey }),
       ...(missing && { missing }),
     }),
   ),
@@ -102,6 +105,15 @@ const ACTIONS: Readonly<Record<Action['kind'], Schema<Action>>> = {
     session: string,
     save: v.optional(openMapping({ path: string, text: string })),
     closes: flag,
+  }),
+  download: actionOf('download', {
+    session: string,
+    url: string,
+    result: either(
+      hasKey('failure'),
+      openMapping({ failure: oneOf(DOWNLOAD_FAILURES, UNKNOWN_NAME) }),
+      openMapping({ status: integer(0, 999), text: string }),
+    ),
   }),
   interrupt: actionOf('interrupt', { session: string }),
   http: actionOf('http', {

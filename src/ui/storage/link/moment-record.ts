@@ -73,7 +73,9 @@ export function toMomentRecord(
 
 function compactAction({ retargeted: _retargeted, ...action }: Action): unknown {
   const usual = action.kind === 'kubectl' && action.session === TERMINAL && action.files === undefined;
-  return usual && action.missing === undefined && !action.hasEditor ? action.line : action;
+  return usual && action.missing === undefined && !action.hasEditor && action.downloadKey === undefined
+    ? action.line
+    : action;
 }
 
 const instant = either(

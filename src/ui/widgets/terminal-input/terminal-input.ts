@@ -3,10 +3,12 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import { normalizeCommand } from '../../../base/encoding/user-text.ts';
 import { isYesOrNo } from '../../../protocol/terminal.ts';
 import { translatorFor } from '../../kit/i18n.ts';
+import { permits } from '../../session/permissions.ts';
 import type { Session } from '../../session/session.ts';
 import { isEngineUp } from '../../session/state.ts';
 import { runningPrompt } from '../../trace/terminal-commands.ts';
 import { builtInOf, completeLine, endingOf, normalizeKubectlLine, wordStart } from './completion.ts';
+import { Downloads } from './downloads.ts';
 import { openEditTarget } from './kubectl-edit.ts';
 import { applyInput, EMPTY_LINE, type InputLine, type LineCommand } from './line-editor.ts';
 import { splitCommands } from './split-commands.ts';
@@ -29,6 +31,8 @@ export interface InputState {
 }
 
 const TYPED_MAX = 200;
+/** Other lines get no download key, which would make links longer. */
+const MAY_NAME_ADDRESS = /https?:\/\/|[$`]|\.sh\b|\b(?:curl|wget|xargs)\b/;
 const NO_INPUT = { line: EMPTY_LINE, earlierLines: [], candidates: [], recall: 0 } as const;
 
 /** Outlives the panel that shows it, so queued commands also run while the panel is closed. */
@@ -39,6 +43,9 @@ export class TerminalInput {
     local: [],
     typed: [],
   }));
+  readonly downloads: Downloads;
+  /** The commands that were entered with the Enter key, and not by a button. Only these may download. */
+  private readonly entered = new Set<string>();
   private readonly session: Session;
   private readonly id: string;
   /** A command that the trace does not show yet. */
@@ -47,9 +54,11 @@ export class TerminalInput {
   constructor(session: Session, id: string) {
     this.session = session;
     this.id = id;
+    this.downloads = new Downloads(session, id);
     session.playhead.subscribe(() => {
       this.checkSent();
       // Not during the playhead's notification, whose other listeners do not expect an action.
+      if (this.downloads.isActive) queueMicrotask(() => this.serveDownloads());
       if (this.state.queue.length > 0) queueMicrotask(() => this.runQueue());
     });
     session.store.subscribe((state, before) => {
@@ -108,6 +117,27 @@ export class TerminalInput {
     }
   }
 
+  private serveDownloads(): void {
+    const { playhead, state } = this.session;
+    const isOver =
+      !this.isBusy() && state.replay === null && Math.floor(playhead.us) >= Math.floor(playhead.playedToUs);
+    if (isOver) this.downloads.end();
+    else this.downloads.update();
+  }
+
+  private pressEnter(): void {
+    const lines = [...this.state.earlierLines, this.state.line.text];
+    const text = lines.join('\n');
+    if (isYesOrNo(text) && text.trim() !== '' && this.downloads.store.getState().question !== null) {
+      this.set(NO_INPUT);
+      return this.downloads.answer(/y/i.test(text));
+    }
+    const commands = isYesOrNo(text) && this.isAsking() ? [lines.join('')] : splitCommands(lines);
+    this.set({ ...NO_INPUT, earlierLines: commands === null ? lines : [] });
+    for (const command of commands ?? []) this.entered.add(normalizeCommand(command));
+    this.submit(...(commands ?? []));
+  }
+
   private enter(line: string): void {
     if (isYesOrNo(line) && this.isAsking()) return this.send(line.trim());
     this.set({ queue: [...this.state.queue, line] });
@@ -118,6 +148,7 @@ export class TerminalInput {
     const { session, id } = this;
     const action = { kind: 'interrupt', session: id } as const;
     this.set({ ...NO_INPUT, queue: [] });
+    this.downloads.end();
     session.discardInput(
       (input) => ['kubectl', 'interrupt'].includes(input.kind) && 'session' in input && input.session === id,
     );
@@ -126,13 +157,8 @@ export class TerminalInput {
 
   private handle(command: LineCommand): void {
     switch (command) {
-      case 'enter': {
-        const lines = [...this.state.earlierLines, this.state.line.text];
-        const commands =
-          isYesOrNo(lines.join('\n')) && this.isAsking() ? [lines.join('')] : splitCommands(lines);
-        this.set({ ...NO_INPUT, earlierLines: commands === null ? lines : [] });
-        return this.submit(...(commands ?? []));
-      }
+      case 'enter':
+        return this.pressEnter();
       case 'interrupt':
         return this.interrupt();
       case 'complete':
@@ -200,7 +226,7 @@ export class TerminalInput {
     this.set({ typed: [...this.state.typed, line].slice(-TYPED_MAX) });
     switch (builtIn) {
       case undefined:
-        return this.send(line);
+        return this.send(line, this.entered.has(text));
       case 'clear':
         return this.say({ kind: 'clear', atUs: this.nowUs() });
       case 'help':
@@ -215,16 +241,18 @@ export class TerminalInput {
     }
   }
 
-  private send(line: string): void {
+  private send(line: string, isEntered = false): void {
     const sent = { isSaved: false };
     this.sent = sent;
     const isEditedInPanel = openEditTarget(this.session, line);
     // A plain kubectl line opens no editor, and is shorter in a link without the flag.
     const isPlain = line.startsWith('kubectl ') && !/\b(?:vim?|nano|edit)\b/.test(line);
+    const mayDownload = isEntered && MAY_NAME_ADDRESS.test(line) && permits(this.session.state, 'downloads');
     const action = {
       kind: 'kubectl',
       session: this.id,
       line,
+      ...(mayDownload && { downloadKey: this.downloads.begin() }),
       ...(!isPlain && !isEditedInPanel && { hasEditor: true as const }),
     } as const;
     void this.session.actAsIs(action).finally(() => {

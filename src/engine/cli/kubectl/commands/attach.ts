@@ -1,12 +1,13 @@
 /** Models kubectl pkg/cmd/attach. What a container prints comes as its log does. */
 import { containerStatusOf } from '../../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { CTRL_C } from '../../../wires/cri.ts';
 import { isOn, type CommandLine } from '../command-line.ts';
 import { pathOf, subjectOf } from '../resource-args.ts';
 import { runRemotely } from '../remote-command.ts';
 import { discover, fail, followStream, JSON_OR_ANY, print } from '../script.ts';
 import { failureOf } from '../status-text.ts';
-import type { AfterDetachOptions, Script, Shell, Step } from '../types.ts';
+import type { AfterDetachOptions, CommandRequest, Script, Shell, Step } from '../types.ts';
 import { afterDetach } from './after-detach.ts';
 import { attachableContainer, attachablePod, streamRequest } from './attachable-pod.ts';
 import { completedPodError } from './exec.ts';
@@ -23,8 +24,8 @@ interface Place {
   readonly fromStart: boolean;
 }
 
-/** What a container prints, until it ends. */
-function* showOutput({ pod, container, fromStart }: Place): Step<void> {
+/** What a container prints, until it ends or, on a terminal, until Ctrl-C. */
+function* showOutput({ pod, container, fromStart }: Place, isTty = false): Step<'interrupted' | 'ended'> {
   const { namespace = '', name = '' } = pod.metadata;
   const query: [string, string][] = [
     ['container', container],
@@ -39,8 +40,22 @@ function* showOutput({ pod, container, fromStart }: Place): Step<void> {
     accept: JSON_OR_ANY,
     subject: subjectOf(PODS, namespace, name),
   };
-  const failure = failureOf(yield* followStream(log, { kind: 'log', open: '' }));
-  if (failure !== undefined) yield* print(failure, 'stderr');
+  const answer = yield* followStream(log, { kind: 'log', open: '', isTty });
+  if (answer.kind === 'interrupted') return 'interrupted';
+  yield* print(failureOf(answer) ?? '', 'stderr');
+  return 'ended';
+}
+
+/** With a TTY, the first Ctrl-C goes to the container. If it survives that, a second one ends kubectl. */
+function* showSession(
+  place: Place,
+  request: CommandRequest,
+  { isForeground }: Shell,
+  tty: boolean,
+): Step<void> {
+  if ((yield* showOutput(place, tty && isForeground)) === 'ended') return;
+  yield* runRemotely(request, CTRL_C);
+  yield* showOutput({ ...place, fromStart: false });
 }
 
 /** Talks to the shell that waits in a container; of anything else it shows what it prints, until it ends. */
@@ -73,7 +88,7 @@ export function* attachTo(line: CommandLine, shell: Shell, place: Place): Script
     yield { do: 'enter', inside };
     return 0;
   }
-  yield* showOutput(place);
+  yield* showSession(place, request, shell, tty);
   return yield* afterDetach(attached, tty);
 }
 

@@ -1,11 +1,12 @@
 import { editDistance } from '../../../../base/edit-distance.ts';
 import { commandOf, COMMANDS, flagOf } from '../../../../kube/cli/kubectl-grammar.ts';
-import { UNSUPPORTED_COMMANDS } from '../kubectl-unsupported.ts';
+import { withChangeCause } from '../change-cause.ts';
+import { hasNoEffect, UNSUPPORTED_COMMANDS } from '../kubectl-unsupported.ts';
 import { isOn, parseCommand, positionalArgs, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { authenticated } from '../credentials.ts';
 import { impersonating } from '../impersonation.ts';
 import { namedContextOf, serverOf } from '../kubeconfig.ts';
-import { formatOf, withTemplateFile } from '../output.ts';
+import { dryRunOf, formatOf, withTemplateFile } from '../output.ts';
 import { withRequestTimeout } from '../request-timeout.ts';
 import { fail, print } from '../script.ts';
 import type { Script, Shell } from '../types.ts';
@@ -49,6 +50,8 @@ import { annotate, label } from './label.ts';
 import { logs } from './logs.ts';
 import { patch } from './patch.ts';
 import { portForward } from './port-forward.ts';
+import { proxy } from './proxy.ts';
+import { withRemoteFiles } from './remote-files.ts';
 import { rolloutHistory, rolloutUndo } from './rollout-history.ts';
 import { rolloutStatusCommand } from './rollout-status.ts';
 import { rolloutPause, rolloutRestart, rolloutResume } from './rollout.ts';
@@ -96,6 +99,7 @@ const BY_NAME: ReadonlyMap<string, Command> = new Map<string, Command>([
   ['attach', attach],
   ['debug', debug],
   ['port-forward', portForward],
+  ['proxy', proxy],
   ['rollout status', rolloutStatusCommand],
   ['rollout history', rolloutHistory],
   ['rollout undo', rolloutUndo],
@@ -244,6 +248,9 @@ function isOneStream(name: string): boolean {
 
 /** The script with what kustomize and the server warn of, each warning once (client-go rest/warnings.go, Deduplicate). */
 function* withWarnings(line: CommandLine, shell: Shell, script: Script): Script {
+  for (const flag of line.flags.keys())
+    if (hasNoEffect(line.command.name, flag))
+      yield* print(`kube-orrery: --${flag} is not simulated, and has no effect here`, 'stderr');
   yield* kustomizeWarnings(line, shell);
   const told = new Set<string>();
   let hasFailed = false;
@@ -284,8 +291,10 @@ export function scriptOf(shell: Shell): Script {
   return withFormat(line, shell, context?.user ?? '');
 }
 
-/** A bad output format stops the command before it changes anything. */
+/** A bad output format or dry-run mode stops the command before it changes anything. */
 function withFormat(given: CommandLine, shell: Shell, user: string): Script {
+  if (!['none', 'client', 'server'].includes(dryRunOf(given)))
+    return fail(`error: Invalid dry-run value (${dryRunOf(given)}). Must be "none", "server", or "client".`);
   if (!flagOf(given.command, 'template', false)) return carriedOut(given, shell, user);
   const line = withTemplateFile(given, shell);
   if (typeof line === 'string') return fail(line);
@@ -295,7 +304,11 @@ function withFormat(given: CommandLine, shell: Shell, user: string): Script {
 
 function carriedOut(line: CommandLine, shell: Shell, user: string): Script {
   const { name } = line.command;
-  const own = (BY_NAME.get(name) as Command)(line, shell);
+  const command = BY_NAME.get(name) as Command;
+  const own = withChangeCause(
+    line,
+    withRemoteFiles(line, shell, (supplied) => command(line, supplied)),
+  );
   const { kubeconfig } = shell.environment;
   const isLocal = name.startsWith('config ') || serverOf(shell.words, kubeconfig) === undefined;
   const sending = isLocal ? own : authenticated(line, kubeconfig, user, own);

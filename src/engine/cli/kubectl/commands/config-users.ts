@@ -1,5 +1,5 @@
 /** The user entries of the kubeconfig. Models kubectl pkg/cmd/config: set_credentials.go and delete_user.go. */
-import { type CommandLine, valueOfFlag } from '../command-line.ts';
+import { isOn, type CommandLine, valueOfFlag } from '../command-line.ts';
 import { readLocalFile } from '../local-files.ts';
 import { fail, print } from '../script.ts';
 import type { Script, Shell } from '../types.ts';
@@ -24,6 +24,11 @@ export function* configSetCredentials(line: CommandLine, shell: Shell): Script {
   const start = text.indexOf('-----BEGIN CERTIFICATE-----');
   if (certificatePath !== '' && start < 0)
     return yield* fail(`error: ${certificatePath}: failed to find any PEM data in certificate input`);
+  if (!isOn(line, 'embed-certs', true))
+    yield* print(
+      'kube-orrery: --embed-certs=false is not simulated, so the certificate is embedded',
+      'stderr',
+    );
   const certificate =
     certificatePath === '' ? {} : { isAdministrator: false, certificate: text.slice(start) };
   const known = kubeconfig.users.find((user) => user.name === name);

@@ -2,6 +2,7 @@
 import { findResource, type Resource } from '../../../../kube/kinds/kinds.ts';
 import { parseDurationUs } from '../../../../base/go/duration.ts';
 import { namespaceOf, valueOfFlag, type CommandLine } from '../command-line.ts';
+import { printResult } from '../output.ts';
 import { nameError } from '../path-segments.ts';
 import { pathOf, subjectOf } from '../resource-args.ts';
 import { ask, fail, print, TYPED } from '../script.ts';
@@ -58,7 +59,9 @@ export function* createToken(line: CommandLine): Script {
   const reason = reasonOf(answer);
   if (reason !== undefined) return yield* fail(`error: failed to create token: ${reason}`);
   const token = bodyOf<{ readonly status?: { readonly token?: string } }>(answer).status?.token ?? '';
-  yield* print(token);
+  yield* line.flags.has('output') || line.flags.has('template')
+    ? printResult(line, ACCOUNTS, bodyOf(answer), 'created')
+    : print(token);
   yield { do: 'copy', text: token };
   return 0;
 }

@@ -1,4 +1,5 @@
 /** Models kubectl pkg/cmd/delete. */
+import { parseDurationUs } from '../../../../base/go/duration.ts';
 import { lookupTable } from '../../../../base/lookup.ts';
 import type { KubeList } from '../../../../kube/json/value.ts';
 import { isOn, namespaceOf, takesFiles, valueOfFlag, type CommandLine } from '../command-line.ts';
@@ -120,12 +121,12 @@ function uidOf(answer: Answer): string {
 }
 
 interface Outcome {
-  readonly gone: readonly { readonly doomed: Doomed; readonly uid: string }[];
+  readonly gone: readonly { readonly doomed: Doomed; readonly uid: string; readonly atUs: number }[];
   readonly errors: readonly string[];
 }
 
 function* deleteAll(line: CommandLine, doomed: readonly Doomed[], grace: number | undefined): Step<Outcome> {
-  const gone: { doomed: Doomed; uid: string }[] = [];
+  const gone: Outcome['gone'][number][] = [];
   const errors: string[] = [];
   const propagationPolicy = CASCADES[valueOfFlag(line, 'cascade') || 'background'] ?? 'Background';
   for (const one of doomed) {
@@ -155,7 +156,7 @@ function* deleteAll(line: CommandLine, doomed: readonly Doomed[], grace: number 
     const failure = failureOf(answer, one.source === '' ? '' : `error when deleting "${one.source}"`);
     if (failure === undefined) {
       yield* print(deletedText(line, one, grace));
-      gone.push({ doomed: one, uid: uidOf(answer) });
+      gone.push({ doomed: one, uid: uidOf(answer), atUs: answer.atUs });
     } else if (!(codeOf(answer) === 404 && isOn(line, 'ignore-not-found', isSelecting(line))))
       errors.push(failure);
     if (answer.kind !== 'http') break;
@@ -163,10 +164,13 @@ function* deleteAll(line: CommandLine, doomed: readonly Doomed[], grace: number 
   return { gone, errors };
 }
 
-function* waitForAll({ gone }: Outcome): Step<readonly string[]> {
+function* waitForAll(line: CommandLine, { gone }: Outcome): Step<readonly string[]> {
   const errors: string[] = [];
+  const timeoutInUs = parseDurationUs(valueOfFlag(line, 'timeout')) ?? 0;
+  const untilUs = (gone.at(-1)?.atUs ?? 0) + timeoutInUs;
   for (const { doomed, uid } of gone) {
-    const failure = yield* waitUntilGone(doomed, uid);
+    const error = `error: timed out waiting for the condition on ${doomed.target.resource.plural}/${doomed.target.name}`;
+    const failure = yield* waitUntilGone(doomed, uid, timeoutInUs > 0 ? { untilUs, error } : undefined);
     if (failure !== undefined) errors.push(failure);
   }
   return errors;
@@ -183,7 +187,7 @@ export function* deleteItems(line: CommandLine, items: readonly ManifestItem[]):
       : undefined,
   );
   const errors = outcome.errors.filter((error) => !error.startsWith('Error from server (NotFound)'));
-  return [...errors, ...(yield* waitForAll(outcome))];
+  return [...errors, ...(yield* waitForAll(line, outcome))];
 }
 
 /** kubectl delete. */
@@ -198,6 +202,7 @@ export function* deleteCommand(line: CommandLine, shell: Shell): Script {
   const outcome = yield* deleteAll(line, found.doomed, grace);
   const errors = [...found.errors, ...outcome.errors];
   if (found.doomed.length === 0 && errors.length === 0) yield* print('No resources found', 'stdout');
-  if (isOn(line, 'wait', true) && dryRunOf(line) === 'none') errors.push(...(yield* waitForAll(outcome)));
+  if (isOn(line, 'wait', true) && dryRunOf(line) === 'none')
+    errors.push(...(yield* waitForAll(line, outcome)));
   return yield* endWithErrors(errors);
 }

@@ -2,10 +2,10 @@
 import { parseQuery, splitTarget } from '../../../../base/go/url.ts';
 import { printTable, type PrintTableOptions } from '../../../../kube/printers/print-table.ts';
 import { tableOf } from '../../../../kube/printers/printers.ts';
-import type { Table, TableRow } from '../../../../kube/printers/table.ts';
+import type { Table } from '../../../../kube/printers/table.ts';
 import { findJsonPath, jsonPathText, relaxedJsonPath } from '../../../../kube/notation/json-path.ts';
 import { apiVersionOf, type KubeList, type KubeObject } from '../../../../kube/json/value.ts';
-import { isOn, namespaceOf, takesFiles, valueOfFlag, type CommandLine } from '../command-line.ts';
+import { isOn, listOfFlag, namespaceOf, takesFiles, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { type Format, formatOf, printObjects } from '../output.ts';
 import { namesError } from '../path-segments.ts';
 import { objectName, pathOf, subjectOf, type Target, type Targets, targetsOf } from '../resource-args.ts';
@@ -59,12 +59,11 @@ function askFor(line: CommandLine, target: Target, accept: string): CommandReque
 }
 
 function tableOptions(line: CommandLine, target: Target, several: boolean): PrintTableOptions {
-  const columns = valueOfFlag(line, 'label-columns');
   return {
     wide: valueOfFlag(line, 'output') === 'wide',
     noHeaders: isOn(line, 'no-headers'),
     showLabels: isOn(line, 'show-labels'),
-    labelColumns: columns === '' ? [] : columns.split(','),
+    labelColumns: listOfFlag(line, 'label-columns'),
     withNamespace: isOn(line, 'all-namespaces') && target.resource.namespaced,
     ...(several || isOn(line, 'show-kind') ? { namePrefix: objectName(target.resource, '') } : {}),
   };
@@ -88,15 +87,20 @@ function compare(a: unknown, b: unknown): number {
   return x < y ? -1 : x > y ? 1 : 0;
 }
 
-function sorted(table: Table, text: string): Table {
+function sortedBy<T>(items: readonly T[], text: string, objectOf: (item: T) => unknown): readonly T[] {
   const path = text === '' ? '' : relaxedJsonPath(text);
-  if (typeof path === 'string') return table;
-  const valueOf = (row: TableRow) => {
-    const found = findJsonPath(path, row.object ?? {});
+  if (typeof path === 'string') return items;
+  const valueOf = (item: T) => {
+    const found = findJsonPath(path, objectOf(item));
     return typeof found === 'string' ? undefined : found[0]?.[0];
   };
-  return { ...table, rows: [...table.rows].sort((a, b) => compare(valueOf(a), valueOf(b))) };
+  return items.toSorted((a, b) => compare(valueOf(a), valueOf(b)));
 }
+
+const sorted = (table: Table, text: string): Table => ({
+  ...table,
+  rows: sortedBy(table.rows, text, (row) => row.object ?? {}),
+});
 
 interface Group {
   readonly target: Target;
@@ -193,9 +197,10 @@ function* getObjects(line: CommandLine, targets: Targets, format: Exclude<Format
     else if (failure === undefined) objects.push(withKind(bodyOf<KubeObject>(answer), target));
   }
   const single = targets.targets.length === 1 && targets.targets[0]?.name !== '';
-  if (format.kind === 'name') yield* print(namesOf(objects, targets));
+  const ordered = sortedBy(objects, valueOfFlag(line, 'sort-by'), (object) => object);
+  if (format.kind === 'name') yield* print(namesOf(ordered, targets));
   else if (objects.length > 0 || (errors.length === 0 && !single))
-    yield* printObjects(line, format, objects, !single);
+    yield* printObjects(line, format, ordered, !single);
   return yield* endWithErrors(errors);
 }
 
@@ -218,6 +223,8 @@ function* watch(line: CommandLine, target: Target, shell: Shell): Script {
     showLabels: options.showLabels ?? false,
     withNamespace: options.withNamespace ?? false,
     noHeaders: options.noHeaders ?? false,
+    labelColumns: options.labelColumns ?? [],
+    ...(options.namePrefix === undefined ? {} : { namePrefix: options.namePrefix }),
     seen: only || table.rows.length === 0 ? null : table,
   };
   const ended = yield* followStream(

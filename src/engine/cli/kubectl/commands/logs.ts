@@ -2,12 +2,14 @@
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { parseDurationUs } from '../../../../base/go/duration.ts';
 import type { KubeList, KubeObject } from '../../../../kube/json/value.ts';
+import { singleQuoted } from '../../../shell/syntax/escapes.ts';
 import { isOn, namespaceOf, valueOfFlag, type CommandLine } from '../command-line.ts';
+import { prefixLines } from '../follow.ts';
 import { MISSING_RESOURCES } from '../objects.ts';
 import { pathOf, subjectOf, targetOf } from '../resource-args.ts';
 import { ask, discover, fail, followStream, JSON_OR_ANY, print } from '../script.ts';
-import { bodyOf, codeOf, failureOf } from '../status-text.ts';
-import type { CommandRequest, Script, Shell, Step } from '../types.ts';
+import { bodyOf, codeOf, failureOf, reasonOf } from '../status-text.ts';
+import type { Answer, CommandRequest, Script, Shell, Step } from '../types.ts';
 import { PODS, podsOfObject } from './pods-of-object.ts';
 
 /** A Pod by its name, or those of a workload; a text is why there are none. */
@@ -114,28 +116,51 @@ interface Source {
   readonly container: string;
 }
 
-function prefixed(text: string, { pod, container }: Source): string {
-  if (text === '') return '';
-  const prefix = `[pod/${pod.metadata.name ?? ''}/${container}] `;
-  return text
-    .trimEnd()
-    .split('\n')
-    .map((one) => prefix + one)
-    .join('\n');
+function prefixOf(line: CommandLine, { pod, container }: Source): string {
+  return isOn(line, 'prefix') || isOn(line, 'all-pods')
+    ? `[pod/${pod.metadata.name ?? ''}/${container}] `
+    : '';
 }
+
+const tailOf = (line: CommandLine): string => (valueOfFlag(line, 'selector') === '' ? '' : '10');
 
 /** Prints what there is; of selected Pods the last ten lines. */
 function* printLogs(line: CommandLine, sources: readonly Source[]): Script {
-  const tail = valueOfFlag(line, 'selector') === '' ? '' : '10';
-  const hasPrefix = isOn(line, 'prefix') || isOn(line, 'all-pods');
   for (const source of sources) {
-    const answer = yield* ask(logRequest(line, source.pod, source.container, tail));
+    const answer = yield* ask(logRequest(line, source.pod, source.container, tailOf(line)));
     const failure = failureOf(answer);
-    if (failure !== undefined) return yield* fail(failure);
-    const text = String(bodyOf<string | null>(answer) ?? '');
-    yield* print(hasPrefix ? prefixed(text, source) : text);
+    if (failure !== undefined && !isOn(line, 'ignore-errors')) return yield* fail(failure);
+    const text =
+      failure === undefined ? String(bodyOf<string | null>(answer) ?? '') : `error: ${reasonOf(answer)}`;
+    const prefix = prefixOf(line, source);
+    yield* print(prefix === '' ? text : prefixLines(text.trimEnd(), prefix));
   }
   return 0;
+}
+
+const CHOOSING_FLAGS = new Set(['selector', 'container', 'all-containers', 'all-pods', 'prefix']);
+
+/** A command has one open request, so each container is followed by a kubectl of its own. */
+function* followSeveral(line: CommandLine, sources: readonly Source[]): Script {
+  const most = Number(valueOfFlag(line, 'max-log-requests') || 5);
+  if (sources.length > most)
+    return yield* fail(
+      `error: you are attempting to follow ${sources.length} log streams, but maximum allowed concurrency is ${most}, use --max-log-requests to increase the limit`,
+    );
+  const flags = [...line.flags].flatMap(([name, values]) =>
+    CHOOSING_FLAGS.has(name) ? [] : values.map((value) => singleQuoted(`--${name}=${value}`)),
+  );
+  const starts = sources.map(
+    (source, i) =>
+      `kubectl logs ${source.pod.metadata.name} -c ${source.container} --tail=${tailOf(line) || -1} --prefix=${prefixOf(line, source) !== ''} ${flags.join(' ')} & pid${i}=$!`,
+  );
+  const command = [
+    ...starts,
+    ...sources.map((_, i) => `wait $pid${i} || failed=1`),
+    'exit ${failed:-0}',
+  ].join('\n');
+  const { code } = (yield { do: 'run shell', child: { command } }) as Extract<Answer, { kind: 'ran' }>;
+  return isOn(line, 'ignore-errors') ? 0 : (code ?? 1);
 }
 
 const USAGE =
@@ -157,9 +182,10 @@ export function* logs(line: CommandLine, shell: Shell): Script {
   }
   const [only] = sources;
   if (!isOn(line, 'follow') || !only) return yield* printLogs(line, sources);
-  if (sources.length > 1 || isOn(line, 'prefix'))
-    return yield* fail('kube-orrery: following the logs of several containers is not simulated yet');
-  const request = logRequest(line, only.pod, only.container, isSelected ? '10' : '');
-  const failure = failureOf(yield* followStream(request, { kind: 'log', open: '' }));
+  if (sources.length > 1) return yield* followSeveral(line, sources);
+  const request = logRequest(line, only.pod, only.container, tailOf(line));
+  const failure = failureOf(
+    yield* followStream(request, { kind: 'log', open: '', prefix: prefixOf(line, only) }),
+  );
   return failure === undefined ? 0 : yield* fail(failure);
 }

@@ -2,6 +2,7 @@
 import { type Resource, resources } from '../../../../kube/kinds/kinds.ts';
 import { buildKustomization } from '../kustomize/build.ts';
 import { manifestObjectError, objectsOf, parseManifest } from '../../../../kube/manifest/manifest.ts';
+import { matchesLabels, parseSelector } from '../../../../kube/notation/labels.ts';
 import { printYaml } from '../../../../kube/printers/yaml-json.ts';
 import { apiVersionOf, isObject, type KubeObject } from '../../../../kube/json/value.ts';
 import { isOn, listOfFlag, namedNamespaceOf, valueOfFlag, type CommandLine } from '../command-line.ts';
@@ -147,6 +148,11 @@ function buildFromDisk(folder: string, shell: Shell): ReturnType<typeof buildKus
 
 /** What the folder of a kustomization builds; a command is replayed after each answer, and must not build it anew each time. */
 export function kustomizationOf(folder: string, shell: Shell): ReturnType<typeof buildKustomization> {
+  if (/^(?:https?:\/\/|github\.com\/)/.test(folder))
+    return {
+      error:
+        'kube-orrery: a kustomization in a remote repository is not simulated. Download its folder and drop it on the page',
+    };
   const { files } = shell;
   const known = built.get(files) ?? new Map<string, ReturnType<typeof buildKustomization>>();
   built.set(files, known);
@@ -194,7 +200,11 @@ function readFiles(line: CommandLine, shell: Shell): Manifests {
 function inNamespace(all: Manifests, line: CommandLine): Manifests {
   const errors = [...all.errors];
   const items: ManifestItem[] = [];
+  // `expose --selector` is about the Service that it creates.
+  const selector = parseSelector(line.command.name === 'expose' ? '' : valueOfFlag(line, 'selector'));
+  if (typeof selector === 'string') return { items, errors: [`error: ${selector}`] };
   for (const item of all.items) {
+    if (!matchesLabels(selector, item.object.metadata.labels)) continue;
     const error = namespaceError(item, namedNamespaceOf(line));
     if (error === undefined) items.push(item);
     else errors.push(error);

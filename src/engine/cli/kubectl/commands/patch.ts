@@ -9,7 +9,7 @@ import { mergePatch } from '../../../../kube/patch/merge-patch.ts';
 import { PatchError } from '../../../../kube/patch/patch-meta.ts';
 import { strategicMergePatch } from '../../../../kube/patch/strategic-merge-patch.ts';
 import { jsonEqual, type JsonObject, type KubeObject } from '../../../../kube/json/value.ts';
-import { valueOfFlag, type CommandLine } from '../command-line.ts';
+import { isOn, valueOfFlag, type CommandLine } from '../command-line.ts';
 import { type Found, patchObject, visitObjects } from '../objects.ts';
 import { dryRunOf, printResult } from '../output.ts';
 import { endWithErrors, fail, JSON_PATCH, MERGE_PATCH, STRATEGIC_PATCH } from '../script.ts';
@@ -80,7 +80,7 @@ function patchedResource({ resource }: Found, subresource: string): Resource {
 function* patchOne(line: CommandLine, found: Found, wanted: Wanted): Step<readonly string[]> {
   const subresource = valueOfFlag(line, 'subresource');
   let patched: KubeObject | string;
-  if (dryRunOf(line) === 'client') patched = patchedHere(found.object, wanted);
+  if (dryRunOf(line) === 'client' || isOn(line, 'local')) patched = patchedHere(found.object, wanted);
   else {
     const answer = yield* patchObject(line, found, {
       contentType: TYPES[wanted.type] as string,
@@ -101,6 +101,8 @@ function* patchOne(line: CommandLine, found: Found, wanted: Wanted): Step<readon
 export function* patch(line: CommandLine, shell: Shell): Script {
   const wanted = wantedOf(line, shell);
   if (typeof wanted === 'string') return yield* fail(`error: ${wanted}`);
+  if (isOn(line, 'local') && line.args.length > 0)
+    return yield* fail('error: you must specify resources by --filename when --local is set.');
   return yield* endWithErrors(
     yield* visitObjects(line, shell, { args: line.args, asWritten: true }, (one) =>
       patchOne(line, one, wanted),

@@ -72,7 +72,7 @@ function* taintOne(line: CommandLine, node: Node, changes: TaintChanges): Step<s
     path: pathOf({ resource: NODES, name }, ''),
     query: [
       ...(dry === 'server' ? [['dryRun', 'All'] as const] : []),
-      ['fieldManager', 'kubectl-taint'],
+      ['fieldManager', valueOfFlag(line, 'field-manager') || 'kubectl-taint'],
       ['fieldValidation', 'Strict'],
     ],
     accept: JSON_ONLY,

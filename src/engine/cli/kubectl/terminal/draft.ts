@@ -18,6 +18,8 @@ export type TerminalTimer =
       readonly action: Extract<Action, { kind: 'kubectl' }>;
       readonly ticket: number;
       readonly untilUs: number;
+      /** It waits for the running command to end, and not only for a response. */
+      readonly awaitsEnd?: boolean;
     }
   | { readonly for: 'pause' | 'again' | 'no route'; readonly job: string }
   /** The time that a request has to connect, or that a stream may last. */

@@ -1,13 +1,19 @@
 /** curl and wget on the terminal's own machine. They are the programs that containers have. */
-import { type Client, namedFilesOf } from '../../../os/clients/client.ts';
+import { ownValue } from '../../../../base/lookup.ts';
+import { downloadAddressOf } from '../../../../protocol/download.ts';
+import { type Client, namedFilesOf, urlOf } from '../../../os/clients/client.ts';
 import { curl } from '../../../os/clients/curl.ts';
 import type { IoRequest, IoResult } from '../../../os/clients/script.ts';
 import { wget } from '../../../os/clients/wget.ts';
+import { withTextBody } from '../../../os/http-servers/message-text.ts';
 import { absolute } from '../../../os/files/paths.ts';
 import type { ClientProgramConfig, ProgramResult } from '../../../wires/program.ts';
+import { responsePayload, type WebRequest } from '../../../wires/web.ts';
+import { download } from '../download.ts';
 import { readLocalFile } from '../local-files.ts';
 import { fail, print, sleep } from '../script.ts';
 import type { Answer, Script, Shell, Step } from '../types.ts';
+import { ioResultOfAnswer } from './api-connections.ts';
 
 export const HTTP_CLIENTS: ReadonlyMap<string, Client> = new Map([
   ['curl', curl],
@@ -17,8 +23,40 @@ export const HTTP_CLIENTS: ReadonlyMap<string, Client> = new Map([
 const NO_DNS =
   'kube-orrery: the terminal is outside the cluster, and resolves only localhost. Use kubectl port-forward for a Service, and curl --resolve for an Ingress host.';
 
+const NOT_TYPED =
+  'kube-orrery: public files are downloaded only for an https address that you type in the terminal, and not in labs or background jobs.';
+const ONLY_GET =
+  'kube-orrery: only a plain GET request can leave the page. Other methods, bodies and headers are not simulated';
+const DEFAULT_HEADERS = new Set(['User-Agent', 'Accept', 'Connection']);
+/** Stands for the address of a public host, which the page cannot look up. */
+const PUBLIC_ADDRESS = '203.0.113.1';
+
+/** The argument that names a public file which is known or can be downloaded. */
+const publicFileOf = ({ words, files, canDownload }: Shell): string | undefined =>
+  words.find(
+    (word) =>
+      (word.includes('://') && Object.hasOwn(files, word)) ||
+      (canDownload && downloadAddressOf(word) !== undefined),
+  );
+
+/** A string says why there is no response. */
+function* getPublicFile(
+  address: string,
+  { method, headers }: WebRequest,
+  shell: Shell,
+): Step<IoResult | string> {
+  if (method !== 'GET' || headers.some(([name]) => !DEFAULT_HEADERS.has(name))) return ONLY_GET;
+  const known = ownValue(shell.files, address);
+  const got =
+    known === undefined ? yield* download(downloadAddressOf(address) ?? '') : { status: 200, text: known };
+  if (typeof got === 'string') return got;
+  const payload = responsePayload(withTextBody({ code: got.status, headers: [], body: got.text }), '');
+  return { heard: 'answer', payload, atUs: shell.startedAtUs };
+}
+
 function placeOf(name: string, shell: Shell): ClientProgramConfig {
   const argv = [name, ...shell.words];
+  const publicHost = urlOf(publicFileOf(shell) ?? '')?.host;
   return {
     does: 'call',
     argv,
@@ -26,7 +64,7 @@ function placeOf(name: string, shell: Shell): ClientProgramConfig {
     namedFiles: namedFilesOf(argv, (path) => readLocalFile(shell, path)),
     resolver: 'glibc',
     resolvConf: '',
-    hosts: '127.0.0.1\tlocalhost\n',
+    hosts: `127.0.0.1\tlocalhost\n${publicHost === undefined ? '' : `${PUBLIC_ADDRESS}\t${publicHost}\n`}`,
     address: '127.0.0.1',
     container: '',
     containerId: '',
@@ -37,13 +75,15 @@ function placeOf(name: string, shell: Shell): ClientProgramConfig {
   };
 }
 
-function* carryOut(request: IoRequest, nowUs: number): Step<IoResult> {
+function* carryOut(request: IoRequest, shell: Shell): Step<IoResult | string> {
   if (request.do === 'rest') return { heard: 'nothing', atUs: yield* sleep(request.inUs) };
   // There is no DNS server.
   if (request.do !== 'talk' || request.protocol !== 'tcp' || request.payload === null)
-    return { heard: 'failed', why: 'ECONNREFUSED', atUs: nowUs };
+    return { heard: 'failed', why: 'ECONNREFUSED', atUs: shell.startedAtUs };
+  const address = request.to.address === PUBLIC_ADDRESS ? publicFileOf(shell) : undefined;
+  if (address !== undefined) return yield* getPublicFile(address, request.payload.body as WebRequest, shell);
   const answer = yield { ...request, do: 'connect', payload: request.payload };
-  return (answer as Extract<Answer, { kind: 'connected' }>).result;
+  return ioResultOfAnswer(answer as Answer);
 }
 
 export function* httpClientProgram(name: string, client: Client, shell: Shell): Script {
@@ -52,12 +92,17 @@ export function* httpClientProgram(name: string, client: Client, shell: Shell): 
   let step = script.next();
   while (step.done !== true) {
     const results: IoResult[] = [];
-    for (const request of step.value) results.push(yield* carryOut(request, startedAtUs));
+    for (const request of step.value) {
+      const result = yield* carryOut(request, shell);
+      if (typeof result === 'string') return yield* fail(result);
+      results.push(result);
+    }
     step = script.next(results);
   }
   const { out, err, status, files } = step.value as ProgramResult;
   yield* print(err, 'stderr');
-  if (/Could not resolve host|bad address/.test(err)) yield* print(NO_DNS, 'stderr');
+  if (/Could not resolve host|bad address/.test(err))
+    yield* print(args.some((word) => downloadAddressOf(word) !== undefined) ? NOT_TYPED : NO_DNS, 'stderr');
   if (out !== '') yield { do: 'print', stream: 'stdout', text: out, isExact: true };
   if (files.length === 0) return status;
   const writes = files.map(([path, text]) => ({ path: absolute(path, cwd), text }));

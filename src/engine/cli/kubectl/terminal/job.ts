@@ -4,12 +4,21 @@
  * streams, such as a watch, are handled outside the generator, message by message.
  */
 import { BUG_EXIT_CODE, BUG_NOTICE, reportBug } from '../../../../base/bug.ts';
+import { ownValue } from '../../../../base/lookup.ts';
 import { withCallResult } from '../../../shell/shell.ts';
 import { TOKEN_COPIED_TIMER } from '../../../wires/web.ts';
 import type { Answer, Shell, Yield } from '../types.ts';
 import { writeFiles } from './disks.ts';
-import { changeSession, type Draft, notifyShell, putJob, type TerminalTimer, without } from './draft.ts';
-import { connect } from './local-connections.ts';
+import {
+  changeSession,
+  type Draft,
+  notifyShell,
+  putJob,
+  sessionOf,
+  type TerminalTimer,
+  without,
+} from './draft.ts';
+import { connect, listenAsProxy } from './local-connections.ts';
 import { launchOnMachine } from './machine-process.ts';
 import { childShellId, startChildShell } from './new-shell.ts';
 import { emit, endLine, log, logPromptChange } from './output.ts';
@@ -89,6 +98,16 @@ function begin(draft: Draft, job: Job, todo: Exclude<Wait, { do: 'write' }>): vo
       return sendRequest(draft, job, todo);
     case 'connect':
       return connect(draft, job, todo);
+    case 'proxy':
+      return listenAsProxy(draft, job, todo)
+        ? undefined
+        : answerJob(draft, job, { kind: 'refused', atUs: nowUs });
+    case 'download': {
+      const result = ownValue(sessionOf(draft, job.session).downloads, todo.url);
+      return result === undefined
+        ? putJob(draft, { ...job, download: todo.url })
+        : answerJob(draft, job, { kind: 'downloaded', atUs: nowUs, result });
+    }
     case 'sleep':
       return pause(draft, job, 'pause', 'inUs' in todo ? todo.inUs : Math.max(0, todo.untilUs - nowUs));
     case 'again': {
@@ -154,7 +173,7 @@ function replayJob(draft: Draft, from: Job): void {
 }
 
 export function answerJob(draft: Draft, job: Job, answer: Answer): void {
-  if (job.answers.length === 0) draft.context.cancel(`connect ${job.id}`);
+  if (job.answers.every(({ kind }) => kind === 'downloaded')) draft.context.cancel(`connect ${job.id}`);
   if (job.pending?.follow) draft.context.cancel(`limit ${job.id}`);
   if (job.pending?.ask.timeoutInUs !== undefined) draft.context.cancel(`deadline ${job.id}`);
   const server = job.pending?.ask.server;

@@ -1,5 +1,5 @@
 /**
- * TCP on the terminal's own machine: the ports on which `kubectl port-forward` listens, and the connections
+ * TCP on the terminal's own machine: the ports on which `kubectl port-forward` and `proxy` listen, and the connections
  * of curl and wget, to those ports or into the cluster. Models client-go tools/portforward.
  */
 import { timeText } from '../../../../kube/notation/time.ts';
@@ -10,14 +10,16 @@ import {
   type OutboundConnection,
   type OutboundResult,
 } from '../../../os/clients/workstation.ts';
-import { isLoopbackAddress } from '../../../wires/packet.ts';
+import { endpointText, isLoopbackAddress } from '../../../wires/packet.ts';
 import type { ForwardedReply } from '../../../wires/port-forward.ts';
 import { responsePayload, tlsAlert, type WebRequest } from '../../../wires/web.ts';
 import { sendFrame } from '../external-clients.ts';
-import type { Answer, Yield } from '../types.ts';
+import { SERVER } from '../kubeconfig.ts';
+import type { Answer, CommandRequest, Yield } from '../types.ts';
+import { apiRequestOf, earlyReplyTo } from './api-connections.ts';
 import { type Draft, findJob, putJob } from './draft.ts';
 import { emitLine } from './output.ts';
-import { apiserverFor, cancelRequest } from './requests.ts';
+import { apiserverFor, cancelRequest, sendRequest } from './requests.ts';
 import { forwardedPortsOf, type Job } from './state.ts';
 
 /** Handed in, because running a job needs this file. */
@@ -28,7 +30,10 @@ const CLIENTS = 'clients';
 const CONNECT_TIMEOUT_IN_US = 127_000_000;
 
 const listenerOn = (draft: Draft, port: number): Job | undefined =>
-  findJob(draft, (job) => forwardedPortsOf(job).some(({ localPort }) => localPort === port));
+  findJob(
+    draft,
+    (job) => job.proxy?.port === port || forwardedPortsOf(job).some(({ localPort }) => localPort === port),
+  );
 
 /** The tunnel is open, so kubectl starts to listen. False if none of its ports is free. */
 export function listenLocally(draft: Draft, job: Job): boolean {
@@ -49,6 +54,19 @@ export function listenLocally(draft: Draft, job: Job): boolean {
   return ports.length > 0;
 }
 
+/** False if the port is taken. */
+export function listenAsProxy(
+  draft: Draft,
+  job: Job,
+  { host, port: wanted, ask }: Extract<Yield, { do: 'proxy' }>,
+): boolean {
+  const port = wanted || draft.context.random.between(32_768, 61_000);
+  if (listenerOn(draft, port) !== undefined) return false;
+  emitLine(draft, job, 'stdout', `Starting to serve on ${host}:${port}`);
+  putJob(draft, { ...job, proxy: { port, ask } });
+  return true;
+}
+
 function listenErrorOf(port: number, hosts: readonly string[]): string {
   const errors = hosts.map(
     (host) =>
@@ -62,12 +80,28 @@ function endAfter({ context }: Draft, id: number, afterInUs: number, result: IoR
   context.timer({ name: OUTBOUND_RESULT_TIMER + id, afterInUs, data });
 }
 
-/** Sends one request. The job is answered with what comes of it. */
-export function connect(
+type Connect = Extract<Yield, { do: 'connect' }>;
+
+function connectToApi(
   draft: Draft,
   job: Job,
-  { to, payload, connectInUs, withinUs }: Extract<Yield, { do: 'connect' }>,
+  id: number,
+  { payload, withinUs }: Connect,
+  proxy?: CommandRequest,
 ): void {
+  const request = payload.body as WebRequest;
+  const early = earlyReplyTo(request, proxy !== undefined);
+  const ask = {
+    ...apiRequestOf(request, proxy),
+    ...(withinUs === undefined ? {} : { timeoutInUs: withinUs }),
+  };
+  if (early === undefined) sendRequest(draft, job, { do: 'request', ask });
+  else endAfter(draft, id, 0, { heard: 'answer', payload: early, atUs: draft.context.nowUs });
+}
+
+/** Sends one request. The job is answered with what comes of it. */
+export function connect(draft: Draft, job: Job, todo: Connect): void {
+  const { to, payload, connectInUs, withinUs } = todo;
   const { config, context } = draft;
   const { nowUs: atUs } = context;
   const id = draft.state.nextId;
@@ -86,7 +120,9 @@ export function connect(
       context,
     );
     if (withinUs !== undefined) endAfter(draft, id, withinUs, { heard: 'nothing', atUs: atUs + withinUs });
-  } else if (isLocal || !context.isThere(CLIENTS))
+  } else if (listener !== undefined) connectToApi(draft, job, id, todo, listener.proxy?.ask);
+  else if (endpointText(to) === SERVER) connectToApi(draft, job, id, todo);
+  else if (isLocal || !context.isThere(CLIENTS))
     endAfter(draft, id, 0, { heard: 'failed', why: 'ECONNREFUSED', atUs });
   else {
     const timeoutInUs = Math.min(withinUs ?? connectInUs ?? CONNECT_TIMEOUT_IN_US, CONNECT_TIMEOUT_IN_US);

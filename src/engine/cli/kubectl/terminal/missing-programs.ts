@@ -15,7 +15,7 @@ const ALTERNATIVES: Readonly<Record<string, string>> = lookupTable({
   emacs: 'nano FILE',
   etcdctl: 'ssh cp-1 etcdctl member list',
   etcdutl: 'ssh cp-1',
-  helm: 'kubectl apply -f FILE',
+  helm: 'run "helm template NAME CHART > app.yaml" on your computer, drop app.yaml on this page, and run: kubectl apply -f app.yaml',
   k3d: 'kubectl get nodes',
   k3s: 'kubectl get nodes',
   k9s: 'kubectl get pods -A',
@@ -26,7 +26,6 @@ const ALTERNATIVES: Readonly<Record<string, string>> = lookupTable({
   kubens: 'kubectl config set-context --current --namespace=NAME',
   kustomize: 'kubectl kustomize DIRECTORY',
   man: 'help',
-  minikube: 'kubectl get nodes',
   nc: IN_A_POD('nc -zv HOST PORT', 'busybox'),
   nerdctl: 'ssh node-1 crictl ps',
   nslookup: IN_A_POD('nslookup NAME', 'busybox'),
@@ -47,7 +46,10 @@ const OTHERS = new Set(
 );
 
 /** What to say if a well-known program is run. Undefined for any other name. */
-export function missingProgramMessage(name: string): string | undefined {
+export function missingProgramMessage(name: string, args: readonly string[]): string | undefined {
+  const verb = args.slice(0, 2).find((word) => ['build', 'buildx', 'bud', 'push', 'tag'].includes(word));
+  if (verb !== undefined && ['docker', 'podman', 'nerdctl', 'buildah'].includes(name))
+    return `${name} ${verb} is not simulated, and your own code cannot run here. Use your image's name anyway, such as alice/todo-api:1.0: it runs as a stand-in that answers HTTP. To serve your own files, mount a ConfigMap into nginx.`;
   const isOnMachines = MACHINE_PROGRAMS.includes(name);
   const alternative = ownValue(ALTERNATIVES, name) ?? (isOnMachines ? `ssh node-1 ${name}` : undefined);
   if (alternative === undefined && !OTHERS.has(name)) return undefined;

@@ -11,6 +11,7 @@ import { runContainerShellLine } from './container-shell.ts';
 import { diskAccess, editFile, EDITORS } from './editor.ts';
 import { HTTP_CLIENTS, httpClientProgram } from './http-clients.ts';
 import { kubectlProgram, kubectlReadsStdin } from './kubectl-program.ts';
+import { minikube } from './minikube.ts';
 import { missingProgramMessage } from './missing-programs.ts';
 import { scp } from './scp.ts';
 import { machineProgram, parseSudo, ssh, sshReadsStdin, sudo, watch } from './shell-programs.ts';
@@ -36,6 +37,7 @@ const PROGRAMS: Readonly<Record<string, (shell: Shell, config: KubectlConfig) =>
   // `k` is also a program, because aliases do not apply in `xargs`, `watch` and scripts.
   k: kubectlProgram,
   kubectl: kubectlProgram,
+  minikube,
   scp,
   ssh,
   sudo,
@@ -47,6 +49,7 @@ function readsStdin(machine: string, name: string, args: readonly string[]): boo
   switch (name) {
     case 'k':
     case 'kubectl':
+    case 'minikube':
       return kubectlReadsStdin(args);
     case 'ssh':
       return sshReadsStdin(args);
@@ -91,7 +94,7 @@ export function findProgram(machine: string, name: string, args: readonly string
   if (machine === '' && HTTP_CLIENTS.has(name)) return { kind: 'external', readsStdin: args.includes('@-') };
   if (isNoOp(name, args)) return { kind: 'instant', run: () => 0 };
   if (isStandardProgram(name)) return { kind: 'standard' };
-  const message = missingProgramMessage(name);
+  const message = missingProgramMessage(name, args);
   if (message === undefined) return undefined;
   return {
     kind: 'instant',

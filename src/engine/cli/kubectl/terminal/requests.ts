@@ -30,12 +30,13 @@ function requestOf(id: number, ask: CommandRequest, config: KubectlConfig): Http
     method: ask.method,
     path: ask.path,
     query: ask.query ?? [],
-    contentType: ask.body === undefined ? '' : (ask.contentType ?? 'application/json'),
+    contentType: ask.body === undefined && !ask.text ? '' : (ask.contentType ?? 'application/json'),
     accept: ask.accept ?? 'application/json',
     userAgent: `kubectl/${VERSION}`,
     credential: ask.credential ?? config.user ?? 'kubernetes-admin',
     kubectlCommand: `kubectl ${ask.command ?? ''}`,
     body: ask.body ?? null,
+    ...(ask.text ? { text: ask.text } : {}),
     ...headersOf(ask),
   };
 }
@@ -49,7 +50,7 @@ export function sendRequest(
   const { ask } = todo;
   const id = draft.state.nextId;
   const body = requestOf(id, ask, config);
-  const isFirst = job.answers.length === 0;
+  const isFirst = job.answers.every(({ kind }) => kind === 'downloaded');
   const afterInUs = context.work(isFirst ? STARTUP_IN_US : BETWEEN_IN_US);
   const exchange = context.send({
     to: apiserverFor(ask, config),

@@ -2,7 +2,7 @@
 import type { PartId } from '../../../../protocol/ids.ts';
 import type { HttpMessage, HttpResponse, HttpStreamEvent } from '../../../wires/http.ts';
 import type { ForwardedReply } from '../../../wires/port-forward.ts';
-import { followStep } from '../follow.ts';
+import { followStep, prefixLines } from '../follow.ts';
 import { normalizeErrorResponse } from '../status-text.ts';
 import type { NoAnswer } from '../types.ts';
 import { responseLogLines } from '../verbose.ts';
@@ -34,8 +34,8 @@ function onResponse(draft: Draft, job: WaitingJob, raw: HttpResponse): void {
     return;
   }
   if (opened && pending.follow.kind === 'log')
-    emitLine(draft, job, 'stdout', String(raw.body).replace(/\n$/, ''));
-  const response = normalizeErrorResponse(raw, pending.ask);
+    emitLine(draft, job, 'stdout', prefixLines(String(raw.body).replace(/\n$/, ''), pending.follow.prefix));
+  const response = pending.ask.text === undefined ? normalizeErrorResponse(raw, pending.ask) : raw;
   for (const line of responseLogLines(pending, response, context)) emitLine(draft, job, 'stderr', line);
   answerJob(draft, job, { kind: 'http', atUs: context.nowUs, response });
 }

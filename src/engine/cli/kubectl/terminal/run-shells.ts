@@ -79,14 +79,17 @@ function startCall(draft: Draft, shell: ShellProcess, call: ExternalCall): void 
     stdout: call.isStdoutDirect && shell.isVisible.stdout,
     stderr: call.isStderrDirect && shell.isVisible.stderr,
   };
-  const isParentInForeground = draft.state.jobs.get(shell.parent ?? '')?.invocation.isForeground ?? true;
+  const parent = draft.state.jobs.get(shell.parent ?? '')?.invocation;
+  // A background job may have been started by an earlier line, which need not be the user's own.
+  const mayDownload = !call.isBackground && (parent === undefined || parent.canDownload === true);
   startJob(draft, {
     session: shell.session,
     caller: { shell: shell.id, call: call.id },
     name: call.argv[0]?.split('/').at(-1) ?? '',
     invocation: {
       ...invocationOf(draft, shell.session, shell.machine, call),
-      isForeground: isVisible.stdout && !call.isBackground && isParentInForeground,
+      isForeground: isVisible.stdout && !call.isBackground && (parent?.isForeground ?? true),
+      canDownload: mayDownload && sessionOf(draft, shell.session).downloadKey !== undefined,
     },
     isVisible,
   });

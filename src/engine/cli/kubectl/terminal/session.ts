@@ -17,9 +17,10 @@ import {
 import { runsInContainerShell } from './container-shell.ts';
 import { keepSuppliedFiles } from './disks.ts';
 import { changeSession, type Draft, findJob, notifyShell, sessionOf, without } from './draft.ts';
-import { killJob, removeShell } from './job.ts';
+import { answerJob, killJob, removeShell } from './job.ts';
 import { foregroundShellId, startSessionShell } from './new-shell.ts';
 import { endLine, flush, log, logPromptChange } from './output.ts';
+import { cancelRequest } from './requests.ts';
 import { invocationOf, runDueShells, startJob } from './run-shells.ts';
 import type { Session, ShellProcess } from './state.ts';
 
@@ -31,6 +32,8 @@ const NEW_SESSION = {
   line: '',
   files: {},
   hasEditor: false,
+  downloadKey: undefined,
+  downloads: {},
   running: false,
   heldLines: [],
   machine: '',
@@ -84,7 +87,7 @@ function runInShell(draft: Draft, session: Session): void {
 
 export function enterLine(draft: Draft, action: Extract<Action, { kind: 'kubectl' }>): void {
   const { state, config, context } = draft;
-  const { session: id, files = {}, hasEditor = false } = action;
+  const { session: id, files = {}, hasEditor = false, downloadKey } = action;
   if (state.outside.size === 0 && findJob(draft, ({ pending }) => pending !== null) === undefined)
     context.reconnect(config.apiserver);
   if (!state.sessions.has(id)) openSession(draft, id);
@@ -93,7 +96,7 @@ export function enterLine(draft: Draft, action: Extract<Action, { kind: 'kubectl
   if (sessionOf(draft, id).running) closeShell(draft, sessionOf(draft, id), INTERRUPTED);
   const line = normalizeCommand(action.line).trim();
   const container = runsInContainerShell(line) ? sessionOf(draft, id).container : null;
-  changeSession(draft, id, { line, files, hasEditor, container, running: true });
+  changeSession(draft, id, { line, files, hasEditor, downloadKey, downloads: {}, container, running: true });
   logPromptChange(draft, id);
   log(draft, id, 'prompt', line);
   const session = sessionOf(draft, id);
@@ -101,6 +104,20 @@ export function enterLine(draft: Draft, action: Extract<Action, { kind: 'kubectl
   const own = draft.state.shells.get(id) as ShellProcess;
   if (line !== UPLOAD && !isLabSession(id)) keepSuppliedFiles(draft, session, cwdOf(own.interpreter));
   runInShell(draft, session);
+}
+
+/** Passes Ctrl-C to a command that is attached to a container's terminal. False if there is none. */
+export function interruptAttached(draft: Draft, id: string): boolean {
+  const job = findJob(
+    draft,
+    ({ session, pending }) =>
+      session === id && pending?.follow?.kind === 'log' && pending.follow.isTty === true,
+  );
+  if (!job?.pending) return false;
+  log(draft, id, 'stdout', '^C');
+  cancelRequest(draft, job.pending);
+  answerJob(draft, job, { kind: 'interrupted', atUs: draft.context.nowUs });
+  return true;
 }
 
 /** Ctrl-C. */

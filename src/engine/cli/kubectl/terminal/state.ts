@@ -1,4 +1,5 @@
 /** The state of the terminal: its sessions, their shells, the programs that run in them, and the disks. */
+import type { DownloadResult } from '../../../../protocol/download.ts';
 import type { EventId, PartId } from '../../../../protocol/ids.ts';
 import type { ForwardedPort } from '../../../../protocol/port-forward.ts';
 import type { FileListing, OpenFile } from '../../../../protocol/terminal.ts';
@@ -15,6 +16,9 @@ export interface Session {
   readonly line: string;
   readonly files: Readonly<Record<string, string>>;
   readonly hasEditor: boolean;
+  readonly downloadKey: number | undefined;
+  /** What the page has downloaded for the line, by address. */
+  readonly downloads: Readonly<Record<string, DownloadResult>>;
   readonly running: boolean;
   /** The tickets of lines that wait for the running one, oldest first. */
   readonly heldLines: readonly number[];
@@ -82,6 +86,10 @@ export interface Job {
   readonly editor: OpenFile | null;
   /** Its program on a machine has asked a yes-or-no question. */
   readonly awaitsConfirmation?: boolean;
+  /** It is `kubectl proxy`, which sends requests with the credentials of `ask`. */
+  readonly proxy?: { readonly port: number; readonly ask: CommandRequest };
+  /** The address of the file that it waits for. */
+  readonly download?: string | undefined;
   /** The request of curl or wget that it waits for. `tunnel` is the port-forward request that carries it. */
   readonly connection?:
     | { readonly id: number; readonly localPort: number; readonly tunnel: number | undefined }

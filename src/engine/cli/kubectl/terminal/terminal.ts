@@ -11,19 +11,35 @@ import {
 import type { KubectlState } from '../state.ts';
 import type { KubectlConfig } from '../types.ts';
 import { writeFiles, writeLinks } from './disks.ts';
-import { type Draft, findJob, notifyShell, sessionOf, type TerminalTimer } from './draft.ts';
+import { changeSession, type Draft, findJob, notifyShell, sessionOf, type TerminalTimer } from './draft.ts';
 import { advanceJob, answerJob } from './job.ts';
 import { closeOrphanedConnections, onConnectionResult } from './local-connections.ts';
 import { serveCall } from './machine-calls.ts';
 import { emit, emitLine } from './output.ts';
 import { onBroken, onMessage, onRequestTimer, onReset } from './responses.ts';
 import { runDueShells } from './run-shells.ts';
-import { interrupt, settleSession } from './session.ts';
+import { interrupt, interruptAttached, settleSession } from './session.ts';
 import { enterOrHoldLine, onHeldLineTimer } from './type-ahead.ts';
+
+/** The result is kept for the rest of the line. In a replay it may arrive before the command asks for it. */
+function onDownload(draft: Draft, { session: id, url, result }: Extract<Action, { kind: 'download' }>): void {
+  const session = draft.state.sessions.get(id);
+  if (session?.downloadKey === undefined) return;
+  changeSession(draft, id, { downloads: { ...session.downloads, [url]: result } });
+  for (const job of draft.state.jobs.values())
+    if (job.session === id && job.download === url)
+      answerJob(
+        draft,
+        { ...job, download: undefined },
+        { kind: 'downloaded', atUs: draft.context.nowUs, result },
+      );
+}
 
 function onAction(draft: Draft, action: Action): void {
   if (action.kind === 'kubectl') enterOrHoldLine(draft, action);
-  else if (action.kind === 'interrupt') interrupt(draft, action.session);
+  else if (action.kind === 'download') onDownload(draft, action);
+  else if (action.kind === 'interrupt' && !interruptAttached(draft, action.session))
+    interrupt(draft, action.session);
   else if (action.kind === 'editor') {
     const job = findJob(
       draft,
