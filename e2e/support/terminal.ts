@@ -1,4 +1,5 @@
 import { expect, type Locator, type Page } from '@playwright/test';
+import { omitsKubectl } from '../../src/kube/cli/shell-commands.ts';
 import { actionCount, hashesAt } from './time.ts';
 
 /** What the first terminal session shows, as a screen reader finds it. */
@@ -25,7 +26,7 @@ export async function runInTerminal(page: Page, line: string): Promise<string> {
   // The same line may have been typed before: what came of this one is here when an answer that was asked for later is.
   await expect.poll(() => actionCount(page), { intervals: [50] }).toBeGreaterThan(before);
   await hashesAt(page, [0]);
-  const asked = line.startsWith('kubectl') ? line : `kubectl ${line}`;
+  const asked = omitsKubectl(line) ? `kubectl ${line}` : line;
   return page.evaluate(
     async ({ words, patienceInUs }) => {
       const session = window.__orrery;
