@@ -75,6 +75,16 @@ describe('with a web server behind a Service', () => {
     ).toContain('Welcome to nginx');
   });
 
+  it('the ingress add-on answers on port 80 of minikube ip', () => {
+    expect(run('minikube addons enable ingress')).toBe("* The 'ingress' addon is enabled");
+    run(`kubectl create ingress web --class=nginx --rule='web.example/*=web:80'`);
+    wait(40);
+    expect(run('curl --resolve "web.example:80:$(minikube ip)" http://web.example')).toContain(
+      'Welcome to nginx',
+    );
+    expect(run('minikube addons disable ingress')).toBe("* The 'ingress' addon is disabled");
+  });
+
   it('logs -f follows every selected Pod', () => {
     expect(run('kubectl logs -f -l app=web --max-log-requests=1')).toContain(
       'attempting to follow 2 log streams',

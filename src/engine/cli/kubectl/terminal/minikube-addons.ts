@@ -55,6 +55,12 @@ function* list(): Script {
   return 0;
 }
 
+/** A manifest that defines a kind and also uses it takes two attempts. */
+function* install(url: string): ReturnType<typeof kubectl> {
+  const first = yield* kubectl('apply', '-f', url);
+  return first.output.includes('no matches for kind') ? yield* kubectl('apply', '-f', url) : first;
+}
+
 function* change(name: string, wantsOn: boolean, nodeAddress: string): Script {
   const addOn = ADD_ONS[name];
   if (addOn === undefined)
@@ -66,11 +72,9 @@ function* change(name: string, wantsOn: boolean, nodeAddress: string): Script {
   if (isOn !== wantsOn) {
     const url = RELEASE_MANIFESTS.find((one) => one.addOn === addOn.manifest)?.url;
     if (url === undefined) return yield* fail(`kube-orrery: ${name} ${addOn.fixed}`);
-    const { isOk, output } = yield* kubectl(
-      ...(wantsOn ? ['apply'] : ['delete', '--ignore-not-found']),
-      '-f',
-      url,
-    );
+    const { isOk, output } = yield* wantsOn
+      ? install(url)
+      : kubectl('delete', '--ignore-not-found', '--wait=false', '-f', url);
     if (!isOk) return yield* fail(output);
   }
   if (name === 'ingress' && wantsOn) {

@@ -32,6 +32,7 @@ const ALTERNATIVES: Readonly<Record<string, string>> = lookupTable({
   openssl: 'ssh cp-1 openssl x509 -noout -text -in FILE',
   ping: IN_A_POD('ping -c 1 ADDRESS', 'busybox'),
   podman: 'ssh node-1 crictl ps',
+  'redis-cli': 'kubectl exec POD -- redis-cli COMMAND',
   stern: 'kubectl logs -f -l app=NAME',
   wget: IN_A_POD('wget -qO- URL', 'busybox'),
   yq: 'kubectl get TYPE NAME -o json | jq',
@@ -42,6 +43,7 @@ const OTHERS = new Set(
   crontab df dmesg dnf dpkg eksctl flux free gcloud git go gpg history host htop ifconfig ip istioctl kube-bench lsblk
   lsmod lsof make modprobe mount netstat node nsenter perl python python3 route rsync runc screen
   shutdown snap ss ssh-keygen strace swapoff swapon sysctl tcpdump telnet terraform tmux top traceroute trivy umount unzip
+  kompose mongo mongosh mysql psql skaffold
   uptime useradd velero yum zip`.split(/\s+/),
 );
 
