@@ -61,6 +61,21 @@ function* install(url: string): ReturnType<typeof kubectl> {
   return first.output.includes('no matches for kind') ? yield* kubectl('apply', '-f', url) : first;
 }
 
+/** minikube's controller has the default class, and answers on ports 80 and 443 of the node. */
+function* configureIngress(nodeAddress: string): ReturnType<typeof kubectl> {
+  const patch = JSON.stringify({ spec: { externalIPs: [nodeAddress] } });
+  const patched = yield* kubectl(
+    'patch',
+    'service/ingress-nginx-controller',
+    '-n',
+    'ingress-nginx',
+    '-p',
+    patch,
+  );
+  const isDefault = 'ingressclass.kubernetes.io/is-default-class=true';
+  return patched.isOk ? yield* kubectl('annotate', '--overwrite', 'ingressclass/nginx', isDefault) : patched;
+}
+
 function* change(name: string, wantsOn: boolean, nodeAddress: string): Script {
   const addOn = ADD_ONS[name];
   if (addOn === undefined)
@@ -78,16 +93,7 @@ function* change(name: string, wantsOn: boolean, nodeAddress: string): Script {
     if (!isOk) return yield* fail(output);
   }
   if (name === 'ingress' && wantsOn) {
-    // minikube's controller answers on ports 80 and 443 of the node.
-    const patch = JSON.stringify({ spec: { externalIPs: [nodeAddress] } });
-    const { isOk, output } = yield* kubectl(
-      'patch',
-      'service/ingress-nginx-controller',
-      '-n',
-      'ingress-nginx',
-      '-p',
-      patch,
-    );
+    const { isOk, output } = yield* configureIngress(nodeAddress);
     if (!isOk) return yield* fail(output);
   }
   yield* print(`* The '${name}' addon is ${wantsOn ? 'enabled' : 'disabled'}`);
