@@ -3,16 +3,14 @@ import { ramp } from '../diagram/easing.ts';
 import { inflate, overlaps, type Rect } from '../diagram/geometry.ts';
 import type { Frame } from './frame.ts';
 import { ControlPlane, ControlPlaneArea, Gates } from './layers/control-plane.tsx';
+import { Deciding } from './layers/deciding.tsx';
 import { Faults } from './layers/faults.tsx';
-import { Funnel } from './layers/funnel.tsx';
 import { DeletionTrails, Messages } from './layers/messages.tsx';
 import { NodeCard, nodeOpennessOf } from './layers/node-card.tsx';
 import { PodOnNode } from './layers/pod-on-node.tsx';
 import { Reconcile } from './layers/reconcile.tsx';
-import { SchedulerOutline, SchedulerResult } from './layers/scheduler-view.tsx';
-import { ScoreBars } from './layers/score-bars.tsx';
+import { SchedulerOutline } from './layers/scheduler-view.tsx';
 import { Summary } from './layers/summary.tsx';
-import { Verdicts } from './layers/verdicts.tsx';
 import { TravellingRecord, WriteTrails } from './layers/write-path.tsx';
 import { COLUMN_NODES_MAX } from './layout.ts';
 import { Fade } from './shapes/basics.tsx';
@@ -74,21 +72,7 @@ export function Picture({ frame, visible, later }: PictureProps) {
       {decision && <SchedulerOutline {...decision} />}
       <ControlPlane frame={frame} visibleX={visible.x} />
       <Nodes frame={frame} visible={visible} />
-      {decision && (
-        <>
-          {nodes.length > COLUMN_NODES_MAX ? (
-            <Fade opacity={ramp(decision.deciding.openness, 0.5, 1)}>
-              <Funnel {...decision} />
-            </Fade>
-          ) : (
-            <Fade opacity={decision.deciding.openness}>
-              <Verdicts {...decision} />
-              <ScoreBars {...decision} />
-            </Fade>
-          )}
-          <SchedulerResult {...decision} />
-        </>
-      )}
+      {decision && <Deciding {...decision} />}
       <Reconcile frame={frame} />
       <WriteTrails frame={frame} />
       <DeletionTrails frame={frame} />

@@ -9,6 +9,7 @@ import type { Places } from './model/anchors.ts';
 import type { ShotOf } from './model/topic.ts';
 import { RAFT_TOPIC } from './raft/topic.tsx';
 import { PACKET_TOPIC } from './packet/topic.tsx';
+import { SCHEDULING_TOPIC } from './scheduling/topic.tsx';
 
 export interface Topic {
   readonly shotOf: ShotOf;
@@ -19,6 +20,7 @@ export interface Topic {
 export const TOPICS: readonly Topic[] = [
   GATES_TOPIC,
   KUBECTL_REQUEST_TOPIC,
+  SCHEDULING_TOPIC,
   RAFT_TOPIC,
   PACKET_TOPIC,
   // Last, because it also opens for any step about the nodes while clients send requests.

@@ -67,12 +67,13 @@ function NoFit({ frame: { t, view, isNarrow }, deciding: { whatIf } }: DecisionP
 
 /** The view's name, and the result if no node is chosen or the user is asking what if. */
 export function SchedulerResult(props: DecisionProps) {
-  const { t, view, isNarrow } = props.frame;
+  const { t, view, isNarrow, timeline } = props.frame;
   const { decision, openness, whatIf, pending } = props.deciding;
   const tagX = isNarrow ? view.x + 290 : rightOf(view) - 86;
   return (
     <Fade opacity={ramp(openness, 0.85, 1)}>
-      <Fade opacity={1 - ramp(whatIf, 0, 0.01)}>
+      {/* The number follows those of the write's trails. */}
+      <Fade opacity={timeline.latest('store') ? 1 - ramp(whatIf, 0, 0.01) : 0}>
         <Badge
           at={point(isNarrow ? view.x + 30 : rightOf(view) - 30, view.y + 26)}
           number={4}

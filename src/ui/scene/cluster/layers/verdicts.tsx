@@ -86,10 +86,12 @@ export function Verdicts({
 }) {
   const t = useText();
   const { trace } = useSession();
-  const step = useAtPlayhead(() => story()?.current.step);
+  const step = useAtPlayhead(() => (story()?.current.area ? undefined : story()?.current.step));
   const made = useMemo(() => step && decisionOf(trace, step), [trace, step]);
   const progress = useAtPlayhead(() => (made ? (story()?.progress ?? 0) : 0));
-  const pod = step && (trace.objectAt(step.subject, step.atUs)?.object as Pod | undefined);
+  const pod =
+    made &&
+    (trace.objectAt(`pods/${made.decision.pod}`, made.decision.startedAtUs)?.object as Pod | undefined);
   if (!made || !pod) return null;
   const { decision, stage } = made;
   const best = Math.max(...decision.nodes.map(({ total }) => total));

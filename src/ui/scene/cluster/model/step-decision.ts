@@ -3,6 +3,7 @@ import type { Decision } from '../../../../protocol/view-state.ts';
 import { schedulingCyclesOf } from '../../../narration/decision/cycles.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
+import { playedDecisionOf } from '../scheduling/stages.ts';
 
 export interface StepDecision {
   readonly decision: Decision;
@@ -16,8 +17,16 @@ const STAGES: Readonly<Record<string, StepDecision['stage']>> = {
   Reserve: 'choice',
 };
 
-export function decisionOf(trace: TraceWindow, { event }: StoryStep): StepDecision | undefined {
-  const phase = trace.eventById(event);
+export function decisionOf(trace: TraceWindow, step: StoryStep): StepDecision | undefined {
+  const played = playedDecisionOf(trace, step);
+  if (played !== undefined) {
+    const last = played.stages.at(-1);
+    return {
+      decision: played.decision,
+      stage: last === 'choose' ? 'choice' : last === 'score' ? last : 'filter',
+    };
+  }
+  const phase = trace.eventById(step.event);
   const stage = phase?.kind === 'phase' && phase.chart === 'scheduling-cycle' ? STAGES[phase.to] : undefined;
   if (phase?.kind !== 'phase' || stage === undefined) return undefined;
   const cycle = schedulingCyclesOf(trace, phase.subject).findLast(

@@ -38,7 +38,8 @@ export function cardsOfKey(
   if (layout.cards.has(key)) return [key];
   if (key === CONTROL_PLANE) return [APISERVER, ETCD, SCHEDULER, CONTROLLERS];
   if (key === 'kubectl:request') return [KUBECTL, APISERVER];
-  if (isFact(key)) return topology.machines.map(({ name }) => cardOfNode(name));
+  if (isFact(key) || key.startsWith('scheduling:'))
+    return topology.machines.map(({ name }) => cardOfNode(name));
   if (key.startsWith('entrance:')) return [USERS, ...topology.machines.map(({ name }) => cardOfNode(name))];
   if (TRAFFIC_SUBJECTS.has(key) || isService(key)) return [USERS];
   if (key.startsWith('nodes/')) return [cardOfNode(key.slice('nodes/'.length))];
