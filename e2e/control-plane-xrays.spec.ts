@@ -14,6 +14,11 @@ test('kube-apiserver shows where a request stopped, an earlier request, and the 
   await run(page, 'kubectl run web --image=nginx:1.27');
   await run(page, 'kubectl run Shop --image=nginx:1.27');
   await page.evaluate(() => window.__orrery.set({ xray: 'kube-apiserver/cp-1' }));
+  await expect(subject(page, 'response')).toHaveText('422 Invalid');
+  await expect(page.getByRole('group', { name: 'Request' })).toContainText('Invalid value: "Shop"');
+  await expectAccessible(page, 'gates');
+
+  await page.getByRole('radio', { name: 'Details' }).click();
   await expect(subject(page, 'validation')).toContainText('422 Invalid');
   await expect(subject(page, 'storage')).toContainText('Not reached');
   await expectAccessible(page, 'request view');
@@ -36,4 +41,22 @@ test('the controller manager shows what each controller compared and wrote', asy
 
   await page.getByRole('combobox', { name: 'Controller to show' }).selectOption('Deployment');
   await expect(subject(page, 'write')).toContainText('replicas: 3');
+});
+
+test('an older name of a view, or a subject that the picture lacks, opens Details', async ({
+  stage: page,
+}) => {
+  await run(page, 'kubectl create deployment shop --image=nginx:1.27');
+  for (const [xray, xrayView, name, view] of [
+    ['kube-apiserver/cp-1', '', 'authorization', 'Request'],
+    ['kube-apiserver/cp-1', '', 'groups', 'Details'],
+    ['kube-apiserver/cp-1', 'request', 'authorization', 'Details'],
+    ['kube-controller-manager/cp-1', '', 'desired', 'Reconcile'],
+    ['kube-controller-manager/cp-1', '', 'work-queue', 'Details'],
+    ['kube-controller-manager/cp-1', 'loop', 'desired', 'Details'],
+  ] as const) {
+    await page.evaluate((change) => window.__orrery.set(change), { xray, xrayView, subjects: [name] });
+    await expect(page.getByRole('radio', { name: view })).toBeChecked();
+    await expect(subject(page, name)).toBeInViewport();
+  }
 });

@@ -3,7 +3,7 @@ import { expect, test } from './support/test-fixture.ts';
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
-test('the kube-apiserver and controller views fit at 1280×720, below the strip', async ({ stage: page }) => {
+test('the kube-apiserver and controller views fit at 1280×720, beside the scene', async ({ stage: page }) => {
   const line = 'kubectl create deployment shop --image=nginx:1.27 --replicas=5';
   await performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 12_000_000);
   for (const [xray, last] of [
@@ -11,7 +11,7 @@ test('the kube-apiserver and controller views fit at 1280×720, below the strip'
     ['kube-controller-manager/cp-1', 'compare'],
   ] as const) {
     await page.evaluate((change) => window.__orrery.set(change), { xray });
-    await expect(page.getByRole('navigation', { name: 'Cluster components' })).toBeVisible();
+    await expect(page.locator(`[data-form] [data-subject~="${xray}"]`)).toBeInViewport({ ratio: 1 });
     await expect(page.locator(`[data-xray] [data-subject~="${last}"]`)).toBeInViewport({ ratio: 1 });
   }
 });

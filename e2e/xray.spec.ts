@@ -28,29 +28,38 @@ spec:
         memory: ${memory}
 `;
 
-test('the strip shows what travels and leads from part to part', async ({ stage: page }) => {
+test('the scene beside an inside view shows what travels, and leads to other components', async ({
+  stage: page,
+}) => {
   await computeFirstPodLifecycle(page);
   await goTo(page, { where: { kind: 'hop', verb: '201', to: 'kubectl' }, at: 0.5 });
   await page.evaluate(() => window.__orrery.set({ xray: 'kube-scheduler/cp-1' }));
   const inside = page.getByRole('region', { name: /^Inside / });
-  const strip = page.getByRole('navigation', { name: 'Cluster components' });
-  await expect(strip.getByRole('button', { name: 'scheduler', exact: true })).toHaveAttribute(
-    'aria-current',
-    'page',
-  );
-  await strip.getByRole('button', { name: /^201 from kube-apiserver\/cp-\d to kubectl$/ }).click();
-  await expect(page.getByRole('complementary', { name: 'Inspector' })).toContainText('201');
+  const scene = page.locator('[data-inside="opened"]').getByRole('application');
+  const card = (name: RegExp) => scene.getByRole('button', { name }).first();
+  await expect(card(/^kube-scheduler/)).toHaveAttribute('aria-current', 'page');
 
-  await strip.getByRole('button', { name: 'etcd ×3' }).click();
+  await card(/^etcd/).click({ position: { x: 8, y: 8 } });
   await expect(inside).toContainText('Quorum: 3 of 3 members are connected');
   await expect(inside.getByRole('region', { name: 'Keys and revisions' })).toContainText(
     'kube-apiserver watches',
   );
 
-  await strip.getByRole('button', { name: 'node-3' }).click();
+  await card(/^node-3/).click({ position: { x: 8, y: 8 } });
   await expect(inside.getByRole('heading', { name: 'kubelet' })).toBeVisible();
   await inside.getByRole('button', { name: 'containerd' }).click();
   await expect(inside.getByRole('heading', { name: 'containerd' })).toBeVisible();
+  await expect(card(/^node-3/)).toHaveAttribute('aria-current', 'page');
+
+  await inside.getByRole('button', { name: 'Map', exact: true }).focus();
+  await page.keyboard.press('Shift+Tab');
+  await expect(scene).toBeFocused();
+  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('Enter');
+  await expect(inside.getByRole('heading', { name: 'kube-apiserver' })).toBeVisible();
+
+  await scene.locator('[data-focus^="hop:"][aria-label*="201"]').first().click();
+  await expect(page.getByRole('complementary', { name: 'Inspector' })).toContainText('201');
 });
 
 test('where nodes differ, the scheduler says why each was not taken and what would have to be otherwise', async ({

@@ -54,11 +54,26 @@ export function subjectProblems(page: Page): Promise<readonly string[]> {
       );
     };
 
-    /** A subject in the scene needs one label that the back row can read, unless it has none at all. */
+    const textSizeOf = (element: Element): number => {
+      const scale =
+        element instanceof SVGGraphicsElement
+          ? (element.getScreenCTM()?.a ?? 0)
+          : Number(getComputedStyle(element).getPropertyValue('--xray-scale') || 1);
+      return Number.parseFloat(getComputedStyle(element).fontSize) * scale;
+    };
+
+    const hasOwnText = (element: Element): boolean =>
+      !element.matches('title, option, .unseen') &&
+      (element.matches('input, select') ||
+        [...element.childNodes].some((node) => node instanceof Text && node.data.trim() !== ''));
+
+    /**
+     * A subject needs one label that the back row can read, unless it has none at all. This holds in the scene, in
+     * the pictures of inside views, and in the other views that say so. docs/reference/lesson-views.md lists the rest.
+     */
     const isLegible = (element: Element): boolean => {
-      const sizes = [...element.querySelectorAll<SVGTextElement>('[data-form^="scene"] text')]
-        .filter((text) => text.textContent !== '')
-        .map((text) => Number.parseFloat(getComputedStyle(text).fontSize) * (text.getScreenCTM()?.a ?? 0));
+      if (!element.closest('[data-form^="scene"], [data-legible]')) return true;
+      const sizes = [element, ...element.querySelectorAll('*')].filter(hasOwnText).map(textSizeOf);
       return sizes.length === 0 || Math.max(...sizes) >= PRESENTED_TEXT_MIN_IN_PX;
     };
 

@@ -22,9 +22,12 @@ const after =
   };
 
 export const CONTROL_PLANE_STATES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
-  'apiserver-request': after(SERVER, 'request', RUN_WEB),
-  'apiserver-rejected': after(SERVER, 'request', 'run Web --image=nginx:1.27'),
+  'apiserver-request': after(SERVER, 'gates', RUN_WEB),
+  'apiserver-rejected': after(SERVER, 'gates', 'run Web --image=nginx:1.27'),
   'apiserver-watches': after(SERVER, 'watches', RUN_WEB),
   'apiserver-details': after(SERVER, 'details', RUN_WEB),
-  'controller-loop': after(MANAGER, 'loop', CREATE_SHOP, 'scale deployment shop --replicas=5'),
+  'controller-loop': after(MANAGER, 'compare', CREATE_SHOP, 'scale deployment shop --replicas=5'),
+  'controller-details': after(MANAGER, 'details', CREATE_SHOP),
+  'etcd-beside-scene': after('etcd-1', '', RUN_WEB),
+  'scheduler-beside-scene': after('kube-scheduler/cp-1', '', RUN_WEB),
 };

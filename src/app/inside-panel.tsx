@@ -1,31 +1,69 @@
-/** In a lesson, an inside view grows out of its component, which stays visible beside it. */
-import { type ReactNode, useRef } from 'react';
+/** An inside view grows out of its component, and the scene stays beside it. */
+import { type ReactNode, useLayoutEffect, useRef } from 'react';
+import { useWidth } from '../ui/kit/resize.ts';
+import { subjectSelector } from '../ui/kit/subject.ts';
 import { useSessionState, useStoryStep } from '../ui/session/hooks.ts';
 import { useEvidenceRoom } from '../ui/widgets/subjects/evidence-room.ts';
 import css from './stage.module.css';
-import { useWindowWidth } from './use-page-layout.ts';
 
-/** In a narrower window, the inside view needs all the room. */
-const WIDTH_MIN_IN_PX = 1240;
+/** On a narrower canvas, the view needs all the room. A lesson's view must also fit without scrolling. */
+const WIDTH_MIN_IN_PX = { opened: 800, directed: 1240 } as const;
 /** These are about no single component. */
 const WHOLE_CANVAS = new Set(['runtimes', 'outage', 'lost-requests']);
 
-export function useIsInsideViewBesideScene(): boolean {
-  const isWide = useWindowWidth() >= WIDTH_MIN_IN_PX;
-  return useSessionState(
-    ({ lesson, xray, clusters }) =>
-      isWide && lesson !== null && clusters.length === 0 && !WHOLE_CANVAS.has(xray ?? ''),
-  );
+/**
+ * `directed`: a lesson step has opened the view, and its camera keeps the component beside it.
+ * `opened`: the user has, and the whole cluster is beside it and leads to the other components.
+ */
+type Placement = 'none' | 'directed' | 'opened' | 'alone';
+
+function usePlacement(widthInPx: number): Placement {
+  const form = useStoryStep()?.isInside ? 'directed' : 'opened';
+  return useSessionState(({ xray, clusters }) => {
+    if (xray === null) return 'none';
+    const isAmongClusters = clusters.length > 0 && form === 'directed';
+    return WHOLE_CANVAS.has(xray) || isAmongClusters || widthInPx < WIDTH_MIN_IN_PX[form] ? 'alone' : form;
+  });
 }
 
-export function InsidePanel({ children }: { readonly children: ReactNode }) {
+function Panel({ placement, children }: { readonly placement: Placement; readonly children: ReactNode }) {
   const panel = useRef<HTMLDivElement>(null);
+  const part = useSessionState((state) => state.xray ?? '');
   const step = useStoryStep();
-  // A view that the learner opened belongs to no step.
-  useEvidenceRoom(panel, step?.isInside ? step.what.code : undefined);
+  useEvidenceRoom(panel, placement === 'directed' ? step?.what.code : undefined);
+  useLayoutEffect(() => {
+    const [element, canvas] = [panel.current, panel.current?.parentElement];
+    const card = canvas?.querySelector(`[data-form] ${subjectSelector(part)}`)?.getBoundingClientRect();
+    if (!element || !canvas || !card) return;
+    const { left, top } = canvas.getBoundingClientRect();
+    const x = card.left + card.width / 2 - left - element.offsetLeft;
+    element.style.transformOrigin = `${x}px ${card.top + card.height / 2 - top}px`;
+  }, [part]);
   return (
     <div ref={panel} className={css.inside} data-inside-panel>
       {children}
+    </div>
+  );
+}
+
+interface SceneAndInsideProps {
+  readonly scene: ReactNode;
+  /** Null while no view is open. */
+  readonly inside: ReactNode;
+}
+
+export function SceneAndInside({ scene, inside }: SceneAndInsideProps) {
+  const { ref, width } = useWidth<HTMLDivElement>(window.innerWidth);
+  const placement = usePlacement(width);
+  const isDirected = placement === 'directed';
+  return (
+    <div ref={ref} className={css.canvas} data-inside={placement}>
+      {placement !== 'alone' && (
+        <div className={css.scene} inert={isDirected} aria-hidden={isDirected || undefined}>
+          {scene}
+        </div>
+      )}
+      {inside !== null && <Panel placement={placement}>{inside}</Panel>}
     </div>
   );
 }

@@ -18,7 +18,7 @@ import {
   TerminationView,
   XRay,
 } from './canvas-views.ts';
-import { InsidePanel, useIsInsideViewBesideScene } from './inside-panel.tsx';
+import { SceneAndInside } from './inside-panel.tsx';
 import { useIsPodSceneSettled } from './load-pod-scene.ts';
 import { RestoreCover } from './restore-cover.tsx';
 import css from './stage.module.css';
@@ -120,21 +120,12 @@ function CurrentView() {
   const inside = useIsPodSceneSettled(isWaiting) || !isWaiting ? wanted : null;
   const view = useSessionState((state) => state.view);
   const exhibits = useSessionState(exhibitPlacementOf);
-  const isBesideScene = useIsInsideViewBesideScene();
   if (exhibits === 'alone') return <Exhibits />;
   if (inside !== null) return <DecisionView pod={inside} />;
-  if (xray !== null && !isBesideScene) return <InsideView part={xray} />;
   if (xray === null && view !== 'cluster') return view === 'objects' ? <ObjectsView /> : <ArchitectureView />;
   return (
     <>
-      <div className={css.canvas} inert={xray !== null} aria-hidden={xray !== null || undefined}>
-        <ClusterView />
-      </div>
-      {xray !== null && (
-        <InsidePanel>
-          <InsideView part={xray} />
-        </InsidePanel>
-      )}
+      <SceneAndInside scene={<ClusterView />} inside={xray === null ? null : <InsideView part={xray} />} />
       <Suspense fallback={<span hidden aria-busy />}>
         {exhibits === 'beside' && <Exhibits isEvidence />}
       </Suspense>
@@ -161,7 +152,7 @@ const hasObservability = ({ world }: SessionState): boolean => /\+(?:prometheus|
 
 function ClusterView() {
   const isCovered = useSessionState((state) => state.xray !== null || state.exhibits.length > 0);
-  const isPresentation = useSessionState(isPresentationLayout);
+  const hasControls = useSessionState((state) => !isPresentationLayout(state) && state.xray === null);
   const roster = useSessionState((state) => state.roster);
   const hasRuntimeChains = useMemo(() => roster.some(({ kind }) => kind === 'runc'), [roster]);
   const isObservable = useSessionState(hasObservability);
@@ -174,11 +165,11 @@ function ClusterView() {
   return (
     <Suspense fallback={<span hidden aria-busy />}>
       <ClusterPicture />
-      {!isPresentation && canBreak && <SelectionBar />}
+      {hasControls && canBreak && <SelectionBar />}
       <Suspense fallback={null}>
-        {!isPresentation && canSendTraffic && <TrafficButton />}
-        {isLive && !isPresentation && hasAllViews && <ProblemsButton />}
-        {hasRuntimeChains && !isCovered && <CompareRuntimesButton />}
+        {hasControls && canSendTraffic && <TrafficButton />}
+        {isLive && hasControls && hasAllViews && <ProblemsButton />}
+        {hasRuntimeChains && !isCovered && (isFree || hasControls) && <CompareRuntimesButton />}
         {isObservable && hasAllViews && !isCovered && <OutageButton />}
       </Suspense>
     </Suspense>

@@ -19,7 +19,9 @@ export async function openEmbedContent(
   if (lesson !== null) {
     session.playhead.pause();
     if (moment === null) {
-      const isAboutRuntimes = readPreset(lesson.world).addOns.includes('runtimes');
+      // Older lesson files do not choose their views.
+      const isDirected = lesson.steps.some(({ subjects }) => subjects.length > 0);
+      const isAboutRuntimes = !isDirected && readPreset(lesson.world).addOns.includes('runtimes');
       session.set({ lesson: lesson.id, hasActed: true, xray: isAboutRuntimes ? 'runtimes' : null });
     }
     playLesson(session, lesson);

@@ -66,15 +66,17 @@ const isAboutRequests = ({ step }: LessonMoment, subjects: readonly string[]): b
   subjects.some(
     (key) =>
       (step.until?.kind === 'requests' && key === 'clients') ||
-      /^(?:entrance:|gate:|kubectl:|packet:(?!network|cidr))/.test(key),
+      /^(?:entrance:|gate:|scheduling:|kubectl:|packet:(?!network|cidr))/.test(key),
   );
 
-/** The inside views of Prometheus and of a log line move with the step's progress. */
-const opensMovingView = ({ step: { xray } }: LessonMoment): boolean =>
+const MOVING_VIEWS = ['pipeline', 'monitors', 'line', 'gates', 'compare'];
+const PARTS_WITH_MOVING_DEFAULT =
+  /prometheus|alertmanager|logstash|log-agent|filebeat|kube-apiserver|kube-controller-manager/;
+
+/** These inside views are pictures that move with the step's progress. */
+export const opensMovingView = ({ step: { xray } }: LessonMoment): boolean =>
   xray !== null &&
-  (xray.view === ''
-    ? /prometheus(?!-operator)|alertmanager|logstash|log-agent|filebeat/.test(xray.part)
-    : ['pipeline', 'line'].includes(xray.view));
+  (xray.view === '' ? PARTS_WITH_MOVING_DEFAULT.test(xray.part) : MOVING_VIEWS.includes(xray.view));
 
 export type StepMotion = Required<Pick<StoryStep, 'atUs' | 'keyframes' | 'hops' | 'motionInSeconds'>>;
 

@@ -18,12 +18,11 @@ import { Charts } from './charts/charts.tsx';
 import { roundPlayhead, formatTimeSpan } from './time-format.ts';
 import './etcd/texts.ts';
 import { useEtcdClusterSummary } from './etcd/use-cluster-summary.ts';
-import { Strip } from './strip/strip.tsx';
 import { useIsGuided, XrayBody, XrayFrame } from './frame/frame.tsx';
 import { xrayViewOf } from './views.ts';
 import css from './xray.module.css';
 
-/** The inside of one part, shown in place of the map. */
+/** The inside of one part. */
 export function XRay({ part }: { readonly part: string }) {
   return part === RUNTIMES ? (
     <Suspense fallback={<span hidden aria-busy />}>
@@ -49,7 +48,6 @@ function PartXray({ part }: { readonly part: string }) {
   const View = xrayViewOf(entry.kind);
   return (
     <XrayFrame id={part} label={t('xray.title', { part: entry.title })}>
-      {!isGuided && <Strip part={part} />}
       <Header entry={entry} isGuided={isGuided} />
       <XrayBody>
         <Suspense fallback={<span hidden aria-busy />}>
@@ -129,7 +127,7 @@ const ON_NODES = new Set([
   'runc',
 ]);
 
-/** The other parts of the same node, one click away: the strip has one box for all. */
+/** The other parts of the same node, one click away: the scene beside the view does not show them. */
 function Neighbour({
   part,
   machine,

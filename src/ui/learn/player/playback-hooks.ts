@@ -6,6 +6,7 @@ import { readingSeconds, storyStepAt } from '../../narration/story-step.ts';
 import type { FrameSource } from '../../playback/frames.ts';
 import type { Session } from '../../session/session.ts';
 import { lessonMomentAt, type LessonNarration, lessonTextCode } from '../../lesson-state/lesson-narration.ts';
+import { opensMovingView } from '../../lesson-state/step-motion.ts';
 import { isInScene } from '../../lesson-state/step-subjects.ts';
 import { directView } from './direct-view.ts';
 
@@ -18,7 +19,7 @@ interface StepOptions {
   readonly onPaused: (moment: LessonMoment) => void;
 }
 
-/** The step whose view is shown. It changes as a motion begins, but the scene stays until the motion has arrived. */
+/** The step whose view is shown. It changes as a motion begins, but the scene stays until the motion has arrived, unless the view plays it. */
 function directedMomentOf(
   { wholeTrace, playhead }: Session,
   reading: LessonNarration,
@@ -28,7 +29,7 @@ function directedMomentOf(
   const coming = moments[(storyStepAt(reading.storySteps(wholeTrace), playhead.us)?.position?.step ?? 0) - 1];
   if (reached === undefined || coming === undefined) return reached;
   const leavesScene = isInScene(reached.step) && (!isInScene(coming.step) || coming.step.kind === 'end');
-  return leavesScene ? reached : coming;
+  return leavesScene && !opensMovingView(coming) ? reached : coming;
 }
 
 /** Pauses at steps that need the learner, and opens the views that a step asks for. Returns a stop function. */

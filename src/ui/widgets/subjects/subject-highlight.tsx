@@ -5,7 +5,13 @@ import { useSubjects } from './use-subjects.ts';
 
 const SVG_SHAPES = ':is(path, line, polyline, rect, circle)';
 
+/** In a view that has room for it, Present enlarges a subject's main label, or the subject if it has none. */
+const LABEL = ':is(b, h3, h4, button:first-child)';
+
 const styleSheetOf = (selector: string): string => `
+  [data-presenting="true"] :is(${selector} ${LABEL}, ${selector}:not(:has(${LABEL}))):is([data-legible="enlarged"] *) {
+    font-size: max(1em, 20px) !important;
+  }
   ${selector}:not(${SVG_SHAPES}, g) {
     outline: 1.5px solid color-mix(in srgb, var(--now) 80%, transparent) !important;
     outline-offset: 0 !important;

@@ -6,6 +6,9 @@ import { subjectAttribute } from '../../kit/subject.ts';
 import { useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import { resourceOf } from '../../trace/request-resource.ts';
 import { useRequestFacts } from '../../widgets/use-request-facts.ts';
+import { useInsideStep } from '../frame/picture.tsx';
+import { Fitted } from '../stages/fitted.tsx';
+import { GatesView } from './gates-view.tsx';
 import { XrayControls } from '../frame/view-switch.tsx';
 import { parseAbout } from '../../trace/api-requests/about.ts';
 import { clientKind, clientName } from '../stages/names.ts';
@@ -17,13 +20,16 @@ import { RequestStages } from './request-stages.tsx';
 import { answerAt, isApiRequest, recentRequests, requestAt } from '../../trace/api-requests/requests.ts';
 import { statusText } from '../../trace/api-requests/status-text.ts';
 
-/** One request, from the client through the stages to the watchers. */
-export function RequestView(): ReactNode {
+/** One request, as a picture or stage by stage. */
+export function RequestView({ isDetails }: { readonly isDetails: boolean }): ReactNode {
   const t = useText();
   const about = useSessionState((state) => state.xrayAbout);
   const selected = useSessionState(({ selection }) => (selection?.kind === 'hop' ? selection.id : ''));
   const [picked, pick] = useChoice(`${about} ${selected}`);
-  const { model, options } = useThrottledAtPlayhead((trace, us) => {
+  // A lesson's motion shows the request as it is at the step's hold.
+  const heldUs = useInsideStep()?.standUs;
+  const { model, options } = useThrottledAtPlayhead((trace, playheadUs) => {
+    const us = heldUs ?? playheadUs;
     const hop = trace.hopById(trace.hopById(Number(picked || selected))?.exchange ?? 0);
     const chosen = hop !== undefined && isApiRequest(hop) && hop.atUs <= us ? hop : undefined;
     const request = chosen ?? requestAt(trace, parseAbout(about), us);
@@ -37,6 +43,11 @@ export function RequestView(): ReactNode {
     };
   });
   const facts = useRequestFacts(model);
+  const notice = (
+    <p className={css.line} data-subject="request response">
+      {about === '' ? t('xray.api.none') : t('xray.api.noMatch', { about })}
+    </p>
+  );
   return (
     <>
       <XrayControls>
@@ -47,14 +58,16 @@ export function RequestView(): ReactNode {
           onChange={pick}
         />
       </XrayControls>
-      {model === null ? (
-        <p className={css.line} data-subject="request response">
-          {about === '' ? t('xray.api.none') : t('xray.api.noMatch', { about })}
-        </p>
+      {isDetails ? (
+        <Fitted>
+          {model === null ? notice : <RequestLine model={model} />}
+          <RequestStages model={model} facts={facts} />
+        </Fitted>
+      ) : model === null ? (
+        notice
       ) : (
-        <RequestLine model={model} />
+        <GatesView model={model} />
       )}
-      <RequestStages model={model} facts={facts} />
     </>
   );
 }

@@ -73,3 +73,20 @@ export function ownedBy<T extends KubeObject>(
     .list<T>(`${resource}/${owner.metadata.namespace}/`)
     .filter(({ object }) => object.metadata.ownerReferences?.some(({ uid }) => uid === owner.metadata.uid));
 }
+
+export function signOf({ isMet, desired }: Comparison): string {
+  if (isMet === null || !/^\w+$/.test(desired.value)) return '/';
+  return isMet ? '=' : '≠';
+}
+
+const SLOTS_MAX = 6;
+
+/** What fits in one row: subjects and objects that do not count come first, and at least one gap stays. */
+export function slotsOf({ items, missing }: Comparison, subjects: readonly string[]) {
+  const total = items.length + missing;
+  const room = total > SLOTS_MAX ? SLOTS_MAX - 1 : SLOTS_MAX;
+  const rank = ({ key, isCounted }: Item) => (subjects.includes(key) ? 2 : Number(!isCounted));
+  const first = new Set(items.toSorted((a, b) => rank(b) - rank(a)).slice(0, room - Math.min(missing, 1)));
+  const gaps = Math.min(missing, room - first.size);
+  return { kept: items.filter((item) => first.has(item)), gaps, more: total - first.size - gaps };
+}

@@ -2,12 +2,15 @@ import type { ReactNode } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import { resourceOf } from '../../trace/request-resource.ts';
-import { useXrayView, XrayControls, XrayViewSwitch } from '../frame/view-switch.tsx';
-import { GenericXray } from '../generic/generic-xray.tsx';
+import { usePictureOrDetails, XrayControls, XrayViewSwitch } from '../frame/view-switch.tsx';
+import { useIsGuided } from '../frame/frame.tsx';
+import { useInsideStep } from '../frame/picture.tsx';
+import { MoreDetails } from '../stages/more-details.tsx';
 import { parseAbout } from '../../trace/api-requests/about.ts';
 import { nameOfKey } from '../stages/names.ts';
 import { Picker, useChoice } from '../stages/picker.tsx';
 import { roundPlayhead } from '../time-format.ts';
+import { ComparePicture, isInComparePicture } from './compare-picture.tsx';
 import { CONTROLLER_KINDS, controllerTitle } from './controller-kinds.ts';
 import { Loop } from './loop.tsx';
 import { isReconciling, loopModelOf } from './loop-model.ts';
@@ -15,20 +18,22 @@ import { matchingRuns, pickRun } from './pick-run.ts';
 import { type Run, runsOf } from './runs.ts';
 import './texts.ts';
 
-const VIEWS = ['loop', 'details'] as const;
+const VIEWS = ['compare', 'details'] as const;
 const RUNS_LISTED = 12;
 
 /** kube-controller-manager from inside: one controller's reconcile loop. */
 export function ControllersXray({ part }: { readonly part: string }): ReactNode {
   const t = useText();
-  const view = useXrayView(VIEWS);
+  const view = usePictureOrDetails(VIEWS, 'loop', isInComparePicture);
   return (
     <>
       <XrayViewSwitch
         views={VIEWS}
+        shown={view}
         labelOf={(id) => t(id === 'details' ? 'xray.frame.details' : 'xray.loop.view')}
       />
-      {view === 'details' ? <GenericXray part={part} /> : <LoopView />}
+      <LoopView isDetails={view === 'details'} />
+      {view === 'details' && <MoreDetails part={part} />}
     </>
   );
 }
@@ -39,15 +44,19 @@ function runLabel({ startUs, key, requests }: Run, us: number): string {
   return `${(startUs / 1_000_000).toFixed(3)} s ${nameOfKey(key)}${write}`;
 }
 
-function LoopView(): ReactNode {
+function LoopView({ isDetails }: { readonly isDetails: boolean }): ReactNode {
   const t = useText();
   const aboutText = useSessionState((state) => state.xrayAbout);
+  const isGuided = useIsGuided();
   const roster = useSessionState((state) => state.roster);
   const [controller, pickController] = useChoice(aboutText);
   const [chosen, choose] = useChoice(`${aboutText} ${controller}`);
   const parts = roster.filter(({ kind }) => kind === 'kube-controller-manager').map(({ id }) => id);
   const about = parseAbout(controller === '' ? aboutText : `controller:${controller}`);
-  const { model, names, options, isRunning, nowUs } = useThrottledAtPlayhead((trace, us) => {
+  // A lesson's motion shows the reconcile as it is at the step's hold.
+  const heldUs = useInsideStep()?.standUs;
+  const { model, names, options, isRunning, nowUs } = useThrottledAtPlayhead((trace, playheadUs) => {
+    const us = heldUs ?? playheadUs;
     const runs = matchingRuns(trace, about, us);
     const picked = runs.find(({ id }) => String(id) === chosen);
     const run = picked ?? pickRun(runs, about);
@@ -61,6 +70,8 @@ function LoopView(): ReactNode {
       nowUs: roundPlayhead(us, 100_000),
     };
   });
+  const isFiltered = aboutText + controller !== '';
+  const notice = t(isRunning ? (isFiltered ? 'xray.loop.noMatch' : 'xray.loop.none') : 'xray.stopped');
   const controllers = names.map((name) => ({ value: name, label: controllerTitle(name) }));
   return (
     <>
@@ -71,15 +82,22 @@ function LoopView(): ReactNode {
           options={[{ value: '', label: t('xray.loop.anyController') }, ...controllers]}
           onChange={pickController}
         />
+        {!isGuided && (
+          <Picker
+            label={t('xray.loop.pickRun')}
+            value={chosen}
+            options={[{ value: '', label: t('xray.loop.latestRun') }, ...options]}
+            onChange={choose}
+          />
+        )}
       </XrayControls>
-      <Loop model={model} isRunning={isRunning} isFiltered={aboutText + controller !== ''} us={nowUs}>
-        <Picker
-          label={t('xray.loop.pickRun')}
-          value={chosen}
-          options={[{ value: '', label: t('xray.loop.latestRun') }, ...options]}
-          onChange={choose}
-        />
-      </Loop>
+      {isDetails ? (
+        <Loop {...{ model, isRunning, notice }} us={nowUs} />
+      ) : model === null ? (
+        <p>{notice}</p>
+      ) : (
+        <ComparePicture {...{ model, isRunning }} us={nowUs} />
+      )}
     </>
   );
 }

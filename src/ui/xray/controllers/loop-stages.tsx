@@ -1,6 +1,6 @@
 /** The contents of the loop's smaller cards. */
 import type { ReactNode } from 'react';
-import { useText } from '../../kit/i18n.ts';
+import { type Translate, useText } from '../../kit/i18n.ts';
 import { subjectAttribute } from '../../kit/subject.ts';
 import { objectName } from '../../narration/captions/caption-names.ts';
 import { shortName } from '../../widgets/objects/short-name.ts';
@@ -91,19 +91,21 @@ export function Writes({ model: { writes } }: StageProps): ReactNode {
   );
 }
 
+export function writeTitleOf(t: Translate, { method, kind, isStatus, keys }: Write): string {
+  const action = t(`xray.loop.do.${isStatus ? 'status' : (ACTIONS[method] ?? 'update')}`, { kind });
+  return keys.length > 1 ? `${action} ×${keys.length}` : action;
+}
+
 function WriteRow({ write, isBrief }: { readonly write: Write; readonly isBrief: boolean }): ReactNode {
   const t = useText();
-  const { method, resource, kind, code, isStatus, keys, detail } = write;
+  const { method, resource, code, keys, detail } = write;
   const known = [...new Set(keys)].filter((key) => key !== '');
   const lettersMax = known.length > 1 ? NAME_LETTERS_MAX / 2 : NAME_LETTERS_MAX;
   const names = known.map((key) => shortName(nameOfKey(key), lettersMax)).join(', ');
   return (
     <li data-subject={isBrief ? undefined : subjectAttribute(...known)} data-failed={Number(code) >= 400}>
       <p className={css.request}>
-        <b>
-          {t(`xray.loop.do.${isStatus ? 'status' : (ACTIONS[method] ?? 'update')}`, { kind })}
-          {keys.length > 1 && ` ×${keys.length}`}
-        </b>
+        <b>{writeTitleOf(t, write)}</b>
         <code className={css.code} title={`${method} ${resource}`}>
           {method} {code || '…'}
         </code>

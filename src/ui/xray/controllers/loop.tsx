@@ -7,7 +7,8 @@ import { objectName } from '../../narration/captions/caption-names.ts';
 import { Fitted } from '../stages/fitted.tsx';
 import { StageCard } from '../stages/stage-card.tsx';
 import { formatTimeSpan } from '../time-format.ts';
-import { ComparisonView, signOf } from './comparison-view.tsx';
+import { signOf } from './comparison.ts';
+import { ComparisonView } from './comparison-view.tsx';
 import { controllerTitle } from './controller-kinds.ts';
 import css from './loop.module.css';
 import type { LoopModel } from './loop-model.ts';
@@ -24,13 +25,12 @@ const STAGES = [
 interface LoopProps {
   readonly model: LoopModel | null;
   readonly isRunning: boolean;
-  readonly isFiltered: boolean;
+  /** Shown while there is no reconcile. */
+  readonly notice: string;
   readonly us: number;
-  /** Controls at the end of the heading. */
-  readonly children: ReactNode;
 }
 
-export function Loop({ model, isRunning, isFiltered, us, children }: LoopProps): ReactNode {
+export function Loop({ model, isRunning, notice, us }: LoopProps): ReactNode {
   const t = useText();
   const live = isRunning ? model : null;
   // While nothing reconciles, the gap that stays open is the thing to see.
@@ -38,12 +38,7 @@ export function Loop({ model, isRunning, isFiltered, us, children }: LoopProps):
   return (
     <Fitted>
       <div className={css.heading}>
-        {model === null ? (
-          <p>{t(isRunning ? (isFiltered ? 'xray.loop.noMatch' : 'xray.loop.none') : 'xray.stopped')}</p>
-        ) : (
-          <Heading model={model} isRunning={isRunning} us={us} />
-        )}
-        {children}
+        {model === null ? <p>{notice}</p> : <Heading model={model} isRunning={isRunning} us={us} />}
       </div>
       <div className={css.loop}>
         <Server model={live} />

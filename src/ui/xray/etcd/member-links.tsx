@@ -6,8 +6,8 @@ import { subjectAttribute } from '../../kit/subject.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { useAtPlayhead, useFaults, useSession, useSessionState } from '../../session/hooks.ts';
 import { roundPlayhead, formatTimeSpan } from '../time-format.ts';
-import { type LaneMessage, placeOnLane, travelProgress } from '../lanes/lane-messages.ts';
-import { MessagePill } from '../lanes/message-pill.tsx';
+import { type LaneMessage, placeOnLane, travelProgress } from './lanes/lane-messages.ts';
+import { MessagePill } from './lanes/message-pill.tsx';
 import css from './member-links.module.css';
 import { faultBetween } from './quorum.ts';
 

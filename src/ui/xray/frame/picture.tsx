@@ -1,5 +1,7 @@
 /** An inside view that is one picture, drawn and lit like the scene. */
 import type { ReactNode } from 'react';
+import { glide } from '../../diagram/easing.ts';
+import { type Rect, rect } from '../../diagram/geometry.ts';
 import { useWidth } from '../../kit/resize.ts';
 import { progressAt, type StoryStep, storyStepAt } from '../../narration/story-step.ts';
 import { useAtPlayhead, useSession } from '../../session/hooks.ts';
@@ -7,8 +9,8 @@ import { useSubjects } from '../../widgets/subjects/use-subjects.ts';
 import css from './frame.module.css';
 
 /** At 1280×720 in Present, a unit of the wide picture is slightly more than a pixel. */
-const WIDE = { width: 960, height: 450 };
-const NARROW = { width: 480, height: 650 };
+export const WIDE = rect(0, 0, 960, 450);
+const NARROW = rect(0, 0, 480, 650);
 const NARROW_BELOW_IN_PX = 600;
 
 export interface PlayedStep extends Pick<StoryStep, 'atUs' | 'standUs'> {
@@ -32,15 +34,30 @@ export function usePlayedStep(): PlayedStep | undefined {
   return step && { atUs: step.atUs, standUs: step.standUs, progress, subjects };
 }
 
-type PictureProps = { readonly label: string; readonly children: (isNarrow: boolean) => ReactNode };
+/** 0 to 1 between `from` and `to` of a step that is about one of `names`. For any other step it is 1. */
+export function shareIn(
+  step: PlayedStep | undefined,
+  names: readonly string[],
+  from: number,
+  to: number,
+): number {
+  return step?.subjects.some((subject) => names.includes(subject)) ? glide(step.progress, from, to) : 1;
+}
 
-export function XrayPicture({ label, children }: PictureProps) {
+interface PictureProps {
+  readonly label: string;
+  /** For a picture that has only one form, its coordinates. */
+  readonly area?: Rect;
+  readonly children: (isNarrow: boolean) => ReactNode;
+}
+
+export function XrayPicture({ label, area, children }: PictureProps) {
   const { ref, width } = useWidth<HTMLDivElement>(WIDE.width);
-  const size = width < NARROW_BELOW_IN_PX ? NARROW : WIDE;
+  const box = area ?? (width < NARROW_BELOW_IN_PX ? NARROW : WIDE);
   return (
     <div ref={ref} className={css.picture} data-form="scene-inside">
-      <svg viewBox={`0 0 ${size.width} ${size.height}`} role="group" aria-label={label}>
-        {children(size === NARROW)}
+      <svg viewBox={`${box.x} ${box.y} ${box.width} ${box.height}`} role="group" aria-label={label}>
+        {children(box === NARROW)}
       </svg>
     </div>
   );

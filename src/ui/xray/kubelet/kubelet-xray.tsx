@@ -10,7 +10,7 @@ import css from './kubelet-xray.module.css';
 import { MemoryView } from './memory-view.tsx';
 import { podPictureAt } from './model/pod-picture.ts';
 import { NetworkView } from './network-view.tsx';
-import { PodHeading, Stages } from './pod-heading.tsx';
+import { PodHeading, STAGE_IDS, Stages } from './pod-heading.tsx';
 import './texts.ts';
 import { TimelineView } from './timeline-view.tsx';
 import { VolumesView } from './volumes-view.tsx';
@@ -43,6 +43,7 @@ function OnePod({ part, view }: { readonly part: string; readonly view: (typeof 
   const about = useSessionState((state) => state.xrayAbout);
   const selected = useSessionState((state) => state.selection?.id ?? '');
   const subjects = useSubjects();
+  const isPresenting = useSessionState((state) => state.presenting !== null);
   const read = useCallback(
     (trace: TraceWindow, us: number) =>
       podPictureAt(trace, { kubelet: part, runtime }, [about, ...subjects, selected], us),
@@ -63,10 +64,17 @@ function OnePod({ part, view }: { readonly part: string; readonly view: (typeof 
       </div>
     );
   const notice = isStopped ? t('xray.kubelet.stopped') : picture.problem;
+  // On a projector, a step about the timeline gives it the room of the stages.
+  const isTimelineAlone =
+    isPresenting && subjects.length > 0 && !STAGE_IDS.some((id) => subjects.includes(id));
   return (
-    <div className={css.whole}>
+    <div
+      className={css.whole}
+      data-legible={view === 'timeline' || view === 'network' ? 'enlarged' : undefined}
+      data-large={view === 'timeline' && isTimelineAlone}
+    >
       <PodHeading picture={picture} />
-      {view === 'timeline' && <Stages stages={picture.stages} />}
+      {view === 'timeline' && !isTimelineAlone && <Stages stages={picture.stages} />}
       {view === 'timeline' && <TimelineView timeline={picture.timeline} ip={picture.network.ip} />}
       {view === 'volumes' && <VolumesView paths={picture.dataPaths} />}
       {view === 'network' && <NetworkView network={picture.network} pod={picture.key} />}

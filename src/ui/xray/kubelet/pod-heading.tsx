@@ -52,7 +52,7 @@ export function PodHeading({ picture }: { readonly picture: PodPicture }): React
   );
 }
 
-const STAGE_IDS: readonly Stage['id'][] = ['source', 'volumes', 'sandbox', 'image', 'containers'];
+export const STAGE_IDS: readonly Stage['id'][] = ['source', 'volumes', 'sandbox', 'image', 'containers'];
 const GLYPHS = { now: 'pending', done: 'ready', failed: 'failed', ended: 'terminating' } as const;
 
 /** The order in which the kubelet starts a Pod. Without a Pod, each stage says what it is for. */

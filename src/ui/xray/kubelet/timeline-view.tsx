@@ -42,7 +42,9 @@ export function TimelineView({
 }): ReactNode {
   const t = useText();
   const { ref, size } = useSize<HTMLDivElement, number>(600, widthOf);
-  const emInPx = useSessionState((state) => (state.textSize === 'large' ? 15 : 14));
+  const emInPx = useSessionState(({ presenting, textSize }) =>
+    presenting ? 20 : textSize === 'large' ? 15 : 14,
+  );
   const axis = { ...timeline, widthInEm: size / emInPx };
   const { fromUs, toUs, stepInUs, originUs, nowUs } = timeline;
   const marks = Array.from(

@@ -1,7 +1,6 @@
 import { formatDuration } from '../../../kit/template.ts';
 import type { GlyphStatus } from '../../../kit/status-glyph.tsx';
 import type { MetricsNotice, MetricsTarget } from '../../../../protocol/addons/metrics.ts';
-import type { StageLook } from '../../../widgets/stages/stages.tsx';
 
 const ROLE_KINDS = ['Node', 'Pod', 'Service', 'Endpoints', 'EndpointSlice', 'Ingress'];
 
@@ -13,9 +12,6 @@ export const HEALTH_STATUS: Readonly<Record<MetricsTarget['health'], GlyphStatus
   down: 'failed',
   unknown: 'unknown',
 };
-
-export const lookOf = (isCurrent: boolean, hasContent = true): StageLook =>
-  isCurrent ? 'current' : hasContent ? 'normal' : 'empty';
 
 /** A duration in whole seconds, for countdowns. */
 export const wholeSeconds = (us: number): string =>

@@ -52,11 +52,19 @@ export const RAIL = routeThrough(
 
 export const shareOfGate = (index: number): number => (gateAt(index).x - START.x) / RAIL.length;
 
-/** A response returns to below kubectl, or through Headlamp to the browser. */
-export function returnRouteOf(fromX: number, isClick: boolean): Route {
-  const y = bottomOf(PLACES.client) + 30;
-  const { x } = centreOf(isClick ? WINDOW : PLACES.client);
-  return routeThrough([point(fromX, y), point(x, y), ...(isClick ? [point(x, bottomOf(WINDOW) - 4)] : [])]);
+/** The inside view has no room beside the panel, so its client and etcd are low cards above it. */
+export const CLIENT_ABOVE = rect(START.x - 16, ETCD_Y - 25, 364, 50);
+export const ETCD_ABOVE = rect(rightOf(PLACES.etcd) - 150, CLIENT_ABOVE.y, 150, CLIENT_ABOVE.height);
+export const FROM_CLIENT_ABOVE = routeThrough([point(START.x, bottomOf(CLIENT_ABOVE)), START]);
+
+/** A response returns to below the client's card, or through Headlamp to the browser. */
+export function returnRouteOf(fromX: number, client: 'kubectl' | 'browser' | 'above'): Route {
+  const y = client === 'above' ? PANEL.y - 24 : bottomOf(PLACES.client) + 30;
+  if (client === 'above')
+    return routeThrough([point(fromX, HUB.y), point(fromX, y), point(START.x + 150, y)]);
+  const { x } = centreOf(client === 'browser' ? WINDOW : PLACES.client);
+  const up = client === 'browser' ? [point(x, bottomOf(WINDOW) - 4)] : [];
+  return routeThrough([point(fromX, y), point(x, y), ...up]);
 }
 
 /** Where on the rail a request rests after passing this many stages. */

@@ -2,7 +2,7 @@
 import { Database, FilePlus2, IdCard, KeyRound, ListChecks, ShieldCheck } from 'lucide-react';
 import type { RequestFacts } from '../../../../protocol/request-facts.ts';
 import { ease, glide, ramp } from '../../../diagram/easing.ts';
-import { centreOf, lerp, lerpPoint, lerpRect, rectAround } from '../../../diagram/geometry.ts';
+import { centreOf, lerp, lerpPoint, lerpRect, type Point, rectAround } from '../../../diagram/geometry.ts';
 import { fitText, textWidth } from '../../../diagram/text-width.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { iconOf } from '../../../kit/part-icon.tsx';
@@ -30,7 +30,7 @@ import {
   WINDOW,
 } from './geometry.ts';
 import { notesOf } from './notes.ts';
-import { GATE_PREFIX, GATES, type Passage } from './passage.ts';
+import { GATES, namesOf, type Passage, STAGES } from './passage.ts';
 
 const ICONS = {
   authentication: IdCard,
@@ -67,7 +67,7 @@ function Gate({ index, passage: { states, subjects, failed }, share, hasArrived 
   const colour = hasFailed ? FAILED : hasPassed ? PASSED : 'var(--t3)';
   const isLit = subjects.length === 0 || subjects.includes(name);
   return (
-    <g data-subject={GATE_PREFIX + name}>
+    <g data-subject={namesOf(name).join(' ')}>
       <Box
         box={rectAround(at, 54, 80)}
         fill={mix('var(--s3)', colour, hasFailed || (isLit && hasPassed) ? 0.24 : 0)}
@@ -95,7 +95,7 @@ function Gate({ index, passage: { states, subjects, failed }, share, hasArrived 
   );
 }
 
-function Notes({ passage, facts }: { readonly passage: Passage; readonly facts: RequestFacts }) {
+function Notes({ passage, facts }: { readonly passage: Passage; readonly facts: RequestFacts | undefined }) {
   const t = useText();
   const { trace } = useSession();
   const lines = (passage.failed ? [passage.failed] : passage.subjects).flatMap((stage) =>
@@ -118,18 +118,10 @@ function Notes({ passage, facts }: { readonly passage: Passage; readonly facts: 
   });
 }
 
-function Response({
-  passage: { model, failed, click },
-  fromX,
-  share,
-}: {
-  readonly passage: Passage;
-  readonly fromX: number;
-  readonly share: number;
-}) {
+function Response({ passage: { model, failed }, at }: { readonly passage: Passage; readonly at: Point }) {
   return (
-    <g data-subject={`${GATE_PREFIX}response`}>
-      <Place at={returnRouteOf(fromX, click !== undefined).at(share)} scale={1.4}>
+    <g data-subject={namesOf('response').join(' ')}>
+      <Place at={at} scale={1.4}>
         <Pill text={statusText(model.code)} colour={failed ? FAILED : PASSED} isFilled />
       </Place>
     </g>
@@ -142,6 +134,8 @@ export interface OpenApiserverProps {
   readonly passedBefore: number | undefined;
   readonly progress: number;
   readonly openness: number;
+  /** The client's card is above the panel, as in the inside view. */
+  readonly isClientAbove?: boolean;
 }
 
 /** How far the click, the request's way to Headlamp and its way along the rail have got. */
@@ -157,18 +151,31 @@ function travelOf({
     : { pressed: ramp(progress, ...PRESS), sent: glide(progress, ...SEND), share: shareAfter(SEND[1]) };
 }
 
-export function OpenApiserver({ passage, passedBefore, progress, openness }: OpenApiserverProps) {
+/** Empty for a collection, whose key ends with its namespace. */
+function nameIn({ written, request: { subject, label } }: Passage['model']): string {
+  const [, second = '', third] = (written?.key ?? subject).split('/');
+  return third ?? (label.includes(`/namespaces/${second}/`) ? '' : second);
+}
+
+export function OpenApiserver({
+  passage,
+  passedBefore,
+  progress,
+  openness,
+  isClientAbove,
+}: OpenApiserverProps) {
   const { trace } = useSession();
   const { model, passed, showsResponse, click } = passage;
   const facts = useRequestFacts(model);
   const panel = lerpRect(PLACES.apiserver, PANEL, openness);
   const { pressed, sent, share } = travelOf({ passage, passedBefore, progress });
+  const client = isClientAbove ? 'above' : click ? 'browser' : 'kubectl';
   const isStored = passed > GATES.length;
-  const name = (model.written?.key ?? model.request.subject).split('/').at(-1) ?? '';
+  const name = nameIn(model);
   const colour = colourOfName(trace, name) ?? 'var(--w-http)';
   return (
     <>
-      <Box box={NODE_WIRES} fill="var(--bg)" opacity={openness} />
+      {!isClientAbove && <Box box={NODE_WIRES} fill="var(--bg)" opacity={openness} />}
       <Box box={panel} radius={14} fill="var(--s2)" stroke="var(--line3)" strokeWidth={1.25} />
       <Icon icon={iconOf('kube-apiserver')} x={panel.x + 26} y={panel.y + 25} size={20} />
       <Label x={panel.x + 44} y={panel.y + 25} size={23} weight={600}>
@@ -177,21 +184,24 @@ export function OpenApiserver({ passage, passedBefore, progress, openness }: Ope
       <Fade opacity={ease(openness, 0.6, 1)}>
         {click && <DashboardClient {...{ click, colour, pressed, sent }} forwarded={ramp(share, 0, 0.05)} />}
         <path d={RAIL.pathTo(1)} stroke="var(--line2)" strokeWidth={2} />
-        <g data-subject={`${GATE_PREFIX}storage`}>
+        <g data-subject={namesOf('storage').join(' ')}>
           <Trail
             route={RAIL}
             share={isStored ? share / restingShareOf(passed) : share}
             colour={colour}
             hasHead={isStored}
           />
+          {passage.failed === 'storage' && progress >= TRAVEL[1] && (
+            <Glyph status="failed" {...RAIL.at(restingShareOf(STAGES.length))} size={34} />
+          )}
         </g>
         {GATES.map((gate, index) => (
           <Gate key={gate} {...{ index, passage, share }} hasArrived={progress >= TRAVEL[1]} />
         ))}
         <Fade opacity={ease(progress, TRAVEL[1] - 0.1, TRAVEL[1] + 0.1)}>
-          {facts && <Notes passage={passage} facts={facts} />}
+          <Notes passage={passage} facts={facts} />
         </Fade>
-        <g data-subject={`${GATE_PREFIX}request`}>
+        <g data-subject={namesOf('request').join(' ')}>
           <Place
             at={lerpPoint(centreOf(WINDOW), RAIL.at(share), sent)}
             scale={(passed === 0 || isStored ? 1.3 : 1) * ramp(sent, 0, 0.3)}
@@ -205,7 +215,10 @@ export function OpenApiserver({ passage, passedBefore, progress, openness }: Ope
           </Place>
         </g>
         {showsResponse && progress > RETURN[0] && (
-          <Response passage={passage} fromX={RAIL.at(share).x} share={glide(progress, ...RETURN)} />
+          <Response
+            passage={passage}
+            at={returnRouteOf(RAIL.at(share).x, client).at(glide(progress, ...RETURN))}
+          />
         )}
       </Fade>
     </>

@@ -23,6 +23,17 @@ test.each([
   expect(passage(line, subject)).toMatchObject({ passed, failed, showsResponse });
 });
 
+test('the older names of the inside view stop at the same gates', () => {
+  expect(passage('kubectl run g --image=nginx', 'gate:request', 'checks')).toMatchObject({
+    passed: 5,
+    subjects: ['validation', 'admission'],
+  });
+});
+
+test('a request that is served without etcd does not travel there', () => {
+  expect(passage('kubectl auth whoami', 'gate:response')).toMatchObject({ passed: 5, showsResponse: true });
+});
+
 test('a step with other subjects does not open kube-apiserver', () => {
   expect(passage('kubectl get pods', 'kube-apiserver')).toBeUndefined();
 });

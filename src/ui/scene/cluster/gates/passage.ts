@@ -1,4 +1,4 @@
-/** How far the user's latest request gets through kube-apiserver's gates in a lesson step. */
+/** How far a request gets through kube-apiserver's gates. */
 import { type DashboardClick, readClick } from '../../../../protocol/addons/dashboard.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
@@ -9,11 +9,32 @@ import type { StageState } from '../../../trace/api-requests/stage-state.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { BROWSER } from '../model/topology.ts';
 
-export const GATE_PREFIX = 'gate:';
+const GATE_PREFIX = 'gate:';
 export const GATES = ['authentication', 'authorization', 'mutation', 'validation', 'admission'] as const;
 /** Storage has no gate: it is the way to etcd. */
 export const STAGES = [...GATES, 'storage'] as const;
 export type Stage = (typeof STAGES)[number];
+
+/** What steps that open the inside view call the stages. */
+const OTHER_NAMES: Readonly<Record<string, readonly string[]>> = {
+  request: ['request'],
+  authentication: ['authentication', 'user'],
+  authorization: ['authorization', 'binding', 'role'],
+  mutation: ['mutation', 'defaulting', 'mutating-admission'],
+  validation: ['validation', 'checks'],
+  admission: ['validating-admission', 'checks'],
+  storage: ['storage'],
+  response: ['response', 'refusal'],
+};
+
+/** The subjects that point at a stage, the request or the response. */
+export const namesOf = (name: string): readonly string[] => [
+  GATE_PREFIX + name,
+  ...(OTHER_NAMES[name] ?? []),
+];
+
+export const isGateSubject = (subject: string): boolean =>
+  Object.keys(OTHER_NAMES).some((name) => namesOf(name).includes(subject));
 
 export interface Passage {
   readonly model: RequestModel;
@@ -38,24 +59,30 @@ function clickBehind(trace: TraceWindow, { from, atUs }: HopEvent): DashboardCli
   return readClick(detail.page.requests.find(({ click }) => click !== '')?.click ?? '');
 }
 
+/** The user's latest request, in a step with `gate:` subjects. */
 export function passageOf(
   trace: TraceWindow,
   step: Pick<StoryStep, 'subjects' | 'standUs'>,
 ): Passage | undefined {
   const request = isAboutGates(step) ? requestAt(trace, parseAbout(''), step.standUs) : undefined;
   if (request === undefined) return undefined;
-  const model = requestModelOf(trace, request, step.standUs);
+  const passage = passageThrough(requestModelOf(trace, request, step.standUs), step.subjects ?? []);
+  return { ...passage, click: clickBehind(trace, request) };
+}
+
+export function passageThrough(model: RequestModel, subjects: readonly string[]): Passage {
   const { steps } = model;
   const states = {
     ...steps,
     mutation: jointState(steps.defaulting, steps['mutating-admission']),
     admission: steps['validating-admission'],
   };
-  const isSubject = (name: string) => step.subjects?.includes(GATE_PREFIX + name) === true;
+  const isSubject = (name: string) => subjects.some((subject) => namesOf(name).includes(subject));
   const wanted = isSubject('response') ? STAGES.length : STAGES.findLastIndex(isSubject) + 1;
   // A stale update fails in storage, and leaves the two checks before it unreached.
   const stop = STAGES.findIndex((stage) => ['failed', 'now', 'ahead'].includes(states[stage]));
-  const passed = stop < 0 ? wanted : Math.min(wanted, stop);
+  const end = stop >= 0 ? stop : model.etcd === null ? GATES.length : STAGES.length;
+  const passed = Math.min(wanted, end);
   const failed = STAGES.slice(0, wanted).find((stage) => states[stage] === 'failed');
   return {
     model,
@@ -64,6 +91,6 @@ export function passageOf(
     passed,
     failed,
     showsResponse: model.code !== '' && (failed !== undefined || isSubject('response')),
-    click: clickBehind(trace, request),
+    click: undefined,
   };
 }

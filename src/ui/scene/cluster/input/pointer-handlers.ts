@@ -4,21 +4,31 @@ import { highlightHandlers } from '../../../session/highlight.ts';
 import type { Session } from '../../../session/session.ts';
 import type { Selection } from '../../../session/state.ts';
 
+/** The part whose inside view belongs to a component, a node or an add-on's Pod. */
+function insidePartOf(session: Session, { kind, id }: Selection): string | undefined {
+  if (kind === 'part') return id;
+  return id.startsWith('nodes/')
+    ? id.replace('nodes/', 'kubelet/')
+    : session.trace.dynamicComponents.addonInPod(id, session.playhead.us);
+}
+
 /**
  * A click selects, a right click opens the fault menu of `menu`, and hovering highlights every mention. A double
- * click opens the X-ray of a part or of an add-on's Pod.
+ * click opens the inside view. While one is open, a click goes to another.
  */
 export function pointerHandlers(session: Session, selection: Selection, menu: Selection | null) {
   return {
     ...highlightHandlers(session, [selection.id]),
     onClick: (event: MouseEvent) => {
       event.stopPropagation();
-      session.select(selection);
+      const xray = session.state.xray === null ? undefined : insidePartOf(session, selection);
+      if (xray === undefined) session.select(selection);
+      else if (xray !== session.state.xray)
+        session.set({ xray, xrayView: '', xrayAbout: '', selection: null });
     },
     onDoubleClick: (event: MouseEvent) => {
       event.stopPropagation();
-      const { kind, id } = selection;
-      const xray = kind === 'part' ? id : session.trace.dynamicComponents.addonInPod(id, session.playhead.us);
+      const xray = insidePartOf(session, selection);
       if (xray !== undefined) session.set({ xray });
     },
     onContextMenu: (event: MouseEvent) => {

@@ -13,7 +13,7 @@ import {
   type Size,
 } from '../../../diagram/geometry.ts';
 import { observeResize } from '../../../kit/resize.ts';
-import { useSession, useStoryStep } from '../../../session/hooks.ts';
+import { useSession, useSessionState, useStoryStep } from '../../../session/hooks.ts';
 import type { ViewCommand } from '../../../session/view-command.ts';
 import { evidenceRoom } from '../../../widgets/subjects/evidence-room.ts';
 import { HANDOVER_IN_MS, useOfferedCamera, usePreviousCamera } from '../../handover.ts';
@@ -106,8 +106,9 @@ export function useCamera(
     // An exported image shows the whole cluster, and a video follows the steps.
     const frameNow = () => {
       const { state, playhead } = session;
-      // A lesson needs its framing also without motion.
+      // A lesson needs its framing also without motion. Beside a view that the user opened, nothing is out of reach.
       const isFixed =
+        (state.xray !== null && !story()?.current.step.isInside) ||
         (state.reducedMotion && story()?.current.step.position === undefined) ||
         (isStill && !playhead.playing);
       return aim !== 'whole' || isFixed ? undefined : story();
@@ -165,11 +166,12 @@ export function useCamera(
     };
   }, [root, session, isReady, aim, extent, layout, story, isStill, wholeAtUs, previous, show]);
 
-  // In a lesson, the camera returns to the subject with the next step.
-  const lessonStep = useStoryStep()?.position?.step;
-  const [aimedAtStep, setAimedAtStep] = useState(lessonStep);
-  if (lessonStep !== aimedAtStep) {
-    setAimedAtStep(lessonStep);
+  // The camera takes over again with a lesson's next step, and when an inside view opens or closes.
+  const hasInsideView = useSessionState((state) => state.xray !== null);
+  const occasion = `${useStoryStep()?.position?.step} ${hasInsideView}`;
+  const [aimedAt, setAimedAt] = useState(occasion);
+  if (occasion !== aimedAt) {
+    setAimedAt(occasion);
     setAim('whole');
   }
 

@@ -36,6 +36,10 @@ export function Target({
 }: TargetProps) {
   const session = useSession();
   const isSelected = useSessionState((state) => keys.includes(mapElementOf(state.selection?.id ?? '')));
+  // A node stands for all of its parts.
+  const isOpen = useSessionState(({ xray }) =>
+    keys.some((key) => key === xray || key === `nodes/${xray?.split('/')[1]}`),
+  );
   const isLit = useIsHighlighted(keys);
   const isCurrent = useIsCaptionFocus(keys);
   const handlers = pointerHandlers(session, selection, menu);
@@ -46,7 +50,7 @@ export function Target({
       className={css.target}
       aria-label={label}
       aria-pressed={isSelected}
-      aria-current={isCurrent ? 'step' : undefined}
+      aria-current={isOpen ? 'page' : isCurrent ? 'step' : undefined}
       data-lit={isLit || undefined}
       data-focus={selection.kind === 'part' ? `part:${selection.id}` : selection.id}
       data-subject={subjectAttribute(...keys)}

@@ -1,7 +1,7 @@
 /** An in-flight message, shown as a button. */
-import { WirePill } from '../../kit/chip.tsx';
-import { useText } from '../../kit/i18n.ts';
-import { useSession, useSessionState } from '../../session/hooks.ts';
+import { WirePill } from '../../../kit/chip.tsx';
+import { useText } from '../../../kit/i18n.ts';
+import { useSession, useSessionState } from '../../../session/hooks.ts';
 import type { LaneMessage } from './lane-messages.ts';
 import css from './message-pill.module.css';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { HopEvent } from '../../../protocol/trace.ts';
+import type { HopEvent } from '../../../../protocol/trace.ts';
 import { placeOnLane, travelProgress } from './lane-messages.ts';
 
 const hop = (id: number, verb: string, role: HopEvent['role'] = 'request'): HopEvent => ({

@@ -1,8 +1,8 @@
 /** Lays out messages on a horizontal lane and groups them when space is short. */
-import { spreadApart } from '../../../base/spread.ts';
-import type { Wire } from '../../../protocol/ids.ts';
-import type { HopEvent } from '../../../protocol/trace.ts';
-import { hopGroupLabel, isAnswer } from '../../narration/hop-labels.ts';
+import { spreadApart } from '../../../../base/spread.ts';
+import type { Wire } from '../../../../protocol/ids.ts';
+import type { HopEvent } from '../../../../protocol/trace.ts';
+import { hopGroupLabel, isAnswer } from '../../../narration/hop-labels.ts';
 
 /** A message on a level lane, before it knows whom it has to give way to. */
 export interface UnplacedMessage {
