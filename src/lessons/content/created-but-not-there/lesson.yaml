@@ -38,7 +38,7 @@ steps:
     chapter: control
     until: { message: "403", to: "kube-controller-manager/*" }
     xray: { part: kube-apiserver, about: "POST pods 403" }
-    subjects: [client, validating-admission]
+    subjects: [client, "gate:admission", "gate:response"]
 
   - say: only-two
     chapter: start
@@ -50,9 +50,8 @@ steps:
     chapter: control
     do: { kubectl: "describe replicaset" }
     until: { prints: "exceeded quota" }
-    show:
-      - { table: "replicasets.apps/default/shop-*" }
-      - { output: "describe replicaset", mark: [exceeded quota] }
+    subjects: ["replicasets.apps/default/shop-*"]
+    show: { output: "describe replicaset", mark: [exceeded quota] }
 
   - check: who-refused
     click: part

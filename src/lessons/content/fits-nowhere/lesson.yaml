@@ -36,9 +36,7 @@ steps:
                     image: redis:7
                     resources: { requests: { cpu: "3" } }
     until: { object: "pods/default/db-*", has: { status.phase: Running }, count: 3 }
-    show:
-      - { yaml: "pods/default/db-*", mark: [spec.containers.0.resources.requests] }
-      - { yaml: nodes/node-1, mark: [status.allocatable.cpu] }
+    subjects: ["pods/default/db-*", free-cpu]
 
   - predict: where-does-it-go
     chapter: choose
@@ -64,20 +62,16 @@ steps:
                 image: nginx:1.27
                 resources: { requests: { cpu: "2" } }
     until: { state: unschedulable, chart: scheduling-cycle, about: pods/default/web }
-    xray: { part: kube-scheduler, view: decision }
-    subjects: [rejected]
+    subjects: ["scheduling:unschedulable", pods/default/web]
 
   - say: it-says-why
     until: { object: "events*/default/web.*", has: { reason: FailedScheduling } }
-    show:
-      - { table: pods/default/web, mark: [Pending] }
-      - { events: pods/default/web, mark: [Insufficient cpu] }
+    show: { events: pods/default/web, mark: [Insufficient cpu] }
 
   - break: make-room
     offer:
       - { text: take-one-away, kubectl: "scale deployment db --replicas=2" }
-    xray: { part: kube-scheduler, view: queues }
-    subjects: ["queue:unschedulable"]
+    subjects: [pods/default/web, "pods/default/db-*"]
 
   - say: there-is-room
     until: { object: pods/default/web, has: { status.phase: Running } }
@@ -96,7 +90,6 @@ steps:
     do: { kubectl: "scale deployment db --replicas=3" }
     until: { state: unschedulable, chart: scheduling-cycle, about: "pods/default/db-*" }
     names: { third: metadata.name }
-    xray: { part: kube-scheduler, view: decision }
-    subjects: [rejected]
+    subjects: ["scheduling:unschedulable", "pods/default/{third}"]
 
   - end: full-is-what-was-asked

@@ -42,9 +42,7 @@ steps:
                 image: nginx:1.27
                 resources: { requests: { cpu: "1" } }
     until: { object: "pods/default/*", has: { status.phase: Running }, count: 2 }
-    show:
-      - { yaml: pods/default/db, mark: [spec.containers.0.resources.requests, spec.nodeName] }
-      - { yaml: pods/default/mail, mark: [spec.containers.0.resources.requests, spec.nodeName] }
+    subjects: [pods/default/db, pods/default/mail, free-cpu]
 
   - predict: your-guess
     chapter: choose
@@ -67,19 +65,21 @@ steps:
                 image: nginx:1.27
                 resources: { requests: { cpu: "3" } }
     until: { state: PreFilter, chart: scheduling-cycle, about: pods/default/web }
-    inside: pods/default/web
-    subjects: [pods/default/web]
+    subjects: ["scheduling:filter", pods/default/web]
+
+  - say: scored
+    numbered: no
+    subjects: ["scheduling:score", pods/default/web]
 
   - say: chosen
     until: { object: pods/default/web, has: { spec.nodeName: "*" } }
     names: { node: spec.nodeName }
-    xray: { part: kube-scheduler, view: decision }
-    subjects: [rejected, winner]
+    subjects: ["scheduling:choose", pods/default/web]
 
   - say: bound
     numbered: no
     until: { object: pods/default/web, has: { status.phase: Running } }
-    show: { yaml: pods/default/web, mark: [spec.nodeName], context: [status.phase] }
+    subjects: [pods/default/web, "kubelet/{node}", etcd]
 
   - break: without-it
     offer:
@@ -103,19 +103,18 @@ steps:
                 image: nginx:1.27
                 resources: { requests: { cpu: "1" } }
     until: { object: "pods/default/{waiting}" }
-    show: { table: "pods/default/*", wide: yes, mark: ["{waiting}"] }
+    subjects: ["pods/default/{waiting}", kube-scheduler]
 
   - check: and-this-one
     click: node
     answer: { field: spec.nodeName, of: "pods/default/{waiting}" }
     wrong: { node-1: less-room-now, node-3: full-now }
-    subjects: ["pods/default/{waiting}", free-cpu]
+    subjects: [free-cpu, kube-scheduler]
 
   - say: it-is-back
     do: { heal: all }
     until: { object: "pods/default/{waiting}", has: { spec.nodeName: "*" } }
     names: { second: spec.nodeName }
-    xray: { part: kube-scheduler, view: decision }
-    subjects: [winner]
+    subjects: ["scheduling:choose", "pods/default/{waiting}"]
 
   - end: that-is-how

@@ -55,12 +55,12 @@ steps:
   - say: it-runs
     chapter: start
     until: { object: "pods/default/{new}", has: { status.phase: Running } }
-    show: { table: "pods/default/shop-*", wide: yes, mark: ["{new}"] }
+    subjects: ["pods/default/{new}", "pods/default/{pod}"]
 
   - say: old-pod-gone
     numbered: no
     until: { gone: "pods/default/{pod}" }
-    show: { table: "pods/default/shop-*", wide: yes }
+    subjects: ["pods/default/shop-*"]
 
   - check: who-made-it
     click: part

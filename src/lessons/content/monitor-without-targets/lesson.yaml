@@ -63,9 +63,8 @@ steps:
   - say: operator-writes
     chapter: control
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
-    show:
-      - { yaml: prometheuses.monitoring.coreos.com/monitoring/main, mark: [spec.serviceMonitorSelector.matchLabels.release] }
-      - { yaml: servicemonitors.monitoring.coreos.com/default/shop, mark: [metadata.labels.release] }
+    xray: { part: prometheus, view: monitors, about: default/shop }
+    subjects: [monitor-selector, configuration]
 
   - say: reloaded
     numbered: no
@@ -90,28 +89,25 @@ steps:
       - { value: mian, text: takes-it }
     answer: { field: metadata.labels.release, of: servicemonitors.monitoring.coreos.com/default/shop, at: nobody-complains }
     wrong: { main: any-word }
-    show:
-      - { yaml: prometheuses.monitoring.coreos.com/monitoring/main, mark: [spec.serviceMonitorSelector.matchLabels.release] }
-      - { yaml: servicemonitors.monitoring.coreos.com/default/shop, mark: [metadata.labels.release] }
+    xray: { part: prometheus, view: monitors, about: default/shop }
+    subjects: [monitor-selector]
 
   - break: two-letters
     offer:
       - { text: mistype-it, kubectl: "label servicemonitor shop release=mian --overwrite" }
-    show:
-      - { yaml: prometheuses.monitoring.coreos.com/monitoring/main, mark: [spec.serviceMonitorSelector.matchLabels.release] }
-      - { yaml: servicemonitors.monitoring.coreos.com/default/shop, mark: [metadata.labels.release] }
+    xray: { part: prometheus, view: monitors, about: default/shop }
+    subjects: [monitor-selector]
 
   - say: nobody-complains
     until: { object: servicemonitors.monitoring.coreos.com/default/shop, has: { metadata.labels.release: mian } }
-    show:
-      - { yaml: prometheuses.monitoring.coreos.com/monitoring/main, mark: [spec.serviceMonitorSelector.matchLabels.release] }
-      - { yaml: servicemonitors.monitoring.coreos.com/default/shop, mark: [metadata.labels.release] }
+    xray: { part: prometheus, view: monitors, about: default/shop }
+    subjects: [monitor-selector]
 
   - say: operator-drops-it
     numbered: no
     until: { message: "200", to: "process/*/monitoring/prometheus-operator-*", about: secrets/monitoring/prometheus-main }
     xray: { part: prometheus, view: monitors, about: default/shop }
-    subjects: [monitor-selector, configuration]
+    subjects: [configuration]
 
   - say: three-minutes
     do: { kubectl: "wait --for=delete servicemonitor/shop --timeout=180s" }

@@ -77,9 +77,8 @@ steps:
 
   - say: priority-classes
     numbered: no
-    show:
-      - { table: "priorityclasses.scheduling.k8s.io/*", mark: [low, middle, high] }
-      - { yaml: "pods/default/report-*", mark: [spec.priorityClassName, spec.priority] }
+    show: { table: "priorityclasses.scheduling.k8s.io/*", mark: [low, middle, high] }
+    subjects: ["pods/default/*"]
 
   - predict: who-has-to-go
     chapter: choose
@@ -100,32 +99,26 @@ steps:
             priorityClassName: high
             containers: [{ name: {urgent}, image: "nginx:1.27", resources: { requests: { cpu: "3" } } }]
     until: { state: PostFilter, chart: scheduling-cycle, about: "pods/default/{urgent}" }
-    xray: { part: kube-scheduler, view: decision }
-    subjects: [rejected]
+    subjects: ["scheduling:filter", "pods/default/{urgent}"]
 
   - say: it-is-ended
     until: { object: "pods/default/*", has: { metadata.deletionTimestamp: "*" } }
     names: { victim: metadata.name, node: spec.nodeName }
-    xray: { part: kube-scheduler, view: decision }
-    subjects: [preemption]
+    subjects: ["scheduling:preempt", "pods/default/{urgent}"]
 
   - say: place-is-kept
     until: { object: "pods/default/{urgent}", has: { status.nominatedNodeName: "*" } }
-    show:
-      - { yaml: "pods/default/{urgent}", mark: [status.nominatedNodeName], context: [spec.priority, status.phase] }
-      - { table: "pods/default/*", mark: [Terminating] }
+    show: { yaml: "pods/default/{urgent}", mark: [status.nominatedNodeName], context: [status.phase] }
+    subjects: ["pods/default/{victim}"]
 
   - say: it-runs
+    replaces: [next-in-line]
     chapter: start
     until: { object: "pods/default/{urgent}", has: { status.phase: Running } }
-    subjects: ["pods/default/{urgent}"]
-
-  - say: next-in-line
-    chapter: choose
-    until: { object: "pods/default/report-*", has: { status.phase: Pending } }
-    subjects: ["pods/default/report-*"]
+    subjects: ["pods/default/{urgent}", kube-scheduler]
 
   - break: one-more
+    chapter: choose
     offer:
       - text: second-alarm
         kubectl: apply -f second.yaml
@@ -142,7 +135,7 @@ steps:
   - say: shop-goes-too
     chapter: start
     until: { object: "pods/default/{another}", has: { status.phase: Running } }
-    subjects: ["pods/default/{another}", "pods/default/shop-*"]
+    subjects: ["scheduling:preempt", "pods/default/{another}"]
 
   - check: and-a-third
     chapter: choose
@@ -165,9 +158,7 @@ steps:
             priorityClassName: high
             containers: [{ name: {last}, image: "nginx:1.27", resources: { requests: { cpu: "3" } } }]
     until: { object: "events*/default/{last}.*", has: { reason: FailedScheduling } }
-    show:
-      - { table: "pods/default/*", mark: ["{last}"] }
-      - { events: "pods/default/{last}", mark: [preemption] }
+    subjects: ["scheduling:unschedulable", "pods/default/{last}"]
 
   - say: running-again
     numbered: no

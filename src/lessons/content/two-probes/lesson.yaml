@@ -43,16 +43,17 @@ steps:
                 command: [sh, -c, "touch /tmp/well; sleep 20; rm /tmp/well; sleep 3600"]
                 livenessProbe: { periodSeconds: 5, exec: { command: [cat, /tmp/well] } }
     until: { object: "pods/default/*", has: { status.containerStatuses.0.ready: true }, count: 2 }
+    subjects: [pods/default/readiness, pods/default/liveness]
     show:
-      - { yaml: pods/default/readiness, mark: [spec.containers.0.readinessProbe] }
-      - { yaml: pods/default/liveness, mark: [spec.containers.0.livenessProbe] }
+      - { yaml: pods/default/readiness, mark: [spec.containers.0.readinessProbe.exec] }
+      - { yaml: pods/default/liveness, mark: [spec.containers.0.livenessProbe.exec] }
 
   - predict: how-many-restart
     chapter: start
     choose: [0, 1, 2]
     answer: { count: "pods/default/*", has: { status.containerStatuses.0.restartCount: 1 }, at: started-anew }
     wrong: { "0": one-is-killed, "2": one-runs-on }
-    show: { yaml: pods/default/liveness, mark: [spec.containers.0.command] }
+    subjects: [pods/default/readiness, pods/default/liveness]
 
   - say: not-ready
     until: { object: pods/default/readiness, has: { status.containerStatuses.0.ready: false } }

@@ -16,7 +16,7 @@ goal:
   - { object: pods/default/web, has: { status.phase: Running, status.containerStatuses.0.ready: true } }
 steps:
   - question: what-is-it
-    xray: { part: runtimes }
+    subjects: [nodes/node-3, containerd/node-3]
 
   - say: for-node-3
     do:

@@ -17,13 +17,12 @@ goal:
   - { object: serviceaccounts/default/anna }
 steps:
   - question: who-or-may
-    xray: { part: kube-apiserver }
+    subjects: [kube-apiserver]
 
   - say: something-to-see
     do: { kubectl: "run web --image=nginx:1.27" }
     until: { object: pods/default/web, has: { status.phase: Running } }
-    xray: { part: kube-apiserver }
-    subjects: [authentication, authorization]
+    subjects: ["gate:authentication", "gate:authorization"]
 
   - say: an-account
     do: { kubectl: "create serviceaccount anna" }
@@ -48,8 +47,7 @@ steps:
   - say: forbidden
     do: { dashboard: "sign-in default/anna" }
     until: { message: "403", to: browser }
-    xray: { part: dashboard }
-    subjects: [authentication, authorization, error]
+    subjects: ["gate:authorization", "gate:response"]
 
   - say: a-role
     do: { kubectl: "create rolebinding anna --clusterrole=view --serviceaccount=default:anna" }
@@ -60,8 +58,7 @@ steps:
   - say: now-she-may
     do: { dashboard: "list pods/default" }
     until: { message: "200", to: browser }
-    xray: { part: kube-apiserver }
-    subjects: [binding, role, rule]
+    subjects: ["gate:authentication", "gate:authorization"]
 
   - break: away-with-her
     offer:
@@ -82,8 +79,7 @@ steps:
   - say: unauthorized
     do: { dashboard: "list pods/default" }
     until: { message: "401", to: "process/*/headlamp/*" }
-    xray: { part: kube-apiserver }
-    subjects: [authentication, refusal]
+    subjects: ["gate:authentication", "gate:response"]
 
   - check: same-name-again
     choose:
@@ -102,7 +98,6 @@ steps:
   - say: not-the-same
     do: { dashboard: "list pods/default" }
     until: { message: "401", to: "process/*/headlamp/*" }
-    xray: { part: kube-apiserver }
-    subjects: [token-uid, refusal]
+    subjects: ["gate:authentication", "gate:response"]
 
   - end: two-gates

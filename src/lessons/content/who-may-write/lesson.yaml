@@ -60,10 +60,8 @@ steps:
                     image: nginx:1.27
     until: { object: deployments.apps/default/shop, has: { spec.replicas: 3 } }
     names: { newer: metadata.resourceVersion }
-    show:
-      yaml: deployments.apps/default/shop
-      mark: [metadata.resourceVersion, spec.replicas]
-      context: [spec.template.spec.containers.0.image]
+    show: { yaml: deployments.apps/default/shop, mark: [metadata.resourceVersion, spec.replicas] }
+    subjects: [deployments.apps/default/shop]
 
   - predict: ben-writes
     choose:
@@ -97,8 +95,7 @@ steps:
                   - name: shop
                     image: nginx:1.28
     until: { message: "409", to: kubectl }
-    xray: { part: kube-apiserver }
-    subjects: [resource-version, refusal]
+    subjects: ["gate:storage", "gate:response"]
 
   - break: once-more
     offer:
@@ -121,13 +118,11 @@ steps:
                   containers:
                     - name: shop
                       image: nginx:1.28
-    xray: { part: kube-apiserver }
-    subjects: [refusal]
+    subjects: ["gate:storage", "gate:response"]
 
   - say: refused-again
     until: { message: "409", to: kubectl }
-    xray: { part: kube-apiserver }
-    subjects: [resource-version, response]
+    subjects: ["gate:storage", "gate:response"]
 
   - check: who-refused
     click: part

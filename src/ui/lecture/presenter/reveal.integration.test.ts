@@ -14,9 +14,8 @@ import './texts.ts';
 const lessonNamed = (id: string) =>
   readLessonFolder(lessonFolders().find((folder) => folder.endsWith(`/${id}`)) ?? '').lesson;
 
-async function present(id: string) {
+async function present(id: string, lesson = lessonNamed(id)) {
   replaceAllProgress({});
-  const lesson = lessonNamed(id);
   const frames = new Frames();
   const session = await openSession(1, lesson.world, frames);
   const { reading } = playLesson(session, lesson, { frames });
@@ -51,7 +50,11 @@ test.each(['kube-proxy-stopped', 'canary', 'how-the-scheduler-chooses'])(
 );
 
 test('a lesson that opens a scheduling decision shows its own caption, and asks for no second guess', async () => {
-  const { session, screen, next } = await present('how-the-scheduler-chooses');
+  const lesson = lessonNamed('how-the-scheduler-chooses');
+  const steps = lesson.steps
+    .filter(({ text }) => text !== 'scored')
+    .map((step) => (step.text === 'from-inside' ? { ...step, inside: 'pods/default/web' } : step));
+  const { session, screen, next } = await present(lesson.id, { ...lesson, steps });
   const captions = [];
   for (let i = 0; i < 60 && screen().step !== 'chosen'; i += 1) {
     await next();
