@@ -57,7 +57,7 @@ function Nodes({ frame, visible }: PictureProps) {
 }
 
 export function Picture({ frame, visible, later }: PictureProps) {
-  const { deciding, nodes, ownNode } = frame;
+  const { deciding, ownNode } = frame;
   // 0 to 1, as the camera comes close enough for small labels.
   const nearness = frame.isNarrow
     ? ramp(frame.canvas.width / visible.width, 1, 1.08)

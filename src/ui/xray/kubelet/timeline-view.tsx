@@ -199,7 +199,7 @@ function ProbeRuns({ axis, probe }: { readonly axis: Axis; readonly probe: Probe
   return (
     <div className={css.probe} data-subject={`${kind} probes`}>
       <div className={css.name}>
-        <span>{t(`xray.kubelet.probe.${kind}`)}</span>
+        <b>{t(`xray.kubelet.probe.${kind}`)}</b>
         <small title={check}>
           {t('xray.kubelet.probe.every', { period: timeText(t, probe.periodInUs), check })}
         </small>

@@ -1,4 +1,5 @@
 /** A ServiceMonitor's selectors lead from object to object, and its scrape job through a Secret to Prometheus. */
+import type { Gate } from '../../../../protocol/addons/prometheus-operator/chain.ts';
 import { ramp } from '../../../diagram/easing.ts';
 import {
   centreOf,
@@ -123,6 +124,10 @@ function Sheet({ box, title, lines, colour }: SheetProps) {
   );
 }
 
+/** The labels of the selected objects, or of those that are there instead. */
+const foundBy = ({ name, count, there, wanted }: Gate): string =>
+  count === 0 || name === 'monitor' ? there.join(' | ') : wanted;
+
 function Selector({
   name,
   progress: { chain },
@@ -134,7 +139,6 @@ function Selector({
   const gate = chain.gates.find((one) => one.name === name);
   const share = shareIn(step, [`${name}-selector`], 0.1 + i * 0.2, 0.35 + i * 0.2);
   const isShut = gate?.count === 0;
-  const found = gate && (isShut || name === 'monitor') ? gate.there.join(' | ') : (gate?.wanted ?? '');
   const count =
     name === 'monitor' ? chain.monitor : t(`prometheus.gate.${name}.count`, { n: gate?.count ?? 0 });
   return (
@@ -143,7 +147,7 @@ function Selector({
       <Sheet
         box={places.papers[i + 1] as Rect}
         title={{ monitor: 'ServiceMonitor', service: 'Service', pods: 'Pod' }[name]}
-        lines={gate ? [count, found] : [t('prometheus.gate.skipped')]}
+        lines={gate ? [count, foundBy(gate)] : [t('prometheus.gate.skipped')]}
         colour={!gate || share < 0.9 ? 'var(--t2)' : isShut ? FAILED : MATCHED}
       />
       {gate && (

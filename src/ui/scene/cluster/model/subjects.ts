@@ -23,6 +23,7 @@ const TRAFFIC_SUBJECTS = new Set([USERS, 'service', 'ingress', 'cloud-load-balan
 
 const isService = (key: string): boolean => key.startsWith('services/default/');
 const isFact = (key: string): key is NodeFact => NODE_FACTS.some((fact) => fact === key);
+const isOnAllNodes = (key: string): boolean => isFact(key) || key.startsWith('scheduling:');
 
 const nodesOfVolume = (trace: TraceWindow, us: number, key: string): readonly string[] =>
   key.startsWith('persistentvolume')
@@ -38,8 +39,7 @@ export function cardsOfKey(
   if (layout.cards.has(key)) return [key];
   if (key === CONTROL_PLANE) return [APISERVER, ETCD, SCHEDULER, CONTROLLERS];
   if (key === 'kubectl:request') return [KUBECTL, APISERVER];
-  if (isFact(key) || key.startsWith('scheduling:'))
-    return topology.machines.map(({ name }) => cardOfNode(name));
+  if (isOnAllNodes(key)) return topology.machines.map(({ name }) => cardOfNode(name));
   if (key.startsWith('entrance:')) return [USERS, ...topology.machines.map(({ name }) => cardOfNode(name))];
   if (TRAFFIC_SUBJECTS.has(key) || isService(key)) return [USERS];
   if (key.startsWith('nodes/')) return [cardOfNode(key.slice('nodes/'.length))];
