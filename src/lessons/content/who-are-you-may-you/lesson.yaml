@@ -63,8 +63,7 @@ steps:
   - break: away-with-her
     offer:
       - { text: delete-the-account, kubectl: "delete serviceaccount anna" }
-    xray: { part: dashboard }
-    subjects: [signed-in-user, list]
+    subjects: ["gate:authentication", "gate:authorization"]
 
   - say: it-is-gone
     until: { gone: serviceaccounts/default/anna }
@@ -74,7 +73,8 @@ steps:
   - say: a-name-is-left
     do: { terminal: "sleep 10; kubectl get rolebindings" }
     until: { prints: anna }
-    show: { yaml: rolebindings.rbac.authorization.k8s.io/default/anna, mark: [subjects], context: [roleRef] }
+    view: objects
+    subjects: [rolebindings.rbac.authorization.k8s.io/default/anna]
 
   - say: unauthorized
     do: { dashboard: "list pods/default" }

@@ -50,6 +50,9 @@ export const RAIL = routeThrough(
   22,
 );
 
+/** kube-apiserver itself rejects a write that storage cannot take, so the mark is inside its panel. */
+export const STORAGE_STOP = point(TURN_X, PANEL.y + 40);
+
 export const shareOfGate = (index: number): number => (gateAt(index).x - START.x) / RAIL.length;
 
 /** The inside view has no room beside the panel, so its client and etcd are low cards above it. */

@@ -27,10 +27,11 @@ import {
   restingShareOf,
   returnRouteOf,
   shareOfGate,
+  STORAGE_STOP,
   WINDOW,
 } from './geometry.ts';
 import { notesOf } from './notes.ts';
-import { GATES, namesOf, type Passage, STAGES } from './passage.ts';
+import { GATES, namesOf, type Passage } from './passage.ts';
 
 const ICONS = {
   authentication: IdCard,
@@ -192,7 +193,7 @@ export function OpenApiserver({
             hasHead={isStored}
           />
           {passage.failed === 'storage' && progress >= TRAVEL[1] && (
-            <Glyph status="failed" {...RAIL.at(restingShareOf(STAGES.length))} size={34} />
+            <Glyph status="failed" {...STORAGE_STOP} size={34} />
           )}
         </g>
         {GATES.map((gate, index) => (
