@@ -19,7 +19,7 @@ test("the kubelet's X-ray follows a Pod and grows on a projector", async ({ stag
   await expect(address).toContainText(ip);
 
   await page.keyboard.press('p');
-  await expect(page.getByRole('application')).toBeVisible();
+  await expect(page.getByRole('application', { name: 'Cluster' })).toBeVisible();
   const scaleOf = () =>
     address.evaluate((element: HTMLElement) => element.getBoundingClientRect().width / element.offsetWidth);
   await expect.poll(scaleOf).toBeCloseTo(1, 1);

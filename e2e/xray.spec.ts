@@ -35,7 +35,7 @@ test('the scene beside an inside view shows what travels, and leads to other com
   await goTo(page, { where: { kind: 'hop', verb: '201', to: 'kubectl' }, at: 0.5 });
   await page.evaluate(() => window.__orrery.set({ xray: 'kube-scheduler/cp-1' }));
   const inside = page.getByRole('region', { name: /^Inside / });
-  const scene = page.locator('[data-inside="opened"]').getByRole('application');
+  const scene = page.locator('[data-inside="opened"]').getByRole('application', { name: 'Cluster' });
   const card = (name: RegExp) => scene.getByRole('button', { name }).first();
   await expect(card(/^kube-scheduler/)).toHaveAttribute('aria-current', 'page');
 
