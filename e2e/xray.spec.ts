@@ -36,16 +36,16 @@ test('the scene beside an inside view shows what travels, and leads to other com
   await page.evaluate(() => window.__orrery.set({ xray: 'kube-scheduler/cp-1' }));
   const inside = page.getByRole('region', { name: /^Inside / });
   const scene = page.locator('[data-inside="opened"]').getByRole('application', { name: 'Cluster' });
-  const card = (name: RegExp) => scene.getByRole('button', { name }).first();
+  const card = (name: RegExp) => scene.locator('[data-card]').getByRole('button', { name }).first();
   await expect(card(/^kube-scheduler/)).toHaveAttribute('aria-current', 'page');
 
-  await card(/^etcd/).click({ position: { x: 8, y: 8 } });
+  await card(/^etcd/).click({ position: { x: 30, y: 12 } });
   await expect(inside).toContainText('Quorum: 3 of 3 members are connected');
   await expect(inside.getByRole('region', { name: 'Keys and revisions' })).toContainText(
     'kube-apiserver watches',
   );
 
-  await card(/^node-3/).click({ position: { x: 8, y: 8 } });
+  await card(/^node-3/).click({ position: { x: 30, y: 12 } });
   await expect(inside.getByRole('heading', { name: 'kubelet' })).toBeVisible();
   await inside.getByRole('button', { name: 'containerd' }).click();
   await expect(inside.getByRole('heading', { name: 'containerd' })).toBeVisible();
