@@ -1,6 +1,8 @@
 /** The paths that exist on every node: those of a Debian machine set up with kubeadm. */
 import type { HostPathType } from '../wires/cri.ts';
 
+export const NODE_OS_RELEASE = 'PRETTY_NAME="Debian GNU/Linux 12 (bookworm)"\nID=debian\n';
+
 const DIRECTORIES = `
   /bin /boot /dev/disk /dev/mapper /dev/pts /dev/shm /etc/ca-certificates /etc/cni/net.d /etc/default
   /etc/kubernetes/manifests /etc/kubernetes/pki/etcd /etc/modprobe.d /etc/ssh /etc/ssl/certs /etc/sysctl.d

@@ -115,6 +115,8 @@ export interface CriMount {
   readonly readOnly: boolean;
   /** Not CRI: the size of a tmpfs. */
   readonly capacityInBytes?: number;
+  /** Not CRI: when the kubelet set up a volume that it writes through `..data`, as `2026_01_05_09_00_00`. */
+  readonly writtenAt?: string;
 }
 
 /** A file on the node's disk; null = it is gone. */
@@ -227,6 +229,8 @@ export type CriRequest =
       readonly stdin: string;
       /** 0 = as long as it takes. */
       readonly timeoutInSeconds: number;
+      /** Not CRI: a lifecycle hook, whose output nobody sees. */
+      readonly isHook?: true;
     }
   | {
       readonly method: 'RunPodSandbox';

@@ -79,6 +79,8 @@ export interface Inode {
   /** Zero bytes after the text, which are not stored. */
   readonly holeInBytes?: number;
   readonly modifiedAtEpochSeconds?: number;
+  /** The model lacks this file's contents, or some of this directory's entries. */
+  readonly isPartial?: true;
 }
 
 /** A string is a file of root's with mode 0644. In a container's layer, null hides a file of the image. */

@@ -7,9 +7,9 @@ import type { FileTreeEntry, Inode } from './files.ts';
 
 /** The programs that run as parts on a machine. */
 export const MACHINE_PROGRAMS: readonly string[] =
-  'apt apt-cache apt-get apt-mark crictl ctr docker etcdctl etcdutl iptables iptables-save ipvsadm journalctl kubeadm kubelet nft openssl ps reboot service systemctl'.split(
-    ' ',
-  );
+  `apt apt-cache apt-get apt-mark crictl ctr curl df dig docker dpkg etcdctl etcdutl free getent host ip iptables
+  iptables-save ipvsadm journalctl kubeadm kubelet nc nft nslookup openssl ping ps reboot service ss swapoff swapon
+  systemctl wget`.split(/\s+/);
 
 /** Contents by absolute path. */
 export type MachineFiles = Readonly<Record<string, string>>;

@@ -19,6 +19,27 @@ export type RuleRequest =
   /** `nft -f -` with these lines: one transaction, whole or not at all. */
   | { readonly kind: 'nft'; readonly lines: readonly string[] };
 
+/** Asks for what `ip` and `ss` show. */
+export interface DumpRequest {
+  readonly kind: 'dump';
+}
+
+export interface NetworkDump {
+  /** The bridge's address; empty until the node has had a Pod. */
+  readonly bridge: string;
+  /** The node's end of each Pod's veth pair. */
+  readonly veths: readonly string[];
+  /** The addresses on kube-ipvs0. */
+  readonly serviceAddresses: readonly string[];
+  /** The sockets that programs with `hostNetwork` listen on. */
+  readonly listeners: readonly {
+    readonly protocol: string;
+    readonly port: number;
+    readonly isLoopback: boolean;
+    readonly owner: string;
+  }[];
+}
+
 /** `lines`: what the tool prints on its standard output. `message`: its words when it fails; nothing has changed then. */
 export type RuleAnswer =
   | { readonly ok: true; readonly lines: readonly string[] }

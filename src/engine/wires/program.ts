@@ -171,6 +171,8 @@ export interface ProgramResult {
   readonly err: string;
   readonly status: number;
   readonly files: readonly (readonly [path: string, text: string])[];
+  /** What the model left out. Redirections do not hide these. */
+  readonly notices?: readonly string[];
   /** It talked only to its own Pod, and stored or read no data there. */
   readonly isLocal?: true;
 }
@@ -243,6 +245,8 @@ export const CLIENT_PROGRAMS: ReadonlySet<string> = new Set([
   'wget',
   'curl',
   'nslookup',
+  'dig',
+  'host',
   'getent',
   'nc',
   'ping',

@@ -22,7 +22,7 @@ function bytesText(bytes: number): string {
   return `${amount}${unit}`;
 }
 
-const DISK_IN_BYTES = 100 * 2 ** 30;
+export const DISK_IN_BYTES = 100 * 2 ** 30;
 /** The threshold `nodefs.available<10%`, a share that upstream keeps as a float32. */
 export const EVICTION_DISK_IN_BYTES = Math.floor(DISK_IN_BYTES * Math.fround(0.1));
 

@@ -246,6 +246,8 @@ export interface InnerShell {
   readonly isAttached: boolean;
   /** bash says who and where it is. */
   readonly isBash: boolean;
+  /** Set if the lines go to redis-cli in place of a shell. */
+  readonly redisPrompt?: string;
   readonly cwd: string;
   readonly saved?: NonNullable<LineSession['saved']>;
   /** What `kubectl run` does when the shell is over. */

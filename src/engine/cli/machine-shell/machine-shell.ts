@@ -79,6 +79,7 @@ function runOf(state: MachineShellState, { config, machine, context }: Env): Pro
     startedAtUs: state.startedAtUs,
     epochSeconds: context.epochSeconds,
     epochSecondsAt: (atUs) => context.epochSecondsAt(atUs),
+    isDiskFull: context.isDiskFull,
     memory: state.memory,
   };
 }
@@ -311,6 +312,7 @@ function neighboursOf(machine: Machine, wires: readonly Wire[]): DynamicComponen
     docker,
     task: containerd === runtime ? undefined : containerd,
     netlink: kernel,
+    syscall: kernel,
     http: cluster?.apiserver,
   };
   return wires.flatMap((wire): DynamicComponent['links'] => {

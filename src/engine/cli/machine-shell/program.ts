@@ -25,6 +25,10 @@ export interface Machine {
   readonly docker?: PartId;
   /** The Linux kernel, on wire `netlink`. */
   readonly kernel?: PartId;
+  /** Absent if the machine is not a node. */
+  readonly memoryInBytes?: number;
+  /** Each node's Pod range, and the address of that node. */
+  readonly podRoutes?: () => readonly (readonly [cidr: string, via: string])[];
   /** How kube-proxy writes its rules there; absent without a kube-proxy. */
   readonly proxyMode?: 'iptables' | 'ipvs' | 'nftables';
   /** What systemd looks after, by the name of its unit without `.service`. */
@@ -57,6 +61,7 @@ export interface ProgramContext {
   readonly epochSeconds: number;
   /** The same by the machine's clock as it was set at an earlier instant. */
   readonly epochSecondsAt: (atUs: number) => number;
+  readonly isDiskFull?: boolean;
   /** What it left to itself when it began anew (`flushAndRestart`); undefined the first time. */
   readonly memory: unknown;
 }

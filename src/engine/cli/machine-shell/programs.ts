@@ -1,6 +1,16 @@
 /** The programs that a machine has, one line each. The terminal knows them from `MACHINE_PROGRAMS`. */
 import { lookupTable } from '../../../base/lookup.ts';
 import type { Wire } from '../../../protocol/ids.ts';
+import type { Client } from '../../os/clients/client.ts';
+import { nc, ping } from '../../os/clients/connectivity.ts';
+import { curl } from '../../os/clients/curl.ts';
+import { dig, host } from '../../os/clients/dig.ts';
+import { getent, nslookup } from '../../os/clients/dns-tools.ts';
+import { wget } from '../../os/clients/wget.ts';
+import { ip } from './ip.ts';
+import { networkClient } from './network-clients.ts';
+import { df, dpkg, free, swap } from './resources.ts';
+import { ss } from './ss.ts';
 import { crictl } from './crictl/crictl.ts';
 import { ctr } from './ctr.ts';
 import { iptables, iptablesSave, ipvsadm, nft } from './netfilter-tools.ts';
@@ -19,7 +29,22 @@ interface Installed {
   readonly wires?: readonly Wire[];
 }
 
+const CLIENTS: Readonly<Record<string, Client>> = { curl, dig, getent, host, nc, nslookup, ping, wget };
+
 const PROGRAMS: Readonly<Record<string, Installed>> = lookupTable({
+  ...Object.fromEntries(
+    Object.entries(CLIENTS).map(([name, client]): [string, Installed] => [
+      name,
+      { run: networkClient(name, client), wires: ['syscall'] },
+    ]),
+  ),
+  ip: { run: ip, wires: ['netlink'] },
+  ss: { run: ss, wires: ['netlink'] },
+  df: { run: df, wires: ['cri'] },
+  free: { run: free, wires: ['cri'] },
+  dpkg: { run: dpkg },
+  swapoff: { run: swap },
+  swapon: { run: swap },
   ctr: { run: ctr, wires: ['cri', 'task'] },
   iptables: { run: iptables, wires: ['netlink'] },
   'iptables-save': { run: iptablesSave, wires: ['netlink'] },

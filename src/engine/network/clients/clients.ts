@@ -14,7 +14,8 @@ import {
 import type { SocketNotification, SocketStep, SocketTable } from '../../os/net/sockets-table.ts';
 import type { Packet } from '../../wires/packet.ts';
 import { requestPayload } from '../../wires/web.ts';
-import { LISTENERS, NAME_SERVER, serveExternal, WEB_SERVER } from './external-servers.ts';
+import { NAME_SERVER, WEB_SERVER } from '../../os/clients/outside.ts';
+import { LISTENERS, serveExternal } from './external-servers.ts';
 import { sendAll } from './send-packets.ts';
 import { isOutbound, onOutboundEvent, onOutboundTimer } from './terminal-connections.ts';
 import { clientsViewState } from './view-state.ts';

@@ -2,23 +2,25 @@
  * Servers outside the cluster: the name server of the nodes' network, and one web server behind all names
  * that it resolves.
  */
+import { NAME_SERVER, WEB_SERVER } from '../../os/clients/outside.ts';
 import type { SocketEvent, Syscall } from '../../wires/syscall.ts';
 import type { DnsMessage } from '../../wires/dns.ts';
 import type { Payload } from '../../wires/packet.ts';
 import { isWebRequest, responsePayload } from '../../wires/web.ts';
-
-export const NAME_SERVER = '192.0.2.254';
-export const WEB_SERVER = '203.0.113.80';
 
 /** What listens outside, as the part's own sockets. */
 export const LISTENERS: readonly Extract<Syscall, { call: 'listen' }>[] = [
   { call: 'listen', protocol: 'udp', address: NAME_SERVER, port: 53 },
   { call: 'listen', protocol: 'tcp', address: NAME_SERVER, port: 53 },
   { call: 'listen', protocol: 'tcp', address: WEB_SERVER, port: 80 },
+  { call: 'listen', protocol: 'tcp', address: WEB_SERVER, port: 443 },
 ];
 
-/** Ends of names that exist outside; all others do not. */
-const DOMAINS = new Set(['com', 'org', 'net', 'io', 'dev', 'edu', 'cn', 'de', 'example']);
+/** Top-level domains that exist outside. Those that are also common namespaces, such as `app` and `qa`, are left out. */
+const DOMAINS = new Set(
+  `com org net io dev edu gov info biz xyz example at au be br ca ch cn co cz de dk eu fi fr hk ie il in it jp kr me
+  mx nl no nz pl pt ru se sg sh tr tv tw ua uk us vn za`.split(/\s+/),
+);
 const TTL_IN_SECONDS = 300;
 
 const PAGE =

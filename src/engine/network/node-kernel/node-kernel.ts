@@ -11,12 +11,19 @@ import {
 } from '../../os/net/sockets.ts';
 import type { SocketNotification, SocketStep } from '../../os/net/sockets-table.ts';
 import type { IpvsRequest } from '../../wires/ipvs.ts';
-import { LOCAL_PODS_TIMER, RULES_FLUSHED_TIMER, POD_LINK, type RuleRequest } from '../../wires/netlink.ts';
+import {
+  type DumpRequest,
+  LOCAL_PODS_TIMER,
+  RULES_FLUSHED_TIMER,
+  POD_LINK,
+  type RuleRequest,
+} from '../../wires/netlink.ts';
 import { endpointText, mayBeLost, type Packet, type Translation } from '../../wires/packet.ts';
 import type { Syscall } from '../../wires/syscall.ts';
 import type { CriPortMapping } from '../../wires/cri.ts';
 import type { HttpMessage } from '../../wires/http.ts';
 import { apiserverOf, relayFromApi, relayToApi, withApiListener } from './api-endpoints.ts';
+import { dumpOf } from './dump.ts';
 import { withHostPortRules } from './host-ports.ts';
 import { expireTracks } from './conntrack.ts';
 import { nodeKernelViewState } from './view-state.ts';
@@ -197,11 +204,14 @@ function notifyPolicyAgent(
 function answerNetlink(
   state: NodeKernelState,
   config: NodeKernelConfig,
-  request: RuleRequest | IpvsRequest,
+  request: RuleRequest | IpvsRequest | DumpRequest,
   { from, exchange }: Extract<Delivery, { kind: 'message' }>,
   context: Context,
 ): NodeKernelState {
-  const { rules, answer } = answerRules(state.rules, request, context.nowUs);
+  const { rules, answer } =
+    request.kind === 'dump'
+      ? { rules: state.rules, answer: { ok: true, ...dumpOf(state, config.address) } }
+      : answerRules(state.rules, request, context.nowUs);
   const verb = answer.ok ? 'ok' : 'error';
   context.send({
     to: from,
@@ -253,7 +263,7 @@ function handle(
   const { wire, body, from, exchange, hop } = delivery;
   if (wire === 'http') return onApiMessage(state, config, body as HttpMessage, context);
   if (wire === 'netlink')
-    return answerNetlink(state, config, body as RuleRequest | IpvsRequest, delivery, context);
+    return answerNetlink(state, config, body as RuleRequest | IpvsRequest | DumpRequest, delivery, context);
   if (wire === 'packet') {
     const packet = body as Packet;
     const numbered = packet.flow === 0 ? { ...packet, flow: exchange } : packet;

@@ -41,7 +41,14 @@ export function callHook(
   const container = view.live?.id ?? '';
   const request =
     target.by === 'exec'
-      ? { method: 'ExecSync' as const, container, command: target.command, stdin: '', timeoutInSeconds: 0 }
+      ? {
+          method: 'ExecSync' as const,
+          container,
+          command: target.command,
+          stdin: '',
+          timeoutInSeconds: 0,
+          isHook: true as const,
+        }
       : { method: 'Probe' as const, container, target, timeoutInSeconds: 30, follow: false };
   return callFor(state, worker, request, env, view.name);
 }

@@ -1,5 +1,6 @@
 /** What the kubelet writes into a Pod's volumes, and where containers see it. Models pkg/volume: configmap, secret, projected, downwardapi, emptydir. */
 import { valueOf } from '../../../kube/notation/quantity.ts';
+import { timeText } from '../../../kube/notation/time.ts';
 import type { Container, EnvVar, Volume, VolumeMount } from '../../../kube/types/pod.ts';
 import { absolute } from '../../os/files/paths.ts';
 import type { CriFile, CriMount } from '../../wires/cri.ts';
@@ -167,6 +168,7 @@ export function mountsOf(
 ): { readonly mounts: readonly CriMount[]; readonly files: readonly CriFile[] } | { readonly error: string } {
   const files = [...worker.files];
   const mounts: CriMount[] = [];
+  const writtenAt = timeText(env.context.nowUs, env.context.epochSeconds).slice(0, -1).replace(/\D/g, '_');
   for (const mount of volumeMounts) {
     const volume = worker.pod.spec.volumes?.find((one) => one.name === mount.name);
     const resolved = volume && resolveVolume(worker, volume, null, env.config);
@@ -180,6 +182,7 @@ export function mountsOf(
       hostPath: subPath === '' ? path.replace(/\/$/, '') : partOf(worker, name, mount, path, files),
       readOnly: mount.readOnly === true || isFileVolume(volume) || isReadOnlyClaim(volume),
       ...tmpfsOf(worker, volume, env),
+      ...(subPath === '' && isFileVolume(volume) && { writtenAt }),
     });
   }
   return { mounts, files };

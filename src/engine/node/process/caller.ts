@@ -11,6 +11,7 @@ import {
   encodeProgramOutput,
 } from '../../wires/program.ts';
 import type { ClientContinuation } from '../../os/clients/client.ts';
+import { withOutsideNotices } from '../../os/clients/outside.ts';
 import { CLIENTS } from './clients/clients.ts';
 import { acceptFor, beginTask, continueTask, subjectOf, type Task, type TaskStep } from './task.ts';
 import type { CallerState } from './types.ts';
@@ -23,7 +24,8 @@ function scriptOf(config: ClientProgramConfig, { startedAtUs, turn, memory }: Om
     fail(
       `the runtime begins no other programs than those of wires/program.ts, and ${config.argv[0]} is none`,
     );
-  return () => client({ place: config, args: config.argv.slice(1), startedAtUs }, turn, memory);
+  return () =>
+    withOutsideNotices(client({ place: config, args: config.argv.slice(1), startedAtUs }, turn, memory));
 }
 
 type Step = TaskStep<ProgramResult | ClientContinuation>;

@@ -1,5 +1,6 @@
 /** What Redis keeps and says, for the commands that examples use. Models src/t_string.c, t_list.c, db.c; answers are in its protocol, RESP. */
 import type { SortedMap } from '../../../base/collections/sorted-map.ts';
+import { isRedisCommand } from './redis-commands.ts';
 
 export type RedisValue = string | readonly string[];
 export type RedisStore = SortedMap<RedisValue>;
@@ -120,7 +121,18 @@ const COMMANDS = new Map<string, readonly [number, Command]>([
   ],
 ]);
 
+/** What a real Redis would do with this command, and this one would get wrong. */
+function gapIn(name: string, args: readonly string[]): string | undefined {
+  if (!COMMANDS.has(name)) return isRedisCommand(name) ? name : undefined;
+  if (name === 'SET' && args.length > 2) return `SET with ${args[2]}`;
+  if (name === 'SELECT' && Number(args[0]) > 0) return 'a second database';
+  if (name === 'KEYS' && /.[*]|[*].|[?[]/.test(args[0] ?? '')) return 'KEYS with a pattern other than *';
+  return name.endsWith('POP') && args.length > 1 ? `${name} with a count` : undefined;
+}
+
 export function answerRedis(store: RedisStore, [name = '', ...args]: readonly string[]): Reply {
+  const gap = gapIn(name.toUpperCase(), args);
+  if (gap !== undefined) return { store, text: `-ERR Kube Orrery: ${gap} is not simulated\r\n` };
   const found = COMMANDS.get(name.toUpperCase());
   if (found === undefined) {
     const told = args.map((word) => `'${word.slice(0, 120)}' `).join('');

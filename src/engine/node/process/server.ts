@@ -190,6 +190,9 @@ function scriptFor(config: ServerConfig, asked: SiteRequest, answer: SiteAnswer,
   };
 }
 
+const nginxErrorLine = ({ clock }: SiteRequest, earlierRequests: number, text: string) =>
+  `${slashedDate(clock)} [error] 29#29: *${earlierRequests + 1} ${text}`;
+
 /** A request goes on: it still waits for another server, or can be answered. */
 function settle(
   config: ServerConfig,
@@ -204,10 +207,7 @@ function settle(
   const site = siteAt(state.listeners, request.port) ?? { kind: 'other' };
   const now = { ...state, open: state.open.without(name) };
   const asked = askedOf(config, now, request, context);
-  const line =
-    site.kind === 'nginx'
-      ? `${slashedDate(asked.clock)} [error] 29#29: *${request.turn + 1} ${complaint}`
-      : complaint;
+  const line = site.kind === 'nginx' ? nginxErrorLine(asked, request.turn, complaint) : complaint;
   const told = write(config, now, complaint === '' ? undefined : line, 'stderr', context);
   return endIfDone(config, respond(config, told, site, asked, request, response, context), context);
 }
@@ -228,7 +228,24 @@ function answerWeb(
   }
   const asked = askedOf(config, state, request, context);
   const answer = answerListener(listener, asked);
-  if (answer.kind === 'answer') return respond(config, state, site, asked, request, answer.response, context);
+  if (answer.kind === 'answer') {
+    const line =
+      answer.error &&
+      nginxErrorLine(
+        asked,
+        [...state.answers].reduce((sum, [, count]) => sum + count, 0),
+        answer.error,
+      );
+    return respond(
+      config,
+      write(config, state, line, 'stderr', context),
+      site,
+      asked,
+      request,
+      answer.response,
+      context,
+    );
+  }
   if (answer.kind === 'close') return respond(config, state, site, asked, request, null, context);
   const loop = loopResponseTo(request.request);
   if (loop !== undefined) return respond(config, state, site, asked, request, loop, context);

@@ -81,6 +81,9 @@ export function resultOf(call: ProgramCall, files: Files, result: unknown, kille
   return { stdout: left.out, stderr, exitCode };
 }
 
+export const noticesOf = (result: unknown): readonly string[] =>
+  (result as ProgramResult | undefined)?.notices ?? [];
+
 /** It has ended, or nobody waits for it any more. */
 export function dropCaller(state: RuntimeState, id: PartId, context: Context): RuntimeState {
   if (state.callers.get(id)?.isRunning) context.dismiss(id);

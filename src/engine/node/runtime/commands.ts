@@ -16,7 +16,7 @@ import {
   withScript,
   withStdinClosed,
 } from '../../shell/shell.ts';
-import { beginCall, dropCallers, programCallOf, resultOf } from './callers.ts';
+import { beginCall, dropCallers, noticesOf, programCallOf, resultOf } from './callers.ts';
 import { commandKeyOf, outputTextOf, commandTimerOf, withCommand } from './command-cancellation.ts';
 import { filesOf, imageOfContainer, startupEnvOf } from './container-env.ts';
 import { etcdToolResultOf, isEtcdTool } from './etcd-tools.ts';
@@ -24,6 +24,7 @@ import {
   endContainer,
   endOf,
   interruptProgram,
+  logNotices,
   noticeText,
   outputLinesOf,
   runProgram,
@@ -99,7 +100,8 @@ export function execSync(
   }
   const { timeoutInSeconds } = call;
   const deadlineUs = timeoutInSeconds === 0 ? 0 : context.nowUs + EXEC_IN_US + timeoutInSeconds * 1_000_000;
-  return goOn(state, begun(call.container, shell, reply, timeoutInSeconds, deadlineUs), EXEC_IN_US, context);
+  const command = begun(call.container, shell, reply, timeoutInSeconds, deadlineUs);
+  return goOn(state, call.isHook ? { ...command, isHook: true } : command, EXEC_IN_US, context);
 }
 
 function begun(
@@ -196,7 +198,8 @@ function goOn(
   const forLog = truncateOutput(done.output.filter(isForLog), LIMITS.logBurstInBytes);
   const isOver = (caller: Caller) =>
     caller.command === key && (end.kind !== 'calling' || done.cancelledCalls.includes(caller.call.id));
-  const logged = writeLog(state, record, outputLinesOf(forLog), context);
+  const ofHook = command.isHook ? done.notices.map((notice) => `in a lifecycle hook, ${notice}`) : [];
+  const logged = logNotices(state, writeLog(state, record, outputLinesOf(forLog), context), ofHook, context);
   let next = dropCallers(withFiles(state, logged, files, context), isOver, context);
   const now: RunningCommand = {
     ...command,
@@ -248,7 +251,7 @@ export function resumeCommand(
     : resultOf(caller.call, files, result, exitCode);
   const shell = withCallResult(command.shell, caller.call.id, outcome);
   const next = withCommand(withFiles(state, record, files, context), caller.command, null);
-  return goOn(next, { ...command, shell }, 0, context);
+  return goOn(next, { ...command, shell, notices: [...command.notices, ...noticesOf(result)] }, 0, context);
 }
 
 /** The signals on which a server shuts down. Others, such as SIGHUP, make it reload or do nothing. */

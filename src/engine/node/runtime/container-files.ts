@@ -6,7 +6,8 @@ import { type CriContainerSpec, POD_IP_PLACEHOLDER } from '../../wires/cri.ts';
 import type { Inode } from '../../wires/files.ts';
 import type { Files } from './files.ts';
 import { filesOfImage } from './known-images/image-files.ts';
-import { credentialsOf } from './security.ts';
+import { kernelFilesOf } from './kernel-files.ts';
+import { capabilitiesOf, credentialsOf } from './security.ts';
 import type { RuntimeConfig, Sandbox } from './types.ts';
 
 export const TERMINATION_LOG = '/dev/termination-log';
@@ -21,7 +22,9 @@ export function fixedFilesOf(
 ): Omit<Files, 'layer' | 'disk' | 'logs'> {
   const { mounts = [], workingDir = '/', terminationMessagePath = TERMINATION_LOG, security } = spec;
   const imageFiles = filesOfImage(image);
+  const user = credentialsOf(spec, image, runtime);
   const runtimeFiles = new Map<string, string | Inode>([
+    ...kernelFilesOf(spec, user, capabilitiesOf(security ?? {}, runtime)),
     ['/etc/hostname', `${names?.hostname ?? ''}\n`],
     ['/etc/hosts', names?.hosts.replaceAll(POD_IP_PLACEHOLDER, address) ?? ''],
     ['/etc/resolv.conf', names?.resolvConf ?? ''],
@@ -37,7 +40,7 @@ export function fixedFilesOf(
       ...mount,
       containerPath: absolute(mount.containerPath, '/').replace(/^\/var\/run(?=\/|$)/, '/run'),
     })),
-    user: credentialsOf(spec, image, runtime),
+    user,
     ...(security?.isRootReadOnly && {
       isRootReadOnly: true,
       writablePaths: [terminationMessagePath, ...(image?.volumes ?? [])],

@@ -6,7 +6,7 @@ import { CLIENT_PROGRAMS, OUT_OF_MEMORY as OOM, PROGRAM_TIMERS } from '../../wir
 import { answer, answerDone, containerSubjectOf, withContainer } from './answers.ts';
 import { addressInUseSteps } from './bind-errors.ts';
 import { isPortInUse } from './listeners.ts';
-import { beginCall, dropCaller, dropCallers, programCallOf, resultOf } from './callers.ts';
+import { beginCall, dropCaller, dropCallers, noticesOf, programCallOf, resultOf } from './callers.ts';
 import { killCommands } from './command-cancellation.ts';
 import { TERMINATION_LOG } from './container-files.ts';
 import { draftOf, draftOfInfo, draftOfRecord, markProbesStale } from './draft.ts';
@@ -179,7 +179,7 @@ function nextStep(state: RuntimeState, record: ContainerRecord, context: Context
 const nameOf = ({ argv }: ExternalCall) => argv[0]?.split('/').pop() ?? '';
 
 /** Writes what the model has left out to the log, unless the log has said so recently. */
-function logNotices(
+export function logNotices(
   state: RuntimeState,
   record: ContainerRecord,
   notices: readonly string[],
@@ -235,7 +235,7 @@ function startFromShell(
     (text) => withTime(text, context),
     context,
   );
-  const told = logNotices(written, started.record, started.notice ? [started.notice] : [], context);
+  const told = logNotices(written, started.record, started.notices ?? [], context);
   return markProbesStale(withContainer(written, wakeShell(written, told, 0, context)), record.info.podUid);
 }
 
@@ -436,7 +436,7 @@ export function shellAnswered(
   }
   if (!record?.shell || call === undefined) return next;
   const files = filesOf(next, record);
-  const going = draftOfRecord(record);
+  const going = draftOfRecord(logNotices(next, record, noticesOf(result), context));
   going.shell = withCallResult(record.shell, call.id, resultOf(call, files, result, exitCode));
   return runProgram(withFiles(next, going, files, context), container, context);
 }

@@ -2,7 +2,7 @@
 import { absolute, isWithin, parentOf } from '../../os/files/paths.ts';
 import { lookUp } from '../../os/files/store.ts';
 import { directory, entriesBelow, file, type FileTree, inodeOf } from '../../os/files/tree.ts';
-import { standardHostPaths, standardHostPathType } from '../../os/host-paths.ts';
+import { NODE_OS_RELEASE, standardHostPaths, standardHostPathType } from '../../os/host-paths.ts';
 import type { Context } from '../../sim/part.ts';
 import type { CriFile, CriMount, CriSecurityContext, HostPathType } from '../../wires/cri.ts';
 import { answer } from './answers.ts';
@@ -42,10 +42,7 @@ export function checkHostPath(
 
 function standardFile(path: string, { machine }: RuntimeState): CriFile {
   if (path === '/etc/hostname') return [path, `${machine}\n`];
-  return [
-    path,
-    path === '/etc/os-release' ? 'PRETTY_NAME="Debian GNU/Linux 12 (bookworm)"\nID=debian\n' : '',
-  ];
+  return [path, path === '/etc/os-release' ? NODE_OS_RELEASE : ''];
 }
 
 /** Puts the node's standard paths on its disk when a mount first leads to them, and creates a missing source. */

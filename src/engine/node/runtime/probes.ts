@@ -6,7 +6,7 @@ import { commandTimedOut } from '../../os/net/prober.ts';
 import type { Context } from '../../sim/part.ts';
 import type { CriFile, CriTarget, ProbeResult } from '../../wires/cri.ts';
 import type { ProgramResult } from '../../wires/program.ts';
-import { answer, answerDone, answerMissing } from './answers.ts';
+import { answer, answerDone, answerMissing, withContainer } from './answers.ts';
 import { outputTextOf } from './command-cancellation.ts';
 import { commandIn, EXEC_IN_US, FOR_EVER_IN_US, missingProgram } from './commands.ts';
 import { draftOf, markProbesStale } from './draft.ts';
@@ -14,6 +14,7 @@ import { type Files, mountsHostPath, readFile } from './files.ts';
 import { isSelfContained, predictNetworkProbe } from './probe-connections.ts';
 import { refreshPrograms, servesFiles } from './program-parts.ts';
 import { containerHostOf } from './shell/host.ts';
+import { logNotices } from './execution.ts';
 import { runAhead } from './shell/run-ahead.ts';
 import { filesOf } from './container-env.ts';
 import type { Call, ContainerRecord, ProbeWatch, Reply, RuntimeState } from './types.ts';
@@ -24,6 +25,8 @@ const CONNECT_IN_US = 700;
 interface Prediction {
   readonly result: ProbeResult;
   readonly tookInUs: number;
+  /** The gaps that its command met. */
+  readonly notices?: readonly string[];
 }
 
 const mustRun = (rerun: 'always' | 'once'): Prediction => ({
@@ -58,12 +61,16 @@ function predictCommand(
   if (isVolatile(command, files)) return mustRun('always');
   const limitInUs = timeoutInSeconds > 0 ? timeoutInSeconds * 1_000_000 : FOR_EVER_IN_US;
   const host = containerHostOf(state, record, files, context, false);
-  const { output, end, tookInUs } = runAhead(shell, host, limitInUs);
+  const { output, end, tookInUs, notices } = runAhead(shell, host, limitInUs);
   if (host.signals.length > 0 || files.layer !== record.layer || files.disk !== state.disk)
     return mustRun('once');
   if (end.kind === 'cut-off') return { result: commandTimedOut(command, timeoutInSeconds), tookInUs };
   if (end.kind === 'calling') return mustRun('once');
-  return { result: { ok: end.code === 0, output: outputTextOf(output) }, tookInUs: EXEC_IN_US + tookInUs };
+  return {
+    result: { ok: end.code === 0, output: outputTextOf(output) },
+    tookInUs: EXEC_IN_US + tookInUs,
+    notices,
+  };
 }
 
 function predict(
@@ -93,11 +100,19 @@ export function probe(
     return state;
   }
   const { target, timeoutInSeconds, follow } = call;
-  const { result, tookInUs } = predict(state, record, target, timeoutInSeconds, context);
+  const { result, tookInUs, notices = [] } = predict(state, record, target, timeoutInSeconds, context);
   const body = { method: 'Probe' as const, id: reply.id, ...result };
   answer(context, reply, body, context.work(tookInUs), follow ? 'event' : 'answer');
-  if (!follow) return state;
-  const next = draftOf(state);
+  // Nobody sees the output of a probe that passes.
+  const logged = logNotices(
+    state,
+    record,
+    notices.map((notice) => `in a probe, ${notice}`),
+    context,
+  );
+  const told = logged === record ? state : withContainer(state, logged);
+  if (!follow) return told;
+  const next = draftOf(told);
   const watch: ProbeWatch = { container: call.container, target, timeoutInSeconds, reply, ...result };
   next.probes = state.probes.with(`${record.info.podUid}/${reply.exchange}`, watch);
   return next;

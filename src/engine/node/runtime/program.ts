@@ -71,9 +71,25 @@ export const standIn = (what: string, { hostname }: { readonly hostname: string 
 export const isStandIn = ({ steps }: Program): boolean =>
   steps.some((step) => step.do === 'listen' && step.on.port === 0);
 
+/** Settings that a real server would act on, visibly to its clients. */
+export const ignoredSettings = (program: string, names: readonly string[]): readonly Step[] =>
+  names.length === 0
+    ? []
+    : stderr(
+        `(Kube Orrery: these ${program} settings are not simulated, and have no effect: ${names.join(', ')})`,
+      );
+
 const SKIPPED = 'is not simulated; it is assumed to succeed';
 
-export const skippedNotice = (what: string): string => `${what} ${SKIPPED}`;
+const skippedNotice = (what: string): string => `${what} ${SKIPPED}`;
+
+/** `isTested`: the assumption decides an `if` or a loop of a script. */
+export const skippedNotices = (what: string, isTested = false): readonly string[] => [
+  skippedNotice(what),
+  ...(isTested
+    ? [`a condition in the script tests ${what}, so a real container may wait there or take another branch`]
+    : []),
+];
 
 export const isSkippedNotice = ({ text }: { readonly text: string }): boolean => text.endsWith(`${SKIPPED})`);
 

@@ -93,7 +93,8 @@ function unknownEntrypoint(
   };
 }
 
-const isEntrypoint = (word: string) => word.endsWith('entrypoint.sh');
+const isEntrypoint = ([head = '', ...args]: readonly string[]) =>
+  head.endsWith('entrypoint.sh') && args.length > 0;
 
 /** An entrypoint script runs its arguments. Except for nginx, flags and file names go to the default command. */
 function behindEntrypoint(
@@ -154,7 +155,7 @@ function chooseProgram(
   const scriptAt = (word: string) =>
     word.includes('/') ? readScript(files, absolute(word, cwd)) : undefined;
   const [head = ''] = line;
-  const hasEntrypoint = isEntrypoint(head) && line.length > 1 && scriptAt(head) === undefined;
+  const hasEntrypoint = isEntrypoint(line) && scriptAt(head) === undefined;
   const argv = hasEntrypoint ? behindEntrypoint(line, image) : line;
   const first = argv[0];
   // Flags go to the image's entrypoint.

@@ -2,6 +2,7 @@
 import type { Account, CatalogueImage } from '../../os/catalogue.ts';
 import type { Credentials } from '../../os/files/file-system.ts';
 import type { CriContainerSpec, CriSecurityContext } from '../../wires/cri.ts';
+import { ALL_CAPABILITIES } from './kernel-files.ts';
 import { accountsOf, groupsOf } from './known-images/image-files.ts';
 import type { RuntimeConfig } from './types.ts';
 
@@ -13,14 +14,9 @@ const DEFAULT_CAPABILITIES = [
   ...CRI_O_CAPABILITIES,
   ...'MKNOD NET_RAW SETFCAP SYS_CHROOT AUDIT_WRITE'.split(' '),
 ];
-/** All that the model checks, which is enough to stand for all of Linux's. */
-const ALL_CAPABILITIES = [
-  ...DEFAULT_CAPABILITIES,
-  ...'DAC_READ_SEARCH NET_ADMIN SYS_ADMIN SYS_TIME'.split(' '),
-];
 
 /** `ALL` is applied first, so `drop: [ALL]` with `add: [CHOWN]` leaves CHOWN. Otherwise `drop` wins. */
-function capabilitiesOf(security: CriSecurityContext, runtime: Runtime): readonly string[] {
+export function capabilitiesOf(security: CriSecurityContext, runtime: Runtime): readonly string[] {
   if (security.isPrivileged) return ALL_CAPABILITIES;
   const upperCase = (names: readonly string[] = []) => names.map((name) => name.toUpperCase());
   const [added, dropped] = [upperCase(security.addCapabilities), upperCase(security.dropCapabilities)];

@@ -20,7 +20,8 @@ function collect(
     const type = files.stat(path)?.type;
     if (type === 'directory') {
       if (isForSite) found.push([prefixOf(path), '']);
-      const names = orUndefined(() => files.list(path)) ?? [];
+      // Behind a volume's `..data` are the same files again.
+      const names = orUndefined(() => files.list(path))?.filter((name) => !name.startsWith('..')) ?? [];
       queue.push(...names.slice(0, FILES_MAX - queue.length).map((name) => prefixOf(path) + name));
     } else if (type === 'file') {
       const text = orUndefined(() => files.read(path));

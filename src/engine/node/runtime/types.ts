@@ -149,6 +149,8 @@ export interface RunningCommand {
   readonly timeoutInSeconds: number;
   /** It was typed to the shell that waits in the container: that shell goes on from where it ends. */
   readonly isAttached: boolean;
+  /** Its notices go to the container's log. */
+  readonly isHook?: true;
   readonly reply: Reply;
 }
 

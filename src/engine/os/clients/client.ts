@@ -30,6 +30,12 @@ export function ended(status: number, out = '', err = '', files: ProgramResult['
   return { out, err, status, files };
 }
 
+/** The end of a client that was asked for something real that the model lacks. */
+export const notSimulated = (what: string, advice?: string): ProgramResult => ({
+  ...ended(1),
+  notices: [`${what} is not simulated${advice === undefined ? '' : `; ${advice}`}`],
+});
+
 /** The files in arguments such as `--cacert FILE`, `--cacert=FILE` and `-d @FILE`, by the name given. */
 export function namedFilesOf(
   argv: readonly string[],

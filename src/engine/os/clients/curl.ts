@@ -1,4 +1,5 @@
 /** curl, as far as manifests and teachers use it. Models src/tool_operate.c, tool_writeout.c and lib/. */
+import { encodeBase64 } from '../../../base/encoding/base64.ts';
 import { type Flags, flagValue, getopt } from '../../../base/getopt.ts';
 import { statusLine } from '../http-servers/http-text.ts';
 import { headerOf } from '../http-servers/types.ts';
@@ -10,6 +11,7 @@ import {
   httpRequest,
   type Client,
   ended,
+  notSimulated,
   headerLines,
   redirected,
   type Reply,
@@ -17,6 +19,7 @@ import {
   type Url,
   urlOf,
 } from './client.ts';
+import { isCurlOption } from './curl-options.ts';
 import { durationFlagInUs } from './duration-flag.ts';
 
 const VERSION = 'curl/7.88.1';
@@ -85,10 +88,12 @@ function headersOf(
   const own = headerLines(values.get('H'));
   const isJson = values.has('json');
   const token = values.get('oauth2-bearer')?.at(-1);
+  const login = values.get('u')?.at(-1);
   const usual: (readonly [string, string])[] = [
     ['User-Agent', values.get('A')?.at(-1) ?? VERSION],
     ['Accept', isJson ? 'application/json' : '*/*'],
     ...(token === undefined ? [] : [['Authorization', `Bearer ${token}`] as const]),
+    ...(login === undefined ? [] : [['Authorization', `Basic ${encodeBase64(login)}`] as const]),
     ...(hasBody
       ? ([
           ['Content-Length', String(body.length)],
@@ -305,10 +310,21 @@ function readDataFiles({ place }: Run, { values }: Flags): string | undefined {
   return undefined;
 }
 
+/** What the real curl can do with these arguments, and this one cannot. */
+function gapIn({ unknown, values, operands }: Flags): string | undefined {
+  if (unknown !== undefined) return isCurlOption(unknown) ? `curl ${unknown}` : undefined;
+  if (values.has('x')) return 'curl -x';
+  if (operands.length > 1 && operands.every((word) => word.includes('://'))) return 'curl with several URLs';
+  const scheme = /^(telnet|s?ftp|file|wss?):\/\//.exec(operands[0] ?? '')?.[0];
+  return scheme && `curl ${scheme}`;
+}
+
 export const curl: Client = function* curl(run) {
   const flags = getopt(run.args, 'sSvio:w:H:d:X:LkIm:fA:u:G4ONgx:', LONG);
   const { operands, unknown } = flags;
   const hint = "curl: try 'curl --help' or 'curl --manual' for more information\n";
+  const gap = gapIn(flags);
+  if (gap !== undefined) return notSimulated(gap);
   if (unknown !== undefined) return ended(2, '', `curl: option ${unknown}: is unknown\n${hint}`);
   const [first] = operands;
   if (first === undefined) return ended(2, '', `curl: (2) no URL specified\n${hint}`);

@@ -15,7 +15,7 @@ import type { IoResult, Script, IoRequest } from './script.ts';
 
 const DNS_PORT = 53;
 
-function dnsRequestOf(question: ResolverQuestion, id: number): IoRequest {
+export function dnsRequestOf(question: ResolverQuestion, id: number): IoRequest {
   const { name, type, server, transport, timeoutInUs } = question;
   const payload = { verb: `${type}?`, label: name, body: queryOf(question, id) };
   return {

@@ -10,6 +10,7 @@ import {
   httpRequest,
   type Client,
   ended,
+  notSimulated,
   headerLines,
   redirected,
   type Run,
@@ -146,16 +147,9 @@ function* get({ place }: Run, first: Url, flags: Flags): Script<ProgramResult> {
 export const wget: Client = function* wget(run) {
   const flags = getopt(run.args, 'cqSO:o:P:Y:U:T:t:n:', LONG);
   const { unknown, operands } = flags;
-  if (unknown !== undefined)
-    return ended(
-      1,
-      '',
-      complaint(
-        unknown.startsWith('--')
-          ? `unrecognized option '${unknown}'`
-          : `invalid option -- '${unknown.slice(1)}'`,
-      ),
-    );
+  // GNU wget has hundreds of options, and uses nearly every letter.
+  const gap = unknown ?? (flags.values.has('post-file') ? '--post-file' : undefined);
+  if (gap !== undefined) return notSimulated(`wget ${gap}`, 'check its spelling, or leave it out');
   const [first = ''] = operands;
   if (first === '') return ended(1, '', complaint('missing URL'));
   const url = urlOf(first);

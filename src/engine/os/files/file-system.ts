@@ -32,6 +32,12 @@ export class FileError extends Error {
   }
 }
 
+/** Replaces "No such file or directory" for a file that a real system may have. */
+export const OMITTED_FILE = 'This file is not simulated by Kube Orrery';
+
+export const omittedFileError = (): FileError =>
+  Object.assign(new FileError('ENOENT'), { message: OMITTED_FILE });
+
 export interface Credentials {
   readonly uid: number;
   readonly gid: number;
@@ -54,6 +60,7 @@ export interface FileInfo {
   readonly gid: number;
   readonly sizeInBytes: number;
   readonly modifiedAtEpochSeconds: number;
+  readonly isPartial?: true;
 }
 
 /** Every method except `stat`, `lstat` and `can` throws a `FileError` on failure. */

@@ -7,6 +7,7 @@ import {
   type FileInfo,
   type FileSystem,
   hasCapability,
+  omittedFileError,
   ROOT,
 } from './file-system.ts';
 import { isWithin, parentOf, prefixOf } from './paths.ts';
@@ -80,6 +81,7 @@ class OpenFileSystem implements FileSystem {
     const { inode } = this.existing(path);
     this.require('read', inode);
     if (inode.type === 'directory') throw new FileError('EISDIR');
+    if (inode.isPartial) throw omittedFileError();
     const { text, holeInBytes = 0 } = inode;
     if (text.length + holeInBytes > LIMITS.fileSizeInBytes && holeInBytes > 0)
       throw new FileError('EFBIG', describeLimit(LIMITS.fileSizeInBytes, 'bytes per file'));
@@ -194,6 +196,7 @@ class OpenFileSystem implements FileSystem {
     const pending = namesOf(path);
     let [current, inode, links] = ['/', lookUp(this.store, '/'), 0];
     for (let name = pending.pop(); name !== undefined; name = pending.pop()) {
+      if (inode === undefined) throw this.missing(current);
       this.requireSearchable(inode, name);
       const next = name === '..' ? parentOf(current) : prefixOf(current) + name;
       inode = lookUp(this.store, next);
@@ -212,8 +215,15 @@ class OpenFileSystem implements FileSystem {
 
   private existing(path: string, followsLast = true): { readonly path: string; readonly inode: Inode } {
     const { path: resolved, inode } = this.resolve(path, followsLast);
-    if (inode === undefined) throw new FileError('ENOENT');
+    if (inode === undefined) throw this.missing(resolved);
     return { path: resolved, inode };
+  }
+
+  /** Below a partial directory such as /proc, a real system may well have the file. */
+  private missing(path: string): FileError {
+    for (let at = parentOf(path); at !== '/'; at = parentOf(at))
+      if (lookUp(this.store, at)?.isPartial) return omittedFileError();
+    return new FileError('ENOENT');
   }
 
   private info(path: string, followsLast: boolean): FileInfo | undefined {
@@ -221,7 +231,15 @@ class OpenFileSystem implements FileSystem {
     if (inode === undefined) return undefined;
     const { type, mode, uid, gid, modifiedAtEpochSeconds = IMAGE_BUILT_AT_EPOCH_SECONDS } = inode;
     const sizeInBytes = type === 'directory' ? DIRECTORY_SIZE_IN_BYTES : sizeOf(inode);
-    return { type, mode, uid, gid, sizeInBytes, modifiedAtEpochSeconds };
+    return {
+      type,
+      mode,
+      uid,
+      gid,
+      sizeInBytes,
+      modifiedAtEpochSeconds,
+      ...(inode.isPartial && { isPartial: true }),
+    };
   }
 
   private change(path: string, contents: (old: Inode) => readonly [text: string, holeInBytes: number]): void {
@@ -262,8 +280,7 @@ class OpenFileSystem implements FileSystem {
     if (!isAllowed(this.user, access, inode)) throw new FileError('EACCES');
   }
 
-  private requireSearchable(inode: Inode | undefined, name: string): void {
-    if (inode === undefined) throw new FileError('ENOENT');
+  private requireSearchable(inode: Inode, name: string): void {
     if (inode.type !== 'directory') throw new FileError('ENOTDIR');
     this.require('execute', inode);
     if (name.length > NAME_MAX) throw new FileError('ENAMETOOLONG');

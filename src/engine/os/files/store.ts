@@ -2,6 +2,7 @@
 import { SortedMap } from '../../../base/collections/sorted-map.ts';
 import { describeLimit, LIMITS } from '../../../base/limits.ts';
 import type { Inode } from '../../wires/files.ts';
+import { DATA_LINK, datedDirectoryOf } from './data-links.ts';
 import { FileError } from './file-system.ts';
 import { isWithin, parentOf, prefixOf } from './paths.ts';
 import {
@@ -11,6 +12,7 @@ import {
   type ImageFiles,
   inodeOf,
   sizeOf,
+  symlink,
   usedBytes,
 } from './tree.ts';
 
@@ -20,6 +22,8 @@ export interface Mount {
   readonly readOnly: boolean;
   /** The size of a tmpfs. A write beyond it fails. */
   readonly capacityInBytes?: number;
+  /** Set for a volume whose files are shown behind `..data` links. */
+  readonly writtenAt?: string;
 }
 
 /** Files on the node's disk that are computed when they are read: container logs. */
@@ -62,8 +66,13 @@ export function mountOf(mounts: readonly Mount[], path: string): Mount | undefin
   return found;
 }
 
-export const pathOnDisk = (mount: Mount, path: string): string =>
-  mount.hostPath + path.slice(mount.containerPath.length) || '/';
+/** The first name of a path in a volume with `..data` links. */
+const DATED_DIRECTORY = /^\/\.\.\d[\d_.]+(?=\/|$)/;
+
+export function pathOnDisk(mount: Mount, path: string): string {
+  const inner = path.slice(mount.containerPath.length);
+  return mount.hostPath + (mount.writtenAt === undefined ? inner : inner.replace(DATED_DIRECTORY, '')) || '/';
+}
 
 function inImage({ image, runtimeFiles }: FileStore, path: string): string | Inode | undefined {
   const entry = runtimeFiles?.get(path) ?? image.get(path);
@@ -90,13 +99,34 @@ function inMount({ disk, logs }: FileStore, mount: Mount, path: string): string 
   return hasContents ? IMPLIED_DIRECTORY : undefined;
 }
 
+function inLinkedMount(
+  store: FileStore,
+  mount: Mount,
+  writtenAt: string,
+  path: string,
+): string | Inode | undefined {
+  const name = path.slice(mount.containerPath.length + 1);
+  if (name === DATA_LINK) return symlink(datedDirectoryOf(store.disk, mount.hostPath, writtenAt));
+  const entry = inMount(store, mount, path);
+  if (name.includes('/') || name === '') return entry;
+  if (name.startsWith('..'))
+    return name === datedDirectoryOf(store.disk, mount.hostPath, writtenAt) ? IMPLIED_DIRECTORY : undefined;
+  // A directory that holds another mount has to stay where that mount is.
+  return entry === undefined || leadsToMount(store, path) ? entry : symlink(`${DATA_LINK}/${name}`);
+}
+
 /** Whether a path is a mount point, or a directory above one. */
 export const leadsToMount = ({ mounts }: FileStore, path: string): boolean =>
   mounts.some(({ containerPath }) => isWithin(containerPath, path));
 
 export function lookUp(store: FileStore, path: string): Inode | undefined {
   const mount = mountOf(store.mounts, path);
-  const entry = mount ? inMount(store, mount, path) : inRoot(store, path);
+  const linked = mount?.writtenAt;
+  const entry = !mount
+    ? inRoot(store, path)
+    : linked === undefined
+      ? inMount(store, mount, path)
+      : inLinkedMount(store, mount, linked, path);
   if (entry !== undefined) return inodeOf(entry);
   return leadsToMount(store, path) ? IMPLIED_DIRECTORY : undefined;
 }
@@ -113,6 +143,8 @@ export function namesIn(store: FileStore, path: string): readonly string[] {
   if (mount) {
     const key = pathOnDisk(mount, path);
     add([...keysBelow(store.disk, key), ...(store.logs?.below(prefixOf(key)) ?? [])], prefixOf(key));
+    if (mount.writtenAt !== undefined && path === mount.containerPath)
+      names.add(DATA_LINK).add(datedDirectoryOf(store.disk, mount.hostPath, mount.writtenAt));
   } else {
     add(
       [...store.image.keys(), ...(store.runtimeFiles?.keys() ?? []), ...keysBelow(store.layer, path)],

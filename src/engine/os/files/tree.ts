@@ -17,6 +17,21 @@ export function file(text: string, mode = 0o644, uid = 0, gid = uid): Inode {
   return { type: 'file', mode, uid, gid, text };
 }
 
+/** Files whose contents the model lacks, and directories (with a final slash) whose entries it lacks. */
+export function omitted(paths: string): Readonly<Record<string, Inode>> {
+  const entries = paths
+    .trim()
+    .split(/\s+/)
+    .map(
+      (path) =>
+        [
+          path.replace(/\/$/, ''),
+          { ...(path.endsWith('/') ? directory() : file('')), isPartial: true },
+        ] as const,
+    );
+  return Object.fromEntries(entries);
+}
+
 export function symlink(target: string): Inode {
   return { type: 'symlink', mode: 0o777, uid: 0, gid: 0, text: target };
 }

@@ -150,8 +150,14 @@ function say(
   return text === '' ? nginxPage(asked, code) : respond(asked, code, type, told);
 }
 
+const MISSING = '(2: No such file or directory)';
+
+const errorPage = (asked: SiteRequest, code: number, error: string): SiteAnswer =>
+  ({ ...nginxPage(asked, code), error }) as SiteAnswer;
+
 function file(asked: SiteRequest, path: string, text: string, { type }: NginxRules): SiteAnswer {
-  if (text === FORBIDDEN_FILE) return nginxPage(asked, 403);
+  if (text === FORBIDDEN_FILE)
+    return errorPage(asked, 403, `open() "${path}" failed (13: Permission denied)`);
   const size = utf8Size(text);
   return respond(asked, 200, TYPES.get(path.split('.').pop() ?? '') ?? type, text, [
     ['Last-Modified', httpDate(MODIFIED)],
@@ -173,13 +179,15 @@ function fromRoot(asked: SiteRequest, rules: NginxRules, uri: string, location?:
     if (text !== undefined) return file(asked, full, text, rules);
     return shelf.isDirectory(full)
       ? nginxPage(asked, 301, [['Location', `${originOf(asked)}${uri}/`]])
-      : nginxPage(asked, 404);
+      : errorPage(asked, 404, `open() "${full}" failed ${MISSING}`);
   }
   for (const name of rules.index) {
     const text = shelf.read(`${full}${name}`);
-    if (text !== undefined) return file(asked, name, text, rules);
+    if (text !== undefined) return file(asked, `${full}${name}`, text, rules);
   }
-  return nginxPage(asked, shelf.isDirectory(full.replace(/\/$/, '')) ? 403 : 404);
+  return shelf.isDirectory(full.replace(/\/$/, ''))
+    ? errorPage(asked, 403, `directory index of "${full}" is forbidden`)
+    : errorPage(asked, 404, `"${full}${rules.index[0]}" is not found ${MISSING}`);
 }
 
 /** `try_files`: the first that is there; the last one stands for what happens if none is. */
@@ -235,8 +243,11 @@ export function answerNginx(site: Extract<Site, { kind: 'nginx' }>, asked: SiteR
   const rules = location?.rules ?? server.common;
   if (rules.answer) return say(asked, rules.answer, rules.type);
   if (rules.proxyTo !== undefined) return passOn(asked, site, rules, location);
-  if (rules.tries.length > 0) return tryFiles(asked, rules, uri, location);
-  return fromRoot(asked, rules, uri, location);
+  const answer = (rules.tries.length > 0 ? tryFiles : fromRoot)(asked, rules, uri, location);
+  if (answer.kind !== 'answer' || answer.error === undefined) return answer;
+  const { method, path, host } = asked.request;
+  const about = `client: ${asked.client.address}, server: ${server.names[0] ?? ''}, request: "${method} ${path} HTTP/1.1", host: "${host}"`;
+  return { ...answer, error: `${answer.error}, ${about}` };
 }
 
 /** A line of its access log, as the official image writes it. */

@@ -47,7 +47,8 @@ export interface UpstreamRequest {
 }
 
 export type SiteAnswer =
-  | { readonly kind: 'answer'; readonly response: WebResponse }
+  /** `error` is for the server's error log. */
+  | { readonly kind: 'answer'; readonly response: WebResponse; readonly error?: string }
   /** It hangs up without a word, as what speaks no HTTP does. */
   | { readonly kind: 'close' }
   | { readonly kind: 'pass-on'; readonly to: UpstreamRequest }

@@ -1,4 +1,5 @@
 /** The tests of `test`, `[` and `[[`. */
+import { FileError, OMITTED_FILE } from '../../os/files/file-system.ts';
 import { escapePattern } from '../../../base/pattern/dialects.ts';
 import { MatchLimitError } from '../../../base/pattern/matcher.ts';
 import { compilePattern } from '../../../base/pattern/pattern.ts';
@@ -32,6 +33,18 @@ const ACCESS = lookupTable<'read' | 'write' | 'execute'>({ '-r': 'read', '-w': '
 const infoOf = (process: Process, name: string) =>
   name === '' ? undefined : process.machine.host.files.stat(resolvePath(process, name));
 
+/** The test fails, although the file may exist on a real system. */
+function noticeIfOmitted(process: Process, name: string): false {
+  const { host, notices } = process.machine;
+  try {
+    host.files.read(resolvePath(process, name));
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    if (error.message === OMITTED_FILE) notices.add(`${name} is not simulated, so its test fails`);
+  }
+  return false;
+}
+
 export function testUnary(process: Process, operator: string, operand: string): boolean {
   const { files } = process.machine.host;
   if (operator === '-z' || operator === '-n') return (operand === '') === (operator === '-z');
@@ -40,7 +53,7 @@ export function testUnary(process: Process, operator: string, operand: string): 
   if (operator === '-h' || operator === '-L')
     return files.lstat(resolvePath(process, operand))?.type === 'symlink';
   const info = infoOf(process, operand);
-  if (info === undefined) return false;
+  if (info === undefined) return noticeIfOmitted(process, operand);
   const access = ACCESS[operator];
   return access
     ? files.can(access, resolvePath(process, operand))

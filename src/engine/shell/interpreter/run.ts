@@ -6,7 +6,7 @@ import { TOOLS } from '../tools/tools.ts';
 import { CommandError, countBytes, isBash } from './errors.ts';
 import { findProgram } from './lookup.ts';
 import { baseNameOf } from './paths.ts';
-import { findProcess, isLastCommand } from './processes.ts';
+import { findProcess, isLastCommand, isTested } from './processes.ts';
 import type { Process, RunFrame } from './state.ts';
 import { startTool } from './streaming.ts';
 import { printError, readAll } from './streams.ts';
@@ -63,6 +63,7 @@ function startCall(process: Process, program: Program & { kind: 'external' }, ar
     isBackground: process.isBackground,
     replacesShell: process.parent === 0 && isLastCommand(process),
     isLastCommand: endsScript(process),
+    ...(isTested(process) && { isTested: true }),
     ...(scope.inputFiles && { inputFiles: scope.inputFiles }),
     ...(limitInUs !== undefined && { limitInUs }),
   });

@@ -1,10 +1,10 @@
 /** Runs a tool as one step of a process. */
-import { type ErrorCode, FileError, type FileSystem } from '../../os/files/file-system.ts';
+import { type ErrorCode, FileError, type FileSystem, OMITTED_FILE } from '../../os/files/file-system.ts';
 import type { Output, ProgramContext } from '../host.ts';
 import type { CommandResult, RunOptions } from '../tool.ts';
 import { checkLength, countSteps } from './errors.ts';
 import { baseNameOf } from './paths.ts';
-import { capture, fork, setDescriptor } from './processes.ts';
+import { capture, fork, isTested, setDescriptor } from './processes.ts';
 import { nextRandom, type RandomSource } from './random.ts';
 import { once } from './replay.ts';
 import type { Process } from './state.ts';
@@ -32,6 +32,20 @@ function onInputFile(method: string | symbol, text: string): unknown {
   return { type: 'file', mode: 0o400, uid: 0, gid: 0, sizeInBytes: text.length, modifiedAtEpochSeconds: 0 };
 }
 
+/** A listing of /proc must not look complete, and `2>/dev/null` must not hide a gap. */
+function noticeOmittedFile(
+  { machine, descriptors }: Process,
+  method: string | symbol,
+  path: string,
+  result: Recorded,
+): void {
+  if (!('value' in result)) {
+    if (result.message === OMITTED_FILE && descriptors.get(2)?.kind !== 'host')
+      machine.notices.add(`${path} is not simulated`);
+  } else if (method === 'list' && machine.host.files.stat(path)?.isPartial)
+    machine.notices.add(`a real ${path} has entries that are not simulated`);
+}
+
 /** A file system whose operations go through the journal, so a tool that is run again sees the same files. */
 function journaledFiles(process: Process): FileSystem {
   const { inputFiles } = process.scope;
@@ -43,6 +57,7 @@ function journaledFiles(process: Process): FileSystem {
         const input = inputFiles?.get(args[method === 'can' ? 1 : 0] ?? '');
         if (input !== undefined) return onInputFile(method, input);
         const result = once(process, () => record(() => Reflect.apply(member, files, args)));
+        noticeOmittedFile(process, method, args[0] ?? '', result);
         if ('value' in result) return result.value;
         throw Object.assign(new FileError(result.code), { message: result.message });
       };
@@ -127,6 +142,9 @@ export function runTool(
       durationInUs += inUs;
     },
     notice: (text) => void machine.notices.add(text),
+    get isTested() {
+      return isTested(process);
+    },
   });
   return { output, exitCode, durationInUs };
 }

@@ -70,6 +70,7 @@ export const TOOLS: Readonly<Record<string, Tool>> = lookupTable({
   mv,
   nl,
   od,
+  pager,
   paste,
   printenv,
   readlink,

@@ -2,6 +2,10 @@
 import { initialPackageFiles } from '../../../kube/kubeadm/packages.ts';
 import { pkiFilesOf } from '../../../kube/kubeadm/pki.ts';
 import { printYaml } from '../../../kube/printers/yaml-json.ts';
+import { NAME_SERVER } from '../../os/clients/outside.ts';
+import { omitted } from '../../os/files/tree.ts';
+import { NODE_OS_RELEASE } from '../../os/host-paths.ts';
+import type { Inode } from '../../wires/files.ts';
 import type { Part } from '../../sim/part.ts';
 import { MANIFESTS } from '../../wires/machine.ts';
 import { kubeadmMachines, manifestsOf } from './static-pods.ts';
@@ -15,6 +19,18 @@ const SOCKETS: Readonly<Record<RuntimeChain, string>> = {
   'cri-o': '/run/crio/crio.sock',
   'cri-dockerd': '/run/cri-dockerd.sock',
   dockershim: '/run/dockershim.sock',
+};
+
+/** What people look at on a real machine, and the model lacks. */
+const OMITTED_FILES =
+  '/etc/fstab /etc/modules-load.d/ /etc/ssh/ /etc/ssl/ /etc/sysctl.conf /etc/sysctl.d/ /var/log/journal/';
+const OMITTED_NODE_FILES =
+  '/etc/cni/net.d/10-cluster.conflist /opt/cni/bin/ /var/lib/cni/ /var/lib/kubelet/plugins/';
+const OMITTED_RUNTIME_FILES: Readonly<Record<RuntimeChain, string>> = {
+  containerd: '/etc/containerd/config.toml /var/lib/containerd/',
+  'cri-o': '/etc/crio/ /var/lib/containers/',
+  'cri-dockerd': '/etc/docker/ /var/lib/docker/',
+  dockershim: '/etc/docker/ /var/lib/docker/',
 };
 
 /** Where CRI is spoken on a machine. */
@@ -47,15 +63,19 @@ export function filesOfMachine(
   addresses: ReadonlyMap<string, string>,
   topology: Topology,
   parts: readonly Part[],
-): Readonly<Record<string, string>> {
+): Readonly<Record<string, string | Inode>> {
   const isKubeadm = topology.isKubeadm === true;
   const own = isKubeadm ? kubeadmMachines(topology, parts).get(name) : undefined;
   const node = [...topology.nodes, ...spareNodesOf(topology)].find((one) => one.name === name);
   const maxPods = node === undefined || node.pods === DEFAULT_MAX_PODS ? {} : { maxPods: node.pods };
   const socket = runtimeSocketOf(name, topology);
   return {
+    ...omitted(OMITTED_FILES),
+    ...(node && omitted(`${OMITTED_NODE_FILES} ${OMITTED_RUNTIME_FILES[node.road ?? 'containerd']}`)),
+    '/etc/os-release': NODE_OS_RELEASE,
     '/etc/hostname': `${name}\n`,
     '/etc/hosts': `127.0.0.1 localhost\n${[...addresses].map(([host, address]) => `${address} ${host}\n`).join('')}`,
+    '/etc/resolv.conf': `nameserver ${NAME_SERVER}\n`,
     ...(node
       ? {
           '/etc/crictl.yaml': `runtime-endpoint: unix://${socket}\n`,

@@ -64,6 +64,8 @@ export function machineOf(name: string, topology: Topology, parts: readonly Part
   const services = Object.fromEntries(
     processes.flatMap(({ part, command, isUnit }) => (isUnit ? [[command, part] as const] : [])),
   );
+  const { memoryInBytes } =
+    [...topology.nodes, ...spareNodesOf(topology)].find((node) => node.name === name) ?? {};
   return {
     name,
     address: addresses.get(name) ?? '',
@@ -73,6 +75,8 @@ export function machineOf(name: string, topology: Topology, parts: readonly Part
     ...(containerd === undefined ? {} : { containerd }),
     ...(docker === undefined ? {} : { docker }),
     ...(kernel === undefined ? {} : { kernel, proxyMode: topology.proxyMode ?? 'iptables' }),
+    ...(memoryInBytes === undefined ? {} : { memoryInBytes }),
+    podRoutes: () => topology.nodes.map(({ podCidr, address }) => [podCidr, address]),
     services,
     etcd: topology.controlPlanes.map((machine, i) => ({
       part: `etcd-${i + 1}`,

@@ -4,13 +4,17 @@ import { singleQuoted } from '../../../shell/syntax/escapes.ts';
 import { isOn, type CommandLine } from '../command-line.ts';
 import { editInContainer } from '../terminal/container-editor.ts';
 import { openContainerShell } from '../terminal/container-shell.ts';
+import { enterRedis, redisPromptOf } from '../terminal/redis-prompt.ts';
 import { runRemotely } from '../remote-command.ts';
 import { discover, fail, print, printExact } from '../script.ts';
 import { failureOf } from '../status-text.ts';
-import type { CommandRequest, Script, Shell, Step } from '../types.ts';
+import type { CommandRequest, InnerShell, Script, Shell, Step } from '../types.ts';
 import { attachableContainer, attachablePod, streamRequest } from './attachable-pod.ts';
 
 const SHELL = /(?:^|\/)(?:ba|a|da)?sh$/;
+
+const hasPrompt = (command: readonly string[]) =>
+  (command.length === 1 && SHELL.test(command[0] ?? '')) || redisPromptOf(command) !== undefined;
 
 function lineError({ args, rest, hasDashes }: CommandLine): string | undefined {
   if (args.length > 1 && !hasDashes)
@@ -44,7 +48,7 @@ export function* execTargetOf(line: CommandLine): Step<ExecTarget | { readonly e
 
 /** A shell that reads what is typed next. */
 function* enterShell(line: CommandLine, request: CommandRequest, { pod, container }: ExecTarget): Script {
-  const inside = yield* openContainerShell({
+  const inner: InnerShell = {
     ask: request,
     namespace: pod.metadata.namespace ?? '',
     pod: pod.metadata.name ?? '',
@@ -53,7 +57,10 @@ function* enterShell(line: CommandLine, request: CommandRequest, { pod, containe
     isBash: line.rest[0]?.endsWith('bash') ?? false,
     cwd: '/',
     afterwards: { deletes: false, waitsForEnd: false, isQuiet: isOn(line, 'quiet') },
-  });
+  };
+  const redisPrompt = redisPromptOf(line.rest);
+  if (redisPrompt !== undefined) return yield* enterRedis({ ...inner, redisPrompt });
+  const inside = yield* openContainerShell(inner);
   if ('error' in inside) return yield* fail(inside.error, inside.code);
   yield { do: 'enter', inside };
   return 0;
@@ -79,8 +86,7 @@ function* runIn(line: CommandLine, shell: Shell, place: ExecTarget): Script {
   if (wantsTty && !tty && !isOn(line, 'quiet'))
     yield* print('Unable to use a TTY - input is not a terminal or the right kind of file', 'stderr');
   const request = streamRequest('exec', place.pod, place.container, { command: line.rest, stdin, tty });
-  const isShell = line.rest.length === 1 && SHELL.test(line.rest[0] ?? '');
-  if (stdin && piped === undefined && isShell) return yield* enterShell(line, request, place);
+  if (stdin && piped === undefined && hasPrompt(line.rest)) return yield* enterShell(line, request, place);
   const edited = yield* runEditor(line, shell, place);
   if (edited !== undefined) return edited;
   const { stdout, stderr, code, error } = yield* runRemotely(request, stdin ? (piped ?? '') : '');

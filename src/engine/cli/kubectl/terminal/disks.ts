@@ -71,7 +71,16 @@ function notifyKubelet({ config, context }: Draft, machine: string): void {
 }
 
 /** Configuration files that are only there to be read. */
-const UNREAD_FILES = [KUBECONFIG_PATH, '/etc/crictl.yaml', '/etc/hosts'];
+const UNREAD_FILES = [
+  KUBECONFIG_PATH,
+  '/etc/crictl.yaml',
+  '/etc/hosts',
+  '/etc/resolv.conf',
+  '/etc/fstab',
+  '/etc/sysctl.conf',
+  '/etc/cni/net.d/10-cluster.conflist',
+  '/etc/containerd/config.toml',
+];
 
 function reportUnreadChanges(draft: Draft, session: string, from: DiskFiles, to: DiskFiles): void {
   for (const path of UNREAD_FILES)

@@ -99,8 +99,9 @@ export function* httpClientProgram(name: string, client: Client, shell: Shell): 
     }
     step = script.next(results);
   }
-  const { out, err, status, files } = step.value as ProgramResult;
+  const { out, err, status, files, notices = [] } = step.value as ProgramResult;
   yield* print(err, 'stderr');
+  for (const notice of notices) yield* print(`kube-orrery: ${notice}`, 'stderr');
   if (/Could not resolve host|bad address/.test(err))
     yield* print(args.some((word) => downloadAddressOf(word) !== undefined) ? NOT_TYPED : NO_DNS, 'stderr');
   if (out !== '') yield { do: 'print', stream: 'stdout', text: out, isExact: true };

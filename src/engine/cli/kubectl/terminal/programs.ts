@@ -63,6 +63,10 @@ function readsStdin(machine: string, name: string, args: readonly string[]): boo
         args.some((word) => word === 'reset' || word === 'apply') &&
         !args.some((word) => /^-(?:[fy]|-force|-yes)$/.test(word))
       );
+    case 'curl':
+      return args.includes('@-');
+    case 'nc':
+      return !args.some((word) => /^-\w*z/.test(word));
     case 'openssl':
       return !args.includes('-in');
     case 'etcdctl':
@@ -109,7 +113,7 @@ export function programScript({ name, invocation }: Job, config: KubectlConfig):
   if (invocation.inside !== null)
     return runContainerShellLine(invocation.words[0] ?? '', invocation.inside, invocation);
   if (EDITORS.has(name)) return editFile(name, invocation.words, invocation, diskAccess(invocation));
-  const client = HTTP_CLIENTS.get(name);
+  const client = invocation.machine === '' ? HTTP_CLIENTS.get(name) : undefined;
   if (client !== undefined) return httpClientProgram(name, client, invocation);
   return (ownValue(PROGRAMS, name) ?? machineProgram)(invocation, config);
 }

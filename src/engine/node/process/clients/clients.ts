@@ -1,9 +1,10 @@
 /** Every program that talks to others once, by its name. */
 import type { Client } from '../../../os/clients/client.ts';
-import { nc, pgIsReady, ping, telnet } from './connectivity.ts';
+import { nc, pgIsReady, ping, telnet } from '../../../os/clients/connectivity.ts';
 import { curl } from '../../../os/clients/curl.ts';
 import { mongosh, mysql, mysqladmin, psql } from './database-clients.ts';
-import { getent, nslookup } from './dns-tools.ts';
+import { dig, host } from '../../../os/clients/dig.ts';
+import { getent, nslookup } from '../../../os/clients/dns-tools.ts';
 import { redisCli } from './redis-cli.ts';
 import { wget } from '../../../os/clients/wget.ts';
 
@@ -11,6 +12,8 @@ export const CLIENTS: ReadonlyMap<string, Client> = new Map<string, Client>([
   ['wget', wget],
   ['curl', curl],
   ['nslookup', nslookup],
+  ['dig', dig],
+  ['host', host],
   ['getent', getent],
   ['nc', nc],
   ['ping', ping],

@@ -1,13 +1,15 @@
 /** An image's accounts and root file system: those of its base system, plus its own. */
 import type { Account, CatalogueImage } from '../../../os/catalogue.ts';
 import { LINUX_TREE } from '../../../os/files/linux-tree.ts';
-import { file, type ImageFiles, symlink } from '../../../os/files/tree.ts';
+import { file, type ImageFiles, omitted, symlink } from '../../../os/files/tree.ts';
 
 interface BaseSystem {
   readonly accounts: readonly Account[];
   /** The groups that root belongs to besides its own. */
   readonly rootGroups: readonly (readonly [name: string, gid: number])[];
   readonly osRelease?: string;
+  /** Files that people look at, and whose contents the model lacks. */
+  readonly omittedFiles?: string;
 }
 
 const ROOT: Account = { name: 'root', uid: 0, gid: 0, home: '/root' };
@@ -19,6 +21,8 @@ const DEBIAN: BaseSystem = {
   accounts: [ROOT, DAEMON, WWW_DATA, { ...NOBODY, group: 'nogroup', home: '/nonexistent' }],
   rootGroups: [],
   osRelease: 'PRETTY_NAME="Debian GNU/Linux"\nNAME="Debian GNU/Linux"\nID=debian\n',
+  omittedFiles:
+    '/etc/apt/ /etc/debian_version /etc/issue /etc/localtime /etc/mtab /etc/nsswitch.conf /etc/profile',
 };
 const UBUNTU: BaseSystem = {
   ...DEBIAN,
@@ -43,6 +47,8 @@ const ALPINE: BaseSystem = {
     video: 27,
   }),
   osRelease: 'NAME="Alpine Linux"\nID=alpine\nPRETTY_NAME="Alpine Linux"\n',
+  omittedFiles:
+    '/etc/alpine-release /etc/apk/ /etc/issue /etc/mtab /etc/nsswitch.conf /etc/profile /etc/services',
 };
 const MINIMAL: BaseSystem = { accounts: [ROOT, NOBODY], rootGroups: [] };
 
@@ -62,7 +68,7 @@ export const groupsOf = (image: CatalogueImage | undefined, uid: number): readon
   uid === 0 ? baseOf(image).rootGroups.map(([, gid]) => gid) : [];
 
 function buildFiles(image: CatalogueImage | undefined): ImageFiles {
-  const { rootGroups, osRelease } = baseOf(image);
+  const { rootGroups, osRelease, omittedFiles = '/etc/nsswitch.conf' } = baseOf(image);
   const accounts = accountsOf(image);
   const rootShell = image?.shell === 'debian' ? '/bin/bash' : '/bin/sh';
   const passwd = accounts.map(
@@ -80,6 +86,7 @@ function buildFiles(image: CatalogueImage | undefined): ImageFiles {
     ['/etc/group', groups.join('')],
     ['/etc/shadow', file(accounts.map(({ name }) => `${name}:*:20000:0:99999:7:::\n`).join(''), 0o600)],
     ...(osRelease === undefined ? [] : [['/etc/os-release', osRelease] as const]),
+    ...Object.entries(omitted(omittedFiles)),
     ...Object.entries(image?.files ?? {}),
   ]);
 }

@@ -2,7 +2,7 @@
 import { absolute } from '../../../os/files/paths.ts';
 import { listen, stderr } from '../../../os/program-steps.ts';
 import type { DatabaseTarget, Site } from '../../../wires/program.ts';
-import { fails, type Program, server, standIn } from '../program.ts';
+import { fails, ignoredSettings, type Program, server, standIn } from '../program.ts';
 import { secretOf } from './entrypoint.ts';
 import {
   accountNamed,
@@ -56,6 +56,9 @@ function serve(launch: Launch, ports: readonly number[], pidPath: string, site: 
   };
 }
 
+const IGNORED =
+  /^<?(Alias|AuthType|ErrorDocument|Header|Include\w*|ProxyPass|Redirect\w*|RewriteRule|SSLEngine|VirtualHost)$/i;
+
 /** Of httpd.conf, only `Listen`, `DocumentRoot` and `PidFile` are read. */
 export const apache: Server = (launch) => {
   if (launch.image === undefined) return server(standIn(`Apache in ${launch.imageName}`, launch));
@@ -72,7 +75,9 @@ export const apache: Server = (launch) => {
   const ports = valuesOf('listen').flatMap((value) => Number(value.split(':').pop()) || []);
   if (ports.length === 0) return fails(stderr('no listening sockets available, shutting down'));
   const site = { kind: 'files', root: pathOf('documentroot', 'htdocs'), server: 'httpd' } as const;
-  return serve(launch, [...new Set(ports)], pathOf('pidfile', 'logs/httpd.pid'), site);
+  const program = serve(launch, [...new Set(ports)], pathOf('pidfile', 'logs/httpd.pid'), site);
+  const ignored = new Set(directives.flatMap(([name = '']) => IGNORED.exec(name)?.[1] ?? []));
+  return { ...program, steps: [...ignoredSettings('Apache', [...ignored]), ...program.steps] };
 };
 
 function databaseOf(launch: Launch): DatabaseTarget {

@@ -6,7 +6,8 @@ import { absolute } from '../../../os/files/paths.ts';
 import type { NginxLocation, NginxRules, NginxServer, NginxUpstreams } from '../../../wires/program.ts';
 import { NGINX_TEMP_DIRECTORIES } from '../known-images/nginx-files.ts';
 import { errnoOf } from './launch.ts';
-import { type Directive, firstDirectiveError, flatten } from './nginx-directives.ts';
+import type { Directive } from './nginx-arguments.ts';
+import { firstDirectiveError, flatten, ignoredDirectivesOf } from './nginx-directives.ts';
 
 type ConfigurationFiles = Pick<FileSystem, 'read' | 'list'>;
 
@@ -22,6 +23,8 @@ export interface NginxConfiguration {
   readonly servers: readonly NginxServer[];
   readonly upstreams: NginxUpstreams;
   readonly hosts: readonly NamedHost[];
+  /** Directives that would change what a client sees, and have no effect here. */
+  readonly ignored: readonly string[];
   /** The `user` directive. */
   readonly user: { readonly name: string; readonly where: string } | undefined;
   /** `daemon off`. */
@@ -98,7 +101,7 @@ function included(reader: Reader, pattern: string): readonly Directive[] {
   const folder = full.slice(0, slash);
   const names = orUndefined(() => files.list(folder)) ?? [];
   return names
-    .filter((name) => name.startsWith(before) && name.endsWith(behind))
+    .filter((name) => !name.startsWith('.') && name.startsWith(before) && name.endsWith(behind))
     .flatMap((name) => read(`${folder}/${name}`));
 }
 
@@ -249,18 +252,6 @@ function hostsIn(block: readonly Directive[]): readonly NamedHost[] {
   });
 }
 
-/** Directives that end up at the wrong level when nginx.conf and a file in conf.d are mixed up. */
-const NOT_IN_MAIN = ['server', 'upstream', 'location', 'listen'];
-const NOT_IN_HTTP = ['user', 'worker_processes', 'pid', 'events', 'http', 'location', 'listen'];
-
-function checkLevels(main: readonly Directive[], http: readonly Directive[]): void {
-  const misplaced =
-    main.find(({ name }) => NOT_IN_MAIN.includes(name)) ??
-    http.find(({ name }) => NOT_IN_HTTP.includes(name));
-  if (misplaced) throw new Refusal(`"${misplaced.name}" directive is not allowed here ${misplaced.where}`);
-  if (!main.some(({ name }) => name === 'events')) throw new Refusal('no "events" section in configuration');
-}
-
 function processSettingsOf(
   main: readonly Directive[],
   http: readonly Directive[],
@@ -275,6 +266,7 @@ function processSettingsOf(
   const user = find(main, 'user');
   const inServers = http.flatMap(({ name, block }) => (name === 'server' ? (block ?? []) : []));
   return {
+    ignored: ignoredDirectivesOf(main),
     user: user && { name: user.words[0] ?? '', where: user.where },
     isForeground: find(main, 'daemon')?.words[0] === 'off',
     pidPath: pathOf(main, 'pid', '/run/nginx.pid'),
@@ -297,9 +289,9 @@ export function readNginx(
   try {
     const main = directivesOf(files, path, textAt(files, path), 0);
     const http = main.filter(({ name }) => name === 'http').flatMap(({ block }) => block ?? []);
-    const error = firstDirectiveError(flatten(main));
+    const error = firstDirectiveError(main);
     if (error !== undefined) return { error };
-    checkLevels(main, http);
+    if (!main.some(({ name }) => name === 'events')) return { error: 'no "events" section in configuration' };
     const common = rulesOf(http, FIRST);
     const upstreams = http.flatMap(({ name, words, block }): [string, readonly string[]][] => {
       const servers = (block ?? []).flatMap((inner) =>

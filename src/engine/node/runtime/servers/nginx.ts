@@ -3,7 +3,7 @@ import type { Credentials, FileSystem } from '../../../os/files/file-system.ts';
 import { orUndefined } from '../../../os/files/open.ts';
 import { absolute } from '../../../os/files/paths.ts';
 import { listen, stderr, stdout, type Step, valueOfFlag } from '../../../os/program-steps.ts';
-import { ends, fails, type Program, server, standIn } from '../program.ts';
+import { ends, fails, ignoredSettings, type Program, server, standIn } from '../program.ts';
 import {
   accountNamed,
   canSwitchUser,
@@ -154,7 +154,10 @@ function run(
     listen(port, { kind: 'nginx', servers: servers.filter((one) => one.port === port), upstreams }),
   );
   return {
-    ...server([...checked, ...stderr(...NOTICES), ...sites], ends(0, 90_000, ...SHUTDOWN)),
+    ...server(
+      [...checked, ...stderr(...NOTICES), ...ignoredSettings('nginx', configuration.ignored), ...sites],
+      ends(0, 90_000, ...SHUTDOWN),
+    ),
     isGraceful: true,
     ...(isDaemon && { isDaemon }),
     ...(worker && { worker }),

@@ -2,7 +2,7 @@
 import type { Credentials } from '../../../os/files/file-system.ts';
 import { absolute } from '../../../os/files/paths.ts';
 import { listen, stderr, stdout, type Step } from '../../../os/program-steps.ts';
-import { ends, fails, server } from '../program.ts';
+import { ends, fails, ignoredSettings, server } from '../program.ts';
 import { prepareDirectories } from './entrypoint.ts';
 import {
   canSwitchUser,
@@ -25,6 +25,11 @@ const inBytes = (value: string) =>
   );
 
 const COMMON = [...REPORTED, 'bind', 'daemonize', 'port', 'protected-mode', 'replicaof', 'requirepass'];
+
+const IGNORED =
+  'aclfile cluster-enabled include loadmodule maxclients maxmemory rename-command replicaof sentinel slaveof tls-port user'.split(
+    ' ',
+  );
 
 type Setting = readonly [name: string, value: string | undefined];
 
@@ -100,6 +105,10 @@ export const redis: Server = (launch) => {
         '1:C * oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo',
         '1:M * Server initialized',
         '1:M * Ready to accept connections tcp',
+      ),
+      ...ignoredSettings(
+        'Redis',
+        IGNORED.filter((name) => valueIn(settings, name) !== undefined),
       ),
       listenerOf(settings),
     ],

@@ -8,7 +8,7 @@ import type { Context } from '../../../sim/part.ts';
 import { addressInUseSteps } from '../bind-errors.ts';
 import { draftOfRecord } from '../draft.ts';
 import { isPortInUse } from '../listeners.ts';
-import { isStandIn, skippedNotice, type Program } from '../program.ts';
+import { isStandIn, skippedNotices, type Program } from '../program.ts';
 import { exposeProgram } from '../program-parts.ts';
 import type { ContainerRecord, RuntimeState } from '../types.ts';
 import type { Step } from '../../../os/program-steps.ts';
@@ -29,7 +29,7 @@ const neverEnds = ({ steps }: Program) => steps.every((step) => step.do !== 'lis
 
 export interface Started {
   readonly record: ContainerRecord;
-  readonly notice?: string;
+  readonly notices?: readonly string[];
 }
 
 /** `format` fills in the time in a line that the program prints. */
@@ -45,7 +45,7 @@ export function startApplication(
   const isServer = call.isBackground || (call.isLastCommand && record.spec.isTask !== true);
   if (program.shell !== null || (!isServer && (isStandIn(program) || neverEnds(program)))) {
     next.shell = withCallResult(record.shell, call.id, succeed);
-    return { record: next, notice: skippedNotice(String(call.argv[0])) };
+    return { record: next, notices: skippedNotices(String(call.argv[0]), call.isTested) };
   }
   const steps = stepsOf(state, record, program);
   const lines = steps.flatMap((step): Output[] =>

@@ -3,11 +3,12 @@ import { lookupTable } from '../../../../base/lookup.ts';
 import { FileError, hasCapability } from '../../../os/files/file-system.ts';
 import { makeDirectories, orUndefined } from '../../../os/files/open.ts';
 import { absolute } from '../../../os/files/paths.ts';
+import { socketList, SS_GAP } from '../../../os/socket-list.ts';
 import type { ProgramContext } from '../../../shell/host.ts';
 import type { Listener } from '../../../wires/program.ts';
 import { installProgram } from '../files.ts';
 import { DATABASE_CLIENTS } from './image-programs.ts';
-import { skippedNotice } from '../program.ts';
+import { skippedNotices } from '../program.ts';
 
 /** What a program can find out about its container, and do to it. */
 export interface ContainerView {
@@ -27,7 +28,7 @@ export type ContainerTool = (context: ProgramContext, container: ContainerView) 
 const operandsOf = ({ args }: ProgramContext) => args.filter((arg) => !arg.startsWith('-'));
 
 export function assumeSuccess(context: ProgramContext, what = context.name): number {
-  context.notice(skippedNotice(what));
+  for (const notice of skippedNotices(what, context.isTested)) context.notice(notice);
   return 0;
 }
 
@@ -51,10 +52,24 @@ function failOnFileError(
   }
 }
 
+const DNS_TOOLS = ['dig', 'host', 'nslookup'];
+
+/** Packages that exist for certain, besides those below. */
+const PACKAGES = 'bash ca-certificates coreutils curl git jq less nano nginx socat stress telnet wget'.split(
+  ' ',
+);
+
 /** Packages whose programs have other names. */
 const PROGRAMS_OF = lookupTable<readonly string[]>({
-  'bind-tools': ['dig', 'nslookup'],
-  dnsutils: ['dig', 'nslookup'],
+  'bind-tools': DNS_TOOLS,
+  'bind9-dnsutils': DNS_TOOLS,
+  'bind9-host': ['host'],
+  dnsutils: DNS_TOOLS,
+  psmisc: ['killall', 'pstree'],
+  'redis-tools': ['redis-cli'],
+  'default-mysql-client': ['mysql', 'mysqladmin'],
+  'mysql-client': ['mysql', 'mysqladmin'],
+  vim: ['vi', 'vim'],
   'iputils-ping': ['ping'],
   iputils: ['ping'],
   iproute2: ['ip', 'ss'],
@@ -77,9 +92,14 @@ const install =
   (context) =>
     failOnFileError(context, errorPrefix, errorStatus, () => {
       const [first, ...packages] = operandsOf(context);
-      if (first !== verb) return 0;
-      for (const name of packages.map((typed) => typed.replace(/^.*\/|[=<>~].*/g, '')))
+      if (first === 'update' || first === 'clean') return 0;
+      if (first !== verb) return assumeSuccess(context, `${context.name} ${first ?? ''}`.trim());
+      for (const name of packages.map((typed) => typed.replace(/^.*\/|[=<>~].*/g, ''))) {
         for (const program of PROGRAMS_OF[name] ?? [name]) installProgram(context.files, program);
+        if (PROGRAMS_OF[name] || PACKAGES.includes(name))
+          print(context, verb === 'add' ? `Installing ${name}` : `Setting up ${name} ...`);
+        else assumeSuccess(context, `installing the unknown package ${name}`);
+      }
       context.linger(packages.length * INSTALL_IN_US);
       return 0;
     });
@@ -205,6 +225,18 @@ const netstat: ContainerTool = (context, container) => {
   );
 };
 
+const ss: ContainerTool = (context, container) => {
+  const sockets = container
+    .listeners()
+    .flatMap(({ port, isLoopback }) =>
+      port > 0 ? [{ protocol: 'tcp', port, address: isLoopback ? '127.0.0.1' : '0.0.0.0' }] : [],
+    );
+  const text = socketList(context.args, sockets);
+  if (text === undefined) context.notice(SS_GAP);
+  else context.out(text);
+  return text === undefined ? 1 : 0;
+};
+
 const top: ContainerTool = (context) => {
   context.notice('top is not simulated; use kubectl top');
   if (!context.args.some((arg) => /^-\w*n/.test(arg))) context.linger(Number.POSITIVE_INFINITY);
@@ -243,7 +275,7 @@ const each = (names: Iterable<string>, tool: ContainerTool) =>
 export const CONTAINER_TOOLS = lookupTable<ContainerTool>({
   ...each(DATABASE_CLIENTS.keys(), askDatabase),
   ...each(['wget', 'curl'], fetchFromOwnPod),
-  ...each(['nc', 'nslookup', 'ping', 'telnet', 'getent'], unreachable),
+  ...each(['nc', 'dig', 'host', 'nslookup', 'ping', 'telnet', 'getent'], unreachable),
   ...each(['pidof', 'pgrep', 'pkill', 'killall'], findProcess),
   ...each(['sync', 'clear'], () => 0),
   apk: install('add', 'ERROR: Unable to lock database', 99),
@@ -255,6 +287,7 @@ export const CONTAINER_TOOLS = lookupTable<ContainerTool>({
   mount,
   netstat,
   ps,
+  ss,
   sysctl,
   top,
 });

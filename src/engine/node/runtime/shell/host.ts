@@ -7,6 +7,7 @@ import { addressOf, imageOfContainer, requestPodPort, startupEnvOf } from '../co
 import { isEtcdTool } from '../etcd-tools.ts';
 import { type Files, isInstalled, openFiles } from '../files.ts';
 import { argvOf, programOfArguments } from '../programs.ts';
+import { INTERPRETERS } from '../servers/interpreter-names.ts';
 import { CATALOGUE, type ContainerRecord, type RuntimeState } from '../types.ts';
 import { assumeSuccess, CONTAINER_TOOLS, type ContainerView } from './container-tools.ts';
 import { holdsProgram, isSystemProgram, shDialectOf } from './image-programs.ts';
@@ -66,6 +67,10 @@ function runToCompletion(
   context: Context,
   tool: ProgramContext,
 ) {
+  if (INTERPRETERS.has(tool.name) && tool.args.length === 0) {
+    tool.notice(`the ${tool.name} prompt is not simulated, nor is a script on standard input`);
+    return 1;
+  }
   const image = isInstalled(files, tool.name) ? undefined : imageOfContainer(state, record);
   const place = startupEnvOf(state, record, { ...files }, context);
   const program = programOfArguments(

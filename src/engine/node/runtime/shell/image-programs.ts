@@ -23,11 +23,20 @@ const BUSYBOX = setOf(
   'ipcalc killall less lsmod lsof lzcat mkpasswd modprobe mpstat nc netstat nslookup ntpd patch pgrep ping',
   'ping6 pkill pmap poweroff pstree reboot route sendmail sha3sum strings sysctl syslogd telnet tftp time',
   'traceroute tree unix2dos unxz unzip uptime usleep uudecode uuencode vi watch wget whois xxd xzcat',
+  'adjtimex ar ascii blkid blockdev chattr chrt crc32 depmod dnsdomainname ed fsync ftpget ftpput ifdown ifup inetd',
+  'init ipaddr ipcrm ipcs iplink ipneigh iproute iprule iptunnel killall5 last logread losetup lsattr lspci lsusb lzma',
+  'lzop mkswap modinfo nmeter nologin pipe_progress pivot_root pscan pwdx rdate resize rmmod runsv runsvdir script setarch',
+  'setpriv ssl_client start-stop-daemon sv telnetd traceroute6 ts udhcpc unlzma users w wall xz',
 );
 
 const DEBIAN = setOf(
   'apt apt-cache apt-get b2sum bash chpasswd csplit dash dpkg findmnt fmt groupadd groupmod join ldd locale',
   'lsblk lscpu numfmt perl runuser sha224sum sha384sum stdbuf tput tsort update-ca-certificates useradd usermod',
+  'apt-config apt-key apt-mark basenc blkid blockdev chage chcon chfn chrt chsh diff3 dir dircolors dnsdomainname',
+  'domainname dpkg-deb dpkg-divert dpkg-query dpkg-reconfigure getconf gpasswd groupdel iconv ipcrm ipcs killall5 last',
+  'ldconfig localedef losetup lsipc lslocks lsmem lsns mawk mkfs mkswap namei newgrp nologin pager pathchk pivot_root pr',
+  'prlimit rgrep script sdiff setarch setpriv sg start-stop-daemon update-alternatives userdel users vdir wall whereis',
+  'zdiff zdump zgrep zless zmore',
 );
 
 export interface DatabaseClient {

@@ -19,5 +19,5 @@ export function createContainerShell(
 /** Whether a container whose command is this program runs it through a shell, as opposed to as an application. */
 export function runsInShell(name: string): boolean {
   const isClient = CLIENT_PROGRAMS.has(name) || DATABASE_CLIENTS.has(name);
-  return isClient || isStandardProgram(name) || isSystemProgram(name) || name === 'git' || name === 'apk';
+  return isClient || isStandardProgram(name) || isSystemProgram(name) || ['apk', 'git', 'ss'].includes(name);
 }

@@ -180,7 +180,7 @@ export const ln: Tool = defineTool(
   {
     short: 'sfnvTt:',
     long: `${TARGET_OPTIONS} symbolic=s no-dereference=n`,
-    notSimulated: 'birLPS',
+    notSimulated: 'bdirFLPS',
     gnuOnly: 't-',
   },
   (call) => {

@@ -158,7 +158,7 @@ function timeToSet(call: Invocation): number | undefined {
 }
 
 export const touch: Tool = defineTool(
-  { short: 'cmd:t:r:', long: 'no-create=c date=d reference=r', notSimulated: 'ah' },
+  { short: 'cmd:t:r:', long: 'no-create=c date=d reference=r', notSimulated: 'afh' },
   (call) => {
     const seconds = timeToSet(call);
     for (const name of call.expectOperands(1)) {

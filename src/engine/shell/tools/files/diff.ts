@@ -143,7 +143,7 @@ export const diff: Tool = defineTool(
     short: 'uU:qsrNiwbaL:',
     long: `unified=u brief=q report-identical-files=s recursive=r new-file=N ignore-case=i ignore-all-space=w
       ignore-space-change=b text=a label=L`,
-    notSimulated: 'BcCdeEFIlnpStTWxXyZ',
+    notSimulated: 'BcCdDeEFIlnpStTWxXyZ',
     failureCode: 2,
   },
   (call) => {

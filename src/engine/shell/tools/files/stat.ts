@@ -106,7 +106,7 @@ export const du: Tool = defineTool(
   {
     short: 'sahckmbd:L',
     long: 'summarize=s all=a human-readable=h total=c bytes=b max-depth=d apparent-size',
-    notSimulated: 'xlHSt',
+    notSimulated: '0BDHlPStxX',
     gnuOnly: '-',
   },
   (call) => {

@@ -35,7 +35,7 @@ function nameOrWarn(call: Invocation, accounts: Accounts, id: number, kind: stri
 }
 
 export const id: Tool = defineTool(
-  { short: 'ugGnr', long: 'user=u group=g groups=G name=n real=r', notSimulated: 'zZ', gnuOnly: '-' },
+  { short: 'ugGnr', long: 'user=u group=g groups=G name=n real=r', notSimulated: 'azZ', gnuOnly: '-' },
   (call) => {
     const [users, groups] = [new Accounts(call, 'passwd'), new Accounts(call, 'group')];
     const { uid, gid, gids } = identityOf(call, users, groups);

@@ -24,7 +24,7 @@ export const cut: Tool = defineTool(
   {
     short: 'b:c:f:d:sn',
     long: 'bytes=b characters=c fields=f delimiter=d only-delimited=s complement output-delimiter:',
-    notSimulated: 'zFDO',
+    notSimulated: 'zFDOM',
   },
   (call) => {
     const [mode, ...others] = ['b', 'c', 'f'].filter((letter) => call.has(letter));
@@ -76,7 +76,7 @@ export const paste: Tool = defineTool(
 );
 
 export const column: Tool = defineTool(
-  { short: 'ts:o:', long: 'table=t separator=s output-separator=o', notSimulated: 'cdeEHJlLnNORTWx' },
+  { short: 'ts:o:', long: 'table=t separator=s output-separator=o', notSimulated: 'cdeEHiJlLnNOprRTWx' },
   (call) => {
     if (!call.has('t')) throw notSimulated('filling columns without -t');
     const separators = call.value('s');

@@ -28,7 +28,7 @@ function printRows(
   }
 }
 
-export const hexdump: Tool = defineTool({ short: 'Cvn:', notSimulated: 'bcdefosx' }, (call) => {
+export const hexdump: Tool = defineTool({ short: 'Cvn:', notSimulated: 'bcdefLosx' }, (call) => {
   if (!call.has('C')) throw notSimulated('a format other than -C');
   const bytes = readBytes(call, 'n');
   printRows(call, bytes, 16, !call.has('v'), (row, offset) => {
@@ -38,7 +38,7 @@ export const hexdump: Tool = defineTool({ short: 'Cvn:', notSimulated: 'bcdefosx
   if (bytes !== '') call.out(`${digits(bytes.length, 16, 8)}\n`);
 });
 
-export const xxd: Tool = defineTool({ short: 'prl:', notSimulated: 'abcCdeEgiosu' }, (call) => {
+export const xxd: Tool = defineTool({ short: 'prl:', notSimulated: 'abcCdeEginosu' }, (call) => {
   const bytes = readBytes(call, 'l');
   if (call.has('r')) {
     if (!call.has('p')) throw notSimulated('-r without -p');

@@ -2,14 +2,14 @@
  * Connectivity checks: nc, telnet, ping and pg_isready. Models busybox networking/nc_bloaty.c,
  * nc.c, telnet.c, ping.c.
  */
-import { type Flags, flagValue, getopt } from '../../../../base/getopt.ts';
-import { textOfRequest } from '../../../os/http-servers/message-text.ts';
-import type { ClientProgramConfig, ProgramEnvironment, ProgramResult } from '../../../wires/program.ts';
-import { isWebRequest } from '../../../wires/web.ts';
-import { addressOfName } from '../../../os/clients/lookup.ts';
-import type { IoResult, Script } from '../../../os/clients/script.ts';
-import { type Client, ended, type ClientContinuation } from '../../../os/clients/client.ts';
-import { durationFlagInUs } from '../../../os/clients/duration-flag.ts';
+import { type Flags, flagValue, getopt } from '../../../base/getopt.ts';
+import { textOfRequest } from '../http-servers/message-text.ts';
+import type { ClientProgramConfig, ProgramEnvironment, ProgramResult } from '../../wires/program.ts';
+import { isWebRequest } from '../../wires/web.ts';
+import { addressOfName } from './lookup.ts';
+import type { IoResult, Script } from './script.ts';
+import { type Client, ended, notSimulated, type ClientContinuation } from './client.ts';
+import { durationFlagInUs } from './duration-flag.ts';
 
 const SECOND = 1_000_000;
 const MINUTE = 60 * SECOND;
@@ -70,9 +70,7 @@ function* listen(place: ClientProgramConfig, flags: Flags): Script<ProgramResult
   return flags.values.has('k') ? { out, memory: '' } : ended(0, out);
 }
 
-export const nc: Client = function* nc({ place, args }) {
-  const flags = getopt(args, 'lkzvunw:p:i:q:Ne:s:');
-  if (flags.values.has('l')) return yield* listen(place, flags);
+function* connect(place: ClientProgramConfig, flags: Flags): Script<ProgramResult> {
   const [host = '', port = ''] = flags.operands;
   if (host === '') return ended(1, '', 'nc: no host given\n');
   if (!isPort(port)) return ended(1, '', `nc: bad port '${port}'\n`);
@@ -89,6 +87,13 @@ export const nc: Client = function* nc({ place, args }) {
   const why = socketErrorText(heard, place);
   if (isVerbose) return ended(1, '', `nc: ${where}: ${why}\n`);
   return ended(1, '', isScan ? '' : `nc: can't connect to remote host (${address}): ${why}\n`);
+}
+
+export const nc: Client = function* nc({ place, args }) {
+  const flags = getopt(args, 'lkzvunw:p:i:q:Ne:s:');
+  const gap = flags.unknown ?? (flags.values.has('e') ? '-e' : undefined);
+  if (gap !== undefined) return notSimulated(`nc ${gap}`);
+  return yield* (flags.values.has('l') ? listen : connect)(place, flags);
 };
 
 export const telnet: Client = function* telnet({ place, args }) {
@@ -96,7 +101,11 @@ export const telnet: Client = function* telnet({ place, args }) {
   const { address } = yield* addressOfName(place, host);
   if (address === '') return ended(1, '', `telnet: bad address '${host}'\n`);
   const heard = yield* knock(place, address, Number(port) || 23);
-  if (isThere(heard)) return ended(0, `Connected to ${host}\n`);
+  if (isThere(heard))
+    return {
+      ...ended(0, `Connected to ${host}\n`),
+      notices: ['telnet only connects here; pipe text into nc to send it'],
+    };
   return ended(
     1,
     '',
@@ -129,8 +138,9 @@ function* pingOnce(
 
 export const ping: Client = function* ping({ place, args }, sent, known) {
   const flags = getopt(args, 'c:W:w:i:qs:4n');
+  if (flags.unknown !== undefined) return notSimulated(`ping ${flags.unknown}`);
   const [host = ''] = flags.operands;
-  const count = Math.min(1000, Number(flagValue(flags, 'c') ?? 0)) || 0;
+  const count = Math.min(1000, Number(flagValue(flags, 'c'))) || 0;
   const waitInUs = durationFlagInUs(flags, 'W') ?? 10 * SECOND;
   const address = known || (yield* addressOfName(place, host)).address;
   if (address === '') return ended(1, '', `ping: bad address '${host}'\n`);

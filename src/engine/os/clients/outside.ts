@@ -1,0 +1,51 @@
+/** What lies outside the cluster, and what a client says when it has met a gap there. */
+import type { ProgramResult } from '../../wires/program.ts';
+import type { ClientContinuation } from './client.ts';
+import type { IoRequest, IoResult, Script } from './script.ts';
+
+export const NAME_SERVER = '192.0.2.254';
+/** Every public name resolves to this address. */
+export const WEB_SERVER = '203.0.113.80';
+
+/** Private, loopback, link-local and documentation ranges. */
+const NOT_PUBLIC =
+  /^(?:0|10|127|169\.254|172\.(?:1[6-9]|2\d|3[01])|192\.168|192\.0\.2|198\.51\.100|203\.0\.113)\./;
+
+function noticeOf(request: IoRequest, result: IoResult | undefined): string | undefined {
+  if (request.do !== 'talk') return undefined;
+  const { address, port } = request.to;
+  if (result?.heard === 'answer')
+    return address === WEB_SERVER
+      ? 'a stand-in answered, because the cluster has no connection to the real internet'
+      : undefined;
+  if (address !== WEB_SERVER)
+    return NOT_PUBLIC.test(address)
+      ? undefined
+      : `the public address ${address} is not simulated; test with a name such as example.com`;
+  // A timeout is the cluster's doing, such as a NetworkPolicy's.
+  const hasArrived =
+    result?.heard === 'closed' || (result?.heard === 'failed' && result.why === 'ECONNREFUSED');
+  return hasArrived
+    ? `this service on port ${port} of a public host is not simulated; only HTTP and HTTPS answer`
+    : undefined;
+}
+
+/** Runs a client, and adds a notice for each stand-in or gap that it meets outside the cluster. */
+export function* withOutsideNotices(
+  script: Script<ProgramResult | ClientContinuation>,
+): Script<ProgramResult | ClientContinuation> {
+  const notices = new Set<string>();
+  let step = script.next();
+  while (step.done !== true) {
+    const results: readonly IoResult[] = yield step.value;
+    for (const [i, request] of step.value.entries()) {
+      const notice = noticeOf(request, results[i]);
+      if (notice !== undefined) notices.add(notice);
+    }
+    step = script.next(results);
+  }
+  const { value } = step;
+  return notices.size === 0 || 'memory' in value
+    ? value
+    : { ...value, notices: [...(value.notices ?? []), ...notices] };
+}
