@@ -79,6 +79,7 @@ export interface CriContainerSpec extends CriResources {
   readonly workingDir?: string;
   /** Standard input stays open: a shell waits for what is typed. */
   readonly stdin?: boolean;
+  readonly tty?: true;
   readonly security?: CriSecurityContext;
   readonly mounts?: readonly CriMount[];
   /** Not CRI: the volumes whose owner and mode the kubelet sets on the node's disk. */

@@ -55,6 +55,7 @@ describe('the standard network checks', () => {
       'curl localhost:10248/healthz',
       'kubelet is listening on port 10248, but requests to that port are not simulated',
     ],
+    ['curl localhost:32122/healthz', 'healthCheckNodePort is not simulated'],
     ['ip a', /eth0[^]*inet 192\.0\.2\.\d+\/24[^]*cni0[^]*veth/],
     ['ip route', /10\.244\.\d\.0\/24 dev cni0/],
     ['ip link set eth0 down', 'is not simulated'],

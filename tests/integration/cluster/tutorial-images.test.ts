@@ -43,6 +43,18 @@ describe('the images of the official tutorials', () => {
     expect(type('kubectl exec two -- cat server.js')).toContain("not the image's real source");
   });
 
+  it('hello-frontend passes requests to the Service hello', () => {
+    type('kubectl delete service hello; kubectl expose pod hello --port=80 --target-port=8080');
+    type('kubectl run frontend --image=gcr.io/google-samples/hello-frontend:1.0', 20);
+    expect(type('kubectl exec frontend -- curl -s localhost')).toContain('Hostname: hello');
+  });
+
+  it('a database client on a terminal says that its prompt is not simulated', () => {
+    type('kubectl run db --image=mysql:5.6 --env=MYSQL_ROOT_PASSWORD=secret --port=3306 --expose', 60);
+    const client = 'kubectl run client -it --rm --restart=Never --image=mysql:5.6 -- mysql -h db -psecret';
+    expect(type(client, 40)).toContain('An interactive session is not simulated');
+  });
+
   it('vish/stress is throttled at its CPU limit', () => {
     expect(type('kubectl top pod busy')).toMatch(/busy +(9\d\d|100\d)m/);
   });

@@ -27,6 +27,8 @@ type Talk = Extract<IoRequest, { do: 'talk' }>;
 /** The kernel's own report of a timeout comes first. */
 const GRACE_IN_US = 2_000;
 
+const HEALTH_CHECK_URL = /:3[0-2]\d{3}\/healthz$/;
+
 function placeOf(name: string, { machine, args, stdin, cwd, disk }: ProgramContext): ClientProgramConfig {
   const files = readOnlyView(disk);
   const read = (path: string) => orUndefined(() => files.read(absolute(path, cwd)));
@@ -155,6 +157,8 @@ export const networkClient = (name: string, client: Client): Program =>
     yield* print(result.err, 'stderr');
     if (result.out !== '') yield { do: 'print', stream: 'stdout', text: result.out };
     for (const notice of result.notices ?? []) yield* print(`kube-orrery: ${notice}`, 'stderr');
+    if (result.status !== 0 && args.some((word) => HEALTH_CHECK_URL.test(word)))
+      yield* print("kube-orrery: the server on a Service's healthCheckNodePort is not simulated", 'stderr');
     yield* write(Object.fromEntries(result.files.map(([path, text]) => [absolute(path, cwd), text])));
     return result.status;
   };

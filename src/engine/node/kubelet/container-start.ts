@@ -118,6 +118,12 @@ export function backOff(
   return { state: withPod(told, { ...now, retryInUs }), isWaiting: true };
 }
 
+/** A terminal never reports the end of input, even without `stdin`. */
+function inputOf({ stdin, tty }: Container): Pick<CriContainerSpec, 'stdin' | 'tty'> {
+  if (tty) return { stdin: true, tty };
+  return stdin ? { stdin } : {};
+}
+
 /** What the runtime is asked to create, or what is missing for it: a CreateContainerConfigError. */
 export function criSpec(
   state: KubeletState,
@@ -150,8 +156,7 @@ export function criSpec(
     files,
     ...security,
     ...(volumes.length > 0 && { volumes }),
-    // A terminal never reports the end of input, even without `stdin`.
-    ...(spec.stdin || spec.tty ? { stdin: true } : {}),
+    ...inputOf(spec),
     ...(isTask(worker.pod, view, spec) && { isTask: true }),
     ...(env.config.isPlayed ? { pretends: kwokContainerMode(worker.pod, view) } : {}),
     ...(spec.workingDir ? { workingDir: spec.workingDir } : {}),

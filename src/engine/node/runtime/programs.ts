@@ -10,7 +10,7 @@ import { withBindings } from './listeners.ts';
 import { ends, fails, finishedTask, isStandIn, type Program, server, standIn } from './program.ts';
 import type { Launch, StartupEnv } from './servers/launch.ts';
 import { startKnownProgram } from './servers/servers.ts';
-import { holdsProgram } from './shell/image-programs.ts';
+import { DATABASE_CLIENTS, holdsProgram } from './shell/image-programs.ts';
 import { createContainerShell, runsInShell } from './shell/start.ts';
 import { type Shell, withCommand } from '../../shell/shell.ts';
 import type { Dialect } from '../../shell/host.ts';
@@ -201,8 +201,10 @@ export function programOf(
   if (spec.pretends) return server(spec.pretends === 'to run' ? [] : [{ do: 'exit', code: 0 }]);
   const env = environmentOf(spec, place.hostname);
   const argv = argvOf(spec, image);
+  // On a terminal, a database client would wait at a prompt that is not simulated. Without input, it says so.
+  const isOpen = spec.stdin && !(spec.tty && argv.slice(0, 2).some((word) => DATABASE_CLIENTS.has(word)));
   const asPid1 = { ...place, isPid1: true };
-  const found = programOfArguments(catalogue, argv, image, env, spec.workingDir ?? '/', asPid1, spec.stdin);
+  const found = programOfArguments(catalogue, argv, image, env, spec.workingDir ?? '/', asPid1, isOpen);
   if ('error' in found) return found;
   const named = argv[0]?.startsWith('-') ? undefined : argv[0];
   const program =

@@ -66,6 +66,16 @@ export const TUTORIAL_IMAGES: readonly CatalogueImage[] = [
     tools: BOOTCAMP.tools ?? [],
   }),
   image('gcr.io/google-samples/hello-go-gke', 4, ['hello-go-gke'], { ...frozen('1.0'), ...ALPINE }),
+  {
+    ...NGINX_IMAGE,
+    repository: 'gcr.io/google-samples/hello-frontend',
+    ...frozen('1.0'),
+    files: {
+      ...NGINX_IMAGE.files,
+      '/etc/nginx/conf.d/default.conf':
+        'server {\n    listen 80;\n    location / {\n        proxy_pass http://hello;\n    }\n}\n',
+    },
+  },
   image('gcr.io/google-samples/gb-frontend', 330, ['gb-frontend'], {
     newest: [5, 0],
     tools: ['curl', 'php'],
