@@ -26,7 +26,12 @@ function permissionOf({ t, trace, passage, facts }: NoteSource): readonly string
   const { verb, resource, path } = facts.attributes;
   const action = `${verb} ${resource ?? path}`;
   if (decision.by !== 'rbac')
-    return [t('gates.allowed', { action, by: decision.by === 'node' ? 'Node' : 'system:masters' })];
+    return [
+      t('gates.allowed', {
+        action,
+        by: decision.by === 'node' ? t('gates.nodeAuthorizer') : 'system:masters',
+      }),
+    ];
   const { role, binding } = decision.grant;
   return [
     t('gates.allowed', { action, by: `${role.kind} ${role.name}` }),
