@@ -26,6 +26,7 @@ import { SubjectArrows } from './layers/subject-arrows.tsx';
 import { Traffic } from './layers/traffic.tsx';
 import { Trails } from './layers/trails.tsx';
 import { Verdicts } from './layers/verdicts.tsx';
+import { VolumeMoves } from './layers/volumes.tsx';
 import { Wires } from './layers/wires.tsx';
 import { type ClusterLayout, isNodeCard } from './layout.ts';
 import type { Places } from './model/anchors.ts';
@@ -34,7 +35,7 @@ import { FlightPlan } from './model/flights.ts';
 import { podGrouper, type PodsByNode } from './model/pod-groups.ts';
 import type { SceneTraffic } from './model/services.ts';
 import { unfoldedIn, visibilityOf } from './model/story-frame.ts';
-import { CONTROL_PLANE } from './model/subjects.ts';
+import { CONTROL_PLANE, type Unfolded } from './model/subjects.ts';
 import type { Tile } from './model/tiles.ts';
 import {
   APISERVER,
@@ -75,18 +76,18 @@ function ComponentOf({
   layout,
   pods,
   story,
-  records,
+  unfolded,
   ...props
 }: ComponentProps &
   Pick<PictureProps, 'topology' | 'layout' | 'story'> & {
     readonly pods: PodsByNode;
-    readonly records: readonly string[];
+    readonly unfolded: Unfolded;
   }) {
   switch (props.component.id) {
     case APISERVER:
       return <Apiserver {...props} layout={layout} balancer={topology.balancer} story={story} />;
     case ETCD:
-      return <Etcd {...props} pods={pods} records={records} />;
+      return <Etcd {...props} pods={pods} unfolded={unfolded} />;
     case SCHEDULER:
       return <Scheduler {...props} unbound={pods.get('')} />;
     case CONTROLLERS:
@@ -155,8 +156,7 @@ export const Picture = memo(function Picture(props: PictureProps) {
             <ComponentOf
               box={layout.cards.get(component.id) as Rect}
               detail={unfolded.opened.includes(component.id) ? openDetail : detail}
-              records={unfolded.records}
-              {...{ component, topology, layout, pods, story }}
+              {...{ component, topology, layout, pods, story, unfolded }}
             />
           </Lit>
         </g>
@@ -193,6 +193,7 @@ export const Picture = memo(function Picture(props: PictureProps) {
         />
       )}
       {isMoving && <LiveMotion plan={plan} places={places} />}
+      <VolumeMoves story={story} places={places} />
       <SubjectArrows {...{ story, places, traffic }} />
       {TOPICS.map(({ Layer }, i) => (
         <Layer key={i} story={story} places={places} />

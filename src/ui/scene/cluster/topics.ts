@@ -7,6 +7,8 @@ import type { Story } from './input/use-story.ts';
 import { KUBECTL_REQUEST_TOPIC } from './kubectl-request/topic.tsx';
 import type { Places } from './model/anchors.ts';
 import type { ShotOf } from './model/topic.ts';
+import { OPERATOR_TOPIC } from './operator/topic.tsx';
+import { STATIC_PODS_TOPIC } from './static-pods/topic.tsx';
 import { RAFT_TOPIC } from './raft/topic.tsx';
 import { PACKET_TOPIC } from './packet/topic.tsx';
 import { SCHEDULING_TOPIC } from './scheduling/topic.tsx';
@@ -23,6 +25,8 @@ export const TOPICS: readonly Topic[] = [
   SCHEDULING_TOPIC,
   RAFT_TOPIC,
   PACKET_TOPIC,
+  OPERATOR_TOPIC,
+  STATIC_PODS_TOPIC,
   // Last, because it also opens for any step about the nodes while clients send requests.
   { shotOf: entranceShotOf, Layer: EntranceLayer },
 ];

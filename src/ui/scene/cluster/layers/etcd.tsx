@@ -18,11 +18,12 @@ import { type EtcdMemberState, type EtcdMembersView, etcdMembersViewAt } from '.
 import { LOG_CELLS, logCells } from '../model/log-view.ts';
 import type { PodsByNode } from '../model/pod-groups.ts';
 import type { PodView } from '../model/pod-view.ts';
+import type { Unfolded } from '../model/subjects.ts';
 import { isFailing } from '../model/tiles.ts';
 import { viewStateDetailOf } from '../model/view-state-detail.ts';
 import { Chip, type Note } from './card.tsx';
 import { ComponentCard, type ComponentProps } from './component.tsx';
-import { StoredRecord } from './stored-record.tsx';
+import { OpenRecord, StoredRecord } from './stored-record.tsx';
 import { PartTarget } from './target.tsx';
 import { LinkWire } from './wires.tsx';
 
@@ -106,7 +107,13 @@ function Shelf({
 const RECORDS_MAX = 3;
 
 /** The objects that a lesson step is about, in place of the shelf. */
-function Records({ box, keys }: { readonly box: Rect; readonly keys: readonly string[] }) {
+function Records({ box, unfolded }: { readonly box: Rect; readonly unfolded: Unfolded }) {
+  const { records: keys, fields, startUs } = unfolded;
+  if (fields.length > 0 && keys[0]) {
+    const beside = rect(box.x + 102, box.y + 3, box.width - 110, box.height - 6);
+    const own = isLow(box) ? beside : { ...beside, y: box.y + 7, height: box.height - 14 };
+    return <OpenRecord objectKey={keys[0]} box={own} paths={fields} sinceUs={startUs} />;
+  }
   const shown = keys.length > RECORDS_MAX ? keys.slice(0, RECORDS_MAX - 1) : keys;
   const area = isLow(box)
     ? rect(box.x + 96, box.y + 3, box.width - 104, box.height - 6)
@@ -202,9 +209,9 @@ function quorumNoteOf(t: Translate, { working, voters, canWrite, isElecting }: E
 
 export const Etcd = memo(function Etcd({
   pods,
-  records,
+  unfolded,
   ...props
-}: ComponentProps & { readonly pods: PodsByNode; readonly records: readonly string[] }) {
+}: ComponentProps & { readonly pods: PodsByNode; readonly unfolded: Unfolded }) {
   const { component, box, detail } = props;
   const t = useText();
   // As text, so that the card renders only when the members change.
@@ -214,7 +221,7 @@ export const Etcd = memo(function Etcd({
   const hasLinkFault = useAtPlayhead((trace, us) =>
     trace.faultsAt(us).some(({ fault }) => hasEndIn(fault, component.parts)),
   );
-  const hasRecords = records.length > 0;
+  const hasRecords = unfolded.records.length > 0;
   const isOpen =
     !hasRecords &&
     (showsParts(box, detail) || ((!view.agree || hasLinkFault) && isNear(detail) && !isLow(box)));
@@ -223,12 +230,12 @@ export const Etcd = memo(function Etcd({
     <>
       <ComponentCard
         {...props}
-        note={isOpen || !view.agree ? quorumNoteOf(t, view) : undefined}
+        note={isOpen || (!view.agree && unfolded.fields.length === 0) ? quorumNoteOf(t, view) : undefined}
         showsReplicas={isOpen}
       >
         {!isOpen && !hasRecords && <Shelf box={box} pods={pods} size={Math.max(15, detail.textSize)} />}
       </ComponentCard>
-      {hasRecords && <Records box={box} keys={records} />}
+      {hasRecords && <Records box={box} unfolded={unfolded} />}
       {isOpen &&
         component.parts.flatMap((a, i) =>
           component.parts

@@ -36,7 +36,7 @@ import { type Tile, tilesOf } from '../model/tiles.ts';
 import { cardOfNode, type Machine } from '../model/topology.ts';
 import type { SceneVolume } from '../model/volumes.ts';
 import { CardFrame, CardNote, type Note, titleSizeOf } from './card.tsx';
-import { Fact, HiddenParts } from './node-notes.tsx';
+import { Facts, HiddenParts } from './node-notes.tsx';
 import { NodeParts } from './node-parts.tsx';
 import { PodSquares } from './pod-squares.tsx';
 import { PodTile } from './pod-tile.tsx';
@@ -216,6 +216,7 @@ function Pods({
       machine={machine}
       isOpen={detail.showsContainers === true}
       isDead={isOff}
+      field={unfolded.podField}
       hidesResponses={unfolded.hasTopic === true}
       isDimmed={unfolded.pods.length > 0 && !tile.pods.some(({ key }) => unfolded.pods.includes(key))}
       isAwaited={!tile.isRest && tile.pods.every(({ key }) => waiting.includes(key))}
@@ -261,7 +262,7 @@ export const Node = memo(function Node(props: NodeProps) {
   );
   const shown = useShownPods(pods, [serving, ...unfolded.pods].join(' '), state.isHeard);
   const hiddenParts = unfolded.hiddenParts.filter((part) => part.endsWith(`/${machine.name}`));
-  const isHeaderTaken = unfolded.fact !== undefined || hiddenParts.length > 0;
+  const isHeaderTaken = [...unfolded.facts, ...hiddenParts].length > 0 || unfolded.hasVerdicts;
   const note = noteOf(t, state);
   const hasTrack = !note && !isHeaderTaken && isNear(detail);
   const key = `nodes/${machine.name}`;
@@ -291,13 +292,14 @@ export const Node = memo(function Node(props: NodeProps) {
           <CpuTrack name={machine.name} box={box} pods={pods} size={Math.max(15, detail.textSize)} />
         )}
       </Target>
-      {unfolded.fact && (
-        <Fact
-          fact={unfolded.fact}
+      {unfolded.facts.length > 0 && (
+        <Facts
+          facts={unfolded.facts}
+          note={note}
           name={machine.name}
           box={box}
           pods={pods}
-          width={box.width - titleWidth - 70}
+          width={box.width - titleWidth - 60}
         />
       )}
       <HiddenParts parts={hiddenParts} box={box} isLarge={detail.nameSize !== undefined} />

@@ -1,5 +1,6 @@
 /** A Pod on a node, or a stack of them. Its status is a word, a glyph and the shape of its body. */
 import { memo, useCallback } from 'react';
+import type { KubeObject } from '../../../../kube/json/value.ts';
 import { point, type Rect, rect } from '../../../diagram/geometry.ts';
 import { fitText, MONO_ADVANCE_IN_EM, textWidth } from '../../../diagram/text-width.ts';
 import { type Translate, useText } from '../../../kit/i18n.ts';
@@ -11,6 +12,7 @@ import { Box, Glyph, Label, mix, Place } from '../../shapes/basics.tsx';
 import { WELL } from '../../shapes/block.tsx';
 import { opacityOf } from '../../shapes/component.tsx';
 import css from '../cluster-scene.module.css';
+import { fieldOf, fieldText, POD_FIELD } from '../model/object-field.ts';
 import { podRowAt } from '../model/pod-inside.ts';
 import { type PodRevision, podRevisionAt } from '../model/pod-revision.ts';
 import { podStatusLabel } from '../model/pod-status-label.ts';
@@ -131,6 +133,8 @@ interface PodTileProps {
   /** The step is about other Pods. */
   readonly isDimmed: boolean;
   readonly hidesResponses: boolean;
+  /** The path of a field that a running Pod shows below its name. */
+  readonly field?: string | undefined;
 }
 
 function useBackoffInSeconds(kubelet: string, { key, status }: PodView): number {
@@ -160,6 +164,7 @@ function useWords({
   machine: { kubelet },
   isDead,
   hidesResponses,
+  field,
 }: PodTileProps): readonly string[] {
   const t = useText();
   const status = statusWordsOf(t, pods[0], isDead, useBackoffInSeconds(kubelet, pods[0]));
@@ -169,6 +174,13 @@ function useWords({
       : 0,
   );
   const revision = useRevision(pods[0]);
+  const value = useAtPlayhead((trace, us) => {
+    const pod =
+      field === undefined ? undefined : (trace.objectAt(pods[0].key, us)?.object as KubeObject | undefined);
+    return pod && field ? fieldText(t, fieldOf(pod, field).value, us) : '';
+  });
+  if (value !== '' && pods[0].word === 'Running' && !isDead)
+    return [[value, ...status.slice(-1)].join(' · '), value];
   if (status.length > 0) return status;
   return responses > 0 && !hidesResponses
     ? [t('clusterScene.responses', { n: responses }), String(responses)]
@@ -180,7 +192,9 @@ function inksOf(
   colour: string,
   isSolid: boolean,
 ): { readonly name: string; readonly word: string } {
-  const name = pod.isSystem ? 'var(--t1)' : isSolid ? 'var(--pill-ink)' : colour;
+  // A terminating Pod's body is a tint of its colour, which is grey for an old revision.
+  const isPlain = pod.isSystem || pod.status === 'terminating';
+  const name = isPlain ? 'var(--t1)' : isSolid ? 'var(--pill-ink)' : colour;
   if (isSolid) return { name, word: name };
   return { name, word: isFailing(pod) ? 'var(--pill-ink)' : `var(--st-${pod.status})` };
 }
@@ -311,7 +325,7 @@ function Rest({
 }
 
 export const PodTile = memo(function PodTile(props: PodTileProps) {
-  const { tile, textSize, isDead, isAwaited, isDimmed } = props;
+  const { tile, textSize, isDead, isAwaited, isDimmed, field } = props;
   const t = useText();
   const session = useSession();
   const { pods, isRest } = tile;
@@ -337,7 +351,7 @@ export const PodTile = memo(function PodTile(props: PodTileProps) {
         box={box}
         label={label}
         selection={{ kind: 'pod', id: pod.key }}
-        keys={keys}
+        keys={field === undefined ? keys : [...keys, POD_FIELD + field]}
         onClick={() => session.select({ kind: 'pod', id: nextAfter(keys, session.state.selection?.id) })}
       >
         {isRest ? <Rest tile={tile} size={Math.max(17, textSize)} /> : !isAwaited && <Face {...props} />}

@@ -47,7 +47,7 @@ function Waiting({ box, pods, size, nameSize: wanted, hasText, idle }: WaitingPr
   const keys = pods.map((pod) => pod.view.key);
   const more = pods.length > 1 ? ` +${pods.length - 1}` : '';
   const hasTwoLines = box.height >= 2 * size + 10;
-  const nameSize = Math.max(size, Math.min(wanted, box.height / 2));
+  const nameSize = Math.max(size, Math.min(wanted, box.height * (hasTwoLines ? 0.5 : 0.72)));
   const letters = Math.max(2, Math.floor((box.width - 24) / (nameSize * 0.6)) - more.length);
   // In Present, there is room only for the app and the end of a generated name.
   const name =

@@ -12,8 +12,10 @@ import { FAILED } from '../../shapes/block.tsx';
 import { Tag } from '../../shapes/record.tsx';
 import type { Story } from '../input/use-story.ts';
 import type { Places } from '../model/anchors.ts';
-import { isFar } from '../model/detail.ts';
+import { type Detail, isFar } from '../model/detail.ts';
 import { decisionOf } from '../model/step-decision.ts';
+import { unfoldedIn } from '../model/story-frame.ts';
+import { VERDICTS } from '../model/subjects.ts';
 import { cardOfNode } from '../model/topology.ts';
 
 interface NoteProps {
@@ -39,12 +41,12 @@ interface ScoreProps extends NoteProps {
   /** Of the highest total. */
   readonly share: number;
   readonly colour: string;
-  /** It has won a random tie-break. */
-  readonly isTied: boolean;
+  /** Where its tag is, if it has won a random tie-break. */
+  readonly tieY: number | undefined;
   readonly hasLabel: boolean;
 }
 
-function Score({ box, size, total, share, colour, isTied, hasLabel }: ScoreProps) {
+function Score({ box, size, total, share, colour, tieY, hasLabel }: ScoreProps) {
   const { y } = centreOf(box);
   const t = useText();
   const label = t('clusterScene.score');
@@ -61,12 +63,9 @@ function Score({ box, size, total, share, colour, isTied, hasLabel }: ScoreProps
       <Label x={rightOf(box) - size / 2} y={y} size={size} weight={700} anchor="end" fill={colour} isMono>
         {total}
       </Label>
-      {isTied && (
+      {tieY !== undefined && (
         <Tag
-          at={point(
-            rightOf(box) - textWidth(t('scene.tie'), size) * 0.55,
-            bottomOf(box) + size * (hasLabel ? 3.6 : 0.75),
-          )}
+          at={point(rightOf(box) - textWidth(t('scene.tie'), size) * 0.55, tieY)}
           text={t('scene.tie')}
           colour={colour}
           scale={size / 23}
@@ -75,6 +74,17 @@ function Score({ box, size, total, share, colour, isTied, hasLabel }: ScoreProps
       )}
     </>
   );
+}
+
+function notePlaceOf(card: Rect, size: number, detail: Detail, isLow: boolean) {
+  const [width, height] = [Math.min(card.width - 12, size * 14), size * 1.8];
+  const box = rect(
+    rightOf(card) - width - 6,
+    isLow ? bottomOf(card) - 6 - height : card.y + 6,
+    width,
+    height,
+  );
+  return { box, tieY: isLow ? box.y - size : bottomOf(box) + size * (isFar(detail) ? 0.75 : 3.6) };
 }
 
 export function Verdicts({
@@ -92,15 +102,17 @@ export function Verdicts({
   const pod =
     made &&
     (trace.objectAt(`pods/${made.decision.pod}`, made.decision.startedAtUs)?.object as Pod | undefined);
+  // The step's facts about the nodes have the usual place.
+  const isLow = useAtPlayhead(() => unfoldedIn(story()).facts.length > 0);
   if (!made || !pod) return null;
   const { decision, stage } = made;
+  const fadesIn = stage === 'filter' || step?.position !== undefined;
   const best = Math.max(...decision.nodes.map(({ total }) => total));
-  const size = Math.max(20, detail.textSize * 1.2);
+  const size = Math.max(detail.nameSize ? 21 : 20, detail.textSize * 1.2);
   return decision.nodes.map((node, i) => {
     const card = layout.cards.get(cardOfNode(node.name));
     if (card === undefined) return null;
-    const width = Math.min(card.width - 12, size * 13.5);
-    const box = rect(rightOf(card) - width - 6, card.y + 6, width, size * 1.8);
+    const { box, tieY } = notePlaceOf(card, size, detail, isLow);
     const reason = rejectionOf(t, node, pod)?.title;
     const delay = 0.3 + (0.4 * i) / decision.nodes.length;
     const shown = ease(progress, delay, delay + 0.3);
@@ -108,8 +120,8 @@ export function Verdicts({
     // With a single feasible node, the scheduler skips scoring.
     const isScored = stage !== 'filter' && reason === undefined && node.scores.length > 0;
     return (
-      <Fade key={node.name} opacity={stage === 'filter' ? shown : 1}>
-        <g data-verdict={node.name}>
+      <Fade key={node.name} opacity={fadesIn ? shown : 1}>
+        <g data-verdict={node.name} data-subject={VERDICTS}>
           <Box
             box={box}
             fill="var(--bg)"
@@ -121,7 +133,7 @@ export function Verdicts({
             <Score
               {...{ box, size }}
               total={node.total}
-              isTied={isChosen && decision.tied.length > 1}
+              tieY={isChosen && decision.tied.length > 1 ? tieY : undefined}
               hasLabel={!isFar(detail)}
               share={(node.total / best) * (stage === 'score' ? shown : 1)}
               colour={isChosen ? 'var(--now)' : stage === 'choice' ? 'var(--t3)' : 'var(--t2)'}

@@ -5,7 +5,7 @@ import { translatorFor } from '../../../kit/i18n.ts';
 import { NODE_FACTS, nodeFactText } from './node-fact.ts';
 
 const node = {
-  metadata: { name: 'node-1', labels: { 'topology.kubernetes.io/zone': 'zone-a' } },
+  metadata: { name: 'node-1', labels: { 'topology.kubernetes.io/zone': 'zone-a', gpu: 'yes' } },
   spec: { taints: [{ key: 'example.com/gpu', effect: 'NoSchedule' }] },
   status: { allocatable: { cpu: '4' } },
 } as unknown as Node;
@@ -21,6 +21,7 @@ test('a finished Pod does not count against the free CPU', () => {
   const pods = [pod('1500m', 'Running'), pod('2', 'Succeeded')];
   expect(NODE_FACTS.map((fact) => nodeFactText(fact, node, pods, translatorFor('en')))).toEqual([
     '2.5 CPU free',
+    'gpu=yes',
     'gpu:NoSchedule',
     'zone-a',
   ]);

@@ -5,7 +5,7 @@ import type { Pod } from '../../../../kube/types/pod.ts';
 import { podRequests } from '../../../../kube/pods/pod-requests.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 
-export const NODE_FACTS = ['free-cpu', 'taints', 'zones'] as const;
+export const NODE_FACTS = ['free-cpu', 'labels', 'taints', 'zones'] as const;
 export type NodeFact = (typeof NODE_FACTS)[number];
 
 function freeCpuInMillicores(node: Node, pods: readonly Pod[]): number {
@@ -16,9 +16,13 @@ function freeCpuInMillicores(node: Node, pods: readonly Pod[]): number {
   return requested.reduce((free, cpu) => free - cpu, milliValueOf(node.status?.allocatable?.['cpu']));
 }
 
-/** Empty if the node has no taint or zone to show. Of several taints, the newest is shown. */
+/** Empty if there is nothing to show. Of the taints, it shows the newest; of the labels, those without a domain. */
 export function nodeFactText(fact: NodeFact, node: Node, pods: readonly Pod[], t: Translate): string {
   if (fact === 'free-cpu') return t('canvas.node.freeCpu', { cpu: freeCpuInMillicores(node, pods) / 1000 });
+  if (fact === 'labels')
+    return Object.entries(node.metadata.labels ?? {})
+      .flatMap(([key, value]) => (key.includes('/') ? [] : [`${key}=${value}`]))
+      .join(' ');
   if (fact === 'zones') return node.metadata.labels?.['topology.kubernetes.io/zone'] ?? '';
   const [taint] = node.spec?.taints ?? [];
   return taint === undefined ? '' : `${taint.key.split('/').at(-1)}:${taint.effect}`;

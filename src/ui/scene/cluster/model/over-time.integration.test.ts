@@ -3,7 +3,7 @@ import { exhibitSourcesOf } from '../../../lesson-state/exhibit-sources.ts';
 import { openStoryHarness } from '../../../narration/story/testing/story-harness.ts';
 import { podRevisionAt } from './pod-revision.ts';
 import { nodeOf, podView } from './pod-view.ts';
-import { volumesAt } from './volumes.ts';
+import { volumeMovesBetween, volumesAt } from './volumes.ts';
 
 function cluster() {
   const { trace, act, runTo } = openStoryHarness();
@@ -62,10 +62,15 @@ test('a volume without node affinity is wherever its Pod is', () => {
   const nodes = () => volumesAt(trace, trace.frontierUs).map(({ node }) => node);
   run('kubectl apply -f db.yaml', 20, { 'db.yaml': [SHARED, claim(''), pod('node-1')].join('\n---\n') });
   expect(nodes()).toEqual(['node-1']);
+  const beforeUs = trace.frontierUs;
   run('kubectl delete pod db', 10);
   expect(nodes()).toEqual([]);
+  expect(volumeMovesBetween(trace, beforeUs, trace.frontierUs)).toEqual([]);
   run('kubectl apply -f db.yaml', 10, { 'db.yaml': pod('node-3') });
   expect(nodes()).toEqual(['node-3']);
+  expect(volumeMovesBetween(trace, beforeUs, trace.frontierUs)).toEqual([
+    { name: 'data', from: 'node-1', to: 'node-3' },
+  ]);
 });
 
 test('evidence points at what it is about: the Pods of a workload, and what a command names', () => {

@@ -4,6 +4,7 @@ import { schedulingCyclesOf } from '../../../narration/decision/cycles.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { playedDecisionOf } from '../scheduling/stages.ts';
+import { VERDICTS } from './subjects.ts';
 
 export interface StepDecision {
   readonly decision: Decision;
@@ -17,7 +18,21 @@ const STAGES: Readonly<Record<string, StepDecision['stage']>> = {
   Reserve: 'choice',
 };
 
+/** The latest one for any Pod among a lesson step's subjects. */
+function latestDecisionOf(
+  trace: TraceWindow,
+  { subjects = [], standUs }: StoryStep,
+): StepDecision | undefined {
+  const decision = subjects
+    .filter((key) => key.startsWith('pods/'))
+    .flatMap((key) => schedulingCyclesOf(trace, key).map((cycle) => cycle.decision))
+    .toSorted((a, b) => a.startedAtUs - b.startedAtUs)
+    .findLast(({ startedAtUs }) => startedAtUs <= standUs);
+  return decision && { decision, stage: decision.chosen === '' ? 'filter' : 'choice' };
+}
+
 export function decisionOf(trace: TraceWindow, step: StoryStep): StepDecision | undefined {
+  if (step.subjects?.includes(VERDICTS)) return latestDecisionOf(trace, step);
   const played = playedDecisionOf(trace, step);
   if (played !== undefined) {
     const last = played.stages.at(-1);

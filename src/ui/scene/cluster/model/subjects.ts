@@ -1,9 +1,11 @@
 /** Finds a step's subjects in the scene. */
+import type { KubeObject } from '../../../../kube/json/value.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { subjectEnds } from '../../../widgets/subjects/subject-keys.ts';
 import { NODE_FACTS, type NodeFact } from './node-fact.ts';
+import { pathsIn, POD_FIELD, RECORD_FIELD } from './object-field.ts';
 import { nodeOf } from './pod-view.ts';
 import type { SceneContext } from './topic.ts';
 import {
@@ -19,16 +21,26 @@ import {
 import { volumesAt } from './volumes.ts';
 
 export const CONTROL_PLANE = 'control-plane';
+export const VERDICTS = 'verdicts';
 const TRAFFIC_SUBJECTS = new Set([USERS, 'service', 'ingress', 'cloud-load-balancer', 'dropped-packets']);
 
 const isService = (key: string): boolean => key.startsWith('services/default/');
 const isFact = (key: string): key is NodeFact => NODE_FACTS.some((fact) => fact === key);
-const isOnAllNodes = (key: string): boolean => isFact(key) || key.startsWith('scheduling:');
+const isOnAllNodes = (key: string): boolean =>
+  isFact(key) || key === VERDICTS || key.startsWith('scheduling:');
 
 const nodesOfVolume = (trace: TraceWindow, us: number, key: string): readonly string[] =>
   key.startsWith('persistentvolume')
     ? volumesAt(trace, us).flatMap(({ keys, node }) => (keys.includes(key) ? [node] : []))
     : [];
+
+const cardsOfPod = (pod: unknown): readonly string[] =>
+  pod === undefined ? [] : [nodeOf(pod) === '' ? SCHEDULER : cardOfNode(nodeOf(pod))];
+
+/** The stored object, or the last version of one that has been deleted. */
+export const lastVersionOf = (trace: TraceWindow, key: string, us: number): KubeObject | undefined =>
+  (trace.objectAt(key, us) ?? trace.objectHistory(key).findLast(({ atUs, object }) => atUs <= us && object))
+    ?.object as KubeObject | undefined;
 
 /** The cards that draw a part or an object. An object without a shape of its own is a record in etcd. */
 export function cardsOfKey(
@@ -39,18 +51,15 @@ export function cardsOfKey(
   if (layout.cards.has(key)) return [key];
   if (key === CONTROL_PLANE) return [APISERVER, ETCD, SCHEDULER, CONTROLLERS];
   if (key === 'kubectl:request') return [KUBECTL, APISERVER];
+  if (key.startsWith(RECORD_FIELD)) return [ETCD];
   if (isOnAllNodes(key)) return topology.machines.map(({ name }) => cardOfNode(name));
   if (key.startsWith('entrance:')) return [USERS, ...topology.machines.map(({ name }) => cardOfNode(name))];
   if (TRAFFIC_SUBJECTS.has(key) || isService(key)) return [USERS];
   if (key.startsWith('nodes/')) return [cardOfNode(key.slice('nodes/'.length))];
   const volumeNodes = nodesOfVolume(trace, us, key);
   if (volumeNodes.length > 0) return volumeNodes.map(cardOfNode);
-  const stored = trace.objectAt(key, us);
-  if (key.startsWith('pods/')) {
-    const node = nodeOf(stored?.object);
-    return node === '' ? (stored ? [SCHEDULER] : []) : [cardOfNode(node)];
-  }
-  const card = stored ? ETCD : topology.cardOf(key);
+  if (key.startsWith('pods/')) return cardsOfPod(trace.objectAt(key, us)?.object);
+  const card = lastVersionOf(trace, key, us) ? ETCD : topology.cardOf(key);
   return card === undefined ? [] : [card];
 }
 
@@ -59,9 +68,15 @@ export interface Unfolded {
   /** If there are any, the other Pods are dimmed. */
   readonly pods: readonly string[];
   readonly records: readonly string[];
+  /** If there are any, the only record is the first object among the subjects, with these fields. */
+  readonly fields: readonly string[];
+  /** Shown on the tiles of `pods`. */
+  readonly podField: string | undefined;
+  readonly startUs: number;
   /** Parts of nodes that have no chip of their own, such as the kernel. */
   readonly hiddenParts: readonly PartId[];
-  readonly fact: NodeFact | undefined;
+  readonly facts: readonly NodeFact[];
+  readonly hasVerdicts: boolean;
   readonly opensNodes: boolean;
   /** Components that show their replicas. */
   readonly opened: readonly string[];
@@ -73,7 +88,11 @@ export const FOLDED: Unfolded = {
   pods: [],
   records: [],
   hiddenParts: [],
-  fact: undefined,
+  fields: [],
+  podField: undefined,
+  startUs: 0,
+  facts: [],
+  hasVerdicts: false,
   opensNodes: false,
   opened: [],
 };
@@ -81,25 +100,29 @@ export const FOLDED: Unfolded = {
 const programsOf = ({ machines }: Topology): ReadonlySet<PartId | undefined> =>
   new Set(machines.flatMap(({ kubelet, runtime, proxy }) => [kubelet, runtime, proxy]));
 
-export function unfoldedOf({ trace, topology }: SceneContext, { subjects, standUs }: StoryStep): Unfolded {
+export function unfoldedOf(
+  { trace, topology }: SceneContext,
+  { subjects, atUs, standUs }: StoryStep,
+): Unfolded {
   if (subjects === undefined) return FOLDED;
   const keys = subjectEnds(subjects);
   const programs = programsOf(topology);
-  const isStored = (key: string) => trace.objectAt(key, standUs) !== undefined;
+  const isStored = (key: string) => lastVersionOf(trace, key, standUs) !== undefined;
+  const isRecord = (key: string) =>
+    !/^(?:pods|nodes)\//.test(key) && !isService(key) && nodesOfVolume(trace, standUs, key).length === 0;
+  const [fields, stored] = [pathsIn(keys, RECORD_FIELD), keys.filter(isStored)];
   const isOnNode = (key: string) => topology.cardOf(key)?.startsWith(cardOfNode('')) === true;
   return {
     pods: keys.filter((key) => key.startsWith('pods/')),
-    records: keys.filter(
-      (key) =>
-        !/^(?:pods|nodes)\//.test(key) &&
-        !isService(key) &&
-        isStored(key) &&
-        nodesOfVolume(trace, standUs, key).length === 0,
-    ),
+    records: fields.length > 0 ? stored.slice(0, 1) : stored.filter(isRecord),
+    fields,
+    podField: pathsIn(keys, POD_FIELD)[0],
+    startUs: atUs,
     hiddenParts: keys.filter(
       (key) => isOnNode(key) && !programs.has(key) && !/^(?:nodes|process)\//.test(key) && !isStored(key),
     ),
-    fact: keys.find(isFact),
+    facts: keys.filter(isFact),
+    hasVerdicts: keys.includes(VERDICTS),
     opensNodes: keys.some((key) => programs.has(key)),
     opened: [
       ...topology.components.flatMap(({ id, parts }) =>

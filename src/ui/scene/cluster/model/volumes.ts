@@ -55,3 +55,20 @@ export function volumesAt(trace: TraceWindow, us: number): readonly SceneVolume[
     }));
   });
 }
+
+export interface VolumeMove {
+  readonly name: string;
+  readonly from: string;
+  readonly to: string;
+}
+
+/** The volumes that have left one node for another between two instants. */
+export function volumeMovesBetween(trace: TraceWindow, fromUs: number, toUs: number): readonly VolumeMove[] {
+  const [before, after] = [volumesAt(trace, fromUs), volumesAt(trace, toUs)];
+  const onlyIn = (own: readonly SceneVolume[], other: readonly SceneVolume[]) =>
+    own.filter((a) => !other.some((b) => a.keys[0] === b.keys[0] && a.node === b.node));
+  return onlyIn(after, before).flatMap(({ keys, name, node }) => {
+    const left = onlyIn(before, after).find((one) => one.keys[0] === keys[0]);
+    return left ? [{ name, from: left.node, to: node }] : [];
+  });
+}
