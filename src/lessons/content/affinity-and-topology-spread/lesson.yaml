@@ -22,7 +22,7 @@ steps:
         kubectl label node node-3 topology.kubernetes.io/zone=zone-b;
         kubectl get nodes -L topology.kubernetes.io/zone
     until: { prints: zone-b }
-    show: { output: get nodes, mark: [zone-a, zone-b] }
+    subjects: [zones]
 
   - say: node-affinity
     chapter: choose
@@ -43,6 +43,7 @@ steps:
             containers: [{ name: backup, image: "nginx:1.27" }]
     until: { object: pods/default/backup, has: { status.phase: Running } }
     show: { yaml: pods/default/backup, mark: [spec.affinity.nodeAffinity, spec.nodeName] }
+    subjects: [pods/default/backup, zones]
 
   - say: anti-affinity
     do:
@@ -79,8 +80,7 @@ steps:
     do: { kubectl: "scale deployment cache --replicas=4" }
     until: { state: unschedulable, chart: scheduling-cycle, about: "pods/default/cache-*" }
     names: { fourth: metadata.name }
-    xray: { part: kube-scheduler, view: decision }
-    subjects: ["filter:InterPodAffinity", rejected]
+    subjects: ["pods/default/cache-*", verdicts]
 
   - say: spread-constraint
     do:
@@ -103,6 +103,7 @@ steps:
                 containers: [{ name: web, image: "nginx:1.27" }]
     until: { object: deployments.apps/default/web, has: { status.readyReplicas: 1 } }
     show: { yaml: "pods/default/web-*", mark: [spec.topologySpreadConstraints] }
+    subjects: ["pods/default/web-*", zones]
 
   - predict: how-many-on-node-3
     choose: [1, 2, 3]
@@ -118,11 +119,11 @@ steps:
   - break: block-a-zone
     offer:
       - { text: cordon-node-3, kubectl: "cordon node-3" }
-    subjects: [nodes/node-3]
+    subjects: ["pods/default/web-*", zones]
 
   - say: cordoned
     until: { object: nodes/node-3, has: { spec.unschedulable: true } }
-    subjects: [nodes/node-3]
+    subjects: ["pods/default/web-*", zones]
 
   - check: scale-to-eight
     choose: [6, 7, 8]
@@ -133,8 +134,7 @@ steps:
   - say: skew-limit
     do: { kubectl: "scale deployment web --replicas=8" }
     until: { object: deployments.apps/default/web, has: { status.readyReplicas: 7 } }
-    xray: { part: kube-scheduler, view: decision }
-    subjects: ["filter:PodTopologySpread", rejected]
+    subjects: ["pods/default/web-*", verdicts]
 
   - end: required-or-preferred
 

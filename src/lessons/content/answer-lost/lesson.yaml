@@ -87,14 +87,9 @@ steps:
     subjects: [dropped-packets, service]
 
   - say: whole-again
+    replaces: [{ step: all-succeed, numbered: no }]
     do: { heal: all }
-    until: { requests: "200", count: 3 }
-    subjects: [clients, "pods/default/shop-*"]
-
-  - say: all-succeed
-    numbered: no
-    # The Clients card judges by the last ten requests.
-    until: { requests: "200", count: 25 }
+    until: { requests: "200", count: 28 }
     subjects: [clients, "pods/default/shop-*"]
 
   - end: twice

@@ -32,7 +32,7 @@ steps:
   - break: switch-it-off
     offer:
       - { text: crash-it, crash: kube-apiserver/cp-1 }
-    subjects: [kube-apiserver]
+    subjects: [kube-apiserver, "pods/default/shop-*"]
 
   - say: it-is-gone
     subjects: [kube-apiserver, "pods/default/shop-*"]
@@ -46,11 +46,11 @@ steps:
     choose: [2, 4]
     answer: { count: "pods/default/shop-*", at: it-is-back }
     wrong: { "4": not-stored }
-    show: { output: scale, mark: [to the server] }
+    subjects: [kubectl, kube-apiserver, "pods/default/shop-*"]
 
   - say: it-is-back
     do: { heal: all }
     until: { message: "2*", from: "kube-apiserver/cp-1", to: "kubelet/*" }
-    subjects: [kube-apiserver, etcd, "pods/default/shop-*"]
+    subjects: [deployments.apps/default/shop, "field:spec.replicas", kube-apiserver, "pods/default/shop-*"]
 
   - end: the-only-way-in

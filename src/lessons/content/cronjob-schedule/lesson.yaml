@@ -36,31 +36,25 @@ steps:
                         image: busybox:1.36
                         command: [echo, backup done]
     until: { object: cronjobs.batch/default/backup }
-    show:
-      yaml: cronjobs.batch/default/backup
-      mark: [spec.schedule]
-      context: [spec.jobTemplate.spec.template.spec.containers.0.command]
+    subjects: [cronjobs.batch/default/backup, "field:spec.schedule", "field:status.lastScheduleTime"]
 
   - predict: who-owns-the-pod
     choose: [CronJob, Job]
     answer: { field: metadata.ownerReferences.0.kind, of: "pods/default/{pod}", at: first-run }
     wrong: { CronJob: only-jobs }
-    view: objects
-    subjects: [cronjobs.batch/default/backup]
+    subjects: [cronjobs.batch/default/backup, "field:spec.schedule", "field:status.lastScheduleTime"]
 
   - say: first-job
     chapter: control
     until: { object: "jobs.batch/default/backup-*" }
     names: { first: metadata.name }
-    xray: { part: kube-controller-manager, about: "controller:cronjob POST" }
-    subjects: [desired, write]
+    subjects: [cronjobs.batch/default/backup, "jobs.batch/default/{first}", kube-controller-manager]
 
   - say: first-run
     chapter: start
     until: { object: "pods/default/{first}-*", has: { spec.nodeName: "*" } }
     names: { pod: metadata.name }
-    view: objects
-    subjects: [cronjobs.batch/default/backup, "jobs.batch/default/{first}", "pods/default/{pod}"]
+    subjects: ["pods/default/{pod}", "field:metadata.ownerReferences.0.kind", "field:spec.nodeName", kube-controller-manager]
 
   - predict: how-many-kept
     chapter: control
@@ -68,20 +62,13 @@ steps:
     choose: [1, 3, 4]
     answer: { count: "jobs.batch/default/backup-*", at: history }
     wrong: { "1": new-job-each-time, "4": not-all }
-    show: { table: "jobs.batch/default/backup-*" }
+    subjects: [cronjobs.batch/default/backup, "field:spec.schedule", "field:status.lastScheduleTime", "pods/default/backup-*"]
 
   - say: history
-    until: { gone: "jobs.batch/default/{first}" }
-    show:
-      - { table: "jobs.batch/default/backup-*" }
-      - yaml: cronjobs.batch/default/backup
-        mark: [spec.successfulJobsHistoryLimit, spec.failedJobsHistoryLimit]
+    until: { gone: "pods/default/{pod}" }
+    subjects: [cronjobs.batch/default/backup, "field:spec.successfulJobsHistoryLimit", "field:spec.failedJobsHistoryLimit", "pods/default/backup-*"]
 
   - break: slow-down
-    show:
-      yaml: cronjobs.batch/default/backup
-      mark: [spec.jobTemplate.spec.template.spec.containers.0.command]
-      context: [spec.schedule]
     offer:
       - text: apply-slow
         kubectl: apply -f backup-slow.yaml
@@ -101,6 +88,7 @@ steps:
                         - name: backup
                           image: busybox:1.36
                           command: [sleep, "300"]
+    subjects: [cronjobs.batch/default/backup, "field:spec.schedule", "field:spec.jobTemplate.spec.template.spec.containers.0.command", "pods/default/backup-*"]
 
   - predict: how-many-at-once
     chapter: start
@@ -108,33 +96,28 @@ steps:
     choose: [1, 2]
     answer: { running: "default/backup-*", at: overlap }
     wrong: { "1": does-not-wait }
-    show: { table: "pods/default/backup-*", mark: [Running] }
+    subjects: [cronjobs.batch/default/backup, "field:spec.schedule", "field:spec.jobTemplate.spec.template.spec.containers.0.command", "pods/default/backup-*"]
 
   - say: overlap
     until: { object: "pods/default/backup-*", has: { status.phase: Running }, count: 2 }
-    show:
-      - { table: "pods/default/backup-*", mark: [Running] }
-      - { yaml: cronjobs.batch/default/backup, mark: [spec.concurrencyPolicy] }
+    subjects: [cronjobs.batch/default/backup, "field:spec.schedule", "field:spec.concurrencyPolicy", "field:status.lastScheduleTime", "pods/default/backup-*"]
 
   - try: forbid-it
     chapter: control
     hints: 3
     solution: { kubectl: "patch cronjob backup -p '{\"spec\":{\"concurrencyPolicy\":\"Forbid\"}}'" }
-    show: { yaml: cronjobs.batch/default/backup, mark: [spec.concurrencyPolicy], context: [spec.schedule] }
+    subjects: [cronjobs.batch/default/backup, "field:spec.schedule", "field:spec.concurrencyPolicy"]
 
   - check: how-many-now
     until: { object: cronjobs.batch/default/backup, has: { spec.concurrencyPolicy: Forbid } }
     choose: [1, 2, 3]
     answer: { running: "default/backup-*", at: skipped }
     wrong: { "1": stops-nothing, "3": no-new-job }
-    show:
-      - { table: "pods/default/backup-*", mark: [Running] }
-      - { yaml: cronjobs.batch/default/backup, mark: [spec.concurrencyPolicy] }
+    subjects: [cronjobs.batch/default/backup, "field:spec.schedule", "field:spec.concurrencyPolicy", "field:status.lastScheduleTime", "pods/default/backup-*"]
 
   - say: skipped
     until: { object: "events/default/backup.*", has: { reason: JobAlreadyActive } }
-    show:
-      - { events: cronjobs.batch/default/backup, mark: [JobAlreadyActive] }
-      - { table: "pods/default/backup-*", mark: [Running] }
+    show: { events: cronjobs.batch/default/backup, mark: [JobAlreadyActive] }
+    subjects: ["pods/default/backup-*"]
 
   - end: summary

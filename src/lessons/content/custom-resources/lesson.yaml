@@ -15,7 +15,6 @@ goal:
   - { gone: backups.example.com/default/nightly }
 steps:
   - question: your-own-kind
-    view: architecture
 
   - say: unknown-kind
     do:
@@ -79,6 +78,7 @@ steps:
     do: { kubectl: "explain backup.spec" }
     until: { prints: keepDays }
     show: { output: "explain backup.spec", mark: [database, keepDays] }
+    subjects: [customresourcedefinitions.apiextensions.k8s.io/backups.example.com]
 
   - say: rejected
     do:
@@ -101,7 +101,7 @@ steps:
       - { value: "1+", text: a-pod }
     answer: { count: "pods/default/*", at: only-data }
     wrong: { "1+": no-behavior }
-    show: { table: "pods/default/*" }
+    subjects: [customresourcedefinitions.apiextensions.k8s.io/backups.example.com, "nodes/*"]
 
   - say: stored
     do:
@@ -116,20 +116,18 @@ steps:
             database: shop
             keepDays: 7
     until: { prints: "nightly created" }
-    subjects: ["gate:storage", "gate:response"]
+    subjects: ["gate:storage", "gate:response", backups.example.com/default/nightly]
 
   - say: only-data
     chapter: control
     do: { terminal: "sleep 10; kubectl get backups" }
     until: { prints: nightly }
-    show:
-      - { output: "get backups", mark: [nightly] }
-      - { table: "pods/default/*" }
+    subjects: [backups.example.com/default/nightly, "field:spec.database", "field:spec.keepDays", "field:status", "nodes/*"]
 
   - say: operator
     do: { kubectl: "get backup nightly -o yaml" }
     until: { prints: "kind: Backup" }
-    show: { yaml: backups.example.com/default/nightly, mark: [spec, status], context: [apiVersion] }
+    subjects: [backups.example.com/default/nightly, "field:spec.database", "field:spec.keepDays", "field:status", operator, kube-apiserver]
 
   - check: what-remains
     choose:
@@ -137,21 +135,17 @@ steps:
       - { value: "0", text: it-is-deleted }
     answer: { count: "backups.example.com/*/*", at: all-gone }
     wrong: { "1": deleted-with-it }
-    show:
-      - { table: "customresourcedefinitions.apiextensions.k8s.io/*", mark: [backups] }
-      - { table: "backups.example.com/default/*", mark: [nightly] }
+    subjects: [customresourcedefinitions.apiextensions.k8s.io/backups.example.com, backups.example.com/default/nightly]
 
   - break: uninstall
     chapter: store
     offer:
       - { text: delete-the-crd, kubectl: "delete crd backups.example.com" }
-    show:
-      - { table: "customresourcedefinitions.apiextensions.k8s.io/*", mark: [backups] }
-      - { table: "backups.example.com/default/*" }
+    subjects: [customresourcedefinitions.apiextensions.k8s.io/backups.example.com, backups.example.com/default/nightly]
 
   - say: all-gone
     until: { gone: customresourcedefinitions.apiextensions.k8s.io/backups.example.com }
-    show: { table: "customresourcedefinitions.apiextensions.k8s.io/*" }
+    subjects: [customresourcedefinitions.apiextensions.k8s.io/backups.example.com, backups.example.com/default/nightly]
 
   - say: reinstalled
     do:
@@ -190,8 +184,6 @@ steps:
     until:
       object: customresourcedefinitions.apiextensions.k8s.io/backups.example.com
       has: { status.conditions.1.status: "True" }
-    show:
-      - { table: "customresourcedefinitions.apiextensions.k8s.io/*", mark: [backups] }
-      - { table: "backups.example.com/default/*" }
+    subjects: [customresourcedefinitions.apiextensions.k8s.io/backups.example.com, backups.example.com/default/nightly]
 
   - end: data-and-behavior

@@ -23,7 +23,7 @@ steps:
   - say: the-budget
     do: { kubectl: "create poddisruptionbudget shop --selector=app=shop --min-available=3" }
     until: { object: poddisruptionbudgets.policy/default/shop, has: { status.currentHealthy: 3 } }
-    show: { yaml: poddisruptionbudgets.policy/default/shop, mark: [spec.minAvailable], context: [spec.selector, status.currentHealthy] }
+    subjects: [poddisruptionbudgets.policy/default/shop, "field:spec.minAvailable", "field:status.currentHealthy", "pods/default/shop-*"]
 
   - predict: will-it-go
     choose:
@@ -31,28 +31,27 @@ steps:
       - { value: "1", text: it-stays }
     answer: { count: "pods/default/shop-*", has: { spec.nodeName: node-1 }, at: asks-again }
     wrong: { "0": no-new-one-first }
-    subjects: [nodes/node-1]
+    subjects: [poddisruptionbudgets.policy/default/shop, "field:spec.minAvailable", "field:status.currentHealthy", "pods/default/shop-*"]
 
   - say: closed
     do: { kubectl: "drain node-1" }
     until: { object: nodes/node-1, has: { spec.unschedulable: true } }
-    show:
-      - { yaml: nodes/node-1, mark: [spec.unschedulable] }
-      - { table: "nodes/node-*", mark: [SchedulingDisabled] }
+    subjects: [poddisruptionbudgets.policy/default/shop, "field:spec.minAvailable", "field:status.currentHealthy", nodes/node-1, "pods/default/shop-*"]
 
   - say: refused
     until: { message: "429", to: kubectl, about: "pods/default/shop-*" }
-    subjects: ["gate:storage", "gate:response"]
+    subjects: [poddisruptionbudgets.policy/default/shop, "field:spec.minAvailable", "field:status.currentHealthy", kubectl, kube-apiserver, "kubectl:request"]
 
   - say: asks-again
     until: { message: POST, from: kubectl, about: "*/eviction" }
     show: { output: drain, mark: [disruption budget] }
+    subjects: ["pods/default/shop-*"]
 
   - break: make-room
     offer:
       - { text: one-more, kubectl: "scale deployment shop --replicas=4", session: t2 }
       - { text: want-less, kubectl: "patch poddisruptionbudget shop --patch '{\"spec\":{\"minAvailable\":2}}'", session: t2 }
-    show: { yaml: poddisruptionbudgets.policy/default/shop, mark: [status.disruptionsAllowed], context: [spec.minAvailable, status.currentHealthy] }
+    subjects: [poddisruptionbudgets.policy/default/shop, "field:spec.minAvailable", "field:status.currentHealthy", "field:status.disruptionsAllowed", "pods/default/shop-*"]
 
   - say: may-go
     until: { message: "201", to: kubectl, about: "pods/default/shop-*" }

@@ -43,8 +43,7 @@ steps:
               - name: data
                 persistentVolumeClaim: { claimName: db-data }
     until: { object: pods/default/db, has: { status.phase: Running } }
-    view: objects
-    subjects: [pods/default/db, persistentvolumeclaims/default/db-data]
+    subjects: [persistentvolumeclaims/default/db-data, "field:status", pods/default/db]
 
   - predict: is-it-deleted
     choose:
@@ -52,29 +51,23 @@ steps:
       - { value: "1", text: it-stays }
     answer: { count: persistentvolumeclaims/default/db-data, at: only-marked }
     wrong: { "0": accepted-is-not-removed }
-    view: objects
-    subjects: [persistentvolumeclaims/default/db-data]
+    subjects: [persistentvolumeclaims/default/db-data, "field:status", pods/default/db]
 
   - say: only-marked
+    replaces: [two-fields]
     do: { kubectl: "delete pvc db-data --wait=false" }
     until: { prints: deleted }
-    view: objects
-    subjects: [persistentvolumeclaims/default/db-data]
-
-  - say: two-fields
-    show: { yaml: persistentvolumeclaims/default/db-data, mark: [metadata.deletionTimestamp, metadata.finalizers] }
+    subjects: [persistentvolumeclaims/default/db-data, "field:status", "field:metadata.deletionTimestamp", "field:metadata.finalizers", pods/default/db]
 
   - break: release-the-claim
     chapter: control
     offer:
       - { text: delete-the-pod, kubectl: "delete pod db --wait=false" }
-    view: objects
-    subjects: [pods/default/db, persistentvolumeclaims/default/db-data]
+    subjects: [persistentvolumeclaims/default/db-data, "field:status", "field:metadata.deletionTimestamp", "field:metadata.finalizers", pods/default/db]
 
   - say: finalizer-removed
     until: { message: "200", to: "kube-controller-manager/*", about: persistentvolumeclaims/default/db-data }
-    xray: { part: kube-apiserver, about: "PUT persistentvolumeclaims/default/db-data" }
-    subjects: [user, request, transaction]
+    subjects: [persistentvolumeclaims/default/db-data, "field:metadata.finalizers", kube-controller-manager]
 
   - say: no-controller
     do:
@@ -93,12 +86,13 @@ steps:
             namespace: staging
             finalizers: [example.com/backup]
     until: { object: configmaps/staging/settings }
-    show: { yaml: configmaps/staging/settings, mark: [metadata.finalizers], context: [metadata.namespace] }
+    subjects: [configmaps/staging/settings, "field:metadata.namespace", "field:metadata.finalizers"]
 
   - say: namespace-stuck
     do: { kubectl: "delete namespace staging --wait=false" }
     until: { object: namespaces/staging, has: { status.conditions.4.status: "True" } }
-    show: { yaml: namespaces/staging, mark: [status.conditions.4.message, status.phase], context: [status.conditions.4.type] }
+    show: { yaml: namespaces/staging, mark: [status.conditions.4.message] }
+    subjects: [namespaces/staging, configmaps/staging/settings]
 
   - check: does-force-help
     choose:
@@ -106,23 +100,21 @@ steps:
       - { value: "1", text: it-stays }
     answer: { count: configmaps/staging/settings, at: force-fails }
     wrong: { "0": only-the-grace-period }
-    view: objects
-    subjects: [configmaps/staging/settings]
+    subjects: [configmaps/staging/settings, "field:status", "field:metadata.deletionTimestamp", "field:metadata.finalizers"]
 
   - say: force-fails
     do: { kubectl: "delete configmap settings -n staging --force --wait=false" }
     until: { prints: "force deleted" }
-    show:
-      - { output: "--force", mark: [force deleted] }
-      - { yaml: configmaps/staging/settings, mark: [metadata.finalizers] }
+    show: { output: "--force", mark: [force deleted] }
+    subjects: [configmaps/staging/settings, "field:status", "field:metadata.deletionTimestamp", "field:metadata.finalizers"]
 
   - try: remove-it
     hints: 3
     solution: { kubectl: "patch configmap settings -n staging -p '{\"metadata\":{\"finalizers\":null}}'" }
-    show: { yaml: configmaps/staging/settings, mark: [metadata.finalizers], context: [metadata.namespace, metadata.deletionTimestamp] }
+    subjects: [configmaps/staging/settings, "field:status", "field:metadata.deletionTimestamp", "field:metadata.finalizers"]
 
   - say: namespace-gone
     until: { gone: namespaces/staging }
-    show: { table: "namespaces/*" }
+    subjects: [namespaces/staging, configmaps/staging/settings, kube-controller-manager]
 
   - end: find-the-controller

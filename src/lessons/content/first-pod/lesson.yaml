@@ -25,26 +25,24 @@ steps:
   - say: written
     chapter: store
     until: { prints: pod/web created }
-    show:
-      - { output: run web, mark: [created] }
-      - { yaml: pods/default/web, mark: [spec.nodeName, status.phase] }
+    subjects: [pods/default/web, "field:spec.nodeName", "field:status.phase", kubectl]
 
   - predict: who-starts-it
     chapter: choose
     click: part
     answer: { sender: { message: StartContainer, about: "*default/web*" } }
     wrong: { kube-scheduler: M02, kube-apiserver: M04, kubectl: M04 }
-    subjects: [pods/default/web]
+    subjects: [pods/default/web, "field:spec.nodeName", "field:status.phase", "kubelet/*"]
 
   - say: node-chosen
     until: { object: pods/default/web, has: { spec.nodeName: "*" } }
     names: { node: spec.nodeName }
-    subjects: [kube-scheduler, pods/default/web, kube-scheduler/cp-1~kube-apiserver/cp-1]
+    subjects: [pods/default/web, "field:spec.nodeName", "field:status.phase", kube-scheduler, "kube-scheduler/cp-1~kube-apiserver/cp-1"]
 
   - say: noticed
     chapter: start
     until: { message: ADDED, to: "kubelet/*", about: pods/default/web }
-    subjects: ["kubelet/{node}", "kube-apiserver/cp-1~kubelet/{node}"]
+    subjects: [pods/default/web, "field:spec.nodeName", "field:status.phase", "kubelet/{node}", "kube-apiserver/cp-1~kubelet/{node}"]
 
   - say: image
     until: { message: PullImage, about: "*default/web*" }
@@ -59,12 +57,12 @@ steps:
   - say: runs
     chapter: end
     until: { object: pods/default/web, has: { status.phase: Running } }
-    subjects: [pods/default/web, "kubelet/{node}", "kubelet/{node}~kube-apiserver/cp-1"]
+    subjects: [pods/default/web, "field:spec.nodeName", "field:status.phase", "kubelet/{node}", "kubelet/{node}~kube-apiserver/cp-1"]
 
   - break: now-break-it
     offer:
       - { text: misspelt, kubectl: "run {broken} --image=ngnix:1.27" }
-    subjects: [kubectl]
+    subjects: [kubectl, pods/default/web]
 
   - say: no-such-image
     until: { object: "pods/default/{broken}", has: { status.containerStatuses.0.state.waiting.reason: "Err*" } }

@@ -30,7 +30,8 @@ steps:
     answer: { messages: { message: GET, from: kube-scheduler/cp-1, about: "/api/v1/pods?*" }, since: how-often, at: it-is-told }
     wrong: { 1+: M36 }
     hints: 1
-    subjects: [kube-scheduler]
+    xray: { part: kube-apiserver, view: watches }
+    subjects: [kube-scheduler/cp-1]
 
   - say: it-is-told
     do: { kubectl: "run web --image=nginx:1.27" }
@@ -44,15 +45,11 @@ steps:
     subjects: [watchers]
 
   - say: informer-cache
+    replaces: [{ step: versions, numbered: no }]
     numbered: no
     until: { message: MODIFIED, to: "kubelet/*", about: pods/default/web }
     xray: { part: kube-apiserver, view: watches }
-    subjects: [informer-cache]
-
-  - say: versions
-    numbered: no
-    xray: { part: kube-apiserver, view: watches }
-    subjects: [resource-version]
+    subjects: [informer-cache, resource-version]
 
   - break: break-the-line
     # The 410 after the restart needs a write that is newer than the last change to a Pod.
@@ -60,8 +57,8 @@ steps:
     chapter: store
     offer:
       - { text: restart-it, restart: kube-apiserver/cp-1 }
-    view: architecture
-    subjects: [kube-apiserver, watch-wires]
+    xray: { part: kube-apiserver, view: watches }
+    subjects: [watchers]
 
   - say: from-where-it-was
     until: { message: ERROR, to: kube-scheduler/cp-1, about: "/api/v1/pods?*" }
@@ -77,7 +74,8 @@ steps:
   - try: your-change
     hints: 3
     solution: { kubectl: "label pod web tier=front" }
-    show: { yaml: pods/default/web, mark: [metadata.labels], context: [metadata.resourceVersion] }
+    xray: { part: kube-apiserver, view: watches }
+    subjects: [kube-scheduler/cp-1]
 
   - say: heard-again
     until: { object: pods/default/web, has: { metadata.labels.tier: "*" } }

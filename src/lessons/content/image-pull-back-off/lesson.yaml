@@ -23,7 +23,7 @@ steps:
   - break: a-new-version
     offer:
       - { text: mistype-it, kubectl: "set image deployment/shop nginx=nginx:1.82" }
-    show: { yaml: deployments.apps/default/shop, mark: [spec.template.spec.containers.0.image], context: [spec.template.spec.containers.0.name] }
+    subjects: [deployments.apps/default/shop, "field:spec.template.spec.containers.0.image", "pods/default/shop-*"]
 
   - say: it-is-asked-for
     chapter: start
@@ -34,7 +34,7 @@ steps:
   - say: there-is-none
     until: { object: "pods/default/shop-*", has: { status.containerStatuses.0.state.waiting.reason: ErrImagePull } }
     names: { new: metadata.name, node: spec.nodeName }
-    show: { table: "pods/default/shop-*", wide: yes, mark: [ErrImagePull] }
+    subjects: [deployments.apps/default/shop, "field:spec.template.spec.containers.0.image", "pods/default/shop-*"]
 
   - predict: who-tries-again
     click: part
@@ -56,11 +56,11 @@ steps:
     choose: [0, 2, 3]
     answer: { field: status.readyReplicas, of: deployments.apps/default/shop }
     wrong: { "0": old-ones-stay, "2": old-ones-stay }
-    show: { yaml: deployments.apps/default/shop, mark: [spec.strategy.rollingUpdate], context: [spec.replicas] }
+    subjects: [deployments.apps/default/shop, "field:spec.replicas", "field:spec.strategy.rollingUpdate.maxUnavailable"]
 
   - say: rollout-stalls
     numbered: no
-    show: { table: "pods/default/shop-*", mark: [Running] }
+    subjects: [deployments.apps/default/shop, "field:spec.replicas", "field:status.readyReplicas", "pods/default/shop-*"]
 
   - say: the-reason
     do: { kubectl: "describe pod {new}" }
@@ -71,15 +71,13 @@ steps:
     numbered: no
     hints: 3
     solution: { kubectl: "set image deployment/shop nginx=nginx:1.28" }
-    view: objects
-    subjects: [deployments.apps/default/shop, "pods/default/{new}"]
+    subjects: [deployments.apps/default/shop, "field:spec.template.spec.containers.0.image", "pods/default/shop-*"]
 
   - say: fixed
     numbered: no
     until:
       object: deployments.apps/default/shop
       has: { spec.template.spec.containers.0.image: "nginx:1.28", status.updatedReplicas: 3, status.readyReplicas: 3, status.replicas: 3 }
-    view: objects
-    subjects: [deployments.apps/default/shop]
+    subjects: [deployments.apps/default/shop, "field:spec.template.spec.containers.0.image", "pods/default/shop-*"]
 
   - end: put-right

@@ -15,8 +15,6 @@ goal:
   - { object: pods/default/api, has: { status.phase: Pending } }
 steps:
   - question: which-order
-    view: architecture
-    subjects: [kubelet]
 
   - say: three-containers
     do:
@@ -84,7 +82,8 @@ steps:
   - say: shared-network
     do: { kubectl: "exec web -c content-sync -- wget -qO- http://localhost/" }
     until: { prints: Hello from }
-    show: { output: wget, mark: [Hello from] }
+    xray: { part: kubelet, view: network, about: pods/default/web }
+    subjects: [localhost, pod-ip]
 
   - break: stop-sidecar
     offer:

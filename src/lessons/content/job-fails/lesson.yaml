@@ -35,50 +35,36 @@ steps:
                     image: busybox:1.36
                     command: [sh, -c, "echo no data; exit 1"]
     until: { object: jobs.batch/default/report }
-    show:
-      yaml: jobs.batch/default/report
-      mark: [spec.backoffLimit, spec.template.spec.containers.0.command.2]
-      context: [spec.template.spec.restartPolicy]
+    subjects: [jobs.batch/default/report, "field:spec.backoffLimit", "field:spec.template.spec.restartPolicy"]
 
   - say: first-failed
     chapter: start
     until: { object: "pods/default/report-*", has: { status.phase: Failed } }
     names: { first: metadata.name }
-    xray: { part: kubelet, about: "pods/default/{first}" }
-    subjects: [exit, status, restarts]
+    subjects: [jobs.batch/default/report, "field:spec.backoffLimit", "field:spec.template.spec.restartPolicy", "pods/default/report-*"]
 
   - predict: how-many-in-all
     choose: [1, 2, 3]
     answer: { count: "pods/default/report-*", at: given-up }
     wrong: { "1": no-retry, "2": first-counts }
-    view: objects
-    subjects: [jobs.batch/default/report, "pods/default/{first}"]
+    subjects: [jobs.batch/default/report, "field:spec.backoffLimit", "field:spec.template.spec.restartPolicy", "pods/default/report-*"]
 
   - say: second-try
     chapter: control
     until: { object: "pods/default/report-*", has: { status.phase: Pending } }
-    names: { second: metadata.name }
-    xray: { part: kube-controller-manager, about: "controller:job POST" }
-    subjects: [actual, write]
-
-  - say: second-failed
-    chapter: start
-    until: { object: "pods/default/{second}", has: { status.phase: Failed } }
-    show: { table: "pods/default/report-*", mark: ["{second}"] }
+    subjects: [jobs.batch/default/report, "field:spec.backoffLimit", "field:status.failed", "pods/default/report-*", kube-controller-manager]
 
   - say: third-try
+    replaces: [second-failed]
     chapter: control
-    until: { object: "pods/default/report-*", has: { status.phase: Pending } }
-    show: { table: "pods/default/report-*", mark: [Pending] }
+    until: { object: "pods/default/report-*", count: 3 }
+    subjects: [jobs.batch/default/report, "field:spec.backoffLimit", "field:status.failed", "pods/default/report-*", kube-controller-manager]
 
   - say: given-up
     until:
       object: jobs.batch/default/report
       has: { status.conditions.1.type: Failed, status.conditions.1.reason: BackoffLimitExceeded }
-    show:
-      yaml: jobs.batch/default/report
-      mark: [status.conditions.1.type, status.conditions.1.reason, status.failed]
-      context: [spec.backoffLimit]
+    subjects: [jobs.batch/default/report, "field:spec.backoffLimit", "field:status.failed", "field:status.conditions.1.reason", "pods/default/report-*"]
 
   - break: one-that-works
     chapter: ask
@@ -98,24 +84,23 @@ steps:
                     - name: hello
                       image: busybox:1.36
                       command: [echo, hello]
-    show: { table: "jobs.batch/default/*" }
+    subjects: [jobs.batch/default/report, "field:spec.backoffLimit", "field:status.failed", "field:status.conditions.1.reason", "pods/default/report-*"]
 
   - say: complete
     chapter: start
     until: { object: jobs.batch/default/hello, has: { status.conditions.1.type: Complete } }
-    show: { table: "jobs.batch/default/*", mark: [hello] }
+    subjects: [jobs.batch/default/hello, "field:status", "field:status.succeeded", "pods/default/hello-*"]
 
   - check: what-is-left
     choose: [0, 1, 4]
     answer: { count: "pods/default/*" }
     wrong: { "0": kept, "1": kept }
-    show: { table: "jobs.batch/default/*" }
+    subjects: ["jobs.batch/default/*"]
 
   - say: logs-remain
     numbered: no
-    show:
-      - { table: "pods/default/*" }
-      - { logs: "pods/default/{first}", mark: [no data] }
+    show: { logs: "pods/default/{first}", mark: [no data] }
+    subjects: ["pods/default/*"]
 
   - end: a-job-ends
 

@@ -54,9 +54,7 @@ steps:
   - say: closed-to-others
     do: { kubectl: "taint nodes node-3 gpu=yes:NoSchedule" }
     until: { object: nodes/node-3, has: { spec.taints.0.key: gpu } }
-    show:
-      - { yaml: nodes/node-3, mark: [spec.taints] }
-      - { table: "pods/default/*", wide: yes, mark: ["{old}"] }
+    subjects: [taints, "pods/default/{old}"]
 
   - predict: where-does-it-go
     chapter: choose
@@ -81,18 +79,17 @@ steps:
                 resources: { requests: { cpu: "1" } }
     until: { object: "pods/default/{tolerating}", has: { status.phase: Running } }
     names: { node: spec.nodeName }
-    xray: { part: kube-scheduler, view: decision }
-    subjects: ["filter:TaintToleration", winner]
+    subjects: ["pods/default/{tolerating}", taints, verdicts]
 
   - try: mark-it
     numbered: no
     hints: 3
     solution: { kubectl: "label node node-3 gpu=yes" }
-    subjects: [nodes/node-3]
+    subjects: [nodes/node-3, taints]
 
   - say: a-label-draws
     until: { object: nodes/node-3, has: { metadata.labels.gpu: "yes" } }
-    show: { yaml: nodes/node-3, mark: [metadata.labels.gpu], context: [spec.taints] }
+    subjects: [labels, taints]
 
   - check: only-the-wish
     choose:
@@ -100,7 +97,7 @@ steps:
       - { value: Pending, text: it-waits }
     answer: { field: status.phase, of: "pods/default/{selecting}", at: not-let-in }
     wrong: { Running: both-needed }
-    show: { yaml: nodes/node-3, mark: [metadata.labels.gpu, spec.taints] }
+    subjects: [labels, taints]
 
   - say: not-let-in
     do:
@@ -117,14 +114,13 @@ steps:
                 image: nginx:1.27
                 resources: { requests: { cpu: "1" } }
     until: { state: unschedulable, chart: scheduling-cycle, about: "pods/default/{selecting}" }
-    xray: { part: kube-scheduler, view: decision }
-    subjects: [rejected]
+    subjects: ["pods/default/{selecting}", labels, taints, verdicts]
 
   - break: everybody-out
     chapter: control
     offer:
       - { text: harder-taint, kubectl: "taint nodes node-3 repair=now:NoExecute" }
-    subjects: [nodes/node-3, "pods/default/{old}"]
+    subjects: ["pods/default/{old}", labels, taints]
 
   - say: put-out
     until: { object: "pods/default/{old}", has: { metadata.deletionTimestamp: "*" } }
@@ -133,14 +129,12 @@ steps:
   - say: open-again
     do: { kubectl: "taint nodes node-3 repair-" }
     until: { prints: untainted }
-    subjects: [nodes/node-3]
+    subjects: [labels, taints]
 
   - say: needs-both
     numbered: no
     until: { gone: "pods/default/{old}" }
-    show:
-      - { yaml: "pods/default/{tolerating}", mark: [spec.tolerations.0], context: [spec.nodeName] }
-      - { yaml: "pods/default/{selecting}", mark: [spec.nodeSelector], context: [status.phase] }
+    subjects: ["pods/default/{tolerating}", "pods/default/{selecting}", labels, taints]
 
   - say: runs-on-gpu-node
     numbered: no
@@ -160,6 +154,6 @@ steps:
                 image: nginx:1.27
                 resources: { requests: { cpu: "1" } }
     until: { object: "pods/default/{job}", has: { status.phase: Running } }
-    subjects: ["pods/default/{job}", taints]
+    subjects: ["pods/default/{job}", labels, taints]
 
   - end: both

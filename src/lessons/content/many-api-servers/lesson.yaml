@@ -30,18 +30,21 @@ steps:
       - { value: "2", text: it-does-not }
     answer: { count: "pods/default/shop-*", at: four-run }
     wrong: { "2": no-state }
-    subjects: ["kube-apiserver/*", "pods/default/shop-*"]
+    view: architecture
+    subjects: [load-balancer, kube-apiserver, "pods/default/shop-*"]
 
   - break: one-dies
     offer:
       - { text: crash-1, crash: kube-apiserver/cp-1 }
       - { text: crash-2, crash: kube-apiserver/cp-2 }
       - { text: crash-3, crash: kube-apiserver/cp-3 }
-    subjects: ["kube-apiserver/*"]
+    view: architecture
+    subjects: [load-balancer, kube-apiserver, "pods/default/shop-*"]
 
   - say: clients-go-on
     until: { message: GET, from: "kubelet/*", to: "kube-apiserver/*" }
-    subjects: [load-balancer, "kube-apiserver/*"]
+    view: architecture
+    subjects: [load-balancer, kube-apiserver, api-wires, watch-wires]
 
   - say: watches-resume
     numbered: no
@@ -52,7 +55,8 @@ steps:
   - say: four-run
     do: { kubectl: "scale deployment shop --replicas=4" }
     until: { object: "pods/default/shop-*", has: { status.phase: Running }, count: 4 }
-    subjects: ["kube-apiserver/*", "pods/default/shop-*"]
+    view: architecture
+    subjects: [load-balancer, kube-apiserver, "pods/default/shop-*"]
 
   - say: no-address
     do: { stop: load-balancer }
@@ -68,11 +72,13 @@ steps:
     choose: [0, 4]
     answer: { running: "default/shop-*" }
     wrong: { "0": M12 }
-    show: { output: get pods, mark: [to the server] }
+    view: architecture
+    subjects: [load-balancer, kube-apiserver]
 
   - say: all-back
     do: { heal: all }
     until: { message: "2*", from: "kube-apiserver/*", to: "kubelet/*" }
-    subjects: [load-balancer, "pods/default/shop-*"]
+    view: architecture
+    subjects: [load-balancer, kube-apiserver, "pods/default/shop-*"]
 
   - end: state-is-elsewhere

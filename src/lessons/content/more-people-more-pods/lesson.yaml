@@ -51,9 +51,7 @@ steps:
             maxReplicas: 10
             metrics: [{ type: Resource, resource: { name: cpu, target: { type: Utilization, averageUtilization: 50 } } }]
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 1 } }
-    show:
-      - { yaml: horizontalpodautoscalers.autoscaling/default/shop, mark: [spec.minReplicas, spec.maxReplicas, spec.metrics.0.resource.target.averageUtilization] }
-      - { yaml: "pods/default/shop-*", mark: [spec.containers.0.resources.requests.cpu] }
+    subjects: [horizontalpodautoscalers.autoscaling/default/shop, "field:spec.minReplicas", "field:spec.maxReplicas", "field:spec.metrics.0.resource.target.averageUtilization", "pods/default/shop-*"]
 
   - say: people-come
     do: { traffic: "http://192.0.2.10:30080/", per-second: 10 }
@@ -94,7 +92,7 @@ steps:
 
   - say: it-sees-nothing
     until: { object: horizontalpodautoscalers.autoscaling/default/shop, has: { status.conditions.1.status: "False" } }
-    show: { yaml: horizontalpodautoscalers.autoscaling/default/shop, mark: [status.conditions.1.type, status.conditions.1.status, status.conditions.1.reason] }
+    subjects: [horizontalpodautoscalers.autoscaling/default/shop, "field:status.conditions.1.type", "field:status.conditions.1.status", "field:status.conditions.1.reason"]
 
   - check: what-becomes-of-them
     choose:
@@ -102,13 +100,12 @@ steps:
       - { value: 1+, text: they-stay }
     answer: { running: "default/shop-*" }
     wrong: { "0": keeps-what-it-has }
-    show: { yaml: horizontalpodautoscalers.autoscaling/default/shop, mark: [status.conditions.1.type, status.conditions.1.status, status.conditions.1.reason] }
+    subjects: [horizontalpodautoscalers.autoscaling/default/shop, "field:status.conditions.1.type", "field:status.conditions.1.status", "field:status.conditions.1.reason"]
 
   - say: replicas-stay
     numbered: no
-    show:
-      - { table: horizontalpodautoscalers.autoscaling/default/shop, mark: [unknown] }
-      - { table: deployments.apps/default/shop, mark: [shop] }
+    show: { table: horizontalpodautoscalers.autoscaling/default/shop, mark: [unknown] }
+    subjects: ["pods/default/shop-*"]
 
   - end: a-loop-over-numbers
 

@@ -24,29 +24,22 @@ steps:
 
   - say: heartbeat
     numbered: no
-    show:
-      yaml: leases.coordination.k8s.io/kube-node-lease/node-1
-      mark: [spec.renewTime]
-      context: [spec.holderIdentity]
+    subjects: [leases.coordination.k8s.io/kube-node-lease/node-1, "field:spec.renewTime", kubelet/node-1, nodes/node-1]
 
   - break: pull-the-plug
     offer:
       - { text: switch-it-off, power-off: node-1 }
-    subjects: [nodes/node-1]
+    subjects: [leases.coordination.k8s.io/kube-node-lease/node-1, "field:spec.renewTime", kubelet/node-1, nodes/node-1]
 
   - say: nobody-knows
     until: { object: "pods/default/shop-*", has: { spec.nodeName: node-1 } }
     names: { pod: metadata.name }
-    show:
-      - { table: "nodes/node-*", mark: [node-1] }
-      - { table: "pods/default/shop-*", mark: ["{pod}"] }
+    subjects: ["pods/default/{pod}", "field:spec.nodeName", "field:status.phase", nodes/node-1]
 
   - say: not-ready
     chapter: control
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
-    show:
-      - { table: nodes/node-1, mark: [NotReady] }
-      - { yaml: nodes/node-1, mark: [spec.taints.0.key] }
+    subjects: [leases.coordination.k8s.io/kube-node-lease/node-1, "field:spec.renewTime", nodes/node-1, "pods/default/{pod}"]
 
   - predict: when-is-it-replaced
     choose:
@@ -55,11 +48,11 @@ steps:
       - { value: 5, text: in-five }
     answer: { minutes-since: not-ready, at: it-runs }
     wrong: { "0": M28, "1": M28 }
-    subjects: [nodes/node-1, "pods/default/{pod}"]
+    subjects: [leases.coordination.k8s.io/kube-node-lease/node-1, "field:spec.renewTime", nodes/node-1, "pods/default/{pod}"]
 
   - say: given-up
     until: { object: "pods/default/{pod}", has: { metadata.deletionTimestamp: "*" } }
-    show: { yaml: "pods/default/{pod}", mark: [metadata.deletionTimestamp, spec.tolerations.1] }
+    subjects: ["pods/default/{pod}", "field:spec.tolerations.1.tolerationSeconds", "field:status", kube-controller-manager]
 
   - say: replaced
     until: { object: "pods/default/shop-*", has: { status.phase: Pending } }
@@ -71,27 +64,23 @@ steps:
     chapter: start
     until: { object: "pods/default/{new}", has: { status.phase: Running } }
     names: { node: spec.nodeName }
-    subjects: ["pods/default/{new}"]
+    subjects: ["pods/default/shop-*"]
 
   - check: how-many-known
     choose: [3, 4]
     answer: { count: "pods/default/shop-*" }
     wrong: { "3": still-listed }
-    show: { table: "nodes/node-*", mark: [node-1] }
+    subjects: [deployments.apps/default/shop, "field:spec.replicas"]
 
   - say: terminating
     numbered: no
-    show: { table: "pods/default/shop-*", mark: [Terminating] }
+    subjects: ["pods/default/{pod}", "field:spec.nodeName", "field:status", "pods/default/shop-*"]
 
   - say: power-again
+    replaces: [{ step: cleaned-up, numbered: no }]
     do: { heal: all }
-    until: { object: nodes/node-1, has: { status.conditions.3.status: "True" } }
-    subjects: [nodes/node-1, kubelet/node-1]
-
-  - say: cleaned-up
-    numbered: no
     until: { gone: "pods/default/{pod}" }
-    subjects: [nodes/node-1, "pods/default/{new}"]
+    subjects: ["pods/default/{pod}", "field:status", nodes/node-1, "pods/default/shop-*"]
 
   - end: it-stays-there
     until: { gone: "pods/default/{pod}" }

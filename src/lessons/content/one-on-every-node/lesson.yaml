@@ -33,10 +33,7 @@ steps:
                   - name: agent
                     image: nginx:1.27
     until: { object: daemonsets.apps/default/agent }
-    show:
-      yaml: daemonsets.apps/default/agent
-      mark: [spec.replicas]
-      context: [spec.template.spec.containers.0.image]
+    subjects: [daemonsets.apps/default/agent, "field:spec.replicas", "field:spec.template.spec.containers.0.image", "nodes/*"]
 
   - say: three-are-made
     chapter: control
@@ -47,6 +44,7 @@ steps:
   - say: pinned
     numbered: no
     show: { yaml: "pods/default/agent-*", mark: [spec.affinity.nodeAffinity] }
+    subjects: [kube-scheduler]
 
   - predict: who-places-them
     chapter: choose
@@ -62,23 +60,21 @@ steps:
   - say: all-run
     chapter: start
     until: { object: daemonsets.apps/default/agent, has: { status.numberReady: 3 } }
-    subjects: ["pods/default/agent-*"]
+    subjects: [daemonsets.apps/default/agent, "field:status.desiredNumberScheduled", "field:status.numberReady", "pods/default/agent-*"]
 
   - say: closed
     chapter: control
     do: { kubectl: "cordon node-1" }
     until: { object: nodes/node-1, has: { spec.unschedulable: true } }
-    show: { table: "nodes/*", mark: [SchedulingDisabled] }
-
-  - say: the-one-there
-    until: { object: "pods/default/agent-*", has: { spec.nodeName: node-1 } }
-    names: { pod: metadata.name }
-    subjects: ["pods/default/{pod}"]
+    subjects: [nodes/node-1, "pods/default/agent-*"]
 
   - break: end-it
+    replaces: [the-one-there]
+    until: { object: "pods/default/agent-*", has: { spec.nodeName: node-1 } }
+    names: { pod: metadata.name }
     offer:
       - { text: delete-it, kubectl: "delete pod {pod} --wait=false" }
-    subjects: ["pods/default/{pod}"]
+    subjects: ["pods/default/{pod}", "nodes/*"]
 
   - check: where-is-the-new-one
     choose:
@@ -87,34 +83,31 @@ steps:
     answer: { count: "pods/default/{new}", has: { spec.nodeName: node-1 }, at: there-all-the-same }
     wrong: { "0": closed-to-others }
     until: { object: "pods/default/{pod}", has: { metadata.deletionTimestamp: "*" } }
-    subjects: [nodes/node-1]
+    subjects: ["pods/default/{pod}", "nodes/*"]
 
   - say: a-new-one
     until: { object: "pods/default/agent-*", has: { status.phase: Pending } }
     names: { new: metadata.name }
-    xray: { part: kube-controller-manager, about: "controller:daemonset POST" }
-    subjects: [desired, actual, write]
+    subjects: [kube-controller-manager, "pods/default/{new}", nodes/node-1]
 
   - say: there-all-the-same
     chapter: start
     until: { object: "pods/default/{new}", has: { status.phase: Running } }
-    subjects: ["pods/default/{new}", nodes/node-1]
+    subjects: ["pods/default/{new}", "nodes/*"]
 
   - say: tolerated
     numbered: no
-    show:
-      - { yaml: nodes/node-1, mark: [spec.taints.0.key], context: [spec.taints.0.effect] }
-      - { yaml: "pods/default/{new}", mark: [spec.tolerations.5.key], context: [spec.tolerations.5.effect] }
+    subjects: ["pods/default/{new}", "field:spec.tolerations.5.key", "field:spec.tolerations.5.effect", taints]
 
   - try: repair-is-over
     numbered: no
     hints: 3
     solution: { kubectl: "uncordon node-1" }
-    show: { table: "nodes/*", mark: [node-1] }
+    subjects: [nodes/node-1, "field:spec.unschedulable"]
 
   - say: uncordoned
     numbered: no
     until: { object: nodes/node-1, has: { spec.unschedulable: true }, count: 0 }
-    show: { table: "nodes/*", mark: [node-1] }
+    subjects: [nodes/node-1, "field:spec.unschedulable", "pods/default/agent-*"]
 
   - end: open-again

@@ -20,48 +20,44 @@ docs: https://kubernetes.io/docs/concepts/architecture/leases/
 steps:
   - question: why-not-placed-twice
     names: { leader: { leader: kube-scheduler } }
-    subjects: [kube-scheduler]
+    subjects: ["kube-scheduler/*"]
 
   - say: one-places-it
     chapter: choose
     do: { kubectl: "run {pod1} --image=nginx:1.27" }
-    until: { message: POST, from: "kube-scheduler/*", about: "*/binding" }
-    subjects: ["{leader}", "{leader}~kube-apiserver"]
+    until: { object: "pods/default/{pod1}", has: { spec.nodeName: "*" } }
+    subjects: ["{leader}", "pods/default/{pod1}"]
 
   - say: a-lease
     chapter: store
     until: { message: PUT, from: "{leader}", about: "*leases*" }
-    show:
-      yaml: leases.coordination.k8s.io/kube-system/kube-scheduler
-      mark: [spec.holderIdentity, spec.renewTime]
+    subjects: [leases.coordination.k8s.io/kube-system/kube-scheduler, "field:spec.holderIdentity", "field:spec.renewTime", "{leader}"]
 
   - predict: how-long
     choose: [0, 15, 60]
     answer: { seconds-since: how-long, at: taken-over }
     wrong: { "0": nobody-is-told, "60": no-node }
     hints: 2
-    subjects: ["{leader}"]
+    subjects: [leases.coordination.k8s.io/kube-system/kube-scheduler, "field:spec.holderIdentity", "field:spec.renewTime", "{leader}"]
 
   - break: crash-it
     offer:
       - { text: crash-the-leader, crash: "{leader}" }
-    subjects: ["{leader}"]
+    subjects: [leases.coordination.k8s.io/kube-system/kube-scheduler, "field:spec.holderIdentity", "field:spec.renewTime", "{leader}"]
 
   - say: nobody-sees-it
-    subjects: ["kube-scheduler/*"]
+    subjects: [leases.coordination.k8s.io/kube-system/kube-scheduler, "field:spec.holderIdentity", "field:spec.renewTime", "kube-scheduler/*"]
 
   - say: two-waits
     chapter: choose
     do: { kubectl: "run {pod2} --image=nginx:1.27" }
     until: { object: "pods/default/{pod2}" }
-    show:
-      - { table: "pods/default/{pod2}", mark: [Pending] }
-      - { yaml: leases.coordination.k8s.io/kube-system/kube-scheduler, mark: [spec.holderIdentity, spec.leaseDurationSeconds] }
+    subjects: [leases.coordination.k8s.io/kube-system/kube-scheduler, "field:spec.holderIdentity", "field:spec.renewTime", "field:spec.leaseDurationSeconds", "kube-scheduler/*", "pods/default/{pod2}"]
 
   - say: taken-over
     until: { object: "pods/default/{pod2}", has: { spec.nodeName: "*" } }
     names: { second: { leader: kube-scheduler }, last: { leader: kube-scheduler, nth: 1 } }
-    subjects: ["{second}", "pods/default/{pod2}"]
+    subjects: [leases.coordination.k8s.io/kube-system/kube-scheduler, "field:spec.holderIdentity", "field:spec.renewTime", "{second}", "pods/default/{pod2}"]
 
   - check: is-one-enough
     choose:
@@ -69,18 +65,13 @@ steps:
       - { value: "0", text: it-waits }
     answer: { count: "pods/default/{pod3}", has: { spec.nodeName: "*" }, at: schedules-alone }
     wrong: { "0": M27 }
-    subjects: ["{second}", "{last}"]
+    subjects: [leases.coordination.k8s.io/kube-system/kube-scheduler, "field:spec.holderIdentity", "field:spec.renewTime", "{second}", "{last}"]
 
   - say: the-last-one
-    do: { crash: "{second}" }
-    subjects: ["{last}"]
-
-  - say: last-one-leads
-    numbered: no
+    replaces: [{ step: last-one-leads, numbered: no }]
     until: { object: leases.coordination.k8s.io/kube-system/kube-scheduler, has: { spec.leaseTransitions: 2 } }
-    show:
-      yaml: leases.coordination.k8s.io/kube-system/kube-scheduler
-      mark: [spec.holderIdentity, spec.leaseTransitions]
+    do: { crash: "{second}" }
+    subjects: [leases.coordination.k8s.io/kube-system/kube-scheduler, "field:spec.holderIdentity", "field:spec.renewTime", "field:spec.leaseTransitions", "{last}"]
 
   - say: schedules-alone
     numbered: no

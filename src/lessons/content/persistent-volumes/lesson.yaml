@@ -1,4 +1,4 @@
-minutes: 5
+minutes: 6
 number: 24b
 exams: [cka/storage, ckad/design]
 after: [how-the-scheduler-chooses]
@@ -11,7 +11,7 @@ commands:
   - kubectl describe pvc NAME
 docs: https://kubernetes.io/docs/concepts/storage/persistent-volumes/
 goal:
-  - { gone: "persistentvolumes/*" }
+  - { gone: persistentvolumeclaims/default/db-data }
 steps:
   - question: where-data-lives
 
@@ -27,35 +27,27 @@ steps:
             accessModes: [ReadWriteOnce]
             resources: { requests: { storage: 1Gi } }
     until: { object: persistentvolumeclaims/default/db-data }
-    show:
-      yaml: persistentvolumeclaims/default/db-data
-      mark: [spec.accessModes, spec.resources.requests.storage]
-      context: [spec.storageClassName]
+    subjects: [persistentvolumeclaims/default/db-data, "field:spec.resources.requests.storage", "field:spec.accessModes", "field:spec.storageClassName"]
 
   - say: the-class
-    show:
-      yaml: storageclasses.storage.k8s.io/local-path
-      mark: [provisioner]
-      context: [reclaimPolicy, volumeBindingMode]
+    subjects: [storageclasses.storage.k8s.io/local-path, "field:provisioner", "field:reclaimPolicy"]
 
   - predict: claim-status
     chapter: control
     choose: [Bound, Pending]
     answer: { field: status.phase, of: persistentvolumeclaims/default/db-data, at: waits-for-a-pod }
     wrong: { Bound: not-immediate }
-    show:
-      yaml: persistentvolumeclaims/default/db-data
-      mark: [spec.storageClassName]
-      context: [spec.accessModes, spec.resources.requests.storage]
+    subjects: [persistentvolumeclaims/default/db-data, "field:spec.resources.requests.storage", "field:spec.storageClassName", "nodes/*"]
 
   - say: waits-for-a-pod
     do: { terminal: "sleep 10; kubectl get pvc" }
     until: { prints: Pending }
-    show:
-      - { output: get pvc, mark: [Pending] }
-      - { events: persistentvolumeclaims/default/db-data, mark: [WaitForFirstConsumer] }
+    show: { events: persistentvolumeclaims/default/db-data, mark: [WaitForFirstConsumer] }
+    subjects: [persistentvolumeclaims/default/db-data, "field:status", "field:spec.volumeName"]
 
   - say: provisioned
+    replaces: [mounted]
+    names: { pod: metadata.name, node: spec.nodeName }
     chapter: start
     do:
       kubectl: apply -f db.yaml
@@ -77,14 +69,8 @@ steps:
                 volumes:
                   - name: data
                     persistentVolumeClaim: { claimName: db-data }
-    until: { object: deployments.apps/default/db, has: { status.readyReplicas: 1 } }
-    subjects: ["pods/default/db-*", persistentvolumeclaims/default/db-data, "persistentvolumes/*"]
-
-  - say: mounted
     until: { object: "pods/default/db-*", has: { status.phase: Running } }
-    names: { pod: metadata.name, node: spec.nodeName }
-    xray: { part: kubelet, view: volumes, about: "pods/default/{pod}" }
-    subjects: ["volume:data"]
+    subjects: [persistentvolumeclaims/default/db-data, "field:status", "field:spec.volumeName", "pods/default/db-*", "persistentvolumes/*", "pod-field:spec.containers.0.volumeMounts.0.mountPath"]
 
   - say: written
     do: { kubectl: "exec {pod} -- sh -c 'echo order-42 > /data/orders; cat /data/orders'" }
@@ -106,8 +92,7 @@ steps:
 
   - say: tied-to-a-node
     until: { state: unschedulable, chart: scheduling-cycle, about: "pods/default/db-*" }
-    xray: { part: kube-scheduler, view: decision }
-    subjects: [rejected]
+    subjects: ["pods/default/db-*", "persistentvolumes/*", verdicts]
 
   - check: delete-the-claim
     chapter: control
@@ -116,13 +101,60 @@ steps:
       - { value: "0", text: volume-is-deleted }
     answer: { count: "persistentvolumes/*", at: reclaimed }
     wrong: { "1": only-with-retain }
-    subjects: [persistentvolumeclaims/default/db-data, "persistentvolumes/*"]
+    names: { volume: { field: spec.volumeName, of: persistentvolumeclaims/default/db-data } }
+    subjects: [persistentvolumeclaims/default/db-data, "field:status", "field:spec.volumeName", "persistentvolumes/*"]
 
   - say: reclaimed
     do: { terminal: "kubectl delete deployment/db pvc/db-data; sleep 5; kubectl get pv" }
     until: { prints: No resources found }
-    show:
-      - { output: get pv, mark: [No resources found] }
-      - { yaml: storageclasses.storage.k8s.io/local-path, mark: [reclaimPolicy] }
+    subjects: ["persistentvolumes/{volume}", "field:status", "nodes/{node}"]
+
+  - say: shared-volume
+    numbered: no
+    chapter: start
+    do:
+      kubectl: apply -f shared.yaml
+      files:
+        shared.yaml: |
+          apiVersion: v1
+          kind: PersistentVolume
+          metadata: { name: shared }
+          spec:
+            capacity: { storage: 1Gi }
+            accessModes: [ReadWriteMany]
+            hostPath: { path: /mnt/shared }
+          ---
+          apiVersion: v1
+          kind: PersistentVolumeClaim
+          metadata: { name: uploads }
+          spec:
+            storageClassName: ""
+            accessModes: [ReadWriteMany]
+            resources: { requests: { storage: 1Gi } }
+          ---
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata: { name: web }
+          spec:
+            selector: { matchLabels: { app: web } }
+            template:
+              metadata: { labels: { app: web } }
+              spec:
+                containers:
+                  - name: web
+                    image: nginx:1.27
+                    volumeMounts: [{ name: uploads, mountPath: /uploads }]
+                volumes:
+                  - name: uploads
+                    persistentVolumeClaim: { claimName: uploads }
+    until: { object: "pods/default/web-*", has: { status.phase: Running } }
+    names: { first: spec.nodeName }
+    subjects: [persistentvolumes/shared, "field:spec.nodeAffinity", "pods/default/web-*"]
+
+  - say: follows-the-pod
+    numbered: no
+    do: { terminal: "kubectl drain {first}; kubectl rollout status deployment/web" }
+    until: { prints: successfully rolled out }
+    subjects: [persistentvolumes/shared, "field:spec.nodeAffinity", "pods/default/web-*", "nodes/{first}"]
 
   - end: claim-owns-the-data

@@ -26,40 +26,37 @@ steps:
     choose: [0, 1, 2]
     answer: { count: "pods/default/web-*", has: { spec.nodeName: node-3 }, at: still-empty }
     wrong: { "1": not-gradually, "2": only-new-pods }
-    subjects: [nodes/node-3]
+    subjects: ["pods/default/web-*", nodes/node-3]
 
   - say: still-empty
     do: { terminal: "kubectl uncordon node-3; sleep 120; kubectl get pods -o wide" }
     until: { prints: Running }
-    subjects: [nodes/node-3]
+    subjects: ["pods/default/web-*", nodes/node-3]
 
   - say: empty-queues
-    xray: { part: kube-scheduler, view: queues }
-    subjects: [queues]
+    subjects: [kube-scheduler, "pods/default/web-*", "pod-field:spec.nodeName"]
 
   - say: count-matches
     do: { kubectl: "get replicasets" }
     until: { prints: DESIRED }
     chapter: control
-    xray: { part: kube-controller-manager, about: "controller:replicaset latest" }
-    subjects: [desired, actual]
+    subjects: ["replicasets.apps/default/web-*", "field:spec.replicas", "field:status.readyReplicas", kube-controller-manager, "pods/default/web-*"]
 
   - say: immutable
     do: { kubectl: "patch pod {pod} -p '{\"spec\":{\"nodeName\":\"node-3\"}}'" }
     until: { prints: Forbidden }
-    show: { output: patch pod, mark: [Forbidden] }
+    subjects: [kubectl, kube-apiserver, "kubectl:request"]
 
   - break: delete-one
     offer:
       - { text: delete-button, kubectl: "delete pod {pod}" }
-    subjects: ["pods/default/{pod}"]
+    subjects: ["pods/default/{pod}", "nodes/*"]
 
   - say: replaced
     chapter: choose
     until: { object: "pods/default/web-*", has: { spec.nodeName: node-3, status.phase: Running } }
     names: { new: metadata.name }
-    xray: { part: kube-scheduler, view: decision }
-    subjects: [winner, "score:PodTopologySpread"]
+    subjects: ["pods/default/{new}", verdicts]
 
   - check: who-created-it
     click: part
@@ -75,7 +72,7 @@ steps:
   - say: rolled-out
     chapter: control
     until: { object: "replicasets.apps/default/web-*", has: { status.replicas: 0, spec.replicas: 0 } }
-    show: { table: "replicasets.apps/default/web-*" }
+    subjects: ["replicasets.apps/default/web-*", "pods/default/web-*"]
 
   - say: spread-again
     until: { object: "pods/default/web-*", count: 6 }

@@ -15,7 +15,6 @@ goal:
   - { object: "pods/default/shop-*", has: { status.phase: Running }, count: 2 }
 steps:
   - question: why-not-yet
-    view: architecture
 
   - say: all-off
     do:
@@ -29,8 +28,7 @@ steps:
         - etcd-1
         - etcd-2
         - etcd-3
-    view: architecture
-    subjects: [control-plane, kubelet]
+    subjects: [control-plane, "kubelet/*"]
 
   - break: refused
     do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=2" }
@@ -47,21 +45,18 @@ steps:
       - { value: "0", text: refused-again }
     answer: { count: deployments.apps/default/shop, at: still-refused }
     wrong: { "1": no-way-past }
-    view: architecture
-    subjects: [etcd, raft-wires]
+    subjects: ["etcd-*"]
 
   - break: still-refused
     do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=2" }
     until: { prints: "was refused" }
     offer:
       - { text: start-apiserver, heal: kube-apiserver/cp-1 }
-    view: architecture
-    subjects: [kubectl, kube-apiserver/cp-1]
+    subjects: [kubectl, kube-apiserver, etcd]
 
   - say: it-reads
     until: { message: "*", from: "etcd-*", to: kube-apiserver/cp-1 }
-    view: architecture
-    subjects: [kube-apiserver/cp-1, etcd-wires]
+    subjects: [kube-apiserver, etcd]
 
   - break: no-pods
     chapter: control

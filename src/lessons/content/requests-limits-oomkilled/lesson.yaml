@@ -36,7 +36,7 @@ steps:
                   requests: { memory: 100Mi }
                   limits: { memory: 200Mi }
     until: { object: pods/default/cache }
-    show: { yaml: pods/default/cache, mark: [spec.containers.0.resources] }
+    subjects: [pods/default/cache, "field:spec.containers.0.resources.requests", "field:spec.containers.0.resources.limits"]
 
   - predict: above-request
     chapter: start
@@ -45,7 +45,7 @@ steps:
       - { value: "1+", text: is-killed }
     answer: { field: status.containerStatuses.0.restartCount, of: pods/default/cache, at: request-is-no-cap }
     wrong: { "1+": not-a-cap }
-    show: { yaml: pods/default/cache, mark: [spec.containers.0.resources.requests], context: [spec.containers.0.resources.limits] }
+    subjects: [pods/default/cache, "field:spec.containers.0.resources.requests", "field:spec.containers.0.resources.limits"]
 
   - say: request-is-no-cap
     do: { terminal: "sleep 15; kubectl get pod cache" }
@@ -65,7 +65,8 @@ steps:
       - { value: "0", text: pod-fails }
     answer: { field: status.containerStatuses.0.restartCount, of: pods/default/big-cache, at: crash-loop }
     wrong: { "0": hard-limit }
-    show: { yaml: pods/default/cache, mark: [spec.containers.0.resources.limits], context: [spec.containers.0.resources.requests] }
+    xray: { part: kubelet, view: memory, about: pods/default/cache }
+    subjects: [limit]
 
   - break: exceed-limit
     offer:
@@ -95,10 +96,7 @@ steps:
 
   - say: crash-loop
     until: { object: pods/default/big-cache, has: { status.containerStatuses.0.state.waiting.reason: CrashLoopBackOff } }
-    show:
-      yaml: pods/default/big-cache
-      mark: [status.containerStatuses.0.lastState.terminated.exitCode, status.containerStatuses.0.lastState.terminated.reason]
-      context: [status.containerStatuses.0.restartCount, status.containerStatuses.0.state.waiting.reason]
+    subjects: [pods/default/big-cache, "field:status.containerStatuses.0.lastState.terminated.reason", "field:status.containerStatuses.0.lastState.terminated.exitCode", "field:status.containerStatuses.0.restartCount"]
 
   - break: fill-node
     offer:
@@ -126,13 +124,13 @@ steps:
   - say: evicted
     do: { terminal: "sleep 5; kubectl get pod no-limit" }
     until: { prints: no-limit }
-    show: { yaml: pods/default/no-limit, mark: [status.reason, status.qosClass], context: [spec.containers.0.resources] }
+    subjects: [pods/default/no-limit, "field:status.reason", "field:status.qosClass"]
 
   - check: after-eviction
     choose: [Running, Pending, Failed]
     answer: { field: status.phase, of: pods/default/no-limit }
     wrong: { Running: not-restarted, Pending: not-rescheduled }
-    show: { yaml: pods/default/no-limit, mark: [status.reason], context: [spec.restartPolicy] }
+    subjects: [pods/default/no-limit, "field:status.reason", "field:status.qosClass"]
 
   - end: summary
 

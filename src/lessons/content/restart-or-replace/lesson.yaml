@@ -14,14 +14,13 @@ goal:
   - { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
 steps:
   - question: who-mends-what
-    view: architecture
-    subjects: [kubelet, controller-manager]
+    subjects: ["kubelet/*", kube-controller-manager]
 
   - say: three-run
     do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=3" }
     until: { object: "pods/default/shop-*", has: { status.phase: Running }, count: 3 }
     names: { pod: metadata.name }
-    show: { table: "pods/default/shop-*", wide: yes, mark: ["{pod}"] }
+    subjects: ["pods/default/{pod}", "pod-field:status.podIP", "nodes/*"]
 
   - predict: same-or-new
     chapter: start
@@ -30,7 +29,7 @@ steps:
       - { value: "0", text: new-pod }
     answer: { count: "pods/default/{pod}", at: runs-again }
     wrong: { "0": M10 }
-    subjects: ["pods/default/{pod}"]
+    subjects: ["pods/default/{pod}", "pod-field:status.podIP", "nodes/*"]
 
   - say: it-has-ended
     do: { kubectl: "exec {pod} -- sh -c 'kill 1'" }
@@ -45,7 +44,7 @@ steps:
 
   - say: restart-policy
     numbered: no
-    show: { yaml: "pods/default/{pod}", mark: [spec.restartPolicy, status.containerStatuses.0.lastState.terminated.exitCode], context: [status.containerStatuses.0.restartCount] }
+    subjects: ["pods/default/{pod}", "field:spec.restartPolicy", "field:status.containerStatuses.0.lastState.terminated.exitCode", "pod-field:status.podIP"]
 
   - say: it-waits-now
     do: { kubectl: "exec {pod} -- sh -c 'kill 1'" }
@@ -63,8 +62,7 @@ steps:
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
     offer:
       - { text: delete-it, kubectl: "delete pod {pod} --wait=false" }
-    view: objects
-    subjects: ["pods/default/{pod}"]
+    subjects: ["pods/default/{pod}", "field:metadata.ownerReferences.0.kind", "pod-field:status.podIP"]
 
   - say: a-new-pod
     until: { object: "pods/default/shop-*", has: { status.phase: Pending } }
@@ -76,12 +74,11 @@ steps:
     choose: [0, 2, 3]
     answer: { field: status.containerStatuses.0.restartCount, of: "pods/default/{new}", at: begins-at-zero }
     wrong: { "2": not-the-same, "3": not-the-same }
-    view: objects
-    subjects: ["pods/default/{new}"]
+    subjects: ["pods/default/{new}", "pods/default/{pod}"]
 
   - say: begins-at-zero
     chapter: start
     until: { object: "pods/default/{new}", has: { status.phase: Running } }
-    show: { table: "pods/default/shop-*", wide: yes, mark: ["{new}"] }
+    subjects: ["pods/default/{new}", "field:status.containerStatuses.0.restartCount", "pod-field:status.podIP"]
 
   - end: two-levels

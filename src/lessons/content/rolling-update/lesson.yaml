@@ -36,16 +36,13 @@ steps:
                   - name: shop
                     image: nginx:1.27
     until: { object: "pods/default/shop-*", has: { status.phase: Running }, count: 3 }
-    subjects: ["pods/default/shop-*"]
+    subjects: [deployments.apps/default/shop, "field:spec.template.spec.containers.0.image", "field:spec.replicas", "pods/default/shop-*"]
 
   - predict: how-many-old
     choose: [0, 2, 3]
     answer: { running: "default/shop-*", at: one-more }
     wrong: { "0": all-at-once }
-    show:
-      yaml: deployments.apps/default/shop
-      mark: [spec.template.spec.containers.0.image]
-      context: [spec.replicas]
+    subjects: [deployments.apps/default/shop, "field:spec.template.spec.containers.0.image", "field:spec.replicas", "pods/default/shop-*"]
 
   - say: second-set
     chapter: control
@@ -68,25 +65,22 @@ steps:
                     image: nginx:1.28
     until: { object: "replicasets.apps/default/shop-*", count: 2 }
     names: { second: metadata.name }
-    subjects: ["replicasets.apps/default/shop-*", kube-controller-manager]
+    subjects: ["replicasets.apps/default/shop-*", kube-controller-manager, "pods/default/shop-*"]
 
   - say: one-more
     until: { object: "pods/default/shop-*", has: { spec.containers.0.image: "nginx:1.28", spec.nodeName: "*" } }
     names: { first: metadata.name }
-    subjects: ["pods/default/shop-*"]
+    subjects: ["replicasets.apps/default/shop-*", "pods/default/shop-*"]
 
   - say: the-limits
     numbered: no
-    show:
-      yaml: deployments.apps/default/shop
-      mark: [spec.strategy.rollingUpdate.maxSurge, spec.strategy.rollingUpdate.maxUnavailable]
-      context: [spec.replicas, spec.strategy.type]
+    subjects: [deployments.apps/default/shop, "field:spec.template.spec.containers.0.image", "field:spec.strategy.rollingUpdate.maxSurge", "field:spec.strategy.rollingUpdate.maxUnavailable", "pods/default/shop-*"]
 
   - say: one-may-go
     chapter: start
     until: { object: "pods/default/shop-*", has: { spec.containers.0.image: "nginx:1.27", metadata.deletionTimestamp: "*" } }
     names: { old: metadata.name }
-    subjects: ["pods/default/shop-*"]
+    subjects: [deployments.apps/default/shop, "field:spec.template.spec.containers.0.image", "field:spec.strategy.rollingUpdate.maxSurge", "field:spec.strategy.rollingUpdate.maxUnavailable", "pods/default/shop-*"]
 
   - say: all-new
     until: { object: "pods/default/shop-*", has: { spec.containers.0.image: "nginx:1.27" }, count: 0 }
@@ -112,33 +106,31 @@ steps:
                   containers:
                     - name: shop
                       image: ngnix:1.29
-    subjects: ["pods/default/shop-*"]
+    subjects: [deployments.apps/default/shop, "field:spec.template.spec.containers.0.image", "field:spec.replicas", "pods/default/shop-*"]
 
   - say: it-stops-there
     until: { object: "pods/default/shop-*", has: { status.containerStatuses.0.state.waiting.reason: "Err*" } }
     names: { bad: metadata.name }
-    subjects: ["pods/default/shop-*"]
+    subjects: [deployments.apps/default/shop, "field:spec.template.spec.containers.0.image", "field:spec.strategy.rollingUpdate.maxSurge", "field:spec.strategy.rollingUpdate.maxUnavailable", "pods/default/shop-*"]
 
   - check: how-many-serve
     choose: [0, 2, 3]
     answer: { running: "default/shop-*" }
     wrong: { "2": one-was-taken }
-    subjects: ["pods/default/shop-*"]
+    subjects: [deployments.apps/default/shop, "field:spec.template.spec.containers.0.image", "field:spec.strategy.rollingUpdate.maxSurge", "field:spec.strategy.rollingUpdate.maxUnavailable"]
 
   - try: way-out
     numbered: no
     hints: 3
     solution: { kubectl: "rollout undo deployment/shop" }
-    view: objects
-    subjects: [deployments.apps/default/shop, "pods/default/{bad}"]
+    subjects: [deployments.apps/default/shop, "field:spec.template.spec.containers.0.image", "field:spec.replicas", "pods/default/shop-*"]
 
   - say: rolled-back
     numbered: no
     until:
       object: deployments.apps/default/shop
       has: { spec.template.spec.containers.0.image: "nginx:1.28", status.updatedReplicas: 3, status.readyReplicas: 3, status.replicas: 3 }
-    view: objects
-    subjects: ["replicasets.apps/default/shop-*"]
+    subjects: [deployments.apps/default/shop, "field:spec.template.spec.containers.0.image", "field:spec.replicas", "pods/default/shop-*"]
 
   - end: back-again
 

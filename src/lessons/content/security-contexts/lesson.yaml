@@ -15,7 +15,6 @@ goal:
   - { object: pods/default/hardened, has: { status.containerStatuses.0.ready: true } }
 steps:
   - question: which-user
-    subjects: [nodes/node-1]
 
   - say: root-by-default
     do: { terminal: "kubectl run web --image=nginx:1.27; kubectl wait pod/web --for=condition=Ready; kubectl exec web -- id" }
@@ -30,6 +29,7 @@ steps:
     answer: { field: status.phase, of: pods/default/non-root, at: refused }
     wrong: { Running: only-a-check }
     show: { yaml: non-root.yaml, mark: [spec.securityContext.runAsNonRoot], context: [spec.containers.0.image] }
+    subjects: ["nodes/*"]
 
   - say: refused
     do:
@@ -54,6 +54,7 @@ steps:
     answer: { field: status.containerStatuses.0.restartCount, of: pods/default/user-1000, at: unprivileged-image }
     wrong: { "0": files-belong-to-root }
     show: { yaml: user-1000.yaml, mark: [spec.securityContext.runAsUser], context: [spec.containers.0.image] }
+    subjects: ["nodes/*"]
 
   - say: permission-denied
     do:
@@ -103,6 +104,7 @@ steps:
                   image: nginxinc/nginx-unprivileged:1.27
                   securityContext: { readOnlyRootFilesystem: true }
     show: { yaml: read-only.yaml, mark: [spec.containers.0.securityContext.readOnlyRootFilesystem], context: [spec.containers.0.image] }
+    subjects: ["nodes/*"]
 
   - say: cannot-write
     until: { object: pods/default/read-only, has: { status.containerStatuses.0.state.terminated.exitCode: 1 } }
@@ -128,9 +130,7 @@ steps:
                 volumeMounts: [{ name: tmp, mountPath: /tmp }]
             volumes: [{ name: tmp, emptyDir: {} }]
     until: { object: pods/default/hardened, has: { status.containerStatuses.0.ready: true } }
-    show:
-      - { yaml: hardened.yaml, mark: [spec.containers.0.volumeMounts.0.mountPath] }
-      - { table: pods/default/hardened, mark: [Running] }
+    subjects: [pods/default/hardened, "field:spec.containers.0.securityContext.readOnlyRootFilesystem", "field:spec.containers.0.volumeMounts.0.mountPath"]
 
   - say: group-owns-volume
     do: { kubectl: "exec hardened -- ls -ldn /tmp /etc" }
@@ -140,9 +140,7 @@ steps:
       - { output: "ls -ldn", mark: ["2000"] }
 
   - say: drop-capabilities
-    show:
-      yaml: pods/default/hardened
-      mark: [spec.containers.0.securityContext.capabilities, spec.containers.0.securityContext.allowPrivilegeEscalation]
+    subjects: [pods/default/hardened, "field:spec.containers.0.securityContext.capabilities", "field:spec.containers.0.securityContext.allowPrivilegeEscalation"]
 
   - check: any-restarts
     choose:
@@ -150,6 +148,6 @@ steps:
       - { value: "1+", text: at-least-once }
     answer: { field: status.containerStatuses.0.restartCount, of: pods/default/non-root }
     wrong: { "1+": nothing-to-restart }
-    show: { yaml: pods/default/non-root, mark: [spec.securityContext.runAsNonRoot], context: [spec.containers.0.image] }
+    subjects: [pods/default/non-root, "field:spec.securityContext.runAsNonRoot", "field:spec.containers.0.image"]
 
   - end: summary

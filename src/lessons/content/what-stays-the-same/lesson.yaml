@@ -48,54 +48,49 @@ steps:
                   accessModes: [ReadWriteOnce]
                   resources: { requests: { storage: 1Gi } }
     until: { object: pods/default/db-0, has: { status.phase: Running } }
-    view: objects
-    subjects: [statefulsets.apps/default/db, pods/default/db-0]
+    subjects: [statefulsets.apps/default/db, "field:spec.replicas", "pods/default/db-*"]
 
   - say: one-by-one
     until: { object: statefulsets.apps/default/db, has: { status.readyReplicas: 3 } }
-    view: objects
-    subjects: ["pods/default/db-*", "persistentvolumeclaims/default/data-db-*"]
+    subjects: [statefulsets.apps/default/db, "field:spec.replicas", "pods/default/db-*"]
 
   - predict: who-comes-then
     chapter: control
     choose: [db-1, db-3]
     answer: { field: metadata.name, of: "pods/default/{new}", at: same-name }
     wrong: { db-3: like-a-deployment }
-    show: { table: "pods/default/db-*", mark: [db-1] }
+    subjects: [pods/default/db-1, "field:metadata.uid", "field:status", "nodes/*"]
 
   - say: first-it-ends
     do: { kubectl: "delete pod db-1 --wait=false" }
     until: { object: pods/default/db-1, has: { metadata.deletionTimestamp: "*" } }
-    view: objects
-    subjects: [pods/default/db-1]
+    subjects: [pods/default/db-1, "field:metadata.uid", "field:status", "nodes/*"]
 
   - say: same-name
     until: { object: "pods/default/db-*", has: { status.phase: Pending } }
     names: { new: metadata.name }
-    xray: { part: kube-controller-manager, about: "controller:statefulset POST" }
-    subjects: [write, pods/default/db-1]
+    subjects: [pods/default/db-1, "field:metadata.uid", "field:status", kube-controller-manager]
 
   - say: same-disk
     chapter: start
     until: { object: pods/default/db-1, has: { status.phase: Running } }
     names: { disk: spec.volumes.0.persistentVolumeClaim.claimName, node: spec.nodeName }
-    view: objects
-    subjects: [pods/default/db-1, "persistentvolumeclaims/default/{disk}"]
+    subjects: [pods/default/db-1, "field:metadata.uid", "field:spec.volumes.0.persistentVolumeClaim.claimName", "nodes/*"]
 
   - break: pull-the-plug
     chapter: control
     offer:
       - { text: switch-it-off, power-off: node-2 }
-    subjects: [nodes/node-2]
+    subjects: [nodes/node-2, "pods/default/db-*"]
 
   - say: who-was-there
     until: { object: "pods/default/db-*", has: { spec.nodeName: node-2 } }
     names: { lost: metadata.name }
-    subjects: [nodes/node-2, "pods/default/{lost}"]
+    subjects: ["pods/default/{lost}", "field:spec.nodeName", "field:status", nodes/node-2]
 
   - say: marked
     until: { object: "pods/default/{lost}", has: { metadata.deletionTimestamp: "*" } }
-    subjects: ["pods/default/{lost}", kube-controller-manager]
+    subjects: ["pods/default/{lost}", "field:spec.nodeName", "field:status", kube-controller-manager]
 
   - check: how-many-now
     choose: [2, 3]
@@ -107,11 +102,12 @@ steps:
     do: { terminal: "sleep 60; kubectl get pods" }
     until: { prints: Terminating }
     show: { output: get pods, mark: [Terminating] }
+    subjects: ["pods/default/db-*"]
 
   - say: recreated
     numbered: no
     do: { heal: all }
     until: { object: statefulsets.apps/default/db, has: { status.readyReplicas: 3 } }
-    subjects: ["pods/default/{lost}"]
+    subjects: ["pods/default/db-*"]
 
   - end: it-is-back

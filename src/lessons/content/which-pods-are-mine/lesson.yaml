@@ -35,31 +35,24 @@ steps:
                     image: nginx:1.27
     until: { object: "pods/default/shop-*", has: { status.phase: Running }, count: 3 }
     names: { pod: metadata.name }
-    show:
-      - { yaml: replicasets.apps/default/shop, mark: [spec.selector.matchLabels.app] }
-      - { yaml: "pods/default/{pod}", mark: [metadata.labels.app] }
+    subjects: [replicasets.apps/default/shop, "field:spec.selector.matchLabels", "field:spec.replicas", "pods/default/shop-*", "pod-field:metadata.labels"]
 
   - say: owns-three
     numbered: no
     until: { object: replicasets.apps/default/shop, has: { status.readyReplicas: 3 } }
-    view: objects
-    subjects: [replicasets.apps/default/shop, "pods/default/shop-*"]
+    subjects: ["pods/default/{pod}", "field:metadata.labels", "field:metadata.ownerReferences", "pod-field:metadata.labels"]
 
   - predict: how-many-run-then
     chapter: control
     choose: [2, 3, 4]
     answer: { count: "pods/default/shop-*", has: { status.phase: Running }, at: four-run }
     wrong: { "2": label-stops-nothing, "3": nobody-ends-it }
-    view: objects
-    subjects: ["pods/default/{pod}", "replicasets.apps/default/shop~pods/default/{pod}"]
+    subjects: ["pods/default/{pod}", "field:metadata.labels", "field:metadata.ownerReferences", "pod-field:metadata.labels"]
 
   - say: let-go
     do: { kubectl: "label pod {pod} app=test --overwrite" }
     until: { message: "200", to: "kube-controller-manager/*", about: "pods/default/{pod}" }
-    show:
-      yaml: "pods/default/{pod}"
-      mark: [metadata.labels.app, metadata.ownerReferences]
-      context: [status.phase]
+    subjects: ["pods/default/{pod}", "field:metadata.labels", "field:metadata.ownerReferences", "pod-field:metadata.labels"]
 
   - say: one-is-missing
     until: { object: "pods/default/shop-*", has: { status.phase: Pending } }
@@ -68,22 +61,16 @@ steps:
     subjects: [desired, actual, write]
 
   - say: four-run
+    replaces: [{ step: no-owner, numbered: no }]
     chapter: start
     until: { object: "pods/default/{new}", has: { status.phase: Running } }
-    subjects: ["pods/default/shop-*"]
-
-  - say: no-owner
-    numbered: no
-    until: { object: replicasets.apps/default/shop, has: { status.readyReplicas: 3 } }
-    view: objects
-    subjects: ["pods/default/{pod}", replicasets.apps/default/shop]
+    subjects: [replicasets.apps/default/shop, "field:spec.selector.matchLabels", "field:spec.replicas", "pods/default/shop-*", "pod-field:metadata.labels"]
 
   - break: give-it-back
     chapter: control
     offer:
       - { text: same-label-again, kubectl: "label pod {pod} app=shop --overwrite" }
-    view: objects
-    subjects: ["pods/default/{pod}"]
+    subjects: [replicasets.apps/default/shop, "field:spec.selector.matchLabels", "field:spec.replicas", "pods/default/shop-*", "pod-field:metadata.labels"]
 
   - say: one-too-many
     until: { object: "pods/default/shop-*", has: { metadata.deletionTimestamp: "*" } }
@@ -97,7 +84,7 @@ steps:
       - { value: "0", text: it-goes }
     answer: { count: "pods/default/{manual}", at: only-the-label }
     wrong: { "1": who-made-it }
-    show: { yaml: replicasets.apps/default/shop, mark: [spec.replicas, spec.selector.matchLabels.app] }
+    subjects: [replicasets.apps/default/shop, "field:spec.selector.matchLabels", "field:spec.replicas", "pods/default/shop-*", "pod-field:metadata.labels"]
 
   - say: taken-and-deleted
     do: { kubectl: "run {manual} --image=nginx:1.27 --labels=app=shop" }

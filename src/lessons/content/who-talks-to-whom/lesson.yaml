@@ -56,12 +56,12 @@ steps:
     chapter: start
     until: { message: ADDED, to: "kubelet/{node}", about: "pods/default/shop-*" }
     view: architecture
-    subjects: ["kubelet/{node}", "kubelet/{node}~kube-apiserver"]
+    subjects: ["kubelet/{node}", "kubelet/{node}~kube-apiserver", "pods/default/{pod}"]
 
   - say: on-its-own-machine
     until: { message: RunPodSandbox, from: "kubelet/{node}" }
     view: architecture
-    subjects: ["kubelet/{node}", "containerd/{node}", "kubelet/{node}~containerd/{node}"]
+    subjects: ["kubelet/{node}", "containerd/{node}", "kubelet/{node}~containerd/{node}", "pods/default/{pod}"]
 
   - say: both-run
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
@@ -83,13 +83,15 @@ steps:
     do: { kubectl: "run extra --image=nginx:1.27" }
     until: { prints: "rror" }
     show: { output: run extra, mark: [rror] }
+    subjects: [kube-apiserver, etcd]
 
   - check: how-many-run
     chapter: start
     choose: [0, 2]
     answer: { running: "default/shop-*" }
     wrong: { "0": M12 }
-    show: { output: run extra, mark: [rror] }
+    view: architecture
+    subjects: [etcd]
 
   - say: still-running
     numbered: no

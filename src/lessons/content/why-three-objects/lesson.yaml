@@ -29,16 +29,11 @@ steps:
     view: objects
     subjects: ["replicasets.apps/default/{first}", "deployments.apps/default/shop~replicasets.apps/default/{first}"]
 
-  - say: the-third
-    until: { object: "pods/default/{first}-*", count: 3 }
-    view: objects
-    subjects: ["replicasets.apps/default/{first}", "pods/default/{first}-*"]
-
   - say: they-run
-    chapter: start
+    replaces: [the-third]
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
     view: objects
-    subjects: ["pods/default/shop-*"]
+    subjects: ["replicasets.apps/default/{first}", "pods/default/{first}-*"]
 
   - predict: how-many-sets
     chapter: control
@@ -76,7 +71,8 @@ steps:
   - say: three-again
     chapter: start
     until: { object: "replicasets.apps/default/{second}", has: { status.readyReplicas: 3 } }
-    show: { table: "pods/default/{second}-*", mark: [Running] }
+    view: objects
+    subjects: ["replicasets.apps/default/{second}", "pods/default/{second}-*"]
 
   - try: go-back
     numbered: no
@@ -97,9 +93,7 @@ steps:
     answer: { count: "pods/default/shop-*", has: { metadata.ownerReferences.0.kind: Deployment } }
     wrong: { "3": M22 }
     until: { gone: "pods/default/{second}-*" }
-    show:
-      - { table: deployments.apps/default/shop }
-      - { table: "pods/default/shop-*" }
+    subjects: [deployments.apps/default/shop, "field:spec.replicas", "pods/default/shop-*"]
 
   - say: owners
     numbered: no
