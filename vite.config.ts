@@ -9,6 +9,7 @@ import { labPlugin } from './scripts/build/lab-files.ts';
 import { lessonPlugin } from './scripts/build/lesson-files.ts';
 import { LicenseNotices } from './scripts/build/license-notices.ts';
 import { releasePlugin } from './scripts/build/release-plugin.ts';
+import { textWeightsPlugin } from './scripts/build/text-weights.ts';
 import { serviceWorker } from './scripts/build/service-worker.ts';
 
 /** The policy as the head's first element, for hosts that cannot set headers. Not in dev: there Vite writes inline scripts. */
@@ -47,6 +48,7 @@ export default defineConfig({
     initialChunksPlugin,
     lessonPlugin,
     labPlugin,
+    textWeightsPlugin,
     releasePlugin(),
     notices.emit(),
     serviceWorker,

@@ -2,6 +2,7 @@ import { defineConfig } from 'vitest/config';
 import { labPlugin } from './scripts/build/lab-files.ts';
 import { lessonPlugin } from './scripts/build/lesson-files.ts';
 import { releasePlugin } from './scripts/build/release-plugin.ts';
+import { textWeightsPlugin } from './scripts/build/text-weights.ts';
 import { workerCount } from './scripts/check/worker-count.ts';
 import { writeDescriptions } from './scripts/generate/descriptions.ts';
 
@@ -19,7 +20,7 @@ const LOADED_BY_NODE = process.argv.some((word) => word === 'run' || word === '-
   : [];
 
 const project = (name: string, include: string[], exclude: string[] = []) => ({
-  plugins: [lessonPlugin, labPlugin, releasePlugin()],
+  plugins: [lessonPlugin, labPlugin, textWeightsPlugin, releasePlugin()],
   test: {
     name,
     include,

@@ -7,6 +7,7 @@ import { lessonPlugin } from './lesson-files.ts';
 import { LicenseNotices } from './license-notices.ts';
 import { offlinePage } from './offline-page.ts';
 import { releasePlugin } from './release-plugin.ts';
+import { textWeightsPlugin } from './text-weights.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 const APP = join(ROOT, 'src/app');
@@ -34,7 +35,15 @@ async function bundle(entry: string, notices: LicenseNotices): Promise<Bundle> {
     configFile: false,
     logLevel: 'error',
     publicDir: false,
-    plugins: [react(), ownEngine, lessonPlugin, labPlugin, releasePlugin(), notices.collect()],
+    plugins: [
+      react(),
+      ownEngine,
+      lessonPlugin,
+      labPlugin,
+      textWeightsPlugin,
+      releasePlugin(),
+      notices.collect(),
+    ],
     build: {
       write: false,
       target: 'es2023',

@@ -1,5 +1,5 @@
 import { Command } from 'cmdk';
-import { BookOpen, Boxes, ChevronRight, GraduationCap, TriangleAlert } from 'lucide-react';
+import { BookOpen, Boxes, ChevronRight, FlaskConical, GraduationCap, TriangleAlert } from 'lucide-react';
 import { useText } from '../../ui/kit/i18n.ts';
 import { PartIcon } from '../../ui/kit/part-icon.tsx';
 import { useSession } from '../../ui/session/hooks.ts';
@@ -12,6 +12,7 @@ const ICONS = {
   command: ChevronRight,
   preset: Boxes,
   lesson: GraduationCap,
+  lab: FlaskConical,
   term: BookOpen,
 };
 

@@ -119,6 +119,6 @@ export function usePaletteSources(groups: readonly EntryGroup[]): PaletteSources
   }, [session, groups, faultContext, listed, knowledge]);
   return useMemo(() => {
     const objects = [...own, ...podsOfOtherClusters(session)] as readonly KeyedObject[];
-    return { ...indexes, objects, chains };
+    return { ...indexes, objects, chains, offersLabs: !session.state.isInLabs };
   }, [session, indexes, own, chains]);
 }

@@ -4,7 +4,7 @@
  */
 import type { DocumentType, IndexedDocument, SearchDocument, SearchIndex } from './search-index.ts';
 import { isChinese, isQuestion, normalize, PROBLEM_TOKEN, tokensOf } from './tokens.ts';
-import vocabulary from './vocabulary.json';
+import vocabulary from './vocabulary.json' with { type: 'json' };
 
 export interface Hit<T> {
   readonly document: T;

@@ -16,6 +16,7 @@ export type DocumentType =
   | 'fault'
   | 'kubectl'
   | 'lesson'
+  | 'lab'
   | 'term';
 
 export interface SearchDocument {

@@ -1,6 +1,6 @@
 /** Turns English and Chinese text into search tokens. Synonyms in either language give the same token. */
 import { resources } from '../../kube/kinds/kinds.ts';
-import vocabulary from './vocabulary.json';
+import vocabulary from './vocabulary.json' with { type: 'json' };
 
 /** The token of "not working", "error", "broken" and their synonyms. */
 export const PROBLEM_TOKEN = 'problem';

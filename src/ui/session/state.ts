@@ -94,7 +94,7 @@ export interface Banner {
   readonly entries?: readonly JournalEntry[];
   /** The banner's button. */
   readonly action?: BannerAction;
-  /** A way back to another session, as a button. */
+  /** A button that leads elsewhere, such as back to another session. */
   readonly back?: { readonly label: TranslatableText; readonly go: () => void };
 }
 

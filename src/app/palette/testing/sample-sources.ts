@@ -71,7 +71,15 @@ export function sampleSources(world: string = DEFAULT_WORLD.preset): PaletteSour
     ...kindEntries(listed),
     ...presetEntries(world, (key) => world === DEFAULT_WORLD.preset && /coredns|metrics-server/.test(key)),
   ]);
-  return { knowledge: knowledgeIndex(), page, objects, listed, chains, findFaults: () => [] };
+  return {
+    knowledge: knowledgeIndex(),
+    page,
+    objects,
+    listed,
+    chains,
+    offersLabs: true,
+    findFaults: () => [],
+  };
 }
 
 const defaultSources = sampleSources();
