@@ -22,6 +22,7 @@ import { resizeRules } from './kubelet/resizes.ts';
 import { startRules } from './kubelet/starts.ts';
 import { execRule } from './network/commands.ts';
 import { ingressRules } from './network/ingress.ts';
+import { pingRule } from './network/ping.ts';
 import { portForwardRule } from './network/port-forward.ts';
 import { requestRule } from './network/requests.ts';
 import { dnsServiceRule, serviceRule } from './network/services.ts';
@@ -34,6 +35,7 @@ import { replicaRules } from './workloads/replicas.ts';
 /** Among chains of equal length to one root cause, the one that starts at an earlier rule is shown. */
 export const RULES: readonly Rule[] = [
   execRule,
+  pingRule,
   portForwardRule,
   requestRule,
   ...ingressRules,

@@ -25,6 +25,7 @@ import {
 } from './container-case.ts';
 import { explainDependency } from './dependencies.ts';
 import { killingProbeOf, unrecoveredExit } from './exits.ts';
+import { explainDataDirectory, explainScript } from './known-exits.ts';
 import { explainPortConflict } from './port-conflicts.ts';
 import { explainPermission } from './permissions.ts';
 import { explainProbe, probeFailureOf } from './probes.ts';
@@ -125,6 +126,8 @@ function explainFailedStart(
   const startError = startErrorOf(container, exit) ?? '';
   const permission = explainPermission(container, /exec: .*: permission denied/.exec(startError));
   if (permission) return { rootCause: permission };
+  const script = explainScript(container, exit.exitCode, line);
+  if (script) return script;
   const program =
     /exec: "([^"]+)"/.exec(startError)?.[1] ??
     (exit.exitCode === 127 ? /([^\s:]+): (?:command )?not found/.exec(line)?.[1] : undefined);
@@ -224,7 +227,8 @@ const crash = containerRule((container) => {
     expiredCertificateOf(`${name}/${pod.object.spec.nodeName}`, pod.snapshot)
   )
     return { links: [exitLink(container, exit, line)], next: [`components/${name}`] };
-  const explanation = explainExit(container, exit, log, line);
+  const explanation: Partial<Finding> =
+    explainDataDirectory(container, log) ?? explainExit(container, exit, log, line);
   return { ...explanation, links: [exitLink(container, exit, line), ...(explanation.links ?? [])] };
 });
 

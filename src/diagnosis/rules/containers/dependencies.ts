@@ -1,13 +1,14 @@
 /** Services that a container waits for or fails to reach, read from its command and its log. */
 import type { Service } from '../../../kube/types/service.ts';
 import { causeAt, missingLink } from '../../findings.ts';
-import { titleOf } from '../../objects.ts';
-import { specField } from '../../pod-rule.ts';
+import { pointerOf, secondsSince, titleOf } from '../../objects.ts';
+import { specField, templateFix } from '../../pod-rule.ts';
 import type { Finding } from '../../rule.ts';
+import { imageNameOf } from '../../served-paths.ts';
 import { text } from '../../texts.ts';
 import { attemptsIn, requestsOfPod } from '../network/attempts.ts';
 import { DNS_SERVICE, noClusterDns } from '../network/services.ts';
-import { commandLineOf, type ContainerCase, programOf } from './container-case.ts';
+import { blame, commandLineOf, type ContainerCase, programOf } from './container-case.ts';
 
 const UNRESOLVED_HOST =
   /(?:bad address|can't resolve|can't find|resolve host:?|host not found in upstream) ['"]?([a-z][\w.-]*)/;
@@ -33,6 +34,43 @@ function serviceNamed(host: string, { pod }: ContainerCase): { name: string; nam
 
 /** Only a headless Service loses its DNS records when it has no endpoints. */
 const needsEndpointsToResolve = ({ spec }: Service): boolean => spec.clusterIP === 'None';
+
+/** A wait loop needs this long to notice a new Service. */
+const RETRY_IN_SECONDS = 15;
+
+function fullNameFix(
+  { pod, spec, path }: ContainerCase,
+  list: 'command' | 'args',
+  call: string,
+  full: string,
+) {
+  const words = spec[list] ?? [];
+  const index = words.findIndex((word) => word.includes(call));
+  const value = words[index]?.replace(call, `nslookup ${full}`);
+  const patch = { op: 'replace', path: pointerOf(`${path}.${list}[${index}]`), value } as const;
+  return value === undefined ? {} : templateFix(pod, text('fix.full-name', { full }), patch);
+}
+
+/** Since BusyBox 1.29, a loop around `nslookup NAME` never ends. network/dns.ts explains names with a dot. */
+export function explainShortLookup(container: ContainerCase, log: readonly string[]): Finding | undefined {
+  const { pod, spec } = container;
+  const isBusyBox =
+    ['busybox', 'alpine'].includes(imageNameOf(spec)) && !/:1\.2[0-8]\b/.test(spec.image ?? '');
+  const [call = '', host = ''] = /\bnslookup ([a-z][\w.-]*)(?=[\s;]|$)/.exec(commandLineOf(spec)) ?? [];
+  const named = isBusyBox && /^[^.]+$/.test(host) ? serviceNamed(host, container) : undefined;
+  const service = named && pod.snapshot.objects.get<Service>(`services/${named.namespace}/${named.name}`);
+  if (named === undefined || service === undefined || needsEndpointsToResolve(service)) return undefined;
+  const isSettled = secondsSince(service.metadata.creationTimestamp, pod.snapshot) > RETRY_IN_SECONDS;
+  if (!isSettled || !log.some((line) => line.includes('NXDOMAIN'))) return undefined;
+  const full = `${named.name}.${named.namespace}.svc.cluster.local`;
+  const list = spec.command?.some((word) => word.includes(call)) ? 'command' : 'args';
+  return {
+    links: [],
+    next: [DNS_SERVICE],
+    rootCause: blame(container, 'cause.short-lookup', list, host, { full, service: titleOf(service) }),
+    ...fullNameFix(container, list, call, full),
+  };
+}
 
 /**
  * Continues the chain at the Service that the container needs; undefined if it names none. `errorLine` is the

@@ -1,4 +1,5 @@
 /** What is wrong with a probe that fails. */
+import { closestName } from '../../../base/edit-distance.ts';
 import type { Event } from '../../../kube/types/event.ts';
 import type { ContainerStateTerminated, Probe } from '../../../kube/types/pod.ts';
 import { excerpt } from '../../findings.ts';
@@ -6,8 +7,10 @@ import { ANY_PORT, isBoundToLoopback } from '../../listening-ports.ts';
 import { codeList, pointerOf, secondsSince } from '../../objects.ts';
 import { templateFix } from '../../pod-rule.ts';
 import type { Finding } from '../../rule.ts';
+import { servedPathsOf } from '../../served-paths.ts';
 import { text } from '../../texts.ts';
 import { requestsOfPod } from '../network/attempts.ts';
+import { explainHostPath } from './host-paths.ts';
 import { blame, type ContainerCase, containerEvent } from './container-case.ts';
 import { explainUnreadableFile } from './unreadable-files.ts';
 
@@ -129,6 +132,27 @@ function explainOpenPort(
   return isOpen ? { rootCause: blame(container, 'cause.probe-grpc', `${name}.grpc.port`, port) } : undefined;
 }
 
+/** Replaces the path with one that is known to work: that of a probe that passes, or one that the server has. */
+function pathFix(container: ContainerCase, name: `${ProbeKind}Probe`): Pick<Finding, 'fix'> {
+  const { pod, spec } = container;
+  const { path = '/', port } = spec[name]?.httpGet ?? {};
+  const served = servedPathsOf(pod.object, spec, pod.snapshot);
+  // A probe that has not run yet has not failed either.
+  const passing = [
+    container.status.ready && spec.readinessProbe,
+    container.status.started && spec.startupProbe,
+  ].flatMap((probe) => (probe && probe.httpGet?.port === port ? (probe.httpGet?.path ?? '/') : []));
+  const known = [...passing, ...served].filter((one) => one !== path);
+  const value = closestName(path, known) ?? known[0];
+  if (value === undefined) return {};
+  const field = `${name}.httpGet.path`;
+  return templateFix(pod, text('fix.set', { field, value }), {
+    op: 'add',
+    path: pointerOf(`${container.path}.${field}`),
+    value,
+  });
+}
+
 function explainResponse(
   container: ContainerCase,
   name: `${ProbeKind}Probe`,
@@ -145,12 +169,16 @@ function explainResponse(
     return { rootCause: blame(container, 'cause.probe-bad-request', `${name}.httpGet.scheme`, 'HTTP') };
   if (status === '403')
     return (
-      explainUnreadableFile(container, path) ?? {
+      explainUnreadableFile(container, path) ??
+      explainHostPath(pod, pod.snapshot) ?? {
         rootCause: blame(container, 'cause.probe-forbidden', field, path),
       }
     );
   if (status.startsWith('4'))
-    return { rootCause: blame(container, 'cause.probe-path', field, path, { status }) };
+    return {
+      rootCause: blame(container, 'cause.probe-path', field, path, { status }),
+      ...pathFix(container, name),
+    };
   const next = requestsOfPod(pod.key, pod.snapshot);
   return { rootCause: blame(container, 'cause.probe-status', field, path, { status }), next };
 }

@@ -14,7 +14,7 @@ import {
   logOf,
   programOf,
 } from './container-case.ts';
-import { explainDependency } from './dependencies.ts';
+import { explainDependency, explainShortLookup } from './dependencies.ts';
 import { unrecoveredExit } from './exits.ts';
 import { explainProbe, explainWrongPort, probeFailureOf, type ProbeKind } from './probes.ts';
 
@@ -103,6 +103,9 @@ function isLasting(
   return isOverdue || (isMisconfigured && runningInSeconds > delayInSeconds + 2);
 }
 
+const explainWait = (container: ContainerCase, log: readonly string[]) =>
+  explainShortLookup(container, log) ?? explainDependency(container, log);
+
 function waitingInit(container: ContainerCase, runningInSeconds: number): Finding | undefined {
   const { pod, spec, status, names } = container;
   const command = commandLineOf(spec);
@@ -121,7 +124,7 @@ function waitingInit(container: ContainerCase, runningInSeconds: number): Findin
     evidence,
     `kubectl logs ${name} -c ${spec.name}${namespaceFlag(namespace)}`,
   );
-  const dependency = isLoop ? explainDependency(container, log) : undefined;
+  const dependency = isLoop ? explainWait(container, log) : undefined;
   const limitInSeconds = isLoop || command === '' ? 60 : LONG_IN_SECONDS + sleepInSeconds;
   const isStuck = isEndless || runningInSeconds > limitInSeconds;
   return {

@@ -12,21 +12,37 @@ import { servingPortsOf } from '../../relations.ts';
 import type { Finding } from '../../rule.ts';
 import type { Snapshot } from '../../snapshot.ts';
 import { text } from '../../texts.ts';
+import { explainHostPath } from '../containers/host-paths.ts';
 import { API_SERVICE, apiClientFindings } from './api-clients.ts';
 import { hostPortsAt, loopbackFindings, wrongNodeFindings } from './bindings.ts';
 import { type Attempt, CLIENTS, requestsOfPod } from './attempts.ts';
 import { type KeyedService, readyEndpointsOf, readyPodsOf } from './endpoints.ts';
 import { admissionFindings, controllerArgsOf } from './ingress-class.ts';
 import { backendFindings, backendOf, routeLink, unmatchedFinding } from './ingress.ts';
+import { explainPrefix } from './ingress-prefix.ts';
 import { nodeFindings } from './nodes.ts';
 import { policyFindings } from './policies.ts';
 import type { Peer } from './policy-verdict.ts';
 import { type PortOfService, portsOf, protocolOf, wrongProtocol } from './ports.ts';
 import { allRoutes, routesFor } from './routes.ts';
 import { serviceFindings } from './services.ts';
+import { explainWordPress } from './wordpress.ts';
+
+const MYSQL_PORT = 3306;
 
 const peerOf = (pod: KeyedObject<Pod>): Peer => ({ address: pod.object.status?.podIP ?? '', pod });
 const isHttpError = ({ outcome }: Attempt): boolean => /^\d/.test(outcome);
+
+/** The first Pod for whose error a cause is known. Replicas on different nodes need not all fail. */
+function explainStatus(pods: readonly KeyedObject<Pod>[], { outcome }: Attempt, snapshot: Snapshot) {
+  const explain =
+    outcome === '500' ? explainWordPress : ['403', '404'].includes(outcome) ? explainHostPath : undefined;
+  for (const pod of pods) {
+    const known = explain?.(pod, snapshot);
+    if (known !== undefined) return { pod, known };
+  }
+  return undefined;
+}
 
 /** The request reached the application, so the error is its own or that of a service that it calls. */
 function applicationFindings(
@@ -34,7 +50,7 @@ function applicationFindings(
   attempt: Attempt,
   snapshot: Snapshot,
 ): readonly Finding[] {
-  const [pod] = pods;
+  const { pod = pods[0], known } = explainStatus(pods, attempt, snapshot) ?? {};
   if (pod === undefined) return [];
   if (!isHttpError(attempt)) return [{ links: [], next: pods.map(({ key }) => key) }];
   const source = podSourceOf(pod, snapshot);
@@ -44,6 +60,7 @@ function applicationFindings(
   // These come from a proxy or report a dependency, so the Pod that sent them is not at fault.
   const isGatewayError = ['502', '503', '504'].includes(attempt.outcome);
   if (isGatewayError || !attempt.isCurrent) return [{ links, next }];
+  if (known !== undefined) return [{ ...known, links, next: [...next, ...(known.next ?? [])] }];
   return [
     {
       links,
@@ -78,7 +95,12 @@ function throughIngress(
     if (broken.length > 0 || backend === undefined) return broken;
     // The controller connects to Pods directly, without kube-proxy.
     const forwarded = { ...attempt, from: peerOf(controller), node: undefined, isForwarded: true };
-    return after([routeLink(route)], throughService(backend, forwarded, snapshot));
+    const behind = throughService(backend, forwarded, snapshot).map((finding) =>
+      outcome === '404' && finding.links.at(-1)?.rule === 'request.application'
+        ? { ...finding, ...explainPrefix(route, path, snapshot) }
+        : finding,
+    );
+    return after([routeLink(route)], behind);
   });
 }
 
@@ -229,6 +251,21 @@ function toPod(pod: KeyedObject<Pod>, attempt: Attempt, snapshot: Snapshot): rea
 
 /** Finds out what has the address that a request went to, and follows the request from there. */
 export function connectionFindings(attempt: Attempt, snapshot: Snapshot): readonly Finding[] {
+  const { address, from } = attempt;
+  if (
+    from.pod !== undefined &&
+    /^(?:127\.|::1$)/.test(address) &&
+    explainStatus([from.pod], attempt, snapshot)
+  )
+    return applicationFindings([from.pod], attempt, snapshot);
+  const isToOwnDatabase = address === from.address && attempt.port === MYSQL_PORT;
+  const { rootCause } = (from.pod && isToOwnDatabase && explainWordPress(from.pod, snapshot)) || {};
+  return rootCause?.text.code.endsWith('localhost.cause')
+    ? [{ links: [], rootCause }]
+    : toAddress(attempt, snapshot);
+}
+
+function toAddress(attempt: Attempt, snapshot: Snapshot): readonly Finding[] {
   const { objects } = snapshot;
   const { address, from, protocol, port } = attempt;
   const services = objects.list<Service>('services');

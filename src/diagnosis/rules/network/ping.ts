@@ -1,0 +1,41 @@
+/** A ping of a ClusterIP, which fails although the Service works. */
+import type { Service } from '../../../kube/types/service.ts';
+import { excerpt, linkAt } from '../../findings.ts';
+import { kubectl, titleOf } from '../../objects.ts';
+import type { Rule } from '../../rule.ts';
+import type { Snapshot } from '../../snapshot.ts';
+import { text } from '../../texts.ts';
+
+const UNANSWERED_IN_US = 3_000_000;
+
+/** Nothing needs repair, so only the latest command of a terminal is explained. */
+const pingsIn = ({ trace }: Snapshot) =>
+  (trace?.commands ?? []).filter(
+    ({ line, isLatest, exit, startedAtUs, stdout }) =>
+      isLatest &&
+      /\bping\b/.test(line) &&
+      (exit !== undefined || (trace?.nowUs ?? 0) - startedAtUs > UNANSWERED_IN_US) &&
+      !stdout.some((output) => output.includes('bytes from')),
+  );
+
+export const pingRule: Rule = {
+  resource: 'commands',
+  subjects: (snapshot) => pingsIn(snapshot).map(({ key }) => key),
+  check: (key, snapshot) => {
+    const command = pingsIn(snapshot).find((one) => one.key === key);
+    const address = /^PING \S+ \(([\da-f.:]+)\)/m.exec(command?.stdout.join('\n') ?? '')?.[1];
+    const service = snapshot.objects
+      .list<Service>('services')
+      .find(({ object }) => object.spec.clusterIP === address);
+    if (command === undefined || address === undefined || service === undefined) return undefined;
+    const port = service.object.spec.ports?.[0]?.port ?? 80;
+    const params = { line: excerpt(command.line, 60), service: titleOf(service.object), address, port };
+    return {
+      links: [
+        linkAt(key, text('ping.unanswered', params), command.line),
+        linkAt(service.key, text('ping.cluster-ip', params), kubectl('get', service.object)),
+      ],
+      rootCause: { subject: service.key, value: address, text: text('ping.cause', params) },
+    };
+  },
+};
