@@ -23,11 +23,9 @@ test('a replay shows the decision and the running Pod, and returns to Live', asy
 
   const position = bar.getByRole('slider', { name: 'Replay position' });
   const next = caption.getByRole('button', { name: 'Next step' });
-  const stepsBeforeScene = await page.evaluate(() =>
-    window.__orrery.storySteps.findIndex(({ what }) => what.code.startsWith('scene.')),
-  );
-  await position.fill(String(stepsBeforeScene));
-  await next.click();
+  const outline = page.getByRole('region', { name: 'Outline of the replay' });
+  await outline.getByRole('button', { name: 'A controller creates the missing Pods' }).click();
+  await outline.getByRole('button', { name: /^Scheduling: / }).click();
   await expect(page.locator('section[data-motion="enqueue"]')).toBeVisible();
   await page.waitForFunction(() => !window.__orrery.playhead.isInMotion);
   await next.click();

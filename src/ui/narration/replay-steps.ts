@@ -40,10 +40,6 @@ export function commandSteps(trace: TraceWindow, depth: Depth, root: EventId): C
   return { steps, isComplete: trace.frontierUs > untilUs };
 }
 
-/** The Pod whose scheduling the steps follow, as an object key. */
-export const scheduledPodOf = (steps: readonly StoryStep[]): string | undefined =>
-  steps.find(({ chapter, subject }) => chapter === 'choose' && subject.startsWith('pods/'))?.subject;
-
 export interface ReplaySteps {
   readonly steps: readonly StoryStep[];
   /** The steps during which the Pod's scene is shown. */

@@ -3,11 +3,11 @@ import type { EventId } from '../../protocol/ids.ts';
 import type { LogEvent } from '../../protocol/trace.ts';
 import { translatorFor } from '../kit/i18n.ts';
 import type { Depth } from '../narration/depth.ts';
+import { type Outline, type OutlineLine, outlineOf, writePathOf } from '../narration/outline/outline.ts';
 import {
   commandSteps,
   REPLAY_MAX_IN_US,
   type ReplaySteps,
-  scheduledPodOf,
   withSchedulingDecision,
 } from '../narration/replay-steps.ts';
 import { readingSeconds, type StorySource, type StoryStep, storyStepAt } from '../narration/story-step.ts';
@@ -20,8 +20,8 @@ import type { Replay, SessionState } from './state.ts';
 /** The scene's story of a Pod. The caller supplies it, because the session cannot import the scene. */
 type PodStoryOf = (pod: string) => StorySource;
 
-/** The Objects view cannot show Raft or the API server's stages, so it replays only the main steps. */
-const replayDepthOf = ({ view, depth }: SessionState): Depth => (view === 'objects' ? 1 : depth);
+/** A replay plays the lines of its outline. Only the map at Wire depth plays every message. */
+const replayDepthOf = ({ view, depth }: SessionState): Depth => (view !== 'objects' && depth === 3 ? 3 : 1);
 
 /** `prompt` is the log event of the typed line. Resolves when the replay has started. */
 export async function replayCommand(
@@ -74,14 +74,21 @@ function focusClusterOf(session: Session, { source, text }: LogEvent): boolean {
   return target !== cluster;
 }
 
-class ReplayStory implements StorySource {
+interface PlayedSteps extends ReplaySteps {
+  readonly outline: Outline;
+  /** Empty while the write path is folded. */
+  readonly writePath: readonly StoryStep[];
+}
+
+export class ReplayStory implements StorySource {
   readonly #session: Session;
   readonly #root: EventId;
   readonly #podStoryOf: PodStoryOf;
-  /** Whose decision is played. Until the user opens or closes one, it is that of the first Pod. */
+  /** Whose decision is played. Until the user opens or closes one, it is that of a Pod that the command itself created. */
   pod: string | null | undefined;
+  #isWritePathOpen = false;
   #cacheKey = '';
-  #known: ReplaySteps = { steps: [], decision: [] };
+  #known: PlayedSteps = { steps: [], decision: [], writePath: [], outline: { chapters: [], steps: [] } };
 
   constructor(session: Session, root: EventId, podStoryOf: PodStoryOf) {
     this.#session = session;
@@ -89,12 +96,19 @@ class ReplayStory implements StorySource {
     this.#podStoryOf = podStoryOf;
   }
 
-  get current(): ReplaySteps {
+  get current(): PlayedSteps {
     const { trace, state } = this.#session;
-    const key = `${trace.version} ${replayDepthOf(state)} ${this.pod}`;
+    const key = `${trace.version} ${replayDepthOf(state)} ${this.pod} ${this.#isWritePathOpen}`;
     if (key === this.#cacheKey) return this.#known;
-    const own = commandSteps(trace, replayDepthOf(state), this.#root).steps;
-    const { pod = scheduledPodOf(own) } = this;
+    const outline = outlineOf(trace, this.#root);
+    const writePath = this.#isWritePathOpen ? writePathOf(trace, this.#root, outline) : [];
+    const own =
+      replayDepthOf(state) === 3
+        ? commandSteps(trace, 3, this.#root).steps
+        : outline.chapters
+            .flatMap(({ lines }) => lines)
+            .flatMap(({ kind, step }) => (kind === 'write' && writePath.length > 0 ? writePath : [step]));
+    const { pod = outline.createdPod } = this;
     const { steps, decision } = withSchedulingDecision(
       own,
       pod ? this.#podStoryOf(pod).storySteps(trace) : [],
@@ -104,19 +118,40 @@ class ReplayStory implements StorySource {
       .slice(-1)
       .map((last) => ({ ...last, atUs: last.standUs + 1, standUs: last.standUs + 1 }));
     this.#cacheKey = key;
-    this.#known = { steps: [...steps, ...end], decision };
+    this.#known = { steps: [...steps, ...end], decision, outline, writePath };
     return this.#known;
+  }
+
+  /** The steps of a line that is expanded. */
+  stepsIn(line: OutlineLine): readonly StoryStep[] {
+    const { writePath, decision } = this.current;
+    if (line.kind === 'scheduling') return decision.filter(({ subject }) => subject === line.pod);
+    return line.kind === 'write' ? writePath : [];
+  }
+
+  /** Expands or folds a line, and pauses at its start. */
+  toggle(line: OutlineLine): void {
+    const { playhead } = this.#session;
+    const wasOpen = this.stepsIn(line).length > 0;
+    playhead.pause();
+    if (line.kind === 'scheduling') this.pod = wasOpen ? null : line.pod;
+    else this.#isWritePathOpen = !wasOpen;
+    playhead.told();
+    playhead.seek((this.stepsIn(line)[0] ?? line.step).standUs);
   }
 
   readonly onward = (): boolean => true;
 
   readonly storySteps = (): readonly StoryStep[] => this.current.steps;
 
-  /** Below Story depth there are many steps, so only the first sentence is waited for. */
+  /** The write path and the Wire depth have many steps, so only their first sentence is waited for. */
   readonly secondsOf = (step: StoryStep): number => {
     const depth = replayDepthOf(this.#session.state);
     const t = translatorFor(this.#session.state.locale);
-    const isReadInFull = depth === 1 || 'attempt' in step || step.ending !== undefined;
+    const isReadInFull =
+      (depth === 1 && !this.current.writePath.includes(step)) ||
+      'attempt' in step ||
+      step.ending !== undefined;
     return readingSeconds(isReadInFull ? `${t.say(step.what)} ${t.say(step.why)}` : t.say(step.what));
   };
 }

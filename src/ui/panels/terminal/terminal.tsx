@@ -1,12 +1,14 @@
 import { Cable, Columns2 } from 'lucide-react';
-import { type KeyboardEvent, useState } from 'react';
+import { type KeyboardEvent, lazy, Suspense, useState } from 'react';
 import { IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import { useSession } from '../../session/hooks.ts';
+import { useSession, useSessionState } from '../../session/hooks.ts';
 import { TERMINALS } from '../../trace/terminal-commands.ts';
 import css from './terminal.module.css';
 import { TerminalView } from './terminal-view.tsx';
 import { UploadButton } from './upload/upload-button.tsx';
+
+const ReplayOutline = lazy(async () => ({ default: (await import('./replay-outline.tsx')).ReplayOutline }));
 
 type SessionId = (typeof TERMINALS)[number];
 
@@ -14,6 +16,7 @@ type SessionId = (typeof TERMINALS)[number];
 export function Terminal() {
   const t = useText();
   const session = useSession();
+  const replay = useSessionState((state) => state.replay);
   const [shown, setShown] = useState<SessionId>('t1');
   const [split, setSplit] = useState(false);
   const onKeyDown = (event: KeyboardEvent) => {
@@ -30,6 +33,7 @@ export function Terminal() {
         {(split ? TERMINALS : [shown]).map((id) => (
           <TerminalView key={id} id={id} />
         ))}
+        <Suspense fallback={null}>{replay !== null && <ReplayOutline replay={replay} />}</Suspense>
       </div>
       <div className={css.side}>
         {!split && (

@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest';
 import type { LogEvent } from '../../../protocol/trace.ts';
 import { translatorFor } from '../../kit/i18n.ts';
+import type { OutlineLine } from '../../narration/outline/outline.ts';
 import { type StoryStep, storyStepAt } from '../../narration/story-step.ts';
 import { memoryJournal } from '../../storage/journal.ts';
 import { endReplay } from '../../session/end-replay.ts';
 import { openDecision } from '../../session/open-decision.ts';
+import type { ReplayStory } from '../../session/replay.ts';
 import { setPace } from '../../session/pace.ts';
 import { startReplay } from './start-replay.ts';
 import { TimedSession } from '../../session/testing/timed-session.ts';
@@ -45,14 +47,14 @@ async function watch(page: TimedSession, prompt: LogEvent) {
   return { captions, ending: planned.at(-1)?.ending, decisions: [...decisions], phases };
 }
 
-test('a replay shows every step until the Pods run, with one decision, and can be repeated', async () => {
+test('a replay shows every step until the Pods run, with its decisions folded, and can be repeated', async () => {
   const page = await TimedSession.open('live');
   const prompt = await page.type(CREATE);
   await page.wait(20, 500);
   const shown = await watch(page, prompt);
   expect(shown).toMatchObject({ ending: 'done', phases: ['Running', 'Running'] });
-  expect(shown.decisions).toEqual([expect.stringMatching(/^pods\/default\/web-/)]);
-  expect(shown.captions.join('\n')).toMatch(/ReplicaSet[^]*Filter: [^]*Score: /);
+  expect(shown.decisions).toEqual([]);
+  expect(shown.captions.filter((caption) => caption.startsWith('The scheduler binds'))).toHaveLength(2);
   expect(await watch(page, prompt)).toEqual(shown);
 });
 
@@ -60,14 +62,15 @@ test('the Objects view replays the main steps, whatever depth the map was left a
   const page = await TimedSession.open('live');
   const prompt = await page.type(CREATE);
   await page.wait(20, 500);
-  const stepCountIn = async (view: 'cluster' | 'objects', depth: 1 | 2) => {
+  const stepCountIn = async (view: 'cluster' | 'objects', depth: 1 | 2 | 3) => {
     page.session.set({ view, depth });
     await startReplay(page.session, prompt);
     return page.session.storySteps.length;
   };
-  const inObjects = await stepCountIn('objects', 2);
+  const inObjects = await stepCountIn('objects', 3);
   expect(inObjects).toBe(await stepCountIn('cluster', 1));
-  expect(inObjects).toBeLessThan(await stepCountIn('cluster', 2));
+  expect(inObjects).toBe(await stepCountIn('cluster', 2));
+  expect(inObjects).toBeLessThan(await stepCountIn('cluster', 3));
 });
 
 test('effects that are still going on are played to their end, and now does not move', async () => {
@@ -88,9 +91,9 @@ test('the replay of a deletion includes the grace period and the replacement', a
   await page.wait(10, 500);
   const prompt = await page.type('kubectl delete pods -l app=idle');
   await page.wait(1, 100);
-  const { decisions, ending, phases } = await watch(page, prompt);
+  const { captions, ending, phases } = await watch(page, prompt);
   expect({ ending, phases }).toEqual({ ending: 'done', phases: ['Running'] });
-  expect(decisions).toHaveLength(1);
+  expect(captions.join('\n')).toMatch(/The scheduler binds[^]*has not exited after SIGTERM/);
 });
 
 test('overlapping commands are replayed one at a time', async () => {
@@ -243,9 +246,31 @@ test.each([
   }
 });
 
+const foldOf = (story: ReplayStory, kind: OutlineLine['kind']) =>
+  story.current.outline.chapters
+    .flatMap(({ lines }) => lines)
+    .find((line) => line.kind === kind) as OutlineLine;
+
+test.each([
+  ['write', /etcd/],
+  ['scheduling', /Filter: [^]*Score: /],
+] as const)('expanding the %s line adds its steps, and folding it removes them', async (kind, words) => {
+  const { session, step } = await pausedReplay(2, CREATE);
+  const story = session.state.replay?.story as ReplayStory;
+  const captions = () => session.storySteps.map(({ what }) => t.say(what)).join('\n');
+  const folded = captions();
+  expect(folded).not.toMatch(words);
+  story.toggle(foldOf(story, kind));
+  expect(captions()).toMatch(words);
+  expect(step()).toBe(story.stepsIn(foldOf(story, kind))[0]);
+  story.toggle(foldOf(story, kind));
+  expect([captions(), session.state.inside]).toEqual([folded, null]);
+});
+
 test('going back to the cluster continues with its own steps, and any Pod’s decision can be opened', async () => {
   const { page, session, step, shown, move, walk } = await pausedReplay(2, CREATE);
-  while (session.state.inside === null && session.state.replay !== null) move(1);
+  const story = session.state.replay?.story as ReplayStory;
+  story.toggle(foldOf(story, 'scheduling'));
   const first = session.state.inside;
   walk(1, 2);
   session.set({ inside: null });
@@ -262,7 +287,7 @@ test('going back to the cluster continues with its own steps, and any Pod’s de
   expect(session.playhead.isInMotion).toBe(true);
   expect(shown()).toBe(`scene.schedule.filter.all ${other}`);
   session.set({ reducedMotion: true });
-  expect(walk(1, 5).at(-1)).toMatch(/^captions\..* cluster$/);
+  expect(walk(1, 5).at(-1)).toMatch(/^(?:captions|outline)\..* cluster$/);
   expect(session.state.replay).not.toBeNull();
 });
 
