@@ -35,6 +35,35 @@ test('a broken Service leads from its table through the diagnosis to a fixed bra
   await expect(inspector).toContainText('Root cause');
 });
 
+test('a kept fix changes the main branch and the editor, and can be undone', { tag: '@full' }, async ({
+  page,
+}) => {
+  await page.goto('/?mode=playground');
+  await waitForWorld(page);
+  await run(page, 'kubectl create deployment web --image=nginx:1.27', 10);
+  await page.getByRole('tab', { name: /^Manifest/ }).click();
+  const editor = page.getByRole('textbox', { name: /^Manifest YAML/ });
+  const service =
+    'apiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec:\n  selector: {app: wbe} # mine\n  ports: [{port: 80}]\n';
+  await editor.fill(service);
+  await page.getByRole('button', { name: 'Apply', exact: true }).click();
+  await run(page, 'true', 30);
+  await page.keyboard.press('Control+k');
+  await page
+    .getByRole('dialog')
+    .getByRole('combobox')
+    .fill('pods are running but the service says connection refused');
+  await page.getByRole('option', { name: /Problem$/ }).click();
+  const inspector = page.getByRole('complementary', { name: 'Inspector' });
+  await inspector.getByRole('button', { name: 'Try this fix on a branch' }).click();
+  await inspector.getByRole('button', { name: 'Keep this fix' }).click();
+  await expect(inspector.getByRole('status')).toContainText('The fix is applied to branch main');
+  await expect(editor).toContainText('{app: web} # mine');
+  await inspector.getByRole('button', { name: 'Undo the fix' }).click();
+  await expect(editor).toContainText('{app: wbe} # mine');
+  await expect(inspector).toContainText('Root cause');
+});
+
 test('the Details tab scales a Deployment through the terminal', { tag: '@full' }, async ({ page }) => {
   await page.goto('/?mode=playground');
   await waitForWorld(page);

@@ -131,7 +131,7 @@ test('a broken manifest gets its error with line and column, and what the server
   await editor.getByRole('button', { name: 'Examples' }).click();
   await page.getByRole('menuitem', { name: 'Manifest with a typo' }).click();
   await expect(
-    editor.getByRole('button', { name: /Unknown field .*imagee.* Did you mean image\? Line 8, column 5/ }),
+    editor.getByRole('button', { name: /Unknown field .*imagee.* Did you mean image ?\? Line 8, column 5/ }),
   ).toBeVisible();
   await editor.getByRole('button', { name: 'Apply', exact: true }).click();
   await expect(editor.getByText(/unknown field "spec\.containers\[0\]\.imagee"/).first()).toBeVisible();

@@ -74,6 +74,8 @@ export type Command =
   | { readonly kind: 'state-hash'; readonly id: number; readonly atUs: number }
   /** An object as the store holds it at an instant; answers `object`. */
   | { readonly kind: 'get-object'; readonly id: number; readonly atUs: number; readonly key: string }
+  /** The YAML and JSON files on the terminal's own disk at an instant; answers `manifest-files`. */
+  | { readonly kind: 'manifest-files'; readonly id: number; readonly atUs: number }
   /** What the faults that are on at `atUs` do, on the current branch or a named one; answers `blast`. */
   | { readonly kind: 'fault-impact'; readonly id: number; readonly atUs: number; readonly branch?: string }
   /** Makes a scheduling decision again with changes; answers `what-if`. */

@@ -211,6 +211,8 @@ export type Update =
   | { readonly kind: 'outside'; readonly id: number; readonly answers: readonly ExternalResponse[] }
   | { readonly kind: 'record'; readonly id: number; readonly record: SessionRecord }
   | { readonly kind: 'object'; readonly id: number; readonly key: string; readonly object: unknown }
+  /** Texts by absolute path. */
+  | { readonly kind: 'manifest-files'; readonly id: number; readonly files: Readonly<Record<string, string>> }
   | { readonly kind: 'fault-impact'; readonly id: number; readonly rows: readonly FaultImpactRow[] }
   | { readonly kind: 'what-if'; readonly id: number; readonly decision: Decision | null }
   | { readonly kind: 'experiment'; readonly id: number; readonly samples: Samples }

@@ -5,6 +5,7 @@ import type { Text } from '../../protocol/text.ts';
 import type { TraceUpdate, Update } from '../../protocol/update.ts';
 import { describeEvent } from '../../engine/inspect/event-detail.ts';
 import { faultImpactOf } from '../../engine/inspect/fault-impact/fault-impact.ts';
+import { manifestFilesOf } from '../../engine/inspect/manifest-files.ts';
 import {
   type PastDecision,
   pastDecisionOf,
@@ -176,6 +177,12 @@ export class SessionHost {
             Math.min(command.atUs, timeline.frontierUs),
             ({ trace }) => trace.objectBefore(command.key, trace.length)?.object ?? null,
           ),
+        });
+      case 'manifest-files':
+        return this.post({
+          kind: 'manifest-files',
+          id,
+          files: timeline.at(Math.min(command.atUs, timeline.frontierUs), manifestFilesOf),
         });
       case 'fault-impact': {
         const asked = command.branch === undefined ? timeline : branches.named(command.branch).timeline;

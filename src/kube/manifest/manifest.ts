@@ -105,7 +105,7 @@ interface Chunk {
 }
 
 /** The text between lines of `---`: kubectl reads each for itself, and counts lines anew. */
-function chunksOf(text: string): readonly Chunk[] {
+export function chunksOf(text: string): readonly Chunk[] {
   const out: Chunk[] = [];
   let from = 0;
   const lines = text.split('\n');
@@ -396,10 +396,13 @@ function stepInto(
 }
 
 /** Where a field stands in the text; for a field that is not there, where its nearest ancestor stands. */
-export function positionOf(document: Pick<ManifestDocument, 'source' | 'lines'>, path: string): Position {
+export function positionOf(
+  document: Pick<ManifestDocument, 'source' | 'lines'>,
+  path: string | readonly (string | number)[],
+): Position {
   let node: unknown = document.source.contents;
   let start = isNode(node) ? (node.range?.[0] ?? 0) : 0;
-  for (const step of pathSteps(path)) {
+  for (const step of typeof path === 'string' ? pathSteps(path) : path) {
     const next = stepInto(node, step, document.source);
     if (next === undefined) break;
     node = next.node;

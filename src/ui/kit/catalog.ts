@@ -21,6 +21,8 @@ import type enLabMaker from './i18n/en/lab-maker.json';
 import type enLessonEditor from './i18n/en/lesson-editor.json';
 import type enObjectInspector from './i18n/en/object-inspector.json';
 import type enObjects from './i18n/en/objects.json';
+import type enMistakes from './i18n/en/mistakes.json';
+import type enOutline from './i18n/en/outline.json';
 import type enOutage from './i18n/en/outage.json';
 import enPanels from './i18n/en/panels.json';
 import type enGates from './i18n/en/gates.json';
@@ -89,6 +91,8 @@ export type TextCode =
   | keyof typeof enLessonEditor
   | keyof typeof enObjectInspector
   | keyof typeof enObjects
+  | keyof typeof enMistakes
+  | keyof typeof enOutline
   | keyof typeof enOutage
   | keyof typeof enPanels
   | keyof typeof enGates

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Action } from '../../../src/protocol/action.ts';
 import type { Update } from '../../../src/protocol/update.ts';
 import { translatorFor } from '../../../src/ui/kit/i18n.ts';
-import { manifestExamples } from '../../../src/ui/panels/manifest/examples.ts';
+import { manifestExamples } from '../../../src/ui/widgets/manifest/examples.ts';
 import { type Suggestion, suggestionsFor } from '../../../src/ui/panels/suggestions/suggestions.ts';
 import type { Ending } from '../../../src/ui/narration/story-step.ts';
 import { TraceWindow } from '../../../src/ui/trace/trace-window.ts';

@@ -131,6 +131,10 @@ function scalarError(value: unknown, type: SchemaType, owner: Schema, goPath: st
   }
 }
 
+/** Whether the decoder accepts a value for a type that is no object, list or map. */
+export const isDecodable = (value: unknown, type: SchemaType, owner: Schema): boolean =>
+  scalarError(value, type, owner, '') === undefined;
+
 /** Checks one value. `path` names fields as strict errors do, with indices; `goPath` as Go's decoder does, without. */
 function walkValue(
   value: unknown,

@@ -11,7 +11,7 @@ import {
   schemaOfKind,
 } from '../../../kube/kinds/schema.ts';
 import { useText } from '../../kit/i18n.ts';
-import { schemaTypeLabel } from '../../panels/manifest/schema-path.ts';
+import { schemaTypeLabel } from '../../widgets/manifest/schema-path.ts';
 import css from './api-reference.module.css';
 
 type Types = Descriptions['types'];

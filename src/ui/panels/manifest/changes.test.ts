@@ -4,7 +4,7 @@ import type { KubeObject } from '../../../kube/json/value.ts';
 import type { DiffLine } from '../../../protocol/update.ts';
 import { previewApply, isEmptyDiff } from './changes.ts';
 import { checkManifest, decodeLikeServer, withResourceVersion } from './check-manifest.ts';
-import { manifestExamples } from './examples.ts';
+import { manifestExamples } from '../../widgets/manifest/examples.ts';
 
 const NONE = () => [];
 const objectsIn = (text: string) => checkManifest(text).objects;

@@ -1,7 +1,13 @@
+import './texts.ts';
+import { isScalar } from 'yaml';
+import { normalizeYaml } from '../../../base/encoding/user-yaml.ts';
+import { editDistance } from '../../../base/edit-distance.ts';
 import { applyDefaults } from '../../../kube/schema/defaults/defaults.ts';
-import { kindOf } from '../../../kube/kinds/kinds.ts';
+import { apiVersionOf } from '../../../kube/json/value.ts';
+import { kindOf, resources } from '../../../kube/kinds/kinds.ts';
 import { schemaOfKind } from '../../../kube/kinds/schema.ts';
 import {
+  chunksOf,
   type ManifestDocument,
   objectsOf,
   parseManifest,
@@ -9,23 +15,25 @@ import {
   type Position,
   positionOf,
 } from '../../../kube/manifest/manifest.ts';
-import { decodeReport } from '../../../kube/schema/validation/decode.ts';
 import { decodedObject } from '../../../kube/schema/validation/decoded.ts';
 import { validateCreate } from '../../../kube/schema/validation/validation.ts';
 import { isObject, type JsonObject, type KubeObject } from '../../../kube/json/value.ts';
-import type { TranslatableText } from '../../kit/i18n.ts';
-import { nearestField, schemaAt } from './schema-path.ts';
+import { MANIFEST_NAME } from '../../widgets/manifest/editor-text.ts';
+import { fieldMistakes } from './field-mistakes.ts';
+import { type ManifestIssue, mistake, quoted } from './manifest-issue.ts';
+import { type Verdict, withRepairs } from './repairs.ts';
+import { type Steps, valueAt } from '../../widgets/manifest/schema-path.ts';
 
-/** Something that kubectl or the API server would refuse; what they say themselves stays in their words. */
-export interface ManifestIssue {
-  readonly position: Position;
-  readonly text: TranslatableText;
+/** Where an object is written. */
+interface Source {
+  readonly document: ManifestDocument;
+  /** Its path in the document: empty, or `items[2]` in a List. */
+  readonly steps: Steps;
 }
 
 /** An object that the manifest holds, complete enough to be sent. */
-export interface ManifestObject {
+export interface ManifestObject extends Source {
   readonly object: KubeObject;
-  readonly document: ManifestDocument;
 }
 
 export interface ManifestCheck {
@@ -33,28 +41,83 @@ export interface ManifestCheck {
   readonly objects: readonly ManifestObject[];
 }
 
-export const MANIFEST_NAME = 'manifest.yaml';
 const ISSUES_MAX = 50;
+const REPAIRED_LENGTH_MAX = 10_000;
+const REPAIRED_DOCUMENTS_MAX = 5;
+const TEMPLATE_PLACEHOLDER = /^ *(?:- +)?(?:[\w./-]+: +)?\{\{/;
+
+export const positionIn = ({ document, steps }: Source, field: string | Steps): Position =>
+  positionOf(document, [...steps, ...(typeof field === 'string' ? pathSteps(field) : field)]);
 
 /** Reads a manifest and says what is wrong with it, by the same rules that the API server of the model goes by. */
-export function checkManifest(text: string): ManifestCheck {
-  const manifest = parseManifest(text, MANIFEST_NAME);
+export function checkManifest(text: string, name = MANIFEST_NAME): ManifestCheck {
+  const whole = checkAsWritten(text, name);
+  if (whole.issues.length === 0 && whole.objects.length === 0)
+    return {
+      ...whole,
+      issues: [{ position: { line: 1, column: 1 }, text: { code: 'panels.manifest.noObject' } }],
+    };
+  const issues =
+    whole.isSyntaxError || whole.issues.some(({ mayBeLayout }) => mayBeLayout) ? causesIn(text, name) : [];
+  const sorted = (issues.length > 0 ? issues : whole.issues).toSorted(
+    (a, b) => a.position.line - b.position.line,
+  );
+  return { issues: sorted.slice(0, ISSUES_MAX), objects: whole.objects };
+}
+
+/** Checks each document by itself, so that a syntax error in one hides nothing in the others. */
+function causesIn(text: string, name: string): readonly ManifestIssue[] {
+  const check = (lines: readonly string[]) => checkAsWritten(lines.join('\n'), name);
+  let repaired = 0;
+  return chunksOf(normalizeYaml(text)).flatMap(({ text: document, offset }) => {
+    const lines = document.split('\n');
+    const verdict = check(lines);
+    const placeholder = verdict.isSyntaxError
+      ? lines.findIndex((line) => TEMPLATE_PLACEHOLDER.test(line))
+      : -1;
+    if (placeholder >= 0)
+      return [{ position: { line: offset + placeholder + 1, column: 1 }, text: mistake('template') }];
+    repaired += Math.min(1, verdict.issues.length);
+    const isAffordable = document.length <= REPAIRED_LENGTH_MAX && repaired <= REPAIRED_DOCUMENTS_MAX;
+    return (isAffordable ? withRepairs(lines, check, verdict) : verdict.issues).map((issue) => ({
+      ...issue,
+      position: { ...issue.position, line: issue.position.line + offset },
+    }));
+  });
+}
+
+function checkAsWritten(text: string, name: string): ManifestCheck & Verdict {
+  const manifest = parseManifest(text, name);
   if ('error' in manifest)
-    return { issues: [said(manifest.error.position, manifest.error.message)], objects: [] };
-  const issues: ManifestIssue[] = [];
-  const objects: ManifestObject[] = [];
-  for (const document of manifest.documents) {
-    for (const duplicate of document.duplicates) issues.push(said(duplicate.position, duplicate.message));
-    for (const value of objectsOf(document.value)) checkObject(value, document, issues, objects);
-  }
-  if (manifest.documents.length === 0)
-    issues.push({ position: { line: 1, column: 1 }, text: { code: 'panels.manifest.noObject' } });
-  return { issues: issues.slice(0, ISSUES_MAX), objects };
+    return {
+      issues: [quoted(manifest.error.position, manifest.error.message)],
+      objects: [],
+      isSyntaxError: true,
+    };
+  const checks = manifest.documents.flatMap((document): readonly ManifestCheck[] => [
+    {
+      issues: document.duplicates.map(({ position, message }) => ({
+        ...quoted(position, message),
+        mayBeLayout: true,
+      })),
+      objects: [],
+    },
+    ...objectsOf(document.value).map((value) => {
+      const steps =
+        value === document.value ? [] : ['items', (document.value['items'] as unknown[]).indexOf(value)];
+      return checkObject(value, { document, steps });
+    }),
+  ]);
+  return {
+    issues: checks.flatMap(({ issues }) => issues),
+    objects: checks.flatMap(({ objects }) => objects),
+    isSyntaxError: false,
+  };
 }
 
 /** The text with another `resourceVersion` in one of its objects. */
-export function withResourceVersion(text: string, { document }: ManifestObject, version: string): string {
-  const { line } = positionOf(document, 'metadata.resourceVersion');
+export function withResourceVersion(text: string, object: ManifestObject, version: string): string {
+  const { line } = positionIn(object, 'metadata.resourceVersion');
   return text
     .split('\n')
     .map((one, i) => (i === line - 1 ? one.replace(/(resourceVersion:\s*)[^\s,}]+/, `$1"${version}"`) : one))
@@ -68,97 +131,103 @@ export const decodeLikeServer = (object: KubeObject): KubeObject =>
     schemaOfKind(object.apiVersion, object.kind),
   ) as unknown as KubeObject;
 
-function said(position: Position, text: string): ManifestIssue {
-  return { position, text: { code: 'panels.manifest.says', params: { text } } };
-}
-
-function checkObject(
-  value: JsonObject,
-  document: ManifestDocument,
-  issues: ManifestIssue[],
-  objects: ManifestObject[],
-): void {
-  const { apiVersion, kind } = value;
-  const missing = (['apiVersion', 'kind'] as const).filter(
-    (field) => typeof value[field] !== 'string' || value[field] === '',
+function unknownKind(apiVersion: string, kind: string, source: Source): ManifestIssue {
+  const isNear = (other: string) =>
+    editDistance(other.toLowerCase(), kind.toLowerCase()) <= (kind.length > 6 ? 2 : 0);
+  const versions = resources.flatMap((one) =>
+    isNear(one.kind) ? [{ kind: one.kind, apiVersion: apiVersionOf(one.group, one.version) }] : [],
   );
-  for (const field of missing)
-    issues.push({
-      position: positionOf(document, ''),
-      text: { code: 'panels.manifest.missing', params: { field } },
-    });
-  if (missing.length > 0 || typeof apiVersion !== 'string' || typeof kind !== 'string') return;
-  if (kindOf(apiVersion, kind) === undefined) {
-    issues.push({
-      position: positionOf(document, 'kind'),
-      text: { code: 'panels.manifest.unknownKind', params: { kind, apiVersion } },
-    });
-    return;
-  }
-  const object: KubeObject = {
-    ...value,
-    apiVersion,
-    kind,
-    metadata: isObject(value['metadata']) ? value['metadata'] : {},
-  };
-  const report = decodeReport(value, apiVersion, kind);
-  if (report.error !== undefined) {
-    issues.push(said(positionOf(document, pathInDecodeError(report.error)), report.error));
-    return;
-  }
-  for (const path of report.unknownFields) issues.push(unknownField(path, apiVersion, kind, document));
-  issues.push(...validationIssues(object, document));
-  objects.push({ object, document });
+  // A group with a domain of its own has custom resources, whose kinds may have any name.
+  const isCustom = /\.(?!k8s\.io\/)[^.]*\//.test(apiVersion) && !apiVersion.includes('.k8s.io/');
+  const meant = isCustom
+    ? undefined
+    : (versions.find((one) => one.kind === kind) ?? versions.find((one) => one.apiVersion === apiVersion));
+  if (meant?.kind === kind)
+    return { position: positionIn(source, 'apiVersion'), text: mistake('apiVersion', meant) };
+  const position = positionIn(source, 'kind');
+  return meant === undefined
+    ? { position, text: { code: 'panels.manifest.unknownKind', params: { kind, apiVersion } } }
+    : { position, text: mistake('kind', { kind, other: meant.kind }) };
 }
 
-function unknownField(
-  path: string,
-  apiVersion: string,
-  kind: string,
-  document: ManifestDocument,
-): ManifestIssue {
-  const steps = pathSteps(path);
-  const other = nearestField(schemaAt(apiVersion, kind, steps.slice(0, -1)), String(steps.at(-1) ?? ''));
-  const position = positionOf(document, path);
-  return other === undefined
-    ? { position, text: { code: 'panels.manifest.unknownField', params: { field: path } } }
-    : { position, text: { code: 'panels.manifest.didYouMean', params: { field: path, other } } };
+function checkObject(value: JsonObject, source: Source): ManifestCheck {
+  const { apiVersion, kind } = value;
+  if (typeof apiVersion !== 'string' || typeof kind !== 'string' || apiVersion === '' || kind === '') {
+    const missing = ['apiVersion', 'kind'].filter(
+      (field) => typeof value[field] !== 'string' || value[field] === '',
+    );
+    const position = positionIn(source, '');
+    return {
+      issues: missing.map((field) => ({
+        position,
+        text: { code: 'panels.manifest.missing', params: { field } },
+      })),
+      objects: [],
+    };
+  }
+  if (kindOf(apiVersion, kind) === undefined)
+    return { issues: [unknownKind(apiVersion, kind, source)], objects: [] };
+  const root = schemaOfKind(apiVersion, kind);
+  const sourceOf = (steps: Steps) => {
+    const node = source.document.source.getIn([...source.steps, ...steps], true);
+    return isScalar(node) ? node.source : undefined;
+  };
+  const mistakes = root === undefined ? [] : fieldMistakes(value, { root, sourceOf });
+  const issues = mistakes.map(({ steps, isUnknownField, ...issue }) => ({
+    position: positionIn(source, steps),
+    hidesOthers: !isUnknownField,
+    ...issue,
+  }));
+  // The server validates only what it could decode.
+  if (mistakes.some(({ isUnknownField }) => !isUnknownField)) return { issues, objects: [] };
+  const metadata = isObject(value['metadata']) ? value['metadata'] : {};
+  const entry = { ...source, object: { ...value, apiVersion, kind, metadata } };
+  return { issues: [...issues, ...validationIssues(entry)], objects: [entry] };
+}
+
+/** An error about a map, such as `metadata.labels`, quotes the key or value that it means. */
+function positionOfError(entry: ManifestObject, field: string, message: string): Position {
+  const steps = pathSteps(field);
+  const value = valueAt(entry.object, steps);
+  const named = /value: "([^"]*)"/.exec(message)?.[1];
+  const [key] =
+    (isObject(value) && Object.entries(value).find((pair) => pair.map(String).includes(named ?? '\0'))) || [];
+  return positionIn(entry, key === undefined ? steps : [...steps, key]);
 }
 
 /** As the server sees it: without the fields that have no value yet, in a namespace, with defaults. */
-function validationIssues(written: KubeObject, document: ManifestDocument): readonly ManifestIssue[] {
-  const object = decodeLikeServer(written);
+function validationIssues(entry: ManifestObject): readonly ManifestIssue[] {
+  const object = decodeLikeServer(entry.object);
   const namespaced = kindOf(object.apiVersion, object.kind)?.namespaced === true;
   const placed: KubeObject =
     namespaced && !object.metadata.namespace
       ? { ...object, metadata: { ...object.metadata, namespace: 'default' } }
       : object;
-  return validateCreate(applyDefaults(placed)).map((error) =>
-    said(positionOf(document, error.field), `${error.field}: ${error.message}`),
-  );
+  return validateCreate(applyDefaults(placed)).map(({ field, message }) => ({
+    ...quoted(positionOfError(entry, field, message), `${field}: ${message}`),
+    // An extra dash splits a list item in two, and each lacks the fields of the other.
+    mayBeLayout: message.startsWith('Required value') && /\]\.\w+$/.test(field),
+  }));
 }
 
-/** `… Go struct field Container.spec.containers.image of type string` → `spec.containers.image`. */
-function pathInDecodeError(text: string): string {
-  const mark = 'Go struct field ';
-  const from = text.indexOf(mark);
-  if (from < 0) return '';
-  const rest = text.slice(from + mark.length);
-  const end = rest.indexOf(' ');
-  const name = end < 0 ? rest : rest.slice(0, end);
-  return name.slice(name.indexOf('.') + 1);
-}
-
-/** Field paths that a refusal of the server names, each with the position of that field: errors are shown where they belong. */
+/** The fields that a refusal of the server names, unless the editor has already marked their lines. */
 export function issuesInServerError(
   lines: readonly string[],
   check: ManifestCheck,
 ): readonly ManifestIssue[] {
   const found: ManifestIssue[] = [];
+  let entry: ManifestObject | undefined;
   for (const line of lines) {
+    // The fields of one object follow on lines that start with an asterisk.
+    if (!line.startsWith('*'))
+      entry = check.objects.find(
+        ({ object }) => line.includes(object.kind) && line.includes(`"${object.metadata.name}"`),
+      );
     const path = pathInServerError(line);
-    const document = check.objects[0]?.document;
-    if (path !== '' && document !== undefined) found.push(said(positionOf(document, path), line));
+    if (path === '' || entry === undefined) continue;
+    const position = positionOfError(entry, path, line);
+    if (!check.issues.some((issue) => issue.position.line === position.line))
+      found.push(quoted(position, line));
   }
   return found;
 }

@@ -12,16 +12,16 @@ import { ChangesView } from './changes-view.tsx';
 import {
   checkManifest,
   issuesInServerError,
-  MANIFEST_NAME,
   type ManifestCheck,
-  type ManifestIssue,
   type ManifestObject,
   withResourceVersion,
 } from './check-manifest.ts';
-import { manifestExamples } from './examples.ts';
+import { editorTextOf, MANIFEST_NAME, onEditorText } from '../../widgets/manifest/editor-text.ts';
+import { manifestExamples } from '../../widgets/manifest/examples.ts';
 import { MANIFEST_DRAFT } from '../../session/session-drafts.ts';
 import { useDrafts } from '../../widgets/editor/use-drafts.ts';
 import { DraftNotice } from './draft-notice.tsx';
+import type { ManifestIssue } from './manifest-issue.ts';
 import css from './manifest.module.css';
 import { useYamlEditor } from './use-yaml-editor.ts';
 import { goToDiagnostic, type EditorDiagnostic, replaceText, showDiagnostics } from './yaml-editor.ts';
@@ -40,9 +40,7 @@ export function ManifestEditor() {
   const session = useSession();
   const us = useSessionState((state) => state.playheadUs);
   const { drafts } = useDrafts();
-  const [text, setText] = useState(
-    () => drafts.read(MANIFEST_DRAFT)?.text ?? manifestExamples[0]?.text ?? '',
-  );
+  const [text, setText] = useState(() => editorTextOf(session));
   const [sent, setSent] = useState<{ readonly after: number; readonly text: string } | null>(null);
   const check = useMemo(() => checkManifest(text), [text]);
   const refusal = useServerError(sent, text, check);
@@ -50,7 +48,11 @@ export function ManifestEditor() {
   const warnings = useWarnings(check);
   const marks = useMemo(
     (): readonly Mark[] => [
-      ...issues.map(({ position, text }) => ({ ...position, text, message: t.say(text) })),
+      ...issues.map(({ position, text }) => ({
+        ...position,
+        text,
+        message: t.say(text).replaceAll('`', ''),
+      })),
       ...warnings.map(({ position, text }) => ({
         ...position,
         text,
@@ -68,6 +70,10 @@ export function ManifestEditor() {
   useEffect(() => {
     if (view.current !== null) showDiagnostics(view.current, marks);
   }, [view, marks]);
+  useEffect(
+    () => onEditorText(session, (next) => view.current && replaceText(view.current, next)),
+    [session, view],
+  );
   const apply = (line: string) => {
     setSent({ after: session.trace.logCount(TERMINAL, Number.POSITIVE_INFINITY), text });
     void session.kubectl(line, TERMINAL, { [MANIFEST_NAME]: text });
@@ -209,7 +215,9 @@ function Side({ check, issues, marks, said, onGo, onVersion }: SideProps) {
           className={css.problem}
           onClick={() => onGo(mark)}
         >
-          <bdi>{mark.isWarning ? <CodeText text={mark.text} /> : mark.message}</bdi>{' '}
+          <bdi>
+            <CodeText text={mark.text} />
+          </bdi>{' '}
           <span>{t('panels.manifest.at', { line: mark.line, column: mark.column })}</span>
         </button>
       ))}

@@ -1,10 +1,21 @@
 import { keyFor } from '../../../diagnosis/objects.ts';
+import { isObject } from '../../../kube/json/value.ts';
 import { kindOf } from '../../../kube/kinds/kinds.ts';
-import { positionOf } from '../../../kube/manifest/manifest.ts';
 import type { ObjectIndex } from '../../../kube/relations/object-index.ts';
 import { applyDefaults } from '../../../kube/schema/defaults/defaults.ts';
 import { manifestFaults } from '../../narration/diagnosis-rules.ts';
-import { decodeLikeServer, type ManifestCheck, type ManifestIssue } from './check-manifest.ts';
+import { decodeLikeServer, type ManifestCheck, type ManifestObject, positionIn } from './check-manifest.ts';
+import { type ManifestIssue, mistake } from './manifest-issue.ts';
+
+/** A word such as `password` is valid base64 by chance, and decodes to a few bytes that are no text. */
+function plainTextInSecret(entry: ManifestObject): readonly ManifestIssue[] {
+  const { kind, data } = entry.object;
+  return Object.entries(kind === 'Secret' && isObject(data) ? data : {}).flatMap(([field, value]) =>
+    typeof value === 'string' && /^[A-Z]?[a-z]{3,19}\d*$/.test(value) && /[^ -~\n]/.test(atob(value))
+      ? [{ position: positionIn(entry, ['data', field]), text: mistake('secretWord', { field }) }]
+      : [],
+  );
+}
 
 /** What the API server would accept but would not work in this cluster, at the fields that cause it. */
 export function manifestWarnings(
@@ -13,7 +24,7 @@ export function manifestWarnings(
 ): readonly ManifestIssue[] {
   // An object that fails validation is missing from the picture, and would cause false warnings about the others.
   if (issues.length > 0) return [];
-  const typed = objects.map(({ object: written, document }) => {
+  const typed = objects.map(({ object: written, ...source }) => {
     const decoded = decodeLikeServer(written);
     const { namespace, ...metadata } = decoded.metadata;
     const isNamespaced = kindOf(decoded.apiVersion, decoded.kind)?.namespaced === true;
@@ -21,10 +32,11 @@ export function manifestWarnings(
       ...decoded,
       metadata: isNamespaced ? { ...metadata, namespace: namespace || 'default' } : metadata,
     });
-    return { key: keyFor(object.apiVersion, object), object, document };
+    return { key: keyFor(object.apiVersion, object), object, source };
   });
-  return manifestFaults(typed, cluster).flatMap(({ subject, field = '', text }) => {
-    const document = typed.find(({ key }) => key === subject)?.document;
-    return document === undefined ? [] : [{ position: positionOf(document, field), text }];
+  const faults = manifestFaults(typed, cluster).flatMap(({ subject, field = '', text }) => {
+    const source = typed.find(({ key }) => key === subject)?.source;
+    return source === undefined ? [] : [{ position: positionIn(source, field), text }];
   });
+  return [...faults, ...objects.flatMap(plainTextInSecret)];
 }

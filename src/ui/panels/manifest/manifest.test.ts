@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { translatorFor } from '../../kit/i18n.ts';
 import { applyCalls } from '../../widgets/kubectl/apply-calls.ts';
 import { checkManifest, issuesInServerError } from './check-manifest.ts';
-import { manifestExamples } from './examples.ts';
+import { manifestExamples } from '../../widgets/manifest/examples.ts';
 import { kindAround, pathAt } from './schema-completion.ts';
-import { nearestField, schemaAt } from './schema-path.ts';
+import { nearestField, schemaAt } from '../../widgets/manifest/schema-path.ts';
 import { yamlDecorations, tokenizeYamlLine } from '../../widgets/editor/yaml-highlighting.ts';
 
 const t = translatorFor('en');
@@ -25,7 +25,7 @@ describe('the manifest editor', () => {
 
   it('finds a misspelt field and a value that is not supported, each at its line', () => {
     const found = problems(manifestExamples.find((example) => example.id === 'broken')?.text ?? '');
-    expect(found).toContain('8:5 Unknown field spec.containers[0].imagee. Did you mean image?');
+    expect(found).toContain('8:5 Unknown field `imagee`. Did you mean `image`?');
     expect(
       found.some((text) =>
         text.startsWith('9:5 spec.containers[0].imagePullPolicy: Unsupported value: "Sometimes"'),
@@ -46,12 +46,13 @@ describe('the manifest editor', () => {
     expect(problems('apiVersion: v1\nkind: Pudding\n')).toEqual([
       '2:1 kube-apiserver does not serve Pudding of v1.',
     ]);
-    expect(problems('a: [1\n')[0]).toContain('error converting YAML to JSON');
+    expect(problems('a: [1\n')[0]).toBe('1:1 A quote or bracket is not closed: `a: [1]`.');
+    expect(problems('a: ]\n')[0]).toContain('error converting YAML to JSON');
   });
 
   it('stops at a value of another type, as the decoder does', () => {
     expect(problems('apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\nspec:\n  containers: nginx\n')).toEqual(
-      [expect.stringMatching(/^6:3 json: cannot unmarshal string/)],
+      ['6:3 `containers` is a list. Start each item with a dash and a space.'],
     );
   });
 

@@ -1,7 +1,7 @@
 import type { CompletionContext, CompletionResult } from '@codemirror/autocomplete';
 import { resources } from '../../../kube/kinds/kinds.ts';
 import { apiVersionOf } from '../../../kube/json/value.ts';
-import { fieldCompletionSuffix, schemaAt, schemaTypeLabel } from './schema-path.ts';
+import { fieldCompletionSuffix, schemaAt, schemaTypeLabel } from '../../widgets/manifest/schema-path.ts';
 
 /** A line of YAML as completion needs it: how far it is indented, whether it begins a list item, and its key. */
 interface YamlLine {

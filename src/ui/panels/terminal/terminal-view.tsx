@@ -12,6 +12,7 @@ import { EditorLayer } from './editor/editor-layer.tsx';
 import { FirstCommands } from './first-commands.tsx';
 import { liveAreaOf } from './live-area.ts';
 import { nearestLesson } from './nearest-lesson.ts';
+import { refusedManifest } from './refused-manifest.ts';
 import { RowButtons } from './row-buttons.tsx';
 import { TerminalScreen } from './screen.ts';
 import css from './terminal.module.css';
@@ -20,6 +21,9 @@ import './texts.ts';
 import { dim, type TranscriptLine, withoutColours } from '../../widgets/terminal-input/transcript.ts';
 import { useCommandStatus, useTranscript } from './use-transcript.ts';
 
+const MistakesNotice = lazy(async () => ({
+  default: (await import('../manifest/mistakes-notice.tsx')).MistakesNotice,
+}));
 const LessonSuggestion = lazy(async () => ({
   default: (await import('./lesson-suggestion.tsx')).LessonSuggestion,
 }));
@@ -66,6 +70,8 @@ export function TerminalView({ id }: TerminalViewProps) {
   const { editor, ownPrompt } = useShellState(id);
   const { logs, lines, running, sign } = useTranscript(id, local);
   const lesson = useMemo(() => (offersLessons ? nearestLesson(logs) : null), [logs, offersLessons]);
+  const explains = usePermits('diagnosis');
+  const refused = useMemo(() => (explains ? refusedManifest(logs) : undefined), [logs, explains]);
   const status = useCommandStatus(running);
   const prompt = running === null ? sign || ownPrompt : null;
   const live = useMemo(
@@ -101,6 +107,9 @@ export function TerminalView({ id }: TerminalViewProps) {
       <Candidates candidates={candidates} onTake={take} />
       {suggests && logs.length === 0 && candidates.length === 0 && <FirstCommands onRun={run} />}
       <Suspense fallback={null}>{lesson !== null && <LessonSuggestion id={lesson} />}</Suspense>
+      <Suspense fallback={null}>
+        {refused && <MistakesNotice key={refused.prompt.id} {...refused} />}
+      </Suspense>
       <NewLines lines={lines} />
       <div className="unseen" aria-live="polite">
         {status?.text.code === 'terminal.status.paused' && t.say(status.text)}

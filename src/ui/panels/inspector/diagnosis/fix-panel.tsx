@@ -1,4 +1,4 @@
-import { Columns2, GitBranch, Undo2, Wrench, X } from 'lucide-react';
+import { Check, Columns2, GitBranch, Undo2, Wrench, X } from 'lucide-react';
 import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import type { Chain, Fix } from '../../../../diagnosis/chain.ts';
 import { Button, IconButton } from '../../../kit/button.tsx';
@@ -10,13 +10,19 @@ import { usePermits, useSession, useSessionState } from '../../../session/hooks.
 import { CodeText } from '../../../widgets/diagnosis/code-text.tsx';
 import { commandsOf } from '../../../widgets/kubectl/command.ts';
 import css from './diagnosis.module.css';
-import { type FixOutcome, type FixTrial, fixTrialStoreOf, tryFix } from './try-fix.ts';
+import { canKeep, type FixOutcome, type FixTrial, fixTrialStoreOf, type KeptFix, tryFix } from './try-fix.ts';
+
+// It brings the YAML parser and the schemas.
+const loadKeepFix = () => import('./keep-fix.ts');
 
 /** The trial that belongs to the current branch, if any. */
 function useFixTrial(): FixTrial | null {
   const store = fixTrialStoreOf(useSession());
   const trial = useSyncExternalStore(store.subscribe, store.getState, store.getState);
   const branch = useSessionState((state) => state.branch);
+  const length = useSessionState((state) => state.branches.find(({ id }) => id === branch)?.journal.length);
+  // The result of keeping a fix is outdated by an undo, and its Undo button by any later action.
+  if (trial?.kept !== undefined && trial.kept.lengthAfter !== length) return null;
   // A running trial is just moving to its branch.
   return trial?.outcome === null || trial?.branch === branch ? trial : null;
 }
@@ -25,7 +31,7 @@ function useFixTrial(): FixTrial | null {
 export function FixPanel({ chain }: { readonly chain: Chain | undefined }) {
   const t = useText();
   const trial = useFixTrial();
-  const offersFix = trial === null || trial.outcome === 'otherProblem' || trial.outcome === 'fixed';
+  const offersFix = trial === null || canKeep(trial) || trial.outcome === 'kept';
   const showsSolutions = usePermits('solutions');
   const fix = offersFix && showsSolutions ? chain?.fix : undefined;
   if (trial === null && chain === undefined) return null;
@@ -91,6 +97,7 @@ function SuggestedFix({ chain, fix }: { readonly chain: Chain; readonly fix: Fix
 const GLYPHS: Readonly<Record<FixOutcome | 'running', GlyphStatus>> = {
   running: 'pending',
   fixed: 'ready',
+  kept: 'ready',
   otherProblem: 'warning',
   notReady: 'warning',
   unchanged: 'failed',
@@ -117,7 +124,12 @@ function TrialResult({ trial }: { readonly trial: FixTrial }) {
     <section ref={box} className={css.fix} aria-label={t('object.trial')} tabIndex={-1}>
       <h3>
         <StatusShape status={GLYPHS[outcome]} />
-        <span role="status">{t(`object.trial.${outcome}`, { took: trial.tookInUs })}</span>
+        <span role="status">
+          {t(trial.isKeeping ? 'object.trial.keeping' : `object.trial.${outcome}`, {
+            took: trial.tookInUs,
+            from: from?.name ?? '',
+          })}
+        </span>
         {trial.outcome !== null && (
           <IconButton
             size="small"
@@ -128,13 +140,25 @@ function TrialResult({ trial }: { readonly trial: FixTrial }) {
           />
         )}
       </h3>
-      {from !== undefined && trial.branch !== from.id && (
+      {trial.kept !== undefined && <KeptResult kept={trial.kept} />}
+      {from !== undefined && trial.branch !== from.id && !trial.isKeeping && (
         <>
           <p className={css.evidence}>
             <CodeText
               text={{ code: 'object.trial.note', params: { title: t.say(trial.fix.title), from: from.name } }}
             />
           </p>
+          {canKeep(trial) && branches.some(({ id }) => id === trial.toKeep.home) && (
+            <div className={css.fixButtons}>
+              <Button
+                look="primary"
+                icon={Check}
+                onClick={() => void loadKeepFix().then(({ keepFix }) => keepFix(session, trial))}
+              >
+                {t('object.trial.keep')}
+              </Button>
+            </div>
+          )}
           <div className={css.fixButtons}>
             <Button icon={Undo2} onClick={goBack}>
               {t('object.trial.back')}
@@ -150,5 +174,27 @@ function TrialResult({ trial }: { readonly trial: FixTrial }) {
         </>
       )}
     </section>
+  );
+}
+
+function KeptResult({ kept }: { readonly kept: KeptFix }) {
+  const t = useText();
+  const session = useSession();
+  return (
+    <>
+      {kept.notes.map((note, i) => (
+        <p key={i} className={css.evidence}>
+          <CodeText text={note} />
+        </p>
+      ))}
+      <div className={css.fixButtons}>
+        <Button
+          icon={Undo2}
+          onClick={() => void loadKeepFix().then(({ undoKeptFix }) => undoKeptFix(session, kept))}
+        >
+          {t('object.kept.undo')}
+        </Button>
+      </div>
+    </>
   );
 }

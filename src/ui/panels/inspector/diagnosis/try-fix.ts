@@ -1,7 +1,9 @@
 /** Runs a suggested fix on a new branch, and finds out whether it helps. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Chain, Fix } from '../../../../diagnosis/chain.ts';
+import type { KubeObject } from '../../../../kube/json/value.ts';
 import type { Action } from '../../../../protocol/action.ts';
+import type { TranslatableText } from '../../../kit/i18n.ts';
 import { diagnosisAt, loadDiagnosis } from '../../../narration/diagnosis-at.ts';
 import type { Session } from '../../../session/session.ts';
 import { runningCommandsAt, skipToResult } from '../../../session/skip.ts';
@@ -11,9 +13,32 @@ import { chainId } from '../../../widgets/diagnosis/shown-chain.ts';
 import { isInShell } from '../../../widgets/kubectl/run-in-terminal.ts';
 import { relationsAt } from '../../../trace/relations-at.ts';
 import { selectionOfSubject } from '../../../widgets/diagnosis/open-diagnosis.ts';
+import { changeBetween, type ObjectChange } from '../../../widgets/manifest/object-changes.ts';
 import { waitingFor } from './waiting.ts';
 
-export type FixOutcome = 'fixed' | 'unchanged' | 'otherProblem' | 'notReady' | 'commandFailed' | 'noBranch';
+export type FixOutcome =
+  | 'fixed'
+  | 'unchanged'
+  | 'otherProblem'
+  | 'notReady'
+  | 'commandFailed'
+  | 'noBranch'
+  | 'kept';
+
+/** What keeping a trial would repeat, including the fixes of the trials that it builds on. */
+interface FixesToKeep {
+  /** The branch on which the first of them was tried. */
+  readonly home: string;
+  readonly actions: readonly Action[];
+  readonly changes: readonly ObjectChange[];
+}
+
+export interface KeptFix {
+  readonly notes: readonly TranslatableText[];
+  /** The number of actions on the branch. */
+  readonly lengthBefore: number;
+  readonly lengthAfter: number;
+}
 
 export interface FixTrial {
   readonly fix: Fix;
@@ -24,7 +49,13 @@ export interface FixTrial {
   readonly outcome: FixOutcome | null;
   /** Simulated time until the outcome. */
   readonly tookInUs: number;
+  readonly toKeep: FixesToKeep;
+  readonly isKeeping?: boolean;
+  readonly kept?: KeptFix;
 }
+
+/** The fix has removed its cause, even if it has uncovered another. */
+export const canKeep = ({ outcome }: FixTrial): boolean => outcome === 'fixed' || outcome === 'otherProblem';
 
 const stores = new WeakMap<Session, StoreApi<FixTrial | null>>();
 
@@ -56,7 +87,7 @@ function outcomeOf({ trace, playhead, state }: Session, chain: Chain): FixOutcom
 }
 
 /** Runs an action up to its end. False if it is a command that fails. */
-async function runToEnd(session: Session, action: Action): Promise<boolean> {
+export async function runToEnd(session: Session, action: Action): Promise<boolean> {
   const { wholeTrace, playhead } = session;
   if (action.kind === 'kubectl' && action.line !== 'exit' && isInShell(session, action.session))
     await runToEnd(session, { kind: 'kubectl', session: action.session, line: 'exit' });
@@ -103,11 +134,30 @@ function keepSelectionAlive(session: Session, { links }: Chain): void {
   if (remaining !== undefined) session.select(selectionOfSubject(session, remaining.subject));
 }
 
+/** Objects that a controller owns have no manifest. */
+function changesSince(
+  { trace, playhead }: Session,
+  us: number,
+  { links, rootCause }: Chain,
+): readonly ObjectChange[] {
+  return [...new Set([rootCause.subject, ...links.map(({ subject }) => subject)])].flatMap((key) => {
+    const [before, after] = [us, playhead.us].map(
+      (at) => trace.objectAt(key, at)?.object as KubeObject | undefined,
+    );
+    const change =
+      before && after && !before.metadata.ownerReferences?.length ? changeBetween(before, after) : undefined;
+    return change === undefined || change.edits.length === 0 ? [] : [change];
+  });
+}
+
 export async function tryFix(session: Session, chain: Chain, fix: Fix, branchName: string): Promise<void> {
   const store = fixTrialStoreOf(session);
   const { branch: fromBranch, selection: fromSelection, playing } = session.state;
+  const previous = store.getState();
+  const isFollowUp = previous?.branch === fromBranch && canKeep(previous);
+  let toKeep = isFollowUp ? previous.toKeep : { home: fromBranch, actions: [], changes: [] };
   const report = (branch: string, outcome: FixOutcome | null, tookInUs = 0) =>
-    store.setState({ fix, fromBranch, fromSelection, branch, outcome, tookInUs }, true);
+    store.setState({ fix, fromBranch, fromSelection, branch, outcome, tookInUs, toKeep }, true);
   report(fromBranch, null);
   session.set({ inspectorTab: 'diagnosis' });
   await loadDiagnosis();
@@ -124,6 +174,11 @@ export async function tryFix(session: Session, chain: Chain, fix: Fix, branchNam
     if (session.state.branch !== branch) return store.setState(null, true);
     if (!hasSucceeded) return report(branch, 'commandFailed');
   }
+  toKeep = {
+    home: toKeep.home,
+    actions: [...toKeep.actions, ...fix.actions],
+    changes: [...toKeep.changes, ...changesSince(session, startUs - 1, chain)],
+  };
   const { outcome, sinceUs } = await observe(session, chain);
   if (session.state.branch !== branch) return store.setState(null, true);
   keepSelectionAlive(session, chain);

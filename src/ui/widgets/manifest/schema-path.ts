@@ -7,12 +7,43 @@ import {
   schemaOfKind,
 } from '../../../kube/kinds/schema.ts';
 
+export type Steps = readonly (string | number)[];
+
+export const pathText = (steps: Steps): string =>
+  steps.map((step, i) => (typeof step === 'number' ? `[${step}]` : i === 0 ? step : `.${step}`)).join('');
+
+export const valueAt = (value: unknown, steps: Steps): unknown =>
+  steps.reduce<unknown>(
+    (outer, step) =>
+      typeof outer === 'object' && outer !== null && Object.hasOwn(outer, step)
+        ? (outer as Record<string, unknown>)[step]
+        : undefined,
+    value,
+  );
+
+const fieldPlaces = new WeakMap<Schema, ReadonlyMap<string, readonly Steps[]>>();
+
+/** The paths of the objects in a kind that have a field of this name. */
+export function placesOf(root: Schema, name: string): readonly Steps[] {
+  const known = fieldPlaces.get(root);
+  if (known !== undefined) return known.get(name) ?? [];
+  const places = new Map<string, Steps[]>();
+  const visit = (schema: Schema, steps: Steps, outer: readonly Schema[]) => {
+    for (const { name: field, type } of schema.fields.values()) {
+      places.set(field, [...(places.get(field) ?? []), steps]);
+      const item = type.is === 'list' ? type.of : type;
+      const inner = item.is === 'ref' && field !== 'status' ? schemaOf(item.name) : undefined;
+      if (inner !== undefined && !outer.includes(inner))
+        visit(inner, [...steps, field, ...(type.is === 'list' ? [0] : [])], [...outer, inner]);
+    }
+  };
+  visit(root, [], [root]);
+  fieldPlaces.set(root, places);
+  return places.get(name) ?? [];
+}
+
 /** The schema of the object that stands at a path, if the kind has one there. */
-export function schemaAt(
-  apiVersion: string,
-  kind: string,
-  steps: readonly (string | number)[],
-): Schema | undefined {
+export function schemaAt(apiVersion: string, kind: string, steps: Steps): Schema | undefined {
   const root = schemaOfKind(apiVersion, kind);
   let type: SchemaType | undefined = root === undefined ? undefined : { is: 'ref', name: root.name };
   for (const step of steps) type = type === undefined ? undefined : inside(type, step);
