@@ -30,21 +30,19 @@ steps:
       - { value: "2", text: it-does-not }
     answer: { count: "pods/default/shop-*", at: four-run }
     wrong: { "2": no-state }
-    view: architecture
-    subjects: [load-balancer, kube-apiserver, "pods/default/shop-*"]
+    subjects: ["kube-apiserver/*", "pods/default/shop-*"]
 
   - break: one-dies
     offer:
       - { text: crash-1, crash: kube-apiserver/cp-1 }
       - { text: crash-2, crash: kube-apiserver/cp-2 }
       - { text: crash-3, crash: kube-apiserver/cp-3 }
-    view: architecture
-    subjects: [load-balancer, kube-apiserver, "pods/default/shop-*"]
+    subjects: ["kube-apiserver/*", "pods/default/shop-*"]
 
   - say: clients-go-on
     until: { message: GET, from: "kubelet/*", to: "kube-apiserver/*" }
     view: architecture
-    subjects: [load-balancer, kube-apiserver, api-wires, watch-wires]
+    subjects: [load-balancer, kube-apiserver]
 
   - say: watches-resume
     numbered: no
@@ -55,8 +53,7 @@ steps:
   - say: four-run
     do: { kubectl: "scale deployment shop --replicas=4" }
     until: { object: "pods/default/shop-*", has: { status.phase: Running }, count: 4 }
-    view: architecture
-    subjects: [load-balancer, kube-apiserver, "pods/default/shop-*"]
+    subjects: ["kube-apiserver/*", "pods/default/shop-*"]
 
   - say: no-address
     do: { stop: load-balancer }
@@ -78,7 +75,6 @@ steps:
   - say: all-back
     do: { heal: all }
     until: { message: "2*", from: "kube-apiserver/*", to: "kubelet/*" }
-    view: architecture
-    subjects: [load-balancer, kube-apiserver, "pods/default/shop-*"]
+    subjects: [load-balancer, "pods/default/shop-*"]
 
   - end: state-is-elsewhere
