@@ -44,7 +44,7 @@ async function deployApps(page: Page): Promise<void> {
     () => window.__orrery.trace.objectsAt(window.__orrery.playhead.us, 'pods/default/').length,
   );
   if (pods !== PODS) throw new Error(`Expected ${PODS} Pods, found ${pods}.`);
-  await page.getByRole('radio', { name: 'Live' }).click();
+  await page.getByRole('button', { name: /Live$/ }).click();
   await page.evaluate(() => window.__orrery.playhead.play());
 }
 

@@ -23,7 +23,7 @@ const VIEWS: readonly { readonly name: string; readonly state: Partial<SessionSt
   { name: 'X-ray of the scheduler', state: { overlay: null, xray: 'kube-scheduler/cp-1' } },
   { name: 'X-ray of etcd', state: { xray: 'etcd-1' } },
   { name: 'Story', state: { xray: null, depth: 1 } },
-  { name: 'Wire', state: { depth: 3 } },
+  { name: 'Trace', state: { depth: 3 } },
 ];
 
 /** What an element is called: rules for whoever hears the page. */
@@ -44,8 +44,10 @@ async function expectForcedColours(page: Page): Promise<void> {
   await expect(page.locator('[data-caption] p').first()).toHaveCSS('color', 'rgb(255, 255, 255)');
   const button = (name: string) => page.getByRole('button', { name }).first();
   // Fills stay, and what cannot be pressed looks so.
-  await expect(button('Next step')).not.toHaveCSS('background-color', /^rgba?\(0, 0, 0/);
-  await expect(button('Redo')).not.toHaveCSS('color', 'rgb(255, 255, 255)');
+  await expect(button('Next')).not.toHaveCSS('background-color', /^rgba?\(0, 0, 0/);
+  await page.evaluate(() => window.__orrery.undo());
+  await expect(button('Undo')).toBeDisabled();
+  await expect(button('Undo')).not.toHaveCSS('color', 'rgb(255, 255, 255)');
 }
 
 for (const locale of ['en', 'zh-CN'] as const) {

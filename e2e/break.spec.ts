@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { performAndAdvance } from '../scripts/browser/moments.ts';
+import { openTab } from './support/controls.ts';
 import { nodeOf, phaseOf } from './support/pods.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { runInTerminal } from './support/terminal.ts';
@@ -85,7 +86,7 @@ test('every member of etcd can be broken from the Story map, by keyboard alone',
 
 test('one menu has everything that can be broken, and finds it by its words', async ({ stage: page }) => {
   await depth(page, 'Components');
-  await page.getByRole('tab', { name: /^Faults/ }).click();
+  await openTab(page, 'Faults');
   await page.getByRole('button', { name: 'Break something' }).click();
   const menu = page.getByRole('dialog', { name: 'Break the selected item' });
   await expect(menu.getByRole('menuitem').first()).toHaveText(/^Switch off node-\d/);
@@ -137,7 +138,7 @@ test('the chapters of a run say what came of it, and promise nothing that cannot
   await expect(chapters.getByRole('listitem')).toHaveText([/earlier/, 'Fault event']);
 });
 
-test('Next step leads from a silent node to the Pod that takes the place of its own', {
+test('Next leads from a silent node to the Pod that takes the place of its own', {
   tag: '@full',
 }, async ({ stage: page }) => {
   const line = 'kubectl create deployment shop --image=nginx:1.27 --replicas=3';
@@ -146,7 +147,7 @@ test('Next step leads from a silent node to the Pod that takes the place of its 
     window.__orrery.act({ kind: 'fault', fault: { kind: 'crash', part: 'kubelet/node-1' } }),
   );
   const caption = page.locator('[data-caption]');
-  const next = page.getByRole('button', { name: 'Next step' });
+  const next = page.getByRole('button', { name: 'Next', exact: true });
   await expect(caption).toContainText('You crashed kubelet');
   await next.click();
   await expect(caption).toContainText('node-1 is now NotReady.');

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { performAndAdvance, waitForWorld } from '../scripts/browser/moments.ts';
+import { chooseInPaceMenu, chooseInPanelMenu } from './support/controls.ts';
 import { expectAccessible } from './support/axe.ts';
 import { typeLine } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
@@ -54,7 +55,7 @@ test('keys reach the components, zooming opens them, and a card can be dragged',
     await expect(member).toBeAttached({ timeout: 500 });
   }).toPass();
   const minimap = scene.getByRole('img', { name: 'Minimap' });
-  await minimap.click({ position: { x: 170, y: 40 } });
+  await minimap.click({ position: { x: 155, y: 40 } });
   await expect(kubectl).not.toBeInViewport();
   await minimap.click({ position: { x: 16, y: 40 } });
   await expect(kubectl).toBeInViewport({ ratio: 1 });
@@ -94,7 +95,7 @@ test("Next plays a step with a camera move, and the camera carries on into the P
     8_000_000,
   );
   const wholeZoom = await zoom();
-  await page.getByRole('radio', { name: 'Step' }).click();
+  await chooseInPaceMenu(page, 'Step');
 
   await holdAt('Score');
   await expect(scene.locator('[data-verdict]')).toHaveCount(3);
@@ -142,9 +143,11 @@ test('the load balancer shows each share, dropped packets are counted, and Step 
   );
   await expect(scene.getByText(/dropped \d×$/)).toBeVisible();
 
+  // The legend needs a free corner.
+  await chooseInPanelMenu(page, 'Collapse the panels');
   const legend = scene.getByRole('list', { name: 'Legend' });
   await expect(legend).toHaveCount(0);
-  await page.getByRole('radio', { name: 'Step' }).click();
+  await chooseInPaceMenu(page, 'Step');
   await expect(legend).toContainText('HTTP watch');
 });
 
@@ -189,5 +192,5 @@ test("Karmada's scene shows its two controller managers, and promises no Pods", 
   const scene = sceneOf(page);
   await scene.getByRole('button', { name: /^karmada-controller-manager/ }).click();
   expect(await selectionOf(page)).toMatch(/^karmada-controller-manager/);
-  await expect(scene).not.toContainText('will be stored');
+  await expect(scene).not.toContainText('are stored here');
 });

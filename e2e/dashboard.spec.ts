@@ -1,3 +1,4 @@
+import { openTab } from './support/controls.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { playAtMaxSpeed } from './support/time.ts';
 
@@ -10,7 +11,7 @@ test('who may only look is refused a deletion, by the API server and not by the 
   const search = page.getByRole('dialog', { name: 'Search and run' });
   await search.getByRole('combobox').fill('headlamp');
   await search.getByRole('option', { name: /^Open a cluster with Dashboard/ }).click();
-  await page.getByRole('tab', { name: 'Dashboard', exact: true }).click();
+  await openTab(page, 'Dashboard');
   await playAtMaxSpeed(page);
   const dashboard = page.getByRole('region', { name: 'Dashboard', exact: true });
   // Headlamp cannot answer until its Pod is running.

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import type { JournalEntry } from '../src/protocol/action.ts';
 import { computeFirstPodLifecycle, waitForWorld } from '../scripts/browser/moments.ts';
+import { resetCluster } from './support/controls.ts';
 import { hashesInNode } from './support/node.ts';
 import { phaseOf, podRow } from './support/pods.ts';
 import { expect, test } from './support/test-fixture.ts';
@@ -16,7 +17,7 @@ import {
 } from './support/time.ts';
 import { runInTerminal } from './support/terminal.ts';
 
-test.use({ depth: 2 });
+test.use({ showsPods: true, depth: 2 });
 
 const ROOT = join(import.meta.dirname, '..');
 
@@ -171,12 +172,12 @@ test('undo takes an act back, redo does it again, reset begins afresh', async ({
   await goToInstant(page, endUs);
   expect(await hashesAt(page, [endUs])).not.toEqual(done);
   await page.getByRole('button', { name: 'Redo' }).click();
-  await expect(page.getByRole('button', { name: 'Redo' })).toBeDisabled();
+  await expect(page.getByRole('button', { name: 'Redo' })).toBeHidden();
   await goToInstant(page, endUs);
   await expect(podRow(page, 'web')).toContainText('Running');
   expect(await hashesAt(page, [endUs])).toEqual(done);
 
-  await page.getByRole('button', { name: 'Reset the cluster' }).click();
+  await resetCluster(page);
   await waitForWorld(page);
   await expect(
     page

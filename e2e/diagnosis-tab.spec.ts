@@ -1,7 +1,8 @@
 import type { Page } from '@playwright/test';
 import { performAndAdvance, waitForWorld } from '../scripts/browser/moments.ts';
+import { openTab } from './support/controls.ts';
 import { expectAccessible } from './support/axe.ts';
-import { podsTable } from './support/pods.ts';
+import { podsTable, showPods } from './support/pods.ts';
 import { expect, test } from './support/test-fixture.ts';
 
 const run = (page: Page, line: string, seconds: number) =>
@@ -13,8 +14,8 @@ test('a broken Service leads from its table through the diagnosis to a fixed bra
   await run(page, 'kubectl create deployment web --image=nginx:1.27', 10);
   await run(page, 'kubectl expose deployment web --port=80 --selector=app=wbe', 30);
 
-  await page.getByRole('tab', { name: 'Resources' }).click();
-  await page.getByRole('button', { name: 'Kind: Deployment' }).click();
+  await openTab(page, 'Resources');
+  await page.getByRole('button', { name: 'Kind: Pod' }).click();
   await page.getByRole('combobox', { name: /^Search kinds/ }).fill('svc');
   await page.keyboard.press('Enter');
   await page.getByRole('region', { name: 'Service objects' }).getByRole('button', { name: 'web' }).click();
@@ -28,7 +29,7 @@ test('a broken Service leads from its table through the diagnosis to a fixed bra
   await inspector.getByRole('button', { name: 'Try this fix on a branch' }).click();
   await expect(inspector.getByRole('status')).toContainText('The fix worked');
   await expect(inspector).toContainText('No problems found.');
-  await page.getByRole('tab', { name: /^Pods/ }).click();
+  await showPods(page);
   await expect(podsTable(page).getByRole('row').last()).toHaveAttribute('data-lit', 'true');
 
   await inspector.getByRole('button', { name: 'Go back' }).click();
@@ -68,7 +69,8 @@ test('the Details tab scales a Deployment through the terminal', { tag: '@full' 
   await page.goto('/?mode=playground');
   await waitForWorld(page);
   await run(page, 'kubectl create deployment web --image=nginx:1.27', 10);
-  await page.getByRole('tab', { name: 'Resources' }).click();
+  await page.evaluate(() => window.__orrery.set({ tableResource: 'deployments.apps' }));
+  await openTab(page, 'Resources');
   await page.getByRole('region', { name: 'Deployment objects' }).getByRole('button', { name: 'web' }).click();
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
   await expect(inspector).toContainText('Related objects');

@@ -27,7 +27,7 @@ test('another page shows the first Pod in a sandbox, asks for its steps and hear
   await expect.poll(() => heard('ready')).toBeDefined();
   const inside = page.frameLocator('iframe');
   const caption = inside.getByRole('region', { name: 'What happens and why' });
-  await inside.getByRole('button', { name: 'Next step' }).click();
+  await inside.getByRole('button', { name: 'Next', exact: true }).click();
   await expect.poll(() => heard('step')).toBeDefined();
   await ask({ orrery: 'step', number: 100 });
   await expect(caption).toContainText('Pod web is Running.');

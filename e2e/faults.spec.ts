@@ -1,6 +1,6 @@
 import { goTo, computeFirstPodLifecycle } from '../scripts/browser/moments.ts';
 import { breakPart, heal, openFaults, tray } from './support/faults.ts';
-import { nodeOf, phaseOf, podRow } from './support/pods.ts';
+import { nodeOf, phaseOf, podRow, showPods } from './support/pods.ts';
 import { expect, test } from './support/test-fixture.ts';
 import {
   expectActionCount,
@@ -24,7 +24,7 @@ test('without a scheduler a Pod waits Pending; healed, it is bound and runs', as
   await expect(menu).toHaveCount(0);
   expect(await runInTerminal(page, LINE)).toBe('pod/web created');
   await advanceBy(page, 20_000_000);
-  await page.getByRole('tab', { name: /^Pods/ }).click();
+  await showPods(page);
   await expect(podRow(page, 'web')).toContainText('Pending');
   expect(await nodeOf(page, 'web')).toBe('');
   await expect(page.getByRole('button', { name: /^kube-scheduler, .*stopped/i })).toBeVisible();
@@ -38,7 +38,7 @@ test('without a scheduler a Pod waits Pending; healed, it is bound and runs', as
   await expect(tray(page)).toContainText('No active faults.');
   await advanceBy(page, 40_000_000);
   expect(await nodeOf(page, 'web')).toMatch(/^node-\d$/);
-  await page.getByRole('tab', { name: /^Pods/ }).click();
+  await showPods(page);
   await expect(podRow(page, 'web')).toContainText('Running');
 });
 

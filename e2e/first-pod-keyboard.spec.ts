@@ -5,7 +5,7 @@ import { expect, test } from './support/test-fixture.ts';
 import { hashesAt, nowUs } from './support/time.ts';
 import { terminalOf } from './support/terminal.ts';
 
-test.use({ depth: 2 });
+test.use({ showsPods: true, depth: 2 });
 
 const TABS_MAX = 60;
 
@@ -58,7 +58,7 @@ test('the whole first Pod needs no mouse', async ({ stage: page }) => {
 
 test('Space plays, also right after a click on another button', { tag: '@full' }, async ({ stage: page }) => {
   await computeFirstPodLifecycle(page);
-  await page.getByRole('button', { name: 'Next step' }).click();
+  await page.getByRole('button', { name: 'Next', exact: true }).click();
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await page.keyboard.press('Space');
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();

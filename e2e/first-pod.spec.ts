@@ -12,7 +12,7 @@ import {
 } from './support/time.ts';
 import { runInTerminal, terminalOf } from './support/terminal.ts';
 
-test.use({ depth: 2, isSmooth: true });
+test.use({ showsPods: true, depth: 2, isSmooth: true });
 
 const POST = { where: { kind: 'hop', verb: 'POST', from: 'kubectl' }, at: 0.5, select: true } as const;
 

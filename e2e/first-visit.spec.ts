@@ -13,10 +13,10 @@ test.beforeEach(async ({ page }) => {
 });
 
 const caption = (page: Page) => page.getByRole('region', { name: 'What happens and why' });
-const nextStep = (page: Page) => caption(page).getByRole('button', { name: 'Next step' });
+const nextStep = (page: Page) => caption(page).getByRole('button', { name: 'Next', exact: true });
 const firstPod = (page: Page) => page.getByRole('button', { name: 'Run your first Pod' });
 
-test('one button, the demos and a promise; Next step alone leads to Running', async ({ page }) => {
+test('one button, the demos and a promise; Next alone leads to Running', async ({ page }) => {
   await expect(firstPod(page)).toHaveCount(1);
   await expect(page.getByRole('complementary', { name: 'Or pick a lesson' })).toBeVisible();
   await expect(page.getByRole('list', { name: 'What will happen' }).getByRole('listitem')).toHaveCount(4);

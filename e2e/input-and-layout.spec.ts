@@ -70,13 +70,13 @@ test('a single key is given to another command, shown and kept; none counts whil
   const depth = () => page.evaluate(() => window.__orrery.state.depth);
   await page.keyboard.press('?');
   const list = page.getByRole('dialog', { name: 'Keyboard shortcuts' });
-  await list.getByRole('button', { name: /^Wire: 3/ }).click();
+  await list.getByRole('button', { name: /^Trace: 3/ }).click();
   await page.keyboard.press('x');
   await expect(list.getByRole('status')).toContainText('X is already used for “Break the selected item”');
   await page.keyboard.press('u');
-  await expect(list.getByRole('status')).toHaveText('“Wire” is now U.');
+  await expect(list.getByRole('status')).toHaveText('“Trace” is now U.');
   await page.reload();
-  await expect(page.getByRole('radio', { name: 'Wire' })).toHaveAttribute('title', 'Wire (U)');
+  await expect(page.getByRole('radio', { name: 'Trace' })).toHaveAttribute('title', 'Trace (U)');
   await page.keyboard.press('3');
   await page.locator('body').dispatchEvent('keydown', { key: 'u', isComposing: true });
   await page.evaluate(() => window.__orrery.set({ shortcutsOn: false }));
@@ -86,7 +86,7 @@ test('a single key is given to another command, shown and kept; none counts whil
   await page.keyboard.press('u');
   expect(await depth()).toBe(3);
   await page.keyboard.press('Control+k');
-  await expect(page.getByRole('option', { name: 'Wire U' })).toBeAttached();
+  await expect(page.getByRole('option', { name: 'Trace U' })).toBeAttached();
 });
 
 test.describe('under fingers', () => {

@@ -1,5 +1,5 @@
 import { performAndAdvance, goTo, computeFirstPodLifecycle } from '../scripts/browser/moments.ts';
-import { podRow } from './support/pods.ts';
+import { podRow, showPods } from './support/pods.ts';
 import { expect, test } from './support/test-fixture.ts';
 
 test.use({ depth: 2 });
@@ -74,7 +74,7 @@ test('a Pod and every mention of it light each other, and its lines can be searc
   await computeFirstPodLifecycle(page);
   await goTo(page, RUNNING);
   const chip = page.getByRole('button', { name: /^Pod web, / });
-  await page.getByRole('tab', { name: /^Pods/ }).click();
+  await showPods(page);
   await chip.hover();
   await expect(podRow(page, 'web')).toHaveAttribute('data-lit', 'true');
   await podRow(page, 'web').hover();
@@ -117,7 +117,7 @@ test('the inspector lists an init container, and says what it is', { tag: '@full
   };
   const line = `kubectl run web --image=nginx:1.27 --overrides='${JSON.stringify(overrides)}'`;
   await performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 4_000_000);
-  await page.getByRole('tab', { name: /^Pods/ }).click();
+  await showPods(page);
   await podRow(page, 'web').getByText('Init:0/1').click();
   await expect(page.locator('[data-selection]')).toContainText(
     /Containers.*prep.*initContainers.*web.*PodInitializing/s,

@@ -42,7 +42,7 @@ test('a world of fifty nodes: Pods are counted, the trunk stands for all wires, 
   await expect(filter).toHaveCount(0);
 
   // At Wire two nodes have a card, and one card stands for the others.
-  await page.getByRole('radio', { name: /Wire/ }).click();
+  await page.getByRole('radio', { name: /Trace/ }).click();
   await expect(map.getByText('+48 nodes')).toBeVisible();
   await expect(map.getByRole('button', { name: 'kube-apiserver', exact: true })).toBeVisible();
   await page.getByRole('radio', { name: /Components/ }).click();

@@ -1,5 +1,7 @@
 import type { Page } from '@playwright/test';
 import { settle, waitForWorld } from '../scripts/browser/moments.ts';
+import { chooseInPanelMenu, openTab } from './support/controls.ts';
+import { expectAccessible } from './support/axe.ts';
 import { shareLink } from './support/share.ts';
 import { runInTerminal, terminalOf } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
@@ -87,27 +89,62 @@ test('a lesson and the Playground each come back as they were left', { tag: '@fu
   await expect(lesson).toHaveAttribute('data-step', step ?? '');
 });
 
+const VISIBLE_CONTROLS = 'button, input, select, textarea, [role="slider"], [role="separator"]';
+
 for (const viewport of [
   { width: 1366, height: 768 },
   { width: 1280, height: 720 },
 ])
-  test(`the terminal has 100 columns in every mode and depth at ${viewport.width} px`, {
-    tag: '@full',
-  }, async ({ stage: page }) => {
+  test(`the Playground has a tall terminal beside the scene, and few controls, at ${viewport.width} px`, async ({
+    page,
+  }) => {
     await page.setViewportSize(viewport);
-    for (const mode of ['Learn', 'Playground'])
-      for (const depth of ['Story', 'Components', 'Wire']) {
-        await radio(page, mode).click();
-        await radio(page, depth).click();
-        await page.keyboard.press('t');
-        await expect(prompt(page)).toBeFocused();
-        await expect(radio(page, depth)).toBeChecked();
-        await expect.poll(() => columnsOf(page), `${mode}, ${depth}`).toBeGreaterThanOrEqual(100);
-        if (mode === 'Learn' && depth === 'Story') continue;
-        await page.evaluate(() => window.__orrery.select({ kind: 'part', id: 'etcd-1' }));
-        await expect(page.getByRole('complementary', { name: 'Inspector' })).toBeVisible();
-        await settle(page);
-        expect(await columnsOf(page), `${mode}, ${depth}, inspector`).toBeGreaterThanOrEqual(100);
-        await page.evaluate(() => window.__orrery.select(null));
-      }
+    await page.goto('/?mode=playground');
+    await waitForWorld(page);
+    await runInTerminal(page, 'kubectl create deployment web --image=nginx:1.27');
+    await expect(page.getByRole('application', { name: 'Cluster' })).toHaveAttribute(
+      'data-form',
+      'scene-compact',
+    );
+    expect(await terminalOf(page).getByRole('listitem').count()).toBeGreaterThanOrEqual(26);
+    // The scene's shapes and the timeline's marks are no separate controls.
+    const count = await page
+      .locator(VISIBLE_CONTROLS)
+      .evaluateAll(
+        (all) =>
+          all.filter(
+            (one) =>
+              one.checkVisibility({ opacityProperty: true, visibilityProperty: true }) &&
+              !one.closest('.react-flow, [data-kind]'),
+          ).length,
+      );
+    expect(count).toBeLessThanOrEqual(32);
+
+    await page.getByRole('button', { name: 'etcd', exact: true }).click();
+    const inspector = page.getByRole('complementary', { name: 'Inspector' });
+    await expect(inspector).toHaveAttribute('data-side', 'right');
+    await settle(page);
+    expect(await columnsOf(page)).toBeGreaterThanOrEqual(80);
+    await expectAccessible(page, 'the Playground with the inspector');
   });
+
+test('the menus open the other tabs, and a click on the clients sends requests', async ({ page }) => {
+  await page.goto('/?mode=playground');
+  await waitForWorld(page);
+  await runInTerminal(page, 'kubectl run web --image=nginx:1.27');
+  await runInTerminal(page, 'kubectl expose pod web --port=80 --type=NodePort');
+  await openTab(page, 'Events');
+  await chooseInPanelMenu(page, 'Close this tab');
+  await expect(page.getByRole('tab')).toHaveText(['Terminal', 'Editor', 'Browser']);
+  await chooseInPanelMenu(page, 'Split the panel');
+  await expect(page.locator('[data-session]')).toHaveCount(2);
+
+  await page.getByRole('button', { name: 'Clients, Send requests' }).click();
+  await page.getByRole('complementary').getByRole('button', { name: 'Send requests' }).click();
+  await expect(page.getByRole('button', { name: /^Clients, 10 requests\/s/ })).toBeVisible();
+
+  await radio(page, 'Learn').click();
+  await expect(page.getByRole('main')).toContainText(/0 of \d+/);
+  await page.getByRole('button', { name: 'Step through my own cluster' }).click();
+  await expect(page.getByRole('application', { name: 'Cluster' })).toBeVisible();
+});

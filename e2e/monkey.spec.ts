@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { streamSeed, WordStream } from '../src/base/hashing/random-stream.ts';
 import { waitForWorld } from '../scripts/browser/moments.ts';
+import { resetCluster } from './support/controls.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { hashesAt } from './support/time.ts';
 
@@ -110,7 +111,7 @@ test('whatever is clicked and pressed, the page holds, and Reset brings the firs
   // Whatever the language is now and whatever stands open: the way back is there.
   await page.evaluate(() => window.__orrery.set({ locale: 'en' }));
   for (let i = 0; i < 3; i += 1) await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Reset the cluster' }).click();
+  await resetCluster(page);
   await waitForWorld(page);
   expect(await hashesAt(page, [12_000_000])).toEqual([first]);
 });

@@ -26,7 +26,7 @@ test('the Objects view draws an app, explains a broken selector and rewinds', as
   await card(/^3 Pods, Running/).click();
   await expect(card(/^Pod shop-/)).toHaveCount(3);
 
-  await page.getByRole('radio', { name: 'Live' }).click();
+  await page.getByRole('button', { name: /Live$/ }).click();
   await runInTerminal(page, `kubectl patch service shop -p '{"spec":{"selector":{"app":"shpo"}}}'`);
   await advanceBy(page, 60_000_000);
   await expect(

@@ -1,5 +1,6 @@
 /** End-to-end test of a packet's path in the user's own cluster. */
 import { performAndAdvance, waitForWorld } from '../scripts/browser/moments.ts';
+import { chooseInPaceMenu } from './support/controls.ts';
 import { expectAccessible } from './support/axe.ts';
 import { expect, test } from './support/test-fixture.ts';
 
@@ -8,7 +9,7 @@ test('Next follows a request from a Pod through DNS, DNAT and back, and the node
 }) => {
   await page.goto('/?mode=playground');
   await waitForWorld(page);
-  await page.getByRole('radio', { name: 'Step' }).click();
+  await chooseInPaceMenu(page, 'Step');
   for (const line of [
     'create deployment web --image=nginx:1.27 --replicas=2',
     'expose deployment web --port=80',

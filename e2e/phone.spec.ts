@@ -29,7 +29,7 @@ test.describe('the first page', () => {
     await scene.getByRole('button', { name: 'I guess node-2' }).tap();
     await page.getByRole('button', { name: 'Run your first Pod' }).tap();
     for (const motion of ['admission', 'store', 'enqueue', 'filter', 'score', 'choose']) {
-      await page.getByRole('button', { name: 'Next step' }).tap();
+      await page.getByRole('button', { name: 'Next', exact: true }).tap();
       await expect(scene).toHaveAttribute('data-motion', motion);
     }
     for (const text of ['Insufficient cpu', '131', 'Free capacity', /^You guessed node-2/])

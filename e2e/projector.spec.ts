@@ -16,7 +16,7 @@ const RUNS = {
   select: 'pod',
 } as const;
 
-const TABS = ['terminal', 'manifest', 'pods', 'nodes', 'events', 'trace', 'faults'] as const;
+const TABS = ['terminal', 'manifest', 'resources', 'events', 'trace', 'faults'] as const;
 const SHEETS = ['palette', 'shortcuts', 'settings', 'go-to', 'mark', 'share'] as const;
 const INSIDE = [
   'kubectl',

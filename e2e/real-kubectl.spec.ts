@@ -1,11 +1,12 @@
 import type { Page } from '@playwright/test';
 import { waitForWorld } from '../scripts/browser/moments.ts';
+import { chooseInPanelMenu } from './support/controls.ts';
 import { podsTable } from './support/pods.ts';
 import { type KubectlServer, startServer } from './support/real-kubectl.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { goToInstant, playAtMaxSpeed, nowUs } from './support/time.ts';
 
-test.use({ depth: 2 });
+test.use({ showsPods: true, depth: 2 });
 
 let server: KubectlServer;
 const kubectl = (words: string) => server.kubectl(words);
@@ -30,7 +31,7 @@ test('real kubectl talks to the open page, waits while a class watches, and is n
 }) => {
   await page.goto(server.address);
   await waitForWorld(page);
-  await page.getByRole('button', { name: 'Connect your terminal' }).click();
+  await chooseInPanelMenu(page, 'Connect your terminal');
   await expect(page.getByRole('textbox', { name: 'Command for your terminal' })).toHaveValue(server.line);
   await expect(page.getByText('Connected to this tab.')).toBeVisible();
   await page.keyboard.press('Escape');

@@ -1,5 +1,6 @@
 /** End-to-end tests of the player: the Live pace, Skip ahead, the caption and the replay of a command. */
 import { performAndAdvance, waitForWorld } from '../scripts/browser/moments.ts';
+import { chooseInPaceMenu, expectPace } from './support/controls.ts';
 import { expectAccessible } from './support/axe.ts';
 import { terminalOf, typeLine } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
@@ -13,7 +14,7 @@ test.beforeEach(async ({ page }) => {
 
 test('a replay shows the decision and the running Pod, and returns to Live', async ({ page }) => {
   await typeLine(page, CREATE);
-  const start = page.getByRole('button', { name: `Replay in slow motion: ${CREATE}` });
+  const start = page.getByRole('button', { name: `Replay: ${CREATE}` });
   const bar = page.getByRole('region', { name: 'Replay', exact: true });
   const caption = page.getByRole('region', { name: 'What happens and why' });
   await start.click();
@@ -22,7 +23,7 @@ test('a replay shows the decision and the running Pod, and returns to Live', asy
   await expectAccessible(page, 'replay');
 
   const position = bar.getByRole('slider', { name: 'Replay position' });
-  const next = caption.getByRole('button', { name: 'Next step' });
+  const next = caption.getByRole('button', { name: 'Next', exact: true });
   const outline = page.getByRole('region', { name: 'Outline of the replay' });
   await outline.getByRole('button', { name: 'A controller creates the missing Pods' }).click();
   await outline.getByRole('button', { name: /^Scheduling: / }).click();
@@ -49,7 +50,7 @@ test('a replay shows the decision and the running Pod, and returns to Live', asy
   await expect(page.locator('section[data-motion]')).toHaveCount(0);
   await position.press('End');
   await caption.getByRole('button', { name: 'Play', exact: true }).click();
-  await expect(page.getByRole('radio', { name: 'Live' })).toBeChecked();
+  await expectPace(page, 'live');
 
   await start.click();
   await expect(bar).toContainText(CREATE);
@@ -68,16 +69,21 @@ test('a replay shows the decision and the running Pod, and returns to Live', asy
 test('Next in Live shows the caption, and neither the button nor the canvas moves', async ({ page }) => {
   await typeLine(page, CREATE);
   await expect(terminalOf(page)).toContainText('deployment.apps/web created');
-  const next = page.getByRole('button', { name: 'Next step' });
-  const boxes = async () => [await next.boundingBox(), await page.locator('#map').boundingBox()];
+  const next = page.getByRole('button', { name: 'Next', exact: true });
+  // While Live plays, the button may be Skip ahead.
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  const boxes = async () => [
+    await next.boundingBox(),
+    await page.getByRole('application', { name: 'Cluster' }).boundingBox(),
+  ];
   const before = await boxes();
   await next.click();
-  await expect(page.getByRole('radio', { name: 'Step' })).toBeChecked();
+  await expectPace(page, 'step');
   await expect(page.getByRole('region', { name: 'What happens and why' })).toBeVisible();
   await expect(next).toBeFocused();
   expect(await boxes()).toEqual(before);
   await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await expect(page.getByRole('radio', { name: 'Slow motion' })).toBeChecked();
+  await expectPace(page, 'slow');
 });
 
 test('Skip ahead ends a long wait', { tag: '@full' }, async ({ page }) => {
@@ -92,7 +98,7 @@ test('the caption has one size in every mode, however long it is', async ({ page
     caption.locator('p').evaluateAll((lines) => lines.slice(0, 2).map((p) => getComputedStyle(p).fontSize));
   const line = 'kubectl run web --image=myapp:dev';
   await performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 8_000_000);
-  await page.getByRole('radio', { name: 'Step' }).click();
+  await chooseInPaceMenu(page, 'Step');
   await expect(caption).toContainText('cannot pull');
   const inPlayground = await sizes();
   await page.setViewportSize({ width: 800, height: 720 });
@@ -106,13 +112,13 @@ test('the caption has one size in every mode, however long it is', async ({ page
 });
 
 test('the pace settings open clear of Back, Play and Next', async ({ page }) => {
-  await page.getByRole('radio', { name: 'Step' }).click();
+  await chooseInPaceMenu(page, 'Step');
   await page.evaluate(() => window.__orrery.runFirstPod());
   for (const width of [1280, 390]) {
     await page.setViewportSize({ width, height: 720 });
     await page.getByRole('button', { name: /^Pace/ }).click();
     await expect(page.getByRole('dialog', { name: 'Pace' })).toBeInViewport({ ratio: 1 });
-    for (const name of ['Back', 'Play', 'Next step'])
+    for (const name of ['Back', 'Play', 'Next'])
       await page.getByRole('button', { name, exact: true }).click({ trial: true, timeout: 10_000 });
     await page.keyboard.press('Escape');
   }

@@ -1,9 +1,10 @@
 import { computeFirstPodLifecycle } from '../scripts/browser/moments.ts';
+import { openTab } from './support/controls.ts';
 import { podRow } from './support/pods.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { advanceBy, hashesAt, nowUs } from './support/time.ts';
 
-test.use({ depth: 2 });
+test.use({ showsPods: true, depth: 2 });
 
 test('an engine that hangs is said so and replaced at the same instant', { tag: '@full' }, async ({
   stage: page,
@@ -58,8 +59,8 @@ test('a whole first Pod asks no host but its own', { tag: '@full' }, async ({ pa
   });
   await page.goto('/');
   await computeFirstPodLifecycle(page);
-  for (const tab of ['Manifest', 'Nodes', 'Events', 'Trace', 'Faults'])
-    await page.getByRole('tab', { name: new RegExp(`^${tab}`) }).click();
+  await page.getByRole('tab', { name: 'Editor' }).click();
+  for (const tab of ['Resources', 'Events', 'Trace', 'Faults']) await openTab(page, tab);
   await page.evaluate(() => window.__orrery.set({ depth: 3 }));
   await expect(page.getByRole('region', { name: 'Requests', exact: true })).toBeVisible();
   expect(strangers).toEqual([]);

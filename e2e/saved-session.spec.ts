@@ -1,11 +1,12 @@
 /** End-to-end tests of saving and restoring a session. */
 import type { Page } from '@playwright/test';
 import { waitForWorld } from '../scripts/browser/moments.ts';
+import { resetCluster } from './support/controls.ts';
 import { podsTable } from './support/pods.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { expectActionCount, nowUs } from './support/time.ts';
 
-test.use({ depth: 2 });
+test.use({ showsPods: true, depth: 2 });
 
 /** Every database of the pages that are opened from now on answers so long after `letAnswer`: a slow machine must not change who comes first. */
 async function holdStorage(page: Page, inMs: number): Promise<void> {
@@ -159,7 +160,7 @@ test('after a long session a reset begins at 12 s and stays there, and undo lead
     await window.__orrery.waitForFrontier(356_000_000);
     playhead.seek(356_000_000);
   });
-  await page.getByRole('button', { name: 'Reset the cluster' }).click();
+  await resetCluster(page);
   await expect.poll(() => nowUs(page)).toBe(12_000_000);
   // Whatever races ahead does so within a few frames.
   await page.evaluate(() => new Promise((later) => setTimeout(later, 1_000)));

@@ -22,7 +22,7 @@ test('a node is guessed, the decision plays, and What if asks the scheduler agai
   await expect(scene).toBeVisible();
 
   await goToStoryStep(page, 'scene.schedule.score');
-  await page.getByRole('button', { name: 'Next step' }).click();
+  await page.getByRole('button', { name: 'Next', exact: true }).click();
   await expect(scene).toHaveAttribute('data-motion', 'choose');
   await expect(scene).toContainText('You guessed node-1, but it was filtered out: Insufficient cpu.');
 

@@ -63,7 +63,7 @@ for (const { under, touch, least } of PLACES)
     await page.getByRole('button', { name: 'Run your first Pod' }).click();
     await page.keyboard.press('2');
     const heightOf = (target: Locator) => async () => (await target.boundingBox())?.height ?? 0;
-    const terminal = page.getByRole('tab', { name: 'Terminal t1', exact: true });
+    const terminal = page.getByRole('tab', { name: 'Terminal', exact: true });
     await expect.poll(heightOf(terminal)).toBeGreaterThanOrEqual(least);
     await page.keyboard.press('3');
     const request = page.getByRole('region', { name: 'Requests', exact: true }).locator('td button').first();

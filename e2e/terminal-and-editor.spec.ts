@@ -4,7 +4,7 @@ import { expect, test } from './support/test-fixture.ts';
 import { advanceBy, playAtMaxSpeed } from './support/time.ts';
 import { runInTerminal, terminalOf, typeLine } from './support/terminal.ts';
 
-test.use({ depth: 2 });
+test.use({ showsPods: true, depth: 2 });
 
 test('a line typed in the terminal leads to a running Pod, and to the rest of its life', async ({
   stage: page,
@@ -75,8 +75,8 @@ test('the terminal completes, recalls, watches and is interrupted', { tag: '@ful
 
 test('the manifest editor leads to a running Pod through the same kubectl', async ({ stage: page }) => {
   await playAtMaxSpeed(page);
-  await page.getByRole('tab', { name: 'Manifest' }).click();
-  const editor = page.getByRole('region', { name: 'Manifest editor' });
+  await page.getByRole('tab', { name: 'Editor' }).click();
+  const editor = page.getByRole('region', { name: 'Editor', exact: true });
   await expect(editor).toContainText('No problems found');
   await expect(editor).toContainText('pods/web is new.');
   await editor.getByRole('button', { name: 'Dry run' }).click();
@@ -102,7 +102,7 @@ test('the manifest editor leads to a running Pod through the same kubectl', asyn
   // A text that was taken from the server, which has changed since: both versions, the refusal, and the way out.
   const version = await runInTerminal(page, 'get pod web -o jsonpath={.metadata.resourceVersion}');
   await runInTerminal(page, 'label pod web theirs=yes');
-  await page.getByRole('tab', { name: 'Manifest' }).click();
+  await page.getByRole('tab', { name: 'Editor' }).click();
   await editor.getByRole('textbox').click();
   await page.keyboard.press('Control+a');
   await page.keyboard.insertText(
@@ -126,8 +126,8 @@ test('a broken manifest gets its error with line and column, and what the server
   tag: '@full',
 }, async ({ stage: page }) => {
   await playAtMaxSpeed(page);
-  await page.getByRole('tab', { name: 'Manifest' }).click();
-  const editor = page.getByRole('region', { name: 'Manifest editor' });
+  await page.getByRole('tab', { name: 'Editor' }).click();
+  const editor = page.getByRole('region', { name: 'Editor', exact: true });
   await editor.getByRole('button', { name: 'Examples' }).click();
   await page.getByRole('menuitem', { name: 'Manifest with a typo' }).click();
   await expect(

@@ -64,7 +64,7 @@ test('unsaved text in vi and in the manifest editor comes back in a new tab', as
   stage: page,
   context,
 }) => {
-  await page.getByRole('tab', { name: 'Manifest' }).click();
+  await page.getByRole('tab', { name: 'Editor' }).click();
   await page.locator('.cm-content').fill('# my manifest');
   await typeLine(page, 'vi notes.txt');
   await expect(page.getByRole('textbox', { name: 'Editor: ~/notes.txt' })).toBeFocused();
@@ -75,7 +75,7 @@ test('unsaved text in vi and in the manifest editor comes back in a new tab', as
   const next = await context.newPage();
   await next.goto('/?mode=playground');
   await expect(next.getByRole('textbox', { name: 'Editor: ~/notes.txt' })).toHaveText('my notes');
-  await next.getByRole('tab', { name: 'Manifest' }).click();
+  await next.getByRole('tab', { name: 'Editor' }).click();
   await expect(next.locator('.cm-content')).toHaveText('# my manifest');
 });
 

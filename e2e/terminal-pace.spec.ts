@@ -21,7 +21,7 @@ test.describe('with the panels open', () => {
     await expect(terminal).toContainText('Paused. The command continues when time does.');
     await expect(terminal).toContainText('queued: get configmap a -o name');
 
-    const skip = page.locator('[data-session]').getByRole('button', { name: 'Skip to the result' });
+    const skip = page.locator('[data-session]').getByRole('button', { name: 'Skip ahead' });
     await skip.click();
     await expect(terminal).toContainText('configmap/a created');
     await expect(terminal).toContainText('$ kubectl get configmap a -o name');
@@ -29,9 +29,7 @@ test.describe('with the panels open', () => {
     await expect(page.locator('[data-session="t1"]')).toHaveAttribute('data-running', 'false');
 
     await page.keyboard.press('Tab');
-    await expect(
-      page.getByRole('button', { name: 'Replay in slow motion: kubectl create configmap a' }),
-    ).toBeFocused();
+    await expect(page.getByRole('button', { name: 'Replay: kubectl create configmap a' })).toBeFocused();
     await page.keyboard.press('Enter');
     await expect(page.getByRole('button', { name: 'Stop replay: kubectl create configmap a' })).toBeVisible();
     await expect(terminal).toContainText('$ kubectl get configmap a -o name');

@@ -1,4 +1,5 @@
 import { expect, type Locator, type Page } from '@playwright/test';
+import { openTab } from './controls.ts';
 import { actionCount, expectActionCount } from './time.ts';
 
 /** The tray with the faults that are on. */
@@ -8,7 +9,7 @@ export function tray(page: Page): Locator {
 
 /** Opens the panel of faults. */
 export async function openFaults(page: Page): Promise<void> {
-  await page.getByRole('tab', { name: /^Faults/ }).click();
+  await openTab(page, 'Faults');
   await expect(tray(page)).toBeVisible();
 }
 

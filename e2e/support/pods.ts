@@ -1,8 +1,13 @@
 import type { Locator, Page } from '@playwright/test';
 
-/** The Pods table as a pane, on the right half of the panels. */
+/** Shows the Resources tab with Pods in the second pane. The fixture's option `showsPods` does so on every load. */
+export const showPods = (page: Page): Promise<void> =>
+  page.evaluate(() =>
+    window.__orrery.set({ splitTab: 'resources', bottomTab: 'terminal', tableResource: 'pods' }),
+  );
+
 export function podsTable(page: Page): Locator {
-  return page.getByRole('region', { name: 'Pods as kubectl prints them' });
+  return page.getByRole('region', { name: 'Pod objects' });
 }
 
 /** The row of a Pod in the Pods table. */

@@ -26,6 +26,16 @@ interface Fixtures {
   readonly isSmooth: boolean;
   /** Without it, the page opens on the user's own cluster. */
   readonly hasFirstPage: boolean;
+  /** The table of Pods is in the second pane. */
+  readonly showsPods: boolean;
+}
+
+function showPodsOnLoad(): void {
+  const timer = setInterval(() => {
+    if (!Object.hasOwn(window, '__orrery')) return;
+    clearInterval(timer);
+    if (window.innerWidth >= 1200) window.__orrery.set({ splitTab: 'resources' });
+  }, 20);
 }
 
 /** A journey's page: it fails if the page throws or prints an error. */
@@ -47,7 +57,9 @@ export const test = base.extend<Fixtures>({
   depth: [undefined, { option: true }],
   isSmooth: [false, { option: true }],
   hasFirstPage: [false, { option: true }],
-  context: async ({ context, depth, isSmooth, hasFirstPage }, use) => {
+  showsPods: [false, { option: true }],
+  context: async ({ context, depth, isSmooth, hasFirstPage, showsPods }, use) => {
+    if (showsPods) await context.addInitScript(showPodsOnLoad);
     if (!hasFirstPage) await context.addInitScript(skipFirstPage);
 
     if (!isSmooth) await context.addInitScript(throttleFrames);

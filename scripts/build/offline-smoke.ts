@@ -10,7 +10,7 @@ const STEPS = [
   { name: 'a booted cluster', body: `return document.querySelector('[data-motion="request"]')` },
   {
     name: 'a running Pod',
-    body: `return document.querySelector('[data-motion="summary"]') || void press('Next step')`,
+    body: `return document.querySelector('[data-motion="summary"]') || void press('Next')`,
   },
 ];
 

@@ -61,7 +61,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'ui/widgets': UI_STATE,
   'ui/scene': [...UI_STATE, 'ui/diagram', 'ui/widgets'],
   'ui/objects': [...UI_STATE, 'ui/diagram', 'ui/widgets'],
-  'ui/xray': [...UI_STATE, 'ui/widgets'],
+  'ui/xray': [...UI_STATE, 'ui/diagram', 'ui/widgets', 'ui/scene'],
   'ui/lesson-state': [...UI_STATE, 'lessons'],
   'ui/search': [...UI_STATE, 'lessons', 'ui/widgets'],
   'ui/architecture': UI_SHARED,

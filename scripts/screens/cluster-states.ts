@@ -92,7 +92,7 @@ export const CLUSTER_STATES: Readonly<Record<string, (page: Page) => Promise<voi
   async 'cluster-slow-motion'(page) {
     await openWithApps(page, 'ha+dns', 3);
     await run(page, 'kubectl run web --image=nginx:1.27', 1);
-    await page.getByRole('radio', { name: /^(Step|单步)$/ }).click();
+    await page.getByRole('button', { name: /^(Back|上一步)$/ }).click();
     await page.evaluate(() => {
       const session = window.__orrery;
       const hop = session.trace.hops.findLast(

@@ -129,7 +129,7 @@ const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
     await openPlayground(page);
     await run(page, 'kubectl create deployment shop --image=nginx:1.27 --replicas=3', START_UP_IN_US);
     await page.getByRole('button', { name: /Replay/ }).click();
-    await page.getByRole('button', { name: 'Back to now' }).waitFor();
+    await page.getByRole('button', { name: 'Back to Live' }).waitFor();
     await goToStoryStep(page, 'create');
   },
   async 'playground-waiting'(page) {

@@ -3,7 +3,10 @@ import { initialState, type SessionState } from '../ui/session/state.ts';
 import { pageLayoutOf } from './page-layout.ts';
 
 const layoutOf = (change: Partial<SessionState>, hasSelection = false) =>
-  pageLayoutOf({ ...initialState, ...change }, { isNarrow: false, isPhone: false, hasSelection });
+  pageLayoutOf(
+    { ...initialState, ...change },
+    { isNarrow: false, isPhone: false, isWide: false, hasSelection },
+  );
 
 const presenting = { before: { depth: 1, textSize: 'normal', theme: 'dark' }, sinceMs: 0 } as const;
 
@@ -26,8 +29,10 @@ test('outside lessons, the Architecture view has the whole canvas, with the tran
 
 test('on a phone, Learn drops the transport wherever it has a caption', () => {
   const hasTransport = (change: Partial<SessionState>) =>
-    pageLayoutOf({ ...initialState, ...change }, { isNarrow: true, isPhone: true, hasSelection: false })
-      .hasTransport;
+    pageLayoutOf(
+      { ...initialState, ...change },
+      { isNarrow: true, isPhone: true, isWide: false, hasSelection: false },
+    ).hasTransport;
   expect(hasTransport({ depth: 2 })).toBe(false);
   expect(hasTransport({ depth: 3 })).toBe(true);
   expect(hasTransport({ depth: 2, mode: 'playground' })).toBe(true);
@@ -55,6 +60,25 @@ test.each([1, 2, 3] as const)(
     });
   },
 );
+
+test('the terminal is beside the scene, and below the views that need the whole width', () => {
+  const isBeside = (change: Partial<SessionState>, input = {}) =>
+    pageLayoutOf(
+      { ...initialState, mode: 'playground', ...change },
+      { isNarrow: false, isPhone: false, isWide: false, hasSelection: false, ...input },
+    ).isBeside;
+  expect([
+    isBeside({}),
+    isBeside({ depth: 3 }),
+    isBeside({ view: 'objects' }, { isWide: true }),
+  ]).not.toContain(false);
+  expect([
+    isBeside({}, { isNarrow: true }),
+    isBeside({ view: 'objects' }),
+    isBeside({ view: 'architecture' }),
+    isBeside({ mode: 'learn' }),
+  ]).not.toContain(true);
+});
 
 test('the Playground shows a caption in slow motion', () => {
   expect(layoutOf({ mode: 'playground', pace: 'slow' }).caption).toBe('slim');

@@ -19,6 +19,8 @@ export interface PageLayout {
   /** `collapsed` leaves the row of tabs. */
   readonly panels: 'open' | 'collapsed' | null;
   readonly isDrawer: boolean;
+  /** The panels are a column to the left of the canvas, and the inspector is a sheet over the canvas. */
+  readonly isBeside: boolean;
   /** The lesson editor takes the right of the window, and only the canvas is beside it. */
   readonly isDocked?: true;
   /** What is to the right of the canvas, at full height. */
@@ -30,6 +32,8 @@ export interface LayoutInput {
   readonly isNarrow: boolean;
   /** On a phone, Learn has no room for the transport beside its caption. */
   readonly isPhone: boolean;
+  /** The Objects view fits beside the terminal. */
+  readonly isWide: boolean;
   readonly hasSelection: boolean;
 }
 
@@ -42,6 +46,7 @@ const BESIDE_EDITOR: PageLayout = {
   hasBandCallout: false,
   panels: null,
   isDrawer: true,
+  isBeside: false,
   isDocked: true,
   side: null,
 };
@@ -55,7 +60,8 @@ function usualLayoutOf(state: SessionState, input: LayoutInput): PageLayout {
   const isDrawer = usesDrawer(state);
   const isOpen = arePanelsOpen(state);
   const hasStoryLayout = permits(state, 'story') || isPresentation;
-  const isWire = state.depth === 3 && state.view === 'cluster' && !isDrawer;
+  const isBeside = isBesideTerminal(state, input);
+  const isWire = isAtTraceDepth(state) && !isDrawer && !isBeside;
   const closedPanels = isDrawer && hasStoryLayout ? null : 'collapsed';
   const hasCaption = !isPresentation && !isComparison && needsCaption(state, isWire);
   const isStory = isPresentation || (hasStoryLayout && isStoryShown(state));
@@ -70,9 +76,15 @@ function usualLayoutOf(state: SessionState, input: LayoutInput): PageLayout {
     hasBandCallout: hasBandCalloutOf(state, input, caption),
     panels: isOpen ? 'open' : closedPanels,
     isDrawer,
+    isBeside,
     side,
   };
 }
+
+const isAtTraceDepth = ({ depth, view }: SessionState): boolean => depth === 3 && view === 'cluster';
+
+const isBesideTerminal = (state: SessionState, { isNarrow, isWide }: LayoutInput): boolean =>
+  !isNarrow && !permits(state, 'story') && !usesDrawer(state) && (state.view === 'cluster' || isWide);
 
 const hasBandCalloutOf = (state: SessionState, input: LayoutInput, caption: CaptionLook | null): boolean =>
   state.lesson !== null && !input.isNarrow && (isPresentationLayout(state) || caption === 'story');

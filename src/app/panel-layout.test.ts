@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { canSplit, defaultPanelHeight, type PanelContext } from './panel-layout.ts';
+import { defaultPanelHeight, defaultPanelWidth, type PanelContext } from './panel-layout.ts';
 
 const playground: PanelContext = {
   hasStoryLayout: false,
@@ -12,13 +12,8 @@ const playground: PanelContext = {
   isArchitecture: false,
 };
 
-test.each([
-  [1366, true],
-  [1280, true],
-  [1366 - 400, false],
-  [1440 - 400, false],
-])('panels that are %i px wide can be split: %s', (width, expected) => {
-  expect(canSplit(width)).toBe(expected);
+test('beside the canvas, the terminal has 80 columns, and more in a large window', () => {
+  expect([1280, 1366, 1920].map(defaultPanelWidth)).toEqual([616, 616, 806]);
 });
 
 test('the panels grow with the window, up to ten rows', () => {

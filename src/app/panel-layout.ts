@@ -1,20 +1,21 @@
-/** Sizes of the panels below the canvas. */
+/** Sizes of the panels, which are beside or below the canvas. */
 import type { BottomTab } from '../ui/session/state.ts';
 
 /** Below this window width the panels are a sheet, and the inspector is its first tab. */
 export const NARROW_BELOW_IN_PX = 1200;
-export const PANEL_HEIGHT_MIN_IN_PX = 96;
+/** From this window width on, the Objects view has room for all its columns beside the terminal. */
+export const OBJECTS_BESIDE_FROM_IN_PX = 1680;
+export const PANEL_SIZE_MIN_IN_PX = { height: 96, width: 360 } as const;
+/** 80 columns, the padding and the scrollbar. */
+const EIGHTY_COLUMNS_IN_PX = 616;
 /** A command, a table header and ten rows. */
 const TEN_ROWS_IN_PX = 324;
-/** 100 columns of 7.2 px, the padding, the scrollbar and the buttons at the side. */
-export const TERMINAL_WIDTH_MIN_IN_PX = 800;
 /** The Architecture view at its smallest, with the bars above and below it. */
 const ARCHITECTURE_HEIGHT_MIN_IN_PX = 584;
-const SECOND_PANE_WIDTH_MIN_IN_PX = 460;
 
-/** Whether a second pane leaves the terminal 100 columns. */
-export const canSplit = (widthInPx: number): boolean =>
-  widthInPx >= TERMINAL_WIDTH_MIN_IN_PX + SECOND_PANE_WIDTH_MIN_IN_PX;
+/** The width of the panels beside the canvas, until the user resizes them. */
+export const defaultPanelWidth = (windowWidthInPx: number): number =>
+  Math.max(EIGHTY_COLUMNS_IN_PX, Math.round(windowWidthInPx * 0.42));
 
 export interface PanelContext {
   readonly hasStoryLayout: boolean;
@@ -30,8 +31,7 @@ export interface PanelContext {
 /** These are useful with a few rows. An editor or a chart is not. */
 const LIST_TABS: ReadonlySet<BottomTab> = new Set([
   'terminal',
-  'pods',
-  'nodes',
+  'terminal-2',
   'events',
   'resources',
   'inspector',
@@ -47,7 +47,7 @@ export function defaultPanelHeight(windowHeightInPx: number, context: PanelConte
   const at720 = hasStoryLayout && hasTransport ? 112 : 156;
   const list = Math.round(at720 + Math.max(0, windowHeightInPx - 720) * 0.48);
   const limit = context.isArchitecture
-    ? Math.max(PANEL_HEIGHT_MIN_IN_PX, windowHeightInPx - ARCHITECTURE_HEIGHT_MIN_IN_PX)
+    ? Math.max(PANEL_SIZE_MIN_IN_PX.height, windowHeightInPx - ARCHITECTURE_HEIGHT_MIN_IN_PX)
     : Infinity;
   return Math.min(TEN_ROWS_IN_PX, limit, LIST_TABS.has(tab) ? list : Math.max(list, share(0.33)));
 }

@@ -1,123 +1,78 @@
-import { ChevronDown, ChevronUp, Columns2, Maximize2, Minimize2, X } from 'lucide-react';
-import { type CSSProperties, type ReactNode, useState } from 'react';
+import { ChevronDown, ChevronUp, Maximize2, Minimize2, PanelLeftClose, PanelLeftOpen, X } from 'lucide-react';
+import { type CSSProperties, useState } from 'react';
 import { IconButton } from '../ui/kit/button.tsx';
 import { useText } from '../ui/kit/i18n.ts';
-import { useSize } from '../ui/kit/resize.ts';
-import { Tabs } from '../ui/kit/tabs.tsx';
 import { useIsPhone } from '../ui/kit/use-is-phone.ts';
 import { usePermits, useSession, useSessionState } from '../ui/session/hooks.ts';
-import { openPanel, setPanelsOpen } from '../ui/session/open-terminal.ts';
+import { setPanelsOpen } from '../ui/session/open-terminal.ts';
+import { permits } from '../ui/session/permissions.ts';
 import type { BottomTab } from '../ui/session/state.ts';
 import type { PageLayout } from './page-layout.ts';
-import {
-  canSplit,
-  defaultPanelHeight,
-  PANEL_HEIGHT_MIN_IN_PX,
-  TERMINAL_WIDTH_MIN_IN_PX,
-} from './panel-layout.ts';
+import { PanelGroup } from './panel-group.tsx';
+import { defaultPanelHeight, defaultPanelWidth } from './panel-layout.ts';
+import { menuItem } from './panel-menus.tsx';
 import css from './panels.module.css';
-import { Pane, paneOf } from './panes.tsx';
-import { readPanelHeight, writePanelHeight } from './preferences.ts';
-import { ResizeHandle } from './resize-handle.tsx';
-import { useIsNarrow, useWindowHeight } from './use-page-layout.ts';
-import { type PaneTabs, useCounts, useInspectorTab, usePanes, useTraceAtWire } from './use-panel-tabs.ts';
+import { type PanelSize, ResizeHandle } from './resize-handle.tsx';
+import { useIsNarrow, useWindowHeight, useWindowWidth } from './use-page-layout.ts';
+import { usePanelSize } from './use-panel-size.ts';
+import { useInspectorTab, useOptionalTabs, useTraceTab } from './use-panel-tabs.ts';
 
-const measureCanSplit = (box: DOMRectReadOnly): boolean => canSplit(box.width);
+const PERMANENT_TABS: readonly BottomTab[] = ['terminal', 'manifest', 'browser'];
 
-/** The tabbed panels below the canvas. Where there is room, Nodes and Pods get a second pane. */
+/** The panels of the user's own cluster: a column beside the canvas, or a row below it. */
 export function Panels({ layout }: { readonly layout: PageLayout }) {
   const t = useText();
   const session = useSession();
   const isNarrow = useIsNarrow();
+  const { isBeside, isWire, isDrawer } = layout;
   const isOpen = layout.panels === 'open';
-  const { ref, size: isWide } = useSize<HTMLElement, boolean>(canSplit(window.innerWidth), measureCanSplit);
-  const isLargeText = useSessionState((state) => state.textSize === 'large');
-  const isSplittable = isOpen && isWide && !isLargeText && !layout.isWire && !layout.isDrawer;
-  const hasInspectorTab = isNarrow && !layout.isDrawer;
-  const { first, second } = usePanes(layout, isSplittable, hasInspectorTab);
-  const size = usePanelHeight(layout, first.shown);
-  const [isMaximized, setMaximized] = useMaximized(isOpen, first.shown);
-  useTraceAtWire(layout.isWire);
+  const hasInspectorTab = isNarrow && !isDrawer;
+  const tab = useSessionState((state) => state.bottomTab);
+  const size = useSizeOf(layout, tab);
+  const [isMaximized, setMaximized] = useMaximized(isOpen, tab);
+  const offer = {
+    permanent: [...(hasInspectorTab ? ['inspector'] : []), ...PERMANENT_TABS],
+    optional: useOptionalTabs(),
+  };
+  useTraceTab(useSessionState((state) => (isBeside ? state.depth === 3 : isWire && permits(state, 'story'))));
   useInspectorTab(hasInspectorTab);
-  const controls = (
-    <div className={css.controls}>
-      {isSplittable && <SplitButton />}
-      {isOpen && (
-        <IconButton
-          icon={isMaximized ? Minimize2 : Maximize2}
-          iconSize={14}
-          label={t(isMaximized ? 'shell.panel.restore' : 'shell.panel.maximize')}
-          onClick={() => setMaximized(!isMaximized)}
-        />
-      )}
-      <CollapseButton layout={layout} />
-    </div>
-  );
-  const style = { '--height': `${size.height}px`, '--terminal-w': `${TERMINAL_WIDTH_MIN_IN_PX}px` };
+  const entries = [
+    ...(isMaximized ? [] : [menuItem(t, 'shell.panel.maximize', Maximize2, () => setMaximized(true))]),
+    ...(isBeside
+      ? [menuItem(t, 'shell.panel.close', PanelLeftClose, () => setPanelsOpen(session, false))]
+      : []),
+  ];
+  const style = { '--size': `${size.value}px` };
   return (
     <section
-      ref={ref}
       className={isNarrow ? `${css.panels} ${css.sheet}` : css.panels}
       style={style as CSSProperties}
       aria-label={t('shell.panels')}
       data-panels={isMaximized ? 'maximized' : layout.panels}
+      data-beside={isBeside}
       data-below-caption={layout.caption === 'slim'}
     >
       {isOpen && !isMaximized && <ResizeHandle {...size} />}
-      <TabbedPane id="panel" {...first} isOpen={isOpen} onChange={(tab) => openPanel(session, tab)}>
-        {second === null && controls}
-      </TabbedPane>
-      {second !== null && (
-        <TabbedPane id="second-panel" {...second} isOpen onChange={(splitTab) => session.set({ splitTab })}>
-          {controls}
-        </TabbedPane>
+      {isBeside && !isOpen ? (
+        <IconButton
+          icon={PanelLeftOpen}
+          label={t('shell.panel.open')}
+          onClick={() => setPanelsOpen(session, true)}
+        />
+      ) : (
+        <PanelGroup offer={offer} isOpen={isOpen} isSplittable={!isNarrow} entries={isOpen ? entries : []}>
+          {isMaximized && (
+            <IconButton
+              icon={Minimize2}
+              iconSize={14}
+              label={t('shell.panel.restore')}
+              onClick={() => setMaximized(false)}
+            />
+          )}
+          {!isBeside && <CollapseButton layout={layout} />}
+        </PanelGroup>
       )}
     </section>
-  );
-}
-
-interface TabbedPaneProps extends PaneTabs {
-  readonly id: string;
-  readonly isOpen: boolean;
-  readonly onChange: (tab: BottomTab) => void;
-  /** Buttons at the end of the tab row. */
-  readonly children: ReactNode;
-}
-
-function TabbedPane({ id, tabs, shown, isOpen, onChange, children }: TabbedPaneProps) {
-  const t = useText();
-  const counts = useCounts();
-  return (
-    <div className={css.pane}>
-      <div className={css.tabRow}>
-        <Tabs
-          label={t(id === 'panel' ? 'shell.panels' : 'shell.panel.second')}
-          panelId={id}
-          tabs={tabs.map((tab) => ({ id: tab, label: t(paneOf(tab).label), count: counts[tab] }))}
-          value={isOpen ? shown : null}
-          onChange={onChange}
-        />
-        {children}
-      </div>
-      {isOpen && (
-        <div className={css.content} id={id} role="tabpanel" aria-labelledby={`${id}-${shown}`} tabIndex={-1}>
-          <Pane tab={shown} />
-        </div>
-      )}
-    </div>
-  );
-}
-
-function SplitButton() {
-  const t = useText();
-  const session = useSession();
-  const isSplit = useSessionState((state) => state.splitTab !== null);
-  return (
-    <IconButton
-      icon={Columns2}
-      label={t(isSplit ? 'shell.panel.unsplit' : 'shell.panel.split')}
-      onClick={() => session.set({ splitTab: isSplit ? null : 'pods' })}
-    />
   );
 }
 
@@ -156,25 +111,15 @@ function useMaximized(isOpen: boolean, tab: BottomTab): readonly [boolean, (isMa
   );
   const [chosen, setChosen] = useState<{ context: string; isMaximized: boolean } | null>(null);
   if (chosen !== null && chosen.context !== context) setChosen(null);
-  const byDefault = isPhone && isOpen && !isInLesson && tab !== 'terminal' && tab !== 'trace';
+  const byDefault = isPhone && isOpen && !isInLesson && !tab.startsWith('terminal') && tab !== 'trace';
   return [chosen?.isMaximized ?? byDefault, (isMaximized) => setChosen({ context, isMaximized })];
 }
 
-/** The height that the user chose, which is saved for the next visit, or else the default for this window. */
-function usePanelHeight({ isWire, isDrawer, hasTransport }: PageLayout, tab: BottomTab) {
+function useSizeOf({ isBeside, isWire, isDrawer, hasTransport }: PageLayout, tab: BottomTab): PanelSize {
   const isNarrow = useIsNarrow();
-  const windowHeight = useWindowHeight();
   const hasStoryLayout = usePermits('story');
   const isLargeText = useSessionState((state) => state.textSize === 'large');
   const isArchitecture = useSessionState((state) => state.view === 'architecture');
-  const isSaved = !isNarrow && !isWire;
-  const [chosen, setChosen] = useState(() => (isSaved ? readPanelHeight() : undefined));
-  const maxHeight = Math.round(windowHeight * 0.6);
-  const clamp = (height: number) => Math.min(maxHeight, Math.max(PANEL_HEIGHT_MIN_IN_PX, height));
-  const onResize = (height: number) => {
-    setChosen(clamp(height));
-    if (isSaved) writePanelHeight(clamp(height));
-  };
   const context = {
     hasStoryLayout,
     tab,
@@ -185,5 +130,10 @@ function usePanelHeight({ isWire, isDrawer, hasTransport }: PageLayout, tab: Bot
     isLargeText,
     isArchitecture,
   };
-  return { height: clamp(chosen ?? defaultPanelHeight(windowHeight, context)), maxHeight, onResize };
+  const defaults = {
+    width: defaultPanelWidth(useWindowWidth()),
+    height: defaultPanelHeight(useWindowHeight(), context),
+  };
+  const axis = isBeside ? 'width' : 'height';
+  return usePanelSize(axis, defaults[axis], !isNarrow && !isWire);
 }

@@ -10,33 +10,35 @@ import { type AddonPanel, addonPanels } from '../ui/widgets/addon-registry.ts';
 const Inspector = lazy(async () => ({
   default: (await import('../ui/panels/inspector/inspector.tsx')).Inspector,
 }));
-const Terminal = lazy(async () => {
-  // xterm measures its font once, when it opens, and nothing else on the page may have loaded that font yet.
-  const font = document.fonts.load('12px "JetBrains Mono Variable"').catch(() => undefined);
-  const { Terminal: loaded } = await import('../ui/panels/terminal/terminal.tsx');
-  await font;
-  return { default: loaded };
-});
+const terminalOf = (id: string) =>
+  lazy(async () => {
+    // xterm measures its font once, when it opens, and nothing else on the page may have loaded that font yet.
+    const font = document.fonts.load('12px "JetBrains Mono Variable"').catch(() => undefined);
+    const { TerminalView } = await import('../ui/panels/terminal/terminal-view.tsx');
+    await font;
+    return { default: () => <TerminalView id={id} /> };
+  });
 const ManifestEditor = lazy(async () => ({
   default: (await import('../ui/panels/manifest/manifest-editor.tsx')).ManifestEditor,
 }));
 const BrowserPane = lazy(async () => ({
   default: (await import('../ui/panels/browser/browser-pane.tsx')).BrowserPane,
 }));
-const PodsTable = lazy(async () => ({
-  default: (await import('../ui/panels/tables/table-panels.tsx')).PodsTable,
-}));
-const NodesTable = lazy(async () => ({
-  default: (await import('../ui/panels/tables/table-panels.tsx')).NodesTable,
-}));
+const ApiReference = lazy(async () => {
+  const [{ ApiReference: View }, { descriptionsUrl }] = await Promise.all([
+    import('../ui/labs/player/api-reference.tsx'),
+    import('./engine-worker.ts'),
+  ]);
+  return { default: () => <View descriptionsUrl={descriptionsUrl} /> };
+});
 const EventsTable = lazy(async () => ({
   default: (await import('../ui/panels/tables/table-panels.tsx')).EventsTable,
 }));
 const ResourcesTable = lazy(async () => ({
   default: (await import('../ui/panels/tables/table-panels.tsx')).ResourcesTable,
 }));
-const TraceView = lazy(async () => ({
-  default: (await import('../ui/panels/trace/trace-view.tsx')).TraceView,
+const TracePanel = lazy(async () => ({
+  default: (await import('../ui/panels/trace/trace-panel.tsx')).TracePanel,
 }));
 const FaultTray = lazy(async () => ({
   default: (await import('../ui/panels/faults/fault-tray.tsx')).FaultTray,
@@ -44,14 +46,14 @@ const FaultTray = lazy(async () => ({
 
 const BUILT_IN = {
   inspector: Inspector,
-  terminal: Terminal,
+  terminal: terminalOf('t1'),
+  'terminal-2': terminalOf('t2'),
   manifest: ManifestEditor,
   browser: BrowserPane,
-  pods: PodsTable,
-  nodes: NodesTable,
+  reference: ApiReference,
   events: EventsTable,
   resources: ResourcesTable,
-  trace: TraceView,
+  trace: TracePanel,
   faults: FaultTray,
 } as const satisfies Record<BuiltInTab, unknown>;
 
@@ -63,13 +65,20 @@ export function paneOf(tab: BottomTab): Pick<AddonPanel, 'label' | 'View'> {
   return addonPanels().find(({ id }) => id === tab) ?? paneOf('terminal');
 }
 
+const USABLE_DURING_RESTORE: ReadonlySet<BottomTab> = new Set([
+  'terminal',
+  'terminal-2',
+  'manifest',
+  'reference',
+]);
+
 /** The content of a tab, loaded when it is first shown. */
 export function Pane({ tab }: { readonly tab: BottomTab }) {
   const t = useText();
   const { View } = paneOf(tab);
   return (
     <ErrorBoundary resetKey={tab}>
-      {tab !== 'terminal' && tab !== 'manifest' && <RestoreCover isSmall />}
+      {!USABLE_DURING_RESTORE.has(tab) && <RestoreCover isSmall />}
       <Suspense fallback={<p className={css.loading}>{t('shell.loading')}</p>}>
         <View />
       </Suspense>

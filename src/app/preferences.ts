@@ -88,14 +88,16 @@ export function writePreferences(next: SessionState, previous: SessionState, isL
   write(lent, Object.fromEntries(Object.entries(read(lent)).filter(([name]) => !(name in values))));
 }
 
-/** The height in pixels that the user gave the panels, if any. */
-export function readPanelHeight(): number | undefined {
-  const height = read(own)['panels-below'];
-  return typeof height === 'number' && Number.isFinite(height) ? height : undefined;
+const PANEL_SIZE_KEYS = { height: 'panels-below', width: 'panels-beside' } as const;
+
+/** The size in pixels that the user gave the panels, if any. */
+export function readPanelSize(axis: keyof typeof PANEL_SIZE_KEYS): number | undefined {
+  const size = read(own)[PANEL_SIZE_KEYS[axis]];
+  return typeof size === 'number' && Number.isFinite(size) ? size : undefined;
 }
 
-export function writePanelHeight(heightInPx: number): void {
-  keep({ 'panels-below': heightInPx });
+export function writePanelSize(axis: keyof typeof PANEL_SIZE_KEYS, sizeInPx: number): void {
+  keep({ [PANEL_SIZE_KEYS[axis]]: sizeInPx });
 }
 
 /** The store itself is asked for late: where storage is blocked, even its name is an error. */

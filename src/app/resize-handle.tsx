@@ -1,38 +1,43 @@
 import type { KeyboardEvent, PointerEvent } from 'react';
 import { useText } from '../ui/kit/i18n.ts';
-import { PANEL_HEIGHT_MIN_IN_PX } from './panel-layout.ts';
 import css from './panels.module.css';
 
-const KEY_STEPS_IN_PX: Readonly<Record<string, number>> = { ArrowUp: 24, ArrowDown: -24 };
+const KEY_STEPS_IN_PX: Readonly<Record<PanelSize['axis'], Readonly<Record<string, number>>>> = {
+  height: { ArrowUp: 24, ArrowDown: -24 },
+  width: { ArrowRight: 24, ArrowLeft: -24 },
+};
 
-interface ResizeHandleProps {
-  readonly height: number;
-  readonly maxHeight: number;
-  readonly onResize: (height: number) => void;
+/** The panels' height below the canvas, or their width beside it, in pixels. */
+export interface PanelSize {
+  readonly axis: 'height' | 'width';
+  readonly value: number;
+  readonly min: number;
+  readonly max: number;
+  readonly onResize: (value: number) => void;
 }
 
-/** Changes the height of the panels by dragging or with the arrow keys. */
-export function ResizeHandle({ height, maxHeight, onResize }: ResizeHandleProps) {
+/** Resizes the panels by dragging or with the arrow keys. */
+export function ResizeHandle({ axis, value, min, max, onResize }: PanelSize) {
   const t = useText();
   const onPointerMove = (event: PointerEvent) => {
-    if (event.buttons === 1) onResize(height - event.movementY);
+    if (event.buttons === 1) onResize(value + (axis === 'width' ? event.movementX : -event.movementY));
   };
   const onKeyDown = (event: KeyboardEvent) => {
-    const step = KEY_STEPS_IN_PX[event.key];
+    const step = KEY_STEPS_IN_PX[axis][event.key];
     if (step === undefined) return;
     event.preventDefault();
-    onResize(height + step);
+    onResize(value + step);
   };
   return (
     // biome-ignore lint/a11y/useSemanticElements: an hr cannot be dragged
     <div
       className={css.handle}
       role="separator"
-      aria-orientation="horizontal"
-      aria-label={t('shell.resize')}
-      aria-valuenow={height}
-      aria-valuemin={PANEL_HEIGHT_MIN_IN_PX}
-      aria-valuemax={maxHeight}
+      aria-orientation={axis === 'width' ? 'vertical' : 'horizontal'}
+      aria-label={t(`shell.resize.${axis}`)}
+      aria-valuenow={value}
+      aria-valuemin={min}
+      aria-valuemax={max}
       tabIndex={0}
       data-own-arrows
       onPointerDown={(event) => event.currentTarget.setPointerCapture(event.pointerId)}

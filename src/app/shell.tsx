@@ -17,6 +17,7 @@ import { ErrorBoundary } from './error-boundary.tsx';
 import { FaultMenuLayer } from './fault-menu-layer.tsx';
 import { FirstPage } from './first-page/first-page.tsx';
 import { firstPageStore } from './first-page/follow-first-page.ts';
+import { InspectorSheet } from './inspector-sheet.tsx';
 import type { PageLayout } from './page-layout.ts';
 import { Panels } from './panels.tsx';
 import { Pane } from './panes.tsx';
@@ -43,6 +44,9 @@ const GlossaryTooltip = lazy(async () => ({
 }));
 const Presenter = lazy(async () => ({
   default: (await import('../ui/lecture/presenter/presenter.tsx')).Presenter,
+}));
+const LearnHome = lazy(async () => ({
+  default: (await import('../ui/learn/index/learn-home.tsx')).LearnHome,
 }));
 const LabsPage = lazy(async () => ({ default: (await import('./labs/labs-page.tsx')).LabsPage }));
 
@@ -108,7 +112,7 @@ function Shell() {
       {!isPresentation && <TopBar />}
       <Banners inCorner={!isNarrow && !isPresentation && (side === 'story' || panels === 'open')} />
       <div className={css.body} data-docked={layout.isDocked}>
-        {firstPage ? <FirstPage session={firstPage} /> : <OwnCluster layout={layout} />}
+        {firstPage ? <FirstPage session={firstPage} /> : <HomeOrCluster layout={layout} />}
       </div>
       <FaultMenuLayer />
       <Sheets />
@@ -119,17 +123,27 @@ function Shell() {
   );
 }
 
+function HomeOrCluster({ layout }: { readonly layout: PageLayout }) {
+  const isHome = useSessionState(
+    (state) => state.isOnLearnHome && state.mode === 'learn' && state.lesson === null,
+  );
+  if (!isHome) return <OwnCluster layout={layout} />;
+  return (
+    <ErrorBoundary>
+      <Suspense fallback={null}>
+        <LearnHome />
+      </Suspense>
+    </ErrorBoundary>
+  );
+}
+
 function OwnCluster({ layout }: { readonly layout: PageLayout }) {
   const isNarrow = useIsNarrow();
-  const { isPresentation, isComparison, isWire, caption, panels, side, hasBandCallout } = layout;
+  const { isPresentation, isComparison, isWire, isBeside, caption, panels, side, hasBandCallout } = layout;
   return (
     <>
-      <div className={isWire ? `${css.left} ${css.wire}` : css.left}>
-        {isComparison ? (
-          <Comparison />
-        ) : (
-          <CanvasRow isWire={isWire} hasCallout={side !== 'story' && !hasBandCallout} />
-        )}
+      <div className={isWire ? `${css.left} ${css.wire}` : css.left} data-beside={isBeside}>
+        {isComparison ? <Comparison /> : <CanvasRow layout={layout} />}
         {isPresentation && (
           <Suspense fallback={null}>
             <Presenter connect={connectEngine} hasCallout={hasBandCallout} />
@@ -146,21 +160,22 @@ function OwnCluster({ layout }: { readonly layout: PageLayout }) {
         {panels !== null && <Panels key={`${isWire} ${isNarrow}`} layout={layout} />}
       </div>
       {side === 'story' && <StoryColumn />}
-      {side === 'inspector' && <InspectorPane />}
+      {side === 'inspector' && !isBeside && <InspectorPane />}
       {side === 'xray-inspector' && <XrayInspector />}
     </>
   );
 }
 
 /** The canvas, with a lesson's card unless it has a place elsewhere, and the request list at Wire depth. */
-function CanvasRow({ isWire, hasCallout }: { readonly isWire: boolean; readonly hasCallout: boolean }) {
+function CanvasRow({ layout: { isWire, isBeside, side, hasBandCallout } }: { readonly layout: PageLayout }) {
   return (
     <div className={css.stage}>
       <div className={css.mapAndPlate}>
-        <Stage />
-        {hasCallout && <Slot name="plate" className={css.plate} />}
+        <Stage hasToolbar={isBeside} />
+        {side !== 'story' && !hasBandCallout && <Slot name="plate" className={css.plate} />}
       </div>
       {isWire && <Requests />}
+      {isBeside && side === 'inspector' && <InspectorSheet />}
     </div>
   );
 }

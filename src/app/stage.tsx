@@ -2,12 +2,15 @@
 import { lazy, Suspense, useMemo, useRef } from 'react';
 import { ClusterPicture } from '../ui/scene/cluster/cluster-picture.tsx';
 import { useText } from '../ui/kit/i18n.ts';
+import { useSlot } from '../ui/kit/slot.tsx';
 import { useIsPhone } from '../ui/kit/use-is-phone.ts';
 import { SelectionBar } from '../ui/panels/faults/selection-bar.tsx';
 import { usePermits, useSessionState, useTimeAttribute } from '../ui/session/hooks.ts';
+import { permits } from '../ui/session/permissions.ts';
 import { isPresentationLayout } from '../ui/session/presenting.ts';
 import type { SessionState } from '../ui/session/state.ts';
 import { TerminalButton } from '../ui/widgets/terminal-button.tsx';
+import { CanvasTools } from './canvas-tools.tsx';
 import { DecisionView } from './decision-view.tsx';
 import { ErrorBoundary } from './error-boundary.tsx';
 import {
@@ -47,18 +50,19 @@ const CompareRuntimesButton = lazy(async () => ({
  * The view switch gets a row of its own, or floats over the canvas: the scene needs all the height,
  * and the Objects and Architecture views put their toolbars in the same row.
  */
-function switchPlacementOf(state: SessionState, isPhone: boolean): 'row' | 'floating' | 'none' {
+function switchPlacementOf(state: SessionState, needsRow: boolean): 'row' | 'floating' | 'none' {
   if (state.xray !== null || state.inside !== null || isPresentationLayout(state)) return 'none';
   if (state.view === 'architecture') return state.lesson === null ? 'floating' : 'row';
   if (state.overlay === 'lesson-maker') return 'none';
-  const hasFreeCorner = state.depth !== 3 && state.clusters.length === 0 && !isPhone;
+  const hasFreeCorner = state.depth !== 3 && state.clusters.length === 0 && !needsRow;
   return state.view === 'objects' || hasFreeCorner ? 'floating' : 'row';
 }
 
-export function Stage() {
+/** With `hasToolbar`, the canvas is beside the terminal, and its controls have rows instead of corners. */
+export function Stage({ hasToolbar = false }: { readonly hasToolbar?: boolean }) {
   const t = useText();
   const isPhone = useIsPhone();
-  const placement = useSessionState((state) => switchPlacementOf(state, isPhone));
+  const placement = useSessionState((state) => switchPlacementOf(state, isPhone || hasToolbar));
   const shown = useSessionState((state) => state.inside ?? state.xray ?? state.view);
   const box = useRef<HTMLElement>(null);
   useTimeAttribute(box);
@@ -70,9 +74,11 @@ export function Stage() {
       aria-label={t('shell.map')}
       tabIndex={-1}
       data-switch={placement}
+      data-toolbar={hasToolbar}
     >
       <RestoreCover />
       {placement !== 'none' && <ViewSwitch />}
+      {placement === 'row' && hasToolbar && <CanvasTools />}
       {placement === 'row' && isPhone && <TerminalButton className={css.terminal} />}
       <div className={css.canvas}>
         <ErrorBoundary resetKey={shown}>
@@ -156,7 +162,9 @@ function ClusterView() {
   const roster = useSessionState((state) => state.roster);
   const hasRuntimeChains = useMemo(() => roster.some(({ kind }) => kind === 'runc'), [roster]);
   const isObservable = useSessionState(hasObservability);
-  const canBreak = usePermits('faults');
+  // Where the canvas has a toolbar, the inspector has the selection's buttons.
+  const hasToolbar = useSlot('canvas-tools') !== undefined;
+  const hasSelectionBar = useSessionState((state) => permits(state, 'faults') && !hasToolbar);
   const isFree = useSessionState((state) => state.lesson === null);
   const canSendTraffic = usePermits('anyAction') && isFree;
   const hasAllViews = usePermits('allViews');
@@ -165,10 +173,10 @@ function ClusterView() {
   return (
     <Suspense fallback={<span hidden aria-busy />}>
       <ClusterPicture />
-      {hasControls && canBreak && <SelectionBar />}
+      {hasControls && hasSelectionBar && <SelectionBar />}
       <Suspense fallback={null}>
         {hasControls && canSendTraffic && <TrafficButton />}
-        {isLive && hasControls && hasAllViews && <ProblemsButton />}
+        {isLive && hasControls && hasAllViews && <ProblemsButton isBar={hasToolbar} />}
         {hasRuntimeChains && !isCovered && (isFree || hasControls) && <CompareRuntimesButton />}
         {isObservable && hasAllViews && !isCovered && <OutageButton />}
       </Suspense>

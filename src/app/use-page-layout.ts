@@ -4,7 +4,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { useIsPhone } from '../ui/kit/use-is-phone.ts';
 import { useSessionState } from '../ui/session/hooks.ts';
 import { type PageLayout, pageLayoutOf } from './page-layout.ts';
-import { NARROW_BELOW_IN_PX } from './panel-layout.ts';
+import { NARROW_BELOW_IN_PX, OBJECTS_BESIDE_FROM_IN_PX } from './panel-layout.ts';
 
 function onResize(listen: () => void): () => void {
   window.addEventListener('resize', listen);
@@ -19,14 +19,15 @@ export const useWindowWidth = (): number => useSyncExternalStore(onResize, () =>
 export const useWindowHeight = (): number => useSyncExternalStore(onResize, () => window.innerHeight);
 
 export function usePageLayout(): PageLayout {
-  const input = { isNarrow: useIsNarrow(), isPhone: useIsPhone(), hasSelection: useHasSelection() };
+  const isWide = useSyncExternalStore(onResize, () => window.innerWidth >= OBJECTS_BESIDE_FROM_IN_PX);
+  const input = { isNarrow: useIsNarrow(), isPhone: useIsPhone(), isWide, hasSelection: useHasSelection() };
   return useSessionState(useShallow((state) => pageLayoutOf(state, input)));
 }
 
 /** The inspector opens after this delay, so that the map does not move during a double click. */
 const DOUBLE_CLICK_IN_MS = 300;
 
-function useHasSelection(): boolean {
+export function useHasSelection(): boolean {
   const selected = useSessionState((state) => state.selection !== null);
   const [settled, setSettled] = useState(selected);
   useEffect(() => {

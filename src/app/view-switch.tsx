@@ -4,13 +4,11 @@ import { useLayoutEffect, useRef } from 'react';
 import { useText } from '../ui/kit/i18n.ts';
 import { observeResize } from '../ui/kit/resize.ts';
 import { SegmentedControl } from '../ui/kit/tabs.tsx';
-import type { Depth } from '../ui/narration/depth.ts';
+import { DepthControl } from '../ui/panels/transport/depth-control.tsx';
 import { usePermits, useSession, useSessionState } from '../ui/session/hooks.ts';
 import { permits } from '../ui/session/permissions.ts';
 import { chooseView } from './choose-view.ts';
 import css from './stage.module.css';
-
-const DEPTHS = ['1', '2', '3'] as const;
 
 export function ViewSwitch() {
   const t = useText();
@@ -19,6 +17,8 @@ export function ViewSwitch() {
   const depth = useSessionState((state) => state.depth);
   const isFirstScreen = useSessionState((state) => permits(state, 'story') && !state.hasActed);
   const hasAllViews = usePermits('allViews');
+  // The Playground has the level of detail in the player's menu.
+  const hasDepths = usePermits('story');
   const isCompact = useSessionState((state) => state.lesson !== null && view === 'cluster' && depth === 1);
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
@@ -47,15 +47,7 @@ export function ViewSwitch() {
         value={view}
         onChange={(id) => chooseView(session, id)}
       />
-      {view === 'cluster' && hasAllViews && !isCompact && (
-        <SegmentedControl
-          small
-          label={t('shell.depth')}
-          options={DEPTHS.map((id) => ({ id, label: t(`shell.depth.${id}`), keyName: id }))}
-          value={String(depth) as (typeof DEPTHS)[number]}
-          onChange={(id) => session.set({ depth: Number(id) as Depth })}
-        />
-      )}
+      {view === 'cluster' && hasDepths && !isCompact && <DepthControl />}
     </div>
   );
 }

@@ -1,34 +1,30 @@
 /** The right side of a lab: the terminal and, in practice mode, the map with its timeline. */
-import { EyeOff, PanelTopClose, PanelTopOpen } from 'lucide-react';
-import { lazy, type ReactNode, Suspense, useEffect, useState } from 'react';
+import { EyeOff, PanelRightClose, PanelRightOpen } from 'lucide-react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { Button } from '../../ui/kit/button.tsx';
 import { useText } from '../../ui/kit/i18n.ts';
-import { Tabs } from '../../ui/kit/tabs.tsx';
 import { useIsPhone } from '../../ui/kit/use-is-phone.ts';
 import { Debrief } from '../../ui/labs/debrief/debrief.tsx';
 import { WaitButton } from '../../ui/labs/player/wait-button.tsx';
 import { useLabs } from '../../ui/labs/state/store.ts';
 import { SessionPlayer } from '../../ui/panels/caption/session-player.tsx';
 import { useShortcuts } from '../palette/shortcut-listener.ts';
-import { useAtPlayhead, usePermits, useSession, useSessionState } from '../../ui/session/hooks.ts';
+import { usePermits, useSession, useSessionState } from '../../ui/session/hooks.ts';
 import { openTerminal } from '../../ui/session/open-terminal.ts';
 import type { SessionState } from '../../ui/session/state.ts';
 import { permits } from '../../ui/session/permissions.ts';
-import { forwardedPortsAt } from '../../ui/trace/traffic/forwarded-ports.ts';
 import { usePodHighlight } from '../../ui/widgets/objects/use-pod-highlight.ts';
 import { Banners } from '../banners.tsx';
-import { descriptionsUrl } from '../engine-worker.ts';
-import { PANEL_HEIGHT_MIN_IN_PX } from '../panel-layout.ts';
-import { Pane, paneOf } from '../panes.tsx';
+import { InspectorSheet } from '../inspector-sheet.tsx';
+import { PanelGroup } from '../panel-group.tsx';
+import { defaultPanelWidth } from '../panel-layout.ts';
+import { Pane } from '../panes.tsx';
 import { ResizeHandle } from '../resize-handle.tsx';
 import { Sheets } from '../sheets.tsx';
 import { Stage } from '../stage.tsx';
-import { useWindowHeight } from '../use-page-layout.ts';
+import { useHasSelection, useIsNarrow, useWindowHeight, useWindowWidth } from '../use-page-layout.ts';
+import { usePanelSize } from '../use-panel-size.ts';
 import css from './workspace.module.css';
-
-const ApiReference = lazy(async () => ({
-  default: (await import('../../ui/labs/player/api-reference.tsx')).ApiReference,
-}));
 
 /** Whether the user has asked for something that only the map shows. */
 const needsMap = ({ replay, pace, selection, xray }: SessionState): boolean =>
@@ -46,6 +42,12 @@ export function Workspace() {
   const context = `${hasEnded} ${isMapNeeded}`;
   const isWanted = choice?.context === context ? choice.isShown : isMapNeeded || !(hasEnded || isPhone);
   const hasMap = isWanted && permitsMap;
+  const isNarrow = useIsNarrow();
+  // The other views and the debrief need the whole width.
+  const isScene = useSessionState(
+    ({ view, xray, inside }) => view === 'cluster' && xray === null && inside === null,
+  );
+  const isBeside = hasMap && isScene && !isNarrow && !hasEnded;
   useShortcuts(true);
   usePodHighlight();
   useEffect(() => {
@@ -57,10 +59,11 @@ export function Workspace() {
       role={hasMap && !isStarting ? undefined : 'main'}
       className={css.workspace}
       data-lab-workspace
+      data-beside={isBeside}
       aria-busy={isStarting}
     >
-      {hasMap && <MapArea isStarting={isStarting} />}
-      <Panels hasMap={hasMap}>
+      {hasMap && <MapArea isStarting={isStarting} isBeside={isBeside} />}
+      <Panels hasMap={hasMap} isBeside={isBeside}>
         {!permitsMap ? (
           <p className={css.pill}>
             <EyeOff size={16} strokeWidth={1.75} aria-hidden />
@@ -68,14 +71,7 @@ export function Workspace() {
             <span>{t('lab.exam.hidden')}</span>
           </p>
         ) : (
-          <Button
-            size="small"
-            look="quiet"
-            icon={hasMap ? PanelTopClose : PanelTopOpen}
-            onClick={() => setChoice({ context, isShown: !hasMap })}
-          >
-            {t(hasMap ? 'lab.map.hide' : 'lab.map.show')}
-          </Button>
+          <MapToggle hasMap={hasMap} onToggle={() => setChoice({ context, isShown: !hasMap })} />
         )}
       </Panels>
       {hasEnded && !isStarting && <Debrief />}
@@ -85,10 +81,27 @@ export function Workspace() {
   );
 }
 
+/** Beside the map, the tab row has room only for the icon. */
+function MapToggle({ hasMap, onToggle }: { readonly hasMap: boolean; readonly onToggle: () => void }) {
+  const label = useText()(hasMap ? 'lab.map.hide' : 'lab.map.show');
+  return (
+    <Button
+      size="small"
+      look="quiet"
+      icon={hasMap ? PanelRightClose : PanelRightOpen}
+      aria-label={label}
+      title={label}
+      onClick={onToggle}
+    >
+      {!hasMap && label}
+    </Button>
+  );
+}
+
 /** While the setup runs there is nothing that the map may show. */
-function MapArea({ isStarting }: { readonly isStarting: boolean }) {
+function MapArea({ isStarting, isBeside }: { readonly isStarting: boolean; readonly isBeside: boolean }) {
   const t = useText();
-  const hasSelection = useSessionState((state) => state.selection !== null);
+  const hasSelection = useHasSelection();
   const isRestoring = useSessionState((state) => state.isRestoring);
   const hasCaption = useSessionState((state) => state.pace !== 'live');
   return (
@@ -96,8 +109,9 @@ function MapArea({ isStarting }: { readonly isStarting: boolean }) {
       {!isStarting && (
         <>
           <div className={css.canvas}>
-            <Stage />
-            {hasSelection && (
+            <Stage hasToolbar={isBeside} />
+            {hasSelection && isBeside && <InspectorSheet />}
+            {hasSelection && !isBeside && (
               <aside className={css.inspector} aria-label={t('shell.inspector')}>
                 <Pane tab="inspector" />
               </aside>
@@ -110,70 +124,42 @@ function MapArea({ isStarting }: { readonly isStarting: boolean }) {
   );
 }
 
-const TERMINAL_SHARE = 0.3;
+const TABS = { permanent: ['terminal', 'manifest', 'browser', 'reference'], optional: ['terminal-2'] };
+const TERMINAL_HEIGHT_SHARE = 0.3;
+/** What the task and the narrowest scene take of the window. */
+const TASK_AND_SCENE_WIDTH_IN_PX = 744;
 
-function Panels({ hasMap, children }: { readonly hasMap: boolean; readonly children: ReactNode }) {
+interface PanelsProps {
+  readonly hasMap: boolean;
+  readonly isBeside: boolean;
+  readonly children: ReactNode;
+}
+
+function Panels({ hasMap, isBeside, children }: PanelsProps) {
   const t = useText();
-  const session = useSession();
   const isStarting = useSessionState((state) => state.engine === 'starting');
   const isSubmitting = useLabs((state) => state.isSubmitting);
-  const selected = useSessionState((state) => state.bottomTab);
-  const isForwarding = useAtPlayhead((trace, us) => forwardedPortsAt(trace, us).length > 0);
-  const tabs = [
-    { id: 'terminal', label: t('shell.tab.terminal') },
-    { id: 'manifest', label: t('lab.tab.editor') },
-    { id: 'reference', label: t('lab.tab.reference') },
-    ...(isForwarding ? [{ id: 'browser', label: t(paneOf('browser').label) }] : []),
-  ];
-  const shown = tabs.some(({ id }) => id === selected) ? selected : 'terminal';
   const hasDebrief = usePermits('debrief');
-  const windowHeight = useWindowHeight();
-  const [chosenHeight, setHeight] = useState<number>();
-  const maxHeight = Math.round(windowHeight * 0.6);
-  const height = Math.min(
-    maxHeight,
-    Math.max(
-      PANEL_HEIGHT_MIN_IN_PX,
-      chosenHeight ?? (hasDebrief ? 0 : Math.round(windowHeight * TERMINAL_SHARE)),
-    ),
-  );
+  const [windowWidth, windowHeight] = [useWindowWidth(), useWindowHeight()];
+  const width = Math.min(defaultPanelWidth(windowWidth) + 50, windowWidth - TASK_AND_SCENE_WIDTH_IN_PX);
+  const height = hasDebrief ? 0 : Math.round(windowHeight * TERMINAL_HEIGHT_SHARE);
+  const size = usePanelSize(isBeside ? 'width' : 'height', isBeside ? width : height, false);
   return (
     <section
       className={css.panels}
-      style={hasMap ? { flex: `0 1 ${height + 44}px` } : undefined}
+      style={isBeside ? { width: size.value } : hasMap ? { flex: `0 1 ${size.value + 44}px` } : undefined}
       aria-label={t('shell.panels')}
     >
-      {hasMap && <ResizeHandle height={height} maxHeight={maxHeight} onResize={setHeight} />}
-      <div className={css.tabRow}>
-        <Tabs
-          label={t('shell.panels')}
-          panelId="panel"
-          tabs={tabs}
-          value={shown}
-          onChange={(bottomTab) => session.set({ bottomTab })}
-        />
+      {hasMap && <ResizeHandle {...size} />}
+      <PanelGroup
+        offer={TABS}
+        isOpen
+        isSplittable={isBeside || !hasMap}
+        placeholder={isStarting ? <p className={css.preparing}>{t('lab.preparing')}</p> : undefined}
+      >
         <WaitButton isDisabled={isStarting || isSubmitting} />
         {children}
-      </div>
-      <div
-        className={css.content}
-        id="panel"
-        role="tabpanel"
-        aria-labelledby={`panel-${shown}`}
-        tabIndex={-1}
-      >
-        {isStarting ? (
-          <p className={css.preparing}>{t('lab.preparing')}</p>
-        ) : (
-          <Suspense fallback={null}>
-            {shown === 'reference' ? (
-              <ApiReference descriptionsUrl={descriptionsUrl} />
-            ) : (
-              <Pane tab={shown} />
-            )}
-          </Suspense>
-        )}
-      </div>
+      </PanelGroup>
     </section>
   );
 }

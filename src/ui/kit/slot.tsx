@@ -2,8 +2,8 @@ import { type ReactNode, useCallback } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 
-/** A lesson's title, callout and exit button, and the controls in an X-ray's header. */
-type SlotName = 'title' | 'plate' | 'way' | 'xray-controls';
+/** A lesson's title, callout and exit button, and the controls in an X-ray's header and the canvas's toolbar. */
+type SlotName = 'title' | 'plate' | 'way' | 'xray-controls' | 'canvas-tools';
 
 const slots = createStore<Partial<Record<SlotName, HTMLElement>>>(() => ({}));
 

@@ -1,5 +1,5 @@
 import { Ellipsis, type LucideIcon } from 'lucide-react';
-import { type KeyboardEvent, type RefObject, useLayoutEffect, useRef, useState } from 'react';
+import { type KeyboardEvent, type ReactNode, type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import { Button } from './button.tsx';
 import { useText } from './i18n.ts';
 import { useKeyName } from './key-names.ts';
@@ -24,6 +24,8 @@ interface TabsProps<Id extends string> {
   readonly label: string;
   /** Id of the tab panel: tabs are named `{panelId}-{tab}`. */
   readonly panelId: string;
+  /** A button that follows the last tab. */
+  readonly children?: ReactNode;
 }
 
 /** Arrow keys, Home and End move between the entries, as the ARIA practices for tabs and radio groups say. */
@@ -56,7 +58,8 @@ function useOverflow(
     const tabs = [...(row.current?.querySelectorAll<HTMLElement>('[role="tab"]') ?? [])];
     const measure = () => {
       const widths = tabs.map((tab) => ({ id: tab.dataset['tab'] ?? '', widthInPx: tab.offsetWidth }));
-      setOverflow(overflowingTabs(widths, value, row.current?.clientWidth ?? 0).join(' '));
+      const after = row.current?.querySelector('[data-after-tabs]')?.clientWidth ?? 0;
+      setOverflow(overflowingTabs(widths, value, (row.current?.clientWidth ?? 0) - after).join(' '));
     };
     measure();
     return observeResize([row.current, ...tabs], measure);
@@ -68,7 +71,7 @@ function useOverflow(
  * A row of tabs; those that do not fit are in a menu. The caller draws the panel and gives it
  * `id={panelId} role="tabpanel"`.
  */
-export function Tabs<Id extends string>({ tabs, value, onChange, label, panelId }: TabsProps<Id>) {
+export function Tabs<Id extends string>({ tabs, value, onChange, label, panelId, children }: TabsProps<Id>) {
   const t = useText();
   const row = useRef<HTMLDivElement>(null);
   const overflow = useOverflow(row, tabs.map(({ id }) => id).join(' '), value);
@@ -121,6 +124,11 @@ export function Tabs<Id extends string>({ tabs, value, onChange, label, panelId 
             title={t('shell.tabs.more')}
           />
         </Menu>
+      )}
+      {children && (
+        <span className={css.after} data-after-tabs>
+          {children}
+        </span>
       )}
     </div>
   );

@@ -27,12 +27,20 @@ async function enterPlayground(session: Session): Promise<void> {
 }
 
 async function enterLearn(session: Session): Promise<void> {
-  if (session.state.mode === 'learn') return;
+  if (session.state.mode === 'learn') return showHome(session);
   const lesson = readSuspended();
-  if (lesson === null) return setMode(session, 'learn');
+  if (lesson === null) return showHome(session);
   const { isLessonSuspended, resumeLesson } = await import('./lesson-lifecycle.ts');
   if (isLessonSuspended(lesson)) await resumeLesson(session, lesson);
-  else setMode(session, 'learn');
+  else showHome(session);
+}
+
+/** Before the first action, the cluster's page lists the lessons itself. */
+function showHome(session: Session): void {
+  setMode(session, 'learn');
+  const { lesson, hasActed, presenting } = session.state;
+  session.set({ isOnLearnHome: hasActed && lesson === null && presenting === null });
+  if (session.state.isOnLearnHome) session.playhead.pause();
 }
 
 /** The lesson that was running when the user went to the Playground. It survives a reload of this tab. */

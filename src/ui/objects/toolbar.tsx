@@ -1,12 +1,13 @@
-import { ChevronDown, Cog, Focus } from 'lucide-react';
+import { ChevronDown, Cog, Focus, Funnel } from 'lucide-react';
 import { memo } from 'react';
 import type { Chain } from '../../diagnosis/chain.ts';
-import { Button } from '../kit/button.tsx';
+import { Button, IconButton } from '../kit/button.tsx';
 import { useText } from '../kit/i18n.ts';
 import { Menu, type MenuEntry } from '../kit/menu.tsx';
 import { StatusShape } from '../kit/status-glyph.tsx';
 import { Tooltip } from '../kit/tooltip.tsx';
 import { useSession, useSessionState } from '../session/hooks.ts';
+import { openDiagnosis } from '../widgets/diagnosis/open-diagnosis.ts';
 import { AppLegend } from './app-legend.tsx';
 import { Arrow } from './canvas/edge-layer.tsx';
 import type { Measure } from './cards/card-size.ts';
@@ -33,27 +34,33 @@ interface ToolbarProps {
   readonly onFilter: (filter: Filter) => void;
 }
 
-function ProblemsButton({ graph, chains, filter, onFilter }: ToolbarProps) {
+/** The badge opens the diagnosis, as in the Cluster view. The toggle beside it hides the healthy apps. */
+function Problems({ graph, chains, filter, onFilter }: ToolbarProps) {
   const t = useText();
   const session = useSession();
-  const onClick = () => {
-    const id = chains[0]?.rootCause.subject ?? '';
-    const isDrawn = chains.some(({ affected }) => affected.some((key) => graph.nodes.has(key)));
-    if (isDrawn || filter.onlyProblems) return onFilter({ ...filter, onlyProblems: !filter.onlyProblems });
-    // A stopped component or a dead node has no card to filter to, so open its diagnosis.
-    session.select({ kind: session.state.roster.some((part) => part.id === id) ? 'part' : 'object', id });
-  };
+  const symptom = chains[0]?.links[0];
+  // A stopped component or a dead node has no card to filter to.
+  const canFilter = chains.some(({ affected }) => affected.some((key) => graph.nodes.has(key)));
   return (
-    <Tooltip text={t('objects.problems.hint')}>
-      <Button
-        className={`${css.control} ${css.problems}`}
-        aria-pressed={filter.onlyProblems}
-        onClick={onClick}
-      >
-        <StatusShape status="failed" />
-        {t('objects.problems', { n: chains.length })}
-      </Button>
-    </Tooltip>
+    <>
+      {symptom && (
+        <Button
+          className={`${css.control} ${css.problems}`}
+          onClick={() => openDiagnosis(session, symptom.subject)}
+        >
+          <StatusShape status="failed" />
+          {t('shell.problems', { n: chains.length })}
+        </Button>
+      )}
+      {(canFilter || filter.onlyProblems) && (
+        <IconButton
+          icon={Funnel}
+          label={t('objects.problems.hint')}
+          pressed={filter.onlyProblems}
+          onClick={() => onFilter({ ...filter, onlyProblems: !filter.onlyProblems })}
+        />
+      )}
+    </>
   );
 }
 
@@ -113,7 +120,7 @@ export const Toolbar = memo(function Toolbar(props: ToolbarProps) {
           </Button>
         </Tooltip>
       )}
-      {chains.length > 0 && <ProblemsButton {...props} />}
+      {chains.length > 0 && <Problems {...props} />}
       <AppLegend scene={scene} measure={measure} />
       <ul className={css.legend} aria-label={t('objects.legend')}>
         {EDGE_TYPES.map((type) => (

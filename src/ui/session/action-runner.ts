@@ -34,7 +34,6 @@ export class ActionRunner {
     const atUs = Math.floor(playhead.destinationUs);
     // An action before the last one starts a branch, even if that one was never shown. Otherwise it would erase it.
     const playedToUs = Math.max(Math.floor(playhead.playedToUs), history.lastActionUs);
-    if (!state().hasActed && state().splitTab === 'nodes') store.setState({ splitTab: 'pods' });
     store.setState({ hasActed: true, arrangement: afterEngineStep(state().arrangement) });
     const noted = withMissingNames(clusters.wholeOf(trace), action, atUs);
     const step = { kind: 'act', atUs, playedToUs, action: withFaultTarget(trace, noted, atUs) } as const;

@@ -22,8 +22,20 @@ export function setPanelsOpen(session: Session, isOpen: boolean): void {
 }
 
 export function openPanel(session: Session, tab: BottomTab): void {
-  session.set({ bottomTab: tab });
+  if (tab !== session.state.splitTab) session.set({ bottomTab: tab });
   setPanelsOpen(session, true);
+}
+
+/** Shows a tab in the second pane, so that the terminal stays. Where only one pane fits, it comes to the front. */
+export function openSecondPane(session: Session, tab: BottomTab): void {
+  if (tab !== session.state.bottomTab) session.set({ splitTab: tab });
+  setPanelsOpen(session, true);
+}
+
+/** Shows the table of a resource, such as `deployments.apps`. */
+export function openTable(session: Session, tableResource: string): void {
+  session.set({ tableResource });
+  openPanel(session, 'resources');
 }
 
 /** Shows the terminal at any depth and, unless `focus` is false, puts the cursor in it. */

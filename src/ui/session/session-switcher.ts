@@ -89,7 +89,7 @@ export class SessionSwitcher {
     // The previous session's branches must not be offered: their ids mean other branches now.
     store.setState({ branches: [], bookmarks, arrangement: position.arrangement ?? DEFAULT_ARRANGEMENT });
     this.#restorePace(pace);
-    if (hasActions) store.setState({ hasActed: true, splitTab: 'pods' });
+    if (hasActions) store.setState({ hasActed: true });
   }
 
   /** The Playground keeps its own pace, whichever one the session was saved with. */

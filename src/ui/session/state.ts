@@ -36,10 +36,10 @@ export interface Selection {
 export type BuiltInTab =
   | 'inspector'
   | 'terminal'
+  | 'terminal-2'
   | 'manifest'
   | 'browser'
-  | 'pods'
-  | 'nodes'
+  | 'reference'
   | 'events'
   | 'resources'
   | 'trace'
@@ -158,6 +158,8 @@ export interface SessionState {
   readonly isInLabs: boolean;
   /** The page shows the first Pod's scene, which has a session of its own, instead of this cluster. */
   readonly isOnFirstPage: boolean;
+  /** Learn shows the lessons and the user's progress instead of the cluster. */
+  readonly isOnLearnHome: boolean;
   /** Set in the session of a lab. `permissions.ts` says what each mode permits. */
   readonly lab: LabRules | null;
   readonly view: CanvasView;
@@ -213,7 +215,9 @@ export interface SessionState {
   /** Takes the place of `bottomOpen` at Story depth and in X-rays, where the panels start closed. */
   readonly drawerOpen: boolean;
   readonly bottomTab: BottomTab;
-  /** The right half of a split bottom panel, or null. */
+  /** The tabs that were opened in addition to the permanent ones. */
+  readonly openTabs: readonly BottomTab[];
+  /** The tab in the second pane, or null. */
   readonly splitTab: BottomTab | null;
   /** The menu "break this" is open for a thing, at a place of the page (pixels). */
   readonly faultMenu: { readonly target: Selection; readonly x: number; readonly y: number } | null;
@@ -284,7 +288,7 @@ export const initialState: SessionState = {
   mode: 'learn',
   isInLabs: false,
   isOnFirstPage: false,
-
+  isOnLearnHome: false,
   lab: null,
   view: 'cluster',
   layer: 'control',
@@ -305,7 +309,7 @@ export const initialState: SessionState = {
   pinned: false,
   highlight: [],
   selectedPods: [],
-  tableResource: 'deployments.apps',
+  tableResource: 'pods',
   podFilter: null,
   xray: null,
   xrayView: '',
@@ -318,8 +322,8 @@ export const initialState: SessionState = {
   bottomOpen: true,
   drawerOpen: false,
   bottomTab: 'terminal',
-  // A fresh cluster has Nodes and no Pods; with the first action the Pods take this place.
-  splitTab: 'nodes',
+  openTabs: [],
+  splitTab: null,
   faultMenu: null,
   overlay: null,
   details: {},

@@ -42,7 +42,7 @@ function likely(progress: ProgressByLesson, running: string | null): string {
   return running ?? (begun ?? lessonEntries.find(isOpen) ?? lessonEntries[0])?.card.id ?? '';
 }
 
-function Index({ running }: { readonly running: string | null }) {
+export function Index({ running }: { readonly running: string | null }) {
   const progress = useSavedProgress();
   const [chosen, setChosen] = useState(ALL);
   const [wanted, setWanted] = useState(() => lessonInUrl() || likely(progress, running));

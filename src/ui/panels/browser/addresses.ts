@@ -1,6 +1,6 @@
 /** The addresses at which the user's machine reaches the cluster, and the command that loads one. */
 import { BROWSER_SESSION } from '../../../protocol/port-forward.ts';
-import { openPanel } from '../../session/open-terminal.ts';
+import { openSecondPane } from '../../session/open-terminal.ts';
 import type { Session } from '../../session/session.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { forwardedPortsAt } from '../../trace/traffic/forwarded-ports.ts';
@@ -71,7 +71,6 @@ export function loadAddress(session: Session, typed: string): boolean {
 
 /** Shows the pane beside the terminal if there is room, and loads the address. */
 export function openInBrowser(session: Session, url: string): void {
-  if (session.state.splitTab !== null) session.set({ splitTab: 'browser' });
-  openPanel(session, 'browser');
+  openSecondPane(session, 'browser');
   loadAddress(session, url);
 }

@@ -10,6 +10,7 @@ import { FirstPodCommand } from '../../widgets/kubectl/first-pod-button.tsx';
 import { Player, type PlayerLook } from '../player/player.tsx';
 import { PlayButton, StepButtons } from '../player/step-buttons.tsx';
 import { PaceMenu } from '../transport/pace-menu.tsx';
+import { useSkipAhead } from '../transport/use-skip-ahead.tsx';
 import { Transport } from '../transport/transport.tsx';
 import { ChapterStrip, LookInsideButton, SceneStrip } from './chapter-strip.tsx';
 
@@ -168,9 +169,11 @@ function Buttons({ caption, opening }: ButtonsProps) {
   const session = useSession();
   const isReplay = useSessionState((state) => state.replay !== null);
   const isTouring = useSessionState((state) => state.tour !== null && state.view === 'architecture');
+  const skip = useSkipAhead();
   const onStep = (direction: 1 | -1) => stepStory(session, direction);
   // The guided tour has its own Back and Next.
-  if (caption === null) return isTouring ? <PlayButton /> : <StepButtons isQuiet onStep={onStep} />;
+  if (caption === null)
+    return isTouring ? <PlayButton /> : <StepButtons isQuiet onStep={onStep} skip={skip} />;
   if (opening?.isAtStart) {
     const { isWaiting, onStart } = opening;
     const children = t(isWaiting ? 'shell.firstPodComes' : 'shell.runFirstPod');
@@ -182,7 +185,7 @@ function Buttons({ caption, opening }: ButtonsProps) {
       />
     );
   }
-  if (isReplay || canContinue(caption)) return <StepButtons onStep={onStep} />;
+  if (isReplay || canContinue(caption) || skip) return <StepButtons onStep={onStep} skip={skip} />;
   const playAgain = () => {
     const first = caption.run.storySteps[0];
     if (first !== undefined) session.playhead.seek(first.atUs);

@@ -5,7 +5,7 @@ import type { Session } from '../../session/session.ts';
 import { switchMode } from '../../lesson-state/switch-mode.ts';
 import type { Depth } from '../../narration/depth.ts';
 import { setView } from '../../session/mode.ts';
-import { focusWhenMounted, openPanel, openTerminal } from '../../session/open-terminal.ts';
+import { focusWhenMounted, openPanel, openTable, openTerminal } from '../../session/open-terminal.ts';
 import { togglePresenting } from '../../session/presenting.ts';
 import { endReplay } from '../../session/end-replay.ts';
 import { setPace } from '../../session/pace.ts';
@@ -148,8 +148,11 @@ export const pageCommands: readonly PageCommand[] = [
     showTab('manifest')(session);
     focusWhenMounted('.cm-content');
   }),
-  command('pods', 'view', 'shell.tab.pods', '', showTab('pods')),
-  command('nodes', 'view', 'shell.tab.nodes', '', showTab('nodes')),
+  command('pods', 'view', 'shell.tab.pods', '', (session) => openTable(session, 'pods')),
+  command('nodes', 'view', 'shell.tab.nodes', '', (session) => openTable(session, 'nodes')),
+  command('resources', 'view', 'shell.tab.resources', '', showTab('resources')),
+  command('browser', 'view', 'shell.tab.browser', '', showTab('browser')),
+  command('terminal-2', 'view', 'shell.tab.terminal-2', '', showTab('terminal-2')),
   command('events', 'view', 'shell.tab.events', '', showTab('events')),
   command('trace', 'view', 'shell.tab.trace', '', showTab('trace')),
   command('faults', 'view', 'shell.tab.faults', '', showTab('faults')),

@@ -19,7 +19,7 @@ import {
   X,
 } from 'lucide-react';
 import { useText } from '../../kit/i18n.ts';
-import { usesDrawer } from '../../session/open-terminal.ts';
+import { openSecondPane, usesDrawer } from '../../session/open-terminal.ts';
 import type { Session } from '../../session/session.ts';
 import type { FaultGroup, FaultOption } from './fault-option.ts';
 import css from './faults.module.css';
@@ -56,11 +56,9 @@ export function applyFaultOption(session: Session, option: FaultOption): void {
   void session.act(option.action);
 }
 
-/** Shows the fault's impact in the Faults tab: in the second pane if there is one. A drawer stays as it is. */
+/** Shows the fault's impact in the Faults tab. A drawer stays as it is. */
 function showTray(session: Session): void {
-  if (usesDrawer(session.state)) return;
-  const isSplit = document.querySelector('#second-panel') !== null && session.state.bottomTab !== 'faults';
-  session.set(isSplit ? { splitTab: 'faults' } : { bottomTab: 'faults', bottomOpen: true });
+  if (!usesDrawer(session.state)) openSecondPane(session, 'faults');
 }
 
 interface OptionGroupProps {

@@ -6,12 +6,12 @@ const SelectionSheet = lazy(async () => ({
 }));
 
 /** What can be done with the selected part, node, Pod or wire, in sight of everyone: what it is for, look inside, break it. */
-export function SelectionBar() {
+export function SelectionBar({ isDocked = false }: { readonly isDocked?: boolean }) {
   const selection = useSessionState((state) => state.selection);
   if (selection === null) return null;
   return (
     <Suspense fallback={null}>
-      <SelectionSheet key={`${selection.kind} ${selection.id}`} selection={selection} />
+      <SelectionSheet key={`${selection.kind} ${selection.id}`} selection={selection} isDocked={isDocked} />
     </Suspense>
   );
 }

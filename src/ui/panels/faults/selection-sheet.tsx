@@ -74,20 +74,22 @@ function shortOptionLabel(t: Translate, option: FaultOption): string {
 }
 
 /** What is selected, one sentence on what it is for, and what can be done with it. */
-export function SelectionSheet({ selection }: { readonly selection: Selection }) {
+export function SelectionSheet(props: Pick<ChosenSheetProps, 'selection' | 'isDocked'>) {
   const t = useText();
   const scene = useFaultContext();
-  const chosen = selectionInfoOf(selection, scene, t);
-  return chosen === null ? null : <ChosenSheet selection={selection} chosen={chosen} scene={scene} />;
+  const chosen = selectionInfoOf(props.selection, scene, t);
+  return chosen === null ? null : <ChosenSheet {...props} chosen={chosen} scene={scene} />;
 }
 
 interface ChosenSheetProps {
   readonly selection: Selection;
+  /** It is the inspector's footer, which has the name already. */
+  readonly isDocked: boolean;
   readonly chosen: SelectionInfo;
   readonly scene: FaultContext;
 }
 
-function ChosenSheet({ selection, chosen, scene }: ChosenSheetProps) {
+function ChosenSheet({ selection, isDocked, chosen, scene }: ChosenSheetProps) {
   const t = useText();
   const session = useSession();
   const depth = useSessionState((state) => state.depth);
@@ -100,8 +102,8 @@ function ChosenSheet({ selection, chosen, scene }: ChosenSheetProps) {
   ];
   return (
     <section
-      ref={box}
-      className={css.sheet}
+      ref={isDocked ? undefined : box}
+      className={isDocked ? css.docked : css.sheet}
       data-story={depth === 1}
       aria-label={t('fault.selected', { name: chosen.name })}
     >
@@ -127,7 +129,7 @@ function ChosenSheet({ selection, chosen, scene }: ChosenSheetProps) {
             {t('fault.lookInside')}
           </Button>
         )}
-        {chosen.kind === 'pod' && <DecisionButton pod={selection.id} size="medium" />}
+        {chosen.kind === 'pod' && !isDocked && <DecisionButton pod={selection.id} size="medium" />}
         {machine !== '' && (
           <Button icon={Terminal} onClick={() => openSsh(session, machine)}>
             {t('shell.tab.terminal')}

@@ -7,7 +7,8 @@ import { useText } from '../../kit/i18n.ts';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
 import { formatClock, formatDuration } from '../../kit/template.ts';
 import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
-import { useViewState, useFaults, useSession, useSessionState } from '../../session/hooks.ts';
+import { useSlot } from '../../kit/slot.tsx';
+import { useViewState, useFaults, usePermits, useSession, useSessionState } from '../../session/hooks.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { activeFaultsOnPart } from '../faults/fault-targets.ts';
 import { describeFault } from '../../narration/fault-labels.ts';
@@ -186,6 +187,9 @@ function PartButtons({ part }: { readonly part: string }) {
   const t = useText();
   const session = useSession();
   const machine = useSessionState((state) => sshMachineOf({ kind: 'part', id: part }, state.roster));
+  // Where the canvas has a toolbar, the inspector's footer has these buttons.
+  const canBreak = usePermits('faults');
+  if (useSlot('canvas-tools') !== undefined && canBreak) return null;
   return (
     <Section>
       <div className={css.buttons}>

@@ -32,6 +32,8 @@ interface StepButtonsProps {
   readonly onStep: (direction: 1 | -1) => void;
   /** Shown in place of Next. */
   readonly instead?: ComponentProps<typeof Button>;
+  /** Shown in place of Next for a while. It is the same element, so the focus stays on it. */
+  readonly skip?: ComponentProps<typeof Button> | undefined;
   /** Only that button is shown, because there is nothing to play yet. */
   readonly isAlone?: boolean;
   /** Next is not the page's primary button. */
@@ -39,7 +41,7 @@ interface StepButtonsProps {
 }
 
 /** Back, Play and Next. Next takes over the first button's focus, but does not pass it on at the end. */
-export function StepButtons({ onStep, instead, isAlone = false, isQuiet = false }: StepButtonsProps) {
+export function StepButtons({ onStep, instead, skip, isAlone = false, isQuiet = false }: StepButtonsProps) {
   const t = useText();
   return (
     <>
@@ -54,8 +56,8 @@ export function StepButtons({ onStep, instead, isAlone = false, isQuiet = false 
           <PlayButton />
         </>
       )}
-      {instead ? (
-        <MainButton key={isAlone ? 'next' : 'end'} {...instead} />
+      {(instead ?? skip) ? (
+        <MainButton key={isAlone || skip ? 'next' : 'end'} {...(instead ?? skip)} />
       ) : (
         <MainButton key="next" look={isQuiet ? 'fill' : 'primary'} title="PgDn" onClick={() => onStep(1)}>
           {t('shell.next')}

@@ -1,3 +1,4 @@
+import { RotateCcw } from 'lucide-react';
 import { useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
@@ -29,6 +30,10 @@ export function RunningCluster() {
   const remove = () => {
     leaveSheet();
     void session.act({ kind: 'remove-machine', machine: leaving });
+  };
+  const reset = () => {
+    leaveSheet();
+    void session.reset();
   };
   const apply = (line: string) => {
     leaveSheet();
@@ -63,6 +68,9 @@ export function RunningCluster() {
           </Button>
         ))}
         <CommandButton size="small" commands={installs} />
+        <Button size="small" look="fill" icon={RotateCcw} onClick={reset}>
+          {t('shell.reset')}
+        </Button>
       </div>
       <small>{t('shell.running.hint')}</small>
     </section>

@@ -1,6 +1,5 @@
-/** The panels that show tables: Resources for any kind, and shortcuts for Pods, Nodes and Events. */
-import { type ReactNode, useMemo } from 'react';
-import { Button } from '../../kit/button.tsx';
+/** The panels that show tables: Resources for any kind, and Events. */
+import { useMemo } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { useLogs, useObjects, useSession, useSessionState } from '../../session/hooks.ts';
 import { FirstPodButton } from '../../widgets/kubectl/first-pod-button.tsx';
@@ -28,53 +27,33 @@ export function ResourcesTable() {
       listed={listed}
       label={t('tables.label', { kind: resource.kind })}
       picker={<ResourcePicker listed={listed} value={resource} onChange={pick} />}
+      empty={name === 'pods' ? <NoPods /> : undefined}
     />
   );
 }
 
-interface FixedTableProps {
-  readonly name: 'pods' | 'nodes' | 'events';
-  /** Shown when there are no rows. */
-  readonly children: ReactNode;
-}
-
-function FixedTable({ name, children }: FixedTableProps) {
-  const t = useText();
-  const listed = useListedResources();
-  const resource = listed.get(name);
-  if (resource === undefined) return null;
-  return <ResourceTable resource={resource} listed={listed} label={t(`panels.${name}`)} empty={children} />;
-}
-
-export function PodsTable() {
+function NoPods() {
   const t = useText();
   // A second command would interrupt the one that may be creating the Pod.
   const isBusy = (useLogs('t1').at(-1)?.stream ?? 'exit') !== 'exit';
   return (
-    <FixedTable name="pods">
+    <>
       <p>{t(isBusy ? 'panels.pods.soon' : 'panels.pods.none')}</p>
       {!isBusy && <FirstPodButton />}
-    </FixedTable>
-  );
-}
-
-export function NodesTable() {
-  const t = useText();
-  const session = useSession();
-  return (
-    <FixedTable name="nodes">
-      <p>{t('panels.nodes.none')}</p>
-      <Button onClick={() => session.playhead.step(1, 'storyStep')}>{t('shell.next')}</Button>
-    </FixedTable>
+    </>
   );
 }
 
 export function EventsTable() {
   const t = useText();
-  return (
-    <FixedTable name="events">
+  const listed = useListedResources();
+  const resource = listed.get('events');
+  if (resource === undefined) return null;
+  const empty = (
+    <>
       <p>{t('panels.events.none')}</p>
       <FirstPodButton />
-    </FixedTable>
+    </>
   );
+  return <ResourceTable resource={resource} listed={listed} label={t('panels.events')} empty={empty} />;
 }

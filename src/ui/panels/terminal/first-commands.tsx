@@ -12,7 +12,7 @@ export function FirstCommands({ onRun }: { readonly onRun: (command: string) => 
   const t = useText();
   return (
     <div className={`${css.candidates} ${css.firstCommands}`} role="group" aria-label={t('terminal.first')}>
-      <span aria-hidden>{t('terminal.first')}</span>
+      <p>{t('terminal.first.hint')}</p>
       {FIRST_COMMANDS.map((command) => (
         <button key={command} type="button" className={css.candidate} onClick={() => onRun(command)}>
           {command}

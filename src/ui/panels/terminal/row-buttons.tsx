@@ -1,6 +1,6 @@
 /** The buttons over the terminal's rows. Only the visible rows have any, however long the scrollback is. */
-import { FastForward, Snail } from 'lucide-react';
-import { useContext } from 'react';
+import { FastForward, Play } from 'lucide-react';
+import { useContext, useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { LogEvent } from '../../../protocol/trace.ts';
 import { useText } from '../../kit/i18n.ts';
@@ -11,18 +11,31 @@ import { usePermits, useSession, useSessionState } from '../../session/hooks.ts'
 import { startReplay } from '../transport/start-replay.ts';
 import { skipToResult } from '../../session/skip.ts';
 import type { TerminalCommand } from '../../trace/terminal-commands.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
 import { CommandMarks } from './command-marks.ts';
 import type { CommandStatus } from './command-status.ts';
 import type { TerminalScreen } from './screen.ts';
-import { hasFailed, isCompact } from './screen-layout.ts';
+import { endOf, hasFailed, isCompact, roomForCommand } from './screen-layout.ts';
 import css from './terminal.module.css';
 import { WhyButton } from './why-button.tsx';
+
+const DURATION_COLUMNS = 9;
 
 interface RowButtonsProps {
   readonly screen: TerminalScreen;
   readonly running: LogEvent | null;
   readonly status: CommandStatus | null;
 }
+
+/** When kubectl last sent a request that is not a read, up to an instant. */
+const latestWriteUs = ({ foreground }: TraceWindow, untilUs: number): number =>
+  foreground.findLast(
+    (event) =>
+      event.atUs <= untilUs &&
+      event.kind === 'hop' &&
+      event.from === 'kubectl' &&
+      /^(?:POST|PUT|PATCH|DELETE)$/.test(event.verb),
+  )?.atUs ?? -1;
 
 export function RowButtons({ screen, running, status }: RowButtonsProps) {
   const t = useText();
@@ -32,6 +45,8 @@ export function RowButtons({ screen, running, status }: RowButtonsProps) {
   const marks = useContext(CommandMarks);
   const canReplay = usePermits('rewind');
   const canAskWhy = usePermits('diagnosis');
+  const lastExitUs = commands.findLast(({ line }) => line.command?.exit)?.line.command?.exit?.atUs ?? 0;
+  const changedAtUs = useMemo(() => latestWriteUs(session.trace, lastExitUs), [session, lastExitUs]);
   const placeOf = (row: number) => ({ top: row * cell.height, height: cell.height });
   const skip = (prompt: LogEvent) => {
     void skipToResult(session, prompt);
@@ -40,7 +55,9 @@ export function RowButtons({ screen, running, status }: RowButtonsProps) {
   };
   return (
     <div className={css.rows} style={{ width: columns * cell.width }}>
-      {commands.map(({ row, line: { command } }) => {
+      {commands.map(({ row, line }) => {
+        const { command } = line;
+        const free = columns - endOf(line.text, columns).column - roomForCommand(line, columns);
         if (command === undefined || command.exit === null) return null;
         const isReplayed = command.prompt.id === replayed;
         const mark = marks.get(command.prompt.atUs);
@@ -49,7 +66,7 @@ export function RowButtons({ screen, running, status }: RowButtonsProps) {
             <div key={command.prompt.id} className={css.row} style={placeOf(row)} data-replayed={isReplayed}>
               <span className={css.mark} title={mark}>
                 <StatusShape status="ready" size={13} />
-                <span className={isCompact(columns) ? 'unseen' : undefined}>{mark}</span>
+                <span className={free < mark.length ? 'unseen' : undefined}>{mark}</span>
               </span>
               {canReplay && <ReplayButton command={command} isReplayed={isReplayed} isIconOnly />}
             </div>
@@ -57,9 +74,21 @@ export function RowButtons({ screen, running, status }: RowButtonsProps) {
         if (!canReplay) return null;
         // `cd` or `ls` takes no time, so there is nothing to replay.
         if (command.exit.atUs === command.prompt.atUs && !hasFailed({ command })) return null;
+        const isLatestChange = command.prompt.atUs <= changedAtUs && changedAtUs <= command.exit.atUs;
+        const isQuiet = !(isReplayed || isLatestChange || hasFailed({ command }));
         return (
-          <div key={command.prompt.id} className={css.row} style={placeOf(row)} data-replayed={isReplayed}>
-            <span className={`${css.duration} numbers`} title={t('terminal.duration')}>
+          <div
+            key={command.prompt.id}
+            className={css.row}
+            style={placeOf(row)}
+            data-replayed={isReplayed}
+            data-quiet={isQuiet}
+          >
+            <span
+              className={`${css.duration} numbers`}
+              title={t('terminal.duration')}
+              data-covers={free < DURATION_COLUMNS}
+            >
               {formatDuration(command.exit.atUs - command.prompt.atUs)}
             </span>
             {canAskWhy && hasFailed({ command }) && <WhyButton prompt={command.prompt} />}
@@ -103,7 +132,7 @@ function ReplayButton({ command: { prompt }, isReplayed, isIconOnly }: ReplayBut
       title={isIconOnly ? label : undefined}
       onClick={() => (isReplayed ? endReplay(session) : void startReplay(session, prompt))}
     >
-      <Snail size={12} strokeWidth={1.75} aria-hidden />
+      <Play size={12} strokeWidth={1.75} aria-hidden />
       {!isIconOnly && label}
     </button>
   );

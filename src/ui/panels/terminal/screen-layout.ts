@@ -3,7 +3,7 @@ import { displayWidth } from '../../widgets/terminal-input/line-editor.ts';
 import { type TranscriptLine, withoutColours } from '../../widgets/terminal-input/transcript.ts';
 
 /** Below this many columns, the replay button is only an icon. */
-const COMPACT_BELOW = 80;
+const COMPACT_BELOW = 70;
 const WHY_COLUMNS = 9;
 
 export const isCompact = (columns: number): boolean => columns < COMPACT_BELOW;
@@ -12,9 +12,9 @@ export const isCompact = (columns: number): boolean => columns < COMPACT_BELOW;
 export const hasFailed = ({ command }: Pick<TranscriptLine, 'command'>): boolean =>
   !['0', '130'].includes(command?.exit?.text ?? '0');
 
-/** The columns that a command's duration and buttons take. */
+/** The columns that a command's buttons take. */
 export const roomForCommand = (line: TranscriptLine, columns: number): number =>
-  (isCompact(columns) ? 14 : 32) + (hasFailed(line) ? WHY_COLUMNS : 0);
+  (isCompact(columns) ? 5 : 11) + (hasFailed(line) ? WHY_COLUMNS : 0);
 
 /** Where text ends in a terminal of this width. A full row ends at `column === columns`. */
 export function endOf(text: string, columns: number): { readonly row: number; readonly column: number } {

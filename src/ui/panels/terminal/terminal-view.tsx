@@ -28,6 +28,16 @@ const LessonSuggestion = lazy(async () => ({
   default: (await import('./lesson-suggestion.tsx')).LessonSuggestion,
 }));
 
+const ReplayOutline = lazy(async () => ({ default: (await import('./replay-outline.tsx')).ReplayOutline }));
+
+/** During a replay, its outline covers the terminal in which the command was typed. */
+function OutlineLayer({ id }: TerminalViewProps) {
+  const replay = useSessionState((state) => state.replay);
+  return (
+    <Suspense fallback={null}>{replay?.prompt.source === id && <ReplayOutline replay={replay} />}</Suspense>
+  );
+}
+
 interface TerminalViewProps {
   /** Terminal session: t1, t2. */
   readonly id: string;
@@ -105,11 +115,16 @@ export function TerminalView({ id }: TerminalViewProps) {
       </div>
       <DownloadQuestion downloads={input.downloads} onAnswered={() => screen?.xterm.focus()} />
       <Candidates candidates={candidates} onTake={take} />
-      {suggests && logs.length === 0 && candidates.length === 0 && <FirstCommands onRun={run} />}
+      {suggests &&
+        id === 't1' &&
+        logs.length + local.length + earlierLines.length + candidates.length === 0 && (
+          <FirstCommands onRun={run} />
+        )}
       <Suspense fallback={null}>{lesson !== null && <LessonSuggestion id={lesson} />}</Suspense>
       <Suspense fallback={null}>
         {refused && <MistakesNotice key={refused.prompt.id} {...refused} />}
       </Suspense>
+      <OutlineLayer id={id} />
       <NewLines lines={lines} />
       <div className="unseen" aria-live="polite">
         {status?.text.code === 'terminal.status.paused' && t.say(status.text)}

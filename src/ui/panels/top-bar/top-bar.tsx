@@ -4,7 +4,6 @@ import {
   Languages,
   Presentation,
   Redo2,
-  RotateCcw,
   Search,
   Settings,
   Terminal,
@@ -127,10 +126,10 @@ function UndoControls() {
         icon={Redo2}
         label={t('shell.redo')}
         keyName="Ctrl Y"
+        className={css.redo}
         disabled={!canRedo}
         onClick={() => session.redo()}
       />
-      <IconButton icon={RotateCcw} label={t('shell.reset')} onClick={() => void session.reset()} />
     </>
   );
 }

@@ -3,7 +3,6 @@ import { useText } from '../../kit/i18n.ts';
 import { SegmentedControl } from '../../kit/tabs.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { setPace } from '../../session/pace.ts';
-import css from './transport.module.css';
 
 const PACES = [
   { id: 'live', icon: Activity },
@@ -17,13 +16,12 @@ export function PaceControl() {
   const session = useSession();
   const pace = useSessionState((state) => state.pace);
   return (
-    <div className={css.pace}>
-      <SegmentedControl
-        label={t('transport.pace')}
-        value={pace}
-        options={PACES.map(({ id, icon }) => ({ id, icon, label: t(`transport.pace.${id}`) }))}
-        onChange={(id) => setPace(session, id)}
-      />
-    </div>
+    <SegmentedControl
+      small
+      label={t('transport.pace')}
+      value={pace}
+      options={PACES.map(({ id, icon }) => ({ id, icon, label: t(`transport.pace.${id}`) }))}
+      onChange={(id) => setPace(session, id)}
+    />
   );
 }

@@ -4,8 +4,12 @@ import { useText } from '../../kit/i18n.ts';
 import { Popover } from '../../kit/popover.tsx';
 import { SegmentedControl } from '../../kit/tabs.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
+import { permits } from '../../session/permissions.ts';
 import { goToLatest } from '../../session/skip.ts';
 import { PAUSE_CONDITIONS } from '../../playback/pause-conditions.ts';
+import { BranchMenu } from './branch-menu.tsx';
+import { DepthControl } from './depth-control.tsx';
+import { PaceControl } from './pace-control.tsx';
 import css from './pace-menu.module.css';
 import {
   formatSpeed,
@@ -19,7 +23,7 @@ import {
 const HOP_SECONDS = [0.25, 0.5, 1, 2, 4];
 const MODES = ['human', 'ratio'] as const;
 
-/** The finer settings behind the pace control, and the pause conditions. It opens away from the buttons to its right. */
+/** The pace, the level of detail and the pause conditions. It opens away from the buttons to its right. */
 export function PaceMenu() {
   const t = useText();
   const mode = useSessionState((state) => state.paceMode);
@@ -56,6 +60,8 @@ export function PaceMenu() {
       }
     >
       <div className={css.whole}>
+        <PaceControl />
+        <Depth />
         <Mode />
         <Speed />
         {mode === 'human' && <HopLength />}
@@ -66,9 +72,25 @@ export function PaceMenu() {
   );
 }
 
+/** Learn has this control on the canvas. */
+function Depth() {
+  const t = useText();
+  const isShown = useSessionState((state) => permits(state, 'allViews') && !permits(state, 'story'));
+  return (
+    isShown && (
+      <div>
+        <div className={css.label}>{t('shell.depth')}</div>
+        <DepthControl />
+      </div>
+    )
+  );
+}
+
 function Jumps() {
   const t = useText();
   const session = useSession();
+  // With a second branch, the menu is beside the timeline.
+  const hasOneBranch = useSessionState((state) => state.branches.length < 2);
   const { playhead } = session;
   return (
     <div className={css.row}>
@@ -96,6 +118,7 @@ function Jumps() {
         keyName="End"
         onClick={() => void goToLatest(session)}
       />
+      {hasOneBranch && <BranchMenu />}
     </div>
   );
 }

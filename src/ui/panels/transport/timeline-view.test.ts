@@ -4,7 +4,15 @@ import { sampleUpdates } from '../../session/testing/sample-trace.ts';
 import { storyOf } from '../../narration/story.ts';
 import { TraceWindow } from '../../trace/trace-window.ts';
 import { formatSpeed, speedStep } from '../../playback/speed.ts';
-import { labelsThatFit, marksThatFit, chapterAt, skipsThatFit, timelineView } from './timeline-view.ts';
+import {
+  actionSpans,
+  type TimelineView,
+  labelsThatFit,
+  marksThatFit,
+  chapterAt,
+  skipsThatFit,
+  timelineView,
+} from './timeline-view.ts';
 
 function sampleView(us: number) {
   const trace = new TraceWindow();
@@ -96,4 +104,21 @@ test('speed goes in even steps of a logarithmic scale and stays within its ends'
   expect(speedStep(100, 1)).toBe(100);
   expect(speedStep(0.001, -1)).toBe(0.001);
   expect(formatSpeed(0.001)).toBe('1/1000');
+});
+
+test('in Live, each command names its part of the timeline', () => {
+  const view = { fromUs: 10, toUs: 110, fractionAt: (us: number) => (us - 10) / 100 } as TimelineView;
+  const typed = (atUs: number, line: string) => ({
+    atUs,
+    action: { kind: 'kubectl', session: 't1', line } as const,
+  });
+  const journal = [
+    typed(0, 'kubectl get nodes'),
+    typed(10, 'kubectl apply -f shop.yaml'),
+    typed(60, 'kubectl scale deploy/web --replicas=2; kubectl get pods'),
+  ];
+  expect(actionSpans(journal, view)).toMatchObject([
+    { name: 'apply shop.yaml', from: 0, to: 0.5 },
+    { name: 'scale deploy/web', from: 0.5, to: 1 },
+  ]);
 });

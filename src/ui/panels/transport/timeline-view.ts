@@ -7,6 +7,8 @@ import type { TraceWindow } from '../../trace/trace-window.ts';
 /** A chapter of what is told, with its places on the line, 0 to 1. */
 export interface ChapterSpan {
   readonly chapter: Chapter;
+  /** Shown instead of the chapter's name. */
+  readonly name?: string;
   /** It begins with something broken or healed, not with a request. */
   readonly isFault: boolean;
   readonly fromUs: number;
@@ -159,6 +161,36 @@ function chapterSpans(
       });
   }
   return spans;
+}
+
+const NAME_LENGTH_MAX = 26;
+
+/** `kubectl apply -f shop.yaml` becomes `apply shop.yaml`. */
+function shortCommand(line: string): string {
+  const [command = ''] = line.trim().split(/\s*[\n;|&<>]/, 1);
+  const words = command.split(/\s+/).filter((word) => !/^(?:-|kubectl$)/.test(word));
+  const name = words.slice(0, 3).join(' ');
+  return name.length > NAME_LENGTH_MAX ? `${name.slice(0, NAME_LENGTH_MAX - 1)}…` : name;
+}
+
+/** In Live, the timeline is labelled with what the user did. Each command or fault lasts until the next one. */
+export function actionSpans(journal: readonly JournalEntry[], view: TimelineView): readonly ChapterSpan[] {
+  const shown = journal.filter(
+    ({ atUs, action }) =>
+      atUs >= view.fromUs && atUs <= view.toUs && (action.kind === 'kubectl' || action.kind === 'fault'),
+  );
+  return shown.map(({ atUs, action }, i) => {
+    const toUs = shown[i + 1]?.atUs ?? view.toUs;
+    return {
+      chapter: 'end',
+      ...(action.kind === 'kubectl' ? { name: shortCommand(action.line) } : {}),
+      isFault: action.kind === 'fault',
+      fromUs: atUs,
+      from: view.fractionAt(atUs),
+      to: view.fractionAt(toUs),
+      toUs,
+    };
+  });
 }
 
 /** The chapter that an instant belongs to. */

@@ -5,6 +5,7 @@ import { formatClock } from '../../kit/template.ts';
 import { userBookmarksOnBranch } from '../../storage/user-bookmark-list.ts';
 import { usePlayhead, useSession, useSessionState } from '../../session/hooks.ts';
 import {
+  actionSpans,
   labelsThatFit,
   marksThatFit,
   chapterAt,
@@ -31,7 +32,8 @@ const LAB_SPAN_MIN_IN_US = 30_000_000;
 const percent = (place: number) => `${place * 100}%`;
 
 /** An end is whatever was asked for, so it has no more to say here than that it came. */
-function chapterName({ chapter, isFault }: ChapterSpan, t: Translate): string {
+function chapterName({ chapter, name, isFault }: ChapterSpan, t: Translate): string {
+  if (name !== undefined) return name;
   if (isFault) return t('story.reached.fault');
   return chapter === 'end' ? t('story.end.done') : t(`story.chapter.${chapter}`);
 }
@@ -51,6 +53,7 @@ function useTimelineView(): TimelineView {
     ({ atUs, name }) => ({ kind: 'own', atUs, event: 0, name }) as const,
   );
   const axis = useSessionState((state) => state.axis);
+  const isLive = useSessionState((state) => state.pace === 'live');
   if (axis !== null) return linearTimelineView(trace, session.storySteps, axis, own);
   const { branches, branch, lab } = session.state;
   if (lab !== null) {
@@ -58,10 +61,10 @@ function useTimelineView(): TimelineView {
     return linearTimelineView(trace, session.storySteps, { fromUs: lab.startUs, toUs }, own);
   }
   const journal = branches.find(({ id }) => id === branch)?.journal ?? [];
-  return (
+  const view =
     wholeRunTimelineView(trace, session.storySteps, journal, playhead.playedToUs, own) ??
-    timelineView(trace, session.storySteps, playhead.paceMap, playheadUs, playhead.playedToUs, own)
-  );
+    timelineView(trace, session.storySteps, playhead.paceMap, playheadUs, playhead.playedToUs, own);
+  return isLive ? { ...view, chapters: actionSpans(journal, view) } : view;
 }
 
 /** Scrubber with chapters, bookmarks and skipped spans. Drag, click, or use the arrow keys of the page. */

@@ -3,15 +3,12 @@ import { useText } from '../../kit/i18n.ts';
 import { useTimeAttribute, useSessionState } from '../../session/hooks.ts';
 import { BranchMenu } from './branch-menu.tsx';
 import { Clock } from './clock.tsx';
-import { PaceControl } from './pace-control.tsx';
+import { LiveButton } from './live-button.tsx';
 import { Timeline } from './timeline.tsx';
 import css from './transport.module.css';
 
 const ReplayControls = lazy(async () => ({
   default: (await import('./replay-controls.tsx')).ReplayControls,
-}));
-const SkipAheadButton = lazy(async () => ({
-  default: (await import('./skip-ahead-button.tsx')).SkipAheadButton,
 }));
 
 /** The player's row for the pace, the clock and the timeline. A replay's row takes its place, so that nothing on the page moves. */
@@ -40,22 +37,19 @@ export function Transport() {
 }
 
 function Controls() {
-  const isLive = useSessionState((state) => state.pace === 'live');
+  const hasBranches = useSessionState((state) => state.branches.length > 1);
   return (
     <>
-      <PaceControl />
+      <LiveButton />
       <Clock />
       <div className={css.line}>
         <Timeline />
       </div>
-      {isLive && (
-        <Suspense fallback={null}>
-          <SkipAheadButton />
-        </Suspense>
+      {hasBranches && (
+        <div className={css.menus}>
+          <BranchMenu />
+        </div>
       )}
-      <div className={css.menus}>
-        <BranchMenu />
-      </div>
     </>
   );
 }

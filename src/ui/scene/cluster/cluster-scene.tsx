@@ -20,7 +20,7 @@ import { useStory } from './input/use-story.ts';
 import { ZoomControls } from './input/zoom-controls.tsx';
 import { MessageLegend } from './layers/message-legend.tsx';
 import { SERVICES_MAX } from './layers/traffic.tsx';
-import { type ClusterLayout, clusterLayoutOf, extentOf, isNodeCard } from './layout.ts';
+import { type Arrangement, type ClusterLayout, clusterLayoutOf, extentOf, isNodeCard } from './layout.ts';
 import { CONTAINERS_ZOOM, type Detail, OPEN_ZOOM, PRESENTED_NAME_SIZE, textSizeAt } from './model/detail.ts';
 import { sceneTrafficAt } from './model/services.ts';
 import { type Topology, topologyOf } from './model/topology.ts';
@@ -36,6 +36,9 @@ const IS_EMBEDDED = globalThis.window !== undefined && window.self !== window.to
 const STACKED_GAIN_MIN = 1.3;
 /** Below this zoom, the wide arrangement loses its small labels. */
 const WIDE_ZOOM_MIN = 0.62;
+/** The wide arrangement also needs a column for the Services, which the compact one has above its nodes. */
+const COMPACT_BELOW_ZOOM = 1;
+const COMPACT_GAIN_MIN = 1.05;
 
 export interface ClusterSceneProps {
   /** For an export: no controls, and no transitions. */
@@ -49,16 +52,19 @@ export interface ClusterSceneProps {
 const zoomFor = (layout: ClusterLayout, size: Size): number =>
   viewportFor(extentOf(layout, false), size).zoom;
 
-function useGivenLayout(topology: Topology): ClusterLayout {
-  const [wide, stacked] = useMemo(
-    () => [clusterLayoutOf(topology, 'wide'), clusterLayoutOf(topology, 'stacked')] as const,
-    [topology],
-  );
-  return useStore((size) =>
-    zoomFor(wide, size) < WIDE_ZOOM_MIN && zoomFor(stacked, size) > zoomFor(wide, size) * STACKED_GAIN_MIN
-      ? stacked
-      : wide,
-  );
+/** Lessons are directed for the wide arrangement, so they never get the compact one. */
+function useGivenLayout(topology: Topology, isLesson: boolean): ClusterLayout {
+  const [wide, compact, stacked] = useMemo(() => {
+    const of = (arrangement: Arrangement) => clusterLayoutOf(topology, arrangement);
+    return [of('wide'), of('compact'), of('stacked')] as const;
+  }, [topology]);
+  return useStore((size) => {
+    const zoomOf = (layout: ClusterLayout) => zoomFor(layout, size);
+    const isCompact =
+      !isLesson && zoomOf(wide) < COMPACT_BELOW_ZOOM && zoomOf(compact) > zoomOf(wide) * COMPACT_GAIN_MIN;
+    const best = isCompact ? compact : wide;
+    return zoomOf(best) < WIDE_ZOOM_MIN && zoomOf(stacked) > zoomOf(best) * STACKED_GAIN_MIN ? stacked : best;
+  });
 }
 
 /** Components open as the user zooms in, and at the deeper levels whenever single messages can be followed. */
@@ -94,7 +100,11 @@ function Scene({ isStill, isFixed, isCompared = false }: ClusterSceneProps) {
   const depth = useSessionState((state) => state.depth);
   const isLesson = useSessionState((state) => state.lesson !== null);
   const topology = useMemo(() => topologyOf(roster, links), [roster, links]);
-  const { layout, settled, hasMoves } = useCardMoves(useGivenLayout(topology), root, !isStill && !isFixed);
+  const { layout, settled, hasMoves } = useCardMoves(
+    useGivenLayout(topology, isLesson),
+    root,
+    !isStill && !isFixed,
+  );
   const servicesMax = SERVICES_MAX[layout.arrangement];
   const traffic = useThrottledAtPlayhead(
     useCallback((trace: TraceWindow, us: number) => sceneTrafficAt(trace, us, servicesMax), [servicesMax]),
@@ -162,8 +172,13 @@ function Scene({ isStill, isFixed, isCompared = false }: ClusterSceneProps) {
       {hasControls && <PodFilterBar />}
       {hasControls && <MessageLegend layout={layout} />}
       {!isStill && camera.isMoved && <Minimap layout={layout} extent={extent} />}
-      {hasControls && ((layout.arrangement === 'wide' && !isLesson) || camera.isMoved) && (
-        <ZoomControls following={camera.isFollowing} canPutBack={hasMoves && !isFixed} level={depth === 3} />
+      {hasControls && ((layout.arrangement !== 'stacked' && !isLesson) || camera.isMoved) && (
+        <ZoomControls
+          following={camera.isFollowing}
+          isMoved={camera.isMoved}
+          canPutBack={hasMoves && !isFixed}
+          level={depth === 3}
+        />
       )}
     </div>
   );

@@ -5,7 +5,7 @@ import { testSize } from '../../../base/testing/test-size.ts';
 import type { PartKind } from '../../../protocol/ids.ts';
 import type { RosterEntry } from '../../../protocol/update.ts';
 import { boundsOf, inflate, overlaps, type Rect } from '../../diagram/geometry.ts';
-import { clusterLayoutOf, withOffsets } from './layout.ts';
+import { type Arrangement, clusterLayoutOf, withOffsets } from './layout.ts';
 import { podAreaOf } from './model/anchors.ts';
 import { offsetsOf, withMove } from './model/card-moves.ts';
 import { type PodView, podView } from './model/pod-view.ts';
@@ -30,7 +30,7 @@ const entry = (kind: PartKind, machine = ''): RosterEntry => ({
   machine,
 });
 
-const layoutOf = (nodes: number, arrangement: 'wide' | 'stacked') =>
+const layoutOf = (nodes: number, arrangement: Arrangement) =>
   clusterLayoutOf(
     topologyOf(
       [
@@ -72,7 +72,7 @@ const isWithin = (area: Rect, boxes: readonly Rect[]): boolean =>
 
 test.each(SEEDS)('cards do not overlap, also with the offsets of an old link (seed %i)', (seed) => {
   const pick = pickerOf(seed);
-  const given = layoutOf(pick([0, 1, 2, 3, 3, 6, 13, 100]), pick(['wide', 'wide', 'stacked'] as const));
+  const given = layoutOf(pick([0, 1, 2, 3, 3, 6, 13, 100]), pick(['wide', 'compact', 'stacked'] as const));
   const distances = [-400, -160, 0, 80, 320];
   const moves = Object.fromEntries(
     ['story etcd', 'parts kubectl', 'wire machine/node-1'].map((key) => [

@@ -24,8 +24,11 @@ import {
   type Topology,
 } from './model/topology.ts';
 
-/** `stacked` has the nodes below a low control plane, for a phone or a narrow pane. */
-export type Arrangement = 'wide' | 'stacked';
+/**
+ * `compact` fits beside the terminal: the control plane is a column, and the Services are above the nodes.
+ * `stacked` has the nodes below a low control plane, for a phone or a narrow pane.
+ */
+export type Arrangement = 'wide' | 'compact' | 'stacked';
 
 /** A card's connection to kube-apiserver. */
 export interface Link {
@@ -39,6 +42,8 @@ export interface ClusterLayout extends PlacedCards {
   readonly arrangement: Arrangement;
   readonly links: ReadonlyMap<string, Link>;
   readonly hub: Point;
+  /** The distance between two of kube-apiserver's gates, relative to the wide arrangement. */
+  readonly gateScale: number;
   readonly controlPlane: Rect | null;
   /** The area for the users and the Services, beyond the nodes. */
   readonly traffic: Rect;
@@ -84,6 +89,53 @@ function widePlaces({ machines }: Topology): readonly Place[] {
   ];
 }
 
+/** From a node's kubelet to a vertical trunk on the left. Nodes in further columns reach it through a gutter. */
+function approachOf(node: Rect, trunkX: number, isFirstColumn: boolean): readonly Point[] {
+  const port = kubeletPortOf(node);
+  const gutterY = bottomOf(node) + 5;
+  return isFirstColumn
+    ? [port, point(trunkX, port.y)]
+    : [port, point(node.x - 24, port.y), point(node.x - 24, gutterY), point(trunkX, gutterY)];
+}
+
+const COMPACT = {
+  controlPlane: rect(466, 60, 312, 586),
+  apiserver: rect(476, 224, 292, 148),
+  hub: point(734, 324),
+  gateScale: 0.64,
+  trunkX: 798,
+  /** A column of nodes is as tall as the control plane. */
+  stretch: 1.19,
+} as const;
+
+function compactPlaces({ machines }: Topology): readonly Place[] {
+  const { controlPlane, apiserver, hub, gateScale, trunkX } = COMPACT;
+  const { x, width } = apiserver;
+  const [entry, exit] = [point(x, hub.y), point(rightOf(apiserver), hub.y)];
+  const beside = (id: string, box: Rect, at: number): Place => [id, box, vertical(box, apiserver, at, hub)];
+  const client = rect(404, hub.y - 24, 48, 48);
+  const browser = offsetBy(client, point(0, 64));
+  const browserY = centreOf(browser).y;
+  const fromBrowser = [point(rightOf(browser), browserY), point(460, browserY), point(460, hub.y), entry];
+  const stretch = machines.length > COLUMN_NODES_MAX ? 1 : COMPACT.stretch;
+  const nodes = nodePlacesOf(machines.length).map(({ box }) => ({
+    ...box,
+    y: controlPlane.y + Math.round((box.y - controlPlane.y) * stretch),
+  }));
+  return [
+    [APISERVER, apiserver],
+    [KUBECTL, client, link([point(rightOf(client), hub.y), entry], [entry, hub])],
+    [BROWSER, browser, link(fromBrowser, [entry, hub])],
+    beside(ETCD, rect(x, 70, width, 130), hub.x),
+    beside(CONTROLLERS, rect(x, 524, width, 112), hub.x - Math.round((HUB.x - ENTRANCE.x) * gateScale)),
+    beside(SCHEDULER, rect(rightOf(apiserver) - 196, 402, 196, 112), hub.x),
+    ...nodes.map((box, i): Place => {
+      const wire = [...approachOf(box, trunkX, box.x === nodes[0]?.x), point(trunkX, hub.y), exit];
+      return [cardOfNode(machines[i]?.name ?? ''), box, link(wire, [exit, hub])];
+    }),
+  ];
+}
+
 const STACKED = {
   apiserver: rect(0, 74, 480, 52),
   hub: point(400, 100),
@@ -107,13 +159,8 @@ function stackedPlaces({ machines, components }: Topology): readonly Place[] {
     beside(SCHEDULER, rect(292, 148, 188, 64), hub.x),
     ...machines.map(({ name }, i): Place => {
       const box = offsetBy(firstNode, point((i % columns) * pitch.x, Math.floor(i / columns) * pitch.y));
-      const port = kubeletPortOf(box);
-      const gutterY = bottomOf(box) + 5;
-      const approach =
-        i % columns === 0
-          ? [point(trunkX, port.y)]
-          : [point(box.x - 24, port.y), point(box.x - 24, gutterY), point(trunkX, gutterY)];
-      return [cardOfNode(name), box, link([port, ...approach, edge], [edge, point(trunkX, hub.y), hub])];
+      const wire = [...approachOf(box, trunkX, i % columns === 0), edge];
+      return [cardOfNode(name), box, link(wire, [edge, point(trunkX, hub.y), hub])];
     }),
   ];
 }
@@ -122,25 +169,40 @@ export const isNodeCard = (id: string): boolean => id.startsWith(cardOfNode(''))
 
 /** Nodes in a grid share their wires, so a drag on them pans. The stacked arrangement has no room to spare. */
 export const canMove = ({ arrangement, cards, nodesFrame }: ClusterLayout, id: string): boolean =>
-  arrangement === 'wide' && cards.has(id) && (nodesFrame === null || !isNodeCard(id));
+  arrangement !== 'stacked' && cards.has(id) && (nodesFrame === null || !isNodeCard(id));
 
-const TRAFFIC = { width: 216, gap: 64 } as const;
+const ARRANGEMENTS = {
+  wide: { placesOf: widePlaces, hub: HUB, gateScale: 1, controlPlane: PLACES.controlPlane },
+  compact: {
+    placesOf: compactPlaces,
+    hub: COMPACT.hub,
+    gateScale: COMPACT.gateScale,
+    controlPlane: COMPACT.controlPlane,
+  },
+  stacked: { placesOf: stackedPlaces, hub: STACKED.hub, gateScale: 1, controlPlane: null },
+} as const;
+
+function trafficAreaOf(arrangement: Arrangement, all: Rect): Rect {
+  switch (arrangement) {
+    case 'wide':
+      return rect(rightOf(all) + 64, PLACES.controlPlane.y, 216, PLACES.controlPlane.height);
+    case 'compact': {
+      const left = Math.min(COMPACT.controlPlane.x, rightOf(all) - 794);
+      return rect(left, all.y - 102, rightOf(all) + 44 - left, 64);
+    }
+    case 'stacked':
+      return rect(STACKED.firstNode.x, bottomOf(all) + 12, STACKED.firstNode.width, 128);
+  }
+}
 
 function surroundingsOf(arrangement: Arrangement, cards: ReadonlyMap<string, Rect>) {
   const all = boundsOf([...cards.values()]);
-  const { x, width } = STACKED.firstNode;
-  return {
-    laneX: rightOf(all) + 16,
-    traffic:
-      arrangement === 'wide'
-        ? rect(rightOf(all) + TRAFFIC.gap, PLACES.controlPlane.y, TRAFFIC.width, PLACES.controlPlane.height)
-        : rect(x, bottomOf(all) + 12, width, 128),
-  };
+  return { laneX: rightOf(all) + 16, traffic: trafficAreaOf(arrangement, all) };
 }
 
 export function clusterLayoutOf(topology: Topology, arrangement: Arrangement): ClusterLayout {
-  const isWide = arrangement === 'wide';
-  const places = (isWide ? widePlaces : stackedPlaces)(topology).filter(
+  const { placesOf, ...fixed } = ARRANGEMENTS[arrangement];
+  const places = placesOf(topology).filter(
     ([id]) => id === APISERVER || isNodeCard(id) || topology.components.some((one) => one.id === id),
   );
   const cards = new Map(places.map(([id, box]) => [id, box]));
@@ -149,12 +211,15 @@ export function clusterLayoutOf(topology: Topology, arrangement: Arrangement): C
     arrangement,
     cards,
     links: new Map(places.flatMap(([id, , one]) => (one === undefined ? [] : [[id, one]]))),
-    hub: isWide ? HUB : STACKED.hub,
-    controlPlane: isWide ? PLACES.controlPlane : null,
+    ...fixed,
     nodesFrame: nodes.length > COLUMN_NODES_MAX ? boundsOf(nodes) : null,
     ...surroundingsOf(arrangement, cards),
   };
 }
+
+/** Where a place on the wide arrangement's rail is in this layout. */
+export const onRail = ({ hub, gateScale }: Pick<ClusterLayout, 'hub' | 'gateScale'>, wideX: number): Point =>
+  point(hub.x - Math.round((HUB.x - wideX) * gateScale), hub.y);
 
 function movedLink(id: string, card: Rect, apiserver: Rect, hub: Point): Link {
   const port = kubeletPortOf(card);

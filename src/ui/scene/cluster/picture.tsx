@@ -144,7 +144,7 @@ export const Picture = memo(function Picture(props: PictureProps) {
           />
         </g>
       )}
-      {controlPlane && isNear(detail) && !isLabelCovered && (
+      {layout.arrangement === 'wide' && controlPlane && isNear(detail) && !isLabelCovered && (
         <Label x={controlPlane.x + 18} y={229} size={16} fill="var(--t3)">
           {t('scene.controlPlane')}
         </Label>
@@ -184,7 +184,7 @@ export const Picture = memo(function Picture(props: PictureProps) {
           <Traffic traffic={traffic} layout={layout} detail={detail} />
         </Lit>
       </g>
-      {layout.nodesFrame && layout.arrangement === 'wide' && (
+      {layout.nodesFrame && layout.arrangement !== 'stacked' && (
         <Legend
           nodes={layout.nodesFrame}
           nodeCount={topology.machines.length}

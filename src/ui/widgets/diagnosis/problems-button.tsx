@@ -1,22 +1,37 @@
+import { ChevronRight } from 'lucide-react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { StatusShape } from '../../kit/status-glyph.tsx';
 import { useSession } from '../../session/hooks.ts';
+import { CodeText } from './code-text.tsx';
 import { openDiagnosis } from './open-diagnosis.ts';
 import css from './problems-button.module.css';
 import { useDiagnosis } from './use-diagnosis.ts';
 
-/** Counts the cluster's problems on the map, where Live shows no caption, and opens the first one. */
-export function ProblemsButton() {
+/** Counts the cluster's problems, and opens the first one. As a bar below the scene, it also names its cause. */
+export function ProblemsButton({ isBar = false }: { readonly isBar?: boolean }) {
   const t = useText();
   const session = useSession();
   const chains = useDiagnosis();
-  const symptom = chains[0]?.links[0];
-  if (symptom === undefined) return null;
+  const [chain] = chains;
+  const symptom = chain?.links[0];
+  if (chain === undefined || symptom === undefined) return null;
   return (
-    <Button className={css.problems} onClick={() => openDiagnosis(session, symptom.subject)}>
+    <Button
+      className={isBar ? css.bar : css.problems}
+      onClick={() => openDiagnosis(session, symptom.subject)}
+    >
       <StatusShape status="failed" />
-      {t('shell.problems', { n: chains.length })}
+      <span>{t('shell.problems', { n: chains.length })}</span>
+      {isBar && (
+        <>
+          <span className={css.claim}>
+            <CodeText text={chain.rootCause.isUnknown ? symptom.claim : chain.rootCause.text} />
+          </span>
+          <span className={css.action}>{t('shell.diagnose')}</span>
+          <ChevronRight size={16} aria-hidden />
+        </>
+      )}
     </Button>
   );
 }

@@ -34,7 +34,7 @@ function VisibleArea() {
 export function Minimap({ layout, extent }: { readonly layout: ClusterLayout; readonly extent: Rect }) {
   const t = useText();
   const flow = useReactFlow();
-  const isShown = useStore((state) => layout.arrangement === 'wide' && isCutOff(extent, state));
+  const isShown = useStore((state) => layout.arrangement !== 'stacked' && isCutOff(extent, state));
   const cards = useMemo(
     () => [...layout.cards].map(([id, box]) => <rect key={id} {...box} rx={18} className={css.card} />),
     [layout],

@@ -141,7 +141,7 @@ export function useCamera(
       resting = aim === 'whole' ? fittedViewport(extent, layout, element) : closeUpOf(aim, element);
       move(durationInMs);
     };
-    const from = hasFitted.current || layout.arrangement !== 'wide' ? undefined : previous;
+    const from = hasFitted.current || layout.arrangement === 'stacked' ? undefined : previous;
     if (from) show(viewportFor(from, screen), 0);
     fit(from ? HANDOVER_IN_MS : hasFitted.current ? MOVE_IN_MS : 0);
     hasFitted.current = true;
@@ -176,7 +176,7 @@ export function useCamera(
   }
 
   useOfferedCamera(() =>
-    root.current && layout.arrangement === 'wide'
+    root.current && layout.arrangement !== 'stacked'
       ? visibleRectOf(flow.getViewport(), sizeOf(root.current))
       : undefined,
   );

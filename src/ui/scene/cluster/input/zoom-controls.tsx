@@ -1,50 +1,46 @@
 import { Crosshair, LayoutDashboard, type LucideIcon, Maximize, Minus, Plus } from 'lucide-react';
-import { useText } from '../../../kit/i18n.ts';
+import { createPortal } from 'react-dom';
+import { type TextCode, useText } from '../../../kit/i18n.ts';
+import { useSlot } from '../../../kit/slot.tsx';
 import { Tooltip } from '../../../kit/tooltip.tsx';
 import { useSession, useSessionState } from '../../../session/hooks.ts';
+import type { ViewCommand } from '../../../session/view-command.ts';
 import css from './zoom-controls.module.css';
 
 interface ZoomControlsProps {
   readonly following: boolean;
+  /** The user has panned or zoomed. */
+  readonly isMoved: boolean;
   /** Cards of this map were moved. */
   readonly canPutBack: boolean;
   /** In a row at the bottom, where a small map leaves room below kubectl. */
   readonly level: boolean;
 }
 
-/** Nearer, farther, the whole picture, the given places, and follow while a message is chosen. */
-export function ZoomControls({ following, canPutBack, level }: ZoomControlsProps) {
+/** They join the canvas's toolbar where it has one, and otherwise float over the scene. */
+export function ZoomControls({ following, isMoved, canPutBack, level }: ZoomControlsProps) {
   const t = useText();
   const session = useSession();
+  const toolbar = useSlot('canvas-tools');
+  // Outside Live, the camera follows the steps.
+  const canFit = useSessionState((state) => isMoved || state.pace !== 'live');
   const hasMessage = useSessionState((state) => state.selection?.kind === 'hop');
-  return (
+  const control = (icon: LucideIcon, label: TextCode, command: ViewCommand, keyName: string) => (
+    <Control icon={icon} label={t(label)} keyName={keyName} onClick={() => session.view(command)} />
+  );
+  const controls = (
     <div
-      className={level ? `${css.controls} ${css.level}` : css.controls}
-      data-zoom-controls
+      className={toolbar ? css.toolbar : level ? `${css.controls} ${css.level}` : css.controls}
+      data-zoom-controls={toolbar ? undefined : true}
       role="group"
       aria-label={t('canvas.zoom')}
     >
       <div className={css.pair}>
-        <Control
-          icon={Plus}
-          label={t('canvas.zoom.in')}
-          keyName="+"
-          onClick={() => session.view('zoom-in')}
-        />
-        <Control
-          icon={Minus}
-          label={t('canvas.zoom.out')}
-          keyName="−"
-          onClick={() => session.view('zoom-out')}
-        />
+        {control(Plus, 'canvas.zoom.in', 'zoom-in', '+')}
+        {control(Minus, 'canvas.zoom.out', 'zoom-out', '−')}
       </div>
       <div className={css.pair}>
-        <Control
-          icon={Maximize}
-          label={t('canvas.zoom.fit')}
-          keyName="0"
-          onClick={() => session.view('fit')}
-        />
+        {(canFit || !toolbar) && control(Maximize, 'canvas.zoom.fit', 'fit', '0')}
         {canPutBack && (
           <Control
             icon={LayoutDashboard}
@@ -66,6 +62,7 @@ export function ZoomControls({ following, canPutBack, level }: ZoomControlsProps
       )}
     </div>
   );
+  return toolbar ? createPortal(controls, toolbar) : controls;
 }
 
 interface ControlProps {

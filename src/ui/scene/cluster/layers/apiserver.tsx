@@ -2,20 +2,20 @@
 import { IdCard, KeyRound, ListChecks } from 'lucide-react';
 import { memo } from 'react';
 import type { PartId } from '../../../../protocol/ids.ts';
-import { point, rect, rectAround, rightOf } from '../../../diagram/geometry.ts';
+import { point, rect, rectAround } from '../../../diagram/geometry.ts';
 import { routeThrough } from '../../../diagram/route.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { useAtPlayhead, useSessionState, useThrottledAtPlayhead } from '../../../session/hooks.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { clientsAt, isSending } from '../../../trace/traffic/responses.ts';
-import { GATE_XS, HUB } from '../../layout.ts';
+import { GATE_XS } from '../../layout.ts';
 import { Box, Icon, Label, mix } from '../../shapes/basics.tsx';
 import { FAILED } from '../../shapes/block.tsx';
 import { usePartFault, useShownPart } from '../input/use-part.ts';
 import type { Story } from '../input/use-story.ts';
-import type { ClusterLayout } from '../layout.ts';
+import { type ClusterLayout, onRail } from '../layout.ts';
 import { withoutRepeats } from '../model/anchors.ts';
-import { isClose } from '../model/detail.ts';
+import { type Detail, isClose } from '../model/detail.ts';
 import { pointAtInstant, railRequest } from '../model/stage-view.ts';
 import { hopOf } from '../model/story-frame.ts';
 import { viewStateDetailOf } from '../model/view-state-detail.ts';
@@ -75,19 +75,27 @@ function userRequestsAt(trace: TraceWindow, us: number) {
   return { sent, here: sent === 0 ? 0 : trace.traffic.strayCount(trace.traffic.sinceUs(us), us) };
 }
 
+/** Offsets from the hub. The compact card is smaller, and has room for the name of only one gate. */
+const OFFSETS = {
+  wide: { balancer: point(20, 34), stageY: 58, gateY: 41, namesGates: true },
+  compact: { balancer: point(2, 14), stageY: 37, gateY: 37, namesGates: false },
+} as const;
+
+const offsetsOf = ({ arrangement }: ClusterLayout) => OFFSETS[arrangement === 'compact' ? 'compact' : 'wide'];
+
+const namesGatesAt = (layout: ClusterLayout, detail: Detail, isLive: boolean): boolean =>
+  (detail.isOpen || !isLive) && isClose(detail) && offsetsOf(layout).namesGates;
+
 interface ApiserverProps extends ComponentProps {
   readonly layout: ClusterLayout;
   readonly balancer: PartId | undefined;
   readonly story: Story;
 }
 
-export const Apiserver = memo(function Apiserver({
-  layout: { hub, links },
-  balancer,
-  story,
-  ...props
-}: ApiserverProps) {
-  const { component, box, detail } = props;
+export const Apiserver = memo(function Apiserver({ layout, balancer, story, ...props }: ApiserverProps) {
+  const { component, detail } = props;
+  const { hub, links } = layout;
+  const offsets = offsetsOf(layout);
   const t = useText();
   const part = useShownPart(component.parts);
   const isLive = useSessionState((state) => state.pace === 'live');
@@ -109,10 +117,11 @@ export const Apiserver = memo(function Apiserver({
   const balancerText = balancerFault
     ? t('canvas.api.balancerFault', { fault: t(`canvas.fault.${balancerFault}`) })
     : t('canvas.api.balancer');
-  const balancerBox = rect(rightOf(box) - 78, box.y + 108, 30, 28);
+  const balancerBox = rect(hub.x + offsets.balancer.x, hub.y + offsets.balancer.y, 30, 28);
   const rails = new Set([...links.values()].map(({ rail }) => routeThrough(withoutRepeats(rail)).pathTo(1)));
   const stageCode = `canvas.stage.${stage}`;
   const stageName = t.has(stageCode) ? t.say({ code: stageCode }) : stage;
+  const namesGates = namesGatesAt(layout, detail, isLive);
   const isAtGate = GATES.some(({ stages }) => stages.some((one) => one === stage));
   return (
     <>
@@ -128,8 +137,8 @@ export const Apiserver = memo(function Apiserver({
         <circle cx={hub.x} cy={hub.y} r={5} fill="var(--s2)" stroke="var(--line3)" strokeWidth={1.5} />
         {stage !== '' && !isAtGate && (
           <Label
-            x={hub.x + GATE_XS[1] - HUB.x}
-            y={hub.y + 58}
+            x={onRail(layout, GATE_XS[1]).x}
+            y={hub.y + offsets.stageY}
             size={isClose(detail) ? 13 : 15}
             anchor="middle"
             fill="var(--now)"
@@ -138,7 +147,7 @@ export const Apiserver = memo(function Apiserver({
           </Label>
         )}
         {GATES.map(({ name, icon, stages }, i) => {
-          const at = point(hub.x + (GATE_XS[i] ?? 0) - HUB.x, hub.y);
+          const at = onRail(layout, GATE_XS[i] ?? 0);
           const isBusy = stages.some((one) => one === stage);
           const isPassed = i < (GATES_PASSED[stage] ?? 0);
           const colour = isBusy ? 'var(--now)' : isPassed ? 'var(--st-ready)' : 'var(--t2)';
@@ -152,10 +161,10 @@ export const Apiserver = memo(function Apiserver({
                 strokeWidth={1.4}
               />
               <Icon icon={icon} {...at} size={20} colour={colour} />
-              {(isBusy || ((detail.isOpen || !isLive) && isClose(detail))) && !balancerFault && (
+              {(isBusy || namesGates) && !balancerFault && (
                 <Label
                   x={at.x}
-                  y={at.y + 41}
+                  y={at.y + offsets.gateY}
                   size={isBusy && !isClose(detail) ? 15 : 13}
                   anchor="middle"
                   fill={colour}

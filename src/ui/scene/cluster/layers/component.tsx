@@ -141,7 +141,7 @@ interface ComponentNoteProps extends Pick<ComponentProps, 'box' | 'detail'> {
 /** Beside the title if there is room, and else below it. */
 function ComponentNote({ box, detail, title, note, isBelowReplicas }: ComponentNoteProps) {
   const room = box.width - textWidth(title, titleSizeOf(box, detail)) - 76;
-  const isBeside = box.width > 300 && room > 60;
+  const isBeside = room > (box.width > 300 ? 60 : 150);
   if (!isBeside && box.height <= 56) return null;
   const place = isBelowReplicas ? { ...box, y: box.y + (isBeside ? 100 : 44) } : box;
   return (

@@ -1,11 +1,13 @@
 /** The users beyond the nodes, and the Services. A Service is a dashed label, because it is not a process. */
 import { memo } from 'react';
 import { isFailedOutcome } from '../../../../protocol/request-outcome.ts';
-import { bottomOf, point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
+import type { Text } from '../../../../protocol/text.ts';
+import { bottomOf, centreOf, point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
 import { routeThrough } from '../../../diagram/route.ts';
 import { fitText, textWidth } from '../../../diagram/text-width.ts';
-import { useText } from '../../../kit/i18n.ts';
-import { useThrottledAtPlayhead } from '../../../session/hooks.ts';
+import { type Translate, useText } from '../../../kit/i18n.ts';
+import { useSlot } from '../../../kit/slot.tsx';
+import { usePermits, useThrottledAtPlayhead } from '../../../session/hooks.ts';
 import { wrapText } from '../../../storage/export/wrap.ts';
 import { clientsAt } from '../../../trace/traffic/responses.ts';
 import { useTrafficDiagnosis } from '../../../widgets/diagnosis/use-traffic-diagnosis.ts';
@@ -14,7 +16,14 @@ import { shortName } from '../../../widgets/objects/short-name.ts';
 import { Box, Label, mix } from '../../shapes/basics.tsx';
 import { FAILED } from '../../shapes/block.tsx';
 import type { ClusterLayout } from '../layout.ts';
-import { balancerBoxOf, trafficPortOf, usersBoxOf, withoutRepeats } from '../model/anchors.ts';
+import {
+  balancerBoxOf,
+  ROW_SLOTS,
+  rowSlotOf,
+  trafficPortOf,
+  usersBoxOf,
+  withoutRepeats,
+} from '../model/anchors.ts';
 import { type Detail, isFar, isNear } from '../model/detail.ts';
 import { droppedPacketAt } from '../model/dropped-packets.ts';
 import type { SceneService, SceneTraffic } from '../model/services.ts';
@@ -24,32 +33,56 @@ import { CloudBalancer } from './cloud-balancer.tsx';
 import { Retransmissions, retransmissionsLabelOf } from './retransmissions.tsx';
 import { PartTarget, Target } from './target.tsx';
 
-export const SERVICES_MAX = { wide: 5, stacked: 2 } as const;
+export const SERVICES_MAX = { wide: 5, compact: ROW_SLOTS, stacked: 2 } as const;
 const SERVICE = { height: 60, gap: 14 } as const;
 const DOTS_MAX = 6;
 
 /** The latest responses are a row of marks, so that the share of failures is a length. */
-function Users({ box, detail }: { readonly box: Rect; readonly detail: Detail }) {
+function Responses({
+  box,
+  recent = [],
+}: {
+  readonly box: Rect;
+  readonly recent: readonly string[] | undefined;
+}) {
+  if (box.height < 80) return null;
+  const pitch = (box.width - 30) / 10;
+  return recent.slice(-10).map((outcome, i) => {
+    const mark = rect(box.x + 16 + i * pitch, bottomOf(box) - 30, pitch - 4, 16);
+    return isFailedOutcome(outcome) ? (
+      <path key={i} d={`M${mark.x + 1} ${mark.y + 2}l12 12m0-12-12 12`} stroke={FAILED} strokeWidth={2.5} />
+    ) : (
+      <Box key={i} box={mark} radius={4} fill="var(--st-ready)" />
+    );
+  });
+}
+
+interface UsersProps {
+  readonly box: Rect;
+  readonly detail: Detail;
+  readonly isSending: boolean;
+  /** A click on the card leads to the controls that send requests, because the canvas has no button for them. */
+  readonly isSender: boolean;
+}
+
+function Users({ box, detail, isSending, isSender }: UsersProps) {
   const t = useText();
   const clients = useThrottledAtPlayhead(clientsAt);
   const dropped = useThrottledAtPlayhead(droppedPacketAt);
   const { health, isFailing, showDiagnosis } = useTrafficDiagnosis();
-  const [title, rate, status] = [
-    t('traffic.clients'),
-    t('traffic.rate', { n: clients?.perSecond ?? 0 }),
-    t(`traffic.health.${health}`),
-  ];
+  const title = t('traffic.clients');
+  const [rate, status] = isSending
+    ? [t('traffic.rate', { n: clients?.perSecond ?? 0 }), t(`traffic.health.${health}`)]
+    : [t('traffic.send'), ''];
   const size = Math.max(15, detail.textSize);
-  const isLow = box.height < 80;
-  const recent = dropped ? [] : (clients?.recent.slice(-10) ?? []);
-  const pitch = (box.width - 30) / 10;
+  const recent = dropped ? [] : clients?.recent;
   return (
     <PartTarget
       part={USERS}
       box={box}
       radius={14}
-      label={[title, rate, status, ...(dropped ? [retransmissionsLabelOf(t, dropped)] : [])].join(', ')}
-      onClick={isFailing ? showDiagnosis : undefined}
+      label={[title, rate, status, dropped && retransmissionsLabelOf(t, dropped)].filter(Boolean).join(', ')}
+      onClick={isFailing && !isSender ? showDiagnosis : undefined}
     >
       <CardFrame box={box} kind="clients" title={title} detail={detail} isBroken={isFailing} />
       {!isFar(detail) && (
@@ -57,25 +90,11 @@ function Users({ box, detail }: { readonly box: Rect; readonly detail: Detail })
           box={box}
           note={{ text: isFailing ? status : rate, colour: isFailing ? FAILED : 'var(--t3)' }}
           size={size}
-          width={isLow ? box.width - 150 : undefined}
+          width={box.width > 300 ? box.width - 150 : undefined}
         />
       )}
       {dropped && !isFar(detail) && <Retransmissions packet={dropped} card={box} size={size} />}
-      {!isLow &&
-        !isFar(detail) &&
-        recent.map((outcome, i) => {
-          const mark = rect(box.x + 16 + i * pitch, bottomOf(box) - 30, pitch - 4, 16);
-          return isFailedOutcome(outcome) ? (
-            <path
-              key={i}
-              d={`M${mark.x + 1} ${mark.y + 2}l12 12m0-12-12 12`}
-              stroke={FAILED}
-              strokeWidth={2.5}
-            />
-          ) : (
-            <Box key={i} box={mark} radius={4} fill="var(--st-ready)" />
-          );
-        })}
+      {!isFar(detail) && <Responses box={box} recent={recent} />}
     </PartTarget>
   );
 }
@@ -93,8 +112,12 @@ interface ServiceProps {
 
 /** A line to each node that has a ready endpoint. In a grid of nodes they would cross cards, so it has none. */
 function EndpointLines({ service, box, index, layout, colour }: ServiceProps & { readonly colour: string }) {
-  const start = trafficPortOf(layout, box);
-  const x = layout.laneX + 8 + index * 7;
+  const x = layout.laneX + 8 + (layout.arrangement === 'compact' ? ROW_SLOTS - 1 - index : index) * 7;
+  // In a row, the lines pass below the other cards.
+  const below = (gap: number) => point(centreOf(box).x, bottomOf(box) + gap);
+  const start =
+    layout.arrangement === 'compact' ? [below(0), below(14 + index * 7)] : [trafficPortOf(layout, box)];
+  const y = start.at(-1)?.y ?? 0;
   const nodes =
     layout.nodesFrame === null
       ? new Set(service.endpoints.flatMap(({ node, isReady }) => (isReady ? [node] : [])))
@@ -106,7 +129,7 @@ function EndpointLines({ service, box, index, layout, colour }: ServiceProps & {
     return (
       <g key={name}>
         <path
-          d={routeThrough(withoutRepeats([start, point(x, start.y), point(x, end.y), end]), 10).pathTo(1)}
+          d={routeThrough(withoutRepeats([...start, point(x, y), point(x, end.y), end]), 10).pathTo(1)}
           stroke={mix(colour, 'var(--bg)', 0.25)}
           strokeWidth={2}
         />
@@ -205,6 +228,7 @@ function Service(props: ServiceProps) {
 
 export function serviceBoxOf(layout: ClusterLayout, index: number, hasBalancer: boolean): Rect {
   const { traffic, arrangement } = layout;
+  if (arrangement === 'compact') return rowSlotOf(layout, index + Number(hasBalancer));
   const top = bottomOf(usersBoxOf(layout));
   if (arrangement === 'wide') {
     const first = hasBalancer ? bottomOf(balancerBoxOf(layout)) + 18 : top + 26;
@@ -235,10 +259,40 @@ function Problem({
     ));
 }
 
+interface MoreProps {
+  readonly count: number;
+  readonly last: Rect;
+  readonly isRow: boolean;
+  readonly size: number;
+}
+
+/** Counts the Services that got no room. */
+function More({ count, last, isRow, size }: MoreProps) {
+  const t = useText();
+  if (count === 0) return null;
+  return isRow ? (
+    <Label x={last.x - 10} y={centreOf(last).y} anchor="end" size={size} fill="var(--t3)">
+      +{count}
+    </Label>
+  ) : (
+    <Label x={last.x + 13} y={bottomOf(last) + 14} size={size} fill="var(--t3)">
+      {t('clusterScene.moreServices', { n: count })}
+    </Label>
+  );
+}
+
 interface TrafficProps {
   readonly traffic: SceneTraffic;
   readonly layout: ClusterLayout;
   readonly detail: Detail;
+}
+
+const plainClaimOf = (t: Translate, claim: Text | undefined): string =>
+  claim ? t.say(claim).replaceAll('`', '') : '';
+
+function useIsSender(): boolean {
+  const canSend = usePermits('anyAction');
+  return useSlot('canvas-tools') !== undefined && canSend;
 }
 
 export const Traffic = memo(function Traffic({
@@ -249,19 +303,24 @@ export const Traffic = memo(function Traffic({
   const t = useText();
   const { chain, showDiagnosis } = useTrafficDiagnosis();
   const claim = hasUsers ? chain?.links.at(-1)?.claim : undefined;
-  const problem = claim ? t.say(claim).replaceAll('`', '') : '';
+  const problem = plainClaimOf(t, claim);
   const users = usersBoxOf(layout);
   const hasBalancer = balancer !== '';
   const first = serviceBoxOf(layout, 0, hasBalancer);
   const last = serviceBoxOf(layout, services.length - 1, hasBalancer);
   const entry = hasBalancer ? balancerBoxOf(layout) : first;
+  const isSender = useIsSender();
+  const isRow = layout.arrangement === 'compact';
+  const call = isRow
+    ? `M${users.x} ${centreOf(users).y}H${rightOf(first)}`
+    : `M${entry.x + 16} ${bottomOf(users)}V${first.y}`;
   return (
     <>
-      {services[0]?.isCalled && (
-        <path d={`M${entry.x + 16} ${bottomOf(users)}V${first.y}`} stroke="var(--w-packet)" strokeWidth={2} />
-      )}
+      {services[0]?.isCalled && <path d={call} stroke="var(--w-packet)" strokeWidth={2} />}
       {hasBalancer && <CloudBalancer address={balancer} box={entry} detail={detail} />}
-      {hasUsers && <Users box={users} detail={detail} />}
+      {(hasUsers || (isSender && services.length > 0)) && (
+        <Users box={users} detail={detail} isSending={hasUsers} isSender={isSender} />
+      )}
       {services
         .map((service, index) => (
           <Service
@@ -276,11 +335,7 @@ export const Traffic = memo(function Traffic({
       {claim && more === 0 && layout.arrangement === 'wide' && !isFar(detail) && (
         <Problem text={problem} below={last} size={Math.max(15, detail.textSize)} />
       )}
-      {more > 0 && (
-        <Label x={last.x + 13} y={bottomOf(last) + 14} size={Math.max(15, detail.textSize)} fill="var(--t3)">
-          {t('clusterScene.moreServices', { n: more })}
-        </Label>
-      )}
+      <More count={more} last={last} isRow={isRow} size={Math.max(15, detail.textSize)} />
     </>
   );
 });

@@ -13,7 +13,7 @@ import { textWidth } from '../../../diagram/text-width.ts';
 import { type ClusterLayout, isNodeCard, kubeletPortOf, networkPortOf } from '../layout.ts';
 import { type Detail, isFar, isNear } from './detail.ts';
 import { mapElementOf } from './map-element.ts';
-import { APISERVER, CONTROLLERS, ETCD, type Topology, USERS } from './topology.ts';
+import { APISERVER, CONTROLLERS, ETCD, SCHEDULER, type Topology, USERS } from './topology.ts';
 
 /** A card of the stacked arrangement has no room for inner parts. */
 export const isLow = (card: Rect): boolean => card.height < 110;
@@ -84,11 +84,25 @@ export interface Places {
   readonly tileOf: (node: string, pod: string) => Rect | undefined;
 }
 
-export const usersBoxOf = ({ traffic, arrangement }: ClusterLayout): Rect =>
-  arrangement === 'wide' ? { ...traffic, height: 104 } : { ...traffic, height: 58 };
+/** In the compact arrangement, the users are at the right end of a row of this many further cards. */
+export const ROW_SLOTS = 3;
+const ROW = { usersWidth: 178, gap: 12 } as const;
 
-/** Below the users. */
+export function usersBoxOf({ traffic, arrangement }: ClusterLayout): Rect {
+  if (arrangement === 'compact')
+    return { ...traffic, x: rightOf(traffic) - ROW.usersWidth, width: ROW.usersWidth };
+  return { ...traffic, height: arrangement === 'wide' ? 104 : 58 };
+}
+
+/** Slots are counted from the users. */
+export function rowSlotOf({ traffic }: ClusterLayout, slot: number): Rect {
+  const pitch = Math.min(240, (traffic.width - ROW.usersWidth) / ROW_SLOTS);
+  return { ...traffic, x: rightOf(traffic) - ROW.usersWidth - (slot + 1) * pitch, width: pitch - ROW.gap };
+}
+
+/** Next to the users. */
 export function balancerBoxOf(layout: ClusterLayout): Rect {
+  if (layout.arrangement === 'compact') return rowSlotOf(layout, 0);
   const { x, width } = layout.traffic;
   const top = bottomOf(usersBoxOf(layout));
   const half = (width - 8) / 2;
@@ -108,10 +122,11 @@ function toHub({ links, hub }: ClusterLayout, card: string): readonly Point[] {
 /** Watch events and responses do not pass the gates, so they reach the controllers around them. */
 function fromHub(layout: ClusterLayout, card: string): readonly Point[] {
   const { hub, cards, controlPlane } = layout;
-  const box = cards.get(card);
-  if (card !== CONTROLLERS || controlPlane === null || box === undefined)
+  const [box, scheduler = box] = [cards.get(card), cards.get(SCHEDULER)];
+  if (card !== CONTROLLERS || controlPlane === null || box === undefined || scheduler === undefined)
     return toHub(layout, card).toReversed();
-  const [x, y] = [rightOf(box) - 56, box.y - 26];
+  const x = Math.min(rightOf(box) - 56, scheduler.x - 24);
+  const y = (bottomOf(cards.get(APISERVER) as Rect) + scheduler.y) / 2;
   return [hub, point(hub.x, y), point(x, y), point(x, box.y)];
 }
 
@@ -140,8 +155,13 @@ function anchorOnNode({ detail, tileOf }: Places, card: string, node: Rect, part
 /** From the users to where their packets enter the lane. */
 function pathFromUsers({ layout, hasBalancer }: Places): readonly Point[] {
   const users = usersBoxOf(layout);
-  if (!hasBalancer) return [trafficPortOf(layout, users)];
   const balancer = balancerBoxOf(layout);
+  if (layout.arrangement === 'compact') {
+    if (!hasBalancer) return [point(layout.laneX, bottomOf(users))];
+    const { x, y } = centreOf(balancer);
+    return [point(users.x, y), point(x, y), point(x, bottomOf(balancer) + 8)];
+  }
+  if (!hasBalancer) return [trafficPortOf(layout, users)];
   const port = trafficPortOf(layout, { ...balancer, height: 50 });
   const x = balancer.x + 16;
   return [point(x, bottomOf(users)), point(x, port.y), port];

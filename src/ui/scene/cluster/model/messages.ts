@@ -7,8 +7,8 @@ import { lerp, type Point } from '../../../diagram/geometry.ts';
 import { type Route, routeThrough } from '../../../diagram/route.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { isHandshake, isTraffic } from '../../../trace/traffic/traffic-log.ts';
-import { ENTRANCE, HUB } from '../../layout.ts';
-import type { Link } from '../layout.ts';
+import { ENTRANCE } from '../../layout.ts';
+import { type Link, onRail } from '../layout.ts';
 import { pathBetween, type Places, showsParts, withoutRepeats } from './anchors.ts';
 import { railShareAt } from './gates.ts';
 import { lostMessageReader, pendingRequestReader } from './open-requests.ts';
@@ -135,9 +135,10 @@ function positionOf(hop: HopEvent, places: Places, moment: MessageMoment): Posit
   const points = pathOf(places, hop);
   if (points.length < 2) return undefined;
   const route = routeThrough(points);
-  const { arrangement, hub } = places.layout;
+  const { layout } = places;
   const rail = withoutRepeats(requestLinkOf(places, hop)?.rail ?? []);
-  const passesGates = arrangement === 'wide' && rail.some(({ x }) => x <= hub.x + ENTRANCE.x - HUB.x);
+  const passesGates =
+    layout.arrangement !== 'stacked' && rail.some(({ x }) => x <= onRail(layout, ENTRANCE.x).x);
   if (!passesGates || hop.dueAtUs > moment.us) {
     const isInside = isInsideCard(places, hop);
     const hold = rail.length > 0 || isInside ? 1 : Math.max(0.5, 1 - HOLD_DISTANCE / route.length);
@@ -151,7 +152,8 @@ function positionOf(hop: HopEvent, places: Places, moment: MessageMoment): Posit
   }
   const whole = routeThrough(withoutRepeats([...points, ...rail]));
   const railLength = whole.length - route.length;
-  const covered = railLength * railShareAt(moment.trace, hop, moment.us, moment.frame, railLength);
+  const covered =
+    railLength * railShareAt(moment.trace, hop, moment.us, moment.frame, railLength / layout.gateScale);
   const scale = lerp(1, SCALE_AT_GATES, ramp(covered, 0, 30));
   return { route, share: 1, at: whole.at((route.length + covered) / whole.length), scale };
 }

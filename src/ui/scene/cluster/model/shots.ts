@@ -14,7 +14,7 @@ import {
 } from '../../../diagram/geometry.ts';
 import type { Covered } from '../../../widgets/subjects/evidence-room.ts';
 import { avoidCorner } from '../input/avoid-corner.ts';
-import type { ClusterLayout } from '../layout.ts';
+import { type ClusterLayout, isNodeCard } from '../layout.ts';
 import type { StepCards, StoryFrame } from './story-frame.ts';
 import { USERS } from './topology.ts';
 
@@ -22,6 +22,8 @@ const ZOOM_MAX = 1.9;
 /** A lesson's Pods stay closed, because their names and statuses are the subject. */
 const LESSON_ZOOM_MAX = 1.6;
 /** A smaller gain in size is not worth a move. */
+/** Beside the terminal, a card of the control plane would otherwise fill the canvas. */
+const COMPACT_ZOOM_MAX = 1.15;
 const GAIN_MIN = 1.25;
 const LESSON_GAIN_MIN = 1.08;
 const MARGIN = 20;
@@ -78,15 +80,18 @@ function shotOfBoxes(
   return offsetBy(visibleRectOf(clear, screen), subject);
 }
 
-const zoomMaxOf = ({ zoomMax, area, step }: StepCards): number =>
-  zoomMax ?? (step.position && !area ? LESSON_ZOOM_MAX : ZOOM_MAX);
+function zoomMaxOf({ zoomMax, area, step, framed }: StepCards, { arrangement }: ClusterLayout): number {
+  if (zoomMax !== undefined || area) return zoomMax ?? ZOOM_MAX;
+  if (arrangement === 'compact' && !framed.some(isNodeCard)) return COMPACT_ZOOM_MAX;
+  return step.position ? LESSON_ZOOM_MAX : ZOOM_MAX;
+}
 
 /** While messages travel, the shot includes the cards that they pass. At the hold, it closes in on the subjects. */
 function shotOf(one: StepCards | undefined, settings: ShotSettings, isHeld = true): Rect {
   const { layout, whole, wholeAtUs, evidence } = settings;
   if (one === undefined || one.step.atUs === wholeAtUs) return whole;
   const covered = isHeld ? evidence?.[one.step.what.code] : undefined;
-  const zoomMax = zoomMaxOf(one);
+  const zoomMax = zoomMaxOf(one, layout);
   if (one.area) return shotOfBoxes([one.area], zoomMax, settings, covered);
   const ids = isHeld ? one.framed : [...one.framed, ...(one.passed ?? [])];
   const boxes = ids.flatMap((id) => (id === USERS ? layout.traffic : (layout.cards.get(id) ?? [])));

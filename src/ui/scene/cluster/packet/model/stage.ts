@@ -57,7 +57,7 @@ export const boxOf = (row: Point): Rect => rect(row.x, row.y, WIDTH, NODE.height
 /** A column of nodes opens in place. From a grid or a stack, up to three nodes move into a column. */
 export function stageOf(step: PacketStep, layout: ClusterLayout, { machines }: Topology): Stage {
   const names = machines.map(({ name }) => name);
-  const isColumn = layout.arrangement === 'wide' && layout.nodesFrame === null;
+  const isColumn = layout.arrangement !== 'stacked' && layout.nodesFrame === null;
   const wanted = [...new Set([...step.nodes.filter((name) => names.includes(name)), ...names])];
   const shown = names.filter((name) => wanted.slice(0, ROWS_MAX).includes(name));
   const cardOf = (name = '') => layout.cards.get(cardOfNode(name)) ?? rect(0, 0, 0, 0);

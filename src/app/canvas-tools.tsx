@@ -1,0 +1,32 @@
+import { Zap } from 'lucide-react';
+import { Button } from '../ui/kit/button.tsx';
+import { useText } from '../ui/kit/i18n.ts';
+import { Slot } from '../ui/kit/slot.tsx';
+import { ANY_TARGET } from '../ui/session/any-target.ts';
+import { usePermits, useSession } from '../ui/session/hooks.ts';
+import css from './stage.module.css';
+
+/** The right end of the view switch's row. The scene puts its zoom buttons into the slot. */
+export function CanvasTools() {
+  const t = useText();
+  const session = useSession();
+  const canBreak = usePermits('faults');
+  return (
+    <div className={css.tools}>
+      {canBreak && (
+        <Button
+          look="quiet"
+          icon={Zap}
+          aria-haspopup="dialog"
+          onClick={({ currentTarget }) => {
+            const { left, bottom } = currentTarget.getBoundingClientRect();
+            session.openFaultMenu(session.state.selection ?? ANY_TARGET, left, bottom + 4);
+          }}
+        >
+          {t('shell.addFault')}
+        </Button>
+      )}
+      <Slot name="canvas-tools" className={css.tools} />
+    </div>
+  );
+}
