@@ -165,7 +165,7 @@ export class SessionSwitcher {
     showBanner(store, {
       id: 'world',
       tone: 'note',
-      text: { code: `shell.banner.world${saved ? 'Again' : ''}` },
+      text: { code: saved ? 'shell.banner.worldAgain' : 'shell.banner.world' },
     });
   }
 
