@@ -130,11 +130,11 @@ test('with reduced motion nothing runs by itself and no message moves between st
   await page.evaluate(() => window.__orrery.playhead.seek(window.__orrery.playhead.us + 40));
   await settle(page);
   expect(await place()).toEqual(before);
-  await expectForcedColours(page);
   const placeUs = await nowUs(page);
   await page.keyboard.press('ArrowRight');
   await settle(page);
   expect(await nowUs(page)).toBeGreaterThan(placeUs);
   expect(await running()).toBe(0);
+  await expectForcedColours(page);
   await context.close();
 });

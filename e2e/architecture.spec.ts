@@ -1,4 +1,5 @@
 import { waitForArchitecture, waitForWorld } from '../scripts/browser/moments.ts';
+import { chooseInPanelMenu } from './support/controls.ts';
 import { expectAccessible } from './support/axe.ts';
 import { expect, test } from './support/test-fixture.ts';
 
@@ -104,6 +105,8 @@ test('the tour prints as slides, each with its finished trail', { tag: '@full' }
 test('the camera moves on from the Cluster view and back, without a cut', async ({ page }) => {
   await page.goto('/?mode=playground');
   await waitForWorld(page);
+  // Zooms can be compared only between canvases of about the same size.
+  await chooseInPanelMenu(page, 'Collapse the panels');
   const zoom = () =>
     page.evaluate(() => {
       const viewport = [...document.querySelectorAll('.react-flow__viewport')].at(-1) as Element;

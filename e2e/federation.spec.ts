@@ -13,7 +13,8 @@ test('a member is selected, isolated, powered off and opened from the overview',
   await page.evaluate(() => window.__orrery.changeWorld('federation'));
   await waitForWorld(page);
   const overview = overviewOf(page);
-  const nameOf = (name: string) => overview.getByRole('button', { name, exact: true });
+  const nameOf = (name: string) =>
+    overview.getByRole('button', { name, exact: true }).and(page.locator('[data-cluster]'));
   await nameOf('east').click();
   await expect(nameOf('east')).toHaveAttribute('aria-pressed', 'true');
 

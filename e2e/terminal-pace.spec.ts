@@ -31,7 +31,9 @@ test.describe('with the panels open', () => {
     await page.keyboard.press('Tab');
     await expect(page.getByRole('button', { name: 'Replay: kubectl create configmap a' })).toBeFocused();
     await page.keyboard.press('Enter');
-    await expect(page.getByRole('button', { name: 'Stop replay: kubectl create configmap a' })).toBeVisible();
+    await expect(
+      page.getByRole('button', { name: 'Back to Live: kubectl create configmap a' }),
+    ).toBeVisible();
     await expect(terminal).toContainText('$ kubectl get configmap a -o name');
   });
 });

@@ -124,9 +124,14 @@ const CLASS: readonly Shot[] = [
 const SHOTS: readonly Shot[] = [
   { name: 'animation-en', animation: 'en' },
   { name: 'animation-zh', animation: 'zh-CN' },
-  { name: 'playground-dark', state: 'objects-rollout' },
+  { name: 'playground-dark', state: 'playground-traffic', size: LAPTOP },
   { name: 'playground-light', state: 'objects-diagnosis', view: { theme: 'light' }, size: LAPTOP },
-  { name: 'playground-zh', state: 'objects-diagnosis', view: { theme: 'light', locale: 'zh-CN' } },
+  {
+    name: 'playground-zh',
+    state: 'playground-traffic',
+    view: { theme: 'light', locale: 'zh-CN' },
+    size: LAPTOP,
+  },
   ...STORY,
   ...CLASS,
   ...THEMES.map((theme) => ({
