@@ -186,9 +186,9 @@ testBreakages([
     preset: 'standard+dns',
     before: ({ podSpec, word }) => {
       podSpec['initContainers'] = [
-        { name: 'fetch', image: 'busybox:1.36', command: ['wget', `http://www.${word}.ch`] },
+        { name: 'fetch', image: 'busybox:1.36', command: ['wget', `http://www.${word}.invalid`] },
       ];
     },
-    names: ({ name, word }) => [name, `www.${word}.ch`],
+    names: ({ name, word }) => [name, `www.${word}.invalid`],
   },
 ]);
