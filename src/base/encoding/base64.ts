@@ -3,6 +3,9 @@ import { utf8Bytes, utf8Text } from './utf8.ts';
 
 const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const URL_DIGITS = `${DIGITS.slice(0, 62)}-_`;
+const DIGIT_BY_CODE = Int8Array.from({ length: 128 }, (_, code) =>
+  Math.max(DIGITS.indexOf(String.fromCharCode(code)), URL_DIGITS.indexOf(String.fromCharCode(code))),
+);
 /** As many arguments as every engine takes in one call. */
 const CHUNK = 4096;
 
@@ -39,8 +42,8 @@ export function fromBase64Url(text: string): readonly number[] | undefined {
   const bytes: number[] = [];
   let bits = 0;
   let count = 0;
-  for (const char of text.replaceAll('-', '+').replaceAll('_', '/')) {
-    const digit = DIGITS.indexOf(char);
+  for (let i = 0; i < text.length; i += 1) {
+    const digit = DIGIT_BY_CODE[text.charCodeAt(i)] ?? -1;
     if (digit < 0) return undefined;
     bits = ((bits << 6) | digit) & 0xffff;
     count += 6;

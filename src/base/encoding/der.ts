@@ -28,7 +28,8 @@ export function readDer(bytes: Bytes = []): readonly DerValue[] {
 
 /** Encodes one value, whose content is the concatenation of `parts`. */
 export function der(tag: number, ...parts: readonly Bytes[]): Bytes {
-  const content = parts.flat();
+  // Many times faster than `flat`.
+  const content = ([] as Bytes).concat(...parts);
   const digits: number[] = [];
   for (let rest = content.length; rest > 0; rest >>= 8) digits.unshift(rest & 255);
   return [tag, ...(content.length < 0x80 ? [content.length] : [0x80 + digits.length, ...digits]), ...content];
