@@ -1,7 +1,7 @@
 /** Table-driven tests on a whole cluster: generate a healthy app, break one thing, check the diagnosis. */
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { createTimeline, createWorld } from '../../engine/world/world.ts';
+import { bootedCluster } from '../../engine/world/testing/booted-cluster.ts';
 import { recordingOf } from '../../host/node/recording.ts';
 import type { Action } from '../../protocol/action.ts';
 import type { Chain } from '../chain.ts';
@@ -22,15 +22,13 @@ export interface TestCluster {
 }
 
 export function startCluster(preset: string, seed: number, bootInSeconds = 4): TestCluster {
-  const world = createWorld(preset, seed);
-  const timeline = createTimeline(world);
+  const { world, timeline } = bootedCluster(preset, seed, Math.round(bootInSeconds * 1_000_000));
   const wait = (seconds: number) => void timeline.run(timeline.frontierUs + Math.round(seconds * 1_000_000));
   const act = (action: Action) => timeline.act(timeline.frontierUs, action);
   const type = (line: string, files?: Record<string, string>) => {
     act(run(line, files));
     wait(1);
   };
-  wait(bootInSeconds);
   return {
     act,
     wait,

@@ -5,7 +5,7 @@
 import type { Action } from '../../protocol/action.ts';
 import type { Command } from '../../protocol/command.ts';
 import type { ObjectAt, TraceUpdate, Update } from '../../protocol/update.ts';
-import { SessionHost } from '../worker/session-host.ts';
+import { cachedHost } from './cached-host.ts';
 
 type Bare<T> = T extends { readonly id: number } ? Omit<T, 'id'> : never;
 
@@ -28,7 +28,7 @@ export const tracesIn = (updates: readonly Update[]): readonly TraceUpdate[] =>
 
 export function serviceWithTraffic(replicas = 3): ServiceWithTraffic {
   const posted: Update[] = [];
-  const host = new SessionHost((update) => posted.push(update));
+  const host = cachedHost((update) => posted.push(update));
   let id = 0;
   const send = (command: Bare<Command>): readonly Update[] => {
     const from = posted.length;

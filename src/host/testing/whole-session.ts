@@ -6,6 +6,7 @@ import { Session } from '../../ui/session/session.ts';
 import type { SharedMoment } from '../../ui/storage/shared-moment.ts';
 import type { TraceLimits } from '../worker/branch-window.ts';
 import { SessionHost } from '../worker/session-host.ts';
+import { cachedHost } from './cached-host.ts';
 
 const stillFrames: FrameSource = { nowInMs: () => 0, request: () => () => undefined };
 
@@ -16,7 +17,8 @@ export async function openSession(
   limits?: TraceLimits,
 ): Promise<Session> {
   let listen: (update: Update) => void = () => undefined;
-  const host = new SessionHost((update) => listen(structuredClone(update)), limits);
+  const post = (update: Update): void => listen(structuredClone(update));
+  const host = limits === undefined ? cachedHost(post) : new SessionHost(post, limits);
   const port: EnginePort = {
     // As a worker would: later, but in order.
     post: (command) => queueMicrotask(() => host.handle(command)),
@@ -56,5 +58,10 @@ export function hashAt(session: Session, atUs: number): Promise<string> {
 /** Everything that was asked is done and answered: steps are written first, so there are a few turns to wait for. */
 export async function engineIdle(session: Session): Promise<void> {
   for (let i = 0; i < 20; i += 1) await Promise.resolve();
-  await hashAt(session, 0);
+  await new Promise<void>((done) => {
+    session.ask({ kind: 'record' }, (update) => {
+      if (update.kind === 'record') done();
+      return update.kind === 'record';
+    });
+  });
 }

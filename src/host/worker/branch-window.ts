@@ -35,6 +35,14 @@ export function startRecorded(world: World, { storedMax }: TraceLimits): Recorde
   return { timeline, recorder };
 }
 
+/** A separate branch that shares everything up to `atUs`. */
+export function forkRecorded(from: RecordedTimeline, atUs: number): RecordedTimeline {
+  const recorder = from.recorder.fork();
+  const timeline = from.timeline.fork(atUs, recorder.summarize);
+  recorder.rewind(atUs, timeline.simulator.trace.size);
+  return { timeline, recorder };
+}
+
 export function advance({ timeline, recorder }: RecordedTimeline, untilUs: number, eventsMax?: number): void {
   timeline.run(untilUs, eventsMax, () => recorder.look(timeline.simulator));
   recorder.settle(timeline.simulator);

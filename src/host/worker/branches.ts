@@ -6,6 +6,7 @@ import { resolveActionTarget } from './action-target.ts';
 import { retargetNames } from './retarget-names.ts';
 import {
   advance,
+  forkRecorded,
   putToRest,
   reach,
   type RecordedTimeline,
@@ -44,7 +45,7 @@ export class Branches {
   count = 1;
   private missed: readonly Action[] = [];
 
-  constructor(world: World, limits = TRACE_LIMITS) {
+  constructor(world: World, limits = TRACE_LIMITS, main = startRecorded(world, limits)) {
     this.world = world;
     this.limits = limits;
     this.current = {
@@ -52,7 +53,7 @@ export class Branches {
       name: 'main',
       parent: '',
       forkAtUs: 0,
-      ...startRecorded(world, limits),
+      ...main,
       inherited: 0,
       redo: [],
     };
@@ -140,9 +141,7 @@ export class Branches {
     reach(from, atUs);
     this.count += 1;
     const id = `branch-${this.count}`;
-    const recorder = from.recorder.fork();
-    const timeline = from.timeline.fork(atUs, recorder.summarize);
-    recorder.rewind(atUs, timeline.simulator.trace.size);
+    const { timeline, recorder } = forkRecorded(from, atUs);
     const branch: Branch = {
       id,
       name: id,

@@ -39,10 +39,12 @@ const EVENTS_AHEAD = 200;
 
 type Start = Extract<Command, { kind: 'start' }>;
 
-/** What a browser adds. Without a clock, no progress is reported. */
+/** What a browser or a test adds. Without a clock, no progress is reported. */
 interface Platform {
   readonly snapshots?: SnapshotStore;
   readonly nowInMs?: () => number;
+  /** Provides a world that has run until `BOOT_UNTIL_US`, so that a new session need not boot it. */
+  readonly booted?: (preset: string, seed: number) => Branches;
 }
 
 /** The engine's side of one session: takes Commands, gives Updates. Knows neither a worker nor Node. */
@@ -63,14 +65,16 @@ export class SessionHost {
   private readonly progress: ProgressReporter;
   private readonly snapshots: SnapshotCache;
   private readonly limits: TraceLimits;
+  private readonly booted: Platform['booted'];
 
   constructor(
     post: (update: Update) => void,
     limits = TRACE_LIMITS,
-    { snapshots, nowInMs = () => 0 }: Platform = {},
+    { snapshots, nowInMs = () => 0, booted }: Platform = {},
   ) {
     this.post = post;
     this.limits = limits;
+    this.booted = booted;
     this.snapshots = new SnapshotCache(snapshots);
     this.progress = new ProgressReporter((progress) => post({ kind: 'progress', progress }), nowInMs);
   }
@@ -280,10 +284,11 @@ export class SessionHost {
   private beginWorld({ id, record, untilUs, snapshot }: Start): number {
     this.snapshots.prefetch(snapshot);
     const isFirst = record.preset === DEFAULT_WORLD.preset && record.seed === DEFAULT_WORLD.seed;
-    const ahead =
-      isFirst && untilUs >= BOOT_UNTIL_US && stepsOf(record).length === 0 ? this.ahead : undefined;
+    const isNew = untilUs >= BOOT_UNTIL_US && stepsOf(record).length === 0;
+    const ahead = isFirst ? this.ahead : undefined;
     this.ahead = undefined;
-    this.branches = ahead ?? this.newBranches(record);
+    const booted = isNew ? (ahead ?? this.booted?.(record.preset, record.seed)) : undefined;
+    this.branches = booted ?? this.newBranches(record);
     const restored = this.snapshots.restore(snapshot, record, this.branches);
     this.world = { seed: record.seed, preset: record.preset };
     this.beside = '';

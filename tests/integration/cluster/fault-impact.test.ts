@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { FaultImpactRow, Fault } from '../../../src/protocol/fault.ts';
 import { faultImpactOf } from '../../../src/engine/inspect/fault-impact/fault-impact.ts';
-import { createTimeline, createWorld } from '../../../src/engine/world/world.ts';
+import { bootedCluster } from '../../../src/engine/world/testing/booted-cluster.ts';
 
 const SECOND = 1_000_000;
 
@@ -9,8 +9,7 @@ const BROKEN_AT_US = 14 * SECOND;
 
 /** A cluster with these faults, and a Pod `web` that has run before on node-1. */
 function broken(faults: readonly Fault[]) {
-  const timeline = createTimeline(createWorld('standard', 42));
-  timeline.run(4 * SECOND);
+  const { timeline } = bootedCluster('standard', 42, 4 * SECOND);
   timeline.act(4 * SECOND, { kind: 'kubectl', session: 't1', line: 'kubectl run web --image=nginx:1.27' });
   timeline.run(BROKEN_AT_US);
   for (const fault of faults) timeline.act(BROKEN_AT_US, { kind: 'fault', fault });

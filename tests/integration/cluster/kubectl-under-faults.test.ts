@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Action } from '../../../src/protocol/action.ts';
 import type { Fault } from '../../../src/protocol/fault.ts';
 import type { EtcdState } from '../../../src/engine/control-plane/etcd/types.ts';
+import { bootedCluster } from '../../../src/engine/world/testing/booted-cluster.ts';
 import { createTimeline, createWorld } from '../../../src/engine/world/world.ts';
 
 const SECOND = 1_000_000;
@@ -9,9 +10,8 @@ const API = 'kube-apiserver/cp-1';
 
 /** A cluster, a terminal at it, and what it says with the second in which it says so. */
 function terminal() {
-  const timeline = createTimeline(createWorld('standard', 42));
   let nowUs = 4 * SECOND;
-  timeline.run(nowUs);
+  const { timeline } = bootedCluster('standard', 42, nowUs);
   const act = (action: Action) => timeline.act(nowUs, action);
   const wait = (seconds: number) => {
     nowUs += seconds * SECOND;

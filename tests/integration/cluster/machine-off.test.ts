@@ -1,15 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import type { Pod } from '../../../src/kube/types/pod.ts';
 import type { Action } from '../../../src/protocol/action.ts';
-import { createTimeline, createWorld } from '../../../src/engine/world/world.ts';
+import { bootedCluster } from '../../../src/engine/world/testing/booted-cluster.ts';
 
 const SECOND = 1_000_000;
 
 /** A cluster with a running Pod `web`, and hands at it. */
 function cluster() {
-  const timeline = createTimeline(createWorld('standard', 42));
   let nowUs = 4 * SECOND;
-  timeline.run(nowUs);
+  const { timeline } = bootedCluster('standard', 42, nowUs);
   const wait = (seconds: number) => {
     nowUs += seconds * SECOND;
     timeline.run(nowUs);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { terminal } from '../../../src/engine/world/testing/terminal.ts';
-import { createTimeline, createWorld } from '../../../src/engine/world/world.ts';
+import { bootedCluster } from '../../../src/engine/world/testing/booted-cluster.ts';
 
 const SECOND = 1_000_000;
 
@@ -20,8 +20,7 @@ spec:
 `;
 
 test('a policy that names nobody shuts Pods off, another lets friends in again; open connections of the node stay', () => {
-  const timeline = createTimeline(createWorld('standard', 9));
-  timeline.run(4 * SECOND);
+  const { timeline } = bootedCluster('standard', 9, 4 * SECOND);
   let seen = 0;
   const kubectl = (line: string, seconds: number, files?: Readonly<Record<string, string>>) => {
     timeline.act(timeline.frontierUs, {

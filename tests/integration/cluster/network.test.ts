@@ -1,13 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import type { Action } from '../../../src/protocol/action.ts';
 import type { NodeKernelState } from '../../../src/engine/network/node-kernel/types.ts';
-import { createTimeline, createWorld } from '../../../src/engine/world/world.ts';
+import { bootedCluster } from '../../../src/engine/world/testing/booted-cluster.ts';
 
 const SECOND = 1_000_000;
 
 function rig() {
-  const timeline = createTimeline(createWorld('standard', 5));
-  timeline.run(5 * SECOND);
+  const { timeline } = bootedCluster('standard', 5, 5 * SECOND);
   const act = (action: Action, seconds: number) => {
     timeline.act(timeline.frontierUs, action);
     timeline.run(timeline.frontierUs + seconds * SECOND);

@@ -3,14 +3,13 @@ import type { RuleTraversal } from '../../../src/protocol/view-state.ts';
 import type { Action } from '../../../src/protocol/action.ts';
 import type { HopEvent } from '../../../src/protocol/trace.ts';
 import { describeEvent } from '../../../src/engine/inspect/event-detail.ts';
-import { createTimeline, createWorld } from '../../../src/engine/world/world.ts';
+import { bootedCluster } from '../../../src/engine/world/testing/booted-cluster.ts';
 
 const SECOND = 1_000_000;
 
 /** Three web servers behind a Service, and people who send them requests by a port of node-1. */
 function underTraffic(preset: string) {
-  const timeline = createTimeline(createWorld(preset, 5));
-  timeline.run(5 * SECOND);
+  const { timeline } = bootedCluster(preset, 5, 5 * SECOND);
   const act = (action: Action, seconds: number) => {
     timeline.act(timeline.frontierUs, action);
     timeline.run(timeline.frontierUs + seconds * SECOND);
@@ -84,8 +83,7 @@ test('counters stand as they were for that connection, and go when the rules wer
 });
 
 test('bodies are told as they are on the wire, and rules as kube-proxy writes them', () => {
-  const timeline = createTimeline(createWorld('standard', 5));
-  timeline.run(5 * SECOND);
+  const { timeline } = bootedCluster('standard', 5, 5 * SECOND);
   const written = timeline.simulator.trace
     .events()
     .find((event) => event.kind === 'hop' && event.verb === 'iptables-restore');

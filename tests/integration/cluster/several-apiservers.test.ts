@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import type { Fault } from '../../../src/protocol/fault.ts';
 import type { LoadBalancerDetail } from '../../../src/protocol/view-state.ts';
-import { createTimeline, createWorld, type Timeline } from '../../../src/engine/world/world.ts';
+import { bootedCluster } from '../../../src/engine/world/testing/booted-cluster.ts';
+import type { Timeline } from '../../../src/engine/world/world.ts';
 
 const SECOND = 1_000_000;
 const BALANCER = 'load-balancer';
 
 const begin = () => {
-  const line = createTimeline(createWorld('ha', 11));
-  line.run(5 * SECOND);
+  const { timeline: line } = bootedCluster('ha', 11, 5 * SECOND);
   return line;
 };
 const wait = (line: Timeline, seconds: number) => line.run(line.frontierUs + seconds * SECOND);

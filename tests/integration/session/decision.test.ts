@@ -17,7 +17,7 @@ import {
   type WhatIf,
   whatIfOf,
 } from '../../../src/ui/session/what-if.ts';
-import { SessionHost } from '../../../src/host/worker/session-host.ts';
+import { cachedHost } from '../../../src/host/testing/cached-host.ts';
 
 await loadCatalog('zh-CN');
 const WEB = 'pods/default/web';
@@ -25,7 +25,7 @@ const WEB = 'pods/default/web';
 /** The page's session over the engine, in one thread, standing after `acts`. */
 async function lived(acts: readonly Action[], preset = 'standard', seed = 3): Promise<Session> {
   let listen: (update: Update) => void = () => undefined;
-  const host = new SessionHost((update) => listen(structuredClone(update)));
+  const host = cachedHost((update) => listen(structuredClone(update)));
   const session = new Session({
     port: {
       post: (command) => queueMicrotask(() => host.handle(command)),

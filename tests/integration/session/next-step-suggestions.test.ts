@@ -7,7 +7,7 @@ import { manifestExamples } from '../../../src/ui/widgets/manifest/examples.ts';
 import { type Suggestion, suggestionsFor } from '../../../src/ui/panels/suggestions/suggestions.ts';
 import type { Ending } from '../../../src/ui/narration/story-step.ts';
 import { TraceWindow } from '../../../src/ui/trace/trace-window.ts';
-import { SessionHost } from '../../../src/host/worker/session-host.ts';
+import { cachedHost } from '../../../src/host/testing/cached-host.ts';
 
 /** Within this time everything that is tried here has come to its end. */
 const RUN_IN_US = 25_000_000;
@@ -20,7 +20,7 @@ class Cluster {
   private nextId = 1;
   private nowUs = BOOT_UNTIL_US;
   private line = '';
-  private readonly host = new SessionHost((update: Update) => {
+  private readonly host = cachedHost((update: Update) => {
     if (update.kind === 'trace') this.trace.apply(structuredClone(update));
     if (update.kind === 'refused' || update.kind === 'broken') throw new Error(update.message);
   });

@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../../kube/json/value.ts';
 import type { Action } from '../../../protocol/action.ts';
-import { createTimeline, createWorld } from '../world.ts';
+import { bootedCluster } from './booted-cluster.ts';
 
 const SECOND = 1_000_000;
 
@@ -12,9 +12,8 @@ interface Told extends KubeObject {
 
 /** A cluster that has come up, and a terminal at it that gives back what a command printed. */
 export function terminal(preset = 'standard') {
-  const timeline = createTimeline(createWorld(preset, 42));
   let nowUs = 4 * SECOND;
-  timeline.run(nowUs);
+  const { timeline } = bootedCluster(preset, 42, nowUs);
   const act = (action: Action) => timeline.act(nowUs, action);
   const wait = (seconds: number) => {
     nowUs += seconds * SECOND;

@@ -1,5 +1,5 @@
 /** A session on the real engine, with a wall clock that the test advances. */
-import { SessionHost } from '../../../host/worker/session-host.ts';
+import { cachedHost } from '../../../host/testing/cached-host.ts';
 import { DEFAULT_WORLD } from '../../../protocol/default-world.ts';
 import type { LogEvent } from '../../../protocol/trace.ts';
 import type { Update } from '../../../protocol/update.ts';
@@ -44,7 +44,7 @@ export class TimedSession {
 
   private constructor(journal: Journal, preset: string) {
     let listen: (update: Update) => void = () => undefined;
-    const host = new SessionHost((update) => listen(update));
+    const host = cachedHost((update) => listen(update));
     this.session = new Session({
       port: {
         post: (command) => queueMicrotask(() => host.handle(command)),

@@ -1,5 +1,5 @@
 import type { Lesson } from '../../../../lessons/format/lesson.ts';
-import { SessionHost } from '../../../../host/worker/session-host.ts';
+import { cachedHost } from '../../../../host/testing/cached-host.ts';
 import type { Update } from '../../../../protocol/update.ts';
 import { translatorFor } from '../../../kit/i18n.ts';
 import { storyStepAt } from '../../../narration/story-step.ts';
@@ -52,7 +52,7 @@ export class Frames implements FrameSource {
 
 export async function openSession(seed: number, preset: string, frames: Frames): Promise<Session> {
   let listen: (update: Update) => void = () => undefined;
-  const host = new SessionHost((update) => listen(update));
+  const host = cachedHost((update) => listen(update));
   const session = new Session({
     port: {
       post: (command) => queueMicrotask(() => host.handle(command)),

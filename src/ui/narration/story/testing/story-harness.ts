@@ -1,5 +1,5 @@
 /** Test harness: a cluster and its trace, without a page. */
-import { SessionHost } from '../../../../host/worker/session-host.ts';
+import { cachedHost } from '../../../../host/testing/cached-host.ts';
 import type { Action } from '../../../../protocol/action.ts';
 import type { Command } from '../../../../protocol/command.ts';
 import type { RosterEntry } from '../../../../protocol/update.ts';
@@ -40,7 +40,7 @@ export function openStoryHarness(seed = 42, preset = 'standard'): StoryHarness {
   const trace = new TraceWindow();
   let roster: readonly RosterEntry[] = [];
   const refusals: string[] = [];
-  const host = new SessionHost((update) => {
+  const host = cachedHost((update) => {
     if (update.kind === 'trace') trace.apply(update);
     else if (update.kind === 'started') roster = update.roster;
     else if (update.kind === 'refused') refusals.push(update.message);
@@ -78,8 +78,7 @@ export function openStoryHarness(seed = 42, preset = 'standard'): StoryHarness {
     const ending = step.ending === undefined ? '' : ` [${step.ending}]`;
     return `${what}${locale === 'en' ? ' ' : ''}${t.say(why)}${ending}`;
   };
-  send({ kind: 'start', record: { version: 2, seed, preset, steps: [] }, untilUs: 0 });
-  runTo(BOOTED_AT_US);
+  send({ kind: 'start', record: { version: 2, seed, preset, steps: [] }, untilUs: BOOTED_AT_US });
   return { trace, roster, runTo, act, tell, read };
 }
 

@@ -4,7 +4,7 @@ import type { RuleTraversal } from '../../../../protocol/view-state.ts';
 import type { EventId } from '../../../../protocol/ids.ts';
 import type { TraceEvent } from '../../../../protocol/trace.ts';
 import { describeEvent } from '../../../../engine/inspect/event-detail.ts';
-import { createTimeline, createWorld } from '../../../../engine/world/world.ts';
+import { bootedCluster } from '../../../../engine/world/testing/booted-cluster.ts';
 import { TraceWindow } from '../../../trace/trace-window.ts';
 
 const SECOND = 1_000_000;
@@ -19,8 +19,7 @@ export function traceWindowOf(events: readonly TraceEvent[], frontierUs = 0): Tr
 
 /** What the page knows of three web servers behind a Service, and of people who send them requests by a port of node-1. */
 export function trafficFixture(preset = 'standard') {
-  const timeline = createTimeline(createWorld(preset, 5));
-  timeline.run(5 * SECOND);
+  const { timeline } = bootedCluster(preset, 5, 5 * SECOND);
   const act = (action: Action, seconds: number) => {
     timeline.act(timeline.frontierUs, action);
     timeline.run(timeline.frontierUs + seconds * SECOND);

@@ -1,4 +1,4 @@
-import { SessionHost } from '../../../../host/worker/session-host.ts';
+import { cachedHost } from '../../../../host/testing/cached-host.ts';
 import type { TraceEvent } from '../../../../protocol/trace.ts';
 
 const BOOTED_AT_US = 4_000_000;
@@ -7,7 +7,7 @@ const BOOTED_AT_US = 4_000_000;
 export function cluster(files: Readonly<Record<string, string>>) {
   let events: TraceEvent[] = [];
   let us = BOOTED_AT_US;
-  const host = new SessionHost((update) => {
+  const host = cachedHost((update) => {
     if (update.kind === 'trace') events = events.concat(update.events);
   });
   const record = { version: 1, release: '', seed: 42, preset: 'standard', journal: [] } as const;

@@ -1,5 +1,5 @@
 /** Test helper: a federation and the trace of all its clusters. */
-import { SessionHost } from '../../../../../host/worker/session-host.ts';
+import { cachedHost } from '../../../../../host/testing/cached-host.ts';
 import type { Action } from '../../../../../protocol/action.ts';
 import type { Command } from '../../../../../protocol/command.ts';
 import type { Update } from '../../../../../protocol/update.ts';
@@ -18,7 +18,7 @@ export function tracedFederation() {
     if (update.kind === 'started') world = update;
     else if (update.kind === 'trace') trace.apply(update);
   };
-  const host = new SessionHost(hear);
+  const host = cachedHost(hear);
   const send = (command: Bare<Command>) => host.handle({ ...command, id: 1 } as Command);
   const act = (action: Action) =>
     send({ kind: 'act', atUs: trace.frontierUs, playedToUs: trace.frontierUs, action });
