@@ -11,7 +11,9 @@ export default defineConfig({
   outputDir: 'test-results',
   fullyParallel: true,
   workers: workerCount(),
+  // The second attempt records a trace, and tells a flaky test from a broken one. Both fail the run.
   retries: 1,
+  failOnFlakyTests: true,
   forbidOnly: true,
   // Tests wait for conditions, so these limits only end a test that hangs. They allow for a very busy machine.
   timeout: 240_000,

@@ -3,13 +3,12 @@ import { labPlugin } from './scripts/build/lab-files.ts';
 import { lessonPlugin } from './scripts/build/lesson-files.ts';
 import { releasePlugin } from './scripts/build/release-plugin.ts';
 import { textWeightsPlugin } from './scripts/build/text-weights.ts';
+import { NODE_FLAGS } from './scripts/check/node-flags.ts';
+import { INTEGRATION_TESTS, testFiles } from './scripts/check/test-files.ts';
 import { workerCount } from './scripts/check/worker-count.ts';
 import { writeDerivedFiles } from './scripts/generate/on-install.ts';
 
 writeDerivedFiles();
-
-/** Tests that boot a whole cluster or start a process. */
-const INTEGRATION = ['tests/integration/**/*.test.ts', '{src,scripts,tests}/**/*.integration.test.ts'];
 
 /**
  * Node loads the packages that need no Vite features itself, which is much faster than sending each of their
@@ -28,7 +27,7 @@ const project = (name: string, include: string[], exclude: string[] = []) => ({
     environment: 'node',
     // No module keeps state that a test could observe, so each worker loads the modules only once.
     isolate: false,
-    execArgv: ['--enable-source-maps', '--import', './scripts/check/strip-types.mjs'],
+    execArgv: ['--enable-source-maps', ...NODE_FLAGS],
     server: { deps: { external: LOADED_BY_NODE } },
     // Generous, because the compiler and the linter may be running too.
     testTimeout: 120_000,
@@ -36,12 +35,18 @@ const project = (name: string, include: string[], exclude: string[] = []) => ({
   },
 });
 
+/** Set by the stage runner. Its files share one project, because each project loads all modules again. */
+const scope = process.env['TEST_SCOPE'];
+
 export default defineConfig({
   test: {
-    projects: [
-      project('unit', ['{src,scripts,tests}/**/*.test.{ts,tsx}'], INTEGRATION),
-      project('integration', INTEGRATION),
-    ],
+    projects:
+      scope === 'quick' || scope === 'rest'
+        ? [project(scope, testFiles(scope))]
+        : [
+            project('unit', ['{src,scripts,tests}/**/*.test.{ts,tsx}'], INTEGRATION_TESTS),
+            project('integration', INTEGRATION_TESTS),
+          ],
     // Not in the projects: a value there would win over --maxWorkers.
     maxWorkers: workerCount(),
   },

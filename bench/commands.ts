@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test';
 import { waitForWorld } from '../scripts/browser/moments.ts';
 import { openPageHarness } from '../scripts/browser/page.ts';
+import { pasteInto } from '../scripts/browser/paste.ts';
 import { medianOf } from './statistics.ts';
 
 const RUNS = 7;
@@ -86,12 +87,7 @@ function timeOutput({ terminal, output }: { terminal: string; output: string }):
 }
 
 export async function timeCommand(page: Page, { line, output }: Sample): Promise<Timing> {
-  await page.locator(`${TERMINAL} .xterm-helper-textarea`).evaluate((input, text) => {
-    const clipboardData = new DataTransfer();
-    clipboardData.setData('text/plain', text);
-    input.focus();
-    input.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
-  }, line);
+  await page.locator(`${TERMINAL} .xterm-helper-textarea`).evaluate(pasteInto, line);
   await page.waitForTimeout(PAUSE_IN_MS);
   const timing = page.evaluate(timeOutput, { terminal: TERMINAL, output });
   // Evaluations run in order, so the listener is installed when this one returns.

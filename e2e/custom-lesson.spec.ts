@@ -7,7 +7,9 @@ import { expect, test } from './support/test-fixture.ts';
 const FOLDER = join(import.meta.dirname, '../src/lessons/content/first-pod');
 const read = (name: string) => readFileSync(join(FOLDER, name), 'utf8');
 
-test('a lesson that is dropped on the page begins, and goes on after a reload', async ({ stage: page }) => {
+test('a lesson that is dropped on the page begins, and goes on after a reload', { tag: '@quick' }, async ({
+  stage: page,
+}) => {
   await waitForWorld(page);
   const content = `${read('lesson.yaml')}\n--- en\n${read('en.md').replace(/^# .*/, '# Mine & <i>yours</i>')}`;
   await page.evaluate((text) => {

@@ -4,6 +4,7 @@ import type { Page } from '@playwright/test';
 import type { JournalEntry } from '../src/protocol/action.ts';
 import { computeFirstPodLifecycle, waitForWorld } from '../scripts/browser/moments.ts';
 import { resetCluster } from './support/controls.ts';
+import { NODE_FLAGS } from '../scripts/check/node-flags.ts';
 import { hashesInNode } from './support/node.ts';
 import { phaseOf, podRow } from './support/pods.ts';
 import { expect, test } from './support/test-fixture.ts';
@@ -67,9 +68,14 @@ test('the same journal gives the same hashes in Chromium and in Node, straight t
   const inChromium = await hashesAt(page, instants);
   const journal = await journalOf(page);
   expect(journal.map((entry) => entry.action.kind)).toEqual(['kubectl', 'fault', 'kubectl']);
-  expect(hashesInNode(journal, instants)).toEqual(inChromium);
-  expect(hashesInNode(journal, [endUs])).toEqual([inChromium[0]]);
-  expect(hashesInNode(journal.slice(1), [endUs])).not.toEqual([inChromium[0]]);
+  const [afterSeeks, straight, withoutFirst] = hashesInNode(
+    [journal, instants],
+    [journal, [endUs]],
+    [journal.slice(1), [endUs]],
+  );
+  expect(afterSeeks).toEqual(inChromium);
+  expect(straight).toEqual([inChromium[0]]);
+  expect(withoutFirst).not.toEqual([inChromium[0]]);
 });
 
 test('a scenario has one hash on the command line and in the page, and another with another seed', {
@@ -77,13 +83,7 @@ test('a scenario has one hash on the command line and in the page, and another w
 }, async ({ stage: page }) => {
   const sim = (seed: number): string => {
     const file = join(ROOT, 'src/engine/world/scenarios/first-pod.yaml');
-    const words = [
-      join(ROOT, 'node_modules/tsx/dist/cli.mjs'),
-      join(ROOT, 'src/host/node/sim.ts'),
-      file,
-      '--seed',
-      String(seed),
-    ];
+    const words = [...NODE_FLAGS, join(ROOT, 'src/host/node/sim.ts'), file, '--seed', String(seed)];
     const printed = execFileSync(process.execPath, words, { encoding: 'utf8', maxBuffer: 1e8 });
     return printed.trimEnd().split('\n').at(-1) ?? '';
   };

@@ -30,7 +30,7 @@ test('code that exceeds a limit fails in the browser exactly as in Node', async 
   await performAndAdvance(page, entry.action, 3_000_000);
   await expect(terminalOf(page)).toContainText(/loop\.js.*the call was stopped/);
   const instants = [entry.atUs + 3_000_000];
-  expect(await hashesAt(page, instants)).toEqual(hashesInNode([entry], instants));
+  expect(await hashesAt(page, instants)).toEqual(hashesInNode([[entry], instants])[0]);
 });
 
 test('a plugin is written in a new file, corrected, and found again after a reload', async ({ page }) => {

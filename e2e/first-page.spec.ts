@@ -8,7 +8,9 @@ test.use({ viewport: { width: 1366, height: 768 }, hasFirstPage: true });
 const TO_THE_END =
   'admission store enqueue filter score choose bind deliver sandbox pull start status summary whatIf';
 
-test('the first page plays a Pod to Running, and its sample apps stay there', async ({ page }) => {
+test('the first page plays a Pod to Running, and its sample apps stay there', { tag: '@quick' }, async ({
+  page,
+}) => {
   await page.goto('/');
   // This click comes before the cluster is there.
   await page.getByRole('button', { name: 'Run your first Pod' }).click();

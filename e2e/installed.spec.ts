@@ -8,6 +8,7 @@ import { promisify } from 'node:util';
 import manifest from '../package.json' with { type: 'json' };
 import { waitForWorld } from '../scripts/browser/moments.ts';
 import { NOTICES_FILE } from '../scripts/build/license-notices.ts';
+import { NODE_FLAGS } from '../scripts/check/node-flags.ts';
 import { expectCurrentRelease, shareLink } from './support/share.ts';
 import { expect, test } from './support/test-fixture.ts';
 
@@ -54,7 +55,7 @@ const gitUrl = once(async () => {
 
 const lastLine = (text: string) => text.split('\n').at(-1);
 const expectedHash = once(async () =>
-  lastLine(await run(process.execPath, ['--import', 'tsx', 'src/host/node/sim.ts', ...SIM_ARGS], ROOT)),
+  lastLine(await run(process.execPath, [...NODE_FLAGS, 'src/host/node/sim.ts', ...SIM_ARGS], ROOT)),
 );
 
 async function install(source: string, scope: 'local' | 'global') {

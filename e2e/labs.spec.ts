@@ -24,7 +24,7 @@ const rewind = (page: Page) =>
     return (state?.session?.playhead.us ?? 0) - (state?.tasks[state.current]?.lab.startUs ?? Infinity);
   });
 
-test('a lab is solved in the terminal and survives a reload', async ({ page }) => {
+test('a lab is solved in the terminal and survives a reload', { tag: '@quick' }, async ({ page }) => {
   await openLab(page, LAB);
   await expect(check(page, 'request')).toContainText('Not passing yet: curl: (7)');
   await expect(check(page, 'survives')).toContainText('Tested on Submit');

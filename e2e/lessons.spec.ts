@@ -7,7 +7,7 @@ import { playAtMaxSpeed } from './support/time.ts';
 test.use({ depth: 1 });
 
 const LESSONS = lessonFolders().map((folder) => readLessonFolder(folder).lesson);
-/** `npm test` plays only these, unless LESSONS_OF_DAY=all is set. */
+/** Every CI run plays these. LESSONS_OF_DAY=all adds the others. */
 const IN_EVERY_RUN = ['api-server-dies'];
 const PRESENTED_IN_EVERY_RUN = 'between-you-and-etcd';
 const isInEveryRun = (id: string): boolean =>

@@ -6,9 +6,9 @@ import { runInTerminal, terminalOf, typeLine } from './support/terminal.ts';
 
 test.use({ showsPods: true, depth: 2 });
 
-test('a line typed in the terminal leads to a running Pod, and to the rest of its life', async ({
-  stage: page,
-}) => {
+test('a line typed in the terminal leads to a running Pod, and to the rest of its life', {
+  tag: '@quick',
+}, async ({ stage: page }) => {
   await playAtMaxSpeed(page);
   expect(await runInTerminal(page, 'kubectl run a --image=nginx:1.27')).toBe('pod/a created');
   await expect(terminalOf(page)).toContainText('pod/a created');

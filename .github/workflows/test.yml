@@ -22,6 +22,8 @@ jobs:
       fail-fast: false
       matrix:
         node: [20, 22, 24]
+        # The full run takes many hours of processor time, so eight machines share it.
+        shard: ${{ fromJSON((github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && '[1, 2, 3, 4, 5, 6, 7, 8]' || '[1]') }}
     env:
       FULL: ${{ github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' }}
     steps:
@@ -36,18 +38,18 @@ jobs:
 
       # The runner image already has Chrome and Firefox.
       - if: env.FULL == 'false'
-        run: npm test
+        run: npm test && npm run test:rest
       - name: Install WebKit
-        if: env.FULL == 'true'
+        if: env.FULL == 'true' && matrix.shard == 1
         run: sudo apt-get update && sudo apt-get install -y webkit2gtk-driver xvfb
       - if: env.FULL == 'true'
-        run: npm run test:full
+        run: npm run test:full -- --shard ${{ matrix.shard }}/8
 
       - name: Upload Playwright traces
         if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: test-results-node-${{ matrix.node }}
+          name: test-results-node-${{ matrix.node }}-${{ matrix.shard }}
           path: test-results
           if-no-files-found: ignore
           retention-days: 7

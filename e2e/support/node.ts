@@ -1,24 +1,15 @@
-import type { JournalEntry } from '../../src/protocol/action.ts';
-import { DEFAULT_WORLD } from '../../src/protocol/default-world.ts';
-import type { Update } from '../../src/protocol/update.ts';
-import { SessionHost } from '../../src/host/worker/session-host.ts';
+import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
+import { NODE_FLAGS } from '../../scripts/check/node-flags.ts';
+import type { Run } from './print-hashes.ts';
 import type { Hashes } from './time.ts';
 
-/** Seed and preset with which the page begins. */
-const WORLD = { version: 1, ...DEFAULT_WORLD } as const;
-
-/** Runs a journal in this process, without a browser, and answers the hashes at instants in the given order. */
-export function hashesInNode(
-  journal: readonly JournalEntry[],
-  instants: readonly number[],
-): readonly Hashes[] {
-  const found: Hashes[] = [];
-  const host = new SessionHost((update: Update) => {
-    if (update.kind === 'refused') throw new Error(update.message);
-    if (update.kind === 'state-hash')
-      found.push({ atUs: update.atUs, stateHash: update.stateHash, traceHash: update.traceHash });
-  });
-  host.handle({ kind: 'start', id: 1, record: { ...WORLD, journal }, untilUs: Math.max(...instants) });
-  instants.forEach((atUs, i) => host.handle({ kind: 'state-hash', id: i + 2, atUs }));
-  return found;
+/**
+ * Runs journals without a browser, and returns the hashes of each. It starts a process, because Playwright
+ * would otherwise compile the engine, and load it whenever it lists the tests.
+ */
+export function hashesInNode(...runs: readonly Run[]): readonly (readonly Hashes[])[] {
+  const args = [...NODE_FLAGS, join(import.meta.dirname, 'print-hashes.ts')];
+  const output = execFileSync(process.execPath, args, { input: JSON.stringify(runs), encoding: 'utf8' });
+  return JSON.parse(output) as Hashes[][];
 }

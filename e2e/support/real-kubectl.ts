@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findKubectl } from '../../scripts/check/kubectl.ts';
+import { NODE_FLAGS } from '../../scripts/check/node-flags.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 
@@ -61,7 +62,7 @@ function watch(child: ChildProcess): Running {
 
 /** `script` is the file behind `npm start` or `npm run serve`. */
 export async function startServer(script: string, ...args: readonly string[]): Promise<KubectlServer> {
-  const words = [join(ROOT, 'node_modules/tsx/dist/cli.mjs'), join(ROOT, script), '--port', '0', ...args];
+  const words = [...NODE_FLAGS, join(ROOT, script), '--port', '0', ...args];
   const server = watch(spawn(process.execPath, words, { stdio: ['ignore', 'pipe', 'inherit'] }));
   const line = await server.printed(/^export KUBECONFIG=.+(?=\n)/m);
   const home = mkdtempSync(join(tmpdir(), 'orrery-home-'));

@@ -1,6 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
+import { pasteInto } from '../../scripts/browser/paste.ts';
 import { omitsKubectl } from '../../src/kube/cli/shell-commands.ts';
-import { actionCount, hashesAt } from './time.ts';
+import { actionCount, engineIdle } from './time.ts';
 
 /** What the first terminal session shows, as a screen reader finds it. */
 export function terminalOf(page: Page): Locator {
@@ -10,12 +11,11 @@ export function terminalOf(page: Page): Locator {
 /** Virtual time within which a command of a journey has surely ended. */
 const PATIENCE_IN_US = 600_000_000;
 
-/** Types a line in the terminal and presses Enter. */
+/** Enters a line in the terminal. It is pasted, because drawing a frame for each key takes seconds without a GPU. */
 export async function typeLine(page: Page, line: string): Promise<void> {
   const tab = page.getByRole('tab', { name: 'Terminal', exact: true });
   if ((await tab.getAttribute('aria-selected')) !== 'true') await tab.click();
-  await page.getByRole('textbox', { name: 'Type a kubectl command.' }).focus();
-  await page.keyboard.type(line);
+  await page.getByRole('textbox', { name: 'Type a kubectl command.' }).evaluate(pasteInto, line);
   await page.keyboard.press('Enter');
 }
 
@@ -25,7 +25,7 @@ export async function runInTerminal(page: Page, line: string): Promise<string> {
   await typeLine(page, line);
   // The same line may have been typed before: what came of this one is here when an answer that was asked for later is.
   await expect.poll(() => actionCount(page), { intervals: [50] }).toBeGreaterThan(before);
-  await hashesAt(page, [0]);
+  await engineIdle(page);
   const asked = omitsKubectl(line) ? `kubectl ${line}` : line;
   return page.evaluate(
     async ({ words, patienceInUs }) => {

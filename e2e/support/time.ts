@@ -100,6 +100,18 @@ export function actionCount(page: Page): Promise<number> {
 /** The engine has taken so many acts, and the page knows what came of the last one: before that, time must not be moved. */
 export async function expectActionCount(page: Page, count: number): Promise<void> {
   await expect.poll(() => actionCount(page), { intervals: [100] }).toBe(count);
-  // An answer that was asked for later comes later: what the act changed is here by then.
-  await hashesAt(page, [0]);
+  await engineIdle(page);
+}
+
+/** Waits for the replies to all commands sent so far. The engine replies in order. */
+export function engineIdle(page: Page): Promise<void> {
+  return page.evaluate(
+    () =>
+      new Promise<void>((done) => {
+        window.__orrery.ask({ kind: 'record' }, (update) => {
+          if (update.kind === 'record') done();
+          return update.kind === 'record';
+        });
+      }),
+  );
 }

@@ -1,10 +1,8 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
-import { conformance, replayUntilReached, workingKubectl } from './conformance.ts';
-import { skipSummary } from './stages.ts';
-import { readVitestFailures, readVitestSkips } from './tally.ts';
+import { expect, test } from 'vitest';
+import { conformance, readKnownDifferences, workingKubectl } from './conformance.ts';
+import { conformanceProblems, fileOf, type Row } from './known-differences.ts';
 
 const SET = 'tests/conformance';
 const filesIn = (folder: string): readonly string[] => readdirSync(join(SET, folder)).sort();
@@ -35,44 +33,36 @@ test('conformance rejects a missing set and an unknown story', async () => {
   await expect(conformance(['pod-rnu'], false)).rejects.toThrow('no story or HTTP file named pod-rnu');
 });
 
-test('a lost race is replayed, and a regression stays', async () => {
-  const replayWith = (failingRuns: number) => {
-    const runs: string[] = [];
-    const replay = (isWanted: (id: string) => boolean) => {
-      const stories = ['good', 'racy'].filter(isWanted);
-      runs.push(stories.join(' '));
-      const equal = runs.length > failingRuns;
-      return Promise.resolve(
-        stories.map((story) => ({ story, what: 'step', equal: equal || story === 'good' }) as const),
-      );
-    };
-    return replayUntilReached(replay).then(({ steps }) => ({ steps, runs }));
-  };
-  expect(await replayWith(0)).toEqual({ steps: 100, runs: ['good racy'] });
-  expect(await replayWith(1)).toEqual({ steps: 100, runs: ['good racy', 'racy'] });
-  expect(await replayWith(9)).toEqual({ steps: 50, runs: ['good racy', 'racy', 'racy'] });
+const step = (name: string, equal: boolean): Row => ({
+  story: 'web',
+  what: 'step',
+  name,
+  equal,
+  ours: '',
+  theirs: '',
+});
+const KNOWN = {
+  differences: { 'stories/web: step 1': 'not modelled', 'stories/other: step 1': 'not modelled' },
+  racy: { 'stories/web: step 2': 'races with a controller' },
+};
+
+test.each([true, false])('known differences pass, when a racy step matches: %s', (equal) => {
+  expect(
+    conformanceProblems([step('step 1', false), step('step 2', equal), step('step 3', true)], KNOWN),
+  ).toEqual([]);
 });
 
-test('skipped tests are listed by file', () => {
-  const root = mkdtempSync(join(tmpdir(), 'skips-'));
-  onTestFinished(() => rmSync(root, { recursive: true }));
-  const file = (name: string, ...statuses: string[]) => ({
-    name: join(root, name),
-    assertionResults: statuses.map((status) => ({ status })),
-  });
-  const testResults = [file('a.test.ts', 'skipped', 'passed', 'skipped'), file('b.test.ts', 'passed')];
-  writeFileSync(join(root, 'report.json'), JSON.stringify({ testResults }));
-  const [heading, , ...files] = skipSummary(readVitestSkips(join(root, 'report.json'), 0, root));
-  expect(heading).toContain('SKIPPED 2 tests');
-  expect(files).toEqual(['    2  a.test.ts']);
-  expect(skipSummary(new Map())).toEqual([]);
+test('a fix does not cancel a regression', () => {
+  expect(conformanceProblems([step('step 1', true), step('step 3', false)], KNOWN)).toEqual([
+    'stories/web: step 3 differs from the recording',
+    expect.stringContaining('stories/web: step 1 no longer differs'),
+  ]);
 });
 
-test('the summary names the tests that failed', () => {
-  const root = mkdtempSync(join(tmpdir(), 'tally-'));
-  onTestFinished(() => rmSync(root, { recursive: true }));
-  const assertionResults = ['passed', 'failed'].map((status) => ({ status, title: `it ${status}` }));
-  const report = { testResults: [{ name: join(root, 'a.test.ts'), assertionResults }] };
-  writeFileSync(join(root, 'report.json'), JSON.stringify(report));
-  expect(readVitestFailures(join(root, 'report.json'), 0, root)).toEqual(['a.test.ts: it failed']);
+test('every known difference names a file and gives a reason', () => {
+  const { differences, racy } = readKnownDifferences();
+  for (const [key, reason] of Object.entries({ ...differences, ...racy })) {
+    expect(existsSync(join(SET, `${fileOf(key)}.json`)), key).toBe(true);
+    expect(reason, key).toMatch(/\w+ \w+/);
+  }
 });

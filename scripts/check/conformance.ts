@@ -7,27 +7,28 @@ import { spawn, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { build } from 'vite';
+import { parse } from 'yaml';
 import { parseCommandLine } from '../../src/host/node/command-line.ts';
+import {
+  conformanceProblems,
+  fileOf,
+  keyOf,
+  type KnownDifferences,
+  newDifferences,
+  type Row,
+} from './known-differences.ts';
 import { findKubectl } from './kubectl.ts';
+import { V8_FLAGS } from './node-flags.ts';
+import type { Tally } from './tally.ts';
+import { itemsOf, splitShard } from './test-plan.ts';
+import { workerCount } from './worker-count.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 const BUNDLED_SET = join(ROOT, 'tests/conformance');
 const CACHE = join(ROOT, 'node_modules/.cache/conformance');
-/** The levels reached on the bundled set, in percent. Raise them as they rise; never lower them. */
-const REACHED = join(import.meta.dirname, 'conformance-reached.json');
 
-interface Row {
-  readonly what?: 'step' | 'object' | 'event' | 'request';
-  readonly story?: string;
-  readonly file?: string;
-  readonly equal: boolean;
-}
-
-type Results = readonly Row[];
-
-const RETRIES = 2;
-
-type Shares = Readonly<Record<'steps' | 'objects' | 'events' | 'http', number>>;
+export const readKnownDifferences = (): KnownDifferences =>
+  parse(readFileSync(join(BUNDLED_SET, 'known-differences.yaml'), 'utf8')) as KnownDifferences;
 
 /** The path of a kubectl that starts on this machine. */
 export function workingKubectl(find: () => string = findKubectl): string {
@@ -62,7 +63,7 @@ async function bundleServer(): Promise<string> {
       rolldownOptions: { output: { entryFileNames: 'serve.js' } },
     },
   });
-  return `node "${join(CACHE, 'serve.js')}" --control`;
+  return `node ${V8_FLAGS.join(' ')} "${join(CACHE, 'serve.js')}" --control`;
 }
 
 function idsIn(folder: string): readonly string[] {
@@ -96,12 +97,12 @@ function percent(rows: readonly Row[]): number {
     : Math.floor((1000 * rows.filter((row) => row.equal).length) / rows.length) / 10;
 }
 
-/** Replays a set, or the files that `only` names, and returns the share of results that match the recordings. */
+/** Replays a set, or the files that `only` names, and returns each comparison with its recording. */
 export async function conformance(
   only: readonly string[],
   diff: boolean,
   set = BUNDLED_SET,
-): Promise<Shares> {
+): Promise<readonly Row[]> {
   if (!existsSync(join(set, 'judge.mjs')))
     throw new Error(`There is no conformance set in ${set}. Unset ORACLE_DIR to use tests/conformance.`);
   const wanted = (folder: string) =>
@@ -113,58 +114,32 @@ export async function conformance(
   const kubectl = storyIds.length === 0 ? [] : ['--kubectl', workingKubectl()];
   mkdirSync(CACHE, { recursive: true });
   const words = ['--cluster', await bundleServer(), ...(diff ? ['--diff'] : [])];
-  const replay = async (isWanted: (id: string) => boolean): Promise<Results> => {
-    const [stories, cases] = await Promise.all([
-      judge(join(set, 'judge.mjs'), [...words, ...kubectl], storyIds.filter(isWanted), 'stories.json'),
-      judge(join(set, 'judge-http.mjs'), words, caseIds.filter(isWanted), 'http.json'),
-    ]);
-    return [...stories, ...cases];
-  };
-  return only.length === 0 && set === BUNDLED_SET
-    ? replayUntilReached(replay)
-    : sharesOf(await replay(() => true));
-}
-
-const idOf = ({ story, file }: Row): string => story ?? file ?? '';
-
-function sharesOf(rows: Results): Shares {
-  const share = (what: Row['what']) =>
-    percent(rows.filter((row) => row.story !== undefined && row.what === what));
+  const lanes = splitShard({ index: 1, count: 1 }, workerCount()).map(async (lane) => [
+    ...(await judge(
+      join(set, 'judge.mjs'),
+      [...words, ...kubectl],
+      itemsOf(storyIds, lane),
+      `stories-${lane.index}.json`,
+    )),
+    ...(await judge(join(set, 'judge-http.mjs'), words, itemsOf(caseIds, lane), `http-${lane.index}.json`)),
+  ]);
+  const rows = (await Promise.all(lanes)).flat();
+  const share = (what: Row['what']): number => percent(rows.filter((row) => row.what === what));
   const http = percent(rows.filter((row) => row.story === undefined));
-  return { steps: share('step'), objects: share('object'), events: share('event'), http };
-}
-
-/**
- * Real clients run in real time, so on a busy machine a command can lose a race with a controller. If a level
- * falls, the files with differences run again, and the better run of each counts. A regression fails every time.
- */
-export async function replayUntilReached(
-  replay: (isWanted: (id: string) => boolean) => Promise<Results>,
-): Promise<Shares> {
-  let rows = await replay(() => true);
-  const differences = (results: Results, id: string) =>
-    results.filter((row) => idOf(row) === id && !row.equal).length;
-  for (let retry = 0; retry < RETRIES && conformanceRegressions(sharesOf(rows)).length > 0; retry += 1) {
-    const before = rows;
-    // oxlint-disable-next-line no-await-in-loop -- a retry depends on the run before it
-    const again = await replay((id) => differences(before, id) > 0);
-    const better = new Set(
-      [...new Set(again.map(idOf))].filter((id) => differences(again, id) < differences(before, id)),
-    );
-    rows = [
-      ...before.filter((row) => !better.has(idOf(row))),
-      ...again.filter((row) => better.has(idOf(row))),
-    ];
-  }
-  return sharesOf(rows);
-}
-
-/** What fell below the shares reached before, as sentences. */
-export function conformanceRegressions(shares: Shares): readonly string[] {
-  const reached = JSON.parse(readFileSync(REACHED, 'utf8')) as Shares;
-  return (Object.keys(reached) as (keyof Shares)[]).flatMap((name) =>
-    shares[name] < reached[name] ? [`${name}: ${shares[name]} %, was ${reached[name]} %`] : [],
+  console.log(
+    `steps ${share('step')} %, objects ${share('object')} %, events ${share('event')} %, HTTP cases ${http} %`,
   );
+  return rows;
+}
+
+/** Counts each file of the bundled set as a test, and prints the differences that are not known. */
+export function conformanceTally(rows: readonly Row[]): Tally {
+  const known = readKnownDifferences();
+  for (const row of newDifferences(rows, known))
+    console.log(`\n### ${keyOf(row)}\n--- real\n${row.theirs}\n--- ours\n${row.ours}`);
+  const failures = conformanceProblems(rows, known);
+  const failed = new Set(failures.map(fileOf)).size;
+  return { passed: new Set(rows.map(keyOf).map(fileOf)).size - failed, failed, failures };
 }
 
 async function main(): Promise<void> {
@@ -180,14 +155,11 @@ async function main(): Promise<void> {
   });
   const set = resolve(process.env['ORACLE_DIR'] || BUNDLED_SET);
   const only = values.only?.split(',') ?? [];
-  const shares = await conformance(only, values.diff, set);
-  console.log(
-    `steps ${shares.steps} %, objects ${shares.objects} %, events ${shares.events} %, HTTP cases ${shares.http} %`,
-  );
-  if (set !== BUNDLED_SET) console.log(`No minimum levels apply to ${set}; they are for tests/conformance.`);
-  const below = only.length === 0 && set === BUNDLED_SET ? conformanceRegressions(shares) : [];
-  for (const line of below) console.log(`below what was reached: ${line}`);
-  process.exitCode = below.length === 0 ? 0 : 1;
+  const rows = await conformance(only, values.diff, set);
+  if (set !== BUNDLED_SET) return console.log(`The list of known differences does not apply to ${set}.`);
+  const { failures = [] } = conformanceTally(rows);
+  for (const line of failures) console.log(`FAILED ${line}`);
+  process.exitCode = failures.length === 0 ? 0 : 1;
 }
 
 if (process.argv[1] === import.meta.filename) {

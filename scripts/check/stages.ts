@@ -1,19 +1,32 @@
-/** The stages of `npm run check`, `npm test` and `npm run test:full`. Each prints as it goes. */
-import { join, relative, resolve } from 'node:path';
-import { ORACLE } from '../../src/kube/testing/vectors.ts';
+/** The stages of a test run. Each prints as it goes. */
+import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { join, relative } from 'node:path';
 import { findBrowser } from '../browser/browser.ts';
 import { ALL_BROWSERS, browserProblems } from '../browser/browser-kinds.ts';
 import { lessonFolders } from '../build/lesson-files.ts';
-import { conformance, conformanceRegressions, messageOf } from './conformance.ts';
+import { conformance, conformanceTally } from './conformance.ts';
+import { NODE_FLAGS } from './node-flags.ts';
 import { type Outcome, runStep, runSteps, type Step } from './steps.ts';
 import {
-  readPlaywrightTally,
-  readVitestFailures,
-  readVitestSkips,
-  readVitestTally,
+  failureOf,
+  labsTally,
+  playwrightTally,
   sumOf,
   type Tally,
+  type VitestReport,
+  vitestTally,
 } from './tally.ts';
+import { quickSpecFiles, testFiles } from './test-files.ts';
+import {
+  formatShard,
+  fullShareOf,
+  itemsOf,
+  type Scope,
+  type Shard,
+  splitShard,
+  type TestPlan,
+  treeHash,
+} from './test-plan.ts';
 import { workerCount } from './worker-count.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
@@ -41,91 +54,101 @@ async function runAndCount(steps: readonly Step[], width = 1): Promise<Tally> {
 }
 
 /** A runner that fails without a failed test, for example by crashing, counts as one failure. */
-const withExitStatus = (tally: Tally, { passed }: Outcome): Tally =>
-  passed || tally.failed > 0 ? tally : { ...tally, failed: 1 };
+const withExitStatus = (tally: Tally, { name, passed }: Outcome): Tally =>
+  passed || tally.failed > 0 ? tally : sumOf([tally, failureOf(name)]);
 
-/** Says which tests did not run. Vitest may skip one only if reference data or a real program is missing. */
-export function skipSummary(skips: ReadonlyMap<string, number>): readonly string[] {
-  if (skips.size === 0) return [];
-  const total = [...skips.values()].reduce((sum, count) => sum + count, 0);
-  return [
-    `SKIPPED ${total} tests: they need reference data that is not in ${resolve(ROOT, ORACLE)} (ORACLE_DIR), the real Helm, or the real kube-scheduler.`,
-    'See docs/develop/testing.md.',
-    ...[...skips].map(([file, count]) => `${String(count).padStart(5)}  ${file}`),
-  ];
-}
-
-async function runVitest(isFull: boolean): Promise<Tally> {
-  const startedAtMs = Date.now();
-  const report = join(CACHE, 'vitest.json');
-  const outcome = await runStep({
-    name: 'vitest',
-    command: ['vitest', 'run', '--reporter=default', '--reporter=json', `--outputFile.json=${report}`],
-    env: isFull ? { TEST_FULL: '1' } : {},
-  });
+/** Runs a test runner that writes a JSON report to `path`. */
+async function runAndRead<R>(step: Step, path: string, read: (report: R) => Tally): Promise<Tally> {
+  rmSync(path, { force: true });
+  const outcome = await runStep(step);
   print(outcome);
-  const skipped = skipSummary(readVitestSkips(report, startedAtMs, ROOT));
-  const failures = readVitestFailures(report, startedAtMs, ROOT);
-  return { ...withExitStatus(readVitestTally(report, startedAtMs), outcome), skipped, failures };
+  if (!existsSync(path)) return failureOf(`${step.name} wrote no report`);
+  return withExitStatus(read(JSON.parse(readFileSync(path, 'utf8')) as R), outcome);
 }
 
-/** One test for each level that must not fall. If conformance cannot run, that is one failure. */
-async function runConformance(): Promise<Tally> {
-  const shares = await conformance([], false).catch(messageOf);
-  if (typeof shares === 'string') return { passed: 0, failed: 1, failures: [`conformance: ${shares}`] };
-  const failures = conformanceRegressions(shares).map((line) => `conformance: ${line}`);
-  return { passed: Object.keys(shares).length - failures.length, failed: failures.length, failures };
+function runVitest({ scope, shard }: TestPlan): Promise<Tally> {
+  const path = join(CACHE, `vitest-${scope}.json`);
+  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${path}`];
+  const step: Step = {
+    name: 'vitest',
+    command: ['vitest', 'run', ...reporters, ...(shard.count > 1 ? [`--shard=${formatShard(shard)}`] : [])],
+    env: { TEST_SCOPE: scope, ...(scope === 'full' && { TEST_FULL: '1' }) },
+  };
+  return runAndRead(step, path, (report: VitestReport) => vitestTally(report, ROOT));
 }
 
-async function runEndToEnd(isFull: boolean): Promise<Tally> {
-  const built = await runAndCount([{ name: 'build', command: ['vite', 'build'] }]);
-  if (built.failed > 0) return built;
-  const startedAtMs = Date.now();
-  const report = join(CACHE, 'playwright.json');
-  console.log(`End-to-end tests in ${findBrowser()}`);
-  const outcome = await runStep({
-    name: 'e2e',
-    command: ['playwright', 'test', '--reporter=list,json', ...(isFull ? [] : ['--grep-invert', '@full'])],
-    env: { PLAYWRIGHT_JSON_OUTPUT_NAME: report },
+function runPlaywright(name: string, filter: readonly string[], shard: Shard): Promise<Tally> {
+  const path = join(CACHE, `playwright-${name}.json`);
+  const selection = [...filter, `--shard=${formatShard(shard)}`];
+  console.log(`npx playwright test ${selection.join(' ')}`);
+  const step: Step = {
+    name: `e2e ${name}`,
+    command: ['playwright', 'test', '--reporter=list,json', `--output=test-results/${name}`, ...selection],
+    env: { PLAYWRIGHT_JSON_OUTPUT_NAME: path },
     loud: true,
-  });
-  return sumOf([built, withExitStatus(readPlaywrightTally(report, startedAtMs), outcome)]);
+  };
+  return runAndRead(step, path, playwrightTally);
+}
+
+async function runEndToEnd({ scope, shard }: TestPlan): Promise<Tally> {
+  console.log(`End-to-end tests in ${findBrowser()}`);
+  // `npm test` has built the page. If not, Playwright's server builds it.
+  const built = await runAndCount(scope === 'rest' ? [] : [{ name: 'build', command: ['vite', 'build'] }]);
+  if (built.failed > 0) return built;
+  const filter = {
+    // Naming the files saves compiling the others.
+    quick: [...quickSpecFiles(), '--grep=@quick'],
+    rest: ['--grep-invert=@quick|@full'],
+    standard: ['--grep-invert=@full'],
+    full: [],
+  }[scope];
+  const tallies = [built, await runPlaywright(scope, filter, shard)];
+  if (scope === 'rest' && shard.index === 1)
+    tallies.push(await runPlaywright('share', ['--grep=@full'], fullShareOf(treeHash(ROOT))));
+  return sumOf(tallies);
 }
 
 /** `npm run lessons`, split into batches so that every core has work until the end. The dials have a test of their own. */
-function runLessons(): Promise<Tally> {
+function runLessons({ shard }: TestPlan): Promise<Tally> {
   const folders = lessonFolders().map((folder) => relative(ROOT, folder));
-  const count = Math.min(folders.length, 2 * workerCount());
-  const script = ['--import', './scripts/check/strip-types.mjs', 'scripts/check/lessons.ts', '--skip-dials'];
-  const batches = Array.from(
-    { length: count },
-    (_, batch): Step => ({
-      name: `lessons ${batch + 1}/${count}`,
-      command: ['node', ...script, ...folders.filter((_folder, i) => i % count === batch)],
-      loud: true,
-    }),
-  );
+  const batches = splitShard(shard, 2 * workerCount())
+    .filter(({ index }) => index <= folders.length)
+    .map(
+      (batch): Step => ({
+        name: `lessons ${formatShard(batch)}`,
+        command: [
+          'node',
+          ...NODE_FLAGS,
+          'scripts/check/lessons.ts',
+          '--skip-dials',
+          ...itemsOf(folders, batch),
+        ],
+        loud: true,
+      }),
+    );
   return runAndCount(batches, workerCount());
 }
 
 /** `npm run labs`, with one test for each lab. */
-async function runLabs(isFull: boolean): Promise<Tally> {
-  const shards = workerCount();
-  const script = ['--import', './scripts/check/strip-types.mjs', 'scripts/check/labs.ts'];
-  const steps = Array.from(
-    { length: shards },
-    (_, i): Step => ({
-      name: `labs ${i + 1}/${shards}`,
-      command: ['node', ...script, '--seeds', isFull ? '20' : '1', '--shard', `${i + 1}/${shards}`],
+async function runLabs({ scope, shard }: TestPlan): Promise<Tally> {
+  const seeds = scope === 'full' ? '20' : '1';
+  const steps = splitShard(shard, workerCount()).map(
+    (part): Step => ({
+      name: `labs ${formatShard(part)}`,
+      command: [
+        'node',
+        ...NODE_FLAGS,
+        'scripts/check/labs.ts',
+        '--seeds',
+        seeds,
+        '--shard',
+        formatShard(part),
+      ],
+      isLowPriority: true,
     }),
   );
-  const outcomes = await runSteps(steps, shards, print);
-  return sumOf(
-    outcomes.map((outcome) => {
-      const [, passed = 0, failed = 0] = /^(\d+) passed, (\d+) failed$/m.exec(outcome.output) ?? [];
-      return withExitStatus({ passed: Number(passed), failed: Number(failed) }, outcome);
-    }),
-  );
+  const outcomes = await runSteps(steps, steps.length, print);
+  return sumOf(outcomes.map((outcome) => withExitStatus(labsTally(outcome.output), outcome)));
 }
 
 /** Runs a step in those of the browsers that are installed, and says how to install the others. */
@@ -155,24 +178,55 @@ const runOfflineZip = (): Promise<Tally> =>
 
 export interface Stage {
   readonly name: string;
-  readonly run: (isFull: boolean) => Promise<Tally>;
-  readonly isFullOnly?: boolean;
+  readonly run: (plan: TestPlan) => Promise<Tally>;
+  /** The runs of CI that include it. */
+  readonly inCi: readonly Scope[];
+  /** Otherwise it runs whole, in the first shard. */
+  readonly isSharded?: boolean;
+  /** Later groups do not wait for it. It uses the time in which they wait for a browser or their last file. */
+  readonly isBackground?: boolean;
 }
 
 /** Groups run one after another. The stages of a group run side by side, since each leaves a core idle at times. */
 export const STAGE_GROUPS: readonly (readonly Stage[])[] = [
+  // Alone, because real kubectl runs in real time.
+  [{ name: 'conformance', run: () => conformance([], false).then(conformanceTally), inCi: ['rest'] }],
   [
-    { name: 'static', run: () => runAndCount(STATIC_STEPS) },
-    { name: 'vitest', run: runVitest },
+    { name: 'static', run: () => runAndCount(STATIC_STEPS), inCi: ['quick'] },
+    { name: 'vitest', run: runVitest, inCi: ['quick', 'rest'], isSharded: true },
+    { name: 'labs', run: runLabs, inCi: ['rest'], isSharded: true, isBackground: true },
   ],
+  [{ name: 'e2e', run: runEndToEnd, inCi: ['quick', 'rest'], isSharded: true }],
+  [{ name: 'lessons', run: runLessons, inCi: [], isSharded: true }],
   [
-    { name: 'conformance', run: runConformance },
-    { name: 'e2e', run: runEndToEnd },
-  ],
-  [{ name: 'labs', run: runLabs }],
-  [{ name: 'lessons', run: runLessons, isFullOnly: true }],
-  [
-    { name: 'hashes', run: runHashes, isFullOnly: true },
-    { name: 'offline', run: runOfflineZip, isFullOnly: true },
+    { name: 'hashes', run: runHashes, inCi: [] },
+    { name: 'offline', run: runOfflineZip, inCi: [] },
   ],
 ];
+
+/** The groups of stages to run: those named, or else those of the scope. */
+export function selectStages(
+  { scope, shard }: TestPlan,
+  names: readonly string[],
+): readonly (readonly Stage[])[] {
+  const isInScope = ({ inCi }: Stage): boolean =>
+    scope === 'full' || (scope === 'standard' ? inCi.length > 0 : inCi.includes(scope));
+  return STAGE_GROUPS.map((group) =>
+    group
+      .filter((stage) => (names.length > 0 ? names.includes(stage.name) : isInScope(stage)))
+      .filter(({ isSharded = false }) => isSharded || shard.index === 1),
+  ).filter((group) => group.length > 0);
+}
+
+/** What a run of the whole scope has not tested, and the commands that test it. */
+export function leftOutOf(scope: Scope): readonly string[] {
+  if (scope === 'full') return [];
+  const rest = `  npm run test:rest   ${testFiles('rest').length} integration test files, most browser tests, conformance and the labs`;
+  return [
+    'Left out:',
+    ...{ quick: [rest], rest: ['  npm test            the static checks and the quick tests'], standard: [] }[
+      scope
+    ],
+    '  npm run test:full   more seeds, all browser tests tagged @full, lessons at every speed, Firefox and WebKit',
+  ];
+}

@@ -1,5 +1,6 @@
 /** Runs commands as child processes and returns their outcome, time and output. */
 import { spawn } from 'node:child_process';
+import { constants, setPriority } from 'node:os';
 import { join } from 'node:path';
 import { toolScript } from '../browser/programs.ts';
 
@@ -12,6 +13,8 @@ export interface Step {
   readonly env?: Readonly<Record<string, string>>;
   /** Show what it prints while it runs. */
   readonly loud?: boolean;
+  /** It gets only the processor time that other steps leave. */
+  readonly isLowPriority?: boolean;
 }
 
 export interface Outcome {
@@ -34,6 +37,8 @@ export function runStep(step: Step): Promise<Outcome> {
       env: { ...process.env, ...step.env },
       stdio: step.loud === true ? 'inherit' : 'pipe',
     });
+    if (step.isLowPriority === true && child.pid !== undefined)
+      setPriority(child.pid, constants.priority.PRIORITY_LOW);
     const keep = (chunk: Buffer): void => {
       output += chunk.toString();
     };

@@ -32,6 +32,15 @@ async function compile(path) {
   return compiled;
 }
 
+/**
+ * Our imports name their files exactly, so Node need not search the disk for each of them.
+ * @type {import('node:module').ResolveHook}
+ */
+export const resolve = (specifier, context, next) =>
+  /^\.\.?\/.*\.ts$/.test(specifier) && context.parentURL?.endsWith('.ts')
+    ? { url: new URL(specifier, context.parentURL).href, format: 'module', shortCircuit: true }
+    : next(specifier, context);
+
 /** @type {import('node:module').LoadHook} */
 export const load = async (url, context, next) => {
   if (url.startsWith('file:') && url.endsWith('.ts'))

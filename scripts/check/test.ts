@@ -1,51 +1,71 @@
-/** Runs test stages and prints a summary: `npm run check`, `npm test` and `npm run test:full`. */
+/** Runs test stages and prints a summary: `npm test`, `npm run check`, `test:rest` and `test:full`. */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { exitWithUsage, parseCommandLine } from '../../src/host/node/command-line.ts';
 import { messageOf } from './conformance.ts';
-import { type Stage, STAGE_GROUPS } from './stages.ts';
-import { sumOf, type Tally } from './tally.ts';
+import { leftOutOf, selectStages, type Stage, STAGE_GROUPS } from './stages.ts';
+import { summaryOf } from './summary.ts';
+import { failureOf, sumOf, type Tally } from './tally.ts';
+import { parseShard, type TestPlan } from './test-plan.ts';
 
-const FAILURES_SHOWN_MAX = 30;
 const NAMES = STAGE_GROUPS.flat().map(({ name }) => name);
 const COMMAND = {
   name: 'npm test --',
   operands: '[stage]...',
-  description: `Run the tests, or only the named stages: ${NAMES.join(', ')}.`,
-  flags: [{ name: 'full', description: 'Include the long runs, as "npm run test:full" does.' }],
+  description: `Run the quick tests, or all tests of the named stages: ${NAMES.join(', ')}.`,
+  flags: [
+    { name: 'quick', description: 'Run only the quick tests, also of the named stages.' },
+    { name: 'rest', description: 'Run what CI adds to the quick tests, as "npm run test:rest" does.' },
+    { name: 'full', description: 'Include the long runs, as "npm run test:full" does.' },
+    { name: 'shard', value: 'I/N', default: '1/1', description: 'Run only the Ith of N parts.' },
+  ],
 } as const;
 
 const { values, positionals } = parseCommandLine(COMMAND);
 const unknown = positionals.find((name) => !NAMES.includes(name));
 if (unknown !== undefined)
   exitWithUsage(COMMAND, `There is no stage "${unknown}". The stages are ${NAMES.join(', ')}.`);
+const scopes = (['quick', 'rest', 'full'] as const).filter((flag) => values[flag]);
+if (scopes.length > 1) exitWithUsage(COMMAND, 'Use only one of --quick, --rest and --full.');
 
-const isWanted = ({ name, isFullOnly = false }: Stage): boolean =>
-  positionals.length > 0 ? positionals.includes(name) : values.full || !isFullOnly;
+const isEveryLessonWanted = process.env['LESSONS_OF_DAY'] === 'all';
+const plan: TestPlan = {
+  scope: scopes[0] ?? (positionals.length > 0 || isEveryLessonWanted ? 'standard' : 'quick'),
+  shard:
+    parseShard(values.shard) ??
+    exitWithUsage(COMMAND, `--shard needs a part such as 2/8, not "${values.shard}".`),
+};
+const groups = selectStages(plan, positionals);
+if (groups.length === 0) exitWithUsage(COMMAND, 'These stages cannot be split. They run in the first shard.');
 
 const secondsSince = (startedAtMs: number): number => Math.round((Date.now() - startedAtMs) / 1000);
 
-async function runStage({ name, run }: Stage): Promise<Tally & { readonly line: string }> {
+async function runStage({ name, run, isBackground }: Stage): Promise<Tally & { readonly line: string }> {
   const startedAtMs = Date.now();
-  const tally = await run(values.full).catch((error: unknown): Tally => {
-    console.log(`✗ ${name}: ${messageOf(error)}`);
-    return { passed: 0, failed: 1 };
-  });
+  const tally = await run(plan).catch((error: unknown) => failureOf(`${name}: ${messageOf(error)}`));
   const mark = tally.failed > 0 ? '✗' : tally.passed > 0 ? '✓' : '-';
-  return { ...tally, line: `${mark} ${name.padEnd(11)} ${secondsSince(startedAtMs)} s` };
+  const note = isBackground === true ? ', in the background' : '';
+  return { ...tally, line: `${mark} ${name.padEnd(11)} ${secondsSince(startedAtMs)} s${note}` };
 }
 
 mkdirSync(join(import.meta.dirname, '../../node_modules/.cache'), { recursive: true });
 const startedAtMs = Date.now();
-const results = [];
-// oxlint-disable-next-line no-await-in-loop -- each group needs all cores
-for (const group of STAGE_GROUPS) results.push(...(await Promise.all(group.filter(isWanted).map(runStage))));
+const started = [];
+for (const group of groups) {
+  const runs = group.map(runStage);
+  started.push(...runs);
+  // oxlint-disable-next-line no-await-in-loop -- each group needs all cores
+  await Promise.all(runs.filter((_, i) => group[i]?.isBackground !== true));
+}
 
-const { passed, failed, skipped = [], failures = [] } = sumOf(results);
+const results = await Promise.all(started);
+const total = sumOf(results);
 console.log(
-  ['', ...results.map(({ line }) => line), `  total       ${secondsSince(startedAtMs)} s`].join('\n'),
+  [
+    '',
+    ...results.map(({ line }) => line),
+    `  total       ${secondsSince(startedAtMs)} s`,
+    ...summaryOf(total, positionals.length > 0 ? [] : leftOutOf(plan.scope)),
+  ].join('\n'),
 );
-for (const line of skipped) console.log(line);
-for (const name of failures.slice(0, FAILURES_SHOWN_MAX)) console.log(`FAILED ${name}`);
-console.log(`${passed} passed, ${failed} failed`);
-process.exitCode = failed === 0 ? 0 : 1;
+process.exitCode = total.failed === 0 ? 0 : 1;

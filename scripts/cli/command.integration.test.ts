@@ -26,7 +26,7 @@ function run(args: readonly string[], env: Readonly<Record<string, string>> = {}
 
 test('npm test refuses an unknown stage and lists the stages', () => {
   const { status, stderr } = run(['scripts/check/test.ts', 'static', 'lesons']);
-  expect(stderr).toContain('There is no stage "lesons". The stages are static, vitest,');
+  expect(stderr).toContain('There is no stage "lesons". The stages are conformance, static, vitest,');
   expect(status).toBe(2);
 });
 

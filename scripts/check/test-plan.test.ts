@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest';
+import { selectStages } from './stages.ts';
+import { QUICK_TESTS, testFiles } from './test-files.ts';
+import { fullShareOf, itemsOf, parseShard, type Scope, splitShard } from './test-plan.ts';
+
+const stagesOf = (scope: Scope, index = 1, names: readonly string[] = []): string =>
+  selectStages({ scope, shard: { index, count: 2 } }, names)
+    .flat()
+    .map(({ name }) => name)
+    .join(' ');
+
+test('each run has its stages, and a stage that cannot be split runs in one shard', () => {
+  expect(stagesOf('quick')).toBe('static vitest e2e');
+  expect(stagesOf('rest')).toBe('conformance vitest labs e2e');
+  expect(stagesOf('full')).toBe('conformance static vitest labs e2e lessons hashes offline');
+  expect(stagesOf('full', 2)).toBe('vitest labs e2e lessons');
+  expect(stagesOf('standard', 1, ['hashes', 'labs'])).toBe('labs hashes');
+});
+
+test('CI runs every test file exactly once', () => {
+  const all = Object.keys(import.meta.glob('/{src,scripts,tests}/**/*.test.{ts,tsx}')).map((path) =>
+    path.slice(1),
+  );
+  const [quick, rest] = [testFiles('quick'), testFiles('rest')];
+  // A glob leaves out the file that it is in.
+  expect([...quick, ...rest].sort()).toEqual([...all, 'scripts/check/test-plan.test.ts'].sort());
+  expect(Object.values(QUICK_TESTS).filter((path) => !quick.includes(path))).toEqual([]);
+});
+
+test('shards select every item once, also on machines with different numbers of cores', () => {
+  const items = Array.from({ length: 50 }, (_, i) => i);
+  const shards = [2, 4, 3].flatMap((cores, i) => splitShard({ index: i + 1, count: 3 }, cores));
+  expect(shards.flatMap((shard) => itemsOf(items, shard)).sort((a, b) => a - b)).toEqual(items);
+});
+
+test('commits reach every share of the @full tests', () => {
+  const { count } = fullShareOf('');
+  const shares = Array.from({ length: 256 }, (_, i) => fullShareOf(i.toString(16).padStart(8, '0')).index);
+  expect(new Set(shares)).toEqual(new Set(Array.from({ length: count }, (_, i) => i + 1)));
+  expect(fullShareOf('').index).toBe(1);
+});
+
+test('a shard is a part of a whole', () => {
+  expect(parseShard('2/8')).toEqual({ index: 2, count: 8 });
+  expect(['0/2', '3/2', '2', '', '1/2/3'].filter(parseShard)).toEqual([]);
+});
