@@ -8,7 +8,7 @@ import { ReplayWorker } from '../../../src/ui/labs/grading/replay-worker.ts';
 import { realEngine } from '../../../src/ui/session/testing/real-engine.ts';
 import { releasedData } from './released-data.ts';
 
-const ATTEMPTS = releasedData('kubeadm-attempts') as readonly {
+const ATTEMPTS = releasedData('43624241', 'kubeadm-attempts') as readonly {
   readonly id: string;
   readonly seed: number;
   readonly endUs: number;

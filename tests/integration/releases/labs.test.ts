@@ -1,4 +1,4 @@
-/** Labs, assignments, hand-ins, saved runs and progress of commit 43624241. */
+/** Labs, assignments, hand-ins, saved runs and progress of commits 43624241 and 02c540e0. */
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Attempt, Grade } from '../../../src/labs/attempt.ts';
 import { RELEASE } from '../../../src/protocol/release.ts';
@@ -11,7 +11,7 @@ import type { LabRun } from '../../../src/ui/labs/state/run.ts';
 import { Session } from '../../../src/ui/session/session.ts';
 import { realEngine } from '../../../src/ui/session/testing/real-engine.ts';
 import { memoryJournal } from '../../../src/ui/storage/journal.ts';
-import { releasedData, type StorageItems, stubBrowser } from './released-data.ts';
+import { fillDatabase, releasedData, type StorageItems, stubBrowser } from './released-data.ts';
 
 interface Forms {
   readonly file: string;
@@ -26,7 +26,7 @@ interface OldRun {
   readonly deadlineInMs: number | null;
 }
 
-const OLD = releasedData('labs') as {
+const OLD = releasedData('43624241', 'labs') as {
   /** Written by the lab maker. */
   readonly labFile: string;
   /** Each has a NetworkPolicy lab, a kubeadm lab and `labFile`. `grades` are those that the student saw. */
@@ -35,6 +35,11 @@ const OLD = releasedData('labs') as {
   })[];
   readonly progressFile: string;
   readonly localStorage: StorageItems;
+};
+
+/** Its assignment has a Helm lab, a kubeadm lab, and checks that exist since revision 2. */
+const REVISION_2 = releasedData('02c540e0', 'labs') as Pick<typeof OLD, 'assignments'> & {
+  readonly records: Readonly<Record<string, { readonly value: unknown }>>;
 };
 
 const OLD_PROGRESS: unknown = JSON.parse(OLD.localStorage['kube-orrery.lab-progress'] ?? '');
@@ -62,55 +67,59 @@ test('an assignment keeps its terms', async () => {
   ]);
 });
 
-describe.each(OLD.assignments)('the work of $handIn.student', (assignment) => {
-  const { handIn } = assignment;
+describe.each([...OLD.assignments, ...REVISION_2.assignments])(
+  'the work of $handIn.student',
+  (assignment) => {
+    const { handIn } = assignment;
 
-  test('is the same as a link and as a file', async () => {
-    for (const { link, file } of [assignment, handIn])
-      expect(await inputsInText('input', `https://example.com/${link}`)).toEqual(await inputsIn(file));
-  });
-
-  test('gets the same grade by replay, check by check', async () => {
-    const book = new Gradebook(() => ({ ...realEngine(), end: () => undefined }), 1);
-    for (const { file } of [assignment, handIn]) await book.add(await inputsIn(file));
-    await expect.poll(() => book.store.getState().isRunning, { timeout: 110_000 }).toBe(false);
-    const [row] = resultTables(book.store.getState(), RELEASE)[0]?.rows ?? [];
-    const grades = row?.cells.map((cell) => {
-      // A task without actions is not replayed.
-      if (cell.kind === 'absent') return { score: 0, passed: false, checks: {} };
-      if (cell.kind !== 'graded') return cell;
-      const { score, passed, results } = cell.grade;
-      return { score, passed, checks: Object.fromEntries(results.map((one) => [one.id, one.passed])) };
+    test('is the same as a link and as a file', async () => {
+      for (const { link, file } of [assignment, handIn])
+        expect(await inputsInText('input', `https://example.com/${link}`)).toEqual(await inputsIn(file));
     });
-    expect(grades).toEqual(handIn.grades);
-    expect(row?.entry.handIn.student).toBe(handIn.student);
-    // A later release may edit a built-in lab, but the student did nothing irregular.
-    const flags = row?.flags.filter(({ code }) => !/\.(otherRelease|earlierRevision)$/.test(code));
-    expect(flags).toEqual([]);
-  });
-});
+
+    test('gets the same grade by replay, check by check', async () => {
+      const book = new Gradebook(() => ({ ...realEngine(), end: () => undefined }), 1);
+      for (const { file } of [assignment, handIn]) await book.add(await inputsIn(file));
+      await expect.poll(() => book.store.getState().isRunning, { timeout: 110_000 }).toBe(false);
+      const [row] = resultTables(book.store.getState(), RELEASE)[0]?.rows ?? [];
+      const grades = row?.cells.map((cell) => {
+        // A task without actions is not replayed.
+        if (cell.kind === 'absent') return { score: 0, passed: false, checks: {} };
+        if (cell.kind !== 'graded') return cell;
+        const { score, passed, results } = cell.grade;
+        return { score, passed, checks: Object.fromEntries(results.map((one) => [one.id, one.passed])) };
+      });
+      expect(grades).toEqual(handIn.grades);
+      expect(row?.entry.handIn.student).toBe(handIn.student);
+      // A later release may edit a built-in lab, but the student did nothing irregular.
+      const flags = row?.flags.filter(({ code }) => !/\.(otherRelease|earlierRevision)$/.test(code));
+      expect(flags).toEqual([]);
+    });
+  },
+);
 
 test('a progress file is read in full', () => {
   expect(readLabProgressFile(OLD.progressFile)).toEqual(OLD_PROGRESS);
 });
 
-describe('in a browser with the localStorage of that release', () => {
-  /** Loads Labs mode as a new page does. Its stores read storage only once. */
-  async function loadLabs(search: string) {
-    stubBrowser(OLD.localStorage);
-    vi.stubGlobal('addEventListener', () => undefined);
-    vi.resetModules();
-    const frames = { nowInMs: () => 0, request: () => () => undefined };
-    const port = { post: () => undefined, onUpdate: () => undefined, respawn: () => undefined };
-    const page = new Session({ port, frames, journal: memoryJournal(), seed: 1, preset: 'standard' });
-    const { openLabsFromUrl } = await import('../../../src/ui/labs/player/labs-url.ts');
-    const { labsStore } = await import('../../../src/ui/labs/state/store.ts');
-    const { leaveRun } = await import('../../../src/ui/labs/state/actions.ts');
-    onTestFinished(() => leaveRun());
-    await openLabsFromUrl(page, search);
-    return labsStore;
-  }
+/** Loads Labs mode as a new page does. Its stores read storage only once. */
+async function loadLabs(search: string, stored = OLD.localStorage, records?: object) {
+  stubBrowser(stored);
+  if (records !== undefined) await fillDatabase('kube-orrery-records', 1, { records });
+  vi.stubGlobal('addEventListener', () => undefined);
+  vi.resetModules();
+  const frames = { nowInMs: () => 0, request: () => () => undefined };
+  const port = { post: () => undefined, onUpdate: () => undefined, respawn: () => undefined };
+  const page = new Session({ port, frames, journal: memoryJournal(), seed: 1, preset: 'standard' });
+  const { openLabsFromUrl } = await import('../../../src/ui/labs/player/labs-url.ts');
+  const { labsStore } = await import('../../../src/ui/labs/state/store.ts');
+  const { leaveRun } = await import('../../../src/ui/labs/state/actions.ts');
+  onTestFinished(() => leaveRun());
+  await openLabsFromUrl(page, search);
+  return labsStore;
+}
 
+describe('in a browser with the localStorage of 43624241', () => {
   test.each(OLD_RUNS)(
     'the run $key resumes where it was',
     async ({ key, run, tasks, current, deadlineInMs }) => {
@@ -129,5 +138,24 @@ describe('in a browser with the localStorage of that release', () => {
     const { labProgress } = await import('../../../src/ui/labs/progress/store.ts');
     await labProgress.load();
     expect(labProgress.get()).toEqual(OLD_PROGRESS);
+  });
+});
+
+describe('in a browser with the records of 02c540e0', () => {
+  const { records } = REVISION_2;
+  const runs = Object.entries(records).flatMap(([key, { value }]) =>
+    key.startsWith('lab-run.') ? [value as OldRun] : [],
+  );
+
+  test.each(runs)('the run $key resumes where it was', async ({ key, run, tasks, current }) => {
+    const store = await loadLabs(`?mode=labs&run=${key}`, {}, records);
+    expect(store.getState()).toMatchObject({ error: null, run, tasks, current });
+  });
+
+  test('the progress is whole', async () => {
+    await loadLabs('?mode=labs', {}, records);
+    const { labProgress } = await import('../../../src/ui/labs/progress/store.ts');
+    await labProgress.load();
+    expect(labProgress.get()).toEqual(records['lab-progress']?.value);
   });
 });

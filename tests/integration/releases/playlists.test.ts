@@ -4,7 +4,7 @@ import { decodePlaylistHash } from '../../../src/ui/lecture/playlist/playlist-li
 import type { Playlist } from '../../../src/ui/lecture/playlist/playlist.ts';
 import { releasedData, type StorageItems, stubBrowser } from './released-data.ts';
 
-const OLD = releasedData('playlist') as {
+const OLD = releasedData('43624241', 'playlist') as {
   readonly file: string;
   readonly link: string;
   readonly localStorage: StorageItems;

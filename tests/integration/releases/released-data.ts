@@ -1,14 +1,15 @@
-/** What commit 43624241 wrote, and a browser that still holds it. Never regenerate the files. */
+/** What earlier releases wrote, and a browser that still holds it. Never regenerate the files. */
 import 'fake-indexeddb/auto';
 import { readFileSync } from 'node:fs';
 import { IDBFactory } from 'fake-indexeddb';
+import { openDB } from 'idb';
 import { onTestFinished, vi } from 'vitest';
 import { emptyLocalStorage } from '../../../src/ui/storage/testing/local-storage.ts';
 
 export type StorageItems = Readonly<Record<string, string>>;
 
-export function releasedData(name: 'session' | 'labs' | 'playlist' | 'kubeadm-attempts'): unknown {
-  const url = new URL(`../../../src/host/testing/sessions/release-43624241/${name}.json`, import.meta.url);
+export function releasedData(commit: '43624241' | '02c540e0', name: string): unknown {
+  const url = new URL(`../../../src/host/testing/sessions/release-${commit}/${name}.json`, import.meta.url);
   return JSON.parse(readFileSync(url, 'utf8'));
 }
 
@@ -18,4 +19,19 @@ export function stubBrowser(stored: StorageItems): void {
   vi.stubGlobal('indexedDB', new IDBFactory());
   vi.stubGlobal('navigator', {});
   onTestFinished(() => void vi.unstubAllGlobals());
+}
+
+/** Creates a database with these object stores. The keys of an array are its indexes. */
+export async function fillDatabase(
+  name: string,
+  version: number,
+  stores: Readonly<Record<string, object>>,
+): Promise<void> {
+  const database = await openDB(name, version, {
+    upgrade: (created) => Object.keys(stores).forEach((store) => created.createObjectStore(store)),
+  });
+  for (const [store, values] of Object.entries(stores))
+    for (const [key, value] of Object.entries(values))
+      await database.put(store, value, Array.isArray(values) ? Number(key) : key);
+  database.close();
 }
