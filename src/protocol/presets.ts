@@ -71,7 +71,7 @@ export interface ParsedPreset {
   readonly isLegacy?: true;
 }
 
-/** Ends the name of a cluster as it was before lab revision 2. Only replays of such attempts use it. */
+/** Ends the name of a cluster as it was before lab revision 2. Only work from that time uses it. */
 export const LEGACY_SUFFIX = '+legacy';
 
 /** Names from before there were add-ons. Kept sessions and links have them: they mean this for ever. */

@@ -1,6 +1,6 @@
 /** Starts, leaves and resumes lessons, each on its own branch. */
 import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
-import { needsLegacyCluster } from '../storage/worlds.ts';
+import { legacyPresetOf, needsLegacyCluster } from '../storage/worlds.ts';
 import { readPreset } from '../../protocol/presets.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import { formerTitlesOf } from '../../lessons/former-titles.ts';
@@ -152,7 +152,8 @@ export async function resumeLesson(session: Session, id: string): Promise<void> 
   await leaving.get(session);
   const { branch, world, step } = savedProgressOf(id);
   enterLearn(session);
-  await withoutNotices(session, () => showWorld(session, world));
+  const preset = needsLegacyCluster(id, world) ? legacyPresetOf(world) : world;
+  await withoutNotices(session, () => showWorld(session, preset));
   if (!canResumeLesson(session, id)) {
     const lesson = await prepare(session, id);
     // Needed so rarely that the first page comes without it.

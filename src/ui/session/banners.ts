@@ -97,7 +97,7 @@ export interface RestoreSessionBanner extends Banner {
 
 /** `why` says what became of the other session: `storage.<why>`. */
 export const restoreSessionBanner = (
-  why: 'behind' | 'own' | 'world' | 'failed',
+  why: 'behind' | 'own' | 'world' | 'failed' | 'legacy',
   go: () => void,
 ): RestoreSessionBanner => ({
   id: 'session',

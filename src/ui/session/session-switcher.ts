@@ -8,6 +8,7 @@ import type { SavedSession, SessionPosition } from '../storage/journal.ts';
 import { localProvenance } from '../storage/link/run-fingerprint.ts';
 import type { SharedMoment } from '../storage/shared-moment.ts';
 import { sessionNameOf } from '../storage/storage-merge.ts';
+import { currentPresetOf, legacyPresetOf } from '../storage/worlds.ts';
 import { branchSwitchedBanner, dismissBanner, restoreSessionBanner, showBanner } from './banners.ts';
 import { endReplay } from './end-replay.ts';
 import type { InputGate } from './input-gate.ts';
@@ -158,15 +159,25 @@ export class SessionSwitcher {
   }
 
   async changeWorld(preset: string): Promise<void> {
-    const { store, world } = this.#deps;
+    const { store, saver, world } = this.#deps;
     if (preset === world.preset) return;
     const fresh = this.#freshPosition(preset);
     const saved = await this.#switchTo(sessionNameOf(fresh), fresh);
+    // The Presets sheet does not offer the legacy cluster, so this banner is the way to its session.
+    const legacy = sessionNameOf({ ...fresh, preset: legacyPresetOf(preset) });
+    if (saver.hasInactive(legacy)) return this.#offerReturn('legacy', legacy);
     showBanner(store, {
       id: 'world',
       tone: 'note',
       text: { code: saved ? 'shell.banner.worldAgain' : 'shell.banner.world' },
     });
+  }
+
+  async leaveLegacyCluster(): Promise<void> {
+    const { saver, world } = this.#deps;
+    const name = this.currentName();
+    await this.changeWorld(currentPresetOf(world.preset));
+    if (saver.hasInactive(name)) this.#offerReturn('legacy', name);
   }
 
   /** Starts an empty session. The one that broke the engine is kept, because a later release may run it. */
@@ -195,7 +206,7 @@ export class SessionSwitcher {
     else this.#offerReturn('own', left);
   }
 
-  #offerReturn(reason: 'own' | 'world' | 'failed', name: string): void {
+  #offerReturn(reason: 'own' | 'world' | 'failed' | 'legacy', name: string): void {
     const { store, options, gate } = this.#deps;
     const goBack = () => {
       dismissBanner(store, 'session');

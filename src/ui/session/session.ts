@@ -15,7 +15,7 @@ import type { CardMoves } from '../storage/card-arrangement.ts';
 import { SessionSaver } from '../storage/session-saver.ts';
 import type { SharedMoment } from '../storage/shared-moment.ts';
 import { userBookmarksOnBranch } from '../storage/user-bookmark-list.ts';
-import { isKnownWorld } from '../storage/worlds.ts';
+import { isKnownWorld, isLegacyPreset } from '../storage/worlds.ts';
 import { commandForCluster } from '../trace/clusters/cluster-lens.ts';
 import { Clusters } from '../trace/clusters/clusters.ts';
 import type { WorldTopology } from '../trace/machines.ts';
@@ -284,9 +284,19 @@ export class Session {
   /** Starts a fresh cluster on a new branch, or in a new session if this one keeps breaking the engine. */
   reset(): Promise<void> {
     if (this.#refuses('reset')) return Promise.resolve();
-    if (this.state.engine !== 'broken') return this.begin();
+    if (this.state.engine !== 'broken')
+      return isLegacyPreset(this.state.world) ? this.#resetLegacyCluster() : this.begin();
     this.#gate.discard();
     return this.#gate.run({ kind: 'open-session' }, () => this.#switcher.abandonFailed());
+  }
+
+  /** All branches of a session share one preset, so the fresh cluster belongs to the current preset's session. */
+  async #resetLegacyCluster(): Promise<void> {
+    // Both are queued at once, so that later input cannot come between them.
+    await Promise.all([
+      this.#gate.run({ kind: 'open-world' }, () => this.#switcher.leaveLegacyCluster()),
+      this.whenCurrent({ kind: 'begin' }, () => (this.#saver.steps.length > 0 ? this.begin() : undefined)),
+    ]);
   }
 
   // Actions

@@ -2,7 +2,7 @@
 
 /** Who made a moment, and what came of the run there: enough to tell whether it comes out the same here. */
 export interface RunProvenance {
-  /** The version and, since 0.2.0, the engine's fingerprint (protocol/release.ts). Shown, never compared. */
+  /** The version and, since 0.2.0, the engine's fingerprint (protocol/release.ts). */
   readonly release: string;
   /** Fingerprint of the run up to the moment (link/run-fingerprint.ts). */
   readonly run: string;

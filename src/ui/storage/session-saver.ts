@@ -92,6 +92,10 @@ export class SessionSaver {
     return sessionNameOf(this.#options.position());
   }
 
+  hasInactive(name: string): boolean {
+    return this.#aside.has(name);
+  }
+
   recordOf(seed: number, preset: string, steps = this.steps): SessionRecord {
     return { version: 2, release: RELEASE, seed, preset, steps };
   }

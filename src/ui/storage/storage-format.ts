@@ -2,6 +2,7 @@
 import { type SessionRecord, type SessionStep, stepsOf } from '../../protocol/action.ts';
 import type { SessionPosition, SavedSession, StorageNotice } from './journal.ts';
 import { type StepLogEntry, intactEntries } from './step-log.ts';
+import { replayPresetOf } from './worlds.ts';
 
 /** What the database holds: by key, and the entries of the current session's steps in their order. */
 export interface DatabaseContents {
@@ -42,8 +43,9 @@ export function parseDatabaseContents(
   const steps = whole.map((entry) => entry.step);
   const total = Math.max(entries.length, stepCount);
   if (whole.length === total) return { current: { steps, place: position }, aside, taken, whole, news: null };
-  // The fingerprint is that of all the steps.
-  const { made: _made, ...place } = position;
+  // The fingerprint is that of all the steps. The release goes with it, so the preset has to be migrated now.
+  const { made, ...rest } = position;
+  const place = { ...rest, preset: replayPresetOf(rest.preset, made) };
   const news = { kind: 'torn', restored: whole.length, total } as const;
   return { current: { steps, place }, aside, taken, whole, news };
 }

@@ -3,6 +3,7 @@ import { hasMoves } from './card-arrangement.ts';
 import type { SessionStep } from '../../protocol/action.ts';
 import type { PendingWrite, SessionPosition, SavedSession, StoredSessions } from './journal.ts';
 import { type JoinedSessions, joinSessions } from './joined-sessions.ts';
+import { migrateLegacySessions } from './legacy-sessions.ts';
 
 /** What a page has when the storage answers. */
 export interface LocalSessions {
@@ -39,10 +40,11 @@ export function sessionNameOf(place: Pick<SessionPosition, 'seed' | 'preset' | '
 
 /** Brings together what was kept and what a page did before it knew. No step is lost and none is taken twice. */
 export function mergeWithStorage(
-  kept: StoredSessions,
+  stored: StoredSessions,
   mine: LocalSessions,
   isOffered: (preset: string) => boolean,
 ): MergeResult {
+  const kept = migrateLegacySessions(stored, sessionNameOf);
   // First what belongs right behind the kept steps, then what was done in clusters of their own.
   const notes = [...kept.notes.filter((note) => note.hasMet), ...kept.notes.filter((note) => !note.hasMet)];
   const shelf = notes.reduce(withPendingWrite, kept);

@@ -1,4 +1,5 @@
-import { presetName, readPreset, withAddOn } from '../../protocol/presets.ts';
+import { LEGACY_SUFFIX, presetName, readPreset, withAddOn } from '../../protocol/presets.ts';
+import type { RunProvenance } from './provenance.ts';
 
 /** Larger worlds are for `npm run serve`. */
 const NODES_MAX = 999;
@@ -30,3 +31,14 @@ export const isKnownWorld = (preset: string, own: string): boolean =>
  */
 export const needsLegacyCluster = (lesson: string | undefined, world: string): boolean =>
   lesson === 'static-pods' && world === 'kubeadm';
+
+/** Commits aae64b41 and 43624241, whose kubeadm cluster is now the legacy one. 02c540e0 is also version 0.2.0. */
+const LEGACY_RELEASES: ReadonlySet<string | undefined> = new Set(['0.1.0', '0.2.0+98018d6b']);
+
+export const isLegacyPreset = (preset: string): boolean => preset.endsWith(LEGACY_SUFFIX);
+export const currentPresetOf = (preset: string): string => preset.replace(LEGACY_SUFFIX, '');
+export const legacyPresetOf = (preset: string): string => currentPresetOf(preset) + LEGACY_SUFFIX;
+
+/** The preset on which a stored run has the outcome that its author saw. */
+export const replayPresetOf = (preset: string, made: RunProvenance | undefined): string =>
+  preset.startsWith('kubeadm') && LEGACY_RELEASES.has(made?.release) ? legacyPresetOf(preset) : preset;

@@ -3,6 +3,7 @@ import { RELEASE_MANIFESTS } from '../../../protocol/addons/release-manifests.ts
 import { type AddOnName, readPreset } from '../../../protocol/presets.ts';
 import type { RosterEntry } from '../../../protocol/update.ts';
 import type { Translate } from '../../kit/i18n.ts';
+import { isLegacyPreset } from '../../storage/worlds.ts';
 import { presetChoiceOf } from './choices.ts';
 import { nodeMachines } from './node-machines.ts';
 
@@ -22,7 +23,8 @@ export function clusterName(t: Translate, world: string, running: RunningState |
   const { kind, nodeCount } = readPreset(base);
   if (kind === 'federation') return t('shell.preset.federation');
   const n = running === null ? nodeCount : nodeMachines(running.roster).length;
-  const size = t(kind === 'kubeadm' ? 'shell.preset.kubeadm' : 'shell.preset.nodes', { n });
+  const kubeadm = isLegacyPreset(world) ? 'shell.cluster.legacy' : 'shell.preset.kubeadm';
+  const size = t(kind === 'kubeadm' ? kubeadm : 'shell.preset.nodes', { n });
   const addOns = (running === null ? preset : installed(preset, running)).filter(
     (name) => !UNNAMED.has(name),
   );

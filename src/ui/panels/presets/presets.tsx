@@ -5,6 +5,7 @@ import { useText } from '../../kit/i18n.ts';
 import { Sheet } from '../../kit/sheet.tsx';
 import { SegmentedControl } from '../../kit/tabs.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
+import { isLegacyPreset } from '../../storage/worlds.ts';
 import {
   baseLabel,
   builtInAddOnsOf,
@@ -45,7 +46,7 @@ function PresetForm() {
   const isStarting = useSessionState((state) => state.engine === 'starting');
   const here = presetChoiceOf(world);
   const [chosen, setChosen] = useState<PresetChoice>(here);
-  const isHere = worldOfChoice(chosen) === worldOfChoice(here);
+  const isHere = worldOfChoice(chosen) === worldOfChoice(here) && !isLegacyPreset(world);
   const offered: readonly string[] = clusterSizes();
   const sizes = offered.includes(here.base) ? offered : [here.base, ...offered];
   const builtIn = builtInAddOnsOf(chosen.base);

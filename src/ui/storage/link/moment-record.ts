@@ -12,8 +12,7 @@ import type { RunProvenance } from '../provenance.ts';
 import type { Depth } from '../../narration/depth.ts';
 import { actionOrLine, UNKNOWN_NAME } from './action-schema.ts';
 import { readRecord } from './read-record.ts';
-import { LEGACY_SUFFIX } from '../../../protocol/presets.ts';
-import { isPreset, needsLegacyCluster } from '../worlds.ts';
+import { isPreset, legacyPresetOf, needsLegacyCluster, replayPresetOf } from '../worlds.ts';
 
 /** What of a moment is written down beside the acts. */
 export interface MomentView extends SharedView {
@@ -129,9 +128,10 @@ export function parseMomentRecord(value: unknown, source?: string): SharedMoment
   const { release, run, by, seed, world, acts, atUs, playedToUs, branch, marks, moves, ...view } = record;
   const steps: SessionStep[] = acts.map((act) => ({ kind: 'act', playedToUs: act.atUs, ...act }));
   if (branch !== BRANCH) steps.push({ kind: 'rename-branch', branch: BRANCH, name: branch });
+  const made = { release, run };
   const place = {
     seed,
-    preset: needsLegacyCluster(view.lesson, world) ? world + LEGACY_SUFFIX : world,
+    preset: needsLegacyCluster(view.lesson, world) ? legacyPresetOf(world) : replayPresetOf(world, made),
     playheadUs: atUs,
     playedTo: { [BRANCH]: Math.max(atUs, playedToUs) },
     bookmarks: marks.map(([markUs, name]) => ({ branch: BRANCH, atUs: markUs, name })),
@@ -140,7 +140,7 @@ export function parseMomentRecord(value: unknown, source?: string): SharedMoment
   return {
     saved: { steps, place },
     view: { ...view, lesson: view.lesson ?? null, inside: view.inside ?? null },
-    made: { release, run },
+    made,
     ...(by === undefined ? {} : { by: by.slice(0, NAME_MAX) }),
   };
 }
