@@ -174,9 +174,10 @@ export class SessionSwitcher {
   }
 
   async leaveLegacyCluster(): Promise<void> {
-    const { saver, world } = this.#deps;
+    const { store, saver, world } = this.#deps;
     const name = this.currentName();
     await this.changeWorld(currentPresetOf(world.preset));
+    dismissBanner(store, 'world');
     if (saver.hasInactive(name)) this.#offerReturn('legacy', name);
   }
 
