@@ -2,7 +2,7 @@
 import { claimsOf } from '../../kube/api/service-account-token.ts';
 import type { ServerConfig } from '../wires/program.ts';
 
-/** The program must list this file in `reads`. */
+/** The runtime gives this file to every add-on's part. */
 export const TOKEN_FILE = '/var/run/secrets/kubernetes.io/serviceaccount/token';
 
 /** The user that the mounted token names. */

@@ -9,6 +9,7 @@ import { readAsGo } from '../../os/machine-disk.ts';
 import type { Context, Part } from '../../sim/part.ts';
 import type { KubeProxyLaunch } from '../../wires/machine.ts';
 import { encodeProgramOutput, OUTPUT_TIMER } from '../../wires/program.ts';
+import { serviceAccountUserOf } from '../../os/service-account.ts';
 import { type ConfigFile, parseConfigFile } from './config-file.ts';
 import type { ProxyMode } from './configuration.ts';
 import { createKubeProxy, idleState, startKubeProxy } from './kube-proxy.ts';
@@ -16,7 +17,6 @@ import type { KernelRequest } from './modes.ts';
 import { sendUnchecked } from './sync-runner.ts';
 import type { KubeProxyConfig, KubeProxyState } from './types.ts';
 
-const USER = 'system:serviceaccount:kube-system:kube-proxy';
 const PROXIER_LINES: Readonly<Record<ProxyMode, number>> = { iptables: 137, ipvs: 194, nftables: 254 };
 
 type Startup = (ConfigFile & { readonly unreachable: string | undefined }) | { readonly error: string };
@@ -87,7 +87,8 @@ function start(
     writeLog(launch, [klog('E', 'reflector.go:227', text, context)], context);
     return idle();
   }
-  const state = startKubeProxy({ ...config, configuration: startup.configuration, user: USER }, context);
+  const user = serviceAccountUserOf(launch);
+  const state = startKubeProxy({ ...config, configuration: startup.configuration, user }, context);
   const { mode } = state.proxy;
   const flags = scanFlags(launch.argv).flatMap(([name, value]) =>
     name === 'config' || (name === 'hostname-override' && value === config.nodeName) ? [] : [`--${name}`],

@@ -2,6 +2,7 @@
 import type { FileSystem } from '../../os/files/file-system.ts';
 import { openFileSystem, orUndefined } from '../../os/files/open.ts';
 import { prefixOf } from '../../os/files/paths.ts';
+import { TOKEN_FILE } from '../../os/service-account.ts';
 import { FORBIDDEN_FILE, type Site } from '../../wires/program.ts';
 import type { Files } from './files.ts';
 import type { ContainerRecord } from './types.ts';
@@ -50,9 +51,10 @@ export function servedFiles(
 ): Readonly<Record<string, string>> {
   const files = openFileSystem(store, program?.worker ?? store.user);
   const roots = new Set(listening.flatMap(({ site }) => rootsOf(site)));
+  const reads = program?.whole === undefined ? [] : [...program.whole.reads, TOKEN_FILE];
   return Object.fromEntries([
     ...[...roots].flatMap((root) => collect(files, root || '/', true)),
-    ...(program?.whole?.reads ?? []).flatMap((root) => collect(files, root || '/', false)),
+    ...reads.flatMap((root) => collect(files, root || '/', false)),
   ]);
 }
 

@@ -1,4 +1,6 @@
 /** The standard world with somebody who begins the Ingress controller for each of its Pods that runs, as the runtime does for programs that it knows. */
+import { type Claims, signToken } from '../../../kube/api/service-account-token.ts';
+import { TOKEN_FILE } from '../../os/service-account.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { Context, DynamicComponent, Part } from '../../sim/part.ts';
@@ -23,8 +25,15 @@ function begin(pod: Pod, context: Context): void {
   const { name = '', namespace = '' } = pod.metadata;
   const machine = pod.spec.nodeName ?? '';
   const kernel = `kernel/${machine}`;
+  const account = pod.spec.serviceAccountName;
+  const claims = {
+    sub: `system:serviceaccount:${namespace}:${account}`,
+    'kubernetes.io': { namespace, serviceaccount: { name: account, uid: '' } },
+  } as Claims;
   const config: ContainerInfo = {
     container: `${namespace}/${name}/controller`,
+    containerId: name,
+    files: { [TOKEN_FILE]: signToken(claims, '') },
     kernel,
     machine,
     runtime: KEEPER,

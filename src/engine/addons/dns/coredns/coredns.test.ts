@@ -145,6 +145,7 @@ function world({ asks, writes = [], corefile = COREFILE, intercept, ...rest }: W
     ['/api/v1/services', service('web', '10.96.0.7')],
   ] as const;
   const dns = createCoredns({
+    credential: 'system:serviceaccount:kube-system:coredns',
     id: 'dns',
     kind: 'runtime',
     machine: 'node-1',

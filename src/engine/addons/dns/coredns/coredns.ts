@@ -28,7 +28,6 @@ import { createServer } from './server.ts';
 import type { CorednsOptions, CorednsState } from './state.ts';
 import { informersOf, withChange } from './watching.ts';
 
-const USER = 'system:serviceaccount:kube-system:coredns';
 const VERSION = 'CoreDNS-1.14.2';
 const AGENT = 'CoreDNS/1.14.2 git_commit: (linux/amd64/go1.26.8)';
 const STARTUP_TIMER = 'startup';
@@ -39,7 +38,7 @@ const WAITING_IN_US = 500_000;
 const NOTHING: CorednsConfig = { sites: [], health: null, ready: null, reload: null };
 
 function start(options: CorednsOptions, context: Context): CorednsState {
-  const { apiserver, corefile, ips } = options;
+  const { apiserver, credential, corefile, ips } = options;
   const read = readCorefile(sourceOf(options, corefile));
   const config = 'error' in read ? NOTHING : read;
   const client = {
@@ -47,7 +46,7 @@ function start(options: CorednsOptions, context: Context): CorednsState {
     channel: 0,
     apiserver,
     userAgent: AGENT,
-    credential: USER,
+    credential,
     qps: 0,
     burst: 0,
   };

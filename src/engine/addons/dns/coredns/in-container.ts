@@ -11,6 +11,7 @@ import {
 } from '../../../wires/program.ts';
 import type { SocketEvent, Syscall } from '../../../wires/syscall.ts';
 import { answerWeb, incomingRequestOf, listenWeb } from '../../../os/net/web-server.ts';
+import { serviceAccountUserOf } from '../../../os/service-account.ts';
 import { createCoredns } from './coredns.ts';
 import type { IncomingPacket, ProcessIo } from './process-io.ts';
 import { metricsPortsOf, pageFor } from './http-endpoints.ts';
@@ -121,6 +122,7 @@ export function createCorednsInContainer(
     machine: config.machine,
     keeper: config.runtime,
     apiserver,
+    credential: serviceAccountUserOf(config),
     ips: [config.address],
     corefile: config.files[COREFILE] ?? '',
     resolvConf: config.resolvConf,

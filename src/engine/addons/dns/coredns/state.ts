@@ -13,6 +13,8 @@ export interface CorednsOptions {
   /** The runtime that keeps its container; left out where the machine starts it. */
   readonly keeper?: PartId;
   readonly apiserver: PartId;
+  /** The user of its Pod's ServiceAccount. */
+  readonly credential: string;
   /** Addresses of its Pod. */
   readonly ips: readonly string[];
   /** /etc/coredns/Corefile as it is when the process starts, and /etc/resolv.conf, which `forward` may name. */

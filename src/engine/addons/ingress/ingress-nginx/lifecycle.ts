@@ -5,6 +5,7 @@
 import { SortedMap } from '../../../../base/collections/sorted-map.ts';
 import type { Context } from '../../../sim/part.ts';
 import { addInformer, createInformers } from '../../../client-go/informer.ts';
+import { serviceAccountUserOf } from '../../../os/service-account.ts';
 import type { ContainerInfo } from './container-info.ts';
 import { klogLine, print, structured } from './log-format.ts';
 import { NO_CONNECTIONS } from './proxy/pool.ts';
@@ -87,8 +88,8 @@ export function reportingEnvOf(
 
 /** The process has begun: it answers probes, and wants to know its Pod. */
 export function start(options: IngressOptions, context: Context): IngressState {
-  const { config, flags, apiserver, namespace, mistake } = options;
-  const credential = `system:serviceaccount:${namespace}:ingress-nginx`;
+  const { config, flags, apiserver, mistake } = options;
+  const credential = serviceAccountUserOf(config);
   const client = {
     name: 'informers',
     channel: 0,

@@ -8,6 +8,7 @@ import type { Context, Delivery, DynamicComponent, Part } from '../../../sim/par
 import { allSynced, createInformers, handleInformers, startInformers } from '../../../client-go/informer.ts';
 import { isFileAnswer, LOG_FILE_TIMERS } from '../../../wires/files.ts';
 import { PROGRAM_TIMERS, type ServerConfig } from '../../../wires/program.ts';
+import { serviceAccountUserOf } from '../../../os/service-account.ts';
 import { configFileOf, readConfig } from './config.ts';
 import { VERSION } from './events.ts';
 import { logAgentViewState } from './view-state.ts';
@@ -35,14 +36,13 @@ const PATIENCE_IN_US = 10_000_000;
 const PATIENCE_TIMER = 'pods-limit';
 
 function informersOf({ apiserver, place }: AgentOptions) {
-  const [namespace = ''] = place.container.split('/');
   return createInformers(
     {
       name: 'informers',
       channel: 0,
       apiserver,
       userAgent: `Filebeat/${VERSION}`,
-      credential: `system:serviceaccount:${namespace}:filebeat`,
+      credential: serviceAccountUserOf(place),
       qps: 0,
       burst: 0,
     },

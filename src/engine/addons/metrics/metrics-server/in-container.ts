@@ -3,6 +3,7 @@ import type { PartId } from '../../../../protocol/ids.ts';
 import { parseDurationUs } from '../../../../base/go/duration.ts';
 import type { DynamicComponent, Part } from '../../../sim/part.ts';
 import type { ServerConfig } from '../../../wires/program.ts';
+import { serviceAccountUserOf } from '../../../os/service-account.ts';
 import { createMetricsServer } from './metrics-server.ts';
 import type { MetricsServerState } from './types.ts';
 
@@ -24,13 +25,14 @@ export function createMetricsServerInContainer(
   kubelets: ReadonlyMap<string, PartId>,
   present: readonly PartId[] = [...kubelets.values()],
 ): Part<MetricsServerState> {
-  const { machine, runtime, argv } = given as ServerConfig;
+  const { machine, runtime, argv, files } = given as ServerConfig;
   const part = createMetricsServer({
     id,
     kind,
     machine,
     keeper: runtime,
     apiserver,
+    credential: serviceAccountUserOf({ files }),
     kubelets,
     resolutionInUs: resolutionOf(argv),
   });

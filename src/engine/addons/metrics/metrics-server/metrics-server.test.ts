@@ -91,6 +91,7 @@ function world() {
     scriptedPart('kubelet-2'),
     client,
     createMetricsServer({
+      credential: 'system:serviceaccount:kube-system:metrics-server',
       id: 'ms',
       kind: 'process',
       machine: 'node-1',

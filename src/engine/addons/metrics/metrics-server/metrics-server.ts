@@ -12,14 +12,14 @@ import type { MetricsServerConfig, MetricsServerState } from './types.ts';
 
 const ANSWER_IN_US = 900;
 
-function start({ apiserver }: MetricsServerConfig, context: Context): MetricsServerState {
+function start({ apiserver, credential }: MetricsServerConfig, context: Context): MetricsServerState {
   const informers = createInformers(
     {
       name: 'informers',
       channel: 0,
       apiserver,
       userAgent: 'metrics-server/v0.9.0',
-      credential: 'system:serviceaccount:kube-system:metrics-server',
+      credential,
       qps: 0,
       burst: 0,
     },

@@ -20,7 +20,7 @@ const CHANNEL = 1;
 const STEP = 64;
 
 function ask(
-  { kubelets }: MetricsServerConfig,
+  { kubelets, credential }: MetricsServerConfig,
   node: string,
   id: number,
   afterInUs: number,
@@ -35,7 +35,7 @@ function ask(
     contentType: '',
     accept: 'text/plain',
     userAgent: 'metrics-server/v0.9.0',
-    credential: 'system:serviceaccount:kube-system:metrics-server',
+    credential,
     kubectlCommand: '',
     body: null,
   };

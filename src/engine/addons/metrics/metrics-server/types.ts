@@ -8,6 +8,8 @@ export interface MetricsServerConfig {
   readonly kind: PartKind;
   readonly machine: string;
   readonly apiserver: PartId;
+  /** The user of its Pod's ServiceAccount. */
+  readonly credential: string;
   /** By the node's name. */
   readonly kubelets: ReadonlyMap<string, PartId>;
   /** `--metric-resolution`. */

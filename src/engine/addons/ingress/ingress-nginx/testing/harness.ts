@@ -253,6 +253,8 @@ export function createHarness(words: HarnessOptions): Harness {
   const got: (TestResult | undefined)[] = asks.map(() => undefined);
   const config: ContainerInfo = {
     container: 'ingress-nginx/controller/controller',
+    containerId: 'controller',
+    files: {},
     kernel: 'network',
     machine: 'node-1',
     runtime: 'runtime',
