@@ -257,12 +257,24 @@ function explain(denial: DeniedRequest, subject: string, snapshot: Snapshot): re
   return [lackingRole(inScope, denial, snapshot) ?? unbound(denial, subject)];
 }
 
+/** An uninstall removes a program's permissions while it is still shutting down. That leaves nothing to fix. */
+function isUninstalled({ user, client }: DeniedRequest, { objects }: Snapshot): boolean {
+  const [kind, , namespace, name] = client.split('/');
+  const account = accountOf(user)?.metadata;
+  if (kind !== 'process' || account === undefined) return false;
+  const pod = objects.get(`pods/${namespace}/${name}`);
+  return (
+    (pod === undefined || pod.metadata.deletionTimestamp !== undefined) &&
+    objects.get(`serviceaccounts/${account.namespace}/${account.name}`) === undefined
+  );
+}
+
 export const forbiddenRule: Rule = {
   resource: 'denials',
   subjects: (snapshot) => [...denialsIn(snapshot).keys()],
   check: (subject, snapshot) => {
     const denial = denialsIn(snapshot).get(subject);
-    if (denial === undefined) return undefined;
+    if (denial === undefined || isUninstalled(denial, snapshot)) return undefined;
     const symptom = symptomOf(denial);
     return after([symptom], explain(denial, symptom.subject, snapshot));
   },
