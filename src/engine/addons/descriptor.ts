@@ -7,7 +7,7 @@ import type { KubeObject } from '../../kube/json/value.ts';
 import type { InitialObject } from '../../kube/kinds/first-objects.ts';
 import type { AddOnAnswer, AddOnQuery } from '../../protocol/addons/queries.ts';
 import type { PrintedLineFinder } from '../wires/files.ts';
-import type { PartId, PartKind } from '../../protocol/ids.ts';
+import type { PartId } from '../../protocol/ids.ts';
 import type { AddOnName } from '../../protocol/presets.ts';
 import type { LinkEntry } from '../../protocol/update.ts';
 import type { CatalogueImage, CatalogueProgram } from '../os/catalogue.ts';
@@ -51,8 +51,7 @@ export interface AddOnPreset {
 }
 
 export interface AddOnProgram extends CatalogueProgram {
-  readonly part?: {
-    readonly kind: PartKind;
+  readonly part?: CatalogueProgram['part'] & {
     readonly create: (component: DynamicComponent, cluster: ClusterInfo) => Part;
   };
 }

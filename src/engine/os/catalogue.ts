@@ -92,9 +92,14 @@ export interface CatalogueProgram {
   readonly start: (argv: readonly string[], env: ReadonlyMap<string, string>) => Startup;
   /**
    * Set if the program is modelled as a part. The runtime launches the part at the first `listen` step. The
-   * part serves the traffic, and the sites in the steps only answer the kubelet's probes.
+   * part serves the traffic, and the sites in the steps only answer the kubelet's probes. Without any
+   * steps, the part is launched at once. Several programs may share the kind `process`.
    */
-  readonly part?: { readonly kind: PartKind };
+  readonly part?: {
+    readonly kind: PartKind;
+    /** It is given its Pod's token, for `serviceAccountUserOf`. */
+    readonly callsApi?: true;
+  };
 }
 
 /** The images and programs that a runtime knows in addition to its built-in ones. */

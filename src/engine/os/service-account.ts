@@ -2,7 +2,7 @@
 import { claimsOf } from '../../kube/api/service-account-token.ts';
 import type { ServerConfig } from '../wires/program.ts';
 
-/** The runtime gives this file to every add-on's part. */
+/** A part is given this file if it sets `callsApi`, or lists it in `reads`. */
 export const TOKEN_FILE = '/var/run/secrets/kubernetes.io/serviceaccount/token';
 
 /** The user that the mounted token names. */

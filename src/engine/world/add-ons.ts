@@ -3,11 +3,13 @@ import { named } from '../../base/graph/named-values.ts';
 import { fail } from '../../base/assert.ts';
 import type { AddOnAnswer, AddOnQuery } from '../../protocol/addons/queries.ts';
 import { printedLineFinderOf } from '../node/runtime/printed-line.ts';
-import type { AddOn, AddOnPreset, AddOnPresetName } from '../addons/descriptor.ts';
+import type { AddOn, AddOnPreset, AddOnPresetName, AddOnProgram } from '../addons/descriptor.ts';
 import * as descriptors from '../addons/index.ts';
 import type { Catalogue } from '../os/catalogue.ts';
+import type { DynamicComponent } from '../sim/part.ts';
 import type { ActionRouter } from '../sim/simulator-core.ts';
 import type { Simulator } from '../sim/simulator.ts';
+import type { ProgramConfig } from '../wires/program.ts';
 import type { Topology } from './topology.ts';
 
 const ADD_ONS: readonly AddOn[] = Object.values(descriptors);
@@ -20,6 +22,12 @@ export const ADD_ON_CATALOGUE: Catalogue = named('ADD_ON_CATALOGUE', {
   images: new Map(ADD_ONS.flatMap(({ images = [] }) => images).map((image) => [image.repository, image])),
   programs: new Map(ADD_ON_PROGRAMS.map((program) => [program.binary, program])),
 });
+
+/** The add-on's part that a component of the shared kind `process` runs, if any. */
+export function addOnProcessOf({ config }: DynamicComponent): AddOnProgram['part'] {
+  const name = (config as ProgramConfig).argv[0]?.split('/').pop();
+  return ADD_ON_PROGRAMS.find(({ binary, part }) => binary === name && part?.kind === 'process')?.part;
+}
 
 export const PRELOADED_ADD_ON_IMAGES = ADD_ONS.flatMap(({ preloadedImages = [] }) => preloadedImages);
 

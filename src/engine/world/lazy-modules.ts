@@ -104,6 +104,7 @@ const LAZY_MODULES: readonly LazyModule[] = [
   // Admission webhooks.
   { load: () => import('../control-plane/apiserver/webhooks/dispatch.ts'), needIn: rarely },
   { load: () => import('../addons/extensions/webhook/server.ts'), needIn: rarely },
+  { load: () => import('../addons/ingress/certgen/certgen.ts'), needIn: rarely },
   // The user's JavaScript.
   { load: () => import('../sandbox/sandbox.ts'), needIn: rarely },
   { load: () => import('../cli/kubectl/orrery/orrery.ts'), needIn: rarely },

@@ -27,6 +27,7 @@ import type { ClusterInfo } from '../addons/descriptor.ts';
 import {
   ADD_ON_CATALOGUE,
   ADD_ON_PROGRAMS,
+  addOnProcessOf,
   addOnsIn,
   browserIn,
   PRELOADED_ADD_ON_IMAGES,
@@ -330,7 +331,8 @@ export function dynamicComponentsOf(
         (dynamicComponent: DynamicComponent) => create(dynamicComponent, cluster),
       ]),
     ),
-    process: createProcess,
+    process: (component: DynamicComponent) =>
+      addOnProcessOf(component)?.create(component, cluster) ?? createProcess(component),
     'external-program': ({ id }: DynamicComponent) => createExternalProgram(id, apiAddress(topology)),
     'machine-program': (dynamicComponent: DynamicComponent) =>
       createMachineProgram(dynamicComponent, (name) => machineIn(topology, parts, name)),

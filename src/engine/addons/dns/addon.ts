@@ -40,6 +40,7 @@ export const dns: AddOn = {
       }),
       part: {
         kind: 'coredns',
+        callsApi: true,
         create: (component, { apiserver }) => createCorednsInContainer(component, apiserver),
       },
     },

@@ -11,6 +11,7 @@ import type { KubeObject } from '../../../kube/json/value.ts';
 import { establishedDefinition } from '../established-crd.ts';
 import { gatewayDefinitions } from './gateway-api/definitions.ts';
 import { INGRESS_IMAGE, INGRESS_VERSION } from './image.ts';
+import { BUILT_IN_LABELS as selector } from './ingress-nginx/built-in.ts';
 
 const NAME = 'ingress-nginx';
 const CONTROLLER = 'ingress-nginx-controller';
@@ -18,11 +19,6 @@ const RBAC = 'rbac.authorization.k8s.io';
 const GATEWAY_API = 'gateway.networking.k8s.io';
 const CONTROLLER_NAME = 'k8s.io/ingress-nginx';
 const READ = ['get', 'list', 'watch'];
-const selector = {
-  'app.kubernetes.io/component': 'controller',
-  'app.kubernetes.io/instance': NAME,
-  'app.kubernetes.io/name': NAME,
-};
 const labels = {
   ...selector,
   'app.kubernetes.io/part-of': NAME,

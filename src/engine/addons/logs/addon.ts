@@ -97,6 +97,7 @@ export const logs: AddOn = {
       start: startFilebeat,
       part: {
         kind: 'log-agent',
+        callsApi: true,
         create: (component, { apiserver }) => createLogAgentInContainer(component, apiserver),
       },
     },

@@ -36,6 +36,7 @@ export const metrics: AddOn = {
       }),
       part: {
         kind: 'metrics-server',
+        callsApi: true,
         create: (component, { apiserver, kubelets, nodes }) =>
           createMetricsServerInContainer(
             component,

@@ -16,7 +16,7 @@ import { withoutReader, onLogWritten } from './log-readers.ts';
 import { busyTimeInUs, throttle, truncateOutput } from './pacing.ts';
 import { saveVolumeData } from './volume-data.ts';
 import { programOfArguments } from './programs.ts';
-import { refreshPrograms, exposeProgram } from './program-parts.ts';
+import { refreshPrograms, startsAsPart, exposeProgram } from './program-parts.ts';
 import { containerChart, move } from './runtime.chart.ts';
 import { filesOf, imageOfContainer, startupEnvOf } from './container-env.ts';
 import { timeText } from '../../../kube/notation/time.ts';
@@ -367,7 +367,8 @@ export function runProgram(state: RuntimeState, id: string, context: Context): R
     const waiting = rest(done);
     return beginCall(withContainer(state, waiting), waiting, '', call, 0, context);
   }
-  if (done.listening === record.listening) return withContainer(state, nextStep(state, done, context));
+  if (done.listening === record.listening && !startsAsPart(done))
+    return withContainer(state, nextStep(state, done, context));
   const shown = nextStep(state, exposeProgram(state, done, context), context);
   return markProbesStale(withContainer(state, shown), record.info.podUid);
 }

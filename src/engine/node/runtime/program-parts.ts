@@ -8,8 +8,18 @@ import { loadVolumeData } from './volume-data.ts';
 import { freeId, programLocationOf } from './program-location.ts';
 import { argvOf } from './programs.ts';
 import { filesOf, imageOfContainer } from './container-env.ts';
-import type { ContainerRecord, RuntimeState, Sandbox } from './types.ts';
+import { CATALOGUE, type ContainerRecord, type RuntimeState, type Sandbox } from './types.ts';
 import { memoryHeadroomOf } from './usage.ts';
+
+/** Whether the program is a part without a script, which is launched as soon as its container starts. */
+export const startsAsPart = ({ program }: ContainerRecord): boolean =>
+  program?.whole !== undefined && program.steps.length === 0;
+
+function callsApi(state: RuntimeState, { program }: ContainerRecord): boolean {
+  const kind = program?.whole?.kind;
+  if (kind === undefined) return false;
+  return [...state[CATALOGUE].programs.values()].some(({ part }) => part?.kind === kind && part.callsApi);
+}
 
 /** A container opened a port, or another one: its program is there for others from now on. */
 export function exposeProgram(
@@ -17,9 +27,9 @@ export function exposeProgram(
   record: ContainerRecord,
   context: Context,
 ): ContainerRecord {
-  if (state.kernel === '' || record.listening.length === 0) return record;
+  if (state.kernel === '' || (record.listening.length === 0 && !startsAsPart(record))) return record;
   const { listening: listeners } = record;
-  const files = servedFiles(filesOf(state, record), record);
+  const files = servedFiles(filesOf(state, record), record, callsApi(state, record));
   if (record.process !== '') {
     context.stir(record.process, PROGRAM_TIMERS.changed, JSON.stringify({ listeners, files }));
     return record;

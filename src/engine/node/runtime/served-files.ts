@@ -48,10 +48,11 @@ function rootsOf(site: Site): readonly string[] {
 export function servedFiles(
   store: Files,
   { listening, program }: ContainerRecord,
+  withToken = false,
 ): Readonly<Record<string, string>> {
   const files = openFileSystem(store, program?.worker ?? store.user);
   const roots = new Set(listening.flatMap(({ site }) => rootsOf(site)));
-  const reads = program?.whole === undefined ? [] : [...program.whole.reads, TOKEN_FILE];
+  const reads = [...(program?.whole?.reads ?? []), ...(withToken ? [TOKEN_FILE] : [])];
   return Object.fromEntries([
     ...[...roots].flatMap((root) => collect(files, root || '/', true)),
     ...reads.flatMap((root) => collect(files, root || '/', false)),

@@ -4,6 +4,13 @@ import type { TableFlags } from './table/table.ts';
 
 export interface Flags extends TableFlags {
   readonly healthzPort: number;
+  /** 0 without `--validating-webhook`. */
+  readonly webhookPort: number;
+  /** `namespace/name` of its ConfigMap; empty for none. */
+  readonly configMap: string;
+  /** The name of the Lease, in its Pod's namespace. */
+  readonly electionId: string;
+  readonly hasElection: boolean;
   /** namespace/name of the Service whose address Ingresses get; empty: the addresses of the nodes that it runs on. */
   readonly publishService: string;
   /** Addresses for Ingresses, by commas; empty: to be found out. */
@@ -23,10 +30,10 @@ const SECOND = 1_000_000;
 
 /** Flags that are taken and change nothing here, so that manifests for the real one work. */
 const IGNORED = new Set(
-  `apiserver-host certificate-authority kubeconfig ingress-class-by-name configmap tcp-services-configmap udp-services-configmap sync-period watch-namespace-selector profiling
-  health-check-path health-check-timeout election-id election-ttl disable-leader-election disable-svc-external-name enable-annotation-validation enable-ssl-chain-completion
+  `apiserver-host certificate-authority kubeconfig ingress-class-by-name tcp-services-configmap udp-services-configmap sync-period watch-namespace-selector profiling
+  health-check-path health-check-timeout election-ttl disable-svc-external-name enable-annotation-validation enable-ssl-chain-completion
   enable-metrics metrics-per-host metrics-per-undefined-host report-status-classes time-buckets length-buckets size-buckets bucket-factor max-buckets exclude-socket-metrics
-  monitor-max-batch-size ssl-passthrough-proxy-port default-server-port healthz-host validating-webhook validating-webhook-certificate validating-webhook-key disable-full-test
+  monitor-max-batch-size ssl-passthrough-proxy-port default-server-port healthz-host validating-webhook-certificate validating-webhook-key disable-full-test
   status-port stream-port internal-logger-address profiler-port profiler-address shutdown-grace-period deep-inspect dynamic-configuration-retries
   enable-topology-aware-routing v vmodule logtostderr stderrthreshold alsologtostderr`.split(/\s+/),
 );
@@ -88,6 +95,10 @@ export function readFlags(argv: readonly string[], namespace: string, pod: strin
     httpPort: line.number('http-port', 80),
     httpsPort: line.number('https-port', 443),
     healthzPort: line.number('healthz-port', 10_254),
+    webhookPort: Number(line.text('validating-webhook').split(':').at(-1)) || 0,
+    configMap: line.text('configmap'),
+    electionId: line.text('election-id', 'ingress-controller-leader'),
+    hasElection: !line.flag('disable-leader-election', false),
     publishService: line.text('publish-service'),
     publishStatusAddress: line.text('publish-status-address'),
     reportsInternalAddress: line.flag('report-node-internal-ip-address', false),

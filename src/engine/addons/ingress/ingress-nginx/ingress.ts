@@ -3,6 +3,9 @@ import type { Context, Delivery, Part } from '../../../sim/part.ts';
 import { addInformer, allSynced, handleInformers, startInformers } from '../../../client-go/informer.ts';
 import { PROGRAM_TIMERS } from '../../../wires/program.ts';
 import type { SocketEvent } from '../../../wires/syscall.ts';
+import { logDenial } from './denials.ts';
+import { isBuiltIn } from './built-in.ts';
+import { joinElection, onElection } from './election.ts';
 import { ingressViewState } from './view-state.ts';
 import {
   startServing,
@@ -24,6 +27,7 @@ import { closeSocket, draftOf, type Dispatch } from './proxy/dispatch.ts';
 import { onReadTimeout, READ_TIMER } from './proxy/upstream.ts';
 import { handleReporting } from './status/reporting.ts';
 import {
+  configMapInformer,
   INGRESSES,
   onChanges,
   onAddresses,
@@ -118,7 +122,12 @@ function onReports(options: IngressOptions, state: IngressState, delivery: Deliv
     return { mine, next: onAddresses(options, next, context) };
   if (before.pod !== null || reporting.pod === null) return { mine, next };
   logLine(options.config, 'nginx.go:273', structured('Starting NGINX Ingress controller'), context);
-  return { mine, next: { ...next, informers: startInformers(next.informers, context) } };
+  const started = startInformers(next.informers, context);
+  const informers =
+    isBuiltIn(reporting.pod) || options.flags.configMap === ''
+      ? started
+      : addInformer(started, configMapInformer(options.flags), context);
+  return { mine, next: { ...next, informers } };
 }
 
 function onInformers(
@@ -132,7 +141,7 @@ function onInformers(
   const next = onChanges(options, { ...state, informers: set }, changes, context);
   if (next.syncing.lastAtUs >= 0 || next.phase !== 'starting' || !allSynced(set)) return next;
   if (set.informers.has(INGRESSES.name))
-    return syncIngressStatus(options, buildInitialConfig(options, next, context), context);
+    return joinElection(options, buildInitialConfig(options, next, context), context);
   context.timer({ name: LIST_TIMER, afterInUs: REST_IN_US });
   return next;
 }
@@ -150,7 +159,8 @@ function handle(
     );
   const rung = delivery.kind === 'timer' ? onTimer(options, state, delivery, context) : undefined;
   if (rung !== undefined) return rung;
-  const { mine, next } = onReports(options, state, delivery, context);
+  logDenial(options.config, state, delivery, context);
+  const { mine, next } = onReports(options, onElection(options, state, delivery, context), delivery, context);
   return mine ? next : onInformers(options, next, delivery, context);
 }
 

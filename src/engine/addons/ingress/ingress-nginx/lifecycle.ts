@@ -6,8 +6,10 @@ import { SortedMap } from '../../../../base/collections/sorted-map.ts';
 import type { Context } from '../../../sim/part.ts';
 import { addInformer, createInformers } from '../../../client-go/informer.ts';
 import { serviceAccountUserOf } from '../../../os/service-account.ts';
+import { isLeading } from '../../../client-go/lease-election.ts';
+import { isBuiltIn } from './built-in.ts';
 import type { ContainerInfo } from './container-info.ts';
-import { klogLine, print, structured } from './log-format.ts';
+import { klogLine, print, printProblem, structured } from './log-format.ts';
 import { NO_CONNECTIONS } from './proxy/pool.ts';
 import { call } from './proxy/dispatch.ts';
 import type { Traffic } from './proxy/types.ts';
@@ -42,14 +44,8 @@ const NO_TRAFFIC: Traffic = {
 };
 
 /** `place` is the upstream line that says it. */
-export function logLine(
-  config: ContainerInfo,
-  place: string,
-  text: string,
-  context: Context,
-  severity: 'I' | 'F' = 'I',
-) {
-  print(config, klogLine(context, severity, place, text), context);
+export function logLine(config: ContainerInfo, place: string, text: string, context: Context) {
+  print(config, klogLine(context, 'I', place, text), context);
 }
 
 function listen(config: ContainerInfo, port: number, context: Context): void {
@@ -65,7 +61,7 @@ export function fail(
   why: string,
   context: Context,
 ): IngressState {
-  logLine(options.config, place, why, context, 'F');
+  printProblem(options.config, klogLine(context, 'F', place, why), context);
   context.exit(255);
   return { ...state, phase: 'ended', failure: why };
 }
@@ -133,6 +129,8 @@ export function startServing(options: IngressOptions, state: IngressState, conte
   const { config, flags } = options;
   listen(config, flags.httpPort, context);
   listen(config, flags.httpsPort, context);
+  if (flags.webhookPort !== 0) listen(config, flags.webhookPort, context);
+  if (!isBuiltIn(state.reporting.pod)) return { ...state, phase: 'serving' };
   return { ...state, phase: 'serving', informers: addInformer(state.informers, GATEWAY_CLASSES, context) };
 }
 
@@ -143,7 +141,7 @@ export function syncIngressStatus(
   context: Context,
 ): IngressState {
   const { flags } = options;
-  if (!flags.updatesStatus) return state;
+  if (!flags.updatesStatus || (state.election !== undefined && !isLeading(state.election))) return state;
   context.timer({
     name: STATUS_TIMER,
     afterInUs: flags.statusIntervalInUs,

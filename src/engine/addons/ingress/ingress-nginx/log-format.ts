@@ -1,5 +1,7 @@
 /** The log line and time formats of the controller (klog) and of nginx. */
+import { fnv1a32 } from '../../../../base/hashing/hash.ts';
 import { microTimeText, rfc1123Text, timeText } from '../../../../kube/notation/time.ts';
+import { printOutput } from '../../../os/container-output.ts';
 import type { ContainerInfo } from './container-info.ts';
 import type { Context } from '../../../sim/part.ts';
 
@@ -28,6 +30,11 @@ export function print(
   stream: 'stdout' | 'stderr' = 'stderr',
 ): void {
   context.log(`pods/${container}`, stream, text);
+}
+
+/** Unlike `print`, which only writes to the trace, this reaches `kubectl logs`. */
+export function printProblem(config: ContainerInfo, text: string, context: Context): void {
+  printOutput(config, 'stderr', text, fnv1a32(text), context);
 }
 
 /** `Mon, 05 Jan 2026 09:00:12`; many lines are written within a second. */

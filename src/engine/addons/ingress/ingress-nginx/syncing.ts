@@ -1,10 +1,10 @@
 /** From changed objects to a changed configuration: at most one look in 3.3 s, and workers that take what is new once a second. Models syncIngress of internal/ingress/controller/controller.go. */
 import type { SortedMap } from '../../../../base/collections/sorted-map.ts';
-import type { Secret } from '../../../../kube/types/config.ts';
+import type { ConfigMap, Secret } from '../../../../kube/types/config.ts';
 import type { Ingress, IngressClass } from '../../../../kube/types/network.ts';
 import type { EndpointSlice, Service } from '../../../../kube/types/service.ts';
 import { timeText } from '../../../../kube/notation/time.ts';
-import { jsonEqual, type KubeObject } from '../../../../kube/json/value.ts';
+import { jsonEqual, type KubeObject, splitKey } from '../../../../kube/json/value.ts';
 import type { Context } from '../../../sim/part.ts';
 import { referenceTo } from '../../../client-go/event-recorder.ts';
 import {
@@ -27,9 +27,10 @@ import {
 } from './gateway/objects.ts';
 import { statusesDue } from './gateway/statuses.ts';
 import type { GatewayClaims } from './gateway/table.ts';
-import { klogLine, print, structured } from './log-format.ts';
+import { klogLine, print, printProblem, structured } from './log-format.ts';
 import { writeStatuses } from './status/gateway-statuses.ts';
 import { report } from './status/reporting.ts';
+import { CONFIG_MAP_KEYS } from './table/annotations.ts';
 import { classOf } from './table/classes.ts';
 import { type Caches, clusterOf } from './table/cluster.ts';
 import { buildTable, gatewayClaims, isOurs, isWatched } from './table/table.ts';
@@ -53,7 +54,30 @@ export const INGRESSES: InformerConfig = {
   path: '/apis/networking.k8s.io/v1/ingresses',
 };
 
-/** Watched from the beginning on, so that the others need not be where nobody uses the Gateway API. */
+const CONFIG_MAPS = 'configmaps';
+
+export function configMapInformer({ configMap }: Flags): InformerConfig {
+  const { namespace, name } = splitKey(configMap);
+  return {
+    name: CONFIG_MAPS,
+    path: '/api/v1/configmaps',
+    fieldSelector: `metadata.name=${name},metadata.namespace=${namespace}`,
+  };
+}
+
+function configOf(informers: InformerSet): ConfigMap['data'] {
+  if (!informers.informers.has(CONFIG_MAPS)) return undefined;
+  return [...storeOf<ConfigMap>(informers, CONFIG_MAPS).values()][0]?.data;
+}
+
+function logIgnoredKeys({ config, flags }: IngressOptions, informers: InformerSet, context: Context): void {
+  const keys = Object.keys(configOf(informers) ?? {}).filter((key) => !CONFIG_MAP_KEYS.has(key));
+  if (keys.length === 0) return;
+  const text = `these keys of ConfigMap ${flags.configMap} are not simulated: ${keys.join(', ')}`;
+  printProblem(config, `(Kube Orrery: ${text})`, context);
+}
+
+/** The built-in add-on watches these first, and the other Gateway API kinds only once a class names it. */
 export const GATEWAY_CLASSES: InformerConfig = {
   name: 'gatewayclasses',
   path: `/apis/${GROUP}/v1/gatewayclasses`,
@@ -91,6 +115,7 @@ const cachesOf = (informers: InformerSet): Caches => ({
   services: storeOf<Service>(informers, 'services'),
   slices: storeOf<EndpointSlice>(informers, 'endpointslices'),
   secrets: storeOf<Secret>(informers, 'secrets'),
+  config: configOf(informers),
   gatewayApi: gatewayCaches(informers),
 });
 
@@ -193,6 +218,8 @@ export function onChanges(
   changes: readonly Change[],
   context: Context,
 ): IngressState {
+  if (changes.some(({ informer }) => informer === CONFIG_MAPS))
+    logIgnoredKeys(options, state.informers, context);
   const greeted = changes.reduce(
     (now, change) => greet(options, now, change, context),
     withGateways(options, state, changes, context),

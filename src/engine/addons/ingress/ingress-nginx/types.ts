@@ -1,6 +1,7 @@
 /** What the part keeps. */
 import type { PartId, PartKind } from '../../../../protocol/ids.ts';
 import type { InformerSet } from '../../../client-go/informer.ts';
+import type { ElectionState } from '../../../client-go/lease-election.ts';
 import type { ContainerInfo } from './container-info.ts';
 import type { Flags } from './flags.ts';
 import type { Phase, Traffic } from './proxy/types.ts';
@@ -39,6 +40,8 @@ export interface IngressState {
   readonly startedAtUs: number;
   readonly informers: InformerSet;
   readonly reporting: Reporting;
+  /** Absent until the caches have synced, and if it holds no election. */
+  readonly election?: ElectionState;
   readonly syncing: Syncing;
   readonly table: RoutingTable;
   readonly traffic: Traffic;

@@ -1,5 +1,6 @@
 /** Annotations of an Ingress as settings. What cannot be read is as if it were not there, and is said. Models internal/ingress/annotations. */
 import { INGRESS_NGINX_PREFIX as PREFIX } from '../../../../../kube/support/network-fields.ts';
+import type { ConfigMap } from '../../../../../kube/types/config.ts';
 import type { Ingress } from '../../../../../kube/types/network.ts';
 import type { CanaryPolicy, ConfigWarning, Settings } from './types.ts';
 
@@ -20,6 +21,18 @@ export const DEFAULT_SETTINGS: Settings = {
   nextUpstream: ['error', 'timeout'],
   nextUpstreamTries: 3,
 };
+
+/** The keys of the controller's ConfigMap that set the default for the annotation of the same name. */
+export const CONFIG_MAP_KEYS: ReadonlySet<string> = new Set([
+  'ssl-redirect',
+  'force-ssl-redirect',
+  'preserve-trailing-slash',
+  'service-upstream',
+  'proxy-connect-timeout',
+  'proxy-read-timeout',
+  'proxy-next-upstream',
+  'proxy-next-upstream-tries',
+]);
 
 export interface Annotated {
   readonly settings: Settings;
@@ -45,14 +58,18 @@ const NEXT_UPSTREAM =
 class Reader {
   readonly complaints: ConfigWarning[] = [];
   private readonly ingress: Ingress;
+  private readonly config: ConfigMap['data'];
   private readonly known = new Set<string>();
 
-  constructor(ingress: Ingress) {
+  constructor(ingress: Ingress, config: ConfigMap['data']) {
+    this.config = config;
     this.ingress = ingress;
   }
 
-  private read<T>(name: string, otherwise: T, parse: (text: string) => T | undefined): T {
+  private read<T>(name: string, usual: T, parse: (text: string) => T | undefined): T {
     this.known.add(PREFIX + name);
+    const configured = CONFIG_MAP_KEYS.has(name) ? this.config?.[name] : undefined;
+    const otherwise = configured === undefined ? usual : (parse(configured) ?? usual);
     const text = this.ingress.metadata.annotations?.[PREFIX + name];
     if (text === undefined || text === '') return otherwise;
     const value = parse(text);
@@ -132,8 +149,8 @@ function canaryOf(reader: Reader): CanaryPolicy | null {
   return isCanary ? policy : null;
 }
 
-export function readAnnotations(ingress: Ingress): Annotated {
-  const reader = new Reader(ingress);
+export function readAnnotations(ingress: Ingress, config: ConfigMap['data']): Annotated {
+  const reader = new Reader(ingress, config);
   const settings = settingsOf(reader);
   const canary = canaryOf(reader);
   reader.complainOfRest();

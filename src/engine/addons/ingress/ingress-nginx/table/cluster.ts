@@ -1,6 +1,6 @@
 /** What the table is made of: the controller's caches, with EndpointSlices by their Service. */
 import type { SortedMap } from '../../../../../base/collections/sorted-map.ts';
-import type { Secret } from '../../../../../kube/types/config.ts';
+import type { ConfigMap, Secret } from '../../../../../kube/types/config.ts';
 import type { Ingress, IngressClass } from '../../../../../kube/types/network.ts';
 import type { EndpointSlice, Service } from '../../../../../kube/types/service.ts';
 import type { GatewayCaches } from '../gateway/objects.ts';
@@ -12,6 +12,8 @@ export interface Caches {
   readonly services: SortedMap<Service>;
   readonly slices: SortedMap<EndpointSlice>;
   readonly secrets: SortedMap<Secret>;
+  /** The data of the controller's ConfigMap. */
+  readonly config?: ConfigMap['data'];
   /** Undefined until somebody has installed the Gateway API, with a GatewayClass for this controller. */
   readonly gatewayApi?: GatewayCaches | undefined;
 }

@@ -113,7 +113,7 @@ export function buildTable(caches: Caches, flags: TableFlags): BuiltTable {
   const claims = [...caches.ingresses]
     .filter(([, ingress]) => isOurs(ingress, caches.classes, flags))
     .sort(ranked)
-    .map(([key, ingress]): Claim => ({ key, ingress, annotated: readAnnotations(ingress) }));
+    .map(([key, ingress]): Claim => ({ key, ingress, annotated: readAnnotations(ingress, caches.config) }));
   for (const { annotated } of claims) complaints.push(...annotated.complaints);
   const backends = backendsOf(claims, cluster, complaints);
   const hasher = new Hasher();

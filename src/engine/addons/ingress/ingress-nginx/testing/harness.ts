@@ -16,6 +16,8 @@ import {
 import type { SocketStep, SocketTable } from '../../../../os/net/sockets-table.ts';
 import { scriptedWriter, type ScriptedWrite } from '../../../../client-go/testing/scripted-writer.ts';
 import { fakeApiserver } from '../../../../client-go/testing/fake-apiserver.ts';
+import { decodeProgramOutput } from '../../../../wires/program.ts';
+import { BUILT_IN_LABELS } from '../built-in.ts';
 import type { ContainerInfo } from '../container-info.ts';
 import type { SocketEvent, Syscall } from '../../../../wires/syscall.ts';
 import {
@@ -199,8 +201,8 @@ const COLLECTIONS: Readonly<Record<string, string>> = {
 const POD = {
   apiVersion: 'v1',
   kind: 'Pod',
-  metadata: { name: 'controller', namespace: 'ingress-nginx', uid: 'uid-pod', labels: { app: 'ingress' } },
-  spec: { nodeName: 'node-1' },
+  metadata: { name: 'controller', namespace: 'ingress-nginx', uid: 'uid-pod', labels: BUILT_IN_LABELS },
+  spec: { nodeName: 'node-1', containers: [] },
   status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
 };
 const NODE = {
@@ -278,6 +280,10 @@ export function createHarness(words: HarnessOptions): Harness {
       network(new Set(silent)),
       api,
       ...Object.entries(backends).map(([address, answer]) => backend(address, answer)),
+      scriptedPart('runtime', (delivery, context) => {
+        if (delivery.kind === 'timer')
+          context.log('', 'stderr', decodeProgramOutput(delivery.data as string).text);
+      }),
       ...(hasController ? [controller] : []),
       client(asks, got),
       scriptedWriter('api', changes),
