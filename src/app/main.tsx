@@ -90,7 +90,7 @@ function enableKubectlBridge(session: Session): void {
 
 /** A page that is left may be shown again as it was; meanwhile another one may need the storage. */
 function keepThroughVisits(session: Session): void {
-  window.addEventListener('pagehide', () => session.leave());
+  window.addEventListener('pagehide', () => session.leave({ isOnScreen: !document.hidden }));
   window.addEventListener('pageshow', (event) => {
     if (event.persisted) void session.comeBack();
   });

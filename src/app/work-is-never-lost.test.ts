@@ -223,3 +223,50 @@ test.each(seeds)('no accepted action is lost, repeated or mixed up (seed %i)', a
       }
   }
 });
+
+const READS = ['kubectl get pods', 'k -n kube-system describe pods | grep Node', 'ls -l'];
+const WRITES = ['kubectl create cm ', 'kubectl get pods > ', 'ls | tee ', 'ls; touch ', 'ls\ntouch '];
+
+test.each(seeds)(
+  'a visit opens the branch that was used last, and offers the other (seed %i)',
+  async (seed) => {
+    const random = new WordStream(new Int32Array(streamSeed(seed, 'two-tabs')), 0);
+    const pick = <T>(items: readonly T[]) => items[random.between(0, items.length - 1)] as T;
+    const browser = new SlowBrowser();
+    const open = async () => {
+      const page = openPage(browser);
+      await pass(1_000);
+      return { ...page, commands: () => currentCommandsOf(page.engine.steps()) };
+    };
+    let first = await open();
+    for (let round = 0; round < 4; round += 1) {
+      const second = await open();
+      let [usedLast, hasChanges] = [first, false];
+      for (const [i, tab] of [first, second, pick([first, second])].entries()) {
+        const writes = tab === first || pick([true, false]);
+        void tab.act(writes ? `${pick(WRITES)}x-${round}-${i}` : pick(READS));
+        await pass(1_000);
+        hasChanges ||= writes && tab === second;
+        usedLast = hasChanges ? tab : first;
+      }
+      const [ofFirst, ofSecond] = [first.commands(), second.commands()];
+      const branchCount = first.session.state.branches.length + Number(hasChanges);
+      const ending = pick(['closed', 'killed', 'reloaded', 'left for a link', 'taken over'] as const);
+      if (ending === 'left for a link') void second.session.openShared(momentOf(`link-${round}`));
+      for (const tab of ending === 'taken over' ? [first, second] : [second, first]) {
+        await pass(1_000);
+        if (ending === 'killed') tab.kill(0);
+        else tab.reload({ isOnScreen: ending === 'reloaded' });
+      }
+      const opensSecond = ending === 'taken over' ? hasChanges : ending !== 'reloaded' && usedLast === second;
+      const [shown, other] = opensSecond ? [ofSecond, ofFirst] : [ofFirst, ofSecond];
+
+      first = await open();
+      expect(first.commands(), 'shown').toEqual(shown);
+      expect(first.session.state.branches, 'branches').toHaveLength(branchCount);
+      first.session.state.banners.find(({ id }) => id === 'other-tab')?.back?.go();
+      await pass(1_000);
+      expect(first.commands(), 'offered').toEqual(hasChanges ? other : shown);
+    }
+  },
+);

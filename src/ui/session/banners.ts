@@ -106,6 +106,13 @@ export const restoreSessionBanner = (
   back: { label: { code: 'storage.back' }, go },
 });
 
+export const otherTabBanner = (go: () => void): Banner => ({
+  id: 'other-tab',
+  tone: 'note',
+  text: { code: 'storage.otherTab' },
+  back: { label: { code: 'storage.otherTab.switch' }, go },
+});
+
 /** A saved session exists, but storage has not returned it yet. */
 export const storageWaitingBanner: Banner = {
   id: 'storage',

@@ -8,7 +8,7 @@ import {
   type CardMoves,
 } from '../storage/card-arrangement.ts';
 import { withUserBookmark } from '../storage/user-bookmark-list.ts';
-import { branchSwitchedBanner, showBanner } from './banners.ts';
+import { branchSwitchedBanner, dismissBanner, showBanner } from './banners.ts';
 import { endReplay } from './end-replay.ts';
 import type { UpdateOf } from './engine-port.ts';
 import type { Core } from './session-core.ts';
@@ -53,11 +53,12 @@ export class BranchHistory {
 
   /** Saves a step, then sends it. `send` returns the command's id. */
   commit(step: SessionStep, send = () => this.#deps.engine.send(step)): Promise<void> {
-    const { engine, saver, world } = this.#deps;
+    const { store, engine, saver, world } = this.#deps;
     endReplay(this.#deps);
     this.#lastActionUs = step.kind === 'act' ? step.atUs : this.lastActionUs;
     this.#hasChanged = this.isChanging || (step.kind !== 'act' && step.kind !== 'rename-branch');
     this.#unsent += 1;
+    if ('branch' in step) dismissBanner(store, 'other-tab');
     return saver.take(step, () => {
       this.#unsent -= 1;
       // The engine failed while the step was being saved. It follows the replay, and leaves the playhead alone.

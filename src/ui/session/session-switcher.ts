@@ -9,7 +9,13 @@ import { localProvenance } from '../storage/link/run-fingerprint.ts';
 import type { SharedMoment } from '../storage/shared-moment.ts';
 import { sessionNameOf } from '../storage/storage-merge.ts';
 import { currentPresetOf, legacyPresetOf } from '../storage/worlds.ts';
-import { branchSwitchedBanner, dismissBanner, restoreSessionBanner, showBanner } from './banners.ts';
+import {
+  branchSwitchedBanner,
+  dismissBanner,
+  otherTabBanner,
+  restoreSessionBanner,
+  showBanner,
+} from './banners.ts';
 import { endReplay } from './end-replay.ts';
 import type { InputGate } from './input-gate.ts';
 import type { Core } from './session-core.ts';
@@ -22,6 +28,7 @@ interface Deps
   readonly world: WorldLifecycle;
   readonly gate: InputGate;
   readonly applyLinkView: (view: SharedMoment['view']) => void;
+  readonly switchBranch: (branch: string) => void;
 }
 
 interface SwitchOptions {
@@ -91,6 +98,14 @@ export class SessionSwitcher {
     store.setState({ branches: [], bookmarks, arrangement: position.arrangement ?? DEFAULT_ARRANGEMENT });
     this.#restorePace(pace);
     if (hasActions) store.setState({ hasActed: true });
+    this.#offerBranch(position.otherBranch);
+  }
+
+  #offerBranch(branch: string | undefined): void {
+    const { store, switchBranch } = this.#deps;
+    if (branch === undefined) return dismissBanner(store, 'other-tab');
+    const go = () => switchBranch(branch);
+    showBanner(store, otherTabBanner(go));
   }
 
   /** The Playground keeps its own pace, whichever one the session was saved with. */

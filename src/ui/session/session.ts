@@ -121,6 +121,7 @@ export class Session {
       world,
       gate,
       applyLinkView: (view) => this.#applyLinkView(view),
+      switchBranch: (id) => this.switchBranch(id),
     });
     const recovery = new EngineRecovery({ ...core, world });
     const snapshots = new SnapshotRequests({ ...core, isReady: () => world.isReady });
@@ -241,9 +242,12 @@ export class Session {
     return this.#saver.open().catch(() => undefined);
   }
 
-  /** The page may be closing: records unconfirmed writes synchronously and releases storage to other tabs. */
-  leave(): void {
-    this.#saver.close();
+  /**
+   * The page may be closing: records unconfirmed writes synchronously and releases storage to other tabs.
+   * A tab that is on screen counts as used last, so that a reload returns to its branch.
+   */
+  leave({ isOnScreen = false } = {}): void {
+    this.#saver.close(isOnScreen);
   }
 
   async saveNow(): Promise<void> {

@@ -3,6 +3,7 @@ import type { SessionStep } from '../../protocol/action.ts';
 import { afterEngineStep } from './card-arrangement.ts';
 import { branchRegistryOf } from './branch-registry.ts';
 import type { SessionPosition, SavedSession } from './journal.ts';
+import { isReadOnlyVisit } from './read-only-visit.ts';
 
 /** Two sessions of one world, the later as a fresh beginning behind the earlier. */
 export interface JoinedSessions {
@@ -33,6 +34,25 @@ export function joinSessions(earlier: SavedSession, later: SavedSession): Joined
     left: book.current,
   };
 }
+
+/** Joins the sessions of two tabs when neither is on screen. The result is on the branch that was used last. */
+export function joinOnLastUsed(stored: SavedSession, added: SavedSession): SavedSession {
+  if (isReadOnlyVisit(added)) return stored;
+  const { saved, left } = joinSessions(stored, added);
+  if ((added.place.usedAtMs ?? 0) > (stored.place.usedAtMs ?? 0)) return withOtherBranch(saved, left);
+  const otherBranch = branchRegistryOf(saved.steps).current;
+  const { playedTo, bookmarks, arrangement } = saved.place;
+  const { [left]: _current, ...leftAt } = { ...saved.place.leftAt, [otherBranch]: added.place.playheadUs };
+  return {
+    steps: [...saved.steps, { kind: 'switch-branch', branch: left, untilUs: stored.place.playheadUs }],
+    place: { ...(arrangement && { arrangement }), ...stored.place, playedTo, bookmarks, leftAt, otherBranch },
+  };
+}
+
+export const withOtherBranch = ({ steps, place }: SavedSession, otherBranch: string): SavedSession => ({
+  steps,
+  place: { ...place, otherBranch },
+});
 
 /**
  * What changed nothing is left out: an undo with nothing to undo would now lead back to the earlier session. And where the current branch was

@@ -29,6 +29,10 @@ export interface SessionPosition {
   readonly left?: string;
   /** Grows with every place that is written: tells the later of two. */
   readonly turn?: number;
+  /** Wall-clock time of the last step or reload. It decides which of two tabs' branches opens. */
+  readonly usedAtMs?: number | undefined;
+  /** The branch with another tab's work. A banner offers it when the session opens, until the next step is taken. */
+  readonly otherBranch?: string | undefined;
 }
 
 export interface SavedSession {

@@ -163,7 +163,8 @@ export class SessionSaver {
     return this.#inOrder(async () => {
       this.#steps = [...this.#steps, step];
       this.#unsent = 1;
-      await this.#written();
+      this.#lastPlace = { ...this.#place(), usedAtMs: Date.now(), otherBranch: undefined };
+      await this.#written(this.#lastPlace);
       this.#unsent = 0;
       carryOut();
     });
@@ -178,7 +179,7 @@ export class SessionSaver {
       const saved = extended(this.#steps);
       this.#steps = saved.steps;
       this.#turn += 1;
-      this.#lastPlace = { ...saved.place, turn: this.#turn };
+      this.#lastPlace = { ...saved.place, turn: this.#turn, usedAtMs: Date.now() };
       onExtended(saved);
       await this.#written(this.#lastPlace);
     });
@@ -214,12 +215,16 @@ export class SessionSaver {
   /** Resolves when all that was done, and where the session stands, is written. */
   async saveNow(): Promise<void> {
     this.#stopTimer();
-    if (this.#isOpen && this.#options.hasPosition()) await this.#write(this.#place());
+    if (!this.#options.hasPosition()) return;
+    if (this.#isOpen) await this.#write(this.#place());
+    // A second tab may end without `close`, and its branch would stop at the start of its last command.
+    else if (!this.#hasMet) this.#note(this.#place());
   }
 
   /** The page may go for good, or come back: what the storage has not confirmed is noted, and others may have the storage. */
-  close(): void {
+  close(isOnScreen = false): void {
     this.#stopTimer();
+    if (isOnScreen) this.#lastPlace = { ...this.#place(), usedAtMs: Date.now() };
     this.#note(this.#place());
     this.#isOpen = false;
     this.#question += 1;
@@ -260,7 +265,8 @@ export class SessionSaver {
   #place(): SessionPosition {
     if (this.#lastPlace === null || this.#options.hasPosition()) {
       this.#turn += 1;
-      this.#lastPlace = { ...this.#options.position(), turn: this.#turn };
+      const { usedAtMs, otherBranch } = this.#lastPlace ?? {};
+      this.#lastPlace = { ...this.#options.position(), turn: this.#turn, usedAtMs, otherBranch };
     }
     return this.#lastPlace;
   }
@@ -271,7 +277,7 @@ export class SessionSaver {
   }
 
   /** Gives the storage what it lacks and waits for its answer; without one there is a note. */
-  async #written(place = this.#place()): Promise<void> {
+  async #written(place: SessionPosition): Promise<void> {
     if (!this.#isOpen) return this.#note(place);
     if (this.#handed === this.#sure) this.#isStalled = false;
     const done = this.#write(place);

@@ -2,8 +2,9 @@
 import { hasMoves } from './card-arrangement.ts';
 import type { SessionStep } from '../../protocol/action.ts';
 import type { PendingWrite, SessionPosition, SavedSession, StoredSessions } from './journal.ts';
-import { type JoinedSessions, joinSessions } from './joined-sessions.ts';
 import { migrateLegacySessions } from './legacy-sessions.ts';
+import { type JoinedSessions, joinOnLastUsed, joinSessions, withOtherBranch } from './joined-sessions.ts';
+import { isReadOnlyVisit } from './read-only-visit.ts';
 
 /** What a page has when the storage answers. */
 export interface LocalSessions {
@@ -38,7 +39,7 @@ export function sessionNameOf(place: Pick<SessionPosition, 'seed' | 'preset' | '
   return place.guest === undefined ? `${place.preset} ${place.seed}` : `link ${place.guest}`;
 }
 
-/** Brings together what was kept and what a page did before it knew. No step is lost and none is taken twice. */
+/** Brings together what was kept and what a page did before it knew. No change is lost and no step is taken twice. */
 export function mergeWithStorage(
   stored: StoredSessions,
   mine: LocalSessions,
@@ -47,7 +48,7 @@ export function mergeWithStorage(
   const kept = migrateLegacySessions(stored, sessionNameOf);
   // First what belongs right behind the kept steps, then what was done in clusters of their own.
   const notes = [...kept.notes.filter((note) => note.hasMet), ...kept.notes.filter((note) => !note.hasMet)];
-  const shelf = notes.reduce(withPendingWrite, kept);
+  const shelf = withoutNamesake(notes.reduce(withPendingWrite, kept));
   const aside = new Map(shelf.aside);
   for (const [name, session] of mine.aside) aside.set(name, both(aside.get(name), session));
   const { saved } = mine;
@@ -67,6 +68,16 @@ export function mergeWithStorage(
   return { arrival, current: saved, aside };
 }
 
+/** Another tab may have set aside a session with the current one's name. The next switch would overwrite it. */
+function withoutNamesake(stored: StoredSessions): StoredSessions {
+  if (stored.current === null) return stored;
+  const name = sessionNameOf(stored.current.place);
+  const namesake = stored.aside.get(name);
+  if (namesake === undefined) return stored;
+  const aside = new Map([...stored.aside].filter(([other]) => other !== name));
+  return { ...stored, aside, current: both(stored.current, namesake) };
+}
+
 /** The kept session is of the page's own world. */
 function mergeOwnSession(found: SavedSession, mine: LocalSessions): Pick<MergeResult, 'arrival' | 'current'> {
   const { saved } = mine;
@@ -83,9 +94,10 @@ function mergeOwnSession(found: SavedSession, mine: LocalSessions): Pick<MergeRe
     const steps = [...found.steps, ...saved.steps.slice(found.steps.length)];
     return { arrival: { kind: 'same' }, current: { ...saved, steps } };
   }
-  if (done.length === 0) return { arrival: { kind: 'appears', saved: found }, current: found };
+  if (done.length === 0 || isReadOnlyVisit(saved))
+    return { arrival: { kind: 'appears', saved: found }, current: found };
   const joined = joinSessions(found, saved);
-  return { arrival: { kind: 'joined', joined }, current: joined.saved };
+  return { arrival: { kind: 'joined', joined }, current: withOtherBranch(joined.saved, joined.left) };
 }
 
 /** The shelf with what a closed page had noted. */
@@ -119,13 +131,13 @@ function noted(found: SavedSession | null, note: PendingWrite): SavedSession | n
     return isLater ? { steps: [...found.steps.slice(0, behind), ...steps], place } : found;
   }
   if (steps.length === 0 || (note.hasMet && startsWith(there, steps))) return found;
-  return joinSessions(found, { steps: [...found.steps.slice(0, behind), ...steps], place }).saved;
+  return joinOnLastUsed(found, { steps: [...found.steps.slice(0, behind), ...steps], place });
 }
 
 /** Two sessions of one name as one. */
 function both(found: SavedSession | undefined, later: SavedSession): SavedSession {
   if (found === undefined || startsWith(later.steps, found.steps)) return later;
-  return startsWith(found.steps, later.steps) ? found : joinSessions(found, later).saved;
+  return startsWith(found.steps, later.steps) ? found : joinOnLastUsed(found, later);
 }
 
 /** The page may have added `missing` to the saved copy of a link's action. */

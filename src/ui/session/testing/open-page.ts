@@ -25,9 +25,9 @@ export function openPage(
     engine,
     done,
     act: (line: string) => session.kubectl(line).then(() => isGone || done.push(line)),
-    reload: () => {
+    reload: ({ isOnScreen = false } = {}) => {
       isGone = true;
-      session.leave();
+      session.leave({ isOnScreen });
       engine.end();
       journal.kill(0);
     },
