@@ -71,6 +71,8 @@ function boot(engine: EnginePort): void {
     void session.start(shared).then(() => {
       if (opensFullCluster && shared === null) showFullArchitecture(session);
       openFirstPageFromUrl(session);
+      if (session.state.guest !== '')
+        void import('../ui/session/session-drafts.ts').then(({ offerOwnDrafts }) => offerOwnDrafts(session));
     });
     void openNamedLesson(session, shared);
     openNamedPlaylist(session);

@@ -1,4 +1,5 @@
 /** A model-based test: whatever happens in whatever order, every action that the page has accepted stays saved. */
+import 'fake-indexeddb/auto';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { streamSeed, WordStream } from '../base/hashing/random-stream.ts';
 import { testSize } from '../base/testing/test-size.ts';
@@ -6,13 +7,14 @@ import type { SessionStep } from '../protocol/action.ts';
 import { BOOT_UNTIL_US } from '../protocol/default-world.ts';
 import { openAsBranch } from './share/open-as-branch.ts';
 import { terminalInputOf } from '../ui/widgets/terminal-input/terminal-input.ts';
+import { draftsOf, MANIFEST_DRAFT, offerOwnDrafts } from '../ui/session/session-drafts.ts';
 import { kubectlCommandsOf, openPage } from '../ui/session/testing/open-page.ts';
 import { SlowBrowser } from '../ui/session/testing/slow-browser.ts';
 import { branchRegistryOf } from '../ui/storage/branch-registry.ts';
 import type { SharedMoment } from '../ui/storage/shared-moment.ts';
 
 beforeEach(() => void vi.useFakeTimers());
-afterEach(() => void vi.useRealTimers());
+afterEach(() => void vi.useRealTimers().unstubAllGlobals());
 
 const SECOND_IN_US = 1_000_000;
 const pass = (inMs: number) => vi.advanceTimersByTimeAsync(inMs);
@@ -224,14 +226,26 @@ test.each(seeds)('no accepted action is lost, repeated or mixed up (seed %i)', a
   }
 });
 
+function pickerOf(seed: number, stream: string) {
+  const random = new WordStream(new Int32Array(streamSeed(seed, stream)), 0);
+  return <T>(items: readonly T[]) => items[random.between(0, items.length - 1)] as T;
+}
+
+async function closeInOrder(tabs: readonly Pick<Tab, 'kill' | 'reload'>[], ending: string): Promise<void> {
+  for (const tab of tabs) {
+    await pass(1_000);
+    if (ending === 'killed') tab.kill(0);
+    else tab.reload({ isOnScreen: ending === 'reloaded' });
+  }
+}
+
 const READS = ['kubectl get pods', 'k -n kube-system describe pods | grep Node', 'ls -l'];
 const WRITES = ['kubectl create cm ', 'kubectl get pods > ', 'ls | tee ', 'ls; touch ', 'ls\ntouch '];
 
 test.each(seeds)(
   'a visit opens the branch that was used last, and offers the other (seed %i)',
   async (seed) => {
-    const random = new WordStream(new Int32Array(streamSeed(seed, 'two-tabs')), 0);
-    const pick = <T>(items: readonly T[]) => items[random.between(0, items.length - 1)] as T;
+    const pick = pickerOf(seed, 'two-tabs');
     const browser = new SlowBrowser();
     const open = async () => {
       const page = openPage(browser);
@@ -253,11 +267,7 @@ test.each(seeds)(
       const branchCount = first.session.state.branches.length + Number(hasChanges);
       const ending = pick(['closed', 'killed', 'reloaded', 'left for a link', 'taken over'] as const);
       if (ending === 'left for a link') void second.session.openShared(momentOf(`link-${round}`));
-      for (const tab of ending === 'taken over' ? [first, second] : [second, first]) {
-        await pass(1_000);
-        if (ending === 'killed') tab.kill(0);
-        else tab.reload({ isOnScreen: ending === 'reloaded' });
-      }
+      await closeInOrder(ending === 'taken over' ? [first, second] : [second, first], ending);
       const opensSecond = ending === 'taken over' ? hasChanges : ending !== 'reloaded' && usedLast === second;
       const [shown, other] = opensSecond ? [ofSecond, ofFirst] : [ofFirst, ofSecond];
 
@@ -268,5 +278,78 @@ test.each(seeds)(
       await pass(1_000);
       expect(first.commands(), 'offered').toEqual(hasChanges ? other : shown);
     }
+  },
+);
+
+function browserWithDrafts(scope: string): SlowBrowser {
+  // IndexedDB needs the real setImmediate.
+  vi.useRealTimers().useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date', 'performance'] });
+  vi.stubGlobal('window', new EventTarget()).stubGlobal('BroadcastChannel', undefined);
+  return Object.assign(new SlowBrowser(), { draftScope: scope });
+}
+
+const leaveLink = ({ session }: Pick<Tab, 'session'>) =>
+  session.state.banners.find(({ id }) => id === 'session')?.back?.go();
+
+test.each(seeds.slice(0, Math.ceil(seeds.length / 4)))(
+  'the user and each shared moment have their own drafts (seed %i)',
+  async (seed) => {
+    const pick = pickerOf(seed, 'drafts');
+    const browser = browserWithDrafts(`seed-${seed}`);
+    const names = [MANIFEST_DRAFT, ':/root/pod.yaml', 'code/bin-packing'];
+    const expected = new Map<string, string>();
+    let page = openPage(browser);
+    const reload = (link: SharedMoment | null) => {
+      page.reload();
+      page = openPage(browser, 10, link);
+    };
+    const choices: readonly (() => unknown)[] = [
+      () => reload(null),
+      () => reload(momentOf(pick(['link-1', 'link-2']))),
+      () => page.session.openShared(momentOf(pick(['link-1', 'link-2']))),
+      () => openAsBranch(page.session, momentOf(pick(['file-1', 'file-2']))),
+      () => page.session.switchBranch(pick(page.session.state.branches).id),
+      () => page.session.fork('copy'),
+      () => page.session.reset(),
+      () => page.session.closeLink(),
+      () => leaveLink(page),
+    ];
+    for (let i = 0; i < 25; i += 1) {
+      await pass(1_000);
+      const steps = page.engine.steps();
+      const link = kubectlCommandsOf(steps).find((line) => line.startsWith('link'));
+      const owner = currentCommandsOf(steps)[0] ?? link ?? 'user';
+      const drafts = draftsOf(page.session);
+      await drafts.loaded;
+      for (const name of names) expect(drafts.read(name)?.text, owner).toBe(expected.get(owner + name));
+      const [name, text] = [pick(names), `${owner} ${i}`];
+      drafts.write(name, { base: '', text });
+      expected.set(owner + name, text);
+      pick(choices)();
+    }
+  },
+);
+
+test.each([false, true])(
+  'a user with only a draft can return to it (link saved earlier: %s)',
+  async (isOld) => {
+    const browser = browserWithDrafts(`only-a-draft-${isOld}`);
+    const own = openPage(browser);
+    draftsOf(own.session).write(MANIFEST_DRAFT, { base: '', text: 'mine' });
+    own.reload();
+    const link = openPage(browser, 10, momentOf('link'));
+    await pass(1_000);
+    link.kill(0);
+    if (isOld) for (const { place } of browser.sessions) Reflect.deleteProperty(place, 'hasOwnDrafts');
+    const page = openPage(browser);
+    await pass(1_000);
+    const drafts = draftsOf(page.session);
+    await drafts.loaded;
+    expect(drafts.read(MANIFEST_DRAFT)?.text).toBe(isOld ? 'mine' : undefined);
+    drafts.write(MANIFEST_DRAFT, { base: '', text: 'changed in the link' });
+    await offerOwnDrafts(page.session);
+    leaveLink(page);
+    await pass(1_000);
+    expect(draftsOf(page.session).read(MANIFEST_DRAFT)?.text).toBe('mine');
   },
 );

@@ -99,7 +99,13 @@ export type SessionStep =
   /** The other branch is computed at least up to `untilUs`, so that the playhead can stay where it is. */
   | { readonly kind: 'switch-branch'; readonly branch: string; readonly untilUs: number }
   | { readonly kind: 'delete-branch'; readonly branch: string }
-  | { readonly kind: 'rename-branch'; readonly branch: string; readonly name: string };
+  /** `guest` identifies the shared moment that the branch was opened from. Only the page reads it. */
+  | {
+      readonly kind: 'rename-branch';
+      readonly branch: string;
+      readonly name: string;
+      readonly guest?: string;
+    };
 
 export type ActionStep = Extract<SessionStep, { kind: 'act' }>;
 

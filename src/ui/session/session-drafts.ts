@@ -10,17 +10,32 @@ export const MANIFEST_DRAFT = 'manifest';
 const stored = new Map<string, Drafts>();
 const inMemory = new WeakMap<Session, Drafts>();
 
+function storedDrafts(scope: string, copiedScope?: string): Drafts {
+  const known = stored.get(scope);
+  if (known !== undefined) return known;
+  const drafts = new Drafts(records, scope, copiedScope);
+  stored.set(scope, drafts);
+  window.addEventListener('pagehide', () => drafts.flush());
+  return drafts;
+}
+
+/** The drafts that belong to what is on screen. Every shared moment has its own. */
 export function draftsOf(session: Session): Drafts {
   const { draftScope } = session;
+  const { guest } = session.state;
   if (draftScope === undefined) {
     const drafts = inMemory.get(session) ?? new Drafts();
     inMemory.set(session, drafts);
     return drafts;
   }
-  const known = stored.get(draftScope);
-  if (known !== undefined) return known;
-  const drafts = new Drafts(records, draftScope);
-  stored.set(draftScope, drafts);
-  window.addEventListener('pagehide', () => drafts.flush());
-  return drafts;
+  if (guest === '') return storedDrafts(draftScope);
+  return storedDrafts(`${draftScope}.${guest}`, session.isLegacyGuest ? draftScope : undefined);
+}
+
+/** A user who has drafts but no saved session also needs a way back from a link. */
+export async function offerOwnDrafts(session: Session): Promise<void> {
+  if (session.draftScope === undefined) return;
+  const own = storedDrafts(session.draftScope);
+  await own.loaded;
+  if (own.names().length > 0) session.offerOwnSession();
 }

@@ -1,8 +1,9 @@
 /** Loads a saved session into the page, and switches between sessions: shared links, other worlds, and back. */
 import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
 import { settingsFor } from '../playback/pace-settings.ts';
+import { branchRegistryOf } from '../storage/branch-registry.ts';
 import { DEFAULT_ARRANGEMENT } from '../storage/card-arrangement.ts';
-import { guestSessionOf } from '../storage/guest-session.ts';
+import { guestIdOf, guestSessionOf } from '../storage/guest-session.ts';
 import { joinSessions } from '../storage/joined-sessions.ts';
 import type { SavedSession, SessionPosition } from '../storage/journal.ts';
 import { localProvenance } from '../storage/link/run-fingerprint.ts';
@@ -43,10 +44,23 @@ interface SwitchOptions {
 export class SessionSwitcher {
   readonly #deps: Deps;
   /** In the stored format: `guest` identifies the link that was opened, `left` the session that it displaced. */
-  #link: Pick<SessionPosition, 'guest' | 'left'> = {};
+  #link: Pick<SessionPosition, 'guest' | 'left' | 'hasOwnDrafts'> = {};
 
   constructor(deps: Deps) {
     this.#deps = deps;
+    deps.store.subscribe((state, before) => {
+      if (state.branch !== before.branch) this.#updateGuest(deps.saver.steps);
+    });
+  }
+
+  get isLegacyGuest(): boolean {
+    return this.#link.guest === this.#deps.store.getState().guest && this.#link.hasOwnDrafts !== true;
+  }
+
+  #updateGuest(steps: SavedSession['steps']): void {
+    const { store } = this.#deps;
+    const guest = branchRegistryOf(steps).guest ?? this.#link.guest ?? '';
+    if (guest !== store.getState().guest) store.setState({ guest });
   }
 
   /** Everything that is saved besides the steps. */
@@ -84,10 +98,24 @@ export class SessionSwitcher {
   /** Makes a session the current one. It appears with the next boot of the world. */
   load({ steps, place: position }: SavedSession): void {
     const { store, positions, world } = this.#deps;
-    const { seed, preset, playheadUs: us, bookmarks, guest, left, pace, made } = position;
+    const {
+      seed,
+      preset,
+      playheadUs: us,
+      bookmarks,
+      guest,
+      left,
+      hasOwnDrafts = false,
+      pace,
+      made,
+    } = position;
     world.seed = seed;
     world.preset = preset;
-    this.#link = { ...(guest === undefined ? {} : { guest }), ...(left === undefined ? {} : { left }) };
+    this.#link = {
+      ...(guest === undefined ? {} : { guest, hasOwnDrafts }),
+      ...(left === undefined ? {} : { left }),
+    };
+    this.#updateGuest(steps);
     positions.load(position);
     const hasActions = steps.some((step) => step.kind === 'act');
     // The first release saved neither a fingerprint nor a turn.
@@ -155,7 +183,7 @@ export class SessionSwitcher {
     const position = this.position();
     const added: SavedSession = {
       steps: [
-        { kind: 'rename-branch', branch: 'main', name },
+        { kind: 'rename-branch', branch: 'main', name, guest: guestIdOf(moment) },
         ...moment.saved.steps.filter(({ kind }) => kind === 'act'),
       ],
       place: { ...this.#link, seed, preset, playheadUs, playedTo, bookmarks: [] },
@@ -213,6 +241,11 @@ export class SessionSwitcher {
     if (this.#link.guest === undefined) return this.#offerReturn('world', name);
     this.#link = { ...this.#link, left: name };
     this.updateLinkBanner();
+  }
+
+  offerOwnSession(): void {
+    const { guest, left } = this.#link;
+    if (guest !== undefined && left === undefined) this.onInactiveSession(sessionNameOf(this.#deps.options));
   }
 
   /** While a link is open, a banner leads back to the user's own session. */

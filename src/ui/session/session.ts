@@ -260,6 +260,16 @@ export class Session {
     return state.engine === 'starting' && permits(state, 'reset') && this.#world.resumeAt?.isLink === true;
   }
 
+  /** True in a link's session that was saved before links had their own drafts. */
+  get isLegacyGuest(): boolean {
+    return this.#switcher.isLegacyGuest;
+  }
+
+  /** While a link is open, shows the banner that leads to the user's own session, even if that has no steps. */
+  offerOwnSession(): void {
+    this.#switcher.offerOwnSession();
+  }
+
   /** Gives up on a link and the input that waits for it, and returns to the user's own session. */
   closeLink(): Promise<void> {
     this.#gate.discard();

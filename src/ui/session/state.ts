@@ -138,6 +138,8 @@ export interface SessionState {
   readonly allClusters: boolean;
   readonly branch: string;
   readonly branches: readonly BranchInfo[];
+  /** The ID of the shared moment that the current branch or the session came from. Empty for the user's own work. */
+  readonly guest: string;
   /** Bumped ~10 times a second while playing and at once on pause or seek; per-frame views use `usePlayhead(fn)`. */
   readonly playheadUs: number;
   readonly playing: boolean;
@@ -273,6 +275,7 @@ export const initialState: SessionState = {
   allClusters: false,
   branch: '',
   branches: [],
+  guest: '',
   playheadUs: 0,
   playing: false,
   ambient: false,

@@ -10,6 +10,7 @@ interface Line {
   undone: readonly ActionStep[];
   readonly left?: Line;
   begunHere?: Line | undefined;
+  guest?: string | undefined;
 }
 
 /** What came of the steps of a session. */
@@ -19,6 +20,8 @@ export interface BranchRegistry {
   readonly branches: readonly string[];
   /** The actions in effect on that branch, oldest first. */
   readonly actions: readonly ActionStep[];
+  /** The shared moment that this branch or its ancestor was opened from. */
+  readonly guest: string | undefined;
   /** How many branches were ever made: the next one is called after this number plus one. */
   readonly made: number;
   /** The steps that changed something, each with the branch that was current behind it. */
@@ -34,7 +37,14 @@ export function branchRegistryOf(steps: readonly SessionStep[]): BranchRegistry 
   const taken: { readonly step: SessionStep; readonly current: string }[] = [];
   for (const step of steps) if (book.take(step)) taken.push({ step, current: book.current.id });
   const { current, lines, made } = book;
-  return { current: current.id, actions: current.acts, branches: lines.map(({ id }) => id), made, taken };
+  return {
+    current: current.id,
+    actions: current.acts,
+    guest: current.guest,
+    branches: lines.map(({ id }) => id),
+    made,
+    taken,
+  };
 }
 
 class BranchRegistryBuilder {
@@ -63,7 +73,7 @@ class BranchRegistryBuilder {
     }
   }
 
-  #open(line: Pick<Line, 'acts' | 'inherited' | 'left'>): void {
+  #open(line: Pick<Line, 'acts' | 'inherited' | 'left' | 'guest'>): void {
     this.made += 1;
     this.current = { ...line, id: `branch-${this.made}`, undone: [] };
     this.lines = [...this.lines, this.current];
@@ -71,7 +81,7 @@ class BranchRegistryBuilder {
 
   #fork(atUs: number): void {
     const acts = this.current.acts.filter((act) => act.atUs <= atUs);
-    this.#open({ acts, inherited: acts.length });
+    this.#open({ acts, inherited: acts.length, guest: this.current.guest });
   }
 
   #act(step: ActionStep): void {
@@ -123,6 +133,7 @@ class BranchRegistryBuilder {
     const line = this.lines.find(({ id }) => id === step.branch);
     if (line === undefined) return false;
     if (step.kind === 'switch-branch') this.current = line;
+    if (step.kind === 'rename-branch') line.guest ??= step.guest;
     if (step.kind !== 'delete-branch') return true;
     if (this.lines.length === 1) return false;
     this.lines = this.lines.filter((other) => other !== line);

@@ -34,13 +34,15 @@ function tried<T>(work: () => T): T | undefined {
   }
 }
 
+const prefixOf = (scope: string): string => `draft.${scope}/`;
+
 const slotOf = (key: string, { value, revision }: StoredRecord): Slot => ({
   key,
   revision,
   draft: v.is(StoredDraftSchema, value) ? value : null,
 });
 
-/** The drafts of the Playground, or of one task of a lab. */
+/** The drafts of the Playground, of a shared moment, or of one task of a lab. */
 export class Drafts {
   /** How the keys of the records begin. */
   readonly prefix: string;
@@ -56,12 +58,12 @@ export class Drafts {
   /** The remaining slots, the newest draft first. */
   #others: readonly Slot[] = [];
 
-  /** Without `records`, drafts last as long as the page. */
-  constructor(records: RecordStore | null = null, scope = '') {
+  /** Without `records`, drafts last as long as the page. On first use, `scope` gets a copy of `copiedScope`. */
+  constructor(records: RecordStore | null = null, scope = '', copiedScope?: string) {
     this.#records = records;
-    this.prefix = `draft.${scope}/`;
+    this.prefix = prefixOf(scope);
     this.isLoaded = records === null;
-    this.loaded = (records === null ? Promise.resolve() : this.#load(records)).then(() => {
+    this.loaded = (records === null ? Promise.resolve() : this.#load(records, copiedScope)).then(() => {
       this.isLoaded = true;
     });
   }
@@ -108,11 +110,21 @@ export class Drafts {
     for (const { key, revision } of matching) void this.#records?.save(key, null, revision);
   }
 
-  #load(records: RecordStore): Promise<void> {
+  async #readAll(records: RecordStore, copiedScope?: string): Promise<ReadonlyMap<string, StoredRecord>> {
+    const found = await records.readAll(this.prefix);
+    if (found.size > 0 || copiedScope === undefined) return found;
+    for (const [key, { value }] of await records.readAll(prefixOf(copiedScope)))
+      void records.save(key.replace(prefixOf(copiedScope), this.prefix), value, null);
+    // Marks the scope as used, even if there was nothing to copy.
+    void records.save(`${this.prefix}copied`, null, null);
+    return records.readAll(this.prefix);
+  }
+
+  #load(records: RecordStore, copiedScope?: string): Promise<void> {
     records.subscribe((key) => this.#onTakenOver(key));
     return new Promise((resolve) => {
       const timer = setTimeout(resolve, LOAD_MAX_IN_MS);
-      void records.readAll(this.prefix).then((found) => {
+      void this.#readAll(records, copiedScope).then((found) => {
         const ownKeys = new Set([...this.#own.values()].map(({ key }) => key));
         this.#others = [...found]
           .flatMap(([key, record]) => (ownKeys.has(key) ? [] : [slotOf(key, record)]))

@@ -4,8 +4,8 @@ import type { SavedSession } from './journal.ts';
 import type { SharedMoment } from './shared-moment.ts';
 import { currentPresetOf, needsLegacyCluster, replayPresetOf } from './worlds.ts';
 
-/** The session of a shared moment, marked as a guest: it never takes the place of the person's own. */
-export function guestSessionOf({ saved, made, view }: SharedMoment): SavedSession {
+/** A moment has the same ID whenever it is opened. */
+export function guestIdOf({ saved, made, view }: SharedMoment): string {
   const { seed, preset, playheadUs, arrangement } = saved.place;
   // Work in a link is saved under this hash, so it uses the preset on which earlier releases opened the link.
   const recorded = currentPresetOf(preset);
@@ -14,6 +14,16 @@ export function guestSessionOf({ saved, made, view }: SharedMoment): SavedSessio
   const hasher = new Hasher();
   hasher.text(JSON.stringify([seed, isMigrated ? recorded : preset, playheadUs, saved.steps]));
   if (arrangement !== undefined) hasher.text(JSON.stringify(arrangement.moves));
-  const place = { ...saved.place, guest: hashToHex(hasher.value()), ...(made === undefined ? {} : { made }) };
+  return hashToHex(hasher.value());
+}
+
+export function guestSessionOf(moment: SharedMoment): SavedSession {
+  const { saved, made } = moment;
+  const place = {
+    ...saved.place,
+    guest: guestIdOf(moment),
+    hasOwnDrafts: true,
+    ...(made === undefined ? {} : { made }),
+  };
   return { ...saved, place };
 }

@@ -25,6 +25,8 @@ export interface SessionPosition {
   readonly made?: RunProvenance;
   /** The session came by an address; `id` says by which. */
   readonly guest?: string;
+  /** Missing in the guest sessions of earlier releases, which used the Playground's drafts. */
+  readonly hasOwnDrafts?: boolean;
   /** Name of the session that was left for a guest. */
   readonly left?: string;
   /** Grows with every place that is written: tells the later of two. */

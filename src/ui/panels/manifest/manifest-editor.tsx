@@ -36,6 +36,11 @@ const SAID_MAX = 6;
 
 /** YAML with the server's own checks at its lines, and the command and requests that applying it means. */
 export function ManifestEditor() {
+  const guest = useSessionState((state) => state.guest);
+  return <Editor key={guest} />;
+}
+
+function Editor() {
   const t = useText();
   const session = useSession();
   const us = useSessionState((state) => state.playheadUs);

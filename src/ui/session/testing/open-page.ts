@@ -16,7 +16,14 @@ export function openPage(
 ) {
   const journal = browser.openPage();
   const engine = fakeEngine(engineInMs, replayInMs);
-  const session = new Session({ port: engine, frames: stillFrames, journal, seed: 1, preset: 'standard' });
+  const session = new Session({
+    port: engine,
+    frames: stillFrames,
+    journal,
+    seed: 1,
+    preset: 'standard',
+    draftScope: browser.draftScope,
+  });
   void session.start(shared);
   const done: string[] = [];
   let isGone = false;

@@ -21,6 +21,8 @@ export class SlowBrowser {
   delayInMs = 0;
   /** The database refuses every write. Notes still fit. */
   isFull = false;
+  /** Without a scope, drafts last as long as a page. */
+  draftScope: string | undefined;
   private current: SavedSession | null = null;
   private taken: readonly string[] = [];
   private readonly aside = new Map<string, SavedSession>();

@@ -1,12 +1,16 @@
 import { use } from 'react';
 import { useStore } from 'zustand';
-import { useSession } from '../../session/hooks.ts';
+import { useSession, useSessionState } from '../../session/hooks.ts';
 import { draftsOf } from '../../session/session-drafts.ts';
 import type { Drafts } from '../../storage/drafts.ts';
 import { records } from '../../storage/record-store.ts';
 
-/** The session's drafts, and whether storage currently refuses them. Suspends until they are loaded. */
+/**
+ * The session's drafts, and whether storage currently refuses them. Suspends until they are loaded.
+ * An editor needs `state.guest` in its key, so that its text and undo history do not carry over to other drafts.
+ */
 export function useDrafts(): { readonly drafts: Drafts; readonly isFailing: boolean } {
+  useSessionState((state) => state.guest);
   const drafts = draftsOf(useSession());
   if (!drafts.isLoaded) use(drafts.loaded);
   const isFailing = useStore(records.failures, (failures) =>

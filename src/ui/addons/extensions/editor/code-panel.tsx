@@ -22,6 +22,7 @@ import { guessKind, trialsFor, VIEWS } from './views.ts';
 export function CodePanel() {
   const t = useText();
   const files = useFiles();
+  const guest = useSessionState((state) => state.guest);
   const [wantsGallery, setWantsGallery] = useState(false);
   const file = files.current;
   // An example never replaces the user's version of it.
@@ -37,7 +38,12 @@ export function CodePanel() {
       {file === undefined || wantsGallery ? (
         <Gallery openFile={file?.name} onPick={pick} onBack={() => setWantsGallery(false)} />
       ) : (
-        <OpenFile key={file.draftName} files={files} file={file} onExamples={() => setWantsGallery(true)} />
+        <OpenFile
+          key={`${guest} ${file.draftName}`}
+          files={files}
+          file={file}
+          onExamples={() => setWantsGallery(true)}
+        />
       )}
     </section>
   );

@@ -36,9 +36,10 @@ const lineOf = (entry: JournalEntry | undefined) =>
 function followUndo(session: Session, branch: string, before: string, after: string): void {
   const index = journalOf(session.state, branch).length - 1;
   const last = lineOf(journalOf(session.state, branch)[index]);
+  const { guest } = session.state;
   let wasKept = true;
   session.store.subscribe((state, earlier) => {
-    if (state.branches === earlier.branches || state.branch !== branch) return;
+    if (state.branches === earlier.branches || state.branch !== branch || state.guest !== guest) return;
     const isKept = lineOf(journalOf(state, branch)[index]) === last;
     if (isKept !== wasKept && editorTextOf(session) === (isKept ? before : after))
       setEditorText(session, isKept ? after : before);

@@ -24,8 +24,9 @@ export function EditorLayer({ terminal, file, onClosed }: EditorLayerProps) {
   if (!isRecovering && known !== file) setKnown(file);
   const shown = isReplaying ? undefined : isRecovering ? known : file;
   const session = useSession();
+  const guest = useSessionState((state) => state.guest);
   // Loaded ahead, so that the keys typed after `vi` do not wait for storage.
-  useEffect(() => void draftsOf(session), [session]);
+  useEffect(() => void draftsOf(session), [session, guest]);
   const wasOpen = useRef(false);
   useEffect(() => {
     if (wasOpen.current && shown === undefined && document.activeElement === document.body) onClosed();
@@ -35,7 +36,7 @@ export function EditorLayer({ terminal, file, onClosed }: EditorLayerProps) {
   const Editor = EDITORS[shown.keys];
   return (
     <Suspense fallback={null}>
-      <Editor key={shown.openedAtUs} terminal={terminal} file={shown} />
+      <Editor key={`${guest} ${shown.openedAtUs}`} terminal={terminal} file={shown} />
     </Suspense>
   );
 }
