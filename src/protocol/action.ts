@@ -40,6 +40,8 @@ type PlainAction =
       readonly session: string;
       readonly line: string;
       readonly files?: Readonly<Record<string, string>>;
+      /** `files` replace those on the disk, even ones that the user has written. */
+      readonly overwrites?: true;
       /** The line was typed on the page, so `vi` can wait for `editor` actions. */
       readonly hasEditor?: true;
       /** The line may wait for `download` actions. The page downloads only for a key that it has just made up. */

@@ -16,6 +16,15 @@ export const isLabSession = (session: string): boolean =>
 /** Sizes in bytes by absolute path. The path of a directory ends in a slash. */
 export type FileListing = Readonly<Record<string, number>>;
 
+/** The file `~/NAME.js`, which the Code tab edits. */
+export interface SourceFile {
+  readonly name: string;
+  readonly text: string;
+  readonly modifiedAtEpochSeconds: number;
+  /** The text came with an action, such as Load, and was not written in the terminal. */
+  readonly isSupplied: boolean;
+}
+
 /** A file that `vi`, `vim` or `nano` has open. The command runs until an `editor` action closes it. */
 export interface OpenFile {
   readonly keys: 'vim' | 'nano';

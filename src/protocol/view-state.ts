@@ -11,7 +11,7 @@ import type { IngressDetail } from './addons/ingress.ts';
 import type { UserPlugins } from './addons/scheduler-plugins.ts';
 import type { EventId, PartId, PartKind } from './ids.ts';
 import type { MachineProblem } from './machine-problem.ts';
-import type { FileListing, OpenFile } from './terminal.ts';
+import type { FileListing, OpenFile, SourceFile } from './terminal.ts';
 import type { Text } from './text.ts';
 import type { DeniedRequest, PodRequest } from './request-outcome.ts';
 
@@ -109,6 +109,8 @@ export interface KubectlDetail {
   readonly sessions: readonly TerminalSession[];
   /** By machine. The terminal's own has the empty name. */
   readonly files?: Readonly<Record<string, FileListing>>;
+  /** Absent if there are none. */
+  readonly sourceFiles?: readonly SourceFile[];
   /** Absent if no port is forwarded. */
   readonly forwards?: readonly ForwardedPort[];
   /** Its current context, in a world with several clusters. */

@@ -6,7 +6,7 @@ import { afterEngineStep } from '../storage/card-arrangement.ts';
 import { withFaultTarget } from '../trace/fault-target.ts';
 import { withMissingNames } from '../trace/missing-names.ts';
 import type { BranchHistory } from './branch-history.ts';
-import { endReplay } from './end-replay.ts';
+import { returnToPresent } from './end-replay.ts';
 import type { Core } from './session-core.ts';
 import type { Topology } from './topology.ts';
 
@@ -27,9 +27,7 @@ export class ActionRunner {
   run(action: Action): Promise<void> {
     const { store, engine, trace, clusters, playhead, positions, story, topology, history } = this.#deps;
     const state = store.getState;
-    endReplay(this.#deps);
-    // In Live, only an action while paused in the past starts a branch.
-    if (playhead.pace === 'live' && playhead.playing && playhead.isInPast) playhead.seek(playhead.playedToUs);
+    returnToPresent(this.#deps);
     // In the overview, the automatic narration follows the cluster of the latest action.
     if (state().allClusters && story.source === null) topology.focus(clusters.concernedBy(action), true);
     const atUs = Math.floor(playhead.destinationUs);

@@ -14,3 +14,11 @@ export function endReplay({ store, playhead }: Core<'store' | 'playhead'>, { sta
   playhead.told();
   if (!staysHere && replay.wasPlaying) playhead.play();
 }
+
+/** Moves the playhead to where an action would run. */
+export function returnToPresent(session: Core<'store' | 'playhead'>): void {
+  const { playhead } = session;
+  endReplay(session);
+  // In Live, only an action while paused in the past starts a branch.
+  if (playhead.pace === 'live' && playhead.playing && playhead.isInPast) playhead.seek(playhead.playedToUs);
+}

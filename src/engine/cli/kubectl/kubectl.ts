@@ -3,6 +3,7 @@ import type { Context, Delivery, Part } from '../../sim/part.ts';
 import { uriOf } from '../../wires/http.ts';
 import type { TerminalDisks } from '../../wires/machine.ts';
 import { failExternalRequests, handleExternal } from './external-clients.ts';
+import { sourceFilesOf } from './source-files.ts';
 import type { KubectlState } from './state.ts';
 import { forwardedPortsOf, type Session } from './terminal/state.ts';
 import { handleInTerminal } from './terminal/terminal.ts';
@@ -42,6 +43,7 @@ function viewStateOf(config: KubectlConfig, state: KubectlState): ViewState {
   for (const call of state.outside.values())
     sessions.push({ id: `#${call.request}`, line: call.command, waitsFor: call.uri, running: true });
   const files = Object.fromEntries([...state.disks].map(([machine, { listing }]) => [machine, listing]));
+  const sourceFiles = sourceFilesOf(state.disks.get(''));
   const forwards = [...state.jobs.values()].flatMap(forwardedPortsOf);
   const waiting = sessions.find((session) => session.running && session.waitsFor !== '');
   return {
@@ -60,6 +62,7 @@ function viewStateOf(config: KubectlConfig, state: KubectlState): ViewState {
       kind: 'kubectl',
       sessions,
       files,
+      ...(sourceFiles.length > 0 && { sourceFiles }),
       ...(forwards.length > 0 && { forwards }),
       ...(config.contexts === undefined
         ? {}

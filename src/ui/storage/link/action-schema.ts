@@ -94,11 +94,13 @@ const ACTIONS: Readonly<Record<Action['kind'], Schema<Action>>> = {
       session: string,
       line: string,
       files: v.optional(dictionary(string)),
+      overwrites: flag,
       hasEditor: flag,
       downloadKey: v.optional(id),
     }),
-    ({ hasEditor, downloadKey, missing, ...action }) => ({
+    ({ overwrites, hasEditor, downloadKey, missing, ...action }) => ({
       ...action,
+      ...(overwrites && { overwrites }),
       ...(hasEditor && { hasEditor }),
       ...(downloadKey !== undefined && { downloadKey }),
       ...(missing && { missing }),

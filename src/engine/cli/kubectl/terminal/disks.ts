@@ -167,9 +167,14 @@ export function writeLinks(
 
 /**
  * Leaves the files of a lesson's or a button's command on the terminal's disk, so that the user can read them
- * and repeat the command. A file that the user has written is never replaced.
+ * and repeat the command. A file that the user has written is replaced only with `overwrites`.
  */
-export function keepSuppliedFiles(draft: Draft, { id, files }: Session, cwd: string): void {
+export function keepSuppliedFiles(
+  draft: Draft,
+  { id, files }: Session,
+  cwd: string,
+  overwrites = false,
+): void {
   for (const [name, text] of Object.entries(files)) {
     const path = absolute(name, cwd);
     const disk = diskOf(draft, '');
@@ -177,7 +182,7 @@ export function keepSuppliedFiles(draft: Draft, { id, files }: Session, cwd: str
     if (
       name === '-' ||
       name.includes('://') ||
-      (present !== undefined && present !== disk.supplied.get(path))
+      (!overwrites && present !== undefined && present !== disk.supplied.get(path))
     )
       continue;
     if (writeFiles(draft, { session: id, machine: '' }, [{ path, text, makesParents: true }]) === '')

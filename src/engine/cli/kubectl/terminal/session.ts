@@ -102,7 +102,8 @@ export function enterLine(draft: Draft, action: Extract<Action, { kind: 'kubectl
   const session = sessionOf(draft, id);
   if (container !== null) return runInContainer(draft, session);
   const own = draft.state.shells.get(id) as ShellProcess;
-  if (line !== UPLOAD && !isLabSession(id)) keepSuppliedFiles(draft, session, cwdOf(own.interpreter));
+  if (line !== UPLOAD && !isLabSession(id))
+    keepSuppliedFiles(draft, session, cwdOf(own.interpreter), action.overwrites);
   runInShell(draft, session);
 }
 

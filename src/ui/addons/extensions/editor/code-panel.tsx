@@ -9,13 +9,15 @@ import { useSession, useSessionState } from '../../../session/hooks.ts';
 import { DraftNotice } from '../../../widgets/editor/draft-notice.tsx';
 import { CommandButton } from '../../../widgets/kubectl/command-button.tsx';
 import type { Annotation, Example } from '../extension-view.ts';
+import { type CodeFile, TERMINAL } from './code-files.ts';
 import css from './code-panel.module.css';
+import { ConflictNotice } from './conflict-notice.tsx';
 import { FileForm, FileMenu, type FileQuestion } from './file-menu.tsx';
 import { Gallery } from './gallery.tsx';
 import { Help } from './help.tsx';
 import { SourceEditor } from './source-editor.tsx';
-import { type CodeFile, type Files, useFiles } from './use-files.ts';
-import { TERMINAL, useLoad } from './use-load.ts';
+import { type Files, useFiles } from './use-files.ts';
+import { useLoad } from './use-load.ts';
 import { guessKind, trialsFor, VIEWS } from './views.ts';
 
 /** Edits and loads the user's scheduler plugins, controllers and webhooks. */
@@ -84,7 +86,7 @@ function OpenFile({ files, file, onExamples }: OpenFileProps) {
             {t('code.help')}
           </Button>
           {loaded !== undefined && <UnloadButton files={files} file={file} />}
-          <Button size="small" look="fill" icon={Play} onClick={load}>
+          <Button size="small" look="fill" icon={Play} disabled={file.conflict !== null} onClick={load}>
             {t('code.load')}
           </Button>
         </span>
@@ -97,6 +99,10 @@ function OpenFile({ files, file, onExamples }: OpenFileProps) {
             onClose={() => setQuestion(null)}
           />
         )}
+        <ConflictNotice
+          file={file}
+          onChoose={(chosen) => files.write(name, chosen, { resolvesConflict: true })}
+        />
         <DraftNotice name={file.draftName} onRestore={write} />
       </div>
       <SourceEditor

@@ -5,7 +5,8 @@ import { Button } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
 import { Menu, type MenuEntry } from '../../../kit/menu.tsx';
 import css from './code-panel.module.css';
-import type { CodeFile, Files } from './use-files.ts';
+import type { CodeFile } from './code-files.ts';
+import type { Files } from './use-files.ts';
 
 export type FileQuestion = 'new' | 'copy' | 'delete';
 

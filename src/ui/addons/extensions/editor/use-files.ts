@@ -1,16 +1,19 @@
-/** The Code panel's files: the user's drafts, and the extensions that are loaded at the playhead. */
+/** The Code panel's files: the user's drafts, and the files and extensions that exist at the playhead. */
 import { useEffect, useMemo, useReducer } from 'react';
 import type { KubeObject } from '../../../../kube/json/value.ts';
-import { type Extension, extensionOf, EXTENSIONS_NAMESPACE } from '../../../../protocol/addons/extensions.ts';
-import { useObjects, useSessionState } from '../../../session/hooks.ts';
+import { type Extension, extensionOf } from '../../../../protocol/addons/extensions.ts';
+import { useObjects, useSession, useSessionState, useThrottledAtPlayhead } from '../../../session/hooks.ts';
 import { useDrafts } from '../../../widgets/editor/use-drafts.ts';
-
-export interface CodeFile {
-  readonly name: string;
-  readonly draftName: string;
-  readonly text: string;
-  readonly loaded: Extension | undefined;
-}
+import {
+  type CodeFile,
+  codeScopeOf,
+  deleteCodeFile,
+  editCodeFile,
+  EXTENSIONS_PREFIX,
+  markSaved,
+  readCodeFile,
+  terminalFilesAt,
+} from './code-files.ts';
 
 export interface Files {
   readonly names: readonly string[];
@@ -18,60 +21,54 @@ export interface Files {
   textOf(name: string): string;
   open(name: string): void;
   /** Creates or changes a file, and opens it. */
-  write(name: string, text: string): void;
+  write(name: string, text: string, options?: { readonly resolvesConflict: boolean }): void;
   remove(name: string): void;
 }
 
 function useExtensions(): readonly Extension[] {
-  const configMaps = useObjects(`configmaps/${EXTENSIONS_NAMESPACE}/`);
+  const configMaps = useObjects(EXTENSIONS_PREFIX);
   return useMemo(
     () => configMaps.flatMap(({ object }) => extensionOf(object as KubeObject) ?? []),
     [configMaps],
   );
 }
 
-/** A draft whose `base` is its text has no unloaded edits. The editor then follows the playhead. */
 export function useFiles(): Files {
+  const session = useSession();
   const { drafts } = useDrafts();
   const extensions = useExtensions();
+  const { sourceFiles } = useThrottledAtPlayhead(terminalFilesAt);
   const [, refresh] = useReducer((count: number) => count + 1, 0);
-  // A lesson shows its own code, not the Playground's file of the same name.
-  const scope = useSessionState(({ lesson }) => (lesson === null ? 'code' : `code.${lesson}`));
+  const scope = useSessionState(({ lesson }) => codeScopeOf(lesson));
   const [prefix, selection] = [`${scope}/`, `${scope}.selected`];
   const drafted = drafts
     .names()
     .flatMap((name) => (name.startsWith(prefix) ? name.slice(prefix.length) : []));
-  const names = [...new Set([...extensions.map(({ name }) => name), ...drafted])].sort();
+  const names = [...new Set([...[...extensions, ...sourceFiles].map(({ name }) => name), ...drafted])].sort();
   const selected = drafts.read(selection)?.text ?? '';
   const name = names.includes(selected) ? selected : (extensions[0]?.name ?? names[0]);
-  const draftName = `${prefix}${name}`;
-  const read = (wanted: string) => {
-    const draft = drafts.read(prefix + wanted);
-    const loaded = extensions.find((one) => one.name === wanted);
-    const hasEdits = draft !== undefined && draft.base !== draft.text;
-    return { loaded, hasEdits, text: (hasEdits ? draft.text : (loaded?.source ?? draft?.text)) ?? '' };
-  };
-  const { loaded, hasEdits, text } = read(name ?? '');
-  const wasJustLoaded = hasEdits && text === loaded?.source;
+  // The views cache their results by the identity of `loaded`.
+  const loaded = extensions.find((one) => one.name === name);
+  const current = name === undefined ? undefined : { ...readCodeFile(session, name), loaded };
   useEffect(() => {
-    if (wasJustLoaded) drafts.write(draftName, { base: text, text });
-  }, [drafts, draftName, text, wasJustLoaded]);
+    if (current?.wasJustSaved) markSaved(session, current);
+  });
   const open = (next: string) => {
     if (next !== selected) drafts.write(selection, { base: '', text: next });
     refresh();
   };
   return {
     names,
-    current: name === undefined ? undefined : { name, draftName, text, loaded },
-    textOf: (wanted) => read(wanted).text,
+    current,
+    textOf: (wanted) => readCodeFile(session, wanted).text,
     open,
-    write(next, nextText) {
-      // The base differs from any text, even an empty one.
-      drafts.write(prefix + next, { base: nextText === '' ? '\n' : '', text: nextText });
+    write(next, text, options) {
+      const file = next === current?.name ? current : readCodeFile(session, next);
+      editCodeFile(session, file, text, options?.resolvesConflict);
       open(next);
     },
     remove(removed) {
-      drafts.write(prefix + removed, undefined);
+      deleteCodeFile(session, removed);
       refresh();
     },
   };

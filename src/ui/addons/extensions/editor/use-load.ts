@@ -1,12 +1,9 @@
 /** Loads a file through the terminal, and reads any error back from its output. */
 import { useState } from 'react';
-import { fileNameOf } from '../../../../protocol/addons/extensions.ts';
 import { useLogs, useSession } from '../../../session/hooks.ts';
 import type { Annotation } from '../extension-view.ts';
-import type { CodeFile } from './use-files.ts';
+import { type CodeFile, loadCodeFile, TERMINAL } from './code-files.ts';
 import { VIEWS } from './views.ts';
-
-export const TERMINAL = 't1';
 
 export interface Loading {
   readonly load: () => void;
@@ -15,18 +12,23 @@ export interface Loading {
   readonly annotations: readonly Annotation[];
 }
 
-export function useLoad({ name, text, loaded }: CodeFile): Loading {
+export function useLoad(file: CodeFile): Loading {
+  const { text, loaded } = file;
   const session = useSession();
   const logs = useLogs(TERMINAL);
-  const [sent, setSent] = useState<{ readonly after: number; readonly text: string } | null>(null);
-  const command = `orrery load ${fileNameOf(name)}`;
+  const [sent, setSent] = useState<{
+    readonly after: number;
+    readonly text: string;
+    readonly command: string;
+  } | null>(null);
   const load = async () => {
     if (loaded !== undefined) await VIEWS[loaded.kind].beforeLoad?.(session);
-    setSent({ after: session.trace.logCount(TERMINAL, session.playhead.us), text });
-    void session.kubectl(command, TERMINAL, { [fileNameOf(name)]: text });
+    const command = loadCodeFile(session, file);
+    if (command !== null)
+      setSent({ after: session.trace.logCount(TERMINAL, session.playhead.us), text, command });
   };
   const since = sent?.text === text ? logs.slice(sent.after) : [];
-  const start = since.findIndex((line) => line.stream === 'prompt' && line.text.includes(command));
+  const start = since.findIndex((line) => line.stream === 'prompt' && line.text === sent?.command);
   const end = since.findIndex((line, i) => i > start && line.stream === 'exit');
   const hasFailed = start >= 0 && end >= 0 && since[end]?.text !== '0';
   const output = hasFailed ? since.slice(start, end).filter(({ stream }) => stream === 'stderr') : [];
