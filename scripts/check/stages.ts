@@ -32,11 +32,18 @@ import { workerCount } from './worker-count.ts';
 const ROOT = join(import.meta.dirname, '../..');
 const CACHE = join(ROOT, 'node_modules/.cache');
 
+/**
+ * The compiler and the linter's type checker are Go programs. Their threads repeat each other's work, which only
+ * pays if vitest leaves them cores.
+ */
+const HAS_FEW_CORES = workerCount() <= 2;
+const GO_ENV = { GOGC: '400', GOMEMLIMIT: '3GiB', ...(HAS_FEW_CORES && { GOMAXPROCS: '1' }) };
+
 const STATIC_STEPS: readonly Step[] = [
-  { name: 'types', command: ['tsc', '-b'] },
+  { name: 'types', command: ['tsc', '-b', ...(HAS_FEW_CORES ? ['--singleThreaded'] : [])], env: GO_ENV },
   { name: 'imports', command: ['tsx', 'scripts/check/architecture.ts'] },
   { name: 'format', command: ['biome', 'format'] },
-  { name: 'lint', command: ['oxlint', '--type-aware', '--deny-warnings'] },
+  { name: 'lint', command: ['oxlint', '--type-aware', '--deny-warnings'], env: GO_ENV },
   { name: 'unused', command: ['knip', '--no-progress'] },
   { name: 'test-only', command: ['knip', '--no-progress', '--production', '--include', 'files'] },
 ];
