@@ -18,46 +18,42 @@ const viewOf = (page: Page) =>
     return { depth, locale };
   });
 
-test(
-  'a shared moment opens in a fresh profile in the same state',
-  { tag: '@quick' },
-  async ({ stage: page, browser }, info) => {
-    await computeFirstPodLifecycle(page);
-    await advanceBy(page, 2_345_678);
-    await page.evaluate(() => {
-      void window.__orrery.act({ kind: 'fault', fault: { kind: 'crash', part: 'etcd-2' } });
-    });
-    await expectActionCount(page, 2);
-    await advanceBy(page, 1_234_567);
-    await page.evaluate(() => window.__orrery.set({ depth: 3, locale: 'zh-CN' }));
-    const address = await shareLink(page);
-    await expect(page.getByRole('dialog')).toContainText('共 2 步操作');
-    const atUs = await nowUs(page);
+test('a shared moment opens in a fresh profile in the same state', async ({ stage: page, browser }, info) => {
+  await computeFirstPodLifecycle(page);
+  await advanceBy(page, 2_345_678);
+  await page.evaluate(() => {
+    void window.__orrery.act({ kind: 'fault', fault: { kind: 'crash', part: 'etcd-2' } });
+  });
+  await expectActionCount(page, 2);
+  await advanceBy(page, 1_234_567);
+  await page.evaluate(() => window.__orrery.set({ depth: 3, locale: 'zh-CN' }));
+  const address = await shareLink(page);
+  await expect(page.getByRole('dialog')).toContainText('共 2 步操作');
+  const atUs = await nowUs(page);
 
-    const there = await elsewhere(browser, address);
-    const inMs = await there.evaluate(() => Math.round(performance.now()));
-    info.annotations.push({ type: 'opened', description: `${inMs} ms after the page began to load` });
-    expect(await nowUs(there)).toBe(atUs);
-    expect(await viewOf(there)).toEqual({ depth: 3, locale: 'zh-CN' });
-    expect(await hashesAt(there, [atUs])).toEqual(await hashesAt(page, [atUs]));
+  const there = await elsewhere(browser, address);
+  const inMs = await there.evaluate(() => Math.round(performance.now()));
+  info.annotations.push({ type: 'opened', description: `${inMs} ms after the page began to load` });
+  expect(await nowUs(there)).toBe(atUs);
+  expect(await viewOf(there)).toEqual({ depth: 3, locale: 'zh-CN' });
+  expect(await hashesAt(there, [atUs])).toEqual(await hashesAt(page, [atUs]));
 
-    // The address has done its part: a reload brings back what was done since.
-    expect(new URL(there.url()).hash).toBe('');
-    await there.evaluate(() => void window.__orrery.kubectl('kubectl delete pod web --now'));
-    await expectActionCount(there, 3);
-    await there.reload();
-    await waitForWorld(there);
-    await expect.poll(() => actionCount(there)).toBe(3);
-    expect(await viewOf(there)).toEqual({ depth: 3, locale: 'zh-CN' });
+  // The address has done its part: a reload brings back what was done since.
+  expect(new URL(there.url()).hash).toBe('');
+  await there.evaluate(() => void window.__orrery.kubectl('kubectl delete pod web --now'));
+  await expectActionCount(there, 3);
+  await there.reload();
+  await waitForWorld(there);
+  await expect.poll(() => actionCount(there)).toBe(3);
+  expect(await viewOf(there)).toEqual({ depth: 3, locale: 'zh-CN' });
 
-    // Another visit is the reader's own.
-    const later = await there.context().newPage();
-    await later.goto(new URL('/', address).href);
-    await waitForWorld(later);
-    expect(await viewOf(later)).toEqual({ depth: 1, locale: 'en' });
-    await there.context().close();
-  },
-);
+  // Another visit is the reader's own.
+  const later = await there.context().newPage();
+  await later.goto(new URL('/', address).href);
+  await waitForWorld(later);
+  expect(await viewOf(later)).toEqual({ depth: 1, locale: 'en' });
+  await there.context().close();
+});
 
 test('an address pasted into an open tab opens, and the own session is one click away', {
   tag: '@full',

@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import { constants, setPriority } from 'node:os';
 import { join } from 'node:path';
 import { toolScript } from '../browser/programs.ts';
+import { V8_FLAGS } from './node-flags.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 
@@ -32,11 +33,15 @@ export function runStep(step: Step): Promise<Outcome> {
     let output = '';
     const done = (passed: boolean): void =>
       resolve({ name: step.name, passed, seconds: (Date.now() - startedAtMs) / 1000, output });
-    const child = spawn(process.execPath, program === 'node' ? words : [toolScript(program), ...words], {
-      cwd: ROOT,
-      env: { ...process.env, ...step.env },
-      stdio: step.loud === true ? 'inherit' : 'pipe',
-    });
+    const child = spawn(
+      process.execPath,
+      program === 'node' ? words : [...V8_FLAGS, toolScript(program), ...words],
+      {
+        cwd: ROOT,
+        env: { ...process.env, ...step.env },
+        stdio: step.loud === true ? 'inherit' : 'pipe',
+      },
+    );
     if (step.isLowPriority === true && child.pid !== undefined)
       setPriority(child.pid, constants.priority.PRIORITY_LOW);
     const keep = (chunk: Buffer): void => {
