@@ -1,4 +1,5 @@
 import { waitForArchitecture, waitForWorld } from '../scripts/browser/moments.ts';
+import { waitForCamera } from './support/camera.ts';
 import { chooseInPanelMenu } from './support/controls.ts';
 import { expectAccessible } from './support/axe.ts';
 import { expect, test } from './support/test-fixture.ts';
@@ -30,6 +31,7 @@ test('the Architecture view opens from the first page, explains a component and 
 
   const apiserver = picture.getByRole('button', { name: 'kube-apiserver', exact: true });
   const widthOfApiserver = async () => (await apiserver.boundingBox())?.width ?? 0;
+  await waitForCamera(page);
   const before = await widthOfApiserver();
   await page.getByRole('button', { name: 'Guided tour' }).click();
   await expect.poll(widthOfApiserver).toBeGreaterThan(1.5 * before);
@@ -125,7 +127,7 @@ test('the camera moves on from the Cluster view and back, without a cut', async 
     return () => zooms.jsonValue();
   };
   for (const view of ['Architecture', 'Cluster']) {
-    const fitted = await zoom();
+    const fitted = await waitForCamera(page);
     await page.locator('.react-flow__pane').hover();
     await page.mouse.wheel(0, -600);
     await expect.poll(zoom).toBeGreaterThan(2 * fitted);
@@ -133,5 +135,7 @@ test('the camera moves on from the Cluster view and back, without a cut', async 
     await expect.poll(async () => (await zooms()).at(-1)).toBeLessThan(1.4 * fitted);
     await expect.poll(async () => Math.max(...(await zooms()))).toBeGreaterThan(1.6 * fitted);
     await page.waitForFunction(() => document.querySelectorAll('.react-flow__viewport').length === 1);
+    // The picture is fitted again as the sample app starts.
+    if (view === 'Architecture') await waitForArchitecture(page);
   }
 });

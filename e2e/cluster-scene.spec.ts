@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { performAndAdvance, waitForWorld } from '../scripts/browser/moments.ts';
+import { waitForCamera } from './support/camera.ts';
 import { chooseInPaceMenu, chooseInPanelMenu } from './support/controls.ts';
 import { expectAccessible } from './support/axe.ts';
 import { typeLine } from './support/terminal.ts';
@@ -54,6 +55,7 @@ test('keys reach the components, zooming opens them, and a card can be dragged',
     await page.getByRole('button', { name: 'Zoom in' }).click();
     await expect(member).toBeAttached({ timeout: 500 });
   }).toPass();
+  await waitForCamera(page);
   const minimap = scene.getByRole('img', { name: 'Minimap' });
   await minimap.click({ position: { x: 155, y: 40 } });
   await expect(kubectl).not.toBeInViewport();
@@ -64,6 +66,7 @@ test('keys reach the components, zooming opens them, and a card can be dragged',
   await expect(member).toHaveCount(0);
   await expect(minimap).toHaveCount(0);
 
+  await waitForCamera(page);
   await kubectl.hover();
   const { x = 0, y = 0 } = (await kubectl.boundingBox()) ?? {};
   await page.mouse.down();
@@ -81,8 +84,6 @@ test("Next plays a step with a camera move, and the camera carries on into the P
 }) => {
   const scene = sceneOf(page);
   const next = page.getByRole('button', { name: /^Next/ });
-  const zoom = () =>
-    page.locator('#map .react-flow__viewport').evaluate((one) => new DOMMatrix(one.style.transform).a);
   const isInMotion = () => page.evaluate(() => window.__orrery.playhead.isInMotion);
   const holdAt = (name: string) =>
     page.evaluate((code) => {
@@ -95,7 +96,7 @@ test("Next plays a step with a camera move, and the camera carries on into the P
     { kind: 'kubectl', session: 't1', line: 'kubectl run web --image=nginx:1.27' },
     8_000_000,
   );
-  const wholeZoom = await zoom();
+  const wholeZoom = await waitForCamera(page);
   await chooseInPaceMenu(page, 'Step');
 
   await holdAt('Score');
@@ -104,11 +105,11 @@ test("Next plays a step with a camera move, and the camera carries on into the P
   await next.click();
   expect(await isInMotion()).toBe(true);
   await expect.poll(isInMotion).toBe(false);
-  expect(await zoom()).toBeGreaterThan(1.5 * wholeZoom);
+  const closeZoom = await waitForCamera(page);
+  expect(closeZoom).toBeGreaterThan(1.5 * wholeZoom);
   await expect(scene.locator('[data-sandbox="creating"]')).toBeInViewport();
   await expectAccessible(page, 'a step in the scene');
 
-  const closeZoom = await zoom();
   const firstZoom = await page.evaluate(
     () =>
       new Promise<number>((done) => {

@@ -1,6 +1,7 @@
 /** End-to-end tests of moving cards, custom shortcuts, touch input and zoomed or narrow layouts. */
 import type { Locator, Page } from '@playwright/test';
 import { settle, waitForWorld } from '../scripts/browser/moments.ts';
+import { waitForCamera } from './support/camera.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { actionCount } from './support/time.ts';
 
@@ -34,6 +35,7 @@ test('a card is moved by hand, by keys and by clicks; undo, a reload and a butto
 }) => {
   const place = () => cardTransformOf(page, 'kubectl');
   const wire = page.locator('[data-focus^="edge:"][data-focus*="kubectl"] path').first();
+  await waitForCamera(page);
   const [given, givenWay, camera] = [await place(), await wire.getAttribute('d'), await cameraOf(page)];
   expect(await drag(page, await middleOf(card(page, 'kubectl')), -120)).toBe(camera);
   const dragged = await place();
@@ -50,11 +52,13 @@ test('a card is moved by hand, by keys and by clicks; undo, a reload and a butto
   await page.getByRole('button', { name: 'Reset the layout' }).click();
   await expect.poll(place).toBe(given);
   await page.evaluate(() => window.__orrery.set({ overlay: 'arrange' }));
+  await waitForCamera(page);
   await card(page, 'kubectl').getByRole('button').first().click();
   await page.getByRole('button', { name: 'Move up' }).click();
   await expect.poll(place).not.toBe(given);
   expect(await actionCount(page)).toBe(0);
 
+  await waitForCamera(page);
   const before = await cameraOf(page);
   const emptySpot = {
     ...(await middleOf(card(page, 'kubectl'))),
@@ -103,6 +107,7 @@ test.describe('under fingers', () => {
       type: 'touchStart' | 'touchMove' | 'touchEnd',
       ...touchPoints: { x: number; y: number }[]
     ) => browser.send('Input.dispatchTouchEvent', { type, touchPoints });
+    await waitForCamera(page);
     const [given, camera] = [await cardTransformOf(page, 'kubectl'), await cameraOf(page)];
     const from = await middleOf(card(page, 'kubectl'));
     await touch('touchStart', from);
@@ -112,6 +117,7 @@ test.describe('under fingers', () => {
     await expect(page.getByRole('button', { name: 'Reset the layout' })).toBeVisible();
     expect(await cardTransformOf(page, 'kubectl')).not.toBe(given);
 
+    await waitForCamera(page);
     const stays = await cardTransformOf(page, 'kube-apiserver');
     const { x, y } = await middleOf(card(page, 'kube-apiserver'));
     await touch('touchStart', { x: x - 20, y }, { x: x + 20, y });

@@ -3,6 +3,7 @@ import { goToStoryStep, settle } from '../scripts/browser/moments.ts';
 import { showSceneFrame, waitForFirstPage } from '../scripts/browser/scene.ts';
 import { smallTexts } from '../scripts/browser/small-texts.ts';
 import { textProblems } from '../scripts/browser/text-problems.ts';
+import { waitForCamera } from './support/camera.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { advanceBy, expectActionCount } from './support/time.ts';
 
@@ -68,6 +69,7 @@ test('a Pod in the user’s own cluster is readable on a phone, up to Running', 
   const pod = page.locator('[data-pod="web"]');
   await expect(pod).toContainText('Running');
   await expect(pod).toBeInViewport(WHOLLY);
+  await waitForCamera(page);
   expect((await pod.boundingBox())?.y).toBeGreaterThan((await apiserver.boundingBox())?.y ?? Infinity);
   await expectReadable(page);
 
