@@ -3,7 +3,7 @@ import { streamSeed, WordStream } from '../src/base/hashing/random-stream.ts';
 import { waitForWorld } from '../scripts/browser/moments.ts';
 import { resetCluster } from './support/controls.ts';
 import { expect, test } from './support/test-fixture.ts';
-import { hashesAt } from './support/time.ts';
+import { actionCount, hashesAt } from './support/time.ts';
 
 test.use({ depth: 2 });
 
@@ -94,11 +94,37 @@ async function anything(page: Page, roll: WordStream): Promise<string> {
   return `key ${key}`;
 }
 
+/** Escape closes one thing at a time, and ends Present. Labs and the first page have no cluster menu. */
+async function returnToPlayground(page: Page): Promise<void> {
+  const playground = page.getByRole('banner').getByRole('radio', { name: 'Playground' });
+  const layers = page.getByRole('dialog').or(page.getByRole('menu'));
+  await expect
+    .poll(async () => {
+      await page.keyboard.press('Escape');
+      return (await layers.count()) === 0 && (await playground.isVisible());
+    })
+    .toBe(true);
+  await playground.click();
+  await expect(playground).toBeChecked();
+}
+
+const worldOf = (page: Page) => page.evaluate(() => window.__orrery.state.world);
+
+/** Lessons, the Architecture view and the cluster menu open other presets, and Reset keeps the preset. */
+async function reopenWorld(page: Page, world: string): Promise<void> {
+  await waitForWorld(page);
+  if ((await worldOf(page)) === world) return;
+  await page.evaluate((preset) => window.__orrery.changeWorld(preset), world);
+  await expect.poll(() => worldOf(page)).toBe(world);
+  await waitForWorld(page);
+}
+
 test('whatever is clicked and pressed, the page holds, and Reset brings the first cluster back', {
   tag: '@full',
 }, async ({ stage: page, complaints }) => {
   test.setTimeout(60_000 + CLICKS * 1_000);
   const [first] = await hashesAt(page, [12_000_000]);
+  const world = await worldOf(page);
   const roll = new WordStream(new Int32Array(streamSeed(SEED, 'clicks')), 0);
   const story: string[] = [];
   for (let i = 0; i < CLICKS; i += 1) {
@@ -110,8 +136,11 @@ test('whatever is clicked and pressed, the page holds, and Reset brings the firs
     .toBe('ready');
   // Whatever the language is now and whatever stands open: the way back is there.
   await page.evaluate(() => window.__orrery.set({ locale: 'en' }));
-  for (let i = 0; i < 3; i += 1) await page.keyboard.press('Escape');
+  await returnToPlayground(page);
+  await reopenWorld(page, world);
   await resetCluster(page);
+  // The old branch stays ready until the engine has answered.
+  await expect.poll(() => actionCount(page)).toBe(0);
   await waitForWorld(page);
   expect(await hashesAt(page, [12_000_000])).toEqual([first]);
 });
