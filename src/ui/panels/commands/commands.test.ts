@@ -1,0 +1,19 @@
+import { expect, test, vi } from 'vitest';
+import type { Session } from '../../session/session.ts';
+import { pageCommands } from './commands.ts';
+
+test.each([
+  ['step', 'step', ['storyStep']],
+  ['hop', 'step', ['hop']],
+  ['request', 'step', ['request']],
+  ['bookmark', 'toBookmark', []],
+])('the %s commands move the playhead forward and back', (unit, method, size) => {
+  const move = vi.fn<() => void>();
+  const session = { state: { tour: null }, storySteps: [], playhead: { [method]: move } };
+  for (const direction of ['forward', 'back'])
+    pageCommands.find(({ id }) => id === `${unit}-${direction}`)?.run(session as unknown as Session);
+  expect(move.mock.calls).toEqual([
+    [1, ...size],
+    [-1, ...size],
+  ]);
+});
