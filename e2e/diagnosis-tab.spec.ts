@@ -36,6 +36,19 @@ test('a broken Service leads from its table through the diagnosis to a fixed bra
   await expect(inspector).toContainText('Root cause');
 });
 
+test('the problem bar names the newest lasting problem, and drops a refusal with the next command', async ({
+  page,
+}) => {
+  await page.goto('/?mode=playground');
+  await waitForWorld(page);
+  await run(page, 'kubectl run typo --image=ngnix:1.27', 20);
+  await run(page, 'kubectl run crash --image=busybox:1.36 -- false', 30);
+  await run(page, 'kubectl get pods --as=bob', 2);
+  await expect(page.getByRole('button', { name: '3 problems' })).toContainText('crash');
+  await run(page, 'kubectl get pods', 2);
+  await expect(page.getByRole('button', { name: '2 problems' })).toContainText('crash');
+});
+
 test('a kept fix changes the main branch and the editor, and can be undone', { tag: '@full' }, async ({
   page,
 }) => {

@@ -45,4 +45,6 @@ export interface Chain {
   readonly fix?: Fix;
   /** Every subject that this root cause breaks, including those of other chains that lead to it. */
   readonly affected: readonly string[];
+  /** Set by `diagnose`: its place in the problem bar, from 0. A one-off failure loses it with the next command. */
+  readonly rank?: number;
 }

@@ -1,11 +1,19 @@
+import { groupBy } from '../base/collections/group-by.ts';
 import { resourceOfKey } from '../kube/relations/object-index.ts';
 import type { Chain, Link, RootCause } from './chain.ts';
 import { healthyPodsIn } from './healthy-pods.ts';
+import { withRanks } from './ranking.ts';
 import type { Finding, Rule } from './rule.ts';
 import { RULES } from './rules/index.ts';
 import { perSnapshot, type Snapshot } from './snapshot.ts';
 
 type Path = Omit<Chain, 'affected'>;
+
+interface WholePath {
+  /** The subject at which a rule started it, which need not be that of its first link. */
+  readonly start: string;
+  readonly path: Path;
+}
 
 const rulesByResource = new Map<string, readonly Rule[]>();
 
@@ -21,22 +29,11 @@ const causeIdOf = ({ subject, field = '', value = '', text }: RootCause): string
 
 const subjectsOf = ({ subject, alike = [] }: Link): readonly string[] => [subject, ...alike];
 
-function groupBy(paths: readonly Path[], idOf: (path: Path) => string): readonly (readonly Path[])[] {
-  const groups = new Map<string, Path[]>();
-  for (const path of paths) {
-    const id = idOf(path);
-    const group = groups.get(id);
-    if (group === undefined) groups.set(id, [path]);
-    else group.push(path);
-  }
-  return [...groups.values()];
-}
-
 /** Merges paths that reach the same cause by the same rules, such as those of a Deployment's replicas. */
 function mergeAlike(paths: readonly Path[]): readonly Path[] {
   const shapeOf = ({ links, rootCause }: Path) =>
     `${links.map(({ rule }) => rule).join()} ${causeIdOf(rootCause)}`;
-  return groupBy(paths, shapeOf).map((group) => {
+  return [...groupBy(paths, shapeOf).values()].map((group) => {
     const first = group[0] as Path;
     if (group.length === 1) return first;
     const links = first.links.map((link, i) => {
@@ -48,7 +45,7 @@ function mergeAlike(paths: readonly Path[]): readonly Path[] {
 }
 
 /** Follows the rules from every subject, and visits each subject once. */
-function allPaths(snapshot: Snapshot): readonly Path[] {
+function allPaths(snapshot: Snapshot): readonly WholePath[] {
   const known = new Map<string, readonly Path[]>();
   const healthy = healthyPodsIn(snapshot);
   // These two run thousands of times, and loops are several times faster than flatMap.
@@ -84,7 +81,10 @@ function allPaths(snapshot: Snapshot): readonly Path[] {
   }
   const subjects = new Set<string>();
   for (const rule of RULES) for (const subject of rule.subjects(snapshot)) subjects.add(subject);
-  return pathsFromAll(subjects);
+  const all: WholePath[] = [];
+  for (const start of subjects)
+    if (!healthy.has(start)) for (const path of pathsFrom(start)) all.push({ start, path });
+  return all;
 }
 
 const longestOf = (paths: readonly Path[]): Path | undefined =>
@@ -92,18 +92,23 @@ const longestOf = (paths: readonly Path[]): Path | undefined =>
 
 /** For each root cause, the paths that lead to it and the subjects on them. */
 const causesIn = perSnapshot((snapshot) =>
-  groupBy(allPaths(snapshot), ({ rootCause }) => causeIdOf(rootCause)).map((paths) => {
+  [...groupBy(allPaths(snapshot), ({ path }) => causeIdOf(path.rootCause)).values()].map((group) => {
+    const paths = group.map(({ path }) => path);
     const subjects = paths.flatMap(({ links, rootCause }) => [
       ...links.flatMap(subjectsOf),
       rootCause.subject,
     ]);
-    return { paths, affected: [...new Set(subjects)] };
+    return { paths, starts: group.map(({ start }) => start), affected: [...new Set(subjects)] };
   }),
 );
 
 /** One chain for each root cause: the longest, which starts at the symptom that users notice. */
 export function diagnose(snapshot: Snapshot): readonly Chain[] {
-  return causesIn(snapshot).map(({ paths, affected }) => ({ ...(longestOf(paths) as Path), affected }));
+  const problems = causesIn(snapshot).map(({ paths, starts, affected }) => ({
+    chain: { ...(longestOf(paths) as Path), affected },
+    starts,
+  }));
+  return withRanks(problems, snapshot);
 }
 
 /** For each root cause that affects the subject, the longest chain through the subject. */

@@ -25,6 +25,8 @@ export interface Rule {
   /** The subjects at which chains may start. */
   readonly subjects: (snapshot: Snapshot) => readonly string[];
   readonly check: (subject: string, snapshot: Snapshot) => Findings;
+  /** When the subject failed, if it is a single request and not a lasting state. */
+  readonly oneOffAtUs?: (subject: string, snapshot: Snapshot) => number | undefined;
   /** Runs only if the other rules explain nothing about the subject. */
   readonly isFallback?: boolean;
 }

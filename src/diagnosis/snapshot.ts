@@ -113,6 +113,12 @@ export function isForgotten(atUs: number, { trace }: Snapshot): boolean {
   return (trace?.commands.at(-1)?.startedAtUs ?? 0) - atUs > FORGET_IN_US;
 }
 
+const RETRY_IN_US = 60 * 1_000_000;
+
+/** A program that has not repeated a failed request for a while has probably given up. */
+export const hasStoppedRetrying = (atUs: number, { trace }: Snapshot): boolean =>
+  (trace?.nowUs ?? 0) - atUs > RETRY_IN_US;
+
 /** Computes something once per snapshot, such as an index that many subjects need. */
 export function perSnapshot<T>(compute: (snapshot: Snapshot) => T): (snapshot: Snapshot) => T {
   const known = new WeakMap<Snapshot, T>();

@@ -9,7 +9,7 @@ import type { Fix, Link } from '../../chain.ts';
 import { after, linkAt, setField } from '../../findings.ts';
 import { codeList, jsonPatch, kubectl, namespaceFlag, run, titleOf } from '../../objects.ts';
 import type { Finding, Rule } from '../../rule.ts';
-import { isForgotten, perSnapshot, type Snapshot } from '../../snapshot.ts';
+import { hasStoppedRetrying, isForgotten, perSnapshot, type Snapshot } from '../../snapshot.ts';
 import { text } from '../../texts.ts';
 import { commandRule } from '../network/commands.ts';
 import { bindingFindings, type KeyedBinding, RBAC } from './bindings.ts';
@@ -272,6 +272,10 @@ function isUninstalled({ user, client }: DeniedRequest, { objects }: Snapshot): 
 export const forbiddenRule: Rule = {
   resource: 'denials',
   subjects: (snapshot) => [...denialsIn(snapshot).keys()],
+  oneOffAtUs: (subject, snapshot) => {
+    const { client, atUs } = denialsIn(snapshot).get(subject) as DeniedRequest;
+    return client === 'kubectl' || hasStoppedRetrying(atUs, snapshot) ? atUs : undefined;
+  },
   check: (subject, snapshot) => {
     const denial = denialsIn(snapshot).get(subject);
     if (denial === undefined || isUninstalled(denial, snapshot)) return undefined;

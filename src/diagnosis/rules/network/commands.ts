@@ -4,7 +4,7 @@ import { nameOf } from '../../objects.ts';
 import type { Rule } from '../../rule.ts';
 import type { Snapshot, TerminalCommand } from '../../snapshot.ts';
 import { text } from '../../texts.ts';
-import { attemptsIn } from './attempts.ts';
+import { type Attempt, attemptsIn } from './attempts.ts';
 
 /** `subjectsOf` finds the failed requests of a command. */
 export function commandRule(
@@ -25,12 +25,14 @@ export function commandRule(
   };
 }
 
-/** The requests that a Pod named in the command made while the command ran. `deploy/shop` names `shop-…`. */
-export const execRule: Rule = commandRule(({ line, startedAtUs, exit }, snapshot) => {
+/** A Pod named in the command made the request while the command ran. `deploy/shop` names `shop-…`. */
+export function isMadeBy({ line, startedAtUs, exit }: TerminalCommand, { from, atUs }: Attempt): boolean {
+  if (from.pod === undefined || atUs < startedAtUs || atUs > (exit?.atUs ?? atUs)) return false;
   const words = /\b(exec|run)\b/.test(line) ? (line.split(' -- ')[0] ?? '').split(/[\s/]+/) : [];
-  return [...attemptsIn(snapshot)].flatMap(([subject, { from, atUs }]) => {
-    const pod = from.pod === undefined ? '' : nameOf(from.pod);
-    const isNamed = pod !== '' && words.some((word) => `${pod}-`.startsWith(`${word}-`));
-    return isNamed && atUs >= startedAtUs && atUs <= (exit?.atUs ?? atUs) ? [subject] : [];
-  });
-});
+  const pod = nameOf(from.pod);
+  return words.some((word) => `${pod}-`.startsWith(`${word}-`));
+}
+
+export const execRule: Rule = commandRule((command, snapshot) =>
+  [...attemptsIn(snapshot)].flatMap(([subject, attempt]) => (isMadeBy(command, attempt) ? [subject] : [])),
+);

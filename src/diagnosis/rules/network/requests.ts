@@ -5,9 +5,10 @@ import type { Link } from '../../chain.ts';
 import { after, linkAt } from '../../findings.ts';
 import { kubectl, titleOf } from '../../objects.ts';
 import type { Finding, Rule } from '../../rule.ts';
-import type { Snapshot } from '../../snapshot.ts';
+import { hasStoppedRetrying, type Snapshot } from '../../snapshot.ts';
 import { text } from '../../texts.ts';
 import { type Attempt, attemptsIn, CLIENTS, clientsIn, REQUESTS } from './attempts.ts';
+import { isMadeBy } from './commands.ts';
 import { connectionFindings } from './connections.ts';
 import { askedName, lookupFindings } from './dns.ts';
 
@@ -89,8 +90,18 @@ function check(subject: string, snapshot: Snapshot): readonly Finding[] {
   return after([symptom], [isStarting ? first : { ...first, rootCause }, ...rest]);
 }
 
+function oneOffAtUs(subject: string, snapshot: Snapshot): number | undefined {
+  const attempt = attemptsIn(snapshot).get(subject) as Attempt;
+  const clients = clientsIn(snapshot);
+  if (attempt.isExternal)
+    return clients?.perSecond === 0 && attempt.outcome !== PENDING ? clients.recentAtUs : undefined;
+  const isTyped = snapshot.trace?.commands.some((command) => isMadeBy(command, attempt)) === true;
+  return isTyped || hasStoppedRetrying(attempt.atUs, snapshot) ? attempt.atUs : undefined;
+}
+
 export const requestRule: Rule = {
   resource: REQUESTS,
   subjects: (snapshot) => [...attemptsIn(snapshot).keys()],
   check,
+  oneOffAtUs,
 };

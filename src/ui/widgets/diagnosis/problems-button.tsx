@@ -8,12 +8,12 @@ import { openDiagnosis } from './open-diagnosis.ts';
 import css from './problems-button.module.css';
 import { useDiagnosis } from './use-diagnosis.ts';
 
-/** Counts the cluster's problems, and opens the first one. As a bar below the scene, it also names its cause. */
+/** Counts the cluster's problems, and opens the newest. As a bar below the scene, it also names its cause. */
 export function ProblemsButton({ isBar = false }: { readonly isBar?: boolean }) {
   const t = useText();
   const session = useSession();
-  const chains = useDiagnosis();
-  const [chain] = chains;
+  const chains = useDiagnosis().filter(({ rank }) => rank !== undefined);
+  const chain = chains.find(({ rank }) => rank === 0);
   const symptom = chain?.links[0];
   if (chain === undefined || symptom === undefined) return null;
   return (
