@@ -39,6 +39,28 @@ test('the first page plays a Pod to Running, and its sample apps stay there', { 
   await expect.poll(() => page.workers().length).toBe(1);
 });
 
+test('the steps have distinct names and one tab stop, with arrow keys inside', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/');
+  const steps = page.getByRole('list', { name: 'Steps of the decision' });
+  const marks = steps.getByRole('button');
+  await expect(marks.nth(14)).toBeEnabled();
+  const names = await marks.evaluateAll((all) => all.map(({ ariaLabel }) => ariaLabel));
+  expect([...new Set(names)]).toEqual(names);
+  await marks.first().press('Tab');
+  await expect(steps.locator(':focus')).toHaveCount(0);
+  for (const key of ['Shift+Tab', 'ArrowRight', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
+  await expect(marks.nth(2)).toHaveAttribute('aria-current', 'step');
+  await page.keyboard.press('Home');
+  await expect(marks.first()).toBeFocused();
+  await page.keyboard.press('Tab');
+  await expect(steps.locator(':focus')).toHaveCount(0);
+
+  await marks.nth(4).click();
+  await page.keyboard.press('ArrowRight');
+  await expect(marks.nth(5)).toHaveAttribute('aria-current', 'step');
+});
+
 test('saved work opens instead of the first page, which #intro still shows', async ({ page, context }) => {
   await page.goto('/');
   await waitForWorld(page);

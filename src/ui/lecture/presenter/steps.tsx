@@ -48,7 +48,10 @@ function LessonSteps({ lesson }: { readonly lesson: Lesson }) {
     };
     return {
       // Later captions would give answers away.
-      label: storyStep === undefined || index > now ? t('story.behind') : t.say(storyStep.what),
+      label:
+        storyStep === undefined || index > now
+          ? t('story.position', { step: index - first + 1, of: last - first + 1 })
+          : t.say(storyStep.what),
       state: index < now ? 'past' : index === now ? 'now' : 'later',
       ...(storyStep === undefined ? {} : { go }),
     };

@@ -44,7 +44,10 @@ export function DecisionMarks() {
       name: at < 0 ? stage : t('story.decision.at', { stage, at: at + 1, n: steps.length }),
       marks: marks.map(({ first, isBad }, i) => ({
         // Later captions would give the result away.
-        label: i > current ? t('story.behind') : t.say(first.what),
+        label:
+          i > current
+            ? t('story.stageStep', { stage, step: steps.indexOf(first) + 1, of: steps.length })
+            : t.say(first.what),
         state: i > current ? 'later' : i === current && at >= 0 ? 'now' : 'past',
         isBad,
         go: pauseAt(playhead, first.standUs),

@@ -1,4 +1,4 @@
-import { type ReactNode, useRef } from 'react';
+import { type KeyboardEvent, type ReactNode, useRef, useState } from 'react';
 import css from './progress.module.css';
 import { useFitLabels } from './use-fit-labels.ts';
 
@@ -29,7 +29,19 @@ export function ProgressRow({ children }: { readonly children: ReactNode }) {
   );
 }
 
-/** One segment per step, in named groups. */
+function moveFocus(event: KeyboardEvent<HTMLButtonElement>): void {
+  const { currentTarget, key, altKey, ctrlKey, metaKey, shiftKey } = event;
+  const marks = [...(currentTarget.closest('ol')?.querySelectorAll('button') ?? [])].filter(
+    ({ disabled }) => !disabled,
+  );
+  const at = marks.indexOf(currentTarget);
+  const next = { ArrowLeft: at - 1, ArrowRight: at + 1, Home: 0, End: marks.length - 1 }[key];
+  if (next === undefined || altKey || ctrlKey || metaKey || shiftKey) return;
+  event.preventDefault();
+  marks[next]?.focus();
+}
+
+/** One segment per step, in named groups. It is one tab stop, with arrow keys inside. */
 export function Progress({
   label,
   groups,
@@ -37,6 +49,13 @@ export function Progress({
   readonly label: string;
   readonly groups: readonly ProgressGroup[];
 }) {
+  // Keyboard focus only: after a click, the arrow keys still step through the story.
+  const [focused, setFocused] = useState<{ readonly group: number; readonly i: number } | null>(null);
+  const reachable = groups.flatMap(({ marks }) => marks).filter(({ go }) => go !== undefined);
+  const tabStop =
+    reachable.find((mark) => focused !== null && mark === groups[focused.group]?.marks[focused.i]) ??
+    reachable.findLast(({ state }) => state !== 'later') ??
+    reachable[0];
   return (
     <ol className={css.groups} aria-label={label}>
       {groups.map(({ name, detail, marks }, group) => (
@@ -55,7 +74,11 @@ export function Progress({
                 data-bad={mark.isBad}
                 aria-current={mark.state === 'now' ? 'step' : undefined}
                 aria-label={mark.label}
+                tabIndex={mark === tabStop ? 0 : -1}
                 onClick={mark.go}
+                onFocus={({ target }) => setFocused(target.matches(':focus-visible') ? { group, i } : null)}
+                onBlur={() => setFocused(null)}
+                onKeyDown={focused === null ? undefined : moveFocus}
               />
             ))}
           </span>
