@@ -11,7 +11,7 @@ import { useRelations } from '../../../widgets/objects/use-relations.ts';
 import { describeCommand } from '../object-actions.ts';
 import { ChainView, CommandLine } from './chain-view.tsx';
 import css from './diagnosis.module.css';
-import { FixPanel } from './fix-panel.tsx';
+import { FixPanel, useFixTrial } from './fix-panel.tsx';
 import { GapNotice } from './gap-notice.tsx';
 import { selectionOfSubject } from '../../../widgets/diagnosis/open-diagnosis.ts';
 import type { DiagnosisTarget } from './subjects.ts';
@@ -78,8 +78,9 @@ function NoChain({ subject, isObject, progress }: Omit<DiagnosisTabProps, 'chain
   const store = diagnosisStoreOf(useSession());
   const readIsLoaded = () => store.current() !== undefined;
   const isLoaded = useSyncExternalStore(store.subscribe, readIsLoaded, readIsLoaded);
-  // Until the rules have run, an empty list of chains does not mean healthy.
-  if (!isLoaded) return <Verdict glyph="pending" code="object.diagnosis.checking" />;
+  const isFixing = useFixTrial()?.outcome === null;
+  // Until the rules have run and a fix has taken effect, an empty list of chains does not mean healthy.
+  if (!isLoaded || isFixing) return <Verdict glyph="pending" code="object.diagnosis.checking" />;
   if (progress === 'running') return <Verdict glyph="pending" code="object.diagnosis.running" />;
   if (progress === 'failed') return <Verdict glyph="unknown" code="object.diagnosis.failed" />;
   if (isObject && object === undefined) return <Verdict glyph="unknown" code="object.diagnosis.absent" />;

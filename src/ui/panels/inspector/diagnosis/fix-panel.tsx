@@ -16,7 +16,7 @@ import { canKeep, type FixOutcome, type FixTrial, fixTrialStoreOf, type KeptFix,
 const loadKeepFix = () => import('./keep-fix.ts');
 
 /** The trial that belongs to the current branch, if any. */
-function useFixTrial(): FixTrial | null {
+export function useFixTrial(): FixTrial | null {
   const store = fixTrialStoreOf(useSession());
   const trial = useSyncExternalStore(store.subscribe, store.getState, store.getState);
   const branch = useSessionState((state) => state.branch);

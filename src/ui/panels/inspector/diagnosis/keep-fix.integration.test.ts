@@ -53,7 +53,6 @@ async function tryAndKeep(session: Session, fixes = 1): Promise<readonly string[
     await tryFix(session, chain, chain.fix as Fix, `fix ${i}`);
   }
   await keepFix(session, trialOf(session));
-  await wait(session, 5);
   const { branches, branch } = session.state;
   expect([branches.find(({ id }) => id === branch)?.name, trialOf(session).outcome]).toEqual([
     'main',
@@ -99,6 +98,14 @@ it('keeps two fixes in the file that was applied, not in its copy, and undoes th
 it('says that an object from a command has no manifest', async () => {
   const session = await appliedBy('kubectl expose deployment web --port=80 --selector=app=wbe');
   expect(await tryAndKeep(session)).toEqual(['noSource']);
+});
+
+it('ends with the Pod running, as the trial did', async () => {
+  const session = await appliedBy('kubectl run typo --image=ngnix:1.26');
+  await tryAndKeep(session);
+  expect(session.trace.objectAt('pods/default/typo', session.playhead.us)?.object).toMatchObject({
+    status: { phase: 'Running' },
+  });
 });
 
 it('points from kubectl’s error to the line in the file', async () => {

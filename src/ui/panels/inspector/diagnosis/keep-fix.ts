@@ -6,7 +6,7 @@ import type { SessionState } from '../../../session/state.ts';
 import { answered } from '../../../session/what-if.ts';
 import { editorTextOf, MANIFEST_NAME, setEditorText } from '../../../widgets/manifest/editor-text.ts';
 import { EDITOR, planSourceEdits } from './fix-sources.ts';
-import { type FixTrial, fixTrialStoreOf, type KeptFix, runToEnd } from './try-fix.ts';
+import { CONFIRM_IN_US, type FixTrial, fixTrialStoreOf, type KeptFix, runToEnd } from './try-fix.ts';
 
 const journalOf = ({ branches }: SessionState, branch: string) =>
   branches.find(({ id }) => id === branch)?.journal ?? [];
@@ -77,6 +77,11 @@ export async function keepFix(session: Session, trial: FixTrial): Promise<void> 
   }
   if (Object.keys(files).length > 0)
     await runToEnd(session, { kind: 'kubectl', session: UPLOAD, line: UPLOAD, files });
+  // The user has seen the result, so skip the recovery instead of showing the failure again.
+  const recoveredUs = session.playhead.us + trial.tookInUs + (CONFIRM_IN_US.fixed ?? 0);
+  await session.waitForFrontier(recoveredUs);
+  if (session.state.branch !== home) return store.setState(null, true);
+  session.playhead.seek(recoveredUs);
   // The user may have typed while the commands ran.
   const isEditorIntact = editorTextOf(session) === editorBefore;
   if (editorText !== undefined && isEditorIntact) {

@@ -70,7 +70,7 @@ const SECOND_IN_US = 1_000_000;
 /** Longer than the kubelet's longest back-off, after which it retries with the fix in place. */
 const TRIAL_MAX_IN_US = 330 * SECOND_IN_US;
 /** How long an outcome must last. A crashing container also looks healthy for a moment. */
-const CONFIRM_IN_US: Partial<Record<FixOutcome, number>> = {
+export const CONFIRM_IN_US: Partial<Record<FixOutcome, number>> = {
   fixed: 15 * SECOND_IN_US,
   otherProblem: 60 * SECOND_IN_US,
 };
