@@ -38,13 +38,7 @@ export function detailRows(detail: ViewStateDetail, t: Translate): readonly Prop
             ]),
       ];
     case 'kube-controller-manager':
-      return detail.controllers.map((controller) => ({
-        name: controller.name,
-        value:
-          controller.working !== ''
-            ? controller.working
-            : t('inspector.queued', { n: controller.queue.length, cached: controller.cached }),
-      }));
+      return controllerRows(detail, t);
     case 'kubelet':
       return [
         { name: 'podCIDR', value: detail.podCidr },
@@ -115,4 +109,17 @@ function etcdRows(detail: EtcdDetail, t: Translate): readonly PropertyRow[] {
 
 function mebibytes(bytes: number): string {
   return `${Math.round(bytes / 1_048_576)} Mi`;
+}
+
+/** Idle controllers are left out: there are dozens, and the inside view lists them. */
+function controllerRows(
+  { controllers }: Extract<ViewStateDetail, { kind: 'kube-controller-manager' }>,
+  t: Translate,
+): readonly PropertyRow[] {
+  return controllers.flatMap(({ name, working, queue, cached, backoff }) => {
+    if (working !== '') return [{ name, value: working }];
+    if (queue.length > 0) return [{ name, value: t('inspector.queued', { n: queue.length, cached }) }];
+    const n = backoff.filter(({ failures }) => failures > 0).length;
+    return n > 0 ? [{ name, value: t('inspector.retrying', { n }) }] : [];
+  });
 }
