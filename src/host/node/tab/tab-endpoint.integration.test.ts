@@ -40,11 +40,14 @@ interface OpenTab {
   readonly close: () => void;
 }
 
+async function requestKey(): Promise<string> {
+  const answer = await fetch(`${origin}/terminal/tab`, { method: 'POST', headers: { origin } });
+  return ((await answer.json()) as { readonly tab: string }).tab;
+}
+
 /** What a page does, by hand. */
 async function openTab(): Promise<OpenTab> {
-  const { tab } = (await (
-    await fetch(`${origin}/terminal/tab`, { method: 'POST', headers: { origin } })
-  ).json()) as { readonly tab: string };
+  const tab = await requestKey();
   const ending = new AbortController();
   const orders = await fetch(`${origin}/terminal/orders?tab=${tab}`, { signal: ending.signal });
   const reader = (orders.body as ReadableStream<Uint8Array>).getReader();
@@ -161,4 +164,16 @@ it('speaks to no page but its own, and to nobody without a key', async () => {
   const tab = await openTab();
   expect((await tab.say({ call: 1 } as unknown as TabToServerMessage)).status).toBe(400);
   tab.close();
+});
+
+it('accepts the keys of tabs that connect at the same time, each once, and forgets old ones', async () => {
+  const keys: string[] = [];
+  for (let i = 0; i < 100; i += 1) keys.push(await requestKey());
+  const statuses: number[] = [];
+  for (const key of [keys[98], keys[99], keys[98], keys[0]]) {
+    const orders = await fetch(`${origin}/terminal/orders?tab=${key}`);
+    statuses.push(orders.status);
+    await orders.body?.cancel();
+  }
+  expect(statuses).toEqual([200, 200, 404, 404]);
 });

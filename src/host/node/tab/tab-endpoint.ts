@@ -13,11 +13,12 @@ import type { Tab, TabBridge } from './tab-bridge.ts';
 export const TAB_PATH = '/terminal/';
 /** A list of a few thousand Pods. */
 const MESSAGES_BYTES_MAX = 64 * 1024 * 1024;
+const UNUSED_KEYS_MAX = 64;
 
 export class TabEndpoint {
   private readonly bridge: TabBridge;
-  /** The key of the tab that has knocked last, and of those that are connected. */
-  private expected = '';
+  /** Keys that were issued and not used yet. Several tabs may be connecting at once. */
+  private unusedKeys: readonly string[] = [];
   private readonly tabs = new Map<string, Tab>();
 
   constructor(bridge: TabBridge) {
@@ -33,7 +34,7 @@ export class TabEndpoint {
     const route = `${request.method} ${target.path.slice(TAB_PATH.length)}`;
     if (!isFromOwnPage(request)) sendText(response, 403, 'only the page of this server may speak here');
     else if (route === 'POST tab') this.knock(response);
-    else if (route === 'GET orders' && key !== '' && key === this.expected) this.connect(key, response);
+    else if (route === 'GET orders' && this.unusedKeys.includes(key)) this.connect(key, response);
     else if (route === 'POST words' && tab !== undefined) await this.hear(tab, request, response);
     else sendText(response, 404, 'no tab is known by this key');
     return true;
@@ -41,13 +42,14 @@ export class TabEndpoint {
 
   /** Browsers name the origin of every POST: who gets a key here is surely our own page. */
   private knock(response: ServerResponse): void {
-    this.expected = randomBytes(16).toString('base64url');
+    const key = randomBytes(16).toString('base64url');
+    this.unusedKeys = [...this.unusedKeys, key].slice(-UNUSED_KEYS_MAX);
     response.writeHead(200, { 'content-type': 'application/json', 'cache-control': 'no-store' });
-    response.end(JSON.stringify({ tab: this.expected }));
+    response.end(JSON.stringify({ tab: key }));
   }
 
   private connect(key: string, response: ServerResponse): void {
-    this.expected = '';
+    this.unusedKeys = this.unusedKeys.filter((other) => other !== key);
     response.writeHead(200, { 'content-type': 'text/event-stream', 'cache-control': 'no-store' });
     const tab: Tab = {
       say: (order) => void response.write(`data: ${JSON.stringify(order)}\n\n`),
