@@ -71,11 +71,11 @@ test('a replay shows the decision and the running Pod, and returns to Live', asy
 });
 
 test('Next in Live shows the caption, and neither the button nor the canvas moves', async ({ page }) => {
-  await typeLine(page, CREATE);
+  // Paused at a fixed instant: in real time the story may end first, and Next becomes Play again.
+  await performAndAdvance(page, { kind: 'kubectl', session: 't1', line: CREATE }, 100_000);
+  await expectPace(page, 'live');
   await expect(terminalOf(page)).toContainText('deployment.apps/web created');
   const next = page.getByRole('button', { name: 'Next', exact: true });
-  // While Live plays, the button may be Skip ahead.
-  await page.getByRole('button', { name: 'Pause', exact: true }).click();
   const boxes = async () => [
     await next.boundingBox(),
     await page.getByRole('application', { name: 'Cluster' }).boundingBox(),
