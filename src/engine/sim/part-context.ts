@@ -40,6 +40,7 @@ export class PartContext implements Context {
   private readonly streams: readonly RandomStream[];
   private part = 0;
   private causeId: EventId = 0;
+  private causeOverride: EventId = 0;
   private timerName = '';
   background = false;
 
@@ -114,7 +115,18 @@ export class PartContext implements Context {
       );
       this.timerName = '';
     }
-    return this.causeId;
+    // The timer's note is recorded even when it is overridden, because saved actions refer to event ids.
+    return this.causeOverride || this.causeId;
+  }
+
+  withCause<T>(cause: EventId, work: () => T): T {
+    const outer = this.causeOverride;
+    this.causeOverride = cause || outer;
+    try {
+      return work();
+    } finally {
+      this.causeOverride = outer;
+    }
   }
 
   isThere(peer: PartId): boolean {

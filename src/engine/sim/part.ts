@@ -165,6 +165,8 @@ export interface Context {
    * leader lost.
    */
   comeForward(): void;
+  /** Runs `work` with another default cause: for queued work that an unrelated event has released. 0 changes nothing. */
+  withCause<T>(cause: EventId, work: () => T): T;
   /** Returns the hop's id, or 0 when it leaves later. */
   send(message: Outgoing): EventId;
   /** The same for the few places that send most of all messages. */

@@ -104,6 +104,9 @@ class ClusterContext implements Context {
   comeForward(): void {
     this.world.comeForward();
   }
+  withCause<T>(cause: EventId, work: () => T): T {
+    return this.world.withCause(cause, work);
+  }
 
   /** What a request is about lies in the cluster that is asked; what an answer tells of, in the one that answers. */
   send(message: Outgoing): EventId {
