@@ -68,7 +68,11 @@ function textOf(value: unknown): string {
   if (value === undefined || value === null) return '';
   if (typeof value === 'string') return value;
   const plain = JSON.parse(
-    JSON.stringify(value, (_key, v: unknown) => (v instanceof Map ? [...v] : v)),
+    JSON.stringify(value, (key, v: unknown) => {
+      // See `Traced` in wires/etcd.ts.
+      if (key === 'tracedRequest' && typeof v === 'number') return undefined;
+      return v instanceof Map ? [...v] : v;
+    }),
   ) as unknown;
   return stringify(plain, { lineWidth: 0 });
 }

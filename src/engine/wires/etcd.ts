@@ -1,5 +1,5 @@
 /** etcd's gRPC KV, Watch and Lease services, as kube-apiserver uses them. Values are immutable plain data, not bytes. */
-import type { PartId } from '../../protocol/ids.ts';
+import type { EventId, PartId } from '../../protocol/ids.ts';
 
 export interface EtcdKv {
   readonly key: string;
@@ -162,7 +162,13 @@ export type EtcdOpResponse =
   | { readonly op: 'delete'; readonly deleted: number }
   | { readonly op: 'range'; readonly kvs: readonly EtcdKv[]; readonly count: number; readonly more: boolean };
 
-export interface EtcdEvent {
+/** Carries a cause through Raft. Real etcd has no such field, so it is not shown and adds nothing to a message's size. */
+export interface Traced {
+  /** The hop of the etcd request that led to this, if any. */
+  readonly tracedRequest?: EventId;
+}
+
+export interface EtcdEvent extends Traced {
   readonly type: 'PUT' | 'DELETE';
   /** For a DELETE: key and modRevision of the tombstone, value null. */
   readonly kv: EtcdKv;

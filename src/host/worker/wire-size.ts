@@ -24,7 +24,9 @@ function sizeOfFields(fields: object): number {
   let size = 1;
   for (const name in fields) {
     const value = (fields as Record<string, unknown>)[name];
-    if (value !== undefined) size += name.length + '"":,'.length + sizeOnWire(value);
+    // See `Traced` in engine/wires/etcd.ts.
+    if (value !== undefined && name !== 'tracedRequest')
+      size += name.length + '"":,'.length + sizeOnWire(value);
   }
   return Math.max(2, size);
 }

@@ -183,12 +183,15 @@ function endWebhookCall(env: Env, isMeant: (sent: WebhookCall) => boolean, event
   for (const flight of env.draft.flights) {
     const sent = flight.call.plan.kind === 'webhooks' && flight.call.plan.pending.find(isMeant);
     if (!sent) continue;
-    continueRequest(env, flight, () => {
+    const proceed = () => {
       const call = onWebhookEvent(env, flight, sent, event);
       if (call === undefined) return;
       advance(env, call);
       if (!env.draft.flights.some((other) => other.call.exchange === call.exchange)) releaseSeat(env, call);
-    });
+    };
+    env.context.withCause(event === 'reset' ? flight.call.exchange : 0, () =>
+      continueRequest(env, flight, proceed),
+    );
     return true;
   }
   return false;
@@ -253,13 +256,13 @@ function resume(env: Env, prefix: string): void {
   if (knowsRoles(env.draft)) {
     const { early } = env.draft;
     env.draft.early = [];
-    for (const call of early) advance(env, call);
+    for (const call of early) env.context.withCause(call.exchange, () => advance(env, call));
   }
   for (const flight of env.draft.flights) {
     if (flight.waitsFor !== 'cache' || flight.cache !== prefix) continue;
     removeInFlight(env, flight);
     continueRequest(env, flight, () => {
-      executePlan(env, flight.call, 0, flight.call.state);
+      env.context.withCause(flight.call.exchange, () => executePlan(env, flight.call, 0, flight.call.state));
       // Not asked of etcd: it was answered, and its seat is free.
       if (!env.draft.flights.some((other) => other.call.exchange === flight.call.exchange))
         releaseSeat(env, flight.call);
@@ -286,7 +289,7 @@ function onKubeletRefused(env: Env, message: HttpMessage): void {
 function onPeerReset(env: Env, peer: string): void {
   dropWatches(env.draft, env.context, (watcher) => watcher.client === peer);
   for (const flight of env.draft.flights) {
-    if (flight.kubelet === peer) onGone(env, flight);
+    if (flight.kubelet === peer) env.context.withCause(flight.call.exchange, () => onGone(env, flight));
     else if (flight.call.client === peer) {
       abandonWrite(env, flight);
       removeInFlight(env, flight);

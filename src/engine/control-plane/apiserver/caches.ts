@@ -160,7 +160,9 @@ function onEvents(env: Env, cache: Cache, events: readonly EtcdEvent[]): void {
     const change = cacheEventOf(next, event);
     if (change === undefined) continue;
     if (change.deleted && cache.prefix === EVENTS.etcdPrefix) traceExpiry(env, event.kv.key, change);
-    next = broadcast(next, change, env.context);
+    // etcd's message leads back to the request of its first event only.
+    const cause = event === events[0] ? 0 : (event.tracedRequest ?? 0);
+    next = env.context.withCause(cause, () => broadcast(next, change, env.context));
   }
   if (next !== cache) replace(env.draft, next);
 }

@@ -151,7 +151,7 @@ export function resendAll(
     if (draft.reconnecting) return { ...flight, sent: false };
     const id = takeId(draft);
     const etcd = { ...flight.etcd, id };
-    transmit(draft, config, context, etcd, flight.label, 0);
+    context.withCause(flight.call.exchange, () => transmit(draft, config, context, etcd, flight.label, 0));
     return { ...flight, id, etcd, sent: true, member: endpointOf(draft, config), sentAtUs: context.nowUs };
   });
 }

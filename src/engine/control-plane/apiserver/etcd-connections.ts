@@ -5,7 +5,7 @@
 import type { PartId } from '../../../protocol/ids.ts';
 import { plainError } from '../../../kube/api/status.ts';
 import type { EtcdRequest } from '../../wires/etcd.ts';
-import { refuse } from './response.ts';
+import { refuseWaiting } from './response.ts';
 import { resumeCacheFeeds } from './caches.ts';
 import { endpointOf, isSentWrite, leaveMember, resendAll, takeId } from './etcd-client.ts';
 import { removeInFlight } from './in-flight.ts';
@@ -41,7 +41,7 @@ export function loseConnection(env: Env, member: PartId, why: string, refused: b
   for (const flight of draft.flights) {
     if (flight.member !== member || !isSentWrite(flight)) continue;
     removeInFlight(env, flight);
-    refuse(flight.call, env, plainError(`${BROKEN}${why}`), 0);
+    refuseWaiting(flight.call, env, plainError(`${BROKEN}${why}`));
     releaseSeat(env, flight.call);
   }
   if (anyLeft) resumeCacheFeeds(env);

@@ -206,7 +206,7 @@ export function resumeLeased(env: Env): void {
   for (const flight of env.draft.flights) {
     if (flight.waitsFor !== 'lease') continue;
     removeInFlight(env, flight);
-    executePlan(env, flight.call, 0, flight.call.state);
+    env.context.withCause(flight.call.exchange, () => executePlan(env, flight.call, 0, flight.call.state));
   }
 }
 
@@ -286,5 +286,5 @@ export function releaseSeat(env: Env, call: Call): void {
   if (next === undefined) return;
   const seated = workingCallOf(next);
   seated.state = requestChart.step(next.state, 'seat').to;
-  advance(env, seated);
+  env.context.withCause(next.exchange, () => advance(env, seated));
 }

@@ -135,6 +135,11 @@ export function refuse(call: Call, env: ResponseEnv, status: Status, afterInUs: 
   respond(call, env, status.code, text ?? status, afterInUs, type, cause);
 }
 
+/** Refuses a waiting request after an event that is not its own, such as a timeout sweep or a lost connection. */
+export function refuseWaiting(call: Call, env: ResponseEnv, status: Status): void {
+  env.context.withCause(call.exchange, () => refuse(call, env, status, 0));
+}
+
 /** The list of a resource: its items say no kind of their own, but for custom ones, of which the server knows no types. */
 export function listObjectOf(resource: Resource, items: readonly KubeObject[], metadata: object): object {
   const apiVersion = apiVersionOf(resource.group, resource.version);

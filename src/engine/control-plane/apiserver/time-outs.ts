@@ -1,5 +1,5 @@
 import { type Status, timeout } from '../../../kube/api/status.ts';
-import { refuse } from './response.ts';
+import { refuseWaiting } from './response.ts';
 import { closeWatches, loseConnection, readTimeoutError } from './etcd-connections.ts';
 import { endpointOf, TCP_TIMEOUT_IN_US } from './etcd-client.ts';
 import { isGranting } from './event-lease.ts';
@@ -27,20 +27,21 @@ function timeoutOf({ info }: Call): Status {
 /** Once a second while something waits: ends what is too late, and leaves an etcd member that says nothing at all. */
 export function sweep(env: Env): void {
   const { draft, context } = env;
-  for (const call of takeOverdue(draft, context.nowUs)) refuse(call, env, noSeat(), 0);
-  for (const flight of draft.flights.filter(isLongRunning)) failDial(env, flight);
+  for (const call of takeOverdue(draft, context.nowUs)) refuseWaiting(call, env, noSeat());
+  for (const flight of draft.flights.filter(isLongRunning))
+    context.withCause(flight.call.exchange, () => failDial(env, flight));
   const late = (flight: InFlightRequest) =>
     flight.deadlineUs <= context.nowUs && !flight.streaming && !isLongRunning(flight);
   for (const flight of draft.flights.filter(late)) {
     removeInFlight(env, flight);
-    refuse(flight.call, env, timeoutOf(flight.call), 0);
+    refuseWaiting(flight.call, env, timeoutOf(flight.call));
     releaseSeat(env, flight.call);
   }
   // Who had asked for the lease may be gone.
   if (!isGranting(draft)) resumeLeased(env);
   const tooEarly = draft.early.filter((call) => deadlineOf(call) <= context.nowUs);
   if (tooEarly.length > 0) draft.early = draft.early.filter((call) => !tooEarly.includes(call));
-  for (const call of tooEarly) refuse(call, env, timeoutOf(call), 0);
+  for (const call of tooEarly) refuseWaiting(call, env, timeoutOf(call));
   if (!draft.reconnecting && isSilent(env)) {
     const member = endpointOf(draft, env.config);
     context.note('apiserver.etcd-silent', { seconds: TCP_TIMEOUT_IN_US / 1_000_000 });

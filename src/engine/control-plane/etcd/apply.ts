@@ -2,6 +2,7 @@
 import type { Context } from '../../sim/part.ts';
 import type { EtcdEvent, EtcdRequest, EtcdResponse } from '../../wires/etcd.ts';
 import { answer, SERVE_IN_US } from './response.ts';
+import { onBehalfOf } from './causes.ts';
 import { commandOf, requestLabelOf, subjectOfValue } from './command.ts';
 import { compact, NO_LEASE, renew, revoke, type Store, txn } from './mvcc/store.ts';
 import type { Entry } from './raft/entry.ts';
@@ -38,7 +39,7 @@ function outcomeOf(store: Store, command: Command): readonly [Store, EtcdRespons
   const { id } = request;
   switch (request.kind) {
     case 'txn': {
-      const result = txn(store, request.compare, request.success, request.failure);
+      const result = txn(store, request.compare, request.success, request.failure, command.tracedRequest);
       if (typeof result === 'string') return [store, refused(id, result)];
       const [after, { succeeded, responses }] = result;
       return [after, { kind: 'txn', id, revision: after.revision, succeeded, responses }];
@@ -115,28 +116,31 @@ export function applyCommitted(
     const client = draft.waiting[at];
     if (!client) continue;
     draft.waiting = draft.waiting.toSpliced(at, 1);
-    answer(context, client, applied.response, requestLabelOf(request));
+    onBehalfOf(client.exchange, draft, context, () =>
+      answer(context, client, applied.response, requestLabelOf(request)),
+    );
   }
   const before = draft.store.revision;
   draft.store = store;
-  if (store.revision > before) notifyWatchers(draft.watches, store, before + 1, background, context);
+  if (store.revision > before) notifyWatchers(draft, store, before + 1, background, context);
 }
 
 /** One message a watch with all its new events from revision `from` on, as etcd's watch stream sends them. */
 export function notifyWatchers(
-  watches: EtcdState['watches'],
+  state: EtcdState,
   store: Store,
   from: number,
   background: boolean,
   context: Context,
 ): void {
+  const { watches } = state;
   if (watches.size === 0) return;
   const events = store.events.lastWhile((event) => event.kv.modRevision >= from);
   const only = events.length === 1 ? events[0] : undefined;
   if (only !== undefined) {
     for (const watch of watchesOf(watches, only.kv.key))
       if (only.kv.modRevision >= watch.nextRevision)
-        sendWatchEvents(watch, events, store.revision, background, context);
+        sendWatchEvents(state, watch, events, store.revision, background, context);
     return;
   }
   const news = new Map<Watch, EtcdEvent[]>();
@@ -148,11 +152,12 @@ export function notifyWatchers(
       else mine.push(event);
     }
   }
-  for (const [watch, mine] of news) sendWatchEvents(watch, mine, store.revision, background, context);
+  for (const [watch, mine] of news) sendWatchEvents(state, watch, mine, store.revision, background, context);
 }
 
-/** Sends events to a watcher. */
+/** Sends events to a watcher. The message's causes lead to the request of its first event. */
 export function sendWatchEvents(
+  state: EtcdState,
   watch: Watch,
   events: readonly EtcdEvent[],
   revision: number,
@@ -161,18 +166,20 @@ export function sendWatchEvents(
 ): void {
   const one = events.length === 1 ? (events[0] as EtcdEvent) : undefined;
   const body: EtcdResponse = { kind: 'watch-events', id: watch.id, revision, events, compactRevision: 0 };
-  context.post({
-    to: watch.from,
-    wire: 'etcd',
-    verb: one ? one.type : 'events',
-    label: one ? one.kv.key : `${events.length} events of ${watch.key}`,
-    body,
-    role: 'event',
-    exchange: watch.exchange,
-    subject: one ? subjectOfValue(one.kv.value ?? one.prevKv?.value) : '',
-    afterInUs: context.work(SERVE_IN_US),
-    mayBeLost: undefined,
-    background,
-    cause: undefined,
-  });
+  onBehalfOf(events[0]?.tracedRequest ?? 0, state, context, () =>
+    context.post({
+      to: watch.from,
+      wire: 'etcd',
+      verb: one ? one.type : 'events',
+      label: one ? one.kv.key : `${events.length} events of ${watch.key}`,
+      body,
+      role: 'event',
+      exchange: watch.exchange,
+      subject: one ? subjectOfValue(one.kv.value ?? one.prevKv?.value) : '',
+      afterInUs: context.work(SERVE_IN_US),
+      mayBeLost: undefined,
+      background,
+      cause: undefined,
+    }),
+  );
 }

@@ -5,6 +5,7 @@
 import type { Context, Delivery, Part } from '../../sim/part.ts';
 import type { ComponentLaunch } from '../../wires/machine.ts';
 import { catchUp, handleElectionTimer, handleHeartbeatTimer, LEASE_CHECK_IN_US } from './clock.ts';
+import { requestBehind } from './causes.ts';
 import { noteContact } from './contact.ts';
 import { roleChart } from './etcd.chart.ts';
 import { etcdViewState, failedViewState } from './view-state.ts';
@@ -68,6 +69,7 @@ const hasReplacedData = ({ cluster, process }: EtcdState, context: Context): boo
 
 function handle(state: EtcdState, delivery: Delivery, config: EtcdConfig, context: Context): EtcdState {
   const draft = draftOf(state);
+  draft.tracedRequest = requestBehind(delivery);
   if (delivery.kind === 'timer') handleTimer(draft, delivery, config, context);
   else if (delivery.kind === 'message') handleMessage(draft, delivery, config, context);
   else if (delivery.kind !== 'reset') return state;
@@ -128,6 +130,7 @@ function handleTimer(
 function retire(state: EtcdState, config: EtcdConfig, context: Context): EtcdState {
   if (state.raft.role !== 'Leader') return state;
   const draft = draftOf(state);
+  draft.tracedRequest = 0;
   catchUp(draft, context.nowUs);
   const { raft } = draft;
   const before = headOf(raft);

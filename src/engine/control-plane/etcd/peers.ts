@@ -1,12 +1,13 @@
 /** The transport between members: which Raft messages are accepted. Models etcd's rafthttp. */
 import type { PartId } from '../../../protocol/ids.ts';
 import type { Context } from '../../sim/part.ts';
+import type { Traced } from '../../wires/etcd.ts';
 import { lastIndex } from './raft/log.ts';
 import type { Message } from './raft/types.ts';
 import { logLine, panic, writeLog } from './server-log.ts';
 import type { Disk, Draft, EtcdState } from './types.ts';
 
-export type PeerMessage = Message & { readonly clusterId?: string };
+export type PeerMessage = Message & Traced & { readonly clusterId?: string };
 
 /** Fires in a member that has been removed from its cluster. Data: its member ID. */
 export const REMOVED_TIMER = 'removed';

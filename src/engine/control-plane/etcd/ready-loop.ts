@@ -5,7 +5,9 @@
 import { Memo } from '../../../base/collections/memo.ts';
 import type { Context } from '../../sim/part.ts';
 import type { EventId } from '../../../protocol/ids.ts';
+import type { Traced } from '../../wires/etcd.ts';
 import { applyCommitted, notifyWatchers } from './apply.ts';
+import { tracedMessage } from './causes.ts';
 import { armElection, armHeartbeat } from './clock.ts';
 import { partOf } from './cluster.ts';
 import { labelOfMessage, entryRangeLabel, subjectOfMessage } from './command.ts';
@@ -39,7 +41,7 @@ const CATCH_UP_ENTRIES = 5_000;
 const CUT_EVERY = 100;
 
 /** Cause and importance of what a Ready leads to, where they are not those of the event at hand. */
-interface Origin {
+interface Origin extends Traced {
   readonly cause?: EventId;
   readonly background?: boolean;
 }
@@ -105,7 +107,7 @@ function runReady(draft: Draft, config: EtcdConfig, context: Context, origin: Or
 function hold(draft: Draft, context: Context): void {
   const { held } = draft;
   if (held && (!held.background || context.background)) return;
-  draft.held = { cause: context.cause, background: context.background };
+  draft.held = { cause: context.cause, background: context.background, tracedRequest: draft.tracedRequest };
 }
 
 function carryOut(draft: Draft, ready: Ready, config: EtcdConfig, context: Context, origin: Origin): void {
@@ -163,8 +165,14 @@ function startWrite(draft: Draft, ready: Ready, config: EtcdConfig, context: Con
     data,
     cause: origin.cause ?? context.cause,
   });
-  context.timer({ name: 'fsync', afterInUs: tookInUs, background: origin.background ?? context.background });
-  draft.writing = { ready, sinceUs: context.nowUs, untilUs, cause };
+  context.timer({
+    name: 'fsync',
+    afterInUs: tookInUs,
+    data: draft.tracedRequest,
+    background: origin.background ?? context.background,
+  });
+  const { tracedRequest = draft.tracedRequest } = origin;
+  draft.writing = { ready, sinceUs: context.nowUs, untilUs, cause, tracedRequest };
 }
 
 /** The disk is done: promises may leave, the member's own counts, and the next batch begins. */
@@ -172,8 +180,8 @@ export function finishWrite(draft: Draft, config: EtcdConfig, context: Context):
   const { writing, held } = draft;
   if (!writing) return;
   const before = headOf(draft.raft);
-  const { ready, cause } = writing;
-  const done: Origin = { cause };
+  const { ready, cause, tracedRequest } = writing;
+  const done: Origin = { cause, tracedRequest };
   draft.writing = null;
   draft.held = null;
   if (draft.raft.role !== 'Leader') sendAll(ready.messages, draft, context, done);
@@ -208,7 +216,7 @@ function appended(wal: Wal, bytes: number): Wal {
 /** The leader's store replaces the own one; watchers are told what they missed. */
 function restoreStore(draft: Draft, { store, cluster }: StateMachine, index: number, context: Context): void {
   if (index <= draft.storedIndex) return;
-  notifyWatchers(draft.watches, store, draft.store.revision + 1, context.background, context);
+  notifyWatchers(draft, store, draft.store.revision + 1, context.background, context);
   draft.store = store;
   draft.cluster = cluster;
   draft.storedIndex = index;
@@ -244,6 +252,7 @@ function sharedBeat(message: Message): Message {
 }
 
 function sendAll(messages: readonly Message[], draft: Draft, context: Context, origin: Origin): void {
+  const { tracedRequest = draft.tracedRequest } = origin;
   // Of several acknowledgements to one member the last says all (raft.go processMessages).
   let lastAck = messages.length - 1;
   while (lastAck >= 0 && messages[lastAck]?.type !== 'MsgAppResp') lastAck -= 1;
@@ -261,7 +270,7 @@ function sendAll(messages: readonly Message[], draft: Draft, context: Context, o
       wire: 'raft',
       verb: type,
       label: labelOfMessage,
-      body: withClusterId(draft, beat ? sharedBeat(message) : message),
+      body: withClusterId(draft, beat ? sharedBeat(message) : tracedMessage(message, tracedRequest)),
       role: 'event',
       exchange: undefined,
       subject: subjectOfMessage(message),

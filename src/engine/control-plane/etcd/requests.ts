@@ -4,6 +4,7 @@ import type { Context, Delivery } from '../../sim/part.ts';
 import type { EtcdRequest, EtcdResponse } from '../../wires/etcd.ts';
 import { answerRange, refuse, SERVE_IN_US } from './response.ts';
 import { sendWatchEvents } from './apply.ts';
+import { onBehalfOf } from './causes.ts';
 import { entryOf, requestLabelOf, subjectOf } from './command.ts';
 import { handleMaintenanceRequest, txnErrorOf } from './maintenance.ts';
 import { eventsSince } from './mvcc/store.ts';
@@ -47,7 +48,8 @@ export function handleRequest(draft: Draft, delivery: ClientMessage, context: Co
 export function startServing(draft: Draft, context: Context): void {
   const { early } = draft;
   draft.early = null;
-  for (const { request, client } of early ?? []) serve(draft, request, client, context);
+  for (const { request, client } of early ?? [])
+    onBehalfOf(client.exchange, draft, context, () => serve(draft, request, client, context));
 }
 
 function serve(draft: Draft, request: EtcdRequest, client: Client, context: Context): void {
@@ -64,7 +66,7 @@ function serve(draft: Draft, request: EtcdRequest, client: Client, context: Cont
   draft.nextSeq += 1;
   if (!draft.timeoutArmed) armTimeout(draft, REQUEST_TIMEOUT_IN_US, context);
   const { from, exchange, background, subject } = client;
-  const proposed = submit(draft, { seq, request, background, subject }, context);
+  const proposed = submit(draft, { seq, request, exchange, background, subject }, context);
   const waiting = { from, exchange, background, subject, seq, request, sinceUs: context.nowUs, proposed };
   draft.waiting = appended(draft.waiting, waiting);
   // A read begins once it is among those that wait.
@@ -79,7 +81,7 @@ function armTimeout(draft: Draft, afterInUs: number, context: Context): void {
 /** Hands a request to Raft if there is a leader and returns true; else it goes on waiting. A read joins the next round. */
 function submit(
   draft: Draft,
-  { request, seq, background, subject }: Pick<PendingRequest, 'request' | 'seq' | 'background' | 'subject'>,
+  { request, seq, exchange, background, subject }: Omit<PendingRequest, 'from' | 'sinceUs' | 'proposed'>,
   context: Context,
 ): boolean {
   const { gathered, round, confirmed } = draft.reads;
@@ -87,7 +89,15 @@ function submit(
   else if (draft.raft.lead !== NO_MEMBER)
     return proposeCommand(
       draft,
-      { member: draft.raft.config.id, seq, request, atUs: context.nowUs, background, subject },
+      {
+        member: draft.raft.config.id,
+        seq,
+        request,
+        atUs: context.nowUs,
+        background,
+        subject,
+        tracedRequest: exchange,
+      },
       context,
     );
   return false;
@@ -143,8 +153,11 @@ export function serveReads(draft: Draft, context: Context): void {
   const due = confirmed.filter(({ index }) => index <= draft.storedIndex);
   if (due.length === 0) return;
   const isDue = (client: PendingRequest) => due.some(({ seqs }) => seqs.includes(client.seq));
-  for (const client of draft.waiting)
-    if (client.request.kind === 'range' && isDue(client)) answerRange(context, client, draft, client.request);
+  for (const client of draft.waiting) {
+    const { request, exchange } = client;
+    if (request.kind === 'range' && isDue(client))
+      onBehalfOf(exchange, draft, context, () => answerRange(context, client, draft, request));
+  }
   draft.waiting = draft.waiting.filter((client) => !isDue(client));
   const rest = due.length === confirmed.length ? [] : confirmed.filter((read) => !due.includes(read));
   draft.reads = { gathered, round, confirmed: rest };
@@ -197,7 +210,7 @@ function openWatch(
     });
     return;
   }
-  if (missed.length > 0) sendWatchEvents(watch, missed, revision, context.background, context);
+  if (missed.length > 0) sendWatchEvents(draft, watch, missed, revision, context.background, context);
   draft.watches = new Map(draft.watches).set(`${client.from} ${id}`, watch);
 }
 
@@ -227,7 +240,8 @@ export function endOverdue(draft: Draft, context: Context): void {
   const since = context.nowUs - REQUEST_TIMEOUT_IN_US;
   for (const one of draft.waiting) {
     if (one.sinceUs > since) continue;
-    refuse(context, one, one.request.id, `${TIMED_OUT}${reasonFor(draft, one)}`);
+    const message = `${TIMED_OUT}${reasonFor(draft, one)}`;
+    onBehalfOf(one.exchange, draft, context, () => refuse(context, one, one.request.id, message));
   }
   draft.waiting = draft.waiting.filter((one) => one.sinceUs > since);
   draft.timeoutArmed = false;

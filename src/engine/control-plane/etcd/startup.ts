@@ -99,6 +99,7 @@ function recover(
     recovery: isFirst ? null : recoveryFrom(data, context.nowUs),
     writing: null,
     held: null,
+    tracedRequest: 0,
     waiting: [],
     early: config.isLegacy ? null : [],
     watches: new Map(),

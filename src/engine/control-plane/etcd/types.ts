@@ -1,6 +1,6 @@
 import type { EventId, PartId } from '../../../protocol/ids.ts';
 import type { EtcdDataSource } from '../../../protocol/view-state.ts';
-import type { EtcdCluster, EtcdEndpoint, EtcdRequest } from '../../wires/etcd.ts';
+import type { EtcdCluster, EtcdEndpoint, EtcdRequest, Traced } from '../../wires/etcd.ts';
 import type { ComponentLaunch } from '../../wires/machine.ts';
 import type { Store } from './mvcc/store.ts';
 import type { EntryList } from './raft/entry-list.ts';
@@ -36,7 +36,7 @@ export interface EtcdConfig {
 }
 
 /** What a log entry carries. `atUs` is the proposer's clock: a lease begins at the same instant on every member. */
-export interface Command {
+export interface Command extends Traced {
   /** Raft number of the member that was asked, and its number for the request. */
   readonly member: number;
   readonly seq: number;
@@ -160,7 +160,7 @@ export interface Recovery {
 }
 
 /** A Ready whose entries the disk is writing now. */
-export interface PendingWrite {
+export interface PendingWrite extends Traced {
   readonly ready: Ready;
   readonly sinceUs: number;
   readonly untilUs: number;
@@ -196,7 +196,9 @@ export interface EtcdState {
   readonly recovery: Recovery | null;
   readonly writing: PendingWrite | null;
   /** Who wanted something while the disk was busy: cause of the next batch. */
-  readonly held: { readonly cause: EventId; readonly background: boolean } | null;
+  readonly held: (Traced & { readonly cause: EventId; readonly background: boolean }) | null;
+  /** The etcd request that the causes of the current delivery lead back to, or 0. */
+  readonly tracedRequest: EventId;
   /** Oldest first. */
   readonly waiting: readonly PendingRequest[];
   /** Requests that wait for this process to join a quorum. Null once it has. */
@@ -233,6 +235,7 @@ export function draftOf(s: EtcdState): Draft {
     recovery: s.recovery,
     writing: s.writing,
     held: s.held,
+    tracedRequest: s.tracedRequest,
     waiting: s.waiting,
     early: s.early,
     watches: s.watches,

@@ -21,9 +21,10 @@ export function storeAt(trace: TraceWindow, us: number): Snapshot {
 function versionIn(trace: TraceWindow, event: HopEvent): Stored<unknown> | undefined {
   if (event.verb === 'DELETED') return undefined;
   const feed = trace.hopById(event.cause);
-  if (feed?.wire !== 'etcd' || feed.role !== 'event') return trace.objectAt(event.subject, event.atUs);
+  if (feed?.wire !== 'etcd' || feed.role === 'answer') return trace.objectAt(event.subject, event.atUs);
   // Another kube-apiserver may report a write just before the one that made it has recorded it.
-  const distance = ({ atUs }: Stored<unknown>) => Math.abs(atUs - feed.dueAtUs);
+  const heardAtUs = feed.role === 'event' ? feed.dueAtUs : event.atUs;
+  const distance = ({ atUs }: Stored<unknown>) => Math.abs(atUs - heardAtUs);
   const versions = trace.objectHistory(event.subject).filter(({ object }) => object !== null);
   return versions.sort((a, b) => distance(a) - distance(b))[0];
 }

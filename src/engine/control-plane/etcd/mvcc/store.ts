@@ -6,6 +6,7 @@
 import { appended } from '../../../../base/collections/appended.ts';
 import { AppendList } from '../../../../base/collections/append-list.ts';
 import { SortedMap } from '../../../../base/collections/sorted-map.ts';
+import type { EventId } from '../../../../protocol/ids.ts';
 import {
   type EtcdCompare,
   type EtcdEvent,
@@ -53,7 +54,14 @@ function storeWith({ revision, compacted, keys, events, leases }: Store, fields:
   return Object.assign({ revision, compacted, keys, events, leases }, fields);
 }
 
-function put(store: Store, key: string, value: unknown, lease: number, revision: number): Store {
+function put(
+  store: Store,
+  key: string,
+  value: unknown,
+  lease: number,
+  revision: number,
+  tracedRequest?: EventId,
+): Store {
   const prevKv = store.keys.get(key) ?? null;
   const kv: EtcdKv = {
     key,
@@ -67,12 +75,12 @@ function put(store: Store, key: string, value: unknown, lease: number, revision:
     revision,
     compacted: store.compacted,
     keys: store.keys.with(key, kv),
-    events: store.events.append({ type: 'PUT', kv, prevKv }),
+    events: store.events.append({ type: 'PUT', kv, prevKv, tracedRequest }),
     leases: store.leases,
   };
 }
 
-function remove(store: Store, prevKv: EtcdKv, revision: number): Store {
+function remove(store: Store, prevKv: EtcdKv, revision: number, tracedRequest?: EventId): Store {
   const kv: EtcdKv = {
     key: prevKv.key,
     value: null,
@@ -85,7 +93,7 @@ function remove(store: Store, prevKv: EtcdKv, revision: number): Store {
     revision,
     compacted: store.compacted,
     keys: store.keys.without(prevKv.key),
-    events: store.events.append({ type: 'DELETE', kv, prevKv }),
+    events: store.events.append({ type: 'DELETE', kv, prevKv, tracedRequest }),
     leases: store.leases,
   };
 }
@@ -179,6 +187,7 @@ export function txn(
   compare: readonly EtcdCompare[],
   success: readonly EtcdOp[],
   failure: readonly EtcdOp[],
+  tracedRequest?: EventId,
 ): readonly [Store, TxnResult] | string {
   const succeeded = compare.every((one) => holds(store, one));
   const revision = store.revision + 1;
@@ -187,11 +196,11 @@ export function txn(
   for (const op of succeeded ? success : failure) {
     if (op.op === 'put') {
       if (op.lease !== 0 && !store.leases.has(op.lease)) return NO_LEASE;
-      next = put(next, op.key, op.value, op.lease, revision);
+      next = put(next, op.key, op.value, op.lease, revision, tracedRequest);
       responses = appended(responses, PUT);
     } else if (op.op === 'delete') {
       const doomed = keysIn(next, op.key, op.end);
-      for (const kv of doomed) next = remove(next, kv, revision);
+      for (const kv of doomed) next = remove(next, kv, revision, tracedRequest);
       responses = appended(responses, { op: 'delete', deleted: doomed.length });
     } else {
       const found = range(next, op.key, op.end, op.limit, op.revision);
