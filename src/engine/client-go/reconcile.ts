@@ -249,7 +249,7 @@ export function processWorkQueue<M>(
     if (plan.batches.every((batch) => batch.actions.length === 0 || batch.when === 'failed')) {
       if (plan.remember !== undefined || plan.events !== undefined || plan.wake !== undefined)
         next = begin(controller, next, key, plan, context, cause);
-      next = finish(controller, next, key, run, context);
+      next = context.withCause(cause, () => finish(controller, next, key, run, context));
     } else {
       // Routine looks for work without a word; finding some is news.
       if (taken.background && !plan.isRoutine) context.comeForward();
@@ -262,7 +262,9 @@ export function processWorkQueue<M>(
         cause,
       });
       next = begin(controller, next, key, plan, context, cause);
-      next = nextBatch(controller, next, key, run, { caches, context, cause });
+      next = context.withCause(cause, () =>
+        nextBatch(controller, next, key, run, { caches, context, cause }),
+      );
     }
   }
   return next;
@@ -286,7 +288,8 @@ function begin<M>(
     : loop;
   for (const spec of plan.events ?? []) next = withRecording(next, recordEvent(next, spec, context, cause));
   let { queue } = next;
-  for (const woken of plan.wake ?? []) queue = addKey(queue, woken, context);
+  for (const woken of plan.wake ?? [])
+    queue = context.withCause(cause ?? 0, () => addKey(queue, woken, context));
   return queue === next.queue ? next : withQueue(next, queue);
 }
 

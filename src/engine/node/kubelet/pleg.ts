@@ -22,7 +22,9 @@ function untilTick({ config, context }: Env): number {
 /** A container of this Pod ended by itself: the next tick will find it. */
 export function containerStopped(state: KubeletState, uid: string, env: Env): KubeletState {
   if (state.dirty.size === 0) env.context.timer({ name: 'pleg', afterInUs: untilTick(env) });
-  return stateWith(state, { dirty: state.dirty.with(uid, true) });
+  // The listing's causes lead only to the Pod that set the timer.
+  const cause = state.dirty.get(uid) ?? (state.dirty.size === 0 ? 0 : env.context.cause);
+  return stateWith(state, { dirty: state.dirty.with(uid, cause) });
 }
 
 /** The tick: lists sandboxes and containers. */
@@ -71,18 +73,20 @@ export function onRelisted(
   env: Env,
 ): KubeletState {
   let next: KubeletState = stateWith(state, { dirty: SortedMap.empty() });
-  for (const uid of state.dirty.keys()) {
+  for (const [uid, cause] of state.dirty) {
     const worker = next.pods.get(uid);
     if (!worker) continue;
-    const isEnding = worker.value.startsWith('Terminat');
-    let now = isEnding ? worker : withLostSandbox(worker, sandboxes);
-    for (const live of [...(isEnding ? [] : vanishedContainers(worker, containers, env)), ...containers]) {
-      if (live.podUid !== uid) continue;
-      const noted = noteContainer(next, now, live, env);
-      next = noted.state;
-      now = noted.worker;
-    }
-    next = syncPod(withPod(next, now), uid, env);
+    env.context.withCause(cause, () => {
+      const isEnding = worker.value.startsWith('Terminat');
+      let now = isEnding ? worker : withLostSandbox(worker, sandboxes);
+      for (const live of [...(isEnding ? [] : vanishedContainers(worker, containers, env)), ...containers]) {
+        if (live.podUid !== uid) continue;
+        const noted = noteContainer(next, now, live, env);
+        next = noted.state;
+        now = noted.worker;
+      }
+      next = syncPod(withPod(next, now), uid, env);
+    });
   }
   return next;
 }

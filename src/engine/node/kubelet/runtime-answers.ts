@@ -63,7 +63,7 @@ function onContainers(
 /** The runtime answers again: every Pod is looked at. */
 function recovered(state: KubeletState, env: Env): KubeletState {
   let { dirty } = state;
-  for (const uid of state.pods.keys()) dirty = dirty.with(uid, true);
+  for (const uid of state.pods.keys()) dirty = dirty.with(uid, 0);
   env.context.cancel('runtime-down');
   const ready = setReady(
     stateWith(state, { dirty, agent: { ...state.agent, runtimeReady: true } }),

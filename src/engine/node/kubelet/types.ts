@@ -342,8 +342,8 @@ export interface KubeletState {
   readonly pulling: PullRequest | null;
   readonly imageBackoff: SortedMap<ImageBackoff>;
   readonly images: SortedMap<number>;
-  /** UIDs of Pods in which a container ended: the next tick lists what is there. */
-  readonly dirty: SortedMap<true>;
+  /** UIDs of Pods in which a container ended: the next tick lists what is there. With the cause of each sync; 0 if that is the listing. */
+  readonly dirty: SortedMap<EventId>;
   readonly listed: {
     readonly sandboxes: readonly CriSandbox[] | null;
     readonly containers: readonly CriContainer[] | null;
