@@ -56,8 +56,10 @@ function originOf(session: Session, pod: string): Origin | undefined {
     const queued = trace
       .phasesOf(part)
       .find((phase) => phase.subject === pod && phase.chart === 'scheduling-cycle');
-    const root = queued && trace.causesOf(queued.id).at(-1);
-    if (root === undefined) continue;
+    const causes = queued ? trace.causesOf(queued.id) : [];
+    const root = causes.at(-1);
+    // Entering the line again would not repeat its download.
+    if (root === undefined || causes.some((one) => one.kind === 'note' && 'editor' in one.params)) continue;
     const entry = currentBranch(session)?.journal.findLast(
       ({ atUs, action }) => atUs === root.atUs && action.kind === 'kubectl',
     );

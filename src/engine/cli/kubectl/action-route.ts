@@ -4,6 +4,7 @@ import { partOfProgram, PROGRAM_NOTE } from '../../../protocol/external-program.
 import { editorRequestText } from '../../../protocol/terminal.ts';
 import type { ActionRoute, ActionRouter } from '../../sim/simulator-core.ts';
 import { noteOfRequest } from './external-program.ts';
+import type { KubectlState } from './state.ts';
 
 /** A real kubectl sends headers that name its command and identify one invocation. */
 function describeRequest({ id, method, uri, headers }: ExternalRequest): ActionRoute['params'] {
@@ -26,6 +27,20 @@ function routeToProgram(program: string, request: ExternalRequest | number): Act
   };
 }
 
+/** Like a save in the editor, a download continues a command. The command that waits for it is its cause. */
+function routeDownload(part: string, session: string, url: string): ActionRoute {
+  const params = { line: url, editor: session };
+  return {
+    part,
+    params,
+    noteOf: (state) => {
+      const jobs = [...((state as KubectlState | undefined)?.jobs.values() ?? [])];
+      const waiting = jobs.find((job) => job.session === session && job.download?.url === url);
+      return { code: 'root.action', params, cause: waiting?.download?.cause };
+    },
+  };
+}
+
 export const routeKubectlAction: ActionRouter = (action) => {
   if ((action.kind === 'http' || action.kind === 'http-cancel') && action.program !== undefined)
     return routeToProgram(action.program, action.request);
@@ -36,8 +51,7 @@ export const routeKubectlAction: ActionRouter = (action) => {
     case 'editor':
       return { part, params: { line: editorRequestText(action), editor: action.session } };
     case 'download':
-      // Like a save in the editor, it continues a command.
-      return { part, params: { line: action.url, editor: action.session } };
+      return routeDownload(part, action.session, action.url);
     case 'http':
       return { part, params: describeRequest(action.request) };
     case 'interrupt':

@@ -33,7 +33,7 @@ function sessionViewOf(
   const ask = own.findLast(({ pending }) => pending !== null)?.pending?.ask;
   const editor = own.find((job) => job.editor !== null)?.editor;
   const waitsFor = ask ? `${ask.method} ${uriOf({ path: ask.path, query: ask.query ?? [] })}` : '';
-  const url = own.find((job) => job.download !== undefined)?.download;
+  const url = own.find((job) => job.download !== undefined)?.download?.url;
   const download = url !== undefined && key !== undefined && { download: { url, key } };
   return { id, line, waitsFor, running, machine, cwd, commands, ...(editor && { editor }), ...download };
 }

@@ -98,7 +98,7 @@ function begin(draft: Draft, job: Job, todo: Exclude<Wait, { do: 'write' }>): vo
     case 'download': {
       const result = ownValue(sessionOf(draft, job.session).downloads, todo.url);
       return result === undefined
-        ? putJob(draft, { ...job, download: todo.url })
+        ? putJob(draft, { ...job, download: { url: todo.url, cause: draft.context.cause } })
         : answerJob(draft, job, { kind: 'downloaded', atUs: nowUs, result });
     }
     case 'sleep':

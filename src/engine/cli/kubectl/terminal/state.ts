@@ -88,8 +88,8 @@ export interface Job {
   readonly awaitsConfirmation?: boolean;
   /** It is `kubectl proxy`, which sends requests with the credentials of `ask`. */
   readonly proxy?: { readonly port: number; readonly ask: CommandRequest };
-  /** The address of the file that it waits for. */
-  readonly download?: string | undefined;
+  /** The file that it waits for, and the event that led it to ask. */
+  readonly download?: { readonly url: string; readonly cause: EventId } | undefined;
   /** The request of curl or wget that it waits for. `tunnel` is the port-forward request that carries it. */
   readonly connection?:
     | { readonly id: number; readonly localPort: number; readonly tunnel: number | undefined }

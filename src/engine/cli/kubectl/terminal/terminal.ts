@@ -27,7 +27,7 @@ function onDownload(draft: Draft, { session: id, url, result }: Extract<Action, 
   if (session?.downloadKey === undefined) return;
   changeSession(draft, id, { downloads: { ...session.downloads, [url]: result } });
   for (const job of draft.state.jobs.values())
-    if (job.session === id && job.download === url)
+    if (job.session === id && job.download?.url === url)
       answerJob(
         draft,
         { ...job, download: undefined },
