@@ -18,6 +18,7 @@ export const QUICK_TESTS: Readonly<Record<string, string>> = {
   'scenario transcripts': 'tests/integration/cluster/transcripts.test.ts',
   'caption transcripts': 'src/ui/narration/story/transcripts.integration.test.ts',
   'API server': 'tests/integration/cluster/several-apiservers.test.ts',
+  causes: 'tests/integration/cluster/causes.test.ts',
   controllers: 'tests/integration/cluster/garbage-collection.test.ts',
   extensions: 'tests/integration/cluster/scheduler-plugins.test.ts',
   kubelet: 'src/engine/node/kubelet/volumes.integration.test.ts',

@@ -4,6 +4,7 @@ import type { EventId, PartId, Wire } from './ids.ts';
 interface TraceBase {
   readonly id: EventId;
   readonly atUs: number;
+  /** src/engine/sim/README.md lists what a chain of causes guarantees. */
   readonly cause: EventId;
   /** True for what goes on all the time (heartbeats, lease renewals and all they cause); human pace does not stop for it. */
   readonly background: boolean;
