@@ -254,8 +254,7 @@ function sharedBeat(message: Message): Message {
 function sendAll(messages: readonly Message[], draft: Draft, context: Context, origin: Origin): void {
   const { tracedRequest = draft.tracedRequest } = origin;
   // Of several acknowledgements to one member the last says all (raft.go processMessages).
-  let lastAck = messages.length - 1;
-  while (lastAck >= 0 && messages[lastAck]?.type !== 'MsgAppResp') lastAck -= 1;
+  const lastAck = messages.findLastIndex(({ type }) => type === 'MsgAppResp');
   for (let i = 0; i < messages.length; i += 1) {
     const message = messages[i] as Message;
     const { type } = message;
