@@ -16,7 +16,7 @@ import {
   REVISION_HISTORY,
   sizeOf,
   TEMPLATE_HASH,
-} from './rolling.ts';
+} from '../../../../kube/pods/rolling-update.ts';
 import { type Clock, conditionOf, hasProgressDeadline, newCondition, setCondition } from './status.ts';
 
 /** Grows while a reconcile is being worked out; never leaves it. */

@@ -34,7 +34,7 @@ import {
   revisionOf,
   sizeOf,
   sumOf,
-} from './rolling.ts';
+} from '../../../../kube/pods/rolling-update.ts';
 import {
   calculateStatus,
   conditionOf,

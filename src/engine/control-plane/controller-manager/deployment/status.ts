@@ -2,7 +2,15 @@
 import { parseTimeUs, timeText } from '../../../../kube/notation/time.ts';
 import type { Deployment, DeploymentStatus, ReplicaSet } from '../../../../kube/types/workload.ts';
 import type { Condition } from '../../../../kube/json/value.ts';
-import { actualOf, availableOf, maxUnavailable, readyOf, replicasOf, sizeOf, sumOf } from './rolling.ts';
+import {
+  actualOf,
+  availableOf,
+  maxUnavailable,
+  readyOf,
+  replicasOf,
+  sizeOf,
+  sumOf,
+} from '../../../../kube/pods/rolling-update.ts';
 
 export interface Clock {
   readonly nowUs: number;

@@ -23,7 +23,7 @@ import {
   readyOf,
   sizeOf,
   sumOf,
-} from '../rolling.ts';
+} from '../../../../../kube/pods/rolling-update.ts';
 import { isComplete, isProgressing } from '../status.ts';
 
 interface Input {

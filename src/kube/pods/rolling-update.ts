@@ -1,6 +1,6 @@
 /** The arithmetic of a rolling update. Models deployment_util.go and rolling.go. */
-import type { Deployment, ReplicaSet } from '../../../../kube/types/workload.ts';
-import { type IntOrString, jsonEqual } from '../../../../kube/json/value.ts';
+import type { Deployment, ReplicaSet } from '../types/workload.ts';
+import { type IntOrString, jsonEqual } from '../json/value.ts';
 
 export const DESIRED_REPLICAS = 'deployment.kubernetes.io/desired-replicas';
 export const MAX_REPLICAS = 'deployment.kubernetes.io/max-replicas';
