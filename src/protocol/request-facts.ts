@@ -8,6 +8,9 @@ export interface FieldChange {
   readonly value: string;
 }
 
+/** What the authorizers decide on. */
+export type AccessFacts = Pick<RequestFacts, 'user' | 'groups' | 'attributes' | 'isNodeAuthorized'>;
+
 /** What kube-apiserver had found out about a request by one phase of its pipeline. */
 export interface RequestFacts {
   readonly credential: 'certificate' | 'token' | 'none';

@@ -2,7 +2,7 @@
 import { ownValue } from '../../base/lookup.ts';
 import { accountOf, claimsOf } from '../../kube/api/service-account-token.ts';
 import { isObject, jsonEqual, type KubeObject } from '../../kube/json/value.ts';
-import type { FieldChange, RequestFacts } from '../../protocol/request-facts.ts';
+import type { AccessFacts, FieldChange, RequestFacts } from '../../protocol/request-facts.ts';
 import { attributesOf } from '../control-plane/apiserver/stages/authorization.ts';
 import { isNodeAuthorized } from '../control-plane/apiserver/stages/node-authorizer.ts';
 import type { RequestInfo } from '../control-plane/apiserver/types.ts';
@@ -21,17 +21,23 @@ export interface PipelineData {
 /** Set by the server on every write, and neither a default nor the work of admission. */
 const BOOKKEEPING = /^(apiVersion|kind|status|metadata\.(?!labels|annotations|finalizers))/;
 
-export function requestFactsOf(request: HttpRequest, data: PipelineData): RequestFacts {
-  const { user, groups, info, sent, defaulted, mutated } = data;
+export function accessFactsOf({ user, groups, info }: PipelineData): AccessFacts {
   const attributes = attributesOf(info);
-  const isWhole = request.method === 'POST' || request.method === 'PUT';
   return {
-    credential: credentialKindOf(request.credential),
-    tokenAccount: claimedAccountOf(bearerTokenOf(request.credential)),
     user,
     groups,
     attributes,
     isNodeAuthorized: groups.includes('system:nodes') && isNodeAuthorized(user, attributes),
+  };
+}
+
+export function requestFactsOf(request: HttpRequest, data: PipelineData): RequestFacts {
+  const { sent, defaulted, mutated } = data;
+  const isWhole = request.method === 'POST' || request.method === 'PUT';
+  return {
+    credential: credentialKindOf(request.credential),
+    tokenAccount: claimedAccountOf(bearerTokenOf(request.credential)),
+    ...accessFactsOf(data),
     // Decoding also drops empty and unknown fields, which is not defaulting.
     defaults: isWhole ? changesBetween(sent, defaulted).filter(({ sign }) => sign !== '-') : null,
     mutations: changesBetween(defaulted, mutated),

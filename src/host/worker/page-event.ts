@@ -1,5 +1,6 @@
 /** Prepares a trace event for the page. */
 import type { PhaseEvent, TraceEvent } from '../../protocol/trace.ts';
+import { accessFactsOf, type PipelineData } from '../../engine/inspect/request-facts.ts';
 import type { Simulator } from '../../engine/world/world.ts';
 import { sizeOnWire } from './wire-size.ts';
 
@@ -19,5 +20,8 @@ function withoutBodies(event: PhaseEvent): TraceEvent {
   const data: Record<string, unknown> = {};
   for (const [name, value] of Object.entries(event.data))
     if (name === 'stages' || (typeof value !== 'object' && value !== undefined)) data[name] = value;
+  // The scene explains a refusal without asking the worker.
+  if (event.chart === 'request-pipeline' && data['code'] === 403)
+    data['access'] = accessFactsOf(event.data as PipelineData);
   return { ...event, data };
 }

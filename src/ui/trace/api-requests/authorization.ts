@@ -1,7 +1,7 @@
 /** Explains an authorization decision from the roles and bindings that were stored at the time. */
 import { allows } from '../../../kube/api/rbac-rules.ts';
 import type { PolicyRule, Role, RoleBinding, Subject } from '../../../kube/types/rbac.ts';
-import type { RequestFacts } from '../../../protocol/request-facts.ts';
+import type { AccessFacts } from '../../../protocol/request-facts.ts';
 import type { TraceWindow } from '../trace-window.ts';
 
 const GROUP = 'rbac.authorization.k8s.io';
@@ -19,13 +19,13 @@ export type Authorization =
   /** `checked` are the bindings that apply to the user. */
   | { readonly by: 'nobody'; readonly checked: readonly Grant[] };
 
-function appliesTo(subject: Subject, bindingNamespace: string, { user, groups }: RequestFacts): boolean {
+function appliesTo(subject: Subject, bindingNamespace: string, { user, groups }: AccessFacts): boolean {
   if (subject.kind === 'Group') return groups.includes(subject.name);
   if (subject.kind === 'User') return subject.name === user;
   return user === `system:serviceaccount:${subject.namespace || bindingNamespace}:${subject.name}`;
 }
 
-export function authorizationOf(trace: TraceWindow, facts: RequestFacts, us: number): Authorization {
+export function authorizationOf(trace: TraceWindow, facts: AccessFacts, us: number): Authorization {
   if (facts.groups.includes('system:masters')) return { by: 'superuser' };
   if (facts.isNodeAuthorized) return { by: 'node' };
   const { attributes } = facts;

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useText } from '../../../kit/i18n.ts';
 import css from './fsync-bars.module.css';
-import type { WritePathState } from './write-path-model.ts';
+import type { WritePathState } from '../../../trace/etcd-write-path.ts';
 
 interface FsyncBarsProps {
   readonly path: WritePathState;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { kubectl, MEMBERS, etcdTraceOf } from '../testing/etcd-trace.ts';
-import { requestAt, requestOf, writePathStateOf } from './write-path-model.ts';
+import { requestAt, requestOf, writePathStateOf } from '../../../trace/etcd-write-path.ts';
 
 const SECOND = 1_000_000;
 /** A Pod is stored within this time after it was asked for. */

@@ -14,7 +14,7 @@ import {
   requestOf,
   writePathStateOf,
   type WritePathStage,
-} from './write-path-model.ts';
+} from '../../../trace/etcd-write-path.ts';
 import css from './write-path.module.css';
 
 /** One request on etcd's write path. Outside lessons, a member's disk is shown below it. */

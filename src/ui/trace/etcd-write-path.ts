@@ -1,9 +1,9 @@
 /** Computes from the trace how far a request is along etcd's write path. */
-import type { EtcdDetail } from '../../../../protocol/view-state.ts';
-import type { PartId } from '../../../../protocol/ids.ts';
-import type { HopEvent, PhaseEvent } from '../../../../protocol/trace.ts';
-import { countUpTo } from '../../../trace/sorted-index.ts';
-import type { TraceWindow } from '../../../trace/trace-window.ts';
+import type { EtcdDetail } from '../../protocol/view-state.ts';
+import type { PartId } from '../../protocol/ids.ts';
+import type { HopEvent, PhaseEvent } from '../../protocol/trace.ts';
+import { countUpTo } from './sorted-index.ts';
+import type { TraceWindow } from './trace-window.ts';
 
 /** The stations of the textbook's picture, from the client's side to the data. */
 export const WRITE_PATH_STAGES = ['server', 'raft', 'wal', 'store'] as const;
