@@ -4,12 +4,7 @@ import type { ReactNode, SVGProps } from 'react';
 import { clamp, type Point, type Rect } from '../../diagram/geometry.ts';
 import { type GlyphStatus, StatusShape } from '../../kit/status-glyph.tsx';
 
-/** A colour `share` of the way from one to the other. */
-export function mix(from: string, to: string, share: number): string {
-  const percent = Math.round(clamp(share) * 100);
-  if (percent === 0 || percent === 100) return percent === 0 ? from : to;
-  return `color-mix(in srgb, ${to} ${percent}%, ${from})`;
-}
+export { mix } from '../../diagram/frame.ts';
 
 const INVISIBLE_BELOW = 0.005;
 

@@ -1,0 +1,132 @@
+/** Rows and columns. A box is never smaller than its content, so siblings cannot overlap and text cannot be cut. */
+import type { Item, Paint, Target, TextStyle } from './frame.ts';
+import { type Rect, rect, type Size } from './geometry.ts';
+import { LINE_HEIGHT_IN_EM, measureText } from './measure-text.ts';
+
+type Alignment = 'start' | 'centre' | 'end';
+
+export interface BoxOptions {
+  /** A box with the same id in two frames moves from one place to the other. */
+  readonly id?: string;
+  readonly gap?: number;
+  readonly padding?: number | readonly [vertical: number, horizontal: number];
+  /** Minimum sizes. */
+  readonly width?: number;
+  readonly height?: number;
+  /** Its share of the parent's free space. */
+  readonly grow?: number;
+  /** Across the direction. By default, a row centres its children and a column stretches them. */
+  readonly align?: Alignment | 'stretch';
+  readonly justify?: Alignment;
+  readonly paint?: Paint;
+  readonly target?: Target;
+  /** See `Item.cue`. Children inherit it. */
+  readonly cue?: number;
+}
+
+export interface Box extends BoxOptions, Size {
+  readonly width: number;
+  readonly height: number;
+  readonly isRow: boolean;
+  readonly children: readonly Box[];
+}
+
+export type Child = Box | false | undefined;
+
+const SHARE_BEFORE = { start: 0, stretch: 0, centre: 0.5, end: 1 } as const;
+
+const paddingOf = ({ padding = 0 }: BoxOptions) =>
+  typeof padding === 'number' ? ([padding, padding] as const) : padding;
+
+const lengthOf = (children: readonly Box[], isRow: boolean, gap: number): number =>
+  children.reduce((sum, { width, height }, i) => sum + (isRow ? width : height) + (i > 0 ? gap : 0), 0);
+
+function measure(isRow: boolean, options: BoxOptions, given: readonly Child[]): Box {
+  const children = given.filter((child) => child !== false && child !== undefined);
+  const along = lengthOf(children, isRow, options.gap ?? 0);
+  const across = children.reduce((max, { width, height }) => Math.max(max, isRow ? height : width), 0);
+  const [vertical, horizontal] = paddingOf(options);
+  return {
+    ...options,
+    isRow,
+    children,
+    width: Math.max(options.width ?? 0, (isRow ? along : across) + 2 * horizontal),
+    height: Math.max(options.height ?? 0, (isRow ? across : along) + 2 * vertical),
+  };
+}
+
+export const row = (options: BoxOptions, ...children: readonly Child[]): Box =>
+  measure(true, options, children);
+
+export const column = (options: BoxOptions, ...children: readonly Child[]): Box =>
+  measure(false, options, children);
+
+/** Takes the free space between its siblings. */
+export const SPACER = row({ grow: 1 });
+
+export const text = (content: string, style: TextStyle): Box =>
+  row({
+    width: measureText(content, style),
+    height: style.size * LINE_HEIGHT_IN_EM,
+    paint: { kind: 'text', text: content, ...style },
+  });
+
+/** Rows that are at most `width` wide, unless a single child is wider. */
+export function wrapped(width: number, gap: number, children: readonly Box[]): Box {
+  const rows: Box[][] = [];
+  let free = Number.NEGATIVE_INFINITY;
+  for (const child of children) {
+    if (child.width > free) {
+      rows.push([]);
+      free = width;
+    }
+    rows.at(-1)?.push(child);
+    free -= child.width + gap;
+  }
+  return column({ gap }, ...rows.map((cells) => row({ gap, align: 'stretch' }, ...cells)));
+}
+
+function childRects(box: Box, area: Rect): readonly Rect[] {
+  const { isRow, children, gap = 0, justify = 'start', align = isRow ? 'centre' : 'stretch' } = box;
+  const [vertical, horizontal] = paddingOf(box);
+  const [x, y] = [area.x + horizontal, area.y + vertical];
+  const [width, height] = [area.width - 2 * horizontal, area.height - 2 * vertical];
+  const [along, across] = isRow ? [width, height] : [height, width];
+  const free = along - lengthOf(children, isRow, gap);
+  const shares = children.reduce((sum, { grow = 0 }) => sum + grow, 0);
+  let next = shares > 0 ? 0 : free * SHARE_BEFORE[justify];
+  return children.map((child) => {
+    const [ownLength, ownBreadth] = isRow ? [child.width, child.height] : [child.height, child.width];
+    const length = ownLength + (child.grow ? (free * child.grow) / shares : 0);
+    const breadth = align === 'stretch' && child.paint?.kind !== 'text' ? across : ownBreadth;
+    const [start, offset] = [next, (across - breadth) * SHARE_BEFORE[align]];
+    next += length + gap;
+    return isRow
+      ? rect(x + start, y + offset, length, breadth)
+      : rect(x + offset, y + start, breadth, length);
+  });
+}
+
+/** Text is identified by its content, so that a new value replaces the old one instead of moving. */
+const nameOf = (paint: Paint): string =>
+  paint.kind === 'text' ? `"${paint.text}"` : paint.kind === 'icon' ? paint.name : paint.kind;
+
+/** Places a box in an area that is at least its size. Boxes without an id or paint only arrange others. */
+export function arrange(root: Box, area: Rect): readonly Item[] {
+  const items: Item[] = [];
+  const counts = new Map<string, number>();
+  const place = (box: Box, at: Rect, parent: string, inherited: number | undefined): void => {
+    const { paint, target, cue = inherited } = box;
+    let id = box.id ?? (paint && `${parent} ${nameOf(paint)}`);
+    if (id !== undefined) {
+      const count = counts.get(id) ?? 0;
+      counts.set(id, count + 1);
+      if (count > 0) id = `${id} ${count}`;
+      items.push({ id, parent, rect: at, paint, target, cue });
+    }
+    for (const [i, inner] of childRects(box, at).entries())
+      place(box.children[i] as Box, inner, id ?? parent, cue);
+  };
+  place(root, area, '', undefined);
+  return items;
+}

@@ -1,0 +1,79 @@
+/** A frame is a finished picture as plain data: boxes with stable ids, and the wires between them. */
+import type { Point, Rect, Size } from './geometry.ts';
+import type { Font } from './measure-text.ts';
+
+export interface Surface {
+  /** `paper` has a folded corner, and `tag` a pointed left end. */
+  readonly kind: 'rect' | 'paper' | 'tag';
+  readonly fill: string;
+  readonly stroke?: string;
+  readonly strokeWidth?: number;
+  readonly radius?: number;
+  readonly isDashed?: boolean;
+  /** The colour of diagonal stripes. */
+  readonly hatch?: string;
+}
+
+export interface TextStyle extends Font {
+  readonly colour: string;
+  readonly isStruck?: boolean;
+}
+
+export type Paint =
+  | Surface
+  | ({ readonly kind: 'text'; readonly text: string } & TextStyle)
+  | { readonly kind: 'icon'; readonly name: string; readonly colour: string }
+  /** During a motion, its arc goes from `start` to `share` of the circle. */
+  | { readonly kind: 'ring'; readonly start: number; readonly share: number; readonly colour: string };
+
+/** What a box stands for. It can be selected, and screen readers get its label. */
+export interface Target {
+  readonly kind: 'part' | 'object';
+  readonly id: string;
+  readonly label: string;
+}
+
+export interface Item {
+  readonly id: string;
+  /** The id of the enclosing item, or empty. */
+  readonly parent: string;
+  readonly rect: Rect;
+  readonly paint: Paint | undefined;
+  readonly target: Target | undefined;
+  /** The progress of a motion at which the item appears or changes. Without it, as soon as it is in place. */
+  readonly cue: number | undefined;
+  readonly opacity?: number;
+}
+
+export interface Wire {
+  readonly id: string;
+  readonly points: readonly Point[];
+  readonly colour: string;
+  readonly width: number;
+  readonly isDotted?: boolean;
+  readonly hasArrow?: boolean;
+  /** It travels at the tip while the wire is drawn. */
+  readonly cargo?: Surface;
+  /** A marked point on the way. */
+  readonly junction?: Point;
+  /** The part of a motion in which it is drawn from start to end. */
+  readonly span?: readonly [from: number, to: number];
+  /** The share of its length that is drawn. */
+  readonly drawn?: number;
+  readonly opacity?: number;
+}
+
+/** Painted in this order: `items`, parents first, then `wires`, then `labels`. */
+export interface Frame {
+  readonly size: Size;
+  readonly items: readonly Item[];
+  readonly wires: readonly Wire[];
+  readonly labels: readonly Item[];
+}
+
+/** A colour `share` of the way from one to the other. */
+export function mix(from: string, to: string, share: number): string {
+  const percent = Math.round(share * 100);
+  if (percent <= 0 || from === to) return from;
+  return percent >= 100 ? to : `color-mix(in srgb, ${to} ${percent}%, ${from})`;
+}

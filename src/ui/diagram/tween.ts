@@ -1,0 +1,118 @@
+/** The frames between two frames. Items leave, then the others move, and then new ones arrive at their cues. */
+import { ease, glide, ramp } from './easing.ts';
+import { type Frame, type Item, mix, type Paint, type Wire } from './frame.ts';
+import { lerp, lerpPoint, lerpRect, type Rect } from './geometry.ts';
+
+const LEFT_AT = 0.08;
+/** From this progress on, everything is in its place. */
+export const MOVED_AT = 0.28;
+/** How much of a motion an item takes to appear or change. */
+export const CHANGE_SHARE = 0.1;
+
+function blend(
+  from: Paint | undefined,
+  to: Paint | undefined,
+  moved: number,
+  changed: number,
+): Paint | undefined {
+  if (from?.kind === 'text' && to?.kind === 'text')
+    return { ...to, size: lerp(from.size, to.size, moved), colour: mix(from.colour, to.colour, changed) };
+  const nearest = changed < 0.5 ? from : to;
+  if (from && to && nearest && 'fill' in from && 'fill' in to && 'fill' in nearest)
+    return { ...nearest, fill: mix(from.fill, to.fill, changed) };
+  return nearest;
+}
+
+const hasRoom = (before: Rect, after: Rect): boolean =>
+  Math.abs(before.height - after.height) < 4 && after.width > before.width - 16;
+
+type Tween<T> = (progress: number) => T | undefined;
+
+function arriving(item: Item, old: Item | undefined): Tween<Item> {
+  const { cue = old ? LEFT_AT : MOVED_AT - CHANGE_SHARE / 2, paint } = item;
+  const isStill =
+    old !== undefined && JSON.stringify([old.rect, old.paint]) === JSON.stringify([item.rect, paint]);
+  const isOver = (progress: number) => isStill || progress >= Math.max(MOVED_AT, cue + CHANGE_SHARE);
+  return (progress) => {
+    // The same object lets the renderer skip it.
+    if (isOver(progress) && paint?.kind !== 'ring') return item;
+    const [moved, changed] = [
+      glide(progress, LEFT_AT / 2, MOVED_AT),
+      ease(progress, cue, cue + CHANGE_SHARE),
+    ];
+    const now = old
+      ? {
+          ...item,
+          rect: lerpRect(old.rect, item.rect, moved),
+          paint: blend(old.paint, paint, moved, changed),
+        }
+      : { ...item, opacity: changed };
+    if (now.opacity === 0) return undefined;
+    if (paint?.kind !== 'ring') return now;
+    const share = lerp(paint.start, paint.share, ramp(progress, MOVED_AT, 0.85));
+    return { ...now, paint: { ...paint, share } };
+  };
+}
+
+/** An old value stays on its card until the new one arrives, if the card still has room for it. */
+function leaving(item: Item, from: ReadonlyMap<string, Item>, to: ReadonlyMap<string, Item>): Tween<Item> {
+  let home = from.get(item.parent);
+  while (home !== undefined && !to.has(home.id)) home = from.get(home.parent);
+  const next = home && to.get(home.id);
+  const start = home && next?.cue && hasRoom(home.rect, next.rect) ? next.cue - LEFT_AT / 2 : 0;
+  const [dx, dy] = home && next ? [next.rect.x - home.rect.x, next.rect.y - home.rect.y] : [0, 0];
+  return (progress) => {
+    const opacity = 1 - ramp(progress, start, start + LEFT_AT);
+    const moved = glide(progress, LEFT_AT / 2, MOVED_AT);
+    const rect = { ...item.rect, x: item.rect.x + dx * moved, y: item.rect.y + dy * moved };
+    return opacity === 0 ? undefined : { ...item, rect, opacity, target: undefined };
+  };
+}
+
+const byId = <T extends { readonly id: string }>(all: readonly T[]) =>
+  new Map(all.map((one) => [one.id, one]));
+
+function itemTweens(before: readonly Item[], after: readonly Item[]): readonly Tween<Item>[] {
+  const [from, to] = [byId(before), byId(after)];
+  const gone = before.filter(({ id }) => !to.has(id));
+  return [
+    ...after.map((item) => arriving(item, from.get(item.id))),
+    ...gone.map((item) => leaving(item, from, to)),
+  ];
+}
+
+function wireTween(wire: Wire, old: Wire | undefined): Tween<Wire> {
+  const [start, end] = wire.span ?? [MOVED_AT - CHANGE_SHARE / 2, MOVED_AT + CHANGE_SHARE / 2];
+  return (progress) => {
+    if (progress >= end) return wire;
+    if (old?.points.length !== wire.points.length)
+      return progress <= start ? undefined : { ...wire, drawn: glide(progress, start, end) };
+    const moved = glide(progress, LEFT_AT / 2, MOVED_AT);
+    return { ...wire, points: wire.points.map((to, i) => lerpPoint(old.points[i] ?? to, to, moved)) };
+  };
+}
+
+function wireTweens(before: readonly Wire[], after: readonly Wire[]): readonly Tween<Wire>[] {
+  const [from, to] = [byId(before), byId(after)];
+  const gone = before.filter(({ id, points }) => to.get(id)?.points.length !== points.length);
+  const fade = (wire: Wire) => (progress: number) =>
+    progress < LEFT_AT ? { ...wire, opacity: 1 - progress / LEFT_AT } : undefined;
+  return [...after.map((wire) => wireTween(wire, from.get(wire.id))), ...gone.map(fade)];
+}
+
+/** Matches the two frames once. The returned function is cheap enough for every animation frame. */
+export function tween(from: Frame, to: Frame): (progress: number) => Frame {
+  const items = itemTweens(from.items, to.items);
+  const labels = itemTweens(from.labels, to.labels);
+  const wires = wireTweens(from.wires, to.wires);
+  return (progress) => {
+    if (progress <= 0 || progress >= 1) return progress <= 0 ? from : to;
+    const at = <T>(tweens: readonly Tween<T>[]) => tweens.flatMap((one) => one(progress) ?? []);
+    const moved = glide(progress, LEFT_AT / 2, MOVED_AT);
+    const size = {
+      width: lerp(from.size.width, to.size.width, moved),
+      height: lerp(from.size.height, to.size.height, moved),
+    };
+    return { size, items: at(items), wires: at(wires), labels: at(labels) };
+  };
+}
