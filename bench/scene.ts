@@ -13,7 +13,9 @@ const REQUESTS_IN_MILLI_CPU = [500, 1000, 2000, 2500, 3000, 1500, 750];
 const timeMotions = (page: Page): Promise<Frames> =>
   page.evaluate(
     ([warm, frames]) => {
-      const { playhead, storySteps } = window.__orrery;
+      const { playhead, state } = window.__orrery;
+      // Reaching a replay's last step would end it.
+      const storySteps = window.__orrery.storySteps.slice(0, state.replay ? -1 : undefined);
       let frame = 0;
       return (window as unknown as { __timeFrames: FrameTimer }).__timeFrames(warm, frames, () => {
         frame += 1;
@@ -69,6 +71,27 @@ async function timeLive(page: Page, { preset, pods }: (typeof CLUSTERS)[number])
   );
 }
 
+/** From the click to the first frame of the stage, including the loading of its code. */
+const timeOpening = (page: Page): Promise<number> =>
+  page.getByRole('button', { name: /^Replay:/ }).evaluate(async (button: HTMLElement) => {
+    const startInMs = performance.now();
+    button.click();
+    while (document.querySelector('[data-form="stage"] text') === null)
+      await new Promise(requestAnimationFrame);
+    return Math.round(performance.now() - startInMs);
+  });
+
+async function timeReplay(page: Page, preset: string, replicas: number) {
+  await waitForWorld(page);
+  await page.evaluate((name) => window.__orrery.changeWorld(name), preset);
+  await waitForWorld(page);
+  const line = `kubectl create deployment shop --image=nginx:1.27 --replicas=${replicas}`;
+  await performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 20_000_000);
+  const openInMs = await timeOpening(page);
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  return { open_ms: openInMs, ...(await withWork(page, timeMotions)) };
+}
+
 export async function run(): Promise<void> {
   const harness = await openPageHarness();
   try {
@@ -87,6 +110,20 @@ export async function run(): Promise<void> {
       for (const milliCpu of REQUESTS_IN_MILLI_CPU) answers.push(await timeWhatIf(page, milliCpu));
       const result = { bench: 'scene', example: name, ...frames, what_if_ms: Math.round(medianOf(answers)) };
       process.stdout.write(`${JSON.stringify(result)}\n`);
+      await page.context().close();
+    }
+    for (const [preset, replicas] of [
+      ['ha+dns', 3],
+      ['nodes-100', 30],
+    ] as const) {
+      const page = await harness.open(
+        { viewport: { width: 1366, height: 768 } },
+        async (blank) => void (await blank.addInitScript(giveTimer)),
+        '/?mode=playground',
+      );
+      process.stdout.write(
+        `${JSON.stringify({ bench: 'scene', replay: preset, ...(await timeReplay(page, preset, replicas)) })}\n`,
+      );
       await page.context().close();
     }
     for (const cluster of CLUSTERS) {

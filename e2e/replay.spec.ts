@@ -18,18 +18,19 @@ test('a replay shows the decision and the running Pod, and returns to Live', asy
   const bar = page.getByRole('region', { name: 'Replay', exact: true });
   const caption = page.getByRole('region', { name: 'What happens and why' });
   await start.click();
-  const outline = page.getByRole('region', { name: 'Outline of the replay' });
-  await expect(outline).toContainText(CREATE);
-  await expect(outline).toBeFocused();
+  const command = page.locator('[data-replayed-command]');
+  await expect(command).toContainText(CREATE);
+  await expect(bar).toBeFocused();
   await expect(terminalOf(page).locator('textarea')).toBeHidden();
-  await expect(bar.getByRole('listitem')).toHaveText(['Write', 'Controller', 'Start', 'Result']);
+  await expect(bar.getByRole('listitem')).toHaveText(['Store', 'Reconcile', 'Schedule', 'Run']);
   await caption.getByRole('button', { name: 'Pause' }).click();
+  await bar.getByRole('button').nth(1).click();
   await expectAccessible(page, 'replay');
 
   const lastSegment = bar.getByRole('listitem').last().getByRole('button').last();
   const next = caption.getByRole('button', { name: 'Next', exact: true });
-  await outline.getByRole('button', { name: 'A controller creates the missing Pods' }).click();
-  await outline.getByRole('button', { name: /^Scheduling: / }).click();
+  await bar.getByRole('button', { name: /^kube-scheduler binds/ }).click();
+  await bar.getByRole('button', { name: 'Expand' }).click();
   await expect(page.locator('section[data-motion="enqueue"]')).toBeVisible();
   await page.waitForFunction(() => !window.__orrery.playhead.isInMotion);
   await next.click();
@@ -38,11 +39,12 @@ test('a replay shows the decision and the running Pod, and returns to Live', asy
   await expect(page.getByRole('heading', { name: /^Which node for Pod web-/ })).toBeVisible();
   await expect(caption).toContainText('Filter: web-');
   await expect(terminalOf(page)).toContainText('deployment.apps/web created');
+  await bar.getByRole('button', { name: 'Collapse' }).click();
   await lastSegment.click();
   await expect(caption).toContainText('Running');
   await page
     .locator('#map')
-    .getByRole('button', { name: /^Pod web-/ })
+    .getByRole('button', { name: /^Pod web-[^,]*, Running/ })
     .click();
   await page
     .getByRole('complementary', { name: 'Inspector' })
@@ -56,7 +58,7 @@ test('a replay shows the decision and the running Pod, and returns to Live', asy
   await expectPace(page, 'live');
 
   await start.click();
-  await expect(outline).toBeVisible();
+  await expect(bar).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(page.getByText('running in real time')).toBeVisible();
   await expect(start).toBeFocused();

@@ -31,10 +31,11 @@ test.describe('with the panels open', () => {
     await page.keyboard.press('Tab');
     await expect(page.getByRole('button', { name: 'Replay: kubectl create configmap a' })).toBeFocused();
     await page.keyboard.press('Enter');
-    const outline = page.getByRole('region', { name: 'Outline of the replay' });
-    await expect(outline).toContainText('kubectl create configmap a');
+    const command = page.locator('[data-replayed-command]');
+    await expect(command).toContainText('kubectl create configmap a');
+    await expect(page.getByRole('region', { name: 'Replay', exact: true })).toBeFocused();
     await page.keyboard.press('Escape');
-    await expect(outline).toHaveCount(0);
+    await expect(command).toHaveCount(0);
     await expect(terminal).toContainText('$ kubectl get configmap a -o name');
   });
 });

@@ -34,6 +34,7 @@ export const QUICK_TESTS: Readonly<Record<string, string>> = {
   'time travel': 'tests/integration/session/whole-session.test.ts',
   releases: 'tests/integration/releases/sessions.test.ts',
   scene: 'src/ui/scene/cluster/model/steps.integration.test.ts',
+  'replay frames': 'src/ui/scene/stage/random-commands.integration.test.ts',
   'Objects view': 'src/ui/objects/objects.integration.test.ts',
   'inside views': 'src/ui/xray/etcd/write-path/write-path-model.integration.test.ts',
   lessons: 'src/ui/learn/player/alternative-solution.integration.test.ts',

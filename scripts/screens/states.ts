@@ -139,8 +139,8 @@ const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
     await show(page, { mode: 'playground', depth: 2, selection: null });
     await run(page, 'kubectl set image deployment/shop nginx=nginx:1.28', 30 * SECOND_IN_US);
     await page.getByRole('button', { name: /^Replay: kubectl set image/ }).click();
-    await page.getByText(/from the clients fail/).waitFor();
-    await goToStoryStep(page, 'outline.scale-old');
+    await page.getByRole('button', { name: /^Each time a new Pod/ }).waitFor();
+    await goToStoryStep(page, 'stage.rollout.done');
   },
   async 'playground-download'(page) {
     await openPlayground(page);

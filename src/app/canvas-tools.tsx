@@ -4,6 +4,7 @@ import { useText } from '../ui/kit/i18n.ts';
 import { Slot } from '../ui/kit/slot.tsx';
 import { ANY_TARGET } from '../ui/session/any-target.ts';
 import { usePermits, useSession } from '../ui/session/hooks.ts';
+import { ReplayLatestButton } from './replay-bar.tsx';
 import css from './stage.module.css';
 
 /** The right end of the view switch's row. The scene puts its zoom buttons into the slot. */
@@ -13,6 +14,7 @@ export function CanvasTools() {
   const canBreak = usePermits('faults');
   return (
     <div className={css.tools}>
+      <ReplayLatestButton />
       {canBreak && (
         <Button
           look="quiet"

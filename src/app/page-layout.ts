@@ -61,7 +61,7 @@ function usualLayoutOf(state: SessionState, input: LayoutInput): PageLayout {
   const isBeside = isBesideTerminal(state, input);
   const isWire = isAtTraceDepth(state) && !isDrawer && !isBeside;
   const closedPanels = isDrawer && hasStoryLayout ? null : 'collapsed';
-  const hasCaption = !isPresentation && !isComparison && needsCaption(state, isWire);
+  const hasCaption = !isComparison && needsCaption(state, isWire);
   const isStory = isPresentation || (hasStoryLayout && isStoryShown(state));
   const side = isPresentation || isComparison ? null : sideOf(state, input);
   const caption = hasCaption ? captionOf(state, isStory && !isOpen) : null;
@@ -89,7 +89,7 @@ const hasBandCalloutOf = (state: SessionState, input: LayoutInput, caption: Capt
   state.lesson !== null && !input.isNarrow && (isPresentationLayout(state) || caption === 'story');
 
 const needsCaption = (state: SessionState, isWire: boolean): boolean =>
-  state.replay !== null || !(isWire || isArchitectureAlone(state));
+  state.replay !== null || !(isWire || isArchitectureAlone(state) || isPresentationLayout(state));
 
 const isStoryShown = (state: SessionState): boolean =>
   state.compare === null && (state.depth === 1 || state.inside !== null) && !isArchitectureAlone(state);
@@ -108,6 +108,7 @@ function hasTransportOf(
 }
 
 function captionOf(state: SessionState, isLarge: boolean): CaptionLook | null {
+  if (state.replay !== null) return 'slim';
   if (permits(state, 'story')) return isLarge ? 'story' : 'line';
   return state.pace === 'live' && state.inside === null ? null : 'slim';
 }
@@ -117,7 +118,7 @@ function sideOf(state: SessionState, { isNarrow, hasSelection }: LayoutInput): P
   if (state.xray !== null) return 'xray-inspector';
   if (!usesDrawer(state)) return hasSelection && !isNarrow ? 'inspector' : null;
   if (hasSelection && (state.view === 'objects' || !isNarrow)) return 'inspector';
-  // A lesson's picture needs the column's space.
-  if (state.lesson !== null) return null;
+  // The picture of a lesson or a replay needs the column's space.
+  if (state.lesson !== null || state.replay !== null) return null;
   return isNarrow || state.textSize === 'large' ? null : 'story';
 }

@@ -26,7 +26,7 @@ import { Sheets } from './sheets.tsx';
 import { usePodHighlight } from '../ui/widgets/objects/use-pod-highlight.ts';
 import css from './shell.module.css';
 import { Stage } from './stage.tsx';
-import { useIsNarrow, usePageLayout } from './use-page-layout.ts';
+import { useHasSelection, useIsNarrow, usePageLayout } from './use-page-layout.ts';
 
 const RequestList = lazy(async () => ({
   default: (await import('../ui/panels/trace/request-list.tsx')).RequestList,
@@ -143,10 +143,17 @@ const hasSheet = ({ isBeside, panels }: PageLayout): boolean => isBeside && pane
 
 function OwnCluster({ layout }: { readonly layout: PageLayout }) {
   const isNarrow = useIsNarrow();
+  // In a narrow window, the inspector is one of the panels.
+  const hasSelection = useHasSelection();
+  const isReplaying = useSessionState((state) => state.replay !== null);
   const { isPresentation, isComparison, isWire, isBeside, caption, panels, side, hasBandCallout } = layout;
   return (
     <>
-      <div className={isWire ? `${css.left} ${css.wire}` : css.left} data-beside={isBeside}>
+      <div
+        className={isWire ? `${css.left} ${css.wire}` : css.left}
+        data-beside={isBeside}
+        data-replay={isReplaying && !(isNarrow && hasSelection)}
+      >
         {isComparison ? <Comparison /> : <CanvasRow layout={layout} />}
         {isPresentation && (
           <Suspense fallback={null}>

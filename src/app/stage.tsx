@@ -23,6 +23,7 @@ import {
 } from './canvas-views.ts';
 import { SceneAndInside } from './inside-panel.tsx';
 import { useIsPodSceneSettled } from './load-pod-scene.ts';
+import { ReplayedCommand } from './replay-bar.tsx';
 import { RestoreCover } from './restore-cover.tsx';
 import css from './stage.module.css';
 import { ViewSwitch } from './view-switch.tsx';
@@ -54,7 +55,8 @@ function switchPlacementOf(state: SessionState, needsRow: boolean): 'row' | 'flo
   if (state.xray !== null || state.inside !== null || isPresentationLayout(state)) return 'none';
   if (state.view === 'architecture') return state.lesson === null ? 'floating' : 'row';
   if (state.overlay === 'lesson-maker') return 'none';
-  const hasFreeCorner = state.depth !== 3 && state.clusters.length === 0 && !needsRow;
+  const hasFreeCorner =
+    state.depth !== 3 && state.clusters.length === 0 && state.replay === null && !needsRow;
   return state.view === 'objects' || hasFreeCorner ? 'floating' : 'row';
 }
 
@@ -78,6 +80,7 @@ export function Stage() {
     >
       <RestoreCover />
       {placement !== 'none' && <ViewSwitch />}
+      {placement === 'row' && <ReplayedCommand />}
       {placement === 'row' && hasToolbar && <CanvasTools />}
       {placement === 'row' && isPhone && <TerminalButton className={css.terminal} />}
       <div className={css.canvas}>
@@ -157,14 +160,16 @@ function InsideView({ part }: { readonly part: string }) {
 const hasObservability = ({ world }: SessionState): boolean => /\+(?:prometheus|logs)\b/.test(world);
 
 function ClusterView() {
-  const isCovered = useSessionState((state) => state.xray !== null || state.exhibits.length > 0);
+  const isCovered = useSessionState(
+    (state) => state.xray !== null || state.exhibits.length > 0 || state.replay !== null,
+  );
   const hasControls = useSessionState((state) => !isPresentationLayout(state) && state.xray === null);
   const roster = useSessionState((state) => state.roster);
   const hasRuntimeChains = useMemo(() => roster.some(({ kind }) => kind === 'runc'), [roster]);
   const isObservable = useSessionState(hasObservability);
   const isBeside = useIsBesideTerminal();
   const hasSelectionBar = useSessionState((state) => permits(state, 'faults') && !isBeside);
-  const isFree = useSessionState((state) => state.lesson === null);
+  const isFree = useSessionState((state) => state.lesson === null && state.replay === null);
   const canSendTraffic = usePermits('anyAction') && isFree;
   const hasAllViews = usePermits('allViews');
 

@@ -42,6 +42,7 @@ export function Workspace() {
   const isStarting = useSessionState((state) => state.engine === 'starting');
   const hasEnded = usePermits('debrief');
   const isPhone = useIsPhone();
+  const isReplaying = useSessionState((state) => state.replay !== null);
   const isMapNeeded = useSessionState(needsMap);
   const [choice, setChoice] = useState<{ context: string; isShown: boolean } | null>(null);
   const context = `${hasEnded} ${isMapNeeded}`;
@@ -70,6 +71,7 @@ export function Workspace() {
       role={hasMap && !isStarting ? undefined : 'main'}
       className={css.workspace}
       data-lab-workspace
+      data-replay={isReplaying}
       data-beside={isBeside}
       aria-busy={isStarting}
     >

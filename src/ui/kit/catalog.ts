@@ -38,6 +38,7 @@ import type enSearch from './i18n/en/search.json';
 import enShare from './i18n/en/share.json';
 import enShell from './i18n/en/shell.json';
 import enSimplified from './i18n/en/simplified.json';
+import type enStage from './i18n/en/stage.json';
 import type enState from './i18n/en/state.json';
 import enStorage from './i18n/en/storage.json';
 import enStory from './i18n/en/story.json';
@@ -110,6 +111,7 @@ export type TextCode =
   | keyof typeof enShare
   | keyof typeof enShell
   | keyof typeof enSimplified
+  | keyof typeof enStage
   | keyof typeof enState
   | keyof typeof enStorage
   | keyof typeof enStory

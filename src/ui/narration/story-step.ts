@@ -48,6 +48,9 @@ export interface StoryStep {
   readonly asksForCard?: boolean;
   /** In a lesson: the messages that led to the step, in order. */
   readonly hops?: readonly EventId[];
+  /** In a replay: the name of its chapter, and the steps that it expands into. */
+  readonly title?: Text;
+  readonly details?: (() => readonly StoryStep[]) | undefined;
 }
 
 /** An instant, and the share of a motion that has played by then. Both increase from one keyframe to the next. */
@@ -74,7 +77,10 @@ export const instantAtProgress = (step: Motion, progress: number): number => int
 
 /** A step of a Pod's story, which has a picture and a progress row of its own. */
 export const isPodMotion = (step: StoryStep | undefined): boolean =>
-  step?.motionInSeconds !== undefined && step.position === undefined && !step.isInside;
+  step?.motionInSeconds !== undefined &&
+  step.position === undefined &&
+  step.title === undefined &&
+  !step.isInside;
 
 /** Whoever tells what is seen: the free story, a scheduling decision from inside, a lesson. Beats are sorted by time and pure functions of the trace. */
 export interface StorySource {

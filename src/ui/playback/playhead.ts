@@ -254,8 +254,8 @@ export class Playhead {
     const next = this.#storySteps.findIndex(({ atUs }) => atUs > this.us);
     const [held, coming] = [this.#storySteps[next - 1], this.#storySteps[next]];
     if (this.mode === 'ratio' || held?.motionInSeconds === undefined || coming === undefined) return;
-    // The first step has nothing to play.
-    if (this.us >= held.standUs || next === 1) this.#move(coming.atUs);
+    // Except in a replay, the first step has nothing to play.
+    if (this.us >= held.standUs || (next === 1 && !this.isReplaying)) this.#move(coming.atUs);
   }
 
   /** Pausing rounds the time down, which can be before the start of a motion that takes no virtual time. */

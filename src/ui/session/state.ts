@@ -15,7 +15,7 @@ import type {
 import { type CardArrangement, DEFAULT_ARRANGEMENT } from '../storage/card-arrangement.ts';
 import type { UserBookmark } from '../storage/user-bookmark.ts';
 import type { PauseCondition } from '../playback/pause-conditions.ts';
-import type { LogEvent } from '../../protocol/trace.ts';
+import type { LogEvent, NoteEvent } from '../../protocol/trace.ts';
 import type { StorySource } from '../narration/story-step.ts';
 import type { Pace, PaceMode, PaceSettings } from '../playback/pace-settings.ts';
 import type { Locale, TranslatableText } from '../kit/i18n.ts';
@@ -57,10 +57,11 @@ export type CanvasView = (typeof CANVAS_VIEWS)[number];
 /** The family of flows that the Architecture view lights. */
 export type ArchitectureLayer = (typeof ARCHITECTURE_LAYERS)[number];
 
-/** A command that is being replayed in slow motion (`replay.ts`). */
+/** A command or fault that is being replayed in slow motion (`replay.ts`). */
 export interface Replay {
-  readonly prompt: LogEvent;
-  /** The command's `root.action` note. */
+  /** The typed line, or the fault's note. */
+  readonly prompt: LogEvent | NoteEvent;
+  /** Its `root.action` or `root.fault` note. */
   readonly root: EventId;
   /** Now: where the playhead returns to. */
   readonly returnUs: number;

@@ -1,18 +1,13 @@
 /** The clients' requests that fail while a command takes effect. */
 import type { Text } from '../../../protocol/text.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
 import { trafficHealthAt } from '../../trace/traffic/responses.ts';
 import { isSample, requestsBetween } from '../../trace/traffic/sent-requests.ts';
 import { outlineText } from './texts.ts';
-import type { CommandCase } from './writes.ts';
 
-/** Undefined if none fail, or if the command cannot be the cause: it wrote nothing, or they failed before it too. */
-export function failedRequestsOf(
-  { trace, own }: CommandCase,
-  fromUs: number,
-  toUs: number,
-): Text | undefined {
-  const [first] = own;
-  if (first === undefined || trafficHealthAt(trace, first.atUs) !== 'ok') return undefined;
+/** Undefined if none fail, or if they failed before the command too. */
+export function failedRequestsOf(trace: TraceWindow, fromUs: number, toUs: number): Text | undefined {
+  if (trafficHealthAt(trace, fromUs) !== 'ok') return undefined;
   const requests = requestsBetween(trace, fromUs, toUs);
   const n = requests.filter(({ isLost }) => isLost).length;
   if (n === 0) return undefined;

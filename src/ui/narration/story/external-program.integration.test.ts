@@ -2,7 +2,9 @@ import { expect, test } from 'vitest';
 import type { Action } from '../../../protocol/action.ts';
 import { bookmarksOf } from '../../playback/bookmarks.ts';
 import { translatorFor } from '../../kit/i18n.ts';
-import { outlineOf } from '../outline/outline.ts';
+import type { NoteEvent } from '../../../protocol/trace.ts';
+import { actionStory } from '../../scene/stage/story/action-story.ts';
+import { narratedSteps } from '../outline/outline.ts';
 import { storyOf } from '../story.ts';
 import { openStoryHarness, type StoryHarness } from './testing/story-harness.ts';
 
@@ -46,18 +48,22 @@ test("a Pod that a real scheduler binds is one story, without the simulated sche
   const play = bindAfter(SECOND / 4);
   const marks = bookmarksOf(play.trace).filter(({ kind }) => kind === 'action');
   expect(marks).toHaveLength(1);
-  const outline = outlineOf(play.trace, marks[0]?.event ?? 0);
-  const captions = outline.steps.map((step) => play.read(step));
-  expect(outline.steps.map(({ what }) => translatorFor('en').say(what)).slice(2, 6)).toEqual([
+  const action = play.trace.eventById(marks[0]?.event ?? 0) as NoteEvent;
+  const narrated = narratedSteps(play.trace, action.id);
+  const captions = narrated.map((step) => play.read(step));
+  expect(narrated.map(({ what }) => translatorFor('en').say(what)).slice(4, 8)).toEqual([
     'Pod mine is stored, but nothing runs yet.',
     'kube-scheduler (external) gets a watch event for Pod mine.',
     'kube-scheduler (external) binds Pod mine to node-2.',
     'The kubelet on node-2 sees Pod mine.',
   ]);
-  expect(captions[4]).toContain('Inferred cause');
+  expect(captions[6]).toContain('Inferred cause');
   expect(captions.at(-1)).toContain('Pod mine is Running.');
   expect(captions.join(' ')).not.toMatch(/filter|score/i);
-  expect(outline.createdPod).toBeUndefined();
+  const replayed = actionStory(play.trace, action, translatorFor('en')).map((step) => play.read(step));
+  expect(replayed[2]).toContain('kube-scheduler (external) gets a watch event for Pod mine.');
+  expect(replayed[3]).toMatch(/^kube-scheduler \(external\) binds Pod mine to node-2/);
+  expect(replayed.join(' ')).not.toMatch(/filter|score/i);
   for (const depth of [1, 2, 3] as const)
     expect(
       new Set(

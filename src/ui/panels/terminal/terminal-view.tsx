@@ -33,8 +33,6 @@ const LessonSuggestion = lazy(async () => ({
   default: (await import('./lesson-suggestion.tsx')).LessonSuggestion,
 }));
 
-const ReplayOutline = lazy(async () => ({ default: (await import('./replay-outline.tsx')).ReplayOutline }));
-
 interface TerminalViewProps {
   /** Terminal session: t1, t2. */
   readonly id: string;
@@ -73,8 +71,6 @@ export function TerminalView({ id }: TerminalViewProps) {
   const isRestoring = useSessionState((state) => state.isRestoring);
   const box = useRef<HTMLDivElement>(null);
   useTimeAttribute(box);
-  // The outline of a replay takes the place of the terminal in which its command was typed.
-  const replay = useSessionState((state) => (state.replay?.prompt.source === id ? state.replay : null));
   const offersLessons = usePermits('lessons');
   const suggests = usePermits('firstCommands') && !isRestoring;
   const { editor, ownPrompt } = useShellState(id);
@@ -106,13 +102,7 @@ export function TerminalView({ id }: TerminalViewProps) {
     screen?.xterm.focus();
   };
   return (
-    <div
-      ref={box}
-      className={css.session}
-      data-replayed={replay !== null}
-      data-session={id}
-      data-running={running !== null}
-    >
+    <div ref={box} className={css.session} data-session={id} data-running={running !== null}>
       <EditorLayer terminal={id} file={editor} onClosed={() => screen?.xterm.focus()} />
       <div className={css.screen}>
         <div ref={host} className={css.host} />
@@ -129,7 +119,6 @@ export function TerminalView({ id }: TerminalViewProps) {
       <Suspense fallback={null}>
         {refused && <MistakesNotice key={refused.prompt.id} {...refused} />}
       </Suspense>
-      <Suspense fallback={null}>{replay && <ReplayOutline replay={replay} />}</Suspense>
       <NewLines lines={lines} />
       <div className="unseen" aria-live="polite">
         {status?.text.code === 'terminal.status.paused' && t.say(status.text)}

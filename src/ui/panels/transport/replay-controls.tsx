@@ -1,55 +1,101 @@
-import { ChevronDown } from 'lucide-react';
+import { ChevronDown, ChevronsDownUp, ChevronsUpDown } from 'lucide-react';
 import { useEffect } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Menu } from '../../kit/menu.tsx';
+import { storyStepAt } from '../../narration/story-step.ts';
 import { formatSpeed } from '../../playback/speed.ts';
 import { endReplay } from '../../session/end-replay.ts';
-import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
-import { ReplayStory } from '../../session/replay.ts';
+import {
+  useAtPlayhead,
+  useSession,
+  useSessionState,
+  useStoryStep,
+  useStorySteps,
+} from '../../session/hooks.ts';
+import { ReplayStory } from '../../session/replay-story.ts';
 import type { Session } from '../../session/session.ts';
 import type { Replay } from '../../session/state.ts';
-import { Progress, type ProgressGroup, ProgressRow } from '../player/progress.tsx';
+import { Progress, type ProgressMark, ProgressRow } from '../player/progress.tsx';
 import css from './transport.module.css';
 
 const SPEEDS = [0.5, 1, 2, 4];
+/** At Wire depth, a replay has hundreds of steps. */
+const MARKS_MAX = 24;
+
+const focusTransport = (): void =>
+  document.querySelector<HTMLElement>('#transport')?.focus({ preventScroll: true });
 
 /** The way back to now, the replay's chapters and its speed. Each is where Live has its counterpart. */
 export function ReplayControls({ replay: { story } }: { readonly replay: Replay }) {
   const t = useText();
   const session = useSession();
   useEffect(() => listenForEscape(session), [session]);
+  // The panels are hidden now, and with them the button that has started the replay.
+  useEffect(focusTransport, []);
   return (
     <>
       <Button look="quiet" className={css.live} title="Esc" onClick={() => endReplay(session)}>
         <i aria-hidden />
         {t('transport.backToLive')}
       </Button>
-      <div className={css.chapters}>{story instanceof ReplayStory && <Chapters story={story} />}</div>
+      <div className={css.chapters}>
+        <Chapters />
+      </div>
+      {story instanceof ReplayStory && <DetailButtons story={story} />}
       <SpeedMenu />
     </>
   );
 }
 
-/** One segment for each line of the outline. */
-function Chapters({ story }: { readonly story: ReplayStory }) {
+function DetailButtons({ story }: { readonly story: ReplayStory }) {
+  const t = useText();
+  const canExpand = useStoryStep()?.details !== undefined;
+  const isExpanded = useAtPlayhead(() => story.isExpanded);
+  const button = (name: 'expand' | 'collapse', isEnabled: boolean) => (
+    <Button
+      look="quiet"
+      className={css.detail}
+      icon={name === 'expand' ? ChevronsUpDown : ChevronsDownUp}
+      disabled={!isEnabled}
+      title={t(`transport.replay.${name}.hint`)}
+      onClick={() => {
+        story[name]();
+        // The button may be gone or disabled afterwards.
+        focusTransport();
+      }}
+    >
+      {t(`transport.replay.${name}`)}
+    </Button>
+  );
+  return (
+    <>
+      {isExpanded && button('collapse', true)}
+      {(canExpand || !isExpanded) && button('expand', canExpand)}
+    </>
+  );
+}
+
+/** One segment for each step. */
+function Chapters() {
   const t = useText();
   const { playhead } = useSession();
-  const { chapters } = useAtPlayhead(() => story.current.outline);
-  const currentUs = useAtPlayhead((_, us) => story.lineAt(us)?.step.atUs ?? 0);
-  const groups = chapters.map(
-    ({ shortTitle, lines }): ProgressGroup => ({
-      name: t.say(shortTitle),
-      marks: lines.map((line) => ({
-        label: t.say(line.step.what),
-        state: line.step.atUs === currentUs ? 'now' : line.step.atUs < currentUs ? 'past' : 'later',
-        go: () => {
-          playhead.pause();
-          playhead.seek(story.startOf(line).standUs);
-        },
-      })),
-    }),
-  );
+  const steps = useStorySteps().slice(0, -1);
+  const marked = steps.filter((_, i) => i % Math.ceil(steps.length / MARKS_MAX) === 0);
+  const currentUs = storyStepAt(marked, useStoryStep()?.atUs ?? 0)?.atUs ?? 0;
+  const groups: { readonly name: string; readonly marks: ProgressMark[] }[] = [];
+  for (const { title, what, atUs, standUs } of marked) {
+    const name = title ? t.say(title) : t('transport.replay.details');
+    if (groups.at(-1)?.name !== name) groups.push({ name, marks: [] });
+    groups.at(-1)?.marks.push({
+      label: t.say(what),
+      state: atUs === currentUs ? 'now' : atUs < currentUs ? 'past' : 'later',
+      go: () => {
+        playhead.pause();
+        playhead.seek(standUs);
+      },
+    });
+  }
   return (
     <ProgressRow>
       <Progress label={t('transport.replay.position')} groups={groups} />

@@ -1,18 +1,20 @@
 import { expect, test } from 'vitest';
-import type { LogEvent } from '../../../protocol/trace.ts';
+import type { LogEvent, NoteEvent } from '../../../protocol/trace.ts';
 import { translatorFor } from '../../kit/i18n.ts';
-import type { OutlineLine } from '../../narration/outline/outline.ts';
+
 import { type StoryStep, storyStepAt } from '../../narration/story-step.ts';
 import { memoryJournal } from '../../storage/journal.ts';
 import { endReplay } from '../../session/end-replay.ts';
 import { openDecision } from '../../session/open-decision.ts';
-import type { ReplayStory } from '../../session/replay.ts';
+import type { ReplayStory } from '../../session/replay-story.ts';
 import { setPace } from '../../session/pace.ts';
 import { startReplay } from './start-replay.ts';
 import { TimedSession } from '../../session/testing/timed-session.ts';
 
 const CREATE = 'kubectl create deployment web --image=nginx:1.27 --replicas=2';
 const t = translatorFor('en');
+
+const storyOf = (session: TimedSession['session']) => session.state.replay?.story as ReplayStory;
 
 /** What a replay must leave as it is. */
 function snapshotOf({ session }: TimedSession) {
@@ -23,7 +25,7 @@ function snapshotOf({ session }: TimedSession) {
 }
 
 /** Plays a replay to its end, checks that nothing has changed, and returns what was shown. */
-async function watch(page: TimedSession, prompt: LogEvent) {
+async function watch(page: TimedSession, prompt: LogEvent | NoteEvent) {
   const { session } = page;
   const before = snapshotOf(page);
   await startReplay(session, prompt);
@@ -54,7 +56,7 @@ test('a replay shows every step until the Pods run, with its decisions folded, a
   const shown = await watch(page, prompt);
   expect(shown).toMatchObject({ ending: 'done', phases: ['Running', 'Running'] });
   expect(shown.decisions).toEqual([]);
-  expect(shown.captions.filter((caption) => caption.startsWith('The scheduler binds'))).toHaveLength(2);
+  expect(shown.captions).toContain('kube-scheduler binds 2 Pods to nodes.');
   expect(await watch(page, prompt)).toEqual(shown);
 });
 
@@ -93,7 +95,7 @@ test('the replay of a deletion includes the grace period and the replacement', a
   await page.wait(1, 100);
   const { captions, ending, phases } = await watch(page, prompt);
   expect({ ending, phases }).toEqual({ ending: 'done', phases: ['Running'] });
-  expect(captions.join('\n')).toMatch(/The scheduler binds[^]*has not exited after SIGTERM/);
+  expect(captions.join('\n')).toMatch(/kube-scheduler binds[^]*has not exited after SIGTERM/);
 });
 
 test('overlapping commands are replayed one at a time', async () => {
@@ -106,8 +108,8 @@ test('overlapping commands are replayed one at a time', async () => {
     [first, 'first', 'second'],
     [second, 'second', 'first'],
   ] as const) {
-    const { captions, decisions, ending } = await watch(page, prompt);
-    expect({ decisions, ending }).toEqual({ decisions: [`pods/default/${name}`], ending: 'done' });
+    const { captions, ending } = await watch(page, prompt);
+    expect([captions.at(-1), ending]).toEqual([`Pod ${name} is Running and Ready.`, 'done']);
     expect(captions.join('\n')).not.toContain(`Pod ${other}`);
   }
 });
@@ -235,47 +237,61 @@ test.each([
 ])('Next and Back pass through the scene of %s', async (_name, motions, lines) => {
   for (const depth of [1, 2] as const) {
     const { session, shown, walk } = await pausedReplay(depth, ...lines);
-    session.playhead.seek(session.storySteps[0]?.standUs ?? 0);
+    const [, folded] = walk(1, 2);
+    expect(folded).toMatch(/^scene\.schedule\.filter.* cluster$/);
+    storyOf(session).expand();
     const count = session.storySteps.length - 2;
     const forward = [shown(), ...walk(1, count)];
-    const inScene = forward.filter((line) => line.endsWith('pods/default/web'));
-    expect(inScene.map((line) => line.split(/[. ]/)[2]).join(' ')).toBe(motions);
-    expect(forward.filter((line) => line.startsWith('scene.'))).toEqual(inScene);
-    expect(forward.at(-1)).toMatch(/cluster$/);
+    expect(forward.map((line) => line.split(/[. ]/)[2]).join(' ')).toBe(motions);
+    expect(forward.filter((line) => !line.endsWith('pods/default/web'))).toEqual([]);
     expect([shown(), ...walk(-1, count)]).toEqual(forward.toReversed());
+    expect(walk(1, count + 1).at(-1)).toBe(folded);
   }
 });
 
-const foldOf = (story: ReplayStory, kind: OutlineLine['kind']) =>
-  story.current.outline.chapters
-    .flatMap(({ lines }) => lines)
-    .find((line) => line.kind === kind) as OutlineLine;
+test('a group expands into its writes and a write into its commit, and collapsing returns to the step', async () => {
+  const { session, walk } = await pausedReplay(2, CREATE);
+  const story = storyOf(session);
+  const state = () =>
+    `${session.playhead.us} ${session.storySteps
+      .slice(0, -1)
+      .map(({ what }) => t.say(what))
+      .join('|')}`;
+  walk(1, 3);
+  const folded = state();
+  story.expand();
+  const writes = state();
+  expect(writes).toMatch(/^\d+ (?:The ReplicaSet controller creates Pod \w+\.\|?){2}$/);
+  story.expand();
+  expect(state()).toMatch(/appends.*replicates.*committed.*creates Pod/);
+  story.collapse();
+  expect(state()).toBe(writes);
+  story.collapse();
+  expect([state(), story.isExpanded]).toEqual([folded, false]);
+});
 
-test.each([
-  ['write', /etcd/],
-  ['scheduling', /Filter: [^]*Score: /],
-] as const)('expanding the %s line adds its steps, and folding it removes them', async (kind, words) => {
-  const { session, step } = await pausedReplay(2, CREATE);
-  const story = session.state.replay?.story as ReplayStory;
-  const captions = () => session.storySteps.map(({ what }) => t.say(what)).join('\n');
-  const folded = captions();
-  expect(folded).not.toMatch(words);
-  story.toggle(foldOf(story, kind));
-  expect(captions()).toMatch(words);
-  expect(step()).toBe(story.stepsIn(foldOf(story, kind))[0]);
-  story.toggle(foldOf(story, kind));
-  expect([captions(), session.state.inside]).toEqual([folded, null]);
+test('the replay of a lost node plays on to the replacement, and now does not move', async () => {
+  const page = await TimedSession.open('live');
+  await page.type('kubectl create deployment web --image=nginx:1.27 --replicas=3');
+  await page.wait(10, 500);
+  await page.session.act({ kind: 'fault', fault: { kind: 'power-off', machine: 'node-2' } });
+  await page.wait(1, 100);
+  const { captions } = await watch(
+    page,
+    page.session.trace.notes.find(({ code }) => code === 'root.fault') as NoteEvent,
+  );
+  expect(captions.join()).toMatch(/no heartbeat.*NotReady.*300 seconds.*evicts.*Running and Ready/);
 });
 
 test('going back to the cluster continues with its own steps, and any Pod’s decision can be opened', async () => {
   const { page, session, step, shown, move, walk } = await pausedReplay(2, CREATE);
-  const story = session.state.replay?.story as ReplayStory;
-  story.toggle(foldOf(story, 'scheduling'));
+  walk(1, 4);
+  openDecision(session, step()?.subject ?? '');
   const first = session.state.inside;
   walk(1, 2);
   session.set({ inside: null });
   expect(step()).toMatchObject({ standUs: session.playhead.us });
-  expect([shown(), ...walk(1, 4)].join()).not.toMatch(/scene\.|pods\//);
+  expect([shown(), ...walk(1, 1)].join()).not.toMatch(/scene\.|pods\//);
 
   const pods = session.trace.objectsAt(session.playhead.us).map(({ key }) => key);
   const other = pods.find((key) => key.startsWith('pods/default/') && key !== first) ?? '';
@@ -287,7 +303,7 @@ test('going back to the cluster continues with its own steps, and any Pod’s de
   expect(session.playhead.isInMotion).toBe(true);
   expect(shown()).toBe(`scene.schedule.filter.all ${other}`);
   session.set({ reducedMotion: true });
-  expect(walk(1, 5).at(-1)).toMatch(/^(?:captions|outline)\..* cluster$/);
+  expect(walk(1, session.storySteps.length - 1).at(-1)).toMatch(/^stage\..* cluster$/);
   expect(session.state.replay).not.toBeNull();
 });
 

@@ -1,8 +1,9 @@
-import type { LogEvent } from '../../../protocol/trace.ts';
-import { PodStory } from '../../scene/story/pod-story.ts';
-import { replayCommand } from '../../session/replay.ts';
+import { actionStory, storyEndOf } from '../../scene/stage/story/action-story.ts';
+import { decisionSteps } from '../../scene/stage/story/steps.ts';
+import { replayAction } from '../../session/replay.ts';
 import type { Session } from '../../session/session.ts';
+import type { Replay } from '../../session/state.ts';
 
-/** Replays a command, with its scheduling decisions as the scene's motions. */
-export const startReplay = (session: Session, prompt: LogEvent): Promise<void> =>
-  replayCommand(session, prompt, (pod) => new PodStory(pod));
+/** Replays a command or a fault with the scene's motions. */
+export const startReplay = (session: Session, prompt: Replay['prompt']): Promise<void> =>
+  replayAction(session, prompt, { stepsOf: actionStory, endOf: storyEndOf, decisionOf: decisionSteps });

@@ -38,11 +38,11 @@ export function Transport() {
   );
 }
 
-/** If the focus disappears with a replay's controls, it returns to where it was before the replay. */
+/** Unless the user has moved the focus elsewhere, it returns to where it was before the replay. */
 function restoreFocusLater(): () => void {
   const before = document.activeElement;
   const restore = () => {
-    if (document.activeElement !== document.body) return;
+    if (!document.activeElement?.matches('body, #transport')) return;
     const isThere = before instanceof HTMLElement && before.isConnected && before !== document.body;
     (isThere ? before : document.querySelector<HTMLElement>('#transport'))?.focus({ preventScroll: true });
   };

@@ -119,6 +119,8 @@ function Scene({ isStill, isFixed, isCompared = false }: ClusterSceneProps) {
   const camera = useCamera(root, { layout: settled, extent, story, isStill });
   const detail = useDetail(camera.isMoved);
   const hasControls = !isStill && !isCompared;
+  // In a replay it would cover the topics.
+  const hasLegend = useSessionState(({ replay }) => hasControls && (replay === null || depth === 3));
   const hidden = useStore((flow) => hiddenNodesOf(layout, flow));
   useEffect(() => {
     const stops = root.current ? [listenForKeys(root.current), listenForLongPress(root.current)] : [];
@@ -174,7 +176,7 @@ function Scene({ isStill, isFixed, isCompared = false }: ClusterSceneProps) {
         </ViewportPortal>
       </ReactFlow>
       {hasControls && <PodFilterBar />}
-      {hasControls && <MessageLegend layout={layout} />}
+      {hasLegend && <MessageLegend layout={layout} />}
       {!isStill && camera.isMoved && <Minimap layout={layout} extent={extent} />}
       {hasControls && ((layout.arrangement !== 'stacked' && !isLesson) || camera.isMoved) && (
         <ZoomControls

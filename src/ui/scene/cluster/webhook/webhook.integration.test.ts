@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { openStoryHarness } from '../../../narration/story/testing/story-harness.ts';
-import { outlineOf } from '../../../narration/outline/outline.ts';
+import type { NoteEvent } from '../../../../protocol/trace.ts';
+import { translatorFor } from '../../../kit/i18n.ts';
+import { actionStory } from '../../stage/story/action-story.ts';
 import {
   calledPodAt,
   patchOf,
@@ -30,7 +32,7 @@ test('a webhook call is narrated, outlined and flown as what it was', () => {
     'kube-apiserver calls the validating webhook hook',
     'The webhook allows the request',
   ]);
-  const outlined = outlineOf(trace, steps[0]?.root ?? 0).steps;
+  const outlined = actionStory(trace, trace.eventById(steps[0]?.root ?? 0) as NoteEvent, translatorFor('en'));
   expect(outlined.flatMap(({ subjects }) => subjects ?? [])).toEqual(own.flatMap(({ subjects }) => subjects));
 
   const [call] = webhookCallsAt(trace, trace.frontierUs, 2);

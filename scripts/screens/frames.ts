@@ -1,0 +1,119 @@
+/** `npm run frames` renders the frames of replays onto contact sheets, without building or opening the page. */
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { createElement as h } from 'react';
+import { renderToStaticMarkup } from 'react-dom/server';
+import { exitWithUsage, parseCommandLine } from '../../src/host/node/command-line.ts';
+import type { Frame } from '../../src/ui/diagram/frame.ts';
+import { frameProblems } from '../../src/ui/diagram/testing/frame-problems.ts';
+
+import { loadCatalog } from '../../src/ui/kit/catalog.ts';
+import { translatorFor } from '../../src/ui/kit/i18n.ts';
+import type { StoryStep } from '../../src/ui/narration/story-step.ts';
+import { FrameView } from '../../src/ui/scene/stage/frame-view.tsx';
+import { layout } from '../../src/ui/scene/stage/layout/layout.ts';
+import { motionFrames } from '../../src/ui/scene/stage/layout/motion-frames.ts';
+import { actionStory } from '../../src/ui/scene/stage/story/action-story.ts';
+import { isStageStep } from '../../src/ui/scene/stage/story/stage-step.ts';
+import { CASES, type Case, playCase } from '../../src/ui/scene/stage/testing/cases.ts';
+import { openBlankPage } from '../browser/blank-page.ts';
+
+const FOLDER = '.cache/frames';
+const FILM = [0.1, 0.2, 0.4, 0.6, 0.8, 1];
+const SHEET_WIDTH_MAX = 2800;
+
+const COMMAND = {
+  name: 'npm run frames --',
+  operands: "[case]... | 'command'...",
+  description:
+    `Render the steps of a replay onto a contact sheet in ${FOLDER}. Of several commands, the last one is replayed. ` +
+    `Fails if anything is cut, covered or too small. The cases are: ${Object.keys(CASES).join(', ')}.`,
+  flags: [
+    {
+      name: 'size',
+      value: 'WIDTHxHEIGHT',
+      description: 'The size of the canvas. The default is that of a 1280×720 window.',
+    },
+    { name: 'preset', value: 'PRESET', description: 'The cluster in which commands run.' },
+    { name: 'expand', value: 'STEP', description: 'Render the details of one step, counted from 1.' },
+    { name: 'dark', description: 'Use the dark theme.' },
+    { name: 'chinese', description: 'Use Chinese.' },
+    { name: 'film', description: 'Render six moments of each motion.' },
+    { name: 'each', description: 'Also save each frame as a file of its own.' },
+  ],
+} as const;
+
+const { values, positionals } = parseCommandLine(COMMAND);
+const [, width, height] =
+  /^(\d{3,4})x(\d{3,4})$/.exec(values.size ?? '1280x514') ??
+  exitWithUsage(COMMAND, `--size takes WIDTHxHEIGHT, not "${values.size}".`);
+const area = { width: Number(width), height: Number(height) };
+await loadCatalog('zh-CN');
+const t = translatorFor(values.chinese ? 'zh-CN' : 'en');
+
+function chooseCases(): readonly (readonly [string, Case])[] {
+  if (positionals.some((operand) => operand.includes(' ')))
+    return [['commands', { lines: positionals, preset: values.preset }]];
+  const unknown = positionals.find((name) => !Object.hasOwn(CASES, name));
+  if (unknown !== undefined) exitWithUsage(COMMAND, `There is no case "${unknown}".`);
+  return Object.entries(CASES).filter(([name]) => positionals.length === 0 || positionals.includes(name));
+}
+
+const figureOf = ({ what, why }: StoryStep, frame: Frame | undefined): string =>
+  renderToStaticMarkup(
+    h(
+      'figure',
+      null,
+      frame
+        ? h(
+            'svg',
+            { ...area, viewBox: `0 0 ${frame.size.width} ${frame.size.height}` },
+            h(FrameView, { frame }),
+          )
+        : h('div', { style: area }, 'The cluster scene draws this step.'),
+      h('figcaption', null, h('b', null, t.say(what)), t.say(why)),
+    ),
+  );
+
+function figuresOf(step: StoryStep, index: number): readonly string[] {
+  if (!isStageStep(step)) return [figureOf(step, undefined)];
+  const frame = layout(step.pose(), area);
+  for (const problem of frameProblems(frame, area)) {
+    console.log(`    step ${index + 1}: ${problem}`);
+    process.exitCode = 1;
+  }
+  const frames = values.film ? FILM.map(motionFrames(step, (pose) => layout(pose, area))) : [frame];
+  return frames.map((one) => figureOf(step, one));
+}
+
+const cases = chooseCases();
+const { page, close } = await openBlankPage();
+try {
+  await page.addStyleTag({
+    content: `main { display: inline-grid; grid-template-columns: repeat(${Math.max(1, Math.min(4, Math.floor(SHEET_WIDTH_MAX / area.width)))}, ${area.width}px); gap: 8px; background: #777 }
+      figure { margin: 0; background: var(--bg) }
+      figcaption { padding: 8px 16px; background: var(--s1); font-size: 16px; line-height: 1.3 }
+      b { display: block; font-size: 22px; font-weight: 600 }`,
+  });
+  for (const [name, example] of cases) {
+    console.log(`${FOLDER}/${name}.png`);
+    const { trace, action } = playCase(example);
+    const story = actionStory(trace, action, t);
+    const steps = values.expand === undefined ? story : story[Number(values.expand) - 1]?.details?.();
+    if (!steps?.length) exitWithUsage(COMMAND, `There are no such steps in ${name}.`);
+    await page.evaluate(
+      ([figures, theme, lang]) => {
+        Object.assign(document.documentElement, { lang }).dataset['theme'] = theme;
+        document.body.innerHTML = `<main>${figures}</main>`;
+      },
+      [steps.flatMap(figuresOf).join(''), values.dark ? 'dark' : 'light', t.locale],
+    );
+    const path = join(import.meta.dirname, '../..', FOLDER, name);
+    await page.locator('main').screenshot({ path: `${path}.png` });
+    rmSync(path, { recursive: true, force: true });
+    for (const [i, figure] of (values.each ? await page.locator('figure').all() : []).entries())
+      await figure.screenshot({ path: join(path, `${i + 1}.png`) });
+  }
+} finally {
+  await close();
+}

@@ -1,0 +1,52 @@
+/** What the canvas's top row has for Replay. */
+import { Play } from 'lucide-react';
+import { Button } from '../ui/kit/button.tsx';
+import { useText } from '../ui/kit/i18n.ts';
+import { bookmarksOf } from '../ui/playback/bookmarks.ts';
+import { useAtPlayhead, usePermits, useSession, useSessionState } from '../ui/session/hooks.ts';
+import type { TraceWindow } from '../ui/trace/trace-window.ts';
+import css from './stage.module.css';
+
+/** The terminal is hidden during a replay, so its command is repeated here. */
+export function ReplayedCommand() {
+  const line = useSessionState(({ replay }) => (replay?.prompt.kind === 'log' ? replay.prompt.text : null));
+  return (
+    line !== null && (
+      <p className={css.command} title={line} data-replayed-command>
+        <span aria-hidden>$ </span>
+        {line}
+      </p>
+    )
+  );
+}
+
+/** The note of a fault, or the line of a command. */
+function latestActionAt(trace: TraceWindow, us: number) {
+  const mark = bookmarksOf(trace).findLast(
+    ({ kind, atUs }) => atUs <= us && (kind === 'action' || kind === 'fault'),
+  );
+  const note = mark && trace.eventById(mark.event);
+  if (note?.kind !== 'note') return undefined;
+  return note.code === 'root.fault' && note.cause === 0
+    ? note
+    : trace.effectsOf(note.id).find((event) => event.kind === 'log');
+}
+
+/** A fault and the editor's Apply have no visible row in the terminal, where commands have their button. */
+export function ReplayLatestButton() {
+  const t = useText();
+  const session = useSession();
+  const action = useAtPlayhead(latestActionAt);
+  const canReplay = usePermits('rewind');
+  const isOffered = useSessionState(
+    ({ replay, bottomTab }) => replay === null && (action?.kind === 'note' || bottomTab === 'manifest'),
+  );
+  if (action === undefined || !canReplay || !isOffered) return null;
+  const start = async () =>
+    (await import('../ui/panels/transport/start-replay.ts')).startReplay(session, action);
+  return (
+    <Button look="quiet" icon={Play} onClick={() => void start()}>
+      {t('transport.replay')}
+    </Button>
+  );
+}

@@ -1,0 +1,133 @@
+/** Turns a pose into a frame. It runs once for each pose, never for each animation frame. */
+import { arrange, type Box } from '../../../diagram/box.ts';
+import type { Frame, Item, Wire } from '../../../diagram/frame.ts';
+import {
+  bottomOf,
+  centreOf,
+  type Point,
+  point,
+  rect,
+  rectAround,
+  rightOf,
+  type Size,
+} from '../../../diagram/geometry.ts';
+import { CHANGE_SHARE } from '../../../diagram/tween.ts';
+import { freePlace, type Path, segmentsOf } from '../../../diagram/wiring.ts';
+import { flatten, type Pose, type RecordView } from '../pose.ts';
+import { apiserverTitle } from '../shapes/apiserver.ts';
+import { centred, INK, icon, LINE, QUIET, surface, TONES, tint } from '../shapes/basics.ts';
+import { recordId } from '../shapes/record.ts';
+import { INDENT } from '../shapes/record-tree.ts';
+import { MARGIN, placesOf } from './places.ts';
+import { KUBELET_SIZE, Ports } from './ports.ts';
+import { drawPassage, drawTrails } from './trails.ts';
+
+const placeAt = (box: Box, centre: Point): readonly Item[] =>
+  arrange(box, rectAround(centre, box.width, box.height));
+
+/** The connections that are always there. */
+function idleWires(ports: Ports, { nodes }: Pose): readonly Wire[] {
+  const apiserver = ports.rectOf('apiserver');
+  const { x } = ports.onBus(0);
+  const below = (id: string, at: number): Path =>
+    ports.down(id, at).map((one, i) => (i === 0 ? point(one.x, bottomOf(apiserver)) : one));
+  const toNodes = new Map(nodes.toReversed().map(({ name }) => [JSON.stringify(ports.toNode(name)), name]));
+  const paths: readonly (readonly [string, Path])[] = [
+    ['bus', [ports.client, point(rightOf(apiserver), ports.busY)]],
+    ['etcd', [point(x, bottomOf(ports.rectOf('etcd'))), point(x, apiserver.y)]],
+    ['controllers', below('controllers', x)],
+    ['scheduler', below('scheduler', rightOf(apiserver))],
+    ...[...toNodes.values()].map((name) => [`node:${name}`, ports.toNode(name)] as const),
+  ];
+  return paths.map(([id, points]) => ({ id: `wire:${id}`, points, colour: 'var(--line)', width: 1.5 }));
+}
+
+/** Owning is a line, selecting a broad beam, and referring a thin grey line. */
+function linkStyleOf({ link, state }: RecordView, colour: string): Pick<Wire, 'colour' | 'width'> {
+  if (link === 'selects') return { colour: tint(colour, 0.22), width: 16 };
+  if (link === 'refers') return { colour: state === 'missing' ? TONES.bad : LINE, width: 1.5 };
+  return { colour: state === 'gone' ? LINE : tint(colour, 0.65), width: 2.5 };
+}
+
+/** From each record to what it owns or refers to. A row of sheets has one link. */
+function recordLinks(ports: Ports, { records }: Pose): readonly Wire[] {
+  return flatten(records).flatMap(({ key, colour, children }) => {
+    const parent = ports.items.get(recordId(key));
+    const drawn = children.flatMap((child) => {
+      const item = ports.items.get(recordId(child.key));
+      return item && parent && item.rect.x > parent.rect.x ? [{ child, item, from: parent.rect }] : [];
+    });
+    const left = Math.min(...drawn.map(({ item }) => item.rect.x));
+    return drawn
+      .filter(({ child, item }) => child.link !== 'none' && item.rect.x === left)
+      .map(({ child, item, from }): Wire => {
+        const isBeside = left > rightOf(from);
+        const start = isBeside
+          ? point(rightOf(from), centreOf(from).y)
+          : point(from.x + INDENT / 2, bottomOf(from));
+        const [x, { y }] = [isBeside ? (start.x + left) / 2 : start.x, centreOf(item.rect)];
+        const cue = item.cue ?? parent?.cue;
+        return {
+          id: `link:${key}:${child.key}`,
+          points: [start, point(x, start.y), point(x, y), point(left, y)],
+          ...linkStyleOf(child, colour),
+          ...(cue !== undefined && { span: [cue, cue + CHANGE_SHARE] as const }),
+        };
+      });
+  });
+}
+
+function kubelets(ports: Ports, { nodes }: Pose): readonly Item[] {
+  return nodes.flatMap(({ name, agent }) => {
+    const at = ports.kubeletOf(name);
+    const program = agent ?? 'kubelet';
+    const box = centred(
+      {
+        id: `agent:${name}`,
+        width: KUBELET_SIZE,
+        height: KUBELET_SIZE,
+        paint: surface('var(--s3)', { radius: KUBELET_SIZE, stroke: agent ? INK : LINE }),
+        target: { kind: 'part', id: `${program}/${name}`, label: `${program} (${name})` },
+      },
+      icon(program === 'kubelet' ? 'kubelet' : 'proxy', 15, agent ? INK : QUIET),
+    );
+    return at === undefined ? [] : placeAt(box, at);
+  });
+}
+
+export function layout(pose: Pose, area: Size): Frame {
+  const places = placesOf(pose, area);
+  const { root, client, scale } = places;
+  const size = { width: Math.max(area.width, root.width), height: Math.max(area.height, root.height) };
+  const items = arrange(root, rect(0, 0, size.width, size.height));
+  const ports = new Ports(items, places);
+  const title = apiserverTitle(pose.apiserver, scale);
+  const links = recordLinks(ports, pose);
+  const trails = pose.passage
+    ? drawPassage(ports, pose.passage)
+    : drawTrails(ports, pose.trails, links, title.width);
+  const apiserver = ports.rectOf('apiserver');
+  const [inset, y] = [title.width / 2 + 8, apiserver.y + title.height / 2 + 4];
+  const titleRect = freePlace(
+    title,
+    point(apiserver.x + inset, y),
+    point(rightOf(apiserver) - inset, y),
+    trails.wires.flatMap(({ points }) => segmentsOf(points)),
+  );
+  // Trails pass behind the gates.
+  const isGate = ({ id }: Item) => id.startsWith('gate:');
+  return {
+    size,
+    items: [
+      ...(client ? placeAt(client, point(MARGIN + client.width / 2, ports.busY)) : []),
+      ...items.filter((item) => !isGate(item)),
+    ],
+    wires: [...idleWires(ports, pose), ...links, ...trails.wires],
+    labels: [
+      ...items.filter(isGate),
+      ...kubelets(ports, pose),
+      ...(pose.passage ? [] : arrange(title, titleRect)),
+      ...trails.labels,
+    ],
+  };
+}

@@ -1,0 +1,111 @@
+/** Time passes until a deadline. */
+import { isSystemObject } from '../../../../kube/relations/app.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import type { NoteEvent } from '../../../../protocol/trace.ts';
+import type { Translate } from '../../../kit/i18n.ts';
+import type { Countdown } from '../pose.ts';
+import type { Write } from '../story/writes.ts';
+import { caption } from '../texts.ts';
+import { exitCodeOf } from '../views/fields.ts';
+import { nameOf } from '../views/names.ts';
+import type { Motion, Shot } from './motion.ts';
+import { accountOf, senderOf } from './sender.ts';
+
+const SECOND_IN_US = 1_000_000;
+/** A shorter wait is not worth a step. */
+const NOTICEABLE_IN_US = 3 * SECOND_IN_US;
+const SIGKILL_EXIT_CODE = 137;
+
+const secondsBetween = (fromUs: number, toUs: number): number => Math.round((toUs - fromUs) / SECOND_IN_US);
+
+const countdown = (
+  seconds: number,
+  [start, share]: readonly [number, number],
+  label: string,
+  t: Translate,
+): Countdown => ({
+  kind: 'countdown',
+  value: t('stage.seconds', { seconds }),
+  start,
+  share,
+  label,
+});
+
+/** `mark` set the Pod's deletionTimestamp. */
+export function gracePeriodOf({ key, object, event }: Write, us: number, t: Translate): Shot['openPod'] {
+  const total = object.metadata.deletionGracePeriodSeconds ?? 0;
+  const left = Math.max(0, total - secondsBetween(event.atUs, us));
+  return total === 0
+    ? undefined
+    : { key, inside: countdown(left, [1, left / total], left > 0 ? t('stage.untilKill') : 'SIGKILL', t) };
+}
+
+function shutdown(mark: Write, removal: Write): Motion {
+  const pod = removal.object as Pod;
+  const grace = mark.object.metadata.deletionGracePeriodSeconds ?? 0;
+  const seconds = Math.min(grace, secondsBetween(mark.event.atUs, removal.request.atUs));
+  const wasKilled = exitCodeOf(pod) === SIGKILL_EXIT_CODE && seconds === grace;
+  const why = wasKilled
+    ? 'killed'
+    : pod.spec.containers.some(({ lifecycle }) => lifecycle?.preStop)
+      ? 'shutdown.hook'
+      : 'shutdown';
+  return {
+    atUs: removal.request.atUs,
+    writes: [],
+    show: (_, t) => ({
+      chapter: 'stop',
+      ...caption(wasKilled ? 'killed' : 'shutdown', why, { name: nameOf(pod), seconds }),
+      subjects: [mark.key],
+      openPod: gracePeriodOf(mark, removal.request.atUs, t),
+    }),
+  };
+}
+
+function nodeWait(reason: 'heartbeat' | 'toleration', fromUs: number, end: Write, key: string): Motion {
+  const seconds = secondsBetween(fromUs, end.request.atUs);
+  return {
+    atUs: end.request.atUs,
+    writes: [],
+    show: (_, t) => ({
+      chapter: 'wait',
+      ...caption(reason, reason, { seconds, name: key.slice('nodes/'.length) }),
+      subjects: [key],
+      controllers: {
+        ...senderOf(end, t).opens.controllers,
+        inside: countdown(seconds, [0, 1], t(`stage.${reason}`), t),
+      },
+    }),
+  };
+}
+
+/** The wait that ends with one of `writes`, if there is one. `all` are the writes of the story. */
+export function waitBefore(
+  writes: readonly Write[],
+  all: readonly Write[],
+  action: NoteEvent,
+): Motion | undefined {
+  const write = writes.at(-1) as Write;
+  const { effect, key, object, request } = write;
+  const earlier = (test: (one: Write) => boolean) =>
+    all.findLast((one) => request.atUs - one.event.atUs > NOTICEABLE_IN_US && test(one));
+  if (effect === 'remove' && request.from.startsWith('kubelet/')) {
+    const mark = earlier((one) => one.key === key && one.effect === 'mark');
+    return mark && (writes.length === 1 || !isSystemObject(object)) ? shutdown(mark, write) : undefined;
+  }
+  if (accountOf(write) !== 'node-controller') return undefined;
+  if (effect === 'status' && action.code === 'root.fault')
+    return nodeWait('heartbeat', action.atUs, write, key);
+  const taint =
+    effect === 'mark'
+      ? earlier((one) => one.effect === 'update' && one.key === `nodes/${(object as Pod).spec.nodeName}`)
+      : undefined;
+  return taint && nodeWait('toleration', taint.event.atUs, write, taint.key);
+}
+
+/** The kubelet of a node can no longer report. */
+export const nodeFault = ({ atUs }: NoteEvent, name: string): Motion => ({
+  atUs,
+  writes: [],
+  show: () => ({ chapter: 'fault', ...caption('fault', 'fault', { name }), subjects: [`nodes/${name}`] }),
+});

@@ -1,0 +1,217 @@
+/** A pose says what a picture contains and what is open in it. It has translated text, and no sizes. */
+import type { EventId, PartId } from '../../../protocol/ids.ts';
+
+export type Tone = 'plain' | 'good' | 'warning' | 'bad';
+
+/** A short fact with an icon, so that its tone never relies on colour alone. */
+export interface Note {
+  readonly text: string;
+  readonly tone: Tone;
+  readonly icon?: 'lock' | 'barrier' | 'fault';
+}
+
+export interface Field {
+  readonly name: string;
+  readonly value: string;
+  /** `stamp` was just written, `blank` is unset, and `mismatch` is a label that a selector misses. */
+  readonly look: 'text' | 'stamp' | 'blank' | 'label' | 'mismatch';
+  readonly was?: string;
+  readonly tone?: Tone;
+  readonly slots?: { readonly filled: number; readonly total: number };
+}
+
+export interface RecordView {
+  readonly key: string;
+  readonly kind: string;
+  /** Beside its owner, and without it. */
+  readonly name: string;
+  readonly fullName: string;
+  readonly colour: string;
+  readonly state: 'stored' | 'terminating' | 'gone' | 'missing';
+  /** A `subject` changes in this step, and a `source` is why. Both outlast `context` when the tree folds. */
+  readonly role: 'subject' | 'source' | 'context';
+  readonly isOutdated: boolean;
+  readonly isFailing: boolean;
+  /** The most relevant one first. */
+  readonly fields: readonly Field[];
+  readonly notes: readonly Note[];
+  /** How its parent relates to it. */
+  readonly link: 'owns' | 'selects' | 'refers' | 'none';
+  readonly children: readonly RecordView[];
+}
+
+export interface AppView {
+  readonly id: string;
+  readonly namespace: string;
+  readonly name: string;
+  readonly colour: string;
+  readonly podCount: number;
+  readonly failingCount: number;
+}
+
+export interface Countdown {
+  readonly kind: 'countdown';
+  readonly value: string;
+  readonly label: string;
+  /** The ring's arc before and after the motion. It fills for elapsed time, and empties for remaining time. */
+  readonly start: number;
+  readonly share: number;
+}
+
+export type PodInside =
+  | Countdown
+  | {
+      readonly kind: 'startup';
+      readonly call: Note;
+      readonly sandbox: Field;
+      readonly image?: Field;
+      readonly container?: Field;
+    }
+  | {
+      readonly kind: 'copies';
+      readonly copies: readonly { readonly title: string; readonly field: Field; readonly note: Note }[];
+    };
+
+export type PodState = 'starting' | 'ready' | 'failing' | 'terminating' | 'finished' | 'off';
+
+export interface PodView {
+  readonly key: string;
+  readonly name: string;
+  readonly app: string;
+  readonly status: string;
+  readonly colour: string;
+  readonly state: PodState;
+  readonly isOutdated: boolean;
+  readonly role: 'subject' | 'related' | 'other';
+  readonly inside?: PodInside | undefined;
+}
+
+export interface NodeView {
+  readonly name: string;
+  readonly isSubject: boolean;
+  /** Where its first Pod is among the subjects. The nodes that stay open match the records that keep their text. */
+  readonly order: number;
+  /** Faults, the cordon and taints. */
+  readonly notes: readonly Note[];
+  readonly pods: readonly PodView[];
+  /** The program on it that takes part in this step. */
+  readonly agent?: string | undefined;
+  readonly rules?:
+    | { readonly from: readonly string[]; readonly to: readonly string[]; readonly colour: string }
+    | undefined;
+}
+
+export interface Slots {
+  readonly kind: 'slots';
+  readonly desired: number;
+  readonly names: readonly string[];
+  readonly colour: string;
+  readonly words: { readonly empty: string; readonly desired: string; readonly actual: string };
+}
+
+export type StackedPod = Pick<PodView, 'state' | 'isOutdated'> & { readonly label: string };
+
+export interface Limits {
+  readonly kind: 'limits';
+  readonly colour: string;
+  readonly ceiling: { readonly count: number; readonly label: string; readonly field: string };
+  readonly floor: Limits['ceiling'];
+  /** The Pods after each change, with the available ones first. */
+  readonly history: readonly (readonly StackedPod[])[];
+  readonly axis: string;
+}
+
+export interface Candidate {
+  readonly name: string;
+  /** Shares of the node's capacity. */
+  readonly usage?: { readonly used: number; readonly requested: number } | undefined;
+  readonly verdict?: Note | undefined;
+  readonly detail: string;
+  readonly points?: readonly number[];
+}
+
+export interface Ranking {
+  readonly kind: 'ranking';
+  readonly colour: string;
+  readonly candidates: readonly Candidate[];
+  readonly plugins: readonly string[];
+  readonly footnote: string;
+}
+
+export interface RaftLogs {
+  readonly members: readonly {
+    readonly name: string;
+    readonly role: string;
+    readonly lastIndex: number;
+    readonly isOnDisk: boolean;
+    readonly note: Note | undefined;
+  }[];
+  readonly index: number;
+  readonly entry: string;
+  readonly colour: string;
+  readonly quorum: Note;
+}
+
+export interface Gate {
+  readonly id: 'authentication' | 'authorization' | 'admission';
+  readonly name: string;
+  readonly result: string;
+  readonly tone: Tone;
+}
+
+export interface ChainLink {
+  readonly kind: string;
+  readonly name: string;
+  readonly isMissing: boolean;
+}
+
+/** A request inside kube-apiserver. */
+export interface Passage {
+  readonly gates: readonly Gate[];
+  readonly request: string;
+  /** Empty unless the request is refused. */
+  readonly refusal: string;
+  readonly message: string;
+  readonly chain: readonly ChainLink[];
+}
+
+export interface Component {
+  readonly part: PartId;
+  readonly name: string;
+  readonly fault?: string | undefined;
+  /** The controller in it that acts. */
+  readonly title?: string | undefined;
+  readonly inside?: Slots | Limits | Countdown | Ranking | undefined;
+}
+
+export type Place = 'client' | 'controllers' | 'scheduler' | 'nodes';
+
+/** Requests or watch events between a place and some records, always through kube-apiserver. */
+export interface Trail {
+  readonly kind: 'write' | 'watch';
+  readonly place: Place;
+  readonly nodes: readonly string[];
+  readonly keys: readonly string[];
+  readonly verb: string;
+  readonly colour: string;
+  /** The messages that it stands for. */
+  readonly hops: readonly EventId[];
+}
+
+export interface Pose
+  extends Readonly<Record<'client' | 'etcd' | 'apiserver' | 'controllers' | 'scheduler', Component>> {
+  readonly records: readonly RecordView[];
+  /** Those that are not among the records. */
+  readonly apps: readonly AppView[];
+  readonly appsLabel: string;
+  readonly nodes: readonly NodeView[];
+  readonly trails: readonly Trail[];
+  readonly passage?: Passage | undefined;
+  /** etcd shows these instead of records. */
+  readonly logs?: RaftLogs | undefined;
+  /** What the cluster's users notice. */
+  readonly impact?: string | undefined;
+}
+
+export const flatten = (records: readonly RecordView[]): readonly RecordView[] =>
+  records.flatMap((record) => [record, ...flatten(record.children)]);

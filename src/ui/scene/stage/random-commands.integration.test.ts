@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest';
+import { loadCatalog } from '../../kit/catalog.ts';
+import { translatorFor } from '../../kit/i18n.ts';
+import { FILES, randomCommands } from '../../narration/story/testing/random-commands.ts';
+import { openStoryHarness } from '../../narration/story/testing/story-harness.ts';
+import { actionStory } from './story/action-story.ts';
+import { isStageStep } from './story/stage-step.ts';
+import { perform } from './testing/cases.ts';
+import { storyProblems } from './testing/story-problems.ts';
+
+await loadCatalog('zh-CN');
+
+const SEEDS = Array.from({ length: Number(process.env['SCENE_SEEDS'] ?? 4) }, (_, i) => i + 5);
+const PRESETS = ['standard', 'nodes-6', 'ha+dns', 'nodes-2'];
+
+test.each(SEEDS)('the replays of random commands are true and legible (seed %i)', (seed) => {
+  const harness = openStoryHarness(42, PRESETS[seed % PRESETS.length]);
+  const { trace } = harness;
+  const t = translatorFor(seed % 3 === 0 ? 'zh-CN' : 'en');
+  const stories = randomCommands(seed).flatMap((line) => {
+    if (line !== 'heal') return [{ line, steps: actionStory(trace, perform(harness, line, FILES), t) }];
+    harness.act({ kind: 'heal-all' });
+    return [];
+  });
+  expect(stories.some(({ steps }) => steps.some(isStageStep))).toBe(true);
+  for (const { line, steps } of stories) expect(storyProblems(trace, steps, t), line).toEqual([]);
+});

@@ -1,0 +1,92 @@
+/** etcd holds the records of the subject. The other apps are a list at rest, and otherwise a shelf of sheets. */
+import { groupBy } from '../../../../base/collections/group-by.ts';
+import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
+import { elide } from '../../../diagram/measure-text.ts';
+import type { AppView, Pose } from '../pose.ts';
+import { centred, code, faultBox, icon, panelSurface, type Scale, SMALL, TONES, word } from './basics.ts';
+import { targetOf, titleBox } from './component.ts';
+import { appTile } from './pod.ts';
+import { raftLogsBox } from './raft-logs.ts';
+import { sheetSurface } from './record.ts';
+import { recordTree, type TreeFold } from './record-tree.ts';
+
+const SHELF_MAX = 7;
+const SHEETS_MAX = 8;
+
+const sheet = (colour: string, isFailing: boolean): Box =>
+  centred(
+    { width: 13, height: 17, paint: sheetSurface(isFailing ? TONES.bad : colour) },
+    isFailing && icon('cross', 11, TONES.bad),
+  );
+
+function shelf(apps: readonly AppView[], label: string): Box {
+  const shown = apps
+    .toSorted((a, b) => Math.sign(b.failingCount) - Math.sign(a.failingCount))
+    .slice(0, SHELF_MAX);
+  return row(
+    { id: 'shelf', gap: 4 },
+    word(label, SMALL.label),
+    ...shown.map(({ colour, failingCount }) => sheet(colour, failingCount > 0)),
+  );
+}
+
+function appList(apps: readonly AppView[], { label, lettersMax }: Scale): Box {
+  const nameOf = ({ name }: AppView) => code(elide(name, lettersMax), label);
+  const width = Math.max(0, ...apps.map((app) => nameOf(app).width));
+  const line = (app: AppView) =>
+    row(
+      { id: `app:${app.id}`, gap: 6 },
+      appTile(app.name, app.colour, { height: 18 }),
+      row({ width }, nameOf(app)),
+      row(
+        { gap: 3 },
+        ...Array.from({ length: Math.min(SHEETS_MAX, app.podCount) }, (_, i) =>
+          sheet(app.colour, i < app.failingCount),
+        ),
+      ),
+      app.podCount > SHEETS_MAX && word(`×${app.podCount}`, label),
+    );
+  const namespaces = [...groupBy(apps, ({ namespace }) => namespace)];
+  return column(
+    { gap: 2 },
+    ...namespaces.flatMap(([namespace, own]) => [
+      word(elide(namespace, lettersMax), SMALL.label),
+      ...own.map(line),
+    ]),
+  );
+}
+
+export function etcdBox(
+  { etcd, records, apps, appsLabel, passage, logs }: Pose,
+  fold: TreeFold,
+  scale: Scale,
+  cue: number,
+): Box {
+  const isListed = records.length === 0 && !passage && !logs && fold.drops === undefined;
+  const isOpen = records.length > 0 || isListed || logs !== undefined;
+  return column(
+    {
+      id: 'etcd',
+      grow: isOpen ? 4 : 0,
+      padding: [scale.gap + 1, scale.padding],
+      paint: panelSurface(isOpen, etcd.fault !== undefined),
+    },
+    row(
+      { gap: 8 },
+      // Only the title takes the pointer, which often rests on the panel.
+      { ...titleBox('etcd', etcd.name, isOpen, scale), id: 'etcd-title', target: targetOf(etcd) },
+      faultBox(etcd.fault, scale.label),
+      SPACER,
+      !isListed && !passage && apps.length > 0 && shelf(apps, appsLabel),
+    ),
+    isOpen &&
+      centred(
+        { grow: 1, padding: [3, fold.isIndented || fold.drops === 'all' ? 12 : 0] },
+        logs
+          ? raftLogsBox(logs, scale, cue)
+          : isListed
+            ? appList(apps, scale)
+            : recordTree(records, fold, scale, cue),
+      ),
+  );
+}

@@ -1,0 +1,166 @@
+/** Chooses the motions of one action, by its events and their relations, never by the name of the command. */
+import type { Pod } from '../../../../kube/types/pod.ts';
+import { isReleaseSecretKey } from '../../../../protocol/helm.ts';
+import type { NoteEvent } from '../../../../protocol/trace.ts';
+import { schedulingCyclesOf } from '../../../narration/decision/cycles.ts';
+import type { TraceWindow } from '../../../trace/trace-window.ts';
+import { copyMotions } from '../motions/copies.ts';
+import { gateMotions } from '../motions/gates.ts';
+import type { Motion } from '../motions/motion.ts';
+import { proxyMotions } from '../motions/proxy.ts';
+import { comparison, countedOwnerOf, excessOf, notification } from '../motions/reconcile.ts';
+import { rolloutMotions } from '../motions/rollout.ts';
+import { schedulingMotions } from '../motions/schedule.ts';
+import { placeOf } from '../motions/sender.ts';
+import { startupMotions } from '../motions/startup.ts';
+import { waitBefore } from '../motions/wait.ts';
+import { remainder, writeMotion } from '../motions/write.ts';
+import { causalGroups, likenessOf, type Writes } from './causal-groups.ts';
+import { Snapshot } from './snapshot.ts';
+import { isApiRequest, type Write } from './writes.ts';
+
+/** A longer story ends in a summary as soon as it repeats itself, and a much longer one in any case. */
+const GROUPS = { repeatsFrom: 6, usualMax: 10, max: 13 } as const;
+
+const SUCCESSION_IN_US = 500_000;
+
+export interface Episode {
+  readonly trace: TraceWindow;
+  readonly action: NoteEvent;
+  readonly untilUs: number;
+  readonly writes: readonly Write[];
+}
+
+/** How many of the groups get a step of their own. */
+function shownCountOf(groups: readonly Writes[]): number {
+  if (groups.length <= GROUPS.usualMax) return groups.length;
+  const kinds = groups.map(([write]) => likenessOf(write));
+  const repeat = kinds.findIndex(
+    (kind, i) => i >= GROUPS.repeatsFrom && groups[i]?.[0].effect === 'create' && kinds.indexOf(kind) < i,
+  );
+  return repeat >= 0
+    ? Math.min(repeat + 1, GROUPS.max)
+    : groups.length > GROUPS.max + 1
+      ? GROUPS.max
+      : groups.length;
+}
+
+/** A Pod that the user creates alone is followed closely. */
+function ownPodOf(writes: readonly Write[]): Write | undefined {
+  const pods = writes.filter(({ effect, object }) => effect === 'create' && object.kind === 'Pod');
+  const own = pods.filter(({ isOwn }) => isOwn);
+  return own.length === 1 ? own[0] : undefined;
+}
+
+/** Returns a function that gives the motions that explain a group of writes. Each explanation is given once. */
+function explainer({
+  trace,
+  action,
+  writes,
+}: Episode): (group: Writes, reached: ReadonlySet<Write>) => readonly Motion[] {
+  const ownPod = ownPodOf(writes);
+  const followed = ownPod ?? writes.find(({ effect }) => effect === 'unschedulable');
+  const given = new Set<string>();
+  const once = (name: string, motions: readonly Motion[]) =>
+    given.has(name) || motions.length === 0 ? [] : given.add(name) && motions;
+  const decision = (group: Writes) => {
+    const untilUs =
+      (group.find(({ key }) => key === followed?.key) ?? (group[0].effect === 'mark' ? group[0] : undefined))
+        ?.request.atUs ?? 0;
+    const cycle =
+      followed &&
+      schedulingCyclesOf(trace, followed.key).findLast((one) => one.decision.startedAtUs <= untilUs);
+    return cycle
+      ? once(`decision ${cycle.decision.chosen}`, schedulingMotions(cycle, followed.object as Pod))
+      : [];
+  };
+  const atClient = ([first, second]: Writes, reached: ReadonlySet<Write>) => {
+    if (first.isOwn) return first === ownPod && second === undefined ? gateMotions(trace, first.request) : [];
+    const { trigger } = first;
+    return trigger && [...reached].some(({ key }) => key === trigger.subject)
+      ? once('notification', [notification(first, trigger)])
+      : [];
+  };
+  return (group, reached) => {
+    const [first] = group;
+    const place = placeOf(first.request.from);
+    const wait = waitBefore(group, writes, action);
+    if (wait) return once(`wait ${first.effect}`, [wait]);
+    if (place === 'client') return atClient(group, reached);
+    if (place === 'scheduler') return decision(group);
+    if (place === 'nodes' && first.key === ownPod?.key)
+      return once('startup', startupMotions(trace, ownPod.event.atUs, first));
+    if (place !== 'controllers' || given.has('comparison') || action.code === 'root.fault') return [];
+    const cluster = new Snapshot(trace, first.request.atUs, writes, reached);
+    const owner = countedOwnerOf(group, cluster);
+    return owner && excessOf(owner.object, cluster) !== 0
+      ? once('comparison', [comparison(group, owner)])
+      : [];
+  };
+}
+
+/** The command's first refused request. Discovery and other reads that it can do without do not count. */
+function refusalOf({ trace, action, untilUs }: Episode): readonly Motion[] {
+  const requests = trace
+    .eventsBetween(action.atUs - 1, untilUs)
+    .filter(isApiRequest)
+    .filter(({ id, from }) => from === 'kubectl' && trace.causesOf(id).at(-1)?.id === action.id);
+  const refused = requests.filter(
+    (hop) => (hop.verb !== 'GET' || hop === requests.at(-1)) && Number(trace.answerOf(hop.id)?.verb) >= 400,
+  );
+  return refused
+    .slice(0, 3)
+    .flatMap((request) => gateMotions(trace, request))
+    .slice(0, 1);
+}
+
+/** Unless Helm waits, it records its success ahead of the first reactions to its objects. */
+function startOf({ writes: [first], atUs }: Motion): number {
+  let write = first;
+  const isNext = ({ isOwn, key, cause, request, object }: Write) =>
+    isOwn &&
+    object.metadata.labels?.['status'] !== 'failed' &&
+    isReleaseSecretKey(key) &&
+    cause?.isOwn &&
+    request.atUs - cause.event.atUs < SUCCESSION_IN_US;
+  while (write !== undefined && isNext(write)) write = write.cause;
+  return write?.event.atUs ?? atUs;
+}
+
+export function selectMotions(episode: Episode): readonly Motion[] {
+  const { trace, writes, untilUs } = episode;
+  const rollout = rolloutMotions(writes);
+  const rolledOut = new Set(rollout.flatMap((motion) => motion.writes));
+  const groups = causalGroups(writes.filter((write) => !rolledOut.has(write)));
+  const count = shownCountOf(groups);
+  const explain = explainer(episode);
+  const reached = new Set<Write>();
+  const parts = groups.slice(0, count).map((group) => {
+    const motions = [...explain(group, reached), writeMotion(group)];
+    for (const write of group) reached.add(write);
+    return motions;
+  });
+  const [next, ...rest] = groups
+    .slice(count)
+    .flat()
+    .toSorted((a, b) => a.event.id - b.event.id);
+  const seen = new Set([...reached].map(likenessOf));
+  const isRepetition = groups.slice(count).every(([write]) => seen.has(likenessOf(write)));
+  const others = [
+    ...rollout,
+    ...refusalOf(episode),
+    ...(next ? [remainder([next, ...rest], isRepetition)] : []),
+  ];
+  const ordered = [...parts, ...others.map((motion) => [motion])].toSorted(
+    (a, b) => startOf(a.at(-1) as Motion) - startOf(b.at(-1) as Motion),
+  );
+  const own = writes.filter(({ isOwn }) => isOwn);
+  const slice = own.some(({ object }) => object.kind === 'Service')
+    ? writes.findLast(({ effect }) => effect === 'endpoints')
+    : undefined;
+  return [
+    ...ordered.flat(),
+    ...(slice ? proxyMotions(trace, slice, untilUs) : []),
+    ...(writes.length === 1 ? own.flatMap((write) => copyMotions(trace, write, untilUs)) : []),
+  ];
+}

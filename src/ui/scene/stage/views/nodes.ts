@@ -1,0 +1,113 @@
+/** The nodes and their Pods in one step. */
+import { groupBy } from '../../../../base/collections/group-by.ts';
+import type { KubeObject } from '../../../../kube/json/value.ts';
+import { isPodReady, isPodTerminal } from '../../../../kube/pods/pod-status.ts';
+import { appOf, isSystemObject } from '../../../../kube/relations/app.ts';
+import type { KeyedObject } from '../../../../kube/relations/object-index.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import type { Translate } from '../../../kit/i18n.ts';
+import { compareNames } from '../../../narration/decision/checks.ts';
+import { nodeStateAt } from '../../cluster/model/node-state.ts';
+import { partFaultOn } from '../../cluster/model/part-fault.ts';
+import { nodeView } from '../../cluster/model/pod-view.ts';
+import type { Shot } from '../motions/motion.ts';
+import type { NodeView, Note, PodState, PodView } from '../pose.ts';
+import { isFailing } from '../story/effect.ts';
+import { taintsOf } from '../story/field-changes.ts';
+import type { Snapshot } from '../story/snapshot.ts';
+import { isOutdated, statusField } from './fields.ts';
+import { nameOf } from './names.ts';
+
+/** The notes for the cordon and for NotReady already say this. */
+const IMPLIED_TAINT = /^(?:unschedulable|unreachable|not-ready):NoSchedule$/;
+
+export function podStateOf(pod: Pod): PodState {
+  if (pod.metadata.deletionTimestamp) return 'terminating';
+  if (isFailing(pod)) return 'failing';
+  return isPodTerminal(pod) ? 'finished' : isPodReady(pod) ? 'ready' : 'starting';
+}
+
+function notesOf(node: KubeObject, { trace, us }: Snapshot, t: Translate): readonly Note[] {
+  const { name = '' } = node.metadata;
+  const { fault } = nodeStateAt(t, trace, us, {
+    name,
+    kubelet: `kubelet/${name}`,
+    runtime: `containerd/${name}`,
+    proxy: `kube-proxy/${name}`,
+  });
+  const { word, unschedulable } = nodeView(node);
+  const barriers = [
+    ...(unschedulable ? [t('scene.out.cordon')] : []),
+    ...taintsOf(node).filter((taint) => !IMPLIED_TAINT.test(taint)),
+  ];
+  return [
+    ...(fault === '' ? [] : [{ text: fault, tone: 'bad', icon: 'fault' } as const]),
+    ...(word === 'Ready' ? [] : [{ text: word, tone: 'bad' } as const]),
+    ...barriers.map(
+      (text) =>
+        ({
+          text,
+          tone: 'warning',
+          ...(!text.endsWith(':PreferNoSchedule') && { icon: 'barrier' as const }),
+        }) as const,
+    ),
+  ];
+}
+
+/** `apps` are the ids of the apps whose records are open in etcd. */
+export function nodeViews(
+  cluster: Snapshot,
+  shot: Shot | undefined,
+  apps: ReadonlySet<string>,
+  t: Translate,
+): readonly NodeView[] {
+  const { openPod, trails = [], rules } = shot ?? {};
+  const subjects = new Set([...(shot?.subjects ?? []), openPod?.key]);
+  const [isNarrowed, written] = [cluster.spansApps(shot?.subjects ?? []), new Set(cluster.written)];
+  const podView = ({ key, object }: KeyedObject<Pod>): PodView => ({
+    key,
+    name: nameOf(object),
+    app: appOf(object).name,
+    status: statusField(object)?.value ?? '',
+    colour: cluster.colourOf(object),
+    state: podStateOf(object),
+    isOutdated: shot?.aspect === 'template' && apps.has(appOf(object).id) && isOutdated(object, cluster),
+    role: subjects.has(key)
+      ? 'subject'
+      : written.has(key) ||
+          (!isNarrowed && apps.has(appOf(object).id)) ||
+          subjects.has(`nodes/${object.spec.nodeName}`)
+        ? 'related'
+        : 'other',
+    inside: openPod?.key === key ? openPod.inside : undefined,
+  });
+  const shown = cluster.index
+    .list<Pod>('pods')
+    .filter(
+      ({ key, object }) =>
+        written.has(key) ||
+        (!isNarrowed && apps.has(appOf(object).id)) ||
+        isFailing(object) ||
+        !isSystemObject(object),
+    );
+  const byNode = groupBy(shown, ({ object }) => object.spec.nodeName);
+  const places = new Map(cluster.written.map((key, i) => [key, i]));
+  const reached = new Set(trails.flatMap(({ nodes }) => nodes));
+  const nodes = cluster.index.list('nodes').map(({ key, object }): NodeView => {
+    const { name = '' } = object.metadata;
+    const isOff = partFaultOn(cluster.trace, cluster.us, `kubelet/${name}`) === 'power-off';
+    const pods = (byNode.get(name) ?? []).map(
+      (entry): PodView => ({ ...podView(entry), ...(isOff && { state: 'off' }) }),
+    );
+    const isActing = reached.has(name) || pods.some(({ inside }) => inside);
+    return {
+      name,
+      pods,
+      order: Math.min(places.size, ...pods.flatMap((pod) => places.get(pod.key) ?? [])),
+      isSubject: isActing || subjects.has(key) || pods.some(({ role }) => role === 'subject'),
+      notes: notesOf(object, cluster, t),
+      ...(isActing && { agent: rules ? 'kube-proxy' : 'kubelet', rules }),
+    };
+  });
+  return nodes.toSorted((a, b) => compareNames(a.name, b.name));
+}

@@ -1,0 +1,68 @@
+/** Puts what a motion shows into the whole cluster. */
+import { groupBy } from '../../../../base/collections/group-by.ts';
+import { appOf, isSystemObject, isWorkload } from '../../../../kube/relations/app.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import type { Translate } from '../../../kit/i18n.ts';
+import { partFaultOn } from '../../cluster/model/part-fault.ts';
+import type { Shot } from '../motions/motion.ts';
+import { type AppView, type Component, flatten, type Pose } from '../pose.ts';
+import { isFailing, isUnschedulable } from '../story/effect.ts';
+import type { Snapshot } from '../story/snapshot.ts';
+import { nodeViews } from './nodes.ts';
+import { RecordTrees } from './records.ts';
+
+function appsOf(cluster: Snapshot): readonly AppView[] {
+  const pods = cluster.index.list<Pod>('pods').filter(({ object }) => !isSystemObject(object));
+  return [
+    ...groupBy(
+      pods.map(({ object }) => object),
+      (pod) => appOf(pod).id,
+    ).values(),
+  ].map((own) => ({
+    ...appOf(own[0] as Pod),
+    colour: cluster.colourOf(own[0] as Pod),
+    podCount: own.length,
+    failingCount: own.filter((pod) => isFailing(pod) || isUnschedulable(pod)).length,
+  }));
+}
+
+/** Without a shot, the cluster is at rest. */
+export function poseOf(cluster: Snapshot, shot: Shot | undefined, t: Translate): Pose {
+  const { trace, us } = cluster;
+  const parts = trace.parts();
+  // Replicas are drawn as one component.
+  const component = (name: string, own?: Partial<Component>): Component => {
+    const replicas = parts.filter((part) => part.startsWith(name));
+    const faults = replicas.flatMap((part) => partFaultOn(trace, us, part) ?? []);
+    const share = replicas.length > 1 ? ` ${faults.length}/${replicas.length}` : '';
+    return {
+      name,
+      part: replicas[0] ?? name,
+      fault: faults[0] && t(`canvas.fault.${faults[0]}`) + share,
+      ...own,
+    };
+  };
+  const records = shot && !shot.logs ? new RecordTrees(cluster, shot, t).roots() : [];
+  const drawn = new Set(flatten(records).map(({ key }) => key));
+  const ownApps = new Set(
+    [...drawn]
+      .flatMap((key) => cluster.get(key) ?? [])
+      .filter(isWorkload)
+      .map((object) => appOf(object).id),
+  );
+  const apps = appsOf(cluster).filter(({ id }) => !ownApps.has(id));
+  return {
+    client: component('kubectl', shot?.client),
+    etcd: component('etcd'),
+    apiserver: component('kube-apiserver'),
+    controllers: component('kube-controller-manager', shot?.controllers),
+    scheduler: component('kube-scheduler', shot?.scheduler),
+    records,
+    apps,
+    appsLabel: t('stage.otherApps', { count: apps.length }),
+    nodes: nodeViews(cluster, shot, ownApps, t),
+    trails: shot?.trails ?? [],
+    logs: shot?.logs,
+    passage: shot?.passage,
+  };
+}

@@ -1,0 +1,119 @@
+/** The steps that a replay plays. While a step is expanded, its details take the place of all others. */
+import type { NoteEvent } from '../../protocol/trace.ts';
+import { type Translate, translatorFor } from '../kit/i18n.ts';
+import { narratedSteps, withTitle } from '../narration/outline/outline.ts';
+import { commandSteps } from '../narration/replay-steps.ts';
+import { readingSeconds, type StorySource, type StoryStep, storyStepAt } from '../narration/story-step.ts';
+import type { TraceWindow } from '../trace/trace-window.ts';
+import type { Session } from './session.ts';
+
+/** The caller supplies it, because the session cannot import the scene. */
+export interface StoryReader {
+  readonly stepsOf: (trace: TraceWindow, action: NoteEvent, t: Translate) => readonly StoryStep[];
+  readonly endOf: (trace: TraceWindow, action: NoteEvent) => number;
+  readonly decisionOf: (trace: TraceWindow, pod: string) => readonly StoryStep[];
+}
+
+interface Expansion {
+  /** Where the expanded step holds. */
+  readonly returnUs: number;
+  /** Set if the user has opened this Pod's scheduling instead of the step's own details. */
+  readonly pod?: string | undefined;
+}
+
+export class ReplayStory implements StorySource {
+  readonly #session: Session;
+  readonly #action: NoteEvent;
+  readonly #reader: StoryReader;
+  #expansions: readonly Expansion[] = [];
+  #cacheKey = '';
+  #steps: readonly StoryStep[] = [];
+  /** Set once the engine has computed the story to its end. */
+  isLoaded = false;
+
+  constructor(session: Session, action: NoteEvent, reader: StoryReader) {
+    this.#session = session;
+    this.#action = action;
+    this.#reader = reader;
+  }
+
+  get isExpanded(): boolean {
+    return this.#expansions.length > 0;
+  }
+
+  get #playsEveryMessage(): boolean {
+    const { view, depth } = this.#session.state;
+    return view !== 'objects' && depth === 3;
+  }
+
+  #mainSteps(): readonly StoryStep[] {
+    const { trace, state } = this.#session;
+    const { id } = this.#action;
+    if (this.#playsEveryMessage) return commandSteps(trace, 3, id).steps.map(withTitle);
+    return state.clusters.length > 0
+      ? narratedSteps(trace, id)
+      : this.#reader.stepsOf(trace, this.#action, translatorFor(state.locale));
+  }
+
+  #detailsOf(steps: readonly StoryStep[], { returnUs, pod }: Expansion): readonly StoryStep[] {
+    const details =
+      pod === undefined
+        ? storyStepAt(steps, returnUs)?.details?.()
+        : this.#reader.decisionOf(this.#session.trace, pod);
+    return (details ?? []).filter(({ atUs }) => atUs >= this.#action.atUs);
+  }
+
+  /** A caption lasts until the next step, so the last one is repeated. Reaching the copy ends these steps. */
+  readonly storySteps = (): readonly StoryStep[] => {
+    const key = JSON.stringify([
+      this.isLoaded,
+      this.#playsEveryMessage,
+      this.#session.state.locale,
+      this.#expansions,
+    ]);
+    if (key === this.#cacheKey) return this.#steps;
+    const steps = this.#expansions.reduce((outer, expansion) => {
+      const details = this.#detailsOf(outer, expansion);
+      return details.length > 0 ? details : outer;
+    }, this.#mainSteps());
+    const end = steps
+      .slice(-1)
+      .map((last) => ({ ...last, atUs: last.standUs + 1, standUs: last.standUs + 1 }));
+    this.#cacheKey = key;
+    this.#steps = [...steps, ...end];
+    return this.#steps;
+  };
+
+  /** Expands the step at the playhead, or the scheduling of `pod`. Does nothing if there are no details. */
+  expand(pod?: string): void {
+    const { playhead } = this.#session;
+    playhead.pause();
+    const steps = this.storySteps();
+    const expansion = { returnUs: storyStepAt(steps, playhead.us)?.standUs ?? playhead.us, pod };
+    const [first] = this.#detailsOf(steps, expansion);
+    if (first !== undefined) this.#show([...this.#expansions, expansion], first.standUs);
+  }
+
+  collapse(): void {
+    const last = this.#expansions.at(-1);
+    if (last !== undefined) this.#show(this.#expansions.slice(0, -1), last.returnUs);
+  }
+
+  #show(expansions: readonly Expansion[], us: number): void {
+    const { playhead } = this.#session;
+    this.#expansions = expansions;
+    // First, because the old position may be past the end of the new steps.
+    playhead.seek(us);
+    playhead.told();
+  }
+
+  readonly onward = (): boolean => true;
+
+  /** Single messages are many, so only their first sentence is waited for. */
+  readonly secondsOf = (step: StoryStep): number => {
+    const t = translatorFor(this.#session.state.locale);
+    const isMessage =
+      this.#playsEveryMessage && step.motionInSeconds === undefined && step.ending === undefined;
+    return readingSeconds(isMessage ? t.say(step.what) : `${t.say(step.what)} ${t.say(step.why)}`);
+  };
+}
