@@ -21,12 +21,15 @@ export function proxyMotions(trace: TraceWindow, slice: Write, untilUs: number):
   });
   const to = readyAddressesOf(slice.after);
   if (synced.length === 0 || to.length === 0) return [];
-  const show: Motion['show'] = (cluster) => {
+  const show: Motion['show'] = (cluster, t) => {
     const service = cluster.ownerOf(slice.object);
     const { clusterIP: from = '', ports = [] } = specOf(service?.object);
     return {
       chapter: 'service',
-      ...caption('proxy', 'proxy', { count: synced.length, value: from }),
+      ...caption('proxy', ports.some(({ nodePort }) => nodePort) ? 'proxy.nodePort' : 'proxy', {
+        count: synced.length,
+        value: from,
+      }),
       subjects: [slice.key],
       sources: service ? [service.key] : [],
       trails: watchTrail(
@@ -36,7 +39,9 @@ export function proxyMotions(trace: TraceWindow, slice: Write, untilUs: number):
       rules: {
         from: [
           from,
-          ...ports.slice(0, 2).flatMap(({ nodePort }) => (nodePort ? [`nodePort ${nodePort}`] : [])),
+          ...ports
+            .slice(0, 2)
+            .flatMap(({ nodePort }) => (nodePort ? [t('stage.nodePort', { nodePort })] : [])),
         ],
         to,
         colour: cluster.colourOf(slice.object),

@@ -132,11 +132,17 @@ function show(change: Write, rounds: readonly Round[], from: number, cluster: Sn
   const [first] = writes;
   const fields = new Map(
     writes.map((write) => {
-      const was = String(sizeOf(writes.find(({ key }) => key === write.key)?.before));
+      const before = writes.find(({ key }) => key === write.key)?.before;
       return [
         write.key,
         scalings.length > 0
-          ? [{ ...plain('replicas', sizeOf(write.after)), look: 'stamp', was } as const]
+          ? [
+              {
+                ...plain('replicas', sizeOf(write.after)),
+                look: 'stamp',
+                ...(before && { was: String(sizeOf(before)) }),
+              } as const,
+            ]
           : stampedFields(write, cluster, t),
       ];
     }),

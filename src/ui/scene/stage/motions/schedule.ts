@@ -118,6 +118,11 @@ export function schedulingMotions(
         ...captionOf({ kind, scheduler, decision, event, fromUs: atUs, untilUs: atUs }, [], {
           pod: nameOf(pod),
         }),
+        // With a third node in view, "the biggest difference" would be ambiguous.
+        ...(kind === 'choose' &&
+          table.candidates.length > 2 &&
+          decision.tied.length <= 1 &&
+          !decision.user && { why: { code: 'scene.schedule.score.why' } }),
         subjects: [key],
         trails: kind === 'filter' && arrival?.subject === key ? watchTrail([arrival], cluster) : [],
         scheduler: { part: scheduler, inside: { kind: 'ranking', colour: cluster.colourOf(pod), ...table } },

@@ -127,6 +127,19 @@ function startOf({ writes: [first], atUs }: Motion): number {
   return write?.event.atUs ?? atUs;
 }
 
+/** Old Pods stop while their replacements start. Shown afterwards, a quick stop would seem to wait for them. */
+function withPromptStops(parts: readonly (readonly Motion[])[]): readonly (readonly Motion[])[] {
+  const firsts = parts.map((motions) => motions.at(-1)?.writes[0]);
+  const stop = firsts.findIndex(
+    (write) => write?.effect === 'remove' && placeOf(write.request.from) === 'nodes',
+  );
+  const mark = firsts.findLastIndex((write, i) => i < stop && write?.effect === 'mark');
+  const bind = firsts.findIndex((write, i) => i > mark && i < stop && write?.effect === 'bind');
+  const own = parts[stop];
+  // A slow stop has a wait before it, and keeps its place.
+  return mark < 0 || bind < 0 || own?.length !== 1 ? parts : parts.toSpliced(stop, 1).toSpliced(bind, 0, own);
+}
+
 export function selectMotions(episode: Episode): readonly Motion[] {
   const { trace, writes, untilUs } = episode;
   const rollout = rolloutMotions(writes);
@@ -159,7 +172,7 @@ export function selectMotions(episode: Episode): readonly Motion[] {
     ? writes.findLast(({ effect }) => effect === 'endpoints')
     : undefined;
   return [
-    ...ordered.flat(),
+    ...withPromptStops(ordered).flat(),
     ...(slice ? proxyMotions(trace, slice, untilUs) : []),
     ...(writes.length === 1 ? own.flatMap((write) => copyMotions(trace, write, untilUs)) : []),
   ];

@@ -21,6 +21,7 @@ interface Spec {
   readonly parallelism?: number;
   readonly selector?: Labels;
   readonly clusterIP?: string;
+  readonly finalizers?: readonly string[];
   readonly ports?: readonly ServicePort[];
   readonly template?: { readonly spec?: PodSpec };
 }
@@ -73,7 +74,7 @@ export function statusField(object: KubeObject): Field | undefined {
   if (object.metadata.deletionTimestamp) return plain('status', 'Terminating');
   if (status === undefined) return undefined;
   // The count of ready containers can be stale while the Pod is not Ready.
-  if (status.word.endsWith(' Running')) return { ...plain('status', 'NotReady'), tone: 'warning' };
+  if (status.word.endsWith(' Running')) return { ...plain('Ready', 'False'), tone: 'warning' };
   const isStuck = object.kind === 'Pod' && isUnschedulable(object as Pod);
   const tone =
     isFailing(object) || ['failed', 'unknown'].includes(status.glyph) ? 'bad' : isStuck ? 'warning' : 'plain';
@@ -168,7 +169,10 @@ export const endpointsOf = (slice: KubeObject): readonly Endpoint[] =>
 
 export function notesOf(object: KubeObject, t: Translate): readonly Note[] {
   const { deletionTimestamp, finalizers = [] } = object.metadata;
-  if (deletionTimestamp) return finalizers.map((text) => ({ text, tone: 'warning', icon: 'lock' }));
+  if (deletionTimestamp)
+    return [...finalizers, ...(object.kind === 'Namespace' ? (specOf(object).finalizers ?? []) : [])].map(
+      (text) => ({ text, tone: 'warning', icon: 'lock' }),
+    );
   if (object.kind === 'Service')
     return (specOf(object).ports ?? [])
       .slice(0, 2)

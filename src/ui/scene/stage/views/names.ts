@@ -12,6 +12,9 @@ export function nameOf({
   metadata: { name = '', generateName, ownerReferences: [owner] = [] },
 }: KubeObject): string {
   if (kind === 'PersistentVolume') return elide(name, 11);
+  // A released Pod keeps the name that it had beside its owner.
+  if (kind === 'Pod' && generateName !== undefined && owner === undefined)
+    return name.slice(-GENERATED_LETTERS);
   const suffix = owner && name.startsWith(`${owner.name}-`) ? name.slice(owner.name.length + 1) : '';
   const isRedundant = kind === 'Pod' ? generateName !== undefined : name.length > PREFIXED_LETTERS_MAX;
   return elide(isRedundant && suffix.length >= GENERATED_LETTERS ? suffix : name, NAME_LETTERS_MAX);
