@@ -96,7 +96,8 @@ test('independent faults give one chain each, whatever the number of replicas', 
   ]);
   const pods = web?.links[1]?.alike ?? [];
   expect(pods).toHaveLength(29);
-  expect(diagnoseSubject(snapshot, pods[7] as string)).toEqual([web]);
+  // Only the diagnosis of the whole cluster ranks its chains.
+  expect(diagnoseSubject(snapshot, pods[7] as string)).toEqual([{ ...web, rank: undefined }]);
   expect(diagnoseSubject(snapshot, 'nodes/node-1')).toEqual([]);
 });
 
