@@ -26,7 +26,8 @@ test('a lab is found, solved with a hint, debriefed and recorded', async ({ page
   await expectTranslated(page, 'the debrief');
 
   await button('Replay what happened').click();
-  await expect(button(/^kubectl, apply -f app\.yaml/)).toBeVisible();
+  await expect(page.locator('#map').getByText(/kubectl apply -f app\.yaml/)).toBeVisible();
+  await expect(page.locator('[data-form="stage"]')).toBeVisible();
   await expect(button('Replaying…')).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(debrief).toContainText('Fixed it');
