@@ -2,7 +2,7 @@
 import { type Box, column, row } from '../../../diagram/box.ts';
 import type { Size } from '../../../diagram/geometry.ts';
 import { cheapest } from '../../../diagram/wiring.ts';
-import type { Place, Pose } from '../pose.ts';
+import { flatten, type Place, type Pose } from '../pose.ts';
 import { apiserverBox } from '../shapes/apiserver.ts';
 import {
   INK,
@@ -167,7 +167,10 @@ function placesAround(pose: Pose, area: Size, scale: Scale): (fold: TreeFold) =>
 }
 
 /** etcd stays modest beside an opened Pod, and keeps one form through all the steps of a rollout. */
-function suits({ opens, namedMax, cards }: TreeFold, { nodes, controllers }: Pose): boolean {
+function suits({ opens, namedMax, cards }: TreeFold, { nodes, controllers, records }: Pose): boolean {
+  // A subject never folds to a sheet to keep its context large.
+  if (namedMax === 0 && flatten(records).some(({ kind, role }) => kind === 'Pod' && role === 'subject'))
+    return false;
   if (controllers.inside?.kind === 'limits') return namedMax <= 2 && cards !== 'single';
   return !opens || !nodes.some(({ pods }) => pods.some(({ inside }) => inside?.kind === 'startup'));
 }

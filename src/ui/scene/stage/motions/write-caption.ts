@@ -65,7 +65,7 @@ function updateReason(write: Write, { name, value }: Field): Why {
   if (changesTemplate(write)) return 'update.template';
   if (name === 'replicas') return write.isOwn ? 'update.replicas' : 'update.set';
   if (name === 'taints') return value.endsWith(':NoExecute') ? 'update.noExecute' : 'update.taint';
-  if (name === 'ownerReferences') return 'update.owner';
+
   if (!jsonEqual(write.before?.metadata.labels, write.after?.metadata.labels)) return 'update.labels';
   return write.isOwn ? 'update' : 'react';
 }
@@ -84,6 +84,8 @@ function updateWording(writes: Writes, fields: readonly Field[], cluster: Snapsh
     return field.value === 'true' ? [chapter, 'cordon', 'cordon'] : [chapter, 'uncordon', 'uncordon'];
   if (field.name === 'taints')
     return [chapter, field.was === undefined ? 'taint' : 'untaint', updateReason(write, field)];
+  if (field.name === 'ownerReferences' && !write.isOwn)
+    return [chapter, field.was === undefined ? 'adopt' : 'orphan', 'update.owner'];
   if (field.name === 'selected-node') return ['storage', 'selectNode', 'selectNode'];
   const isOne = keysOf(writes).length === 1;
   if (isOne && field.look === 'label') return selectorWording(write, cluster);

@@ -7,6 +7,7 @@ import {
   bold,
   centred,
   code,
+  GROUND,
   INK,
   icon,
   inkOf,
@@ -62,9 +63,7 @@ function smallPods(
 }
 
 function rulesBox({ from, to, colour }: NonNullable<NodeView['rules']>, { scale, cue }: NodeStyle): Box {
-  const targets = to
-    .slice(0, 3)
-    .map((address) => row({ gap: 4 }, icon('plain', scale.label, inkOf(colour)), code(address, scale.label)));
+  const targets = to.slice(0, 3).map((address) => code(address, scale.label));
   return row(
     {
       cue,
@@ -73,7 +72,13 @@ function rulesBox({ from, to, colour }: NonNullable<NodeView['rules']>, { scale,
       paint: surface(tint(colour), { stroke: colour, strokeWidth: 1.6 }),
     },
     column({}, ...from.map((address) => code(address, scale.label, inkOf(colour)))),
-    column({}, ...targets, to.length > 3 && word(`+${to.length - 3}`, scale.label)),
+    // One arrow, because each address leads to all the endpoints.
+    icon('plain', scale.label, inkOf(colour)),
+    column(
+      { padding: [0, 3], paint: surface(GROUND, { stroke: LINE, radius: 4 }) },
+      ...targets,
+      to.length > 3 && word(`+${to.length - 3}`, scale.label),
+    ),
   );
 }
 

@@ -88,6 +88,7 @@ export const CASES = {
       'kubectl exec box -- wget -qO- web',
     ],
   },
+  orphan: { lines: ['kubectl delete replicasets -n data --all --cascade=orphan'] },
   drain: { lines: ['kubectl drain node-2 --ignore-daemonsets --force'] },
   job: { lines: ['kubectl create job report --image=busybox:1.36 -- sleep 5'] },
   statefulset: { lines: ['kubectl apply -f db.yaml'] },

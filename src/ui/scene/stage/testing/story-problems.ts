@@ -80,8 +80,10 @@ function layoutProblems(step: StageStep): readonly string[] {
     .map(({ key }) => recordId(key));
   return Object.entries(AREAS).flatMap(([name, area]) => {
     const frame = layout(pose, area);
-    const hasSubject = step.lights.length === 0 || frame.items.some(({ id }) => subjects.includes(id));
-    return [...frameProblems(frame, area), ...(hasSubject ? [] : ['no subject is drawn'])].map(
+    const hasSubject =
+      step.lights.length === 0 ||
+      frame.items.some(({ parent, paint }) => paint?.kind === 'text' && subjects.includes(parent));
+    return [...frameProblems(frame, area), ...(hasSubject ? [] : ['no subject has its name'])].map(
       (problem) => `${name}: ${problem}`,
     );
   });
