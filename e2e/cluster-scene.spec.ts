@@ -79,9 +79,7 @@ test('keys reach the components, zooming opens them, and a card can be dragged',
   await expect(page.getByRole('button', { name: 'Reset the layout' })).toHaveCount(0);
 });
 
-test("Next plays a step with a camera move, and the camera carries on into the Pod's story", async ({
-  page,
-}) => {
+test('Next plays a step, in which its subject opens', async ({ page }) => {
   const scene = sceneOf(page);
   const next = page.getByRole('button', { name: /^Next/ });
   const isInMotion = () => page.evaluate(() => window.__orrery.playhead.isInMotion);
@@ -96,34 +94,18 @@ test("Next plays a step with a camera move, and the camera carries on into the P
     { kind: 'kubectl', session: 't1', line: 'kubectl run web --image=nginx:1.27' },
     8_000_000,
   );
-  const wholeZoom = await waitForCamera(page);
+
   await chooseInPaceMenu(page, 'Step');
 
   await holdAt('Score');
-  await expect(scene.locator('[data-verdict]')).toHaveCount(3);
+  await expect(scene.locator('[data-subject="verdicts"]')).toHaveCount(3);
   await holdAt('token');
   await next.click();
   expect(await isInMotion()).toBe(true);
   await expect.poll(isInMotion).toBe(false);
-  const closeZoom = await waitForCamera(page);
-  expect(closeZoom).toBeGreaterThan(1.5 * wholeZoom);
-  await expect(scene.locator('[data-sandbox="creating"]')).toBeInViewport();
+
+  await expect(scene.getByText('creating the sandbox')).toBeInViewport();
   await expectAccessible(page, 'a step in the scene');
-
-  const firstZoom = await page.evaluate(
-    () =>
-      new Promise<number>((done) => {
-        new MutationObserver(() => {
-          const viewport = document.querySelector<HTMLElement>(
-            '#map [data-motion] .react-flow__viewport:has(svg)',
-          );
-          if (viewport) done(new DOMMatrix(viewport.style.transform).a);
-        }).observe(document.body, { childList: true, subtree: true });
-
-        window.__orrery.set({ inside: 'pods/default/web' });
-      }),
-  );
-  expect(firstZoom).toBeCloseTo(closeZoom, 1);
 });
 
 test('the load balancer shows each share, dropped packets are counted, and Step has a legend', async ({
@@ -137,7 +119,7 @@ test('the load balancer shows each share, dropped packets are counted, and Step 
   await performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 10_000_000);
   const traffic = { url: 'http://203.0.113.1/', perSecond: 10, keptConnections: 0, headers: [] };
   await performAndAdvance(page, { kind: 'traffic', traffic }, 4_000_000);
-  await expect(scene.getByRole('img', { name: /^Cloud load balancer/ })).toContainText('node-3 33%');
+  await expect(scene.getByRole('img', { name: /^Cloud load balancer/ })).toContainText(/node-3\s*33%/);
   await performAndAdvance(
     page,
     { kind: 'fault', fault: { kind: 'loss', a: 'clients', b: '*', share: 0.8 } },

@@ -1,12 +1,12 @@
-/** `npm run frames` renders the frames of replays onto contact sheets, without building or opening the page. */
+/** `npm run frames` renders the frames of replays and lessons onto contact sheets, without building or opening the page. */
 import { rmSync } from 'node:fs';
+import { register } from 'node:module';
 import { join } from 'node:path';
 import { createElement as h } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { exitWithUsage, parseCommandLine } from '../../src/host/node/command-line.ts';
 import type { Frame } from '../../src/ui/diagram/frame.ts';
 import { frameProblems } from '../../src/ui/diagram/testing/frame-problems.ts';
-
 import { loadCatalog } from '../../src/ui/kit/catalog.ts';
 import { translatorFor } from '../../src/ui/kit/i18n.ts';
 import type { StoryStep } from '../../src/ui/narration/story-step.ts';
@@ -15,16 +15,18 @@ import { layout } from '../../src/ui/scene/stage/layout/layout.ts';
 import { motionFrames } from '../../src/ui/scene/stage/layout/motion-frames.ts';
 import { actionStory } from '../../src/ui/scene/stage/story/action-story.ts';
 import { isStageStep } from '../../src/ui/scene/stage/story/stage-step.ts';
-import { CASES, type Case, playCase } from '../../src/ui/scene/stage/testing/cases.ts';
+import { type Case, CASES, playCase } from '../../src/ui/scene/stage/testing/cases.ts';
 import { openBlankPage } from '../browser/blank-page.ts';
+import { lessonFolders, readLessonFolder } from '../build/lesson-files.ts';
 
 const FOLDER = '.cache/frames';
+const SKIP_CSS = `export const load = (url, context, next) => url.endsWith('.css') ? { format: 'module', source: 'export default {}', shortCircuit: true } : next(url, context);`;
 const FILM = [0.1, 0.2, 0.4, 0.6, 0.8, 1];
 const SHEET_WIDTH_MAX = 2800;
 
 const COMMAND = {
   name: 'npm run frames --',
-  operands: "[case]... | 'command'...",
+  operands: "[case]... | 'command'... | lessons [id]...",
   description:
     `Render the steps of a replay onto a contact sheet in ${FOLDER}. Of several commands, the last one is replayed. ` +
     `Fails if anything is cut, covered or too small. The cases are: ${Object.keys(CASES).join(', ')}.`,
@@ -59,34 +61,75 @@ function chooseCases(): readonly (readonly [string, Case])[] {
   return Object.entries(CASES).filter(([name]) => positionals.length === 0 || positionals.includes(name));
 }
 
-const figureOf = ({ what, why }: StoryStep, frame: Frame | undefined): string =>
-  renderToStaticMarkup(
-    h(
-      'figure',
-      null,
+const captioned = ({ what, why }: StoryStep, picture: string): string =>
+  `<figure>${picture}${renderToStaticMarkup(h('figcaption', null, h('b', null, t.say(what)), t.say(why)))}</figure>`;
+
+const figureOf = (step: StoryStep, frame: Frame | undefined): string =>
+  captioned(
+    step,
+    renderToStaticMarkup(
       frame
         ? h(
             'svg',
             { ...area, viewBox: `0 0 ${frame.size.width} ${frame.size.height}` },
             h(FrameView, { frame }),
           )
-        : h('div', { style: area }, 'The cluster scene draws this step.'),
-      h('figcaption', null, h('b', null, t.say(what)), t.say(why)),
+        : h('div', { style: area }, 'This step is drawn only on the page.'),
     ),
   );
+
+function report(step: number, problems: readonly string[]): void {
+  for (const problem of problems) console.log(`    step ${step}: ${problem}`);
+  if (problems.length > 0) process.exitCode = 1;
+}
 
 function figuresOf(step: StoryStep, index: number): readonly string[] {
   if (!isStageStep(step)) return [figureOf(step, undefined)];
   const frame = layout(step.pose(), area);
-  for (const problem of frameProblems(frame, area)) {
-    console.log(`    step ${index + 1}: ${problem}`);
-    process.exitCode = 1;
-  }
+  report(index + 1, frameProblems(frame, area));
   const frames = values.film ? FILM.map(motionFrames(step, (pose) => layout(pose, area))) : [frame];
   return frames.map((one) => figureOf(step, one));
 }
 
-const cases = chooseCases();
+type Sheet = readonly [name: string, figures: () => Promise<readonly string[]> | readonly string[]];
+
+function replaySheet([name, example]: readonly [string, Case]): Sheet {
+  return [
+    name,
+    () => {
+      const { trace, action } = playCase(example);
+      const story = actionStory(trace, action, t);
+      const steps = values.expand === undefined ? story : story[Number(values.expand) - 1]?.details?.();
+      if (!steps?.length) exitWithUsage(COMMAND, `There are no such steps in ${name}.`);
+      return steps.flatMap(figuresOf);
+    },
+  ];
+}
+
+function lessonSheets(ids: readonly string[]): readonly Sheet[] {
+  const lessons = lessonFolders().map((folder) => readLessonFolder(folder).lesson);
+  const unknown = ids.find((id) => lessons.every((lesson) => lesson.id !== id));
+  if (unknown !== undefined) exitWithUsage(COMMAND, `There is no lesson "${unknown}".`);
+  return lessons
+    .filter(({ id }) => ids.length === 0 || ids.includes(id))
+    .map((lesson) => [
+      lesson.id,
+      async () => {
+        // Some topics import style sheets, which Node cannot load.
+        register(`data:text/javascript,${encodeURIComponent(SKIP_CSS)}`);
+        const { lessonPictures } = await import('./lesson-frames.ts');
+        return (await lessonPictures(lesson, t, area, values.film ? FILM : [1])).map(
+          ({ step, svg, problems }) => {
+            report(step.position?.step ?? 0, problems);
+            return captioned(step, svg);
+          },
+        );
+      },
+    ]);
+}
+
+const sheets =
+  positionals[0] === 'lessons' ? lessonSheets(positionals.slice(1)) : chooseCases().map(replaySheet);
 const { page, close } = await openBlankPage();
 try {
   await page.addStyleTag({
@@ -95,18 +138,18 @@ try {
       figcaption { padding: 8px 16px; background: var(--s1); font-size: 16px; line-height: 1.3 }
       b { display: block; font-size: 22px; font-weight: 600 }`,
   });
-  for (const [name, example] of cases) {
+  for (const [name, figuresOfSheet] of sheets) {
     console.log(`${FOLDER}/${name}.png`);
-    const { trace, action } = playCase(example);
-    const story = actionStory(trace, action, t);
-    const steps = values.expand === undefined ? story : story[Number(values.expand) - 1]?.details?.();
-    if (!steps?.length) exitWithUsage(COMMAND, `There are no such steps in ${name}.`);
     await page.evaluate(
       ([figures, theme, lang]) => {
         Object.assign(document.documentElement, { lang }).dataset['theme'] = theme;
         document.body.innerHTML = `<main>${figures}</main>`;
       },
-      [steps.flatMap(figuresOf).join(''), values.dark ? 'dark' : 'light', t.locale],
+      [
+        (await figuresOfSheet()).join('') || 'No step is in the Cluster view.',
+        values.dark ? 'dark' : 'light',
+        t.locale,
+      ],
     );
     const path = join(import.meta.dirname, '../..', FOLDER, name);
     await page.locator('main').screenshot({ path: `${path}.png` });

@@ -8,7 +8,7 @@ import { type Viewport, viewportFor, visibleRectOf } from '../diagram/camera.ts'
 import type { Rect, Size } from '../diagram/geometry.ts';
 import { useText } from '../kit/i18n.ts';
 import { useSize } from '../kit/resize.ts';
-import scene from '../scene/cluster/cluster-scene.module.css';
+import scene from '../scene/stage/stage.module.css';
 import { listenForKeys } from '../scene/cluster/input/keyboard.ts';
 import { listenForLongPress } from '../scene/cluster/input/long-press.ts';
 import { useOfferedCamera, usePreviousCamera } from '../scene/handover.ts';

@@ -1,11 +1,10 @@
 /** A box for every card. The places are those of the cluster scene; nodes widen to name their add-ons. */
 import { groupBy } from '../../base/collections/group-by.ts';
-import { bottomOf, boundsOf, type Rect, rect, rightOf } from '../diagram/geometry.ts';
+import { bottomOf, boundsOf, type Rect, rect, rightOf, rowOf } from '../diagram/geometry.ts';
 import { monoWidth, textWidth } from '../diagram/text-width.ts';
-import { type ClusterLayout, clusterLayoutOf, kubeletPortOf } from '../scene/cluster/layout.ts';
-import { rowOf } from '../scene/cluster/model/anchors.ts';
 import { APISERVER, BROWSER, cardOfNode, type Topology } from '../scene/cluster/model/topology.ts';
 import { PLACES } from '../scene/layout.ts';
+import { type ClusterLayout, clusterLayoutOf, kubeletPortOf } from './control-plane.ts';
 import { ADD_ON_KINDS, type ComponentKind } from './model/components.ts';
 import type { Component, Inventory, NodeInventory } from './model/inventory.ts';
 
@@ -187,7 +186,7 @@ export function layOut(inventory: Inventory, whole: Topology, pinned: readonly s
     components: whole.components.filter(({ id }) => id !== BROWSER),
     machines: whole.machines.filter(({ name }) => inventory.nodes.some(({ node }) => node.name === name)),
   };
-  const cluster = clusterLayoutOf(topology, 'wide');
+  const cluster = clusterLayoutOf(topology);
   const needs = inventory.nodes.map((node) => totalOf(addOnsOf(node).map(addOnWidthOf)));
   const width = Math.max(NODE_WIDTH_MIN, Math.max(...needs) + APPS_WIDTH_MIN + 2 * NODE_PADDING);
   const nodes = inventory.nodes.flatMap((node) => {

@@ -2,14 +2,15 @@
 import { memo } from 'react';
 import { centreOf, type Rect } from '../diagram/geometry.ts';
 import { useText } from '../kit/i18n.ts';
-import { CardFrame } from '../scene/cluster/layers/card.tsx';
-import { Wires } from '../scene/cluster/layers/wires.tsx';
+import { ETCD } from '../scene/cluster/model/topology.ts';
 import { PLACES } from '../scene/layout.ts';
 import { Box, Label, mix } from '../scene/shapes/basics.tsx';
+import { LinkWire } from '../scene/stage/canvas/link-wire.tsx';
 import { useSessionState } from '../session/hooks.ts';
 import { useSubjects } from '../widgets/subjects/use-subjects.ts';
 import { type Focus, opacityOf, subjectsOfCard } from './focus.ts';
-import { CardView, TITLES } from './layers/card.tsx';
+import { CardFrame } from './layers/card-frame.tsx';
+import { CardView } from './layers/card.tsx';
 import { GateIcons } from './layers/contents.tsx';
 import { LessonWires, LitWires, StorylineTrails } from './layers/trails.tsx';
 import { type Card, HEADING_Y, type Layout } from './layout.ts';
@@ -73,12 +74,19 @@ export const Picture = memo(function Picture({ layout, focus, storyline, tour, s
           stroke="var(--line)"
         />
       </g>
-      <Wires layout={layout.cluster} topology={topology} />
+      {[...layout.cluster.links].map(([card, { wire }]) => (
+        <LinkWire
+          key={card}
+          wire={card === ETCD ? 'etcd' : 'http'}
+          pairs={topology.pairsOf(card)}
+          points={wire}
+        />
+      ))}
       {layout.index.has('load-balancer') && (
         <path d={`M${centreOf(PLACES.client).x} 268v36`} stroke="var(--line2)" strokeWidth={1.5} />
       )}
       <g data-id="etcd" opacity={brightest('etcd')}>
-        <CardFrame box={PLACES.etcd} kind="etcd" title="etcd" detail={TITLES} />
+        <CardFrame box={PLACES.etcd} kind="etcd" title="etcd" />
       </g>
       {cards
         .filter(isDrawn)

@@ -11,8 +11,7 @@ import {
   rectAround,
   rightOf,
 } from '../diagram/geometry.ts';
-import { type Route, routeThrough } from '../diagram/route.ts';
-import { withoutRepeats } from '../scene/cluster/model/anchors.ts';
+import { type Route, routeThrough, withoutRepeats } from '../diagram/route.ts';
 import { APISERVER, cardOfNode } from '../scene/cluster/model/topology.ts';
 import { ENTRANCE, HUB, PLACES } from '../scene/layout.ts';
 import { cheapestPath, labelsOf, stretchesOf } from './lanes.ts';

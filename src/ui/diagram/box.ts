@@ -130,3 +130,21 @@ export function arrange(root: Box, area: Rect): readonly Item[] {
   place(root, area, '', undefined);
   return items;
 }
+
+/** The first form that fits the room, or else the one that comes closest. `build` may skip all forms but one. */
+export function firstFitting<Form>(
+  forms: readonly Form[],
+  room: Partial<Size>,
+  build: (form: Form) => Box | undefined,
+): Box {
+  const { width = Number.POSITIVE_INFINITY, height = Number.POSITIVE_INFINITY } = room;
+  let best = { box: SPACER, excess: Number.POSITIVE_INFINITY };
+  for (const form of forms) {
+    const box = build(form);
+    if (box === undefined) continue;
+    const excess = Math.max(0, box.width - width) + Math.max(0, box.height - height);
+    if (excess < 0.01) return box;
+    if (excess < best.excess) best = { box, excess };
+  }
+  return best.box;
+}

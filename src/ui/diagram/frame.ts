@@ -21,16 +21,30 @@ export interface TextStyle extends Font {
 
 export type Paint =
   | Surface
+  | {
+      readonly kind: 'dots';
+      readonly pitch: number;
+      readonly columns: number;
+      readonly colours: readonly string[];
+    }
   | ({ readonly kind: 'text'; readonly text: string } & TextStyle)
   | { readonly kind: 'icon'; readonly name: string; readonly colour: string }
   /** During a motion, its arc goes from `start` to `share` of the circle. */
   | { readonly kind: 'ring'; readonly start: number; readonly share: number; readonly colour: string };
 
-/** What a box stands for. It can be selected, and screen readers get its label. */
+/** What a box or a wire stands for. Screen readers get its label. An `image` and a `group` cannot be selected. */
 export interface Target {
-  readonly kind: 'part' | 'object';
+  readonly kind: 'part' | 'object' | 'record' | 'pod' | 'link' | 'toggle' | 'image' | 'group';
   readonly id: string;
   readonly label: string;
+  /** All the subjects that it draws, if they differ from its id. */
+  readonly keys?: readonly string[];
+  /** Its id as a card that the user can move. */
+  readonly card?: string;
+  /** The label of a landmark around it and the targets inside it. */
+  readonly region?: string;
+  /** A click opens the diagnosis. */
+  readonly isDiagnosed?: boolean;
 }
 
 export interface Item {
@@ -52,6 +66,7 @@ export interface Wire {
   readonly width: number;
   readonly isDotted?: boolean;
   readonly hasArrow?: boolean;
+  readonly target?: Target;
   /** It travels at the tip while the wire is drawn. */
   readonly cargo?: Surface;
   /** A marked point on the way. */

@@ -52,3 +52,29 @@ export function boundsOf(rects: readonly Rect[]): Rect {
 /** Rectangles that only touch do not overlap. */
 export const overlaps = (a: Rect, b: Rect): boolean =>
   a.x < rightOf(b) && b.x < rightOf(a) && a.y < bottomOf(b) && b.y < bottomOf(a);
+
+/** Equal boxes side by side. */
+export function rowOf(area: Rect, count: number, gap: number): readonly Rect[] {
+  const width = (area.width + gap) / count - gap;
+  return Array.from({ length: count }, (_, i) => ({ ...area, x: area.x + i * (width + gap), width }));
+}
+
+const SQUARE_PITCH_MAX = 44;
+
+/** Equal squares in rows, as large as the area allows. */
+export function squaresOf(area: Rect, count: number): readonly Rect[] {
+  let pitch = Math.min(SQUARE_PITCH_MAX, area.height);
+  while (Math.floor(area.width / pitch) * Math.floor(area.height / pitch) < count) pitch *= 0.95;
+  const columns = Math.floor(area.width / pitch);
+  return Array.from({ length: count }, (_, i) =>
+    rect(
+      area.x + (i % columns) * pitch,
+      area.y + Math.floor(i / columns) * pitch,
+      pitch * 0.82,
+      pitch * 0.82,
+    ),
+  );
+}
+
+export const scaled = ({ x, y, width, height }: Rect, factor: number): Rect =>
+  rect(x * factor, y * factor, width * factor, height * factor);

@@ -61,3 +61,7 @@ export function routeThrough(corners: readonly Point[], radius = 14): Route {
     },
   };
 }
+
+/** Routes need distinct neighbours. */
+export const withoutRepeats = (points: readonly Point[]): readonly Point[] =>
+  points.filter(({ x, y }, i) => x !== points[i - 1]?.x || y !== points[i - 1]?.y);

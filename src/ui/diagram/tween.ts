@@ -3,11 +3,14 @@ import { ease, glide, ramp } from './easing.ts';
 import { type Frame, type Item, mix, type Paint, type Wire } from './frame.ts';
 import { lerp, lerpPoint, lerpRect, type Rect } from './geometry.ts';
 
-const LEFT_AT = 0.08;
+export const LEFT_AT = 0.08;
 /** From this progress on, everything is in its place. */
 export const MOVED_AT = 0.28;
 /** How much of a motion an item takes to appear or change. */
 export const CHANGE_SHARE = 0.1;
+
+/** How far the items have moved to their new places. */
+export const movedAt = (progress: number): number => glide(progress, LEFT_AT / 2, MOVED_AT);
 
 function blend(
   from: Paint | undefined,
@@ -36,10 +39,7 @@ function arriving(item: Item, old: Item | undefined): Tween<Item> {
   return (progress) => {
     // The same object lets the renderer skip it.
     if (isOver(progress) && paint?.kind !== 'ring') return item;
-    const [moved, changed] = [
-      glide(progress, LEFT_AT / 2, MOVED_AT),
-      ease(progress, cue, cue + CHANGE_SHARE),
-    ];
+    const [moved, changed] = [movedAt(progress), ease(progress, cue, cue + CHANGE_SHARE)];
     const now = old
       ? {
           ...item,
@@ -63,7 +63,7 @@ function leaving(item: Item, from: ReadonlyMap<string, Item>, to: ReadonlyMap<st
   const [dx, dy] = home && next ? [next.rect.x - home.rect.x, next.rect.y - home.rect.y] : [0, 0];
   return (progress) => {
     const opacity = 1 - ramp(progress, start, start + LEFT_AT);
-    const moved = glide(progress, LEFT_AT / 2, MOVED_AT);
+    const moved = movedAt(progress);
     const rect = { ...item.rect, x: item.rect.x + dx * moved, y: item.rect.y + dy * moved };
     return opacity === 0 ? undefined : { ...item, rect, opacity, target: undefined };
   };
@@ -87,7 +87,7 @@ function wireTween(wire: Wire, old: Wire | undefined): Tween<Wire> {
     if (progress >= end) return wire;
     if (old?.points.length !== wire.points.length)
       return progress <= start ? undefined : { ...wire, drawn: glide(progress, start, end) };
-    const moved = glide(progress, LEFT_AT / 2, MOVED_AT);
+    const moved = movedAt(progress);
     return { ...wire, points: wire.points.map((to, i) => lerpPoint(old.points[i] ?? to, to, moved)) };
   };
 }
@@ -96,7 +96,7 @@ function wireTweens(before: readonly Wire[], after: readonly Wire[]): readonly T
   const [from, to] = [byId(before), byId(after)];
   const gone = before.filter(({ id, points }) => to.get(id)?.points.length !== points.length);
   const fade = (wire: Wire) => (progress: number) =>
-    progress < LEFT_AT ? { ...wire, opacity: 1 - progress / LEFT_AT } : undefined;
+    progress < LEFT_AT ? { ...wire, target: undefined, opacity: 1 - progress / LEFT_AT } : undefined;
   return [...after.map((wire) => wireTween(wire, from.get(wire.id))), ...gone.map(fade)];
 }
 
@@ -108,7 +108,7 @@ export function tween(from: Frame, to: Frame): (progress: number) => Frame {
   return (progress) => {
     if (progress <= 0 || progress >= 1) return progress <= 0 ? from : to;
     const at = <T>(tweens: readonly Tween<T>[]) => tweens.flatMap((one) => one(progress) ?? []);
-    const moved = glide(progress, LEFT_AT / 2, MOVED_AT);
+    const moved = movedAt(progress);
     const size = {
       width: lerp(from.size.width, to.size.width, moved),
       height: lerp(from.size.height, to.size.height, moved),

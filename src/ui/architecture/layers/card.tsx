@@ -6,13 +6,12 @@ import { fitText, monoWidth, textWidth } from '../../diagram/text-width.ts';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { iconOf } from '../../kit/part-icon.tsx';
 import { subjectAttribute } from '../../kit/subject.ts';
-import { CardFrame, Hatch } from '../../scene/cluster/layers/card.tsx';
-import { PodTile } from '../../scene/cluster/layers/pod-tile.tsx';
-import { Target } from '../../scene/cluster/layers/target.tsx';
-import type { Pods } from '../../scene/cluster/model/tiles.ts';
+import type { Pods } from '../../scene/cluster/model/pod-names.ts';
 import type { Machine } from '../../scene/cluster/model/topology.ts';
 import { Box, Glyph, Icon, Label, mix } from '../../scene/shapes/basics.tsx';
 import { FAILED } from '../../scene/shapes/block.tsx';
+import { Hatch } from '../../scene/shapes/hatch.tsx';
+import { Target } from '../../scene/stage/canvas/target.tsx';
 import { useSession, useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { useAppColours } from '../../widgets/objects/app-colour.ts';
@@ -20,7 +19,9 @@ import { canBreak, faultOn, lookInside, selectionOf } from '../card-actions.ts';
 import { subjectsOfCard } from '../focus.ts';
 import { type Card, KERNEL_LABEL_WIDTH, linesOf, NAME_SIZE } from '../layout.ts';
 import { type ComponentKind, isPodKind } from '../model/components.ts';
+import { CardFrame } from './card-frame.tsx';
 import { EtcdMember, Gates, MemberPods, NodeContents, Responses, useNodeNote } from './contents.tsx';
+import { PodBlock } from './pod-block.tsx';
 
 export function nameOf({ name, kind, aliases }: Card, t: Translate): string {
   return name || t.say({ code: `architecture.name.${kind}`, params: { n: aliases.length } });
@@ -47,8 +48,6 @@ const ICONS: Partial<Record<ComponentKind, LucideIcon>> = {
 const TITLE_SIZE = 22;
 const FRAME_TITLE_SIZE_MAX = 24;
 const SCALE_MAX = 1.4;
-export const TITLES = { textSize: 20, isOpen: false } as const;
-const NODE_TITLES = { ...TITLES, nameSize: TITLE_SIZE } as const;
 
 interface FaceProps {
   readonly card: Card;
@@ -156,11 +155,7 @@ function Framed({ card, name, problem, kind, sizeMin = 0 }: FaceProps & { readon
       <CardFrame
         {...{ box, kind }}
         title={name}
-        detail={
-          card.kind === 'node'
-            ? NODE_TITLES
-            : { ...TITLES, nameSize: Math.min(sizeMin, FRAME_TITLE_SIZE_MAX) }
-        }
+        titleSize={card.kind === 'node' ? TITLE_SIZE : Math.min(sizeMin, FRAME_TITLE_SIZE_MAX)}
         isBroken={problem !== ''}
         isStack={card.kind !== 'apiserver' && card.aliases.length > 0}
       />
@@ -230,27 +225,16 @@ function NodeCard({ card, machine }: { readonly card: Card; readonly machine: Ma
 }
 
 /** A healthy Pod shows only its app's name. Any other, and a Pod in a lesson, is the scene's tile with its status. */
-function AppCard({ card, machine, isDead }: { card: Card; machine: Machine; isDead: boolean }) {
+function AppCard({ card, isDead }: { card: Card; isDead: boolean }) {
   const t = useText();
   const colours = useAppColours();
   const isInLesson = useSessionState((state) => state.lesson !== null);
-  const { id, box } = card;
+  const { box } = card;
   const pods = card.pods as Pods;
   const [{ app, name, status, word, restarts }] = pods;
   const isRest = card.kind === 'more-pods';
   if (isInLesson || isRest || isDead || status !== 'ready' || word !== 'Running' || restarts > 0)
-    return (
-      <PodTile
-        {...{ machine, isDead }}
-        tile={{ id, box, pods, isRest }}
-        textSize={NAME_SIZE}
-        nameSize={TITLE_SIZE}
-        isOpen={false}
-        isAwaited={false}
-        isDimmed={false}
-        hidesResponses={false}
-      />
-    );
+    return <PodBlock {...{ box, pods, isRest, isDead }} size={TITLE_SIZE} />;
   const text = `${app.name.slice(0, 10)}${pods.length > 1 ? ` ×${pods.length}` : ''}`;
   const size = Math.min(24, (box.width - 12) / monoWidth(text, 1));
   return (
@@ -269,7 +253,7 @@ function CardBody({ card, machine, opacity, sizeMin }: CardProps) {
   const { kind, box, pods } = card;
   if (machine !== undefined && kind === 'node') return <NodeCard card={card} machine={machine} />;
   if (machine !== undefined && (kind === 'app' || kind === 'more-pods'))
-    return <AppCard card={card} machine={machine} isDead={fault === 'power-off'} />;
+    return <AppCard card={card} isDead={fault === 'power-off'} />;
   const name = nameOf(card, t);
   const status = pods?.find((pod) => pod.status !== 'ready')?.word ?? '';
   const problem = fault === null ? status : t(`canvas.fault.${fault}`);

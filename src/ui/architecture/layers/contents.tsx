@@ -11,14 +11,14 @@ import {
   rect,
   rectAround,
   rightOf,
+  rowOf,
+  squaresOf,
 } from '../../diagram/geometry.ts';
 import { fitText } from '../../diagram/text-width.ts';
 import { useText } from '../../kit/i18n.ts';
 import { iconOf } from '../../kit/part-icon.tsx';
-import { rowOf } from '../../scene/cluster/model/anchors.ts';
 import { nodeStateAt } from '../../scene/cluster/model/node-state.ts';
 import { podView } from '../../scene/cluster/model/pod-view.ts';
-import { squaresOf } from '../../scene/cluster/model/tiles.ts';
 import type { Machine } from '../../scene/cluster/model/topology.ts';
 import { viewStateDetailOf } from '../../scene/cluster/model/view-state-detail.ts';
 import { GATE_XS, HUB, PLACES } from '../../scene/layout.ts';

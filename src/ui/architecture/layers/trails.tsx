@@ -257,7 +257,7 @@ const NO_TOPICS = [] as const;
 /** A click draws the step's wires, and carries the step's message along its own. */
 export function LessonWires({ wires, layout }: WiresProps) {
   const { trace } = useSession();
-  const story = useStory(layout.topology, layout.cluster, NO_TOPICS);
+  const story = useStory(layout.topology, false, NO_TOPICS);
   const frame = useAtPlayhead(story);
   const progress = frame?.progress ?? 1;
   const hop = frame && hopOf(trace, frame.current.step);

@@ -1,10 +1,13 @@
 /** Paints a frame as SVG. It knows nothing about what the frame shows. */
-import { memo } from 'react';
+import { memo, type ReactNode } from 'react';
+import { groupBy } from '../../../base/collections/group-by.ts';
+import { jsonEqual } from '../../../kube/json/value.ts';
 import type { Frame, Item, Paint, Surface, Wire } from '../../diagram/frame.ts';
 import { centreOf, type Rect, rectAround } from '../../diagram/geometry.ts';
 import { routeThrough } from '../../diagram/route.ts';
 import { simplified } from '../../diagram/wiring.ts';
-import { ICONS, type IconName } from './shapes/icons.ts';
+import { subjectAttribute } from '../../kit/subject.ts';
+import { type IconName, ICONS } from './shapes/icons.ts';
 
 const HATCH_STEP = 11;
 const ARROW_LENGTH = 11;
@@ -55,6 +58,21 @@ function SurfaceView({ paint, rect }: { readonly paint: Surface; readonly rect: 
   );
 }
 
+function DotsView({
+  paint: { pitch, columns, colours },
+  rect,
+}: {
+  readonly paint: Extract<Paint, { kind: 'dots' }>;
+  readonly rect: Rect;
+}) {
+  const side = pitch * 0.8;
+  const square = (i: number) =>
+    `M${rect.x + (i % columns) * pitch} ${rect.y + Math.floor(i / columns) * pitch}h${side}v${side}h${-side}z`;
+  return [...groupBy(colours.keys(), (i) => colours[i])].map(([colour, indexes]) => (
+    <path key={colour} d={indexes.map(square).join('')} fill={colour} />
+  ));
+}
+
 function PaintView({ paint, rect }: { readonly paint: Paint; readonly rect: Rect }) {
   const { x, y } = centreOf(rect);
   if (paint.kind === 'text')
@@ -79,6 +97,7 @@ function PaintView({ paint, rect }: { readonly paint: Paint; readonly rect: Rect
     const Icon = ICONS[paint.name as IconName];
     return <Icon {...rect} color={paint.colour} />;
   }
+  if (paint.kind === 'dots') return <DotsView paint={paint} rect={rect} />;
   if (paint.kind !== 'ring') return <SurfaceView paint={paint} rect={rect} />;
   const circle = { cx: x, cy: y, r: (rect.width - RING_WIDTH) / 2, fill: 'none', strokeWidth: RING_WIDTH };
   return (
@@ -95,15 +114,17 @@ function PaintView({ paint, rect }: { readonly paint: Paint; readonly rect: Rect
   );
 }
 
-const ItemView = memo(({ item: { paint, rect, opacity } }: { readonly item: Item }) =>
-  paint === undefined ? null : (
-    <g opacity={opacity}>
-      <PaintView paint={paint} rect={rect} />
-    </g>
-  ),
+export const ItemView = memo(
+  ({ item: { paint, rect, opacity } }: { readonly item: Item }) =>
+    paint === undefined ? null : (
+      <g opacity={opacity}>
+        <PaintView paint={paint} rect={rect} />
+      </g>
+    ),
+  jsonEqual,
 );
 
-const WireView = memo(({ wire }: { readonly wire: Wire }) => {
+export const WireView = memo(({ wire }: { readonly wire: Wire }) => {
   const { colour, drawn = 1, junction, hasArrow } = wire;
   const points = simplified(wire.points);
   if (points.length < 2) return null;
@@ -113,7 +134,7 @@ const WireView = memo(({ wire }: { readonly wire: Wire }) => {
   const [tip, behind] = [route.at(drawn), route.at(drawn - 2 / route.length)];
   const angle = (Math.atan2(tip.y - behind.y, tip.x - behind.x) * 180) / Math.PI;
   return (
-    <g opacity={wire.opacity}>
+    <g opacity={wire.opacity} data-subject={wire.target && subjectAttribute(wire.target.id)}>
       <path
         d={route.pathTo(shaft)}
         fill="none"
@@ -137,9 +158,20 @@ const WireView = memo(({ wire }: { readonly wire: Wire }) => {
   );
 });
 
-export function FrameView({ frame: { items, wires, labels } }: { readonly frame: Frame }) {
+export const Painted = ({ children }: { readonly children: ReactNode }) => (
+  <g style={TEXT_STYLE} strokeLinejoin="round" strokeLinecap="butt">
+    {children}
+  </g>
+);
+
+/** Only a picture. `InteractiveFrame` also has the targets. */
+export function FrameView({
+  frame: { items = [], wires = [], labels = [] },
+}: {
+  readonly frame: Partial<Frame>;
+}) {
   return (
-    <g style={TEXT_STYLE} strokeLinejoin="round" aria-hidden data-card="stage">
+    <Painted>
       {items.map((item) => (
         <ItemView key={item.id} item={item} />
       ))}
@@ -149,6 +181,6 @@ export function FrameView({ frame: { items, wires, labels } }: { readonly frame:
       {labels.map((item) => (
         <ItemView key={item.id} item={item} />
       ))}
-    </g>
+    </Painted>
   );
 }

@@ -16,6 +16,8 @@ export interface Field {
   /** `stamp` was just written, `blank` is unset, and `mismatch` is a label that a selector misses. */
   readonly look: 'text' | 'stamp' | 'blank' | 'label' | 'mismatch';
   readonly was?: string;
+  /** It never folds away. */
+  readonly isPinned?: boolean;
   readonly tone?: Tone;
   readonly slots?: { readonly filled: number; readonly total: number };
 }
@@ -38,6 +40,8 @@ export interface RecordView {
   /** How its parent relates to it. */
   readonly link: 'owns' | 'selects' | 'refers' | 'none';
   readonly children: readonly RecordView[];
+  /** Further subjects that it draws. */
+  readonly aliases?: readonly string[];
 }
 
 export interface AppView {

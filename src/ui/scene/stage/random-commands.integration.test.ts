@@ -3,10 +3,14 @@ import { loadCatalog } from '../../kit/catalog.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 import { FILES, randomCommands } from '../../narration/story/testing/random-commands.ts';
 import { openStoryHarness } from '../../narration/story/testing/story-harness.ts';
+import { topologyOf } from '../cluster/model/topology.ts';
+import { clusterReader } from './overview/cluster-reader.ts';
+import { DEFAULT_VIEWING } from './overview/moment.ts';
 import { actionStory } from './story/action-story.ts';
 import { isStageStep } from './story/stage-step.ts';
 import { perform } from './testing/cases.ts';
-import { storyProblems } from './testing/story-problems.ts';
+import { clusterProblems, drawCluster } from './testing/cluster-frames.ts';
+import { AREAS, storyProblems } from './testing/story-problems.ts';
 
 await loadCatalog('zh-CN');
 
@@ -24,4 +28,13 @@ test.each(SEEDS)('the replays of random commands are true and legible (seed %i)'
   });
   expect(stories.some(({ steps }) => steps.some(isStageStep))).toBe(true);
   for (const { line, steps } of stories) expect(storyProblems(trace, steps, t), line).toEqual([]);
+  const topology = topologyOf(harness.roster, []);
+  const read = clusterReader(trace, topology, t);
+  for (const { line, steps } of stories) {
+    const pose = read(steps.at(-1)?.standUs ?? 0, DEFAULT_VIEWING);
+    expect(
+      Object.values(AREAS).flatMap((area) => clusterProblems(drawCluster(pose, topology, area))),
+      `Live after ${line}`,
+    ).toEqual([]);
+  }
 });

@@ -1,138 +1,186 @@
-/** Plays the frames of a story step on React Flow. The picture always fits, so panning and zooming are the user's. */
-import '@xyflow/react/dist/base.css';
-import { ReactFlow, ViewportPortal } from '@xyflow/react';
-import { memo, useEffect, useMemo, useState } from 'react';
-import { type Viewport, viewportFor, visibleRectOf } from '../../diagram/camera.ts';
-import type { Frame } from '../../diagram/frame.ts';
-import { centreOf, clamp, rectAround, type Size } from '../../diagram/geometry.ts';
-
+/** The canvas of the Cluster view in every mode, on React Flow. */
+import { ReactFlow, ReactFlowProvider, type ReactFlowState, useStore, ViewportPortal } from '@xyflow/react';
+import { type RefObject, useCallback, useEffect, useMemo, useState } from 'react';
+import { shallow } from 'zustand/shallow';
+import { viewportFor, visibleRectOf } from '../../diagram/camera.ts';
+import { inflate, type Point, point, type Rect, rect, scaled, type Size } from '../../diagram/geometry.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useSize } from '../../kit/resize.ts';
 import { useSlot } from '../../kit/slot.tsx';
-import { progressAt } from '../../narration/story-step.ts';
-import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
-import css from '../cluster/cluster-scene.module.css';
+import { useSession, useSessionState, useStoryStep } from '../../session/hooks.ts';
 import { listenForKeys } from '../cluster/input/keyboard.ts';
 import { listenForLongPress } from '../cluster/input/long-press.ts';
+import { Minimap } from '../cluster/input/minimap.tsx';
+import { PodFilterBar } from '../cluster/input/pod-filter-bar.tsx';
+import { useStory } from '../cluster/input/use-story.ts';
+import { useTopology } from '../cluster/input/use-topology.ts';
 import { ZoomControls } from '../cluster/input/zoom-controls.tsx';
-import { Target } from '../cluster/layers/target.tsx';
-import { FrameView } from './frame-view.tsx';
-import { layout } from './layout/layout.ts';
-import { motionFrames } from './layout/motion-frames.ts';
-import type { Pose } from './pose.ts';
-import type { StageStep } from './story/stage-step.ts';
+import { TOPICS } from '../cluster/topics.ts';
+import type { FrameActions } from './canvas/interactive-frame.tsx';
+import { Picture } from './canvas/picture.tsx';
+import { type Camera, useCamera, ZOOM } from './canvas/use-camera.ts';
+import { useRoom } from './canvas/use-room.ts';
+import { type Shown, useScene } from './canvas/use-scene.ts';
+import { useStable } from './canvas/use-stable.ts';
+import { detailZoomOf, useViewing, zoomStepOf } from './canvas/use-viewing.ts';
+import { arrangementOf } from './layout/cluster-places.ts';
+import { MessageLegend } from './overlays/message-legend.tsx';
+import { isStageStep } from './story/stage-step.ts';
+import '@xyflow/react/dist/base.css';
+import css from './stage.module.css';
 
 const OPTIONS = { hideAttribution: true } as const;
-const ZOOM = { min: 0.3, max: 4, step: 1.3 } as const;
-/** On a larger canvas, such as a projector's, the whole picture is enlarged. */
-const AREA_MAX: Size = { width: 1366, height: 560 };
+const DEPTH_NAMES = { 1: 'story', 2: 'components', 3: 'wire' } as const;
+/** Inside another page the wheel belongs to that page, and zooms only with Ctrl or Cmd. */
+const IS_EMBEDDED = globalThis.window !== undefined && window.self !== window.top;
 const NO_SIZE: Size = { width: 0, height: 0 };
+/** Panning renders again only after this distance. */
+const CULLING_STEP = 300;
 
 const sizeOf = ({ width, height }: DOMRectReadOnly): Size => ({ width, height });
 
-/** The end of one step is the start of the next, so each pose is laid out only once. */
-const frames = new WeakMap<Pose, { readonly canvas: Size; readonly frame: Frame }>();
-
-function frameOf(pose: Pose, canvas: Size): Frame {
-  const known = frames.get(pose);
-  if (known?.canvas === canvas) return known.frame;
-  const zoom = Math.max(1, Math.min(canvas.width / AREA_MAX.width, canvas.height / AREA_MAX.height));
-  const frame = layout(pose, { width: canvas.width / zoom, height: canvas.height / zoom });
-  frames.set(pose, { canvas, frame });
-  return frame;
-}
-
-const Targets = memo(({ frame: { items, labels } }: { readonly frame: Frame }) =>
-  [...items, ...labels].map(({ id, rect, target }) => {
-    if (target === undefined) return null;
-    const selection = { kind: target.kind, id: target.id };
-    const canBreak = target.kind === 'part' || target.id.startsWith('nodes/');
-    return (
-      <Target
-        key={id}
-        box={rect}
-        label={target.label}
-        selection={selection}
-        menu={canBreak ? selection : null}
-      />
-    );
-  }),
-);
-
-function Motion({ step, size }: { readonly step: StageStep; readonly size: Size }) {
-  const frameAt = useMemo(() => motionFrames(step, (pose) => frameOf(pose, size)), [step, size]);
-  const isReduced = useSessionState((state) => state.reducedMotion);
-  const progress = useAtPlayhead((_, us) => progressAt(step, us));
-  return <FrameView frame={frameAt(isReduced ? 1 : progress)} />;
-}
-
-function zoomed(viewport: Viewport, factor: number, canvas: Size): Viewport {
-  const zoom = clamp(viewport.zoom * factor, ZOOM.min, ZOOM.max);
-  return viewportFor(
-    rectAround(centreOf(visibleRectOf(viewport, canvas)), canvas.width / zoom, canvas.height / zoom),
-    canvas,
-  );
-}
-
 interface StageProps {
-  readonly step: StageStep;
   /** For an export: no controls. */
   readonly isStill: boolean;
+  /** Cards cannot be moved, for a page that has no way to put them back. */
+  readonly isFixed: boolean;
+  /** One half of a comparison: no controls, and highlights mark the differences. */
+  readonly isCompared?: boolean;
 }
 
-function Canvas({ step, isStill, size }: StageProps & { readonly size: Size }) {
-  const session = useSession();
-  const to = frameOf(step.pose(), size);
-  const [moved, setMoved] = useState<Viewport | null>(null);
-  const viewport = useMemo(() => moved ?? viewportFor({ x: 0, y: 0, ...to.size }, size), [moved, to, size]);
-  useEffect(
-    () =>
-      session.onView((command) => {
-        if (command === 'fit') setMoved(null);
-        if (command === 'zoom-in' || command === 'zoom-out')
-          setMoved(zoomed(viewport, command === 'zoom-in' ? ZOOM.step : 1 / ZOOM.step, size));
-      }),
-    [session, viewport, size],
+/** A zoomed-in large cluster draws only the cards near the screen. */
+function nearScreen(
+  { transform: [x, y, zoom], width, height }: ReactFlowState,
+  detailZoom: number,
+): Rect | undefined {
+  if (detailZoom < 2) return undefined;
+  const visible = scaled(visibleRectOf({ x, y, zoom }, { width, height }), detailZoom);
+  const snap = (value: number) => Math.round(value / CULLING_STEP) * CULLING_STEP;
+  return inflate(
+    rect(snap(visible.x), snap(visible.y), snap(visible.width), snap(visible.height)),
+    CULLING_STEP,
   );
+}
+
+function Controls({
+  shown: { scene, cards, hasMoves },
+  camera,
+  isFixed,
+}: {
+  readonly shown: Shown;
+  readonly camera: Camera;
+  readonly isFixed: boolean;
+}) {
+  const hasToolbar = Boolean(useSlot('canvas-tools'));
+  const isFree = useSessionState(({ lesson, replay }) => lesson === null && replay === null);
+  const isWireDepth = useSessionState(({ depth }) => depth === 3);
+  const hasMessage = useSessionState(({ selection }) => selection?.kind === 'hop');
+  // Without a toolbar or a free corner the buttons would cover the picture, so they wait until they are needed.
+  const hasZoom =
+    hasToolbar ||
+    camera.isMoved ||
+    hasMoves ||
+    hasMessage ||
+    (isFree && scene?.placed.arrangement === 'wide');
   return (
     <>
-      <ReactFlow
-        viewport={viewport}
-        onViewportChange={() => undefined}
-        onMove={(event, next) => event instanceof Event && setMoved(next)}
-        onPaneClick={() => !session.state.pinned && session.select(null)}
-        minZoom={ZOOM.min}
-        maxZoom={ZOOM.max}
-        proOptions={OPTIONS}
-        zoomOnDoubleClick={false}
-        panActivationKeyCode={null}
-        disableKeyboardA11y
-      >
-        <ViewportPortal>
-          <svg className={css.picture} {...to.size}>
-            <Motion step={step} size={size} />
-            {!isStill && <Targets frame={to} />}
-          </svg>
-        </ViewportPortal>
-      </ReactFlow>
-      {!isStill && <StageZoom isMoved={moved !== null} />}
+      <PodFilterBar />
+      {cards.cards.size > 0 && <MessageLegend layout={cards} />}
+      {hasZoom && (
+        <ZoomControls
+          following={camera.isFollowing}
+          isMoved={camera.isMoved}
+          canPutBack={hasMoves && !isFixed}
+          level={isWireDepth}
+        />
+      )}
     </>
   );
 }
 
-/** Without a toolbar the buttons would cover the picture, so they wait until the user has moved it. */
-function StageZoom({ isMoved }: { readonly isMoved: boolean }) {
-  const hasToolbar = Boolean(useSlot('canvas-tools'));
+function Flow({
+  root,
+  screen,
+  isStill,
+  isFixed,
+  isCompared,
+}: StageProps & { readonly root: RefObject<HTMLElement | null>; readonly screen: Size }) {
+  const session = useSession();
+  const topology = useTopology();
+  const isNarrow = arrangementOf(screen) === 'stacked';
+  const story = useStory(topology, isNarrow, TOPICS);
+  const room = useRoom(root, screen, isStill);
+  const zoomStep = useStore(({ transform }) => zoomStepOf(transform[2] / room.zoom));
+  const [expanded, setExpanded] = useState<readonly string[]>([]);
+  const viewing = useViewing(zoomStep, expanded);
+  const shown = useScene({
+    root,
+    topology,
+    story,
+    room,
+    viewing,
+    isStill,
+    isFixed,
+    detailZoom: detailZoomOf(zoomStep, topology.machines.length),
+  });
+  const {
+    extent,
+    canvas: { width, height, zoom = 1 },
+  } = shown;
+  const fitted = useStable(viewportFor(extent, { width: width * room.zoom, height: height * room.zoom }));
+  const camera = useCamera(fitted, screen);
+  const { zoomTo, follow } = camera;
+  const actions = useMemo(
+    (): FrameActions => ({
+      zoomTo: (box) => zoomTo(scaled(box, 1 / zoom)),
+      toggle: (id) =>
+        id.startsWith('system:')
+          ? session.set({ showSystem: !session.state.showSystem })
+          : setExpanded((ids) => (ids.includes(id) ? ids.filter((one) => one !== id) : [...ids, id])),
+    }),
+    [session, zoomTo, zoom],
+  );
+  const onSelectedAt = useCallback(({ x, y }: Point) => follow(point(x / zoom, y / zoom)), [follow, zoom]);
+  const visible = useStore((flow) => nearScreen(flow, zoom), shallow);
   return (
-    (hasToolbar || isMoved) && (
-      <ZoomControls following={false} isMoved={isMoved} canPutBack={false} level={false} />
-    )
+    <>
+      <ReactFlow
+        proOptions={OPTIONS}
+        defaultViewport={fitted}
+        minZoom={ZOOM.min}
+        maxZoom={ZOOM.max}
+        disableKeyboardA11y
+        zoomOnDoubleClick={false}
+        zoomOnScroll={!IS_EMBEDDED}
+        preventScrolling={!IS_EMBEDDED}
+        zoomActivationKeyCode={IS_EMBEDDED ? ['Control', 'Meta'] : null}
+        panActivationKeyCode={null}
+        deleteKeyCode={null}
+        selectionKeyCode={null}
+        multiSelectionKeyCode={null}
+        onMove={camera.onMove}
+        onPaneClick={() => !session.state.pinned && session.select(null)}
+      >
+        <ViewportPortal>
+          {/* An export measures the element, so it needs a size. */}
+          <svg className={css.picture} width={width} height={height}>
+            <Picture {...{ shown, story, isNarrow, actions, visible, onSelectedAt }} />
+          </svg>
+        </ViewportPortal>
+      </ReactFlow>
+      {camera.isMoved && shown.cards.cards.size > 0 && <Minimap layout={shown.cards} extent={extent} />}
+      {!isStill && !isCompared && <Controls {...{ shown, camera, isFixed }} />}
+    </>
   );
 }
 
 export function Stage(props: StageProps) {
   const t = useText();
   const { ref, size } = useSize<HTMLDivElement, Size>(NO_SIZE, sizeOf, true);
+  const hasCluster = useSessionState(({ roster }) => roster.length > 0);
+  const depth = useSessionState((state) => state.depth);
+  const isLesson = useSessionState(({ lesson }) => lesson !== null);
+  const isReplayed = isStageStep(useStoryStep());
   useEffect(() => (ref.current ? listenForKeys(ref.current) : undefined), [ref]);
   useEffect(() => (ref.current ? listenForLongPress(ref.current) : undefined), [ref]);
   return (
@@ -141,11 +189,22 @@ export function Stage(props: StageProps) {
       className={css.root}
       role="application"
       aria-label={t('canvas.label')}
+      aria-describedby="canvas-help"
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- one tab stop, with arrow keys inside
       tabIndex={0}
-      data-form="stage"
+      data-depth={DEPTH_NAMES[depth]}
+      data-form={isReplayed ? 'stage' : `scene-${arrangementOf(size)}`}
+      data-lesson={isLesson}
+      data-compared={props.isCompared}
     >
-      {size.width > 0 && size.height > 0 && <Canvas {...props} size={size} />}
+      <p id="canvas-help" className="unseen">
+        {t('canvas.help')}
+      </p>
+      {hasCluster && size.width > 0 && size.height > 0 && (
+        <ReactFlowProvider>
+          <Flow {...props} root={ref} screen={size} />
+        </ReactFlowProvider>
+      )}
     </div>
   );
 }

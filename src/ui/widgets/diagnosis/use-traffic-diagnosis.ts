@@ -1,5 +1,6 @@
 import type { Chain } from '../../../diagnosis/chain.ts';
 import { useSession, useThrottledAtPlayhead } from '../../session/hooks.ts';
+import { Session } from '../../session/session.ts';
 import { type TrafficHealth, trafficHealthAt } from '../../trace/traffic/responses.ts';
 import { CLIENTS } from '../../trace/traffic/traffic-log.ts';
 import { useDiagnosisOf } from './use-diagnosis.ts';
@@ -13,6 +14,13 @@ export interface TrafficDiagnosis {
   readonly showDiagnosis: (event?: { stopPropagation(): void }) => void;
 }
 
+export function showTrafficDiagnosis(session: Session, event?: { stopPropagation(): void }): void {
+  // A click that reaches the map clears the selection.
+  event?.stopPropagation();
+  session.select({ kind: 'part', id: CLIENTS });
+  session.set({ inspectorTab: 'diagnosis' });
+}
+
 /** How external requests fare, for every view that shows them. */
 export function useTrafficDiagnosis(): TrafficDiagnosis {
   const session = useSession();
@@ -23,11 +31,6 @@ export function useTrafficDiagnosis(): TrafficDiagnosis {
     health,
     isFailing,
     chain: isFailing ? chain : undefined,
-    showDiagnosis: (event) => {
-      // A click that reaches the map clears the selection.
-      event?.stopPropagation();
-      session.select({ kind: 'part', id: CLIENTS });
-      session.set({ inspectorTab: 'diagnosis' });
-    },
+    showDiagnosis: (event) => showTrafficDiagnosis(session, event),
   };
 }

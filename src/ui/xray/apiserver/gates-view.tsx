@@ -60,7 +60,6 @@ export function GatesView({ model }: { readonly model: RequestModel }) {
             passage={passage}
             passedBefore={undefined}
             progress={step?.progress ?? progress}
-            openness={1}
             isClientAbove
           />
         </>

@@ -7,7 +7,7 @@ import { subjectAttribute } from '../../../kit/subject.ts';
 import { useThrottledAtPlayhead } from '../../../session/hooks.ts';
 import { useTrafficDiagnosis } from '../../../widgets/diagnosis/use-traffic-diagnosis.ts';
 import { Box, Icon, Label, mix } from '../../shapes/basics.tsx';
-import { PartTarget } from '../layers/target.tsx';
+import { PartTarget } from '../../stage/canvas/target.tsx';
 import { balancerTargetsAt } from '../model/cloud-balancer.ts';
 import { USERS } from '../model/topology.ts';
 import type { Backend } from './entrance.ts';

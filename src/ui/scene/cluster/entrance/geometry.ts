@@ -9,8 +9,8 @@ import {
   rect,
   rightOf,
 } from '../../../diagram/geometry.ts';
-import { type ClusterLayout, isNodeCard, networkPortOf } from '../layout.ts';
-import { cardOfNode } from '../model/topology.ts';
+import { nodePlacesOf } from '../../layout.ts';
+import type { Topology } from '../model/topology.ts';
 import type { Stop, TracedRequest } from './outcomes.ts';
 
 /** Large enough for a projector when three nodes fill the screen's height. */
@@ -40,14 +40,17 @@ export interface Geometry {
   readonly clients: Rect;
 }
 
-export function geometryOf({ cards }: ClusterLayout, widths: Widths): Geometry {
-  const nodes = [...cards].filter(([id]) => isNodeCard(id));
+/** Packets enter and leave a node on its right edge. */
+const networkPortOf = (node: Rect): Point => point(rightOf(node), bottomOf(node) - 28);
+
+export function geometryOf({ machines }: Topology, widths: Widths): Geometry {
+  const nodes = nodePlacesOf(machines.length).map(({ box }, i) => [machines[i]?.name ?? '', box] as const);
   const column = boundsOf(nodes.map(([, box]) => box));
   const edgeX = rightOf(column) + widths.kernel;
   const outside = { ...column, x: edgeX + 152, width: widths.outside };
   const { y } = networkPortOf(nodes[Math.floor((nodes.length - 1) / 2)]?.[1] ?? column);
   return {
-    nodes: new Map(nodes.map(([id, box]) => [id.slice(cardOfNode('').length), box])),
+    nodes: new Map(nodes),
     column,
     edgeX,
     laneX: edgeX - widths.lane,
@@ -132,4 +135,8 @@ export function legsOf(ground: Ground, { entry, proxy, end }: TracedRequest): re
   const second = along(laneX, start, [point(rightOf(box), y)]);
   if (opened === end) return [first, second];
   return [first, second, along(rightOf(column) + 18, point(rightOf(box), y), approachOf(end))];
+}
+
+export interface PodTile extends Stop {
+  readonly box: Rect;
 }

@@ -1,40 +1,42 @@
 /** The entrance at the playhead: it opens, changes from step to step, and closes. */
-import './texts.ts';
 import { type ReactNode, useMemo } from 'react';
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { appOf } from '../../../../kube/relations/app.ts';
 import { ease, glide } from '../../../diagram/easing.ts';
 import { centreOf, lerp, point, rect, rightOf } from '../../../diagram/geometry.ts';
+import { movedAt } from '../../../diagram/tween.ts';
 import { subjectAttribute } from '../../../kit/subject.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
-import { useAtPlayhead, useSession } from '../../../session/hooks.ts';
+import { useObjects, useSession } from '../../../session/hooks.ts';
 import { useAppColours } from '../../../widgets/objects/app-colour.ts';
 import { subjectEnds } from '../../../widgets/subjects/subject-keys.ts';
 import { Fade, Place } from '../../shapes/basics.tsx';
 import { FAILED } from '../../shapes/block.tsx';
 import { Trail } from '../../shapes/component.tsx';
-import type { Story } from '../input/use-story.ts';
-import { Retransmissions } from '../layers/retransmissions.tsx';
-import type { Places } from '../model/anchors.ts';
 import { droppedPacketAt } from '../model/dropped-packets.ts';
+import { nodeOf } from '../model/pod-view.ts';
+import type { TopicProps } from '../model/topic.ts';
+import type { Topology } from '../model/topology.ts';
 import { OpenController } from './controller.tsx';
 import { isRoute } from './entrance.ts';
 import { Balancer, BalancerLines, Clients, Kernels, NodePorts, ServiceOutline } from './fixtures.tsx';
 import {
   approachTo,
   controllerBoxOf,
-  geometryOf,
   type Geometry,
+  geometryOf,
   type Ground,
   legsOf,
   pathPastBalancer,
   pathToPort,
+  type PodTile,
   type Widths,
 } from './geometry.ts';
 import { Envelope, Letter, shareAt, stagesOf } from './one-request.tsx';
 import type { TracedRequest } from './outcomes.ts';
 import { PileRows } from './pile-rows.tsx';
 import { type Plan, planOf } from './plan.ts';
+import { Retransmissions } from './retransmissions.tsx';
 import {
   Addresses,
   levelOf,
@@ -45,23 +47,23 @@ import {
 } from './service-types.tsx';
 import { openingOf } from './shot.ts';
 import { Dots, Failures, PACKET, Ribbons, routeOf } from './stream.tsx';
-import { type PodTile, useTiles } from './use-tiles.ts';
+import './texts.ts';
 
 interface Opened extends Plan {
   readonly widths: Widths;
   readonly subjects: readonly string[];
 }
 
-function useOpened(step: StoryStep | undefined, { layout, topology }: Places): Opened | undefined {
+function useOpened(step: StoryStep | undefined, topology: Topology): Opened | undefined {
   const session = useSession();
   return useMemo(() => {
     const { trace, storySteps } = session;
-    const opening = step && openingOf(step, { trace, layout, topology });
+    const opening = step && openingOf(step, { trace, topology, isNarrow: false });
     if (step === undefined || opening === undefined) return undefined;
     const holdsUs = storySteps.map(({ standUs }) => standUs).filter((us) => us <= step.standUs);
     const { subjects = [] } = step;
     return { ...planOf(trace, subjectEnds(subjects), holdsUs), widths: opening.widths, subjects };
-  }, [session, step, layout, topology]);
+  }, [session, step, topology]);
 }
 
 interface PartProps {
@@ -228,30 +230,30 @@ function groundOf({ form, entrance }: Plan, geometry: Geometry, tiles: readonly 
   };
 }
 
-export function EntranceLayer({ story, places }: { readonly story: Story; readonly places: Places }) {
+export function EntranceView({ step, previous, progress, topology, boxOf }: TopicProps) {
   const { trace } = useSession();
   const colours = useAppColours();
-  const frame = useAtPlayhead(() => (story()?.current.area || story()?.previous?.area ? story() : undefined));
-  const now = useOpened(frame?.current.area && frame.current.step, places);
-  const before = useOpened(frame?.previous?.area && frame.previous.step, places);
-  const plan = now ?? before;
-  const tiles = useTiles(places, plan !== undefined);
-  if (frame === undefined || plan === undefined) return null;
-  const change = ease(frame.progress, 0, 0.3);
-  const geometry = geometryOf(places.layout, widthsBetween((before ?? plan).widths, plan.widths, change));
+  const [plan, before] = [useOpened(step, topology), useOpened(previous, topology)];
+  const tiles = useObjects('pods/')
+    .flatMap(({ key, object }) => {
+      const box = nodeOf(object) === '' ? undefined : boxOf(key);
+      return box ? [{ node: nodeOf(object), pod: key, box }] : [];
+    })
+    .sort((a, b) => a.box.y - b.box.y || a.box.x - b.box.x);
+  if (plan === undefined) return null;
+  const change = movedAt(progress);
+  const geometry = geometryOf(topology, widthsBetween((before ?? plan).widths, plan.widths, change));
   const ground = groundOf(plan, geometry, tiles);
   const colourOf = ({ end, failedAt, atUs }: TracedRequest): string => {
     const pod = trace.objectAt(end.pod, atUs)?.object as KubeObject | undefined;
     return failedAt === end ? FAILED : pod ? colours(appOf(pod)) : PACKET;
   };
-  const props = { plan, before: now && before, ground, tiles, colourOf, progress: now ? frame.progress : 1 };
+  const props = { plan, before, ground, tiles, colourOf, progress };
   // Its wires and its own subjects are the whole picture.
   const whole = plan.subjects.filter((key) => key.startsWith('entrance:') || key.includes('~'));
   return (
-    <Fade opacity={lerp(Number(before !== undefined), Number(now !== undefined), change)}>
-      <g data-subject={subjectAttribute(...whole)} data-entrance={plan.form}>
-        {plan.followed ? <OneRequest request={plan.followed} {...props} /> : <Stream {...props} />}
-      </g>
-    </Fade>
+    <g data-subject={subjectAttribute(...whole)} data-entrance={plan.form}>
+      {plan.followed ? <OneRequest request={plan.followed} {...props} /> : <Stream {...props} />}
+    </g>
   );
 }

@@ -6,7 +6,7 @@ import { type Translate, useText } from '../../../kit/i18n.ts';
 import { useAppColours } from '../../../widgets/objects/app-colour.ts';
 import { Label } from '../../shapes/basics.tsx';
 import { FAILED } from '../../shapes/block.tsx';
-import { type Pods, tileNameOf } from '../model/tiles.ts';
+import { type Pods, tileNameOf } from '../model/pod-names.ts';
 import type { Flow } from './flows.ts';
 import { type Geometry, TEXT_SIZE } from './geometry.ts';
 import type { Pile } from './piles.ts';

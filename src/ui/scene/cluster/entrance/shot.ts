@@ -1,11 +1,11 @@
-/** Decides which lesson steps open the entrance, and what the camera shows then. */
+/** Decides which lesson steps open the entrance, and which room it needs. */
 import { boundsOf, inflate } from '../../../diagram/geometry.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
 import { subjectEnds } from '../../../widgets/subjects/subject-keys.ts';
-import { isNodeCard } from '../layout.ts';
+import { COLUMN_NODES_MAX } from '../../layout.ts';
 import { cardsOfKey } from '../model/subjects.ts';
-import type { SceneContext, ShotOf } from '../model/topic.ts';
-import { USERS } from '../model/topology.ts';
+import type { SceneContext, Topic } from '../model/topic.ts';
+import { cardOfNode, isNodeCard, USERS } from '../model/topology.ts';
 import { partOf } from '../packet/model/packet-step.ts';
 import { entranceAt, isRoute } from './entrance.ts';
 import { geometryOf, type Widths } from './geometry.ts';
@@ -23,9 +23,8 @@ export interface Opening {
 /** It opens for its own subjects, and for any step about the nodes while clients send requests, unless that
  * names another Service or has evidence beside it. */
 export function openingOf(step: StoryStep, context: SceneContext): Opening | undefined {
-  const { trace, layout, topology } = context;
-  const isColumn =
-    layout.arrangement === 'wide' && layout.nodesFrame === null && topology.machines.length > 0;
+  const { trace, topology, isNarrow } = context;
+  const isColumn = !isNarrow && topology.machines.length <= COLUMN_NODES_MAX && topology.machines.length > 0;
   if (step.subjects === undefined || step.isInside === true || !isColumn) return undefined;
   if (partOf(step) !== undefined) return undefined;
   const keys = subjectEnds(step.subjects);
@@ -45,16 +44,15 @@ export function openingOf(step: StoryStep, context: SceneContext): Opening | und
   return { others, widths: widthsOf(formOf(keys), entrance, others.length > 0) };
 }
 
-export const entranceShotOf: ShotOf = (step, context) => {
+export const entrancePlanOf: Topic['planOf'] = (step, context) => {
   const opening = openingOf(step, context);
   if (opening === undefined) return undefined;
-  const { cards, controlPlane } = context.layout;
-  const { column, outside } = geometryOf(context.layout, opening.widths);
-  const others = opening.others.flatMap((id) => cards.get(id) ?? []);
-  const frame = controlPlane && step.subjects?.includes('control-plane') ? [controlPlane] : [];
+  const { nodes, column, outside } = geometryOf(context.topology, opening.widths);
+  const slots = Object.fromEntries([...nodes].map(([name, box]) => [cardOfNode(name), box]));
   return {
-    cards: [...opening.others, ...[...cards.keys()].filter(isNodeCard)],
-    // The camera adds a margin of its own.
-    area: inflate(boundsOf([column, outside, ...others, ...frame]), -6),
+    cards: [...opening.others, ...Object.keys(slots)],
+    slots,
+    area: inflate(boundsOf([column, outside]), 14),
+    side: opening.others.length > 0 ? 'plane' : 'left',
   };
 };

@@ -2,10 +2,9 @@
 import { groupBy } from '../../../../base/collections/group-by.ts';
 import { ramp } from '../../../diagram/easing.ts';
 import type { Point } from '../../../diagram/geometry.ts';
-import { type Route, routeThrough } from '../../../diagram/route.ts';
+import { type Route, routeThrough, withoutRepeats } from '../../../diagram/route.ts';
 import { Box, Place } from '../../shapes/basics.tsx';
 import { FAILED } from '../../shapes/block.tsx';
-import { withoutRepeats } from '../model/anchors.ts';
 import type { Flow } from './flows.ts';
 import { type Ground, isSameStop, legsOf } from './geometry.ts';
 import type { TracedRequest } from './outcomes.ts';

@@ -7,7 +7,7 @@ import { shortName } from '../../../widgets/objects/short-name.ts';
 import { Box, Fade, Icon, Label, mix } from '../../shapes/basics.tsx';
 import { Badge, Trail } from '../../shapes/component.tsx';
 import { BROWSER } from '../model/topology.ts';
-import { CLIENT_WIRES, HEADLAMP, TO_HEADLAMP, WINDOW } from './geometry.ts';
+import { HEADLAMP, TO_HEADLAMP, WINDOW } from './geometry.ts';
 
 const BUTTON = rect(WINDOW.x + 34, WINDOW.y + 78, WINDOW.width - 68, 36);
 
@@ -25,7 +25,6 @@ export function DashboardClient({ click, colour, pressed, sent, forwarded }: Das
   const { x, y } = centreOf(HEADLAMP);
   return (
     <>
-      <Box box={CLIENT_WIRES} radius={0} fill="var(--bg)" />
       <g data-subject={BROWSER}>
         <Box box={WINDOW} radius={14} fill="var(--s2)" stroke="var(--line3)" strokeWidth={1.25} />
         <Icon icon={iconOf(BROWSER)} x={WINDOW.x + 26} y={WINDOW.y + 25} size={20} />

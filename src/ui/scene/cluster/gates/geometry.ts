@@ -15,22 +15,8 @@ import { GATES } from './passage.ts';
 
 export const PANEL = rect(PLACES.apiserver.x, 218, 900, 360);
 export const AREA: Rect = boundsOf([PLACES.client, PLACES.etcd, PANEL]);
-/** The wires to the nodes, which would lead nowhere while the nodes are hidden. */
-export const NODE_WIRES = rect(
-  rightOf(PLACES.controlPlane) + 2,
-  PLACES.controlPlane.y,
-  120,
-  PLACES.controlPlane.height,
-);
 export const NOTES_TOP = 468;
 
-/** The browser and the Headlamp Pod cover the clients' own wires. */
-export const CLIENT_WIRES = rect(
-  PLACES.client.x,
-  HUB.y - 10,
-  PLACES.controlPlane.x - PLACES.client.x - 2,
-  140,
-);
 export const WINDOW = rect(PLACES.client.x, PLACES.etcd.y, 200, 148);
 export const HEADLAMP = rect(centreOf(WINDOW).x - 68, HUB.y - 28, 136, 56);
 export const TO_HEADLAMP = routeThrough([

@@ -2,7 +2,7 @@
 import { Database, FilePlus2, IdCard, KeyRound, ListChecks, ShieldCheck } from 'lucide-react';
 import type { RequestFacts } from '../../../../protocol/request-facts.ts';
 import { ease, glide, ramp } from '../../../diagram/easing.ts';
-import { centreOf, lerpPoint, lerpRect, type Point, rectAround } from '../../../diagram/geometry.ts';
+import { centreOf, lerpPoint, type Point, rectAround } from '../../../diagram/geometry.ts';
 import { fitText, textWidth } from '../../../diagram/text-width.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { iconOf } from '../../../kit/part-icon.tsx';
@@ -13,16 +13,14 @@ import type { WebhookCall } from '../../../trace/api-requests/webhook-calls.ts';
 import { resourceOf } from '../../../trace/request-resource.ts';
 import { colourOfName } from '../../../widgets/objects/app-colour.ts';
 import { useRequestFacts } from '../../../widgets/use-request-facts.ts';
-import { PLACES } from '../../layout.ts';
 import { Box, Fade, Glyph, Icon, Label, mix, Place } from '../../shapes/basics.tsx';
 import { FAILED } from '../../shapes/block.tsx';
+import { Pill, RecordCargo } from '../../shapes/cargo.tsx';
 import { Trail } from '../../shapes/component.tsx';
-import { Pill, RecordCargo } from '../layers/cargo.tsx';
 import { callNoteOf, GateDetour, gateOf, travelWithCalls, useCallsOf } from '../webhook/in-gates.tsx';
 import { DashboardClient } from './dashboard-client.tsx';
 import {
   gateAt,
-  NODE_WIRES,
   NOTES_TOP,
   PANEL,
   RAIL,
@@ -141,14 +139,14 @@ export interface OpenApiserverProps {
   /** How many stages the request had passed before this step; undefined if it is a new one. */
   readonly passedBefore: number | undefined;
   readonly progress: number;
-  readonly openness: number;
+
   /** The client's card is above the panel, as in the inside view. */
   readonly isClientAbove?: boolean;
 }
 
 /** How far the click, the request's way to Headlamp and its way along the rail have got. */
 function travelOf(
-  { passage: { passed, click }, passedBefore, progress }: Omit<OpenApiserverProps, 'openness'>,
+  { passage: { passed, click }, passedBefore, progress }: OpenApiserverProps,
   calls: readonly WebhookCall[],
 ) {
   const from = passedBefore === undefined ? 0 : restingShareOf(passedBefore);
@@ -165,17 +163,11 @@ function nameIn({ written, request: { subject, label } }: Passage['model']): str
   return third ?? (label.includes(`/namespaces/${second}/`) ? '' : second);
 }
 
-export function OpenApiserver({
-  passage,
-  passedBefore,
-  progress,
-  openness,
-  isClientAbove,
-}: OpenApiserverProps) {
+export function OpenApiserver({ passage, passedBefore, progress, isClientAbove }: OpenApiserverProps) {
   const { trace } = useSession();
   const { model, passed, showsResponse, click } = passage;
   const facts = useRequestFacts(model);
-  const panel = lerpRect(PLACES.apiserver, PANEL, openness);
+
   const calls = useCallsOf(model);
   const { pressed, sent, share, progressOf } = travelOf({ passage, passedBefore, progress }, calls);
   const client = isClientAbove ? 'above' : click ? 'browser' : 'kubectl';
@@ -184,55 +176,53 @@ export function OpenApiserver({
   const colour = colourOfName(trace, name) ?? 'var(--w-http)';
   return (
     <>
-      {!isClientAbove && <Box box={NODE_WIRES} fill="var(--bg)" opacity={openness} />}
-      <Box box={panel} radius={14} fill="var(--s2)" stroke="var(--line3)" strokeWidth={1.25} />
-      <Icon icon={iconOf('kube-apiserver')} x={panel.x + 26} y={panel.y + 25} size={20} />
-      <Label x={panel.x + 44} y={panel.y + 25} size={23} weight={600}>
+      <Box box={PANEL} radius={14} fill="var(--s2)" stroke="var(--line3)" strokeWidth={1.25} />
+      <Icon icon={iconOf('kube-apiserver')} x={PANEL.x + 26} y={PANEL.y + 25} size={20} />
+      <Label x={PANEL.x + 44} y={PANEL.y + 25} size={23} weight={600}>
         kube-apiserver
       </Label>
-      <Fade opacity={ease(openness, 0.6, 1)}>
-        {click && <DashboardClient {...{ click, colour, pressed, sent }} forwarded={ramp(share, 0, 0.05)} />}
-        <path d={RAIL.pathTo(1)} stroke="var(--line2)" strokeWidth={2} />
-        <g data-subject={namesOf('storage').join(' ')}>
-          <Trail
-            route={RAIL}
-            share={isStored ? share / restingShareOf(passed) : share}
-            colour={colour}
-            hasHead={isStored}
-          />
-          {passage.failed === 'storage' && progress >= TRAVEL[1] && (
-            <Glyph status="failed" {...STORAGE_STOP} size={34} />
-          )}
-        </g>
-        {GATES.map((gate, index) => (
-          <Gate key={gate} {...{ index, passage, share }} hasArrived={progress >= TRAVEL[1]} />
-        ))}
-        {calls.map((call) => (
-          <GateDetour key={call.uid} call={call} progress={progressOf(call)} />
-        ))}
-        <Fade opacity={ease(progress, TRAVEL[1] - 0.1, TRAVEL[1] + 0.1)}>
-          <Notes passage={passage} facts={facts} />
-        </Fade>
-        <g data-subject={namesOf('request').join(' ')}>
-          <Place
-            at={lerpPoint(centreOf(WINDOW), RAIL.at(share), sent)}
-            scale={(passed === 0 || isStored ? 1.3 : 1) * ramp(sent, 0, 0.3)}
-          >
-            <RecordCargo
-              kind={model.request.verb}
-              name={name || resourceOf(model.request.label)}
-              colour={colour}
-              isCopy={false}
-            />
-          </Place>
-        </g>
-        {showsResponse && progress > RETURN[0] && (
-          <Response
-            passage={passage}
-            at={returnRouteOf(RAIL.at(share).x, client).at(glide(progress, ...RETURN))}
-          />
+
+      {click && <DashboardClient {...{ click, colour, pressed, sent }} forwarded={ramp(share, 0, 0.05)} />}
+      <path d={RAIL.pathTo(1)} stroke="var(--line2)" strokeWidth={2} />
+      <g data-subject={namesOf('storage').join(' ')}>
+        <Trail
+          route={RAIL}
+          share={isStored ? share / restingShareOf(passed) : share}
+          colour={colour}
+          hasHead={isStored}
+        />
+        {passage.failed === 'storage' && progress >= TRAVEL[1] && (
+          <Glyph status="failed" {...STORAGE_STOP} size={34} />
         )}
+      </g>
+      {GATES.map((gate, index) => (
+        <Gate key={gate} {...{ index, passage, share }} hasArrived={progress >= TRAVEL[1]} />
+      ))}
+      {calls.map((call) => (
+        <GateDetour key={call.uid} call={call} progress={progressOf(call)} />
+      ))}
+      <Fade opacity={ease(progress, TRAVEL[1] - 0.1, TRAVEL[1] + 0.1)}>
+        <Notes passage={passage} facts={facts} />
       </Fade>
+      <g data-subject={namesOf('request').join(' ')}>
+        <Place
+          at={lerpPoint(centreOf(WINDOW), RAIL.at(share), sent)}
+          scale={(passed === 0 || isStored ? 1.3 : 1) * ramp(sent, 0, 0.3)}
+        >
+          <RecordCargo
+            kind={model.request.verb}
+            name={name || resourceOf(model.request.label)}
+            colour={colour}
+            isCopy={false}
+          />
+        </Place>
+      </g>
+      {showsResponse && progress > RETURN[0] && (
+        <Response
+          passage={passage}
+          at={returnRouteOf(RAIL.at(share).x, client).at(glide(progress, ...RETURN))}
+        />
+      )}
     </>
   );
 }

@@ -1,32 +1,27 @@
 /** The topic `gate`: kube-apiserver opens, and the user's latest request is followed through it. */
-import './texts.ts';
 import { useMemo } from 'react';
-import { ease } from '../../../diagram/easing.ts';
-import { boundsOf } from '../../../diagram/geometry.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
-import { useAtPlayhead, useSession } from '../../../session/hooks.ts';
-import type { Story } from '../input/use-story.ts';
-import type { Places } from '../model/anchors.ts';
-import type { ShotOf } from '../model/topic.ts';
+import { useSession } from '../../../session/hooks.ts';
+import { PLACES } from '../../layout.ts';
+import type { Topic, TopicProps } from '../model/topic.ts';
 import { APISERVER, BROWSER, ETCD, KUBECTL } from '../model/topology.ts';
-import { AREA } from './geometry.ts';
+import { AREA, PANEL, WINDOW } from './geometry.ts';
 import { OpenApiserver } from './open-apiserver.tsx';
-import { GATES, isAboutGates, passageOf } from './passage.ts';
+import { GATES, passageOf } from './passage.ts';
+import './texts.ts';
 
-const OPENING = 0.22;
-
-const shotOf: ShotOf = (step, { trace, layout }) => {
-  const passage = passageOf(trace, step);
-  if (passage === undefined) return undefined;
-  if (layout.arrangement !== 'wide') {
-    const cards = [passage.click ? BROWSER : KUBECTL, APISERVER, ETCD];
-    return { cards, area: boundsOf(cards.flatMap((card) => layout.cards.get(card) ?? [])) };
-  }
-  // The topic draws the Dashboard's client itself.
-  const covered = [...layout.cards.keys()].filter(
-    (card) => card !== ETCD && (card !== KUBECTL || passage.click),
+const planOf: Topic['planOf'] = (step, { trace, isNarrow }) => {
+  const passage = isNarrow ? undefined : passageOf(trace, step);
+  return (
+    passage && {
+      cards: [KUBECTL, ...(passage.passed > GATES.length ? [ETCD] : [])],
+      area: AREA,
+      side: 'right',
+      // The topic draws the Dashboard's client itself.
+      slots: { [ETCD]: PLACES.etcd, ...(!passage.click && { [KUBECTL]: PLACES.client }) },
+      opens: { [APISERVER]: PANEL, ...(passage.click && { [BROWSER]: WINDOW }) },
+    }
   );
-  return { cards: [KUBECTL, ...(passage.passed > GATES.length ? [ETCD] : [])], covered, area: AREA };
 };
 
 function usePassage(step: StoryStep | undefined) {
@@ -34,28 +29,13 @@ function usePassage(step: StoryStep | undefined) {
   return useMemo(() => step && passageOf(trace, step), [trace, step]);
 }
 
-function Layer({ story, places }: { readonly story: Story; readonly places: Places }) {
-  const frame = useAtPlayhead(() => {
-    const now = story();
-    return [now?.current, now?.previous].some((one) => one && isAboutGates(one.step)) ? now : undefined;
-  });
-  const [passage, before] = [usePassage(frame?.current.step), usePassage(frame?.previous?.step)];
-  if (frame === undefined || places.layout.arrangement !== 'wide') return null;
-  const opening = ease(frame.progress, 0, OPENING);
-  if (passage === undefined)
-    return (
-      before &&
-      opening < 1 && <OpenApiserver passage={before} passedBefore={0} progress={1} openness={1 - opening} />
-    );
+function View({ step, previous, progress }: TopicProps) {
+  const [passage, before] = [usePassage(step), usePassage(previous)];
+  if (passage === undefined) return null;
   const goesOn = before?.model.request === passage.model.request && before.passed <= passage.passed;
   return (
-    <OpenApiserver
-      passage={passage}
-      passedBefore={goesOn ? before.passed : undefined}
-      progress={frame.progress}
-      openness={before ? 1 : opening}
-    />
+    <OpenApiserver passage={passage} passedBefore={goesOn ? before.passed : undefined} progress={progress} />
   );
 }
 
-export const GATES_TOPIC = { shotOf, Layer };
+export const GATES_TOPIC: Topic = { planOf, View };

@@ -1,31 +1,21 @@
 /** The topics `helm:values` and `helm:manifest`: the client opens, and shows what a revision is made of. */
-import '../texts.ts';
 import { HELM_NOTE, type ReleaseContent } from '../../../../protocol/helm.ts';
 import type { NoteEvent } from '../../../../protocol/trace.ts';
 import { ease } from '../../../diagram/easing.ts';
-import {
-  bottomOf,
-  boundsOf,
-  centreOf,
-  lerp,
-  point,
-  type Rect,
-  rect,
-  rightOf,
-} from '../../../diagram/geometry.ts';
+import { elbowBetween } from '../../../diagram/elbow.ts';
+import { boundsOf, inflate, point, rect, rightOf } from '../../../diagram/geometry.ts';
+import { routeThrough } from '../../../diagram/route.ts';
 import { monoWidth } from '../../../diagram/text-width.ts';
 import { useText } from '../../../kit/i18n.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
-import { useAtPlayhead, useSession } from '../../../session/hooks.ts';
+import { useSession } from '../../../session/hooks.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { Box, Fade, Label, Place } from '../../shapes/basics.tsx';
 import { FAILED } from '../../shapes/block.tsx';
-import type { Story } from '../input/use-story.ts';
-import type { ClusterLayout } from '../layout.ts';
-import type { Places } from '../model/anchors.ts';
-import type { ShotOf } from '../model/topic.ts';
-import { APISERVER, KUBECTL } from '../model/topology.ts';
-import { type ExcerptRow, excerptOf } from './excerpt.ts';
+import type { Topic, TopicProps } from '../model/topic.ts';
+import { KUBECTL } from '../model/topology.ts';
+import { excerptOf, type ExcerptRow } from './excerpt.ts';
+import '../texts.ts';
 
 const MANIFEST = 'helm:manifest';
 const SUBJECTS = new Set(['helm:values', MANIFEST]);
@@ -68,23 +58,24 @@ function noteOf(trace: TraceWindow, step: StoryStep | undefined): NoteEvent | un
   return event?.kind === 'note' && event.data !== undefined ? event : undefined;
 }
 
-/** kube-apiserver stays in view, dimmed, unless it is below the client. */
-function pictureOf({ cards, arrangement }: ClusterLayout, note: NoteEvent) {
+function pictureOf(isNarrow: boolean, note: NoteEvent) {
   const sheets = SHEETS.get(note) ?? sheetsOf(note);
   SHEETS.set(note, sheets);
-  const client = cards.get(KUBECTL) as Rect;
-  const kept = arrangement === 'stacked' ? [KUBECTL] : [KUBECTL, APISERVER];
-  const above = boundsOf(kept.flatMap((id) => cards.get(id) ?? []));
   const manifestY = TITLE_HEIGHT + (sheets.values ? heightOf(sheets.values) + GAP : 0);
-  const width = arrangement === 'stacked' ? 480 : 720;
-  const panel = rect(client.x, bottomOf(above) + 20, width, manifestY + heightOf(sheets.manifest) + PADDING);
-  return { ...sheets, client, panel, manifestY, area: boundsOf([above, panel]) };
+  const panel = rect(0, 0, isNarrow ? 480 : 720, manifestY + heightOf(sheets.manifest) + PADDING);
+  return { ...sheets, client: isNarrow ? rect(0, -80, 180, 60) : rect(-230, 0, 200, 140), panel, manifestY };
 }
 
-const shotOf: ShotOf = (step, { trace, layout }) => {
+const planOf: Topic['planOf'] = (step, { trace, isNarrow }) => {
   const note = noteOf(trace, step);
-  if (note === undefined || !layout.cards.has(KUBECTL)) return undefined;
-  return { cards: [KUBECTL], area: pictureOf(layout, note).area };
+  if (note === undefined) return undefined;
+  const { client, panel } = pictureOf(isNarrow, note);
+  return {
+    cards: [KUBECTL],
+    area: inflate(boundsOf([client, panel]), 6),
+    side: isNarrow ? 'none' : 'right',
+    slots: { [KUBECTL]: client },
+  };
 };
 
 function cut(text: string, width: number): string {
@@ -151,65 +142,58 @@ function Paper({ sheet, width, title, remarks, written }: SheetProps) {
   );
 }
 
-function Layer({ story, places: { layout } }: { readonly story: Story; readonly places: Places }) {
+function View({ step, progress, isNarrow }: TopicProps) {
   const t = useText();
-  const { trace } = useSession();
-  const frame = useAtPlayhead(() => (story()?.current.area || story()?.previous?.area ? story() : undefined));
-  const [now, before] = [frame?.current, frame?.previous].map((one) => one?.area && noteOf(trace, one.step));
-  const note = now ?? before;
-  if (frame === undefined || note === undefined) return null;
-  const { client, panel, values, manifest, manifestY } = pictureOf(layout, note);
-  const { progress, current } = frame;
-  const isOnManifest = current.step.subjects?.includes(MANIFEST) === true;
+  const note = noteOf(useSession().trace, step);
+  if (note === undefined) return null;
+  const { client, panel, values, manifest, manifestY } = pictureOf(isNarrow, note);
+  const isOnManifest = step.subjects?.includes(MANIFEST) === true;
   const written = ease(progress, 0.2, 0.9);
-  const manifestWritten = now === undefined ? 1 : isOnManifest ? written : 0;
   const width = panel.width - 2 * PADDING;
   const stroke = { stroke: 'var(--w-http)', strokeWidth: 2 } as const;
   return (
-    <Fade opacity={lerp(Number(before !== undefined), Number(now !== undefined), ease(progress, 0, 0.2))}>
-      <g data-subject={isOnManifest ? MANIFEST : 'helm:values'}>
-        <path d={`M${centreOf(client).x} ${bottomOf(client)}V${panel.y}`} {...stroke} />
-        <Box box={panel} radius={16} fill="var(--s2)" {...stroke} />
-        <Place at={point(panel.x + PADDING, panel.y)}>
-          <Label x={0} y={TITLE_HEIGHT / 2} size={20} weight={700}>
-            {t('clusterScene.helm.title')}
-          </Label>
-          <Label x={width} y={TITLE_HEIGHT / 2} size={16} fill="var(--t2)" anchor="end" isMono>
-            {cut(String(note.params['chart']), width / 2)}
-          </Label>
-          {values && (
-            <Place at={point(0, TITLE_HEIGHT)}>
-              <Paper
-                sheet={values}
-                width={width}
-                title={t('clusterScene.helm.values')}
-                remarks={values.rows.length > 0 ? t('clusterScene.helm.defaults') : ''}
-                written={now === undefined || isOnManifest ? 1 : written}
-              />
-              <path
-                d={`M${width / 2} ${heightOf(values) + 6}v${GAP - 12}m-7 -7l7 7l7 -7`}
-                fill="none"
-                {...stroke}
-              />
-            </Place>
-          )}
-          <Place at={point(0, manifestY)}>
+    <g data-subject={isOnManifest ? MANIFEST : 'helm:values'}>
+      <path d={routeThrough(elbowBetween(client, panel)).pathTo(1)} {...stroke} />
+      <Box box={panel} radius={16} fill="var(--s2)" {...stroke} />
+      <Place at={point(panel.x + PADDING, panel.y)}>
+        <Label x={0} y={TITLE_HEIGHT / 2} size={20} weight={700}>
+          {t('clusterScene.helm.title')}
+        </Label>
+        <Label x={width} y={TITLE_HEIGHT / 2} size={16} fill="var(--t2)" anchor="end" isMono>
+          {cut(String(note.params['chart']), width / 2)}
+        </Label>
+        {values && (
+          <Place at={point(0, TITLE_HEIGHT)}>
             <Paper
-              sheet={manifest}
+              sheet={values}
               width={width}
-              title={t(
-                (note.data as ReleaseContent).previous
-                  ? 'clusterScene.helm.changes'
-                  : 'clusterScene.helm.manifest',
-              )}
-              remarks={t('clusterScene.helm.templates')}
-              written={manifestWritten}
+              title={t('clusterScene.helm.values')}
+              remarks={values.rows.length > 0 ? t('clusterScene.helm.defaults') : ''}
+              written={isOnManifest ? 1 : written}
+            />
+            <path
+              d={`M${width / 2} ${heightOf(values) + 6}v${GAP - 12}m-7 -7l7 7l7 -7`}
+              fill="none"
+              {...stroke}
             />
           </Place>
+        )}
+        <Place at={point(0, manifestY)}>
+          <Paper
+            sheet={manifest}
+            width={width}
+            title={t(
+              (note.data as ReleaseContent).previous
+                ? 'clusterScene.helm.changes'
+                : 'clusterScene.helm.manifest',
+            )}
+            remarks={t('clusterScene.helm.templates')}
+            written={isOnManifest ? written : 0}
+          />
         </Place>
-      </g>
-    </Fade>
+      </Place>
+    </g>
   );
 }
 
-export const HELM_TOPIC = { shotOf, Layer };
+export const HELM_TOPIC: Topic = { planOf, View };

@@ -3,9 +3,9 @@ import { type ReactFlowState, useReactFlow, useStore } from '@xyflow/react';
 import { type PointerEvent, useMemo } from 'react';
 import { shallow } from 'zustand/shallow';
 import { visibleRectOf } from '../../../diagram/camera.ts';
+import type { PlacedCards } from '../../../diagram/card-offsets.ts';
 import { bottomOf, inflate, type Rect, rightOf } from '../../../diagram/geometry.ts';
 import { useText } from '../../../kit/i18n.ts';
-import type { ClusterLayout } from '../layout.ts';
 import css from './minimap.module.css';
 
 const SIZE_MAX = { width: 180, height: 120 } as const;
@@ -31,10 +31,10 @@ function VisibleArea() {
   return <rect {...visible} className={css.visible} />;
 }
 
-export function Minimap({ layout, extent }: { readonly layout: ClusterLayout; readonly extent: Rect }) {
+export function Minimap({ layout, extent }: { readonly layout: PlacedCards; readonly extent: Rect }) {
   const t = useText();
   const flow = useReactFlow();
-  const isShown = useStore((state) => layout.arrangement !== 'stacked' && isCutOff(extent, state));
+  const isShown = useStore((state) => isCutOff(extent, state));
   const cards = useMemo(
     () => [...layout.cards].map(([id, box]) => <rect key={id} {...box} rx={18} className={css.card} />),
     [layout],

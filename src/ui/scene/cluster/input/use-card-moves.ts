@@ -1,40 +1,45 @@
 /** Moves cards by dragging, by keys and by the move pad. */
 import { useReactFlow } from '@xyflow/react';
-import { type RefObject, useEffect, useMemo, useState } from 'react';
+import { type RefObject, useEffect, useMemo, useRef, useState } from 'react';
 import {
   type CardOffsets,
   nearestFreeOffset,
   nudgedOffset,
   offsetBy,
+  type PlacedCards,
   ZERO_OFFSET,
 } from '../../../diagram/card-offsets.ts';
 import { type Point, point } from '../../../diagram/geometry.ts';
 import { useSession, useSessionState } from '../../../session/hooks.ts';
-import { canMove, type ClusterLayout, withOffsets } from '../layout.ts';
-import { offsetsOf, withMove } from '../model/card-moves.ts';
+import { canMove, offsetsOf, withMove } from '../model/card-moves.ts';
 import { type CardMover, DIRECTION_OF_COMMAND, enclosingCard, listenForMoves } from './move-cards.ts';
 
-interface MovedLayout {
+interface Moves {
   /** With the card that is being dragged. */
-  readonly layout: ClusterLayout;
+  readonly offsets: CardOffsets;
   /** Without it, so that the camera does not chase it. */
-  readonly settled: ClusterLayout;
-  readonly hasMoves: boolean;
+  readonly settled: CardOffsets;
 }
 
 export function useCardMoves(
-  given: ClusterLayout,
+  given: PlacedCards,
   root: RefObject<HTMLElement | null>,
   isEnabled: boolean,
-): MovedLayout {
+  detailZoom: number,
+): Moves {
   const session = useSession();
   const flow = useReactFlow();
   const moves = useSessionState((state) => state.arrangement.moves);
   const [held, setHeld] = useState<readonly [string, Point] | null>(null);
+  // The cards can change during a drag, which must not end it.
+  const latest = useRef(given);
+  useEffect(() => {
+    latest.current = given;
+  });
   useEffect(() => {
     const element = root.current;
     if (element === null || !isEnabled) return undefined;
-    const offsets = (): CardOffsets => offsetsOf(given, session.state.arrangement.moves);
+    const offsets = (): CardOffsets => offsetsOf(latest.current, session.state.arrangement.moves);
     const draggedTo = (id: string, { x, y }: Point): Point =>
       offsetBy(
         offsets().get(id) ?? ZERO_OFFSET,
@@ -43,10 +48,10 @@ export function useCardMoves(
     const put = (id: string, offset: Point) =>
       session.arrange(withMove(session.state.arrangement.moves, id, offset));
     const mover: CardMover = {
-      canMove: (id) => canMove(given, id),
+      canMove: (id) => canMove(latest.current, id),
       hold: (now) => setHeld(now && [now.id, draggedTo(now.id, now.by)]),
-      drop: (id, by) => put(id, nearestFreeOffset(given, offsets(), id, draggedTo(id, by))),
-      nudge: (id, direction) => put(id, nudgedOffset(given, offsets(), id, direction)),
+      drop: (id, by) => put(id, nearestFreeOffset(latest.current, offsets(), id, draggedTo(id, by))),
+      nudge: (id, direction) => put(id, nudgedOffset(latest.current, offsets(), id, direction)),
     };
     const stopPointer = listenForMoves(element, mover);
     const stopPad = session.onView((command) => {
@@ -59,12 +64,17 @@ export function useCardMoves(
       stopPad();
       setHeld(null);
     };
-  }, [given, root, isEnabled, session, flow]);
-  const offsets = useMemo(() => offsetsOf(given, moves), [given, moves]);
-  const settled = useMemo(() => withOffsets(given, offsets), [given, offsets]);
-  const layout = useMemo(
-    () => (held ? withOffsets(given, new Map([...offsets, held])) : settled),
-    [given, offsets, held, settled],
+  }, [root, isEnabled, session, flow]);
+  const settled = useMemo(() => offsetsOf(given, moves), [given, moves]);
+  const offsets = useMemo(
+    () =>
+      new Map(
+        [...settled, ...(held ? [held] : [])].map(([id, { x, y }]) => [
+          id,
+          point(x * detailZoom, y * detailZoom),
+        ]),
+      ),
+    [settled, held, detailZoom],
   );
-  return { layout, settled, hasMoves: offsets.size > 0 };
+  return { offsets, settled };
 }

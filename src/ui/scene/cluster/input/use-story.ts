@@ -1,10 +1,9 @@
 /** Plays the captioned steps as motions while the scene is on the page. */
 import { useEffect, useMemo } from 'react';
 import { useSession } from '../../../session/hooks.ts';
-import type { ClusterLayout } from '../layout.ts';
 import { hasCaption } from '../model/caption-focus.ts';
 import { type StoryFrame, storyReader } from '../model/story-frame.ts';
-import type { ShotOf } from '../model/topic.ts';
+import type { Topic } from '../model/topic.ts';
 import type { Topology } from '../model/topology.ts';
 
 const MOTION_IN_SECONDS = 1.6;
@@ -12,15 +11,15 @@ const MOTION_IN_SECONDS = 1.6;
 /** The frame at the playhead. Undefined where no step is shown, or where steps pass too quickly to follow. */
 export type Story = () => StoryFrame | undefined;
 
-export function useStory(topology: Topology, layout: ClusterLayout, topics: readonly ShotOf[]): Story {
+export function useStory(topology: Topology, isNarrow: boolean, topics: readonly Topic[]): Story {
   const session = useSession();
   useEffect(() => session.playhead.playMotions(MOTION_IN_SECONDS), [session]);
   return useMemo(() => {
-    const read = storyReader({ trace: session.trace, topology, layout }, topics);
+    const read = storyReader({ trace: session.trace, topology, isNarrow }, topics);
     return () => {
       const { state, playhead } = session;
       const isFollowed = hasCaption(state) && state.compare === null && playhead.mode === 'human';
       return isFollowed ? read(session.storySteps, playhead.us) : undefined;
     };
-  }, [session, topology, layout, topics]);
+  }, [session, topology, isNarrow, topics]);
 }

@@ -22,8 +22,7 @@ export function ZoomControls({ following, isMoved, canPutBack, level }: ZoomCont
   const t = useText();
   const session = useSession();
   const toolbar = useSlot('canvas-tools');
-  // Outside Live, the camera follows the steps.
-  const canFit = useSessionState((state) => isMoved || state.pace !== 'live');
+
   const hasMessage = useSessionState((state) => state.selection?.kind === 'hop');
   const control = (icon: LucideIcon, label: TextCode, command: ViewCommand, keyName: string) => (
     <Control icon={icon} label={t(label)} keyName={keyName} onClick={() => session.view(command)} />
@@ -40,7 +39,7 @@ export function ZoomControls({ following, isMoved, canPutBack, level }: ZoomCont
         {control(Minus, 'canvas.zoom.out', 'zoom-out', '−')}
       </div>
       <div className={css.pair}>
-        {(canFit || !toolbar) && control(Maximize, 'canvas.zoom.fit', 'fit', '0')}
+        {(isMoved || !toolbar) && control(Maximize, 'canvas.zoom.fit', 'fit', '0')}
         {canPutBack && (
           <Control
             icon={LayoutDashboard}

@@ -1,34 +1,32 @@
 /** The topic `kubectl:request`: kubectl's latest HTTP request, with the parts of its path named, and the response. */
-import '../texts.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { ease, glide } from '../../../diagram/easing.ts';
 import {
   bottomOf,
   boundsOf,
   centreOf,
-  lerp,
+  inflate,
   point,
   type Rect,
   rect,
   rectAround,
+  rightOf,
 } from '../../../diagram/geometry.ts';
 import { routeThrough } from '../../../diagram/route.ts';
 import { monoWidth } from '../../../diagram/text-width.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { verbWithReason } from '../../../narration/event-text.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
-import { useAtPlayhead, useSession } from '../../../session/hooks.ts';
+import { useSession } from '../../../session/hooks.ts';
 import { countUpTo } from '../../../trace/sorted-index.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { Box, Fade, Label } from '../../shapes/basics.tsx';
 import { FAILED } from '../../shapes/block.tsx';
 import { Trail } from '../../shapes/component.tsx';
-import type { Story } from '../input/use-story.ts';
-import type { ClusterLayout } from '../layout.ts';
-import type { Places } from '../model/anchors.ts';
-import type { ShotOf } from '../model/topic.ts';
+import type { Topic, TopicProps } from '../model/topic.ts';
 import { APISERVER, ETCD, KUBECTL } from '../model/topology.ts';
 import { pathSegmentsOf } from './path-segments.ts';
+import '../texts.ts';
 
 const SUBJECT = 'kubectl:request';
 const HTTP = 'var(--w-http)';
@@ -55,21 +53,22 @@ function exchangeOf(trace: TraceWindow, step: StoryStep | undefined): Exchange |
   return request && { request, response: response && response.atUs <= step.standUs ? response : undefined };
 }
 
-function boxesOf({ cards }: ClusterLayout) {
-  const [client, server] = [cards.get(KUBECTL) as Rect, cards.get(APISERVER) as Rect];
-  const top = Math.max(bottomOf(client), bottomOf(server)) + PANEL.gap;
-  return { client, server, panel: rect(client.x, top, PANEL.width, PANEL.height) };
-}
+const BOXES = {
+  client: rect(0, 0, 280, 190),
+  server: rect(330, 0, 460, 190),
+  etcd: rect(840, 0, 340, 190),
+  panel: rect(0, 190 + PANEL.gap, PANEL.width, PANEL.height),
+} as const;
 
-const shotOf: ShotOf = (step, { layout }) => {
-  if (!step.subjects?.includes(SUBJECT) || layout.arrangement !== 'wide' || !layout.cards.has(KUBECTL))
-    return undefined;
-  const cards = [KUBECTL, APISERVER, ETCD];
-  const boxes = cards.flatMap((id) => layout.cards.get(id) ?? []);
-  const { panel } = boxesOf(layout);
-  const covered = [...layout.cards].flatMap(([id, box]) => (bottomOf(box) > panel.y ? [id] : []));
-  return { cards, covered, area: boundsOf([...boxes, panel]) };
-};
+const planOf: Topic['planOf'] = (step, { isNarrow }) =>
+  !isNarrow && step.subjects?.includes(SUBJECT)
+    ? {
+        cards: [KUBECTL, APISERVER, ETCD],
+        area: inflate(boundsOf(Object.values(BOXES)), 4),
+        side: 'right',
+        slots: { [KUBECTL]: BOXES.client, [APISERVER]: BOXES.server, [ETCD]: BOXES.etcd },
+      }
+    : undefined;
 
 /** The segments appear one after another while `written` goes from 0 to 1. */
 function RequestLine({
@@ -122,60 +121,57 @@ function RequestLine({
   );
 }
 
-function Layer({ story, places: { layout } }: { readonly story: Story; readonly places: Places }) {
+function View({ step, previous, progress }: TopicProps) {
   const { trace } = useSession();
-  const frame = useAtPlayhead(() => (story()?.current.area || story()?.previous?.area ? story() : undefined));
-  const [now, before] = [frame?.current, frame?.previous].map(
-    (one) => one?.area && exchangeOf(trace, one.step),
-  );
-  const shown = now ?? before;
-  if (frame === undefined || shown === undefined) return null;
-  const { client, server, panel } = boxesOf(layout);
+  const [shown, before] = [exchangeOf(trace, step), previous && exchangeOf(trace, previous)];
+  if (shown === undefined) return null;
+  const { client, server, panel } = BOXES;
   const { request, response } = shown;
   // What the previous step showed stays.
-  const sent = request === before?.request ? 1 : frame.progress;
-  const answered = response === before?.response ? 1 : glide(frame.progress, sent === 1 ? 0.2 : 0.7, 1);
+  const sent = request === before?.request ? 1 : progress;
+  const answered = response === before?.response ? 1 : glide(progress, sent === 1 ? 0.2 : 0.7, 1);
   const status = verbWithReason(response?.verb ?? '');
   const colour = status.startsWith('2') ? 'var(--st-ready)' : FAILED;
   const width = monoWidth(status, SIZE.note) + 32;
   const pill = rectAround(point(server.x + server.width - 150, panel.y - 12), width, 42);
   const vertical = (x: number, from: number, to: number) => routeThrough([point(x, from), point(x, to)]);
   return (
-    <Fade
-      opacity={lerp(Number(before !== undefined), Number(now !== undefined), ease(frame.progress, 0, 0.2))}
-    >
-      <g data-subject={SUBJECT}>
-        <Box box={panel} radius={16} fill="var(--s2)" stroke={HTTP} strokeWidth={2} />
-        <Trail
-          route={vertical(centreOf(client).x, bottomOf(client), panel.y)}
-          share={glide(sent, 0, 0.2)}
-          colour={HTTP}
-          width={4}
-        />
-        <RequestLine request={request} box={panel} written={ease(sent, 0.1, 0.55)} />
-        <Trail
-          route={vertical(server.x + 90, panel.y, bottomOf(server))}
-          share={glide(sent, 0.5, 0.7)}
-          colour={HTTP}
-          width={4}
-        />
-        {response && (
-          <Fade opacity={answered}>
-            <Trail
-              route={vertical(centreOf(pill).x, bottomOf(server), pill.y)}
-              share={answered}
-              colour={colour}
-              width={4}
-            />
-            <Box box={pill} radius={21} fill="var(--bg)" stroke={colour} strokeWidth={2.5} />
-            <Label {...centreOf(pill)} size={SIZE.note} weight={700} anchor="middle" fill={colour} isMono>
-              {status}
-            </Label>
-          </Fade>
-        )}
-      </g>
-    </Fade>
+    <g data-subject={SUBJECT}>
+      <path
+        d={`M${rightOf(server)} ${centreOf(server).y}H${BOXES.etcd.x}`}
+        stroke="var(--line2)"
+        strokeWidth={1.5}
+      />
+      <Box box={panel} radius={16} fill="var(--s2)" stroke={HTTP} strokeWidth={2} />
+      <Trail
+        route={vertical(centreOf(client).x, bottomOf(client), panel.y)}
+        share={glide(sent, 0, 0.2)}
+        colour={HTTP}
+        width={4}
+      />
+      <RequestLine request={request} box={panel} written={ease(sent, 0.1, 0.55)} />
+      <Trail
+        route={vertical(server.x + 90, panel.y, bottomOf(server))}
+        share={glide(sent, 0.5, 0.7)}
+        colour={HTTP}
+        width={4}
+      />
+      {response && (
+        <Fade opacity={answered}>
+          <Trail
+            route={vertical(centreOf(pill).x, bottomOf(server), pill.y)}
+            share={answered}
+            colour={colour}
+            width={4}
+          />
+          <Box box={pill} radius={21} fill="var(--bg)" stroke={colour} strokeWidth={2.5} />
+          <Label {...centreOf(pill)} size={SIZE.note} weight={700} anchor="middle" fill={colour} isMono>
+            {status}
+          </Label>
+        </Fade>
+      )}
+    </g>
   );
 }
 
-export const KUBECTL_REQUEST_TOPIC = { shotOf, Layer };
+export const KUBECTL_REQUEST_TOPIC: Topic = { planOf, View };

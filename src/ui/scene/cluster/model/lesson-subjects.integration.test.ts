@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import type { StoryStep } from '../../../narration/story-step.ts';
 import { openStoryHarness } from '../../../narration/story/testing/story-harness.ts';
-import { clusterLayoutOf } from '../layout.ts';
 import { podsWatching } from '../operator/watching-pods.ts';
 import { staticPodsAt } from '../static-pods/rows.ts';
 import { decisionOf } from './step-decision.ts';
@@ -16,7 +15,7 @@ function cluster(preset = 'standard') {
   };
   const topology = topologyOf(roster, []);
   const step = (...subjects: string[]) => ({ subjects, standUs: trace.frontierUs }) as unknown as StoryStep;
-  return { trace, run, step, context: { trace, topology, layout: clusterLayoutOf(topology, 'wide') } };
+  return { trace, run, step, context: { trace, topology, isNarrow: false } };
 }
 
 test('a Pod is a record only if the step names its fields, and a deleted object stays one', () => {

@@ -1,16 +1,13 @@
 /** The messages that are on their way at an instant, or wait for a response. */
 import { groupBy } from '../../../../base/collections/group-by.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
-import { isProgramPart } from '../../../../protocol/external-program.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { glide, ramp } from '../../../diagram/easing.ts';
-import { bottomOf, lerp, type Point, point, type Size } from '../../../diagram/geometry.ts';
-import { type Route, routeThrough } from '../../../diagram/route.ts';
+import { lerp, type Point } from '../../../diagram/geometry.ts';
+import { type Route, routeThrough, withoutRepeats } from '../../../diagram/route.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { isHandshake, isTraffic } from '../../../trace/traffic/traffic-log.ts';
-import { ENTRANCE } from '../../layout.ts';
-import { isNodeCard, type Link, onRail } from '../layout.ts';
-import { nodePartBoxOf, pathBetween, type Places, showsParts, withoutRepeats } from './anchors.ts';
+import { type Link, Routes } from '../../stage/layout/routes.ts';
 import { railShareAt } from './gates.ts';
 import { lostMessageReader, pendingRequestReader } from './open-requests.ts';
 import { hopOf, type StoryFrame } from './story-frame.ts';
@@ -61,23 +58,20 @@ const shareOf = ({ atUs, dueAtUs }: HopEvent, us: number): number =>
 
 export const isWatchEvent = ({ wire, role }: HopEvent): boolean => wire === 'http' && role === 'event';
 
-const requestLinkOf = ({ layout, topology }: Places, { wire, role, from, to }: HopEvent): Link | undefined =>
-  wire === 'http' && role === 'request' && topology.cardOf(to) === APISERVER
-    ? layout.links.get(topology.cardOf(from) ?? '')
+const requestLinkOf = (routes: Routes, { wire, role, from, to }: HopEvent): Link | undefined =>
+  wire === 'http' && role === 'request' && routes.topology.cardOf(to) === APISERVER
+    ? routes.linkOf(routes.topology.cardOf(from) ?? '')
     : undefined;
 
 /** A request's path ends at kube-apiserver's edge, because it has yet to pass the gates. */
-export const pathOf = (places: Places, hop: HopEvent): readonly Point[] =>
-  withoutRepeats(requestLinkOf(places, hop)?.wire ?? pathBetween(places, ...endsOf(places, hop)));
+export const pathOf = (routes: Routes, hop: HopEvent): readonly Point[] =>
+  withoutRepeats(requestLinkOf(routes, hop)?.wire ?? routes.between(...endsOf(routes, hop)));
 
 /** While a node's runtime is not drawn, a call to it goes to the Pod that it is about. */
-function endsOf(
-  { layout, topology, detail }: Places,
-  { wire, from, to, subject }: HopEvent,
-): readonly [PartId, PartId] {
+function endsOf(routes: Routes, { wire, from, to, subject }: HopEvent): readonly [PartId, PartId] {
   const kubelet = [from, to].find((part) => part.startsWith('kubelet/'));
-  const node = layout.cards.get(topology.cardOf(from) ?? '');
-  if (wire !== 'cri' || kubelet === undefined || node === undefined || showsParts(node, detail))
+
+  if (wire !== 'cri' || kubelet === undefined || [from, to].every((part) => routes.find(part)))
     return [from, to];
   const [, namespace, name] = subject.split('/');
   const pod = subject.startsWith('pods/') ? `process/${kubelet.split('/')[1]}/${namespace}/${name}` : kubelet;
@@ -109,8 +103,6 @@ export interface MessageMoment {
 /** A step's message holds this far before its destination, where it covers nothing. */
 const HOLD_DISTANCE = 30;
 const SCALE_AT_GATES = 0.52;
-/** From close up, a message inside a card fits between its parts. */
-const SCALE_INSIDE = 0.58;
 
 /** A step holds in the middle of its message's time. The message gets nearly all the way by then, unless a fault stops it. */
 function travelledOf(hop: HopEvent, hold: number, { trace, us, frame, isStill }: MessageMoment): number {
@@ -128,52 +120,36 @@ function travelledOf(hop: HopEvent, hold: number, { trace, us, frame, isStill }:
 
 type Position = Pick<PlacedMessage, 'route' | 'share' | 'scale' | 'at'>;
 
-export const isInsideCard = ({ topology: { cardOf } }: Places, { from, to }: HopEvent): boolean =>
+export const isInsideCard = ({ topology: { cardOf } }: Routes, { from, to }: HopEvent): boolean =>
   cardOf(from) === cardOf(to);
 
-/**
- * Where a message is drawn so that it covers no chip of an open node: below them if it stays in the node, and
- * otherwise short of them. Only the compact arrangement has room between its nodes for that.
- */
-export function clearOfChips(places: Places, hop: HopEvent, at: Point, { width, height }: Size): Point {
-  const { layout, topology, detail } = places;
-  // A program's wire runs along the scene's left edge, which would cut off a wide record and its number.
-  const program = layout.cards.get(topology.components.find(({ id }) => isProgramPart(id))?.id ?? '');
-  if (program !== undefined && [hop.from, hop.to].some(isProgramPart))
-    return point(Math.max(at.x, program.x + width / 2 + 18), at.y);
-  const card = [hop.from, hop.to].map(topology.cardOf).find((id) => id !== undefined && isNodeCard(id));
-  const node = layout.cards.get(card ?? '');
-  if (layout.arrangement !== 'compact' || !node || !showsParts(node, detail) || isTraffic(hop.wire))
-    return at;
-  const chip = nodePartBoxOf(node, 'kubelet');
-  if (isInsideCard(places, hop)) return point(at.x, bottomOf(chip) + height / 2 + 2);
-  return at.x > node.x ? at : point(Math.min(at.x, chip.x - width / 2 - 4), at.y);
-}
-
 /** A request that has arrived moves on through the gates, if its rail leads through them. */
-function positionOf(hop: HopEvent, places: Places, moment: MessageMoment): Position | undefined {
-  const points = pathOf(places, hop);
+function positionOf(hop: HopEvent, routes: Routes, moment: MessageMoment): Position | undefined {
+  const points = pathOf(routes, hop);
   if (points.length < 2) return undefined;
   const route = routeThrough(points);
-  const { layout } = places;
-  const rail = withoutRepeats(requestLinkOf(places, hop)?.rail ?? []);
-  const passesGates =
-    layout.arrangement !== 'stacked' && rail.some(({ x }) => x <= onRail(layout, ENTRANCE.x).x);
+
+  const rail = withoutRepeats(requestLinkOf(routes, hop)?.rail ?? []);
+  const passesGates = rail.some(({ x }) => x <= routes.rectOf('gates').x);
   if (!passesGates || hop.dueAtUs > moment.us) {
-    const isInside = isInsideCard(places, hop);
+    const isInside = isInsideCard(routes, hop);
     const hold = rail.length > 0 || isInside ? 1 : Math.max(0.5, 1 - HOLD_DISTANCE / route.length);
     const share = travelledOf(hop, hold, moment);
     return {
       route,
       share,
       at: route.at(share),
-      scale: isInside && places.detail.showsContainers ? SCALE_INSIDE : 1,
+      scale: 1,
     };
   }
   const whole = routeThrough(withoutRepeats([...points, ...rail]));
   const railLength = whole.length - route.length;
   const covered =
-    railLength * railShareAt(moment.trace, hop, moment.us, moment.frame, railLength / layout.gateScale);
+    railLength *
+    railShareAt(moment.trace, hop, moment.us, moment.frame, (passed) => {
+      const gates = routes.rectOf('gates');
+      return 1 - (routes.hub.x - gates.x - (gates.width * passed) / 3) / railLength;
+    });
   const scale = lerp(1, SCALE_AT_GATES, ramp(covered, 0, 30));
   return { route, share: 1, at: whole.at((route.length + covered) / whole.length), scale };
 }
@@ -181,11 +157,11 @@ function positionOf(hop: HopEvent, places: Places, moment: MessageMoment): Posit
 /** Messages that share a path and have both arrived, or both not, are drawn as one. */
 export function placeMessages(
   hops: readonly HopEvent[],
-  places: Places,
+  routes: Routes,
   moment: MessageMoment,
 ): readonly PlacedMessage[] {
   const { us, pinned } = moment;
-  const endOf = (part: string) => (part.startsWith('kube-') ? places.topology.cardOf(part) : part);
+  const endOf = (part: string) => (part.startsWith('kube-') ? routes.topology.cardOf(part) : part);
   const podOf = (hop: HopEvent) => (hop.wire === 'cri' && moment.frame !== undefined ? hop.subject : '');
   const groups = groupBy(
     hops,
@@ -193,7 +169,7 @@ export function placeMessages(
   );
   const placed = [...groups.values()].flatMap((group): readonly PlacedMessage[] => {
     const hop = group.find(({ id }) => pinned.includes(id)) ?? (group[0] as HopEvent);
-    const position = positionOf(hop, places, moment);
+    const position = positionOf(hop, routes, moment);
     if (position === undefined) return [];
 
     return [{ ...position, hop, count: group.length, hasArrived: hop.dueAtUs <= us }];

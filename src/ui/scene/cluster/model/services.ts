@@ -29,12 +29,10 @@ export interface SceneTraffic {
   /** The address of the cloud load balancer that they call; empty if there is none. */
   readonly balancer: string;
   readonly services: readonly SceneService[];
-  /** How many Services got no room. */
-  readonly more: number;
 }
 
 /** The user's Services, after the one that users call, which may be an add-on's. */
-export function sceneTrafficAt(trace: TraceWindow, us: number, max: number): SceneTraffic {
+export function sceneTrafficAt(trace: TraceWindow, us: number): SceneTraffic {
   const clients = clientsAt(trace, us);
   const hasUsers = isSending(clients);
   const all = trace
@@ -58,9 +56,7 @@ export function sceneTrafficAt(trace: TraceWindow, us: number, max: number): Sce
       : `${weight === undefined ? '' : `${weight}% `}${rule.host === clients?.host ? 'Ingress ' : rule.host}${rule.path}`;
   };
   const balancer = hasUsers ? balancerAddressAt(trace, us) : '';
-  // The load balancer takes about half of the Services' room.
-  const shown = own.slice(0, balancer === '' ? max : Math.ceil(max / 2));
-  const services = shown.map(({ view, object }): SceneService => {
+  const services = own.map(({ view, object }): SceneService => {
     const endpoints = endpointsAt(trace, us, view);
     // It has the colour of the Pods behind it.
     const backend = trace.objectAt(endpoints[0]?.pod ?? '', us)?.object as KubeObject | undefined;
@@ -74,5 +70,5 @@ export function sceneTrafficAt(trace: TraceWindow, us: number, max: number): Sce
       isCalled: view === called,
     };
   });
-  return { hasUsers, balancer, services, more: own.length - services.length };
+  return { hasUsers, balancer, services };
 }

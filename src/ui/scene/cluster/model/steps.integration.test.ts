@@ -1,86 +1,59 @@
 import { describe, expect, test } from 'vitest';
-import { bottomOf, boundsOf, inflate, type Rect, rightOf } from '../../../diagram/geometry.ts';
-import { viewportFor, visibleRectOf } from '../../../diagram/camera.ts';
+import { bottomOf, rightOf, type Size } from '../../../diagram/geometry.ts';
+import { translatorFor } from '../../../kit/i18n.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
 import { openStoryHarness } from '../../../narration/story/testing/story-harness.ts';
-import { GATE_XS, PLACES } from '../../layout.ts';
-import { clusterLayoutOf, extentOf } from '../layout.ts';
-import { pathViaHub } from './anchors.ts';
+import { clusterReader } from '../../stage/overview/cluster-reader.ts';
+import { DEFAULT_VIEWING } from '../../stage/overview/moment.ts';
+import { gateId, GATES } from '../../stage/shapes/apiserver.ts';
+import { clusterProblems, drawCluster } from '../../stage/testing/cluster-frames.ts';
+import { AREAS } from '../../stage/testing/story-problems.ts';
 import { recordIn } from './message-record.ts';
 import { placeMessages } from './messages.ts';
 import { podInsideAt } from './pod-inside.ts';
 import { nodeOf } from './pod-view.ts';
-import { cameraAt } from './shots.ts';
-import { hopOf, lightOf, type StoryFrame, storyReader } from './story-frame.ts';
+import { hopOf, type StoryFrame, storyReader } from './story-frame.ts';
 import { APISERVER, CONTROLLERS, topologyOf } from './topology.ts';
 import { trailsAt } from './trails.ts';
 
-const SCREEN = { width: 1280, height: 400 } as const;
 const POD = 'pods/default/web';
-
-const contains = (outer: Rect, inner: Rect): boolean => {
-  const grown = inflate(outer, 0.01);
-  return (
-    grown.x <= inner.x &&
-    grown.y <= inner.y &&
-    rightOf(grown) >= rightOf(inner) &&
-    bottomOf(grown) >= bottomOf(inner)
-  );
-};
 
 function runPod(preset: string) {
   const { trace, roster, tell } = openStoryHarness(42, preset);
   const steps = tell({ kind: 'kubectl', session: 't1', line: 'kubectl run web --image=nginx' }, 2);
   const topology = topologyOf(roster, []);
-  const layout = clusterLayoutOf(topology, 'wide');
-  const places = {
-    topology,
-    layout,
-    detail: { textSize: 15, isOpen: true },
-    hasBalancer: false,
-    tileOf: () => undefined,
-  };
-  const read = storyReader({ trace, topology, layout });
+  const read = storyReader({ trace, topology, isNarrow: false });
   const frameAt = (us: number) => read(steps, us) as StoryFrame;
-  const whole = visibleRectOf(viewportFor(extentOf(layout, false), SCREEN), SCREEN);
-  const camera = (us: number, wholeAtUs?: number) =>
-    cameraAt(frameAt(us), {
-      layout,
-      screen: SCREEN,
-      whole,
-      controls: [{ width: 340, height: 90 }],
-      wholeAtUs,
-    });
+  const poseAt = clusterReader(trace, topology, translatorFor('en'));
+  const draw = (us: number, area: Size = AREAS.wide) =>
+    drawCluster(
+      poseAt(us, { ...DEFAULT_VIEWING, isLive: false, isOpen: true }, frameAt(us).current),
+      topology,
+      area,
+    );
+  const { routes } = draw(trace.frontierUs);
   const stepOf = (name: string) => steps.find(({ what }) => what.code.includes(name)) as StoryStep;
-  return { trace, steps, places, frameAt, whole, camera, stepOf };
+  return { trace, steps, routes, frameAt, draw, stepOf };
 }
 
-describe.each(['standard', 'nodes-10'])('the steps of a new Pod in %s', (preset) => {
-  const { steps, places, frameAt, whole, camera } = runPod(preset);
-
-  test('each has time for a motion, which starts where the previous one ended', () => {
+test.each(['standard', 'nodes-10'])(
+  'every step of a new Pod in %s is a legible motion, and the control plane keeps its place',
+  (preset) => {
+    const { steps, routes, frameAt, draw } = runPod(preset);
     expect(steps.length).toBeGreaterThan(14);
-    for (const [i, step] of steps.entries()) {
-      expect(frameAt(step.atUs).progress).toBe(0);
-      expect(camera(step.atUs)).toEqual(i === 0 ? whole : camera(steps[i - 1]?.standUs ?? 0));
+    for (const { atUs, standUs } of steps) {
+      expect(frameAt(atUs).progress).toBe(0);
+      expect(Object.values(AREAS).flatMap((area) => clusterProblems(draw(standUs, area)))).toEqual([]);
+      expect(draw(standUs).routes.hub).toEqual(routes.hub);
     }
-  });
-
-  test('the camera holds on what each is about, and ends on the whole cluster', () => {
-    for (const { standUs } of steps.slice(0, -1)) {
-      const boxes = frameAt(standUs).current.framed.map((id) => places.layout.cards.get(id) as Rect);
-      expect(contains(camera(standUs), boundsOf(boxes))).toBe(true);
-    }
-    expect(steps.filter(({ standUs }) => camera(standUs).width < whole.width).length).toBeGreaterThan(10);
-    expect(camera(steps.at(-1)?.standUs ?? 0)).toEqual(whole);
-  });
-});
+  },
+);
 
 describe('a new Pod', () => {
-  const { trace, steps, places, frameAt, whole, camera, stepOf } = runPod('standard');
+  const { trace, steps, routes, frameAt, stepOf } = runPod('standard');
   const post = hopOf(trace, stepOf('kubectl-create'));
   const xAt = (us: number) =>
-    placeMessages(post ? [post] : [], places, {
+    placeMessages(post ? [post] : [], routes, {
       trace,
       us,
       frame: frameAt(us),
@@ -90,8 +63,12 @@ describe('a new Pod', () => {
 
   test('its request travels to kube-apiserver, and then from gate to gate', () => {
     const { atUs, standUs } = stepOf('kubectl-create');
-    expect([xAt(atUs), xAt(standUs)]).toEqual([rightOf(PLACES.client), PLACES.apiserver.x]);
-    const passed = (name: string) => GATE_XS.filter((x) => x < xAt(stepOf(name).standUs)).length;
+    expect([xAt(atUs), xAt(standUs)]).toEqual([
+      rightOf(routes.rectOf('client')),
+      routes.rectOf('apiserver').x,
+    ]);
+    const passed = (name: string) =>
+      GATES.filter((gate) => routes.rectOf(gateId(gate)).x < xAt(stepOf(name).standUs)).length;
     expect(['authentication', 'authorization', 'validation', 'fsync'].map(passed)).toEqual([0, 1, 2, 3]);
   });
 
@@ -104,26 +81,27 @@ describe('a new Pod', () => {
   });
 
   test('a watch event reaches the controllers without passing the gates', () => {
-    const path = pathViaHub(places.layout, APISERVER, CONTROLLERS);
-    expect(path.filter(({ x, y }) => y < bottomOf(PLACES.apiserver) && x <= GATE_XS[2])).toEqual([]);
+    const path = routes.viaHub(APISERVER, CONTROLLERS);
+    expect(
+      path.filter(
+        ({ x, y }) =>
+          y < bottomOf(routes.rectOf('apiserver')) && x <= rightOf(routes.rectOf(gateId('admission'))),
+      ),
+    ).toEqual([]);
   });
 
   test('only the cards that take part in a step are lit', () => {
-    const litIn = (name: string) =>
-      [...places.layout.cards.keys()].filter((id) => lightOf(frameAt(stepOf(name).standUs), id) === 1);
+    const litIn = (name: string) => {
+      const { cards, passed = [] } = frameAt(stepOf(name).standUs).current;
+      return [...new Set([...cards, ...passed.toSorted()])];
+    };
     expect(litIn('fsync')).toEqual(['etcd']);
     expect(litIn('Filter')).toEqual(['kube-scheduler', 'machine/node-1', 'machine/node-2', 'machine/node-3']);
   });
 
-  test('Fit shows the whole cluster for one step', () => {
-    const [fitted, next] = [stepOf('authentication'), stepOf('authorization')];
-    expect(camera(fitted.standUs, fitted.atUs)).toEqual(whole);
-    expect(camera(next.standUs, fitted.atUs)).toEqual(camera(next.standUs));
-  });
-
   test('the latest messages leave numbered trails, until the story ends', () => {
     const trailsIn = ({ standUs }: StoryStep) =>
-      trailsAt(trace, steps, frameAt(standUs), places).filter(({ opacity }) => opacity > 0);
+      trailsAt(trace, steps, frameAt(standUs), routes).filter(({ opacity }) => opacity > 0);
     const trails = trailsIn(stepOf('watch-kubelet'));
     expect(trails.map(({ hop }) => hop.verb)).toEqual(['POST', 'ADDED']);
     expect(trails.map(({ number }) => number - (trails[0]?.number ?? 0))).toEqual([0, 1]);
@@ -132,7 +110,7 @@ describe('a new Pod', () => {
 
   test('on its node, it gets a sandbox, then an image, then a running container', () => {
     const insideAt = (us: number) =>
-      places.topology.machines
+      routes.topology.machines
         .map((machine) => podInsideAt(trace, us, machine, POD))
         .filter(({ sandbox }) => sandbox !== 'none');
     expect(insideAt(stepOf('watch-kubelet').standUs)).toEqual([]);

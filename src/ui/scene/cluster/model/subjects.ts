@@ -13,6 +13,7 @@ import {
   cardOfNode,
   CONTROLLERS,
   ETCD,
+  isNodeCard,
   KUBECTL,
   SCHEDULER,
   type Topology,
@@ -44,13 +45,13 @@ export const lastVersionOf = (trace: TraceWindow, key: string, us: number): Kube
 
 /** The cards that draw a part or an object. An object without a shape of its own is a record in etcd. */
 export function cardsOfKey(
-  { trace, topology, layout }: SceneContext,
+  { trace, topology }: Pick<SceneContext, 'trace' | 'topology'>,
   key: string,
   us: number,
 ): readonly string[] {
-  if (layout.cards.has(key)) return [key];
+  if (isNodeCard(key) || topology.components.some(({ id }) => id === key)) return [key];
   if (key === CONTROL_PLANE) return [APISERVER, ETCD, SCHEDULER, CONTROLLERS];
-  if (key === 'kubectl:request') return [KUBECTL, APISERVER];
+  if (/^(?:kubectl|gate):/.test(key)) return [KUBECTL, APISERVER];
   if (key.startsWith(RECORD_FIELD)) return [ETCD];
   if (isOnAllNodes(key)) return topology.machines.map(({ name }) => cardOfNode(name));
   if (key.startsWith('entrance:')) return [USERS, ...topology.machines.map(({ name }) => cardOfNode(name))];
@@ -65,7 +66,7 @@ export function cardsOfKey(
 
 /** What the cards show for a step, beyond what they show at rest. */
 export interface Unfolded {
-  /** If there are any, the other Pods are dimmed. */
+  /** If there are any, the other Pods are muted. */
   readonly pods: readonly string[];
   readonly records: readonly string[];
   /** If there are any, the only record is the first object among the subjects, with these fields. */
@@ -76,8 +77,7 @@ export interface Unfolded {
   /** Parts of nodes that have no chip of their own, such as the kernel. */
   readonly hiddenParts: readonly PartId[];
   readonly facts: readonly NodeFact[];
-  readonly hasVerdicts: boolean;
-  readonly opensNodes: boolean;
+
   /** Components that show their replicas. */
   readonly opened: readonly string[];
   /** A topic draws the step, with its own counts of responses. */
@@ -92,8 +92,7 @@ export const FOLDED: Unfolded = {
   podField: undefined,
   startUs: 0,
   facts: [],
-  hasVerdicts: false,
-  opensNodes: false,
+
   opened: [],
 };
 
@@ -122,8 +121,7 @@ export function unfoldedOf(
       (key) => isOnNode(key) && !programs.has(key) && !/^(?:nodes|process)\//.test(key) && !isStored(key),
     ),
     facts: keys.filter(isFact),
-    hasVerdicts: keys.includes(VERDICTS),
-    opensNodes: keys.some((key) => programs.has(key)),
+
     opened: [
       ...topology.components.flatMap(({ id, parts }) =>
         parts.length > 1 && subjects.some((key) => key.split('~').every((end) => parts.includes(end)))

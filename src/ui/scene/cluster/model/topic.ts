@@ -1,28 +1,44 @@
-/** A topic is a part of the scene that opens for certain subjects, such as a packet's path. */
+/** A topic is a picture for certain subjects, such as a packet's path. The layout gives it a box. */
+
+import type { ComponentType } from 'react';
 import type { Rect } from '../../../diagram/geometry.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
-import type { TraceWindow } from '../../../trace/trace-window.ts';
-import type { ClusterLayout } from '../layout.ts';
+import { TraceWindow } from '../../../trace/trace-window.ts';
 import type { Topology } from './topology.ts';
 
 export interface SceneContext {
   readonly trace: TraceWindow;
-  readonly layout: ClusterLayout;
   readonly topology: Topology;
+  /** The canvas is a phone's. */
+  readonly isNarrow: boolean;
 }
 
-export interface TopicShot {
-  /** These are lit. The users and the Services are the card `USERS`. */
+/** Its rectangles are in the topic's own coordinates. */
+export interface TopicPlan {
+  /** The cards that it is about. */
   readonly cards: readonly string[];
-  /** These fade out. So does `USERS`, unless it is lit. */
-  readonly covered?: readonly string[];
-  /** What the camera shows. */
   readonly area: Rect;
-  /** On a phone, the camera follows the motion through this before it settles on `area`. */
+  /** On a phone, the box follows the motion through this before it settles on `area`. */
   readonly passedArea?: Rect | undefined;
-  /** For a topic that opens inside one card, and so needs a closer camera. */
-  readonly zoomMax?: number;
+  /** The other cards are icons on the left or right, or the whole control plane. */
+  readonly side: 'left' | 'right' | 'plane' | 'none';
+  /** Where the layout puts the scene's own cards. */
+  readonly slots?: Readonly<Record<string, Rect>>;
+  /** The cards that the topic draws itself. They grow to these places first. */
+  readonly opens?: Readonly<Record<string, Rect>>;
 }
 
-/** Undefined for a step that is not about the topic. Otherwise the topic draws the step's messages itself. */
-export type ShotOf = (step: StoryStep, context: SceneContext) => TopicShot | undefined;
+export interface TopicProps extends Omit<SceneContext, 'trace'> {
+  readonly step: StoryStep;
+  /** Set if the previous step has the same topic. */
+  readonly previous: StoryStep | undefined;
+  readonly progress: number;
+  /** Where the scene has drawn a part or an object. */
+  readonly boxOf: (key: string) => Rect | undefined;
+}
+
+export interface Topic {
+  /** Undefined for a step that is not about the topic. */
+  readonly planOf: (step: StoryStep, context: SceneContext) => TopicPlan | undefined;
+  readonly View: ComponentType<TopicProps>;
+}

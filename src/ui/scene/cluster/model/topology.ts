@@ -18,6 +18,8 @@ export const USERS = CLIENTS;
 
 export const cardOfNode = (name: string): string => `machine/${name}`;
 
+export const isNodeCard = (id: string): boolean => id.startsWith(cardOfNode(''));
+
 /** The card of one of the user's controllers has the id of its part. */
 export const isOwnCard = (id: string | undefined): boolean => id?.startsWith('process/') === true;
 

@@ -38,7 +38,7 @@ const CASES: readonly (readonly [Fault, readonly (number | 'unhealthy')[]])[] = 
 
 test.each(CASES)('the load balancer sends requests only to the nodes shown healthy: %j', (fault, shares) => {
   const { trace, run } = openShop('standard+cloud');
-  expect(sceneTrafficAt(trace, run(traffic('http://203.0.113.1/'), 1), 5).balancer).toBe('203.0.113.1');
+  expect(sceneTrafficAt(trace, run(traffic('http://203.0.113.1/'), 1)).balancer).toBe('203.0.113.1');
   const targets = balancerTargetsAt(trace, run({ kind: 'fault', fault }, 5));
   expect(targets.map(({ percent, isHealthy }) => (isHealthy || percent > 0 ? percent : 'unhealthy'))).toEqual(
     shares,
@@ -51,7 +51,7 @@ test('a response that cannot leave the node is listed with each retransmission',
   const service = JSON.stringify(trace.objectAt('services/default/shop', trace.frontierUs));
   const url = `http://192.0.2.10:${/"nodePort":(\d+)/.exec(service)?.[1]}/`;
   const healthy = run(traffic(url, 1), 2);
-  expect([droppedPacketAt(trace, healthy), sceneTrafficAt(trace, healthy, 5).balancer]).toEqual([null, '']);
+  expect([droppedPacketAt(trace, healthy), sceneTrafficAt(trace, healthy).balancer]).toEqual([null, '']);
   const fault = { kind: 'cut', from: 'kernel/node-1', to: 'clients' } as const;
   const packet = droppedPacketAt(trace, run({ kind: 'fault', fault }, 5));
   expect(packet).toMatchObject({ verb: '200', isToClients: true });

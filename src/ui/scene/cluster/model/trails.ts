@@ -3,7 +3,7 @@ import type { HopEvent } from '../../../../protocol/trace.ts';
 import { ease } from '../../../diagram/easing.ts';
 import { instantAtProgress, type StoryStep } from '../../../narration/story-step.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
-import type { Places } from './anchors.ts';
+import { Routes } from '../../stage/layout/routes.ts';
 import { isInsideCard, pathOf } from './messages.ts';
 import { hasOpenedInside, hopOf, type StepCards, type StoryFrame } from './story-frame.ts';
 import { APISERVER } from './topology.ts';
@@ -20,10 +20,10 @@ export interface StepTrail {
 }
 
 /** Empty for a message that leaves no trail: a response, or one inside a card. */
-function pathKeyIn(places: Places, hop: HopEvent): string {
-  const path = hop.role === 'answer' || isInsideCard(places, hop) ? [] : pathOf(places, hop);
+function pathKeyIn(routes: Routes, hop: HopEvent): string {
+  const path = hop.role === 'answer' || isInsideCard(routes, hop) ? [] : pathOf(routes, hop);
   // Both directions share the wire, so its end outside kube-apiserver names it.
-  const isOutgoing = places.topology.cardOf(hop.from) === APISERVER;
+  const isOutgoing = routes.topology.cardOf(hop.from) === APISERVER;
   return path.length < 2 ? '' : JSON.stringify(path.at(isOutgoing ? -1 : 0));
 }
 
@@ -31,13 +31,20 @@ function pathKeyIn(places: Places, hop: HopEvent): string {
 function lessonTrailsAt(
   trace: TraceWindow,
   { current, previous, progress }: StoryFrame,
-  places: Places,
+  routes: Routes,
 ): readonly StepTrail[] {
-  const wayOf = ({ from, to }: HopEvent) => [from, to].map(places.topology.cardOf).join();
+  const wayOf = ({ from, to }: HopEvent) => [from, to].map(routes.topology.cardOf).join();
   const trailsOf = (one: StepCards | undefined, us: number, opacity: number) =>
-    (one?.area ? [] : (one?.step.hops ?? []))
+    (one?.hasOwnMessages ? [] : (one?.step.hops ?? []))
       .flatMap((id) => trace.hopById(id) ?? [])
-      .filter((hop) => !isInsideCard(places, hop) && pathOf(places, hop).length > 1)
+      .filter((hop) => !isInsideCard(routes, hop) && pathOf(routes, hop).length > 1)
+      // A response would cover its request's trail, so only the last one gets its own.
+      .filter(
+        (hop, i, all) =>
+          hop.role !== 'answer' ||
+          (i === all.length - 1 && (hop.wire !== 'etcd' || hop.id === one?.step.event)) ||
+          !all.some(({ id }) => id === hop.exchange),
+      )
       // A later message the same way would draw its number on top of this one's.
       .filter((hop, i, all) => !all.slice(i + 1).some((later) => wayOf(later) === wayOf(hop)))
       .map((hop, i) => ({ hop, number: i + 1, opacity, isCurrent: hop.dueAtUs > us }))
@@ -57,16 +64,16 @@ export function trailsAt(
   trace: TraceWindow,
   steps: readonly StoryStep[],
   frame: StoryFrame,
-  places: Places,
+  routes: Routes,
 ): readonly StepTrail[] {
   const {
-    current: { step, area },
+    current: { step, hasOwnMessages },
     progress,
   } = frame;
   if (hasOpenedInside(frame)) return [];
-  if (step.position) return lessonTrailsAt(trace, frame, places);
-  if (area) return [];
-  const pathKeyOf = (hop: HopEvent) => pathKeyIn(places, hop);
+  if (step.position) return lessonTrailsAt(trace, frame, routes);
+  if (hasOwnMessages) return [];
+  const pathKeyOf = (hop: HopEvent) => pathKeyIn(routes, hop);
   const hops = steps.flatMap((one) => {
     const hop = one.root === step.root && one.atUs <= step.atUs ? hopOf(trace, one) : undefined;
     return hop && pathKeyOf(hop) !== '' ? [hop] : [];

@@ -1,12 +1,12 @@
 /** One packet step: the opened nodes, and the step's motion on them. */
 import { useMemo } from 'react';
 import { ease, ramp } from '../../../diagram/easing.ts';
-import { boundsOf, lerp, type Point, rect } from '../../../diagram/geometry.ts';
+import { lerp, type Point } from '../../../diagram/geometry.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
 import { useAtPlayhead, useObjects, useSession } from '../../../session/hooks.ts';
 import { useAppColours } from '../../../widgets/objects/app-colour.ts';
-import { Box, Fade, Place } from '../../shapes/basics.tsx';
-import type { Places } from '../model/anchors.ts';
+import { Place } from '../../shapes/basics.tsx';
+import type { Topology } from '../model/topology.ts';
 import { Dns } from './layers/dns.tsx';
 import { POLICY, RuleTracks } from './layers/kernel.tsx';
 import { Kernels } from './layers/kernels.tsx';
@@ -22,27 +22,26 @@ import { isMode, type PacketStep } from './model/packet-step.ts';
 import { type Legs, legsOf, phasesAt, rowOf } from './model/paths.ts';
 import { type PacketPicture, pictureOf, rulesBefore } from './model/picture.ts';
 import { requestCountsOf } from './model/request-counts.ts';
-import { boxOf, stageOf } from './model/stage.ts';
+import { stageOf, WATCH_SOURCE } from './model/stage.ts';
 
 /** The share of a step in which the nodes open or close, and the lights change. */
-export const OPENING = 0.25;
+const OPENING = 0.25;
 const NO_LEGS: Legs = new Map();
 
 interface PacketSceneProps {
   readonly storyStep: StoryStep;
   readonly step: PacketStep;
   readonly previous: PacketStep | undefined;
-  readonly places: Places;
+  readonly topology: Topology;
+  readonly isNarrow: boolean;
   readonly progress: number;
-  /** 0 to 1. */
-  readonly openness: number;
 }
 
 type PictureProps = PacketSceneProps & { readonly picture: PacketPicture };
 
 const writerOf = ({ part }: PacketStep): string => (part === 'policy' ? 'network-agent' : 'kube-proxy');
 
-function Nodes({ picture, previous, progress, openness }: PictureProps) {
+function Nodes({ picture, previous, progress }: PictureProps) {
   const { step } = picture;
   const lightOf = (isLit: (one: PacketStep) => boolean) =>
     lerp(Number(isLit(previous ?? step)), Number(isLit(step)), ease(progress, 0, OPENING));
@@ -52,7 +51,7 @@ function Nodes({ picture, previous, progress, openness }: PictureProps) {
     return (
       <g key={row.node}>
         <OpenNodeCard
-          {...{ row, openness, writer }}
+          {...{ row, writer }}
           light={lightOf((one) => isNodeLit(one, row.node))}
           podLight={(pod) => lightOf((one) => isPodLit(one, row, pod))}
           writerLight={lightOf(
@@ -61,11 +60,9 @@ function Nodes({ picture, previous, progress, openness }: PictureProps) {
           )}
         />
         {row.rules && view.endsWith('rules') && (step.part !== 'rules' || progress > 0.88) && (
-          <Fade opacity={ramp(openness, 0.9, 1)}>
-            <Place at={row}>
-              <RuleTracks rules={row.rules} light={Number(view === 'rules')} />
-            </Place>
-          </Fade>
+          <Place at={row}>
+            <RuleTracks rules={row.rules} light={Number(view === 'rules')} />
+          </Place>
         )}
       </g>
     );
@@ -113,7 +110,7 @@ function progressOf({ step: { part, connection }, previous, progress }: PacketSc
 }
 
 function Motion(props: PictureProps) {
-  const { picture, step, storyStep, previous, places } = props;
+  const { picture, step, storyStep, previous } = props;
   const { trace } = useSession();
   const { part, connection, service } = step;
   const colour = useAppColours()({ id: service?.key.replace('services/', '') ?? '' });
@@ -126,7 +123,7 @@ function Motion(props: PictureProps) {
   const legs = row ? legsOf(picture, row, connection) : NO_LEGS;
   const at = phasesAt(legs, step, previous, progress);
   const motion = { picture, progress, children: <Kernels {...{ picture, progress, at, colour, before }} /> };
-  if (!row) return <AtRest {...motion} hub={places.layout.hub} colour={colour} />;
+  if (!row) return <AtRest {...motion} hub={WATCH_SOURCE} colour={colour} />;
   const request = { ...motion, row, connection };
   if (isMode(part)) {
     const openness = isMode(previous?.part) ? 1 : ease(props.progress, 0, OPENING + 0.1);
@@ -143,29 +140,18 @@ function Motion(props: PictureProps) {
 }
 
 export function PacketScene(props: PacketSceneProps) {
-  const { step, places, openness } = props;
+  const { step, topology, isNarrow } = props;
   const { trace } = useSession();
-  const { layout, topology } = places;
   const pods = useObjects('pods/');
   const picture = useMemo(
-    () => pictureOf(trace, step, stageOf(step, layout, topology), pods),
-    [trace, step, layout, topology, pods],
+    () => pictureOf(trace, step, stageOf(step, topology, isNarrow), pods),
+    [trace, step, topology, isNarrow, pods],
   );
-  // The closed nodes, the users and the Services' labels lie where the nodes open.
-  const covered = boundsOf([...picture.rows.map(boxOf), layout.traffic, layout.nodesFrame ?? layout.traffic]);
-  const backdrop = rect(covered.x, covered.y - 22, covered.width + 82, covered.height + 44);
   return (
     <g pointerEvents="none" data-topic="packet">
-      <Fade opacity={openness * 3}>
-        <Box box={backdrop} radius={0} fill="var(--bg)" />
-        <Fade opacity={ramp(openness, 0.9, 1)}>
-          <Network picture={picture} storyStep={props.storyStep} progress={props.progress} />
-        </Fade>
-        <Nodes {...props} picture={picture} />
-      </Fade>
-      <Fade opacity={ramp(openness, 0.9, 1)}>
-        <Motion {...props} picture={picture} />
-      </Fade>
+      <Network picture={picture} storyStep={props.storyStep} progress={props.progress} />
+      <Nodes {...props} picture={picture} />
+      <Motion {...props} picture={picture} />
     </g>
   );
 }

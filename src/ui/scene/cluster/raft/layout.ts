@@ -1,10 +1,7 @@
 /** The open etcd has coordinates of its own, which are pixels when it fills a 1280 px canvas. */
-import { bottomOf, type Point, point, type Rect, rect } from '../../../diagram/geometry.ts';
-import type { ClusterLayout } from '../layout.ts';
-import { ETCD } from '../model/topology.ts';
+import { inflate, point, type Point, type Rect, rect } from '../../../diagram/geometry.ts';
 import type { RaftStep } from './model/raft-step.ts';
 
-export const SCALE = 1 / 2.4;
 export const WIDTH = 1152;
 export const AVATAR_X = 168;
 /** The wire to kube-apiserver. */
@@ -35,13 +32,7 @@ export const marginPath = (fromY: number, toY: number, x: number): readonly Poin
   point(AVATAR_X - 44, toY),
 ];
 
-/** In the scene's coordinates. etcd grows upwards, because kube-apiserver is below it. */
-export function panelOf({ cards, arrangement }: ClusterLayout, { height }: Rows): Rect | undefined {
-  const card = cards.get(ETCD);
-  if (card === undefined) return undefined;
-  const [x, bottom] = arrangement === 'wide' ? [card.x, bottomOf(card) + 28] : [0, bottomOf(card) + 6];
-  return rect(x, bottom - height * SCALE, WIDTH * SCALE, height * SCALE);
-}
+export const panelOf = ({ height }: Rows): Rect => rect(0, 0, WIDTH, height);
 
 /** On a phone, the history's axis ends here, so that it fits beside its names. */
 export const NARROW_AXIS_END = 600;
@@ -62,11 +53,8 @@ function narrowEdgesOf({
   return links.length === 0 && parts.some((part) => part.startsWith('log')) ? [224, 224, 630] : [20, 20];
 }
 
-/** What the camera shows, with kube-apiserver's name below. It is inset, because the camera's margin is wide at this zoom. */
-export function areasOf(panel: Rect, step: RaftStep, { arrangement }: ClusterLayout) {
-  const areaAt = (left: number, width: number) =>
-    rect(panel.x + left * SCALE, panel.y + 16, width * SCALE, Math.max(166, panel.height - 4));
-  if (arrangement === 'wide') return { area: areaAt(24, WIDTH - 48) };
+export function narrowAreasOf(panel: Rect, step: RaftStep) {
   const [passed, held, width = NARROW_WIDTH] = narrowEdgesOf(step);
-  return { area: areaAt(held, width), passedArea: areaAt(passed, width) };
+  const areaAt = (left: number) => inflate(rect(left, 0, width, panel.height + WIRE_LENGTH), 12);
+  return { area: areaAt(held), passedArea: areaAt(passed) };
 }

@@ -1,17 +1,13 @@
 /** The topic `raft`: etcd opens in place into its members, their layers or its history. */
-import './texts.ts';
 import { useMemo } from 'react';
 import { ease, ramp } from '../../../diagram/easing.ts';
-import { lerpRect, type Rect } from '../../../diagram/geometry.ts';
+import { bottomOf, boundsOf, inflate, rect } from '../../../diagram/geometry.ts';
 import { iconOf } from '../../../kit/part-icon.tsx';
 import type { StoryStep } from '../../../narration/story-step.ts';
 import { useAtPlayhead, useSession } from '../../../session/hooks.ts';
-import { Box, Fade, Icon, Label, Place } from '../../shapes/basics.tsx';
-import type { Story } from '../input/use-story.ts';
-import type { Places } from '../model/anchors.ts';
-import { type StoryFrame, visibilityOf } from '../model/story-frame.ts';
-import type { ShotOf } from '../model/topic.ts';
-import { ETCD, KUBECTL, type Topology } from '../model/topology.ts';
+import { Box, Fade, Icon, Label } from '../../shapes/basics.tsx';
+import type { Topic, TopicProps } from '../model/topic.ts';
+import { APISERVER, ETCD, type Topology } from '../model/topology.ts';
 import { HistoryBars } from './layers/history.tsx';
 import { Links } from './layers/links.tsx';
 import { Logs } from './layers/logs.tsx';
@@ -19,32 +15,34 @@ import { MemberLayers } from './layers/member-layers.tsx';
 import { Members, Quorum } from './layers/members.tsx';
 import { Rejection } from './layers/rejection.tsx';
 import { Votes } from './layers/votes.tsx';
-import { areasOf, AVATAR_X, NARROW_AXIS_END, panelOf, rowsOf, SCALE } from './layout.ts';
+import { AVATAR_X, NARROW_AXIS_END, narrowAreasOf, panelOf, PORT_X, rowsOf, WIRE_LENGTH } from './layout.ts';
 import { historyAt } from './model/history.ts';
 import { motionOf, poseAt } from './model/motion.ts';
 import { raftStepOf } from './model/raft-step.ts';
+import './texts.ts';
 
-const ZOOM_MAX = 3.6;
 /** The share of a step after which the motion begins, when etcd first has to open, change its form, or neither. */
 const START = { opening: 0.45, form: 0.15, same: 0.03 } as const;
 
 const membersOf = ({ components }: Topology) => components.find(({ id }) => id === ETCD)?.parts ?? [];
 
-const shotOf: ShotOf = (storyStep, { layout, topology }) => {
+const planOf: Topic['planOf'] = (storyStep, { topology, isNarrow }) => {
   const step = raftStepOf(storyStep);
-  const panel = step && panelOf(layout, rowsOf(membersOf(topology).length));
-  const covered = layout.arrangement === 'wide' ? [ETCD] : [ETCD, KUBECTL];
-  return panel && { cards: [ETCD], covered, ...areasOf(panel, step, layout), zoomMax: ZOOM_MAX };
+  if (step === undefined) return undefined;
+  const panel = panelOf(rowsOf(membersOf(topology).length));
+  if (isNarrow) return { cards: [ETCD], side: 'none', ...narrowAreasOf(panel, step) };
+  const apiserver = rect(PORT_X - 300, bottomOf(panel) + WIRE_LENGTH, 400, 68);
+  return {
+    cards: [ETCD],
+    side: 'right',
+    area: inflate(boundsOf([panel, apiserver]), 4),
+    opens: { [ETCD]: panel },
+    slots: { [APISERVER]: apiserver },
+  };
 };
 
-function opennessOf({ current, previous, progress }: StoryFrame): number {
-  const wasOpen = previous !== undefined && raftStepOf(previous.step) !== undefined;
-  if (raftStepOf(current.step)) return wasOpen ? 1 : ease(progress, 0, START.opening);
-  return wasOpen ? 1 - ease(progress, 0, 0.2) : 0;
-}
-
-function useContent(storyStep: StoryStep | undefined, { topology, layout }: Places) {
-  const axisEnd = layout.arrangement === 'wide' ? undefined : NARROW_AXIS_END;
+function useContent(storyStep: StoryStep | undefined, { topology, isNarrow }: TopicProps) {
+  const axisEnd = isNarrow ? NARROW_AXIS_END : undefined;
   const { trace } = useSession();
   // A step can begin before the engine has computed its hold.
   const standUs = useAtPlayhead(({ frontierUs }) => Math.min(frontierUs, storyStep?.standUs ?? 0));
@@ -111,40 +109,22 @@ function Transition({ current, previous, progress }: TransitionProps) {
   );
 }
 
-function Layer({ story, places }: { readonly story: Story; readonly places: Places }) {
-  const { layout, topology } = places;
-  // Other steps do not render this layer in every frame.
-  const frame = useAtPlayhead(() => {
-    const now = story();
-    return now?.current.area || now?.previous?.area ? now : undefined;
-  });
-  const current = useContent(frame?.current.step, places);
-  const previous = useContent(frame?.previous?.step, places);
-  const panel = panelOf(layout, rowsOf(membersOf(topology).length));
-  if (!frame || !panel || !(current ?? previous)) return null;
-  const openness = opennessOf(frame);
+function View(props: TopicProps) {
+  const [current, previous] = [useContent(props.step, props), useContent(props.previous, props)];
+  const panel = panelOf(rowsOf(membersOf(props.topology).length));
   return (
-    <Fade opacity={1 - visibilityOf(frame, ETCD)}>
-      <g pointerEvents="all" data-subject={ETCD}>
-        <Box
-          box={lerpRect(layout.cards.get(ETCD) as Rect, panel, openness)}
-          radius={10}
-          fill="var(--s2)"
-          stroke="var(--line2)"
-          strokeWidth={0.7}
-        />
+    <>
+      <g data-subject={ETCD}>
+        <Box box={panel} radius={14} fill="var(--s2)" stroke="var(--line2)" strokeWidth={1.5} />
       </g>
-      <Fade opacity={ramp(openness, 0.4, 1)}>
-        <Place at={panel} scale={SCALE}>
-          <Icon icon={iconOf('etcd')} x={AVATAR_X} y={30} size={24} />
-          <Label x={AVATAR_X + 22} y={30} size={25} weight={600}>
-            etcd
-          </Label>
-          <Transition {...{ current, previous }} progress={frame.progress} />
-        </Place>
-      </Fade>
-    </Fade>
+      <path d={`M${PORT_X} ${panel.height}v${WIRE_LENGTH}`} stroke="var(--line2)" strokeWidth={2} />
+      <Icon icon={iconOf('etcd')} x={AVATAR_X} y={30} size={24} />
+      <Label x={AVATAR_X + 22} y={30} size={25} weight={600}>
+        etcd
+      </Label>
+      <Transition {...{ current, previous }} progress={props.progress} />
+    </>
   );
 }
 
-export const RAFT_TOPIC = { shotOf, Layer };
+export const RAFT_TOPIC: Topic = { planOf, View };

@@ -1,32 +1,41 @@
 /** The topic `static-pods:NODE`: the node's manifest files, and the container that its kubelet runs from each. */
-import '../texts.ts';
 import { ease, glide } from '../../../diagram/easing.ts';
-import { bottomOf, centreOf, point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
+import { bottomOf, centreOf, inflate, point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
 import { routeThrough } from '../../../diagram/route.ts';
 import { monoWidth } from '../../../diagram/text-width.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { useAtPlayhead, useSession } from '../../../session/hooks.ts';
-import { Box, Fade, Label, Place } from '../../shapes/basics.tsx';
+import { Box, Label, Place } from '../../shapes/basics.tsx';
 import { FAILED } from '../../shapes/block.tsx';
 import { opacityOf, Panel, Trail } from '../../shapes/component.tsx';
 import { Paper, Tag } from '../../shapes/record.tsx';
-import type { Story } from '../input/use-story.ts';
-import type { Places } from '../model/anchors.ts';
 import { pathsIn } from '../model/object-field.ts';
-import { cardOverNodes, presenceOf, shotOverNodes } from '../model/over-nodes.ts';
-import type { ShotOf } from '../model/topic.ts';
+import { cardsOfKey } from '../model/subjects.ts';
+import type { Topic, TopicProps } from '../model/topic.ts';
+import { cardOfNode, isNodeCard } from '../model/topology.ts';
 import { type StaticPodRow, staticPodsAt } from './rows.ts';
+import '../texts.ts';
 
 const PREFIX = 'static-pods:';
-const CARD = cardOverNodes(680);
+const CARD = rect(0, 0, 680, 518);
 const FILES = rect(CARD.x + 20, CARD.y + 112, 290, CARD.height - 124);
 const CONTAINERS = { ...FILES, x: rightOf(CARD) - 270, width: 250 };
 const KUBELET_X = (rightOf(FILES) + CONTAINERS.x) / 2;
 const ROW_PITCH_MAX = 100;
 
-const isOwn = (key: string): boolean => key.startsWith(PREFIX);
-const shotOf: ShotOf = (step, context) =>
-  step.subjects?.some(isOwn) ? shotOverNodes(step, context, CARD) : undefined;
+const planOf: Topic['planOf'] = ({ subjects = [], standUs }, context) => {
+  const [name] = pathsIn(subjects, PREFIX);
+  if (name === undefined || context.isNarrow) return undefined;
+  const cards = subjects
+    .flatMap((key) => cardsOfKey(context, key, standUs))
+    .filter((card) => !isNodeCard(card));
+  return {
+    cards,
+    area: inflate(CARD, 4),
+    side: cards.length > 0 ? 'plane' : 'left',
+    opens: { [cardOfNode(name)]: CARD },
+  };
+};
 
 const sizeOf = (text: string, { width }: Rect): number => Math.min(27, (width - 22) / monoWidth(text, 1));
 
@@ -95,54 +104,50 @@ function Row({ row, y, height, read }: RowProps) {
   );
 }
 
-function Layer({ story, places: { topology } }: { readonly story: Story; readonly places: Places }) {
+function View({ step: { subjects = [] }, topology, previous, progress }: TopicProps) {
   const t = useText();
   const { trace } = useSession();
-  const us = useAtPlayhead((_, now) => presenceOf(story(), isOwn) && now);
-  const presence = presenceOf(story(), isOwn);
-  const [name] = pathsIn(presence?.shown.step.subjects ?? [], PREFIX);
-  const machine = topology.machines.find((one) => one.name === name);
-  if (us === undefined || presence === undefined || machine === undefined) return null;
+  const us = useAtPlayhead((_, now) => now);
+  const machine = topology.machines.find(({ name }) => subjects.includes(PREFIX + name));
+  if (machine === undefined) return null;
   const rows = staticPodsAt(trace, us, machine);
-  const { pods } = presence.shown.unfolded;
+  const pods = subjects.filter((key) => key.startsWith('pods/'));
   const pitch = Math.min(ROW_PITCH_MAX, FILES.height / rows.length);
   const headingY = FILES.y - 30;
   return (
-    <Fade opacity={presence.opacity}>
-      <g data-subject={PREFIX + machine.name}>
-        <Panel box={CARD} kind="node" title={machine.name} titleSize={27} light={1}>
-          <Label x={FILES.x} y={headingY} size={21} fill="var(--t2)">
-            {t('clusterScene.manifests')}
-          </Label>
-          <Label x={rightOf(CONTAINERS)} y={headingY} size={21} anchor="end" fill="var(--t2)">
-            {t('clusterScene.containers')}
-          </Label>
-          <Box
-            box={rect(KUBELET_X - 18, headingY + 18, 36, bottomOf(FILES) - headingY - 26)}
-            fill="var(--s3)"
-            stroke="var(--line2)"
-          />
-          <Label x={KUBELET_X} y={headingY} size={25} weight={600} anchor="middle">
-            {machine.kubelet.split('/')[0]}
-          </Label>
-          {rows.map((row, i) => (
-            <g
-              key={row.key}
-              data-subject={row.key}
-              opacity={opacityOf(Number(pods.length === 0 || pods.includes(row.key)))}
-            >
-              <Row
-                row={row}
-                y={FILES.y + i * pitch}
-                height={pitch - 16}
-                read={ease(presence.opening, 0, 1)}
-              />
-            </g>
-          ))}
-        </Panel>
-      </g>
-    </Fade>
+    <g data-subject={PREFIX + machine.name}>
+      <Panel box={CARD} kind="node" title={machine.name} titleSize={27} light={1}>
+        <Label x={FILES.x} y={headingY} size={21} fill="var(--t2)">
+          {t('clusterScene.manifests')}
+        </Label>
+        <Label x={rightOf(CONTAINERS)} y={headingY} size={21} anchor="end" fill="var(--t2)">
+          {t('clusterScene.containers')}
+        </Label>
+        <Box
+          box={rect(KUBELET_X - 18, headingY + 18, 36, bottomOf(FILES) - headingY - 26)}
+          fill="var(--s3)"
+          stroke="var(--line2)"
+        />
+        <Label x={KUBELET_X} y={headingY} size={25} weight={600} anchor="middle">
+          {machine.kubelet.split('/')[0]}
+        </Label>
+        {rows.map((row, i) => (
+          <g
+            key={row.key}
+            data-subject={row.key}
+            opacity={opacityOf(Number(pods.length === 0 || pods.includes(row.key)))}
+          >
+            <Row
+              row={row}
+              y={FILES.y + i * pitch}
+              height={pitch - 16}
+              read={ease(previous ? 1 : progress, 0, 1)}
+            />
+          </g>
+        ))}
+      </Panel>
+    </g>
   );
 }
 
-export const STATIC_PODS_TOPIC = { shotOf, Layer };
+export const STATIC_PODS_TOPIC: Topic = { planOf, View };

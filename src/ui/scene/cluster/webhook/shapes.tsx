@@ -1,7 +1,6 @@
 /** The two halves of a webhook call, for the scene and for kube-apiserver's inside view. */
-import './texts.ts';
 import { glide, ramp } from '../../../diagram/easing.ts';
-import { lerp, point } from '../../../diagram/geometry.ts';
+import { lerp } from '../../../diagram/geometry.ts';
 import type { Route } from '../../../diagram/route.ts';
 import { type Translate, useText } from '../../../kit/i18n.ts';
 import {
@@ -12,8 +11,9 @@ import {
 } from '../../../trace/api-requests/webhook-calls.ts';
 import { Fade, Place } from '../../shapes/basics.tsx';
 import { FAILED } from '../../shapes/block.tsx';
+import { Pill } from '../../shapes/cargo.tsx';
 import { Trail } from '../../shapes/component.tsx';
-import { Pill } from '../layers/cargo.tsx';
+import './texts.ts';
 
 export const REVIEW_COLOUR = 'var(--own)';
 
@@ -49,12 +49,10 @@ interface DetourProps {
   readonly restAt: number;
   /** How far from the route's end the review stops. */
   readonly holdAt?: number;
-  /** How far below the route it stops there. */
-  readonly drop?: number;
   readonly scale: number;
 }
 
-export function Detour({ call, route, progress, restAt, holdAt = 24, drop = 0, scale }: DetourProps) {
+export function Detour({ call, route, progress, restAt, holdAt = 24, scale }: DetourProps) {
   const t = useText();
   const out = glide(progress, 0, 1);
   const isBack = progress > 1 && call.result !== undefined;
@@ -63,13 +61,13 @@ export function Detour({ call, route, progress, restAt, holdAt = 24, drop = 0, s
   const rest = Math.min(1, restAt / route.length);
   const hold = 1 - holdAt / route.length;
   const share = isBack && isAnswered ? lerp(hold, rest, glide(progress, 1.1, 1.8)) : hold * out;
-  const { x, y } = route.at(share);
+
   const colour = isBack ? (hasFailed(call) ? FAILED : colourOf(call)) : REVIEW_COLOUR;
   return (
     <g data-subject="webhook:call webhook:reply">
       <Trail route={route} share={out} colour={colour} hasHead={!isBack} />
       <Fade opacity={isBack ? ramp(progress, 1, 1.15) : ramp(progress, 0, 0.15)}>
-        <Place at={point(x, y + drop * ramp(share, hold - 0.15, hold))} scale={scale}>
+        <Place at={route.at(share)} scale={scale}>
           <Pill
             text={isBack ? replyTextOf(call, t) : 'AdmissionReview'}
             colour={colour}

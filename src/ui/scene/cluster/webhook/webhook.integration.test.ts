@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
-import { openStoryHarness } from '../../../narration/story/testing/story-harness.ts';
 import type { NoteEvent } from '../../../../protocol/trace.ts';
 import { translatorFor } from '../../../kit/i18n.ts';
-import { actionStory } from '../../stage/story/action-story.ts';
+import { openStoryHarness } from '../../../narration/story/testing/story-harness.ts';
 import {
   calledPodAt,
   patchOf,
@@ -10,9 +9,10 @@ import {
   verdictOf,
   webhookCallsAt,
 } from '../../../trace/api-requests/webhook-calls.ts';
+import { actionStory } from '../../stage/story/action-story.ts';
 import { FlightPlan } from '../model/flights.ts';
 import { topologyOf } from '../model/topology.ts';
-import { callOfStep } from './topic.tsx';
+import { callOfStep } from './waiting.ts';
 
 const SOURCE = `export const timeoutSeconds = 8;
 export function mutate({ object }) { object.spec.containers.push({ name: 'cache', image: 'redis:7.4' }); }

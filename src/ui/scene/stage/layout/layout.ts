@@ -4,8 +4,8 @@ import type { Frame, Item, Wire } from '../../../diagram/frame.ts';
 import {
   bottomOf,
   centreOf,
-  type Point,
   point,
+  type Point,
   rect,
   rectAround,
   rightOf,
@@ -14,12 +14,13 @@ import {
 import { CHANGE_SHARE } from '../../../diagram/tween.ts';
 import { freePlace, type Path, segmentsOf } from '../../../diagram/wiring.ts';
 import { flatten, type Pose, type RecordView } from '../pose.ts';
-import { apiserverTitle } from '../shapes/apiserver.ts';
-import { centred, INK, icon, LINE, QUIET, surface, TONES, tint } from '../shapes/basics.ts';
-import { recordId } from '../shapes/record.ts';
+import { apiserverTitle, isGate } from '../shapes/apiserver.ts';
+import { INK, LINE, tint, TONES } from '../shapes/basics.ts';
+import { agentBox } from '../shapes/node.ts';
 import { INDENT } from '../shapes/record-tree.ts';
+import { recordId } from '../shapes/record.ts';
 import { MARGIN, placesOf } from './places.ts';
-import { KUBELET_SIZE, Ports } from './ports.ts';
+import { Ports } from './ports.ts';
 import { drawPassage, drawTrails } from './trails.ts';
 
 const placeAt = (box: Box, centre: Point): readonly Item[] =>
@@ -81,16 +82,8 @@ function kubelets(ports: Ports, { nodes }: Pose): readonly Item[] {
   return nodes.flatMap(({ name, agent }) => {
     const at = ports.kubeletOf(name);
     const program = agent ?? 'kubelet';
-    const box = centred(
-      {
-        id: `agent:${name}`,
-        width: KUBELET_SIZE,
-        height: KUBELET_SIZE,
-        paint: surface('var(--s3)', { radius: KUBELET_SIZE, stroke: agent ? INK : LINE }),
-        target: { kind: 'part', id: `${program}/${name}`, label: `${program} (${name})` },
-      },
-      icon(program === 'kubelet' ? 'kubelet' : 'proxy', 15, agent ? INK : QUIET),
-    );
+    const target = { kind: 'part', id: `${program}/${name}`, label: `${program} (${name})` } as const;
+    const box = agentBox(name, program === 'kubelet' ? 'kubelet' : 'proxy', target, agent && INK);
     return at === undefined ? [] : placeAt(box, at);
   });
 }
@@ -114,8 +107,6 @@ export function layout(pose: Pose, area: Size): Frame {
     point(rightOf(apiserver) - inset, y),
     trails.wires.flatMap(({ points }) => segmentsOf(points)),
   );
-  // Trails pass behind the gates.
-  const isGate = ({ id }: Item) => id.startsWith('gate:');
   return {
     size,
     items: [

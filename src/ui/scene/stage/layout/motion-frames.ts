@@ -8,8 +8,12 @@ const OPENING_SHARE = 0.2;
 /** An opening has no trails, so nothing happens after this progress. */
 const OPENED_AT = 0.45;
 
-export function motionFrames(step: StageStep, frameOf: (pose: Pose) => Frame): (progress: number) => Frame {
-  const [from, to] = [frameOf(step.poseBefore()), frameOf(step.pose())];
+export function motionFrames(
+  step: StageStep,
+  frameOf: (pose: Pose) => Frame,
+  from = frameOf(step.poseBefore()),
+): (progress: number) => Frame {
+  const to = frameOf(step.pose());
   const opening = step.opening();
   if (opening === undefined) return tween(from, to);
   const middle = frameOf(opening);

@@ -12,10 +12,9 @@ import {
 } from '../../../diagram/geometry.ts';
 import type { Path } from '../../../diagram/wiring.ts';
 import { gateId } from '../shapes/apiserver.ts';
-import { nodeId } from '../shapes/node.ts';
+import { KUBELET_SIZE, nodeId } from '../shapes/node.ts';
 import { MARGIN, type Places } from './places.ts';
 
-export const KUBELET_SIZE = 24;
 const NOWHERE = rect(0, 0, 0, 0);
 
 export class Ports {

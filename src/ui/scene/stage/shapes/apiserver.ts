@@ -1,5 +1,6 @@
 /** kube-apiserver: a bar that every trail passes through, or opened to show a request at its gates. */
 import { type Box, column, row } from '../../../diagram/box.ts';
+import type { Item } from '../../../diagram/frame.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { ChainLink, Component, Gate, Passage, Pose, Tone } from '../pose.ts';
 import {
@@ -9,8 +10,8 @@ import {
   failureMark,
   faultBox,
   GROUND,
-  INK,
   icon,
+  INK,
   inkOf,
   LINE,
   panelSurface,
@@ -19,8 +20,8 @@ import {
   type Scale,
   SMALL,
   surface,
-  TONES,
   tint,
+  TONES,
   word,
 } from './basics.ts';
 import { targetOf, titleBox } from './component.ts';
@@ -29,7 +30,10 @@ export const GATES = ['authentication', 'authorization', 'admission'] as const;
 
 export const gateId = (id: Gate['id']): string => `gate:${id}`;
 
-function gateBox(id: Gate['id'], tone: Tone, size: number): Box {
+/** Wires pass behind the gates, so these are painted with the labels. */
+export const isGate = ({ id }: Item): boolean => id.startsWith('gate:');
+
+export function gateBox(id: Gate['id'], tone: Tone, size: number): Box {
   const colour = tone === 'plain' ? QUIET : TONES[tone];
   return centred(
     {

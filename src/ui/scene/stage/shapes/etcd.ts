@@ -1,14 +1,28 @@
 /** etcd holds the records of the subject. The other apps are a list at rest, and otherwise a shelf of sheets. */
 import { groupBy } from '../../../../base/collections/group-by.ts';
-import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
+import { type Box, column, row, SPACER, wrapped } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { AppView, Pose } from '../pose.ts';
-import { centred, code, faultBox, icon, panelSurface, type Scale, SMALL, TONES, word } from './basics.ts';
+import {
+  centred,
+  code,
+  failureMark,
+  faultBox,
+  icon,
+  INK,
+  panelSurface,
+  type Scale,
+  SMALL,
+  surface,
+  tint,
+  TONES,
+  word,
+} from './basics.ts';
 import { targetOf, titleBox } from './component.ts';
 import { appTile } from './pod.ts';
 import { raftLogsBox } from './raft-logs.ts';
-import { sheetSurface } from './record.ts';
 import { recordTree, type TreeFold } from './record-tree.ts';
+import { sheetSurface } from './record.ts';
 
 const SHELF_MAX = 7;
 const SHEETS_MAX = 8;
@@ -19,7 +33,7 @@ const sheet = (colour: string, isFailing: boolean): Box =>
     isFailing && icon('cross', 11, TONES.bad),
   );
 
-function shelf(apps: readonly AppView[], label: string): Box {
+export function shelf(apps: readonly AppView[], label: string): Box {
   const shown = apps
     .toSorted((a, b) => Math.sign(b.failingCount) - Math.sign(a.failingCount))
     .slice(0, SHELF_MAX);
@@ -30,7 +44,7 @@ function shelf(apps: readonly AppView[], label: string): Box {
   );
 }
 
-function appList(apps: readonly AppView[], { label, lettersMax }: Scale): Box {
+export function appList(apps: readonly AppView[], { label, lettersMax }: Scale): Box {
   const nameOf = ({ name }: AppView) => code(elide(name, lettersMax), label);
   const width = Math.max(0, ...apps.map((app) => nameOf(app).width));
   const line = (app: AppView) =>
@@ -53,6 +67,23 @@ function appList(apps: readonly AppView[], { label, lettersMax }: Scale): Box {
       word(elide(namespace, lettersMax), SMALL.label),
       ...own.map(line),
     ]),
+  );
+}
+
+/** The same list in less height: the apps of a namespace run on, and counts replace the sheets. */
+export function appChips(apps: readonly AppView[], width: number): Box {
+  const chip = ({ id, name, colour, podCount, failingCount }: AppView) =>
+    row(
+      { id: `app:${id}`, gap: 3, padding: [1, 4], paint: surface(tint(colour, 0.22), { radius: 4 }) },
+      code(elide(name, 18), SMALL.label),
+      podCount > 1 && word(`×${podCount}`, SMALL.label, INK),
+      failingCount > 0 && failureMark(13),
+    );
+  return column(
+    { gap: 4 },
+    ...[...groupBy(apps, ({ namespace }) => namespace)].map(([namespace, own]) =>
+      wrapped(width, 3, [row({}, word(elide(namespace, 20), SMALL.label)), ...own.map(chip)]),
+    ),
   );
 }
 

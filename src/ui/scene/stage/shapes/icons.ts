@@ -1,6 +1,13 @@
 import {
   ArrowRight,
+  AppWindow,
   Ban,
+  Cog,
+  Crown,
+  Cylinder,
+  Layers,
+  Split,
+  Users,
   CircleCheck,
   CircleX,
   Container,
@@ -42,6 +49,13 @@ export const ICONS = {
   lock: Lock,
   barrier: Ban,
   fault: Zap,
+  browser: AppWindow,
+  users: Users,
+  balancer: Split,
+  leader: Crown,
+  program: Cog,
+  system: Layers,
+  volume: Cylinder,
 } as const;
 
 export type IconName = keyof typeof ICONS;

@@ -2,14 +2,15 @@
 import { type Box, type BoxOptions, column, row, SPACER, wrapped } from '../../../diagram/box.ts';
 import { mix } from '../../../diagram/frame.ts';
 import { elide } from '../../../diagram/measure-text.ts';
+import type { Target } from '../../../diagram/frame.ts';
 import type { NodeView, Note, PodView } from '../pose.ts';
 import {
   bold,
   centred,
   code,
   GROUND,
-  INK,
   icon,
+  INK,
   inkOf,
   LINE,
   noteBox,
@@ -18,10 +19,11 @@ import {
   type Scale,
   SMALL,
   surface,
-  TONES,
   tint,
+  TONES,
   word,
 } from './basics.ts';
+import type { IconName } from './icons.ts';
 import { podBox } from './pod.ts';
 
 /** `open` names the Pods of the subject's app, and `card` only the subjects. */
@@ -185,3 +187,18 @@ export function nodeBox(node: NodeView, form: NodeForm, style: NodeStyle): Box {
     smallPods(pods, 'dot', style.width - 2 * INSET - title.width - 6, style),
   );
 }
+
+export const KUBELET_SIZE = 24;
+
+/** The program that takes part, as a port on its node's edge. Without a colour, it is idle. */
+export const agentBox = (node: string, symbol: IconName, target: Target, colour?: string): Box =>
+  centred(
+    {
+      id: `agent:${node}`,
+      target,
+      width: KUBELET_SIZE,
+      height: KUBELET_SIZE,
+      paint: surface('var(--s3)', { radius: KUBELET_SIZE, stroke: colour ?? LINE }),
+    },
+    icon(symbol, 15, colour ?? QUIET),
+  );

@@ -143,7 +143,7 @@ function insideBox(inside: Exclude<PodInside, { kind: 'startup' }>, colour: stri
   return column({ gap: scale.gap, width: scale.subject * (scale === LARGE ? 18 : 0) }, ...copies);
 }
 
-function smallPod(pod: PodView, isTile: boolean, own: BoxOptions): Box {
+export function smallPod(pod: PodView, isTile: boolean, own: BoxOptions): Box {
   const size = isTile ? { width: 26, height: 22 } : { width: 12, height: 12 };
   if (pod.state === 'failing')
     return centred(
@@ -161,7 +161,7 @@ export function podBox(pod: PodView, form: PodForm, scale: Scale, cue: number): 
   const { key, inside, state, colour } = pod;
   const own: BoxOptions = {
     id: `pod:${key}`,
-    target: { kind: 'object', id: key, label: `Pod ${key.split('/').at(-1)}, ${pod.status}` },
+    target: { kind: 'pod', id: key, label: `Pod ${key.split('/').at(-1)}, ${pod.status}` },
     ...(pod.role === 'subject' && { cue }),
   };
   if (form === 'dot' || form === 'tile') return smallPod(pod, form === 'tile', own);

@@ -47,6 +47,7 @@ export function recordTree(records: readonly RecordView[], fold: TreeFold, scale
   const isAlone = fold.opens && flatten(records).length === 1;
   const formOf = (record: RecordView, count: number, depth: number): RecordForm => {
     if (isAlone) return 'open';
+    if (record.fields[0]?.isPinned) return 'card';
     const isListed =
       record.kind === 'Pod' && record.children.length === 0 && (depth > 0 || count > 1) && !fold.isIndented;
     const isOneOfMany =

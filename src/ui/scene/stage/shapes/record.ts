@@ -145,7 +145,7 @@ function notesOf({ notes }: RecordView, scale: Scale, countMax: number): readonl
   ];
 }
 
-const enlarged = (scale: Scale): Scale => ({
+export const enlarged = (scale: Scale): Scale => ({
   ...scale,
   subject: scale.subject * 1.4,
   label: scale.label * 1.3,
@@ -168,14 +168,14 @@ export function recordBox(record: RecordView, form: RecordForm, given: Scale, cu
   const scale = form === 'open' ? enlarged(given) : given;
   const { subject, label, gap, padding } = scale;
   const said = [
-    `${kind} ${key.split('/').at(-1)}`,
+    `${key.split('/').at(-1)} (${kind})`,
     ...fields.map(({ name, value }) => `${name} ${value}`.trim()),
     ...record.notes.map((note) => note.text),
   ];
   const own: BoxOptions = {
     id: recordId(key),
     paint: paperOf(record),
-    target: { kind: 'object', id: key, label: said.join(', ') },
+    target: { kind: 'record', id: key, keys: [key, ...(record.aliases ?? [])], label: said.join(', ') },
     ...(record.role === 'subject' && { cue }),
   };
   if (form === 'sheet') return sheetBox(record, subject, own);
@@ -210,12 +210,14 @@ export function recordBox(record: RecordView, form: RecordForm, given: Scale, cu
     ...fields
       .slice(
         0,
-        form === 'open' ? 3 : Math.max(1, Math.min(2, fields.filter(({ look }) => look === 'stamp').length)),
+        form === 'open' || first?.isPinned
+          ? 3
+          : Math.max(1, Math.min(2, fields.filter(({ look }) => look === 'stamp').length)),
       )
-      .toSorted((a, b) => (kind === 'Pod' ? a.name.localeCompare(b.name) : 0))
+      .toSorted((a, b) => (kind === 'Pod' && !a.isPinned ? a.name.localeCompare(b.name) : 0))
       .map((field) =>
-        row(
-          { gap: 5, height: subject * 1.4 },
+        (field.isPinned && field.name.length + field.value.length > scale.lettersMax + 8 ? column : row)(
+          { gap: field.isPinned ? 3 : 5, height: subject * 1.4 },
           fieldName(field, scale),
           SPACER,
           valueBox(field, colour, scale, form === 'card'),

@@ -10,7 +10,7 @@ export function trailLabel(index: number, verb: string, colour: string, { subjec
       { width: size, height: size, paint: surface(inkOf(colour), { radius: size }) },
       bold(String(index + 1), Math.max(13, label - 1), GROUND),
     ),
-    bold(verb, (subject + label) / 2, inkOf(colour)),
-    row({ width: 1 }),
+    verb !== '' && bold(verb, (subject + label) / 2, inkOf(colour)),
+    verb !== '' && row({ width: 1 }),
   );
 }

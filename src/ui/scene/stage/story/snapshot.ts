@@ -13,6 +13,12 @@ import type { Write } from './writes.ts';
 const ownerUidOf = (object: KubeObject): string | undefined =>
   (controllerOf(object) ?? object.metadata.ownerReferences?.[0])?.uid;
 
+interface Objects {
+  readonly present: readonly KeyedObject<unknown>[];
+  /** The last versions of deleted objects that are still drawn. */
+  readonly gone: readonly KeyedObject[];
+}
+
 export class Snapshot {
   readonly trace: TraceWindow;
   readonly us: number;
@@ -24,12 +30,19 @@ export class Snapshot {
   readonly #byUid: ReadonlyMap<string | undefined, KeyedObject>;
   readonly #byOwner: ReadonlyMap<string | undefined, readonly KeyedObject[]>;
 
-  constructor(trace: TraceWindow, us: number, all: readonly Write[], reached: ReadonlySet<Write>) {
+  constructor(
+    trace: TraceWindow,
+    us: number,
+    all: readonly Write[],
+    reached: ReadonlySet<Write>,
+    { present, gone }: Objects = { present: trace.objectsAt(us), gone: [] },
+  ) {
     this.trace = trace;
     this.us = us;
     const objects = new Map(
-      trace.objectsAt(us).map(({ key, object }) => [key, qualifyKind(object as KubeObject)]),
+      [...present, ...gone].map(({ key, object }) => [key, qualifyKind(object as KubeObject)]),
     );
+    for (const { key, object } of gone) this.#gone.set(key, qualifyKind(object));
     const byKey = groupBy(all, ({ key }) => key);
     for (const [key, writes] of byKey) {
       const last = writes.findLast((write) => reached.has(write));

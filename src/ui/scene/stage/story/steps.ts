@@ -1,4 +1,5 @@
 /** Turns motions into story steps, which the playhead and the caption follow. */
+import { lazy } from '../lazy.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { failedRequestsOf } from '../../../narration/outline/failed-requests.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
@@ -19,11 +20,6 @@ import type { Write } from './writes.ts';
 /** The virtual time in which a motion plays. Pausing rounds to a microsecond, which must not be a visible jump. */
 export const MOTION_IN_US = 100;
 const DETAILS_MAX = 30;
-
-function lazy(compute: () => Pose): () => Pose {
-  let pose: Pose | undefined;
-  return () => (pose ??= compute());
-}
 
 /** The scheduling of a Pod, as its own story shows it. */
 export const decisionSteps = (trace: TraceWindow, pod: string): readonly StoryStep[] =>

@@ -27,6 +27,17 @@ export function podStateOf(pod: Pod): PodState {
   return isPodTerminal(pod) ? 'finished' : isPodReady(pod) ? 'ready' : 'starting';
 }
 
+/** Its cordon and its taints. */
+export const barriersOf = (node: KubeObject, t: Translate): readonly Note[] =>
+  [
+    ...(nodeView(node).unschedulable ? [t('scene.out.cordon')] : []),
+    ...taintsOf(node).filter((taint) => !IMPLIED_TAINT.test(taint)),
+  ].map((text) => ({
+    text,
+    tone: 'warning',
+    ...(!text.endsWith(':PreferNoSchedule') && { icon: 'barrier' }),
+  }));
+
 function notesOf(node: KubeObject, { trace, us }: Snapshot, t: Translate): readonly Note[] {
   const { name = '' } = node.metadata;
   const { fault } = nodeStateAt(t, trace, us, {
@@ -35,22 +46,11 @@ function notesOf(node: KubeObject, { trace, us }: Snapshot, t: Translate): reado
     runtime: `containerd/${name}`,
     proxy: `kube-proxy/${name}`,
   });
-  const { word, unschedulable } = nodeView(node);
-  const barriers = [
-    ...(unschedulable ? [t('scene.out.cordon')] : []),
-    ...taintsOf(node).filter((taint) => !IMPLIED_TAINT.test(taint)),
-  ];
+  const { word } = nodeView(node);
   return [
     ...(fault === '' ? [] : [{ text: fault, tone: 'bad', icon: 'fault' } as const]),
     ...(word === 'Ready' ? [] : [{ text: word, tone: 'bad' } as const]),
-    ...barriers.map(
-      (text) =>
-        ({
-          text,
-          tone: 'warning',
-          ...(!text.endsWith(':PreferNoSchedule') && { icon: 'barrier' as const }),
-        }) as const,
-    ),
+    ...barriersOf(node, t),
   ];
 }
 

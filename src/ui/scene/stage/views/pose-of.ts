@@ -11,7 +11,7 @@ import type { Snapshot } from '../story/snapshot.ts';
 import { nodeViews } from './nodes.ts';
 import { RecordTrees } from './records.ts';
 
-function appsOf(cluster: Snapshot): readonly AppView[] {
+export function appsOf(cluster: Snapshot): readonly AppView[] {
   const pods = cluster.index.list<Pod>('pods').filter(({ object }) => !isSystemObject(object));
   return [
     ...groupBy(

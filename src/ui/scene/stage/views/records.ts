@@ -32,9 +32,11 @@ const BASE = {
   children: [],
 } as const;
 
+type Subjects = Pick<Shot, 'subjects' | 'sources' | 'trails' | 'fields' | 'aspect'>;
+
 export class RecordTrees {
   readonly #cluster: Snapshot;
-  readonly #shot: Shot;
+  readonly #shot: Subjects;
   readonly #t: Translate;
   readonly #subjects: ReadonlySet<string>;
   readonly #sources: ReadonlySet<string>;
@@ -43,13 +45,18 @@ export class RecordTrees {
   /** Each record is drawn once. */
   readonly #drawn = new Set<string>();
 
-  constructor(cluster: Snapshot, shot: Shot, t: Translate) {
+  constructor(cluster: Snapshot, shot: Subjects, t: Translate) {
     this.#cluster = cluster;
     this.#shot = shot;
     this.#t = t;
     this.#isNarrowed = cluster.spansApps(shot.subjects);
     this.#subjects = new Set(shot.subjects);
     this.#sources = new Set([...(shot.sources ?? []), ...(shot.trails ?? []).flatMap(({ keys }) => keys)]);
+  }
+
+  /** The subjects without their owners and dependents. */
+  leaves(): readonly RecordView[] {
+    return [...this.#subjects].flatMap((key) => this.#leaf(key, 'owns'));
   }
 
   roots(): readonly RecordView[] {

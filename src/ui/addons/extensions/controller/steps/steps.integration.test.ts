@@ -2,17 +2,20 @@ import { describe, expect, test } from 'vitest';
 import { translatorFor } from '../../../../kit/i18n.ts';
 import type { StoryStep } from '../../../../narration/story-step.ts';
 import { openStoryHarness } from '../../../../narration/story/testing/story-harness.ts';
-import { clusterLayoutOf } from '../../../../scene/cluster/layout.ts';
 import { FLIGHT_IN_US, FlightPlan } from '../../../../scene/cluster/model/flights.ts';
 import { topologyOf } from '../../../../scene/cluster/model/topology.ts';
+import { clusterReader } from '../../../../scene/stage/overview/cluster-reader.ts';
+import { DEFAULT_VIEWING } from '../../../../scene/stage/overview/moment.ts';
+import { drawCluster } from '../../../../scene/stage/testing/cluster-frames.ts';
+import { AREAS } from '../../../../scene/stage/testing/story-problems.ts';
 import { controllerDetailAt, controllerPartAt, controllerStateOf } from '../../../../trace/js-controller.ts';
 import { annotationsOf } from '../annotations.ts';
 import { examples } from '../api.ts';
-import blog from '../examples/blog.yaml?raw';
-import crd from '../examples/website-crd.yaml?raw';
 import { frameAt, lessonInstantOf, liveInstantOf, storedVersionIn } from '../xray/frame.ts';
 import { lastChangeUs } from './open.ts';
 import { controllerSteps } from './steps.ts';
+import blog from '../examples/blog.yaml?raw';
+import crd from '../examples/website-crd.yaml?raw';
 
 const t = translatorFor('en');
 const replicaSet = examples.find(({ name }) => name === 'my-replicaset')?.source ?? '';
@@ -216,7 +219,8 @@ test('in the scene, an object flies to the controller, and its write comes from 
   run('kubectl apply -f blog.yaml', 4);
   const part = controllerPartAt(trace, 'sites', fromUs) ?? '';
   const topology = topologyOf([...roster, ...trace.dynamicComponents.presentAt(fromUs)], []);
-  expect(clusterLayoutOf(topology, 'compact').cards.has(part)).toBe(true);
+  const pose = clusterReader(trace, topology, translatorFor('en'))(fromUs, DEFAULT_VIEWING);
+  expect(drawCluster(pose, topology, AREAS.beside).routes.cards.has(part)).toBe(true);
   const flights = new FlightPlan(trace, topology.cardOf).at(fromUs + 300_000).slice(0, 4);
   expect(flights.map(({ objectKind, from, to }) => [objectKind, from, to])).toEqual([
     ['Website', 'kubectl', 'etcd'],

@@ -1,5 +1,4 @@
 /** The user's controller from inside. While it is open, the player steps through its API calls. */
-import '../view-texts.ts';
 import { useLayoutEffect } from 'react';
 import type { KubeObject } from '../../../../../kube/json/value.ts';
 import { extensionOf, EXTENSIONS_NAMESPACE } from '../../../../../protocol/addons/extensions.ts';
@@ -7,8 +6,8 @@ import { centreOf, rectAround } from '../../../../diagram/geometry.ts';
 import { fitText } from '../../../../diagram/text-width.ts';
 import { useText } from '../../../../kit/i18n.ts';
 import { iconOf } from '../../../../kit/part-icon.tsx';
-import { Hatch } from '../../../../scene/cluster/layers/card.tsx';
 import { Box, Label, mix } from '../../../../scene/shapes/basics.tsx';
+import { Hatch } from '../../../../scene/shapes/hatch.tsx';
 import { useAtPlayhead, useObject, useSession, useSessionState } from '../../../../session/hooks.ts';
 import { arePanelsOpen } from '../../../../session/open-terminal.ts';
 import { shortName } from '../../../../widgets/objects/short-name.ts';
@@ -16,11 +15,12 @@ import { useInsideStep, XrayPicture } from '../../../../xray/frame/picture.tsx';
 import { nameIn } from '../steps/captions.ts';
 import { playedSteps } from '../steps/verdict.ts';
 import { Backoff, Cache, Card, Note, Queue, Worker } from './cards.tsx';
-import css from './controller-xray.module.css';
 import { type Frame, frameAt, lessonInstantOf, liveInstantOf, storedVersionIn } from './frame.ts';
 import { Listing } from './listing.tsx';
 import { Cargo, Wires } from './motion.tsx';
 import { APISERVER, AREA, PROCESS } from './places.ts';
+import '../view-texts.ts';
+import css from './controller-xray.module.css';
 
 function useFrame(name: string): Frame {
   const session = useSession();

@@ -1,6 +1,6 @@
 /** An opened node: its Pods with their addresses, their veth pairs and bridge, and kube-proxy. */
 import { Network, Server, ShieldCheck, Zap } from 'lucide-react';
-import { centreOf, lerp, point, rect, rightOf } from '../../../../diagram/geometry.ts';
+import { centreOf, lerp, rect, rightOf } from '../../../../diagram/geometry.ts';
 import { monoWidth } from '../../../../diagram/text-width.ts';
 import { useText } from '../../../../kit/i18n.ts';
 import { useAppColours } from '../../../../widgets/objects/app-colour.ts';
@@ -9,7 +9,7 @@ import { Box, Fade, Icon, Label, mix, Place } from '../../../shapes/basics.tsx';
 import { FAILED, WELL } from '../../../shapes/block.tsx';
 import { opacityOf } from '../../../shapes/component.tsx';
 import { usePartFault } from '../../input/use-part.ts';
-import { tileNameOf } from '../../model/tiles.ts';
+import { tileNameOf } from '../../model/pod-names.ts';
 import type { BridgedPod } from '../model/node-pods.ts';
 import type { OpenNode } from '../model/picture.ts';
 import { AT, podBoxOf, PROXY_BOX, TEXT, WIDTH } from '../model/stage.ts';
@@ -98,20 +98,19 @@ function Writer({ part, light }: { readonly part: string; readonly light: number
 
 interface OpenNodeProps {
   readonly row: OpenNode;
-  /** 0 to 1, like the lights. */
-  readonly openness: number;
+  /** 0 to 1. */
   readonly light: number;
   readonly podLight: (pod: BridgedPod) => number;
   readonly writer: string;
   readonly writerLight: number;
 }
 
-export function OpenNodeCard({ row, openness, light, podLight, writer, writerLight }: OpenNodeProps) {
+export function OpenNodeCard({ row, light, podLight, writer, writerLight }: OpenNodeProps) {
   const isOff = usePartFault(`kernel/${row.node}`) === 'power-off';
-  const box = rect(0, 0, lerp(NODE.width, WIDTH, openness), NODE.height);
+  const box = rect(0, 0, WIDTH, NODE.height);
   const kernel = rect(AT.kernelX, 6, rightOf(box) - AT.kernelX - 6, NODE.height - 12);
   return (
-    <Place at={point(lerp(row.card.x, row.x, openness), lerp(row.card.y, row.y, openness))}>
+    <Place at={row}>
       <g data-subject={light > 0.5 ? `nodes/${row.node} kernel/${row.node}` : undefined}>
         <Box
           box={box}

@@ -105,7 +105,6 @@ export function Sync({ picture: { rows, step }, progress, children, hub, writer,
           />
         );
       })}
-      {/* The card's own name is out of the shot. This takes the place of its note. */}
       <Pill at={point(hub.x + 2, hub.y - 50)} width={180} text="kube-apiserver" stroke="var(--line3)" />
       <g
         data-subject={[

@@ -5,7 +5,6 @@ import type { StoryStep } from '../../../../narration/story-step.ts';
 import { openStoryHarness } from '../../../../narration/story/testing/story-harness.ts';
 import { addressOf, type Connection } from '../../../../trace/traffic/connection.ts';
 import { dnsAnswerOf } from '../../../../trace/traffic/dns-answer.ts';
-import { clusterLayoutOf } from '../../layout.ts';
 import { topologyOf } from '../../model/topology.ts';
 import { serviceTableAt } from './kernel-tables.ts';
 import { narrowShotOf } from './narrow-shot.ts';
@@ -55,12 +54,7 @@ function openCluster(preset = 'standard') {
     } as unknown as StoryStep) as PacketStep;
   const topology = topologyOf(roster, []);
   const draw = (step: PacketStep) =>
-    pictureOf(
-      trace,
-      step,
-      stageOf(step, clusterLayoutOf(topology, 'wide'), topology),
-      trace.objectsAt(step.us, 'pods/'),
-    );
+    pictureOf(trace, step, stageOf(step, topology, false), trace.objectsAt(step.us, 'pods/'));
   const field = (key: string, name: string) =>
     new RegExp(`"${name}":"([^"]+)"`).exec(JSON.stringify(trace.objectAt(key, trace.frontierUs)))?.[1] ?? '';
   const get = (client: string, host: string) => {

@@ -1,9 +1,8 @@
 /** The path of a request through the opened nodes, and when a step plays each phase of it. */
 import { glide } from '../../../../diagram/easing.ts';
 import { bottomOf, centreOf, lerp, type Point, point } from '../../../../diagram/geometry.ts';
-import { type Route, routeThrough } from '../../../../diagram/route.ts';
+import { type Route, routeThrough, withoutRepeats } from '../../../../diagram/route.ts';
 import type { Connection } from '../../../../trace/traffic/connection.ts';
-import { withoutRepeats } from '../../model/anchors.ts';
 import { isTranslated, type PacketStep, type Part } from './packet-step.ts';
 import { type OpenNode, type PacketPicture, rowCountOf, vethOf } from './picture.ts';
 import { AT, endpointYOf, within } from './stage.ts';

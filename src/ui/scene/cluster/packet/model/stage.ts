@@ -1,8 +1,15 @@
 /** Where things are in an opened node: its Pods on a bridge, and its kernel to their right. */
-import { boundsOf, type Point, point, type Rect, rect, rightOf } from '../../../../diagram/geometry.ts';
+import {
+  boundsOf,
+  inflate,
+  type Point,
+  point,
+  type Rect,
+  rect,
+  rectAround,
+} from '../../../../diagram/geometry.ts';
 import { NODE } from '../../../layout.ts';
-import type { ClusterLayout } from '../../layout.ts';
-import { cardOfNode, type Topology } from '../../model/topology.ts';
+import type { Topology } from '../../model/topology.ts';
 import { isMode, type PacketStep } from './packet-step.ts';
 
 /** Every label has this size, so that it is about 20 px high when three nodes fill a projector. */
@@ -38,8 +45,6 @@ export const endpointYOf = (index: number, count: number): number =>
 
 export interface Row extends Point {
   readonly node: string;
-  /** The node's closed card. */
-  readonly card: Rect;
 }
 
 export interface Stage {
@@ -54,22 +59,15 @@ export interface Stage {
 export const within = (row: Point, x: number, y: number): Point => point(row.x + x, row.y + y);
 export const boxOf = (row: Point): Rect => rect(row.x, row.y, WIDTH, NODE.height);
 
-/** A column of nodes opens in place. From a grid or a stack, up to three nodes move into a column. */
-export function stageOf(step: PacketStep, layout: ClusterLayout, { machines }: Topology): Stage {
+/** Up to three nodes open, in a column. */
+export function stageOf(step: PacketStep, { machines }: Topology, isNarrow: boolean): Stage {
   const names = machines.map(({ name }) => name);
-  const isColumn = layout.arrangement !== 'stacked' && layout.nodesFrame === null;
   const wanted = [...new Set([...step.nodes.filter((name) => names.includes(name)), ...names])];
   const shown = names.filter((name) => wanted.slice(0, ROWS_MAX).includes(name));
-  const cardOf = (name = '') => layout.cards.get(cardOfNode(name)) ?? rect(0, 0, 0, 0);
-  const origin = cardOf(names[0]);
-  const rows = shown.map((node, i): Row => {
-    const card = cardOf(node);
-    return { node, card, ...(isColumn ? point(card.x, card.y) : point(origin.x, origin.y + i * PITCH)) };
-  });
-  const spineX = Math.max(...rows.map(({ x }) => x)) + WIDTH + SPINE_GAP;
-  const top = rows.find(({ node }) => node === step.connection?.node)?.y ?? origin.y;
-  const outside = rect(spineX + SPINE_GAP, top + 18, 132, 80);
-  return { rows, spineX, outside, isNarrow: layout.arrangement === 'stacked' };
+  const rows = shown.map((node, i): Row => ({ node, x: 0, y: i * PITCH }));
+  const spineX = WIDTH + SPINE_GAP;
+  const top = rows.find(({ node }) => node === step.connection?.node)?.y ?? 0;
+  return { rows, spineX, outside: rect(spineX + SPINE_GAP, top + 18, 132, 80), isNarrow };
 }
 
 export const hasOutside = ({ connection, part }: PacketStep): boolean =>
@@ -81,16 +79,19 @@ export const lookupBoxOf = ({ rows: [first], isNarrow }: Stage): Rect =>
     ? rect((first?.x ?? 0) + 400, (first?.y ?? 0) + 6, 590, 440)
     : rect((first?.x ?? 0) + 156, (first?.y ?? 0) + 42, WIDTH - 100, 400);
 
-/** What the camera shows. */
-export function areaOf(step: PacketStep, stage: Stage, { hub }: ClusterLayout): Rect {
-  const { part, connection } = step;
-  if (isMode(part)) return lookupBoxOf(stage);
-  const nodes = part === 'dnat' && connection ? [connection.node] : part === 'send' ? [] : step.nodes;
-  const rows = stage.rows.filter(({ node }) => nodes.length === 0 || nodes.includes(node));
-  const { x, y, width, height } = boundsOf((rows.length > 0 ? rows : stage.rows).map(boxOf));
-  const right = hasOutside(step) ? rightOf(stage.outside) : Math.max(x + width, stage.spineX);
-  const left = part === 'rules' || part === 'policy' ? Math.min(hub.x - 70, x - 40) : x;
-  // The camera's margin is mostly given back, except above a node where a request from outside comes in.
-  const above = connection?.client === '' && rows[0]?.node === connection.node ? 8 : -8;
-  return rect(left, y - above, right - left, height + above - (above > 0 ? 16 : 10));
+/** Where kube-apiserver's watch events come from. */
+export const WATCH_SOURCE = point(-150, 268);
+
+export function areaOf(step: PacketStep, stage: Stage): Rect {
+  const { part } = step;
+  if (isMode(part) && stage.isNarrow) return lookupBoxOf(stage);
+  return inflate(
+    boundsOf([
+      ...stage.rows.map((row) => ({ ...boxOf(row), width: stage.spineX })),
+      ...(isMode(part) ? [lookupBoxOf(stage)] : []),
+      ...(hasOutside(step) ? [stage.outside] : []),
+      ...(part === 'rules' || part === 'policy' ? [rectAround(WATCH_SOURCE, 160, 0)] : []),
+    ]),
+    14,
+  );
 }

@@ -5,7 +5,7 @@ import { type Translate, useText } from '../../../../kit/i18n.ts';
 import { iconOf } from '../../../../kit/part-icon.tsx';
 import { Box, Fade, Icon, Label, mix } from '../../../shapes/basics.tsx';
 import { FAILED } from '../../../shapes/block.tsx';
-import { PartTarget } from '../../layers/target.tsx';
+import { PartTarget } from '../../../stage/canvas/target.tsx';
 import { AVATAR_X, rowsOf } from '../layout.ts';
 import { type Member, quorumSizeOf, TIMEOUT_MAX_IN_US } from '../model/members.ts';
 import type { Pose } from '../model/motion.ts';

@@ -1,0 +1,121 @@
+/** The frame at the playhead, with the topic and the messages on it. */
+import { useMemo, useState } from 'react';
+import { jsonEqual } from '../../../../kube/json/value.ts';
+import type { Frame } from '../../../diagram/frame.ts';
+import type { Point, Rect } from '../../../diagram/geometry.ts';
+import { CHANGE_SHARE, LEFT_AT, MOVED_AT, tween } from '../../../diagram/tween.ts';
+import { progressAt, type StoryStep } from '../../../narration/story-step.ts';
+import { useAtPlayhead, useSession, useSessionState } from '../../../session/hooks.ts';
+import type { Story } from '../../cluster/input/use-story.ts';
+import { WebhookStep } from '../../cluster/webhook/step.tsx';
+import { Fade } from '../../shapes/basics.tsx';
+import { motionFrames } from '../layout/motion-frames.ts';
+import { lazy } from '../lazy.ts';
+import { LiveMotion } from '../overlays/live-motion.tsx';
+import { Messages } from '../overlays/messages.tsx';
+import { TopicBox } from '../overlays/topic-box.tsx';
+import { Trails } from '../overlays/trails.tsx';
+import type { Pose } from '../pose.ts';
+import { isStageStep } from '../story/stage-step.ts';
+import { type FrameActions, InteractiveFrame } from './interactive-frame.tsx';
+import { replayFrameOf, type Scene, type Shown } from './use-scene.ts';
+
+/** In Live, shapes glide to their new places in this time. */
+const GLIDE_IN_US = 320_000;
+/** In a larger frame, they jump. */
+const GLIDING_ITEMS_MAX = 500;
+
+const placesOf = ({ items }: Frame) =>
+  items.flatMap(({ id, rect, target }) => (target ? [{ id, rect }] : []));
+
+function useGlide(frame: Frame, isEnabled: boolean): Frame {
+  const { playhead } = useSession();
+  const [{ from, to, startUs }, setGlide] = useState({
+    from: frame,
+    to: frame,
+    startUs: Number.NEGATIVE_INFINITY,
+  });
+  if (isEnabled && to !== frame) {
+    const hasMoved =
+      playhead.playing &&
+      frame.items.length <= GLIDING_ITEMS_MAX &&
+      jsonEqual(to.size, frame.size) &&
+      !jsonEqual(placesOf(to), placesOf(frame));
+    setGlide(hasMoved ? { from: to, to: frame, startUs: playhead.us } : { from, to: frame, startUs });
+  }
+  const share = useAtPlayhead((_, us) =>
+    isEnabled && playhead.playing && us >= startUs ? Math.min(1, (us - startUs) / GLIDE_IN_US) : 1,
+  );
+  const frameAt = useMemo(() => lazy(() => tween(from, to)), [from, to]);
+  return share < 1 ? frameAt()(share * (MOVED_AT + CHANGE_SHARE)) : frame;
+}
+
+/** A lesson's steps are motions in any case, because the playhead itself skips them when motion is reduced. */
+function useProgress(step: StoryStep | undefined): number {
+  const isReduced = useSessionState((state) => state.reducedMotion);
+  return useAtPlayhead((_, us) =>
+    step === undefined || (isReduced && !step.position) ? 1 : progressAt(step, us),
+  );
+}
+
+function useFrame({ step, scene, previous, sceneBefore, canvas, flights }: Shown, progress: number): Frame {
+  const frameAt = useMemo(
+    () =>
+      lazy(() => {
+        const frameOf = (pose: Pose) => replayFrameOf(pose, canvas);
+        const last = previous?.step;
+        if (step)
+          return motionFrames(step, frameOf, last && !isStageStep(last) ? sceneBefore().frame : undefined);
+        return tween(isStageStep(last) ? frameOf(last.pose()) : sceneBefore().frame, (scene as Scene).frame);
+      }),
+    [step, scene, previous, sceneBefore, canvas],
+  );
+  const held = useGlide(
+    step ? replayFrameOf(step.pose(), canvas) : (scene as Scene).frame,
+    flights !== undefined,
+  );
+  return progress < 1 ? frameAt()(progress) : held;
+}
+
+interface PictureProps {
+  readonly shown: Shown;
+  readonly story: Story;
+  readonly isNarrow: boolean;
+  readonly actions: FrameActions;
+  readonly visible: Rect | undefined;
+  /** Called with the selected message's position, for the camera to follow. */
+  readonly onSelectedAt: (at: Point) => void;
+}
+
+export function Picture({ shown, story, isNarrow, actions, visible, onSelectedAt }: PictureProps) {
+  const { step, scene, previous, flights } = shown;
+  const progress = useProgress(step ?? scene?.focus?.step);
+  const frame = useFrame(shown, progress);
+  const before = progress < 1 && previous?.topic ? shown.sceneBefore() : undefined;
+  const isClosing = before !== undefined && previous?.topic?.View !== scene?.focus?.topic?.View;
+  return (
+    <g
+      data-card="stage"
+      fill="none"
+      strokeLinecap="round"
+      strokeLinejoin="round"
+      transform={`scale(${1 / (shown.canvas.zoom ?? 1)})`}
+    >
+      <InteractiveFrame {...{ frame, actions, visible }} />
+      {isClosing && (
+        <Fade opacity={1 - progress / LEFT_AT}>
+          <TopicBox scene={before} before={undefined} previous={previous} progress={1} isNarrow={isNarrow} />
+        </Fade>
+      )}
+      {scene && <TopicBox {...{ scene, before, previous, progress, isNarrow }} />}
+      {scene && !scene.focus?.topic && (
+        <>
+          {flights && <LiveMotion plan={flights} routes={scene.routes} />}
+          {scene.focus && <WebhookStep step={scene.focus.step} routes={scene.routes} />}
+          <Trails story={story} drawn={scene} />
+          <Messages routes={scene.routes} story={story} onSelectedAt={onSelectedAt} />
+        </>
+      )}
+    </g>
+  );
+}

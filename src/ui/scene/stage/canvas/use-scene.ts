@@ -1,0 +1,143 @@
+/** Lays out what the playhead shows: a step of a replay, or else the whole cluster. */
+import { type RefObject, useCallback, useMemo } from 'react';
+import { offsetBy, type PlacedCards } from '../../../diagram/card-offsets.ts';
+import type { Frame } from '../../../diagram/frame.ts';
+import { boundsOf, inflate, type Rect, scaled, type Size } from '../../../diagram/geometry.ts';
+import { useText } from '../../../kit/i18n.ts';
+import { useAtPlayhead, useSession, useSessionState, useStoryStep } from '../../../session/hooks.ts';
+import { useCardMoves } from '../../cluster/input/use-card-moves.ts';
+import type { Story } from '../../cluster/input/use-story.ts';
+import { FlightPlan } from '../../cluster/model/flights.ts';
+import type { StepCards } from '../../cluster/model/story-frame.ts';
+import { isNodeCard, type Topology } from '../../cluster/model/topology.ts';
+import { type ClusterFrame, clusterFrameOf, placesFor } from '../layout/cluster-layout.ts';
+import type { Canvas, Placed } from '../layout/cluster-places.ts';
+import { layout } from '../layout/layout.ts';
+import { MARGIN } from '../layout/places.ts';
+import { cardRectsOf } from '../layout/routes.ts';
+import type { PlacedTopic } from '../layout/topic-places.ts';
+import { lazy } from '../lazy.ts';
+import { clusterReader } from '../overview/cluster-reader.ts';
+import type { Viewing } from '../overview/moment.ts';
+import type { Pose } from '../pose.ts';
+import { isStageStep, type StageStep } from '../story/stage-step.ts';
+import { useClusterPose } from './use-cluster-pose.ts';
+import type { Room } from './use-room.ts';
+import { useStable } from './use-stable.ts';
+
+/** At a higher speed, a flight would be over in a few frames. */
+const MOTION_SPEED_MAX = 2;
+const NO_CARDS: PlacedCards = { cards: new Map(), nodesFrame: null };
+
+export interface Scene extends ClusterFrame {
+  readonly placed: Placed | PlacedTopic;
+  readonly focus: StepCards | undefined;
+}
+
+/** The end of one step is the start of the next, so each pose is laid out only once. */
+const frames = new WeakMap<Pose, { readonly size: string; readonly frame: Frame }>();
+
+export function replayFrameOf(pose: Pose, canvas: Size): Frame {
+  const [known, size] = [frames.get(pose), `${canvas.width} ${canvas.height}`];
+  if (known?.size === size) return known.frame;
+  const frame = layout(pose, canvas);
+  frames.set(pose, { size, frame });
+  return frame;
+}
+
+/** In the picture's units at rest. The stacked arrangement has no room to spare. */
+function movableCardsOf(placed: Placed | undefined, zoom: number): PlacedCards {
+  if (placed === undefined || placed.arrangement === 'stacked' || 'held' in placed) return NO_CARDS;
+  const cards = new Map([...cardRectsOf(placed.items)].map(([id, box]) => [id, scaled(box, 1 / zoom)]));
+  const nodes = [...cards].filter(([id]) => isNodeCard(id)).map(([, box]) => box);
+  return { cards, nodesFrame: nodes.length > 4 ? boundsOf(nodes) : null };
+}
+
+interface SceneSettings {
+  readonly root: RefObject<HTMLElement | null>;
+  readonly topology: Topology;
+  readonly story: Story;
+  readonly room: Room;
+  readonly viewing: Viewing;
+  readonly detailZoom: number;
+  readonly isStill: boolean;
+  readonly isFixed: boolean;
+}
+
+export interface Shown {
+  /** Exactly one of the two is set. */
+  readonly step: StageStep | undefined;
+  readonly scene: Scene | undefined;
+  readonly previous: StepCards | undefined;
+  /** The whole cluster as the previous step left it. It is laid out when it is first needed. */
+  readonly sceneBefore: () => Scene;
+  readonly canvas: Canvas;
+  /** Set while objects travel in Live. */
+  readonly flights: FlightPlan | undefined;
+  readonly cards: PlacedCards;
+  readonly hasMoves: boolean;
+  /** What must be visible. */
+  readonly extent: Rect;
+}
+
+export function useScene({
+  root,
+  topology,
+  story,
+  room,
+  viewing,
+  detailZoom,
+  isStill,
+  isFixed,
+}: SceneSettings): Shown {
+  const t = useText();
+  const session = useSession();
+  const { trace, playhead } = session;
+  // Beside an inside view, the whole cluster points at the open component.
+  const isReplay = useSessionState(({ replay, xray }) => (replay !== null || isStill) && xray === null);
+  const told = useStoryStep();
+  const step = isReplay && isStageStep(told) ? told : undefined;
+  const [focus, previous] = [useAtPlayhead(() => story()?.current), useAtPlayhead(() => story()?.previous)];
+  const isMoving = useSessionState(
+    ({ pace, speed, reducedMotion }) => pace === 'live' && speed <= MOTION_SPEED_MAX && !reducedMotion,
+  );
+  const plan = useMemo(() => new FlightPlan(trace, topology.cardOf), [trace, topology]);
+  const flights = isMoving ? plan : undefined;
+  const reader = useMemo(() => clusterReader(trace, topology, t), [trace, topology, t]);
+  // A paused picture shows the true state, whatever is still in flight.
+  const read = useCallback(
+    (us: number) => reader(us, viewing, focus, playhead.playing ? flights?.at(us) : []),
+    [reader, viewing, focus, playhead, flights],
+  );
+  const pose = useClusterPose(step ? undefined : read, isStill);
+  const zoom = pose === undefined || pose.topic ? 1 : detailZoom;
+  const canvas = useStable({ ...room.canvasOf(told), zoom });
+  const placed = useMemo(() => pose && placesFor(pose, canvas), [pose, canvas]);
+  const cards = useMemo(() => movableCardsOf(placed, zoom), [placed, zoom]);
+  const { offsets, settled } = useCardMoves(cards, root, !isStill && !isFixed, zoom);
+  const scene = useMemo(
+    () => pose && placed && { ...clusterFrameOf(pose, placed, topology, offsets), placed, focus },
+    [pose, placed, topology, offsets, focus],
+  );
+  const moves = useStable([...offsets]);
+  const startUs = told?.atUs ?? 0;
+  const sceneBefore = useMemo(
+    () =>
+      lazy((): Scene => {
+        const old = reader(startUs, viewing, previous);
+        const places = placesFor(old, { ...room.canvasOf(previous?.step), zoom });
+        return {
+          ...clusterFrameOf(old, places, topology, new Map(old.topic ? [] : moves)),
+          placed: places,
+          focus: previous,
+        };
+      }),
+    [reader, startUs, viewing, previous, room, zoom, topology, moves],
+  );
+  const { size } = step ? replayFrameOf(step.pose(), canvas) : (placed as Placed);
+  const moved = [...settled].map(([id, offset]) =>
+    inflate(offsetBy(cards.cards.get(id) as Rect, offset), MARGIN),
+  );
+  const extent = useStable(boundsOf([scaled({ x: 0, y: 0, ...size }, 1 / zoom), ...moved]));
+  return { step, scene, previous, sceneBefore, canvas, flights, cards, extent, hasMoves: settled.size > 0 };
+}

@@ -1,0 +1,179 @@
+/** The pose of the whole cluster at one instant, as Live, slow motion and lessons show it. */
+
+import type { PartId } from '../../../protocol/ids.ts';
+import type { BalancerTarget } from '../cluster/model/cloud-balancer.ts';
+import type { LogCell } from '../cluster/model/log-view.ts';
+import type { TopicPlan } from '../cluster/model/topic.ts';
+import type { Target } from '../../diagram/frame.ts';
+import type { AppView, Gate, Note, PodView, RecordView } from './pose.ts';
+import type { IconName } from './shapes/icons.ts';
+
+/** A `subject` is what the step is about. Beside one, the other things are `muted`. */
+export type Emphasis = 'subject' | 'normal' | 'muted';
+
+/** A replica, an etcd member or a program on a node. */
+export interface PartView {
+  readonly part: PartId;
+  readonly name: string;
+  readonly label: string;
+  readonly icon?: IconName | undefined;
+  readonly note?: Note | undefined;
+  readonly isSubject: boolean;
+  readonly log?: readonly LogCell[] | undefined;
+}
+
+/** A client or a component of the control plane. */
+export interface CardView {
+  readonly target: Target;
+  readonly name: string;
+  readonly icon: IconName;
+  readonly emphasis: Emphasis;
+  readonly note: Note | undefined;
+  /** Empty while they are folded. */
+  readonly replicas: readonly PartView[];
+  readonly replicaCount: number;
+}
+
+export interface ClientView extends CardView {
+  readonly origin: 'built-in' | 'external' | 'own';
+  readonly command?: string | undefined;
+}
+
+export interface EtcdView extends CardView {
+  readonly records: readonly RecordView[];
+  readonly apps: readonly AppView[];
+  /** Lists the apps that have no room. */
+  readonly toggle: Toggle;
+  readonly emptyText: string;
+}
+
+export interface ApiserverView extends CardView {
+  readonly gates: readonly Gate[];
+  readonly activity: string;
+  /** An object that waits at the admission gate. */
+  readonly waiting: RecordView | undefined;
+}
+
+export interface ControllersView extends CardView {
+  readonly loops: readonly boolean[];
+  readonly activity: string;
+}
+
+export interface SchedulerView extends CardView {
+  readonly queue: readonly NamedPod[];
+  readonly emptyText: string;
+}
+
+export interface Toggle {
+  readonly label: string;
+  readonly isOn: boolean;
+}
+
+export interface SandboxView {
+  readonly isReady: boolean;
+  readonly note: string;
+  readonly containers: readonly {
+    readonly name: string;
+    readonly note: string;
+    readonly isRunning: boolean;
+    readonly pulled: number | null;
+  }[];
+}
+
+/** A Pod that is drawn without its owner, so it has its app's name. */
+export interface NamedPod extends PodView {
+  /** What tells it from the other replicas. */
+  readonly suffix: string;
+  /** The ways to write what it is doing, fullest first. */
+  readonly words: readonly string[];
+  readonly label: string;
+  readonly keys: readonly string[];
+  readonly isMuted: boolean;
+  readonly sandbox?: SandboxView | undefined;
+}
+
+export interface VolumeView {
+  readonly id: string;
+  readonly name: string;
+  readonly note: string;
+  readonly colour: string;
+  /** Undefined for the outline that a volume leaves when it moves. */
+  readonly target: Target | undefined;
+  readonly isSubject: boolean;
+  readonly pods: readonly string[];
+}
+
+/** Something that a step says about each node. */
+export interface Fact extends Note {
+  readonly subject: string;
+  /** Its score, as a share of the highest. */
+  readonly share?: number;
+}
+
+export interface MachineView {
+  readonly name: string;
+  readonly target: Target;
+  readonly emphasis: Emphasis;
+  readonly notes: readonly Note[];
+  readonly facts: readonly Fact[];
+  readonly cpu: {
+    readonly text: string;
+    readonly shares: readonly (readonly [colour: string, share: number])[];
+  };
+  readonly system: (Toggle & { readonly count: number }) | undefined;
+  readonly pods: readonly NamedPod[];
+  readonly volumes: readonly VolumeView[];
+  /** The kubelet comes first. If it is alone and no subject, it is a port on the node's edge. */
+  readonly programs: readonly PartView[];
+  readonly emptyText: string;
+}
+
+export interface ServiceCard {
+  readonly target: Target;
+  readonly name: string;
+  readonly colour: string;
+  readonly note: Note;
+  readonly endpoints: readonly { readonly node: string; readonly isReady: boolean }[];
+  readonly isSubject: boolean;
+}
+
+export interface UsersView extends CardView {
+  /** Whether each of the latest requests succeeded. */
+  readonly responses: readonly boolean[];
+  /** A packet's retransmissions, as shares of the time since it was first sent. */
+  readonly dropped:
+    | { readonly text: string; readonly time: string; readonly shares: readonly number[] }
+    | undefined;
+}
+
+export interface BalancerView extends CardView {
+  readonly targets: readonly (BalancerTarget & { readonly text: string })[];
+}
+
+export interface TrafficView {
+  readonly users: UsersView | undefined;
+  readonly balancer: BalancerView | undefined;
+  /** The most relevant one first. */
+  readonly services: readonly ServiceCard[];
+  readonly toggle: Toggle;
+  /** Why the users' requests fail. */
+  readonly problem: string;
+}
+
+export interface ClusterPose {
+  /** A lesson's subjects take room from their neighbours. Otherwise the cards keep their places. */
+  readonly isDirected: boolean;
+  readonly planeTitle: string;
+  readonly clients: readonly ClientView[];
+  readonly etcd: EtcdView;
+  readonly apiserver: ApiserverView;
+  readonly controllers: ControllersView;
+  readonly scheduler: SchedulerView;
+  readonly nodes: readonly MachineView[];
+  /** The counts above a large cluster's nodes. */
+  readonly summary: readonly string[];
+  readonly traffic: TrafficView | undefined;
+  /** Pairs of subjects. */
+  readonly arrows: readonly (readonly [from: string, to: string])[];
+  readonly topic: TopicPlan | undefined;
+}

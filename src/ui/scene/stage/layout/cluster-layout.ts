@@ -1,0 +1,71 @@
+/** Turns the whole cluster's pose into a frame, with the cards where the user has put them. */
+
+import { arrange } from '../../../diagram/box.ts';
+import { type CardOffsets, offsetBy } from '../../../diagram/card-offsets.ts';
+import type { Frame, Item } from '../../../diagram/frame.ts';
+import { type Point, rectAround } from '../../../diagram/geometry.ts';
+import { cardOfNode, type Topology } from '../../cluster/model/topology.ts';
+import type { ClusterPose } from '../cluster-pose.ts';
+import { isGate } from '../shapes/apiserver.ts';
+import { TONES } from '../shapes/basics.ts';
+import { partId } from '../shapes/card.ts';
+import { agentBox, nodeId } from '../shapes/node.ts';
+import { type Canvas, placeCluster, type Placed } from './cluster-places.ts';
+import { clusterWires } from './cluster-wires.ts';
+import { Routes } from './routes.ts';
+import { type PlacedTopic, placeTopic } from './topic-places.ts';
+
+export interface ClusterFrame {
+  readonly frame: Frame;
+  readonly routes: Routes;
+}
+
+export const placesFor = (pose: ClusterPose, canvas: Canvas): Placed | PlacedTopic =>
+  pose.topic ? placeTopic(pose, pose.topic, canvas) : placeCluster(pose, canvas);
+
+function moved(items: readonly Item[], offsets: CardOffsets): readonly Item[] {
+  const inherited = new Map<string, Point | undefined>();
+  return items.map((item) => {
+    const offset = offsets.get(item.target?.card ?? '') ?? inherited.get(item.parent);
+    inherited.set(item.id, offset);
+    return offset ? { ...item, rect: offsetBy(item.rect, offset) } : item;
+  });
+}
+
+/** A kubelet that has no chip in its node is a port on the node's edge. */
+function kubelets(routes: Routes, { nodes }: ClusterPose): readonly Item[] {
+  return nodes.flatMap(({ name, programs: [kubelet] }) => {
+    if (kubelet === undefined || !routes.find(`tray:${name}`) || routes.find(partId(kubelet.part))) return [];
+    const box = agentBox(
+      name,
+      'kubelet',
+      { kind: 'part', id: kubelet.part, label: kubelet.label },
+      kubelet.note ? TONES.bad : undefined,
+    );
+    return arrange(box, rectAround(routes.kubeletPortOf(routes.rectOf(nodeId(name))), box.width, box.height));
+  });
+}
+
+export function clusterFrameOf(
+  pose: ClusterPose,
+  placed: Placed,
+  topology: Topology,
+  offsets: CardOffsets = new Map(),
+): ClusterFrame {
+  const items = offsets.size === 0 ? placed.items : moved(placed.items, offsets);
+  const routes = new Routes({ ...placed, items }, topology, offsets);
+  // A topic draws its own connections.
+  const wires =
+    pose.topic && pose.topic.side !== 'plane'
+      ? []
+      : clusterWires(routes, pose, items).filter(({ id }) => !pose.topic || !id.includes(cardOfNode('')));
+  return {
+    routes,
+    frame: {
+      size: placed.size,
+      items: items.filter((item) => !isGate(item)),
+      wires,
+      labels: [...items.filter(isGate), ...kubelets(routes, pose)],
+    },
+  };
+}

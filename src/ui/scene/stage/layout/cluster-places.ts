@@ -1,0 +1,272 @@
+/** The places of the whole cluster. Their sizes come from the area, so a new Pod moves no card. */
+
+import { arrange, type Box, column, firstFitting, row } from '../../../diagram/box.ts';
+import type { Item } from '../../../diagram/frame.ts';
+import { bottomOf, centreOf, clamp, type Rect, rect, rightOf, type Size } from '../../../diagram/geometry.ts';
+import { CONTROL_PLANE } from '../../cluster/model/subjects.ts';
+import type { ClusterPose, Emphasis } from '../cluster-pose.ts';
+import { LARGE, MEDIUM, type Scale, SMALL, word } from '../shapes/basics.ts';
+import { type CardStyle, TRAY_SURFACE } from '../shapes/card.ts';
+import { apiserverCard, clientCard, controllersCard, schedulerCard } from '../shapes/control-plane-cards.ts';
+import { etcdCard } from '../shapes/etcd-card.ts';
+import { NODE_CARD_MIN } from '../shapes/node-card.ts';
+import { trafficBox } from '../shapes/traffic.ts';
+import { nodeGrid } from './node-grid.ts';
+import { MARGIN } from './places.ts';
+
+/** `wide` has columns for the clients and the traffic. `stacked` has the nodes below the control plane. */
+export type Arrangement = 'wide' | 'compact' | 'stacked';
+
+export interface Canvas extends Size {
+  /** How far the page's controls reach into the top left corner. */
+  readonly corner?: Size | undefined;
+  /** The user has zoomed in, so every card has this many times the room. */
+  readonly zoom?: number;
+}
+
+export interface Placed {
+  readonly items: readonly Item[];
+  readonly size: Size;
+  readonly arrangement: Arrangement;
+}
+
+const GUTTER = { wide: 52, compact: 38, stacked: 26 } as const;
+const CLIENTS_WIDTH = { usual: 140, subject: 210 } as const;
+const TRAFFIC = { width: 184, lowWidth: 150, lane: 40, lowLane: 20 } as const;
+const NODES_WIDTH_MIN = { usual: 150, subject: 290 } as const;
+
+export const arrangementOf = ({ width, height }: Size): Arrangement =>
+  width >= 1060 ? 'wide' : width >= 600 || (width >= 480 && height < 560) ? 'compact' : 'stacked';
+
+const isSubject = ({ emphasis }: { readonly emphasis: Emphasis }): boolean => emphasis === 'subject';
+
+function lowerRow({ controllers, scheduler, isDirected }: ClusterPose, style: CardStyle): Box {
+  const total = style.width - 8;
+  const usual = total * 0.58;
+  const wanted = isSubject(controllers) ? Math.max(usual, 275) : Math.min(usual, total - 200);
+  const isUneven = isDirected && isSubject(controllers) !== isSubject(scheduler);
+  const width = isUneven ? clamp(wanted, 44, total - (scheduler.queue.length > 0 ? 90 : 44)) : usual;
+  return row(
+    { id: 'lower', gap: 8, align: 'stretch', height: style.isLow ? 0 : style.scale.subject + 82 },
+    controllersCard(controllers, { ...style, isEnlarged: isUneven, width }),
+    schedulerCard(scheduler, { ...style, width: total - width }),
+  );
+}
+
+function inlineClients({ clients, isDirected }: ClusterPose, { scale, width }: CardStyle): Box {
+  const hasNames = clients.some(({ origin }) => origin !== 'built-in');
+  const isLarge = isDirected && clients.some(isSubject);
+  const inner = hasNames
+    ? isLarge
+      ? 150
+      : 108
+    : isLarge
+      ? scale.subject * 4.2
+      : width < 280
+        ? scale.subject
+        : 54;
+  return column(
+    { gap: 5 },
+    ...clients.map((client) => clientCard(client, { scale, width: inner + 2 * scale.padding, isLow: true })),
+  );
+}
+
+/** A lesson's records may widen it up to the room's width. Without the clients in it, it has a frame and a name. */
+export function planeBox(pose: ClusterPose, outer: CardStyle, room: Size, hasClients: boolean): Box {
+  const padding = hasClients ? 0 : 8;
+  const style = { ...outer, width: outer.width - 2 * padding };
+  const gap = style.isLow && (!pose.isDirected || style.scale.subject < 20) ? 16 : 28;
+  const restAt = (width: number) => {
+    const clients = hasClients && pose.clients.length > 0 && inlineClients(pose, style);
+    const apiserver = apiserverCard(pose.apiserver, {
+      ...style,
+      isEnlarged: pose.isDirected && isSubject(pose.apiserver) && !isSubject(pose.etcd),
+      width: width - (clients ? clients.width + gap : 0),
+    });
+    return column(
+      {},
+      row({ height: gap, padding: [0, 4] }, !hasClients && word(pose.planeTitle, style.scale.label)),
+      row({ gap }, clients, apiserver),
+      row({ height: gap }),
+      lowerRow(pose, { ...style, width }),
+    );
+  };
+  const rest = restAt(style.width);
+  const hasRecords = pose.isDirected && isSubject(pose.etcd) && pose.etcd.records.length > 0;
+  const etcd = etcdCard(
+    pose.etcd,
+    style,
+    {
+      width: Math.max(style.width, hasRecords ? room.width - 2 * padding : 0),
+      height: room.height - rest.height - 2 * padding,
+    },
+    hasRecords,
+  );
+  const width = Math.max(etcd.width, rest.width);
+  return column(
+    {
+      id: 'control-plane',
+      padding,
+      target: { kind: 'group', id: CONTROL_PLANE, label: '' },
+      ...(!hasClients && { paint: { ...TRAY_SURFACE, radius: 18 } }),
+    },
+    etcd,
+    width > style.width + 1 ? restAt(width) : rest,
+  );
+}
+
+interface Attempt {
+  readonly scale: Scale;
+  readonly isLow: boolean;
+}
+
+const hasPlaneSubject = ({ clients, etcd, apiserver, controllers, scheduler }: ClusterPose): boolean =>
+  [...clients, etcd, apiserver, controllers, scheduler].some(isSubject);
+
+/** Of the width that the control plane and the nodes share. */
+function planeWidthOf(pose: ClusterPose, shared: number, zoom: number): number {
+  if (pose.nodes.length === 0) return Math.min(shared, 640 * zoom);
+  const usual = Math.min(
+    shared * 0.55,
+    clamp(shared * (pose.nodes.length > 6 ? 0.3 : 0.47), 330 * zoom, 480 * zoom),
+  );
+  const [inPlane, onNodes] = [hasPlaneSubject(pose), pose.nodes.some(isSubject)];
+  if (!pose.isDirected || inPlane === onNodes) return usual;
+  return inPlane ? clamp(shared - NODES_WIDTH_MIN.usual, usual, 500) : clamp(shared - 480, 210, usual);
+}
+
+const trafficRow = ({ traffic }: ClusterPose, scale: Scale, width: number): Box | undefined =>
+  traffic && {
+    ...trafficBox(traffic, { scale, width: TRAFFIC.lowWidth, isLow: true }, width),
+    id: 'traffic',
+  };
+
+function stackedBox(pose: ClusterPose, { width, height }: Size, attempt: Attempt, zoom: number): Box {
+  // The button that sends requests is in the bottom left corner.
+  const traffic = trafficRow(pose, attempt.scale, width - (pose.isDirected ? 0 : 44));
+  const free = height - (traffic ? traffic.height + 14 : 0) - 14;
+  const share = pose.nodes.length === 0 ? 1 : pose.isDirected && isSubject(pose.etcd) ? 0.68 : 0.42;
+  const plane = planeBox(
+    pose,
+    { ...attempt, width: width - 10 },
+    { width: width - 10, height: free * share },
+    true,
+  );
+  const area = {
+    width: width - GUTTER.stacked - (traffic ? TRAFFIC.lowLane : 10),
+    height: free - plane.height,
+  };
+  return column(
+    { gap: 14 },
+    row({}, plane),
+    row({}, row({ width: GUTTER.stacked }), nodeGrid(pose, area, attempt.scale, zoom)),
+    traffic,
+  );
+}
+
+function besideBox(
+  pose: ClusterPose,
+  area: Size,
+  attempt: Attempt,
+  arrangement: 'wide' | 'compact',
+  zoom: number,
+): Box {
+  const { scale } = attempt;
+  const side =
+    arrangement === 'wide' &&
+    pose.traffic?.toggle.isOn === false &&
+    trafficBox(pose.traffic, { scale, width: TRAFFIC.width, isLow: false }, area.height);
+  const below = side ? undefined : trafficRow(pose, scale, area.width);
+  const lane = side ? TRAFFIC.lane : below ? TRAFFIC.lowLane : 12;
+  const height = area.height - (below ? below.height + TRAFFIC.lowLane : 0);
+  const shared = area.width - GUTTER[arrangement] - lane - (side ? side.width : 0);
+  const least = NODES_WIDTH_MIN[pose.nodes.some(isSubject) ? 'subject' : 'usual'];
+  const plane = planeBox(
+    pose,
+    { ...attempt, width: planeWidthOf(pose, shared, zoom) },
+    { width: shared - least, height },
+    arrangement === 'compact',
+  );
+  const nodes = nodeGrid(
+    pose,
+    { width: Math.max(pose.nodes.length > 0 ? NODE_CARD_MIN.width : 0, shared - plane.width), height },
+    scale,
+    zoom,
+  );
+  return column(
+    { gap: TRAFFIC.lowLane },
+    row(
+      { grow: 1, align: 'stretch' },
+      plane,
+      row({ width: GUTTER[arrangement] }),
+      nodes,
+      row({ width: lane }),
+      side && { ...side, id: 'traffic' },
+    ),
+    below,
+  );
+}
+
+function attemptsOf(
+  { isDirected, etcd, apiserver, controllers, scheduler }: ClusterPose,
+  arrangement: Arrangement,
+): readonly Attempt[] {
+  const small = { ...SMALL, subject: 15 };
+  if (arrangement === 'stacked') return [small, SMALL].map((scale) => ({ scale, isLow: true }));
+  const scales = [
+    ...(arrangement === 'wide' ? [LARGE] : []),
+    ...(isDirected
+      ? [
+          { ...MEDIUM, subject: 20 },
+          { ...SMALL, subject: 18 },
+        ]
+      : [MEDIUM]),
+    small,
+  ];
+  // Records need the height more than idle components do.
+  const isFolded =
+    isDirected &&
+    isSubject(etcd) &&
+    etcd.records.length > 0 &&
+    ![apiserver, controllers, scheduler].some(isSubject);
+  return scales.flatMap((scale) => (isFolded ? [true] : [false, true]).map((isLow) => ({ scale, isLow })));
+}
+
+/** kubectl is level with the gates, and the other clients are below it. */
+function clientColumn({ clients }: ClusterPose, items: readonly Item[], area: Rect): readonly Item[] {
+  const cards = clients.map((client) =>
+    clientCard(client, { scale: { ...LARGE, padding: 9 }, width: area.width, isLow: clients.length > 3 }),
+  );
+  const box = column({ gap: 8 }, ...cards);
+  const level =
+    centreOf(items.find(({ id }) => id === 'gates')?.rect ?? area).y - (cards[0]?.height ?? 0) / 2;
+  return arrange(box, { ...area, y: clamp(level, area.y, bottomOf(area) - box.height), height: box.height });
+}
+
+/** If nothing fits, the result is larger than the canvas, which then zooms out. */
+export function placeCluster(pose: ClusterPose, canvas: Canvas): Placed {
+  const { corner = { width: 0, height: 0 }, zoom = 1 } = canvas;
+  const arrangement = arrangementOf(canvas);
+  const clientsWidth =
+    CLIENTS_WIDTH[pose.isDirected && pose.clients.some(isSubject) ? 'subject' : 'usual'] * zoom;
+  const left = 2 * MARGIN + (arrangement === 'wide' ? clientsWidth + 40 : -MARGIN);
+  const top = MARGIN + (corner.width * zoom > left ? corner.height * zoom : 0);
+  const area = { width: canvas.width * zoom - left - MARGIN, height: canvas.height * zoom - top - MARGIN };
+  const root = firstFitting(attemptsOf(pose, arrangement), area, (attempt) =>
+    arrangement === 'stacked'
+      ? stackedBox(pose, area, attempt, zoom)
+      : besideBox(pose, area, attempt, arrangement, zoom),
+  );
+  const taken = rect(left, top, Math.max(area.width, root.width), Math.max(area.height, root.height));
+  const items = arrange(root, taken);
+  return {
+    arrangement,
+    size: { width: rightOf(taken) + MARGIN, height: bottomOf(taken) + MARGIN },
+    items: [
+      ...(arrangement === 'wide'
+        ? clientColumn(pose, items, { ...taken, x: 2 * MARGIN, width: clientsWidth })
+        : []),
+      ...items,
+    ],
+  };
+}

@@ -1,0 +1,119 @@
+/** What moves by itself in Live: the user's objects, and a sample of the requests. */
+import { useMemo } from 'react';
+import { glide, ramp } from '../../../diagram/easing.ts';
+import type { Point } from '../../../diagram/geometry.ts';
+import { routeThrough, withoutRepeats } from '../../../diagram/route.ts';
+import { useAtPlayhead, useSession } from '../../../session/hooks.ts';
+import { useAppColours } from '../../../widgets/objects/app-colour.ts';
+import { shortName } from '../../../widgets/objects/short-name.ts';
+import { type Flight, FLIGHT_IN_US, FlightPlan } from '../../cluster/model/flights.ts';
+import { REQUEST_IN_US, requestsAt, type SampledRequest } from '../../cluster/model/requests.ts';
+import { APISERVER, ETCD } from '../../cluster/model/topology.ts';
+import { LiveWebhookLeg } from '../../cluster/webhook/live.tsx';
+import { Fade, Place } from '../../shapes/basics.tsx';
+import { Envelope, RecordCargo } from '../../shapes/cargo.tsx';
+import { Trail } from '../../shapes/component.tsx';
+import { Tag } from '../../shapes/record.tsx';
+import { Routes } from '../layout/routes.ts';
+
+/** No trail crosses a record. */
+const LAYERS = ['trails', 'cargo'] as const;
+const ORIGIN: Point = { x: 0, y: 0 };
+
+function Cargo({
+  flight: { cargo, objectKind, name, from, patch },
+  colour,
+}: {
+  readonly flight: Flight;
+  readonly colour: string;
+}) {
+  if (cargo.kind === 'binding') return <Tag at={ORIGIN} text={cargo.node} widthMax={130} />;
+  if (cargo.kind === 'status')
+    return <Tag at={ORIGIN} text={cargo.word} colour={`var(--st-${cargo.status})`} widthMax={170} />;
+  return (
+    <>
+      <RecordCargo kind={objectKind} name={name} colour={colour} isCopy={from === ETCD} />
+      {patch && <Tag at={{ x: 0, y: 40 }} text={shortName(patch, 24)} colour="var(--own)" scale={0.85} />}
+      {cargo.kind === 'delete' && (
+        <Tag at={{ x: 0, y: -36 }} text="DELETE" colour="var(--st-terminating)" scale={0.8} />
+      )}
+    </>
+  );
+}
+
+interface MotionProps {
+  readonly routes: Routes;
+  readonly us: number;
+}
+
+function FlyingObject({
+  flight,
+  routes,
+  us,
+  layer,
+}: MotionProps & { readonly flight: Flight; readonly layer: (typeof LAYERS)[number] }) {
+  const { to, startUs, cargo } = flight;
+  const from = flight.isAdmitted ? APISERVER : flight.from;
+  const colour = useAppColours()(flight.app);
+  const route = useMemo(() => routeThrough(routes.viaHub(from, to)), [routes, from, to]);
+  const progress = (us - startUs) / FLIGHT_IN_US;
+  const share = glide(progress, 0, 1);
+  if ('uid' in cargo)
+    return (
+      layer === 'cargo' && (
+        <LiveWebhookLeg leg={cargo} {...{ from, routes, progress }}>
+          <Cargo flight={flight} colour={colour} />
+        </LiveWebhookLeg>
+      )
+    );
+  return (
+    <Fade opacity={ramp(progress, 0, 0.12) * ramp(progress, 1, 0.88)}>
+      {layer === 'trails' ? (
+        <Trail route={route} share={share} colour={colour} isWatch={from === ETCD} hasHead={false} />
+      ) : (
+        <Place at={route.at(share)}>
+          <Cargo flight={flight} colour={colour} />
+        </Place>
+      )}
+    </Fade>
+  );
+}
+
+function FlyingRequest({
+  request: { stops, atUs, isDelivered },
+  routes,
+  us,
+}: MotionProps & { readonly request: SampledRequest }) {
+  const points = withoutRepeats(stops.slice(1).flatMap((stop, i) => routes.between(stops[i] ?? stop, stop)));
+  if (points.length < 2) return null;
+  const progress = (us - atUs) / REQUEST_IN_US;
+  return (
+    <Fade opacity={ramp(progress, 0, 0.08) * ramp(progress, 1, 0.9)}>
+      <Place at={routeThrough(points).at(ramp(progress, 0, isDelivered ? 1 : 0.7))}>
+        <Envelope hasFailed={!isDelivered && progress > 0.7} />
+      </Place>
+    </Fade>
+  );
+}
+
+export function LiveMotion({ plan, routes }: { readonly plan: FlightPlan; readonly routes: Routes }) {
+  const { trace } = useSession();
+  // It renders only while something moves.
+  const us = useAtPlayhead((_, now) => (plan.at(now).length + requestsAt(trace, now).length > 0 ? now : -1));
+  if (us < 0) return null;
+  return (
+    <g data-live-motion>
+      {LAYERS.map((layer) =>
+        plan
+          .at(us)
+          .map(
+            (flight) =>
+              flight.startUs <= us && <FlyingObject key={flight.id} {...{ flight, routes, us, layer }} />,
+          ),
+      )}
+      {requestsAt(trace, us).map((request) => (
+        <FlyingRequest key={request.id} {...{ request, routes, us }} />
+      ))}
+    </g>
+  );
+}

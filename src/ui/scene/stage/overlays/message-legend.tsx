@@ -1,0 +1,63 @@
+/** Which colour and line is which kind of message. Live has no such messages, and so no legend. */
+import { type ReactFlowState, useStore } from '@xyflow/react';
+import type { PlacedCards } from '../../../diagram/card-offsets.ts';
+import { overlaps, point, rect } from '../../../diagram/geometry.ts';
+import { routeThrough } from '../../../diagram/route.ts';
+import { useText } from '../../../kit/i18n.ts';
+import { useSessionState } from '../../../session/hooks.ts';
+import { Box } from '../../shapes/basics.tsx';
+import { Trail } from '../../shapes/component.tsx';
+import css from './message-legend.module.css';
+
+const ROWS = [
+  { text: 'canvas.legend.http', wire: 'http' },
+  { text: 'clusterScene.legend.response', wire: 'http', isResponse: true },
+  { text: 'canvas.legend.watch', wire: 'http', isWatch: true },
+  { text: 'canvas.legend.etcd', wire: 'etcd' },
+  { text: 'canvas.legend.raft', wire: 'raft' },
+  { text: 'canvas.legend.cri', wire: 'cri' },
+  { text: 'canvas.legend.packet', wire: 'packet' },
+] as const;
+const SAMPLE = routeThrough([point(2, 6), point(26, 6)]);
+/** Above the Send requests button. */
+const PLACE = { left: 12, bottom: 48, width: 144, height: 140 } as const;
+const CANVAS_HEIGHT_MIN = 480;
+
+function hasRoom({ cards }: PlacedCards, { transform: [x, y, zoom], height }: ReactFlowState): boolean {
+  const top = height - PLACE.bottom - PLACE.height;
+  const covered = rect((PLACE.left - x) / zoom, (top - y) / zoom, PLACE.width / zoom, PLACE.height / zoom);
+  return height >= CANVAS_HEIGHT_MIN && ![...cards.values()].some((card) => overlaps(card, covered));
+}
+
+export function MessageLegend({ layout }: { readonly layout: PlacedCards }) {
+  const t = useText();
+  const isWanted = useSessionState(({ depth, pace }) => depth === 2 && pace !== 'live');
+  if (!useStore((flow) => isWanted && hasRoom(layout, flow))) return null;
+  return (
+    <ul className={css.legend} style={PLACE} aria-label={t('canvas.legend')}>
+      {ROWS.map((row) => {
+        const colour = `var(--w-${row.wire})`;
+        return (
+          <li key={row.text}>
+            <svg width={36} height={12} fill="none" strokeLinecap="round" aria-hidden>
+              <Trail
+                route={SAMPLE}
+                share={1}
+                colour={colour}
+                isWatch={'isWatch' in row}
+                hasHead={false}
+                width={2}
+              />
+              <Box
+                box={rect(18, 1, 17, 10)}
+                fill={'isResponse' in row ? 'var(--bg)' : colour}
+                stroke={colour}
+              />
+            </svg>
+            {t(row.text)}
+          </li>
+        );
+      })}
+    </ul>
+  );
+}

@@ -1,0 +1,217 @@
+/** Messages at their true times, for slow motion and stepping. In Live, only those that are stuck. */
+import { type MouseEvent, useEffect, useMemo } from 'react';
+import type { HopEvent } from '../../../../protocol/trace.ts';
+import { type Point, point, rectAround } from '../../../diagram/geometry.ts';
+import { useText } from '../../../kit/i18n.ts';
+import { hopGroupLabel, isAnswer } from '../../../narration/hop-labels.ts';
+import { useAtPlayhead, useSession, useSessionState } from '../../../session/hooks.ts';
+import type { TraceWindow } from '../../../trace/trace-window.ts';
+import { isTraffic } from '../../../trace/traffic/traffic-log.ts';
+import { useAppColours } from '../../../widgets/objects/app-colour.ts';
+import type { Story } from '../../cluster/input/use-story.ts';
+import { captionFocusAt, captionFocusHop } from '../../cluster/model/caption-focus.ts';
+import { recordIn } from '../../cluster/model/message-record.ts';
+import {
+  isWatchEvent,
+  messageReader,
+  type PlacedMessage,
+  placeMessages,
+} from '../../cluster/model/messages.ts';
+import { isTooFastToFollow } from '../../cluster/model/playback-speed.ts';
+import { hasOpenedInside, type StoryFrame } from '../../cluster/model/story-frame.ts';
+import { trailsAt } from '../../cluster/model/trails.ts';
+import { Place } from '../../shapes/basics.tsx';
+import { Pill, pillSizeOf, RecordCargo, recordSizeOf } from '../../shapes/cargo.tsx';
+import { Badge, Trail } from '../../shapes/component.tsx';
+import { Tag } from '../../shapes/record.tsx';
+import { Routes } from '../layout/routes.ts';
+import css from '../stage.module.css';
+
+const DIMMED_OPACITY = 0.15;
+const WIRE_COLOURS: Readonly<Record<string, string>> = {
+  http: 'http',
+  etcd: 'etcd',
+  raft: 'raft',
+  netlink: 'netlink',
+};
+
+const wireColourOf = ({ wire }: HopEvent): string =>
+  `var(--w-${WIRE_COLOURS[wire] ?? (isTraffic(wire) ? 'packet' : 'cri')})`;
+
+interface MessageProps {
+  readonly message: PlacedMessage;
+  readonly scale: number;
+  readonly isSelected: boolean;
+  readonly isCurrent: boolean;
+  /** It has nothing to do with the current story step. */
+  readonly isDimmed: boolean;
+  /** The number of the trail that it will leave. */
+  readonly number: number | undefined;
+}
+
+function Message({
+  message: { hop, count, route, share, at, hasArrived },
+  scale,
+  isSelected,
+  isCurrent,
+  isDimmed,
+  number,
+}: MessageProps) {
+  const t = useText();
+  const session = useSession();
+  const record = recordIn(session.trace, hop);
+  const colours = useAppColours();
+  const colour = record?.app ? colours(record.app) : wireColourOf(hop);
+  const text = hopGroupLabel(hop) + (count > 1 ? ` +${count - 1}` : '');
+  const { width, height } = record ? recordSizeOf(record.kind, record.name) : pillSizeOf(text);
+  const label = t(count > 1 ? 'canvas.label.tokens' : 'canvas.label.token', {
+    verb: hop.verb,
+    label: hop.label,
+    from: hop.from,
+    to: hop.to,
+    n: count,
+  });
+  const selection = { kind: 'hop', id: String(hop.id) } as const;
+  // Both stop time, so that the message does not run away.
+  const onClick = () => {
+    session.playhead.pause();
+    session.select(selection);
+  };
+  const onContextMenu = (event: MouseEvent) => {
+    event.preventDefault();
+    session.playhead.pause();
+    session.openFaultMenu(selection, event.clientX, event.clientY);
+  };
+  return (
+    <g className={css.lit} opacity={isDimmed ? DIMMED_OPACITY : undefined}>
+      {/* A line between a node's programs would cross out their names. */}
+      <g opacity={hop.wire === 'cri' || hop.wire === 'netlink' ? 0 : hasArrived ? 0.45 : 1}>
+        <Trail
+          route={route}
+          share={share}
+          colour={colour}
+          isWatch={isWatchEvent(hop)}
+          hasHead={false}
+          width={2.5}
+        />
+      </g>
+      <Place at={{ x: Math.max(at.x, width / 2 + 18), y: at.y }} scale={scale}>
+        <g
+          role="button"
+          tabIndex={-1}
+          className={css.target}
+          aria-label={label}
+          aria-pressed={isSelected}
+          aria-current={isCurrent ? 'step' : undefined}
+          data-hop={hop.id}
+          data-focus={`hop:${hop.id}`}
+          onClick={onClick}
+          onContextMenu={onContextMenu}
+        >
+          <title>{label}</title>
+          {record ? (
+            <RecordCargo
+              kind={record.kind}
+              name={record.name}
+              colour={colour}
+              isCopy={hop.role === 'event'}
+            />
+          ) : (
+            <Pill text={text} colour={colour} isFilled={!isAnswer(hop)} />
+          )}
+          {record && <Tag at={point(0, -37)} text={text} colour={colour} scale={0.84} />}
+          {number !== undefined && (
+            <Badge at={point(-width / 2 - 6, -height / 2)} number={number} shown={1} scale={0.94} />
+          )}
+          <rect
+            {...rectAround(point(0, 0), width + 4, height + 4)}
+            rx={record ? 7 : 16}
+            className={css.outline}
+          />
+        </g>
+      </Place>
+    </g>
+  );
+}
+
+/** A lesson shows the messages that lead to its step, and a topic draws its own. */
+function onlyOf(
+  trace: TraceWindow,
+  us: number,
+  frame: StoryFrame | undefined,
+  isStoryDepth: boolean,
+): readonly number[] | undefined {
+  if (frame?.current.hasOwnMessages || (frame && hasOpenedInside(frame))) return [];
+  if (!isStoryDepth || !frame?.current.step.position) return undefined;
+  // One that has arrived has left its trail, even if it still waits for its response.
+  return (frame.current.step.hops ?? []).filter((id) => (trace.hopById(id)?.dueAtUs ?? 0) > us);
+}
+
+interface MessagesProps {
+  readonly routes: Routes;
+  readonly story: Story;
+  /** Called with the selected message's position, for the camera to follow. */
+  readonly onSelectedAt: (at: Point) => void;
+}
+
+export function Messages({ routes, story, onSelectedAt }: MessagesProps) {
+  const t = useText();
+  const session = useSession();
+  const read = useMemo(() => messageReader(session.trace), [session]);
+  const selected = useSessionState(({ selection }) => (selection?.kind === 'hop' ? Number(selection.id) : 0));
+  const isLive = useSessionState((state) => state.pace === 'live');
+  const isStoryDepth = useSessionState((state) => state.depth === 1);
+  // A replay shows only its step's messages too, except at the depth that plays them all.
+  const hidesOthers = useSessionState(({ replay, depth }) => depth === 1 || (replay !== null && depth === 2));
+  const isStill = useSessionState((state) => state.reducedMotion);
+  const showsBackground = useSessionState(
+    ({ depth, ambient }) => !isLive && (depth === 3 || (depth === 2 && ambient)),
+  );
+  // Beside an inside view, a legible message would cover the small cluster.
+  const isOverview = useSessionState((state) => state.xray !== null) && !story()?.current.step.isInside;
+  const currentAt = (now: number) => captionFocusHop(captionFocusAt(session, now));
+  const hopsAt = (now: number) =>
+    read(now, {
+      isLive: isLive || isTooFastToFollow(session.playhead),
+      showsBackground,
+      selected,
+      current: currentAt(now),
+      only: isOverview ? [] : onlyOf(session.trace, now, story(), isStoryDepth),
+    });
+  // It renders only while there are messages.
+  const us = useAtPlayhead((_, now) => (hopsAt(now).length > 0 ? now : -1));
+  const current = us < 0 ? 0 : currentAt(us);
+  const frame = story();
+  const moment = { trace: session.trace, us, frame, pinned: [selected, current], isStill };
+  const messages = us < 0 ? [] : placeMessages(hopsAt(us), routes, moment);
+  const trails =
+    frame && messages.length > 0 ? trailsAt(session.trace, session.storySteps, frame, routes) : [];
+  const cards = frame?.current.cards;
+  const isDimmed = ({ hop }: PlacedMessage) =>
+    cards !== undefined &&
+    !frame?.current.step.hops?.includes(hop.id) &&
+    cards.size > 0 &&
+    !moment.pinned.includes(hop.id) &&
+    (current !== 0 ||
+      !cards.has(routes.topology.cardOf(hop.to) ?? '') ||
+      (hop.wire === 'cri' && hop.subject !== frame?.current.step.subject));
+  const at = messages.find(({ hop }) => hop.id === selected)?.at;
+  useEffect(() => at && onSelectedAt(at), [at, onSelectedAt]);
+  return (
+    <g aria-label={t('canvas.tokens')} role="group">
+      {messages
+        .filter((message) => !(hidesOthers && isDimmed(message)))
+        .map((message) => (
+          <Message
+            key={message.hop.id}
+            message={message}
+            scale={message.scale}
+            isDimmed={isDimmed(message)}
+            number={trails.find(({ hop, isCurrent }) => isCurrent && hop === message.hop)?.number}
+            isSelected={message.hop.id === selected}
+            isCurrent={message.hop.id === current}
+          />
+        ))}
+    </g>
+  );
+}

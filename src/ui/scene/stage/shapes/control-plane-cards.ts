@@ -1,0 +1,196 @@
+/** The clients and the components as cards of a given width. */
+
+import { type Box, column, row, text } from '../../../diagram/box.ts';
+import type { Target } from '../../../diagram/frame.ts';
+import { LINE_HEIGHT_IN_EM, measureText, wrapText } from '../../../diagram/measure-text.ts';
+import { MOVED_AT } from '../../../diagram/tween.ts';
+import { KUBECTL } from '../../cluster/model/topology.ts';
+import type { ApiserverView, ClientView, ControllersView, NamedPod, SchedulerView } from '../cluster-pose.ts';
+import { gateBox } from './apiserver.ts';
+import {
+  centred,
+  clipped,
+  icon,
+  INK,
+  inkOf,
+  panelSurface,
+  QUIET,
+  type Scale,
+  SMALL,
+  TONES,
+  word,
+} from './basics.ts';
+import {
+  cardHeader,
+  cardOptions,
+  type CardStyle,
+  cardSurface,
+  innerWidthOf,
+  replicasBox,
+  TRAY_SURFACE,
+  wrappedNote,
+} from './card.ts';
+import type { IconName } from './icons.ts';
+import { podName, podNote } from './named-pod.ts';
+import { recordBox, sheetSurface } from './record.ts';
+
+/** Wires cross kube-apiserver this far from its sides, so its text keeps clear of them. */
+export const RAIL_INSET = { left: 12, right: 22 } as const;
+const COMMAND_LINES = 4;
+
+export const clientId = (card: string): string => (card === KUBECTL ? 'client' : `client:${card}`);
+
+function commandBox(command: string, size: number, width: number): Box {
+  const font = { size, isMono: true, colour: 'var(--t2)' };
+  const letters = Math.floor(width / measureText(' ', font));
+  // A long flag continues with its value on the next line.
+  const words = command
+    .split(' ')
+    .flatMap((one) => (one.length >= letters ? one.split(/(?<=[=/]|\w-)/) : [one]));
+  const lines = wrapText(['$', ...words].join(' '), font, width, COMMAND_LINES);
+  return column(
+    { height: COMMAND_LINES * size * LINE_HEIGHT_IN_EM },
+    ...lines.map((line) => text(line.length > letters ? `${line.slice(0, letters - 1)}…` : line, font)),
+  );
+}
+
+export function clientCard(client: ClientView, style: CardStyle): Box {
+  const { target, origin, command, emphasis, note, name } = client;
+  const [{ scale, isLow }, width] = [style, innerWidthOf(style)];
+  const own = cardOptions(clientId(target.card ?? ''), client, style);
+  if (origin === 'built-in')
+    return column(
+      { ...own, justify: 'centre', height: 44 },
+      cardHeader(client, scale, width),
+      command !== undefined &&
+        !isLow &&
+        commandBox(command, emphasis === 'subject' ? scale.label + 2 : SMALL.label, width),
+    );
+  const paint = {
+    ...cardSurface(emphasis, note?.tone === 'bad'),
+    ...(origin === 'own' ? { stroke: 'var(--own)' } : { isDashed: true }),
+  };
+  return column(
+    { ...own, paint, gap: 0 },
+    clipped(name, emphasis === 'subject' ? scale.subject : SMALL.label, width, INK, true),
+    note && wrappedNote(note, SMALL.label, width),
+  );
+}
+
+const activityBox = (activity: string, width: number): Box =>
+  row(
+    { justify: 'centre', height: SMALL.label * LINE_HEIGHT_IN_EM },
+    activity !== '' && clipped(activity, SMALL.label, width, INK),
+  );
+
+export function apiserverCard(view: ApiserverView, style: CardStyle): Box {
+  const { gates, activity, waiting } = view;
+  const { scale, isLow, isEnlarged } = style;
+  const width = innerWidthOf(style) - RAIL_INSET.right;
+  const pitch = (width - RAIL_INSET.left) / gates.length;
+  const spread = (boxes: readonly Box[], id?: string) =>
+    row({ ...(id && { id }) }, ...boxes.map((box) => centred({ width: pitch }, box)));
+  const names = gates.map(({ name }) => word(name, isEnlarged && pitch > 120 ? scale.label : SMALL.label));
+  const hasNames = activity === '' && names.every((name) => name.width <= pitch);
+  return column(
+    { ...cardOptions('apiserver', view, style), align: 'start', justify: 'centre' },
+    column({ width }, cardHeader(view, scale, width)),
+    replicasBox(view, scale, width),
+    row(
+      {},
+      row({ width: RAIL_INSET.left }),
+      column(
+        { gap: 3 },
+        spread(
+          gates.map(({ id, tone }) =>
+            gateBox(
+              id,
+              tone,
+              Math.min(isLow ? 13 : scale.subject * (isEnlarged && !waiting ? 1.7 : 1), pitch / 1.7),
+            ),
+          ),
+          'gates',
+        ),
+        !isLow && (hasNames ? spread(names) : activityBox(activity, width - RAIL_INSET.left)),
+        waiting &&
+          row(
+            { justify: 'end', padding: [4, 0] },
+            recordBox(waiting, 'card', scale, waiting.fields[0]?.look === 'stamp' ? 0.88 : MOVED_AT),
+          ),
+      ),
+    ),
+  );
+}
+
+export function controllersCard(view: ControllersView, style: CardStyle): Box {
+  const { scale, isLow } = style;
+  const width = innerWidthOf(style);
+  const size = Math.min(style.isEnlarged ? 48 : 34, width / view.loops.length - 4);
+  const loop = (isWorking: boolean) =>
+    centred(
+      {
+        width: size,
+        height: size,
+        paint: { ...TRAY_SURFACE, radius: size, ...(isWorking && { stroke: INK }) },
+      },
+      icon('controllers', size / 2, isWorking ? INK : QUIET),
+    );
+  const hasLoops = !isLow && view.replicas.length === 0 && view.note === undefined && size > 16;
+  return column(
+    cardOptions('controllers', view, style),
+    cardHeader(view, scale, width),
+    replicasBox(view, scale, width),
+    hasLoops && row({ grow: 1, gap: 4, justify: 'centre' }, ...view.loops.map(loop)),
+    !isLow && activityBox(view.activity, width),
+  );
+}
+
+/** A Pod without a node is only a copy of its record. The first is named, and clicks go through the others. */
+function waitingBox(pod: NamedPod, queue: readonly NamedPod[], scale: Scale, width: number): Box {
+  const more = queue.length > 1 && word(`+${queue.length - 1}`, SMALL.label, INK);
+  const room = width - 12 - (more ? more.width + 4 : 0);
+  return column(
+    {
+      id: `queued:${pod.key}`,
+      padding: [4, 6],
+      paint: { ...sheetSurface(pod.colour), isDashed: true },
+      target: { kind: 'pod', id: pod.key, label: pod.label, keys: queue.flatMap(({ keys }) => keys) },
+    },
+    row(
+      { gap: 4 },
+      podName(pod, pod.role === 'subject' ? scale.subject : SMALL.label, room, inkOf(pod.colour)),
+      more,
+    ),
+    podNote(pod, pod.role === 'subject' ? scale.label : SMALL.label, width - 12, inkOf(TONES.warning)),
+  );
+}
+
+export function schedulerCard(view: SchedulerView, style: CardStyle): Box {
+  const { queue, emptyText } = view;
+  const { scale, isLow } = style;
+  const width = innerWidthOf(style);
+  return column(
+    cardOptions('scheduler', view, style),
+    cardHeader(view, scale, width),
+    replicasBox(view, scale, width),
+    queue[0]
+      ? waitingBox(queue[0], queue, scale, width)
+      : !isLow &&
+          centred({ grow: 1, paint: TRAY_SURFACE }, clipped(emptyText, scale.label, width, 'var(--t2)')),
+  );
+}
+
+/** Beside a topic's picture, a card is only its icon. */
+export function foldedCard(id: string, symbol: IconName, target: Target, isBroken: boolean): Box {
+  // It is too small to stand for a lesson's subject.
+  return centred(
+    {
+      id,
+      width: 32,
+      height: 32,
+      target: { ...target, keys: [] },
+      paint: { ...panelSurface(false, isBroken), radius: 9 },
+    },
+    icon(isBroken ? 'fault' : symbol, 16, isBroken ? TONES.bad : QUIET),
+  );
+}

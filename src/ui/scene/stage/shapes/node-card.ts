@@ -1,0 +1,191 @@
+/** A node in a given room. It keeps that size, and folds what it contains. */
+
+import {
+  type Box,
+  type BoxOptions,
+  type Child,
+  column,
+  firstFitting,
+  row,
+  SPACER,
+  wrapped,
+} from '../../../diagram/box.ts';
+import type { Size } from '../../../diagram/geometry.ts';
+import { elide } from '../../../diagram/measure-text.ts';
+import type { Fact, MachineView } from '../cluster-pose.ts';
+import {
+  bold,
+  centred,
+  clipped,
+  failureMark,
+  icon,
+  INK,
+  LINE,
+  QUIET,
+  type Scale,
+  SMALL,
+  surface,
+  TONES,
+  word,
+} from './basics.ts';
+import {
+  cardSurface,
+  partBox,
+  type PartForm,
+  titleSizeOf,
+  toggleBox,
+  TRAY_SURFACE,
+  wrappedNote,
+} from './card.ts';
+import { podDots, podOptions } from './named-pod.ts';
+import { nodeId } from './node.ts';
+import { podTray } from './pod-tray.ts';
+import { bar } from './record.ts';
+
+/** In less room, a node is a cell. */
+export const NODE_CARD_MIN: Size = { width: 132, height: 56 };
+const TRACK_WIDTH = 64;
+/** Room for the wire between the kubelet and the runtime. */
+const PROGRAM_GAP = 18;
+
+const cpuBox = ({ text: amount, shares }: MachineView['cpu'], hasTrack: boolean): Box =>
+  row(
+    { gap: 6 },
+    word(amount, SMALL.label),
+    hasTrack &&
+      row(
+        { width: TRACK_WIDTH, height: 10, paint: surface('var(--s3)', { radius: 3, stroke: LINE }) },
+        ...shares.map(([colour, share]) =>
+          row({ width: share * TRACK_WIDTH, height: 10, paint: surface(colour, { radius: 2 }) }),
+        ),
+      ),
+  );
+
+function factBox(fact: Fact, node: string, size: number, width: number): Box {
+  const { subject, share, tone, text: label } = fact;
+  const track = share !== undefined && width > 200 && bar(share, 70, size * 0.7, TONES[tone]);
+  const room = width - (track ? track.width + 6 : 0);
+  return row(
+    { id: `${subject}:${node}`, gap: 6, cue: 0.5, target: { kind: 'image', id: subject, label } },
+    track,
+    tone === 'plain' ? clipped(label, size, room, INK, true) : wrappedNote(fact, size, room),
+  );
+}
+
+function headerBox(node: MachineView, scale: Scale, width: number, isBrief: boolean): Box {
+  const { name, emphasis, notes, facts, system, cpu } = node;
+  const [size, colour] = [titleSizeOf(emphasis, scale), emphasis === 'muted' ? QUIET : INK];
+  const title = row(
+    { gap: 6, height: 24 },
+    width > 150 && icon('node', size, colour),
+    bold(elide(name, Math.floor(width / size / 0.65)), size, colour),
+  );
+  const remarks = [
+    ...facts.map((fact) => factBox(fact, name, isBrief ? SMALL.label : scale.subject, width)),
+    ...(isBrief
+      ? notes.slice(0, 1).map((note) => wrappedNote(note, SMALL.label, 0))
+      : notes
+          .slice(0, 3)
+          .map((note) => wrappedNote(note, emphasis === 'subject' ? scale.label : SMALL.label, width))),
+  ];
+  const toggle =
+    system &&
+    toggleBox(
+      `system:${name}`,
+      system,
+      icon('system', SMALL.label, 'var(--t2)'),
+      word(`${system.isOn ? '−' : '+'}${system.count}`, SMALL.label, 'var(--t2)'),
+    );
+  const extras = [
+    ...(facts.length > 0
+      ? []
+      : [
+          [toggle, cpuBox(cpu, true)],
+          [toggle, cpuBox(cpu, false)],
+        ]),
+    [toggle],
+    [],
+  ];
+  const line = (inline: readonly Box[]) =>
+    firstFitting(extras, { width }, (more) => row({ gap: 6 }, title, SPACER, ...inline, ...more));
+  return firstFitting([remarks.length, 1, 0], { width }, (count) =>
+    column(
+      { gap: 2 },
+      line(remarks.slice(0, count)),
+      remarks.length > count && wrapped(width, 3, remarks.slice(count)),
+    ),
+  );
+}
+
+function programsBox({ programs }: MachineView, scale: Scale, width: number): Child {
+  if (programs.length === 1 && !programs[0]?.isSubject) return false;
+  const boxes = (form: PartForm) => programs.map((program) => partBox(program, form, scale));
+  const line = firstFitting(['chip', 'name', 'icon'] as const, { width }, (form) =>
+    row({ gap: PROGRAM_GAP }, ...boxes(form)),
+  );
+  return line.width <= width ? line : wrapped(width, 6, boxes('icon'));
+}
+
+/** A failure never folds away. */
+function markOf({ notes, facts, pods }: MachineView): Child {
+  const note = facts.find(({ tone }) => tone !== 'plain') ?? notes[0];
+  const failing = pods.find(({ state }) => state === 'failing');
+  if (failing && note?.tone !== 'bad')
+    return { ...failureMark(13), ...podOptions(failing), width: 13, height: 13 };
+  return note && icon(note.icon ?? note.tone, 13, TONES[note.tone]);
+}
+
+function cellBox(node: MachineView, room: Size, own: BoxOptions): Box {
+  const [width, height] = [room.width - 6, room.height - 1];
+  const isRow = height < 30;
+  const names = [node.name, node.name.slice(node.name.lastIndexOf('-') + 1), ''];
+  const mark = markOf(node);
+  const title = firstFitting(names, { width: isRow ? Math.max(26, width / 2.5) : width, height }, (name) =>
+    row(
+      { gap: 2, width: isRow && name !== '' ? 24 : 0 },
+      name !== '' && word(name, SMALL.label, 'var(--t2)'),
+      mark,
+    ),
+  );
+  const dots = podDots(
+    node.pods.filter(({ key }) => !mark || key !== mark.target?.id),
+    isRow ? { width: width - title.width, height: height - 2 } : { width, height: height - title.height },
+  );
+  return (isRow ? row : column)({ ...own, padding: [0.5, 3] }, title, dots);
+}
+
+export function nodeCard(node: MachineView, room: Size, scale: Scale): Box {
+  const { name, target, emphasis, notes, pods, volumes } = node;
+  const paint = cardSurface(
+    emphasis,
+    notes.some(({ tone }) => tone === 'bad'),
+  );
+  const own = { id: nodeId(name), target, width: room.width, height: room.height, paint };
+  if (room.width < NODE_CARD_MIN.width || room.height < NODE_CARD_MIN.height)
+    return cellBox(node, room, { ...own, paint: { ...paint, radius: 5 } });
+  const [inset, gap] = [room.width > 240 ? 16 : 13, room.height > 110 ? scale.gap : 2];
+  const width = room.width - 2 * inset;
+  const forms = emphasis === 'subject' ? (['full'] as const) : (['full', 'closed', 'brief'] as const);
+  return firstFitting(forms, room, (form) => {
+    const header = headerBox(node, scale, width, form === 'brief');
+    const programs = form === 'full' && programsBox(node, scale, width);
+    const free = room.height - header.height - 3 * gap - (programs ? programs.height + gap : 0);
+    const padding = free > 70 ? 5 : 0;
+    const least = pods.some(({ role }) => role === 'subject')
+      ? scale.subject * 2.6
+      : emphasis === 'subject' && programs
+        ? 12
+        : 24;
+    const content =
+      pods.length + volumes.length > 0
+        ? podTray(node, { width: width - 2 * padding, height: Math.max(least, free - 2 * padding) }, scale)
+        : free > 20 &&
+          centred({ grow: 1 }, clipped(node.emptyText, SMALL.label, width - 2 * padding, 'var(--t2)'));
+    return column(
+      { ...own, padding: [gap, inset], gap },
+      header,
+      column({ id: `tray:${name}`, grow: 1, padding, ...(padding > 0 && { paint: TRAY_SURFACE }) }, content),
+      programs,
+    );
+  });
+}
