@@ -2,6 +2,7 @@
 import { performAndAdvance, waitForWorld } from '../scripts/browser/moments.ts';
 import { chooseInPaceMenu, expectPace } from './support/controls.ts';
 import { expectAccessible } from './support/axe.ts';
+import { shareLink } from './support/share.ts';
 import { terminalOf, typeLine } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
 
@@ -127,5 +128,42 @@ test('the pace settings open clear of Back, Play and Next', async ({ page }) => 
     for (const name of ['Back', 'Play', 'Next'])
       await page.getByRole('button', { name, exact: true }).click({ trial: true, timeout: 10_000 });
     await page.keyboard.press('Escape');
+  }
+});
+
+test('a link and an embed open the scheduling step that was on screen', async ({ page, context }) => {
+  await typeLine(page, CREATE);
+  await page.getByRole('button', { name: `Replay: ${CREATE}` }).click();
+  // A replay goes to its first step once it has been computed.
+  await page.waitForFunction(() => window.__orrery.playhead.isReplaying && window.__orrery.playhead.playing);
+  await page.getByRole('button', { name: /^kube-scheduler binds/ }).click();
+  await page.getByRole('button', { name: 'Expand' }).click();
+  await page
+    .getByRole('button', { name: /^Score/ })
+    .first()
+    .click();
+  const caption = { name: 'What happens and why' };
+  const sentence = await page.getByRole('region', caption).getByRole('paragraph').first().innerText();
+  const inReplay = new URL(await shareLink(page)).hash;
+  // The same step, as Show scheduling has it.
+  await page.keyboard.press('Escape');
+  const place = await page.evaluate(() => ({
+    us: window.__orrery.playhead.us,
+    inside: window.__orrery.state.inside,
+  }));
+  await page.getByRole('button', { name: 'Back to live' }).click();
+  await page.evaluate(({ us, inside }) => {
+    window.__orrery.playhead.pause();
+    window.__orrery.playhead.seek(us);
+    window.__orrery.set({ inside });
+  }, place);
+  const inDecision = new URL(await shareLink(page)).hash;
+  await page.close();
+  for (const path of [`/${inReplay}`, `/?embed=1${inReplay}`, `/?embed=1${inDecision}`]) {
+    const other = await context.newPage();
+    await other.goto(path);
+    await expect(other.locator('section[data-motion="score"]')).toBeVisible();
+    await expect(other.getByRole('region', caption)).toContainText(sentence);
+    await other.close();
   }
 });

@@ -6,12 +6,12 @@ type Component = ComponentType<ComponentProps<typeof PodScene>>;
 
 let loaded: Component | undefined;
 
-async function load(): Promise<Component> {
+export async function loadPodScene(): Promise<Component> {
   loaded = (await import('../ui/scene/pod-scene.tsx')).PodScene;
   return loaded;
 }
 
-const LazyPodScene = lazy(async () => ({ default: await load() }));
+const LazyPodScene = lazy(async () => ({ default: await loadPodScene() }));
 
 /** A lazy component suspends once even if its module is there. */
 export const podSceneComponent = (): Component => loaded ?? LazyPodScene;
@@ -21,7 +21,7 @@ export function useIsPodSceneSettled(isWanted: boolean): boolean {
   const [isSettled, setSettled] = useState(loaded !== undefined);
   useEffect(() => {
     const settle = () => setSettled(true);
-    if (isWanted && !isSettled) void load().then(settle, settle);
+    if (isWanted && !isSettled) void loadPodScene().then(settle, settle);
   }, [isWanted, isSettled]);
   return isSettled;
 }

@@ -44,19 +44,26 @@ export async function watchUrl(session: Session, opened: SharedMoment | null): P
   window.addEventListener('hashchange', () => void openPasted(session));
   if (opened === null && problem === null) return;
   leaveAddress();
-  const { compareRuns, showLinkError } = await import('../ui/session/open-moment.ts');
+  const { showLinkError } = await import('../ui/session/open-moment.ts');
   if (problem !== null) showLinkError(session, problem);
   problem = null;
-  if (opened !== null) await compareRuns(session, opened);
+  if (opened !== null) await finishOpening(session, opened);
 }
+
+const finishOpening = async (session: Session, moment: SharedMoment): Promise<void> =>
+  (await import('./share/finish-opening.ts')).finishOpening(session, moment);
 
 async function openPasted(session: Session): Promise<void> {
   const moment = await readMomentFromUrl();
   if (moment === null && problem === null) return;
-  const { openMoment, showLinkError } = await import('../ui/session/open-moment.ts');
+  const { showLinkError } = await import('../ui/session/open-moment.ts');
   if (problem !== null) showLinkError(session, problem);
   problem = null;
-  if (moment !== null) await openMoment(session, moment);
+  if (moment !== null) {
+    session.set({ overlay: null });
+    await session.openShared(moment);
+    await finishOpening(session, moment);
+  }
   leaveAddress();
 }
 

@@ -24,7 +24,9 @@ export async function resolveEmbedContent(hash: string): Promise<EmbedContent> {
     if (moment !== null) {
       const told = moment.view.lesson ?? null;
       // An embedded page has only the map, in slow motion.
-      const { mode: _mode, view: _view, ...view } = moment.view;
+      const { mode: _mode, view: canvas, ...view } = moment.view;
+      // The Objects view replays the main steps at any depth.
+      if (moment.replay !== undefined && canvas === 'objects') view.depth = 1;
       const lesson = told === null ? null : ((await openLesson(told)) ?? null);
       return { ...nothing, moment: { ...moment, view }, lesson };
     }

@@ -4,5 +4,9 @@ import type { Session } from '../../ui/session/session.ts';
 
 /** What is told, as the surrounding page counts it: the free story's first beat, before anything was done, is none. */
 export function embedSteps({ storySteps, state }: Session): readonly StoryStep[] {
-  return state.lesson === null ? storySteps.filter(({ event }) => event !== 0) : storySteps;
+  // A replay ends with a copy of its last step.
+  if (state.replay !== null) return storySteps.slice(0, -1);
+  return state.lesson === null && state.inside === null
+    ? storySteps.filter(({ event }) => event !== 0)
+    : storySteps;
 }

@@ -14,16 +14,15 @@ import { memoryJournal } from '../../ui/storage/journal.ts';
 import type { EnginePort } from '../../ui/session/engine-port.ts';
 import type { Session } from '../../ui/session/session.ts';
 import { whenReady } from '../../ui/session/when-ready.ts';
+import { DecisionView } from '../decision-view.tsx';
 import { ErrorBoundary } from '../error-boundary.tsx';
+import { loadPodScene } from '../load-pod-scene.ts';
 import { makeSession } from '../make-session.ts';
 import { readPreferences } from '../preferences.ts';
 import { RestoreCover } from '../restore-cover.tsx';
 import css from './embed.module.css';
 import { allowPageScroll } from './touch-scroll.ts';
 
-const DecisionStory = lazy(async () => ({
-  default: (await import('../../ui/xray/scheduler/decision-story.tsx')).DecisionStory,
-}));
 const XRay = lazy(async () => ({ default: (await import('../../ui/xray/xray.tsx')).XRay }));
 
 /** Starts the page that other pages show. It keeps nothing: a visit to it is no session of the reader's. */
@@ -36,6 +35,8 @@ export async function bootEmbedded(engine: EnginePort): Promise<void> {
   document.documentElement.lang = locale;
   // What the surrounding page hears is said at once: the language must be here.
   await loadCatalog(locale).catch(() => undefined);
+  // The scene supplies the steps, which the host may ask for as soon as the frame is ready.
+  if (moment?.view.inside) await loadPodScene().catch(() => undefined);
   const session = makeSession(engine, {
     journal: memoryJournal(),
     // As on a projector nothing stands beside the map, and its letters must be read from small pictures, too.
@@ -106,7 +107,7 @@ function Map() {
       <ErrorBoundary resetKey={inside ?? xray ?? 'map'}>
         <Suspense fallback={null}>
           {inside !== null ? (
-            <DecisionStory pod={inside} />
+            <DecisionView pod={inside} />
           ) : xray === null ? (
             <ClusterPicture isFixed />
           ) : (

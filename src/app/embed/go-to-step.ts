@@ -14,7 +14,8 @@ export async function goToStep(session: Session, number: number): Promise<void> 
     const goal = storySteps[number - 1] ?? storySteps.at(-1);
     playhead.pause();
     if (goal !== undefined) playhead.seek(goal.standUs);
-    if (storySteps.length >= number || storySteps.at(-1)?.ending === 'done') return;
+    const isComplete = session.state.replay !== null || storySteps.at(-1)?.ending === 'done';
+    if (storySteps.length >= number || isComplete) return;
     const more = moreThan(session, storySteps.length);
     playhead.step(1, 'storyStep');
     // oxlint-disable-next-line no-await-in-loop -- a lesson does its next act when the last thing was told

@@ -26,6 +26,11 @@ export async function openEmbedContent(
     }
     playLesson(session, lesson);
   }
+  if (moment?.replay !== undefined) {
+    const { resumeReplay } = await import('../../ui/panels/transport/start-replay.ts');
+    // An embed has no button that would start the replay again.
+    return resumeReplay(session, moment, { staysOpen: true });
+  }
   const step = place.step ?? (lesson !== null && moment === null ? 1 : 0);
   if (step === 0) return;
   // Without a lesson the story is that of the first Pod.

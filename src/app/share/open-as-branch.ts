@@ -1,7 +1,7 @@
 import { translatorFor } from '../../ui/kit/i18n.ts';
-import { compareRuns } from '../../ui/session/open-moment.ts';
 import type { Session } from '../../ui/session/session.ts';
 import type { SharedMoment } from '../../ui/storage/shared-moment.ts';
+import { finishOpening } from './finish-opening.ts';
 import './texts.ts';
 
 /**
@@ -13,6 +13,5 @@ export async function openAsBranch(session: Session, moment: SharedMoment): Prom
   const name = moment.by ?? named?.name ?? translatorFor(session.state.locale)('state.beside.none');
   session.set({ overlay: null });
   await session.openAsBranch(moment, name);
-  // Files are kept for a long time, and a later release may compute a different run.
-  await compareRuns(session, moment);
+  await finishOpening(session, moment);
 }

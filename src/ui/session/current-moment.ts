@@ -3,6 +3,7 @@ import { LIMITS } from '../../base/limits.ts';
 import type { SessionRecord } from '../../protocol/action.ts';
 import { userBookmarksOnBranch } from '../storage/user-bookmark-list.ts';
 import type { Session } from './session.ts';
+import { sharedReplayOf } from './shared-replay.ts';
 import {
   INSTANT_MAX_US,
   type MomentRecord,
@@ -23,6 +24,7 @@ export async function currentMomentRecord(
   const { clusters, trace, playhead } = session;
   const atUs = given.atUs ?? Math.floor(playhead.us);
   const playedToUs = Math.min(Math.floor(playhead.playedToUs), INSTANT_MAX_US);
+  const replay = given.atUs === undefined ? sharedReplayOf(session) : undefined;
   const record = await branchRecord(session);
   const { state } = session;
   const view = {
@@ -35,7 +37,9 @@ export async function currentMomentRecord(
     depth: state.depth,
     locale: state.locale,
     lesson: state.lesson,
-    inside: state.inside,
+    // A replay opens the decision by itself.
+    inside: replay === undefined ? state.inside : null,
+    replay,
     mode: state.mode,
     view: state.view,
     layer: state.layer,

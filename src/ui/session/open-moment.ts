@@ -17,13 +17,6 @@ export function showLinkError(session: Session, problem: UnreadableLinkError | n
   }
 }
 
-/** Opens a moment in a page that shows something else. */
-export async function openMoment(session: Session, moment: SharedMoment): Promise<void> {
-  session.set({ overlay: null });
-  await session.openShared(moment);
-  await compareRuns(session, moment);
-}
-
 /** Tells the user, at the end of the moment's replay, if the run differs from the sender's. */
 export function compareRuns(session: Session, { saved, made }: SharedMoment): Promise<void> {
   const compare = () => {

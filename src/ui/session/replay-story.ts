@@ -4,6 +4,7 @@ import { type Translate, translatorFor } from '../kit/i18n.ts';
 import { narratedSteps, withTitle } from '../narration/outline/outline.ts';
 import { commandSteps } from '../narration/replay-steps.ts';
 import { readingSeconds, type StorySource, type StoryStep, storyStepAt } from '../narration/story-step.ts';
+import type { Expansion } from '../storage/shared-moment.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import type { Session } from './session.ts';
 
@@ -12,13 +13,6 @@ export interface StoryReader {
   readonly stepsOf: (trace: TraceWindow, action: NoteEvent, t: Translate) => readonly StoryStep[];
   readonly endOf: (trace: TraceWindow, action: NoteEvent) => number;
   readonly decisionOf: (trace: TraceWindow, pod: string) => readonly StoryStep[];
-}
-
-interface Expansion {
-  /** Where the expanded step holds. */
-  readonly returnUs: number;
-  /** Set if the user has opened this Pod's scheduling instead of the step's own details. */
-  readonly pod?: string | undefined;
 }
 
 export class ReplayStory implements StorySource {
@@ -35,6 +29,10 @@ export class ReplayStory implements StorySource {
     this.#session = session;
     this.#action = action;
     this.#reader = reader;
+  }
+
+  get expansions(): readonly Expansion[] {
+    return this.#expansions;
   }
 
   get isExpanded(): boolean {
@@ -91,15 +89,15 @@ export class ReplayStory implements StorySource {
     const steps = this.storySteps();
     const expansion = { returnUs: storyStepAt(steps, playhead.us)?.standUs ?? playhead.us, pod };
     const [first] = this.#detailsOf(steps, expansion);
-    if (first !== undefined) this.#show([...this.#expansions, expansion], first.standUs);
+    if (first !== undefined) this.show([...this.#expansions, expansion], first.standUs);
   }
 
   collapse(): void {
     const last = this.#expansions.at(-1);
-    if (last !== undefined) this.#show(this.#expansions.slice(0, -1), last.returnUs);
+    if (last !== undefined) this.show(this.#expansions.slice(0, -1), last.returnUs);
   }
 
-  #show(expansions: readonly Expansion[], us: number): void {
+  show(expansions: readonly Expansion[], us: number): void {
     const { playhead } = this.#session;
     this.#expansions = expansions;
     // First, because the old position may be past the end of the new steps.

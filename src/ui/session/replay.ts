@@ -1,5 +1,6 @@
 /** Replays a command or a fault in slow motion and returns to now. It only moves the playhead. */
 import { isPodMotion, storyStepAt } from '../narration/story-step.ts';
+import type { Expansion } from '../storage/shared-moment.ts';
 import { endReplay } from './end-replay.ts';
 import { lookAhead } from './look-ahead.ts';
 import { ReplayStory, type StoryReader } from './replay-story.ts';
@@ -13,11 +14,19 @@ const LOOK_AHEAD_MAX_IN_US = 400_000_000;
 const sayNothingToReplay = (session: Session): void =>
   session.say({ id: 'replay', tone: 'note', text: { code: 'transport.replay.nothing' } });
 
+export interface ReplayOptions {
+  /** Opens paused at this place, instead of playing from the start. */
+  readonly position?: { readonly us: number; readonly expansions: readonly Expansion[] };
+  /** The playhead stops at both ends instead of leaving the replay. */
+  readonly staysOpen?: boolean;
+}
+
 /** Resolves when the replay has started. */
 export async function replayAction(
   session: Session,
   prompt: Replay['prompt'],
   reader: StoryReader,
+  options?: ReplayOptions,
 ): Promise<void> {
   const { playhead, trace } = session;
   if (focusClusterOf(session, prompt) || playhead.isActing) await whenEngineIdle(session);
@@ -47,14 +56,37 @@ export async function replayAction(
   const isValid = await lookAhead(session, prompt.atUs + LOOK_AHEAD_MAX_IN_US, isKnown);
   if (isOver()) return;
   story.isLoaded = true;
-  const [first] = session.storySteps;
-  if (!isValid || first === undefined) {
+  if (!isValid || session.storySteps.length === 0) {
     endReplay(session);
     return sayNothingToReplay(session);
   }
-  playhead.seek(session.state.reducedMotion ? first.standUs : first.atUs);
-  followReplay(session, replay, story);
-  if (!session.state.reducedMotion) playhead.play();
+  begin(session, replay, story, options);
+}
+
+function begin(
+  session: Session,
+  replay: Replay,
+  story: ReplayStory,
+  { position, staysOpen = false }: ReplayOptions = {},
+): void {
+  const { playhead, storySteps, state } = session;
+  const [first] = storySteps;
+  if (position !== undefined) {
+    story.show(position.expansions, position.us);
+    pauseWithinSteps(session);
+  } else if (first !== undefined) playhead.seek(state.reducedMotion ? first.standUs : first.atUs);
+  followReplay(session, replay, story, staysOpen);
+  if (position === undefined && !state.reducedMotion) playhead.play();
+}
+
+/** Outside the replay's steps, goes to the nearest one. */
+function pauseWithinSteps({ playhead, storySteps, state }: Session): void {
+  const [first, last] = [storySteps[0], storySteps.at(-2)];
+  if (first === undefined || last === undefined) return;
+  playhead.seek(
+    Math.max(state.replay?.prompt.atUs ?? 0, Math.ceil(first.atUs), Math.min(playhead.us, last.standUs)),
+  );
+  playhead.pause();
 }
 
 /** With several clusters, the narrator sees only the one in focus. Returns true if the focus changes. */
@@ -67,22 +99,25 @@ function focusClusterOf(session: Session, prompt: Replay['prompt']): boolean {
 }
 
 /** Shows the scene during the steps of the decision, and ends the replay when the playhead leaves it. */
-function followReplay(session: Session, replay: Replay, story: ReplayStory): void {
+function followReplay(session: Session, replay: Replay, story: ReplayStory, staysOpen: boolean): void {
   const { playhead } = session;
   const isOver = () => session.state.replay !== replay || !playhead.isReplaying;
   let openPod: string | null = null;
-  const stopFollowingPlayhead = playhead.subscribe(() => {
+  const follow = (): void => {
     if (isOver()) return stopFollowingPlayhead();
     const steps = story.storySteps();
     const { us } = playhead;
-    if (us < replay.prompt.atUs) return endReplay(session, { staysHere: true });
-    if (us >= (steps.at(-1)?.atUs ?? 0)) return story.isExpanded ? story.collapse() : endReplay(session);
+    const isPastEnd = us >= (steps.at(-1)?.atUs ?? 0);
+    if (isPastEnd && story.isExpanded) return story.collapse();
+    if (isPastEnd || us < replay.prompt.atUs)
+      return staysOpen ? pauseWithinSteps(session) : endReplay(session, { staysHere: !isPastEnd });
     const step = storyStepAt(steps, us);
     const pod = step !== undefined && isPodMotion(step) ? step.subject : null;
     if (pod === openPod) return;
     openPod = pod;
     session.set({ inside: pod });
-  });
+  };
+  const stopFollowingPlayhead = playhead.subscribe(follow);
   const stopFollowingUser = session.store.subscribe(({ inside }, before) => {
     if (isOver()) return stopFollowingUser();
     if (inside === before.inside || inside === openPod) return;
@@ -90,4 +125,5 @@ function followReplay(session: Session, replay: Replay, story: ReplayStory): voi
     if (inside === null) story.collapse();
     else story.expand(inside);
   });
+  follow();
 }

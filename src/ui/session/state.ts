@@ -13,6 +13,7 @@ import type {
   RosterEntry,
 } from '../../protocol/update.ts';
 import { type CardArrangement, DEFAULT_ARRANGEMENT } from '../storage/card-arrangement.ts';
+import type { Expansion } from '../storage/shared-moment.ts';
 import type { UserBookmark } from '../storage/user-bookmark.ts';
 import type { PauseCondition } from '../playback/pause-conditions.ts';
 import type { LogEvent, NoteEvent } from '../../protocol/trace.ts';
@@ -67,7 +68,7 @@ export interface Replay {
   readonly returnUs: number;
   readonly returnPace: PaceSettings;
   readonly wasPlaying: boolean;
-  readonly story: StorySource;
+  readonly story: StorySource & { readonly expansions: readonly Expansion[] };
 }
 
 export interface LabRules {

@@ -16,10 +16,28 @@ export interface SharedView {
   readonly layer?: (typeof ARCHITECTURE_LAYERS)[number];
 }
 
+export interface Expansion {
+  /** Where the expanded step holds. */
+  readonly returnUs: number;
+  /** Set if the user has opened this Pod's scheduling instead of the step's own details. */
+  readonly pod?: string | undefined;
+}
+
+/** An open replay. Its step and progress follow from the moment's instant. */
+export interface SharedReplay {
+  /** When the command or fault began. Event IDs are not stored, because they change between releases. */
+  readonly atUs: number;
+  /** Which of the commands and faults at that instant, from 0. */
+  readonly index: number;
+  /** Outermost first. */
+  readonly expansions: readonly Expansion[];
+}
+
 /** A moment opened from a link: a whole session and its view settings. */
 export interface SharedMoment {
   readonly saved: SavedSession;
   readonly view: Partial<SharedView>;
+  readonly replay?: SharedReplay;
   /** The sender's name, if they gave one. */
   readonly by?: string;
   /** The sender's release and run fingerprint. */

@@ -7,7 +7,7 @@ import { ARCHITECTURE_LAYERS } from '../../../protocol/step-view.ts';
 import type { Action, JournalEntry, SessionRecord, SessionStep } from '../../../protocol/action.ts';
 import { DEFAULT_ARRANGEMENT, type CardMoves } from '../card-arrangement.ts';
 import type { UserBookmark } from '../user-bookmark.ts';
-import type { SharedMoment, SharedView } from '../shared-moment.ts';
+import type { SharedMoment, SharedReplay, SharedView } from '../shared-moment.ts';
 import type { RunProvenance } from '../provenance.ts';
 import type { Depth } from '../../narration/depth.ts';
 import { actionOrLine, UNKNOWN_NAME } from './action-schema.ts';
@@ -22,6 +22,7 @@ export interface MomentView extends SharedView {
   readonly branch: string;
   readonly marks: readonly Pick<UserBookmark, 'atUs' | 'name'>[];
   readonly moves?: CardMoves;
+  readonly replay?: SharedReplay | undefined;
   readonly made: RunProvenance;
   /** The name of whoever shares it; empty if they gave none. */
   readonly by?: string;
@@ -35,6 +36,7 @@ const MARKS_MAX = 1_000;
 const MOVES_MAX = 500;
 const MOVE_MAX_IN_PX = 100_000;
 const NODES_MAX = 100;
+const EXPANSIONS_MAX = 100;
 const NAME_MAX = 60;
 /** The only branch of a session that came by an address. */
 const BRANCH = 'main';
@@ -67,6 +69,7 @@ export function toMomentRecord(
     ...(view.mode === 'playground' ? { mode: view.mode } : {}),
     ...(view.view === undefined || view.view === 'cluster' ? {} : { view: view.view }),
     ...(view.view === 'architecture' && view.layer !== undefined ? { layer: view.layer } : {}),
+    ...(view.replay && { replay: view.replay }),
     ...(by === '' ? {} : { by }),
   };
 }
@@ -101,6 +104,12 @@ const cardMoves = convert(
   (moves): CardMoves => Object.fromEntries(moves.map(([card, x, y]) => [card, [x, y]])),
 );
 
+const sharedReplay = openMapping({
+  atUs: instant,
+  index: integer(0, LIMITS.sharedActions),
+  expansions: listUpTo(EXPANSIONS_MAX, openMapping({ returnUs: instant, pod: v.optional(string) })),
+});
+
 const momentRecord = openMapping({
   release: string,
   atUs: instant,
@@ -118,6 +127,7 @@ const momentRecord = openMapping({
   mode: v.optional(oneOf(['learn', 'playground'], UNKNOWN_NAME)),
   view: v.optional(oneOf(['cluster', 'objects', 'architecture'], UNKNOWN_NAME)),
   layer: v.optional(oneOf(ARCHITECTURE_LAYERS, UNKNOWN_NAME)),
+  replay: v.optional(sharedReplay),
   by: v.optional(string),
   run: string,
 });
@@ -125,7 +135,8 @@ const momentRecord = openMapping({
 /** Throws UnreadableLinkError at the first field that is wrong. `source` is the text of the record's file. */
 export function parseMomentRecord(value: unknown, source?: string): SharedMoment {
   const record = readRecord(momentRecord, value, { name: 'moment', source });
-  const { release, run, by, seed, world, acts, atUs, playedToUs, branch, marks, moves, ...view } = record;
+  const { release, run, by, seed, world, acts, atUs, playedToUs, branch, marks, moves, replay, ...view } =
+    record;
   const steps: SessionStep[] = acts.map((act) => ({ kind: 'act', playedToUs: act.atUs, ...act }));
   if (branch !== BRANCH) steps.push({ kind: 'rename-branch', branch: BRANCH, name: branch });
   const made = { release, run };
@@ -141,6 +152,7 @@ export function parseMomentRecord(value: unknown, source?: string): SharedMoment
     saved: { steps, place },
     view: { ...view, lesson: view.lesson ?? null, inside: view.inside ?? null },
     made,
+    ...(replay && { replay }),
     ...(by === undefined ? {} : { by: by.slice(0, NAME_MAX) }),
   };
 }

@@ -183,6 +183,16 @@ describe('an address that cannot be opened says why', () => {
       '“locale” has the unknown value “constructor”',
     ],
     ['its depth is none', () => doctored({ depth: 1.5 }), '“depth” must be an integer from 1 to 3'],
+    [
+      'its replay has no time',
+      () => doctored({ replay: { index: 0, expansions: [] } }),
+      '“replay.atUs” is missing',
+    ],
+    [
+      'an expansion has a bad time',
+      () => doctored({ replay: { atUs: 1, index: 0, expansions: [{ returnUs: 'x' }] } }),
+      '“replay.expansions[0].returnUs” must be an integer',
+    ],
     ['its acts are none', () => doctored({ acts: { length: 1 } }), '“acts” must be a list'],
     ['its acts run backwards', () => acts([9, 'a'], [8, 'b']), '“acts[1][0]” must be an integer from 9'],
     [

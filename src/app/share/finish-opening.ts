@@ -1,0 +1,19 @@
+import { compareRuns } from '../../ui/session/open-moment.ts';
+import type { Session } from '../../ui/session/session.ts';
+import { guestIdOf } from '../../ui/storage/guest-session.ts';
+import type { SharedMoment } from '../../ui/storage/shared-moment.ts';
+
+/** Once a moment's run has been computed, compares it with the sender's and opens its replay, if it has one. */
+export async function finishOpening(session: Session, moment: SharedMoment): Promise<void> {
+  await compareRuns(session, moment);
+  if (moment.replay === undefined) return;
+  const { resumeReplay } = await import('../../ui/panels/transport/start-replay.ts');
+  // The user may have cancelled, or opened something else.
+  if (session.state.guest !== guestIdOf(moment)) return;
+  // The steps depend on these two, and a moment that opens as a branch has not set them.
+  const { depth = session.state.depth, view = 'cluster' } = moment.view;
+  session.isLending = true;
+  session.set({ depth, view });
+  session.isLending = false;
+  await resumeReplay(session, moment);
+}
