@@ -182,7 +182,7 @@ test('undo takes an act back, redo does it again, reset begins afresh', async ({
   await expect(
     page
       .getByRole('region', { name: 'What happens and why' })
-      .getByRole('button', { name: 'Run your first Pod' }),
+      .getByRole('button', { name: 'Show the introduction' }),
   ).toBeVisible();
   expect((await hashesAt(page, [12_000_000]))[0]).toEqual(booted);
 });

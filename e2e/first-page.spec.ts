@@ -79,3 +79,20 @@ test('saved work opens instead of the first page, which #intro still shows', asy
   await waitForWorld(next);
   await expect(scene).toHaveAttribute('data-motion', 'submit');
 });
+
+test('Learn leads to the lessons and from there to the same first page, which replaces no work', async ({
+  page,
+}) => {
+  const button = (name: string) => page.getByRole('button', { name });
+  await page.goto('/');
+  await button('Skip to the Playground').click();
+  await waitForWorld(page);
+  for (const output of ['created', 'already exists']) {
+    await page.getByRole('radio', { name: 'Learn' }).click();
+    await expect(button('Step through my own cluster')).toBeVisible();
+    await button('Show the introduction').click();
+    await expect(page.getByRole('region', { name: 'The path of Pod web' })).toBeVisible();
+    await button('Skip to the Playground').click();
+    expect(await runInTerminal(page, 'kubectl create configmap mine')).toContain(output);
+  }
+});

@@ -18,9 +18,7 @@ const POST = { where: { kind: 'hop', verb: 'POST', from: 'kubectl' }, at: 0.5, s
 
 test('one click leads from an empty cluster to a running Pod', async ({ page }) => {
   await page.goto('/');
-  const start = page
-    .getByRole('region', { name: 'What happens and why' })
-    .getByRole('button', { name: 'Run your first Pod' });
+  const start = page.getByRole('button', { name: 'Run an nginx Pod' });
   await expect(start).toBeEnabled();
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await start.click();

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { waitForWorld } from '../scripts/browser/moments.ts';
+import { waitForWorld, runPod } from '../scripts/browser/moments.ts';
 import { nodeOf, phaseOf } from './support/pods.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { expectActionCount, advanceBy, goToInstant } from './support/time.ts';
@@ -14,17 +14,14 @@ test.beforeEach(async ({ page }) => {
 
 const caption = (page: Page) => page.getByRole('region', { name: 'What happens and why' });
 const nextStep = (page: Page) => caption(page).getByRole('button', { name: 'Next', exact: true });
-const firstPod = (page: Page) => page.getByRole('button', { name: 'Run your first Pod' });
 
-test('one button, the demos and a promise; Next alone leads to Running', async ({ page }) => {
-  await expect(firstPod(page)).toHaveCount(1);
+test('in the user’s own cluster, Next alone leads to Running', async ({ page }) => {
   await expect(page.getByRole('complementary', { name: 'Or pick a lesson' })).toBeVisible();
-  await expect(page.getByRole('list', { name: 'What will happen' }).getByRole('listitem')).toHaveCount(4);
   await expect(page.locator('#transport')).toHaveCount(0);
   await expect(page.getByRole('complementary', { name: 'Inspector' })).toHaveCount(0);
 
   const heights = new Set([(await caption(page).boundingBox())?.height]);
-  await firstPod(page).click();
+  await runPod(page);
   await expect(nextStep(page)).toBeVisible();
   let presses = 0;
   while (await nextStep(page).isVisible()) {
@@ -45,7 +42,7 @@ test('one button, the demos and a promise; Next alone leads to Running', async (
 test('who is in a hurry is at the end in three clicks, and goes on from there', { tag: '@full' }, async ({
   page,
 }) => {
-  await firstPod(page).click();
+  await runPod(page);
   await page.getByRole('list', { name: 'Chapters' }).getByRole('button', { name: 'Running' }).click();
   await expect(caption(page)).toContainText('Pod web is Running.');
 
@@ -69,9 +66,10 @@ test('who is in a hurry is at the end in three clicks, and goes on from there', 
     .toBe(3);
 });
 
-test('a click before the cluster is there counts', { tag: '@full' }, async ({ page }) => {
+test('a command before the cluster is there counts', { tag: '@full' }, async ({ page }) => {
   await page.reload();
-  await firstPod(page).click();
+  await page.waitForFunction(() => Object.hasOwn(window, '__orrery'));
+  await page.evaluate(() => void window.__orrery.runFirstPod());
   await expectActionCount(page, 1);
   await advanceBy(page, 1_000_000);
   const storedUs = await page.evaluate(

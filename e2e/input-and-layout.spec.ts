@@ -1,6 +1,6 @@
 /** End-to-end tests of moving cards, custom shortcuts, touch input and zoomed or narrow layouts. */
 import type { Locator, Page } from '@playwright/test';
-import { settle, waitForWorld } from '../scripts/browser/moments.ts';
+import { settle, waitForWorld, runPod } from '../scripts/browser/moments.ts';
 import { waitForCamera } from './support/camera.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { actionCount } from './support/time.ts';
@@ -153,7 +153,7 @@ const outOfReach = (page: Page): Promise<readonly string[]> =>
 test('a pause holds every pixel; at twice the size, and 320 px wide, nothing lies beyond the window in either language', {
   tag: '@full',
 }, async ({ stage: page }) => {
-  await page.getByRole('button', { name: 'Run your first Pod' }).click();
+  await runPod(page);
   await expect(
     page.getByRole('group', { name: 'Messages in flight' }).getByRole('button').first(),
   ).toBeVisible();

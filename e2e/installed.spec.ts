@@ -99,7 +99,7 @@ for (const [name, source, tag] of [
         const [output] = (await server.stdout.take(1).toArray()) as Buffer[];
         await page.goto(/http:\S+/.exec(String(output))?.[0] ?? '');
         await waitForWorld(page);
-        await expect(page.getByRole('button', { name: 'Run your first Pod' }).first()).toBeVisible();
+        await expect(page.getByRole('button', { name: 'Show the introduction' }).first()).toBeVisible();
         await expectCurrentRelease(await shareLink(page));
         // An open page would log an error when its server stops.
         await page.close();

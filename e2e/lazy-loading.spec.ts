@@ -1,6 +1,6 @@
 /** End-to-end tests of lazily loaded engine code. */
 import type { Page } from '@playwright/test';
-import { waitForWorld } from '../scripts/browser/moments.ts';
+import { waitForWorld, runPod } from '../scripts/browser/moments.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { actionCount, expectActionCount, advanceBy, hashesAt, nowUs } from './support/time.ts';
 
@@ -39,7 +39,7 @@ test('the code of an add-on is fetched when a cluster comes to have it, and no s
   expect(new Set(fetched.values())).toEqual(new Set(['in-container', 'manifests']));
   for (const url of fetched.keys()) ofFirstCluster.add(url);
   fetched.clear();
-  await page.getByRole('button', { name: 'Run your first Pod' }).click();
+  await runPod(page);
   await pass(page, 1, 10);
   expect(await ask(page, 'kubectl get pod web', 1)).toContain('Running');
   expect([...fetched]).toEqual([]);

@@ -31,6 +31,7 @@ test('the address opens and follows the mode and view, and switching loses nothi
 
   await radio(page, 'Learn').click();
   await expect(page).toHaveURL(/\/$/);
+  await page.getByRole('button', { name: 'Step through my own cluster' }).click();
   await expect(radio(page, 'Story')).toBeChecked();
   await expect(terminalOf(page)).toBeHidden();
   expect(await page.evaluate(() => window.__orrery.state.pace)).toBe('slow');

@@ -5,15 +5,14 @@ import type { Page } from '@playwright/test';
 import { NOTICES_FILE } from '../scripts/build/license-notices.ts';
 import { withUnpacked, writeOfflineZip } from '../scripts/build/offline.ts';
 import { waitForLab } from '../scripts/browser/labs.ts';
-import { waitForWorld } from '../scripts/browser/moments.ts';
+import { runPod } from '../scripts/browser/moments.ts';
 import { expectCurrentRelease, shareLink } from './support/share.ts';
 import { expect, test } from './support/test-fixture.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
 async function playFirstPod(page: Page): Promise<void> {
-  await waitForWorld(page);
-  await page.getByRole('button', { name: 'Run your first Pod' }).click();
+  await runPod(page);
   await page.getByRole('list', { name: 'Chapters' }).getByRole('button', { name: 'Running' }).click();
   await expect(page.getByRole('region', { name: 'What happens and why' })).toContainText(
     'Pod web is Running.',

@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { goToStoryStep, settle } from '../scripts/browser/moments.ts';
+import { goToStoryStep, settle, runPod } from '../scripts/browser/moments.ts';
 import { showSceneFrame, waitForFirstPage } from '../scripts/browser/scene.ts';
 import { smallTexts } from '../scripts/browser/small-texts.ts';
 import { textProblems } from '../scripts/browser/text-problems.ts';
@@ -53,7 +53,7 @@ test('a Pod in the user’s own cluster is readable on a phone, up to Running', 
   await expect(apiserver).toBeInViewport({ ratio: 1 });
   await expectReadable(page);
 
-  await page.getByRole('button', { name: 'Run your first Pod' }).tap();
+  await runPod(page);
   await expectActionCount(page, 1);
   await advanceBy(page, 10_000_000);
   await page.evaluate(() => window.__orrery.set({ inside: 'pods/default/web' }));

@@ -1,4 +1,5 @@
 import type { Locator } from '@playwright/test';
+import { runPod } from '../scripts/browser/moments.ts';
 import { skipFirstPage } from '../scripts/browser/skip-first-page.ts';
 import { expect, test } from './support/test-fixture.ts';
 
@@ -60,7 +61,7 @@ for (const { under, touch, least } of PLACES)
     await context.addInitScript(skipFirstPage);
     const page = await context.newPage();
     await page.goto('/');
-    await page.getByRole('button', { name: 'Run your first Pod' }).click();
+    await runPod(page);
     await page.keyboard.press('2');
     const heightOf = (target: Locator) => async () => (await target.boundingBox())?.height ?? 0;
     const terminal = page.getByRole('tab', { name: 'Terminal', exact: true });

@@ -41,6 +41,12 @@ export async function waitForWorld(page: Page): Promise<void> {
   );
 }
 
+/** Runs Pod `web` in the user's own cluster and lets it play. */
+export async function runPod(page: Page): Promise<void> {
+  await waitForWorld(page);
+  await page.evaluate(() => window.__orrery.runFirstPod());
+}
+
 /** Runs the first Pod and waits until its whole life is computed; the playhead is paused, wherever it is. */
 export async function computeFirstPodLifecycle(page: Page): Promise<void> {
   await waitForWorld(page);

@@ -35,11 +35,10 @@ async function enterLearn(session: Session): Promise<void> {
   else showHome(session);
 }
 
-/** Before the first action, the cluster's page lists the lessons itself. */
 function showHome(session: Session): void {
   setMode(session, 'learn');
-  const { lesson, hasActed, presenting } = session.state;
-  session.set({ isOnLearnHome: hasActed && lesson === null && presenting === null });
+  const { lesson, presenting } = session.state;
+  session.set({ isOnLearnHome: lesson === null && presenting === null });
   if (session.state.isOnLearnHome) session.playhead.pause();
 }
 

@@ -1,4 +1,4 @@
-import { ArrowRight } from 'lucide-react';
+import { ArrowRight, Play } from 'lucide-react';
 import { useEffect } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
@@ -13,6 +13,9 @@ const CLUSTER_FIELDS = [
   'lesson',
   'world',
   'branch',
+  'guest',
+  'hasActed',
+  'replay',
   'view',
   'xray',
   'inside',
@@ -38,6 +41,9 @@ export function LearnHome() {
     <main id="map" className={css.home} tabIndex={-1}>
       <header>
         <h2>{t('index.title')}</h2>
+        <Button look="quiet" icon={Play} onClick={() => session.set({ isOnFirstPage: true })}>
+          {t('shell.introduction')}
+        </Button>
         <Button look="quiet" onClick={() => session.set({ isOnLearnHome: false })}>
           {t('index.ownCluster')}
           <ArrowRight size={16} aria-hidden />

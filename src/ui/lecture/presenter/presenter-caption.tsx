@@ -69,7 +69,7 @@ function Buttons({ controller }: { readonly controller: PresenterController }) {
   const isFirst = useSessionState((state) => run === null && !state.hasActed && state.lesson === null);
   const hasTools = usePresenterState(controller, (state) => state.hasTools);
   const onStep = (direction: 1 | -1) => presenterCommands[direction === 1 ? 'next' : 'back'].run(controller);
-  const first = { icon: Play, onClick: () => onStep(1), children: t('shell.runFirstPod') };
+  const first = { icon: Play, onClick: () => onStep(1), children: t('shell.runPod') };
   return (
     <>
       <PlayerIconButton

@@ -31,9 +31,6 @@ interface ChapterStripProps {
   readonly children: ReactNode;
 }
 
-/** What the first visit promises. */
-const FIRST_VISIT_CHAPTERS = ['ask', 'store', 'choose', 'end'] as const;
-
 /** The chapters of the run below its sentence: what was reached and when, where one stands, what comes. */
 export function ChapterStrip({ caption, story, hasColumn, children }: ChapterStripProps) {
   const t = useText();
@@ -47,10 +44,7 @@ export function ChapterStrip({ caption, story, hasColumn, children }: ChapterStr
   if (!hasActed)
     return (
       <ProgressRow>
-        <RunProgress caption={caption} />
-        {hasColumn ? (
-          <span className={css.length}>{t('story.aMinute')}</span>
-        ) : (
+        {!hasColumn && (
           <Suspense fallback={null}>
             <LessonsButton />
           </Suspense>
@@ -89,15 +83,10 @@ export function SceneStrip({ children }: { readonly children: ReactNode }) {
 
 /** The steps of an open decision or of a lesson, or else the chapters of the run. */
 export function RunProgress({ caption }: { readonly caption: CaptionState }) {
-  const t = useText();
   const hasActed = useSessionState((state) => state.hasActed);
   const isDecision = useSessionState((state) => state.inside !== null);
   const position = caption.storyStep?.position;
-  if (!hasActed) {
-    const names = FIRST_VISIT_CHAPTERS.map((chapter) => t(`story.chapter.${chapter}`));
-    const groups = names.map((name): ProgressGroup => ({ name, marks: [{ label: name, state: 'later' }] }));
-    return <Progress label={t('story.promise')} groups={groups} />;
-  }
+  if (!hasActed) return null;
   if (isDecision) return <DecisionMarks />;
   return position === undefined ? <Milestones caption={caption} /> : <LessonProgress {...position} />;
 }

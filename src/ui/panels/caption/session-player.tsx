@@ -1,12 +1,11 @@
 import { Play } from 'lucide-react';
-import { lazy, type ReactNode, Suspense, useState } from 'react';
+import { lazy, type ReactNode, Suspense } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { isPodMotion } from '../../narration/story-step.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { stepStory } from '../../session/pace.ts';
 import { type CaptionState, useCaptionState } from '../../widgets/caption/caption-state.ts';
 import { type CaptionText, useCaptionText } from '../../widgets/caption/use-caption-text.ts';
-import { FirstPodCommand } from '../../widgets/kubectl/first-pod-button.tsx';
 import { Player, type PlayerLook } from '../player/player.tsx';
 import { PlayButton, StepButtons } from '../player/step-buttons.tsx';
 import { PaceMenu } from '../transport/pace-menu.tsx';
@@ -94,7 +93,7 @@ function AllButtons({
       {hasSteps || look === null ? (
         <Buttons caption={look === null ? null : caption} opening={opening} />
       ) : (
-        <FirstPod canPlay={hasTransport} />
+        <EmptyClusterButtons canPlay={hasTransport} />
       )}
     </>
   );
@@ -124,30 +123,15 @@ function suggestionsAfter(caption: CaptionState): ReactNode {
   );
 }
 
-/** The first screen's one button. It takes the click before the cluster is there. */
-function FirstPod({ canPlay }: { readonly canPlay: boolean }) {
+/** An untouched cluster has no steps yet, so its button leads to the first page. */
+function EmptyClusterButtons({ canPlay }: { readonly canPlay: boolean }) {
   const t = useText();
   const session = useSession();
-  const [isAsked, setAsked] = useState(false);
-  const ask = () => {
-    if (isAsked) return;
-    setAsked(true);
-    void session.runFirstPod().finally(() => setAsked(false));
-  };
+  const open = () => session.set({ isOnFirstPage: true });
   return (
     <>
       {canPlay && <PlayButton />}
-      <StepButtons
-        isAlone
-        onStep={ask}
-        instead={{
-          icon: Play,
-          'aria-busy': isAsked,
-          onClick: ask,
-          children: t(isAsked ? 'shell.firstPodComes' : 'shell.runFirstPod'),
-        }}
-      />
-      <FirstPodCommand />
+      <StepButtons isAlone onStep={open} instead={{ onClick: open, children: t('shell.introduction') }} />
     </>
   );
 }

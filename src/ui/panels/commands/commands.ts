@@ -74,7 +74,7 @@ function goUp(session: Session): void {
 
 /** Every command of the page, in the order of the palette. */
 export const pageCommands: readonly PageCommand[] = [
-  command('first-pod', 'do', 'shell.runFirstPod', '', (session) => void session.runFirstPod()),
+  command('first-pod', 'do', 'shell.runPod', '', (session) => void session.runFirstPod()),
   command('first-page', 'do', 'shell.firstPage.open', '', (session) => session.set({ isOnFirstPage: true })),
   command('undo', 'do', 'shell.undo', 'Ctrl Z', (session) => session.undo()),
   command('redo', 'do', 'shell.redo', 'Ctrl Y', (session) => session.redo()),

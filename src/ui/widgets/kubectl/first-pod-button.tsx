@@ -6,7 +6,7 @@ import { FIRST_POD_COMMAND } from '../../session/session.ts';
 import css from './command-button.module.css';
 import { CommandButton } from './command-button.tsx';
 
-/** What *Run your first Pod* stands for. Above several clusters it goes to the first of them, as `runFirstPod` does. */
+/** What *Run an nginx Pod* stands for. Above several clusters it goes to the first of them, as `runFirstPod` does. */
 export function useFirstPodCommand(): string {
   const below = useSessionState(({ cluster, clusters }) => (cluster === clusters[0] ? clusters[1] : ''));
   return commandForCluster(below ?? '', FIRST_POD_COMMAND);
@@ -22,7 +22,7 @@ export function FirstPodButton() {
   const session = useSession();
   return (
     <span className={css.pair}>
-      <Button onClick={() => void session.runFirstPod()}>{t('shell.runFirstPod')}</Button>
+      <Button onClick={() => void session.runFirstPod()}>{t('shell.runPod')}</Button>
       <FirstPodCommand />
     </span>
   );
