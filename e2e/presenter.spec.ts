@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
-import { computeFirstPodLifecycle, settle } from '../scripts/browser/moments.ts';
+import { computeFirstPodLifecycle, settle, waitForWorld } from '../scripts/browser/moments.ts';
 import { smallTexts } from '../scripts/browser/small-texts.ts';
+import { terminalOf, typeLine } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
 
 test.use({ viewport: { width: 1920, height: 1080 }, trace: 'off' });
@@ -41,4 +42,33 @@ test('a class reads everything from the last row, and the speaker steers it from
   await page.keyboard.press('Escape');
   await expect(page.getByRole('banner')).toBeVisible();
   await expect.poll(() => speaker.isClosed()).toBe(true);
+});
+
+test('a teacher runs a command, replays it, and acts on a Pod and a node without leaving Present', async ({
+  page,
+}) => {
+  const button = (name: string | RegExp) => page.getByRole('button', { name });
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.goto('/?mode=playground');
+  await waitForWorld(page);
+  await button(/^Present/).click();
+  await button('Tools').click();
+  await page.getByRole('toolbar', { name: 'Tools' }).getByRole('button', { name: 'Terminal' }).click();
+  await typeLine(page, 'kubectl run web --image=nginx:1.27');
+  expect((await page.locator('[data-panels]').boundingBox())?.height).toBeLessThan(110);
+
+  await button(/^Replay: /).click();
+  await expect(button('Back to live')).toBeVisible();
+  await expect(button(/^Next$/)).toHaveCount(1);
+  await page.keyboard.press('Escape');
+  await expect(button('Tools')).toBeVisible();
+
+  await button(/^Pod web, Running/).click();
+  await button(/^Delete/).click();
+  await expect(terminalOf(page)).toContainText('deleted');
+  await page.evaluate(() => window.__orrery.select({ kind: 'object', id: 'nodes/node-1' }));
+  await expect(button(/off.*node-1|node-1.*off/)).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(button(/off.*node-1|node-1.*off/)).toBeHidden();
+  await expect(button('Tools')).toBeVisible();
 });

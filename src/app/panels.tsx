@@ -9,7 +9,7 @@ import { permits } from '../ui/session/permissions.ts';
 import type { BottomTab } from '../ui/session/state.ts';
 import type { PageLayout } from './page-layout.ts';
 import { PanelGroup } from './panel-group.tsx';
-import { defaultPanelHeight, defaultPanelWidth } from './panel-layout.ts';
+import { defaultPanelHeight, defaultPanelWidth, PROMPT_HEIGHT_IN_PX } from './panel-layout.ts';
 import { menuItem } from './panel-menus.tsx';
 import css from './panels.module.css';
 import { type PanelSize, ResizeHandle } from './resize-handle.tsx';
@@ -28,7 +28,8 @@ export function Panels({ layout }: { readonly layout: PageLayout }) {
   const isOpen = layout.panels === 'open';
   const hasInspectorTab = isNarrow && !isDrawer;
   const tab = useSessionState((state) => state.bottomTab);
-  const size = useSizeOf(layout, tab);
+  const isPrompt = useIsPrompt(layout);
+  const size = useSizeOf(layout, tab, isPrompt);
   const [isMaximized, setMaximized] = useMaximized(isOpen, tab);
   const isInspecting = useSessionState((state) => state.selection !== null || tab === 'inspector');
   const offer = {
@@ -52,6 +53,7 @@ export function Panels({ layout }: { readonly layout: PageLayout }) {
       style={style as CSSProperties}
       aria-label={t('shell.panels')}
       data-panels={isMaximized ? 'maximized' : layout.panels}
+      data-prompt={isPrompt}
       data-beside={isBeside}
       data-below-caption={layout.caption === 'slim'}
     >
@@ -111,7 +113,20 @@ function useMaximized(isOpen: boolean, tab: BottomTab): readonly [boolean, (isMa
   return [chosen?.isMaximized ?? byDefault, (isMaximized) => setChosen({ context, isMaximized })];
 }
 
-function useSizeOf({ isBeside, isWire, isDrawer, hasTransport }: PageLayout, tab: BottomTab): PanelSize {
+/** In Present, the terminal is a strip for one command and its response. A lesson needs room for its output. */
+function useIsPrompt({ isPresentation }: PageLayout): boolean {
+  const isNarrow = useIsNarrow();
+  return useSessionState(
+    ({ bottomTab, splitTab, lesson }) =>
+      isPresentation && !isNarrow && lesson === null && bottomTab === 'terminal' && splitTab === null,
+  );
+}
+
+function useSizeOf(
+  { isBeside, isWire, isDrawer, hasTransport }: PageLayout,
+  tab: BottomTab,
+  isPrompt: boolean,
+): PanelSize {
   const isNarrow = useIsNarrow();
   const hasStoryLayout = usePermits('story');
   const isLargeText = useSessionState((state) => state.textSize === 'large');
@@ -131,5 +146,5 @@ function useSizeOf({ isBeside, isWire, isDrawer, hasTransport }: PageLayout, tab
     height: defaultPanelHeight(useWindowHeight(), context),
   };
   const axis = isBeside ? 'width' : 'height';
-  return usePanelSize(axis, defaults[axis], !isNarrow && !isWire);
+  return usePanelSize(axis, isPrompt ? PROMPT_HEIGHT_IN_PX : defaults[axis], !isNarrow && !isWire);
 }

@@ -159,6 +159,10 @@ function InsideView({ part }: { readonly part: string }) {
 /** Whether the world has Prometheus or the logging stack. */
 const hasObservability = ({ world }: SessionState): boolean => /\+(?:prometheus|logs)\b/.test(world);
 
+/** A presented lesson has its own use for a click on a card. */
+const offersSelectionBar = (state: SessionState): boolean =>
+  permits(state, 'faults') && state.xray === null && !(isPresentationLayout(state) && state.lesson !== null);
+
 function ClusterView() {
   const isCovered = useSessionState(
     (state) => state.xray !== null || state.exhibits.length > 0 || state.replay !== null,
@@ -168,7 +172,7 @@ function ClusterView() {
   const hasRuntimeChains = useMemo(() => roster.some(({ kind }) => kind === 'runc'), [roster]);
   const isObservable = useSessionState(hasObservability);
   const isBeside = useIsBesideTerminal();
-  const hasSelectionBar = useSessionState((state) => permits(state, 'faults') && !isBeside);
+  const hasSelectionBar = useSessionState(offersSelectionBar) && !isBeside;
   const isFree = useSessionState((state) => state.lesson === null && state.replay === null);
   const canSendTraffic = usePermits('anyAction') && isFree;
   const hasAllViews = usePermits('allViews');
@@ -177,7 +181,7 @@ function ClusterView() {
   return (
     <Suspense fallback={<span hidden aria-busy />}>
       <ClusterPicture />
-      {hasControls && hasSelectionBar && <SelectionBar />}
+      {hasSelectionBar && <SelectionBar />}
       <Suspense fallback={null}>
         {hasControls && canSendTraffic && <TrafficButton />}
         {isLive && hasControls && hasAllViews && <ProblemsButton isBar={isBeside} />}

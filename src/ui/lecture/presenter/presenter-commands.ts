@@ -13,6 +13,7 @@ import {
   QrCode,
   Repeat,
   SkipBack,
+  Terminal,
   X,
 } from 'lucide-react';
 import { stepArchitecture } from '../../architecture/tour.ts';
@@ -23,6 +24,8 @@ import { toggleReplay } from './replay-action.ts';
 import { restartPresentation } from './restart.ts';
 import { hideAnswer, reopenQuestions, revealAnswer } from './reveal.ts';
 import { type PresenterController, eraseDrawing, presentedLesson } from './presenter-controller.ts';
+import { endReplay } from '../../session/end-replay.ts';
+import { openTerminal } from '../../session/open-terminal.ts';
 import { togglePresenting } from '../../session/presenting.ts';
 
 /** Something that a key, a clicker, a finger or the speaker's own window can ask for. */
@@ -90,10 +93,12 @@ const toggleCode = ({ session }: PresenterController) =>
 /** Esc closes what lies over the map first. */
 function leave(controller: PresenterController): void {
   const { isPenOn, hasTools, isAgain } = controller.store.getState();
-  const { overlay, faultMenu } = controller.session.state;
+  const { overlay, faultMenu, replay, selection, lesson } = controller.session.state;
   if (overlay !== null || faultMenu !== null) controller.session.set({ overlay: null, faultMenu: null });
   else if (isAgain) controller.stopAgain();
   else if (hasTools || isPenOn) controller.store.setState({ hasTools: false, isPenOn: false });
+  else if (replay !== null) endReplay(controller.session);
+  else if (selection !== null && lesson === null) controller.session.select(null);
   else togglePresenting(controller.session);
 }
 
@@ -167,6 +172,14 @@ export const presenterCommands = {
 
 /** In the order of the tools; stepping and playing have buttons of their own. */
 export const presenterTools: readonly PresenterCommand[] = [
+  // Its key is handled by the page's command of the same ID.
+  {
+    id: 'terminal',
+    name: 'shell.tab.terminal',
+    icon: Terminal,
+    keys: ['t'],
+    run: ({ session }) => openTerminal(session),
+  },
   presenterCommands.pen,
   presenterCommands.wipe,
   presenterCommands.again,

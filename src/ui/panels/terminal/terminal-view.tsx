@@ -72,7 +72,8 @@ export function TerminalView({ id }: TerminalViewProps) {
   const box = useRef<HTMLDivElement>(null);
   useTimeAttribute(box);
   const offersLessons = usePermits('lessons');
-  const suggests = usePermits('firstCommands') && !isRestoring;
+  const suggests =
+    useSessionState((state) => permits(state, 'firstCommands') && state.presenting === null) && !isRestoring;
   const { editor, ownPrompt } = useShellState(id);
   const { logs, lines, running, sign } = useTranscript(id, local);
   const lesson = useMemo(() => (offersLessons ? nearestLesson(logs) : null), [logs, offersLessons]);

@@ -137,7 +137,7 @@ function listenForEscape(session: Session): () => void {
     const isInPopup = document.activeElement?.closest('[role="dialog"], [role="menu"]') instanceof Element;
     if (overlay !== null || faultMenu !== null || isInPopup) return;
     event.preventDefault();
-    event.stopPropagation();
+    event.stopImmediatePropagation();
     endReplay(session);
   };
   window.addEventListener('keydown', listen, true);
