@@ -110,7 +110,9 @@ function Flow({
   const isNarrow = arrangementOf(screen) === 'stacked';
   const story = useStory(topology, isNarrow, TOPICS);
   const room = useRoom(root, screen, isStill);
-  const zoomStep = useStore(({ transform }) => zoomStepOf(transform[2] / room.zoom));
+  // A camera that only glides into place opens nothing.
+  const [isMoved, setIsMoved] = useState(false);
+  const zoomStep = useStore(({ transform }) => (isMoved ? zoomStepOf(transform[2] / room.zoom) : 1));
   const [expanded, setExpanded] = useState<readonly string[]>([]);
   const viewing = useViewing(zoomStep, expanded);
   const shown = useScene({
@@ -128,7 +130,8 @@ function Flow({
     canvas: { width, height, zoom = 1 },
   } = shown;
   const fitted = useStable(viewportFor(extent, { width: width * room.zoom, height: height * room.zoom }));
-  const camera = useCamera(fitted, screen);
+  const camera = useCamera(fitted, screen, extent);
+  if (isMoved !== camera.isMoved) setIsMoved(camera.isMoved);
   const { zoomTo, follow } = camera;
   const actions = useMemo(
     (): FrameActions => ({

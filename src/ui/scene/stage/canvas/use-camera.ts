@@ -2,9 +2,22 @@
 
 import { useReactFlow, useStore } from '@xyflow/react';
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
-import { type Viewport, viewportFor } from '../../../diagram/camera.ts';
-import { centreOf, clamp, inflate, type Point, type Rect, type Size } from '../../../diagram/geometry.ts';
+import { type Viewport, viewportFor, visibleRectOf } from '../../../diagram/camera.ts';
+import { offsetBy } from '../../../diagram/card-offsets.ts';
+import {
+  centreOf,
+  clamp,
+  inflate,
+  type Point,
+  point,
+  type Rect,
+  scaled,
+  type Size,
+} from '../../../diagram/geometry.ts';
 import { useSession, useSessionState, useStoryStep } from '../../../session/hooks.ts';
+import { HANDOVER_IN_MS, useOfferedCamera, usePreviousCamera } from '../../handover.ts';
+import { OVERVIEW } from '../../layout.ts';
+import { arrangementOf } from '../layout/cluster-places.ts';
 
 export const ZOOM = { min: 0.1, max: 8, step: 1.25 } as const;
 const MOVE_IN_MS = 300;
@@ -18,7 +31,13 @@ export interface Camera {
   readonly follow: (at: Point) => void;
 }
 
-export function useCamera(fitted: Viewport, screen: Size): Camera {
+/** The other canvases have the same order of places, so a camera carries over as a share of the whole picture. */
+function sameShare(part: Rect, from: Rect, to: Rect): Rect {
+  const [factor, a, b] = [to.width / from.width, centreOf(from), centreOf(to)];
+  return offsetBy(scaled(part, factor), point(b.x - a.x * factor, b.y - a.y * factor));
+}
+
+export function useCamera(fitted: Viewport, screen: Size, extent: Rect): Camera {
   const session = useSession();
   const flow = useReactFlow();
   const isReady = useStore((state) => state.panZoom !== null);
@@ -45,10 +64,21 @@ export function useCamera(fitted: Viewport, screen: Size): Camera {
     [show, screen],
   );
 
+  const arriving = useRef(usePreviousCamera());
+  useOfferedCamera(() =>
+    arrangementOf(screen) === 'stacked'
+      ? undefined
+      : sameShare(visibleRectOf(flow.getViewport(), screen), extent, OVERVIEW),
+  );
   useLayoutEffect(() => {
-    if (isReady && !isMoved) show(fitted, wasMoved.current ? MOVE_IN_MS : 0);
+    if (isReady && !isMoved) {
+      const from = arrangementOf(screen) === 'stacked' ? undefined : arriving.current;
+      if (from) show(viewportFor(sameShare(from, OVERVIEW, extent), screen), 0);
+      show(fitted, from ? HANDOVER_IN_MS : wasMoved.current ? MOVE_IN_MS : 0);
+      arriving.current = undefined;
+    }
     wasMoved.current = isMoved;
-  }, [isReady, isMoved, fitted, show]);
+  }, [isReady, isMoved, fitted, extent, screen, show]);
 
   // The picture fits again with a lesson's next step, and when a replay or an inside view opens or closes.
   const view = useSessionState(({ xray, replay }) => `${xray === null} ${replay === null}`);
