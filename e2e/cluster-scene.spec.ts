@@ -57,9 +57,9 @@ test('keys reach the components, zooming opens them, and a card can be dragged',
   }).toPass();
   await waitForCamera(page);
   const minimap = scene.getByRole('img', { name: 'Minimap' });
-  await minimap.click({ position: { x: 155, y: 40 } });
+  await minimap.click({ position: { x: 125, y: 40 } });
   await expect(kubectl).not.toBeInViewport();
-  await minimap.click({ position: { x: 16, y: 40 } });
+  await minimap.click({ position: { x: 16, y: 70 } });
   // At a fractional zoom, the browser reports 0.9999993 for a card that is wholly visible.
   await expect(kubectl).toBeInViewport({ ratio: 0.999 });
   await page.getByRole('button', { name: 'Fit to view' }).click();
@@ -115,6 +115,8 @@ test('the load balancer shows each share, dropped packets are counted, and Step 
   await page.setViewportSize({ width: 1600, height: 1000 });
   await page.evaluate(() => window.__orrery.changeWorld('standard+cloud'));
   await waitForWorld(page);
+  // The names of the shares and the legend need the wide arrangement.
+  await chooseInPanelMenu(page, 'Collapse the panels');
   const line = 'kubectl run web --image=nginx:1.27; kubectl expose pod web --port=80 --type=LoadBalancer';
   await performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 10_000_000);
   const traffic = { url: 'http://203.0.113.1/', perSecond: 10, keptConnections: 0, headers: [] };
@@ -127,8 +129,6 @@ test('the load balancer shows each share, dropped packets are counted, and Step 
   );
   await expect(scene.getByText(/dropped \d×$/)).toBeVisible();
 
-  // The legend needs a free corner.
-  await chooseInPanelMenu(page, 'Collapse the panels');
   const legend = scene.getByRole('list', { name: 'Legend' });
   await expect(legend).toHaveCount(0);
   await chooseInPaceMenu(page, 'Step');

@@ -118,13 +118,14 @@ test.describe('under fingers', () => {
     expect(await cardTransformOf(page, 'kubectl')).not.toBe(given);
 
     await waitForCamera(page);
-    const stays = await cardTransformOf(page, 'kube-apiserver');
+    const moves = () => page.evaluate(() => window.__orrery.state.arrangement.moves);
+    const stays = await moves();
     const { x, y } = await middleOf(card(page, 'kube-apiserver'));
     await touch('touchStart', { x: x - 20, y }, { x: x + 20, y });
     for (const apart of [30, 40]) await touch('touchMove', { x: x - apart, y }, { x: x + apart, y });
     await touch('touchEnd');
     await expect.poll(() => cameraOf(page)).toMatch(/scale\((?:1\.[4-9]|2)/);
-    expect(await cardTransformOf(page, 'kube-apiserver')).toBe(stays);
+    expect(await moves()).toEqual(stays);
 
     await touch('touchStart', { x, y });
     await expect

@@ -29,7 +29,7 @@ test('the scene unfolds the subjects of a step', async ({ stage: page }) => {
 
   await showSubjects(page, ['etcd-1~etcd-3', 'kubelet/node-2~kube-apiserver']);
   await showSubjects(page, [`pods/default/web~${dns}`, 'kube-proxy/node-1', 'services/kube-system/kube-dns']);
-  await expect(drawn(page, dns)).toContainText('CoreDNS');
+  await expect(page.locator('[data-pod]').filter({ has: drawn(page, dns) })).toContainText('CoreDNS');
   await expectAccessible(page, 'the scene with subjects');
 });
 

@@ -44,5 +44,11 @@ export async function expectTranslated(page: Page, place: string): Promise<void>
       (word) => /^[a-z]+(\.[a-zA-Z0-9-]+)+$/.test(word) && areas.includes(word.slice(0, word.indexOf('.'))),
     );
   // An Event of Pod "web" may be called web.18a…, a resource deployments.apps: only known areas count.
-  expect.soft(naked, place).toEqual([]);
+  // The scene also shows a ConfigMap's keys, and index.html is no code of the area `index`.
+  expect
+    .soft(
+      naked.filter((word) => word !== 'index.html'),
+      place,
+    )
+    .toEqual([]);
 }

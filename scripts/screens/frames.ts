@@ -5,19 +5,13 @@ import { join } from 'node:path';
 import { createElement as h } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { exitWithUsage, parseCommandLine } from '../../src/host/node/command-line.ts';
-import type { Frame } from '../../src/ui/diagram/frame.ts';
-import { frameProblems } from '../../src/ui/diagram/testing/frame-problems.ts';
 import { loadCatalog } from '../../src/ui/kit/catalog.ts';
 import { translatorFor } from '../../src/ui/kit/i18n.ts';
-import type { StoryStep } from '../../src/ui/narration/story-step.ts';
-import { FrameView } from '../../src/ui/scene/stage/frame-view.tsx';
-import { layout } from '../../src/ui/scene/stage/layout/layout.ts';
-import { motionFrames } from '../../src/ui/scene/stage/layout/motion-frames.ts';
 import { actionStory } from '../../src/ui/scene/stage/story/action-story.ts';
-import { isStageStep } from '../../src/ui/scene/stage/story/stage-step.ts';
 import { type Case, CASES, playCase } from '../../src/ui/scene/stage/testing/cases.ts';
 import { openBlankPage } from '../browser/blank-page.ts';
 import { lessonFolders, readLessonFolder } from '../build/lesson-files.ts';
+import type { StepPicture } from './step-pictures.ts';
 
 const FOLDER = '.cache/frames';
 const SKIP_CSS = `export const load = (url, context, next) => url.endsWith('.css') ? { format: 'module', source: 'export default {}', shortCircuit: true } : next(url, context);`;
@@ -61,47 +55,28 @@ function chooseCases(): readonly (readonly [string, Case])[] {
   return Object.entries(CASES).filter(([name]) => positionals.length === 0 || positionals.includes(name));
 }
 
-const captioned = ({ what, why }: StoryStep, picture: string): string =>
-  `<figure>${picture}${renderToStaticMarkup(h('figcaption', null, h('b', null, t.say(what)), t.say(why)))}</figure>`;
+// Some topics import style sheets, which Node cannot load.
+register(`data:text/javascript,${encodeURIComponent(SKIP_CSS)}`);
+const { lessonPictures, stepPictures } = await import('./step-pictures.ts');
+const settings = { t, area, shares: values.film ? FILM : [1] };
 
-const figureOf = (step: StoryStep, frame: Frame | undefined): string =>
-  captioned(
-    step,
-    renderToStaticMarkup(
-      frame
-        ? h(
-            'svg',
-            { ...area, viewBox: `0 0 ${frame.size.width} ${frame.size.height}` },
-            h(FrameView, { frame }),
-          )
-        : h('div', { style: area }, 'This step is drawn only on the page.'),
-    ),
-  );
-
-function report(step: number, problems: readonly string[]): void {
-  for (const problem of problems) console.log(`    step ${step}: ${problem}`);
+function figureOf({ step: { what, why }, svg, problems }: StepPicture): string {
+  for (const problem of problems) console.log(`    ${t.say(what)} ${problem}`);
   if (problems.length > 0) process.exitCode = 1;
+  return `<figure>${svg}${renderToStaticMarkup(h('figcaption', null, h('b', null, t.say(what)), t.say(why)))}</figure>`;
 }
 
-function figuresOf(step: StoryStep, index: number): readonly string[] {
-  if (!isStageStep(step)) return [figureOf(step, undefined)];
-  const frame = layout(step.pose(), area);
-  report(index + 1, frameProblems(frame, area));
-  const frames = values.film ? FILM.map(motionFrames(step, (pose) => layout(pose, area))) : [frame];
-  return frames.map((one) => figureOf(step, one));
-}
-
-type Sheet = readonly [name: string, figures: () => Promise<readonly string[]> | readonly string[]];
+type Sheet = readonly [name: string, draw: () => Promise<readonly StepPicture[]> | readonly StepPicture[]];
 
 function replaySheet([name, example]: readonly [string, Case]): Sheet {
   return [
     name,
     () => {
-      const { trace, action } = playCase(example);
+      const { trace, roster, action } = playCase(example);
       const story = actionStory(trace, action, t);
       const steps = values.expand === undefined ? story : story[Number(values.expand) - 1]?.details?.();
       if (!steps?.length) exitWithUsage(COMMAND, `There are no such steps in ${name}.`);
-      return steps.flatMap(figuresOf);
+      return stepPictures({ trace, roster }, steps, settings);
     },
   ];
 }
@@ -112,20 +87,7 @@ function lessonSheets(ids: readonly string[]): readonly Sheet[] {
   if (unknown !== undefined) exitWithUsage(COMMAND, `There is no lesson "${unknown}".`);
   return lessons
     .filter(({ id }) => ids.length === 0 || ids.includes(id))
-    .map((lesson) => [
-      lesson.id,
-      async () => {
-        // Some topics import style sheets, which Node cannot load.
-        register(`data:text/javascript,${encodeURIComponent(SKIP_CSS)}`);
-        const { lessonPictures } = await import('./lesson-frames.ts');
-        return (await lessonPictures(lesson, t, area, values.film ? FILM : [1])).map(
-          ({ step, svg, problems }) => {
-            report(step.position?.step ?? 0, problems);
-            return captioned(step, svg);
-          },
-        );
-      },
-    ]);
+    .map((lesson) => [lesson.id, () => lessonPictures(lesson, settings)]);
 }
 
 const sheets =
@@ -138,7 +100,7 @@ try {
       figcaption { padding: 8px 16px; background: var(--s1); font-size: 16px; line-height: 1.3 }
       b { display: block; font-size: 22px; font-weight: 600 }`,
   });
-  for (const [name, figuresOfSheet] of sheets) {
+  for (const [name, draw] of sheets) {
     console.log(`${FOLDER}/${name}.png`);
     await page.evaluate(
       ([figures, theme, lang]) => {
@@ -146,7 +108,7 @@ try {
         document.body.innerHTML = `<main>${figures}</main>`;
       },
       [
-        (await figuresOfSheet()).join('') || 'No step is in the Cluster view.',
+        (await draw()).map(figureOf).join('') || 'No step is in the Cluster view.',
         values.dark ? 'dark' : 'light',
         t.locale,
       ],

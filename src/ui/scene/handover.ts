@@ -1,4 +1,4 @@
-/** The whole cluster, a Pod's story and the Architecture view share their places, so each takes over the other's camera. */
+/** The whole cluster, a Pod's story and the Architecture view have their places in the same order, so each takes over the other's camera. */
 import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { glide } from '../diagram/easing.ts';
 import { lerpRect, type Rect } from '../diagram/geometry.ts';

@@ -1,7 +1,7 @@
 /** The frames of the lessons' steps in the Cluster view: nothing is cut, covered or small, and the subjects are drawn. */
 import { expect, test } from 'vitest';
 import { lessonFolders, readLessonFolder } from '../../../scripts/build/lesson-files.ts';
-import { lessonPictures } from '../../../scripts/screens/lesson-frames.ts';
+import { lessonPictures } from '../../../scripts/screens/step-pictures.ts';
 import { IS_FULL_RUN } from '../../../src/base/testing/test-size.ts';
 import { translatorFor } from '../../../src/ui/kit/i18n.ts';
 import { AREAS } from '../../../src/ui/scene/stage/testing/story-problems.ts';
@@ -20,7 +20,11 @@ const LESSONS = lessonFolders()
   .filter(({ id }) => IS_FULL_RUN || IN_EVERY_RUN.includes(id));
 
 test.each(LESSONS)('the steps of $id are legible', async (lesson) => {
-  const pictures = await lessonPictures(lesson, translatorFor('en'), AREAS.wide, [0.5, 1]);
+  const pictures = await lessonPictures(lesson, {
+    t: translatorFor('en'),
+    area: AREAS.wide,
+    shares: [0.5, 1],
+  });
   expect(pictures.length).toBeGreaterThanOrEqual(Number(IN_EVERY_RUN.includes(lesson.id)));
   expect(
     pictures.flatMap(({ step, problems }) => problems.map((problem) => `${step.what.code}: ${problem}`)),

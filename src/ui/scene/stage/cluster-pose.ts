@@ -41,6 +41,8 @@ export interface ClientView extends CardView {
 
 export interface EtcdView extends CardView {
   readonly records: readonly RecordView[];
+  /** A lesson step is about the records. Otherwise they are context. */
+  readonly hasSubjects: boolean;
   readonly apps: readonly AppView[];
   /** Lists the apps that have no room. */
   readonly toggle: Toggle;

@@ -28,6 +28,7 @@ export interface RecordView {
   /** Beside its owner, and without it. */
   readonly name: string;
   readonly fullName: string;
+  readonly revision?: string | undefined;
   readonly colour: string;
   readonly state: 'stored' | 'terminating' | 'gone' | 'missing';
   /** A `subject` changes in this step, and a `source` is why. Both outlast `context` when the tree folds. */
@@ -60,13 +61,19 @@ export interface Countdown {
   /** The ring's arc before and after the motion. It fills for elapsed time, and empties for remaining time. */
   readonly start: number;
   readonly share: number;
+  /** Whether each of the latest heartbeats has arrived. */
+  readonly beats?: readonly boolean[];
 }
 
 export type PodInside =
   | Countdown
   | {
       readonly kind: 'startup';
-      readonly call: Note;
+      /** The calls to the runtime so far. The last one is the step's. */
+      readonly calls: readonly Note[];
+      readonly runtime: string;
+      /** Set while the image is pulled. */
+      readonly registry?: string;
       readonly sandbox: Field;
       readonly image?: Field;
       readonly container?: Field;
@@ -88,6 +95,10 @@ export interface PodView {
   readonly isOutdated: boolean;
   readonly role: 'subject' | 'related' | 'other';
   readonly inside?: PodInside | undefined;
+  /** What is left of a terminating Pod's grace period. */
+  readonly grace?: string | undefined;
+  /** The names of its claims. */
+  readonly disks?: readonly string[];
 }
 
 export interface NodeView {
@@ -110,7 +121,12 @@ export interface Slots {
   readonly desired: number;
   readonly names: readonly string[];
   readonly colour: string;
-  readonly words: { readonly empty: string; readonly desired: string; readonly actual: string };
+  readonly words: {
+    readonly empty: string;
+    readonly extra: string;
+    readonly desired: string;
+    readonly actual: string;
+  };
 }
 
 export type StackedPod = Pick<PodView, 'state' | 'isOutdated'> & { readonly label: string };
@@ -177,6 +193,8 @@ export interface Passage {
   readonly refusal: string;
   readonly message: string;
   readonly chain: readonly ChainLink[];
+  /** The disruption budget that an eviction would break. */
+  readonly budget?: Limits | undefined;
 }
 
 export interface Component {
@@ -208,6 +226,9 @@ export interface Pose
   /** Those that are not among the records. */
   readonly apps: readonly AppView[];
   readonly appsLabel: string;
+  readonly ownsLabel: string;
+  /** The namespace around the records, if the story deletes it. */
+  readonly boundary?: RecordView | undefined;
   readonly nodes: readonly NodeView[];
   readonly trails: readonly Trail[];
   readonly passage?: Passage | undefined;

@@ -1,6 +1,6 @@
 import type { Chain } from '../../../diagnosis/chain.ts';
 import { useSession, useThrottledAtPlayhead } from '../../session/hooks.ts';
-import { Session } from '../../session/session.ts';
+import type { Session } from '../../session/session.ts';
 import { type TrafficHealth, trafficHealthAt } from '../../trace/traffic/responses.ts';
 import { CLIENTS } from '../../trace/traffic/traffic-log.ts';
 import { useDiagnosisOf } from './use-diagnosis.ts';

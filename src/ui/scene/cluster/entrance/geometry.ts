@@ -95,7 +95,7 @@ export function approachTo(node: Rect, tile: Rect | undefined, others: readonly 
   return [point(rightOf(node), y), point(x, y), point(x, bottomOf(tile))];
 }
 
-const along = (x: number, from: Point, rest: readonly Point[]): readonly Point[] => [
+export const along = (x: number, from: Point, rest: readonly Point[]): readonly Point[] => [
   from,
   point(x, from.y),
   point(x, rest[0]?.y ?? from.y),

@@ -40,6 +40,7 @@ import { Retransmissions } from './retransmissions.tsx';
 import {
   Addresses,
   levelOf,
+  NodePortWays,
   PodAddresses,
   TypeLabels,
   TypeOutlines,
@@ -119,11 +120,15 @@ function Types({
   progress,
 }: PartProps & { readonly own: TypesProps | undefined }) {
   if (own === undefined) return <PodAddresses tiles={tiles.filter(({ pod }) => subjects.includes(pod))} />;
+  const hasWays = subjects.includes('entrance:addresses');
   const caller = tiles.find(({ pod }) => own.service.endpoints.every((one) => one.pod !== pod));
   return (
     <>
+      {hasWays && levelOf(own.service) === 2 && (
+        <NodePortWays service={own.service} {...{ ground, progress }} />
+      )}
       <TypeLabels {...own} />
-      {subjects.includes('entrance:addresses') && <Addresses {...{ caller, ground, progress }} />}
+      {hasWays && levelOf(own.service) === 3 && <Addresses {...{ caller, ground, progress }} />}
     </>
   );
 }

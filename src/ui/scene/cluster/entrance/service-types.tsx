@@ -20,7 +20,15 @@ import { Box, Fade, Label, mix, Place } from '../../shapes/basics.tsx';
 import { Badge, Trail } from '../../shapes/component.tsx';
 import { Paper } from '../../shapes/record.tsx';
 import type { Backend } from './entrance.ts';
-import { type Geometry, type Ground, pathPastBalancer, TEXT_SIZE } from './geometry.ts';
+import {
+  along,
+  type Geometry,
+  type Ground,
+  pathPastBalancer,
+  pathToPort,
+  portOf,
+  TEXT_SIZE,
+} from './geometry.ts';
 import type { Stop } from './outcomes.ts';
 import { Cross, PACKET, routeOf } from './stream.tsx';
 
@@ -179,6 +187,37 @@ export function Addresses({ ground, caller, progress }: AddressesProps) {
           colour={PACKET}
           scale={1.35}
         />
+      </g>
+    );
+  });
+}
+
+/** The ways that a NodePort offers: to every node's port, and from there to every ready endpoint. */
+export function NodePortWays({
+  ground,
+  service,
+  progress,
+}: Pick<TypesProps, 'service'> & Omit<AddressesProps, 'caller'>) {
+  const ready = service.endpoints.filter(({ isReady }) => isReady);
+  return [...ground.nodes.keys()].map((node) => {
+    const start = point(portOf(ground, node).x, centreOf(portOf(ground, node)).y);
+    return (
+      <g key={node}>
+        <Trail
+          route={routeOf(pathToPort(ground, node))}
+          share={glide(progress, 0.3, 0.6)}
+          colour={PACKET}
+          width={4}
+        />
+        {ready.map((end) => (
+          <Trail
+            key={end.pod}
+            route={routeOf(along(ground.laneX, start, ground.approachOf(end)))}
+            share={glide(progress, 0.6, 1)}
+            colour={PACKET}
+            width={4}
+          />
+        ))}
       </g>
     );
   });

@@ -1,12 +1,8 @@
 import type { PartId } from '../../../../protocol/ids.ts';
 import { isHighlighted } from '../../../session/highlight.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../../../session/hooks.ts';
-import { shownPartAt } from '../model/card-fault.ts';
-import { partFaultOn, type PartFault } from '../model/part-fault.ts';
 import { captionFocusAt } from '../model/caption-focus.ts';
-
-export const useShownPart = (parts: readonly PartId[]): PartId =>
-  useAtPlayhead((trace, us) => shownPartAt(trace, us, parts));
+import { type PartFault, partFaultOn } from '../model/part-fault.ts';
 
 export function useIsHighlighted(keys: readonly string[]): boolean {
   return useSessionState((state) => keys.some((key) => isHighlighted(state, key)));

@@ -7,11 +7,11 @@ import { lerp, type Point } from '../../../diagram/geometry.ts';
 import { type Route, routeThrough, withoutRepeats } from '../../../diagram/route.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { isHandshake, isTraffic } from '../../../trace/traffic/traffic-log.ts';
-import { type Link, Routes } from '../../stage/layout/routes.ts';
+import type { Link, Routes } from '../../stage/layout/routes.ts';
 import { railShareAt } from './gates.ts';
 import { lostMessageReader, pendingRequestReader } from './open-requests.ts';
 import { hopOf, type StoryFrame } from './story-frame.ts';
-import { APISERVER } from './topology.ts';
+import { APISERVER, isNodeCard } from './topology.ts';
 
 /** In Live, a message that takes less time would only flash. */
 const VISIBLE_IN_LIVE_IN_US = 150_000;
@@ -135,12 +135,12 @@ function positionOf(hop: HopEvent, routes: Routes, moment: MessageMoment): Posit
     const isInside = isInsideCard(routes, hop);
     const hold = rail.length > 0 || isInside ? 1 : Math.max(0.5, 1 - HOLD_DISTANCE / route.length);
     const share = travelledOf(hop, hold, moment);
-    return {
-      route,
-      share,
-      at: route.at(share),
-      scale: 1,
-    };
+    // A node's request waits short of the hub, where etcd's messages start.
+    const end =
+      rail.length > 0 && isNodeCard(routes.topology.cardOf(hop.from) ?? '')
+        ? Math.max(0.3, 1 - (2 * HOLD_DISTANCE) / route.length)
+        : 1;
+    return { route, share, at: route.at(share * end), scale: 1 };
   }
   const whole = routeThrough(withoutRepeats([...points, ...rail]));
   const railLength = whole.length - route.length;

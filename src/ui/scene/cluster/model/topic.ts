@@ -3,7 +3,7 @@
 import type { ComponentType } from 'react';
 import type { Rect } from '../../../diagram/geometry.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
-import { TraceWindow } from '../../../trace/trace-window.ts';
+import type { TraceWindow } from '../../../trace/trace-window.ts';
 import type { Topology } from './topology.ts';
 
 export interface SceneContext {

@@ -3,7 +3,7 @@ import type { HopEvent } from '../../../../protocol/trace.ts';
 import { ease } from '../../../diagram/easing.ts';
 import { instantAtProgress, type StoryStep } from '../../../narration/story-step.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
-import { Routes } from '../../stage/layout/routes.ts';
+import type { Routes } from '../../stage/layout/routes.ts';
 import { isInsideCard, pathOf } from './messages.ts';
 import { hasOpenedInside, hopOf, type StepCards, type StoryFrame } from './story-frame.ts';
 import { APISERVER } from './topology.ts';

@@ -17,9 +17,6 @@ export interface PlayedDecision {
   readonly stages: readonly Stage[];
 }
 
-export const isAboutScheduling = ({ subjects = [] }: Pick<StoryStep, 'subjects'>): boolean =>
-  subjects.some((key) => key.startsWith(PREFIX));
-
 export const subjectOf = (stage: Stage): string => PREFIX + stage;
 
 function stagesOf({ chosen, preemption, nodes }: Decision): readonly Stage[] {

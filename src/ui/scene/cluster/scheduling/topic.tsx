@@ -1,6 +1,6 @@
 /** The topic `scheduling`: the scheduler's view from a Pod's story, played by a lesson's steps. */
 import { useMemo } from 'react';
-import { bottomOf, boundsOf, centreOf, lerp, point, rightOf } from '../../../diagram/geometry.ts';
+import { bottomOf, boundsOf, rect, centreOf, lerp, point, rightOf } from '../../../diagram/geometry.ts';
 import { useText } from '../../../kit/i18n.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
 import { useSession } from '../../../session/hooks.ts';
@@ -17,20 +17,24 @@ import { Panel } from '../../shapes/component.tsx';
 import { PodPaper, Tag } from '../../shapes/record.tsx';
 import { Timeline } from '../../timeline.ts';
 import type { Topic, TopicProps } from '../model/topic.ts';
-import { SCHEDULER } from '../model/topology.ts';
+import { APISERVER, ETCD, SCHEDULER } from '../model/topology.ts';
 import { motionsOf, type PlayedDecision, playedDecisionOf, subjectOf } from './stages.ts';
 import '../../texts.ts';
 
 const { scheduler } = PLACES;
 const AREA = boundsOf([scheduler, SCHEDULER_VIEW]);
 
+const CONTEXT = {
+  [ETCD]: rect(scheduler.x, SCHEDULER_VIEW.y, 236, 240),
+  [APISERVER]: rect(scheduler.x, 316, 236, 96),
+};
 const WIDE_CANVAS = { width: 1280, height: 720 };
 /** Where in the first stage the view has opened, and the Pod starts to be tried. */
 const OPEN_AT = 0.26;
 
 const planOf: Topic['planOf'] = (step, { trace, isNarrow }) =>
   !isNarrow && playedDecisionOf(trace, step)
-    ? { cards: [SCHEDULER], area: AREA, side: 'none', opens: { [SCHEDULER]: scheduler } }
+    ? { cards: [SCHEDULER], area: AREA, side: 'none', slots: CONTEXT, opens: { [SCHEDULER]: scheduler } }
     : undefined;
 
 /** `at` is on the time axis of `motionsOf`. */
@@ -57,6 +61,11 @@ function SchedulerView({ played, at }: { readonly played: PlayedDecision; readon
       <defs>
         <OverflowPattern />
       </defs>
+      <path
+        d={`M${centreOf(scheduler).x} ${bottomOf(CONTEXT[ETCD])}V${CONTEXT[APISERVER].y}m0 ${CONTEXT[APISERVER].height}V${scheduler.y}`}
+        stroke="var(--line2)"
+        strokeWidth={1.5}
+      />
       {deciding && <SchedulerOutline frame={frame} deciding={deciding} />}
       <Panel
         box={scheduler}

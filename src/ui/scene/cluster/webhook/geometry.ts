@@ -4,7 +4,7 @@ import { bottomOf, centreOf, type Point, point, rightOf } from '../../../diagram
 import { type Route, routeThrough } from '../../../diagram/route.ts';
 import { simplified } from '../../../diagram/wiring.ts';
 import type { WebhookCall } from '../../../trace/api-requests/webhook-calls.ts';
-import { Routes } from '../../stage/layout/routes.ts';
+import type { Routes } from '../../stage/layout/routes.ts';
 import { gateId } from '../../stage/shapes/apiserver.ts';
 import { cardOfNode } from '../model/topology.ts';
 

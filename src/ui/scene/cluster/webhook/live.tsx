@@ -6,7 +6,7 @@ import { routeThrough, withoutRepeats } from '../../../diagram/route.ts';
 import { useSession } from '../../../session/hooks.ts';
 import { webhookCallsOf } from '../../../trace/api-requests/webhook-calls.ts';
 import { Fade, Place } from '../../shapes/basics.tsx';
-import { Routes } from '../../stage/layout/routes.ts';
+import type { Routes } from '../../stage/layout/routes.ts';
 import type { WebhookLeg } from '../model/flights.ts';
 import { admissionGateOf, reviewWayOf } from './geometry.ts';
 import { Detour } from './shapes.tsx';

@@ -5,7 +5,7 @@ import { lerp } from '../../../diagram/geometry.ts';
 import { MOVED_AT } from '../../../diagram/tween.ts';
 import { progressAt, type StoryStep } from '../../../narration/story-step.ts';
 import { useAtPlayhead, useSession } from '../../../session/hooks.ts';
-import { Routes } from '../../stage/layout/routes.ts';
+import type { Routes } from '../../stage/layout/routes.ts';
 import { reviewWayOf } from './geometry.ts';
 import { Detour } from './shapes.tsx';
 import { callOfStep } from './waiting.ts';

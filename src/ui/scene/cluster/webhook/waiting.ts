@@ -10,7 +10,7 @@ import {
   webhookCallsAt,
   webhookCallsOf,
 } from '../../../trace/api-requests/webhook-calls.ts';
-import { TraceWindow } from '../../../trace/trace-window.ts';
+import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { colourOfName } from '../../../widgets/objects/app-colour.ts';
 import type { Field, RecordView } from '../../stage/pose.ts';
 import './texts.ts';

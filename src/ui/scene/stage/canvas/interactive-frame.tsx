@@ -38,7 +38,9 @@ function groupsOf(items: readonly Item[]): Group {
 /** Repeated clicks on a stack go through its Pods. */
 function nextPod({ id, keys = [id] }: FrameTarget, selected = ''): string {
   const pods = keys.filter((key) => key.startsWith('pods/')).sort();
-  return pods.includes(selected) ? (pods.find((key) => key > selected) ?? pods[0] ?? id) : id;
+  // The selected replica has left its stack.
+  const isOwn = pods.includes(selected) || selected.startsWith(id.slice(0, id.lastIndexOf('-') + 1) || id);
+  return isOwn ? (pods.find((key) => key > selected) ?? pods[0] ?? id) : id;
 }
 
 interface ButtonProps {

@@ -63,9 +63,13 @@ function useFrame({ step, scene, previous, sceneBefore, canvas, flights }: Shown
     () =>
       lazy(() => {
         const frameOf = (pose: Pose) => replayFrameOf(pose, canvas);
-        const last = previous?.step;
+        const last = previous?.topic ? undefined : previous?.step;
         if (step)
-          return motionFrames(step, frameOf, last && !isStageStep(last) ? sceneBefore().frame : undefined);
+          return motionFrames(
+            step,
+            frameOf,
+            previous && !isStageStep(last) ? sceneBefore().frame : undefined,
+          );
         return tween(isStageStep(last) ? frameOf(last.pose()) : sceneBefore().frame, (scene as Scene).frame);
       }),
     [step, scene, previous, sceneBefore, canvas],
@@ -87,12 +91,29 @@ interface PictureProps {
   readonly onSelectedAt: (at: Point) => void;
 }
 
+function Topics({
+  shown: { scene, previous, sceneBefore },
+  progress,
+  isNarrow,
+}: Pick<PictureProps, 'shown' | 'isNarrow'> & { readonly progress: number }) {
+  const before = progress < 1 && previous?.topic ? sceneBefore() : undefined;
+  const isClosing = before !== undefined && previous?.topic?.View !== scene?.focus?.topic?.View;
+  return (
+    <>
+      {isClosing && (
+        <Fade opacity={1 - progress / LEFT_AT}>
+          <TopicBox scene={before} before={undefined} previous={previous} progress={1} isNarrow={isNarrow} />
+        </Fade>
+      )}
+      {scene && <TopicBox {...{ scene, before, previous, progress, isNarrow }} />}
+    </>
+  );
+}
+
 export function Picture({ shown, story, isNarrow, actions, visible, onSelectedAt }: PictureProps) {
-  const { step, scene, previous, flights } = shown;
+  const { step, scene, flights } = shown;
   const progress = useProgress(step ?? scene?.focus?.step);
   const frame = useFrame(shown, progress);
-  const before = progress < 1 && previous?.topic ? shown.sceneBefore() : undefined;
-  const isClosing = before !== undefined && previous?.topic?.View !== scene?.focus?.topic?.View;
   return (
     <g
       data-card="stage"
@@ -102,12 +123,7 @@ export function Picture({ shown, story, isNarrow, actions, visible, onSelectedAt
       transform={`scale(${1 / (shown.canvas.zoom ?? 1)})`}
     >
       <InteractiveFrame {...{ frame, actions, visible }} />
-      {isClosing && (
-        <Fade opacity={1 - progress / LEFT_AT}>
-          <TopicBox scene={before} before={undefined} previous={previous} progress={1} isNarrow={isNarrow} />
-        </Fade>
-      )}
-      {scene && <TopicBox {...{ scene, before, previous, progress, isNarrow }} />}
+      <Topics {...{ shown, progress, isNarrow }} />
       {scene && !scene.focus?.topic && (
         <>
           {flights && <LiveMotion plan={flights} routes={scene.routes} />}

@@ -2,8 +2,9 @@
 
 import { useMemo } from 'react';
 import { jsonEqual } from '../../../../kube/json/value.ts';
+import { storyStepAt } from '../../../narration/story-step.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../../../session/hooks.ts';
-import { Session } from '../../../session/session.ts';
+import type { Session } from '../../../session/session.ts';
 import type { ClusterPose } from '../cluster-pose.ts';
 
 /** While time runs, the pose is read this often. A large cluster takes longer to read. */
@@ -12,21 +13,22 @@ const SMALL_COUNT_MAX = 100;
 
 /** Returns the same pose until it changes. */
 function poseSource(
-  { trace, playhead }: Session,
+  session: Session,
   read: (us: number) => ClusterPose,
   isThrottled: boolean,
 ): () => ClusterPose {
+  const { trace, playhead } = session;
   let known:
     | { pose: ClusterPose; us: number; version: number; untilMs: number; isRunning: boolean }
     | undefined;
   return () => {
-    const [{ us }, { version }, isRunning] = [playhead, trace, playhead.playing || playhead.isInMotion];
+    const [{ us }, { version }] = [playhead, trace];
+    // The playhead rests at a step's hold even while it plays.
+    const isRunning =
+      (playhead.playing || playhead.isInMotion) && us !== storyStepAt(session.storySteps, us)?.standUs;
     if (known?.isRunning === isRunning) {
       const isRecent = isThrottled && isRunning && performance.now() < known.untilMs;
-      if (isRecent || (known.us === us && known.version === version)) {
-        Object.assign(known, { us, version });
-        return known.pose;
-      }
+      if (isRecent || (known.us === us && known.version === version)) return known.pose;
     }
     const pose = read(us);
     const count = pose.nodes.reduce((sum, { pods }) => sum + 2 + pods.length, pose.scheduler.queue.length);

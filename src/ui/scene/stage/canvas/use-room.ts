@@ -12,7 +12,7 @@ import { useStable } from './use-stable.ts';
 const AREA_MAX: Size = { width: 1366, height: 560 };
 const LARGE_TEXT_ZOOM = 1.1;
 
-/** How far the view switch and the zoom buttons reach into the top left corner. */
+/** How far the view switch reaches into the top left corner. */
 function cornerOf(root: Element | null): Size {
   const { left = 0, top = 0 } = root?.getBoundingClientRect() ?? {};
   const { right = 0, bottom = 0 } =
@@ -44,6 +44,7 @@ export function useRoom(root: RefObject<HTMLElement | null>, screen: Size, isSti
       screen.height,
     ].join(),
   );
+  // oxlint-disable-next-line react/set-state-in-effect -- the switch is measured before the picture is painted
   useLayoutEffect(() => setMeasured(cornerOf(root.current)), [root, page]);
   const corner = useStable(measured);
   return useMemo(() => {

@@ -96,8 +96,9 @@ export function useScene({
   // Beside an inside view, the whole cluster points at the open component.
   const isReplay = useSessionState(({ replay, xray }) => (replay !== null || isStill) && xray === null);
   const told = useStoryStep();
-  const step = isReplay && isStageStep(told) ? told : undefined;
+
   const [focus, previous] = [useAtPlayhead(() => story()?.current), useAtPlayhead(() => story()?.previous)];
+  const step = isReplay && isStageStep(told) && !focus?.topic ? told : undefined;
   const isMoving = useSessionState(
     ({ pace, speed, reducedMotion }) => pace === 'live' && speed <= MOTION_SPEED_MAX && !reducedMotion,
   );

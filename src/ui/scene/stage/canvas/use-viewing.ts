@@ -23,15 +23,14 @@ export const zoomStepOf = (zoom: number): number => ZOOM_STEPS.findLast((step) =
 export const detailZoomOf = (zoomStep: number, nodeCount: number): number =>
   Math.min(zoomStep, nodeCount > 4 ? Math.sqrt(nodeCount / 3) : zoomStep >= CONTAINERS_ZOOM ? 1.3 : 1);
 
-/** Pointing at a Pod in the picture must not move it, so only folded Pods count as pointed at. */
-const selectedIn = ({ selection, selectedPods, highlight }: SessionState): string =>
-  [
-    mapElementOf(selection?.id ?? ''),
-    ...selectedPods,
-    ...highlight.filter((key) => key.startsWith('pods/kube-system/')),
-  ]
-    .filter((key) => key.startsWith('pods/'))
-    .join(' ');
+const usePodKeys = (select: (state: SessionState) => readonly string[]): readonly string[] =>
+  useSessionState((state) =>
+    select(state)
+      .filter((key) => key.startsWith('pods/'))
+      .join(' '),
+  )
+    .split(' ')
+    .filter(Boolean);
 
 export function useViewing(zoomStep: number, expanded: readonly string[]): Viewing {
   const t = useText();
@@ -48,7 +47,11 @@ export function useViewing(zoomStep: number, expanded: readonly string[]): Viewi
     showsContainers: zoomStep >= CONTAINERS_ZOOM,
     systemPods: useSessionState(({ showSystem }) => (canFold ? (showSystem ? 'shown' : 'folded') : 'always')),
     podFilter: useSessionState(({ podFilter }) => podFilter ?? ''),
-    selected: useSessionState(selectedIn).split(' ').filter(Boolean),
+    selected: usePodKeys(({ selection, selectedPods }) => [
+      mapElementOf(selection?.id ?? ''),
+      ...selectedPods,
+    ]),
+    revealed: usePodKeys(({ highlight }) => highlight.filter((key) => !key.startsWith('pods/default/'))),
     selectedHop: useSessionState(({ selection }) => (selection?.kind === 'hop' ? Number(selection.id) : 0)),
     canSend:
       useSessionState(

@@ -43,7 +43,9 @@ const isSubject = ({ emphasis }: { readonly emphasis: Emphasis }): boolean => em
 function lowerRow({ controllers, scheduler, isDirected }: ClusterPose, style: CardStyle): Box {
   const total = style.width - 8;
   const usual = total * 0.58;
-  const wanted = isSubject(controllers) ? Math.max(usual, 275) : Math.min(usual, total - 200);
+  const wanted = isSubject(controllers)
+    ? Math.max(usual, 275)
+    : Math.min(usual, total - (scheduler.replicas.length > 0 ? 290 : 200));
   const isUneven = isDirected && isSubject(controllers) !== isSubject(scheduler);
   const width = isUneven ? clamp(wanted, 44, total - (scheduler.queue.length > 0 ? 90 : 44)) : usual;
   return row(
@@ -92,16 +94,11 @@ export function planeBox(pose: ClusterPose, outer: CardStyle, room: Size, hasCli
     );
   };
   const rest = restAt(style.width);
-  const hasRecords = pose.isDirected && isSubject(pose.etcd) && pose.etcd.records.length > 0;
-  const etcd = etcdCard(
-    pose.etcd,
-    style,
-    {
-      width: Math.max(style.width, hasRecords ? room.width - 2 * padding : 0),
-      height: room.height - rest.height - 2 * padding,
-    },
-    hasRecords,
-  );
+
+  const etcd = etcdCard(pose.etcd, style, {
+    width: Math.max(style.width, pose.etcd.hasSubjects ? room.width - 2 * padding : 0),
+    height: room.height - rest.height - 2 * padding,
+  });
   const width = Math.max(etcd.width, rest.width);
   return column(
     {
@@ -224,11 +221,7 @@ function attemptsOf(
     small,
   ];
   // Records need the height more than idle components do.
-  const isFolded =
-    isDirected &&
-    isSubject(etcd) &&
-    etcd.records.length > 0 &&
-    ![apiserver, controllers, scheduler].some(isSubject);
+  const isFolded = etcd.hasSubjects && ![apiserver, controllers, scheduler].some(isSubject);
   return scales.flatMap((scale) => (isFolded ? [true] : [false, true]).map((isLow) => ({ scale, isLow })));
 }
 

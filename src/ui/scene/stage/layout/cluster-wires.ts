@@ -21,7 +21,7 @@ import { partId } from '../shapes/card.ts';
 import { NODE_CARD_MIN } from '../shapes/node-card.ts';
 import { nodeId } from '../shapes/node.ts';
 import { serviceId } from '../shapes/traffic.ts';
-import { Routes } from './routes.ts';
+import type { Routes } from './routes.ts';
 
 const LINED_SERVICES_MAX = 4;
 

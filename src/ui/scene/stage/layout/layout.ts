@@ -4,6 +4,7 @@ import type { Frame, Item, Wire } from '../../../diagram/frame.ts';
 import {
   bottomOf,
   centreOf,
+  inflate,
   point,
   type Point,
   rect,
@@ -12,10 +13,10 @@ import {
   type Size,
 } from '../../../diagram/geometry.ts';
 import { CHANGE_SHARE } from '../../../diagram/tween.ts';
-import { freePlace, type Path, segmentsOf } from '../../../diagram/wiring.ts';
+import { countHits, freePlace, type Path, segmentsOf, simplified } from '../../../diagram/wiring.ts';
 import { flatten, type Pose, type RecordView } from '../pose.ts';
 import { apiserverTitle, isGate } from '../shapes/apiserver.ts';
-import { INK, LINE, tint, TONES } from '../shapes/basics.ts';
+import { INK, LINE, SMALL, tint, TONES, word } from '../shapes/basics.ts';
 import { agentBox } from '../shapes/node.ts';
 import { INDENT } from '../shapes/record-tree.ts';
 import { recordId } from '../shapes/record.ts';
@@ -40,7 +41,7 @@ function idleWires(ports: Ports, { nodes }: Pose): readonly Wire[] {
     ['scheduler', below('scheduler', rightOf(apiserver))],
     ...[...toNodes.values()].map((name) => [`node:${name}`, ports.toNode(name)] as const),
   ];
-  return paths.map(([id, points]) => ({ id: `wire:${id}`, points, colour: 'var(--line)', width: 1.5 }));
+  return paths.map(([id, points]) => ({ id: `wire:${id}`, points, colour: LINE, width: 1.5 }));
 }
 
 /** Owning is a line, selecting a broad beam, and referring a thin grey line. */
@@ -76,6 +77,28 @@ function recordLinks(ports: Ports, { records }: Pose): readonly Wire[] {
         };
       });
   });
+}
+
+/** The first straight line to a dependent says what such lines mean. */
+function ownsLabel(
+  { records, ownsLabel: text }: Pose,
+  links: readonly Wire[],
+  trails: readonly Wire[],
+): readonly Item[] {
+  const label = word(text, SMALL.label, 'var(--t2)');
+  const ids = flatten(records).flatMap(({ key, children: [child, other] }) =>
+    child?.link === 'owns' && !other && child.kind !== 'Lease' ? [`link:${key}:${child.key}`] : [],
+  );
+  const link = links.find(({ id }) => id === ids[0]);
+  const [line, bend] = segmentsOf(simplified(link?.points ?? []));
+  if (line === undefined || bend !== undefined || line.width < label.width + 4) return [];
+  const at = rectAround(point(centreOf(line).x, line.y - 11), label.width, label.height);
+  return countHits(
+    trails.flatMap(({ points }) => segmentsOf(points)),
+    [inflate(at, 3)],
+  ) > 0
+    ? []
+    : arrange({ ...label, ...(link?.span && { cue: link.span[0] }) }, at);
 }
 
 function kubelets(ports: Ports, { nodes }: Pose): readonly Item[] {
@@ -118,6 +141,7 @@ export function layout(pose: Pose, area: Size): Frame {
       ...items.filter(isGate),
       ...kubelets(ports, pose),
       ...(pose.passage ? [] : arrange(title, titleRect)),
+      ...ownsLabel(pose, links, trails.wires),
       ...trails.labels,
     ],
   };

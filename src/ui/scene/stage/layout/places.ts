@@ -5,18 +5,19 @@ import { cheapest } from '../../../diagram/wiring.ts';
 import { flatten, type Place, type Pose } from '../pose.ts';
 import { apiserverBox } from '../shapes/apiserver.ts';
 import {
-  INK,
   icon,
+  INK,
   LARGE,
   MEDIUM,
   paragraph,
   type Scale,
   SMALL,
   surface,
-  TONES,
   tint,
+  TONES,
 } from '../shapes/basics.ts';
-import { type ComponentForm, componentBox } from '../shapes/component.ts';
+import { TRAY_SURFACE } from '../shapes/card.ts';
+import { componentBox, type ComponentForm } from '../shapes/component.ts';
 import { etcdBox } from '../shapes/etcd.ts';
 import type { TreeFold } from '../shapes/record-tree.ts';
 import { trailLabel } from '../shapes/trail-label.ts';
@@ -135,7 +136,11 @@ function placesAround(pose: Pose, area: Size, scale: Scale): (fold: TreeFold) =>
     lowerRow(pose, scale, cues, right, isRoomy),
   ];
   const planeOf = (fold: TreeFold) =>
-    column({ id: 'control-plane', grow: 1 }, etcdBox(pose, fold, scale, cues.records), ...rest);
+    column(
+      { id: 'control-plane', grow: 1, paint: { ...TRAY_SURFACE, radius: 13 } },
+      etcdBox(pose, fold, scale, cues.records),
+      ...rest,
+    );
   const width = isStacked ? area.width - 2 * MARGIN : scale.subject * 5 + 122;
   const impact = impactBox(pose.impact, scale, width);
   const height = (isStacked ? area.height / 3 : area.height - 2 * MARGIN) - (impact ? impact.height + 4 : 0);

@@ -6,7 +6,7 @@ import { centreOf, point, type Rect, rect, rectAround, type Size } from '../../.
 import { cheapest } from '../../../diagram/wiring.ts';
 import type { TopicPlan } from '../../cluster/model/topic.ts';
 import { isNodeCard } from '../../cluster/model/topology.ts';
-import type { CardView, ClusterPose } from '../cluster-pose.ts';
+import type { CardView, ClusterPose, MachineView } from '../cluster-pose.ts';
 import { LARGE, panelSurface, type Scale, SMALL } from '../shapes/basics.ts';
 import type { CardStyle } from '../shapes/card.ts';
 import {
@@ -40,18 +40,20 @@ interface Card {
   readonly at: (room: Size, scale: Scale) => Box;
 }
 
+/** Beside one or two subjects, the other Pods fold to leave room for the paths to them. */
+const laneOf = ({ pods }: MachineView): number =>
+  [1, 2].includes(pods.filter(({ role }) => role === 'subject').length) ? 30 : 0;
+
 function cardsOf(pose: ClusterPose): readonly Card[] {
   const of = <View extends CardView>(
     id: string,
     view: View,
-    shape: (view: View, style: CardStyle, room: Size, isDirected: boolean) => Box,
+    shape: (view: View, style: CardStyle, room: Size) => Box,
   ): Card => ({
     card: view.target.card,
     folded: foldedCard(id, view.icon, view.target, view.note?.tone === 'bad'),
     at: (room, scale) =>
-      firstFitting([false, true], room, (isLow) =>
-        shape(view, { scale, width: room.width, isLow }, room, true),
-      ),
+      firstFitting([false, true], room, (isLow) => shape(view, { scale, width: room.width, isLow }, room)),
   });
   return [
     ...pose.clients.slice(0, 2).map((client) => of(clientId(client.target.card ?? ''), client, clientCard)),
@@ -68,7 +70,7 @@ function cardsOf(pose: ClusterPose): readonly Card[] {
           node.target,
           node.notes.some(({ tone }) => tone === 'bad'),
         ),
-        at: (room, scale) => nodeCard(node, room, scale),
+        at: (room, scale) => nodeCard(node, room, scale, laneOf(node)),
       }),
     ),
   ];

@@ -5,8 +5,8 @@ import {
   bottomOf,
   centreOf,
   inflate,
-  type Point,
   point,
+  type Point,
   type Rect,
   rectAround,
   rightOf,
@@ -15,6 +15,7 @@ import { cheapest, costOf, countHits, type Path, segmentsOf, simplified } from '
 import type { Passage, Trail } from '../pose.ts';
 import { gateId } from '../shapes/apiserver.ts';
 import { SMALL, TONES } from '../shapes/basics.ts';
+import { BOUNDARY } from '../shapes/etcd.ts';
 import { recordId, sheetSurface } from '../shapes/record.ts';
 import { trailLabel } from '../shapes/trail-label.ts';
 import type { Ports } from './ports.ts';
@@ -24,6 +25,8 @@ export interface Drawn {
   readonly wires: readonly Wire[];
   readonly labels: readonly Item[];
 }
+
+const isTopLevel = (parent: string): boolean => parent === 'etcd' || parent === BOUNDARY;
 
 const STYLE = { width: 3, hasArrow: true } as const;
 const SHIFTS = [0, 40, -40, 80, -80, 130, -130, 180, -180];
@@ -73,7 +76,7 @@ function routesOf(
   // A sheet is reached through its row.
   const drawn = keys
     .flatMap((key) => ports.items.get(recordId(key)) ?? [])
-    .map(({ parent, rect }) => (parent === 'etcd' ? rect : ports.rectOf(parent)));
+    .map(({ parent, rect }) => (isTopLevel(parent) ? rect : ports.rectOf(parent)));
   const lowest = drawn.toSorted((a, b) => bottomOf(b) - bottomOf(a) || a.x - b.x).slice(0, 2);
   const etcd = ports.rectOf('etcd');
   // A watch event that follows its write branches off where the write passes kube-apiserver.
@@ -115,7 +118,8 @@ export function drawTrails(
   const apiserver = ports.rectOf('apiserver');
   const obstacles = [...ports.items.values()]
     .filter(
-      ({ id, parent, paint }) => parent === 'etcd' && (id.startsWith(recordId('')) || paint?.kind === 'text'),
+      ({ id, parent, paint }) =>
+        isTopLevel(parent) && (id.startsWith(recordId('')) || paint?.kind === 'text'),
     )
     .map(({ rect }) => inflate(rect, -1));
   const right = rightOf(ports.rectOf('control-plane')) + 8;

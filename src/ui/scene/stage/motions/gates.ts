@@ -13,6 +13,7 @@ import type { ChainLink, Gate } from '../pose.ts';
 import { GATES } from '../shapes/apiserver.ts';
 import type { Snapshot } from '../story/snapshot.ts';
 import { caption } from '../texts.ts';
+import { budgetOf } from './budget.ts';
 import type { Motion } from './motion.ts';
 import { verbOf } from './sender.ts';
 
@@ -104,6 +105,7 @@ export function gateMotions(trace: TraceWindow, request: HopEvent): readonly Mot
       passage: {
         gates,
         chain,
+        budget: code === '429' ? budgetOf(request.subject, cluster, t) : undefined,
         request: verb,
         refusal: isRefused ? `${code} ${code === '429' ? '' : STATUS_TEXTS[code]}`.trim() : '',
         message: reasonOf(model),

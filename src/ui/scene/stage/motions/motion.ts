@@ -22,6 +22,8 @@ export interface Shot {
   readonly client?: Partial<Component>;
   readonly controllers?: Partial<Component>;
   readonly scheduler?: Partial<Component>;
+  /** The subjects of a topic that draws the step instead, where it has room. */
+  readonly topic?: readonly string[] | undefined;
   readonly passage?: Passage;
   readonly logs?: RaftLogs;
   readonly openPod?: { readonly key: string; readonly inside: PodInside } | undefined;

@@ -1,10 +1,12 @@
 /** kube-proxy turns an EndpointSlice into forwarding rules. */
+import type { KubeObject } from '../../../../kube/json/value.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { readyAddressesOf } from '../story/effect.ts';
+import type { Snapshot } from '../story/snapshot.ts';
 import type { Write } from '../story/writes.ts';
 import { caption } from '../texts.ts';
-import { specOf } from '../views/fields.ts';
-import type { Motion } from './motion.ts';
+import { endpointsOf, specOf } from '../views/fields.ts';
+import type { Motion, Shot } from './motion.ts';
 import { deliveriesOf, watchTrail } from './sender.ts';
 
 /** It reads the kernel's tables first. */
@@ -21,32 +23,38 @@ export function proxyMotions(trace: TraceWindow, slice: Write, untilUs: number):
   });
   const to = readyAddressesOf(slice.after);
   if (synced.length === 0 || to.length === 0) return [];
-  const show: Motion['show'] = (cluster, t) => {
-    const service = cluster.ownerOf(slice.object);
-    const { clusterIP: from = '', ports = [] } = specOf(service?.object);
-    return {
-      chapter: 'service',
-      ...caption('proxy', ports.some(({ nodePort }) => nodePort) ? 'proxy.nodePort' : 'proxy', {
-        count: synced.length,
-        value: from,
+  const atUs = Math.max(...synced.map(({ sync }) => sync.dueAtUs));
+  const { namespace, ownerReferences } = slice.object.metadata;
+  const key = `services/${namespace}/${ownerReferences?.[0]?.name}`;
+  const {
+    clusterIP = '',
+    ports = [],
+    externalTrafficPolicy,
+  } = specOf(trace.objectAt(key, atUs)?.object as KubeObject | undefined);
+  const nodePort = externalTrafficPolicy === 'Local' ? undefined : ports[0]?.nodePort;
+  const show = (cluster: Snapshot, from: readonly string[]): Shot => ({
+    chapter: 'service',
+    ...caption('proxy', 'proxy', { count: synced.length, value: clusterIP }),
+    subjects: [slice.key],
+    sources: [key],
+    trails: watchTrail(
+      synced.map(({ event }) => event),
+      cluster,
+    ),
+    rules: { from, to, colour: cluster.colourOf(slice.object) },
+  });
+  const rules: Motion = { atUs, writes: [], show: (cluster) => show(cluster, [clusterIP]) };
+  if (nodePort === undefined) return [rules];
+  const pods = endpointsOf(slice.object).map(({ targetRef }) => `pods/${namespace}/${targetRef?.name}`);
+  return [
+    rules,
+    {
+      ...rules,
+      show: (cluster, t) => ({
+        ...show(cluster, [clusterIP, t('stage.nodePort', { nodePort })]),
+        ...caption('nodePort', 'nodePort', { nodePort }),
+        topic: ['entrance:addresses', key, ...pods],
       }),
-      subjects: [slice.key],
-      sources: service ? [service.key] : [],
-      trails: watchTrail(
-        synced.map(({ event }) => event),
-        cluster,
-      ),
-      rules: {
-        from: [
-          from,
-          ...ports
-            .slice(0, 2)
-            .flatMap(({ nodePort }) => (nodePort ? [t('stage.nodePort', { nodePort })] : [])),
-        ],
-        to,
-        colour: cluster.colourOf(slice.object),
-      },
-    };
-  };
-  return [{ atUs: Math.max(...synced.map(({ sync }) => sync.dueAtUs)), writes: [], show }];
+    },
+  ];
 }

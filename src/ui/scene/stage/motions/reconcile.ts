@@ -45,7 +45,12 @@ export const slotsOf = (owner: KubeObject, cluster: Snapshot, t: Translate): Slo
   desired: desiredOf(owner, cluster),
   names: cluster.podsOf(owner).filter(isPodActive).map(nameOf),
   colour: cluster.colourOf(owner),
-  words: { empty: t('stage.noPod'), desired: t('stage.desired'), actual: t('stage.actual') },
+  words: {
+    empty: t('stage.noPod'),
+    extra: t('stage.extra'),
+    desired: t('stage.desired'),
+    actual: t('stage.actual'),
+  },
 });
 
 /** A program outside the control plane gets the watch event that it reacts to. */

@@ -18,13 +18,13 @@ import { isUnschedulable } from '../story/effect.ts';
 import type { Snapshot } from '../story/snapshot.ts';
 import type { Write } from '../story/writes.ts';
 import { caption, type What } from '../texts.ts';
-import { imageOf, isOutdated, plain, specOf, statusField } from '../views/fields.ts';
+import { imageOf, isOutdated, plain, revisionOf, specOf, statusField } from '../views/fields.ts';
 import { nameOf } from '../views/names.ts';
 import { podStateOf } from '../views/nodes.ts';
 import type { Motion, Shot } from './motion.ts';
 import { keysOf, senderOf, writeTrail } from './sender.ts';
-import { objectParams, stampedFields } from './write.ts';
 import { changesTemplate } from './write-caption.ts';
+import { objectParams, stampedFields } from './write.ts';
 
 type Turn = 'up' | 'down' | 'ready' | 'stuck';
 
@@ -70,6 +70,9 @@ function historyOf(
   t: Translate,
 ): Limits['history'] {
   const pods = new Map(cluster.podsOf(deployment).map((pod) => [pod.metadata.uid, pod as Pod | undefined]));
+  const isSameImage = cluster
+    .dependentsOf(deployment)
+    .every(({ object }) => imageOf(object) === imageOf(deployment));
   const stacked = (pod: Pod): StackedPod => {
     const state = isUnschedulable(pod) ? 'failing' : podStateOf(pod);
     const isOld = isOutdated(pod, cluster);
@@ -77,7 +80,7 @@ function historyOf(
       state === 'failing'
         ? (statusField(pod)?.value ?? '')
         : t(`stage.pod.${isOld ? 'old' : state === 'ready' ? 'new' : 'starting'}`, {
-            image: imageOf(pod) ?? '',
+            image: (isSameImage ? revisionOf(pod, cluster, t) : imageOf(pod)) ?? '',
           });
     return { state, isOutdated: isOld, label };
   };

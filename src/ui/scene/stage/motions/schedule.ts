@@ -124,6 +124,7 @@ export function schedulingMotions(
           decision.tied.length <= 1 &&
           !decision.user && { why: { code: 'scene.schedule.score.why' } }),
         subjects: [key],
+        topic: [`scheduling:${kind}`, key],
         trails: kind === 'filter' && arrival?.subject === key ? watchTrail([arrival], cluster) : [],
         scheduler: { part: scheduler, inside: { kind: 'ranking', colour: cluster.colourOf(pod), ...table } },
       };

@@ -31,7 +31,7 @@ export function startupMotions(trace: TraceWindow, fromUs: number, report: Write
     )
     .filter(({ verb, label }) => verb === 'RunPodSandbox' || label.endsWith(`/${container}`));
   const isCached = hops.every(({ verb }) => verb !== 'PullImage');
-  return CALLS.flatMap(([verb, name]): readonly Motion[] => {
+  return CALLS.flatMap(([verb, name], i): readonly Motion[] => {
     const call = hops.find((hop) => hop.verb === verb);
     const answer = call && trace.answerOf(call.id);
     if (call === undefined || answer === undefined) return [];
@@ -47,7 +47,11 @@ export function startupMotions(trace: TraceWindow, fromUs: number, report: Write
         key,
         inside: {
           kind: 'startup',
-          call: { text: `${runtime}: ${verb}`, tone: isOk ? 'plain' : 'bad' },
+          runtime,
+          ...(name === 'pull' && { registry: t('scene.registry') }),
+          calls: CALLS.slice(0, i + 1)
+            .filter(([one]) => one !== 'PullImage' || !isCached)
+            .map(([text]) => ({ text, tone: isOk || text !== verb ? 'good' : 'bad' })),
           sandbox: {
             ...plain(t('scene.sandbox'), pod.status?.podIP ?? ''),
             look: name === 'sandbox' ? 'stamp' : 'text',

@@ -1,15 +1,20 @@
 /** Time passes until a deadline. */
 import { isSystemObject } from '../../../../kube/relations/app.ts';
+import type { Node } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { NoteEvent } from '../../../../protocol/trace.ts';
 import type { Translate } from '../../../kit/i18n.ts';
+import { fieldOf, fieldText } from '../../cluster/model/object-field.ts';
 import type { Countdown } from '../pose.ts';
+import type { Snapshot } from '../story/snapshot.ts';
 import type { Write } from '../story/writes.ts';
 import { caption } from '../texts.ts';
-import { exitCodeOf } from '../views/fields.ts';
+import { exitCodeOf, plain } from '../views/fields.ts';
 import { nameOf } from '../views/names.ts';
 import type { Motion, Shot } from './motion.ts';
 import { accountOf, senderOf } from './sender.ts';
+
+import '../../cluster/texts.ts';
 
 const SECOND_IN_US = 1_000_000;
 /** A shorter wait is not worth a step. */
@@ -62,18 +67,85 @@ function shutdown(mark: Write, removal: Write): Motion {
   };
 }
 
-function nodeWait(reason: 'heartbeat' | 'toleration', fromUs: number, end: Write, key: string): Motion {
-  const seconds = secondsBetween(fromUs, end.request.atUs);
+const HEARTBEAT_IN_SECONDS = 10;
+const BEATS = { arrivedMax: 3, missedMax: 6 } as const;
+
+const leaseKeyOf = (node: string): string => `leases.coordination.k8s.io/kube-node-lease/${node}`;
+
+/** A node's heartbeat is the renewal of its Lease. */
+function leaseOf(
+  node: string,
+  cluster: Snapshot,
+  t: Translate,
+  isLate: boolean,
+): Pick<Shot, 'sources' | 'fields'> {
+  const key = leaseKeyOf(node);
+  const lease = cluster.get(key);
+  const field = lease && plain('renewTime', fieldText(t, fieldOf(lease, 'spec.renewTime').value, cluster.us));
+  return field
+    ? {
+        sources: [key],
+        fields: new Map([[key, [isLate ? { ...field, look: 'stamp', tone: 'warning' } : field]]]),
+      }
+    : {};
+}
+
+function heartbeatWait(faultUs: number, end: Write): Motion {
+  const { name = '' } = end.object.metadata;
+  const { atUs } = end.request;
+  return {
+    atUs,
+    writes: [],
+    show(cluster, t) {
+      const renewals = cluster.trace
+        .objectHistory(leaseKeyOf(name))
+        .filter((one) => one.atUs < atUs)
+        .slice(-BEATS.arrivedMax);
+      const seconds = Math.floor((atUs - (renewals.at(-1)?.atUs ?? faultUs)) / SECOND_IN_US);
+      const beats = [
+        ...renewals.map(() => true),
+        ...Array.from(
+          { length: Math.min(BEATS.missedMax, Math.floor(seconds / HEARTBEAT_IN_SECONDS)) },
+          () => false,
+        ),
+      ];
+      return {
+        chapter: 'wait',
+        ...caption('heartbeat', 'heartbeat', { seconds, name }),
+        subjects: [end.key],
+        ...leaseOf(name, cluster, t, true),
+        controllers: {
+          ...senderOf(end, t).opens.controllers,
+          inside: { ...countdown(seconds, [0, 1], t('stage.heartbeat'), t), beats },
+        },
+      };
+    },
+  };
+}
+
+function tolerationWait(taint: Write, evictions: readonly Write[], end: Write): Motion {
+  const seconds = secondsBetween(taint.event.atUs, end.request.atUs);
+  const taints = (taint.object as Node).spec?.taints ?? [];
+  const fields = new Map(
+    evictions.flatMap(({ key, object }) => {
+      const limit = (object as Pod).spec.tolerations?.find(
+        (one) =>
+          one.tolerationSeconds !== undefined && taints.some((other) => !one.key || one.key === other.key),
+      )?.tolerationSeconds;
+      return limit === undefined ? [] : [[key, [plain('tolerationSeconds', limit)]] as const];
+    }),
+  );
   return {
     atUs: end.request.atUs,
     writes: [],
     show: (_, t) => ({
       chapter: 'wait',
-      ...caption(reason, reason, { seconds, name: key.slice('nodes/'.length) }),
-      subjects: [key],
+      ...caption('toleration', 'toleration', { seconds, name: nameOf(taint.object) }),
+      subjects: fields.size > 0 ? [...fields.keys()] : [taint.key],
+      fields,
       controllers: {
         ...senderOf(end, t).opens.controllers,
-        inside: countdown(seconds, [0, 1], t(`stage.${reason}`), t),
+        inside: countdown(seconds, [0, 1], t('stage.toleration'), t),
       },
     }),
   };
@@ -94,18 +166,22 @@ export function waitBefore(
     return mark && (writes.length === 1 || !isSystemObject(object)) ? shutdown(mark, write) : undefined;
   }
   if (accountOf(write) !== 'node-controller') return undefined;
-  if (effect === 'status' && action.code === 'root.fault')
-    return nodeWait('heartbeat', action.atUs, write, key);
+  if (effect === 'status' && action.code === 'root.fault') return heartbeatWait(action.atUs, write);
   const taint =
     effect === 'mark'
       ? earlier((one) => one.effect === 'update' && one.key === `nodes/${(object as Pod).spec.nodeName}`)
       : undefined;
-  return taint && nodeWait('toleration', taint.event.atUs, write, taint.key);
+  return taint && tolerationWait(taint, writes, write);
 }
 
 /** The kubelet of a node can no longer report. */
 export const nodeFault = ({ atUs }: NoteEvent, name: string): Motion => ({
   atUs,
   writes: [],
-  show: () => ({ chapter: 'fault', ...caption('fault', 'fault', { name }), subjects: [`nodes/${name}`] }),
+  show: (cluster, t) => ({
+    chapter: 'fault',
+    ...leaseOf(name, cluster, t, false),
+    ...caption('fault', 'fault', { name }),
+    subjects: [`nodes/${name}`],
+  }),
 });

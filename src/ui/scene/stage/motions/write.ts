@@ -10,7 +10,16 @@ import { fieldChanges } from '../story/field-changes.ts';
 import type { Snapshot } from '../story/snapshot.ts';
 import type { Write } from '../story/writes.ts';
 import { caption } from '../texts.ts';
-import { countField, imageOf, plain, specOf, stampOf, statusField, usualFields } from '../views/fields.ts';
+import {
+  countField,
+  imageOf,
+  notesOf,
+  plain,
+  specOf,
+  stampOf,
+  statusField,
+  usualFields,
+} from '../views/fields.ts';
 import { nameOf, shortLabels } from '../views/names.ts';
 import type { Motion, Shot } from './motion.ts';
 import { countedOwnerOf, slotsOf } from './reconcile.ts';
@@ -35,10 +44,20 @@ function changedFields(write: Write, cluster: Snapshot, t: Translate): readonly 
     }));
 }
 
+/** An update deletes an object by removing its last finalizer. */
+function removedFields({ request, object }: Write, t: Translate): readonly Field[] {
+  const was =
+    request.verb === 'DELETE' ? undefined : notesOf(object, t).find(({ icon }) => icon === 'lock')?.text;
+  return [
+    { name: '', value: t('stage.gone'), look: 'stamp' },
+    ...(was === undefined ? [] : [{ name: 'finalizers', was, value: '[]', look: 'stamp' } as const]),
+  ];
+}
+
 /** The fields of a record after a write, with what has changed as a stamp. */
 export function stampedFields(write: Write, cluster: Snapshot, t: Translate): readonly Field[] {
   const { effect, object, key } = write;
-  if (effect === 'remove') return [{ name: '', value: t('stage.gone'), look: 'stamp' }];
+  if (effect === 'remove') return removedFields(write, t);
   const { status = '', version = '' } = object.metadata.labels ?? {};
   if (isReleaseSecretKey(key))
     return [{ ...plain('status', status), look: 'stamp' }, plain('version', version)];

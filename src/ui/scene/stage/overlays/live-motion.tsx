@@ -6,7 +6,8 @@ import { routeThrough, withoutRepeats } from '../../../diagram/route.ts';
 import { useAtPlayhead, useSession } from '../../../session/hooks.ts';
 import { useAppColours } from '../../../widgets/objects/app-colour.ts';
 import { shortName } from '../../../widgets/objects/short-name.ts';
-import { type Flight, FLIGHT_IN_US, FlightPlan } from '../../cluster/model/flights.ts';
+import type { FlightPlan } from '../../cluster/model/flights.ts';
+import { type Flight, FLIGHT_IN_US } from '../../cluster/model/flights.ts';
 import { REQUEST_IN_US, requestsAt, type SampledRequest } from '../../cluster/model/requests.ts';
 import { APISERVER, ETCD } from '../../cluster/model/topology.ts';
 import { LiveWebhookLeg } from '../../cluster/webhook/live.tsx';
@@ -14,7 +15,7 @@ import { Fade, Place } from '../../shapes/basics.tsx';
 import { Envelope, RecordCargo } from '../../shapes/cargo.tsx';
 import { Trail } from '../../shapes/component.tsx';
 import { Tag } from '../../shapes/record.tsx';
-import { Routes } from '../layout/routes.ts';
+import type { Routes } from '../layout/routes.ts';
 
 /** No trail crosses a record. */
 const LAYERS = ['trails', 'cargo'] as const;

@@ -1,7 +1,7 @@
 /** Messages at their true times, for slow motion and stepping. In Live, only those that are stuck. */
 import { type MouseEvent, useEffect, useMemo } from 'react';
 import type { HopEvent } from '../../../../protocol/trace.ts';
-import { type Point, point, rectAround } from '../../../diagram/geometry.ts';
+import { clamp, type Point, point, rectAround, rightOf } from '../../../diagram/geometry.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { hopGroupLabel, isAnswer } from '../../../narration/hop-labels.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../../../session/hooks.ts';
@@ -24,7 +24,7 @@ import { Place } from '../../shapes/basics.tsx';
 import { Pill, pillSizeOf, RecordCargo, recordSizeOf } from '../../shapes/cargo.tsx';
 import { Badge, Trail } from '../../shapes/component.tsx';
 import { Tag } from '../../shapes/record.tsx';
-import { Routes } from '../layout/routes.ts';
+import type { Routes } from '../layout/routes.ts';
 import css from '../stage.module.css';
 
 const DIMMED_OPACITY = 0.15;
@@ -40,7 +40,8 @@ const wireColourOf = ({ wire }: HopEvent): string =>
 
 interface MessageProps {
   readonly message: PlacedMessage;
-  readonly scale: number;
+  /** It stays inside a picture of this width. */
+  readonly widthMax: number;
   readonly isSelected: boolean;
   readonly isCurrent: boolean;
   /** It has nothing to do with the current story step. */
@@ -50,8 +51,8 @@ interface MessageProps {
 }
 
 function Message({
-  message: { hop, count, route, share, at, hasArrived },
-  scale,
+  message: { hop, count, route, share, at, hasArrived, scale },
+  widthMax,
   isSelected,
   isCurrent,
   isDimmed,
@@ -71,6 +72,7 @@ function Message({
     to: hop.to,
     n: count,
   });
+  const reach = (Math.max(width, pillSizeOf(text).width) * scale) / 2 + 8;
   const selection = { kind: 'hop', id: String(hop.id) } as const;
   // Both stop time, so that the message does not run away.
   const onClick = () => {
@@ -95,7 +97,7 @@ function Message({
           width={2.5}
         />
       </g>
-      <Place at={{ x: Math.max(at.x, width / 2 + 18), y: at.y }} scale={scale}>
+      <Place at={{ x: clamp(at.x, reach + 10, widthMax - reach), y: at.y }} scale={scale}>
         <g
           role="button"
           tabIndex={-1}
@@ -142,6 +144,8 @@ function onlyOf(
   isStoryDepth: boolean,
 ): readonly number[] | undefined {
   if (frame?.current.hasOwnMessages || (frame && hasOpenedInside(frame))) return [];
+  // A story's last frame shows the result, not whatever is still on its way.
+  if (isStoryDepth && frame?.current.step.ending === 'done' && us <= frame.current.step.standUs) return [];
   if (!isStoryDepth || !frame?.current.step.position) return undefined;
   // One that has arrived has left its trail, even if it still waits for its response.
   return (frame.current.step.hops ?? []).filter((id) => (trace.hopById(id)?.dueAtUs ?? 0) > us);
@@ -186,6 +190,8 @@ export function Messages({ routes, story, onSelectedAt }: MessagesProps) {
   const messages = us < 0 ? [] : placeMessages(hopsAt(us), routes, moment);
   const trails =
     frame && messages.length > 0 ? trailsAt(session.trace, session.storySteps, frame, routes) : [];
+  const widthMax =
+    Math.max(rightOf(routes.rectOf('traffic')), ...[...routes.cards.values()].map(rightOf)) + 16;
   const cards = frame?.current.cards;
   const isDimmed = ({ hop }: PlacedMessage) =>
     cards !== undefined &&
@@ -205,7 +211,7 @@ export function Messages({ routes, story, onSelectedAt }: MessagesProps) {
           <Message
             key={message.hop.id}
             message={message}
-            scale={message.scale}
+            widthMax={widthMax}
             isDimmed={isDimmed(message)}
             number={trails.find(({ hop, isCurrent }) => isCurrent && hop === message.hop)?.number}
             isSelected={message.hop.id === selected}

@@ -1,7 +1,7 @@
 /** Reads the pose of the whole cluster from the trace. */
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Translate } from '../../../kit/i18n.ts';
-import { TraceWindow } from '../../../trace/trace-window.ts';
+import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { subjectEnds, subjectWires } from '../../../widgets/subjects/subject-keys.ts';
 import type { Flight } from '../../cluster/model/flights.ts';
 import { podGrouper, type PodsByNode } from '../../cluster/model/pod-groups.ts';
@@ -106,7 +106,7 @@ export function clusterReader(trace: TraceWindow, topology: Topology, t: Transla
           : [],
       ),
     );
-    const subjects = new Set(focus?.step.asksForCard ? [] : subjectEnds(focus?.step.subjects ?? []));
+    const subjects = new Set(subjectEnds(focus?.step.subjects ?? []));
     const moment: Moment = {
       trace,
       us,

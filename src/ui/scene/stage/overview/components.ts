@@ -9,12 +9,12 @@ import { mapElementOf } from '../../cluster/model/map-element.ts';
 import { partFaultOn } from '../../cluster/model/part-fault.ts';
 import { pointAtInstant, railRequest } from '../../cluster/model/stage-view.ts';
 import { hopOf } from '../../cluster/model/story-frame.ts';
+import type { ETCD } from '../../cluster/model/topology.ts';
 import {
   APISERVER,
   BROWSER,
   type Component,
   CONTROLLERS,
-  ETCD,
   KUBECTL,
   SCHEDULER,
 } from '../../cluster/model/topology.ts';

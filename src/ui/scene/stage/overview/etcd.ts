@@ -17,7 +17,7 @@ import { ETCD } from '../../cluster/model/topology.ts';
 import { viewStateDetailOf } from '../../cluster/model/view-state-detail.ts';
 import type { EtcdView, PartView } from '../cluster-pose.ts';
 import type { Field, Note, RecordView } from '../pose.ts';
-import { Snapshot } from '../story/snapshot.ts';
+import type { Snapshot } from '../story/snapshot.ts';
 import { plain, usualFields } from '../views/fields.ts';
 import { shortLabels } from '../views/names.ts';
 import { appsOf } from '../views/pose-of.ts';
@@ -144,6 +144,7 @@ export function etcdOf(moment: Moment): EtcdView {
     }),
     apps,
     records: recordsOf(moment),
+    hasSubjects: unfolded.records.length > 0,
     toggle: { isOn, label: t(isOn ? 'clusterScene.fewerApps' : 'clusterScene.allApps') },
     // Karmada has no nodes, and stores no Pods.
     emptyText: topology.machines.length > 0 ? t('clusterScene.noRecords') : '',

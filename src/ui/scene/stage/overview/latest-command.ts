@@ -1,17 +1,18 @@
 /** Finds the objects that the user's latest command wrote. */
 
 import { isReleaseSecretKey } from '../../../../protocol/helm.ts';
+import { isLabSession } from '../../../../protocol/terminal.ts';
 import type { HopEvent, TraceEvent } from '../../../../protocol/trace.ts';
 import { incrementalReader } from '../../../trace/incremental-reader.ts';
 import { countUpTo } from '../../../trace/sorted-index.ts';
-import { TraceWindow } from '../../../trace/trace-window.ts';
+import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { KUBECTL } from '../../cluster/model/topology.ts';
 import { isApiRequest, nearestCause } from '../story/writes.ts';
 
 interface OwnWrite {
   readonly atUs: number;
   readonly key: string;
-  readonly root: number | undefined;
+  readonly root: number;
 }
 
 const SUBJECTS_MAX = 12;
@@ -20,9 +21,11 @@ function ownWriteOf(trace: TraceWindow, event: TraceEvent): OwnWrite | null {
   if (event.kind !== 'object' || event.manager === 'kube-apiserver' || isReleaseSecretKey(event.key))
     return null;
   const request = nearestCause(trace, event, isApiRequest) as HopEvent | undefined;
-  return request?.from === KUBECTL
-    ? { atUs: event.atUs, key: event.key, root: trace.causesOf(request.id).at(-1)?.id }
-    : null;
+  if (request?.from !== KUBECTL) return null;
+  const root = trace.causesOf(request.id).at(-1);
+  // A lab's setup would give away what it has broken.
+  const isLab = trace.effectsOf(root?.id ?? 0).some((one) => one.kind === 'log' && isLabSession(one.source));
+  return root === undefined || isLab ? null : { atUs: event.atUs, key: event.key, root: root.id };
 }
 
 /** A command that writes nothing, such as a query, leaves the subject as it is. */

@@ -1,5 +1,6 @@
 /** Live in an untidy cluster, beside the terminal. */
 import { expect, test } from 'vitest';
+import { SETUP_SESSION } from '../../../../protocol/terminal.ts';
 import { rightOf, type Size } from '../../../diagram/geometry.ts';
 import { textsOf } from '../../../diagram/testing/frame-problems.ts';
 import { translatorFor } from '../../../kit/i18n.ts';
@@ -63,4 +64,12 @@ test('a record appears when its write arrives in etcd', () => {
     read(us, DEFAULT_VIEWING, undefined, plan.at(us)).etcd.records.map(({ name }) => name);
   expect(trace.objectAt('configmaps/default/late', atUs + 300_000)).toBeDefined();
   expect([namesAt(atUs + 300_000), namesAt(atUs + 1_000_000)]).toEqual([[], ['late']]);
+});
+
+test("a lab's setup is not the latest command", () => {
+  perform(harness, 'kubectl create configmap mine');
+  harness.act({ kind: 'kubectl', session: SETUP_SESSION, line: 'kubectl create configmap planted' });
+  harness.runTo(trace.frontierUs + 1_000_000);
+  expect(trace.objectAt('configmaps/default/planted', trace.frontierUs)).toBeDefined();
+  expect(draw().pose.etcd.records.map(({ name }) => name)).toEqual(['mine']);
 });

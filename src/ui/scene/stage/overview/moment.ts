@@ -2,7 +2,7 @@
 
 import type { PartId } from '../../../../protocol/ids.ts';
 import type { Translate } from '../../../kit/i18n.ts';
-import { TraceWindow } from '../../../trace/trace-window.ts';
+import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { partFaultOn } from '../../cluster/model/part-fault.ts';
 import type { PodsByNode } from '../../cluster/model/pod-groups.ts';
 import type { StepCards } from '../../cluster/model/story-frame.ts';
@@ -10,7 +10,7 @@ import type { Unfolded } from '../../cluster/model/subjects.ts';
 import type { Topology } from '../../cluster/model/topology.ts';
 import type { Emphasis } from '../cluster-pose.ts';
 import type { Note } from '../pose.ts';
-import { Snapshot } from '../story/snapshot.ts';
+import type { Snapshot } from '../story/snapshot.ts';
 
 /** The choices of the user and the page. */
 export interface Viewing {
@@ -21,8 +21,10 @@ export interface Viewing {
   /** `always` has no button that folds them. */
   readonly systemPods: 'folded' | 'shown' | 'always';
   readonly podFilter: string;
-  /** The keys of the selected Pods, and of system Pods that are pointed at elsewhere. */
+  /** The keys of the selected Pods. */
   readonly selected: readonly string[];
+  /** Folded system Pods appear while they are pointed at elsewhere. */
+  readonly revealed: readonly string[];
   readonly selectedHop: number;
   /** The lists whose "+N" has been clicked. */
   readonly expanded: readonly string[];
@@ -39,6 +41,7 @@ export const DEFAULT_VIEWING: Viewing = {
   systemPods: 'folded',
   podFilter: '',
   selected: [],
+  revealed: [],
   selectedHop: 0,
   expanded: [],
   canSend: false,

@@ -167,7 +167,8 @@ export function podReader(
     (viewing.systemPods !== 'folded' ||
       !isFoldable(view) ||
       roleOf(view) !== 'other' ||
-      serving.includes(view.key)) &&
+      serving.includes(view.key) ||
+      viewing.revealed.includes(view.key)) &&
     filter(view, object) &&
     !moment.awaited.has(view.key);
   return (machine, { isHeard, isOff }) =>
@@ -226,7 +227,7 @@ export function waitingPodsOf(moment: Moment, reason: string): readonly NamedPod
       const others = pods.length > 1 ? `; ${t('canvas.waiting.others', { n: pods.length - 1 })}` : '';
       return {
         ...pod,
-        role: subjects.includes(view.key) ? 'subject' : 'other',
+        role: subjects.includes(view.key) || moment.subjects.has(view.key) ? 'subject' : 'other',
         words: [t('clusterScene.noNode', { status: view.word }), view.word],
         label: t('canvas.label.waiting', { name: view.name, status: view.word, why }) + others,
       };

@@ -13,7 +13,9 @@ import {
   icon,
   INK,
   inkOf,
+  LARGE,
   LINE,
+  MEDIUM,
   panelSurface,
   paragraph,
   QUIET,
@@ -25,6 +27,7 @@ import {
   word,
 } from './basics.ts';
 import { targetOf, titleBox } from './component.ts';
+import { limitsBox } from './limits.ts';
 
 export const GATES = ['authentication', 'authorization', 'admission'] as const;
 
@@ -87,7 +90,7 @@ function chainBox(chain: readonly ChainLink[], scale: Scale): Box {
   return isRow ? row({ gap: scale.gap }, ...boxes) : centred({}, ...boxes);
 }
 
-function passageBoxes({ gates, chain, message }: Passage, scale: Scale): readonly (Box | false)[] {
+function passageBoxes({ gates, chain, message, budget }: Passage, scale: Scale): readonly (Box | false)[] {
   const { subject, label } = scale;
   const stations = gates.map(({ id, name, result, tone }, i) =>
     centred(
@@ -100,8 +103,9 @@ function passageBoxes({ gates, chain, message }: Passage, scale: Scale): readonl
       ),
     ),
   );
-  const reason =
-    chain.length > 0
+  const reason = budget
+    ? limitsBox(budget, scale === LARGE ? MEDIUM : scale)
+    : chain.length > 0
       ? chainBox(chain, scale)
       : message !== '' && paragraph(message, subject, subject * (scale === SMALL ? 22 : 32), INK);
   return [

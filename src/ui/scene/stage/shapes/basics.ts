@@ -83,7 +83,11 @@ export const failureMark = (size: number): Box =>
     icon('cross', size - 2, GROUND),
   );
 
-export function countdownBox({ value, label, start, share }: Countdown, scale: Scale, isRow = false): Box {
+export function countdownBox(
+  { value, label, start, share, beats = [] }: Countdown,
+  scale: Scale,
+  isRow = false,
+): Box {
   // The digits confirm what the ring has shown.
   const digits = { ...bold(value, scale.subject), ...(start !== share && { cue: 0.8 }) };
   const size = Math.max(scale.subject * 3.6, digits.width + 24);
@@ -95,7 +99,22 @@ export function countdownBox({ value, label, start, share }: Countdown, scale: S
     ? row(
         { gap: scale.padding, justify: 'centre' },
         ring,
-        paragraph(label, scale.subject, scale.subject * 15, INK),
+        column(
+          { gap: scale.gap },
+          paragraph(label, scale.subject, scale.subject * 15, INK),
+          beats.length > 0 &&
+            row(
+              { gap: scale.gap },
+              ...beats.map((hasArrived, i) => ({
+                ...icon(
+                  hasArrived ? 'kubelet' : 'cross',
+                  scale.subject * 1.5,
+                  TONES[hasArrived ? 'good' : 'bad'],
+                ),
+                cue: 0.3 + (0.55 * i) / beats.length,
+              })),
+            ),
+        ),
       )
     : centred({ gap: 2 }, ring, bold(label, scale.label));
 }

@@ -84,9 +84,9 @@ function appForms(
   return toggle.isOn ? lists.slice(-1) : lists;
 }
 
-/** With `isDirected`, the records are a step's subjects: they stay large, and the apps fold first. */
-export function etcdCard(view: EtcdView, style: CardStyle, room: Size, isDirected: boolean): Box {
-  const { records, apps, toggle } = view;
+/** Records that are a step's subjects stay large, and the apps fold first. */
+export function etcdCard(view: EtcdView, style: CardStyle, room: Size): Box {
+  const { records, apps, toggle, hasSubjects } = view;
   const { scale } = style;
   const width = innerWidthOf(style);
   const members = membersBox(view, scale, width);
@@ -107,21 +107,21 @@ export function etcdCard(view: EtcdView, style: CardStyle, room: Size, isDirecte
         column(
           {
             grow: 1,
-            justify: isDirected ? 'centre' : 'end',
-            align: isDirected ? 'centre' : 'stretch',
+            justify: hasSubjects ? 'centre' : 'end',
+            align: hasSubjects ? 'centre' : 'stretch',
             padding: [3, 0],
           },
           tree,
         ),
     );
   };
-  const sizes = isDirected
+  const sizes = hasSubjects
     ? [scale, { ...scale, label: SMALL.label, lettersMax: 18 }]
     : [MEDIUM, SMALL, { ...SMALL, lettersMax: 14 }];
   const trees =
     records.length === 0
       ? [undefined]
-      : isDirected
+      : hasSubjects
         ? sizes.flatMap((size) => FOLDS.map((fold) => recordTree(records, fold, size, MOVED_AT)))
         : [
             ...FOLDS.slice(2).flatMap((fold) =>
@@ -129,7 +129,7 @@ export function etcdCard(view: EtcdView, style: CardStyle, room: Size, isDirecte
             ),
             firstSubject(records),
           ];
-  const lists = isDirected && records.length > 0 && !toggle.isOn ? [] : appForms(view, scale, width);
+  const lists = hasSubjects && !toggle.isOn ? [] : appForms(view, scale, width);
   const folded = toggle.isOn ? lists[0] : undefined;
   // The tree of the only app needs no list above it.
   const isAlone =

@@ -2,7 +2,7 @@
 import { groupBy } from '../../../../base/collections/group-by.ts';
 import { type Box, column, row, SPACER, wrapped } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
-import type { AppView, Pose } from '../pose.ts';
+import type { AppView, Pose, RecordView } from '../pose.ts';
 import {
   centred,
   code,
@@ -22,8 +22,9 @@ import { targetOf, titleBox } from './component.ts';
 import { appTile } from './pod.ts';
 import { raftLogsBox } from './raft-logs.ts';
 import { recordTree, type TreeFold } from './record-tree.ts';
-import { sheetSurface } from './record.ts';
+import { recordBox, sheetSurface } from './record.ts';
 
+export const BOUNDARY = 'boundary';
 const SHELF_MAX = 7;
 const SHEETS_MAX = 8;
 
@@ -87,8 +88,27 @@ export function appChips(apps: readonly AppView[], width: number): Box {
   );
 }
 
+function within(boundary: RecordView | undefined, tree: Box, scale: Scale, cue: number): Box {
+  if (boundary === undefined) return tree;
+  return column(
+    {
+      id: BOUNDARY,
+      gap: scale.gap,
+      padding: scale.gap,
+      paint: surface(tint(boundary.colour, 0.04), {
+        stroke: boundary.colour,
+        strokeWidth: 2,
+        isDashed: true,
+        radius: 12,
+      }),
+    },
+    tree,
+    row({}, recordBox({ ...boundary, notes: [] }, 'line', scale, cue)),
+  );
+}
+
 export function etcdBox(
-  { etcd, records, apps, appsLabel, passage, logs }: Pose,
+  { etcd, records, apps, appsLabel, passage, logs, boundary }: Pose,
   fold: TreeFold,
   scale: Scale,
   cue: number,
@@ -117,7 +137,7 @@ export function etcdBox(
           ? raftLogsBox(logs, scale, cue)
           : isListed
             ? appList(apps, scale)
-            : recordTree(records, fold, scale, cue),
+            : within(boundary, recordTree(records, fold, scale, cue), scale, cue),
       ),
   );
 }

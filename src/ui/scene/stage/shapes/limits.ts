@@ -65,6 +65,6 @@ export function limitsBox({ ceiling, floor, history, colour, axis }: Limits, sca
     top > ceiling.count && row({ gap: scale.gap }, ...stack(ceiling.count, top)),
     ...band(ceiling, INK, floor.count, ceiling.count),
     ...band(floor, TONES.good, 0, floor.count),
-    row({ gap: 4 }, word(axis, SMALL.label), icon('plain', SMALL.label, QUIET)),
+    axis !== '' && row({ gap: 4 }, word(axis, SMALL.label), icon('plain', SMALL.label, QUIET)),
   );
 }

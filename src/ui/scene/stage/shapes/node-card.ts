@@ -154,7 +154,8 @@ function cellBox(node: MachineView, room: Size, own: BoxOptions): Box {
   return (isRow ? row : column)({ ...own, padding: [0.5, 3] }, title, dots);
 }
 
-export function nodeCard(node: MachineView, room: Size, scale: Scale): Box {
+/** `lane` is kept free below the Pods, for a topic's paths. */
+export function nodeCard(node: MachineView, room: Size, scale: Scale, lane = 0): Box {
   const { name, target, emphasis, notes, pods, volumes } = node;
   const paint = cardSurface(
     emphasis,
@@ -178,7 +179,11 @@ export function nodeCard(node: MachineView, room: Size, scale: Scale): Box {
         : 24;
     const content =
       pods.length + volumes.length > 0
-        ? podTray(node, { width: width - 2 * padding, height: Math.max(least, free - 2 * padding) }, scale)
+        ? podTray(
+            node,
+            { width: width - 2 * padding, height: Math.max(least, free - lane - 2 * padding) },
+            scale,
+          )
         : free > 20 &&
           centred({ grow: 1 }, clipped(node.emptyText, SMALL.label, width - 2 * padding, 'var(--t2)'));
     return column(

@@ -2,11 +2,11 @@
 
 import { type Box, column, firstFitting, row, wrapped } from '../../../diagram/box.ts';
 import type { Size } from '../../../diagram/geometry.ts';
-import { elide } from '../../../diagram/measure-text.ts';
 import type { MachineView, NamedPod, VolumeView } from '../cluster-pose.ts';
-import { code, icon, INK, inkOf, QUIET, type Scale, SMALL, surface, tint, word } from './basics.ts';
+import { type Scale, surface } from './basics.ts';
 import { type NamedForm, namedPodBox, podDots, stacked } from './named-pod.ts';
 import { enlarged } from './record.ts';
+import { volumeBox } from './volume.ts';
 
 /** In a `pile` and a `stack`, replicas share a large block or a chip. */
 type Form = NamedForm | 'huge' | 'pile' | 'stack' | 'dot';
@@ -38,30 +38,6 @@ const POD_AREA_MIN = 26 * 22;
 
 const rankOf = ({ role, state }: NamedPod): 0 | 1 | 2 =>
   role === 'subject' ? 0 : role === 'related' || state === 'failing' ? 1 : 2;
-
-function volumeBox(
-  { id, name, note, colour, target, isSubject }: VolumeView,
-  isNamed: boolean,
-  scale: Scale,
-): Box {
-  const size = isSubject ? scale.subject : SMALL.label;
-  return row(
-    {
-      id,
-      gap: 4,
-      padding: [2, 6],
-      paint: surface(tint(colour), { stroke: colour, radius: 12, isDashed: !target }),
-      ...(target && { target }),
-    },
-    icon('volume', size * 1.3, inkOf(colour)),
-    (isNamed || isSubject) &&
-      column(
-        {},
-        code(elide(name, 12), size, target ? INK : QUIET),
-        isNamed && note !== '' && word(note, SMALL.label, 'var(--t2)'),
-      ),
-  );
-}
 
 /** A disk is joined to the Pods that mount it. */
 function withVolumes(

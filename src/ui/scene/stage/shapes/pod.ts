@@ -2,7 +2,6 @@
 import { type Box, type BoxOptions, column, row, SPACER } from '../../../diagram/box.ts';
 import type { Surface } from '../../../diagram/frame.ts';
 import { elide } from '../../../diagram/measure-text.ts';
-import { MOVED_AT } from '../../../diagram/tween.ts';
 import type { PodInside, PodView } from '../pose.ts';
 import {
   bold,
@@ -10,8 +9,8 @@ import {
   code,
   countdownBox,
   GROUND,
-  INK,
   icon,
+  INK,
   inkOf,
   LARGE,
   LINE,
@@ -20,11 +19,13 @@ import {
   type Scale,
   SMALL,
   surface,
-  TONES,
   tint,
+  TONES,
   word,
 } from './basics.ts';
 import { valueBox } from './record.ts';
+import { startupBox } from './startup.ts';
+import { volumeBox } from './volume.ts';
 
 export type PodForm = 'block' | 'tile' | 'dot';
 
@@ -59,67 +60,6 @@ export const appTile = (app: string, colour: string, options: BoxOptions): Box =
     { width: 26, height: 22, paint: surface(tint(colour, 0.3), { radius: 4 }), ...options },
     code(app.slice(0, 1).toUpperCase() + app.slice(1, 2), SMALL.label),
   );
-
-/** The runtime and the image are on the node, outside the Pod. */
-function startupBox(
-  { call, sandbox, image, container }: Extract<PodInside, { kind: 'startup' }>,
-  colour: string,
-  scale: Scale,
-  inPod: (content: Box) => Box,
-): Box {
-  const { subject, label, gap, padding } = scale;
-  const layers = [2, 1, 0].map((i) =>
-    row({
-      width: subject * 4,
-      height: subject * 0.65,
-      cue: 0.45 + i * 0.15,
-      paint: surface(tint(colour, 0.9 - i * 0.2), { radius: 2 }),
-    }),
-  );
-  return column(
-    { grow: 1, cue: MOVED_AT, gap: gap * 1.5, width: subject * (scale === LARGE ? 22 : 15) },
-    noteBox(call, subject),
-    inPod(
-      column(
-        {
-          id: 'sandbox',
-          gap,
-          padding,
-          paint: surface(GROUND, { stroke: colour, strokeWidth: 2, radius: 10 }),
-        },
-        row(
-          { gap },
-          word(sandbox.name, label, 'var(--t2)'),
-          SPACER,
-          sandbox.value !== '' && valueBox(sandbox, colour, scale),
-        ),
-        row(
-          {
-            id: 'container',
-            height: subject * 3.2,
-            gap,
-            padding: [0, gap],
-            justify: 'centre',
-            paint: container ? surface(inkOf(colour)) : surface(GROUND, { stroke: LINE, isDashed: true }),
-          },
-          ...(container
-            ? [
-                icon('container', subject, GROUND),
-                word(container.name, label, GROUND),
-                code(elide(container.value, 14), subject, GROUND),
-              ]
-            : []),
-        ),
-      ),
-    ),
-    image &&
-      row(
-        { id: 'image', gap: gap * 2 },
-        image.tone !== 'bad' && column({ gap: 2 }, ...layers),
-        column({ align: 'start' }, word(image.name, label, 'var(--t2)'), valueBox(image, colour, scale)),
-      ),
-  );
-}
 
 function insideBox(inside: Exclude<PodInside, { kind: 'startup' }>, colour: string, scale: Scale): Box {
   if (inside.kind === 'countdown') return countdownBox(inside, scale, scale === SMALL);
@@ -157,6 +97,31 @@ export function smallPod(pod: PodView, isTile: boolean, own: BoxOptions): Box {
     : row({ ...own, ...size, paint: surface(tint(pod.colour, 0.4), { radius: 3 }) });
 }
 
+function withDisk(block: Box, { disks: [name] = [], colour }: PodView, scale: Scale): Box {
+  if (name === undefined || scale === SMALL) return block;
+  return column(
+    { grow: 1 },
+    block,
+    centred(
+      { ...(block.cue !== undefined && { cue: block.cue }) },
+      row({ width: 3, height: 8, paint: surface(colour, { radius: 0 }) }),
+      volumeBox(
+        {
+          id: `volume:${name}`,
+          name,
+          note: '',
+          colour,
+          target: { kind: 'image', id: name, label: name },
+          isSubject: true,
+          pods: [],
+        },
+        true,
+        { ...scale, subject: scale.label },
+      ),
+    ),
+  );
+}
+
 export function podBox(pod: PodView, form: PodForm, scale: Scale, cue: number): Box {
   const { key, inside, state, colour } = pod;
   const own: BoxOptions = {
@@ -177,9 +142,11 @@ export function podBox(pod: PodView, form: PodForm, scale: Scale, cue: number): 
   if (inside?.kind === 'startup') return startupBox(inside, colour, scale, inPod);
   if (inside)
     return inPod(column({ padding: scale.gap, paint: surface(GROUND) }, insideBox(inside, colour, scale)));
-  return centred(
+  const note = state === 'failing' ? pod.status : pod.grace;
+  const block = centred(
     { ...own, paint, grow: 1, padding: [scale.gap - 1, scale.gap] },
     name,
-    state === 'failing' && scale !== SMALL && bold(elide(pod.status, 20), SMALL.label, ink),
+    note !== undefined && scale !== SMALL && bold(elide(note, 20), SMALL.label, ink),
   );
+  return withDisk(block, pod, scale);
 }

@@ -105,7 +105,7 @@ export function recordTree(records: readonly RecordView[], fold: TreeFold, scale
         const below = boxOf(children, depth + 1);
         return fold.isIndented
           ? column({ gap: scale.gap }, box, below && row({}, row({ width: INDENT }), below))
-          : row({ gap: scale.subject * 1.7 }, { ...box, width: widths[depth] ?? 0 }, below);
+          : row({ gap: scale.subject * 2 }, { ...box, width: widths[depth] ?? 0 }, below);
       }),
     );
   return boxOf(siblingsOf(rootsOf(records, fold), 0), 0) || row({});

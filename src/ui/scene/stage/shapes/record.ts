@@ -1,6 +1,6 @@
 /** An API object, drawn as paper. */
 import { type Box, type BoxOptions, type Child, column, row, SPACER, text } from '../../../diagram/box.ts';
-import type { Surface } from '../../../diagram/frame.ts';
+import type { Surface, Target } from '../../../diagram/frame.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Field, RecordView } from '../pose.ts';
 import {
@@ -8,16 +8,17 @@ import {
   centred,
   code,
   GROUND,
-  INK,
   icon,
+  INK,
   inkOf,
   LINE,
   noteBox,
   QUIET,
   type Scale,
+  SMALL,
   surface,
-  TONES,
   tint,
+  TONES,
   word,
 } from './basics.ts';
 
@@ -163,25 +164,36 @@ function sheetBox({ state, colour, isFailing, isOutdated }: RecordView, size: nu
   );
 }
 
+const targetOf = ({ key, kind, fields, notes, aliases = [] }: RecordView): Target => ({
+  kind: 'record',
+  id: key,
+  keys: [key, ...aliases],
+  label: [
+    `${key.split('/').at(-1)} (${kind})`,
+    ...fields.map(({ name, value }) => `${name} ${value}`.trim()),
+    ...notes.map((note) => note.text),
+  ].join(', '),
+});
+
 export function recordBox(record: RecordView, form: RecordForm, given: Scale, cue: number): Box {
   const { key, kind, colour, fields, state } = record;
   const scale = form === 'open' ? enlarged(given) : given;
   const { subject, label, gap, padding } = scale;
-  const said = [
-    `${key.split('/').at(-1)} (${kind})`,
-    ...fields.map(({ name, value }) => `${name} ${value}`.trim()),
-    ...record.notes.map((note) => note.text),
-  ];
   const own: BoxOptions = {
     id: recordId(key),
     paint: paperOf(record),
-    target: { kind: 'record', id: key, keys: [key, ...(record.aliases ?? [])], label: said.join(', ') },
+    target: targetOf(record),
     ...(record.role === 'subject' && { cue }),
   };
   if (form === 'sheet') return sheetBox(record, subject, own);
   const name = code(elide(record.name, scale.lettersMax), subject, state === 'gone' ? QUIET : inkOf(colour));
   const title = (size: number) =>
-    word(elide(form === 'line' ? kind.replace('PersistentVolumeClaim', 'PVC') : kind, 24), size, 'var(--t2)');
+    word(
+      elide(form === 'line' ? kind.replace('PersistentVolumeClaim', 'PVC') : kind, 24) +
+        (record.revision && given.subject > SMALL.subject ? ` · ${record.revision}` : ''),
+      size,
+      'var(--t2)',
+    );
   const [first] = fields;
   if (form === 'line') {
     const needsName =

@@ -2,7 +2,7 @@
 import { type Box, row, SPACER } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Slots } from '../pose.ts';
-import { bold, centred, code, INK, inkOf, type Scale, SMALL, TONES, tint, word } from './basics.ts';
+import { bold, centred, code, icon, INK, inkOf, type Scale, SMALL, tint, TONES, word } from './basics.ts';
 import { bar } from './record.ts';
 
 const SLOTS_MAX = 8;
@@ -26,6 +26,7 @@ export function slotsBox({ desired, names, colour, words }: Slots, scale: Scale)
         (name === undefined
           ? bold(words.empty, label, inkOf(stroke))
           : code(elide(name, count > 1 ? 7 : 14), subject, inkOf(colour))),
+      i >= desired && (hasText ? bold(words.extra, label, inkOf(stroke)) : icon('cross', label, stroke)),
     );
   };
   const tone = TONES[desired === names.length ? 'good' : 'warning'];

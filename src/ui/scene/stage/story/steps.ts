@@ -105,11 +105,15 @@ export function stepsOf(
       why,
       event: trails.find(({ kind }) => kind === 'write')?.hops[0] ?? 0,
       lights: subjects,
+      ...(shot.topic && { subjects: shot.topic }),
       subject: subjects[0] ?? '',
       chapter: 'control',
       title: { code: `stage.${shot.chapter}.chapter` },
       root: action.id,
-      motionInSeconds: Math.min(3, 2 + 0.5 * trails.length + Number(shot.passage !== undefined)),
+      motionInSeconds: Math.min(
+        3,
+        2 + 0.5 * trails.length + Number((shot.passage ?? shot.topic) !== undefined),
+      ),
       details: detailsOf(episode, motion, t),
       poseBefore,
       opening: () =>

@@ -65,6 +65,16 @@ export const CASES = {
   'bad-image': { lines: [WEB, 'kubectl set image deployment/web nginx=nginx:nope'] },
   undo: { lines: [WEB, SET_IMAGE, 'kubectl rollout undo deployment/web'] },
   expose: { lines: [WEB, EXPOSE] },
+  'node-port': { lines: [WEB, `${EXPOSE} --type=NodePort`] },
+  'scale-down': { lines: [WEB, 'kubectl scale deployment web --replicas=1'] },
+  'pull-error': { lines: ['kubectl run typo --image=nginx:nope'] },
+  relabel: {
+    lines: [WEB, 'kubectl label $(kubectl get pods -l app=web -o name | head -1) app=debug --overwrite'],
+  },
+  taint: { lines: ['kubectl taint node node-1 maintenance=true:NoExecute'] },
+  secret: { lines: ['kubectl create secret generic db --from-literal=password=example'] },
+  restart: { lines: [WEB, 'kubectl rollout restart deployment/web'] },
+  'delete-namespace': { lines: ['kubectl delete namespace shop'] },
   'selector-typo': { lines: [WEB, `${EXPOSE} --selector=app=webb`] },
   'delete-pod': { lines: [WEB, EXPOSE, deleteOne('web')] },
   'delete-slow-pod': {
@@ -90,6 +100,13 @@ export const CASES = {
   },
   orphan: { lines: ['kubectl delete replicasets -n data --all --cascade=orphan'] },
   drain: { lines: ['kubectl drain node-2 --ignore-daemonsets --force'] },
+  budget: {
+    lines: [
+      WEB,
+      'kubectl create pdb web --selector=app=web --min-available=3',
+      'kubectl drain node-2 --pod-selector=app=web --timeout=3s',
+    ],
+  },
   job: { lines: ['kubectl create job report --image=busybox:1.36 -- sleep 5'] },
   statefulset: { lines: ['kubectl apply -f db.yaml'] },
   forbidden: { lines: [READER, 'kubectl get pods --as=bob'] },

@@ -75,7 +75,7 @@ function captionProblems(step: StageStep, t: Translate): readonly string[] {
 
 function layoutProblems(step: StageStep): readonly string[] {
   const pose = step.pose();
-  const subjects = flatten(pose.records)
+  const subjects = flatten([...pose.records, ...(pose.boundary ? [pose.boundary] : [])])
     .filter(({ role }) => role === 'subject')
     .map(({ key }) => recordId(key));
   return Object.entries(AREAS).flatMap(([name, area]) => {

@@ -1,9 +1,12 @@
 /** The fields and notes that a record shows. */
 import { memoizeByIdentity } from '../../../../base/collections/memo.ts';
 import { leavesOf } from '../../../../kube/json/leaves.ts';
-import type { KubeObject } from '../../../../kube/json/value.ts';
+import { keyOf, type KubeObject } from '../../../../kube/json/value.ts';
 import { formatLabels, type Labels } from '../../../../kube/notation/labels.ts';
+import { quantityText } from '../../../../kube/notation/quantity.ts';
+import { podRequests } from '../../../../kube/pods/pod-requests.ts';
 import { isPodActive, isPodTerminal } from '../../../../kube/pods/pod-status.ts';
+import type { Job } from '../../../../kube/types/batch.ts';
 import type { Pod, PodSpec } from '../../../../kube/types/pod.ts';
 import type { Role } from '../../../../kube/types/rbac.ts';
 import type { Endpoint, EndpointSlice, ServicePort } from '../../../../kube/types/service.ts';
@@ -21,6 +24,7 @@ interface Spec {
   readonly parallelism?: number;
   readonly selector?: Labels;
   readonly clusterIP?: string;
+  readonly externalTrafficPolicy?: string;
   readonly finalizers?: readonly string[];
   readonly ports?: readonly ServicePort[];
   readonly template?: { readonly spec?: PodSpec };
@@ -107,12 +111,32 @@ export function countField(object: KubeObject, cluster: Snapshot): Field | undef
   const { replicas, completions = 1 } = specOf(object);
   const pods = cluster.podsOf(object);
   if (object.kind === 'Job') {
-    const filled = pods.filter(({ status }) => status?.phase === 'Succeeded').length;
+    // A Pod counts only once the controller has recorded it.
+    const stored = cluster.trace.objectAt(`jobs.batch/${keyOf(object)}`, cluster.us)?.object as
+      | Job
+      | undefined;
+    const filled = Math.min(
+      stored?.status?.succeeded ?? 0,
+      pods.filter(({ status }) => status?.phase === 'Succeeded').length,
+    );
     return { ...plain('completions', `${filled}/${completions}`), slots: { filled, total: completions } };
   }
   return typeof replicas === 'number'
     ? { ...plain('replicas', replicas), slots: { filled: pods.filter(isPodActive).length, total: replicas } }
     : undefined;
+}
+
+function requestField(object: KubeObject): Field | undefined {
+  const cpu = object.kind === 'Pod' ? podRequests(object as Pod).get('cpu') : undefined;
+  return cpu && plain('requests.cpu', quantityText(cpu));
+}
+
+/** Of a ReplicaSet or its Pod. */
+export function revisionOf(object: KubeObject, cluster: Snapshot, t: Translate): string | undefined {
+  const set = object.kind === 'Pod' ? cluster.ownerOf(object)?.object : object;
+  const n =
+    set?.kind === 'ReplicaSet' ? set.metadata.annotations?.['deployment.kubernetes.io/revision'] : undefined;
+  return n && t('stage.revision', { n });
 }
 
 function kindFields(object: KubeObject, cluster: Snapshot, t: Translate): readonly (Field | undefined)[] {
@@ -121,7 +145,7 @@ function kindFields(object: KubeObject, cluster: Snapshot, t: Translate): readon
   if (image !== undefined)
     return [
       ...(object.kind === 'Pod' ? podFields(object as Pod, t) : [countField(object, cluster)]),
-      plain('image', image),
+      requestField(object) ?? plain('image', image),
     ];
   if (object.kind === 'Service' && clusterIP !== undefined)
     return [

@@ -2,13 +2,15 @@
 import { groupBy } from '../../../../base/collections/group-by.ts';
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { isPodReady, isPodTerminal } from '../../../../kube/pods/pod-status.ts';
+import { claimKeysOf } from '../../../../kube/pods/volumes.ts';
 import { appOf, isSystemObject } from '../../../../kube/relations/app.ts';
 import type { KeyedObject } from '../../../../kube/relations/object-index.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { EPOCH_SECONDS } from '../../../../protocol/epoch.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { compareNames } from '../../../narration/decision/checks.ts';
 import { nodeStateAt } from '../../cluster/model/node-state.ts';
-import { partFaultOn } from '../../cluster/model/part-fault.ts';
+import { isKubeletUnreachable, partFaultOn } from '../../cluster/model/part-fault.ts';
 import { nodeView } from '../../cluster/model/pod-view.ts';
 import type { Shot } from '../motions/motion.ts';
 import type { NodeView, Note, PodState, PodView } from '../pose.ts';
@@ -16,7 +18,7 @@ import { isFailing } from '../story/effect.ts';
 import { taintsOf } from '../story/field-changes.ts';
 import type { Snapshot } from '../story/snapshot.ts';
 import { isOutdated, statusField } from './fields.ts';
-import { nameOf } from './names.ts';
+import { fullNameOf, nameOf } from './names.ts';
 
 /** The notes for the cordon and for NotReady already say this. */
 const IMPLIED_TAINT = /^(?:unschedulable|unreachable|not-ready):NoSchedule$/;
@@ -54,6 +56,18 @@ function notesOf(node: KubeObject, { trace, us }: Snapshot, t: Translate): reado
   ];
 }
 
+/** Nothing counts down on a node whose kubelet has not heard of the deletion. */
+function graceOf({ metadata, spec, status }: Pod, { trace, us }: Snapshot, t: Translate): string | undefined {
+  if (
+    !metadata.deletionTimestamp ||
+    status?.phase !== 'Running' ||
+    isKubeletUnreachable(trace, us, `kubelet/${spec.nodeName}`)
+  )
+    return undefined;
+  const seconds = Math.ceil(Date.parse(metadata.deletionTimestamp) / 1000 - EPOCH_SECONDS - us / 1_000_000);
+  return seconds > 0 ? t('stage.graceLeft', { seconds }) : undefined;
+}
+
 /** `apps` are the ids of the apps whose records are open in etcd. */
 export function nodeViews(
   cluster: Snapshot,
@@ -64,9 +78,16 @@ export function nodeViews(
   const { openPod, trails = [], rules } = shot ?? {};
   const subjects = new Set([...(shot?.subjects ?? []), openPod?.key]);
   const [isNarrowed, written] = [cluster.spansApps(shot?.subjects ?? []), new Set(cluster.written)];
+  const hasSeveralApps = cluster.spansApps(cluster.written);
   const podView = ({ key, object }: KeyedObject<Pod>): PodView => ({
     key,
-    name: nameOf(object),
+    // A suffix alone would not say which app it is.
+    name:
+      hasSeveralApps && fullNameOf(object) !== nameOf(object)
+        ? `${appOf(object).name.slice(0, 8)}…${nameOf(object)}`
+        : nameOf(object),
+    grace: graceOf(object, cluster, t),
+    disks: claimKeysOf(object).map((claim) => claim.slice(claim.indexOf('/') + 1)),
     app: appOf(object).name,
     status: statusField(object)?.value ?? '',
     colour: cluster.colourOf(object),

@@ -26,6 +26,33 @@ export function appsOf(cluster: Snapshot): readonly AppView[] {
   }));
 }
 
+/** Every namespace has these, so they say nothing about its contents. */
+const BUILT_IN = /^(?:events|endpoints)[./]|^serviceaccounts\/.*\/default$|\/kube-root-ca\.crt$/;
+
+/** A namespace that is being deleted is a boundary around what is left in it. */
+function recordsOf(cluster: Snapshot, shot: Shot, t: Translate): Pick<Pose, 'records' | 'boundary'> {
+  const [key = '', ...others] = cluster.written.filter((one) => one.startsWith('namespaces/'));
+  const { name, deletionTimestamp } = cluster.index.get(key)?.metadata ?? {};
+  if (!deletionTimestamp || others.length > 0) return { records: new RecordTrees(cluster, shot, t).roots() };
+  const subjects = shot.subjects.filter((one) => one !== key);
+  const contents =
+    subjects.length > 0
+      ? []
+      : cluster.index.all.filter(
+          (one) =>
+            one.object.metadata.namespace === name &&
+            !one.object.metadata.ownerReferences &&
+            !BUILT_IN.test(one.key),
+        );
+  const all = new RecordTrees(
+    cluster,
+    { ...shot, sources: [key, ...contents.map((one) => one.key)] },
+    t,
+  ).roots();
+  const records = all.filter((one) => one.key !== key);
+  return records.length === 0 ? { records: all } : { records, boundary: all.find((one) => one.key === key) };
+}
+
 /** Without a shot, the cluster is at rest. */
 export function poseOf(cluster: Snapshot, shot: Shot | undefined, t: Translate): Pose {
   const { trace, us } = cluster;
@@ -42,7 +69,8 @@ export function poseOf(cluster: Snapshot, shot: Shot | undefined, t: Translate):
       ...own,
     };
   };
-  const records = shot && !shot.logs ? new RecordTrees(cluster, shot, t).roots() : [];
+  const { records, boundary } =
+    shot && !shot.logs ? recordsOf(cluster, shot, t) : { records: [], boundary: undefined };
   const drawn = new Set(flatten(records).map(({ key }) => key));
   const ownApps = new Set(
     [...drawn]
@@ -58,6 +86,8 @@ export function poseOf(cluster: Snapshot, shot: Shot | undefined, t: Translate):
     controllers: component('kube-controller-manager', shot?.controllers),
     scheduler: component('kube-scheduler', shot?.scheduler),
     records,
+    boundary,
+    ownsLabel: t('stage.owns'),
     apps,
     appsLabel: t('stage.otherApps', { count: apps.length }),
     nodes: nodeViews(cluster, shot, ownApps, t),

@@ -1,5 +1,5 @@
 /** The trees of records around the subjects of a step. */
-import { type KubeObject, keyOf } from '../../../../kube/json/value.ts';
+import { keyOf, type KubeObject } from '../../../../kube/json/value.ts';
 import { formatLabels } from '../../../../kube/notation/labels.ts';
 import { claimKeysOf } from '../../../../kube/pods/volumes.ts';
 import type { KeyedObject } from '../../../../kube/relations/object-index.ts';
@@ -18,6 +18,7 @@ import {
   isOutdated,
   notesOf,
   plain,
+  revisionOf,
   specOf,
   usualFields,
 } from './fields.ts';
@@ -60,7 +61,9 @@ export class RecordTrees {
   }
 
   roots(): readonly RecordView[] {
-    return [...this.#subjects, ...this.#sources].flatMap((key) => {
+    // The apps keep their rows from step to step.
+    const subjects = this.#isNarrowed ? [...this.#subjects].sort() : this.#subjects;
+    return [...subjects, ...this.#sources].flatMap((key) => {
       const object = this.#drawn.has(key) ? undefined : this.#cluster.get(key);
       if (object === undefined) return [];
       const start = this.#userOf({ key, object });
@@ -134,6 +137,10 @@ export class RecordTrees {
         kind: object.kind,
         name: nameOf(object),
         fullName: fullNameOf(object),
+        revision:
+          this.#shot.aspect === 'template' && object.kind !== 'Pod'
+            ? revisionOf(object, cluster, this.#t)
+            : undefined,
         colour: cluster.colourOf(object),
         state: isGone ? 'gone' : object.metadata.deletionTimestamp ? 'terminating' : 'stored',
         role: this.#subjects.has(key)

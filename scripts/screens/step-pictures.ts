@@ -1,0 +1,173 @@
+/** Draws the steps of a replay or a lesson as SVG, in Node. */
+import { createElement as h, type ReactNode } from 'react';
+import { renderToStaticMarkup } from 'react-dom/server';
+import { createStore } from 'zustand';
+import type { Lesson } from '../../src/lessons/format/lesson.ts';
+import type { RosterEntry } from '../../src/protocol/update.ts';
+import type { Frame } from '../../src/ui/diagram/frame.ts';
+import type { Size } from '../../src/ui/diagram/geometry.ts';
+import { frameProblems } from '../../src/ui/diagram/testing/frame-problems.ts';
+import { tween } from '../../src/ui/diagram/tween.ts';
+import { TextProvider, type Translate } from '../../src/ui/kit/i18n.ts';
+import { runLesson } from '../../src/ui/learn/player/testing/run-lesson.ts';
+import { isInScene } from '../../src/ui/lesson-state/step-subjects.ts';
+import { instantAtProgress, type StoryStep } from '../../src/ui/narration/story-step.ts';
+import type { StoryHarness } from '../../src/ui/narration/story/testing/story-harness.ts';
+import { type StepCards, storyReader } from '../../src/ui/scene/cluster/model/story-frame.ts';
+import { topologyOf } from '../../src/ui/scene/cluster/model/topology.ts';
+import { TOPICS } from '../../src/ui/scene/cluster/topics.ts';
+import { WebhookStep } from '../../src/ui/scene/cluster/webhook/step.tsx';
+import { FrameView } from '../../src/ui/scene/stage/frame-view.tsx';
+import { arrangementOf } from '../../src/ui/scene/stage/layout/cluster-places.ts';
+import { layout } from '../../src/ui/scene/stage/layout/layout.ts';
+import { motionFrames } from '../../src/ui/scene/stage/layout/motion-frames.ts';
+import { Messages } from '../../src/ui/scene/stage/overlays/messages.tsx';
+import { TopicBox } from '../../src/ui/scene/stage/overlays/topic-box.tsx';
+import { Trails } from '../../src/ui/scene/stage/overlays/trails.tsx';
+import { clusterReader } from '../../src/ui/scene/stage/overview/cluster-reader.ts';
+import { DEFAULT_VIEWING, type Viewing } from '../../src/ui/scene/stage/overview/moment.ts';
+import { isStageStep } from '../../src/ui/scene/stage/story/stage-step.ts';
+import { clusterProblems, drawCluster } from '../../src/ui/scene/stage/testing/cluster-frames.ts';
+import { SessionProvider } from '../../src/ui/session/hooks.ts';
+import type { Session } from '../../src/ui/session/session.ts';
+import type { SessionState } from '../../src/ui/session/state.ts';
+import type { TraceWindow } from '../../src/ui/trace/trace-window.ts';
+
+export interface StepPicture {
+  readonly step: StoryStep;
+  readonly svg: string;
+  readonly problems: readonly string[];
+}
+
+export interface PictureSettings {
+  readonly t: Translate;
+  readonly area: Size;
+  /** One picture is drawn for each share of each step's motion. */
+  readonly shares: readonly number[];
+}
+
+/** About what a lesson's evidence leaves of a wide canvas. */
+const BESIDE_EVIDENCE = 0.52;
+
+export function stepPictures(
+  { trace, roster }: Pick<StoryHarness, 'trace' | 'roster'>,
+  steps: readonly StoryStep[],
+  { t, area, shares }: PictureSettings,
+): readonly StepPicture[] {
+  const isNarrow = arrangementOf(area) === 'stacked';
+  return steps.flatMap((step) => {
+    const topology = topologyOf(
+      [
+        ...roster,
+        ...trace.dynamicComponents.presentAt(step.standUs).filter(({ kind }) => kind === 'js-controller'),
+      ],
+      [],
+    );
+    const [read, poseAt] = [
+      storyReader({ trace, topology, isNarrow }, TOPICS),
+      clusterReader(trace, topology, t),
+    ];
+    const viewing: Viewing = {
+      ...DEFAULT_VIEWING,
+      isLive: false,
+      systemPods: step.position ? 'always' : 'folded',
+    };
+    const draw = (focus: StepCards | undefined, us: number) =>
+      drawCluster(
+        poseAt(us, viewing, focus),
+        topology,
+        { ...area, width: area.width * (focus?.step.hasEvidence && !isNarrow ? BESIDE_EVIDENCE : 1) },
+        focus,
+      );
+    const { current, previous } = read(steps, step.standUs) ?? {};
+    return shares.map((progress) => {
+      if (isStageStep(step) && !current?.topic) {
+        const frame = motionFrames(step, (pose) => layout(pose, area))(progress);
+        return {
+          step,
+          svg: renderToStaticMarkup(svgOf(frame, area)),
+          problems: progress === 1 ? frameProblems(frame, area) : [],
+        };
+      }
+      const us = instantAtProgress(step, progress);
+      const [scene, before, story] = [draw(current, us), draw(previous, step.atUs), () => read(steps, us)];
+      const { routes } = scene;
+      const overlays = current?.topic
+        ? [h(TopicBox, { scene, before, previous, progress, isNarrow })]
+        : [
+            h(WebhookStep, { step, routes }),
+            h(Trails, { story, drawn: scene }),
+            h(Messages, { story, routes, onSelectedAt: () => undefined }),
+          ];
+      const text = {
+        locale: t.locale,
+        children: svgOf(tween(before.frame, scene.frame)(progress), scene.canvas, ...overlays),
+      };
+      const page = { session: pausedSession(trace, roster, steps, us), children: h(TextProvider, text) };
+      return {
+        step,
+        svg: renderToStaticMarkup(h(SessionProvider, page)),
+        problems: progress === 1 ? clusterProblems(scene) : [],
+      };
+    });
+  });
+}
+
+const svgOf = (frame: Frame, size: Size, ...overlays: readonly ReactNode[]) =>
+  h(
+    'svg',
+    {
+      ...size,
+      viewBox: `0 0 ${frame.size.width} ${frame.size.height}`,
+      fill: 'none',
+      strokeLinecap: 'round',
+    },
+    h(FrameView, { frame }),
+    ...overlays,
+  );
+
+/** As much of a session as the topics and the messages read. */
+function pausedSession(
+  trace: TraceWindow,
+  roster: readonly RosterEntry[],
+  storySteps: readonly StoryStep[],
+  us: number,
+): Session {
+  const state: Partial<SessionState> = {
+    roster,
+    mode: 'playground',
+    pace: 'step',
+    depth: 1,
+    hasActed: true,
+    playheadUs: us,
+    selection: null,
+    xray: null,
+    lesson: null,
+    lab: null,
+    presenting: null,
+    replay: null,
+    highlight: [],
+    selectedPods: [],
+    subjects: [],
+  };
+  return {
+    trace,
+    storySteps,
+    state,
+    store: createStore(() => state),
+    playhead: { us },
+  } as unknown as Session;
+}
+
+/** Only the steps in the Cluster view of one cluster. */
+export async function lessonPictures(
+  lesson: Lesson,
+  settings: PictureSettings,
+): Promise<readonly StepPicture[]> {
+  const { session, played } = await runLesson(lesson, 'step');
+  const { roster, clusters } = session.state;
+  const steps = played.reading
+    .storySteps(session.wholeTrace)
+    .filter((_, i) => lesson.steps[i] && isInScene(lesson.steps[i]) && lesson.steps[i].kind !== 'end');
+  return clusters.length > 0 ? [] : stepPictures({ trace: session.trace, roster }, steps, settings);
+}
