@@ -8,7 +8,7 @@ const STAGE = '[data-form="stage"]';
 
 /** Each text with its font, its width, and its contrast to the shapes that are painted below it. */
 const textsOn = (page: Page) =>
-  page.locator(`${STAGE} [data-card]`).evaluate((root) => {
+  page.locator('[data-card="stage"]').evaluate((root) => {
     const pixel = new OffscreenCanvas(1, 1).getContext('2d') as OffscreenCanvasRenderingContext2D;
     const luminanceAfter = (colours: readonly string[]) => {
       for (const colour of colours) Object.assign(pixel, { fillStyle: colour }).fillRect(0, 0, 1, 1);
@@ -17,7 +17,7 @@ const textsOn = (page: Page) =>
       );
       return [0.2126, 0.7152, 0.0722].reduce((sum, weight, i) => sum + weight * (linear[i] ?? 0), 0.05);
     };
-    const painted = [...root.querySelectorAll(':scope > g > *')];
+    const painted = [...root.querySelectorAll('rect, path, text')];
     return [...root.querySelectorAll('text')].map((text) => {
       const { x, y, width, height } = text.getBBox();
       const style = getComputedStyle(text);

@@ -11,7 +11,8 @@ test('the kube-apiserver and controller views fit at 1280×720, beside the scene
     ['kube-controller-manager/cp-1', 'compare'],
   ] as const) {
     await page.evaluate((change) => window.__orrery.set(change), { xray });
-    await expect(page.locator(`[data-form] [data-subject~="${xray}"]`)).toBeInViewport({ ratio: 1 });
+    // At a fractional position, the browser reports 0.9999998 for a card that is wholly visible.
+    await expect(page.locator(`[data-form] [data-subject~="${xray}"]`)).toBeInViewport({ ratio: 0.999 });
     await expect(page.locator(`[data-xray] [data-subject~="${last}"]`)).toBeInViewport({ ratio: 1 });
   }
 });

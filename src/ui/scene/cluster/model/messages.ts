@@ -102,7 +102,7 @@ export interface MessageMoment {
 
 /** A step's message holds this far before its destination, where it covers nothing. */
 const HOLD_DISTANCE = 30;
-const SCALE_AT_GATES = 0.52;
+const SCALE_AT_GATES = 0.75;
 
 /** A step holds in the middle of its message's time. The message gets nearly all the way by then, unless a fault stops it. */
 function travelledOf(hop: HopEvent, hold: number, { trace, us, frame, isStill }: MessageMoment): number {

@@ -220,6 +220,7 @@ function attemptsOf(
       : [MEDIUM]),
     small,
   ];
+  if (!isDirected) return [false, true].flatMap((isLow) => scales.map((scale) => ({ scale, isLow })));
   // Records need the height more than idle components do.
   const isFolded = etcd.hasSubjects && ![apiserver, controllers, scheduler].some(isSubject);
   return scales.flatMap((scale) => (isFolded ? [true] : [false, true]).map((isLow) => ({ scale, isLow })));
@@ -242,7 +243,9 @@ export function placeCluster(pose: ClusterPose, canvas: Canvas): Placed {
   const arrangement = arrangementOf(canvas);
   const clientsWidth =
     CLIENTS_WIDTH[pose.isDirected && pose.clients.some(isSubject) ? 'subject' : 'usual'] * zoom;
-  const left = 2 * MARGIN + (arrangement === 'wide' ? clientsWidth + 40 : -MARGIN);
+  // With width to spare, the page's controls stay in the clients' column.
+  const beside = canvas.width - corner.width >= 1000 ? corner.width * zoom : 0;
+  const left = arrangement === 'wide' ? 2 * MARGIN + Math.max(clientsWidth + 40, beside) : MARGIN;
   const top = MARGIN + (corner.width * zoom > left ? corner.height * zoom : 0);
   const area = { width: canvas.width * zoom - left - MARGIN, height: canvas.height * zoom - top - MARGIN };
   const root = firstFitting(attemptsOf(pose, arrangement), area, (attempt) =>

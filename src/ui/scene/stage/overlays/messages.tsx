@@ -42,6 +42,8 @@ interface MessageProps {
   readonly message: PlacedMessage;
   /** It stays inside a picture of this width. */
   readonly widthMax: number;
+  /** Its step is over, and has left a numbered trail. */
+  readonly hasTrail: boolean;
   readonly isSelected: boolean;
   readonly isCurrent: boolean;
   /** It has nothing to do with the current story step. */
@@ -53,6 +55,7 @@ interface MessageProps {
 function Message({
   message: { hop, count, route, share, at, hasArrived, scale },
   widthMax,
+  hasTrail,
   isSelected,
   isCurrent,
   isDimmed,
@@ -87,7 +90,7 @@ function Message({
   return (
     <g className={css.lit} opacity={isDimmed ? DIMMED_OPACITY : undefined}>
       {/* A line between a node's programs would cross out their names. */}
-      <g opacity={hop.wire === 'cri' || hop.wire === 'netlink' ? 0 : hasArrived ? 0.45 : 1}>
+      <g opacity={hop.wire === 'cri' || hop.wire === 'netlink' || hasTrail ? 0 : hasArrived ? 0.45 : 1}>
         <Trail
           route={route}
           share={share}
@@ -171,8 +174,6 @@ export function Messages({ routes, story, onSelectedAt }: MessagesProps) {
   const showsBackground = useSessionState(
     ({ depth, ambient }) => !isLive && (depth === 3 || (depth === 2 && ambient)),
   );
-  // Beside an inside view, a legible message would cover the small cluster.
-  const isOverview = useSessionState((state) => state.xray !== null) && !story()?.current.step.isInside;
   const currentAt = (now: number) => captionFocusHop(captionFocusAt(session, now));
   const hopsAt = (now: number) =>
     read(now, {
@@ -180,7 +181,7 @@ export function Messages({ routes, story, onSelectedAt }: MessagesProps) {
       showsBackground,
       selected,
       current: currentAt(now),
-      only: isOverview ? [] : onlyOf(session.trace, now, story(), isStoryDepth),
+      only: onlyOf(session.trace, now, story(), isStoryDepth),
     });
   // It renders only while there are messages.
   const us = useAtPlayhead((_, now) => (hopsAt(now).length > 0 ? now : -1));
@@ -212,6 +213,7 @@ export function Messages({ routes, story, onSelectedAt }: MessagesProps) {
             key={message.hop.id}
             message={message}
             widthMax={widthMax}
+            hasTrail={trails.some(({ hop, isCurrent }) => !isCurrent && hop === message.hop)}
             isDimmed={isDimmed(message)}
             number={trails.find(({ hop, isCurrent }) => isCurrent && hop === message.hop)?.number}
             isSelected={message.hop.id === selected}

@@ -93,7 +93,8 @@ export function clusterReader(trace: TraceWindow, topology: Topology, t: Transla
   return (us, viewing, focus, flights = []) => {
     const unfolded = focus?.unfolded ?? FOLDED;
     const isDirected = focus?.step.subjects !== undefined;
-    const latest = isDirected ? [] : latestAt(us);
+    // A replay is about its own command, even if that writes nothing.
+    const latest = isDirected || focus?.step.title ? [] : latestAt(us);
     const { cluster, pods } = objectsAt(
       us,
       [...unfolded.records, ...latest],

@@ -138,6 +138,7 @@ export function podReader(
   // Colours cannot tell many apps apart, so in a large cluster a selection mutes the other Pods.
   const mutesOthers =
     unfolded.pods.length > 0 ||
+    (focus?.step.title !== undefined && focus.cards.size > 0) ||
     (focus?.step.position !== undefined &&
       focus.cards.size > 0 &&
       ![...focus.cards].some((card) => isNodeCard(card) || card === USERS)) ||

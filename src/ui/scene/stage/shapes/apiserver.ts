@@ -15,7 +15,6 @@ import {
   inkOf,
   LARGE,
   LINE,
-  MEDIUM,
   panelSurface,
   paragraph,
   QUIET,
@@ -104,7 +103,7 @@ function passageBoxes({ gates, chain, message, budget }: Passage, scale: Scale):
     ),
   );
   const reason = budget
-    ? limitsBox(budget, scale === LARGE ? MEDIUM : scale)
+    ? { ...limitsBox(budget, scale), ...(scale === LARGE && { width: 560 }) }
     : chain.length > 0
       ? chainBox(chain, scale)
       : message !== '' && paragraph(message, subject, subject * (scale === SMALL ? 22 : 32), INK);

@@ -2,7 +2,7 @@
 
 import { type Box, column, row, text } from '../../../diagram/box.ts';
 import type { Target } from '../../../diagram/frame.ts';
-import { LINE_HEIGHT_IN_EM, measureText, wrapText } from '../../../diagram/measure-text.ts';
+import { LINE_HEIGHT_IN_EM, measureText } from '../../../diagram/measure-text.ts';
 import { MOVED_AT } from '../../../diagram/tween.ts';
 import { KUBECTL } from '../../cluster/model/topology.ts';
 import type { ApiserverView, ClientView, ControllersView, NamedPod, SchedulerView } from '../cluster-pose.ts';
@@ -42,15 +42,25 @@ export const clientId = (card: string): string => (card === KUBECTL ? 'client' :
 
 function commandBox(command: string, size: number, width: number): Box {
   const font = { size, isMono: true, colour: 'var(--t2)' };
-  const letters = Math.floor(width / measureText(' ', font));
-  // A long flag continues with its value on the next line.
-  const words = command
-    .split(' ')
-    .flatMap((one) => (one.length >= letters ? one.split(/(?<=[=/]|\w-)/) : [one]));
-  const lines = wrapText(['$', ...words].join(' '), font, width, COMMAND_LINES);
+  const letters = Math.max(2, Math.floor(width / measureText(' ', font)));
+  // A line ends at a space, or else inside a long flag or path.
+  const lines =
+    `$ ${command}`.match(
+      new RegExp(
+        `\\S.{0,${letters - 1}}(?=\\s|$)|\\S.{2,${Math.max(2, letters - 2)}}[=/-]|\\S{1,${letters}}`,
+        'gu',
+      ),
+    ) ?? [];
+  const shown = lines
+    .slice(0, COMMAND_LINES)
+    .map((line, i) =>
+      i === COMMAND_LINES - 1 && lines.length > COMMAND_LINES ? `${line.slice(0, letters - 1)}…` : line,
+    );
   return column(
     { height: COMMAND_LINES * size * LINE_HEIGHT_IN_EM },
-    ...lines.map((line) => text(line.length > letters ? `${line.slice(0, letters - 1)}…` : line, font)),
+    ...shown.map((line) =>
+      measureText(line, font) > width ? clipped(line, size, width, font.colour) : text(line, font),
+    ),
   );
 }
 

@@ -28,7 +28,8 @@ export function podsOn(node: string, pods: readonly ObjectNow[], wanted: readonl
     const view = podView(key, object, undefined, true);
     const place = wanted.findIndex((one) => one === key || one === status.podIP);
     if (place < 0 && (status.phase !== 'Running' || (view.isSystem && !isDns(view)))) return [];
-    const rank = place < 0 ? wanted.length + Number(view.isSystem) : place;
+    const rank =
+      place < 0 ? wanted.length + Number(view.isSystem) + 2 * Number(!isPodReady(object as Pod)) : place;
     const isTerminating = metadata.deletionTimestamp !== undefined;
     const [isReady, created] = [isPodReady(object as Pod), metadata.creationTimestamp ?? ''];
     return [{ view, address: status.podIP, isTerminating, isReady, rank, created }];

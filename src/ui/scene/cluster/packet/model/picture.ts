@@ -13,7 +13,7 @@ import {
 } from './kernel-tables.ts';
 import { type NodePods, podsOn } from './node-pods.ts';
 import { isTranslated, type PacketStep } from './packet-step.ts';
-import { AT, ENDPOINTS_MAX, podBoxOf, type Row, type Stage, within } from './stage.ts';
+import { AT, ENDPOINTS_MAX, podBoxOf, type Row, SLOTS, type Stage, within } from './stage.ts';
 
 export interface ShownRules extends ServiceRules {
   /** The endpoints that have no row. */
@@ -112,7 +112,10 @@ export function pictureOf(
   const ends = [connection, ...queries].flatMap((one) => (one ? [one.client, one.server] : []));
   const wanted = [...ends, ...subjects, ...endpoints.map(addressOf)];
   const rows = stage.rows.map((row): OpenNode => {
-    const own = podsOn(row.node, pods, wanted);
+    const { shown, hiddenCount } = podsOn(row.node, pods, wanted);
+    // Below the last slot, the client's packet would cover the kernel's tables.
+    const isLast = connection !== undefined && shown[SLOTS - 1]?.view.key === connection.client;
+    const own = { hiddenCount, shown: isLast ? shown.toReversed() : shown };
     const proxy = trace.viewStateAt(`kube-proxy/${row.node}`, us);
     return {
       ...row,
