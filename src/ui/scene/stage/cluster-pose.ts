@@ -44,6 +44,7 @@ export interface EtcdView extends CardView {
   /** A lesson step is about the records. Otherwise they are context. */
   readonly hasSubjects: boolean;
   readonly apps: readonly AppView[];
+  readonly appsLabel: string;
   /** Lists the apps that have no room. */
   readonly toggle: Toggle;
   readonly emptyText: string;
@@ -124,6 +125,8 @@ export interface MachineView {
   };
   readonly system: (Toggle & { readonly count: number }) | undefined;
   readonly pods: readonly NamedPod[];
+  /** Every node has few Pods, so the subjects can be enlarged on all of them alike. */
+  readonly isSparse: boolean;
   readonly volumes: readonly VolumeView[];
   /** The kubelet comes first. If it is alone and no subject, it is a port on the node's edge. */
   readonly programs: readonly PartView[];
@@ -165,6 +168,8 @@ export interface TrafficView {
 export interface ClusterPose {
   /** A lesson's subjects take room from their neighbours. Otherwise the cards keep their places. */
   readonly isDirected: boolean;
+  /** The step asks to click a card, and puts a badge on each card's corner. */
+  readonly hasBadges: boolean;
   readonly planeTitle: string;
   readonly clients: readonly ClientView[];
   readonly etcd: EtcdView;

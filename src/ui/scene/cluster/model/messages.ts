@@ -133,7 +133,11 @@ function positionOf(hop: HopEvent, routes: Routes, moment: MessageMoment): Posit
   const passesGates = rail.some(({ x }) => x <= routes.rectOf('gates').x);
   if (!passesGates || hop.dueAtUs > moment.us) {
     const isInside = isInsideCard(routes, hop);
-    const hold = rail.length > 0 || isInside ? 1 : Math.max(0.5, 1 - HOLD_DISTANCE / route.length);
+    // Short of a node, a message would seem to come from the component beside the wire.
+    const hold =
+      rail.length > 0 || isInside || (isWatchEvent(hop) && isNodeCard(routes.topology.cardOf(hop.to) ?? ''))
+        ? 1
+        : Math.max(0.5, 1 - HOLD_DISTANCE / route.length);
     const share = travelledOf(hop, hold, moment);
     // A node's request waits short of the hub, where etcd's messages start.
     const end =

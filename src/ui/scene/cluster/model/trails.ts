@@ -42,8 +42,7 @@ function lessonTrailsAt(
       .filter(
         (hop, i, all) =>
           hop.role !== 'answer' ||
-          (i === all.length - 1 && (hop.wire !== 'etcd' || hop.id === one?.step.event)) ||
-          !all.some(({ id }) => id === hop.exchange),
+          (i === all.length - 1 && (hop.wire !== 'etcd' || i === 0 || hop.id === one?.step.event)),
       )
       // A later message the same way would draw its number on top of this one's.
       .filter((hop, i, all) => !all.slice(i + 1).some((later) => wayOf(later) === wayOf(hop)))

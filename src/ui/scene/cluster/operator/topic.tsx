@@ -1,7 +1,7 @@
 /** The topic `operator`: the controller for the step's custom resource. It is dashed unless a Pod watches that resource. */
 import { RefreshCw } from 'lucide-react';
 import { ease, glide } from '../../../diagram/easing.ts';
-import { boundsOf, point, rect, rightOf } from '../../../diagram/geometry.ts';
+import { bottomOf, boundsOf, centreOf, point, rect, rightOf } from '../../../diagram/geometry.ts';
 import { routeThrough } from '../../../diagram/route.ts';
 import { fitText } from '../../../diagram/text-width.ts';
 import { useText } from '../../../kit/i18n.ts';
@@ -46,6 +46,11 @@ function View({ step, previous, progress }: TopicProps) {
   const wireAt = (y: number) => [point(rightOf(PLACES.apiserver), y), point(CARD.x, y)];
   return (
     <g data-subject={SUBJECT}>
+      <path
+        d={`M${centreOf(RECORDS).x} ${bottomOf(RECORDS)}V${PLACES.apiserver.y}`}
+        stroke="var(--line2)"
+        strokeWidth={1.5}
+      />
       <Box
         box={CARD}
         radius={14}

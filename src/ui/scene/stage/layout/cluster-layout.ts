@@ -4,7 +4,7 @@ import { arrange } from '../../../diagram/box.ts';
 import { type CardOffsets, offsetBy } from '../../../diagram/card-offsets.ts';
 import type { Frame, Item } from '../../../diagram/frame.ts';
 import { type Point, rectAround } from '../../../diagram/geometry.ts';
-import { cardOfNode, type Topology } from '../../cluster/model/topology.ts';
+import type { Topology } from '../../cluster/model/topology.ts';
 import type { ClusterPose } from '../cluster-pose.ts';
 import { isGate } from '../shapes/apiserver.ts';
 import { TONES } from '../shapes/basics.ts';
@@ -55,10 +55,7 @@ export function clusterFrameOf(
   const items = offsets.size === 0 ? placed.items : moved(placed.items, offsets);
   const routes = new Routes({ ...placed, items }, topology, offsets);
   // A topic draws its own connections.
-  const wires =
-    pose.topic && pose.topic.side !== 'plane'
-      ? []
-      : clusterWires(routes, pose, items).filter(({ id }) => !pose.topic || !id.includes(cardOfNode('')));
+  const wires = pose.topic && pose.topic.side !== 'plane' ? [] : clusterWires(routes, pose, items);
   return {
     routes,
     frame: {

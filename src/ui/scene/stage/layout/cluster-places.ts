@@ -128,8 +128,14 @@ function planeWidthOf(pose: ClusterPose, shared: number, zoom: number): number {
     clamp(shared * (pose.nodes.length > 6 ? 0.3 : 0.47), 330 * zoom, 480 * zoom),
   );
   const [inPlane, onNodes] = [hasPlaneSubject(pose), pose.nodes.some(isSubject)];
-  if (!pose.isDirected || inPlane === onNodes) return usual;
-  return inPlane ? clamp(shared - NODES_WIDTH_MIN.usual, usual, 500) : clamp(shared - 480, 210, usual);
+  // Messages through the control plane need its room too.
+  if (
+    !pose.isDirected ||
+    inPlane === onNodes ||
+    (onNodes && pose.apiserver.emphasis === 'normal' && shared - usual >= NODES_WIDTH_MIN.subject - 30)
+  )
+    return usual;
+  return inPlane ? clamp(shared - NODES_WIDTH_MIN.usual, usual, 500) : clamp(shared - 480, 260, usual);
 }
 
 const trafficRow = ({ traffic }: ClusterPose, scale: Scale, width: number): Box | undefined =>
@@ -246,7 +252,7 @@ export function placeCluster(pose: ClusterPose, canvas: Canvas): Placed {
   // With width to spare, the page's controls stay in the clients' column.
   const beside = canvas.width - corner.width >= 1000 ? corner.width * zoom : 0;
   const left = arrangement === 'wide' ? 2 * MARGIN + Math.max(clientsWidth + 40, beside) : MARGIN;
-  const top = MARGIN + (corner.width * zoom > left ? corner.height * zoom : 0);
+  const top = MARGIN + (corner.width * zoom > left ? corner.height * zoom : pose.hasBadges ? 14 : 0);
   const area = { width: canvas.width * zoom - left - MARGIN, height: canvas.height * zoom - top - MARGIN };
   const root = firstFitting(attemptsOf(pose, arrangement), area, (attempt) =>
     arrangement === 'stacked'

@@ -2,12 +2,21 @@
 
 import { arrange, type Box, column, firstFitting, row } from '../../../diagram/box.ts';
 import { type Viewport, viewportFor } from '../../../diagram/camera.ts';
-import { centreOf, point, type Rect, rect, rectAround, type Size } from '../../../diagram/geometry.ts';
+import {
+  boundsOf,
+  centreOf,
+  clamp,
+  point,
+  type Rect,
+  rect,
+  rectAround,
+  type Size,
+} from '../../../diagram/geometry.ts';
 import { cheapest } from '../../../diagram/wiring.ts';
 import type { TopicPlan } from '../../cluster/model/topic.ts';
 import { isNodeCard } from '../../cluster/model/topology.ts';
 import type { CardView, ClusterPose, MachineView } from '../cluster-pose.ts';
-import { LARGE, panelSurface, type Scale, SMALL } from '../shapes/basics.ts';
+import { LARGE, MEDIUM, panelSurface, type Scale, SMALL } from '../shapes/basics.ts';
 import type { CardStyle } from '../shapes/card.ts';
 import {
   apiserverCard,
@@ -22,6 +31,7 @@ import { nodeCard } from '../shapes/node-card.ts';
 import { nodeId } from '../shapes/node.ts';
 import { arrangementOf, type Canvas, type Placed, planeBox } from './cluster-places.ts';
 import { MARGIN } from './places.ts';
+import { cardRectsOf } from './routes.ts';
 
 export interface PlacedTopic extends Placed {
   /** From the topic's coordinates to the frame's: at the end of the motion, and on the way there. */
@@ -30,7 +40,11 @@ export interface PlacedTopic extends Placed {
 }
 
 const ZOOM_MAX = 1.35;
-const PLANE_WIDTH = 300;
+const PLANE = { widthMin: 300, widthMax: 460, gutter: 14 } as const;
+const PLANE_SCALES = [
+  { ...MEDIUM, subject: 20 },
+  { ...SMALL, subject: 18 },
+];
 const FOLDED_NODES_MAX = 6;
 const SLOT_SCALES = [LARGE, { ...SMALL, subject: 18 }, SMALL];
 
@@ -84,15 +98,25 @@ function viewportIn(box: Rect, area: Rect): Viewport {
 
 function sideBox(
   pose: ClusterPose,
-  { side, slots = {}, opens = {} }: TopicPlan,
+  { side, area, slots = {}, opens = {} }: TopicPlan,
   cards: readonly Card[],
   { width, height }: Size,
 ): Box {
   if (side === 'none') return row({});
   if (side === 'plane') {
-    const room = { width: Math.max(PLANE_WIDTH, width * 0.3), height };
-    return firstFitting(SLOT_SCALES.slice(1), room, (scale) =>
-      planeBox(pose, { scale, width: PLANE_WIDTH, isLow: true }, room, true),
+    const spare = width - area.width * Math.min(1, (height + 40) / area.height) - PLANE.gutter - 3 * MARGIN;
+    const own = clamp(spare, PLANE.widthMin, PLANE.widthMax);
+    const [room, hasClients] = [
+      { width: Math.max(own, width * 0.3), height },
+      pose.clients.some(({ emphasis }) => emphasis === 'subject'),
+    ];
+    const styles = [false, true].flatMap((isLow) =>
+      PLANE_SCALES.map((scale) => ({ scale, width: own, isLow })),
+    );
+    return row(
+      { align: 'stretch' },
+      firstFitting(styles, room, (style) => planeBox(pose, style, room, hasClients)),
+      row({ width: PLANE.gutter }),
     );
   }
   const hasNodes = side === 'right' && pose.nodes.length <= FOLDED_NODES_MAX;
@@ -138,6 +162,8 @@ export function placeTopic(pose: ClusterPose, plan: TopicPlan, canvas: Canvas): 
       rectAround(centreOf(room), Math.max(room.width, shape.width), Math.max(room.height, shape.height)),
     );
   });
+  // Wires from the control plane lead to the column of nodes.
+  const nodes = [...cardRectsOf(slotted)].flatMap(([card, at]) => (isNodeCard(card) ? [at] : []));
   return {
     held,
     passed: viewportIn(box, plan.passedArea ?? plan.area),
@@ -153,6 +179,7 @@ export function placeTopic(pose: ClusterPose, plan: TopicPlan, canvas: Canvas): 
           Math.max(side.height, sideHeight),
         ),
       ),
+      ...(nodes.length > 0 ? arrange(row({ id: 'nodes' }), boundsOf(nodes)) : []),
       ...slotted,
     ],
   };

@@ -1,7 +1,17 @@
 /** Messages at their true times, for slow motion and stepping. In Live, only those that are stuck. */
 import { type MouseEvent, useEffect, useMemo } from 'react';
 import type { HopEvent } from '../../../../protocol/trace.ts';
-import { clamp, type Point, point, rectAround, rightOf } from '../../../diagram/geometry.ts';
+import {
+  bottomOf,
+  boundsOf,
+  clamp,
+  inflate,
+  type Point,
+  point,
+  type Rect,
+  rectAround,
+  rightOf,
+} from '../../../diagram/geometry.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { hopGroupLabel, isAnswer } from '../../../narration/hop-labels.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../../../session/hooks.ts';
@@ -40,8 +50,8 @@ const wireColourOf = ({ wire }: HopEvent): string =>
 
 interface MessageProps {
   readonly message: PlacedMessage;
-  /** It stays inside a picture of this width. */
-  readonly widthMax: number;
+  /** It stays inside the picture. */
+  readonly bounds: Rect;
   /** Its step is over, and has left a numbered trail. */
   readonly hasTrail: boolean;
   readonly isSelected: boolean;
@@ -54,7 +64,7 @@ interface MessageProps {
 
 function Message({
   message: { hop, count, route, share, at, hasArrived, scale },
-  widthMax,
+  bounds,
   hasTrail,
   isSelected,
   isCurrent,
@@ -100,7 +110,13 @@ function Message({
           width={2.5}
         />
       </g>
-      <Place at={{ x: clamp(at.x, reach + 10, widthMax - reach), y: at.y }} scale={scale}>
+      <Place
+        at={{
+          x: clamp(at.x, bounds.x + reach + 10, rightOf(bounds) - reach),
+          y: Math.min(at.y, bottomOf(bounds) - height / 2),
+        }}
+        scale={scale}
+      >
         <g
           role="button"
           tabIndex={-1}
@@ -191,8 +207,7 @@ export function Messages({ routes, story, onSelectedAt }: MessagesProps) {
   const messages = us < 0 ? [] : placeMessages(hopsAt(us), routes, moment);
   const trails =
     frame && messages.length > 0 ? trailsAt(session.trace, session.storySteps, frame, routes) : [];
-  const widthMax =
-    Math.max(rightOf(routes.rectOf('traffic')), ...[...routes.cards.values()].map(rightOf)) + 16;
+  const bounds = inflate(boundsOf([routes.rectOf('traffic'), ...routes.cards.values()]), 4);
   const cards = frame?.current.cards;
   const isDimmed = ({ hop }: PlacedMessage) =>
     cards !== undefined &&
@@ -212,7 +227,7 @@ export function Messages({ routes, story, onSelectedAt }: MessagesProps) {
           <Message
             key={message.hop.id}
             message={message}
-            widthMax={widthMax}
+            bounds={bounds}
             hasTrail={trails.some(({ hop, isCurrent }) => !isCurrent && hop === message.hop)}
             isDimmed={isDimmed(message)}
             number={trails.find(({ hop, isCurrent }) => isCurrent && hop === message.hop)?.number}

@@ -125,6 +125,7 @@ export function clusterReader(trace: TraceWindow, topology: Topology, t: Transla
     const traffic = sceneTrafficAt(trace, us);
     return {
       isDirected,
+      hasBadges: focus?.step.asksForCard === true,
       planeTitle: t('scene.controlPlane'),
       clients: clientsOf(moment),
       etcd: etcdOf(moment),

@@ -9,17 +9,17 @@ import { mapElementOf } from '../../cluster/model/map-element.ts';
 import { partFaultOn } from '../../cluster/model/part-fault.ts';
 import { pointAtInstant, railRequest } from '../../cluster/model/stage-view.ts';
 import { hopOf } from '../../cluster/model/story-frame.ts';
-import type { ETCD } from '../../cluster/model/topology.ts';
 import {
   APISERVER,
   BROWSER,
   type Component,
   CONTROLLERS,
+  type ETCD,
   KUBECTL,
   SCHEDULER,
 } from '../../cluster/model/topology.ts';
 import { viewStateDetailOf } from '../../cluster/model/view-state-detail.ts';
-import { waitingRecordOf } from '../../cluster/webhook/waiting.ts';
+import { callOfStep, waitingRecordOf } from '../../cluster/webhook/waiting.ts';
 import type {
   ApiserverView,
   CardView,
@@ -233,7 +233,9 @@ export function apiserverOf(moment: Moment): ApiserverView {
   const component = componentAt(moment, APISERVER);
   const stage = stageOf(moment, component.parts);
   const code = `canvas.stage.${stage}`;
-  const activity = t.has(code) ? t.say({ code }) : stage || userRequestsOf(moment);
+  // A lesson's step names the gates instead.
+  const activity =
+    stage === '' || focus?.step.position ? userRequestsOf(moment) : t.has(code) ? t.say({ code }) : stage;
   const fault = faultNoteOf(moment, balancer);
   const label = fault ? t('canvas.api.balancerFault', { fault: fault.text }) : t('canvas.api.balancer');
   const card = cardOf(moment, component, {
@@ -268,13 +270,12 @@ export function apiserverOf(moment: Moment): ApiserverView {
 export function controllersOf(moment: Moment): ControllersView {
   const { trace, us, t, viewing } = moment;
   const component = componentAt(moment, CONTROLLERS);
-  const loops =
-    viewing.isLive || emphasisOf(moment, CONTROLLERS) === 'muted'
-      ? []
-      : viewStateDetailOf(
-          trace.viewStateAt(shownPartAt(trace, us, component.parts), us),
-          'kube-controller-manager',
-        )?.controllers;
+  const loops = viewing.isLive
+    ? []
+    : viewStateDetailOf(
+        trace.viewStateAt(shownPartAt(trace, us, component.parts), us),
+        'kube-controller-manager',
+      )?.controllers;
   const names = loops?.flatMap(({ name, working }) => (working === '' ? [] : [name])) ?? [];
   // The ReplicaSet controller acts while the Deployment controller still updates its status.
   const activity = names.find((name) => name.startsWith('replicaset')) ?? names[0] ?? '';
@@ -293,9 +294,15 @@ export function controllersOf(moment: Moment): ControllersView {
 export function schedulerOf(moment: Moment): SchedulerView {
   const { t, trace, us } = moment;
   const card = cardOf(moment, componentAt(moment, SCHEDULER), { icon: 'scheduler' });
+  // A step about a webhook still shows its Pod at the admission gate.
+  const admitted = moment.focus && callOfStep(trace, moment.focus.step)?.subject;
   const isIdle = card.note !== undefined && partFaultOn(trace, us, card.target.id) !== 'slow';
   const reason = isIdle
     ? t('canvas.waiting.schedulerIs', { word: card.note.text })
     : t('canvas.waiting.scheduler');
-  return { ...card, queue: waitingPodsOf(moment, reason), emptyText: t('scene.queue') };
+  return {
+    ...card,
+    queue: waitingPodsOf(moment, reason).filter(({ key }) => key !== admitted),
+    emptyText: t('scene.queue'),
+  };
 }

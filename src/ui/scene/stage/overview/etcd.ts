@@ -91,7 +91,10 @@ function fieldsOf(moment: Moment, key: string, object: KubeObject): readonly Fie
     status.desired === undefined
       ? plain('status', status.word)
       : plain('ready', `${status.ready}/${status.desired}`);
-  return [first, ...usual.filter(({ name }) => name !== first.name)];
+  return [
+    { ...first, ...(['failed', 'warning'].includes(status.glyph) && { tone: 'bad' }) },
+    ...usual.filter(({ name }) => name !== first.name),
+  ];
 }
 
 function recordsOf(moment: Moment): readonly RecordView[] {
@@ -106,7 +109,13 @@ function recordsOf(moment: Moment): readonly RecordView[] {
   });
   const trees = new RecordTrees(
     cluster,
-    { subjects, fields: new Map(stored.map(({ key, object }) => [key, fieldsOf(moment, key, object)])) },
+    {
+      subjects,
+      fields: new Map([
+        ...subjects.map((key) => [key, [{ name: '', value: t('stage.gone'), look: 'stamp' }]] as const),
+        ...stored.map(({ key, object }) => [key, fieldsOf(moment, key, object)] as const),
+      ]),
+    },
     t,
   );
   // A step about fields is about that record alone.
@@ -143,6 +152,7 @@ export function etcdOf(moment: Moment): EtcdView {
       replicas: isOpen ? members.states.map(([part, state]) => memberOf(moment, part, state)) : [],
     }),
     apps,
+    appsLabel: t('clusterScene.apps', { n: apps.length }),
     records: recordsOf(moment),
     hasSubjects: unfolded.records.length > 0,
     toggle: { isOn, label: t(isOn ? 'clusterScene.fewerApps' : 'clusterScene.allApps') },

@@ -115,6 +115,9 @@ function programsOf(
   });
   const isOpen =
     viewing.isOpen || all.some(({ isSubject, note }, i) => isSubject || (i > 0 && note && !isOff));
+  // A question must not single out its answer.
+  if (isOpen && moment.focus?.step.asksForCard)
+    return all.map((program) => ({ ...program, isSubject: true }));
   return isOpen ? all : all.slice(0, 1);
 }
 
@@ -159,6 +162,7 @@ function volumesOf(moment: Moment): ReadonlyMap<string, readonly VolumeView[]> {
 export function machinesOf(moment: Moment, serving: readonly string[]): readonly MachineView[] {
   const { trace, us, t, topology, unfolded, viewing, cluster } = moment;
   const [podsOn, verdicts, volumes] = [podReader(moment, serving), verdictsOf(moment), volumesOf(moment)];
+  const isSparse = topology.machines.every(({ name }) => (moment.pods.get(name)?.length ?? 0) <= 2);
   const isOn = viewing.systemPods === 'shown';
   return topology.machines.map((machine) => {
     const { name } = machine;
@@ -188,6 +192,7 @@ export function machinesOf(moment: Moment, serving: readonly string[]): readonly
       name,
       pods,
       notes,
+      isSparse,
       emphasis: emphasisOf(moment, card),
       cpu: cpuOf(moment, node, stored),
       volumes: volumes.get(name) ?? [],

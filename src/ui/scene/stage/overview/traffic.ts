@@ -123,7 +123,11 @@ export function trafficOf(
 ): TrafficView | undefined {
   const { t, viewing, subjects, latest, focus } = moment;
   // Beside a lesson's evidence or inside view, the room goes to the subjects.
-  const isAside = (focus?.step.hasEvidence || focus?.step.isInside) && !focus.cards.has(USERS);
+  const isAside =
+    (focus?.step.isInside ||
+      (focus?.step.hasEvidence &&
+        !moment.unfolded.records.some((key) => /^(?:ingresses|httproutes)\./.test(key)))) &&
+    !focus.cards.has(USERS);
   if ((!hasUsers && services.length === 0) || isAside) return undefined;
   const rankOf = ({ key, isCalled }: SceneService) =>
     4 * Number(subjects.has(key)) + 2 * Number(isCalled) + Number(latest.includes(key));

@@ -63,7 +63,10 @@ export const cardOptions = (
   width,
   gap: scale.gap - 1,
   padding: [scale.gap + 1, scale.padding],
-  paint: cardSurface(emphasis, note?.tone === 'bad'),
+  paint: {
+    ...cardSurface(emphasis, note?.tone === 'bad'),
+    ...(note?.icon === 'fault' && { fill: 'var(--bg)', hatch: tint(TONES.bad, 0.12) }),
+  },
 });
 
 export const innerWidthOf = ({ width, scale }: CardStyle): number => width - 2 * scale.padding;
@@ -136,7 +139,10 @@ export function partBox(
   scale: Scale,
 ): Box {
   const isBroken = note?.tone === 'bad';
-  const [size, colour] = [isSubject ? scale.subject : SMALL.label, isBroken ? inkOf(TONES.bad) : INK];
+  const [size, colour] = [
+    isSubject ? scale.subject : isBroken ? scale.label : SMALL.label,
+    isBroken ? inkOf(TONES.bad) : INK,
+  ];
   const symbol = isBroken ? 'fault' : own;
   const hasName = form !== 'icon' || isSubject || symbol === undefined;
   const detail = log

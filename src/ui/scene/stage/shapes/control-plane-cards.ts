@@ -10,10 +10,12 @@ import { gateBox } from './apiserver.ts';
 import {
   centred,
   clipped,
+  failureMark,
   icon,
   INK,
   inkOf,
   panelSurface,
+  paragraph,
   QUIET,
   type Scale,
   SMALL,
@@ -121,7 +123,12 @@ export function apiserverCard(view: ApiserverView, style: CardStyle): Box {
           ),
           'gates',
         ),
-        !isLow && (hasNames ? spread(names) : activityBox(activity, width - RAIL_INSET.left)),
+        !isLow &&
+          (hasNames
+            ? spread(names)
+            : pitch < 45 && activity !== ''
+              ? paragraph(activity, SMALL.label, width - RAIL_INSET.left, INK)
+              : activityBox(activity, width - RAIL_INSET.left)),
         waiting &&
           row(
             { justify: 'end', padding: [4, 0] },
@@ -201,6 +208,7 @@ export function foldedCard(id: string, symbol: IconName, target: Target, isBroke
       target: { ...target, keys: [] },
       paint: { ...panelSurface(false, isBroken), radius: 9 },
     },
-    icon(isBroken ? 'fault' : symbol, 16, isBroken ? TONES.bad : QUIET),
+    icon(symbol, 16, isBroken ? TONES.bad : QUIET),
+    isBroken && failureMark(11),
   );
 }

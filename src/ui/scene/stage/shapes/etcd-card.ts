@@ -90,7 +90,7 @@ export function etcdCard(view: EtcdView, style: CardStyle, room: Size): Box {
   const { scale } = style;
   const width = innerWidthOf(style);
   const members = membersBox(view, scale, width);
-  const fullShelf = toggleBox('apps', toggle, shelf(apps, `${toggle.isOn ? '−' : '+'}${apps.length}`));
+  const fullShelf = toggleBox('apps', toggle, shelf(apps, view.appsLabel));
   const card = (tree: Box | undefined, list: Box | undefined) => {
     const more =
       apps.length > 0 && (list === undefined || toggle.isOn) && width - fullShelf.width > 80 && fullShelf;

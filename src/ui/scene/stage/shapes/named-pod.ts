@@ -102,13 +102,16 @@ const MARKS: Readonly<Partial<Record<PodState, IconName>>> = {
 };
 
 function blockOf(pod: NamedPod, form: Exclude<NamedForm, 'tile'>, scale: Scale, widthMax: number): Box {
-  const { paint, ink } = blockLook({ ...pod, isOutdated: pod.isOutdated || pod.isMuted }, pod.colour);
+  const { paint, ink } =
+    pod.isMuted && pod.state === 'ready'
+      ? { paint: surface(tint(pod.colour, 0.14), { stroke: tint(pod.colour, 0.6) }), ink: INK }
+      : blockLook(pod, pod.colour);
   const size = form === 'large' || form === 'line' ? scale.subject : SMALL.label;
   const mark = MARKS[pod.state];
   const name = row(
     { gap: 3 },
     mark && icon(mark, SMALL.label, ink),
-    podName(pod, size, widthMax - (mark ? 28 : 12), ink),
+    podName(pod, size, widthMax - (mark ? 28 : 12), mark ? inkOf(pod.colour) : ink),
   );
   const own = { ...podOptions(pod), paint, padding: [3, 6] } as const;
   if (form === 'line' || form === 'chip') return centred({ ...own, height: 24 }, name);

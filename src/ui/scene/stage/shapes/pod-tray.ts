@@ -61,12 +61,12 @@ function withVolumes(
   return groups.map(({ box }) => row({ align: 'start' }, box));
 }
 
-export function podTray({ pods, volumes }: MachineView, room: Size, scale: Scale): Box {
+export function podTray({ pods, volumes, isSparse }: MachineView, room: Size, scale: Scale): Box {
   const ranks = ([0, 1, 2] as const).map((rank) => pods.filter((pod) => rankOf(pod) === rank));
   // A failure never folds away.
   const failing = pods.find(({ state }) => state === 'failing');
   const order = new Map(pods.map(({ key }, i) => [key, i]));
-  return firstFitting(FOLDS, room, (fold) => {
+  return firstFitting(FOLDS.slice(isSparse ? 0 : 1), room, (fold) => {
     const shown = fold.flatMap((form, rank): (readonly [NamedPod, NamedForm])[] => {
       const own = ranks[rank] ?? [];
       if (form === 'pile' || form === 'stack')

@@ -137,8 +137,11 @@ export class RecordTrees {
         kind: object.kind,
         name: nameOf(object),
         fullName: fullNameOf(object),
+        // A rollback renumbers its ReplicaSet in a routine write, which must not show before the controller acts.
         revision:
-          this.#shot.aspect === 'template' && object.kind !== 'Pod'
+          this.#shot.aspect === 'template' &&
+          object.kind !== 'Pod' &&
+          (this.#isLit(key) || isOutdated(object, cluster))
             ? revisionOf(object, cluster, this.#t)
             : undefined,
         colour: cluster.colourOf(object),

@@ -80,7 +80,7 @@ export const lookupBoxOf = ({ rows: [first], isNarrow }: Stage): Rect =>
     : rect((first?.x ?? 0) + 156, (first?.y ?? 0) + 42, WIDTH - 100, 400);
 
 /** Where kube-apiserver's watch events come from. */
-export const WATCH_SOURCE = point(-150, 268);
+export const WATCH_SOURCE = point(-166, 268);
 
 export function areaOf(step: PacketStep, stage: Stage): Rect {
   const { part } = step;
@@ -89,8 +89,8 @@ export function areaOf(step: PacketStep, stage: Stage): Rect {
     boundsOf([
       ...stage.rows.map((row) => ({ ...boxOf(row), width: stage.spineX })),
       ...(isMode(part) ? [lookupBoxOf(stage)] : []),
-      ...(hasOutside(step) ? [stage.outside] : []),
-      ...(part === 'rules' || part === 'policy' ? [rectAround(WATCH_SOURCE, 160, 0)] : []),
+      ...(hasOutside(step) ? [stage.outside, { ...stage.outside, y: stage.outside.y - 30 }] : []),
+      ...(part === 'rules' || part === 'policy' ? [rectAround(WATCH_SOURCE, 150, 0)] : []),
     ]),
     14,
   );
