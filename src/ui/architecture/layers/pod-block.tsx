@@ -1,5 +1,5 @@
 /** Some Pods as one of the scene's blocks, in a box of the Architecture view. */
-import { arrange, firstFitting } from '../../diagram/box.ts';
+import { arrange } from '../../diagram/box.ts';
 import type { Rect } from '../../diagram/geometry.ts';
 import { useText } from '../../kit/i18n.ts';
 import type { Pods } from '../../scene/cluster/model/pod-names.ts';
@@ -39,8 +39,11 @@ export function PodBlock({ box, pods, size, isRest, isDead }: PodBlockProps) {
     ...(pods.length === 1 && { suffix: '' }),
     ...(isRest && rest),
   };
-  const shape = firstFitting([size, 17], box, (subject) =>
-    namedPodBox(pod, pod.words.length > 0 ? 'large' : 'line', { ...LARGE, subject, label: 15 }, box.width),
+  const shape = namedPodBox(
+    pod,
+    pod.words.length > 0 ? 'large' : 'line',
+    { ...LARGE, subject: size, label: 15 },
+    box.width,
   );
   return <InteractiveFrame frame={{ items: arrange(shape, box) }} />;
 }

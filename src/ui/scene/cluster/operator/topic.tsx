@@ -26,7 +26,7 @@ const STAGE_PITCH = 50;
 const planOf: Topic['planOf'] = (step, { isNarrow }) =>
   !isNarrow && step.subjects?.includes(SUBJECT)
     ? {
-        cards: [ETCD],
+        cards: [ETCD, APISERVER],
         area: boundsOf([RECORDS, CARD]),
         side: 'left',
         slots: { [ETCD]: RECORDS, [APISERVER]: PLACES.apiserver },

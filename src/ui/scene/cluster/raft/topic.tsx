@@ -31,11 +31,11 @@ const planOf: Topic['planOf'] = (storyStep, { topology, isNarrow }) => {
   if (step === undefined) return undefined;
   const panel = panelOf(rowsOf(membersOf(topology).length));
   if (isNarrow) return { cards: [ETCD], side: 'none', ...narrowAreasOf(panel, step) };
-  const apiserver = rect(PORT_X - 300, bottomOf(panel) + WIRE_LENGTH, 400, 68);
+  const apiserver = rect(PORT_X - 300, bottomOf(panel) + WIRE_LENGTH, 400, 56);
   return {
     cards: [ETCD],
     side: 'right',
-    area: inflate(boundsOf([panel, apiserver]), 4),
+    area: inflate(boundsOf([panel, apiserver]), 2),
     opens: { [ETCD]: panel },
     slots: { [APISERVER]: apiserver },
   };

@@ -144,11 +144,18 @@ const trafficRow = ({ traffic }: ClusterPose, scale: Scale, width: number): Box 
     id: 'traffic',
   };
 
+/** Of the height of the stacked arrangement. */
+function planeShareOf({ nodes, etcd, isDirected }: ClusterPose): number {
+  if (nodes.length === 0) return 1;
+  if (isDirected && nodes.some(isSubject)) return etcd.hasSubjects ? 0.5 : 0.3;
+  return etcd.hasSubjects ? 0.72 : 0.42;
+}
+
 function stackedBox(pose: ClusterPose, { width, height }: Size, attempt: Attempt, zoom: number): Box {
   // The button that sends requests is in the bottom left corner.
   const traffic = trafficRow(pose, attempt.scale, width - (pose.isDirected ? 0 : 44));
   const free = height - (traffic ? traffic.height + 14 : 0) - 14;
-  const share = pose.nodes.length === 0 ? 1 : pose.isDirected && isSubject(pose.etcd) ? 0.68 : 0.42;
+  const share = planeShareOf(pose);
   const plane = planeBox(
     pose,
     { ...attempt, width: width - 10 },
@@ -215,7 +222,11 @@ function attemptsOf(
   arrangement: Arrangement,
 ): readonly Attempt[] {
   const small = { ...SMALL, subject: 15 };
-  if (arrangement === 'stacked') return [small, SMALL].map((scale) => ({ scale, isLow: true }));
+  if (arrangement === 'stacked')
+    return [...(isDirected ? [{ ...SMALL, subject: 18 }] : []), small, SMALL].map((scale) => ({
+      scale,
+      isLow: true,
+    }));
   const scales = [
     ...(arrangement === 'wide' ? [LARGE] : []),
     ...(isDirected

@@ -209,7 +209,7 @@ export function recordBox(record: RecordView, form: RecordForm, given: Scale, cu
         SPACER,
         needsName && fieldName(first, scale),
         first && valueBox(first, colour, scale),
-        row({}),
+        row({ width: record.notes.length > 0 ? 6 : 0 }),
       ),
       ...notesOf(record, scale, 3),
     );
