@@ -111,7 +111,8 @@ test('arrows walk along the wires to a message, Enter inspects it, Escape goes u
   await tabTo(page, 'Cluster');
   await page.keyboard.press('ArrowRight');
   expect(await focusedThing(page)).toMatch(/^part:kube-apiserver\/cp-\d$/);
-  for (let i = 0; i < 4 && !(await focusedThing(page)).startsWith('hop:'); i += 1)
+  // The three replicas and the load balancer lie on the way.
+  for (let i = 0; i < 6 && !(await focusedThing(page)).startsWith('hop:'); i += 1)
     await page.keyboard.press('ArrowLeft');
   expect(await focusedThing(page)).toMatch(/^hop:\d+$/);
   await page.keyboard.press('Enter');

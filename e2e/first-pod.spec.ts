@@ -161,9 +161,6 @@ test('a double click on a part shows it from inside; a click on a Pod, a wire an
   await expect(inspector).toContainText('PullImage');
   await page.getByRole('button', { name: /^Pod web, / }).click();
   await expect(inspector).toContainText('ContainerCreating');
-  // The camera is on the node. Without motion, it shows the whole cluster before the next click.
-  await page.evaluate(() => window.__orrery.set({ reducedMotion: true }));
-  await page.getByRole('button', { name: 'Fit to view' }).click();
   await page.getByRole('button', { name: /^kube-scheduler/ }).click({ trial: true });
   await page
     .getByRole('button', { name: 'HTTP request from kubectl to load-balancer' })

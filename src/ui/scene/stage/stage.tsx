@@ -62,8 +62,16 @@ function nearScreen(
   );
 }
 
+/** Without a toolbar, the zoom buttons get room beside the user's own cluster. Elsewhere they wait until they are needed. */
+function useHasButtons(isWanted: boolean): boolean {
+  const hasToolbar = Boolean(useSlot('canvas-tools'));
+  return useSessionState(
+    ({ lesson, replay }) => isWanted && !hasToolbar && lesson === null && replay === null,
+  );
+}
+
 function Controls({
-  shown: { scene, cards, hasMoves },
+  shown: { canvas, cards, hasMoves },
   camera,
   isFixed,
 }: {
@@ -72,16 +80,7 @@ function Controls({
   readonly isFixed: boolean;
 }) {
   const hasToolbar = Boolean(useSlot('canvas-tools'));
-  const isFree = useSessionState(({ lesson, replay }) => lesson === null && replay === null);
-  const isWireDepth = useSessionState(({ depth }) => depth === 3);
-  const hasMessage = useSessionState(({ selection }) => selection?.kind === 'hop');
-  // Without a toolbar or a free corner the buttons would cover the picture, so they wait until they are needed.
-  const hasZoom =
-    hasToolbar ||
-    camera.isMoved ||
-    hasMoves ||
-    hasMessage ||
-    (isFree && scene?.placed.arrangement === 'wide');
+  const hasZoom = hasToolbar || canvas.hasButtons || camera.isMoved || hasMoves;
   return (
     <>
       <PodFilterBar />
@@ -91,7 +90,6 @@ function Controls({
           following={camera.isFollowing}
           isMoved={camera.isMoved}
           canPutBack={hasMoves && !isFixed}
-          level={isWireDepth}
         />
       )}
     </>
@@ -109,7 +107,7 @@ function Flow({
   const topology = useTopology();
   const isNarrow = arrangementOf(screen) === 'stacked';
   const story = useStory(topology, isNarrow, TOPICS);
-  const room = useRoom(root, screen, isStill);
+  const room = useRoom(root, screen, isStill, useHasButtons(!isStill && !isCompared && !isNarrow));
   // A camera that only glides into place opens nothing.
   const [isMoved, setIsMoved] = useState(false);
   const zoomStep = useStore(({ transform }) => (isMoved ? zoomStepOf(transform[2] / room.zoom) : 1));

@@ -13,12 +13,10 @@ interface ZoomControlsProps {
   readonly isMoved: boolean;
   /** Cards of this map were moved. */
   readonly canPutBack: boolean;
-  /** In a row at the bottom, where a small map leaves room below kubectl. */
-  readonly level: boolean;
 }
 
 /** They join the canvas's toolbar where it has one, and otherwise float over the scene. */
-export function ZoomControls({ following, isMoved, canPutBack, level }: ZoomControlsProps) {
+export function ZoomControls({ following, isMoved, canPutBack }: ZoomControlsProps) {
   const t = useText();
   const session = useSession();
   const toolbar = useSlot('canvas-tools');
@@ -29,8 +27,7 @@ export function ZoomControls({ following, isMoved, canPutBack, level }: ZoomCont
   );
   const controls = (
     <div
-      className={toolbar ? css.toolbar : level ? `${css.controls} ${css.level}` : css.controls}
-      data-zoom-controls={toolbar ? undefined : true}
+      className={toolbar ? css.toolbar : css.controls}
       role="group"
       aria-label={t('canvas.zoom')}
     >

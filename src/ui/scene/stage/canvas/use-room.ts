@@ -29,7 +29,12 @@ export interface Room {
   readonly canvasOf: (step: StoryStep | undefined) => Canvas;
 }
 
-export function useRoom(root: RefObject<HTMLElement | null>, screen: Size, isStill: boolean): Room {
+export function useRoom(
+  root: RefObject<HTMLElement | null>,
+  screen: Size,
+  isStill: boolean,
+  hasButtons: boolean,
+): Room {
   const evidence = useStore(evidenceRoom);
   const isLarge = useSessionState(({ textSize, replay }) => textSize === 'large' && replay === null);
   const [measured, setMeasured] = useState<Size>({ width: 0, height: 0 });
@@ -55,11 +60,12 @@ export function useRoom(root: RefObject<HTMLElement | null>, screen: Size, isSti
     const canvasOf = (step: StoryStep | undefined): Canvas => {
       const { right = 0, bottom = 0 } = (isStill ? undefined : evidence[step?.what.code ?? '']) ?? {};
       return {
+        hasButtons,
         width: Math.max(1, screen.width - right) / zoom,
         height: Math.max(1, screen.height - bottom) / zoom,
         corner: { width: corner.width / zoom, height: corner.height / zoom },
       };
     };
     return { zoom, canvasOf };
-  }, [screen, isLarge, isStill, evidence, corner]);
+  }, [screen, isLarge, isStill, hasButtons, evidence, corner]);
 }

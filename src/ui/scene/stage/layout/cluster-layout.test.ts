@@ -151,3 +151,10 @@ test.each(Object.entries(AREAS))('real programs get free places (%s)', (_, area)
     expect(cards.size - clusterOf(nodeCount)(area).routes.cards.size).toBe(PROGRAMS_MAX);
   }
 });
+
+test("on a low canvas, the cards go beside the page's controls", () => {
+  const canvas = { width: 1000, height: 190, corner: { width: 340, height: 84 } };
+  const drawn = clusterOf(3)(canvas);
+  expect(clusterProblems(drawn)).toEqual([]);
+  expect(overlapping([{ x: 0, y: 0, ...canvas.corner }, ...drawn.routes.cards.values()])).toEqual([]);
+});

@@ -2,9 +2,10 @@
 
 import { arrange, type Box, column, firstFitting, row } from '../../../diagram/box.ts';
 import type { Item } from '../../../diagram/frame.ts';
-import { bottomOf, centreOf, clamp, type Rect, rect, rightOf, type Size } from '../../../diagram/geometry.ts';
+import { bottomOf, centreOf, clamp, rect, type Rect, rightOf, type Size } from '../../../diagram/geometry.ts';
+import { cheapest } from '../../../diagram/wiring.ts';
 import { CONTROL_PLANE } from '../../cluster/model/subjects.ts';
-import type { ClusterPose, Emphasis } from '../cluster-pose.ts';
+import type { CardView, ClusterPose, Emphasis } from '../cluster-pose.ts';
 import { LARGE, MEDIUM, type Scale, SMALL, word } from '../shapes/basics.ts';
 import { type CardStyle, TRAY_SURFACE } from '../shapes/card.ts';
 import { apiserverCard, clientCard, controllersCard, schedulerCard } from '../shapes/control-plane-cards.ts';
@@ -22,6 +23,8 @@ export interface Canvas extends Size {
   readonly corner?: Size | undefined;
   /** The user has zoomed in, so every card has this many times the room. */
   readonly zoom?: number;
+  /** The zoom buttons float over its left edge. */
+  readonly hasButtons?: boolean;
 }
 
 export interface Placed {
@@ -31,6 +34,7 @@ export interface Placed {
 }
 
 const GUTTER = { wide: 52, compact: 38, stacked: 26 } as const;
+const BUTTONS_WIDTH = 52;
 const CLIENTS_WIDTH = { usual: 140, subject: 210 } as const;
 const TRAFFIC = { width: 184, lowWidth: 150, lane: 40, lowLane: 20 } as const;
 const NODES_WIDTH_MIN = { usual: 150, subject: 290 } as const;
@@ -246,7 +250,11 @@ function attemptsOf(
 /** kubectl is level with the gates, and the other clients are below it. */
 function clientColumn({ clients }: ClusterPose, items: readonly Item[], area: Rect): readonly Item[] {
   const cards = clients.map((client) =>
-    clientCard(client, { scale: { ...LARGE, padding: 9 }, width: area.width, isLow: clients.length > 3 }),
+    clientCard(client, {
+      scale: { ...LARGE, padding: 9 },
+      width: area.width,
+      isLow: clients.length > 3 || area.height < 260,
+    }),
   );
   const box = column({ gap: 8 }, ...cards);
   const level =
@@ -254,15 +262,18 @@ function clientColumn({ clients }: ClusterPose, items: readonly Item[], area: Re
   return arrange(box, { ...area, y: clamp(level, area.y, bottomOf(area) - box.height), height: box.height });
 }
 
-/** If nothing fits, the result is larger than the canvas, which then zooms out. */
-export function placeCluster(pose: ClusterPose, canvas: Canvas): Placed {
+/** The page's controls are either above the cards or beside them. */
+function placeAround(pose: ClusterPose, canvas: Canvas, isBeside: boolean): Placed {
   const { corner = { width: 0, height: 0 }, zoom = 1 } = canvas;
   const arrangement = arrangementOf(canvas);
   const clientsWidth =
     CLIENTS_WIDTH[pose.isDirected && pose.clients.some(isSubject) ? 'subject' : 'usual'] * zoom;
-  // With width to spare, the page's controls stay in the clients' column.
-  const beside = canvas.width - corner.width >= 1000 ? corner.width * zoom : 0;
-  const left = arrangement === 'wide' ? 2 * MARGIN + Math.max(clientsWidth + 40, beside) : MARGIN;
+  const beside =
+    Math.max(
+      isBeside ? corner.width : 0,
+      canvas.hasButtons && arrangement !== 'stacked' ? BUTTONS_WIDTH : 0,
+    ) * zoom;
+  const left = arrangement === 'wide' ? 2 * MARGIN + Math.max(clientsWidth + 40, beside) : MARGIN + beside;
   const top = MARGIN + (corner.width * zoom > left ? corner.height * zoom : pose.hasBadges ? 14 : 0);
   const area = { width: canvas.width * zoom - left - MARGIN, height: canvas.height * zoom - top - MARGIN };
   const root = firstFitting(attemptsOf(pose, arrangement), area, (attempt) =>
@@ -282,4 +293,44 @@ export function placeCluster(pose: ClusterPose, canvas: Canvas): Placed {
       ...items,
     ],
   };
+}
+
+/** On a very low canvas, only subjects and faults stay open. */
+function closed(pose: ClusterPose): ClusterPose {
+  const close = <View extends CardView>(view: View): View =>
+    view.replicas.some((one) => one.isSubject || one.note?.tone === 'bad')
+      ? view
+      : {
+          ...view,
+          replicas: [],
+          target: {
+            ...view.target,
+            keys: [...(view.target.keys ?? []), ...view.replicas.map(({ part }) => part)],
+          },
+        };
+  const { etcd, apiserver, controllers, scheduler, nodes, isDirected } = pose;
+  return {
+    ...pose,
+    etcd: close({ ...etcd, records: etcd.hasSubjects ? etcd.records : [] }),
+    apiserver: close(apiserver),
+    controllers: close(controllers),
+    scheduler: close(scheduler),
+    nodes: isDirected ? nodes : nodes.map((node) => ({ ...node, emphasis: 'normal' })),
+  };
+}
+
+/** If nothing fits, the result is larger than the canvas, which then zooms out. */
+export function placeCluster(pose: ClusterPose, canvas: Canvas): Placed {
+  const { width, height, corner, zoom = 1 } = canvas;
+  const spare = width - (corner?.width ?? 0);
+  const sides = spare >= 1000 || spare === width ? [true] : spare >= 560 ? [false, true] : [false];
+  const excessOf = ({ size }: Placed) => Math.max(size.width / width, size.height / height) / zoom;
+  const tried: Placed[] = [];
+  for (const isClosed of [false, true])
+    for (const isBeside of sides) {
+      const placed = placeAround(isClosed ? closed(pose) : pose, canvas, isBeside);
+      if (excessOf(placed) < 1.001) return placed;
+      tried.push(placed);
+    }
+  return cheapest(tried, excessOf);
 }
