@@ -135,7 +135,8 @@ test('whatever is clicked and pressed, the page holds, and Reset brings the firs
     .poll(() => page.evaluate(() => window.__orrery.state.engine), { message: story.slice(-15).join('\n') })
     .toBe('ready');
   // Whatever the language is now and whatever stands open: the way back is there.
-  await page.evaluate(() => window.__orrery.set({ locale: 'en' }));
+  // The Architecture view would open its own preset again.
+  await page.evaluate(() => window.__orrery.set({ locale: 'en', view: 'cluster', tour: null }));
   await returnToPlayground(page);
   await reopenWorld(page, world);
   await resetCluster(page);

@@ -94,3 +94,24 @@ test('a fault is replayed from the canvas', async ({ page }) => {
   await page.keyboard.press('Escape');
   await expect(page.locator('#map')).toContainText('API says Ready');
 });
+
+test('Live names the latest Service, lists the others on a click, and has contrast', async ({ page }) => {
+  const scene = page.getByRole('application', { name: 'Cluster' });
+  const services = scene.getByRole('button', { name: /^Service / });
+  const lines = [
+    'kubectl run web --image=nginx:1.27; kubectl run typo --image=nginx:nope; kubectl cordon node-3',
+    ['a', 'b', 'c', 'd', 'e'].map((name) => `kubectl create service clusterip ${name} --tcp=80`).join('; '),
+    'kubectl expose pod web --port=80',
+  ];
+  for (const line of lines)
+    await performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 8_000_000);
+  await expect(services.filter({ hasText: 'web' })).toBeVisible();
+  expect(await services.count()).toBeLessThan(6);
+  await scene.getByRole('button', { name: 'Show all Services' }).click();
+  await expect(services).toHaveCount(6);
+  for (const theme of ['light', 'dark'] as const) {
+    await page.evaluate((one) => window.__orrery.set({ theme: one }), theme);
+    await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
+    expect((await textsOn(page)).filter(({ contrast }) => contrast < 4.5)).toEqual([]);
+  }
+});

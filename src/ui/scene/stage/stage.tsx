@@ -133,7 +133,11 @@ function Flow({
   const { zoomTo, follow } = camera;
   const actions = useMemo(
     (): FrameActions => ({
-      zoomTo: (box) => zoomTo(scaled(box, 1 / zoom)),
+      zoomTo(box) {
+        // The first click of the double click has opened the inspector, which would cover the node.
+        if (!session.state.pinned) session.select(null);
+        zoomTo(scaled(box, 1 / zoom));
+      },
       toggle: (id) =>
         id.startsWith('system:')
           ? session.set({ showSystem: !session.state.showSystem })

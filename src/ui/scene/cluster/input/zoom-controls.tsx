@@ -26,11 +26,7 @@ export function ZoomControls({ following, isMoved, canPutBack }: ZoomControlsPro
     <Control icon={icon} label={t(label)} keyName={keyName} onClick={() => session.view(command)} />
   );
   const controls = (
-    <div
-      className={toolbar ? css.toolbar : css.controls}
-      role="group"
-      aria-label={t('canvas.zoom')}
-    >
+    <div className={toolbar ? css.toolbar : css.controls} role="group" aria-label={t('canvas.zoom')}>
       <div className={css.pair}>
         {control(Plus, 'canvas.zoom.in', 'zoom-in', '+')}
         {control(Minus, 'canvas.zoom.out', 'zoom-out', '−')}

@@ -33,7 +33,11 @@ test('a webhook call is narrated, outlined and flown as what it was', () => {
     'The webhook allows the request',
   ]);
   const outlined = actionStory(trace, trace.eventById(steps[0]?.root ?? 0) as NoteEvent, translatorFor('en'));
-  expect(outlined.flatMap(({ subjects }) => subjects ?? [])).toEqual(own.flatMap(({ subjects }) => subjects));
+  expect(outlined.flatMap(({ subjects }) => subjects?.[0] ?? [])).toEqual([
+    ...own.flatMap(({ subjects }) => subjects),
+    'scheduling:filter',
+    'scheduling:choose',
+  ]);
 
   const [call] = webhookCallsAt(trace, trace.frontierUs, 2);
   expect(call && patchOf(call).map(shortPatchLine)).toEqual(['+ containers: cache']);

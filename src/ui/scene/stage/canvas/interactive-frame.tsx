@@ -141,7 +141,7 @@ const GroupView = memo(
       >
         <Button
           {...{ target, box, actions }}
-          radius={paint?.kind === 'rect' ? Math.min(paint.radius ?? 0, box.height / 2) : 4}
+          radius={paint?.kind === 'rect' ? Math.min(paint.radius ?? 0, box.height / 2) : 7}
         >
           {painted}
         </Button>

@@ -9,6 +9,7 @@ import { useAtPlayhead, useSession, useSessionState } from '../../../session/hoo
 import type { Story } from '../../cluster/input/use-story.ts';
 import { WebhookStep } from '../../cluster/webhook/step.tsx';
 import { Fade } from '../../shapes/basics.tsx';
+import { FrameView } from '../frame-view.tsx';
 import { motionFrames } from '../layout/motion-frames.ts';
 import { lazy } from '../lazy.ts';
 import { LiveMotion } from '../overlays/live-motion.tsx';
@@ -110,6 +111,34 @@ function Topics({
   );
 }
 
+/** Nearly everything moves in a replay, so its buttons wait at their final places instead of rendering in every frame. */
+function Replayed({
+  frame,
+  held,
+  actions,
+}: {
+  readonly frame: Frame;
+  readonly held: Frame;
+  readonly actions: FrameActions;
+}) {
+  const targets = useMemo(
+    () => ({
+      items: [...held.items, ...held.labels]
+        .filter(({ target }) => target)
+        .map((item) => ({ ...item, paint: undefined })),
+    }),
+    [held],
+  );
+  return (
+    <>
+      <g aria-hidden>
+        <FrameView frame={frame} />
+      </g>
+      <InteractiveFrame frame={targets} actions={actions} />
+    </>
+  );
+}
+
 export function Picture({ shown, story, isNarrow, actions, visible, onSelectedAt }: PictureProps) {
   const { step, scene, flights } = shown;
   const progress = useProgress(step ?? scene?.focus?.step);
@@ -122,7 +151,11 @@ export function Picture({ shown, story, isNarrow, actions, visible, onSelectedAt
       strokeLinejoin="round"
       transform={`scale(${1 / (shown.canvas.zoom ?? 1)})`}
     >
-      <InteractiveFrame {...{ frame, actions, visible }} />
+      {step ? (
+        <Replayed frame={frame} held={replayFrameOf(step.pose(), shown.canvas)} actions={actions} />
+      ) : (
+        <InteractiveFrame {...{ frame, actions, visible }} />
+      )}
       <Topics {...{ shown, progress, isNarrow }} />
       {scene && !scene.focus?.topic && (
         <>

@@ -144,7 +144,11 @@ function planeWidthOf(pose: ClusterPose, shared: number, zoom: number): number {
 
 const trafficRow = ({ traffic }: ClusterPose, scale: Scale, width: number): Box | undefined =>
   traffic && {
-    ...trafficBox(traffic, { scale, width: TRAFFIC.lowWidth, isLow: true }, width),
+    ...trafficBox(
+      traffic,
+      { scale, width: Math.min(TRAFFIC.lowWidth, Math.max(116, (width - 56) / 2)), isLow: true },
+      width,
+    ),
     id: 'traffic',
   };
 
@@ -174,7 +178,7 @@ function stackedBox(pose: ClusterPose, { width, height }: Size, attempt: Attempt
     { gap: 14 },
     row({}, plane),
     row({}, row({ width: GUTTER.stacked }), nodeGrid(pose, area, attempt.scale, zoom)),
-    traffic,
+    traffic && row({ justify: 'end' }, traffic),
   );
 }
 
@@ -191,9 +195,11 @@ function besideBox(
     pose.traffic?.toggle.isOn === false &&
     trafficBox(pose.traffic, { scale, width: TRAFFIC.width, isLow: false }, area.height);
   const below = side ? undefined : trafficRow(pose, scale, area.width);
-  const lane = side ? TRAFFIC.lane : below ? TRAFFIC.lowLane : 12;
-  const height = area.height - (below ? below.height + TRAFFIC.lowLane : 0);
-  const shared = area.width - GUTTER[arrangement] - lane - (side ? side.width : 0);
+  // The gaps grow with the zoom, so that a node stays where the user has zoomed to.
+  const lane = side ? (TRAFFIC.lane + side.width) * zoom - side.width : (below ? TRAFFIC.lowLane : 12) * zoom;
+  const gap = below ? (below.height + TRAFFIC.lowLane) * zoom - below.height : 0;
+  const height = area.height - (below ? below.height + gap : 0);
+  const shared = area.width - GUTTER[arrangement] * zoom - lane - (side ? side.width : 0);
   const least = NODES_WIDTH_MIN[pose.nodes.some(isSubject) ? 'subject' : 'usual'];
   const plane = planeBox(
     pose,
@@ -208,11 +214,11 @@ function besideBox(
     zoom,
   );
   return column(
-    { gap: TRAFFIC.lowLane },
+    { gap },
     row(
       { grow: 1, align: 'stretch' },
       plane,
-      row({ width: GUTTER[arrangement] }),
+      row({ width: GUTTER[arrangement] * zoom }),
       nodes,
       row({ width: lane }),
       side && { ...side, id: 'traffic' },
@@ -273,7 +279,8 @@ function placeAround(pose: ClusterPose, canvas: Canvas, isBeside: boolean): Plac
       isBeside ? corner.width : 0,
       canvas.hasButtons && arrangement !== 'stacked' ? BUTTONS_WIDTH : 0,
     ) * zoom;
-  const left = arrangement === 'wide' ? 2 * MARGIN + Math.max(clientsWidth + 40, beside) : MARGIN + beside;
+  const left =
+    arrangement === 'wide' ? 2 * MARGIN + Math.max(clientsWidth + 40 * zoom, beside) : MARGIN + beside;
   const top = MARGIN + (corner.width * zoom > left ? corner.height * zoom : pose.hasBadges ? 14 : 0);
   const area = { width: canvas.width * zoom - left - MARGIN, height: canvas.height * zoom - top - MARGIN };
   const root = firstFitting(attemptsOf(pose, arrangement), area, (attempt) =>

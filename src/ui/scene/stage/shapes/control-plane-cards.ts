@@ -42,17 +42,19 @@ const COMMAND_LINES = 4;
 
 export const clientId = (card: string): string => (card === KUBECTL ? 'client' : `client:${card}`);
 
+/** A line ends at a space, or else inside a long flag or path. */
+function commandLines(command: string, letters: number): readonly string[] {
+  const rest = command.replaceAll(/\s+/g, ' ').trim();
+  if (rest.length <= letters) return [rest];
+  const [line = rest.slice(0, letters)] =
+    /^.+ /.exec(rest.slice(0, letters + 1)) ?? /^.{3,}[=/-]/.exec(rest.slice(0, letters)) ?? [];
+  return [line.trimEnd(), ...commandLines(rest.slice(line.length), letters)];
+}
+
 function commandBox(command: string, size: number, width: number): Box {
   const font = { size, isMono: true, colour: 'var(--t2)' };
   const letters = Math.max(2, Math.floor(width / measureText(' ', font)));
-  // A line ends at a space, or else inside a long flag or path.
-  const lines =
-    `$ ${command}`.match(
-      new RegExp(
-        `\\S.{0,${letters - 1}}(?=\\s|$)|\\S.{2,${Math.max(2, letters - 2)}}[=/-]|\\S{1,${letters}}`,
-        'gu',
-      ),
-    ) ?? [];
+  const lines = commandLines(`$ ${command}`, letters);
   const shown = lines
     .slice(0, COMMAND_LINES)
     .map((line, i) =>

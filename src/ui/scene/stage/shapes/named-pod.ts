@@ -30,7 +30,7 @@ import { bar } from './record.ts';
 export type NamedForm = 'large' | 'line' | 'block' | 'chip' | 'tile';
 
 /** Wide enough for a status, so that a block keeps its size when that changes. */
-const BLOCK_WIDTH_MIN_IN_EM = { large: 6.7, block: 7.4 } as const;
+const BLOCK_WIDTH_MIN_IN_EM = { large: 6.7, block: 7.9 } as const;
 const NAME_LETTERS_MAX = 18;
 
 /** The app's name is shortened, never the suffix. */

@@ -145,6 +145,7 @@ function cellBox(node: MachineView, room: Size, own: BoxOptions): Box {
       { gap: 2, width: isRow && name !== '' ? 24 : 0 },
       name !== '' && word(name, SMALL.label, 'var(--t2)'),
       mark,
+      width > 100 && row({ width: 4 }),
     ),
   );
   const dots = podDots(
