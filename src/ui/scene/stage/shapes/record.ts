@@ -209,7 +209,7 @@ export function recordBox(record: RecordView, form: RecordForm, given: Scale, cu
         SPACER,
         needsName && fieldName(first, scale),
         first && valueBox(first, colour, scale),
-        row({ width: record.notes.length > 0 ? 6 : 0 }),
+        row({ width: 6 * Math.sign(record.notes.length) }),
       ),
       ...notesOf(record, scale, 3),
     );
