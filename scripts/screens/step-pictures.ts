@@ -144,6 +144,7 @@ function pausedSession(
     xray: null,
     lesson: null,
     lab: null,
+    details: {},
     presenting: null,
     replay: null,
     highlight: [],

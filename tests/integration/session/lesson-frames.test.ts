@@ -6,13 +6,14 @@ import { IS_FULL_RUN } from '../../../src/base/testing/test-size.ts';
 import { translatorFor } from '../../../src/ui/kit/i18n.ts';
 import { AREAS } from '../../../src/ui/scene/stage/testing/story-problems.ts';
 
-/** Between them: records and fields, replicas, programs on nodes, facts, webhooks and four topics. */
+/** Between them: records and fields, replicas, programs on nodes, facts, webhooks and topics. */
 const IN_EVERY_RUN = [
   'first-pod',
   'admission-webhooks',
   'one-scheduler-works',
   'let-in-not-drawn-in',
   'canary',
+  'custom-resources',
 ];
 
 const LESSONS = lessonFolders()

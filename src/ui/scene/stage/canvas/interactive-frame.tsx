@@ -9,6 +9,7 @@ import type { Pair } from '../../cluster/model/severed.ts';
 import { ItemView, Painted, WireView } from '../frame-view.tsx';
 import { type LinkKind, LinkWire } from './link-wire.tsx';
 import { PartTarget, Target } from './target.tsx';
+import { simplified } from '../../../diagram/wiring.ts';
 import css from '../stage.module.css';
 
 export interface FrameActions {
@@ -155,7 +156,8 @@ const GroupView = memo(
 
 const AnyWire = memo(({ wire }: { readonly wire: Wire }) => {
   const { target, points, drawn } = wire;
-  if (target?.kind !== 'link' || drawn !== undefined) return <WireView wire={wire} />;
+  if (target?.kind !== 'link' || drawn !== undefined || simplified(points).length < 2)
+    return <WireView wire={wire} />;
   const pairs = (target.keys ?? []).map((key) => key.split('~') as unknown as Pair);
   return <LinkWire wire={target.id as LinkKind} pairs={pairs} points={points} />;
 }, jsonEqual);

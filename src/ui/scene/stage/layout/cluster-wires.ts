@@ -47,7 +47,8 @@ function links(routes: Routes, { etcd, nodes }: ClusterPose): readonly Wire[] {
     return link ? [{ card, ...link }] : [];
   });
   const rails = new Map(all.toReversed().map((link) => [JSON.stringify(link.rail), link]));
-  const members = etcd.replicas.map(({ part }) => part);
+  // On a low canvas, the layout closes etcd.
+  const members = etcd.replicas.map(({ part }) => part).filter((part) => routes.find(partId(part)));
   return [
     ...[...rails.values()].map(({ card, rail }) => ({
       id: `rail:${card}`,

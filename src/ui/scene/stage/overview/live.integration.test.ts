@@ -73,3 +73,10 @@ test("a lab's setup is not the latest command", () => {
   expect(trace.objectAt('configmaps/default/planted', trace.frontierUs)).toBeDefined();
   expect(draw().pose.etcd.records.map(({ name }) => name)).toEqual(['mine']);
 });
+
+test('a low canvas closes etcd, with the links between its members', () => {
+  const raftLinksIn = (height: number) =>
+    draw({ isOpen: true }, { width: 1280, height }).frame.wires.filter(({ target }) => target?.id === 'raft')
+      .length;
+  expect([raftLinksIn(514), raftLinksIn(200)]).toEqual([3, 0]);
+});
