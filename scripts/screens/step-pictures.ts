@@ -55,14 +55,12 @@ export function stepPictures(
   { t, area, shares }: PictureSettings,
 ): readonly StepPicture[] {
   const isNarrow = arrangementOf(area) === 'stacked';
+  // The card of a user's controller stays while it is down.
+  const controllers = new Map<string, RosterEntry>();
   return steps.flatMap((step) => {
-    const topology = topologyOf(
-      [
-        ...roster,
-        ...trace.dynamicComponents.presentAt(step.standUs).filter(({ kind }) => kind === 'js-controller'),
-      ],
-      [],
-    );
+    for (const entry of trace.dynamicComponents.presentAt(step.standUs))
+      if (entry.kind === 'js-controller') controllers.set(entry.id, entry);
+    const topology = topologyOf([...roster, ...controllers.values()], []);
     const [read, poseAt] = [
       storyReader({ trace, topology, isNarrow }, TOPICS),
       clusterReader(trace, topology, t),

@@ -3,7 +3,7 @@ import { ReactFlow, ReactFlowProvider, type ReactFlowState, useStore, ViewportPo
 import { type RefObject, useCallback, useEffect, useMemo, useState } from 'react';
 import { shallow } from 'zustand/shallow';
 import { viewportFor, visibleRectOf } from '../../diagram/camera.ts';
-import { inflate, type Point, point, type Rect, rect, scaled, type Size } from '../../diagram/geometry.ts';
+import { inflate, type Point, point, rect, type Rect, scaled, type Size } from '../../diagram/geometry.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useSize } from '../../kit/resize.ts';
 import { useSlot } from '../../kit/slot.tsx';
@@ -16,6 +16,7 @@ import { useStory } from '../cluster/input/use-story.ts';
 import { useTopology } from '../cluster/input/use-topology.ts';
 import { ZoomControls } from '../cluster/input/zoom-controls.tsx';
 import { TOPICS } from '../cluster/topics.ts';
+import { usePreviousCamera } from '../handover.ts';
 import type { FrameActions } from './canvas/interactive-frame.tsx';
 import { Picture } from './canvas/picture.tsx';
 import { type Camera, useCamera, ZOOM } from './canvas/use-camera.ts';
@@ -99,10 +100,15 @@ function Controls({
 function Flow({
   root,
   screen,
+  previous,
   isStill,
   isFixed,
   isCompared,
-}: StageProps & { readonly root: RefObject<HTMLElement | null>; readonly screen: Size }) {
+}: StageProps & {
+  readonly root: RefObject<HTMLElement | null>;
+  readonly screen: Size;
+  readonly previous: Rect | undefined;
+}) {
   const session = useSession();
   const topology = useTopology();
   const isNarrow = arrangementOf(screen) === 'stacked';
@@ -128,7 +134,7 @@ function Flow({
     canvas: { width, height, zoom = 1 },
   } = shown;
   const fitted = useStable(viewportFor(extent, { width: width * room.zoom, height: height * room.zoom }));
-  const camera = useCamera(fitted, screen, extent);
+  const camera = useCamera(fitted, screen, extent, previous);
   if (isMoved !== camera.isMoved) setIsMoved(camera.isMoved);
   const { zoomTo, follow } = camera;
   const actions = useMemo(
@@ -182,6 +188,8 @@ function Flow({
 export function Stage(props: StageProps) {
   const t = useText();
   const { ref, size } = useSize<HTMLDivElement, Size>(NO_SIZE, sizeOf, true);
+  // By the time this canvas has been measured, the previous one is gone.
+  const previous = usePreviousCamera();
   const hasCluster = useSessionState(({ roster }) => roster.length > 0);
   const depth = useSessionState((state) => state.depth);
   const isLesson = useSessionState(({ lesson }) => lesson !== null);
@@ -207,7 +215,7 @@ export function Stage(props: StageProps) {
       </p>
       {hasCluster && size.width > 0 && size.height > 0 && (
         <ReactFlowProvider>
-          <Flow {...props} root={ref} screen={size} />
+          <Flow {...props} root={ref} screen={size} previous={previous} />
         </ReactFlowProvider>
       )}
     </div>

@@ -15,7 +15,7 @@ import {
   type Size,
 } from '../../../diagram/geometry.ts';
 import { useSession, useSessionState, useStoryStep } from '../../../session/hooks.ts';
-import { HANDOVER_IN_MS, useOfferedCamera, usePreviousCamera } from '../../handover.ts';
+import { HANDOVER_IN_MS, useOfferedCamera } from '../../handover.ts';
 import { OVERVIEW } from '../../layout.ts';
 import { arrangementOf } from '../layout/cluster-places.ts';
 
@@ -37,7 +37,7 @@ function sameShare(part: Rect, from: Rect, to: Rect): Rect {
   return offsetBy(scaled(part, factor), point(b.x - a.x * factor, b.y - a.y * factor));
 }
 
-export function useCamera(fitted: Viewport, screen: Size, extent: Rect): Camera {
+export function useCamera(fitted: Viewport, screen: Size, extent: Rect, previous: Rect | undefined): Camera {
   const session = useSession();
   const flow = useReactFlow();
   const isReady = useStore((state) => state.panZoom !== null);
@@ -64,7 +64,7 @@ export function useCamera(fitted: Viewport, screen: Size, extent: Rect): Camera 
     [show, screen],
   );
 
-  const arriving = useRef(usePreviousCamera());
+  const arriving = useRef(previous);
   useOfferedCamera(() =>
     arrangementOf(screen) === 'stacked'
       ? undefined

@@ -5,6 +5,7 @@ import { overlaps, point, rect } from '../../../diagram/geometry.ts';
 import { routeThrough } from '../../../diagram/route.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { useSessionState } from '../../../session/hooks.ts';
+import { KUBECTL } from '../../cluster/model/topology.ts';
 import { Box } from '../../shapes/basics.tsx';
 import { Trail } from '../../shapes/component.tsx';
 import css from './message-legend.module.css';
@@ -21,20 +22,30 @@ const ROWS = [
 const SAMPLE = routeThrough([point(2, 6), point(26, 6)]);
 /** Above the Send requests button. */
 const PLACE = { left: 12, bottom: 48, width: 144, height: 140 } as const;
-const CANVAS_HEIGHT_MIN = 480;
 
-function hasRoom({ cards }: PlacedCards, { transform: [x, y, zoom], height }: ReactFlowState): boolean {
-  const top = height - PLACE.bottom - PLACE.height;
-  const covered = rect((PLACE.left - x) / zoom, (top - y) / zoom, PLACE.width / zoom, PLACE.height / zoom);
-  return height >= CANVAS_HEIGHT_MIN && ![...cards.values()].some((card) => overlaps(card, covered));
+/** The view switch and the zoom buttons reach this far down. */
+const TOP_MIN = 220;
+
+/** Below kubectl, or else above it. Undefined if neither place is free. */
+function freeBottomOf(
+  { cards }: PlacedCards,
+  { transform: [x, y, zoom], height }: ReactFlowState,
+): number | undefined {
+  const aboveClient = Math.round(height - y - (cards.get(KUBECTL)?.y ?? 0) * zoom + 12);
+  return [PLACE.bottom, Math.max(PLACE.bottom, aboveClient)].find((bottom) => {
+    const top = height - bottom - PLACE.height;
+    const covered = rect((PLACE.left - x) / zoom, (top - y) / zoom, PLACE.width / zoom, PLACE.height / zoom);
+    return top >= TOP_MIN && ![...cards.values()].some((card) => overlaps(card, covered));
+  });
 }
 
 export function MessageLegend({ layout }: { readonly layout: PlacedCards }) {
   const t = useText();
   const isWanted = useSessionState(({ depth, pace }) => depth === 2 && pace !== 'live');
-  if (!useStore((flow) => isWanted && hasRoom(layout, flow))) return null;
+  const bottom = useStore((flow) => (isWanted ? freeBottomOf(layout, flow) : undefined));
+  if (bottom === undefined) return null;
   return (
-    <ul className={css.legend} style={PLACE} aria-label={t('canvas.legend')}>
+    <ul className={css.legend} style={{ ...PLACE, bottom }} aria-label={t('canvas.legend')}>
       {ROWS.map((row) => {
         const colour = `var(--w-${row.wire})`;
         return (
