@@ -161,6 +161,8 @@ test('a double click on a part shows it from inside; a click on a Pod, a wire an
   await expect(inspector).toContainText('PullImage');
   await page.getByRole('button', { name: /^Pod web, / }).click();
   await expect(inspector).toContainText('ContainerCreating');
+  // The Pod's actions float over the control plane.
+  await page.evaluate(() => window.__orrery.select(null));
   await page.getByRole('button', { name: /^kube-scheduler/ }).click({ trial: true });
   await page
     .getByRole('button', { name: 'HTTP request from kubectl to load-balancer' })

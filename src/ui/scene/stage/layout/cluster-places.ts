@@ -35,6 +35,8 @@ export interface Placed {
 
 const GUTTER = { wide: 52, compact: 38, stacked: 26 } as const;
 const BUTTONS_WIDTH = 52;
+/** Its three rows of low cards, without the gaps. */
+const PLANE_HEIGHT_MIN = 114;
 const CLIENTS_WIDTH = { usual: 140, subject: 210 } as const;
 const TRAFFIC = { width: 184, lowWidth: 150, lane: 40, lowLane: 20 } as const;
 const NODES_WIDTH_MIN = { usual: 150, subject: 290 } as const;
@@ -81,18 +83,19 @@ function inlineClients({ clients, isDirected }: ClusterPose, { scale, width }: C
 export function planeBox(pose: ClusterPose, outer: CardStyle, room: Size, hasClients: boolean): Box {
   const padding = hasClients ? 0 : 8;
   const style = { ...outer, width: outer.width - 2 * padding };
-  const gap = style.isLow && (!pose.isDirected || style.scale.subject < 20) ? 16 : 28;
+  const isTight = style.isLow && (!pose.isDirected || style.scale.subject < 20);
+  const gap = isTight ? clamp((room.height - PLANE_HEIGHT_MIN) / 2, 4, 16) : 28;
   const restAt = (width: number) => {
     const clients = hasClients && pose.clients.length > 0 && inlineClients(pose, style);
     const apiserver = apiserverCard(pose.apiserver, {
       ...style,
       isEnlarged: pose.isDirected && isSubject(pose.apiserver) && !isSubject(pose.etcd),
-      width: width - (clients ? clients.width + gap : 0),
+      width: width - (clients ? clients.width + Math.max(16, gap) : 0),
     });
     return column(
       {},
       row({ height: gap, padding: [0, 4] }, !hasClients && word(pose.planeTitle, style.scale.label)),
-      row({ gap }, clients, apiserver),
+      row({ gap: Math.max(16, gap) }, clients, apiserver),
       row({ height: gap }),
       lowerRow(pose, { ...style, width }),
     );
