@@ -62,7 +62,7 @@ function watchVisit(lookEveryInMs: number): void {
     });
   void (async () => {
     const buttonInMs = await when(() => [...document.querySelectorAll('button')].some(isButton));
-    const sceneInMs = await when(() => document.querySelector('[data-motion] svg [data-part]') !== null);
+    const sceneInMs = await when(() => document.querySelector('[data-motion] svg text') !== null);
     const visit: Visit = { buttonInMs, sceneInMs };
     console.info(JSON.stringify(visit));
   })();

@@ -31,9 +31,12 @@ const timeMotions = (page: Page): Promise<Frames> =>
 const timeWhatIf = (page: Page, milliCpu: number): Promise<number> =>
   page.evaluate(async (value) => {
     const slider = document.querySelector('[data-motion] input[type="range"]') as HTMLInputElement;
-    const picture = document.querySelector('[data-motion] svg[role="img"]') as Element;
+    const picture = document.querySelector('[data-answered]') as Element;
     const changed = new Promise((seen) =>
-      new MutationObserver(seen).observe(picture, { subtree: true, attributes: true }),
+      // The slider moves at once, and the tracks only with the answer.
+      new MutationObserver(
+        () => picture.getAttribute('data-answered') === String(value) && seen(true),
+      ).observe(picture, { attributes: true }),
     );
     const startInMs = performance.now();
     // React ignores a value that is set through the element's own property.

@@ -16,8 +16,8 @@ test('the first page plays a Pod to Running, and its sample apps stay there', { 
   await page.getByRole('button', { name: 'Run your first Pod' }).click();
   const scene = page.getByRole('region', { name: 'The path of Pod web' });
   await expect(scene).toHaveAttribute('data-motion', 'request');
-  // The camera moves in while the motion plays, until the nodes are out of sight.
-  await expect(scene.locator('[data-part="node-1"]')).not.toBeInViewport({ ratio: 0.1 });
+  // kube-apiserver opens while the motion plays.
+  await expect(scene.getByText('Authentication')).toBeInViewport({ ratio: 1 });
 
   await page.evaluate(() => window.__orrery.set({ reducedMotion: true }));
   await page.keyboard.press('PageUp');

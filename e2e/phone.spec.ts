@@ -34,7 +34,7 @@ test.describe('the first page', () => {
       await expect(scene).toHaveAttribute('data-motion', motion);
     }
     for (const text of ['Insufficient cpu', '131', 'Free capacity', /^You guessed node-2/])
-      await expect(scene.getByText(text, { exact: true })).toBeInViewport(WHOLLY);
+      await expect(scene.getByRole('img').getByText(text, { exact: true })).toBeInViewport(WHOLLY);
 
     await showSceneFrame(page, 15, 1);
     await scene.getByRole('button', { name: 'Taint node-3' }).tap();

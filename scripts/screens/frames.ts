@@ -9,6 +9,8 @@ import { loadCatalog } from '../../src/ui/kit/catalog.ts';
 import { translatorFor } from '../../src/ui/kit/i18n.ts';
 import { actionStory } from '../../src/ui/scene/stage/story/action-story.ts';
 import { type Case, CASES, playCase } from '../../src/ui/scene/stage/testing/cases.ts';
+import { SCENE_EXAMPLES, type SceneExample } from '../../src/ui/scene/testing/examples.ts';
+import { playScene } from '../../src/ui/scene/testing/scene-harness.ts';
 import { openBlankPage } from '../browser/blank-page.ts';
 import { lessonFolders, readLessonFolder } from '../build/lesson-files.ts';
 import type { StepPicture } from './step-pictures.ts';
@@ -20,7 +22,7 @@ const SHEET_WIDTH_MAX = 2800;
 
 const COMMAND = {
   name: 'npm run frames --',
-  operands: "[case]... | 'command'... | lessons [id]...",
+  operands: "[case]... | 'command'... | lessons [id]... | pods [example]...",
   description:
     `Render the steps of a replay onto a contact sheet in ${FOLDER}. Of several commands, the last one is replayed. ` +
     `Fails if anything is cut, covered or too small. The cases are: ${Object.keys(CASES).join(', ')}.`,
@@ -90,8 +92,26 @@ function lessonSheets(ids: readonly string[]): readonly Sheet[] {
     .map((lesson) => [lesson.id, () => lessonPictures(lesson, settings)]);
 }
 
+const podSheets = (names: readonly string[]): readonly Sheet[] =>
+  (names.length > 0 ? names : Object.keys(SCENE_EXAMPLES)).map((name) => {
+    if (!Object.hasOwn(SCENE_EXAMPLES, name))
+      exitWithUsage(COMMAND, `The examples are: ${Object.keys(SCENE_EXAMPLES).join(', ')}.`);
+    return [
+      `pod-${name}`,
+      () => {
+        const scene = playScene(SCENE_EXAMPLES[name] as SceneExample);
+        return stepPictures(scene, scene.stepsIn(t), settings);
+      },
+    ];
+  });
+
+const [first, ...names] = positionals;
 const sheets =
-  positionals[0] === 'lessons' ? lessonSheets(positionals.slice(1)) : chooseCases().map(replaySheet);
+  first === 'lessons'
+    ? lessonSheets(names)
+    : first === 'pods'
+      ? podSheets(names)
+      : chooseCases().map(replaySheet);
 const { page, close } = await openBlankPage();
 try {
   await page.addStyleTag({

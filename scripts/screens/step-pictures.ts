@@ -26,7 +26,7 @@ import { TopicBox } from '../../src/ui/scene/stage/overlays/topic-box.tsx';
 import { Trails } from '../../src/ui/scene/stage/overlays/trails.tsx';
 import { clusterReader } from '../../src/ui/scene/stage/overview/cluster-reader.ts';
 import { DEFAULT_VIEWING, type Viewing } from '../../src/ui/scene/stage/overview/moment.ts';
-import { isStageStep } from '../../src/ui/scene/stage/story/stage-step.ts';
+import { stagedStep } from '../../src/ui/scene/stage/story/lesson-decision.ts';
 import { clusterProblems, drawCluster } from '../../src/ui/scene/stage/testing/cluster-frames.ts';
 import { SessionProvider } from '../../src/ui/session/hooks.ts';
 import type { Session } from '../../src/ui/session/session.ts';
@@ -78,9 +78,10 @@ export function stepPictures(
         focus,
       );
     const { current, previous } = read(steps, step.standUs) ?? {};
+    const staged = stagedStep(trace, t, current, previous?.step);
     return shares.map((progress) => {
-      if (isStageStep(step) && !current?.topic) {
-        const frame = motionFrames(step, (pose) => layout(pose, area))(progress);
+      if (staged) {
+        const frame = motionFrames(staged, (pose) => layout(pose, area))(progress);
         return {
           step,
           svg: renderToStaticMarkup(svgOf(frame, area)),

@@ -20,7 +20,7 @@ export function FirstPage({ session }: { readonly session: Session }) {
   const page = useSession();
   return (
     <SessionProvider session={session}>
-      <div className={shell.left}>
+      <div className={`${shell.left} ${css.page}`}>
         <Scene />
         <Player page={page} />
       </div>

@@ -5,6 +5,8 @@ import { isObject, jsonEqual, type KubeObject } from '../../kube/json/value.ts';
 import type { AccessFacts, FieldChange, RequestFacts } from '../../protocol/request-facts.ts';
 import { attributesOf } from '../control-plane/apiserver/stages/authorization.ts';
 import { isNodeAuthorized } from '../control-plane/apiserver/stages/node-authorizer.ts';
+import type { AccessReview } from '../control-plane/apiserver/stages/review-validation.ts';
+import { wantedOf } from '../control-plane/apiserver/stages/reviews.ts';
 import type { RequestInfo } from '../control-plane/apiserver/types.ts';
 import { bearerTokenOf, type HttpRequest } from '../wires/http.ts';
 
@@ -21,14 +23,24 @@ export interface PipelineData {
 /** Set by the server on every write, and neither a default nor the work of admission. */
 const BOOKKEEPING = /^(apiVersion|kind|status|metadata\.(?!labels|annotations|finalizers))/;
 
-export function accessFactsOf({ user, groups, info }: PipelineData): AccessFacts {
-  const attributes = attributesOf(info);
+export function accessFactsOf(
+  { user, groups, info }: PipelineData,
+  attributes = attributesOf(info),
+): AccessFacts {
   return {
     user,
     groups,
     attributes,
     isNodeAuthorized: groups.includes('system:nodes') && isNodeAuthorized(user, attributes),
   };
+}
+
+/** What a valid SelfSubjectAccessReview asks about. Undefined for any other request. */
+export function reviewFactsOf(data: PipelineData): AccessFacts | undefined {
+  const { spec } = (data.defaulted ?? data.sent ?? {}) as Partial<AccessReview>;
+  return data.info.resource?.kind === 'SelfSubjectAccessReview' && spec
+    ? accessFactsOf(data, wantedOf(spec))
+    : undefined;
 }
 
 export function requestFactsOf(request: HttpRequest, data: PipelineData): RequestFacts {

@@ -1,6 +1,6 @@
 /** Prepares a trace event for the page. */
 import type { PhaseEvent, TraceEvent } from '../../protocol/trace.ts';
-import { accessFactsOf, type PipelineData } from '../../engine/inspect/request-facts.ts';
+import { accessFactsOf, reviewFactsOf, type PipelineData } from '../../engine/inspect/request-facts.ts';
 import type { Simulator } from '../../engine/world/world.ts';
 import { sizeOnWire } from './wire-size.ts';
 
@@ -20,8 +20,11 @@ function withoutBodies(event: PhaseEvent): TraceEvent {
   const data: Record<string, unknown> = {};
   for (const [name, value] of Object.entries(event.data))
     if (name === 'stages' || (typeof value !== 'object' && value !== undefined)) data[name] = value;
-  // The scene explains a refusal without asking the worker.
+  // The scene explains a refusal or an access review without asking the worker.
   if (event.chart === 'request-pipeline' && data['code'] === 403)
     data['access'] = accessFactsOf(event.data as PipelineData);
+  const review =
+    event.chart === 'request-pipeline' && data['code'] === 201 && reviewFactsOf(event.data as PipelineData);
+  if (review) data['review'] = review;
   return { ...event, data };
 }

@@ -1,6 +1,6 @@
 /** Rows and columns. A box is never smaller than its content, so siblings cannot overlap and text cannot be cut. */
-import type { Item, Paint, Target, TextStyle } from './frame.ts';
-import { type Rect, rect, type Size } from './geometry.ts';
+import type { Item, Paint, Target, TextStyle, Way } from './frame.ts';
+import { type Point, type Rect, rect, rectAround, type Size } from './geometry.ts';
 import { LINE_HEIGHT_IN_EM, measureText } from './measure-text.ts';
 
 type Alignment = 'start' | 'centre' | 'end';
@@ -148,3 +148,10 @@ export function firstFitting<Form>(
   }
   return best.box;
 }
+
+export const placeAt = (box: Box, centre: Point): readonly Item[] =>
+  arrange(box, rectAround(centre, box.width, box.height));
+
+/** A box as a frame's cargo. */
+export const carried = (box: Box, way: Way): readonly Item[] =>
+  placeAt(box, way.points.at(-1) as Point).map((item) => ({ ...item, way }));

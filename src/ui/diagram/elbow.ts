@@ -9,10 +9,8 @@ const flip = ({ x, y, width, height }: Rect): Rect => ({ x: y, y: x, width: heig
 function sideways(from: Rect, to: Rect): readonly Point[] {
   const isRightward = centreOf(from).x < centreOf(to).x;
   const start = point(isRightward ? rightOf(from) : from.x, centreOf(from).y);
-  const end = point(
-    isRightward ? to.x : rightOf(to),
-    clamp(start.y, to.y + CORNER_MARGIN, bottomOf(to) - CORNER_MARGIN),
-  );
+  const margin = Math.min(CORNER_MARGIN, to.height / 2);
+  const end = point(isRightward ? to.x : rightOf(to), clamp(start.y, to.y + margin, bottomOf(to) - margin));
   const x = (start.x + end.x) / 2;
   return start.y === end.y ? [start, end] : [start, point(x, start.y), point(x, end.y), end];
 }

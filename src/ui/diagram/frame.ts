@@ -12,6 +12,8 @@ export interface Surface {
   readonly isDashed?: boolean;
   /** The colour of diagonal stripes. */
   readonly hatch?: string;
+  /** It appears by growing to the right. */
+  readonly isGrowing?: boolean;
 }
 
 export interface TextStyle extends Font {
@@ -19,8 +21,12 @@ export interface TextStyle extends Font {
   readonly isStruck?: boolean;
 }
 
+type Range = readonly [from: number, to: number];
+
 export type Paint =
   | Surface
+  /** A band between two ranges, in px from its left edge. */
+  | { readonly kind: 'ribbon'; readonly colour: string; readonly top: Range; readonly bottom: Range }
   | {
       readonly kind: 'dots';
       readonly pitch: number;
@@ -47,6 +53,12 @@ export interface Target {
   readonly isDiagnosed?: boolean;
 }
 
+/** A path that an item travels along, during a part of a motion, to end in its place. */
+export interface Way {
+  readonly points: readonly Point[];
+  readonly span: Range;
+}
+
 export interface Item {
   readonly id: string;
   /** The id of the enclosing item, or empty. */
@@ -56,6 +68,7 @@ export interface Item {
   readonly target: Target | undefined;
   /** The progress of a motion at which the item appears or changes. Without it, as soon as it is in place. */
   readonly cue: number | undefined;
+  readonly way?: Way | undefined;
   readonly opacity?: number;
 }
 
@@ -67,8 +80,7 @@ export interface Wire {
   readonly isDotted?: boolean;
   readonly hasArrow?: boolean;
   readonly target?: Target;
-  /** It travels at the tip while the wire is drawn. */
-  readonly cargo?: Surface;
+
   /** A marked point on the way. */
   readonly junction?: Point;
   /** The part of a motion in which it is drawn from start to end. */
@@ -84,6 +96,8 @@ export interface Frame {
   readonly items: readonly Item[];
   readonly wires: readonly Wire[];
   readonly labels: readonly Item[];
+  /** Items that exist only on their way into this frame. */
+  readonly cargo?: readonly Item[];
 }
 
 /** A colour `share` of the way from one to the other. */

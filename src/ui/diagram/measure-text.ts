@@ -35,7 +35,9 @@ export function elide(text: string, lengthMax: number): string {
 /** Breaks at spaces, between Chinese characters, and inside very long words. */
 export function wrapText(text: string, font: Font, width: number, linesMax: number): readonly string[] {
   const lines = [''];
-  for (const word of text.replaceAll(/\s+/g, ' ').match(/\p{sc=Han} ?|[^ \p{sc=Han}]{1,24} ?/gu) ?? []) {
+  for (const word of text
+    .replaceAll(/\s+/g, ' ')
+    .match(/\p{sc=Han}[，。、：；？！）]? ?|[^ \p{sc=Han}]{1,24} ?/gu) ?? []) {
     const line = lines.pop() ?? '';
     if (line === '' || measureText(`${line}${word}…`, font) <= width) lines.push(line + word);
     else if (lines.length + 1 === linesMax) return [...lines, `${line.trimEnd()}…`];

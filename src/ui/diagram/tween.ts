@@ -1,7 +1,8 @@
 /** The frames between two frames. Items leave, then the others move, and then new ones arrive at their cues. */
 import { ease, glide, ramp } from './easing.ts';
-import { type Frame, type Item, mix, type Paint, type Wire } from './frame.ts';
-import { lerp, lerpPoint, lerpRect, type Rect } from './geometry.ts';
+import { type Frame, type Item, mix, type Paint, type Way, type Wire } from './frame.ts';
+import { lerp, lerpPoint, lerpRect, type Point, type Rect, scaled } from './geometry.ts';
+import { routeThrough, withoutRepeats } from './route.ts';
 
 export const LEFT_AT = 0.08;
 /** From this progress on, everything is in its place. */
@@ -26,13 +27,52 @@ function blend(
   return nearest;
 }
 
-const hasRoom = (before: Rect, after: Rect): boolean =>
-  Math.abs(before.height - after.height) < 4 && after.width > before.width - 16;
+/** How much a card grows, if it keeps its form. */
+function growthOf(before: Rect, after: Rect): number | undefined {
+  if (Math.abs(before.height - after.height) < 4 && after.width > before.width - 16) return 1;
+  const growth = after.height / before.height;
+  return growth > 1 && Math.abs(after.width / before.width - growth) < 0.15 ? growth : undefined;
+}
 
 type Tween<T> = (progress: number) => T | undefined;
 
+/** It moves to the start of its way with the other items, or else appears there. */
+function travelling(
+  item: Item,
+  old: Item | undefined,
+  { points, span: [start, end] }: Way,
+  isCargo: boolean,
+): Tween<Item> {
+  const corners = withoutRepeats(points);
+  const last = corners.at(-1) as Point;
+  const pointAt = corners.length > 1 ? routeThrough(corners, 9).at : () => last;
+  return (progress) => {
+    const { x, y } = pointAt(glide(progress, start, end));
+    const rect = { ...item.rect, x: item.rect.x + x - last.x, y: item.rect.y + y - last.y };
+    const opacity =
+      (old ? 1 : ramp(progress, start - 0.02, start + 0.02)) *
+      (isCargo ? ramp(progress, end + 0.05, end) : 1);
+    if (opacity === 0) return undefined;
+    const moved = movedAt(progress);
+    return {
+      ...item,
+      opacity,
+      rect: lerpRect(old?.rect ?? rect, rect, moved),
+      paint: blend((old ?? item).paint, item.paint, moved, moved),
+    };
+  };
+}
+
+const growing =
+  (item: Item, { cue = MOVED_AT, rect } = item): Tween<Item> =>
+  (progress) =>
+    progress <= cue
+      ? undefined
+      : { ...item, rect: { ...rect, width: rect.width * glide(progress, cue, cue + 2 * CHANGE_SHARE) } };
+
 function arriving(item: Item, old: Item | undefined): Tween<Item> {
   const { cue = old ? LEFT_AT : MOVED_AT - CHANGE_SHARE / 2, paint } = item;
+  if (!old && paint?.kind === 'rect' && paint.isGrowing) return growing(item);
   const isStill =
     old !== undefined && JSON.stringify([old.rect, old.paint]) === JSON.stringify([item.rect, paint]);
   const isOver = (progress: number) => isStill || progress >= Math.max(MOVED_AT, cue + CHANGE_SHARE);
@@ -58,26 +98,46 @@ function arriving(item: Item, old: Item | undefined): Tween<Item> {
 function leaving(item: Item, from: ReadonlyMap<string, Item>, to: ReadonlyMap<string, Item>): Tween<Item> {
   let home = from.get(item.parent);
   while (home !== undefined && !to.has(home.id)) home = from.get(home.parent);
-  const next = home && to.get(home.id);
-  const start = home && next?.cue && hasRoom(home.rect, next.rect) ? next.cue - LEFT_AT / 2 : 0;
-  const [dx, dy] = home && next ? [next.rect.x - home.rect.x, next.rect.y - home.rect.y] : [0, 0];
+  const [before, next] = [(home ?? item).rect, (home && to.get(home.id)) ?? { ...item, cue: 0 }];
+  const growth = growthOf(before, next.rect);
+  const start = next.cue && growth ? next.cue - LEFT_AT / 2 : 0;
+  const inner = scaled({ ...item.rect, x: item.rect.x - before.x, y: item.rect.y - before.y }, growth ?? 1);
+  const end = { ...inner, x: next.rect.x + inner.x, y: next.rect.y + inner.y };
+  const { paint } = item;
   return (progress) => {
-    const opacity = 1 - ramp(progress, start, start + LEFT_AT);
-    const moved = movedAt(progress);
-    const rect = { ...item.rect, x: item.rect.x + dx * moved, y: item.rect.y + dy * moved };
-    return opacity === 0 ? undefined : { ...item, rect, opacity, target: undefined };
+    const [opacity, moved] = [1 - ramp(progress, start, start + LEFT_AT), movedAt(progress)];
+    if (opacity === 0) return undefined;
+    return {
+      ...item,
+      opacity,
+      target: undefined,
+      rect: lerpRect(item.rect, end, moved),
+      paint: paint?.kind === 'text' ? { ...paint, size: paint.size * lerp(1, growth ?? 1, moved) } : paint,
+    };
   };
 }
 
 const byId = <T extends { readonly id: string }>(all: readonly T[]) =>
   new Map(all.map((one) => [one.id, one]));
 
-function itemTweens(before: readonly Item[], after: readonly Item[]): readonly Tween<Item>[] {
+function itemTweens(
+  before: readonly Item[],
+  staying: readonly Item[],
+  cargo: readonly Item[] = [],
+): readonly Tween<Item>[] {
+  const after = [...staying, ...cargo];
   const [from, to] = [byId(before), byId(after)];
   const gone = before.filter(({ id }) => !to.has(id));
+  // A panel that leaves must not cover the contents that stay.
+  const parents = new Set(before.filter(({ id }) => to.has(id)).map(({ parent }) => parent));
   return [
-    ...after.map((item) => arriving(item, from.get(item.id))),
-    ...gone.map((item) => leaving(item, from, to)),
+    ...gone.filter(({ id }) => parents.has(id)).map((item) => leaving(item, from, to)),
+    ...after.map((item, i) =>
+      item.way
+        ? travelling(item, from.get(item.id), item.way, i >= staying.length)
+        : arriving(item, from.get(item.id)),
+    ),
+    ...gone.filter(({ id }) => !parents.has(id)).map((item) => leaving(item, from, to)),
   ];
 }
 
@@ -103,7 +163,7 @@ function wireTweens(before: readonly Wire[], after: readonly Wire[]): readonly T
 /** Matches the two frames once. The returned function is cheap enough for every animation frame. */
 export function tween(from: Frame, to: Frame): (progress: number) => Frame {
   const items = itemTweens(from.items, to.items);
-  const labels = itemTweens(from.labels, to.labels);
+  const labels = itemTweens(from.labels, to.labels, to.cargo);
   const wires = wireTweens(from.wires, to.wires);
   return (progress) => {
     if (progress <= 0 || progress >= 1) return progress <= 0 ? from : to;

@@ -1,7 +1,6 @@
-/** The whole cluster, a Pod's story and the Architecture view have their places in the same order, so each takes over the other's camera. */
+/** The stage and the Architecture view have their places in the same order, so each takes over the other's camera. */
 import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
-import { glide } from '../diagram/easing.ts';
-import { lerpRect, type Rect } from '../diagram/geometry.ts';
+import type { Rect } from '../diagram/geometry.ts';
 import { useSession } from '../session/hooks.ts';
 import type { Session } from '../session/session.ts';
 
@@ -39,20 +38,4 @@ export function usePreviousCamera(): Rect | undefined {
     session.state.reducedMotion ? undefined : offered.get(session)?.current(),
   );
   return camera;
-}
-
-/** Glides from `from` to `camera` after mounting. */
-export function useArrivingCamera(from: Rect | undefined, camera: Rect): Rect {
-  const [elapsedInMs, setElapsedInMs] = useState(0);
-  useEffect(() => {
-    if (from === undefined) return undefined;
-    let startMs: number | undefined;
-    let frame = requestAnimationFrame(function tick(nowInMs) {
-      startMs ??= nowInMs;
-      setElapsedInMs(nowInMs - startMs);
-      if (nowInMs - startMs < HANDOVER_IN_MS) frame = requestAnimationFrame(tick);
-    });
-    return () => cancelAnimationFrame(frame);
-  }, [from]);
-  return from === undefined ? camera : lerpRect(from, camera, glide(elapsedInMs, 0, HANDOVER_IN_MS));
 }

@@ -1,32 +1,30 @@
-/** The path of one Pod, from its creation to its start, as one continuous scene. */
+/** Plays a Pod's path on the stage, with a guess and What if. It leaves out the whole cluster's code, to load quickly. */
+import { ReactFlowProvider } from '@xyflow/react';
 import { ChevronLeft, type LucideIcon, Table2 } from 'lucide-react';
-import { type ReactNode, useEffect, useLayoutEffect, useMemo } from 'react';
+import { type ReactNode, type RefObject, useLayoutEffect, useMemo } from 'react';
+import { viewportFor } from '../diagram/camera.ts';
 import type { Size } from '../diagram/geometry.ts';
 import { Button, IconButton } from '../kit/button.tsx';
 import { useText } from '../kit/i18n.ts';
 import { useSize } from '../kit/resize.ts';
-import { useSession } from '../session/hooks.ts';
+import { useAtPlayhead, useSession, useSessionState } from '../session/hooks.ts';
 import type { Session } from '../session/session.ts';
-import type { Frame } from './frame.ts';
-import { GuessFeedback, GuessTargets, MoreNodes } from './guess.tsx';
-import { usePreviousCamera } from './handover.ts';
+import { GuessControls, WhatIfControls } from './pod-controls.tsx';
+import { FlowCanvas, NO_SIZE, sizeOfRect } from './stage/canvas/flow-canvas.tsx';
+import { useCamera } from './stage/canvas/use-camera.ts';
+import { useProgress } from './stage/canvas/use-progress.ts';
+import { useRoom } from './stage/canvas/use-room.ts';
+import { useStable } from './stage/canvas/use-stable.ts';
+import { FrameView } from './stage/frame-view.tsx';
+import type { Canvas } from './stage/layout/cluster-places.ts';
+import { replayFrameOf } from './stage/layout/layout.ts';
+import { motionFrames } from './stage/layout/motion-frames.ts';
+import { ROOMY_FROM_WIDTH } from './stage/layout/places.ts';
+import { lazy } from './stage/lazy.ts';
+import { type PodStep, PodStory } from './stage/story/pod-story.ts';
+import type { StageStep } from './stage/story/stage-step.ts';
+import { useWhatIf } from './use-what-if.ts';
 import css from './scene.module.css';
-import { SceneCanvas } from './scene-canvas.tsx';
-import { PodStory } from './story/pod-story.ts';
-import { useFrame } from './use-frame.ts';
-import { WhatIfControls } from './what-if-controls.tsx';
-
-const NO_SIZE: Size = { width: 0, height: 0 };
-const sizeOf = ({ width, height }: DOMRectReadOnly): Size => ({ width, height });
-
-/** The caption is outside the scene, and shows the Pod's name in this colour. */
-function useSubjectColour(colour: string | undefined): void {
-  useLayoutEffect(() => {
-    const { style } = document.documentElement;
-    style.setProperty('--subject', colour ?? '');
-    return () => void style.removeProperty('--subject');
-  }, [colour]);
-}
 
 /** Opened at the very start of a motion, the scene holds the step before, so that Next plays that motion. */
 function holdBeforeMotion({ playhead, storySteps }: Session): void {
@@ -35,29 +33,17 @@ function holdBeforeMotion({ playhead, storySteps }: Session): void {
   if (hold !== undefined && playhead.us <= (storySteps[next]?.atUs ?? -1)) playhead.seek(hold.standUs);
 }
 
-interface CornerProps {
-  readonly frame: Frame | undefined;
-  readonly hasMap: boolean;
-  readonly onDetails: () => void;
-}
-
-/** Without a map to return to, the corner stays empty until there is a decision to look into. */
-function CornerButtons({ frame, hasMap, onDetails }: CornerProps) {
+function StepPicture({ step, canvas }: { readonly step: StageStep; readonly canvas: Canvas }) {
   const t = useText();
-  const session = useSession();
-  const button = (icon: LucideIcon, label: string, onClick: () => void) =>
-    frame?.isNarrow ? (
-      <IconButton icon={icon} label={label} look="fill" onClick={onClick} />
-    ) : (
-      <Button icon={icon} look="fill" onClick={onClick}>
-        {label}
-      </Button>
-    );
+  const progress = useProgress(step);
+  const frameAt = useMemo(
+    () => lazy(() => motionFrames(step, (pose) => replayFrameOf(pose, canvas))),
+    [step, canvas],
+  );
   return (
-    <div className={css.buttons}>
-      {hasMap && button(ChevronLeft, t('decision.map'), () => session.set({ inside: null }))}
-      {(hasMap || (frame?.deciding?.openness ?? 0) > 0) && button(Table2, t('scene.details'), onDetails)}
-    </div>
+    <g role="img" aria-label={t('scene.picture')} data-card="stage">
+      <FrameView frame={progress < 1 ? frameAt()(progress) : replayFrameOf(step.pose(), canvas)} />
+    </g>
   );
 }
 
@@ -72,48 +58,105 @@ interface PodSceneProps {
   readonly loading?: ReactNode;
 }
 
-export function PodScene({ pod, guess, onGuess, onDetails, loading }: PodSceneProps) {
+interface StepCanvasProps extends Pick<PodSceneProps, 'guess' | 'onGuess'> {
+  readonly root: RefObject<HTMLElement | null>;
+  readonly screen: Size;
+  readonly step: PodStep;
+}
+
+function StepCanvas({ root, screen, step, guess, onGuess }: StepCanvasProps) {
+  const t = useText();
+  const { kind, attempt } = step.motion;
+  const asked = kind === 'whatIf' ? attempt : undefined;
+  const whatIf = useWhatIf(asked);
+  const [changes, { decision }] = [useStable(whatIf.changes), whatIf];
+  const input = useMemo(() => ({ guess, whatIf: { changes, decision } }), [guess, changes, decision]);
+  const shown = useMemo(() => step.with(input), [step, input]);
+
+  const room = useRoom(root, screen, true, false);
+  const canvas = useStable(room.canvasOf(undefined));
+  const { nodes, closeUp } = shown.pose();
+  const frame = replayFrameOf(shown.pose(), canvas);
+  const extent = useStable({ x: 0, y: 0, ...frame.size });
+  const fitted = useStable(viewportFor(extent, screen));
+  const camera = useCamera(fitted, screen, extent, undefined);
+
+  const view = closeUp?.decision;
+  const answer = decision ?? asked?.decision;
+  const controls =
+    asked && view ? (
+      <WhatIfControls {...{ frame, view, whatIf }} />
+    ) : (
+      ['submit', 'enqueue'].includes(kind) && <GuessControls {...{ frame, nodes, guess, onGuess }} />
+    );
+  return (
+    <>
+      <FlowCanvas {...{ fitted, camera, controls }} size={canvas}>
+        <StepPicture step={shown} canvas={canvas} />
+      </FlowCanvas>
+      <p className="unseen" role="status" data-answered={answer?.asks.milliCpu}>
+        {answer?.chosen
+          ? t('scene.whatIf.chosen', { node: answer.chosen })
+          : (answer?.message ?? view?.feedback)}
+      </p>
+    </>
+  );
+}
+
+/** The step at the playhead. Before the story, it is the first one. */
+function usePodStep(pod: string): PodStep | undefined {
   const t = useText();
   const session = useSession();
-  const story = useMemo(() => new PodStory(pod), [pod]);
-  const { ref, size } = useSize<HTMLElement, Size>(NO_SIZE, sizeOf, true);
-  const previous = usePreviousCamera();
-  const { frame, whatIf, later, isGone } = useFrame(story, size, loading !== undefined);
-  const name = pod.split('/').at(-1) ?? pod;
-  useSubjectColour(frame?.colour);
+  const story = useMemo(() => new PodStory(pod, t), [pod, t]);
+  const isRestoring = useSessionState((state) => state.isRestoring);
+  const step = useAtPlayhead((trace, us) => {
+    const steps = isRestoring ? [] : story.storySteps(trace);
+    return steps.findLast(({ atUs }) => atUs <= us) ?? steps[0];
+  });
   useLayoutEffect(() => {
     // A replay has these motions among its own steps.
     if (session.state.replay !== null) return undefined;
     session.narrateScene(story);
     return () => session.narrateScene(null);
   }, [session, story]);
-  const hasFrame = frame !== undefined;
+  const hasStep = step !== undefined;
   useLayoutEffect(() => {
-    if (hasFrame && session.state.replay === null) holdBeforeMotion(session);
-  }, [session, hasFrame]);
-  useEffect(() => {
-    if (isGone) session.set({ inside: null });
-  }, [session, isGone]);
+    if (hasStep && session.state.replay === null) holdBeforeMotion(session);
+  }, [session, hasStep]);
+  return step;
+}
+
+export function PodScene({ pod, guess, onGuess, onDetails, loading }: PodSceneProps) {
+  const t = useText();
+  const session = useSession();
+  const step = usePodStep(pod);
+  const { ref, size } = useSize<HTMLDivElement, Size>(NO_SIZE, sizeOfRect, true);
+  const name = pod.split('/').at(-1) ?? pod;
+  const hasMap = loading === undefined;
+  const isNarrow = size.width / useRoom(ref, size, true, false).zoom < ROOMY_FROM_WIDTH;
+  const button = (icon: LucideIcon, label: string, onClick: () => void) =>
+    isNarrow && !hasMap ? (
+      <IconButton icon={icon} label={label} look="fill" onClick={onClick} />
+    ) : (
+      <Button icon={icon} look="fill" onClick={onClick}>
+        {label}
+      </Button>
+    );
   return (
-    <section
-      ref={ref}
-      className={css.scene}
-      aria-label={t('scene.title', { name })}
-      data-narrow={frame?.isNarrow}
-      data-motion={frame?.timeline.current?.motion.kind}
-    >
-      {frame === undefined
-        ? (loading ?? <p className={css.empty}>{t('scene.empty', { name })}</p>)
-        : size.width > 0 && (
-            <SceneCanvas frame={frame} later={later} size={size} previous={previous}>
-              <GuessTargets frame={frame} guess={guess} onGuess={onGuess} />
-              {(frame.deciding?.whatIf ?? 0) > 0 && <WhatIfControls frame={frame} whatIf={whatIf} />}
-            </SceneCanvas>
-          )}
-      {frame && <MoreNodes frame={frame} />}
-      <div className={css.corner}>
-        <CornerButtons frame={frame} hasMap={loading === undefined} onDetails={onDetails} />
-        {frame && <GuessFeedback frame={frame} guess={guess} />}
+    <section className={css.scene} aria-label={t('scene.title', { name })} data-motion={step?.motion.kind}>
+      <div className={css.buttons} data-place={isNarrow ? (hasMap ? 'above' : 'right') : 'left'}>
+        {hasMap && button(ChevronLeft, t('decision.map'), () => session.set({ inside: null }))}
+        {(hasMap || step?.motion.attempt) && button(Table2, t('scene.details'), onDetails)}
+      </div>
+      <div ref={ref} className={css.canvas}>
+        {step === undefined
+          ? (loading ?? <p className={css.empty}>{t('scene.empty', { name })}</p>)
+          : size.width > 0 &&
+            size.height > 0 && (
+              <ReactFlowProvider>
+                <StepCanvas root={ref} screen={size} {...{ step, guess, onGuess }} />
+              </ReactFlowProvider>
+            )}
       </div>
     </section>
   );

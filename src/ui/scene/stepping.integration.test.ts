@@ -2,12 +2,13 @@
 import { expect, test } from 'vitest';
 import type { Decision } from '../../protocol/view-state.ts';
 import type { SchedulingChanges } from '../../protocol/what-if.ts';
+import { translatorFor } from '../kit/i18n.ts';
 import { schedulingCyclesOf } from '../narration/decision/cycles.ts';
 import type { StoryStep } from '../narration/story-step.ts';
 import { openDecision } from '../session/open-decision.ts';
 import { setPace } from '../session/pace.ts';
 import { TimedSession } from '../session/testing/timed-session.ts';
-import { PodStory } from './story/pod-story.ts';
+import { PodStory } from './stage/story/pod-story.ts';
 
 const POD = 'pods/default/web';
 
@@ -22,7 +23,7 @@ async function openAtFirstStep(): Promise<{ page: TimedSession; step: (index: nu
   const page = await runPod();
   const { session } = page;
   openDecision(session, POD);
-  session.narrateScene(new PodStory(POD));
+  session.narrateScene(new PodStory(POD, translatorFor('en')));
   const step = (index: number) => session.storySteps[index] as StoryStep;
   session.playhead.seek(step(0).standUs);
   return { page, step };

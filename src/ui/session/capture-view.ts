@@ -61,6 +61,7 @@ export function openCaptureView(
       podFilter: null,
       overlay: null,
       replay: null,
+      inside: null,
       ...look,
     },
     trace: main.trace,

@@ -12,7 +12,7 @@ import type { Session } from './session.ts';
 export interface StoryReader {
   readonly stepsOf: (trace: TraceWindow, action: NoteEvent, t: Translate) => readonly StoryStep[];
   readonly endOf: (trace: TraceWindow, action: NoteEvent) => number;
-  readonly decisionOf: (trace: TraceWindow, pod: string) => readonly StoryStep[];
+  readonly decisionOf: (trace: TraceWindow, pod: string, t: Translate) => readonly StoryStep[];
 }
 
 export class ReplayStory implements StorySource {
@@ -57,7 +57,7 @@ export class ReplayStory implements StorySource {
     const details =
       pod === undefined
         ? storyStepAt(steps, returnUs)?.details?.()
-        : this.#reader.decisionOf(this.#session.trace, pod);
+        : this.#reader.decisionOf(this.#session.trace, pod, translatorFor(this.#session.state.locale));
     return (details ?? []).filter(({ atUs }) => atUs >= this.#action.atUs);
   }
 

@@ -14,15 +14,13 @@ interface CaptionProps {
   /** The event that the sentence shows when it is pressed, or 0. */
   readonly event: EventId;
   readonly text: CaptionText;
-  /** A Pod's story has colours of its own. */
-  readonly isScene: boolean;
 }
 
 /** What happens and why. The type never shrinks: an unusually long caption makes the player taller. */
-export function Caption({ event, text: { what, why, problem, marked }, isScene }: CaptionProps) {
+export function Caption({ event, text: { what, why, problem, marked } }: CaptionProps) {
   const t = useText();
   const session = useSession();
-  const colourOf = (name: string) => (isScene ? undefined : colourOfName(session.trace, name));
+  const colourOf = (name: string) => colourOfName(session.trace, name);
   const sentence = marked === undefined ? what : <CodeText text={marked.what} colourOf={colourOf} />;
   const reason = problem?.why ?? marked?.why;
   return (

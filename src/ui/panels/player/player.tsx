@@ -55,7 +55,7 @@ export function Player({
       data-short={isShort}
       data-caption={text === null ? undefined : code}
     >
-      {text !== null && <Caption event={event} text={text} isScene={isScene} />}
+      {text !== null && <Caption event={event} text={text} />}
       {text !== null && <Announcer id={text.id} text={`${text.what} ${text.why}`} />}
       {hasCallout && <Slot name="plate" className={css.callout} />}
       <div className={css.buttons}>{buttons}</div>

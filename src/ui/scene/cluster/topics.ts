@@ -8,14 +8,12 @@ import type { Topic } from './model/topic.ts';
 import { OPERATOR_TOPIC } from './operator/topic.tsx';
 import { PACKET_TOPIC } from './packet/topic.tsx';
 import { RAFT_TOPIC } from './raft/topic.tsx';
-import { SCHEDULING_TOPIC } from './scheduling/topic.tsx';
 import { STATIC_PODS_TOPIC } from './static-pods/topic.tsx';
 
 export const TOPICS: readonly Topic[] = [
   GATES_TOPIC,
   KUBECTL_REQUEST_TOPIC,
   HELM_TOPIC,
-  SCHEDULING_TOPIC,
   RAFT_TOPIC,
   PACKET_TOPIC,
   OPERATOR_TOPIC,

@@ -1,27 +1,11 @@
 /** Pods on nodes are blocks: solid if they run, dashed if they are only tried or reserved. */
-import { centreOf, type Rect, rect, rightOf } from '../../diagram/geometry.ts';
+import { centreOf, type Rect } from '../../diagram/geometry.ts';
 import { MONO_ADVANCE_IN_EM } from '../../diagram/text-width.ts';
 import { shortName } from '../../widgets/objects/short-name.ts';
-import { Box, Fade, Label, mix } from './basics.tsx';
+import { Box, Label, mix } from './basics.tsx';
 
 export const WELL = 'var(--bg)';
 export const FAILED = 'var(--st-failed)';
-export const OVERFLOW_FILL = 'url(#scene-overflow)';
-
-export function OverflowPattern() {
-  return (
-    <pattern
-      id="scene-overflow"
-      width={9}
-      height={9}
-      patternUnits="userSpaceOnUse"
-      patternTransform="rotate(45)"
-    >
-      <rect width={9} height={9} fill={mix('var(--bg)', FAILED, 0.16)} />
-      <rect width={3} height={9} fill={mix('var(--bg)', FAILED, 0.6)} />
-    </pattern>
-  );
-}
 
 interface NameProps {
   readonly box: Rect;
@@ -69,90 +53,25 @@ export function Block({ colour, muted = 0, ...name }: BlockProps) {
   );
 }
 
-/** Overflow is drawn to scale up to this width. A longer one ends in a break. */
-const OVERFLOW_MAX = 150;
-
-/** A block, cut off if it reaches far past the end of its track. */
-export const clippedTo = (box: Rect, endX: number, overflowMax = OVERFLOW_MAX): Rect => ({
-  ...box,
-  width: Math.max(0, Math.min(rightOf(box), endX + overflowMax) - box.x),
-});
-
 interface GhostProps {
   readonly box: Rect;
   readonly name: string;
   readonly colour: string;
-  /** 0 to 1. It turns red, and what reaches past `endX` is hatched. */
+  /** 0 to 1. It turns red. */
   readonly rejected?: number;
-  readonly endX?: number;
-  readonly overflowMax?: number | undefined;
 }
 
-export function Ghost({
-  box: whole,
-  name,
-  colour,
-  rejected = 0,
-  endX = Number.POSITIVE_INFINITY,
-  overflowMax,
-}: GhostProps) {
-  const box = clippedTo(whole, endX, overflowMax);
-  const overflow = rightOf(box) - Math.max(endX, box.x);
-  const inside = overflow > 0 && rejected > 0.5 ? { ...box, width: box.width - overflow } : box;
-  const [top, right] = [box.y - 6, rightOf(box) - 16];
+export function Ghost({ box, name, colour, rejected = 0 }: GhostProps) {
   return (
     <>
-      <Box box={box} fill={mix(WELL, colour, 0.18)} />
-      {overflow > 0 && (
-        <Fade opacity={rejected}>
-          <Box
-            box={rect(rightOf(box) - overflow, box.y, overflow, box.height)}
-            radius={4}
-            fill={OVERFLOW_FILL}
-          />
-          <path d={`M${endX} ${top}v${box.height + 14}`} stroke={FAILED} strokeWidth={3} />
-        </Fade>
-      )}
-      <Box box={box} stroke={mix(colour, FAILED, rejected)} strokeWidth={2} strokeDasharray="6 6" />
-      {whole.width - box.width > 1 && (
-        <path d={`M${right} ${top}l-8 15 8 15-8 15 8 15`} stroke="var(--s1)" strokeWidth={7} />
-      )}
-      <BlockName box={inside} name={name} fill={colour} />
-    </>
-  );
-}
-
-const FRAYS = [0, 1, 2, 3, 4] as const;
-
-/** A Pod that is being deleted: faint, and dissolving at its right end. */
-export function TerminatingBlock({ box, name, suffix = '', colour }: Omit<BlockProps, 'muted'>) {
-  const fill = mix(WELL, colour, 0.24);
-  const hasWord = box.height >= 40 && box.width >= 96;
-  const nameBox = hasWord ? { ...box, y: centreOf(box).y - 22, height: 26 } : box;
-  return (
-    <>
-      <Box box={{ ...box, width: box.width * 0.76 }} radius={5} fill={fill} />
-      {FRAYS.map((i) => (
-        <Box
-          key={i}
-          box={{ ...box, x: box.x + box.width * (0.775 + i * 0.05), width: box.width * (0.036 - i * 0.007) }}
-          radius={0}
-          fill={fill}
-        />
-      ))}
-      <BlockName box={nameBox} name={name} suffix={suffix} fill={mix(colour, 'var(--t2)', 0.5)} />
-      {hasWord && (
-        <Label
-          x={centreOf(box).x}
-          y={centreOf(box).y + 11}
-          size={15}
-          weight={600}
-          anchor="middle"
-          fill="var(--st-terminating)"
-        >
-          Terminating
-        </Label>
-      )}
+      <Box
+        box={box}
+        fill={mix(WELL, colour, 0.18)}
+        stroke={mix(colour, FAILED, rejected)}
+        strokeWidth={2}
+        strokeDasharray="6 6"
+      />
+      <BlockName box={box} name={name} fill={colour} />
     </>
   );
 }

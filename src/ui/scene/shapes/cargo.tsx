@@ -1,42 +1,11 @@
 /** The things that travel, centred on the origin. */
 import { Mail, X } from 'lucide-react';
 import { point, rectAround, type Size } from '../../diagram/geometry.ts';
-import { monoWidth, textWidth } from '../../diagram/text-width.ts';
-import { shortName } from '../../widgets/objects/short-name.ts';
+import { monoWidth } from '../../diagram/text-width.ts';
 import { Box, Icon, Label } from './basics.tsx';
 import { FAILED } from './block.tsx';
-import { Paper } from './record.tsx';
 
 const ORIGIN = point(0, 0);
-const NAME_LETTERS_MAX = 12;
-
-export const recordSizeOf = (kind: string, name: string): Size => ({
-  width: Math.max(textWidth(kind, 15) + 12, monoWidth(shortName(name, NAME_LETTERS_MAX), 16)) + 20,
-  height: 48,
-});
-
-interface RecordProps {
-  readonly kind: string;
-  readonly name: string;
-  readonly colour: string;
-  readonly isCopy: boolean;
-}
-
-export function RecordCargo({ kind, name, colour, isCopy }: RecordProps) {
-  const size = recordSizeOf(kind, name);
-  const x = 9 - size.width / 2;
-  return (
-    <>
-      <Paper {...size} fold={12} colour={colour} isCopy={isCopy} />
-      <Label x={x} y={-11} size={15} fill="var(--t2)">
-        {kind}
-      </Label>
-      <Label x={x} y={9} size={16} weight={700} fill={colour} isMono>
-        {shortName(name, NAME_LETTERS_MAX)}
-      </Label>
-    </>
-  );
-}
 
 /** A Chinese character is 6 units wider than a monospaced letter. */
 export const pillSizeOf = (text: string): Size => ({

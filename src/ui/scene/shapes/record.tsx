@@ -1,10 +1,7 @@
 /** API objects are paper: a record, its dashed watch copy, and the tags that change its fields. */
-import type { ReactNode } from 'react';
-import { ease, ramp } from '../../diagram/easing.ts';
-import { lerp, type Point, point, rectAround, type Size } from '../../diagram/geometry.ts';
+import { type Point, point, rectAround, type Size } from '../../diagram/geometry.ts';
 import { monoWidth } from '../../diagram/text-width.ts';
-import { shortName } from '../../widgets/objects/short-name.ts';
-import { Box, Fade, Label, mix, Place } from './basics.tsx';
+import { Box, Label, mix, Place } from './basics.tsx';
 
 interface PaperProps extends Size {
   readonly fold: number;
@@ -32,66 +29,6 @@ export function Paper({ width, height, fold, colour, isCopy = false, strokeWidth
         strokeWidth={1}
       />
     </g>
-  );
-}
-
-const NAME_LETTERS_MAX = 11;
-const FOLDED_HEIGHT = 54;
-
-const nameSizeOf = (name: string): number => (name.length > 6 ? 17 : 21);
-
-export function foldedWidthOf(name: string): number {
-  const shown = shortName(name, NAME_LETTERS_MAX);
-  return Math.max(84, monoWidth(shown, nameSizeOf(shown)) + 24);
-}
-
-interface RecordProps {
-  readonly at: Point;
-  readonly name: string;
-  readonly colour: string;
-  readonly scale?: number;
-  readonly isCopy?: boolean;
-  /** At 0 it shows its kind and name. At 1 it has `openSize` and shows its children, around the origin. */
-  readonly openness?: number;
-  readonly openSize?: Size;
-  readonly children?: ReactNode;
-}
-
-export function PodPaper({
-  at,
-  name,
-  colour,
-  scale = 1,
-  isCopy = false,
-  openness = 0,
-  openSize,
-  children,
-}: RecordProps) {
-  const shown = shortName(name, NAME_LETTERS_MAX);
-  const width = lerp(foldedWidthOf(name), openSize?.width ?? 0, openness);
-  const height = lerp(FOLDED_HEIGHT, openSize?.height ?? 0, openness);
-  const [left, top] = [11 - width / 2, -height / 2];
-  // The name moves up beside the kind only if there is room.
-  const isOneLine = (openSize?.width ?? 0) > monoWidth(shown, nameSizeOf(shown)) + 68;
-  const raised = isOneLine ? openness : 0;
-  return (
-    <Place at={at} scale={scale}>
-      <Paper width={width} height={height} fold={lerp(14, 18, openness)} colour={colour} isCopy={isCopy} />
-      <Label x={left} y={top + lerp(15, 19, raised)} size={lerp(14.4, 15.3, openness)} fill="var(--t2)">
-        Pod
-      </Label>
-      <Label
-        x={left + 35 * ease(raised, 0, 0.6)}
-        y={top + lerp(36, 18, ease(raised, 0.3, 1))}
-        size={nameSizeOf(shown)}
-        weight={700}
-        fill={colour}
-        isMono
-      >
-        {shown}
-      </Label>
-      <Fade opacity={ramp(openness, 0.8, 1)}>{children}</Fade>
-    </Place>
   );
 }
 

@@ -3,7 +3,7 @@ import { memo, type ReactNode } from 'react';
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { jsonEqual } from '../../../kube/json/value.ts';
 import type { Frame, Item, Paint, Surface, Wire } from '../../diagram/frame.ts';
-import { centreOf, type Rect, rectAround } from '../../diagram/geometry.ts';
+import { bottomOf, centreOf, type Rect } from '../../diagram/geometry.ts';
 import { routeThrough } from '../../diagram/route.ts';
 import { simplified } from '../../diagram/wiring.ts';
 import { subjectAttribute } from '../../kit/subject.ts';
@@ -97,6 +97,15 @@ function PaintView({ paint, rect }: { readonly paint: Paint; readonly rect: Rect
     const Icon = ICONS[paint.name as IconName];
     return <Icon {...rect} color={paint.colour} />;
   }
+  if (paint.kind === 'ribbon') {
+    const [a, b, c, d] = [...paint.top, ...paint.bottom].map((offset) => rect.x + offset);
+    return (
+      <path
+        d={`M${a} ${rect.y}C${a} ${y} ${c} ${y} ${c} ${bottomOf(rect)}H${d}C${d} ${y} ${b} ${y} ${b} ${rect.y}z`}
+        fill={paint.colour}
+      />
+    );
+  }
   if (paint.kind === 'dots') return <DotsView paint={paint} rect={rect} />;
   if (paint.kind !== 'ring') return <SurfaceView paint={paint} rect={rect} />;
   const circle = { cx: x, cy: y, r: (rect.width - RING_WIDTH) / 2, fill: 'none', strokeWidth: RING_WIDTH };
@@ -129,7 +138,7 @@ export const WireView = memo(({ wire }: { readonly wire: Wire }) => {
   const points = simplified(wire.points);
   if (points.length < 2) return null;
   const route = routeThrough(points, 9);
-  const cargo = drawn < 1 ? wire.cargo : undefined;
+
   const shaft = hasArrow ? drawn - ARROW_LENGTH / route.length : drawn;
   const [tip, behind] = [route.at(drawn), route.at(drawn - 2 / route.length)];
   const angle = (Math.atan2(tip.y - behind.y, tip.x - behind.x) * 180) / Math.PI;
@@ -146,8 +155,8 @@ export const WireView = memo(({ wire }: { readonly wire: Wire }) => {
       {junction && drawn === 1 && (
         <circle cx={junction.x} cy={junction.y} r={5} fill="var(--s1)" stroke={colour} strokeWidth={2} />
       )}
-      {cargo && <SurfaceView paint={cargo} rect={rectAround(tip, 20, 25)} />}
-      {hasArrow && !cargo && (
+
+      {hasArrow && (
         <path
           d={`M0 0l${-ARROW_LENGTH} -6.5v13z`}
           fill={colour}

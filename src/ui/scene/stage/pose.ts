@@ -68,17 +68,6 @@ export interface Countdown {
 export type PodInside =
   | Countdown
   | {
-      readonly kind: 'startup';
-      /** The calls to the runtime so far. The last one is the step's. */
-      readonly calls: readonly Note[];
-      readonly runtime: string;
-      /** Set while the image is pulled. */
-      readonly registry?: string;
-      readonly sandbox: Field;
-      readonly image?: Field;
-      readonly container?: Field;
-    }
-  | {
       readonly kind: 'copies';
       readonly copies: readonly { readonly title: string; readonly field: Field; readonly note: Note }[];
     };
@@ -141,23 +130,6 @@ export interface Limits {
   readonly axis: string;
 }
 
-export interface Candidate {
-  readonly name: string;
-  /** Shares of the node's capacity. */
-  readonly usage?: { readonly used: number; readonly requested: number } | undefined;
-  readonly verdict?: Note | undefined;
-  readonly detail: string;
-  readonly points?: readonly number[];
-}
-
-export interface Ranking {
-  readonly kind: 'ranking';
-  readonly colour: string;
-  readonly candidates: readonly Candidate[];
-  readonly plugins: readonly string[];
-  readonly footnote: string;
-}
-
 export interface RaftLogs {
   readonly members: readonly {
     readonly name: string;
@@ -189,8 +161,9 @@ export interface ChainLink {
 export interface Passage {
   readonly gates: readonly Gate[];
   readonly request: string;
-  /** Empty unless the request is refused. */
-  readonly refusal: string;
+  /** A refusal, or the answer to an access review. Empty if the request goes on to etcd. */
+  readonly response: string;
+  readonly isAllowed?: boolean;
   readonly message: string;
   readonly chain: readonly ChainLink[];
   /** The disruption budget that an eviction would break. */
@@ -203,7 +176,7 @@ export interface Component {
   readonly fault?: string | undefined;
   /** The controller in it that acts. */
   readonly title?: string | undefined;
-  readonly inside?: Slots | Limits | Countdown | Ranking | undefined;
+  readonly inside?: Slots | Limits | Countdown | undefined;
 }
 
 export type Place = 'client' | 'controllers' | 'scheduler' | 'nodes';
@@ -218,24 +191,6 @@ export interface Trail {
   readonly colour: string;
   /** The messages that it stands for. */
   readonly hops: readonly EventId[];
-}
-
-export interface Pose
-  extends Readonly<Record<'client' | 'etcd' | 'apiserver' | 'controllers' | 'scheduler', Component>> {
-  readonly records: readonly RecordView[];
-  /** Those that are not among the records. */
-  readonly apps: readonly AppView[];
-  readonly appsLabel: string;
-  readonly ownsLabel: string;
-  /** The namespace around the records, if the story deletes it. */
-  readonly boundary?: RecordView | undefined;
-  readonly nodes: readonly NodeView[];
-  readonly trails: readonly Trail[];
-  readonly passage?: Passage | undefined;
-  /** etcd shows these instead of records. */
-  readonly logs?: RaftLogs | undefined;
-  /** What the cluster's users notice. */
-  readonly impact?: string | undefined;
 }
 
 export const flatten = (records: readonly RecordView[]): readonly RecordView[] =>

@@ -1,9 +1,9 @@
 /** The canvas of the Cluster view in every mode, on React Flow. */
-import { ReactFlow, ReactFlowProvider, type ReactFlowState, useStore, ViewportPortal } from '@xyflow/react';
+import { ReactFlowProvider, type ReactFlowState, useStore } from '@xyflow/react';
 import { type RefObject, useCallback, useEffect, useMemo, useState } from 'react';
 import { shallow } from 'zustand/shallow';
 import { viewportFor, visibleRectOf } from '../../diagram/camera.ts';
-import { inflate, type Point, point, rect, type Rect, scaled, type Size } from '../../diagram/geometry.ts';
+import { inflate, type Point, point, type Rect, rect, scaled, type Size } from '../../diagram/geometry.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useSize } from '../../kit/resize.ts';
 import { useSlot } from '../../kit/slot.tsx';
@@ -17,9 +17,10 @@ import { useTopology } from '../cluster/input/use-topology.ts';
 import { ZoomControls } from '../cluster/input/zoom-controls.tsx';
 import { TOPICS } from '../cluster/topics.ts';
 import { usePreviousCamera } from '../handover.ts';
+import { FlowCanvas, NO_SIZE, sizeOfRect } from './canvas/flow-canvas.tsx';
 import type { FrameActions } from './canvas/interactive-frame.tsx';
 import { Picture } from './canvas/picture.tsx';
-import { type Camera, useCamera, ZOOM } from './canvas/use-camera.ts';
+import { type Camera, useCamera } from './canvas/use-camera.ts';
 import { useRoom } from './canvas/use-room.ts';
 import { type Shown, useScene } from './canvas/use-scene.ts';
 import { useStable } from './canvas/use-stable.ts';
@@ -27,18 +28,11 @@ import { detailZoomOf, useViewing, zoomStepOf } from './canvas/use-viewing.ts';
 import { arrangementOf } from './layout/cluster-places.ts';
 import { MessageLegend } from './overlays/message-legend.tsx';
 import { isStageStep } from './story/stage-step.ts';
-import '@xyflow/react/dist/base.css';
 import css from './stage.module.css';
 
-const OPTIONS = { hideAttribution: true } as const;
 const DEPTH_NAMES = { 1: 'story', 2: 'components', 3: 'wire' } as const;
-/** Inside another page the wheel belongs to that page, and zooms only with Ctrl or Cmd. */
-const IS_EMBEDDED = globalThis.window !== undefined && window.self !== window.top;
-const NO_SIZE: Size = { width: 0, height: 0 };
 /** Panning renders again only after this distance. */
 const CULLING_STEP = 300;
-
-const sizeOf = ({ width, height }: DOMRectReadOnly): Size => ({ width, height });
 
 interface StageProps {
   /** For an export: no controls. */
@@ -155,30 +149,9 @@ function Flow({
   const visible = useStore((flow) => nearScreen(flow, zoom), shallow);
   return (
     <>
-      <ReactFlow
-        proOptions={OPTIONS}
-        defaultViewport={fitted}
-        minZoom={ZOOM.min}
-        maxZoom={ZOOM.max}
-        disableKeyboardA11y
-        zoomOnDoubleClick={false}
-        zoomOnScroll={!IS_EMBEDDED}
-        preventScrolling={!IS_EMBEDDED}
-        zoomActivationKeyCode={IS_EMBEDDED ? ['Control', 'Meta'] : null}
-        panActivationKeyCode={null}
-        deleteKeyCode={null}
-        selectionKeyCode={null}
-        multiSelectionKeyCode={null}
-        onMove={camera.onMove}
-        onPaneClick={() => !session.state.pinned && session.select(null)}
-      >
-        <ViewportPortal>
-          {/* An export measures the element, so it needs a size. */}
-          <svg className={css.picture} width={width} height={height}>
-            <Picture {...{ shown, story, isNarrow, actions, visible, onSelectedAt }} />
-          </svg>
-        </ViewportPortal>
-      </ReactFlow>
+      <FlowCanvas {...{ fitted, camera }} size={shown.canvas}>
+        <Picture {...{ shown, story, isNarrow, actions, visible, onSelectedAt }} />
+      </FlowCanvas>
       {camera.isMoved && shown.cards.cards.size > 0 && <Minimap layout={shown.cards} extent={extent} />}
       {!isStill && !isCompared && <Controls {...{ shown, camera, isFixed }} />}
     </>
@@ -187,7 +160,7 @@ function Flow({
 
 export function Stage(props: StageProps) {
   const t = useText();
-  const { ref, size } = useSize<HTMLDivElement, Size>(NO_SIZE, sizeOf, true);
+  const { ref, size } = useSize<HTMLDivElement, Size>(NO_SIZE, sizeOfRect, true);
   // By the time this canvas has been measured, the previous one is gone.
   const previous = usePreviousCamera();
   const hasCluster = useSessionState(({ roster }) => roster.length > 0);

@@ -15,7 +15,7 @@ export function isReview({ group, verbs }: Pick<Resource, 'group' | 'verbs'>): b
   return verbs.length === 1 && (group === 'authentication.k8s.io' || group === 'authorization.k8s.io');
 }
 
-function wantedOf({ resourceAttributes, nonResourceAttributes }: AccessReview['spec']): Attributes {
+export function wantedOf({ resourceAttributes, nonResourceAttributes }: AccessReview['spec']): Attributes {
   const nothing = { verb: '', group: '', subresource: '', namespace: '', name: '' };
   if (resourceAttributes === undefined)
     return { ...nothing, path: '', ...nonResourceAttributes, resource: null };

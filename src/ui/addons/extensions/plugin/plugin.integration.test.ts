@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Comparison, Placement } from '../../../../protocol/addons/scheduler-plugins.ts';
 import { translatorFor } from '../../../kit/i18n.ts';
-import { PodStory } from '../../../scene/story/pod-story.ts';
+import { PodStory } from '../../../scene/stage/story/pod-story.ts';
 import { TimedSession } from '../../../session/testing/timed-session.ts';
 import { webhookView } from '../webhook/view.ts';
 import { annotationsOf } from './annotations.ts';
@@ -29,7 +29,7 @@ async function withPlugin(source: string) {
     annotationsOf(t, { name: 'mine', kind: 'plugin', source }, shown(us, pod)).map(
       ({ line, note, chips }) => `${line}: ${note ?? chips?.map(({ value }) => value || '?').join(' ')}`,
     );
-  const story = () => new PodStory(`pods/${shown()?.decision.pod}`).storySteps(session.trace);
+  const story = () => new PodStory(`pods/${shown()?.decision.pod}`, t).storySteps(session.trace);
   const captions = () =>
     story()
       .map(({ what, why }) => `${t.say(what)} ${t.say(why)}`)

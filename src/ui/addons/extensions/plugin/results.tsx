@@ -6,13 +6,13 @@ import { Button } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
 import { podDisplayName } from '../../../narration/decision/captions.ts';
 import { isPodMotion } from '../../../narration/story-step.ts';
-import { podMotionsOf } from '../../../scene/story/pod-motions.ts';
+import { podPathsOf } from '../../../scene/stage/story/pod-path.ts';
 import { usePermits, useSession, useSessionState, useStoryStep } from '../../../session/hooks.ts';
 import { openDecision } from '../../../session/open-decision.ts';
 import { runOf } from './annotations.ts';
 import { Compare } from './compare.tsx';
-import css from './results.module.css';
 import { useShownDecision } from './shown-decision.ts';
+import css from './results.module.css';
 
 /** Opens a decision in the scene, beside the code, and plays its first motion. */
 function useStepThrough(): (decision: Decision) => void {
@@ -26,9 +26,9 @@ function useStepThrough(): (decision: Decision) => void {
   return ({ pod, startedAtUs }) => {
     const key = `pods/${pod}`;
     // The story leaves out retries that repeat an earlier attempt.
-    const attempt = podMotionsOf(session.trace, key).findLast(
-      ({ kind, fromUs }) => kind === 'filter' && fromUs <= startedAtUs,
-    );
+    const attempt = podPathsOf(session.trace, key)
+      .flat()
+      .findLast(({ kind, fromUs }) => kind === 'filter' && fromUs <= startedAtUs);
     isStarting.current = true;
     const { drawerOpen } = session.state;
     session.set({ drawerOpen: true });

@@ -15,8 +15,9 @@ import { colourOfName } from '../../../widgets/objects/app-colour.ts';
 import { useRequestFacts } from '../../../widgets/use-request-facts.ts';
 import { Box, Fade, Glyph, Icon, Label, mix, Place } from '../../shapes/basics.tsx';
 import { FAILED } from '../../shapes/block.tsx';
-import { Pill, RecordCargo } from '../../shapes/cargo.tsx';
+import { Pill } from '../../shapes/cargo.tsx';
 import { Trail } from '../../shapes/component.tsx';
+import { RecordCargo } from '../../stage/overlays/cargo-view.tsx';
 import { callNoteOf, GateDetour, gateOf, travelWithCalls, useCallsOf } from '../webhook/in-gates.tsx';
 import { DashboardClient } from './dashboard-client.tsx';
 import {

@@ -3,7 +3,6 @@ import type { Decision } from '../../../../protocol/view-state.ts';
 import { schedulingCyclesOf } from '../../../narration/decision/cycles.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
-import { playedDecisionOf } from '../scheduling/stages.ts';
 import { VERDICTS } from './subjects.ts';
 
 export interface StepDecision {
@@ -33,14 +32,6 @@ function latestDecisionOf(
 
 export function decisionOf(trace: TraceWindow, step: StoryStep): StepDecision | undefined {
   if (step.subjects?.includes(VERDICTS)) return latestDecisionOf(trace, step);
-  const played = playedDecisionOf(trace, step);
-  if (played !== undefined) {
-    const last = played.stages.at(-1);
-    return {
-      decision: played.decision,
-      stage: last === 'choose' ? 'choice' : last === 'score' ? last : 'filter',
-    };
-  }
   const phase = trace.eventById(step.event);
   const stage = phase?.kind === 'phase' && phase.chart === 'scheduling-cycle' ? STAGES[phase.to] : undefined;
   if (phase?.kind !== 'phase' || stage === undefined) return undefined;

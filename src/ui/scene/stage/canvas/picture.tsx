@@ -4,22 +4,22 @@ import { jsonEqual } from '../../../../kube/json/value.ts';
 import type { Frame } from '../../../diagram/frame.ts';
 import type { Point, Rect } from '../../../diagram/geometry.ts';
 import { CHANGE_SHARE, LEFT_AT, MOVED_AT, tween } from '../../../diagram/tween.ts';
-import { progressAt, type StoryStep } from '../../../narration/story-step.ts';
-import { useAtPlayhead, useSession, useSessionState } from '../../../session/hooks.ts';
+import { useAtPlayhead, useSession } from '../../../session/hooks.ts';
 import type { Story } from '../../cluster/input/use-story.ts';
 import { WebhookStep } from '../../cluster/webhook/step.tsx';
 import { Fade } from '../../shapes/basics.tsx';
 import { FrameView } from '../frame-view.tsx';
+import { replayFrameOf } from '../layout/layout.ts';
 import { motionFrames } from '../layout/motion-frames.ts';
 import { lazy } from '../lazy.ts';
 import { LiveMotion } from '../overlays/live-motion.tsx';
 import { Messages } from '../overlays/messages.tsx';
 import { TopicBox } from '../overlays/topic-box.tsx';
 import { Trails } from '../overlays/trails.tsx';
-import type { Pose } from '../pose.ts';
-import { isStageStep } from '../story/stage-step.ts';
+import type { Pose } from '../step-pose.ts';
 import { type FrameActions, InteractiveFrame } from './interactive-frame.tsx';
-import { replayFrameOf, type Scene, type Shown } from './use-scene.ts';
+import { useProgress } from './use-progress.ts';
+import type { Scene, Shown } from './use-scene.ts';
 
 /** In Live, shapes glide to their new places in this time. */
 const GLIDE_IN_US = 320_000;
@@ -51,29 +51,18 @@ function useGlide(frame: Frame, isEnabled: boolean): Frame {
   return share < 1 ? frameAt()(share * (MOVED_AT + CHANGE_SHARE)) : frame;
 }
 
-/** A lesson's steps are motions in any case, because the playhead itself skips them when motion is reduced. */
-function useProgress(step: StoryStep | undefined): number {
-  const isReduced = useSessionState((state) => state.reducedMotion);
-  return useAtPlayhead((_, us) =>
-    step === undefined || (isReduced && !step.position) ? 1 : progressAt(step, us),
-  );
-}
-
-function useFrame({ step, scene, previous, sceneBefore, canvas, flights }: Shown, progress: number): Frame {
+function useFrame(
+  { step, stepBefore, scene, previous, sceneBefore, canvas, flights }: Shown,
+  progress: number,
+): Frame {
   const frameAt = useMemo(
     () =>
       lazy(() => {
         const frameOf = (pose: Pose) => replayFrameOf(pose, canvas);
-        const last = previous?.topic ? undefined : previous?.step;
-        if (step)
-          return motionFrames(
-            step,
-            frameOf,
-            previous && !isStageStep(last) ? sceneBefore().frame : undefined,
-          );
-        return tween(isStageStep(last) ? frameOf(last.pose()) : sceneBefore().frame, (scene as Scene).frame);
+        const from = () => (stepBefore ? frameOf(stepBefore.pose()) : sceneBefore().frame);
+        return step ? motionFrames(step, frameOf, previous && from()) : tween(from(), (scene as Scene).frame);
       }),
-    [step, scene, previous, sceneBefore, canvas],
+    [step, stepBefore, scene, previous, sceneBefore, canvas],
   );
   const held = useGlide(
     step ? replayFrameOf(step.pose(), canvas) : (scene as Scene).frame,

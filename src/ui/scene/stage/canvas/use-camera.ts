@@ -14,6 +14,7 @@ import {
   scaled,
   type Size,
 } from '../../../diagram/geometry.ts';
+import { isPodMotion } from '../../../narration/story-step.ts';
 import { useSession, useSessionState, useStoryStep } from '../../../session/hooks.ts';
 import { HANDOVER_IN_MS, useOfferedCamera } from '../../handover.ts';
 import { OVERVIEW } from '../../layout.ts';
@@ -80,9 +81,10 @@ export function useCamera(fitted: Viewport, screen: Size, extent: Rect, previous
     wasMoved.current = isMoved;
   }, [isReady, isMoved, fitted, extent, screen, show]);
 
-  // The picture fits again with a lesson's next step, and when a replay or an inside view opens or closes.
+  // The picture fits again with the next step of a lesson or a Pod, and when a replay or an inside view opens or closes.
   const view = useSessionState(({ xray, replay }) => `${xray === null} ${replay === null}`);
-  const occasion = `${useStoryStep()?.position?.step} ${view}`;
+  const step = useStoryStep();
+  const occasion = `${isPodMotion(step) ? step?.atUs : step?.position?.step} ${view}`;
   const [fittedAt, setFittedAt] = useState(occasion);
   if (occasion !== fittedAt) {
     setFittedAt(occasion);

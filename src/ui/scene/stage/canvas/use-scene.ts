@@ -1,8 +1,7 @@
 /** Lays out what the playhead shows: a step of a replay, or else the whole cluster. */
 import { type RefObject, useCallback, useMemo } from 'react';
 import { offsetBy, type PlacedCards } from '../../../diagram/card-offsets.ts';
-import type { Frame } from '../../../diagram/frame.ts';
-import { boundsOf, inflate, type Rect, scaled, type Size } from '../../../diagram/geometry.ts';
+import { boundsOf, inflate, type Rect, scaled } from '../../../diagram/geometry.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { useAtPlayhead, useSession, useSessionState, useStoryStep } from '../../../session/hooks.ts';
 import { useCardMoves } from '../../cluster/input/use-card-moves.ts';
@@ -12,14 +11,14 @@ import type { StepCards } from '../../cluster/model/story-frame.ts';
 import { isNodeCard, type Topology } from '../../cluster/model/topology.ts';
 import { type ClusterFrame, clusterFrameOf, placesFor } from '../layout/cluster-layout.ts';
 import type { Canvas, Placed } from '../layout/cluster-places.ts';
-import { layout } from '../layout/layout.ts';
+import { replayFrameOf } from '../layout/layout.ts';
 import { MARGIN } from '../layout/places.ts';
 import { cardRectsOf } from '../layout/routes.ts';
 import type { PlacedTopic } from '../layout/topic-places.ts';
 import { lazy } from '../lazy.ts';
 import { clusterReader } from '../overview/cluster-reader.ts';
 import type { Viewing } from '../overview/moment.ts';
-import type { Pose } from '../pose.ts';
+import { stagedStep } from '../story/lesson-decision.ts';
 import { isStageStep, type StageStep } from '../story/stage-step.ts';
 import { useClusterPose } from './use-cluster-pose.ts';
 import type { Room } from './use-room.ts';
@@ -32,17 +31,6 @@ const NO_CARDS: PlacedCards = { cards: new Map(), nodesFrame: null };
 export interface Scene extends ClusterFrame {
   readonly placed: Placed | PlacedTopic;
   readonly focus: StepCards | undefined;
-}
-
-/** The end of one step is the start of the next, so each pose is laid out only once. */
-const frames = new WeakMap<Pose, { readonly size: string; readonly frame: Frame }>();
-
-export function replayFrameOf(pose: Pose, canvas: Size): Frame {
-  const [known, size] = [frames.get(pose), `${canvas.width} ${canvas.height}`];
-  if (known?.size === size) return known.frame;
-  const frame = layout(pose, canvas);
-  frames.set(pose, { size, frame });
-  return frame;
 }
 
 /** In the picture's units at rest. The stacked arrangement has no room to spare. */
@@ -69,6 +57,8 @@ export interface Shown {
   readonly step: StageStep | undefined;
   readonly scene: Scene | undefined;
   readonly previous: StepCards | undefined;
+  /** Set if the previous step was a motion too. */
+  readonly stepBefore: StageStep | undefined;
   /** The whole cluster as the previous step left it. It is laid out when it is first needed. */
   readonly sceneBefore: () => Scene;
   readonly canvas: Canvas;
@@ -94,11 +84,22 @@ export function useScene({
   const session = useSession();
   const { trace, playhead } = session;
   // Beside an inside view, the whole cluster points at the open component.
-  const isReplay = useSessionState(({ replay, xray }) => (replay !== null || isStill) && xray === null);
+  const isAlone = useSessionState(({ xray }) => xray === null);
+  const isReplay = useSessionState(({ replay }) => replay !== null || isStill) && isAlone;
   const told = useStoryStep();
 
   const [focus, previous] = [useAtPlayhead(() => story()?.current), useAtPlayhead(() => story()?.previous)];
-  const step = isReplay && isStageStep(told) && !focus?.topic ? told : undefined;
+  const [staged, stepBefore] = useMemo(
+    () => [stagedStep(trace, t, focus, previous?.step), stagedStep(trace, t, previous)],
+    [trace, t, focus, previous],
+  );
+  const step = isStageStep(told)
+    ? isReplay && !focus?.topic
+      ? told
+      : undefined
+    : isAlone
+      ? staged
+      : undefined;
   const isMoving = useSessionState(
     ({ pace, speed, reducedMotion }) => pace === 'live' && speed <= MOTION_SPEED_MAX && !reducedMotion,
   );
@@ -140,5 +141,16 @@ export function useScene({
     inflate(offsetBy(cards.cards.get(id) as Rect, offset), MARGIN),
   );
   const extent = useStable(boundsOf([scaled({ x: 0, y: 0, ...size }, 1 / zoom), ...moved]));
-  return { step, scene, previous, sceneBefore, canvas, flights, cards, extent, hasMoves: settled.size > 0 };
+  return {
+    step,
+    stepBefore,
+    scene,
+    previous,
+    sceneBefore,
+    canvas,
+    flights,
+    cards,
+    extent,
+    hasMoves: settled.size > 0,
+  };
 }

@@ -1,31 +1,21 @@
 /** Turns a pose into a frame. It runs once for each pose, never for each animation frame. */
-import { arrange, type Box } from '../../../diagram/box.ts';
+import { arrange, placeAt } from '../../../diagram/box.ts';
 import type { Frame, Item, Wire } from '../../../diagram/frame.ts';
-import {
-  bottomOf,
-  centreOf,
-  inflate,
-  point,
-  type Point,
-  rect,
-  rectAround,
-  rightOf,
-  type Size,
-} from '../../../diagram/geometry.ts';
+import { bottomOf, centreOf, inflate, point, rect, rectAround, rightOf } from '../../../diagram/geometry.ts';
 import { CHANGE_SHARE } from '../../../diagram/tween.ts';
 import { countHits, freePlace, type Path, segmentsOf, simplified } from '../../../diagram/wiring.ts';
-import { flatten, type Pose, type RecordView } from '../pose.ts';
+import { flatten, type RecordView } from '../pose.ts';
 import { apiserverTitle, isGate } from '../shapes/apiserver.ts';
 import { INK, LINE, SMALL, tint, TONES, word } from '../shapes/basics.ts';
 import { agentBox } from '../shapes/node.ts';
 import { INDENT } from '../shapes/record-tree.ts';
 import { recordId } from '../shapes/record.ts';
+import type { Pose } from '../step-pose.ts';
+import { closeUpFrame } from './close-up-layout.ts';
+import type { Canvas } from './cluster-places.ts';
 import { MARGIN, placesOf } from './places.ts';
 import { Ports } from './ports.ts';
-import { drawPassage, drawTrails } from './trails.ts';
-
-const placeAt = (box: Box, centre: Point): readonly Item[] =>
-  arrange(box, rectAround(centre, box.width, box.height));
+import { drawPassage, drawTrails, sheetsOn } from './trails.ts';
 
 /** The connections that are always there. */
 function idleWires(ports: Ports, { nodes }: Pose): readonly Wire[] {
@@ -111,7 +101,8 @@ function kubelets(ports: Ports, { nodes }: Pose): readonly Item[] {
   });
 }
 
-export function layout(pose: Pose, area: Size): Frame {
+export function layout(pose: Pose, area: Canvas): Frame {
+  if (pose.closeUp) return closeUpFrame(pose, pose.closeUp, area);
   const places = placesOf(pose, area);
   const { root, client, scale } = places;
   const size = { width: Math.max(area.width, root.width), height: Math.max(area.height, root.height) };
@@ -132,6 +123,7 @@ export function layout(pose: Pose, area: Size): Frame {
   );
   return {
     size,
+    cargo: sheetsOn(trails.wires),
     items: [
       ...(client ? placeAt(client, point(MARGIN + client.width / 2, ports.busY)) : []),
       ...items.filter((item) => !isGate(item)),
@@ -145,4 +137,15 @@ export function layout(pose: Pose, area: Size): Frame {
       ...trails.labels,
     ],
   };
+}
+
+/** The end of one step is the start of the next, so each pose is laid out only once. */
+const frames = new WeakMap<Pose, { readonly size: string; readonly frame: Frame }>();
+
+export function replayFrameOf(pose: Pose, canvas: Canvas): Frame {
+  const [known, size] = [frames.get(pose), JSON.stringify(canvas)];
+  if (known?.size === size) return known.frame;
+  const frame = layout(pose, canvas);
+  frames.set(pose, { size, frame });
+  return frame;
 }

@@ -1,7 +1,7 @@
 /** All the frames of one step. */
 import type { Frame } from '../../../diagram/frame.ts';
 import { tween } from '../../../diagram/tween.ts';
-import type { Pose } from '../pose.ts';
+import type { Pose } from '../step-pose.ts';
 import type { StageStep } from '../story/stage-step.ts';
 
 const OPENING_SHARE = 0.2;

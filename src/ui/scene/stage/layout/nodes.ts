@@ -1,9 +1,9 @@
 /** Folds the nodes, starting with those that a step is not about, until they fit. */
-import { type Box, column, row, wrapped } from '../../../diagram/box.ts';
+import { type Box, column, row } from '../../../diagram/box.ts';
 import type { Size } from '../../../diagram/geometry.ts';
 import type { NodeView } from '../pose.ts';
-import { icon, QUIET, type Scale, SMALL, word } from '../shapes/basics.ts';
-import { type NodeForm, nodeBox } from '../shapes/node.ts';
+import type { Scale } from '../shapes/basics.ts';
+import { cellsBox, nodeBox, type NodeForm } from '../shapes/node.ts';
 
 /** The forms of the subjects, of the nodes with related Pods and of the rest. Beyond `countMax`, all are cells. */
 type Fold = readonly [subject: NodeForm, related: NodeForm, other: NodeForm, countMax?: number];
@@ -59,18 +59,10 @@ function folded(
   const cells = nodes
     .filter((node) => !kept.includes(node))
     .map((node) => row({}, nodeBox(node, 'cell', style)));
-  const count = row(
-    { gap: 3, padding: [0, 2] },
-    icon('node', 13, QUIET),
-    word(`×${cells.length}`, SMALL.label),
-  );
   return column(
     { id: 'nodes', gap: scale.gap, width, justify: 'centre' },
     ...(isBelow ? [row({ gap: scale.gap, align: 'stretch' }, ...cards)] : cards),
-    cells.length > 0 && {
-      ...wrapped(Math.max(width, ...cards.map((card) => card.width)), 2, [count, ...cells]),
-      id: 'cells',
-    },
+    cells.length > 0 && cellsBox(cells, Math.max(width, ...cards.map((card) => card.width))),
   );
 }
 

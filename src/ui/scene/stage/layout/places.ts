@@ -2,7 +2,7 @@
 import { type Box, column, row } from '../../../diagram/box.ts';
 import type { Size } from '../../../diagram/geometry.ts';
 import { cheapest } from '../../../diagram/wiring.ts';
-import { flatten, type Place, type Pose } from '../pose.ts';
+import { flatten, type Place } from '../pose.ts';
 import { apiserverBox } from '../shapes/apiserver.ts';
 import {
   icon,
@@ -21,6 +21,7 @@ import { componentBox, type ComponentForm } from '../shapes/component.ts';
 import { etcdBox } from '../shapes/etcd.ts';
 import type { TreeFold } from '../shapes/record-tree.ts';
 import { trailLabel } from '../shapes/trail-label.ts';
+import type { Pose } from '../step-pose.ts';
 import { nodesBox } from './nodes.ts';
 import { type Cues, cuesOf } from './timing.ts';
 
@@ -28,7 +29,7 @@ export const MARGIN = 6;
 /** In a narrower area, the nodes go below the control plane. */
 const BESIDE_FROM_WIDTH = 640;
 /** In a narrower area, requests come in from the left edge, where the terminal is. */
-const CLIENT_FROM_WIDTH = 1000;
+export const ROOMY_FROM_WIDTH = 1000;
 
 const WHOLE: readonly TreeFold[] = [
   { namedMax: 5, cards: 'all', opens: true },
@@ -88,9 +89,7 @@ function lowerRow(pose: Pose, scale: Scale, cues: Cues, inset: number, isRoomy: 
   const formOf = (own: 'controllers' | 'scheduler', other: 'controllers' | 'scheduler'): ComponentForm => {
     if (!isRoomy && pose[other].inside) return 'icon';
     if (isActive(pose, own)) return 'active';
-    const needsRoom = isRoomy
-      ? ['ranking', 'limits'].includes(pose[other].inside?.kind ?? '')
-      : isActive(pose, other);
+    const needsRoom = isRoomy ? pose[other].inside?.kind === 'limits' : isActive(pose, other);
     return needsRoom ? 'icon' : 'idle';
   };
   const forms = [formOf('controllers', 'scheduler'), formOf('scheduler', 'controllers')] as const;
@@ -107,7 +106,7 @@ function lowerRow(pose: Pose, scale: Scale, cues: Cues, inset: number, isRoomy: 
   );
 }
 
-function impactBox(impact: string | undefined, scale: Scale, width: number): Box | false {
+export function impactBox(impact: string | undefined, scale: Scale, width: number): Box | false {
   return (
     impact !== undefined &&
     row(
@@ -121,7 +120,7 @@ function impactBox(impact: string | undefined, scale: Scale, width: number): Box
 /** Everything but etcd depends only on the scale. */
 function placesAround(pose: Pose, area: Size, scale: Scale): (fold: TreeFold) => Places {
   const cues = cuesOf(pose);
-  const [isStacked, isRoomy] = [area.width < BESIDE_FROM_WIDTH, area.width >= CLIENT_FROM_WIDTH];
+  const [isStacked, isRoomy] = [area.width < BESIDE_FROM_WIDTH, area.width >= ROOMY_FROM_WIDTH];
   const [left, right] = [insetFor(pose, 'client', scale, isRoomy), insetFor(pose, 'nodes', scale, isRoomy)];
   const hasLabels = pose.trails.some(({ place }) => place === 'controllers' || place === 'scheduler');
   const rest = [
@@ -171,13 +170,12 @@ function placesAround(pose: Pose, area: Size, scale: Scale): (fold: TreeFold) =>
   });
 }
 
-/** etcd stays modest beside an opened Pod, and keeps one form through all the steps of a rollout. */
-function suits({ opens, namedMax, cards }: TreeFold, { nodes, controllers, records }: Pose): boolean {
+/** etcd keeps one form through all the steps of a rollout. */
+function suits({ namedMax, cards }: TreeFold, { controllers, records }: Pose): boolean {
   // A subject never folds to a sheet to keep its context large.
   if (namedMax === 0 && flatten(records).some(({ kind, role }) => kind === 'Pod' && role === 'subject'))
     return false;
-  if (controllers.inside?.kind === 'limits') return namedMax <= 2 && cards !== 'single';
-  return !opens || !nodes.some(({ pods }) => pods.some(({ inside }) => inside?.kind === 'startup'));
+  return controllers.inside?.kind !== 'limits' || (namedMax <= 2 && cards !== 'single');
 }
 
 /** If nothing fits, the result is larger than the area, and the canvas zooms out. */
@@ -185,7 +183,7 @@ export function placesOf(pose: Pose, area: Size): Places {
   const excessOf = ({ root }: Places) => Math.max(root.width / area.width, root.height / area.height);
   const tried: Places[] = [];
   for (const [scale, folds] of ATTEMPTS.slice(
-    Number(area.width < CLIENT_FROM_WIDTH) + Number(area.width < BESIDE_FROM_WIDTH),
+    Number(area.width < ROOMY_FROM_WIDTH) + Number(area.width < BESIDE_FROM_WIDTH),
   )) {
     const around = placesAround(pose, area, scale);
     for (const fold of folds.filter((one) => suits(one, pose))) {

@@ -1,12 +1,12 @@
 /** Routes each trail through the gutters, and gives its label a place of its own. */
-import { arrange, type Box } from '../../../diagram/box.ts';
+import { arrange, type Box, carried, row } from '../../../diagram/box.ts';
 import type { Item, Wire } from '../../../diagram/frame.ts';
 import {
   bottomOf,
   centreOf,
   inflate,
-  point,
   type Point,
+  point,
   type Rect,
   rectAround,
   rightOf,
@@ -166,7 +166,7 @@ export function drawTrails(
         points: kind === 'watch' ? path : path.toReversed(),
         colour,
         isDotted: kind === 'watch',
-        cargo: { ...sheetSurface(colour, 0.3), isDashed: kind === 'watch' },
+
         junction: route.hub,
         span,
       };
@@ -177,7 +177,7 @@ export function drawTrails(
 }
 
 /** A request up to the gate that refuses it, and the refusal's way back. */
-export function drawPassage(ports: Ports, { gates, request, refusal }: Passage): Drawn {
+export function drawPassage(ports: Ports, { gates, request, response, isAllowed }: Passage): Drawn {
   const {
     client,
     busY,
@@ -200,12 +200,12 @@ export function drawPassage(ports: Ports, { gates, request, refusal }: Passage):
       points: [
         client,
         point(gate.x, busY),
-        ...(refusal === '' ? [point(gate.x, bottomOf(ports.rectOf('etcd')))] : []),
+        ...(response === '' ? [point(gate.x, bottomOf(ports.rectOf('etcd')))] : []),
       ],
     },
     {
-      verb: refusal,
-      colour: TONES.bad,
+      verb: response,
+      colour: isAllowed ? TONES.good : TONES.bad,
       y: laneY,
       points: [point(x, bottomOf(gate)), point(x, laneY), ...home],
     },
@@ -234,3 +234,19 @@ export function drawPassage(ports: Ports, { gates, request, refusal }: Passage):
     }),
   };
 }
+
+/** A sheet travels at the tip of each trail. */
+export const sheetsOn = (wires: readonly Wire[]): readonly Item[] =>
+  wires.flatMap(({ id, points, span, colour, junction, isDotted = false }) =>
+    span && junction
+      ? carried(
+          row({
+            id: `cargo:${id}`,
+            width: 20,
+            height: 25,
+            paint: { ...sheetSurface(colour, 0.3), isDashed: isDotted },
+          }),
+          { points, span },
+        )
+      : [],
+  );

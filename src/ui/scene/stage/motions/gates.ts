@@ -9,7 +9,7 @@ import { authorizationOf } from '../../../trace/api-requests/authorization.ts';
 import { reasonOf, requestModelOf } from '../../../trace/api-requests/request-model.ts';
 import { resourceOf } from '../../../trace/request-resource.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
-import type { ChainLink, Gate } from '../pose.ts';
+import type { ChainLink, Gate, Passage } from '../pose.ts';
 import { GATES } from '../shapes/apiserver.ts';
 import type { Snapshot } from '../story/snapshot.ts';
 import { caption } from '../texts.ts';
@@ -34,9 +34,12 @@ function chainOf(
   t: Translate,
 ): readonly ChainLink[] {
   const decision = authorizationOf(trace, access, us);
-  const grant = (decision.by === 'nobody' ? decision.checked : []).find(
-    ({ binding }) => !binding.name.startsWith('system:'),
-  );
+  const grant =
+    decision.by === 'rbac'
+      ? decision.grant
+      : (decision.by === 'nobody' ? decision.checked : []).find(
+          ({ binding }) => !binding.name.startsWith('system:'),
+        );
   const link = (kind: string, name: string | undefined): ChainLink => ({
     kind,
     name: name ?? t('stage.none'),
@@ -46,7 +49,11 @@ function chainOf(
     shortUser(access.user) === access.user ? 'User' : 'ServiceAccount',
     shortUser(access.user),
   );
-  const rule = { kind: t('stage.noRule'), name: wanted, isMissing: true };
+  if (decision.by === 'superuser' || decision.by === 'node')
+    return [user, link('Group', decision.by === 'node' ? 'system:nodes' : 'system:masters')];
+  const rule = grant?.rule
+    ? link(t('stage.rule'), wanted)
+    : { kind: t('stage.noRule'), name: wanted, isMissing: true };
   if (grant)
     return [
       user,
@@ -107,10 +114,48 @@ export function gateMotions(trace: TraceWindow, request: HopEvent): readonly Mot
         chain,
         budget: code === '429' ? budgetOf(request.subject, cluster, t) : undefined,
         request: verb,
-        refusal: isRefused ? `${code} ${code === '429' ? '' : STATUS_TEXTS[code]}`.trim() : '',
+        response: isRefused ? `${code} ${code === '429' ? '' : STATUS_TEXTS[code]}`.trim() : '',
         message: reasonOf(model),
       },
     };
   };
   return [{ atUs: isRefused ? phase.atUs : request.dueAtUs, writes: [], show }];
+}
+
+/** `kubectl auth can-i`: the question itself passes the gates, and the authorizer answers it. Empty for other requests. */
+export function reviewMotions(trace: TraceWindow, request: HopEvent): readonly Motion[] {
+  const phase = trace.eventById(requestModelOf(trace, request, trace.frontierUs).phase) as
+    | PhaseEvent
+    | undefined;
+  const { review } = (phase?.data ?? {}) as { readonly review?: AccessFacts };
+  if (review === undefined) return [];
+  const { verb, resource, subresource, path } = review.attributes;
+  const wanted = `${verb} ${resource ?? path}${subresource && `/${subresource}`}`;
+  return gateMotions(trace, request).map((motion) => ({
+    ...motion,
+    isQuery: true,
+    show(cluster, t) {
+      const shot = motion.show(cluster, t);
+      const passage = shot.passage as Passage;
+      const { by } = authorizationOf(trace, review, cluster.us);
+      const answer = by === 'nobody' ? 'no' : 'yes';
+      return {
+        ...shot,
+        ...caption(`review.${answer}`, by === 'nobody' || by === 'rbac' ? 'review' : 'review.builtIn', {
+          name: shortUser(review.user),
+          wanted,
+        }),
+        passage: {
+          ...passage,
+          request: 'can-i',
+          response: answer,
+          isAllowed: answer === 'yes',
+          chain: chainOf(review, wanted, cluster, t),
+          gates: passage.gates.map((gate) =>
+            gate.id === 'authorization' ? { ...gate, result: t('stage.mayAsk') } : gate,
+          ),
+        },
+      };
+    },
+  }));
 }

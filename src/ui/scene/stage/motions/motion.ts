@@ -1,15 +1,49 @@
 /** A motion is a fact from the trace. Its caption, its trails and what it opens all come from one function of it. */
+import type { Pod } from '../../../../kube/types/pod.ts';
+import type { PartId } from '../../../../protocol/ids.ts';
 import type { Text } from '../../../../protocol/text.ts';
+import type { Decision } from '../../../../protocol/view-state.ts';
+import type { SchedulingChanges } from '../../../../protocol/what-if.ts';
 import type { Translate } from '../../../kit/i18n.ts';
+import type { CloseUp, DecisionStage } from '../close-up-pose.ts';
 import type { Component, Field, NodeView, Passage, PodInside, RaftLogs, Trail } from '../pose.ts';
 import type { Snapshot } from '../story/snapshot.ts';
 import type { Write } from '../story/writes.ts';
 import type { ChapterName } from '../texts.ts';
 
-export interface Shot {
-  readonly chapter: ChapterName;
-  readonly what: Text;
-  readonly why: Text;
+export interface Attempt {
+  readonly scheduler: PartId;
+  readonly decision: Decision;
+  /** After a preemption, the scheduler tries the nominated node first, and checks no other if it fits. */
+  readonly isNominated: boolean;
+}
+
+export interface Deciding extends Attempt {
+  /** Empty for What if, which shows the whole decision at once. */
+  readonly plays: readonly DecisionStage[];
+}
+
+export interface UserInput {
+  /** A node's name. */
+  readonly guess?: string;
+  /** The user's changes, and the scheduler's latest answer. */
+  readonly whatIf?: { readonly changes: SchedulingChanges; readonly decision: Decision | null };
+}
+
+/** The Pod of a close-up. */
+export interface Followed
+  extends UserInput,
+    Partial<Pick<CloseUp, 'draft' | 'command' | 'isQueued' | 'notes' | 'runtime'>> {
+  readonly pod: Pod;
+  readonly deciding?: Deciding;
+  /** Its kubelet has not heard of it yet. */
+  readonly isUndelivered?: boolean;
+  /** Each kubelet says what it watches. */
+  readonly showsWatches?: boolean;
+}
+
+/** What a motion draws. */
+export interface Staging {
   /** The keys of the records that it is about. Their owners and dependents are drawn with them. */
   readonly subjects: readonly string[];
   /** Further records that must not fold away. */
@@ -28,6 +62,13 @@ export interface Shot {
   readonly logs?: RaftLogs;
   readonly openPod?: { readonly key: string; readonly inside: PodInside } | undefined;
   readonly rules?: NodeView['rules'];
+  readonly followed?: Followed | undefined;
+}
+
+export interface Shot extends Staging {
+  readonly chapter: ChapterName;
+  readonly what: Text;
+  readonly why: Text;
 }
 
 export interface Motion {
@@ -39,6 +80,8 @@ export interface Motion {
   readonly scheduled?: string | undefined;
   /** It has no further details. */
   readonly isFinal?: boolean;
+  /** Its request succeeds without a write. */
+  readonly isQuery?: boolean;
   /** Gets the cluster after the motion. */
   readonly show: (cluster: Snapshot, t: Translate) => Shot;
 }

@@ -1,133 +1,88 @@
 /** The scheduler filters and scores the nodes for one Pod. */
-import { groupBy } from '../../../../base/collections/group-by.ts';
+
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Decision } from '../../../../protocol/view-state.ts';
-import type { Translate } from '../../../kit/i18n.ts';
-import { formatMemory, milliCpuToCores, shownResourceOf } from '../../../narration/decision/captions.ts';
-import { type DecidedNode, nodesInOrder } from '../../../narration/decision/checks.ts';
-import type { SchedulingCycle } from '../../../narration/decision/cycles.ts';
-import { rejectionOf } from '../../model/rejection.ts';
-import { hasPluginText, rankedRowsOf, scoreTableOf } from '../../model/scores.ts';
-import { captionOf } from '../../story/captions.ts';
-import type { Candidate, Ranking } from '../pose.ts';
-import { isWatchEvent } from '../story/writes.ts';
-import { nameOf } from '../views/names.ts';
-import type { Motion } from './motion.ts';
-import { watchTrail } from './sender.ts';
+import { type SchedulingCycle, schedulingCyclesOf } from '../../../narration/decision/cycles.ts';
+import type { TraceWindow } from '../../../trace/trace-window.ts';
+import type { DecisionStage } from '../close-up-pose.ts';
+import type { PodLife } from '../story/pod-lives.ts';
+import { stagesOf } from '../views/decision.ts';
+import type { Attempt } from './motion.ts';
+import { instantOf, type MotionSpan, type PodMotion, podMotion, worded } from './pod-motion.ts';
+import { decisionWording } from './schedule-caption.ts';
 
-const ROWS_MAX = 4;
+const EXTENSION_POINTS: Readonly<Record<DecisionStage, readonly string[]>> = {
+  filter: ['PreFilter', 'Filter'],
+  score: ['PreScore', 'Score'],
+  choose: ['NormalizeScore', 'Reserve', 'Permit'],
+  preempt: ['PostFilter', 'preempting'],
+  unschedulable: ['PostFilter', 'unschedulable', 'PreScore', 'error'],
+};
 
-type Table = Pick<Ranking, 'candidates' | 'plugins' | 'footnote'>;
-
-function usageOf(
-  decision: Decision,
-  { capacity, freeMilliCpu, freeMemoryInBytes }: DecidedNode,
-): Candidate['usage'] {
-  const resource = shownResourceOf(decision);
-  const [field, free] =
-    resource === 'cpu'
-      ? (['milliCpu', freeMilliCpu] as const)
-      : (['memoryInBytes', freeMemoryInBytes] as const);
-  const total = capacity[field];
-  return resource === 'nothing' || total === 0
-    ? undefined
-    : { used: 1 - free / total, requested: decision.asks[field] / total };
+export function attemptOf(trace: TraceWindow, { scheduler, decision }: SchedulingCycle): Attempt {
+  const isNominated =
+    decision.nodes.length === 1 &&
+    schedulingCyclesOf(trace, `pods/${decision.pod}`).some(
+      (one) => one.decision.preemption?.chosen?.node === decision.chosen,
+    );
+  return { scheduler, decision, isNominated };
 }
 
-function amountsOf(decision: Decision, node: DecidedNode, t: Translate): string {
-  const [resource, { asks }] = [shownResourceOf(decision), decision];
-  if (resource === 'cpu')
-    return t('scene.out.cpus', {
-      asked: milliCpuToCores(asks.milliCpu),
-      free: milliCpuToCores(node.freeMilliCpu),
-    });
-  return resource === 'memory'
-    ? t('scene.out.amounts', {
-        asked: formatMemory(asks.memoryInBytes),
-        free: formatMemory(node.freeMemoryInBytes),
-      })
-    : '';
-}
-
-/** Many nodes are grouped by their verdict. */
-function filtered(decision: Decision, pod: Pod, t: Translate): Table {
-  const all = nodesInOrder(decision).map((node): Candidate => {
-    const rejection = rejectionOf(t, node, pod);
-    const verdict = rejection
-      ? ({ text: rejection.title, tone: 'bad' } as const)
-      : ({ text: t('scene.fits'), tone: 'good' } as const);
-    return {
-      name: node.name,
-      usage: usageOf(decision, node),
-      verdict,
-      detail: rejection?.detail ?? amountsOf(decision, node, t),
-    };
-  });
-  const groups = [
-    ...groupBy(all, ({ name, verdict }) => (all.length > ROWS_MAX ? verdict?.text : name)).values(),
-  ];
-  const candidates = groups.map(
-    (nodes): Candidate =>
-      nodes.length === 1
-        ? (nodes[0] as Candidate)
-        : { name: t('stage.nodes', { count: nodes.length }), verdict: nodes[0]?.verdict, detail: '' },
-  );
-  return { candidates, plugins: [], footnote: all.length === 0 ? decision.message : '' };
-}
-
-function scored(decision: Decision, t: Translate): Table {
-  const { plugins, foldedPoints, rows } = scoreTableOf(decision);
-  const best = rankedRowsOf(decision).slice(0, rows.length > ROWS_MAX ? ROWS_MAX - 1 : ROWS_MAX);
-  return {
-    candidates: rows
-      .filter((row) => best.includes(row))
-      .map(({ node, points }) => ({
-        name: node,
-        points,
-        detail: '',
-        verdict: node === decision.chosen ? { text: t('stage.chosen'), tone: 'good' } : undefined,
-      })),
-    plugins: plugins.map((plugin) =>
-      hasPluginText(plugin) ? t.say({ code: `scene.plugin.${plugin}` }) : plugin,
-    ),
-    footnote:
-      rows.length > best.length
-        ? t('stage.best', { shown: best.length, count: rows.length })
-        : foldedPoints > 0
-          ? t('scene.folded', { points: foldedPoints })
-          : '',
-  };
-}
-
+/** One motion for each stage that the cycle has reached. With `isBrief`, scoring and choosing are one. */
 export function schedulingMotions(
-  { scheduler, decision, marks }: SchedulingCycle,
+  trace: TraceWindow,
+  cycle: SchedulingCycle,
   pod: Pod,
-): readonly Motion[] {
-  const key = `pods/${decision.pod}`;
-  const isScored = decision.chosen !== '' && decision.nodes.some(({ scores }) => scores.length > 0);
-  const [atUs, event] = [decision.startedAtUs, marks[0]?.event ?? 0];
-  return (isScored ? (['filter', 'choose'] as const) : (['filter'] as const)).map((kind) => ({
-    atUs,
-    writes: [],
-    scheduled: key,
-    show(cluster, t) {
-      const arrival = cluster.trace.causesOf(event).find(isWatchEvent);
-      const table = kind === 'filter' ? filtered(decision, pod, t) : scored(decision, t);
-      return {
-        chapter: 'schedule',
-        ...captionOf({ kind, scheduler, decision, event, fromUs: atUs, untilUs: atUs }, [], {
-          pod: nameOf(pod),
-        }),
-        // With a third node in view, "the biggest difference" would be ambiguous.
-        ...(kind === 'choose' &&
-          table.candidates.length > 2 &&
-          decision.tied.length <= 1 &&
-          !decision.user && { why: { code: 'scene.schedule.score.why' } }),
-        subjects: [key],
-        topic: [`scheduling:${kind}`, key],
-        trails: kind === 'filter' && arrival?.subject === key ? watchTrail([arrival], cluster) : [],
-        scheduler: { part: scheduler, inside: { kind: 'ranking', colour: cluster.colourOf(pod), ...table } },
-      };
-    },
-  }));
+  isBrief = false,
+): readonly PodMotion[] {
+  const [attempt, stages] = [attemptOf(trace, cycle), stagesOf(cycle.decision)];
+  return stages.flatMap((stage) => {
+    const reached = cycle.marks.filter(({ point }) => EXTENSION_POINTS[stage].includes(point));
+    const [first, last] = [reached[0], reached.at(-1)];
+    const isSkipped = isBrief && stage !== 'filter' && !(stage === 'choose' && stages.includes('score'));
+    if (first === undefined || last === undefined || isSkipped) return [];
+    const plays = isBrief && stage === 'choose' ? stages.slice(1) : [stage];
+    const span = { fromUs: first.atUs, atUs: last.untilUs, event: first.event };
+    const motion = podMotion(stage, pod, span, decisionWording(stage, attempt), () => ({
+      scheduler: { part: cycle.scheduler },
+      followed: { deciding: { ...attempt, plays } },
+    }));
+    return { ...motion, attempt, scheduled: `pods/${cycle.decision.pod}` };
+  });
 }
+
+/** An unschedulable Pod is retried again and again. Only attempts with a new result or new plugins are worth a step. */
+function isNews({ decision }: SchedulingCycle, previous: SchedulingCycle | undefined): boolean {
+  if (previous === undefined || decision.chosen !== '' || decision.preemption?.chosen) return true;
+  const isWaitingForVictims = previous.decision.preemption?.chosen;
+  const reasons = (message: string) => message.split(' preemption:')[0];
+  const sources = ({ user }: Decision) => user?.runs.map(({ source }) => source).join();
+  const isDifferent =
+    reasons(decision.message) !== reasons(previous.decision.message) ||
+    sources(decision) !== sources(previous.decision);
+  return !isWaitingForVictims && isDifferent;
+}
+
+/** Every attempt of a Pod that is worth showing. */
+export function attemptMotions({ trace, cycles, pod }: PodLife): readonly PodMotion[] {
+  const motions: PodMotion[] = [];
+  let previous: SchedulingCycle | undefined;
+  for (const cycle of cycles) {
+    if (!isNews(cycle, previous)) continue;
+    const start = instantOf({ atUs: cycle.decision.startedAtUs, id: cycle.marks[0]?.event ?? 0 });
+    if (previous)
+      motions.push(
+        podMotion('retry', pod, start, worded('schedule.retry'), () => ({ followed: { isQueued: true } })),
+      );
+    motions.push(...schedulingMotions(trace, cycle, pod));
+    previous = cycle;
+  }
+  return motions;
+}
+
+export const whatIfMotion = (pod: Pod, span: MotionSpan, attempt: Attempt): PodMotion => ({
+  ...podMotion('whatIf', pod, span, worded('whatIf.ask'), () => ({
+    followed: { deciding: { ...attempt, plays: [] } },
+  })),
+  attempt,
+});

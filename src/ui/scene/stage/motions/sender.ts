@@ -88,7 +88,7 @@ const nodesOf = (parts: readonly PartId[]) =>
 export const keysOf = (writes: readonly Write[]): readonly string[] => unique(writes.map(({ key }) => key));
 
 export function writeTrail(writes: Writes, cluster: Snapshot): Trail {
-  const [{ request, before, object }] = writes;
+  const [{ request, before, object, effect }] = writes;
   const hops = [...new Set(writes.map((write) => write.request.id))];
   const verbs = unique(
     writes.map((write) =>
@@ -102,7 +102,11 @@ export function writeTrail(writes: Writes, cluster: Snapshot): Trail {
     keys: keysOf(writes),
     verb: `${verbs.length > 1 ? 'write' : verbs[0]}${writes.length > 1 ? ` ×${writes.length}` : ''}`,
     colour:
-      before === undefined && !cluster.spansApps(keysOf(writes)) ? cluster.colourOf(object) : 'var(--now)',
+      before === undefined && !cluster.spansApps(keysOf(writes))
+        ? cluster.colourOf(object)
+        : effect === 'ready'
+          ? 'var(--st-ready)'
+          : 'var(--now)',
     hops,
   };
 }

@@ -9,7 +9,7 @@ import type { Countdown } from '../pose.ts';
 import type { Snapshot } from '../story/snapshot.ts';
 import type { Write } from '../story/writes.ts';
 import { caption } from '../texts.ts';
-import { exitCodeOf, plain } from '../views/fields.ts';
+import { exitCodeOf, plain, SIGKILL_EXIT_CODE } from '../views/fields.ts';
 import { nameOf } from '../views/names.ts';
 import type { Motion, Shot } from './motion.ts';
 import { accountOf, senderOf } from './sender.ts';
@@ -19,7 +19,6 @@ import '../../cluster/texts.ts';
 const SECOND_IN_US = 1_000_000;
 /** A shorter wait is not worth a step. */
 const NOTICEABLE_IN_US = 3 * SECOND_IN_US;
-const SIGKILL_EXIT_CODE = 137;
 
 const secondsBetween = (fromUs: number, toUs: number): number => Math.round((toUs - fromUs) / SECOND_IN_US);
 

@@ -1,25 +1,22 @@
 /** What moves by itself in Live: the user's objects, and a sample of the requests. */
 import { useMemo } from 'react';
 import { glide, ramp } from '../../../diagram/easing.ts';
-import type { Point } from '../../../diagram/geometry.ts';
 import { routeThrough, withoutRepeats } from '../../../diagram/route.ts';
 import { useAtPlayhead, useSession } from '../../../session/hooks.ts';
 import { useAppColours } from '../../../widgets/objects/app-colour.ts';
 import { shortName } from '../../../widgets/objects/short-name.ts';
-import type { FlightPlan } from '../../cluster/model/flights.ts';
-import { type Flight, FLIGHT_IN_US } from '../../cluster/model/flights.ts';
+import { type Flight, FLIGHT_IN_US, type FlightPlan } from '../../cluster/model/flights.ts';
 import { REQUEST_IN_US, requestsAt, type SampledRequest } from '../../cluster/model/requests.ts';
 import { APISERVER, ETCD } from '../../cluster/model/topology.ts';
 import { LiveWebhookLeg } from '../../cluster/webhook/live.tsx';
 import { Fade, Place } from '../../shapes/basics.tsx';
-import { Envelope, RecordCargo } from '../../shapes/cargo.tsx';
-import { Trail } from '../../shapes/component.tsx';
-import { Tag } from '../../shapes/record.tsx';
+import { Envelope } from '../../shapes/cargo.tsx';
+import { WireView } from '../frame-view.tsx';
 import type { Routes } from '../layout/routes.ts';
+import { RecordCargo, TagCargo } from './cargo-view.tsx';
 
 /** No trail crosses a record. */
 const LAYERS = ['trails', 'cargo'] as const;
-const ORIGIN: Point = { x: 0, y: 0 };
 
 function Cargo({
   flight: { cargo, objectKind, name, from, patch },
@@ -28,16 +25,13 @@ function Cargo({
   readonly flight: Flight;
   readonly colour: string;
 }) {
-  if (cargo.kind === 'binding') return <Tag at={ORIGIN} text={cargo.node} widthMax={130} />;
-  if (cargo.kind === 'status')
-    return <Tag at={ORIGIN} text={cargo.word} colour={`var(--st-${cargo.status})`} widthMax={170} />;
+  if (cargo.kind === 'binding') return <TagCargo text={cargo.node} colour="var(--now)" />;
+  if (cargo.kind === 'status') return <TagCargo text={cargo.word} colour={`var(--st-${cargo.status})`} />;
   return (
     <>
       <RecordCargo kind={objectKind} name={name} colour={colour} isCopy={from === ETCD} />
-      {patch && <Tag at={{ x: 0, y: 40 }} text={shortName(patch, 24)} colour="var(--own)" scale={0.85} />}
-      {cargo.kind === 'delete' && (
-        <Tag at={{ x: 0, y: -36 }} text="DELETE" colour="var(--st-terminating)" scale={0.8} />
-      )}
+      {patch && <TagCargo y={40} text={shortName(patch, 24)} colour="var(--own)" />}
+      {cargo.kind === 'delete' && <TagCargo y={-37} text="DELETE" colour="var(--st-terminating)" />}
     </>
   );
 }
@@ -56,7 +50,8 @@ function FlyingObject({
   const { to, startUs, cargo } = flight;
   const from = flight.isAdmitted ? APISERVER : flight.from;
   const colour = useAppColours()(flight.app);
-  const route = useMemo(() => routeThrough(routes.viaHub(from, to)), [routes, from, to]);
+  const points = useMemo(() => routes.viaHub(from, to), [routes, from, to]);
+  const route = useMemo(() => routeThrough(points), [points]);
   const progress = (us - startUs) / FLIGHT_IN_US;
   const share = glide(progress, 0, 1);
   if ('uid' in cargo)
@@ -70,7 +65,9 @@ function FlyingObject({
   return (
     <Fade opacity={ramp(progress, 0, 0.12) * ramp(progress, 1, 0.88)}>
       {layer === 'trails' ? (
-        <Trail route={route} share={share} colour={colour} isWatch={from === ETCD} hasHead={false} />
+        <WireView
+          wire={{ id: flight.key, points, colour, width: 3, drawn: share, isDotted: from === ETCD }}
+        />
       ) : (
         <Place at={route.at(share)}>
           <Cargo flight={flight} colour={colour} />

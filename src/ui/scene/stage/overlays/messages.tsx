@@ -6,8 +6,8 @@ import {
   boundsOf,
   clamp,
   inflate,
-  type Point,
   point,
+  type Point,
   type Rect,
   rectAround,
   rightOf,
@@ -31,10 +31,10 @@ import { isTooFastToFollow } from '../../cluster/model/playback-speed.ts';
 import { hasOpenedInside, type StoryFrame } from '../../cluster/model/story-frame.ts';
 import { trailsAt } from '../../cluster/model/trails.ts';
 import { Place } from '../../shapes/basics.tsx';
-import { Pill, pillSizeOf, RecordCargo, recordSizeOf } from '../../shapes/cargo.tsx';
+import { Pill, pillSizeOf } from '../../shapes/cargo.tsx';
 import { Badge, Trail } from '../../shapes/component.tsx';
-import { Tag } from '../../shapes/record.tsx';
 import type { Routes } from '../layout/routes.ts';
+import { RecordCargo, recordSizeOf, TagCargo } from './cargo-view.tsx';
 import css from '../stage.module.css';
 
 const DIMMED_OPACITY = 0.15;
@@ -140,7 +140,7 @@ function Message({
           ) : (
             <Pill text={text} colour={colour} isFilled={!isAnswer(hop)} />
           )}
-          {record && <Tag at={point(0, -37)} text={text} colour={colour} scale={0.84} />}
+          {record && <TagCargo y={-37} text={text} colour={colour} />}
           {number !== undefined && (
             <Badge at={point(-width / 2 - 6, -height / 2)} number={number} shown={1} scale={0.94} />
           )}

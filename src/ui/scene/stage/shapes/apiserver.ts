@@ -2,7 +2,8 @@
 import { type Box, column, row } from '../../../diagram/box.ts';
 import type { Item } from '../../../diagram/frame.ts';
 import { elide } from '../../../diagram/measure-text.ts';
-import type { ChainLink, Component, Gate, Passage, Pose, Tone } from '../pose.ts';
+import type { ChainLink, Component, Gate, Passage, Tone } from '../pose.ts';
+import type { Pose } from '../step-pose.ts';
 import {
   bold,
   centred,

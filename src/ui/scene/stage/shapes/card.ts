@@ -48,7 +48,10 @@ export const titleSizeOf = (emphasis: Emphasis, { subject, label }: Scale): numb
   ({ subject, normal: (subject + label) / 2, muted: label })[emphasis];
 
 export function cardSurface(emphasis: Emphasis, isBroken: boolean): Surface {
-  const paint = panelSurface(emphasis !== 'muted', isBroken);
+  const paint = {
+    ...panelSurface(emphasis !== 'muted', isBroken),
+    ...(emphasis !== 'muted' && { fill: 'var(--s2)' }),
+  };
   if (emphasis === 'subject') return { ...paint, strokeWidth: 2, ...(!isBroken && { stroke: 'var(--t2)' }) };
   return emphasis === 'normal' && !isBroken ? { ...paint, stroke: LINE, strokeWidth: 1.3 } : paint;
 }

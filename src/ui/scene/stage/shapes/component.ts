@@ -19,7 +19,6 @@ import {
 } from './basics.ts';
 import type { IconName } from './icons.ts';
 import { limitsBox } from './limits.ts';
-import { rankingBox } from './ranking.ts';
 import { slotsBox } from './slots.ts';
 
 export const targetOf = ({ part, name, fault }: Component): Target => ({
@@ -39,8 +38,7 @@ function insideBox(inside: NonNullable<Component['inside']>, scale: Scale): Box 
       return slotsBox(inside, scale);
     case 'limits':
       return limitsBox(inside, scale);
-    case 'ranking':
-      return rankingBox(inside, scale);
+
     case 'countdown':
       return countdownBox(inside, scale, true);
   }

@@ -51,7 +51,7 @@ function commandLines(command: string, letters: number): readonly string[] {
   return [line.trimEnd(), ...commandLines(rest.slice(line.length), letters)];
 }
 
-function commandBox(command: string, size: number, width: number): Box {
+export function commandBox(command: string, size: number, width: number, linesMin = COMMAND_LINES): Box {
   const font = { size, isMono: true, colour: 'var(--t2)' };
   const letters = Math.max(2, Math.floor(width / measureText(' ', font)));
   const lines = commandLines(`$ ${command}`, letters);
@@ -61,7 +61,7 @@ function commandBox(command: string, size: number, width: number): Box {
       i === COMMAND_LINES - 1 && lines.length > COMMAND_LINES ? `${line.slice(0, letters - 1)}…` : line,
     );
   return column(
-    { height: COMMAND_LINES * size * LINE_HEIGHT_IN_EM },
+    { height: linesMin * size * LINE_HEIGHT_IN_EM },
     ...shown.map((line) =>
       measureText(line, font) > width ? clipped(line, size, width, font.colour) : text(line, font),
     ),
@@ -141,10 +141,7 @@ export function apiserverCard(view: ApiserverView, style: CardStyle): Box {
   );
 }
 
-export function controllersCard(view: ControllersView, style: CardStyle): Box {
-  const { scale, isLow } = style;
-  const width = innerWidthOf(style);
-  const size = Math.min(style.isEnlarged ? 48 : 34, width / view.loops.length - 4);
+export function loopsBox(loops: readonly boolean[], size: number): Box {
   const loop = (isWorking: boolean) =>
     centred(
       {
@@ -154,12 +151,19 @@ export function controllersCard(view: ControllersView, style: CardStyle): Box {
       },
       icon('controllers', size / 2, isWorking ? INK : QUIET),
     );
+  return row({ grow: 1, gap: 4, justify: 'centre' }, ...loops.map(loop));
+}
+
+export function controllersCard(view: ControllersView, style: CardStyle): Box {
+  const { scale, isLow } = style;
+  const width = innerWidthOf(style);
+  const size = Math.min(style.isEnlarged ? 48 : 34, width / view.loops.length - 4);
   const hasLoops = !isLow && view.replicas.length === 0 && view.note === undefined && size > 16;
   return column(
     cardOptions('controllers', view, style),
     cardHeader(view, scale, width),
     replicasBox(view, scale, width),
-    hasLoops && row({ grow: 1, gap: 4, justify: 'centre' }, ...view.loops.map(loop)),
+    hasLoops && loopsBox(view.loops, size),
     !isLow && activityBox(view.activity, width),
   );
 }

@@ -2,7 +2,8 @@
 import { groupBy } from '../../../../base/collections/group-by.ts';
 import { type Box, column, row, SPACER, wrapped } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
-import type { AppView, Pose, RecordView } from '../pose.ts';
+import type { AppView, RecordView } from '../pose.ts';
+import type { Pose } from '../step-pose.ts';
 import {
   centred,
   code,
@@ -28,10 +29,10 @@ export const BOUNDARY = 'boundary';
 const SHELF_MAX = 7;
 const SHEETS_MAX = 8;
 
-const sheet = (colour: string, isFailing: boolean): Box =>
+export const appSheet = (colour: string, isFailing: boolean, width = 13): Box =>
   centred(
-    { width: 13, height: 17, paint: sheetSurface(isFailing ? TONES.bad : colour) },
-    isFailing && icon('cross', 11, TONES.bad),
+    { width, height: (width * 17) / 13, paint: sheetSurface(isFailing ? TONES.bad : colour) },
+    isFailing && icon('cross', width - 2, TONES.bad),
   );
 
 export function shelf(apps: readonly AppView[], label: string): Box {
@@ -41,7 +42,7 @@ export function shelf(apps: readonly AppView[], label: string): Box {
   return row(
     { id: 'shelf', gap: 4 },
     word(label, SMALL.label),
-    ...shown.map(({ colour, failingCount }) => sheet(colour, failingCount > 0)),
+    ...shown.map(({ colour, failingCount }) => appSheet(colour, failingCount > 0)),
   );
 }
 
@@ -56,7 +57,7 @@ export function appList(apps: readonly AppView[], { label, lettersMax }: Scale):
       row(
         { gap: 3 },
         ...Array.from({ length: Math.min(SHEETS_MAX, app.podCount) }, (_, i) =>
-          sheet(app.colour, i < app.failingCount),
+          appSheet(app.colour, i < app.failingCount),
         ),
       ),
       app.podCount > SHEETS_MAX && word(`×${app.podCount}`, label),

@@ -1,8 +1,7 @@
 /** A node with its Pods. */
 import { type Box, type BoxOptions, column, row, SPACER, wrapped } from '../../../diagram/box.ts';
-import { mix } from '../../../diagram/frame.ts';
+import { mix, type Target } from '../../../diagram/frame.ts';
 import { elide } from '../../../diagram/measure-text.ts';
-import type { Target } from '../../../diagram/frame.ts';
 import type { NodeView, Note, PodView } from '../pose.ts';
 import {
   bold,
@@ -99,7 +98,7 @@ function cellBox({ pods, notes, isSubject }: NodeView, size: number, own: BoxOpt
 }
 
 /** A taint first loses its value, and the effect that its icon stands for. */
-function fittedNote(note: Note, width: number): Box {
+export function fittedNote(note: Note, width: number): Box {
   const whole = noteBox(note, SMALL.label);
   return whole.width <= width
     ? whole
@@ -159,20 +158,22 @@ function cardBox(node: NodeView, form: NodeForm, style: NodeStyle, own: BoxOptio
   );
 }
 
+export const nodeOptions = ({ name, notes, isSubject }: NodeView): BoxOptions => ({
+  id: nodeId(name),
+  paint: panelSurface(
+    isSubject,
+    notes.some(({ tone }) => tone === 'bad'),
+  ),
+  target: {
+    kind: 'object',
+    id: `nodes/${name}`,
+    label: [name, ...notes.map((note) => note.text)].join(', '),
+  },
+});
+
 export function nodeBox(node: NodeView, form: NodeForm, style: NodeStyle): Box {
   const { name, pods, notes } = node;
-  const own: BoxOptions = {
-    id: nodeId(name),
-    paint: panelSurface(
-      node.isSubject,
-      notes.some(({ tone }) => tone === 'bad'),
-    ),
-    target: {
-      kind: 'object',
-      id: `nodes/${name}`,
-      label: [name, ...notes.map((note) => note.text)].join(', '),
-    },
-  };
+  const own = nodeOptions(node);
   if (form === 'cell') return cellBox(node, style.cellSize, own);
   if (form !== 'line' && form !== 'strip') return cardBox(node, form, style, own);
   const [note] = notes;
@@ -202,3 +203,13 @@ export const agentBox = (node: string, symbol: IconName, target: Target, colour?
     },
     icon(symbol, 15, colour ?? QUIET),
   );
+
+/** Folded nodes, with their count. */
+export function cellsBox(cells: readonly Box[], width: number): Box {
+  const count = row(
+    { gap: 3, padding: [0, 2] },
+    icon('node', 13, QUIET),
+    word(`×${cells.length}`, SMALL.label),
+  );
+  return { ...wrapped(width, 2, [count, ...cells]), id: 'cells' };
+}

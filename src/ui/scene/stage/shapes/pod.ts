@@ -24,7 +24,6 @@ import {
   word,
 } from './basics.ts';
 import { valueBox } from './record.ts';
-import { startupBox } from './startup.ts';
 import { volumeBox } from './volume.ts';
 
 export type PodForm = 'block' | 'tile' | 'dot';
@@ -61,7 +60,7 @@ export const appTile = (app: string, colour: string, options: BoxOptions): Box =
     code(app.slice(0, 1).toUpperCase() + app.slice(1, 2), SMALL.label),
   );
 
-function insideBox(inside: Exclude<PodInside, { kind: 'startup' }>, colour: string, scale: Scale): Box {
+function insideBox(inside: PodInside, colour: string, scale: Scale): Box {
   if (inside.kind === 'countdown') return countdownBox(inside, scale, scale === SMALL);
 
   const copies = inside.copies.map(({ title, field, note }) =>
@@ -139,7 +138,7 @@ export function podBox(pod: PodView, form: PodForm, scale: Scale, cue: number): 
   );
   const inPod = (content: Box) =>
     column({ ...own, paint, grow: 1, padding: scale.gap, gap: scale.gap }, name, content);
-  if (inside?.kind === 'startup') return startupBox(inside, colour, scale, inPod);
+
   if (inside)
     return inPod(column({ padding: scale.gap, paint: surface(GROUND) }, insideBox(inside, colour, scale)));
   const note = state === 'failing' ? pod.status : pod.grace;

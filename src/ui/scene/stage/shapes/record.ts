@@ -22,7 +22,8 @@ import {
   word,
 } from './basics.ts';
 
-export type RecordForm = 'open' | 'card' | 'line' | 'sheet';
+/** `open` is `fields`, enlarged. */
+export type RecordForm = 'open' | 'fields' | 'card' | 'line' | 'sheet';
 
 const SLOTS_MAX = 8;
 const NOTES_MAX = 5;
@@ -92,6 +93,14 @@ function lookOf(
         ...marked('var(--nowink)'),
       );
     case 'blank':
+      if (tone !== 'plain')
+        return row(
+          {
+            padding,
+            paint: surface('var(--bg)', { stroke: 'var(--now)', strokeWidth: 2.5, isDashed: true }),
+          },
+          word(shown, subject * 0.9 + 1.3, 'var(--now)'),
+        );
       return row({ padding, paint: surface(GROUND, { stroke: QUIET, isDashed: true }) }, word(shown, label));
     case 'label':
       return row(
@@ -214,15 +223,26 @@ export function recordBox(record: RecordView, form: RecordForm, given: Scale, cu
       ...notesOf(record, scale, 3),
     );
   }
+  const isWide = form !== 'card';
   return column(
-    { ...own, padding: [padding * 0.7, padding], gap: gap - 1, width: subject * (form === 'open' ? 15 : 8) },
-    form === 'open'
-      ? row({ gap: 12 }, bold(kind, subject * 0.9, 'var(--t2)'), name, row({ width: 10 }))
+    {
+      ...own,
+      padding: [padding * 0.7, padding],
+      gap: gap - 1,
+      width: subject * { open: 15, fields: 12.5, card: 8 }[form],
+    },
+    isWide
+      ? row(
+          { gap: 12 },
+          bold(kind, Math.max(SMALL.label, subject * 0.9), 'var(--t2)'),
+          name,
+          row({ width: 10 }),
+        )
       : column({}, row({}, title((subject + label) / 2), row({ width: 14 })), name),
     ...fields
       .slice(
         0,
-        form === 'open' || first?.isPinned
+        isWide || first?.isPinned
           ? 3
           : Math.max(1, Math.min(2, fields.filter(({ look }) => look === 'stamp').length)),
       )

@@ -1,21 +1,24 @@
 /** Chooses the motions of one action, by its events and their relations, never by the name of the command. */
+import { relationsFromObject } from '../../../../kube/relations/relations.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { isReleaseSecretKey } from '../../../../protocol/helm.ts';
 import type { NoteEvent } from '../../../../protocol/trace.ts';
 import { schedulingCyclesOf } from '../../../narration/decision/cycles.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { copyMotions } from '../motions/copies.ts';
-import { gateMotions } from '../motions/gates.ts';
+import { gateMotions, reviewMotions } from '../motions/gates.ts';
 import type { Motion } from '../motions/motion.ts';
+import { commandOf } from '../motions/pod-messages.ts';
 import { proxyMotions } from '../motions/proxy.ts';
 import { comparison, countedOwnerOf, excessOf, notification } from '../motions/reconcile.ts';
 import { rolloutMotions } from '../motions/rollout.ts';
+import { startupMotions } from '../motions/runtime.ts';
 import { schedulingMotions } from '../motions/schedule.ts';
-import { placeOf } from '../motions/sender.ts';
-import { startupMotions } from '../motions/startup.ts';
+import { placeOf, writeTrail } from '../motions/sender.ts';
 import { waitBefore } from '../motions/wait.ts';
 import { remainder, writeMotion } from '../motions/write.ts';
 import { causalGroups, likenessOf, type Writes } from './causal-groups.ts';
+import { podLivesOf } from './pod-lives.ts';
 import { Snapshot } from './snapshot.ts';
 import { isApiRequest, type Write } from './writes.ts';
 
@@ -52,6 +55,50 @@ function ownPodOf(writes: readonly Write[]): Write | undefined {
   return own.length === 1 ? own[0] : undefined;
 }
 
+/** Up to the start of the Pod's first container. */
+function firstStartup(trace: TraceWindow, report: Write): readonly Motion[] {
+  const life = podLivesOf(trace, report.key).find(
+    ({ pod }) => pod.metadata.uid === report.object.metadata.uid,
+  );
+  const motions = life ? startupMotions(life, report) : [];
+  return motions.slice(0, motions.findIndex(({ kind }) => kind === 'start') + 1 || undefined);
+}
+
+/** A step that is about nothing but the user's own Pod is a close-up, as on the first page. */
+const closely =
+  (creation: Write) =>
+  (motion: Motion): Motion => ({
+    ...motion,
+    show(cluster, t) {
+      const shot = motion.show(cluster, t);
+      const { key, object } = creation;
+      const isAtGates = shot.passage?.response === '';
+      const hasRelations =
+        shot.aspect === 'relations' && relationsFromObject(cluster.index, { key, object }).length > 0;
+      if (shot.followed || shot.openPod || hasRelations || !(isAtGates || shot.subjects.join() === key))
+        return shot;
+      const followed = { pod: object as Pod, command: commandOf(cluster.trace, creation) };
+      const trails = [writeTrail([creation], cluster)];
+      if (isAtGates)
+        return {
+          ...shot,
+          trails,
+          followed: { ...followed, draft: { place: 'client', from: 'sender', to: 'exit' } },
+        };
+      return motion.writes.includes(creation)
+        ? {
+            ...shot,
+            trails,
+            followed: {
+              ...followed,
+              isUndelivered: true,
+              draft: { place: 'client', from: 'exit', to: 'etcd' },
+            },
+          }
+        : { ...shot, followed: { pod: followed.pod } };
+    },
+  });
+
 /** Returns a function that gives the motions that explain a group of writes. Each explanation is given once. */
 function explainer({
   trace,
@@ -71,7 +118,10 @@ function explainer({
       followed &&
       schedulingCyclesOf(trace, followed.key).findLast((one) => one.decision.startedAtUs <= untilUs);
     return cycle
-      ? once(`decision ${cycle.decision.chosen}`, schedulingMotions(cycle, followed.object as Pod))
+      ? once(
+          `decision ${cycle.decision.chosen}`,
+          schedulingMotions(trace, cycle, followed.object as Pod, true),
+        )
       : [];
   };
   const atClient = ([first, second]: Writes, reached: ReadonlySet<Write>) => {
@@ -88,8 +138,7 @@ function explainer({
     if (wait) return once(`wait ${first.effect}`, [wait]);
     if (place === 'client') return atClient(group, reached);
     if (place === 'scheduler') return decision(group);
-    if (place === 'nodes' && first.key === ownPod?.key)
-      return once('startup', startupMotions(trace, ownPod.event.atUs, first));
+    if (place === 'nodes' && first.key === ownPod?.key) return once('startup', firstStartup(trace, first));
     if (place !== 'controllers' || given.has('comparison') || action.code === 'root.fault') return [];
     const cluster = new Snapshot(trace, first.request.atUs, writes, reached);
     const owner = countedOwnerOf(group, cluster);
@@ -99,12 +148,15 @@ function explainer({
   };
 }
 
-/** The command's first refused request. Discovery and other reads that it can do without do not count. */
+/** The command's access review or first refused request. Discovery and other reads that it can do without do not count. */
 function refusalOf({ trace, action, untilUs }: Episode): readonly Motion[] {
   const requests = trace
     .eventsBetween(action.atUs - 1, untilUs)
     .filter(isApiRequest)
     .filter(({ id, from }) => from === 'kubectl' && trace.causesOf(id).at(-1)?.id === action.id);
+  const review = requests.findLast(({ label }) => label.includes('selfsubjectaccessreviews'));
+  const answered = review ? reviewMotions(trace, review) : [];
+  if (answered.length > 0) return answered;
   const refused = requests.filter(
     (hop) => (hop.verb !== 'GET' || hop === requests.at(-1)) && Number(trace.answerOf(hop.id)?.verb) >= 400,
   );
@@ -171,8 +223,9 @@ export function selectMotions(episode: Episode): readonly Motion[] {
   const slice = own.some(({ object }) => object.kind === 'Service')
     ? writes.findLast(({ effect }) => effect === 'endpoints')
     : undefined;
+  const [main, ownPod] = [withPromptStops(ordered).flat(), ownPodOf(writes)];
   return [
-    ...withPromptStops(ordered).flat(),
+    ...(ownPod ? main.map(closely(ownPod)) : main),
     ...(slice ? proxyMotions(trace, slice, untilUs) : []),
     ...(writes.length === 1 ? own.flatMap((write) => copyMotions(trace, write, untilUs)) : []),
   ];

@@ -1,5 +1,5 @@
 import type { StoryStep } from '../../../narration/story-step.ts';
-import type { Pose } from '../pose.ts';
+import type { Pose } from '../step-pose.ts';
 
 /** A story step that the stage draws. Its poses are computed when they are first needed. */
 export interface StageStep extends StoryStep {

@@ -1,17 +1,18 @@
 /** Turns motions into story steps, which the playhead and the caption follow. */
-import { lazy } from '../lazy.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { failedRequestsOf } from '../../../narration/outline/failed-requests.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
-import { PodStory } from '../../story/pod-story.ts';
-import type { Motion, Shot } from '../motions/motion.ts';
+import { lazy } from '../lazy.ts';
 import { gateMotions } from '../motions/gates.ts';
+import type { Motion, Shot } from '../motions/motion.ts';
 import { raftMotions } from '../motions/raft.ts';
 import { senderOf } from '../motions/sender.ts';
 import { remainder, writeMotion } from '../motions/write.ts';
-import { flatten, type Pose } from '../pose.ts';
+import { flatten } from '../pose.ts';
+import type { Pose } from '../step-pose.ts';
 import { poseOf } from '../views/pose-of.ts';
+import { PodStory } from './pod-story.ts';
 import type { Episode } from './select-motions.ts';
 import { Snapshot } from './snapshot.ts';
 import type { StageStep } from './stage-step.ts';
@@ -22,8 +23,8 @@ export const MOTION_IN_US = 100;
 const DETAILS_MAX = 30;
 
 /** The scheduling of a Pod, as its own story shows it. */
-export const decisionSteps = (trace: TraceWindow, pod: string): readonly StoryStep[] =>
-  new PodStory(pod)
+export const decisionSteps = (trace: TraceWindow, pod: string, t: Translate): readonly StoryStep[] =>
+  new PodStory(pod, t)
     .storySteps(trace)
     .filter(({ chapter }) => chapter === 'choose')
     .map(({ ending: _ending, ...step }) => step);
@@ -42,7 +43,7 @@ function detailsOf(
 ): StoryStep['details'] {
   const [first] = writes;
   if (isFinal) return undefined;
-  if (scheduled !== undefined) return () => decisionSteps(episode.trace, scheduled);
+  if (scheduled !== undefined) return () => decisionSteps(episode.trace, scheduled, t);
   if (first === undefined) return undefined;
   if (writes.length === 1) return () => stepsOf(episode, writePathOf(episode.trace, first), t, true);
   const [next, ...rest] = writes.slice(DETAILS_MAX);
@@ -55,12 +56,12 @@ function detailsOf(
 
 /** Without it, a record that only changes would seem to be created. */
 function openingOf(cluster: Snapshot, shot: Shot, previous: Pose, t: Translate): Pose | undefined {
-  const { chapter, what, why, subjects, aspect, client = {} } = shot;
+  const { subjects, aspect, client = {} } = shot;
   const drawn = new Set(flatten(previous.records).map(({ key }) => key));
   const isNeeded =
     subjects.some((key) => !drawn.has(key) && cluster.index.get(key) !== undefined) &&
     !shot.controllers?.inside;
-  return isNeeded ? poseOf(cluster, { chapter, what, why, subjects, aspect, client }, t) : undefined;
+  return isNeeded ? poseOf(cluster, { subjects, aspect, client }, t) : undefined;
 }
 
 /** With `isExact`, each step shows a true instant, including the writes that have no motion here. */
@@ -112,7 +113,7 @@ export function stepsOf(
       root: action.id,
       motionInSeconds: Math.min(
         3,
-        2 + 0.5 * trails.length + Number((shot.passage ?? shot.topic) !== undefined),
+        2 + 0.5 * trails.length + Number((shot.passage ?? shot.topic ?? shot.followed) !== undefined),
       ),
       details: detailsOf(episode, motion, t),
       poseBefore,

@@ -164,3 +164,30 @@ export function writesOf(
   }
   return withoutNoise(writes);
 }
+
+/** Every write to one object, whoever caused it. Routine ones count as status writes. */
+export function writesTo(trace: TraceWindow, key: string): readonly Write[] {
+  return trace.events
+    .filter((event): event is ObjectEvent => event.kind === 'object' && event.key === key)
+    .flatMap((event) => {
+      const request = nearestCause(trace, event, isApiRequest) as HopEvent | undefined;
+      const { before, after, object } = versionsOf(trace, event);
+      if (request === undefined || object === undefined) return [];
+      const user =
+        indexOf(trace.eventsBetween(request.atUs, event.atUs + 1)).users.get(`req ${request.id}`) ?? '';
+      const effect = effectOf(before, after, false) ?? 'status';
+      return {
+        event,
+        key,
+        before,
+        after,
+        object,
+        effect,
+        request,
+        user,
+        isOwn: request.from === 'kubectl',
+        trigger: undefined,
+        cause: undefined,
+      };
+    });
+}

@@ -111,6 +111,8 @@ export const CASES = {
   statefulset: { lines: ['kubectl apply -f db.yaml'] },
   forbidden: { lines: [READER, 'kubectl get pods --as=bob'] },
   'forbidden-verb': { lines: [READER, BIND, 'kubectl delete pod too-big --as=bob'] },
+  'can-i': { lines: [READER, BIND, 'kubectl auth can-i list pods --as=bob'] },
+  'can-i-not': { lines: [READER, BIND, 'kubectl auth can-i delete pods --as=bob'] },
   configmap: {
     lines: [
       'kubectl create configmap settings --from-literal=price=5',

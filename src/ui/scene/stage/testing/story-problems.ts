@@ -69,7 +69,9 @@ function captionProblems(step: StageStep, t: Translate): readonly string[] {
   return [
     ...names.filter((name) => !texts.some((text) => shows(text, name))).map((name) => `${name} is not drawn`),
     ...(isActorDrawn ? [] : [`${actor} is not drawn`]),
-    ...(hasNews || step.pose().trails.length > 0 || step.ending ? [] : ['nothing new is drawn']),
+    ...(hasNews || step.pose() === step.poseBefore() || step.pose().trails.length > 0 || step.ending
+      ? []
+      : ['nothing new is drawn']),
   ];
 }
 
@@ -82,6 +84,9 @@ function layoutProblems(step: StageStep): readonly string[] {
     const frame = layout(pose, area);
     const hasSubject =
       step.lights.length === 0 ||
+      textsOf(frame).some(
+        (text) => pose.closeUp && (text === pose.closeUp.pod.name || shows(text, pose.closeUp.pod.app)),
+      ) ||
       frame.items.some(({ parent, paint }) => paint?.kind === 'text' && subjects.includes(parent));
     return [...frameProblems(frame, area), ...(hasSubject ? [] : ['no subject has its name'])].map(
       (problem) => `${name}: ${problem}`,
@@ -94,12 +99,15 @@ export function storyProblems(
   steps: readonly StoryStep[],
   t: Translate,
 ): readonly string[] {
+  // A later step may show a request again.
   const stepOfRequest = new Map(
-    steps.flatMap((step, i) =>
-      (isStageStep(step) ? step.pose().trails.filter(({ kind }) => kind === 'write') : []).flatMap(
-        ({ hops }) => hops.map((id) => [id, i] as const),
-      ),
-    ),
+    steps
+      .flatMap((step, i) =>
+        (isStageStep(step) ? step.pose().trails.filter(({ kind }) => kind === 'write') : []).flatMap(
+          ({ hops }) => hops.map((id) => [id, i] as const),
+        ),
+      )
+      .toReversed(),
   );
   return steps.flatMap((step, i) => {
     const problems: string[] = [];

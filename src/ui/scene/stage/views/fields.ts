@@ -85,6 +85,8 @@ export function statusField(object: KubeObject): Field | undefined {
   return { ...plain('status', status.word), tone };
 }
 
+export const SIGKILL_EXIT_CODE = 137;
+
 export const exitCodeOf = (pod: Pod): number | undefined => {
   const codes = (pod.status?.containerStatuses ?? []).flatMap(
     ({ state }) => state?.terminated?.exitCode ?? [],

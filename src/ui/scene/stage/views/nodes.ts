@@ -12,7 +12,7 @@ import { compareNames } from '../../../narration/decision/checks.ts';
 import { nodeStateAt } from '../../cluster/model/node-state.ts';
 import { isKubeletUnreachable, partFaultOn } from '../../cluster/model/part-fault.ts';
 import { nodeView } from '../../cluster/model/pod-view.ts';
-import type { Shot } from '../motions/motion.ts';
+import type { Staging } from '../motions/motion.ts';
 import type { NodeView, Note, PodState, PodView } from '../pose.ts';
 import { isFailing } from '../story/effect.ts';
 import { taintsOf } from '../story/field-changes.ts';
@@ -71,7 +71,7 @@ function graceOf({ metadata, spec, status }: Pod, { trace, us }: Snapshot, t: Tr
 /** `apps` are the ids of the apps whose records are open in etcd. */
 export function nodeViews(
   cluster: Snapshot,
-  shot: Shot | undefined,
+  shot: Staging | undefined,
   apps: ReadonlySet<string>,
   t: Translate,
 ): readonly NodeView[] {

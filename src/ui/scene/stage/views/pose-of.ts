@@ -4,10 +4,12 @@ import { appOf, isSystemObject, isWorkload } from '../../../../kube/relations/ap
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { partFaultOn } from '../../cluster/model/part-fault.ts';
-import type { Shot } from '../motions/motion.ts';
-import { type AppView, type Component, flatten, type Pose } from '../pose.ts';
+import type { Staging } from '../motions/motion.ts';
+import { type AppView, type Component, flatten } from '../pose.ts';
+import type { Pose } from '../step-pose.ts';
 import { isFailing, isUnschedulable } from '../story/effect.ts';
 import type { Snapshot } from '../story/snapshot.ts';
+import { closeUpOf, followedRecord } from './close-up.ts';
 import { nodeViews } from './nodes.ts';
 import { RecordTrees } from './records.ts';
 
@@ -30,7 +32,12 @@ export function appsOf(cluster: Snapshot): readonly AppView[] {
 const BUILT_IN = /^(?:events|endpoints)[./]|^serviceaccounts\/.*\/default$|\/kube-root-ca\.crt$/;
 
 /** A namespace that is being deleted is a boundary around what is left in it. */
-function recordsOf(cluster: Snapshot, shot: Shot, t: Translate): Pick<Pose, 'records' | 'boundary'> {
+function recordsOf(cluster: Snapshot, shot: Staging, t: Translate): Pick<Pose, 'records' | 'boundary'> {
+  const { followed } = shot;
+  if (followed)
+    return {
+      records: new RecordTrees(cluster, shot, t).leaves().map((record) => followedRecord(record, followed)),
+    };
   const [key = '', ...others] = cluster.written.filter((one) => one.startsWith('namespaces/'));
   const { name, deletionTimestamp } = cluster.index.get(key)?.metadata ?? {};
   if (!deletionTimestamp || others.length > 0) return { records: new RecordTrees(cluster, shot, t).roots() };
@@ -54,7 +61,7 @@ function recordsOf(cluster: Snapshot, shot: Shot, t: Translate): Pick<Pose, 'rec
 }
 
 /** Without a shot, the cluster is at rest. */
-export function poseOf(cluster: Snapshot, shot: Shot | undefined, t: Translate): Pose {
+export function poseOf(cluster: Snapshot, shot: Staging | undefined, t: Translate): Pose {
   const { trace, us } = cluster;
   const parts = trace.parts();
   // Replicas are drawn as one component.
@@ -79,6 +86,7 @@ export function poseOf(cluster: Snapshot, shot: Shot | undefined, t: Translate):
       .map((object) => appOf(object).id),
   );
   const apps = appsOf(cluster).filter(({ id }) => !ownApps.has(id));
+  const nodes = nodeViews(cluster, shot, ownApps, t);
   return {
     client: component('kubectl', shot?.client),
     etcd: component('etcd'),
@@ -90,7 +98,8 @@ export function poseOf(cluster: Snapshot, shot: Shot | undefined, t: Translate):
     ownsLabel: t('stage.owns'),
     apps,
     appsLabel: t('stage.otherApps', { count: apps.length }),
-    nodes: nodeViews(cluster, shot, ownApps, t),
+    nodes,
+    closeUp: shot?.followed && closeUpOf(cluster, shot.followed, nodes, t),
     trails: shot?.trails ?? [],
     logs: shot?.logs,
     passage: shot?.passage,

@@ -5,8 +5,9 @@ import { centreOf, type Point, point, rectAround } from '../../../../diagram/geo
 import { routeThrough } from '../../../../diagram/route.ts';
 import { useText } from '../../../../kit/i18n.ts';
 import { Fade, Place } from '../../../../scene/shapes/basics.tsx';
-import { Pill, RecordCargo } from '../../../../scene/shapes/cargo.tsx';
+import { Pill } from '../../../../scene/shapes/cargo.tsx';
 import { Trail } from '../../../../scene/shapes/component.tsx';
+import { RecordCargo } from '../../../../scene/stage/overlays/cargo-view.tsx';
 import { nameIn } from '../steps/captions.ts';
 import type { ControllerStep } from '../steps/steps.ts';
 import { Key, Note } from './cards.tsx';

@@ -1,0 +1,98 @@
+/** Invisible HTML controls over what the frame has drawn: the nodes for a guess, and What if's slider and switches. */
+import type { CSSProperties } from 'react';
+import type { Frame } from '../diagram/frame.ts';
+import { useText } from '../kit/i18n.ts';
+import type { NodeView } from './stage/pose.ts';
+import type { DecisionView } from './stage/close-up-pose.ts';
+import { nodeId } from './stage/shapes/node.ts';
+import { SLIDER } from './stage/shapes/scheduler-view.ts';
+import { switchId } from './stage/views/decision.ts';
+import type { WhatIf } from './use-what-if.ts';
+import css from './scene.module.css';
+
+const STEP_IN_MILLI_CPU = 100;
+
+function placeIn({ items }: Frame, id: string): CSSProperties | undefined {
+  const at = items.find((item) => item.id === id)?.rect;
+  return at && { left: at.x, top: at.y, width: at.width, height: at.height };
+}
+
+interface GuessProps {
+  readonly frame: Frame;
+  readonly nodes: readonly NodeView[];
+  /** The guessed node, or empty. */
+  readonly guess: string;
+  readonly onGuess: (node: string) => void;
+}
+
+export function GuessControls({ frame, nodes, guess, onGuess }: GuessProps) {
+  const t = useText();
+  return (
+    <div className={css.controls}>
+      {nodes.map(({ name }) => (
+        <button
+          key={name}
+          type="button"
+          className={css.target}
+          style={placeIn(frame, nodeId(name))}
+          title={name}
+          aria-label={t('decision.guess.choose', { node: name })}
+          aria-pressed={name === guess}
+          onClick={() => onGuess(name)}
+        />
+      ))}
+    </div>
+  );
+}
+
+interface WhatIfProps {
+  readonly frame: Frame;
+  readonly view: DecisionView;
+  readonly whatIf: WhatIf;
+}
+
+export function WhatIfControls({
+  frame,
+  view: { candidates, slider },
+  whatIf: { changes, change },
+}: WhatIfProps) {
+  const t = useText();
+  const toggle = (field: 'tainted' | 'cordoned', node: string) => {
+    const own = placeIn(frame, switchId(field, node));
+    // In a funnel, a node is its own switch.
+    const style = own ?? (field === 'tainted' ? placeIn(frame, nodeId(node)) : undefined);
+    const isOn = changes[field].includes(node);
+    const names = isOn ? changes[field].filter((one) => one !== node) : [...changes[field], node];
+    return (
+      style && (
+        <button
+          key={switchId(field, node)}
+          type="button"
+          className={css.target}
+          data-switch={own && true}
+          style={style}
+          aria-label={t(`scene.whatIf.${field}.label`, { node })}
+          aria-pressed={isOn}
+          onClick={() => change({ ...changes, [field]: names })}
+        />
+      )
+    );
+  };
+  return (
+    <div className={`${css.controls} nopan`}>
+      <div className={css.slider} style={placeIn(frame, SLIDER)}>
+        <input
+          type="range"
+          min={0}
+          max={slider?.maxInMilliCpu}
+          step={STEP_IN_MILLI_CPU}
+          value={changes.milliCpu}
+          aria-label={t('scene.whatIf.slider')}
+          aria-valuetext={slider?.text}
+          onChange={({ target }) => change({ ...changes, milliCpu: target.valueAsNumber })}
+        />
+      </div>
+      {candidates.flatMap(({ name }) => [toggle('tainted', name), toggle('cordoned', name)])}
+    </div>
+  );
+}

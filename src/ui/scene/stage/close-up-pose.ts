@@ -1,0 +1,133 @@
+/** What a pose adds while it follows one Pod: the nodes' tracks, the scheduler's view, or the Pod's open node. */
+
+import type { Emphasis } from './cluster-pose.ts';
+import type { Field, NodeView, Note, Place, PodState } from './pose.ts';
+
+/** A Pod, or several that are counted. Shares and lengths are fractions of the longest track. */
+export interface TrackBlock {
+  readonly key: string;
+  readonly name: string;
+  readonly note: string;
+  readonly label: string;
+  readonly colour: string;
+  readonly share: number;
+  readonly state: PodState;
+  readonly emphasis: Emphasis;
+}
+
+export interface Track {
+  readonly length: number;
+  /** The share of one CPU, or 0 if width means nothing. */
+  readonly unit: number;
+  readonly blocks: readonly TrackBlock[];
+  /** The share that the followed Pod needs. */
+  readonly request: number;
+}
+
+export interface TrackedNode extends NodeView {
+  readonly track: Track;
+  /** The ways to write its capacity, fullest first. */
+  readonly amounts: readonly string[];
+  readonly runtime: string;
+  /** Beside its kubelet. */
+  readonly remark: Note | undefined;
+  /** Set on the node that the user has guessed. */
+  readonly guess: string | undefined;
+}
+
+export type DecisionStage = 'filter' | 'score' | 'choose' | 'preempt' | 'unschedulable';
+
+export interface Switch {
+  readonly id: string;
+  readonly text: string;
+  readonly isOn: boolean;
+}
+
+/** A node in the scheduler's cache. */
+export interface Candidate {
+  readonly name: string;
+  readonly track: Track;
+  readonly free: string;
+  /** The labels and Pods that the Pod's constraints refer to. */
+  readonly facts: string;
+  /** The resources that the track does not show. */
+  readonly gauges: readonly { readonly name: string; readonly track: Track }[];
+  /** Its tone is plain if the node was not checked. */
+  readonly verdict: Note;
+  readonly detail: string;
+  /** A taint's effect, or the word for a cordon. */
+  readonly barrier: string | undefined;
+  /** One for each plugin, once the node has been scored. */
+  readonly points: readonly { readonly value: number; readonly text: string }[];
+  readonly victims: readonly TrackBlock[];
+  readonly isChosen: boolean;
+  readonly switches: readonly Switch[];
+}
+
+export interface DecisionView {
+  readonly title: string;
+  /** The stages that have been reached, and those among them that this step plays. */
+  readonly stages: readonly DecisionStage[];
+  readonly plays: readonly DecisionStage[];
+  readonly candidates: readonly Candidate[];
+  readonly plugins: readonly { readonly meaning: string; readonly name: string; readonly isOwn: boolean }[];
+  readonly footnote: string;
+  /** The chosen node, or why there is none. */
+  readonly result: Note | undefined;
+  /** Why the guessed node won or lost. */
+  readonly feedback: string;
+  readonly slider:
+    | { readonly share: number; readonly maxInMilliCpu: number; readonly text: string }
+    | undefined;
+  readonly words: { readonly nodes: string; readonly feasible: string };
+}
+
+export interface RuntimeView {
+  readonly action: 'sandbox' | 'pull' | 'start' | 'stop' | 'probe';
+  readonly hasFailed: boolean;
+  /** The kubelet's calls so far. The last one is the step's. */
+  readonly calls: readonly Note[];
+  readonly sandbox: Field;
+  /** One without a name is an empty slot. */
+  readonly containers: readonly {
+    readonly name: string;
+    readonly state: PodState;
+    readonly note: string;
+    readonly isSubject: boolean;
+  }[];
+  readonly image: { readonly name: string; readonly note: string; readonly registry: string } | undefined;
+}
+
+/** Where a new Pod's record is: at its sender, in front of the gates, past them, or in etcd. */
+export const STOPS = ['sender', 'entrance', 'exit', 'etcd'] as const;
+export type Stop = (typeof STOPS)[number];
+
+export interface Draft {
+  readonly place: Place;
+  readonly from: Stop;
+  readonly to: Stop;
+}
+
+export interface CloseUp {
+  readonly pod: {
+    readonly key: string;
+    readonly kind: string;
+    readonly name: string;
+    readonly app: string;
+    readonly colour: string;
+  };
+  readonly nodes: readonly TrackedNode[];
+  readonly command: string;
+  readonly draft: Draft | undefined;
+  /** The scheduler's queue holds a copy of the record. */
+  readonly isQueued: boolean;
+  readonly notes: Readonly<Partial<Record<'etcd' | 'apiserver' | 'scheduler' | 'kubelet', Note>>>;
+  readonly decision: DecisionView | undefined;
+  readonly runtime: RuntimeView | undefined;
+  readonly words: Readonly<Record<'plane' | 'queue' | 'cpu' | 'request', string>>;
+}
+
+export const decisionSubject = (stage: DecisionStage): string => `scheduling:${stage}`;
+
+/** More nodes are a funnel, whose tracks always show CPU. */
+export const CANDIDATE_ROWS_MAX = 3;

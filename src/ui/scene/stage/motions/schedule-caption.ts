@@ -1,0 +1,67 @@
+/** The captions of a scheduling decision. */
+
+import type { Decision } from '../../../../protocol/view-state.ts';
+import { nodesInOrder, passesFilters } from '../../../narration/decision/checks.ts';
+import type { DecisionStage } from '../close-up-pose.ts';
+import { decidingPluginOf, hasPluginText } from '../views/scores.ts';
+import type { Attempt } from './motion.ts';
+import { pluginWordingOf } from './plugin-caption.ts';
+import { worded, type Wording } from './pod-motion.ts';
+
+function filterWording(decision: Decision): Wording {
+  const rejected = nodesInOrder(decision).filter((node) => !passesFilters(node));
+  const count = decision.nodes.length;
+  const params = { count, rejected: rejected.length, node: rejected[0]?.name ?? '' };
+  if (count === 0) return ['schedule.filter.early', 'schedule.message', { message: decision.message }];
+  const isAboutResources = rejected.some(({ filters }) => filters.at(-1)?.lacks !== undefined);
+  const why = isAboutResources ? 'schedule.filter.requests' : 'schedule.filter.why';
+  if (count < decision.nodesInAll && rejected.length === 0) return ['schedule.filter.subset', why, params];
+  if (rejected.length === 0) return ['schedule.filter.all', why, params];
+  if (rejected.length === count) return ['schedule.filter.none', why, params];
+  return [rejected.length === 1 ? 'schedule.filter.one' : 'schedule.filter.some', why, params];
+}
+
+function chooseWording(decision: Decision): Wording {
+  const params = { node: decision.chosen, count: decision.tied.length };
+  if (decision.tied.length > 1) return worded('schedule.tie', params);
+  const plugin = decidingPluginOf(decision);
+  if (plugin === undefined) return worded('schedule.only', params);
+  const hasRequests = decision.asks.milliCpu + decision.asks.memoryInBytes > 0;
+  if (plugin === 'NodeResourcesFit' && !hasRequests)
+    return ['schedule.choose', 'schedule.choose.defaults', params];
+  return [
+    'schedule.choose',
+    `schedule.choose.${hasPluginText(plugin) ? plugin : 'other'}`,
+    { ...params, plugin },
+  ];
+}
+
+function preemptWording({ preemption }: Decision): Wording {
+  return worded('schedule.preempt', {
+    node: preemption?.chosen?.node ?? '',
+    count: preemption?.chosen?.pods.length ?? 0,
+  });
+}
+
+function usualWording(stage: DecisionStage, { decision, isNominated }: Attempt): Wording {
+  switch (stage) {
+    case 'filter':
+      return isNominated
+        ? worded('schedule.filter.nominated', { node: decision.chosen })
+        : filterWording(decision);
+    case 'score':
+      return worded('schedule.score', { count: decision.nodes.filter(passesFilters).length });
+    case 'choose':
+      return chooseWording(decision);
+    case 'preempt':
+      return preemptWording(decision);
+    case 'unschedulable':
+      return worded('schedule.pending');
+  }
+}
+
+export function decisionWording(stage: DecisionStage, attempt: Attempt): Wording {
+  const [usualWhat, usualWhy, usual] = usualWording(stage, attempt);
+  const { what = usualWhat, why = usualWhy, params } = pluginWordingOf(stage, attempt.decision) ?? {};
+  return [what, why, { ...usual, ...params }];
+}

@@ -1,0 +1,34 @@
+/** The things that travel: a record, a watch copy of it, and a changed value. */
+
+import { type Box, column, row } from '../../../diagram/box.ts';
+import { elide } from '../../../diagram/measure-text.ts';
+import type { RecordView } from '../pose.ts';
+import { bold, code, inkOf, type Scale, surface, word } from './basics.ts';
+import { sheetSurface } from './record.ts';
+
+export const CARGO = { draft: 'cargo:draft', copy: 'cargo:copy', tag: 'cargo:tag' } as const;
+
+export function paperBox(
+  id: string,
+  { kind, name, colour }: Pick<RecordView, 'kind' | 'name' | 'colour'>,
+  scale: Scale,
+  detail = '',
+): Box {
+  return column(
+    {
+      id,
+      padding: [scale.gap * 0.7, scale.padding * 0.8],
+      width: scale.subject * 3.4,
+      paint: { ...sheetSurface(colour, 0.14), strokeWidth: 2, isDashed: id === CARGO.copy },
+    },
+    row({}, word(kind, scale.label, 'var(--t2)'), row({ width: 12 })),
+    code(name, scale.subject, inkOf(colour)),
+    detail !== '' && bold(detail, scale.label),
+  );
+}
+
+export const tagBox = (value: string, colour: string, size: number): Box =>
+  row(
+    { id: CARGO.tag, padding: [size * 0.2, size * 0.45], paint: surface(colour) },
+    code(elide(value, 26), size, 'var(--nowink)'),
+  );

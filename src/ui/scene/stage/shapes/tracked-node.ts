@@ -1,0 +1,133 @@
+/** The forms of a node that have a track. */
+
+import { type Box, type Child, column, firstFitting, row, SPACER } from '../../../diagram/box.ts';
+import { elide } from '../../../diagram/measure-text.ts';
+import { nodeNameOfPart, partRoleOf } from '../../../narration/captions/caption-names.ts';
+import type { TrackedNode } from '../close-up-pose.ts';
+import type { Emphasis } from '../cluster-pose.ts';
+import {
+  bold,
+  clipped,
+  failureMark,
+  icon,
+  INK,
+  LINE,
+  QUIET,
+  type Scale,
+  SMALL,
+  surface,
+  word,
+} from './basics.ts';
+import { cardSurface, partId, wrappedNote } from './card.ts';
+import type { IconName } from './icons.ts';
+import { fittedNote, nodeOptions, type NodeStyle } from './node.ts';
+import { trackBox } from './track.ts';
+
+/** `full` has its programs, and `line` has the name beside the track. */
+export type TrackedForm = 'full' | 'low' | 'line';
+
+export const trackInsetOf = ({ padding }: Scale): number => padding * 1.3;
+
+export const programBox = (part: string, symbol: IconName, size: number, isLit: boolean): Box =>
+  row(
+    {
+      id: partId(part),
+      gap: size * 0.35,
+      padding: [size * 0.3, size * 0.5],
+      target: { kind: 'part', id: part, label: `${partRoleOf(part)} (${nodeNameOfPart(part)})` },
+      paint: surface('var(--s3)', {
+        radius: size / 2,
+        stroke: isLit ? 'var(--now)' : LINE,
+        strokeWidth: isLit ? 1.8 : 1,
+      }),
+    },
+    icon(symbol, size, isLit ? INK : 'var(--t2)'),
+    word(partRoleOf(part), size, isLit ? INK : 'var(--t2)'),
+  );
+
+export const nodeTitle = (name: string, size: number, colour = INK): Box =>
+  row({ gap: size * 0.4 }, icon('node', size, colour), bold(elide(name, 16), size, colour));
+
+const guessBox = ({ guess }: TrackedNode, { label }: Scale): Child =>
+  guess !== undefined &&
+  row(
+    { padding: [1, 9], paint: surface('var(--now)', { radius: label }) },
+    bold(guess, label, 'var(--nowink)'),
+  );
+
+function programsBox({ name, runtime, remark, agent }: TrackedNode, { label }: Scale, width: number): Box {
+  const kubelet = programBox(`kubelet/${name}`, 'kubelet', label, agent !== undefined);
+  const both = row(
+    {},
+    kubelet,
+    ...(runtime === ''
+      ? []
+      : [
+          row({ width: label, height: 1.5, paint: surface(LINE) }),
+          programBox(`${runtime}/${name}`, 'container', label, false),
+        ]),
+  );
+  if (remark === undefined) return both.width <= width ? both : row({}, kubelet);
+  const note = (size: number) =>
+    remark.tone === 'plain'
+      ? clipped(remark.text, size, width, agent ? 'var(--now)' : QUIET)
+      : wrappedNote(remark, size, width);
+  const forms = [
+    ...(remark.tone === 'plain' ? [] : [row({ gap: 10 }, both, note(label))]),
+    row({ gap: 10 }, kubelet, note(label)),
+    column({ align: 'start' }, kubelet, note(SMALL.label)),
+  ];
+  return firstFitting(forms, { width }, (form) => form);
+}
+
+/** A Pod that has no block of its own must not take its failure with it. */
+const hidesFailure = ({ pods, track }: TrackedNode): boolean =>
+  pods.some(({ state }) => state === 'failing') && track.blocks.every(({ state }) => state !== 'failing');
+
+export function trackedNodeBox(
+  node: TrackedNode,
+  form: TrackedForm,
+  emphasis: Emphasis,
+  { scale, width: outer, cue }: NodeStyle,
+): Box {
+  const { name, notes, track, amounts, remark } = node;
+  const inset = trackInsetOf(scale);
+  const width = outer - 2 * inset;
+  const own = {
+    ...nodeOptions(node),
+    width: outer,
+    grow: 1,
+    paint: cardSurface(
+      node.guess ? 'subject' : emphasis,
+      [...notes, remark].some((note) => note?.tone === 'bad'),
+    ),
+  };
+  const colour = emphasis === 'muted' ? QUIET : INK;
+  const marks = [hidesFailure(node) && failureMark(14), notes[0] && wrappedNote(notes[0], SMALL.label, 0)];
+  if (form === 'line') {
+    const title = row(
+      { gap: 4, width: scale.label * 4.5 },
+      bold(elide(name, 9), scale.label, colour),
+      ...marks,
+    );
+    return row(
+      { ...own, padding: [3, inset] },
+      title,
+      trackBox(name, track, { width: width - title.width, height: 24 }, SMALL, cue),
+    );
+  }
+  const title = nodeTitle(name, width > 200 ? scale.subject : scale.label, colour);
+  const named = [marks[0], ...notes.slice(0, 1).map((note) => fittedNote(note, width - title.width - 34))];
+  const ends = [...amounts.map((amount) => word(amount, scale.label)), undefined].map(
+    (amount) => guessBox(node, scale) || amount,
+  );
+  const headers = [named, marks].flatMap((remarks) =>
+    [...ends, undefined].map((end) => row({ gap: 6 }, title, ...remarks, SPACER, end)),
+  );
+  return column(
+    { ...own, padding: [scale.gap, inset], gap: scale.gap, justify: 'centre' },
+    firstFitting(headers, { width }, (header) => header),
+    trackBox(name, track, { width, height: scale.subject * (form === 'full' ? 2.7 : 2) }, scale, cue),
+    form === 'full' && programsBox(node, scale, width),
+  );
+}
