@@ -14,6 +14,8 @@ export interface Surface {
   readonly hatch?: string;
   /** It appears by growing to the right. */
   readonly isGrowing?: boolean;
+  /** The share of a rectangle's width from one vertical gridline to the next. */
+  readonly division?: number;
 }
 
 export interface TextStyle extends Font {

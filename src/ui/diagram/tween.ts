@@ -148,7 +148,11 @@ function wireTween(wire: Wire, old: Wire | undefined): Tween<Wire> {
     if (old?.points.length !== wire.points.length)
       return progress <= start ? undefined : { ...wire, drawn: glide(progress, start, end) };
     const moved = movedAt(progress);
-    return { ...wire, points: wire.points.map((to, i) => lerpPoint(old.points[i] ?? to, to, moved)) };
+    return {
+      ...wire,
+      ...(wire.junction && old.junction && { junction: lerpPoint(old.junction, wire.junction, moved) }),
+      points: wire.points.map((to, i) => lerpPoint(old.points[i] ?? to, to, moved)),
+    };
   };
 }
 

@@ -31,6 +31,8 @@ export interface TrackedNode extends NodeView {
   readonly runtime: string;
   /** Beside its kubelet. */
   readonly remark: Note | undefined;
+  /** The copy that its kubelet has just received. */
+  readonly received: Pick<TrackBlock, 'name' | 'colour'> | undefined;
   /** Set on the node that the user has guessed. */
   readonly guess: string | undefined;
 }

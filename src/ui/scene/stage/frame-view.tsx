@@ -29,6 +29,12 @@ function hatchPath({ x, y, width, height }: Rect): string {
   }).join('');
 }
 
+const gridPath = ({ x, y, width, height }: Rect, division: number): string =>
+  Array.from(
+    { length: Math.ceil(1 / division - 1.01) },
+    (_, i) => `M${x + (i + 1) * division * width} ${y}v${height}`,
+  ).join('');
+
 function SurfaceView({ paint, rect }: { readonly paint: Surface; readonly rect: Rect }) {
   const { kind, fill, stroke, strokeWidth, isDashed, hatch } = paint;
   const { x, y, width, height } = rect;
@@ -38,6 +44,7 @@ function SurfaceView({ paint, rect }: { readonly paint: Surface; readonly rect: 
     return (
       <>
         <rect {...rect} rx={Math.min(paint.radius ?? 0, width / 2, height / 2)} {...look} />
+        {paint.division && <path d={gridPath(rect, paint.division)} stroke={stroke} />}
         {stripes}
       </>
     );

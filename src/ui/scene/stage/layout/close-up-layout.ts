@@ -55,13 +55,13 @@ function waysOf(lanes: Lanes, { draft }: CloseUp, [trail]: readonly Wire[]): Rea
 function cargoOf(
   lanes: Lanes,
   { trails, records }: Pose,
-  { draft, pod, isQueued }: CloseUp,
+  { draft, pod }: CloseUp,
   wires: readonly Wire[],
 ): readonly Item[] {
   const { scale } = lanes.form;
   if (draft)
     return draft.to === 'etcd' ? carried(paperBox(CARGO.draft, pod, scale), draftWay(lanes, draft)) : [];
-  if (isQueued || trails.length > 2) return [];
+  if (lanes.find(CARGO.copy) || trails.length > 2) return [];
   const stamp = records[0]?.fields.find(
     ({ look, name }) => look === 'stamp' && /^(?:nodeName|status|phase)$/.test(name),
   );

@@ -5,7 +5,7 @@ import type { Item } from '../../../diagram/frame.ts';
 import { bottomOf, boundsOf, centreOf, point, rect, type Rect, rightOf } from '../../../diagram/geometry.ts';
 import { CHANGE_SHARE } from '../../../diagram/tween.ts';
 import { CANDIDATE_ROWS_MAX, type CloseUp, type DecisionView } from '../close-up-pose.ts';
-import { GROUND, LINE, surface, tint } from '../shapes/basics.ts';
+import { GROUND, LINE, surface, tint, TONES } from '../shapes/basics.ts';
 import { spillId, verdictCue } from '../shapes/candidates.ts';
 import { CARGO } from '../shapes/cargo.ts';
 import { SCHEDULER_VIEW, VIEW_SURFACE } from '../shapes/scheduler-view.ts';
@@ -78,6 +78,13 @@ export function trials(lanes: Lanes, view: DecisionView, { app, colour }: CloseU
   });
 }
 
+/** Where the node's capacity ends. */
+const limitLine = ({ id, rect: at, cue = 0 }: Item): readonly Item[] =>
+  arrange(
+    row({ id: `${id}:limit`, cue, paint: surface(TONES.bad) }),
+    rect(at.x - 2, at.y - 7, 4, at.height + 14),
+  );
+
 export function withDecisionMarks(lanes: Lanes, view: DecisionView): readonly Item[] {
   const spills = new Map(
     view.candidates.map(({ name }) => [overflowId(name), lanes.rectOf(spillId(name)).width]),
@@ -88,6 +95,7 @@ export function withDecisionMarks(lanes: Lanes, view: DecisionView): readonly It
       : { ...item, parent: SCHEDULER_VIEW, rect: { ...item.rect, width: item.rect.width + spill } };
   return [
     ...lanes.items.map((item) => spilled(item, spills.get(item.id))),
+    ...lanes.items.filter(({ id }) => spills.has(id)).flatMap(limitLine),
     ...neck(lanes),
     ...ribbons(lanes, view),
   ];

@@ -63,7 +63,7 @@ export class Lanes {
   /** From a sender to kube-apiserver's entrance. */
   entry(place: Place): Path {
     const { apiserver, busY } = this;
-    const [end, client] = [point(apiserver.x + 10, busY), this.find('client')];
+    const [end, client] = [point(apiserver.x + 14, busY), this.find('client')];
     if (place === 'controllers') return [point(end.x, this.rectOf(place).y), end];
     if (client === undefined || !this.form.isStacked) return [point(client ? rightOf(client) : 0, busY), end];
     const [x, { y }] = [client.x - 8, centreOf(client)];
@@ -82,12 +82,13 @@ export class Lanes {
   }
 }
 
+/** Each ends in a port of kube-apiserver, so that none seems to pass through. */
 export function idleLanes(lanes: Lanes, { nodes, decision, runtime }: CloseUp): readonly Wire[] {
   if (lanes.find('apiserver') === undefined) return [];
   const { apiserver } = lanes;
   const hub = lanes.hubOf();
   const isFolded = (decision ?? runtime) !== undefined;
-  const isOpen = isFolded || lanes.find(stopId('exit')) !== undefined;
+  const exit = point(rightOf(apiserver), hub.y);
   const down = (id: string, x: number, y: number): Path =>
     lanes.find(id) ? [point(x, y), point(x, lanes.rectOf(id).y)] : [];
   const toNodes = new Map(
@@ -98,10 +99,10 @@ export function idleLanes(lanes: Lanes, { nodes, decision, runtime }: CloseUp): 
   );
   const paths: readonly (readonly [string, Path])[] = [
     ['bus', isFolded ? [] : [...lanes.entry('client'), hub]],
-    ['etcd', [point(hub.x, bottomOf(lanes.rectOf('etcd'))), hub]],
-    ['controllers', down('controllers', apiserver.x + 10, bottomOf(apiserver))],
-    ['scheduler', down('scheduler', hub.x, isOpen && !isFolded ? bottomOf(apiserver) : hub.y)],
-    ...[...toNodes.values()].map((name) => [`node:${name}`, lanes.toNode(name, hub)] as const),
+    ['etcd', [point(hub.x, bottomOf(lanes.rectOf('etcd'))), point(hub.x, apiserver.y)]],
+    ['controllers', down('controllers', apiserver.x + 14, bottomOf(apiserver))],
+    ['scheduler', down('scheduler', hub.x, bottomOf(apiserver))],
+    ...[...toNodes.values()].map((name) => [`node:${name}`, lanes.toNode(name, exit)] as const),
   ];
   return paths
     .filter(([, points]) => points.length > 0)
@@ -110,6 +111,7 @@ export function idleLanes(lanes: Lanes, { nodes, decision, runtime }: CloseUp): 
       points,
       colour: isFolded ? LINE : mix(LINE, 'var(--line3)', 0.6),
       width: 1.5,
+      junction: points.at(id === 'bus' || id === 'etcd' ? -1 : 0) as Point,
     }));
 }
 
@@ -187,9 +189,12 @@ function wantedPlace(
       place === 'scheduler' ? hub.x : start.x,
       (bottomOf(apiserver) + lanes.rectOf(place).y) / 2 - 4,
     );
-  // Among many trails, a watch leaves the gap above kube-apiserver to the status.
-  if (isCrowded && kind === 'watch')
-    return point(hub.x + lanes.form.scale.subject * 1.8, hub.y + PAIR_OFFSET + 4);
+  // A kubelet's watch is named where it leaves kube-apiserver.
+  if (kind === 'watch' && (isCrowded || lanes.form.isRoomy))
+    return point(
+      hub.x + lanes.form.scale.subject * (isCrowded ? 1.8 : 3.2),
+      hub.y + (isCrowded ? PAIR_OFFSET + 4 : 0),
+    );
   const y = (bottomOf(lanes.rectOf('etcd')) + apiserver.y) / 2 + 4;
   if (!isAtEntry) return point(hub.x, y);
   return lanes.form.isStacked ? point(start.x - 8, y - 4) : point((start.x + apiserver.x) / 2, hub.y);
@@ -219,7 +224,7 @@ export function laneTrails(
       hasArrow: true,
       isDotted: kind === 'watch',
       points: kind === 'watch' ? path : path.toReversed(),
-      ...(trails.length <= 2 && { junction: hub }),
+      junction: trails.length > 2 && trail.place === 'nodes' ? (path[1] as Point) : hub,
     };
     const wires = draft ? draftWires(lanes, draft, wire) : [wire];
     const forms = [verb, ''].map((text) => ({

@@ -23,6 +23,7 @@ import { gateMotions } from './gates.ts';
 import {
   instantOf,
   type MotionSpan,
+  pendingFields,
   type PodMotion,
   podMotion,
   type PodMotionKind,
@@ -192,6 +193,7 @@ export function arrivalMotions(
             : { verb: 'list', hops: [] }),
         },
       ],
+      ...(kind === 'deliver' && { fields: pendingFields(pod, 'nodeName') }),
       followed: { isQueued, showsWatches: kind === 'deliver' },
     })),
   ];

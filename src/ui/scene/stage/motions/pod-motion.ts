@@ -1,13 +1,15 @@
 /** A motion that follows one Pod closely. It knows the true span of its events, and has a caption before it is drawn. */
-import type { Text } from '../../../../protocol/text.ts';
 import { keyOf } from '../../../../kube/json/value.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { EventId } from '../../../../protocol/ids.ts';
+import type { Text } from '../../../../protocol/text.ts';
 import type { TraceEvent } from '../../../../protocol/trace.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import type { DecisionStage, RuntimeView } from '../close-up-pose.ts';
+import type { Field } from '../pose.ts';
 import type { Snapshot } from '../story/snapshot.ts';
+import { plain } from '../views/fields.ts';
 import type { Attempt, Followed, Motion, Shot, Staging } from './motion.ts';
 import '../texts.ts';
 
@@ -91,3 +93,17 @@ export function podMotion(
     },
   };
 }
+
+/** The record of a Pod that is bound but not running, with a stamp on the field that the caption is about. */
+export const pendingFields = (
+  pod: Pod,
+  stamped: 'nodeName' | 'status',
+): ReadonlyMap<string, readonly Field[]> =>
+  new Map([
+    [
+      `pods/${keyOf(pod)}`,
+      [plain('nodeName', pod.spec.nodeName ?? ''), plain('status', 'Pending')].map(
+        (field): Field => (field.name === stamped ? { ...field, look: 'stamp' } : field),
+      ),
+    ],
+  ]);

@@ -11,7 +11,7 @@ import type { PodLife } from '../story/pod-lives.ts';
 import type { Write } from '../story/writes.ts';
 import { plain, SIGKILL_EXIT_CODE } from '../views/fields.ts';
 import { shortImage } from '../views/names.ts';
-import { podMotion, type PodMotion, type Wording } from './pod-motion.ts';
+import { pendingFields, podMotion, type PodMotion, type Wording } from './pod-motion.ts';
 
 const ACTIONS: Readonly<Record<string, RuntimeView['action']>> = lookupTable({
   RunPodSandbox: 'sandbox',
@@ -111,6 +111,7 @@ export function callMotions(
   );
   return [
     podMotion(action, pod, { fromUs: call.atUs, atUs: answer.dueAtUs, event: call.id }, wording, (_, t) => ({
+      ...(code === 'run.start' && { fields: pendingFields(pod, 'status') }),
       followed: {
         runtime: {
           action,

@@ -17,6 +17,7 @@ import {
   centred,
   clipped,
   type CloseUpForm,
+  GROUND,
   icon,
   INK,
   LINE,
@@ -25,6 +26,7 @@ import {
   type Scale,
   SMALL,
   surface,
+  tint,
   TONES,
   word,
 } from './basics.ts';
@@ -88,7 +90,7 @@ function outcomeBox(
     .slice(0, isStacked ? 1 : 2)
     .map((block) => trackBlockBox(block, { width: width * 0.2, height: subject * 2.2 }, scale));
   const room = width - gone.length * (width * 0.2 + 8);
-  const size = isStacked ? subject : subject * 1.2;
+  const size = isStacked || view.result?.tone === 'good' ? subject : subject * 1.2;
   return row(
     { gap: 8 },
     ...gone,
@@ -131,18 +133,21 @@ function headerBox({ name, facts, free, switches }: Candidate, width: number, sc
   );
 }
 
+/** An overflow shows by itself why the Pod is rejected. */
+const trialColour = ({ verdict, track, isChosen }: Candidate, { view, pod }: DecisionStyle): string =>
+  verdict.tone === 'bad' && usedOf(track) + track.request <= track.length + 1e-6
+    ? TONES.bad
+    : view.result?.tone === 'good' && !isChosen
+      ? mix(pod.colour, QUIET, 0.7)
+      : pod.colour;
+
 function candidateCard(candidate: Candidate, cue: number, style: DecisionStyle): Box {
   const { name, track, gauges, verdict, barrier, isChosen } = candidate;
   const { view, pod, scale, isStacked, fold } = style;
   const inset = trackInsetOf(scale);
   const [width, trackWidth] = [cardWidthOf(style) - 2 * inset, candidateTrackWidth(style)];
   const isTried = verdict.tone !== 'plain';
-  const colour =
-    verdict.tone === 'bad'
-      ? TONES.bad
-      : view.result?.tone === 'good' && !isChosen
-        ? mix(pod.colour, QUIET, 0.7)
-        : pod.colour;
+  const colour = trialColour(candidate, style);
   const gaugeBoxes = gauges.map((gauge) => {
     const label = word(gauge.name, Math.max(SMALL.label, scale.label - 1));
     return row(
@@ -164,10 +169,10 @@ function candidateCard(candidate: Candidate, cue: number, style: DecisionStyle):
       gap: scale.gap - 2,
       justify: 'centre',
       cue: stageCue(view, 'choose', 0),
-      paint: surface('var(--s2)', {
+      paint: surface(isChosen ? tint('var(--now)', 0.07) : view.result ? GROUND : 'var(--s2)', {
         radius: 13,
         stroke: isChosen ? 'var(--now)' : LINE,
-        strokeWidth: isChosen ? 2.5 : 1.3,
+        strokeWidth: isChosen ? 3 : 1.3,
       }),
     },
     column(

@@ -32,3 +32,14 @@ export const tagBox = (value: string, colour: string, size: number): Box =>
     { id: CARGO.tag, padding: [size * 0.2, size * 0.45], paint: surface(colour) },
     code(elide(value, 26), size, 'var(--nowink)'),
   );
+
+/** A watch copy where there is room for one line only. */
+export const slipBox = ({ name, colour }: Pick<RecordView, 'name' | 'colour'>, size: number): Box =>
+  row(
+    {
+      id: CARGO.copy,
+      padding: [size * 0.2, 10],
+      paint: { ...sheetSurface(colour, 0.14), strokeWidth: 2, isDashed: true },
+    },
+    code(name, size, inkOf(colour)),
+  );

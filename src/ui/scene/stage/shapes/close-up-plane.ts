@@ -33,7 +33,7 @@ import {
 import { cardHeader, cardOptions, cardTitle, innerWidthOf, TRAY_SURFACE, wrappedNote } from './card.ts';
 import { CARGO, paperBox } from './cargo.ts';
 import { targetOf } from './component.ts';
-import { commandBox, foldedCard, loopsBox } from './control-plane-cards.ts';
+import { commandBox, loopsBox } from './control-plane-cards.ts';
 import { appSheet } from './etcd.ts';
 import { enlarged, recordBox } from './record.ts';
 import { decidingTarget, feedbackBox, podTarget, resultBox, VIEW_SURFACE } from './scheduler-view.ts';
@@ -370,11 +370,13 @@ export function foldedPlane(style: PlaneStyle): Box {
       )
     : row(
         { gap: 8 },
-        ...(['controllers', 'scheduler'] as const).map((id) => ({
-          ...foldedCard(id, id, targetOf(pose[id]), pose[id].fault !== undefined),
-          grow: 1,
-          height: 48,
-        })),
+        ...(['controllers', 'scheduler'] as const).map((id) =>
+          card(
+            id,
+            { ...style, scale: SMALL, width: id === 'scheduler' ? 80 : width - 88 },
+            { justify: 'centre', height: 48 },
+          ),
+        ),
       );
   return column(
     { id: 'control-plane', width, grow: 1 },

@@ -23,7 +23,6 @@ import {
 import { cardSurface } from './card.ts';
 import { fittedNote, nodeOptions } from './node.ts';
 import { blockLook } from './pod.ts';
-import { trackBlockBox, WELL_SURFACE } from './track.ts';
 import { nodeTitle, programBox } from './tracked-node.ts';
 
 export const CRI = 'var(--w-cri)';
@@ -38,7 +37,7 @@ function sandboxBox(
 ): Box {
   const { subject, label, gap } = scale;
   const exists = action !== 'sandbox' || !hasFailed;
-  const height = subject * 2.8;
+  const height = subject * 2.6;
   const boxes = containers.map(({ name: own, state, note }, i) => {
     const { paint, ink } = blockLook({ state, isOutdated: false }, colour);
     return centred(
@@ -89,13 +88,17 @@ function imageBox(
 ): Box {
   // Arrows point at the middle, where the layers are.
   const above = isStacked ? 0 : label * LINE_HEIGHT_IN_EM;
-  const size = { width: subject * 6, height: subject * 1.5 + 12 + label * LINE_HEIGHT_IN_EM + above };
+  const layerHeight = subject * (isStacked ? 0.5 : 0.75);
+  const size = {
+    width: subject * (isStacked ? 6 : 7),
+    height: layerHeight * 3 + 12 + label * LINE_HEIGHT_IN_EM + above,
+  };
   if (image === undefined) return row(size);
   const isMissing = action === 'pull' && hasFailed;
   const layers = [2, 1, 0].map((i) =>
     row({
       width: size.width,
-      height: subject * 0.5,
+      height: layerHeight,
       cue: action === 'pull' ? 0.4 + i * 0.16 : MOVED_AT,
       paint: isMissing
         ? surface(GROUND, { stroke: TONES.bad, isDashed: true, radius: 3 })
@@ -135,10 +138,7 @@ export function openNodeBox(
   isStacked: boolean,
 ): Box {
   const { subject, label, gap, padding } = scale;
-  const { name, runtime, track } = node;
-  const others = track.blocks
-    .filter(({ emphasis, share }) => emphasis !== 'subject' && share > 0.05)
-    .slice(0, isStacked ? 0 : 2);
+  const { name, runtime } = node;
   const arrow = row({ width: subject * 1.5, height: subject * 1.2, grow: 1 });
   const programs = [
     programBox(`kubelet/${name}`, 'kubelet', subject, true),
@@ -155,13 +155,8 @@ export function openNodeBox(
       paint: cardSurface('subject', false),
     },
     row({ gap }, nodeTitle(name, subject), node.notes[0] && fittedNote(node.notes[0], subject * 10)),
-    row(
-      { id: `track:${name}`, padding: gap * 0.6, gap: gap * 0.6, align: 'stretch', paint: WELL_SURFACE },
-      ...others.map((block) =>
-        trackBlockBox(block, { width: subject * 3, height: subject * 3 }, { ...scale, subject: label }),
-      ),
-      sandboxBox(view, pod, scale),
-    ),
+    // Here its width does not mean CPU, so it has left the track.
+    row({ padding: [0, isStacked ? 0 : subject * 4] }, sandboxBox(view, pod, scale)),
     ...(isStacked
       ? [
           arrow,
@@ -174,11 +169,7 @@ export function openNodeBox(
             view.image && image,
           ),
         ]
-      : [
-          row({ height: subject * 0.6, grow: 1 }),
-          row({}, ...programs, arrow, image),
-          row({ gap, grow: 1 }, ...calls),
-        ]),
+      : [row({ grow: 1 }), row({}, ...programs, arrow, image), row({ gap, grow: 1 }, ...calls)]),
   );
 }
 

@@ -7,10 +7,9 @@ import { CANDIDATE_ROWS_MAX, type CloseUp, decisionSubject, type DecisionView } 
 import type { Component } from '../pose.ts';
 import { bold, code, GROUND, icon, INK, inkOf, LINE, noteBox, SMALL, surface, tint, word } from './basics.ts';
 import { candidateRows, candidateTrackWidth, type DecisionStyle } from './candidates.ts';
-import { CARGO, tagBox } from './cargo.ts';
+import { slipBox, tagBox } from './cargo.ts';
 import { targetOf, titleBox } from './component.ts';
 import { funnelBox } from './funnel.ts';
-import { sheetSurface } from './record.ts';
 import { stageCue } from './scores.ts';
 import { ghostBox } from './track.ts';
 import { trackInsetOf } from './tracked-node.ts';
@@ -89,15 +88,7 @@ function headerBox({ name }: Component, style: DecisionStyle): Box {
   }
   if (isRoomy) return row({}, bold(view.title, scale.subject * 0.9, 'var(--t2)'));
   const title = titleBox('scheduler', name, true, scale);
-  const copy = row(
-    {
-      id: CARGO.copy,
-      padding: [2, 10],
-      target: podTarget(pod),
-      paint: { ...sheetSurface(pod.colour), isDashed: true },
-    },
-    code(pod.name, scale.subject, inkOf(pod.colour)),
-  );
+  const copy = { ...slipBox(pod, scale.subject), target: podTarget(pod) };
   return firstFitting([title, icon('scheduler', scale.subject, INK)], room, (start) =>
     row({ gap: 6 }, start, copy, ...end),
   );

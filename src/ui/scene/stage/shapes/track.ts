@@ -149,8 +149,14 @@ export function trackBox(
     );
   };
   const { barrier } = trial ?? {};
+  const count = unit > 0 && length / unit <= TICKS_MAX && height > 36 ? Math.ceil(length / unit - 1.01) : 0;
   const well = row(
-    { id: `track:${node}`, width: width * length, height, paint: WELL_SURFACE },
+    {
+      id: `track:${node}`,
+      width: width * length,
+      height,
+      paint: { ...WELL_SURFACE, ...(count > 0 && { division: unit / length }) },
+    },
     row({ width: inset / 2 }),
     ...blocks.map((block) =>
       slot(block.share, (size) => ({
@@ -170,7 +176,6 @@ export function trackBox(
           )
       : slot(free, (size) => barrierBox(barrier, size, scale, cue)),
   );
-  const count = unit > 0 && length / unit <= TICKS_MAX && height > 36 ? Math.ceil(length / unit - 1.01) : 0;
   const tick = row(
     { width: unit * width, justify: 'end' },
     row({ width: 1.5, height: 5, paint: surface('var(--line3)') }),

@@ -19,6 +19,7 @@ import {
   word,
 } from './basics.ts';
 import { cardSurface, partId, wrappedNote } from './card.ts';
+import { slipBox } from './cargo.ts';
 import type { IconName } from './icons.ts';
 import { fittedNote, nodeOptions, type NodeStyle } from './node.ts';
 import { trackBox } from './track.ts';
@@ -55,7 +56,11 @@ const guessBox = ({ guess }: TrackedNode, { label }: Scale): Child =>
     bold(guess, label, 'var(--nowink)'),
   );
 
-function programsBox({ name, runtime, remark, agent }: TrackedNode, { label }: Scale, width: number): Box {
+function programsBox(
+  { name, runtime, remark, agent, received }: TrackedNode,
+  { label }: Scale,
+  width: number,
+): Box {
   const kubelet = programBox(`kubelet/${name}`, 'kubelet', label, agent !== undefined);
   const both = row(
     {},
@@ -73,6 +78,11 @@ function programsBox({ name, runtime, remark, agent }: TrackedNode, { label }: S
       ? clipped(remark.text, size, width, agent ? 'var(--now)' : QUIET)
       : wrappedNote(remark, size, width);
   const forms = [
+    ...(received
+      ? [label, label - 1, SMALL.label].map((size) =>
+          row({ gap: 6 }, kubelet, slipBox(received, label + 2), note(Math.max(SMALL.label, size))),
+        )
+      : []),
     ...(remark.tone === 'plain' ? [] : [row({ gap: 10 }, both, note(label))]),
     row({ gap: 10 }, kubelet, note(label)),
     column({ align: 'start' }, kubelet, note(SMALL.label)),

@@ -18,7 +18,14 @@ import { resourceTrack, showsCpu, tileTrack, trackBlockOf, type TrackContext } f
 const NAME_LETTERS_MAX = 12;
 
 function runtimesOf({ trace, us }: Snapshot): ReadonlyMap<string, string> {
-  const parts = trace.parts().filter((part) => trace.viewStateAt(part, us)?.detail?.kind === 'runtime');
+  // Building a view state is slow, so the other components are ruled out by name.
+  const parts = trace
+    .parts()
+    .filter(
+      (part) =>
+        !/^(?:kube|etcd|kernel|process)/.test(part) &&
+        trace.viewStateAt(part, us)?.detail?.kind === 'runtime',
+    );
   return new Map(parts.map((part) => [nodeNameOfPart(part), partRoleOf(part)]));
 }
 
@@ -75,6 +82,7 @@ function trackedNodes(
         : [],
       runtime: runtimes.get(node.name) ?? '',
       remark: remarkOn(view),
+      received: showsWatches ? own[0] : undefined,
       guess: guess === node.name && (draft?.to === 'sender' || isQueued) ? t('scene.guess.mine') : undefined,
     };
   });
