@@ -26,7 +26,7 @@ import { TopicBox } from '../../src/ui/scene/stage/overlays/topic-box.tsx';
 import { Trails } from '../../src/ui/scene/stage/overlays/trails.tsx';
 import { clusterReader } from '../../src/ui/scene/stage/overview/cluster-reader.ts';
 import { DEFAULT_VIEWING, type Viewing } from '../../src/ui/scene/stage/overview/moment.ts';
-import { stagedStep } from '../../src/ui/scene/stage/story/lesson-decision.ts';
+import { stagedStep } from '../../src/ui/scene/stage/story/lesson-close-ups.ts';
 import { clusterProblems, drawCluster } from '../../src/ui/scene/stage/testing/cluster-frames.ts';
 import { SessionProvider } from '../../src/ui/session/hooks.ts';
 import type { Session } from '../../src/ui/session/session.ts';

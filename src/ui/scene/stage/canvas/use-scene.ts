@@ -18,7 +18,7 @@ import type { PlacedTopic } from '../layout/topic-places.ts';
 import { lazy } from '../lazy.ts';
 import { clusterReader } from '../overview/cluster-reader.ts';
 import type { Viewing } from '../overview/moment.ts';
-import { stagedStep } from '../story/lesson-decision.ts';
+import { stagedStep } from '../story/lesson-close-ups.ts';
 import { isStageStep, type StageStep } from '../story/stage-step.ts';
 import { useClusterPose } from './use-cluster-pose.ts';
 import type { Room } from './use-room.ts';

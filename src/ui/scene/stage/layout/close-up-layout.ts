@@ -103,6 +103,10 @@ function callWires(
             id: `arrow:${calls.at(-1)?.text}:${from}`,
             points: to === subject ? upwards(a, b) : elbowBetween(a, b),
             colour: own,
+            ...(from === kubelet &&
+              to === runtime && {
+                target: { kind: 'group', id: `${from}~${to}`.replaceAll(partId(''), ''), label: '' },
+              }),
             width: 4,
             hasArrow: true,
             span: [start, end],

@@ -179,7 +179,7 @@ export class Routes {
       this.#rects.get(partId(part)),
     ];
     if (pod && overlaps(pod, node)) return point(centreOf(pod).x, bottomOf(pod) + 3);
-    if (program) return point(centreOf(program).x, bottomOf(program) + 10);
+    if (program) return point(centreOf(program).x, program.y - 12);
     if (part.startsWith('kubelet/')) return this.kubeletPortOf(node);
     return point(part.startsWith('kernel/') ? rightOf(node) : centreOf(node).x, portYOf(node));
   }

@@ -130,3 +130,12 @@ export const startupMotions = (life: PodLife, report: Write | undefined): readon
   firstCallsOf(life)
     .filter(({ atUs }) => atUs < (report?.request.atUs ?? Infinity))
     .flatMap((call) => callMotions(life, call, 'run'));
+
+/** A pull whose outcome is not known yet. */
+export const requestedPull = (life: PodLife, call: HopEvent, t: Translate): RuntimeView => ({
+  action: 'pull',
+  hasFailed: false,
+  calls: [{ text: call.verb, tone: 'plain' }],
+  image: imageView(life, containerOf(call), t),
+  ...sandboxAt(life, call.atUs, containerOf(call), '', t),
+});

@@ -212,7 +212,12 @@ export function candidateRows(style: DecisionStyle): Box {
         row({}, spill, outcomeBox(candidate, width - spill.width, verdictCue(view, i), style)),
         candidate === lastScored && legend,
       );
-    return row({ gap, grow: 1, align: 'stretch' }, card, outcome);
+    // High enough for the legend, so that scoring moves no card.
+    return row(
+      { gap, height: isStacked || fold > 0 ? 0 : scale.subject * 6.2, grow: 1, align: 'stretch' },
+      card,
+      outcome,
+    );
   });
   const missing = CANDIDATE_ROWS_MAX - rows.length;
   return column(

@@ -81,7 +81,7 @@ function sandboxBox(
 }
 
 function imageBox(
-  { image, action, hasFailed }: RuntimeView,
+  { image, action, hasFailed, calls }: RuntimeView,
   colour: string,
   { subject, label }: Scale,
   isStacked: boolean,
@@ -100,9 +100,15 @@ function imageBox(
       width: size.width,
       height: layerHeight,
       cue: action === 'pull' ? 0.4 + i * 0.16 : MOVED_AT,
-      paint: isMissing
-        ? surface(GROUND, { stroke: TONES.bad, isDashed: true, radius: 3 })
-        : surface(tint(colour, 0.6 + i * 0.2), { radius: 3, isGrowing: true }),
+      paint:
+        isMissing || calls.at(-1)?.tone === 'plain'
+          ? surface(GROUND, {
+              stroke: isMissing ? TONES.bad : colour,
+              strokeWidth: 2,
+              isDashed: true,
+              radius: 3,
+            })
+          : surface(tint(colour, 0.6 + i * 0.2), { radius: 3, isGrowing: true }),
     }),
   );
   return centred(

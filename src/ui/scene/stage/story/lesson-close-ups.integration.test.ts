@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest';
+import type { HopEvent } from '../../../../protocol/trace.ts';
+import { translatorFor } from '../../../kit/i18n.ts';
+import type { StoryStep } from '../../../narration/story-step.ts';
 import { openStoryHarness } from '../../../narration/story/testing/story-harness.ts';
-import { playedDecisionOf } from './lesson-decision.ts';
+import { FOLDED } from '../../cluster/model/subjects.ts';
+import { playedDecisionOf, stagedStep } from './lesson-close-ups.ts';
 
 const { trace, act, runTo } = openStoryHarness();
 
@@ -32,4 +36,26 @@ test.each([
 ])('for the Pod %s, scheduling:%s plays %j', (pod, stage, stages) => {
   const subjects = [`scheduling:${stage}`, `pods/default/${pod}`];
   expect(playedDecisionOf(trace, { subjects, standUs: trace.frontierUs })?.stages).toEqual(stages);
+});
+
+test('a step about an image pull opens the node, unless it also points elsewhere', () => {
+  const { id, from, to } = trace.hops.find(
+    ({ verb, subject }) => verb === 'PullImage' && subject === 'pods/default/a',
+  ) as HopEvent;
+  const imageOf = (...subjects: string[]) => {
+    const step: StoryStep = {
+      atUs: 0,
+      standUs: 1,
+      what: { code: '' },
+      why: { code: '' },
+      lights: [],
+      chapter: 'start',
+      subject: '',
+      event: id,
+      subjects,
+    };
+    return stagedStep(trace, translatorFor('en'), { step, cards: new Set(), unfolded: FOLDED })?.pose()
+      .closeUp?.runtime?.image?.name;
+  };
+  expect([imageOf(from, to), imageOf(from, to, 'kubectl')]).toEqual(['nginx', undefined]);
 });

@@ -1,6 +1,6 @@
-/** A lesson step with a `scheduling:` subject plays that part of a decision, as Replay does. */
+/** The lesson steps that are close-ups, as in Replay: a part of a decision, and an image pull. */
 
-import { lazy } from '../lazy.ts';
+import { keyOf } from '../../../../kube/json/value.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { schedulingCyclesOf } from '../../../narration/decision/cycles.ts';
@@ -8,10 +8,13 @@ import type { StoryStep } from '../../../narration/story-step.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import type { StepCards } from '../../cluster/model/story-frame.ts';
 import { type DecisionStage, decisionSubject } from '../close-up-pose.ts';
-import type { Attempt } from '../motions/motion.ts';
+import { lazy } from '../lazy.ts';
+import type { Attempt, Followed } from '../motions/motion.ts';
+import { requestedPull } from '../motions/runtime.ts';
 import { attemptOf } from '../motions/schedule.ts';
 import { stagesOf } from '../views/decision.ts';
 import { poseOf } from '../views/pose-of.ts';
+import { podLivesOf } from './pod-lives.ts';
 import { Snapshot } from './snapshot.ts';
 import { isStageStep, type StageStep } from './stage-step.ts';
 
@@ -49,16 +52,15 @@ export function playedDecisionOf(
   };
 }
 
-/** The step with its poses, if it has any. A decision continues from where the `previous` step left it. */
-export function stagedStep(
+/** What a step follows, and the instant at which the rest of the cluster is drawn. */
+type Subject = readonly [followed: Followed, us: number];
+
+/** A decision continues from where the `previous` step left it. */
+function decisionIn(
   trace: TraceWindow,
-  t: Translate,
-  focus: StepCards | undefined,
-  previous?: StoryStep,
-): StageStep | undefined {
-  if (focus === undefined || focus.topic || focus.step.asksForCard) return undefined;
-  const { step } = focus;
-  if (isStageStep(step)) return step;
+  step: StoryStep,
+  previous: StoryStep | undefined,
+): Subject | undefined {
   const played = playedDecisionOf(trace, step);
   if (played === undefined) return undefined;
   const { decision, pod, stages } = played;
@@ -68,10 +70,37 @@ export function stagedStep(
       ? Math.min(before.stages.length, stages.length - 1)
       : 0,
   );
+  return [{ pod, deciding: { ...played, plays } }, decision.startedAtUs];
+}
+
+/** The step waits for PullImage, and points at nothing but the two ends of that call. */
+function pullIn(trace: TraceWindow, { event, subjects = [] }: StoryStep, t: Translate): Subject | undefined {
+  const call = trace.hopById(event);
+  if (call?.verb !== 'PullImage' || !call.from.startsWith('kubelet/') || !subjects.includes(call.to))
+    return undefined;
+  const own = [call.from, call.to, call.subject, `${call.from}~${call.to}`];
+  const life = podLivesOf(trace, call.subject).find(({ hops }) => hops.includes(call));
+  return life && subjects.every((key) => own.includes(key))
+    ? [{ pod: life.pod, runtime: requestedPull(life, call, t) }, call.atUs]
+    : undefined;
+}
+
+/** The step with its poses, if it has any. */
+export function stagedStep(
+  trace: TraceWindow,
+  t: Translate,
+  focus: StepCards | undefined,
+  previous?: StoryStep,
+): StageStep | undefined {
+  if (focus === undefined || focus.topic || focus.step.asksForCard) return undefined;
+  const { step } = focus;
+  if (isStageStep(step)) return step;
+  const [followed, us = 0] = decisionIn(trace, step, previous) ?? pullIn(trace, step, t) ?? [];
+  if (followed === undefined) return undefined;
   const pose = lazy(() =>
     poseOf(
-      new Snapshot(trace, decision.startedAtUs, [], new Set()),
-      { subjects: [`pods/${decision.pod}`], followed: { pod, deciding: { ...played, plays } } },
+      new Snapshot(trace, us, [], new Set()),
+      { subjects: [`pods/${keyOf(followed.pod)}`], followed },
       t,
     ),
   );
