@@ -3,8 +3,8 @@ import type { Point, Rect, Size } from './geometry.ts';
 import type { Font } from './measure-text.ts';
 
 export interface Surface {
-  /** `paper` has a folded corner, and `tag` a pointed left end. */
-  readonly kind: 'rect' | 'paper' | 'tag';
+  /** `paper` has a folded corner, `tag` a pointed left end, and `disk` is a cylinder. */
+  readonly kind: 'rect' | 'paper' | 'tag' | 'disk';
   readonly fill: string;
   readonly stroke?: string;
   readonly strokeWidth?: number;

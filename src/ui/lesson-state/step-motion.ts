@@ -20,7 +20,8 @@ const isRead = ({ verb }: HopEvent): boolean => verb === 'GET' || verb === 'Rang
 /** Of earlier exchanges, only the writes and etcd's responses carry the story on. */
 function isWorthShowing(trace: TraceWindow, hop: HopEvent, last: HopEvent): boolean {
   if (hop === last) return true;
-  if (hop.wire === 'raft' || (isTraffic(hop.wire) && isHandshake(hop))) return false;
+  if (hop.wire === 'raft' || hop.verb === 'BOOKMARK' || (isTraffic(hop.wire) && isHandshake(hop)))
+    return false;
   if (hop.role === 'event' || hop.exchange === last.exchange) return true;
   const request = trace.hopById(hop.exchange) ?? hop;
   if (isRead(request)) return isRead(trace.hopById(last.exchange) ?? last) && hop.wire === 'etcd';
@@ -39,7 +40,10 @@ function causingHopsOf(
     )
     .filter(({ wire, id }) => wire !== 'raft' || id === event);
   const [last] = hops;
-  return last === undefined
+  // Output comes from the container. The messages before it would suggest that it comes from etcd.
+  const isOutput =
+    last?.id !== event && /\/(?:exec|attach)\b/.test(trace.hopById(last?.exchange ?? 0)?.label ?? '');
+  return last === undefined || isOutput
     ? []
     : hops
         .filter((hop) => isWorthShowing(trace, hop, last))

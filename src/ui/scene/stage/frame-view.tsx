@@ -50,6 +50,16 @@ function SurfaceView({ paint, rect }: { readonly paint: Surface; readonly rect: 
     );
   if (kind === 'tag')
     return <path d={`M${x} ${y + height / 2}L${x + 10} ${y}H${x + width}v${height}H${x + 10}z`} {...look} />;
+  if (kind === 'disk') {
+    const rim = height / 8;
+    const arc = (way: 1 | -1) => `a${width / 2} ${rim} 0 0 1 ${way * width} 0`;
+    return (
+      <>
+        <path d={`M${x} ${y + rim}h${width}v${height - 2 * rim}${arc(-1)}z`} {...look} />
+        <path d={`M${x} ${y + rim}${arc(1)}${arc(-1)}`} {...look} />
+      </>
+    );
+  }
   const fold = Math.min(16, height / 3.4, width / 2.6);
   const r = fold / 3;
   const corner = `M${x + width - fold} ${y}l${fold} ${fold}`;

@@ -9,6 +9,7 @@ import { routeThrough } from '../../../diagram/route.ts';
 import { simplified } from '../../../diagram/wiring.ts';
 import { hopGroupLabel } from '../../../narration/hop-labels.ts';
 import { pathOf } from '../../cluster/model/messages.ts';
+import { CONTROLLERS } from '../../cluster/model/topology.ts';
 import type { StepTrail } from '../../cluster/model/trails.ts';
 import { SMALL } from '../shapes/basics.ts';
 import { trailLabel } from '../shapes/trail-label.ts';
@@ -50,6 +51,7 @@ export function drawMessageTrails(
         const box = { ...trailLabel(number - 1, verb, colour, SMALL), id: `trail:${hop.id}` };
         const shifts = [
           point(0, 0),
+          point((box.width - box.height) / 2, 0),
           ...[-1, 1].flatMap((side) => [
             point(side * (box.width / 2 + 8), 0),
             point(0, side * (box.height / 2 + 8)),
@@ -64,8 +66,10 @@ export function drawMessageTrails(
         );
       })
       .sort((a, b) => a.cost - b.cost);
+    // Left of the control plane, a controller's label would seem to be the client's.
+    const left = routes.topology.cardOf(hop.from) === CONTROLLERS ? routes.rectOf('apiserver').x - 4 : 0;
     const isFree = ({ at }: { readonly at: Rect }) =>
-      at.x >= 0 && rightOf(at) <= frame.size.width && !obstacles.some((one) => overlaps(at, one));
+      at.x >= left && rightOf(at) <= frame.size.width && !obstacles.some((one) => overlaps(at, one));
     const place = places.find(isFree);
     if (place) obstacles.push(inflate(place.at, 2));
     return {

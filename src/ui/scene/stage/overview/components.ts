@@ -1,4 +1,5 @@
 /** The clients and the components at one instant. */
+import type { KubeObject } from '../../../../kube/json/value.ts';
 import { programOfPart } from '../../../../protocol/external-program.ts';
 import { startsWithHelm } from '../../../../protocol/helm.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
@@ -6,6 +7,7 @@ import { CONTROLLER_STATUS, controllerDetailAt, controllerStateOf } from '../../
 import { clientsAt, isSending } from '../../../trace/traffic/responses.ts';
 import { shownPartAt } from '../../cluster/model/card-fault.ts';
 import { mapElementOf } from '../../cluster/model/map-element.ts';
+import { fieldOf } from '../../cluster/model/object-field.ts';
 import { partFaultOn } from '../../cluster/model/part-fault.ts';
 import { pointAtInstant, railRequest } from '../../cluster/model/stage-view.ts';
 import { hopOf } from '../../cluster/model/story-frame.ts';
@@ -67,8 +69,16 @@ function replicaOf(moment: Moment, component: Component, part: PartId): PartView
     detail?.kind === 'kube-scheduler' || detail?.kind === 'kube-controller-manager'
       ? detail.leader
       : undefined;
+  const lease = trace.objectAt(`leases.coordination.k8s.io/kube-system/${kind}`, us)?.object as
+    | KubeObject
+    | undefined;
+  // A new holder is no standby, although it has not had kube-apiserver's response yet.
+  const isTakingOver =
+    !leads &&
+    lease !== undefined &&
+    String(fieldOf(lease, 'spec.holderIdentity').value).startsWith(`${place}_`);
   const role: Note | undefined =
-    leads === undefined
+    leads === undefined || isTakingOver
       ? undefined
       : {
           text: t(leads ? 'canvas.replica.leader' : 'canvas.replica.standby'),

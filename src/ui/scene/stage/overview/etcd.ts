@@ -65,12 +65,15 @@ function quorumNoteOf(
     : { text: count + t('canvas.members.noWrites'), tone: 'bad' };
 }
 
+/** The start of a UID is enough to recognize it. */
+const UID_TAIL = /(?:-[\da-f]{4}){3}-[\da-f]{12}/;
+
 /** The fields that a lesson step names. Those that have changed during the step are stamps. */
 function namedFields({ trace, us, t, unfolded }: Moment, key: string, object: KubeObject): readonly Field[] {
   const before = trace.objectAt(key, unfolded.startUs)?.object as KubeObject | undefined;
   return unfolded.fields.slice(0, FIELDS_MAX).map((path) => {
     const { name, value } = fieldOf(object, path);
-    const text = fieldText(t, value, us);
+    const text = fieldText(t, value, us).replace(UID_TAIL, '…');
     const isChanged = before !== undefined && !jsonEqual(fieldOf(before, path).value, value);
     return {
       name,
@@ -90,7 +93,7 @@ function fieldsOf(moment: Moment, key: string, object: KubeObject): readonly Fie
   const first =
     status.desired === undefined
       ? plain('status', status.word)
-      : plain('ready', `${status.ready}/${status.desired}`);
+      : plain(object.kind === 'Job' ? 'completions' : 'ready', `${status.ready}/${status.desired}`);
   return [
     { ...first, ...(['failed', 'warning'].includes(status.glyph) && { tone: 'bad' }) },
     ...usual.filter(({ name }) => name !== first.name),

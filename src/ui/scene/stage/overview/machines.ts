@@ -191,7 +191,7 @@ export function machinesOf(moment: Moment, serving: readonly string[]): readonly
     return {
       name,
       pods,
-      notes,
+      notes: notes.filter(({ text }) => text !== verdicts.get(name)?.[0]?.text),
       isSparse,
       emphasis: emphasisOf(moment, card),
       cpu: cpuOf(moment, node, stored),

@@ -31,7 +31,7 @@ export type NamedForm = 'large' | 'line' | 'block' | 'chip' | 'tile';
 
 /** Wide enough for a status, so that a block keeps its size when that changes. */
 const BLOCK_WIDTH_MIN_IN_EM = { large: 6.7, block: 7.9 } as const;
-const NAME_LETTERS_MAX = 18;
+const NAME_LETTERS_MAX = 20;
 
 /** The app's name is shortened, never the suffix. */
 export function podName({ name, suffix }: NamedPod, size: number, width: number, ink: string): Box {

@@ -6,7 +6,7 @@ import type { MachineView, NamedPod, VolumeView } from '../cluster-pose.ts';
 import { type Scale, surface } from './basics.ts';
 import { type NamedForm, namedPodBox, podDots, stacked } from './named-pod.ts';
 import { enlarged } from './record.ts';
-import { volumeBox } from './volume.ts';
+import { diskBox, volumeBox } from './volume.ts';
 
 /** In a `pile` and a `stack`, replicas share a large block or a chip. */
 type Form = NamedForm | 'huge' | 'pile' | 'stack' | 'dot';
@@ -43,16 +43,29 @@ const rankOf = ({ role, state }: NamedPod): 0 | 1 | 2 =>
 function withVolumes(
   pods: readonly Box[],
   volumes: readonly VolumeView[],
-  isNamed: boolean,
+  [subject, related]: Fold,
   scale: Scale,
 ): readonly Box[] {
   let groups = pods.map((box) => ({ box, keys: box.target?.keys ?? [] }));
   for (const volume of volumes) {
     const [first, second] = groups.filter(({ keys }) => keys.some((key) => volume.pods.includes(key)));
-    const line = row({ width: 12, height: 3, paint: surface(volume.colour, { radius: 0 }) });
+    const line = row({
+      width: subject === 'huge' ? 32 : 12,
+      height: 3,
+      paint: surface(volume.colour, { radius: 0 }),
+    });
     const joined = {
       keys: first?.keys ?? [],
-      box: row({}, first?.box, first && line, volumeBox(volume, isNamed, scale), second && line, second?.box),
+      box: row(
+        {},
+        first?.box,
+        first && line,
+        related === 'large'
+          ? diskBox(volume, subject === 'huge' && volume.isSubject ? enlarged(scale) : scale)
+          : volumeBox(volume, related === 'block', scale),
+        second && line,
+        second?.box,
+      ),
     };
     groups = first
       ? groups.filter((one) => one !== second).map((one) => (one === first ? joined : one))
@@ -90,11 +103,7 @@ export function podTray({ pods, volumes, isSparse }: MachineView, room: Size, sc
           ? namedPodBox(pod, form, enlarged(scale), Number.POSITIVE_INFINITY)
           : namedPodBox(pod, form, scale, room.width),
       );
-    const named = wrapped(
-      room.width,
-      GAP,
-      withVolumes(boxes, fold[0] === 'dot' ? [] : volumes, fold[1] === 'large' || fold[1] === 'block', scale),
-    );
+    const named = wrapped(room.width, GAP, withVolumes(boxes, fold[0] === 'dot' ? [] : volumes, fold, scale));
     const rest = pods.filter((pod) => fold[rankOf(pod)] === 'dot' && pod !== failing);
     const isRow = named.width < room.width / 3;
     const dots =

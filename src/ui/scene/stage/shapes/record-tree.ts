@@ -79,7 +79,11 @@ export function recordTree(records: readonly RecordView[], fold: TreeFold, scale
           cue,
         );
         widths[depth] = Math.max(widths[depth] ?? 0, box.width);
-        return { box, children: siblingsOf(record.children, depth + 1) };
+        // Indentation reads as ownership.
+        const children = record.children.filter(
+          (child) => !fold.isIndented || child.kind !== 'PersistentVolumeClaim' || rankOf(child) > 0,
+        );
+        return { box, children: siblingsOf(children, depth + 1) };
       });
     const kinds = new Set(rest.map(({ kind }) => kind));
     const label = kinds.size === 1 ? `${rest[0]?.kind} ×${rest.length}` : `+${rest.length}`;

@@ -164,12 +164,19 @@ export const enlarged = (scale: Scale): Scale => ({
   lettersMax: 34,
 });
 
-function sheetBox({ state, colour, isFailing, isOutdated }: RecordView, size: number, own: BoxOptions): Box {
+function sheetBox(
+  { state, colour, isFailing, isOutdated, fields }: RecordView,
+  size: number,
+  own: BoxOptions,
+): Box {
+  const isWarning = fields[0]?.tone === 'warning';
   // An unfilled sheet would look like an empty slot.
-  const filled = state === 'stored' && !isFailing && { paint: sheetSurface(colour, isOutdated ? 0.2 : 0.5) };
+  const filled = state === 'stored' &&
+    !isFailing &&
+    !isWarning && { paint: sheetSurface(colour, isOutdated ? 0.2 : 0.5) };
   return centred(
     { ...own, ...filled, width: size * 1.15, height: size * 1.4 },
-    isFailing && icon('cross', size, TONES.bad),
+    isFailing ? icon('cross', size, TONES.bad) : isWarning && icon('warning', size, TONES.warning),
   );
 }
 

@@ -32,7 +32,7 @@ interface Spec {
 
 /** The fields that say most about a new object of any kind come first. */
 const TELLING =
-  /\.(?:schedule|storage|minAvailable|maxUnavailable|m..Replicas|host|hard\..*)$|^(?:data\.|subjects.*name$|value$)/;
+  /\.(?:schedule|storage|minAvailable|maxUnavailable|m..Replicas|host|hard\..*)$|^(?:data\.|(?:roleRef|subjects).*name$|value$)/;
 const HIDDEN = '•••••';
 
 export const specOf = (object: KubeObject | undefined): Spec => object?.['spec'] ?? {};

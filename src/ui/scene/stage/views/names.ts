@@ -20,10 +20,12 @@ export function nameOf({
   return elide(isRedundant && suffix.length >= GENERATED_LETTERS ? suffix : name, NAME_LETTERS_MAX);
 }
 
-export const fullNameOf = (object: KubeObject): string =>
-  object.metadata.ownerReferences && nameOf(object) !== object.metadata.name && isWorkload(object)
-    ? `${`${appOf(object).name}-`.slice(0, 15)}…${nameOf(object).slice(-GENERATED_LETTERS)}`
-    : nameOf(object);
+export function fullNameOf(object: KubeObject): string {
+  const [{ name = '', ownerReferences }, short] = [object.metadata, nameOf(object)];
+  if (!ownerReferences || short === name || !isWorkload(object)) return short;
+  const elided = `${`${appOf(object).name}-`.slice(0, 15)}…${short.slice(-GENERATED_LETTERS)}`;
+  return name.length <= elided.length ? name : elided;
+}
 
 /** Without the prefixes of the keys. */
 export const shortLabels = (labels: string): string => labels.replaceAll(/[^,/]+\//g, '');
