@@ -31,7 +31,7 @@ function blend(
 function growthOf(before: Rect, after: Rect): number | undefined {
   if (Math.abs(before.height - after.height) < 4 && after.width > before.width - 16) return 1;
   const growth = after.height / before.height;
-  return growth > 1 && Math.abs(after.width / before.width - growth) < 0.15 ? growth : undefined;
+  return growth > 1 && after.width / before.width > growth - 0.15 ? growth : undefined;
 }
 
 type Tween<T> = (progress: number) => T | undefined;

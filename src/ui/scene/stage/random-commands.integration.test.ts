@@ -7,6 +7,7 @@ import { topologyOf } from '../cluster/model/topology.ts';
 import { clusterReader } from './overview/cluster-reader.ts';
 import { DEFAULT_VIEWING } from './overview/moment.ts';
 import { actionStory } from './story/action-story.ts';
+import { PodStory } from './story/pod-story.ts';
 import { isStageStep } from './story/stage-step.ts';
 import { perform } from './testing/cases.ts';
 import { clusterProblems, drawCluster } from './testing/cluster-frames.ts';
@@ -28,6 +29,14 @@ test.each(SEEDS)('the replays of random commands are true and legible (seed %i)'
   });
   expect(stories.some(({ steps }) => steps.some(isStageStep))).toBe(true);
   for (const { line, steps } of stories) expect(storyProblems(trace, steps, t), line).toEqual([]);
+  const pods = new Set(
+    trace.objectWrites
+      .map(({ key }) => key)
+      .filter((key) => key.startsWith('pods/') && !key.startsWith('pods/kube-system/')),
+  );
+  for (const pod of [...pods].filter((_, i) => i % Math.ceil(pods.size / 3) === 0))
+    expect(storyProblems(trace, new PodStory(pod, t).storySteps(trace), t), pod).toEqual([]);
+
   const topology = topologyOf(harness.roster, []);
   const read = clusterReader(trace, topology, t);
   for (const { line, steps } of stories) {
