@@ -7,7 +7,7 @@ import { SCENE_EXAMPLES, type SceneExample } from '../src/ui/scene/testing/examp
 import { FRAMES, type Frames, type FrameTimer, giveTimer, WARM_FRAMES, withWork } from './frame-timer.ts';
 import { medianOf } from './statistics.ts';
 
-const REQUESTS_IN_MILLI_CPU = [500, 1000, 2000, 2500, 3000, 1500, 750];
+const REQUESTS_IN_MILLI_CPU = [500, 1000, 2000, 2500, 3000, 1500, 700];
 
 /** Goes through every motion once within the timed frames. */
 const timeMotions = (page: Page): Promise<Frames> =>

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { goToStoryStep } from '../scripts/browser/moments.ts';
 import { openScene } from '../scripts/browser/scene.ts';
 import { SCENE_EXAMPLES, type SceneExample } from '../src/ui/scene/testing/examples.ts';
@@ -25,6 +26,13 @@ test('a node is guessed, the decision plays, and What if asks the scheduler agai
   await page.getByRole('button', { name: 'Next', exact: true }).click();
   await expect(scene).toHaveAttribute('data-motion', 'choose');
   await expect(scene).toContainText('You guessed node-1, but it was filtered out: Insufficient cpu.');
+
+  await page.waitForFunction(() => !window.__orrery.playhead.isInMotion);
+  await page.evaluate(() => window.__orrery.set({ overlay: 'take-home' }));
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Picture of the map, SVG' }).click();
+  expect(readFileSync(await (await download).path(), 'utf8')).toContain('>131</text>');
+  await page.evaluate(() => window.__orrery.set({ overlay: null }));
 
   await goToStoryStep(page, 'scene.whatIf.ask');
   await scene.getByRole('button', { name: 'Taint node-3' }).click();

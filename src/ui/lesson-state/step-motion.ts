@@ -42,7 +42,7 @@ function causingHopsOf(
   const [last] = hops;
   // Output comes from the container. The messages before it would suggest that it comes from etcd.
   const isOutput =
-    last?.id !== event && /\/(?:exec|attach)\b/.test(trace.hopById(last?.exchange ?? 0)?.label ?? '');
+    last?.id !== event && /\/(?:exec|attach|log)\b/.test(trace.hopById(last?.exchange ?? 0)?.label ?? '');
   return last === undefined || isOutput
     ? []
     : hops

@@ -57,6 +57,8 @@ export interface Candidate {
   /** Its tone is plain if the node was not checked. */
   readonly verdict: Note;
   readonly detail: string;
+  /** The user's plugin failed to score it. */
+  readonly error?: Note;
   /** A taint's effect, or the word for a cordon. */
   readonly barrier: string | undefined;
   /** One for each plugin, once the node has been scored. */

@@ -46,7 +46,10 @@ function gridBox(nodes: readonly MachineView[], area: Size, scale: Scale): Box {
 /** A subject that needs more than its share takes it from the others. */
 function columnBox(nodes: readonly MachineView[], { width, height }: Size, scale: Scale, zoom: number): Box {
   const gap = scale.gap + 3;
-  const weightOf = ({ emphasis }: MachineView) => (emphasis === 'subject' ? SUBJECT_WEIGHT : 1);
+  const [subject, other] = nodes.filter(({ emphasis }) => emphasis === 'subject');
+  // A crowded node that is the only subject needs the room to name its Pods.
+  const weight = SUBJECT_WEIGHT * (subject && !other && subject.pods.length > 4 ? 2 : 1);
+  const weightOf = ({ emphasis }: MachineView) => (emphasis === 'subject' ? weight : 1);
   let [free, weights] = [
     height - gap * (nodes.length - 1),
     nodes.reduce((sum, node) => sum + weightOf(node), 0),

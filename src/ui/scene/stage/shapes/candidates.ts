@@ -26,7 +26,6 @@ import {
   type Scale,
   SMALL,
   surface,
-  tint,
   TONES,
   word,
 } from './basics.ts';
@@ -97,6 +96,7 @@ function outcomeBox(
     column(
       { id: `verdict:${name}`, cue },
       verdictLine(verdict, size, room),
+      candidate.error && verdictLine(candidate.error, label, room),
       detail !== '' &&
         !(isStacked && fold === 2) &&
         paragraph(detail, isStacked ? SMALL.label : label * 1.1, room, 'var(--t2)'),
@@ -169,7 +169,7 @@ function candidateCard(candidate: Candidate, cue: number, style: DecisionStyle):
       gap: scale.gap - 2,
       justify: 'centre',
       cue: stageCue(view, 'choose', 0),
-      paint: surface(isChosen ? tint('var(--now)', 0.07) : view.result ? GROUND : 'var(--s2)', {
+      paint: surface(view.result && !isChosen ? mix('var(--bg)', GROUND, 0.5) : 'var(--s2)', {
         radius: 13,
         stroke: isChosen ? 'var(--now)' : LINE,
         strokeWidth: isChosen ? 3 : 1.3,

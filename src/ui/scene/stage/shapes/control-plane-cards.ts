@@ -82,7 +82,7 @@ export function clientCard(client: ClientView, style: CardStyle): Box {
     );
   const paint = {
     ...cardSurface(emphasis, note?.tone === 'bad'),
-    ...(origin === 'own' ? { stroke: 'var(--own)' } : { isDashed: true }),
+    ...(origin === 'own' ? { stroke: note?.tone === 'bad' ? TONES.bad : 'var(--own)' } : { isDashed: true }),
   };
   return column(
     { ...own, paint, gap: 0 },

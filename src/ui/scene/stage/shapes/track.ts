@@ -33,7 +33,7 @@ const triedId = (node: string): string => `tried:${node}`;
 function nameIn(name: string, { width, height }: Size, sizeMax: number, ink: string): Child {
   const emsPerLetter = measureText(name, { size: 1, isMono: true }) / Math.max(1, name.length);
   const size = clamp(
-    Math.min((width - 6) / name.length / emsPerLetter, height / LINE_HEIGHT_IN_EM),
+    Math.min((width * 0.9 - 3) / name.length / emsPerLetter, height / LINE_HEIGHT_IN_EM),
     SMALL.label,
     sizeMax,
   );

@@ -168,5 +168,7 @@ export function trafficBox(
   const line = firstFitting(counts, { width: length }, (count) =>
     row({ gap: GAP, align: 'stretch', justify: 'end' }, ...boxesOf(count).toReversed()),
   );
+  if (reason && line.width + GAP + reason.width <= length && reason.height <= line.height)
+    return row({ gap: GAP, justify: 'end' }, reason, line);
   return line.width <= length ? line : wrapped(length, GAP, line.children);
 }

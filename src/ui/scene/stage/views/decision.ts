@@ -62,7 +62,7 @@ function factsOf(
     .join(', ');
 }
 
-type Verdict = Pick<Candidate, 'verdict' | 'detail' | 'barrier'>;
+type Verdict = Pick<Candidate, 'verdict' | 'detail' | 'barrier' | 'error'>;
 
 const verdict = (text: string, tone: Tone, detail = ''): Verdict => ({
   verdict: { text, tone },
@@ -94,7 +94,10 @@ function verdictOf(
     failure?.point === 'score' &&
     [decided.name, ''].includes(failure.node)
   )
-    return verdict(t('scene.own.error', { point: 'score' }), 'bad');
+    return {
+      ...verdict(t('scene.fits'), 'good'),
+      error: { text: t('scene.own.error', { point: 'score' }), tone: 'bad' },
+    };
   return verdict(
     t('scene.fits'),
     'good',

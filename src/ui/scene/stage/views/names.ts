@@ -21,8 +21,9 @@ export function nameOf({
 }
 
 export function fullNameOf(object: KubeObject): string {
-  const [{ name = '', ownerReferences }, short] = [object.metadata, nameOf(object)];
-  if (!ownerReferences || short === name || !isWorkload(object)) return short;
+  const [{ name = '' }, short] = [object.metadata, nameOf(object)];
+  if (short === name || !isWorkload(object)) return short;
+  if (!object.metadata.ownerReferences) return elide(name, NAME_LETTERS_MAX);
   const elided = `${`${appOf(object).name}-`.slice(0, 15)}…${short.slice(-GENERATED_LETTERS)}`;
   return name.length <= elided.length ? name : elided;
 }
