@@ -47,6 +47,8 @@ export async function replayAction(
   playhead.pause();
   playhead.isReplaying = true;
   session.compare(null);
+  // The inspector would cover the picture.
+  if (!session.state.pinned) session.select(null);
   session.set({ replay, inside: null, xray: null });
   playhead.setPace({ mode: 'human', speed: mode === 'human' ? speed : 1, isStepping: false });
   playhead.told();

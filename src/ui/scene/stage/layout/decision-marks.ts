@@ -11,7 +11,7 @@ import { CARGO } from '../shapes/cargo.ts';
 import { SCHEDULER_VIEW, VIEW_SURFACE } from '../shapes/scheduler-view.ts';
 import { segmentId, shadeOf, stageCue } from '../shapes/scores.ts';
 import { ghostBox, OVERFLOW_MAX, overflowId, usedOf } from '../shapes/track.ts';
-import { Lanes } from './lanes.ts';
+import type { Lanes } from './lanes.ts';
 
 /** Ribbons join the same plugin in neighbouring bars. */
 function ribbons(lanes: Lanes, view: DecisionView): readonly Item[] {

@@ -61,6 +61,13 @@ export const componentAt = (
 const isMixed = ({ kind, parts }: Component): boolean =>
   parts.length > 1 && parts.some((part) => !part.startsWith(kind));
 
+function holdsLease({ trace, us }: Moment, kind: string, machine: string): boolean {
+  const lease = trace.objectAt(`leases.coordination.k8s.io/kube-system/${kind}`, us)?.object as
+    | KubeObject
+    | undefined;
+  return lease !== undefined && String(fieldOf(lease, 'spec.holderIdentity').value).startsWith(`${machine}_`);
+}
+
 function replicaOf(moment: Moment, component: Component, part: PartId): PartView {
   const { trace, us, t, subjects } = moment;
   const [kind = '', place = kind] = part.split('/');
@@ -69,14 +76,8 @@ function replicaOf(moment: Moment, component: Component, part: PartId): PartView
     detail?.kind === 'kube-scheduler' || detail?.kind === 'kube-controller-manager'
       ? detail.leader
       : undefined;
-  const lease = trace.objectAt(`leases.coordination.k8s.io/kube-system/${kind}`, us)?.object as
-    | KubeObject
-    | undefined;
   // A new holder is no standby, although it has not had kube-apiserver's response yet.
-  const isTakingOver =
-    !leads &&
-    lease !== undefined &&
-    String(fieldOf(lease, 'spec.holderIdentity').value).startsWith(`${place}_`);
+  const isTakingOver = leads === false && holdsLease(moment, kind, place);
   const role: Note | undefined =
     leads === undefined || isTakingOver
       ? undefined

@@ -30,7 +30,15 @@ import {
   TONES,
   word,
 } from './basics.ts';
-import { cardHeader, cardOptions, cardTitle, innerWidthOf, TRAY_SURFACE, wrappedNote } from './card.ts';
+import {
+  cardHeader,
+  cardOptions,
+  type CardStyle,
+  cardTitle,
+  innerWidthOf,
+  TRAY_SURFACE,
+  wrappedNote,
+} from './card.ts';
 import { CARGO, paperBox } from './cargo.ts';
 import { targetOf } from './component.ts';
 import { commandBox, loopsBox } from './control-plane-cards.ts';
@@ -86,11 +94,22 @@ function cardOf(id: Own, style: PlaneStyle): CardView {
   };
 }
 
+/** The pointer often rests on these large panels, so only their titles take it. */
+const isLarge = (id: Own): boolean => id === 'etcd' || id === 'apiserver';
+
+function panelOptions(id: Own, view: CardView, style: CardStyle): BoxOptions {
+  const { target: _, ...panel } = cardOptions(id, view, style);
+  return isLarge(id) ? panel : { ...panel, target: view.target };
+}
+
+const titleTarget = (id: Own, { target }: CardView, title: Box): Box =>
+  isLarge(id) ? row({}, { ...title, id: `${id}-title`, target }) : title;
+
 function card(id: Own, style: PlaneStyle, options: BoxOptions, ...content: readonly Child[]): Box {
   const [view, own] = [cardOf(id, style), { ...style, isLow: false }];
   return column(
-    { ...cardOptions(id, view, own), ...options },
-    cardTitle(view, style.scale, innerWidthOf(own)),
+    { ...panelOptions(id, view, own), ...options },
+    titleTarget(id, view, cardTitle(view, style.scale, innerWidthOf(own))),
     view.note && centred({ grow: 1 }, wrappedNote(view.note, style.scale.subject, innerWidthOf(own))),
     ...content,
   );
@@ -179,11 +198,11 @@ function etcdCardOf(style: PlaneStyle, cue: number): Box {
   const isOpen = draft?.to === 'etcd';
   const scale = isOpen && isRoomy ? enlarged(usual) : usual;
   const view = cardOf('etcd', style);
-  const own = cardOptions('etcd', view, { scale, width, isLow: false });
+  const own = panelOptions('etcd', view, { scale, width, isLow: false });
   const inner = width - 2 * scale.padding;
   const paper = storedRecord(style, inner - scale.subject * 4, cue);
   const free = inner - (paper?.width ?? 0) - scale.gap;
-  const header = cardHeader(view, scale, free);
+  const header = titleTarget('etcd', view, cardHeader(view, scale, free));
   if (!paper && (pose.passage || isStacked || fold > 0))
     return row(own, header, SPACER, shelfBox(pose, scale.subject * 0.8, free / 3));
   return row(

@@ -56,7 +56,12 @@ export function trackBlockOf(
     share,
     state,
     name: app.name,
-    note: state === 'ready' || (state === 'starting' && key === subject.key) ? '' : status,
+    note:
+      state === 'ready' || (state === 'starting' && key === subject.key)
+        ? ''
+        : status === 'ContainerCreating'
+          ? 'Pending'
+          : status,
     label: `Pod ${object.metadata.name}, ${status}`,
     colour: colours(app),
     emphasis: key === subject.key ? 'subject' : isLit(pod) ? 'normal' : 'muted',
