@@ -33,7 +33,6 @@ const timeWhatIf = (page: Page, milliCpu: number): Promise<number> =>
     const slider = document.querySelector('[data-motion] input[type="range"]') as HTMLInputElement;
     const picture = document.querySelector('[data-answered]') as Element;
     const changed = new Promise((seen) =>
-      // The slider moves at once, and the tracks only with the answer.
       new MutationObserver(
         () => picture.getAttribute('data-answered') === String(value) && seen(true),
       ).observe(picture, { attributes: true }),

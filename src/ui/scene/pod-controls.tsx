@@ -2,8 +2,9 @@
 import type { CSSProperties } from 'react';
 import type { Frame } from '../diagram/frame.ts';
 import { useText } from '../kit/i18n.ts';
-import type { NodeView } from './stage/pose.ts';
+import { milliCpuToCores } from '../narration/decision/captions.ts';
 import type { DecisionView } from './stage/close-up-pose.ts';
+import type { NodeView } from './stage/pose.ts';
 import { nodeId } from './stage/shapes/node.ts';
 import { SLIDER } from './stage/shapes/scheduler-view.ts';
 import { switchId } from './stage/views/decision.ts';
@@ -88,7 +89,7 @@ export function WhatIfControls({
           step={STEP_IN_MILLI_CPU}
           value={changes.milliCpu}
           aria-label={t('scene.whatIf.slider')}
-          aria-valuetext={slider?.text}
+          aria-valuetext={t('scene.whatIf.request', { cpu: milliCpuToCores(changes.milliCpu) })}
           onChange={({ target }) => change({ ...changes, milliCpu: target.valueAsNumber })}
         />
       </div>

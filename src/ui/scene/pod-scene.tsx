@@ -69,8 +69,12 @@ function StepCanvas({ root, screen, step, guess, onGuess }: StepCanvasProps) {
   const { kind, attempt } = step.motion;
   const asked = kind === 'whatIf' ? attempt : undefined;
   const whatIf = useWhatIf(asked);
-  const [changes, { decision }] = [useStable(whatIf.changes), whatIf];
-  const input = useMemo(() => ({ guess, whatIf: { changes, decision } }), [guess, changes, decision]);
+  // The controls are drawn with the answer, so that a change needs only one layout.
+  const { answered: changes, decision } = whatIf;
+  const input = useMemo(
+    () => ({ guess, ...(changes && { whatIf: { changes, decision } }) }),
+    [guess, changes, decision],
+  );
   const shown = useMemo(() => step.with(input), [step, input]);
 
   const room = useRoom(root, screen, true, false);

@@ -11,6 +11,8 @@ export interface WhatIf {
   readonly change: (changes: SchedulingChanges) => void;
   /** The latest answer; null until something is changed. */
   readonly decision: Decision | null;
+  /** The changes that it answers. */
+  readonly answered: SchedulingChanges | undefined;
 }
 
 interface Asked {
@@ -44,6 +46,8 @@ export function useWhatIf(attempt: Attempt | undefined): WhatIf {
         ? wanted.changes
         : { milliCpu: original?.asks.milliCpu ?? 0, tainted: [], cordoned: [] },
     change: (changes) => setWanted({ atUs, changes }),
-    decision: answer?.to.atUs === atUs ? answer.decision : null,
+    ...(answer?.to.atUs === atUs
+      ? { decision: answer.decision, answered: answer.to.changes }
+      : { decision: null, answered: undefined }),
   };
 }

@@ -61,6 +61,14 @@ export const componentAt = (
 const isMixed = ({ kind, parts }: Component): boolean =>
   parts.length > 1 && parts.some((part) => !part.startsWith(kind));
 
+/** Undefined for a component that elects no leader. */
+function isLeader({ trace, us }: Moment, part: PartId): boolean | undefined {
+  const detail = trace.viewStateAt(part, us)?.detail;
+  return detail?.kind === 'kube-scheduler' || detail?.kind === 'kube-controller-manager'
+    ? detail.leader
+    : undefined;
+}
+
 function holdsLease({ trace, us }: Moment, kind: string, machine: string): boolean {
   const lease = trace.objectAt(`leases.coordination.k8s.io/kube-system/${kind}`, us)?.object as
     | KubeObject
@@ -69,17 +77,12 @@ function holdsLease({ trace, us }: Moment, kind: string, machine: string): boole
 }
 
 function replicaOf(moment: Moment, component: Component, part: PartId): PartView {
-  const { trace, us, t, subjects } = moment;
+  const { t, subjects } = moment;
   const [kind = '', place = kind] = part.split('/');
-  const detail = trace.viewStateAt(part, us)?.detail;
-  const leads =
-    detail?.kind === 'kube-scheduler' || detail?.kind === 'kube-controller-manager'
-      ? detail.leader
-      : undefined;
+  const leads = isLeader(moment, part);
   // A new holder is no standby, although it has not had kube-apiserver's response yet.
-  const isTakingOver = leads === false && holdsLease(moment, kind, place);
   const role: Note | undefined =
-    leads === undefined || isTakingOver
+    leads === undefined || (!leads && holdsLease(moment, kind, place))
       ? undefined
       : {
           text: t(leads ? 'canvas.replica.leader' : 'canvas.replica.standby'),
