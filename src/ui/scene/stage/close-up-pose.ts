@@ -1,7 +1,7 @@
 /** What a pose adds while it follows one Pod: the nodes' tracks, the scheduler's view, or the Pod's open node. */
 
 import type { Emphasis } from './cluster-pose.ts';
-import type { Field, NodeView, Note, Place, PodState } from './pose.ts';
+import type { Field, NodeView, Note, Place, PodState, PodView } from './pose.ts';
 
 /** A Pod, or several that are counted. Shares and lengths are fractions of the longest track. */
 export interface TrackBlock {
@@ -26,8 +26,9 @@ export interface Track {
 
 export interface TrackedNode extends NodeView {
   readonly track: Track;
-  /** The ways to write its capacity, fullest first. */
-  readonly amounts: readonly string[];
+  readonly capacity: string;
+  /** The Pods that request no CPU. */
+  readonly unsized: readonly PodView[];
   readonly runtime: string;
   /** Beside its kubelet. */
   readonly remark: Note | undefined;
@@ -50,6 +51,7 @@ export interface Candidate {
   readonly name: string;
   readonly track: Track;
   readonly free: string;
+  readonly unsized: readonly PodView[];
   /** The labels and Pods that the Pod's constraints refer to. */
   readonly facts: string;
   /** The resources that the track does not show. */
@@ -83,7 +85,7 @@ export interface DecisionView {
   readonly slider:
     | { readonly share: number; readonly maxInMilliCpu: number; readonly text: string }
     | undefined;
-  readonly words: { readonly nodes: string; readonly feasible: string };
+  readonly words: { readonly nodes: string; readonly feasible: string; readonly unsized: string };
 }
 
 export interface RuntimeView {

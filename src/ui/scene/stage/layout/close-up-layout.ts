@@ -45,7 +45,7 @@ function draftWay(lanes: Lanes, { place, from, to }: Draft): Way {
 function waysOf(lanes: Lanes, { draft }: CloseUp, [trail]: readonly Wire[]): ReadonlyMap<string, Way> {
   if (draft) return new Map(draft.to === 'sender' ? [] : [[CARGO.draft, draftWay(lanes, draft)]]);
   return new Map(
-    trail?.span
+    trail?.span && trail.isDotted
       ? [[CARGO.copy, { points: [...trail.points, centreOf(lanes.rectOf(CARGO.copy))], span: trail.span }]]
       : [],
   );

@@ -53,6 +53,12 @@ function trackedNodes({ closeUp: { nodes, draft, isQueued }, scale, pose }: Plan
   const isLit = ({ agent, remark }: TrackedNode) =>
     agent !== undefined || (remark !== undefined && remark.tone !== 'plain');
   const folds = draft && !isUndecided ? NODE_FOLDS.slice(1) : NODE_FOLDS;
+  // A narrow track would leave out too many Pods or their names.
+  const hasTiles =
+    room.width < 180 &&
+    !isUndecided &&
+    nodes.some(({ track, unsized }) => track.unit === 0 || unsized.length > 0) &&
+    !nodes.some(isLit);
   // Every node keeps its name for as long as it can.
   const whole = folds.filter(([, , count]) => count >= nodes.length);
   return firstFitting(
@@ -67,12 +73,14 @@ function trackedNodes({ closeUp: { nodes, draft, isQueued }, scale, pose }: Plan
       const cards = nodes
         .filter((node) => kept.includes(node))
         .map((node) =>
-          trackedNodeBox(
-            node,
-            isLit(node) ? subject : other,
-            isLit(node) ? 'subject' : isUndecided ? 'normal' : 'muted',
-            style,
-          ),
+          hasTiles && other === 'low'
+            ? nodeBox(node, 'tiles', style)
+            : trackedNodeBox(
+                node,
+                isLit(node) ? subject : other,
+                isLit(node) ? 'subject' : isUndecided ? 'normal' : 'muted',
+                style,
+              ),
         );
       return column(
         { id: 'nodes', grow: 1, gap: other === 'full' ? scale.padding : scale.gap, justify: 'centre' },

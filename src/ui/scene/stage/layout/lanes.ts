@@ -189,12 +189,9 @@ function wantedPlace(
       place === 'scheduler' ? hub.x : start.x,
       (bottomOf(apiserver) + lanes.rectOf(place).y) / 2 - 4,
     );
-  // A kubelet's watch is named where it leaves kube-apiserver.
-  if (kind === 'watch' && (isCrowded || lanes.form.isRoomy))
-    return point(
-      hub.x + lanes.form.scale.subject * (isCrowded ? 1.8 : 3.2),
-      hub.y + (isCrowded ? PAIR_OFFSET + 4 : 0),
-    );
+  // Among many trails, a watch leaves the gap above kube-apiserver to the status.
+  if (kind === 'watch' && isCrowded)
+    return point(hub.x + lanes.form.scale.subject * 1.8, hub.y + PAIR_OFFSET + 4);
   const y = (bottomOf(lanes.rectOf('etcd')) + apiserver.y) / 2 + 4;
   if (!isAtEntry) return point(hub.x, y);
   return lanes.form.isStacked ? point(start.x - 8, y - 4) : point((start.x + apiserver.x) / 2, hub.y);
@@ -241,7 +238,7 @@ export function laneTrails(
       wires.flatMap(({ points }) => points),
       wantedPlace(lanes, trail, hub, isAtEntry, trails.length > 2),
       forms,
-      [...taken, ...others],
+      [...taken, ...others, rectAround(hub, 18, 18)],
       area,
     );
     taken.push(...labels.slice(0, 1).map((label) => inflate(label.rect, 3)));

@@ -3,7 +3,7 @@
 import type { Decision } from '../../../../protocol/view-state.ts';
 import { nodesInOrder, passesFilters } from '../../../narration/decision/checks.ts';
 import type { DecisionStage } from '../close-up-pose.ts';
-import { decidingPluginOf, hasPluginText } from '../views/scores.ts';
+import { decidingPluginOf, hasPluginText, rankedRowsOf } from '../views/scores.ts';
 import type { Attempt } from './motion.ts';
 import { pluginWordingOf } from './plugin-caption.ts';
 import { worded, type Wording } from './pod-motion.ts';
@@ -26,8 +26,14 @@ function chooseWording(decision: Decision): Wording {
   if (decision.tied.length > 1) return worded('schedule.tie', params);
   const plugin = decidingPluginOf(decision);
   if (plugin === undefined) return worded('schedule.only', params);
+  const [winner, runnerUp] = rankedRowsOf(decision)
+    .slice(0, 2)
+    .map(({ node }) => decision.nodes.find(({ name }) => name === node));
+  const looksEqual =
+    winner?.freeMilliCpu === runnerUp?.freeMilliCpu &&
+    winner?.freeMemoryInBytes === runnerUp?.freeMemoryInBytes;
   const hasRequests = decision.asks.milliCpu + decision.asks.memoryInBytes > 0;
-  if (plugin === 'NodeResourcesFit' && !hasRequests)
+  if (plugin === 'NodeResourcesFit' && (looksEqual || !hasRequests))
     return ['schedule.choose', 'schedule.choose.defaults', params];
   return [
     'schedule.choose',

@@ -32,7 +32,7 @@ import {
 import { nodeId } from './node.ts';
 import { scoreBar, scoreLegend, stageCue } from './scores.ts';
 import { OVERFLOW_MAX, thinTrackBox, trackBlockBox, trackBox, usedOf } from './track.ts';
-import { nodeTitle, trackInsetOf } from './tracked-node.ts';
+import { nodeTitle, trackInsetOf, withUnsized } from './tracked-node.ts';
 
 export interface DecisionStyle extends CloseUpForm {
   readonly view: DecisionView;
@@ -142,7 +142,7 @@ const trialColour = ({ verdict, track, isChosen }: Candidate, { view, pod }: Dec
       : pod.colour;
 
 function candidateCard(candidate: Candidate, cue: number, style: DecisionStyle): Box {
-  const { name, track, gauges, verdict, barrier, isChosen } = candidate;
+  const { name, track, gauges, unsized, verdict, barrier, isChosen } = candidate;
   const { view, pod, scale, isStacked, fold } = style;
   const inset = trackInsetOf(scale);
   const [width, trackWidth] = [cardWidthOf(style) - 2 * inset, candidateTrackWidth(style)];
@@ -186,7 +186,18 @@ function candidateCard(candidate: Candidate, cue: number, style: DecisionStyle):
         cue,
         isTried ? { name: pod.app, colour, barrier, spill: spillOf(candidate, style) } : undefined,
       ),
-      fold < 2 && gauges.length > 0 && row({ gap: 6 }, ...gaugeBoxes),
+      fold < 2 &&
+        withUnsized(
+          row(
+            { gap: 6 },
+            ...(gauges.length > 0
+              ? gaugeBoxes
+              : unsized.slice(0, 1).map(() => word(view.words.unsized, scale.label))),
+          ),
+          unsized,
+          width,
+          { scale, cue },
+        ),
     ),
     isStacked &&
       column({ height: fold === 2 ? 20 : 37, justify: 'centre' }, outcomeBox(candidate, width, cue, style)),

@@ -203,11 +203,18 @@ function etcdCardOf(style: PlaneStyle, cue: number): Box {
   const paper = storedRecord(style, inner - scale.subject * 4, cue);
   const free = inner - (paper?.width ?? 0) - scale.gap;
   const header = titleTarget('etcd', view, cardHeader(view, scale, free));
+  const label = row({}, pose.apps.length > 0 && word(pose.appsLabel, Math.max(SMALL.label, usual.label - 2)));
   if (!paper && (pose.passage || isStacked || fold > 0))
-    return row(own, header, SPACER, shelfBox(pose, scale.subject * 0.8, free / 3));
+    return row(own, header, SPACER, isRoomy && label, shelfBox(pose, scale.subject * 0.8, free / 3));
   return row(
     { ...own, align: 'stretch', grow: isOpen ? 8 : 1, height: usual.subject * (6.3 - fold) },
-    column({ grow: 1, padding: [3, 0] }, header, SPACER, shelfBox(pose, scale.subject * 1.3, free)),
+    column(
+      { grow: 1, gap: 2, padding: [3, 0] },
+      header,
+      SPACER,
+      label.width <= free && label,
+      shelfBox(pose, scale.subject * 1.3, free),
+    ),
     paper && centred({}, paper),
   );
 }
@@ -215,14 +222,19 @@ function etcdCardOf(style: PlaneStyle, cue: number): Box {
 /** The request's record waits in front of the gates, and each turns green as it passes. */
 function openApiserver(style: PlaneStyle, { gates }: Passage): Box {
   const {
-    closeUp: { draft, pod },
+    closeUp: { draft, pod, words },
     scale: usual,
     isRoomy,
     fold,
   } = style;
   const scale = isRoomy ? { ...enlarged(usual), padding: usual.padding } : usual;
   const hasPassed = draft?.to === 'exit';
-  const paper = paperBox(CARGO.draft, pod, pod.name.length < 7 && fold === 0 ? scale : usual);
+  const paper = paperBox(
+    CARGO.draft,
+    pod,
+    pod.name.length < 7 && fold === 0 ? { ...scale, label: usual.label + 2, gap: usual.gap } : usual,
+    isRoomy ? words.cpu : '',
+  );
   const stop = (at: Stop) =>
     centred(
       {

@@ -49,11 +49,11 @@ function mostRelevant(pods: readonly PodView[], count: number): readonly PodView
   return pods.filter((pod) => kept.has(pod));
 }
 
-function smallPods(
+export function smallPods(
   pods: readonly PodView[],
   form: 'tile' | 'dot',
   width: number,
-  { scale, cue }: NodeStyle,
+  { scale, cue }: Pick<NodeStyle, 'scale' | 'cue'>,
 ): Box {
   const count =
     Math.max(3, Math.floor((width + 3) / (form === 'tile' ? 29 : 15))) * (form === 'tile' ? 2 : 1);
@@ -103,7 +103,7 @@ export function fittedNote(note: Note, width: number): Box {
   return whole.width <= width
     ? whole
     : noteBox(
-        { ...note, text: note.text.replace(/=[^:]*|:NoSchedule$/g, '') },
+        { ...note, text: note.text.replace(/=[^:]*|:(?:Prefer)?NoSchedule$/g, '') },
         SMALL.label,
         Math.floor((width - 30) / 7.5),
       );

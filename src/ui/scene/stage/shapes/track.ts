@@ -42,7 +42,11 @@ function nameIn(name: string, { width, height }: Size, sizeMax: number, ink: str
     name !== '' &&
     letters >= Math.min(4, name.length) &&
     size * LINE_HEIGHT_IN_EM <= height + 0.01 &&
-    code(elide(name, letters), size, ink)
+    code(
+      name.length > letters && !/\d$/.test(name) ? `${name.slice(0, letters - 1)}…` : elide(name, letters),
+      size,
+      ink,
+    )
   );
 }
 
@@ -155,7 +159,10 @@ export function trackBox(
       id: `track:${node}`,
       width: width * length,
       height,
-      paint: { ...WELL_SURFACE, ...(count > 0 && { division: unit / length }) },
+      paint: {
+        ...(unit > 0 ? WELL_SURFACE : surface('transparent')),
+        ...(count > 0 && { division: unit / length }),
+      },
     },
     row({ width: inset / 2 }),
     ...blocks.map((block) =>

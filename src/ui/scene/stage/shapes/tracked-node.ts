@@ -5,23 +5,12 @@ import { elide } from '../../../diagram/measure-text.ts';
 import { nodeNameOfPart, partRoleOf } from '../../../narration/captions/caption-names.ts';
 import type { TrackedNode } from '../close-up-pose.ts';
 import type { Emphasis } from '../cluster-pose.ts';
-import {
-  bold,
-  clipped,
-  failureMark,
-  icon,
-  INK,
-  LINE,
-  QUIET,
-  type Scale,
-  SMALL,
-  surface,
-  word,
-} from './basics.ts';
+import type { PodView } from '../pose.ts';
+import { bold, clipped, icon, INK, LINE, QUIET, type Scale, SMALL, surface, word } from './basics.ts';
 import { cardSurface, partId, wrappedNote } from './card.ts';
 import { slipBox } from './cargo.ts';
 import type { IconName } from './icons.ts';
-import { fittedNote, nodeOptions, type NodeStyle } from './node.ts';
+import { fittedNote, nodeOptions, type NodeStyle, smallPods } from './node.ts';
 import { trackBox } from './track.ts';
 
 /** `full` has its programs, and `line` has the name beside the track. */
@@ -90,9 +79,19 @@ function programsBox(
   return firstFitting(forms, { width }, (form) => form);
 }
 
-/** A Pod that has no block of its own must not take its failure with it. */
-const hidesFailure = ({ pods, track }: TrackedNode): boolean =>
-  pods.some(({ state }) => state === 'failing') && track.blocks.every(({ state }) => state !== 'failing');
+/** Pods that take no room in the track are beside `start`, or else below it. */
+export function withUnsized(
+  start: Box,
+  pods: readonly PodView[],
+  width: number,
+  style: Pick<NodeStyle, 'scale' | 'cue'>,
+): Box {
+  if (pods.length === 0) return start;
+  const free = width - start.width - 8;
+  return free < 60
+    ? column({ gap: 3 }, start, smallPods(pods, 'dot', width, style))
+    : row({ gap: 8 }, start, smallPods(pods, pods.length * 29 <= free ? 'tile' : 'dot', free - 8, style));
+}
 
 export function trackedNodeBox(
   node: TrackedNode,
@@ -100,7 +99,7 @@ export function trackedNodeBox(
   emphasis: Emphasis,
   { scale, width: outer, cue }: NodeStyle,
 ): Box {
-  const { name, notes, track, amounts, remark } = node;
+  const { name, notes, track, capacity, unsized, remark } = node;
   const inset = trackInsetOf(scale);
   const width = outer - 2 * inset;
   const own = {
@@ -113,7 +112,10 @@ export function trackedNodeBox(
     ),
   };
   const colour = emphasis === 'muted' ? QUIET : INK;
-  const marks = [hidesFailure(node) && failureMark(14), notes[0] && wrappedNote(notes[0], SMALL.label, 0)];
+  const marks = [
+    form !== 'full' && unsized.length > 0 && smallPods(unsized, 'dot', 45, { scale, cue }),
+    notes[0] && wrappedNote(notes[0], SMALL.label, 0),
+  ];
   if (form === 'line') {
     const title = row(
       { gap: 4, width: scale.label * 4.5 },
@@ -128,9 +130,7 @@ export function trackedNodeBox(
   }
   const title = nodeTitle(name, width > 200 ? scale.subject : scale.label, colour);
   const named = [marks[0], ...notes.slice(0, 1).map((note) => fittedNote(note, width - title.width - 34))];
-  const ends = [...amounts.map((amount) => word(amount, scale.label)), undefined].map(
-    (amount) => guessBox(node, scale) || amount,
-  );
+  const ends = [guessBox(node, scale) || (capacity !== '' && word(capacity, scale.label))];
   const headers = [named, marks].flatMap((remarks) =>
     [...ends, undefined].map((end) => row({ gap: 6 }, title, ...remarks, SPACER, end)),
   );
@@ -138,6 +138,6 @@ export function trackedNodeBox(
     { ...own, padding: [scale.gap, inset], gap: scale.gap, justify: 'centre' },
     firstFitting(headers, { width }, (header) => header),
     trackBox(name, track, { width, height: scale.subject * (form === 'full' ? 2.7 : 2) }, scale, cue),
-    form === 'full' && programsBox(node, scale, width),
+    form === 'full' && withUnsized(programsBox(node, scale, width), unsized, width, { scale, cue }),
   );
 }

@@ -95,7 +95,10 @@ const closely =
               draft: { place: 'client', from: 'exit', to: 'etcd' },
             },
           }
-        : { ...shot, followed: { pod: followed.pod } };
+        : {
+            ...shot,
+            followed: { pod: followed.pod, isQueued: motion.writes[0]?.effect === 'unschedulable' },
+          };
     },
   });
 

@@ -12,8 +12,9 @@ import type { Field, NodeView, Note, RecordView } from '../pose.ts';
 import type { Snapshot } from '../story/snapshot.ts';
 import { relevanceTo } from './constraints.ts';
 import { decisionViewOf } from './decision.ts';
+import { imageOf, plain } from './fields.ts';
 import { largestOf, nodesAt, scenePodOf } from './node-usage.ts';
-import { resourceTrack, showsCpu, tileTrack, trackBlockOf, type TrackContext } from './tracks.ts';
+import { resourceTrack, showsCpu, tileTrack, trackBlockOf, type TrackContext, unsizedOn } from './tracks.ts';
 
 const NAME_LETTERS_MAX = 12;
 
@@ -66,7 +67,6 @@ function trackedNodes(
       stored?.spec.nodeName === node.name && !isUndelivered
         ? [trackBlockOf(scenePodOf(stored), track.request, context)]
         : [];
-    const count = node.pods.filter(({ requests, isSystem }) => requests.milliCpu === 0 && !isSystem).length;
     const cpus = t('scene.cpus', { cpu: milliCpuToCores(node.allocatable.milliCpu) });
     const isOff = view.pods.some(({ state }) => state === 'off');
     return {
@@ -77,9 +77,8 @@ function trackedNodes(
           (block): TrackBlock => (isOff ? { ...block, state: 'off' } : block),
         ),
       },
-      amounts: isCpu
-        ? [...(count > 0 ? [`${t('scene.withoutRequest', { count })} · ${cpus}`] : []), cpus]
-        : [],
+      capacity: isCpu ? cpus : '',
+      unsized: isCpu ? unsizedOn(node, view) : [],
       runtime: runtimes.get(node.name) ?? '',
       remark: remarkOn(view),
       received: showsWatches ? own[0] : undefined,
@@ -110,7 +109,7 @@ export function closeUpOf(
     notes,
     runtime,
     isQueued: isQueued || deciding !== undefined,
-    decision: deciding && decisionViewOf(cluster.trace, followed, deciding, t),
+    decision: deciding && decisionViewOf(cluster.trace, followed, deciding, nodes, t),
     words: {
       plane: t('scene.controlPlane'),
       queue: t('scene.queue'),
@@ -120,11 +119,15 @@ export function closeUpOf(
   };
 }
 
-/** The record keeps the fields that change on the Pod's way. Once it is stored, the empty one stands out. */
-export const followedRecord = (record: RecordView, { draft }: Followed): RecordView => ({
-  ...record,
-  name: record.fullName,
-  fields: record.fields
+/** The record keeps the fields that change on the Pod's way. What it asks for shows when it is stored, and when that fails. */
+export function followedRecord(record: RecordView, { draft, pod }: Followed): RecordView {
+  const { milliCpu } = scenePodOf(pod).requests;
+  const asked =
+    milliCpu > 0 && !record.isFailing
+      ? plain('requests.cpu', milliCpuToCores(milliCpu))
+      : plain('image', imageOf(pod) ?? '');
+  const isStuck = record.isFailing || record.fields[0]?.name === 'PodScheduled';
+  const fields = record.fields
     .filter(({ name, look }) => look === 'stamp' || (name !== 'image' && name !== 'requests.cpu'))
     .map(
       (field): Field =>
@@ -133,5 +136,10 @@ export const followedRecord = (record: RecordView, { draft }: Followed): RecordV
           : field.value === 'Running'
             ? { ...field, tone: 'good' }
             : field,
-    ),
-});
+    );
+  return {
+    ...record,
+    name: record.fullName,
+    fields: draft || isStuck ? [...fields.slice(0, 2), asked] : fields,
+  };
+}

@@ -1,7 +1,7 @@
 /** The nodes as the scheduler sees them: whether the Pod fits, and what each one scores. */
 
-import { isUserPlugin } from '../../../../protocol/addons/scheduler-plugins.ts';
 import { keyOf } from '../../../../kube/json/value.ts';
+import { isUserPlugin } from '../../../../protocol/addons/scheduler-plugins.ts';
 import type { Decision } from '../../../../protocol/view-state.ts';
 import type { SchedulingChanges } from '../../../../protocol/what-if.ts';
 import type { Translate } from '../../../kit/i18n.ts';
@@ -17,12 +17,12 @@ import {
   type DecisionView,
 } from '../close-up-pose.ts';
 import type { Attempt, Deciding, Followed } from '../motions/motion.ts';
-import type { Note, Tone } from '../pose.ts';
+import type { NodeView, Note, Tone } from '../pose.ts';
 import { labelKeysOf, podFactsOf, relevanceTo, shortLabelKey } from './constraints.ts';
 import { largestOf, nodesAt, type SceneNode, type ScenePod, scenePodOf } from './node-usage.ts';
 import { rejectionOf } from './rejection.ts';
 import { decidingPluginOf, pluginTexts, rawScoreOf, scoreTableOf } from './scores.ts';
-import { resourceTrack, showsCpu, tileTrack, trackBlockOf, type TrackContext } from './tracks.ts';
+import { resourceTrack, showsCpu, tileTrack, trackBlockOf, type TrackContext, unsizedOn } from './tracks.ts';
 
 export function stagesOf({ chosen, preemption, nodes }: Decision): readonly DecisionStage[] {
   if (chosen === '') return ['filter', preemption?.chosen ? 'preempt' : 'unschedulable'];
@@ -117,7 +117,7 @@ function pointsOf(decided: DecidedNode | undefined, { decision, stages }: Contex
   });
 }
 
-function candidateOf(whole: SceneNode, context: Context): Candidate {
+function candidateOf(whole: SceneNode, view: NodeView | undefined, context: Context): Candidate {
   const { t, decision, stages, subject, isCpu, changes } = context;
   const { name } = whole;
   const decided = decision.nodes.find((one) => one.name === name);
@@ -135,6 +135,7 @@ function candidateOf(whole: SceneNode, context: Context): Candidate {
       isCpu && decided && victims.length === 0
         ? t('scene.cpusFree', { cpu: milliCpuToCores(Math.max(0, decided.freeMilliCpu)) })
         : '',
+    unsized: isCpu ? unsizedOn(node, view) : [],
     facts: factsOf(node, decided, context),
     gauges: gauges.map((resource) => ({
       name: t(resource === 'milliCpu' ? 'scene.cpu' : 'scene.memory'),
@@ -222,6 +223,7 @@ export function decisionViewOf(
   trace: TraceWindow,
   followed: Followed,
   deciding: Deciding,
+  views: readonly NodeView[],
   t: Translate,
 ): DecisionView {
   const { startedAtUs } = deciding.decision;
@@ -235,7 +237,13 @@ export function decisionViewOf(
     stages,
     plays: deciding.plays,
     result,
-    candidates: nodes.map((node) => candidateOf(node, context)),
+    candidates: nodes.map((node) =>
+      candidateOf(
+        node,
+        views.find(({ name }) => name === node.name),
+        context,
+      ),
+    ),
     plugins: (stages.includes('score') ? scoreTableOf(decision).plugins : []).map((plugin) => {
       const [meaning, name] = pluginTexts(t, plugin);
       return { meaning, name, isOwn: isUserPlugin(plugin) };
@@ -248,6 +256,7 @@ export function decisionViewOf(
       text: t('scene.whatIf.request', { cpu: milliCpuToCores(changes.milliCpu) }),
     },
     words: {
+      unsized: t('scene.withoutRequest'),
       nodes: t('scene.funnel.nodes'),
       feasible: t('scene.funnel.feasible', { count: decision.nodes.filter(passesFilters).length }),
     },

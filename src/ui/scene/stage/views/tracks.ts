@@ -1,8 +1,8 @@
 /** A node's Pods in a row: as blocks whose width is their request, or as equal tiles. */
 
-import type { Node } from '../../../../kube/types/node.ts';
 import { groupBy } from '../../../../base/collections/group-by.ts';
 import { milliValueOf } from '../../../../kube/notation/quantity.ts';
+import type { Node } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { ResourceAmounts } from '../../../../protocol/view-state.ts';
 import { clamp } from '../../../diagram/geometry.ts';
@@ -11,6 +11,7 @@ import { schedulingCyclesOf } from '../../../narration/decision/cycles.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import type { AppColours } from '../../../widgets/objects/app-colour.ts';
 import type { Track, TrackBlock } from '../close-up-pose.ts';
+import type { NodeView, PodView } from '../pose.ts';
 import { isFailing } from '../story/effect.ts';
 import { relevanceTo } from './constraints.ts';
 import { statusField } from './fields.ts';
@@ -111,3 +112,10 @@ export function tileTrack({ pods }: SceneNode, context: TrackContext): Track {
   const others = rest.length > 0 ? [{ ...tileOf(rest), name: t('scene.others'), colour: 'var(--t3)' }] : [];
   return { length: 1, unit: 0, request: SUBJECT_TILE_SHARE, blocks: [...named.map(tileOf), ...others] };
 }
+
+/** The Pods that request no CPU, and so have no block in a CPU track. */
+export const unsizedOn = ({ pods }: SceneNode, view: NodeView | undefined): readonly PodView[] =>
+  (view?.pods ?? []).filter(
+    ({ key, role }) =>
+      role !== 'subject' && pods.some((pod) => pod.key === key && pod.requests.milliCpu === 0),
+  );
