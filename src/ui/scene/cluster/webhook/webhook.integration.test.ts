@@ -10,6 +10,7 @@ import {
   webhookCallsAt,
 } from '../../../trace/api-requests/webhook-calls.ts';
 import { actionStory } from '../../stage/story/action-story.ts';
+import { isStageStep } from '../../stage/story/stage-step.ts';
 import { FlightPlan } from '../model/flights.ts';
 import { topologyOf } from '../model/topology.ts';
 import { callOfStep } from './waiting.ts';
@@ -33,11 +34,11 @@ test('a webhook call is narrated, outlined and flown as what it was', () => {
     'The webhook allows the request',
   ]);
   const outlined = actionStory(trace, trace.eventById(steps[0]?.root ?? 0) as NoteEvent, translatorFor('en'));
-  expect(outlined.flatMap(({ subjects }) => subjects?.[0] ?? [])).toEqual([
-    ...own.flatMap(({ subjects }) => subjects),
-    'scheduling:filter',
-    'scheduling:choose',
-  ]);
+  expect(
+    outlined.flatMap(
+      (step) => (isStageStep(step) ? step.pose().closeUp?.decision?.plays : step.subjects) ?? [],
+    ),
+  ).toEqual([...own.flatMap(({ subjects }) => subjects), 'filter', 'score', 'choose']);
 
   const [call] = webhookCallsAt(trace, trace.frontierUs, 2);
   expect(call && patchOf(call).map(shortPatchLine)).toEqual(['+ containers: cache']);
