@@ -30,6 +30,7 @@ test.each([
   'src/base/a.ts',
   'src/kube/kinds/resources.json',
   'src/protocol/a.ts',
+  'src/scheduling/framework/a.ts',
   'src/engine/sim/clock.ts',
   'src/host/worker/a.ts',
   'src/host/grader/conditions.ts',

@@ -8,7 +8,8 @@ const ROOT = join(import.meta.dirname, '../..');
 const MODULE_ID = '\0release';
 
 /** The code that decides how a run goes. */
-const ENGINE_FILE = /^src\/(base|kube|protocol|engine|host\/(worker|experiment))\/.*\.(ts|json)$/;
+const ENGINE_FILE =
+  /^src\/(base|kube|protocol|scheduling\/framework|engine|host\/(worker|experiment))\/.*\.(ts|json)$/;
 /** The code that reads, checks and scores a lab. Labs share their action format with lessons, and one rule with the diagnosis. */
 const GRADING_FILE =
   /^src\/((host\/(grader|fault-test)|labs|lessons\/format)\/.*|diagnosis\/rules\/network\/policy-verdict)\.ts$/;

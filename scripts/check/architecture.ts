@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { cyclesIn, type ImportGraph, readImportGraph } from './import-graph.ts';
 
-const SHARED = ['base', 'kube', 'protocol'];
+const SHARED = ['base', 'kube', 'protocol', 'scheduling'];
 const PART_LIBRARIES = [
   ...SHARED,
   'engine/sim',
@@ -32,6 +32,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   base: [],
   kube: ['base'],
   protocol: ['base', 'kube'],
+  scheduling: ['base', 'kube', 'protocol'],
   diagnosis: SHARED,
   lessons: SHARED,
   labs: [...SHARED, 'lessons'],

@@ -1,6 +1,6 @@
 /** Adapter of taints: the scheduler says what is tolerated, kubectl reads them from words. */
 import { parseTaints } from '../../src/engine/cli/kubectl/commands/taint-spec.ts';
-import { tolerates, untolerated } from '../../src/engine/control-plane/scheduler/plugins/tolerations.ts';
+import { tolerates, untolerated } from '../../src/scheduling/framework/plugins/tolerations.ts';
 import { differing } from '../../src/kube/testing/vectors.ts';
 import type { Taint } from '../../src/kube/types/node.ts';
 import type { Toleration } from '../../src/kube/types/pod.ts';

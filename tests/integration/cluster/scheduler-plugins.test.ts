@@ -1,7 +1,7 @@
 /** The user's scheduler plugins, in a running cluster. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { decisionOf } from '../../../src/engine/control-plane/scheduler/decision.ts';
+import { decisionOf } from '../../../src/scheduling/framework/decision.ts';
 import { pastDecisionOf, whatIfDecisionOf } from '../../../src/engine/inspect/what-if-decision.ts';
 import { terminal } from '../../../src/engine/world/testing/terminal.ts';
 import type { Pod } from '../../../src/kube/types/pod.ts';

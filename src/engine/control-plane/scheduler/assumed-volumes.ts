@@ -1,7 +1,7 @@
 /** Overlays the caches with the volumes and claims that Pods in the binding cycle have reserved. */
 import { keyOf, type KubeObject } from '../../../kube/json/value.ts';
 import type { SortedMap } from '../../../base/collections/sorted-map.ts';
-import type { Listers } from './framework.ts';
+import type { Listers } from '../../../scheduling/framework/framework.ts';
 import { listersOf } from './informers.ts';
 import type { SchedulerState } from './types.ts';
 

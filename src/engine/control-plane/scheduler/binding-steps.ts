@@ -5,7 +5,7 @@ import { isFailure } from '../../../kube/api/status.ts';
 import type { Context } from '../../sim/part.ts';
 import { type ClientEvent, request } from '../../client-go/client.ts';
 import { bindingCycleChart } from './binding-cycle.chart.ts';
-import { forgetPod } from './cache.ts';
+import { forgetPod } from '../../../scheduling/framework/cache.ts';
 import { armRetries, reportFailure } from './failure.ts';
 import { putInBackoff, backoffUntilUs } from './queue.ts';
 import { type BindingState, draftOf, type SchedulerState } from './types.ts';

@@ -5,13 +5,13 @@ import type { Pod } from '../../../kube/types/pod.ts';
 import { EXTENSIONS_NAMESPACE } from '../../../protocol/addons/extensions.ts';
 import type { Context } from '../../sim/part.ts';
 import { addInformer, type Change } from '../../client-go/informer.ts';
-import { confirmPod, forgetPod, removeNode, setNode } from './cache.ts';
+import { confirmPod, forgetPod, removeNode, setNode } from '../../../scheduling/framework/cache.ts';
 import { isPreempting } from './evictions.ts';
 import { listersOf, STORAGE } from './informers.ts';
-import { renominate } from './nominations.ts';
-import { infoFor, type PodInfo, podInfoOf } from './pod-info.ts';
+import { renominate } from '../../../scheduling/framework/nominations.ts';
+import { infoFor, type PodInfo, podInfoOf } from '../../../scheduling/framework/pod-info.ts';
 import { abandonVolumes } from './pre-bind.ts';
-import { profileOf } from './profile.ts';
+import { profileOf } from '../../../scheduling/framework/profile.ts';
 import {
   draftOfQueued,
   enqueue,

@@ -1,7 +1,7 @@
 /** What kube-scheduler watches. Models scheduler.go's informers and those that the plugins ask for. */
 import { lookupTable } from '../../../base/lookup.ts';
 import { type InformerConfig, type InformerSet, storeOf } from '../../client-go/informer.ts';
-import type { Listers } from './framework.ts';
+import type { Listers } from '../../../scheduling/framework/framework.ts';
 
 /** What plugins look up beside Pods and nodes. */
 const LOOKED_UP: readonly (readonly [name: string, path: string])[] = [

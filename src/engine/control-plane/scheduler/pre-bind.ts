@@ -8,7 +8,11 @@ import { type Purpose, request } from '../../client-go/client.ts';
 import { storeOf } from '../../client-go/informer.ts';
 import { advance, isDone, type Outcome, postBinding, unreserve, failureMessageOf } from './binding-steps.ts';
 import { listersOf } from './informers.ts';
-import { checkVolumeBindings, type VolumeWrites, volumeWritesFor } from './plugins/volume-binding.ts';
+import {
+  checkVolumeBindings,
+  type VolumeWrites,
+  volumeWritesFor,
+} from '../../../scheduling/framework/plugins/volume-binding.ts';
 import { statusPatch } from './pod-status.ts';
 import { listersWithAssumedVolumes } from './assumed-volumes.ts';
 import { type BindingState, draftOf, type SchedulerState } from './types.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Pod } from '../../../kube/types/pod.ts';
-import { podInfoOf } from './pod-info.ts';
+import { podInfoOf } from '../../../scheduling/framework/pod-info.ts';
 import {
   backoffInUs,
   createQueue,

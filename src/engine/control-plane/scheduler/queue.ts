@@ -5,7 +5,7 @@
 import { SortedMap } from '../../../base/collections/sorted-map.ts';
 import type { EventId } from '../../../protocol/ids.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
-import { type PodInfo, priorityOf } from './pod-info.ts';
+import { type PodInfo, priorityOf } from '../../../scheduling/framework/pod-info.ts';
 
 export const INITIAL_BACKOFF_IN_US = 1_000_000;
 export const MAX_BACKOFF_IN_US = 10_000_000;

@@ -4,8 +4,8 @@
  */
 import { jsonEqual } from '../../../kube/json/value.ts';
 import { isUserPlugin } from '../../../protocol/addons/scheduler-plugins.ts';
-import type { ClusterEvent, Listers } from './framework.ts';
-import type { Profile } from './profile.ts';
+import type { ClusterEvent, Listers } from '../../../scheduling/framework/framework.ts';
+import type { Profile } from '../../../scheduling/framework/profile.ts';
 import { GATES, isGated, type QueuedPod } from './queue.ts';
 
 /** A user's plugin registers no events, so it gets all of them, except for the scheduler's own report of the failure. */

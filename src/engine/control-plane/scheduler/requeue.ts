@@ -5,9 +5,9 @@
 import { appended } from '../../../base/collections/appended.ts';
 import type { Context } from '../../sim/part.ts';
 import { isPreempting } from './evictions.ts';
-import type { ClusterEvent } from './framework.ts';
+import type { ClusterEvent } from '../../../scheduling/framework/framework.ts';
 import { listersOf } from './informers.ts';
-import { profileOf } from './profile.ts';
+import { profileOf } from '../../../scheduling/framework/profile.ts';
 import { isGated, requeue } from './queue.ts';
 import { eventMayHelp } from './queueing-hints.ts';
 import { draftOf, type SchedulerState } from './types.ts';

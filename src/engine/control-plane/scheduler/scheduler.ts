@@ -31,11 +31,11 @@ import {
 } from '../../client-go/lease-election.ts';
 import { bindingAnswered } from './binding.ts';
 import { bindingCycleChart } from './binding-cycle.chart.ts';
-import { createCache } from './cache.ts';
+import { createCache } from '../../../scheduling/framework/cache.ts';
 import { evictionAnswered } from './evictions.ts';
 import { schedulerViewState } from './view-state.ts';
 import { INFORMERS } from './informers.ts';
-import { NO_NOMINATIONS } from './nominations.ts';
+import { NO_NOMINATIONS } from '../../../scheduling/framework/nominations.ts';
 import { createQueue, enqueue, isGated, MAX_UNSCHEDULABLE_IN_US } from './queue.ts';
 import { volumeAnswered, VOLUMES_TIMER, volumesTimer } from './pre-bind.ts';
 import { armRetries, BACKOFF_TIMER, FLUSH_TIMER } from './failure.ts';

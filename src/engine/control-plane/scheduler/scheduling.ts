@@ -6,15 +6,15 @@ import type { Context } from '../../sim/part.ts';
 import { allSynced, storeOf } from '../../client-go/informer.ts';
 import { isLeading } from '../../client-go/lease-election.ts';
 import { startBinding } from './binding.ts';
-import { placePod, snapshotOf } from './cache.ts';
+import { placePod, snapshotOf } from '../../../scheduling/framework/cache.ts';
 import { listersWithAssumedVolumes } from './assumed-volumes.ts';
-import { type DecisionRecord, schedulePod } from './cycle.ts';
+import { type DecisionRecord, schedulePod } from '../../../scheduling/framework/cycle.ts';
 import { evict, victimsLeft } from './evictions.ts';
 import { armRetries, reportFailure } from './failure.ts';
 import { listersOf } from './informers.ts';
-import { profileOf } from './profile.ts';
-import { nominate, nominatedByNode } from './nominations.ts';
-import { infoFor, podInfoOf } from './pod-info.ts';
+import { profileOf } from '../../../scheduling/framework/profile.ts';
+import { nominate, nominatedByNode } from '../../../scheduling/framework/nominations.ts';
+import { infoFor, podInfoOf } from '../../../scheduling/framework/pod-info.ts';
 import {
   draftOfQueued,
   enqueue,

@@ -5,12 +5,12 @@ import type { ClientState } from '../../client-go/client.ts';
 import type { SeriesRecorder } from '../../client-go/event-series-recorder.ts';
 import type { InformerSet } from '../../client-go/informer.ts';
 import type { ElectionState } from '../../client-go/lease-election.ts';
-import type { SchedulerCache } from './cache.ts';
-import type { DecisionRecord } from './cycle.ts';
-import type { ClusterEvent } from './framework.ts';
-import type { Nominations } from './nominations.ts';
-import type { PluginConfig } from './plugin-args.ts';
-import type { VolumeWrites } from './plugins/volume-binding.ts';
+import type { SchedulerCache } from '../../../scheduling/framework/cache.ts';
+import type { DecisionRecord } from '../../../scheduling/framework/cycle.ts';
+import type { ClusterEvent } from '../../../scheduling/framework/framework.ts';
+import type { Nominations } from '../../../scheduling/framework/nominations.ts';
+import type { PluginConfig } from '../../../scheduling/framework/plugin-args.ts';
+import type { VolumeWrites } from '../../../scheduling/framework/plugins/volume-binding.ts';
 import type { QueuedPod, SchedulingQueue } from './queue.ts';
 
 export interface SchedulerConfig {

@@ -9,8 +9,8 @@ import type {
 import type { Text } from '../../../protocol/text.ts';
 import { allSynced } from '../../client-go/informer.ts';
 import { isLeading, leaseHolder } from '../../client-go/lease-election.ts';
-import { decisionOf } from './decision.ts';
-import { extensionPoints } from './profile.ts';
+import { decisionOf } from '../../../scheduling/framework/decision.ts';
+import { extensionPoints } from '../../../scheduling/framework/profile.ts';
 import type { QueuedPod } from './queue.ts';
 import type { SchedulerState } from './types.ts';
 

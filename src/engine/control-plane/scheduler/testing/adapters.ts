@@ -1,7 +1,7 @@
 import { differences } from './differences.ts';
 import { filterAndScore } from './filter-score.ts';
 import { findVictims } from './preemption.ts';
-import type { RecordedCluster } from './recorded-cluster.ts';
+import type { RecordedCluster } from '../../../../scheduling/framework/testing/recorded-cluster.ts';
 import { playQueue } from './scheduling-queue.ts';
 
 /** By name of a file of recorded cases: plays one case and tells what is wrong, or undefined. */

@@ -1,13 +1,18 @@
 /** One case of `scheduler-filter-score`: every verdict and figure of a decision, in the shape in which they were recorded. */
-import { schedulePod } from '../cycle.ts';
-import { filterNode, preFilter, type PreFiltered } from '../filtering.ts';
-import type { Snapshot } from '../framework.ts';
-import type { NodeInfo } from '../node-info.ts';
-import { podInfoOf } from '../pod-info.ts';
-import { type Profile, profileOf } from '../profile.ts';
-import { scoreNodes } from '../scoring.ts';
+import { schedulePod } from '../../../../scheduling/framework/cycle.ts';
+import { filterNode, preFilter, type PreFiltered } from '../../../../scheduling/framework/filtering.ts';
+import type { Snapshot } from '../../../../scheduling/framework/framework.ts';
+import type { NodeInfo } from '../../../../scheduling/framework/node-info.ts';
+import { podInfoOf } from '../../../../scheduling/framework/pod-info.ts';
+import { type Profile, profileOf } from '../../../../scheduling/framework/profile.ts';
+import { scoreNodes } from '../../../../scheduling/framework/scoring.ts';
 import { postFilterOf } from './post-filter.ts';
-import { type RecordedCluster, snapshotOfCase, type Verdict, verdictOf } from './recorded-cluster.ts';
+import {
+  type RecordedCluster,
+  snapshotOfCase,
+  type Verdict,
+  verdictOf,
+} from '../../../../scheduling/framework/testing/recorded-cluster.ts';
 
 type Table<T> = Record<string, Record<string, T>>;
 

@@ -1,4 +1,4 @@
-import type { DecisionRecord } from '../cycle.ts';
+import type { DecisionRecord } from '../../../../scheduling/framework/cycle.ts';
 
 /** PostFilter's outcome in the shape in which it was recorded; DynamicResources speaks first there, of claims that nobody has here. */
 export function postFilterOf({ preemption, fitError, message }: DecisionRecord): object {

@@ -1,10 +1,15 @@
 /** One case of `preemption`: who may evict whom, in the shape in which it was recorded. */
-import { schedulePod } from '../cycle.ts';
-import type { Refusal } from '../filtering.ts';
-import { podInfoOf } from '../pod-info.ts';
-import { profileOf } from '../profile.ts';
+import { schedulePod } from '../../../../scheduling/framework/cycle.ts';
+import type { Refusal } from '../../../../scheduling/framework/filtering.ts';
+import { podInfoOf } from '../../../../scheduling/framework/pod-info.ts';
+import { profileOf } from '../../../../scheduling/framework/profile.ts';
 import { postFilterOf } from './post-filter.ts';
-import { type RecordedCluster, snapshotOfCase, type Verdict, verdictOf } from './recorded-cluster.ts';
+import {
+  type RecordedCluster,
+  snapshotOfCase,
+  type Verdict,
+  verdictOf,
+} from '../../../../scheduling/framework/testing/recorded-cluster.ts';
 
 export function findVictims(input: RecordedCluster): object {
   const profile = profileOf(input.pluginConfig);

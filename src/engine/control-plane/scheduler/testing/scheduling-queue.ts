@@ -1,6 +1,6 @@
 /** One case of `scheduling-queue`: the order of the active queue, or how long a Pod rests after it failed. */
 import type { Pod } from '../../../../kube/types/pod.ts';
-import { podInfoOf } from '../pod-info.ts';
+import { podInfoOf } from '../../../../scheduling/framework/pod-info.ts';
 import {
   backoffInUs,
   createQueue,

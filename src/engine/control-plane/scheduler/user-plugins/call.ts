@@ -9,9 +9,9 @@ import {
   type PluginRun,
 } from '../../../../protocol/addons/scheduler-plugins.ts';
 import { runInSandbox } from '../../../sandbox/sandbox.ts';
-import type { NodeInfo } from '../node-info.ts';
-import type { PodInfo, Resource } from '../pod-info.ts';
-import type { PluginEnvironment } from './types.ts';
+import type { NodeInfo } from '../../../../scheduling/framework/node-info.ts';
+import type { PodInfo, Resource } from '../../../../scheduling/framework/pod-info.ts';
+import type { PluginEnvironment } from '../../../../scheduling/framework/user-plugin-record.ts';
 
 const OBJECT_FIELDS = ['metadata', 'spec', 'status'] as const;
 

@@ -5,13 +5,18 @@ import type { Pod } from '../../../../kube/types/pod.ts';
 import { EXTENSIONS_NAMESPACE } from '../../../../protocol/addons/extensions.ts';
 import type { Comparison, ComparisonQuery } from '../../../../protocol/addons/scheduler-plugins.ts';
 import { storeOf } from '../../../client-go/informer.ts';
-import { forgetPod, placePod, type SchedulerCache, snapshotOf } from '../cache.ts';
-import type { Listers } from '../framework.ts';
+import {
+  forgetPod,
+  placePod,
+  type SchedulerCache,
+  snapshotOf,
+} from '../../../../scheduling/framework/cache.ts';
+import type { Listers } from '../../../../scheduling/framework/framework.ts';
 import { listersOf } from '../informers.ts';
-import { type PodInfo, podInfoOf } from '../pod-info.ts';
-import { profileOf } from '../profile.ts';
+import { type PodInfo, podInfoOf } from '../../../../scheduling/framework/pod-info.ts';
+import { profileOf } from '../../../../scheduling/framework/profile.ts';
 import type { SchedulerState } from '../types.ts';
-import type { PluginEnvironment } from './types.ts';
+import type { PluginEnvironment } from '../../../../scheduling/framework/user-plugin-record.ts';
 import { scheduleWithPlugins } from './user-plugins.ts';
 import { userPluginsOf } from './watch.ts';
 

@@ -9,12 +9,22 @@ import {
   type PluginRun,
   reasonForFalse,
 } from '../../../../protocol/addons/scheduler-plugins.ts';
-import { type CycleInput, type DecisionRecord, numFeasibleNodesToFind, schedulePod } from '../cycle.ts';
-import { type FilterPlugin, MAX_NODE_SCORE, type Rejection, type ScorePlugin } from '../framework.ts';
-import type { NodeInfo } from '../node-info.ts';
+import {
+  type CycleInput,
+  type DecisionRecord,
+  numFeasibleNodesToFind,
+  schedulePod,
+} from '../../../../scheduling/framework/cycle.ts';
+import {
+  type FilterPlugin,
+  MAX_NODE_SCORE,
+  type Rejection,
+  type ScorePlugin,
+} from '../../../../scheduling/framework/framework.ts';
+import type { NodeInfo } from '../../../../scheduling/framework/node-info.ts';
 import { callPlugin, type CallResult, codeError, readExports, type Returned } from './call.ts';
 import { wrongType } from './return-values.ts';
-import type { PluginEnvironment } from './types.ts';
+import type { PluginEnvironment } from '../../../../scheduling/framework/user-plugin-record.ts';
 
 const LOGS_MAX = 40;
 

@@ -3,7 +3,7 @@ import { EXTENSIONS_NAMESPACE, KIND_LABEL } from '../../../../protocol/addons/ex
 import { type InformerConfig, storeOf } from '../../../client-go/informer.ts';
 import type { Context } from '../../../sim/part.ts';
 import type { SchedulerState } from '../types.ts';
-import type { PluginEnvironment } from './types.ts';
+import type { PluginEnvironment } from '../../../../scheduling/framework/user-plugin-record.ts';
 
 export const PLUGIN_INFORMER: InformerConfig = {
   name: 'plugins',
