@@ -195,7 +195,9 @@ export function* printResult(
   done: string,
   mark = dryRunMark(line),
 ): Step<void> {
-  const name = objectName(resource, object.metadata.name ?? '');
+  // The response to a Binding is a Status, which kubectl names like any other object.
+  const name =
+    object.kind === 'Status' ? 'status/<unknown>' : objectName(resource, object.metadata.name ?? '');
   const format = formatOf(line);
   if (typeof format === 'string' || format.kind === 'text') yield* print(`${name} ${done}${mark}`);
   else if (format.kind === 'name') yield* print(name);

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Node } from '../../../kube/types/node.ts';
+import { BY_HAND_SCHEDULER } from '../../../protocol/scheduler-names.ts';
 import { cluster, podManifest as pod } from './testing/cluster.ts';
 
 const requests = (amounts: object) => ({ resources: { requests: amounts } });
@@ -122,4 +123,46 @@ test('the kubelet records Events about its Node', () => {
   expect(events('node-2')).toMatch(/NodeNotSchedulable[^]*NodeSchedulable[^]*NodeHasSufficientMemory/);
   expect(events('node-2')).not.toMatch(/Rebooted|NodeReady/);
   expect(events('node-3')).toMatch(/NodeNotReady[^]*NodeReady/);
+});
+
+test('a Binding bypasses the scheduler, and the kubelet repeats only some of its checks', () => {
+  const { create, type, statuses, eventLog } = cluster();
+  const port = { ports: [{ containerPort: 80, hostPort: 8080 }] };
+  const term = { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { app: 'db' } } };
+  const affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } };
+  const cases = [
+    ['large', 'node-1', {}, requests({ cpu: '64' })],
+    ['selector', 'node-1', { nodeSelector: { disk: 'ssd' } }, {}],
+    ['port', 'node-1', {}, port],
+    ['anti-affinity', 'node-1', { affinity }, {}],
+    ['no-schedule', 'node-2', {}, {}],
+    ['no-execute', 'node-3', {}, {}],
+  ] as const;
+  type(
+    'kubectl cordon node-2; kubectl taint node node-2 gpu:NoSchedule; kubectl taint node node-3 repair:NoExecute',
+  );
+  create(
+    pod('db', {}, port, { labels: { app: 'db' } }),
+    ...cases.map(([name, , spec, container]) =>
+      pod(name, { ...spec, nodeName: undefined, schedulerName: BY_HAND_SCHEDULER }, container),
+    ),
+  );
+  expect(statuses()['anti-affinity']).toBe('Pending');
+  const bindings = cases.map(
+    ([name, node]) =>
+      `apiVersion: v1\nkind: Binding\nmetadata: {name: ${name}}\ntarget: {kind: Node, name: ${node}}`,
+  );
+  expect(type('kubectl create -f binding.yaml', 8, { 'binding.yaml': bindings.join('\n---\n') })).toContain(
+    'status/<unknown> created',
+  );
+  expect(statuses()).toEqual({
+    db: 'Running',
+    large: 'OutOfcpu',
+    selector: 'NodeAffinity',
+    port: 'NodePorts',
+    'anti-affinity': 'Running',
+    'no-schedule': 'Running',
+  });
+  // The taint eviction controller has deleted the rejected Pod.
+  expect(eventLog()('no-execute')).toContain('Predicate TaintToleration failed');
 });
