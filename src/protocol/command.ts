@@ -5,6 +5,7 @@ import type { CheckRequest } from './lab.ts';
 import type { FaultTestRequest } from './addons/fault-test.ts';
 import type { AddOnQuery } from './addons/queries.ts';
 import type { ComparisonQuery } from './addons/scheduler-plugins.ts';
+import type { PreviewRequest } from './preview.ts';
 import type { WhatIfRequest } from './what-if.ts';
 
 /** Names a session's snapshot: stored checkpoints that save a reload from replaying the whole run. */
@@ -80,6 +81,8 @@ export type Command =
   | { readonly kind: 'manifest-files'; readonly id: number; readonly atUs: number }
   /** What the faults that are on at `atUs` do, on the current branch or a named one; answers `blast`. */
   | { readonly kind: 'fault-impact'; readonly id: number; readonly atUs: number; readonly branch?: string }
+  /** Runs an action on a hidden branch; answers `preview`. */
+  | ({ readonly kind: 'preview'; readonly id: number } & PreviewRequest)
   /** Makes a scheduling decision again with changes; answers `what-if`. */
   | ({ readonly kind: 'what-if'; readonly id: number } & WhatIfRequest)
   /** Places the same Pods without and with a user's scheduler plugin; answers `plugin-comparison`. */

@@ -11,6 +11,7 @@ import type { ExternalMessage } from './external-client.ts';
 import type { Samples } from './experiment.ts';
 import type { CheckResult } from './lab.ts';
 import type { RequestFacts } from './request-facts.ts';
+import type { ActionOutcome } from './preview.ts';
 import type { Text } from './text.ts';
 import type { TraceEvent } from './trace.ts';
 
@@ -216,6 +217,8 @@ export type Update =
   /** Texts by absolute path. */
   | { readonly kind: 'manifest-files'; readonly id: number; readonly files: Readonly<Record<string, string>> }
   | { readonly kind: 'fault-impact'; readonly id: number; readonly rows: readonly FaultImpactRow[] }
+  /** Null if the action's target does not exist. */
+  | { readonly kind: 'preview'; readonly id: number; readonly outcome: ActionOutcome | null }
   | { readonly kind: 'what-if'; readonly id: number; readonly decision: Decision | null }
   | { readonly kind: 'plugin-comparison'; readonly id: number; readonly answer: Comparison | null }
   | { readonly kind: 'experiment'; readonly id: number; readonly samples: Samples }

@@ -8,6 +8,7 @@ const HOST_MODULES: Readonly<Record<'soon' | 'if used', readonly Loader[]>> = {
     () => import('../../engine/inspect/fault-impact/fault-impact.ts'),
     () => import('../grader/grader.ts'),
     () => import('../experiment/experiment.ts'),
+    () => import('../preview/preview.ts'),
   ],
   'if used': [() => import('../fault-test/fault-test.ts')],
 };

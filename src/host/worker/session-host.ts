@@ -16,6 +16,7 @@ import { answerAddOnQuery, createWorld, routeAction, type World } from '../../en
 import { runExperiment } from '../experiment/experiment.ts';
 import { testUnderFault } from '../fault-test/fault-test.ts';
 import { checkLab } from '../grader/grader.ts';
+import { previewAction } from '../preview/preview.ts';
 import { externalResponsesIn } from './external-bridge.ts';
 import { unsampledSpanOf } from './unsampled-span.ts';
 import {
@@ -88,7 +89,7 @@ export class SessionHost {
     if (command.kind !== 'run')
       this.progress.begin(
         command.kind === 'start' ? lastInstantOf(command) : 0,
-        command.kind !== 'fault-test',
+        command.kind !== 'fault-test' && command.kind !== 'preview',
       );
     try {
       this.carryOut(command);
@@ -216,6 +217,8 @@ export class SessionHost {
           decision: whatIfDecisionOf(this.lastWhatIf.decision, command),
         });
       }
+      case 'preview':
+        return this.post({ kind: 'preview', id, outcome: previewAction(branches.world, timeline, command) });
       case 'fault-test':
         return this.post({
           kind: 'fault-test',
