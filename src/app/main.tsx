@@ -20,6 +20,7 @@ import { Page } from './shell.tsx';
 import { ADDONS } from '../ui/addons/addons.ts';
 import { showFullArchitecture } from '../ui/architecture/show-full-architecture.ts';
 import { registerAddons } from '../ui/widgets/addon-registry.ts';
+import { gestureHosts } from '../ui/session/gesture-host.ts';
 
 /** In development `?sample` shows a fixed story without an engine. */
 async function choosePort(): Promise<EnginePort> {
@@ -44,7 +45,15 @@ function boot(engine: EnginePort): void {
     // In development, the engine's code can change without its fingerprint.
     usesSnapshots: import.meta.env.PROD,
     draftScope: 'playground',
-    settings: { ...preferences, otherMode: { ...initialState.otherMode, depth: playgroundDepth } },
+    settings: {
+      ...preferences,
+      isMainSession: true,
+      otherMode: { ...initialState.otherMode, depth: playgroundDepth },
+    },
+  });
+  gestureHosts.set(session, {
+    loadReplay: async () => (await import('../ui/panels/transport/start-replay.ts')).startReplay,
+    leaveLesson: async () => (await import('../ui/lesson-state/lesson-lifecycle.ts')).leaveLesson(session),
   });
   const opensFullCluster = asksForFullCluster(location.search);
   followUrlMode(session);

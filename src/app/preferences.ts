@@ -10,6 +10,7 @@ const NAMES = [
   'reducedMotion',
   'textSize',
   'shortcutsOn',
+  'slowMotion',
   'ownKeys',
   'depth',
   'playgroundDepth',
@@ -34,6 +35,7 @@ export function readPreferences(): Preferences {
     reducedMotion: matchMedia('(prefers-reduced-motion: reduce)').matches,
     textSize: 'normal',
     shortcutsOn: true,
+    slowMotion: true,
     ownKeys: {},
     depth: 1,
     playgroundDepth: 2,
@@ -47,6 +49,7 @@ export function readPreferences(): Preferences {
     locale: locale === 'en' || locale === 'zh-CN' ? locale : browser.locale,
     reducedMotion: typeof reducedMotion === 'boolean' ? reducedMotion : browser.reducedMotion,
     shortcutsOn: saved['shortcutsOn'] !== false,
+    slowMotion: saved['slowMotion'] !== false,
     ownKeys: customShortcutsOf(saved['ownKeys']),
     presenting: presentingOf(saved['presenting'], browser),
   };

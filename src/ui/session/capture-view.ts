@@ -4,7 +4,7 @@ import type { FrameSource } from '../playback/frames.ts';
 import { memoryJournal } from '../storage/journal.ts';
 import { Playhead } from '../playback/playhead.ts';
 import { Session } from './session.ts';
-import type { SessionState } from './state.ts';
+import { CARDS_CLOSED, type SessionState } from './state.ts';
 
 const noFrames: FrameSource = { nowInMs: () => 0, request: () => () => undefined };
 const deaf = { post: () => undefined, onUpdate: () => undefined, respawn: () => undefined };
@@ -56,6 +56,8 @@ export function openCaptureView(
     preset: '',
     settings: {
       ...main.state,
+      ...CARDS_CLOSED,
+      isMainSession: false,
       selection: null,
       highlight: [],
       podFilter: null,

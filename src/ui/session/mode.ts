@@ -2,7 +2,7 @@
 import { endReplay } from './end-replay.ts';
 import { setPace } from './pace.ts';
 import type { Session } from './session.ts';
-import { type CanvasView, type Mode, modeChange, type SessionState } from './state.ts';
+import { type CanvasView, type Mode, modeChange, type SessionState, CARDS_CLOSED } from './state.ts';
 
 /** Changes the mode on the same cluster. `switchMode` in `ui/lesson-state` also suspends and resumes a lesson. */
 export function setMode(session: Session, mode: Mode): void {
@@ -14,7 +14,7 @@ export function setMode(session: Session, mode: Mode): void {
 }
 
 export function setView(session: Session, view: CanvasView): void {
-  session.set({ view, xray: null, inside: null, exhibits: [] });
+  session.set({ ...CARDS_CLOSED, view, xray: null, inside: null, exhibits: [] });
 }
 
 /** Outside lessons, the Architecture view has its own caption and describes its selection in place. */

@@ -35,6 +35,8 @@ export type Permission =
   | 'story'
   /** The cluster runs in real time until the user chooses another pace. */
   | 'live'
+  /** Changing the cluster on the canvas, and folding the terminal to make room for that. */
+  | 'gestures'
   /** Commands to try in an empty terminal. */
   | 'firstCommands'
   /** A larger terminal font, where the terminal is the main tool. */
@@ -57,7 +59,7 @@ const LOOKING = ['map', 'rewind', 'diagnosis'] as const;
 
 const PERMISSIONS: Readonly<Record<ActiveMode, readonly Permission[]>> = {
   learn: [...OWN_CLUSTER, ...LOOKING, 'solutions', 'story'],
-  playground: [...OWN_CLUSTER, ...LOOKING, 'solutions', 'live', 'firstCommands'],
+  playground: [...OWN_CLUSTER, ...LOOKING, 'solutions', 'live', 'gestures', 'firstCommands'],
   practice: [...LOOKING, 'live', 'largeTerminal'],
   exam: ['live', 'largeTerminal'],
   review: [...LOOKING, 'solutions', 'live', 'largeTerminal', 'debrief'],

@@ -7,18 +7,22 @@ import { ReplayStory, type StoryReader } from './replay-story.ts';
 import { whenEngineIdle } from './run-action-at.ts';
 import type { Session } from './session.ts';
 import type { Replay } from './state.ts';
+import { settingsFor } from '../playback/pace-settings.ts';
 
 /** Longer than the story of a lost node. */
 const LOOK_AHEAD_MAX_IN_US = 400_000_000;
 
-const sayNothingToReplay = (session: Session): void =>
-  session.say({ id: 'replay', tone: 'note', text: { code: 'transport.replay.nothing' } });
+function sayNothingToReplay(session: Session, { isFirstRun }: ReplayOptions): void {
+  if (!isFirstRun) session.say({ id: 'replay', tone: 'note', text: { code: 'transport.replay.nothing' } });
+}
 
 export interface ReplayOptions {
   /** Opens paused at this place, instead of playing from the start. */
   readonly position?: { readonly us: number; readonly expansions: readonly Expansion[] };
   /** The playhead stops at both ends instead of leaving the replay. */
   readonly staysOpen?: boolean;
+  /** The action has just run. The replay ends in Live, at the action's result. */
+  readonly isFirstRun?: boolean;
 }
 
 /** Resolves when the replay has started. */
@@ -26,14 +30,14 @@ export async function replayAction(
   session: Session,
   prompt: Replay['prompt'],
   reader: StoryReader,
-  options?: ReplayOptions,
+  options: ReplayOptions = {},
 ): Promise<void> {
   const { playhead, trace } = session;
   if (focusClusterOf(session, prompt) || playhead.isActing) await whenEngineIdle(session);
   endReplay(session);
   if (playhead.isActing || session.wholeTrace.eventById(prompt.id)?.atUs !== prompt.atUs) return;
   const action = session.wholeTrace.causesOf(prompt.id).at(-1);
-  if (action?.kind !== 'note') return sayNothingToReplay(session);
+  if (action?.kind !== 'note') return sayNothingToReplay(session, options);
   const story = new ReplayStory(session, action, reader);
   const { mode, speed, isStepping, playing, playedToUs } = playhead;
   const replay: Replay = {
@@ -43,13 +47,18 @@ export async function replayAction(
     returnPace: { mode, speed, isStepping },
     wasPlaying: playing,
     story,
+    ...(options.isFirstRun && {
+      isFirstRun: true,
+      wasPlaying: true,
+      returnPace: settingsFor('live', playhead),
+    }),
   };
   playhead.pause();
   playhead.isReplaying = true;
   session.compare(null);
   // The inspector would cover the picture.
   if (!session.state.pinned) session.select(null);
-  session.set({ replay, inside: null, xray: null });
+  session.set({ replay, inside: null, xray: null, menu: null, preview: null });
   playhead.setPace({ mode: 'human', speed: mode === 'human' ? speed : 1, isStepping: false });
   playhead.told();
   playhead.seek(session.storySteps[0]?.atUs ?? prompt.atUs);
@@ -60,16 +69,25 @@ export async function replayAction(
   story.isLoaded = true;
   if (!isValid || session.storySteps.length === 0) {
     endReplay(session);
-    return sayNothingToReplay(session);
+    return sayNothingToReplay(session, options);
   }
-  begin(session, replay, story, options);
+  begin(session, options.isFirstRun ? returningToResult(session, replay) : replay, story, options);
+}
+
+/** Moves now to the end of the story, so that Live does not show the same events again. */
+function returningToResult(session: Session, started: Replay): Replay {
+  const endUs = Math.min(session.trace.frontierUs, Math.ceil(session.storySteps.at(-1)?.atUs ?? 0));
+  const replay = { ...started, returnUs: Math.max(started.returnUs, endUs) };
+  session.playhead.playedToUs = replay.returnUs;
+  session.set({ replay });
+  return replay;
 }
 
 function begin(
   session: Session,
   replay: Replay,
   story: ReplayStory,
-  { position, staysOpen = false }: ReplayOptions = {},
+  { position, staysOpen = false }: ReplayOptions,
 ): void {
   const { playhead, storySteps, state } = session;
   const [first] = storySteps;

@@ -1,7 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { Chain } from '../../diagnosis/chain.ts';
 import type { ARCHITECTURE_LAYERS, CANVAS_VIEWS, Exhibit } from '../../protocol/step-view.ts';
-import type { JournalEntry } from '../../protocol/action.ts';
+import type { Action, JournalEntry } from '../../protocol/action.ts';
 import type { ChartPicture } from '../../protocol/view-state.ts';
 import type { FaultImpactRow } from '../../protocol/fault.ts';
 import type { EventId, PartId } from '../../protocol/ids.ts';
@@ -68,7 +68,21 @@ export interface Replay {
   readonly returnUs: number;
   readonly returnPace: PaceSettings;
   readonly wasPlaying: boolean;
+  /** The action has just run, so the replay returns to its result. */
+  readonly isFirstRun?: boolean;
   readonly story: StorySource & { readonly expansions: readonly Expansion[] };
+}
+
+/** What a control on the canvas does. `gesture.ts` runs it. */
+export interface Gesture {
+  readonly action: Action;
+  /** Shown as `# comment` for an action that is not a command. */
+  readonly comment?: string;
+  readonly trigger: 'click' | 'submit' | 'drop';
+  /** Grey text after the command. */
+  readonly hint?: string;
+  /** It is never replayed. */
+  readonly isInstant?: boolean;
 }
 
 export interface LabRules {
@@ -215,6 +229,19 @@ export interface SessionState {
   readonly inside: string | null;
   /** Id of the demo that tells what is seen, or null for the free story. */
   readonly lesson: string | null;
+  /** False in embeds, exports, labs and other secondary sessions. */
+  readonly isMainSession: boolean;
+  /** A gesture plays its replay at once. */
+  readonly slowMotion: boolean;
+  /** The gesture that the user is pointing at. */
+  readonly preview: Gesture | null;
+  /** The key of the Pod whose Why Pending view is open. */
+  readonly placing: string | null;
+  /** The card that is open on the canvas: an object key, or `submit`. */
+  readonly menu: string | null;
+  /** The user has folded the Playground's panels to one line. `showsPrompt` says whether that line is shown. */
+  readonly isTerminalFolded: boolean;
+  /** Whether the panels are open, outside the Playground. */
   readonly bottomOpen: boolean;
   /** Takes the place of `bottomOpen` at Story depth and in X-rays, where the panels start closed. */
   readonly drawerOpen: boolean;
@@ -261,6 +288,9 @@ export interface SessionState {
 }
 
 export type SessionStore = StoreApi<SessionState>;
+
+/** Closes what the user has opened on the canvas. */
+export const CARDS_CLOSED = { preview: null, placing: null, menu: null } as const;
 
 export const initialState: SessionState = {
   engine: 'starting',
@@ -324,6 +354,10 @@ export const initialState: SessionState = {
   axis: null,
   inside: null,
   lesson: null,
+  isMainSession: false,
+  slowMotion: true,
+  ...CARDS_CLOSED,
+  isTerminalFolded: false,
   bottomOpen: true,
   drawerOpen: false,
   bottomTab: 'terminal',
@@ -343,6 +377,7 @@ export const initialState: SessionState = {
 
 /** What a fresh world begins with: nothing was done, chosen or asked. */
 export const freshWorldState: Partial<SessionState> = {
+  ...CARDS_CLOSED,
   hasActed: false,
   bookmarks: [],
   selection: null,
@@ -362,5 +397,5 @@ export const freshWorldState: Partial<SessionState> = {
 export function modeChange(state: SessionState, mode: Mode): Partial<SessionState> {
   if (state.mode === mode) return {};
   const { depth, view, pace, otherMode } = state;
-  return { mode, ...otherMode, otherMode: { depth, view, pace } };
+  return { mode, ...CARDS_CLOSED, ...otherMode, otherMode: { depth, view, pace } };
 }

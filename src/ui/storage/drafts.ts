@@ -98,7 +98,15 @@ export class Drafts {
     for (const [name, slot] of this.#own) if (this.#changed.has(name)) void this.#save(name, slot);
   }
 
-  /** Different text that another tab has left under the same name. */
+  /** Keeps the current draft as other text, so that the next write does not replace it. */
+  setAside(name: string): void {
+    this.flush();
+    const slot = this.#own.get(name);
+    if (slot !== undefined) this.#others = [slot, ...this.#others];
+    this.#own.delete(name);
+  }
+
+  /** Different text under the same name, which was set aside or left by another tab. */
   otherText(name: string): string | undefined {
     const own = this.read(name)?.text;
     return this.#others.find(({ draft }) => draft?.name === name && draft.text !== own)?.draft?.text;

@@ -4,7 +4,7 @@ import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { fieldAtPath, interpolateVariables, matchesWildcard } from '../../../lessons/format/pattern.ts';
 import { type Exhibit, exhibitSubjects } from '../../../protocol/step-view.ts';
 import type { Session } from '../../session/session.ts';
-import type { SessionState } from '../../session/state.ts';
+import { CARDS_CLOSED, type SessionState } from '../../session/state.ts';
 import { lessonTextCode } from '../../lesson-state/lesson-narration.ts';
 import { expandSubject, findPart } from '../../lesson-state/resolve-names.ts';
 
@@ -74,6 +74,7 @@ export function directView(
   before: LessonMoment | undefined,
 ): void {
   session.set({
+    ...CARDS_CLOSED,
     ...(before && closing(before)),
     ...changes(now, before),
     ...(now && stateOf(session, lesson, now)),

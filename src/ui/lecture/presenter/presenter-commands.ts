@@ -27,6 +27,7 @@ import { type PresenterController, eraseDrawing, presentedLesson } from './prese
 import { endReplay } from '../../session/end-replay.ts';
 import { openTerminal } from '../../session/open-terminal.ts';
 import { togglePresenting } from '../../session/presenting.ts';
+import { closeCard } from '../../session/close-card.ts';
 
 /** Something that a key, a clicker, a finger or the speaker's own window can ask for. */
 export interface PresenterCommand {
@@ -98,6 +99,7 @@ function leave(controller: PresenterController): void {
   else if (isAgain) controller.stopAgain();
   else if (hasTools || isPenOn) controller.store.setState({ hasTools: false, isPenOn: false });
   else if (replay !== null) endReplay(controller.session);
+  else if (closeCard(controller.session)) return;
   else if (selection !== null && lesson === null) controller.session.select(null);
   else togglePresenting(controller.session);
 }

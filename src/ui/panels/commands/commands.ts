@@ -13,6 +13,7 @@ import { goToLatest } from '../../session/skip.ts';
 import { speedStep } from '../../playback/speed.ts';
 import type { BottomTab } from '../../session/state.ts';
 import { addonPanels } from '../../widgets/addon-registry.ts';
+import { closeCard } from '../../session/close-card.ts';
 
 export type CommandGroup = 'do' | 'time' | 'view';
 
@@ -64,6 +65,7 @@ function goUp(session: Session): void {
   if (overlay !== null) session.set({ overlay: null });
   else if (faultMenu !== null) session.set({ faultMenu: null });
   else if (session.state.replay !== null) endReplay(session);
+  else if (closeCard(session)) return;
   else if (compare !== null) session.compare(null);
   else if (inside !== null) session.set({ inside: null });
   else if (xray !== null) session.set({ xray: null });

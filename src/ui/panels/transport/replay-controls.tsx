@@ -1,4 +1,4 @@
-import { ChevronDown, ChevronsDownUp, ChevronsUpDown } from 'lucide-react';
+import { ChevronDown, ChevronsDownUp, ChevronsUpDown, FastForward } from 'lucide-react';
 import { useEffect } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
@@ -27,7 +27,7 @@ const focusTransport = (): void =>
   document.querySelector<HTMLElement>('#transport')?.focus({ preventScroll: true });
 
 /** The way back to now, the replay's chapters and its speed. Each is where Live has its counterpart. */
-export function ReplayControls({ replay: { story } }: { readonly replay: Replay }) {
+export function ReplayControls({ replay: { story, isFirstRun } }: { readonly replay: Replay }) {
   const t = useText();
   const session = useSession();
   useEffect(() => listenForEscape(session), [session]);
@@ -35,10 +35,16 @@ export function ReplayControls({ replay: { story } }: { readonly replay: Replay 
   useEffect(focusTransport, []);
   return (
     <>
-      <Button look="quiet" className={css.live} title="Esc" onClick={() => endReplay(session)}>
-        <i aria-hidden />
-        {t('transport.backToLive')}
-      </Button>
+      {isFirstRun ? (
+        <Button icon={FastForward} className={css.skip} title="Esc" onClick={() => endReplay(session)}>
+          {t('transport.replay.skip')}
+        </Button>
+      ) : (
+        <Button look="quiet" className={css.live} title="Esc" onClick={() => endReplay(session)}>
+          <i aria-hidden />
+          {t('transport.backToLive')}
+        </Button>
+      )}
       <div className={css.chapters}>
         <Chapters />
       </div>

@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useReducer } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useLeaveWarning } from '../../kit/use-leave-warning.ts';
@@ -10,11 +10,12 @@ interface DraftNoticeProps {
   readonly onRestore: (text: string) => void;
 }
 
-/** Warns if the editor's text cannot be stored, and offers text that another tab has left. */
+/** Warns if the editor's text cannot be stored, and offers text that was set aside or left by another tab. */
 export function DraftNotice({ name, onRestore }: DraftNoticeProps) {
   const t = useText();
   const { drafts, isFailing } = useDrafts();
-  const [other, setOther] = useState(() => drafts.otherText(name));
+  const [, refresh] = useReducer((count: number) => count + 1, 0);
+  const other = drafts.otherText(name);
   useLeaveWarning(isFailing);
   if (isFailing)
     return (
@@ -26,7 +27,7 @@ export function DraftNotice({ name, onRestore }: DraftNoticeProps) {
   const close = (restores: boolean) => () => {
     if (restores) onRestore(other);
     drafts.discardOther(name, other);
-    setOther(drafts.otherText(name));
+    refresh();
   };
   return (
     <p className={css.notice}>

@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import { endReplay } from '../../session/end-replay.ts';
+import { gestureHosts } from '../../session/gesture-host.ts';
+import { runGesture } from '../../session/gesture.ts';
+import { TimedSession } from '../../session/testing/timed-session.ts';
+import { runningPrompt } from '../../trace/terminal-commands.ts';
+import { startReplay } from './start-replay.ts';
+
+test('gestures replay at once, end at their result, and leave a busy terminal alone', async () => {
+  const page = await TimedSession.open('live');
+  const { session } = page;
+  gestureHosts.set(session, {
+    loadReplay: () => Promise.resolve(startReplay),
+    leaveLesson: () => Promise.resolve(),
+  });
+  const runPod = (name: string) =>
+    runGesture(session, {
+      action: { kind: 'kubectl', session: 't1', line: `kubectl run ${name} --image=nginx:1.27` },
+      trigger: 'click',
+    });
+  const watch = await page.type('kubectl get pods -w');
+
+  await runPod('web');
+  expect(session.state.replay?.prompt).toMatchObject({ source: 't2' });
+  expect(page.podPhases()).toEqual([]);
+  await runPod('api');
+  expect(page.podPhases()).toEqual(['Running']);
+  endReplay(session);
+  expect(page.podPhases()).toEqual(['Running', 'Running']);
+
+  await runGesture(session, { action: { kind: 'add-machine', machine: 'node-4' }, trigger: 'click' });
+  expect(session.state).toMatchObject({ replay: null, pace: 'live', playing: true, banners: [] });
+
+  session.set({ slowMotion: false });
+  await Promise.all([runPod('db'), runPod('cache')]);
+  await page.wait(1, 500);
+  expect(page.podPhases()).toHaveLength(4);
+  expect(session.state.branches.map(({ journal }) => journal.length)).toEqual([6]);
+  expect(runningPrompt(session.trace, 't1', session.playhead.us)).toEqual(watch);
+});

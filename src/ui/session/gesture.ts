@@ -1,0 +1,67 @@
+/** Runs what the user does on the canvas like a typed command. */
+import type { Action } from '../../protocol/action.ts';
+import { runningPrompt } from '../trace/terminal-commands.ts';
+import { returnToPresent } from './end-replay.ts';
+import { gestureHosts } from './gesture-host.ts';
+import { lookAhead } from './look-ahead.ts';
+import { permits } from './permissions.ts';
+import { whenEngineIdle } from './run-action-at.ts';
+import type { Session } from './session.ts';
+import { promptsAt } from './shared-replay.ts';
+import type { Gesture, SessionState } from './state.ts';
+
+export type { Gesture } from './state.ts';
+
+export const offersGestures = (state: SessionState): boolean =>
+  state.isMainSession &&
+  state.lesson === null &&
+  state.compare === null &&
+  (permits(state, 'gestures') || state.presenting !== null);
+
+/** Gestures run in order, because each must see which terminal the previous one has taken. */
+const pending = new WeakMap<Session, Promise<void>>();
+
+/** Resolves when the action has started and, in slow motion, its replay too. */
+export function runGesture(session: Session, gesture: Gesture): Promise<void> {
+  session.set({ preview: null });
+  const start = () => run(session, gesture);
+  const done = (pending.get(session) ?? Promise.resolve()).then(start, start);
+  pending.set(session, done);
+  return done;
+}
+
+async function run(session: Session, { action, isInstant }: Gesture): Promise<void> {
+  const { playhead } = session;
+  const host = gestureHosts.get(session);
+  if (session.state.lesson !== null) await host?.leaveLesson();
+  // If Replay cannot be loaded, the action still runs.
+  const replay =
+    session.state.slowMotion && !isInstant ? await host?.loadReplay().catch(() => undefined) : undefined;
+  await session.whenCurrent(action, async () => {
+    returnToPresent(session);
+    const atUs = Math.floor(playhead.destinationUs);
+    const earlierPrompts = promptsAt(session.wholeTrace, atUs).length;
+    await session.act(inFreeTerminal(session, action, atUs));
+    const isHeld = replay !== undefined && playhead.playing;
+    if (isHeld) playhead.pause();
+    await whenEngineIdle(session);
+    await lookAhead(session, atUs + 1, () => false);
+    const prompt = promptsAt(session.wholeTrace, atUs).slice(earlierPrompts).at(-1);
+    if (prompt !== undefined) await replay?.(session, prompt, { isFirstRun: true });
+    if (isHeld && session.state.replay === null) playhead.play();
+  });
+}
+
+/** A gesture never interrupts a command, types into a container's shell or overwrites the user's files. */
+function inFreeTerminal(session: Session, action: Action, us: number): Action {
+  if (action.kind !== 'kubectl') return action;
+  let number = 1;
+  while (!isFree(session, `t${number}`, us)) number += 1;
+  if (number === 2) session.set({ openTabs: [...new Set([...session.state.openTabs, 'terminal-2'])] });
+  const { overwrites: _, ...command } = action;
+  return { ...command, session: `t${number}` };
+}
+
+const isFree = ({ wholeTrace }: Session, terminal: string, us: number): boolean =>
+  runningPrompt(wholeTrace, terminal, us) === null &&
+  !wholeTrace.logsOf(terminal, us).findLast(({ stream }) => stream === 'shell')?.text;
