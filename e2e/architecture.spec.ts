@@ -1,6 +1,5 @@
 import { waitForArchitecture, waitForWorld } from '../scripts/browser/moments.ts';
 import { waitForCamera } from './support/camera.ts';
-import { chooseInPanelMenu } from './support/controls.ts';
 import { expectAccessible } from './support/axe.ts';
 import { expect, test } from './support/test-fixture.ts';
 
@@ -107,7 +106,7 @@ test('the camera moves on from the Cluster view and back, without a cut', async 
   await page.goto('/?mode=playground');
   await waitForWorld(page);
   // Zooms can be compared only between canvases of about the same size.
-  await chooseInPanelMenu(page, 'Collapse the panels');
+  await page.getByRole('button', { name: 'Fold', exact: true }).click();
   const zoom = () =>
     page.evaluate(() => {
       const viewport = [...document.querySelectorAll('.react-flow__viewport')].at(-1) as Element;

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { performAndAdvance, waitForWorld } from '../scripts/browser/moments.ts';
 import { waitForCamera } from './support/camera.ts';
-import { chooseInPaceMenu, chooseInPanelMenu } from './support/controls.ts';
+import { chooseInPaceMenu } from './support/controls.ts';
 import { expectAccessible } from './support/axe.ts';
 import { typeLine } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
@@ -116,7 +116,7 @@ test('the load balancer shows each share, dropped packets are counted, and Step 
   await page.evaluate(() => window.__orrery.changeWorld('standard+cloud'));
   await waitForWorld(page);
   // The names of the shares and the legend need the wide arrangement.
-  await chooseInPanelMenu(page, 'Collapse the panels');
+  await page.getByRole('button', { name: 'Fold', exact: true }).click();
   const line = 'kubectl run web --image=nginx:1.27; kubectl expose pod web --port=80 --type=LoadBalancer';
   await performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 10_000_000);
   const traffic = { url: 'http://203.0.113.1/', perSecond: 10, keptConnections: 0, headers: [] };

@@ -1,6 +1,6 @@
 import { waitForWorld } from '../scripts/browser/moments.ts';
 import { expectAccessible } from './support/axe.ts';
-import { runInTerminal } from './support/terminal.ts';
+import { promptOf, typeInPrompt } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
 
 test.use({ viewport: { width: 1366, height: 768 }, hasFirstPage: true });
@@ -8,9 +8,9 @@ test.use({ viewport: { width: 1366, height: 768 }, hasFirstPage: true });
 const TO_THE_END =
   'admission store enqueue filter score choose bind deliver sandbox pull start status summary whatIf';
 
-test('the first page plays a Pod to Running, and its sample apps stay there', { tag: '@quick' }, async ({
-  page,
-}) => {
+test('the first page plays a Pod to Running, and leads into the Playground with its cluster', {
+  tag: '@quick',
+}, async ({ page }) => {
   await page.goto('/');
   // This click comes before the cluster is there.
   await page.getByRole('button', { name: 'Run your first Pod' }).click();
@@ -31,11 +31,14 @@ test('the first page plays a Pod to Running, and its sample apps stay there', { 
     await expect(scene).toHaveAttribute('data-motion', motion);
   }
   await expect(scene).toContainText('Running');
-  await expect(page.getByRole('button', { name: 'Choose a lesson' })).toBeVisible();
 
-  await page.getByRole('button', { name: 'Skip to the Playground' }).click();
-  await waitForWorld(page);
-  expect(await runInTerminal(page, 'kubectl get pods')).toContain('No resources found');
+  await page.getByRole('button', { name: 'Continue in the Playground' }).click();
+  await expect(promptOf(page)).toContainText('pod/web created');
+  await typeInPrompt(page, 'get pods -o wide --no-headers');
+  const rows = Object.entries({ api: 2, auth: 1, cache: 2, db: 1, log: 3, web: 3 }).map(
+    ([app, node]) => `${app}.*Running.*node-${node}.*`,
+  );
+  await expect(promptOf(page).locator('pre')).toHaveText(new RegExp(`^${rows.join('\n')}$`));
   await expect.poll(() => page.workers().length).toBe(1);
 });
 
@@ -86,13 +89,35 @@ test('Learn leads to the lessons and from there to the same first page, which re
   const button = (name: string) => page.getByRole('button', { name });
   await page.goto('/');
   await button('Skip to the Playground').click();
-  await waitForWorld(page);
-  for (const output of ['created', 'already exists']) {
-    await page.getByRole('radio', { name: 'Learn' }).click();
-    await expect(button('Step through my own cluster')).toBeVisible();
-    await button('Show the introduction').click();
-    await expect(page.getByRole('region', { name: 'The path of Pod web' })).toBeVisible();
-    await button('Skip to the Playground').click();
-    expect(await runInTerminal(page, 'kubectl create configmap mine')).toContain(output);
-  }
+  await expect(promptOf(page)).toContainText('sample-apps.yaml');
+  await button('Start empty').click();
+  await typeInPrompt(page, 'create configmap mine');
+  await expect(promptOf(page)).toContainText('created');
+
+  await page.getByRole('radio', { name: 'Learn' }).click();
+  await expect(button('Step through my own cluster')).toBeVisible();
+  await button('Show the introduction').click();
+  await expect(page.getByRole('region', { name: 'The path of Pod web' })).toBeVisible();
+  await button('Skip to the Playground').click();
+  await expect(promptOf(page)).toContainText('configmap/mine created');
+  await typeInPrompt(page, 'get pods');
+  await expect(promptOf(page)).toContainText('No resources found');
+});
+
+test('the fold survives a reload, and a file opens from it without losing the draft', async ({ page }) => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  const editor = page.locator('.cm-content');
+  await page.goto('/');
+  await page.getByRole('radio', { name: 'Playground' }).click();
+  await button('Terminal').click();
+  await page.getByRole('tab', { name: 'Editor' }).click();
+  await editor.fill('# my draft');
+  await button('Fold').click();
+  await page.reload();
+  await expect(button('sample-apps.yaml')).toBeVisible();
+  await expectAccessible(page, 'the folded terminal');
+  await button('sample-apps.yaml').click();
+  await expect(editor).toContainText('nodeName');
+  await button('Use that text').click();
+  await expect(editor).toHaveText('# my draft');
 });

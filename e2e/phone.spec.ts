@@ -44,7 +44,7 @@ test.describe('the first page', () => {
 
     await page.setViewportSize({ width: 844, height: 390 });
     await expect(scene.getByRole('button', { name: 'Taint node-2' })).toBeInViewport(WHOLLY);
-    await expect(page.getByRole('button', { name: 'Choose a lesson' })).toBeInViewport(WHOLLY);
+    await expect(page.getByRole('button', { name: 'Continue in the Playground' })).toBeInViewport(WHOLLY);
   });
 });
 

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { computeFirstPodLifecycle, settle, waitForWorld } from '../scripts/browser/moments.ts';
 import { smallTexts } from '../scripts/browser/small-texts.ts';
-import { terminalOf, typeLine } from './support/terminal.ts';
+import { promptOf, typeInPrompt } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
 
 test.use({ viewport: { width: 1920, height: 1080 }, trace: 'off' });
@@ -52,12 +52,9 @@ test('a teacher runs a command, replays it, and acts on a Pod and a node without
   await page.goto('/?mode=playground');
   await waitForWorld(page);
   await button(/^Present/).click();
-  await button('Tools').click();
-  await page.getByRole('toolbar', { name: 'Tools' }).getByRole('button', { name: 'Terminal' }).click();
-  await typeLine(page, 'kubectl run web --image=nginx:1.27');
-  expect((await page.locator('[data-panels]').boundingBox())?.height).toBeLessThan(110);
+  await typeInPrompt(page, 'kubectl run web --image=nginx:1.27');
 
-  await button(/^Replay: /).click();
+  await button(/^Replay$/).click();
   await expect(button('Back to live')).toBeVisible();
   await expect(button(/^Next$/)).toHaveCount(1);
   await page.keyboard.press('Escape');
@@ -65,10 +62,39 @@ test('a teacher runs a command, replays it, and acts on a Pod and a node without
 
   await button(/^Pod web, Running/).click();
   await button(/^Delete/).click();
-  await expect(terminalOf(page)).toContainText('deleted');
+  await expect(promptOf(page)).toContainText('deleted');
   await page.evaluate(() => window.__orrery.select({ kind: 'object', id: 'nodes/node-1' }));
   await expect(button(/off.*node-1|node-1.*off/)).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(button(/off.*node-1|node-1.*off/)).toBeHidden();
   await expect(button('Tools')).toBeVisible();
+});
+
+test('a teacher tries something in the middle of a lesson, and returns to the same step', async ({
+  page,
+}) => {
+  const button = (name: string) => page.getByRole('button', { name });
+  const place = () =>
+    page.evaluate(() => {
+      const { lesson, branch, branches, playheadUs, playing, view, inside, subjects } = window.__orrery.state;
+      const { journal } = branches.find(({ id }) => id === branch) ?? {};
+      return { lesson, branch, journal, playheadUs, playing, view, inside, subjects };
+    });
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto('/#how-the-scheduler-chooses@5');
+  await waitForWorld(page);
+  await page.keyboard.press('p');
+  await expect(page.getByText(/^Step 6 of/)).toBeVisible();
+  await settle(page);
+  const before = await place();
+
+  await typeInPrompt(page, 'cordon node-2');
+  await expect(promptOf(page)).toContainText('node/node-2 cordoned');
+  await button('Back to the lesson').click();
+  await expect.poll(place).toEqual(before);
+
+  await button('What if…?').click();
+  await expect.poll(place).toMatchObject({ lesson: null, playing: true, view: 'cluster', inside: null });
+  await page.keyboard.press('Control+z');
+  await expect.poll(place).toEqual(before);
 });

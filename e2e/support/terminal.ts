@@ -55,3 +55,11 @@ export async function runInTerminal(page: Page, line: string): Promise<string> {
     { words: asked, patienceInUs: PATIENCE_IN_US },
   );
 }
+
+/** The folded terminal. */
+export const promptOf = (page: Page): Locator => page.getByRole('region', { name: 'Command line' });
+
+export async function typeInPrompt(page: Page, line: string): Promise<void> {
+  await promptOf(page).getByRole('textbox').fill(line);
+  await page.keyboard.press('Enter');
+}

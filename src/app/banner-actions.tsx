@@ -1,44 +1,11 @@
 import type { JournalEntry } from '../protocol/action.ts';
-import { clickText } from '../protocol/addons/dashboard.ts';
-import { editorRequestText } from '../protocol/terminal.ts';
 import { Button } from '../ui/kit/button.tsx';
-import { type Translate, useText } from '../ui/kit/i18n.ts';
+import { useText } from '../ui/kit/i18n.ts';
 import { useLeaveWarning } from '../ui/kit/use-leave-warning.ts';
-import { describeFault } from '../ui/narration/fault-labels.ts';
 import { useSession, useSessionState } from '../ui/session/hooks.ts';
-import type { Input } from '../ui/session/input.ts';
 import { usePartNames } from '../ui/session/use-part-names.ts';
 import css from './shell.module.css';
-
-function labelOf(action: Input, t: Translate, nameOf: (part: string) => string): string {
-  switch (action.kind) {
-    case 'kubectl':
-      return action.line;
-    case 'editor':
-      return editorRequestText(action);
-    case 'download':
-      return action.url;
-    case 'http':
-      return `${action.request.method} ${action.request.uri}`;
-    case 'interrupt':
-    case 'http-cancel':
-      return '^C';
-    case 'traffic':
-      return `${action.traffic.perSecond}/s ${action.traffic.url}`;
-    case 'dashboard':
-      return clickText(action.click);
-    case 'fault':
-      return t.say(describeFault(action.fault, nameOf));
-    case 'faults':
-      return action.begin.map((fault) => t.say(describeFault(fault, nameOf))).join(', ') || t('fault.heal');
-    case 'heal':
-      return t('fault.heal');
-    case 'heal-all':
-      return t('fault.healAll');
-    default:
-      return t(`storage.action.${action.kind}`, 'machine' in action ? { machine: action.machine } : {});
-  }
-}
+import { actionLabel } from '../ui/widgets/action-label.ts';
 
 /** The actions that a banner is about. The list scrolls, so it takes the keyboard focus. */
 export function BannerActions({ actions }: { readonly actions: readonly JournalEntry[] }) {
@@ -49,7 +16,7 @@ export function BannerActions({ actions }: { readonly actions: readonly JournalE
     <ul className={css.bannerActions} tabIndex={0} aria-label={t('storage.actions')}>
       {actions.map(({ atUs, action }, i) => (
         <li key={i}>
-          <code className="mono">{labelOf(action, t, nameOf)}</code>
+          <code className="mono">{actionLabel(action, t, nameOf)}</code>
           <span>
             {[
               t('storage.at', { atUs }),
@@ -82,7 +49,7 @@ export function WaitingInputBanner() {
       <ol className={css.bannerActions} tabIndex={0} aria-label={title}>
         {waiting.map((input, i) => (
           <li key={i}>
-            <code className="mono">{labelOf(input, t, nameOf)}</code>
+            <code className="mono">{actionLabel(input, t, nameOf)}</code>
           </li>
         ))}
       </ol>

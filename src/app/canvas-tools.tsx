@@ -1,20 +1,27 @@
-import { Zap } from 'lucide-react';
+import { Zap, Eraser } from 'lucide-react';
 import { Button } from '../ui/kit/button.tsx';
 import { useText } from '../ui/kit/i18n.ts';
 import { Slot } from '../ui/kit/slot.tsx';
 import { ANY_TARGET } from '../ui/session/any-target.ts';
-import { usePermits, useSession } from '../ui/session/hooks.ts';
+import { usePermits, useSession, useSessionState } from '../ui/session/hooks.ts';
 import { ReplayLatestButton } from './replay-bar.tsx';
 import css from './stage.module.css';
+import { hasSampleApps } from './first-page/visit.ts';
 
 /** The right end of the view switch's row. The scene puts its zoom buttons into the slot. */
 export function CanvasTools() {
   const t = useText();
   const session = useSession();
   const canBreak = usePermits('faults');
+  const offersEmpty = useSessionState((state) => hasSampleApps(state) && state.replay === null);
   return (
     <div className={css.tools}>
       <ReplayLatestButton />
+      {offersEmpty && (
+        <Button look="quiet" icon={Eraser} title={t('shell.empty.hint')} onClick={() => void session.reset()}>
+          {t('shell.empty')}
+        </Button>
+      )}
       {canBreak && (
         <Button
           look="quiet"

@@ -95,3 +95,16 @@ test('during the guided tour, panels below the canvas take the place of the tran
     true,
   ]);
 });
+
+test('one line replaces the panels when they are folded, when a card needs room, and in Present', () => {
+  const presenting = { before: initialState, sinceMs: 0 };
+  for (const change of [
+    { isTerminalFolded: true },
+    { menu: 'submit' },
+    { placing: 'pods/default/web' },
+    { presenting, depth: 1 },
+  ] as const)
+    expect(layoutOf({ mode: 'playground', ...change })).toMatchObject({ hasPrompt: true, panels: null });
+  for (const change of [{ menu: 'nodes/node-1' }, { mode: 'learn', isTerminalFolded: true }] as const)
+    expect(layoutOf({ mode: 'playground', ...change })).toMatchObject({ hasPrompt: false, panels: 'open' });
+});

@@ -1,13 +1,13 @@
 /** Decides what the page shows for a mode, depth and view. */
 import { isArchitectureAlone } from '../ui/session/mode.ts';
-import { arePanelsOpen, usesDrawer } from '../ui/session/open-terminal.ts';
+import { arePanelsOpen, usesDrawer, showsPrompt } from '../ui/session/open-terminal.ts';
 import { isPresentationLayout } from '../ui/session/presenting.ts';
 import type { SessionState } from '../ui/session/state.ts';
 import { permits } from '../ui/session/permissions.ts';
 import type { CaptionLook } from '../ui/panels/caption/session-player.tsx';
 
 export interface PageLayout {
-  /** Only the map, the presenter's caption and, if it was opened, the terminal. */
+  /** Only the map, the terminal and the presenter's player. */
   readonly isPresentation: boolean;
   readonly isComparison: boolean;
   /** The small map with the request list beside it. */
@@ -18,6 +18,8 @@ export interface PageLayout {
   readonly hasBandCallout: boolean;
   /** `collapsed` leaves the tabs. */
   readonly panels: 'open' | 'collapsed' | null;
+  /** One line of the terminal, between the canvas and the player. */
+  readonly hasPrompt: boolean;
   readonly isDrawer: boolean;
   /** The panels are a column to the left of the canvas, and the inspector is a sheet over the canvas. */
   readonly isBeside: boolean;
@@ -43,6 +45,7 @@ const BESIDE_EDITOR: PageLayout = {
   hasTransport: false,
   hasBandCallout: false,
   panels: null,
+  hasPrompt: false,
   isDrawer: true,
   isBeside: false,
   isDocked: true,
@@ -60,7 +63,6 @@ function usualLayoutOf(state: SessionState, input: LayoutInput): PageLayout {
   const hasStoryLayout = permits(state, 'story') || isPresentation;
   const isBeside = isBesideTerminal(state, input);
   const isWire = isAtTraceDepth(state) && !isDrawer && !isBeside;
-  const closedPanels = isDrawer && hasStoryLayout ? null : 'collapsed';
   const hasCaption = !isComparison && needsCaption(state, isWire);
   const isStory = isPresentation || (hasStoryLayout && isStoryShown(state));
   const side = isPresentation || isComparison ? null : sideOf(state, input);
@@ -72,11 +74,17 @@ function usualLayoutOf(state: SessionState, input: LayoutInput): PageLayout {
     caption,
     hasTransport: hasTransportOf(state, isStory, input.isPhone && hasCaption, isBeside),
     hasBandCallout: hasBandCalloutOf(state, input, caption),
-    panels: isOpen ? 'open' : closedPanels,
+    panels: panelsOf(state, isDrawer && hasStoryLayout),
+    hasPrompt: showsPrompt(state),
     isDrawer,
     isBeside,
     side,
   };
+}
+
+function panelsOf(state: SessionState, hidesTabs: boolean): PageLayout['panels'] {
+  if (arePanelsOpen(state)) return 'open';
+  return hidesTabs || showsPrompt(state) ? null : 'collapsed';
 }
 
 const isAtTraceDepth = ({ depth, view }: SessionState): boolean => depth === 3 && view === 'cluster';

@@ -4,8 +4,6 @@ import type { BottomTab } from '../ui/session/state.ts';
 /** Below this window width the panels are a sheet, and the inspector is its first tab. */
 export const NARROW_BELOW_IN_PX = 1200;
 export const PANEL_SIZE_MIN_IN_PX = { height: 96, width: 360 } as const;
-/** A command, one line of output and the next prompt, in large text. */
-export const PROMPT_HEIGHT_IN_PX = 104;
 /** 80 columns, the padding and the scrollbar. */
 const EIGHTY_COLUMNS_IN_PX = 616;
 /** A command, a table header and ten rows. */

@@ -1,15 +1,24 @@
-import { ChevronDown, ChevronUp, Maximize2, Minimize2, PanelLeftClose, PanelLeftOpen, X } from 'lucide-react';
-import { type CSSProperties, useState } from 'react';
-import { IconButton } from '../ui/kit/button.tsx';
+import {
+  ChevronDown,
+  ChevronUp,
+  Maximize2,
+  Minimize2,
+  PanelLeftClose,
+  PanelLeftOpen,
+  X,
+  PanelBottomClose,
+} from 'lucide-react';
+import { type CSSProperties, useState, lazy, Suspense } from 'react';
+import { IconButton, Button } from '../ui/kit/button.tsx';
 import { useText } from '../ui/kit/i18n.ts';
 import { useIsPhone } from '../ui/kit/use-is-phone.ts';
 import { usePermits, useSession, useSessionState } from '../ui/session/hooks.ts';
-import { setPanelsOpen } from '../ui/session/open-terminal.ts';
+import { setPanelsOpen, focusWhenMounted } from '../ui/session/open-terminal.ts';
 import { permits } from '../ui/session/permissions.ts';
 import type { BottomTab } from '../ui/session/state.ts';
 import type { PageLayout } from './page-layout.ts';
 import { PanelGroup } from './panel-group.tsx';
-import { defaultPanelHeight, defaultPanelWidth, PROMPT_HEIGHT_IN_PX } from './panel-layout.ts';
+import { defaultPanelHeight, defaultPanelWidth } from './panel-layout.ts';
 import { menuItem } from './panel-menus.tsx';
 import css from './panels.module.css';
 import { type PanelSize, ResizeHandle } from './resize-handle.tsx';
@@ -17,19 +26,22 @@ import { useIsNarrow, useWindowHeight, useWindowWidth } from './use-page-layout.
 import { usePanelSize } from './use-panel-size.ts';
 import { useInspectorTab, useOptionalTabs, useTraceTab } from './use-panel-tabs.ts';
 
+const PreviewOverlay = lazy(async () => ({
+  default: (await import('../ui/panels/terminal/prompt/preview.tsx')).PreviewOverlay,
+}));
+
 const PERMANENT_TABS: readonly BottomTab[] = ['terminal', 'manifest', 'browser'];
 
 /** The panels of the user's own cluster: a column beside the canvas, or a row below it. */
 export function Panels({ layout }: { readonly layout: PageLayout }) {
   const t = useText();
-  const session = useSession();
   const isNarrow = useIsNarrow();
   const { isBeside, isWire, isDrawer } = layout;
   const isOpen = layout.panels === 'open';
   const hasInspectorTab = isNarrow && !isDrawer;
   const tab = useSessionState((state) => state.bottomTab);
-  const isPrompt = useIsPrompt(layout);
-  const size = useSizeOf(layout, tab, isPrompt);
+  const hasGestures = useSessionState((state) => permits(state, 'gestures') || state.presenting !== null);
+  const size = useSizeOf(layout, tab);
   const [isMaximized, setMaximized] = useMaximized(isOpen, tab);
   const isInspecting = useSessionState((state) => state.selection !== null || tab === 'inspector');
   const offer = {
@@ -38,14 +50,11 @@ export function Panels({ layout }: { readonly layout: PageLayout }) {
   };
   useTraceTab(useSessionState((state) => (isBeside ? state.depth === 3 : isWire && permits(state, 'story'))));
   useInspectorTab(hasInspectorTab);
-  // The usual column is rarely collapsed.
-  const isCollapseInMenu = isBeside && isOpen && !isDrawer;
-  const entries = [
-    ...(isMaximized ? [] : [menuItem(t, 'shell.panel.maximize', Maximize2, () => setMaximized(true))]),
-    ...(isCollapseInMenu
-      ? [menuItem(t, 'shell.panel.close', PanelLeftClose, () => setPanelsOpen(session, false))]
-      : []),
-  ];
+  // The hooks above also run while the panels are folded, because they may unfold them.
+  if (layout.panels === null) return null;
+  const entries = isMaximized
+    ? []
+    : [menuItem(t, 'shell.panel.maximize', Maximize2, () => setMaximized(true))];
   const style = { '--size': `${size.value}px` };
   return (
     <section
@@ -53,7 +62,6 @@ export function Panels({ layout }: { readonly layout: PageLayout }) {
       style={style as CSSProperties}
       aria-label={t('shell.panels')}
       data-panels={isMaximized ? 'maximized' : layout.panels}
-      data-prompt={isPrompt}
       data-beside={isBeside}
       data-below-caption={layout.caption === 'slim'}
     >
@@ -67,8 +75,9 @@ export function Panels({ layout }: { readonly layout: PageLayout }) {
             onClick={() => setMaximized(false)}
           />
         )}
-        {!isCollapseInMenu && <CollapseButton layout={layout} />}
+        <CollapseButton layout={layout} />
       </PanelGroup>
+      <Suspense fallback={null}>{hasGestures && isOpen && <PreviewOverlay />}</Suspense>
     </section>
   );
 }
@@ -79,7 +88,19 @@ function CollapseButton({ layout }: { readonly layout: PageLayout }) {
   const session = useSession();
   const hasStoryLayout = usePermits('story');
   const isOpen = layout.panels === 'open';
-  if (layout.isDrawer && (hasStoryLayout || layout.isPresentation)) {
+  const isPhone = useIsPhone();
+  if (layout.isPresentation || !(hasStoryLayout || layout.isDrawer)) {
+    const fold = () => {
+      setPanelsOpen(session, false);
+      focusWhenMounted('[data-unfold]');
+    };
+    return (
+      <Button look="quiet" icon={PanelBottomClose} aria-label={t('shell.terminal.fold')} onClick={fold}>
+        {!isPhone && t('shell.terminal.fold')}
+      </Button>
+    );
+  }
+  if (layout.isDrawer && hasStoryLayout) {
     const close = () => {
       setPanelsOpen(session, false);
       document.querySelector<HTMLElement>('#map')?.focus();
@@ -113,20 +134,7 @@ function useMaximized(isOpen: boolean, tab: BottomTab): readonly [boolean, (isMa
   return [chosen?.isMaximized ?? byDefault, (isMaximized) => setChosen({ context, isMaximized })];
 }
 
-/** In Present, the terminal is a strip for one command and its response. A lesson needs room for its output. */
-function useIsPrompt({ isPresentation }: PageLayout): boolean {
-  const isNarrow = useIsNarrow();
-  return useSessionState(
-    ({ bottomTab, splitTab, lesson }) =>
-      isPresentation && !isNarrow && lesson === null && bottomTab === 'terminal' && splitTab === null,
-  );
-}
-
-function useSizeOf(
-  { isBeside, isWire, isDrawer, hasTransport }: PageLayout,
-  tab: BottomTab,
-  isPrompt: boolean,
-): PanelSize {
+function useSizeOf({ isBeside, isWire, isDrawer, hasTransport }: PageLayout, tab: BottomTab): PanelSize {
   const isNarrow = useIsNarrow();
   const hasStoryLayout = usePermits('story');
   const isLargeText = useSessionState((state) => state.textSize === 'large');
@@ -146,5 +154,5 @@ function useSizeOf(
     height: defaultPanelHeight(useWindowHeight(), context),
   };
   const axis = isBeside ? 'width' : 'height';
-  return usePanelSize(axis, isPrompt ? PROMPT_HEIGHT_IN_PX : defaults[axis], !isNarrow && !isWire);
+  return usePanelSize(axis, defaults[axis], !isNarrow && !isWire);
 }

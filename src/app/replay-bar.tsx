@@ -6,10 +6,13 @@ import { bookmarksOf } from '../ui/playback/bookmarks.ts';
 import { useAtPlayhead, usePermits, useSession, useSessionState } from '../ui/session/hooks.ts';
 import type { TraceWindow } from '../ui/trace/trace-window.ts';
 import css from './stage.module.css';
+import { showsPrompt } from '../ui/session/open-terminal.ts';
 
 /** The terminal is hidden during a replay, so its command is repeated here. */
 export function ReplayedCommand() {
-  const line = useSessionState(({ replay }) => (replay?.prompt.kind === 'log' ? replay.prompt.text : null));
+  const line = useSessionState((state) =>
+    state.replay?.prompt.kind === 'log' && !showsPrompt(state) ? state.replay.prompt.text : null,
+  );
   return (
     line !== null && (
       <p className={css.command} title={line} data-replayed-command>
@@ -41,7 +44,8 @@ export function ReplayLatestButton() {
   const isOffered = useSessionState(
     ({ replay, bottomTab }) => replay === null && (action?.kind === 'note' || bottomTab === 'manifest'),
   );
-  if (action === undefined || !canReplay || !isOffered) return null;
+  const hasPrompt = useSessionState(showsPrompt);
+  if (action === undefined || hasPrompt || !canReplay || !isOffered) return null;
   const start = async () =>
     (await import('../ui/panels/transport/start-replay.ts')).startReplay(session, action);
   return (

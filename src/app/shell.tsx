@@ -46,6 +46,9 @@ const GlossaryTooltip = lazy(async () => ({
 const Presenter = lazy(async () => ({
   default: (await import('../ui/lecture/presenter/presenter.tsx')).Presenter,
 }));
+const PromptLine = lazy(async () => ({
+  default: (await import('../ui/panels/terminal/prompt/prompt-line.tsx')).PromptLine,
+}));
 const LearnHome = lazy(async () => ({
   default: (await import('../ui/learn/index/learn-home.tsx')).LearnHome,
 }));
@@ -155,6 +158,7 @@ function OwnCluster({ layout }: { readonly layout: PageLayout }) {
         data-replay={isReplaying && !(isNarrow && hasSelection)}
       >
         {isComparison ? <Comparison /> : <CanvasRow layout={layout} />}
+        {layout.hasPrompt && <Prompt />}
         {isPresentation && (
           <Suspense fallback={null}>
             <Presenter connect={connectEngine} hasCallout={hasBandCallout} />
@@ -168,7 +172,7 @@ function OwnCluster({ layout }: { readonly layout: PageLayout }) {
             hasCallout={hasBandCallout}
           />
         )}
-        {panels !== null && <Panels key={`${isWire} ${isNarrow}`} layout={layout} />}
+        {(panels !== null || layout.hasPrompt) && <Panels key={`${isWire} ${isNarrow}`} layout={layout} />}
       </div>
       {side === 'story' && <StoryColumn />}
       {side === 'inspector' && !isBeside && <InspectorPane />}
@@ -178,6 +182,19 @@ function OwnCluster({ layout }: { readonly layout: PageLayout }) {
         </SelectedInside>
       )}
     </>
+  );
+}
+
+/** It has its height before it has loaded, so that the canvas stays still. */
+function Prompt() {
+  return (
+    <div className={css.prompt}>
+      <ErrorBoundary>
+        <Suspense fallback={null}>
+          <PromptLine />
+        </Suspense>
+      </ErrorBoundary>
+    </div>
   );
 }
 

@@ -2,12 +2,12 @@
 import { FULL_PRESET } from '../protocol/default-world.ts';
 import { CANVAS_VIEWS } from '../protocol/step-view.ts';
 import { setMode } from '../ui/session/mode.ts';
-import { openTerminal } from '../ui/session/open-terminal.ts';
+import { openTerminal, showsPrompt } from '../ui/session/open-terminal.ts';
 import type { Session } from '../ui/session/session.ts';
 import type { Banner, CanvasView, Mode } from '../ui/session/state.ts';
 
 const VALUES = { mode: ['learn', 'playground'], view: CANVAS_VIEWS } as const;
-const IN_URL = ['mode', 'view', 'world', 'isInLabs'] as const;
+const IN_URL = ['mode', 'view', 'world', 'isInLabs', 'isTerminalFolded'] as const;
 const SHOWN_VALUE_LENGTH_MAX = 40;
 
 export interface UrlMode {
@@ -76,8 +76,11 @@ export function followUrlMode(session: Session): void {
   if (isInLabs)
     void import('./labs/labs-page.tsx').then(({ openLabsFromUrl }) => openLabsFromUrl(session, given));
   setMode(session, mode);
-  session.set({ view, isInLabs });
-  if (mode === 'playground' && view !== 'architecture') openTerminal(session);
+  // The history entry keeps the fold, so that a reload restores it and a link does not.
+  const isTerminalFolded =
+    (history.state as { isTerminalFolded?: unknown } | null)?.isTerminalFolded === true;
+  session.set({ view, isInLabs, isTerminalFolded });
+  if (mode === 'playground' && view !== 'architecture' && !showsPrompt(session.state)) openTerminal(session);
   for (const notice of notices) session.say(notice);
   window.addEventListener('hashchange', ({ newURL }) => {
     if (OUTSIDE_LABS.test(new URL(newURL).hash)) session.set({ isInLabs: false });
@@ -85,6 +88,10 @@ export function followUrlMode(session: Session): void {
   session.store.subscribe((state, before) => {
     if (state.isInLabs || IN_URL.every((name) => state[name] === before[name])) return;
     const search = searchWithMode(location.search, state);
-    history.replaceState(history.state, '', location.pathname + search + location.hash);
+    history.replaceState(
+      { ...history.state, isTerminalFolded: state.isTerminalFolded },
+      '',
+      location.pathname + search + location.hash,
+    );
   });
 }

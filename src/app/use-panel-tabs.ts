@@ -83,11 +83,14 @@ export function useInspectorTab(isTab: boolean): void {
   const selected = useSessionState((state) => state.selection !== null);
   useEffect(() => {
     if (!isTab || !selected) return;
-    const { bottomTab } = session.state;
+    const { bottomTab, isTerminalFolded } = session.state;
     openPanel(session, 'inspector');
     return () => {
       if (session.state.bottomTab === 'inspector')
-        session.set({ bottomTab: bottomTab === 'inspector' ? 'terminal' : bottomTab });
+        session.set({
+          bottomTab: bottomTab === 'inspector' ? 'terminal' : bottomTab,
+          ...(isTerminalFolded && { isTerminalFolded }),
+        });
     };
   }, [isTab, selected, session]);
 }

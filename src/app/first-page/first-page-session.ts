@@ -1,4 +1,4 @@
-/** The first page has its own session and worker, so its sample apps never reach the user's cluster. */
+/** The first page has its own session and worker, so it never changes the user's work. */
 import type { SessionStep } from '../../protocol/action.ts';
 import { BOOT_UNTIL_US, DEFAULT_WORLD } from '../../protocol/default-world.ts';
 import { FIRST_POD, FIRST_POD_KEY } from '../../ui/scene/first-pod.ts';

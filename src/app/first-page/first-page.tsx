@@ -14,13 +14,17 @@ import { ErrorBoundary } from '../error-boundary.tsx';
 import shell from '../shell.module.css';
 import { SUBMIT_AT_US } from './first-page-session.ts';
 import css from './first-page.module.css';
+import { switchMode } from '../../ui/lesson-state/switch-mode.ts';
+import { useStore } from 'zustand';
+import { isCopyingStore } from './follow-first-page.ts';
 
 /** `session` is the first page's own. */
 export function FirstPage({ session }: { readonly session: Session }) {
   const page = useSession();
+  const isCopying = useStore(isCopyingStore);
   return (
     <SessionProvider session={session}>
-      <div className={`${shell.left} ${css.page}`}>
+      <div className={`${shell.left} ${css.page}`} aria-busy={isCopying} inert={isCopying}>
         <Scene />
         <Player page={page} />
       </div>
@@ -74,6 +78,7 @@ function useStart(): Pick<Opening, 'isAtStart' | 'isWaiting' | 'onStart'> {
 function Player({ page }: { readonly page: Session }) {
   const t = useText();
   const start = useStart();
+  const isAtEnd = useStoryStep()?.ending === 'done';
   const openLessons = () => page.set({ overlay: 'lessons' });
   const links = (
     <SessionProvider session={page}>
@@ -84,7 +89,7 @@ function Player({ page }: { readonly page: Session }) {
         <Button look="quiet" icon={Network} onClick={() => chooseView(page, 'architecture')}>
           {t('shell.view.architecture')}
         </Button>
-        <PlaygroundLink label={t('shell.playground.skip')} />
+        {!isAtEnd && <PlaygroundLink label={t('shell.playground.skip')} />}
       </div>
     </SessionProvider>
   );
@@ -93,7 +98,7 @@ function Player({ page }: { readonly page: Session }) {
       look="story"
       hasColumn={false}
       hasTransport={false}
-      opening={{ ...start, links, onEnd: openLessons }}
+      opening={{ ...start, links, onEnd: () => void switchMode(page, 'playground') }}
     />
   );
 }

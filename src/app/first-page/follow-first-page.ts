@@ -1,8 +1,13 @@
 /** Keeps `state.isOnFirstPage` in step with the URL and with what the user does. */
 import { createStore } from 'zustand/vanilla';
 import type { Session } from '../../ui/session/session.ts';
-import { openFirstPageSession } from './first-page-session.ts';
+import { openFirstPageSession, SUBMIT_AT_US } from './first-page-session.ts';
 import { beginsOnFirstPage, FIRST_PAGE_HASH, leavesFirstPage } from './visit.ts';
+import { whenReady } from '../../ui/session/when-ready.ts';
+import { isEngineUp } from '../../ui/session/state.ts';
+import { setMode } from '../../ui/session/mode.ts';
+import { setPace } from '../../ui/session/pace.ts';
+import { firstPageExits } from '../../ui/lesson-state/switch-mode.ts';
 
 /** In sessionStorage, so that a reload does not lead back to the first page. */
 const LEFT_KEY = 'kube-orrery.left-first-page';
@@ -19,10 +24,33 @@ function withStorage<T>(work: (storage: Storage) => T): T | undefined {
 /** The first page's session while that page is shown. */
 export const firstPageStore = createStore<Session | null>(() => null);
 
+/** True while the first page's cluster is copied. The page stays until the copy is running. */
+export const isCopyingStore = createStore<boolean>(() => false);
+
+async function handOver(page: Session, hasWeb: boolean): Promise<void> {
+  const { copyCluster } = await import('./copy-cluster.ts');
+  if (page.state.engine === 'starting') await whenReady(page.store);
+  if (!page.state.isOnFirstPage || !isEngineUp(page.state) || !(await copyCluster(page, hasWeb))) return;
+  // The user may have gone elsewhere in the meantime.
+  if (!page.state.isOnFirstPage) return;
+  setMode(page, 'playground');
+  page.set({ view: 'cluster', isTerminalFolded: true });
+  setPace(page, 'live');
+}
+
 /** Returns a function that closes it. */
 function open(page: Session): () => void {
   const { session, close } = openFirstPageSession(page);
   firstPageStore.setState(session, true);
+  firstPageExits.set(page, async () => {
+    isCopyingStore.setState(true, true);
+    // If the copy cannot be loaded, the Playground opens empty.
+    await handOver(
+      page,
+      session.playhead.playedToUs > (session.storySteps[0]?.standUs ?? SUBMIT_AT_US),
+    ).catch(reportError);
+    isCopyingStore.setState(false, true);
+  });
   // The table under Details has a button that leads to the map.
   session.store.subscribe((state, before) => {
     if (state.inside === null && before.inside !== null) page.set({ isOnFirstPage: false });
@@ -38,7 +66,8 @@ export function followFirstPage(page: Session): void {
       close();
       close = null;
       onLeft();
-    } else if (leavesFirstPage(state, before)) page.set({ isOnFirstPage: false });
+    } else if (!isCopyingStore.getState() && leavesFirstPage(state, before))
+      page.set({ isOnFirstPage: false });
   });
   const { search, hash } = location;
   const hasLeft = withStorage((storage) => storage.getItem(LEFT_KEY) !== null) ?? false;

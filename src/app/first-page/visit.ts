@@ -50,3 +50,11 @@ export function leavesFirstPage(state: SessionState, before: SessionState): bool
     OWN_CLUSTER.some((name) => state[name] !== before[name])
   );
 }
+
+export const SAMPLE_APPS_FILE = 'sample-apps.yaml';
+
+/** Whether the current branch began with the first page's cluster. */
+export function hasSampleApps({ branches, branch }: SessionState): boolean {
+  const first = branches.find(({ id }) => id === branch)?.journal[0]?.action;
+  return first?.kind === 'kubectl' && first.files?.[SAMPLE_APPS_FILE] !== undefined;
+}

@@ -1,12 +1,15 @@
 /** The user's switch between Learn and Playground. A running lesson is suspended, and resumes at its step. */
 import { setMode } from '../session/mode.ts';
-import { openTerminal } from '../session/open-terminal.ts';
+import { openTerminal, showsPrompt } from '../session/open-terminal.ts';
 import { setPace } from '../session/pace.ts';
 import type { Session } from '../session/session.ts';
 import type { Mode } from '../session/state.ts';
 
 /** Switches run one after the other, because each may have to wait for the engine. */
 const pending = new WeakMap<Session, Promise<void>>();
+
+/** Takes the first page's cluster along into the Playground. The first page supplies it. */
+export const firstPageExits = new WeakMap<Session, () => Promise<void>>();
 
 export function switchMode(session: Session, mode: Mode): Promise<void> {
   const run = () => (mode === 'playground' ? enterPlayground(session) : enterLearn(session));
@@ -16,6 +19,8 @@ export function switchMode(session: Session, mode: Mode): Promise<void> {
 }
 
 async function enterPlayground(session: Session): Promise<void> {
+  if (session.state.isOnFirstPage) await firstPageExits.get(session)?.();
+  session.set({ isOnFirstPage: false });
   const { lesson, mode } = session.state;
   if (lesson === null && mode === 'playground') return;
   writeSuspended(lesson);
@@ -23,7 +28,7 @@ async function enterPlayground(session: Session): Promise<void> {
   // The page can open in the Playground on a lesson's branch; leaving that branch has paused it.
   if (mode === 'playground') setPace(session, 'live');
   else setMode(session, 'playground');
-  openTerminal(session);
+  if (!showsPrompt(session.state)) openTerminal(session);
 }
 
 async function enterLearn(session: Session): Promise<void> {

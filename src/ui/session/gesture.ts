@@ -57,7 +57,8 @@ function inFreeTerminal(session: Session, action: Action, us: number): Action {
   if (action.kind !== 'kubectl') return action;
   let number = 1;
   while (!isFree(session, `t${number}`, us)) number += 1;
-  if (number === 2) session.set({ openTabs: [...new Set([...session.state.openTabs, 'terminal-2'])] });
+  if (number === 2 && session.state.bottomTab !== 'terminal-2')
+    session.set({ splitTab: session.state.splitTab ?? 'terminal-2' });
   const { overwrites: _, ...command } = action;
   return { ...command, session: `t${number}` };
 }

@@ -1,7 +1,7 @@
 /** Opens a panel without leaving the current view. */
 import { isPresentationLayout } from './presenting.ts';
 import type { Session } from './session.ts';
-import type { BottomTab, SessionState } from './state.ts';
+import { type BottomTab, CARDS_CLOSED, type SessionState } from './state.ts';
 import { permits } from './permissions.ts';
 
 /** The inside of the user's controller is open. It is drawn to fit beside its code. */
@@ -18,11 +18,26 @@ export const usesDrawer = (state: SessionState): boolean =>
   (state.depth === 1 && permits(state, 'story')) ||
   isPresentationLayout(state);
 
+const needsRoom = ({ menu, placing }: SessionState): boolean => menu === 'submit' || placing !== null;
+
+/** Whether one line of the terminal takes the place of the panels. */
+export const showsPrompt = (state: SessionState): boolean =>
+  needsRoom(state) ||
+  (isPresentationLayout(state)
+    ? !state.drawerOpen && (state.view !== 'architecture' || state.lesson !== null)
+    : state.isTerminalFolded && permits(state, 'gestures'));
+
 export const arePanelsOpen = (state: SessionState): boolean =>
-  usesDrawer(state) ? state.drawerOpen : state.bottomOpen;
+  !showsPrompt(state) &&
+  (usesDrawer(state) ? state.drawerOpen : permits(state, 'gestures') || state.bottomOpen);
 
 export function setPanelsOpen(session: Session, isOpen: boolean): void {
-  session.set(usesDrawer(session.state) ? { drawerOpen: isOpen } : { bottomOpen: isOpen });
+  const { state } = session;
+  const folds = permits(state, 'gestures') && !isPresentationLayout(state);
+  if (isOpen && needsRoom(state)) session.set(CARDS_CLOSED);
+  if (usesDrawer(state))
+    session.set({ drawerOpen: isOpen, ...(folds && isOpen && { isTerminalFolded: false }) });
+  else session.set(folds ? { isTerminalFolded: !isOpen } : { bottomOpen: isOpen });
 }
 
 export function openPanel(session: Session, tab: BottomTab): void {

@@ -1,5 +1,5 @@
 import type { Session } from './session.ts';
-import type { SessionState } from './state.ts';
+import { CARDS_CLOSED, type SessionState } from './state.ts';
 
 /**
  * Whether the page shows only the canvas, the caption and the steps. Going deeper while presenting brings back
@@ -18,7 +18,7 @@ function setTemporarily(session: Session, change: Partial<SessionState>): void {
 /** Starts or ends Present. Ending it restores the depth, theme and text size. */
 export function togglePresenting(session: Session): void {
   const { presenting, depth, textSize, theme } = session.state;
-  if (presenting !== null) return session.set({ ...presenting.before, presenting: null });
+  if (presenting !== null) return session.set({ ...presenting.before, ...CARDS_CLOSED, presenting: null });
   setTemporarily(session, {
     presenting: { before: { depth, textSize, theme }, sinceMs: Date.now() },
     depth: 1,

@@ -15,6 +15,7 @@ import {
 } from '../../lesson-state/lesson-lifecycle.ts';
 import { playLesson, type LessonPlayer } from './play-lesson.ts';
 import { savedProgressOf, saveProgress } from '../../lesson-state/progress.ts';
+import { setPace } from '../../session/pace.ts';
 
 /**
  * The lesson that `state.lesson` names, once its texts are here; it tells what is seen as long as it is
@@ -74,6 +75,8 @@ function useFollowedBranch(id: string | null): void {
       if (session.trace.startUs > 0) await loadTrace(session);
       if (!isWanted) return;
       saveProgress(here, { isLeft: false });
+      // Undo can lead back from a live copy, and the lesson must wait at its step.
+      if (session.state.mode === 'learn' && session.state.pace === 'live') setPace(session, 'step');
       session.set({ lesson: here });
       // Lessons run in Learn, unless the address asked for the Playground.
       if (!isFirst || session.state.mode === 'learn') return setMode(session, 'learn');

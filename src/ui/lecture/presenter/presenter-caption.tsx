@@ -1,5 +1,5 @@
 /** The caption below the map while presenting, with the steps and the touch buttons. */
-import { Ellipsis, Play } from 'lucide-react';
+import { Ellipsis, Play, Radio } from 'lucide-react';
 import { StepList } from '../../architecture/step-list.tsx';
 import { useArchitectureCaption } from '../../architecture/use-architecture-caption.ts';
 import { useText } from '../../kit/i18n.ts';
@@ -18,6 +18,8 @@ import { presenterCommands, presenterTools } from './presenter-commands.ts';
 import { useKeyLabel } from './presenter-keys.ts';
 import css from './presenter.module.css';
 import { PresenterSteps } from './steps.tsx';
+import { setPace } from '../../session/pace.ts';
+import { Transport } from '../../panels/transport/transport.tsx';
 
 const hasOwnCaption = (run: PlaylistRun): boolean => run.item.kind === 'component' || isCovered(run);
 
@@ -47,23 +49,44 @@ export function PresenterCaption({
   const hasSteps = architecture === null && (run === null || !hasOwnCaption(run));
   const isLessonStep = useSessionState(({ lesson, inside }) => lesson !== null && inside === null);
   const hasTools = usePresenterState(controller, (state) => state.hasTools);
+  const isOwnCluster =
+    useSessionState((state) => state.lesson === null && state.inside === null) &&
+    run === null &&
+    architecture === null;
+  const isLive = useSessionState((state) => state.pace === 'live');
+  const buttons = <Buttons controller={controller} offersLive={isOwnCluster && !isLive} />;
+  const tools = hasTools && <Tools controller={controller} />;
+  // As in the Playground, Live has no caption, and the canvas gets its room.
+  if (isOwnCluster && isLive)
+    return (
+      <Player look="projector" text={null} buttons={buttons}>
+        <Transport />
+        {tools}
+      </Player>
+    );
   return (
     <Player
       look="projector"
       isShort={architecture !== null}
       text={text}
       hasCallout={hasCallout}
-      buttons={<Buttons controller={controller} />}
+      buttons={buttons}
     >
       {hasSteps && <PresenterSteps caption={caption} />}
       {architecture?.storyline && <StepList storyline={architecture.storyline} />}
       {run !== null && <PlaylistStage run={run} hasPosition={!hasSteps || !isLessonStep} />}
-      {hasTools && <Tools controller={controller} />}
+      {tools}
     </Player>
   );
 }
 
-function Buttons({ controller }: { readonly controller: PresenterController }) {
+function Buttons({
+  controller,
+  offersLive,
+}: {
+  readonly controller: PresenterController;
+  readonly offersLive: boolean;
+}) {
   const t = useText();
   const run = useActiveRun();
   const isFirst = useSessionState((state) => run === null && !state.hasActed && state.lesson === null);
@@ -72,6 +95,13 @@ function Buttons({ controller }: { readonly controller: PresenterController }) {
   const first = { icon: Play, onClick: () => onStep(1), children: t('shell.runPod') };
   return (
     <>
+      {offersLive && !isFirst && (
+        <PlayerIconButton
+          icon={Radio}
+          label={t('transport.backToLive')}
+          onClick={() => setPace(controller.session, 'live')}
+        />
+      )}
       <PlayerIconButton
         icon={Ellipsis}
         label={t('presenter.tools')}

@@ -28,6 +28,7 @@ import { endReplay } from '../../session/end-replay.ts';
 import { openTerminal } from '../../session/open-terminal.ts';
 import { togglePresenting } from '../../session/presenting.ts';
 import { closeCard } from '../../session/close-card.ts';
+import { stepStory } from '../../session/pace.ts';
 
 /** Something that a key, a clicker, a finger or the speaker's own window can ask for. */
 export interface PresenterCommand {
@@ -53,7 +54,7 @@ function moveStep(controller: PresenterController, direction: 1 | -1): void {
   if (stepArchitecture(session, direction)) return;
   // On the first screen, the clicker presses its only button.
   if (direction === 1 && !session.state.hasActed && session.state.lesson === null) void session.runFirstPod();
-  else session.playhead.step(direction, 'storyStep');
+  else stepStory(session, direction);
   if (direction === -1 && lesson !== null) reopenQuestions(session, lesson);
 }
 

@@ -12,13 +12,8 @@ export function PlaygroundLink({
   readonly className?: string;
 }) {
   const session = useSession();
-  const open = () => {
-    // The first page may have been opened from the Playground, so that the mode does not change.
-    session.set({ isOnFirstPage: false });
-    void switchMode(session, 'playground');
-  };
   return (
-    <Button look="quiet" className={className} onClick={open}>
+    <Button look="quiet" className={className} onClick={() => void switchMode(session, 'playground')}>
       {label}
       <ArrowRight size={16} strokeWidth={1.75} aria-hidden />
     </Button>

@@ -180,7 +180,7 @@ function Buttons({ caption, opening }: ButtonsProps) {
       onStep={onStep}
       instead={
         opening
-          ? { onClick: opening.onEnd, children: t('shell.firstPage.next') }
+          ? { onClick: opening.onEnd, children: t('shell.playground.continue') }
           : { look: 'fill', onClick: playAgain, children: t('shell.playAgain') }
       }
     />

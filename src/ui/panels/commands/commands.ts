@@ -5,7 +5,13 @@ import type { Session } from '../../session/session.ts';
 import { switchMode } from '../../lesson-state/switch-mode.ts';
 import type { Depth } from '../../narration/depth.ts';
 import { setView } from '../../session/mode.ts';
-import { focusWhenMounted, openPanel, openTable, openTerminal } from '../../session/open-terminal.ts';
+import {
+  focusWhenMounted,
+  openPanel,
+  openTable,
+  openTerminal,
+  showsPrompt,
+} from '../../session/open-terminal.ts';
 import { togglePresenting } from '../../session/presenting.ts';
 import { endReplay } from '../../session/end-replay.ts';
 import { setPace } from '../../session/pace.ts';
@@ -145,7 +151,11 @@ export const pageCommands: readonly PageCommand[] = [
   command('filter', 'view', 'shell.key.filter', '/', (session) =>
     session.set({ podFilter: session.state.podFilter ?? '', xray: null }),
   ),
-  command('terminal', 'view', 'shell.tab.terminal', 'T', (session) => openTerminal(session)),
+  command('terminal', 'view', 'shell.tab.terminal', 'T', (session) =>
+    showsPrompt(session.state) && session.state.presenting !== null
+      ? focusWhenMounted('[data-prompt] input')
+      : openTerminal(session),
+  ),
   command('manifest', 'view', 'shell.tab.manifest', 'Y', (session) => {
     showTab('manifest')(session);
     focusWhenMounted('.cm-content');

@@ -50,6 +50,7 @@ export function Player({
       className={css.player}
       aria-label={t(text === null ? 'transport.player' : 'shell.caption')}
       data-look={text === null ? 'row' : look}
+      data-presenter={look === 'projector' ? '' : undefined}
       data-scene={isScene}
       data-callout={hasCallout}
       data-short={isShort}

@@ -113,7 +113,7 @@ export function TerminalView({ id }: TerminalViewProps) {
       <Candidates candidates={candidates} onTake={take} />
       {suggests &&
         id === 't1' &&
-        logs.length + local.length + earlierLines.length + candidates.length === 0 && (
+        logs.length + lines.length + local.length + earlierLines.length + candidates.length === 0 && (
           <FirstCommands onRun={run} />
         )}
       <Suspense fallback={null}>{lesson !== null && <LessonSuggestion id={lesson} />}</Suspense>

@@ -8,12 +8,15 @@ import {
   terminalTranscriptOf,
   type Transcript,
 } from '../../widgets/terminal-input/transcript.ts';
+import { useComments } from './use-comments.ts';
 
 /** A terminal's scrollback at the playhead. During a replay, it stays as it was before the replay. */
 export function useTranscript(
   id: string,
-  local: readonly LocalEntry[],
+  printed: readonly LocalEntry[],
 ): Transcript & { readonly logs: readonly LogEvent[] } {
+  const comments = useComments(id);
+  const local = useMemo(() => [...printed, ...comments], [printed, comments]);
   const frozenAtUs = useSessionState((state) => state.replay?.returnUs);
   const known = useRef<{ readonly key: string; readonly logs: readonly LogEvent[] } | null>(null);
   const logs = useAtPlayhead((trace, playheadUs) => {

@@ -76,7 +76,7 @@ export function ModeSwitch() {
   // On a phone, Labs is in the menu.
   const hasLabs = !useIsPhone() || mode === 'labs';
   const choose = (id: typeof mode) => {
-    session.set({ isInLabs: id === 'labs', isOnFirstPage: false });
+    session.set({ isInLabs: id === 'labs', ...(id !== 'playground' && { isOnFirstPage: false }) });
     if (id !== 'labs') void switchMode(session, id);
   };
   return (

@@ -10,6 +10,14 @@ export type AppColours = (app: Pick<App, 'id'>) => string;
 /** `--app-1` to `--app-8` in theme.css. */
 const COLOUR_COUNT = 8;
 
+/** An app's first object can choose its colour, from 1 to 8, with this annotation. */
+export const COLOUR_ANNOTATION = 'kube-orrery/colour';
+
+function chosenColourOf({ metadata }: KubeObject): number | undefined {
+  const colour = Number(metadata.annotations?.[COLOUR_ANNOTATION]) - 1;
+  return Number.isInteger(colour) && colour >= 0 && colour < COLOUR_COUNT ? colour : undefined;
+}
+
 /** Gives out colours in the order in which apps appear in the trace, so that they never depend on the playhead. */
 class Palette {
   colours = this.#lookup();
@@ -42,7 +50,7 @@ class Palette {
     if (!isWorkload(object) || isSystemObject(object) || object.metadata.namespace === EXTENSIONS_NAMESPACE)
       return;
     const { id, namespace } = appOf(object);
-    const colour = this.#colourOfApp.get(id) ?? this.#nextColour();
+    const colour = this.#colourOfApp.get(id) ?? chosenColourOf(object) ?? this.#nextColour();
     this.#colourOfApp.set(id, colour);
     this.#inUse.set(key, colour);
     const { name = '' } = object.metadata;
@@ -52,8 +60,10 @@ class Palette {
     if (label !== undefined && !this.#colourOfLabel.has(labelId)) this.#colourOfLabel.set(labelId, colour);
   }
 
-  /** The next colour in turn, skipping those of existing apps while any is free. */
+  /** A colour that was never used, or else the next in turn, skipping those of existing apps while any is free. */
   #nextColour(): number {
+    const used = new Set(this.#colourOfApp.values());
+    for (let colour = 0; colour < COLOUR_COUNT; colour += 1) if (!used.has(colour)) return colour;
     const taken = new Set(this.#inUse.values());
     const turn = this.#colourOfApp.size;
     const inTurn = Array.from({ length: COLOUR_COUNT }, (_, i) => (turn + i) % COLOUR_COUNT);

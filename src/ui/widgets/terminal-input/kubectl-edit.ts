@@ -5,6 +5,7 @@ import { type JsonObject, objectKey } from '../../../kube/json/value.ts';
 import type { Session } from '../../session/session.ts';
 import { draftsOf, MANIFEST_DRAFT } from '../../session/session-drafts.ts';
 import { permits } from '../../session/permissions.ts';
+import { openPanel } from '../../session/open-terminal.ts';
 
 /** The key of the object that `kubectl edit TYPE NAME` or `TYPE/NAME` means; undefined for any other line. */
 export function editTargetKey(line: string): string | undefined {
@@ -32,5 +33,5 @@ export function editObject(session: Session, key: string): void {
   if (object === undefined || object === null) return;
   const text = printYaml(outputObject([object as JsonObject], false));
   draftsOf(session).write(MANIFEST_DRAFT, { base: '', text });
-  session.set({ bottomTab: 'manifest', bottomOpen: true });
+  openPanel(session, 'manifest');
 }

@@ -6,6 +6,7 @@ import { sanitizeTerminalText } from '../../../base/encoding/terminal-text.ts';
 /** Something that the page itself printed; the engine knows nothing of it. */
 export type LocalEntry =
   | { readonly kind: 'said'; readonly atUs: number; readonly line: string; readonly text: string }
+  | { readonly kind: 'comment'; readonly atUs: number; readonly text: string }
   /** Hides everything before it. */
   | { readonly kind: 'clear'; readonly atUs: number };
 
@@ -69,6 +70,8 @@ export function terminalTranscriptOf(logs: readonly LogEvent[], local: readonly 
     for (let entry = local[next]; entry !== undefined && entry.atUs < us; entry = local[next]) {
       next += 1;
       if (entry.kind === 'clear') lines = [];
+      else if (entry.kind === 'comment')
+        lines.push({ text: dim(`# ${sanitizeTerminalText(entry.text).replaceAll('\n', ' ')}`) });
       else
         lines.push(...[...commandLines(entry.line, ''), ...entry.text.split('\n')].map((text) => ({ text })));
     }

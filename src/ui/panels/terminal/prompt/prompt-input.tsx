@@ -1,0 +1,92 @@
+import { type ClipboardEvent, type KeyboardEvent, useEffect } from 'react';
+import { useStore } from 'zustand';
+import { useText } from '../../../kit/i18n.ts';
+import { useCurrentLesson, useStepIndex } from '../../../lesson-state/current-lesson.ts';
+import { startDetour } from '../../../lesson-state/detour.ts';
+import { useSession, useViewState, useAtPlayhead } from '../../../session/hooks.ts';
+import { openTerminal } from '../../../session/open-terminal.ts';
+import type { TerminalInput } from '../../../widgets/terminal-input/terminal-input.ts';
+import css from './prompt.module.css';
+import { isInShell } from '../../../widgets/kubectl/run-in-terminal.ts';
+
+/** What a terminal sends for a key that a text field cannot handle. Tab leaves an empty line. */
+function sequenceOf({
+  key,
+  ctrlKey,
+  shiftKey,
+  currentTarget: field,
+}: KeyboardEvent<HTMLInputElement>): string | undefined {
+  if (key === 'Tab') return shiftKey || field.value === '' ? undefined : '\t';
+  if (key === 'c' && ctrlKey) return field.selectionStart === field.selectionEnd ? '\x03' : undefined;
+  return { Enter: '\r', ArrowUp: '\x1b[A', ArrowDown: '\x1b[B' }[key];
+}
+
+/** Edits the same line as the open terminal, with its history and completion. */
+export function PromptInput({ input }: { readonly input: TerminalInput }) {
+  const t = useText();
+  const session = useSession();
+  const text = useStore(input.store, ({ line }) => line.text);
+  const lesson = useCurrentLesson();
+  const step = useStepIndex(lesson);
+  useUnfoldWhenNeeded(input);
+  const copyLine = ({ value, selectionStart }: HTMLInputElement) =>
+    input.store.setState({ line: { text: value, cursor: selectionStart ?? value.length }, candidates: [] });
+  const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
+    if (event.nativeEvent.isComposing) return;
+    if (event.key === 'Escape') document.querySelector<HTMLElement>('#map')?.focus();
+    const sequence = sequenceOf(event);
+    if (sequence === undefined) return;
+    event.preventDefault();
+    copyLine(event.currentTarget);
+    // At a task, the command is the answer and belongs to the lesson.
+    const leavesLesson =
+      sequence === '\r' && text.trim() !== '' && lesson !== null && lesson.steps[step]?.kind !== 'try';
+    if (leavesLesson) void startDetour(session).then(() => input.press(sequence));
+    else input.press(sequence);
+  };
+  const onPaste = (event: ClipboardEvent<HTMLInputElement>) => {
+    const pasted = event.clipboardData.getData('text');
+    if (!pasted.trimEnd().includes('\n')) return;
+    event.preventDefault();
+    copyLine(event.currentTarget);
+    input.press(pasted);
+  };
+  return (
+    <input
+      className={css.input}
+      aria-label={t('terminal.open')}
+      placeholder={t('terminal.open')}
+      value={text}
+      autoCapitalize="none"
+      autoComplete="off"
+      autoCorrect="off"
+      spellCheck={false}
+      onChange={({ currentTarget }) => copyLine(currentTarget)}
+      onKeyDown={onKeyDown}
+      onPaste={onPaste}
+    />
+  );
+}
+
+/** One line has no room for vi, a shell, a download's question, the help or input of several lines. */
+function useUnfoldWhenNeeded(input: TerminalInput): void {
+  const session = useSession();
+  const detail = useViewState('kubectl')?.detail;
+  const isEditing =
+    detail?.kind === 'kubectl' && detail.sessions.some(({ id, editor }) => id === 't1' && editor);
+  const hasShell = useAtPlayhead(() => isInShell(session, 't1'));
+  const isAsking = useStore(input.downloads.store, ({ question }) => question !== null);
+  const isLong = useStore(input.store, ({ earlierLines }) => earlierLines.length > 0);
+  const isTyping = useStore(input.store, ({ line }) => line.text !== '');
+  const isNeeded = isEditing || hasShell || isAsking || isLong;
+  useEffect(() => {
+    if (isNeeded && document.activeElement?.matches('[data-prompt] input')) openTerminal(session);
+  }, [session, isNeeded, isTyping]);
+  useEffect(
+    () =>
+      input.store.subscribe(({ local }, before) => {
+        if (local !== before.local && local.at(-1)?.kind === 'said') openTerminal(session);
+      }),
+    [session, input],
+  );
+}

@@ -1,0 +1,127 @@
+/** The terminal folded to one line: the latest command with its result, or a preview, and a field to type in. */
+import { PanelLeftOpen, Play, Split, Square, Undo2 } from 'lucide-react';
+import { useStore } from 'zustand';
+import { Button } from '../../../kit/button.tsx';
+import { useText } from '../../../kit/i18n.ts';
+import { endDetour, startDetour, useWaitingLesson } from '../../../lesson-state/detour.ts';
+import { useSession, useSessionState } from '../../../session/hooks.ts';
+import { openTerminal } from '../../../session/open-terminal.ts';
+import { terminalInputOf, type TerminalInput } from '../../../widgets/terminal-input/terminal-input.ts';
+import { Announcement } from './announcement.tsx';
+import { CommandText } from './command-text.tsx';
+import { Preview } from './preview.tsx';
+import { PromptInput } from './prompt-input.tsx';
+import css from './prompt.module.css';
+import { type LatestAction, useLatestAction } from './use-latest-action.ts';
+import { endReplay } from '../../../session/end-replay.ts';
+
+/** The open terminal has the rest. */
+const POPUP_LINES_MAX = 12;
+
+export function PromptLine() {
+  const t = useText();
+  const session = useSession();
+  const input = terminalInputOf(session, 't1');
+  const isTyping = useStore(input.store, ({ line }) => line.text !== '');
+  const preview = useSessionState((state) => state.preview);
+  const isPresenting = useSessionState((state) => state.presenting !== null);
+  const latest = useLatestAction();
+  const shown = preview === null && !isTyping ? latest : null;
+  const unfold = () => {
+    endReplay(session);
+    openTerminal(session);
+  };
+  return (
+    <section className={css.line} aria-label={t('terminal.line')} data-theme="dark" data-prompt>
+      <div className={css.text}>
+        <span className={css.sign} aria-hidden>
+          $
+        </span>
+        {preview !== null && <Preview gesture={preview} />}
+        {shown !== null && <Result latest={shown} />}
+        <PromptInput input={input} />
+        <Popup
+          input={input}
+          output={latest && (latest.output.length > 1 || latest.error) ? latest.output : []}
+        />
+      </div>
+      {shown !== null && <ActionButtons latest={shown} />}
+      {isPresenting && <DetourButton />}
+      <Button look="quiet" icon={PanelLeftOpen} data-unfold onClick={unfold}>
+        <span>{t('shell.tab.terminal')}</span>
+      </Button>
+      <Announcement latest={latest} />
+    </section>
+  );
+}
+
+function Result({ latest: { text, action, output, error } }: { readonly latest: LatestAction }) {
+  const result = error ?? output.findLast((line) => line !== '');
+  return (
+    <>
+      <CommandText text={text} action={action} />
+      <samp className={css.note} data-failed={error !== undefined} title={result}>
+        {result}
+      </samp>
+    </>
+  );
+}
+
+/** Above the line while it has the focus: completions, or queued commands and output that may not fit the line. */
+function Popup({ input, output }: { readonly input: TerminalInput; readonly output: readonly string[] }) {
+  const t = useText();
+  const { candidates, queue, typed } = useStore(input.store);
+  const printed = typed.length > 0 ? output : [];
+  const lines =
+    candidates.length > 0
+      ? candidates
+      : [...queue.map((line) => `${t('terminal.queued')} ${line}`), ...printed];
+  if (lines.length === 0) return null;
+  const more = lines.length > POPUP_LINES_MAX ? [t('terminal.line.more')] : [];
+  return <pre className={css.popup}>{[...lines.slice(0, POPUP_LINES_MAX), ...more].join('\n')}</pre>;
+}
+
+function ActionButtons({ latest: { prompt, isRunning } }: { readonly latest: LatestAction }) {
+  const t = useText();
+  const session = useSession();
+  const isOffered = useSessionState(({ replay, lesson }) => replay === null && lesson === null);
+  if (!isOffered || prompt === undefined) return null;
+  if (isRunning && prompt.kind === 'log')
+    return (
+      <Button
+        key="stop"
+        look="quiet"
+        icon={Square}
+        title="Ctrl C"
+        onClick={() => terminalInputOf(session, prompt.source).press('\x03')}
+      >
+        <span>{t('terminal.line.stop')}</span>
+      </Button>
+    );
+  const replay = async () => (await import('../../transport/start-replay.ts')).startReplay(session, prompt);
+  return (
+    <Button look="quiet" icon={Play} onClick={() => void replay()}>
+      <span>{t('terminal.replay')}</span>
+    </Button>
+  );
+}
+
+function DetourButton() {
+  const t = useText();
+  const session = useSession();
+  const isInLesson = useSessionState((state) => state.lesson !== null);
+  const waiting = useWaitingLesson();
+  if (isInLesson)
+    return (
+      <Button icon={Split} title={t('terminal.line.whatIf.hint')} onClick={() => void startDetour(session)}>
+        {t('terminal.line.whatIf')}
+      </Button>
+    );
+  return (
+    waiting !== undefined && (
+      <Button look="primary" icon={Undo2} onClick={() => void endDetour(session, waiting)}>
+        {t('lessons.back')}
+      </Button>
+    )
+  );
+}
