@@ -9,6 +9,7 @@ import {
   MAX_NODE_SCORE,
   type NodeFilter,
   type NodeScorer,
+  type Rejection,
   type ScorePlugin,
   type Snapshot,
 } from '../framework.ts';
@@ -59,25 +60,41 @@ function countDomains(
   return domains;
 }
 
+/** The filter with its PreFilter state, which explanations show. The lists have one entry for each constraint. */
+export interface SpreadFilter extends NodeFilter {
+  readonly constraints: readonly SpreadConstraint[];
+  readonly domains: readonly Domains[];
+  readonly least: readonly number[];
+  checkConstraint(i: number, node: NodeInfo): Rejection | null;
+}
+
 /** A node is out when the Pod would make its domain exceed the emptiest one by more than maxSkew. */
 function filterOf(
   constraints: readonly SpreadConstraint[],
   pod: PodInfo,
   domains: readonly Domains[],
-): NodeFilter {
+): SpreadFilter {
   const least = constraints.map(({ minDomains }, i) => {
     const counts = domains[i] as Domains;
     return counts.size < minDomains ? 0 : Math.min(...counts.values());
   });
   const self = constraints.map(({ selector }) => (matchesLabels(selector, pod.pod.metadata.labels) ? 1 : 0));
+  const checkConstraint = (i: number, { node }: NodeInfo): Rejection | null => {
+    const { topologyKey, maxSkew } = constraints[i] as SpreadConstraint;
+    const domain = ownValue(node?.metadata.labels, topologyKey);
+    if (domain === undefined) return NO_LABEL;
+    const count = domains[i]?.get(domain) ?? 0;
+    return count + (self[i] ?? 0) - (least[i] ?? 0) > maxSkew ? NO_MATCH : null;
+  };
   return {
-    check: ({ node }) => {
+    constraints,
+    domains,
+    least,
+    checkConstraint,
+    check: (node) => {
       for (let i = 0; i < constraints.length; i += 1) {
-        const { topologyKey, maxSkew } = constraints[i] as SpreadConstraint;
-        const domain = ownValue(node?.metadata.labels, topologyKey);
-        if (domain === undefined) return NO_LABEL;
-        const count = domains[i]?.get(domain) ?? 0;
-        if (count + (self[i] ?? 0) - (least[i] ?? 0) > maxSkew) return NO_MATCH;
+        const rejection = checkConstraint(i, node);
+        if (rejection !== null) return rejection;
       }
       return null;
     },

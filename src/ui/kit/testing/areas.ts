@@ -1,4 +1,5 @@
 import { DIAGNOSIS_TEXTS } from '../../../diagnosis/texts.ts';
+import { SCHEDULING_TEXTS } from '../../../scheduling/texts.ts';
 import { chinese } from '../catalog-zh-cn.ts';
 import { english, type Translations } from '../catalog.ts';
 
@@ -14,6 +15,7 @@ const areaOf = (path: string): string =>
 /** Every translation file in both languages. */
 export const areas: Readonly<Record<string, Translations>> = Object.fromEntries([
   ['diagnosis-rules', DIAGNOSIS_TEXTS],
+  ['scheduling', SCHEDULING_TEXTS],
   ...Object.entries(files)
     .filter(([path]) => path.includes('/i18n/en/'))
     .map(
