@@ -1,0 +1,147 @@
+/** Turns a plan into one action. */
+import { isObject, jsonEqual, type JsonObject, type KubeObject } from '../../kube/json/value.ts';
+import { createMergePatch, mergePatch } from '../../kube/patch/merge-patch.ts';
+import { printYaml } from '../../kube/printers/yaml-json.ts';
+import type { PodSpec } from '../../kube/types/pod.ts';
+import type { Action } from '../../protocol/action.ts';
+import { ownerOf, templateOf } from '../owners.ts';
+import { editedSpec, editsPod, type Plan, settingOf } from './change.ts';
+import { manifestOf } from './manifest.ts';
+import type { Target } from './target.ts';
+import { withStrategyOf } from './trial.ts';
+
+const quoted = (word: string): string =>
+  /^[\w./:=,@-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+
+const kubectl = (verb: string, ...words: readonly string[]): string =>
+  `kubectl ${verb} ${words.map(quoted).join(' ')}`;
+
+const namespaceFlag = ({ metadata: { namespace = 'default' } }: KubeObject): readonly string[] =>
+  namespace === 'default' ? [] : ['-n', namespace];
+
+const reference = (object: KubeObject): readonly string[] => [
+  object.kind.toLowerCase(),
+  object.metadata.name ?? '',
+  ...namespaceFlag(object),
+];
+
+/** Drops the fields that are undefined. */
+const plain = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T;
+
+function jsonPatchBetween(from: unknown, to: unknown, path = ''): readonly object[] {
+  if (jsonEqual(from, to)) return [];
+  if (to === undefined) return [{ op: 'remove', path }];
+  const areLists = Array.isArray(from) && Array.isArray(to) && from.length <= to.length;
+  if (!areLists && !(isObject(from) && isObject(to)))
+    return [{ op: from === undefined ? 'add' : 'replace', path, value: to }];
+  const [a, b] = [new Map(Object.entries(from as object)), new Map(Object.entries(to as object))];
+  return [...new Set([...a.keys(), ...b.keys()])].flatMap((key) =>
+    jsonPatchBetween(a.get(key), b.get(key), `${path}/${key.replaceAll('~', '~0').replaceAll('/', '~1')}`),
+  );
+}
+
+/** A merge patch is easier to read, but repeats whole lists. */
+function patch(from: KubeObject, to: KubeObject): string {
+  const merge = JSON.stringify(createMergePatch(from as JsonObject, to as JsonObject));
+  const json = JSON.stringify(jsonPatchBetween(from, to));
+  const isMerge = merge.length <= json.length && !/ontainers":/.test(merge);
+  return kubectl(
+    'patch',
+    ...reference(from),
+    `--type=${isMerge ? 'merge' : 'json'}`,
+    '-p',
+    isMerge ? merge : json,
+  );
+}
+
+/** `kubectl set resources`, if only the requests of one container change. */
+function setResources(workload: KubeObject, before: PodSpec, after: PodSpec): string | undefined {
+  const i = after.containers.findIndex((one, at) => !jsonEqual(one, before.containers[at]));
+  const container = before.containers[i];
+  if (container === undefined) return undefined;
+  const requests = after.containers[i]?.resources?.requests ?? {};
+  const containers = before.containers.with(i, mergePatch(container, { resources: { requests } }));
+  if (!jsonEqual({ ...before, containers }, after)) return undefined;
+  const changed = Object.entries(requests).filter(
+    ([name, value]) => container.resources?.requests?.[name] !== value,
+  );
+  const choice = containers.length > 1 || before.initContainers ? ['-c', container.name] : [];
+  return kubectl(
+    'set resources',
+    ...reference(workload),
+    ...choice,
+    `--requests=${changed.map((pair) => pair.join('=')).join()}`,
+  );
+}
+
+function withEditedTemplate(plan: Plan, workload: KubeObject): KubeObject {
+  const template = templateOf(workload);
+  return template
+    ? plain({
+        ...workload,
+        spec: {
+          ...(workload['spec'] as object),
+          template: { ...template, spec: editedSpec(plan, template.spec) },
+        },
+      })
+    : workload;
+}
+
+/** So that the next run does not get stuck again. */
+function patchCronJob({ cluster, workload }: Target, plan: Plan): readonly string[] {
+  const owner = ownerOf(cluster.objects, workload);
+  if (owner?.kind !== 'CronJob') return [];
+  const spec = owner['spec'] as { readonly jobTemplate: KubeObject };
+  const edited = { ...owner, spec: { ...spec, jobTemplate: withEditedTemplate(plan, spec.jobTemplate) } };
+  return jsonEqual(owner, edited) ? [] : [patch(owner, edited)];
+}
+
+/** Only these changes are allowed on an existing Pod. */
+export const isInPlace = ({ workload }: Target, plan: Plan): boolean =>
+  workload.kind === 'Pod' &&
+  plan.every(({ kind, edit }) => edit === undefined || kind === 'tolerate' || kind === 'gates');
+
+function workloadCommands(
+  target: Target,
+  plan: Plan,
+): { readonly lines: readonly string[]; readonly files?: Readonly<Record<string, string>> } {
+  const { workload, pod, method, waiting } = target;
+  const isStrategyKept = settingOf(plan, 'maxUnavailable') === undefined;
+  if (!editsPod(plan) && isStrategyKept) return { lines: [] };
+  const before = (templateOf(workload) ?? pod).spec;
+  const after = plain(editedSpec(plan, before));
+  if (isInPlace(target, plan)) return { lines: [patch(pod, { ...pod, spec: after })] };
+  if (method === 'recreate') {
+    const file = `${workload.metadata.name}-fixed.yaml`;
+    const lines = [...patchCronJob(target, plan), kubectl('replace', '--force', '-f', file)];
+    return { lines, files: { [file]: printYaml(plain(manifestOf(workload, after))) } };
+  }
+  const update =
+    (isStrategyKept && setResources(workload, before, after)) ||
+    patch(workload, withStrategyOf(plan, withEditedTemplate(plan, workload)));
+  if (method === 'rollout') return { lines: [update] };
+  // Depending on its update strategy, the controller keeps a Pending Pod or has deleted it already.
+  const names = waiting.map(({ metadata }) => metadata.name ?? '');
+  return { lines: [update, kubectl('delete pod', ...names, ...namespaceFlag(pod), '--ignore-not-found')] };
+}
+
+export function actionOf(target: Target, plan: Plan): Action {
+  const machine = settingOf(plan, 'newNode')?.metadata.name;
+  if (machine !== undefined) return { kind: 'add-machine', machine };
+  const { lines, files } = workloadCommands(target, plan);
+  const classes = plan.flatMap(({ priorityClass: one }) =>
+    one && one.metadata.uid === undefined
+      ? kubectl('create priorityclass', one.metadata.name ?? '', `--value=${one.value}`)
+      : [],
+  );
+  // Nodes are opened last, or Pods of the old template could take them.
+  const onNodes = plan.flatMap(({ nodes }) =>
+    nodes ? kubectl(nodes.verb, ...nodes.names, ...nodes.args) : [],
+  );
+  return {
+    kind: 'kubectl',
+    session: 't1',
+    line: [...classes, ...lines, ...onNodes].join(' && '),
+    ...(files && { files }),
+  };
+}
