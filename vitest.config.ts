@@ -15,7 +15,7 @@ writeDerivedFiles();
  * files through vitest. Watch mode cannot do that, because vitest would not notice when those files change.
  */
 const LOADED_BY_NODE = process.argv.some((word) => word === 'run' || word === '--run')
-  ? [/\/src\/(base|kube|protocol|engine|host)\/(?!.*(\.test\.ts$|testing\/)).*\.ts$/]
+  ? [/\/src\/(base|kube|protocol|scheduling|engine|host)\/(?!.*(\.test\.ts$|testing\/)).*\.ts$/]
   : [];
 
 const project = (name: string, include: string[], exclude: string[] = []) => ({

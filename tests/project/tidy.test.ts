@@ -59,7 +59,7 @@ describe('packages', () => {
     expect(breaking(packages, (name) => !read('src/README.md').includes(`\`${name}\``))).toEqual([]);
   });
 
-  test.each(['base', 'kube', 'protocol', 'engine'])('%s is compiled without DOM and Node types', (name) => {
+  test.each(['base', 'kube', 'protocol', 'scheduling', 'engine'])('%s is compiled without DOM and Node types', (name) => {
     const { compilerOptions } = JSON.parse(read(`src/${name}/tsconfig.json`)) as {
       compilerOptions: Record<string, unknown>;
     };
