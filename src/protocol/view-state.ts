@@ -12,6 +12,7 @@ import type { UserPlugins } from './addons/scheduler-plugins.ts';
 import type { EventId, PartId, PartKind } from './ids.ts';
 import type { MachineProblem } from './machine-problem.ts';
 import type { FileListing, OpenFile, SourceFile } from './terminal.ts';
+import type { SchedulerProfile } from './scheduler-profile.ts';
 import type { Text } from './text.ts';
 import type { DeniedRequest, PodRequest } from './request-outcome.ts';
 
@@ -317,6 +318,8 @@ export interface Decision {
   readonly message: string;
   /** Null while a node fits, or when no node was even looked at. */
   readonly preemption: PreemptionResult | null;
+  /** How NodeResourcesFit scores, unless it is LeastAllocated. */
+  readonly strategy?: 'MostAllocated' | 'RequestedToCapacityRatio';
   /** Set while the user's plugins are loaded. */
   readonly user?: UserPlugins;
 }
@@ -355,6 +358,8 @@ export interface SchedulerDetail {
    * one place, so that only their difference crosses the wall.
    */
   readonly decision: Decision | null;
+  readonly profiles: readonly SchedulerProfile[];
+  /** The plugins of the profile that made the latest decision. */
   readonly profile: readonly { readonly point: string; readonly plugins: readonly string[] }[];
 }
 

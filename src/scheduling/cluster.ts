@@ -135,5 +135,5 @@ export const profileFor = ({ profiles }: SchedulingCluster, { spec }: Pod): Prof
 export function holdOf({ profiles }: ClusterOptions, { spec }: Pod): 'gated' | 'no-scheduler' | null {
   const { schedulingGates = [], schedulerName = DEFAULT_SCHEDULER } = spec;
   if (schedulingGates.length > 0) return 'gated';
-  return schedulerName === DEFAULT_SCHEDULER || profiles?.has(schedulerName) ? null : 'no-scheduler';
+  return (profiles?.has(schedulerName) ?? schedulerName === DEFAULT_SCHEDULER) ? null : 'no-scheduler';
 }

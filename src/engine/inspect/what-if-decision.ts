@@ -7,7 +7,7 @@ import { schedulePod } from '../../scheduling/framework/cycle.ts';
 import { decisionOf } from '../../scheduling/framework/decision.ts';
 import { type NodeInfo, withNode } from '../../scheduling/framework/node-info.ts';
 import { podInfoOf } from '../../scheduling/framework/pod-info.ts';
-import { defaultProfile } from '../../scheduling/framework/profile.ts';
+import { profileOf } from '../../scheduling/framework/profile.ts';
 import type { SchedulerState } from '../control-plane/scheduler/types.ts';
 import { comparePlugin } from '../control-plane/scheduler/user-plugins/compare.ts';
 import { scheduleWithPlugins } from '../control-plane/scheduler/user-plugins/user-plugins.ts';
@@ -70,7 +70,7 @@ export function whatIfDecisionOf(original: PastDecision, request: SchedulingChan
     pod: request.milliCpu === pod.requests.milliCpu ? pod : podInfoOf(podWithCpu(pod.pod, request.milliCpu)),
     attempt,
     snapshot: { ...snapshot, nodes: snapshot.nodes.map((node) => changedNode(node, request)) },
-    profile: defaultProfile,
+    profile: profileOf(original.profile),
     startIndex: looked[0] ?? 0,
     nowUs: startedAtUs,
     // The same draw as before, so that an unchanged tie has the same winner.

@@ -4,6 +4,9 @@ import { parseManifest } from '../../kube/manifest/manifest.ts';
 import type { FileSystem } from './files/file-system.ts';
 import { readAsGo } from './machine-disk.ts';
 
+export const NO_CONFIGURATION =
+  'invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable';
+
 /** The first document of a file, or the error of Go's YAML reader. */
 export function decodeYaml(text: string): { readonly value: JsonObject } | { readonly error: string } {
   const parsed = parseManifest(text);
@@ -31,11 +34,7 @@ export function readKubeconfig(
   if ('error' in decoded) return { error: `error loading config file "${path}": ${decoded.error}` };
   const context = entryOf(decoded.value, 'context', decoded.value['current-context']);
   const server = entryOf(decoded.value, 'cluster', context?.['cluster'])?.['server'];
-  if (typeof server !== 'string')
-    return {
-      error:
-        'invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable',
-    };
+  if (typeof server !== 'string') return { error: NO_CONFIGURATION };
   const user = entryOf(decoded.value, 'user', context?.['user']);
   for (const [field, what] of [
     ['client-certificate', 'client-cert'],

@@ -153,6 +153,8 @@ export interface ServerConfig extends ProgramEnvironment {
   readonly roomInBytes?: number;
   /** What a program of this kind has left on the volume where it keeps its data. */
   readonly data?: unknown;
+  /** Its configuration, if the runtime has parsed it. */
+  readonly options?: object;
 }
 
 /** A program that is run for one task, and ends with it. */

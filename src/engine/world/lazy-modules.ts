@@ -101,6 +101,9 @@ const LAZY_MODULES: readonly LazyModule[] = [
   { load: () => import('../node/kubelet/manifest-files.ts'), needIn: onDemand },
   { load: () => import('../control-plane/apiserver/openapi.ts'), needIn: onDemand },
   { load: () => import('../../kube/manifest/manifest.ts'), needIn: atOnceWhere(hasKubeProxyPods) },
+  // A second scheduler.
+  { load: () => import('../node/runtime/servers/kube-scheduler.ts'), needIn: rarely },
+  { load: () => import('../control-plane/scheduler/in-container.ts'), needIn: rarely },
   // Admission webhooks.
   { load: () => import('../control-plane/apiserver/webhooks/dispatch.ts'), needIn: rarely },
   { load: () => import('../addons/extensions/webhook/server.ts'), needIn: rarely },

@@ -22,6 +22,8 @@ import { createProcess } from '../node/process/process.ts';
 import { createRuntime } from '../node/runtime/runtime.ts';
 import { logsOnNode } from '../node/runtime/log-paths.ts';
 import type { RuntimeConfig, RuntimeState } from '../node/runtime/types.ts';
+import { BUILT_IN_PROFILES } from '../../scheduling/config/built-in-profiles.ts';
+import { createSchedulerInContainer } from '../control-plane/scheduler/in-container.ts';
 import { createScheduler } from '../control-plane/scheduler/scheduler.ts';
 import type { ClusterInfo } from '../addons/descriptor.ts';
 import {
@@ -333,6 +335,8 @@ export function dynamicComponentsOf(
     ),
     process: (component: DynamicComponent) =>
       addOnProcessOf(component)?.create(component, cluster) ?? createProcess(component),
+    'kube-scheduler': (component: DynamicComponent) =>
+      createSchedulerInContainer(component, cluster.apiserver),
     'external-program': ({ id }: DynamicComponent) => createExternalProgram(id, apiAddress(topology)),
     'machine-program': (dynamicComponent: DynamicComponent) =>
       createMachineProgram(dynamicComponent, (name) => machineIn(topology, parts, name)),
@@ -410,7 +414,12 @@ export function partsOf(topology: Topology, bootstrap: readonly BootstrapEntry[]
     ),
     ...(makesPods(topology)
       ? managersOf(topology).map((on) =>
-          createScheduler({ id: `kube-scheduler/${on}`, machine: on, apiserver: apiserverFor(on) }),
+          createScheduler({
+            id: `kube-scheduler/${on}`,
+            machine: on,
+            apiserver: apiserverFor(on),
+            ...(!topology.isKubeadm && { profiles: BUILT_IN_PROFILES }),
+          }),
         )
       : []),
   ] as readonly unknown[] as readonly Part[];

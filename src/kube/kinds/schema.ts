@@ -103,18 +103,18 @@ function parseMark(mark: string): Partial<SchemaField> {
   };
 }
 
+export function parseSchema(name: string, compact: CompactSchema): Schema {
+  const fields = new Map(Object.entries(compact.f).map(([field, text]) => [field, parseField(field, text)]));
+  return { name, fields, atomic: compact.a === 1 };
+}
+
 /** The definition of that short name (`core/v1.PodSpec`), or undefined. Read once, then kept: the data never changes. */
 export function schemaOf(name: string): Schema | undefined {
   const known = parsed.get(name);
   if (known !== undefined) return known;
   const compact = Object.hasOwn(definitions, name) ? definitions[name] : undefined;
   if (compact === undefined) return undefined;
-  const fields = new Map(Object.entries(compact.f).map(([field, text]) => [field, parseField(field, text)]));
-  const schema: Schema = {
-    name,
-    fields,
-    atomic: compact.a === 1,
-  };
+  const schema = parseSchema(name, compact);
   parsed.set(name, schema);
   return schema;
 }

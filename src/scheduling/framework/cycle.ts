@@ -2,6 +2,7 @@
  * One scheduling decision as a pure function: filter ▸ score ▸ pick. What every plugin said of every node is kept in columns and unfolded
  * for people by `decisionOf`. Models kube-scheduler schedule_one.go schedulePod, without extenders.
  */
+import type { SchedulerProfile } from '../../protocol/scheduler-profile.ts';
 import { filterNode, preFilter, type PreFiltered, type Refusal, roundOfFilters } from './filtering.ts';
 import { fitErrorMessage, messageOf } from './fit-error.ts';
 import type { FilterPlugin, Snapshot } from './framework.ts';
@@ -17,6 +18,7 @@ const MIN_PERCENTAGE = 5;
 
 export interface DecisionRecord {
   readonly pod: PodInfo;
+  readonly profile: SchedulerProfile;
   readonly attempt: number;
   readonly startedAtUs: number;
   readonly snapshot: Snapshot;
@@ -47,10 +49,12 @@ export interface DecisionRecord {
   readonly user?: UserPluginRecord;
 }
 
-/** How many nodes that fit are enough. Models numFeasibleNodesToFind with percentageOfNodesToScore 0. */
-export function numFeasibleNodesToFind(nodes: number): number {
+/** How many nodes that fit are enough. Models numFeasibleNodesToFind. */
+export function numFeasibleNodesToFind(nodes: number, { config, scorers }: Profile): number {
+  if (scorers.length === 0) return 1;
   if (nodes < MIN_FEASIBLE_NODES) return nodes;
-  const percentage = Math.max(MIN_PERCENTAGE, 50 - Math.trunc(nodes / 125));
+  const percentage =
+    config.percentageOfNodesToScore || Math.max(MIN_PERCENTAGE, 50 - Math.trunc(nodes / 125));
   return Math.max(MIN_FEASIBLE_NODES, Math.trunc((nodes * percentage) / 100));
 }
 
@@ -84,6 +88,7 @@ function findNodes(
   const named = restricted === null ? null : new Set(restricted.names);
   const enough = numFeasibleNodesToFind(
     named === null ? nodes.length : nodes.filter(({ name }) => named.has(name)).length,
+    profile,
   );
   const looked: number[] = [];
   const refusals: (Refusal | null)[] = [];
@@ -136,11 +141,12 @@ function rejectorsOf(
 
 /** Would it help if less important Pods left? */
 function postFilter(
-  { pod, snapshot, draw }: CycleInput,
+  { pod, snapshot, profile, draw }: CycleInput,
   { active, refusal }: PreFiltered,
   { looked, refusals }: Filtered,
 ): Preemption | null {
-  if (refusal !== null || snapshot.nodes.length === 0) return null;
+  if (refusal !== null || snapshot.nodes.length === 0 || !profile.postFilters.includes('DefaultPreemption'))
+    return null;
   const byNode = new Map<string, Refusal>();
   looked.forEach((index, at) => {
     const said = refusals[at];
@@ -170,6 +176,7 @@ export function schedulePod(input: CycleInput): DecisionRecord {
   const went = nominated === null ? looked.length : 0;
   return {
     pod,
+    profile: profile.config,
     attempt: input.attempt,
     startedAtUs: input.nowUs,
     snapshot,
@@ -184,7 +191,10 @@ export function schedulePod(input: CycleInput): DecisionRecord {
     chosen: chosen ?? '',
     rejectors: rejectorsOf(profile.filters, filtered, prepared),
     fitError,
-    message: chosen === undefined ? messageOf(fitError, nodes.length, prepared, preemption) : '',
+    message:
+      chosen === undefined
+        ? messageOf(fitError, nodes.length, prepared, preemption, profile.postFilters)
+        : '',
     preemption,
     nextStartIndex: nodes.length === 0 ? 0 : (startIndex + went) % nodes.length,
   };

@@ -9,7 +9,8 @@ import type { PodInfo } from './pod-info.ts';
 import type { Victims } from './preemption.ts';
 import { fitsRequest } from './plugins/node-resources-fit.ts';
 import { untoleratedTaint } from './plugins/taint-toleration.ts';
-import { defaultProfile } from './profile.ts';
+import { argsOf } from './plugin-args.ts';
+import { profileOf } from './profile.ts';
 
 /** The whole table, node × plugin, for the page, which asks for the same one many times. */
 export const decisionOf = memoizeRecent(4, unfold);
@@ -17,8 +18,9 @@ export const decisionOf = memoizeRecent(4, unfold);
 function unfold(record: DecisionRecord): Decision {
   const { snapshot, looked, refusals, feasible, columns, totals, user } = record;
   const runs = user?.runs ?? [];
-  const filters = [...defaultProfile.filters, ...runs.filter(({ points }) => points.includes('filter'))];
-  const scorers = [...defaultProfile.scorers, ...runs.filter(({ points }) => points.includes('score'))];
+  const profile = profileOf(record.profile);
+  const filters = [...profile.filters, ...runs.filter(({ points }) => points.includes('filter'))];
+  const scorers = [...profile.scorers, ...runs.filter(({ points }) => points.includes('score'))];
   const positionOf = new Map(feasible.map((at, position) => [at, position]));
   const ran = filters.filter(({ name }) => !record.skippedFilters.includes(name));
   const nodes = looked.map((index, at) => {
@@ -69,8 +71,14 @@ function unfold(record: DecisionRecord): Decision {
     tied,
     message,
     preemption: preemptionOf(record),
+    ...strategyOf(record),
     ...(user && { user: { runs, defaultWinners: user.defaultWinners } }),
   };
+}
+
+function strategyOf({ profile }: DecisionRecord): Pick<Decision, 'strategy'> {
+  const strategy = argsOf(profile.pluginConfig ?? []).NodeResourcesFit?.scoringStrategy?.type;
+  return strategy === 'MostAllocated' || strategy === 'RequestedToCapacityRatio' ? { strategy } : {};
 }
 
 const CANDIDATES_MAX = 12;

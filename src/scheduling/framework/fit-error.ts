@@ -18,7 +18,10 @@ function sentence(nodes: number, reasons: readonly string[]): string {
 const NOT_HELPFUL = 'Preemption is not helpful for scheduling';
 
 /** What DefaultPreemption says when it evicts nobody. */
-function preemptionMessage(nodes: number, { ineligible, rejected }: Preemption): string {
+function preemptionMessage(
+  nodes: number,
+  { ineligible, rejected }: Pick<Preemption, 'ineligible' | 'rejected'>,
+): string {
   if (ineligible !== '') return ineligible;
   const reasons = [...rejected.values()].flatMap((refusal) => refusal.reasons);
   for (let i = rejected.size; i < nodes; i += 1) reasons.push(NOT_HELPFUL);
@@ -46,9 +49,15 @@ export function messageOf(
   nodes: number,
   { refusal }: Pick<PreFiltered, 'refusal'>,
   preemption: Preemption | null,
+  postFilters: readonly string[],
 ): string {
-  // Preemption looks for what PreFilter should have left, and says only that it did not find it.
-  if (refusal !== null) return `${fitError} not found`;
-  if (preemption === null || preemption.chosen !== null) return fitError;
-  return `${fitError} no new claims to deallocate, preemption: ${preemptionMessage(nodes, preemption)}`;
+  // DynamicResources fails to find the state that its PreFilter would have left.
+  if (refusal !== null && postFilters.includes('DynamicResources')) return `${fitError} not found`;
+  if (nodes === 0 || preemption?.chosen || postFilters.length === 0) return fitError;
+  const reasons = postFilters.map((plugin) =>
+    plugin === 'DynamicResources'
+      ? 'no new claims to deallocate'
+      : `preemption: ${preemptionMessage(nodes, preemption ?? { ineligible: '', rejected: new Map() })}`,
+  );
+  return `${fitError} ${reasons.join(', ')}`;
 }

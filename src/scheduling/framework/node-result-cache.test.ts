@@ -75,18 +75,21 @@ const { listers } = snapshotOfCase({
 });
 
 /** Copies of the plugins have never been asked. */
-function forgetful({ filters, scorers }: Profile): Profile {
-  return { filters: [...filters], scorers: scorers.map((scorer) => ({ ...scorer })) };
+function forgetful({ filters, scorers, ...rest }: Profile): Profile {
+  return { ...rest, filters: [...filters], scorers: scorers.map((scorer) => ({ ...scorer })) };
 }
 
-const MOST_ALLOCATED = profileOf([
-  {
-    name: 'NodeResourcesFit',
-    args: {
-      scoringStrategy: { type: 'MostAllocated', resources: [{ name: 'cpu' }, { name: 'example.com/gpu' }] },
+const MOST_ALLOCATED = profileOf({
+  schedulerName: 'packing',
+  pluginConfig: [
+    {
+      name: 'NodeResourcesFit',
+      args: {
+        scoringStrategy: { type: 'MostAllocated', resources: [{ name: 'cpu' }, { name: 'example.com/gpu' }] },
+      },
     },
-  },
-]);
+  ],
+});
 
 test.each([1, 2, 3, 4, 5, 6, 7, 8])('what nodes answered before changes no decision, seed %i', (seed) => {
   const random = new WordStream(Int32Array.from(streamSeed(seed, 'answers')), 0);

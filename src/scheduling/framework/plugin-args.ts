@@ -1,5 +1,6 @@
 /** What a profile may set of its plugins. Models apis/config/v1 types_pluginargs.go, as it stands under `pluginConfig` of a KubeSchedulerConfiguration. */
 import type { Affinity, TopologySpreadConstraint } from '../../kube/types/pod.ts';
+import type { PluginConfig } from '../../protocol/scheduler-profile.ts';
 
 export interface ResourceSpec {
   readonly name: string;
@@ -35,12 +36,6 @@ export interface PluginArgs {
     readonly hardPodAffinityWeight?: number;
     readonly ignorePreferredTermsOfExistingPods?: boolean;
   };
-}
-
-/** One entry of `pluginConfig`. */
-export interface PluginConfig {
-  readonly name: string;
-  readonly args?: object;
 }
 
 export function argsOf(pluginConfig: readonly PluginConfig[]): PluginArgs {

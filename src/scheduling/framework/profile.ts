@@ -1,5 +1,9 @@
+import { memoizeByIdentity } from '../../base/collections/memo.ts';
+import { DEFAULT_SCHEDULER } from '../../protocol/scheduler-names.ts';
+import type { SchedulerProfile } from '../../protocol/scheduler-profile.ts';
+import type { SchedulerDetail } from '../../protocol/view-state.ts';
 import type { FilterPlugin, ScorePlugin } from './framework.ts';
-import { argsOf, type PluginArgs, type PluginConfig } from './plugin-args.ts';
+import { argsOf, type PluginArgs } from './plugin-args.ts';
 import { imageLocality } from './plugins/image-locality.ts';
 import { interPodAffinityFilter, interPodAffinityScore } from './plugins/inter-pod-affinity.ts';
 import { nodeAffinityFilter, nodeAffinityScore } from './plugins/node-affinity.ts';
@@ -16,14 +20,17 @@ import { volumeBindingFilter, volumeBindingScore } from './plugins/volume-bindin
 import { volumeRestrictions } from './plugins/volume-restrictions.ts';
 import { volumeZone } from './plugins/volume-zone.ts';
 
-/** The plugins of a profile, made with its arguments. Which they are, their order and their weights are the same in all. */
+/** The plugins of a profile, made with its arguments. */
 export interface Profile {
+  readonly config: SchedulerProfile;
   /** The first that refuses a node ends the matter for it. */
   readonly filters: readonly FilterPlugin[];
+  readonly postFilters: readonly string[];
   readonly scorers: readonly ScorePlugin[];
 }
 
-function createProfile(args: PluginArgs): Profile {
+/** Models apis/config/v1 default_plugins.go. */
+function defaultPlugins(args: PluginArgs): Pick<Profile, 'filters' | 'scorers'> {
   return {
     filters: [
       nodeUnschedulable,
@@ -53,48 +60,56 @@ function createProfile(args: PluginArgs): Profile {
   };
 }
 
-/** The default profile. Models apis/config/v1 default_plugins.go. */
-export const defaultProfile = createProfile({});
+const POST_FILTERS = ['DynamicResources', 'DefaultPreemption'];
 
-const profiles = new WeakMap<readonly PluginConfig[], Profile>();
+/** Plugins that are not modelled, such as DynamicResources, are left out. */
+export const profileOf = memoizeByIdentity((config: SchedulerProfile): Profile => {
+  const { filters, scorers } = defaultPlugins(argsOf(config.pluginConfig ?? []));
+  return {
+    config,
+    filters: config.filters?.flatMap((name) => filters.filter((plugin) => plugin.name === name)) ?? filters,
+    postFilters: config.postFilters ?? POST_FILTERS,
+    scorers:
+      config.scorers?.flatMap(({ name, weight }) =>
+        scorers.filter((plugin) => plugin.name === name).map((plugin) => ({ ...plugin, weight })),
+      ) ?? scorers,
+  };
+});
 
-/** The profile with the arguments of a `pluginConfig`; the same one for the same list. */
-export function profileOf(pluginConfig: readonly PluginConfig[] | undefined): Profile {
-  if (pluginConfig === undefined) return defaultProfile;
-  const known = profiles.get(pluginConfig) ?? createProfile(argsOf(pluginConfig));
-  profiles.set(pluginConfig, known);
-  return known;
-}
+export const defaultProfile = profileOf({ schedulerName: DEFAULT_SCHEDULER });
 
 /** Filters without a PreFilter. */
 const ALWAYS_FILTER: ReadonlySet<string> = new Set(['NodeUnschedulable', 'NodeName', 'TaintToleration']);
+const NORMALIZED = ['TaintToleration', 'NodeAffinity', 'PodTopologySpread', 'InterPodAffinity'];
 
-/** Extension point → default plugins, for the picture. */
-export const extensionPoints: readonly { readonly point: string; readonly plugins: readonly string[] }[] = [
-  { point: 'PreEnqueue', plugins: ['SchedulingGates'] },
-  { point: 'QueueSort', plugins: ['PrioritySort'] },
-  {
-    point: 'PreFilter',
-    plugins: defaultProfile.filters.map(({ name }) => name).filter((name) => !ALWAYS_FILTER.has(name)),
-  },
-  { point: 'Filter', plugins: defaultProfile.filters.map(({ name }) => name) },
-  { point: 'PostFilter', plugins: ['DefaultPreemption'] },
-  {
-    point: 'PreScore',
-    plugins: defaultProfile.scorers.map(({ name }) => name).filter((name) => name !== 'ImageLocality'),
-  },
-  {
-    point: 'Score',
-    plugins: defaultProfile.scorers.map(({ name, weight }) => (weight === 1 ? name : `${name} ×${weight}`)),
-  },
-  {
-    point: 'NormalizeScore',
-    plugins: ['TaintToleration', 'NodeAffinity', 'PodTopologySpread', 'InterPodAffinity'],
-  },
-  { point: 'Reserve', plugins: [] },
-  { point: 'Permit', plugins: [] },
-  { point: 'WaitOnPermit', plugins: [] },
-  { point: 'PreBind', plugins: [] },
-  { point: 'Bind', plugins: ['DefaultBinder'] },
-  { point: 'PostBind', plugins: [] },
-];
+/** The plugins at each extension point, for the X-ray. */
+export const extensionPointsOf = memoizeByIdentity(
+  ({ filters, postFilters, scorers }: Profile): SchedulerDetail['profile'] => [
+    { point: 'PreEnqueue', plugins: ['SchedulingGates'] },
+    { point: 'QueueSort', plugins: ['PrioritySort'] },
+    {
+      point: 'PreFilter',
+      plugins: filters.map(({ name }) => name).filter((name) => !ALWAYS_FILTER.has(name)),
+    },
+    { point: 'Filter', plugins: filters.map(({ name }) => name) },
+    { point: 'PostFilter', plugins: postFilters.filter((name) => name === 'DefaultPreemption') },
+    {
+      point: 'PreScore',
+      plugins: scorers.map(({ name }) => name).filter((name) => name !== 'ImageLocality'),
+    },
+    {
+      point: 'Score',
+      plugins: scorers.map(({ name, weight }) => (weight === 1 ? name : `${name} ×${weight}`)),
+    },
+    {
+      point: 'NormalizeScore',
+      plugins: scorers.map(({ name }) => name).filter((name) => NORMALIZED.includes(name)),
+    },
+    { point: 'Reserve', plugins: [] },
+    { point: 'Permit', plugins: [] },
+    { point: 'WaitOnPermit', plugins: [] },
+    { point: 'PreBind', plugins: [] },
+    { point: 'Bind', plugins: ['DefaultBinder'] },
+    { point: 'PostBind', plugins: [] },
+  ],
+);

@@ -1,4 +1,5 @@
 /** The binding cycle: tells the API server which node a Pod got, while the next Pod is being scheduled already. */
+import { schedulerNameOf } from '../../../protocol/scheduler-names.ts';
 import type { Context } from '../../sim/part.ts';
 import type { Purpose } from '../../client-go/client.ts';
 import { referenceTo } from '../../client-go/event-recorder.ts';
@@ -6,6 +7,7 @@ import { recordInSeries } from '../../client-go/event-series-recorder.ts';
 import { bindingCycleChart } from './binding-cycle.chart.ts';
 import { advance, isDone, type Outcome, postBinding, unreserve, failureMessageOf } from './binding-steps.ts';
 import { bindVolumes } from './pre-bind.ts';
+import { profileIndexOf, recorderFor } from './profiles.ts';
 import type { QueuedPod } from './queue.ts';
 import { type BindingState, draftOf, type SchedulerState } from './types.ts';
 
@@ -47,11 +49,12 @@ export function bindingAnswered(
       context,
     );
   advance(advance(binding, 'NEXT', context), 'NEXT', context);
+  const { pod } = binding.queued.info;
   const recorded = recordInSeries(
-    base.recorder,
+    recorderFor(state, schedulerNameOf(pod)),
     base.eventClient,
     {
-      regarding: referenceTo(binding.queued.info.pod),
+      regarding: referenceTo(pod),
       type: 'Normal',
       reason: 'Scheduled',
       action: 'Binding',
@@ -61,6 +64,7 @@ export function bindingAnswered(
   );
   base.recorder = recorded.recorder;
   base.eventClient = recorded.client;
-  base.scheduled += 1;
+  const profile = profileIndexOf(state, pod);
+  base.scheduled = state.scheduled.map((count, i) => (i === profile ? count + 1 : count));
   return base;
 }

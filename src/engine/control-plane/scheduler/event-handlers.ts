@@ -11,7 +11,7 @@ import { listersOf, STORAGE } from './informers.ts';
 import { renominate } from '../../../scheduling/framework/nominations.ts';
 import { infoFor, type PodInfo, podInfoOf } from '../../../scheduling/framework/pod-info.ts';
 import { abandonVolumes } from './pre-bind.ts';
-import { profileOf } from '../../../scheduling/framework/profile.ts';
+import { profileFor, profileIndexOf } from './profiles.ts';
 import {
   draftOfQueued,
   enqueue,
@@ -45,7 +45,11 @@ export function onChange(state: SchedulerState, change: Change, context: Context
 /** What plugins look up when they need it: only Pods that wait for storage are told. */
 function onOther(state: SchedulerState, change: ObjectChange, context: Context): SchedulerState {
   if (change.informer === PLUGIN_INFORMER.name) return retryAll(state, context);
-  if (change.informer === 'namespaces' && change.object.metadata.name === EXTENSIONS_NAMESPACE)
+  if (
+    change.informer === 'namespaces' &&
+    change.object.metadata.name === EXTENSIONS_NAMESPACE &&
+    state.config.loadsUserPlugins
+  )
     return { ...state, informers: addInformer(state.informers, PLUGIN_INFORMER, context) };
   const kind = STORAGE[change.informer];
   if (kind === undefined) return state;
@@ -122,8 +126,7 @@ function onWaitingPod(
   context: Context,
 ): SchedulerState {
   const { key } = change;
-  if ((pod.spec.schedulerName ?? 'default-scheduler') !== (state.config.schedulerName ?? 'default-scheduler'))
-    return state;
+  if (profileIndexOf(state, pod) < 0) return state;
   if (pod.metadata.deletionTimestamp) return withQueue(state, removePod(state.queue, key));
   const old = change.type === 'update' ? (change.old as unknown as Pod) : null;
   if (state.cycle?.queued.info.key === key) return duringCycle(state, old, pod);
@@ -150,7 +153,7 @@ function onQueuedPod(
   changed.info = info;
   if (state.queue.unschedulable.has(key)) {
     const event = { on: 'itself', old: old ?? known.info.pod, now: pod } as const;
-    if (eventMayHelp(profileOf(state.config.pluginConfig), changed, event, listersOf(state.informers)))
+    if (eventMayHelp(profileFor(state, pod), changed, event, listersOf(state.informers)))
       return arrive(state, changed, context);
     return withQueue(state, {
       ...state.queue,

@@ -5,8 +5,10 @@
 import type { ObjectReference } from '../../../kube/types/event.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { splitKey } from '../../../kube/json/value.ts';
+import { schedulerNameOf } from '../../../protocol/scheduler-names.ts';
 import type { Context } from '../../sim/part.ts';
 import { type ClientEvent, type Purpose, request } from '../../client-go/client.ts';
+import { recorderFor } from './profiles.ts';
 import { referenceTo } from '../../client-go/event-recorder.ts';
 import { recordInSeries } from '../../client-go/event-series-recorder.ts';
 import { storeOf } from '../../client-go/informer.ts';
@@ -50,6 +52,7 @@ export function evict(
   const first = keys.length > 1 ? keys.slice(0, -1) : keys;
   const own: Evictions = {
     uid: queued.info.pod.metadata.uid ?? '',
+    schedulerName: schedulerNameOf(queued.info.pod),
     node,
     underWay: first,
     next: keys.length > 1 ? last : '',
@@ -98,7 +101,7 @@ function markVictim(state: SchedulerState, preemptor: string, key: string, conte
       type: 'DisruptionTarget',
       status: 'True',
       reason: 'PreemptionByScheduler',
-      message: `${state.recorder.controller}: preempting to accommodate a higher priority pod`,
+      message: `${state.evictions.get(preemptor)?.schedulerName}: preempting to accommodate a higher priority pod`,
     },
     context,
   );
@@ -155,7 +158,7 @@ export function evictionAnswered(
   if (code < 200 || code > 299) return finished(state, preemptor, victim, false, context);
   if (step === 'tell') return deleteVictim(state, preemptor, victim, regarding, context);
   const told = recordInSeries(
-    state.recorder,
+    recorderFor(state, own.schedulerName),
     state.eventClient,
     {
       regarding,

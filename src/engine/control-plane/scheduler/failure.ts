@@ -1,9 +1,11 @@
 /** What follows from a failure: the Event, the Pod's condition, and the timers for another try. */
+import { schedulerNameOf } from '../../../protocol/scheduler-names.ts';
 import type { Context } from '../../sim/part.ts';
 import { request } from '../../client-go/client.ts';
 import { referenceTo } from '../../client-go/event-recorder.ts';
 import { recordInSeries } from '../../client-go/event-series-recorder.ts';
 import { conditionPatch, statusPatch } from './pod-status.ts';
+import { recorderFor } from './profiles.ts';
 import type { QueuedPod } from './queue.ts';
 import type { SchedulerState } from './types.ts';
 
@@ -25,7 +27,7 @@ export function reportFailure(
 ): SchedulerState {
   const { pod } = queued.info;
   const recorded = recordInSeries(
-    state.recorder,
+    recorderFor(state, schedulerNameOf(pod)),
     state.eventClient,
     {
       regarding: referenceTo(pod),

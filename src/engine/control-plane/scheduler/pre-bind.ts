@@ -13,6 +13,7 @@ import {
   type VolumeWrites,
   volumeWritesFor,
 } from '../../../scheduling/framework/plugins/volume-binding.ts';
+import { profileFor } from './profiles.ts';
 import { statusPatch } from './pod-status.ts';
 import { listersWithAssumedVolumes } from './assumed-volumes.ts';
 import { type BindingState, draftOf, type SchedulerState } from './types.ts';
@@ -31,7 +32,10 @@ export function bindVolumes(
 ): SchedulerState | null {
   const { node } = binding;
   const { key, pod } = binding.queued.info;
-  const writes = claimNamesOf(pod).length > 0 ? writesFor(state, pod, node) : null;
+  const hasVolumes =
+    claimNamesOf(pod).length > 0 &&
+    profileFor(state, pod).filters.some(({ name }) => name === 'VolumeBinding');
+  const writes = hasVolumes ? writesFor(state, pod, node) : null;
   if (writes === null) return null;
   const next = draftOf(state);
   next.binding = state.binding.with(key, binding);

@@ -7,7 +7,7 @@ import type { Context } from '../../sim/part.ts';
 import { isPreempting } from './evictions.ts';
 import type { ClusterEvent } from '../../../scheduling/framework/framework.ts';
 import { listersOf } from './informers.ts';
-import { profileOf } from '../../../scheduling/framework/profile.ts';
+import { profileFor } from './profiles.ts';
 import { isGated, requeue } from './queue.ts';
 import { eventMayHelp } from './queueing-hints.ts';
 import { draftOf, type SchedulerState } from './types.ts';
@@ -22,11 +22,10 @@ export function requeueOnEvent(state: SchedulerState, event: ClusterEvent, conte
     next.cycle = { queued, decision, value, points, missed: appended(cycle.missed, event) };
   }
   if (state.queue.unschedulable.size > 0) {
-    const profile = profileOf(state.config.pluginConfig);
     const listers = listersOf(state.informers);
     for (const queued of state.queue.unschedulable.values()) {
       if (isGated(queued) || isPreempting(state, queued.info.key)) continue;
-      if (eventMayHelp(profile, queued, event, listers))
+      if (eventMayHelp(profileFor(state, queued.info.pod), queued, event, listers))
         next.queue = requeue(next.queue, { ...queued, cause: context.cause }, context.nowUs);
     }
   }

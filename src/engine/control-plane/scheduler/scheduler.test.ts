@@ -139,7 +139,7 @@ describe('kube-scheduler', () => {
     );
     expect(lines.filter(({ line }) => line.endsWith('/binding')).map(({ code }) => code)).toEqual([500, 201]);
     expect(state.cache.nodes[0]?.requested.milliCpu).toBe(1000);
-    expect([state.scheduled, state.failed]).toEqual([1, 1]);
+    expect([state.scheduled[0], state.failed]).toEqual([1, 1]);
   });
 
   it('shows the whole decision: each node with each plugin’s verdict and score', () => {

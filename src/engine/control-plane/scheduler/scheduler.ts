@@ -4,6 +4,7 @@ import { handleMetricsRequest } from '../../os/metrics.ts';
 import { schedulerMetrics } from './metrics.ts';
 import { SortedMap } from '../../../base/collections/sorted-map.ts';
 import { randomUid } from '../../../kube/notation/names.ts';
+import { DEFAULT_OPTIONS, type SchedulerOptions } from '../../../scheduling/config/options.ts';
 import type { Context, Delivery, Part } from '../../sim/part.ts';
 import {
   channelOf,
@@ -23,6 +24,7 @@ import {
 } from '../../client-go/informer.ts';
 import { leaseElectionChart } from '../../client-go/lease-election.chart.ts';
 import {
+  type ElectionState,
   handleElection,
   hasReleased,
   leaveElection,
@@ -44,14 +46,13 @@ import { schedulingCycleChart } from './scheduling-cycle.chart.ts';
 import { draftOf, type SchedulerConfig, type SchedulerState } from './types.ts';
 import { onChange } from './event-handlers.ts';
 
-const USER = 'system:kube-scheduler';
 const AGENT = 'kube-scheduler/v1.36.3';
 /** Channel 0 is the informers'; those between are the clients'. */
 const ELECTION_CHANNEL = 3;
 
 /** Each process has a name of its own: one that begins anew has to wait for its own old Lease. */
-function newIdentity({ machine }: SchedulerConfig, context: Context): string {
-  return `${machine}_${randomUid(() => context.random.next())}`;
+function newIdentity({ hostname }: SchedulerConfig, context: Context): string {
+  return `${hostname}_${randomUid(() => context.random.next())}`;
 }
 
 function start(config: SchedulerConfig, context: Context): SchedulerState {
@@ -61,20 +62,23 @@ function start(config: SchedulerConfig, context: Context): SchedulerState {
     channel,
     apiserver,
     userAgent: AGENT,
-    credential: USER,
+    credential: config.user,
     qps,
     burst,
   });
   const informers = createInformers(client('informers', 0, 0, 0), INFORMERS);
-  const name = config.schedulerName ?? 'default-scheduler';
   const identity = newIdentity(config, context);
   return {
     config,
     informers: startInformers(informers, context),
-    client: createClient(client('client', 1, config.qps ?? 50, config.burst ?? 100)),
-    eventClient: createClient(client('events', 2, config.qps ?? 50, config.burst ?? 100)),
-    recorder: createSeriesRecorder(name, `${name}-${config.machine}`),
-    election: startElection(client('election', ELECTION_CHANNEL, 0, 0), 'kube-scheduler', identity, context),
+    client: createClient(client('client', 1, config.qps, config.burst)),
+    eventClient: createClient(client('events', 2, config.qps, config.burst)),
+    // `recorderFor` names the source of each Event.
+    recorder: createSeriesRecorder('', ''),
+    election:
+      config.lease === null
+        ? null
+        : startElection(client('election', ELECTION_CHANNEL, 0, 0), config.lease, identity, context),
     cache: createCache(),
     queue: createQueue(),
     cycle: null,
@@ -84,17 +88,17 @@ function start(config: SchedulerConfig, context: Context): SchedulerState {
     evictions: SortedMap.empty(),
     decision: null,
     startIndex: 0,
-    scheduled: 0,
+    scheduled: config.profiles.map(() => 0),
     failed: 0,
   };
 }
 
 /** A scheduler that lost its Lease exits and is started again; request ids go on so that late answers find nobody. */
-function restart(state: SchedulerState, context: Context): SchedulerState {
+function restart(state: SchedulerState, lost: ElectionState, context: Context): SchedulerState {
   for (const timer of [CYCLE_TIMER, BACKOFF_TIMER, FLUSH_TIMER]) context.cancel(timer);
   for (const key of state.volumes.keys()) context.cancel(VOLUMES_TIMER + key);
   const closed = closeInformers(state.informers, context);
-  const { client: electionClient, lease } = leaveElection(state.election, context);
+  const { client: electionClient, lease } = leaveElection(lost, context);
   return {
     ...state,
     informers: startInformers(closed, context),
@@ -156,6 +160,7 @@ function onElection(
   delivery: Delivery,
   context: Context,
 ): { readonly state: SchedulerState; readonly mine: boolean } {
+  if (state.election === null) return { state, mine: false };
   const { election, mine, outcome } = handleElection(state.election, delivery, context);
   let next = state;
   if (election !== state.election) {
@@ -171,7 +176,7 @@ function onElection(
       identity: election.identity,
     });
   }
-  return { state: outcome === 'lost' ? restart(next, context) : next, mine };
+  return { state: outcome === 'lost' ? restart(next, election, context) : next, mine };
 }
 
 function onAnswer(
@@ -223,18 +228,28 @@ function handle(state: SchedulerState, delivery: Delivery, context: Context): Sc
   return scheduleNext(onClients(elected.state, delivery, context), context);
 }
 
-/** A kube-scheduler as a part. */
-export function createScheduler(config: SchedulerConfig): Part<SchedulerState> {
+/** A kube-scheduler as a part. In a static Pod, the runtime passes the options at each start. */
+export function createScheduler(
+  given: Pick<SchedulerConfig, 'id' | 'machine' | 'apiserver'> & Partial<SchedulerConfig>,
+): Part<SchedulerState> {
+  const config = { ...DEFAULT_OPTIONS, hostname: given.machine, loadsUserPlugins: true, ...given };
   return {
     id: config.id,
     kind: 'kube-scheduler',
     title: 'kube-scheduler',
     machine: config.machine,
-    start: (_disk, context) => start(config, context),
+    start: (_disk, context, launch) =>
+      start(
+        { ...config, ...(launch as { readonly options?: SchedulerOptions } | undefined)?.options },
+        context,
+      ),
     handle,
     // kube-scheduler sets ReleaseOnCancel (cmd/kube-scheduler/app/options/options.go makeLeaderElectionConfig).
-    retire: (state, context) => ({ ...state, election: releaseLease(state.election, context) }),
-    hasRetired: ({ election }) => hasReleased(election),
+    retire: (state, context) => ({
+      ...state,
+      election: state.election && releaseLease(state.election, context),
+    }),
+    hasRetired: ({ election }) => election === null || hasReleased(election),
     survive: () => undefined,
     viewState: (state) => schedulerViewState(state),
     charts: [schedulingCycleChart.picture, bindingCycleChart.picture, leaseElectionChart.picture],

@@ -4,7 +4,6 @@ import { appended } from '../../../base/collections/appended.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Context } from '../../sim/part.ts';
 import { allSynced, storeOf } from '../../client-go/informer.ts';
-import { isLeading } from '../../client-go/lease-election.ts';
 import { startBinding } from './binding.ts';
 import { placePod, snapshotOf } from '../../../scheduling/framework/cache.ts';
 import { listersWithAssumedVolumes } from './assumed-volumes.ts';
@@ -12,7 +11,7 @@ import { type DecisionRecord, schedulePod } from '../../../scheduling/framework/
 import { evict, victimsLeft } from './evictions.ts';
 import { armRetries, reportFailure } from './failure.ts';
 import { listersOf } from './informers.ts';
-import { profileOf } from '../../../scheduling/framework/profile.ts';
+import { profileFor } from './profiles.ts';
 import { nominate, nominatedByNode } from '../../../scheduling/framework/nominations.ts';
 import { infoFor, podInfoOf } from '../../../scheduling/framework/pod-info.ts';
 import {
@@ -27,7 +26,7 @@ import {
 } from './queue.ts';
 import { eventMayHelp } from './queueing-hints.ts';
 import { schedulingCycleChart } from './scheduling-cycle.chart.ts';
-import { type CycleState, draftOf, type SchedulerState } from './types.ts';
+import { type CycleState, draftOf, isActive, type SchedulerState } from './types.ts';
 import { scheduleWithPlugins } from './user-plugins/user-plugins.ts';
 import { environmentOf, userPluginsOf } from './user-plugins/watch.ts';
 
@@ -47,7 +46,7 @@ const COST_IN_US: Readonly<Record<string, readonly [number, number]>> = lookupTa
 
 /** Begins a cycle when none is under way, it leads, its caches are filled and a Pod waits. */
 export function scheduleNext(state: SchedulerState, context: Context): SchedulerState {
-  if (state.cycle !== null || !isLeading(state.election) || !allSynced(state.informers)) return state;
+  if (state.cycle !== null || !isActive(state) || !allSynced(state.informers)) return state;
   const popped = popPod(state.queue);
   if (popped === null) return state;
   const queued = draftOfQueued(popped.queued);
@@ -56,7 +55,7 @@ export function scheduleNext(state: SchedulerState, context: Context): Scheduler
     pod: queued.info,
     attempt: queued.attempts,
     snapshot: snapshotOf(state.cache, listersWithAssumedVolumes(state), nominatedByNode(state.nominations)),
-    profile: profileOf(state.config.pluginConfig),
+    profile: profileFor(state, queued.info.pod),
     startIndex: state.startIndex,
     nowUs: context.nowUs,
     draw: () => context.random.next(),
@@ -224,7 +223,7 @@ function retryAfterError(
 /** Something that the cycle did not see has changed and may help. */
 function wasHelped(state: SchedulerState, { missed, decision }: CycleState, queued: QueuedPod): boolean {
   if (decision.user?.env.configMaps !== userPluginsOf(state)) return true;
-  const profile = profileOf(state.config.pluginConfig);
+  const profile = profileFor(state, queued.info.pod);
   const listers = listersOf(state.informers);
   return missed.some((event) => eventMayHelp(profile, queued, event, listers));
 }

@@ -4,28 +4,24 @@ import type { StageMark } from '../../../protocol/view-state.ts';
 import type { ClientState } from '../../client-go/client.ts';
 import type { SeriesRecorder } from '../../client-go/event-series-recorder.ts';
 import type { InformerSet } from '../../client-go/informer.ts';
-import type { ElectionState } from '../../client-go/lease-election.ts';
+import { type ElectionState, isLeading } from '../../client-go/lease-election.ts';
 import type { SchedulerCache } from '../../../scheduling/framework/cache.ts';
 import type { DecisionRecord } from '../../../scheduling/framework/cycle.ts';
 import type { ClusterEvent } from '../../../scheduling/framework/framework.ts';
 import type { Nominations } from '../../../scheduling/framework/nominations.ts';
-import type { PluginConfig } from '../../../scheduling/framework/plugin-args.ts';
+import type { SchedulerOptions } from '../../../scheduling/config/options.ts';
 import type { VolumeWrites } from '../../../scheduling/framework/plugins/volume-binding.ts';
 import type { QueuedPod, SchedulingQueue } from './queue.ts';
 
-export interface SchedulerConfig {
+export interface SchedulerConfig extends SchedulerOptions {
   /** `kube-scheduler/cp-1` */
   readonly id: PartId;
   /** `cp-1` */
   readonly machine: string;
   readonly apiserver: PartId;
-  /** Pods that name another scheduler are left alone. Default `default-scheduler`. */
-  readonly schedulerName?: string;
-  /** Requests a second and burst of its client; defaults 50 and 100. */
-  readonly qps?: number;
-  readonly burst?: number;
-  /** Arguments of its plugins, as in a KubeSchedulerConfiguration; left out = the default profile. */
-  readonly pluginConfig?: readonly PluginConfig[];
+  readonly hostname: string;
+  /** The user's JavaScript plugins are loaded only into the control plane's scheduler. */
+  readonly loadsUserPlugins: boolean;
 }
 
 /** The Pod in the scheduling cycle. */
@@ -55,6 +51,7 @@ export type Draft<T> = { -readonly [F in keyof T]: T[F] };
 /** The victims of one Pod, by key. */
 export interface Evictions {
   readonly uid: string;
+  readonly schedulerName: string;
   readonly node: string;
   readonly underWay: readonly string[];
   /** Evicted when nobody else is; empty once it has begun. */
@@ -80,7 +77,8 @@ export interface SchedulerState {
   /** Events have a client, and a rate limit, of their own. */
   readonly eventClient: ClientState;
   readonly recorder: SeriesRecorder;
-  readonly election: ElectionState;
+  /** Null if leader election is off. */
+  readonly election: ElectionState | null;
   readonly cache: SchedulerCache;
   readonly queue: SchedulingQueue;
   readonly cycle: CycleState | null;
@@ -94,10 +92,13 @@ export interface SchedulerState {
   /** The last decision, whole. */
   readonly decision: DecisionRecord | null;
   readonly startIndex: number;
-  /** Counters for the face. */
-  readonly scheduled: number;
+  /** How many Pods each profile has bound. */
+  readonly scheduled: readonly number[];
   readonly failed: number;
 }
+
+/** Whether it may schedule. */
+export const isActive = ({ election }: SchedulerState): boolean => election === null || isLeading(election);
 
 /** Written out, because a copy by spread of an object that was itself a copy costs ten times as much. */
 export function draftOf(s: SchedulerState): Draft<SchedulerState> {

@@ -10,9 +10,9 @@ import type { Text } from '../../../protocol/text.ts';
 import { allSynced } from '../../client-go/informer.ts';
 import { isLeading, leaseHolder } from '../../client-go/lease-election.ts';
 import { decisionOf } from '../../../scheduling/framework/decision.ts';
-import { extensionPoints } from '../../../scheduling/framework/profile.ts';
+import { defaultProfile, extensionPointsOf, profileOf } from '../../../scheduling/framework/profile.ts';
 import type { QueuedPod } from './queue.ts';
-import type { SchedulerState } from './types.ts';
+import { isActive, type SchedulerState } from './types.ts';
 
 const ROWS_MAX = 12;
 
@@ -27,7 +27,7 @@ function rowsOf(queue: SortedMap<QueuedPod>): readonly QueuedPodRow[] {
 
 function waitingFor(state: SchedulerState): Text | null {
   if (state.cycle !== null) return null;
-  if (!isLeading(state.election))
+  if (state.election !== null && !isLeading(state.election))
     return { code: 'waiting.lease', params: { holder: leaseHolder(state.election) } };
   if (!allSynced(state.informers)) return { code: 'waiting.caches' };
   if (state.binding.size > 0) return { code: 'waiting.bindings', params: { count: state.binding.size } };
@@ -37,12 +37,12 @@ function waitingFor(state: SchedulerState): Text | null {
 }
 
 function detailOf(state: SchedulerState): SchedulerDetail {
-  const { queue, cycle } = state;
+  const { config, queue, cycle } = state;
   const decision = cycle?.decision ?? state.decision;
   const binding = [...state.binding.values()].slice(0, ROWS_MAX);
   return {
     kind: 'kube-scheduler',
-    leader: isLeading(state.election),
+    leader: isActive(state),
     active: rowsOf(queue.active),
     backoff: rowsOf(queue.backoff),
     unschedulable: rowsOf(queue.unschedulable),
@@ -56,14 +56,16 @@ function detailOf(state: SchedulerState): SchedulerDetail {
           },
     binding: binding.map(({ queued, node, points }) => ({ pod: queued.info.key, node, points })),
     decision: decision && decisionOf(decision),
-    profile: extensionPoints,
+    profiles: config.profiles,
+    profile: extensionPointsOf(profileOf(decision?.profile ?? config.profiles[0] ?? defaultProfile.config)),
   };
 }
 
 function timersOf({ election, queue }: SchedulerState): readonly ViewStateTimer[] {
-  const timers: ViewStateTimer[] = [
-    { name: 'lease', sinceUs: election.nextTryAtUs - 2_000_000, dueAtUs: election.nextTryAtUs },
-  ];
+  const timers: ViewStateTimer[] =
+    election === null
+      ? []
+      : [{ name: 'lease', sinceUs: election.nextTryAtUs - 2_000_000, dueAtUs: election.nextTryAtUs }];
   for (const { info, sinceUs, untilUs } of queue.backoff.values()) {
     if (timers.length >= ROWS_MAX) break;
     timers.push({ name: `backoff ${info.key}`, sinceUs, dueAtUs: untilUs });
@@ -74,8 +76,9 @@ function timersOf({ election, queue }: SchedulerState): readonly ViewStateTimer[
 /** The scheduler as the page sees it. */
 export function schedulerViewState(state: SchedulerState): ViewState {
   const { config, queue, cycle, election } = state;
-  const leader = isLeading(election);
-  const charts = [{ chart: 'lease-election', subject: election.lease, value: election.value }];
+  const leader = isActive(state);
+  const charts =
+    election === null ? [] : [{ chart: 'lease-election', subject: election.lease, value: election.value }];
   if (cycle)
     charts.push({ chart: 'scheduling-cycle', subject: `pods/${cycle.queued.info.key}`, value: cycle.value });
   for (const { queued, value } of [...state.binding.values()].slice(0, ROWS_MAX)) {
@@ -89,14 +92,14 @@ export function schedulerViewState(state: SchedulerState): ViewState {
     status:
       !leader || !allSynced(state.informers) ? 'pending' : queue.unschedulable.size > 0 ? 'warning' : 'ready',
     waitingFor: waitingFor(state),
-    badges: leader ? [{ code: 'badge.leader' }] : [],
+    badges: leader && election !== null ? [{ code: 'badge.leader' }] : [],
     gauges: [],
     rows: [
       { name: 'active', value: String(queue.active.size) },
       { name: 'backoff', value: String(queue.backoff.size) },
       { name: 'unschedulable', value: String(queue.unschedulable.size) },
       { name: 'binding', value: String(state.binding.size) },
-      { name: 'scheduled', value: String(state.scheduled) },
+      { name: 'scheduled', value: String(state.scheduled.reduce((sum, count) => sum + count, 0)) },
       { name: 'nodes', value: String(state.cache.nodes.length) },
     ],
     charts,

@@ -1,5 +1,8 @@
 /** The flags of kube-apiserver, kube-controller-manager and kube-scheduler v1.36 (cmd/…/app/options). */
+import { scanFlags } from '../../../base/getopt.ts';
 import { lookupTable } from '../../../base/lookup.ts';
+import { stderr } from '../../os/program-steps.ts';
+import { fails, type Program } from './program.ts';
 
 const OF_ALL =
   'allow-metric-labels allow-metric-labels-manifest disabled-metrics emulated-version feature-gates log-flush-frequency log-json-info-buffer-size ' +
@@ -76,7 +79,21 @@ const FLAGS: Readonly<Record<string, readonly string[]>> = lookupTable({
 
 const PREFIXES = ['audit-log-', 'audit-webhook-'];
 
-export function isKnownFlag(program: string, name: string): boolean {
+function isKnownFlag(program: string, name: string): boolean {
   const isListed = FLAGS[program]?.some((names) => ` ${names} `.includes(` ${name} `)) ?? true;
   return isListed || PREFIXES.some((prefix) => name.startsWith(prefix));
+}
+
+export type Flags = ReadonlyMap<string, string>;
+
+export const flagsOf = (args: readonly string[]): Flags =>
+  new Map(scanFlags(args).map(([name, value = '']) => [name, value]));
+
+export function usageError(name: string, args: readonly string[]): Program | undefined {
+  const unknown = [...flagsOf(args).keys()].find((flag) => !isKnownFlag(name, flag));
+  if (unknown !== undefined) return fails(stderr(`Error: unknown flag: --${unknown}`));
+  const stray = args.filter((arg, i) => !arg.startsWith('-') && !/^-[^=]*$/.test(args[i - 1] ?? ''));
+  return stray.length === 0
+    ? undefined
+    : fails(stderr(`Error: "${name}" does not take any arguments, got ${JSON.stringify(stray)}`));
 }

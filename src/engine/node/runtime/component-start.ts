@@ -2,26 +2,30 @@
  * What happens when the static Pod of a control plane component starts: its image, command, flags and files
  * decide whether the component runs. etcd checks its flags and files itself.
  */
-import { scanFlags } from '../../../base/getopt.ts';
 import { microTimeText } from '../../../kube/notation/time.ts';
 import type { PartId } from '../../../protocol/ids.ts';
+import { OPTION_FLAGS } from '../../../scheduling/config/load.ts';
 import type { FileSystem } from '../../os/files/file-system.ts';
 import { openFileSystem, orUndefined } from '../../os/files/open.ts';
 import { absolute, isWithin } from '../../os/files/paths.ts';
 import { createStore } from '../../os/files/store.ts';
-import { type ClusterAddresses, connectionErrorOf, readKubeconfig } from '../../os/kubeconfig-file.ts';
+import {
+  type ClusterAddresses,
+  connectionErrorOf,
+  NO_CONFIGURATION,
+  readKubeconfig,
+} from '../../os/kubeconfig-file.ts';
 import { machineDiskOf, readAsGo, readOnlyView } from '../../os/machine-disk.ts';
 import { stderr, stdout } from '../../os/program-steps.ts';
 import type { Context } from '../../sim/part.ts';
 import type { CriContainerSpec } from '../../wires/cri.ts';
 import type { Inode } from '../../wires/files.ts';
 import type { MachineDisk } from '../../wires/machine.ts';
-import { isKnownFlag } from './component-flags.ts';
-import { ends, fails, type Program, server } from './program.ts';
+import { type Flags, flagsOf, usageError } from './component-flags.ts';
+import { ends, fails, ignoredSettings, type Program, server } from './program.ts';
 import { executableMissing, type StartFailure } from './programs.ts';
+import { readSchedulerOptions } from './scheduler-options.ts';
 import type { Component, RuntimeState } from './types.ts';
-
-type Flags = ReadonlyMap<string, string>;
 
 /** One start of a component. */
 interface Start {
@@ -36,13 +40,13 @@ interface Start {
   readonly klog: (severity: 'W' | 'E' | 'F', source: string, text: string, afterInUs?: number) => string;
 }
 
-const flagsOf = (args: readonly string[]): Flags =>
-  new Map(scanFlags(args).map(([name, value = '']) => [name, value]));
-
 const notice = (text: string) => stdout(`(Kube Orrery: ${text})`);
 
-const exits = ({ klog }: Start, error: string): Program =>
-  fails(stderr(klog('E', 'run.go:72', `"command failed" err=${JSON.stringify(error)}`)));
+const exits = ({ klog }: Start, error: string, hint?: string): Program =>
+  fails([
+    ...stderr(klog('E', 'run.go:72', `"command failed" err=${JSON.stringify(error)}`)),
+    ...(hint ? notice(hint) : []),
+  ]);
 
 /** The process runs, but has no effect on the cluster. */
 const idles = (steps: Program['steps']): Program => server(steps, ends(0, 60_000));
@@ -140,11 +144,7 @@ function apiserverFailure(start: Start): Program | undefined {
 /** kube-scheduler and kube-controller-manager. */
 function clientFailure(name: string, start: Start): Program | undefined {
   const { flags, files, addresses, klog } = start;
-  if (!flags.get('kubeconfig') && !flags.has('config'))
-    return exits(
-      start,
-      'invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable',
-    );
+  if (!flags.get('kubeconfig')) return exits(start, NO_CONFIGURATION);
   if (flags.get('allocate-node-cidrs') === 'true' && !flags.get('cluster-cidr'))
     return exits(start, 'failed to parse cidr value:"" with error:invalid CIDR address: ');
   for (const flag of KUBECONFIG_FLAGS) {
@@ -159,15 +159,6 @@ function clientFailure(name: string, start: Start): Program | undefined {
     return idles(stderr(klog('E', 'leaderelection.go:452', text)));
   }
   return undefined;
-}
-
-function usageError(name: string, args: readonly string[]): Program | undefined {
-  const unknown = [...flagsOf(args).keys()].find((flag) => !isKnownFlag(name, flag));
-  if (unknown !== undefined) return fails(stderr(`Error: unknown flag: --${unknown}`));
-  const stray = args.filter((arg, i) => !arg.startsWith('-') && !/^-[^=]*$/.test(args[i - 1] ?? ''));
-  return stray.length === 0
-    ? undefined
-    : fails(stderr(`Error: "${name}" does not take any arguments, got ${JSON.stringify(stray)}`));
 }
 
 /** The flags that differ from kubeadm's, other than those that are checked here. */
@@ -186,6 +177,25 @@ function running(part: PartId, ignored: readonly string[] = []): Program {
     ...ignored.flatMap((flag) => notice(`changing --${flag} is not simulated, and has no effect`)),
   ];
   return { steps, onTerm: null, shell: null, part };
+}
+
+function schedulerProgram(part: PartId, start: Start): Program {
+  const loaded = readSchedulerOptions(start.flags, start.files);
+  if ('error' in loaded) return exits(start, loaded.error, loaded.notice);
+  const { options, kubeconfig, ignored } = loaded;
+  if (kubeconfig === '' && start.flags.get('kubeconfig'))
+    return exits(
+      start,
+      NO_CONFIGURATION,
+      'with --config, kube-scheduler ignores --kubeconfig; set clientConnection.kubeconfig in the file',
+    );
+  const flags = new Map(start.flags).set('kubeconfig', kubeconfig);
+  const program = running(
+    part,
+    ineffectiveFlags(start).filter((flag) => !OPTION_FLAGS.includes(flag)),
+  );
+  const steps = [...program.steps, ...ignoredSettings('kube-scheduler', ignored)];
+  return clientFailure('kube-scheduler', { ...start, flags }) ?? { ...program, steps, options };
 }
 
 /** `registry.k8s.io/etcd:3.6.8-0` gives `etcd`. */
@@ -218,9 +228,9 @@ export function componentProgram(
       return `${severity}${time.slice(5, 7)}${time.slice(8, 10)} ${time.slice(11, 26)}       1 ${source}] ${text}`;
     },
   };
-  const failure =
-    usageError(name, args) ??
-    missingFile(start) ??
-    (name === 'kube-apiserver' ? apiserverFailure(start) : clientFailure(name, start));
+  const early = usageError(name, args) ?? missingFile(start);
+  if (early !== undefined) return early;
+  if (name === 'kube-scheduler') return schedulerProgram(part, start);
+  const failure = name === 'kube-apiserver' ? apiserverFailure(start) : clientFailure(name, start);
   return failure ?? running(part, ineffectiveFlags(start));
 }

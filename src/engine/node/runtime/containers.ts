@@ -235,7 +235,8 @@ export function containerStarted(
   running.info = info;
   if (program.part !== undefined) {
     const mounted = program.part === kubeProxy && { files: mountedFiles(files, record) };
-    context.startProcess(program.part, { ...launchOf(state, record, context), ...mounted });
+    const options = program.options && { options: program.options };
+    context.startProcess(program.part, { ...launchOf(state, record, context), ...mounted, ...options });
   }
   return runProgram(withFiles(state, running, files, context), id, context);
 }

@@ -11,9 +11,9 @@ import { filesOf, imageOfContainer } from './container-env.ts';
 import { CATALOGUE, type ContainerRecord, type RuntimeState, type Sandbox } from './types.ts';
 import { memoryHeadroomOf } from './usage.ts';
 
-/** Whether the program is a part without a script, which is launched as soon as its container starts. */
+/** Whether the program is a part that at most prints first, which is launched as soon as its container starts. */
 export const startsAsPart = ({ program }: ContainerRecord): boolean =>
-  program?.whole !== undefined && program.steps.length === 0;
+  program?.whole !== undefined && program.steps.every((step) => step.do === 'print');
 
 function callsApi(state: RuntimeState, { program }: ContainerRecord): boolean {
   const kind = program?.whole?.kind;
@@ -34,12 +34,12 @@ export function exposeProgram(
     context.stir(record.process, PROGRAM_TIMERS.changed, JSON.stringify({ listeners, files }));
     return record;
   }
-  const argv = record.program?.whole?.argv ?? argvOf(record.spec, imageOfContainer(state, record));
+  const { whole, options, isGraceful = false } = record.program ?? {};
+  const argv = whole?.argv ?? argvOf(record.spec, imageOfContainer(state, record));
   const place = programLocationOf(state, record, argv, context);
   if (place === undefined) return record;
   const taken = new Set([...state.containers.values()].map(({ process }) => process));
   const id = freeId(place, '', (known) => taken.has(known));
-  const isGraceful = record.program?.isGraceful === true;
   const { cpuLimitInCores } = record.spec;
   const roomInBytes = memoryHeadroomOf(state, record);
   const data = loadVolumeData(state, record);
@@ -52,8 +52,9 @@ export function exposeProgram(
     ...(cpuLimitInCores === undefined ? {} : { cpuLimitInCores }),
     ...(roomInBytes === undefined ? {} : { roomInBytes }),
     ...(data === undefined ? {} : { data }),
+    ...(options && { options }),
   };
-  const kind = record.program?.whole?.kind ?? 'process';
+  const kind = whole?.kind ?? 'process';
   context.launch({ id, kind, config, links: [{ peer: state.kernel, wire: 'syscall' }] });
   const shown = draftOfRecord(record);
   shown.process = id;

@@ -33,6 +33,8 @@ export interface Program {
   }[];
   /** The part of the world that is this program; there are no steps then. */
   readonly part?: PartId;
+  /** Its parsed configuration, which is passed to its part. */
+  readonly options?: object;
   /** A program that is modelled whole, as a kind of part of its own. */
   readonly whole?: {
     readonly kind: PartKind;

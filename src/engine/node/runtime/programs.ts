@@ -51,9 +51,14 @@ export const executableMissing = (name: string): StartFailure =>
 const programMissing = (name: string, entrypoint: string | false): Program | StartFailure =>
   entrypoint ? fails(stderr(`${entrypoint}: exec: ${name}: not found`), 127) : executableMissing(name);
 
+/** Includes custom builds, such as `my-kube-scheduler`. */
+const SCHEDULER_IMAGE = /kube-scheduler(?:-amd64)?(?:[:@][^/]*)?$/;
+
 /** The argument vector: the Pod's command and args over the image's own. */
 export function argvOf(spec: CriContainerSpec, image: CatalogueImage | undefined): readonly string[] {
   if (spec.command.length > 0) return [...spec.command, ...spec.args];
+  if (SCHEDULER_IMAGE.test(spec.image) && (spec.args[0] ?? '-').startsWith('-'))
+    return ['kube-scheduler', ...spec.args];
   return [...(image?.entrypoint ?? []), ...(spec.args.length > 0 ? spec.args : (image?.cmd ?? []))];
 }
 

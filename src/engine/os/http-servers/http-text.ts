@@ -46,9 +46,9 @@ export const milliTime = ({ nowUs, epochSeconds }: Clock): string =>
   `${microTimeText(nowUs, epochSeconds).slice(0, 23)}Z`;
 
 /** `I0105 09:00:00.123456       1 main.go:26]` */
-export function klogPrefix({ nowUs, epochSeconds }: Clock, source: string): string {
+export function klogPrefix({ nowUs, epochSeconds }: Clock, source: string, severity = 'I'): string {
   const time = microTimeText(nowUs, epochSeconds);
-  return `I${time.slice(5, 7)}${time.slice(8, 10)} ${time.slice(11, 26)}       1 ${source}]`;
+  return `${severity}${time.slice(5, 7)}${time.slice(8, 10)} ${time.slice(11, 26)}       1 ${source}]`;
 }
 
 const REASONS: Readonly<Record<number, string>> = {

@@ -28,6 +28,7 @@ interface Walk {
   error: string | undefined;
   isLoose: boolean;
   readonly unknown: string[];
+  readonly lookup: typeof schemaOf;
 }
 
 /** Names of the Go types where they differ from the JSON ones. */
@@ -148,7 +149,7 @@ function walkValue(
   if (value === null || value === undefined || walk.error !== undefined) return;
   if (type.is === 'ref') {
     if (!isObject(value)) walk.error = mismatch(value, type, owner, goPath);
-    else walkObject(value, schemaOf(type.name), path, goPath, walk);
+    else walkObject(value, walk.lookup(type.name), path, goPath, walk);
   } else if (type.is === 'list') {
     if (!Array.isArray(value)) walk.error = mismatch(value, type, owner, goPath);
     else
@@ -178,21 +179,28 @@ function walkObject(
 
 /** Checks a body against its kind. A kind without a schema passes. */
 export function decodeReport(object: JsonObject, apiVersion: string, kind: string): DecodeReport {
-  const walk: Walk = { error: undefined, isLoose: false, unknown: [] };
+  const walk: Walk = { error: undefined, isLoose: false, unknown: [], lookup: schemaOf };
   walkObject(object, schemaOfKind(apiVersion, kind), '', '', walk);
+  return { error: walk.error, unknownFields: walk.unknown, isLoose: walk.isLoose };
+}
+
+/** Checks an object of a type outside the API, such as a component's configuration. */
+export function decodeReportAs(object: JsonObject, type: string, lookup: typeof schemaOf): DecodeReport {
+  const walk: Walk = { error: undefined, isLoose: false, unknown: [], lookup };
+  walkObject(object, lookup(type), '', '', walk);
   return { error: walk.error, unknownFields: walk.unknown, isLoose: walk.isLoose };
 }
 
 /** Checks the metadata of an object alone, as it is read where the rest has a schema of its own. */
 export function metadataReport(metadata: JsonObject): DecodeReport {
-  const walk: Walk = { error: undefined, isLoose: false, unknown: [] };
+  const walk: Walk = { error: undefined, isLoose: false, unknown: [], lookup: schemaOf };
   walkObject(metadata, schemaOf('meta/v1.ObjectMeta'), 'metadata', '', walk);
   return { error: walk.error, unknownFields: walk.unknown, isLoose: walk.isLoose };
 }
 
 /** Paths of the fields that a kind does not have. */
 export function unknownFields(object: JsonObject, schema: Schema): readonly string[] {
-  const walk: Walk = { error: undefined, isLoose: false, unknown: [] };
+  const walk: Walk = { error: undefined, isLoose: false, unknown: [], lookup: schemaOf };
   walkObject(object, schema, '', '', walk);
   return walk.unknown;
 }

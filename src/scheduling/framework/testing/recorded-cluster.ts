@@ -6,7 +6,7 @@ import { keyOf, type KubeObject } from '../../../kube/json/value.ts';
 import { createCache, placePod, setNode, snapshotOf } from '../cache.ts';
 import type { Listers, Rejection, Snapshot } from '../framework.ts';
 import { NO_NOMINATIONS, nominatedByNode, type Nominations, renominate } from '../nominations.ts';
-import type { PluginConfig } from '../plugin-args.ts';
+import type { PluginConfig } from '../../../protocol/scheduler-profile.ts';
 import { podInfoOf } from '../pod-info.ts';
 
 export interface RecordedCluster {

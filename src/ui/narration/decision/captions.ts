@@ -1,7 +1,7 @@
 /** Captions and number formatting for the checks of a scheduling decision. */
 import type { Decision, FilterVerdict, ResourceShortfall } from '../../../protocol/view-state.ts';
 import type { Text } from '../../../protocol/text.ts';
-import { type DecisionCheck, type DecidedNode, passesFilters, scoresOf } from './checks.ts';
+import { type DecisionCheck, type DecidedNode, passesFilters, scoresOf, scoringNameOf } from './checks.ts';
 import { failedRunOf } from './user-plugins.ts';
 
 type Params = Readonly<Record<string, string | number>>;
@@ -199,11 +199,12 @@ function victimsCaption(
 
 function scoreCaption(decision: Decision, { plugin, node }: DecisionCheck): Said {
   const pod = podDisplayName(decision.pod);
-  const why = say(`worth.${scorerWord(plugin)}`, { pod });
+  const word = scoringNameOf(decision, scorerWord(plugin));
+  const why = say(`worth.${word}`, { pod });
   const rawOf = (one: DecidedNode | undefined) => one?.scores.find((s) => s.plugin === plugin)?.raw ?? 0;
   if (node !== '') {
     const raw = rawOf(decision.nodes.find(({ name }) => name === node));
-    return { what: say(`score.${scorerWord(plugin)}`, { pod, node, plugin, raw }), why };
+    return { what: say(`score.${word}`, { pod, node, plugin, raw }), why };
   }
   const raws = decision.nodes.filter(passesFilters).map(rawOf);
   let [least, most] = [raws[0] ?? 0, raws[0] ?? 0];

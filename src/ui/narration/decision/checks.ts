@@ -154,3 +154,7 @@ export function checksOf(decision: Decision, marks: readonly ExtensionPointSpan[
     }));
   });
 }
+
+/** The name under which a score is explained. What NodeResourcesFit rewards depends on the profile. */
+export const scoringNameOf = ({ strategy }: Decision, plugin: string): string =>
+  plugin === 'NodeResourcesFit' ? (strategy ?? plugin) : plugin;

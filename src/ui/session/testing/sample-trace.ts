@@ -109,6 +109,7 @@ function restingViewStates(story: Story): void {
         cycle: null,
         binding: [],
         decision: null,
+        profiles: [],
         profile: [],
       },
       { waitingFor: { code: 'captions.quiet.what' } },

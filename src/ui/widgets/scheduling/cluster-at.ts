@@ -6,6 +6,7 @@ import {
   schedulingClusterOf,
 } from '../../../scheduling/cluster.ts';
 import { spareNodeOf } from '../../../scheduling/nodes.ts';
+import { runningProfiles } from '../../../scheduling/running-profiles.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 
 const PREFIXES = [...SCHEDULING_RESOURCES, `configmaps/${EXTENSIONS_NAMESPACE}`].map((scope) => `${scope}/`);
@@ -15,15 +16,22 @@ const latest = new WeakMap<TraceWindow, SchedulingCluster>();
 const areSame = (a: readonly KeyedObject[], b: readonly KeyedObject[]): boolean =>
   a.length === b.length && a.every(({ object }, i) => object === b[i]?.object);
 
-/** Returns the same cluster until an object that scheduling reads has changed. */
+/** Leaves out other containers, because reading their view states is slow in a large cluster. */
+const schedulersAt = (trace: TraceWindow, us: number): readonly string[] => [
+  ...trace.parts().filter((part) => part.startsWith('kube-scheduler/')),
+  ...trace.dynamicComponents.presentAt(us).flatMap(({ id, kind }) => (kind === 'kube-scheduler' ? id : [])),
+];
+
+/** Returns the same cluster until a profile or an object that scheduling reads has changed. */
 export function schedulingClusterAt(trace: TraceWindow, us: number): SchedulingCluster {
   const all = PREFIXES.flatMap<KeyedObject<unknown>>((prefix) =>
     trace.objectsAt(us, prefix),
   ) as KeyedObject[];
+  const profiles = runningProfiles(schedulersAt(trace, us), (part) => trace.viewStateAt(part, us));
   const known = latest.get(trace);
-  if (known !== undefined && areSame(known.objects.all, all)) return known;
+  if (known?.profiles === profiles && areSame(known.objects.all, all)) return known;
   const objects = new ObjectIndex(all);
-  const cluster = schedulingClusterOf(objects, { spareNode: spareNodeOf(objects, trace.parts()) });
+  const cluster = schedulingClusterOf(objects, { profiles, spareNode: spareNodeOf(objects, trace.parts()) });
   latest.set(trace, cluster);
   return cluster;
 }

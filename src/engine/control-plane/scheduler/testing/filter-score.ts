@@ -82,7 +82,7 @@ function scoreTables(
 }
 
 export function filterAndScore(input: RecordedCluster): object {
-  const profile = profileOf(input.pluginConfig);
+  const profile = profileOf({ schedulerName: 'default-scheduler', pluginConfig: input.pluginConfig ?? [] });
   const snapshot = snapshotOfCase(input);
   const { nodes, nominated } = snapshot;
   const pod = podInfoOf(input.pod);

@@ -12,7 +12,7 @@ import {
 } from '../../../../scheduling/framework/testing/recorded-cluster.ts';
 
 export function findVictims(input: RecordedCluster): object {
-  const profile = profileOf(input.pluginConfig);
+  const profile = profileOf({ schedulerName: 'default-scheduler', pluginConfig: input.pluginConfig ?? [] });
   const snapshot = snapshotOfCase(input);
   const record = schedulePod({
     pod: podInfoOf(input.pod),

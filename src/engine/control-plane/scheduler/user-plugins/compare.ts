@@ -14,7 +14,7 @@ import {
 import type { Listers } from '../../../../scheduling/framework/framework.ts';
 import { listersOf } from '../informers.ts';
 import { type PodInfo, podInfoOf } from '../../../../scheduling/framework/pod-info.ts';
-import { profileOf } from '../../../../scheduling/framework/profile.ts';
+import { profileFor } from '../profiles.ts';
 import type { SchedulerState } from '../types.ts';
 import type { PluginEnvironment } from '../../../../scheduling/framework/user-plugin-record.ts';
 import { scheduleWithPlugins } from './user-plugins.ts';
@@ -79,11 +79,11 @@ function placeAll(
   pods: readonly PodInfo[],
   env: PluginEnvironment,
 ): Comparison['withPlugin'] {
-  const profile = profileOf(state.config.pluginConfig);
   const placement: string[] = [];
   let [cache, delayInUs] = [empty, 0];
   for (const pod of pods) {
     const snapshot = snapshotOf(cache, listers, new Map());
+    const profile = profileFor(state, pod.pod);
     // The first node wins a tie, so that chance adds no difference between the two sides.
     const input = { pod, attempt: 1, snapshot, profile, startIndex: 0, nowUs: 0, draw: () => 0 };
     const { chosen, message, user } = scheduleWithPlugins(input, { ...env, seed: placement.length });

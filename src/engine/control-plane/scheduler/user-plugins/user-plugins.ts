@@ -106,7 +106,11 @@ function filterOf(attempt: Attempt, plugin: Plugin, earlier: readonly FilterPlug
           one === null || ('check' in one && (one.only?.includes(node.name) ?? true) && !one.check(node)),
       );
     const batch = [nodes[start] as NodeInfo];
-    for (let i = 1; i < nodes.length && batch.length < numFeasibleNodesToFind(nodes.length); i += 1) {
+    for (
+      let i = 1;
+      i < nodes.length && batch.length < numFeasibleNodesToFind(nodes.length, attempt.input.profile);
+      i += 1
+    ) {
       const node = nodes[(start + i) % nodes.length] as NodeInfo;
       if (!answers.has(node) && passes(node)) batch.push(node);
     }
@@ -208,7 +212,10 @@ export function scheduleWithPlugins(input: CycleInput, env: PluginEnvironment): 
     if (plugin.points.includes('filter')) filters.push(filterOf(attempt, plugin, [...filters]));
     if (plugin.points.includes('score')) scorers.push(scorerOf(attempt, plugin));
   }
-  const [record, error] = withError(schedulePod({ ...input, profile: { filters, scorers } }), attempt);
+  const [record, error] = withError(
+    schedulePod({ ...input, profile: { ...input.profile, filters, scorers } }),
+    attempt,
+  );
   const runs = plugins.map(({ name, source, points, weight }) => ({
     name,
     source,

@@ -7,6 +7,7 @@ import { apache, wordpress } from './apache.ts';
 import { mariadb, mongo, mysql, postgres } from './databases.ts';
 import { INTERPRETERS } from './interpreter-names.ts';
 import { interpreter } from './interpreters.ts';
+import { kubeScheduler } from './kube-scheduler.ts';
 import type { Launch } from './launch.ts';
 import { nginx } from './nginx.ts';
 import { redis } from './redis.ts';
@@ -45,6 +46,7 @@ const SERVERS = new Map<string, (launch: Launch) => Program | undefined>([
         ? undefined
         : server([listen(80, fixedResponse('404 page not found\n', 404)), listen(8080, fixedResponse('ok'))]),
   ],
+  ['kube-scheduler', (launch) => kubeScheduler(launch)],
   ['kubectl', () => fails(stderr(NO_KUBECTL))],
   ...TUTORIAL_PROGRAMS,
   ['nc', netcat],

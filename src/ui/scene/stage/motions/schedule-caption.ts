@@ -1,7 +1,7 @@
 /** The captions of a scheduling decision. */
 
 import type { Decision } from '../../../../protocol/view-state.ts';
-import { nodesInOrder, passesFilters } from '../../../narration/decision/checks.ts';
+import { nodesInOrder, passesFilters, scoringNameOf } from '../../../narration/decision/checks.ts';
 import type { DecisionStage } from '../close-up-pose.ts';
 import { decidingPluginOf, hasPluginText, rankedRowsOf } from '../views/scores.ts';
 import type { Attempt } from './motion.ts';
@@ -21,6 +21,11 @@ function filterWording(decision: Decision): Wording {
   return [rejected.length === 1 ? 'schedule.filter.one' : 'schedule.filter.some', why, params];
 }
 
+const DEFAULT_REQUEST_TEXTS: ReadonlyMap<string, string> = new Map([
+  ['NodeResourcesFit', 'schedule.choose.defaults'],
+  ['MostAllocated', 'schedule.choose.defaults.packed'],
+]);
+
 function chooseWording(decision: Decision): Wording {
   const params = { node: decision.chosen, count: decision.tied.length };
   if (decision.tied.length > 1) return worded('schedule.tie', params);
@@ -33,11 +38,12 @@ function chooseWording(decision: Decision): Wording {
     winner?.freeMilliCpu === runnerUp?.freeMilliCpu &&
     winner?.freeMemoryInBytes === runnerUp?.freeMemoryInBytes;
   const hasRequests = decision.asks.milliCpu + decision.asks.memoryInBytes > 0;
-  if (plugin === 'NodeResourcesFit' && (looksEqual || !hasRequests))
-    return ['schedule.choose', 'schedule.choose.defaults', params];
+  const name = scoringNameOf(decision, plugin);
+  const defaults = DEFAULT_REQUEST_TEXTS.get(name);
+  if (defaults !== undefined && (looksEqual || !hasRequests)) return ['schedule.choose', defaults, params];
   return [
     'schedule.choose',
-    `schedule.choose.${hasPluginText(plugin) ? plugin : 'other'}`,
+    `schedule.choose.${hasPluginText(plugin) ? name : 'other'}`,
     { ...params, plugin },
   ];
 }
@@ -56,7 +62,11 @@ function usualWording(stage: DecisionStage, { decision, isNominated }: Attempt):
         ? worded('schedule.filter.nominated', { node: decision.chosen })
         : filterWording(decision);
     case 'score':
-      return worded('schedule.score', { count: decision.nodes.filter(passesFilters).length });
+      return [
+        'schedule.score',
+        `schedule.score.${decision.strategy ?? 'why'}`,
+        { count: decision.nodes.filter(passesFilters).length },
+      ];
     case 'choose':
       return chooseWording(decision);
     case 'preempt':

@@ -174,7 +174,7 @@ function feedbackOf(t: Translate, subject: ScenePod, decision: Decision, guess: 
   if (rejection !== undefined) return t('scene.guess.out', { guess, reason: rejection.title });
   if (tied.includes(guess)) return t('scene.guess.tie', { guess, node: chosen });
   const points = (nodes.find(({ name }) => name === chosen)?.total ?? 0) - guessed.total;
-  const [reason] = pluginTexts(t, decidingPluginOf(decision, guess) ?? '');
+  const [reason] = pluginTexts(t, decidingPluginOf(decision, guess) ?? '', decision);
   return t('scene.guess.less', { guess, node: chosen, points, reason });
 }
 
@@ -245,7 +245,7 @@ export function decisionViewOf(
       ),
     ),
     plugins: (stages.includes('score') ? scoreTableOf(decision).plugins : []).map((plugin) => {
-      const [meaning, name] = pluginTexts(t, plugin);
+      const [meaning, name] = pluginTexts(t, plugin, decision);
       return { meaning, name, isOwn: isUserPlugin(plugin) };
     }),
     footnote: footnoteOf(context),

@@ -4,7 +4,12 @@ import { memoizeByIdentity } from '../../../../base/collections/memo.ts';
 import { isUserPlugin } from '../../../../protocol/addons/scheduler-plugins.ts';
 import type { Decision } from '../../../../protocol/view-state.ts';
 import type { Translate } from '../../../kit/i18n.ts';
-import { type DecidedNode, nodesInOrder, scoresOf } from '../../../narration/decision/checks.ts';
+import {
+  type DecidedNode,
+  nodesInOrder,
+  scoresOf,
+  scoringNameOf,
+} from '../../../narration/decision/checks.ts';
 
 export interface ScoreRow {
   readonly node: string;
@@ -74,8 +79,14 @@ export function decidingPluginOf(decision: Decision, rival?: string): string | u
 }
 
 /** What a plugin rewards, and its name. */
-export function pluginTexts(t: Translate, plugin: string): readonly [meaning: string, name: string] {
+export function pluginTexts(
+  t: Translate,
+  plugin: string,
+  decision: Decision,
+): readonly [meaning: string, name: string] {
   if (isUserPlugin(plugin)) return [t('scene.own.plugin'), fileNameOf(plugin)];
   const name = plugin.replace('NodeResourcesBalanced', 'Balanced');
-  return hasPluginText(plugin) ? [t.say({ code: `scene.plugin.${plugin}` }), name] : [name, ''];
+  return hasPluginText(plugin)
+    ? [t.say({ code: `scene.plugin.${scoringNameOf(decision, plugin)}` }), name]
+    : [name, ''];
 }
