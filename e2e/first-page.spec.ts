@@ -92,7 +92,7 @@ test('Learn leads to the lessons and from there to the same first page, which re
   await expect(promptOf(page)).toContainText('sample-apps.yaml');
   await button('Start empty').click();
   await typeInPrompt(page, 'create configmap mine');
-  await expect(promptOf(page)).toContainText('created');
+  await expect(promptOf(page)).toContainText('configmap/mine created');
 
   await page.getByRole('radio', { name: 'Learn' }).click();
   await expect(button('Step through my own cluster')).toBeVisible();

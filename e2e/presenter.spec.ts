@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { computeFirstPodLifecycle, settle, waitForWorld } from '../scripts/browser/moments.ts';
 import { smallTexts } from '../scripts/browser/small-texts.ts';
-import { promptOf, typeInPrompt } from './support/terminal.ts';
+import { promptOf, terminalOf, typeInPrompt } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
 
 test.use({ viewport: { width: 1920, height: 1080 }, trace: 'off' });
@@ -90,11 +90,16 @@ test('a teacher tries something in the middle of a lesson, and returns to the sa
 
   await typeInPrompt(page, 'cordon node-2');
   await expect(promptOf(page)).toContainText('node/node-2 cordoned');
+  await page.evaluate(() => window.__orrery.act({ kind: 'add-machine', machine: 'node-4' }));
+  await expect(promptOf(page)).toContainText('# Add node-4');
+  await promptOf(page).getByRole('button', { name: 'Terminal' }).click();
+  await expect(terminalOf(page)).toContainText('# Add node-4');
+  await button('Fold').click();
   await button('Back to the lesson').click();
   await expect.poll(place).toEqual(before);
 
   await button('What if…?').click();
   await expect.poll(place).toMatchObject({ lesson: null, playing: true, view: 'cluster', inside: null });
-  await page.keyboard.press('Control+z');
+  await page.evaluate((branch) => window.__orrery.switchBranch(branch), before.branch);
   await expect.poll(place).toEqual(before);
 });

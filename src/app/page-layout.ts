@@ -75,7 +75,8 @@ function usualLayoutOf(state: SessionState, input: LayoutInput): PageLayout {
     hasTransport: hasTransportOf(state, isStory, input.isPhone && hasCaption, isBeside),
     hasBandCallout: hasBandCalloutOf(state, input, caption),
     panels: panelsOf(state, isDrawer && hasStoryLayout),
-    hasPrompt: showsPrompt(state),
+    // The playlist page prints its slides from this one.
+    hasPrompt: showsPrompt(state) && state.overlay !== 'playlists',
     isDrawer,
     isBeside,
     side,

@@ -22,7 +22,7 @@ export function Slot({
     },
     [name],
   );
-  return <div ref={keep} className={className} />;
+  return <div ref={keep} className={className} data-slot={name} />;
 }
 
 export const useSlot = (name: SlotName): HTMLElement | undefined => useStore(slots, (now) => now[name]);

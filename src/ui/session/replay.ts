@@ -11,6 +11,7 @@ import { settingsFor } from '../playback/pace-settings.ts';
 
 /** Longer than the story of a lost node. */
 const LOOK_AHEAD_MAX_IN_US = 400_000_000;
+const EXIT_WITHIN_IN_US = 2_000_000;
 
 function sayNothingToReplay(session: Session, { isFirstRun }: ReplayOptions): void {
   if (!isFirstRun) session.say({ id: 'replay', tone: 'note', text: { code: 'transport.replay.nothing' } });
@@ -39,20 +40,8 @@ export async function replayAction(
   const action = session.wholeTrace.causesOf(prompt.id).at(-1);
   if (action?.kind !== 'note') return sayNothingToReplay(session, options);
   const story = new ReplayStory(session, action, reader);
-  const { mode, speed, isStepping, playing, playedToUs } = playhead;
-  const replay: Replay = {
-    prompt,
-    root: action.id,
-    returnUs: Math.floor(playedToUs),
-    returnPace: { mode, speed, isStepping },
-    wasPlaying: playing,
-    story,
-    ...(options.isFirstRun && {
-      isFirstRun: true,
-      wasPlaying: true,
-      returnPace: settingsFor('live', playhead),
-    }),
-  };
+  const { mode, speed } = playhead;
+  const replay: Replay = { prompt, root: action.id, story, ...returnPointOf(session, options) };
   playhead.pause();
   playhead.isReplaying = true;
   session.compare(null);
@@ -71,13 +60,30 @@ export async function replayAction(
     endReplay(session);
     return sayNothingToReplay(session, options);
   }
-  begin(session, options.isFirstRun ? returningToResult(session, replay) : replay, story, options);
+  begin(session, returningToResult(session, replay), story, options);
 }
 
-/** Moves now to the end of the story, so that Live does not show the same events again. */
+function returnPointOf(
+  { playhead }: Session,
+  { isFirstRun }: ReplayOptions,
+): Omit<Replay, 'prompt' | 'root' | 'story'> {
+  const { mode, speed, isStepping, playing, playedToUs } = playhead;
+  const returnUs = Math.floor(playedToUs);
+  return isFirstRun
+    ? { returnUs, returnPace: settingsFor('live', playhead), wasPlaying: true, isFirstRun }
+    : { returnUs, returnPace: { mode, speed, isStepping }, wasPlaying: playing };
+}
+
+/** A first run moves now to the end of the story, so that Live does not show the same events again. */
 function returningToResult(session: Session, started: Replay): Replay {
+  if (!started.isFirstRun) return started;
   const endUs = Math.min(session.trace.frontierUs, Math.ceil(session.storySteps.at(-1)?.atUs ?? 0));
-  const replay = { ...started, returnUs: Math.max(started.returnUs, endUs) };
+  const { prompt } = started;
+  // A drain exits just after its story, and the next gesture should find the terminal free.
+  const logs =
+    prompt.kind === 'log' ? session.wholeTrace.logsOf(prompt.source, endUs + EXIT_WITHIN_IN_US) : [];
+  const exitUs = logs.findLast(({ stream }) => stream === 'exit')?.atUs ?? 0;
+  const replay = { ...started, returnUs: Math.max(started.returnUs, endUs, exitUs) };
   session.playhead.playedToUs = replay.returnUs;
   session.set({ replay });
   return replay;

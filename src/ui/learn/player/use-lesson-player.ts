@@ -75,7 +75,7 @@ function useFollowedBranch(id: string | null): void {
       if (session.trace.startUs > 0) await loadTrace(session);
       if (!isWanted) return;
       saveProgress(here, { isLeft: false });
-      // Undo can lead back from a live copy, and the lesson must wait at its step.
+      // The branch menu can lead back from a live copy, and the lesson must wait at its step.
       if (session.state.mode === 'learn' && session.state.pace === 'live') setPace(session, 'step');
       session.set({ lesson: here });
       // Lessons run in Learn, unless the address asked for the Playground.

@@ -49,3 +49,12 @@ test('an app label has the colour of the workload that carries it', () => {
   write('nginx-deployment', { labels: { app: 'nginx' } });
   expect(colourOf('default/nginx')).toBe('var(--app-1)');
 });
+
+test('an app can choose its colour, and the others take the unused ones', () => {
+  const { write, colourOf } = cluster();
+  for (const [name, colour] of Object.entries({ a: '2', b: '9', c: 'red' }))
+    write(name, { annotations: { 'kube-orrery/colour': colour } });
+  expect(['a', 'b', 'c'].map((name) => colourOf(`default/${name}`))).toEqual(
+    [2, 1, 3].map((n) => `var(--app-${n})`),
+  );
+});

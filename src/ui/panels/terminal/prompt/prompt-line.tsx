@@ -32,7 +32,7 @@ export function PromptLine() {
     openTerminal(session);
   };
   return (
-    <section className={css.line} aria-label={t('terminal.line')} data-theme="dark" data-prompt>
+    <section className={css.line} aria-label={t('terminal.line.label')} data-theme="dark" data-prompt>
       <div className={css.text}>
         <span className={css.sign} aria-hidden>
           $
