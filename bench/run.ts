@@ -9,6 +9,7 @@ type Bench = () => Promise<void> | void;
 const BENCHES: readonly (readonly [name: string, run: Bench])[] = [
   ['pods', () => runBundled('pods')],
   ['plugin', () => runBundled('plugin')],
+  ['scheduling', () => runBundled('scheduling')],
   ['seek', () => runBundled('seek')],
   ['network', () => runBundled('network')],
   ['fault-tests', () => runBundled('fault-tests')],

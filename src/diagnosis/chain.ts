@@ -35,6 +35,13 @@ export interface RootCause {
 export interface Fix {
   readonly title: Text;
   readonly note?: Text;
+  /** What a trial on a copy of the cluster showed. */
+  readonly outcome?: Text;
+  /**
+   * It deletes an object and creates it from a file. That is never a chain's `fix`, because keeping a fix copies the
+   * object's changes into the user's manifest, and these would include generated fields.
+   */
+  readonly isReplacement?: boolean;
   readonly actions: readonly Action[];
 }
 
@@ -42,7 +49,9 @@ export interface Fix {
 export interface Chain {
   readonly links: readonly Link[];
   readonly rootCause: RootCause;
+  /** Reading `fix` or `otherFixes` may start a search, so read them only for a chain that is shown. */
   readonly fix?: Fix;
+  readonly otherFixes?: readonly Fix[];
   /** Every subject that this root cause breaks, including those of other chains that lead to it. */
   readonly affected: readonly string[];
   /** Set by `diagnose`: its place in the problem bar, from 0. A one-off failure loses it with the next command. */

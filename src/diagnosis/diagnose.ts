@@ -7,7 +7,7 @@ import type { Finding, Rule } from './rule.ts';
 import { RULES } from './rules/index.ts';
 import { perSnapshot, type Snapshot } from './snapshot.ts';
 
-type Path = Omit<Chain, 'affected'>;
+type Path = Omit<Chain, 'affected'> & Pick<Finding, 'searchFixes'>;
 
 interface WholePath {
   /** The subject at which a rule started it, which need not be that of its first link. */
@@ -63,11 +63,11 @@ function allPaths(snapshot: Snapshot): readonly WholePath[] {
     }
     return paths;
   }
-  function follow({ links, next = [], rootCause, fix }: Finding): readonly Path[] {
+  function follow({ links, next = [], rootCause, fix, searchFixes }: Finding): readonly Path[] {
     const tails = pathsFromAll(next);
     if (tails.length > 0)
       return mergeAlike(tails).map((tail) => ({ ...tail, links: [...links, ...tail.links] }));
-    return rootCause === undefined ? [] : [{ links, rootCause, ...(fix && { fix }) }];
+    return rootCause === undefined ? [] : [{ links, rootCause, ...(fix && { fix }), searchFixes }];
   }
   function pathsFrom(subject: string): readonly Path[] {
     let paths = known.get(subject);
@@ -102,13 +102,30 @@ const causesIn = perSnapshot((snapshot) =>
   }),
 );
 
+function withLazyFixes({ searchFixes, ...chain }: Chain & Path): Chain {
+  if (searchFixes === undefined) return chain;
+  const best = () =>
+    searchFixes()
+      .slice(0, 1)
+      .find(({ isReplacement }) => !isReplacement);
+  return {
+    ...chain,
+    get fix() {
+      return best();
+    },
+    get otherFixes() {
+      return searchFixes().slice(best() ? 1 : 0);
+    },
+  };
+}
+
 /** One chain for each root cause: the longest, which starts at the symptom that users notice. */
 export function diagnose(snapshot: Snapshot): readonly Chain[] {
   const problems = causesIn(snapshot).map(({ paths, starts, affected }) => ({
     chain: { ...(longestOf(paths) as Path), affected },
     starts,
   }));
-  return withRanks(problems, snapshot);
+  return withRanks(problems, snapshot).map(withLazyFixes);
 }
 
 /** For each root cause that affects the subject, the longest chain through the subject. */
@@ -117,6 +134,6 @@ export function diagnoseSubject(snapshot: Snapshot, subject: string): readonly C
     .filter(({ affected }) => affected.includes(subject))
     .map(({ paths, affected }) => {
       const through = paths.filter(({ links }) => links.some((link) => subjectsOf(link).includes(subject)));
-      return { ...((longestOf(through) ?? longestOf(paths)) as Path), affected };
+      return withLazyFixes({ ...((longestOf(through) ?? longestOf(paths)) as Path), affected });
     });
 }

@@ -1,4 +1,4 @@
-import type { Chain, Evidence, Link } from './chain.ts';
+import type { Chain, Evidence, Fix, Link } from './chain.ts';
 import type { GapNotice } from './gaps.ts';
 import { inEnglish } from './texts.ts';
 
@@ -17,13 +17,23 @@ function linkLines({ claim, alike = [], evidence, command }: Link, i: number): r
   ];
 }
 
-function fixLines({ fix }: Chain): readonly string[] {
-  if (fix === undefined) return [];
+function fileLines({ actions }: Fix): readonly string[] {
+  const files = actions.flatMap((action) =>
+    action.kind === 'kubectl' ? Object.entries(action.files ?? {}) : [],
+  );
+  return files
+    .flatMap(([name, content]) => [`# ${name}`, ...content.trimEnd().split('\n')])
+    .map((line) => `       ${line}`);
+}
+
+function fixLines(fix: Fix, i: number): readonly string[] {
+  const label = i === 0 ? 'Suggested fix' : 'Or';
   const commands = fix.actions.flatMap((action) => (action.kind === 'kubectl' ? [`$ ${action.line}`] : []));
-  const details = [...(fix.note ? [inEnglish(fix.note)] : []), ...commands];
+  const details = [...[fix.note, fix.outcome].flatMap((one) => (one ? inEnglish(one) : [])), ...commands];
   return [
-    `  Suggested fix: ${oneLine(inEnglish(fix.title))}`,
+    `  ${label}: ${oneLine(inEnglish(fix.title))}`,
     ...details.map((line) => `     ${oneLine(line)}`),
+    ...fileLines(fix),
   ];
 }
 
@@ -38,7 +48,7 @@ export function formatChains(chains: readonly Chain[], cluster = ''): string {
   const blocks = chains.map((chain, i) => [
     `Problem ${i + 1} of ${chains.length}`,
     ...chain.links.flatMap(linkLines),
-    ...fixLines(chain),
+    ...[chain.fix ?? [], chain.otherFixes ?? []].flat().flatMap(fixLines),
     `Root cause: ${place}${oneLine(inEnglish(chain.rootCause.text))}`,
   ]);
   return `${blocks.map((lines) => lines.join('\n')).join('\n\n')}\n`;

@@ -14,6 +14,8 @@ export interface Finding {
   readonly next?: readonly string[];
   readonly rootCause?: RootCause;
   readonly fix?: Fix;
+  /** Takes the place of `fix` where fixes are costly to find. The best is first. */
+  readonly searchFixes?: () => readonly Fix[];
 }
 
 /** One finding for each independent fault of the subject; nothing if the rule sees no problem. */

@@ -1,5 +1,6 @@
 import { fillTemplate, type TextParams } from '../base/template.ts';
 import type { Text } from '../protocol/text.ts';
+import { SCHEDULING_TEXTS } from '../scheduling/texts.ts';
 import accessEn from './rules/access/en.json' with { type: 'json' };
 import accessZh from './rules/access/zh-CN.json' with { type: 'json' };
 import admissionEn from './rules/admission/en.json' with { type: 'json' };
@@ -75,5 +76,5 @@ const prefixed = (catalog: Readonly<Record<string, string>>): Readonly<Record<st
 export const DIAGNOSIS_TEXTS = { en: prefixed(ENGLISH), 'zh-CN': prefixed(CHINESE) } as const;
 
 export function inEnglish({ code, params = {} }: Text): string {
-  return fillTemplate(DIAGNOSIS_TEXTS.en[code] ?? code, params, 'en');
+  return fillTemplate(DIAGNOSIS_TEXTS.en[code] ?? SCHEDULING_TEXTS.en[code] ?? code, params, 'en');
 }

@@ -25,7 +25,7 @@ export function fill(cluster: SchedulingCluster, pod: Pod, count: number): Fille
   const info = infoOf(pod);
   const nodes = [...cluster.snapshot.nodes];
   const snapshot = { ...cluster.snapshot, nodes };
-  const { filters } = profileFor(cluster, pod);
+  const { filters, postFilters } = profileFor(cluster, pod);
   const prepared = preFilter(filters, info, snapshot);
   if (prepared.refusal !== null) return nothing;
   let { active } = prepared;
@@ -54,7 +54,7 @@ export function fill(cluster: SchedulingCluster, pod: Pod, count: number): Fille
   function change(other: PodInfo, by: 1 | -1): void {
     const node = nodes[turn] as NodeInfo;
     nodes[turn] = (by === 1 ? withPod : withoutPod)(node, other);
-    active = changedFilters(active, other, node, by);
+    active = changedFilters(active, other, node, by, true);
   }
 
   let placed = 0;
@@ -62,7 +62,8 @@ export function fill(cluster: SchedulingCluster, pod: Pod, count: number): Fille
   for (; placed < count; placed += 1) {
     // A plugin that had nothing to check may object to the first copy, as with a ReadWriteOncePod claim.
     if (placed === 1) active = preFilter(filters, info, snapshot).active;
-    const victims = nextNode(false) ?? nextNode(true);
+    const victims =
+      nextNode(false) ?? (postFilters.includes('DefaultPreemption') ? nextNode(true) : undefined);
     if (victims === undefined) break;
     hasPreempted ||= victims.length > 0;
     for (const victim of victims) change(victim, -1);

@@ -7,15 +7,12 @@ import { isPodActive, isPodTerminal } from '../kube/pods/pod-status.ts';
 import type { ObjectIndex } from '../kube/relations/object-index.ts';
 import type { Node } from '../kube/types/node.ts';
 import type { Pod } from '../kube/types/pod.ts';
+import { DEFAULT_SCHEDULER } from '../protocol/scheduler-names.ts';
 import { imageNodesOf } from './framework/cache.ts';
 import type { Listers, Snapshot } from './framework/framework.ts';
 import { emptyNodeInfo, type NodeInfo, withNode, withoutPod, withPod } from './framework/node-info.ts';
 import { type PodInfo, podInfoOf } from './framework/pod-info.ts';
 import { defaultProfile, type Profile } from './framework/profile.ts';
-
-export const DEFAULT_SCHEDULER = 'default-scheduler';
-/** No scheduler serves this name. The user places such Pods by dragging them. */
-export const BY_HAND = 'by-hand';
 
 /** What the API objects do not say. */
 export interface ClusterOptions {

@@ -19,10 +19,15 @@ export interface TestCluster {
   readonly type: (line: string) => void;
   readonly apply: (manifests: readonly object[]) => void;
   readonly snapshot: () => Snapshot;
+  /** An independent copy. */
+  readonly fork: () => TestCluster;
 }
 
 export function startCluster(preset: string, seed: number, bootInSeconds = 4): TestCluster {
-  const { world, timeline } = bootedCluster(preset, seed, Math.round(bootInSeconds * 1_000_000));
+  return testClusterOf(bootedCluster(preset, seed, Math.round(bootInSeconds * 1_000_000)));
+}
+
+function testClusterOf({ world, timeline }: ReturnType<typeof bootedCluster>): TestCluster {
   const wait = (seconds: number) => void timeline.run(timeline.frontierUs + Math.round(seconds * 1_000_000));
   const act = (action: Action) => timeline.act(timeline.frontierUs, action);
   const type = (line: string, files?: Record<string, string>) => {
@@ -35,6 +40,7 @@ export function startCluster(preset: string, seed: number, bootInSeconds = 4): T
     type,
     apply: (manifests) =>
       type('kubectl apply -f app.yaml', { 'app.yaml': manifests.map((one) => stringify(one)).join('---\n') }),
+    fork: () => testClusterOf({ world, timeline: timeline.fork(timeline.frontierUs) }),
     snapshot: () => snapshotOf(recordingOf(world, timeline), timeline.frontierUs, world.epochSeconds),
   };
 }
@@ -51,6 +57,9 @@ export interface Breakage {
   readonly waitInSeconds?: number;
   /** What the sentence of the only root cause must contain: the object, and the field or value. */
   readonly names: (app: App) => readonly string[];
+  /** What the whole report must contain, and must not. */
+  readonly mentions?: readonly string[];
+  readonly omits?: readonly string[];
   /** If set, the chain must offer a fix, and no problem may remain this many seconds after it. */
   readonly healsInSeconds?: number;
 }
@@ -76,6 +85,8 @@ function check(breakage: Breakage, seed: number): void {
   expect(chains.length, report).toBe(1);
   const { rootCause, fix } = chains[0] as Chain;
   for (const name of breakage.names(app)) expect(inEnglish(rootCause.text), report).toContain(name);
+  for (const part of breakage.mentions ?? []) expect(report).toContain(part);
+  for (const part of breakage.omits ?? []) expect(report).not.toContain(part);
   expect(report, 'a text or placeholder is missing').not.toMatch(
     /diagnosis\.[a-z]|[^%$]\{[a-zA-Z]+\}|undefined/,
   );

@@ -102,10 +102,11 @@ export function changedFilters(
   other: PodInfo,
   node: NodeInfo,
   by: 1 | -1,
+  areDiscarded = false,
 ): readonly ActiveFilter[] {
   return active.map(({ plugin, filter }) => ({
     plugin,
-    filter: filter.changed?.(other, node, by) ?? filter,
+    filter: filter.changed?.(other, node, by, areDiscarded) ?? filter,
   }));
 }
 

@@ -59,7 +59,13 @@ export interface NodeFilter extends Signed {
   /** Null = the node fits. */
   check(node: NodeInfo): Rejection | null;
   /** The same filter with that Pod on the node as well (1), or no more (-1). Left out: the node says it all. Models PreFilterExtensions. */
-  changed?(other: PodInfo, node: NodeInfo, by: 1 | -1): NodeFilter;
+  changed?(
+    other: PodInfo,
+    node: NodeInfo,
+    by: 1 | -1,
+    /** The caller is done with this filter, so its state need not be copied. */
+    isDiscarded?: boolean,
+  ): NodeFilter;
 }
 
 /** Something changed that a waiting Pod may have waited for. `old` is null for what came, `now` for what went. Models framework.ClusterEvent. */

@@ -3,7 +3,7 @@ import type { PodSpec } from '../../kube/types/pod.ts';
 import type { Text } from '../../protocol/text.ts';
 import type { PriorityClass } from '../draft.ts';
 
-/** How much each kind of change gives up. Any one change costs less than any two. */
+/** How much each kind of change gives up. */
 export const COSTS = {
   gates: 10,
   scheduler: 10,

@@ -2,7 +2,7 @@
 import { isObject, jsonEqual, type KubeObject, type ObjectMeta } from '../../kube/json/value.ts';
 import { mergePatch } from '../../kube/patch/merge-patch.ts';
 import type { PodAffinityTerm, PodSpec } from '../../kube/types/pod.ts';
-import { DEFAULT_SCHEDULER } from '../cluster.ts';
+import { DEFAULT_SCHEDULER } from '../../protocol/scheduler-names.ts';
 import { mapContainers } from '../draft.ts';
 import { isConditionTaint } from '../nodes.ts';
 import { templateOf } from '../owners.ts';

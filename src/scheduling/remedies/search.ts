@@ -62,7 +62,8 @@ function isWanted(plan: Plan, found: readonly Solution[]): boolean {
   const [best] = found;
   if (best === undefined) return !opensControlPlane(plan);
   if (has(plan, 'priority') || plan.length > Math.max(2, best.plan.length)) return false;
-  return !found.some((other) => other.plan.every(({ kind }) => has(plan, kind)));
+  const isAlike = (a: Change, b: Change) => a.kind === b.kind || (plan.length > 1 && a.field === b.field);
+  return !found.some((other) => other.plan.every((a) => plan.some((b) => isAlike(a, b))));
 }
 
 /** A later change can make an earlier one unnecessary. */
@@ -111,7 +112,8 @@ function search(target: Target): readonly Solution[] {
       if (holdsForTemplate(target, solution.plan, solution.outcome)) found.push(solution);
     }
   }
-  return found;
+  const rankOf = ({ plan }: Solution) => Number(opensControlPlane(plan));
+  return found.sort((a, b) => rankOf(a) - rankOf(b) || costOf(a.plan) - costOf(b.plan));
 }
 
 /** The most serious one. */

@@ -11,9 +11,17 @@ import type { Node } from '../../kube/types/node.ts';
 import type { Pod, PodSpec } from '../../kube/types/pod.ts';
 import type { DaemonSet, Deployment } from '../../kube/types/workload.ts';
 import { canBePlaced, fill } from '../capacity.ts';
-import { nodeInfoOf, type SchedulingCluster, sortedByName, withNodes, withoutPods } from '../cluster.ts';
+import {
+  holdOf,
+  infoOf,
+  nodeInfoOf,
+  type SchedulingCluster,
+  sortedByName,
+  withNodes,
+  withoutPods,
+} from '../cluster.ts';
 import { admitted } from '../draft.ts';
-import { type NodeInfo, withNode } from '../framework/node-info.ts';
+import { type NodeInfo, withNode, withPod } from '../framework/node-info.ts';
 import { priorityOf } from '../framework/pod-info.ts';
 import { obstaclesOf } from '../obstacles.ts';
 import { hasSameController, templateOf } from '../owners.ts';
@@ -92,6 +100,21 @@ class Placement {
     });
   }
 
+  /** Returns the Pods, with those that have found a node bound to it, and last. */
+  admitOld(pods: readonly Pod[]): Pod[] {
+    const bound = new Map<Pod, Pod>();
+    for (const pod of pods.filter((one) => !one.spec.nodeName && holdOf(this.cluster, one) === null)) {
+      const { nodes } = this.cluster.snapshot;
+      const i = fill(this.cluster, pod, 1).cluster.snapshot.nodes.findIndex((node, at) => node !== nodes[at]);
+      const node = nodes[i];
+      if (node === undefined) break;
+      const placed = mergePatch(pod, { spec: { nodeName: node.name } });
+      this.cluster = withNodes(this.cluster, nodes.with(i, withPod(node, infoOf(placed))));
+      bound.set(pod, placed);
+    }
+    return [...pods.filter((pod) => !bound.has(pod)), ...bound.values()];
+  }
+
   remove(pods: readonly Pod[]): void {
     const before = this.cluster;
     this.cluster = withoutPods(before, pods);
@@ -141,12 +164,14 @@ function rollOut(
   alreadyPlaced: number,
 ): Outcome {
   const replicas = replicasOf(deployment);
-  const old = [...inDeletionOrder(placement.cluster, oldPods, pod)];
+  let old = [...inDeletionOrder(placement.cluster, oldPods, pod)];
   let placed = alreadyPlaced;
   for (let round = 0; placed < replicas; round += 1) {
     const spare = round < MAX_ROUNDS ? old.length + placed - minAvailable(deployment) : old.length;
     const deleted = old.splice(0, Math.max(0, spare));
     placement.remove(deleted);
+    // A node that the plan opens is also open to the old Pending Pods.
+    old = placement.admitOld(old);
     const count = Math.min(replicas, replicas + maxSurge(deployment) - old.length) - placed;
     const added = placement.place({ pod, count });
     if (added === 0) return { ...placement.outcome(false, pod), oldPods: old };

@@ -1,5 +1,6 @@
 /** The lazy chunk with the diagnosis rules and their texts. */
 import { DIAGNOSIS_TEXTS } from '../../diagnosis/texts.ts';
+import { SCHEDULING_TEXTS } from '../../scheduling/texts.ts';
 import { registerTranslations } from '../kit/catalog.ts';
 
 export { diagnose, diagnoseSubject } from '../../diagnosis/diagnose.ts';
@@ -7,3 +8,4 @@ export { manifestFaults } from '../../diagnosis/manifest.ts';
 export { snapshotOf } from '../../diagnosis/snapshot.ts';
 
 registerTranslations(DIAGNOSIS_TEXTS);
+registerTranslations(SCHEDULING_TEXTS);

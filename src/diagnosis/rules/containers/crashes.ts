@@ -15,7 +15,7 @@ import { expiredCertificateOf } from '../kubeadm/certificates.ts';
 import { blameSpec } from '../kubelet/pod-fields.ts';
 import { explainRuncError } from '../kubelet/starts.ts';
 import { requestsOfPod } from '../network/attempts.ts';
-import { amountText } from '../scheduling/resources.ts';
+import { amountText } from '../../../scheduling/requests.ts';
 import {
   blame,
   type ContainerCase,

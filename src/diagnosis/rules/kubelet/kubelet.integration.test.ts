@@ -113,6 +113,7 @@ test('each failure on the node has one chain that names its field', () => {
     chains.map(({ rootCause }) => `${rootCause.subject.split('/').pop()} ${rootCause.field}`).sort(),
   ).toEqual([
     'apparmor spec.containers[0].securityContext.appArmorProfile.localhostProfile',
+    'clash spec.nodeName',
     'clash spec.volumes[0].name',
     'csi spec.volumes[0].csi',
     'gluster spec.volumes[0].glusterfs',

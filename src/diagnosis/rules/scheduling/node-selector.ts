@@ -1,8 +1,7 @@
 import { closestName } from '../../../base/edit-distance.ts';
 import { formatLabels } from '../../../kube/notation/labels.ts';
-import type { KeyedObject } from '../../../kube/relations/object-index.ts';
-import type { Node } from '../../../kube/types/node.ts';
-import type { NodeSelector, Pod, PodSpec } from '../../../kube/types/pod.ts';
+import type { NodeSelector, PodSpec } from '../../../kube/types/pod.ts';
+import type { NodeObstacles } from '../../../scheduling/explanation.ts';
 import { causeAt, linkAt } from '../../findings.ts';
 import { codeList } from '../../objects.ts';
 import { specField, templateFix } from '../../pod-rule.ts';
@@ -25,10 +24,9 @@ export function termsText({ nodeSelectorTerms }: NodeSelector): string {
 export function explainNodeSelector(
   source: PodSource,
   { nodeSelector = {}, affinity }: PodSpec,
-  nodes: readonly KeyedObject<Node>[],
-  pod?: Pod,
+  nodes: readonly NodeObstacles[],
 ): Finding {
-  const labels = nodes.map((node) => node.object.metadata.labels ?? {});
+  const labels = nodes.map(({ node }) => node.metadata.labels ?? {});
   const wanted = Object.entries(nodeSelector);
   const required = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
   const isAffinity = required && labels.some((own) => wanted.every(([key, value]) => own[key] === value));
@@ -49,6 +47,6 @@ export function explainNodeSelector(
       linkAt(source.key, text('nodes.no-match', { value }), 'kubectl get nodes --show-labels', ...evidence),
     ],
     rootCause: causeAt(source.key, text('cause.node-selector', specField(source, field, value))),
-    ...templateFix({ source, ...(pod && { object: pod }) }, text('fix.node-selector', { field }), remove),
+    ...templateFix({ source }, text('fix.node-selector', { field }), remove),
   };
 }

@@ -1,22 +1,18 @@
 /** Workloads with too few ready Pods, and rollouts that do not finish. */
 import type { KubeObject } from '../../../kube/json/value.ts';
-import { matchesRequiredNodeAffinity } from '../../../kube/pods/node-selector.ts';
 import { conditionOf, isPodReady, isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import type { KeyedObject } from '../../../kube/relations/object-index.ts';
-import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { DaemonSet, Deployment, ReplicaSet, StatefulSet } from '../../../kube/types/workload.ts';
 import type { Link } from '../../chain.ts';
 import { causeAt, linkTo, unknownCauseAt } from '../../findings.ts';
 import { controlledBy, controllerOf, kubectl, quote, run, secondsSince, titleOf } from '../../objects.ts';
 import { CONTROLLER_MANAGER, outagesUnder } from '../../outages.ts';
-import { podSourceOf } from '../../pod-source.ts';
 import { isBehindStatefulSet } from '../../revisions.ts';
 import { type Finding, objectRule, type Rule } from '../../rule.ts';
 import type { Snapshot } from '../../snapshot.ts';
 import { text } from '../../texts.ts';
-import { explainTaints, isPermittedOn } from '../scheduling/filters.ts';
-import { explainNodeSelector } from '../scheduling/node-selector.ts';
+import { explainNoDaemonPods } from '../scheduling/daemon-sets.ts';
 
 type Pods = readonly KeyedObject<Pod>[];
 
@@ -116,19 +112,9 @@ const outdatedStatefulPod = objectRule<Pod>('pods', (subject, snapshot) => {
 
 const daemonSet = objectRule<DaemonSet>('daemonsets.apps', (subject, snapshot) => {
   const { object } = subject;
-  const nodes = snapshot.objects.list<Node>('nodes');
-  const { template } = object.spec;
   const pods = controlledBy<Pod>(object, 'Pod', snapshot);
-  const matching = nodes.filter((node) => matchesRequiredNodeAffinity(template.spec, node.object));
-  // A NoSchedule taint does not remove the Pods that are already there.
-  const hasNode = matching.some((node) => pods.length > 0 || isPermittedOn(template, node.object));
-  if (nodes.length === 0 || hasNode)
-    return viaPods(subject, pods, object.status?.desiredNumberScheduled ?? 0);
-  const source = podSourceOf(subject, snapshot);
-  const finding =
-    matching.length === 0
-      ? explainNodeSelector(source, template.spec, nodes)
-      : explainTaints({ source }, template, matching);
+  const finding = pods.length === 0 ? explainNoDaemonPods(subject, snapshot) : undefined;
+  if (finding === undefined) return viaPods(subject, pods, object.status?.desiredNumberScheduled ?? 0);
   const link = linkTo(
     subject,
     text('daemon-set.no-nodes', { object: titleOf(object) }),

@@ -133,14 +133,16 @@ export const interPodAffinityFilter: FilterPlugin = {
         if (requiredAnti.some((term) => countOf(now.anti, term, node) > 0)) return ANTI_AFFINITY;
         return meetsExistingAnti(now, node) ? EXISTING_ANTI_AFFINITY : null;
       },
-      changed: (other, { node }, by) => {
+      changed: (other, { node }, by, isDiscarded) => {
         if (node === null) return filterOf(now);
         const { existingAnti, affinity, anti } = now;
-        const next = {
-          existingAnti: new Map(existingAnti),
-          affinity: new Map(affinity),
-          anti: new Map(anti),
-        };
+        const next = isDiscarded
+          ? now
+          : {
+              existingAnti: new Map(existingAnti),
+              affinity: new Map(affinity),
+              anti: new Map(anti),
+            };
         relate(next, pod, terms, namespaceLabels, other, node, by);
         return filterOf(next);
       },

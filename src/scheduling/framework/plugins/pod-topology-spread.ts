@@ -37,8 +37,9 @@ const NO_LABEL = {
 /** Domain (a value of the topology key) → Pods that count there. */
 type Domains = ReadonlyMap<string, number>;
 
-function add(domains: Domains, domain: string, count: number): Domains {
-  return new Map(domains).set(domain, (domains.get(domain) ?? 0) + count);
+function add(domains: Domains, domain: string, count: number, isDiscarded: boolean): Domains {
+  const next = isDiscarded ? (domains as Map<string, number>) : new Map(domains);
+  return next.set(domain, (domains.get(domain) ?? 0) + count);
 }
 
 function countDomains(
@@ -98,14 +99,14 @@ function filterOf(
       }
       return null;
     },
-    changed: (other, { node }, by) => {
+    changed: (other, { node }, by, isDiscarded = false) => {
       const { namespace, labels } = other.pod.metadata;
       if (namespace !== pod.pod.metadata.namespace || node === null || !hasAllKeys(node, constraints))
         return filterOf(constraints, pod, domains);
       const changed = constraints.map((constraint, i) => {
         const counts = domains[i] as Domains;
         if (!matchesLabels(constraint.selector, labels) || !countsNode(constraint, pod, node)) return counts;
-        return add(counts, ownValue(node.metadata.labels, constraint.topologyKey) ?? '', by);
+        return add(counts, ownValue(node.metadata.labels, constraint.topologyKey) ?? '', by, isDiscarded);
       });
       return filterOf(constraints, pod, changed);
     },
