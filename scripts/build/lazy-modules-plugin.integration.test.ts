@@ -131,6 +131,18 @@ describe('code that nobody has loaded', () => {
   ];
   const LAST = typed(8, install('dns'));
 
+  test('is fetched in the middle of a preview', async () => {
+    const line =
+      'kubectl run second --image=registry.k8s.io/kube-scheduler:v1.36.3; sleep 15; kubectl logs second';
+    const action = { kind: 'kubectl', session: 't1', line } as const;
+    const { told, missed } = await play(await freshEngine('preview'), [
+      start([], 4 * SECOND),
+      { kind: 'preview', id: 2, atUs: 4 * SECOND, action, forInUs: 16 * SECOND },
+    ]);
+    expect(missed).toEqual(['preview kubeScheduler', 'preview createSchedulerInContainer']);
+    expect(JSON.stringify(told.at(-1))).toContain('Starting Kubernetes Scheduler');
+  });
+
   test('is fetched in the middle of an act, a trial, a run or a kept session, and the session is the same as with it', async () => {
     const commands: readonly Command[] = [
       start([], 4 * SECOND),

@@ -12,6 +12,10 @@ const SECOND = readFileSync(
   'utf8',
 );
 const COMMAND = 'command: [kube-scheduler, --config=/config/config.yaml]';
+const CONNECTION = 'clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}';
+/** Arguments for sed that add a hostPath volume to a static Pod. */
+const MOUNT =
+  "-e 's#volumeMounts:#&\\n    - {name: s, mountPath: /etc/s.yaml}#' -e 's#volumes:#&\\n  - {name: s, hostPath: {path: /etc/s.yaml}}#'";
 
 function cluster(preset?: string) {
   const hands = terminal(preset);
@@ -140,13 +144,9 @@ test('on kubeadm, --config needs a mounted, valid file that names the kubeconfig
   expect(logAfter(`sed -i 's#--leader-elect=true#--config=/etc/s.yaml#' ${manifest}`)).toContain(
     'open /etc/s.yaml: no such file',
   );
-  expect(
-    logAfter(
-      `sed -i -e 's#volumeMounts:#&\\n    - {name: s, mountPath: /etc/s.yaml}#' -e 's#volumes:#&\\n  - {name: s, hostPath: {path: /etc/s.yaml}}#' ${manifest}`,
-    ),
-  ).toContain('unknown field');
+  expect(logAfter(`sed -i ${MOUNT} ${manifest}`)).toContain('unknown field');
   expect(logAfter('sed -i s/profile/profiles/ /etc/s.yaml', 50)).toContain('ignores --kubeconfig');
-  type("echo 'clientConnection: {kubeconfig: /etc/kubernetes/scheduler.conf}' >> /etc/s.yaml", 150);
+  type(`echo '${CONNECTION}' >> /etc/s.yaml`, 150);
   deploy('usual', 'default-scheduler', 1);
   deploy('packed', PACKING_SCHEDULER, 1);
   expect([nodesUsedBy('usual'), nodesUsedBy('packed')]).toEqual([0, 0]);
@@ -154,4 +154,17 @@ test('on kubeadm, --config needs a mounted, valid file that names the kubeconfig
     `kubectl run huge --image=nginx --overrides='{"spec":{"schedulerName":"anywhere","resources":{"requests":{"cpu":"64"}}}}'`,
   );
   expect(type('kubectl get pod huge')).toContain('OutOfcpu');
+});
+
+test('on kubeadm, a copy of the static Pod is a second scheduler', () => {
+  const { type, wait, deploy, nodesUsedBy } = cluster('kubeadm-1+single-cp');
+  wait(10);
+  type('ssh cp-1');
+  type(`echo '${fileWith(`${CONNECTION}\nprofiles: [{schedulerName: second}]`)}' > /etc/s.yaml`);
+  const flags = ['--leader-elect=false', '--secure-port=10300', '--config=/etc/s.yaml'].join('\\n    - ');
+  const edits = `-e 's/name: kube-scheduler/name: second/' -e s/10259/10300/ -e 's#--leader-elect=true#${flags}#'`;
+  type(`cd /etc/kubernetes/manifests; sed ${edits} ${MOUNT} kube-scheduler.yaml > second.yaml; cd`, 30);
+  deploy('web', 'second');
+  expect(nodesUsedBy('web')).toBe(1);
+  expect(type('kubectl get pod -n kube-system second-cp-1')).toMatch(/1\/1 +Running +0/);
 });

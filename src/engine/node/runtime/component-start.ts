@@ -67,6 +67,16 @@ function containerFiles(
   return openFileSystem(createStore(seen));
 }
 
+/** Undefined until the machine's disk is in use. */
+export function mountedMachineFiles(
+  spec: CriContainerSpec,
+  state: RuntimeState,
+  context: Context,
+): FileSystem | undefined {
+  const disk = machineDiskOf(context, state.machine);
+  return disk && containerFiles(spec, disk, state);
+}
+
 const NAMES_A_FILE = /(?:-file|-cafile|-certfile|-keyfile|-certificate|-client-key|-config|^config)$/;
 const KUBECONFIG_FLAGS = ['kubeconfig', 'authentication-kubeconfig', 'authorization-kubeconfig'];
 

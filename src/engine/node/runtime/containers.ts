@@ -1,6 +1,6 @@
 import type { ComponentLaunch } from '../../wires/machine.ts';
 import { withCertificateExpiry } from './component-certificates.ts';
-import { componentProgram } from './component-start.ts';
+import { componentProgram, mountedMachineFiles } from './component-start.ts';
 import { kubeProxyProgram } from './kube-proxy-start.ts';
 import { mountedFiles } from './served-files.ts';
 import type { PartId } from '../../../protocol/ids.ts';
@@ -213,12 +213,10 @@ export function containerStarted(
     : proxyProgramOf(kubeProxy, record, state);
   const program =
     own === undefined
-      ? programOf(
-          state[CATALOGUE],
-          record.spec,
-          imageOfContainer(state, record),
-          startupEnvOf(state, record, files, context),
-        )
+      ? programOf(state[CATALOGUE], record.spec, imageOfContainer(state, record), {
+          ...startupEnvOf(state, record, files, context),
+          machineFiles: () => mountedMachineFiles(record.spec, state, context),
+        })
       : 'error' in own || component === undefined
         ? own
         : withCertificateExpiry(own, component, launchOf(state, record, context), context);

@@ -3,7 +3,6 @@ import { claimsOf } from '../../../../kube/api/service-account-token.ts';
 import { parseCertificate } from '../../../../kube/api/x509.ts';
 import { embeddedCertificate } from '../../../../kube/kubeadm/kubeconfig-file.ts';
 import { OPTION_FLAGS } from '../../../../scheduling/config/load.ts';
-import type { FileSystem } from '../../../os/files/file-system.ts';
 import { klogPrefix } from '../../../os/http-servers/http-text.ts';
 import { NO_CONFIGURATION, readKubeconfig } from '../../../os/kubeconfig-file.ts';
 import { fixedResponse, listen, stderr } from '../../../os/program-steps.ts';
@@ -30,9 +29,11 @@ function exits({ nowEpochSeconds }: Launch, { error, notice }: Failure): Program
 }
 
 /** Without a kubeconfig, it is the Pod's ServiceAccount. */
-function userOf(files: FileSystem, kubeconfig: string): string | Failure {
+function userOf(launch: Launch, kubeconfig: string): string | Failure {
+  const own = fileSystemOf(launch);
   if (kubeconfig === '')
-    return claimsOf(readIfThere(files, TOKEN_FILE) ?? '')?.sub ?? { error: NO_CONFIGURATION };
+    return claimsOf(readIfThere(own, TOKEN_FILE) ?? '')?.sub ?? { error: NO_CONFIGURATION };
+  const files = readIfThere(own, kubeconfig) ? own : (launch.machineFiles?.() ?? own);
   const found = readKubeconfig(files, kubeconfig);
   if ('error' in found) return found;
   const certificate = parseCertificate(embeddedCertificate(readIfThere(files, kubeconfig) ?? ''));
@@ -51,10 +52,10 @@ export function kubeScheduler(launch: Launch): Program {
     return exits(launch, {
       notice: "kube-scheduler is simulated only as a container's main process; start it with exec",
     });
-  const [flags, files] = [flagsOf(args), fileSystemOf(launch)];
-  const loaded = readSchedulerOptions(flags, files);
+  const flags = flagsOf(args);
+  const loaded = readSchedulerOptions(flags, fileSystemOf(launch));
   if ('error' in loaded) return exits(launch, loaded);
-  const user = userOf(files, loaded.kubeconfig);
+  const user = userOf(launch, loaded.kubeconfig);
   if (typeof user !== 'string') return exits(launch, user);
   const ignoredFlags = [...flags.keys()]
     .filter((flag) => !SIMULATED_FLAGS.has(flag))

@@ -15,6 +15,8 @@ import type { Program } from '../program.ts';
 
 export interface StartupEnv {
   readonly files: Files;
+  /** Its volumes with the files that the machine was installed with, such as kubeadm's, which `files` lacks. */
+  readonly machineFiles?: () => FileSystem | undefined;
   readonly hostname: string;
   /** As the manifest has it. */
   readonly imageName: string;
