@@ -2,11 +2,11 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
-import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { DrivenBrowser } from './driven-browser.ts';
+import { freePort } from './free-port.ts';
 import { findProgram } from './programs.ts';
 
 const HELP = `No WebKit here: WebKitWebDriver and Xvfb must be on the PATH. This helps:
@@ -66,15 +66,6 @@ export async function openWebKit(): Promise<DrivenBrowser> {
 
 async function stop(program: ChildProcess): Promise<void> {
   if (program.exitCode === null && program.signalCode === null && program.kill()) await once(program, 'exit');
-}
-
-/** The driver cannot be told to take any. */
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), 'close');
-  return port;
 }
 
 async function listening(driver: ChildProcess, root: string): Promise<void> {

@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { findKubeScheduler } from '../../../scripts/check/kube-scheduler.ts';
+import { findServerProgram } from '../../../scripts/check/server-programs.ts';
 import { IS_FULL_RUN } from '../../../src/base/testing/test-size.ts';
 import { type ApiServer, openApi } from '../../../src/host/node/api-server.ts';
 import { Cluster } from '../../../src/host/node/cluster.ts';
@@ -15,7 +15,7 @@ import type { Pod } from '../../../src/kube/types/pod.ts';
 
 const EXAMPLES = join(import.meta.dirname, '../../../docs/examples');
 const CORE = '/api/v1/namespaces/default';
-const SCHEDULER = IS_FULL_RUN ? findKubeScheduler() : undefined;
+const SCHEDULER = IS_FULL_RUN ? findServerProgram('kube-scheduler') : undefined;
 
 let cluster: Cluster;
 let api: ApiServer;
