@@ -1,5 +1,6 @@
 /** The KubeSchedulerConfiguration file, and its strict decoding. Models kube-scheduler/config/v1. */
 import { durationError } from '../../base/go/duration.ts';
+import { lookupTable } from '../../base/lookup.ts';
 import { isObject, type JsonObject } from '../../kube/json/value.ts';
 import { parseSchema, type Schema, schemaOf } from '../../kube/kinds/schema.ts';
 import { parseManifest } from '../../kube/manifest/manifest.ts';
@@ -45,7 +46,7 @@ const KIND = 'KubeSchedulerConfiguration';
 const TYPE_META = { apiVersion: 's', kind: 's' };
 
 /** In the notation of kube/kinds/schemas.json. */
-const FIELDS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+const FIELDS: Readonly<Record<string, Readonly<Record<string, string>>>> = lookupTable({
   'v1.KubeSchedulerConfiguration': {
     ...TYPE_META,
     parallelism: 'i',
@@ -121,7 +122,7 @@ const FIELDS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'v1.RequestedToCapacityRatioParam': { shape: '[]@v1.UtilizationShapePoint' },
   'v1.ResourceSpec': { name: 's', weight: 'l' },
   'v1.UtilizationShapePoint': { utilization: 'i', score: 'i' },
-};
+});
 
 function schemaNamed(name: string): Schema | undefined {
   const fields = FIELDS[name];
