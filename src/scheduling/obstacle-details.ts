@@ -168,11 +168,12 @@ function podAffinity(question: Question): Describe {
   const { required, requiredAnti } = question.pod.terms;
   const askAbout = (terms: Partial<AffinityTerms>) =>
     ask({ ...question, pod: { ...question.pod, terms: { ...NO_TERMS, ...terms } } });
-  const [checkTheirs, checkAnti] = [askAbout({}), askAbout({ requiredAnti })];
+  const checkTheirs = askAbout({});
+  const checkAnti = required.length === 0 ? undefined : askAbout({ requiredAnti });
   const [theirs, own] = [conflicts(question, true), conflicts(question, false)];
   const wanted = required.map((term): Detail => ({ kind: 'affinity', ...termFields(term) }));
   return (node, [reason]) => {
-    const [antiReason, theirReason] = [checkAnti(node)?.[0], checkTheirs(node)?.[0]];
+    const [antiReason, theirReason] = [checkAnti ? checkAnti(node)?.[0] : reason, checkTheirs(node)?.[0]];
     return [
       // Affinity is checked first, and one Pod must match all of its terms.
       ...(reason === antiReason ? [] : wanted),

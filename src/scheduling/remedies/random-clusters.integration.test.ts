@@ -19,27 +19,30 @@ const SEEDS = Array.from({ length: Number(process.env['REMEDY_SEEDS'] ?? 20) }, 
 
 const isSameApp = (a: Pod, b: Pod) => a.metadata.labels?.['app'] === b.metadata.labels?.['app'];
 
-function isCured(cluster: TestCluster, pod: Pod, kind: string, { after }: Remedy): boolean {
+function isCured(cluster: TestCluster, pod: Pod, kind: string, destinations: readonly string[]): boolean {
   const pods = cluster
     .snapshot()
     .objects.list<Pod>('pods')
     .map(({ object }) => object)
     .filter((one) => isPodActive(one) && isSameApp(one, pod));
   if (kind === 'DaemonSet' || kind === 'Pod')
-    return pods.some(({ spec }) => after.best.includes(spec.nodeName ?? ''));
+    return pods.some(({ spec }) => destinations.includes(spec.nodeName ?? ''));
   const successors = pods.filter((one) => kind !== 'StatefulSet' || keyOf(one) === keyOf(pod));
   return successors.length > 0 && successors.every(({ spec }) => spec.nodeName);
 }
 
 function checkRemedy(cluster: TestCluster, pod: Pod, kind: string, remedy: Remedy): void {
+  // Where Pending Pods compete, the order of the queue decides which of them gets which node.
+  const isContested = kind === 'Pod' && currentCluster(cluster.snapshot()).pending.length > 1;
+  const destinations = isContested ? remedy.after.nodes.map(({ name }) => name) : remedy.after.best;
   cluster.act(remedy.action);
   cluster.wait(20);
-  for (let round = 0; round < 8 && !isCured(cluster, pod, kind, remedy); round += 1) cluster.wait(5);
+  for (let round = 0; round < 8 && !isCured(cluster, pod, kind, destinations); round += 1) cluster.wait(5);
   const { exit, stderr } = cluster.snapshot().trace?.commands.at(-1) ?? {};
   const report = `${kind} ${keyOf(pod)}: ${remedy.id}\n${stderr?.join('\n')}`;
   expect(exit?.code, report).toBe(0);
   expect(remedy.after.best, report).not.toEqual([]);
-  expect(isCured(cluster, pod, kind, remedy), report).toBe(true);
+  expect(isCured(cluster, pod, kind, destinations), report).toBe(true);
 }
 
 const totals = { pods: 0, withRemedy: 0, remedies: 0 };

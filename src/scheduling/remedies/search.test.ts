@@ -28,6 +28,11 @@ test('remedies differ in kind, and each has its destination', () => {
   expect(summariesIn(...busy, pod('web', '1'))).toEqual([]);
 });
 
+test('a Pod that selects a tainted node keeps its selector first', () => {
+  const labels = { pool: 'gpu' };
+  expect(summariesIn(node('a'), node('b', tainted('gpu'), labels), pod('web', '1', { nodeSelector: labels }))[0]).toBe('tolerate → b');
+});
+
 test('a request is lowered to a round amount at which all replicas fit', () => {
   expect(linesIn(...busy, ...deployment('web', [pod('web-1', '2'), pod('web-2', '2')]))).toEqual([
     'kubectl set resources deployment web --requests=cpu=500m',

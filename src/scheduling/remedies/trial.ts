@@ -14,16 +14,16 @@ import { canBePlaced, fill } from '../capacity.ts';
 import {
   holdOf,
   infoOf,
-  nodeInfoOf,
+  nodeInfoOf, profileFor,
   type SchedulingCluster,
   sortedByName,
   withNodes,
   withoutPods,
 } from '../cluster.ts';
 import { admitted } from '../draft.ts';
+import { filterNode, preFilter } from '../framework/filtering.ts';
 import { type NodeInfo, withNode, withPod } from '../framework/node-info.ts';
 import { priorityOf } from '../framework/pod-info.ts';
-import { obstaclesOf } from '../obstacles.ts';
 import { hasSameController, templateOf } from '../owners.ts';
 import { editedSpec, editsPod, type Plan, settingOf } from './change.ts';
 import { withoutLabelKeyRequirements } from './manifest.ts';
@@ -141,11 +141,9 @@ class Placement {
 function inDeletionOrder(cluster: SchedulingCluster, old: readonly Pod[], pod: Pod): readonly Pod[] {
   const ready = old.filter(isPodReady);
   if (ready.length === 0) return old;
-  const usable = new Set(
-    obstaclesOf(withoutPods(cluster, old), pod)
-      .filter(({ obstacles }) => obstacles.length === 0)
-      .map(({ name }) => name),
-  );
+  const { snapshot } = withoutPods(cluster, old);
+  const { active } = preFilter(profileFor(cluster, pod).filters, infoOf(pod), snapshot);
+  const usable = new Set(snapshot.nodes.filter((node) => filterNode(active, infoOf(pod), node, undefined) === null).map(({ name }) => name));
   const ranked = [...groupBy(ready, ({ spec }) => spec.nodeName ?? '')].flatMap(([node, pods]) =>
     pods.map((one, i) => ({ one, rank: usable.has(node) ? i - pods.length : -old.length - 1 })),
   );
