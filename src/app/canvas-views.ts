@@ -17,3 +17,10 @@ export const OutageView = lazyView(async () => ({
 export const TerminationView = lazyView(async () => ({
   default: (await import('../ui/learn/case-studies/lost-requests/termination-view.tsx')).TerminationView,
 }));
+
+export const Composer = lazyView(async () => ({
+  default: (await import('../ui/scene/hands-on/submit/composer.tsx')).Composer,
+}));
+export const PendingView = lazyView(async () => ({
+  default: (await import('../ui/scene/hands-on/pending/pending-view.tsx')).PendingView,
+}));

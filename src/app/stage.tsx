@@ -5,6 +5,8 @@ import { useText } from '../ui/kit/i18n.ts';
 import { useIsBesideTerminal } from '../ui/kit/beside-terminal.ts';
 import { useIsPhone } from '../ui/kit/use-is-phone.ts';
 import { SelectionBar } from '../ui/panels/faults/selection-bar.tsx';
+import { isInspecting } from '../ui/session/close-card.ts';
+import { offersGestures } from '../ui/session/gesture.ts';
 import { usePermits, useSessionState, useTimeAttribute } from '../ui/session/hooks.ts';
 import { permits } from '../ui/session/permissions.ts';
 import { isPresentationLayout } from '../ui/session/presenting.ts';
@@ -15,6 +17,8 @@ import { DecisionView } from './decision-view.tsx';
 import { ErrorBoundary } from './error-boundary.tsx';
 import {
   ArchitectureView,
+  Composer,
+  PendingView,
   Exhibits,
   ObjectsView,
   OutageView,
@@ -47,12 +51,21 @@ const CompareRuntimesButton = lazy(async () => ({
   default: (await import('../ui/xray/runtimes/compare-runtimes-button.tsx')).CompareRuntimesButton,
 }));
 
+/** `submit`, or the key of a Pending Pod, while its view takes the cluster's place. */
+const openCardOf = (state: SessionState): string | null =>
+  offersGestures(state) && state.replay === null && state.xray === null
+    ? state.menu === 'submit'
+      ? 'submit'
+      : state.placing
+    : null;
+
 /**
  * The view switch gets a row of its own, or floats over the canvas: the scene needs all the height,
  * and the Objects and Architecture views put their toolbars in the same row.
  */
 function switchPlacementOf(state: SessionState, needsRow: boolean): 'row' | 'floating' | 'none' {
-  if (state.xray !== null || state.inside !== null || isPresentationLayout(state)) return 'none';
+  if ((state.xray ?? state.inside ?? openCardOf(state)) !== null || isPresentationLayout(state))
+    return 'none';
   if (state.view === 'architecture') return state.lesson === null ? 'floating' : 'row';
   if (state.overlay === 'lesson-maker') return 'none';
   const hasFreeCorner =
@@ -65,7 +78,7 @@ export function Stage() {
   const hasToolbar = useIsBesideTerminal();
   const isPhone = useIsPhone();
   const placement = useSessionState((state) => switchPlacementOf(state, isPhone || hasToolbar));
-  const shown = useSessionState((state) => state.inside ?? state.xray ?? state.view);
+  const shown = useSessionState((state) => state.inside ?? state.xray ?? openCardOf(state) ?? state.view);
   const box = useRef<HTMLElement>(null);
   useTimeAttribute(box);
   return (
@@ -129,8 +142,10 @@ function CurrentView() {
   const inside = useIsPodSceneSettled(isWaiting) || !isWaiting ? wanted : null;
   const view = useSessionState((state) => state.view);
   const exhibits = useSessionState(exhibitPlacementOf);
+  const card = useSessionState(openCardOf);
   if (exhibits === 'alone') return <Exhibits />;
   if (inside !== null) return <DecisionView pod={inside} />;
+  if (card !== null) return card === 'submit' ? <Composer /> : <PendingView pod={card} />;
   if (xray === null && view !== 'cluster') return view === 'objects' ? <ObjectsView /> : <ArchitectureView />;
   return (
     <>
@@ -161,7 +176,10 @@ const hasObservability = ({ world }: SessionState): boolean => /\+(?:prometheus|
 
 /** A presented lesson has its own use for a click on a card. */
 const offersSelectionBar = (state: SessionState): boolean =>
-  permits(state, 'faults') && state.xray === null && !(isPresentationLayout(state) && state.lesson !== null);
+  permits(state, 'faults') &&
+  isInspecting(state) &&
+  state.xray === null &&
+  !(isPresentationLayout(state) && state.lesson !== null);
 
 function ClusterView() {
   const isCovered = useSessionState(

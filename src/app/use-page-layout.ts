@@ -2,6 +2,7 @@
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { useIsPhone } from '../ui/kit/use-is-phone.ts';
+import { isInspecting } from '../ui/session/close-card.ts';
 import { useSessionState } from '../ui/session/hooks.ts';
 import { type PageLayout, pageLayoutOf } from './page-layout.ts';
 import { NARROW_BELOW_IN_PX } from './panel-layout.ts';
@@ -27,7 +28,7 @@ export function usePageLayout(): PageLayout {
 const DOUBLE_CLICK_IN_MS = 300;
 
 export function useHasSelection(): boolean {
-  const selected = useSessionState((state) => state.selection !== null);
+  const selected = useSessionState(isInspecting);
   const [settled, setSettled] = useState(selected);
   useEffect(() => {
     const timer = setTimeout(() => setSettled(selected), selected ? DOUBLE_CLICK_IN_MS : 0);

@@ -1,5 +1,6 @@
 /** Which tabs the panels offer, and which ones are in front. */
 import { useEffect } from 'react';
+import { isInspecting } from '../ui/session/close-card.ts';
 import { useAtPlayhead, useFaults, useSession, useSessionState } from '../ui/session/hooks.ts';
 import { openPanel } from '../ui/session/open-terminal.ts';
 import type { BottomTab } from '../ui/session/state.ts';
@@ -80,7 +81,7 @@ export function useTraceTab(isWanted: boolean): void {
 /** Where the inspector is a tab, it is in front while something is selected. */
 export function useInspectorTab(isTab: boolean): void {
   const session = useSession();
-  const selected = useSessionState((state) => state.selection !== null);
+  const selected = useSessionState(isInspecting);
   useEffect(() => {
     if (!isTab || !selected) return;
     const { bottomTab, isTerminalFolded } = session.state;

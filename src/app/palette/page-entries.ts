@@ -10,7 +10,7 @@ import { openPanel } from '../../ui/session/open-terminal.ts';
 import type { PageCommand } from '../../ui/panels/commands/commands.ts';
 import { presetVariantsOf } from '../../ui/panels/presets/choices.ts';
 import { addOnTextCode, installablesOf } from '../../ui/panels/presets/installable.ts';
-import { nextMachineName } from '../../ui/panels/presets/node-machines.ts';
+import { nextMachineName } from '../../ui/widgets/objects/node-machines.ts';
 import { type Localized, TRANSLATORS } from '../../ui/search/search-index.ts';
 import { runTypedCommand } from '../../ui/panels/terminal/run-typed-command.ts';
 import type { Entry } from './entry.ts';

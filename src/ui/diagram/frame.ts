@@ -3,8 +3,8 @@ import type { Point, Rect, Size } from './geometry.ts';
 import type { Font } from './measure-text.ts';
 
 export interface Surface {
-  /** `paper` has a folded corner, `tag` a pointed left end, and `disk` is a cylinder. */
-  readonly kind: 'rect' | 'paper' | 'tag' | 'disk';
+  /** `paper` has a folded corner, `tag` a pointed left end, `ticket` notched ends, and `disk` is a cylinder. */
+  readonly kind: 'rect' | 'paper' | 'tag' | 'ticket' | 'disk';
   readonly fill: string;
   readonly stroke?: string;
   readonly strokeWidth?: number;
@@ -36,6 +36,7 @@ export type Paint =
       readonly colours: readonly string[];
     }
   | ({ readonly kind: 'text'; readonly text: string } & TextStyle)
+  | { readonly kind: 'barrier'; readonly shape: 'fence' | 'rope' | 'waves'; readonly colour: string }
   | { readonly kind: 'icon'; readonly name: string; readonly colour: string }
   /** During a motion, its arc goes from `start` to `share` of the circle. */
   | { readonly kind: 'ring'; readonly start: number; readonly share: number; readonly colour: string };

@@ -14,7 +14,7 @@ interface PopoverProps {
   readonly children: ReactNode;
 }
 
-function focusItself(event: Event): void {
+export function focusItself(event: Event): void {
   event.preventDefault();
   if (event.target instanceof HTMLElement) event.target.focus();
 }

@@ -1,8 +1,8 @@
 /** Invisible HTML controls over what the frame has drawn: the nodes for a guess, and What if's slider and switches. */
-import type { CSSProperties } from 'react';
 import type { Frame } from '../diagram/frame.ts';
 import { useText } from '../kit/i18n.ts';
 import { milliCpuToCores } from '../narration/decision/captions.ts';
+import { placeIn } from './hands-on/controls/box-view.tsx';
 import type { DecisionView } from './stage/close-up-pose.ts';
 import type { NodeView } from './stage/pose.ts';
 import { nodeId } from './stage/shapes/node.ts';
@@ -12,11 +12,6 @@ import type { WhatIf } from './use-what-if.ts';
 import css from './scene.module.css';
 
 const STEP_IN_MILLI_CPU = 100;
-
-function placeIn({ items }: Frame, id: string): CSSProperties | undefined {
-  const at = items.find((item) => item.id === id)?.rect;
-  return at && { left: at.x, top: at.y, width: at.width, height: at.height };
-}
 
 interface GuessProps {
   readonly frame: Frame;

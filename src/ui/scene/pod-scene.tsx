@@ -1,11 +1,12 @@
 /** Plays a Pod's path on the stage, with a guess and What if. It leaves out the whole cluster's code, to load quickly. */
 import { ReactFlowProvider } from '@xyflow/react';
 import { ChevronLeft, type LucideIcon, Table2 } from 'lucide-react';
-import { type ReactNode, type RefObject, useLayoutEffect, useMemo } from 'react';
+import { type ReactNode, type RefObject, useLayoutEffect, useMemo, Suspense } from 'react';
 import { viewportFor } from '../diagram/camera.ts';
 import type { Size } from '../diagram/geometry.ts';
 import { Button, IconButton } from '../kit/button.tsx';
 import { useText } from '../kit/i18n.ts';
+import { lazyView } from '../kit/lazy-view.ts';
 import { useSize } from '../kit/resize.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../session/hooks.ts';
 import type { Session } from '../session/session.ts';
@@ -21,10 +22,15 @@ import { replayFrameOf } from './stage/layout/layout.ts';
 import { motionFrames } from './stage/layout/motion-frames.ts';
 import { ROOMY_FROM_WIDTH } from './stage/layout/places.ts';
 import { lazy } from './stage/lazy.ts';
+import { needsRemedy } from './stage/motions/schedule.ts';
 import { type PodStep, PodStory } from './stage/story/pod-story.ts';
 import type { StageStep } from './stage/story/stage-step.ts';
 import { useWhatIf } from './use-what-if.ts';
 import css from './scene.module.css';
+
+const PendingView = lazyView(async () => ({
+  default: (await import('./hands-on/pending/pending-view.tsx')).PendingView,
+}));
 
 /** Opened at the very start of a motion, the scene holds the step before, so that Next plays that motion. */
 function holdBeforeMotion({ playhead, storySteps }: Session): void {
@@ -130,6 +136,10 @@ function usePodStep(pod: string): PodStep | undefined {
   return step;
 }
 
+/** More obstacles would not help a Pod that fits nowhere, so its What if tries remedies. */
+const asksForRemedy = (step: PodStep | undefined): boolean =>
+  step?.motion.kind === 'whatIf' && needsRemedy(step.motion.attempt?.decision);
+
 export function PodScene({ pod, guess, onGuess, onDetails, loading }: PodSceneProps) {
   const t = useText();
   const session = useSession();
@@ -146,21 +156,33 @@ export function PodScene({ pod, guess, onGuess, onDetails, loading }: PodScenePr
         {label}
       </Button>
     );
+  const buttons = (
+    <>
+      {hasMap && button(ChevronLeft, t('decision.map'), () => session.set({ inside: null }))}
+      {(hasMap || step?.motion.attempt) && button(Table2, t('scene.details'), onDetails)}
+    </>
+  );
+  const isUnschedulable = asksForRemedy(step);
   return (
     <section className={css.scene} aria-label={t('scene.title', { name })} data-motion={step?.motion.kind}>
       <div className={css.buttons} data-place={isNarrow ? (hasMap ? 'above' : 'right') : 'left'}>
-        {hasMap && button(ChevronLeft, t('decision.map'), () => session.set({ inside: null }))}
-        {(hasMap || step?.motion.attempt) && button(Table2, t('scene.details'), onDetails)}
+        {!isUnschedulable && buttons}
       </div>
       <div ref={ref} className={css.canvas}>
-        {step === undefined
-          ? (loading ?? <p className={css.empty}>{t('scene.empty', { name })}</p>)
-          : size.width > 0 &&
-            size.height > 0 && (
-              <ReactFlowProvider>
-                <StepCanvas root={ref} screen={size} {...{ step, guess, onGuess }} />
-              </ReactFlowProvider>
-            )}
+        {step === undefined ? (
+          (loading ?? <p className={css.empty}>{t('scene.empty', { name })}</p>)
+        ) : isUnschedulable ? (
+          <Suspense fallback={null}>
+            <PendingView pod={pod} whatIf={buttons} />
+          </Suspense>
+        ) : (
+          size.width > 0 &&
+          size.height > 0 && (
+            <ReactFlowProvider>
+              <StepCanvas root={ref} screen={size} {...{ step, guess, onGuess }} />
+            </ReactFlowProvider>
+          )
+        )}
       </div>
     </section>
   );

@@ -1,9 +1,15 @@
 import type { Session } from './session.ts';
+import type { SessionState } from './state.ts';
 
 /** Closes the open menu on the canvas, or else Why Pending. Returns false if neither is open. */
 export function closeCard(session: Session): boolean {
   const { menu, placing } = session.state;
   if (menu === null && placing === null) return false;
+  if (menu === session.state.selection?.id) session.select(null);
   session.set({ preview: null, menu: null, placing: menu === null ? null : placing });
   return true;
 }
+
+/** While its menu is open, the selection has no inspector. */
+export const isInspecting = ({ selection, menu }: SessionState): boolean =>
+  selection !== null && selection.id !== menu;

@@ -5,7 +5,7 @@ import type { RosterEntry } from '../../../protocol/update.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { isLegacyPreset } from '../../storage/worlds.ts';
 import { presetChoiceOf } from './choices.ts';
-import { nodeMachines } from './node-machines.ts';
+import { nodeMachines } from '../../widgets/objects/node-machines.ts';
 
 /** Nearly every cluster has these, so they would only make the name longer. */
 const UNNAMED: ReadonlySet<AddOnName> = new Set(['dns', 'metrics', 'fast-metrics']);

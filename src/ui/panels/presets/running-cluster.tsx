@@ -5,7 +5,7 @@ import { useText } from '../../kit/i18n.ts';
 import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
 import { useObjects, useSession, useSessionState } from '../../session/hooks.ts';
 import { installablesOf } from './installable.ts';
-import { nextMachineName, nodeMachines } from './node-machines.ts';
+import { nextMachineName, nodeMachines } from '../../widgets/objects/node-machines.ts';
 import css from './presets.module.css';
 
 /** What can be added to the cluster that is open and taken from it while it runs: each is an act like any other, and can be undone. */

@@ -11,7 +11,12 @@ import { nodeEntryPointsAt } from '../../trace/traffic/services.ts';
 import { ResponseCounts } from './response-counts.tsx';
 import { startTraffic, type ConnectionMode, type RequestRate, REQUEST_RATES, stopTraffic } from './send.ts';
 import css from './traffic.module.css';
-import { entryPointFor, type ExternalAccess, externalAccessTo, trafficTargetsAt } from './external-access.ts';
+import {
+  entryPointFor,
+  type ExternalAccess,
+  externalAccessTo,
+  trafficTargetsAt,
+} from '../../scene/cluster/model/external-access.ts';
 import { TrafficVerdict } from './traffic-verdict.tsx';
 
 /** Chooses the target and rate of external requests, and shows the responses. */

@@ -1,13 +1,14 @@
 /** What a pose adds while it follows one Pod: the nodes' tracks, the scheduler's view, or the Pod's open node. */
 
 import type { Emphasis } from './cluster-pose.ts';
-import type { Field, NodeView, Note, Place, PodState, PodView } from './pose.ts';
+import type { Field, NodeView, Note, Place, PodState, PodView, Barrier } from './pose.ts';
 
 /** A Pod, or several that are counted. Shares and lengths are fractions of the longest track. */
 export interface TrackBlock {
   readonly key: string;
   readonly name: string;
   readonly note: string;
+  /** Empty if it cannot be selected. */
   readonly label: string;
   readonly colour: string;
   readonly share: number;
@@ -22,6 +23,8 @@ export interface Track {
   readonly blocks: readonly TrackBlock[];
   /** The share that the followed Pod needs. */
   readonly request: number;
+  /** It covers only the free part: the Pods that run there stay. */
+  readonly barrier?: Barrier | undefined;
 }
 
 export interface TrackedNode extends NodeView {
@@ -61,8 +64,7 @@ export interface Candidate {
   readonly detail: string;
   /** The user's plugin failed to score it. */
   readonly error?: Note;
-  /** A taint's effect, or the word for a cordon. */
-  readonly barrier: string | undefined;
+  readonly barrier: Barrier | undefined;
   /** One for each plugin, once the node has been scored. */
   readonly points: readonly { readonly value: number; readonly text: string }[];
   readonly victims: readonly TrackBlock[];

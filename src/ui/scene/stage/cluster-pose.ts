@@ -5,7 +5,7 @@ import type { BalancerTarget } from '../cluster/model/cloud-balancer.ts';
 import type { LogCell } from '../cluster/model/log-view.ts';
 import type { TopicPlan } from '../cluster/model/topic.ts';
 import type { Target } from '../../diagram/frame.ts';
-import type { AppView, Gate, Note, PodView, RecordView } from './pose.ts';
+import type { AppView, Gate, Note, PodView, RecordView, Barrier, Mark } from './pose.ts';
 import type { IconName } from './shapes/icons.ts';
 
 /** A `subject` is what the step is about. Beside one, the other things are `muted`. */
@@ -92,6 +92,9 @@ export interface NamedPod extends PodView {
   readonly label: string;
   readonly keys: readonly string[];
   readonly isMuted: boolean;
+  readonly milliCpu?: number;
+  /** It would exist after the gesture that the user points at. */
+  readonly isPreview?: boolean;
   readonly sandbox?: SandboxView | undefined;
 }
 
@@ -113,7 +116,25 @@ export interface Fact extends Note {
   readonly share?: number;
 }
 
+/** A node as a place for new Pods. Amounts are in milli-CPU. */
+export interface Capacity {
+  readonly allocatable: number;
+  readonly largest: number;
+  /** Requested by Pods that are not drawn. */
+  readonly hidden: number;
+  /** Some Pod in the cluster requests enough for a track to be worth its room. */
+  readonly isSized: boolean;
+  readonly free: string;
+  /** Those of the node's notes that are not marks. */
+  readonly notes: readonly Note[];
+  readonly marks: readonly Mark[];
+  readonly barrier: Barrier | undefined;
+  /** What a gesture would do here. */
+  readonly remark?: Note | undefined;
+}
+
 export interface MachineView {
+  readonly capacity?: Capacity | undefined;
   readonly name: string;
   readonly target: Target;
   readonly emphasis: Emphasis;
@@ -170,6 +191,8 @@ export interface ClusterPose {
   readonly isDirected: boolean;
   /** The step asks to click a card, and puts a badge on each card's corner. */
   readonly hasBadges: boolean;
+  /** The layout keeps `SLOTS` free for the page's controls. */
+  readonly hasSlots: boolean;
   readonly planeTitle: string;
   readonly clients: readonly ClientView[];
   readonly etcd: EtcdView;
@@ -184,3 +207,10 @@ export interface ClusterPose {
   readonly arrows: readonly (readonly [from: string, to: string])[];
   readonly topic: TopicPlan | undefined;
 }
+
+export const SLOTS = {
+  submit: 'slot:submit',
+  scheduler: 'slot:scheduler',
+  addNode: 'slot:add-node',
+  hint: 'slot:hint',
+} as const;

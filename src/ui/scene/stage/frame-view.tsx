@@ -7,6 +7,7 @@ import { bottomOf, centreOf, type Rect } from '../../diagram/geometry.ts';
 import { routeThrough } from '../../diagram/route.ts';
 import { simplified } from '../../diagram/wiring.ts';
 import { subjectAttribute } from '../../kit/subject.ts';
+import { BARRIER_VIEWS } from './barrier-view.tsx';
 import { type IconName, ICONS } from './shapes/icons.ts';
 
 const HATCH_STEP = 11;
@@ -50,6 +51,15 @@ function SurfaceView({ paint, rect }: { readonly paint: Surface; readonly rect: 
     );
   if (kind === 'tag')
     return <path d={`M${x} ${y + height / 2}L${x + 10} ${y}H${x + width}v${height}H${x + 10}z`} {...look} />;
+  if (kind === 'ticket') {
+    const side = height / 2 - 4;
+    return (
+      <path
+        d={`M${x} ${y}h${width}v${side}a4 4 0 0 0 0 8v${side}h${-width}v${-side}a4 4 0 0 0 0 -8z`}
+        {...look}
+      />
+    );
+  }
   if (kind === 'disk') {
     const rim = height / 8;
     const arc = (way: 1 | -1) => `a${width / 2} ${rim} 0 0 1 ${way * width} 0`;
@@ -122,6 +132,10 @@ function PaintView({ paint, rect }: { readonly paint: Paint; readonly rect: Rect
         fill={paint.colour}
       />
     );
+  }
+  if (paint.kind === 'barrier') {
+    const View = BARRIER_VIEWS[paint.shape];
+    return <View rect={rect} colour={paint.colour} />;
   }
   if (paint.kind === 'dots') return <DotsView paint={paint} rect={rect} />;
   if (paint.kind !== 'ring') return <SurfaceView paint={paint} rect={rect} />;

@@ -7,7 +7,16 @@ export type Tone = 'plain' | 'good' | 'warning' | 'bad';
 export interface Note {
   readonly text: string;
   readonly tone: Tone;
-  readonly icon?: 'lock' | 'barrier' | 'fault';
+  readonly icon?: 'lock' | 'barrier' | 'fault' | 'volume';
+}
+
+/** A taint is a fence, and a cordon a rope. */
+export type Barrier = 'fence' | 'rope';
+
+export interface Mark {
+  readonly kind: 'label' | 'taint' | 'cordon';
+  readonly text: string;
+  readonly state: 'set' | 'missing' | 'preview';
 }
 
 export interface Field {

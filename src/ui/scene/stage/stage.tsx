@@ -17,6 +17,9 @@ import { useTopology } from '../cluster/input/use-topology.ts';
 import { ZoomControls } from '../cluster/input/zoom-controls.tsx';
 import { TOPICS } from '../cluster/topics.ts';
 import { usePreviousCamera } from '../handover.ts';
+import { HandsOnLayer, useControlsPlacement } from '../hands-on/layer.tsx';
+import { useOutcome } from '../hands-on/preview/use-outcome.ts';
+import { SlotControls } from '../hands-on/submit/scene-controls.tsx';
 import { FlowCanvas, NO_SIZE, sizeOfRect } from './canvas/flow-canvas.tsx';
 import type { FrameActions } from './canvas/interactive-frame.tsx';
 import { Picture } from './canvas/picture.tsx';
@@ -107,18 +110,22 @@ function Flow({
   const topology = useTopology();
   const isNarrow = arrangementOf(screen) === 'stacked';
   const story = useStory(topology, isNarrow, TOPICS);
-  const room = useRoom(root, screen, isStill, useHasButtons(!isStill && !isCompared && !isNarrow));
+  const canAct = !isStill && !isFixed;
+  const { controls, area } = useControlsPlacement(screen, canAct);
+  const outcome = useOutcome(controls !== 'none');
+  const room = useRoom(root, area, isStill, useHasButtons(!isStill && !isCompared && !isNarrow));
   // A camera that only glides into place opens nothing.
   const [isMoved, setIsMoved] = useState(false);
   const zoomStep = useStore(({ transform }) => (isMoved ? zoomStepOf(transform[2] / room.zoom) : 1));
   const [expanded, setExpanded] = useState<readonly string[]>([]);
-  const viewing = useViewing(zoomStep, expanded);
+  const viewing = useViewing(zoomStep, expanded, controls);
   const shown = useScene({
     root,
     topology,
     story,
     room,
     viewing,
+    outcome,
     isStill,
     isFixed,
     detailZoom: detailZoomOf(zoomStep, topology.machines.length),
@@ -149,9 +156,16 @@ function Flow({
   const visible = useStore((flow) => nearScreen(flow, zoom), shallow);
   return (
     <>
-      <FlowCanvas {...{ fitted, camera }} size={shown.canvas}>
+      <FlowCanvas
+        {...{ fitted, camera }}
+        size={shown.canvas}
+        controls={
+          controls === 'slots' && shown.scene && <SlotControls frame={shown.scene.frame} zoom={zoom} />
+        }
+      >
         <Picture {...{ shown, story, isNarrow, actions, visible, onSelectedAt }} />
       </FlowCanvas>
+      {canAct && <HandsOnLayer {...{ viewing, outcome, screen }} />}
       {camera.isMoved && shown.cards.cards.size > 0 && <Minimap layout={shown.cards} extent={extent} />}
       {!isStill && !isCompared && <Controls {...{ shown, camera, isFixed }} />}
     </>

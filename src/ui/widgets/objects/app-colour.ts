@@ -50,7 +50,7 @@ class Palette {
     if (!isWorkload(object) || isSystemObject(object) || object.metadata.namespace === EXTENSIONS_NAMESPACE)
       return;
     const { id, namespace } = appOf(object);
-    const colour = this.#colourOfApp.get(id) ?? chosenColourOf(object) ?? this.#nextColour();
+    const colour = this.#colourOfApp.get(id) ?? chosenColourOf(object) ?? this.nextColour();
     this.#colourOfApp.set(id, colour);
     this.#inUse.set(key, colour);
     const { name = '' } = object.metadata;
@@ -61,7 +61,7 @@ class Palette {
   }
 
   /** A colour that was never used, or else the next in turn, skipping those of existing apps while any is free. */
-  #nextColour(): number {
+  nextColour(): number {
     const used = new Set(this.#colourOfApp.values());
     for (let colour = 0; colour < COLOUR_COUNT; colour += 1) if (!used.has(colour)) return colour;
     const taken = new Set(this.#inUse.values());
@@ -88,6 +88,20 @@ export function appColoursOf(trace: TraceWindow): AppColours {
   palette.read(trace);
   return palette.colours;
 }
+
+/** The colour that the next new app will get. */
+export function nextAppColour(trace: TraceWindow): string {
+  appColoursOf(trace);
+  return `var(--app-${(palettes.get(trace)?.nextColour() ?? 0) + 1})`;
+}
+
+/** For a preview, in which an unknown app is a new one. */
+export const futureColoursOf =
+  (trace: TraceWindow): AppColours =>
+  (app) => {
+    const colour = appColoursOf(trace)(app);
+    return colour === 'var(--t3)' ? nextAppColour(trace) : colour;
+  };
 
 /** The colour of the workload or Pod with this name, if there is one. */
 export function colourOfName(trace: TraceWindow, name: string): string | undefined {

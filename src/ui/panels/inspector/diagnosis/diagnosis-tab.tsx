@@ -3,6 +3,7 @@ import type { Chain } from '../../../../diagnosis/chain.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { type GlyphStatus, StatusShape } from '../../../kit/status-glyph.tsx';
 import { SegmentedControl } from '../../../kit/tabs.tsx';
+import { WhyPendingButton } from '../../../scene/hands-on/pending/why-pending-button.tsx';
 import { useSession } from '../../../session/hooks.ts';
 import { CodeText } from '../../../widgets/diagnosis/code-text.tsx';
 import { diagnosisStoreOf } from '../../../widgets/diagnosis/diagnosis-store.ts';
@@ -63,6 +64,11 @@ export function DiagnosisTab({ subject, chains, isObject, progress }: DiagnosisT
                 />
               </div>
             )}
+            <div className={css.causes}>
+              <WhyPendingButton
+                pod={chain.links.findLast((link) => link.subject.startsWith('pods/'))?.subject ?? ''}
+              />
+            </div>
             <ChainView chain={chain} selected={subject} onSelect={follow} />
           </>
         )}

@@ -3,6 +3,7 @@ import type { MouseEvent } from 'react';
 import { highlightHandlers } from '../../../session/highlight.ts';
 import type { Session } from '../../../session/session.ts';
 import type { Selection } from '../../../session/state.ts';
+import { selectOnScene } from '../../hands-on/menus/open-menu.ts';
 
 /** The part whose inside view belongs to a component, a node or an add-on's Pod. */
 function insidePartOf(session: Session, { kind, id }: Selection): string | undefined {
@@ -22,7 +23,7 @@ export function pointerHandlers(session: Session, selection: Selection, menu: Se
     onClick: (event: MouseEvent) => {
       event.stopPropagation();
       const xray = session.state.xray === null ? undefined : insidePartOf(session, selection);
-      if (xray === undefined) session.select(selection);
+      if (xray === undefined) selectOnScene(session, selection);
       else if (xray !== session.state.xray)
         session.set({ xray, xrayView: '', xrayAbout: '', selection: null });
     },

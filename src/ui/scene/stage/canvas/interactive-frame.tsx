@@ -6,6 +6,7 @@ import { overlaps, type Rect } from '../../../diagram/geometry.ts';
 import { useSession } from '../../../session/hooks.ts';
 import { showTrafficDiagnosis } from '../../../widgets/diagnosis/use-traffic-diagnosis.ts';
 import type { Pair } from '../../cluster/model/severed.ts';
+import { selectOnScene } from '../../hands-on/menus/open-menu.ts';
 import { ItemView, Painted, WireView } from '../frame-view.tsx';
 import { type LinkKind, LinkWire } from './link-wire.tsx';
 import { PartTarget, Target } from './target.tsx';
@@ -69,7 +70,7 @@ function Button({ target, actions, ...shape }: ButtonProps) {
         <Target
           {...own}
           selection={{ kind, id }}
-          onClick={() => session.select({ kind, id: nextPod(target, session.state.selection?.id) })}
+          onClick={() => selectOnScene(session, { kind, id: nextPod(target, session.state.selection?.id) })}
         />
       );
     case 'record':

@@ -1,14 +1,17 @@
 /** Lays out what the playhead shows: a step of a replay, or else the whole cluster. */
 import { type RefObject, useCallback, useMemo } from 'react';
+import type { ActionOutcome } from '../../../../protocol/preview.ts';
 import { offsetBy, type PlacedCards } from '../../../diagram/card-offsets.ts';
 import { boundsOf, inflate, type Rect, scaled } from '../../../diagram/geometry.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { useAtPlayhead, useSession, useSessionState, useStoryStep } from '../../../session/hooks.ts';
+import { futureColoursOf } from '../../../widgets/objects/app-colour.ts';
 import { useCardMoves } from '../../cluster/input/use-card-moves.ts';
 import type { Story } from '../../cluster/input/use-story.ts';
 import { FlightPlan } from '../../cluster/model/flights.ts';
 import type { StepCards } from '../../cluster/model/story-frame.ts';
 import { isNodeCard, type Topology } from '../../cluster/model/topology.ts';
+import { withOutcome } from '../../hands-on/preview/outcome.ts';
 import { type ClusterFrame, clusterFrameOf, placesFor } from '../layout/cluster-layout.ts';
 import type { Canvas, Placed } from '../layout/cluster-places.ts';
 import { replayFrameOf } from '../layout/layout.ts';
@@ -48,6 +51,8 @@ interface SceneSettings {
   readonly room: Room;
   readonly viewing: Viewing;
   readonly detailZoom: number;
+  /** Of the gesture that the user points at. */
+  readonly outcome: ActionOutcome | null;
   readonly isStill: boolean;
   readonly isFixed: boolean;
 }
@@ -76,6 +81,7 @@ export function useScene({
   story,
   room,
   viewing,
+  outcome,
   detailZoom,
   isStill,
   isFixed,
@@ -111,7 +117,11 @@ export function useScene({
     (us: number) => reader(us, viewing, focus, playhead.playing ? flights?.at(us) : []),
     [reader, viewing, focus, playhead, flights],
   );
-  const pose = useClusterPose(step ? undefined : read, isStill);
+  const actual = useClusterPose(step ? undefined : read, isStill);
+  const pose = useMemo(
+    () => (actual && outcome ? withOutcome(actual, outcome, t, futureColoursOf(trace)) : actual),
+    [actual, outcome, t, trace],
+  );
   const zoom = pose === undefined || pose.topic ? 1 : detailZoom;
   const canvas = useStable({ ...room.canvasOf(told), zoom });
   const placed = useMemo(() => pose && placesFor(pose, canvas), [pose, canvas]);

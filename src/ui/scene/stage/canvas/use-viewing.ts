@@ -32,12 +32,18 @@ const usePodKeys = (select: (state: SessionState) => readonly string[]): readonl
     .split(' ')
     .filter(Boolean);
 
-export function useViewing(zoomStep: number, expanded: readonly string[]): Viewing {
+export function useViewing(
+  zoomStep: number,
+  expanded: readonly string[],
+  controls: Viewing['controls'],
+): Viewing {
   const t = useText();
   const claim = useTrafficDiagnosis().chain?.links.at(-1)?.claim;
   const [canFold, isBeside] = [useCanFoldSystem(), useIsBesideTerminal()];
   return useStable({
     expanded,
+    controls,
+    menu: useSessionState(({ menu, selection }) => (menu === selection?.id ? menu : '')),
     isLive: useSessionState(({ pace }) => pace === 'live'),
     // Components also open whenever single messages can be followed.
     isOpen:
@@ -47,9 +53,10 @@ export function useViewing(zoomStep: number, expanded: readonly string[]): Viewi
     showsContainers: zoomStep >= CONTAINERS_ZOOM,
     systemPods: useSessionState(({ showSystem }) => (canFold ? (showSystem ? 'shown' : 'folded') : 'always')),
     podFilter: useSessionState(({ podFilter }) => podFilter ?? ''),
-    selected: usePodKeys(({ selection, selectedPods }) => [
+    selected: usePodKeys(({ selection, selectedPods, menu }) => [
       mapElementOf(selection?.id ?? ''),
-      ...selectedPods,
+      // Opening a node's menu must not unfold its system Pods.
+      ...(menu === selection?.id ? [] : selectedPods),
     ]),
     revealed: usePodKeys(({ highlight }) => highlight.filter((key) => !key.startsWith('pods/default/'))),
     selectedHop: useSessionState(({ selection }) => (selection?.kind === 'hop' ? Number(selection.id) : 0)),

@@ -21,7 +21,7 @@ export interface ClusterFrame {
 }
 
 export const placesFor = (pose: ClusterPose, canvas: Canvas): Placed | PlacedTopic =>
-  pose.topic ? placeTopic(pose, pose.topic, canvas) : placeCluster(pose, canvas);
+  pose.topic ? placeTopic({ ...pose, hasSlots: false }, pose.topic, canvas) : placeCluster(pose, canvas);
 
 function moved(items: readonly Item[], offsets: CardOffsets): readonly Item[] {
   const inherited = new Map<string, Point | undefined>();

@@ -5,10 +5,16 @@ import type { Item } from '../../../diagram/frame.ts';
 import { bottomOf, centreOf, clamp, rect, type Rect, rightOf, type Size } from '../../../diagram/geometry.ts';
 import { cheapest } from '../../../diagram/wiring.ts';
 import { CONTROL_PLANE } from '../../cluster/model/subjects.ts';
-import type { CardView, ClusterPose, Emphasis } from '../cluster-pose.ts';
+import { type CardView, type ClusterPose, type Emphasis, SLOTS } from '../cluster-pose.ts';
 import { LARGE, MEDIUM, type Scale, SMALL, word } from '../shapes/basics.ts';
 import { type CardStyle, TRAY_SURFACE } from '../shapes/card.ts';
-import { apiserverCard, clientCard, controllersCard, schedulerCard } from '../shapes/control-plane-cards.ts';
+import {
+  apiserverCard,
+  clientCard,
+  controllersCard,
+  schedulerCard,
+  submitCard,
+} from '../shapes/control-plane-cards.ts';
 import { etcdCard } from '../shapes/etcd-card.ts';
 import { NODE_CARD_MIN } from '../shapes/node-card.ts';
 import { trafficBox } from '../shapes/traffic.ts';
@@ -37,7 +43,7 @@ const GUTTER = { wide: 52, compact: 38, stacked: 26 } as const;
 const BUTTONS_WIDTH = 52;
 /** Its three rows of low cards, without the gaps. */
 const PLANE_HEIGHT_MIN = 114;
-const CLIENTS_WIDTH = { usual: 140, subject: 210 } as const;
+const CLIENTS_WIDTH = { usual: 140, subject: 210, submit: 200 } as const;
 const TRAFFIC = { width: 184, lowWidth: 150, lane: 40, lowLane: 20 } as const;
 const NODES_WIDTH_MIN = { usual: 150, subject: 290 } as const;
 
@@ -46,9 +52,9 @@ export const arrangementOf = ({ width, height }: Size): Arrangement =>
 
 const isSubject = ({ emphasis }: { readonly emphasis: Emphasis }): boolean => emphasis === 'subject';
 
-function lowerRow({ controllers, scheduler, isDirected }: ClusterPose, style: CardStyle): Box {
+function lowerRow({ controllers, scheduler, isDirected, hasSlots }: ClusterPose, style: CardStyle): Box {
   const total = style.width - 8;
-  const usual = total * 0.58;
+  const usual = total * (hasSlots ? 0.52 : 0.58);
   const wanted = isSubject(controllers)
     ? Math.max(usual, 275)
     : Math.min(usual, total - (scheduler.replicas.length > 0 ? 290 : 200));
@@ -57,7 +63,7 @@ function lowerRow({ controllers, scheduler, isDirected }: ClusterPose, style: Ca
   return row(
     { id: 'lower', gap: 8, align: 'stretch', height: style.isLow ? 0 : style.scale.subject + 82 },
     controllersCard(controllers, { ...style, isEnlarged: isUneven, width }),
-    schedulerCard(scheduler, { ...style, width: total - width }),
+    schedulerCard(scheduler, { ...style, width: total - width, hasSlot: hasSlots }),
   );
 }
 
@@ -185,6 +191,23 @@ function stackedBox(pose: ClusterPose, { width, height }: Size, attempt: Attempt
   );
 }
 
+/** With slots, the column is there even without traffic, because the menus open over it. */
+function sideBox({ traffic, hasSlots }: ClusterPose, scale: Scale, height: number): Box | undefined {
+  if (traffic?.toggle.isOn) return undefined;
+  if (traffic) return trafficBox(traffic, { scale, width: TRAFFIC.width, isLow: false }, height);
+  return hasSlots ? column({ width: TRAFFIC.width }, row({ id: SLOTS.hint, height: 150 })) : undefined;
+}
+
+function nodesBox(pose: ClusterPose, area: Size, scale: Scale, zoom: number): Box {
+  if (!pose.hasSlots) return nodeGrid(pose, area, scale, zoom);
+  const slot = row({ id: SLOTS.addNode, height: 36 * zoom });
+  return column(
+    { gap: 8 },
+    { ...nodeGrid(pose, { ...area, height: area.height - slot.height - 8 }, scale, zoom), grow: 1 },
+    slot,
+  );
+}
+
 function besideBox(
   pose: ClusterPose,
   area: Size,
@@ -193,10 +216,7 @@ function besideBox(
   zoom: number,
 ): Box {
   const { scale } = attempt;
-  const side =
-    arrangement === 'wide' &&
-    pose.traffic?.toggle.isOn === false &&
-    trafficBox(pose.traffic, { scale, width: TRAFFIC.width, isLow: false }, area.height);
+  const side = arrangement === 'wide' && sideBox(pose, scale, area.height);
   const below = side ? undefined : trafficRow(pose, scale, area.width);
   // The gaps grow with the zoom, so that a node stays where the user has zoomed to.
   const lane = side ? (TRAFFIC.lane + side.width) * zoom - side.width : (below ? TRAFFIC.lowLane : 12) * zoom;
@@ -210,7 +230,7 @@ function besideBox(
     { width: shared - least, height },
     arrangement === 'compact',
   );
-  const nodes = nodeGrid(
+  const nodes = nodesBox(
     pose,
     { width: Math.max(pose.nodes.length > 0 ? NODE_CARD_MIN.width : 0, shared - plane.width), height },
     scale,
@@ -257,9 +277,13 @@ function attemptsOf(
 }
 
 /** kubectl is level with the gates, and the other clients are below it. */
-function clientColumn({ clients }: ClusterPose, items: readonly Item[], area: Rect): readonly Item[] {
-  const cards = clients.map((client) =>
-    clientCard(client, {
+function clientColumn(
+  { clients, hasSlots }: ClusterPose,
+  items: readonly Item[],
+  area: Rect,
+): readonly Item[] {
+  const cards = clients.map((client, i) =>
+    (hasSlots && i === 0 ? submitCard : clientCard)(client, {
       scale: { ...LARGE, padding: 9 },
       width: area.width,
       isLow: clients.length > 3 || area.height < 260,
@@ -271,19 +295,23 @@ function clientColumn({ clients }: ClusterPose, items: readonly Item[], area: Re
   return arrange(box, { ...area, y: clamp(level, area.y, bottomOf(area) - box.height), height: box.height });
 }
 
+const clientsWidthOf = ({ hasSlots, isDirected, clients }: ClusterPose): number =>
+  CLIENTS_WIDTH[hasSlots ? 'submit' : isDirected && clients.some(isSubject) ? 'subject' : 'usual'];
+
 /** The page's controls are either above the cards or beside them. */
 function placeAround(pose: ClusterPose, canvas: Canvas, isBeside: boolean): Placed {
   const { corner = { width: 0, height: 0 }, zoom = 1 } = canvas;
   const arrangement = arrangementOf(canvas);
-  const clientsWidth =
-    CLIENTS_WIDTH[pose.isDirected && pose.clients.some(isSubject) ? 'subject' : 'usual'] * zoom;
+  const clientsWidth = clientsWidthOf(pose) * zoom;
   const beside =
     Math.max(
       isBeside ? corner.width : 0,
       canvas.hasButtons && arrangement !== 'stacked' ? BUTTONS_WIDTH : 0,
     ) * zoom;
   const left =
-    arrangement === 'wide' ? 2 * MARGIN + Math.max(clientsWidth + 40 * zoom, beside) : MARGIN + beside;
+    arrangement === 'wide'
+      ? 2 * MARGIN + Math.max(clientsWidth + (pose.hasSlots ? 20 : 40) * zoom, beside)
+      : MARGIN + beside;
   const top = MARGIN + (corner.width * zoom > left ? corner.height * zoom : pose.hasBadges ? 14 : 0);
   const area = { width: canvas.width * zoom - left - MARGIN, height: canvas.height * zoom - top - MARGIN };
   const root = firstFitting(attemptsOf(pose, arrangement), area, (attempt) =>

@@ -80,9 +80,19 @@ export function attemptMotions({ trace, cycles, pod }: PodLife): readonly PodMot
   return motions;
 }
 
+/** The built-in filters refuse every node, and preemption does not help. */
+export const needsRemedy = (decision: Decision | undefined): boolean =>
+  decision?.chosen === '' && !decision.preemption?.chosen && decision.user === undefined;
+
 export const whatIfMotion = (pod: Pod, span: MotionSpan, attempt: Attempt): PodMotion => ({
-  ...podMotion('whatIf', pod, span, worded('whatIf.ask'), () => ({
-    followed: { deciding: { ...attempt, plays: [] } },
-  })),
+  ...podMotion(
+    'whatIf',
+    pod,
+    span,
+    worded(needsRemedy(attempt.decision) ? 'whatIf.remedy' : 'whatIf.ask'),
+    () => ({
+      followed: { deciding: { ...attempt, plays: [] } },
+    }),
+  ),
   attempt,
 });

@@ -153,6 +153,14 @@ function releaseWording({
   return ['store', name, name, { revision: labels['version'] ?? '', value: labels['status'] ?? '' }];
 }
 
+const bindReason = ({ request, isOwn }: Write): Why =>
+  placeOf(request.from) === 'scheduler' ? 'bind' : isOwn ? 'bind.own' : 'bind.external';
+
+function finishWording(pod: Pod): Wording {
+  if (pod.status?.message?.startsWith('Pod was rejected')) return ['run', 'fail', 'reject'];
+  return ['run', exitCodeOf(pod) === undefined ? 'fail' : 'finish', 'finish'];
+}
+
 /** `fields` are those that the first record shows. */
 export function wordingOf(writes: Writes, fields: readonly Field[], cluster: Snapshot): Wording {
   const [{ effect, key, request, object, event }] = writes;
@@ -177,11 +185,11 @@ export function wordingOf(writes: Writes, fields: readonly Field[], cluster: Sna
         { ready: keysOf(writes).flatMap((one) => readyAddressesOf(cluster.get(one))).length },
       ];
     case 'bind':
-      return ['schedule', 'bind', place === 'scheduler' ? 'bind' : 'bind.external'];
+      return ['schedule', 'bind', bindReason(writes[0])];
     case 'unschedulable':
       return ['schedule', effect, effect];
     case 'finish':
-      return ['run', exitCodeOf(object as Pod) === undefined ? 'fail' : effect, effect];
+      return finishWording(object as Pod);
     case 'unready':
       return place === 'nodes' ? ['run', effect, effect] : ['reconcile', 'unready.node', effect];
     case 'ready':

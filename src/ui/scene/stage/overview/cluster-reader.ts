@@ -11,6 +11,7 @@ import { cardsOfKey, FOLDED, lastVersionOf } from '../../cluster/model/subjects.
 import { APISERVER, ETCD, isNodeCard, type Topology } from '../../cluster/model/topology.ts';
 import type { ClusterPose } from '../cluster-pose.ts';
 import { Snapshot } from '../story/snapshot.ts';
+import { withCapacity } from './capacity.ts';
 import { apiserverOf, clientsOf, controllersOf, schedulerOf } from './components.ts';
 import { etcdOf } from './etcd.ts';
 import { latestCommandReader } from './latest-command.ts';
@@ -123,19 +124,21 @@ export function clusterReader(trace: TraceWindow, topology: Topology, t: Transla
       awaited,
     };
     const traffic = sceneTrafficAt(trace, us);
+    const nodes = machinesOf(
+      moment,
+      traffic.services.find(({ isCalled }) => isCalled)?.endpoints.map(({ pod }) => pod) ?? [],
+    );
     return {
       isDirected,
       hasBadges: focus?.step.asksForCard === true,
+      hasSlots: viewing.controls === 'slots',
       planeTitle: t('scene.controlPlane'),
       clients: clientsOf(moment),
       etcd: etcdOf(moment),
       apiserver: apiserverOf(moment),
       controllers: controllersOf(moment),
       scheduler: schedulerOf(moment),
-      nodes: machinesOf(
-        moment,
-        traffic.services.find(({ isCalled }) => isCalled)?.endpoints.map(({ pod }) => pod) ?? [],
-      ),
+      nodes: withCapacity(moment, nodes),
       summary: summaryOf(moment),
       traffic: trafficOf(moment, traffic),
       arrows: arrowsOf(moment),

@@ -15,6 +15,10 @@ import type { Snapshot } from '../story/snapshot.ts';
 /** The choices of the user and the page. */
 export interface Viewing {
   readonly isLive: boolean;
+  /** Where Submit is, if the user can act on the picture. */
+  readonly controls: 'slots' | 'bar' | 'none';
+  /** The object whose menu is open. */
+  readonly menu: string;
   /** Components show their replicas, and nodes their programs. */
   readonly isOpen: boolean;
   readonly showsContainers: boolean;
@@ -36,6 +40,8 @@ export interface Viewing {
 
 export const DEFAULT_VIEWING: Viewing = {
   isLive: true,
+  controls: 'none',
+  menu: '',
   isOpen: false,
   showsContainers: false,
   systemPods: 'folded',

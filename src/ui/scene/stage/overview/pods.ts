@@ -1,6 +1,9 @@
 /** The Pods at one instant: on their nodes, or in the scheduler's queue. */
 import { isPodTerminal } from '../../../../kube/pods/pod-status.ts';
 import { appOf } from '../../../../kube/relations/app.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import { BY_HAND_SCHEDULER, PACKING_SCHEDULER } from '../../../../protocol/scheduler-names.ts';
+import type { TextCode } from '../../../kit/catalog.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { calledPodAt } from '../../../trace/api-requests/webhook-calls.ts';
 import { clientsAt, isSending, responseCountOfPod } from '../../../trace/traffic/responses.ts';
@@ -19,6 +22,7 @@ import { isNodeCard, type Machine, USERS } from '../../cluster/model/topology.ts
 import { unscheduledReasons } from '../../cluster/model/unscheduled-pods.ts';
 import type { NamedPod, SandboxView } from '../cluster-pose.ts';
 import type { PodState } from '../pose.ts';
+import { heldMilliCpuOf } from './capacity.ts';
 import type { Moment } from './moment.ts';
 
 /** Short enough for a narrow block, and still different. */
@@ -26,6 +30,7 @@ const BACK_OFFS: Readonly<Record<string, string>> = {
   CrashLoopBackOff: 'CrashLoop',
   ImagePullBackOff: 'PullBackOff',
 };
+const OWN_SCHEDULERS = new Set([undefined, 'default-scheduler', PACKING_SCHEDULER, BY_HAND_SCHEDULER]);
 const NOT_YET = new Set(['ContainerCreating', 'PodInitializing']);
 
 /** None for a Pod that simply runs. */
@@ -162,6 +167,10 @@ export function podReader(
     const n = countsResponses ? responseCountOfPod(trace, view.key, us) : 0;
     return n > 0 ? [t('clusterScene.responses', { n }), String(n)] : revisionWordsOf(t, revisionOf(view));
   };
+  const opened = cluster.get(viewing.menu);
+  const isBesideMenu = ({ app }: PrintedPod, { name }: Machine) =>
+    opened !== undefined &&
+    (opened.kind === 'Node' ? opened.metadata.name !== name : appOf(opened).id !== app.id);
   const roleOf = ({ key, app }: PrintedPod) =>
     subjects.has(key) ? 'subject' : picked.has(key) || latestApps.has(app.id) ? 'related' : 'other';
   const isShown = ({ view, object }: StoredPod) =>
@@ -190,13 +199,22 @@ export function podReader(
           ...pod,
           role,
           words: wordsOf(stored, pod, machine),
+          milliCpu: heldMilliCpuOf(stored.object),
           isOutdated: revisionOf(view)?.isOld === true,
-          isMuted: role !== 'subject' && (view.isSystem || (mutesOthers && !picked.has(view.key))),
+          isMuted:
+            role !== 'subject' &&
+            (view.isSystem || isBesideMenu(view, machine) || (mutesOthers && !picked.has(view.key))),
           sandbox: isOpen ? sandboxOf(moment, machine, view) : undefined,
           ...(unfolded.podField !== undefined && { keys: [view.key, POD_FIELD + unfolded.podField] }),
         };
       });
 }
+
+/** A Pod that is only passing through the queue does not ask for a click. */
+const invitationOf = (pod: Pod): TextCode | false =>
+  pod.spec.schedulerName === BY_HAND_SCHEDULER
+    ? 'clusterScene.placeIt'
+    : unscheduledReasons(pod).length > 0 && 'clusterScene.whyPending';
 
 /** The selected Pod or the subject comes first. `reason` applies until the scheduler has given its own. */
 export function waitingPodsOf(moment: Moment, reason: string): readonly NamedPod[] {
@@ -212,7 +230,7 @@ export function waitingPodsOf(moment: Moment, reason: string): readonly NamedPod
       !isPodTerminal(object) &&
       filter(view, object) &&
       // A real scheduler has a queue of its own.
-      !(hasPrograms && (object.spec.schedulerName ?? 'default-scheduler') !== 'default-scheduler') &&
+      (!hasPrograms || OWN_SCHEDULERS.has(object.spec.schedulerName)) &&
       // A system Pod appears once the scheduler has found no node for it.
       (viewing.systemPods !== 'folded' || !view.isSystem || unscheduledReasons(object).length > 0),
   );
@@ -229,7 +247,12 @@ export function waitingPodsOf(moment: Moment, reason: string): readonly NamedPod
       return {
         ...pod,
         role: subjects.includes(view.key) || moment.subjects.has(view.key) ? 'subject' : 'other',
-        words: [t('clusterScene.noNode', { status: view.word }), view.word],
+        words: [
+          t((viewing.controls !== 'none' && invitationOf(object)) || 'clusterScene.noNode', {
+            status: view.word,
+          }),
+          view.word,
+        ],
         label: t('canvas.label.waiting', { name: view.name, status: view.word, why }) + others,
       };
     });

@@ -180,11 +180,11 @@ function candidateCard(candidate: Candidate, cue: number, style: DecisionStyle):
       headerBox(candidate, width, scale),
       trackBox(
         name,
-        track,
+        { ...track, barrier },
         { width: trackWidth, height: scale.subject * ((isStacked ? 2.3 : 2.7) - fold * 0.3) },
         scale,
         cue,
-        isTried ? { name: pod.app, colour, barrier, spill: spillOf(candidate, style) } : undefined,
+        isTried ? { name: pod.app, colour, spill: spillOf(candidate, style) } : undefined,
       ),
       fold < 2 &&
         withUnsized(

@@ -5,7 +5,14 @@ import type { Target } from '../../../diagram/frame.ts';
 import { LINE_HEIGHT_IN_EM, measureText } from '../../../diagram/measure-text.ts';
 import { MOVED_AT } from '../../../diagram/tween.ts';
 import { KUBECTL } from '../../cluster/model/topology.ts';
-import type { ApiserverView, ClientView, ControllersView, NamedPod, SchedulerView } from '../cluster-pose.ts';
+import {
+  type ApiserverView,
+  type ClientView,
+  type ControllersView,
+  type NamedPod,
+  type SchedulerView,
+  SLOTS,
+} from '../cluster-pose.ts';
 import { gateBox } from './apiserver.ts';
 import {
   centred,
@@ -65,6 +72,21 @@ export function commandBox(command: string, size: number, width: number, linesMi
     ...shown.map((line) =>
       measureText(line, font) > width ? clipped(line, size, width, font.colour) : text(line, font),
     ),
+  );
+}
+
+/** kubectl's card with room for Submit. Only its title selects it. */
+export function submitCard(client: ClientView, style: CardStyle): Box {
+  const { card = KUBECTL, ...target } = client.target;
+  return column(
+    {
+      ...cardOptions('client', client, style),
+      gap: 8,
+      target: { kind: 'group', id: 'submit', label: '', card },
+      paint: cardSurface('subject', false),
+    },
+    { ...cardHeader(client, style.scale, innerWidthOf(style)), id: 'client-title', target },
+    row({ id: SLOTS.submit, height: 222 }),
   );
 }
 
@@ -188,18 +210,22 @@ function waitingBox(pod: NamedPod, queue: readonly NamedPod[], scale: Scale, wid
   );
 }
 
-export function schedulerCard(view: SchedulerView, style: CardStyle): Box {
+export function schedulerCard(view: SchedulerView, style: CardStyle & { readonly hasSlot?: boolean }): Box {
   const { queue, emptyText } = view;
-  const { scale, isLow } = style;
+  const { scale, isLow, hasSlot } = style;
   const width = innerWidthOf(style);
   return column(
     cardOptions('scheduler', view, style),
     cardHeader(view, scale, width),
     replicasBox(view, scale, width),
     queue[0]
-      ? waitingBox(queue[0], queue, scale, width)
+      ? waitingBox(hasSlot ? { ...queue[0], role: 'subject' } : queue[0], queue, scale, width)
       : !isLow &&
-          centred({ grow: 1, paint: TRAY_SURFACE }, clipped(emptyText, scale.label, width, 'var(--t2)')),
+          centred(
+            { grow: 1, height: hasSlot ? 53 : 0, paint: TRAY_SURFACE },
+            clipped(emptyText, scale.label, width, 'var(--t2)'),
+          ),
+    hasSlot && !isLow && width > 130 && row({ id: SLOTS.scheduler, height: 58 }),
   );
 }
 

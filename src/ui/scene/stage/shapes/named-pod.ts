@@ -90,9 +90,9 @@ function sandboxBox(
   );
 }
 
-export const podOptions = ({ key, label, keys }: NamedPod): BoxOptions => ({
+export const podOptions = ({ key, label, keys, isPreview }: NamedPod): BoxOptions => ({
   id: `pod:${key}`,
-  target: { kind: 'pod', id: key, label, keys },
+  ...(!isPreview && { target: { kind: 'pod', id: key, label, keys } }),
 });
 
 const MARKS: Readonly<Partial<Record<PodState, IconName>>> = {
@@ -141,8 +141,8 @@ export function namedPodBox(pod: NamedPod, form: NamedForm, scale: Scale, widthM
 /** Replicas in the same state share a block. */
 export function stacked(pods: readonly NamedPod[]): readonly NamedPod[] {
   return [
-    ...groupBy(pods, ({ app, colour, status, isOutdated }) =>
-      [app, colour, status, isOutdated].join(),
+    ...groupBy(pods, ({ app, colour, status, state, isOutdated }) =>
+      [app, colour, status, state, isOutdated].join(),
     ).values(),
   ].map((same) => {
     const first = same[0] as NamedPod;

@@ -12,7 +12,7 @@ import {
 } from '../../../diagram/box.ts';
 import type { Size } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
-import type { Fact, MachineView } from '../cluster-pose.ts';
+import type { Fact, MachineView, Capacity } from '../cluster-pose.ts';
 import {
   bold,
   centred,
@@ -27,7 +27,9 @@ import {
   surface,
   TONES,
   word,
+  MEDIUM,
 } from './basics.ts';
+import { capacityBox } from './capacity.ts';
 import {
   cardSurface,
   partBox,
@@ -37,6 +39,7 @@ import {
   TRAY_SURFACE,
   wrappedNote,
 } from './card.ts';
+import { marksBox } from './marks.ts';
 import { podDots, podOptions } from './named-pod.ts';
 import { nodeId } from './node.ts';
 import { podTray } from './pod-tray.ts';
@@ -72,13 +75,26 @@ function factBox(fact: Fact, node: string, size: number, width: number): Box {
   );
 }
 
-function headerBox(node: MachineView, scale: Scale, width: number, isBrief: boolean): Box {
-  const { name, emphasis, notes, facts, system, cpu } = node;
+function headerBox(
+  node: MachineView,
+  scale: Scale,
+  width: number,
+  isBrief: boolean,
+  capacity?: Capacity,
+): Box {
+  const { name, emphasis, facts, system, cpu } = node;
+  const { notes } = capacity ?? node;
   const [size, colour] = [titleSizeOf(emphasis, scale), emphasis === 'muted' ? QUIET : INK];
   const title = row(
     { gap: 6, height: 24 },
     width > 150 && icon('node', size, colour),
     bold(elide(name, Math.floor(width / size / 0.65)), size, colour),
+    capacity &&
+      marksBox(
+        capacity.marks.filter(({ kind }) => kind === 'label'),
+        MEDIUM.label,
+        width * 0.4,
+      ),
   );
   const remarks = [
     ...facts.map((fact) => factBox(fact, name, isBrief ? SMALL.label : scale.subject, width)),
@@ -97,6 +113,7 @@ function headerBox(node: MachineView, scale: Scale, width: number, isBrief: bool
       word(`${system.isOn ? '−' : '+'}${system.count}`, SMALL.label, 'var(--t2)'),
     );
   const extras = [
+    ...(capacity?.isSized ? [[toggle, word(capacity.free, MEDIUM.label, 'var(--t2)')], [toggle]] : []),
     ...(facts.length > 0
       ? []
       : [
@@ -155,6 +172,22 @@ function cellBox(node: MachineView, room: Size, own: BoxOptions): Box {
   return (isRow ? row : column)({ ...own, padding: [0.5, 3] }, title, dots);
 }
 
+/** Undefined if it has nothing to add, or does not fit. Open programs and Pods need the room themselves. */
+function capacityCard(node: MachineView, own: BoxOptions, room: Size, scale: Scale): Box | undefined {
+  const { capacity, programs, pods } = node;
+  if (!capacity || room.width < 190 || programs.length > 1 || pods.some(({ sandbox }) => sandbox))
+    return undefined;
+  if (!capacity.isSized && capacity.marks.length === 0 && !capacity.remark) return undefined;
+  const [width, gap] = [room.width - 32, room.height > 120 ? scale.gap : 2];
+  const header = headerBox(node, scale, width, false, capacity);
+  const card = column(
+    { ...own, padding: [gap, 16], gap },
+    header,
+    capacityBox(node, capacity, { width, height: room.height - header.height - 3 * gap }, scale),
+  );
+  return card.width < room.width + 0.01 && card.height < room.height + 0.01 ? card : undefined;
+}
+
 /** `lane` is kept free below the Pods, for a topic's paths. */
 export function nodeCard(node: MachineView, room: Size, scale: Scale, lane = 0): Box {
   const { name, target, emphasis, notes, pods, volumes } = node;
@@ -165,6 +198,8 @@ export function nodeCard(node: MachineView, room: Size, scale: Scale, lane = 0):
   const own = { id: nodeId(name), target, width: room.width, height: room.height, paint };
   if (room.width < NODE_CARD_MIN.width || room.height < NODE_CARD_MIN.height)
     return cellBox(node, room, { ...own, paint: { ...paint, radius: 5 } });
+  const sized = lane === 0 ? capacityCard(node, own, room, scale) : undefined;
+  if (sized) return sized;
   const [inset, gap] = [room.width > 240 ? 16 : 13, room.height > 110 ? scale.gap : 2];
   const width = room.width - 2 * inset;
   const forms = emphasis === 'subject' ? (['full'] as const) : (['full', 'closed', 'brief'] as const);

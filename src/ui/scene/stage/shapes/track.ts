@@ -19,6 +19,7 @@ import {
   tint,
   TONES,
 } from './basics.ts';
+import { barrierPaint } from './marks.ts';
 import { blockLook } from './pod.ts';
 
 /** A request may be many times a node's capacity, so its overflow is cut off at this share. */
@@ -30,7 +31,7 @@ export const overflowId = (node: string): string => `overflow:${node}`;
 const triedId = (node: string): string => `tried:${node}`;
 
 /** A name in the largest size that fits. Nothing if not even three letters do. */
-function nameIn(name: string, { width, height }: Size, sizeMax: number, ink: string): Child {
+export function nameIn(name: string, { width, height }: Size, sizeMax: number, ink: string): Child {
   const emsPerLetter = measureText(name, { size: 1, isMono: true }) / Math.max(1, name.length);
   const size = clamp(
     Math.min((width * 0.9 - 3) / name.length / emsPerLetter, height / LINE_HEIGHT_IN_EM),
@@ -58,12 +59,26 @@ export function trackBlockBox(block: TrackBlock, size: Size, scale: Scale): Box 
     size.height >= 36 &&
     size.width > 30 &&
     clipped(note, SMALL.label, size.width - 4, ink, true);
+  const mark = state === 'failing' && !detail && size.height >= 36 && size.width > 16 && icon('bad', 16, ink);
+  const second = detail || mark;
   return centred(
-    { ...size, id: `pod:${key}`, paint, target: { kind: 'pod', id: key, label } },
-    nameIn(name, { ...size, height: size.height - (detail ? detail.height : 0) }, scale.subject, ink),
-    detail,
+    { ...size, id: `pod:${key}`, paint, ...(label !== '' && { target: { kind: 'pod', id: key, label } }) },
+    nameIn(name, { ...size, height: size.height - (second ? second.height : 0) }, scale.subject, ink),
+    second,
   );
 }
+
+/** Takes room, but has no name and cannot be selected. */
+export const blankBlock = (key: string, share: number, colour: string): TrackBlock => ({
+  key,
+  share,
+  colour,
+  name: '',
+  note: '',
+  label: '',
+  state: 'ready',
+  emphasis: 'muted',
+});
 
 /** A Pod that is only tried or asked for. */
 export function ghostBox(
@@ -90,7 +105,7 @@ function splitOf(track: Track): Readonly<Record<'free' | 'fitting' | 'excess', n
   };
 }
 
-const OVERFLOW_SURFACE = surface(tint(TONES.bad, 0.16), {
+export const OVERFLOW_SURFACE = surface(tint(TONES.bad, 0.16), {
   stroke: TONES.bad,
   strokeWidth: 2,
   hatch: tint(TONES.bad, 0.6),
@@ -101,26 +116,9 @@ const OVERFLOW_SURFACE = surface(tint(TONES.bad, 0.16), {
 export interface Trial {
   readonly name: string;
   readonly colour: string;
-  /** A taint or a cordon covers only the free part of a node: the Pods that run there stay. */
-  readonly barrier: string | undefined;
+
   /** The share by which the layout lets an overflow run on, out of the node. */
   readonly spill: number;
-}
-
-function barrierBox(label: string, size: Size, scale: Scale, cue: number): Box {
-  const mark = Math.min(scale.subject, size.height, size.width);
-  return row(
-    {
-      ...size,
-      cue,
-      gap: 4,
-      justify: 'centre',
-      paint: surface(tint(TONES.warning, 0.16), { stroke: TONES.warning, strokeWidth: 2 }),
-    },
-    icon('barrier', mark, TONES.warning),
-    measureText(label, { size: SMALL.label, isMono: true }) < size.width - mark - 12 &&
-      nameIn(label, { ...size, width: size.width - mark - 6 }, scale.subject, inkOf(TONES.warning)),
-  );
 }
 
 /** `size` is that of the longest track. The followed Pod appears at `cue`. */
@@ -132,7 +130,7 @@ export function trackBox(
   cue: number,
   trial?: Trial,
 ): Box {
-  const { length, unit, blocks } = track;
+  const { length, unit, blocks, barrier } = track;
   const { free, fitting, excess } = splitOf(track);
   const inset = height > 36 ? 4 : 2;
   // Pods that bypass the scheduler can request more than the node has.
@@ -152,7 +150,7 @@ export function trackBox(
       )
     );
   };
-  const { barrier } = trial ?? {};
+
   const count = unit > 0 && length / unit <= TICKS_MAX && height > 36 ? Math.ceil(length / unit - 1.01) : 0;
   const well = row(
     {
@@ -181,7 +179,7 @@ export function trackBox(
             }),
             excess > 0,
           )
-      : slot(free, (size) => barrierBox(barrier, size, scale, cue)),
+      : slot(free, (size) => row({ ...size, cue, paint: barrierPaint(barrier) })),
   );
   const tick = row(
     { width: unit * width, justify: 'end' },

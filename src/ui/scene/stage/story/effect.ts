@@ -80,6 +80,7 @@ export function effectOf(
     fieldChanges(before, after).some(
       ({ path }) => isOwn || !ROUTINE.test(path) || path.endsWith(SELECTED_NODE),
     );
-  if (isOwn && isChanged) return 'update';
-  return statusEffect(before, after) ?? (isChanged ? 'update' : undefined);
+  const status = statusEffect(before, after);
+  if (isOwn && isChanged && status !== 'bind') return 'update';
+  return status ?? (isChanged ? 'update' : undefined);
 }

@@ -10,6 +10,7 @@ import { storyEndOf } from '../story/action-story.ts';
 const SECOND_IN_US = 1_000_000;
 
 const FILES = {
+  'binding.yaml': '{apiVersion: v1, kind: Binding, metadata: {name: too-big}, target: {name: node-2}}',
   'db.yaml': `{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {replicas: 2, selector: {matchLabels: {app: db}},
     template: {metadata: {labels: {app: db}}, spec: {containers: [{name: db, image: "redis:7.4", volumeMounts: [{name: data, mountPath: /data}]}]}},
     volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]}}`,
@@ -122,6 +123,7 @@ export const CASES = {
   },
   helm: { lines: ['helm install web orrery/nginx --set replicaCount=2'] },
   unschedulable: { lines: [sized('huge', '6')] },
+  binding: { lines: ['kubectl create -f binding.yaml'] },
   'power-off': { lines: ['power-off node-2'] },
   crowded: {
     preset: 'nodes-8',

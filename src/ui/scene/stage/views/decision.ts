@@ -81,11 +81,11 @@ function verdictOf(
       isNominated ? t('scene.skipped', { node: decision.chosen }) : '',
     );
   const rejection = rejectionOf(t, decided, subject.object);
-  if (rejection?.lid)
+  if (rejection?.barrier)
     return {
       verdict: { text: rejection.title, tone: 'warning', icon: 'barrier' },
       detail: rejection.detail,
-      barrier: rejection.lid,
+      barrier: rejection.barrier,
     };
   if (rejection) return verdict(rejection.title, 'bad', rejection.detail);
   const failure = failedRunOf(decision)?.failure;

@@ -39,7 +39,7 @@ export const scenePodOf = memoizeByIdentity((object: Pod): ScenePod => {
   };
 });
 
-function boundAtUs(trace: TraceWindow, { key, object: { metadata } }: ScenePod): number {
+export function boundAtUs(trace: TraceWindow, { key, object: { metadata } }: ScenePod): number {
   const isBound = (pod: Pod | null) => pod?.metadata.uid === metadata.uid && pod?.spec.nodeName;
   return trace.objectHistory(key).find(({ object }) => isBound(object as Pod | null))?.atUs ?? 0;
 }
@@ -78,7 +78,7 @@ export function nodesAt(
 }
 
 /** The largest node's amounts. A full track stands for these, so that lengths compare across nodes. */
-export const largestOf = (nodes: readonly SceneNode[]): ResourceAmounts => ({
+export const largestOf = (nodes: readonly Pick<SceneNode, 'allocatable'>[]): ResourceAmounts => ({
   milliCpu: Math.max(1, ...nodes.map(({ allocatable }) => allocatable.milliCpu)),
   memoryInBytes: Math.max(1, ...nodes.map(({ allocatable }) => allocatable.memoryInBytes)),
 });

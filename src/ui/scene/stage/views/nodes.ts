@@ -21,7 +21,7 @@ import { isOutdated, statusField } from './fields.ts';
 import { fullNameOf, nameOf } from './names.ts';
 
 /** The notes for the cordon and for NotReady already say this. */
-const IMPLIED_TAINT = /^(?:unschedulable|unreachable|not-ready):NoSchedule$/;
+export const IMPLIED_TAINT = /^(?:unschedulable|unreachable|not-ready):NoSchedule$/;
 
 export function podStateOf(pod: Pod): PodState {
   if (pod.metadata.deletionTimestamp) return 'terminating';

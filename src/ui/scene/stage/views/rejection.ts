@@ -11,14 +11,15 @@ import type { FilterVerdict, ResourceShortfall } from '../../../../protocol/view
 import type { Translate } from '../../../kit/i18n.ts';
 import { filterReasonOf, formatMemory, milliCpuToCores } from '../../../narration/decision/captions.ts';
 import type { DecidedNode } from '../../../narration/decision/checks.ts';
+import type { Barrier } from '../pose.ts';
 import { hostPortsOf, shortLabelKey } from './constraints.ts';
 
 export interface Rejection {
   readonly title: string;
   /** The figures or the rule behind it. May be empty. */
   readonly detail: string;
-  /** Set if the node is closed to the Pod: a taint's effect, or the word for a cordon. */
-  readonly lid?: string;
+  /** Set if the node is closed to the Pod. */
+  readonly barrier?: Barrier;
   /** Set if the node has too little of it. */
   readonly resource?: string;
 }
@@ -28,7 +29,7 @@ function amountText({ resource }: ResourceShortfall, amount: number): string {
   return /^(memory|ephemeral-storage|hugepages-)/.test(resource) ? formatMemory(amount) : String(amount);
 }
 
-function shortfallOf(t: Translate, lack: ResourceShortfall): Rejection {
+export function shortfallOf(t: Translate, lack: ResourceShortfall): Rejection {
   if (lack.resource === 'pods') return { title: t('scene.out.pods'), detail: t('scene.out.pods.detail') };
   const amounts = { asked: amountText(lack, lack.asked), free: amountText(lack, Math.max(0, lack.free)) };
   const code = lack.resource === 'cpu' || lack.resource === 'memory' ? lack.resource : 'resource';
@@ -57,7 +58,7 @@ function requiredLabelsOf({ spec }: Pod): string {
     .join('; ');
 }
 
-const selectorsOf = (rules: Affinity['podAffinity']): string =>
+export const selectorsOf = (rules: Affinity['podAffinity']): string =>
   (rules?.requiredDuringSchedulingIgnoredDuringExecution ?? [])
     .map(({ labelSelector }) => formatLabelSelector(labelSelector))
     .join('; ');
@@ -78,11 +79,11 @@ function describe(t: Translate, verdict: FilterVerdict, pod: Pod): Rejection {
   if (taint !== undefined)
     return {
       title: t('scene.out.taint'),
-      detail: taint.split(':')[0] ?? '',
-      lid: taint.split(':').at(-1) ?? '',
+      detail: taint,
+      barrier: 'fence',
     };
   if (plugin === 'NodeUnschedulable')
-    return { title: t('scene.out.cordon'), detail: t('scene.out.cordon.detail'), lid: t('scene.out.cordon') };
+    return { title: t('scene.out.cordon'), detail: t('scene.out.cordon.detail'), barrier: 'rope' };
   const code = `scene.out.${filterReasonOf(verdict)}`;
   if (!t.has(code)) return { title: plugin, detail: reasons.join(', ') };
   const spread = pod.spec.topologySpreadConstraints?.find((one) => one.whenUnsatisfiable === 'DoNotSchedule');

@@ -1,15 +1,15 @@
 /** Finds how external clients reach the selection: by NodePort, load balancer or Ingress. */
-import { isProxyPod } from '../../scene/cluster/model/ingress-backends.ts';
-import { type IngressRouteView, ingressRoutesOf } from '../../scene/cluster/model/ingress-routes.ts';
-import type { Selection } from '../../session/state.ts';
-import type { TraceWindow } from '../../trace/trace-window.ts';
+import { isProxyPod } from './ingress-backends.ts';
+import { type IngressRouteView, ingressRoutesOf } from './ingress-routes.ts';
+import type { Selection } from '../../../session/state.ts';
+import type { TraceWindow } from '../../../trace/trace-window.ts';
 import {
   type NodeEntryPoint,
   endpointsAt,
   servicesAt,
   type ServiceView,
-} from '../../trace/traffic/services.ts';
-import { isAboutAddOn } from '../../../kube/relations/app.ts';
+} from '../../../trace/traffic/services.ts';
+import { isAboutAddOn } from '../../../../kube/relations/app.ts';
 
 /** How external clients reach the selection. */
 export type ExternalAccess =

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { sampleUpdates } from '../../session/testing/sample-trace.ts';
-import { TraceWindow } from '../../trace/trace-window.ts';
+import { sampleUpdates } from '../../../session/testing/sample-trace.ts';
+import { TraceWindow } from '../../../trace/trace-window.ts';
 import { entryPointFor, externalAccessTo } from './external-access.ts';
 
 const AT = 50_000_000;

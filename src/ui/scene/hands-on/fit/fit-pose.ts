@@ -1,0 +1,359 @@
+/** One Pod tried on every node: what the picture contains, with translated text and no sizes. */
+import { groupBy } from '../../../../base/collections/group-by.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import type { Explanation, NodeFit, Obstacle, SpreadCounts } from '../../../../scheduling/explanation.ts';
+import type { TextCode } from '../../../kit/catalog.ts';
+import type { Translate } from '../../../kit/i18n.ts';
+import { milliCpuToCores } from '../../../narration/decision/captions.ts';
+import type { TraceWindow } from '../../../trace/trace-window.ts';
+import { appColoursOf } from '../../../widgets/objects/app-colour.ts';
+import type { Track, TrackBlock } from '../../stage/close-up-pose.ts';
+import type { Barrier, Mark } from '../../stage/pose.ts';
+import { blankBlock, usedOf } from '../../stage/shapes/track.ts';
+import { relevanceTo } from '../../stage/views/constraints.ts';
+import { barrierOf, marksOf } from '../../stage/views/marks.ts';
+import {
+  largestOf,
+  scenePodOf,
+  type SceneNode,
+  type ScenePod,
+  boundAtUs,
+} from '../../stage/views/node-usage.ts';
+import { podStateOf } from '../../stage/views/nodes.ts';
+import { resourceTrack, tileTrack, type TrackContext } from '../../stage/views/tracks.ts';
+import { podNamesOf, verdictOf, type Verdict, namesOf } from './obstacles.ts';
+
+/** More nodes are grouped by their obstacles. */
+export const ROWS_MAX = 4;
+const DOMAINS_MAX = 6;
+/** A smaller request is too narrow to see, so Pods become equal tiles. */
+const REQUEST_SHARE_MIN = 0.06;
+
+export interface FitRow {
+  readonly name: string;
+  /** With the tried Pods, as far as they fit. */
+  readonly track: Track;
+  /** The share that sticks out. */
+  readonly overflow: number;
+  readonly memory: Track | undefined;
+  readonly free: string;
+  readonly marks: readonly Mark[];
+  /** The Pod tolerates the node's taints. */
+  readonly isOpened: boolean;
+  /** The key of a Pod here that the tried one must stay away from. */
+  readonly repeller: string | undefined;
+  readonly verdicts: readonly Verdict[];
+  readonly outline: 'chosen' | 'pointed' | 'none';
+  /** The nodes with the same obstacles, and their free CPU as shares. The row shows the nearest miss. */
+  readonly group:
+    | {
+        readonly title: string;
+        readonly request: number;
+        readonly nodes: readonly (readonly [name: string, free: number])[];
+      }
+    | undefined;
+}
+
+export interface DomainView {
+  readonly name: string;
+  readonly count: number;
+  readonly countText: string;
+  readonly nodes: string;
+  readonly isCounted: boolean;
+  readonly barrier: Barrier | undefined;
+  readonly isOverLimit: boolean;
+  readonly verdicts: readonly Verdict[];
+}
+
+export interface DomainsView {
+  readonly domains: readonly DomainView[];
+  readonly fewest: number;
+  readonly limit: number;
+  readonly words: Readonly<Record<'fewest' | 'limit' | 'skew', string>>;
+}
+
+export interface FitPose {
+  readonly pod: { readonly name: string; readonly colour: string };
+  readonly rows: readonly FitRow[];
+  /** Takes the place of the rows. */
+  readonly spread: DomainsView | undefined;
+  readonly words: Readonly<Record<'memory' | 'bars', string>>;
+}
+
+export interface FitOptions {
+  readonly t: Translate;
+  readonly trace: TraceWindow;
+  readonly colour: string;
+  /** Where each replica would go. */
+  readonly destinations?: readonly (string | null)[] | undefined;
+  /** The scheduler's choice stays hidden until the user has made theirs. */
+  readonly hidesChoice?: boolean;
+  readonly pointed?: string | undefined;
+  readonly isOwnChoice?: boolean;
+  /** The Pod once it has a node. */
+  readonly bound?: Pod | undefined;
+  /** Draws the domains of the spread constraint with this topology key. */
+  readonly spreadBy?: string | undefined;
+}
+
+interface Context extends FitOptions, TrackContext {
+  readonly explanation: Explanation;
+  readonly isCpu: boolean;
+  /** The replicas on each node, if there are several. */
+  readonly replicas: ReadonlyMap<string | null, readonly unknown[]> | undefined;
+}
+
+const has = ({ obstacles }: NodeFit, kind: Obstacle['kind']): boolean =>
+  obstacles.some((one) => one.kind === kind);
+const barrierFor = (fit: NodeFit): Barrier | undefined =>
+  has(fit, 'cordon') ? 'rope' : has(fit, 'taint') ? 'fence' : undefined;
+const victimsOn = (
+  { name }: NodeFit,
+  { explanation: { preemption }, hidesChoice, bound }: Context,
+): readonly string[] => (preemption?.node === name && !hidesChoice && !bound ? preemption.victims : []);
+
+const isChosen = ({ name }: NodeFit, { explanation, replicas, hidesChoice }: Context): boolean =>
+  !hidesChoice && (replicas ? replicas.has(name) : explanation.best.includes(name));
+
+function fitWordOf(fit: NodeFit, context: Context): TextCode {
+  const { bound, isOwnChoice } = context;
+  if (!isOwnChoice) return 'scene.fits';
+  return bound?.spec.nodeName === fit.name
+    ? 'hands.choice.yours'
+    : isChosen(fit, context)
+      ? 'hands.choice.best'
+      : 'scene.fits';
+}
+
+function verdictsOf(fit: NodeFit, context: Context): readonly Verdict[] {
+  const { t, explanation, replicas, hidesChoice } = context;
+  const victims = victimsOn(fit, context);
+  if (victims.length > 0)
+    return [
+      {
+        text: t('hands.preempts', { pods: podNamesOf(victims, explanation) }),
+        tone: 'warning',
+        detail: t('hands.preempts.detail', { n: explanation.priority }),
+      },
+    ];
+  if (fit.obstacles.length > 0) return fit.obstacles.map((obstacle) => verdictOf(obstacle, explanation, t));
+  const score =
+    fit.score === null || hidesChoice
+      ? ''
+      : t(isChosen(fit, context) ? 'hands.score.best' : 'hands.score', { n: fit.score });
+  return [
+    {
+      text: t(fitWordOf(fit, context)),
+      tone: 'good',
+      detail: replicas ? t('hands.gets', { n: replicas.get(fit.name)?.length ?? 0 }) : score,
+    },
+  ];
+}
+
+/** The Pods in the way come last, next to the tried one. */
+function sceneNodeOf(
+  { name, node, allocatable, pods }: NodeFit,
+  inTheWay: readonly string[],
+  trace: TraceWindow,
+): SceneNode {
+  const rankOf = (pod: ScenePod) =>
+    inTheWay.includes(pod.key) ? Number.MAX_SAFE_INTEGER : boundAtUs(trace, pod);
+  return {
+    name,
+    allocatable,
+    object: node,
+    pods: pods.map(({ pod }) => scenePodOf(pod)).sort((a, b) => rankOf(a) - rankOf(b)),
+  };
+}
+
+function noteOf({ key, note }: TrackBlock, fit: NodeFit, { t, explanation }: Context): string {
+  const port = fit.obstacles.find((one) => one.kind === 'host-port' && one.pods.includes(key));
+  if (port?.kind === 'host-port') return `:${port.port}`;
+  const n = fit.pods.find((pod) => pod.key === key)?.priority ?? 0;
+  return note === '' && (n !== 0 || explanation.priority !== 0) && has(fit, 'resource')
+    ? t('hands.priority', { n })
+    : note;
+}
+
+/** The Pod enters from the right, as far as it can. */
+function triedTrack(fit: NodeFit, node: SceneNode, context: Context): Pick<FitRow, 'track' | 'overflow'> {
+  const { subject, colour, replicas, bound, isCpu } = context;
+  const base = isCpu ? resourceTrack(node, 'milliCpu', context) : tileTrack(node, context);
+  const isBoundHere = bound?.spec.nodeName === fit.name;
+  const barrier = isBoundHere ? undefined : barrierFor(fit);
+  const count = barrier
+    ? 0
+    : replicas && fit.obstacles.length === 0
+      ? (replicas.get(fit.name)?.length ?? 0)
+      : 1;
+  const free = Math.max(0, base.length - usedOf(base));
+  const tried = Array.from(
+    { length: count },
+    (_, i): TrackBlock => ({
+      ...blankBlock(`tried:${fit.name}:${i}`, Math.min(base.request, free / count), colour),
+      name: subject.app.name,
+      emphasis: 'normal',
+      state: isBoundHere ? podStateOf(bound) : 'starting',
+    }),
+  );
+  const victims = victimsOn(fit, context);
+  const blocks = base.blocks.map(
+    (block): TrackBlock => ({
+      ...block,
+      note: noteOf(block, fit, context),
+      ...(victims.includes(block.key) && { state: 'terminating' }),
+    }),
+  );
+  return {
+    track: { ...base, barrier, blocks: [...blocks, ...tried] },
+    overflow: count > 0 && base.request - free > 1e-6 ? base.request - free : 0,
+  };
+}
+
+function rowOf(fit: NodeFit, context: Context): Omit<FitRow, 'group'> {
+  const { t, subject, pointed, bound } = context;
+  const repellers = fit.obstacles.flatMap((one) => (one.kind === 'anti-affinity' ? one.pods : []));
+  const [node, verdicts] = [
+    sceneNodeOf(fit, [...repellers, ...victimsOn(fit, context)], context.trace),
+    verdictsOf(fit, context),
+  ];
+  const tried = triedTrack(fit, node, context);
+  return {
+    ...tried,
+    verdicts,
+    name: fit.name,
+    memory: subject.requests.memoryInBytes > 0 ? resourceTrack(node, 'memoryInBytes', context) : undefined,
+    free: t('scene.cpusFree', { cpu: milliCpuToCores(Math.max(0, fit.free.milliCpu)) }),
+    marks: [
+      ...verdicts.flatMap(({ mark }) => (mark?.kind === 'label' ? [mark] : [])),
+      ...marksOf(fit.node, t),
+    ],
+    isOpened: !tried.track.barrier && barrierOf(fit.node) !== undefined,
+    repeller: tried.track.blocks.findLast(({ key }) => repellers.includes(key))?.key,
+    outline:
+      fit.name === (bound?.spec.nodeName ?? pointed) ? 'pointed' : isChosen(fit, context) ? 'chosen' : 'none',
+  };
+}
+
+/** The user finds out by carrying the Pod over a node, and the verdicts are listed elsewhere. */
+function concealedRowOf(fit: NodeFit, context: Context): Omit<FitRow, 'group'> {
+  const tried = { ...rowOf(fit, context), verdicts: [] };
+  if (fit.name === context.pointed) return tried;
+  const { track, memory, marks } = tried;
+  return {
+    ...tried,
+    overflow: 0,
+    repeller: undefined,
+    marks: marks.filter(({ state }) => state === 'set'),
+    memory: memory && { ...memory, request: 0 },
+    track: { ...track, request: 0, blocks: track.blocks.filter(({ key }) => !key.startsWith('tried:')) },
+  };
+}
+
+const byPromise = (a: NodeFit, b: NodeFit): number =>
+  a.obstacles.length - b.obstacles.length || b.free.milliCpu - a.free.milliCpu;
+
+function rowsOf(context: Context): readonly FitRow[] {
+  const {
+    t,
+    explanation: { nodes, requests },
+    largest,
+    pointed,
+    bound,
+  } = context;
+  if (nodes.length <= ROWS_MAX)
+    return nodes.map((fit) => ({
+      ...(context.hidesChoice ? concealedRowOf : rowOf)(fit, context),
+      group: undefined,
+    }));
+  const groups = groupBy(nodes.toSorted(byPromise), (fit) =>
+    verdictsOf(fit, context)
+      .map(({ text, mark }) => text + (mark?.text ?? ''))
+      .join(),
+  );
+  const rankOf = (same: readonly NodeFit[]) => (same[0]?.obstacles.length === 0 ? nodes.length : same.length);
+  return [...groups.values()]
+    .sort((a, b) => rankOf(b) - rankOf(a))
+    .map((same) => {
+      const shown =
+        same.find(({ name }) => name === (bound?.spec.nodeName ?? pointed)) ??
+        same.find((fit) => isChosen(fit, context)) ??
+        (same[0] as NodeFit);
+      const group = {
+        title: t('hands.nodes', { n: same.length }),
+        request: requests.milliCpu / largest.milliCpu,
+        nodes: same.map(({ name, free }) => [name, Math.max(0, free.milliCpu) / largest.milliCpu] as const),
+      };
+      return { ...rowOf(shown, context), group };
+    });
+}
+
+/** The topology key of a spread constraint that is in the way, if its domains are few enough to draw. */
+export const blockingSpreadOf = ({ spread, nodes }: Explanation): string | undefined =>
+  spread.find(
+    ({ topologyKey, domains }) =>
+      domains.length <= DOMAINS_MAX &&
+      nodes.some(({ obstacles }) =>
+        obstacles.some(
+          (one) => one.kind === 'spread' && one.domain !== null && one.topologyKey === topologyKey,
+        ),
+      ),
+  )?.topologyKey;
+
+function domainsOf({ domains, fewest, maxSkew }: SpreadCounts, context: Context): DomainsView {
+  const { t, explanation } = context;
+  const limit = fewest + maxSkew;
+  const views = domains.flatMap(({ name, count, nodes, isCounted }): readonly DomainView[] => {
+    const [nearest] = explanation.nodes.filter((fit) => nodes.includes(fit.name)).sort(byPromise);
+    if (nearest === undefined) return [];
+    return [
+      {
+        name,
+        count,
+        isCounted,
+        countText: isCounted ? t('hands.pods', { n: count }) : t('hands.notCounted'),
+        nodes: namesOf(nodes),
+        barrier: barrierFor(nearest),
+        isOverLimit: has(nearest, 'spread'),
+        verdicts: verdictsOf(nearest, context),
+      },
+    ];
+  });
+  return {
+    domains: views,
+    fewest,
+    limit,
+    words: {
+      fewest: t('hands.fewest', { n: fewest }),
+      limit: t('hands.limit', { n: limit }),
+      skew: `maxSkew ${maxSkew}`,
+    },
+  };
+}
+
+export function fitPoseOf(explanation: Explanation, options: FitOptions): FitPose {
+  const { pod, requests, nodes, spread } = explanation;
+  const { t, colour, destinations = [], spreadBy } = options;
+  const [subject, largest] = [{ ...scenePodOf(pod), requests }, largestOf(nodes)];
+  const context: Context = {
+    ...options,
+    explanation,
+    colours: appColoursOf(options.trace),
+    subject,
+    largest,
+    isLit: relevanceTo(subject),
+    isCpu:
+      requests.milliCpu / largest.milliCpu >= REQUEST_SHARE_MIN ||
+      nodes.some(({ obstacles }) =>
+        obstacles.some((one) => one.kind === 'resource' && one.resource === 'cpu'),
+      ),
+    replicas: destinations.length > 1 ? groupBy(destinations, (node) => node) : undefined,
+  };
+  const counts = spread.find(({ topologyKey }) => topologyKey === spreadBy);
+  return {
+    pod: { name: subject.app.name, colour },
+    rows: rowsOf(context),
+    spread: counts && domainsOf(counts, context),
+    words: { memory: t('scene.memory'), bars: t('hands.bars') },
+  };
+}

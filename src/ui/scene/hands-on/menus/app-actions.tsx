@@ -1,0 +1,138 @@
+/** The actions of a Pod and of the app that it belongs to. */
+import {
+  Bug,
+  CircleArrowUp,
+  Minus,
+  Network,
+  Plus,
+  Square,
+  Trash2,
+  Undo2,
+  UsersRound,
+  type LucideIcon,
+} from 'lucide-react';
+import { type KeyboardEvent, useEffect, useState } from 'react';
+import { controllerOf } from '../../../../kube/api/owner-references.ts';
+import type { KubeObject } from '../../../../kube/json/value.ts';
+import { appOf } from '../../../../kube/relations/app.ts';
+import { useText } from '../../../kit/i18n.ts';
+import { runGesture } from '../../../session/gesture.ts';
+import { useObject, useSession, useThrottledAtPlayhead } from '../../../session/hooks.ts';
+import { useAppColours } from '../../../widgets/objects/app-colour.ts';
+import { ARROW_KEY_DIRECTIONS } from '../../cluster/input/keyboard.ts';
+import { appStyle } from '../controls/box-view.tsx';
+import { GestureButton } from '../controls/gesture-button.tsx';
+import {
+  appGesturesAt,
+  deleteGesture,
+  replicasOf,
+  scaleGesture,
+  workloadKeyOf,
+  type AppAction,
+} from './app-gestures.ts';
+import { GestureItem, type ActionsProps } from './items.tsx';
+import css from './menus.module.css';
+
+const ICONS: Readonly<Record<AppAction, LucideIcon>> = {
+  newVersion: CircleArrowUp,
+  brokenVersion: Bug,
+  rollBack: Undo2,
+  expose: Network,
+  sendTraffic: UsersRound,
+  stopTraffic: Square,
+};
+
+function Replicas({ workload, stored }: { readonly workload: KubeObject; readonly stored: number }) {
+  const t = useText();
+  const session = useSession();
+  /* Quick clicks count on from the last one, which may not be stored yet. */
+  const [asked, setAsked] = useState<number>();
+  useEffect(() => {
+    const timer = setTimeout(() => setAsked(undefined), 1500);
+    return () => clearTimeout(timer);
+  }, [asked]);
+  const count = asked ?? stored;
+  const onKeyDown = (event: KeyboardEvent) => {
+    const to = count - (ARROW_KEY_DIRECTIONS[event.key]?.y ?? 0);
+    const gesture = to === count ? undefined : scaleGesture(workload, to);
+    if (gesture === undefined) return;
+    event.preventDefault();
+    setAsked(to);
+    void runGesture(session, gesture);
+  };
+  const button = (to: number, Icon: LucideIcon, label: string) => (
+    <GestureButton gesture={scaleGesture(workload, to)} aria-label={label} onRun={() => setAsked(to)}>
+      <Icon size={20} aria-hidden />
+    </GestureButton>
+  );
+  return (
+    <div className={css.replicas}>
+      {button(count - 1, Minus, t('hands.fewer'))}
+      <span
+        role="spinbutton"
+        tabIndex={0}
+        aria-label={t('hands.replicas')}
+        aria-valuemin={0}
+        aria-valuenow={count}
+        onKeyDown={onKeyDown}
+      >
+        <b>{count}</b>
+        {t('hands.replicas')}
+      </span>
+      {button(count + 1, Plus, t('hands.more'))}
+    </div>
+  );
+}
+
+export function AppActions({ subject, onDone, children }: ActionsProps) {
+  const t = useText();
+  const session = useSession();
+  /* Scaling down may remove the Pod that was clicked. */
+  const [key] = useState(() => workloadKeyOf(session.trace, session.playhead.us, subject));
+  const workload = useObject(key)?.object as KubeObject | undefined;
+  const own = useObject(subject)?.object as KubeObject | undefined;
+  const gestures = useThrottledAtPlayhead((trace, us) =>
+    workload ? appGesturesAt(trace, us, workload, t) : {},
+  );
+  const colours = useAppColours();
+  if (workload === undefined) return <p className={css.note}>{t('hands.gone')}</p>;
+  const replicas = replicasOf(workload);
+  return (
+    <div className={css.actions} style={appStyle(colours(appOf(workload)))} data-app>
+      <h2>
+        {workload.kind} <code>{workload.metadata.name}</code>
+      </h2>
+      {replicas !== undefined && <Replicas workload={workload} stored={replicas} />}
+      {workload.kind === 'Pod' && !controllerOf(workload) && <p className={css.note}>{t('hands.barePod')}</p>}
+      {(Object.keys(gestures) as AppAction[]).map((id) => (
+        <GestureItem
+          key={id}
+          icon={ICONS[id]}
+          label={t(`hands.${id}`)}
+          gesture={gestures[id]}
+          onRun={onDone}
+        />
+      ))}
+      {children}
+      <hr />
+      {own?.kind === 'Pod' && (
+        <GestureItem
+          icon={Trash2}
+          label={t('hands.deletePod')}
+          gesture={deleteGesture(own)}
+          onRun={onDone}
+          isDestructive
+        />
+      )}
+      {workload.kind !== 'Pod' && (
+        <GestureItem
+          icon={Trash2}
+          label={t('hands.deleteApp')}
+          gesture={deleteGesture(workload)}
+          onRun={onDone}
+          isDestructive
+        />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,253 @@
+/** Why a Pod is Pending and what would help. From here, the user can also place it by hand. */
+import { ChevronLeft, Hand, Info, Scale } from 'lucide-react';
+import { useState, type ReactNode } from 'react';
+import { printedPodStatus } from '../../../../kube/pods/pod-status.ts';
+import { appOf } from '../../../../kube/relations/app.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import type { Text } from '../../../../protocol/text.ts';
+import type { Remedy } from '../../../../scheduling/explanation.ts';
+import { elide } from '../../../diagram/measure-text.ts';
+import { Button } from '../../../kit/button.tsx';
+import { useText } from '../../../kit/i18n.ts';
+import { SegmentedControl } from '../../../kit/tabs.tsx';
+import { runGesture } from '../../../session/gesture.ts';
+import { useObjects, useSession } from '../../../session/hooks.ts';
+import { DecisionButton } from '../../../widgets/decision-button.tsx';
+import { CodeText } from '../../../widgets/diagnosis/code-text.tsx';
+import { useAppColours } from '../../../widgets/objects/app-colour.ts';
+import '../../../widgets/scheduling/texts.ts';
+import { usePreview } from '../controls/gesture-button.tsx';
+import { FitPicture, FitSheet } from '../fit/fit-picture.tsx';
+import { blockingSpreadOf, fitPoseOf, type FitOptions, ROWS_MAX } from '../fit/fit-pose.ts';
+import { choiceHeadline, destinationHeadline, pendingHeadline } from '../fit/headlines.ts';
+import { podNameOf } from '../fit/obstacles.ts';
+import { ActionsButton } from '../menus/actions-menu.tsx';
+import { isWaiting } from '../menus/open-menu.ts';
+import { BindingResult, FilterList, bindingGesture } from './binding.tsx';
+import { DropTargets } from './drop-targets.tsx';
+import css from './pending.module.css';
+import { PodCard, type Placing } from './pod-card.tsx';
+import { Remedies, remedyGesture } from './remedies.tsx';
+import { isByHand, useWaitingPod, type WaitingPod } from './use-waiting-pod.ts';
+
+const OTHERS_MAX = 3;
+
+export interface PendingViewProps {
+  /** The Pod's object key. */
+  readonly pod: string;
+  /** It is the last step of a past decision, so it only previews. The value replaces the buttons. */
+  readonly whatIf?: ReactNode;
+}
+
+function Navigation({ pod }: { readonly pod: string }) {
+  const t = useText();
+  const session = useSession();
+  const pods = useObjects('pods/');
+  const waiting = pods.filter(({ object }) => isWaiting(object as Pod)).map(({ key }) => key);
+  /* The next ones, so that clicking on reaches every Pod. */
+  const others = [...waiting.filter((key) => key > pod), ...waiting.filter((key) => key < pod)];
+  const inspect = () => {
+    session.set({ placing: null });
+    session.select({ kind: 'pod', id: pod });
+  };
+  return (
+    <>
+      <Button icon={ChevronLeft} look="fill" onClick={() => session.set({ placing: null })}>
+        {t('hands.back')}
+      </Button>
+      {pods.some(({ key }) => key === pod) && (
+        <div className={css.buttons}>
+          <ActionsButton subject={pod} size="medium" />
+          <Button icon={Info} onClick={inspect}>
+            {t('hands.details')}
+          </Button>
+          <DecisionButton pod={pod} size="medium" />
+        </div>
+      )}
+      {others.length > 0 && <p>{t('hands.alsoPending', { n: others.length })}</p>}
+      {others.slice(0, OTHERS_MAX).map((key) => (
+        <Button
+          key={key}
+          look="quiet"
+          size="small"
+          className="mono"
+          onClick={() => session.set({ placing: key })}
+        >
+          {elide(podNameOf(key), 22)}
+        </Button>
+      ))}
+    </>
+  );
+}
+
+function usePlacing(pod: Pod): Placing {
+  const session = useSession();
+  const [isHeld, setIsHeld] = useState(false);
+  const [pointed, point] = useState<string>();
+  const hold = (isNowHeld: boolean) => {
+    setIsHeld(isNowHeld);
+    if (!isNowHeld) point(undefined);
+  };
+  const drop = (node: string) => {
+    hold(false);
+    placedByHand.add(`${pod.metadata.uid} ${node}`);
+    void runGesture(session, bindingGesture(pod, node));
+  };
+  usePreview(pointed === undefined || pod.spec.nodeName ? undefined : bindingGesture(pod, pointed));
+  return { isHeld, hold, pointed, point, drop };
+}
+
+/** The view is closed while the Binding is replayed, so its own state would not do. */
+const placedByHand = new Set<string>();
+
+type Phase = 'pending' | 'placing' | 'placed' | 'scheduled';
+
+function phaseOf(pod: Pod, isHeld: boolean): Phase {
+  const { nodeName } = pod.spec;
+  if (nodeName) return placedByHand.has(`${pod.metadata.uid} ${nodeName}`) ? 'placed' : 'scheduled';
+  return isHeld || isByHand(pod) ? 'placing' : 'pending';
+}
+
+function headlineOf(phase: Phase, { pod, explanation }: WaitingPod): Text {
+  const node = pod.spec.nodeName ?? '';
+  if (phase === 'pending') return pendingHeadline(explanation);
+  return phase === 'placed'
+    ? choiceHeadline(explanation, node)
+    : { code: `hands.head.${phase}`, params: { node, pod: appOf(pod).name } };
+}
+
+interface NodesProps {
+  readonly waiting: WaitingPod;
+  readonly phase: Phase;
+  readonly remedy: Remedy | undefined;
+  readonly options: FitOptions;
+  readonly placing: Placing;
+}
+
+function Nodes({ waiting, phase, remedy, options, placing }: NodesProps) {
+  const t = useText();
+  const { pod, explanation } = waiting;
+  const [form, setForm] = useState<'domains' | 'nodes'>('domains');
+  const spreadBy = phase === 'pending' ? blockingSpreadOf(explanation) : undefined;
+  const pose = fitPoseOf(remedy?.after ?? explanation, {
+    ...options,
+    pointed: placing.pointed,
+    isOwnChoice: phase === 'placed',
+    hidesChoice: phase === 'placing',
+    bound: pod.spec.nodeName ? pod : undefined,
+    spreadBy: form === 'domains' ? spreadBy : undefined,
+  });
+  return (
+    <div className={css.nodes}>
+      <header>
+        <h2 aria-live="polite">
+          <CodeText
+            text={remedy ? destinationHeadline(remedy.after) : headlineOf(phase, waiting)}
+            colourOf={() => options.colour}
+          />
+        </h2>
+        {spreadBy && (
+          <SegmentedControl
+            small
+            label={t('hands.form')}
+            options={(['domains', 'nodes'] as const).map((id) => ({ id, label: t(`hands.form.${id}`) }))}
+            value={form}
+            onChange={setForm}
+          />
+        )}
+      </header>
+      {!isByHand(pod) &&
+        !pod.spec.nodeName &&
+        explanation.notes.map((note) => (
+          <p key={JSON.stringify(note)} className={css.note} style={remedy && { visibility: 'hidden' }}>
+            <CodeText text={note} />
+          </p>
+        ))}
+      <FitPicture pose={pose}>
+        {(frame) => phase === 'placing' && <DropTargets frame={frame} rows={pose.rows} placing={placing} />}
+      </FitPicture>
+    </div>
+  );
+}
+
+function Scheduler({ phase, children }: { readonly phase: Phase; readonly children: ReactNode }) {
+  const t = useText();
+  const [Icon, name] =
+    phase === 'placing' || phase === 'placed' ? [Hand, t('hands.you')] : [Scale, 'kube-scheduler'];
+  return (
+    <div className={css.scheduler}>
+      <h3>
+        <Icon size={20} aria-hidden /> {name}
+      </h3>
+      {children}
+    </div>
+  );
+}
+
+function Explained({
+  waiting,
+  colour,
+  canAct,
+}: {
+  readonly waiting: WaitingPod;
+  readonly colour: string;
+  readonly canAct: boolean;
+}) {
+  const t = useText();
+  const session = useSession();
+  const { pod, explanation, remedies } = waiting;
+  const placing = usePlacing(pod);
+  const phase = phaseOf(pod, placing.isHeld);
+  const [pointed, setPointed] = useState<string>();
+  const remedy = phase === 'pending' ? remedies?.find(({ id }) => id === pointed) : undefined;
+  usePreview(canAct && remedy ? remedyGesture(remedy, t) : undefined);
+  const options = { t, colour, trace: session.trace };
+  const close = () => session.set({ placing: null });
+  const apply = (chosen: Remedy) => {
+    close();
+    void runGesture(session, remedyGesture(chosen, t));
+  };
+  const sides: Readonly<Record<Phase, ReactNode>> = {
+    pending: remedies && (
+      <Remedies {...{ remedies, options }} onPoint={setPointed} onApply={canAct ? apply : undefined} />
+    ),
+    placing: <FilterList explanation={explanation} node={placing.pointed} colour={colour} />,
+    placed: <BindingResult pod={pod} onClose={close} />,
+    scheduled: null,
+  };
+  return (
+    <>
+      <Scheduler phase={phase}>
+        <PodCard
+          explanation={remedy?.after ?? explanation}
+          status={printedPodStatus(pod).status}
+          colour={colour}
+          placing={canAct && isWaiting(pod) ? placing : undefined}
+        />
+      </Scheduler>
+      <div className={css.inside} data-wide={phase === 'placing' && explanation.nodes.length <= ROWS_MAX}>
+        <Nodes {...{ waiting, phase, remedy, options, placing }} />
+        {sides[phase]}
+      </div>
+    </>
+  );
+}
+
+export function PendingView({ pod, whatIf }: PendingViewProps) {
+  const t = useText();
+  const waiting = useWaitingPod(pod);
+  const colours = useAppColours();
+  const [name, colour] = [podNameOf(pod), waiting ? colours(appOf(waiting.pod)) : 'var(--t3)'];
+  return (
+    <FitSheet label={t('hands.title', { name })} className={css.pending} colour={colour}>
+      <div className={css.navigation}>{whatIf ?? <Navigation pod={pod} />}</div>
+      {waiting ? (
+        <Explained key={pod} waiting={waiting} colour={colour} canAct={whatIf === undefined} />
+      ) : (
+        <div className={css.inside}>
+          <h2>{t('hands.noPod', { name })}</h2>
+        </div>
+      )}
+    </FitSheet>
+  );
+}

@@ -1,0 +1,156 @@
+/** The waiting Pod with what it asks for. It is dragged onto a node, or picked up with a click. */
+import { Hand } from 'lucide-react';
+import { type PointerEvent, useRef, useState } from 'react';
+import { createPortal } from 'react-dom';
+import type { Explanation } from '../../../../scheduling/explanation.ts';
+import { wrapped } from '../../../diagram/box.ts';
+import type { Point } from '../../../diagram/geometry.ts';
+import { elide } from '../../../diagram/measure-text.ts';
+import { useText } from '../../../kit/i18n.ts';
+import { formatMemory, milliCpuToCores } from '../../../narration/decision/captions.ts';
+import type { Mark } from '../../stage/pose.ts';
+import { markBox } from '../../stage/shapes/marks.ts';
+import { hostPortsOf, shortLabelKey } from '../../stage/views/constraints.ts';
+import { selectorsOf } from '../../stage/views/rejection.ts';
+import { BoxView, appStyle } from '../controls/box-view.tsx';
+import controls from '../controls/controls.module.css';
+import css from './pending.module.css';
+
+const DRAG_FROM_IN_PX = 6;
+const MARK_WIDTH = 170;
+
+function Demands({
+  explanation: { pod, requests, priority, spread },
+}: {
+  readonly explanation: Explanation;
+}) {
+  const t = useText();
+  const { nodeSelector = {}, tolerations = [], affinity } = pod.spec;
+  const marks = [
+    ...Object.entries(nodeSelector).map(
+      ([key, value]): Mark => ({ kind: 'label', text: `${shortLabelKey(key)}=${value}`, state: 'set' }),
+    ),
+    ...tolerations
+      .filter(({ key }) => !key?.startsWith('node.kubernetes.io/'))
+      .map(({ key }): Mark => ({ kind: 'taint', text: shortLabelKey(key || '*'), state: 'set' })),
+  ];
+  const [apart, together] = [selectorsOf(affinity?.podAntiAffinity), selectorsOf(affinity?.podAffinity)];
+  const size = [
+    requests.milliCpu > 0 && t('scene.cpus', { cpu: milliCpuToCores(requests.milliCpu) }),
+    requests.memoryInBytes > 0 && formatMemory(requests.memoryInBytes),
+  ].filter(Boolean);
+  const lines = [
+    apart && t('hands.out.avoids', { pods: apart }),
+    together && t('hands.near', { pods: together }),
+    ...spread.map(({ topologyKey }) => t('hands.spreadBy', { key: shortLabelKey(topologyKey) })),
+    ...hostPortsOf(pod).map((port) => `hostPort ${port}`),
+    priority === 0 ? '' : t('hands.priority', { n: priority }),
+  ];
+  return (
+    <>
+      {size.length > 0 && <span className={controls.ghost}>{size.join(' · ')}</span>}
+      {marks.length > 0 && (
+        <BoxView
+          box={wrapped(
+            MARK_WIDTH,
+            5,
+            marks.slice(0, 4).map((mark) => markBox(mark, 14, MARK_WIDTH)),
+          )}
+        />
+      )}
+      {[...new Set(lines)].filter(Boolean).map((line) => (
+        <span key={line}>{line}</span>
+      ))}
+    </>
+  );
+}
+
+export interface Placing {
+  readonly isHeld: boolean;
+  readonly hold: (isHeld: boolean) => void;
+  readonly pointed: string | undefined;
+  readonly point: (node: string | undefined) => void;
+  readonly drop: (node: string) => void;
+}
+
+const nodeUnder = ({ clientX, clientY }: PointerEvent): string | undefined =>
+  document.elementFromPoint(clientX, clientY)?.getAttribute('data-node') ?? undefined;
+
+/** Without `placing`, it cannot be moved. */
+export function PodCard({
+  explanation,
+  status,
+  colour,
+  placing,
+}: {
+  readonly explanation: Explanation;
+  readonly status: string;
+  readonly colour: string;
+  readonly placing: Placing | undefined;
+}) {
+  const t = useText();
+  const { name = '' } = explanation.pod.metadata;
+  const press = useRef({ x: 0, y: 0, hasMoved: false });
+  const [at, setAt] = useState<Point>();
+  const start = ({ currentTarget, pointerId, clientX, clientY }: PointerEvent) => {
+    currentTarget.setPointerCapture(pointerId);
+    press.current = { x: clientX, y: clientY, hasMoved: false };
+  };
+  const move = (event: PointerEvent) => {
+    const { currentTarget, pointerId, clientX: x, clientY: y } = event;
+    if (!currentTarget.hasPointerCapture(pointerId)) return;
+    press.current.hasMoved ||= Math.hypot(x - press.current.x, y - press.current.y) > DRAG_FROM_IN_PX;
+    if (!press.current.hasMoved) return;
+    setAt({ x, y });
+    placing?.hold(true);
+    placing?.point(nodeUnder(event));
+  };
+  const end = (event: PointerEvent) => {
+    if (!press.current.hasMoved) return;
+    const node = event.type === 'pointerup' ? nodeUnder(event) : undefined;
+    setAt(undefined);
+    if (node === undefined) placing?.hold(false);
+    else placing?.drop(node);
+  };
+  return (
+    <>
+      <button
+        type="button"
+        className={css.pod}
+        disabled={!placing}
+        aria-label={t('hands.pickUp', { name })}
+        aria-pressed={placing?.isHeld}
+        {...(placing && {
+          onPointerDown: start,
+          onPointerMove: move,
+          onPointerUp: end,
+          onPointerCancel: end,
+        })}
+        onClick={({ detail }) => (detail === 0 || !press.current.hasMoved) && placing?.hold(!placing.isHeld)}
+      >
+        <span>
+          Pod <code>{name}</code>
+        </span>
+        <span className={css.status}>
+          {status}
+          {placing && (
+            <em>
+              <Hand size={16} aria-hidden /> {t('hands.drag')}
+            </em>
+          )}
+        </span>
+        <Demands explanation={explanation} />
+      </button>
+      {at &&
+        createPortal(
+          <div
+            className={`${controls.paper} ${css.dragged}`}
+            style={{ ...appStyle(colour), left: at.x, top: at.y }}
+          >
+            {elide(name, 16)}
+          </div>,
+          document.body,
+        )}
+    </>
+  );
+}

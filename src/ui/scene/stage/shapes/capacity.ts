@@ -1,0 +1,126 @@
+/** The inside of a node in the Playground: its CPU as a track, and what keeps new Pods out. */
+import { SPACER, column, row, type Box } from '../../../diagram/box.ts';
+import { clamp, type Size } from '../../../diagram/geometry.ts';
+import { measureText } from '../../../diagram/measure-text.ts';
+import { MOVED_AT } from '../../../diagram/tween.ts';
+import type { Track, TrackBlock } from '../close-up-pose.ts';
+import type { Capacity, MachineView, NamedPod } from '../cluster-pose.ts';
+import type { Note } from '../pose.ts';
+import { MEDIUM, QUIET, SMALL, TONES, clipped, inkOf, type Scale } from './basics.ts';
+import { TRAY_SURFACE } from './card.ts';
+import { POST_WIDTH, barrierPaint, marksBox, postBox } from './marks.ts';
+import { podTray } from './pod-tray.ts';
+import { blankBlock, trackBox } from './track.ts';
+
+/** A Pod with a narrower block is named below the track instead. */
+const NAMED_WIDTH_MIN = 30;
+const FOOTER_HEIGHT = 24;
+const TRACK_HEIGHT = { min: 30, max: 64 } as const;
+
+function blockOf(pod: NamedPod, share: number, width: number): TrackBlock {
+  const { key, app, label, colour, state, words, isMuted, isOutdated, isPreview } = pod;
+  const isNamed = width >= NAMED_WIDTH_MIN;
+  return {
+    key: isNamed ? key : `unnamed:${key}`,
+    name: app,
+    note: words.find((one) => measureText(one, { size: SMALL.label, isBold: true }) <= width - 9) ?? '',
+    label: isNamed && !isPreview ? label : '',
+    colour,
+    share,
+    state,
+    emphasis: isMuted || isOutdated ? 'muted' : 'normal',
+  };
+}
+
+function trackOf({ pods }: MachineView, { allocatable, largest, hidden }: Capacity, width: number): Track {
+  const blocks = pods
+    .filter(({ milliCpu }) => milliCpu)
+    .map((pod) => {
+      const share = (pod.milliCpu ?? 0) / largest;
+      return blockOf(pod, share, share * width);
+    });
+  return {
+    length: allocatable / largest,
+    unit: 1000 / largest,
+    request: 0,
+    blocks: [blankBlock('hidden', hidden / largest, QUIET), ...blocks],
+  };
+}
+
+/** A block has too little room for the reason. */
+function failureOf(pods: readonly NamedPod[]): Note | undefined {
+  const pod = pods.find(({ state, milliCpu }) => state === 'failing' && milliCpu);
+  return pod && { text: `${pod.app}: ${pod.status}`, tone: 'bad' };
+}
+
+function footerBox(
+  pods: readonly NamedPod[],
+  { marks, remark = failureOf(pods) }: Capacity,
+  width: number,
+): Box {
+  const note = remark && clipped(remark.text, MEDIUM.label, width * 0.62, inkOf(TONES[remark.tone]), true);
+  return row(
+    { gap: 8 },
+    note,
+    marksBox(
+      marks.filter(({ kind }) => kind !== 'label'),
+      MEDIUM.label,
+      width - (note ? note.width + 8 : 0),
+    ),
+  );
+}
+
+/** Without requests, width means nothing: the Pods keep their tray, and the barrier is beside them. */
+function trayBox(node: MachineView, { barrier }: Capacity, { width, height }: Size, scale: Scale): Box {
+  const tray = podTray(node, { width: width - (barrier ? POST_WIDTH : 0) - 18, height: height - 8 }, scale);
+  const size = Math.min(TRACK_HEIGHT.max, height - 8);
+  return row(
+    { grow: 1, padding: 4, gap: 4, align: 'start', paint: TRAY_SURFACE },
+    tray,
+    barrier && row({ grow: 1, height: size, paint: barrierPaint(barrier) }),
+    barrier && postBox(barrier, size),
+  );
+}
+
+export function capacityBox(node: MachineView, capacity: Capacity, room: Size, scale: Scale): Box {
+  const { name, pods, volumes, emptyText } = node;
+  const { barrier, largest, isSized } = capacity;
+  const [own, footer] = [
+    { id: `tray:${name}`, grow: 1, justify: 'centre', gap: 2 } as const,
+    footerBox(isSized ? pods : [], capacity, room.width - 6),
+  ];
+  if (!isSized)
+    return column(
+      own,
+      trayBox(node, capacity, { ...room, height: room.height - footer.height - 2 }, scale),
+      row({}, SPACER, footer),
+    );
+  const width = room.width - POST_WIDTH;
+  const small = pods.filter(({ milliCpu = 0 }) => (milliCpu / largest) * width < NAMED_WIDTH_MIN);
+  const hasTray = small.length + volumes.length > 0;
+  const footerHeight =
+    hasTray || footer.height > 0 || pods.length === 0 || room.height > 78 ? FOOTER_HEIGHT : 0;
+  const height = clamp(room.height - 7 - (hasTray ? 42 : footerHeight), TRACK_HEIGHT.min, TRACK_HEIGHT.max);
+  const rest = {
+    width: room.width - footer.width - 12,
+    height: Math.max(FOOTER_HEIGHT, room.height - height - 7),
+  };
+  return column(
+    own,
+    row(
+      { align: 'start' },
+      trackBox(name, { ...trackOf(node, capacity, width), barrier }, { width, height }, scale, MOVED_AT),
+      postBox(barrier, height),
+    ),
+    row(
+      { height: footerHeight },
+      row({ width: 6 }),
+      hasTray && podTray({ ...node, pods: small }, rest, scale),
+      pods.length + volumes.length === 0 &&
+        rest.width > 80 &&
+        clipped(emptyText, SMALL.label, rest.width, 'var(--t2)'),
+      SPACER,
+      footer,
+    ),
+  );
+}
