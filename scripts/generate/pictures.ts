@@ -43,7 +43,7 @@ interface Shot {
   readonly isLost?: true;
   /** A run of `src/engine/world/scenarios`, up to an instant in seconds. */
   readonly scenario?: readonly [name: string, untilInSeconds: number];
-  /** An animation of the first Pod's story in this language, instead of a screenshot. */
+  /** The README's animation in this language, instead of a screenshot. */
   readonly animation?: SessionState['locale'];
   /** A state of `npm run screens`. */
   readonly state?: string;
@@ -132,6 +132,9 @@ const SHOTS: readonly Shot[] = [
     view: { theme: 'light', locale: 'zh-CN' },
     size: LAPTOP,
   },
+  ...['hands-on-drain', 'hands-on-pending'].map(
+    (name): Shot => ({ name, state: name, view: { theme: 'light' }, size: LAPTOP }),
+  ),
   ...STORY,
   ...CLASS,
   ...THEMES.map((theme) => ({

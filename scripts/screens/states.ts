@@ -20,6 +20,7 @@ import { CONTROL_PLANE_STATES } from './control-plane-states.ts';
 import { KUBELET_STATES } from './kubelet-states.ts';
 import { XRAY_STATES } from './xray-states.ts';
 import { LAB_STATES } from './lab-states.ts';
+import { HANDS_ON_STATES } from './hands-on-states.ts';
 import { LECTURE_STATES } from './lecture-states.ts';
 import { OBSERVABILITY_STATES } from './observability-states.ts';
 import { NETWORK_STATES } from './network-states.ts';
@@ -182,6 +183,7 @@ export const STATES: readonly ScreenState[] = Object.entries({
   ...ARCHITECTURE_STATES,
   ...LAB_STATES,
   ...LECTURE_STATES,
+  ...HANDS_ON_STATES,
   ...OBSERVABILITY_STATES,
 }).map(([name, enter]) => ({ name, enter }));
 

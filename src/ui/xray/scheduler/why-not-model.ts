@@ -1,7 +1,9 @@
 import { podRequestNumbers } from '../../../kube/pods/pod-requests.ts';
-import type { Node, Taint } from '../../../kube/types/node.ts';
+import { tolerates } from '../../../kube/pods/tolerations.ts';
+import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Decision } from '../../../protocol/view-state.ts';
+import { taintText } from '../../../scheduling/nodes.ts';
 
 export type NodeRow = Decision['nodes'][number];
 
@@ -76,7 +78,9 @@ function otherwiseOf(
       return pod && missingCapacity(node, pod);
     case 'TaintToleration': {
       const taint = stored?.spec?.taints?.find(
-        (one) => one.effect !== 'PreferNoSchedule' && !isTolerated(one, pod),
+        (one) =>
+          one.effect !== 'PreferNoSchedule' &&
+          !pod?.spec.tolerations?.some((toleration) => tolerates(toleration, one)),
       );
       return taint && { code: 'xray.why.taint', params: { taint: taintText(taint), node: node.name } };
     }
@@ -107,15 +111,4 @@ function missingCapacity(node: NodeRow, pod: Pod): Sentence | undefined {
   if (lacks.length === 0) return undefined;
   const room = `${node.freeMilliCpu}m CPU, ${gib(node.freeMemoryInBytes)}`;
   return { code: 'xray.why.room', params: { node: node.name, lacks: lacks.join(', '), room } };
-}
-
-const taintText = ({ key, value, effect }: Taint): string => `${key}${value ? `=${value}` : ''}:${effect}`;
-
-function isTolerated(taint: Taint, pod: Pod | undefined): boolean {
-  return (pod?.spec.tolerations ?? []).some(
-    (one) =>
-      (one.effect === undefined || one.effect === '' || one.effect === taint.effect) &&
-      (one.key === undefined || one.key === '' || one.key === taint.key) &&
-      (one.operator === 'Exists' || (one.value ?? '') === (taint.value ?? '')),
-  );
 }
