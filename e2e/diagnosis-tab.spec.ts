@@ -88,10 +88,8 @@ test('the Details tab scales a Deployment through the terminal', { tag: '@full' 
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
   await expect(inspector).toContainText('Related objects');
   await expectAccessible(page, 'Details tab');
-  await inspector.getByRole('button', { name: 'Scale' }).click();
-  await page.getByRole('spinbutton', { name: 'Replicas' }).fill('3');
-  await expect(page.getByRole('dialog')).toContainText('kubectl scale deployment/web --replicas=3');
-  await page.keyboard.press('Enter');
-  await expect(page.getByRole('dialog')).toHaveCount(0);
+  await page.getByRole('switch', { name: 'Slow motion' }).press('Enter');
+  await inspector.getByRole('button', { name: 'Actions' }).click();
+  await page.getByRole('button', { name: 'More replicas' }).dblclick();
   await expect(inspector).toContainText('3/3');
 });

@@ -47,7 +47,7 @@ test('a whole demo needs only the mouse', async ({ page }) => {
   await expect(podsOf(page, 'api')).toHaveCount(2);
 
   await button('Broken version').click();
-  await podsOf(page, 'api', /ImagePull/).click();
+  await expect(podsOf(page, 'api', /ImagePull/)).toBeVisible();
   await button('Roll back').click();
   await expect(page.locator('[data-pod^="api"]')).toHaveCount(2);
 
@@ -66,7 +66,7 @@ test('a Pod is placed by dragging or with keys, and the kubelet has the last wor
   await page.getByRole('slider', { name: /^Requests/ }).press('ArrowRight');
   await expect(promptOf(page)).toContainText('cpu: 1250m');
   await expect(page.getByRole('group', { name: 'Placement' })).toHaveText(
-    /Spreading node-3Bin packing node-2/,
+    /Spreading node-3.*Bin packing node-2/,
   );
   await expectAccessible(page, 'the Submit card');
   await page.getByRole('switch', { name: 'Slow motion' }).click();
@@ -100,6 +100,7 @@ test.describe('by touch', () => {
 
   test('the first tap on a node previews, and the second binds', async ({ page }) => {
     await page.getByRole('switch', { name: 'By hand' }).tap();
+    await expect(page.getByRole('heading', { name: /would wait for you/ })).toBeVisible();
     await buttonOf(page, 'Submit').tap();
     await buttonOf(page, 'Bind to node-3').tap();
     await expect(page.getByRole('heading', { name: 'Every filter accepts node-3' })).toBeVisible();

@@ -61,12 +61,13 @@ test('a teacher runs a command, replays it, and acts on a Pod and a node without
   await expect(button('Tools')).toBeVisible();
 
   await button(/^Pod web, Running/).click();
-  await button(/^Delete/).click();
+  await button('Delete this Pod').click();
+  await button('Skip to result').click();
   await expect(promptOf(page)).toContainText('deleted');
-  await page.evaluate(() => window.__orrery.select({ kind: 'object', id: 'nodes/node-1' }));
-  await expect(button(/off.*node-1|node-1.*off/)).toBeVisible();
+  await button(/^node-1, /).click();
+  await expect(button('Power off')).toBeVisible();
   await page.keyboard.press('Escape');
-  await expect(button(/off.*node-1|node-1.*off/)).toBeHidden();
+  await expect(button('Power off')).toBeHidden();
   await expect(button('Tools')).toBeVisible();
 });
 
@@ -99,7 +100,7 @@ test('a teacher tries something in the middle of a lesson, and returns to the sa
   await expect.poll(place).toEqual(before);
 
   await button('What if…?').click();
-  await expect.poll(place).toMatchObject({ lesson: null, playing: true, view: 'cluster', inside: null });
+  await expect.poll(place).toMatchObject({ lesson: null, playing: false, view: 'cluster', inside: null });
   await page.evaluate((branch) => window.__orrery.switchBranch(branch), before.branch);
   await expect.poll(place).toEqual(before);
 });

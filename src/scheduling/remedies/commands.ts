@@ -1,4 +1,5 @@
 /** Turns a plan into one action. */
+import { shellWord } from '../../base/encoding/shell-word.ts';
 import { isObject, jsonEqual, type JsonObject, type KubeObject } from '../../kube/json/value.ts';
 import { createMergePatch, mergePatch } from '../../kube/patch/merge-patch.ts';
 import { printYaml } from '../../kube/printers/yaml-json.ts';
@@ -10,11 +11,8 @@ import { manifestOf } from './manifest.ts';
 import type { Target } from './target.ts';
 import { withStrategyOf } from './trial.ts';
 
-const quoted = (word: string): string =>
-  /^[\w./:=,@-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
-
 const kubectl = (verb: string, ...words: readonly string[]): string =>
-  `kubectl ${verb} ${words.map(quoted).join(' ')}`;
+  `kubectl ${verb} ${words.map(shellWord).join(' ')}`;
 
 const namespaceFlag = ({ metadata: { namespace = 'default' } }: KubeObject): readonly string[] =>
   namespace === 'default' ? [] : ['-n', namespace];

@@ -18,6 +18,8 @@ export async function startDetour(session: Session): Promise<void> {
   showCluster(session);
   await leaveLesson(session);
   setPace(session, 'live');
+  // The question is about this instant, so time starts with the first action.
+  session.playhead.pause();
 }
 
 /** The copy stays as a branch. The lesson's step opens its own view again. */

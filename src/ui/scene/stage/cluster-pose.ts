@@ -125,12 +125,13 @@ export interface Capacity {
   /** Some Pod in the cluster requests enough for a track to be worth its room. */
   readonly isSized: boolean;
   readonly free: string;
+  readonly noRequest: string;
   /** Those of the node's notes that are not marks. */
   readonly notes: readonly Note[];
   readonly marks: readonly Mark[];
   readonly barrier: Barrier | undefined;
-  /** What a gesture would do here. */
-  readonly remark?: Note | undefined;
+  /** What a gesture would do here. Null if there is no room for a remark. */
+  readonly remark?: Note | null | undefined;
 }
 
 export interface MachineView {

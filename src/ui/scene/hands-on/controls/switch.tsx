@@ -1,4 +1,5 @@
 import { useText } from '../../../kit/i18n.ts';
+import { endReplay } from '../../../session/end-replay.ts';
 import { useSession, useSessionState } from '../../../session/hooks.ts';
 import css from './controls.module.css';
 
@@ -33,7 +34,10 @@ export function SlowMotionSwitch() {
       label={t('hands.slowMotion')}
       hint={t('hands.slowMotion.hint')}
       isOn={isOn}
-      onChange={(slowMotion) => session.set({ slowMotion })}
+      onChange={(slowMotion) => {
+        session.set({ slowMotion });
+        if (!slowMotion) endReplay(session);
+      }}
     />
   );
 }

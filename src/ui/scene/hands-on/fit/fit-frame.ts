@@ -59,14 +59,16 @@ function cardBox({ name, track, memory, free, marks, isOpened, outline }: FitRow
   const { pose, scale, card } = style;
   const width = trackWidthOf(style);
   const [title, amount] = [nodeTitle(name, scale.subject), word(free, scale.label, 'var(--t2)')];
-  const labels = marks.filter(({ kind }) => kind === 'label');
+  // A low card has no third line.
+  const isLow = card.height < 96;
+  const labels = marks.filter(({ kind }) => isLow || kind === 'label');
   const hasAmount = width - title.width - amount.width > (labels.length > 0 ? 120 : 24);
   const gauge = row(
     { gap: 6 },
     memory && word(pose.words.memory, MEDIUM.label),
     memory && thinTrackBox(memory, { width: width * 0.27, height: 11 }, pose.pod.colour, MOVED_AT),
   );
-  const height = clamp(card.height - 80, 32, 60);
+  const height = clamp(card.height - (isLow ? 44 : 80), 30, 60);
   return row(
     {
       ...card,
@@ -92,16 +94,17 @@ function cardBox({ name, track, memory, free, marks, isOpened, outline }: FitRow
         trackBox(name, track, { width, height }, scale, MOVED_AT),
         postBox(isOpened ? 'open' : track.barrier, height),
       ),
-      row(
-        { width, height: 22 },
-        gauge,
-        SPACER,
-        marksBox(
-          marks.filter(({ kind }) => kind !== 'label'),
-          MEDIUM.label,
-          width - gauge.width - 6,
+      !isLow &&
+        row(
+          { width, height: 22 },
+          gauge,
+          SPACER,
+          marksBox(
+            marks.filter(({ kind }) => kind !== 'label'),
+            MEDIUM.label,
+            width - gauge.width - 6,
+          ),
         ),
-      ),
     ),
   );
 }
@@ -114,7 +117,7 @@ function barsBox(
   height: number,
 ): Box {
   const pitch = Math.min(44, (width - 24) / nodes.length);
-  const most = Math.max(request, ...nodes.map(([, free]) => free), 0.01);
+  const most = Math.max(request, 1);
   const bars = nodes.map(([name, free]) =>
     row(
       { id: barId(name), width: pitch, height, align: 'end' },
@@ -251,7 +254,7 @@ function rowItems(pose: FitPose, { width, height }: Size): readonly Item[] {
   const { rows } = pose;
   const hasVerdicts = rows.some(({ verdicts }) => verdicts.length > 0);
   const isBeside = width >= BESIDE_FROM_WIDTH && hasVerdicts;
-  const cardWidth = isBeside ? width * (rows[0]?.group ? 0.46 : 0.55) : width * 0.82;
+  const cardWidth = isBeside ? width * (rows.some(({ group }) => group) ? 0.46 : 0.55) : width * 0.82;
   const reach = Math.max(
     0,
     ...rows.map(({ track, overflow }) => (track.barrier ? track.request + 0.04 : overflow)),
@@ -259,7 +262,7 @@ function rowItems(pose: FitPose, { width, height }: Size): readonly Item[] {
   const lane = isBeside ? clamp(reach * cardWidth, 24, width * 0.14) : width * 0.18 - 6;
   const card = {
     width: cardWidth,
-    height: clamp((height + 4) / rows.length - 8, 96, hasVerdicts && !isBeside ? 100 : ROW_HEIGHT_MAX),
+    height: clamp((height + 4) / rows.length - 8, 64, hasVerdicts && !isBeside ? 100 : ROW_HEIGHT_MAX),
   };
   const style = {
     pose,

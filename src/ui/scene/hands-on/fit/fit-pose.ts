@@ -8,6 +8,7 @@ import { milliCpuToCores } from '../../../narration/decision/captions.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { appColoursOf } from '../../../widgets/objects/app-colour.ts';
 import type { Track, TrackBlock } from '../../stage/close-up-pose.ts';
+import { heldMilliCpuOf } from '../../stage/overview/capacity.ts';
 import type { Barrier, Mark } from '../../stage/pose.ts';
 import { blankBlock, usedOf } from '../../stage/shapes/track.ts';
 import { relevanceTo } from '../../stage/views/constraints.ts';
@@ -24,7 +25,7 @@ import { resourceTrack, tileTrack, type TrackContext } from '../../stage/views/t
 import { podNamesOf, verdictOf, type Verdict, namesOf } from './obstacles.ts';
 
 /** More nodes are grouped by their obstacles. */
-export const ROWS_MAX = 4;
+export const ROWS_MAX = 6;
 const DOMAINS_MAX = 6;
 /** A smaller request is too narrow to see, so Pods become equal tiles. */
 const REQUEST_SHARE_MIN = 0.06;
@@ -223,7 +224,11 @@ function rowOf(fit: NodeFit, context: Context): Omit<FitRow, 'group'> {
     verdicts,
     name: fit.name,
     memory: subject.requests.memoryInBytes > 0 ? resourceTrack(node, 'memoryInBytes', context) : undefined,
-    free: t('scene.cpusFree', { cpu: milliCpuToCores(Math.max(0, fit.free.milliCpu)) }),
+    free: t('scene.cpusFree', {
+      cpu: milliCpuToCores(
+        Math.max(0, fit.free.milliCpu - (bound?.spec.nodeName === fit.name ? heldMilliCpuOf(bound) : 0)),
+      ),
+    }),
     marks: [
       ...verdicts.flatMap(({ mark }) => (mark?.kind === 'label' ? [mark] : [])),
       ...marksOf(fit.node, t),
@@ -284,7 +289,7 @@ function rowsOf(context: Context): readonly FitRow[] {
         request: requests.milliCpu / largest.milliCpu,
         nodes: same.map(({ name, free }) => [name, Math.max(0, free.milliCpu) / largest.milliCpu] as const),
       };
-      return { ...rowOf(shown, context), group };
+      return { ...rowOf(shown, context), group: same.length > 1 ? group : undefined };
     });
 }
 

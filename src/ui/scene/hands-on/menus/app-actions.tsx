@@ -110,7 +110,8 @@ export function AppActions({ subject, onDone, children }: ActionsProps) {
           icon={ICONS[id]}
           label={t(`hands.${id}`)}
           gesture={gestures[id]}
-          onRun={onDone}
+          // The menu covers the Services. After a new version, Roll back should be at hand.
+          onRun={() => !id.endsWith('Version') && onDone()}
         />
       ))}
       {children}

@@ -1,7 +1,8 @@
 /** Draws what a gesture would do into the cluster's pose. */
 import { groupBy } from '../../../../base/collections/group-by.ts';
+import { controllerOf } from '../../../../kube/api/owner-references.ts';
 import type { KubeObject } from '../../../../kube/json/value.ts';
-import { isSystemObject } from '../../../../kube/relations/app.ts';
+import { isSystemObject, appOf } from '../../../../kube/relations/app.ts';
 import type { Node } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { ActionOutcome } from '../../../../protocol/preview.ts';
@@ -14,6 +15,7 @@ import type { Mark, Note } from '../../stage/pose.ts';
 import { isFailing } from '../../stage/story/effect.ts';
 import { barrierOf, marksOf } from '../../stage/views/marks.ts';
 import { scenePodOf } from '../../stage/views/node-usage.ts';
+import { namesOf } from '../fit/obstacles.ts';
 import '../texts.ts';
 
 interface PodChanges {
@@ -60,14 +62,20 @@ export function outcomeNote(outcome: ActionOutcome, t: Translate): Note {
     ['fail', failing],
     ['wait', waiting.length],
   ] as const;
+  const lost = removed.filter(
+    (pod) => !controllerOf(pod) && !placed.some((one) => appOf(one).id === appOf(pod).id),
+  );
   const phrases = [
     ...counts.flatMap(([what, n]) => (n > 0 ? [t(`hands.would.${what}`, { n })] : [])),
+    ...(lost.length > 0
+      ? [t('hands.would.lose', { pods: namesOf(lost.map((pod) => appOf(pod).name)) })]
+      : []),
     ...(isComplete ? [] : [t('hands.would.partial')]),
   ];
   return {
     text:
       phrases.join('\n') || output.find((line) => line.startsWith('service/')) || t('hands.would.nothing'),
-    tone: failing + waiting.length > 0 ? 'warning' : 'plain',
+    tone: failing + waiting.length + lost.length > 0 ? 'warning' : 'plain',
   };
 }
 
@@ -82,7 +90,7 @@ function ghostOf(pod: Pod, t: Translate, colours: AppColours): NamedPod {
     role: 'related',
     isPreview: true,
     milliCpu: requests.milliCpu,
-    ...(named.state !== 'failing' && { state: 'starting', words: [] }),
+    ...(named.state !== 'failing' && { state: 'starting', words: [t('hands.preview')] }),
   };
 }
 

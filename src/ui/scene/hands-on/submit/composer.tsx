@@ -36,6 +36,7 @@ import { SizeGrid } from './size-grid.tsx';
 import { changeDraft, useSubmission, type Submission } from './use-draft.ts';
 
 const REPLICAS_MAX = 20;
+const STRATEGIES = { spread: 'LeastAllocated', pack: 'MostAllocated', hand: 'Binding' } as const;
 
 function ConstraintField({
   id,
@@ -232,6 +233,7 @@ export function Composer() {
                 onClick={() => changeDraft({ placement: id })}
               >
                 <b>{t(`hands.placement.${id}`)}</b> {detailOf(id)}
+                <small>{STRATEGIES[id]}</small>
               </button>
             );
           })}

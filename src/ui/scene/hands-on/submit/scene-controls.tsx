@@ -5,6 +5,7 @@ import type { Frame } from '../../../diagram/frame.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { milliCpuToCores } from '../../../narration/decision/captions.ts';
 import { useSession, useSessionState } from '../../../session/hooks.ts';
+import { Session } from '../../../session/session.ts';
 import type { Gesture } from '../../../session/state.ts';
 import { nextMachineName } from '../../../widgets/objects/node-machines.ts';
 import { SLOTS } from '../../stage/cluster-pose.ts';
@@ -31,21 +32,23 @@ function SubmitButton({ submission: { gesture, onRun } }: SubmissionProps) {
   );
 }
 
+function openCard(session: Session): void {
+  session.select(null);
+  session.set({ menu: 'submit' });
+}
+
 function DraftButton({ submission: { draft, name, colour } }: SubmissionProps) {
   const t = useText();
   const session = useSession();
   const [count, n] = [podCountOf(draft), CONSTRAINTS.filter((one) => draft[one]).length];
-  const open = () => {
-    session.select(null);
-    session.set({ menu: 'submit' });
-  };
+
   return (
     <button
       type="button"
       className={`${controls.paper} ${css.draft}`}
       style={appStyle(colour)}
       aria-label={t('hands.change.label', { kind: draft.kind, name })}
-      onClick={open}
+      onClick={() => openCard(session)}
     >
       <strong>{t('hands.new', { kind: draft.kind })}</strong>
       <span>
@@ -84,6 +87,7 @@ function AddNodeButton({ style }: { readonly style?: CSSProperties | undefined }
 export function SlotControls({ frame, zoom }: { readonly frame: Frame; readonly zoom: number }) {
   const t = useText();
   const submission = useSubmission();
+  const session = useSession();
   const hasSelection = useSessionState(({ selection }) => selection !== null);
   const [scheduler, hint] = [placeIn(frame, SLOTS.scheduler), placeIn(frame, SLOTS.hint)];
   /* A topic's picture has no slots. */
@@ -93,7 +97,11 @@ export function SlotControls({ frame, zoom }: { readonly frame: Frame; readonly 
       label={t(`hands.placement.${id}`)}
       hint={t(`hands.placement.${id}.hint`)}
       isOn={submission.draft.placement === id}
-      onChange={(isOn) => changeDraft({ placement: isOn ? id : 'spread' })}
+      onChange={(isOn) => {
+        changeDraft({ placement: isOn ? id : 'spread' });
+        // It applies to the next Submit, and the open card shows the difference.
+        if (isOn) openCard(session);
+      }}
     />
   );
   return (

@@ -32,7 +32,9 @@ const RESOURCES = [
   'services',
 ];
 
-/** The names of quick clicks are not in the cluster yet. */
+/** A submitted name is not in the cluster yet when a quick second click comes. */
+const RESERVED_IN_MS = 10_000;
+
 const store = createStore<{ readonly draft: WorkloadDraft; readonly submitted: readonly string[] }>(() => ({
   draft: DEFAULT_DRAFT,
   submitted: [],
@@ -65,11 +67,14 @@ export function useSubmission(): Submission {
   const canPack = useThrottledAtPlayhead((trace, us) =>
     roster.some(({ id, kind }) => kind === 'kube-scheduler' && servesPacking(trace, us, id)),
   );
+  // A replay shows the past, but Submit runs in the present.
   const name = useThrottledAtPlayhead((trace, us) =>
     freeName(
       (one) =>
         submitted.includes(one) ||
-        RESOURCES.some((resource) => trace.objectAt(`${resource}/default/${one}`, us)),
+        RESOURCES.some((resource) =>
+          trace.objectAt(`${resource}/default/${one}`, session.state.replay?.returnUs ?? us),
+        ),
     ),
   );
   const colour = useThrottledAtPlayhead(nextAppColour);
@@ -89,6 +94,10 @@ export function useSubmission(): Submission {
     );
     const onRun = () => {
       store.setState((now) => ({ submitted: [...now.submitted, name] }));
+      setTimeout(
+        () => store.setState((now) => ({ submitted: now.submitted.filter((one) => one !== name) })),
+        RESERVED_IN_MS,
+      );
       closeCard(session);
       if (isByHand && draft.kind === 'Pod') session.set({ placing: `pods/default/${name}` });
     };

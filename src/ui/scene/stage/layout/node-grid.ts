@@ -74,7 +74,7 @@ function columnBox(nodes: readonly MachineView[], { width, height }: Size, scale
   return column({ gap }, ...nodes.map((node) => cards.get(node)));
 }
 
-export function nodeGrid(
+function gridOf(
   { nodes, summary }: ClusterPose,
   { width, height: all }: Size,
   scale: Scale,
@@ -109,4 +109,19 @@ export function nodeGrid(
       scale,
     ),
   );
+}
+
+const trackCountOf = ({ id, children }: Box): number =>
+  id?.startsWith('track:') ? 1 : children.reduce((sum, child) => sum + trackCountOf(child), 0);
+
+/** Width means CPU on every node, or on none. */
+export function nodeGrid(pose: ClusterPose, area: Size, scale: Scale, zoom: number): Box {
+  const grid = gridOf(pose, area, scale, zoom);
+  const sized = pose.nodes.filter(({ capacity }) => capacity?.isSized).length;
+  if (sized === 0 || [0, sized].includes(trackCountOf(grid))) return grid;
+  const nodes = pose.nodes.map(({ capacity, ...node }) => ({
+    ...node,
+    capacity: capacity && { ...capacity, isSized: false },
+  }));
+  return gridOf({ ...pose, nodes }, area, scale, zoom);
 }

@@ -44,6 +44,7 @@ export function withCapacity(
       hidden: view.pods.reduce((rest, { milliCpu = 0 }) => rest - milliCpu, requested),
       free: t('scene.cpusFree', { cpu: milliCpuToCores(Math.max(0, allocatable - requested)) }),
       notes: view.notes.filter((note) => !barriers.some(({ text }) => text === note.text)),
+      noRequest: t('scene.withoutRequest'),
       marks: marksOf(node, t),
       barrier: barrierOf(node),
     };

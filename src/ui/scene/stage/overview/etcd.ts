@@ -92,7 +92,7 @@ function fieldsOf(moment: Moment, key: string, object: KubeObject): readonly Fie
   if (status === undefined || object.kind === 'Pod' || object.metadata.deletionTimestamp) return usual;
   const first =
     status.desired === undefined
-      ? plain('status', status.word)
+      ? plain('status', status.word.replace(/^Ready,/, ''))
       : plain(object.kind === 'Job' ? 'completions' : 'ready', `${status.ready}/${status.desired}`);
   return [
     { ...first, ...(['failed', 'warning'].includes(status.glyph) && { tone: 'bad' }) },

@@ -1,6 +1,6 @@
 /** The Pods at one instant: on their nodes, or in the scheduler's queue. */
 import { isPodTerminal } from '../../../../kube/pods/pod-status.ts';
-import { appOf } from '../../../../kube/relations/app.ts';
+import { appOf, isSystemObject } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { BY_HAND_SCHEDULER, PACKING_SCHEDULER } from '../../../../protocol/scheduler-names.ts';
 import type { TextCode } from '../../../kit/catalog.ts';
@@ -136,8 +136,13 @@ export function podReader(
     new Set(subjectsOf(moment)),
   ];
   const picked = new Set([...viewing.selected, calledPodAt(trace, us)]);
+  // A drain also evicts system Pods, but is not about them.
+  const isAboutNode = moment.latest.some((key) => key.startsWith('nodes/'));
   const latestApps = new Set(
-    moment.latest.flatMap((key) => cluster.get(key) ?? []).map((object) => appOf(object).id),
+    moment.latest
+      .flatMap((key) => cluster.get(key) ?? [])
+      .filter((object) => !(isAboutNode && isSystemObject(object)))
+      .map((object) => appOf(object).id),
   );
   const countsResponses = isSending(clientsAt(trace, us)) && !unfolded.hasTopic;
   // Colours cannot tell many apps apart, so in a large cluster a selection mutes the other Pods.

@@ -6,7 +6,7 @@ import { MOVED_AT } from '../../../diagram/tween.ts';
 import type { Track, TrackBlock } from '../close-up-pose.ts';
 import type { Capacity, MachineView, NamedPod } from '../cluster-pose.ts';
 import type { Note } from '../pose.ts';
-import { MEDIUM, QUIET, SMALL, TONES, clipped, inkOf, type Scale } from './basics.ts';
+import { MEDIUM, QUIET, SMALL, TONES, clipped, inkOf, type Scale, word } from './basics.ts';
 import { TRAY_SURFACE } from './card.ts';
 import { POST_WIDTH, barrierPaint, marksBox, postBox } from './marks.ts';
 import { podTray } from './pod-tray.ts';
@@ -15,7 +15,7 @@ import { blankBlock, trackBox } from './track.ts';
 /** A Pod with a narrower block is named below the track instead. */
 const NAMED_WIDTH_MIN = 30;
 const FOOTER_HEIGHT = 24;
-const TRACK_HEIGHT = { min: 30, max: 64 } as const;
+const TRACK_HEIGHT = { min: 22, max: 64 } as const;
 
 function blockOf(pod: NamedPod, share: number, width: number): TrackBlock {
   const { key, app, label, colour, state, words, isMuted, isOutdated, isPreview } = pod;
@@ -61,7 +61,7 @@ function footerBox(
   const note = remark && clipped(remark.text, MEDIUM.label, width * 0.62, inkOf(TONES[remark.tone]), true);
   return row(
     { gap: 8 },
-    note,
+    note ?? undefined,
     marksBox(
       marks.filter(({ kind }) => kind !== 'label'),
       MEDIUM.label,
@@ -82,6 +82,15 @@ function trayBox(node: MachineView, { barrier }: Capacity, { width, height }: Si
   );
 }
 
+/** Pods that take no visible room in the track, and volumes. */
+function smallPodsBox(node: MachineView, { noRequest }: Capacity, room: Size, scale: Scale): Box {
+  const tray = podTray(node, room, scale);
+  const label = word(noRequest, SMALL.label, 'var(--t2)');
+  const isExplained =
+    node.pods.length > 0 && node.pods.every(({ milliCpu, state }) => !milliCpu && state === 'ready');
+  return row({ gap: 6 }, isExplained && tray.width + label.width + 6 <= room.width && label, tray);
+}
+
 export function capacityBox(node: MachineView, capacity: Capacity, room: Size, scale: Scale): Box {
   const { name, pods, volumes, emptyText } = node;
   const { barrier, largest, isSized } = capacity;
@@ -98,9 +107,12 @@ export function capacityBox(node: MachineView, capacity: Capacity, room: Size, s
   const width = room.width - POST_WIDTH;
   const small = pods.filter(({ milliCpu = 0 }) => (milliCpu / largest) * width < NAMED_WIDTH_MIN);
   const hasTray = small.length + volumes.length > 0;
-  const footerHeight =
-    hasTray || footer.height > 0 || pods.length === 0 || room.height > 78 ? FOOTER_HEIGHT : 0;
-  const height = clamp(room.height - 7 - (hasTray ? 42 : footerHeight), TRACK_HEIGHT.min, TRACK_HEIGHT.max);
+  const footerHeight = hasTray || footer.height > 0 || room.height > 78 ? FOOTER_HEIGHT : 0;
+  const height = clamp(
+    room.height - 7 - (hasTray && room.height > 90 ? 42 : footerHeight),
+    TRACK_HEIGHT.min,
+    TRACK_HEIGHT.max,
+  );
   const rest = {
     width: room.width - footer.width - 12,
     height: Math.max(FOOTER_HEIGHT, room.height - height - 7),
@@ -115,8 +127,9 @@ export function capacityBox(node: MachineView, capacity: Capacity, room: Size, s
     row(
       { height: footerHeight },
       row({ width: 6 }),
-      hasTray && podTray({ ...node, pods: small }, rest, scale),
+      hasTray && smallPodsBox({ ...node, pods: small }, capacity, rest, scale),
       pods.length + volumes.length === 0 &&
+        footerHeight > 0 &&
         rest.width > 80 &&
         clipped(emptyText, SMALL.label, rest.width, 'var(--t2)'),
       SPACER,

@@ -179,12 +179,21 @@ function capacityCard(node: MachineView, own: BoxOptions, room: Size, scale: Sca
     return undefined;
   if (!capacity.isSized && capacity.marks.length === 0 && !capacity.remark) return undefined;
   const [width, gap] = [room.width - 32, room.height > 120 ? scale.gap : 2];
-  const header = headerBox(node, scale, width, false, capacity);
-  const card = column(
-    { ...own, padding: [gap, 16], gap },
-    header,
-    capacityBox(node, capacity, { width, height: room.height - header.height - 3 * gap }, scale),
-  );
+  // A low card has no line for its taints, so they become notes in its header.
+  const low = {
+    ...capacity,
+    notes: node.notes,
+    remark: null,
+    marks: capacity.marks.filter(({ kind }) => kind === 'label'),
+  };
+  const card = firstFitting([capacity, low], room, (form) => {
+    const header = headerBox(node, scale, width, false, form);
+    return column(
+      { ...own, padding: [gap, 16], gap },
+      header,
+      capacityBox(node, form, { width, height: room.height - header.height - 3 * gap }, scale),
+    );
+  });
   return card.width < room.width + 0.01 && card.height < room.height + 0.01 ? card : undefined;
 }
 
