@@ -53,7 +53,6 @@ function boot(engine: EnginePort): void {
   });
   gestureHosts.set(session, {
     loadReplay: async () => (await import('../ui/panels/transport/start-replay.ts')).startReplay,
-    leaveLesson: async () => (await import('../ui/lesson-state/detour.ts')).startDetour(session),
   });
   const opensFullCluster = asksForFullCluster(location.search);
   followUrlMode(session);

@@ -1,10 +1,14 @@
 import type { Session } from './session.ts';
 import type { SessionState } from './state.ts';
 
+/** Another view is in front. The card returns when that closes. */
+const isCardCovered = ({ inside, xray, compare }: SessionState): boolean =>
+  (inside ?? xray ?? compare) !== null;
+
 /** Closes the open menu on the canvas, or else Why Pending. Returns false if neither is open. */
 export function closeCard(session: Session): boolean {
   const { menu, placing } = session.state;
-  if (menu === null && placing === null) return false;
+  if ((menu === null && placing === null) || isCardCovered(session.state)) return false;
   if (menu === session.state.selection?.id) session.select(null);
   session.set({ preview: null, menu: null, placing: menu === null ? null : placing });
   return true;

@@ -7,7 +7,6 @@ interface GestureHost {
   readonly loadReplay: () => Promise<
     (session: Session, prompt: Replay['prompt'], options: ReplayOptions) => Promise<void>
   >;
-  readonly leaveLesson: () => Promise<void>;
 }
 
 export const gestureHosts = new WeakMap<Session, GestureHost>();

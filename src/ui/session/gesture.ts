@@ -4,6 +4,7 @@ import { runningPrompt } from '../trace/terminal-commands.ts';
 import { returnToPresent } from './end-replay.ts';
 import { gestureHosts } from './gesture-host.ts';
 import { lookAhead } from './look-ahead.ts';
+import { openTerminal } from './open-terminal.ts';
 import { permits } from './permissions.ts';
 import { whenEngineIdle } from './run-action-at.ts';
 import type { Session } from './session.ts';
@@ -18,13 +19,24 @@ export const offersGestures = (state: SessionState): boolean =>
   state.compare === null &&
   (permits(state, 'gestures') || state.presenting !== null);
 
+/** Gestures leave out `-n default`, which is only right until the user sets another namespace. Their files name it. */
+export function withNamespace({ wholeTrace, playhead }: Session, gesture: Gesture): Gesture {
+  const { action } = gesture;
+  const detail = wholeTrace.viewStateAt('kubectl', playhead.us)?.detail;
+  if (action.kind !== 'kubectl' || detail?.kind !== 'kubectl' || !detail.hasContextNamespace) return gesture;
+  const commands = action.line
+    .split(/ && (?=kubectl )/)
+    .map((one) => (/ -[nf] /.test(one) ? one : `${one} -n default`));
+  return { ...gesture, action: { ...action, line: commands.join(' && ') } };
+}
+
 /** Gestures run in order, because each must see which terminal the previous one has taken. */
 const pending = new WeakMap<Session, Promise<void>>();
 
 /** Resolves when the action has started and, in slow motion, its replay too. */
 export function runGesture(session: Session, gesture: Gesture): Promise<void> {
   session.set({ preview: null });
-  const start = () => run(session, gesture);
+  const start = () => run(session, withNamespace(session, gesture));
   const done = (pending.get(session) ?? Promise.resolve()).then(start, start);
   pending.set(session, done);
   return done;
@@ -33,10 +45,14 @@ export function runGesture(session: Session, gesture: Gesture): Promise<void> {
 async function run(session: Session, { action, isInstant }: Gesture): Promise<void> {
   const { playhead } = session;
   const host = gestureHosts.get(session);
-  if (session.state.lesson !== null) await host?.leaveLesson();
+  // The inspector also has gestures in Learn, which has its own pace and no prompt.
+  const isOnScene = offersGestures(session.state);
+  if (!isOnScene) openTerminal(session, { focus: false });
   // If Replay cannot be loaded, the action still runs.
   const replay =
-    session.state.slowMotion && !isInstant ? await host?.loadReplay().catch(() => undefined) : undefined;
+    isOnScene && session.state.slowMotion && !isInstant
+      ? await host?.loadReplay().catch(() => undefined)
+      : undefined;
   await session.whenCurrent(action, async () => {
     returnToPresent(session);
     const atUs = Math.floor(playhead.destinationUs);

@@ -18,7 +18,8 @@ export const usesDrawer = (state: SessionState): boolean =>
   (state.depth === 1 && permits(state, 'story')) ||
   isPresentationLayout(state);
 
-const needsRoom = ({ menu, placing }: SessionState): boolean => menu === 'submit' || placing !== null;
+const needsRoom = ({ menu, placing, xray, compare }: SessionState): boolean =>
+  (menu === 'submit' || placing !== null) && (xray ?? compare) === null;
 
 /** Whether one line of the terminal takes the place of the panels. */
 export const showsPrompt = (state: SessionState): boolean =>

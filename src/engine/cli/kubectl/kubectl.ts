@@ -2,6 +2,7 @@ import type { TerminalSession, ViewState } from '../../../protocol/view-state.ts
 import type { Context, Delivery, Part } from '../../sim/part.ts';
 import { uriOf } from '../../wires/http.ts';
 import type { TerminalDisks } from '../../wires/machine.ts';
+import { hasContextNamespace } from './context-namespace.ts';
 import { failExternalRequests, handleExternal } from './external-clients.ts';
 import { sourceFilesOf } from './source-files.ts';
 import type { KubectlState } from './state.ts';
@@ -43,7 +44,8 @@ function viewStateOf(config: KubectlConfig, state: KubectlState): ViewState {
   for (const call of state.outside.values())
     sessions.push({ id: `#${call.request}`, line: call.command, waitsFor: call.uri, running: true });
   const files = Object.fromEntries([...state.disks].map(([machine, { listing }]) => [machine, listing]));
-  const sourceFiles = sourceFilesOf(state.disks.get(''));
+  const disk = state.disks.get('');
+  const sourceFiles = sourceFilesOf(disk);
   const forwards = [...state.jobs.values()].flatMap(forwardedPortsOf);
   const waiting = sessions.find((session) => session.running && session.waitsFor !== '');
   return {
@@ -63,6 +65,7 @@ function viewStateOf(config: KubectlConfig, state: KubectlState): ViewState {
       sessions,
       files,
       ...(sourceFiles.length > 0 && { sourceFiles }),
+      ...(disk && hasContextNamespace(disk) && { hasContextNamespace: true }),
       ...(forwards.length > 0 && { forwards }),
       ...(config.contexts === undefined
         ? {}

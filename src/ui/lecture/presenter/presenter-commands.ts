@@ -95,12 +95,13 @@ const toggleCode = ({ session }: PresenterController) =>
 /** Esc closes what lies over the map first. */
 function leave(controller: PresenterController): void {
   const { isPenOn, hasTools, isAgain } = controller.store.getState();
-  const { overlay, faultMenu, replay, selection, lesson } = controller.session.state;
+  const { overlay, faultMenu, replay, selection, lesson, inside, placing } = controller.session.state;
   if (overlay !== null || faultMenu !== null) controller.session.set({ overlay: null, faultMenu: null });
   else if (isAgain) controller.stopAgain();
   else if (hasTools || isPenOn) controller.store.setState({ hasTools: false, isPenOn: false });
   else if (replay !== null) endReplay(controller.session);
   else if (closeCard(controller.session)) return;
+  else if (inside !== null && placing !== null) controller.session.set({ inside: null });
   else if (selection !== null && lesson === null) controller.session.select(null);
   else togglePresenting(controller.session);
 }

@@ -1,5 +1,6 @@
 /** Keyboard and clicker handling while presenting. */
 import { useEffect } from 'react';
+import type { Node } from '../../../kube/types/node.ts';
 import { pageCommands } from '../../panels/commands/commands.ts';
 import { commandOfKey, type KeyPress, keyPressOf, singleKeyLabel } from '../../panels/commands/keys.ts';
 import type { TextCode } from '../../kit/i18n.ts';
@@ -69,7 +70,7 @@ export function useKeyLabel(): (command: PresenterCommand) => string {
 }
 
 const TYPED = 'input, textarea, select, [contenteditable="true"], [role="textbox"]';
-const OVER = '[role="dialog"], [role="menu"]';
+const OVER = '[role="dialog"], [role="menu"], [data-actions-menu]';
 const isClicker = (key: string): boolean => key === 'PageDown' || key === 'PageUp';
 
 /** Whether a key is meant for what has the focus. A clicker's never is; Space and arrows are only for who came there by Tab. */
@@ -77,6 +78,7 @@ function isTaken({ key, target }: KeyboardEvent, isTabbed: boolean): boolean {
   const focused = (target as Node | null)?.ownerDocument?.activeElement;
   if (isClicker(key) || !focused) return false;
   if (focused.closest(TYPED) !== null || focused.closest(OVER) !== null) return true;
+  if (key.startsWith('Arrow') && focused.matches('main [role="slider"], [data-node]')) return true;
   return isTabbed && (key === ' ' || key.startsWith('Arrow')) && focused !== focused.ownerDocument.body;
 }
 

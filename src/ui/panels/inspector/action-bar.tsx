@@ -44,11 +44,12 @@ interface ObjectProps {
 export function ActionBar({ id, object }: ObjectProps) {
   const t = useText();
   const session = useSession();
-  const actions = actionsFor(id, object).map((action) => ({
+  const hasMenu = usePermits('anyAction') && hasActions(id);
+  const actions = actionsFor(id, object, hasMenu).map((action) => ({
     ...action,
     title: t(`object.action.${action.id}`),
   }));
-  const canAct = usePermits('anyAction');
+
   const xray = useAtPlayhead((trace, us) => trace.dynamicComponents.addonInPod(id, us));
   return (
     <div className={`${css.buttons} ${own.actions}`}>
@@ -57,7 +58,7 @@ export function ActionBar({ id, object }: ObjectProps) {
           {t('inspector.xray')}
         </Button>
       )}
-      {canAct && hasActions(id) && <ActionsButton subject={id} size="small" />}
+      {hasMenu && <ActionsButton subject={id} size="small" />}
       <WhyPendingButton pod={id} />
       <DecisionButton pod={id} size="small" />
       {actions.map(({ id: action, line, title }) => (

@@ -4,7 +4,6 @@ import { controllerOf } from '../../../kube/api/owner-references.ts';
 import { type KubeObject, parseApiVersion } from '../../../kube/json/value.ts';
 import { findResource } from '../../../kube/kinds/kinds.ts';
 import { resourceOfKey } from '../../../kube/relations/object-index.ts';
-import { hasActions } from '../../scene/hands-on/menus/open-menu.ts';
 
 export interface ObjectAction {
   readonly id: 'restart' | 'logs' | 'shell' | 'describe' | 'edit' | 'delete';
@@ -26,7 +25,7 @@ const ROLLED_OUT = ['deployments.apps', 'statefulsets.apps', 'daemonsets.apps'];
 
 const WITH_CONTAINERS = ['pods', 'jobs.batch', ...ROLLED_OUT, 'replicasets.apps', 'replicationcontrollers'];
 
-export function actionsFor(key: string, object: KubeObject): readonly ObjectAction[] {
+export function actionsFor(key: string, object: KubeObject, hasMenu: boolean): readonly ObjectAction[] {
   const resource = resourceOfKey(key);
   const target = targetOf(key, object);
   const { name = '' } = object.metadata;
@@ -43,7 +42,7 @@ export function actionsFor(key: string, object: KubeObject): readonly ObjectActi
   add('describe', describeCommand(key, object));
   add('edit', `kubectl edit ${target}`);
   // The Actions menu deletes Pods and apps.
-  if (!hasActions(key) || resource === 'nodes' || (resource !== 'pods' && controllerOf(object)))
+  if (!hasMenu || resource === 'nodes' || (resource !== 'pods' && controllerOf(object)))
     add('delete', `kubectl delete ${target}`);
   return actions;
 }

@@ -11,8 +11,8 @@ test('gestures replay at once, end at their result, and leave a busy terminal al
   const { session } = page;
   gestureHosts.set(session, {
     loadReplay: () => Promise.resolve(startReplay),
-    leaveLesson: () => Promise.resolve(),
   });
+  session.set({ isMainSession: true, mode: 'playground' });
   const runPod = (name: string) =>
     runGesture(session, {
       action: { kind: 'kubectl', session: 't1', line: `kubectl run ${name} --image=nginx:1.27` },
@@ -37,4 +37,14 @@ test('gestures replay at once, end at their result, and leave a busy terminal al
   expect(page.podPhases()).toHaveLength(4);
   expect(session.state.branches.map(({ journal }) => journal.length)).toEqual([6]);
   expect(runningPrompt(session.trace, 't1', session.playhead.us)).toEqual(watch);
+
+  await session.act({
+    kind: 'kubectl',
+    session: 't2',
+    line: 'kubectl config set-context --current --namespace=kube-public',
+  });
+  await page.wait(1, 500);
+  await runPod('mail');
+  await page.wait(1, 500);
+  expect(session.trace.objectAt('pods/default/mail', session.playhead.us)).toBeDefined();
 });

@@ -31,6 +31,11 @@ export function PromptInput({ input }: { readonly input: TerminalInput }) {
   useUnfoldWhenNeeded(input);
   const copyLine = ({ value, selectionStart }: HTMLInputElement) =>
     input.store.setState({ line: { text: value, cursor: selectionStart ?? value.length }, candidates: [] });
+  const submit = (sequence: string) => {
+    // At a task, the command is the answer and belongs to the lesson.
+    if (lesson === null || lesson.steps[step]?.kind === 'try') input.press(sequence);
+    else void startDetour(session).then(() => input.press(sequence));
+  };
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
     if (event.nativeEvent.isComposing) return;
     if (event.key === 'Escape') document.querySelector<HTMLElement>('#map')?.focus();
@@ -38,10 +43,7 @@ export function PromptInput({ input }: { readonly input: TerminalInput }) {
     if (sequence === undefined) return;
     event.preventDefault();
     copyLine(event.currentTarget);
-    // At a task, the command is the answer and belongs to the lesson.
-    const leavesLesson =
-      sequence === '\r' && text.trim() !== '' && lesson !== null && lesson.steps[step]?.kind !== 'try';
-    if (leavesLesson) void startDetour(session).then(() => input.press(sequence));
+    if (sequence === '\r' && text.trim() !== '') submit(sequence);
     else input.press(sequence);
   };
   const onPaste = (event: ClipboardEvent<HTMLInputElement>) => {
@@ -49,7 +51,7 @@ export function PromptInput({ input }: { readonly input: TerminalInput }) {
     if (!pasted.trimEnd().includes('\n')) return;
     event.preventDefault();
     copyLine(event.currentTarget);
-    input.press(pasted);
+    submit(pasted);
   };
   return (
     <input

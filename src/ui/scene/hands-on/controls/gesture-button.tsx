@@ -1,6 +1,6 @@
 /** A button that previews its gesture while it is pointed at, held or focused, and runs it on a click. */
 import { type FocusEvent, type MouseEvent, useEffect, useState, type ButtonHTMLAttributes } from 'react';
-import { runGesture } from '../../../session/gesture.ts';
+import { runGesture, withNamespace } from '../../../session/gesture.ts';
 import { useSession } from '../../../session/hooks.ts';
 import type { Gesture } from '../../../session/state.ts';
 import { useStable } from '../../stage/canvas/use-stable.ts';
@@ -17,7 +17,7 @@ export const commandGesture = (
 
 export function usePreview(given: Gesture | undefined): void {
   const session = useSession();
-  const preview = useStable(given ?? null);
+  const preview = useStable(given ? withNamespace(session, given) : null);
   useEffect(() => {
     if (preview === null) return undefined;
     session.set({ preview });

@@ -85,7 +85,13 @@ interface FitSheetProps {
 export function FitSheet({ label, className, colour, children }: FitSheetProps) {
   const { ref, size: zoom } = useSize<HTMLElement, number>(1, zoomFor, true);
   /* The control that opened it is gone. */
-  useEffect(() => ref.current?.focus({ preventScroll: true }), [ref]);
+  useEffect(() => {
+    const main = ref.current?.closest('main');
+    ref.current?.focus({ preventScroll: true });
+    return () => {
+      if (document.activeElement === document.body) main?.focus();
+    };
+  }, [ref]);
   return (
     <section ref={ref} className={css.sheet} aria-label={label} tabIndex={-1}>
       <div className={`${css.grid} ${className}`} style={{ ...appStyle(colour), zoom }}>

@@ -21,8 +21,9 @@ function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   const step = ARROW_KEY_DIRECTIONS[event.key]?.y;
   if (!step || event.defaultPrevented) return;
   event.preventDefault();
-  const items = [...event.currentTarget.querySelectorAll<HTMLElement>('button:enabled, input')];
-  items.at((items.findIndex((item) => item === document.activeElement) + step) % items.length)?.focus();
+  const items = [...event.currentTarget.querySelectorAll<HTMLElement>('button:enabled')];
+  const at = items.findIndex((item) => item === document.activeElement);
+  items.at(Math.max(-1, at + step) % items.length)?.focus();
 }
 
 function Content({
@@ -43,6 +44,7 @@ function Content({
         className={css.menu}
         aria-label={t('hands.actions.of', { name: subject.split('/').at(-1) ?? '' })}
         data-own-arrows
+        data-actions-menu
         sideOffset={6}
         collisionPadding={8}
         onOpenAutoFocus={focusItself}

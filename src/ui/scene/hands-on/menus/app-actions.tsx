@@ -2,36 +2,25 @@
 import {
   Bug,
   CircleArrowUp,
-  Minus,
   Network,
-  Plus,
   Square,
   Trash2,
   Undo2,
   UsersRound,
   type LucideIcon,
 } from 'lucide-react';
-import { type KeyboardEvent, useEffect, useState } from 'react';
+import { useState } from 'react';
 import { controllerOf } from '../../../../kube/api/owner-references.ts';
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { appOf } from '../../../../kube/relations/app.ts';
 import { useText } from '../../../kit/i18n.ts';
-import { runGesture } from '../../../session/gesture.ts';
 import { useObject, useSession, useThrottledAtPlayhead } from '../../../session/hooks.ts';
 import { useAppColours } from '../../../widgets/objects/app-colour.ts';
-import { ARROW_KEY_DIRECTIONS } from '../../cluster/input/keyboard.ts';
 import { appStyle } from '../controls/box-view.tsx';
-import { GestureButton } from '../controls/gesture-button.tsx';
-import {
-  appGesturesAt,
-  deleteGesture,
-  replicasOf,
-  scaleGesture,
-  workloadKeyOf,
-  type AppAction,
-} from './app-gestures.ts';
+import { appGesturesAt, deleteGesture, replicasOf, workloadKeyOf, type AppAction } from './app-gestures.ts';
 import { GestureItem, type ActionsProps } from './items.tsx';
 import css from './menus.module.css';
+import { Replicas } from './replicas.tsx';
 
 const ICONS: Readonly<Record<AppAction, LucideIcon>> = {
   newVersion: CircleArrowUp,
@@ -41,48 +30,6 @@ const ICONS: Readonly<Record<AppAction, LucideIcon>> = {
   sendTraffic: UsersRound,
   stopTraffic: Square,
 };
-
-function Replicas({ workload, stored }: { readonly workload: KubeObject; readonly stored: number }) {
-  const t = useText();
-  const session = useSession();
-  /* Quick clicks count on from the last one, which may not be stored yet. */
-  const [asked, setAsked] = useState<number>();
-  useEffect(() => {
-    const timer = setTimeout(() => setAsked(undefined), 1500);
-    return () => clearTimeout(timer);
-  }, [asked]);
-  const count = asked ?? stored;
-  const onKeyDown = (event: KeyboardEvent) => {
-    const to = count - (ARROW_KEY_DIRECTIONS[event.key]?.y ?? 0);
-    const gesture = to === count ? undefined : scaleGesture(workload, to);
-    if (gesture === undefined) return;
-    event.preventDefault();
-    setAsked(to);
-    void runGesture(session, gesture);
-  };
-  const button = (to: number, Icon: LucideIcon, label: string) => (
-    <GestureButton gesture={scaleGesture(workload, to)} aria-label={label} onRun={() => setAsked(to)}>
-      <Icon size={20} aria-hidden />
-    </GestureButton>
-  );
-  return (
-    <div className={css.replicas}>
-      {button(count - 1, Minus, t('hands.fewer'))}
-      <span
-        role="spinbutton"
-        tabIndex={0}
-        aria-label={t('hands.replicas')}
-        aria-valuemin={0}
-        aria-valuenow={count}
-        onKeyDown={onKeyDown}
-      >
-        <b>{count}</b>
-        {t('hands.replicas')}
-      </span>
-      {button(count + 1, Plus, t('hands.more'))}
-    </div>
-  );
-}
 
 export function AppActions({ subject, onDone, children }: ActionsProps) {
   const t = useText();

@@ -22,10 +22,11 @@ export function drainGestureAt(trace: TraceWindow, us: number, node: string, t: 
   const hasBarePods = pods.some((pod) => controllerOf(pod) === undefined);
   const hasLocalData = pods.some(({ spec }) => spec.volumes?.some(({ emptyDir }) => emptyDir));
   const flags = ['--ignore-daemonsets', hasBarePods && '--force', hasLocalData && '--delete-emptydir-data'];
-  return commandGesture(
-    `kubectl drain ${node} ${flags.filter(Boolean).join(' ')}`,
-    hasBarePods ? { hint: t('hands.drain.force') } : {},
-  );
+  return commandGesture(`kubectl drain ${node} ${flags.filter(Boolean).join(' ')}`, {
+    hint: [hasBarePods && t('hands.drain.force'), hasLocalData && t('hands.drain.data')]
+      .filter(Boolean)
+      .join(' · '),
+  });
 }
 
 export function powerGesture(faults: readonly ActiveFault[], machine: string, t: Translate): Gesture {

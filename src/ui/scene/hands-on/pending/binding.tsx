@@ -7,16 +7,19 @@ import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Explanation, Obstacle } from '../../../../scheduling/explanation.ts';
 import { type Box, row } from '../../../diagram/box.ts';
 import { useText } from '../../../kit/i18n.ts';
-import { useSession } from '../../../session/hooks.ts';
+import { useSession, useSessionState } from '../../../session/hooks.ts';
 import type { Gesture } from '../../../session/state.ts';
 import { MEDIUM, TONES, surface } from '../../stage/shapes/basics.ts';
 import { barrierPaint, markBox } from '../../stage/shapes/marks.ts';
 import { OVERFLOW_SURFACE, ghostBox } from '../../stage/shapes/track.ts';
+import { isRejected } from '../../stage/story/effect.ts';
 import { BoxView } from '../controls/box-view.tsx';
 import controls from '../controls/controls.module.css';
 import { commandGesture } from '../controls/gesture-button.tsx';
 import { verdictOf } from '../fit/obstacles.ts';
 import css from './pending.module.css';
+
+const BIND = 'kubectl create -f binding.yaml';
 
 export function bindingGesture({ metadata: { name, namespace } }: Pod, node: string): Gesture {
   const binding = {
@@ -26,7 +29,7 @@ export function bindingGesture({ metadata: { name, namespace } }: Pod, node: str
     target: { apiVersion: 'v1', kind: 'Node', name: node },
   };
   return commandGesture(
-    'kubectl create -f binding.yaml',
+    BIND,
     { trigger: 'drop', hint: `kind: Binding, target: { name: ${node} }` },
     { 'binding.yaml': printYaml(binding) },
   );
@@ -113,8 +116,12 @@ export function FilterList({
 export function BindingResult({ pod, onClose }: { readonly pod: Pod; readonly onClose: () => void }) {
   const t = useText();
   const session = useSession();
-  const { phase, reason, message, startTime } = pod.status ?? {};
-  const answer = phase === 'Failed' && reason ? 'rejected' : startTime ? 'admitted' : 'waiting';
+  const { message, startTime } = pod.status ?? {};
+  const isLatest = useSessionState(({ branches, branch }) => {
+    const action = branches.find(({ id }) => id === branch)?.journal.at(-1)?.action;
+    return action?.kind === 'kubectl' && action.line === BIND;
+  });
+  const answer = isRejected(pod) ? 'rejected' : startTime ? 'admitted' : 'waiting';
   return (
     <div className={css.panel} aria-live="polite">
       <h3>
@@ -124,9 +131,11 @@ export function BindingResult({ pod, onClose }: { readonly pod: Pod; readonly on
       {message && <code>{message}</code>}
       <p>{t(`hands.kubelet.${answer}.why`)}</p>
       <span className={css.spacer} />
-      <button type="button" className={controls.plain} onClick={() => session.undo()}>
-        <Undo2 size={18} aria-hidden /> {t('hands.tryAgain')}
-      </button>
+      {isLatest && (
+        <button type="button" className={controls.plain} onClick={() => session.undo()}>
+          <Undo2 size={18} aria-hidden /> {t('hands.tryAgain')}
+        </button>
+      )}
       <button type="button" className={controls.primary} onClick={onClose}>
         {t('hands.done')}
       </button>

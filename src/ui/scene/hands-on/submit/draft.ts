@@ -125,7 +125,12 @@ export function manifestOf(draft: WorkloadDraft, name: string, stored?: KubeObje
     Deployment: ['apps/v1', { replicas, selector: selecting(name), template }],
     Job: ['batch/v1', { template }],
   }[kind];
-  const workload = { apiVersion, kind, metadata: { name, labels: { app: name } }, spec };
+  const workload = {
+    apiVersion,
+    kind,
+    metadata: { name, namespace: 'default', labels: { app: name } },
+    spec,
+  };
   return [...(priority && !stored ? [PRIORITY_CLASS] : []), workload]
     .map((object) => printYaml(object))
     .join('---\n');

@@ -1,6 +1,7 @@
 /** Marks the faults that make a Pod wait between two motions, and their ends. */
 
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { PACKING_SCHEDULER } from '../../../../protocol/scheduler-names.ts';
 import type { Note } from '../pose.ts';
 import { type Blocker, blockerAt, type Dependency } from '../story/blockers.ts';
 import type { PodLife } from '../story/pod-lives.ts';
@@ -64,6 +65,9 @@ function blockerMotion(
   );
 }
 
+const usesBuiltInScheduler = ({ spec }: Pod): boolean =>
+  [undefined, 'default-scheduler', PACKING_SCHEDULER].includes(spec.schedulerName);
+
 export function withFaults(
   { trace, pod, untilUs }: PodLife,
   motions: readonly PodMotion[],
@@ -84,7 +88,12 @@ export function withFaults(
         all.push(blockerMotion('heal', pod, us, motion, shown));
         shown = undefined;
       }
-      const blocker = blockerAt(trace, us, dependenciesAfter(motion), pod.spec.nodeName ?? '');
+      const blocker = blockerAt(
+        trace,
+        us,
+        dependenciesAfter(motion).filter((one) => one !== 'scheduler' || usesBuiltInScheduler(pod)),
+        pod.spec.nodeName ?? '',
+      );
       if (blocker === undefined || endUs - us < WAIT_MIN_IN_US || isBlocked()) continue;
       all.push(blockerMotion('fault', pod, us, motion, blocker));
       shown = blocker;

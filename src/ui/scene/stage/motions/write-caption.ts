@@ -6,7 +6,7 @@ import { isReleaseSecretKey } from '../../../../protocol/helm.ts';
 import type { Text } from '../../../../protocol/text.ts';
 import type { Field } from '../pose.ts';
 import type { Writes } from '../story/causal-groups.ts';
-import { readyAddressesOf } from '../story/effect.ts';
+import { readyAddressesOf, isRejected } from '../story/effect.ts';
 import { fieldChanges } from '../story/field-changes.ts';
 import type { Snapshot } from '../story/snapshot.ts';
 import type { Write } from '../story/writes.ts';
@@ -157,7 +157,7 @@ const bindReason = ({ request, isOwn }: Write): Why =>
   placeOf(request.from) === 'scheduler' ? 'bind' : isOwn ? 'bind.own' : 'bind.external';
 
 function finishWording(pod: Pod): Wording {
-  if (pod.status?.message?.startsWith('Pod was rejected')) return ['run', 'fail', 'reject'];
+  if (isRejected(pod)) return ['run', 'fail', 'reject'];
   return ['run', exitCodeOf(pod) === undefined ? 'fail' : 'finish', 'finish'];
 }
 

@@ -3,6 +3,7 @@ import { type ReactFlowState, useStore } from '@xyflow/react';
 import type { PlacedCards } from '../../../diagram/card-offsets.ts';
 import { overlaps, point, rect } from '../../../diagram/geometry.ts';
 import { routeThrough } from '../../../diagram/route.ts';
+import { useIsBesideTerminal } from '../../../kit/beside-terminal.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { useSessionState } from '../../../session/hooks.ts';
 import { KUBECTL } from '../../cluster/model/topology.ts';
@@ -30,19 +31,23 @@ const TOP_MIN = 220;
 function freeBottomOf(
   { cards }: PlacedCards,
   { transform: [x, y, zoom], height }: ReactFlowState,
+  topMin: number,
 ): number | undefined {
   const aboveClient = Math.round(height - y - (cards.get(KUBECTL)?.y ?? 0) * zoom + 12);
   return [PLACE.bottom, Math.max(PLACE.bottom, aboveClient)].find((bottom) => {
     const top = height - bottom - PLACE.height;
     const covered = rect((PLACE.left - x) / zoom, (top - y) / zoom, PLACE.width / zoom, PLACE.height / zoom);
-    return top >= TOP_MIN && ![...cards.values()].some((card) => overlaps(card, covered));
+    return top >= topMin && ![...cards.values()].some((card) => overlaps(card, covered));
   });
 }
 
 export function MessageLegend({ layout }: { readonly layout: PlacedCards }) {
   const t = useText();
   const isWanted = useSessionState(({ depth, pace }) => depth === 2 && pace !== 'live');
-  const bottom = useStore((flow) => (isWanted ? freeBottomOf(layout, flow) : undefined));
+  const hasToolbar = useIsBesideTerminal();
+  const bottom = useStore((flow) =>
+    isWanted ? freeBottomOf(layout, flow, hasToolbar ? 0 : TOP_MIN) : undefined,
+  );
   if (bottom === undefined) return null;
   return (
     <ul className={css.legend} style={{ ...PLACE, bottom }} aria-label={t('canvas.legend')}>
