@@ -108,7 +108,7 @@ for (const viewport of [
       'scene-compact',
     );
     expect(await terminalOf(page).getByRole('listitem').count()).toBeGreaterThanOrEqual(26);
-    // The scene's shapes and the timeline's marks are no separate controls.
+    // The scene's shapes, its Submit bar and the timeline's marks are no separate controls.
     const count = await page
       .locator(VISIBLE_CONTROLS)
       .evaluateAll(
@@ -116,10 +116,11 @@ for (const viewport of [
           all.filter(
             (one) =>
               one.checkVisibility({ opacityProperty: true, visibilityProperty: true }) &&
-              !one.closest('.react-flow, [data-kind]'),
+              !one.closest('.react-flow, [data-submit-bar], [data-kind]'),
           ).length,
       );
     expect(count).toBeLessThanOrEqual(32);
+    await expect(page.locator('[data-submit-bar] button')).toHaveCount(4);
 
     await page.getByRole('button', { name: 'etcd', exact: true }).click();
     const inspector = page.getByRole('complementary', { name: 'Inspector' });

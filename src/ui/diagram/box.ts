@@ -155,3 +155,7 @@ export const placeAt = (box: Box, centre: Point): readonly Item[] =>
 /** A box as a frame's cargo. */
 export const carried = (box: Box, way: Way): readonly Item[] =>
   placeAt(box, way.points.at(-1) as Point).map((item) => ({ ...item, way }));
+
+/** How many boxes pass the test, among this one and all inside it. */
+export const countBoxes = (box: Box, test: (one: Box) => boolean): number =>
+  box.children.reduce((sum, child) => sum + countBoxes(child, test), Number(test(box)));

@@ -1,6 +1,5 @@
 /** Keyboard and clicker handling while presenting. */
 import { useEffect } from 'react';
-import type { Node } from '../../../kube/types/node.ts';
 import { pageCommands } from '../../panels/commands/commands.ts';
 import { commandOfKey, type KeyPress, keyPressOf, singleKeyLabel } from '../../panels/commands/keys.ts';
 import type { TextCode } from '../../kit/i18n.ts';

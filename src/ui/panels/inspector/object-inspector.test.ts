@@ -62,13 +62,12 @@ describe('the Events of an object', () => {
 
 describe('the actions', () => {
   const linesOf = ({ key, object }: ReturnType<typeof stored>) =>
-    actionsFor(key, object).map(({ line }) => line);
+    actionsFor(key, object, false).map(({ line }) => line);
 
   it('of a Deployment name its namespace', () => {
     expect(linesOf(deployment)).toEqual([
-      'kubectl scale deployment/web -n shop --replicas=2',
       'kubectl rollout restart deployment/web -n shop',
-      'kubectl rollout undo deployment/web -n shop',
+
       'kubectl logs deployment/web -n shop',
       'kubectl exec -it deployment/web -n shop -- sh',
       'kubectl describe deployment/web -n shop',
@@ -77,8 +76,11 @@ describe('the actions', () => {
     ]);
   });
 
-  it('of a cordoned Node include uncordon', () => {
-    expect(linesOf(node)[0]).toBe('kubectl uncordon node-1');
+  it('leave deleting an app, but not a Node, to the Actions menu', () => {
+    expect([deployment, node].map(({ key, object }) => actionsFor(key, object, true).at(-1)?.id)).toEqual([
+      'edit',
+      'delete',
+    ]);
   });
 
   it('qualify a custom kind, and quote an unusual name', () => {

@@ -14,7 +14,7 @@ export interface Note {
 export type Barrier = 'fence' | 'rope';
 
 export interface Mark {
-  readonly kind: 'label' | 'taint' | 'cordon';
+  readonly kind: 'label' | 'taint' | 'cordon' | 'volume';
   readonly text: string;
   readonly state: 'set' | 'missing' | 'preview';
 }

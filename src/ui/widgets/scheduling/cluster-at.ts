@@ -8,6 +8,7 @@ import {
 import { spareNodeOf } from '../../../scheduling/nodes.ts';
 import { runningProfiles } from '../../../scheduling/running-profiles.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
+import { schedulersAt } from './schedulers-at.ts';
 
 const PREFIXES = [...SCHEDULING_RESOURCES, `configmaps/${EXTENSIONS_NAMESPACE}`].map((scope) => `${scope}/`);
 
@@ -15,12 +16,6 @@ const latest = new WeakMap<TraceWindow, SchedulingCluster>();
 
 const areSame = (a: readonly KeyedObject[], b: readonly KeyedObject[]): boolean =>
   a.length === b.length && a.every(({ object }, i) => object === b[i]?.object);
-
-/** Leaves out other containers, because reading their view states is slow in a large cluster. */
-const schedulersAt = (trace: TraceWindow, us: number): readonly string[] => [
-  ...trace.parts().filter((part) => part.startsWith('kube-scheduler/')),
-  ...trace.dynamicComponents.presentAt(us).flatMap(({ id, kind }) => (kind === 'kube-scheduler' ? id : [])),
-];
 
 /** Returns the same cluster until a profile or an object that scheduling reads has changed. */
 export function schedulingClusterAt(trace: TraceWindow, us: number): SchedulingCluster {

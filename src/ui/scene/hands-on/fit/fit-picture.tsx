@@ -5,7 +5,7 @@ import type { Frame } from '../../../diagram/frame.ts';
 import type { Size } from '../../../diagram/geometry.ts';
 import { CHANGE_SHARE, MOVED_AT, tween } from '../../../diagram/tween.ts';
 import { useSize } from '../../../kit/resize.ts';
-import { useSession, useSessionState } from '../../../session/hooks.ts';
+import { useSession, useSessionState, useAtPlayhead } from '../../../session/hooks.ts';
 import { schedulingClusterAt } from '../../../widgets/scheduling/cluster-at.ts';
 import { NO_SIZE, sizeOfRect } from '../../stage/canvas/flow-canvas.tsx';
 import { useStable } from '../../stage/canvas/use-stable.ts';
@@ -23,7 +23,12 @@ const zoomFor = ({ width, height }: DOMRectReadOnly): number =>
 /** The API objects at the playhead, as the scheduler sees them. */
 export function useSchedulingCluster(): SchedulingCluster {
   const { trace } = useSession();
-  return useDeferredValue(useSessionState(({ playheadUs }) => schedulingClusterAt(trace, playheadUs)));
+  const us = useSessionState(({ playheadUs }) => playheadUs);
+  const cuts = useAtPlayhead(() => trace.cuts);
+  // Not in a selector: the trace's caches hold one instant, and readers of two instants would render each other forever.
+  return useDeferredValue(
+    useMemo(() => ({ cuts, cluster: schedulingClusterAt(trace, us) }), [trace, us, cuts]).cluster,
+  );
 }
 
 /** A preview is not part of the run, so it moves by the wall clock. */

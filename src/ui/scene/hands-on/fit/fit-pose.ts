@@ -231,6 +231,9 @@ function rowOf(fit: NodeFit, context: Context): Omit<FitRow, 'group'> {
     }),
     marks: [
       ...verdicts.flatMap(({ mark }) => (mark?.kind === 'label' ? [mark] : [])),
+      ...fit.obstacles.flatMap((one): readonly Mark[] =>
+        one.kind === 'volume' ? [{ kind: 'volume', text: one.claim, state: 'missing' }] : [],
+      ),
       ...marksOf(fit.node, t),
     ],
     isOpened: !tried.track.barrier && barrierOf(fit.node) !== undefined,

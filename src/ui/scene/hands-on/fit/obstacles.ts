@@ -75,10 +75,7 @@ function wordsOf(
     case 'spread':
       return spreadWords(obstacle, explanation, t);
     case 'volume':
-      return [
-        t('hands.out.volume', { claim: podNameOf(obstacle.claim) }),
-        obstacle.reason.replace('node(s) ', ''),
-      ];
+      return [t('hands.out.volume'), obstacle.reason.replace('node(s) ', '')];
     case 'host-port':
       return [
         t('scene.out.NodePorts'),

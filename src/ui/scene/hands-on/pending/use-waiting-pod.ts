@@ -37,10 +37,11 @@ function podAt(trace: TraceWindow, key: string, us: number): Pod | undefined {
 export function useWaitingPod(key: string): WaitingPod | undefined {
   const { trace } = useSession();
   const pod = useAtPlayhead((_, us) => podAt(trace, key, us));
-  const cluster = useSchedulingCluster();
+  const current = useSchedulingCluster();
+  const cluster = pod?.spec.nodeName ? undefined : current;
   return useMemo(() => {
     if (pod === undefined) return undefined;
-    if (pod.spec.nodeName) {
+    if (cluster === undefined) {
       const us = boundAtUs(trace, scenePodOf(pod)) - 1;
       const before = (trace.objectAt(key, us)?.object as Pod | undefined) ?? pod;
       return { pod, explanation: explainPod(schedulingClusterAt(trace, us), before), remedies: undefined };

@@ -131,7 +131,7 @@ export function SlotControls({ frame, zoom }: { readonly frame: Frame; readonly 
 export function SubmitBar() {
   const submission = useSubmission();
   return (
-    <div className={css.bar}>
+    <div className={css.bar} data-submit-bar>
       <DraftButton submission={submission} />
       <SubmitButton submission={submission} />
       <SlowMotionSwitch />

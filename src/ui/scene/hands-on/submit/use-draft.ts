@@ -4,13 +4,13 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
-import type { PartId } from '../../../../protocol/ids.ts';
 import { PACKING_SCHEDULER } from '../../../../protocol/scheduler-names.ts';
 import { closeCard } from '../../../session/close-card.ts';
-import { useObject, useRoster, useSession, useThrottledAtPlayhead } from '../../../session/hooks.ts';
+import { useObject, useSession, useThrottledAtPlayhead } from '../../../session/hooks.ts';
 import type { Gesture } from '../../../session/state.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { nextAppColour } from '../../../widgets/objects/app-colour.ts';
+import { schedulersAt } from '../../../widgets/scheduling/schedulers-at.ts';
 import { viewStateDetailOf } from '../../cluster/model/view-state-detail.ts';
 import { commandGesture } from '../controls/gesture-button.tsx';
 import {
@@ -55,18 +55,17 @@ export interface Submission {
   readonly onRun: () => void;
 }
 
-function servesPacking(trace: TraceWindow, us: number, part: PartId): boolean {
-  const profiles = viewStateDetailOf(trace.viewStateAt(part, us), 'kube-scheduler')?.profiles ?? [];
+function servesPacking(trace: TraceWindow, us: number): boolean {
+  const profiles = schedulersAt(trace, us).flatMap(
+    (part) => viewStateDetailOf(trace.viewStateAt(part, us), 'kube-scheduler')?.profiles ?? [],
+  );
   return profiles.some(({ schedulerName }) => schedulerName === PACKING_SCHEDULER);
 }
 
 export function useSubmission(): Submission {
   const session = useSession();
   const { draft: wanted, submitted } = useStore(store);
-  const roster = useRoster();
-  const canPack = useThrottledAtPlayhead((trace, us) =>
-    roster.some(({ id, kind }) => kind === 'kube-scheduler' && servesPacking(trace, us, id)),
-  );
+  const canPack = useThrottledAtPlayhead(servesPacking);
   // A replay shows the past, but Submit runs in the present.
   const name = useThrottledAtPlayhead((trace, us) =>
     freeName(

@@ -1,6 +1,6 @@
 /** Divides an area among the nodes. Each gets the same room, unless a step is about a few of them. */
 
-import { type Box, column, row, wrapped } from '../../../diagram/box.ts';
+import { type Box, column, row, wrapped, countBoxes } from '../../../diagram/box.ts';
 import { clamp, type Size } from '../../../diagram/geometry.ts';
 import { cheapest } from '../../../diagram/wiring.ts';
 import type { ClusterPose, MachineView } from '../cluster-pose.ts';
@@ -111,14 +111,12 @@ function gridOf(
   );
 }
 
-const trackCountOf = ({ id, children }: Box): number =>
-  id?.startsWith('track:') ? 1 : children.reduce((sum, child) => sum + trackCountOf(child), 0);
-
 /** Width means CPU on every node, or on none. */
 export function nodeGrid(pose: ClusterPose, area: Size, scale: Scale, zoom: number): Box {
   const grid = gridOf(pose, area, scale, zoom);
   const sized = pose.nodes.filter(({ capacity }) => capacity?.isSized).length;
-  if (sized === 0 || [0, sized].includes(trackCountOf(grid))) return grid;
+  if (sized === 0 || [0, sized].includes(countBoxes(grid, ({ id = '' }) => id.startsWith('track:'))))
+    return grid;
   const nodes = pose.nodes.map(({ capacity, ...node }) => ({
     ...node,
     capacity: capacity && { ...capacity, isSized: false },

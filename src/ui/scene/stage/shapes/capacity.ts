@@ -15,7 +15,7 @@ import { blankBlock, trackBox } from './track.ts';
 /** A Pod with a narrower block is named below the track instead. */
 const NAMED_WIDTH_MIN = 30;
 const FOOTER_HEIGHT = 24;
-const TRACK_HEIGHT = { min: 22, max: 64 } as const;
+const TRACK_HEIGHT = { min: 20, max: 64 } as const;
 
 function blockOf(pod: NamedPod, share: number, width: number): TrackBlock {
   const { key, app, label, colour, state, words, isMuted, isOutdated, isPreview } = pod;
@@ -58,16 +58,15 @@ function footerBox(
   { marks, remark = failureOf(pods) }: Capacity,
   width: number,
 ): Box {
-  const note = remark && clipped(remark.text, MEDIUM.label, width * 0.62, inkOf(TONES[remark.tone]), true);
-  return row(
-    { gap: 8 },
-    note ?? undefined,
-    marksBox(
-      marks.filter(({ kind }) => kind !== 'label'),
-      MEDIUM.label,
-      width - (note ? note.width + 8 : 0),
-    ),
+  const barriers = marksBox(
+    marks.filter(({ kind }) => kind !== 'label'),
+    MEDIUM.label,
+    width,
   );
+  if (!remark) return barriers;
+  // A remark passes, and the fence or the rope stays in sight meanwhile.
+  const note = clipped(remark.text, MEDIUM.label, width, inkOf(TONES[remark.tone]), true);
+  return row({ gap: 8 }, note, note.width + 8 + barriers.width <= width && barriers);
 }
 
 /** Without requests, width means nothing: the Pods keep their tray, and the barrier is beside them. */

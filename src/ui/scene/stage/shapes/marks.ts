@@ -5,7 +5,7 @@ import { clamp } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { MONO_ADVANCE_IN_EM } from '../../../diagram/text-width.ts';
 import type { Barrier, Mark } from '../pose.ts';
-import { TONES, bold, code, inkOf, surface, tint, word } from './basics.ts';
+import { TONES, bold, code, inkOf, surface, tint, word, icon } from './basics.ts';
 
 export const POST_WIDTH = 12;
 
@@ -16,16 +16,21 @@ export function markBox(
 ): Box {
   const own = kind === 'taint' ? TONES.warning : TONES.plain;
   const colour = state === 'missing' ? TONES.bad : own;
-  const letters = clamp(Math.floor((width - 26) / size / MONO_ADVANCE_IN_EM), 3, 34);
+  const letters = clamp(
+    Math.floor((width - (kind === 'volume' ? 40 : 26)) / size / MONO_ADVANCE_IN_EM),
+    3,
+    34,
+  );
   return row(
     {
       padding: [2, 9],
       paint: {
         ...surface(tint(colour), { stroke: colour, strokeWidth: 1.3, isDashed: state !== 'set' }),
-        kind: ({ label: 'tag', taint: 'ticket', cordon: 'rect' } as const)[kind],
+        kind: ({ label: 'tag', taint: 'ticket', cordon: 'rect', volume: 'rect' } as const)[kind],
       },
     },
-    kind === 'label' && row({ width: 4 }),
+    kind === 'volume' && icon('volume', size, colour),
+    (kind === 'label' || kind === 'volume') && row({ width: 4 }),
     (kind === 'cordon' ? bold : code)(elide(content, letters), size, inkOf(colour)),
   );
 }

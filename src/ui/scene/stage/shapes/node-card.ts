@@ -9,6 +9,7 @@ import {
   row,
   SPACER,
   wrapped,
+  countBoxes,
 } from '../../../diagram/box.ts';
 import type { Size } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
@@ -186,7 +187,7 @@ function capacityCard(node: MachineView, own: BoxOptions, room: Size, scale: Sca
     remark: null,
     marks: capacity.marks.filter(({ kind }) => kind === 'label'),
   };
-  const card = firstFitting([capacity, low], room, (form) => {
+  const cards = [capacity, low].map((form) => {
     const header = headerBox(node, scale, width, false, form);
     return column(
       { ...own, padding: [gap, 16], gap },
@@ -194,7 +195,13 @@ function capacityCard(node: MachineView, own: BoxOptions, room: Size, scale: Sca
       capacityBox(node, form, { width, height: room.height - header.height - 3 * gap }, scale),
     );
   });
-  return card.width < room.width + 0.01 && card.height < room.height + 0.01 ? card : undefined;
+  // A track or a fence is not worth the Pods' names.
+  return cards.find(
+    (card) =>
+      card.width < room.width + 0.01 &&
+      card.height < room.height + 0.01 &&
+      countBoxes(card, ({ paint }) => paint?.kind === 'dots') === 0,
+  );
 }
 
 /** `lane` is kept free below the Pods, for a topic's paths. */
