@@ -22,6 +22,8 @@ export interface BoxOptions {
   readonly target?: Target;
   /** See `Item.cue`. Children inherit it. */
   readonly cue?: number;
+  /** Children inherit it. */
+  readonly opacity?: number | undefined;
 }
 
 export interface Box extends BoxOptions, Size {
@@ -115,17 +117,17 @@ const nameOf = (paint: Paint): string =>
 export function arrange(root: Box, area: Rect): readonly Item[] {
   const items: Item[] = [];
   const counts = new Map<string, number>();
-  const place = (box: Box, at: Rect, parent: string, inherited: number | undefined): void => {
-    const { paint, target, cue = inherited } = box;
+  const place = (box: Box, at: Rect, parent: string, inherited: number | undefined, faded?: number): void => {
+    const { paint, target, cue = inherited, opacity = faded } = box;
     let id = box.id ?? (paint && `${parent} ${nameOf(paint)}`);
     if (id !== undefined) {
       const count = counts.get(id) ?? 0;
       counts.set(id, count + 1);
       if (count > 0) id = `${id} ${count}`;
-      items.push({ id, parent, rect: at, paint, target, cue });
+      items.push({ id, parent, rect: at, paint, target, cue, ...(opacity !== undefined && { opacity }) });
     }
     for (const [i, inner] of childRects(box, at).entries())
-      place(box.children[i] as Box, inner, id ?? parent, cue);
+      place(box.children[i] as Box, inner, id ?? parent, cue, opacity);
   };
   place(root, area, '', undefined);
   return items;

@@ -25,6 +25,7 @@ export interface Track {
   readonly request: number;
   /** It covers only the free part: the Pods that run there stay. */
   readonly barrier?: Barrier | undefined;
+  readonly barrierOpacity?: number | undefined;
 }
 
 export interface TrackedNode extends NodeView {

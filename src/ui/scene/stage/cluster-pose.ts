@@ -45,6 +45,8 @@ export interface EtcdView extends CardView {
   readonly hasSubjects: boolean;
   readonly apps: readonly AppView[];
   readonly appsLabel: string;
+  /** The apps stand side by side, if there is room. */
+  readonly isShelved: boolean;
   /** Lists the apps that have no room. */
   readonly toggle: Toggle;
   readonly emptyText: string;
@@ -130,6 +132,7 @@ export interface Capacity {
   readonly notes: readonly Note[];
   readonly marks: readonly Mark[];
   readonly barrier: Barrier | undefined;
+  readonly barrierOpacity?: number | undefined;
   /** What a gesture would do here. Null if there is no room for a remark. */
   readonly remark?: Note | null | undefined;
 }

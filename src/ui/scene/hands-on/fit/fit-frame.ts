@@ -1,8 +1,9 @@
 /** Lays out the nodes with the tried Pod, and every verdict beside its node. */
 import { SPACER, arrange, column, firstFitting, row, type Box } from '../../../diagram/box.ts';
-import type { Frame, Item } from '../../../diagram/frame.ts';
-import { clamp, rect, rightOf, type Rect, type Size } from '../../../diagram/geometry.ts';
+import type { Frame, Item, Surface } from '../../../diagram/frame.ts';
+import { clamp, rect, rightOf, type Rect, type Size, bottomOf } from '../../../diagram/geometry.ts';
 import { MOVED_AT } from '../../../diagram/tween.ts';
+import type { Track } from '../../stage/close-up-pose.ts';
 import {
   INK,
   LARGE,
@@ -18,6 +19,9 @@ import {
   tint,
   word,
   type Scale,
+  FADED,
+  SMALL,
+  inkOf,
 } from '../../stage/shapes/basics.ts';
 import { verdictLine } from '../../stage/shapes/candidates.ts';
 import { POST_WIDTH, markBox, marksBox, postBox } from '../../stage/shapes/marks.ts';
@@ -27,8 +31,9 @@ import {
   ghostBox,
   nameIn,
   overflowId,
-  thinTrackBox,
   trackBox,
+  WELL_SURFACE,
+  usedOf,
 } from '../../stage/shapes/track.ts';
 import { nodeTitle } from '../../stage/shapes/tracked-node.ts';
 import { domainItems } from './domains.ts';
@@ -55,7 +60,31 @@ interface RowStyle {
 
 const trackWidthOf = ({ card }: RowStyle): number => card.width - INSET - POST_WIDTH - 4;
 
-function cardBox({ name, track, memory, free, marks, isOpened, outline }: FitRow, style: RowStyle): Box {
+function memoryBox(track: Track, { pod, words }: FitPose, width: number): Box {
+  const free = Math.max(0, track.length - usedOf(track));
+  const excess = track.request - free > 1e-9 ? clamp(track.request - free, 0.06, 0.4) : 0;
+  const part = (share: number, paint: Surface) =>
+    share > 0 && row({ width: share * width, height: 16, paint: { ...paint, radius: 3, isGrowing: false } });
+  return row(
+    { gap: 6 },
+    excess > 0 ? bold(words.memory, MEDIUM.label, TONES.bad) : word(words.memory, MEDIUM.label),
+    row(
+      {},
+      row(
+        { width: track.length * width, height: 16, paint: { ...WELL_SURFACE, radius: 3 } },
+        part(track.length - free, surface(LINE)),
+        part(
+          Math.min(free, track.request),
+          surface(tint(pod.colour, 0.3), { stroke: pod.colour, strokeWidth: 1.5 }),
+        ),
+      ),
+      excess > 0 && row({ width: 3, height: 22, paint: surface(TONES.bad) }),
+      part(excess, OVERFLOW_SURFACE),
+    ),
+  );
+}
+
+function cardBox({ name, track, memory, free, marks, ticket, outline }: FitRow, style: RowStyle): Box {
   const { pose, scale, card } = style;
   const width = trackWidthOf(style);
   const [title, amount] = [nodeTitle(name, scale.subject), word(free, scale.label, 'var(--t2)')];
@@ -63,11 +92,7 @@ function cardBox({ name, track, memory, free, marks, isOpened, outline }: FitRow
   const isLow = card.height < 96;
   const labels = marks.filter(({ kind }) => isLow || kind === 'label');
   const hasAmount = width - title.width - amount.width > (labels.length > 0 ? 120 : 24);
-  const gauge = row(
-    { gap: 6 },
-    memory && word(pose.words.memory, MEDIUM.label),
-    memory && thinTrackBox(memory, { width: width * 0.27, height: 11 }, pose.pod.colour, MOVED_AT),
-  );
+  const gauge = memory ? memoryBox(memory, pose, width * (width > 360 ? 0.3 : 0.24)) : row({});
   const height = clamp(card.height - (isLow ? 44 : 80), 30, 60);
   return row(
     {
@@ -92,7 +117,7 @@ function cardBox({ name, track, memory, free, marks, isOpened, outline }: FitRow
       row(
         { align: 'start' },
         trackBox(name, track, { width, height }, scale, MOVED_AT),
-        postBox(isOpened ? 'open' : track.barrier, height),
+        postBox(ticket ? 'open' : track.barrier, height),
       ),
       !isLow &&
         row(
@@ -109,14 +134,15 @@ function cardBox({ name, track, memory, free, marks, isOpened, outline }: FitRow
   );
 }
 
-/** Each node of a group is a bar of its free CPU. The last bar is the request. */
+/** Each node of a group is a bar of its free CPU. A line across them is the request. */
 function barsBox(
   { title, request, nodes }: NonNullable<FitRow['group']>,
   shown: string,
   { pose, verdictWidth: width }: RowStyle,
   height: number,
 ): Box {
-  const pitch = Math.min(44, (width - 24) / nodes.length);
+  const needed = bold(request > 0 ? pose.words.request : '', MEDIUM.label, inkOf(pose.pod.colour));
+  const pitch = Math.min(44, (width - needed.width - 6) / nodes.length);
   const most = Math.max(request, 1);
   const bars = nodes.map(([name, free]) =>
     row(
@@ -133,24 +159,28 @@ function barsBox(
     { gap: 3 },
     row({ gap: 8 }, heading, clipped(pose.words.bars, MEDIUM.label, width - heading.width - 8)),
     row(
-      { align: 'end' },
-      ...bars,
+      { gap: 6, align: 'start' },
+      row({ id: `bars:${shown}` }, ...bars),
       request > 0 &&
-        ghostBox(
-          `request:${nodes[0]?.[0]}`,
-          '',
-          pose.pod.colour,
-          { width: 22, height: (request / most) * height },
-          MEDIUM,
-          3,
-        ),
+        column({}, row({ height: clamp((1 - request / most) * height - 9, 0, height - 18) }), needed),
     ),
   );
 }
 
 function verdictsBox({ name, verdicts, group }: FitRow, style: RowStyle): Box {
   const { scale, card, verdictWidth: width } = style;
-  const bars = group && barsBox(group, name, style, clamp(card.height * 0.33, 24, 60));
+  const bars =
+    group &&
+    barsBox(
+      group,
+      name,
+      style,
+      clamp(
+        card.height - 32 - 25 * (verdicts.length + verdicts.filter(({ detail }) => detail).length),
+        24,
+        110,
+      ),
+    );
   const detailOf = ({ mark, detail }: Verdict) =>
     detail !== '' &&
     row(
@@ -178,7 +208,7 @@ function verdictsBox({ name, verdicts, group }: FitRow, style: RowStyle): Box {
 
 /** What reaches out of a card, or lies across its blocks. */
 function overlaysOf(
-  { name, track, overflow, repeller }: FitRow,
+  { name, track, overflow, repeller, ticket, group }: FitRow,
   items: readonly Item[],
   style: RowStyle,
 ): readonly Item[] {
@@ -191,6 +221,7 @@ function overlaysOf(
   const [well, source] = [find(`track:${name}`) as Rect, find(`pod:${repeller}`)];
   const [x, y, height, pixels] = [rightOf(well), well.y + 4, well.height - 8, trackWidthOf(style)];
   const put = (box: Box, left: number, top = y) => arrange(box, rect(left, top, box.width, box.height));
+  const [tried, bars] = [find(`pod:tried:${name}:0`), find(`bars:${name}`)];
   const excess = { width: clamp(overflow * pixels, 10, lane + 6), height };
   const content =
     overflow * pixels > excess.width + 20
@@ -235,6 +266,20 @@ function overlaysOf(
           ),
         ]
       : []),
+    ...(ticket && tried
+      ? put(
+          { ...markBox(ticket, SMALL.label, 110), id: `ticket:${name}` },
+          Math.min(rightOf(tried) - 8, x - 8),
+          y + height / 2 - 10,
+        )
+      : []),
+    ...(bars && group?.request
+      ? put(
+          row({ id: `request:${name}`, width: bars.width + 3, height: 2.5, paint: surface(pod.colour) }),
+          bars.x,
+          bottomOf(bars) - clamp(group.request) * bars.height - 1,
+        )
+      : []),
     ...(source
       ? put(
           row({
@@ -271,6 +316,15 @@ function rowItems(pose: FitPose, { width, height }: Size): readonly Item[] {
     scale: card.height > 125 && cardWidth > 330 ? LARGE : MEDIUM,
     verdictWidth: width - 4 - (isBeside ? cardWidth + lane : 0),
   };
+  // The largest group has the longest chart, and takes height from the others.
+  const spare = isBeside && rows[0]?.group && rows.length > 2 ? Math.max(0, card.height - 96) : 0;
+  const styleOf = (i: number): RowStyle => ({
+    ...style,
+    card: {
+      ...card,
+      height: card.height + spare * (i === 0 ? 1 : -1 / (rows.length - 1)) * Math.min(2, rows.length - 1),
+    },
+  });
   const rule = row(
     {},
     row({ width: isBeside ? cardWidth + 12 : 0 }),
@@ -280,13 +334,23 @@ function rowItems(pose: FitPose, { width, height }: Size): readonly Item[] {
     { id: 'nodes', gap: 3.5, padding: 2, width },
     ...rows.flatMap((one, i) => [
       i > 0 && (hasVerdicts ? rule : row({})),
-      isBeside
-        ? row({ gap: lane, align: 'stretch' }, cardBox(one, style), verdictsBox(one, style))
-        : column({ gap: hasVerdicts ? 4 : 0, align: 'start' }, cardBox(one, style), verdictsBox(one, style)),
+      (isBeside ? row : column)(
+        {
+          opacity: one.isFaded ? FADED : undefined,
+          ...(isBeside ? { gap: lane, align: 'stretch' } : { gap: hasVerdicts ? 4 : 0, align: 'start' }),
+        },
+        cardBox(one, styleOf(i)),
+        verdictsBox(one, styleOf(i)),
+      ),
     ]),
   );
   const items = arrange(root, rect(0, 0, root.width, root.height));
-  return [...items, ...rows.flatMap((one) => overlaysOf(one, items, style))];
+  return [
+    ...items,
+    ...rows.flatMap((one) =>
+      overlaysOf(one, items, style).map((item) => (one.isFaded ? { ...item, opacity: FADED } : item)),
+    ),
+  ];
 }
 
 /** If the rows need more than the area's height, the picture scrolls. */

@@ -11,8 +11,10 @@ import type { Track, TrackBlock } from '../../stage/close-up-pose.ts';
 import { heldMilliCpuOf } from '../../stage/overview/capacity.ts';
 import type { Barrier, Mark } from '../../stage/pose.ts';
 import { blankBlock, usedOf } from '../../stage/shapes/track.ts';
-import { relevanceTo } from '../../stage/views/constraints.ts';
-import { barrierOf, marksOf } from '../../stage/views/marks.ts';
+import { isRejected } from '../../stage/story/effect.ts';
+import { relevanceTo, shortLabelKey } from '../../stage/views/constraints.ts';
+import { statusField } from '../../stage/views/fields.ts';
+import { marksOf } from '../../stage/views/marks.ts';
 import {
   largestOf,
   scenePodOf,
@@ -39,8 +41,9 @@ export interface FitRow {
   readonly memory: Track | undefined;
   readonly free: string;
   readonly marks: readonly Mark[];
-  /** The Pod tolerates the node's taints. */
-  readonly isOpened: boolean;
+  /** The toleration that lets the Pod pass the node's taint. */
+  readonly ticket: Mark | undefined;
+  readonly isFaded: boolean;
   /** The key of a Pod here that the tried one must stay away from. */
   readonly repeller: string | undefined;
   readonly verdicts: readonly Verdict[];
@@ -63,6 +66,7 @@ export interface DomainView {
   readonly isCounted: boolean;
   readonly barrier: Barrier | undefined;
   readonly isOverLimit: boolean;
+  readonly isChosen: boolean;
   readonly verdicts: readonly Verdict[];
 }
 
@@ -78,7 +82,7 @@ export interface FitPose {
   readonly rows: readonly FitRow[];
   /** Takes the place of the rows. */
   readonly spread: DomainsView | undefined;
-  readonly words: Readonly<Record<'memory' | 'bars', string>>;
+  readonly words: Readonly<Record<'memory' | 'bars' | 'request', string>>;
 }
 
 export interface FitOptions {
@@ -91,6 +95,8 @@ export interface FitOptions {
   readonly hidesChoice?: boolean;
   readonly pointed?: string | undefined;
   readonly isOwnChoice?: boolean;
+  /** The picture is about where a remedy would place the Pod. */
+  readonly isRemedy?: boolean;
   /** The Pod once it has a node. */
   readonly bound?: Pod | undefined;
   /** Draws the domains of the spread constraint with this topology key. */
@@ -100,6 +106,8 @@ export interface FitOptions {
 interface Context extends FitOptions, TrackContext {
   readonly explanation: Explanation;
   readonly isCpu: boolean;
+  /** The scheduler scores only if several nodes fit. */
+  readonly hasChoice: boolean;
   /** The replicas on each node, if there are several. */
   readonly replicas: ReadonlyMap<string | null, readonly unknown[]> | undefined;
 }
@@ -139,7 +147,7 @@ function verdictsOf(fit: NodeFit, context: Context): readonly Verdict[] {
     ];
   if (fit.obstacles.length > 0) return fit.obstacles.map((obstacle) => verdictOf(obstacle, explanation, t));
   const score =
-    fit.score === null || hidesChoice
+    fit.score === null || hidesChoice || !context.hasChoice
       ? ''
       : t(isChosen(fit, context) ? 'hands.score.best' : 'hands.score', { n: fit.score });
   return [
@@ -176,6 +184,22 @@ function noteOf({ key, note }: TrackBlock, fit: NodeFit, { t, explanation }: Con
     : note;
 }
 
+/** Where no overflow and no waves show the refusal, the block itself does. */
+function triedLookOf(
+  { name, obstacles }: NodeFit,
+  bound: Pod | undefined,
+): Pick<TrackBlock, 'state' | 'note'> {
+  if (bound?.spec.nodeName === name)
+    return { state: podStateOf(bound), note: statusField(bound)?.value ?? '' };
+  const isShown = obstacles.some(
+    (one) => one.kind === 'anti-affinity' || (one.kind === 'resource' && one.resource === 'cpu'),
+  );
+  return {
+    state: obstacles.length === 0 || isShown ? 'starting' : 'failing',
+    note: obstacles.flatMap((one) => (one.kind === 'host-port' ? `:${one.port}` : [])).join(' '),
+  };
+}
+
 /** The Pod enters from the right, as far as it can. */
 function triedTrack(fit: NodeFit, node: SceneNode, context: Context): Pick<FitRow, 'track' | 'overflow'> {
   const { subject, colour, replicas, bound, isCpu } = context;
@@ -194,7 +218,7 @@ function triedTrack(fit: NodeFit, node: SceneNode, context: Context): Pick<FitRo
       ...blankBlock(`tried:${fit.name}:${i}`, Math.min(base.request, free / count), colour),
       name: subject.app.name,
       emphasis: 'normal',
-      state: isBoundHere ? podStateOf(bound) : 'starting',
+      ...triedLookOf(fit, bound),
     }),
   );
   const victims = victimsOn(fit, context);
@@ -209,6 +233,13 @@ function triedTrack(fit: NodeFit, node: SceneNode, context: Context): Pick<FitRo
     track: { ...base, barrier, blocks: [...blocks, ...tried] },
     overflow: count > 0 && base.request - free > 1e-6 ? base.request - free : 0,
   };
+}
+
+function ticketOf(fit: NodeFit): Mark | undefined {
+  const taint = fit.node.spec.taints?.find(({ effect }) => effect !== 'PreferNoSchedule');
+  return taint && !barrierFor(fit)
+    ? { kind: 'taint', text: shortLabelKey(taint.key), state: 'set' }
+    : undefined;
 }
 
 function rowOf(fit: NodeFit, context: Context): Omit<FitRow, 'group'> {
@@ -236,17 +267,15 @@ function rowOf(fit: NodeFit, context: Context): Omit<FitRow, 'group'> {
       ),
       ...marksOf(fit.node, t),
     ],
-    isOpened: !tried.track.barrier && barrierOf(fit.node) !== undefined,
+    ticket: ticketOf(fit),
+    isFaded: context.isRemedy === true && !isChosen(fit, context),
     repeller: tried.track.blocks.findLast(({ key }) => repellers.includes(key))?.key,
     outline:
       fit.name === (bound?.spec.nodeName ?? pointed) ? 'pointed' : isChosen(fit, context) ? 'chosen' : 'none',
   };
 }
 
-/** The user finds out by carrying the Pod over a node, and the verdicts are listed elsewhere. */
-function concealedRowOf(fit: NodeFit, context: Context): Omit<FitRow, 'group'> {
-  const tried = { ...rowOf(fit, context), verdicts: [] };
-  if (fit.name === context.pointed) return tried;
+function withoutTrial(tried: Omit<FitRow, 'group'>): Omit<FitRow, 'group'> {
   const { track, memory, marks } = tried;
   return {
     ...tried,
@@ -256,6 +285,25 @@ function concealedRowOf(fit: NodeFit, context: Context): Omit<FitRow, 'group'> {
     memory: memory && { ...memory, request: 0 },
     track: { ...track, request: 0, blocks: track.blocks.filter(({ key }) => !key.startsWith('tried:')) },
   };
+}
+
+function singleRowOf(fit: NodeFit, context: Context): Omit<FitRow, 'group'> {
+  const { hidesChoice, pointed, bound } = context;
+  // The user finds out by carrying the Pod over a node, and the verdicts are listed elsewhere.
+  if (hidesChoice)
+    return {
+      ...(fit.name === pointed ? rowOf(fit, context) : withoutTrial(rowOf(fit, context))),
+      verdicts: [],
+    };
+  if (bound && bound.spec.nodeName !== fit.name)
+    return { ...withoutTrial(rowOf(fit, context)), isFaded: fit.obstacles.length > 0 };
+  // Only what the kubelet checks can be the reason for a rejection.
+  return rowOf(
+    bound && isRejected(bound)
+      ? { ...fit, obstacles: fit.obstacles.filter(({ isRechecked }) => isRechecked) }
+      : fit,
+    context,
+  );
 }
 
 const byPromise = (a: NodeFit, b: NodeFit): number =>
@@ -271,7 +319,7 @@ function rowsOf(context: Context): readonly FitRow[] {
   } = context;
   if (nodes.length <= ROWS_MAX)
     return nodes.map((fit) => ({
-      ...(context.hidesChoice ? concealedRowOf : rowOf)(fit, context),
+      ...singleRowOf(fit, context),
       group: undefined,
     }));
   const groups = groupBy(nodes.toSorted(byPromise), (fit) =>
@@ -292,7 +340,15 @@ function rowsOf(context: Context): readonly FitRow[] {
         request: requests.milliCpu / largest.milliCpu,
         nodes: same.map(({ name, free }) => [name, Math.max(0, free.milliCpu) / largest.milliCpu] as const),
       };
-      return { ...rowOf(shown, context), group: same.length > 1 ? group : undefined };
+      const own = rowOf(shown, context);
+      if (same.length === 1) return { ...own, group: undefined };
+      // The amounts are those of one node, and its card shows the marks.
+      const verdicts = own.verdicts.map((one, i) =>
+        ['resource', 'taint', 'cordon', 'selector'].includes(shown.obstacles[i]?.kind ?? '')
+          ? { ...one, detail: '' }
+          : one,
+      );
+      return { ...own, verdicts, group };
     });
 }
 
@@ -320,8 +376,9 @@ function domainsOf({ domains, fewest, maxSkew }: SpreadCounts, context: Context)
         count,
         isCounted,
         countText: isCounted ? t('hands.pods', { n: count }) : t('hands.notCounted'),
-        nodes: namesOf(nodes),
+        nodes: nodes.join() === name ? '' : namesOf(nodes),
         barrier: barrierFor(nearest),
+        isChosen: nodes.some((node) => explanation.best.includes(node)),
         isOverLimit: has(nearest, 'spread'),
         verdicts: verdictsOf(nearest, context),
       },
@@ -350,6 +407,7 @@ export function fitPoseOf(explanation: Explanation, options: FitOptions): FitPos
     subject,
     largest,
     isLit: relevanceTo(subject),
+    hasChoice: nodes.filter(({ score }) => score !== null).length > 1,
     isCpu:
       requests.milliCpu / largest.milliCpu >= REQUEST_SHARE_MIN ||
       nodes.some(({ obstacles }) =>
@@ -362,6 +420,10 @@ export function fitPoseOf(explanation: Explanation, options: FitOptions): FitPos
     pod: { name: subject.app.name, colour },
     rows: rowsOf(context),
     spread: counts && domainsOf(counts, context),
-    words: { memory: t('scene.memory'), bars: t('hands.bars') },
+    words: {
+      memory: t('scene.memory'),
+      bars: t('hands.bars'),
+      request: t('hands.needs', { cpu: milliCpuToCores(requests.milliCpu) }),
+    },
   };
 }

@@ -54,6 +54,7 @@ export function Replicas({ workload, stored }: { readonly workload: KubeObject; 
     <div className={css.replicas}>
       {button(-1, Minus, t('hands.fewer'))}
       <label>
+        {t('hands.replicas')}
         <input
           type="number"
           required
@@ -66,7 +67,6 @@ export function Replicas({ workload, stored }: { readonly workload: KubeObject; 
             setWanted(target.value);
           }}
         />
-        {t('hands.replicas')}
       </label>
       {button(1, Plus, t('hands.more'))}
     </div>

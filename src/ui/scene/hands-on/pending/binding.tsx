@@ -1,5 +1,5 @@
 /** The user as the scheduler: what the filters say about a node, the Binding, and the kubelet's answer. */
-import { CircleCheck, CircleX, Hand, HeartPulse, Undo2 } from 'lucide-react';
+import { CircleCheck, CircleX, Hand, HeartPulse, Route, Terminal, Undo2 } from 'lucide-react';
 import { printedPodStatus } from '../../../../kube/pods/pod-status.ts';
 import { printYaml } from '../../../../kube/printers/yaml-json.ts';
 import { appOf } from '../../../../kube/relations/app.ts';
@@ -9,14 +9,14 @@ import { type Box, row } from '../../../diagram/box.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { useSession, useSessionState } from '../../../session/hooks.ts';
 import type { Gesture } from '../../../session/state.ts';
-import { MEDIUM, TONES, surface } from '../../stage/shapes/basics.ts';
+import { MEDIUM, TONES, surface, QUIET } from '../../stage/shapes/basics.ts';
 import { barrierPaint, markBox } from '../../stage/shapes/marks.ts';
-import { OVERFLOW_SURFACE, ghostBox } from '../../stage/shapes/track.ts';
+import { OVERFLOW_SURFACE, ghostBox, blankBlock, trackBlockBox } from '../../stage/shapes/track.ts';
 import { isRejected } from '../../stage/story/effect.ts';
 import { BoxView } from '../controls/box-view.tsx';
 import controls from '../controls/controls.module.css';
 import { commandGesture } from '../controls/gesture-button.tsx';
-import { verdictOf } from '../fit/obstacles.ts';
+import { verdictOf, podNamesOf } from '../fit/obstacles.ts';
 import css from './pending.module.css';
 
 const BIND = 'kubectl create -f binding.yaml';
@@ -36,7 +36,9 @@ export function bindingGesture({ metadata: { name, namespace } }: Pod, node: str
 }
 
 /** The obstacle as its node's track shows it. */
-function evidenceBox({ kind }: Obstacle, name: string, colour: string): Box | undefined {
+function evidenceBox(obstacle: Obstacle, explanation: Explanation, colour: string): Box | undefined {
+  const { kind } = obstacle;
+  const { name } = appOf(explanation.pod);
   const ghost = ghostBox('pod', name, colour, { width: 84, height: 34 }, MEDIUM);
   if (kind === 'resource')
     return row(
@@ -49,6 +51,11 @@ function evidenceBox({ kind }: Obstacle, name: string, colour: string): Box | un
   return kind === 'anti-affinity'
     ? row(
         { gap: 6 },
+        trackBlockBox(
+          { ...blankBlock('other', 0, QUIET), name: podNamesOf(obstacle.pods, explanation) },
+          { width: 72, height: 34 },
+          MEDIUM,
+        ),
         row({ width: 20, height: 30, paint: { kind: 'barrier', shape: 'waves', colour: TONES.bad } }),
         ghost,
       )
@@ -84,9 +91,7 @@ export function FilterList({
       <h3>{t(n === 0 ? 'hands.filters.pass' : 'hands.filters.refuse', { n, node })}</h3>
       {obstacles.map((obstacle) => {
         const { text, detail, mark } = verdictOf(obstacle, explanation, t);
-        const evidence = mark
-          ? markBox(mark, 15, 180)
-          : evidenceBox(obstacle, appOf(explanation.pod).name, colour);
+        const evidence = mark ? markBox(mark, 15, 180) : evidenceBox(obstacle, explanation, colour);
         return (
           <div key={text + detail} className={css.filter}>
             <div>
@@ -124,11 +129,23 @@ export function BindingResult({ pod, onClose }: { readonly pod: Pod; readonly on
   const answer = isRejected(pod) ? 'rejected' : startTime ? 'admitted' : 'waiting';
   return (
     <div className={css.panel} aria-live="polite">
-      <h3>
-        <HeartPulse size={20} aria-hidden /> {t(`hands.kubelet.${answer}`)}
-      </h3>
-      <b data-tone={answer === 'rejected' ? 'bad' : 'good'}>{printedPodStatus(pod).status}</b>
-      {message && <code>{message}</code>}
+      <ol className={css.path}>
+        <li>
+          <Terminal aria-hidden />
+          <b>kubectl</b>
+          <code>POST Binding</code>
+        </li>
+        <li>
+          <Route aria-hidden />
+          <b>kube-apiserver</b>
+          <code>nodeName: {pod.spec.nodeName}</code>
+        </li>
+        <li data-tone={answer === 'rejected' ? 'bad' : 'good'}>
+          <HeartPulse aria-hidden />
+          <h3>{t(`hands.kubelet.${answer}`)}</h3>
+          <code title={message}>{printedPodStatus(pod).status}</code>
+        </li>
+      </ol>
       <p>{t(`hands.kubelet.${answer}.why`)}</p>
       <span className={css.spacer} />
       {isLatest && (

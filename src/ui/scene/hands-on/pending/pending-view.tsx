@@ -16,6 +16,7 @@ import { DecisionButton } from '../../../widgets/decision-button.tsx';
 import { CodeText } from '../../../widgets/diagnosis/code-text.tsx';
 import { useAppColours } from '../../../widgets/objects/app-colour.ts';
 import '../../../widgets/scheduling/texts.ts';
+import { isRejected } from '../../stage/story/effect.ts';
 import { usePreview } from '../controls/gesture-button.tsx';
 import { FitPicture, FitSheet } from '../fit/fit-picture.tsx';
 import { blockingSpreadOf, fitPoseOf, type FitOptions, ROWS_MAX } from '../fit/fit-pose.ts';
@@ -111,9 +112,19 @@ function phaseOf(pod: Pod, isHeld: boolean): Phase {
 function headlineOf(phase: Phase, { pod, explanation }: WaitingPod): Text {
   const node = pod.spec.nodeName ?? '';
   if (phase === 'pending') return pendingHeadline(explanation);
+  if (isRejected(pod))
+    return {
+      code: 'hands.head.rejected',
+      params: { node, pod: appOf(pod).name, reason: pod.status?.reason ?? '' },
+    };
   return phase === 'placed'
     ? choiceHeadline(explanation, node)
     : { code: `hands.head.${phase}`, params: { node, pod: appOf(pod).name } };
+}
+
+function notesOf(phase: Phase, { pod, explanation }: WaitingPod): readonly Text[] {
+  if (phase === 'placed' && isRejected(pod)) return [choiceHeadline(explanation, pod.spec.nodeName ?? '')];
+  return isByHand(pod) || pod.spec.nodeName ? [] : explanation.notes;
 }
 
 interface NodesProps {
@@ -132,6 +143,7 @@ function Nodes({ waiting, phase, remedy, options, placing }: NodesProps) {
   const pose = fitPoseOf(remedy?.after ?? explanation, {
     ...options,
     pointed: placing.pointed,
+    isRemedy: remedy !== undefined,
     isOwnChoice: phase === 'placed',
     hidesChoice: phase === 'placing',
     bound: pod.spec.nodeName ? pod : undefined,
@@ -156,13 +168,11 @@ function Nodes({ waiting, phase, remedy, options, placing }: NodesProps) {
           />
         )}
       </header>
-      {!isByHand(pod) &&
-        !pod.spec.nodeName &&
-        explanation.notes.map((note) => (
-          <p key={JSON.stringify(note)} className={css.note} style={remedy && { visibility: 'hidden' }}>
-            <CodeText text={note} />
-          </p>
-        ))}
+      {notesOf(phase, waiting).map((note) => (
+        <p key={JSON.stringify(note)} className={css.note} style={remedy && { visibility: 'hidden' }}>
+          <CodeText text={note} />
+        </p>
+      ))}
       <FitPicture pose={pose}>
         {(frame) => phase === 'placing' && <DropTargets frame={frame} rows={pose.rows} placing={placing} />}
       </FitPicture>
@@ -209,7 +219,11 @@ function Explained({
   };
   const sides: Readonly<Record<Phase, ReactNode>> = {
     pending: remedies && (
-      <Remedies {...{ remedies, options }} onPoint={setPointed} onApply={canAct ? apply : undefined} />
+      <Remedies
+        {...{ remedies, explanation, options }}
+        onPoint={setPointed}
+        onApply={canAct ? apply : undefined}
+      />
     ),
     placing: <FilterList explanation={explanation} node={placing.pointed} colour={colour} />,
     placed: <BindingResult pod={pod} onClose={close} />,

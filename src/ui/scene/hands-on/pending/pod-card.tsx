@@ -2,6 +2,7 @@
 import { Hand } from 'lucide-react';
 import { type PointerEvent, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
+import { claimKeysOf } from '../../../../kube/pods/volumes.ts';
 import type { Explanation } from '../../../../scheduling/explanation.ts';
 import { wrapped } from '../../../diagram/box.ts';
 import type { Point } from '../../../diagram/geometry.ts';
@@ -14,6 +15,7 @@ import { hostPortsOf, shortLabelKey } from '../../stage/views/constraints.ts';
 import { selectorsOf } from '../../stage/views/rejection.ts';
 import { BoxView, appStyle } from '../controls/box-view.tsx';
 import controls from '../controls/controls.module.css';
+import { podNameOf } from '../fit/obstacles.ts';
 import css from './pending.module.css';
 
 const DRAG_FROM_IN_PX = 6;
@@ -27,6 +29,7 @@ function Demands({
   const t = useText();
   const { nodeSelector = {}, tolerations = [], affinity } = pod.spec;
   const marks = [
+    ...claimKeysOf(pod).map((key): Mark => ({ kind: 'volume', text: podNameOf(key), state: 'set' })),
     ...Object.entries(nodeSelector).map(
       ([key, value]): Mark => ({ kind: 'label', text: `${shortLabelKey(key)}=${value}`, state: 'set' }),
     ),

@@ -1,7 +1,7 @@
 /** Draws what a gesture would do into the cluster's pose. */
 import { groupBy } from '../../../../base/collections/group-by.ts';
 import { controllerOf } from '../../../../kube/api/owner-references.ts';
-import type { KubeObject } from '../../../../kube/json/value.ts';
+import { type KubeObject, jsonEqual } from '../../../../kube/json/value.ts';
 import { isSystemObject, appOf } from '../../../../kube/relations/app.ts';
 import type { Node } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
@@ -12,6 +12,7 @@ import { podView } from '../../cluster/model/pod-view.ts';
 import type { ClusterPose, MachineView, NamedPod } from '../../stage/cluster-pose.ts';
 import { namedPodOf } from '../../stage/overview/pods.ts';
 import type { Mark, Note } from '../../stage/pose.ts';
+import { FADED } from '../../stage/shapes/basics.ts';
 import { isFailing } from '../../stage/story/effect.ts';
 import { barrierOf, marksOf } from '../../stage/views/marks.ts';
 import { scenePodOf } from '../../stage/views/node-usage.ts';
@@ -49,6 +50,12 @@ function podChangesOf({ changes }: ActionOutcome): PodChanges {
   };
 }
 
+/** Pods that go because their node closes are evicted. */
+const removalOf = ({ changes }: ActionOutcome): 'evict' | 'stop' =>
+  changes.some(({ before, after }) => after?.kind === 'Node' && !jsonEqual(before?.['spec'], after['spec']))
+    ? 'evict'
+    : 'stop';
+
 /** One sentence: the command's error, the Pods that change, or else its output. */
 export function outcomeNote(outcome: ActionOutcome, t: Translate): Note {
   const { errors, output, exitCode, isComplete } = outcome;
@@ -57,7 +64,7 @@ export function outcomeNote(outcome: ActionOutcome, t: Translate): Note {
   const { placed, waiting, removed } = podChangesOf(outcome);
   const failing = placed.filter(isFailing).length;
   const counts = [
-    ['stop', removed.length],
+    [removalOf(outcome), removed.length],
     ['start', placed.length - failing],
     ['fail', failing],
     ['wait', waiting.length],
@@ -94,7 +101,12 @@ function ghostOf(pod: Pod, t: Translate, colours: AppColours): NamedPod {
   };
 }
 
-function remarkOf(added: readonly NamedPod[], removed: number, t: Translate): Note | undefined {
+function remarkOf(
+  added: readonly NamedPod[],
+  removed: number,
+  outcome: ActionOutcome,
+  t: Translate,
+): Note | undefined {
   const failing = added.filter(({ state }) => state === 'failing').length;
   if (failing > 0) return { text: t('hands.would.fail', { n: failing }), tone: 'bad' };
   if (added.length > 0)
@@ -102,7 +114,9 @@ function remarkOf(added: readonly NamedPod[], removed: number, t: Translate): No
       text: t(removed === added.length ? 'hands.would.replace' : 'hands.would.start', { n: added.length }),
       tone: 'good',
     };
-  return removed > 0 ? { text: t('hands.would.stop', { n: removed }), tone: 'warning' } : undefined;
+  return removed > 0
+    ? { text: t(`hands.would.${removalOf(outcome)}`, { n: removed }), tone: 'warning' }
+    : undefined;
 }
 
 export function withOutcome(
@@ -127,12 +141,13 @@ export function withOutcome(
     const node = outcome.changes.find(({ key }) => key === `nodes/${name}`)?.after as Node | null | undefined;
     const changed = node && {
       barrier: barrierOf(node),
+      barrierOpacity: barrierOf(node) === capacity?.barrier ? undefined : FADED,
       marks: marksOf(node, t).map(
         (mark): Mark =>
           capacity?.marks.some(({ text }) => text === mark.text) ? mark : { ...mark, state: 'preview' },
       ),
     };
-    const remark = remarkOf(added, view.pods.filter(({ key }) => leaving.has(key)).length, t);
+    const remark = remarkOf(added, view.pods.filter(({ key }) => leaving.has(key)).length, outcome, t);
     return {
       ...view,
       pods: [...pods, ...unplaced],
@@ -143,7 +158,7 @@ export function withOutcome(
   const queue = [
     ...waiting.map((pod) => ({ ...ghostOf(pod, t, colours), words: [t('hands.would.queue')] })),
     ...pose.scheduler.queue
-      .filter(({ key }) => !leaving.has(key))
+      .filter(({ key }) => waiting.length === 0 && !leaving.has(key))
       .map((pod) =>
         destinations.has(pod.key) ? { ...pod, words: [`→ ${destinations.get(pod.key)}`] } : pod,
       ),

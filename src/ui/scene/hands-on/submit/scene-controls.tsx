@@ -5,7 +5,7 @@ import type { Frame } from '../../../diagram/frame.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { milliCpuToCores } from '../../../narration/decision/captions.ts';
 import { useSession, useSessionState } from '../../../session/hooks.ts';
-import { Session } from '../../../session/session.ts';
+import type { Session } from '../../../session/session.ts';
 import type { Gesture } from '../../../session/state.ts';
 import { nextMachineName } from '../../../widgets/objects/node-machines.ts';
 import { SLOTS } from '../../stage/cluster-pose.ts';

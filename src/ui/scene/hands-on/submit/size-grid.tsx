@@ -4,7 +4,7 @@ import type { KeyboardEvent, PointerEvent } from 'react';
 import type { ResourceAmounts } from '../../../../protocol/view-state.ts';
 import { clamp } from '../../../diagram/geometry.ts';
 import { useText } from '../../../kit/i18n.ts';
-import { milliCpuToCores } from '../../../narration/decision/captions.ts';
+import { milliCpuToCores, formatMemory } from '../../../narration/decision/captions.ts';
 import { ARROW_KEY_DIRECTIONS } from '../../cluster/input/keyboard.ts';
 import controls from '../controls/controls.module.css';
 import css from './composer.module.css';
@@ -48,7 +48,10 @@ export function SizeGrid({
     event.preventDefault();
     resize(milliCpu + way.x * STEP.milliCpu, memoryInMi - way.y * STEP.memoryInMi);
   };
-  const [cpu, memory] = [t('scene.cpus', { cpu: milliCpuToCores(milliCpu) }), `${memoryInMi / 1024} GiB`];
+  const [cpu, memory] = [
+    t('scene.cpus', { cpu: milliCpuToCores(milliCpu) }),
+    formatMemory(memoryInMi * MEBIBYTE),
+  ];
   const [width, height] = [clamp(milliCpu / max.milliCpu), clamp(memoryInMi / max.memoryInMi)];
   return (
     <div className={css.size}>
@@ -69,7 +72,7 @@ export function SizeGrid({
       >
         <small>{t('hands.oneNode')}</small>
         <div className={controls.ghost} style={{ width: `${width * 100}%`, height: `${height * 100}%` }}>
-          {width > 0.15 && height > 0.17 && name}
+          {width > 0.15 && height > 0.12 && name}
           <b className={css.cpu}>{cpu}</b>
           <b className={css.memory}>
             {memory}

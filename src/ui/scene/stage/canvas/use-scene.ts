@@ -11,6 +11,7 @@ import type { Story } from '../../cluster/input/use-story.ts';
 import { FlightPlan } from '../../cluster/model/flights.ts';
 import type { StepCards } from '../../cluster/model/story-frame.ts';
 import { isNodeCard, type Topology } from '../../cluster/model/topology.ts';
+import { withMenu } from '../../hands-on/menus/menu-frame.ts';
 import { withOutcome } from '../../hands-on/preview/outcome.ts';
 import { type ClusterFrame, clusterFrameOf, placesFor } from '../layout/cluster-layout.ts';
 import type { Canvas, Placed } from '../layout/cluster-places.ts';
@@ -128,8 +129,14 @@ export function useScene({
   const cards = useMemo(() => movableCardsOf(placed, zoom), [placed, zoom]);
   const { offsets, settled } = useCardMoves(cards, root, !isStill && !isFixed, zoom);
   const scene = useMemo(
-    () => pose && placed && { ...clusterFrameOf(pose, placed, topology, offsets), placed, focus },
-    [pose, placed, topology, offsets, focus],
+    () =>
+      pose &&
+      placed && {
+        ...withMenu(clusterFrameOf(pose, placed, topology, offsets), pose, viewing.menu),
+        placed,
+        focus,
+      },
+    [pose, placed, topology, offsets, focus, viewing.menu],
   );
   const moves = useStable([...offsets]);
   const startUs = told?.atUs ?? 0;

@@ -16,7 +16,7 @@ import { fieldOf, fieldText, RECORD_FIELD } from '../../cluster/model/object-fie
 import { ETCD } from '../../cluster/model/topology.ts';
 import { viewStateDetailOf } from '../../cluster/model/view-state-detail.ts';
 import type { EtcdView, PartView } from '../cluster-pose.ts';
-import type { Field, Note, RecordView } from '../pose.ts';
+import type { Field, Note, RecordView, AppView } from '../pose.ts';
 import type { Snapshot } from '../story/snapshot.ts';
 import { plain, usualFields } from '../views/fields.ts';
 import { shortLabels } from '../views/names.ts';
@@ -134,6 +134,18 @@ function recordsOf(moment: Moment): readonly RecordView[] {
   return isLarge ? trees.leaves() : trees.roots();
 }
 
+function contentsOf(moment: Moment, apps: readonly AppView[]): Pick<EtcdView, 'records' | 'isShelved'> {
+  const records = recordsOf(moment);
+  const isShelved =
+    moment.viewing.controls !== 'none' &&
+    apps.length > 1 &&
+    apps.every(({ namespace }) => namespace === 'default');
+  // The shelf says more about a command that wrote many apps than one of their trees would.
+  const isAboutApps =
+    isShelved && !moment.focus && records.filter(({ children }) => children.length > 0).length > 2;
+  return { isShelved, records: isAboutApps ? [] : records };
+}
+
 const appsIn = memoizeByIdentity((cluster: Snapshot) => appsOf(cluster));
 
 export function etcdOf(moment: Moment): EtcdView {
@@ -148,6 +160,7 @@ export function etcdOf(moment: Moment): EtcdView {
     unfolded.opened.includes(ETCD) ||
     (unfolded.records.length === 0 && (viewing.isOpen || !members.agree || hasLinkFault));
   const [apps, isOn] = [appsIn(cluster), viewing.expanded.includes('apps')];
+
   return {
     ...cardOf(moment, component, {
       icon: 'etcd',
@@ -156,7 +169,7 @@ export function etcdOf(moment: Moment): EtcdView {
     }),
     apps,
     appsLabel: t('clusterScene.apps', { n: apps.length }),
-    records: recordsOf(moment),
+    ...contentsOf(moment, apps),
     hasSubjects: unfolded.records.length > 0,
     toggle: { isOn, label: t(isOn ? 'clusterScene.fewerApps' : 'clusterScene.allApps') },
     // Karmada has no nodes, and stores no Pods.

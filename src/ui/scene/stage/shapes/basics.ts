@@ -27,6 +27,9 @@ export interface CloseUpForm {
   readonly isStacked: boolean;
 }
 
+/** The opacity of what is only previewed, or beside the point of a preview. */
+export const FADED = 0.4;
+
 export const INK = 'var(--t1)';
 export const QUIET = 'var(--t3)';
 export const GROUND = 'var(--s1)';

@@ -13,7 +13,7 @@ import { podTray } from './pod-tray.ts';
 import { blankBlock, trackBox } from './track.ts';
 
 /** A Pod with a narrower block is named below the track instead. */
-const NAMED_WIDTH_MIN = 30;
+const NAMED_WIDTH_MIN = 17.5;
 const FOOTER_HEIGHT = 24;
 const TRACK_HEIGHT = { min: 20, max: 64 } as const;
 
@@ -22,7 +22,7 @@ function blockOf(pod: NamedPod, share: number, width: number): TrackBlock {
   const isNamed = width >= NAMED_WIDTH_MIN;
   return {
     key: isNamed ? key : `unnamed:${key}`,
-    name: app,
+    name: width < 10 + 8 * Math.min(4, app.length) ? app.slice(0, 1) : app,
     note: words.find((one) => measureText(one, { size: SMALL.label, isBold: true }) <= width - 9) ?? '',
     label: isNamed && !isPreview ? label : '',
     colour,
@@ -66,18 +66,24 @@ function footerBox(
   if (!remark) return barriers;
   // A remark passes, and the fence or the rope stays in sight meanwhile.
   const note = clipped(remark.text, MEDIUM.label, width, inkOf(TONES[remark.tone]), true);
-  return row({ gap: 8 }, note, note.width + 8 + barriers.width <= width && barriers);
+  if (note.width + 8 + barriers.width <= width) return row({ gap: 8 }, note, barriers);
+  return marks.some(({ state }) => state === 'preview') ? barriers : note;
 }
 
 /** Without requests, width means nothing: the Pods keep their tray, and the barrier is beside them. */
-function trayBox(node: MachineView, { barrier }: Capacity, { width, height }: Size, scale: Scale): Box {
+function trayBox(
+  node: MachineView,
+  { barrier, barrierOpacity: opacity }: Capacity,
+  { width, height }: Size,
+  scale: Scale,
+): Box {
   const tray = podTray(node, { width: width - (barrier ? POST_WIDTH : 0) - 18, height: height - 8 }, scale);
   const size = Math.min(TRACK_HEIGHT.max, height - 8);
   return row(
     { grow: 1, padding: 4, gap: 4, align: 'start', paint: TRAY_SURFACE },
     tray,
-    barrier && row({ grow: 1, height: size, paint: barrierPaint(barrier) }),
-    barrier && postBox(barrier, size),
+    barrier && row({ grow: 1, height: size, paint: barrierPaint(barrier), opacity }),
+    barrier && { ...postBox(barrier, size), opacity },
   );
 }
 
@@ -91,8 +97,8 @@ function smallPodsBox(node: MachineView, { noRequest }: Capacity, room: Size, sc
 }
 
 export function capacityBox(node: MachineView, capacity: Capacity, room: Size, scale: Scale): Box {
-  const { name, pods, volumes, emptyText } = node;
-  const { barrier, largest, isSized } = capacity;
+  const { name, pods, volumes } = node;
+  const { barrier, barrierOpacity, largest, isSized } = capacity;
   const [own, footer] = [
     { id: `tray:${name}`, grow: 1, justify: 'centre', gap: 2 } as const,
     footerBox(isSized ? pods : [], capacity, room.width - 6),
@@ -120,17 +126,21 @@ export function capacityBox(node: MachineView, capacity: Capacity, room: Size, s
     own,
     row(
       { align: 'start' },
-      trackBox(name, { ...trackOf(node, capacity, width), barrier }, { width, height }, scale, MOVED_AT),
-      postBox(barrier, height),
+      trackBox(
+        name,
+        { ...trackOf(node, capacity, width), barrier, barrierOpacity },
+        { width, height },
+        scale,
+        MOVED_AT,
+      ),
+      { ...postBox(barrier, height), opacity: barrierOpacity },
     ),
     row(
       { height: footerHeight },
       row({ width: 6 }),
-      hasTray && smallPodsBox({ ...node, pods: small }, capacity, rest, scale),
-      pods.length + volumes.length === 0 &&
-        footerHeight > 0 &&
-        rest.width > 80 &&
-        clipped(emptyText, SMALL.label, rest.width, 'var(--t2)'),
+      hasTray
+        ? smallPodsBox({ ...node, pods: small }, capacity, rest, scale)
+        : footerHeight > 0 && rest.width > 60 && word('kubelet', MEDIUM.label),
       SPACER,
       footer,
     ),

@@ -15,7 +15,7 @@ import {
   type PartForm,
   toggleBox,
 } from './card.ts';
-import { appChips, appList, shelf } from './etcd.ts';
+import { appChips, appList, shelf, appShelf } from './etcd.ts';
 import { recordTree, type TreeFold } from './record-tree.ts';
 import { recordBox } from './record.ts';
 
@@ -72,7 +72,7 @@ function membersBox({ replicas }: EtcdView, scale: Scale, width: number): Child 
 }
 
 function appForms(
-  { apps, emptyText, records, toggle }: EtcdView,
+  { apps, emptyText, records, toggle, isShelved }: EtcdView,
   scale: Scale,
   width: number,
 ): readonly Box[] {
@@ -80,7 +80,12 @@ function appForms(
     return records.length > 0
       ? [row({})]
       : [centred({ grow: 1 }, clipped(emptyText, SMALL.label, width)), row({})];
-  const lists = [appList(apps, scale), appList(apps, { ...SMALL, lettersMax: 20 }), appChips(apps, width)];
+  const lists = [
+    ...(isShelved ? [appShelf(apps, width)] : []),
+    appList(apps, scale),
+    appList(apps, { ...SMALL, lettersMax: 20 }),
+    appChips(apps, width),
+  ];
   return toggle.isOn ? lists.slice(-1) : lists;
 }
 

@@ -18,6 +18,8 @@ import {
   tint,
   TONES,
   word,
+  MEDIUM,
+  inkOf,
 } from './basics.ts';
 import { targetOf, titleBox } from './component.ts';
 import { appTile } from './pod.ts';
@@ -70,6 +72,21 @@ export function appList(apps: readonly AppView[], { label, lettersMax }: Scale):
       ...own.map(line),
     ]),
   );
+}
+
+/** Each app's name above the records of its Pods. */
+export function appShelf(apps: readonly AppView[], width: number): Box {
+  const stand = ({ id, name, colour, podCount, failingCount }: AppView) =>
+    column(
+      { id: `app:${id}`, gap: 3, align: 'centre' },
+      code(elide(name, 14), MEDIUM.label, inkOf(colour)),
+      row(
+        { gap: 3 },
+        ...Array.from({ length: Math.min(4, podCount) }, (_, i) => appSheet(colour, i < failingCount, 24)),
+        podCount > 4 && word(`×${podCount}`, MEDIUM.label),
+      ),
+    );
+  return column({ grow: 1, justify: 'centre' }, wrapped(width, 16, apps.map(stand)));
 }
 
 /** The same list in less height: the apps of a namespace run on, and counts replace the sheets. */

@@ -62,7 +62,7 @@ export function postBox(barrier: Barrier | 'open' | undefined, height: number): 
     barrier === 'rope'
       ? surface(TONES.plain)
       : surface('var(--barrier)', { stroke: TONES.warning, hatch: 'var(--term-ink)', radius: 4 });
-  const stub = row({ height: 11, paint });
+  const stub = row({ height: height * 0.27, paint });
   return barrier === 'open'
     ? column({ width: POST_WIDTH, height }, stub, SPACER, stub)
     : row({ width: POST_WIDTH, height, ...(barrier && { paint }) });

@@ -88,7 +88,7 @@ function headerBox(
   const [size, colour] = [titleSizeOf(emphasis, scale), emphasis === 'muted' ? QUIET : INK];
   const title = row(
     { gap: 6, height: 24 },
-    width > 150 && icon('node', size, colour),
+    width > (capacity?.marks.some(({ kind }) => kind === 'label') ? 340 : 150) && icon('node', size, colour),
     bold(elide(name, Math.floor(width / size / 0.65)), size, colour),
     capacity &&
       marksBox(

@@ -179,7 +179,9 @@ export function trackBox(
             }),
             excess > 0,
           )
-      : slot(free, (size) => row({ ...size, cue, paint: barrierPaint(barrier) })),
+      : slot(free, (size) =>
+          row({ ...size, cue, paint: barrierPaint(barrier), opacity: track.barrierOpacity }),
+        ),
   );
   const tick = row(
     { width: unit * width, justify: 'end' },

@@ -131,7 +131,7 @@ describe('the path of a Pod', () => {
 
 test.each([
   ['memory', ['Insufficient memory', 'needs 3.4 GiB, 2.9 GiB free'], 'Only node-3 is left'],
-  ['taint', ['Untolerated taint', 'gpu=true', 'NoSchedule', 'Cordoned'], 'Only node-1 is left'],
+  ['taint', ['Untolerated taint', 'gpu=true:NoSchedule', 'Cordoned'], 'Only node-1 is left'],
   ['selector', ['needs disk=ssd', 'disk=hdd', 'no disk label'], 'Only node-2 is left'],
   ['affinity', ['must be near a Pod with app=cache', 'must avoid Pods with app=web'], 'Only node-2 is left'],
   ['spread', ['zone=zone-1, 2 × app=web', 'one more here exceeds maxSkew: 1'], 'Only node-3 is left'],

@@ -30,9 +30,10 @@ function trailProblems(trace: TraceWindow, { kind, place, nodes, keys, hops }: T
     const end = kind === 'write' ? from : to;
     const isAtPlace =
       PARTS[place].test(end) && (place !== 'nodes' || nodes.includes(end.split('/')[1] ?? ''));
-    // A request to a collection has no object's name.
+    // A request to a collection has no object's name, and a Binding has its Pod's.
     const isAboutKey = keys.some(
-      (key) => key.startsWith(subject) || label.includes(`/${key.split(/[./]/)[0]}?`),
+      (key) =>
+        key.startsWith(subject.replace(/^bindings/, 'pods')) || label.includes(`/${key.split(/[./]/)[0]}?`),
     );
     return isAtPlace && isAboutKey
       ? []
