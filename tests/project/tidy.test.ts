@@ -59,12 +59,15 @@ describe('packages', () => {
     expect(breaking(packages, (name) => !read('src/README.md').includes(`\`${name}\``))).toEqual([]);
   });
 
-  test.each(['base', 'kube', 'protocol', 'scheduling', 'engine'])('%s is compiled without DOM and Node types', (name) => {
-    const { compilerOptions } = JSON.parse(read(`src/${name}/tsconfig.json`)) as {
-      compilerOptions: Record<string, unknown>;
-    };
-    expect([compilerOptions['lib'], compilerOptions['types']]).toEqual([undefined, undefined]);
-  });
+  test.each(['base', 'kube', 'protocol', 'scheduling', 'engine'])(
+    '%s is compiled without DOM and Node types',
+    (name) => {
+      const { compilerOptions } = JSON.parse(read(`src/${name}/tsconfig.json`)) as {
+        compilerOptions: Record<string, unknown>;
+      };
+      expect([compilerOptions['lib'], compilerOptions['types']]).toEqual([undefined, undefined]);
+    },
+  );
 
   test('the README of every part says what it leaves out', () => {
     const readmes = [...new Set(files.flatMap((path) => partOf(path) ?? []))].map(

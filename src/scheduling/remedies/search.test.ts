@@ -30,7 +30,9 @@ test('remedies differ in kind, and each has its destination', () => {
 
 test('a Pod that selects a tainted node keeps its selector first', () => {
   const labels = { pool: 'gpu' };
-  expect(summariesIn(node('a'), node('b', tainted('gpu'), labels), pod('web', '1', { nodeSelector: labels }))[0]).toBe('tolerate → b');
+  expect(
+    summariesIn(node('a'), node('b', tainted('gpu'), labels), pod('web', '1', { nodeSelector: labels }))[0],
+  ).toBe('tolerate → b');
 });
 
 test('a request is lowered to a round amount at which all replicas fit', () => {

@@ -14,7 +14,8 @@ import { canBePlaced, fill } from '../capacity.ts';
 import {
   holdOf,
   infoOf,
-  nodeInfoOf, profileFor,
+  nodeInfoOf,
+  profileFor,
   type SchedulingCluster,
   sortedByName,
   withNodes,
@@ -143,7 +144,11 @@ function inDeletionOrder(cluster: SchedulingCluster, old: readonly Pod[], pod: P
   if (ready.length === 0) return old;
   const { snapshot } = withoutPods(cluster, old);
   const { active } = preFilter(profileFor(cluster, pod).filters, infoOf(pod), snapshot);
-  const usable = new Set(snapshot.nodes.filter((node) => filterNode(active, infoOf(pod), node, undefined) === null).map(({ name }) => name));
+  const usable = new Set(
+    snapshot.nodes
+      .filter((node) => filterNode(active, infoOf(pod), node, undefined) === null)
+      .map(({ name }) => name),
+  );
   const ranked = [...groupBy(ready, ({ spec }) => spec.nodeName ?? '')].flatMap(([node, pods]) =>
     pods.map((one, i) => ({ one, rank: usable.has(node) ? i - pods.length : -old.length - 1 })),
   );
