@@ -1,5 +1,6 @@
 /** Root causes in taints and cordons. */
 import type { Taint } from '../../../kube/types/node.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
 import type { NodeObstacles } from '../../../scheduling/explanation.ts';
 import { taintText } from '../../../scheduling/nodes.ts';
 import { ofKind } from '../../../scheduling/obstacles.ts';
@@ -10,6 +11,7 @@ import { titleOf } from '../../objects.ts';
 import { specField } from '../../pod-rule.ts';
 import type { PodSource } from '../../pod-source.ts';
 import type { Finding } from '../../rule.ts';
+import type { Snapshot } from '../../snapshot.ts';
 import { text } from '../../texts.ts';
 import { type Blockage, keyedNode } from './blockage.ts';
 import { nodeList } from './evidence.ts';
@@ -43,8 +45,22 @@ export function explainTaints(source: PodSource, { nodes, first }: Blockage): Fi
 /** The rules for nodes explain these, and say nothing while a node is recovering. */
 const EXPLAINED_ELSEWHERE = /\/(not-ready|unreachable|disk-pressure|unschedulable|network-unavailable)$/;
 
-export function explainConditions({ nodes, first }: Blockage): Finding {
-  const finding = { links: [], next: nodes.map((one) => keyedNode(one).key) };
+/** A node keeps its memory-pressure taint for minutes after it has evicted the Pods that caused it. */
+function evictedFrom(nodes: readonly NodeObstacles[], { objects }: Snapshot): readonly string[] {
+  const names = new Set(
+    nodes
+      .filter((node) => taintsOf(node).some(({ key }) => key.endsWith('/memory-pressure')))
+      .map(({ name }) => name),
+  );
+  return objects
+    .list<Pod>('pods')
+    .filter(({ object: { spec, status } }) => status?.reason === 'Evicted' && names.has(spec.nodeName ?? ''))
+    .map(({ key }) => key);
+}
+
+export function explainConditions({ nodes, first }: Blockage, snapshot: Snapshot): Finding {
+  const next = [...nodes.map((one) => keyedNode(one).key), ...evictedFrom(nodes, snapshot)];
+  const finding = { links: [], next };
   const taint = taintsOf(first).find(({ key }) => !EXPLAINED_ELSEWHERE.test(key));
   if (taint === undefined) return finding;
   const params = { object: titleOf(first.node), field: 'spec.taints', value: taintText(taint) };

@@ -135,7 +135,9 @@ function explainObstacle(pod: PodCase, blockage: Blockage, all: readonly NodeObs
     case 'volume':
       return explainVolume(pod, obstacle);
     case 'taint':
-      return blockage.kind === 'condition' ? explainConditions(blockage) : explainTaints(source, blockage);
+      return blockage.kind === 'condition'
+        ? explainConditions(blockage, pod.snapshot)
+        : explainTaints(source, blockage);
     case 'cordon':
       return explainCordons(blockage);
     case 'resource':
