@@ -104,6 +104,8 @@ export interface Remedy {
   readonly sideEffect: Text;
   /** A single action, so that one Undo takes it back. */
   readonly action: Action;
+  /** The same, with long patches in files. */
+  readonly shortAction: Action;
   /** On the changed copy. `after.best` is the destination, also if the Pod gets there by preemption. */
   readonly after: Explanation;
 }

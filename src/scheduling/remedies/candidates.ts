@@ -18,6 +18,7 @@ import { isConditionTaint, isControlPlane } from '../nodes.ts';
 import { obstacleId, obstaclesOf, ofKind } from '../obstacles.ts';
 import { text } from '../texts.ts';
 import type { Change, Plan } from './change.ts';
+import { createClaim } from './new-claim.ts';
 import { label, uncordon, untaint } from './node-changes.ts';
 import * as rules from './pod-changes.ts';
 import { smallerRequest } from './smaller-request.ts';
@@ -115,6 +116,9 @@ function optionsFor(obstacle: Obstacle, group: Group): readonly Plan[] {
         ...(pod.spec.hostNetwork ? [] : [[rules.removeHostPort(obstacle.port)]]),
         ...waitFor(obstacle.pods, group),
       ];
+    case 'volume':
+      // A StatefulSet creates its claims itself.
+      return group.target.workload.kind === 'StatefulSet' ? [] : each(createClaim(cluster, pod, obstacle));
     default:
       return [];
   }

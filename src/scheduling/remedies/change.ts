@@ -2,6 +2,7 @@ import type { Node } from '../../kube/types/node.ts';
 import type { PodSpec } from '../../kube/types/pod.ts';
 import type { Text } from '../../protocol/text.ts';
 import type { PriorityClass } from '../draft.ts';
+import type { Claim } from '../framework/plugins/storage.ts';
 
 /** How much each kind of change gives up. */
 export const COSTS = {
@@ -13,6 +14,7 @@ export const COSTS = {
   'correct-selector': 10,
   namespaces: 10,
   preempt: 10,
+  'create-claim': 10,
   request: 11,
   'min-domains': 12,
   'prefer-spread': 12,
@@ -49,6 +51,7 @@ export interface Change {
   /** It is created unless it has a UID. */
   readonly priorityClass?: PriorityClass;
   readonly newNode?: Node;
+  readonly newClaim?: Claim;
   readonly opensControlPlane?: boolean;
 }
 

@@ -38,18 +38,22 @@ function jsonPatchBetween(from: unknown, to: unknown, path = ''): readonly objec
   );
 }
 
-/** A merge patch is easier to read, but repeats whole lists. */
-function patch(from: KubeObject, to: KubeObject): string {
+type Files = Record<string, string>;
+
+/** A longer patch does not fit on the page's command line. */
+const INLINE_PATCH_MAX = 40;
+
+/** A merge patch is easier to read, but repeats whole lists. With `files`, a long patch is added to them. */
+function patch(from: KubeObject, to: KubeObject, files: Files | undefined): string {
   const merge = JSON.stringify(createMergePatch(from as JsonObject, to as JsonObject));
   const json = JSON.stringify(jsonPatchBetween(from, to));
-  const isMerge = merge.length <= json.length && !/ontainers":/.test(merge);
-  return kubectl(
-    'patch',
-    ...reference(from),
-    `--type=${isMerge ? 'merge' : 'json'}`,
-    '-p',
-    isMerge ? merge : json,
-  );
+  const [type, body] =
+    merge.length <= json.length && !/ontainers":/.test(merge) ? ['merge', merge] : ['json', json];
+  const words = [...reference(from), `--type=${type}`];
+  if (files === undefined || body.length <= INLINE_PATCH_MAX) return kubectl('patch', ...words, '-p', body);
+  const file = `${from.metadata.name}-patch.yaml`;
+  files[file] = printYaml(JSON.parse(body) as JsonObject);
+  return kubectl('patch', ...words, `--patch-file=${file}`);
 }
 
 /** `kubectl set resources`, if only the requests of one container change. */
@@ -86,12 +90,16 @@ function withEditedTemplate(plan: Plan, workload: KubeObject): KubeObject {
 }
 
 /** So that the next run does not get stuck again. */
-function patchCronJob({ cluster, workload }: Target, plan: Plan): readonly string[] {
+function patchCronJob(
+  { cluster, workload }: Target,
+  plan: Plan,
+  files: Files | undefined,
+): readonly string[] {
   const owner = ownerOf(cluster.objects, workload);
   if (owner?.kind !== 'CronJob') return [];
   const spec = owner['spec'] as { readonly jobTemplate: KubeObject };
   const edited = { ...owner, spec: { ...spec, jobTemplate: withEditedTemplate(plan, spec.jobTemplate) } };
-  return jsonEqual(owner, edited) ? [] : [patch(owner, edited)];
+  return jsonEqual(owner, edited) ? [] : [patch(owner, edited, files)];
 }
 
 /** Only these changes are allowed on an existing Pod. */
@@ -102,36 +110,45 @@ export const isInPlace = ({ workload }: Target, plan: Plan): boolean =>
 function workloadCommands(
   target: Target,
   plan: Plan,
-): { readonly lines: readonly string[]; readonly files?: Readonly<Record<string, string>> } {
+  files: Files,
+  patchFiles: Files | undefined,
+): readonly string[] {
   const { workload, pod, method, waiting } = target;
   const isStrategyKept = settingOf(plan, 'maxUnavailable') === undefined;
-  if (!editsPod(plan) && isStrategyKept) return { lines: [] };
+  if (!editsPod(plan) && isStrategyKept) return [];
   const before = (templateOf(workload) ?? pod).spec;
   const after = plain(editedSpec(plan, before));
-  if (isInPlace(target, plan)) return { lines: [patch(pod, { ...pod, spec: after })] };
+  if (isInPlace(target, plan)) return [patch(pod, { ...pod, spec: after }, patchFiles)];
   if (method === 'recreate') {
     const file = `${workload.metadata.name}-fixed.yaml`;
-    const lines = [...patchCronJob(target, plan), kubectl('replace', '--force', '-f', file)];
-    return { lines, files: { [file]: printYaml(plain(manifestOf(workload, after))) } };
+    files[file] = printYaml(plain(manifestOf(workload, after)));
+    return [...patchCronJob(target, plan, patchFiles), kubectl('replace', '--force', '-f', file)];
   }
   const update =
     (isStrategyKept && setResources(workload, before, after)) ||
-    patch(workload, withStrategyOf(plan, withEditedTemplate(plan, workload)));
-  if (method === 'rollout') return { lines: [update] };
+    patch(workload, withStrategyOf(plan, withEditedTemplate(plan, workload)), patchFiles);
+  if (method === 'rollout') return [update];
   // Depending on its update strategy, the controller keeps a Pending Pod or has deleted it already.
   const names = waiting.map(({ metadata }) => metadata.name ?? '');
-  return { lines: [update, kubectl('delete pod', ...names, ...namespaceFlag(pod), '--ignore-not-found')] };
+  return [update, kubectl('delete pod', ...names, ...namespaceFlag(pod), '--ignore-not-found')];
 }
 
-export function actionOf(target: Target, plan: Plan): Action {
+export function actionOf(target: Target, plan: Plan, usesPatchFiles: boolean): Action {
   const machine = settingOf(plan, 'newNode')?.metadata.name;
   if (machine !== undefined) return { kind: 'add-machine', machine };
-  const { lines, files } = workloadCommands(target, plan);
+  const files: Files = {};
+  const lines = workloadCommands(target, plan, files, usesPatchFiles ? files : undefined);
   const classes = plan.flatMap(({ priorityClass: one }) =>
     one && one.metadata.uid === undefined
       ? kubectl('create priorityclass', one.metadata.name ?? '', `--value=${one.value}`)
       : [],
   );
+  const claims = plan.flatMap(({ newClaim }) => {
+    if (newClaim === undefined) return [];
+    const file = `${newClaim.metadata.name}-claim.yaml`;
+    files[file] = printYaml(newClaim as KubeObject as JsonObject);
+    return kubectl('create', '-f', file);
+  });
   // Nodes are opened last, or Pods of the old template could take them.
   const onNodes = plan.flatMap(({ nodes }) =>
     nodes ? kubectl(nodes.verb, ...nodes.names, ...nodes.args) : [],
@@ -139,7 +156,7 @@ export function actionOf(target: Target, plan: Plan): Action {
   return {
     kind: 'kubectl',
     session: 't1',
-    line: [...classes, ...lines, ...onNodes].join(' && '),
-    ...(files && { files }),
+    line: [...classes, ...lines, ...claims, ...onNodes].join(' && '),
+    ...(Object.keys(files).length > 0 && { files }),
   };
 }

@@ -8,6 +8,7 @@ import { startCluster, type TestCluster } from '../../diagnosis/testing/breakage
 import { keyOf } from '../../kube/json/value.ts';
 import { isPodActive } from '../../kube/pods/pod-status.ts';
 import type { Pod } from '../../kube/types/pod.ts';
+import type { Action } from '../../protocol/action.ts';
 import { explainPod } from '../explain.ts';
 import type { Remedy } from '../explanation.ts';
 import { ownerOf, workloadOf } from '../owners.ts';
@@ -31,11 +32,11 @@ function isCured(cluster: TestCluster, pod: Pod, kind: string, destinations: rea
   return successors.length > 0 && successors.every(({ spec }) => spec.nodeName);
 }
 
-function checkRemedy(cluster: TestCluster, pod: Pod, kind: string, remedy: Remedy): void {
+function checkRemedy(cluster: TestCluster, pod: Pod, kind: string, remedy: Remedy, action: Action): void {
   // Where Pending Pods compete, the order of the queue decides which of them gets which node.
   const isContested = kind === 'Pod' && currentCluster(cluster.snapshot()).pending.length > 1;
   const destinations = isContested ? remedy.after.nodes.map(({ name }) => name) : remedy.after.best;
-  cluster.act(remedy.action);
+  cluster.act(action);
   cluster.wait(20);
   for (let round = 0; round < 8 && !isCured(cluster, pod, kind, destinations); round += 1) cluster.wait(5);
   const { exit, stderr } = cluster.snapshot().trace?.commands.at(-1) ?? {};
@@ -70,8 +71,10 @@ test.each(SEEDS)('every Pending Pod has a cause, and every remedy works (seed %i
     const { held, best } = explainPod(view, pod);
     if (held === null) expect(best, report).toEqual([]);
     const remedies = findRemedies(view, pod);
-    for (const remedy of remedies)
-      checkRemedy(cluster.fork(), pod, workloadOf(view.objects, pod).kind, remedy);
+    for (const remedy of remedies) {
+      const action = seed % 2 === 0 ? remedy.action : remedy.shortAction;
+      checkRemedy(cluster.fork(), pod, workloadOf(view.objects, pod).kind, remedy, action);
+    }
     totals.pods += 1;
     totals.withRemedy += Math.min(1, remedies.length);
     totals.remedies += remedies.length;

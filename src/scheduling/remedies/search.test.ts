@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { IS_DEFAULT, LOCAL_PATH } from '../../kube/api/storage-class.ts';
 import type { KubeObject } from '../../kube/json/value.ts';
 import type { Pod } from '../../kube/types/pod.ts';
 import { byHost, clusterOf, deployment, node, object, ownedBy, pod, tainted } from '../testing/objects.ts';
@@ -84,6 +85,30 @@ test('a node is not opened if another Pending Pod could take it', () => {
 test('the Pod of an unknown controller is not edited', () => {
   const web = ownedBy(object('example.com/v1', 'Site', 'web', {}), pod('web', '1'));
   expect(linesIn(node('a', tainted("it's")), web)).toEqual(["kubectl taint node a 'it'\\''s:NoSchedule-'"]);
+});
+
+test('a missing claim is created, unless its name looks like a typo or replicas would share it', () => {
+  const storageClass = {
+    apiVersion: 'storage.k8s.io/v1',
+    kind: 'StorageClass',
+    metadata: { name: 'standard', annotations: { [IS_DEFAULT]: 'true' } },
+    provisioner: LOCAL_PATH,
+    volumeBindingMode: 'WaitForFirstConsumer',
+  };
+  const spec = { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'archive' } }] };
+  const web = pod('web', '1', spec);
+  expect(linesIn(node('a'), storageClass, web)).toEqual(['kubectl create -f archive-claim.yaml']);
+  expect(linesIn(node('a'), web)).toEqual([]);
+  expect(
+    linesIn(node('a'), storageClass, object('v1', 'PersistentVolumeClaim', 'archives', {}), web),
+  ).toEqual([]);
+  expect(
+    linesIn(
+      node('a'),
+      storageClass,
+      ...deployment('web', [pod('web-1', '1', spec), pod('web-2', '1', spec)]),
+    ),
+  ).toEqual([]);
 });
 
 test('a Job is recreated, and its CronJob is patched', () => {

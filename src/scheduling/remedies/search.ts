@@ -1,5 +1,5 @@
 /** A best-first search for the cheapest plans that get a Pending Pod scheduled. */
-import { jsonEqual } from '../../kube/json/value.ts';
+import { jsonEqual, keyOf } from '../../kube/json/value.ts';
 import { isRollingUpdate } from '../../kube/pods/rolling-update.ts';
 import type { Pod } from '../../kube/types/pod.ts';
 import type { Text } from '../../protocol/text.ts';
@@ -76,6 +76,10 @@ function pruned(target: Target, solution: Solution, kept: Plan): Solution {
   }, solution);
 }
 
+/** The first Pod would pin the new volume to its node, which a trial does not follow. */
+const sharesNewClaim = ({ waiting, replaced }: Target, plan: Plan): boolean =>
+  has(plan, 'create-claim') && new Set([...waiting, ...replaced].map(keyOf)).size > 1;
+
 function search(target: Target): readonly Solution[] {
   const { spec } = target.pod;
   const isPossible = (plan: Plan) =>
@@ -109,7 +113,8 @@ function search(target: Target): readonly Solution[] {
       for (const step of nextSteps(target, plan, outcome)) enqueue(extended(plan, step));
     else if (plan.length > 0) {
       const solution = pruned(target, { plan, outcome }, release);
-      if (holdsForTemplate(target, solution.plan, solution.outcome)) found.push(solution);
+      if (holdsForTemplate(target, solution.plan, solution.outcome) && !sharesNewClaim(target, solution.plan))
+        found.push(solution);
     }
   }
   const rankOf = ({ plan }: Solution) => Number(opensControlPlane(plan));
@@ -121,6 +126,7 @@ function sideEffectOf(target: Target, { plan, outcome }: Solution): Text {
   if (outcome.hasPreempted) return text('effect.preempt');
   if (opensControlPlane(plan)) return text('effect.control-plane');
   if (has(plan, 'max-unavailable')) return text('effect.unavailable');
+  if (has(plan, 'create-claim')) return text('effect.new-claim');
   if (has(plan, 'untaint', 'uncordon')) return text('effect.open-node');
   if (!editsPod(plan)) return text(has(plan, 'add-node') ? 'effect.add-node' : 'effect.label');
   if (isInPlace(target, plan)) return text(has(plan, 'label') ? 'effect.label' : 'effect.patch');
@@ -145,7 +151,8 @@ function remedyOf(target: Target, solution: Solution): Remedy {
     id: idOf(plan),
     changes: plan.map(({ kind, title, field }) => ({ kind, title, field })),
     sideEffect: sideEffectOf(target, solution),
-    action: actionOf(target, plan),
+    action: actionOf(target, plan, false),
+    shortAction: actionOf(target, plan, true),
     after: { ...after, pod: outcome.pod, best: after.preemption ? [after.preemption.node] : after.best },
   };
 }

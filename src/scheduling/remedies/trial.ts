@@ -1,7 +1,7 @@
 /** Carries a plan out on a copy of the cluster. Where the outcome depends on timing, it assumes the worse case. */
 import { groupBy } from '../../base/collections/group-by.ts';
 import { controllerOf } from '../../kube/api/owner-references.ts';
-import { jsonEqual } from '../../kube/json/value.ts';
+import { jsonEqual, keyOf } from '../../kube/json/value.ts';
 import { mergePatch } from '../../kube/patch/merge-patch.ts';
 import { matchesRequiredNodeAffinity } from '../../kube/pods/node-selector.ts';
 import { isPodReady } from '../../kube/pods/pod-status.ts';
@@ -63,6 +63,17 @@ function withNodeChanges(cluster: SchedulingCluster, plan: Plan): SchedulingClus
     if (newNode) all = sortedByName([...all, joined(cluster, newNode)]);
   }
   return withNodes(cluster, all);
+}
+
+function withNewClaims(cluster: SchedulingCluster, plan: Plan): SchedulingCluster {
+  const { snapshot } = cluster;
+  const claims = plan.reduce(
+    (all, { newClaim }) => (newClaim ? all.with(keyOf(newClaim), newClaim) : all),
+    snapshot.listers.claims,
+  );
+  return claims === snapshot.listers.claims
+    ? cluster
+    : { ...cluster, snapshot: { ...snapshot, listers: { ...snapshot.listers, claims } } };
 }
 
 function changedSpec(plan: Plan, spec: PodSpec): PodSpec {
@@ -196,7 +207,7 @@ export function tryPlan(target: Target, plan: Plan): Outcome {
   const rivals = target.rivals.filter(
     (one) => pod.spec.preemptionPolicy === 'Never' || priorityOf(one.pod) >= priorityOf(pod),
   );
-  const placement = new Placement(withNodeChanges(target.cluster, plan), rivals);
+  const placement = new Placement(withNewClaims(withNodeChanges(target.cluster, plan), plan), rivals);
   if (plan.some(({ nodes, newNode }) => nodes ?? newNode)) placement.admitRivals();
   const isEdited = editsPod(plan);
   if (deployment !== undefined) {

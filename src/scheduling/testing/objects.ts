@@ -71,7 +71,8 @@ export function indexOf(objects: readonly KubeObject[]): ObjectIndex {
   return new ObjectIndex(
     objects.map((one) => {
       const { group } = parseApiVersion(one.apiVersion);
-      return { key: `${one.kind.toLowerCase()}s${group && `.${group}`}/${keyOf(one)}`, object: one };
+      const plural = one.kind.toLowerCase() + (one.kind.endsWith('s') ? 'es' : 's');
+      return { key: `${plural}${group && `.${group}`}/${keyOf(one)}`, object: one };
     }),
   );
 }

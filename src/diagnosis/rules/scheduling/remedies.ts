@@ -11,7 +11,8 @@ function fixOf({ changes, sideEffect, action, after }: Remedy): Fix {
   const title =
     only?.title ?? text('fix.several', { fields: codeList([...new Set(changes.map(({ field }) => field))]) });
   const outcome = text('fix.destination', { count: after.best.length, nodes: codeList(after.best, 3) });
-  return { title, note: sideEffect, outcome, actions: [action], isReplacement: 'files' in action };
+  const isReplacement = 'line' in action && action.line.includes('kubectl replace ');
+  return { title, note: sideEffect, outcome, actions: [action], isReplacement };
 }
 
 /** Searches once, when it is first called. */
