@@ -33,6 +33,11 @@ export function withNamespace({ wholeTrace, playhead }: Session, gesture: Gestur
 /** Gestures run in order, because each must see which terminal the previous one has taken. */
 const pending = new WeakMap<Session, Promise<void>>();
 
+/** The instants of this visit's gestures. The journal does not tell them from typed commands. */
+const instants = new WeakMap<Session, Set<number>>();
+
+export const isGestureAt = (session: Session, us: number): boolean => instants.get(session)?.has(us) ?? false;
+
 /** Resolves when the action has started and, in slow motion, its replay too. */
 export function runGesture(session: Session, gesture: Gesture): Promise<void> {
   session.set({ preview: null });
@@ -57,6 +62,7 @@ async function run(session: Session, { action, isInstant }: Gesture): Promise<vo
     returnToPresent(session);
     const atUs = Math.floor(playhead.destinationUs);
     const earlierPrompts = promptsAt(session.wholeTrace, atUs).length;
+    instants.set(session, (instants.get(session) ?? new Set<number>()).add(atUs));
     await session.act(inFreeTerminal(session, action, atUs));
     const isHeld = replay !== undefined && playhead.playing;
     if (isHeld) playhead.pause();

@@ -1,11 +1,12 @@
 /** The buttons over the terminal's rows. Only the visible rows have any, however long the scrollback is. */
-import { FastForward, Play } from 'lucide-react';
+import { FastForward, MousePointerClick, Play } from 'lucide-react';
 import { useContext, useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { LogEvent } from '../../../protocol/trace.ts';
 import { useText } from '../../kit/i18n.ts';
 import { StatusShape } from '../../kit/status-glyph.tsx';
 import { formatDuration } from '../../kit/template.ts';
+import { isGestureAt } from '../../session/gesture.ts';
 import { usePermits, useSession } from '../../session/hooks.ts';
 import { startReplay } from '../transport/start-replay.ts';
 import { skipToResult } from '../../session/skip.ts';
@@ -14,7 +15,7 @@ import type { TraceWindow } from '../../trace/trace-window.ts';
 import { CommandMarks } from './command-marks.ts';
 import type { CommandStatus } from './command-status.ts';
 import type { TerminalScreen } from './screen.ts';
-import { endOf, hasFailed, isCompact, roomForCommand } from './screen-layout.ts';
+import { endOf, hasFailed, isCompact, roomForCommand, withRoom } from './screen-layout.ts';
 import css from './terminal.module.css';
 import { WhyButton } from './why-button.tsx';
 
@@ -53,6 +54,23 @@ export function RowButtons({ screen, running, status }: RowButtonsProps) {
   };
   return (
     <div className={css.rows} style={{ width: columns * cell.width }}>
+      {commands.map(({ row, line }) => {
+        const { command, isPrompt, text } = line;
+        if (command === undefined || !isPrompt) return null;
+        const count =
+          Math.min(row, endOf(withRoom(text, roomForCommand(line, columns), columns), columns).row) + 1;
+        const isGesture = isGestureAt(session, command.prompt.atUs);
+        return (
+          <div
+            key={`band ${command.prompt.id}`}
+            className={css.band}
+            style={{ ...placeOf(row + 1 - count), height: count * cell.height }}
+            data-gesture={isGesture}
+          >
+            {isGesture && <MousePointerClick size={14} aria-hidden />}
+          </div>
+        );
+      })}
       {commands.map(({ row, line }) => {
         const { command } = line;
         const free = columns - endOf(line.text, columns).column - roomForCommand(line, columns);

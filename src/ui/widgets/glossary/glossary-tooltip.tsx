@@ -8,9 +8,9 @@ import { definitionOf, type GlossaryTerm, createTermFinder } from './glossary.ts
 const LETTERS_MAX = 32;
 const SHOWN_AFTER_MS = 450;
 const WIDTH = 300;
-/** Where text is the reader's own, or what the cluster prints. */
+/** Where text is the reader's own, or what the cluster prints. Below a toggle, a tooltip would cover the next one. */
 const LITERAL =
-  'input, textarea, .xterm, .cm-editor, pre, code, [role="tooltip"], [role="dialog"], [role="menu"]';
+  'input, textarea, .xterm, .cm-editor, pre, code, button[aria-pressed], [role="tooltip"], [role="dialog"], [role="menu"]';
 
 interface Shown {
   readonly word: GlossaryTerm;

@@ -8,17 +8,13 @@ import { CommandText } from './command-text.tsx';
 import css from './prompt.module.css';
 import { useLatestAction } from './use-latest-action.ts';
 
-/** The end of a JSON patch says what changes, and would be cut off. */
-const withShortPaths = (line: string): string =>
-  line.replaceAll(/"op":"(?:add|replace)","path":"\/spec[^"]*(\/[a-z]\w*(?:\/\d+)?")/g, '…$1');
-
 export function Preview({ gesture: { action, comment, trigger, hint } }: { readonly gesture: Gesture }) {
   const t = useText();
   const text = action.kind === 'kubectl' ? action.line : `# ${comment ?? commentOf(action, t) ?? ''}`;
   return (
     <>
       <span className={css.preview} data-command-preview>
-        <CommandText text={withShortPaths(text)} action={action} />
+        <CommandText text={text} action={action} />
         <span className={css.chip}>{t(`terminal.line.${trigger}`)}</span>
       </span>
       {hint !== undefined && <samp className={css.note}>{hint}</samp>}
