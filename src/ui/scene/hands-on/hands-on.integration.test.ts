@@ -4,6 +4,9 @@ import type { KubeObject } from '../../../kube/json/value.ts';
 import type { Node } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { explainPod } from '../../../scheduling/explain.ts';
+import type { Remedy } from '../../../scheduling/explanation.ts';
+import { ZONE } from '../../../scheduling/framework/node-info.ts';
+import { findRemedies } from '../../../scheduling/remedies/search.ts';
 import type { Frame } from '../../diagram/frame.ts';
 import { frameProblems, textsOf } from '../../diagram/testing/frame-problems.ts';
 import { translatorFor } from '../../kit/i18n.ts';
@@ -19,12 +22,17 @@ import { imageOf } from '../stage/views/fields.ts';
 import { marksOf } from '../stage/views/marks.ts';
 import { podStateOf } from '../stage/views/nodes.ts';
 import { commandGesture } from './controls/gesture-button.tsx';
+import { blockingClaimOf } from './fit/claim.ts';
 import { fitFrameOf } from './fit/fit-frame.ts';
 import { blockingSpreadOf, fitPoseOf } from './fit/fit-pose.ts';
+import { pendingHeadline } from './fit/headlines.ts';
 import { appGesturesAt } from './menus/app-gestures.ts';
 import { brokenImage, nextImage } from './menus/images.ts';
 import { drainGestureAt, markGesture, removalsOf } from './menus/node-gestures.ts';
 import { isWaiting } from './menus/open-menu.ts';
+import { revisionsAt } from './menus/revisions.ts';
+import { bindingGesture } from './pending/binding.tsx';
+import { remedyGesture } from './pending/remedies.tsx';
 import { DEFAULT_DRAFT, HOSTNAME_LABEL, type WorkloadDraft, draftPodOf, manifestOf } from './submit/draft.ts';
 
 const t = translatorFor('en');
@@ -66,6 +74,7 @@ function openCluster(preset = 'standard') {
             trace,
             colour: 'red',
             spreadBy: blockingSpreadOf(explanation),
+            claim: blockingClaimOf(explanation)?.claim,
           }),
           area,
         );
@@ -134,6 +143,55 @@ test('every obstacle of every node is drawn, and the matching constraints remove
   expect(markGesture(nodes()[2], 'a; reboot')).toBeUndefined();
 });
 
+test('the picture and its headline are about the obstacle that decides', () => {
+  const { trace, run, submit, podsOf, textsFor } = openCluster();
+  const headlineOf = (pod: Pod) =>
+    t.say(pendingHeadline(explainPod(schedulingClusterAt(trace, trace.frontierUs), pod)));
+  submit('db', { kind: 'Deployment', memoryInMi: 5120 });
+  submit('search', { memoryInMi: 4096 });
+  const [search] = podsOf('search') as [Pod];
+  expect(headlineOf(search)).toBe('`search` is Pending: no node has 4 GiB of memory free.');
+  expect(textsFor(search).filter((one) => one.endsWith('of memory free'))).toHaveLength(3);
+
+  const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'archive' } }];
+  const overrides = JSON.stringify({ spec: { volumes } });
+  run(commandGesture(`kubectl run backup --image=nginx --overrides='${overrides}'`));
+  const [backup] = podsOf('backup') as [Pod];
+  expect(headlineOf(backup)).toBe('`backup` is Pending: it cannot use its claim `archive`.');
+  expect(textsFor(backup).filter((one) => one === 'archive')).toHaveLength(1);
+  const [remedy] = findRemedies(schedulingClusterAt(trace, trace.frontierUs), backup) as [Remedy];
+  run(remedyGesture(remedy, t));
+  expect(remedy.after.best).toContain(podsOf('backup')[0]?.spec.nodeName);
+});
+
+test('a Binding is drawn from kubectl to the kubelet that rejects it', () => {
+  const { trace, run, submit, podsOf } = openCluster();
+  submit('web', { milliCpu: 5000 });
+  const explanation = explainPod(schedulingClusterAt(trace, trace.frontierUs), podsOf('web')[0] as Pod);
+  run(bindingGesture(explanation.pod, 'node-3'));
+  for (const translate of [t, translatorFor('zh-CN')]) {
+    const area = { width: 1200, height: 410 };
+    const options = { t: translate, trace, colour: 'red', isOwnChoice: true, bound: podsOf('web')[0] };
+    const frame = fitFrameOf(fitPoseOf(explanation, options), area);
+    expect(frameProblems(frame, area)).toEqual([]);
+    expect(textsOf(frame)).toEqual(expect.arrayContaining(['Binding', 'POST', 'nodeName', 'OutOfcpu']));
+  }
+});
+
+test('the scene names the zones, and every app that waits', () => {
+  const { trace, roster, run, submit } = openCluster();
+  run(
+    commandGesture(`kubectl label node node-1 node-2 ${ZONE}=east; kubectl label node node-3 ${ZONE}=west`),
+  );
+  for (const name of ['web', 'db', 'mail']) submit(name, { milliCpu: 5000 });
+  const topology = topologyOf(roster, []);
+  const pose = clusterReader(trace, topology, t)(trace.frontierUs, { ...DEFAULT_VIEWING, controls: 'slots' });
+  const drawn = drawCluster(pose, topology, { width: 1280, height: 470 });
+  expect(clusterProblems(drawn)).toEqual([]);
+  expect(textsOf(drawn.frame).filter((one) => /east|west/.test(one))).toEqual(['east', 'west']);
+  expect(drawn.frame.items.filter(({ id, target }) => id.startsWith('queued:') && target)).toHaveLength(3);
+});
+
 test('many nodes are grouped by their obstacles', () => {
   const { run, textsFor } = openCluster('nodes-8');
   run(commandGesture('kubectl cordon node-1 node-5 node-6'));
@@ -153,6 +211,10 @@ test('an app in any namespace is updated, exposed, sent traffic and drained', ()
       .sort();
   for (const action of ['newVersion', 'expose', 'brokenVersion'] as const) run(gestures()[action]);
   expect(images()).toEqual(['nginx:1.27 ready', 'nginx:1.27-broken failing']);
+  expect(revisionsAt(trace, trace.frontierUs, objectsOf('deployments.apps/shop/')[0] as KubeObject)).toEqual([
+    { number: 2, states: ['ready'] },
+    { number: 3, states: ['failing'] },
+  ]);
   for (const action of ['rollBack', 'sendTraffic', 'stopTraffic'] as const) run(gestures()[action]);
   expect(images()).toEqual(['nginx:1.27 ready']);
   expect(clientsAt(trace, trace.frontierUs)?.recent).toContain('200');

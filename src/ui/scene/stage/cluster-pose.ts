@@ -97,6 +97,8 @@ export interface NamedPod extends PodView {
   readonly milliCpu?: number;
   /** It would exist after the gesture that the user points at. */
   readonly isPreview?: boolean;
+  /** That gesture would remove it. */
+  readonly isLeaving?: boolean;
   readonly sandbox?: SandboxView | undefined;
 }
 
@@ -128,6 +130,8 @@ export interface Capacity {
   readonly isSized: boolean;
   readonly free: string;
   readonly noRequest: string;
+  readonly smallRequest: string;
+  readonly zone: string | undefined;
   /** Those of the node's notes that are not marks. */
   readonly notes: readonly Note[];
   readonly marks: readonly Mark[];

@@ -1,4 +1,5 @@
 /** Lays out the nodes with the tried Pod, and every verdict beside its node. */
+import { groupBy } from '../../../../base/collections/group-by.ts';
 import { SPACER, arrange, column, firstFitting, row, type Box } from '../../../diagram/box.ts';
 import type { Frame, Item, Surface } from '../../../diagram/frame.ts';
 import { clamp, rect, rightOf, type Rect, type Size, bottomOf } from '../../../diagram/geometry.ts';
@@ -36,6 +37,8 @@ import {
   usedOf,
 } from '../../stage/shapes/track.ts';
 import { nodeTitle } from '../../stage/shapes/tracked-node.ts';
+import { PATH_WIDTH, withBindingPath } from './binding-path.ts';
+import { claimBox } from './claim.ts';
 import { domainItems } from './domains.ts';
 import type { FitPose, FitRow } from './fit-pose.ts';
 import type { Verdict } from './obstacles.ts';
@@ -43,10 +46,12 @@ import type { Verdict } from './obstacles.ts';
 /** Below this width, the verdicts are under their node. */
 const BESIDE_FROM_WIDTH = 540;
 const DOMAINS_FROM_WIDTH = 460;
+const PATH_FROM: Size = { width: PATH_WIDTH + 560, height: 400 };
 const INSET = 14;
 const ROW_HEIGHT_MAX = 170;
 const OUTLINES = { chosen: TONES.good, pointed: INK, none: LINE } as const;
 
+export const verdictsId = (node: string): string => `verdicts:${node}`;
 export const barId = (node: string): string => `bar:${node}`;
 
 interface RowStyle {
@@ -60,19 +65,22 @@ interface RowStyle {
 
 const trackWidthOf = ({ card }: RowStyle): number => card.width - INSET - POST_WIDTH - 4;
 
-function memoryBox(track: Track, { pod, words }: FitPose, width: number): Box {
+function gaugeBox(track: Track, { pod, words }: FitPose, width: number): Box {
   const free = Math.max(0, track.length - usedOf(track));
   const excess = track.request - free > 1e-9 ? clamp(track.request - free, 0.06, 0.4) : 0;
+  const squeeze = Math.min(1, track.length / (usedOf(track) || 1));
   const part = (share: number, paint: Surface) =>
     share > 0 && row({ width: share * width, height: 16, paint: { ...paint, radius: 3, isGrowing: false } });
   return row(
     { gap: 6 },
-    excess > 0 ? bold(words.memory, MEDIUM.label, TONES.bad) : word(words.memory, MEDIUM.label),
+    excess > 0 ? bold(words.gauge, MEDIUM.label, TONES.bad) : word(words.gauge, MEDIUM.label),
     row(
       {},
       row(
         { width: track.length * width, height: 16, paint: { ...WELL_SURFACE, radius: 3 } },
-        part(track.length - free, surface(LINE)),
+        ...[...groupBy(track.blocks, ({ colour }) => colour)].map(([colour, blocks]) =>
+          part(usedOf({ ...track, blocks }) * squeeze, surface(tint(colour, 0.4))),
+        ),
         part(
           Math.min(free, track.request),
           surface(tint(pod.colour, 0.3), { stroke: pod.colour, strokeWidth: 1.5 }),
@@ -84,7 +92,7 @@ function memoryBox(track: Track, { pod, words }: FitPose, width: number): Box {
   );
 }
 
-function cardBox({ name, track, memory, free, marks, ticket, outline }: FitRow, style: RowStyle): Box {
+function cardBox({ name, track, gauge: other, free, marks, ticket, outline }: FitRow, style: RowStyle): Box {
   const { pose, scale, card } = style;
   const width = trackWidthOf(style);
   const [title, amount] = [nodeTitle(name, scale.subject), word(free, scale.label, 'var(--t2)')];
@@ -92,7 +100,7 @@ function cardBox({ name, track, memory, free, marks, ticket, outline }: FitRow, 
   const isLow = card.height < 96;
   const labels = marks.filter(({ kind }) => isLow || kind === 'label');
   const hasAmount = width - title.width - amount.width > (labels.length > 0 ? 120 : 24);
-  const gauge = memory ? memoryBox(memory, pose, width * (width > 360 ? 0.3 : 0.24)) : row({});
+  const gauge = other ? gaugeBox(other, pose, width * (width > 360 ? 0.3 : 0.24)) : row({});
   const height = clamp(card.height - (isLow ? 44 : 80), 30, 60);
   return row(
     {
@@ -134,7 +142,7 @@ function cardBox({ name, track, memory, free, marks, ticket, outline }: FitRow, 
   );
 }
 
-/** Each node of a group is a bar of its free CPU. A line across them is the request. */
+/** Each node of a group is a bar of what it has free. A line across them is the request. */
 function barsBox(
   { title, request, nodes }: NonNullable<FitRow['group']>,
   shown: string,
@@ -197,7 +205,7 @@ function verdictsBox({ name, verdicts, group }: FitRow, style: RowStyle): Box {
   ] as const;
   return firstFitting(forms, { height: card.height }, ([size, hasDetails]) =>
     column(
-      { id: `verdicts:${name}`, gap: 5, justify: 'centre' },
+      { id: verdictsId(name), gap: 5, justify: 'centre' },
       bars,
       ...verdicts.map((verdict) =>
         column({ gap: 1 }, verdictLine(verdict, size, width), hasDetails && detailOf(verdict)),
@@ -295,7 +303,8 @@ function overlaysOf(
   ];
 }
 
-function rowItems(pose: FitPose, { width, height }: Size): readonly Item[] {
+/** `above` goes before the first node. */
+function rowItems(pose: FitPose, { width, height }: Size, left: number, above?: Box): readonly Item[] {
   const { rows } = pose;
   const hasVerdicts = rows.some(({ verdicts }) => verdicts.length > 0);
   const isBeside = width >= BESIDE_FROM_WIDTH && hasVerdicts;
@@ -332,6 +341,7 @@ function rowItems(pose: FitPose, { width, height }: Size): readonly Item[] {
   );
   const root = column(
     { id: 'nodes', gap: 3.5, padding: 2, width },
+    above,
     ...rows.flatMap((one, i) => [
       i > 0 && (hasVerdicts ? rule : row({})),
       (isBeside ? row : column)(
@@ -344,7 +354,7 @@ function rowItems(pose: FitPose, { width, height }: Size): readonly Item[] {
       ),
     ]),
   );
-  const items = arrange(root, rect(0, 0, root.width, root.height));
+  const items = arrange(root, rect(left, 0, root.width, root.height));
   return [
     ...items,
     ...rows.flatMap((one) =>
@@ -355,10 +365,16 @@ function rowItems(pose: FitPose, { width, height }: Size): readonly Item[] {
 
 /** If the rows need more than the area's height, the picture scrolls. */
 export function fitFrameOf(pose: FitPose, area: Size): Frame {
+  if (pose.binding && area.width >= PATH_FROM.width && area.height >= PATH_FROM.height) {
+    const rows = rowItems(pose, { ...area, width: area.width - PATH_WIDTH }, PATH_WIDTH);
+    const size = { ...area, height: Math.max(area.height, (rows[0] as Item).rect.height) };
+    return withBindingPath({ size, items: rows, wires: [], labels: [] }, pose.binding);
+  }
+  const claim = pose.claim && column({ gap: 4 }, claimBox(pose.claim, pose.pod, area.width - 4), row({}));
   const items =
     pose.spread && area.width >= DOMAINS_FROM_WIDTH
       ? domainItems(pose.spread, pose.pod, area)
-      : rowItems(pose, area);
+      : rowItems(pose, { ...area, height: area.height - (claim ? claim.height + 4 : 0) }, 0, claim);
   const { width, height } = (items[0] as Item).rect;
   return { size: { width, height }, items, wires: [], labels: [] };
 }

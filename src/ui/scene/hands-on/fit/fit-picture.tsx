@@ -16,6 +16,8 @@ import type { FitPose, FitRow } from './fit-pose.ts';
 import css from './fit.module.css';
 
 const GLIDE_IN_MS = 260;
+/** Free at the frame's right, for a line to what is beside the picture. */
+export const LINK_LANE = 14;
 /** On a larger screen, such as a projector's, the whole sheet is enlarged. */
 const zoomFor = ({ width, height }: DOMRectReadOnly): number =>
   Math.max(1, Math.min(width / 1366, height / 620));
@@ -63,7 +65,10 @@ export function FitPicture({
   const { ref, size } = useSize<HTMLDivElement, Size>(NO_SIZE, sizeOfRect);
   const pose = useStable(given);
   const frame = useMemo(
-    () => (size.width > 0 ? fitFrameOf(pose, { width: size.width - 1, height: size.height - 1 }) : undefined),
+    () =>
+      size.width > 0
+        ? fitFrameOf(pose, { width: size.width - LINK_LANE, height: size.height - 1 })
+        : undefined,
     [pose, size],
   );
   return (

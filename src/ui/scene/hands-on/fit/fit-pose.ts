@@ -1,14 +1,14 @@
 /** One Pod tried on every node: what the picture contains, with translated text and no sizes. */
 import { groupBy } from '../../../../base/collections/group-by.ts';
+import { isPodTerminal } from '../../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Explanation, NodeFit, Obstacle, SpreadCounts } from '../../../../scheduling/explanation.ts';
 import type { TextCode } from '../../../kit/catalog.ts';
 import type { Translate } from '../../../kit/i18n.ts';
-import { milliCpuToCores } from '../../../narration/decision/captions.ts';
+import { formatMemory, milliCpuToCores } from '../../../narration/decision/captions.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { appColoursOf } from '../../../widgets/objects/app-colour.ts';
 import type { Track, TrackBlock } from '../../stage/close-up-pose.ts';
-import { heldMilliCpuOf } from '../../stage/overview/capacity.ts';
 import type { Barrier, Mark } from '../../stage/pose.ts';
 import { blankBlock, usedOf } from '../../stage/shapes/track.ts';
 import { isRejected } from '../../stage/story/effect.ts';
@@ -24,13 +24,14 @@ import {
 } from '../../stage/views/node-usage.ts';
 import { podStateOf } from '../../stage/views/nodes.ts';
 import { resourceTrack, tileTrack, type TrackContext } from '../../stage/views/tracks.ts';
+import { type BindingView, bindingViewOf } from './binding-path.ts';
+import { blockingClaimOf, type ClaimView, claimViewOf } from './claim.ts';
+import { freeText, isLackOf, type Measure, measureOf, type Resource, RESOURCES } from './measure.ts';
 import { podNamesOf, verdictOf, type Verdict, namesOf } from './obstacles.ts';
 
 /** More nodes are grouped by their obstacles. */
 export const ROWS_MAX = 6;
 const DOMAINS_MAX = 6;
-/** A smaller request is too narrow to see, so Pods become equal tiles. */
-const REQUEST_SHARE_MIN = 0.06;
 
 export interface FitRow {
   readonly name: string;
@@ -38,7 +39,8 @@ export interface FitRow {
   readonly track: Track;
   /** The share that sticks out. */
   readonly overflow: number;
-  readonly memory: Track | undefined;
+  /** The other resource. */
+  readonly gauge: Track | undefined;
   readonly free: string;
   readonly marks: readonly Mark[];
   /** The toleration that lets the Pod pass the node's taint. */
@@ -48,7 +50,7 @@ export interface FitRow {
   readonly repeller: string | undefined;
   readonly verdicts: readonly Verdict[];
   readonly outline: 'chosen' | 'pointed' | 'none';
-  /** The nodes with the same obstacles, and their free CPU as shares. The row shows the nearest miss. */
+  /** The nodes with the same obstacles, and what each has free, as shares. The row shows the nearest miss. */
   readonly group:
     | {
         readonly title: string;
@@ -82,7 +84,9 @@ export interface FitPose {
   readonly rows: readonly FitRow[];
   /** Takes the place of the rows. */
   readonly spread: DomainsView | undefined;
-  readonly words: Readonly<Record<'memory' | 'bars' | 'request', string>>;
+  readonly claim: ClaimView | undefined;
+  readonly binding: BindingView | undefined;
+  readonly words: Readonly<Record<'gauge' | 'bars' | 'request', string>>;
 }
 
 export interface FitOptions {
@@ -101,11 +105,18 @@ export interface FitOptions {
   readonly bound?: Pod | undefined;
   /** Draws the domains of the spread constraint with this topology key. */
   readonly spreadBy?: string | undefined;
+  /** Draws this claim above the nodes. */
+  readonly claim?: string | undefined;
+  /** A remedy's picture keeps the measure of the problem. */
+  readonly measure?: Measure | undefined;
 }
 
 interface Context extends FitOptions, TrackContext {
   readonly explanation: Explanation;
-  readonly isCpu: boolean;
+  readonly measure: Measure;
+  /** That of the free amounts, even beside tiles. */
+  readonly resource: Resource;
+  readonly isClaimInTheWay: boolean;
   /** The scheduler scores only if several nodes fit. */
   readonly hasChoice: boolean;
   /** The replicas on each node, if there are several. */
@@ -146,6 +157,7 @@ function verdictsOf(fit: NodeFit, context: Context): readonly Verdict[] {
       },
     ];
   if (fit.obstacles.length > 0) return fit.obstacles.map((obstacle) => verdictOf(obstacle, explanation, t));
+  if (context.isClaimInTheWay) return [{ text: t('hands.claim.onlyObstacle'), tone: 'plain', detail: '' }];
   const score =
     fit.score === null || hidesChoice || !context.hasChoice
       ? ''
@@ -187,13 +199,11 @@ function noteOf({ key, note }: TrackBlock, fit: NodeFit, { t, explanation }: Con
 /** Where no overflow and no waves show the refusal, the block itself does. */
 function triedLookOf(
   { name, obstacles }: NodeFit,
-  bound: Pod | undefined,
+  { bound, resource }: Context,
 ): Pick<TrackBlock, 'state' | 'note'> {
   if (bound?.spec.nodeName === name)
-    return { state: podStateOf(bound), note: statusField(bound)?.value ?? '' };
-  const isShown = obstacles.some(
-    (one) => one.kind === 'anti-affinity' || (one.kind === 'resource' && one.resource === 'cpu'),
-  );
+    return { state: podStateOf(bound), note: isRejected(bound) ? '' : (statusField(bound)?.value ?? '') };
+  const isShown = obstacles.some((one) => one.kind === 'anti-affinity' || isLackOf(resource, one));
   return {
     state: obstacles.length === 0 || isShown ? 'starting' : 'failing',
     note: obstacles.flatMap((one) => (one.kind === 'host-port' ? `:${one.port}` : [])).join(' '),
@@ -202,8 +212,11 @@ function triedLookOf(
 
 /** The Pod enters from the right, as far as it can. */
 function triedTrack(fit: NodeFit, node: SceneNode, context: Context): Pick<FitRow, 'track' | 'overflow'> {
-  const { subject, colour, replicas, bound, isCpu } = context;
-  const base = isCpu ? resourceTrack(node, 'milliCpu', context) : tileTrack(node, context);
+  const { subject, colour, replicas, bound, measure, largest } = context;
+  const base =
+    measure === 'tiles'
+      ? tileTrack(node, context)
+      : { ...resourceTrack(node, measure, context), unit: RESOURCES[measure].unit / largest[measure] };
   const isBoundHere = bound?.spec.nodeName === fit.name;
   const barrier = isBoundHere ? undefined : barrierFor(fit);
   const count = barrier
@@ -218,7 +231,7 @@ function triedTrack(fit: NodeFit, node: SceneNode, context: Context): Pick<FitRo
       ...blankBlock(`tried:${fit.name}:${i}`, Math.min(base.request, free / count), colour),
       name: subject.app.name,
       emphasis: 'normal',
-      ...triedLookOf(fit, bound),
+      ...triedLookOf(fit, context),
     }),
   );
   const victims = victimsOn(fit, context);
@@ -243,7 +256,9 @@ function ticketOf(fit: NodeFit): Mark | undefined {
 }
 
 function rowOf(fit: NodeFit, context: Context): Omit<FitRow, 'group'> {
-  const { t, subject, pointed, bound } = context;
+  const { t, subject, pointed, bound, resource } = context;
+  const { other } = RESOURCES[resource];
+  const held = bound?.spec.nodeName === fit.name && !isPodTerminal(bound) ? subject.requests[resource] : 0;
   const repellers = fit.obstacles.flatMap((one) => (one.kind === 'anti-affinity' ? one.pods : []));
   const [node, verdicts] = [
     sceneNodeOf(fit, [...repellers, ...victimsOn(fit, context)], context.trace),
@@ -254,12 +269,8 @@ function rowOf(fit: NodeFit, context: Context): Omit<FitRow, 'group'> {
     ...tried,
     verdicts,
     name: fit.name,
-    memory: subject.requests.memoryInBytes > 0 ? resourceTrack(node, 'memoryInBytes', context) : undefined,
-    free: t('scene.cpusFree', {
-      cpu: milliCpuToCores(
-        Math.max(0, fit.free.milliCpu - (bound?.spec.nodeName === fit.name ? heldMilliCpuOf(bound) : 0)),
-      ),
-    }),
+    gauge: subject.requests[other] > 0 ? resourceTrack(node, other, context) : undefined,
+    free: freeText(resource, Math.max(0, fit.free[resource] - held), t),
     marks: [
       ...verdicts.flatMap(({ mark }) => (mark?.kind === 'label' ? [mark] : [])),
       ...fit.obstacles.flatMap((one): readonly Mark[] =>
@@ -276,13 +287,13 @@ function rowOf(fit: NodeFit, context: Context): Omit<FitRow, 'group'> {
 }
 
 function withoutTrial(tried: Omit<FitRow, 'group'>): Omit<FitRow, 'group'> {
-  const { track, memory, marks } = tried;
+  const { track, gauge, marks } = tried;
   return {
     ...tried,
     overflow: 0,
     repeller: undefined,
     marks: marks.filter(({ state }) => state === 'set'),
-    memory: memory && { ...memory, request: 0 },
+    gauge: gauge && { ...gauge, request: 0 },
     track: { ...track, request: 0, blocks: track.blocks.filter(({ key }) => !key.startsWith('tried:')) },
   };
 }
@@ -295,6 +306,7 @@ function singleRowOf(fit: NodeFit, context: Context): Omit<FitRow, 'group'> {
       ...(fit.name === pointed ? rowOf(fit, context) : withoutTrial(rowOf(fit, context))),
       verdicts: [],
     };
+  if (context.isClaimInTheWay && fit.obstacles.length === 0) return withoutTrial(rowOf(fit, context));
   if (bound && bound.spec.nodeName !== fit.name)
     return { ...withoutTrial(rowOf(fit, context)), isFaded: fit.obstacles.length > 0 };
   // Only what the kubelet checks can be the reason for a rejection.
@@ -306,14 +318,17 @@ function singleRowOf(fit: NodeFit, context: Context): Omit<FitRow, 'group'> {
   );
 }
 
-const byPromise = (a: NodeFit, b: NodeFit): number =>
-  a.obstacles.length - b.obstacles.length || b.free.milliCpu - a.free.milliCpu;
+const byPromise =
+  ({ resource }: Context) =>
+  (a: NodeFit, b: NodeFit): number =>
+    a.obstacles.length - b.obstacles.length || b.free[resource] - a.free[resource];
 
 function rowsOf(context: Context): readonly FitRow[] {
   const {
     t,
     explanation: { nodes, requests },
     largest,
+    resource,
     pointed,
     bound,
   } = context;
@@ -322,7 +337,7 @@ function rowsOf(context: Context): readonly FitRow[] {
       ...singleRowOf(fit, context),
       group: undefined,
     }));
-  const groups = groupBy(nodes.toSorted(byPromise), (fit) =>
+  const groups = groupBy(nodes.toSorted(byPromise(context)), (fit) =>
     verdictsOf(fit, context)
       .map(({ text, mark }) => text + (mark?.text ?? ''))
       .join(),
@@ -337,8 +352,8 @@ function rowsOf(context: Context): readonly FitRow[] {
         (same[0] as NodeFit);
       const group = {
         title: t('hands.nodes', { n: same.length }),
-        request: requests.milliCpu / largest.milliCpu,
-        nodes: same.map(({ name, free }) => [name, Math.max(0, free.milliCpu) / largest.milliCpu] as const),
+        request: requests[resource] / largest[resource],
+        nodes: same.map(({ name, free }) => [name, Math.max(0, free[resource]) / largest[resource]] as const),
       };
       const own = rowOf(shown, context);
       if (same.length === 1) return { ...own, group: undefined };
@@ -368,7 +383,7 @@ function domainsOf({ domains, fewest, maxSkew }: SpreadCounts, context: Context)
   const { t, explanation } = context;
   const limit = fewest + maxSkew;
   const views = domains.flatMap(({ name, count, nodes, isCounted }): readonly DomainView[] => {
-    const [nearest] = explanation.nodes.filter((fit) => nodes.includes(fit.name)).sort(byPromise);
+    const [nearest] = explanation.nodes.filter((fit) => nodes.includes(fit.name)).sort(byPromise(context));
     if (nearest === undefined) return [];
     return [
       {
@@ -396,34 +411,51 @@ function domainsOf({ domains, fewest, maxSkew }: SpreadCounts, context: Context)
   };
 }
 
+/** The claim has a picture of its own. */
+function withoutClaim(explanation: Explanation): Explanation {
+  const { reason } = blockingClaimOf(explanation) ?? {};
+  const nodes = explanation.nodes.map((fit) => ({
+    ...fit,
+    obstacles: fit.obstacles.filter((one) => one.reason !== reason),
+  }));
+  return { ...explanation, nodes };
+}
+
 export function fitPoseOf(explanation: Explanation, options: FitOptions): FitPose {
   const { pod, requests, nodes, spread } = explanation;
-  const { t, colour, destinations = [], spreadBy } = options;
-  const [subject, largest] = [{ ...scenePodOf(pod), requests }, largestOf(nodes)];
+  const { t, colour, destinations = [], spreadBy, bound, isOwnChoice } = options;
+  const subject = { ...scenePodOf(pod), requests };
+  const measure = options.measure ?? measureOf(explanation, bound?.spec.nodeName);
+  const resource = measure === 'tiles' ? 'milliCpu' : measure;
+  const claim = options.claim === undefined ? undefined : claimViewOf(options.claim, explanation, t);
+  const isClaimInTheWay = claim !== undefined && claim.state !== 'new';
   const context: Context = {
     ...options,
-    explanation,
-    colours: appColoursOf(options.trace),
     subject,
-    largest,
+    measure,
+    resource,
+    isClaimInTheWay,
+    explanation: isClaimInTheWay ? withoutClaim(explanation) : explanation,
+    colours: appColoursOf(options.trace),
+    largest: largestOf(nodes),
     isLit: relevanceTo(subject),
     hasChoice: nodes.filter(({ score }) => score !== null).length > 1,
-    isCpu:
-      requests.milliCpu / largest.milliCpu >= REQUEST_SHARE_MIN ||
-      nodes.some(({ obstacles }) =>
-        obstacles.some((one) => one.kind === 'resource' && one.resource === 'cpu'),
-      ),
     replicas: destinations.length > 1 ? groupBy(destinations, (node) => node) : undefined,
   };
   const counts = spread.find(({ topologyKey }) => topologyKey === spreadBy);
+  const hasPath = isOwnChoice && nodes.some(({ name }) => name === bound?.spec.nodeName);
+  const amount =
+    resource === 'milliCpu' ? milliCpuToCores(requests.milliCpu) : formatMemory(requests.memoryInBytes);
   return {
     pod: { name: subject.app.name, colour },
     rows: rowsOf(context),
     spread: counts && domainsOf(counts, context),
+    claim,
+    binding: bound && hasPath ? bindingViewOf(bound, subject.app.name, colour, t) : undefined,
     words: {
-      memory: t('scene.memory'),
-      bars: t('hands.bars'),
-      request: t('hands.needs', { cpu: milliCpuToCores(requests.milliCpu) }),
+      gauge: t(RESOURCES[RESOURCES[resource].other].label),
+      bars: t(`hands.bars.${RESOURCES[resource].name}`),
+      request: t('hands.needs', { amount }),
     },
   };
 }

@@ -1,9 +1,13 @@
 /** The sentence above the nodes. */
 import { appOf } from '../../../../kube/relations/app.ts';
 import type { Text } from '../../../../protocol/text.ts';
-import type { Explanation } from '../../../../scheduling/explanation.ts';
+import type { Explanation, NodeFit, Obstacle } from '../../../../scheduling/explanation.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { TextCode } from '../../../kit/catalog.ts';
+import { formatMemory, milliCpuToCores } from '../../../narration/decision/captions.ts';
+import { blockingClaimOf } from './claim.ts';
+import { blockingSpreadOf } from './fit-pose.ts';
+import { isLackOf } from './measure.ts';
 import { podNamesOf, namesOf } from './obstacles.ts';
 
 const say = (code: TextCode, { pod }: Explanation, params: Text['params'] = {}): Text => ({
@@ -11,7 +15,7 @@ const say = (code: TextCode, { pod }: Explanation, params: Text['params'] = {}):
   params: { pod: elide(appOf(pod).name, 26), ...params },
 });
 
-export function destinationHeadline(explanation: Explanation): Text {
+function destinationHeadline(explanation: Explanation): Text {
   const { best, preemption } = explanation;
   if (best[0] !== undefined && !preemption)
     return say(best.length > 1 ? 'hands.head.tie' : 'hands.head.would', explanation, {
@@ -24,6 +28,16 @@ export function destinationHeadline(explanation: Explanation): Text {
         pods: podNamesOf(preemption.victims, explanation),
       })
     : say('hands.head.wouldWait', explanation);
+}
+
+export function remedyHeadline(before: Explanation, after: Explanation): Text {
+  const limitOf = ({ spread }: Explanation) => {
+    const counts = spread.find(({ topologyKey }) => topologyKey === blockingSpreadOf(before));
+    return counts ? counts.fewest + counts.maxSkew : 0;
+  };
+  return limitOf(after) > limitOf(before)
+    ? say('hands.head.limit', after, { n: limitOf(after) })
+    : destinationHeadline(after);
 }
 
 /** `destinations` is undefined if the user is to place the Pods. */
@@ -39,13 +53,49 @@ export function draftHeadline(
     : say('hands.head.all', explanation, { n: new Set(placed).size, all: placed.length });
 }
 
+/** The notes that say in a line why the Pod is Pending. */
+const DECIDING_NOTES = [
+  'surge',
+  'no-preemption',
+  'other-namespace',
+  'tainted-domain',
+  'min-domains',
+] as const;
+
+const isDeciding = ({ code }: Text): boolean => DECIDING_NOTES.some((id) => code.endsWith(`note.${id}`));
+
+const isClosing = ({ kind }: Obstacle): boolean => kind === 'taint' || kind === 'cordon';
+
+/** Names an obstacle that every node has, or a resource that the nodes that are open to the Pod all lack. */
+function sharedObstacleHeadline(explanation: Explanation): Text | undefined {
+  const { nodes, requests } = explanation;
+  const share = (fits: readonly NodeFit[], test: (one: Obstacle) => boolean) =>
+    fits.every(({ obstacles }) => obstacles.some(test));
+  const open = nodes.filter(
+    ({ obstacles }) => !obstacles.some((one) => isClosing(one) || one.kind === 'selector'),
+  );
+  const scope = open.length < nodes.length ? 'eligible' : 'all';
+  if (open.length * 2 > nodes.length && share(open, (one) => isLackOf('milliCpu', one)))
+    return say(`hands.head.cpu.${scope}`, explanation, { cpu: milliCpuToCores(requests.milliCpu) });
+  if (open.length * 2 > nodes.length && share(open, (one) => isLackOf('memoryInBytes', one)))
+    return say(`hands.head.memory.${scope}`, explanation, { amount: formatMemory(requests.memoryInBytes) });
+  if (share(nodes, isClosing)) return say('hands.head.closed', explanation);
+  const kind = (['selector', 'affinity', 'anti-affinity', 'host-port'] as const).find((id) =>
+    share(nodes, (one) => one.kind === id),
+  );
+  return kind && say(`hands.head.${kind}`, explanation);
+}
+
 export function pendingHeadline(explanation: Explanation): Text {
-  const { held, best, preemption, nodes, pod } = explanation;
+  const { held, best, preemption, nodes, pod, notes } = explanation;
   if (held !== null) return say(`hands.head.${held}`, explanation, { name: pod.spec.schedulerName ?? '' });
   if (preemption) return destinationHeadline(explanation);
-  return say(
-    best.length > 0 ? 'hands.head.queued' : nodes.length > 0 ? 'hands.head.pending' : 'hands.head.noNodes',
-    explanation,
+  if (best.length > 0) return say('hands.head.queued', explanation);
+  if (nodes.length === 0) return say('hands.head.noNodes', explanation);
+  const claim = blockingClaimOf(explanation)?.claim;
+  if (claim !== undefined) return say('hands.head.claim', explanation, { claim: elide(claim, 26) });
+  return (
+    notes.find(isDeciding) ?? sharedObstacleHeadline(explanation) ?? say('hands.head.pending', explanation)
   );
 }
 

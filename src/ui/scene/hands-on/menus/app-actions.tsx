@@ -43,13 +43,13 @@ export function AppActions({ subject, onDone, children }: ActionsProps) {
   );
   const colours = useAppColours();
   if (workload === undefined) return <p className={css.note}>{t('hands.gone')}</p>;
-  const replicas = replicasOf(workload);
+  const [replicas, colour] = [replicasOf(workload), colours(appOf(workload))];
   return (
-    <div className={css.actions} style={appStyle(colours(appOf(workload)))} data-app>
+    <div className={css.actions} style={appStyle(colour)} data-app>
       <h2>
         {workload.kind} <code>{workload.metadata.name}</code>
       </h2>
-      {replicas !== undefined && <Replicas workload={workload} stored={replicas} />}
+      {replicas !== undefined && <Replicas workload={workload} stored={replicas} colour={colour} />}
       {workload.kind === 'Pod' && !controllerOf(workload) && <p className={css.note}>{t('hands.barePod')}</p>}
       {(Object.keys(gestures) as AppAction[]).map((id) => (
         <GestureItem

@@ -1,9 +1,10 @@
-/** While a menu is open, the control plane recedes, and lines join an app's Pods to the menu. */
-import type { Item, Wire } from '../../../diagram/frame.ts';
-import { bottomOf, centreOf, point } from '../../../diagram/geometry.ts';
-import type { ClusterPose } from '../../stage/cluster-pose.ts';
+/** While a menu is open, other cards recede, and lines join an app's Pods to the menu. */
+import { placeAt } from '../../../diagram/box.ts';
+import type { Frame, Item, Wire } from '../../../diagram/frame.ts';
+import { bottomOf, centreOf, point, rightOf } from '../../../diagram/geometry.ts';
+import type { ClusterPose, NamedPod } from '../../stage/cluster-pose.ts';
 import type { ClusterFrame } from '../../stage/layout/cluster-layout.ts';
-import { FADED } from '../../stage/shapes/basics.ts';
+import { centred, FADED, GROUND, icon, INK, surface } from '../../stage/shapes/basics.ts';
 import { nodeId } from '../../stage/shapes/node.ts';
 
 const RECEDING = ['etcd', 'apiserver', 'controllers'];
@@ -40,15 +41,52 @@ function linesOf({ frame, routes }: ClusterFrame, { nodes }: ClusterPose, menu: 
     });
 }
 
+/** The cards that have nothing to do with the menu's subject, or with its preview. */
+function bystandersOf({ nodes, scheduler }: ClusterPose, menu: string): readonly string[] {
+  const own = nodes.flatMap(({ pods }) => pods).find(({ key }) => key === menu);
+  const matters = ({ app, colour, isPreview, state }: NamedPod) =>
+    isPreview || state === 'failing' || (app === own?.app && colour === own.colour);
+  const others = nodes.filter(
+    ({ name, pods, notes, capacity }) =>
+      `nodes/${name}` !== menu &&
+      !capacity?.remark &&
+      !pods.some(matters) &&
+      !notes.some(({ tone }) => tone === 'bad'),
+  );
+  return [
+    ...RECEDING,
+    ...(scheduler.queue.length === 0 ? ['scheduler'] : []),
+    ...(others.length < nodes.length ? others.flatMap(({ name }) => [nodeId(name), `agent:${name}`]) : []),
+  ];
+}
+
+/** On the corner of each block that the previewed gesture would remove. */
+function leavingBadges({ items }: Frame, { nodes }: ClusterPose): readonly Item[] {
+  const leaving = new Set(
+    nodes.flatMap(({ pods }) => pods.flatMap(({ key, isLeaving }) => (isLeaving ? `pod:${key}` : []))),
+  );
+  return items
+    .filter(({ id, parent }) => leaving.has(id) && parent.startsWith('track:'))
+    .flatMap(({ id, rect }) =>
+      placeAt(
+        centred(
+          { id: `leaving:${id}`, width: 22, height: 22, paint: surface(INK, { radius: 11 }) },
+          icon('eviction', 13, GROUND),
+        ),
+        point(rightOf(rect) - 7, rect.y + 3),
+      ),
+    );
+}
+
 export function withMenu(drawn: ClusterFrame, pose: ClusterPose, menu: string): ClusterFrame {
   if (!pose.hasSlots || !/^(?:pods|nodes)\//.test(menu)) return drawn;
-  const [{ frame }, ids] = [drawn, new Set(RECEDING)];
+  const [{ frame }, ids] = [drawn, new Set(bystandersOf(pose, menu))];
   return {
     ...drawn,
     frame: {
       ...frame,
       items: receded(frame.items, ids),
-      labels: receded(frame.labels, ids),
+      labels: [...receded(frame.labels, ids), ...leavingBadges(frame, pose)],
       wires: [...frame.wires, ...linesOf(drawn, pose, menu)],
     },
   };

@@ -4,21 +4,30 @@ import { type KeyboardEvent, useRef, useState } from 'react';
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { runGesture } from '../../../session/gesture.ts';
-import { useSession } from '../../../session/hooks.ts';
+import { useSession, useThrottledAtPlayhead } from '../../../session/hooks.ts';
+import { BoxView } from '../controls/box-view.tsx';
 import { pointingHandlers, usePreview } from '../controls/gesture-button.tsx';
 import { scaleGesture } from './app-gestures.ts';
 import css from './menus.module.css';
+import { revisionsAt, revisionsBox } from './revisions.ts';
 
 const PAUSE_IN_MS = 500;
 /** By then the new count is stored, or was refused. */
 const STORED_IN_MS = 2000;
 
-export function Replicas({ workload, stored }: { readonly workload: KubeObject; readonly stored: number }) {
+interface ReplicasProps {
+  readonly workload: KubeObject;
+  readonly stored: number;
+  readonly colour: string;
+}
+
+export function Replicas({ workload, stored, colour }: ReplicasProps) {
   const t = useText();
   const session = useSession();
   const [wanted, setWanted] = useState<string>();
   const [pointed, setPointed] = useState(0);
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
+  const revisions = useThrottledAtPlayhead((trace, us) => revisionsAt(trace, us, workload));
   const count = Number(wanted ?? stored);
   usePreview(pointed === 0 ? undefined : scaleGesture(workload, count + pointed));
   const scaleTo = (to: number) => {
@@ -69,6 +78,7 @@ export function Replicas({ workload, stored }: { readonly workload: KubeObject; 
         />
       </label>
       {button(1, Plus, t('hands.more'))}
+      <BoxView box={revisionsBox(revisions, pointed, colour, t)} />
     </div>
   );
 }

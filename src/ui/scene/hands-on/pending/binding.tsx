@@ -1,22 +1,27 @@
 /** The user as the scheduler: what the filters say about a node, the Binding, and the kubelet's answer. */
-import { CircleCheck, CircleX, Hand, HeartPulse, Route, Terminal, Undo2 } from 'lucide-react';
-import { printedPodStatus } from '../../../../kube/pods/pod-status.ts';
+import { CircleCheck, CircleX, Hand, HeartPulse, Undo2 } from 'lucide-react';
 import { printYaml } from '../../../../kube/printers/yaml-json.ts';
 import { appOf } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Explanation, Obstacle } from '../../../../scheduling/explanation.ts';
 import { type Box, row } from '../../../diagram/box.ts';
+import type { Frame, Wire } from '../../../diagram/frame.ts';
+import { point, rightOf } from '../../../diagram/geometry.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { useSession, useSessionState } from '../../../session/hooks.ts';
 import type { Gesture } from '../../../session/state.ts';
-import { MEDIUM, TONES, surface, QUIET } from '../../stage/shapes/basics.ts';
+import { type AppColours, useAppColours } from '../../../widgets/objects/app-colour.ts';
+import { nodeId } from '../../stage/shapes/node.ts';
+import { INK, LARGE, TONES, surface } from '../../stage/shapes/basics.ts';
 import { barrierPaint, markBox } from '../../stage/shapes/marks.ts';
-import { OVERFLOW_SURFACE, ghostBox, blankBlock, trackBlockBox } from '../../stage/shapes/track.ts';
-import { isRejected } from '../../stage/story/effect.ts';
+import { OVERFLOW_SURFACE, ghostBox } from '../../stage/shapes/track.ts';
 import { BoxView } from '../controls/box-view.tsx';
 import controls from '../controls/controls.module.css';
 import { commandGesture } from '../controls/gesture-button.tsx';
-import { verdictOf, podNamesOf } from '../fit/obstacles.ts';
+import { admissionOf } from '../fit/binding-path.ts';
+import { LINK_LANE } from '../fit/fit-picture.tsx';
+import { verdictOf } from '../fit/obstacles.ts';
+import { repellerBox } from './pod-card.tsx';
 import css from './pending.module.css';
 
 const BIND = 'kubectl create -f binding.yaml';
@@ -36,30 +41,39 @@ export function bindingGesture({ metadata: { name, namespace } }: Pod, node: str
 }
 
 /** The obstacle as its node's track shows it. */
-function evidenceBox(obstacle: Obstacle, explanation: Explanation, colour: string): Box | undefined {
+function evidenceBox(
+  obstacle: Obstacle,
+  explanation: Explanation,
+  colour: string,
+  colours: AppColours,
+): Box | undefined {
   const { kind } = obstacle;
   const { name } = appOf(explanation.pod);
-  const ghost = ghostBox('pod', name, colour, { width: 84, height: 34 }, MEDIUM);
+  const ghost = ghostBox('pod', name, colour, { width: 88, height: 42 }, LARGE);
   if (kind === 'resource')
     return row(
       {},
       ghost,
-      row({ width: 3, height: 46, paint: surface(TONES.bad) }),
-      row({ width: 40, height: 34, paint: OVERFLOW_SURFACE }),
+      row({ width: 3, height: 56, paint: surface(TONES.bad) }),
+      row({ width: 44, height: 42, paint: OVERFLOW_SURFACE }),
     );
-  if (kind === 'cordon') return row({}, row({ width: 70, height: 34, paint: barrierPaint('rope') }), ghost);
-  return kind === 'anti-affinity'
-    ? row(
-        { gap: 6 },
-        trackBlockBox(
-          { ...blankBlock('other', 0, QUIET), name: podNamesOf(obstacle.pods, explanation) },
-          { width: 72, height: 34 },
-          MEDIUM,
-        ),
-        row({ width: 20, height: 30, paint: { kind: 'barrier', shape: 'waves', colour: TONES.bad } }),
-        ghost,
-      )
-    : undefined;
+  if (kind === 'cordon') return row({}, row({ width: 70, height: 42, paint: barrierPaint('rope') }), ghost);
+  const repeller = kind === 'anti-affinity' && repellerBox(obstacle.pods, explanation, colours, 42);
+  return repeller ? row({ gap: 6 }, repeller, ghost) : undefined;
+}
+
+/** From the node under the Pod to the list of its filters. */
+export function filtersWire({ size, items }: Frame, node: string | undefined): Wire | undefined {
+  const card = items.find(({ id }) => id === nodeId(node ?? ''))?.rect;
+  if (card === undefined) return undefined;
+  const y = card.y + 22;
+  return {
+    id: 'filters',
+    points: [point(rightOf(card), y), point(size.width + LINK_LANE, y)],
+    colour: INK,
+    width: 2.5,
+    hasArrow: true,
+  };
 }
 
 export function FilterList({
@@ -72,6 +86,7 @@ export function FilterList({
   readonly node: string | undefined;
 }) {
   const t = useText();
+  const colours = useAppColours();
   const obstacles = explanation.nodes.find(({ name }) => name === node)?.obstacles;
   if (obstacles === undefined || node === undefined)
     return (
@@ -91,7 +106,7 @@ export function FilterList({
       <h3>{t(n === 0 ? 'hands.filters.pass' : 'hands.filters.refuse', { n, node })}</h3>
       {obstacles.map((obstacle) => {
         const { text, detail, mark } = verdictOf(obstacle, explanation, t);
-        const evidence = mark ? markBox(mark, 15, 180) : evidenceBox(obstacle, explanation, colour);
+        const evidence = mark ? markBox(mark, 18, 210) : evidenceBox(obstacle, explanation, colour, colours);
         return (
           <div key={text + detail} className={css.filter}>
             <div>
@@ -121,33 +136,20 @@ export function FilterList({
 export function BindingResult({ pod, onClose }: { readonly pod: Pod; readonly onClose: () => void }) {
   const t = useText();
   const session = useSession();
-  const { message, startTime } = pod.status ?? {};
   const isLatest = useSessionState(({ branches, branch }) => {
     const action = branches.find(({ id }) => id === branch)?.journal.at(-1)?.action;
     return action?.kind === 'kubectl' && action.line === BIND;
   });
-  const answer = isRejected(pod) ? 'rejected' : startTime ? 'admitted' : 'waiting';
+  const answer = admissionOf(pod);
   return (
-    <div className={css.panel} aria-live="polite">
-      <ol className={css.path}>
-        <li>
-          <Terminal aria-hidden />
-          <b>kubectl</b>
-          <code>POST Binding</code>
-        </li>
-        <li>
-          <Route aria-hidden />
-          <b>kube-apiserver</b>
-          <code>nodeName: {pod.spec.nodeName}</code>
-        </li>
-        <li data-tone={answer === 'rejected' ? 'bad' : 'good'}>
-          <HeartPulse aria-hidden />
-          <h3>{t(`hands.kubelet.${answer}`)}</h3>
-          <code title={message}>{printedPodStatus(pod).status}</code>
-        </li>
-      </ol>
-      <p>{t(`hands.kubelet.${answer}.why`)}</p>
-      <span className={css.spacer} />
+    <div className={css.result} aria-live="polite" data-answer={answer}>
+      <HeartPulse aria-hidden />
+      <div>
+        <h3 title={pod.status?.message}>
+          {t(`hands.kubelet.${answer}`, { reason: pod.status?.reason ?? '' })}
+        </h3>
+        <p>{t(`hands.kubelet.${answer}.why`)}</p>
+      </div>
       {isLatest && (
         <button type="button" className={controls.plain} onClick={() => session.undo()}>
           <Undo2 size={18} aria-hidden /> {t('hands.tryAgain')}

@@ -1,84 +1,40 @@
 /** Why a Pod is Pending and what would help. From here, the user can also place it by hand. */
-import { ChevronLeft, Hand, Info, Scale } from 'lucide-react';
+import { Hand, Scale } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
-import { printedPodStatus } from '../../../../kube/pods/pod-status.ts';
 import { appOf } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Text } from '../../../../protocol/text.ts';
 import type { Remedy } from '../../../../scheduling/explanation.ts';
-import { elide } from '../../../diagram/measure-text.ts';
-import { Button } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
 import { SegmentedControl } from '../../../kit/tabs.tsx';
 import { runGesture } from '../../../session/gesture.ts';
-import { useObjects, useSession } from '../../../session/hooks.ts';
-import { DecisionButton } from '../../../widgets/decision-button.tsx';
+import { useSession } from '../../../session/hooks.ts';
 import { CodeText } from '../../../widgets/diagnosis/code-text.tsx';
 import { useAppColours } from '../../../widgets/objects/app-colour.ts';
 import '../../../widgets/scheduling/texts.ts';
+import { FrameView } from '../../stage/frame-view.tsx';
 import { isRejected } from '../../stage/story/effect.ts';
 import { usePreview } from '../controls/gesture-button.tsx';
+import { blockingClaimOf } from '../fit/claim.ts';
 import { FitPicture, FitSheet } from '../fit/fit-picture.tsx';
 import { blockingSpreadOf, fitPoseOf, type FitOptions, ROWS_MAX } from '../fit/fit-pose.ts';
-import { choiceHeadline, destinationHeadline, pendingHeadline } from '../fit/headlines.ts';
+import { choiceHeadline, pendingHeadline, remedyHeadline } from '../fit/headlines.ts';
+import { measureOf } from '../fit/measure.ts';
 import { podNameOf } from '../fit/obstacles.ts';
-import { ActionsButton } from '../menus/actions-menu.tsx';
 import { isWaiting } from '../menus/open-menu.ts';
-import { BindingResult, FilterList, bindingGesture } from './binding.tsx';
+import { BindingResult, FilterList, bindingGesture, filtersWire } from './binding.tsx';
 import { DropTargets } from './drop-targets.tsx';
+import { Navigation } from './navigation.tsx';
 import css from './pending.module.css';
 import { PodCard, type Placing } from './pod-card.tsx';
-import { Remedies, remedyGesture } from './remedies.tsx';
+import { Remedies, remedyGesture, remedyWire, slotsOf } from './remedies.tsx';
 import { isByHand, useWaitingPod, type WaitingPod } from './use-waiting-pod.ts';
-
-const OTHERS_MAX = 3;
 
 export interface PendingViewProps {
   /** The Pod's object key. */
   readonly pod: string;
   /** It is the last step of a past decision, so it only previews. The value replaces the buttons. */
   readonly whatIf?: ReactNode;
-}
-
-function Navigation({ pod }: { readonly pod: string }) {
-  const t = useText();
-  const session = useSession();
-  const pods = useObjects('pods/');
-  const waiting = pods.filter(({ object }) => isWaiting(object as Pod)).map(({ key }) => key);
-  /* The next ones, so that clicking on reaches every Pod. */
-  const others = [...waiting.filter((key) => key > pod), ...waiting.filter((key) => key < pod)];
-  const inspect = () => {
-    session.set({ placing: null });
-    session.select({ kind: 'pod', id: pod });
-  };
-  return (
-    <>
-      <Button icon={ChevronLeft} look="fill" onClick={() => session.set({ placing: null })}>
-        {t('hands.back')}
-      </Button>
-      {pods.some(({ key }) => key === pod) && (
-        <div className={css.buttons}>
-          <ActionsButton subject={pod} size="medium" />
-          <Button icon={Info} onClick={inspect}>
-            {t('hands.details')}
-          </Button>
-          <DecisionButton pod={pod} size="medium" />
-        </div>
-      )}
-      {others.length > 0 && <p>{t('hands.alsoPending', { n: others.length })}</p>}
-      {others.slice(0, OTHERS_MAX).map((key) => (
-        <Button
-          key={key}
-          look="quiet"
-          size="small"
-          className="mono"
-          onClick={() => session.set({ placing: key })}
-        >
-          {elide(podNameOf(key), 22)}
-        </Button>
-      ))}
-    </>
-  );
 }
 
 function usePlacing(pod: Pod): Placing {
@@ -112,19 +68,18 @@ function phaseOf(pod: Pod, isHeld: boolean): Phase {
 function headlineOf(phase: Phase, { pod, explanation }: WaitingPod): Text {
   const node = pod.spec.nodeName ?? '';
   if (phase === 'pending') return pendingHeadline(explanation);
+  if (phase === 'placed') return choiceHeadline(explanation, node);
   if (isRejected(pod))
     return {
       code: 'hands.head.rejected',
       params: { node, pod: appOf(pod).name, reason: pod.status?.reason ?? '' },
     };
-  return phase === 'placed'
-    ? choiceHeadline(explanation, node)
-    : { code: `hands.head.${phase}`, params: { node, pod: appOf(pod).name } };
+  return { code: `hands.head.${phase}`, params: { node, pod: appOf(pod).name } };
 }
 
-function notesOf(phase: Phase, { pod, explanation }: WaitingPod): readonly Text[] {
-  if (phase === 'placed' && isRejected(pod)) return [choiceHeadline(explanation, pod.spec.nodeName ?? '')];
-  return isByHand(pod) || pod.spec.nodeName ? [] : explanation.notes;
+function notesOf({ pod, explanation }: WaitingPod): readonly Text[] {
+  const headline = pendingHeadline(explanation);
+  return isByHand(pod) || pod.spec.nodeName ? [] : explanation.notes.filter((note) => note !== headline);
 }
 
 interface NodesProps {
@@ -148,33 +103,52 @@ function Nodes({ waiting, phase, remedy, options, placing }: NodesProps) {
     hidesChoice: phase === 'placing',
     bound: pod.spec.nodeName ? pod : undefined,
     spreadBy: form === 'domains' ? spreadBy : undefined,
+    claim: phase === 'pending' ? blockingClaimOf(explanation)?.claim : undefined,
   });
+  const isGrouped = explanation.nodes.length > ROWS_MAX;
+  const slot = remedy && slotsOf(waiting.remedies ?? [], explanation).get(remedy);
   return (
     <div className={css.nodes}>
-      <header>
-        <h2 aria-live="polite">
-          <CodeText
-            text={remedy ? destinationHeadline(remedy.after) : headlineOf(phase, waiting)}
-            colourOf={() => options.colour}
-          />
-        </h2>
-        {spreadBy && (
-          <SegmentedControl
-            small
-            label={t('hands.form')}
-            options={(['domains', 'nodes'] as const).map((id) => ({ id, label: t(`hands.form.${id}`) }))}
-            value={form}
-            onChange={setForm}
-          />
-        )}
-      </header>
-      {notesOf(phase, waiting).map((note) => (
-        <p key={JSON.stringify(note)} className={css.note} style={remedy && { visibility: 'hidden' }}>
-          <CodeText text={note} />
-        </p>
-      ))}
+      <div className={css.heading}>
+        <header>
+          <h2 aria-live="polite">
+            <CodeText
+              text={remedy ? remedyHeadline(explanation, remedy.after) : headlineOf(phase, waiting)}
+              colourOf={() => options.colour}
+            />
+          </h2>
+          {spreadBy && (
+            <SegmentedControl
+              small
+              label={t('hands.form')}
+              options={(['domains', 'nodes'] as const).map((id) => ({ id, label: t(`hands.form.${id}`) }))}
+              value={form}
+              onChange={setForm}
+            />
+          )}
+        </header>
+        {notesOf(waiting).map((note) => (
+          <p key={JSON.stringify(note)} className={css.note} style={remedy && { visibility: 'hidden' }}>
+            <CodeText text={note} />
+          </p>
+        ))}
+      </div>
       <FitPicture pose={pose}>
-        {(frame) => phase === 'placing' && <DropTargets frame={frame} rows={pose.rows} placing={placing} />}
+        {(frame) => {
+          const wire = remedy
+            ? remedyWire(frame, slot ?? 0, remedy)
+            : filtersWire(frame, isGrouped ? undefined : placing.pointed);
+          return (
+            <>
+              {wire && (
+                <svg {...frame.size} className={css.arrow} aria-hidden>
+                  <FrameView frame={{ wires: [wire] }} />
+                </svg>
+              )}
+              {phase === 'placing' && <DropTargets frame={frame} rows={pose.rows} placing={placing} />}
+            </>
+          );
+        }}
       </FitPicture>
     </div>
   );
@@ -182,8 +156,7 @@ function Nodes({ waiting, phase, remedy, options, placing }: NodesProps) {
 
 function Scheduler({ phase, children }: { readonly phase: Phase; readonly children: ReactNode }) {
   const t = useText();
-  const [Icon, name] =
-    phase === 'placing' || phase === 'placed' ? [Hand, t('hands.you')] : [Scale, 'kube-scheduler'];
+  const [Icon, name] = phase === 'placing' ? [Hand, t('hands.you')] : [Scale, 'kube-scheduler'];
   return (
     <div className={css.scheduler}>
       <h3>
@@ -211,7 +184,7 @@ function Explained({
   const [pointed, setPointed] = useState<string>();
   const remedy = phase === 'pending' ? remedies?.find(({ id }) => id === pointed) : undefined;
   usePreview(canAct && remedy ? remedyGesture(remedy, t) : undefined);
-  const options = { t, colour, trace: session.trace };
+  const options = { t, colour, trace: session.trace, measure: measureOf(explanation, pod.spec.nodeName) };
   const close = () => session.set({ placing: null });
   const apply = (chosen: Remedy) => {
     close();
@@ -231,15 +204,21 @@ function Explained({
   };
   return (
     <>
-      <Scheduler phase={phase}>
-        <PodCard
-          explanation={remedy?.after ?? explanation}
-          status={printedPodStatus(pod).status}
-          colour={colour}
-          placing={canAct && isWaiting(pod) ? placing : undefined}
-        />
-      </Scheduler>
-      <div className={css.inside} data-wide={phase === 'placing' && explanation.nodes.length <= ROWS_MAX}>
+      {phase !== 'placed' && (
+        <Scheduler phase={phase}>
+          <PodCard
+            explanation={remedy?.after ?? explanation}
+            pod={pod}
+            colour={colour}
+            placing={canAct && isWaiting(pod) ? placing : undefined}
+          />
+        </Scheduler>
+      )}
+      <div
+        className={css.inside}
+        data-phase={phase}
+        data-wide={phase === 'placing' && explanation.nodes.length <= ROWS_MAX}
+      >
         <Nodes {...{ waiting, phase, remedy, options, placing }} />
         {sides[phase]}
       </div>

@@ -2,31 +2,68 @@
 import { Hand } from 'lucide-react';
 import { type PointerEvent, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
+import { printedPodStatus } from '../../../../kube/pods/pod-status.ts';
 import { claimKeysOf } from '../../../../kube/pods/volumes.ts';
+import { appOf } from '../../../../kube/relations/app.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Explanation } from '../../../../scheduling/explanation.ts';
-import { wrapped } from '../../../diagram/box.ts';
-import type { Point } from '../../../diagram/geometry.ts';
+import { ofKind } from '../../../../scheduling/obstacles.ts';
+import { type Box, row, wrapped } from '../../../diagram/box.ts';
+import { clamp, type Point } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { useText } from '../../../kit/i18n.ts';
+import { StatusGlyph } from '../../../kit/status-glyph.tsx';
 import { formatMemory, milliCpuToCores } from '../../../narration/decision/captions.ts';
+import { type AppColours, useAppColours } from '../../../widgets/objects/app-colour.ts';
+import { objectStatus } from '../../../widgets/objects/object-status.ts';
 import type { Mark } from '../../stage/pose.ts';
+import { LARGE, MEDIUM, TONES } from '../../stage/shapes/basics.ts';
 import { markBox } from '../../stage/shapes/marks.ts';
+import { blankBlock, trackBlockBox } from '../../stage/shapes/track.ts';
 import { hostPortsOf, shortLabelKey } from '../../stage/views/constraints.ts';
 import { selectorsOf } from '../../stage/views/rejection.ts';
 import { BoxView, appStyle } from '../controls/box-view.tsx';
 import controls from '../controls/controls.module.css';
-import { podNameOf } from '../fit/obstacles.ts';
+import { podNameOf, podNamesOf } from '../fit/obstacles.ts';
 import css from './pending.module.css';
 
 const DRAG_FROM_IN_PX = 6;
 const MARK_WIDTH = 170;
 
-function Demands({
-  explanation: { pod, requests, priority, spread },
-}: {
-  readonly explanation: Explanation;
-}) {
+/** The Pods that anti-affinity keeps away from, as a block with its waves. */
+export function repellerBox(
+  keys: readonly string[],
+  explanation: Explanation,
+  colours: AppColours,
+  height: number,
+): Box | undefined {
+  const first = explanation.nodes.flatMap(({ pods }) => pods).find(({ key }) => key === keys[0]);
+  const name = podNamesOf(keys, explanation);
+  return (
+    first &&
+    row(
+      { gap: 4 },
+      trackBlockBox(
+        { ...blankBlock('repeller', 0, colours(appOf(first.pod))), name, emphasis: 'normal' },
+        { width: clamp(name.length * 10 + 22, 56, 96), height },
+        height > 30 ? LARGE : MEDIUM,
+      ),
+      row({
+        width: height * 0.5,
+        height: height - 4,
+        paint: { kind: 'barrier', shape: 'waves', colour: TONES.bad },
+      }),
+    )
+  );
+}
+
+function Demands({ explanation }: { readonly explanation: Explanation }) {
   const t = useText();
+  const { pod, requests, priority, spread, nodes } = explanation;
+  const avoided = nodes.flatMap((node) =>
+    ofKind('anti-affinity', node).flatMap((one) => (one.isTheirs ? [] : one.pods)),
+  );
+  const repeller = repellerBox(avoided, explanation, useAppColours(), 26);
   const { nodeSelector = {}, tolerations = [], affinity } = pod.spec;
   const marks = [
     ...claimKeysOf(pod).map((key): Mark => ({ kind: 'volume', text: podNameOf(key), state: 'set' })),
@@ -43,9 +80,12 @@ function Demands({
     requests.memoryInBytes > 0 && formatMemory(requests.memoryInBytes),
   ].filter(Boolean);
   const lines = [
-    apart && t('hands.out.avoids', { pods: apart }),
+    repeller ? '' : apart && t('hands.out.avoids', { pods: apart }),
     together && t('hands.near', { pods: together }),
-    ...spread.map(({ topologyKey }) => t('hands.spreadBy', { key: shortLabelKey(topologyKey) })),
+    ...spread.flatMap(({ topologyKey, maxSkew }) => [
+      t('hands.spreadBy', { key: shortLabelKey(topologyKey) }),
+      `maxSkew: ${maxSkew}`,
+    ]),
     ...hostPortsOf(pod).map((port) => `hostPort ${port}`),
     priority === 0 ? '' : t('hands.priority', { n: priority }),
   ];
@@ -60,6 +100,11 @@ function Demands({
             marks.slice(0, 4).map((mark) => markBox(mark, 14, MARK_WIDTH)),
           )}
         />
+      )}
+      {repeller && (
+        <span className={css.avoids}>
+          {t('hands.avoids')} <BoxView box={repeller} />
+        </span>
       )}
       {[...new Set(lines)].filter(Boolean).map((line) => (
         <span key={line}>{line}</span>
@@ -82,12 +127,13 @@ const nodeUnder = ({ clientX, clientY }: PointerEvent): string | undefined =>
 /** Without `placing`, it cannot be moved. */
 export function PodCard({
   explanation,
-  status,
+  pod,
   colour,
   placing,
 }: {
   readonly explanation: Explanation;
-  readonly status: string;
+  /** As it is now. */
+  readonly pod: Pod;
   readonly colour: string;
   readonly placing: Placing | undefined;
 }) {
@@ -132,10 +178,14 @@ export function PodCard({
         onClick={({ detail }) => (detail === 0 || !press.current.hasMoved) && placing?.hold(!placing.isHeld)}
       >
         <span>
-          Pod <code>{name}</code>
+          Pod <code title={name}>{elide(name, 12)}</code>
         </span>
         <span className={css.status}>
-          {status}
+          <StatusGlyph
+            status={objectStatus(pod)?.glyph ?? 'pending'}
+            word={printedPodStatus(pod).status}
+            size={16}
+          />
           {placing && (
             <em>
               <Hand size={16} aria-hidden /> {t('hands.drag')}

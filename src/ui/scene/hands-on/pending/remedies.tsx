@@ -1,21 +1,32 @@
 /** The tested remedies. Pointing at one shows the cluster with it. */
 import { CircleCheck, FlaskConical } from 'lucide-react';
+import type { CSSProperties } from 'react';
+import { keyOf } from '../../../../kube/json/value.ts';
 import type { Remedy, Explanation, SpreadCounts } from '../../../../scheduling/explanation.ts';
+import { isControlPlane } from '../../../../scheduling/nodes.ts';
 import { type Box, row } from '../../../diagram/box.ts';
+import type { Frame, Wire } from '../../../diagram/frame.ts';
+import { centreOf, clamp, point, rightOf } from '../../../diagram/geometry.ts';
 import { useText, type Translate } from '../../../kit/i18n.ts';
+import { useSession } from '../../../session/hooks.ts';
 import type { Gesture } from '../../../session/state.ts';
 import { CodeText } from '../../../widgets/diagnosis/code-text.tsx';
-import { MEDIUM, SMALL } from '../../stage/shapes/basics.ts';
+import { openDiagnosis } from '../../../widgets/diagnosis/open-diagnosis.ts';
+import { useDiagnosisOf } from '../../../widgets/diagnosis/use-diagnosis.ts';
+import { MEDIUM, SMALL, TONES } from '../../stage/shapes/basics.ts';
 import { markBox } from '../../stage/shapes/marks.ts';
 import { trackBox } from '../../stage/shapes/track.ts';
 import { BoxView } from '../controls/box-view.tsx';
 import controls from '../controls/controls.module.css';
 import { pointingHandlers } from '../controls/gesture-button.tsx';
+import { blockingClaimOf } from '../fit/claim.ts';
+import { verdictsId } from '../fit/fit-frame.ts';
+import { LINK_LANE } from '../fit/fit-picture.tsx';
 import { smallDomainsBox } from '../fit/domains.ts';
 import { fitPoseOf, type FitOptions, blockingSpreadOf } from '../fit/fit-pose.ts';
 import css from './pending.module.css';
 
-export const remedyGesture = ({ action, changes }: Remedy, t: Translate): Gesture => ({
+export const remedyGesture = ({ shortAction: action, changes }: Remedy, t: Translate): Gesture => ({
   action,
   trigger: 'click',
   ...(action.kind === 'kubectl' && action.files && { hint: changes.map(({ field }) => field).join(', ') }),
@@ -25,7 +36,76 @@ export const remedyGesture = ({ action, changes }: Remedy, t: Translate): Gestur
   }),
 });
 
-const PICTURE = { width: 226, height: 30 } as const;
+const PICTURE = { width: 226, height: 34 } as const;
+const SLOT_COUNT = 3;
+
+/** The slot of each remedy, from the top. Where the nodes have as many rows, it is beside its destination. */
+export function slotsOf(remedies: readonly Remedy[], explanation: Explanation): ReadonlyMap<Remedy, number> {
+  const { nodes } = explanation;
+  // A control plane node may have the first row, but is never the first suggestion.
+  if (
+    nodes.length > SLOT_COUNT ||
+    blockingSpreadOf(explanation) ||
+    blockingClaimOf(explanation) ||
+    nodes.some(({ node }) => isControlPlane(node))
+  )
+    return new Map(remedies.map((remedy, i) => [remedy, i]));
+  const rowOf = ({ after }: Remedy) => {
+    const i = nodes.findIndex(({ name }) => after.best.includes(name));
+    return i < 0 ? SLOT_COUNT : i;
+  };
+  let slot = -1;
+  return new Map(
+    remedies
+      .toSorted((a, b) => rowOf(a) - rowOf(b))
+      .map((remedy, i) => {
+        slot = clamp(rowOf(remedy), slot + 1, SLOT_COUNT - remedies.length + i);
+        return [remedy, slot];
+      }),
+  );
+}
+
+/** From the middle of a slot to the verdict of its remedy's destination. */
+export function remedyWire({ size, items }: Frame, slot: number, { after }: Remedy): Wire | undefined {
+  const verdict = items.find(({ id }) => after.best.some((node) => id === verdictsId(node)))?.rect;
+  if (verdict === undefined || size.width - rightOf(verdict) < 30) return undefined;
+  const end = point(rightOf(verdict) + 12, centreOf(verdict).y);
+  const y =
+    Math.floor((end.y / size.height) * SLOT_COUNT) === slot
+      ? end.y
+      : ((slot + 0.5) / SLOT_COUNT) * size.height;
+  const points = [
+    point(size.width + LINK_LANE, y),
+    point(size.width + 4, y),
+    point(size.width + 4, end.y),
+    end,
+  ];
+  return { id: 'remedy', points, colour: TONES.good, width: 2.5, hasArrow: true };
+}
+
+/** The diagnosis follows what the scheduler's filters cannot, such as a claim to its StorageClass. */
+function NoRemedy({ pod }: { readonly pod: string }) {
+  const t = useText();
+  const session = useSession();
+  const [chain] = useDiagnosisOf(pod);
+  const diagnose = () => {
+    session.set({ placing: null });
+    openDiagnosis(session, pod);
+  };
+  return (
+    <div className={css.panel}>
+      <b>{t('hands.remedies.none')}</b>
+      {chain && (
+        <p>
+          <CodeText text={chain.rootCause.text} />
+        </p>
+      )}
+      <button type="button" className={controls.plain} onClick={diagnose}>
+        {t('shell.diagnose')}
+      </button>
+    </div>
+  );
+}
 
 function destinationBox({ after }: Remedy, spread: SpreadCounts | undefined, options: FitOptions): Box {
   if (spread) return smallDomainsBox(spread, after, options.colour, PICTURE);
@@ -58,53 +138,48 @@ export function Remedies({ remedies, explanation, options, onPoint, onApply }: R
   const t = useText();
   const spread = explanation.spread.find(({ topologyKey }) => topologyKey === blockingSpreadOf(explanation));
   return (
-    <div className={css.remedies}>
+    <div className={css.side}>
       <h3>
         <FlaskConical size={18} aria-hidden /> {t('hands.remedies')}
       </h3>
-      {remedies.length === 0 && (
-        <p>
-          {t(
-            explanation.nodes.every(({ obstacles }) => obstacles.some(({ kind }) => kind === 'volume'))
-              ? 'hands.remedies.volume'
-              : 'hands.remedies.none',
-          )}
-        </p>
-      )}
-      {remedies.map((remedy) => {
-        const { id, changes, sideEffect, after } = remedy;
-        const title = changes.map((change) => t.say(change.title).replaceAll('`', '')).join('\n+ ');
-        return (
-          <div
-            key={id}
-            role="group"
-            aria-label={title}
-            className={css.remedy}
-            {...pointingHandlers((isPointed) => onPoint(isPointed ? id : undefined))}
-          >
-            <div>
-              <b>{title}</b>
-              <p>
-                <CodeText text={sideEffect} />
-              </p>
+      <div className={css.remedies}>
+        {remedies.length === 0 && <NoRemedy pod={`pods/${keyOf(explanation.pod)}`} />}
+        {[...slotsOf(remedies, explanation)].map(([remedy, slot]) => {
+          const { id, changes, sideEffect, after } = remedy;
+          const title = changes.map((change) => t.say(change.title).replaceAll('`', '')).join('\n+ ');
+          return (
+            <div
+              key={id}
+              role="group"
+              aria-label={title}
+              className={css.remedy}
+              style={{ '--slot': slot + 1 } as CSSProperties}
+              {...pointingHandlers((isPointed) => onPoint(isPointed ? id : undefined))}
+            >
+              <div>
+                <b>{title}</b>
+                <p>
+                  <CodeText text={sideEffect} />
+                </p>
+              </div>
+              <BoxView box={destinationBox(remedy, spread, options)} />
+              <footer>
+                <CircleCheck size={18} aria-hidden />
+                {after.best.length > 1
+                  ? t('hands.oneOf', { n: after.best.length })
+                  : (after.best[0] ?? after.preemption?.node)}
+                <button
+                  type="button"
+                  className={controls.plain}
+                  onClick={() => (onApply ? onApply(remedy) : onPoint(id))}
+                >
+                  {t(onApply ? 'hands.apply' : 'hands.preview')}
+                </button>
+              </footer>
             </div>
-            <BoxView box={destinationBox(remedy, spread, options)} />
-            <footer>
-              <CircleCheck size={18} aria-hidden />
-              {after.best.length > 1
-                ? t('hands.oneOf', { n: after.best.length })
-                : (after.best[0] ?? after.preemption?.node)}
-              <button
-                type="button"
-                className={controls.plain}
-                onClick={() => (onApply ? onApply(remedy) : onPoint(id))}
-              >
-                {t(onApply ? 'hands.apply' : 'hands.preview')}
-              </button>
-            </footer>
-          </div>
-        );
-      })}
+          );
+        })}
+      </div>
     </div>
   );
 }

@@ -136,7 +136,14 @@ export function withOutcome(
     const pods = view.pods.map((pod): NamedPod => {
       if (!leaving.has(pod.key)) return pod;
       const at = unplaced.findIndex(({ app }) => app === pod.app);
-      return (at < 0 ? undefined : unplaced.splice(at, 1)[0]) ?? { ...pod, state: 'terminating', words: [] };
+      return (
+        (at < 0 ? undefined : unplaced.splice(at, 1)[0]) ?? {
+          ...pod,
+          state: 'terminating',
+          words: [],
+          isLeaving: true,
+        }
+      );
     });
     const node = outcome.changes.find(({ key }) => key === `nodes/${name}`)?.after as Node | null | undefined;
     const changed = node && {
@@ -147,7 +154,10 @@ export function withOutcome(
           capacity?.marks.some(({ text }) => text === mark.text) ? mark : { ...mark, state: 'preview' },
       ),
     };
-    const remark = remarkOf(added, view.pods.filter(({ key }) => leaving.has(key)).length, outcome, t);
+    const isTainted = changed?.marks.some(({ kind, state }) => kind === 'taint' && state === 'preview');
+    const remark =
+      remarkOf(added, view.pods.filter(({ key }) => leaving.has(key)).length, outcome, t) ??
+      (isTainted ? ({ text: t('hands.would.add'), tone: 'warning' } as const) : undefined);
     return {
       ...view,
       pods: [...pods, ...unplaced],

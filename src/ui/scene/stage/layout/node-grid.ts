@@ -4,11 +4,13 @@ import { type Box, column, row, wrapped, countBoxes } from '../../../diagram/box
 import { clamp, type Size } from '../../../diagram/geometry.ts';
 import { cheapest } from '../../../diagram/wiring.ts';
 import type { ClusterPose, MachineView } from '../cluster-pose.ts';
-import { bold, INK, type Scale, SMALL, word } from '../shapes/basics.ts';
+import { bold, clipped, icon, INK, QUIET, type Scale, SMALL, surface, tint, word } from '../shapes/basics.ts';
 import { NODE_CARD_MIN, nodeCard } from '../shapes/node-card.ts';
 
 const CELL_ASPECT = 2.6;
 const CARD_HEIGHT_MAX = 240;
+const ZONE_TITLE_HEIGHT = 19;
+const ZONED_HEIGHT_MIN = 110;
 const SUBJECT_WEIGHT = 1.6;
 /** In a grid, up to this many subjects get a row of their own. */
 const RAISED = { countMax: 2, height: 140 } as const;
@@ -74,6 +76,36 @@ function columnBox(nodes: readonly MachineView[], { width, height }: Size, scale
   return column({ gap }, ...nodes.map((node) => cards.get(node)));
 }
 
+const withoutZoneLabel = ({ capacity, ...node }: MachineView): MachineView => ({
+  ...node,
+  capacity: capacity && {
+    ...capacity,
+    marks: capacity.marks.filter(({ text }) => text !== `zone=${capacity.zone}`),
+  },
+});
+
+/** Neighbours in one zone share a band with its name. Undefined if the cards cannot spare the height. */
+function zonesBox(nodes: readonly MachineView[], area: Size, scale: Scale, zoom: number): Box | undefined {
+  const zones = nodes.map(({ capacity }) => capacity?.zone);
+  const starts = zones.flatMap((zone, i) => (i === 0 || zone !== zones[i - 1] ? [i] : []));
+  const height = area.height - starts.length * ZONE_TITLE_HEIGHT;
+  if (zones.every((zone) => zone === undefined) || height / nodes.length < ZONED_HEIGHT_MIN) return undefined;
+  const { children, gap } = columnBox(nodes.map(withoutZoneLabel), { ...area, height }, scale, zoom);
+  const band = (start: number, i: number) => {
+    const zone = zones[start];
+    return column(
+      zone === undefined ? {} : { id: `zone:${start}`, paint: surface(tint(QUIET, 0.16), { radius: 13 }) },
+      row(
+        { height: ZONE_TITLE_HEIGHT, padding: [0, 14], gap: 4 },
+        zone !== undefined && icon('zone', SMALL.label, INK),
+        zone !== undefined && clipped(zone, SMALL.label, area.width - 45, INK, true),
+      ),
+      column({ gap }, ...children.slice(start, starts[i + 1])),
+    );
+  };
+  return column({ gap }, ...starts.map(band));
+}
+
 function gridOf(
   { nodes, summary }: ClusterPose,
   { width, height: all }: Size,
@@ -92,7 +124,11 @@ function gridOf(
   const height = all - (counts ? counts.height + 6 : 0);
   const own = { id: 'nodes', gap: 6, width, justify: 'centre' } as const;
   if (columnCountOf(nodes.length, { width, height }) === 1)
-    return column(own, counts, columnBox(nodes, { width, height }, scale, zoom));
+    return column(
+      own,
+      counts,
+      zonesBox(nodes, { width, height }, scale, zoom) ?? columnBox(nodes, { width, height }, scale, zoom),
+    );
   const subjects = nodes.filter(({ emphasis }) => emphasis === 'subject');
   const raised = subjects.length > RAISED.countMax ? [] : subjects;
   const cards = raised.map((node) =>

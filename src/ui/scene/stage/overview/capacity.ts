@@ -3,6 +3,7 @@ import { milliValueOf } from '../../../../kube/notation/quantity.ts';
 import { isPodTerminal } from '../../../../kube/pods/pod-status.ts';
 import type { Node } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { ZONE } from '../../../../scheduling/framework/node-info.ts';
 import { milliCpuToCores } from '../../../narration/decision/captions.ts';
 import type { Capacity, MachineView } from '../cluster-pose.ts';
 import { barrierOf, marksOf } from '../views/marks.ts';
@@ -45,6 +46,8 @@ export function withCapacity(
       free: t('scene.cpusFree', { cpu: milliCpuToCores(Math.max(0, allocatable - requested)) }),
       notes: view.notes.filter((note) => !barriers.some(({ text }) => text === note.text)),
       noRequest: t('scene.withoutRequest'),
+      smallRequest: t('scene.smallRequest'),
+      zone: node.metadata.labels?.[ZONE],
       marks: marksOf(node, t),
       barrier: barrierOf(node),
     };

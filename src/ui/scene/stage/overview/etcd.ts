@@ -143,7 +143,9 @@ function contentsOf(moment: Moment, apps: readonly AppView[]): Pick<EtcdView, 'r
   // The shelf says more about a command that wrote many apps than one of their trees would.
   const isAboutApps =
     isShelved && !moment.focus && records.filter(({ children }) => children.length > 0).length > 2;
-  return { isShelved, records: isAboutApps ? [] : records };
+  // The nodes show their own labels, taints and cordons.
+  const isAboutNodes = isShelved && !moment.focus && records.every(({ kind }) => kind === 'Node');
+  return { isShelved, records: isAboutApps || isAboutNodes ? [] : records };
 }
 
 const appsIn = memoizeByIdentity((cluster: Snapshot) => appsOf(cluster));

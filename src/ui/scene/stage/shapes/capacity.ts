@@ -88,11 +88,19 @@ function trayBox(
 }
 
 /** Pods that take no visible room in the track, and volumes. */
-function smallPodsBox(node: MachineView, { noRequest }: Capacity, room: Size, scale: Scale): Box {
+function smallPodsBox(
+  node: MachineView,
+  { noRequest, smallRequest }: Capacity,
+  room: Size,
+  scale: Scale,
+): Box {
   const tray = podTray(node, room, scale);
-  const label = word(noRequest, SMALL.label, 'var(--t2)');
-  const isExplained =
-    node.pods.length > 0 && node.pods.every(({ milliCpu, state }) => !milliCpu && state === 'ready');
+  const label = word(
+    node.pods.some(({ milliCpu }) => milliCpu) ? smallRequest : noRequest,
+    SMALL.label,
+    'var(--t2)',
+  );
+  const isExplained = node.pods.length > 0 && node.pods.every(({ state }) => state === 'ready');
   return row({ gap: 6 }, isExplained && tray.width + label.width + 6 <= room.width && label, tray);
 }
 

@@ -1,8 +1,9 @@
 /** The clients and the components as cards of a given width. */
 
-import { type Box, column, row, text } from '../../../diagram/box.ts';
+import { groupBy } from '../../../../base/collections/group-by.ts';
+import { type Box, column, firstFitting, row, text, wrapped } from '../../../diagram/box.ts';
 import type { Target } from '../../../diagram/frame.ts';
-import { LINE_HEIGHT_IN_EM, measureText } from '../../../diagram/measure-text.ts';
+import { elide, LINE_HEIGHT_IN_EM, measureText } from '../../../diagram/measure-text.ts';
 import { MOVED_AT } from '../../../diagram/tween.ts';
 import { KUBECTL } from '../../cluster/model/topology.ts';
 import {
@@ -17,6 +18,7 @@ import { gateBox } from './apiserver.ts';
 import {
   centred,
   clipped,
+  code,
   failureMark,
   icon,
   INK,
@@ -46,6 +48,7 @@ import { recordBox, sheetSurface } from './record.ts';
 /** Wires cross kube-apiserver this far from its sides, so its text keeps clear of them. */
 export const RAIL_INSET = { left: 12, right: 22 } as const;
 const COMMAND_LINES = 4;
+const QUEUE_HEIGHT = 53;
 
 export const clientId = (card: string): string => (card === KUBECTL ? 'client' : `client:${card}`);
 
@@ -210,19 +213,54 @@ function waitingBox(pod: NamedPod, queue: readonly NamedPod[], scale: Scale, wid
   );
 }
 
+/** One copy for each app, as far as they fit in the height of a single one. The last also leads to the rest. */
+function waitingAppsBox(apps: readonly (readonly NamedPod[])[], width: number): Box {
+  const chip = (pods: readonly NamedPod[], more: number, size: number) => {
+    const [pod] = pods as [NamedPod];
+    return row(
+      {
+        id: `queued:${pod.key}`,
+        gap: 3,
+        padding: [0, 5],
+        height: 25,
+        paint: { ...sheetSurface(pod.colour), isDashed: true },
+        target: { kind: 'pod', id: pod.key, label: pod.label, keys: pods.flatMap(({ keys }) => keys) },
+      },
+      code(elide(pod.app, 9), size, inkOf(pod.colour)),
+      pods.length > more + 1 && word(`×${pods.length - more}`, SMALL.label, INK),
+    );
+  };
+  const hint = podNote(apps[0]?.[0] as NamedPod, 16, width, inkOf(TONES.warning));
+  const forms = [
+    ...(apps.length <= 3 ? [18, 15, SMALL.label].map((size) => [apps.length, hint, size] as const) : []),
+    ...[6, 5, 4, 3, 2, 1].map((count) => [Math.min(count, apps.length), undefined, SMALL.label] as const),
+  ] as const;
+  return firstFitting(forms, { width, height: QUEUE_HEIGHT }, ([count, note, size]) => {
+    const rest = apps.slice(count).flat();
+    const chips = apps
+      .slice(0, count)
+      .map((pods, i) => (i < count - 1 ? chip(pods, 0, size) : chip([...pods, ...rest], rest.length, size)));
+    const more = rest.length > 0 ? [row({}, word(`+${rest.length}`, SMALL.label, INK))] : [];
+    return column({ gap: 3, height: QUEUE_HEIGHT }, wrapped(width, 3, [...chips, ...more]), note);
+  });
+}
+
 export function schedulerCard(view: SchedulerView, style: CardStyle & { readonly hasSlot?: boolean }): Box {
   const { queue, emptyText } = view;
   const { scale, isLow, hasSlot } = style;
   const width = innerWidthOf(style);
+  const apps = hasSlot ? [...groupBy(queue, ({ app, colour }) => app + colour).values()] : [];
   return column(
     cardOptions('scheduler', view, style),
     cardHeader(view, scale, width),
     replicasBox(view, scale, width),
-    queue[0]
-      ? waitingBox(hasSlot ? { ...queue[0], role: 'subject' } : queue[0], queue, scale, width)
-      : !isLow &&
+    apps.length > 1
+      ? waitingAppsBox(apps, width)
+      : queue[0]
+        ? waitingBox(hasSlot ? { ...queue[0], role: 'subject' } : queue[0], queue, scale, width)
+        : !isLow &&
           centred(
-            { grow: 1, height: hasSlot ? 53 : 0, paint: TRAY_SURFACE },
+            { grow: 1, height: hasSlot ? QUEUE_HEIGHT : 0, paint: TRAY_SURFACE },
             clipped(emptyText, scale.label, width, 'var(--t2)'),
           ),
     hasSlot && !isLow && width > 130 && row({ id: SLOTS.scheduler, height: 58 }),
