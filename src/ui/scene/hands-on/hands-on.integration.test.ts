@@ -183,7 +183,7 @@ test('the scene names the zones, and every app that waits', () => {
   run(
     commandGesture(`kubectl label node node-1 node-2 ${ZONE}=east; kubectl label node node-3 ${ZONE}=west`),
   );
-  for (const name of ['web', 'db', 'mail']) submit(name, { milliCpu: 5000 });
+  for (const name of ['web', 'db', 'api']) submit(name, { milliCpu: 5000 });
   const topology = topologyOf(roster, []);
   const pose = clusterReader(trace, topology, t)(trace.frontierUs, { ...DEFAULT_VIEWING, controls: 'slots' });
   const drawn = drawCluster(pose, topology, { width: 1280, height: 470 });

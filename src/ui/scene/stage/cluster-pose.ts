@@ -131,6 +131,7 @@ export interface Capacity {
   readonly free: string;
   readonly noRequest: string;
   readonly smallRequest: string;
+  readonly taint: string;
   readonly zone: string | undefined;
   /** Those of the node's notes that are not marks. */
   readonly notes: readonly Note[];

@@ -40,7 +40,7 @@ export interface BindingView {
   readonly tone: Tone;
   readonly binding: RecordView;
   readonly stored: RecordView;
-  readonly words: Readonly<Record<'store' | 'watch' | 'scheduler', string>>;
+  readonly words: Readonly<Record<'store' | 'watch' | 'scheduler' | 'answer', string>>;
 }
 
 const WIDTHS = { client: 160, gap: 84, plane: 250, gutter: 104 } as const;
@@ -84,6 +84,7 @@ export function bindingViewOf(pod: Pod, name: string, colour: string, t: Transla
       store: t('hands.path.store'),
       watch: t('hands.path.watch'),
       scheduler: t('hands.path.scheduler'),
+      answer: `kubelet: ${t(`hands.path.${admissionOf(pod)}`)}`,
     },
   };
 }
@@ -129,7 +130,7 @@ export function withBindingPath(frame: Frame, view: BindingView): Frame {
   const rectOf = (id: string) => [...placed, ...frame.items].find((item) => item.id === id)?.rect as Rect;
   const [client, server, card] = [rectOf('client'), rectOf('apiserver'), rectOf(nodeId(node))];
   const hub = point(rightOf(server) - 50, centreOf(rectOf('gates')).y);
-  const [turnX, kubelet] = [PATH_WIDTH - 46, point(card.x - 7, bottomOf(card) - 22)];
+  const [turnX, kubelet] = [PATH_WIDTH - 46, point(card.x - 7, bottomOf(card) - 20)];
   const wire = (id: string, points: readonly Point[]): Wire => ({
     id,
     points,
@@ -139,6 +140,7 @@ export function withBindingPath(frame: Frame, view: BindingView): Frame {
   });
   const label = (id: string, index: number, verb: string, at: Point) =>
     placeAt({ ...trailLabel(index, verb, stored.colour, MEDIUM), id }, at);
+  const answer = { ...trailLabel(3, words.answer, TONES[tone], MEDIUM), id: 'answer' };
   const badge = centred(
     {
       id: 'kubelet',
@@ -172,6 +174,7 @@ export function withBindingPath(frame: Frame, view: BindingView): Frame {
       ...label('store', 1, words.store, point(hub.x - 52, server.y - 28)),
       ...label('watched', 2, words.watch, point(rightOf(server) + 8, hub.y + (kubelet.y > hub.y ? -26 : 26))),
       ...placeAt(badge, kubelet),
+      ...placeAt(answer, point(kubelet.x + KUBELET_SIZE / 2 + 2 + answer.width / 2, kubelet.y)),
     ],
   };
 }

@@ -74,7 +74,7 @@ function domainBox(
           },
         }),
       };
-  const mark = verdicts.find((one) => one.mark)?.mark;
+  const { mark, detail = '' } = verdicts.find((one) => one.mark) ?? {};
   const colour = isChosen ? TONES.good : barrier && isCounted ? TONES.warning : QUIET;
   return column(
     {
@@ -89,7 +89,7 @@ function domainBox(
       }),
     },
     centred(
-      { height: HEAD_HEIGHT },
+      { height: HEAD_HEIGHT, opacity: 1 },
       clipped(name, 19, inner, INK, true),
       clipped(countText, 15, inner, inkOf(colour), true),
     ),
@@ -102,7 +102,12 @@ function domainBox(
     centred(
       { height: FOOT_HEIGHT, gap: 3 },
       nodes !== '' && row({ gap: 6 }, icon('node', 16, INK), clipped(nodes, 15, inner - 22, INK, true)),
-      mark && markBox({ ...mark, state: mark.kind === 'taint' ? 'set' : 'missing' }, MEDIUM.label, inner),
+      mark &&
+        markBox(
+          { ...mark, text: detail, state: mark.kind === 'taint' ? 'set' : 'missing' },
+          MEDIUM.label,
+          inner,
+        ),
     ),
   );
 }

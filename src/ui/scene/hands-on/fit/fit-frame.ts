@@ -100,7 +100,11 @@ function cardBox({ name, track, gauge: other, free, marks, ticket, outline }: Fi
   const isLow = card.height < 96;
   const labels = marks.filter(({ kind }) => isLow || kind === 'label');
   const hasAmount = width - title.width - amount.width > (labels.length > 0 ? 120 : 24);
-  const gauge = other ? gaugeBox(other, pose, width * (width > 360 ? 0.3 : 0.24)) : row({});
+  // The kubelet's answer to a Binding takes its place.
+  const gauge =
+    other && pose.binding?.node !== name
+      ? gaugeBox(other, pose, width * (width > 360 ? 0.3 : 0.24))
+      : row({});
   const height = clamp(card.height - (isLow ? 44 : 80), 30, 60);
   return row(
     {
@@ -308,12 +312,14 @@ function rowItems(pose: FitPose, { width, height }: Size, left: number, above?: 
   const { rows } = pose;
   const hasVerdicts = rows.some(({ verdicts }) => verdicts.length > 0);
   const isBeside = width >= BESIDE_FROM_WIDTH && hasVerdicts;
-  const cardWidth = isBeside ? width * (rows.some(({ group }) => group) ? 0.46 : 0.55) : width * 0.82;
+  const cardWidth = isBeside ? width * (rows.some(({ group }) => group) ? 0.46 : 0.52) : width * 0.82;
   const reach = Math.max(
     0,
     ...rows.map(({ track, overflow }) => (track.barrier ? track.request + 0.04 : overflow)),
   );
-  const lane = isBeside ? clamp(reach * cardWidth, 24, width * 0.14) : width * 0.18 - 6;
+  const lane = isBeside
+    ? clamp(reach * cardWidth, 24, width * (width > 680 && !rows.some(({ group }) => group) ? 0.2 : 0.14))
+    : width * 0.18 - 6;
   const card = {
     width: cardWidth,
     height: clamp((height + 4) / rows.length - 8, 64, hasVerdicts && !isBeside ? 100 : ROW_HEIGHT_MAX),

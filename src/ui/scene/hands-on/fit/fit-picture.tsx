@@ -17,7 +17,7 @@ import css from './fit.module.css';
 
 const GLIDE_IN_MS = 260;
 /** Free at the frame's right, for a line to what is beside the picture. */
-export const LINK_LANE = 14;
+export const LINK_LANE = 20;
 /** On a larger screen, such as a projector's, the whole sheet is enlarged. */
 const zoomFor = ({ width, height }: DOMRectReadOnly): number =>
   Math.max(1, Math.min(width / 1366, height / 620));

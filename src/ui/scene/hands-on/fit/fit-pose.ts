@@ -159,7 +159,7 @@ function verdictsOf(fit: NodeFit, context: Context): readonly Verdict[] {
   if (fit.obstacles.length > 0) return fit.obstacles.map((obstacle) => verdictOf(obstacle, explanation, t));
   if (context.isClaimInTheWay) return [{ text: t('hands.claim.onlyObstacle'), tone: 'plain', detail: '' }];
   const score =
-    fit.score === null || hidesChoice || !context.hasChoice
+    fit.score === null || hidesChoice || context.isRemedy || !context.hasChoice
       ? ''
       : t(isChosen(fit, context) ? 'hands.score.best' : 'hands.score', { n: fit.score });
   return [
@@ -339,7 +339,7 @@ function rowsOf(context: Context): readonly FitRow[] {
     }));
   const groups = groupBy(nodes.toSorted(byPromise(context)), (fit) =>
     verdictsOf(fit, context)
-      .map(({ text, mark }) => text + (mark?.text ?? ''))
+      .map(({ text, mark, detail }) => text + (mark ? detail : ''))
       .join(),
   );
   const rankOf = (same: readonly NodeFit[]) => (same[0]?.obstacles.length === 0 ? nodes.length : same.length);

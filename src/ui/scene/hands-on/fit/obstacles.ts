@@ -94,6 +94,8 @@ export function verdictOf(obstacle: Obstacle, explanation: Explanation, t: Trans
     detail,
     tone: 'bad',
     ...(obstacle.kind === 'volume' && { icon: 'volume' }),
-    ...(kind && { mark: { kind, text: detail, state: 'missing' } }),
+    ...(kind && {
+      mark: { kind, text: kind === 'taint' ? t('hands.noToleration') : detail, state: 'missing' },
+    }),
   };
 }

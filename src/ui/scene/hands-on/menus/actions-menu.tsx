@@ -2,20 +2,23 @@
 import { ChevronDown, Info } from 'lucide-react';
 import { Popover as Radix } from 'radix-ui';
 import { type KeyboardEvent, useState } from 'react';
+import type { KubeObject } from '../../../../kube/json/value.ts';
 import type { ActionOutcome } from '../../../../protocol/preview.ts';
 import { Button } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
 import { focusItself } from '../../../kit/popover.tsx';
 import { closeCard } from '../../../session/close-card.ts';
-import { useSession } from '../../../session/hooks.ts';
+import { useSession, useThrottledAtPlayhead } from '../../../session/hooks.ts';
 import { ARROW_KEY_DIRECTIONS } from '../../cluster/input/keyboard.ts';
 import { outcomeNote } from '../preview/outcome.ts';
 import { useOutcome } from '../preview/use-outcome.ts';
 import '../texts.ts';
 import { AppActions } from './app-actions.tsx';
+import { workloadKeyOf } from './app-gestures.ts';
 import { PlainItem, type ActionsProps } from './items.tsx';
 import css from './menus.module.css';
 import { NodeActions } from './node-actions.tsx';
+import { revisionsAt, stalledRolloutNote } from './revisions.ts';
 
 function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   const step = ARROW_KEY_DIRECTIONS[event.key]?.y;
@@ -35,7 +38,13 @@ function Content({
 }: ActionsProps & Radix.PopoverContentProps & { readonly outcome: ActionOutcome | null }) {
   const t = useText();
   const Actions = subject.startsWith('nodes/') ? NodeActions : AppActions;
-  const note = outcome && outcomeNote(outcome, t);
+  const stalled = useThrottledAtPlayhead((trace, us) => {
+    const workload = trace.objectAt(workloadKeyOf(trace, us, subject), us)?.object as KubeObject | undefined;
+    return workload?.kind === 'Deployment'
+      ? stalledRolloutNote(revisionsAt(trace, us, workload), t)
+      : undefined;
+  });
+  const note = outcome ? outcomeNote(outcome, t) : stalled;
   return (
     <Radix.Portal>
       {/* As a group, it leaves the page's shortcuts for the selection working. */}

@@ -8,7 +8,7 @@ import type { Pod } from '../../../../kube/types/pod.ts';
 import { type Box, column, row } from '../../../diagram/box.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
-import type { PodState } from '../../stage/pose.ts';
+import type { Note, PodState } from '../../stage/pose.ts';
 import { centred, clipped, icon, MEDIUM, TONES } from '../../stage/shapes/basics.ts';
 import { blockLook } from '../../stage/shapes/pod.ts';
 import { podStateOf } from '../../stage/views/nodes.ts';
@@ -19,7 +19,7 @@ export interface Revision {
   readonly states: readonly PodState[];
 }
 
-const SIZE = { width: 180, height: 38 } as const;
+const SIZE = { width: 180, height: 44 } as const;
 const CELL = { width: 26, height: 18, gap: 4 } as const;
 const CELLS_MAX = 24;
 
@@ -37,6 +37,15 @@ export function revisionsAt(trace: TraceWindow, us: number, { metadata }: KubeOb
   return [...groupBy(pods, (pod) => numbers.get(controllerOf(pod)?.uid))]
     .flatMap(([number, own]) => (number === undefined ? [] : { number, states: own.map(podStateOf) }))
     .sort((a, b) => a.number - b.number);
+}
+
+/** Set while a rollout's new Pods fail and an older revision still has ready ones. */
+export function stalledRolloutNote(revisions: readonly Revision[], t: Translate): Note | undefined {
+  const newest = revisions.at(-1);
+  const old = revisions.slice(0, -1).findLast(({ states }) => states.includes('ready'));
+  return newest?.states.includes('failing') && old
+    ? { text: t('hands.rollout.failing', { n: newest.number, old: old.number }), tone: 'warning' }
+    : undefined;
 }
 
 /** `change` replicas would be added to the newest revision, or taken from it. */

@@ -63,17 +63,11 @@ function evidenceBox(
 }
 
 /** From the node under the Pod to the list of its filters. */
-export function filtersWire({ size, items }: Frame, node: string | undefined): Wire | undefined {
+export function filtersWires({ size, items }: Frame, node: string | undefined): readonly Wire[] {
   const card = items.find(({ id }) => id === nodeId(node ?? ''))?.rect;
-  if (card === undefined) return undefined;
-  const y = card.y + 22;
-  return {
-    id: 'filters',
-    points: [point(rightOf(card), y), point(size.width + LINK_LANE, y)],
-    colour: INK,
-    width: 2.5,
-    hasArrow: true,
-  };
+  if (card === undefined) return [];
+  const points = [point(rightOf(card), card.y + 22), point(size.width + LINK_LANE, card.y + 22)];
+  return [{ id: 'filters', points, colour: INK, width: 2.5, hasArrow: true }];
 }
 
 export function FilterList({
@@ -114,7 +108,7 @@ export function FilterList({
                 <CircleX size={18} aria-hidden /> {text}
               </b>
               <code>{obstacle.plugin}</code>
-              {!mark && <p>{detail}</p>}
+              {mark?.kind !== 'label' && <p>{detail}</p>}
             </div>
             {evidence && <BoxView box={evidence} />}
           </div>

@@ -22,12 +22,12 @@ import { choiceHeadline, pendingHeadline, remedyHeadline } from '../fit/headline
 import { measureOf } from '../fit/measure.ts';
 import { podNameOf } from '../fit/obstacles.ts';
 import { isWaiting } from '../menus/open-menu.ts';
-import { BindingResult, FilterList, bindingGesture, filtersWire } from './binding.tsx';
+import { BindingResult, FilterList, bindingGesture, filtersWires } from './binding.tsx';
 import { DropTargets } from './drop-targets.tsx';
 import { Navigation } from './navigation.tsx';
 import css from './pending.module.css';
 import { PodCard, type Placing } from './pod-card.tsx';
-import { Remedies, remedyGesture, remedyWire, slotsOf } from './remedies.tsx';
+import { Remedies, remedyGesture, remedyWires, slotsOf } from './remedies.tsx';
 import { isByHand, useWaitingPod, type WaitingPod } from './use-waiting-pod.ts';
 
 export interface PendingViewProps {
@@ -106,7 +106,7 @@ function Nodes({ waiting, phase, remedy, options, placing }: NodesProps) {
     claim: phase === 'pending' ? blockingClaimOf(explanation)?.claim : undefined,
   });
   const isGrouped = explanation.nodes.length > ROWS_MAX;
-  const slot = remedy && slotsOf(waiting.remedies ?? [], explanation).get(remedy);
+  const slots = slotsOf(waiting.remedies ?? [], explanation);
   return (
     <div className={css.nodes}>
       <div className={css.heading}>
@@ -135,14 +135,20 @@ function Nodes({ waiting, phase, remedy, options, placing }: NodesProps) {
       </div>
       <FitPicture pose={pose}>
         {(frame) => {
-          const wire = remedy
-            ? remedyWire(frame, slot ?? 0, remedy)
-            : filtersWire(frame, isGrouped ? undefined : placing.pointed);
+          const wires =
+            phase === 'pending'
+              ? [...slots].flatMap(([one, slot]) =>
+                  // A group's row is one of many nodes.
+                  one === remedy || !(remedy || isGrouped)
+                    ? remedyWires(frame, slot, one, one === remedy)
+                    : [],
+                )
+              : filtersWires(frame, isGrouped ? undefined : placing.pointed);
           return (
             <>
-              {wire && (
+              {wires.length > 0 && (
                 <svg {...frame.size} className={css.arrow} aria-hidden>
-                  <FrameView frame={{ wires: [wire] }} />
+                  <FrameView frame={{ wires }} />
                 </svg>
               )}
               {phase === 'placing' && <DropTargets frame={frame} rows={pose.rows} placing={placing} />}

@@ -13,7 +13,7 @@ import type { Gesture } from '../../../session/state.ts';
 import { CodeText } from '../../../widgets/diagnosis/code-text.tsx';
 import { openDiagnosis } from '../../../widgets/diagnosis/open-diagnosis.ts';
 import { useDiagnosisOf } from '../../../widgets/diagnosis/use-diagnosis.ts';
-import { MEDIUM, SMALL, TONES } from '../../stage/shapes/basics.ts';
+import { MEDIUM, QUIET, SMALL, TONES } from '../../stage/shapes/basics.ts';
 import { markBox } from '../../stage/shapes/marks.ts';
 import { trackBox } from '../../stage/shapes/track.ts';
 import { BoxView } from '../controls/box-view.tsx';
@@ -65,22 +65,37 @@ export function slotsOf(remedies: readonly Remedy[], explanation: Explanation): 
   );
 }
 
-/** From the middle of a slot to the verdict of its remedy's destination. */
-export function remedyWire({ size, items }: Frame, slot: number, { after }: Remedy): Wire | undefined {
-  const verdict = items.find(({ id }) => after.best.some((node) => id === verdictsId(node)))?.rect;
-  if (verdict === undefined || size.width - rightOf(verdict) < 30) return undefined;
-  const end = point(rightOf(verdict) + 12, centreOf(verdict).y);
+/** From the middle of a slot to its remedy's destination. Pointed at, it goes on to that node's verdict. */
+export function remedyWires(
+  { size, items }: Frame,
+  slot: number,
+  { id, after }: Remedy,
+  isPointed: boolean,
+): readonly Wire[] {
+  const verdict = items.find((item) => after.best.some((node) => item.id === verdictsId(node)))?.rect;
+  if (verdict === undefined) return [];
+  const hasArrow = isPointed && size.width - rightOf(verdict) >= 30;
+  const end = point(hasArrow ? rightOf(verdict) + 12 : size.width, centreOf(verdict).y);
   const y =
     Math.floor((end.y / size.height) * SLOT_COUNT) === slot
       ? end.y
       : ((slot + 0.5) / SLOT_COUNT) * size.height;
   const points = [
     point(size.width + LINK_LANE, y),
-    point(size.width + 4, y),
-    point(size.width + 4, end.y),
+    point(size.width + 7, y),
+    point(size.width + 7, end.y),
     end,
   ];
-  return { id: 'remedy', points, colour: TONES.good, width: 2.5, hasArrow: true };
+  return [
+    {
+      id,
+      points,
+      colour: isPointed ? TONES.good : QUIET,
+      width: isPointed ? 2.5 : 1.5,
+      hasArrow,
+      ...(!hasArrow && { junction: end }),
+    },
+  ];
 }
 
 /** The diagnosis follows what the scheduler's filters cannot, such as a claim to its StorageClass. */
@@ -107,8 +122,14 @@ function NoRemedy({ pod }: { readonly pod: string }) {
   );
 }
 
-function destinationBox({ after }: Remedy, spread: SpreadCounts | undefined, options: FitOptions): Box {
+function destinationBox(
+  { after, changes }: Remedy,
+  spread: SpreadCounts | undefined,
+  options: FitOptions,
+): Box {
   if (spread) return smallDomainsBox(spread, after, options.colour, PICTURE);
+  const claim = changes.some(({ kind }) => kind === 'create-claim') && options.claim;
+  if (claim) return row({}, markBox({ kind: 'volume', text: claim, state: 'preview' }, 18, PICTURE.width));
   const shown = fitPoseOf(after, options).rows.find(({ name }) => after.best.includes(name));
   const ticket = shown?.ticket && markBox(shown.ticket, SMALL.label, 70);
   return row(
@@ -162,7 +183,12 @@ export function Remedies({ remedies, explanation, options, onPoint, onApply }: R
                   <CodeText text={sideEffect} />
                 </p>
               </div>
-              <BoxView box={destinationBox(remedy, spread, options)} />
+              <BoxView
+                box={destinationBox(remedy, spread, {
+                  ...options,
+                  claim: blockingClaimOf(explanation)?.claim,
+                })}
+              />
               <footer>
                 <CircleCheck size={18} aria-hidden />
                 {after.best.length > 1

@@ -47,6 +47,7 @@ export function withCapacity(
       notes: view.notes.filter((note) => !barriers.some(({ text }) => text === note.text)),
       noRequest: t('scene.withoutRequest'),
       smallRequest: t('scene.smallRequest'),
+      taint: t('scene.taintWord'),
       zone: node.metadata.labels?.[ZONE],
       marks: marksOf(node, t),
       barrier: barrierOf(node),

@@ -55,7 +55,7 @@ function failureOf(pods: readonly NamedPod[]): Note | undefined {
 
 function footerBox(
   pods: readonly NamedPod[],
-  { marks, remark = failureOf(pods) }: Capacity,
+  { marks, taint, remark = failureOf(pods) }: Capacity,
   width: number,
 ): Box {
   const barriers = marksBox(
@@ -63,7 +63,13 @@ function footerBox(
     MEDIUM.label,
     width,
   );
-  if (!remark) return barriers;
+  const kind =
+    marks.find((mark) => mark.kind !== 'label')?.kind === 'taint' &&
+    word(taint, MEDIUM.label, inkOf(TONES.warning));
+  if (!remark)
+    return kind && kind.width + barriers.width + 70 <= width && pods.every(({ milliCpu }) => milliCpu)
+      ? row({ gap: 6 }, kind, barriers)
+      : barriers;
   // A remark passes, and the fence or the rope stays in sight meanwhile.
   const note = clipped(remark.text, MEDIUM.label, width, inkOf(TONES[remark.tone]), true);
   if (note.width + 8 + barriers.width <= width) return row({ gap: 8 }, note, barriers);

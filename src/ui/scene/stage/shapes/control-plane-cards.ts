@@ -222,7 +222,7 @@ function waitingAppsBox(apps: readonly (readonly NamedPod[])[], width: number): 
         id: `queued:${pod.key}`,
         gap: 3,
         padding: [0, 5],
-        height: 25,
+        height: 24,
         paint: { ...sheetSurface(pod.colour), isDashed: true },
         target: { kind: 'pod', id: pod.key, label: pod.label, keys: pods.flatMap(({ keys }) => keys) },
       },
@@ -230,18 +230,21 @@ function waitingAppsBox(apps: readonly (readonly NamedPod[])[], width: number): 
       pods.length > more + 1 && word(`×${pods.length - more}`, SMALL.label, INK),
     );
   };
-  const hint = podNote(apps[0]?.[0] as NamedPod, 16, width, inkOf(TONES.warning));
   const forms = [
-    ...(apps.length <= 3 ? [18, 15, SMALL.label].map((size) => [apps.length, hint, size] as const) : []),
-    ...[6, 5, 4, 3, 2, 1].map((count) => [Math.min(count, apps.length), undefined, SMALL.label] as const),
-  ] as const;
-  return firstFitting(forms, { width, height: QUEUE_HEIGHT }, ([count, note, size]) => {
-    const rest = apps.slice(count).flat();
-    const chips = apps
-      .slice(0, count)
-      .map((pods, i) => (i < count - 1 ? chip(pods, 0, size) : chip([...pods, ...rest], rest.length, size)));
-    const more = rest.length > 0 ? [row({}, word(`+${rest.length}`, SMALL.label, INK))] : [];
-    return column({ gap: 3, height: QUEUE_HEIGHT }, wrapped(width, 3, [...chips, ...more]), note);
+    ...(apps.length <= 2 ? [18, 15] : []).map((size) => [2, size] as const),
+    ...[3, 2, 1].map((count) => [count, SMALL.label] as const),
+  ];
+  return firstFitting(forms, { width, height: QUEUE_HEIGHT }, ([count, size]) => {
+    const [shown, rest] = [apps.slice(0, count), apps.slice(count).flat()];
+    const chips = shown.map((pods, i) =>
+      i < shown.length - 1 ? chip(pods, 0, size) : chip([...pods, ...rest], rest.length, size),
+    );
+    const hint = row(
+      { gap: 5 },
+      rest.length > 0 && word(`+${rest.length}`, SMALL.label, INK),
+      podNote(apps[0]?.[0] as NamedPod, Math.min(size, 16), width - 30, inkOf(TONES.warning)),
+    );
+    return column({ height: QUEUE_HEIGHT }, wrapped(width, 5, [...chips, hint]));
   });
 }
 
