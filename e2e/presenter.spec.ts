@@ -104,3 +104,8 @@ test('a teacher tries something in the middle of a lesson, and returns to the sa
   await page.evaluate((branch) => window.__orrery.switchBranch(branch), before.branch);
   await expect.poll(place).toEqual(before);
 });
+
+test('the step number on screen opens that step', async ({ page }) => {
+  await page.goto('/#how-the-scheduler-chooses:5');
+  await expect(page.getByText(/^Step 5 of/)).toBeVisible({ timeout: 30_000 });
+});

@@ -26,8 +26,8 @@ export function listenForDroppedFiles(session: Session): void {
   );
 }
 
-/** `#first-pod@5`, a lesson's step, or the letters of what was done. */
-const SHORT = /^#(?:[^=&]+@\d+|[\dA-Z]{4}(?:-[\dA-Z]{1,4}){2,})$/;
+/** `#first-pod:5` or `#first-pod@5`, a lesson's step, or the letters of what was done. */
+const SHORT = /^#(?:[^=&]+[@:]\d+|[\dA-Z]{4}(?:-[\dA-Z]{1,4}){2,})$/;
 
 /** Fragments that other code handles: none, the skip link, the first page, a moment, a playlist, class work and the lesson index. */
 const HANDLED_ELSEWHERE = /^$|^#(?:map$|intro$|v\d+\.|(?:playlist|assignment|hand-in)=|lessons(?:\/|$))/;

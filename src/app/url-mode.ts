@@ -66,7 +66,7 @@ export function searchWithMode(
 const LABS_QUERY = /[?&](?:lab=|mode=labs(?:&|$))/;
 
 /** Links to a moment, a lesson or a playlist, which only Learn and the Playground can show. */
-const OUTSIDE_LABS = /^#(?:v\d+\.|lessons|playlist=|[^=&]+@\d+$)/;
+const OUTSIDE_LABS = /^#(?:v\d+\.|lessons|playlist=|[^=&]+[@:]\d+$)/;
 
 /** Opens the mode and view that the URL names, and from then on updates the URL. */
 export function followUrlMode(session: Session): void {

@@ -3,7 +3,7 @@ import type { Session } from '../../ui/session/session.ts';
 import { fastForwardLesson } from '../../ui/lesson-state/fast-forward.ts';
 import { startLesson } from '../../ui/lesson-state/lesson-lifecycle.ts';
 import { loadAnyLesson, customLessonId } from '../../ui/lesson-state/custom-lessons.ts';
-import { type StepReference, lastStepNumber, stepsUpTo } from './step-reference.ts';
+import { type StepReference, resolveStep } from './step-reference.ts';
 import './texts.ts';
 
 /** Brings a late-comer to the step that the class is at, in a fresh cluster. What came before can be stepped back to; what was done here stays on its own branch. */
@@ -11,8 +11,8 @@ export async function catchUpToStep(session: Session, place: StepReference): Pro
   const lesson = (await loadAnyLesson(place.lesson)) ?? (await loadAnyLesson(customLessonId(place.lesson)));
   if (lesson === undefined)
     throw new UnreadableLinkError({ code: 'state.bad.lesson', params: { lesson: place.lesson } });
-  const most = lastStepNumber(lesson.steps);
-  if (place.step < 1 || place.step > most)
+  const { most, count } = resolveStep(lesson, place);
+  if (count === 0)
     throw new UnreadableLinkError({ code: 'state.bad.step', params: { lesson: place.lesson, most } });
   session.set({ overlay: null });
   const banner = {
@@ -22,6 +22,6 @@ export async function catchUpToStep(session: Session, place: StepReference): Pro
   };
   session.say(banner as Parameters<Session['say']>[0]);
   await startLesson(session, lesson.id);
-  await fastForwardLesson(session, lesson, stepsUpTo(lesson, place.step));
+  await fastForwardLesson(session, lesson, count);
   session.unsay('moment');
 }

@@ -3,7 +3,7 @@ import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
 import { followLesson } from '../../lessons/format/follow-lesson.ts';
 import type { Session } from '../../ui/session/session.ts';
 import { loadAnyLesson, customLessons } from '../../ui/lesson-state/custom-lessons.ts';
-import { type StepReference, lastStepNumber } from './step-reference.ts';
+import type { StepReference } from './step-reference.ts';
 
 interface InLesson {
   /** The step that is told at the playhead; null without a lesson. */
@@ -21,12 +21,10 @@ export async function currentLessonPosition(session: Session): Promise<InLesson>
   const lesson = id === null ? undefined : await loadAnyLesson(id);
   if (lesson === undefined) return { place: null, branch: '', page };
   const { moments } = followLesson(lesson, BOOT_UNTIL_US)(session.wholeTrace);
-  const step = lastStepNumber(
-    moments.filter(({ atUs }) => atUs <= session.playhead.us).map((moment) => moment.step),
-  );
+  const step = moments.filter(({ atUs }) => atUs <= session.playhead.us).length;
   const from = customLessons().find(({ card }) => card.id === lesson.id)?.from ?? '';
   return {
-    place: step === 0 ? null : { lesson: lesson.id, step },
+    place: step === 0 ? null : { lesson: lesson.id, step, isPermanent: false },
     branch: lesson.texts[session.state.locale].title,
     // One that came as a file is fetched first, where it lies beside the page.
     page: from === '' ? page : `${page.replace(/\?.*$/s, '')}?lesson=${encodeURIComponent(from)}`,

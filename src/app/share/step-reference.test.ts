@@ -1,7 +1,13 @@
 import { expect, test } from 'vitest';
 import { readLesson } from '../../lessons/format/read-lesson.ts';
 import { stepRangeOf } from '../../ui/lecture/playlist/references.ts';
-import { lastStepNumber, stepsUpTo } from './step-reference.ts';
+import {
+  lastStepNumber,
+  parseStepReference,
+  resolveStep,
+  type StepReference,
+  stepsUpTo,
+} from './step-reference.ts';
 
 const read = (replaces: string) =>
   readLesson({
@@ -23,6 +29,13 @@ test('the numbers and IDs of merged steps lead to the step that replaces them', 
   expect(lastStepNumber(lesson.steps)).toBe(4);
   const item = { from: 'old', to: 'old-inserted' } as Parameters<typeof stepRangeOf>[0];
   expect(stepRangeOf(item, lesson)).toEqual([2, 2]);
+});
+
+test('with a colon, the number is the one on screen', () => {
+  const { lesson } = read('[old, older, oldest]');
+  const countOf = (text: string) => resolveStep(lesson, parseStepReference(text) as StepReference).count;
+  expect(['x:0', 'x:2', 'x：4', 'x:5'].map(countOf)).toEqual([0, 2, 4, 0]);
+  expect(['x@2', 'x@4', 'x@6'].map(countOf)).toEqual([3, 3, 4]);
 });
 
 test('a step cannot replace one that still exists', () => {

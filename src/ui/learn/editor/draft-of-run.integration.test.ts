@@ -89,7 +89,7 @@ test('what was done becomes a lesson that plays to its end, and a state that oth
   const said = { ...draft.texts.en?.said, end };
   const texts = { en: { title: 'Who counts?', line: 'a try', said } };
   expect(importLessonFile(session, 'mine.lesson', writeDraft({ ...draft, texts }))?.id).toBe('~mine');
-  await catchUpToStep(session, { lesson: 'mine', step: steps.length });
+  await catchUpToStep(session, { lesson: 'mine', step: steps.length, isPermanent: true });
   expect(branches(session)).toEqual(['main 3', 'Shared state 3', 'Who counts? 3']);
   expect(session.state.lesson).toBe('~mine');
   await expect(openSharedState(session, 'mine@9')).rejects.toMatchObject({ text: { params: { most: 8 } } });
