@@ -48,6 +48,7 @@ test('a whole demo needs only the mouse', async ({ page }) => {
 
   await button('Broken version').click();
   await expect(podsOf(page, 'api', /ImagePull/)).toBeVisible();
+  await expect(page.getByText('Revision 2 is failing. Revision 1 still serves.')).toBeVisible();
   await button('Roll back').click();
   await expect(page.locator('[data-pod^="api"]')).toHaveCount(2);
 

@@ -120,6 +120,21 @@ export const HANDS_ON_STATES: Readonly<Record<string, (page: Page) => Promise<vo
     await buttonNamed(page, /^(Terminal|终端)$/).click();
     await run(page, 'kubectl get deployments');
   },
+  async 'hands-on-crash-loop'(page) {
+    await openMarkedCluster(page);
+    const line = "kubectl run app --image=busybox:1.36 -- sh -c 'sleep 6; exit 1'";
+    await performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 170_000_000);
+    await page.locator('[data-pod="app"]').getByRole('button').first().click();
+  },
+  async 'hands-on-lost-node'(page) {
+    await openMarkedCluster(page);
+    await performAndAdvance(
+      page,
+      { kind: 'fault', fault: { kind: 'power-off', machine: 'node-2' } },
+      200_000_000,
+    );
+    await page.locator('[data-focus="nodes/node-2"]').click({ position: { x: 60, y: 14 } });
+  },
   'hands-on-queue': (page) => openMarkedCluster(page, [...ZONES, 'kubectl apply -f pods.yaml']),
   'hands-on-pending': (page) => openPending(page, 'web'),
   'hands-on-remedy': (page) => pointAtRemedy(page, 'web', /Tolerate|容忍/),

@@ -70,7 +70,7 @@ const isAboutRequests = ({ step }: LessonMoment, subjects: readonly string[]): b
   subjects.some(
     (key) =>
       (step.until?.kind === 'requests' && key === 'clients') ||
-      /^(?:entrance:|gate:|webhook:|scheduling:|kubectl:|packet:(?!network|cidr))/.test(key),
+      /^(?:entrance:|gate:|webhook:|scheduling:|time:|kubectl:|packet:(?!network|cidr))/.test(key),
   );
 
 const MOVING_VIEWS = ['pipeline', 'monitors', 'line', 'gates', 'compare'];
@@ -100,7 +100,7 @@ export function stepMotionOf(
   { heldUs, isCut, subjects, isFederation }: MotionContext,
 ): StepMotion {
   const [atUs, endUs] = [heldUs + MARGIN_IN_US, moment.standUs - MARGIN_IN_US];
-  // These draw their requests themselves, so time runs evenly and slowly.
+  // These draw their requests or their waits themselves, so time runs evenly and slowly.
   if (opensMovingView(moment) || (!isCut && isAboutRequests(moment, subjects))) {
     const keyframes = [[atUs, 0] as const, [moment.standUs, 1] as const];
     return { atUs, keyframes, hops: [], motionInSeconds: SECONDS.max };

@@ -44,13 +44,11 @@ steps:
 
   - say: it-waits
     until: { object: "pods/default/{new}", has: { status.containerStatuses.0.state.waiting.reason: ImagePullBackOff } }
-    xray: { part: kubelet, about: "pods/default/{new}" }
-    subjects: [status, back-off]
+    subjects: ["pods/default/{new}", "field:status", "time:pods/default/{new}"]
 
   - say: asked-again
     until: { message: PullImage, from: "kubelet/*" }
-    xray: { part: kubelet, about: "pods/default/{new}" }
-    subjects: [image, "container:nginx"]
+    subjects: ["pods/default/{new}", "field:spec.containers.0.image", "kubelet/{node}", "time:pods/default/{new}"]
 
   - check: how-many-serve
     choose: [0, 2, 3]

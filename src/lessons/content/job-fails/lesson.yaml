@@ -52,19 +52,19 @@ steps:
   - say: second-try
     chapter: control
     until: { object: "pods/default/report-*", has: { status.phase: Pending } }
-    subjects: [jobs.batch/default/report, "field:spec.backoffLimit", "field:status.failed", "pods/default/report-*", kube-controller-manager]
+    subjects: [jobs.batch/default/report, "field:spec.backoffLimit", "field:status.failed", "pods/default/report-*", "time:jobs.batch/default/report"]
 
   - say: third-try
     replaces: [second-failed]
     chapter: control
     until: { object: "pods/default/report-*", count: 3 }
-    subjects: [jobs.batch/default/report, "field:spec.backoffLimit", "field:status.failed", "pods/default/report-*", kube-controller-manager]
+    subjects: [jobs.batch/default/report, "field:spec.backoffLimit", "field:status.failed", "pods/default/report-*", "time:jobs.batch/default/report"]
 
   - say: given-up
     until:
       object: jobs.batch/default/report
       has: { status.conditions.1.type: Failed, status.conditions.1.reason: BackoffLimitExceeded }
-    subjects: [jobs.batch/default/report, "field:spec.backoffLimit", "field:status.failed", "field:status.conditions.1.reason", "pods/default/report-*"]
+    subjects: [jobs.batch/default/report, "field:spec.backoffLimit", "field:status.failed", "field:status.conditions.1.reason", "pods/default/report-*", "time:jobs.batch/default/report"]
 
   - break: one-that-works
     chapter: ask
@@ -84,7 +84,7 @@ steps:
                     - name: hello
                       image: busybox:1.36
                       command: [echo, hello]
-    subjects: [jobs.batch/default/report, "field:spec.backoffLimit", "field:status.failed", "field:status.conditions.1.reason", "pods/default/report-*"]
+    subjects: [jobs.batch/default/report, "field:spec.backoffLimit", "field:status.failed", "field:status.conditions.1.reason", "pods/default/report-*", "time:jobs.batch/default/report"]
 
   - say: complete
     chapter: start

@@ -24,22 +24,22 @@ steps:
 
   - say: heartbeat
     numbered: no
-    subjects: [leases.coordination.k8s.io/kube-node-lease/node-1, "field:spec.renewTime", kubelet/node-1, nodes/node-1]
+    subjects: [leases.coordination.k8s.io/kube-node-lease/node-1, "field:spec.renewTime", nodes/node-1, "time:nodes/node-1"]
 
   - break: pull-the-plug
     offer:
       - { text: switch-it-off, power-off: node-1 }
-    subjects: [leases.coordination.k8s.io/kube-node-lease/node-1, "field:spec.renewTime", kubelet/node-1, nodes/node-1]
+    subjects: [leases.coordination.k8s.io/kube-node-lease/node-1, "field:spec.renewTime", nodes/node-1, "time:nodes/node-1"]
 
   - say: nobody-knows
     until: { object: "pods/default/shop-*", has: { spec.nodeName: node-1 } }
     names: { pod: metadata.name }
-    subjects: ["pods/default/{pod}", "field:spec.nodeName", "field:status.phase", nodes/node-1]
+    subjects: ["pods/default/{pod}", "field:spec.nodeName", "field:status.phase", nodes/node-1, "time:nodes/node-1"]
 
   - say: not-ready
     chapter: control
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
-    subjects: [leases.coordination.k8s.io/kube-node-lease/node-1, "field:spec.renewTime", nodes/node-1, "pods/default/{pod}"]
+    subjects: [deployments.apps/default/shop, nodes/node-1, "pods/default/{pod}", "time:nodes/node-1"]
 
   - predict: when-is-it-replaced
     choose:
@@ -48,39 +48,38 @@ steps:
       - { value: 5, text: in-five }
     answer: { minutes-since: not-ready, at: it-runs }
     wrong: { "0": M28, "1": M28 }
-    subjects: [leases.coordination.k8s.io/kube-node-lease/node-1, "field:spec.renewTime", nodes/node-1, "pods/default/{pod}"]
+    subjects: [deployments.apps/default/shop, nodes/node-1, "pods/default/{pod}", "time:nodes/node-1"]
 
   - say: given-up
     until: { object: "pods/default/{pod}", has: { metadata.deletionTimestamp: "*" } }
-    subjects: ["pods/default/{pod}", "field:spec.tolerations.1.tolerationSeconds", "field:status", kube-controller-manager]
+    subjects: ["pods/default/{pod}", "field:spec.tolerations.1.tolerationSeconds", "field:status", "time:nodes/node-1"]
 
   - say: replaced
     until: { object: "pods/default/shop-*", has: { status.phase: Pending } }
     names: { new: metadata.name }
-    xray: { part: kube-controller-manager, about: "controller:replicaset" }
-    subjects: [desired, actual, write]
+    subjects: [deployments.apps/default/shop, "pods/default/{pod}", "pods/default/{new}", "time:nodes/node-1"]
 
   - say: it-runs
     chapter: start
     until: { object: "pods/default/{new}", has: { status.phase: Running } }
     names: { node: spec.nodeName }
-    subjects: ["pods/default/shop-*"]
+    subjects: ["pods/default/shop-*", "time:nodes/node-1"]
 
   - check: how-many-known
     choose: [3, 4]
     answer: { count: "pods/default/shop-*" }
     wrong: { "3": still-listed }
-    subjects: [deployments.apps/default/shop, "field:spec.replicas"]
+    subjects: [deployments.apps/default/shop, "field:spec.replicas", "time:nodes/node-1"]
 
   - say: terminating
     numbered: no
-    subjects: ["pods/default/{pod}", "field:spec.nodeName", "field:status", "pods/default/shop-*"]
+    subjects: ["pods/default/{pod}", "field:spec.nodeName", "field:status", "pods/default/shop-*", "time:nodes/node-1"]
 
   - say: power-again
     replaces: [{ step: cleaned-up, numbered: no }]
     do: { heal: all }
     until: { gone: "pods/default/{pod}" }
-    subjects: ["pods/default/{pod}", "field:status", nodes/node-1, "pods/default/shop-*"]
+    subjects: ["pods/default/{pod}", "field:status", nodes/node-1, "pods/default/shop-*", "time:nodes/node-1"]
 
   - end: it-stays-there
     until: { gone: "pods/default/{pod}" }

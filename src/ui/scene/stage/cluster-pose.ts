@@ -7,6 +7,7 @@ import type { TopicPlan } from '../cluster/model/topic.ts';
 import type { Target } from '../../diagram/frame.ts';
 import type { AppView, Gate, Note, PodView, RecordView, Barrier, Mark } from './pose.ts';
 import type { IconName } from './shapes/icons.ts';
+import type { TimeStrip } from './time/strip.ts';
 
 /** A `subject` is what the step is about. Beside one, the other things are `muted`. */
 export type Emphasis = 'subject' | 'normal' | 'muted';
@@ -215,6 +216,8 @@ export interface ClusterPose {
   /** Pairs of subjects. */
   readonly arrows: readonly (readonly [from: string, to: string])[];
   readonly topic: TopicPlan | undefined;
+  /** Below the cards. */
+  readonly strip: TimeStrip | undefined;
 }
 
 export const SLOTS = {

@@ -1,9 +1,7 @@
 /** How long a Job waits before it makes another Pod after failures: 10 s, doubled each time, at most 10 min. Models job/backoff_utils.go. */
+import { jobBackoffInUs } from '../../../../kube/pods/controller-delays.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { finishedAtUs } from './pod-facts.ts';
-
-const BASE_IN_US = 10_000_000;
-const MAX_IN_US = 600_000_000;
 
 export interface FailureRecord {
   /** Pods that failed since the last success. */
@@ -32,6 +30,5 @@ export function withEnded(
 /** Microseconds until the next Pod may be made; `unixUs` is now. */
 export function remainingInUs({ failures, lastAtUs }: FailureRecord, unixUs: number): number {
   if (failures === 0) return 0;
-  const delayInUs = Math.min(MAX_IN_US, BASE_IN_US * 2 ** (failures - 1));
-  return Math.max(0, delayInUs - (unixUs - lastAtUs));
+  return Math.max(0, jobBackoffInUs(failures) - (unixUs - lastAtUs));
 }

@@ -2,6 +2,7 @@
 import { SortedMap } from '../../../../base/collections/sorted-map.ts';
 import { readyCondition } from '../../../../kube/api/ready-condition.ts';
 import { virtualTimeOf } from '../../../../kube/notation/time.ts';
+import { NODE_MONITOR_GRACE_IN_US } from '../../../../kube/pods/controller-delays.ts';
 import type { Lease, Node } from '../../../../kube/types/node.ts';
 import { cacheOf, type Plan, type View } from '../../../client-go/controller.ts';
 import type { EventSpec } from '../../../client-go/event-recorder.ts';
@@ -9,8 +10,7 @@ import type { NodeHealth, NodeLifecycleMemory, Zone } from './memory.ts';
 import { hasTaint, NOT_READY, reachableSwap, UNREACHABLE } from './taints.ts';
 import { countsForZone, handleDisruption, newZone, type Tally, zoneOf } from './zones.ts';
 
-/** --node-monitor-grace-period and --node-startup-grace-period. */
-const GRACE_IN_US = 50_000_000;
+/** --node-startup-grace-period. */
 const STARTUP_GRACE_IN_US = 60_000_000;
 
 /** The health of a node after this look: any sign of life since the last one counts from now. */
@@ -33,7 +33,7 @@ function healthOf(
 /** Whether the last sign of life is too long ago. Upstream's ticks come a little later each time, so that the tenth is past the limit. */
 export function isOverdue(node: Node, health: NodeHealth | undefined, nowUs: number): boolean {
   if (health === undefined) return false;
-  const grace = readyCondition(node) === undefined ? STARTUP_GRACE_IN_US : GRACE_IN_US;
+  const grace = readyCondition(node) === undefined ? STARTUP_GRACE_IN_US : NODE_MONITOR_GRACE_IN_US;
   return nowUs >= health.probeUs + grace;
 }
 

@@ -7,7 +7,7 @@ import { subjectEnds } from '../../../widgets/subjects/subject-keys.ts';
 import { callOfStep } from '../webhook/waiting.ts';
 import { nodeOf } from './pod-view.ts';
 import { decisionOf } from './step-decision.ts';
-import { cardsOfKey, type Unfolded, unfoldedOf } from './subjects.ts';
+import { cardsOfKey, TIME, type Unfolded, unfoldedOf } from './subjects.ts';
 import type { SceneContext, Topic, TopicPlan } from './topic.ts';
 import { APISERVER, cardOfNode, type Topology } from './topology.ts';
 
@@ -64,7 +64,7 @@ type Cards = Omit<StepCards, 'step' | 'unfolded'>;
 function lessonCardsOf(context: SceneContext, step: StoryStep): Cards {
   const cardsOfKeys = (keys: readonly string[]) =>
     keys.flatMap((key) => cardsOfKey(context, key, step.standUs));
-  const own = cardsOfKeys(subjectEnds(step.subjects ?? []));
+  const own = cardsOfKeys(subjectEnds(step.subjects ?? []).filter((key) => !key.startsWith(TIME)));
   const hops = (step.hops ?? []).flatMap((id) => context.trace.hopById(id) ?? []);
   const passed = own.length === 0 ? [] : cardsOfKeys(hops.flatMap(({ from, to }) => [from, to]));
   return { cards: new Set(own), passed };

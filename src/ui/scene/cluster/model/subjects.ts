@@ -22,6 +22,8 @@ import {
 import { volumesAt } from './volumes.ts';
 
 export const CONTROL_PLANE = 'control-plane';
+/** Followed by an object's key. */
+export const TIME = 'time:';
 export const VERDICTS = 'verdicts';
 const TRAFFIC_SUBJECTS = new Set([USERS, 'service', 'ingress', 'cloud-load-balancer', 'dropped-packets']);
 
@@ -104,7 +106,7 @@ export function unfoldedOf(
   { subjects, atUs, standUs }: StoryStep,
 ): Unfolded {
   if (subjects === undefined) return FOLDED;
-  const keys = subjectEnds(subjects);
+  const keys = subjectEnds(subjects).filter((key) => !key.startsWith(TIME));
   const programs = programsOf(topology);
   const isStored = (key: string) => lastVersionOf(trace, key, standUs) !== undefined;
   const isRecord = (key: string) =>

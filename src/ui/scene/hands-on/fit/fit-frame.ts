@@ -307,6 +307,10 @@ function overlaysOf(
   ];
 }
 
+/** A group's chart needs the room more than a Pod that stays outside. */
+const laneMaxOf = ({ rows }: FitPose, width: number): number =>
+  width * (width > 680 && !rows.some(({ group }) => group) ? 0.2 : 0.14);
+
 /** `above` goes before the first node. */
 function rowItems(pose: FitPose, { width, height }: Size, left: number, above?: Box): readonly Item[] {
   const { rows } = pose;
@@ -317,9 +321,7 @@ function rowItems(pose: FitPose, { width, height }: Size, left: number, above?: 
     0,
     ...rows.map(({ track, overflow }) => (track.barrier ? track.request + 0.04 : overflow)),
   );
-  const lane = isBeside
-    ? clamp(reach * cardWidth, 24, width * (width > 680 && !rows.some(({ group }) => group) ? 0.2 : 0.14))
-    : width * 0.18 - 6;
+  const lane = isBeside ? clamp(reach * cardWidth, 24, laneMaxOf(pose, width)) : width * 0.18 - 6;
   const card = {
     width: cardWidth,
     height: clamp((height + 4) / rows.length - 8, 64, hasVerdicts && !isBeside ? 100 : ROW_HEIGHT_MAX),

@@ -75,15 +75,15 @@ export function remedyWires(
   const verdict = items.find((item) => after.best.some((node) => item.id === verdictsId(node)))?.rect;
   if (verdict === undefined) return [];
   const hasArrow = isPointed && size.width - rightOf(verdict) >= 30;
-  const end = point(hasArrow ? rightOf(verdict) + 12 : size.width, centreOf(verdict).y);
+  const end = point(hasArrow ? rightOf(verdict) + 12 : size.width + 5, centreOf(verdict).y);
   const y =
     Math.floor((end.y / size.height) * SLOT_COUNT) === slot
       ? end.y
       : ((slot + 0.5) / SLOT_COUNT) * size.height;
   const points = [
     point(size.width + LINK_LANE, y),
-    point(size.width + 7, y),
-    point(size.width + 7, end.y),
+    point(size.width + 14, y),
+    point(size.width + 14, end.y),
     end,
   ];
   return [

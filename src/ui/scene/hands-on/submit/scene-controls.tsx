@@ -89,7 +89,9 @@ export function SlotControls({ frame, zoom }: { readonly frame: Frame; readonly 
   const submission = useSubmission();
   const session = useSession();
   const hasSelection = useSessionState(({ selection }) => selection !== null);
-  const [scheduler, hint] = [placeIn(frame, SLOTS.scheduler), placeIn(frame, SLOTS.hint)];
+  const [scheduler, hint, addNode] = [SLOTS.scheduler, SLOTS.hint, SLOTS.addNode].map((id) =>
+    placeIn(frame, id),
+  );
   /* A topic's picture has no slots. */
   if (!placeIn(frame, SLOTS.submit)) return null;
   const placement = (id: 'pack' | 'hand') => (
@@ -117,7 +119,7 @@ export function SlotControls({ frame, zoom }: { readonly frame: Frame; readonly 
           {placement('hand')}
         </div>
       )}
-      <AddNodeButton style={placeIn(frame, SLOTS.addNode)} />
+      {addNode && <AddNodeButton style={addNode} />}
       {hint && !hasSelection && (
         <p className={css.hint} style={hint}>
           <ArrowLeft size={22} aria-hidden />

@@ -3,15 +3,18 @@
 import { arrange } from '../../../diagram/box.ts';
 import { type CardOffsets, offsetBy } from '../../../diagram/card-offsets.ts';
 import type { Frame, Item } from '../../../diagram/frame.ts';
-import { type Point, rectAround } from '../../../diagram/geometry.ts';
+import { bottomOf, type Point, rect, rectAround } from '../../../diagram/geometry.ts';
 import type { Topology } from '../../cluster/model/topology.ts';
 import type { ClusterPose } from '../cluster-pose.ts';
 import { isGate } from '../shapes/apiserver.ts';
 import { TONES } from '../shapes/basics.ts';
 import { partId } from '../shapes/card.ts';
 import { agentBox, nodeId } from '../shapes/node.ts';
+import { stripHeightOf, stripItems } from '../time/strip-items.ts';
+import type { TimeStrip } from '../time/strip.ts';
 import { type Canvas, placeCluster, type Placed } from './cluster-places.ts';
 import { clusterWires } from './cluster-wires.ts';
+import { MARGIN } from './places.ts';
 import { Routes } from './routes.ts';
 import { type PlacedTopic, placeTopic } from './topic-places.ts';
 
@@ -20,8 +23,34 @@ export interface ClusterFrame {
   readonly routes: Routes;
 }
 
-export const placesFor = (pose: ClusterPose, canvas: Canvas): Placed | PlacedTopic =>
-  pose.topic ? placeTopic({ ...pose, hasSlots: false }, pose.topic, canvas) : placeCluster(pose, canvas);
+/** The menu that opens the strip reaches down beside it. */
+const MENU_WIDTH = 212;
+
+/** Undefined if the cards would no longer fit above the strip. */
+function placeWithStrip(pose: ClusterPose, strip: TimeStrip, canvas: Canvas): Placed | undefined {
+  const { zoom = 1 } = canvas;
+  const height = stripHeightOf(strip, canvas.width);
+  const above = { ...canvas, height: canvas.height - (height + MARGIN) / zoom };
+  const placed = placeCluster(pose, above);
+  const { size, items } = placed;
+  if (size.width > above.width * zoom + 0.5 || size.height > above.height * zoom + 0.5) return undefined;
+  const area = rect(
+    2 * MARGIN,
+    size.height,
+    size.width - 4 * MARGIN - (pose.hasSlots ? MENU_WIDTH : 0),
+    height,
+  );
+  return {
+    ...placed,
+    size: { ...size, height: bottomOf(area) + MARGIN },
+    items: [...items, ...stripItems(strip, area)],
+  };
+}
+
+export function placesFor(pose: ClusterPose, canvas: Canvas): Placed | PlacedTopic {
+  if (pose.topic) return placeTopic({ ...pose, hasSlots: false }, pose.topic, canvas);
+  return (pose.strip && placeWithStrip(pose, pose.strip, canvas)) ?? placeCluster(pose, canvas);
+}
 
 function moved(items: readonly Item[], offsets: CardOffsets): readonly Item[] {
   const inherited = new Map<string, Point | undefined>();

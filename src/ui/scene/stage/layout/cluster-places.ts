@@ -199,7 +199,8 @@ function sideBox({ traffic, hasSlots }: ClusterPose, scale: Scale, height: numbe
 }
 
 function nodesBox(pose: ClusterPose, area: Size, scale: Scale, zoom: number): Box {
-  if (!pose.hasSlots) return nodeGrid(pose, area, scale, zoom);
+  // Above a time strip, the nodes need all the height.
+  if (!pose.hasSlots || pose.strip) return nodeGrid(pose, area, scale, zoom);
   const slot = row({ id: SLOTS.addNode, height: 36 * zoom });
   return column(
     { gap: 8 },

@@ -9,6 +9,7 @@ import type { Countdown } from '../pose.ts';
 import type { Snapshot } from '../story/snapshot.ts';
 import type { Write } from '../story/writes.ts';
 import { caption } from '../texts.ts';
+import { HEARTBEAT_IN_US, leaseKeyOf } from '../time/node-history.ts';
 import { exitCodeOf, plain, SIGKILL_EXIT_CODE } from '../views/fields.ts';
 import { nameOf } from '../views/names.ts';
 import type { Motion, Shot } from './motion.ts';
@@ -66,10 +67,7 @@ function shutdown(mark: Write, removal: Write): Motion {
   };
 }
 
-const HEARTBEAT_IN_SECONDS = 10;
 const BEATS = { arrivedMax: 3, missedMax: 6 } as const;
-
-const leaseKeyOf = (node: string): string => `leases.coordination.k8s.io/kube-node-lease/${node}`;
 
 /** A node's heartbeat is the renewal of its Lease. */
 function leaseOf(
@@ -104,7 +102,7 @@ function heartbeatWait(faultUs: number, end: Write): Motion {
       const beats = [
         ...renewals.map(() => true),
         ...Array.from(
-          { length: Math.min(BEATS.missedMax, Math.floor(seconds / HEARTBEAT_IN_SECONDS)) },
+          { length: Math.min(BEATS.missedMax, Math.floor((seconds * SECOND_IN_US) / HEARTBEAT_IN_US)) },
           () => false,
         ),
       ];

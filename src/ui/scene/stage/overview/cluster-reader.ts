@@ -11,6 +11,7 @@ import { cardsOfKey, FOLDED, lastVersionOf } from '../../cluster/model/subjects.
 import { APISERVER, ETCD, isNodeCard, type Topology } from '../../cluster/model/topology.ts';
 import type { ClusterPose } from '../cluster-pose.ts';
 import { Snapshot } from '../story/snapshot.ts';
+import { stripOf } from '../time/read-strip.ts';
 import { withCapacity } from './capacity.ts';
 import { apiserverOf, clientsOf, controllersOf, schedulerOf } from './components.ts';
 import { etcdOf } from './etcd.ts';
@@ -143,6 +144,7 @@ export function clusterReader(trace: TraceWindow, topology: Topology, t: Transla
       traffic: trafficOf(moment, traffic),
       arrows: arrowsOf(moment),
       topic: focus?.topic?.plan,
+      strip: stripOf(moment),
     };
   };
 }
