@@ -1,12 +1,36 @@
 /** A Job's Pods, and the controller's back-off after each one that fails. */
 import { controllerOf } from '../../../../kube/api/owner-references.ts';
+import { parseSeconds } from '../../../../kube/notation/time.ts';
 import { jobBackoffInUs } from '../../../../kube/pods/controller-delays.ts';
 import { isPodTerminal } from '../../../../kube/pods/pod-status.ts';
 import { appOf } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Job } from '../../../../kube/types/batch.ts';
+import { clamp } from '../../../diagram/geometry.ts';
 import { appColoursOf } from '../../../widgets/objects/app-colour.ts';
-import { type History, type Reading, type Span, type Tick, versionsOf, waitSpan } from './strip.ts';
+import {
+  type History,
+  type Reading,
+  SECOND_IN_US,
+  type Span,
+  type Tick,
+  type Version,
+  versionsOf,
+  waitSpan,
+} from './strip.ts';
+
+/** The controller counts from the container's `finishedAt`, which is earlier than the report of it. */
+function endOf(versions: readonly Version<Pod>[]): Version<Pod> | undefined {
+  const [first, last] = [versions[0], versions.find(({ object }) => isPodTerminal(object))];
+  if (first === undefined || last === undefined) return undefined;
+  const finished = parseSeconds(
+    last.object.status?.containerStatuses?.[0]?.state?.terminated?.finishedAt ?? '',
+  );
+  const created = parseSeconds(first.object.metadata.creationTimestamp ?? '');
+  if (!finished || !created) return last;
+  const atUs = (Math.floor(first.atUs / SECOND_IN_US) + finished - created) * SECOND_IN_US;
+  return { ...last, atUs: clamp(atUs, first.atUs, last.atUs) };
+}
 
 /** Undefined for a Job whose Pods overlap, because they would not fit in one lane. */
 export function jobHistory(reading: Reading, key: string): History | undefined {
@@ -22,7 +46,7 @@ export function jobHistory(reading: Reading, key: string): History | undefined {
     .objectsAt(us, `pods/${job.metadata.namespace}/`)
     .filter(({ object }) => controllerOf(object as Pod)?.uid === job.metadata.uid)
     .map((pod) => versionsOf<Pod>(reading, pod.key))
-    .map((own) => ({ fromUs: own[0]?.atUs ?? us, end: own.find(({ object }) => isPodTerminal(object)) }))
+    .map((own) => ({ fromUs: own[0]?.atUs ?? us, end: endOf(own) }))
     .sort((a, b) => a.fromUs - b.fromUs);
   const hasFailed = attempts.map(({ end }) => end?.object.status?.phase === 'Failed');
   const [result] = versions.flatMap(({ atUs, object }): readonly Tick[] => {

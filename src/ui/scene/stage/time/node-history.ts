@@ -73,7 +73,19 @@ function tolerationSpans(
     : [];
 }
 
-/** As the API reports it, which is all that the control plane knows. */
+const powerOffOf = (
+  { trace, us }: Reading,
+  node: string | undefined,
+  { fromUs, toUs }: Outage,
+): number | undefined =>
+  trace.faultHistory.find(
+    ({ atUs, faults }) =>
+      atUs >= fromUs &&
+      atUs <= Math.min(us, toUs) &&
+      faults.some(({ fault }) => fault.kind === 'power-off' && fault.machine === node),
+  )?.atUs;
+
+/** Unless the machine is off, the Pod may still run, so the lane shows what the API reports. */
 function podLane(reading: Reading, key: string, pod: Pod, outage: Outage, startUs: number): Lane {
   const { us, t } = reading;
   const versions = versionsOf<Pod>(reading, key).filter(
@@ -84,22 +96,29 @@ function podLane(reading: Reading, key: string, pod: Pod, outage: Outage, startU
   const evictedUs = later.find(({ object }) => object.metadata.deletionTimestamp)?.atUs;
   const unreadyUs =
     later.find(({ atUs, object }) => atUs > readyUs && !isReady(object))?.atUs ?? evictedUs ?? us;
+  const offUs = powerOffOf(reading, pod.spec.nodeName, outage);
   const { name } = appOf(pod);
   const run: Span = {
     kind: 'run',
     fromUs: Math.max(startUs, readyUs),
-    toUs: unreadyUs,
-    texts: [t('stage.time.reportedReady', { name }), name],
+    toUs: offUs ?? unreadyUs,
+    texts: offUs === undefined ? [t('stage.time.reportedReady', { name }), name] : [name],
   };
+  const replacement = evictedUs === undefined ? [] : replacementSpans(reading, pod, evictedUs);
+  const failure = (atUs: number | undefined, text: string): readonly Tick[] =>
+    atUs === undefined ? [] : [{ kind: 'failure', atUs, text }];
   return {
     name: 'Pod',
     spans: [
       ...(versions.some(({ object }) => isReady(object)) ? [run] : []),
       ...tolerationSpans(reading, pod, outage, evictedUs),
-      ...(evictedUs === undefined ? [] : replacementSpans(reading, pod, evictedUs)),
+      ...replacement,
     ],
-    ticks:
-      evictedUs === undefined ? [] : [{ kind: 'failure', atUs: evictedUs, text: t('stage.time.evicted') }],
+    ticks: [
+      ...failure(offUs, t('canvas.fault.power-off')),
+      // A cross at the start of the replacement would look like its failure.
+      ...(replacement.length > 0 ? [] : failure(evictedUs, t('stage.time.evicted'))),
+    ],
   };
 }
 

@@ -34,7 +34,7 @@ export const stripHeightOf = ({ lanes }: TimeStrip, width: number): number =>
   lanes.length * metricsFor(width).lane + AXIS_HEIGHT + 8;
 
 function clockText(inUs: number): string {
-  const seconds = Math.floor(Math.abs(inUs) / SECOND_IN_US);
+  const seconds = Math.round(Math.abs(inUs) / SECOND_IN_US);
   return `${inUs < 0 ? '−' : ''}${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }
 
@@ -125,7 +125,10 @@ function laneItems({ name, spans, ticks }: Lane, index: number, lane: Rect, plot
     return [
       ...placeAt({ ...box, id: `${id}:tick:${i}` }, point(x, y)),
       ...(tick.text && isFree && !isOnBar
-        ? placeAt(row({ id: `${id}:text:${i}` }, label), point(left + label.width / 2, y))
+        ? placeAt(
+            row({ id: `${id}:text:${i}`, paint: surface(GROUND, { radius: 0 }) }, label),
+            point(left + label.width / 2, y),
+          )
         : []),
     ];
   };

@@ -81,5 +81,6 @@ test('the back-off doubles for a crashing container, a failing pull and a failin
         .map(({ texts }) => texts[1]),
       key,
     ).toEqual(['10 s', '20 s', '40 s']);
+  expect(waitsOf('jobs.batch/default/report').slice(0, 3).map(secondsOf)).toEqual([10, 20, 40]);
   expect(open('pods/default/crash')).toEqual(expect.arrayContaining(['Container', 'Back-off']));
 });
