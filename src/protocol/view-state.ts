@@ -87,6 +87,7 @@ export type ViewStateDetail =
   | JsControllerDetail
   | KarmadaDetail
   | KarmadaSchedulerDetail
+  | MetricsServerDetail
   | LogAgentDetail
   | LogstashDetail;
 
@@ -476,6 +477,8 @@ export interface RuntimeDetail {
     /** What its processes use or are trying to allocate; 0 unless it runs. */
     readonly memoryInBytes: number;
   }[];
+  /** The first few files in dynamically provisioned volumes, with shortened contents. Absent if there are none. */
+  readonly volumeFiles?: readonly (readonly [path: string, text: string])[];
   readonly images: readonly { readonly name: string; readonly sizeInBytes: number }[];
   readonly pulling: readonly {
     readonly image: string;
@@ -628,6 +631,12 @@ export interface ClientsDetail {
   readonly recentAtUs: number;
   /** By code, and by error for those that got none. */
   readonly answers: readonly { readonly code: string; readonly count: number }[];
+}
+
+export interface MetricsServerDetail {
+  readonly kind: 'metrics-server';
+  /** The latest CPU usage of the first few Pods outside kube-system, by namespace/name. */
+  readonly milliCpu: Readonly<Record<string, number>>;
 }
 
 /** A person's browser with the dashboard's page in it. */

@@ -10,6 +10,9 @@ import { filesOf } from './container-env.ts';
 import type { Call, ContainerRecord, Reply, RuntimeState } from './types.ts';
 import { withDisk } from './volumes.ts';
 
+/** Each volume of the default StorageClass is a directory in this one. */
+export const PROVISIONED_ROOT = '/opt/local-path-provisioner';
+
 const POD_DIRECTORIES = '/var/lib/kubelet/pods';
 
 function typeOnDisk(disk: FileTree, path: string): HostPathType | null {
@@ -22,7 +25,7 @@ function typeOnDisk(disk: FileTree, path: string): HostPathType | null {
 /** The local-path provisioner makes its volumes writable for every user. */
 function newDirectory(path: string): CriFile {
   if (path === '/tmp' || path === '/var/tmp') return [path, directory(0o1777)];
-  return [path, directory(parentOf(path) === '/opt/local-path-provisioner' ? 0o777 : 0o755)];
+  return [path, directory(parentOf(path) === PROVISIONED_ROOT ? 0o777 : 0o755)];
 }
 
 export function checkHostPath(

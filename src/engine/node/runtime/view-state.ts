@@ -1,15 +1,26 @@
 /** The container runtime's view state. */
 import type { ViewState } from '../../../protocol/view-state.ts';
+import { entriesBelow, inodeOf } from '../../os/files/tree.ts';
 import { podOf } from './answers.ts';
+import { PROVISIONED_ROOT } from './host-paths.ts';
 import type { RuntimeConfig, RuntimeState } from './types.ts';
 import { memoryOf } from './usage.ts';
 
 const ROWS_MAX = 120;
+const VOLUME_ENTRIES_MAX = 24;
+const FILE_LETTERS_MAX = 24;
+
+const volumeFilesOf = ({ disk }: RuntimeState) =>
+  entriesBelow(disk, PROVISIONED_ROOT, VOLUME_ENTRIES_MAX).flatMap(([path, entry]) => {
+    const inode = entry === null ? undefined : inodeOf(entry);
+    return inode?.type === 'file' ? [[path, inode.text.slice(0, FILE_LETTERS_MAX)] as const] : [];
+  });
 
 /** The runtime as the page sees it. */
 export function runtimeViewState(config: RuntimeConfig, state: RuntimeState): ViewState {
   const sandboxes = [...state.sandboxes.values()].slice(0, ROWS_MAX);
   const containers = [...state.containers.values()].slice(0, ROWS_MAX);
+  const volumeFiles = volumeFilesOf(state);
   const pulls = [...state.pulls.values()];
   return {
     id: config.id,
@@ -53,6 +64,7 @@ export function runtimeViewState(config: RuntimeConfig, state: RuntimeState): Vi
         state: c.value,
         memoryInBytes: c.info.state === 'RUNNING' ? memoryOf(state, c) : 0,
       })),
+      ...(volumeFiles.length > 0 && { volumeFiles }),
       images: [...state.images.values()].map((image) => ({
         name: image.name,
         sizeInBytes: image.sizeInBytes,
