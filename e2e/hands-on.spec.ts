@@ -111,3 +111,14 @@ test.describe('by touch', () => {
     await expect(page.getByRole('heading', { name: /as the scheduler would have/ })).toBeVisible();
   });
 });
+
+test("a Pod's menu opens its Deployment's rollout in place of the cluster", async ({ page }) => {
+  await podsOf(page, 'api').click();
+  await page.getByRole('group', { name: 'Show' }).getByRole('button', { name: 'Rollout' }).click();
+  const form = page.locator('[data-subject~="rollout:deployments.apps/default/api"]');
+  await expect(form).toBeVisible();
+  await expectAccessible(page, 'a form in the Playground');
+  await buttonOf(page, 'Cluster').last().click();
+  await expect(form).toHaveCount(0);
+  await expect(podsOf(page, 'api')).toBeVisible();
+});

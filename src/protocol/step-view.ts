@@ -4,6 +4,33 @@ export const CANVAS_VIEWS = ['cluster', 'objects', 'architecture'] as const;
 export const ARCHITECTURE_LAYERS = ['control', 'traffic', 'metrics', 'logs', 'federation'] as const;
 export const MAP_DEPTHS = ['story', 'components'] as const;
 
+/** Pictures of one idea that take the cluster's place. A subject such as `memory:nodes/node-1` opens one. */
+const FORM_NAMES = [
+  'connection',
+  'leader',
+  'balancer',
+  'selector',
+  'dns',
+  'policy',
+  'pod',
+  'probes',
+  'storage',
+  'runtimes',
+  'memory',
+  'autoscaler',
+  'rollout',
+] as const;
+export type FormName = (typeof FORM_NAMES)[number];
+
+export function formOfSubject(
+  subject: string,
+): { readonly name: FormName; readonly key: string } | undefined {
+  // Released lesson files have this name for it.
+  if (subject === 'kubectl:request') return { name: 'connection', key: 'kubectl' };
+  const name = FORM_NAMES.find((one) => subject.startsWith(`${one}:`));
+  return name && { name, key: subject.slice(name.length + 1) };
+}
+
 /** Something that a step shows in place of the canvas. Each is computed from the run at the playhead. */
 export type Exhibit = { readonly marks: readonly string[] } & (
   | /** Fields of an object. `marks` are dotted paths; `context` names further paths that are shown unmarked. */

@@ -81,6 +81,7 @@ export interface Wire {
   readonly colour: string;
   readonly width: number;
   readonly isDotted?: boolean;
+  readonly isDashed?: boolean;
   readonly hasArrow?: boolean;
   readonly target?: Target;
 

@@ -9,6 +9,7 @@ import enDecision from './i18n/en/decision.json';
 import type enEmbed from './i18n/en/embed.json';
 import enFaults from './i18n/en/faults.json';
 import type enGrading from './i18n/en/grading.json';
+import type enForms from './i18n/en/forms.json';
 import type enHandsOn from './i18n/en/hands-on.json';
 import enInspector from './i18n/en/inspector.json';
 import type enKeys from './i18n/en/keys.json';
@@ -83,6 +84,7 @@ export type TextCode =
   | keyof typeof enEntrance
   | keyof typeof enFaults
   | keyof typeof enGrading
+  | keyof typeof enForms
   | keyof typeof enHandsOn
   | keyof typeof enInspector
   | keyof typeof enKeys

@@ -5,12 +5,17 @@ import type { SessionState } from './state.ts';
 const isCardCovered = ({ inside, xray, compare }: SessionState): boolean =>
   (inside ?? xray ?? compare) !== null;
 
-/** Closes the open menu on the canvas, or else Why Pending. Returns false if neither is open. */
+/** Closes the open menu on the canvas, or else Why Pending, or else a form. Returns false if none is open. */
 export function closeCard(session: Session): boolean {
-  const { menu, placing } = session.state;
-  if ((menu === null && placing === null) || isCardCovered(session.state)) return false;
+  const { menu, placing, form } = session.state;
+  if ((menu ?? placing ?? form) === null || isCardCovered(session.state)) return false;
   if (menu === session.state.selection?.id) session.select(null);
-  session.set({ preview: null, menu: null, placing: menu === null ? null : placing });
+  session.set({
+    preview: null,
+    menu: null,
+    placing: menu === null ? null : placing,
+    form: (menu ?? placing) === null ? null : form,
+  });
   return true;
 }
 

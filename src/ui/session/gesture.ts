@@ -53,9 +53,9 @@ async function run(session: Session, { action, isInstant }: Gesture): Promise<vo
   // The inspector also has gestures in Learn, which has its own pace and no prompt.
   const isOnScene = offersGestures(session.state);
   if (!isOnScene) openTerminal(session, { focus: false });
-  // If Replay cannot be loaded, the action still runs.
+  // An open form shows the result itself. If Replay cannot be loaded, the action still runs.
   const replay =
-    isOnScene && session.state.slowMotion && !isInstant
+    isOnScene && session.state.slowMotion && session.state.form === null && !isInstant
       ? await host?.loadReplay().catch(() => undefined)
       : undefined;
   await session.whenCurrent(action, async () => {

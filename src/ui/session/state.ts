@@ -237,6 +237,8 @@ export interface SessionState {
   readonly preview: Gesture | null;
   /** The key of the Pod whose Why Pending view is open. */
   readonly placing: string | null;
+  /** The subject of the form that takes the cluster's place, such as `memory:nodes/node-1`. */
+  readonly form: string | null;
   /** The card that is open on the canvas: an object key, or `submit`. */
   readonly menu: string | null;
   /** The user has folded the Playground's panels to one line. `showsPrompt` says whether that line is shown. */
@@ -290,7 +292,7 @@ export interface SessionState {
 export type SessionStore = StoreApi<SessionState>;
 
 /** Closes what the user has opened on the canvas. */
-export const CARDS_CLOSED = { preview: null, placing: null, menu: null } as const;
+export const CARDS_CLOSED = { preview: null, placing: null, menu: null, form: null } as const;
 
 export const initialState: SessionState = {
   engine: 'starting',

@@ -7,11 +7,14 @@ import type { Size } from '../../diagram/geometry.ts';
 import { useSlot } from '../../kit/slot.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { Viewing } from '../stage/overview/moment.ts';
+import { FormBar } from './form-bar.tsx';
 import { SceneMenu } from './menus/actions-menu.tsx';
 import { isHandsOn } from './menus/open-menu.ts';
 import { SubmitBar, ToolbarSubmit } from './submit/scene-controls.tsx';
 
 const BAR_HEIGHT = 48;
+/** Above an open editor, the picture needs all the height that is left. */
+const BAR_FROM_HEIGHT = 250;
 /** A smaller canvas has Submit in a bar. It is wide even with large text. */
 const SLOTS_FROM: Size = { width: 1170, height: 400 };
 
@@ -21,13 +24,14 @@ export function useControlsPlacement(
   canAct: boolean,
 ): { readonly controls: Viewing['controls']; readonly area: Size } {
   const isOn = useSessionState(isHandsOn) && canAct;
+  const hasForm = useSessionState(({ form }) => form !== null);
   return useMemo(() => {
-    if (!isOn) return { controls: 'none', area: screen };
-    const hasSlots = screen.width >= SLOTS_FROM.width && screen.height >= SLOTS_FROM.height;
+    if (!isOn || (screen.height < BAR_FROM_HEIGHT && !hasForm)) return { controls: 'none', area: screen };
+    const hasSlots = !hasForm && screen.width >= SLOTS_FROM.width && screen.height >= SLOTS_FROM.height;
     return hasSlots
       ? { controls: 'slots', area: screen }
       : { controls: 'bar', area: { ...screen, height: screen.height - BAR_HEIGHT } };
-  }, [isOn, screen]);
+  }, [isOn, hasForm, screen]);
 }
 
 interface LayerProps {
@@ -36,7 +40,7 @@ interface LayerProps {
   readonly outcome: ActionOutcome | null;
 }
 
-export function HandsOnLayer({ screen, viewing: { controls, menu }, outcome }: LayerProps) {
+export function HandsOnLayer({ screen, viewing: { controls, menu, form }, outcome }: LayerProps) {
   const session = useSession();
   const toolbar = useSlot('canvas-tools');
   const isReplay = useSessionState((state) => state.replay !== null && isHandsOn({ ...state, replay: null }));
@@ -54,7 +58,7 @@ export function HandsOnLayer({ screen, viewing: { controls, menu }, outcome }: L
       : null;
   return (
     <>
-      {controls === 'bar' && <SubmitBar />}
+      {controls === 'bar' && (form === '' ? <SubmitBar /> : <FormBar subject={form} />)}
       {menu !== '' && element && <SceneMenu key={menu} subject={menu} root={element} outcome={outcome} />}
     </>
   );

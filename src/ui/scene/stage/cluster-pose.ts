@@ -6,6 +6,7 @@ import type { LogCell } from '../cluster/model/log-view.ts';
 import type { TopicPlan } from '../cluster/model/topic.ts';
 import type { Target } from '../../diagram/frame.ts';
 import type { AppView, Gate, Note, PodView, RecordView, Barrier, Mark } from './pose.ts';
+import type { FormView } from './forms/form.ts';
 import type { IconName } from './shapes/icons.ts';
 import type { TimeStrip } from './time/strip.ts';
 
@@ -216,6 +217,8 @@ export interface ClusterPose {
   /** Pairs of subjects. */
   readonly arrows: readonly (readonly [from: string, to: string])[];
   readonly topic: TopicPlan | undefined;
+  /** In place of the cards. */
+  readonly form: FormView | undefined;
   /** Below the cards. */
   readonly strip: TimeStrip | undefined;
 }

@@ -181,7 +181,7 @@ export const WireView = memo(({ wire }: { readonly wire: Wire }) => {
         stroke={colour}
         strokeWidth={wire.width}
         strokeLinecap={wire.isDotted ? 'round' : 'butt'}
-        strokeDasharray={wire.isDotted ? '1 7' : undefined}
+        strokeDasharray={wire.isDotted ? '1 7' : wire.isDashed ? '9 6' : undefined}
       />
       {junction && drawn === 1 && (
         <circle cx={junction.x} cy={junction.y} r={5} fill="var(--s1)" stroke={colour} strokeWidth={2} />

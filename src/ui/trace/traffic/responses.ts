@@ -27,19 +27,34 @@ export function trafficHealthAt(trace: TraceWindow, us: number): TrafficHealth {
   return clients.recent.some(isFailedOutcome) ? 'degraded' : 'ok';
 }
 
-function answersOf(trace: TraceWindow, program: PartId, us: number): number {
+function answersOf(trace: TraceWindow, program: PartId, us: number, pattern: RegExp): number {
   const detail = trace.viewStateAt(program, us)?.detail;
-  return detail?.kind === 'process' ? detail.answers.reduce((sum, { count }) => sum + count, 0) : 0;
+  return (detail?.kind === 'process' ? detail.answers : []).reduce(
+    (sum, { code, count }) => sum + (pattern.test(code) ? count : 0),
+    0,
+  );
 }
 
-/** How many answers a Pod's programs gave since people outside began to send what they send now; one that was started anew counts from nothing. */
+/** The responses of a Pod's programs between two instants. A restarted program counts from zero. */
+export function responsesOfPod(
+  trace: TraceWindow,
+  pod: string,
+  sinceUs: number,
+  us: number,
+): { readonly ok: number; readonly failed: number } {
+  const countOf = (pattern: RegExp) =>
+    trace.dynamicComponents
+      .staysInPod(pod, us)
+      .filter(({ leftAtUs }) => leftAtUs > sinceUs)
+      .reduce((sum, { entry, atUs, leftAtUs }) => {
+        const before = atUs > sinceUs ? 0 : answersOf(trace, entry.id, sinceUs, pattern);
+        return sum + answersOf(trace, entry.id, Math.min(us, leftAtUs - 1), pattern) - before;
+      }, 0);
+  return { ok: countOf(/^[^45]/), failed: countOf(/^[45]/) };
+}
+
+/** How many responses a Pod has given since the current traffic began. */
 export function responseCountOfPod(trace: TraceWindow, pod: string, us: number): number {
-  const sinceUs = trace.traffic.sinceUs(us);
-  return trace.dynamicComponents
-    .staysInPod(pod, us)
-    .filter(({ leftAtUs }) => leftAtUs > sinceUs)
-    .reduce((sum, { entry, atUs, leftAtUs }) => {
-      const before = atUs > sinceUs ? 0 : answersOf(trace, entry.id, sinceUs);
-      return sum + answersOf(trace, entry.id, Math.min(us, leftAtUs - 1)) - before;
-    }, 0);
+  const { ok, failed } = responsesOfPod(trace, pod, trace.traffic.sinceUs(us), us);
+  return ok + failed;
 }

@@ -11,7 +11,7 @@ import { useIsGuided } from '../../../xray/frame/frame.tsx';
 import { useXrayView, XrayViewSwitch } from '../../../xray/frame/view-switch.tsx';
 import { GenericXray } from '../../../xray/generic/generic-xray.tsx';
 import css from './dns-xray.module.css';
-import { askingPodsAt, lookupAt } from './lookup-model.ts';
+import { askingPodsAt, lookupAt } from '../../../trace/traffic/dns-lookup.ts';
 import { PodCard } from './pod-card.tsx';
 import { RungRow } from './rung-row.tsx';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { openStoryHarness } from '../../../narration/story/testing/story-harness.ts';
-import { askingPodsAt, lookupAt } from './lookup-model.ts';
+import { askingPodsAt, lookupAt } from '../../../trace/traffic/dns-lookup.ts';
 
 const SECOND = 1_000_000;
 const POD = 'pods/default/client';

@@ -4,7 +4,7 @@ import { type Translate, useText } from '../../../kit/i18n.ts';
 import { type GlyphStatus, StatusGlyph } from '../../../kit/status-glyph.tsx';
 import { FlowTitle } from '../../../widgets/flow/flow.tsx';
 import css from './dns-xray.module.css';
-import { dotsIn, type Lookup } from './lookup-model.ts';
+import { dotsIn, type Lookup } from '../../../trace/traffic/dns-lookup.ts';
 
 const STATUS = {
   pending: 'pending',

@@ -4,8 +4,8 @@ import { StatusGlyph } from '../../../kit/status-glyph.tsx';
 import { podOfProcess } from '../../../trace/dynamic-components.ts';
 import { FlowArrow } from '../../../widgets/flow/flow.tsx';
 import css from './dns-xray.module.css';
-import type { Lookup, Rung } from './lookup-model.ts';
-import type { Query } from './queries.ts';
+import type { Lookup, Rung } from '../../../trace/traffic/dns-lookup.ts';
+import type { Query } from '../../../trace/traffic/dns-queries.ts';
 
 const RECORDS_SHOWN = 2;
 

@@ -1,4 +1,5 @@
 /** The current story step as a motion: how far it has got, and which cards take part in it. */
+import { formOfSubject } from '../../../../protocol/step-view.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { progressAt, type StoryStep } from '../../../narration/story-step.ts';
 import { countUpTo } from '../../../trace/sorted-index.ts';
@@ -83,6 +84,7 @@ function narratedCardsOf({ trace, topology }: SceneContext, step: StoryStep): Ca
 
 function cardsOf(context: SceneContext, topics: readonly Topic[], step: StoryStep): StepCards {
   const unfolded = unfoldedOf(context, step);
+  if (step.subjects?.some(formOfSubject)) return { step, unfolded, cards: new Set(), hasOwnMessages: true };
   if (step.asksForCard) return { step, unfolded: { ...unfolded, pods: [] }, cards: new Set() };
   for (const { planOf, View } of topics) {
     const plan = planOf(step, context);

@@ -24,13 +24,15 @@ import { volumesAt } from './volumes.ts';
 export const CONTROL_PLANE = 'control-plane';
 /** Followed by an object's key. */
 export const TIME = 'time:';
+/** Each node shows its CPU as a track. */
+export const TRACKS = 'tracks';
 export const VERDICTS = 'verdicts';
 const TRAFFIC_SUBJECTS = new Set([USERS, 'service', 'ingress', 'cloud-load-balancer', 'dropped-packets']);
 
 const isService = (key: string): boolean => key.startsWith('services/default/');
 const isFact = (key: string): key is NodeFact => NODE_FACTS.some((fact) => fact === key);
 const isOnAllNodes = (key: string): boolean =>
-  isFact(key) || key === VERDICTS || key.startsWith('scheduling:');
+  isFact(key) || key === VERDICTS || key === TRACKS || key.startsWith('scheduling:');
 
 const nodesOfVolume = (trace: TraceWindow, us: number, key: string): readonly string[] =>
   key.startsWith('persistentvolume')

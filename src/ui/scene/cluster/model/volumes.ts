@@ -19,11 +19,11 @@ export interface SceneVolume {
 
 const HOSTNAME = 'kubernetes.io/hostname';
 
-const claimNameOf = (volume: object): string | undefined =>
+export const claimNameOf = (volume: object): string | undefined =>
   (volume as { readonly persistentVolumeClaim?: { readonly claimName?: string } }).persistentVolumeClaim
     ?.claimName;
 
-function pinnedNodeOf({ spec }: PersistentVolume): string | undefined {
+export function pinnedNodeOf({ spec }: PersistentVolume): string | undefined {
   const terms = spec.nodeAffinity?.required?.nodeSelectorTerms ?? [];
   const values = terms.flatMap(({ matchExpressions = [] }) =>
     matchExpressions.flatMap((one) =>

@@ -15,6 +15,7 @@ import { useOutcome } from '../preview/use-outcome.ts';
 import '../texts.ts';
 import { AppActions } from './app-actions.tsx';
 import { workloadKeyOf } from './app-gestures.ts';
+import { FormItems } from './form-items.tsx';
 import { PlainItem, type ActionsProps } from './items.tsx';
 import css from './menus.module.css';
 import { NodeActions } from './node-actions.tsx';
@@ -155,6 +156,7 @@ export function SceneMenu({
           close();
         }}
       >
+        <FormItems subject={subject} />
         <PlainItem icon={Info} label={t('hands.details')} onClick={() => session.set({ menu: null })} />
       </Content>
     </Radix.Root>

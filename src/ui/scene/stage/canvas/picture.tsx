@@ -146,7 +146,7 @@ export function Picture({ shown, story, isNarrow, actions, visible, onSelectedAt
         <InteractiveFrame {...{ frame, actions, visible }} />
       )}
       <Topics {...{ shown, progress, isNarrow }} />
-      {scene && !scene.focus?.topic && (
+      {scene && !scene.focus?.topic && !('wires' in scene.placed) && (
         <>
           {flights && <LiveMotion plan={flights} routes={scene.routes} />}
           {scene.focus && <WebhookStep step={scene.focus.step} routes={scene.routes} />}

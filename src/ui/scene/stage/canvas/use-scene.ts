@@ -1,6 +1,7 @@
 /** Lays out what the playhead shows: a step of a replay, or else the whole cluster. */
 import { type RefObject, useCallback, useMemo } from 'react';
 import type { ActionOutcome } from '../../../../protocol/preview.ts';
+import { formOfSubject } from '../../../../protocol/step-view.ts';
 import { offsetBy, type PlacedCards } from '../../../diagram/card-offsets.ts';
 import { boundsOf, inflate, type Rect, scaled } from '../../../diagram/geometry.ts';
 import { useText } from '../../../kit/i18n.ts';
@@ -39,7 +40,8 @@ export interface Scene extends ClusterFrame {
 
 /** In the picture's units at rest. The stacked arrangement has no room to spare. */
 function movableCardsOf(placed: Placed | undefined, zoom: number): PlacedCards {
-  if (placed === undefined || placed.arrangement === 'stacked' || 'held' in placed) return NO_CARDS;
+  if (placed === undefined || placed.arrangement === 'stacked' || 'held' in placed || 'wires' in placed)
+    return NO_CARDS;
   const cards = new Map([...cardRectsOf(placed.items)].map(([id, box]) => [id, scaled(box, 1 / zoom)]));
   const nodes = [...cards].filter(([id]) => isNodeCard(id)).map(([, box]) => box);
   return { cards, nodesFrame: nodes.length > 4 ? boundsOf(nodes) : null };
@@ -76,6 +78,12 @@ export interface Shown {
   readonly extent: Rect;
 }
 
+/** A step that names a form is drawn as that form. */
+const ownPictureOf = <Step extends { readonly subjects?: readonly string[] }>(
+  step: Step,
+  isShown: boolean,
+): Step | undefined => (isShown && !step.subjects?.some(formOfSubject) ? step : undefined);
+
 export function useScene({
   root,
   topology,
@@ -100,13 +108,8 @@ export function useScene({
     () => [stagedStep(trace, t, focus, previous?.step), stagedStep(trace, t, previous)],
     [trace, t, focus, previous],
   );
-  const step = isStageStep(told)
-    ? isReplay && !focus?.topic
-      ? told
-      : undefined
-    : isAlone
-      ? staged
-      : undefined;
+  const lessonStep = isAlone ? staged : undefined;
+  const step = isStageStep(told) ? ownPictureOf(told, isReplay && !focus?.topic) : lessonStep;
   const isMoving = useSessionState(
     ({ pace, speed, reducedMotion }) => pace === 'live' && speed <= MOTION_SPEED_MAX && !reducedMotion,
   );
@@ -123,7 +126,7 @@ export function useScene({
     () => (actual && outcome ? withOutcome(actual, outcome, t, futureColoursOf(trace)) : actual),
     [actual, outcome, t, trace],
   );
-  const zoom = pose === undefined || pose.topic ? 1 : detailZoom;
+  const zoom = pose === undefined || pose.topic || pose.form ? 1 : detailZoom;
   const canvas = useStable({ ...room.canvasOf(told), zoom });
   const placed = useMemo(() => pose && placesFor(pose, canvas), [pose, canvas]);
   const cards = useMemo(() => movableCardsOf(placed, zoom), [placed, zoom]);

@@ -44,6 +44,7 @@ export function useViewing(
     expanded,
     controls,
     menu: useSessionState(({ menu, selection }) => (menu === selection?.id ? menu : '')),
+    form: useSessionState(({ form, replay, xray }) => ((replay ?? xray) === null ? (form ?? '') : '')),
     isLive: useSessionState(({ pace }) => pace === 'live'),
     // Components also open whenever single messages can be followed.
     isOpen:

@@ -14,6 +14,7 @@ import { stripHeightOf, stripItems } from '../time/strip-items.ts';
 import type { TimeStrip } from '../time/strip.ts';
 import { type Canvas, placeCluster, type Placed } from './cluster-places.ts';
 import { clusterWires } from './cluster-wires.ts';
+import { type PlacedForm, placeForm } from './form-places.ts';
 import { MARGIN } from './places.ts';
 import { Routes } from './routes.ts';
 import { type PlacedTopic, placeTopic } from './topic-places.ts';
@@ -47,7 +48,8 @@ function placeWithStrip(pose: ClusterPose, strip: TimeStrip, canvas: Canvas): Pl
   };
 }
 
-export function placesFor(pose: ClusterPose, canvas: Canvas): Placed | PlacedTopic {
+export function placesFor(pose: ClusterPose, canvas: Canvas): Placed | PlacedTopic | PlacedForm {
+  if (pose.form) return placeForm(pose, pose.form, canvas);
   if (pose.topic) return placeTopic({ ...pose, hasSlots: false }, pose.topic, canvas);
   return (pose.strip && placeWithStrip(pose, pose.strip, canvas)) ?? placeCluster(pose, canvas);
 }
@@ -77,10 +79,11 @@ function kubelets(routes: Routes, { nodes }: ClusterPose): readonly Item[] {
 
 export function clusterFrameOf(
   pose: ClusterPose,
-  placed: Placed,
+  placed: Placed | PlacedForm,
   topology: Topology,
   offsets: CardOffsets = new Map(),
 ): ClusterFrame {
+  if ('wires' in placed) return { routes: new Routes(placed, topology, new Map()), frame: placed };
   const items = offsets.size === 0 ? placed.items : moved(placed.items, offsets);
   const routes = new Routes({ ...placed, items }, topology, offsets);
   // A topic draws its own connections.

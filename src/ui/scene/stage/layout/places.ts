@@ -62,6 +62,9 @@ const ATTEMPTS: readonly (readonly [Scale, readonly TreeFold[]])[] = [
   [SMALL, [...WHOLE, ...INDENTED, ...PARTIAL, ...SUBJECTS]],
 ];
 
+/** `corner` is how far the page's controls reach into the top left corner. */
+type Area = Size & { readonly corner?: Size | undefined };
+
 export interface Places {
   readonly root: Box;
   readonly scale: Scale;
@@ -118,7 +121,7 @@ export function impactBox(impact: string | undefined, scale: Scale, width: numbe
 }
 
 /** Everything but etcd depends only on the scale. */
-function placesAround(pose: Pose, area: Size, scale: Scale): (fold: TreeFold) => Places {
+function placesAround(pose: Pose, area: Area, scale: Scale): (fold: TreeFold) => Places {
   const cues = cuesOf(pose);
   const [isStacked, isRoomy] = [area.width < BESIDE_FROM_WIDTH, area.width >= ROOMY_FROM_WIDTH];
   const [left, right] = [insetFor(pose, 'client', scale, isRoomy), insetFor(pose, 'nodes', scale, isRoomy)];
@@ -162,7 +165,7 @@ function placesAround(pose: Pose, area: Size, scale: Scale): (fold: TreeFold) =>
         )
       : row(
           { padding: MARGIN, align: 'stretch' },
-          client && row({ width: client.width + 16 }),
+          client && row({ width: Math.max(client.width + 16, area.corner?.width ?? 0) }),
           planeOf(fold),
           row({ width: isRoomy ? 50 : 36 }),
           nodes,
@@ -179,7 +182,7 @@ function suits({ namedMax, cards }: TreeFold, { controllers, records }: Pose): b
 }
 
 /** If nothing fits, the result is larger than the area, and the canvas zooms out. */
-export function placesOf(pose: Pose, area: Size): Places {
+export function placesOf(pose: Pose, area: Area): Places {
   const excessOf = ({ root }: Places) => Math.max(root.width / area.width, root.height / area.height);
   const tried: Places[] = [];
   for (const [scale, folds] of ATTEMPTS.slice(

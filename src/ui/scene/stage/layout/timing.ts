@@ -1,7 +1,6 @@
 /** When the parts of a motion play: first the layout changes, and then the trails run one after the other. */
 import { CHANGE_SHARE, MOVED_AT } from '../../../diagram/tween.ts';
 import type { Trail } from '../pose.ts';
-import type { Pose } from '../step-pose.ts';
 
 const START = MOVED_AT + CHANGE_SHARE / 2;
 const END = 1 - CHANGE_SHARE;
@@ -14,7 +13,7 @@ export const spanOf = (index: number, count: number): readonly [number, number] 
 export type Cues = Readonly<Record<'records' | 'nodes' | 'inside', number>>;
 
 /** A thing changes when the trail that changes it arrives. */
-export function cuesOf({ trails }: Pose): Cues {
+export function cuesOf({ trails }: { readonly trails: readonly Trail[] }): Cues {
   const arrivalOf = (test: (trail: Trail) => boolean) => {
     const index = trails.findLastIndex(test);
     return index < 0 ? undefined : spanOf(index, trails.length)[1];

@@ -63,6 +63,34 @@ function roundsOf(writes: readonly Write[]): readonly Round[] {
   return rounds;
 }
 
+/** The available Pods first, and among them the old ones. */
+export function stackOf(
+  deployment: Deployment,
+  pods: readonly Pod[],
+  cluster: Snapshot,
+  t: Translate,
+): readonly StackedPod[] {
+  const isSameImage = cluster
+    .dependentsOf(deployment)
+    .every(({ object }) => imageOf(object) === imageOf(deployment));
+  const isFirst = cluster.dependentsOf(deployment).length === 1;
+  const stacked = (pod: Pod): StackedPod => {
+    const state = isUnschedulable(pod) ? 'failing' : podStateOf(pod);
+    const isOld = isOutdated(pod, cluster);
+    const label =
+      state === 'failing'
+        ? (statusField(pod)?.value ?? '')
+        : isFirst
+          ? `Pod ${imageOf(pod)}`
+          : t(`stage.pod.${isOld ? 'old' : state === 'ready' ? 'new' : 'starting'}`, {
+              image: (isSameImage ? revisionOf(pod, cluster, t) : imageOf(pod)) ?? '',
+            });
+    return { state, isOutdated: isOld, label };
+  };
+  const orderOf = (pod: StackedPod) => 2 * Number(pod.state !== 'ready') + Number(!pod.isOutdated);
+  return pods.map(stacked).toSorted((a, b) => orderOf(a) - orderOf(b));
+}
+
 function historyOf(
   deployment: Deployment,
   rounds: readonly Round[],
@@ -70,25 +98,13 @@ function historyOf(
   t: Translate,
 ): Limits['history'] {
   const pods = new Map(cluster.podsOf(deployment).map((pod) => [pod.metadata.uid, pod as Pod | undefined]));
-  const isSameImage = cluster
-    .dependentsOf(deployment)
-    .every(({ object }) => imageOf(object) === imageOf(deployment));
-  const stacked = (pod: Pod): StackedPod => {
-    const state = isUnschedulable(pod) ? 'failing' : podStateOf(pod);
-    const isOld = isOutdated(pod, cluster);
-    const label =
-      state === 'failing'
-        ? (statusField(pod)?.value ?? '')
-        : t(`stage.pod.${isOld ? 'old' : state === 'ready' ? 'new' : 'starting'}`, {
-            image: (isSameImage ? revisionOf(pod, cluster, t) : imageOf(pod)) ?? '',
-          });
-    return { state, isOutdated: isOld, label };
-  };
-  const orderOf = (pod: StackedPod) => 2 * Number(pod.state !== 'ready') + Number(!pod.isOutdated);
   const stack = () =>
-    [...pods.values()]
-      .flatMap((pod) => (pod && isPodActive(pod) ? [stacked(pod)] : []))
-      .toSorted((a, b) => orderOf(a) - orderOf(b));
+    stackOf(
+      deployment,
+      [...pods.values()].flatMap((pod) => (pod && isPodActive(pod) ? pod : [])),
+      cluster,
+      t,
+    );
   const history = [stack()];
   for (const { writes } of rounds.toReversed()) {
     for (const { object, before } of writes.toReversed())
@@ -98,7 +114,12 @@ function historyOf(
   return history;
 }
 
-function limitsOf(deployment: Deployment, rounds: readonly Round[], cluster: Snapshot, t: Translate): Limits {
+export function limitsOf(
+  deployment: Deployment,
+  history: Limits['history'],
+  cluster: Snapshot,
+  t: Translate,
+): Limits {
   const [most, fewest] = [replicasOf(deployment) + maxSurge(deployment), minAvailable(deployment)];
   const field = (text: string) => (isRollingUpdate(deployment) ? text : 'Recreate');
   return {
@@ -114,7 +135,7 @@ function limitsOf(deployment: Deployment, rounds: readonly Round[], cluster: Sna
       label: t('stage.atLeast', { count: fewest }),
       field: field(`maxUnavailable ${maxUnavailable(deployment)}`),
     },
-    history: historyOf(deployment, rounds, cluster, t),
+    history,
     axis: t('stage.time'),
   };
 }
@@ -183,7 +204,10 @@ function show(change: Write, rounds: readonly Round[], from: number, cluster: Sn
     fields,
     trails: [writeTrail(writes, cluster)],
     aspect: 'template',
-    controllers: { ...opens.controllers, inside: limitsOf(deployment, rounds, cluster, t) },
+    controllers: {
+      ...opens.controllers,
+      inside: limitsOf(deployment, historyOf(deployment, rounds, cluster, t), cluster, t),
+    },
   };
 }
 

@@ -5,6 +5,7 @@ import type { Node } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { ZONE } from '../../../../scheduling/framework/node-info.ts';
 import { milliCpuToCores } from '../../../narration/decision/captions.ts';
+import { TRACKS } from '../../cluster/model/subjects.ts';
 import type { Capacity, MachineView } from '../cluster-pose.ts';
 import { barrierOf, marksOf } from '../views/marks.ts';
 import { scenePodOf, boundAtUs } from '../views/node-usage.ts';
@@ -20,10 +21,10 @@ export const heldMilliCpuOf = (pod: Pod): number =>
   isPodTerminal(pod) ? 0 : scenePodOf(pod).requests.milliCpu;
 
 export function withCapacity(
-  { t, trace, viewing, cluster, pods: stored }: Moment,
+  { t, trace, viewing, cluster, pods: stored, subjects }: Moment,
   nodes: readonly MachineView[],
 ): readonly MachineView[] {
-  if (viewing.controls === 'none') return nodes;
+  if (viewing.controls === 'none' && !subjects.has(TRACKS)) return nodes;
   const objectOf = (name: string) => cluster.index.get<Node>(`nodes/${name}`);
   const allocatableOf = (name: string) => milliValueOf(objectOf(name)?.status?.allocatable?.['cpu']);
   const largest = Math.max(1, ...nodes.map(({ name }) => allocatableOf(name)));

@@ -10,6 +10,7 @@ import type { StepCards } from '../../cluster/model/story-frame.ts';
 import { cardsOfKey, FOLDED, lastVersionOf } from '../../cluster/model/subjects.ts';
 import { APISERVER, ETCD, isNodeCard, type Topology } from '../../cluster/model/topology.ts';
 import type { ClusterPose } from '../cluster-pose.ts';
+import { formReader } from '../forms/read-form.ts';
 import { Snapshot } from '../story/snapshot.ts';
 import { stripOf } from '../time/read-strip.ts';
 import { withCapacity } from './capacity.ts';
@@ -91,7 +92,7 @@ function objectReader(trace: TraceWindow) {
 }
 
 export function clusterReader(trace: TraceWindow, topology: Topology, t: Translate): ClusterReader {
-  const [objectsAt, latestAt] = [objectReader(trace), latestCommandReader(trace)];
+  const [objectsAt, latestAt, formAt] = [objectReader(trace), latestCommandReader(trace), formReader()];
   return (us, viewing, focus, flights = []) => {
     const unfolded = focus?.unfolded ?? FOLDED;
     const isDirected = focus?.step.subjects !== undefined;
@@ -144,6 +145,7 @@ export function clusterReader(trace: TraceWindow, topology: Topology, t: Transla
       traffic: trafficOf(moment, traffic),
       arrows: arrowsOf(moment),
       topic: focus?.topic?.plan,
+      form: formAt(moment),
       strip: stripOf(moment),
     };
   };

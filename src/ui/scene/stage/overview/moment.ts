@@ -19,6 +19,8 @@ export interface Viewing {
   readonly controls: 'slots' | 'bar' | 'none';
   /** The object whose menu is open. */
   readonly menu: string;
+  /** The subject of the form that the user has opened. */
+  readonly form: string;
   /** Components show their replicas, and nodes their programs. */
   readonly isOpen: boolean;
   readonly showsContainers: boolean;
@@ -42,6 +44,7 @@ export const DEFAULT_VIEWING: Viewing = {
   isLive: true,
   controls: 'none',
   menu: '',
+  form: '',
   isOpen: false,
   showsContainers: false,
   systemPods: 'folded',

@@ -2,6 +2,13 @@ import {
   ArrowRight,
   AppWindow,
   Ban,
+  BookOpen,
+  Check,
+  ChevronsUp,
+  FileText,
+  Gauge,
+  Mail,
+  Pause,
   CloudDownload,
   Cog,
   Crown,
@@ -64,6 +71,13 @@ export const ICONS = {
   program: Cog,
   system: Layers,
   volume: Cylinder,
+  check: Check,
+  overflow: ChevronsUp,
+  file: FileText,
+  gauge: Gauge,
+  packet: Mail,
+  dns: BookOpen,
+  standby: Pause,
 } as const;
 
 export type IconName = keyof typeof ICONS;

@@ -1,24 +1,67 @@
 /** A rollout's Pods over time, between the most that may exist and the fewest that must be available. */
 import { type Box, column, row, text } from '../../../diagram/box.ts';
+import { clamp, type Size } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Limits, StackedPod } from '../pose.ts';
 import { bold, centred, code, INK, icon, QUIET, type Scale, SMALL, surface, TONES, word } from './basics.ts';
 import { blockLook } from './pod.ts';
 
-export function limitsBox({ ceiling, floor, history, colour, axis }: Limits, scale: Scale): Box {
+/** For a chart that has the canvas to itself. */
+interface Room extends Size {
+  /** The limits are left out. */
+  readonly isBare: boolean;
+  /** From this column on, they appear one by one. */
+  readonly firstNew: number;
+}
+
+interface Metrics {
+  readonly unit: number;
+  readonly columnsMax: number;
+  readonly note: number;
+}
+
+function metricsOf(top: number, scale: Scale, room: Room | undefined): Metrics {
+  if (room) return { unit: (room.height - scale.label * 1.6 - 12) / top, columnsMax: 26, note: scale.label };
+  return {
+    unit: Math.min(scale.subject * 1.9, (scale.subject * 6) / top),
+    columnsMax: scale === SMALL ? 6 : 10,
+    note: SMALL.label,
+  };
+}
+
+export function limitsBox({ ceiling, floor, history, colour, axis }: Limits, scale: Scale, room?: Room): Box {
   const { subject, label } = scale;
   const isSmall = scale === SMALL;
   const top = Math.max(1, ceiling.count, ...history.map(({ length }) => length));
-  const unit = Math.min(subject * 1.9, (subject * 6) / top);
-  const inset = unit > 8 ? 1.5 : 0;
+  const { unit, columnsMax, note } = metricsOf(top, scale, room);
+  const inset = unit > 40 ? 4 : unit > 8 ? 1.5 : 0;
   const labelOf = (pod: StackedPod) =>
     unit - 2 * inset >= label * 1.25 &&
-    code(elide(pod.label, isSmall ? 12 : 26), label, blockLook(pod, colour).ink);
+    code(
+      elide(pod.label, isSmall ? 12 : 26),
+      room && unit > 50 ? (subject + label) / 2 : label,
+      blockLook(pod, colour).ink,
+    );
   const lastWidth = Math.max(
     subject * 5,
     ...(history.at(-1) ?? []).map((pod) => (labelOf(pod) || row({})).width + 14),
   );
-  const shown = [...history.entries()].slice(isSmall ? -6 : -10);
+  const limitBox = (limit: Limits['ceiling'], ink: string, isColumn: boolean) =>
+    (isColumn ? column : row)(
+      { gap: isColumn ? 0 : 10, align: isColumn ? 'end' : 'centre' },
+      bold(limit.label, (subject + label) / 2, ink),
+      !isSmall && text(limit.field, { size: note, colour: QUIET, isMono: true }),
+    );
+  const shown = [...history.entries()].slice(-columnsMax);
+  const gap = shown.length > 12 ? 2 : scale.gap;
+  const free = (room?.width ?? 0) - lastWidth - limitBox(floor, INK, true).width - 2 * gap - 12;
+  const width = room
+    ? clamp(free / Math.max(1, shown.length - 1) - gap, 4, subject * 3)
+    : subject * (isSmall ? 0.9 : 1.3);
+  const cueOf = (time: number) =>
+    room && time >= room.firstNew
+      ? { cue: 0.28 + (0.55 * (time - room.firstNew)) / (history.length - room.firstNew) }
+      : {};
   const stack = (from: number, to: number) =>
     shown.map(([time, pods]) => {
       const isLast = time === history.length - 1;
@@ -30,41 +73,36 @@ export function limitsBox({ ceiling, floor, history, colour, axis }: Limits, sca
               id: `limits:${time}:${from + i}`,
               height: unit - 2 * inset,
               paint: blockLook(pod, colour).paint,
+              ...cueOf(time),
             },
             isLast && labelOf(pod),
           ),
         ),
       );
+      const spare = room ? Math.max(0, free - (shown.length - 1) * (width + gap)) : 0;
       return column(
-        {
-          width: isLast ? lastWidth : subject * (isSmall ? 0.9 : 1.3),
-          height: unit * (to - from),
-          justify: 'end',
-        },
+        { width: isLast ? lastWidth + spare : width, height: unit * (to - from), justify: 'end' },
         ...cells.toReversed(),
       );
     });
   const band = (limit: Limits['ceiling'], ink: string, from: number, to: number) => [
-    row({ height: 2.5, paint: surface(ink, { radius: 1 }) }),
+    row({ height: room ? 4 : 2.5, ...(!room?.isBare && { paint: surface(ink, { radius: 1 }) }) }),
     row(
-      { gap: scale.gap, align: 'stretch' },
+      { gap, align: 'stretch' },
       ...stack(from, to),
       column(
         { grow: 1, align: 'end', padding: [2, 0] },
-        (from === 0 ? column : row)(
-          { gap: from === 0 ? 0 : 10, align: from === 0 ? 'end' : 'centre' },
-          bold(limit.label, (subject + label) / 2, ink),
-          !isSmall && text(limit.field, { size: SMALL.label, colour: QUIET, isMono: true }),
-        ),
+        !room?.isBare && limitBox(limit, ink, from === 0 || unit * (to - from) > subject * 2.4),
       ),
     ),
   ];
   return column(
     { gap: 1 },
     // An earlier rollout may have left more Pods than the limit allows.
-    top > ceiling.count && row({ gap: scale.gap }, ...stack(ceiling.count, top)),
+    top > ceiling.count && row({ gap }, ...stack(ceiling.count, top)),
     ...band(ceiling, INK, floor.count, ceiling.count),
     ...band(floor, TONES.good, 0, floor.count),
-    axis !== '' && row({ gap: 4 }, word(axis, SMALL.label), icon('plain', SMALL.label, QUIET)),
+    (axis !== '' || room !== undefined) &&
+      row({ gap: 4 }, word(axis, note, room ? INK : QUIET), axis !== '' && icon('plain', note, QUIET)),
   );
 }

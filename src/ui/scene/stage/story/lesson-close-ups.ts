@@ -14,6 +14,7 @@ import { requestedPull } from '../motions/runtime.ts';
 import { attemptOf } from '../motions/schedule.ts';
 import { stagesOf } from '../views/decision.ts';
 import { poseOf } from '../views/pose-of.ts';
+import { motionPoseOf } from './lesson-motions.ts';
 import { podLivesOf } from './pod-lives.ts';
 import { Snapshot } from './snapshot.ts';
 import { isStageStep, type StageStep } from './stage-step.ts';
@@ -98,6 +99,8 @@ export function stagedStep(
   if (focus === undefined || focus.topic || focus.step.asksForCard) return undefined;
   const { step } = focus;
   if (isStageStep(step)) return step;
+  const played = motionPoseOf(trace, step, t);
+  if (played) return { ...step, pose: played, poseBefore: played, opening: () => undefined };
   const [followed, us = 0] = decisionIn(trace, step, previous) ?? pullIn(trace, step, t) ?? [];
   if (followed === undefined) return undefined;
   const pose = lazy(() =>

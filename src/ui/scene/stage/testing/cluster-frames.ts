@@ -3,6 +3,7 @@
 import { frameProblems } from '../../../diagram/testing/frame-problems.ts';
 import { subjectEnds } from '../../../widgets/subjects/subject-keys.ts';
 import type { StepCards } from '../../cluster/model/story-frame.ts';
+import { TRACKS } from '../../cluster/model/subjects.ts';
 import type { Topology } from '../../cluster/model/topology.ts';
 import type { Scene } from '../canvas/use-scene.ts';
 import type { ClusterPose } from '../cluster-pose.ts';
@@ -25,15 +26,16 @@ export function drawCluster(
 }
 
 /** A topic draws its own subjects, and a wire between replicas has several names, so only a browser finds those. */
-export function clusterProblems({ frame, canvas, routes, focus }: DrawnCluster): readonly string[] {
+export function clusterProblems({ frame, canvas, routes, focus, pose }: DrawnCluster): readonly string[] {
   const isChecked =
     focus !== undefined &&
     !focus.topic &&
+    pose.form === undefined &&
     !focus.step.hasEvidence &&
     !focus.step.isInside &&
     arrangementOf(canvas) !== 'stacked';
   const missing = subjectEnds(isChecked ? (focus.step.subjects ?? []) : []).filter(
-    (key) => routes.find(key) === undefined,
+    (key) => key !== TRACKS && routes.find(key) === undefined,
   );
   return [...frameProblems(frame, canvas), ...missing.map((key) => `${key} is not drawn`)];
 }

@@ -1,6 +1,6 @@
 /** What a container is doing at an instant, from the kubelet's and the runtime's view of it. */
 import type { ContainerRow } from '../../../../protocol/view-state.ts';
-import type { PodSample } from './pod-history.ts';
+import type { PodSample } from '../../../trace/kubelet/pod-history.ts';
 import { phasesOf, type PodScene, stateAt } from './pod-scene.ts';
 
 export type ActivityKind =

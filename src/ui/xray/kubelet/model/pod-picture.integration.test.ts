@@ -3,7 +3,7 @@ import type { Action } from '../../../../protocol/action.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import PODS from '../testing/pods.yaml?raw';
 import { record, SECOND } from '../../testing/record.ts';
-import { podHistories } from './pod-history.ts';
+import { podHistories } from '../../../trace/kubelet/pod-history.ts';
 import { type PodPicture, podPictureAt } from './pod-picture.ts';
 
 const MIB = 2 ** 20;

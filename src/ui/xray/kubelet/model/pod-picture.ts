@@ -2,7 +2,13 @@
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { type ContainerMemory, containerMemoryOf, type NodeMemory, nodeMemoryOf } from './memory.ts';
 import { type PodNetwork, podNetworkOf } from './network.ts';
-import { pickPod, podHistories, podKeyOf, type PodSample, sampleAt } from './pod-history.ts';
+import {
+  pickPod,
+  podHistories,
+  podKeyOf,
+  type PodSample,
+  sampleAt,
+} from '../../../trace/kubelet/pod-history.ts';
 import { type NodeParts, phasesOf, type PodScene, podSceneAt, stateAt } from './pod-scene.ts';
 import { problemOf, type Stage, stagesOf } from './stages.ts';
 import { type Timeline, timelineOf } from './timeline.ts';

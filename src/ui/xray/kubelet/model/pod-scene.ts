@@ -4,7 +4,13 @@ import type { PhaseEvent } from '../../../../protocol/trace.ts';
 import type { KubeletDetail, PodRow, RuntimeDetail } from '../../../../protocol/view-state.ts';
 import { countUpTo, lastUpTo } from '../../../trace/sorted-index.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
-import { type PodHistory, podKeyOf, type PodSample, sampleAt, timeOf } from './pod-history.ts';
+import {
+  type PodHistory,
+  podKeyOf,
+  type PodSample,
+  sampleAt,
+  timeOf,
+} from '../../../trace/kubelet/pod-history.ts';
 
 export interface NodeParts {
   readonly kubelet: string;

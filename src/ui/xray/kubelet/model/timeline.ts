@@ -4,9 +4,9 @@ import type { PhaseEvent } from '../../../../protocol/trace.ts';
 import type { ContainerRow, ProbeRow } from '../../../../protocol/view-state.ts';
 import { countUpTo } from '../../../trace/sorted-index.ts';
 import { type Activity, type ActivityKind, activityOf } from './activity.ts';
-import { type PodSample, sampleAt, timeOf } from './pod-history.ts';
+import { type PodSample, sampleAt, timeOf } from '../../../trace/kubelet/pod-history.ts';
 import { phasesOf, type PodScene, specOf, stateAt } from './pod-scene.ts';
-import { probeIn, probeTicks, type ProbeTick } from './probe-ticks.ts';
+import { probeIn, probeTicks, type ProbeTick } from '../../../trace/kubelet/probe-ticks.ts';
 
 const SECOND = 1_000_000;
 /** After this long without a change, what came before is left off the axis. */

@@ -1,11 +1,11 @@
 /** Groups a Pod's DNS queries into lookups, and describes the latest one as a row for each name on its search path. */
-import { nodeDnsOf, podResolvConf } from '../../../../kube/resolver/pod-dns.ts';
-import { parseResolvConf, type ResolvConf } from '../../../../kube/resolver/resolv-conf.ts';
-import type { Pod } from '../../../../kube/types/pod.ts';
-import type { HopEvent } from '../../../../protocol/trace.ts';
-import { podOfProcess } from '../../../trace/dynamic-components.ts';
-import type { TraceWindow } from '../../../trace/trace-window.ts';
-import { followQuery, type Query, queryHopsAt } from './queries.ts';
+import { nodeDnsOf, podResolvConf } from '../../../kube/resolver/pod-dns.ts';
+import { parseResolvConf, type ResolvConf } from '../../../kube/resolver/resolv-conf.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import type { HopEvent } from '../../../protocol/trace.ts';
+import { podOfProcess } from '../dynamic-components.ts';
+import type { TraceWindow } from '../trace-window.ts';
+import { followQuery, type Query, queryHopsAt } from './dns-queries.ts';
 
 export type Outcome = 'untried' | 'waiting' | 'found' | 'nxdomain' | 'nodata' | 'failed' | 'unanswered';
 

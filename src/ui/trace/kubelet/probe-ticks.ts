@@ -1,4 +1,4 @@
-import type { ProbeRow } from '../../../../protocol/view-state.ts';
+import type { ProbeRow } from '../../../protocol/view-state.ts';
 import type { PodSample } from './pod-history.ts';
 
 export interface ProbeTick {

@@ -1,8 +1,8 @@
 /** What one kubelet has known about each of its Pods over time, indexed from its view states. */
-import { jsonChange } from '../../../../base/encoding/json-change.ts';
-import type { KubeletDetail, PodRow, ViewState } from '../../../../protocol/view-state.ts';
-import { lastUpTo } from '../../../trace/sorted-index.ts';
-import type { TraceWindow } from '../../../trace/trace-window.ts';
+import { jsonChange } from '../../../base/encoding/json-change.ts';
+import type { KubeletDetail, PodRow, ViewState } from '../../../protocol/view-state.ts';
+import { lastUpTo } from '../sorted-index.ts';
+import type { TraceWindow } from '../trace-window.ts';
 
 export interface PodSample {
   readonly atUs: number;

@@ -1,9 +1,9 @@
 /** Finds the DNS queries that Pods sent, and follows each one to CoreDNS and back. */
-import type { PartId } from '../../../../protocol/ids.ts';
-import type { HopEvent } from '../../../../protocol/trace.ts';
-import { incrementalReader } from '../../../trace/incremental-reader.ts';
-import { countUpTo } from '../../../trace/sorted-index.ts';
-import type { TraceWindow } from '../../../trace/trace-window.ts';
+import type { PartId } from '../../../protocol/ids.ts';
+import type { HopEvent } from '../../../protocol/trace.ts';
+import { incrementalReader } from '../incremental-reader.ts';
+import { countUpTo } from '../sorted-index.ts';
+import type { TraceWindow } from '../trace-window.ts';
 
 /** One query as far as it has come at the playhead. */
 export interface Query {

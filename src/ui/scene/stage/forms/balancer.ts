@@ -1,0 +1,178 @@
+/** The API servers behind their load balancer, with a line from each client to the replica that it uses. */
+import { column, row, SPACER } from '../../../diagram/box.ts';
+import { centreOf, point, rightOf } from '../../../diagram/geometry.ts';
+import { partFaultOn } from '../../cluster/model/part-fault.ts';
+import { viewStateDetailOf } from '../../cluster/model/view-state-detail.ts';
+import { bold, code, icon, LINE, QUIET, TONES, word } from '../shapes/basics.ts';
+import { partId } from '../shapes/card.ts';
+import type { IconName } from '../shapes/icons.ts';
+import type { Form, FormReading } from './form.ts';
+import { REQUEST_COLOUR } from './lanes.ts';
+import { outcomeMark, panel, standsFor, statusBox, subjectsBox, titleRow } from './parts.ts';
+import type { Sketch } from './sketch.ts';
+
+const SERVERS_MAX = 3;
+const KUBELETS_MAX = 3;
+
+interface Client {
+  readonly part: string;
+  readonly name: string;
+  readonly symbol: IconName;
+  readonly server: string | undefined;
+  /** It had another one when the step began. */
+  readonly hasMoved: boolean;
+}
+
+function clientsOf({ trace, topology, us, sinceUs }: FormReading, balancer: string): readonly Client[] {
+  const serverAt = (part: string, at: number) =>
+    viewStateDetailOf(trace.viewStateAt(balancer, at), 'load-balancer')?.servers.find(({ clients }) =>
+      clients.includes(part),
+    )?.id;
+  const first = (id: string) => topology.components.find((one) => one.id === id)?.parts[0] ?? id;
+  const all: readonly (readonly [string, string, IconName])[] = [
+    ['kubectl', 'kubectl', 'client'],
+    [first('kube-scheduler'), 'scheduler', 'scheduler'],
+    [first('kube-controller-manager'), 'controllers', 'controllers'],
+    ...topology.machines
+      .slice(0, KUBELETS_MAX)
+      .map(({ kubelet, name }) => [kubelet, name, 'kubelet'] as const),
+  ];
+  return all.map(([part, name, symbol]) => {
+    const [server, before] = [serverAt(part, us), serverAt(part, sinceUs)];
+    return { part, name, symbol, server, hasMoved: server !== undefined && server !== before };
+  });
+}
+
+function drawConnections(sketch: Sketch, clients: readonly Client[], isDown: boolean): void {
+  const { subject } = sketch.scale;
+  const box = sketch.rectOf('balancer');
+  const pitch = subject * 0.62;
+  for (const [i, { part, server, hasMoved }] of clients.entries()) {
+    const from = sketch.rectOf(partId(part));
+    const offset = i - (clients.length - 1) / 2;
+    const [y, bendX] = [
+      centreOf(box).y + offset * pitch,
+      box.x - subject - (Math.abs(offset) < 1 ? 2.5 : 3 - Math.abs(offset)) * pitch,
+    ];
+    const way = [
+      point(rightOf(from), centreOf(from).y),
+      point(bendX, centreOf(from).y),
+      point(bendX, y),
+      point(box.x, y),
+    ];
+    if (isDown || server === undefined) {
+      sketch.wire(`idle:${part}`, way, { colour: isDown ? TONES.bad : LINE, width: 2.5, isDotted: true });
+      continue;
+    }
+    const to = sketch.rectOf(partId(server));
+    const peers = clients.filter((one) => one.server === server);
+    const endY =
+      centreOf(to).y + (peers.findIndex((one) => one.part === part) - (peers.length - 1) / 2) * pitch;
+    const turnX =
+      rightOf(box) +
+      ((to.x - rightOf(box) - subject) * (1 + (endY < y ? i : clients.length - 1 - i))) /
+        (clients.length + 1);
+    sketch.wire(`to:${server}:${part}`, [...way, point(turnX, y), point(turnX, endY), point(to.x, endY)], {
+      colour: hasMoved ? REQUEST_COLOUR : QUIET,
+      width: hasMoved ? 4.5 : 2.5,
+      hasArrow: true,
+      ...(hasMoved && { span: [0.35, 0.85] }),
+    });
+  }
+  if (isDown) sketch.label('refused', outcomeMark(false, subject * 1.7), point(box.x, centreOf(box).y));
+}
+
+export const balancerForm: Form = (reading) => {
+  const { trace, topology, us, t, key } = reading;
+  const { balancer } = topology;
+  const servers = topology.components.find(({ id }) => id === key)?.parts.slice(0, SERVERS_MAX) ?? [];
+  if (balancer === undefined) return undefined;
+  const clients = clientsOf(reading, balancer).map((one) =>
+    servers.includes(one.server ?? '') ? one : { ...one, server: undefined },
+  );
+  const noteOf = (part: string) => {
+    const fault = partFaultOn(trace, us, part);
+    return fault === null
+      ? undefined
+      : ({ text: t(`canvas.fault.${fault}`), tone: 'bad', icon: 'fault' } as const);
+  };
+
+  return (sketch) => {
+    const { scale, isNarrow } = sketch;
+    const client = ({ part, name, symbol, hasMoved }: Client) =>
+      panel(
+        {
+          id: partId(part),
+          padding: [scale.gap, isNarrow ? 4 : scale.padding],
+          target: { kind: 'part', id: part, label: part },
+        },
+        scale,
+        row(
+          { gap: scale.gap },
+          icon(symbol, scale.label, hasMoved ? REQUEST_COLOUR : 'var(--t2)'),
+          !isNarrow && bold(name, scale.label, hasMoved ? REQUEST_COLOUR : undefined),
+        ),
+      );
+    const server = (part: string) =>
+      panel(
+        {
+          id: partId(part),
+          isBroken: noteOf(part) !== undefined,
+          grow: 1,
+          justify: 'centre',
+          target: { kind: 'part', id: part, label: part },
+        },
+        scale,
+        bold('kube-apiserver', isNarrow ? scale.label : scale.subject),
+        row(
+          { gap: scale.gap },
+          code(part.split('/')[1] ?? '', scale.subject, 'var(--t2)'),
+          !isNarrow && SPACER,
+        ),
+        statusBox(noteOf(part) ?? { text: t('form.balancer.serving'), tone: 'good' }, scale),
+      );
+    const down = noteOf(balancer);
+    const label = isNarrow
+      ? icon('balancer', scale.subject, 'var(--t1)')
+      : titleRow('balancer', t('form.balancer'), scale);
+    sketch.fill(
+      row(
+        { align: 'stretch' },
+        column({ gap: scale.padding * 1.5, justify: 'centre' }, ...clients.map(client)),
+        row({ grow: 2, width: scale.subject * 3 }),
+        column(
+          { justify: 'centre' },
+          panel(
+            {
+              id: 'balancer',
+              height: scale.subject * 9.5,
+              isBroken: down !== undefined,
+              target: standsFor(balancer),
+            },
+            scale,
+            label,
+            SPACER,
+            !isNarrow &&
+              (down ? statusBox(down, scale) : word(t('form.balancer.address'), scale.label, 'var(--t2)')),
+          ),
+        ),
+        row({ grow: 3, width: scale.subject * 4 }),
+        column({ id: 'apiserver', gap: scale.padding }, ...servers.map(server)),
+        !isNarrow && row({ width: scale.subject * 1.2 }),
+        !isNarrow && panel({ id: 'etcd', justify: 'centre' }, scale, titleRow('etcd', 'etcd', scale)),
+        // Running Pods are not in etcd.
+        !isNarrow && row({ width: scale.padding }),
+        !isNarrow && subjectsBox(reading, scale),
+      ),
+    );
+    drawConnections(sketch, clients, down !== undefined);
+    for (const part of isNarrow ? [] : servers) {
+      const [from, to] = [sketch.rectOf(partId(part)), sketch.rectOf('etcd')];
+      sketch.wire(`store:${part}`, [point(rightOf(from), centreOf(from).y), point(to.x, centreOf(from).y)], {
+        colour: QUIET,
+        width: 2.5,
+        isDotted: noteOf(part) !== undefined,
+      });
+    }
+  };
+};

@@ -1,0 +1,36 @@
+/** A form is a picture of one idea, such as a gauge or a boundary. It takes the cluster's place. */
+import type { Translate } from '../../../kit/i18n.ts';
+import type { TraceWindow } from '../../../trace/trace-window.ts';
+import type { Topology } from '../../cluster/model/topology.ts';
+import type { Snapshot } from '../story/snapshot.ts';
+import type { Sketch } from './sketch.ts';
+
+export interface FormReading {
+  readonly trace: TraceWindow;
+  readonly t: Translate;
+  readonly topology: Topology;
+  /** The part or object that it is about. */
+  readonly key: string;
+  /** The step's other subjects. */
+  readonly subjects: readonly string[];
+  /** A form marks what has changed between these instants. */
+  readonly sinceUs: number;
+  readonly us: number;
+  readonly cluster: Snapshot;
+}
+
+/** It is called for one scale after another, until the result fits. */
+export type Drawing = (sketch: Sketch) => void;
+
+/** Undefined if there is nothing to draw. */
+export type Form = (reading: FormReading) => Drawing | undefined;
+
+export interface FormView {
+  readonly subject: string;
+  readonly label: string;
+  readonly draw: Drawing;
+}
+
+/** A question may hide what would give its answer away. */
+export const isHidden = ({ subjects }: FormReading, detail: string): boolean =>
+  subjects.includes(`hide:${detail}`);

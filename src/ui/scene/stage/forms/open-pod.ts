@@ -1,0 +1,215 @@
+/** A Pod's containers in the order in which they start, with the network and the volumes that they share. */
+import type { Container, ContainerStatus, Pod } from '../../../../kube/types/pod.ts';
+import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
+import { bottomOf, centreOf, point, rightOf } from '../../../diagram/geometry.ts';
+import { elide } from '../../../diagram/measure-text.ts';
+import type { Translate } from '../../../kit/i18n.ts';
+import { pickPod, podHistories, sampleAt } from '../../../trace/kubelet/pod-history.ts';
+import { lastVersionOf } from '../../cluster/model/subjects.ts';
+import type { ContainerRow } from '../../../../protocol/view-state.ts';
+import type { PodState } from '../pose.ts';
+import {
+  bold,
+  centred,
+  code,
+  GROUND,
+  icon,
+  INK,
+  inkOf,
+  LINE,
+  QUIET,
+  type Scale,
+  surface,
+  tint,
+  word,
+} from '../shapes/basics.ts';
+import { nodeId } from '../shapes/node.ts';
+import { blockLook } from '../shapes/pod.ts';
+import { trailLabel } from '../shapes/trail-label.ts';
+import { nameOf } from '../views/names.ts';
+import { type Form, isHidden } from './form.ts';
+import { panel, podId, statusBox, titleRow } from './parts.ts';
+
+const CONTAINERS_MAX = 4;
+const VOLUMES_MAX = 2;
+
+interface Member {
+  readonly spec: Container;
+  readonly kind: 'init' | 'sidecar' | 'app';
+  readonly state: PodState;
+  readonly note: string;
+  readonly restarts: number;
+}
+
+function stateOf(
+  now: ContainerRow | undefined,
+  status: ContainerStatus | undefined,
+  t: Translate,
+): Pick<Member, 'state' | 'note'> {
+  const { state, exit, stopping, backoffInUs } = now ?? {};
+  if (state === 'Running' && stopping && stopping.phase !== 'turn')
+    return { state: 'terminating', note: t('form.pod.stopping') };
+  if (state === 'Running') return { state: 'ready', note: t('form.pod.running') };
+  if (exit?.code === 0) return { state: 'finished', note: t('form.pod.finished') };
+  if (exit)
+    return {
+      state: 'failing',
+      note: backoffInUs ? 'CrashLoopBackOff' : t('stage.time.exit', { code: exit.code }),
+    };
+  const reason = status?.state?.waiting?.reason ?? '';
+  return /Err|BackOff/.test(reason)
+    ? { state: 'failing', note: reason }
+    : { state: 'starting', note: t('form.pod.waiting') };
+}
+
+function memberBox(
+  { spec, kind, state, note, restarts }: Member,
+  i: number,
+  colour: string,
+  scale: Scale,
+  t: Translate,
+): Box {
+  const { paint, ink } = blockLook({ state, isOutdated: false }, colour);
+  return column(
+    { grow: 1, gap: scale.gap },
+    row({}, trailLabel(i, t(`form.pod.${kind}`), INK, scale)),
+    centred(
+      {
+        id: `container:${spec.name}`,
+        grow: 1,
+        gap: 2,
+        padding: scale.gap,
+        height: scale.subject * 4,
+        paint: { ...paint, radius: 10 },
+        cue: 0.3 + 0.15 * i,
+      },
+      code(elide(spec.name, 14), scale.subject, ink),
+      bold(note, scale.label, ink),
+      restarts > 0 && bold(t('form.restarts', { count: restarts }), scale.label, ink),
+    ),
+  );
+}
+
+export const openPodForm: Form = (reading) => {
+  const { key, trace, us, t, cluster } = reading;
+  const pod = lastVersionOf(trace, key, us) as Pod | undefined;
+  const node = pod?.spec.nodeName;
+  if (pod === undefined || node === undefined) return undefined;
+  const history = pickPod(podHistories(trace, `kubelet/${node}`, us), [key], us);
+  const own = history && sampleAt(history, us).row;
+  const statuses = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])];
+  const members = [...(pod.spec.initContainers ?? []), ...pod.spec.containers]
+    .slice(0, CONTAINERS_MAX)
+    .map((spec): Member => {
+      const found = own?.containers.find(({ name }) => name === spec.name);
+      const kind = pod.spec.containers.includes(spec)
+        ? 'app'
+        : spec.restartPolicy === 'Always'
+          ? 'sidecar'
+          : 'init';
+      const state = isHidden(reading, 'states')
+        ? { state: 'starting' as const, note: '?' }
+        : stateOf(
+            found,
+            statuses.find(({ name }) => name === spec.name),
+            t,
+          );
+      return { spec, kind, restarts: found?.restarts ?? 0, ...state };
+    });
+  const volumes = (pod.spec.volumes ?? [])
+    .filter(({ name }) => !name.startsWith('kube-api-access'))
+    .slice(0, VOLUMES_MAX);
+  const colour = cluster.colourOf(pod);
+  const [ready = '0', total] = own?.ready.split('/') ?? [];
+
+  return (sketch) => {
+    const { scale, isNarrow } = sketch;
+    const shared = (id: string, ...content: readonly Box[]) =>
+      row(
+        {
+          id,
+          gap: scale.gap,
+          padding: [scale.gap, scale.padding],
+          paint: surface(GROUND, { stroke: LINE, strokeWidth: 1.5, radius: 9 }),
+        },
+        ...content,
+      );
+    const arrow = column(
+      { justify: 'centre', padding: [0, isNarrow ? 0 : scale.gap] },
+      row({ height: scale.subject * 1.5 }),
+      icon('plain', scale.subject, QUIET),
+    );
+    sketch.fill(
+      panel(
+        { id: nodeId(node) },
+        scale,
+        titleRow('node', node, scale),
+        column(
+          {
+            id: podId(key),
+            grow: 1,
+            gap: scale.padding,
+            padding: isNarrow ? 4 : scale.padding,
+            paint: surface(tint(colour, 0.06), { stroke: colour, strokeWidth: 2.5, radius: 16 }),
+            target: { kind: 'pod', id: key, label: `Pod ${pod.metadata.name}` },
+          },
+          row(
+            { gap: scale.gap },
+            word('Pod', scale.label, 'var(--t2)'),
+            code(nameOf(pod), scale.subject, inkOf(colour)),
+            SPACER,
+            own &&
+              !isHidden(reading, 'states') &&
+              statusBox(
+                {
+                  text: `${own.status} · ${t('form.pod.ready', { ready: own.ready })}`,
+                  tone: ready === total ? 'good' : 'warning',
+                },
+                scale,
+              ),
+          ),
+          row(
+            { grow: 1, align: 'stretch' },
+            ...members.flatMap((member, i) => [i > 0 && arrow, memberBox(member, i, colour, scale, t)]),
+          ),
+          volumes.length > 0 && row({ height: scale.subject * 0.8 }),
+          ...volumes.map((volume) =>
+            shared(
+              `volume:${volume.name}`,
+              icon('volume', scale.subject, 'var(--t2)'),
+              word(Object.keys(volume).find((field) => field !== 'name') ?? '', scale.label, 'var(--t2)'),
+              code(elide(volume.name, 16), scale.subject),
+            ),
+          ),
+          shared(
+            'network',
+            icon('proxy', scale.subject, 'var(--t2)'),
+            word(t('form.pod.network'), scale.label, 'var(--t2)'),
+            code(own?.ip ?? '', scale.subject),
+          ),
+        ),
+      ),
+    );
+    for (const [i, { name }] of volumes.slice(0, 1).entries())
+      for (const { spec } of members) {
+        const mount = spec.volumeMounts?.find((one) => one.name === name);
+        const [from, to] = [sketch.rectOf(`container:${spec.name}`), sketch.rectOf(`volume:${name}`)];
+        if (mount === undefined) continue;
+        const x = from.x + scale.subject;
+        sketch.wire(`mount:${i}:${spec.name}`, [point(x, bottomOf(from)), point(x, to.y)], {
+          colour: tint(colour, 0.6),
+          width: scale.subject * 0.4,
+        });
+        const letters = Math.floor((rightOf(from) - x - scale.gap * 2) / (scale.label * 0.62));
+        sketch.place(
+          `path:${i}:${spec.name}`,
+          code(elide(mount.mountPath, letters), scale.label, inkOf(colour)),
+          point(
+            x + scale.gap * 1.5,
+            centreOf({ ...from, y: bottomOf(from), height: to.y - bottomOf(from) }).y,
+          ),
+          [0, 0.5],
+        );
+      }
+  };
+};

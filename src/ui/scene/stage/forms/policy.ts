@@ -1,0 +1,238 @@
+/** NetworkPolicies as a wall around a Pod, with one door for each ingress rule. */
+import { formatLabelSelector, matchesLabelSelector } from '../../../../kube/notation/labels.ts';
+import type { NetworkPolicy, NetworkPolicyRule } from '../../../../kube/types/network.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import { column, row, SPACER } from '../../../diagram/box.ts';
+import { centreOf, point, rightOf } from '../../../diagram/geometry.ts';
+import { elide } from '../../../diagram/measure-text.ts';
+import type { Translate } from '../../../kit/i18n.ts';
+import { connectionOf, isDnsQuery, requestsUpTo } from '../../../trace/traffic/connection.ts';
+import { bold, centred, code, GROUND, INK, surface, tint, TONES, word } from '../shapes/basics.ts';
+import { sheetSurface, valueBox } from '../shapes/record.ts';
+import { plain } from '../views/fields.ts';
+import { shortLabels } from '../views/names.ts';
+import type { Form, FormReading } from './form.ts';
+import {
+  envelope,
+  FLOOR,
+  floorTitle,
+  type FormPod,
+  formPodOf,
+  outcomeMark,
+  podBlock,
+  podId,
+  podKeyOf,
+  statusBox,
+} from './parts.ts';
+import { ANCHORS, type Sketch } from './sketch.ts';
+
+const DOORS_MAX = 3;
+const CLIENTS_MAX = 2;
+
+interface Door {
+  readonly from: string;
+  readonly ports: string;
+}
+
+interface Client extends FormPod {
+  readonly label: string;
+  readonly isNeighbour: boolean;
+  readonly isIsolated: boolean;
+  /** Of its latest attempt under the current policies. */
+  readonly connects: boolean | undefined;
+}
+
+function doorOf({ from = [], ports = [] }: NetworkPolicyRule, t: Translate): Door {
+  const peers = from.map(
+    ({ podSelector, namespaceSelector, ipBlock }) =>
+      ipBlock?.cidr ??
+      [namespaceSelector, podSelector]
+        .flatMap((one) => (one ? shortLabels(formatLabelSelector(one)).replace('<none>', '*') : []))
+        .join(' / '),
+  );
+  return {
+    from: peers.join(', ') || t('form.policy.anyone'),
+    ports:
+      ports.map(({ protocol = 'TCP', port = '*' }) => `${protocol} ${port}`).join(', ') ||
+      t('form.policy.anyPort'),
+  };
+}
+
+function policiesOf({ cluster }: FormReading, { metadata: { namespace = '', labels } }: Pod) {
+  return cluster.index
+    .list<NetworkPolicy>('networkpolicies.networking.k8s.io', namespace)
+    .filter(
+      ({ object: { spec } }) =>
+        (spec.policyTypes ?? ['Ingress']).includes('Ingress') &&
+        matchesLabelSelector(spec.podSelector, labels),
+    );
+}
+
+function clientsOf(reading: FormReading, server: Pod, changedAtUs: number): readonly Client[] {
+  const { trace, us, cluster, subjects, key } = reading;
+  const attempts = requestsUpTo(trace, us)
+    .filter((hop) => hop.atUs > changedAtUs && !isDnsQuery(hop))
+    .slice(0, 20)
+    .map((hop) => connectionOf(trace, hop, us))
+    .filter((one) => one.server === key);
+  const keys = [...new Set([...subjects, ...attempts.map(({ client }) => client)])];
+  return keys.flatMap((own) => {
+    const pod = own.startsWith('pods/') && own !== key ? cluster.index.get<Pod>(own) : undefined;
+    if (pod === undefined) return [];
+    const [label] = Object.entries(pod.metadata.labels ?? {});
+    const attempt = attempts.find(({ client }) => client === podKeyOf(pod));
+    return {
+      ...formPodOf(pod, reading),
+      isSubject: false,
+      label: label ? shortLabels(label.join('=')) : '',
+      isNeighbour: pod.metadata.namespace === server.metadata.namespace,
+      isIsolated: policiesOf(reading, pod).length > 0,
+      connects: attempt && attempt.outcome === 'answered',
+    };
+  });
+}
+
+function drawAttempt(sketch: Sketch, { key, colour, connects, isNeighbour }: Client, server: string): void {
+  if (connects === undefined) return;
+  const [from, to] = [sketch.rectOf(podId(key)), sketch.rectOf(connects ? podId(server) : 'wall')];
+  const { y } = centreOf(from);
+  const stop = connects ? 0 : sketch.scale.subject * 0.8;
+  const points = isNeighbour
+    ? [point(rightOf(from), y), point(to.x - stop, y)]
+    : [point(from.x, y), point(rightOf(to) + stop, y)];
+  sketch.wire(`attempt:${key}:${connects}`, points, { colour, width: 4, hasArrow: true, span: [0.3, 0.7] });
+  sketch.send(envelope(`packet:${key}`, colour, sketch.scale.label), points, [0.3, 0.7]);
+  if (!connects)
+    sketch.label(
+      `dropped:${key}`,
+      { ...outcomeMark(false, sketch.scale.subject * 1.5), cue: 0.7 },
+      point(isNeighbour ? to.x : rightOf(to), y),
+    );
+}
+
+export const policyForm: Form = (reading) => {
+  const { key, cluster, t, trace, us } = reading;
+  const server = cluster.index.get<Pod>(key);
+  if (server === undefined) return undefined;
+  const { namespace = '' } = server.metadata;
+  const policies = policiesOf(reading, server);
+  const doors = policies
+    .flatMap(({ object }) => object.spec.ingress ?? [])
+    .slice(0, DOORS_MAX)
+    .map((rule) => doorOf(rule, t));
+  const clients = clientsOf(
+    reading,
+    server,
+    Math.max(0, ...policies.map((one) => trace.objectAt(one.key, us)?.atUs ?? 0)),
+  );
+  const [near, far] = [true, false].map((is) =>
+    clients.filter(({ isNeighbour }) => isNeighbour === is).slice(0, CLIENTS_MAX),
+  ) as [Client[], Client[]];
+
+  return (sketch) => {
+    const { scale, isNarrow } = sketch;
+    const tag = (content: string, colour: string) =>
+      valueBox({ ...plain('', content), look: 'label' }, colour, {
+        ...scale,
+        subject: scale.label,
+        lettersMax: 20,
+      });
+    const cell = (client: Client) =>
+      centred(
+        { gap: scale.gap },
+        row({ height: scale.label * 1.6 }, client.label !== '' && tag(client.label, client.colour)),
+        centred(
+          {
+            padding: 7,
+            paint: surface('none', {
+              radius: 14,
+              stroke: client.isIsolated ? 'var(--t2)' : 'none',
+              strokeWidth: 4,
+            }),
+          },
+          podBlock(client, scale, '', {
+            width: scale.subject * (isNarrow ? 5.4 : 6),
+            height: scale.subject * 3,
+          }),
+        ),
+        row(
+          { height: scale.label * 1.6, cue: 0.75 },
+          client.connects !== undefined &&
+            statusBox(
+              {
+                text: t(client.connects ? 'form.policy.connects' : 'form.policy.timesOut'),
+                tone: client.connects ? 'good' : 'bad',
+              },
+              scale,
+            ),
+        ),
+      );
+    const isWalled = policies.length > 0;
+    const wall = centred(
+      {
+        id: 'wall',
+        padding: [scale.subject * (isNarrow ? 6.5 : 3.6), scale.subject * (isNarrow ? 1 : 2.4)],
+        paint: surface('none', { radius: 24, stroke: isWalled ? 'var(--t2)' : 'none', strokeWidth: 12 }),
+      },
+      podBlock({ ...formPodOf(server, reading), isSubject: false }, scale, '', {
+        width: scale.subject * 5,
+        height: scale.subject * 8,
+      }),
+    );
+    const floor = (name: string, grow: number, ...content: Parameters<typeof row>[1][]) =>
+      column(
+        { id: `namespace:${name}`, grow, paint: FLOOR, padding: isNarrow ? 4 : scale.padding },
+        row({ height: scale.subject * 2.4, align: 'start' }, floorTitle(name, scale, t)),
+        row({ grow: 1 }, ...content),
+      );
+    sketch.fill(
+      row(
+        { gap: isNarrow ? 4 : scale.padding, align: 'stretch' },
+        floor(
+          namespace,
+          3,
+          column({}, ...near.map(cell)),
+          SPACER,
+          wall,
+          row({ width: isNarrow ? 8 : scale.subject * 2 }),
+        ),
+        far[0] &&
+          floor(far[0].key.split('/')[1] ?? '', isNarrow ? 0 : 1, SPACER, column({}, ...far.map(cell))),
+      ),
+    );
+    const at = sketch.rectOf('wall');
+    if (isWalled)
+      sketch.label(
+        'policies',
+        centred(
+          { padding: [scale.gap / 2, scale.padding], paint: { ...sheetSurface(INK, 0), strokeWidth: 2 } },
+          word('NetworkPolicy', scale.label, 'var(--t2)'),
+          ...policies
+            .slice(0, 2)
+            .map(({ object }) => code(elide(object.metadata.name ?? '', 18), scale.label)),
+        ),
+        point(centreOf(at).x, at.y),
+      );
+    for (const [i, { from, ports }] of doors.entries()) {
+      const y = centreOf(at).y + (i - (doors.length - 1) / 2) * scale.subject * 4.6;
+      sketch.paint(
+        `door:${i}`,
+        surface(tint(TONES.good, 0.3), { stroke: TONES.good, strokeWidth: 3 }),
+        { x: at.x - 11, y: y - scale.subject * 1.2, width: 22, height: scale.subject * 2.4 },
+        0.4,
+      );
+      const sign = column(
+        { align: 'end', padding: 3, paint: surface(GROUND, { stroke: TONES.good }), cue: 0.4 },
+        bold(t('form.policy.allows', { ports }), Math.max(13, scale.label - 2), TONES.good),
+        tag(from, TONES.good),
+      );
+      sketch.label(
+        `sign:${i}`,
+        sign,
+        point(at.x + (isNarrow ? 20 : -16), y - scale.subject * (isNarrow ? 3.8 : 0.5)),
+        [ANCHORS.right[0], 1],
+      );
+    }
+    for (const client of [...near, ...far]) drawAttempt(sketch, client, key);
+  };
+};

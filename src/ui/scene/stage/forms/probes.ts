@@ -1,0 +1,329 @@
+/** Each Pod's recent probe results on one time axis, and the requests that its Service sends it. */
+import { isPodActive, isPodReady } from '../../../../kube/pods/pod-status.ts';
+import { matchesLabelSelector } from '../../../../kube/notation/labels.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import type { Service } from '../../../../kube/types/service.ts';
+import { column, row, SPACER } from '../../../diagram/box.ts';
+import { bottomOf, centreOf, clamp, point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
+import type { Translate } from '../../../kit/i18n.ts';
+import { podHistories, pickPod } from '../../../trace/kubelet/pod-history.ts';
+import { type ProbeTick, probeTicks } from '../../../trace/kubelet/probe-ticks.ts';
+import { clientsAt, responsesOfPod } from '../../../trace/traffic/responses.ts';
+import { endpointsAt, serviceView } from '../../../trace/traffic/services.ts';
+import {
+  bold,
+  centred,
+  GROUND,
+  icon,
+  INK,
+  inkOf,
+  LINE,
+  QUIET,
+  surface,
+  TONES,
+  word,
+} from '../shapes/basics.ts';
+import { nodeId } from '../shapes/node.ts';
+import { recordId } from '../shapes/record.ts';
+import { type Form, type FormReading, isHidden } from './form.ts';
+import {
+  envelope,
+  type FormPod,
+  formPodOf,
+  outcomeMark,
+  panel,
+  serviceBox,
+  podBlock,
+  podId,
+  podKeyOf,
+  SECOND_IN_US,
+  statusBox,
+} from './parts.ts';
+import { ANCHORS, type Sketch } from './sketch.ts';
+
+const ROWS_MAX = 3;
+const KINDS = ['startup', 'readiness', 'liveness'] as const;
+/** The axis has room for this many runs of the slowest probe. */
+const RUNS = 7;
+const TRAFFIC_SPAN_IN_SECONDS = 3;
+
+interface Lane {
+  readonly kind: (typeof KINDS)[number];
+  readonly ticks: readonly ProbeTick[];
+}
+
+interface Row {
+  readonly pod: FormPod;
+  readonly node: string;
+  readonly isReady: boolean;
+  readonly isEndpoint: boolean;
+  readonly lanes: readonly Lane[];
+  readonly restartsAtUs: readonly number[];
+  readonly note: string;
+  readonly ok: number;
+  readonly failed: number;
+}
+
+const probesOf = ({
+  spec: {
+    containers: [container],
+  },
+}: Pod) =>
+  KINDS.flatMap((kind) => {
+    const probe = container?.[`${kind}Probe`];
+    return probe ? { kind, periodInUs: (probe.periodSeconds ?? 10) * SECOND_IN_US } : [];
+  });
+
+function rowOf(reading: FormReading, pod: Pod, fromUs: number, endpoints: readonly string[]): Row {
+  const { trace, us, t } = reading;
+  const [key, node = '', name = ''] = [podKeyOf(pod), pod.spec.nodeName, pod.spec.containers[0]?.name];
+  const samples = (pickPod(podHistories(trace, `kubelet/${node}`, us), [key], us) ?? []).filter(
+    ({ atUs }) => atUs <= us,
+  );
+  const restartsOf = (i: number) =>
+    samples[i]?.row.containers.find((one) => one.name === name)?.restarts ?? 0;
+  return {
+    pod: formPodOf(pod, reading),
+    node,
+    isReady: isPodReady(pod),
+    isEndpoint: endpoints.includes(key),
+    lanes: probesOf(pod).map(({ kind }) => ({
+      kind,
+      ticks: probeTicks(samples, name, kind, { fromUs, toUs: us }),
+    })),
+    note: isHidden(reading, 'restarts') ? '' : t('form.restarts', { count: restartsOf(samples.length - 1) }),
+    restartsAtUs: samples.flatMap(({ atUs }, i) => (i > 0 && restartsOf(i) > restartsOf(i - 1) ? atUs : [])),
+    ...responsesOfPod(trace, key, us - TRAFFIC_SPAN_IN_SECONDS * SECOND_IN_US, us),
+  };
+}
+
+interface Axis {
+  readonly fromUs: number;
+  readonly toUs: number;
+  /** Later results appear one by one. */
+  readonly newFromUs: number;
+  readonly pitchInUs: number;
+}
+
+function drawLanes(
+  sketch: Sketch,
+  { pod, lanes, restartsAtUs }: Row,
+  at: Rect,
+  axis: Axis,
+  t: Translate,
+): void {
+  const { scale } = sketch;
+  const names =
+    Math.max(...KINDS.map((kind) => bold(t(`form.probes.${kind}`), scale.label).width)) + scale.subject;
+  const [left, width] = [at.x + names, at.width - names - scale.subject * 1.3];
+  const xOf = (us: number) => left + (width * (us - axis.fromUs)) / (axis.toUs - axis.fromUs);
+  const size = clamp(xOf(axis.fromUs + axis.pitchInUs) - left - 2, 6, scale.subject * 1.25);
+  const cueAt = (us: number): { readonly cue?: number } =>
+    us > axis.newFromUs ? { cue: 0.28 + (0.55 * (us - axis.newFromUs)) / (axis.toUs - axis.newFromUs) } : {};
+  const restartUs = restartsAtUs.findLast((us) => us > axis.fromUs);
+  if (restartUs !== undefined)
+    sketch.paint(
+      `restarted:${pod.key}`,
+      surface(INK),
+      rect(xOf(restartUs) - 1.5, at.y - 4, 3, at.height + 4),
+      cueAt(restartUs).cue,
+    );
+  for (const [i, { kind, ticks }] of lanes.entries()) {
+    const [id, y] = [`${kind}:${pod.key}`, at.y + (at.height * (i + 0.5)) / lanes.length];
+    sketch.place(id, bold(t(`form.probes.${kind}`), scale.label, 'var(--t2)'), point(at.x, y), ANCHORS.left);
+    sketch.paint(`${id}:line`, surface(LINE), rect(left - size / 2, y - 1, rightOf(at) - left + size / 2, 2));
+    for (const { atUs, isOk, streak } of ticks) {
+      const mark = outcomeMark(isOk, size, isOk || size < 17 || streak > 9 ? '' : String(streak));
+      sketch.place(`${id}:${atUs}`, { ...mark, ...cueAt(atUs) }, point(xOf(atUs), y));
+    }
+  }
+  if (lanes.length === 0)
+    sketch.place(`none:${pod.key}`, word(t('form.probes.none'), scale.label), centreOf(at));
+  if (restartUs === undefined) return;
+  const x = xOf(restartUs);
+  sketch.label(
+    `restart:${pod.key}`,
+    row(
+      { gap: 4, padding: [0, 6], paint: surface(INK), ...cueAt(restartUs) },
+      icon('controllers', scale.label, GROUND),
+      bold(t('form.probes.restart'), scale.label, GROUND),
+    ),
+    point(Math.min(x, rightOf(at) - scale.subject * 2.4), at.y - 2),
+    ANCHORS.bottom,
+  );
+}
+
+function drawRow(sketch: Sketch, own: Row, at: Rect, axis: Axis, t: Translate): void {
+  const { scale, isNarrow } = sketch;
+  const { pod, node, isReady } = own;
+  const block = podBlock({ ...pod, ...(!isReady && { state: 'starting' }) }, scale, own.note, {
+    padding: [0, scale.gap],
+    width: scale.subject * 5.6,
+  });
+  const title = row(
+    { gap: scale.gap },
+    icon('kubelet', scale.label, 'var(--t2)'),
+    bold('kubelet', scale.label),
+    !isNarrow && word(node, scale.label),
+  );
+  const status = statusBox(
+    isReady ? { text: 'Ready', tone: 'good' } : { text: t('form.probes.notReady'), tone: 'bad' },
+    scale,
+  );
+  const id = sketch.items.some((item) => item.id === nodeId(node)) ? `row:${pod.key}` : nodeId(node);
+  const drawn = sketch.fill(
+    panel(
+      { id, padding: scale.gap },
+      scale,
+      row(
+        { grow: 1, align: 'stretch' },
+        column({ padding: [0, 4] }, title),
+        SPACER,
+        column({ gap: 3, justify: 'centre' }, block, row({ justify: 'centre' }, status)),
+      ),
+    ),
+    at,
+  );
+  const y = drawn.y + scale.gap + title.height + 2;
+  drawLanes(
+    sketch,
+    own,
+    rect(
+      drawn.x + scale.gap + 4,
+      y,
+      sketch.rectOf(podId(pod.key)).x - drawn.x - scale.gap - 4,
+      bottomOf(drawn) - y - scale.gap,
+    ),
+    axis,
+    t,
+  );
+}
+
+const tally = (count: number, isOk: boolean, size: number) =>
+  count > 0 &&
+  row({ gap: 4 }, outcomeMark(isOk, size), bold(String(count), size, inkOf(TONES[isOk ? 'good' : 'bad'])));
+
+function drawStream(sketch: Sketch, { pod, isEndpoint, ok, failed }: Row, service: Rect, t: Translate): void {
+  const { scale } = sketch;
+  const block = sketch.rectOf(podId(pod.key));
+  const [end, bendX] = [point(rightOf(block) + 2, centreOf(block).y), service.x - scale.subject];
+  const points = [
+    point(service.x, centreOf(service).y),
+    point(bendX, centreOf(service).y),
+    point(bendX, end.y),
+    end,
+  ];
+  const [id, colour] = [`stream:${pod.key}`, failed > ok && isEndpoint ? TONES.bad : pod.colour];
+  const middle = point((end.x + bendX) / 2 + 8, end.y);
+  sketch.wire(
+    id,
+    points,
+    isEndpoint ? { colour, width: 5, hasArrow: true } : { colour: QUIET, width: 3, isDotted: true },
+  );
+  if (!isEndpoint)
+    sketch.label(
+      `${id}:closed`,
+      centred(
+        { paint: surface('var(--bg)', { radius: 20 }), cue: 0.8 },
+        icon('barrier', scale.subject * 1.3, TONES.bad),
+      ),
+      middle,
+    );
+  const counts =
+    ok + failed > 0
+      ? row(
+          { gap: scale.padding, cue: 0.7 },
+          tally(ok, true, scale.subject),
+          tally(failed, false, scale.subject),
+        )
+      : bold(t('form.probes.noRequests'), scale.label, 'var(--t2)');
+  if (ok + failed > 0 || !isEndpoint)
+    sketch.place(
+      `${id}:count`,
+      counts,
+      point(middle.x, middle.y - (isEndpoint ? 8 : scale.subject * 0.75)),
+      ANCHORS.bottom,
+    );
+  for (const i of isEndpoint && ok + failed > 0 ? [0, 1, 2] : [])
+    sketch.send(envelope(`${id}:${i}`, colour, scale.label), points, [0.2 + i * 0.2, 0.5 + i * 0.2]);
+}
+
+function podsOf({ key, cluster, subjects }: FormReading, service: Service | undefined): readonly Pod[] {
+  const isShown = (own: string, pod: Pod) =>
+    service
+      ? pod.metadata.namespace === service.metadata.namespace &&
+        matchesLabelSelector({ matchLabels: service.spec.selector ?? {} }, pod.metadata.labels)
+      : own === key || subjects.includes(own);
+  return cluster.index
+    .list<Pod>('pods')
+    .flatMap(({ key: own, object }) =>
+      isShown(own, object) && isPodActive(object) && object.spec.nodeName ? object : [],
+    )
+    .toSorted((a, b) => (a.spec.nodeName ?? '').localeCompare(b.spec.nodeName ?? ''))
+    .slice(0, ROWS_MAX);
+}
+
+export const probesForm: Form = (reading) => {
+  const { key, cluster, t, trace, us, sinceUs } = reading;
+  const service = key.startsWith('services/') ? cluster.index.get<Service>(key) : undefined;
+  const pods = podsOf(reading, service);
+  if (pods.length === 0) return undefined;
+  const periods = pods.flatMap(probesOf).map(({ periodInUs }) => periodInUs);
+  const fromUs = us - RUNS * Math.max(SECOND_IN_US, ...periods) * (new Set(periods).size > 1 ? 0.8 : 1);
+  const axis: Axis = {
+    fromUs,
+    toUs: us,
+    newFromUs: Math.max(fromUs, sinceUs),
+    pitchInUs: Math.min(...periods),
+  };
+  const endpoints = service
+    ? endpointsAt(trace, us, serviceView(key, service)).flatMap(({ pod, isReady }) => (isReady ? pod : []))
+    : [];
+  const rows = pods.map((pod) => rowOf(reading, pod, fromUs, endpoints));
+  const [ok, failed] = (['ok', 'failed'] as const).map((kind) =>
+    rows.reduce((sum, one) => sum + one[kind], 0),
+  ) as [number, number];
+  const hasClients = clientsAt(trace, us) !== null;
+  const colour = rows[0]?.pod.colour ?? INK;
+
+  return (sketch) => {
+    const { scale, area, isNarrow } = sketch;
+    const hasSide = service !== undefined && !isNarrow;
+    const clients = panel(
+      { id: 'users' },
+      scale,
+      row({ gap: scale.gap }, icon('users', scale.subject, INK), bold(t('form.clients'), scale.subject)),
+      row(
+        { gap: scale.padding, height: scale.subject * 1.3, cue: 0.7 },
+        tally(ok, true, scale.subject),
+        tally(failed, false, scale.subject),
+      ),
+      word(t('form.probes.span', { seconds: TRAFFIC_SPAN_IN_SECONDS }), scale.label, 'var(--t2)'),
+    );
+    const width = area.width - (hasSide ? scale.subject * 17.5 : 0);
+    const bottom = isNarrow && hasClients ? clients.height + scale.gap : 0;
+    const height = Math.min(scale.subject * 8, (area.height - bottom + scale.gap) / rows.length);
+    const top = area.y + (area.height - bottom + scale.gap - height * rows.length) / 2;
+    for (const [i, own] of rows.entries())
+      drawRow(sketch, own, rect(area.x, top + i * height, width, height - scale.gap), axis, t);
+    if (bottom > 0) sketch.fill(clients, rect(area.x, bottomOf(area) - clients.height, area.width, 0));
+    if (!hasSide) return;
+    const record = serviceBox(
+      key,
+      colour,
+      scale,
+      bold(t('form.probes.endpoints', { count: endpoints.length }), scale.label),
+    );
+    const sideWidth = scale.subject * 8;
+    const y = centreOf(sketch.rectOf(podId((rows[Math.floor((rows.length - 1) / 2)] as Row).pod.key))).y;
+    const at = sketch.fill(record, rect(rightOf(area) - sideWidth, y - record.height / 2, sideWidth, 0));
+    for (const own of rows) drawStream(sketch, own, sketch.rectOf(recordId(key)), t);
+    if (!hasClients) return;
+    const from = sketch.fill(clients, rect(at.x, bottomOf(area) - clients.height, sideWidth, 0));
+    sketch.wire('requests', [point(centreOf(at).x, from.y), point(centreOf(at).x, bottomOf(at))], {
+      colour,
+      width: 5,
+      hasArrow: true,
+    });
+  };
+};

@@ -1,0 +1,60 @@
+/** Chooses the form that a step or the user has opened. */
+import { type FormName, formOfSubject } from '../../../../protocol/step-view.ts';
+import type { Moment } from '../overview/moment.ts';
+import { Snapshot } from '../story/snapshot.ts';
+import { autoscalerForm } from './autoscaler.ts';
+import { balancerForm } from './balancer.ts';
+import { connectionForm } from './connection.ts';
+import { leaderForm } from './leader.ts';
+import { openPodForm } from './open-pod.ts';
+import { policyForm } from './policy.ts';
+import { runtimesForm } from './runtimes.ts';
+import { dnsForm } from './dns.ts';
+import type { Form, FormView } from './form.ts';
+import { memoryForm } from './memory.ts';
+import { probesForm } from './probes.ts';
+import { rolloutForm } from './rollout.ts';
+import { selectorForm } from './selector.ts';
+import { storageForm } from './storage.ts';
+import './texts.ts';
+
+const FORMS: Readonly<Record<FormName, Form>> = {
+  connection: connectionForm,
+  leader: leaderForm,
+  balancer: balancerForm,
+  policy: policyForm,
+  pod: openPodForm,
+  runtimes: runtimesForm,
+  selector: selectorForm,
+  dns: dnsForm,
+  probes: probesForm,
+  storage: storageForm,
+  memory: memoryForm,
+  autoscaler: autoscalerForm,
+  rollout: rolloutForm,
+};
+
+/** Outside a step, changes stay marked for this long. */
+const RECENT_IN_US = 5_000_000;
+
+/** A step's form is read at its hold, and the tween plays the way there. */
+export function formReader(): (moment: Moment) => FormView | undefined {
+  let known: { readonly id: string; readonly view: FormView | undefined } | undefined;
+  return (moment) => {
+    const { trace, t, topology, focus, viewing } = moment;
+    const subjects = viewing.form === '' ? (focus?.step.subjects ?? []) : [viewing.form];
+    const subject = subjects.find(formOfSubject) ?? '';
+    const form = formOfSubject(subject);
+    if (form === undefined) return undefined;
+    const step = viewing.form === '' ? focus?.step : undefined;
+    const us = Math.max(moment.us, step?.standUs ?? 0);
+    const sinceUs = Math.floor(step?.atUs ?? us - RECENT_IN_US);
+    const id = [trace.cuts, sinceUs, us, ...subjects].join();
+    if (known?.id !== id) {
+      const cluster = us === moment.us ? moment.cluster : new Snapshot(trace, us, [], new Set());
+      const draw = FORMS[form.name]({ trace, t, topology, key: form.key, subjects, sinceUs, us, cluster });
+      known = { id, view: draw && { subject, label: t(`form.${form.name}`), draw } };
+    }
+    return known.view;
+  };
+}

@@ -1,0 +1,360 @@
+/** A Pod, its claim and its volume as records, above the node that has the disk. Data never passes through the records. */
+import { isPodActive } from '../../../../kube/pods/pod-status.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import type {
+  PersistentVolume,
+  PersistentVolumeClaim,
+  StorageClass,
+} from '../../../../kube/types/storage.ts';
+import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
+import { bottomOf, centreOf, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
+import { elide } from '../../../diagram/measure-text.ts';
+import type { Translate } from '../../../kit/i18n.ts';
+import { lastVersionOf } from '../../cluster/model/subjects.ts';
+import { viewStateDetailOf } from '../../cluster/model/view-state-detail.ts';
+import { claimNameOf, pinnedNodeOf } from '../../cluster/model/volumes.ts';
+import type { Field, Note } from '../pose.ts';
+import {
+  bold,
+  centred,
+  code,
+  GROUND,
+  icon,
+  INK,
+  inkOf,
+  LINE,
+  paragraph,
+  QUIET,
+  type Scale,
+  surface,
+  tint,
+  TONES,
+  word,
+} from '../shapes/basics.ts';
+import { nodeId } from '../shapes/node.ts';
+import { recordId } from '../shapes/record.ts';
+import { isUnschedulable } from '../story/effect.ts';
+import { plain } from '../views/fields.ts';
+import { nameOf } from '../views/names.ts';
+import { barriersOf } from '../views/nodes.ts';
+import { type Form, type FormReading, isHidden } from './form.ts';
+import {
+  fieldRow,
+  FLOOR,
+  type FormPod,
+  formPodOf,
+  type FormRecord,
+  panel,
+  paper,
+  podBlock,
+  podId,
+  podKeyOf,
+  statusBox,
+  titleRow,
+} from './parts.ts';
+import { ANCHORS, type Sketch } from './sketch.ts';
+
+const NODES_MAX = 3;
+const FILES_MAX = 2;
+
+interface Card extends FormRecord {
+  readonly fields: readonly Field[];
+}
+
+interface Disk {
+  readonly node: string;
+  readonly isGone: boolean;
+  readonly files: readonly (readonly [name: string, text: string])[];
+}
+
+function diskOf(
+  { trace, us, topology }: FormReading,
+  volume: PersistentVolume,
+  isGone: boolean,
+  pod: Pod | undefined,
+): Disk | undefined {
+  const node = pinnedNodeOf(volume) ?? pod?.spec.nodeName;
+  const runtime = topology.machines.find(({ name }) => name === node)?.runtime ?? '';
+  const { path = '?' } = (volume.spec['hostPath'] ?? volume.spec['local'] ?? {}) as {
+    readonly path?: string;
+  };
+  const files = (viewStateDetailOf(trace.viewStateAt(runtime, us), 'runtime')?.volumeFiles ?? []).flatMap(
+    ([own, text]) =>
+      !isGone && own.startsWith(`${path}/`) ? [[own.slice(path.length + 1), text] as const] : [],
+  );
+  return node === undefined ? undefined : { node, isGone, files: files.slice(0, FILES_MAX) };
+}
+
+function diskBox({ files, isGone }: Disk, colour: string, scale: Scale, t: Translate): Box {
+  const stroke = isGone ? TONES.bad : 'var(--t2)';
+  return centred(
+    {
+      id: 'disk',
+      gap: scale.gap,
+      width: scale.subject * 8,
+      height: scale.subject * 6.4,
+      padding: [scale.subject * 0.6, scale.gap],
+      paint: { kind: 'disk', fill: GROUND, stroke, strokeWidth: 2, isDashed: isGone },
+    },
+    row({ height: scale.subject }),
+    files.length === 0 &&
+      bold(
+        t(isGone ? 'form.storage.dataGone' : 'form.storage.empty'),
+        scale.label,
+        isGone ? TONES.bad : QUIET,
+      ),
+    ...files.map(([name, text]) =>
+      centred(
+        { id: `file:${name}`, cue: 0.7, padding: [2, scale.gap], paint: surface(tint(colour, 0.16)) },
+        row(
+          { gap: 4 },
+          icon('file', scale.label, 'var(--t2)'),
+          word(elide(name, 12), scale.label, 'var(--t2)'),
+        ),
+        code(elide(text.trim().split('\n')[0] ?? '', 11), scale.subject, inkOf(colour)),
+      ),
+    ),
+  );
+}
+
+const phaseField = (phase: string | undefined): Field => ({
+  ...plain('', phase ?? 'Pending'),
+  tone: phase === 'Bound' || phase === 'Running' ? 'good' : 'warning',
+});
+
+interface Storage {
+  readonly claim: PersistentVolumeClaim;
+  readonly volume: PersistentVolume | undefined;
+  readonly pod: Pod | undefined;
+}
+
+const classField = (
+  { volumeBindingMode, reclaimPolicy }: StorageClass,
+  isBound: boolean,
+  t: FormReading['t'],
+): Field =>
+  !isBound && volumeBindingMode === 'WaitForFirstConsumer'
+    ? { ...plain('', t('form.storage.waits')), tone: 'warning' }
+    : plain('reclaimPolicy', reclaimPolicy ?? 'Delete');
+
+const sizeField = (label: string, amounts: Readonly<Record<string, unknown>> | undefined): Field =>
+  plain(label, String(amounts?.['storage'] ?? ''));
+
+function cardsOf(reading: FormReading, { claim, volume, pod }: Storage, colour: string): readonly Card[] {
+  const { key, cluster, t } = reading;
+  const { storageClassName = '', resources } = claim.spec;
+  const classKey = `storageclasses.storage.k8s.io/${storageClassName}`;
+  const storageClass = cluster.index.get<StorageClass>(classKey);
+  const volumeKey = `persistentvolumes/${volume?.metadata.name}`;
+  const stored = (own: string, fields: readonly Field[]) =>
+    cluster.index.get(own)
+      ? { fields }
+      : { isAbsent: true, fields: [{ ...plain('', t('stage.gone')), tone: 'bad' } as const] };
+  const none = { name: t('form.storage.none'), isAbsent: true, fields: [] };
+  const policy =
+    storageClass && !isHidden(reading, 'policy') ? [classField(storageClass, volume !== undefined, t)] : [];
+  return [
+    {
+      kind: 'Pod',
+      colour,
+      ...(pod
+        ? { key: podKeyOf(pod), name: nameOf(pod), fields: [phaseField(pod.status?.phase)] }
+        : { ...none, key: 'pod' }),
+    },
+    {
+      key,
+      kind: t('form.storage.claim'),
+      name: claim.metadata.name ?? '',
+      colour,
+      ...stored(key, [
+        sizeField(t('form.storage.requests'), resources?.requests),
+        isHidden(reading, 'states') ? plain('', '?') : phaseField(claim.status?.phase),
+      ]),
+    },
+    {
+      kind: t('form.storage.volume'),
+      colour,
+      ...(volume
+        ? {
+            key: volumeKey,
+            name: nameOf(volume),
+            ...stored(volumeKey, [sizeField(t('form.storage.capacity'), volume.spec.capacity)]),
+          }
+        : { ...none, key: 'volume' }),
+    },
+    ...(storageClass
+      ? [{ key: classKey, kind: 'StorageClass', name: storageClassName, colour: 'var(--t2)', fields: policy }]
+      : []),
+  ];
+}
+
+function drawLinks(sketch: Sketch, cards: readonly Card[], words: readonly string[]): void {
+  for (const [i, verb] of words.entries()) {
+    const [left, right] = [cards[i], cards[i + 1]];
+    if (left === undefined || right === undefined) continue;
+    const [a, b] = [sketch.rectOf(recordId(left.key)), sketch.rectOf(recordId(right.key))];
+    if (b.x < rightOf(a)) continue;
+    const [y, isLinked] = [centreOf(a).y + sketch.scale.label / 2, !left.isAbsent && !right.isAbsent];
+    const ends = [point(rightOf(a), y), point(b.x, y)];
+    sketch.wire(
+      `link:${i}`,
+      i === 2 ? ends.toReversed() : ends,
+      isLinked
+        ? { colour: INK, width: 2.5, hasArrow: i !== 1 }
+        : { colour: QUIET, width: 2.5, isDotted: true },
+    );
+    if (isLinked && !sketch.isNarrow)
+      sketch.place(
+        `link:${i}`,
+        bold(verb, Math.max(13, sketch.scale.label - 2), 'var(--t2)'),
+        point((rightOf(a) + b.x) / 2, y - 8),
+        ANCHORS.bottom,
+      );
+  }
+}
+
+interface Host {
+  readonly name: string;
+  readonly notes: readonly Note[];
+}
+
+function drawMount(sketch: Sketch, pod: FormPod, disk: Rect, path: string): void {
+  const block = sketch.rectOf(podId(pod.key));
+  const { y } = centreOf(block);
+  sketch.wire(`mount:${pod.key}`, [point(rightOf(block), y), point(disk.x, y)], {
+    colour: tint(pod.colour, 0.55),
+    width: sketch.scale.subject * 0.7,
+    span: [0.4, 0.7],
+  });
+  sketch.place(
+    `mount:${pod.key}`,
+    { ...code(elide(path, 10), sketch.scale.subject, inkOf(pod.colour)), cue: 0.5 },
+    point((rightOf(block) + disk.x) / 2, y - sketch.scale.subject * 0.5),
+    ANCHORS.bottom,
+  );
+}
+
+export const storageForm: Form = (reading) => {
+  const { key, cluster, t, trace, us, sinceUs } = reading;
+  const claim = lastVersionOf(trace, key, us) as PersistentVolumeClaim | undefined;
+  if (claim === undefined) return undefined;
+  const { name, namespace } = claim.metadata;
+  const volumeKey = `persistentvolumes/${claim.spec.volumeName}`;
+  const volume = lastVersionOf(trace, volumeKey, us) as PersistentVolume | undefined;
+  const usersAt = (at: number) =>
+    trace
+      .objectsAt(at, `pods/${namespace}/`)
+      .map(({ object }) => object as Pod)
+      .filter((pod) => isPodActive(pod) && pod.spec.volumes?.some((one) => claimNameOf(one) === name));
+  const [pod] = usersAt(us);
+  const former = usersAt(sinceUs).find((one) => one.spec.nodeName && one.metadata.uid !== pod?.metadata.uid);
+  const colour = cluster.colourOf(claim);
+  const cards = cardsOf(reading, { claim, volume, pod }, colour);
+  const disk = volume && diskOf(reading, volume, cluster.index.get(volumeKey) === undefined, pod);
+  const blockOf = (own: Pod): FormPod => ({ ...formPodOf(own, reading), colour });
+  const mounted = pod?.spec.nodeName === disk?.node ? pod : undefined;
+  const own = mounted?.spec.volumes?.find((one) => claimNameOf(one) === name)?.name;
+  const path =
+    mounted?.spec.containers.flatMap(({ volumeMounts = [] }) => volumeMounts).find((one) => one.name === own)
+      ?.mountPath ?? '';
+  const nodes = cluster.index
+    .list('nodes')
+    .map(({ object }): Host => ({ name: object.metadata.name ?? '', notes: barriersOf(object, t) }));
+  const first = Math.max(0, nodes.findIndex((one) => one.name === disk?.node) - NODES_MAX + 1);
+
+  return (sketch) => {
+    const { scale, isNarrow } = sketch;
+    const card = (one: Card) => ({
+      ...paper(one, scale, ...one.fields.map((field) => fieldRow(field, colour, scale))),
+      grow: 1,
+    });
+    const line = (some: readonly Card[]) =>
+      row({ gap: isNarrow ? 22 : scale.label * 4.2, align: 'stretch' }, ...some.map(card));
+    const host = ({ name: node, notes }: Host) => {
+      const isHome = node === disk?.node;
+      const isRuledOut = disk !== undefined && !isHome && pod !== undefined && isUnschedulable(pod);
+      return panel(
+        { id: nodeId(node), grow: isHome ? 3 : 1 },
+        scale,
+        titleRow(
+          'node',
+          node,
+          scale,
+          ...notes.slice(0, isHome ? 1 : 0).map((note) => statusBox(note, scale)),
+        ),
+        disk === undefined &&
+          centred(
+            { grow: 1 },
+            centred(
+              {
+                width: scale.subject * 4.6,
+                height: scale.subject * 4.6,
+                paint: { kind: 'disk', fill: 'none', stroke: LINE, strokeWidth: 2, isDashed: true },
+              },
+              row({ height: scale.subject }),
+              bold('?', scale.subject * 1.4, QUIET),
+            ),
+          ),
+        isRuledOut &&
+          centred(
+            { grow: 1, gap: scale.gap, cue: 0.6 },
+            icon('bad', scale.subject * 1.5, TONES.bad),
+            paragraph(t('form.storage.elsewhere'), scale.label, scale.subject * 6, inkOf(TONES.bad)),
+          ),
+        isHome &&
+          row(
+            { grow: 1 },
+            column(
+              { gap: scale.gap, width: scale.subject * 5.5 },
+              former &&
+                podBlock({ ...blockOf(former), state: 'off' }, scale, t('stage.gone'), {
+                  padding: [0, scale.gap],
+                }),
+              mounted &&
+                podBlock(blockOf(mounted), scale, former ? t('form.storage.newPod') : '', {
+                  cue: 0.35,
+                  padding: [0, scale.gap],
+                }),
+            ),
+            row({ width: scale.subject * 5 }),
+            SPACER,
+            diskBox(disk, colour, scale, t),
+          ),
+      );
+    };
+    const hosts = nodes
+      .slice(first, first + NODES_MAX)
+      .filter((one) => !isNarrow || disk === undefined || one.name === disk.node);
+    sketch.fill(
+      column(
+        { gap: scale.subject * 1.3 },
+        column(
+          { id: 'etcd', paint: FLOOR, padding: [scale.gap, scale.padding], gap: scale.gap },
+          row(
+            { gap: 5 },
+            icon('etcd', scale.label, 'var(--t2)'),
+            word(t('form.storage.records'), scale.label, 'var(--t2)'),
+          ),
+          ...(isNarrow ? [cards.slice(0, 2), cards.slice(2)] : [cards]).map(line),
+        ),
+        row({ gap: scale.padding, align: 'stretch', grow: 1 }, ...hosts.map(host)),
+      ),
+    );
+    drawLinks(sketch, cards, [t('form.storage.uses'), t('form.storage.bound'), t('form.storage.creates')]);
+    if (disk === undefined) return;
+    const [from, to] = [sketch.rectOf(recordId(volumeKey)), sketch.rectOf('disk')];
+    const y = bottomOf(sketch.rectOf('etcd')) + scale.subject * 0.6;
+    if (!disk.isGone)
+      sketch.wire(
+        'describes',
+        [
+          point(centreOf(from).x, bottomOf(from)),
+          point(centreOf(from).x, y),
+          point(centreOf(to).x, y),
+          point(centreOf(to).x, to.y),
+        ],
+        { colour: 'var(--t2)', width: 2.5, hasArrow: true },
+      );
+    if (mounted) drawMount(sketch, blockOf(mounted), to, path);
+  };
+};

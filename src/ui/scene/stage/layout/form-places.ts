@@ -1,0 +1,98 @@
+/** Gives a form the canvas. The control plane folds to icons on its left, and the nodes on its right. */
+import { arrange, type Box, column } from '../../../diagram/box.ts';
+import type { Frame, Item } from '../../../diagram/frame.ts';
+import { bottomOf, boundsOf, inflate, overlaps, rect, rightOf } from '../../../diagram/geometry.ts';
+import type { ClusterPose } from '../cluster-pose.ts';
+import type { FormView } from '../forms/form.ts';
+import { FORM_ID, Sketch } from '../forms/sketch.ts';
+import { LARGE, MEDIUM, type Scale, SMALL } from '../shapes/basics.ts';
+import { foldedCard } from '../shapes/control-plane-cards.ts';
+import { nodeId } from '../shapes/node.ts';
+import { arrangementOf, type Canvas, type Placed } from './cluster-places.ts';
+import { MARGIN } from './places.ts';
+
+export interface PlacedForm extends Placed, Pick<Frame, 'wires' | 'labels' | 'cargo'> {}
+
+const SCALES: readonly Scale[] = [
+  { subject: 24, label: 18, gap: 8, padding: 14, lettersMax: 28 },
+  LARGE,
+  { ...LARGE, label: 14, gap: 4, padding: 8 },
+  MEDIUM,
+  SMALL,
+];
+const RAIL_WIDTH = 56;
+const RAIL_PITCH = 40;
+const NARROW_BELOW = 640;
+
+const reachOf = ({ items, labels, area }: Sketch) =>
+  boundsOf([area, ...[...items, ...labels].map((item) => item.rect)]);
+
+function fits(sketch: Sketch): boolean {
+  const { area, items, labels } = sketch;
+  const reach = reachOf(sketch);
+  const solid = [
+    ...items.filter(({ paint }) => paint?.kind === 'text'),
+    ...labels.filter(({ parent }) => parent === ''),
+  ].map((item) => inflate(item.rect, -0.5));
+  return (
+    reach.width < area.width + 1 &&
+    reach.height < area.height + 1 &&
+    solid.every((one, i) => solid.slice(i + 1).every((other) => !overlaps(one, other)))
+  );
+}
+
+/** What the form draws itself has no icon. */
+function railsOf(pose: ClusterPose, drawn: readonly Item[]): readonly [Box[], Box[]] {
+  const isFolded = (box: Box) => drawn.every(({ id }) => id !== box.id);
+  return [
+    (['etcd', 'apiserver', 'controllers', 'scheduler'] as const)
+      .map((id) => foldedCard(id, pose[id].icon, pose[id].target, pose[id].note?.tone === 'bad'))
+      .filter(isFolded),
+    pose.nodes
+      .map(({ name, target, notes }) =>
+        foldedCard(
+          nodeId(name),
+          'node',
+          target,
+          notes.some(({ tone }) => tone === 'bad'),
+        ),
+      )
+      .filter(isFolded),
+  ];
+}
+
+export function placeForm(pose: ClusterPose, { draw, subject, label }: FormView, canvas: Canvas): PlacedForm {
+  const { width, height, corner = { width: 0, height: 0 } } = canvas;
+  const hasRails = width >= 1000;
+  const [left, right] = hasRails
+    ? [Math.max(RAIL_WIDTH, corner.width + MARGIN), RAIL_WIDTH]
+    : [MARGIN, MARGIN];
+  const top = MARGIN + (hasRails ? 0 : corner.height);
+  const area = rect(left, top, width - left - right, height - top - MARGIN);
+  let sketch = new Sketch(area, SMALL, false);
+  for (const scale of SCALES) {
+    sketch = new Sketch(area, scale, width < NARROW_BELOW);
+    draw(sketch);
+    if (fits(sketch)) break;
+  }
+  const reach = reachOf(sketch);
+  const rails = (hasRails ? railsOf(pose, sketch.items) : []).flatMap((cards, i) =>
+    arrange(
+      column({ gap: 8, justify: 'centre', align: 'centre' }, ...cards.slice(0, height / RAIL_PITCH - 2)),
+      rect(i === 0 ? 0 : rightOf(reach), 0, RAIL_WIDTH, height),
+    ),
+  );
+  const target = { kind: 'group', id: subject, label, region: label } as const;
+  return {
+    arrangement: arrangementOf(canvas),
+    size: { width: rightOf(reach) + right, height: bottomOf(reach) + MARGIN },
+    items: [
+      ...rails,
+      { id: FORM_ID, parent: '', rect: reach, paint: undefined, cue: undefined, target },
+      ...sketch.items,
+    ],
+    wires: sketch.wires,
+    labels: sketch.labels,
+    cargo: sketch.cargo,
+  };
+}

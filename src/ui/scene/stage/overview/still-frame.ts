@@ -1,0 +1,47 @@
+/** The frame that a lesson step with these subjects would hold at the end of a run. */
+import type { RosterEntry } from '../../../../protocol/update.ts';
+import type { Frame } from '../../../diagram/frame.ts';
+import type { Translate } from '../../../kit/i18n.ts';
+import type { StoryStep } from '../../../narration/story-step.ts';
+import type { TraceWindow } from '../../../trace/trace-window.ts';
+import { storyReader } from '../../cluster/model/story-frame.ts';
+import { topologyOf } from '../../cluster/model/topology.ts';
+import { clusterFrameOf, placesFor } from '../layout/cluster-layout.ts';
+import type { Canvas } from '../layout/cluster-places.ts';
+import { clusterReader } from './cluster-reader.ts';
+import { DEFAULT_VIEWING } from './moment.ts';
+
+export interface Run {
+  readonly trace: TraceWindow;
+  readonly roster: readonly RosterEntry[];
+  readonly us: number;
+}
+
+export function stillFrameOf(
+  { trace, roster, us }: Run,
+  subjects: readonly string[],
+  canvas: Canvas,
+  t: Translate,
+): Frame {
+  const topology = topologyOf(roster, []);
+  const none = { code: '' };
+  const step: StoryStep = {
+    atUs: us,
+    standUs: us,
+    what: none,
+    why: none,
+    event: 0,
+    lights: [],
+    chapter: 'end',
+    subject: '',
+    subjects,
+    position: { step: 1, of: 1 },
+  };
+  const focus = storyReader({ trace, topology, isNarrow: false })([step], us)?.current;
+  const pose = clusterReader(trace, topology, t)(
+    us,
+    { ...DEFAULT_VIEWING, isLive: false, systemPods: 'always' },
+    focus,
+  );
+  return clusterFrameOf(pose, placesFor(pose, canvas), topology).frame;
+}
