@@ -96,7 +96,7 @@ test('Learn leads to the lessons and from there to the same first page, which re
 
   await page.getByRole('radio', { name: 'Learn' }).click();
   await expect(button('Step through my own cluster')).toBeVisible();
-  await button('Show the introduction').click();
+  await button('Your first Pod').click();
   await expect(page.getByRole('region', { name: 'The path of Pod web' })).toBeVisible();
   await button('Skip to the Playground').click();
   await expect(promptOf(page)).toContainText('configmap/mine created');

@@ -44,7 +44,8 @@ for (const lesson of LESSONS) {
       if (steps[steps.indexOf(step) - 1]?.kind === 'try' && ['say', 'end'].includes(step.kind))
         await expect(page.getByText('Solved with one command')).toBeVisible();
     });
-    await expect(page.getByText('Try next', { exact: true }).filter({ visible: true })).toBeVisible();
+    const onward = steps.at(-1)?.subjects.length ? 'Carry on by hand' : 'Try next';
+    await expect(page.getByText(onward, { exact: true }).filter({ visible: true })).toBeVisible();
   });
 }
 

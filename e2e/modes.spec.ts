@@ -146,7 +146,7 @@ test('the menus open the other tabs, and a click on the clients sends requests',
   await expect(page.getByRole('button', { name: /^Clients, 10 requests\/s/ })).toBeVisible();
 
   await radio(page, 'Learn').click();
-  await expect(page.getByRole('main')).toContainText(/0 of \d+/);
+  await expect(page.getByRole('main')).toContainText('Kubernetes in 12 lessons');
   await page.getByRole('button', { name: 'Step through my own cluster' }).click();
   await expect(page.getByRole('application', { name: 'Cluster' })).toBeVisible();
 });
@@ -155,7 +155,7 @@ test('the page’s shortcuts work on Learn’s home', async ({ page }) => {
   await page.goto('/?mode=playground');
   await waitForWorld(page);
   await radio(page, 'Learn').click();
-  await expect(page.getByRole('searchbox')).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Continue/ })).toBeVisible();
   await page.keyboard.press('s');
   await expect(radio(page, 'Playground')).toBeChecked();
 });

@@ -121,6 +121,7 @@ function cardOf(lesson: Lesson, folder: string): BuiltInCard {
     title: { en: en.title, 'zh-CN': chinese.title },
     line: { en: en.line, 'zh-CN': chinese.line },
     scene: sceneOf(lesson),
+    topic: course.topic,
     keywords: course.keywords,
     ...(shapes.length > 0 && { picture: shapes }),
   };

@@ -6,11 +6,11 @@ import { basename } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { runExperiment } from '../../src/host/experiment/experiment.ts';
 import { parseCommandLine } from '../../src/host/node/command-line.ts';
-import { CommandRefusal } from '../../src/host/worker/branches.ts';
 import { experimentOf, figureOf } from '../../src/lessons/format/dial.ts';
-import type { Lesson } from '../../src/lessons/format/lesson.ts';
+import type { Dial, Lesson } from '../../src/lessons/format/lesson.ts';
 import { answerProblems } from '../../src/ui/learn/player/testing/answer-problems.ts';
-import { type PlaybackMode, runLesson } from '../../src/ui/learn/player/testing/run-lesson.ts';
+import { runDialValue } from '../../src/ui/learn/dial/run-dial-value.ts';
+import { localEngine, type PlaybackMode, runLesson } from '../../src/ui/learn/player/testing/run-lesson.ts';
 import { secondsAtQuestions } from '../../src/ui/learn/player/testing/seconds-at-questions.ts';
 import {
   counterexampleFolders,
@@ -65,17 +65,22 @@ async function playOne(lesson: Lesson, isTold: boolean): Promise<boolean> {
   return complaints.length === 0;
 }
 
+async function outcomeOf(dial: Dial, world: string, value: string): Promise<string> {
+  if ('plot' in dial)
+    return `${value} → ${figureOf(dial, runExperiment(experimentOf(dial, world, value))) ?? 'never'}`;
+  await runDialValue(localEngine(), dial, world, value);
+  return value;
+}
+
 /** Prints the figure of each value, and fails if a command of the setup does. */
-function runDial({ id, world, dial }: Lesson): boolean {
+async function runDial({ id, world, dial }: Lesson): Promise<boolean> {
   if (dial === undefined) return true;
   const figures: string[] = [];
   for (const value of dial.values) {
     try {
-      figures.push(
-        `${value} → ${figureOf(dial, runExperiment(experimentOf(dial, world, value))) ?? 'never'}`,
-      );
+      figures.push(await outcomeOf(dial, world, value));
     } catch (error) {
-      if (!(error instanceof CommandRefusal)) throw error;
+      if (!(error instanceof Error)) throw error;
       console.log(`✗ ${id.padEnd(24)} the dial fails at ${value}\n    ${error.message}`);
       return false;
     }
@@ -100,7 +105,7 @@ async function play(folders: readonly string[], isTold: boolean, runsDials: bool
     for (const problem of problems) console.log(problemLine(problem));
     if (problems.length > 0) isSound = false;
     else isSound = (await playOne(lesson, isTold)) && isSound;
-    if (problems.length === 0 && runsDials) isSound = runDial(lesson) && isSound;
+    if (problems.length === 0 && runsDials) isSound = (await runDial(lesson)) && isSound;
     for (const scene of counterWorldsOf(lesson)) {
       const { lesson: told } = readLessonFolder(scene);
       met.set(`${told.id} in ${lesson.world}`, { ...told, world: lesson.world });

@@ -1,6 +1,5 @@
 /** `npm run frames` renders the frames of replays and lessons onto contact sheets, without building or opening the page. */
 import { rmSync } from 'node:fs';
-import { register } from 'node:module';
 import { join } from 'node:path';
 import { createElement as h } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
@@ -13,10 +12,10 @@ import { SCENE_EXAMPLES, type SceneExample } from '../../src/ui/scene/testing/ex
 import { playScene } from '../../src/ui/scene/testing/scene-harness.ts';
 import { openBlankPage } from '../browser/blank-page.ts';
 import { lessonFolders, readLessonFolder } from '../build/lesson-files.ts';
+import { loadStepPictures } from './load-step-pictures.ts';
 import type { StepPicture } from './step-pictures.ts';
 
 const FOLDER = '.cache/frames';
-const SKIP_CSS = `export const load = (url, context, next) => url.endsWith('.css') ? { format: 'module', source: 'export default {}', shortCircuit: true } : next(url, context);`;
 const FILM = [0.1, 0.2, 0.4, 0.6, 0.8, 1];
 const SHEET_WIDTH_MAX = 2800;
 
@@ -57,9 +56,7 @@ function chooseCases(): readonly (readonly [string, Case])[] {
   return Object.entries(CASES).filter(([name]) => positionals.length === 0 || positionals.includes(name));
 }
 
-// Some topics import style sheets, which Node cannot load.
-register(`data:text/javascript,${encodeURIComponent(SKIP_CSS)}`);
-const { lessonPictures, stepPictures } = await import('./step-pictures.ts');
+const { lessonPictures, stepPictures } = await loadStepPictures();
 const settings = { t, area, shares: values.film ? FILM : [1] };
 
 function figureOf({ step: { what, why }, svg, problems }: StepPicture): string {

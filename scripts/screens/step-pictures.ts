@@ -160,14 +160,20 @@ function pausedSession(
 }
 
 /** Only the steps in the Cluster view of one cluster. */
-export async function lessonPictures(
+export async function lessonPainter(
   lesson: Lesson,
-  settings: PictureSettings,
-): Promise<readonly StepPicture[]> {
+): Promise<(settings: PictureSettings) => readonly StepPicture[]> {
   const { session, played } = await runLesson(lesson, 'step');
   const { roster, clusters } = session.state;
-  const steps = played.reading
-    .storySteps(session.wholeTrace)
-    .filter((_, i) => lesson.steps[i] && isInScene(lesson.steps[i]) && lesson.steps[i].kind !== 'end');
-  return clusters.length > 0 ? [] : stepPictures({ trace: session.trace, roster }, steps, settings);
+  const steps = played.reading.storySteps(session.wholeTrace).filter((_, i) => {
+    const step = lesson.steps[i];
+    return step && isInScene(step) && (step.kind !== 'end' || step.subjects.length > 0);
+  });
+  return (settings) =>
+    clusters.length > 0 ? [] : stepPictures({ trace: session.trace, roster }, steps, settings);
 }
+
+export const lessonPictures = async (
+  lesson: Lesson,
+  settings: PictureSettings,
+): Promise<readonly StepPicture[]> => (await lessonPainter(lesson))(settings);

@@ -1,4 +1,5 @@
 /** The lesson catalog: cards, levels and search terms of all lessons, and the loader for a single lesson. */
+import { COURSE } from './course.ts';
 import type { BuiltInCard, Lesson, LessonCard } from './format/lesson.ts';
 
 /** How far one has come with Kubernetes, by the numbers of the curriculum; `more` has lessons without a number. */
@@ -44,6 +45,15 @@ export const lessonLevels: readonly { readonly id: Level; readonly cards: readon
 ]
   .map((id) => ({ id, cards: lessonCards.filter((_, i) => levels[i] === id) }))
   .filter(({ cards: ofLevel }) => ofLevel.length > 0);
+
+/** The course's next lesson, or else the curriculum's. */
+export function lessonAfter(id: string): BuiltInCard | undefined {
+  const order: readonly { readonly id: string }[] = COURSE.some((one) => one.id === id)
+    ? COURSE
+    : lessonCards;
+  const next = order.find((_, i) => order[i - 1]?.id === id);
+  return lessonCards.find((card) => card.id === next?.id);
+}
 
 /** Fetches a lesson with its texts; undefined if there is none of this name. */
 export async function openLesson(id: string): Promise<Lesson | undefined> {

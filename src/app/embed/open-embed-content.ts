@@ -5,6 +5,7 @@
 import { readPreset } from '../../protocol/presets.ts';
 import type { Session } from '../../ui/session/session.ts';
 import { playLesson } from '../../ui/learn/player/play-lesson.ts';
+import { prepareOpening } from '../../ui/lesson-state/fast-forward.ts';
 import { goToStep } from './go-to-step.ts';
 import type { EmbedContent } from './embed-content.ts';
 
@@ -24,6 +25,7 @@ export async function openEmbedContent(
       const isAboutRuntimes = !isDirected && readPreset(lesson.world).addOns.includes('runtimes');
       session.set({ lesson: lesson.id, hasActed: true, xray: isAboutRuntimes ? 'runtimes' : null });
     }
+    await prepareOpening(session, lesson);
     playLesson(session, lesson);
   }
   if (moment?.replay !== undefined) {

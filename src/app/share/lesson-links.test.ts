@@ -34,7 +34,7 @@ test('every lesson with fifty more acts fits into an address of 2,000 characters
       return { atUs, action };
     };
     const names = { pod: 'shop-6c9c7d5bd9-x7k2p', new: 'shop-6c9c7d5bd9-b4m8q' };
-    const own = lesson.steps.flatMap(({ acts: [first] }) =>
+    const own = [...lesson.setup, ...lesson.steps].flatMap(({ acts: [first] }) =>
       first === undefined ? [] : [done(toEngineAction(interpolateAction(first, names), []))],
     );
     const more = Array.from({ length: FEWER_ACTS.get(id) ?? ACTS }, (_, i) =>

@@ -14,7 +14,6 @@ const rises =
   (from: string, to: string): Claim =>
   (at) =>
     expect(at(to)).toBeGreaterThan(at(from));
-const falls = (from: string, to: string): Claim => rises(to, from);
 const vanishes =
   (from: string, to: string): Claim =>
   (at) =>
@@ -28,15 +27,11 @@ const CLAIMS: Readonly<Record<string, Claim>> = {
   'drain-and-budget': (at) => expect([at('0') < 30, at('6')]).toEqual([true, Number.POSITIVE_INFINITY]),
   'four-are-no-safer': (at) => expect(['1', '3', '4', '7'].map(at)).toEqual([0, 1, 1, 3]),
   'job-fails': rises('0', '5'),
-  'more-people-more-pods': falls('30', '150'),
-  'node-unplugged': (at) => expect([at('0'), at('300')].map((n) => Math.round(n / 60))).toEqual([1, 6]),
-  'requests-limits-oomkilled': vanishes('64Mi', '512Mi'),
-  'rolling-update': falls('1', '8'),
   'rolling-update-loses-requests': vanishes('0', '5'),
   'two-probes': vanishes('1', '6'),
 };
 
-test.each(LESSONS.flatMap(({ id, world, dial }) => (dial ? [{ id, world, dial }] : [])))(
+test.each(LESSONS.flatMap(({ id, world, dial }) => (dial && 'plot' in dial ? [{ id, world, dial }] : [])))(
   'the dial of $id does what its text says',
   ({ id, world, dial }) => {
     expect(CLAIMS).toHaveProperty([id]);

@@ -26,7 +26,8 @@ describe.each(LESSONS)('$id', ({ id, steps, summary }) => {
   });
 
   test('the summary does not hide the result of an action', () => {
-    expect(steps.at(-1)?.acts).toHaveLength(CLEANS_UP_AT_END.includes(id) ? 1 : 0);
+    const { acts = [], subjects = [] } = steps.at(-1) ?? {};
+    expect(subjects.length > 0 ? [] : acts).toHaveLength(CLEANS_UP_AT_END.includes(id) ? 1 : 0);
   });
 
   test('ends with key terms, commands and a link to the documentation', () => {

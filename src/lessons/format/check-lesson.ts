@@ -1,6 +1,7 @@
 import type { FileProblem } from '../../base/schema/file-problem.ts';
 import { dialTextIds } from './dial.ts';
 import type { Lesson, LessonLocale, LessonStep } from './lesson.ts';
+import { shortNameOf } from './pattern.ts';
 
 type LinesOf = Readonly<Record<LessonLocale, ReadonlyMap<string, number>>>;
 
@@ -109,7 +110,7 @@ const isSpan = (before: readonly LessonStep[], since: string, at: string): boole
   at !== '' && before.some((step) => step.text === since);
 
 const isEvent = (step: LessonStep | undefined): boolean =>
-  step !== undefined && (step.acts.length > 0 || step.until !== null);
+  step !== undefined && (step.acts.length > 0 || step.until !== null || step.waitInUs > 0);
 
 /** Ids of all texts that a lesson needs. */
 function textIdsOf({ steps, course, summary, dial }: Lesson): ReadonlySet<string> {
@@ -141,7 +142,9 @@ function textProblems(lesson: Lesson, lines: LinesOf): readonly FileProblem[] {
     'answer',
     'said',
     ...Object.keys(lesson.renamed),
-    ...lesson.steps.flatMap((step) => Object.keys(step.names)),
+    ...[...lesson.setup, ...lesson.steps].flatMap((step) =>
+      Object.keys(step.names).flatMap((name) => [name, shortNameOf(name)]),
+    ),
   ]);
   return LOCALES.flatMap((locale) => {
     const file = `${locale}.md`;

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { lessonFolders, readLessonFolder } from '../../../scripts/build/lesson-files.ts';
+import { COURSE } from '../course.ts';
 
 const courses = new Map(
   lessonFolders()
@@ -11,6 +12,19 @@ test('every lesson has a number of its own, and answers questions', () => {
   const numbers = [...courses.values()].map((course) => course.number);
   expect(numbers.filter((number, i) => number === '' || numbers.indexOf(number) !== i)).toEqual([]);
   expect([...courses].filter(([, course]) => course.asks.length === 0).map(([id]) => id)).toEqual([]);
+});
+
+test('every lesson has a topic, so that Learn lists it', () => {
+  expect([...courses].filter(([, { topic }]) => topic === undefined).map(([id]) => id)).toEqual([]);
+});
+
+test('a lesson of the course builds only on earlier ones', () => {
+  // The first page tells the same story as this lesson.
+  const taken = ['first-pod'];
+  for (const { id } of COURSE.slice(1)) {
+    expect(taken, id).toEqual(expect.arrayContaining([...(courses.get(id)?.after ?? [id])]));
+    taken.push(id);
+  }
 });
 
 test('what a lesson builds on exists, and never builds on that lesson', () => {

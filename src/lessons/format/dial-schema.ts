@@ -1,10 +1,11 @@
 /** The `dial` of a lesson. */
 import * as v from 'valibot';
 import { complaint, type Schema } from '../../base/schema/issue.ts';
-import { byKey, dictionary, mapping } from '../../base/schema/mappings.ts';
+import { byKey, dictionary, hasKey, mapping } from '../../base/schema/mappings.ts';
 import {
   boolean,
   convert,
+  either,
   integer,
   list,
   listUpTo,
@@ -16,7 +17,7 @@ import type { Report } from '../../base/schema/values.ts';
 import { type Counter, MEMBER_STATES, POD_STATES } from '../../protocol/experiment.ts';
 import { ACTIONS, durationInUs } from './action-schema.ts';
 import { durationOf } from './dial.ts';
-import { DIAL_COLORS, DIAL_MEASURES, type Dial, type DialStep } from './lesson.ts';
+import { DIAL_COLORS, DIAL_MEASURES, type Dial, type DialStep, type PlotDial } from './lesson.ts';
 
 const VALUES_MAX = 9;
 const SERIES_MAX = 5;
@@ -81,7 +82,7 @@ function checkValues({ values, start, setsControlPlanes, setup, run }: Dial, rep
     report(complaint('does not use {value} in "setup" or "run"'));
 }
 
-function checkPlot({ run, intervalInUs, plot }: Dial, report: Report): void {
+function checkPlot({ run, intervalInUs, plot }: PlotDial, report: Report): void {
   const columns = durationOf(run) / intervalInUs;
   const uneven = run.findIndex((step) => step.kind === 'wait' && step.durationInUs % intervalInUs !== 0);
   if (!(columns >= 1 && columns <= COLUMNS_MAX))
@@ -90,20 +91,35 @@ function checkPlot({ run, intervalInUs, plot }: Dial, report: Report): void {
   if (plot.length === 0) report(complaint('needs at least one series'), 'plot');
 }
 
-export const dialSchema = (world: Schema<string>): Schema<Dial> =>
-  convert(
+export function dialSchema(world: Schema<string>): Schema<Dial> {
+  const shared = {
+    values: listUpTo(VALUES_MAX, text),
+    start: v.optional(text),
+    world: v.optional(world),
+    setup: v.optional(list(byKey<DialStep>({ wait, ...ACTIONS }, 'first wins')), []),
+  };
+  const scene = convert(
     mapping({
-      values: listUpTo(VALUES_MAX, text),
-      start: v.optional(text),
-      world: v.optional(world),
+      ...shared,
+      run: list(byKey<DialStep>({ wait, ...ACTIONS }, 'first wins')),
+      subjects: list(text),
+    }),
+    ({ start, ...fields }, report): Dial => {
+      const dial = { ...fields, start: start ?? fields.values[0] ?? '', setsControlPlanes: false };
+      checkValues(dial, report);
+      return dial;
+    },
+  );
+  const plot = convert(
+    mapping({
+      ...shared,
       'sets-control-planes': v.optional(boolean, false),
-      setup: v.optional(list(byKey<DialStep>({ wait, ...ACTIONS }, 'first wins')), []),
       run: list(byKey<DialStep>({ wait, mark, ...ACTIONS }, 'first wins')),
       every: durationInUs,
       plot: listUpTo(SERIES_MAX, series),
       figure,
     }),
-    ({ start, every, 'sets-control-planes': setsControlPlanes, ...fields }, report) => {
+    ({ start, every, 'sets-control-planes': setsControlPlanes, ...fields }, report): Dial => {
       const dial = {
         ...fields,
         start: start ?? fields.values[0] ?? '',
@@ -115,3 +131,5 @@ export const dialSchema = (world: Schema<string>): Schema<Dial> =>
       return dial;
     },
   );
+  return either(hasKey('subjects'), scene, plot);
+}

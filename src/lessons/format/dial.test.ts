@@ -3,16 +3,16 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { experimentOf, figureOf } from './dial.ts';
 import { readLessonFile } from './lesson-file.ts';
-import type { Dial } from './lesson.ts';
+import type { PlotDial } from './lesson.ts';
 
 const MANUAL = readFileSync(join(import.meta.dirname, '../../../docs/reference/lesson-format.md'), 'utf8');
 const LESSON = /```text\n(.*?)```/s.exec(MANUAL)?.[1] ?? '';
-const DIAL = /```yaml\n(dial:.*?)```/s.exec(MANUAL)?.[1] ?? '';
+const [SCENE_DIAL = '', DIAL = ''] = [...MANUAL.matchAll(/```yaml\n(dial:.*?)```/gs)].map(([, yaml]) => yaml);
 const TEXTS = 'term dial dial.setting dial.figure dial.scaled dial.ready dial.starting'.split(' ');
 const FILE = `terms: [term]\n${DIAL}${LESSON}${TEXTS.map((id) => `\n## ${id}\nText\n`).join('')}`;
 
 const read = (content: string) => readLessonFile('x', 'my.lesson', content);
-const dial = read(FILE).lesson.dial as Dial;
+const dial = read(FILE).lesson.dial as PlotDial;
 
 test("the manual's dial is valid, and its experiment has the value filled in", () => {
   expect(read(FILE).problems).toEqual([]);
@@ -25,6 +25,16 @@ test("the manual's dial is valid, and its experiment has the value filled in", (
       { kind: 'wait' },
     ],
   });
+});
+
+test("the manual's dial with subjects is valid", () => {
+  const { lesson, problems } = read(
+    `terms: [term]\n${SCENE_DIAL}${LESSON}${TEXTS.slice(0, 3)
+      .map((id) => `\n## ${id}\nText\n`)
+      .join('')}`,
+  );
+  expect(problems).toEqual([]);
+  expect(lesson.dial).toMatchObject({ start: '1', subjects: ['rollout:deployments.apps/default/web'] });
 });
 
 test.each([

@@ -2,17 +2,16 @@
 import type { Counter, Experiment, Samples } from '../../protocol/experiment.ts';
 import type { LabStep } from '../../protocol/lab.ts';
 import { interpolateAction, toEngineAction } from './lesson-action.ts';
-import type { Dial, DialStep } from './lesson.ts';
+import type { Dial, DialStep, PlotDial } from './lesson.ts';
 
 export const DIAL_TEXT = 'dial';
 export const dialTextId = (name: string): string => `${DIAL_TEXT}.${name}`;
 
-export const dialTextIds = ({ plot, run }: Dial): readonly string[] => [
-  DIAL_TEXT,
-  ...['setting', 'figure', ...plot.map(({ text }) => text), ...marksOf(run).map(({ text }) => text)].map(
-    dialTextId,
-  ),
-];
+export function dialTextIds(dial: Dial): readonly string[] {
+  const names =
+    'plot' in dial ? ['figure', ...[...dial.plot, ...marksOf(dial.run)].map(({ text }) => text)] : [];
+  return [DIAL_TEXT, ...['setting', ...names].map(dialTextId)];
+}
 
 export const durationOf = (steps: readonly DialStep[]): number =>
   steps.reduce((us, step) => us + (step.kind === 'wait' ? step.durationInUs : 0), 0);
@@ -35,7 +34,7 @@ function stepsFor(steps: readonly DialStep[], value: string, waitsForCommands: b
 }
 
 /** Its counters are those of the plot, and then that of the figure. */
-export const experimentOf = (dial: Dial, lessonWorld: string, value: string): Experiment => ({
+export const experimentOf = (dial: PlotDial, lessonWorld: string, value: string): Experiment => ({
   preset: dial.world ?? lessonWorld,
   controlPlanes: dial.setsControlPlanes ? Number(value) : undefined,
   setup: stepsFor(dial.setup, value, true),
@@ -51,7 +50,7 @@ export const totalsOf = (samples: Samples): readonly number[] =>
   samples.map((row) => sumOf(row.slice(0, -1)));
 
 /** The headline figure. Null if what it waits for does not happen. */
-export function figureOf({ figure, intervalInUs, run }: Dial, samples: Samples): number | null {
+export function figureOf({ figure, intervalInUs, run }: PlotDial, samples: Samples): number | null {
   const counts = samples.map((row) => row.at(-1) ?? 0);
   const secondsOf = (intervals: number) => Math.round((intervals * intervalInUs) / 100_000) / 10;
   switch (figure.measure) {

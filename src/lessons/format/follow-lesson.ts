@@ -11,12 +11,14 @@ import {
 import type { Condition, Lesson, LessonAction, LessonStep } from './lesson.ts';
 import { countBefore, type LessonTrace } from './lesson-trace.ts';
 import { evaluateMeasure } from './measure.ts';
-import { fieldAtPath, type LessonVariables, interpolateVariables } from './pattern.ts';
+import { fieldAtPath, type LessonVariables, interpolateVariables, shortNameOf } from './pattern.ts';
 import type { LessonMoment } from './lesson-moment.ts';
 
 /** How far a lesson has come, and what the next step needs: one of these acts, only time, or nothing, since the lesson is over. */
 export interface LessonProgress {
   readonly moments: readonly LessonMoment[];
+  /** Where the latest step or setup step holds, and so where the next action runs. */
+  readonly heldUs: number;
   readonly next: readonly LessonAction[] | 'time' | 'over';
   /** When the reader last did something else that may lead to what the next step waits for, and has not yet; 0 = nothing. */
   readonly triedAtUs: number;
@@ -29,7 +31,10 @@ interface Search {
   /** Instant of what was found last. */
   sinceUs: number;
   cause: TraceEvent | null;
+  /** Set once the step's condition has held, while its wait runs. */
+  met: ConditionMatch | null;
   hasActed: boolean;
+  actedAtUs: number;
   actsTaken: number;
   /** Since when the reader goes a way of their own to what the step waits for, and their last act on it; 0 = they do not. */
   ownSinceUs: number;
@@ -50,8 +55,8 @@ export function followLesson(lesson: Lesson, fromUs: number): (trace: LessonTrac
   const former = followWith(lesson, fromUs, initialNames(lesson, 'was'));
   return (trace) => {
     const [now, was] = [current(trace), former(trace)];
-    const hasProgressed = was.moments.length > now.moments.length;
-    const hasActed = was.moments.length === now.moments.length && was.next === 'time' && now.next !== 'time';
+    const hasProgressed = was.heldUs > now.heldUs;
+    const hasActed = was.heldUs === now.heldUs && was.next === 'time' && now.next !== 'time';
     return hasProgressed || hasActed ? was : now;
   };
 }
@@ -69,6 +74,13 @@ function followWith(
   let search = beginAt(0, fromUs);
   let known: LessonTrace | null = null;
   let cuts = -1;
+  const steps = [...lesson.setup, ...lesson.steps];
+  const progressWith = (next: LessonProgress['next'], triedAtUs = 0): LessonProgress => ({
+    moments: moments.slice(lesson.setup.length),
+    heldUs: moments.at(-1)?.standUs ?? fromUs,
+    next,
+    triedAtUs,
+  });
   return (trace) => {
     if (trace !== known || trace.cuts !== cuts) {
       moments = [];
@@ -77,28 +89,31 @@ function followWith(
       cuts = trace.cuts;
     }
     for (;;) {
-      const step = lesson.steps[moments.length];
-      if (step === undefined) return { moments: [...moments], next: 'over', triedAtUs: 0 };
-      if (trace.frontierUs < fromUs) return { moments: [], next: 'time', triedAtUs: 0 };
+      const step = steps[moments.length];
+      if (step === undefined) return progressWith('over');
+      if (trace.frontierUs < fromUs) return progressWith('time');
       const names = moments.at(-1)?.names ?? initial;
       const acts = step.acts.map((act) => interpolateAction(act, names));
       const conditions = () => conditionsOf(trace, search.sinceUs, { lesson, step, names });
-      const reached =
-        acts.length > 0 && !search.hasActed ? findAction(trace, search, acts, conditions()) : null;
-      if (acts.length > 0 && !search.hasActed && reached === null)
-        return { moments: [...moments], next: acts, triedAtUs: search.triedAtUs };
-      const met =
-        reached ?? findStep(trace, search, conditions(), overtakerOf(trace, lesson, moments.length, names));
-      if (met === null) return { moments: [...moments], next: 'time', triedAtUs: 0 };
-      moments = withMoment(moments, momentOf(trace, step, met, { search, names, moments }));
+      const reached = isActionDue(acts, search) ? findAction(trace, search, acts, conditions()) : null;
+      if (isActionDue(acts, search) && reached === null) return progressWith(acts, search.triedAtUs);
+      const overtaker = overtakerOf(trace, steps, moments.length, names);
+      search.met ??= reached ?? findStep(trace, search, conditions(), overtaker);
+      if (search.met === null || !hasWaited(trace, search, step)) return progressWith('time');
+      moments = withMoment(moments, momentOf(trace, step, search.met, { search, names, moments }));
       search = { ...search, ...FRESH };
     }
   };
 }
 
+const isActionDue = (acts: readonly LessonAction[], { hasActed, met }: Search): boolean =>
+  acts.length > 0 && !hasActed && met === null;
+
 const FRESH = {
+  met: null,
   cause: null,
   hasActed: false,
+  actedAtUs: 0,
   actsTaken: 0,
   hasLooked: false,
   ownSinceUs: 0,
@@ -178,6 +193,7 @@ function findAction(
     return search.ownSinceUs === 0 ? null : meetsLast(trace, event, conditions);
   });
   search.hasActed = found === ACTED;
+  search.actedAtUs = search.sinceUs;
   return found === ACTED ? null : found;
 }
 
@@ -205,7 +221,7 @@ function meetsLast(
  */
 function overtakerOf(
   trace: LessonTrace,
-  { steps }: Lesson,
+  steps: readonly LessonStep[],
   index: number,
   names: LessonVariables,
 ): Overtaker {
@@ -257,6 +273,25 @@ function findStep(
   return NOTHING;
 }
 
+/** Any action cuts the wait short: the learner's, or the lesson's next one in a run that was saved without the wait. */
+function hasWaited(trace: LessonTrace, search: Search, { waitInUs }: LessonStep): boolean {
+  if (waitInUs === 0) return true;
+  const untilUs = search.sinceUs + waitInUs;
+  for (; (trace.events[search.at]?.atUs ?? untilUs) < untilUs; search.at += 1) {
+    const event = trace.events[search.at] as TraceEvent;
+    if (event.kind === 'note' && /^root\.(?:action|fault)$/.test(event.code)) {
+      search.sinceUs = Math.max(search.sinceUs, event.atUs);
+      return true;
+    }
+  }
+  if (trace.frontierUs < untilUs) return false;
+  search.sinceUs = untilUs;
+  return true;
+}
+
+/** A step that only acts holds this much later, so that its motion has time to play. */
+const ACTION_IN_US = 20;
+
 function momentOf(
   trace: LessonTrace,
   step: LessonStep,
@@ -268,15 +303,20 @@ function momentOf(
   }: { readonly search: Search; readonly names: LessonVariables; readonly moments: readonly LessonMoment[] },
 ): LessonMoment {
   const event = met.event ?? search.cause;
-  const atUs = search.sinceUs;
-  const standUs = met.event?.kind === 'hop' ? Math.floor((atUs + met.event.dueAtUs) / 2) : atUs;
-  const object = trace.objectAt(met.about, atUs)?.object;
-  const called = Object.entries(step.names).map(([name, what]) => [
-    name,
-    typeof what === 'string'
-      ? String(fieldAtPath(object, what) ?? '')
-      : evaluateMeasure(trace, moments, atUs, { measure: what, names }),
-  ]);
+  const atUs = search.sinceUs + (search.hasActed && search.sinceUs === search.actedAtUs ? ACTION_IN_US : 0);
+  const standUs =
+    met.event?.kind === 'hop' && step.waitInUs === 0 ? Math.floor((atUs + met.event.dueAtUs) / 2) : atUs;
+  const object = trace.objectAt(met.about, met.event?.atUs ?? atUs)?.object;
+  const called = Object.entries(step.names).flatMap(([name, what]) => {
+    const value =
+      typeof what === 'string'
+        ? String(fieldAtPath(object, what) ?? '')
+        : evaluateMeasure(trace, moments, atUs, { measure: what, names });
+    return [
+      [name, value],
+      [shortNameOf(name), value?.split('-').at(-1)],
+    ];
+  });
   const all: LessonVariables = { ...names, ...(Object.fromEntries(called) as Record<string, string>) };
   const named = [...step.subjects, ...step.lights].flatMap((light) =>
     keysLike(trace, atUs, interpolateVariables(light, all)),

@@ -125,3 +125,25 @@ test('a stage direction is a real fault, and can be healed by itself', () => {
   ] as const;
   expect(toEngineAction(heal, on)).toEqual({ kind: 'faults', begin: [], heal: [2] });
 });
+
+const PREPARED = `minutes: 1
+goal: [{ object: pods/default/web }]
+setup:
+  - do: { kubectl: "label pod web tier=front" }
+    until: { object: pods/default/web, has: { metadata.labels.tier: "*" } }
+    wait: 5s
+steps:
+  - question: q
+  - end: e
+`;
+
+test.each([
+  ['after its wait', [], 5 * SECOND + 20],
+  ['at an action that ends the wait', [did(2 * SECOND, 'kubectl delete pod other')], 2 * SECOND],
+])('the opening question follows the setup, %s', (_, more, fromUs) => {
+  const prepared = readLesson({ id: 'x', yaml: PREPARED, en: '', chinese: '' }).lesson;
+  const trace = traceOf([did(10, 'kubectl label pod web tier=front'), changed(20), ...more], 20);
+  const [first] = followLesson(prepared, 0)(trace).moments;
+  expect(first?.step.text).toBe('q');
+  expect(first?.standUs).toBeCloseTo(fromUs, -2);
+});

@@ -187,7 +187,7 @@ test('the page gets plain data: a card for the shelf, the whole lesson when it i
   expect(numbers).toEqual(numbers.toSorted((a, b) => a - b));
   const [first] = lessonCards;
   const required = Object.keys(first ?? {}).filter((key) => key !== 'picture');
-  expect(required).toEqual(['id', 'number', 'minutes', 'title', 'line', 'scene', 'keywords']);
+  expect(required).toEqual(['id', 'number', 'minutes', 'title', 'line', 'scene', 'topic', 'keywords']);
   const lesson = await openLesson(first?.id ?? '');
   expect(lesson?.steps[0]?.kind).toBe('question');
   expect(await openLesson('no-such-lesson')).toBeUndefined();

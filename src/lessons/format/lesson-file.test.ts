@@ -71,8 +71,8 @@ test('what is wrong is told once, with its line in the file', () => {
     'my.lesson, line 1: the texts are missing: they stand behind a line "--- en" or "--- zh-CN"',
   ]);
   expect(problemsOf('x'.repeat(100_001))[0]).toContain('a lesson needs no more than 100000');
-  expect(problemsOf(whole.replace('Three Pods are running.', '…'))).toEqual([
-    `my.lesson, line ${lineOf(whole, '## three-run')}: "three-run" is still to be written`,
+  expect(problemsOf(whole.replace('Now stop the controller.', '…'))).toEqual([
+    `my.lesson, line ${lineOf(whole, '## stop-who-counts')}: "stop-who-counts" is still to be written`,
   ]);
 });
 

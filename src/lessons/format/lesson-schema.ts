@@ -6,8 +6,8 @@ import { convert, integer, list, oneOf, text } from '../../base/schema/values.ts
 import { presetName, readPreset } from '../../protocol/presets.ts';
 import { conditionSchema } from './condition-schema.ts';
 import { dialSchema } from './dial-schema.ts';
-import { EXAM_DOMAINS, type Lesson } from './lesson.ts';
-import { stepsSchema } from './step-schema.ts';
+import { EXAM_DOMAINS, LESSON_TOPICS, type Lesson } from './lesson.ts';
+import { setupSchema, stepsSchema } from './step-schema.ts';
 import { fitting } from './step-view-schema.ts';
 
 export type Plan = Omit<Lesson, 'id' | 'texts'>;
@@ -19,6 +19,7 @@ export const EMPTY_PLAN: Plan = {
   goal: [],
   summary: { terms: [], commands: [], docs: '' },
   renamed: {},
+  setup: [],
   steps: [],
 };
 
@@ -55,12 +56,14 @@ const lessonFields = mapping({
   number: v.optional(
     convert(text, (number, report) => (/^[1-9]\d?[b-z]?$/.test(number) ? number : report(NUMBER))),
   ),
+  topic: v.optional(oneOf(LESSON_TOPICS)),
   exams: v.optional(list(oneOf(EXAM_DOMAINS)), []),
   after: v.optional(list(text), []),
   asks: v.optional(list(text), []),
   keywords: v.optional(text, ''),
   world: v.optional(world, EMPTY_PLAN.world),
   goal,
+  setup: v.optional(setupSchema, []),
   steps: stepsSchema,
   terms: summaryItems,
   commands: summaryItems,
@@ -70,13 +73,13 @@ const lessonFields = mapping({
 });
 
 export const lessonSchema: Schema<Plan> = convert(lessonFields, (fields, report) => {
-  const { number = '', exams, after, asks, keywords, terms, commands, docs, ...plan } = fields;
+  const { number = '', topic, exams, after, asks, keywords, terms, commands, docs, ...plan } = fields;
   const inSummary = (['commands', 'docs', 'dial'] as const).find((key) => fields[key] !== undefined);
   if (terms === undefined && inSummary !== undefined)
     report(complaint('is part of the summary, which also needs "terms"'), inSummary);
   return {
     ...plan,
-    course: { number, exams, after, asks, keywords },
+    course: { number, topic, exams, after, asks, keywords },
     summary: { terms: terms ?? [], commands: commands ?? [], docs: docs ?? '' },
   };
 });

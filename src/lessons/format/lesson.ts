@@ -12,6 +12,8 @@ export interface Lesson {
   readonly course: Course;
   /** The preset in which it takes place, by its one name (`protocol/presets.ts`). */
   readonly world: string;
+  /** Steps that run before the opening question, and are not shown. */
+  readonly setup: readonly LessonStep[];
   readonly steps: readonly LessonStep[];
   /** How the cluster has to be before the last step is told. */
   readonly goal: readonly Condition[];
@@ -22,7 +24,7 @@ export interface Lesson {
   readonly texts: Readonly<Record<LessonLocale, LessonTexts>>;
 }
 
-/** What the last step shows. A lesson without terms has no summary. */
+/** The last step shows it, or offers it if it has subjects. A lesson without terms has no summary. */
 export interface LessonSummary {
   /** Text IDs; each text is a term and its definition. */
   readonly terms: readonly string[];
@@ -50,8 +52,10 @@ export type DialStep =
   /** A label on the time axis. */
   | { readonly kind: 'mark'; readonly text: string };
 
-/** An experiment beside the summary. Its actions use the chosen value as `{value}`. */
-export interface Dial {
+/** An experiment at the last step. Its actions use the chosen value as `{value}`. */
+export type Dial = SceneDial | PlotDial;
+
+interface DialRun {
   readonly values: readonly string[];
   readonly start: string;
   /** The default is the lesson's. */
@@ -60,6 +64,15 @@ export interface Dial {
   readonly setsControlPlanes: boolean;
   readonly setup: readonly DialStep[];
   readonly run: readonly DialStep[];
+}
+
+/** The scene shows these subjects at the end of the run. */
+export interface SceneDial extends DialRun {
+  readonly subjects: readonly string[];
+}
+
+/** A chart beside the summary shows the whole run. */
+export interface PlotDial extends DialRun {
   readonly intervalInUs: number;
   /** Stacked from the bottom up. */
   readonly plot: readonly {
@@ -78,6 +91,8 @@ export interface Dial {
 export interface Course {
   /** Its place in the curriculum: `30`, and `30b` for one more on the same matter. Empty: it has none. */
   readonly number: string;
+  /** Where Learn lists it. */
+  readonly topic?: LessonTopic | undefined;
   /** Exam domains that it serves. */
   readonly exams: readonly ExamDomain[];
   /** Lessons that are best done before it, by id. */
@@ -87,6 +102,18 @@ export interface Course {
   /** Search terms besides the title, separated by spaces. They are the same in every language. */
   readonly keywords: string;
 }
+
+export const LESSON_TOPICS = [
+  'workloads',
+  'networking',
+  'scheduling',
+  'nodes',
+  'api',
+  'control-plane',
+  'observability',
+  'extending',
+] as const;
+export type LessonTopic = (typeof LESSON_TOPICS)[number];
 
 /** Domains of the two exams that most people learn for: Certified Kubernetes Administrator and Application Developer. */
 export const EXAM_DOMAINS = [
@@ -134,6 +161,7 @@ export interface LessonCard {
 
 /** The card of a built-in lesson. Only these are searched. */
 export interface BuiltInCard extends LessonCard {
+  readonly topic: LessonTopic | undefined;
   readonly keywords: string;
 }
 
@@ -215,6 +243,8 @@ export interface LessonStep {
   /** One of these is done when the reader goes on behind the step before; without a choice it is the first. Empty: nothing is done. */
   readonly acts: readonly LessonAction[];
   readonly until: Condition | null;
+  /** The time that passes after that, so that the result is visible. */
+  readonly waitInUs: number;
   /** Names for fields of the object that was waited for, or for what the run answers: `{pod}` in texts, acts and conditions from here on. */
   readonly names: Readonly<Record<string, string | Measure>>;
   /** What lights up beside what the event itself concerns. */

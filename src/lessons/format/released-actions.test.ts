@@ -1,4 +1,7 @@
-/** A link or saved work holds the actions that a lesson ran. If they change, the lesson stalls on replay. */
+/**
+ * A link or saved work holds the actions that a lesson ran. A lesson that waits for any other action stalls on
+ * replay. It may drop one, which then counts as the learner's.
+ */
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { lessonFolders, readLessonFolder } from '../../../scripts/build/lesson-files.ts';
@@ -10,13 +13,15 @@ import { RELEASED_ACTIONS } from './testing/released-actions.ts';
 /** Released runs of these lessons open on the legacy cluster, which released-lesson-runs.test.ts plays. */
 const RELEASED_WORLDS: Readonly<Record<string, string>> = { 'static-pods': 'kubeadm' };
 
-function fingerprintOf(lesson: Lesson): string {
+const fingerprintOf = (value: unknown): string =>
+  createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 6);
+
+function fingerprintsOf(lesson: Lesson): readonly string[] {
   const names = initialNames(lesson, 'was');
-  const actions = lesson.steps.flatMap(({ acts }) => acts.map((act) => interpolateAction(act, names)));
-  return createHash('sha256')
-    .update(JSON.stringify([RELEASED_WORLDS[lesson.id] ?? lesson.world, actions]))
-    .digest('hex')
-    .slice(0, 12);
+  const actions = [...lesson.setup, ...lesson.steps].flatMap(({ acts }) =>
+    acts.map((act) => ({ ...interpolateAction(act, names), text: '' })),
+  );
+  return [RELEASED_WORLDS[lesson.id] ?? lesson.world, ...actions].map(fingerprintOf);
 }
 
 const lessons = new Map(
@@ -26,9 +31,8 @@ const lessons = new Map(
 );
 
 test.each(Object.entries(RELEASED_ACTIONS))(
-  '%s runs the actions that it ran when it was released',
-  (id, fingerprint) => {
-    const lesson = lessons.get(id);
-    expect(lesson && fingerprintOf(lesson)).toBe(fingerprint);
+  '%s runs only actions that it ran when it was released, in the same order',
+  (id, released) => {
+    expect(released).toMatch(new RegExp(`^${fingerprintsOf(lessons.get(id) as Lesson).join('.* ')}`));
   },
 );

@@ -91,7 +91,7 @@ test('requests are counted from the act on, and have a name', () => {
   const at = (text: string) => moments.find(({ step }) => step.text === text);
   expect(at('people')?.atUs).toBe(30);
   expect(at('lost')?.atUs).toBe(60);
-  expect(at('lost')?.names).toEqual({ lost: '3', pods: '2' });
+  expect(at('lost')?.names).toMatchObject({ lost: '3', pods: '2' });
 });
 
 test('a choice such as 1+ takes in every number from there on', () => {

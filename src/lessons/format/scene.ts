@@ -47,7 +47,8 @@ function podsOf({ until, acts }: LessonStep): number {
 }
 
 /** What the plan of a lesson has to do with, by places that a map of any world has. */
-export function sceneOf({ steps }: Pick<Lesson, 'steps'>): Scene {
+export function sceneOf(lesson: Pick<Lesson, 'setup' | 'steps'>): Scene {
+  const steps = [...lesson.setup, ...lesson.steps];
   const acts = steps.flatMap((step) => step.acts);
   const broken = new Set(acts.flatMap(brokenBy).flatMap(mapLocationsOf));
   const named = steps.flatMap((step) => [

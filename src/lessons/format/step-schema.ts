@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { complaint, type Schema } from '../../base/schema/issue.ts';
 import { byKey, dictionary, type Fields, isMapping, mapping } from '../../base/schema/mappings.ts';
 import { convert, either, integer, list, oneOf, type Report, text } from '../../base/schema/values.ts';
-import { actionSchema, offeredActionSchema } from './action-schema.ts';
+import { actionSchema, durationInUs, offeredActionSchema } from './action-schema.ts';
 import { answerSchema, conditionSchema, measureSchema } from './condition-schema.ts';
 import {
   type Choice,
@@ -36,11 +36,16 @@ const replacedStep: Schema<LessonStep['replaces'][number]> = either(
   convert(text, (id) => ({ text: id, isNumbered: true })),
 );
 
-const COMMON = {
+const RUNNING = {
   do: v.optional(actionSchema),
-  stage: v.optional(actionSchema),
   until: v.optional(conditionSchema),
+  wait: v.optional(durationInUs),
   names: v.optional(dictionary(either(isMapping, measureSchema, text)), {}),
+};
+
+const COMMON = {
+  ...RUNNING,
+  stage: v.optional(actionSchema),
   chapter: v.optional(oneOf(STEP_CHAPTERS)),
   ...VIEW_ENTRIES,
   numbered,
@@ -91,6 +96,7 @@ function step<Entries extends v.ObjectEntries>(
         text: fields[kind],
         acts: actsOf(fields, report),
         until: fields.until ?? null,
+        waitInUs: fields.wait ?? 0,
         names: fields.names,
         chapter: fields.chapter,
         ...stepViewOf(fields, report),
@@ -131,6 +137,35 @@ const listedStep = byKey(
     end: step('end', {}),
   },
   'first wins',
+);
+
+const UNSHOWN: Omit<LessonStep, 'text' | 'acts' | 'until' | 'waitInUs' | 'names'> = {
+  kind: 'say',
+  chapter: 'ask',
+  lights: [],
+  subjects: [],
+  show: [],
+  inside: '',
+  xray: null,
+  view: 'cluster',
+  layer: 'control',
+  depth: null,
+  ask: null,
+  hints: 0,
+  isNumbered: false,
+  replaces: [],
+  isStaged: false,
+};
+
+export const setupSchema: Schema<readonly LessonStep[]> = convert(list(mapping(RUNNING)), (steps) =>
+  steps.map(({ do: action, until = null, wait = 0, names }, i) => ({
+    ...UNSHOWN,
+    text: `setup ${i + 1}`,
+    acts: action === undefined ? [] : [action],
+    until,
+    waitInUs: wait,
+    names,
+  })),
 );
 
 export const stepsSchema: Schema<readonly LessonStep[]> = convert(list(listedStep), (steps, report) => {

@@ -21,9 +21,8 @@ async function goThrough(session: Session, lesson: Lesson, step: number): Promis
   const follow = lessonNarrationOf(lesson).progress;
   let since = BOOT_UNTIL_US;
   for (;;) {
-    const { moments, next } = follow(session.wholeTrace);
-    const last = moments.at(-1);
-    if (moments.length >= step || next === 'over') return moments[step - 1];
+    const { moments, next, heldUs } = follow(session.wholeTrace);
+    if (moments.length >= step || next === 'over') return moments[step - 1] ?? moments.at(-1);
     if (next === 'time') {
       const { frontierUs } = session.trace;
       if (frontierUs > since + WAIT_MAX_IN_US) return undefined;
@@ -31,12 +30,20 @@ async function goThrough(session: Session, lesson: Lesson, step: number): Promis
       continue;
     }
     const [first] = next;
-    if (first === undefined || last === undefined) return undefined;
-    await session.waitForFrontier(last.standUs + FIRST_OUTPUT_IN_US);
-    const atUs = startTimeOf(session.wholeTrace, first, last.standUs);
+    if (first === undefined) return undefined;
+    await session.waitForFrontier(heldUs + FIRST_OUTPUT_IN_US);
+    const atUs = startTimeOf(session.wholeTrace, first, heldUs);
     await runActionAt(session, atUs, toEngineAction(first, session.wholeTrace.faultsAt(atUs)));
-    since = last.standUs;
+    since = heldUs;
   }
+}
+
+/** Runs what is left of a lesson's setup, and moves the playhead on to its opening question. */
+export async function prepareOpening(session: Session, lesson: Lesson): Promise<void> {
+  const opening = lesson.setup.length === 0 ? undefined : await goThrough(session, lesson, 1);
+  if (opening === undefined || session.playhead.us >= opening.standUs) return;
+  await session.waitForFrontier(opening.standUs);
+  session.playhead.seek(opening.standUs);
 }
 
 /** Brings a lesson that has just begun to a step, where it stands still. What came before can be stepped back to. */

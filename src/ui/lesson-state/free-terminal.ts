@@ -27,10 +27,13 @@ export function freeTerminalFor(
   return needsOutput || free === undefined ? null : { ...action, session: free };
 }
 
-/** A step can come just before the previous command prints its result. Returns when that one ends, or `us`. */
+/**
+ * An action runs just after the hold at `us`, so that going back to that step shows the cluster before it. A step can
+ * come just before the previous command prints its result, and then the next command waits for that.
+ */
 export function startTimeOf(trace: TraceWindow, action: LessonAction, us: number): number {
-  if (action.kind !== 'kubectl') return us;
+  if (action.kind !== 'kubectl') return us + 1;
   const running = runningPrompt(trace, action.session, us);
   const commands = commandsIn(trace.logsOf(action.session, us + FIRST_OUTPUT_IN_US));
-  return commands.find(({ prompt }) => prompt === running)?.exit?.atUs ?? us;
+  return commands.find(({ prompt }) => prompt === running)?.exit?.atUs ?? us + 1;
 }

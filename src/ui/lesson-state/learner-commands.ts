@@ -30,6 +30,7 @@ function answeredAt({ prompt, output, exit }: TerminalCommand, isSettled: boolea
 
 /** Whether the line is the action of the step that was due. A task's solution counts as the learner's. */
 function isLessonCommand(lesson: Lesson, moments: readonly LessonMoment[], prompt: LogEvent): boolean {
+  if (lesson.setup.length > 0 && prompt.atUs < (moments[0]?.atUs ?? Number.POSITIVE_INFINITY)) return true;
   const passed = moments.filter(({ atUs }) => atUs < prompt.atUs).length;
   const due = moments[passed]?.atUs === prompt.atUs ? [passed, passed + 1] : [passed];
   return due.some((index) => {

@@ -1,8 +1,10 @@
 /** Starts, leaves and resumes lessons, each on its own branch. */
+import { fastForwardLesson, prepareOpening } from './fast-forward.ts';
 import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
 import { legacyPresetOf, needsLegacyCluster } from '../storage/worlds.ts';
 import { readPreset } from '../../protocol/presets.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
+import { lessonAfter } from '../../lessons/catalog.ts';
 import { formerTitlesOf } from '../../lessons/former-titles.ts';
 import { translatorFor } from '../kit/i18n.ts';
 import { setMode } from '../session/mode.ts';
@@ -86,11 +88,20 @@ export async function startLesson(session: Session, id: string): Promise<void> {
   if ((await prepare(session, id)) !== undefined && !session.state.reducedMotion) session.playhead.play();
 }
 
+/** After the last lesson of the course or the curriculum, and after a teacher's own, Learn's home page opens. */
+export async function startLessonAfter(session: Session, id: string): Promise<void> {
+  const next = lessonAfter(id);
+  if (next !== undefined) return startLesson(session, next.id);
+  await withoutNotices(session, () => leaveLesson(session));
+  session.set({ isOnLearnHome: true });
+}
+
 /** The same, up to its first sentence, where it stands still. Answers the lesson; undefined if there is none of this name. */
 async function prepare(session: Session, id: string): Promise<Lesson | undefined> {
   const lesson = await loadAnyLesson(id);
   if (lesson === undefined) return undefined;
   await startCluster(session, lesson.world, lesson.texts[session.state.locale].title);
+  if (lesson.setup.length > 0) await prepareOpening(session, lesson);
   const { branch } = session.trace;
   setResumableLesson(null);
   saveProgress(id, { branch, world: lesson.world, said: {}, read: [], step: 0 });
@@ -156,8 +167,6 @@ export async function resumeLesson(session: Session, id: string): Promise<void> 
   await withoutNotices(session, () => showWorld(session, preset));
   if (!canResumeLesson(session, id)) {
     const lesson = await prepare(session, id);
-    // Needed so rarely that the first page comes without it.
-    const { fastForwardLesson } = await import('./fast-forward.ts');
     return lesson === undefined ? undefined : fastForwardLesson(session, lesson, Math.max(1, step));
   }
   const place = lessonPlaces.get(session);

@@ -1,6 +1,7 @@
 /** The motion of a lesson step: from the previous step's hold to its own, along the messages that caused it. */
 import type { LessonMoment } from '../../lessons/format/lesson-moment.ts';
 import { matchesWildcard } from '../../lessons/format/pattern.ts';
+import { formOfSubject } from '../../protocol/step-view.ts';
 import type { HopEvent } from '../../protocol/trace.ts';
 import type { Keyframe, StoryStep } from '../narration/story-step.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
@@ -70,7 +71,8 @@ const isAboutRequests = ({ step }: LessonMoment, subjects: readonly string[]): b
   subjects.some(
     (key) =>
       (step.until?.kind === 'requests' && key === 'clients') ||
-      /^(?:entrance:|gate:|webhook:|scheduling:|time:|kubectl:|packet:(?!network|cidr))/.test(key),
+      formOfSubject(key) !== undefined ||
+      /^(?:entrance:|gate:|webhook:|scheduling:|time:|motion|reconcile:|packet:(?!network|cidr))/.test(key),
   );
 
 const MOVING_VIEWS = ['pipeline', 'monitors', 'line', 'gates', 'compare'];

@@ -81,8 +81,9 @@ async function replay({ lesson: id, world, steps, acts }: ReleasedRun) {
   return { lesson, ...progress() };
 }
 
-test('every released lesson has a recorded run', () => {
-  expect(RUNS.map(({ lesson }) => lesson).toSorted()).toEqual(Object.keys(RELEASED_ACTIONS).toSorted());
+test('every lesson of that commit has a recorded run, and keeps its actions', () => {
+  expect(RUNS).toHaveLength(57);
+  expect(RUNS.filter(({ lesson }) => !(lesson in RELEASED_ACTIONS))).toEqual([]);
 });
 
 test.each(RUNS.filter(({ lesson }) => IS_FULL_RUN || IN_EVERY_RUN.includes(lesson)))(
@@ -95,7 +96,10 @@ test.each(RUNS.filter(({ lesson }) => IS_FULL_RUN || IN_EVERY_RUN.includes(lesso
       const i = moments.findIndex(({ step }) => hasStepId(step, text));
       if (i < 0) return false;
       // A merged step's time is part of the motion that leads to the step that replaces it.
-      const fromUs = moments[moments[i]?.step.text === text ? i : i - 1]?.atUs ?? 0;
+      const heldUs = moments[moments[i]?.step.text === text ? i : i - 1]?.atUs ?? 0;
+      // The setup leads to the opening question, and a wait to its step. The last step follows the wait before it.
+      const waiting = lesson.steps.slice(i === moments.length - 1 ? i - 1 : i, i + 1);
+      const fromUs = i === 0 ? 0 : heldUs - waiting.reduce((sum, { waitInUs }) => sum + waitInUs, 0);
       const untilUs = moments[i + 1]?.atUs ?? Infinity;
       return fromUs <= us + slackInUs && untilUs >= us - slackInUs;
     };

@@ -114,4 +114,44 @@ export const NUMBERED_STEPS: Readonly<Record<string, string>> = {
     'who-calls-whom it-asks lose-a-node no-answer when-does-it-ring it-rings back-again who-pushes pull-and-wait',
   'why-three-objects':
     'why-three you-write-one the-second the-third they-run how-many-sets one-for-the-new new-ones-run take-the-middle-out written-again three-again back-to-the-old whose-pods one-job-each',
+  'admission-webhooks':
+    'extra-container server configuration review patch two-containers stop-webhook webhook-gone is-it-created rejected ignore how-many-containers admitted one-container trade-off',
+  'affinity-and-topology-spread':
+    'where-replicas-run zones node-affinity anti-affinity fourth-replica no-fourth-node spread-constraint how-many-on-node-3 three-per-zone block-a-zone cordoned scale-to-eight skew-limit required-or-preferred',
+  'cronjob-schedule':
+    'on-a-schedule created who-owns-the-pod first-job first-run how-many-kept history slow-down how-many-at-once overlap forbid-it how-many-now skipped summary',
+  'custom-resources':
+    'your-own-kind unknown-kind definition schema rejected how-many-pods stored only-data operator what-remains uninstall all-gone reinstalled data-and-behavior',
+  'etcd-v2-and-v3':
+    'why-replaced does-v3-resume disconnect watch-stops window-fills v2-forgets reconnects must-it-list by-time-not-count',
+  finalizers:
+    'why-terminating claim-in-use is-it-deleted only-marked two-fields release-the-claim finalizer-removed no-controller namespace-stuck does-force-help force-fails remove-it namespace-gone find-the-controller',
+  'gateway-api':
+    'intro gateway-class gateway will-it-attach not-accepted route allow-routes accepted loaded split which-rule header-match most-specific summary',
+  'helm-releases':
+    'what-helm-does rendered applied running recorded upgrade upgraded superseded how-many-revisions rolled-back third-revision does-it-return still-deployed only-a-client',
+  'how-kubectl-works':
+    'intro kubeconfig discovery resources which-method request response controllers switch-namespace context-changed not-found still-there found switch-back summary',
+  'init-and-sidecar-containers':
+    'which-order three-containers how-many-run init-runs sidecar-starts app-starts shared-volume shared-network stop-sidecar sidecar-restarts init-again sidecar-stops-last init-fails summary',
+  'kube-proxy-modes':
+    'intro three-modes find-the-service pick-a-pod which-nodes add-services longer-list iptables-at-scale ipvs nftables where-to-switch summary',
+  'persistent-volumes':
+    'where-data-lives the-claim the-class claim-status waits-for-a-pod provisioned mounted written data-survives another-node tied-to-a-node delete-the-claim reclaimed claim-owns-the-data',
+  'pod-network':
+    'intro ranges sandbox connected second-node which-source routed access-log cut-the-link link-down timed-out how-many-ready looks-healthy summary',
+  'pods-are-not-rebalanced':
+    'do-pods-move two-nodes how-many-move still-empty empty-queues count-matches immutable delete-one replaced who-created-it replace-all rolled-out spread-again scheduled-once',
+  'port-and-target-port':
+    'intro listening two-ports translated without-target-port omit-it defaulted refused any-endpoints wrong-port fix-it fixed works-again summary',
+  'requests-limits-oomkilled':
+    'too-much-memory request-and-limit above-request request-is-no-cap requests-add-up above-limit exceed-limit oom-killed crash-loop fill-node memory-pressure evicted after-eviction summary',
+  'security-contexts':
+    'which-user root-by-default require-non-root refused choose-a-user permission-denied unprivileged-image lock-the-root cannot-write writable-volume group-owns-volume drop-capabilities any-restarts summary',
+  'service-types':
+    'intro two-pods cluster-ip from-inside node-port node-without-pod any-node load-balancer three-ways-in still-a-node-port through-the-balancer lose-a-node still-reachable summary',
+  'write-a-controller':
+    'how-little-code loaded queued reads creates running does-it-return owner-queued same-code running-again crash-it crashed missed how-many-replicas restarted updates scaled in-go',
+  'write-a-scheduler-plugin':
+    'what-if setup loaded where-web scored chosen the-filter where-api filtered second-best add-a-bug the-bug failed fixed the-cost in-go',
 };

@@ -1,7 +1,7 @@
 /** One run of a dial's experiment: a stack of blocks for each interval. All runs share the scale. */
 import type { CSSProperties } from 'react';
 import { durationOf, marksOf } from '../../../lessons/format/dial.ts';
-import type { Dial } from '../../../lessons/format/lesson.ts';
+import type { PlotDial } from '../../../lessons/format/lesson.ts';
 import type { Samples } from '../../../protocol/experiment.ts';
 import { useText } from '../../kit/i18n.ts';
 import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
@@ -13,7 +13,7 @@ const TICKS_MAX = 6;
 const TICK_STEPS_IN_SECONDS = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1800, 3600];
 
 interface DialPlotProps {
-  readonly dial: Dial;
+  readonly dial: PlotDial;
   readonly samples: Samples | undefined;
   readonly top: number;
   readonly codeOf: (name: string) => string;

@@ -17,7 +17,13 @@ export const createDialStore = (count: number, chosen: number): DialStore =>
   createStore<DialState>(() => ({ chosen, results: Array.from({ length: count }, () => undefined) }));
 
 /** The value without a result that is nearest to the chosen one. */
-const nextOf = ({ chosen, results }: DialState): number | undefined =>
+export const nextOf = ({
+  chosen,
+  results,
+}: {
+  readonly chosen: number;
+  readonly results: readonly unknown[];
+}): number | undefined =>
   results
     .flatMap((result, i) => (result === undefined ? [i] : []))
     .toSorted((a, b) => Math.abs(a - chosen) - Math.abs(b - chosen))[0];

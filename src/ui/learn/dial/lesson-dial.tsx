@@ -3,7 +3,7 @@ import { SlidersHorizontal } from 'lucide-react';
 import { type CSSProperties, type ReactNode, useEffect, useId } from 'react';
 import { useStore } from 'zustand';
 import { DIAL_TEXT, dialTextId, experimentOf, figureOf, totalsOf } from '../../../lessons/format/dial.ts';
-import type { Dial, Lesson } from '../../../lessons/format/lesson.ts';
+import type { PlotDial, Lesson } from '../../../lessons/format/lesson.ts';
 import { exhibitSubject } from '../../../protocol/step-view.ts';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { lessonTextCode } from '../../lesson-state/lesson-narration.ts';
@@ -14,15 +14,15 @@ import { createDialStore, type DialStore, runDial } from './dial-runs.ts';
 import css from './dial.module.css';
 
 /** Results outlast the step, so coming back to it runs nothing again. */
-const stores = new WeakMap<Dial, DialStore>();
+const stores = new WeakMap<PlotDial, DialStore>();
 
-function storeOf(dial: Dial): DialStore {
+function storeOf(dial: PlotDial): DialStore {
   const store = stores.get(dial) ?? createDialStore(dial.values.length, dial.values.indexOf(dial.start));
   stores.set(dial, store);
   return store;
 }
 
-function figureText(t: Translate, { figure: { measure } }: Dial, n: number | null | undefined): string {
+function figureText(t: Translate, { figure: { measure } }: PlotDial, n: number | null | undefined): string {
   if (n === undefined) return '…';
   if (n === null) return t('exhibit.dial.never');
   if (measure === 'seconds-until') return t('exhibit.dial.seconds', { n });
@@ -31,7 +31,7 @@ function figureText(t: Translate, { figure: { measure } }: Dial, n: number | nul
 
 interface LessonDialProps {
   readonly lesson: Lesson;
-  readonly dial: Dial;
+  readonly dial: PlotDial;
   readonly connect: () => DisposableEngine;
 }
 

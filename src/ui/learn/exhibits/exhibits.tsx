@@ -28,7 +28,7 @@ function arrange(listings: readonly (Listing | null)[], place: Place): CSSProper
 
 const filesOf = (lesson: Lesson | null): ReadonlyMap<string, string> =>
   new Map(
-    lesson?.steps
+    [...(lesson?.setup ?? []), ...(lesson?.steps ?? [])]
       .flatMap(({ acts }) => acts)
       .flatMap((action) => (action.kind === 'kubectl' ? Object.entries(action.files) : [])),
   );

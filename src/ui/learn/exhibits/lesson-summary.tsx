@@ -21,7 +21,7 @@ export function LessonSummary({ summary }: { readonly summary: Extract<Exhibit, 
   const { connectAnother } = useSession();
   // The layout depends on whether there is a dial.
   if (lesson === null) return null;
-  const dial = connectAnother && lesson.dial && (
+  const dial = connectAnother && lesson.dial && 'plot' in lesson.dial && (
     <LessonDial key={lesson.id} lesson={lesson} dial={lesson.dial} connect={connectAnother} />
   );
   return (

@@ -17,11 +17,10 @@ interface Props {
   readonly found: readonly LessonIndexEntry[];
   readonly onChange: (chosen: FilterValues) => void;
   /** Outside a dialog, a focused field would swallow the page's shortcuts. */
-  readonly isInDialog: boolean;
 }
 
 /** What one looks for: a word or a question, a part of an exam, as much as fits into an hour. */
-export function LessonFilters({ chosen, found, onChange, isInDialog }: Props) {
+export function LessonFilters({ chosen, found, onChange }: Props) {
   const t = useText();
   const session = useSession();
   const { typed, exam, timeInMinutes } = chosen;
@@ -32,7 +31,7 @@ export function LessonFilters({ chosen, found, onChange, isInDialog }: Props) {
         <input
           type="search"
           // oxlint-disable-next-line jsx-a11y/no-autofocus -- a dialog's first field; not where a keyboard would pop up
-          autoFocus={isInDialog && !matchMedia('(pointer: coarse)').matches}
+          autoFocus={!matchMedia('(pointer: coarse)').matches}
           aria-label={t('index.search')}
           placeholder={t('index.search')}
           value={typed}

@@ -28,7 +28,7 @@ export function LessonsIndex() {
       title={t('index.title')}
       onOpenChange={(now) => session.set({ overlay: now ? 'lessons' : null })}
     >
-      <Index running={session.state.lesson} isInDialog />
+      <Index running={session.state.lesson} />
     </Sheet>
   );
 }
@@ -44,10 +44,9 @@ function likely(progress: ProgressByLesson, running: string | null): string {
 
 interface IndexProps {
   readonly running: string | null;
-  readonly isInDialog?: boolean;
 }
 
-export function Index({ running, isInDialog = false }: IndexProps) {
+function Index({ running }: IndexProps) {
   const progress = useSavedProgress();
   const [chosen, setChosen] = useState(ALL);
   const [wanted, setWanted] = useState(() => lessonInUrl() || likely(progress, running));
@@ -82,7 +81,7 @@ export function Index({ running, isInDialog = false }: IndexProps) {
   return (
     <div className={css.index}>
       <div className={css.all}>
-        <LessonFilters chosen={chosen} found={found} onChange={setChosen} isInDialog={isInDialog} />
+        <LessonFilters chosen={chosen} found={found} onChange={setChosen} />
         {term !== undefined && (
           <div role="note" aria-label={t('index.term')}>
             <p className={css.term}>

@@ -1,6 +1,6 @@
 /** Opens the view that a lesson step asks for, and resolves its subjects against the run. */
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
-import type { Lesson } from '../../../lessons/format/lesson.ts';
+import type { Lesson, LessonStep } from '../../../lessons/format/lesson.ts';
 import { fieldAtPath, interpolateVariables, matchesWildcard } from '../../../lessons/format/pattern.ts';
 import { type Exhibit, exhibitSubjects } from '../../../protocol/step-view.ts';
 import type { Session } from '../../session/session.ts';
@@ -8,10 +8,20 @@ import { CARDS_CLOSED, type SessionState } from '../../session/state.ts';
 import { lessonTextCode } from '../../lesson-state/lesson-narration.ts';
 import { expandSubject, findPart } from '../../lesson-state/resolve-names.ts';
 
-function summaryOf(lesson: Lesson): Exhibit {
+/** These subjects say how to draw, and are not drawn themselves. */
+const DIRECTION = /^(?:motion\b|reconcile:|hide:|tracks$)/;
+
+/** A last step that has subjects shows them, and offers the summary. */
+const showsSummary = ({ summary }: Lesson, { kind, subjects }: LessonStep): boolean =>
+  kind === 'end' && subjects.length === 0 && summary.terms.length > 0;
+
+export function summaryStateOf(lesson: Lesson): Partial<SessionState> {
   const { terms, commands, docs } = lesson.summary;
   const termCodes = terms.map((id) => lessonTextCode(lesson, id));
-  return { kind: 'summary', of: lesson.id, marks: [], termCodes, commands, docs };
+  const exhibits: readonly Exhibit[] = [
+    { kind: 'summary', of: lesson.id, marks: [], termCodes, commands, docs },
+  ];
+  return { subjects: exhibitSubjects(exhibits), exhibits };
 }
 
 /** A kubelet's view is about one Pod: the newest one that matches `about`, on whichever node it is. */
@@ -26,15 +36,14 @@ function kubeletOfPod({ trace }: Session, us: number, part: string, about: strin
 
 function stateOf(session: Session, lesson: Lesson, moment: LessonMoment): Partial<SessionState> {
   const { step, names, standUs } = moment;
-  if (step.kind === 'end' && lesson.summary.terms.length > 0) {
-    const summary = [summaryOf(lesson)];
-    return { subjects: exhibitSubjects(summary), exhibits: summary };
-  }
+  if (showsSummary(lesson, step)) return summaryStateOf(lesson);
   const fill = (text: string) => interpolateVariables(text, names);
   const exhibits = step.show.map(
     (one): Exhibit => ({ ...one, of: fill(one.of), marks: one.marks.map(fill) }),
   );
-  const subjects = step.subjects.flatMap((subject) => expandSubject(session, standUs, fill(subject)));
+  const subjects = step.subjects
+    .filter((subject) => !DIRECTION.test(subject))
+    .flatMap((subject) => expandSubject(session, standUs, fill(subject)));
   return {
     subjects: [...new Set([...subjects, ...exhibitSubjects(exhibits)])],
     exhibits,

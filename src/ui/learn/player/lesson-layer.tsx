@@ -6,6 +6,8 @@ import { IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useAtPlayhead, useSession, useSessionState, useStoryStep } from '../../session/hooks.ts';
 import { SubjectHighlight } from '../../widgets/subjects/subject-highlight.tsx';
+import { type DialRuns, useDialRuns } from '../dial/use-dial-runs.ts';
+import { Closing } from './closing.tsx';
 import { SetupNote } from './setup-note.tsx';
 import { useWhatIfRun } from './what-if-run.ts';
 import { WhatIfLayer } from './what-if-layer.tsx';
@@ -28,6 +30,9 @@ import './texts.ts';
 import { useLessonPlayer } from './use-lesson-player.ts';
 import { GoalReached, YourTurn } from './your-turn.tsx';
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
+
+/** A dial's runs are computed during the last steps, so that it answers at once. */
+const DIAL_LEAD_IN_STEPS = 3;
 
 /** What a running lesson lays over the map: its question, the places that answer it, the way out. */
 export function LessonLayer() {
@@ -79,6 +84,7 @@ function RunningLesson({ played }: { readonly played: LessonPlayer }) {
   const captioned = useStoryStep()?.position?.step;
   const isReplaying = useSessionState((state) => state.replay !== null);
   const step = moment === undefined ? 0 : lesson.steps.indexOf(moment.step) + 1;
+  const runs = useDialRuns(lesson, step >= lesson.steps.length - DIAL_LEAD_IN_STEPS);
   useEffect(() => {
     if (step === 0) return;
     saveProgress(lesson.id, { step, ...(step === lesson.steps.length ? { isDone: true } : {}) });
@@ -93,7 +99,7 @@ function RunningLesson({ played }: { readonly played: LessonPlayer }) {
         </button>
       </LessonExitSlot>
       {moment !== undefined && !isReplaying && (captioned ?? step) === step && (
-        <AtMoment key={moment.step.text} {...{ layer, played, moment, progress }} />
+        <AtMoment key={moment.step.text} {...{ layer, played, moment, progress, runs }} />
       )}
     </div>
   );
@@ -110,11 +116,13 @@ function AtMoment({
   played,
   moment,
   progress,
+  runs,
 }: {
   readonly layer: RefObject<HTMLDivElement | null>;
   readonly played: LessonPlayer;
   readonly moment: LessonMoment;
   readonly progress: SavedLessonProgress;
+  readonly runs: DialRuns | undefined;
 }) {
   const session = useSession();
   const { step } = moment;
@@ -128,6 +136,8 @@ function AtMoment({
       saveProgress(played.lesson.id, { read: [...read, text], right: { ...right, [text]: isRight } });
     return <AnswerFeedback key={text} {...{ played, ...due, onRead }} said={said[text] ?? ''} />;
   }
+  if (step.kind === 'end' && step.subjects.length > 0)
+    return <Closing lesson={played.lesson} {...{ moment, runs }} />;
   if (isBehindTry(played, moment)) return <GoalReached {...{ moment }} />;
   if (step.kind === 'break') return <LessonFaultButtons {...{ played, moment }} />;
   if (step.kind === 'try') return <YourTurn {...{ played, moment }} />;

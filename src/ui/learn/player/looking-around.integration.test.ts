@@ -3,6 +3,7 @@ import { expectedAnswers, lessonFolders, readLessonFolder } from '../../../../sc
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { verdictOf } from '../../../lessons/format/measure.ts';
 import { commandsIn } from '../../trace/terminal-commands.ts';
+import { prepareOpening } from '../../lesson-state/fast-forward.ts';
 import { lessonMomentAt } from '../../lesson-state/lesson-narration.ts';
 import { playLesson } from './play-lesson.ts';
 import { Frames, openSession, turn } from './testing/run-lesson.ts';
@@ -20,6 +21,7 @@ function lessonNamed(name: string): (typeof LESSONS)[number] {
 async function open(lesson: Lesson) {
   const frames = new Frames();
   const session = await openSession(7, lesson.world, frames);
+  await prepareOpening(session, lesson);
   const player = playLesson(session, lesson, { frames, hasTerminal: true });
   const progress = () => player.reading.progress(session.wholeTrace);
   const step = () => lessonMomentAt(progress().moments, session.playhead.us)?.step;

@@ -28,7 +28,9 @@ function directedMomentOf(
   const reached = lessonMomentAt(moments, playhead.us);
   const coming = moments[(storyStepAt(reading.storySteps(wholeTrace), playhead.us)?.position?.step ?? 0) - 1];
   if (reached === undefined || coming === undefined) return reached;
-  const leavesScene = isInScene(reached.step) && (!isInScene(coming.step) || coming.step.kind === 'end');
+  const leavesScene =
+    isInScene(reached.step) &&
+    (!isInScene(coming.step) || (coming.step.kind === 'end' && coming.step.subjects.length === 0));
   return leavesScene && !opensMovingView(coming) ? reached : coming;
 }
 

@@ -5,6 +5,7 @@ import { loadTrace } from '../../session/load-trace.ts';
 import { setMode } from '../../session/mode.ts';
 import { switchMode } from '../../lesson-state/switch-mode.ts';
 import { loadAnyLesson } from '../../lesson-state/custom-lessons.ts';
+import { prepareOpening } from '../../lesson-state/fast-forward.ts';
 import { pendingVerdict } from './pending-verdict.ts';
 import {
   canResumeLesson,
@@ -32,6 +33,8 @@ export function useLessonPlayer(): LessonPlayer | null {
     let playing: LessonPlayer | null = null;
     const open = async () => {
       const lesson = await loadAnyLesson(id);
+      // A run that was saved by an earlier release may stop before the opening.
+      if (isWanted && lesson !== undefined) await prepareOpening(session, lesson);
       if (!isWanted) return;
       if (lesson === undefined) session.set({ lesson: null });
       else

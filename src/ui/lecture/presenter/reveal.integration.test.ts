@@ -5,6 +5,7 @@ import { storyStepAt } from '../../narration/story-step.ts';
 import { pendingVerdict } from '../../learn/player/pending-verdict.ts';
 import { playLesson } from '../../learn/player/play-lesson.ts';
 import { Frames, openSession, turn } from '../../learn/player/testing/run-lesson.ts';
+import { prepareOpening } from '../../lesson-state/fast-forward.ts';
 import { lessonMomentAt } from '../../lesson-state/lesson-narration.ts';
 import { replaceAllProgress, savedProgressOf } from '../../lesson-state/progress.ts';
 import { hideAnswer, reopenQuestions, revealAnswer } from './reveal.ts';
@@ -18,6 +19,7 @@ async function present(id: string, lesson = lessonNamed(id)) {
   replaceAllProgress({});
   const frames = new Frames();
   const session = await openSession(1, lesson.world, frames);
+  await prepareOpening(session, lesson);
   const { reading } = playLesson(session, lesson, { frames });
   const screen = () => {
     const { moments } = reading.progress(session.wholeTrace);
@@ -56,7 +58,7 @@ test('a lesson that opens a scheduling decision shows its own caption, and asks 
     .map((step) => (step.text === 'from-inside' ? { ...step, inside: 'pods/default/web' } : step));
   const { session, screen, next } = await present(lesson.id, { ...lesson, steps });
   const captions = [];
-  for (let i = 0; i < 60 && screen().step !== 'chosen'; i += 1) {
+  for (let i = 0; i < 60 && screen().step !== 'bound'; i += 1) {
     await next();
     captions.push(storyStepAt(session.storySteps, session.playhead.us)?.what.code);
   }

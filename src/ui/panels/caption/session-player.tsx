@@ -3,6 +3,7 @@ import { lazy, type ReactNode, Suspense } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { isPodMotion } from '../../narration/story-step.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
+import type { Session } from '../../session/session.ts';
 import { stepStory } from '../../session/pace.ts';
 import { type CaptionState, useCaptionState } from '../../widgets/caption/caption-state.ts';
 import { type CaptionText, useCaptionText } from '../../widgets/caption/use-caption-text.ts';
@@ -142,6 +143,10 @@ const canContinue = ({ storyStep, run }: CaptionState): boolean =>
   storyStep.ending === 'waits' ||
   (run.storySteps.at(-1)?.atUs ?? 0) > storyStep.atUs;
 
+/** The catalog is not part of the first load. */
+const startNextLesson = async (session: Session, lesson: string): Promise<void> =>
+  (await import('../../lesson-state/lesson-lifecycle.ts')).startLessonAfter(session, lesson);
+
 interface ButtonsProps {
   /** Null if no caption is shown. */
   readonly caption: CaptionState | null;
@@ -153,6 +158,7 @@ function Buttons({ caption, opening }: ButtonsProps) {
   const session = useSession();
   const isReplay = useSessionState((state) => state.replay !== null);
   const isTouring = useSessionState((state) => state.tour !== null && state.view === 'architecture');
+  const lesson = useSessionState((state) => state.lesson);
   const skip = useSkipAhead();
   const onStep = (direction: 1 | -1) => stepStory(session, direction);
   // The guided tour has its own Back and Next.
@@ -170,6 +176,10 @@ function Buttons({ caption, opening }: ButtonsProps) {
     );
   }
   if (isReplay || canContinue(caption) || skip) return <StepButtons onStep={onStep} skip={skip} />;
+  if (lesson !== null) {
+    const instead = { onClick: () => void startNextLesson(session, lesson), children: t('story.nextLesson') };
+    return <StepButtons onStep={onStep} instead={instead} />;
+  }
   const playAgain = () => {
     const first = caption.run.storySteps[0];
     if (first !== undefined) session.playhead.seek(first.atUs);

@@ -87,6 +87,7 @@ export function detailRows(detail: ViewStateDetail, t: Translate): readonly Prop
     case 'coredns':
     case 'ingress':
     case 'js-controller':
+    case 'metrics-server':
     case 'none':
       return [];
   }

@@ -2,10 +2,9 @@
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Menu } from '../../kit/menu.tsx';
-import { useSession, useSessionState } from '../../session/hooks.ts';
+import { useSession } from '../../session/hooks.ts';
 import type { CaptionState } from '../../widgets/caption/caption-state.ts';
 import css from './ending.module.css';
-import { NextLessonButton } from './next-lesson-button.tsx';
 import { SuggestionCommands } from './suggestion-commands.tsx';
 import { runSuggestion } from './run-suggestion.ts';
 import { useSuggestions } from './use-suggestions.ts';
@@ -14,11 +13,10 @@ import { useSuggestions } from './use-suggestions.ts';
 export function SuggestionRow({ caption }: { readonly caption: CaptionState }) {
   const t = useText();
   const session = useSession();
-  const isLesson = useSessionState((state) => state.lesson !== null);
   const tries = useSuggestions(caption);
   if (tries.length === 0) return null;
   return (
-    <div className={css.row} data-lesson={isLesson}>
+    <div className={css.row}>
       <div className={css.sideBySide} role="group" aria-label={t('story.tryNext')}>
         <span aria-hidden>{t('story.tryNext')}</span>
         {tries.map((entry) => (
@@ -48,7 +46,6 @@ export function SuggestionRow({ caption }: { readonly caption: CaptionState }) {
         </Menu>
       </div>
       <SuggestionCommands size="small" tries={tries} />
-      <NextLessonButton />
     </div>
   );
 }

@@ -5,7 +5,9 @@ import { translatorFor } from '../../../kit/i18n.ts';
 import { storyStepAt } from '../../../narration/story-step.ts';
 import type { FrameSource } from '../../../playback/frames.ts';
 import { memoryJournal } from '../../../storage/journal.ts';
+import type { EnginePort } from '../../../session/engine-port.ts';
 import { Session } from '../../../session/session.ts';
+import { prepareOpening } from '../../../lesson-state/fast-forward.ts';
 import { runFirstAction } from '../run-first-action.ts';
 import { lessonMomentAt } from '../../../lesson-state/lesson-narration.ts';
 import { type LessonPlayer, playLesson } from '../play-lesson.ts';
@@ -50,17 +52,22 @@ export class Frames implements FrameSource {
   }
 }
 
-export async function openSession(seed: number, preset: string, frames: Frames): Promise<Session> {
+/** An engine in this process. */
+export function localEngine(): EnginePort {
   let listen: (update: Update) => void = () => undefined;
   const host = cachedHost((update) => listen(update));
-  const session = new Session({
-    port: {
-      post: (command) => queueMicrotask(() => host.handle(command)),
-      onUpdate: (fn) => {
-        listen = fn;
-      },
-      respawn: () => undefined,
+  return {
+    post: (command) => queueMicrotask(() => host.handle(command)),
+    onUpdate: (fn) => {
+      listen = fn;
     },
+    respawn: () => undefined,
+  };
+}
+
+export async function openSession(seed: number, preset: string, frames: Frames): Promise<Session> {
+  const session = new Session({
+    port: localEngine(),
     frames,
     journal: memoryJournal(),
     seed,
@@ -88,6 +95,7 @@ export async function runLesson(
 ): Promise<LessonRunResult> {
   const frames = new Frames();
   const session = await openSession(seed, lesson.world, frames);
+  await prepareOpening(session, lesson);
   const played = playLesson(session, lesson, { frames });
   if (lesson.steps[0]?.kind !== 'question' && manner !== 'step') await runFirstAction(session, lesson);
   const t = translatorFor('en');

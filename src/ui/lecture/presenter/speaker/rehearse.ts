@@ -6,6 +6,7 @@ import { memoryJournal } from '../../../storage/journal.ts';
 import { Session } from '../../../session/session.ts';
 import { whenReady } from '../../../session/when-ready.ts';
 import { playLesson } from '../../../learn/player/play-lesson.ts';
+import { prepareOpening } from '../../../lesson-state/fast-forward.ts';
 import type { DisposableEngine } from '../../../session/engine-port.ts';
 import type { LessonMoment } from '../../../../lessons/format/lesson-moment.ts';
 
@@ -65,6 +66,7 @@ export async function rehearse(
   try {
     await session.start();
     await whenReady(session.store);
+    await prepareOpening(session, lesson);
     const player = playLesson(session, lesson, { frames: stillFrames });
     const told = () => storyStepAt(session.storySteps, session.playhead.us);
     for (let i = 0; i < STEPS_MAX && told()?.ending === undefined; i += 1) {

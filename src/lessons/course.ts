@@ -1,0 +1,22 @@
+/** The course that Learn opens on. Each lesson uses only what came before it. */
+
+/** It stands for the first page, which is no lesson file. */
+export const FIRST_PAGE = 'first-page';
+
+/** `keyStep` is the step whose frame is the lesson's thumbnail. */
+export const COURSE = [
+  { id: FIRST_PAGE, part: 'run', keyStep: '' },
+  { id: 'it-comes-back', part: 'run', keyStep: 'compared' },
+  { id: 'how-the-scheduler-chooses', part: 'run', keyStep: 'from-inside' },
+  { id: 'which-pods-are-mine', part: 'connect', keyStep: 'let-go' },
+  { id: 'service-types', part: 'connect', keyStep: 'lose-a-node' },
+  { id: 'name-of-another-namespace', part: 'connect', keyStep: 'with-its-namespace' },
+  { id: 'readiness-takes-a-pod-out', part: 'health', keyStep: 'it-is-forgotten' },
+  { id: 'requests-limits-oomkilled', part: 'health', keyStep: 'memory-pressure' },
+  { id: 'persistent-volumes', part: 'health', keyStep: 'written' },
+  { id: 'rolling-update', part: 'change', keyStep: 'all-new' },
+  { id: 'more-people-more-pods', part: 'change', keyStep: 'they-run' },
+  { id: 'node-unplugged', part: 'change', keyStep: 'it-runs' },
+] as const;
+
+export type CourseEntry = (typeof COURSE)[number];

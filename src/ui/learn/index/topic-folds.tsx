@@ -1,0 +1,84 @@
+/** The lessons outside the course, folded by topic. One topic is open at a time. */
+import {
+  Activity,
+  Boxes,
+  ChevronDown,
+  CircleCheck,
+  Database,
+  KeyRound,
+  type LucideIcon,
+  Network,
+  Puzzle,
+  Scale,
+  Server,
+} from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import { lessonCards } from '../../../lessons/catalog.ts';
+import { COURSE } from '../../../lessons/course.ts';
+import { LESSON_TOPICS, type LessonTopic } from '../../../lessons/format/lesson.ts';
+import { useText } from '../../kit/i18n.ts';
+import css from './learn-home.module.css';
+
+const ICONS: Readonly<Record<LessonTopic, LucideIcon>> = {
+  workloads: Boxes,
+  networking: Network,
+  scheduling: Scale,
+  nodes: Server,
+  api: KeyRound,
+  'control-plane': Database,
+  observability: Activity,
+  extending: Puzzle,
+};
+
+const cardsOf = (topic: LessonTopic) =>
+  lessonCards.filter((card) => card.topic === topic && COURSE.every(({ id }) => id !== card.id));
+
+interface TopicFoldsProps {
+  readonly isDone: (id: string) => boolean;
+  readonly onOpen: (id: string) => void;
+}
+
+export function TopicFolds({ isDone, onOpen }: TopicFoldsProps) {
+  const t = useText();
+  const [open, setOpen] = useState<LessonTopic | null>(null);
+  const list = useRef<HTMLUListElement>(null);
+  useEffect(() => list.current?.scrollIntoView({ block: 'nearest' }), [open]);
+  return (
+    <section aria-label={t('course.more')}>
+      <h3>{t('course.more')}</h3>
+      <div className={css.topics}>
+        {LESSON_TOPICS.map((topic) => {
+          const Icon = ICONS[topic];
+          return (
+            <button
+              key={topic}
+              type="button"
+              aria-expanded={topic === open}
+              onClick={() => setOpen(topic === open ? null : topic)}
+            >
+              <Icon size={18} aria-hidden />
+              <strong>{t(`course.topic.${topic}`)}</strong>
+              {cardsOf(topic).length}
+              <ChevronDown size={16} aria-hidden />
+            </button>
+          );
+        })}
+      </div>
+      {open !== null && (
+        <ul ref={list} className={css.lessons} aria-label={t(`course.topic.${open}`)}>
+          {cardsOf(open).map(({ id, title, line, minutes }) => (
+            <li key={id}>
+              <button type="button" data-lesson={id} onClick={() => onOpen(id)}>
+                <strong>
+                  {title[t.locale]}
+                  {isDone(id) && <CircleCheck size={16} aria-label={t('index.isDone')} />}
+                </strong>
+                {t('index.minutes', { n: minutes })} · {line[t.locale]}
+              </button>
+            </li>
+          ))}
+        </ul>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,45 @@
+/** What a lesson offers beside its last picture: its dial, its summary, and its cluster to carry on with. */
+import { BookOpen, Hand, Image } from 'lucide-react';
+import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
+import type { Lesson } from '../../../lessons/format/lesson.ts';
+import { Button } from '../../kit/button.tsx';
+import { useText } from '../../kit/i18n.ts';
+import { leaveLesson } from '../../lesson-state/lesson-lifecycle.ts';
+import { useSession, useSessionState } from '../../session/hooks.ts';
+import { DialPicture, DialSlider } from '../dial/scene-dial.tsx';
+import type { DialRuns } from '../dial/use-dial-runs.ts';
+import '../exhibits/texts.ts';
+import { Callout } from './callout.tsx';
+import { directView, summaryStateOf } from './direct-view.ts';
+
+interface ClosingProps {
+  readonly lesson: Lesson;
+  readonly moment: LessonMoment;
+  readonly runs: DialRuns | undefined;
+}
+
+export function Closing({ lesson, moment, runs }: ClosingProps) {
+  const t = useText();
+  const session = useSession();
+  const isSummary = useSessionState(({ exhibits }) => exhibits[0]?.kind === 'summary');
+  const toggle = () => {
+    directView(session, lesson, isSummary ? moment : undefined, moment);
+    if (!isSummary) session.set(summaryStateOf(lesson));
+  };
+  return (
+    <>
+      {runs && !isSummary && <DialPicture runs={runs} />}
+      <Callout label={t('lessons.closing')}>
+        {runs && !isSummary && <DialSlider {...{ lesson, runs }} />}
+        {lesson.summary.terms.length > 0 && (
+          <Button look="quiet" icon={isSummary ? Image : BookOpen} onClick={toggle}>
+            {t(isSummary ? 'lessons.closing.picture' : 'lessons.closing.summary')}
+          </Button>
+        )}
+        <Button look="quiet" icon={Hand} onClick={() => void leaveLesson(session)}>
+          {t('lessons.closing.byHand')}
+        </Button>
+      </Callout>
+    </>
+  );
+}
