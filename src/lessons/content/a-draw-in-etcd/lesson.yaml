@@ -1,5 +1,6 @@
 minutes: 3
 number: 43
+topic: control-plane
 exams: [cka/architecture]
 after: [etcd-loses-members]
 asks: [who-elects, why-no-leader]
@@ -79,3 +80,4 @@ steps:
     subjects: ["raft:commit", pods/default/web]
 
   - end: it-writes-again
+    subjects: ["raft:members"]

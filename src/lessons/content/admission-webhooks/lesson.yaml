@@ -1,5 +1,6 @@
 minutes: 4
 number: 18h
+topic: extending
 exams: [cka/architecture, ckad/configuration]
 after: [between-you-and-etcd, init-and-sidecar-containers]
 asks: [how-sidecars-appear, failed-calling-webhook]

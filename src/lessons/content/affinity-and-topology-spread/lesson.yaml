@@ -1,5 +1,6 @@
 minutes: 5
 number: 22b
+topic: scheduling
 exams: [cka/workloads]
 after: [let-in-not-drawn-in]
 asks: [replicas-on-different-nodes, spread-across-zones]

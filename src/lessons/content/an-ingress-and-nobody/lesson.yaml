@@ -1,5 +1,6 @@
 minutes: 3
 number: 32
+topic: networking
 exams: [cka/networking, ckad/networking]
 after: [typo-in-a-selector]
 asks: [no-address, who-serves-it]

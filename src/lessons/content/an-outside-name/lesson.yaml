@@ -1,5 +1,6 @@
 minutes: 3
 number: 31b
+topic: networking
 exams: [cka/networking, ckad/networking]
 after: [name-of-another-namespace]
 asks: [so-many-queries, what-is-ndots]

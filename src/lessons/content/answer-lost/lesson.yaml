@@ -1,5 +1,6 @@
 minutes: 2
 number: 39b
+topic: networking
 exams: [cka/troubleshooting]
 after: [typo-in-a-selector]
 asks: [timeout-yet-answered, may-i-retry]
@@ -12,11 +13,8 @@ commands:
 docs: https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/
 goal:
   - { object: deployments.apps/default/shop, has: { status.readyReplicas: 1 } }
-steps:
-  - question: who-is-right
-
-  - say: a-shop
-    do:
+setup:
+  - do:
       kubectl: apply -f shop.yaml
       files:
         shop.yaml: |
@@ -43,12 +41,12 @@ steps:
             selector: { app: shop }
             ports: [{ port: 80, nodePort: 30080 }]
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 1 } }
-    subjects: ["pods/default/shop-*", services/default/shop]
-
-  - say: people-come
-    do: { traffic: "http://192.0.2.10:30080/", per-second: 2, kept-connections: 3 }
+  - do: { traffic: "http://192.0.2.10:30080/", per-second: 2, kept-connections: 3 }
     until: { requests: "200", count: 10 }
-    subjects: [clients, service, "pods/default/shop-*"]
+steps:
+  - question: who-is-right
+    replaces: [a-shop, people-come]
+    subjects: ["connection:clients", "pods/default/shop-*"]
 
   - predict: do-they-arrive
     chapter: control
@@ -57,20 +55,21 @@ steps:
       - { value: 1+, text: some }
     answer: { messages: { message: "200", from: "process/*/default/shop-*" }, since: lose-the-answers, at: in-vain }
     wrong: { "0": two-directions }
-    subjects: [clients, kernel/node-1]
+    subjects: ["connection:clients", "pods/default/shop-*"]
 
   - break: lose-the-answers
     offer:
       - { text: one-way, cut: "kernel/node-1 > clients" }
-    subjects: [clients, kernel/node-1]
+    subjects: ["connection:clients", "pods/default/shop-*"]
 
   - say: in-vain
     until: { requests: "E*" }
-    subjects: [dropped-packets]
+    subjects: ["connection:clients", "pods/default/shop-*"]
 
   - say: its-log
     do: { kubectl: "logs deployment/shop --tail=1" }
     until: { prints: '" 200 ' }
+    subjects: ["connection:clients", "pods/default/shop-*"]
     show: { logs: "pods/default/shop-*", mark: ['" 200 '] }
 
   - check: who-comes-new
@@ -79,17 +78,18 @@ steps:
       - { value: 1+, text: some }
     answer: { messages: { message: "200", from: "process/*/default/shop-*" }, since: who-comes-new, at: no-connection }
     wrong: { 1+: no-handshake }
-    subjects: [clients]
+    subjects: ["connection:clients", "pods/default/shop-*"]
 
   - say: no-connection
     do: { traffic: "http://192.0.2.10:30080/", per-second: 1 }
     until: { requests: "E*" }
-    subjects: [dropped-packets, service]
+    subjects: ["connection:clients", "pods/default/shop-*"]
 
   - say: whole-again
     replaces: [{ step: all-succeed, numbered: no }]
     do: { heal: all }
     until: { requests: "200", count: 28 }
-    subjects: [clients, "pods/default/shop-*"]
+    subjects: ["connection:clients", "pods/default/shop-*"]
 
   - end: twice
+    subjects: ["connection:clients", "pods/default/shop-*"]

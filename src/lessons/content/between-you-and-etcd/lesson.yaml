@@ -1,5 +1,6 @@
 minutes: 3
 number: 14
+topic: api
 exams: [cka/architecture, ckad/configuration]
 after: [who-talks-to-whom]
 asks: [why-refused, more-than-i-wrote]
@@ -86,3 +87,4 @@ steps:
     subjects: ["gate:storage", "gate:response"]
 
   - end: gate-by-gate
+    subjects: ["gate:request", "gate:response"]

@@ -1,5 +1,6 @@
 minutes: 3
 number: 33
+topic: networking
 exams: [cka/networking, ckad/design, ckad/deployment]
 after: [typo-in-a-selector, rolling-update]
 asks: [only-ten-percent, back-at-once]
@@ -16,11 +17,8 @@ renamed:
   v2: { now: shop-v2, was: new }
 goal:
   - { object: "deployments.apps/default/{v2}", has: { status.readyReplicas: 1 } }
-steps:
-  - question: who-tries-it-first
-
-  - say: two-versions
-    do:
+setup:
+  - do:
       kubectl: apply -f shop.yaml
       files:
         shop.yaml: |
@@ -62,17 +60,12 @@ steps:
                 http:
                   paths: [{ path: /, pathType: Prefix, backend: { service: { name: {v1}, port: { number: 80 } } } }]
     until: { object: "deployments.apps/default/*", has: { status.readyReplicas: 1 }, count: 2 }
-    subjects: ["pods/default/{v1}-*", "pods/default/{v2}-*", "services/default/{v1}", "services/default/{v2}"]
-
-  # nginx loads new endpoints up to 4.3 s after the Pods are ready, and returns 503 until then.
-  - say: published
-    numbered: no
-    until: { object: ingresses.networking.k8s.io/default/shop, has: { status.loadBalancer.ingress.0.ip: "*" } }
-    subjects: [ingress, ingresses.networking.k8s.io/default/shop]
-
-  - say: all-to-the-old
-    do: { traffic: "http://192.0.2.10:30080/", per-second: 20, headers: { Host: shop.example } }
+  - until: { object: ingresses.networking.k8s.io/default/shop, has: { status.loadBalancer.ingress.0.ip: "*" } }
+  - do: { traffic: "http://192.0.2.10:30080/", per-second: 20, headers: { Host: shop.example } }
     until: { requests: "200", count: 40 }
+steps:
+  - question: who-tries-it-first
+    replaces: [two-versions, { step: published, numbered: no }, all-to-the-old]
     subjects: ["entrance:stream", "services/default/{v1}"]
 
   - say: two-layers
@@ -137,6 +130,7 @@ steps:
     subjects: ["entrance:split"]
 
   - end: small-steps
+    subjects: ["entrance:split"]
 
 dial:
   values: [0, 5, 10, 25, 50, 75, 100]

@@ -1,5 +1,6 @@
 minutes: 3
 number: 40c
+topic: control-plane
 exams: [cka/architecture, cka/troubleshooting]
 after: [api-server-dies, typo-in-a-selector]
 asks: [do-users-notice, and-then-a-node]

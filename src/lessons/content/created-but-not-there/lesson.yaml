@@ -1,5 +1,6 @@
 minutes: 2
 number: 16
+topic: api
 exams: [cka/troubleshooting, ckad/configuration]
 after: [why-three-objects]
 asks: [created-and-no-pods, what-is-a-quota]

@@ -1,5 +1,6 @@
 minutes: 4
 number: 26b
+topic: workloads
 exams: [cka/workloads, ckad/design]
 after: [job-fails]
 asks: [run-every-night, runs-overlap, old-jobs-vanish]

@@ -1,5 +1,6 @@
 minutes: 4
 number: 18c
+topic: extending
 exams: [cka/architecture, ckad/configuration]
 after: [between-you-and-etcd, how-everyone-knows]
 asks: [what-is-a-crd, no-matches-for-kind, nothing-happens]

@@ -1,5 +1,6 @@
 minutes: 3
 number: 29
+topic: networking
 exams: [cka/networking, ckad/networking]
 after: [typo-in-a-selector]
 asks: [across-namespaces, only-some-pods]
@@ -12,12 +13,8 @@ commands:
 docs: https://kubernetes.io/docs/concepts/services-networking/network-policies/
 goal:
   - { object: "networkpolicies.networking.k8s.io/default/*", count: 2 }
-steps:
-  - question: who-may-come
-
-  - say: a-shop
-    replaces: [its-address]
-    do:
+setup:
+  - do:
       kubectl: apply -f shop.yaml
       files:
         shop.yaml: |
@@ -50,10 +47,13 @@ steps:
           spec:
             containers: [{ name: customer, image: "busybox:1.36", command: [sleep, 1d] }]
     until: { object: "pods/*", has: { status.containerStatuses.0.ready: true }, count: 3 }
-    subjects: ["packet:network", pods/default/shop, pods/default/customer, pods/elsewhere/stranger]
     names:
       address: { field: status.podIP, of: pods/default/shop }
       node: { field: spec.nodeName, of: pods/default/shop }
+steps:
+  - question: who-may-come
+    replaces: [a-shop, its-address]
+    subjects: ["policy:pods/default/shop", "pods/default/customer", "pods/elsewhere/stranger"]
 
   - predict: from-elsewhere
     choose:
@@ -61,12 +61,12 @@ steps:
       - { value: 1+, text: the-page }
     answer: { messages: { message: "200", from: "process/*/default/shop/*" }, at: no-walls }
     wrong: { "0": M30 }
-    subjects: ["packet:network", pods/elsewhere/stranger, pods/default/shop]
+    subjects: ["policy:pods/default/shop", "pods/default/customer", "pods/elsewhere/stranger"]
 
   - say: no-walls
     do: { kubectl: "exec -n elsewhere stranger -- wget -qO- -T 5 http://{address}" }
     until: { prints: "Welcome to nginx" }
-    subjects: ["packet:route", pods/elsewhere/stranger, pods/default/shop]
+    subjects: ["policy:pods/default/shop", "pods/default/customer", "pods/elsewhere/stranger"]
 
   - break: close-the-door
     offer:
@@ -81,17 +81,17 @@ steps:
             spec:
               podSelector: {}
               policyTypes: [Ingress]
-    subjects: ["packet:network", pods/default/shop, pods/default/customer]
+    subjects: ["policy:pods/default/shop", "pods/default/customer", "pods/elsewhere/stranger"]
 
   - say: the-agent-writes
     replaces: [{ step: empty-policy, numbered: no }]
     until: { message: iptables-restore, from: "network-agent/{node}" }
-    subjects: ["packet:policy", networkpolicies.networking.k8s.io/default/default-deny, pods/default/shop, pods/default/customer]
+    subjects: ["policy:pods/default/shop", "pods/default/customer", "pods/elsewhere/stranger"]
 
   - say: silence
     do: { kubectl: "exec customer -- wget -qO- -T 3 http://{address}" }
     until: { prints: "timed out" }
-    subjects: ["packet:drop", pods/default/customer, pods/default/shop]
+    subjects: ["policy:pods/default/shop", "pods/default/customer", "pods/elsewhere/stranger"]
 
   - say: customers-may
     do:
@@ -108,12 +108,12 @@ steps:
               - from: [{ podSelector: { matchLabels: { app: customer } } }]
                 ports: [{ port: 80 }]
     until: { message: iptables-restore, from: "network-agent/{node}" }
-    subjects: ["packet:policy", networkpolicies.networking.k8s.io/default/customers-may, pods/default/shop, pods/default/customer]
+    subjects: ["policy:pods/default/shop", "pods/default/customer", "pods/elsewhere/stranger"]
 
   - say: the-customer-again
     do: { kubectl: "exec customer -- wget -qO- -T 3 http://{address}" }
     until: { prints: "Welcome to nginx" }
-    subjects: ["packet:route", pods/default/customer, pods/default/shop]
+    subjects: ["policy:pods/default/shop", "pods/default/customer", "pods/elsewhere/stranger"]
 
   - check: and-the-stranger
     choose:
@@ -121,11 +121,12 @@ steps:
       - { value: 1+, text: the-page }
     answer: { messages: { message: "200", from: "process/*/default/shop/*" }, since: and-the-stranger, at: still-outside }
     wrong: { 1+: only-who-is-named }
-    subjects: ["packet:network", pods/elsewhere/stranger, pods/default/shop]
+    subjects: ["policy:pods/default/shop", "pods/default/customer", "pods/elsewhere/stranger"]
 
   - say: still-outside
     do: { kubectl: "exec -n elsewhere stranger -- wget -qO- -T 3 http://{address}" }
     until: { prints: "timed out" }
-    subjects: ["packet:drop", pods/elsewhere/stranger, pods/default/shop]
+    subjects: ["policy:pods/default/shop", "pods/default/customer", "pods/elsewhere/stranger"]
 
   - end: only-what-is-named
+    subjects: ["policy:pods/default/shop", "pods/default/customer", "pods/elsewhere/stranger"]

@@ -1,5 +1,6 @@
 minutes: 3
 number: 38
+topic: nodes
 exams: [cka/troubleshooting]
 after: [it-comes-back]
 asks: [drain-hangs, would-violate]
@@ -40,7 +41,7 @@ steps:
 
   - say: refused
     until: { message: "429", to: kubectl, about: "pods/default/shop-*" }
-    subjects: [poddisruptionbudgets.policy/default/shop, "field:spec.minAvailable", "field:status.currentHealthy", kubectl, kube-apiserver, "kubectl:request"]
+    subjects: ["connection:kubectl", poddisruptionbudgets.policy/default/shop]
 
   - say: asks-again
     until: { message: POST, from: kubectl, about: "*/eviction" }

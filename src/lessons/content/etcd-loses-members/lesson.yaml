@@ -1,5 +1,6 @@
 minutes: 3
 number: 42b
+topic: control-plane
 exams: [cka/architecture, cka/troubleshooting]
 after: [api-server-dies]
 asks: [why-three, two-are-dead]

@@ -1,5 +1,6 @@
 minutes: 2
 number: 46b
+topic: control-plane
 exams: [cka/architecture]
 after: [watch-from-the-past]
 asks: [why-v3]
@@ -56,3 +57,4 @@ steps:
     subjects: ["raft:v2", "raft:v3"]
 
   - end: by-time-not-count
+    subjects: ["raft:v2", "raft:v3"]

@@ -1,5 +1,6 @@
 minutes: 4
 number: 18b
+topic: api
 exams: [cka/troubleshooting, cka/storage]
 after: [between-you-and-etcd]
 asks: [stuck-terminating, delete-hangs, may-i-remove-it]

@@ -1,5 +1,6 @@
 minutes: 2
 number: 2
+topic: workloads
 exams: [cka/workloads]
 asks: [after-enter, created-not-running]
 keywords: kubectl run kubelet ErrImagePull ImagePullBackOff

@@ -1,5 +1,6 @@
 minutes: 2
 number: 21
+topic: scheduling
 exams: [cka/workloads, cka/troubleshooting, ckad/configuration]
 after: [how-the-scheduler-chooses]
 asks: [idle-yet-insufficient, stuck-in-pending]

@@ -1,5 +1,6 @@
 minutes: 2
 number: 42c
+topic: control-plane
 exams: [cka/architecture]
 after: [etcd-loses-members]
 asks: [why-odd]

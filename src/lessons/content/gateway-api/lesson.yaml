@@ -1,5 +1,6 @@
 minutes: 4
 number: 33b
+topic: networking
 exams: [cka/networking]
 after: [an-ingress-and-nobody, canary]
 asks: [gateway-or-ingress, route-not-accepted]

@@ -1,5 +1,6 @@
 minutes: 4
 number: 18d
+topic: extending
 exams: [cka/architecture, ckad/deployment]
 after: [rolling-update]
 asks: [what-is-a-release, where-is-the-history]

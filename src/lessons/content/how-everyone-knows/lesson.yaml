@@ -1,5 +1,6 @@
 minutes: 3
 number: 17
+topic: api
 exams: [cka/architecture, ckad/observability]
 after: [first-pod]
 asks: [how-so-fast, do-they-poll]

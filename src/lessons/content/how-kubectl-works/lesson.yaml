@@ -1,5 +1,6 @@
 minutes: 4
 number: 12b
+topic: api
 exams: [cka/architecture]
 after: [first-pod]
 asks: [what-does-it-send, wrong-namespace]
@@ -15,7 +16,7 @@ goal:
   - { object: deployments.apps/default/web, has: { status.readyReplicas: 1 } }
 steps:
   - question: intro
-    subjects: [kubectl, kube-apiserver]
+    subjects: ["connection:kubectl"]
 
   - say: kubeconfig
     do: { kubectl: "config view --minify" }
@@ -23,51 +24,44 @@ steps:
     show: { output: config view, mark: ["server:", "user:", "current-context:"] }
 
   - say: discovery
+    replaces: [resources]
     do: { kubectl: "api-resources --api-group=apps" }
-    until: { message: GET, from: kubectl, about: "/apis?*" }
-    subjects: [kubectl, kube-apiserver, "kubectl:request"]
-
-  - say: resources
     until: { prints: deployments }
-    show: { output: api-resources, mark: [deployments] }
+    subjects: ["connection:kubectl"]
 
   - predict: which-method
     choose:
       - { value: "1", text: one-post }
       - { value: "3", text: three-posts }
-    answer: { messages: { message: POST, from: kubectl }, since: resources, at: controllers }
+    answer: { messages: { message: POST, from: kubectl }, since: discovery, at: controllers }
     wrong: { "3": only-the-deployment }
-    subjects: [kubectl, kube-apiserver]
+    subjects: ["connection:kubectl"]
 
   - say: request
+    replaces: [response]
     do: { kubectl: "create deployment web --image=nginx:1.27 -v=8" }
-    until: { message: POST, from: kubectl }
-    subjects: [kubectl, kube-apiserver, "kubectl:request"]
-
-  - say: response
-    chapter: store
     until: { prints: web created }
-    subjects: [kube-apiserver, "kubectl:request", deployments.apps/default/web]
+    subjects: ["connection:kubectl", "deployments.apps/default/web"]
 
   - say: controllers
     chapter: start
     until: { object: "pods/default/web-*", has: { status.phase: Running } }
-    subjects: [kube-controller-manager, "pods/default/web-*"]
+    subjects: ["connection:kubectl", "deployments.apps/default/web", "pods/default/web-*"]
 
   - break: switch-namespace
     chapter: ask
     offer:
       - { text: use-kube-system, kubectl: "config set-context --current --namespace=kube-system" }
-    subjects: [kubectl]
+    subjects: ["connection:kubectl"]
 
   - say: context-changed
     until: { prints: modified }
-    show: { output: set-context, mark: [modified] }
+    subjects: ["connection:kubectl"]
 
   - say: not-found
     do: { kubectl: "get deployment web -v=6" }
     until: { prints: NotFound }
-    subjects: [kubectl, kube-apiserver, "kubectl:request"]
+    subjects: ["connection:kubectl"]
 
   - check: still-there
     choose:
@@ -75,12 +69,12 @@ steps:
       - { value: "0", text: it-is-gone }
     answer: { count: deployments.apps/default/web }
     wrong: { "0": only-the-url }
-    subjects: [kubectl, "kubectl:request"]
+    subjects: ["connection:kubectl"]
 
   - say: found
     do: { kubectl: "get deployment web --namespace=default -v=6" }
     until: { prints: READY }
-    subjects: [kubectl, "kubectl:request", deployments.apps/default/web]
+    subjects: ["connection:kubectl", "deployments.apps/default/web"]
 
   - say: switch-back
     do: { kubectl: "config set-context --current --namespace=default; kubectl config get-contexts" }
@@ -88,3 +82,4 @@ steps:
     show: { output: get-contexts, mark: [default] }
 
   - end: summary
+    subjects: ["connection:kubectl", deployments.apps/default/web, "pods/default/web-*"]

@@ -1,5 +1,6 @@
 minutes: 4
 number: 20
+topic: scheduling
 exams: [cka/workloads]
 after: [first-pod]
 asks: [why-this-node, scheduler-is-down]
@@ -14,11 +15,8 @@ renamed: { waiting: { now: cache, was: next } }
 goal:
   - { object: pods/default/web, has: { status.phase: Running } }
   - { object: "pods/default/{waiting}", has: { status.phase: Running } }
-steps:
-  - question: which-node
-
-  - say: two-are-there
-    do:
+setup:
+  - do:
       kubectl: apply -f first.yaml
       files:
         first.yaml: |
@@ -42,16 +40,14 @@ steps:
                 image: nginx:1.27
                 resources: { requests: { cpu: "1" } }
     until: { object: "pods/default/*", has: { status.phase: Running }, count: 2 }
-    subjects: [pods/default/db, pods/default/mail, free-cpu]
+    wait: 1s
+steps:
+  - question: which-node
+    replaces: [two-are-there]
+    subjects: [tracks, pods/default/db, pods/default/mail]
 
   - predict: your-guess
     chapter: choose
-    click: node
-    answer: { field: spec.nodeName, of: pods/default/web }
-    wrong: { node-1: no-room, node-2: less-room }
-    subjects: [free-cpu]
-
-  - say: from-inside
     do:
       kubectl: apply -f web.yaml
       files:
@@ -64,32 +60,42 @@ steps:
               - name: web
                 image: nginx:1.27
                 resources: { requests: { cpu: "3" } }
+    until: { object: pods/default/web }
+    click: node
+    answer: { field: spec.nodeName, of: pods/default/web }
+    wrong: { node-1: no-room, node-2: less-room }
+    subjects: [tracks, kube-scheduler]
+
+  - say: from-inside
     until: { state: PreFilter, chart: scheduling-cycle, about: pods/default/web }
     subjects: ["scheduling:filter", pods/default/web]
 
   - say: scored
     numbered: no
-    subjects: ["scheduling:score", pods/default/web]
-
-  - say: chosen
-    until: { object: pods/default/web, has: { spec.nodeName: "*" } }
-    names: { node: spec.nodeName }
     subjects: ["scheduling:choose", pods/default/web]
 
   - say: bound
     numbered: no
+    replaces: [chosen]
     until: { object: pods/default/web, has: { status.phase: Running } }
-    subjects: [pods/default/web, "kubelet/{node}", etcd]
+    names: { node: spec.nodeName }
+    subjects: ["motion:bind", pods/default/web]
+
+  - say: started
+    numbered: no
+    wait: 1s
+    subjects: ["motion:summary", pods/default/web]
 
   - break: without-it
     offer:
       - { text: stop-it, stop: kube-scheduler/cp-1 }
-    subjects: [kube-scheduler]
+    subjects: [tracks, kube-scheduler]
 
   - say: it-is-off
-    subjects: [kube-scheduler, "pods/default/*"]
+    subjects: [tracks, kube-scheduler, "pods/default/*"]
 
-  - say: nobody-chooses
+  - check: and-this-one
+    replaces: [nobody-chooses]
     do:
       kubectl: apply -f next.yaml
       files:
@@ -103,18 +109,12 @@ steps:
                 image: nginx:1.27
                 resources: { requests: { cpu: "1" } }
     until: { object: "pods/default/{waiting}" }
-    subjects: ["pods/default/{waiting}", kube-scheduler]
-
-  - check: and-this-one
     click: node
     answer: { field: spec.nodeName, of: "pods/default/{waiting}" }
     wrong: { node-1: less-room-now, node-3: full-now }
-    subjects: [free-cpu, kube-scheduler]
-
-  - say: it-is-back
-    do: { heal: all }
-    until: { object: "pods/default/{waiting}", has: { spec.nodeName: "*" } }
-    names: { second: spec.nodeName }
-    subjects: ["scheduling:choose", "pods/default/{waiting}"]
+    subjects: [tracks, kube-scheduler]
 
   - end: that-is-how
+    replaces: [it-is-back]
+    do: { heal: all }
+    subjects: ["scheduling:choose", "pods/default/{waiting}"]

@@ -1,5 +1,6 @@
 minutes: 3
 number: 34
+topic: nodes
 exams: [cka/troubleshooting, ckad/observability]
 after: [first-pod]
 asks: [stuck-in-back-off, is-my-shop-down]

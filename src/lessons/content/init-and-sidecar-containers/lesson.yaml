@@ -1,5 +1,6 @@
 minutes: 4
 number: 10b
+topic: workloads
 exams: [cka/workloads, ckad/design]
 after: [restart-or-replace]
 asks: [stuck-in-init, init-or-sidecar]
@@ -13,11 +14,8 @@ docs: https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/
 goal:
   - { gone: pods/default/web }
   - { object: pods/default/api, has: { status.phase: Pending } }
-steps:
-  - question: which-order
-
-  - say: three-containers
-    do:
+setup:
+  - do:
       kubectl: apply -f web.yaml
       files:
         web.yaml: |
@@ -42,59 +40,45 @@ steps:
                 volumeMounts: [{ name: html, mountPath: /usr/share/nginx/html }]
             volumes:
               - { name: html, emptyDir: {} }
-    until: { object: pods/default/web }
-    show:
-      yaml: pods/default/web
-      mark: [spec.initContainers.0.name, spec.initContainers.1.name, spec.initContainers.1.restartPolicy]
-      context: [spec.containers.0.name]
+    until: { object: pods/default/web, has: { spec.nodeName: "*" } }
+steps:
+  - question: which-order
+    replaces: [three-containers]
+    subjects: ["pod:pods/default/web", "hide:states"]
 
   - predict: how-many-run
     chapter: start
     choose: [1, 2, 3]
     answer: { running: default/web, at: init-runs }
     wrong: { "2": in-order, "3": app-waits }
-    show:
-      yaml: pods/default/web
-      mark: [spec.containers.0.name, spec.initContainers.0.name, spec.initContainers.1.name]
-      context: [spec.initContainers.1.restartPolicy]
+    subjects: ["pod:pods/default/web", "hide:states"]
 
   - say: init-runs
     do: { terminal: "sleep 6; kubectl get pod web" }
     until: { prints: "Init:" }
-    xray: { part: kubelet, about: pods/default/web }
-    subjects: [init, status]
-
-  - say: sidecar-starts
-    until: { state: Running, chart: container, about: "default/web/content-sync" }
-    xray: { part: kubelet, about: pods/default/web }
-    subjects: [init, sidecar]
+    subjects: ["pod:pods/default/web"]
 
   - say: app-starts
+    replaces: [sidecar-starts]
     do: { terminal: "sleep 12; kubectl get pod web" }
     until: { prints: "2/2" }
-    xray: { part: kubelet, about: pods/default/web }
-    subjects: [app, ready]
-
-  - say: shared-volume
-    xray: { part: kubelet, view: volumes, about: pods/default/web }
-    subjects: ["volume:html"]
+    subjects: ["pod:pods/default/web"]
 
   - say: shared-network
+    replaces: [shared-volume]
     do: { kubectl: "exec web -c content-sync -- wget -qO- http://localhost/" }
     until: { prints: Hello from }
-    xray: { part: kubelet, view: network, about: pods/default/web }
-    subjects: [localhost, pod-ip]
+    subjects: ["pod:pods/default/web"]
+    show: { output: wget, mark: [localhost, Hello from] }
 
   - break: stop-sidecar
     offer:
       - { text: kill-sidecar, kubectl: "exec web -c content-sync -- touch /tmp/crash" }
-    xray: { part: kubelet, about: pods/default/web }
-    subjects: [sidecar]
+    subjects: ["pod:pods/default/web"]
 
   - say: sidecar-restarts
     until: { object: pods/default/web, has: { status.initContainerStatuses.1.restartCount: 1, status.initContainerStatuses.1.ready: true } }
-    xray: { part: kubelet, about: pods/default/web }
-    subjects: [sidecar, restarts]
+    subjects: ["pod:pods/default/web"]
 
   - check: init-again
     choose:
@@ -102,13 +86,12 @@ steps:
       - { value: "1", text: runs-again }
     answer: { field: status.initContainerStatuses.0.restartCount, of: pods/default/web }
     wrong: { "1": only-that-container }
-    show: { yaml: pods/default/web, mark: [status.initContainerStatuses.1.restartCount], context: [status.initContainerStatuses.1.name] }
+    subjects: ["pod:pods/default/web", "hide:states"]
 
   - say: sidecar-stops-last
     do: { kubectl: "delete pod web --wait=false" }
-    until: { gone: pods/default/web }
-    xray: { part: kubelet, about: pods/default/web }
-    subjects: [sidecar, app]
+    until: { state: Stopping, chart: container, about: "default/web/content-sync" }
+    subjects: ["pod:pods/default/web"]
 
   - say: init-fails
     do:
@@ -127,7 +110,7 @@ steps:
               - name: nginx
                 image: nginx:1.27
     until: { object: pods/default/api, has: { status.initContainerStatuses.0.state.waiting.reason: CrashLoopBackOff } }
-    xray: { part: kubelet, about: pods/default/api }
-    subjects: [status, init, app]
+    subjects: ["pod:pods/default/api"]
 
   - end: summary
+    subjects: ["pod:pods/default/api"]

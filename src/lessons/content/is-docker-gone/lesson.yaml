@@ -1,5 +1,6 @@
 minutes: 4
 number: 35
+topic: nodes
 exams: [cka/architecture]
 after: [first-pod]
 asks: [do-my-images-run, restart-of-docker]
@@ -13,12 +14,8 @@ docs: https://kubernetes.io/docs/setup/production-environment/container-runtimes
 world: standard+runtimes
 goal:
   - { object: "pods/default/web-*", has: { status.phase: Running }, count: 4 }
-steps:
-  - question: is-docker-gone
-    xray: { part: runtimes }
-
-  - say: one-on-each
-    do:
+setup:
+  - do:
       kubectl: apply -f web.yaml
       files:
         web.yaml: |
@@ -32,54 +29,49 @@ steps:
               spec:
                 containers: [{ name: web, image: "nginx:1.27" }]
     until: { object: "pods/default/web-*", has: { spec.nodeName: "*" }, count: 4 }
-    subjects: ["pods/default/web-*"]
+steps:
+  - question: is-docker-gone
+    replaces: [one-on-each]
+    subjects: ["runtimes:nodes"]
 
   - say: same-call
     chapter: start
-    # The longest chain gets this far only after every kubelet has made its call.
     until: { message: "runc create", from: shim/node-1 }
-    xray: { part: runtimes }
-    subjects: [cri-call, "wire:cri"]
+    subjects: ["runtimes:nodes", "kubelet/node-1", "kubelet/node-2", "kubelet/node-3", "kubelet/node-4"]
 
   - say: translated
     until: { message: POST, from: dockershim/node-1, to: dockerd/node-1 }
-    xray: { part: runtimes }
-    subjects: [dockershim/node-1, cri-dockerd/node-2]
+    subjects: ["runtimes:nodes", "dockershim/node-1", "cri-dockerd/node-2"]
 
   - say: native-cri
     numbered: no
-    xray: { part: runtimes }
-    subjects: [containerd/node-3, cri-o/node-4]
+    subjects: ["runtimes:nodes", "containerd/node-3", "cri-o/node-4"]
 
   - say: all-end-in-runc
     until: { object: "pods/default/web-*", has: { status.phase: Running }, count: 4 }
     names: { image: status.containerStatuses.0.imageID }
-    xray: { part: runtimes }
-    subjects: [oci-runtime, containers]
+    subjects: ["runtimes:nodes"]
 
   - check: built-with-docker
     choose: [2, 4]
     answer: { count: "pods/default/web-*", has: { status.containerStatuses.0.imageID: "{image}" } }
     wrong: { "2": M21 }
-    xray: { part: runtimes }
-    subjects: [containers]
+    subjects: ["runtimes:nodes"]
 
   - predict: who-lives-on
     choose: [0, 2, 4]
     answer: { count: "pods/default/web-*", has: { status.containerStatuses.0.restartCount: "0" }, at: two-ended }
     wrong: { "4": not-by-docker, "0": not-all-on-docker }
-    xray: { part: runtimes }
-    subjects: [containers]
+    subjects: ["runtimes:nodes"]
 
   - break: restart-dockerd
     offer:
       - { text: restart-it, restart: [dockerd/node-1, dockerd/node-2] }
-    xray: { part: runtimes }
-    subjects: [dockerd/node-1, dockerd/node-2]
+    subjects: ["runtimes:nodes", "dockerd/node-1", "dockerd/node-2"]
 
   - say: two-ended
     until: { object: "pods/default/web-*", has: { status.containerStatuses.0.restartCount: "1", status.containerStatuses.0.ready: true }, count: 2 }
-    xray: { part: runtimes }
-    subjects: [stopped, survived]
+    subjects: ["runtimes:nodes"]
 
   - end: only-one-way-is-gone
+    subjects: ["runtimes:nodes"]

@@ -1,1 +1,1 @@
-answers: ["3", "kube-controller-manager"]
+answers: ["3", "2"]

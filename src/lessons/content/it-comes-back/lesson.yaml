@@ -1,5 +1,6 @@
 minutes: 2
 number: 3
+topic: workloads
 exams: [cka/workloads]
 after: [first-pod]
 asks: [get-rid-of-it, the-same-pod]
@@ -13,81 +14,67 @@ commands:
 docs: https://kubernetes.io/docs/concepts/architecture/controller/
 goal:
   - { object: "pods/default/shop-*", has: { status.phase: Running }, count: 3 }
+setup:
+  - do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=3" }
+    until: { object: deployments.apps/default/shop }
+  - until: { object: "pods/default/shop-*", has: { status.phase: Running }, count: 3 }
+    wait: 1s
+    names: { pod: metadata.name }
 steps:
   - question: who-brings-it-back
-    view: architecture
-
-  - say: three-asked
-    do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=3" }
-    until: { object: deployments.apps/default/shop }
-    show: { yaml: deployments.apps/default/shop, mark: [spec.replicas], context: [spec.template.spec.containers.0.image] }
-
-  - say: three-run
-    chapter: start
-    until: { object: "pods/default/shop-*", has: { status.phase: Running }, count: 3 }
-    names: { pod: metadata.name }
-    subjects: ["pods/default/shop-*"]
+    replaces: [three-asked, three-run]
+    subjects: ["reconcile:deployments.apps/default/shop"]
 
   - predict: how-many-then
     choose: [2, 3]
     answer: { count: "pods/default/shop-*", has: { status.phase: Running }, at: it-runs }
     wrong: { "2": M23 }
-    subjects: ["pods/default/{pod}"]
+    subjects: ["reconcile:deployments.apps/default/shop", "pods/default/{pod}"]
 
   - say: marked
     chapter: control
     do: { kubectl: "delete pod {pod} --wait=false" }
     until: { object: "pods/default/{pod}", has: { metadata.deletionTimestamp: "*" } }
-    subjects: ["pods/default/{pod}"]
+    subjects: ["reconcile:deployments.apps/default/shop", "pods/default/{pod}"]
 
   - say: compared
     numbered: no
     until: { message: POST, from: "kube-controller-manager/*", about: "*/namespaces/default/pods*" }
-    xray: { part: kube-controller-manager, about: "controller:replicaset POST" }
-    subjects: [watch, desired, actual]
+    subjects: ["reconcile:deployments.apps/default/shop"]
 
   - say: replaced
     until: { object: "pods/default/shop-*", has: { status.phase: Pending } }
     names: { new: metadata.name }
-    xray: { part: kube-controller-manager, about: "controller:replicaset POST" }
-    subjects: [write, "pods/default/{new}"]
+    subjects: ["reconcile:deployments.apps/default/shop", "pods/default/{new}"]
 
   - say: it-runs
+    replaces: [{ step: old-pod-gone, numbered: no }, who-made-it]
     chapter: start
     until: { object: "pods/default/{new}", has: { status.phase: Running } }
-    subjects: ["pods/default/{new}", "pods/default/{pod}"]
-
-  - say: old-pod-gone
-    numbered: no
-    until: { gone: "pods/default/{pod}" }
-    subjects: ["pods/default/shop-*"]
-
-  - check: who-made-it
-    click: part
-    answer: { sender: { message: POST, about: "*/namespaces/default/pods*" } }
-    wrong: { kube-scheduler: M03, etcd: M06, kubelet: M10 }
-    subjects: ["pods/default/{new}"]
+    wait: 2s
+    subjects: ["reconcile:deployments.apps/default/shop", "pods/default/{new}"]
 
   - break: stop-who-counts
     chapter: control
     offer:
       - { text: stop-it, stop: kube-controller-manager/cp-1 }
-    subjects: [kube-controller-manager]
+    subjects: ["reconcile:deployments.apps/default/shop"]
 
-  - say: it-is-off
-    subjects: [kube-controller-manager, "pods/default/shop-*"]
+  - check: is-it-replaced
+    numbered: no
+    replaces: [it-is-off]
+    choose: [{ value: 3, text: replaced-again }, { value: 2, text: not-replaced }]
+    answer: { count: "pods/default/shop-*", at: nobody-counts }
+    wrong: { "3": nobody-else }
+    subjects: ["reconcile:deployments.apps/default/shop"]
 
   - say: nobody-counts
     do: { kubectl: "delete pod {new} --wait=false" }
     until: { gone: "pods/default/{new}" }
-    xray: { part: kube-controller-manager, about: "controller:replicaset" }
-    subjects: [stopped, desired, actual]
-
-  - say: catches-up
-    numbered: no
-    do: { heal: all }
-    until: { object: "pods/default/shop-*", has: { status.phase: Pending } }
-    xray: { part: kube-controller-manager, about: "controller:replicaset POST" }
-    subjects: [desired, actual, write]
+    wait: 5s
+    subjects: [deployments.apps/default/shop, "field:spec.replicas", kube-controller-manager, "pods/default/shop-*"]
 
   - end: it-counts-again
+    replaces: [{ step: catches-up, numbered: no }]
+    do: { heal: all }
+    subjects: ["reconcile:deployments.apps/default/shop"]

@@ -1,5 +1,6 @@
 minutes: 2
 number: 26
+topic: workloads
 exams: [cka/workloads, ckad/design]
 after: [first-pod]
 asks: [how-many-retries, pods-stay]

@@ -1,5 +1,6 @@
 minutes: 3
 number: 13
+topic: api
 exams: [cka/architecture, ckad/configuration]
 after: [first-pod]
 asks: [it-says-forbidden, dashboard-is-down]
@@ -14,17 +15,14 @@ commands:
 docs: https://headlamp.dev/docs/latest/installation/in-cluster/
 goal:
   - { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
+setup:
+  - until: { object: deployments.apps/headlamp/headlamp, has: { status.readyReplicas: 1 } }
+  - do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=2" }
+    until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
 steps:
   - question: has-it-power
-
-  - say: a-page-in-a-pod
-    until: { object: deployments.apps/headlamp/headlamp, has: { status.readyReplicas: 1 } }
-    subjects: [browser, "pods/headlamp/headlamp-*"]
-
-  - say: two-pods
-    do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=2" }
-    until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
-    subjects: ["pods/default/shop-*"]
+    replaces: [a-page-in-a-pod, two-pods]
+    subjects: [browser, "pods/headlamp/headlamp-*", "pods/default/shop-*"]
 
   - say: a-token
     do: { kubectl: "create token viewer -n headlamp" }
@@ -34,8 +32,8 @@ steps:
   - say: signed-in
     do: { dashboard: "sign-in headlamp/viewer" }
     until: { message: "200", to: browser, about: "*/pods*" }
-    xray: { part: dashboard }
     subjects: [request, identity, kubectl-equivalent]
+    xray: { part: dashboard }
 
   - predict: click-delete
     choose:
@@ -71,3 +69,4 @@ steps:
     subjects: [kubectl~kube-apiserver, "pods/default/shop-*"]
 
   - end: only-the-page
+    subjects: [kubectl~kube-apiserver, "pods/default/shop-*"]

@@ -1,5 +1,6 @@
 minutes: 4
 number: 30c
+topic: networking
 exams: [cka/networking]
 after: [kube-proxy-stopped]
 asks: [which-mode, is-ipvs-deprecated]
@@ -13,11 +14,8 @@ commands:
 docs: https://kubernetes.io/docs/reference/networking/virtual-ips/
 goal:
   - { object: "services/default/extra-*", count: 20 }
-steps:
-  - question: intro
-
-  - say: three-modes
-    do:
+setup:
+  - do:
       kubectl: apply -f shop.yaml
       files:
         shop.yaml: |
@@ -44,11 +42,14 @@ steps:
             selector: { app: shop }
             ports: [{ port: 80, nodePort: 30080 }]
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
-    subjects: [kube-proxy/node-1, kernel/node-1, kube-proxy/node-1~kernel/node-1]
+  - do: { traffic: "http://192.0.2.10:30080/" }
+    until: { requests: "200", count: 20 }
+steps:
+  - question: intro
+    replaces: [three-modes]
+    subjects: ["packet:route", clients, "pods/default/shop-*"]
 
   - say: find-the-service
-    do: { traffic: "http://192.0.2.10:30080/" }
-    until: { requests: "200", count: 20 }
     subjects: ["packet:iptables"]
 
   - say: pick-a-pod
@@ -113,3 +114,4 @@ steps:
     subjects: ["packet:network", services/default/shop]
 
   - end: summary
+    subjects: ["packet:nftables"]

@@ -1,5 +1,6 @@
 minutes: 3
 number: 30
+topic: networking
 exams: [cka/networking, ckad/networking]
 after: [typo-in-a-selector]
 asks: [through-kube-proxy, pods-that-are-gone]
@@ -12,11 +13,8 @@ commands:
 docs: https://kubernetes.io/docs/reference/networking/virtual-ips/
 goal:
   - { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
-steps:
-  - question: does-the-traffic-stop
-
-  - say: two-serve
-    do:
+setup:
+  - do:
       kubectl: apply -f shop.yaml
       files:
         shop.yaml: |
@@ -43,11 +41,11 @@ steps:
             selector: { app: shop }
             ports: [{ port: 80, nodePort: 30080 }]
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
-    subjects: [services/default/shop, "pods/default/shop-*"]
-
-  - say: people-come
-    do: { traffic: "http://192.0.2.10:30080/" }
+  - do: { traffic: "http://192.0.2.10:30080/" }
     until: { requests: "200", count: 20 }
+steps:
+  - question: does-the-traffic-stop
+    replaces: [two-serve, people-come]
     subjects: ["packet:route", clients, "pods/default/shop-*"]
 
   - say: rules-written
@@ -94,9 +92,7 @@ steps:
     until: { requests: "200", count: 5 }
     subjects: ["packet:rules", services/default/shop, kube-proxy/node-1]
 
-  - say: served-again
-    numbered: no
-    until: { requests: "200", count: 10 }
-    subjects: ["packet:route", "pods/default/shop-*"]
-
   - end: rules-grow-old
+    replaces: [{ step: served-again, numbered: no }]
+    wait: 3s
+    subjects: ["packet:route", "pods/default/shop-*"]

@@ -1,5 +1,6 @@
 minutes: 3
 number: 22
+topic: scheduling
 exams: [cka/workloads]
 after: [how-the-scheduler-chooses]
 asks: [why-not-there, keep-a-node-free]

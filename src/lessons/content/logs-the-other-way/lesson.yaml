@@ -1,5 +1,6 @@
 minutes: 3
 number: 12
+topic: observability
 exams: [cka/troubleshooting, ckad/observability]
 after: [first-pod]
 asks: [runs-but-no-logs, where-do-logs-come-from]

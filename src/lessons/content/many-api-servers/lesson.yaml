@@ -1,5 +1,6 @@
 minutes: 2
 number: 40b
+topic: control-plane
 exams: [cka/architecture]
 after: [api-server-dies]
 asks: [do-they-elect, one-of-three-died]
@@ -13,16 +14,14 @@ commands:
   - kubectl get endpointslice kubernetes -n default
   - kubectl get nodes -l node-role.kubernetes.io/control-plane
 docs: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/ha-topology/
+setup:
+  - do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=2" }
+    until: { object: "pods/default/shop-*", has: { status.phase: Running }, count: 2 }
+    wait: 1s
 steps:
   - question: what-is-lost
-    view: architecture
-    subjects: [load-balancer, kube-apiserver]
-
-  - say: one-address
-    do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=2" }
-    until: { object: "pods/default/shop-*", has: { status.phase: Running }, count: 2 }
-    view: architecture
-    subjects: [load-balancer, kube-apiserver, etcd-wires]
+    replaces: [one-address]
+    subjects: ["balancer:kube-apiserver", "pods/default/shop-*"]
 
   - predict: does-it-answer
     choose:
@@ -30,51 +29,41 @@ steps:
       - { value: "2", text: it-does-not }
     answer: { count: "pods/default/shop-*", at: four-run }
     wrong: { "2": no-state }
-    subjects: ["kube-apiserver/*", "pods/default/shop-*"]
+    subjects: ["balancer:kube-apiserver", "pods/default/shop-*"]
 
   - break: one-dies
     offer:
       - { text: crash-1, crash: kube-apiserver/cp-1 }
       - { text: crash-2, crash: kube-apiserver/cp-2 }
       - { text: crash-3, crash: kube-apiserver/cp-3 }
-    subjects: ["kube-apiserver/*", "pods/default/shop-*"]
+    subjects: ["balancer:kube-apiserver", "pods/default/shop-*"]
 
   - say: clients-go-on
-    until: { message: GET, from: "kubelet/*", to: "kube-apiserver/*" }
-    view: architecture
-    subjects: [load-balancer, kube-apiserver]
-
-  - say: watches-resume
-    numbered: no
+    replaces: [{ step: watches-resume, numbered: no }]
     until: { message: PUT, from: "kubelet/*", to: "kube-apiserver/*" }
-    xray: { part: kube-apiserver, view: watches }
-    subjects: [resumed]
+    subjects: ["balancer:kube-apiserver", "pods/default/shop-*"]
 
   - say: four-run
     do: { kubectl: "scale deployment shop --replicas=4" }
     until: { object: "pods/default/shop-*", has: { status.phase: Running }, count: 4 }
-    subjects: ["kube-apiserver/*", "pods/default/shop-*"]
+    subjects: ["balancer:kube-apiserver", "pods/default/shop-*"]
 
   - say: no-address
+    replaces: [nobody-gets-in]
     do: { stop: load-balancer }
-    view: architecture
-    subjects: [load-balancer, kube-apiserver]
-
-  - say: nobody-gets-in
-    do: { kubectl: "get pods" }
-    until: { prints: "to the server" }
-    show: { output: get pods, mark: [to the server] }
+    subjects: ["balancer:kube-apiserver", "pods/default/shop-*"]
 
   - check: how-many-run
     choose: [0, 4]
     answer: { running: "default/shop-*" }
     wrong: { "0": M12 }
-    view: architecture
-    subjects: [load-balancer, kube-apiserver]
+    subjects: ["balancer:kube-apiserver"]
 
   - say: all-back
     do: { heal: all }
     until: { message: "2*", from: "kube-apiserver/*", to: "kubelet/*" }
-    subjects: [load-balancer, "pods/default/shop-*"]
+    wait: 30s
+    subjects: ["balancer:kube-apiserver", "pods/default/shop-*"]
 
   - end: state-is-elsewhere
+    subjects: ["balancer:kube-apiserver", "pods/default/shop-*"]

@@ -1,5 +1,6 @@
 minutes: 4
 number: 48b
+topic: observability
 exams: [ckad/observability]
 after: [who-wakes-you, typo-in-a-selector]
 asks: [no-targets]

@@ -1,5 +1,6 @@
 minutes: 3
 number: 23
+topic: scheduling
 exams: [cka/workloads]
 after: [fits-nowhere]
 asks: [why-was-mine-ended, first-in-the-queue]

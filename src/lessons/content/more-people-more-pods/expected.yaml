@@ -1,1 +1,1 @@
-answers: ["kube-controller-manager", "1+"]
+answers: ["2+", "1+"]

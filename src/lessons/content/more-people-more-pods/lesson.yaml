@@ -1,5 +1,6 @@
-minutes: 4
+minutes: 3
 number: 27
+topic: workloads
 exams: [cka/workloads]
 after: [it-comes-back]
 asks: [target-is-unknown, how-it-counts]
@@ -14,13 +15,8 @@ docs: https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-a
 world: standard+metrics
 goal:
   - { object: deployments.apps/default/shop }
-steps:
-  - question: who-sees-the-load
-    view: architecture
-    layer: metrics
-
-  - say: one-pod
-    do:
+setup:
+  - do:
       kubectl: apply -f shop.yaml
       files:
         shop.yaml: |
@@ -51,63 +47,53 @@ steps:
             maxReplicas: 10
             metrics: [{ type: Resource, resource: { name: cpu, target: { type: Utilization, averageUtilization: 50 } } }]
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 1 } }
-    subjects: [horizontalpodautoscalers.autoscaling/default/shop, "field:spec.minReplicas", "field:spec.maxReplicas", "field:spec.metrics.0.resource.target.averageUtilization", "pods/default/shop-*"]
+  - until: { object: horizontalpodautoscalers.autoscaling/default/shop, has: { status.conditions.1.status: "True" } }
+steps:
+  - question: who-sees-the-load
+    replaces: [one-pod]
+    subjects: ["autoscaler:horizontalpodautoscalers.autoscaling/default/shop"]
 
-  - say: people-come
-    do: { traffic: "http://192.0.2.10:30080/", per-second: 10 }
-    until: { requests: "200", count: 20 }
-    subjects: [clients, "pods/default/shop-*"]
-
-  - say: somebody-looks
-    chapter: control
-    until: { message: GET, to: "process/*/kube-system/metrics-server-*" }
-    view: architecture
-    layer: metrics
-    subjects: [metrics-server, usage-wires, "pods/kube-system/metrics-server-*~kube-apiserver"]
-
-  - predict: who-writes-the-number
-    choose: [metrics-server, kube-scheduler, kube-controller-manager]
-    answer: { sender: { message: PUT, about: "*/shop/scale" } }
-    wrong: { metrics-server: only-tells, kube-scheduler: only-places }
-    view: architecture
-    layer: metrics
-    subjects: [metrics-server, scheduler, controller-manager]
+  - predict: more-or-bigger
+    numbered: no
+    replaces: [people-come, somebody-looks, who-writes-the-number]
+    choose: [{ value: 2+, text: more-of-them }, { value: 1, text: bigger-one }]
+    answer: { field: spec.replicas, of: deployments.apps/default/shop, at: more-pods }
+    wrong: { "1": that-is-vertical }
+    subjects: ["autoscaler:horizontalpodautoscalers.autoscaling/default/shop", "hide:formula"]
 
   - say: more-pods
-    until: { object: horizontalpodautoscalers.autoscaling/default/shop, has: { status.desiredReplicas: 4 } }
-    xray: { part: kube-controller-manager, about: "controller:horizontalpodautoscaler" }
-    subjects: [desired, actual, write]
+    do: { traffic: "http://192.0.2.10:30080/", per-second: 10 }
+    until: { object: "pods/default/shop-*", count: 4 }
+    wait: 8s
+    subjects: ["autoscaler:horizontalpodautoscalers.autoscaling/default/shop"]
 
   - say: they-run
     chapter: start
-    until: { object: "pods/default/shop-*", has: { status.phase: Running }, count: 4 }
-    subjects: ["pods/default/shop-*"]
+    wait: 130s
+    subjects: ["autoscaler:horizontalpodautoscalers.autoscaling/default/shop"]
 
   - break: take-its-eyes
     offer:
       - { text: no-metrics, kubectl: "scale deployment metrics-server --replicas=0 --namespace=kube-system" }
-    view: architecture
-    layer: metrics
-    subjects: [metrics-server, usage-wires]
-
-  - say: it-sees-nothing
-    until: { object: horizontalpodautoscalers.autoscaling/default/shop, has: { status.conditions.1.status: "False" } }
-    subjects: [horizontalpodautoscalers.autoscaling/default/shop, "field:status.conditions.1.type", "field:status.conditions.1.status", "field:status.conditions.1.reason"]
+    subjects: ["autoscaler:horizontalpodautoscalers.autoscaling/default/shop"]
 
   - check: what-becomes-of-them
+    replaces: [it-sees-nothing]
+    until: { object: "pods/kube-system/metrics-server-*", has: { metadata.deletionTimestamp: "*" } }
     choose:
       - { value: 0, text: none-is-left }
       - { value: 1+, text: they-stay }
-    answer: { running: "default/shop-*" }
+    answer: { running: "default/shop-*", at: replicas-stay }
     wrong: { "0": keeps-what-it-has }
-    subjects: [horizontalpodautoscalers.autoscaling/default/shop, "field:status.conditions.1.type", "field:status.conditions.1.status", "field:status.conditions.1.reason"]
+    subjects: ["autoscaler:horizontalpodautoscalers.autoscaling/default/shop"]
 
   - say: replicas-stay
     numbered: no
-    show: { table: horizontalpodautoscalers.autoscaling/default/shop, mark: [unknown] }
-    subjects: ["pods/default/shop-*"]
+    until: { object: horizontalpodautoscalers.autoscaling/default/shop, has: { status.conditions.1.status: "False" } }
+    subjects: ["autoscaler:horizontalpodautoscalers.autoscaling/default/shop"]
 
   - end: a-loop-over-numbers
+    subjects: ["autoscaler:horizontalpodautoscalers.autoscaling/default/shop"]
 
 dial:
   values: [30, 50, 70, 100, 150]
@@ -139,11 +125,6 @@ dial:
   run:
     - kubectl: autoscale deployment shop --min=1 --max=20 --cpu={value}%
     - wait: 15s
-    - mark: load
     - { traffic: "http://192.0.2.10:30080/", per-second: 10 }
-    - wait: 135s
-  every: 5s
-  plot:
-    - { text: ready, color: app-1, count: { objects: pods/default/*, state: ready } }
-    - { text: starting, color: pending, count: { objects: pods/default/*, state: not-ready } }
-  figure: { measure: last, count: { objects: deployments.apps/default/shop, sum: spec.replicas } }
+    - wait: 120s
+  subjects: ["autoscaler:horizontalpodautoscalers.autoscaling/default/shop"]

@@ -1,7 +1,8 @@
 minutes: 2
 number: 31
+topic: networking
 exams: [cka/networking, ckad/networking]
-after: [typo-in-a-selector]
+after: [service-types]
 asks: [it-says-bad-address, reach-the-other]
 keywords: DNS CoreDNS FQDN search resolv.conf bad address Service namespace resolve
 world: add-ons
@@ -13,11 +14,8 @@ commands:
 docs: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/
 goal:
   - { object: pods/default/visitor, has: { status.phase: Running } }
-steps:
-  - question: why-not-for-me
-
-  - say: a-bakery
-    do:
+setup:
+  - do:
       kubectl: apply -f bakery.yaml
       files:
         bakery.yaml: |
@@ -49,11 +47,7 @@ steps:
             selector: { app: bread }
             ports: [{ port: 80 }]
     until: { object: "pods/*", has: { status.containerStatuses.0.ready: true }, count: 3 }
-    subjects: ["pods/bakery/bread-*", "pods/kube-system/coredns-*"]
-    show: { table: services/bakery/bread, mark: [bread] }
-
-  - say: two-who-ask
-    do:
+  - do:
       kubectl: apply -f two.yaml
       files:
         two.yaml: |
@@ -67,16 +61,17 @@ steps:
           metadata: { name: visitor, namespace: default }
           spec: { containers: [{ name: visitor, image: "busybox:1.36", command: [sleep, 1d] }] }
     until: { object: "pods/*", has: { status.containerStatuses.0.ready: true }, count: 5 }
-    subjects: ["packet:network", pods/bakery/baker, pods/default/visitor]
+    wait: 2s
+steps:
+  - question: why-not-for-me
+    replaces: [a-bakery, two-who-ask]
+    subjects: ["dns:pods/bakery/baker", services/bakery/bread, pods/bakery/baker, pods/default/visitor]
 
   - say: the-baker-finds-it
+    replaces: [{ step: to-the-cluster-ip, numbered: no }]
     do: { kubectl: "exec -n bakery baker -- wget -qO- -T 5 http://bread" }
     until: { prints: "Welcome to nginx" }
-    subjects: ["packet:dns", pods/bakery/baker]
-
-  - say: to-the-cluster-ip
-    numbered: no
-    subjects: ["packet:route", pods/bakery/baker]
+    subjects: ["dns:pods/bakery/baker", services/bakery/bread, pods/bakery/baker, pods/default/visitor]
 
   - predict: and-the-visitor
     choose:
@@ -84,31 +79,30 @@ steps:
       - { value: 1+, text: no-such-name }
     answer: { messages: { message: NXDOMAIN, from: "process/*/kube-system/coredns-*" }, since: the-baker-finds-it, at: a-bad-address }
     wrong: { "0": one-name-for-all }
-    subjects: ["packet:network", pods/bakery/baker, pods/default/visitor]
+    subjects: ["dns:pods/default/visitor", services/bakery/bread, pods/bakery/baker, pods/default/visitor]
 
   - break: ask-the-same
     offer:
       - { text: ask-it, kubectl: "exec visitor -- wget -qO- -T 5 http://bread" }
-    subjects: ["packet:network", pods/bakery/baker, pods/default/visitor]
+    subjects: ["dns:pods/default/visitor", services/bakery/bread, pods/bakery/baker, pods/default/visitor]
 
   - say: a-bad-address
     replaces: [another-name]
     until: { prints: "bad address" }
-    subjects: ["packet:dns", pods/default/visitor]
+    subjects: ["dns:pods/default/visitor", services/bakery/bread, pods/bakery/baker, pods/default/visitor]
+
+  - check: first-or-second
+    numbered: no
+    choose: [1, 2, 4]
+    answer: { messages: { message: "A?", from: "process/*/default/visitor/*" }, since: a-bad-address, at: with-its-namespace }
+    wrong: { "1": its-own-first }
+    subjects: ["dns:pods/default/visitor", services/bakery/bread, pods/bakery/baker, pods/default/visitor, "hide:lookup"]
 
   - say: with-its-namespace
+    replaces: [how-many-names, { step: second-domain, numbered: no }]
     do: { kubectl: "exec visitor -- wget -qO- -T 5 http://bread.bakery" }
     until: { prints: "Welcome to nginx" }
-    subjects: ["packet:route", pods/default/visitor]
-
-  - check: how-many-names
-    choose: [1, 2, 4]
-    answer: { messages: { message: "A?", from: "process/*/default/visitor/*" }, since: a-bad-address }
-    wrong: { "1": its-own-first }
-    subjects: ["packet:route", pods/default/visitor]
-
-  - say: second-domain
-    numbered: no
-    subjects: ["packet:dns", pods/default/visitor]
+    subjects: ["dns:pods/default/visitor", services/bakery/bread, pods/bakery/baker, pods/default/visitor]
 
   - end: three-ends
+    subjects: ["dns:pods/default/visitor", services/bakery/bread, pods/bakery/baker, pods/default/visitor]

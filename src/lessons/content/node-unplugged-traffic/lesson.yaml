@@ -1,5 +1,6 @@
 minutes: 3
 number: 37b
+topic: nodes
 exams: [cka/troubleshooting, cka/networking]
 after: [node-unplugged, typo-in-a-selector]
 asks: [only-some-time-out, when-is-it-avoided]

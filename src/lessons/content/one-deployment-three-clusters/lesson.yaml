@@ -1,5 +1,6 @@
 minutes: 4
 number: 51
+topic: extending
 after: [it-comes-back]
 asks: [karmada-without-pods, a-cluster-is-lost]
 keywords: Karmada KubeFed federation multi-cluster PropagationPolicy failover

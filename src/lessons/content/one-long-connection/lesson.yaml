@@ -1,5 +1,6 @@
 minutes: 3
 number: 30b
+topic: networking
 exams: [cka/networking, ckad/networking]
 after: [kube-proxy-stopped]
 asks: [one-pod-does-it-all, requests-or-connections]

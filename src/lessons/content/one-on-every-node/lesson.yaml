@@ -1,5 +1,6 @@
 minutes: 2
 number: 24
+topic: workloads
 exams: [cka/workloads]
 after: [how-the-scheduler-chooses]
 asks: [one-each, drain-and-daemons]

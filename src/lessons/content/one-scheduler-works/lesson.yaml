@@ -1,5 +1,6 @@
 minutes: 3
 number: 42
+topic: control-plane
 exams: [cka/architecture]
 after: [first-pod]
 asks: [why-three, same-as-etcd]
@@ -20,44 +21,45 @@ docs: https://kubernetes.io/docs/concepts/architecture/leases/
 steps:
   - question: why-not-placed-twice
     names: { leader: { leader: kube-scheduler } }
-    subjects: ["kube-scheduler/*"]
+    subjects: ["leader:kube-scheduler"]
 
   - say: one-places-it
     chapter: choose
     do: { kubectl: "run {pod1} --image=nginx:1.27" }
     until: { object: "pods/default/{pod1}", has: { spec.nodeName: "*" } }
-    subjects: ["{leader}", "pods/default/{pod1}"]
+    subjects: ["leader:kube-scheduler", "pods/default/{pod1}"]
 
   - say: a-lease
     chapter: store
     until: { message: PUT, from: "{leader}", about: "*leases*" }
-    subjects: [leases.coordination.k8s.io/kube-system/kube-scheduler, "field:spec.holderIdentity", "field:spec.renewTime", "{leader}"]
+    subjects: ["leader:kube-scheduler"]
 
   - predict: how-long
+    hints: 2
     choose: [0, 15, 60]
     answer: { seconds-since: how-long, at: taken-over }
     wrong: { "0": nobody-is-told, "60": no-node }
-    hints: 2
-    subjects: [leases.coordination.k8s.io/kube-system/kube-scheduler, "field:spec.holderIdentity", "field:spec.renewTime", "{leader}"]
+    subjects: ["leader:kube-scheduler", "hide:time"]
 
   - break: crash-it
     offer:
       - { text: crash-the-leader, crash: "{leader}" }
-    subjects: [leases.coordination.k8s.io/kube-system/kube-scheduler, "field:spec.holderIdentity", "field:spec.renewTime", "{leader}"]
+    subjects: ["leader:kube-scheduler", "hide:time"]
 
   - say: nobody-sees-it
-    subjects: [leases.coordination.k8s.io/kube-system/kube-scheduler, "field:spec.holderIdentity", "field:spec.renewTime", "kube-scheduler/*"]
+    subjects: ["leader:kube-scheduler"]
 
   - say: two-waits
     chapter: choose
     do: { kubectl: "run {pod2} --image=nginx:1.27" }
     until: { object: "pods/default/{pod2}" }
-    subjects: [leases.coordination.k8s.io/kube-system/kube-scheduler, "field:spec.holderIdentity", "field:spec.renewTime", "field:spec.leaseDurationSeconds", "kube-scheduler/*", "pods/default/{pod2}"]
+    wait: 7s
+    subjects: ["leader:kube-scheduler", "pods/default/{pod2}"]
 
   - say: taken-over
     until: { object: "pods/default/{pod2}", has: { spec.nodeName: "*" } }
     names: { second: { leader: kube-scheduler }, last: { leader: kube-scheduler, nth: 1 } }
-    subjects: [leases.coordination.k8s.io/kube-system/kube-scheduler, "field:spec.holderIdentity", "field:spec.renewTime", "{second}", "pods/default/{pod2}"]
+    subjects: ["leader:kube-scheduler", "pods/default/{pod2}"]
 
   - check: is-one-enough
     choose:
@@ -65,18 +67,19 @@ steps:
       - { value: "0", text: it-waits }
     answer: { count: "pods/default/{pod3}", has: { spec.nodeName: "*" }, at: schedules-alone }
     wrong: { "0": M27 }
-    subjects: [leases.coordination.k8s.io/kube-system/kube-scheduler, "field:spec.holderIdentity", "field:spec.renewTime", "{second}", "{last}"]
+    subjects: ["leader:kube-scheduler"]
 
   - say: the-last-one
     replaces: [{ step: last-one-leads, numbered: no }]
-    until: { object: leases.coordination.k8s.io/kube-system/kube-scheduler, has: { spec.leaseTransitions: 2 } }
     do: { crash: "{second}" }
-    subjects: [leases.coordination.k8s.io/kube-system/kube-scheduler, "field:spec.holderIdentity", "field:spec.renewTime", "field:spec.leaseTransitions", "{last}"]
+    until: { object: leases.coordination.k8s.io/kube-system/kube-scheduler, has: { spec.leaseTransitions: 2 } }
+    subjects: ["leader:kube-scheduler"]
 
   - say: schedules-alone
     numbered: no
     do: { kubectl: "run {pod3} --image=nginx:1.27" }
     until: { object: "pods/default/{pod3}", has: { spec.nodeName: "*" } }
-    subjects: ["{last}", "pods/default/{pod3}"]
+    subjects: ["leader:kube-scheduler", "pods/default/{pod3}"]
 
   - end: one-is-enough
+    subjects: ["leader:kube-scheduler", "pods/default/{pod3}"]

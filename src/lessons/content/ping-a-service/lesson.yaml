@@ -1,5 +1,6 @@
 minutes: 2
 number: 8b
+topic: networking
 exams: [cka/networking, ckad/networking]
 after: [typo-in-a-selector]
 asks: [cannot-ping, where-is-its-address]

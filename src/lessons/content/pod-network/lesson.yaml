@@ -1,5 +1,6 @@
 minutes: 4
 number: 28
+topic: networking
 exams: [cka/networking, cka/architecture]
 after: [first-pod]
 asks: [where-ip-from, what-is-cni]

@@ -1,5 +1,6 @@
 minutes: 4
 number: 23b
+topic: scheduling
 exams: [cka/workloads, cka/troubleshooting]
 after: [how-the-scheduler-chooses]
 asks: [new-node-stays-empty, move-a-pod]
@@ -45,7 +46,7 @@ steps:
   - say: immutable
     do: { kubectl: "patch pod {pod} -p '{\"spec\":{\"nodeName\":\"node-3\"}}'" }
     until: { prints: Forbidden }
-    subjects: [kubectl, kube-apiserver, "kubectl:request"]
+    subjects: ["connection:kubectl"]
 
   - break: delete-one
     offer:

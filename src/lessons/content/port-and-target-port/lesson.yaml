@@ -1,5 +1,6 @@
 minutes: 3
 number: 8c
+topic: networking
 exams: [cka/networking, ckad/networking, cka/troubleshooting]
 after: [typo-in-a-selector]
 asks: [which-port, forward-to]

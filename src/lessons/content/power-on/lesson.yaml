@@ -1,5 +1,6 @@
 minutes: 3
 number: 2b
+topic: control-plane
 exams: [cka/architecture, cka/troubleshooting]
 after: [first-pod]
 asks: [kubectl-is-refused, where-to-look-first]

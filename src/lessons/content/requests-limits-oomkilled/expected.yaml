@@ -1,1 +1,1 @@
-answers: ["0", "1+", "Failed"]
+answers: ["0", "1+"]

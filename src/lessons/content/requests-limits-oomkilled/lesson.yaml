@@ -1,7 +1,8 @@
 minutes: 4
 number: 21b
+topic: nodes
 exams: [cka/workloads, cka/troubleshooting, ckad/configuration]
-after: [restart-or-replace, fits-nowhere]
+after: [how-the-scheduler-chooses]
 asks: [why-oom-killed, request-or-limit]
 keywords: OOMKilled OOM 137 out of memory limits QoS Burstable BestEffort Evicted MemoryPressure 内存不足
 terms: [term-request, term-limit, term-oom, term-qos]
@@ -14,12 +15,8 @@ docs: https://kubernetes.io/docs/concepts/configuration/manage-resources-contain
 goal:
   - { object: pods/default/cache, has: { status.phase: Running } }
   - { object: pods/default/no-limit, has: { status.reason: Evicted } }
-steps:
-  - question: too-much-memory
-    subjects: [nodes/node-1]
-
-  - say: request-and-limit
-    do:
+setup:
+  - do:
       kubectl: apply -f cache.yaml
       files:
         cache.yaml: |
@@ -36,7 +33,11 @@ steps:
                   requests: { memory: 100Mi }
                   limits: { memory: 200Mi }
     until: { object: pods/default/cache }
-    subjects: [pods/default/cache, "field:spec.containers.0.resources.requests", "field:spec.containers.0.resources.limits"]
+    wait: 200ms
+steps:
+  - question: too-much-memory
+    replaces: [request-and-limit]
+    subjects: ["memory:nodes/node-1"]
 
   - predict: above-request
     chapter: start
@@ -45,28 +46,21 @@ steps:
       - { value: "1+", text: is-killed }
     answer: { field: status.containerStatuses.0.restartCount, of: pods/default/cache, at: request-is-no-cap }
     wrong: { "1+": not-a-cap }
-    subjects: [pods/default/cache, "field:spec.containers.0.resources.requests", "field:spec.containers.0.resources.limits"]
+    subjects: ["memory:nodes/node-1"]
 
   - say: request-is-no-cap
+    replaces: [requests-add-up]
     do: { terminal: "sleep 15; kubectl get pod cache" }
     until: { prints: Running }
-    xray: { part: kubelet, view: memory, about: pods/default/cache }
-    subjects: [usage, request]
+    subjects: ["memory:nodes/node-1"]
 
-  - say: requests-add-up
-    do: { kubectl: "describe node node-1" }
-    until: { prints: Allocated resources }
-    xray: { part: kubelet, view: memory, about: pods/default/cache }
-    subjects: [node-requests]
-
-  - predict: above-limit
+  - check: above-limit
     choose:
       - { value: "1+", text: is-restarted }
       - { value: "0", text: pod-fails }
-    answer: { field: status.containerStatuses.0.restartCount, of: pods/default/big-cache, at: crash-loop }
+    answer: { field: status.containerStatuses.0.restartCount, of: pods/default/big-cache, at: oom-killed }
     wrong: { "0": hard-limit }
-    xray: { part: kubelet, view: memory, about: pods/default/cache }
-    subjects: [limit]
+    subjects: ["memory:nodes/node-1"]
 
   - break: exceed-limit
     offer:
@@ -86,17 +80,12 @@ steps:
                   resources:
                     requests: { memory: 100Mi }
                     limits: { memory: 200Mi }
-    xray: { part: kubelet, view: memory, about: pods/default/cache }
-    subjects: [limit]
+    subjects: ["memory:nodes/node-1"]
 
   - say: oom-killed
-    until: { object: pods/default/big-cache, has: { status.containerStatuses.0.state.terminated.reason: OOMKilled } }
-    xray: { part: kubelet, view: memory, about: pods/default/big-cache }
-    subjects: [oom-killed, limit]
-
-  - say: crash-loop
+    replaces: [crash-loop]
     until: { object: pods/default/big-cache, has: { status.containerStatuses.0.state.waiting.reason: CrashLoopBackOff } }
-    subjects: [pods/default/big-cache, "field:status.containerStatuses.0.lastState.terminated.reason", "field:status.containerStatuses.0.lastState.terminated.exitCode", "field:status.containerStatuses.0.restartCount"]
+    subjects: ["memory:nodes/node-1"]
 
   - break: fill-node
     offer:
@@ -113,67 +102,59 @@ steps:
                 - name: app
                   image: polinux/stress
                   command: [stress, --vm, "1", --vm-bytes, 8000M]
-    xray: { part: kubelet, view: memory, about: pods/default/cache }
-    subjects: [node-usage]
+    subjects: ["memory:nodes/node-1"]
 
   - say: memory-pressure
     until: { message: StopContainer, about: "*default/no-limit*" }
-    xray: { part: kubelet, view: memory, about: pods/default/no-limit }
-    subjects: [node-usage, memory-pressure]
+    subjects: ["memory:nodes/node-1"]
 
   - say: evicted
+    replaces: [after-eviction]
     do: { terminal: "sleep 5; kubectl get pod no-limit" }
     until: { prints: no-limit }
-    subjects: [pods/default/no-limit, "field:status.reason", "field:status.qosClass"]
-
-  - check: after-eviction
-    choose: [Running, Pending, Failed]
-    answer: { field: status.phase, of: pods/default/no-limit }
-    wrong: { Running: not-restarted, Pending: not-rescheduled }
-    subjects: [pods/default/no-limit, "field:status.reason", "field:status.qosClass"]
+    subjects: ["memory:nodes/node-1"]
 
   - end: summary
+    subjects: ["memory:nodes/node-1"]
 
 dial:
-  values: [64Mi, 128Mi, 256Mi, 512Mi]
-  start: 128Mi
+  values: [128Mi, 256Mi, 384Mi, 512Mi]
+  start: 256Mi
   run:
     - kubectl: apply -f pods.yaml
       files:
         pods.yaml: |
           apiVersion: v1
           kind: Pod
-          metadata: { name: uses-100 }
+          metadata: { name: small }
           spec:
+            nodeName: node-1
             containers:
               - name: app
                 image: polinux/stress
                 command: [stress, --vm, "1", --vm-bytes, 100M]
-                resources: { limits: { memory: {value} } }
+                resources: { requests: { memory: 60Mi }, limits: { memory: {value} } }
           ---
           apiVersion: v1
           kind: Pod
-          metadata: { name: uses-200 }
+          metadata: { name: medium }
           spec:
+            nodeName: node-1
             containers:
               - name: app
                 image: polinux/stress
                 command: [stress, --vm, "1", --vm-bytes, 200M]
-                resources: { limits: { memory: {value} } }
+                resources: { requests: { memory: 60Mi }, limits: { memory: {value} } }
           ---
           apiVersion: v1
           kind: Pod
-          metadata: { name: uses-400 }
+          metadata: { name: large }
           spec:
+            nodeName: node-1
             containers:
               - name: app
                 image: polinux/stress
                 command: [stress, --vm, "1", --vm-bytes, 400M]
-                resources: { limits: { memory: {value} } }
-    - wait: 120s
-  every: 3s
-  plot:
-    - { text: running, color: app-2, count: { objects: pods/default/*, state: ready } }
-    - { text: down, color: warning, count: { objects: pods/default/*, state: not-ready } }
-    - { text: restarts, color: failed, count: &restarts { objects: pods/default/*, sum: "status.containerStatuses[0].restartCount" } }
-  figure: { measure: last, count: *restarts }
+                resources: { requests: { memory: 60Mi }, limits: { memory: {value} } }
+    - wait: 30s
+  subjects: ["memory:nodes/node-1"]

@@ -1,5 +1,6 @@
 minutes: 3
 number: 7
+topic: workloads
 exams: [cka/workloads, cka/troubleshooting]
 after: [it-comes-back]
 asks: [restart-count, what-crash-loop-means]

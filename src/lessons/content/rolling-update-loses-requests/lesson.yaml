@@ -1,5 +1,6 @@
 minutes: 2
 number: 39
+topic: workloads
 exams: [cka/troubleshooting, ckad/deployment]
 after: [rolling-update, kube-proxy-stopped]
 asks: [errors-at-each-deploy, lose-none]

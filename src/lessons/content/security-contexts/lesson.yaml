@@ -1,5 +1,6 @@
 minutes: 5
 number: 21c
+topic: api
 exams: [ckad/configuration, cka/troubleshooting]
 after: [what-a-container-is, restart-or-replace]
 asks: [why-run-as-root, why-permission-denied]

@@ -1,6 +1,7 @@
 minutes: 4
 world: standard+cloud
 number: 7c
+topic: networking
 exams: [cka/networking, ckad/networking]
 after: [it-comes-back]
 asks: [which-type, reach-from-outside]
@@ -13,11 +14,8 @@ commands:
 docs: https://kubernetes.io/docs/concepts/services-networking/service/
 goal:
   - { object: services/default/shop, has: { spec.type: LoadBalancer } }
-steps:
-  - question: intro
-
-  - say: two-pods
-    do:
+setup:
+  - do:
       kubectl: apply -f shop.yaml
       files:
         shop.yaml: |
@@ -49,6 +47,9 @@ steps:
             nodeName: node-2
             containers: [{ name: client, image: "busybox:1.36", command: [sleep, 1d] }]
     until: { object: "pods/default/*", has: { status.containerStatuses.0.ready: true }, count: 3 }
+steps:
+  - question: intro
+    replaces: [two-pods]
     subjects: ["entrance:types", "pods/default/shop-*"]
 
   - say: cluster-ip
@@ -62,15 +63,13 @@ steps:
     until: { prints: "Welcome to nginx" }
     subjects: ["entrance:types"]
 
-  - say: node-port
+  - predict: node-without-pod
+    replaces: [node-port]
     do:
       terminal: >-
         kubectl patch service shop -p '{"spec":{"type":"NodePort","ports":[{"port":80,"nodePort":30080}]}}';
         sleep 2; kubectl get service shop
     until: { prints: "80:30080" }
-    subjects: ["entrance:types"]
-
-  - predict: node-without-pod
     choose:
       - { value: 1+, text: they-succeed }
       - { value: "0", text: they-are-refused }
@@ -93,24 +92,19 @@ steps:
     subjects: ["entrance:types"]
 
   - say: load-balancer
+    replaces: [three-ways-in, still-a-node-port]
     do:
       terminal: >-
         kubectl patch service shop -p '{"spec":{"type":"LoadBalancer"}}';
         sleep 2; kubectl get service shop
     until: { prints: "80:30080" }
     names: { externalIp: { field: status.loadBalancer.ingress.0.ip, of: services/default/shop } }
-    subjects: ["entrance:types", cloud-load-balancer]
-
-  - say: three-ways-in
-    replaces: [still-a-node-port]
     subjects: ["entrance:addresses"]
 
-  - say: through-the-balancer
+  - break: lose-a-node
+    replaces: [through-the-balancer]
     do: { traffic: "http://{externalIp}/" }
     until: { requests: "200", count: 30 }
-    subjects: ["entrance:types", cloud-load-balancer, "pods/default/shop-*"]
-
-  - break: lose-a-node
     offer:
       - { text: power-off, power-off: node-1 }
     subjects: ["entrance:types", "entrance:stream", nodes/node-1]
@@ -120,3 +114,5 @@ steps:
     subjects: ["entrance:types", "entrance:stream", nodes/node-1]
 
   - end: summary
+    wait: 3s
+    subjects: ["entrance:types", "entrance:stream"]

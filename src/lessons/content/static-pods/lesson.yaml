@@ -1,5 +1,6 @@
 minutes: 6
 number: 41
+topic: nodes
 exams: [cka/architecture, cka/troubleshooting]
 after: [power-on]
 asks: [deleted-yet-running, after-my-edit]

@@ -1,5 +1,6 @@
 minutes: 3
 number: 9
+topic: workloads
 exams: [cka/workloads, ckad/observability]
 after: [first-pod]
 asks: [which-do-i-need, healthy-yet-restarted]
@@ -12,13 +13,8 @@ commands:
 docs: https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/
 goal:
   - { object: pods/default/readiness, has: { status.phase: Running } }
-steps:
-  - question: who-notices
-    view: architecture
-    subjects: [kubelet]
-
-  - say: both-well
-    do:
+setup:
+  - do:
       kubectl: apply -f two.yaml
       files:
         two.yaml: |
@@ -43,32 +39,28 @@ steps:
                 command: [sh, -c, "touch /tmp/well; sleep 20; rm /tmp/well; sleep 3600"]
                 livenessProbe: { periodSeconds: 5, exec: { command: [cat, /tmp/well] } }
     until: { object: "pods/default/*", has: { status.containerStatuses.0.ready: true }, count: 2 }
-    subjects: [pods/default/readiness, pods/default/liveness]
-    show:
-      - { yaml: pods/default/readiness, mark: [spec.containers.0.readinessProbe.exec] }
-      - { yaml: pods/default/liveness, mark: [spec.containers.0.livenessProbe.exec] }
+    wait: 8s
+steps:
+  - question: who-notices
+    replaces: [both-well]
+    subjects: ["probes:pods/default/readiness", "pods/default/readiness", "pods/default/liveness"]
 
   - predict: how-many-restart
     chapter: start
     choose: [0, 1, 2]
     answer: { count: "pods/default/*", has: { status.containerStatuses.0.restartCount: 1 }, at: started-anew }
     wrong: { "0": one-is-killed, "2": one-runs-on }
-    subjects: [pods/default/readiness, pods/default/liveness]
+    subjects: ["probes:pods/default/readiness", "pods/default/readiness", "pods/default/liveness"]
 
   - say: not-ready
     until: { object: pods/default/readiness, has: { status.containerStatuses.0.ready: false } }
-    xray: { part: kubelet, about: "pods/default/readiness" }
-    subjects: [readiness, ready]
-
-  - say: killed
-    until: { state: Stopping, chart: container, about: "default/liveness/*" }
-    xray: { part: kubelet, about: "pods/default/liveness" }
-    subjects: [liveness, termination]
+    subjects: ["probes:pods/default/readiness", "pods/default/readiness", "pods/default/liveness"]
 
   - say: started-anew
+    replaces: [killed]
     until: { object: pods/default/liveness, has: { status.containerStatuses.0.restartCount: 1 } }
-    xray: { part: kubelet, about: "pods/default/liveness" }
-    subjects: [restarts, "container:app"]
+    wait: 3s
+    subjects: ["probes:pods/default/readiness", "pods/default/readiness", "pods/default/liveness"]
 
   - break: a-wrong-question
     offer:
@@ -88,16 +80,12 @@ steps:
 
   - say: for-nothing
     until: { object: pods/default/web, has: { status.containerStatuses.0.restartCount: 1 } }
-    xray: { part: kubelet, about: "pods/default/web" }
-    subjects: [liveness, restarts]
-
-  - say: probe-events
-    numbered: no
-    until: { message: PUT, from: "kubelet/*" }
-    show: { events: pods/default/web, mark: ["404", Killing] }
+    wait: 3s
+    subjects: ["probes:pods/default/web"]
 
   - say: startup-probe
     numbered: no
+    replaces: [{ step: probe-events, numbered: no }]
     until: { message: PUT, from: "kubelet/*" }
     show: { yaml: pods/default/web, mark: [spec.containers.0.livenessProbe.periodSeconds, spec.containers.0.livenessProbe.failureThreshold, spec.containers.0.startupProbe] }
 
@@ -107,14 +95,11 @@ steps:
       - { value: "1", text: once }
     answer: { field: status.containerStatuses.0.restartCount, of: pods/default/readiness }
     wrong: { "1": no-restart }
-    show: { events: pods/default/readiness, mark: [Readiness probe] }
-
-  - say: never-restarted
-    numbered: no
-    xray: { part: kubelet, about: pods/default/readiness }
-    subjects: [readiness, "container:app", restarts]
+    subjects: ["probes:pods/default/readiness", "pods/default/readiness", "pods/default/liveness", "hide:restarts"]
 
   - end: which-one
+    replaces: [{ step: never-restarted, numbered: no }]
+    subjects: ["probes:pods/default/readiness", "pods/default/readiness", "pods/default/liveness"]
 
 dial:
   values: [1, 2, 3, 4, 5, 6]

@@ -1,5 +1,6 @@
 minutes: 2
 number: 8
+topic: networking
 exams: [cka/networking, ckad/networking]
 after: [it-comes-back]
 asks: [service-refuses, how-it-finds-pods]

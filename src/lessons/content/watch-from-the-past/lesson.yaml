@@ -1,5 +1,6 @@
 minutes: 5
 number: 46
+topic: control-plane
 exams: [cka/architecture]
 after: [etcd-loses-members]
 asks: [does-it-miss-anything, has-been-compacted]

@@ -1,5 +1,6 @@
 minutes: 4
 number: 36
+topic: nodes
 exams: [cka/architecture]
 after: [first-pod]
 asks: [what-is-pause, a-small-machine]

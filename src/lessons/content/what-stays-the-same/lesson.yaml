@@ -1,5 +1,6 @@
 minutes: 4
 number: 25
+topic: workloads
 exams: [cka/workloads, cka/storage]
 after: [it-comes-back, node-unplugged]
 asks: [when-a-statefulset, why-no-new-one]

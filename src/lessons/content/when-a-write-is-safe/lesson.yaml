@@ -1,5 +1,6 @@
 minutes: 3
 number: 44
+topic: control-plane
 exams: [cka/architecture]
 after: [etcd-loses-members]
 asks: [when-stored, what-is-wal]
@@ -86,3 +87,4 @@ steps:
     subjects: ["pods/default/{pod2}", "{leader}"]
 
   - end: nothing-was-lost
+    subjects: ["raft:logs", "pods/default/{pod2}"]

@@ -1,5 +1,6 @@
 minutes: 3
 number: 10
+topic: workloads
 exams: [cka/workloads, ckad/configuration]
 after: [first-pod]
 asks: [still-the-old-value, is-a-secret-secret]

@@ -1,5 +1,6 @@
 minutes: 3
 number: 49
+topic: observability
 exams: [cka/troubleshooting, ckad/observability]
 after: [first-pod]
 asks: [logs-of-a-dead-pod, where-it-reads]

@@ -1,5 +1,6 @@
 minutes: 3
 number: 5
+topic: workloads
 exams: [cka/workloads, ckad/design]
 after: [it-comes-back]
 asks: [how-does-it-know, take-one-out]
@@ -13,11 +14,8 @@ commands:
 docs: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/
 goal:
   - { object: "pods/default/*", has: { metadata.labels.app: shop, status.phase: Running }, count: 3 }
-steps:
-  - question: how-does-it-know
-
-  - say: three-with-a-label
-    do:
+setup:
+  - do:
       kubectl: apply -f shop.yaml
       files:
         shop.yaml: |
@@ -34,49 +32,42 @@ steps:
                   - name: shop
                     image: nginx:1.27
     until: { object: "pods/default/shop-*", has: { status.phase: Running }, count: 3 }
+    wait: 1s
     names: { pod: metadata.name }
-    subjects: [replicasets.apps/default/shop, "field:spec.selector.matchLabels", "field:spec.replicas", "pods/default/shop-*", "pod-field:metadata.labels"]
-
-  - say: owns-three
-    numbered: no
-    until: { object: replicasets.apps/default/shop, has: { status.readyReplicas: 3 } }
-    subjects: ["pods/default/{pod}", "field:metadata.labels", "field:metadata.ownerReferences", "pod-field:metadata.labels"]
+steps:
+  - question: how-does-it-know
+    replaces: [three-with-a-label, { step: owns-three, numbered: no }]
+    subjects: ["selector:replicasets.apps/default/shop"]
 
   - predict: how-many-run-then
     chapter: control
     choose: [2, 3, 4]
     answer: { count: "pods/default/shop-*", has: { status.phase: Running }, at: four-run }
     wrong: { "2": label-stops-nothing, "3": nobody-ends-it }
-    subjects: ["pods/default/{pod}", "field:metadata.labels", "field:metadata.ownerReferences", "pod-field:metadata.labels"]
+    subjects: ["selector:replicasets.apps/default/shop", "pods/default/{pod}"]
 
   - say: let-go
     do: { kubectl: "label pod {pod} app=test --overwrite" }
-    until: { message: "200", to: "kube-controller-manager/*", about: "pods/default/{pod}" }
-    subjects: ["pods/default/{pod}", "field:metadata.labels", "field:metadata.ownerReferences", "pod-field:metadata.labels"]
-
-  - say: one-is-missing
-    until: { object: "pods/default/shop-*", has: { status.phase: Pending } }
-    names: { new: metadata.name }
-    xray: { part: kube-controller-manager, about: "controller:replicaset POST" }
-    subjects: [desired, actual, write]
+    until: { object: "pods/default/{pod}", has: { metadata.labels.app: test } }
+    subjects: ["selector:replicasets.apps/default/shop"]
 
   - say: four-run
-    replaces: [{ step: no-owner, numbered: no }]
+    replaces: [{ step: no-owner, numbered: no }, one-is-missing]
     chapter: start
-    until: { object: "pods/default/{new}", has: { status.phase: Running } }
-    subjects: [replicasets.apps/default/shop, "field:spec.selector.matchLabels", "field:spec.replicas", "pods/default/shop-*", "pod-field:metadata.labels"]
+    until: { object: "pods/default/shop-*", has: { status.phase: Running }, count: 4 }
+    subjects: ["selector:replicasets.apps/default/shop"]
 
   - break: give-it-back
     chapter: control
     offer:
       - { text: same-label-again, kubectl: "label pod {pod} app=shop --overwrite" }
-    subjects: [replicasets.apps/default/shop, "field:spec.selector.matchLabels", "field:spec.replicas", "pods/default/shop-*", "pod-field:metadata.labels"]
+    subjects: ["selector:replicasets.apps/default/shop", "pods/default/{pod}"]
 
   - say: one-too-many
     until: { object: "pods/default/shop-*", has: { metadata.deletionTimestamp: "*" } }
+    wait: 3s
     names: { gone: metadata.name }
-    xray: { part: kube-controller-manager, about: "controller:replicaset DELETE" }
-    subjects: [desired, actual, write]
+    subjects: ["selector:replicasets.apps/default/shop"]
 
   - check: your-own
     choose:
@@ -84,13 +75,14 @@ steps:
       - { value: "0", text: it-goes }
     answer: { count: "pods/default/{manual}", at: only-the-label }
     wrong: { "1": who-made-it }
-    subjects: [replicasets.apps/default/shop, "field:spec.selector.matchLabels", "field:spec.replicas", "pods/default/shop-*", "pod-field:metadata.labels"]
+    subjects: ["selector:replicasets.apps/default/shop"]
 
   - say: taken-and-deleted
     do: { kubectl: "run {manual} --image=nginx:1.27 --labels=app=shop" }
     until: { message: DELETE, from: "kube-controller-manager/*", about: "*{manual}*" }
-    xray: { part: kube-controller-manager, about: "controller:replicaset DELETE" }
-    subjects: [actual, "pods/default/{manual}", write]
+    wait: 3s
+    subjects: ["selector:replicasets.apps/default/shop"]
 
   - end: only-the-label
     until: { gone: "pods/default/{manual}" }
+    subjects: ["selector:replicasets.apps/default/shop"]

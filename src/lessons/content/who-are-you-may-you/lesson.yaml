@@ -1,5 +1,6 @@
 minutes: 3
 number: 15
+topic: api
 exams: [cka/architecture, ckad/configuration]
 after: [just-a-client]
 asks: [which-one-is-it, what-may-it-do]

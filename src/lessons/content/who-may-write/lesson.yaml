@@ -1,5 +1,6 @@
 minutes: 2
 number: 18
+topic: api
 after: [first-pod]
 asks: [has-been-modified, is-it-locked]
 keywords: 409 Conflict resourceVersion optimistic lock

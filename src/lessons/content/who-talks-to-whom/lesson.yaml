@@ -1,5 +1,6 @@
 minutes: 3
 number: 1
+topic: control-plane
 exams: [cka/architecture]
 asks: [reads-etcd, what-is-the-master]
 keywords: kube-apiserver etcd control plane architecture components

@@ -1,5 +1,6 @@
 minutes: 4
 number: 48
+topic: observability
 exams: [cka/troubleshooting, ckad/observability]
 after: [node-unplugged]
 asks: [do-pods-push, why-a-minute-late]

@@ -1,5 +1,6 @@
 minutes: 3
 number: 4
+topic: workloads
 exams: [cka/workloads, ckad/deployment]
 after: [it-comes-back]
 asks: [why-not-one, what-is-a-replicaset-for]

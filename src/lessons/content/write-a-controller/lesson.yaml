@@ -1,5 +1,6 @@
 minutes: 6
 number: 18e
+topic: extending
 exams: [cka/architecture]
 after: [custom-resources, how-everyone-knows]
 asks: [how-to-write-one, what-if-it-crashes]

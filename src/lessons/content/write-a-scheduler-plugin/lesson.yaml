@@ -1,5 +1,6 @@
 minutes: 4
 number: 23c
+topic: extending
 after: [how-the-scheduler-chooses]
 asks: [change-the-scheduler]
 keywords: scheduling framework custom scheduler plugin bin packing MostAllocated extension point SchedulerError 装箱 调度框架
