@@ -85,7 +85,7 @@ test('a teacher tries something in the middle of a lesson, and returns to the sa
   await page.goto('/#how-the-scheduler-chooses@5');
   await waitForWorld(page);
   await page.keyboard.press('p');
-  await expect(page.getByText(/^Step 3 of/)).toBeVisible();
+  await expect(page.getByText(/^Step 5 of/)).toBeVisible();
   await settle(page);
   const before = await place();
 

@@ -69,7 +69,7 @@ steps:
     do: { kubectl: "exec web -c content-sync -- wget -qO- http://localhost/" }
     until: { prints: Hello from }
     subjects: ["pod:pods/default/web"]
-    show: { output: wget, mark: [localhost, Hello from] }
+    show: { output: wget, mark: [Hello from] }
 
   - break: stop-sidecar
     offer:
