@@ -70,11 +70,11 @@ test('a playlist is edited, opens from its link and prints as slides @full', asy
 test('a printed slide keeps the indentation of YAML @full', async ({ page }) => {
   await openFile(
     page,
-    'playlist: 1\ntitle: Week 1\nitems: [{ lesson: it-comes-back, from: three-asked, to: three-asked, minutes: 1 }]',
+    'playlist: 1\ntitle: Week 1\nitems: [{ lesson: two-probes, from: startup-probe, to: startup-probe, minutes: 1 }]',
   );
   await page.getByRole('button', { name: 'Print slides' }).click();
   await expect(page.getByRole('button', { name: 'Print or save as PDF' })).toBeEnabled({ timeout: 60_000 });
   const leftOf = async (line: string) =>
     Number(await page.getByRole('dialog').getByText(line, { exact: true }).getAttribute('x'));
-  expect(await leftOf('name: shop')).toBeGreaterThan((await leftOf('metadata:')) + 10);
+  expect(await leftOf('containers:')).toBeGreaterThan((await leftOf('spec:')) + 10);
 });
