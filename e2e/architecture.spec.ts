@@ -1,5 +1,4 @@
 import { waitForArchitecture, waitForWorld } from '../scripts/browser/moments.ts';
-import { waitForCamera } from './support/camera.ts';
 import { expectAccessible } from './support/axe.ts';
 import { expect, test } from './support/test-fixture.ts';
 
@@ -15,7 +14,7 @@ test('the Architecture view opens from the first page, explains a component and 
   await page.getByRole('radio', { name: 'Traffic' }).click();
   const steps = page.getByRole('list', { name: 'Steps of the storyline' });
   await expect(steps.getByRole('listitem').nth(1)).toContainText('Ingress controller');
-  await expect(picture.locator('[data-storyline="traffic"] [data-trail="2"]')).toHaveText('2');
+  await expect(picture.getByText('2', { exact: true })).toBeVisible();
   await page.getByRole('radio', { name: 'Control' }).click();
 
   await picture.getByRole('button', { name: /^kube-scheduler/ }).press('Enter');
@@ -28,15 +27,10 @@ test('the Architecture view opens from the first page, explains a component and 
   await expect(details).toHaveCount(0);
   await expect(page.getByRole('region', { name: 'About this picture' })).toContainText('You stopped');
 
-  const apiserver = picture.getByRole('button', { name: 'kube-apiserver', exact: true });
-  const widthOfApiserver = async () => (await apiserver.boundingBox())?.width ?? 0;
-  await waitForCamera(page);
-  const before = await widthOfApiserver();
   await page.getByRole('button', { name: 'Guided tour' }).click();
-  await expect.poll(widthOfApiserver).toBeGreaterThan(1.5 * before);
+  await expect(picture).toContainText('may create Pods');
   await page.keyboard.press('PageDown');
-  await expect(picture.locator('[data-kind="kubectl"]')).toHaveAttribute('opacity', '1');
-  await expect(picture.getByRole('button', { name: /^kubectl/ })).toBeInViewport({ ratio: 0.99 });
+  await expect(picture).toContainText('201 Created');
   await page.getByRole('button', { name: 'Present' }).click();
   await page.getByRole('region', { name: 'What happens and why' }).waitFor();
   await page.keyboard.press('PageDown');
@@ -102,39 +96,20 @@ test('the tour prints as slides, each with its finished trail', { tag: '@full' }
   await expect(slides.nth(7)).toContainText(/10\.\d+\.\d+\.\d+/);
 });
 
-test('the camera moves on from the Cluster view and back, without a cut', async ({ page }) => {
-  await page.goto('/?mode=playground');
-  await waitForWorld(page);
-  // Zooms can be compared only between canvases of about the same size.
-  await page.getByRole('button', { name: 'Fold', exact: true }).click();
-  const zoom = () =>
-    page.evaluate(() => {
-      const viewport = [...document.querySelectorAll('.react-flow__viewport')].at(-1) as Element;
-      return new DOMMatrix(getComputedStyle(viewport).transform).a;
-    });
-  /** Every zoom that the next canvas is given. */
-  const zoomsAfter = async (view: string) => {
-    const zooms = await page.evaluateHandle(() => {
-      const [old, seen] = [document.querySelector('.react-flow__viewport'), [] as number[]];
-      new MutationObserver(() => {
-        const viewport = [...document.querySelectorAll<HTMLElement>('.react-flow__viewport')].at(-1);
-        if (viewport && viewport !== old) seen.push(new DOMMatrix(viewport.style.transform).a);
-      }).observe(document.body, { subtree: true, childList: true, attributeFilter: ['style'] });
-      return seen;
-    });
-    await page.getByRole('radio', { name: view, exact: true }).click();
-    return () => zooms.jsonValue();
-  };
-  for (const view of ['Architecture', 'Cluster']) {
-    const fitted = await waitForCamera(page);
-    await page.locator('.react-flow__pane').hover();
-    await page.mouse.wheel(0, -600);
-    await expect.poll(zoom).toBeGreaterThan(2 * fitted);
-    const zooms = await zoomsAfter(view);
-    await expect.poll(async () => (await zooms()).at(-1)).toBeLessThan(1.4 * fitted);
-    await expect.poll(async () => Math.max(...(await zooms()))).toBeGreaterThan(1.6 * fitted);
-    await page.waitForFunction(() => document.querySelectorAll('.react-flow__viewport').length === 1);
-    // The picture is fitted again as the sample app starts.
-    if (view === 'Architecture') await waitForArchitecture(page);
-  }
+test("the cluster's cards move to their places in the architecture, without a cut", async ({ page }) => {
+  await page.goto('/?view=architecture');
+  await waitForArchitecture(page);
+  await page.getByRole('radio', { name: 'Cluster', exact: true }).click();
+  await page.getByRole('application', { name: 'Cluster', exact: true }).waitFor();
+  const widths = await page.evaluateHandle(() => {
+    const seen = new Set<string | null | undefined>();
+    new MutationObserver(() =>
+      seen.add(
+        document.querySelector('[data-architecture] [data-id="nodes/node-1"] rect')?.getAttribute('width'),
+      ),
+    ).observe(document.body, { subtree: true, childList: true, attributeFilter: ['width'] });
+    return seen;
+  });
+  await page.getByRole('radio', { name: 'Architecture' }).click();
+  await expect.poll(() => widths.evaluate((seen) => seen.size)).toBeGreaterThan(3);
 });

@@ -5,7 +5,7 @@ import { expectAccessible } from './support/axe.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { advanceBy, expectActionCount } from './support/time.ts';
 
-const overviewOf = (page: Page) => page.getByRole('group', { name: 'All clusters' });
+const overviewOf = (page: Page) => page.getByRole('application', { name: 'All clusters' });
 
 test('a member is selected, isolated, powered off and opened from the overview', async ({ page }) => {
   await page.goto('/?mode=playground');
@@ -31,7 +31,7 @@ test('a member is selected, isolated, powered off and opened from the overview',
   await nameOf('east').press('ArrowRight');
   await expect(nameOf('north')).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('application', { name: 'Cluster' })).toBeVisible();
+  await expect(page.getByRole('application', { name: 'Cluster', exact: true })).toBeVisible();
   await page.getByRole('button', { name: '3 clusters', exact: true }).click();
   await expect(nameOf('north')).toHaveAttribute('aria-pressed', 'true');
 });

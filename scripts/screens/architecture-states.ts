@@ -29,9 +29,15 @@ export const ARCHITECTURE_STATES: Readonly<Record<string, (page: Page) => Promis
   async 'architecture-federation'(page) {
     await open(page, { layer: 'federation' });
     await page.locator('[data-open-world]').click();
-    await page.locator('[data-kind="karmada"][data-absent="false"]').waitFor({ timeout: 90_000 });
-    await page.locator('[data-kind="app"]').first().waitFor({ timeout: 90_000 });
+    await page
+      .getByRole('img', { name: /^Pod web-/ })
+      .first()
+      .waitFor({ timeout: 90_000 });
   },
-  'architecture-tour': (page) => open(page, { tour: 6 }),
+  async 'architecture-tour'(page) {
+    await open(page, {});
+    await page.getByRole('button', { name: 'Guided tour' }).click();
+    await page.getByText('may create Pods').waitFor({ timeout: 90_000 });
+  },
   'architecture-selected': (page) => open(page, { selection: { kind: 'part', id: 'etcd-2' } }),
 };

@@ -12,6 +12,7 @@ import { SCENE_EXAMPLES, type SceneExample } from '../../src/ui/scene/testing/ex
 import { playScene } from '../../src/ui/scene/testing/scene-harness.ts';
 import { openBlankPage } from '../browser/blank-page.ts';
 import { lessonFolders, readLessonFolder } from '../build/lesson-files.ts';
+import type { CaptionedClip } from './clip-pictures.ts';
 import { loadStepPictures } from './load-step-pictures.ts';
 import type { StepPicture } from './step-pictures.ts';
 
@@ -21,7 +22,7 @@ const SHEET_WIDTH_MAX = 2800;
 
 const COMMAND = {
   name: 'npm run frames --',
-  operands: "[case]... | 'command'... | lessons [id]... | pods [example]...",
+  operands: "[case]... | 'command'... | lessons [id]... | pods [example]... | architecture [layer | tour]...",
   description:
     `Render the steps of a replay onto a contact sheet in ${FOLDER}. Of several commands, the last one is replayed. ` +
     `Fails if anything is cut, covered or too small. The cases are: ${Object.keys(CASES).join(', ')}.`,
@@ -56,16 +57,18 @@ function chooseCases(): readonly (readonly [string, Case])[] {
   return Object.entries(CASES).filter(([name]) => positionals.length === 0 || positionals.includes(name));
 }
 
-const { lessonPictures, stepPictures } = await loadStepPictures();
+const { architectureClips, clipPictures, lessonPictures, stepPictures } = await loadStepPictures();
 const settings = { t, area, shares: values.film ? FILM : [1] };
 
-function figureOf({ step: { what, why }, svg, problems }: StepPicture): string {
+type Picture = StepPicture<CaptionedClip['step']>;
+
+function figureOf({ step: { what, why }, svg, problems }: Picture): string {
   for (const problem of problems) console.log(`    ${t.say(what)} ${problem}`);
   if (problems.length > 0) process.exitCode = 1;
   return `<figure>${svg}${renderToStaticMarkup(h('figcaption', null, h('b', null, t.say(what)), t.say(why)))}</figure>`;
 }
 
-type Sheet = readonly [name: string, draw: () => Promise<readonly StepPicture[]> | readonly StepPicture[]];
+type Sheet = readonly [name: string, draw: () => Promise<readonly Picture[]> | readonly Picture[]];
 
 function replaySheet([name, example]: readonly [string, Case]): Sheet {
   return [
@@ -102,13 +105,23 @@ const podSheets = (names: readonly string[]): readonly Sheet[] =>
     ];
   });
 
+const architectureSheets = async (names: readonly string[]): Promise<readonly Sheet[]> =>
+  [...(await architectureClips())]
+    .filter(([name]) => names.length === 0 || names.includes(name))
+    .map(([name, clips]) => [
+      `architecture-${name}`,
+      () => clips(t).flatMap((one) => clipPictures(one, settings)),
+    ]);
+
 const [first, ...names] = positionals;
 const sheets =
   first === 'lessons'
     ? lessonSheets(names)
     : first === 'pods'
       ? podSheets(names)
-      : chooseCases().map(replaySheet);
+      : first === 'architecture'
+        ? await architectureSheets(names)
+        : chooseCases().map(replaySheet);
 const { page, close } = await openBlankPage();
 try {
   await page.addStyleTag({
@@ -139,3 +152,5 @@ try {
 } finally {
   await close();
 }
+// A session that was opened keeps its timers.
+process.exit();

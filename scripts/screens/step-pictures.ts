@@ -17,6 +17,7 @@ import { type StepCards, storyReader } from '../../src/ui/scene/cluster/model/st
 import { topologyOf } from '../../src/ui/scene/cluster/model/topology.ts';
 import { TOPICS } from '../../src/ui/scene/cluster/topics.ts';
 import { WebhookStep } from '../../src/ui/scene/cluster/webhook/step.tsx';
+import type { Clip } from '../../src/ui/scene/stage/clip.ts';
 import { FrameView } from '../../src/ui/scene/stage/frame-view.tsx';
 import { arrangementOf } from '../../src/ui/scene/stage/layout/cluster-places.ts';
 import { layout } from '../../src/ui/scene/stage/layout/layout.ts';
@@ -32,9 +33,12 @@ import { SessionProvider } from '../../src/ui/session/hooks.ts';
 import type { Session } from '../../src/ui/session/session.ts';
 import type { SessionState } from '../../src/ui/session/state.ts';
 import type { TraceWindow } from '../../src/ui/trace/trace-window.ts';
+import { lessonClipOf } from './clip-pictures.ts';
 
-export interface StepPicture {
-  readonly step: StoryStep;
+export { architectureClips } from './clip-pictures.ts';
+
+export interface StepPicture<Step = StoryStep> {
+  readonly step: Step;
   readonly svg: string;
   readonly problems: readonly string[];
 }
@@ -159,18 +163,48 @@ function pausedSession(
   } as unknown as Session;
 }
 
-/** Only the steps in the Cluster view of one cluster. */
+export function clipPictures<Step>(
+  { step, clip }: { readonly step: Step; readonly clip: Clip },
+  { area, shares }: PictureSettings,
+): readonly StepPicture<Step>[] {
+  return shares.map((progress) => {
+    const frame = (progress < 1 && clip.motionOn?.(area)(progress)) || clip.frameOn(area);
+    return {
+      step,
+      svg: renderToStaticMarkup(svgOf(frame, area)),
+      problems: progress === 1 ? frameProblems(frame, area) : [],
+    };
+  });
+}
+
+/** Only the steps that the stage draws. */
 export async function lessonPainter(
   lesson: Lesson,
 ): Promise<(settings: PictureSettings) => readonly StepPicture[]> {
   const { session, played } = await runLesson(lesson, 'step');
-  const { roster, clusters } = session.state;
-  const steps = played.reading.storySteps(session.wholeTrace).filter((_, i) => {
-    const step = lesson.steps[i];
-    return step && isInScene(step) && (step.kind !== 'end' || step.subjects.length > 0);
+  const { roster } = session.state;
+  const staged = played.reading.storySteps(session.wholeTrace).flatMap((step, i) => {
+    const own = lesson.steps[i];
+    const isStaged =
+      own &&
+      (isInScene(own) || own.view === 'architecture') &&
+      (own.kind !== 'end' || own.subjects.length > 0);
+    return isStaged ? { step, own } : [];
   });
-  return (settings) =>
-    clusters.length > 0 ? [] : stepPictures({ trace: session.trace, roster }, steps, settings);
+  return (settings) => {
+    const clips = staged.map(({ step, own }) => ({
+      step,
+      clip: lessonClipOf(session, own, step, settings.t),
+    }));
+    const rest = stepPictures(
+      { trace: session.trace, roster },
+      clips.flatMap(({ step, clip }) => (clip ? [] : step)),
+      settings,
+    );
+    return clips.flatMap(({ step, clip }) =>
+      clip ? clipPictures({ step, clip }, settings) : rest.filter((picture) => picture.step === step),
+    );
+  };
 }
 
 export const lessonPictures = async (

@@ -19,6 +19,11 @@ const FORM_NAMES = [
   'memory',
   'autoscaler',
   'rollout',
+  'dashboard',
+  'routing',
+  'usage',
+  'alert',
+  'log',
 ] as const;
 export type FormName = (typeof FORM_NAMES)[number];
 

@@ -8,6 +8,7 @@ import type { DashboardPage } from './addons/dashboard.ts';
 import type { CorednsDetail } from './addons/dns.ts';
 import type { JsControllerDetail } from './addons/extension-controller.ts';
 import type { IngressDetail } from './addons/ingress.ts';
+import type { AlertmanagerDetail, PrometheusDetail } from './addons/metrics.ts';
 import type { UserPlugins } from './addons/scheduler-plugins.ts';
 import type { EventId, PartId, PartKind } from './ids.ts';
 import type { MachineProblem } from './machine-problem.ts';
@@ -88,6 +89,8 @@ export type ViewStateDetail =
   | KarmadaDetail
   | KarmadaSchedulerDetail
   | MetricsServerDetail
+  | PrometheusDetail
+  | AlertmanagerDetail
   | LogAgentDetail
   | LogstashDetail;
 

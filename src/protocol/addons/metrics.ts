@@ -98,6 +98,22 @@ export interface MetricsRule {
   readonly alerts: readonly MetricsAlert[];
 }
 
+/** What Prometheus reports in its view state. Both lists are cut to the first few. */
+export interface PrometheusDetail {
+  readonly kind: 'prometheus';
+  readonly upCount: number;
+  readonly targetCount: number;
+  /** The alerting rules. */
+  readonly rules: readonly (Pick<MetricsRule, 'name' | 'expression' | 'holdInUs'> & {
+    readonly alerts: readonly Pick<MetricsAlert, 'state' | 'labels'>[];
+  })[];
+}
+
+export interface AlertmanagerDetail {
+  readonly kind: 'alertmanager';
+  readonly notices: readonly MetricsNotice[];
+}
+
 export interface MetricsAnswer {
   readonly atUs: number;
   /** In the order of the questions. */

@@ -3,38 +3,35 @@ import { lessonCards } from '../../lessons/catalog.ts';
 import { FULL_PRESET } from '../../protocol/default-world.ts';
 import type { Fault } from '../../protocol/fault.ts';
 import { ARCHITECTURE_LAYERS } from '../../protocol/step-view.ts';
-import { inflate, overlaps, rectAround } from '../diagram/geometry.ts';
-import { topologyOf } from '../scene/cluster/model/topology.ts';
+import { textsOf } from '../diagram/testing/frame-problems.ts';
+import { countHits, segmentsOf } from '../diagram/wiring.ts';
+import { translatorFor } from '../kit/i18n.ts';
 import { viewStateDetailOf } from '../scene/cluster/model/view-state-detail.ts';
 import { setPace } from '../session/pace.ts';
 import type { Session } from '../session/session.ts';
 import type { SessionState } from '../session/state.ts';
 import { TimedSession } from '../session/testing/timed-session.ts';
 import { clientsAt } from '../trace/traffic/responses.ts';
-import { viewportOf } from './camera.ts';
 import { faultOn, LESSONS } from './card-actions.ts';
 import { faultStepAt } from './fault-story.ts';
 import { type FocusInput, focusOf } from './focus.ts';
-import { layOut, NAME_SIZE } from './layout.ts';
 import { ADD_ON_KINDS } from './model/components.ts';
-import { inventoryOf } from './model/inventory.ts';
+import { cardsAlong } from './model/inventory.ts';
 import { openArchitecture } from './open-architecture.ts';
-import { badgesOf, cardsAlong, waysOf } from './routes.ts';
+import { architectureFrameOf } from './pose/frame.ts';
+import { architecturePoseOf, cardsAt, type Direction } from './pose/pose.ts';
 import { SAMPLE_APP_KEY } from './sample-app.ts';
 import { progressOf, STEP_IN_US, storylineOf } from './storylines/player.ts';
-import { revealedAt, stepArchitecture, stepTour, TOUR } from './tour.ts';
+import { stepArchitecture, stepTour, TOUR } from './tour.ts';
 
 const END_IN_US = 75_000_000;
-/** The picture's room in Present at 1280×720. */
-const PROJECTOR = { width: 1280, height: 550 };
+const LAPTOP = { width: 1240, height: 482 };
+const t = translatorFor('en');
 let session: Session;
 
-function layoutAt(us: number) {
-  const { roster, links } = session.state;
-  const pods = session.trace.objectsAt(us, 'pods/');
-  const inventory = inventoryOf({ roster, pods, leaders: [], otherClusters: null, pinned: [] });
-  return layOut(inventory, topologyOf(roster, links), []);
-}
+const world = () => ({ ...session.state, trace: session.trace });
+const poseAt = (us: number, direction: Direction) => architecturePoseOf(world(), us, direction, t);
+const frameAt = (us: number, direction: Direction) => architectureFrameOf(poseAt(us, direction), LAPTOP, t);
 
 function storylineAt(us: number, change: Partial<SessionState>) {
   session.playhead.pause();
@@ -45,16 +42,14 @@ function storylineAt(us: number, change: Partial<SessionState>) {
 
 /** Each step, with the kinds of the cards that it passes. */
 function outlineAt(us: number, change: Partial<SessionState>): readonly string[] {
-  const layout = layoutAt(us);
   return storylineAt(us, change).steps.map(({ id, stops }) =>
-    [`${id}:`, ...cardsAlong(layout, stops).map(({ kind }) => kind)].join(' '),
+    [`${id}:`, ...cardsAlong(cardsAt(world(), us), stops).map(({ kind }) => kind)].join(' '),
   );
 }
 
-const focusAt = (us: number, input: Partial<FocusInput>, layout = layoutAt(us)) =>
-  focusOf(layout, {
+const focusAt = (us: number, input: Partial<FocusInput>) =>
+  focusOf(cardsAt(world(), us), {
     layer: 'control',
-    tour: null,
     subjects: [],
     steps: [],
     seen: [],
@@ -72,12 +67,13 @@ beforeAll(async () => {
 
 test('the full cluster shows every add-on, and the sample app answers every request', () => {
   expect(session.state.world).toBe(FULL_PRESET);
-  const { cards } = layoutAt(END_IN_US);
-  const kinds = new Set(cards.map(({ kind }) => kind));
+  const kinds = new Set(cardsAt(world(), END_IN_US).map(({ kind }) => kind));
   expect(ADD_ON_KINDS.filter((kind) => !kinds.has(kind))).toEqual(['prometheus-operator']);
-  expect(kinds.has('more-pods')).toBe(false);
-  const leaves = cards.filter(({ kind, isReplica }) => kind !== 'node' && !isReplica);
-  expect(leaves.filter((a) => leaves.some((b) => a !== b && overlaps(a.box, b.box)))).toEqual([]);
+  const names = textsOf(frameAt(END_IN_US, {})).join('').replaceAll(/[- ]/g, '');
+  const titles = poseAt(END_IN_US, {}).cards.map(({ title, block, kind }) =>
+    kind === 'app' ? (block?.app ?? '') : title,
+  );
+  expect(titles.filter((title) => !names.includes(title.replaceAll(/[- ]/g, '')))).toEqual([]);
   expect(clientsAt(session.trace, END_IN_US)?.answers.map(({ code }) => code)).toEqual(['200']);
   const prompts = session.trace.logsOf('t1', END_IN_US).filter(({ stream }) => stream === 'prompt');
   expect(prompts.filter(({ text }) => text.includes('apply'))).toHaveLength(1);
@@ -99,7 +95,7 @@ test('each layer reads its storyline from the trace, between the components that
     'ingress: kernel ingress',
     'route: ingress app',
     'lookup: app coredns',
-    'call: app app',
+    'callService: app kernel app',
     'respond: ingress users',
   ]);
   expect(outlineAt(END_IN_US, { layer: 'metrics' })).toEqual([
@@ -117,22 +113,43 @@ test('each layer reads its storyline from the trace, between the components that
   ]);
 });
 
-test("numbers never hide each other, and a user's request never crosses kube-proxy", () => {
-  for (const us of [71, 72, 73, 74].map((second) => second * 1e6))
-    for (const layer of ['control', 'traffic', 'metrics', 'logs'] as const) {
-      const layout = layoutAt(us);
-      const journeys = storylineAt(us, { layer }).steps.map(({ stops }) => stops);
-      const ways = waysOf(layout, journeys);
-      const boxes = badgesOf(layout, ways).flatMap((at) => (at ? [rectAround(at, 26, 26)] : []));
-      expect(boxes.length).toBeGreaterThan(1);
-      expect(boxes.filter((a) => boxes.some((b) => a !== b && overlaps(a, b)))).toEqual([]);
-      const crossed = layout.cards.filter(
-        ({ kind, box }) =>
-          kind === 'kube-proxy' &&
-          ways.some(({ stretches }) => stretches.some((one) => overlaps(inflate(one, 1), box))),
-      );
-      expect(crossed).toEqual([]);
-    }
+test("a user's request crosses neither kube-proxy nor a node that takes no part in it", () => {
+  for (const us of [71, 72, 73, 74].map((second) => second * 1e6)) {
+    const direction = { layer: 'traffic', steps: storylineAt(us, { layer: 'traffic' }).steps } as const;
+    const { items, wires } = frameAt(us, direction);
+    const avoided = poseAt(us, direction).cards.filter(
+      ({ kind, emphasis }) => kind === 'kube-proxy' || (kind === 'node' && emphasis === 'muted'),
+    );
+    const boxes = items.flatMap(({ target, rect }) =>
+      avoided.some(({ id }) => id === target?.id) ? [rect] : [],
+    );
+    expect(boxes.length).toBeGreaterThan(3);
+    expect(
+      countHits(
+        wires.flatMap(({ hasArrow, points }) => (hasArrow ? segmentsOf(points) : [])),
+        boxes,
+      ),
+    ).toBe(0);
+  }
+});
+
+test("a storyline's Pod is drawn as it was at each step", () => {
+  const { steps } = storylineAt(END_IN_US, { layer: 'control' });
+  const seen = steps.map(({ id }, current) => {
+    const { records, cards } = poseAt(END_IN_US, { layer: 'control', steps, current });
+    const [record, card] = [records.at(-1), cards.find((one) => one.id === steps.at(-1)?.stops.at(-1))];
+    return `${id}: ${record?.isAwaited ? '-' : record?.field.replace(/\d/, 'N')}, ${card?.isAwaited ? '-' : card?.block?.state}`;
+  });
+  expect(seen).toEqual([
+    'submit: -, -',
+    'store: -, -',
+    'notice: -, -',
+    'create: no node, -',
+    'queue: no node, -',
+    'bind: node-N, -',
+    'assign: node-N, starting',
+    'start: node-N, ready',
+  ]);
 });
 
 test('Live replays one step at a time, and slow motion shows a message where it is', () => {
@@ -171,25 +188,7 @@ test("without a storyline a layer lights its own wires, and a lesson's subjects 
   ]);
 });
 
-test('the tour zooms in on its subject, and plays its messages', () => {
-  const layout = layoutAt(END_IN_US);
-  const shots = TOUR.map(({ id, layer }, tour) => {
-    const { steps } = storylineAt(END_IN_US, { tour, layer });
-    const focus = focusAt(END_IN_US, { tour, layer, steps }, layout);
-    const sizeInPx = viewportOf(layout, focus, undefined, PROJECTOR).zoom * NAME_SIZE;
-    return { id, steps, sizeInPx, kinds: [...focus.lit].map(({ kind }) => kind) };
-  });
-  const idsOf = (some: typeof shots) => some.map(({ id }) => id);
-  expect(idsOf(shots.filter(({ steps }) => steps.length === 0))).toEqual(['apiserver', 'karmada']);
-  expect(idsOf(shots.filter(({ sizeInPx }) => sizeInPx < 16))).toEqual(['dashboard', 'all']);
-  expect(Math.min(...shots.slice(0, 4).map(({ sizeInPx }) => sizeInPx))).toBeGreaterThan(20);
-  expect(shots.find(({ id }) => id === 'scheduler')?.kinds).toEqual(expect.arrayContaining(['node', 'app']));
-  expect(shots.find(({ id }) => id === 'kube-proxy')?.steps.at(-1)?.label).toMatch(/^\w+ 10\.\d+\.\d+\.\d+$/);
-});
-
-test('the tour ends with every card, and after it the clicker changes layers', async () => {
-  const revealed = revealedAt(TOUR.length - 1);
-  expect(layoutAt(END_IN_US).cards.filter(({ kind }) => !revealed.has(kind))).toEqual([]);
+test('after the tour, the clicker changes layers', async () => {
   await openArchitecture(session, { tour: true });
   session.playhead.pause();
   for (let i = 1; i < TOUR.length; i += 1) stepTour(session, 1);
@@ -212,7 +211,6 @@ async function breakNow(fault: Fault): Promise<number> {
 const narratedAt = (us: number) => faultStepAt(session.trace, session.storySteps, us);
 
 test("crashing etcd's leader is narrated up to the next leader, one sentence at a time", async () => {
-  session.playhead.seek(END_IN_US);
   const part = ['etcd-1', 'etcd-2', 'etcd-3'].find(
     (id) => viewStateDetailOf(session.trace.viewStateAt(id, END_IN_US), 'etcd')?.role === 'Leader',
   );
@@ -230,7 +228,7 @@ test("crashing etcd's leader is narrated up to the next leader, one sentence at 
 
 test('a node without power is narrated and marks only its cards, and the next request fails there', async () => {
   const us = await breakNow({ kind: 'power-off', machine: 'node-1' });
-  const { cards } = layoutAt(us + 1000);
+  const cards = cardsAt(world(), us + 1000);
   expect(
     cards.filter((card) => card.kind !== 'etcd' && faultOn(session.trace, us + 1000, card) !== null),
   ).toEqual(cards.filter(({ node }) => node === 'nodes/node-1'));
@@ -255,7 +253,7 @@ test('in a federation, Karmada divides the Deployment among three clusters', asy
   expect(storylineAt(us, { layer: 'federation' }).steps.map(({ id, label }) => `${id}: ${label}`)).toEqual([
     'template: web ×6',
     'divide: 2 + 2 + 2',
-    ...Array.from({ length: 3 }, () => 'propagate: web ×2'),
+    'propagate: web',
     'run: ADDED Pod',
   ]);
 }, 120_000);

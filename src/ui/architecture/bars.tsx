@@ -13,7 +13,7 @@ import { openArchitecture } from './open-architecture.ts';
 import { SAMPLE_APP_KEY } from './sample-app.ts';
 import { StepList } from './step-list.tsx';
 import { stepTour, TOUR } from './tour.ts';
-import { useArchitectureCaption, useStoryline } from './use-architecture-caption.ts';
+import { useArchitectureCaption } from './use-architecture-caption.ts';
 
 const LAYER_ICONS = {
   control: Route,
@@ -28,13 +28,12 @@ export function Toolbar() {
   const session = useSession();
   const layer = useSessionState((state) => state.layer);
   const tour = useSessionState((state) => state.tour);
-  const storyline = useStoryline();
   const choose = (id: ArchitectureLayer) => session.set({ layer: id, tour: null });
   return (
     <div className={css.toolbar}>
-      {/* The tour's caption has no room for the numbers' legend, and its last step is about the layers. */}
+      {/* The tour's last step is about the layers. */}
       {tour !== null && tour < TOUR.length - 1 ? (
-        <div className={css.legend}>{storyline && <StepList storyline={storyline} />}</div>
+        <div className={css.legend} />
       ) : (
         <SegmentedControl
           label={t('architecture.layers')}

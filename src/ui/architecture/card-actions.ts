@@ -9,8 +9,8 @@ import { openPanel } from '../session/open-terminal.ts';
 import type { Session } from '../session/session.ts';
 import type { Selection } from '../session/state.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
-import type { Card } from './layout.ts';
 import { type ComponentKind, isPodKind } from './model/components.ts';
+import type { Card } from './model/inventory.ts';
 
 export function selectionOf({ id, kind }: Card): Selection {
   return { kind: isPodKind(kind) ? 'pod' : kind === 'node' ? 'object' : 'part', id };
@@ -41,7 +41,6 @@ const PANELS: Partial<Readonly<Record<ComponentKind, string>>> = {
   kibana: 'logs',
   browser: 'dashboard',
   unscheduled: 'pods',
-  'more-pods': 'pods',
   'more-nodes': 'nodes',
 };
 

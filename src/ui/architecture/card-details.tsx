@@ -10,13 +10,15 @@ import { useSession, useSessionState } from '../session/hooks.ts';
 import type { Session } from '../session/session.ts';
 import css from './architecture-view.module.css';
 import { canBreak, LESSONS, lookInside, selectionOf } from './card-actions.ts';
-import { nameOf } from './layers/card.tsx';
-import type { Card } from './layout.ts';
+import type { Card } from './model/inventory.ts';
+import { nameOf } from './pose/pose.ts';
 
 const GAP = 10;
 
 const elementOf = (id: string) =>
-  document.querySelector<SVGElement>(`[data-architecture] [data-id="${CSS.escape(id)}"] [role="button"]`);
+  document.querySelector<SVGElement>(
+    `[data-architecture] [data-subject~="${CSS.escape(id)}"][role="button"]`,
+  );
 
 function close(session: Session, id: string): void {
   elementOf(id)?.focus({ preventScroll: true });
@@ -76,7 +78,7 @@ export function CardDetails({ card }: { readonly card: Card }) {
           onClick={() => close(session, card.id)}
         />
       </header>
-      {card.id.includes('/') && !card.isAbsent && card.kind !== 'more-pods' && <code>{card.id}</code>}
+      {card.id.includes('/') && !card.isAbsent && <code>{card.id}</code>}
       <p>{t(`architecture.about.${card.kind}`)}</p>
       {card.isAbsent && <p>{t('architecture.missing.federation.why')}</p>}
       <div className={css.actions}>

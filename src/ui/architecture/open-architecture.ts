@@ -1,4 +1,5 @@
 /** Opens the Architecture view on a cluster that has everything installed. The user's cluster stays saved. */
+import type { Deployment } from '../../kube/types/workload.ts';
 import type { Action } from '../../protocol/action.ts';
 import { FULL_PRESET } from '../../protocol/default-world.ts';
 import { switchMode } from '../lesson-state/switch-mode.ts';
@@ -10,6 +11,8 @@ import type { Session } from '../session/session.ts';
 import type { ArchitectureLayer } from '../session/state.ts';
 import { whenReady } from '../session/when-ready.ts';
 import {
+  applyAction,
+  TOUR_POD,
   FEDERATED_APP,
   FEDERATED_APP_KEY,
   SAMPLE_APP,
@@ -26,15 +29,10 @@ export interface ArchitectureOptions {
 
 /** Long enough for the Pods to start and the Ingress controller to reload, so that the first request succeeds. */
 const APP_START_IN_US = 6_000_000;
+/** Long enough for the tour's Pod to pull its image and start. */
+const PULL_IN_US = 8_000_000;
 /** The picture opens with requests already on their way. */
 const TRAFFIC_START_IN_US = 4_000_000;
-
-const apply = (file: string, manifest: string): Action => ({
-  kind: 'kubectl',
-  session: 't1',
-  line: `kubectl apply -f ${file}`,
-  files: { [file]: manifest },
-});
 
 /** In the second terminal, because the token would fill the first. */
 const CREATE_TOKEN: Action = {
@@ -53,10 +51,23 @@ async function runFor(session: Session, action: Action, durationInUs: number): P
 }
 
 async function deploySampleApp(session: Session): Promise<void> {
-  await runFor(session, apply('shop.yaml', SAMPLE_APP), APP_START_IN_US);
+  await runFor(session, applyAction('shop.yaml', SAMPLE_APP), APP_START_IN_US);
   await runFor(session, CREATE_TOKEN, 100_000);
   await session.act({ kind: 'dashboard', click: { do: 'sign-in', on: 'headlamp/viewer', value: '' } });
   await runFor(session, { kind: 'traffic', traffic: SAMPLE_TRAFFIC }, TRAFFIC_START_IN_US);
+}
+
+/** Gives the control plane's components something to show. */
+async function prepareTour(session: Session): Promise<void> {
+  const { SETTLED_IN_US, tourObjectsAt } = await import('./tour-clips.ts');
+  const { trace, playhead } = session;
+  if (tourObjectsAt(trace, playhead.us)) return;
+  const count = trace.objectsAt(playhead.us, `pods/default/${TOUR_POD}`).length;
+  const app = trace.objectAt(SAMPLE_APP_KEY, playhead.us)?.object as Deployment | undefined;
+  const run = (line: string, durationInUs: number) =>
+    runFor(session, { kind: 'kubectl', session: 't1', line }, durationInUs);
+  await run(`kubectl run ${TOUR_POD}${count > 0 ? `-${count + 1}` : ''} --image=nginx:1.27`, PULL_IN_US);
+  await run(`kubectl scale deployment web --replicas=${(app?.spec.replicas ?? 0) + 1}`, SETTLED_IN_US + 1);
 }
 
 async function showWorld(session: Session, preset: string): Promise<void> {
@@ -90,10 +101,10 @@ async function open(session: Session, options: ArchitectureOptions): Promise<voi
   setPace(session, 'live');
   const hasApp =
     session.wholeTrace.objectHistory(isFederation ? FEDERATED_APP_KEY : SAMPLE_APP_KEY).length > 0;
-  if (hasApp) return;
-  if (isFederation) await session.actAsIs(apply('web.yaml', FEDERATED_APP));
-  else await deploySampleApp(session);
-  session.playhead.play();
+  if (!hasApp)
+    await (isFederation ? session.actAsIs(applyAction('web.yaml', FEDERATED_APP)) : deploySampleApp(session));
+  if (tour) await prepareTour(session);
+  if (!hasApp || tour) session.playhead.play();
 }
 
 /** Calls run one after the other, so that a double click deploys the app once. */

@@ -1,5 +1,15 @@
 /** The cluster that the Architecture view opens, and the application that runs in it. */
-import type { Traffic } from '../../protocol/action.ts';
+import type { Action, Traffic } from '../../protocol/action.ts';
+
+export const applyAction = (file: string, manifest: string): Action => ({
+  kind: 'kubectl',
+  session: 't1',
+  line: `kubectl apply -f ${file}`,
+  files: { [file]: manifest },
+});
+
+/** The name of the Pod that the tour follows. */
+export const TOUR_POD = 'hello';
 
 export const SAMPLE_APP_KEY = 'deployments.apps/default/web';
 

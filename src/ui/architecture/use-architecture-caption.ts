@@ -52,9 +52,10 @@ export function useStoryline(): Storyline | undefined {
   const session = useSession();
   const hasFaultStep = useFaultStep() !== undefined;
   const isPlayed = useSessionState(
-    (state) => isArchitectureAlone(state) && !(hasFaultStep && state.layer === 'control'),
+    (state) =>
+      isArchitectureAlone(state) && state.tour === null && !(hasFaultStep && state.layer === 'control'),
   );
-  // The storyline depends on the layer, the tour and the open panel too.
+  // The storyline depends on the layer and the open panel too.
   const read = () => (isPlayed ? storylineOf(session) : undefined);
   useSessionState(read);
   const storyline = useAtPlayhead(read);
@@ -78,14 +79,13 @@ interface PlayedCaption extends ArchitectureCaption {
 export function useArchitectureCaption(): PlayedCaption | null {
   const t = useText();
   const caption = captionOf(useSessionState(captionIdOf), t);
-  const isTouring = useSessionState((state) => state.tour !== null);
   const faultStep = useFaultStep();
   const narrated = useCaptionText(faultStep);
   const storyline = useStoryline();
   const index = useStepIndex(storyline);
   const step = storyline?.steps[Math.max(0, index)] ?? storyline?.steps.at(-1);
   if (faultStep !== undefined) return narrated;
-  if (caption === null || isTouring || storyline === undefined || step === undefined) return caption;
+  if (caption === null || storyline === undefined || step === undefined) return caption;
   const why = t.say({ code: `architecture.step.${step.id}`, params: step.params });
   const isStepCurrent = index < storyline.steps.length || step.isFailure === true;
   return { ...caption, why, storyline, isStepCurrent };

@@ -52,6 +52,8 @@ export interface Target {
   readonly card?: string;
   /** The label of a landmark around it and the targets inside it. */
   readonly region?: string;
+  /** A right click on this Pod opens the fault menu. */
+  readonly isBreakable?: boolean;
   /** A click opens the diagnosis. */
   readonly isDiagnosed?: boolean;
 }

@@ -59,22 +59,5 @@ export function rowOf(area: Rect, count: number, gap: number): readonly Rect[] {
   return Array.from({ length: count }, (_, i) => ({ ...area, x: area.x + i * (width + gap), width }));
 }
 
-const SQUARE_PITCH_MAX = 44;
-
-/** Equal squares in rows, as large as the area allows. */
-export function squaresOf(area: Rect, count: number): readonly Rect[] {
-  let pitch = Math.min(SQUARE_PITCH_MAX, area.height);
-  while (Math.floor(area.width / pitch) * Math.floor(area.height / pitch) < count) pitch *= 0.95;
-  const columns = Math.floor(area.width / pitch);
-  return Array.from({ length: count }, (_, i) =>
-    rect(
-      area.x + (i % columns) * pitch,
-      area.y + Math.floor(i / columns) * pitch,
-      pitch * 0.82,
-      pitch * 0.82,
-    ),
-  );
-}
-
 export const scaled = ({ x, y, width, height }: Rect, factor: number): Rect =>
   rect(x * factor, y * factor, width * factor, height * factor);

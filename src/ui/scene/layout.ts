@@ -1,4 +1,4 @@
-/** Fixed places for Architecture and for some topics. They depend only on the number of nodes. */
+/** Fixed places for some topics. They depend only on the number of nodes. */
 import { bottomOf, point, type Point, type Rect, rect, rightOf } from '../diagram/geometry.ts';
 
 export const PLACES = {
@@ -12,9 +12,6 @@ export const PLACES = {
 
 /** Requests travel along the rail. etcd and the scheduler are on the axis. The two cross at the hub. */
 export const HUB = point(630, 328);
-export const GATE_XS = [340, 440, 540] as const;
-/** Where a request waits in front of the gates. */
-export const ENTRANCE = point(283, HUB.y);
 
 export const NODE = { width: 440, height: 162 } as const;
 const FIRST_NODE = point(820, 60);
@@ -54,9 +51,3 @@ function nodePlace(index: number, count: number): NodePlace {
 
 export const nodePlacesOf = (count: number): readonly NodePlace[] =>
   Array.from({ length: count }, (_, index) => nodePlace(index, count));
-
-/** Inside kube-apiserver, from the hub to a node's port. */
-export const fanTo = (port: Point): readonly Point[] => [HUB, point(664, HUB.y), point(696, port.y), port];
-
-/** The control plane, the client and the first column of nodes. */
-export const OVERVIEW = rect(0, 44, 1280, 546);

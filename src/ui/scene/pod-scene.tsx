@@ -89,7 +89,7 @@ function StepCanvas({ root, screen, step, guess, onGuess }: StepCanvasProps) {
   const frame = replayFrameOf(shown.pose(), canvas);
   const extent = useStable({ x: 0, y: 0, ...frame.size });
   const fitted = useStable(viewportFor(extent, screen));
-  const camera = useCamera(fitted, screen, extent, undefined);
+  const camera = useCamera(fitted, screen);
 
   const view = closeUp?.decision;
   const answer = decision ?? asked?.decision;

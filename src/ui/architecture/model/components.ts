@@ -41,7 +41,6 @@ export type ComponentKind =
   | 'karmada'
   | 'member'
   | 'unscheduled'
-  | 'more-pods'
   | 'more-nodes';
 
 export const isPodKind = (kind: ComponentKind): kind is PodKind => kind === 'app' || kind in ADD_ON_IMAGES;

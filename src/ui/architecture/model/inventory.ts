@@ -3,40 +3,24 @@ import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { RosterEntry } from '../../../protocol/update.ts';
 import { type PodView, podView } from '../../scene/cluster/model/pod-view.ts';
+import { APISERVER } from '../../scene/cluster/model/topology.ts';
 import { type ComponentKind, PRODUCT_NAMES, podKindOf } from './components.ts';
 
-export interface Component {
+export interface Card {
   /** A part ID, an object key, or a name of the view's own such as `kibana`. */
   readonly id: string;
   readonly kind: ComponentKind;
   /** Empty if the name is a translation. */
   readonly name: string;
-  /** Other IDs that this card stands for, such as standbys or folded Pods. */
+  /** Other IDs that this card stands for, such as standbys. */
   readonly aliases: readonly string[];
-  /** The Pods that it stands for. */
-  readonly pods?: readonly PodView[];
+  /** The ID of its node's card, or empty outside the nodes. */
+  readonly node: string;
+  readonly pod?: PodView;
   /** Not part of this world; drawn as an outline. */
   readonly isAbsent?: boolean;
-}
-
-export interface NodeInventory {
-  readonly node: Component;
-  /** The kubelet, the runtime, kube-proxy and the kernel, as far as they exist. */
-  readonly agents: readonly Component[];
-  readonly pods: readonly Component[];
-}
-
-export interface Inventory {
-  readonly kubectl: Component;
-  readonly loadBalancer: Component | undefined;
-  readonly apiservers: readonly Component[];
-  readonly etcd: readonly Component[];
-  readonly managers: readonly Component[];
-  readonly nodes: readonly NodeInventory[];
-  /** The cards outside the nodes that only some worlds have. */
-  readonly outside: readonly Component[];
-  readonly karmada: Component;
-  readonly members: readonly Component[];
+  /** One of several kube-apiservers. Its messages begin and end at their shared card. */
+  readonly isReplica?: boolean;
 }
 
 export interface InventoryInput {
@@ -55,17 +39,17 @@ export interface InventoryInput {
 const NODES_MAX = 3;
 const RUNTIME_CHAIN: ReadonlySet<string> = new Set(['dockershim', 'cri-dockerd', 'containerd']);
 
-function component(kind: ComponentKind, id: string, more: Partial<Component> = {}): Component {
-  return { id, kind, name: PRODUCT_NAMES[kind] ?? '', aliases: [], ...more };
+function component(kind: ComponentKind, id: string, more: Partial<Card> = {}): Card {
+  return { id, kind, name: PRODUCT_NAMES[kind] ?? '', aliases: [], node: '', ...more };
 }
 
-function podComponent(key: string, pod: Pod): Component {
+function podComponent(key: string, pod: Pod): Card {
   const view = podView(key, pod, undefined, true);
   const kind = podKindOf(pod.spec.containers[0]?.image ?? '');
-  return component(kind, key, { pods: [view], ...(kind === 'app' ? { name: view.name } : {}) });
+  return component(kind, key, { pod: view, ...(kind === 'app' ? { name: view.name } : {}) });
 }
 
-function agentsOf(parts: readonly RosterEntry[]): readonly Component[] {
+function agentsOf(parts: readonly RosterEntry[]): readonly Card[] {
   const chain = parts.filter(({ kind }) => RUNTIME_CHAIN.has(kind)).map(({ id }) => id);
   const agent = (partKind: string, kind: ComponentKind) =>
     parts
@@ -102,7 +86,7 @@ function chooseNodes(input: InventoryInput, machines: readonly string[]): readon
   return machines.filter((name) => chosen.includes(name));
 }
 
-function managersOf({ roster, leaders }: InventoryInput): readonly Component[] {
+function managersOf({ roster, leaders }: InventoryInput): readonly Card[] {
   return (['scheduler', 'controller-manager'] as const).flatMap((kind) => {
     const ids = roster.filter((part) => part.kind === `kube-${kind}`).map(({ id }) => id);
     const id = ids.find((one) => leaders.includes(one)) ?? ids[0];
@@ -110,49 +94,77 @@ function managersOf({ roster, leaders }: InventoryInput): readonly Component[] {
   });
 }
 
-export function inventoryOf(input: InventoryInput): Inventory {
+function apiserversOf({ roster }: InventoryInput): readonly Card[] {
+  const all = roster.filter(({ kind }) => kind === APISERVER);
+  const ids = all.map(({ id }) => id);
+  const replicas = all.length > 1 ? all : [];
+  return [
+    component('apiserver', replicas.length > 0 ? APISERVER : (ids[0] ?? ''), {
+      name: APISERVER,
+      aliases: [APISERVER, ...ids],
+    }),
+    ...replicas.map(({ id, machine }) => component('apiserver', id, { name: machine, isReplica: true })),
+  ];
+}
+
+export function inventoryOf(input: InventoryInput): readonly Card[] {
   const { roster, otherClusters } = input;
   const parts = (kind: string) => roster.filter((part) => part.kind === kind);
   const pods = shownPods(input);
   const machines = parts('kubelet').map(({ machine }) => machine);
   const chosen = chooseNodes(input, machines);
-  const nodes = chosen.map((name): NodeInventory => {
-    const key = `nodes/${name}`;
-    return {
-      node: component('node', key, { name }),
-      agents: agentsOf(roster.filter(({ machine }) => machine === name)),
-      pods: pods.filter(({ pod }) => pod.spec.nodeName === name).map((one) => podComponent(one.key, one.pod)),
-    };
-  });
+  const onNodes = chosen.flatMap((name) =>
+    [
+      component('node', `nodes/${name}`, { name }),
+      ...agentsOf(roster.filter(({ machine }) => machine === name)),
+      ...pods.filter(({ pod }) => pod.spec.nodeName === name).map((one) => podComponent(one.key, one.pod)),
+    ].map((card) => ({ ...card, node: `nodes/${name}` })),
+  );
   const group = (kind: ComponentKind, aliases: readonly string[]) =>
     aliases.length === 0 ? [] : [component(kind, kind, { aliases })];
-  const hasElasticsearch = nodes.some((node) => node.pods.some(({ kind }) => kind === 'elasticsearch'));
-  return {
-    kubectl: component('kubectl', 'kubectl'),
-    loadBalancer: parts('load-balancer').map(({ id }) => component('load-balancer', id))[0],
-    apiservers: parts('kube-apiserver').map(({ id, kind, machine }, _, all) =>
-      component('apiserver', id, { name: all.length > 1 ? machine : kind }),
+  const isAbsent = otherClusters === null;
+  return [
+    component('karmada', 'karmada', { isAbsent }),
+    ...(otherClusters ?? ['north', 'west']).map((name) =>
+      component('member', `cluster/${name}`, { name, isAbsent }),
     ),
-    etcd: parts('etcd').map(({ id }) => component('etcd', id, { name: id })),
-    managers: managersOf(input),
-    nodes,
-    outside: [
-      ...(input.hasCloudBalancer ? [component('cloud-load-balancer', 'cloud-load-balancer')] : []),
-      component('users', 'clients'),
-      ...group(
-        'unscheduled',
-        pods.filter(({ pod }) => !pod.spec.nodeName).map(({ key }) => key),
-      ),
-      ...group(
-        'more-nodes',
-        machines.filter((name) => !chosen.includes(name)).map((name) => `nodes/${name}`),
-      ),
-      ...(hasElasticsearch ? [component('kibana', 'kibana')] : []),
-      ...parts('browser').map(({ id }) => component('browser', id)),
-    ],
-    karmada: component('karmada', 'karmada', { isAbsent: otherClusters === null }),
-    members: (otherClusters ?? ['north', 'west']).map((name) =>
-      component('member', `cluster/${name}`, { name, isAbsent: otherClusters === null }),
+    component('kubectl', 'kubectl'),
+    ...parts('load-balancer').map(({ id }) => component('load-balancer', id)),
+    ...apiserversOf(input),
+    ...parts('etcd').map(({ id }) => component('etcd', id, { name: id })),
+    ...managersOf(input),
+    ...group(
+      'unscheduled',
+      pods.filter(({ pod }) => !pod.spec.nodeName).map(({ key }) => key),
     ),
-  };
+    ...onNodes,
+    ...parts('browser').map(({ id }) => component('browser', id)),
+    component('users', 'clients'),
+    ...(input.hasCloudBalancer ? [component('cloud-load-balancer', 'cloud-load-balancer')] : []),
+    ...(onNodes.some(({ kind }) => kind === 'elasticsearch') ? [component('kibana', 'kibana')] : []),
+    ...group(
+      'more-nodes',
+      machines.filter((name) => !chosen.includes(name)).map((name) => `nodes/${name}`),
+    ),
+  ];
+}
+
+/** By its ID, or else by an alias. */
+export const findCard = <T extends Card>(cards: readonly T[], id: string): T | undefined =>
+  cards.find((card) => card.id === id) ?? cards.find(({ aliases }) => aliases.includes(id));
+
+/** The load balancer that each client goes through, if the picture has it. */
+const BALANCERS: Readonly<Record<string, string>> = {
+  kubectl: 'load-balancer',
+  clients: 'cloud-load-balancer',
+};
+
+/** The cards that a message passes, as far as they are drawn. */
+export function cardsAlong(cards: readonly Card[], stops: readonly string[]): readonly Card[] {
+  const [first = '', second = ''] = stops;
+  const isBalanced = /^(?:kube-apiserver|kernel\/)/.test(second);
+  return [first, ...(isBalanced ? [BALANCERS[first] ?? ''] : []), ...stops.slice(1)]
+    .flatMap((id) => findCard(cards, id) ?? [])
+    .flatMap((card) => (card.isReplica ? (findCard(cards, APISERVER) ?? []) : card))
+    .filter((card, i, all) => card !== all[i - 1]);
 }

@@ -1,9 +1,10 @@
 /** The connections that a lesson can point at, and that a layer shows while it has no storyline. */
 import type { ArchitectureLayer } from '../../session/state.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import type { Card } from '../layout.ts';
-import { cardOfPart, deliveryOf, SECOND_IN_US } from '../storylines/step.ts';
+import { cardOfPart, deliveryOf, SECOND_IN_US } from '../../trace/hop-search.ts';
+
 import type { ComponentKind } from './components.ts';
+import type { Card } from './inventory.ts';
 
 export interface Link {
   /** Lessons call all links of a flow `<flow>-wires`. */

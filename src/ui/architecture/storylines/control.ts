@@ -1,17 +1,16 @@
-/** Storylines of the control plane: a Pod is created, etcd replicates a write, and kube-proxy writes rules. */
+/** The storyline of the control plane: a Pod is created. */
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { appOf, isSystemObject } from '../../../kube/relations/app.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
-import type { EndpointSlice, Service } from '../../../kube/types/service.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { countUpTo } from '../../trace/sorted-index.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import { isWrite, lastHop, lastSegmentOf, nextHop, type Step, type StorylineReader, stepOf } from './step.ts';
+import { isWrite, lastHop, lastSegmentOf, nextHop } from '../../trace/hop-search.ts';
+import { type StorylineReader, stepOf } from './step.ts';
 
 /** A command that is older than this did not cause the Pod. */
 const COMMAND_AGE_MAX_IN_SECONDS = 5;
 const WRITES_MAX = 5_000;
-const RULES_AGE_MAX_IN_SECONDS = 600;
 
 interface Owned {
   readonly key: string;
@@ -87,65 +86,21 @@ export const podStoryline: StorylineReader = (trace, beginUs, nowUs) => {
   const { kind } = owner.object;
   const node = nodeNameAt(trace, pod.key, nowUs) ?? lastSegmentOf(assigned?.to ?? '');
   const params = { kind, name: lastSegmentOf(owner.key), app: appOf(pod.object).name, node };
+  const confirmed = (request: HopEvent | undefined) => ({
+    heldUs: request && trace.answerOf(request.id)?.atUs,
+  });
+  const [owned, own] = [owner, pod].map(({ key }) => ({ params, record: key }));
   return [
-    ...stepOf(command, 'submit', `${command?.verb} ${kind}`, { params }),
-    ...stepOf(txnOf(trace, command), 'store', `Txn ${kind}`, { params }),
-    ...(isDirect ? [] : stepOf(seen, 'notice', `${seen?.verb} ${kind}`, { params })),
-    ...(isDirect ? [] : stepOf(post, 'create', 'POST Pod', { params })),
-    ...stepOf(queued, 'queue', 'ADDED Pod', { params }),
-    ...stepOf(bound, 'bind', `Binding ${node}`, { params, about: [pod.key] }),
-    ...stepOf(assigned, 'assign', 'ADDED Pod', { params }),
+    ...stepOf(command, 'submit', `${command?.verb} ${kind}`, owned),
+    ...stepOf(txnOf(trace, command), 'store', `Txn ${kind}`, { ...owned, ...confirmed(command) }),
+    ...(isDirect ? [] : stepOf(seen, 'notice', `${seen?.verb} ${kind}`, owned)),
+    ...(isDirect ? [] : stepOf(post, 'create', 'POST Pod', { ...own, ...confirmed(post) })),
+    ...stepOf(queued, 'queue', 'ADDED Pod', own),
+    ...stepOf(bound, 'bind', `Binding ${node}`, { ...own, ...confirmed(bound) }),
+    ...stepOf(assigned, 'assign', 'ADDED Pod', own),
     ...stepOf(started, 'start', 'StartContainer', {
       params,
       stops: [started?.from ?? '', started?.to ?? '', pod.key],
     }),
-  ];
-};
-
-export const raftStoryline: StorylineReader = (trace, beginUs, nowUs) => {
-  const txn = lastHop(trace, beginUs, 30, isTxn);
-  const proposal = txn && trace.effectsOf(txn.id).find((one) => one.kind === 'hop' && one.verb === 'MsgProp');
-  const appends = trace
-    .effectsOf((proposal ?? txn)?.id ?? -1)
-    .filter((one): one is HopEvent => one.kind === 'hop' && one.verb === 'MsgApp' && one.atUs <= nowUs);
-  return [
-    ...stepOf(txn, 'write', 'Txn'),
-    ...stepOf(proposal?.kind === 'hop' ? proposal : undefined, 'propose', 'Propose'),
-    ...appends.flatMap((hop) => stepOf(hop, 'replicate', 'Append', { params: { member: hop.to } })),
-  ];
-};
-
-/** The Service that the new rules implement, and its ready Pods. */
-function serviceStepOf(trace: TraceWindow, event: HopEvent, write: HopEvent): readonly Step[] {
-  const slice = trace.objectAt(event.subject, event.atUs)?.object as EndpointSlice | undefined;
-  if (!slice) return [];
-  const { namespace, labels } = slice.metadata;
-  const name = labels?.['kubernetes.io/service-name'] ?? '';
-  const service = trace.objectAt(`services/${namespace}/${name}`, event.atUs)?.object as Service | undefined;
-  const ip = service?.spec.clusterIP ?? 'None';
-  const about = (slice.endpoints ?? [])
-    .filter(({ conditions }) => conditions?.ready !== false)
-    .map(({ targetRef }) => `pods/${namespace}/${targetRef?.name}`);
-  const params = { name, ip, n: about.length };
-  return ip === 'None' ? [] : stepOf(write, 'service', `${name} ${ip}`, { params, stops: [write.to], about });
-}
-
-export const rulesStoryline: StorylineReader = (trace, beginUs, nowUs) => {
-  const event = lastHop(
-    trace,
-    beginUs,
-    RULES_AGE_MAX_IN_SECONDS,
-    ({ to, subject }) => to.startsWith('kube-proxy/') && subject.startsWith('endpointslices'),
-  );
-  const write = nextHop(
-    trace,
-    event,
-    nowUs,
-    ({ from, to }) => from === event?.to && to.startsWith('kernel/'),
-  );
-  return [
-    ...stepOf(event, 'endpoints', `${event?.verb} EndpointSlice`),
-    ...stepOf(write, 'rules', write?.verb ?? ''),
-    ...(event && write ? serviceStepOf(trace, event, write) : []),
   ];
 };

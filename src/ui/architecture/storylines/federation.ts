@@ -1,14 +1,14 @@
 /** Karmada divides a Deployment among its members. It reads the trace of all clusters. */
 import { clusterOf, localName } from '../../../protocol/cluster-id.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import { isWrite, lastHop, lastSegmentOf, nextHop, type StorylineReader, stepOf } from './step.ts';
+import { isWrite, lastHop, lastSegmentOf, nextHop } from '../../trace/hop-search.ts';
+import { type StorylineReader, stepOf } from './step.ts';
 
 const replicasOf = (trace: TraceWindow, key: string, us: number): number =>
   (trace.objectAt(key, us)?.object as { spec?: { replicas?: number } } | undefined)?.spec?.replicas ?? 0;
 
-/** `shown` is the member that is drawn in full. */
 export const federationStoryline =
-  (members: readonly string[], shown: string): StorylineReader =>
+  (members: readonly string[]): StorylineReader =>
   (trace, beginUs, nowUs) => {
     const command = lastHop(
       { hops: trace.foreground.filter((event) => event.kind === 'hop') },
@@ -35,32 +35,29 @@ export const federationStoryline =
       );
       return write === undefined ? [] : [{ member, write, n: replicasOf(trace, write.subject, nowUs) }];
     });
+    const n = replicasOf(trace, command.subject, nowUs);
+    const split = shares.map((share) => share.n).join(' + ');
+    const params = { name, n, split, members: shares.length };
+    const storedUs = (subject: string) =>
+      trace.objectHistory(subject).find(({ atUs }) => atUs >= command.atUs)?.atUs ?? nowUs;
+    const [first] = shares.map(({ write }) => write).sort((a, b) => a.atUs - b.atUs);
     const assigned = nextHop(
       trace,
-      shares.find(({ member }) => member === shown)?.write,
+      first,
       nowUs,
-      ({ verb, to, subject }) =>
-        verb === 'ADDED' && to.startsWith(`${shown}:kubelet/`) && subject.includes(name),
+      ({ verb, to, subject }) => verb === 'ADDED' && to.includes(':kubelet/') && subject.includes(name),
     );
-    const params = { name, n: replicasOf(trace, command.subject, nowUs), member: shown };
+    const own = { params, stops: ['karmada'] };
     return [
-      ...stepOf(command, 'template', `${name} ×${params.n}`, { params, stops: ['kubectl', 'karmada'] }),
-      ...stepOf(divided, 'divide', shares.map(({ n }) => n).join(' + ') || name, {
-        params,
-        stops: ['karmada'],
+      ...stepOf(command, 'template', `${name} ×${n}`, { ...own, heldUs: storedUs(command.subject) }),
+      ...stepOf(divided, 'divide', split || name, {
+        ...own,
+        heldUs: divided && trace.answerOf(divided.id)?.atUs,
       }),
-      ...shares.flatMap(({ member, write, n }) =>
-        stepOf(write, 'propagate', `${name} ×${n}`, {
-          params: { name, n, member },
-          stops: ['karmada', member === shown ? localName(write.to) : `cluster/${member}`],
-        }),
-      ),
-      ...stepOf(assigned, 'run', 'ADDED Pod', {
-        params,
-        about: trace
-          .objectsAt(nowUs, `${shown}:pods/${key.split('/')[1]}/${name}-`)
-          .map((pod) => localName(pod.key)),
-        stops: [assigned?.from ?? '', assigned?.to ?? ''].map(localName),
+      ...stepOf(first, 'propagate', name, {
+        ...own,
+        heldUs: Math.max(...shares.map(({ write }) => storedUs(write.subject))),
       }),
+      ...stepOf(assigned, 'run', 'ADDED Pod', own),
     ];
   };

@@ -1,36 +1,19 @@
 /** Storylines of the monitoring and logging add-ons. Timers separate their stages, so each is the next of its kind. */
 import type { HopEvent } from '../../../protocol/trace.ts';
+import { SCRAPE_TIMEOUT_IN_US } from '../../scene/stage/forms/alert-history.ts';
+import { logJourneyOf } from '../../scene/stage/forms/log-journey.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { appNameOf } from './requests.ts';
-import {
-  cardOfPart,
-  deliveriesAfter,
-  isProgram,
-  lastHop,
-  lastSegmentOf,
-  nextHop,
-  SECOND_IN_US,
-  type Step,
-  type StorylineReader,
-  stepOf,
-} from './step.ts';
+import { cardOfPart, deliveryTo, responseTo, isProgram, lastHop } from '../../trace/hop-search.ts';
+import { type Step, type StorylineReader, stepOf } from './step.ts';
 
 const SCRAPE_WINDOW_IN_SECONDS = 30;
-const SCRAPE_TIMEOUT_IN_US = 10 * SECOND_IN_US;
 /** Prometheus sends a firing alert again every minute. */
 const ALERT_WINDOW_IN_SECONDS = 90;
-const REFRESH_IN_US = SECOND_IN_US;
 const LINE_LETTERS_MAX = 20;
 
 /** Work inside one card, which follows a hop. */
 const after = ({ dueAtUs }: HopEvent, card: string) => ({ stops: [card], atUs: dueAtUs, dueAtUs });
-
-const responseTo = (trace: TraceWindow, request: HopEvent, nowUs: number): HopEvent | undefined =>
-  trace.byExchange(request.id).find(({ role, atUs }) => role === 'answer' && atUs <= nowUs);
-
-const deliveryTo = (trace: TraceWindow, sent: HopEvent | undefined, nowUs: number): HopEvent | undefined =>
-  sent &&
-  deliveriesAfter(trace, sent, nowUs).find(({ verb, from }) => verb === sent.verb && from === sent.from);
 
 /** A failed scrape is the more telling one. Otherwise the user's own app is preferred. */
 function chooseScrape(trace: TraceWindow, beginUs: number, nowUs: number): HopEvent | undefined {
@@ -76,33 +59,20 @@ export const scrapeStoryline: StorylineReader = (trace, beginUs, nowUs) => {
   const [prometheus = '', target = ''] = [scrape.from, scrape.to].map(cardOfPart);
   const params = { app: target.startsWith('pods/') ? appNameOf(trace, target, scrape.atUs) : target };
   const response = responseTo(trace, sent, nowUs);
-  const request = stepOf(scrape, 'scrape', 'GET /metrics', { params });
+  const at = (stage: string) => ({ params, form: [`alert:${target}`, `reached:${stage}`] });
+  const request = stepOf(scrape, 'scrape', 'GET /metrics', at('request'));
   if (response === undefined && nowUs < sent.atUs + SCRAPE_TIMEOUT_IN_US) return request;
   const isUp = response?.verb === '200';
   const last = response ?? scrape;
   return [
     ...request,
-    ...(isUp ? stepOf(response, 'expose', '200', { params, stops: [target, prometheus] }) : []),
+    ...(isUp ? stepOf(response, 'expose', '200', { ...at('response'), stops: [target, prometheus] }) : []),
     ...stepOf(last, isUp ? 'up' : 'down', `up = ${Number(isUp)}`, {
       ...after(last, prometheus),
-      params,
+      ...at('sample'),
       isFailure: !isUp,
     }),
-    ...alertStepOf(trace, last, sent.from, nowUs),
-  ];
-};
-
-export const usageStoryline: StorylineReader = (trace, beginUs, nowUs) => {
-  const poll = lastHop(
-    trace,
-    beginUs,
-    SCRAPE_WINDOW_IN_SECONDS,
-    ({ label }) => label === '/metrics/resource',
-  );
-  const params = { node: lastSegmentOf(poll?.to ?? '') };
-  return [
-    ...stepOf(poll, 'poll', 'GET /metrics/resource', { params }),
-    ...stepOf(poll && responseTo(trace, poll, nowUs), 'usage', '200', { params }),
+    ...alertStepOf(trace, last, sent.from, nowUs).map((step) => ({ ...step, form: at('rule').form })),
   ];
 };
 
@@ -120,23 +90,19 @@ export const logStoryline: StorylineReader = (trace, beginUs, nowUs) => {
   const pod = `pods/${namespace}/${name}`;
   const line = read && trace.logsOf(`${pod}/${container}`, read.atUs).at(-1);
   if (read === undefined || line === undefined) return [];
-  const shipped = nextHop(trace, read, nowUs, ({ from, verb }) => from === read.from && verb === 'events');
-  const received = deliveryTo(trace, shipped, nowUs);
-  const bulk = nextHop(trace, received, nowUs, ({ from, verb }) => from === received?.to && verb === 'POST');
-  const indexed = deliveryTo(trace, bulk, nowUs);
-  const done = bulk && responseTo(trace, bulk, nowUs);
-  const label = shortened(line.text);
-  const params = { app: appNameOf(trace, pod, read.atUs) };
-  const searchableUs = (done?.atUs ?? 0) + REFRESH_IN_US;
+  const { read: first, received, indexed, searchableUs } = logJourneyOf(trace, line, nowUs);
+  const [label, params] = [shortened(line.text), { app: appNameOf(trace, pod, read.atUs) }];
+  const at = (stage: string) => ({ params, form: [`log:${pod}`, `line:${line.id}`, `reached:${stage}`] });
+  const instant = (us = 0) => ({ atUs: us, dueAtUs: us });
   return [
-    ...stepOf(read, 'print', label, { params, stops: [pod, read.to], atUs: line.atUs, dueAtUs: line.atUs }),
-    ...stepOf(read, 'read', label, { stops: [read.to, cardOfPart(read.from)] }),
-    ...stepOf(received, 'ship', label),
-    ...stepOf(indexed, 'index', label),
-    ...stepOf(done?.verb === '200' && searchableUs <= nowUs ? done : undefined, 'search', label, {
+    ...stepOf(first, 'print', label, { ...at('file'), ...instant(line.atUs), stops: [pod, read.to] }),
+    ...stepOf(first, 'read', label, { ...at('filebeat'), stops: [read.to, cardOfPart(read.from)] }),
+    ...stepOf(received, 'ship', label, at('logstash')),
+    ...stepOf(indexed, 'index', label, at('shard')),
+    ...stepOf(searchableUs === undefined ? undefined : indexed, 'search', label, {
+      ...at('search'),
+      ...instant(searchableUs),
       stops: [cardOfPart(indexed?.to ?? ''), 'kibana'],
-      atUs: searchableUs,
-      dueAtUs: searchableUs,
     }),
   ];
 };

@@ -4,6 +4,9 @@ import { appOf } from '../../../kube/relations/app.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { isAnswer, isStream } from '../../narration/hop-labels.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
+import { viewStateDetailOf } from '../../scene/cluster/model/view-state-detail.ts';
+import { clientsAt } from '../../trace/traffic/responses.ts';
+import { hostAndPort, serviceForAddress, servicesAt } from '../../trace/traffic/services.ts';
 import { CLIENTS, isHandshake } from '../../trace/traffic/traffic-log.ts';
 import {
   cardOfPart,
@@ -12,10 +15,8 @@ import {
   lastHop,
   lastSegmentOf,
   SECOND_IN_US,
-  type Step,
-  type StorylineReader,
-  stepOf,
-} from './step.ts';
+} from '../../trace/hop-search.ts';
+import { type Step, type StorylineReader, stepOf } from './step.ts';
 
 const CALLS_MAX = 5;
 const PATIENCE_IN_US = 2 * SECOND_IN_US;
@@ -26,6 +27,27 @@ export function appNameOf(trace: TraceWindow, key: string, us: number): string {
 }
 
 const requestLineOf = ({ verb, label }: HopEvent): string => `${verb} ${label.split(/[ ?]/)[0]}`;
+
+/** The Service whose address the sender has called, before its kernel chose the receiver. */
+function serviceOf(
+  trace: TraceWindow,
+  { from, dueAtUs }: HopEvent,
+): { readonly service: string } | undefined {
+  const kernel = viewStateDetailOf(trace.viewStateAt(`kernel/${from.split('/')[1]}`, dueAtUs), 'node-kernel');
+  const address =
+    from === CLIENTS
+      ? clientsAt(trace, dueAtUs)?.url
+      : kernel?.requests
+          .filter(({ pod, protocol }) => pod === cardOfPart(from) && protocol === 'TCP')
+          .toSorted((a, b) => b.atUs - a.atUs)
+          .map((request) => `http://${request.address}:${request.port}/`)[0];
+  const services = servicesAt(trace, dueAtUs);
+  const found =
+    address &&
+    (services.find(({ clusterIP }) => clusterIP === hostAndPort(address).host) ??
+      (from === CLIENTS && serviceForAddress(services, address)));
+  return found ? { service: found.name } : undefined;
+}
 
 function callStepOf(trace: TraceWindow, hop: HopEvent, kernel: string): readonly Step[] {
   const to = cardOfPart(hop.to);
@@ -39,9 +61,17 @@ function callStepOf(trace: TraceWindow, hop: HopEvent, kernel: string): readonly
   }
   if (hop.from === CLIENTS) {
     const id = isProgram(hop.to, 'controller') ? 'ingress' : 'forward';
-    return stepOf(hop, id, requestLineOf(hop), { params, stops: [kernel, to] });
+    return stepOf(hop, id, requestLineOf(hop), { params, stops: [kernel, to], ...serviceOf(trace, hop) });
   }
-  return stepOf(hop, isProgram(hop.from, 'controller') ? 'route' : 'call', requestLineOf(hop), { params });
+  // The Ingress controller connects to a Pod's own address.
+  if (isProgram(hop.from, 'controller')) return stepOf(hop, 'route', requestLineOf(hop), { params });
+  const via = serviceOf(trace, hop);
+  const stops = [cardOfPart(hop.from), ...(via ? [`kernel/${hop.from.split('/')[1]}`] : []), to];
+  return stepOf(hop, via ? 'callService' : 'call', requestLineOf(hop), {
+    params: { ...params, ...via },
+    stops,
+    ...via,
+  });
 }
 
 /** The response, or the place where the request got stuck. */

@@ -1,11 +1,8 @@
-/** The steps of a storyline, and the searches with which they are read from the trace. */
+/** The steps of a storyline. */
 import type { Text } from '../../../protocol/text.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
-import { countUpTo } from '../../trace/sorted-index.ts';
+import { cardOfPart } from '../../trace/hop-search.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import { isHandshake, isTraffic } from '../../trace/traffic/traffic-log.ts';
-
-export const SECOND_IN_US = 1_000_000;
 
 export interface Step {
   /** Its texts are `architecture.step.<id>`. */
@@ -17,6 +14,14 @@ export interface Step {
   readonly about?: readonly string[];
   /** The name on the moving message. */
   readonly label: string;
+  /** The key of the API object that it carries. */
+  readonly record?: string;
+  /** A Service whose rule it passes, in the kernel among its stops. */
+  readonly service?: string;
+  /** The subjects of a form that plays the step, with the form's own first. */
+  readonly form?: readonly string[];
+  /** The instant that shows its result, if that is not the present. */
+  readonly heldUs?: number | undefined;
   readonly atUs: number;
   readonly dueAtUs: number;
   readonly isWatch?: boolean;
@@ -25,18 +30,6 @@ export interface Step {
 
 /** Reads the latest storyline that began by `beginUs`. It has only the steps that began by `nowUs`. */
 export type StorylineReader = (trace: TraceWindow, beginUs: number, nowUs: number) => readonly Step[];
-
-/** `process/node-1/default/web/nginx` is drawn as `pods/default/web`. */
-export function cardOfPart(part: string): string {
-  const [kind, , namespace, pod] = part.split('/');
-  return kind === 'process' ? `pods/${namespace}/${pod}` : part;
-}
-
-export const lastSegmentOf = (id: string): string => id.slice(id.lastIndexOf('/') + 1);
-
-/** Whether a part is the program in a container of this name. */
-export const isProgram = (part: string, name: string): boolean =>
-  part.startsWith('process/') && part.endsWith(`/${name}`);
 
 /** A list with the hop's step, or an empty one if there is no such hop yet. */
 export function stepOf(
@@ -51,62 +44,13 @@ export function stepOf(
   return [{ id, label, params: {}, stops: [from, to].map(cardOfPart), atUs, dueAtUs, isWatch, ...more }];
 }
 
-type HopTest = (hop: HopEvent) => boolean;
+const LAYER_COLOURS = {
+  control: 'var(--now)',
+  traffic: 'var(--w-packet)',
+  metrics: 'var(--w-cri)',
+  logs: 'var(--w-etcd)',
+  federation: 'var(--w-raft)',
+} as const;
 
-/** Bounds a search in a busy cluster. */
-const HOPS_MAX = 30_000;
-const timeOf = ({ atUs }: HopEvent): number => atUs;
-
-/** The latest match in the `seconds` up to `us`. */
-export function lastHop(
-  { hops }: Pick<TraceWindow, 'hops'>,
-  us: number,
-  seconds: number,
-  test: HopTest,
-): HopEvent | undefined {
-  const end = countUpTo(hops, us, timeOf);
-  const start = countUpTo(hops, us - seconds * SECOND_IN_US, timeOf);
-  return hops.slice(Math.max(start, end - HOPS_MAX), end).findLast(test);
-}
-
-/** The first match from `after` on, up to `nowUs`. */
-export function nextHop(
-  { hops }: TraceWindow,
-  after: { readonly atUs: number } | undefined,
-  nowUs: number,
-  test: HopTest,
-): HopEvent | undefined {
-  if (after === undefined) return undefined;
-  const start = countUpTo(hops, after.atUs - 1, timeOf);
-  return hops.slice(start, Math.min(start + HOPS_MAX, countUpTo(hops, nowUs, timeOf))).find(test);
-}
-
-const isKernel = (part: string): boolean => part.startsWith('kernel/');
-
-/** A hop that hands a packet to a program or a client, as one hop from its sender. Undefined for all others. */
-export function deliveryOf(trace: TraceWindow, arrival: HopEvent): HopEvent | undefined {
-  if (!isTraffic(arrival.wire)) return arrival;
-  if (isKernel(arrival.to) || isHandshake(arrival)) return undefined;
-  let hop = arrival;
-  while (isKernel(hop.from)) {
-    const cause = trace.hopById(hop.cause);
-    if (cause === undefined || !isTraffic(cause.wire) || !isKernel(cause.to)) break;
-    hop = cause;
-  }
-  return { ...arrival, from: hop.from, atUs: hop.atUs };
-}
-
-const EFFECTS_MAX = 300;
-
-/** Every delivery that a hop led to by `nowUs`, in the order of arrival. */
-export function deliveriesAfter(trace: TraceWindow, first: HopEvent, nowUs: number): readonly HopEvent[] {
-  const events = [trace.eventById(first.id) ?? first];
-  for (const { id } of events)
-    if (events.length < EFFECTS_MAX) events.push(...trace.effectsOf(id).filter(({ atUs }) => atUs <= nowUs));
-  return events
-    .flatMap((event) => (event.kind === 'hop' ? (deliveryOf(trace, event) ?? []) : []))
-    .toSorted((a, b) => a.dueAtUs - b.dueAtUs);
-}
-
-export const isWrite = ({ verb, role }: HopEvent): boolean =>
-  role === 'request' && ['POST', 'PUT', 'PATCH'].includes(verb);
+export const trailColourOf = (layer: keyof typeof LAYER_COLOURS, isFailure = false): string =>
+  isFailure ? 'var(--st-failed)' : LAYER_COLOURS[layer];

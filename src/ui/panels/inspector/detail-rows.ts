@@ -88,6 +88,8 @@ export function detailRows(detail: ViewStateDetail, t: Translate): readonly Prop
     case 'ingress':
     case 'js-controller':
     case 'metrics-server':
+    case 'prometheus':
+    case 'alertmanager':
     case 'none':
       return [];
   }

@@ -3,6 +3,7 @@ import { ReactFlowProvider, type ReactFlowState, useStore } from '@xyflow/react'
 import { type RefObject, useCallback, useEffect, useMemo, useState } from 'react';
 import { shallow } from 'zustand/shallow';
 import { viewportFor, visibleRectOf } from '../../diagram/camera.ts';
+import type { Frame } from '../../diagram/frame.ts';
 import { inflate, type Point, point, type Rect, rect, scaled, type Size } from '../../diagram/geometry.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useSize } from '../../kit/resize.ts';
@@ -16,10 +17,10 @@ import { useStory } from '../cluster/input/use-story.ts';
 import { useTopology } from '../cluster/input/use-topology.ts';
 import { ZoomControls } from '../cluster/input/zoom-controls.tsx';
 import { TOPICS } from '../cluster/topics.ts';
-import { usePreviousCamera } from '../handover.ts';
 import { HandsOnLayer, useControlsPlacement } from '../hands-on/layer.tsx';
 import { useOutcome } from '../hands-on/preview/use-outcome.ts';
 import { SlotControls } from '../hands-on/submit/scene-controls.tsx';
+import { ClipFlow, type PlayedClip } from './canvas/clip-flow.tsx';
 import { FlowCanvas, NO_SIZE, sizeOfRect } from './canvas/flow-canvas.tsx';
 import type { FrameActions } from './canvas/interactive-frame.tsx';
 import { Picture } from './canvas/picture.tsx';
@@ -28,6 +29,7 @@ import { useRoom } from './canvas/use-room.ts';
 import { type Shown, useScene } from './canvas/use-scene.ts';
 import { useStable } from './canvas/use-stable.ts';
 import { detailZoomOf, useViewing, zoomStepOf } from './canvas/use-viewing.ts';
+import { useReplacedFrame } from './canvas/use-wall-glide.ts';
 import { arrangementOf } from './layout/cluster-places.ts';
 import { MessageLegend } from './overlays/message-legend.tsx';
 import { isStageStep } from './story/stage-step.ts';
@@ -44,6 +46,8 @@ interface StageProps {
   readonly isFixed: boolean;
   /** One half of a comparison: no controls, and highlights mark the differences. */
   readonly isCompared?: boolean;
+  /** In place of the cluster, with its name for screen readers and its `data-form`. */
+  readonly clip?: PlayedClip & { readonly label: string; readonly help?: string; readonly form: string };
 }
 
 /** A zoomed-in large cluster draws only the cards near the screen. */
@@ -97,14 +101,14 @@ function Controls({
 function Flow({
   root,
   screen,
-  previous,
+  replaced,
   isStill,
   isFixed,
   isCompared,
 }: StageProps & {
   readonly root: RefObject<HTMLElement | null>;
   readonly screen: Size;
-  readonly previous: Rect | undefined;
+  readonly replaced: Frame | undefined;
 }) {
   const session = useSession();
   const topology = useTopology();
@@ -135,7 +139,7 @@ function Flow({
     canvas: { width, height, zoom = 1 },
   } = shown;
   const fitted = useStable(viewportFor(extent, { width: width * room.zoom, height: height * room.zoom }));
-  const camera = useCamera(fitted, screen, extent, previous);
+  const camera = useCamera(fitted, screen);
   if (isMoved !== camera.isMoved) setIsMoved(camera.isMoved);
   const { zoomTo, follow } = camera;
   const actions = useMemo(
@@ -163,7 +167,7 @@ function Flow({
           controls === 'slots' && shown.scene && <SlotControls frame={shown.scene.frame} zoom={zoom} />
         }
       >
-        <Picture {...{ shown, story, isNarrow, actions, visible, onSelectedAt }} />
+        <Picture {...{ shown, story, isNarrow, actions, visible, replaced, onSelectedAt }} />
       </FlowCanvas>
       {canAct && <HandsOnLayer {...{ viewing, outcome, screen }} />}
       {camera.isMoved && shown.cards.cards.size > 0 && <Minimap layout={shown.cards} extent={extent} />}
@@ -176,7 +180,8 @@ export function Stage(props: StageProps) {
   const t = useText();
   const { ref, size } = useSize<HTMLDivElement, Size>(NO_SIZE, sizeOfRect, true);
   // By the time this canvas has been measured, the previous one is gone.
-  const previous = usePreviousCamera();
+  const replaced = useReplacedFrame();
+  const { clip } = props;
   const hasCluster = useSessionState(({ roster }) => roster.length > 0);
   const depth = useSessionState((state) => state.depth);
   const isLesson = useSessionState(({ lesson }) => lesson !== null);
@@ -188,21 +193,25 @@ export function Stage(props: StageProps) {
       ref={ref}
       className={css.root}
       role="application"
-      aria-label={t('canvas.label')}
+      aria-label={clip?.label ?? t('canvas.label')}
       aria-describedby="canvas-help"
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- one tab stop, with arrow keys inside
       tabIndex={0}
       data-depth={DEPTH_NAMES[depth]}
-      data-form={isReplayed ? 'stage' : `scene-${arrangementOf(size)}`}
-      data-lesson={isLesson}
+      data-form={clip?.form ?? (isReplayed ? 'stage' : `scene-${arrangementOf(size)}`)}
+      data-lesson={isLesson || clip !== undefined}
       data-compared={props.isCompared}
     >
       <p id="canvas-help" className="unseen">
-        {t('canvas.help')}
+        {clip?.help ?? t('canvas.help')}
       </p>
       {hasCluster && size.width > 0 && size.height > 0 && (
         <ReactFlowProvider>
-          <Flow {...props} root={ref} screen={size} previous={previous} />
+          {clip ? (
+            <ClipFlow {...{ clip, replaced }} root={ref} screen={size} />
+          ) : (
+            <Flow {...props} root={ref} screen={size} replaced={replaced} />
+          )}
         </ReactFlowProvider>
       )}
     </div>

@@ -3,11 +3,12 @@ import { readClick } from '../../../../protocol/addons/dashboard.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { StatusGlyph } from '../../../kit/status-glyph.tsx';
 import { useRoster, useThrottledAtPlayhead } from '../../../session/hooks.ts';
+import type { Check } from '../../../trace/api-requests/dashboard-click.ts';
 import { podOfProcess } from '../../../trace/dynamic-components.ts';
 import { FlowArrow, FlowTitle } from '../../../widgets/flow/flow.tsx';
 import { shortUser } from '../panel/resources.ts';
 import css from './dashboard-xray.module.css';
-import { type Check, type ClickRequest, clickRequestAt } from './request-model.ts';
+import { type ClickRequest, clickRequestAt } from './request-model.ts';
 
 const STATUS = { passed: 'ready', failed: 'failed' } as const;
 

@@ -1,14 +1,15 @@
 import { expect, test } from 'vitest';
-import { centreOf } from '../../../diagram/geometry.ts';
-import { clusterView, outageFaultsFor, clusterFaultIds } from './cluster-view.ts';
-import { layoutOf } from './layout.ts';
+import {
+  clusterView,
+  outageFaultsFor,
+  clusterFaultIds,
+} from '../../../scene/stage/federation/cluster-view.ts';
 import { messagesInFlight } from './messages.ts';
-import { motionOf } from './motion.ts';
-import { type Overview, overviewAt } from './overview.ts';
-import { replicasIn } from './pieces.ts';
-import { memberClusterStatus, placementsOf } from './placement.ts';
+import { type Overview, overviewAt } from '../../../scene/stage/federation/overview.ts';
+import { changesOf, replicasIn } from '../../../scene/stage/federation/changes.ts';
+import { memberClusterStatus, placementsOf } from '../../../scene/stage/federation/placement.ts';
 import { tracedFederation } from './testing/traced-federation.ts';
-import { karmadaInputsOf, subjectObjectsOf } from './object-summaries.ts';
+import { karmadaInputsOf, subjectObjectsOf } from '../../../scene/stage/federation/object-summaries.ts';
 
 const MEMBERS = ['east', 'north', 'west'];
 const SHOP = `apiVersion: apps/v1
@@ -92,21 +93,15 @@ test('cells leave the template, become Pods, and move to another member after a 
   const look = (...subjects: readonly string[]) =>
     overviewAt(trace, trace.frontierUs, { world, names: ['karmada', ...MEMBERS] }, subjects);
   const motionSince = (before: Overview) => {
-    const layout = layoutOf({ width: 1280, height: 532 }, look());
-    const motion = motionOf(before, look(), layout);
-    const sourceOf = (y: number, x: number) =>
-      y < layout.binding.y ? 'template' : MEMBERS[layout.columns.findLastIndex(({ box }) => box.x < x)];
-    const trips = motion.cells.flatMap(({ piece, from, route }) =>
-      from && route ? [`${sourceOf(from.y, centreOf(from).x)} to ${piece.member}`] : [],
-    );
-    return { phases: motion.phases, trips, sent: [...motion.sent.keys()] };
+    const { phases, assigned, source = 'template', sent } = changesOf(before, look());
+    return { phases, trips: assigned.map((member) => `${source} to ${member}`), sent: [...sent.keys()] };
   };
   const empty = look();
   const files = { 'shop.yaml': SHOP.replace('replicas: 5', 'replicas: 2') + FAILOVER };
   act({ kind: 'kubectl', session: 't1', line: 'kubectl apply -f shop.yaml', files });
   pass(20);
   expect(motionSince(empty)).toEqual({
-    phases: ['store', 'divide', 'send', 'run'],
+    phases: ['divide', 'send', 'run'],
     trips: ['template to east', 'template to north'],
     sent: ['east', 'north'],
   });

@@ -73,6 +73,7 @@ function handleKey(
   current: Element | null,
   event: KeyboardEvent,
 ): 'kept' | 'done' | 'ignored' {
+  if ((event.target as Element | null)?.closest('[data-own-keys]')) return 'ignored';
   const way = ARROW_KEY_DIRECTIONS[event.key];
   if (way) {
     if (!isPlain(event) || !isKeyboardFocus(current ?? root)) return 'ignored';

@@ -26,7 +26,7 @@ export function openPlacing(session: Session, pod: string): void {
 export function selectOnScene(session: Session, selection: Selection): void {
   const { state, trace, playhead } = session;
   const object =
-    isHandsOn(state) && !state.pinned && hasActions(selection.id)
+    isHandsOn(state) && state.view !== 'architecture' && !state.pinned && hasActions(selection.id)
       ? trace.objectAt(selection.id, playhead.us)?.object
       : undefined;
   if (object && selection.kind === 'pod' && isWaiting(object as Pod))

@@ -70,6 +70,7 @@ function Button({ target, actions, ...shape }: ButtonProps) {
         <Target
           {...own}
           selection={{ kind, id }}
+          menu={target.isBreakable ? { kind, id } : null}
           onClick={() => selectOnScene(session, { kind, id: nextPod(target, session.state.selection?.id) })}
         />
       );

@@ -20,7 +20,9 @@ import type { Pose } from '../step-pose.ts';
 import { type FrameActions, InteractiveFrame } from './interactive-frame.tsx';
 import { useProgress } from './use-progress.ts';
 import type { Scene, Shown } from './use-scene.ts';
+import { useOfferedFrame, useWallGlide } from './use-wall-glide.ts';
 
+export const HANDOVER_IN_MS = 600;
 /** In Live, shapes glide to their new places in this time. */
 const GLIDE_IN_US = 320_000;
 /** In a larger frame, they jump. */
@@ -77,6 +79,8 @@ interface PictureProps {
   readonly isNarrow: boolean;
   readonly actions: FrameActions;
   readonly visible: Rect | undefined;
+  /** The frame of the view before, from which this one glides. */
+  readonly replaced: Frame | undefined;
   /** Called with the selected message's position, for the camera to follow. */
   readonly onSelectedAt: (at: Point) => void;
 }
@@ -128,10 +132,11 @@ function Replayed({
   );
 }
 
-export function Picture({ shown, story, isNarrow, actions, visible, onSelectedAt }: PictureProps) {
+export function Picture({ shown, story, isNarrow, actions, visible, replaced, onSelectedAt }: PictureProps) {
   const { step, scene, flights } = shown;
   const progress = useProgress(step ?? scene?.focus?.step);
-  const frame = useFrame(shown, progress);
+  const frame = useWallGlide(replaced, useFrame(shown, progress), HANDOVER_IN_MS);
+  useOfferedFrame(frame);
   return (
     <g
       data-card="stage"

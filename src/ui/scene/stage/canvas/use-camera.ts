@@ -2,23 +2,10 @@
 
 import { useReactFlow, useStore } from '@xyflow/react';
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
-import { type Viewport, viewportFor, visibleRectOf } from '../../../diagram/camera.ts';
-import { offsetBy } from '../../../diagram/card-offsets.ts';
-import {
-  centreOf,
-  clamp,
-  inflate,
-  type Point,
-  point,
-  type Rect,
-  scaled,
-  type Size,
-} from '../../../diagram/geometry.ts';
+import { type Viewport, viewportFor } from '../../../diagram/camera.ts';
+import { centreOf, clamp, inflate, type Point, type Rect, type Size } from '../../../diagram/geometry.ts';
 import { isPodMotion } from '../../../narration/story-step.ts';
 import { useSession, useSessionState, useStoryStep } from '../../../session/hooks.ts';
-import { HANDOVER_IN_MS, useOfferedCamera } from '../../handover.ts';
-import { OVERVIEW } from '../../layout.ts';
-import { arrangementOf } from '../layout/cluster-places.ts';
 
 export const ZOOM = { min: 0.1, max: 8, step: 1.25 } as const;
 const MOVE_IN_MS = 300;
@@ -32,13 +19,7 @@ export interface Camera {
   readonly follow: (at: Point) => void;
 }
 
-/** The other canvases have the same order of places, so a camera carries over as a share of the whole picture. */
-function sameShare(part: Rect, from: Rect, to: Rect): Rect {
-  const [factor, a, b] = [to.width / from.width, centreOf(from), centreOf(to)];
-  return offsetBy(scaled(part, factor), point(b.x - a.x * factor, b.y - a.y * factor));
-}
-
-export function useCamera(fitted: Viewport, screen: Size, extent: Rect, previous: Rect | undefined): Camera {
+export function useCamera(fitted: Viewport, screen: Size): Camera {
   const session = useSession();
   const flow = useReactFlow();
   const isReady = useStore((state) => state.panZoom !== null);
@@ -65,21 +46,10 @@ export function useCamera(fitted: Viewport, screen: Size, extent: Rect, previous
     [show, screen],
   );
 
-  const arriving = useRef(previous);
-  useOfferedCamera(() =>
-    arrangementOf(screen) === 'stacked'
-      ? undefined
-      : sameShare(visibleRectOf(flow.getViewport(), screen), extent, OVERVIEW),
-  );
   useLayoutEffect(() => {
-    if (isReady && !isMoved) {
-      const from = arrangementOf(screen) === 'stacked' ? undefined : arriving.current;
-      if (from) show(viewportFor(sameShare(from, OVERVIEW, extent), screen), 0);
-      show(fitted, from ? HANDOVER_IN_MS : wasMoved.current ? MOVE_IN_MS : 0);
-      arriving.current = undefined;
-    }
+    if (isReady && !isMoved) show(fitted, wasMoved.current ? MOVE_IN_MS : 0);
     wasMoved.current = isMoved;
-  }, [isReady, isMoved, fitted, extent, screen, show]);
+  }, [isReady, isMoved, fitted, show]);
 
   // The picture fits again with the next step of a lesson or a Pod, and when a replay or an inside view opens or closes.
   const view = useSessionState(({ xray, replay }) => `${xray === null} ${replay === null}`);

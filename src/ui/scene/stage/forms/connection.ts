@@ -49,7 +49,11 @@ const MARKS_MAX = 8;
 /** Without a fault, the two ends are compared over this long. */
 const TRAFFIC_SPAN_IN_US = 4 * SECOND_IN_US;
 
-function lanesOf(request: HopEvent | undefined, response: HopEvent | undefined, t: Translate): Lanes {
+export function lanesOf(
+  request: Pick<HopEvent, 'verb'> | undefined,
+  response: Pick<HopEvent, 'verb'> | undefined,
+  t: Translate,
+): Lanes {
   const isRefused = response?.verb === 'RST';
   const verb = isRefused ? t('form.connection.refused') : verbWithReason(response?.verb ?? '');
   return {
@@ -64,7 +68,7 @@ function lanesOf(request: HopEvent | undefined, response: HopEvent | undefined, 
   };
 }
 
-function terminalBox({ prompt, output }: TerminalCommand, scale: Scale, width: number): Box {
+export function terminalBox({ prompt, output }: TerminalCommand, scale: Scale, width: number): Box {
   const size = Math.max(13, scale.label - 2);
   const lines = (content: string, linesMax: number, colour: string) =>
     wrapText(content, { size, isBold: true, isMono: true }, width, linesMax).map((line) =>

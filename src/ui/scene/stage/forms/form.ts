@@ -34,3 +34,8 @@ export interface FormView {
 /** A question may hide what would give its answer away. */
 export const isHidden = ({ subjects }: FormReading, detail: string): boolean =>
   subjects.includes(`hide:${detail}`);
+
+/** How many of its stages a form shows. A subject such as `reached:file` holds back the later ones. */
+export function stageCountOf({ subjects }: FormReading, stages: readonly string[]): number {
+  return stages.findIndex((stage) => subjects.includes(`reached:${stage}`)) + 1 || stages.length;
+}

@@ -5,7 +5,7 @@ import { spanOf } from '../layout/timing.ts';
 import { LINE, QUIET, surface, tint, TONES } from '../shapes/basics.ts';
 import { trailLabel } from '../shapes/trail-label.ts';
 import { envelope, outcomeMark } from './parts.ts';
-import { ANCHORS, cueOf, type Sketch } from './sketch.ts';
+import { ANCHORS, cueOf, type Sketch, type Turn } from './sketch.ts';
 
 export const REQUEST_COLOUR = 'var(--w-http)';
 
@@ -30,12 +30,13 @@ export const IDLE_LANE: Lane = { state: 'idle', verb: '', colour: QUIET };
 function drawLane(
   sketch: Sketch,
   { state, verb, colour }: Lane,
-  index: number,
+  turn: Turn,
   band: Rect,
   runsRight: boolean,
 ): void {
   const { scale } = sketch;
-  const [id, turn, { x, y }] = [`lane:${index}`, { index, count: 2 }, centreOf(band)];
+  const { index, count } = turn;
+  const [id, { x, y }] = [`lane:${index}`, centreOf(band)];
   const [from, to] = runsRight ? [band.x, rightOf(band)] : [rightOf(band), band.x];
   const ground = (own: string) =>
     surface(tint(own, 0.13), { radius: 0, stroke: state === 'idle' ? LINE : tint(own, 0.4) });
@@ -43,10 +44,10 @@ function drawLane(
   sketch.paint(id, ground(colour), rect(Math.min(from, end), band.y, Math.abs(end - from), band.height));
   if (state === 'idle') return;
   const points = [point(from, y), point(end, y)];
-  sketch.wire(`${id}:${verb}`, points, { colour, width: 4, hasArrow: true, span: spanOf(index, 2) });
-  sketch.send(envelope(`${id}:packet`, colour, scale.subject), points, spanOf(index, 2));
-  const label = { ...trailLabel(index, verb, colour, scale), cue: spanOf(index, 2)[0] };
-  if (index === 0) sketch.label(`${id}:${verb}`, label, point(x, band.y - 4), ANCHORS.bottom);
+  sketch.wire(`${id}:${verb}`, points, { colour, width: 4, hasArrow: true, span: spanOf(index, count) });
+  sketch.send(envelope(`${id}:packet`, colour, scale.subject), points, spanOf(index, count));
+  const label = { ...trailLabel(index, verb, colour, scale), cue: spanOf(index, count)[0] };
+  if (index < count / 2) sketch.label(`${id}:${verb}`, label, point(x, band.y - 4), ANCHORS.bottom);
   else sketch.label(`${id}:${verb}`, label, point(x, bottomOf(band) + 4), ANCHORS.top);
   if (state !== 'torn') return;
   const rest = 2 * x - end;
@@ -58,19 +59,20 @@ function drawLane(
   sketch.label(`${id}:tear`, { ...outcomeMark(false, scale.subject * 1.5), cue: cueOf(turn) }, point(x, y));
 }
 
-/** Between two cards that are level with each other. */
+/** Between two cards that are level with each other. The last parameter is its place in a chain of connections. */
 export function drawLanes(
   sketch: Sketch,
   { request, response, isRefused, isReversed }: Lanes,
   left: Rect,
   right: Rect,
+  { index, count }: Turn = { index: 0, count: 1 },
 ): void {
   const { subject } = sketch.scale;
   const [height, { y }] = [subject * 2.1, centreOf(left)];
   const band = (top: number) =>
     rect(rightOf(left), top, right.x - rightOf(left) - (isRefused ? subject * 0.9 : 0), height);
-  drawLane(sketch, request, 0, band(y - height - 3), !isReversed);
-  drawLane(sketch, response, 1, band(y + 3), isReversed);
+  drawLane(sketch, request, { index, count: 2 * count }, band(y - height - 3), !isReversed);
+  drawLane(sketch, response, { index: 2 * count - 1 - index, count: 2 * count }, band(y + 3), isReversed);
   if (!isRefused) return;
   sketch.label(
     'port',

@@ -7,6 +7,7 @@ import { type Box, type BoxOptions, type Child, column, row, SPACER } from '../.
 import { mix, type Target } from '../../../diagram/frame.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
+import { cardOfPart } from '../../../trace/hop-search.ts';
 import type { Field, Note, PodState } from '../pose.ts';
 import {
   bold,
@@ -236,11 +237,52 @@ export function subjectsBox(reading: FormReading, scale: Scale): Box | false {
           small,
           titleRow('node', t('form.nodes'), { ...small, subject: scale.label }),
           ...pods.map(({ object }) =>
-            podBlock({ ...formPodOf(object, reading), isSubject: false }, small, statusField(object)?.value, {
-              padding: [0, scale.gap],
-            }),
+            podBlock(
+              { ...formPodOf(object, reading), isSubject: false },
+              small,
+              [formPodOf(object, reading).app, statusField(object)?.value].filter(Boolean).join(' · '),
+              {
+                padding: [0, scale.gap],
+              },
+            ),
           ),
         ),
     )
   );
 }
+
+/** A program of an add-on, with the node that its Pod is on. */
+export function addonPanel(
+  {
+    id,
+    symbol,
+    name,
+    part,
+    ...options
+  }: BoxOptions & Readonly<{ id: string; symbol: IconName; name: string; part: string | undefined }>,
+  scale: Scale,
+  t: Translate,
+  ...content: readonly Child[]
+): Box {
+  const key = part && cardOfPart(part);
+  return panel(
+    {
+      id: key ? podId(key) : id,
+      isBroken: key === undefined,
+      target: key ? { kind: 'pod', id: key, label: name } : standsFor(id),
+      ...options,
+    },
+    scale,
+    column(
+      {},
+      scale.subject > 16 ? titleRow(symbol, name, scale) : bold(name, scale.subject),
+      part
+        ? word(t('form.podOn', { node: part.split('/')[1] ?? '' }), scale.label, 'var(--t2)')
+        : bold(t('form.noPod'), scale.label, TONES.bad),
+    ),
+    ...content,
+  );
+}
+
+export const addonsAt = ({ trace, us }: FormReading, kind: string): readonly string[] =>
+  trace.dynamicComponents.presentAt(us).flatMap((entry) => (entry.kind === kind ? [entry.id] : []));

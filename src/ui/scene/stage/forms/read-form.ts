@@ -16,6 +16,11 @@ import { probesForm } from './probes.ts';
 import { rolloutForm } from './rollout.ts';
 import { selectorForm } from './selector.ts';
 import { storageForm } from './storage.ts';
+import { alertForm } from './alert.ts';
+import { dashboardForm } from './dashboard.ts';
+import { logForm } from './log.ts';
+import { routingForm } from './routing.ts';
+import { usageForm } from './usage.ts';
 import './texts.ts';
 
 const FORMS: Readonly<Record<FormName, Form>> = {
@@ -32,6 +37,11 @@ const FORMS: Readonly<Record<FormName, Form>> = {
   memory: memoryForm,
   autoscaler: autoscalerForm,
   rollout: rolloutForm,
+  dashboard: dashboardForm,
+  routing: routingForm,
+  usage: usageForm,
+  alert: alertForm,
+  log: logForm,
 };
 
 /** Outside a step, changes stay marked for this long. */

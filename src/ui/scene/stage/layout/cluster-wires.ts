@@ -25,7 +25,7 @@ import type { Routes } from './routes.ts';
 
 const LINED_SERVICES_MAX = 4;
 
-const linkWire = (id: string, kind: string, points: Path, pairs: readonly Pair[]): Wire => ({
+export const linkWire = (id: string, kind: string, points: Path, pairs: readonly Pair[]): Wire => ({
   id: `wire:${id}`,
   points,
   colour: LINE,

@@ -1,9 +1,17 @@
 /** Gives a form the canvas. The control plane folds to icons on its left, and the nodes on its right. */
 import { arrange, type Box, column } from '../../../diagram/box.ts';
 import type { Frame, Item } from '../../../diagram/frame.ts';
-import { bottomOf, boundsOf, inflate, overlaps, rect, rightOf } from '../../../diagram/geometry.ts';
+import {
+  bottomOf,
+  boundsOf,
+  inflate,
+  overlaps,
+  type Rect,
+  rect,
+  rightOf,
+} from '../../../diagram/geometry.ts';
 import type { ClusterPose } from '../cluster-pose.ts';
-import type { FormView } from '../forms/form.ts';
+import type { Drawing, FormView } from '../forms/form.ts';
 import { FORM_ID, Sketch } from '../forms/sketch.ts';
 import { LARGE, MEDIUM, type Scale, SMALL } from '../shapes/basics.ts';
 import { foldedCard } from '../shapes/control-plane-cards.ts';
@@ -41,6 +49,31 @@ function fits(sketch: Sketch): boolean {
   );
 }
 
+function fittedSketch(draw: Drawing, area: Rect, canvasWidth: number): Sketch {
+  let sketch = new Sketch(area, SMALL, false);
+  for (const scale of SCALES) {
+    sketch = new Sketch(area, scale, canvasWidth < NARROW_BELOW);
+    draw(sketch);
+    if (fits(sketch)) break;
+  }
+  return sketch;
+}
+
+/** A drawing that has the canvas to itself. */
+export function drawingFrameOf(draw: Drawing, { width, height, corner }: Canvas): Frame {
+  const top = MARGIN + (corner?.height ?? 0);
+  const sketch = fittedSketch(draw, rect(MARGIN, top, width - 2 * MARGIN, height - top - MARGIN), width);
+  const { items, wires, labels, cargo } = sketch;
+  const reach = reachOf(sketch);
+  return {
+    size: { width: rightOf(reach) + MARGIN, height: bottomOf(reach) + MARGIN },
+    items: items.map((item) => (item.parent === FORM_ID ? { ...item, parent: '' } : item)),
+    wires,
+    labels,
+    cargo,
+  };
+}
+
 /** What the form draws itself has no icon. */
 function railsOf(pose: ClusterPose, drawn: readonly Item[]): readonly [Box[], Box[]] {
   const isFolded = (box: Box) => drawn.every(({ id }) => id !== box.id);
@@ -69,12 +102,7 @@ export function placeForm(pose: ClusterPose, { draw, subject, label }: FormView,
     : [MARGIN, MARGIN];
   const top = MARGIN + (hasRails ? 0 : corner.height);
   const area = rect(left, top, width - left - right, height - top - MARGIN);
-  let sketch = new Sketch(area, SMALL, false);
-  for (const scale of SCALES) {
-    sketch = new Sketch(area, scale, width < NARROW_BELOW);
-    draw(sketch);
-    if (fits(sketch)) break;
-  }
+  const sketch = fittedSketch(draw, area, width);
   const reach = reachOf(sketch);
   const rails = (hasRails ? railsOf(pose, sketch.items) : []).flatMap((cards, i) =>
     arrange(

@@ -15,10 +15,12 @@ export interface Run {
   readonly trace: TraceWindow;
   readonly roster: readonly RosterEntry[];
   readonly us: number;
+  /** A form marks what has changed since. */
+  readonly sinceUs?: number;
 }
 
 export function stillFrameOf(
-  { trace, roster, us }: Run,
+  { trace, roster, us, sinceUs = us }: Run,
   subjects: readonly string[],
   canvas: Canvas,
   t: Translate,
@@ -26,7 +28,7 @@ export function stillFrameOf(
   const topology = topologyOf(roster, []);
   const none = { code: '' };
   const step: StoryStep = {
-    atUs: us,
+    atUs: sinceUs,
     standUs: us,
     what: none,
     why: none,

@@ -1,5 +1,11 @@
 import {
   ArrowRight,
+  Bell,
+  ChartLine,
+  Funnel,
+  Globe,
+  Search,
+  Cpu,
   AppWindow,
   Ban,
   BookOpen,
@@ -78,6 +84,12 @@ export const ICONS = {
   packet: Mail,
   dns: BookOpen,
   standby: Pause,
+  kernel: Cpu,
+  cluster: Globe,
+  search: Search,
+  filter: Funnel,
+  metrics: ChartLine,
+  alert: Bell,
 } as const;
 
 export type IconName = keyof typeof ICONS;

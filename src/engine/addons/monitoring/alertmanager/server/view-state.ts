@@ -4,6 +4,7 @@ import { isResolved } from '../alerts/alert.ts';
 import { labelsText } from '../alerts/labels.ts';
 import { stateOfSilence } from '../alerts/muting.ts';
 import type { AlertmanagerOptions, AlertmanagerState } from './types.ts';
+import { noticesOf } from './view.ts';
 
 const ROWS_MAX = 12;
 
@@ -39,6 +40,9 @@ export function alertmanagerViewState(
     ],
     charts: [],
     timers: [],
-    detail: { kind: 'none' },
+    detail: {
+      kind: 'alertmanager',
+      notices: noticesOf(state, (nowMs - state.epochMs) * 1000).slice(0, ROWS_MAX),
+    },
   };
 }

@@ -1,7 +1,9 @@
 /** The server's view state: how many targets are up, the state of its rules, and its alerts. */
+import type { PrometheusDetail } from '../../../../../protocol/addons/metrics.ts';
 import type { ViewState, ViewStateRow } from '../../../../../protocol/view-state.ts';
-import { labelsText, valueOf } from '../labels.ts';
-import { alertsOf, rulesOf } from './queries.ts';
+import { labelsText, recordOf, valueOf } from '../labels.ts';
+import { printExpression } from '../promql/print.ts';
+import { alertsOf, rulesOf, type RuleView } from './queries.ts';
 import type { PrometheusOptions, PrometheusState } from './types.ts';
 
 const ROWS_MAX = 12;
@@ -26,6 +28,18 @@ function alertRows(state: PrometheusState): readonly ViewStateRow[] {
       value: `${alert.state} ${labelsText(alert.labels)}`,
     }));
 }
+
+const alertingRulesOf = (rules: readonly RuleView[]): PrometheusDetail['rules'] =>
+  rules.slice(0, ROWS_MAX).flatMap(({ rule, alerts }) =>
+    rule.kind === 'alerting'
+      ? {
+          name: rule.name,
+          expression: printExpression(rule.expr),
+          holdInUs: rule.holdInMs * 1000,
+          alerts: alerts.slice(0, ROWS_MAX).map(({ state, labels }) => ({ state, labels: recordOf(labels) })),
+        }
+      : [],
+  );
 
 export function prometheusViewState(
   { id, kind, place }: PrometheusOptions,
@@ -57,6 +71,6 @@ export function prometheusViewState(
     ],
     charts: [],
     timers: [],
-    detail: { kind: 'none' },
+    detail: { kind: 'prometheus', upCount: up, targetCount: targets.size, rules: alertingRulesOf(rules) },
   };
 }

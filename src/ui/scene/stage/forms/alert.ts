@@ -1,0 +1,193 @@
+/** Prometheus scrapes one target, evaluates a rule, and passes its alert to Alertmanager. */
+import type { Pod } from '../../../../kube/types/pod.ts';
+import { type Box, column, row } from '../../../diagram/box.ts';
+import { centreOf, inflate, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
+import { elide } from '../../../diagram/measure-text.ts';
+import type { Translate } from '../../../kit/i18n.ts';
+import { partFaultOn } from '../../cluster/model/part-fault.ts';
+import { viewStateDetailOf } from '../../cluster/model/view-state-detail.ts';
+import type { Note } from '../pose.ts';
+import { bold, code, panelSurface, type Scale, TONES, word } from '../shapes/basics.ts';
+import { nodeId } from '../shapes/node.ts';
+import { drawAlertChart } from './alert-chart.ts';
+import { type AlertHistory, alertHistoryOf, type Scrape, scrapesOf } from './alert-history.ts';
+import { type Form, type FormReading, isHidden, stageCountOf } from './form.ts';
+import { drawLanes, IDLE_LANE, type Lanes, REQUEST_COLOUR } from './lanes.ts';
+import {
+  addonPanel,
+  addonsAt,
+  formPodOf,
+  panel,
+  podBlock,
+  SECOND_IN_US,
+  standsFor,
+  statusBox,
+  titleRow,
+} from './parts.ts';
+import { ANCHORS, type Sketch } from './sketch.ts';
+
+const STAGES = ['request', 'response', 'sample', 'rule'];
+const MINUTE_IN_US = 60 * SECOND_IN_US;
+const SPAN_MAX_IN_US = 3 * MINUTE_IN_US;
+
+function targetBox(reading: FormReading, scale: Scale): Box {
+  const { key, cluster, trace, us, t } = reading;
+  const pod = cluster.index.get<Pod>(key);
+  const [kind = '', machine = ''] = pod ? ['', pod.spec.nodeName] : key.split('/');
+  const fault = partFaultOn(trace, us, pod ? `kubelet/${machine}` : key);
+  return panel(
+    { id: nodeId(machine), isBroken: fault !== null, justify: 'centre', target: standsFor(key) },
+    scale,
+    titleRow('node', machine, scale),
+    pod ? podBlock(formPodOf(pod, reading), scale) : bold(elide(kind, 14), scale.subject),
+    fault === null
+      ? word(t('form.alert.target'), scale.label, 'var(--t2)')
+      : statusBox({ text: t(`canvas.fault.${fault}`), tone: 'bad', icon: 'fault' }, scale),
+  );
+}
+
+function lanesOf(scrape: Scrape | undefined, stageCount: number, isNarrow: boolean, t: Translate): Lanes {
+  const isLost = scrape?.code === '';
+  const verb = isLost ? t('form.alert.timeout') : isNarrow ? 'GET' : 'GET /metrics';
+  return {
+    isRefused: false,
+    isReversed: true,
+    request: scrape ? { state: isLost ? 'torn' : 'open', colour: REQUEST_COLOUR, verb } : IDLE_LANE,
+    response:
+      scrape && stageCount > 1 && !isLost
+        ? { state: 'open', verb: scrape.code, colour: TONES[scrape.code === '200' ? 'good' : 'bad'] }
+        : IDLE_LANE,
+  };
+}
+
+function stateOf({ activeUs, firedUs, resolvedUs }: AlertHistory): Note {
+  if (activeUs === undefined || resolvedUs !== undefined) return { text: 'inactive', tone: 'good' };
+  return firedUs === undefined ? { text: 'pending', tone: 'warning' } : { text: 'firing', tone: 'bad' };
+}
+
+function noticeOf(history: AlertHistory | undefined, us: number, t: Translate): Note {
+  if (history?.firedUs === undefined) return { text: t('form.alert.none'), tone: 'plain', icon: 'standby' };
+  if (history.resolvedUs !== undefined) return { text: t('form.alert.resolved'), tone: 'good' };
+  return (history.notice?.toldAtUs ?? Number.POSITIVE_INFINITY) <= us
+    ? { text: t('form.alert.notified'), tone: 'bad', icon: 'alert' }
+    : { text: t('form.alert.grouping'), tone: 'warning' };
+}
+
+function drawAlert(sketch: Sketch, history: AlertHistory | undefined, from: Rect, to: Rect): void {
+  const { scale } = sketch;
+  const { y } = centreOf(from);
+  const points = [point(rightOf(from), y), point(to.x, y)];
+  const sent =
+    history?.firedUs === undefined
+      ? undefined
+      : history.resolvedUs === undefined
+        ? (['firing', TONES.bad] as const)
+        : (['resolved', TONES.good] as const);
+  if (sent === undefined) return sketch.wire('to alertmanager', points);
+  sketch.wire(`alert:${sent[0]}`, points, { colour: sent[1], width: 4, hasArrow: true, span: [0.75, 0.9] });
+  sketch.label(
+    `alert:${sent[0]}`,
+    { ...code(sent[0], scale.subject, sent[1]), cue: 0.8 },
+    point((rightOf(from) + to.x) / 2, y - 8),
+    ANCHORS.bottom,
+  );
+}
+
+export const alertForm: Form = (reading) => {
+  const { trace, key, us, sinceUs, t } = reading;
+  const [[prometheus], [alertmanager]] = [addonsAt(reading, 'prometheus'), addonsAt(reading, 'alertmanager')];
+  const detail = viewStateDetailOf(trace.viewStateAt(prometheus ?? '', us), 'prometheus');
+  if (prometheus === undefined || detail === undefined) return undefined;
+  const stageCount = stageCountOf(reading, STAGES);
+  const startUs = Math.max(0, us - SPAN_MAX_IN_US + 10 * SECOND_IN_US);
+  const scrapes = scrapesOf(trace, prometheus, key, startUs, us);
+  const whole = alertHistoryOf(trace, [prometheus, alertmanager], key, startUs, us);
+  const history =
+    whole && (stageCount < STAGES.length || isHidden(reading, 'alert') ? { rule: whole.rule } : whole);
+  const fromUs = Math.max(startUs, (scrapes[0]?.atUs ?? us) - 5 * SECOND_IN_US);
+  const faultUs = trace.faultHistory.findLast(
+    ({ atUs }) =>
+      atUs > fromUs &&
+      atUs <= us &&
+      partFaultOn(trace, atUs, key) !== null &&
+      partFaultOn(trace, atUs - 1, key) === null,
+  )?.atUs;
+  const chart = {
+    fromUs,
+    sinceUs,
+    us,
+    history,
+    faultUs,
+    fault: faultUs === undefined ? '' : t(`canvas.fault.${partFaultOn(trace, faultUs, key) ?? 'stop'}`),
+    toUs: fromUs + (us - fromUs < MINUTE_IN_US && faultUs === undefined ? MINUTE_IN_US : SPAN_MAX_IN_US),
+    scrapes: stageCount > 2 ? scrapes : scrapes.slice(0, -1),
+    isLastCued: stageCount === STAGES.length,
+  };
+
+  return (sketch) => {
+    const { scale, isNarrow } = sketch;
+    const target = targetBox(reading, scale);
+    const server = addonPanel(
+      {
+        id: 'prometheus',
+        symbol: 'metrics',
+        name: 'Prometheus',
+        part: prometheus,
+        justify: 'centre',
+        width: isNarrow ? 0 : scale.subject * 11,
+      },
+      scale,
+      t,
+      word(t('form.alert.targets', { up: detail.upCount, n: detail.targetCount }), scale.label, 'var(--t2)'),
+      row(
+        { height: scale.label * 1.6 },
+        history &&
+          stageCount === STAGES.length &&
+          !isHidden(reading, 'alert') &&
+          row(
+            { gap: scale.gap, cue: 0.8 },
+            !isNarrow && code(elide(history.rule.name, 12), scale.label),
+            statusBox(stateOf(history), scale),
+          ),
+      ),
+    );
+    const manager = addonPanel(
+      {
+        id: 'alertmanager',
+        symbol: 'alert',
+        name: 'Alertmanager',
+        part: alertmanager,
+        justify: 'centre',
+        width: scale.subject * 9.5,
+      },
+      scale,
+      t,
+      { ...statusBox(noticeOf(history, us, t), scale), cue: 0.85 },
+    );
+    const lane = (width: number) => row({ grow: 1, width: scale.subject * width });
+    sketch.fill(
+      column(
+        { gap: scale.padding },
+        row(
+          { align: 'stretch', height: scale.subject * (isNarrow ? 10 : 7.8) },
+          target,
+          lane(isNarrow ? 7 : 9),
+          server,
+          !isNarrow && lane(6),
+          !isNarrow && manager,
+        ),
+        isNarrow && manager,
+        row({ id: 'chart', grow: 1, height: scale.label * 13, paint: panelSurface(true) }),
+      ),
+    );
+    const [from, to] = [sketch.rectOf(server.id ?? ''), sketch.rectOf(manager.id ?? '')];
+    drawLanes(
+      sketch,
+      lanesOf(isHidden(reading, 'scrape') ? undefined : scrapes.at(-1), stageCount, isNarrow, t),
+      sketch.rectOf(target.id ?? ''),
+      from,
+    );
+    drawAlertChart(sketch, chart, inflate(sketch.rectOf('chart'), -scale.padding * 0.7), t);
+    if (!isNarrow) drawAlert(sketch, history, from, to);
+  };
+};

@@ -1,0 +1,387 @@
+/** The log pipeline from left to right, with one line that travels through it and gains fields. */
+import type { Pod } from '../../../../kube/types/pod.ts';
+import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.ts';
+import { elbowBetween } from '../../../diagram/elbow.ts';
+import { bottomOf, centreOf, clamp, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
+import { elide } from '../../../diagram/measure-text.ts';
+import { cardOfPart } from '../../../trace/hop-search.ts';
+import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
+import { lastVersionOf } from '../../cluster/model/subjects.ts';
+import { KUBECTL } from '../../cluster/model/topology.ts';
+import { viewStateDetailOf } from '../../cluster/model/view-state-detail.ts';
+import {
+  bold,
+  centred,
+  code,
+  icon,
+  INK,
+  inkOf,
+  LINE,
+  QUIET,
+  type Scale,
+  surface,
+  tint,
+  TONES,
+  word,
+} from '../shapes/basics.ts';
+import { nodeId } from '../shapes/node.ts';
+import { sheetSurface } from '../shapes/record.ts';
+import { trailLabel } from '../shapes/trail-label.ts';
+import { type Form, type FormReading, stageCountOf } from './form.ts';
+import { linesOfPod, LOG_STAGES, type LogJourney, logJourneyOf } from './log-journey.ts';
+import {
+  addonPanel,
+  addonsAt,
+  formPodOf,
+  panel,
+  podBlock,
+  podId,
+  standsFor,
+  statusBox,
+  titleRow,
+} from './parts.ts';
+import { ANCHORS, type Sketch } from './sketch.ts';
+
+const COLOUR = 'var(--w-etcd)';
+const PEERS_MAX = 2;
+const FILE_LINES = 3;
+const HEALTH_TONES = { green: 'good', yellow: 'warning', red: 'bad' } as const;
+
+function fileBox(lines: readonly string[], isGone: boolean, { t }: FormReading, scale: Scale): Box {
+  const size = Math.max(13, scale.label - 2);
+  return column(
+    {
+      id: 'log-file',
+      gap: 2,
+      padding: scale.gap,
+      paint: { ...sheetSurface(isGone ? QUIET : 'var(--t2)', 0.04), isDashed: isGone },
+    },
+    bold(t('form.log.file'), scale.label, isGone ? QUIET : INK),
+    column(
+      { height: size * 1.25 * FILE_LINES, width: size * 7.8, justify: 'centre' },
+      ...(isGone
+        ? [bold(t('form.log.deleted'), size, TONES.bad)]
+        : lines.map((line) => code(line.length > 13 ? `${line.slice(0, 12)}…` : line, size, 'var(--t2)'))),
+    ),
+  );
+}
+
+/** The members, each with the copy of the newest index that it has. */
+function storeBox(reading: FormReading, scale: Scale): Box {
+  const { trace, us, t } = reading;
+  const members = addonsAt(reading, 'elasticsearch').flatMap(
+    (part) => viewStateDetailOf(trace.viewStateAt(part, us), 'elasticsearch') ?? [],
+  );
+  const master = members.find(({ name, master: own }) => name === own) ?? members[0];
+  const copies = master?.indices[0]?.copies.filter(({ shard }) => shard === 0) ?? [];
+  const names = [
+    ...new Set([...members.map(({ name }) => name), ...copies.flatMap(({ member }) => member || [])]),
+  ]
+    .sort()
+    .slice(0, 3);
+  const memberBox = (name: string) => {
+    const copy = copies.find(({ member }) => member === name);
+    const isUp = master?.members.includes(name) === true;
+    const colour = isUp ? (copy?.state === 'STARTED' ? COLOUR : LINE) : TONES.bad;
+    return row(
+      {
+        id: `member:${name}`,
+        gap: scale.gap,
+        padding: [2, scale.gap],
+        paint: surface(tint(colour, 0.1), { stroke: colour, strokeWidth: 1.6, isDashed: !isUp }),
+      },
+      code(name.replace('elasticsearch', 'es'), scale.label),
+      SPACER,
+      bold(
+        isUp ? (copy ? t(copy.isPrimary ? 'form.log.primary' : 'form.log.replica') : '') : t('form.log.down'),
+        scale.label,
+        inkOf(colour),
+      ),
+    );
+  };
+  return panel(
+    {
+      id: 'elasticsearch',
+      gap: 4,
+      isBroken: master === undefined,
+      target: standsFor('elasticsearch'),
+      justify: 'centre',
+    },
+    scale,
+    bold('Elasticsearch', scale.subject),
+    ...names.map(memberBox),
+    master && statusBox({ text: master.health, tone: HEALTH_TONES[master.health] }, scale),
+  );
+}
+
+function terminalBox(
+  { trace, us, t }: FormReading,
+  scale: Scale,
+): { readonly box: Box; readonly source: string; readonly isFailure: boolean } | undefined {
+  const command = latestCommandContaining(trace, us, '');
+  if (command === undefined) return undefined;
+  const output = command.output
+    .map(({ text }) => text)
+    .join('\n')
+    .trim();
+  const [count, isFailure] = [
+    /"count":\d+/.exec(output)?.[0],
+    command.output.some(({ stream }) => stream === 'stderr'),
+  ];
+  const lines = count
+    ? [count]
+    : isFailure
+      ? [/\(\w+\)/.exec(output)?.[0] ?? output, output.split('): ').at(-1)?.split(' in ')[0] ?? '']
+      : output.split('\n').slice(-2);
+  return {
+    isFailure,
+    source: count ? 'elasticsearch' : 'log-file',
+    box: panel(
+      { gap: 2, target: standsFor(KUBECTL) },
+      scale,
+      code(
+        `$ ${count ? `curl …/${command.prompt.text.split('/').at(-1)}` : elide(command.prompt.text, 28)}`,
+        scale.label,
+      ),
+      ...lines.map((line) => ({
+        ...code(elide(line, 28), scale.subject, isFailure ? TONES.bad : inkOf(COLOUR)),
+        cue: 0.7,
+      })),
+      !count && !isFailure && word(t('form.log.viaKubelet'), scale.label, 'var(--t2)'),
+    ),
+  };
+}
+
+function drawTerminal(sketch: Sketch, reading: FormReading, top: number): void {
+  const terminal = terminalBox(reading, sketch.scale);
+  if (terminal === undefined) return;
+  const { box, source, isFailure } = terminal;
+  const { area, isNarrow } = sketch;
+  const from = sketch.rectOf(source);
+  const x = clamp(centreOf(from).x, area.x + box.width / 2, rightOf(area) - box.width / 2);
+  const to = sketch.place('client', box, point(x, top), ANCHORS.top);
+  if (!isFailure && !isNarrow)
+    sketch.wire(`answer:${source}`, [point(x, bottomOf(from)), point(x, to.y)], {
+      colour: 'var(--w-http)',
+      width: 3,
+      hasArrow: true,
+      span: [0.35, 0.7],
+    });
+}
+
+function drawStages(sketch: Sketch, stations: readonly Rect[], count: number, goneCount: number): void {
+  for (const [i, to] of stations.slice(1).entries()) {
+    const from = stations[i] as Rect;
+    // On a phone, the pipeline continues on a second row.
+    const y = (bottomOf(from) + to.y) / 2;
+    const points =
+      to.x < from.x
+        ? [
+            point(centreOf(from).x, bottomOf(from)),
+            point(centreOf(from).x, y),
+            point(centreOf(to).x, y),
+            point(centreOf(to).x, to.y),
+          ]
+        : elbowBetween(from, to);
+    const [start = to, end = to] = [points[0], points.at(-1)];
+    if (i + 1 >= count || i < goneCount) sketch.wire(`pipe:${i}`, points);
+    else {
+      sketch.wire(`stage:${i}`, points, { colour: COLOUR, width: 3.5, hasArrow: true, span: [0.1, 0.45] });
+      if (!sketch.isNarrow)
+        sketch.label(
+          `stage:${i}`,
+          trailLabel(i, '', COLOUR, { ...sketch.scale, label: 14 }),
+          point((start.x + end.x) / 2, start.y - 10),
+          ANCHORS.bottom,
+        );
+    }
+  }
+}
+
+/** The other nodes' agents ship to the same place. */
+function drawPeers(sketch: Sketch, peers: readonly Box[], node: Rect, parser: Rect): void {
+  const area = sketch.rectOf('peers');
+  const { x } = centreOf(parser);
+  for (const [i, peer] of peers.entries()) {
+    const at = point(rightOf(node), area.y + (area.height * (i + 0.5)) / PEERS_MAX);
+    sketch.place(`peer:${i}`, peer, at, ANCHORS.right);
+    sketch.wire(`peer:${i}`, [at, point(x, at.y), point(x, parser.y)], { colour: QUIET, hasArrow: true });
+  }
+}
+
+/** What the line has gained in its first `count` stages. */
+function fieldsOf(
+  { trace, us, cluster }: FormReading,
+  pod: Pod,
+  message: string,
+  journey: LogJourney,
+  count: number,
+): readonly (readonly string[])[] {
+  const hasMetadata = JSON.stringify(
+    cluster.index.list('configmaps').filter((one) => one.key.includes('filebeat')),
+  ).includes('add_kubernetes_metadata');
+  const index = viewStateDetailOf(trace.viewStateAt(journey.indexed?.to ?? '', us), 'elasticsearch')
+    ?.indices[0]?.name;
+  return [
+    ['message', message.split('\n')[0] ?? ''],
+    ...(count > 2 && hasMetadata
+      ? [
+          ['kubernetes.pod.name', pod.metadata.name ?? ''],
+          ['kubernetes.namespace', pod.metadata.namespace ?? ''],
+        ]
+      : []),
+    ...(count > 4 && index ? [['_index', index]] : []),
+  ];
+}
+
+export const logForm: Form = (reading) => {
+  const { trace, us, t, key, subjects, cluster } = reading;
+  const pod = (cluster.index.get(key) ?? lastVersionOf(trace, key, us)) as Pod | undefined;
+  if (pod === undefined) return undefined;
+  const [isDeleted, node] = [cluster.index.get(key) === undefined, pod.spec.nodeName ?? ''];
+  const lines = linesOfPod(trace, key, us);
+  const line = lines.find(({ id }) => subjects.includes(`line:${id}`)) ?? lines[0];
+  const journey = logJourneyOf(trace, line, us);
+  const count = Math.min(
+    stageCountOf(reading, LOG_STAGES),
+    [line, line, ...Object.values(journey)].filter((one) => one !== undefined).length,
+  );
+  const agent = addonsAt(reading, 'log-agent').find((part) => part.startsWith(`process/${node}/`));
+  const others = addonsAt(reading, 'log-agent')
+    .filter((part) => part !== agent)
+    .sort()
+    .slice(0, PEERS_MAX);
+  const hasFile =
+    !isDeleted ||
+    viewStateDetailOf(trace.viewStateAt(agent ?? '', us), 'log-agent')?.files.some(({ name }) =>
+      `pods/${name}`.startsWith(`${key}/`),
+    ) === true;
+  const fields = fieldsOf(reading, pod, line?.text ?? '', journey, count);
+  const own = formPodOf(pod, reading);
+  const written =
+    count < 2
+      ? []
+      : lines.slice(
+          0,
+          subjects.some((one) => one.startsWith('line:')) && line ? lines.indexOf(line) + 1 : undefined,
+        );
+
+  return (sketch) => {
+    const { scale, isNarrow, area } = sketch;
+    const lane = row({ grow: 1, width: isNarrow ? 20 : scale.subject * 1.9 });
+    const shipper = centred(
+      {
+        id: agent ? podId(cardOfPart(agent)) : 'filebeat',
+        padding: scale.gap,
+        height: scale.subject * 2.6,
+        paint: surface(tint('var(--t2)', 0.16)),
+        target: standsFor('filebeat'),
+      },
+      bold('Filebeat', scale.subject, agent ? INK : TONES.bad),
+      word(agent ? 'DaemonSet' : t('form.noPod'), scale.label, 'var(--t2)'),
+    );
+    const source = podBlock(
+      { ...own, ...(isDeleted && { state: 'off' }), isSubject: false },
+      scale,
+      isDeleted ? t('form.log.deleted') : own.app,
+    );
+    const onNode = panel(
+      { id: nodeId(node), grow: isNarrow ? 0 : 3 },
+      scale,
+      titleRow('node', node, scale),
+      row(
+        { grow: 1 },
+        source,
+        lane,
+        fileBox(
+          written.slice(-FILE_LINES).map(({ text }) => text),
+          !hasFile,
+          reading,
+          scale,
+        ),
+        lane,
+        shipper,
+      ),
+      !isNarrow && row({ height: scale.subject * 1.25 }),
+    );
+    const parser = addonPanel(
+      {
+        id: 'logstash',
+        symbol: 'filter',
+        name: 'Logstash',
+        part: addonsAt(reading, 'logstash')[0],
+        justify: 'centre',
+        padding: scale.gap + 2,
+      },
+      { ...scale, subject: Math.min(20, scale.subject) },
+      t,
+    );
+    const search = panel(
+      { id: 'part:kibana', justify: 'centre', align: 'centre', target: standsFor('kibana') },
+      scale,
+      icon('search', scale.subject * 1.4, INK),
+      bold('Kibana', scale.subject),
+      row(
+        { height: scale.label * 1.6 },
+        count > 5 && { ...statusBox({ text: t('form.log.found'), tone: 'good' }, scale), cue: 0.5 },
+      ),
+    );
+    const rest: readonly Child[] = [parser, lane, storeBox(reading, scale), lane, search];
+    const document = column(
+      { gap: 3, padding: scale.padding, paint: { ...sheetSurface(own.colour), strokeWidth: 2 } },
+      ...fields.map(([name = '', value = ''], i) =>
+        row(
+          { gap: scale.gap, ...(i > 0 && { cue: 0.5 }) },
+          count > 2 && word(name, scale.label, 'var(--t2)'),
+          code(elide(value, isNarrow ? 22 : 30), i === 0 ? scale.subject : scale.label, inkOf(own.colour)),
+          row({ width: 8 }),
+        ),
+      ),
+    );
+    const below = row({ id: 'below', height: scale.subject * 6.6 });
+    const peers = others.map((part) =>
+      row(
+        {
+          id: podId(cardOfPart(part)),
+          gap: scale.gap,
+          padding: [3, scale.gap],
+          paint: surface(tint('var(--t2)', 0.16)),
+        },
+        word(part.split('/')[1] ?? '', scale.label, 'var(--t2)'),
+        bold('Filebeat', scale.label),
+      ),
+    );
+    sketch.fill(
+      isNarrow
+        ? column({ gap: 26, justify: 'centre' }, onNode, row({ align: 'stretch' }, ...rest), below)
+        : column(
+            { justify: 'centre', gap: scale.padding },
+            row({ id: 'peers', height: scale.label * 3.4 }),
+            row({ align: 'stretch' }, onNode, lane, row({ grow: 2 }, ...rest)),
+            row({ height: scale.gap }),
+            below,
+          ),
+    );
+    if (!isNarrow) drawPeers(sketch, peers, sketch.rectOf(nodeId(node)), sketch.rectOf(parser.id ?? ''));
+    const stations = [source, { id: 'log-file' }, shipper, parser, { id: 'elasticsearch' }, search].map(
+      ({ id = '' }) => sketch.rectOf(id),
+    );
+    drawStages(sketch, stations, count, Number(isDeleted) + Number(!hasFile));
+    const [at, top] = [stations[count - 1], sketch.rectOf('below').y];
+    if (subjects.includes(KUBECTL)) return drawTerminal(sketch, reading, top);
+    if (at === undefined) return;
+    const { x } = centreOf(at);
+    sketch.place(
+      'line',
+      document,
+      point(clamp(x, area.x + document.width / 2, rightOf(area) - document.width / 2), top),
+      ANCHORS.top,
+    );
+    if (!isNarrow)
+      sketch.wire('pointer', [point(x, bottomOf(at)), point(x, top)], {
+        colour: own.colour,
+        isDotted: true,
+        width: 3,
+      });
+  };
+};
