@@ -22,18 +22,17 @@ setup:
 steps:
   - question: has-it-power
     replaces: [a-page-in-a-pod, two-pods]
-    subjects: [browser, "pods/headlamp/headlamp-*", "pods/default/shop-*"]
+    subjects: ["dashboard:browser", "pods/default/shop-*"]
 
   - say: a-token
     do: { kubectl: "create token viewer -n headlamp" }
     until: { prints: eyJ }
-    show: { yaml: "clusterrolebindings.rbac.authorization.k8s.io/*viewer*", mark: [roleRef.name, subjects.0.name] }
+    subjects: ["dashboard:browser", "clusterrolebindings.rbac.authorization.k8s.io/*viewer*"]
 
   - say: signed-in
     do: { dashboard: "sign-in headlamp/viewer" }
     until: { message: "200", to: browser, about: "*/pods*" }
-    subjects: [request, identity, kubectl-equivalent]
-    xray: { part: dashboard }
+    subjects: ["dashboard:browser", "pods/default/shop-*"]
 
   - predict: click-delete
     choose:
@@ -41,32 +40,33 @@ steps:
       - { value: "0", text: it-is-gone }
     answer: { count: deployments.apps/default/shop, at: refused }
     wrong: { "0": M35 }
-    subjects: [browser, "pods/headlamp/headlamp-*", deployments.apps/default/shop]
+    subjects: ["dashboard:browser", "pods/default/shop-*", "hide:click"]
 
   - say: refused
     do: { dashboard: "delete deployments.apps/default/shop" }
     until: { message: "403", to: browser }
-    subjects: [browser, "gate:authorization", "gate:response"]
+    subjects: ["dashboard:browser", "pods/default/shop-*"]
 
   - break: take-it-away
     offer:
       - { text: no-dashboard, kubectl: "scale deployment headlamp -n headlamp --replicas=0" }
-    subjects: [browser, "pods/headlamp/headlamp-*"]
+    subjects: ["dashboard:browser", "pods/default/shop-*", "hide:click"]
 
   - say: page-is-gone
     until: { gone: "pods/headlamp/headlamp-*" }
-    subjects: [deployments.apps/headlamp/headlamp, deployments.apps/default/shop, "pods/default/shop-*"]
+    subjects: ["dashboard:browser", "pods/default/shop-*"]
 
   - check: who-refused
-    click: part
+    choose: [{ value: dashboard, text: by-headlamp }, { value: kube-apiserver, text: by-apiserver }]
     answer: { sender: { message: "403", to: "process/*/headlamp/*" } }
-    subjects: [deployments.apps/default/shop]
+    wrong: { dashboard: only-forwards }
+    subjects: ["dashboard:browser", "pods/default/shop-*"]
 
   - say: kubectl-still-works
     numbered: no
     do: { kubectl: "scale deployment shop --replicas=3" }
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
-    subjects: [kubectl~kube-apiserver, "pods/default/shop-*"]
+    subjects: ["dashboard:browser", "pods/default/shop-*", kubectl]
 
   - end: only-the-page
-    subjects: [kubectl~kube-apiserver, "pods/default/shop-*"]
+    subjects: ["dashboard:browser", "pods/default/shop-*", kubectl]

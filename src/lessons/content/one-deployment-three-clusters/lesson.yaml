@@ -59,26 +59,23 @@ steps:
               - { key: cluster.karmada.io/not-ready, effect: NoExecute }
     until:
       { object: "karmada:resourcebindings.work.karmada.io/default/shop-deployment", has: { spec.clusters.2.name: "*" } }
-    subjects: ["karmada:deployments.apps/default/shop", "karmada:propagationpolicies.policy.karmada.io/default/everywhere", "karmada:karmada-scheduler", "karmada:resourcebindings.work.karmada.io/default/shop-deployment"]
+    subjects: ["karmada:propagationpolicies.policy.karmada.io/default/everywhere", "karmada:karmada-scheduler", "karmada:resourcebindings.work.karmada.io/default/shop-deployment"]
 
   - say: each-runs-its-own
     until: { object: "karmada:deployments.apps/default/shop", has: { status.readyReplicas: 3 } }
-    subjects: ["karmada:resourcebindings.work.karmada.io/default/shop-deployment", "karmada:works.work.karmada.io/*/shop*", "east:kube-scheduler", "*:pods/default/shop-*"]
-
-  - say: failover-is-opt-in
-    numbered: no
-    subjects: ["karmada:clustertaintpolicies.policy.karmada.io/leave-lost-clusters"]
+    subjects: ["east:kube-scheduler", "north:kube-scheduler", "west:kube-scheduler", "*:pods/default/shop-*"]
 
   - break: lose-one
+    replaces: [{ step: failover-is-opt-in, numbered: no }]
     offer:
       - { text: stop-east, stop: "east:kube-apiserver/cp-1" }
-    subjects: ["east:kube-apiserver/cp-1"]
+    subjects: ["karmada:clustertaintpolicies.policy.karmada.io/leave-lost-clusters", "east:kube-apiserver/cp-1"]
 
   - say: thirty-seconds
     until:
       object: "karmada:resourcebindings.work.karmada.io/default/shop-deployment"
       has: { spec.gracefulEvictionTasks.0.fromCluster: east }
-    subjects: ["karmada:clusters.cluster.karmada.io/east", "karmada~east", "east:kube-apiserver/cp-1", "karmada:resourcebindings.work.karmada.io/default/shop-deployment"]
+    subjects: ["karmada:clustertaintpolicies.policy.karmada.io/leave-lost-clusters", "karmada:clusters.cluster.karmada.io/east", "karmada:resourcebindings.work.karmada.io/default/shop-deployment"]
 
   - say: made-anew-elsewhere
     until:
@@ -103,6 +100,7 @@ steps:
   - say: east-is-back
     do: { heal: all }
     until: { gone: "east:pods/default/shop-*" }
-    subjects: [east, "*:pods/default/shop-*", "karmada:clusters.cluster.karmada.io/east", "karmada:resourcebindings.work.karmada.io/default/shop-deployment"]
+    subjects: ["*:pods/default/shop-*", "karmada:clusters.cluster.karmada.io/east"]
 
   - end: plain-objects
+    subjects: ["karmada:deployments.apps/default/shop", "karmada:resourcebindings.work.karmada.io/default/shop-deployment"]

@@ -15,13 +15,8 @@ docs: https://kubernetes.io/docs/concepts/cluster-administration/logging/
 world: standard+dns+logs
 goal:
   - { object: statefulsets.apps/logging/elasticsearch }
-steps:
-  - question: where-is-its-log
-    view: architecture
-    layer: logs
-
-  - say: it-talks
-    do:
+setup:
+  - do:
       kubectl: apply -f shop.yaml
       files:
         shop.yaml: |
@@ -35,37 +30,25 @@ steps:
                 image: busybox:1.36
                 command: [sh, -c, "n=0; while true; do n=$((n+1)); echo order $n sold; sleep 1; done"]
     until: { object: pods/default/shop, has: { status.phase: Running } }
+    wait: 15s
     names: { node: spec.nodeName }
-    subjects: [pods/default/shop]
-
-  - say: log-file
-    numbered: no
-    # Filebeat looks for new files every 10 s. Three Lease renewals, 10 s apart, give it time to ship this one.
-    until: { message: PUT, from: "kubelet/{node}", about: "*/leases/*" }
-    xray: { part: logstash, view: line, about: pods/default/shop }
-    subjects: [stdout, file]
+steps:
+  - question: where-is-its-log
+    replaces: [it-talks, { step: log-file, numbered: no }]
+    subjects: ["log:pods/default/shop", "reached:file"]
 
   - say: node-agent
     numbered: no
-    until: { message: PUT, from: "kubelet/{node}", about: "*/leases/*" }
-    view: architecture
-    layer: logs
-    subjects: [filebeat, read-wires, ship-wires]
-
-  - say: shipped
-    numbered: no
-    until: { message: PUT, from: "kubelet/{node}", about: "*/leases/*" }
-    xray: { part: logstash, view: line, about: pods/default/shop }
-    subjects: [file, filebeat]
+    replaces: [{ step: shipped, numbered: no }]
+    subjects: ["log:pods/default/shop", "reached:filebeat"]
 
   - say: also-sent
-    xray: { part: logstash, view: line, about: pods/default/shop }
-    subjects: [logstash, shard, search]
+    subjects: ["log:pods/default/shop"]
 
   - say: on-its-node
     do: { kubectl: logs shop }
     until: { prints: "order 1 sold" }
-    show: { output: logs shop, mark: [order 1 sold] }
+    subjects: ["log:pods/default/shop", kubectl]
 
   - predict: after-it-is-gone
     chapter: control
@@ -74,53 +57,42 @@ steps:
       - { value: 1+, text: everything }
     answer: { count: pods/default/shop, at: gone }
     wrong: { "1+": kept-by-kubectl }
-    show: { output: logs shop }
+    subjects: ["log:pods/default/shop", kubectl]
 
   - say: gone
     do: { kubectl: delete pod shop }
     until: { gone: pods/default/shop }
-    xray: { part: logstash, view: line, about: pods/default/shop }
-    subjects: [stdout, file]
+    wait: 60s
+    subjects: ["log:pods/default/shop"]
 
   - say: nobody-to-ask
     do: { kubectl: logs shop }
     until: { prints: "(NotFound)" }
-    show: { output: logs shop, mark: [NotFound] }
+    subjects: ["log:pods/default/shop", kubectl]
 
   - say: still-found
     do: { kubectl: "exec -n logging elasticsearch-0 -- curl -s localhost:9200/logs-*/_count?q=sold" }
     until: { prints: '"count":' }
-    xray: { part: logstash, view: search, about: sold }
-    subjects: [query, hit-count, hits]
+    subjects: ["log:pods/default/shop", kubectl]
 
   - break: lose-a-member
     offer:
       - { text: one, kubectl: "delete pod -n logging elasticsearch-1 --grace-period=1" }
       - { text: another, kubectl: "delete pod -n logging elasticsearch-2 --grace-period=1" }
-    xray: { part: elasticsearch, view: shards }
-    subjects: [primary, replica]
+    subjects: ["log:pods/default/shop"]
 
   - say: one-less
+    replaces: [the-copy-answers]
     until: { object: statefulsets.apps/logging/elasticsearch, has: { status.readyReplicas: 2 } }
-    xray: { part: elasticsearch, view: shards }
-    subjects: [health, shards]
-
-  - say: the-copy-answers
-    do: { kubectl: "exec -n logging elasticsearch-0 -- curl -s localhost:9200/logs-*/_count?q=sold" }
-    until: { prints: '"count":' }
-    xray: { part: logstash, view: search, about: sold }
-    subjects: [hit-count]
+    subjects: ["log:pods/default/shop"]
 
   - check: which-copies
     choose: [1, 2, 3]
     answer: { count: "pods/logging/elasticsearch-*", has: { spec.containers.0.name: elasticsearch } }
     wrong: { "1": one-is-not-enough, "2": it-comes-back }
-    show: { yaml: statefulsets.apps/logging/elasticsearch, mark: [status.readyReplicas] }
-
-  - say: member-returns
-    numbered: no
-    until: { object: statefulsets.apps/logging/elasticsearch, has: { status.readyReplicas: 3 } }
-    xray: { part: elasticsearch, view: shards }
-    subjects: [health, shards]
+    subjects: ["log:pods/default/shop"]
 
   - end: logs-that-stay
+    replaces: [{ step: member-returns, numbered: no }]
+    until: { object: statefulsets.apps/logging/elasticsearch, has: { status.readyReplicas: 3 } }
+    subjects: ["log:pods/default/shop"]

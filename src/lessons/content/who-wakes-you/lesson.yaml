@@ -14,41 +14,25 @@ docs: https://prometheus.io/docs/prometheus/latest/configuration/alerting_rules/
 world: standard+prometheus
 goal:
   - { object: nodes/node-2 }
+setup:
+  - wait: 40s
 steps:
   - question: who-calls-whom
-    view: architecture
-    layer: metrics
+    subjects: ["alert:kubelet/node-2", "hide:scrape"]
 
   - say: it-asks
-    do: { kubectl: "get pods --namespace=monitoring" }
-    # The steps up to the fault must come before kubectl's response. After it there is only background
-    # traffic, which plays at the idle pace: waiting for one scrape would take minutes.
-    until: { message: GET, from: kubectl, about: "*/monitoring/pods*" }
-    view: architecture
-    layer: metrics
-    subjects: [prometheus, scrape-wires]
-
-  - say: discovery
-    numbered: no
-    xray: { part: prometheus, about: kubelet node-2 }
-    subjects: [discovery]
-
-  - say: samples
-    numbered: no
-    xray: { part: prometheus, about: kubelet node-2 }
-    subjects: [scrape, samples]
+    replaces: [{ step: discovery, numbered: no }, { step: samples, numbered: no }]
+    until: { message: "200", from: kubelet/node-2, to: "process/*/monitoring/prometheus-*" }
+    subjects: ["alert:kubelet/node-2"]
 
   - break: lose-a-node
     offer:
       - { text: switch-it-off, power-off: node-2 }
-    view: architecture
-    layer: metrics
-    subjects: [nodes/node-2, "pods/monitoring/prometheus-*~kubelet/node-2"]
+    subjects: ["alert:kubelet/node-2"]
 
   - say: no-answer
     until: { message: CANCEL, from: "process/*/monitoring/prometheus-*", to: kubelet/node-2 }
-    xray: { part: prometheus, about: kubelet node-2 }
-    subjects: [scrape, samples]
+    subjects: ["alert:kubelet/node-2", "hide:alert"]
 
   - predict: when-does-it-ring
     chapter: control
@@ -57,37 +41,27 @@ steps:
       - { value: 1+, text: a-minute }
     answer: { minutes-since: no-answer, at: it-rings }
     wrong: { "0": not-at-every-gap }
-    xray: { part: prometheus, about: kubelet node-2 }
-    subjects: [rule]
+    subjects: ["alert:kubelet/node-2", "hide:alert"]
 
   - say: pending
     numbered: no
     until: { message: CANCEL, from: "process/*/monitoring/prometheus-*", to: kubelet/node-2 }
-    xray: { part: prometheus, about: kubelet node-2 }
-    subjects: [rule, alert]
+    subjects: ["alert:kubelet/node-2"]
 
   - say: it-rings
     until: { message: POST, to: "process/*/monitoring/alertmanager-*" }
-    xray: { part: prometheus, about: kubelet node-2 }
-    subjects: [alert]
+    subjects: ["alert:kubelet/node-2"]
 
   - say: notified
     numbered: no
-    # This target is scraped 12 s after each evaluation (offsets depend on names), so group_wait has passed.
+    replaces: [{ step: total-delay, numbered: no }]
     until: { message: GET, from: "process/*/monitoring/prometheus-*", to: kubelet/node-2 }
-    xray: { part: prometheus, about: kubelet node-2 }
-    subjects: [notification]
-
-  - say: total-delay
-    numbered: no
-    xray: { part: outage }
-    subjects: [time-to-notify, delays]
+    subjects: ["alert:kubelet/node-2"]
 
   - say: back-again
     do: { heal: all }
     until: { message: POST, to: "process/*/monitoring/alertmanager-*" }
-    xray: { part: prometheus, view: graph, about: 'up{job="kubelet",instance="node-2"}' }
-    subjects: [graph]
+    subjects: ["alert:kubelet/node-2"]
 
   - check: who-pushes
     choose:
@@ -95,8 +69,7 @@ steps:
       - { value: 1+, text: kubelets-push }
     answer: { messages: { message: POST, from: "kubelet/*", to: "process/*/monitoring/prometheus-*" } }
     wrong: { 1+: they-answer }
-    view: architecture
-    layer: metrics
-    subjects: [prometheus, kubelet]
+    subjects: ["alert:kubelet/node-2", "hide:scrape"]
 
   - end: pull-and-wait
+    subjects: ["alert:kubelet/node-2"]
