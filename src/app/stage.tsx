@@ -1,5 +1,6 @@
 /** The canvas: the Cluster, Objects or Architecture view, an X-ray, or a scheduling decision. */
 import { lazy, Suspense, useMemo, useRef } from 'react';
+import { formOfSubject } from '../protocol/step-view.ts';
 import { ClusterPicture } from '../ui/scene/cluster/cluster-picture.tsx';
 import { useText } from '../ui/kit/i18n.ts';
 import { useIsBesideTerminal } from '../ui/kit/beside-terminal.ts';
@@ -188,7 +189,10 @@ function ClusterView() {
   const hasControls = useSessionState((state) => !isPresentationLayout(state) && state.xray === null);
   const roster = useSessionState((state) => state.roster);
   const hasRuntimeChains = useMemo(() => roster.some(({ kind }) => kind === 'runc'), [roster]);
-  const isObservable = useSessionState(hasObservability);
+  // A lesson's form has no free corner.
+  const isObservable = useSessionState(
+    (state) => hasObservability(state) && !state.subjects.some(formOfSubject),
+  );
   const isBeside = useIsBesideTerminal();
   const hasSelectionBar = useSessionState(offersSelectionBar) && !isBeside;
   const isFree = useSessionState((state) => state.lesson === null && state.replay === null);

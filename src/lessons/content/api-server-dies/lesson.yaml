@@ -20,38 +20,38 @@ setup:
 steps:
   - question: do-the-apps-die
     replaces: [two-run]
-    subjects: ["connection:kubectl", "hide:path", "pods/default/shop-*"]
+    subjects: ["connection:kubectl", "hide:path", control-plane, "pods/default/shop-*", deployments.apps/default/shop]
 
   - predict: how-many-run-on
     chapter: control
     choose: [0, 2]
     answer: { running: "default/shop-*", at: no-answer }
     wrong: { "0": M12 }
-    subjects: ["connection:kubectl", "hide:path", "pods/default/shop-*"]
+    subjects: ["connection:kubectl", "hide:path", control-plane, "pods/default/shop-*", deployments.apps/default/shop]
 
   - break: switch-it-off
     offer:
       - { text: crash-it, crash: kube-apiserver/cp-1 }
-    subjects: ["connection:kubectl", "hide:path", "pods/default/shop-*"]
+    subjects: ["connection:kubectl", "hide:path", control-plane, "pods/default/shop-*", deployments.apps/default/shop]
 
   - say: it-is-gone
-    subjects: ["connection:kubectl", "hide:path", "pods/default/shop-*"]
+    subjects: ["connection:kubectl", "hide:path", control-plane, "pods/default/shop-*", deployments.apps/default/shop]
 
   - say: no-answer
     do: { kubectl: "scale deployment shop --replicas=4" }
     until: { prints: "to the server" }
-    subjects: ["connection:kubectl", "hide:path", "pods/default/shop-*"]
+    subjects: ["connection:kubectl", "hide:path", control-plane, "pods/default/shop-*", deployments.apps/default/shop]
 
   - check: two-or-four
     choose: [2, 4]
     answer: { count: "pods/default/shop-*", at: it-is-back }
     wrong: { "4": not-stored }
-    subjects: ["connection:kubectl", "hide:path", "pods/default/shop-*"]
+    subjects: ["connection:kubectl", "hide:path", control-plane, "pods/default/shop-*", deployments.apps/default/shop]
 
   - say: it-is-back
     do: { heal: all }
     until: { message: "2*", from: "kube-apiserver/cp-1", to: "kubelet/*" }
-    subjects: ["connection:kubectl", "hide:path", "pods/default/shop-*", "deployments.apps/default/shop"]
+    subjects: ["connection:kubectl", "hide:path", control-plane, "pods/default/shop-*", deployments.apps/default/shop]
 
   - end: the-only-way-in
-    subjects: ["connection:kubectl", "hide:path", "pods/default/shop-*", "deployments.apps/default/shop"]
+    subjects: ["connection:kubectl", "hide:path", control-plane, "pods/default/shop-*", deployments.apps/default/shop]

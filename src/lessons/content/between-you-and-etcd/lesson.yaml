@@ -13,48 +13,50 @@ commands:
   - kubectl get namespaces --show-labels
 docs: https://kubernetes.io/docs/concepts/security/controlling-access/
 goal:
-  - { object: pods/default/shop, has: { status.phase: Running } }
+  - { object: pods/default/web }
 steps:
   - question: what-stands-between
+    subjects: [kubectl, kube-apiserver, etcd]
     view: architecture
-
-  - say: it-gets-through
-    chapter: store
-    do: { kubectl: "run web --image=nginx:1.27" }
-    until: { prints: created }
-    subjects: ["gate:request", "gate:response"]
 
   - say: access-checks
     numbered: no
+    replaces: [it-gets-through]
+    chapter: store
+    do: { kubectl: "run web --image=nginx:1.27" }
+    until: { message: Txn, from: "kube-apiserver/*", about: "*pods*web*" }
     subjects: ["gate:authentication", "gate:authorization"]
 
   - say: more-than-you-wrote
-    until: { object: pods/default/web, has: { spec.serviceAccountName: "*" } }
-    names: { account: spec.serviceAccountName }
     subjects: ["gate:mutation"]
 
   - say: checked-and-stored
     numbered: no
-    until: { object: pods/default/web, has: { status.phase: Running } }
-    subjects: ["gate:validation", "gate:admission", "gate:storage"]
-
-  - say: a-strict-rule
-    do: { kubectl: "label namespace default pod-security.kubernetes.io/enforce=restricted" }
-    until: { prints: "labeled" }
-    show: { yaml: namespaces/default, mark: [metadata.labels.pod-security.kubernetes.io/enforce] }
+    until: { prints: created }
+    subjects: ["gate:validation", "gate:admission", "gate:storage", "gate:response"]
 
   - predict: two-mistakes
+    replaces: [a-strict-rule]
     chapter: ask
+    do: { kubectl: "label namespace default pod-security.kubernetes.io/enforce=restricted" }
+    until: { prints: "labeled" }
     choose:
       - { value: "1+", text: the-name }
       - { value: "0", text: the-rule }
     answer: { messages: { message: "422", to: kubectl }, at: name-first }
     wrong: { "0": one-after-the-other }
-    show: { yaml: namespaces/default, mark: [metadata.labels.pod-security.kubernetes.io/enforce] }
+    subjects: [namespaces/default, "field:metadata.labels.pod-security.kubernetes.io/enforce"]
 
   - say: name-first
     do: { kubectl: "run Shop --image=nginx:1.27" }
     until: { prints: "is invalid" }
+    subjects: ["gate:validation", "gate:response"]
+
+  - check: how-many-stored
+    chapter: store
+    choose: [1, 2]
+    answer: { count: "pods/default/*", at: then-the-rule }
+    wrong: { "2": nothing-left }
     subjects: ["gate:validation", "gate:response"]
 
   - break: proper-name
@@ -63,28 +65,9 @@ steps:
     subjects: ["gate:validation"]
 
   - say: then-the-rule
+    replaces: [rule-is-off, { step: now-admitted, numbered: no }]
     until: { prints: Forbidden }
     subjects: ["gate:admission", "gate:response"]
-
-  - check: how-many-stored
-    chapter: store
-    choose: [1, 2, 3]
-    answer: { count: "pods/default/*" }
-    wrong: { "2": nothing-left, "3": nothing-left }
-    subjects: ["gate:admission"]
-
-  - say: rule-is-off
-    do: { kubectl: "label namespace default pod-security.kubernetes.io/enforce-" }
-    until: { prints: "unlabeled" }
-    show:
-      - { yaml: namespaces/default, mark: [metadata.labels.pod-security.kubernetes.io/enforce] }
-      - { table: "pods/default/*", mark: [web] }
-
-  - say: now-admitted
-    numbered: no
-    do: { kubectl: "run shop --image=nginx:1.27" }
-    until: { prints: pod/shop created }
-    subjects: ["gate:storage", "gate:response"]
 
   - end: gate-by-gate
     subjects: ["gate:request", "gate:response"]

@@ -43,18 +43,18 @@ steps:
     until: { object: deployments.apps/default/web, has: { status.readyReplicas: "100" } }
     subjects: ["raft:v2", "raft:watch"]
 
-  - say: reconnects
-    do: { heal: all }
-    until: { message: "*", from: "etcd-*", to: kube-apiserver/cp-2, about: "*/registry/pods/*" }
-    subjects: ["raft:v2", "raft:v3", "raft:watch"]
-
   - check: must-it-list
     choose:
       - { value: "0", text: no-list }
       - { value: 1+, text: must-list }
-    answer: { messages: { message: Range, from: kube-apiserver/cp-2, about: "range /registry/pods/*" }, since: reconnects }
+    answer: { messages: { message: Range, from: kube-apiserver/cp-2, about: "range /registry/pods/*" }, since: must-it-list, at: reconnects }
     wrong: { 1+: only-with-v2 }
-    subjects: ["raft:v2", "raft:v3"]
+    subjects: ["raft:v2", "raft:watch"]
+
+  - say: reconnects
+    do: { heal: all }
+    until: { message: "*", from: "etcd-*", to: kube-apiserver/cp-2, about: "*/registry/pods/*" }
+    subjects: ["raft:v2", "raft:v3", "raft:watch"]
 
   - end: by-time-not-count
     subjects: ["raft:v2", "raft:v3"]

@@ -16,12 +16,8 @@ goal:
   - { object: deployments.apps/default/web, has: { status.readyReplicas: 1 } }
 steps:
   - question: intro
+    replaces: [kubeconfig]
     subjects: ["connection:kubectl"]
-
-  - say: kubeconfig
-    do: { kubectl: "config view --minify" }
-    until: { prints: current-context }
-    show: { output: config view, mark: ["server:", "user:", "current-context:"] }
 
   - say: discovery
     replaces: [resources]
@@ -72,14 +68,10 @@ steps:
     subjects: ["connection:kubectl"]
 
   - say: found
+    replaces: [switch-back]
     do: { kubectl: "get deployment web --namespace=default -v=6" }
     until: { prints: READY }
     subjects: ["connection:kubectl", "deployments.apps/default/web"]
-
-  - say: switch-back
-    do: { kubectl: "config set-context --current --namespace=default; kubectl config get-contexts" }
-    until: { prints: AUTHINFO }
-    show: { output: get-contexts, mark: [default] }
 
   - end: summary
     subjects: ["connection:kubectl", deployments.apps/default/web, "pods/default/web-*"]

@@ -79,6 +79,7 @@ steps:
   - say: sidecar-restarts
     until: { object: pods/default/web, has: { status.initContainerStatuses.1.restartCount: 1, status.initContainerStatuses.1.ready: true } }
     subjects: ["pod:pods/default/web"]
+    wait: 3s
 
   - check: init-again
     choose:
@@ -113,4 +114,4 @@ steps:
     subjects: ["pod:pods/default/api"]
 
   - end: summary
-    subjects: ["pod:pods/default/api"]
+    subjects: ["pod:pods/default/web"]

@@ -47,16 +47,15 @@ steps:
     numbered: no
     subjects: ["runtimes:nodes", "containerd/node-3", "cri-o/node-4"]
 
-  - say: all-end-in-runc
-    until: { object: "pods/default/web-*", has: { status.phase: Running }, count: 4 }
-    names: { image: status.containerStatuses.0.imageID }
-    subjects: ["runtimes:nodes"]
-
   - check: built-with-docker
     choose: [2, 4]
-    answer: { count: "pods/default/web-*", has: { status.containerStatuses.0.imageID: "{image}" } }
+    answer: { count: "pods/default/web-*", has: { status.phase: Running }, at: all-end-in-runc }
     wrong: { "2": M21 }
     subjects: ["runtimes:nodes"]
+
+  - say: all-end-in-runc
+    until: { object: "pods/default/web-*", has: { status.phase: Running }, count: 4 }
+    subjects: ["runtimes:nodes", runc/node-1, runc/node-2, runc/node-3, runc/node-4]
 
   - predict: who-lives-on
     choose: [0, 2, 4]
@@ -74,4 +73,4 @@ steps:
     subjects: ["runtimes:nodes"]
 
   - end: only-one-way-is-gone
-    subjects: ["runtimes:nodes"]
+    subjects: ["runtimes:nodes", dockershim/node-1]

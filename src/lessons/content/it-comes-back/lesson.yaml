@@ -72,7 +72,7 @@ steps:
     do: { kubectl: "delete pod {new} --wait=false" }
     until: { gone: "pods/default/{new}" }
     wait: 5s
-    subjects: [deployments.apps/default/shop, "field:spec.replicas", kube-controller-manager, "pods/default/shop-*"]
+    subjects: ["reconcile:deployments.apps/default/shop"]
 
   - end: it-counts-again
     replaces: [{ step: catches-up, numbered: no }]

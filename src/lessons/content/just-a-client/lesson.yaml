@@ -27,7 +27,7 @@ steps:
   - say: a-token
     do: { kubectl: "create token viewer -n headlamp" }
     until: { prints: eyJ }
-    subjects: ["dashboard:browser", "clusterrolebindings.rbac.authorization.k8s.io/*viewer*"]
+    subjects: ["dashboard:browser", "clusterrolebindings.rbac.authorization.k8s.io/headlamp-viewer"]
 
   - say: signed-in
     do: { dashboard: "sign-in headlamp/viewer" }

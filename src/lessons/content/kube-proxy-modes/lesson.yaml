@@ -111,7 +111,7 @@ steps:
     choose: [kube-apiserver, kubelet, kube-proxy]
     answer: { sender: { message: iptables-restore, to: kernel/node-1 } }
     wrong: { kube-apiserver: not-in-the-api, kubelet: not-the-kubelet }
-    subjects: ["packet:network", services/default/shop]
+    subjects: ["packet:nftables"]
 
   - end: summary
     subjects: ["packet:nftables"]

@@ -77,15 +77,15 @@ steps:
     until: { requests: "E*", count: 12 }
     subjects: ["packet:rules", "packet:stale", services/default/shop, kube-proxy/node-1]
 
+  - check: how-many-get-requests
+    choose: [0, 2]
+    answer: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: stale-rules, at: in-vain }
+    wrong: { "2": old-addresses }
+    subjects: ["packet:network", services/default/shop, kube-proxy/node-1, "pods/default/shop-*"]
+
   - say: in-vain
     until: { requests: "E*", count: 8 }
     subjects: ["packet:drop", kube-proxy/node-1]
-
-  - check: how-many-get-requests
-    choose: [0, 2]
-    answer: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: stale-rules }
-    wrong: { "2": old-addresses }
-    subjects: ["packet:drop", kube-proxy/node-1, "pods/default/shop-*"]
 
   - say: it-is-back
     do: { heal: all }

@@ -51,7 +51,7 @@ setup:
 steps:
   - question: who-sees-the-load
     replaces: [one-pod]
-    subjects: ["autoscaler:horizontalpodautoscalers.autoscaling/default/shop"]
+    subjects: ["autoscaler:horizontalpodautoscalers.autoscaling/default/shop", "hide:formula"]
 
   - predict: more-or-bigger
     numbered: no

@@ -24,15 +24,11 @@ steps:
     subjects: ["leader:kube-scheduler"]
 
   - say: one-places-it
+    replaces: [a-lease]
     chapter: choose
     do: { kubectl: "run {pod1} --image=nginx:1.27" }
     until: { object: "pods/default/{pod1}", has: { spec.nodeName: "*" } }
     subjects: ["leader:kube-scheduler", "pods/default/{pod1}"]
-
-  - say: a-lease
-    chapter: store
-    until: { message: PUT, from: "{leader}", about: "*leases*" }
-    subjects: ["leader:kube-scheduler"]
 
   - predict: how-long
     hints: 2

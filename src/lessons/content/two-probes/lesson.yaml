@@ -43,24 +43,24 @@ setup:
 steps:
   - question: who-notices
     replaces: [both-well]
-    subjects: ["probes:pods/default/readiness", "pods/default/readiness", "pods/default/liveness"]
+    subjects: ["probes:pods/default/readiness", pods/default/liveness]
 
   - predict: how-many-restart
     chapter: start
     choose: [0, 1, 2]
     answer: { count: "pods/default/*", has: { status.containerStatuses.0.restartCount: 1 }, at: started-anew }
     wrong: { "0": one-is-killed, "2": one-runs-on }
-    subjects: ["probes:pods/default/readiness", "pods/default/readiness", "pods/default/liveness"]
+    subjects: ["probes:pods/default/readiness", pods/default/liveness]
 
   - say: not-ready
     until: { object: pods/default/readiness, has: { status.containerStatuses.0.ready: false } }
-    subjects: ["probes:pods/default/readiness", "pods/default/readiness", "pods/default/liveness"]
+    subjects: ["probes:pods/default/readiness", pods/default/liveness]
 
   - say: started-anew
     replaces: [killed]
     until: { object: pods/default/liveness, has: { status.containerStatuses.0.restartCount: 1 } }
     wait: 3s
-    subjects: ["probes:pods/default/readiness", "pods/default/readiness", "pods/default/liveness"]
+    subjects: ["probes:pods/default/readiness", pods/default/liveness]
 
   - break: a-wrong-question
     offer:
@@ -76,18 +76,13 @@ steps:
                 - name: nginx
                   image: nginx:1.27
                   livenessProbe: { periodSeconds: 5, httpGet: { path: /no-such-page, port: 80 } }
-    show: { yaml: web.yaml, mark: [spec.containers.0.livenessProbe], context: [spec.containers.0.image] }
+    subjects: ["probes:pods/default/readiness", pods/default/liveness]
 
   - say: for-nothing
+    replaces: [{ step: startup-probe, numbered: no }, { step: probe-events, numbered: no }]
     until: { object: pods/default/web, has: { status.containerStatuses.0.restartCount: 1 } }
     wait: 3s
-    subjects: ["probes:pods/default/web"]
-
-  - say: startup-probe
-    numbered: no
-    replaces: [{ step: probe-events, numbered: no }]
-    until: { message: PUT, from: "kubelet/*" }
-    show: { yaml: pods/default/web, mark: [spec.containers.0.livenessProbe.periodSeconds, spec.containers.0.livenessProbe.failureThreshold, spec.containers.0.startupProbe] }
+    subjects: ["probes:pods/default/web", pods/default/liveness]
 
   - check: still-ill
     choose:
@@ -95,11 +90,11 @@ steps:
       - { value: "1", text: once }
     answer: { field: status.containerStatuses.0.restartCount, of: pods/default/readiness }
     wrong: { "1": no-restart }
-    subjects: ["probes:pods/default/readiness", "pods/default/readiness", "pods/default/liveness", "hide:restarts"]
+    subjects: ["probes:pods/default/readiness", pods/default/liveness, "hide:restarts"]
 
   - end: which-one
     replaces: [{ step: never-restarted, numbered: no }]
-    subjects: ["probes:pods/default/readiness", "pods/default/readiness", "pods/default/liveness"]
+    subjects: ["probes:pods/default/readiness", pods/default/liveness]
 
 dial:
   values: [1, 2, 3, 4, 5, 6]

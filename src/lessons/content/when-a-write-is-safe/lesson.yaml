@@ -9,7 +9,7 @@ renamed:
   pod1: { now: web-1, was: one }
   pod2: { now: web-2, was: two }
 goal:
-  - { object: "pods/default/{pod2}", has: { status.phase: Running } }
+  - { object: "pods/default/{pod2}" }
 terms: [term-replication, term-wal, term-fsync, term-commit]
 commands:
   - etcdctl endpoint status --cluster -w table
@@ -18,7 +18,6 @@ commands:
 docs: https://etcd.io/docs/v3.6/learning/persistent-storage-files/
 steps:
   - question: when-is-it-safe
-    # The API server asks etcd-1, which must not be the one that is cut off.
     names: { leader: { leader: etcd }, other: { leader: etcd, nth: 1 }, one: { leader: etcd, nth: 2 } }
     subjects: ["raft:logs"]
 
@@ -33,20 +32,17 @@ steps:
     subjects: ["raft:wal", "pods/default/{pod1}"]
 
   - say: two-have-it
+    replaces: [{ step: wal-records, numbered: no }]
     until: { object: "pods/default/{pod1}" }
     subjects: ["raft:majority", "raft:store", "pods/default/{pod1}"]
 
-  - say: wal-records
-    numbered: no
-    subjects: ["raft:commit", "pods/default/{pod1}"]
-
   - predict: must-all-have-it
+    hints: 1
     choose:
       - { value: "0", text: need-not }
       - { value: 1+, text: must-wait }
     answer: { messages: { message: MsgAppResp, from: "{one}" }, since: one-is-deaf, at: stored-without-it }
     wrong: { 1+: not-for-the-last }
-    hints: 1
     subjects: ["raft:logs", "{leader}~{one}", "{one}"]
 
   - break: cut-the-wire
@@ -63,10 +59,10 @@ steps:
     subjects: ["raft:log:{one}", "raft:commit", "pods/default/{pod2}"]
 
   - check: who-can-lead
+    hints: 2
     choose: ["{other}", "{one}"]
     answer: { leader: etcd, at: only-the-whole-log }
     wrong: { "{one}": it-lacks-two }
-    hints: 2
     subjects: ["raft:log:{one}", "raft:log:{other}", "pods/default/{pod2}"]
 
   - say: only-the-whole-log
@@ -77,14 +73,9 @@ steps:
 
   - say: catches-up
     numbered: no
+    replaces: [{ step: pod-survived, numbered: no }]
     until: { message: MsgAppResp, from: "{one}", about: "* has *" }
     subjects: ["raft:log:{one}", "pods/default/{pod2}"]
-
-  - say: pod-survived
-    numbered: no
-    do: { heal: all }
-    until: { object: "pods/default/{pod2}", has: { status.phase: Running } }
-    subjects: ["pods/default/{pod2}", "{leader}"]
 
   - end: nothing-was-lost
     subjects: ["raft:logs", "pods/default/{pod2}"]

@@ -209,7 +209,12 @@ function podsBox(given: readonly CardPose[], form: Form, width: number): Box {
       );
     const tiles = [...kept.map(tile), ...(more ? [more] : [])];
     return form.mayWrap
-      ? wrapped(width, hidden.length > 0 ? 30 : 3, [...left, ...tiles, ...right])
+      ? wrapped(width, hidden.length > 0 ? 30 : 3, [
+          ...(more ? [more] : []),
+          ...left,
+          ...kept.map(tile),
+          ...right,
+        ])
       : row(
           { gap: TILE_GAP, height },
           ...left,
@@ -246,7 +251,7 @@ function nodeBox({ cards }: ArchitecturePose, node: CardPose, form: Form, width:
       ? firstFitting(['named', 'mixed', 'lit', 'icons'] as const, { width: inner }, header)
       : header('named'),
     row(
-      { grow: 1, height: form.isStacked && !isLit ? 3 : 26 },
+      { grow: 1, height: form.isStacked && !isLit ? 3 : 28 },
       node.note && row({ id: `${node.id} note` }, noteOf(node, form.isStacked ? 36 : 60)),
     ),
     podsBox(

@@ -185,7 +185,7 @@ export function drawTrails(
       // Covering another trail counts three times.
       ...wires.flatMap((wire) => [inflate(wire, 2), inflate(wire, 1), inflate(wire, 0.1)]),
     ];
-    const verb = isPlaying && size.width > 760 ? trail.label : '';
+    const verb = (isPlaying || legs.length === 0) && size.width > 760 ? trail.label : '';
     const label = row(
       { id: `trail:${index + 1}`, gap: 2, cue: TRAVEL[1] },
       trailLabel(index, verb, trail.colour, isPlaying ? MEDIUM : SMALL),

@@ -41,7 +41,7 @@ function statusOf({ status }: Member, { scale, subjects, isNarrow, t }: Style) {
   const small = isNarrow ? { ...scale, label: 13 } : scale;
   const taint = status.taints.includes('NoExecute') ? 'NoExecute' : status.taints[0];
   return column(
-    { gap: 2, target: standsFor(status.key) },
+    { id: status.key, gap: 2, target: standsFor(status.key) },
     statusBox(
       status.isReady ? { text: 'Ready', tone: 'good' } : { text: t('canvas.clusters.notReady'), tone: 'bad' },
       small,

@@ -146,6 +146,8 @@ function drawWaits(
     const text = { ...centred({}, code(label, scale.label)), cue: cueAt(start) };
     const { x, width } = span(end);
     if (text.width < width) sketch.place(`${id}:name`, text, point(x + width / 2, yOf(lane)));
+    else if (id === 'firing' && x + width + text.width + 8 < rightOf(area))
+      sketch.place(`${id}:name`, text, point(x + width + 8, yOf(lane)), ANCHORS.left);
     else if (lane === 3)
       sketch.place(`${id}:name`, { ...text, paint: surface(GROUND) }, point(x - 6, yOf(lane)), ANCHORS.right);
   };

@@ -42,6 +42,8 @@ import {
   statusBox,
   titleRow,
 } from './parts.ts';
+import { componentsBox, drawLinks, nodesBox } from './other-clients.ts';
+import type { Sketch } from './sketch.ts';
 import { pathSegmentsOf } from './path-segments.ts';
 
 const MONO_WIDTH_IN_EM = 0.6;
@@ -76,11 +78,19 @@ export function terminalBox({ prompt, output }: TerminalCommand, scale: Scale, w
     );
   // Verbose output comes first.
   const last = output.findLast(({ text }) => text.trim() !== '');
-  // Wrapped, a table is unreadable.
+  // Wrapped, a table is unreadable, so only its first column is shown.
   const isTable = /\S {3}.*\n/.test(last?.text.trim() ?? '');
+  const rows = (last?.text.trim().split('\n') ?? []).slice(1, 6).map((line) => line.split(' ')[0] ?? '');
   return column(
     { gap: scale.gap },
     column({}, ...lines(`$ ${prompt.text.replace(/^kubectl /, '')}`, 3, INK)),
+    isTable &&
+      column(
+        { cue: 0.85 },
+        ...rows.map((name) =>
+          code(elide(name, Math.floor(width / (size * MONO_WIDTH_IN_EM))), size, 'var(--t2)'),
+        ),
+      ),
     last &&
       !isTable &&
       column(
@@ -140,52 +150,67 @@ function kubectlConnection(reading: FormReading): Drawing {
   const lanes = lanesOf(request, answer && answer.atUs <= us ? answer : undefined, t);
   const explained = lanes.isRefused || isHidden(reading, 'path') ? undefined : request;
 
-  return (sketch) => {
-    const { scale, isNarrow, area } = sketch;
-    const width = isNarrow ? area.width * 0.34 : scale.subject * 11.5;
+  const serverBox = ({ scale, isNarrow }: Sketch): Box => {
     const gates = (['authentication', 'authorization', 'admission'] as const).map((gate) =>
       centred(
         { padding: scale.gap / 2 + 2, paint: surface('var(--s2)', { stroke: LINE }) },
         icon(gate, scale.subject, fault ? LINE : 'var(--t2)'),
       ),
     );
-    const results = subjectsBox(reading, scale);
-    sketch.fill(
-      column(
-        { gap: scale.padding * 1.5, justify: 'centre' },
-        row(
-          { align: 'stretch', height: Math.min(area.height * (isNarrow ? 0.5 : 0.62), scale.subject * 13) },
-          panel(
-            { id: 'client', width, target: standsFor(KUBECTL) },
-            scale,
-            titleRow('client', KUBECTL, scale),
-            command && !isStale && terminalBox(command, scale, width - 2 * scale.padding),
-          ),
-          row({ grow: 1, width: scale.subject * (isNarrow ? 7 : 9) }),
-          panel(
-            { id: 'apiserver', isBroken: fault !== null, target: standsFor(APISERVER) },
-            scale,
-            isNarrow
-              ? bold(APISERVER, scale.label)
-              : titleRow('apiserver', server === topology.balancer ? t('form.balancer') : APISERVER, scale),
-            row(
-              { grow: 1, gap: scale.gap, justify: 'centre' },
-              isNarrow ? column({ gap: scale.gap }, ...gates) : row({ gap: scale.gap }, ...gates),
-            ),
-            row(
-              { justify: 'centre', height: scale.subject * 1.3 },
-              fault !== null &&
-                statusBox({ text: t(`canvas.fault.${fault}`), tone: 'bad', icon: 'fault' }, scale),
-            ),
-          ),
-          results && !isNarrow && row({ width: scale.padding }),
-          !isNarrow && results,
-        ),
-        explained
-          ? pathBox(explained, scale, isNarrow, t)
-          : row({ height: isNarrow ? 0 : scale.subject * 3.7 }),
+    return panel(
+      { id: 'apiserver', isBroken: fault !== null, target: standsFor(APISERVER) },
+      scale,
+      isNarrow
+        ? bold(APISERVER, scale.label)
+        : titleRow('apiserver', server === topology.balancer ? t('form.balancer') : APISERVER, scale),
+      row(
+        { grow: 1, gap: scale.gap, justify: 'centre' },
+        isNarrow ? column({ gap: scale.gap }, ...gates) : row({ gap: scale.gap }, ...gates),
+      ),
+      row(
+        { justify: 'centre', height: scale.subject * 1.3 },
+        fault !== null && statusBox({ text: t(`canvas.fault.${fault}`), tone: 'bad', icon: 'fault' }, scale),
       ),
     );
+  };
+  const below = ({ scale, isNarrow }: Sketch, hasPlane: boolean): readonly Box[] => {
+    if (hasPlane) return [row({ grow: 1, height: scale.subject * 1.6 }), componentsBox(reading, scale)];
+    return [
+      explained
+        ? pathBox(explained, scale, isNarrow, t)
+        : row({ height: isNarrow ? 0 : scale.subject * 3.7 }),
+    ];
+  };
+
+  return (sketch) => {
+    const { scale, isNarrow, area } = sketch;
+    const width = isNarrow ? area.width * 0.34 : scale.subject * 11.5;
+    const hasPlane = reading.subjects.includes('control-plane') && !isNarrow;
+    const results = !hasPlane && subjectsBox(reading, scale);
+    const main = column(
+      { gap: scale.padding * 1.5, justify: 'centre', grow: 1 },
+      row(
+        {
+          align: 'stretch',
+          height: Math.min(area.height * (isNarrow || hasPlane ? 0.5 : 0.62), scale.subject * 13),
+        },
+        panel(
+          { id: 'client', width, target: standsFor(KUBECTL) },
+          scale,
+          titleRow('client', KUBECTL, scale),
+          command && !isStale && terminalBox(command, scale, width - 2 * scale.padding),
+        ),
+        row({ grow: 1, width: scale.subject * (isNarrow ? 7 : 9) }),
+        serverBox(sketch),
+        results && !isNarrow && row({ width: scale.padding }),
+        !isNarrow && results,
+      ),
+      ...below(sketch, hasPlane),
+    );
+    sketch.fill(
+      row({ align: 'stretch', gap: scale.subject * 4 }, main, hasPlane && nodesBox(reading, scale)),
+    );
+    if (hasPlane) drawLinks(sketch, reading, fault !== null);
     drawLanes(sketch, lanes, sketch.rectOf('client'), sketch.rectOf('apiserver'));
   };
 }

@@ -103,6 +103,7 @@ function leaseBox(
         { gap: scale.gap },
         hasChanged &&
           text(before.holder, { size: scale.subject, colour: QUIET, isMono: true, isStruck: true }),
+        hasChanged && bold(t('form.leader.expired'), scale.label, TONES.bad),
         row(
           {
             padding: [2, scale.gap],
@@ -180,7 +181,7 @@ function drawTraffic(
     sketch.label(`lost:${part}`, outcomeMark(false, scale.subject), middle);
     if (isHolder) say(t('form.leader.silent'), TONES.bad);
   } else if (isHolder) {
-    const [y, endX] = [bottomOf(server) - scale.gap * 1.5, centreOf(record).x];
+    const [y, endX] = [bottomOf(server) - scale.gap * 3, centreOf(record).x];
     sketch.wire(`renews:${part}`, [low, point(x, y), point(endX, y), point(endX, bottomOf(record))], {
       colour: TONES.good,
       width: 4,
@@ -192,6 +193,32 @@ function drawTraffic(
     sketch.wire(`reads:${part}`, [high, low], { colour: QUIET, width: 2.5, hasArrow: true });
     say(t('form.leader.reads'), 'var(--t2)');
   }
+}
+
+function drawBinding(sketch: Sketch, { cluster, t }: FormReading, { part }: Replica, pod: Pod): void {
+  const [card, server, record] = [
+    sketch.rectOf(partId(part)),
+    sketch.rectOf('apiserver'),
+    sketch.rectOf(recordId(podKeyOf(pod))),
+  ];
+  const [x, y, colour] = [
+    card.x + card.width * 0.78,
+    bottomOf(server) - sketch.scale.gap,
+    cluster.colourOf(pod),
+  ];
+  const end = point(centreOf(record).x, bottomOf(record));
+  sketch.wire(`binds:${part}`, [point(x, card.y), point(x, y), point(end.x, y), end], {
+    colour,
+    width: 4,
+    hasArrow: true,
+    span: [0.6, 0.8],
+  });
+  sketch.label(
+    `binds:${part}`,
+    { ...bold(t('form.leader.binds'), sketch.scale.label, inkOf(colour)), cue: 0.6 },
+    point(x + 10, (card.y + bottomOf(server)) / 2),
+    ANCHORS.left,
+  );
 }
 
 export const leaderForm: Form = (reading) => {
@@ -264,5 +291,8 @@ export const leaderForm: Form = (reading) => {
     );
     for (const replica of replicas)
       drawTraffic(sketch, reading, replica, leaseKey, before.holder !== now.holder);
+    const [bound] = pods.filter((pod) => pod.spec.nodeName);
+    const leader = replicas.find(({ isHolder, fault }) => isHolder && !fault);
+    if (bound && leader && key === SCHEDULER && !isNarrow) drawBinding(sketch, reading, leader, bound);
   };
 };

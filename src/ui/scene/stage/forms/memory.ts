@@ -28,6 +28,8 @@ interface Gauge {
   readonly request: number;
   readonly limit: number;
   readonly restarts: number;
+  readonly exit: { readonly code: number } | undefined;
+  readonly qosClass: string;
   readonly end: 'OOMKilled' | 'Evicted' | undefined;
 }
 
@@ -39,6 +41,7 @@ const wasKilled = (
   exit: { readonly reason: string } | null | undefined,
 ): boolean => state !== 'Running' && exit?.reason === 'OOMKilled';
 
+const qosClassOf = (pod: Pod): string => pod.status?.qosClass ?? '';
 const statusOf = (pod: Pod): string => statusField(pod)?.value ?? '';
 
 function gaugesOf(reading: FormReading, node: string, kubelet: KubeletDetail): readonly Gauge[] {
@@ -61,11 +64,13 @@ function gaugesOf(reading: FormReading, node: string, kubelet: KubeletDetail): r
     return {
       id: `${keyOf(pod)}/${name}`,
       pod: { ...formPodOf(pod, reading), ...(isKilled && { state: 'failing' }) },
-      status: isEvicted ? '' : statusOf(pod),
+      status: isEvicted ? 'Failed' : statusOf(pod),
       used: Math.min(wanted, limit || wanted),
       request,
       limit,
       restarts,
+      exit,
+      qosClass: qosClassOf(pod),
       end: isEvicted ? 'Evicted' : isKilled ? 'OOMKilled' : undefined,
     };
   };
@@ -99,6 +104,7 @@ function drawGauge(sketch: Sketch, gauge: Gauge, slot: Rect, top: number, t: Tra
       centred(
         { gap: 2, cue: 0.7 },
         bold(end, scale.subject, TONES.bad),
+        gauge.exit && bold(t('stage.time.exit', { code: gauge.exit.code }), scale.label, TONES.bad),
         outcomeMark(false, scale.subject * 1.3),
       ),
       point(x, yOf(limit) + scale.subject * 0.65),
@@ -112,7 +118,7 @@ function drawGauge(sketch: Sketch, gauge: Gauge, slot: Rect, top: number, t: Tra
         icon('eviction', scale.subject * 1.8, TONES.bad),
         bold(end, scale.subject, TONES.bad),
       ),
-      centreOf(slot),
+      point(x, slot.y + slot.height * 0.68),
     );
   else {
     drawLevel(sketch, id, upTo(used), pod.colour);
@@ -131,7 +137,14 @@ function drawGauge(sketch: Sketch, gauge: Gauge, slot: Rect, top: number, t: Tra
         ANCHORS.top,
       );
   }
-  const note = restarts > 0 ? t('form.restarts', { count: restarts }) : end === 'Evicted' ? '' : gauge.status;
+  if (gauge.request === 0 && limit === 0 && !sketch.isNarrow)
+    sketch.place(
+      `unset:${id}`,
+      centred({}, bold(gauge.qosClass, scale.label), word(t('form.memory.unset'), scale.label, INK)),
+      point(x, slot.y + scale.subject * 2.4),
+      ANCHORS.top,
+    );
+  const note = restarts > 0 ? t('form.restarts', { count: restarts }) : gauge.status;
   sketch.fill(
     podBlock(pod, scale, note, { id: `pod:${id}`, padding: [2, 2] }),
     rect(slot.x, bottomOf(slot) + scale.gap, slot.width, scale.subject * 2.8),
@@ -222,7 +235,7 @@ export const memoryForm: Form = (reading) => {
   const all = gaugesOf(reading, node, kubelet);
   const gauges = all.slice(-GAUGES_MAX);
   const marks = gauges.flatMap(({ limit, request }) => [limit, request]);
-  const top = 1.3 * (Math.max(0, ...marks) || Math.max(64 * MIB, ...gauges.map(({ used }) => used)));
+  const top = 1.35 * (Math.max(0, ...marks) || Math.max(64 * MIB, ...gauges.map(({ used }) => used)));
 
   return (sketch) => {
     const { scale, area, isNarrow } = sketch;

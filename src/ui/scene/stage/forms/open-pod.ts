@@ -28,6 +28,8 @@ import { blockLook } from '../shapes/pod.ts';
 import { trailLabel } from '../shapes/trail-label.ts';
 import { nameOf } from '../views/names.ts';
 import { type Form, isHidden } from './form.ts';
+import { drawLifetimes } from './lifetimes.ts';
+import type { Sketch } from './sketch.ts';
 import { panel, podId, statusBox, titleRow } from './parts.ts';
 
 const CONTAINERS_MAX = 4;
@@ -72,20 +74,28 @@ function memberBox(
   const { paint, ink } = blockLook({ state, isOutdated: false }, colour);
   return column(
     { grow: 1, gap: scale.gap },
-    row({}, trailLabel(i, t(`form.pod.${kind}`), INK, scale)),
+    row(
+      { height: scale.label + 11 },
+      note === '?'
+        ? bold(t(`form.pod.${kind}`), scale.label)
+        : trailLabel(i, t(`form.pod.${kind}`), INK, scale),
+    ),
     centred(
       {
         id: `container:${spec.name}`,
         grow: 1,
         gap: 2,
         padding: scale.gap,
-        height: scale.subject * 4,
+        height: scale.subject * 3.4,
         paint: { ...paint, radius: 10 },
         cue: 0.3 + 0.15 * i,
       },
       code(elide(spec.name, 14), scale.subject, ink),
-      bold(note, scale.label, ink),
-      restarts > 0 && bold(t('form.restarts', { count: restarts }), scale.label, ink),
+      (scale.subject > 16 ? row : column)(
+        { gap: scale.subject > 16 ? scale.gap : 0, align: 'centre' },
+        bold(note, scale.label, ink),
+        restarts > 0 && bold(`(${t('form.restarts', { count: restarts })})`, scale.label, ink),
+      ),
     ),
   );
 }
@@ -96,6 +106,8 @@ export const openPodForm: Form = (reading) => {
   const node = pod?.spec.nodeName;
   if (pod === undefined || node === undefined) return undefined;
   const history = pickPod(podHistories(trace, `kubelet/${node}`, us), [key], us);
+  const samples = (history ?? []).filter(({ atUs }) => atUs <= us);
+  const [isBare, isGone] = [isHidden(reading, 'states'), samples.at(-1)?.presence === 'gone'];
   const own = history && sampleAt(history, us).row;
   const statuses = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])];
   const members = [...(pod.spec.initContainers ?? []), ...pod.spec.containers]
@@ -107,20 +119,47 @@ export const openPodForm: Form = (reading) => {
         : spec.restartPolicy === 'Always'
           ? 'sidecar'
           : 'init';
-      const state = isHidden(reading, 'states')
+      const state = isBare
         ? { state: 'starting' as const, note: '?' }
         : stateOf(
             found,
             statuses.find(({ name }) => name === spec.name),
             t,
           );
-      return { spec, kind, restarts: found?.restarts ?? 0, ...state };
+      return { spec, kind, restarts: isBare ? 0 : (found?.restarts ?? 0), ...state };
     });
   const volumes = (pod.spec.volumes ?? [])
     .filter(({ name }) => !name.startsWith('kube-api-access'))
     .slice(0, VOLUMES_MAX);
   const colour = cluster.colourOf(pod);
   const [ready = '0', total] = own?.ready.split('/') ?? [];
+
+  const header = ({ scale, isNarrow }: Sketch): Box =>
+    row(
+      { gap: scale.gap },
+      word('Pod', scale.label, 'var(--t2)'),
+      code(nameOf(pod), scale.subject, inkOf(colour)),
+      (own?.ip ?? '') !== '' &&
+        !isNarrow &&
+        row(
+          { id: 'network', gap: scale.gap, padding: [0, scale.padding] },
+          icon('proxy', scale.label, 'var(--t2)'),
+          word(t('form.pod.network'), scale.label, 'var(--t2)'),
+          code(own?.ip ?? '', scale.label),
+        ),
+      SPACER,
+      own &&
+        !isBare &&
+        statusBox(
+          {
+            text: isGone
+              ? t('form.log.deleted')
+              : `${own.status} · ${t('form.pod.ready', { ready: own.ready })}`,
+            tone: ready === total ? 'good' : 'warning',
+          },
+          scale,
+        ),
+    );
 
   return (sketch) => {
     const { scale, isNarrow } = sketch;
@@ -137,7 +176,7 @@ export const openPodForm: Form = (reading) => {
     const arrow = column(
       { justify: 'centre', padding: [0, isNarrow ? 0 : scale.gap] },
       row({ height: scale.subject * 1.5 }),
-      icon('plain', scale.subject, QUIET),
+      icon('plain', scale.subject, isBare ? 'none' : QUIET),
     );
     sketch.fill(
       panel(
@@ -148,31 +187,17 @@ export const openPodForm: Form = (reading) => {
           {
             id: podId(key),
             grow: 1,
-            gap: scale.padding,
+            gap: scale.gap,
             padding: isNarrow ? 4 : scale.padding,
             paint: surface(tint(colour, 0.06), { stroke: colour, strokeWidth: 2.5, radius: 16 }),
             target: { kind: 'pod', id: key, label: `Pod ${pod.metadata.name}` },
           },
-          row(
-            { gap: scale.gap },
-            word('Pod', scale.label, 'var(--t2)'),
-            code(nameOf(pod), scale.subject, inkOf(colour)),
-            SPACER,
-            own &&
-              !isHidden(reading, 'states') &&
-              statusBox(
-                {
-                  text: `${own.status} · ${t('form.pod.ready', { ready: own.ready })}`,
-                  tone: ready === total ? 'good' : 'warning',
-                },
-                scale,
-              ),
-          ),
+          header(sketch),
           row(
             { grow: 1, align: 'stretch' },
             ...members.flatMap((member, i) => [i > 0 && arrow, memberBox(member, i, colour, scale, t)]),
           ),
-          volumes.length > 0 && row({ height: scale.subject * 0.8 }),
+          volumes.length > 0 && row({ height: scale.label * 0.9 }),
           ...volumes.map((volume) =>
             shared(
               `volume:${volume.name}`,
@@ -181,14 +206,17 @@ export const openPodForm: Form = (reading) => {
               code(elide(volume.name, 16), scale.subject),
             ),
           ),
-          shared(
-            'network',
-            icon('proxy', scale.subject, 'var(--t2)'),
-            word(t('form.pod.network'), scale.label, 'var(--t2)'),
-            code(own?.ip ?? '', scale.subject),
-          ),
+          row({ id: 'lifetimes', height: scale.label * (1.3 + 1.6 * members.length) }),
         ),
       ),
+    );
+    drawLifetimes(
+      sketch,
+      isBare ? [] : samples,
+      members.map(({ spec }) => spec.name),
+      colour,
+      us,
+      t,
     );
     for (const [i, { name }] of volumes.slice(0, 1).entries())
       for (const { spec } of members) {

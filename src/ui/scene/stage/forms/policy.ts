@@ -204,12 +204,19 @@ export const policyForm: Form = (reading) => {
     if (isWalled)
       sketch.label(
         'policies',
-        centred(
-          { padding: [scale.gap / 2, scale.padding], paint: { ...sheetSurface(INK, 0), strokeWidth: 2 } },
-          word('NetworkPolicy', scale.label, 'var(--t2)'),
-          ...policies
-            .slice(0, 2)
-            .map(({ object }) => code(elide(object.metadata.name ?? '', 18), scale.label)),
+        (isNarrow ? column : row)(
+          { gap: scale.gap },
+          ...policies.slice(0, 2).map(({ key: own, object }) =>
+            centred(
+              {
+                id: `policy:${own}`,
+                padding: [scale.gap / 2, scale.padding],
+                paint: { ...sheetSurface(INK, 0), strokeWidth: 2 },
+              },
+              row({}, word('NetworkPolicy', scale.label, 'var(--t2)'), row({ width: 6 })),
+              code(elide(object.metadata.name ?? '', 18), scale.label),
+            ),
+          ),
         ),
         point(centreOf(at).x, at.y),
       );

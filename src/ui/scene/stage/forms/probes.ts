@@ -5,6 +5,7 @@ import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Service } from '../../../../kube/types/service.ts';
 import { column, row, SPACER } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, clamp, point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
+import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { podHistories, pickPod } from '../../../trace/kubelet/pod-history.ts';
 import { type ProbeTick, probeTicks } from '../../../trace/kubelet/probe-ticks.ts';
@@ -13,6 +14,7 @@ import { endpointsAt, serviceView } from '../../../trace/traffic/services.ts';
 import {
   bold,
   centred,
+  code,
   GROUND,
   icon,
   INK,
@@ -24,7 +26,7 @@ import {
   word,
 } from '../shapes/basics.ts';
 import { nodeId } from '../shapes/node.ts';
-import { recordId } from '../shapes/record.ts';
+import { recordId, sheetSurface } from '../shapes/record.ts';
 import { type Form, type FormReading, isHidden } from './form.ts';
 import {
   envelope,
@@ -56,6 +58,11 @@ interface Row {
   readonly pod: FormPod;
   readonly node: string;
   readonly isReady: boolean;
+  readonly isRunning: boolean;
+  readonly ip: string;
+  /** What its slowest probe does, and how often. */
+  readonly check: string;
+  readonly unreadyAtUs: number | undefined;
   readonly isEndpoint: boolean;
   readonly lanes: readonly Lane[];
   readonly restartsAtUs: readonly number[];
@@ -74,6 +81,13 @@ const probesOf = ({
     return probe ? { kind, periodInUs: (probe.periodSeconds ?? 10) * SECOND_IN_US } : [];
   });
 
+function checkOf(pod: Pod, t: Translate): string {
+  const { livenessProbe, readinessProbe } = pod.spec.containers[0] ?? {};
+  const { httpGet, exec } = livenessProbe ?? readinessProbe ?? {};
+  const action = httpGet ? `GET ${httpGet.path ?? '/'}` : (exec?.command?.join(' ') ?? '');
+  return action && t('form.probes.runs', { action: elide(action, 24) });
+}
+
 function rowOf(reading: FormReading, pod: Pod, fromUs: number, endpoints: readonly string[]): Row {
   const { trace, us, t } = reading;
   const [key, node = '', name = ''] = [podKeyOf(pod), pod.spec.nodeName, pod.spec.containers[0]?.name];
@@ -83,16 +97,25 @@ function rowOf(reading: FormReading, pod: Pod, fromUs: number, endpoints: readon
   const restartsOf = (i: number) =>
     samples[i]?.row.containers.find((one) => one.name === name)?.restarts ?? 0;
   return {
-    pod: formPodOf(pod, reading),
+    pod: { ...formPodOf(pod, reading), ...(!reading.key.startsWith('services/') && { isSubject: false }) },
     node,
     isReady: isPodReady(pod),
+    isRunning: pod.status?.containerStatuses?.[0]?.state?.running !== undefined,
+    ip: pod.status?.podIP ?? '',
+    check: checkOf(pod, t),
+    unreadyAtUs: probeTicks(samples, name, 'readiness', { fromUs, toUs: us }).findLast(
+      ({ isOk, streak }) =>
+        !isOk && streak === (pod.spec.containers[0]?.readinessProbe?.failureThreshold ?? 3),
+    )?.atUs,
     isEndpoint: endpoints.includes(key),
     lanes: probesOf(pod).map(({ kind }) => ({
       kind,
       ticks: probeTicks(samples, name, kind, { fromUs, toUs: us }),
     })),
     note: isHidden(reading, 'restarts') ? '' : t('form.restarts', { count: restartsOf(samples.length - 1) }),
-    restartsAtUs: samples.flatMap(({ atUs }, i) => (i > 0 && restartsOf(i) > restartsOf(i - 1) ? atUs : [])),
+    restartsAtUs: (isHidden(reading, 'restarts') ? [] : samples).flatMap(({ atUs }, i) =>
+      i > 0 && restartsOf(i) > restartsOf(i - 1) ? atUs : [],
+    ),
     ...responsesOfPod(trace, key, us - TRAFFIC_SPAN_IN_SECONDS * SECOND_IN_US, us),
   };
 }
@@ -107,7 +130,7 @@ interface Axis {
 
 function drawLanes(
   sketch: Sketch,
-  { pod, lanes, restartsAtUs }: Row,
+  { pod, lanes, restartsAtUs, unreadyAtUs }: Row,
   at: Rect,
   axis: Axis,
   t: Translate,
@@ -139,6 +162,13 @@ function drawLanes(
   }
   if (lanes.length === 0)
     sketch.place(`none:${pod.key}`, word(t('form.probes.none'), scale.label), centreOf(at));
+  if (unreadyAtUs !== undefined && lanes.length === 1 && size >= 17)
+    sketch.place(
+      `unready:${pod.key}`,
+      { ...bold(`↑ ${t('form.probes.notReady')}`, scale.label, inkOf(TONES.bad)), ...cueAt(unreadyAtUs) },
+      point(Math.min(xOf(unreadyAtUs) - 7, rightOf(at) - scale.label * 6), centreOf(at).y + size / 2 + 1),
+      [0, 0],
+    );
   if (restartUs === undefined) return;
   const x = xOf(restartUs);
   sketch.label(
@@ -156,7 +186,7 @@ function drawLanes(
 function drawRow(sketch: Sketch, own: Row, at: Rect, axis: Axis, t: Translate): void {
   const { scale, isNarrow } = sketch;
   const { pod, node, isReady } = own;
-  const block = podBlock({ ...pod, ...(!isReady && { state: 'starting' }) }, scale, own.note, {
+  const block = podBlock({ ...pod, ...(own.isRunning && { state: 'ready' }) }, scale, own.note, {
     padding: [0, scale.gap],
     width: scale.subject * 5.6,
   });
@@ -165,6 +195,7 @@ function drawRow(sketch: Sketch, own: Row, at: Rect, axis: Axis, t: Translate): 
     icon('kubelet', scale.label, 'var(--t2)'),
     bold('kubelet', scale.label),
     !isNarrow && word(node, scale.label),
+    !isNarrow && own.check !== '' && own.lanes.length === 1 && word(own.check, scale.label, 'var(--t2)'),
   );
   const status = statusBox(
     isReady ? { text: 'Ready', tone: 'good' } : { text: t('form.probes.notReady'), tone: 'bad' },
@@ -302,7 +333,10 @@ export const probesForm: Form = (reading) => {
     );
     const width = area.width - (hasSide ? scale.subject * 17.5 : 0);
     const bottom = isNarrow && hasClients ? clients.height + scale.gap : 0;
-    const height = Math.min(scale.subject * 8, (area.height - bottom + scale.gap) / rows.length);
+    const height = Math.min(
+      scale.subject * (rows.length < 3 ? 10 : 8),
+      (area.height - bottom + scale.gap) / rows.length,
+    );
     const top = area.y + (area.height - bottom + scale.gap - height * rows.length) / 2;
     for (const [i, own] of rows.entries())
       drawRow(sketch, own, rect(area.x, top + i * height, width, height - scale.gap), axis, t);
@@ -318,6 +352,20 @@ export const probesForm: Form = (reading) => {
     const y = centreOf(sketch.rectOf(podId((rows[Math.floor((rows.length - 1) / 2)] as Row).pod.key))).y;
     const at = sketch.fill(record, rect(rightOf(area) - sideWidth, y - record.height / 2, sideWidth, 0));
     for (const own of rows) drawStream(sketch, own, sketch.rectOf(recordId(key)), t);
+    const addresses = rows.map(({ ip, isEndpoint }) =>
+      row(
+        { gap: 5, cue: 0.75 },
+        outcomeMark(isEndpoint, scale.label),
+        code(ip, scale.label, isEndpoint ? INK : TONES.bad),
+      ),
+    );
+    const slice = column(
+      { id: 'slice', gap: 2, padding: scale.gap, paint: sheetSurface(colour, 0.06) },
+      word('EndpointSlice', scale.label, 'var(--t2)'),
+      ...addresses,
+    );
+    const above = sketch.fill(slice, rect(at.x, area.y, sideWidth, 0));
+    sketch.wire('slice', [point(centreOf(at).x, bottomOf(above)), point(centreOf(at).x, at.y)]);
     if (!hasClients) return;
     const from = sketch.fill(clients, rect(at.x, bottomOf(area) - clients.height, sideWidth, 0));
     sketch.wire('requests', [point(centreOf(at).x, from.y), point(centreOf(at).x, bottomOf(at))], {

@@ -43,7 +43,7 @@ function columnsOf(reading: FormReading, deployment: Deployment, fromUs: number)
       .objectsAt(fromUs, `pods/${deployment.metadata.namespace}/`)
       .flatMap(({ object }) => (isOwn(object) ? [[podKeyOf(object as Pod), object as Pod] as const] : [])),
   );
-  const stack = () => stackOf(deployment, [...pods.values()].filter(isPodActive), cluster, t);
+  const stack = () => stackOf(deployment, [...pods.values()].filter(isPodActive), cluster, t, true);
   const columns: Column[] = [{ atUs: fromUs, pods: stack() }];
   let lastTurn = Number.NaN;
   for (const { key, object, atUs } of trace.objectWrites.slice(
@@ -80,7 +80,7 @@ export const rolloutForm: Form = (reading) => {
       cluster,
       t,
     ),
-    axis: startUs === undefined ? '' : isDone ? t('form.rollout.done', { seconds }) : t('stage.time'),
+    axis: startUs === undefined ? '' : isDone ? t('form.rollout.done', { seconds }) : t('form.rollout.axis'),
   };
   const options = {
     isBare: isHidden(reading, 'limits'),
@@ -115,10 +115,15 @@ export const rolloutForm: Form = (reading) => {
             kind: t(
               isOld ? 'form.rollout.oldSet' : sets.length > 1 ? 'form.rollout.newSet' : 'form.rollout.set',
             ),
-            name: imageOf(object) ?? '',
+            name: object.metadata.name ?? '',
             colour: isOld ? QUIET : colour,
           },
           scale,
+          !isNarrow &&
+            fieldRow(plain('image', imageOf(object) ?? ''), isOld ? QUIET : colour, {
+              ...scale,
+              subject: scale.label,
+            }),
           fieldRow(
             changed('replicas', specOf(object).replicas, specOf(earlier(own)).replicas),
             colour,
@@ -130,14 +135,14 @@ export const rolloutForm: Form = (reading) => {
     const [x, y] = isNarrow ? [0, records.height + scale.gap] : [records.width + scale.padding * 1.5, 0];
     const room = rect(area.x + x, area.y + y, area.width - x, area.height - y);
     sketch.fill(records, isNarrow ? { ...area, height: 0 } : { ...area, width: 0 });
-    const title = titleRow('controllers', t('stage.controller', { kind: 'Deployment' }), scale);
+    const title = titleRow('container', t('form.rollout.pods'), scale);
     const inner = {
       width: room.width - 2 * scale.padding,
       height: room.height - title.height - scale.gap - 2 * scale.padding,
     };
     sketch.fill(
       panel(
-        { id: 'controllers' },
+        { id: 'rollout' },
         scale,
         title,
         column({ grow: 1, justify: 'end' }, limitsBox(limits, scale, { ...inner, ...options })),

@@ -3,7 +3,16 @@ import { isPodActive } from '../../../../kube/pods/pod-status.ts';
 import { isSystemObject } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { type Box, row } from '../../../diagram/box.ts';
-import { centreOf, point, type Rect, rect, rightOf, rowOf } from '../../../diagram/geometry.ts';
+import {
+  boundsOf,
+  centreOf,
+  inflate,
+  point,
+  type Rect,
+  rect,
+  rightOf,
+  rowOf,
+} from '../../../diagram/geometry.ts';
 import { spanOf } from '../layout/timing.ts';
 import {
   bold,
@@ -94,7 +103,7 @@ function chainsOf(reading: FormReading): readonly Chain[] {
 const transposed = ({ x, y, width, height }: Rect): Rect => rect(y, x, height, width);
 
 function linkBox(
-  { part, name, column, isSubject, isRestarted }: Link,
+  { part, name, isSubject, isRestarted }: Link,
   note: string,
   restarted: string,
   { scale, isNarrow }: Sketch,
@@ -111,7 +120,7 @@ function linkBox(
       }),
     },
     bold(name, isNarrow ? 13 : Math.min(scale.subject, 21)),
-    column === 0 && word(note, Math.max(13, scale.label - 2), 'var(--t2)'),
+    note !== '' && word(note, Math.max(13, scale.label - 2), 'var(--t2)'),
     isRestarted &&
       row(
         { gap: 3 },
@@ -126,7 +135,7 @@ function drawChain(
   { node, version, links, pod }: Chain,
   band: Rect,
   columns: readonly Rect[],
-  restarted: string,
+  [restarted, builtIn]: readonly [string, string],
 ): void {
   const { scale, isNarrow } = sketch;
   // On a phone, the chains run downward.
@@ -139,18 +148,26 @@ function drawChain(
     height,
   });
   sketch.paint(nodeId(node), panelSurface(true), turn(band));
+  // dockershim is part of the kubelet's process.
+  const isBuiltIn = links.some(({ name }) => name === 'dockershim');
+  if (isBuiltIn)
+    sketch.paint(
+      `process:${node}`,
+      surface(tint(CRI, 0.12), { stroke: CRI, strokeWidth: 2, radius: 12 }),
+      turn(inflate(boundsOf([cell(0), cell(1)]), isNarrow ? 2 : 6)),
+    );
   for (const [i, link] of links.entries()) {
     const { part, name, column } = link;
     const at = cell(column);
-    // It is part of the kubelet's process.
-    const isBuiltIn = name === 'dockershim';
-    if (isBuiltIn)
-      sketch.paint(
-        `process:${part}`,
-        surface('var(--s2)', { stroke: LINE, strokeWidth: 1.5 }),
-        turn(rect(rightOf(cell(0)) - 6, at.y, at.x - rightOf(cell(0)) + 12, height)),
-      );
-    sketch.fill(linkBox(link, isNarrow ? node : `${node} · ${version}`, restarted, sketch), turn(at));
+    sketch.fill(
+      linkBox(
+        link,
+        name === 'dockershim' ? builtIn : column > 0 ? '' : isNarrow ? node : `${node} · ${version}`,
+        restarted,
+        sketch,
+      ),
+      turn(at),
+    );
     const [next, { y }] = [cell(links[i + 1]?.column ?? COLUMNS.length), centreOf(at)];
     const isCri = i === 0;
     sketch.wire(`call:${part}`, [pointAt(rightOf(at), y), pointAt(next.x, y)], {
@@ -203,6 +220,12 @@ export const runtimesForm: Form = (reading) => {
           bold(t(`form.runtimes.${name}`), scale.label, 'var(--t2)'),
           point(centreOf(columns[i] as Rect).x, area.y + top / 2 - 2),
         );
+    if (!isNarrow)
+      sketch.place(
+        'heading:cri',
+        bold('CRI', scale.label, CRI),
+        point((rightOf(columns[0] as Rect) + (columns[1] as Rect).x) / 2, area.y + top / 2 - 2),
+      );
     const pitch = (area.height - top + scale.gap) / Math.max(3, chains.length);
     for (const [i, chain] of chains.entries())
       drawChain(
@@ -210,7 +233,7 @@ export const runtimesForm: Form = (reading) => {
         chain,
         rect(area.x, area.y + top + i * pitch, area.width, pitch - scale.gap),
         columns,
-        t('form.runtimes.restarted'),
+        [t('form.runtimes.restarted'), t('form.runtimes.builtIn')],
       );
   };
 };

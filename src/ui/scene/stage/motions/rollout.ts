@@ -69,6 +69,8 @@ export function stackOf(
   pods: readonly Pod[],
   cluster: Snapshot,
   t: Translate,
+  /** Pods are named by their image alone, because a rollback makes the old ones current again. */
+  isPlain = false,
 ): readonly StackedPod[] {
   const isSameImage = cluster
     .dependentsOf(deployment)
@@ -80,7 +82,7 @@ export function stackOf(
     const label =
       state === 'failing'
         ? (statusField(pod)?.value ?? '')
-        : isFirst
+        : isFirst || (isPlain && !isSameImage && state === 'ready')
           ? `Pod ${imageOf(pod)}`
           : t(`stage.pod.${isOld ? 'old' : state === 'ready' ? 'new' : 'starting'}`, {
               image: (isSameImage ? revisionOf(pod, cluster, t) : imageOf(pod)) ?? '',

@@ -1,12 +1,14 @@
 /** A lesson step with the subject `motion` plays the event that it waits for, as Replay would. */
+import type { KubeObject } from '../../../../kube/json/value.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
+import { partFaultOn } from '../../cluster/model/part-fault.ts';
 import { lazy } from '../lazy.ts';
 import type { Staging } from '../motions/motion.ts';
 import { slotsOf } from '../motions/reconcile.ts';
-import { watchTrail } from '../motions/sender.ts';
+import { placeOf, watchTrail, writeTrail } from '../motions/sender.ts';
 import { writeMotion } from '../motions/write.ts';
 import type { Pose } from '../step-pose.ts';
 import { poseOf } from '../views/pose-of.ts';
@@ -43,6 +45,50 @@ function stagingOf(step: StoryStep, write: Write | undefined, cluster: Snapshot,
   return { subjects: objects, trails: watchTrail([trigger as HopEvent | undefined], cluster) };
 }
 
+interface Reconciled {
+  readonly step: StoryStep;
+  readonly key: string;
+  readonly owner: KubeObject;
+  readonly write: Write | undefined;
+  readonly kept: readonly Write[];
+  readonly cluster: Snapshot;
+}
+
+function withController(
+  staging: Staging,
+  { step, key, owner, write, kept, cluster }: Reconciled,
+  t: Translate,
+): Staging {
+  const { trace } = cluster;
+  const kind = owner.kind === 'Deployment' ? 'ReplicaSet' : (owner.kind ?? '');
+  const isOwnWrite = (one: Write) => placeOf(one.request.from) === 'controllers';
+  // Until its watch event arrives, the controller does not know of a client's write.
+  const seen = write?.isOwn
+    ? new Snapshot(trace, step.standUs, kept, new Set(kept.filter((one) => one !== write)))
+    : cluster;
+  const [creation] = write?.key.startsWith('pods/') ? writesTo(trace, write.key) : [];
+  const isCreatedNow =
+    creation &&
+    creation.event.id !== write?.event.id &&
+    creation.event.atUs > step.atUs &&
+    isOwnWrite(creation);
+  const isStopped = trace
+    .parts()
+    .every((part) => placeOf(part) !== 'controllers' || partFaultOn(trace, step.standUs, part) !== null);
+  return {
+    ...staging,
+    subjects: staging.subjects.length > 0 ? staging.subjects : [key],
+    sources: [key, ...(staging.sources ?? [])],
+    trails: [...(isCreatedNow ? [writeTrail([creation], cluster)] : []), ...(staging.trails ?? [])],
+    aspect: undefined,
+    openPod: undefined,
+    controllers: {
+      title: t('stage.controller', { kind }),
+      ...(!isStopped && { inside: slotsOf(owner, seen, t) }),
+    },
+  };
+}
+
 function eventPose(trace: TraceWindow, step: StoryStep, t: Translate): Pose {
   const { write, writes } = writesIn(trace, step);
   // A record that an earlier step has deleted is no longer drawn.
@@ -51,18 +97,9 @@ function eventPose(trace: TraceWindow, step: StoryStep, t: Translate): Pose {
   const staging = stagingOf(step, write, cluster, t);
   const key = valueOf(step.subjects ?? [], RECONCILE) ?? '';
   const owner = cluster.get(key);
-  if (owner === undefined) return poseOf(cluster, staging, t);
-  const kind = owner.kind === 'Deployment' ? 'ReplicaSet' : (owner.kind ?? '');
   return poseOf(
     cluster,
-    {
-      ...staging,
-      subjects: staging.subjects.length > 0 ? staging.subjects : [key],
-      sources: [key, ...(staging.sources ?? [])],
-      aspect: undefined,
-      openPod: undefined,
-      controllers: { title: t('stage.controller', { kind }), inside: slotsOf(owner, cluster, t) },
-    },
+    owner ? withController(staging, { step, key, owner, write, kept, cluster }, t) : staging,
     t,
   );
 }
