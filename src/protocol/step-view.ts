@@ -36,6 +36,12 @@ export function formOfSubject(
   return name && { name, key: subject.slice(name.length + 1) };
 }
 
+const RECALL = 'recall:';
+
+/** `recall:ID` draws a form as it was at that earlier step. */
+export const recalledStepOf = (subjects: readonly string[]): string | undefined =>
+  subjects.find((subject) => subject.startsWith(RECALL))?.slice(RECALL.length);
+
 /** Something that a step shows in place of the canvas. Each is computed from the run at the playhead. */
 export type Exhibit = { readonly marks: readonly string[] } & (
   | /** Fields of an object. `marks` are dotted paths; `context` names further paths that are shown unmarked. */

@@ -118,8 +118,8 @@ export interface KubectlDetail {
   readonly sourceFiles?: readonly SourceFile[];
   /** Absent if no port is forwarded. */
   readonly forwards?: readonly ForwardedPort[];
-  /** A command without `-n` may not mean the default namespace. */
-  readonly hasContextNamespace?: true;
+  /** Set if a command without `-n` may not mean the default namespace. */
+  readonly contextNamespace?: string;
   /** Its current context, in a world with several clusters. */
   readonly context?: string;
 }

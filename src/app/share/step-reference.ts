@@ -16,8 +16,14 @@ export const lastStepNumber = (steps: readonly LessonStep[]): number =>
   steps.reduce((count, step) => count + numberCountOf(step), 0);
 
 /** How many steps lead to the one with this number; 0 if there is none. */
-export const stepsUpTo = ({ steps }: Lesson, number: number): number =>
-  number < 1 ? 0 : steps.findIndex((_, i) => lastStepNumber(steps.slice(0, i + 1)) >= number) + 1;
+export function stepsUpTo({ steps }: Lesson, number: number): number {
+  const slotsOf = (step: LessonStep) => Array.from({ length: numberCountOf(step) }, () => step);
+  const slots = steps.filter((step) => step.number === undefined).flatMap(slotsOf);
+  const moved = steps.flatMap((step) => (step.number === undefined ? [] : { step, index: step.number - 1 }));
+  for (const { step, index } of moved.sort((a, b) => a.index - b.index))
+    slots.splice(index, 0, ...slotsOf(step));
+  return steps.indexOf(slots[number - 1] as LessonStep) + 1;
+}
 
 /** The highest number that the reference could have, and how many steps lead to its step: 0 if there is none. */
 export function resolveStep(

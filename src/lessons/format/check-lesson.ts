@@ -1,3 +1,4 @@
+import { formOfSubject, recalledStepOf } from '../../protocol/step-view.ts';
 import type { FileProblem } from '../../base/schema/file-problem.ts';
 import { dialTextIds } from './dial.ts';
 import type { Lesson, LessonLocale, LessonStep } from './lesson.ts';
@@ -52,8 +53,18 @@ function planProblems({ steps, goal }: Lesson): readonly FileProblem[] {
     goal.length === 0 ? 'a lesson has a goal: how the cluster is at its end' : '',
     twice === undefined ? '' : `two steps are called "${twice}"; each needs a text of its own`,
     ...steps.map((_, i) => stepProblem(steps, i)),
+    ...steps.map((step, i) => recallProblem(step, steps.slice(0, i))),
   ];
   return found.filter((text) => text !== '').map(inPlan);
+}
+
+function recallProblem({ text, kind, subjects }: LessonStep, earlier: readonly LessonStep[]): string {
+  const id = recalledStepOf(subjects);
+  if (id === undefined) return '';
+  if (kind !== 'end') return `"${text}" recalls a step, which only the last step can do`;
+  return earlier.find((step) => step.text === id)?.subjects.some(formOfSubject)
+    ? ''
+    : `"${text}" recalls "${id}", which is no earlier step with a form`;
 }
 
 /** What is wrong with one step among the others; empty if nothing is. */

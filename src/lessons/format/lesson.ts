@@ -267,6 +267,8 @@ export interface LessonStep {
   readonly hints: number;
   /** False: addresses such as `first-pod@5` do not count it, since it came after they were given away. */
   readonly isNumbered: boolean;
+  /** Set if the step has moved since it was released with this number. */
+  readonly number?: number;
   /** Released steps that were merged into this one. Their IDs and numbers lead here. */
   readonly replaces: readonly Pick<LessonStep, 'text' | 'isNumbered'>[];
   /** Its act is a stage direction: a fault that makes likely what is to be seen. The text `<text>.stage` says so. */

@@ -24,6 +24,7 @@ const choice: Schema<Choice> = either(
   convert(text, (value) => ({ value, text: '' })),
 );
 
+const NUMBER_MAX = 999;
 const numbered = v.optional(oneOf(['yes', 'no']), 'yes');
 
 /** `old-step`, or `{ step: old-step, numbered: no }` if it had no number. */
@@ -49,6 +50,7 @@ const COMMON = {
   chapter: v.optional(oneOf(STEP_CHAPTERS)),
   ...VIEW_ENTRIES,
   numbered,
+  number: v.optional(integer(1, NUMBER_MAX)),
   replaces: v.optional(list(replacedStep)),
 };
 
@@ -103,6 +105,7 @@ function step<Entries extends v.ObjectEntries>(
         ask,
         hints: hintCount,
         isNumbered: fields.numbered === 'yes',
+        ...(fields.number !== undefined && { number: fields.number }),
         replaces: fields.replaces ?? [],
         isStaged: fields.stage !== undefined,
         offered,

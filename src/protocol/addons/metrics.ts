@@ -99,10 +99,18 @@ export interface MetricsRule {
 }
 
 /** What Prometheus reports in its view state. Both lists are cut to the first few. */
+/** The sum of one counter's series. */
+export interface ScrapedCounter {
+  readonly name: string;
+  readonly value: number;
+}
+
 export interface PrometheusDetail {
   readonly kind: 'prometheus';
   readonly upCount: number;
   readonly targetCount: number;
+  /** The first counter in the latest scrape of some Pods in `default`, by the Pod's key. */
+  readonly counters: Readonly<Record<string, ScrapedCounter>>;
   /** The alerting rules. */
   readonly rules: readonly (Pick<MetricsRule, 'name' | 'expression' | 'holdInUs'> & {
     readonly alerts: readonly Pick<MetricsAlert, 'state' | 'labels'>[];

@@ -1,6 +1,7 @@
 /** Registers a lesson's texts and turns its progress in a trace into story steps. */
 import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
 import { readPreset } from '../../protocol/presets.ts';
+import { recalledStepOf } from '../../protocol/step-view.ts';
 import { followLesson, type LessonProgress } from '../../lessons/format/follow-lesson.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import { markedCode, registerTexts } from '../kit/catalog.ts';
@@ -58,7 +59,7 @@ function storyStepsOf(
   subjectsOf: SubjectReader,
 ): readonly StoryStep[] {
   const isFederation = readPreset(lesson.world).kind === 'federation';
-  return moments.map((moment, i) => {
+  const steps = moments.map((moment, i): StoryStep => {
     const step = { ...storyStepOf(lesson, moment), subjects: subjectsOf(trace, moment) };
     const before = moments[i - 1];
     if (before === undefined) return { ...step, motionInSeconds: 0 };
@@ -71,6 +72,11 @@ function storyStepsOf(
       ...step,
       ...stepMotionOf(trace, moment, { heldUs, isCut, subjects: step.subjects, isFederation }),
     };
+  });
+  return steps.map((step) => {
+    const id = recalledStepOf(step.subjects ?? []);
+    const recalled = steps[moments.findIndex((moment) => moment.step.text === id)];
+    return recalled ? { ...step, recalled, subjects: recalled.subjects ?? [] } : step;
   });
 }
 

@@ -40,6 +40,8 @@ export interface StoryStep {
   readonly keyframes?: readonly Keyframe[];
   /** In a lesson: what the step points at. */
   readonly subjects?: readonly string[];
+  /** In a lesson: the earlier step whose form it shows again. */
+  readonly recalled?: StoryStep;
   /** The step plays in a component's inside view. */
   readonly isInside?: boolean;
   /** In a lesson: YAML or output takes about half of the canvas. */

@@ -23,7 +23,8 @@ export const offersGestures = (state: SessionState): boolean =>
 export function withNamespace({ wholeTrace, playhead }: Session, gesture: Gesture): Gesture {
   const { action } = gesture;
   const detail = wholeTrace.viewStateAt('kubectl', playhead.us)?.detail;
-  if (action.kind !== 'kubectl' || detail?.kind !== 'kubectl' || !detail.hasContextNamespace) return gesture;
+  if (action.kind !== 'kubectl' || detail?.kind !== 'kubectl' || detail.contextNamespace === undefined)
+    return gesture;
   const commands = action.line
     .split(/ && (?=kubectl )/)
     .map((one) => (/ -[nf] /.test(one) ? one : `${one} -n default`));

@@ -4,10 +4,11 @@ import { CLUSTER_CA } from '../../../kube/api/cluster-ca.ts';
 import { createPrivateKey } from '../../../kube/api/private-key.ts';
 import { createRequest } from '../../../kube/api/x509.ts';
 import { caCertificate, issueBy } from '../../../kube/kubeadm/pki.ts';
+import { KUBECONFIG } from '../../../protocol/kubeconfig.ts';
 import { SERVER } from './kubeconfig.ts';
 import type { ClusterAccess, Kubeconfig, KubectlConfig } from './types.ts';
 
-const ADMIN = { commonName: 'kubernetes-admin', organization: 'kubeadm:cluster-admins' };
+const ADMIN = { commonName: KUBECONFIG.user, organization: 'kubeadm:cluster-admins' };
 const KEY_SEED = 'terminal/admin';
 
 type Credentials = Pick<ClusterAccess, 'adminCertificate'> & Record<'kubeadmCa' | 'key', string>;

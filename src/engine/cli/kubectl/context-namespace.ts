@@ -4,7 +4,8 @@ import { readOnlyView } from '../../os/machine-disk.ts';
 import { KUBECONFIG_PATH } from './kubeconfig.ts';
 import type { Disk } from './terminal/state.ts';
 
-/** Whether a context in ~/.kube/config sets a namespace. It searches the text, because the YAML parser loads later. */
-export const hasContextNamespace: (disk: Disk) => boolean = memoizeByIdentity((disk: Disk) =>
-  /namespace"?:(?! default$)/m.test(orUndefined(() => readOnlyView(disk).read(KUBECONFIG_PATH)) ?? ''),
-);
+/** The first namespace other than `default` that a context in ~/.kube/config sets. It searches the text, because the YAML parser loads later. */
+export const contextNamespaceOf: (disk: Disk) => string | undefined = memoizeByIdentity((disk: Disk) => {
+  const text = orUndefined(() => readOnlyView(disk).read(KUBECONFIG_PATH)) ?? '';
+  return /namespace"?:(?! default$)[ "']*([\w.-]*)/m.exec(text)?.[1];
+});

@@ -1,8 +1,9 @@
 /** Which context applies to a line, and which server it leads to. Models client-go tools/clientcmd/client_config.go. */
+import { KUBECONFIG } from '../../../protocol/kubeconfig.ts';
 import type { Kubeconfig, KubeconfigContext, KubeconfigEntry } from './types.ts';
 
 /** Where the API of a world with one cluster answers. */
-export const SERVER = '127.0.0.1:6443';
+export const SERVER: string = KUBECONFIG.server;
 
 export const KUBECONFIG_PATH = '/root/.kube/config';
 

@@ -2,7 +2,7 @@ import type { TerminalSession, ViewState } from '../../../protocol/view-state.ts
 import type { Context, Delivery, Part } from '../../sim/part.ts';
 import { uriOf } from '../../wires/http.ts';
 import type { TerminalDisks } from '../../wires/machine.ts';
-import { hasContextNamespace } from './context-namespace.ts';
+import { contextNamespaceOf } from './context-namespace.ts';
 import { failExternalRequests, handleExternal } from './external-clients.ts';
 import { sourceFilesOf } from './source-files.ts';
 import type { KubectlState } from './state.ts';
@@ -65,7 +65,8 @@ function viewStateOf(config: KubectlConfig, state: KubectlState): ViewState {
       sessions,
       files,
       ...(sourceFiles.length > 0 && { sourceFiles }),
-      ...(disk && hasContextNamespace(disk) && { hasContextNamespace: true }),
+      ...(disk &&
+        contextNamespaceOf(disk) !== undefined && { contextNamespace: contextNamespaceOf(disk) ?? '' }),
       ...(forwards.length > 0 && { forwards }),
       ...(config.contexts === undefined
         ? {}

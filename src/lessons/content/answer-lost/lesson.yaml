@@ -70,7 +70,6 @@ steps:
     do: { kubectl: "logs deployment/shop --tail=1" }
     until: { prints: '" 200 ' }
     subjects: ["connection:clients", "pods/default/shop-*"]
-    show: { logs: "pods/default/shop-*", mark: ['" 200 '] }
 
   - check: who-comes-new
     choose:
@@ -92,4 +91,4 @@ steps:
     subjects: ["connection:clients", "pods/default/shop-*"]
 
   - end: twice
-    subjects: ["connection:clients", "pods/default/shop-*"]
+    subjects: ["recall:its-log"]

@@ -54,4 +54,4 @@ steps:
     subjects: ["connection:kubectl", "hide:path", control-plane, "pods/default/shop-*", deployments.apps/default/shop]
 
   - end: the-only-way-in
-    subjects: ["connection:kubectl", "hide:path", control-plane, "pods/default/shop-*", deployments.apps/default/shop]
+    subjects: ["recall:no-answer"]

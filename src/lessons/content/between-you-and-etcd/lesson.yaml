@@ -14,17 +14,17 @@ commands:
 docs: https://kubernetes.io/docs/concepts/security/controlling-access/
 goal:
   - { object: pods/default/web }
+setup:
+  - do: { kubectl: "run web --image=nginx:1.27" }
+    until: { message: Txn, from: "kube-apiserver/*", about: "*pods*web*" }
 steps:
   - question: what-stands-between
-    subjects: [kubectl, kube-apiserver, etcd]
-    view: architecture
+    subjects: ["gate:request"]
 
   - say: access-checks
     numbered: no
     replaces: [it-gets-through]
     chapter: store
-    do: { kubectl: "run web --image=nginx:1.27" }
-    until: { message: Txn, from: "kube-apiserver/*", about: "*pods*web*" }
     subjects: ["gate:authentication", "gate:authorization"]
 
   - say: more-than-you-wrote
@@ -53,6 +53,7 @@ steps:
     subjects: ["gate:validation", "gate:response"]
 
   - check: how-many-stored
+    number: 9
     chapter: store
     choose: [1, 2]
     answer: { count: "pods/default/*", at: then-the-rule }

@@ -66,11 +66,11 @@ setup:
 steps:
   - question: who-tries-it-first
     replaces: [two-versions, { step: published, numbered: no }, all-to-the-old]
-    subjects: ["entrance:stream", "services/default/{v1}"]
+    subjects: ["routing:ingress", "pods/default/*", ingresses.networking.k8s.io/default/shop]
 
   - say: two-layers
     numbered: no
-    subjects: ["entrance:layer-7"]
+    subjects: ["routing:ingress", "pods/default/*", ingresses.networking.k8s.io/default/shop, "with:layers"]
 
   - predict: how-many-of-a-hundred
     chapter: control
@@ -79,7 +79,7 @@ steps:
       - { value: 1+, text: about-ten }
     answer: { messages: { message: GET, to: "process/*/default/{v2}-*" }, since: a-tenth, at: counted }
     wrong: { "0": both-answer }
-    subjects: ["entrance:stream"]
+    subjects: ["routing:ingress", "pods/default/*", ingresses.networking.k8s.io/default/shop]
 
   - say: a-tenth
     do:
@@ -100,41 +100,42 @@ steps:
                 http:
                   paths: [{ path: /, pathType: Prefix, backend: { service: { name: {v2}, port: { number: 80 } } } }]
     until: { message: GET, to: "process/*/default/{v2}-*" }
-    subjects: ["entrance:split"]
+    subjects: ["routing:ingress", "pods/default/*", ingresses.networking.k8s.io/default/shop, ingresses.networking.k8s.io/default/canary]
+    wait: 100ms
 
   - say: counted
     until: { requests: "200", count: 100 }
-    subjects: ["entrance:split"]
+    subjects: ["routing:ingress", "pods/default/*", ingresses.networking.k8s.io/default/shop, ingresses.networking.k8s.io/default/canary]
 
   - break: go-on
     offer:
       - { text: half, kubectl: "annotate ingress canary nginx.ingress.kubernetes.io/canary-weight=50 --overwrite" }
       - { text: everybody, kubectl: "annotate ingress canary nginx.ingress.kubernetes.io/canary-weight=100 --overwrite" }
-    subjects: ["entrance:split"]
+    subjects: ["routing:ingress", "pods/default/*", ingresses.networking.k8s.io/default/shop, ingresses.networking.k8s.io/default/canary]
 
   - say: more
     until: { requests: "200", count: 200 }
-    subjects: ["entrance:split"]
+    subjects: ["routing:ingress", "pods/default/*", ingresses.networking.k8s.io/default/shop, ingresses.networking.k8s.io/default/canary]
 
   - check: after-rollback
     numbered: no
     choose: [0, 1]
     answer: { count: "pods/default/{v2}-*", has: { status.phase: Running }, at: back }
     wrong: { "0": only-the-way }
-    subjects: ["entrance:split"]
+    subjects: ["routing:ingress", "pods/default/*", ingresses.networking.k8s.io/default/shop, ingresses.networking.k8s.io/default/canary]
 
   - say: back
     replaces: [still-there, { step: still-running, numbered: no }]
     do: { kubectl: delete ingress canary }
     until: { requests: "200", count: 120 }
-    subjects: ["entrance:split"]
+    subjects: ["routing:ingress", "pods/default/*", ingresses.networking.k8s.io/default/shop, ingresses.networking.k8s.io/default/canary]
 
   - end: small-steps
-    subjects: ["entrance:split"]
+    subjects: ["routing:ingress"]
 
 dial:
-  values: [0, 5, 10, 25, 50, 75, 100]
-  start: 10
+  values: [0, 10, 25, 50, 100]
+  start: 25
   setup:
     - kubectl: create deployment shop-v1 --image=nginx:1.27 --port=80
     - kubectl: create deployment shop-v2 --image=nginx:1.28 --port=80
@@ -147,9 +148,5 @@ dial:
     - wait: 30s
   run:
     - { traffic: "http://192.0.2.10:30080/", per-second: 16, headers: { Host: shop.example } }
-    - wait: 30s
-  every: 1s
-  plot:
-    - { text: new, color: app-2, count: &new { messages: GET, to: "process/*/shop-v2-*" } }
-    - { text: old, color: app-1, count: { messages: GET, to: "process/*/shop-v1-*" } }
-  figure: { measure: percent, count: *new }
+    - wait: 6s
+  subjects: ["routing:ingress", ingresses.networking.k8s.io/default/shop, ingresses.networking.k8s.io/default/canary]

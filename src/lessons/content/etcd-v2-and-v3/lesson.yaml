@@ -44,6 +44,7 @@ steps:
     subjects: ["raft:v2", "raft:watch"]
 
   - check: must-it-list
+    number: 8
     choose:
       - { value: "0", text: no-list }
       - { value: 1+, text: must-list }

@@ -17,13 +17,13 @@ goal:
 steps:
   - question: intro
     replaces: [kubeconfig]
-    subjects: ["connection:kubectl"]
+    subjects: ["connection:kubectl", "with:kubeconfig"]
 
   - say: discovery
     replaces: [resources]
     do: { kubectl: "api-resources --api-group=apps" }
     until: { prints: deployments }
-    subjects: ["connection:kubectl"]
+    subjects: ["connection:kubectl", "with:kubeconfig"]
 
   - predict: which-method
     choose:
@@ -31,47 +31,48 @@ steps:
       - { value: "3", text: three-posts }
     answer: { messages: { message: POST, from: kubectl }, since: discovery, at: controllers }
     wrong: { "3": only-the-deployment }
-    subjects: ["connection:kubectl"]
+    subjects: ["connection:kubectl", "with:kubeconfig"]
 
   - say: request
     replaces: [response]
     do: { kubectl: "create deployment web --image=nginx:1.27 -v=8" }
     until: { prints: web created }
-    subjects: ["connection:kubectl", "deployments.apps/default/web"]
+    subjects: ["connection:kubectl", "with:kubeconfig", deployments.apps/default/web]
 
   - say: controllers
     chapter: start
     until: { object: "pods/default/web-*", has: { status.phase: Running } }
-    subjects: ["connection:kubectl", "deployments.apps/default/web", "pods/default/web-*"]
+    subjects: ["connection:kubectl", "with:kubeconfig", "with:writers", deployments.apps/default/web, "pods/default/web-*"]
+
+  - check: still-there
+    number: 12
+    choose:
+      - { value: "1", text: it-exists }
+      - { value: "0", text: it-is-gone }
+    wrong: { "0": only-the-url }
+    subjects: ["connection:kubectl", "with:kubeconfig", "with:writers", deployments.apps/default/web, "pods/default/web-*"]
+    answer: { count: deployments.apps/default/web, at: not-found }
 
   - break: switch-namespace
     chapter: ask
     offer:
       - { text: use-kube-system, kubectl: "config set-context --current --namespace=kube-system" }
-    subjects: ["connection:kubectl"]
+    subjects: ["connection:kubectl", "with:kubeconfig", "with:writers", deployments.apps/default/web, "pods/default/web-*"]
 
   - say: context-changed
     until: { prints: modified }
-    subjects: ["connection:kubectl"]
+    subjects: ["connection:kubectl", "with:kubeconfig", deployments.apps/default/web]
 
   - say: not-found
     do: { kubectl: "get deployment web -v=6" }
     until: { prints: NotFound }
-    subjects: ["connection:kubectl"]
-
-  - check: still-there
-    choose:
-      - { value: "1", text: it-exists }
-      - { value: "0", text: it-is-gone }
-    answer: { count: deployments.apps/default/web }
-    wrong: { "0": only-the-url }
-    subjects: ["connection:kubectl"]
+    subjects: ["connection:kubectl", "with:kubeconfig", deployments.apps/default/web]
 
   - say: found
     replaces: [switch-back]
     do: { kubectl: "get deployment web --namespace=default -v=6" }
     until: { prints: READY }
-    subjects: ["connection:kubectl", "deployments.apps/default/web"]
+    subjects: ["connection:kubectl", "with:kubeconfig", deployments.apps/default/web]
 
   - end: summary
-    subjects: ["connection:kubectl", deployments.apps/default/web, "pods/default/web-*"]
+    subjects: ["recall:request"]

@@ -64,7 +64,7 @@ steps:
     click: node
     answer: { field: spec.nodeName, of: pods/default/web }
     wrong: { node-1: no-room, node-2: less-room }
-    subjects: [tracks, kube-scheduler]
+    subjects: [tracks, pods/default/web, "field:spec.containers.0.resources.requests.cpu", "field:spec.nodeName"]
 
   - say: from-inside
     until: { state: PreFilter, chart: scheduling-cycle, about: pods/default/web }
@@ -112,7 +112,7 @@ steps:
     click: node
     answer: { field: spec.nodeName, of: "pods/default/{waiting}" }
     wrong: { node-1: less-room-now, node-3: full-now }
-    subjects: [tracks, kube-scheduler]
+    subjects: [tracks, kube-scheduler, "pods/default/{waiting}", "field:spec.containers.0.resources.requests.cpu", "field:spec.nodeName"]
 
   - end: that-is-how
     replaces: [it-is-back]

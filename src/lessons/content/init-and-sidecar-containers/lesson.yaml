@@ -68,8 +68,17 @@ steps:
     replaces: [shared-volume]
     do: { kubectl: "exec web -c content-sync -- wget -qO- http://localhost/" }
     until: { prints: Hello from }
-    subjects: ["pod:pods/default/web"]
     show: { output: wget, mark: [Hello from] }
+    subjects: ["pod:pods/default/web", "with:localhost"]
+
+  - check: init-again
+    number: 11
+    choose:
+      - { value: "0", text: stays-completed }
+      - { value: "1", text: runs-again }
+    wrong: { "1": only-that-container }
+    answer: { field: status.initContainerStatuses.0.restartCount, of: pods/default/web, at: sidecar-restarts }
+    subjects: ["pod:pods/default/web"]
 
   - break: stop-sidecar
     offer:
@@ -80,14 +89,6 @@ steps:
     until: { object: pods/default/web, has: { status.initContainerStatuses.1.restartCount: 1, status.initContainerStatuses.1.ready: true } }
     subjects: ["pod:pods/default/web"]
     wait: 3s
-
-  - check: init-again
-    choose:
-      - { value: "0", text: stays-completed }
-      - { value: "1", text: runs-again }
-    answer: { field: status.initContainerStatuses.0.restartCount, of: pods/default/web }
-    wrong: { "1": only-that-container }
-    subjects: ["pod:pods/default/web", "hide:states"]
 
   - say: sidecar-stops-last
     do: { kubectl: "delete pod web --wait=false" }

@@ -32,26 +32,27 @@ setup:
 steps:
   - question: is-docker-gone
     replaces: [one-on-each]
-    subjects: ["runtimes:nodes"]
+    subjects: ["runtimes:nodes", "reached:kubelet"]
 
   - say: same-call
     chapter: start
     until: { message: "runc create", from: shim/node-1 }
-    subjects: ["runtimes:nodes", "kubelet/node-1", "kubelet/node-2", "kubelet/node-3", "kubelet/node-4"]
+    subjects: ["runtimes:nodes", "reached:kubelet", "kubelet/node-1", "kubelet/node-2", "kubelet/node-3", "kubelet/node-4"]
 
   - say: translated
     until: { message: POST, from: dockershim/node-1, to: dockerd/node-1 }
-    subjects: ["runtimes:nodes", "dockershim/node-1", "cri-dockerd/node-2"]
+    subjects: ["runtimes:nodes", "reached:docker", "dockershim/node-1", "cri-dockerd/node-2"]
 
   - say: native-cri
     numbered: no
-    subjects: ["runtimes:nodes", "containerd/node-3", "cri-o/node-4"]
+    subjects: ["runtimes:nodes", "reached:runtime", "containerd/node-3", "cri-o/node-4"]
 
   - check: built-with-docker
+    number: 6
     choose: [2, 4]
     answer: { count: "pods/default/web-*", has: { status.phase: Running }, at: all-end-in-runc }
     wrong: { "2": M21 }
-    subjects: ["runtimes:nodes"]
+    subjects: ["runtimes:nodes", "reached:runtime"]
 
   - say: all-end-in-runc
     until: { object: "pods/default/web-*", has: { status.phase: Running }, count: 4 }
@@ -61,7 +62,7 @@ steps:
     choose: [0, 2, 4]
     answer: { count: "pods/default/web-*", has: { status.containerStatuses.0.restartCount: "0" }, at: two-ended }
     wrong: { "4": not-by-docker, "0": not-all-on-docker }
-    subjects: ["runtimes:nodes"]
+    subjects: ["runtimes:nodes", dockerd/node-1, dockerd/node-2]
 
   - break: restart-dockerd
     offer:
@@ -73,4 +74,4 @@ steps:
     subjects: ["runtimes:nodes"]
 
   - end: only-one-way-is-gone
-    subjects: ["runtimes:nodes", dockershim/node-1]
+    subjects: ["runtimes:nodes", "with:removal", cri-dockerd/node-2, containerd/node-3, cri-o/node-4]

@@ -27,12 +27,12 @@ steps:
   - say: a-token
     do: { kubectl: "create token viewer -n headlamp" }
     until: { prints: eyJ }
-    subjects: ["dashboard:browser", "clusterrolebindings.rbac.authorization.k8s.io/headlamp-viewer"]
+    subjects: ["dashboard:browser", "pods/default/shop-*", "hide:verdict"]
 
   - say: signed-in
     do: { dashboard: "sign-in headlamp/viewer" }
     until: { message: "200", to: browser, about: "*/pods*" }
-    subjects: ["dashboard:browser", "pods/default/shop-*"]
+    subjects: ["dashboard:browser", "pods/default/shop-*", "hide:verdict"]
 
   - predict: click-delete
     choose:
@@ -40,12 +40,19 @@ steps:
       - { value: "0", text: it-is-gone }
     answer: { count: deployments.apps/default/shop, at: refused }
     wrong: { "0": M35 }
-    subjects: ["dashboard:browser", "pods/default/shop-*", "hide:click"]
+    subjects: ["dashboard:browser", "pods/default/shop-*", "hide:click", "hide:verdict", "with:delete"]
 
   - say: refused
     do: { dashboard: "delete deployments.apps/default/shop" }
     until: { message: "403", to: browser }
     subjects: ["dashboard:browser", "pods/default/shop-*"]
+
+  - check: who-refused
+    number: 10
+    choose: [{ value: dashboard, text: by-headlamp }, { value: kube-apiserver, text: by-apiserver }]
+    answer: { sender: { message: "403", to: "process/*/headlamp/*" } }
+    wrong: { dashboard: only-forwards }
+    subjects: ["dashboard:browser", "pods/default/shop-*", "hide:click"]
 
   - break: take-it-away
     offer:
@@ -56,12 +63,6 @@ steps:
     until: { gone: "pods/headlamp/headlamp-*" }
     subjects: ["dashboard:browser", "pods/default/shop-*"]
 
-  - check: who-refused
-    choose: [{ value: dashboard, text: by-headlamp }, { value: kube-apiserver, text: by-apiserver }]
-    answer: { sender: { message: "403", to: "process/*/headlamp/*" } }
-    wrong: { dashboard: only-forwards }
-    subjects: ["dashboard:browser", "pods/default/shop-*"]
-
   - say: kubectl-still-works
     numbered: no
     do: { kubectl: "scale deployment shop --replicas=3" }
@@ -69,4 +70,4 @@ steps:
     subjects: ["dashboard:browser", "pods/default/shop-*", kubectl]
 
   - end: only-the-page
-    subjects: ["dashboard:browser", "pods/default/shop-*", kubectl]
+    subjects: ["recall:refused"]

@@ -78,6 +78,7 @@ steps:
     subjects: ["packet:rules", "packet:stale", services/default/shop, kube-proxy/node-1]
 
   - check: how-many-get-requests
+    number: 9
     choose: [0, 2]
     answer: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: stale-rules, at: in-vain }
     wrong: { "2": old-addresses }

@@ -48,16 +48,17 @@ steps:
     until: { object: "pods/default/shop-*", has: { status.phase: Running }, count: 4 }
     subjects: ["balancer:kube-apiserver", "pods/default/shop-*"]
 
+  - check: how-many-run
+    number: 9
+    choose: [0, 4]
+    wrong: { "0": M12 }
+    answer: { running: "default/shop-*", at: no-address }
+    subjects: ["balancer:kube-apiserver", "pods/default/shop-*"]
+
   - say: no-address
     replaces: [nobody-gets-in]
     do: { stop: load-balancer }
     subjects: ["balancer:kube-apiserver", "pods/default/shop-*"]
-
-  - check: how-many-run
-    choose: [0, 4]
-    answer: { running: "default/shop-*" }
-    wrong: { "0": M12 }
-    subjects: ["balancer:kube-apiserver"]
 
   - say: all-back
     do: { heal: all }
@@ -66,4 +67,4 @@ steps:
     subjects: ["balancer:kube-apiserver", "pods/default/shop-*"]
 
   - end: state-is-elsewhere
-    subjects: ["balancer:kube-apiserver", "pods/default/shop-*"]
+    subjects: ["recall:clients-go-on"]

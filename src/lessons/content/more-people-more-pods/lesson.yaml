@@ -60,9 +60,10 @@ steps:
     answer: { field: spec.replicas, of: deployments.apps/default/shop, at: more-pods }
     wrong: { "1": that-is-vertical }
     subjects: ["autoscaler:horizontalpodautoscalers.autoscaling/default/shop", "hide:formula"]
+    do: { traffic: "http://192.0.2.10:30080/", per-second: 10 }
+    until: { object: horizontalpodautoscalers.autoscaling/default/shop, has: { status.desiredReplicas: 4 } }
 
   - say: more-pods
-    do: { traffic: "http://192.0.2.10:30080/", per-second: 10 }
     until: { object: "pods/default/shop-*", count: 4 }
     wait: 8s
     subjects: ["autoscaler:horizontalpodautoscalers.autoscaling/default/shop"]
@@ -75,7 +76,7 @@ steps:
   - break: take-its-eyes
     offer:
       - { text: no-metrics, kubectl: "scale deployment metrics-server --replicas=0 --namespace=kube-system" }
-    subjects: ["autoscaler:horizontalpodautoscalers.autoscaling/default/shop"]
+    subjects: ["autoscaler:horizontalpodautoscalers.autoscaling/default/shop", "hide:before"]
 
   - check: what-becomes-of-them
     replaces: [it-sees-nothing]
@@ -85,7 +86,7 @@ steps:
       - { value: 1+, text: they-stay }
     answer: { running: "default/shop-*", at: replicas-stay }
     wrong: { "0": keeps-what-it-has }
-    subjects: ["autoscaler:horizontalpodautoscalers.autoscaling/default/shop"]
+    subjects: ["autoscaler:horizontalpodautoscalers.autoscaling/default/shop", "hide:before"]
 
   - say: replicas-stay
     numbered: no

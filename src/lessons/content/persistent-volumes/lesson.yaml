@@ -95,18 +95,22 @@ steps:
     choose:
       - { value: "1", text: volume-stays }
       - { value: "0", text: volume-is-deleted }
-    answer: { count: "persistentvolumes/*", at: claim-owns-the-data }
+    answer: { count: "persistentvolumes/*", at: reclaimed }
     wrong: { "1": only-with-retain }
     subjects: ["storage:persistentvolumeclaims/default/db-data", "hide:policy"]
 
-  - end: claim-owns-the-data
-    replaces: [reclaimed, { step: shared-volume, numbered: no }, { step: follows-the-pod, numbered: no }]
+  - say: reclaimed
+    replaces: [{ step: shared-volume, numbered: no }, { step: follows-the-pod, numbered: no }]
     do: { terminal: "kubectl delete deployment/db pvc/db-data; sleep 5; kubectl get pv" }
     until: { gone: "persistentvolumes/*" }
     subjects: ["storage:persistentvolumeclaims/default/db-data"]
 
+  - end: claim-owns-the-data
+    subjects: ["storage:persistentvolumeclaims/default/db-data"]
+
 dial:
   values: [Delete, Retain]
+  start: Retain
   setup:
     - kubectl: apply -f db.yaml
       files:

@@ -54,14 +54,6 @@ steps:
     until: { prints: Running }
     subjects: ["memory:nodes/node-1"]
 
-  - check: above-limit
-    choose:
-      - { value: "1+", text: is-restarted }
-      - { value: "0", text: pod-fails }
-    answer: { field: status.containerStatuses.0.restartCount, of: pods/default/big-cache, at: oom-killed }
-    wrong: { "0": hard-limit }
-    subjects: ["memory:nodes/node-1"]
-
   - break: exceed-limit
     offer:
       - text: run-big-cache
@@ -81,6 +73,17 @@ steps:
                     requests: { memory: 100Mi }
                     limits: { memory: 200Mi }
     subjects: ["memory:nodes/node-1"]
+
+  - check: above-limit
+    number: 6
+    choose:
+      - { value: "1+", text: is-restarted }
+      - { value: "0", text: pod-fails }
+    answer: { field: status.containerStatuses.0.restartCount, of: pods/default/big-cache, at: oom-killed }
+    wrong: { "0": hard-limit }
+    subjects: ["memory:nodes/node-1"]
+    until: { object: pods/default/big-cache, has: { spec.nodeName: node-1 } }
+    wait: 200ms
 
   - say: oom-killed
     replaces: [crash-loop]

@@ -77,6 +77,13 @@ steps:
     until: { object: "pods/default/shop-*", has: { spec.containers.0.image: "nginx:1.27" }, count: 0 }
     subjects: ["rollout:deployments.apps/default/shop"]
 
+  - check: does-it-spread
+    numbered: no
+    choose: [0, 2, 3]
+    answer: { running: "default/shop-*", at: way-out }
+    wrong: { "2": one-was-taken }
+    subjects: ["rollout:deployments.apps/default/shop"]
+
   - break: a-bad-one
     chapter: control
     offer:
@@ -98,14 +105,6 @@ steps:
                     - name: shop
                       image: ngnix:1.29
     subjects: ["rollout:deployments.apps/default/shop"]
-
-  - check: does-it-spread
-    numbered: no
-    until: { object: "pods/default/shop-*", has: { spec.containers.0.image: "ngnix:*" } }
-    choose: [0, 2, 3]
-    answer: { running: "default/shop-*", at: way-out }
-    wrong: { "2": one-was-taken }
-    subjects: ["rollout:deployments.apps/default/shop", "hide:limits"]
 
   - try: way-out
     numbered: no

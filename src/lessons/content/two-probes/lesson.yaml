@@ -81,8 +81,8 @@ steps:
   - say: for-nothing
     replaces: [{ step: startup-probe, numbered: no }, { step: probe-events, numbered: no }]
     until: { object: pods/default/web, has: { status.containerStatuses.0.restartCount: 1 } }
-    wait: 3s
-    subjects: ["probes:pods/default/web", pods/default/liveness]
+    subjects: ["probes:pods/default/web"]
+    wait: 12s
 
   - check: still-ill
     choose:
@@ -94,7 +94,7 @@ steps:
 
   - end: which-one
     replaces: [{ step: never-restarted, numbered: no }]
-    subjects: ["probes:pods/default/readiness", pods/default/liveness]
+    subjects: ["recall:started-anew"]
 
 dial:
   values: [1, 2, 3, 4, 5, 6]

@@ -95,4 +95,4 @@ steps:
   - end: logs-that-stay
     replaces: [{ step: member-returns, numbered: no }]
     until: { object: statefulsets.apps/logging/elasticsearch, has: { status.readyReplicas: 3 } }
-    subjects: ["log:pods/default/shop"]
+    subjects: ["recall:nobody-to-ask"]

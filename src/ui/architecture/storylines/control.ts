@@ -96,7 +96,7 @@ export const podStoryline: StorylineReader = (trace, beginUs, nowUs) => {
     ...(isDirect ? [] : stepOf(seen, 'notice', `${seen?.verb} ${kind}`, owned)),
     ...(isDirect ? [] : stepOf(post, 'create', 'POST Pod', { ...own, ...confirmed(post) })),
     ...stepOf(queued, 'queue', 'ADDED Pod', own),
-    ...stepOf(bound, 'bind', `Binding ${node}`, { ...own, ...confirmed(bound) }),
+    ...stepOf(bound, 'bind', 'Binding', { ...own, ...confirmed(bound) }),
     ...stepOf(assigned, 'assign', 'ADDED Pod', own),
     ...stepOf(started, 'start', 'StartContainer', {
       params,

@@ -1,6 +1,7 @@
 /** Storylines of requests from outside: a user's, and a click in the Dashboard. */
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { appOf } from '../../../kube/relations/app.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { isAnswer, isStream } from '../../narration/hop-labels.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
@@ -49,6 +50,13 @@ function serviceOf(
   return found ? { service: found.name } : undefined;
 }
 
+/** The Service's address, and the Pod's that the kernel has put in its place. */
+function translationOf(trace: TraceWindow, hop: HopEvent, service: string | undefined): string {
+  const from = servicesAt(trace, hop.atUs).find(({ name }) => name === service)?.clusterIP;
+  const to = (trace.objectAt(cardOfPart(hop.to), hop.atUs)?.object as Pod | undefined)?.status?.podIP;
+  return from && to ? `${from} → ${to}` : requestLineOf(hop);
+}
+
 function callStepOf(trace: TraceWindow, hop: HopEvent, kernel: string): readonly Step[] {
   const to = cardOfPart(hop.to);
   const params = {
@@ -57,17 +65,21 @@ function callStepOf(trace: TraceWindow, hop: HopEvent, kernel: string): readonly
   };
   if (hop.verb === 'A?') {
     const [name = ''] = hop.label.split('.');
-    return stepOf(hop, 'lookup', `A? ${name}`, { params: { ...params, name } });
+    const address = servicesAt(trace, hop.atUs).find((service) => service.name === name)?.clusterIP;
+    return stepOf(hop, 'lookup', `${name} = ${address ?? '?'}`, { params: { ...params, name } });
   }
   if (hop.from === CLIENTS) {
     const id = isProgram(hop.to, 'controller') ? 'ingress' : 'forward';
     return stepOf(hop, id, requestLineOf(hop), { params, stops: [kernel, to], ...serviceOf(trace, hop) });
   }
   // The Ingress controller connects to a Pod's own address.
-  if (isProgram(hop.from, 'controller')) return stepOf(hop, 'route', requestLineOf(hop), { params });
+  if (isProgram(hop.from, 'controller')) {
+    const host = viewStateDetailOf(trace.viewStateAt(hop.from, hop.dueAtUs), 'ingress')?.latest?.host ?? '';
+    return stepOf(hop, 'route', `${host}${hop.label.split(/[ ?]/)[0]} → ${params.app}`, { params });
+  }
   const via = serviceOf(trace, hop);
   const stops = [cardOfPart(hop.from), ...(via ? [`kernel/${hop.from.split('/')[1]}`] : []), to];
-  return stepOf(hop, via ? 'callService' : 'call', requestLineOf(hop), {
+  return stepOf(hop, via ? 'callService' : 'call', translationOf(trace, hop, via?.service), {
     params: { ...params, ...via },
     stops,
     ...via,

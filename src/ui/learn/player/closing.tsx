@@ -5,11 +5,12 @@ import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { leaveLesson } from '../../lesson-state/lesson-lifecycle.ts';
-import { useSession, useSessionState } from '../../session/hooks.ts';
+import { useSession, useSessionState, useStoryStep } from '../../session/hooks.ts';
 import { DialPicture, DialSlider } from '../dial/scene-dial.tsx';
 import type { DialRuns } from '../dial/use-dial-runs.ts';
 import '../exhibits/texts.ts';
 import { Callout } from './callout.tsx';
+import css from './player.module.css';
 import { directView, summaryStateOf } from './direct-view.ts';
 
 interface ClosingProps {
@@ -22,6 +23,7 @@ export function Closing({ lesson, moment, runs }: ClosingProps) {
   const t = useText();
   const session = useSession();
   const isSummary = useSessionState(({ exhibits }) => exhibits[0]?.kind === 'summary');
+  const recalled = useStoryStep()?.recalled?.position?.step ?? 0;
   const toggle = () => {
     directView(session, lesson, isSummary ? moment : undefined, moment);
     if (!isSummary) session.set(summaryStateOf(lesson));
@@ -31,6 +33,9 @@ export function Closing({ lesson, moment, runs }: ClosingProps) {
       {runs && !isSummary && <DialPicture runs={runs} />}
       <Callout label={t('lessons.closing')}>
         {runs && !isSummary && <DialSlider {...{ lesson, runs }} />}
+        {recalled > 0 && !isSummary && (
+          <p className={css.recalled}>{t('lessons.closing.recalled', { step: recalled })}</p>
+        )}
         {lesson.summary.terms.length > 0 && (
           <Button look="quiet" icon={isSummary ? Image : BookOpen} onClick={toggle}>
             {t(isSummary ? 'lessons.closing.picture' : 'lessons.closing.summary')}

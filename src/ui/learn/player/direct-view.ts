@@ -9,7 +9,7 @@ import { lessonTextCode } from '../../lesson-state/lesson-narration.ts';
 import { expandSubject, findPart } from '../../lesson-state/resolve-names.ts';
 
 /** These subjects say how to draw, and are not drawn themselves. */
-const DIRECTION = /^(?:motion\b|reconcile:|hide:|reached:|tracks$)/;
+const DIRECTION = /^(?:motion\b|(?:reconcile|hide|reached|recall|with):|tracks$)/;
 
 /** A last step that has subjects shows them, and offers the summary. */
 const showsSummary = ({ summary }: Lesson, { kind, subjects }: LessonStep): boolean =>

@@ -82,6 +82,15 @@ export function hasApiserverPeer(trace: TraceWindow, part: PartId, us: number): 
   );
 }
 
+/** Whether another replica of an elected component is up. */
+export function hasStandby(trace: TraceWindow, part: PartId, us: number): boolean {
+  const [kind = ''] = /^kube-(?:scheduler|controller-manager)\//.exec(part) ?? [];
+  return (
+    kind !== '' &&
+    trace.parts().some((id) => id !== part && id.startsWith(kind) && !isBlockedByFault(trace, id, us))
+  );
+}
+
 export function hasQuorum(trace: TraceWindow, us: number): boolean {
   const { all, working } = etcdMembersAt(trace, us);
   return working * 2 > all;

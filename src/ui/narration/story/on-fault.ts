@@ -7,6 +7,7 @@ import { newRun, type StoryRun } from './run.ts';
 import { narrateEnding, hasWhyCaption, type StepDraft, narrate, type NarrationContext } from './narration.ts';
 import {
   hasQuorum,
+  hasStandby,
   hasApiserverPeer,
   isBlockedByFault,
   etcdMemberOn,
@@ -76,6 +77,9 @@ function withoutRole(role: string): string {
   return hasWhyCaption(own) ? own : 'without-other';
 }
 
+const withoutPart = (trace: NarrationContext['trace'], part: string, us: number): string =>
+  hasStandby(trace, part, us) ? 'without-replica' : withoutRole(partRoleOf(part));
+
 /** The name of the sentence that says what follows: what goes on without a part, or can go on with it. */
 function consequenceOf(telling: NarrationContext, deed: FaultOperation): string {
   const { event, kind, isHealed, ends, hop } = deed;
@@ -90,7 +94,7 @@ function consequenceOf(telling: NarrationContext, deed: FaultOperation): string 
     return 'without-majority';
   if (!DOWN.has(kind)) return `fault-${kind}`;
   if (hasApiserverPeer(trace, part, atUs)) return 'without-peer';
-  if (!isMember) return withoutRole(partRoleOf(part));
+  if (!isMember) return withoutPart(trace, part, atUs);
   if (!hasQuorum(trace, atUs)) return 'without-majority';
   return leads(telling, part, atUs - 1) ? 'without-leader' : 'without-member';
 }

@@ -13,6 +13,7 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Tooltip } from '../../kit/tooltip.tsx';
 import { ActionsButton } from '../../scene/hands-on/menus/actions-menu.tsx';
+import { FormButtons } from '../../scene/hands-on/menus/form-items.tsx';
 import { hasActions } from '../../scene/hands-on/menus/open-menu.ts';
 import { WhyPendingButton } from '../../scene/hands-on/pending/why-pending-button.tsx';
 import { useAtPlayhead, useSession, usePermits } from '../../session/hooks.ts';
@@ -59,6 +60,7 @@ export function ActionBar({ id, object }: ObjectProps) {
         </Button>
       )}
       {hasMenu && <ActionsButton subject={id} size="small" />}
+      {!hasActions(id) && <FormButtons subject={id} />}
       <WhyPendingButton pod={id} />
       <DecisionButton pod={id} size="small" />
       {actions.map(({ id: action, line, title }) => (

@@ -70,8 +70,6 @@ export interface Countdown {
   /** The ring's arc before and after the motion. It fills for elapsed time, and empties for remaining time. */
   readonly start: number;
   readonly share: number;
-  /** Whether each of the latest heartbeats has arrived. */
-  readonly beats?: readonly boolean[];
 }
 
 export type PodInside =

@@ -21,6 +21,10 @@ interface NoteSource {
 /** The facts are fetched from the engine, and a rejection does not wait for them. */
 type EarlySource = Omit<NoteSource, 'facts'> & { readonly facts: RequestFacts | undefined };
 
+/** A long message would be cut off in the middle. */
+const firstClauseOf = (message: string): string =>
+  message.length > 160 ? (message.replace(/^\[/, '').split(/, | \(/)[0] ?? '') : message;
+
 function permissionOf({ t, trace, passage, facts }: NoteSource): readonly string[] {
   const decision = authorizationOf(trace, facts, passage.model.request.dueAtUs);
   const { verb, resource, path } = facts.attributes;
@@ -49,7 +53,7 @@ function rejectionOf({ t, trace, passage: { model }, facts }: EarlySource): read
   const { code, message, request, storedVersion } = model;
   if (code === '409' && facts?.sentVersion && message.includes('has been modified'))
     return [t('gates.stale', { sent: facts.sentVersion, stored: storedVersion }), t('gates.modified')];
-  if (code !== '401') return [reasonOf(model) || statusText(code)];
+  if (code !== '401') return [firstClauseOf(reasonOf(model)) || statusText(code)];
   const claimed = facts?.tokenAccount;
   const account = claimed && (trace.objectAt(claimed.key, request.dueAtUs)?.object as KubeObject | undefined);
   const [sent, stored] = [claimed?.uid, account?.metadata.uid].map((uid) => uid?.slice(0, UID_LETTERS));

@@ -1,13 +1,14 @@
 /** Paints a frame with its targets: buttons that contain their shapes, in regions and cards. */
 import { memo, type MouseEvent, type ReactNode } from 'react';
 import { jsonEqual } from '../../../../kube/json/value.ts';
-import type { Frame, Item, Target as FrameTarget, Wire } from '../../../diagram/frame.ts';
+import type { Frame, Target as FrameTarget, Wire } from '../../../diagram/frame.ts';
 import { overlaps, type Rect } from '../../../diagram/geometry.ts';
 import { useSession } from '../../../session/hooks.ts';
 import { showTrafficDiagnosis } from '../../../widgets/diagnosis/use-traffic-diagnosis.ts';
 import type { Pair } from '../../cluster/model/severed.ts';
 import { selectOnScene } from '../../hands-on/menus/open-menu.ts';
 import { ItemView, Painted, WireView } from '../frame-view.tsx';
+import { type Group, groupsOf } from './groups.ts';
 import { type LinkKind, LinkWire } from './link-wire.tsx';
 import { PartTarget, Target } from './target.tsx';
 import { simplified } from '../../../diagram/wiring.ts';
@@ -16,25 +17,6 @@ import css from '../stage.module.css';
 export interface FrameActions {
   readonly toggle: (id: string) => void;
   readonly zoomTo: (box: Rect) => void;
-}
-
-/** A target with the items that it paints, and the targets inside it. Buttons must not be nested. */
-interface Group {
-  readonly items: Item[];
-  readonly inner: Group[];
-}
-
-function groupsOf(items: readonly Item[]): Group {
-  const root: Group = { items: [], inner: [] };
-  const homes = new Map<string, Group>();
-  for (const item of items) {
-    const outer = homes.get(item.parent) ?? root;
-    const home: Group = item.target ? { items: [], inner: [] } : outer;
-    if (home !== outer) outer.inner.push(home);
-    home.items.push(item);
-    homes.set(item.id, home);
-  }
-  return root;
 }
 
 /** Repeated clicks on a stack go through its Pods. */

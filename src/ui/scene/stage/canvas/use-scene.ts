@@ -1,7 +1,6 @@
 /** Lays out what the playhead shows: a step of a replay, or else the whole cluster. */
 import { type RefObject, useCallback, useMemo } from 'react';
 import type { ActionOutcome } from '../../../../protocol/preview.ts';
-import { formOfSubject } from '../../../../protocol/step-view.ts';
 import { offsetBy, type PlacedCards } from '../../../diagram/card-offsets.ts';
 import { boundsOf, inflate, type Rect, scaled } from '../../../diagram/geometry.ts';
 import { useText } from '../../../kit/i18n.ts';
@@ -78,11 +77,8 @@ export interface Shown {
   readonly extent: Rect;
 }
 
-/** A step that names a form is drawn as that form. */
-const ownPictureOf = <Step extends { readonly subjects?: readonly string[] }>(
-  step: Step,
-  isShown: boolean,
-): Step | undefined => (isShown && !step.subjects?.some(formOfSubject) ? step : undefined);
+const ownPictureOf = (step: StageStep, isShown: boolean): StageStep | undefined =>
+  isShown ? step : undefined;
 
 export function useScene({
   root,

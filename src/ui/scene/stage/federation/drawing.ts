@@ -166,6 +166,7 @@ const federationDrawing =
       subjects,
       hasButtons,
       firstTrail,
+      isDividing: changes.phases.includes('divide') || changes.phases.includes('probe'),
       width,
       t,
       cues: { divide: cueIn('divide'), send: cueIn('send'), run: cueIn('run') },

@@ -39,6 +39,8 @@ export interface Style {
   /** The page puts a member's buttons beside its name. */
   readonly hasButtons: boolean;
   readonly firstTrail: number;
+  /** The shares have just changed, so they show their former counts too. */
+  readonly isDividing: boolean;
   readonly cues: Readonly<Record<'divide' | 'send' | 'run', number>>;
   readonly t: Translate;
 }
@@ -150,18 +152,20 @@ function bindingBox({ karmada, placements, members }: Overview, style: Style): B
     );
   const keys = placements.map(({ key }) => nameIn(karmada.name, key));
   const shareBox = ({ name }: Member, i: number) => {
-    const { count, former } = replicasIn(placements, name);
+    const { count, former: before } = replicasIn(placements, name);
+    const former = style.isDividing ? before : count;
     const cells = placements.flatMap(({ key, shares, colour }) => {
       // An object without replicas, such as a Service, is one cell.
       const assigned = shares[name]?.replicas ?? 1;
       return Array.from(
-        { length: Math.min(CELLS_MAX, Math.max(assigned, shares[name]?.before ?? 0)) },
+        { length: Math.min(CELLS_MAX, Math.max(assigned, (style.isDividing && shares[name]?.before) || 0)) },
         (_, j) => cellBox(`${key} ${name} ${j}`, colour, scale.subject, j >= assigned),
       );
     });
     const share = (shown: readonly Box[]) =>
       row(
         { id: clusterId(name, 'share'), gap: 4, cue: cues.divide },
+        !isNarrow && word(`${name} `, scale.label, SOFT),
         ...shown,
         bold(former === count ? ` ${count}` : ` ${former} → ${count}`, scale.subject),
       );
@@ -202,6 +206,25 @@ const nameBox = (cluster: string, symbol: IconName, title: string, scale: Scale)
     bold(title, scale.subject),
   );
 
+/** A member that Karmada cannot reach keeps its Pods, so more may run than the templates ask for. */
+function surplusOf({ inputs, members }: Overview, { scale, cues, isNarrow, t }: Style): readonly Box[] {
+  const templates = inputs.filter(({ isTemplate, replicas }) => isTemplate && replicas !== undefined);
+  const wanted = templates.reduce((sum, { replicas = 0 }) => sum + replicas, 0);
+  const running = members
+    .flatMap((member) =>
+      member.nodes.flatMap(({ pods }) => pods.filter((pod) => stateOf(pod, member) === 'ready')),
+    )
+    .filter(({ app }) => templates.some(({ name }) => name === app)).length;
+  if (running <= wanted || isNarrow) return [];
+  return [
+    centred(
+      { id: 'surplus', cue: cues.run },
+      bold(`${running} ≠ ${wanted}`, scale.subject * 1.5, TONES.bad),
+      word(t('canvas.clusters.running'), scale.label, SOFT),
+    ),
+  ];
+}
+
 export function karmadaBox(overview: Overview, style: Style): Box {
   const { karmada, inputs } = overview;
   const { scale, isNarrow, width, t } = style;
@@ -219,7 +242,7 @@ export function karmadaBox(overview: Overview, style: Style): Box {
     ),
     parts,
   );
-  const sheets = inputs.map((sheet) => sheetBox(sheet, style));
+  const sheets = [...inputs.map((sheet) => sheetBox(sheet, style)), ...surplusOf(overview, style)];
   return panel(
     {
       id: clusterId(karmada.name),

@@ -9,8 +9,9 @@ import { viewStateDetailOf } from '../../cluster/model/view-state-detail.ts';
 import type { Note } from '../pose.ts';
 import { bold, code, panelSurface, type Scale, TONES, word } from '../shapes/basics.ts';
 import { nodeId } from '../shapes/node.ts';
-import { drawAlertChart } from './alert-chart.ts';
+import { type AlertChart, drawAlertChart } from './alert-chart.ts';
 import { type AlertHistory, alertHistoryOf, type Scrape, scrapesOf } from './alert-history.ts';
+import { type CounterChart, type CounterSample, drawCounterChart } from './counter-chart.ts';
 import { type Form, type FormReading, isHidden, stageCountOf } from './form.ts';
 import { drawLanes, IDLE_LANE, type Lanes, REQUEST_COLOUR } from './lanes.ts';
 import {
@@ -46,7 +47,13 @@ function targetBox(reading: FormReading, scale: Scale): Box {
   );
 }
 
-function lanesOf(scrape: Scrape | undefined, stageCount: number, isNarrow: boolean, t: Translate): Lanes {
+function lanesOf(
+  scrape: Scrape | undefined,
+  sample: CounterSample | undefined,
+  stageCount: number,
+  isNarrow: boolean,
+  t: Translate,
+): Lanes {
   const isLost = scrape?.code === '';
   const verb = isLost ? t('form.alert.timeout') : isNarrow ? 'GET' : 'GET /metrics';
   return {
@@ -55,7 +62,11 @@ function lanesOf(scrape: Scrape | undefined, stageCount: number, isNarrow: boole
     request: scrape ? { state: isLost ? 'torn' : 'open', colour: REQUEST_COLOUR, verb } : IDLE_LANE,
     response:
       scrape && stageCount > 1 && !isLost
-        ? { state: 'open', verb: scrape.code, colour: TONES[scrape.code === '200' ? 'good' : 'bad'] }
+        ? {
+            state: 'open',
+            verb: sample && !isNarrow ? `${elide(sample.name, 20)} ${sample.value}` : scrape.code,
+            colour: TONES[scrape.code === '200' ? 'good' : 'bad'],
+          }
         : IDLE_LANE,
   };
 }
@@ -93,17 +104,32 @@ function drawAlert(sketch: Sketch, history: AlertHistory | undefined, from: Rect
   );
 }
 
-export const alertForm: Form = (reading) => {
+/** Only for a Pod whose scrapes have all succeeded. A scrape takes well under a second. */
+function counterChartOf(
+  { trace, key, us, cluster }: FormReading,
+  prometheus: string,
+  scrapes: readonly Scrape[],
+  stageCount: number,
+): CounterChart | undefined {
+  const samples = scrapes.flatMap(({ atUs }) => {
+    const viewState = trace.viewStateAt(prometheus, Math.min(us, atUs + SECOND_IN_US));
+    const counter = viewStateDetailOf(viewState, 'prometheus')?.counters[key];
+    return counter ? { ...counter, atUs } : [];
+  });
+  const pod = cluster.get(key);
+  return pod && samples.length > 0 && scrapes.every((scrape) => scrape.code === '200')
+    ? { samples, colour: cluster.colourOf(pod), isLastHidden: stageCount < 3 }
+    : undefined;
+}
+
+function chartOf(
+  reading: FormReading,
+  scrapes: readonly Scrape[],
+  history: AlertHistory | undefined,
+  startUs: number,
+): AlertChart {
   const { trace, key, us, sinceUs, t } = reading;
-  const [[prometheus], [alertmanager]] = [addonsAt(reading, 'prometheus'), addonsAt(reading, 'alertmanager')];
-  const detail = viewStateDetailOf(trace.viewStateAt(prometheus ?? '', us), 'prometheus');
-  if (prometheus === undefined || detail === undefined) return undefined;
   const stageCount = stageCountOf(reading, STAGES);
-  const startUs = Math.max(0, us - SPAN_MAX_IN_US + 10 * SECOND_IN_US);
-  const scrapes = scrapesOf(trace, prometheus, key, startUs, us);
-  const whole = alertHistoryOf(trace, [prometheus, alertmanager], key, startUs, us);
-  const history =
-    whole && (stageCount < STAGES.length || isHidden(reading, 'alert') ? { rule: whole.rule } : whole);
   const fromUs = Math.max(startUs, (scrapes[0]?.atUs ?? us) - 5 * SECOND_IN_US);
   const faultUs = trace.faultHistory.findLast(
     ({ atUs }) =>
@@ -112,7 +138,7 @@ export const alertForm: Form = (reading) => {
       partFaultOn(trace, atUs, key) !== null &&
       partFaultOn(trace, atUs - 1, key) === null,
   )?.atUs;
-  const chart = {
+  return {
     fromUs,
     sinceUs,
     us,
@@ -123,6 +149,24 @@ export const alertForm: Form = (reading) => {
     scrapes: stageCount > 2 ? scrapes : scrapes.slice(0, -1),
     isLastCued: stageCount === STAGES.length,
   };
+}
+
+export const alertForm: Form = (reading) => {
+  const { trace, key, us, t } = reading;
+  const [[prometheus], [alertmanager]] = [addonsAt(reading, 'prometheus'), addonsAt(reading, 'alertmanager')];
+  const detail = viewStateDetailOf(trace.viewStateAt(prometheus ?? '', us), 'prometheus');
+  if (prometheus === undefined || detail === undefined) return undefined;
+  const stageCount = stageCountOf(reading, STAGES);
+  const startUs = Math.max(0, us - SPAN_MAX_IN_US + 10 * SECOND_IN_US);
+  const scrapes = scrapesOf(trace, prometheus, key, startUs, us);
+  const whole = alertHistoryOf(trace, [prometheus, alertmanager], key, startUs, us);
+  const history =
+    whole && (stageCount < STAGES.length || isHidden(reading, 'alert') ? { rule: whole.rule } : whole);
+  const chart = chartOf(reading, scrapes, history, startUs);
+  const counter = counterChartOf(reading, prometheus, scrapes, stageCount);
+  const [scrape, sample] = isHidden(reading, 'scrape') ? [] : [scrapes.at(-1), counter?.samples.at(-1)];
+
+  const widths = counter ? ([15, 2] as const) : ([9, 6] as const);
 
   return (sketch) => {
     const { scale, isNarrow } = sketch;
@@ -171,9 +215,9 @@ export const alertForm: Form = (reading) => {
         row(
           { align: 'stretch', height: scale.subject * (isNarrow ? 10 : 7.8) },
           target,
-          lane(isNarrow ? 7 : 9),
+          lane(isNarrow ? 7 : widths[0]),
           server,
-          !isNarrow && lane(6),
+          !isNarrow && lane(widths[1]),
           !isNarrow && manager,
         ),
         isNarrow && manager,
@@ -181,13 +225,10 @@ export const alertForm: Form = (reading) => {
       ),
     );
     const [from, to] = [sketch.rectOf(server.id ?? ''), sketch.rectOf(manager.id ?? '')];
-    drawLanes(
-      sketch,
-      lanesOf(isHidden(reading, 'scrape') ? undefined : scrapes.at(-1), stageCount, isNarrow, t),
-      sketch.rectOf(target.id ?? ''),
-      from,
-    );
-    drawAlertChart(sketch, chart, inflate(sketch.rectOf('chart'), -scale.padding * 0.7), t);
+    drawLanes(sketch, lanesOf(scrape, sample, stageCount, isNarrow, t), sketch.rectOf(target.id ?? ''), from);
+    const plot = inflate(sketch.rectOf('chart'), -scale.padding * 0.7);
+    if (counter) drawCounterChart(sketch, counter, plot, t);
+    else drawAlertChart(sketch, chart, plot, t);
     if (!isNarrow) drawAlert(sketch, history, from, to);
   };
 };

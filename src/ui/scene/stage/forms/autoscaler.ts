@@ -9,10 +9,11 @@ import { type Box, column, row } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, rect, rightOf, rowOf } from '../../../diagram/geometry.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { clientsAt } from '../../../trace/traffic/responses.ts';
-import type { Note } from '../pose.ts';
+import type { Field, Note } from '../pose.ts';
 import {
   bold,
   centred,
+  GROUND,
   icon,
   INK,
   inkOf,
@@ -41,6 +42,7 @@ import {
   statusBox,
   titleRow,
 } from './parts.ts';
+import { REQUEST_COLOUR } from './lanes.ts';
 import { ANCHORS, type Sketch } from './sketch.ts';
 
 const PODS_MAX = 20;
@@ -89,6 +91,7 @@ interface Load {
   readonly target: number;
   readonly top: number;
   readonly now: Measurement | undefined;
+  readonly isSliced: boolean;
   /** The first Pod's highest recent load, if other Pods have taken some of it since. */
   readonly before: number | undefined;
 }
@@ -134,6 +137,26 @@ function drawSpread(
   );
 }
 
+/** A load of several targets is cut into the shares that one Pod should have. */
+function drawSlices(
+  sketch: Sketch,
+  slot: Rect,
+  percent: number,
+  target: number,
+  yOf: (percent: number) => number,
+): void {
+  const count = Math.ceil(percent / target);
+  const { label } = sketch.scale;
+  if (count < 3 || yOf(0) - yOf(target) < label * 1.6) return;
+  for (let i = 1; i < count; i++) {
+    const [id, cue] = [`slice:${slot.x}:${i}`, 0.3 + (0.4 * i) / count];
+    const middle = (yOf(i * target) + yOf(Math.min(percent, (i + 1) * target))) / 2;
+    sketch.paint(id, surface(GROUND, { radius: 0 }), rect(slot.x, yOf(i * target) - 2, slot.width, 4), cue);
+    if (percent - i * target > target / 2)
+      sketch.place(`${id}:n`, { ...bold(`Pod ${i + 1}`, label), cue }, point(centreOf(slot).x, middle));
+  }
+}
+
 function drawLoad(sketch: Sketch, load: Load, plot: Rect, t: Translate): void {
   const { pods, colour, target, top, now } = load;
   const { scale } = sketch;
@@ -145,6 +168,7 @@ function drawLoad(sketch: Sketch, load: Load, plot: Rect, t: Translate): void {
     const upTo = (value: number) => rect(slot.x, yOf(value), slot.width, bottomOf(plot) - yOf(value));
     drawTank(sketch, pod.key, upTo(100));
     drawLevel(sketch, pod.key, upTo(percent ?? 0), colour);
+    if (load.isSliced) drawSlices(sketch, slot, percent ?? 0, target, yOf);
     const text = bold(
       percent === undefined ? '?' : `${percent}%`,
       slot.width > scale.subject * 3.2 ? scale.subject : SMALL.label,
@@ -183,6 +207,19 @@ function drawLoad(sketch: Sketch, load: Load, plot: Rect, t: Translate): void {
   );
 }
 
+const termBox = (value: string, name: string, scale: Scale, ink = INK): Box =>
+  centred({}, bold(value, scale.subject * 1.1, ink), word(name, Math.max(13, scale.label - 2), 'var(--t2)'));
+
+function comparisonOf({ now, target }: Load, scale: Scale, t: Translate): Box {
+  const average = Math.round((now?.total ?? 0) / Math.max(1, now?.percents.size ?? 0));
+  return row(
+    { gap: scale.padding, align: 'start' },
+    termBox(`${average}%`, t('form.autoscaler.average'), scale, average > target ? TONES.bad : INK),
+    termBox(average > target ? '>' : '≤', '', scale),
+    termBox(`${target}%`, t('form.autoscaler.target'), scale),
+  );
+}
+
 /** The count may differ from the formula's: within the tolerance, during a fast scale-up, or before a scale-down. */
 function formulaOf({ now, target, colour }: Load, scale: Scale, t: Translate): Box {
   if (!now?.percents.size)
@@ -193,12 +230,7 @@ function formulaOf({ now, target, colour }: Load, scale: Scale, t: Translate): B
     );
   const isSteady = Math.abs(now.total / now.desired / target - 1) <= 0.1;
   const wanted = isSteady ? now.desired : Math.max(1, Math.ceil(now.total / target));
-  const term = (value: string, name: string, ink = INK) =>
-    centred(
-      {},
-      bold(value, scale.subject * 1.1, ink),
-      word(name, Math.max(13, scale.label - 2), 'var(--t2)'),
-    );
+  const term = (value: string, name: string, ink = INK) => termBox(value, name, scale, ink);
   return column(
     { gap: scale.gap },
     row(
@@ -211,7 +243,7 @@ function formulaOf({ now, target, colour }: Load, scale: Scale, t: Translate): B
     ),
     now.desired !== wanted &&
       paragraph(
-        t('form.autoscaler.held', { count: now.desired }),
+        t(now.desired < wanted ? 'form.autoscaler.first' : 'form.autoscaler.held', { count: now.desired }),
         scale.label,
         scale.subject * 11,
         'var(--t2)',
@@ -233,6 +265,32 @@ export function cpuTargetOf({ spec }: HorizontalPodAutoscaler): number | undefin
   return resource?.name === 'cpu' ? resource.target?.averageUtilization : undefined;
 }
 
+const rateBox = (rate: string, { scale, isNarrow }: Sketch): Box =>
+  row(
+    { gap: scale.gap },
+    icon('users', scale.subject, REQUEST_COLOUR),
+    bold(rate, isNarrow ? scale.label : scale.subject, REQUEST_COLOUR),
+  );
+
+function loadOf(reading: FormReading, pods: readonly Pod[], target: number, colour: string): Load {
+  const all = measurementsOf(reading, pods);
+  const now = all.at(-1);
+  const peak = Math.max(0, ...all.map(({ percents }) => (pods[0] && percents.get(podKeyOf(pods[0]))) ?? 0));
+  // A question shows the measurement without the Pods that it leads to.
+  const isUndecided = isHidden(reading, 'formula');
+  const shown = isUndecided ? pods.filter((pod) => now?.percents.has(podKeyOf(pod))) : pods;
+  return {
+    colour,
+    target,
+    now,
+    isSliced: !isUndecided,
+    top: Math.max(250, target * 1.2, ...all.map(peakOf)) * 1.04,
+    before:
+      now && !isHidden(reading, 'before') && pods.length > 1 && peak > peakOf(now) + 50 ? peak : undefined,
+    pods: shown.slice(0, PODS_MAX).map((pod) => formPodOf(pod, reading)),
+  };
+}
+
 export const autoscalerForm: Form = (reading) => {
   const { key, cluster, t, trace, us, sinceUs } = reading;
   const autoscaler = cluster.index.get<HorizontalPodAutoscaler>(key);
@@ -251,19 +309,17 @@ export const autoscalerForm: Form = (reading) => {
     .toSorted((a, b) =>
       (a.metadata.creationTimestamp ?? '').localeCompare(b.metadata.creationTimestamp ?? ''),
     );
-  const all = measurementsOf(reading, pods);
-  const [now, colour] = [all.at(-1), cluster.colourOf(workload.object)];
-  const peak = Math.max(0, ...all.map(({ percents }) => (pods[0] && percents.get(podKeyOf(pods[0]))) ?? 0));
-  const load: Load = {
-    colour,
-    target,
-    now,
-    top: Math.max(200, target * 1.2, ...all.map(peakOf)) * 1.04,
-    before: now && pods.length > 1 && peak > peakOf(now) + 50 ? peak : undefined,
-    pods: pods.slice(0, PODS_MAX).map((pod) => formPodOf(pod, reading)),
-  };
+  const colour = cluster.colourOf(workload.object);
+  const load = loadOf(reading, pods, target, colour);
+  const { now, isSliced } = load;
   const replicas = specOf(workload.object).replicas ?? 1;
   const was = specOf(trace.objectAt(workload.key, sinceUs)?.object as never).replicas ?? replicas;
+  const count: Field =
+    was === replicas
+      ? plain('replicas', replicas)
+      : isSliced
+        ? { ...plain('replicas', replicas), look: 'stamp', was: String(was) }
+        : plain('replicas', '?');
   const [metrics, perSecond] = [metricsNoteOf(reading), clientsAt(trace, us)?.perSecond ?? 0];
 
   return (sketch) => {
@@ -272,7 +328,7 @@ export const autoscalerForm: Form = (reading) => {
       { id: 'controllers', grow: 1, justify: 'centre' },
       scale,
       titleRow('controllers', t('stage.controller', { kind: 'HPA' }), scale),
-      !isHidden(reading, 'formula') && formulaOf(load, scale, t),
+      (isSliced ? formulaOf : comparisonOf)(load, scale, t),
     );
     const record = paper(
       {
@@ -282,11 +338,7 @@ export const autoscalerForm: Form = (reading) => {
         colour,
       },
       scale,
-      fieldRow(
-        { ...plain('replicas', replicas), ...(was !== replicas && { look: 'stamp', was: String(was) }) },
-        colour,
-        scale,
-      ),
+      fieldRow(count, colour, scale),
     );
     const source = panel(
       { id: 'metrics', isBroken: metrics.tone === 'bad' },
@@ -307,7 +359,7 @@ export const autoscalerForm: Form = (reading) => {
     for (const ends of links) {
       const [from, to] = ends.map((id) => sketch.rectOf(id)) as [Rect, Rect];
       const { x } = centreOf(from);
-      const isLive = Boolean(now?.percents.size);
+      const isLive = Boolean(now?.percents.size) && (ends[0] !== 'metrics' || metrics.tone !== 'bad');
       sketch.wire(
         `to:${ends[1]}`,
         [point(x, bottomOf(from)), point(x, to.y)],
@@ -320,8 +372,7 @@ export const autoscalerForm: Form = (reading) => {
       { gap: scale.gap },
       bold(t('form.autoscaler.usage'), scale.subject),
       row({ grow: 1 }),
-      perSecond > 0 && icon('users', scale.label, 'var(--t2)'),
-      perSecond > 0 && bold(t('form.perSecond', { count: perSecond }), scale.label, 'var(--t2)'),
+      perSecond > 0 && rateBox(t('form.perSecond', { count: perSecond }), sketch),
     );
     sketch.fill(panel({ id: 'load' }, scale, title), room);
     const [left, right, top] = [scale.label * 5.8, scale.subject * 4.2, title.height + scale.padding * 2];

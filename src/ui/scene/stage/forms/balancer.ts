@@ -1,9 +1,9 @@
 /** The API servers behind their load balancer, with a line from each client to the replica that it uses. */
 import { column, row, SPACER } from '../../../diagram/box.ts';
-import { centreOf, point, rightOf } from '../../../diagram/geometry.ts';
+import { bottomOf, centreOf, point, rightOf } from '../../../diagram/geometry.ts';
 import { partFaultOn } from '../../cluster/model/part-fault.ts';
 import { viewStateDetailOf } from '../../cluster/model/view-state-detail.ts';
-import { bold, code, icon, LINE, QUIET, TONES, word } from '../shapes/basics.ts';
+import { bold, code, icon, LINE, QUIET, surface, TONES, word } from '../shapes/basics.ts';
 import { partId } from '../shapes/card.ts';
 import type { IconName } from '../shapes/icons.ts';
 import type { Form, FormReading } from './form.ts';
@@ -21,6 +21,8 @@ interface Client {
   readonly server: string | undefined;
   /** It had another one when the step began. */
   readonly hasMoved: boolean;
+  /** The replica that it has lost in this step. */
+  readonly lost: string | undefined;
 }
 
 function clientsOf({ trace, topology, us, sinceUs }: FormReading, balancer: string): readonly Client[] {
@@ -39,7 +41,8 @@ function clientsOf({ trace, topology, us, sinceUs }: FormReading, balancer: stri
   ];
   return all.map(([part, name, symbol]) => {
     const [server, before] = [serverAt(part, us), serverAt(part, sinceUs)];
-    return { part, name, symbol, server, hasMoved: server !== undefined && server !== before };
+    const lost = before !== undefined && partFaultOn(trace, us, before) !== null ? before : undefined;
+    return { part, name, symbol, server, lost, hasMoved: server !== undefined && server !== before };
   });
 }
 
@@ -47,32 +50,37 @@ function drawConnections(sketch: Sketch, clients: readonly Client[], isDown: boo
   const { subject } = sketch.scale;
   const box = sketch.rectOf('balancer');
   const pitch = subject * 0.62;
-  for (const [i, { part, server, hasMoved }] of clients.entries()) {
+  for (const [i, { part, server, hasMoved, lost }] of clients.entries()) {
     const from = sketch.rectOf(partId(part));
     const offset = i - (clients.length - 1) / 2;
-    const [y, bendX] = [
-      centreOf(box).y + offset * pitch,
-      box.x - subject - (Math.abs(offset) < 1 ? 2.5 : 3 - Math.abs(offset)) * pitch,
-    ];
+    const [y, bendX] = [centreOf(box).y + offset * pitch, rightOf(from) + pitch];
     const way = [
       point(rightOf(from), centreOf(from).y),
       point(bendX, centreOf(from).y),
-      point(bendX, y),
+      point(box.x - pitch, y),
       point(box.x, y),
     ];
+    if (lost !== undefined && !isDown) {
+      const end = sketch.rectOf(partId(lost));
+      const at = point(end.x - subject * 0.8, centreOf(end).y);
+      sketch.wire(`lost:${part}`, [point(rightOf(box), y), at], {
+        colour: TONES.bad,
+        width: 2.5,
+        isDotted: true,
+      });
+      if (clients.findIndex((one) => one.lost === lost) === i)
+        sketch.label(`lost:${lost}`, outcomeMark(false, subject * 1.3), at);
+    }
     if (isDown || server === undefined) {
-      sketch.wire(`idle:${part}`, way, { colour: isDown ? TONES.bad : LINE, width: 2.5, isDotted: true });
+      sketch.wire(`idle:${part}`, way, { colour: isDown ? TONES.bad : LINE, width: 2.5, isDotted: isDown });
       continue;
     }
     const to = sketch.rectOf(partId(server));
     const peers = clients.filter((one) => one.server === server);
     const endY =
       centreOf(to).y + (peers.findIndex((one) => one.part === part) - (peers.length - 1) / 2) * pitch;
-    const turnX =
-      rightOf(box) +
-      ((to.x - rightOf(box) - subject) * (1 + (endY < y ? i : clients.length - 1 - i))) /
-        (clients.length + 1);
-    sketch.wire(`to:${server}:${part}`, [...way, point(turnX, y), point(turnX, endY), point(to.x, endY)], {
+    const rest = [point(rightOf(box) + pitch, y), point(to.x - subject * 1.2, endY), point(to.x, endY)];
+    sketch.wire(`to:${server}:${part}`, [...way, ...rest], {
       colour: hasMoved ? REQUEST_COLOUR : QUIET,
       width: hasMoved ? 4.5 : 2.5,
       hasArrow: true,
@@ -166,6 +174,18 @@ export const balancerForm: Form = (reading) => {
       ),
     );
     drawConnections(sketch, clients, down !== undefined);
+    if (!isNarrow && clients.some(({ hasMoved }) => hasMoved)) {
+      const box = sketch.rectOf('balancer');
+      sketch.place(
+        'new',
+        row(
+          { gap: scale.gap, cue: 0.35 },
+          row({ width: scale.subject * 1.5, height: 4.5, paint: surface(REQUEST_COLOUR) }),
+          bold(t('form.balancer.new'), scale.label, REQUEST_COLOUR),
+        ),
+        point(centreOf(box).x, bottomOf(box) + scale.subject),
+      );
+    }
     for (const part of isNarrow ? [] : servers) {
       const [from, to] = [sketch.rectOf(partId(part)), sketch.rectOf('etcd')];
       sketch.wire(`store:${part}`, [point(rightOf(from), centreOf(from).y), point(to.x, centreOf(from).y)], {

@@ -1,17 +1,14 @@
-/** kubectl's latest request with its response, or the requests from outside with what each end makes of them. */
-import { isPodActive } from '../../../../kube/pods/pod-status.ts';
-import type { Pod } from '../../../../kube/types/pod.ts';
-import { endsOfFault } from '../../../../protocol/fault.ts';
+/** kubectl's latest request with its response. */
 import type { HopEvent } from '../../../../protocol/trace.ts';
-import { type Box, column, row } from '../../../diagram/box.ts';
+import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
+import { centreOf, point, rightOf } from '../../../diagram/geometry.ts';
 import { elide, wrapText } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { verbWithReason } from '../../../narration/event-text.ts';
 import { countUpTo } from '../../../trace/sorted-index.ts';
 import { latestCommandContaining, type TerminalCommand } from '../../../trace/terminal-commands.ts';
-import { clientsAt, responsesOfPod } from '../../../trace/traffic/responses.ts';
 import { CLIENTS } from '../../../trace/traffic/traffic-log.ts';
-import { partFaultOn } from '../../cluster/model/part-fault.ts';
+import { type PartFault, partFaultOn } from '../../cluster/model/part-fault.ts';
 import { APISERVER, KUBECTL } from '../../cluster/model/topology.ts';
 import {
   bold,
@@ -27,29 +24,16 @@ import {
   TONES,
   word,
 } from '../shapes/basics.ts';
-import { type Drawing, type Form, type FormReading, isHidden } from './form.ts';
+import { type Drawing, type Form, type FormReading, isAdded, isHidden } from './form.ts';
 import { drawLanes, IDLE_LANE, type Lanes, REQUEST_COLOUR } from './lanes.ts';
-import {
-  FLOOR,
-  formPodOf,
-  outcomeMark,
-  panel,
-  subjectsBox,
-  podBlock,
-  podKeyOf,
-  SECOND_IN_US,
-  standsFor,
-  statusBox,
-  titleRow,
-} from './parts.ts';
-import { componentsBox, drawLinks, nodesBox } from './other-clients.ts';
+import { FLOOR, panel, subjectsBox, standsFor, statusBox, titleRow } from './parts.ts';
+import { HIGHLIGHT, kubeconfigBox } from './kubeconfig.ts';
+import { componentsBox, drawLinks, drawWriters, nodesBox, writersBox } from './other-clients.ts';
+import { outsideConnection } from './outside-connection.ts';
 import type { Sketch } from './sketch.ts';
 import { pathSegmentsOf } from './path-segments.ts';
 
 const MONO_WIDTH_IN_EM = 0.6;
-const MARKS_MAX = 8;
-/** Without a fault, the two ends are compared over this long. */
-const TRAFFIC_SPAN_IN_US = 4 * SECOND_IN_US;
 
 export function lanesOf(
   request: Pick<HopEvent, 'verb'> | undefined,
@@ -108,7 +92,7 @@ function pathBox({ verb, label }: HopEvent, scale: Scale, isNarrow: boolean, t: 
   const segments = [{ text: verb, role: 'method' as const }, ...pathSegmentsOf(label)];
   const cells = segments.map(({ text, role }) =>
     centred(
-      { gap: 3, justify: 'start' },
+      { gap: 3, justify: 'start', ...(role === 'namespace' && { paint: HIGHLIGHT, padding: [0, 4] }) },
       code(
         elide(text, 20),
         scale.subject * (isNarrow ? 1 : 1.1),
@@ -132,7 +116,26 @@ function pathBox({ verb, label }: HopEvent, scale: Scale, isNarrow: boolean, t: 
   );
 }
 
-function kubectlConnection(reading: FormReading): Drawing {
+/** Beside the kubeconfig, it keeps its width while it is empty, so that the server stays in place. */
+function storedBox(reading: FormReading, scale: Scale): Box | false {
+  const content = subjectsBox(reading, scale);
+  if (!isAdded(reading, 'kubeconfig')) return content;
+  return centred(
+    { id: 'stored', width: scale.subject * 11, padding: scale.gap, paint: FLOOR },
+    content || word(reading.t('form.connection.empty'), scale.label, 'var(--t2)'),
+  );
+}
+
+interface Exchange {
+  readonly command: TerminalCommand | undefined;
+  readonly server: string;
+  readonly fault: PartFault | null;
+  readonly lanes: Lanes;
+  /** The request whose path is explained. */
+  readonly explained: HopEvent | undefined;
+}
+
+function exchangeOf(reading: FormReading): Exchange {
   const { trace, us, t, topology } = reading;
   const command = latestCommandContaining(trace, us, '');
   const latest = trace.hops
@@ -145,174 +148,95 @@ function kubectlConnection(reading: FormReading): Drawing {
   const fault = partFaultOn(trace, us, server);
   // A request from before the server failed or recovered says nothing about it now.
   const isStale = latest !== undefined && partFaultOn(trace, latest.atUs, server) !== fault;
-  const request = isStale ? undefined : latest;
+  const request = isStale || isAdded(reading, 'writers') ? undefined : latest;
   const answer = request && trace.answerOf(request.id);
   const lanes = lanesOf(request, answer && answer.atUs <= us ? answer : undefined, t);
   const explained = lanes.isRefused || isHidden(reading, 'path') ? undefined : request;
+  return { server, fault, lanes, explained, command: isStale ? undefined : command };
+}
 
-  const serverBox = ({ scale, isNarrow }: Sketch): Box => {
-    const gates = (['authentication', 'authorization', 'admission'] as const).map((gate) =>
-      centred(
-        { padding: scale.gap / 2 + 2, paint: surface('var(--s2)', { stroke: LINE }) },
-        icon(gate, scale.subject, fault ? LINE : 'var(--t2)'),
-      ),
-    );
-    return panel(
-      { id: 'apiserver', isBroken: fault !== null, target: standsFor(APISERVER) },
-      scale,
-      isNarrow
-        ? bold(APISERVER, scale.label)
-        : titleRow('apiserver', server === topology.balancer ? t('form.balancer') : APISERVER, scale),
-      row(
-        { grow: 1, gap: scale.gap, justify: 'centre' },
-        isNarrow ? column({ gap: scale.gap }, ...gates) : row({ gap: scale.gap }, ...gates),
-      ),
-      row(
-        { justify: 'centre', height: scale.subject * 1.3 },
-        fault !== null && statusBox({ text: t(`canvas.fault.${fault}`), tone: 'bad', icon: 'fault' }, scale),
-      ),
-    );
-  };
-  const below = ({ scale, isNarrow }: Sketch, hasPlane: boolean): readonly Box[] => {
-    if (hasPlane) return [row({ grow: 1, height: scale.subject * 1.6 }), componentsBox(reading, scale)];
-    return [
-      explained
-        ? pathBox(explained, scale, isNarrow, t)
-        : row({ height: isNarrow ? 0 : scale.subject * 3.7 }),
-    ];
-  };
+function serverBox(
+  { t, topology }: FormReading,
+  { server, fault }: Exchange,
+  { scale, isNarrow }: Sketch,
+): Box {
+  const gates = (['authentication', 'authorization', 'admission'] as const).map((gate) =>
+    centred(
+      { padding: scale.gap / 2 + 2, paint: surface('var(--s2)', { stroke: LINE }) },
+      icon(gate, scale.subject, fault ? LINE : 'var(--t2)'),
+    ),
+  );
+  return panel(
+    { id: 'apiserver', isBroken: fault !== null, target: standsFor(APISERVER) },
+    scale,
+    isNarrow
+      ? bold(APISERVER, scale.label)
+      : titleRow('apiserver', server === topology.balancer ? t('form.balancer') : APISERVER, scale),
+    row(
+      { grow: 1, gap: scale.gap, justify: 'centre' },
+      isNarrow ? column({ gap: scale.gap }, ...gates) : row({ gap: scale.gap }, ...gates),
+    ),
+    row(
+      { justify: 'centre', height: scale.subject * 1.3 },
+      fault !== null && statusBox({ text: t(`canvas.fault.${fault}`), tone: 'bad', icon: 'fault' }, scale),
+    ),
+  );
+}
 
+function clientBox(reading: FormReading, { command }: Exchange, { scale, isNarrow, area }: Sketch): Box {
+  const width = isNarrow ? area.width * 0.34 : scale.subject * 12.5;
+  return panel(
+    { id: 'client', width, target: standsFor(KUBECTL) },
+    scale,
+    titleRow('client', KUBECTL, scale),
+    command && terminalBox(command, scale, width - 2 * scale.padding),
+    ...(isAdded(reading, 'kubeconfig') && !isNarrow ? [SPACER, kubeconfigBox(reading, scale)] : []),
+  );
+}
+
+function belowBox(reading: FormReading, { command, explained }: Exchange, { scale, isNarrow }: Sketch): Box {
+  if (isAdded(reading, 'writers') && !isNarrow)
+    return writersBox(reading, command?.prompt.atUs ?? reading.us, scale);
+  return explained
+    ? pathBox(explained, scale, isNarrow, reading.t)
+    : row({ height: isNarrow ? 0 : scale.subject * 3.7 });
+}
+
+function kubectlConnection(reading: FormReading): Drawing {
+  const exchange = exchangeOf(reading);
+  const { fault, lanes, command } = exchange;
+  const idle = isAdded(reading, 'writers') ? 'form.connection.done' : 'form.connection.none';
   return (sketch) => {
     const { scale, isNarrow, area } = sketch;
-    const width = isNarrow ? area.width * 0.34 : scale.subject * 11.5;
     const hasPlane = reading.subjects.includes('control-plane') && !isNarrow;
-    const results = !hasPlane && subjectsBox(reading, scale);
+    const results = !hasPlane && !isNarrow && storedBox(reading, scale);
+    const height = Math.min(area.height * (isNarrow || hasPlane ? 0.5 : 0.72), scale.subject * 17);
     const main = column(
       { gap: scale.padding * 1.5, justify: 'centre', grow: 1 },
       row(
-        {
-          align: 'stretch',
-          height: Math.min(area.height * (isNarrow || hasPlane ? 0.5 : 0.62), scale.subject * 13),
-        },
-        panel(
-          { id: 'client', width, target: standsFor(KUBECTL) },
-          scale,
-          titleRow('client', KUBECTL, scale),
-          command && !isStale && terminalBox(command, scale, width - 2 * scale.padding),
-        ),
+        { align: 'stretch', height },
+        clientBox(reading, exchange, sketch),
         row({ grow: 1, width: scale.subject * (isNarrow ? 7 : 9) }),
-        serverBox(sketch),
-        results && !isNarrow && row({ width: scale.padding }),
-        !isNarrow && results,
+        serverBox(reading, exchange, sketch),
+        ...(results ? [row({ width: scale.padding }), results] : []),
       ),
-      ...below(sketch, hasPlane),
+      ...(hasPlane
+        ? [row({ grow: 1, height: scale.subject * 1.6 }), componentsBox(reading, scale)]
+        : [belowBox(reading, exchange, sketch)]),
     );
     sketch.fill(
       row({ align: 'stretch', gap: scale.subject * 4 }, main, hasPlane && nodesBox(reading, scale)),
     );
+    drawWriters(sketch);
     if (hasPlane) drawLinks(sketch, reading, fault !== null);
-    drawLanes(sketch, lanes, sketch.rectOf('client'), sketch.rectOf('apiserver'));
-  };
-}
-
-function tallyBox(heading: string, ok: number, failed: number, verdict: string, scale: Scale): Box {
-  const total = ok + failed;
-  const okMarks = total <= MARKS_MAX ? ok : Math.round((MARKS_MAX * ok) / total);
-  const marks = Array.from({ length: Math.min(total, MARKS_MAX) }, (_, i) =>
-    outcomeMark(i < okMarks, scale.subject),
-  );
-  return column(
-    { gap: scale.gap, cue: 0.8 },
-    word(heading, scale.label, 'var(--t2)'),
-    bold(verdict, scale.subject * 1.3, total === 0 ? QUIET : TONES[failed > ok ? 'bad' : 'good']),
-    row({ gap: 3, height: scale.subject }, ...marks),
-  );
-}
-
-function outsideConnection(reading: FormReading): Drawing | undefined {
-  const { trace, us, t, cluster, subjects } = reading;
-  const clients = clientsAt(trace, us);
-  const pods = cluster.index
-    .list<Pod>('pods')
-    .filter(({ key, object }) => subjects.includes(key) && isPodActive(object));
-  const [first] = pods;
-  if (clients === null || first === undefined) return undefined;
-  const cuts = trace.faultsAt(us).flatMap(({ fault, sinceUs }) => {
-    const ends = fault.kind === 'cut' ? endsOfFault(fault) : null;
-    return ends && [ends.a, ends.b].includes(CLIENTS) ? { ...ends, sinceUs } : [];
-  });
-  const startUs = trace.traffic.sinceUs(us);
-  const sinceUs = Math.max(startUs, cuts[0]?.sinceUs ?? us - TRAFFIC_SPAN_IN_US);
-  const seen = (pattern: RegExp) => {
-    const countAt = (at: number) =>
-      (clientsAt(trace, at)?.answers ?? []).reduce(
-        (sum, { code: own, count }) => sum + (pattern.test(own) ? count : 0),
-        0,
-      );
-    return countAt(us) - (sinceUs === startUs ? 0 : countAt(sinceUs));
-  };
-  const [ok, failed] = [seen(/^[123]/), seen(/^[^123]/)];
-  const logged = pods.reduce(
-    (sum, { object }) => sum + responsesOfPod(trace, podKeyOf(object), sinceUs, us).ok,
-    0,
-  );
-  const isTorn = (from: boolean) => cuts.some(({ a, isOneWay }) => !isOneWay || (a === CLIENTS) === from);
-  const isHandshake = cuts.length > 0 && clients.keptConnections === 0;
-  const lanes: Lanes = {
-    isRefused: false,
-    isReversed: true,
-    request: {
-      state: isTorn(true) ? 'torn' : 'open',
-      colour: REQUEST_COLOUR,
-      verb: t(isHandshake ? 'form.connection.syn' : 'form.connection.requests'),
-    },
-    response: isTorn(true)
-      ? IDLE_LANE
-      : {
-          state: isTorn(false) ? 'torn' : 'open',
-          colour: TONES.good,
-          verb: t(isHandshake ? 'form.connection.synAck' : 'form.connection.responses'),
-        },
-  };
-
-  return (sketch) => {
-    const { scale, isNarrow, area } = sketch;
-    const width = isNarrow ? 0 : scale.subject * 10.5;
-    const verdict =
-      failed > ok
-        ? t('form.connection.timeouts', { count: failed })
-        : ok > 0
-          ? `${ok} × 200 OK`
-          : t('form.connection.nothing');
-    sketch.fill(
-      row(
-        { align: 'stretch', padding: [Math.max(0, (area.height - scale.subject * 17) / 2), 0] },
-        panel(
-          { id: 'server', width },
-          scale,
-          podBlock({ ...formPodOf(first.object, reading), isSubject: false }, scale, '', { grow: 1 }),
-          tallyBox(
-            t('form.connection.log'),
-            logged,
-            0,
-            logged > 0 ? `${logged} × 200 OK` : t('form.connection.nothing'),
-            scale,
-          ),
-        ),
-        row({ grow: 1, width: scale.subject * 7 }),
-        panel(
-          { id: 'users', width, target: standsFor(CLIENTS) },
-          scale,
-          centred(
-            { grow: 1, gap: scale.gap, paint: FLOOR },
-            icon('users', scale.subject * 2.4, INK),
-            bold(t('form.clients'), scale.subject),
-          ),
-          tallyBox(t('form.connection.seen'), ok, failed, verdict, scale),
-        ),
-      ),
+    const [client, server] = [sketch.rectOf('client'), sketch.rectOf('apiserver')];
+    drawLanes(sketch, lanes, client, server);
+    if (lanes.request.state !== 'idle' || !isAdded(reading, 'kubeconfig')) return;
+    sketch.place(
+      'idle',
+      bold(command ? reading.t(idle) : '?', scale.subject, 'var(--t2)'),
+      point((rightOf(client) + server.x) / 2, centreOf(client).y - scale.subject * 3.2),
     );
-    drawLanes(sketch, lanes, sketch.rectOf('server'), sketch.rectOf('users'));
   };
 }
 

@@ -1,11 +1,19 @@
 /** A click in the web UI, the Pod that forwards it, and kube-apiserver's verdict. */
-import { type DashboardPage, readClick } from '../../../../protocol/addons/dashboard.ts';
+import { appOf } from '../../../../kube/relations/app.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import {
+  type DashboardClick,
+  type DashboardPage,
+  type DashboardRow,
+  readClick,
+} from '../../../../protocol/addons/dashboard.ts';
+import { KUBECONFIG } from '../../../../protocol/kubeconfig.ts';
 import { type Box, column, row } from '../../../diagram/box.ts';
-import { bottomOf, centreOf, point, rightOf } from '../../../diagram/geometry.ts';
-import { lastHop, SECOND_IN_US } from '../../../trace/hop-search.ts';
+import { bottomOf, centreOf, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
+import { cardOfPart, lastHop, SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
 import { elide } from '../../../diagram/measure-text.ts';
-import type { Translate } from '../../../kit/i18n.ts';
+import { verbWithReason } from '../../../narration/event-text.ts';
 import {
   type Check,
   type ProxiedClick,
@@ -18,6 +26,7 @@ import {
   bold,
   centred,
   code,
+  GROUND,
   icon,
   INK,
   inkOf,
@@ -29,9 +38,21 @@ import {
   word,
 } from '../shapes/basics.ts';
 import { lanesOf, terminalBox } from './connection.ts';
-import { type Form, type FormReading, isHidden } from './form.ts';
+import { type Form, type FormReading, isAdded, isHidden } from './form.ts';
 import { drawLanes, REQUEST_COLOUR } from './lanes.ts';
-import { addonPanel, addonsAt, FLOOR, panel, standsFor, statusBox, subjectsBox, titleRow } from './parts.ts';
+import {
+  addonPanel,
+  addonsAt,
+  FLOOR,
+  formPodOf,
+  panel,
+  podBlock,
+  standsFor,
+  statusBox,
+  subjectsBox,
+  titleRow,
+} from './parts.ts';
+import { drawPermissions } from './permissions.ts';
 import type { Sketch } from './sketch.ts';
 import '../../cluster/gates/texts.ts';
 
@@ -42,63 +63,110 @@ const GATE_TONES = { untried: 'plain', passed: 'good', failed: 'bad' } as const 
 
 const accountOf = (name: string): string => name.split(/[:/]/).at(-1) ?? '';
 
+const ROWS_MAX = 3;
+const SHEET = surface(GROUND, { stroke: LINE });
+
+const tokenBox = (account: string, scale: Scale, { t }: FormReading): Box =>
+  account === ''
+    ? word(t('form.dashboard.noToken'), scale.label, 'var(--t2)')
+    : row(
+        {
+          id: 'token',
+          gap: 6,
+          padding: [4, 12],
+          paint: {
+            kind: 'ticket',
+            fill: tint(REQUEST_COLOUR, 0.14),
+            stroke: REQUEST_COLOUR,
+            strokeWidth: 1.6,
+          },
+        },
+        icon('authorization', scale.label, inkOf(REQUEST_COLOUR)),
+        scale.subject > 16 && word(t('form.dashboard.token'), scale.label, 'var(--t2)'),
+        code(elide(account, 10), scale.subject, inkOf(REQUEST_COLOUR)),
+      );
+
+const nameIn = (key: string): string => elide(key.split('/').at(-1) ?? '', 15);
+
+const listBox = (rows: readonly DashboardRow[], { gap, label }: Scale): Box =>
+  column(
+    { gap: 2, padding: gap, paint: SHEET, cue: 0.9 },
+    ...rows.slice(0, ROWS_MAX).map(({ on }) => code(nameIn(on), label, 'var(--t2)')),
+  );
+
+/** The click that has changed something, or the deletion that a question is about. */
+function clickOf(
+  reading: FormReading,
+  request: ProxiedClick | undefined,
+): Pick<DashboardClick, 'do' | 'on'> | undefined {
+  if (request) return request.method === 'GET' ? undefined : readClick(request.click);
+  const pod = reading.subjects
+    .map((key) => reading.cluster.get(key))
+    .find((object) => object?.kind === 'Pod');
+  return pod && isAdded(reading, 'delete') ? { do: 'delete', on: appOf(pod).name } : undefined;
+}
+
 function pageBox(
-  { user, copied }: DashboardPage,
+  { user, copied, view }: DashboardPage,
   request: ProxiedClick | undefined,
   scale: Scale,
-  t: Translate,
+  reading: FormReading,
 ): Box {
-  const click = readClick(request?.click ?? '');
-  const token = accountOf(user || copied);
-  const result = request?.code ?? 0;
-  return column(
-    { grow: 1, gap: scale.gap, padding: scale.gap, paint: FLOOR, justify: 'centre', align: 'centre' },
-    token === ''
-      ? word(t('form.dashboard.noToken'), scale.label, 'var(--t2)')
-      : row(
-          {
-            id: 'token',
-            gap: 6,
-            padding: [4, 12],
-            paint: {
-              kind: 'ticket',
-              fill: tint(REQUEST_COLOUR, 0.14),
-              stroke: REQUEST_COLOUR,
-              strokeWidth: 1.6,
-            },
-          },
-          icon('authorization', scale.label, inkOf(REQUEST_COLOUR)),
-          scale.subject > 16 && word(t('form.dashboard.token'), scale.label, 'var(--t2)'),
-          code(elide(token, 10), scale.subject, inkOf(REQUEST_COLOUR)),
-        ),
-    click &&
-      centred(
-        { padding: [5, scale.padding], paint: surface('var(--now)') },
-        bold(t(`gates.click.${click.do}`), scale.subject, 'var(--nowink)'),
-      ),
-    result > 0 && {
-      ...statusBox(
-        {
-          text: t(result < 300 ? 'form.dashboard.shown' : 'form.dashboard.denied'),
-          tone: result < 300 ? 'good' : 'bad',
-        },
-        scale,
-      ),
-      cue: 0.9,
-    },
+  const [click, result] = [clickOf(reading, request), request?.code ?? 0];
+  return centred(
+    { grow: 1, gap: scale.gap, padding: scale.gap, paint: FLOOR },
+    tokenBox(accountOf(user || copied), scale, reading),
+    click
+      ? centred(
+          { gap: scale.gap, padding: scale.gap, paint: SHEET },
+          code(nameIn(click.on), scale.subject),
+          centred(
+            { padding: [3, scale.padding], paint: surface('var(--now)') },
+            bold(reading.t(`gates.click.${click.do}`), scale.label, 'var(--nowink)'),
+          ),
+        )
+      : result > 0 && view !== null && listBox(view.rows, scale),
+    result >= 300 && { ...statusBox({ text: verbWithReason(String(result)), tone: 'bad' }, scale), cue: 0.9 },
   );
 }
 
-function serverBox({ t }: FormReading, user: string, request: ProxiedClick | undefined, scale: Scale): Box {
+function proxyBox(reading: FormReading, part: string | undefined, scale: Scale): Box {
+  const pod = part === undefined ? undefined : reading.cluster.index.get<Pod>(cardOfPart(part));
+  const own = { id: 'dashboard', symbol: 'container', name: 'Headlamp', part, justify: 'centre' } as const;
+  return addonPanel(
+    own,
+    scale,
+    reading.t,
+    pod &&
+      podBlock({ ...formPodOf(pod, reading), app: '' }, scale, 'Running', {
+        id: 'dashboard:pod',
+        padding: [2, 4],
+      }),
+  );
+}
+
+function drawDirect(sketch: Sketch, verb: string, server: Rect): void {
+  const from = sketch.rectOf('client');
+  const [{ x }, { y }] = [centreOf(server), centreOf(from)];
+  const points = [point(rightOf(from), y), point(x, y), point(x, bottomOf(server))];
+  const at = point((rightOf(from) + x) / 2, y);
+  sketch.trail('direct', points, { verb, at, colour: REQUEST_COLOUR, index: 0, count: 1 });
+}
+
+type Checks = Pick<ProxiedClick, 'authentication' | 'authorization'>;
+
+function serverBox({ t }: FormReading, user: string, request: Checks | undefined, scale: Scale): Box {
   const gate = (name: 'authentication' | 'authorization') => {
     const check = request?.[name] ?? 'untried';
     const result =
-      name === 'authentication' && check === 'passed' ? accountOf(user) : t(`form.dashboard.${check}`);
+      name === 'authentication' && check === 'passed'
+        ? elide(accountOf(user), 16)
+        : t(`form.dashboard.${check}`);
     return row(
       { gap: scale.gap, grow: 1 },
       { ...gateBox(name, GATE_TONES[check], scale.subject), id: `check:${name}`, cue: 0.6 },
       column({}, word(t(`scene.gate.${name}`), scale.label, 'var(--t2)'), {
-        ...bold(result, scale.subject, inkOf(TONES[GATE_TONES[check]])),
+        ...bold(result, result.length > 10 ? scale.label : scale.subject, inkOf(TONES[GATE_TONES[check]])),
         cue: 0.6,
       }),
     );
@@ -141,6 +209,11 @@ export const dashboardForm: Form = (reading) => {
       (us - command.prompt.atUs) / SECOND_IN_US,
       ({ from, role }) => from === KUBECTL && role === 'request',
     );
+  const isAllowed = direct && trace.answerOf(direct.id)?.verb.startsWith('2');
+  const checks: Checks | undefined = isAllowed
+    ? { authentication: 'passed', authorization: 'passed' }
+    : request;
+  const [user, account] = [direct ? KUBECONFIG.user : page.user, page.user || page.copied];
   const lanes = lanesOf(
     request && { verb: request.method },
     request?.code ? { verb: String(request.code) } : undefined,
@@ -154,15 +227,11 @@ export const dashboardForm: Form = (reading) => {
       { id: 'client:browser', width: isNarrow ? 0 : scale.subject * 9.5, target: standsFor(BROWSER) },
       scale,
       titleRow('browser', t('canvas.browser'), scale),
-      pageBox(page, request, scale, t),
+      pageBox(page, request, scale, reading),
     );
-    const proxy = addonPanel(
-      { id: 'dashboard', symbol: 'container', name: 'Headlamp', part, justify: 'centre' },
-      scale,
-      t,
-    );
+    const proxy = proxyBox(reading, part, scale);
     const [server, lane] = [
-      serverBox(reading, page.user, request, scale),
+      serverBox(reading, user, checks, scale),
       row({ grow: 1, width: scale.subject * (isNarrow ? 5 : 5.4) }),
     ];
     const results = subjectsBox(reading, scale);
@@ -178,7 +247,7 @@ export const dashboardForm: Form = (reading) => {
       column(
         { gap: scale.padding, justify: 'centre' },
         row(
-          { align: 'stretch', height: Math.min(area.height * 0.62, scale.subject * 13) },
+          { align: 'stretch', height: Math.min(area.height * 0.62, scale.subject * 15) },
           browser,
           lane,
           proxy,
@@ -186,7 +255,7 @@ export const dashboardForm: Form = (reading) => {
         ),
         isNarrow && server,
         row(
-          { align: 'start', height: scale.subject * 5.6 },
+          { align: 'centre', height: scale.subject * 7 },
           terminal ?? (request && pathBox(request, sketch)),
         ),
         isNarrow && !terminal && results,
@@ -200,16 +269,7 @@ export const dashboardForm: Form = (reading) => {
     drawLanes(sketch, short, first, second, { index: 0, count: isNarrow ? 1 : 2 });
     if (isNarrow) return;
     drawLanes(sketch, short, second, third, { index: 1, count: 2 });
-    if (direct === undefined) return;
-    const from = sketch.rectOf('client');
-    const [{ x }, { y }] = [centreOf(third), centreOf(from)];
-    const points = [point(rightOf(from), y), point(x, y), point(x, bottomOf(third))];
-    sketch.trail('direct', points, {
-      verb: direct.verb,
-      colour: REQUEST_COLOUR,
-      at: point((rightOf(from) + x) / 2, y),
-      index: 0,
-      count: 1,
-    });
+    if (direct) drawDirect(sketch, direct.verb, third);
+    else drawPermissions(sketch, reading, account, third);
   };
 };

@@ -35,6 +35,10 @@ export interface FormView {
 export const isHidden = ({ subjects }: FormReading, detail: string): boolean =>
   subjects.includes(`hide:${detail}`);
 
+/** A step may add a part that the form usually leaves out. */
+export const isAdded = ({ subjects }: FormReading, detail: string): boolean =>
+  subjects.includes(`with:${detail}`);
+
 /** How many of its stages a form shows. A subject such as `reached:file` holds back the later ones. */
 export function stageCountOf({ subjects }: FormReading, stages: readonly string[]): number {
   return stages.findIndex((stage) => subjects.includes(`reached:${stage}`)) + 1 || stages.length;

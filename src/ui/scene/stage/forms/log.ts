@@ -1,11 +1,11 @@
 /** The log pipeline from left to right, with one line that travels through it and gains fields. */
 import type { Pod } from '../../../../kube/types/pod.ts';
+import type { LogEvent } from '../../../../protocol/trace.ts';
 import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.ts';
 import { elbowBetween } from '../../../diagram/elbow.ts';
 import { bottomOf, centreOf, clamp, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { cardOfPart } from '../../../trace/hop-search.ts';
-import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
 import { lastVersionOf } from '../../cluster/model/subjects.ts';
 import { KUBECTL } from '../../cluster/model/topology.ts';
 import { viewStateDetailOf } from '../../cluster/model/view-state-detail.ts';
@@ -28,7 +28,9 @@ import { nodeId } from '../shapes/node.ts';
 import { sheetSurface } from '../shapes/record.ts';
 import { trailLabel } from '../shapes/trail-label.ts';
 import { type Form, type FormReading, stageCountOf } from './form.ts';
+import { HIGHLIGHT } from './kubeconfig.ts';
 import { linesOfPod, LOG_STAGES, type LogJourney, logJourneyOf } from './log-journey.ts';
+import { drawTerminal } from './log-query.ts';
 import {
   addonPanel,
   addonsAt,
@@ -47,7 +49,14 @@ const PEERS_MAX = 2;
 const FILE_LINES = 3;
 const HEALTH_TONES = { green: 'good', yellow: 'warning', red: 'bad' } as const;
 
-function fileBox(lines: readonly string[], isGone: boolean, { t }: FormReading, scale: Scale): Box {
+/** `followed` is the index of the line that the form follows. */
+function fileBox(
+  lines: readonly string[],
+  followed: number,
+  isGone: boolean,
+  { t }: FormReading,
+  scale: Scale,
+): Box {
   const size = Math.max(13, scale.label - 2);
   return column(
     {
@@ -61,13 +70,18 @@ function fileBox(lines: readonly string[], isGone: boolean, { t }: FormReading, 
       { height: size * 1.25 * FILE_LINES, width: size * 7.8, justify: 'centre' },
       ...(isGone
         ? [bold(t('form.log.deleted'), size, TONES.bad)]
-        : lines.map((line) => code(line.length > 13 ? `${line.slice(0, 12)}…` : line, size, 'var(--t2)'))),
+        : lines.map((line, i) =>
+            row(
+              i === followed ? { paint: HIGHLIGHT } : {},
+              code(line.length > 13 ? `${line.slice(0, 12)}…` : line, size, 'var(--t2)'),
+            ),
+          )),
     ),
   );
 }
 
 /** The members, each with the copy of the newest index that it has. */
-function storeBox(reading: FormReading, scale: Scale): Box {
+function storeBox(reading: FormReading, stored: string | undefined, scale: Scale): Box {
   const { trace, us, t } = reading;
   const members = addonsAt(reading, 'elasticsearch').flatMap(
     (part) => viewStateDetailOf(trace.viewStateAt(part, us), 'elasticsearch') ?? [],
@@ -92,6 +106,10 @@ function storeBox(reading: FormReading, scale: Scale): Box {
       },
       code(name.replace('elasticsearch', 'es'), scale.label),
       SPACER,
+      isUp &&
+        copy &&
+        stored !== undefined &&
+        row({ width: scale.label * 0.8, height: scale.label, paint: sheetSurface(stored, 0.5), cue: 0.5 }),
       bold(
         isUp ? (copy ? t(copy.isPrimary ? 'form.log.primary' : 'form.log.replica') : '') : t('form.log.down'),
         scale.label,
@@ -114,62 +132,7 @@ function storeBox(reading: FormReading, scale: Scale): Box {
   );
 }
 
-function terminalBox(
-  { trace, us, t }: FormReading,
-  scale: Scale,
-): { readonly box: Box; readonly source: string; readonly isFailure: boolean } | undefined {
-  const command = latestCommandContaining(trace, us, '');
-  if (command === undefined) return undefined;
-  const output = command.output
-    .map(({ text }) => text)
-    .join('\n')
-    .trim();
-  const [count, isFailure] = [
-    /"count":\d+/.exec(output)?.[0],
-    command.output.some(({ stream }) => stream === 'stderr'),
-  ];
-  const lines = count
-    ? [count]
-    : isFailure
-      ? [/\(\w+\)/.exec(output)?.[0] ?? output, output.split('): ').at(-1)?.split(' in ')[0] ?? '']
-      : output.split('\n').slice(-2);
-  return {
-    isFailure,
-    source: count ? 'elasticsearch' : 'log-file',
-    box: panel(
-      { gap: 2, target: standsFor(KUBECTL) },
-      scale,
-      code(
-        `$ ${count ? `curl …/${command.prompt.text.split('/').at(-1)}` : elide(command.prompt.text, 28)}`,
-        scale.label,
-      ),
-      ...lines.map((line) => ({
-        ...code(elide(line, 28), scale.subject, isFailure ? TONES.bad : inkOf(COLOUR)),
-        cue: 0.7,
-      })),
-      !count && !isFailure && word(t('form.log.viaKubelet'), scale.label, 'var(--t2)'),
-    ),
-  };
-}
-
-function drawTerminal(sketch: Sketch, reading: FormReading, top: number): void {
-  const terminal = terminalBox(reading, sketch.scale);
-  if (terminal === undefined) return;
-  const { box, source, isFailure } = terminal;
-  const { area, isNarrow } = sketch;
-  const from = sketch.rectOf(source);
-  const x = clamp(centreOf(from).x, area.x + box.width / 2, rightOf(area) - box.width / 2);
-  const to = sketch.place('client', box, point(x, top), ANCHORS.top);
-  if (!isFailure && !isNarrow)
-    sketch.wire(`answer:${source}`, [point(x, bottomOf(from)), point(x, to.y)], {
-      colour: 'var(--w-http)',
-      width: 3,
-      hasArrow: true,
-      span: [0.35, 0.7],
-    });
-}
-
-function drawStages(sketch: Sketch, stations: readonly Rect[], count: number, goneCount: number): void {
+function drawStages(sketch: Sketch, stations: readonly Rect[], count: number, isNumbered: boolean): void {
   for (const [i, to] of stations.slice(1).entries()) {
     const from = stations[i] as Rect;
     // On a phone, the pipeline continues on a second row.
@@ -184,10 +147,10 @@ function drawStages(sketch: Sketch, stations: readonly Rect[], count: number, go
           ]
         : elbowBetween(from, to);
     const [start = to, end = to] = [points[0], points.at(-1)];
-    if (i + 1 >= count || i < goneCount) sketch.wire(`pipe:${i}`, points);
+    if (i + 1 >= count) sketch.wire(`pipe:${i}`, points);
     else {
       sketch.wire(`stage:${i}`, points, { colour: COLOUR, width: 3.5, hasArrow: true, span: [0.1, 0.45] });
-      if (!sketch.isNarrow)
+      if (isNumbered && !sketch.isNarrow)
         sketch.label(
           `stage:${i}`,
           trailLabel(i, '', COLOUR, { ...sketch.scale, label: 14 }),
@@ -234,6 +197,17 @@ function fieldsOf(
   ];
 }
 
+/** Below the station that the line has reached. */
+function drawDocument(sketch: Sketch, document: Box, at: Rect | undefined, colour: string): void {
+  if (at === undefined) return;
+  const { area, isNarrow } = sketch;
+  const [{ x }, top] = [centreOf(at), sketch.rectOf('below').y];
+  const left = clamp(x, area.x + document.width / 2, rightOf(area) - document.width / 2);
+  sketch.place('line', document, point(left, top), ANCHORS.top);
+  if (!isNarrow)
+    sketch.wire('pointer', [point(x, bottomOf(at)), point(x, top)], { colour, isDotted: true, width: 3 });
+}
+
 export const logForm: Form = (reading) => {
   const { trace, us, t, key, subjects, cluster } = reading;
   const pod = (cluster.index.get(key) ?? lastVersionOf(trace, key, us)) as Pod | undefined;
@@ -243,7 +217,11 @@ export const logForm: Form = (reading) => {
   const line = lines.find(({ id }) => subjects.includes(`line:${id}`)) ?? lines[0];
   const journey = logJourneyOf(trace, line, us);
   const count = Math.min(
-    stageCountOf(reading, LOG_STAGES),
+    // Nobody searches unless the step says so.
+    Math.min(
+      stageCountOf(reading, LOG_STAGES),
+      LOG_STAGES.length - Number(!subjects.includes('reached:search')),
+    ),
     [line, line, ...Object.values(journey)].filter((one) => one !== undefined).length,
   );
   const agent = addonsAt(reading, 'log-agent').find((part) => part.startsWith(`process/${node}/`));
@@ -258,16 +236,14 @@ export const logForm: Form = (reading) => {
     ) === true;
   const fields = fieldsOf(reading, pod, line?.text ?? '', journey, count);
   const own = formPodOf(pod, reading);
-  const written =
-    count < 2
-      ? []
-      : lines.slice(
-          0,
-          subjects.some((one) => one.startsWith('line:')) && line ? lines.indexOf(line) + 1 : undefined,
-        );
+  const stored = count > 4 ? own.colour : undefined;
+  const litCount = isDeleted || subjects.includes(KUBECTL) ? 0 : count;
+  const isChosen = subjects.some((one) => one.startsWith('line:'));
+  const first = Math.max(0, lines.indexOf(line as LogEvent) - (isChosen ? FILE_LINES - 1 : 0));
+  const written = count < 2 ? [] : lines.slice(first, first + FILE_LINES);
 
   return (sketch) => {
-    const { scale, isNarrow, area } = sketch;
+    const { scale, isNarrow } = sketch;
     const lane = row({ grow: 1, width: isNarrow ? 20 : scale.subject * 1.9 });
     const shipper = centred(
       {
@@ -294,7 +270,8 @@ export const logForm: Form = (reading) => {
         source,
         lane,
         fileBox(
-          written.slice(-FILE_LINES).map(({ text }) => text),
+          written.map(({ text }) => text),
+          written.indexOf(line as LogEvent),
           !hasFile,
           reading,
           scale,
@@ -326,7 +303,7 @@ export const logForm: Form = (reading) => {
         count > 5 && { ...statusBox({ text: t('form.log.found'), tone: 'good' }, scale), cue: 0.5 },
       ),
     );
-    const rest: readonly Child[] = [parser, lane, storeBox(reading, scale), lane, search];
+    const rest: readonly Child[] = [parser, lane, storeBox(reading, stored, scale), lane, search];
     const document = column(
       { gap: 3, padding: scale.padding, paint: { ...sheetSurface(own.colour), strokeWidth: 2 } },
       ...fields.map(([name = '', value = ''], i) =>
@@ -366,22 +343,9 @@ export const logForm: Form = (reading) => {
     const stations = [source, { id: 'log-file' }, shipper, parser, { id: 'elasticsearch' }, search].map(
       ({ id = '' }) => sketch.rectOf(id),
     );
-    drawStages(sketch, stations, count, Number(isDeleted) + Number(!hasFile));
-    const [at, top] = [stations[count - 1], sketch.rectOf('below').y];
-    if (subjects.includes(KUBECTL)) return drawTerminal(sketch, reading, top);
-    if (at === undefined) return;
-    const { x } = centreOf(at);
-    sketch.place(
-      'line',
-      document,
-      point(clamp(x, area.x + document.width / 2, rightOf(area) - document.width / 2), top),
-      ANCHORS.top,
-    );
-    if (!isNarrow)
-      sketch.wire('pointer', [point(x, bottomOf(at)), point(x, top)], {
-        colour: own.colour,
-        isDotted: true,
-        width: 3,
-      });
+    drawStages(sketch, stations, litCount, isChosen);
+    const top = sketch.rectOf('below').y;
+    if (!subjects.includes(KUBECTL) || drawTerminal(sketch, reading, top))
+      drawDocument(sketch, document, stations[count - 1], own.colour);
   };
 };

@@ -4,11 +4,14 @@ import { valueOf } from '../../../../kube/notation/quantity.ts';
 import { EVICTION_MEMORY_IN_BYTES } from '../../../../kube/pods/node-resources.ts';
 import { isSystemObject } from '../../../../kube/relations/app.ts';
 import type { Container, Pod } from '../../../../kube/types/pod.ts';
-import type { KubeletDetail } from '../../../../protocol/view-state.ts';
+import type { KubeletDetail, ViewState } from '../../../../protocol/view-state.ts';
+import { row } from '../../../diagram/box.ts';
+import type { Surface } from '../../../diagram/frame.ts';
 import { bottomOf, centreOf, point, type Rect, rect, rightOf, rowOf } from '../../../diagram/geometry.ts';
+import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { viewStateDetailOf } from '../../cluster/model/view-state-detail.ts';
-import { bold, centred, icon, INK, inkOf, tint, TONES, word } from '../shapes/basics.ts';
+import { bold, centred, icon, INK, GROUND, surface, tint, TONES, word } from '../shapes/basics.ts';
 import { nodeId } from '../shapes/node.ts';
 import { statusField } from '../views/fields.ts';
 import type { Form, FormReading } from './form.ts';
@@ -17,6 +20,7 @@ import { type FormPod, formPodOf, outcomeMark, panel, podBlock, statusBox, title
 import { ANCHORS, type Sketch } from './sketch.ts';
 
 const GAUGES_MAX = 4;
+const PEAK_SPAN_IN_US = 600_000_000;
 const MIB = 2 ** 20;
 
 /** Amounts are in bytes, and 0 if they are not set. */
@@ -25,6 +29,8 @@ interface Gauge {
   readonly pod: FormPod;
   readonly status: string;
   readonly used: number;
+  /** What it is going to allocate, if its command says so. For an evicted Pod, what it used at most. */
+  readonly demand: number;
   readonly request: number;
   readonly limit: number;
   readonly restarts: number;
@@ -41,31 +47,45 @@ const wasKilled = (
   exit: { readonly reason: string } | null | undefined,
 ): boolean => state !== 'Running' && exit?.reason === 'OOMKilled';
 
+function demandOf({ command = [], args = [] }: Container): number {
+  const [, amount, unit] = /--vm-bytes[ =](\d+)([KMG])/.exec([...command, ...args].join(' ')) ?? [];
+  return amount ? valueOf(`${amount}${unit}i`) : 0;
+}
+
 const qosClassOf = (pod: Pod): string => pod.status?.qosClass ?? '';
 const statusOf = (pod: Pod): string => statusField(pod)?.value ?? '';
 
 function gaugesOf(reading: FormReading, node: string, kubelet: KubeletDetail): readonly Gauge[] {
   const { trace, us, cluster, topology } = reading;
   const runtime = topology.machines.find(({ name }) => name === node)?.runtime ?? '';
-  const running = viewStateDetailOf(trace.viewStateAt(runtime, us), 'runtime')?.containers ?? [];
   const containerOf = (pod: Pod, name: string) =>
     kubelet.pods.find(({ uid }) => uid === pod.metadata.uid)?.containers.find((one) => one.name === name);
-  const gaugeOf = (pod: Pod, { name, resources }: Container): Gauge => {
+  const gaugeOf = (pod: Pod, container: Container): Gauge => {
+    const { name, resources } = container;
     const { state, exit, restarts = 0 } = containerOf(pod, name) ?? {};
     const [request = 0, limit = 0] = [resources?.requests, resources?.limits].map((own) =>
       valueOf(own?.['memory']),
     );
     const isEvicted = pod.status?.reason === 'Evicted';
-    const wanted = Math.max(
-      0,
-      ...running.filter((one) => one.pod === keyOf(pod) && one.name === name).map((one) => one.memoryInBytes),
-    );
+    const usageOf = (viewState: ViewState | undefined) =>
+      viewStateDetailOf(viewState, 'runtime')?.containers.find(
+        (one) => one.pod === keyOf(pod) && one.name === name && one.memoryInBytes > 0,
+      )?.memoryInBytes ?? 0;
+    const wanted = usageOf(trace.viewStateAt(runtime, us));
+    const peak = () =>
+      Math.max(
+        0,
+        ...[...trace.viewStatesFrom(runtime, us - PEAK_SPAN_IN_US)].map(({ atUs, viewState }) =>
+          atUs <= us ? usageOf(viewState) : 0,
+        ),
+      );
     const isKilled = wasKilled(state, exit) || (limit > 0 && wanted > limit);
     return {
       id: `${keyOf(pod)}/${name}`,
-      pod: { ...formPodOf(pod, reading), ...(isKilled && { state: 'failing' }) },
+      pod: { ...formPodOf(pod, reading), ...(isKilled && { state: 'ready' }) },
       status: isEvicted ? 'Failed' : statusOf(pod),
       used: Math.min(wanted, limit || wanted),
+      demand: isEvicted ? peak() : demandOf(container),
       request,
       limit,
       restarts,
@@ -84,69 +104,90 @@ function gaugesOf(reading: FormReading, node: string, kubelet: KubeletDetail): r
     .flatMap((pod) => pod.spec.containers.map((container) => gaugeOf(pod, container)));
 }
 
-function drawGauge(sketch: Sketch, gauge: Gauge, slot: Rect, top: number, t: Translate): void {
-  const { id, pod, used, limit, end, restarts } = gauge;
+const ghostOf = (colour: string): Surface =>
+  surface(tint(colour, 0.08), { stroke: colour, strokeWidth: 2, isDashed: true, radius: 7 });
+
+function drawKill(sketch: Sketch, { id, exit, restarts }: Gauge, tank: Rect, t: Translate): void {
+  const { scale, isNarrow } = sketch;
+  const { x } = centreOf(tank);
+  const rise = [point(x, bottomOf(tank) - scale.subject * 2), point(x, tank.y + scale.subject * 0.7)];
+  drawLevel(sketch, id, tank, TONES.bad, true);
+  sketch.wire(`rise:${id}`, rise, { colour: TONES.bad, width: 4, hasArrow: true, span: [0.3, 0.7] });
+  sketch.label(
+    `kill:${id}`,
+    centred(
+      { gap: 2, cue: 0.7 },
+      bold('OOMKilled', scale.subject, TONES.bad),
+      exit && bold(t('stage.time.exit', { code: exit.code }), scale.label, TONES.bad),
+      outcomeMark(false, scale.subject * 1.3),
+    ),
+    point(x, tank.y + scale.subject * 0.65),
+    ANCHORS.bottom,
+  );
+  if (restarts === 0) return;
+  sketch.place(
+    `restarts:${id}`,
+    row(
+      { gap: 4, padding: [2, 6], paint: surface(GROUND, { stroke: TONES.bad }) },
+      !isNarrow && icon('controllers', scale.label, TONES.bad),
+      bold(t('form.restarts', { count: restarts }), scale.label, TONES.bad),
+    ),
+    point(x, bottomOf(tank) - 6),
+    ANCHORS.bottom,
+  );
+}
+
+/** A level that leaves the scale has a gap in it. */
+function drawBreak(sketch: Sketch, id: string, slot: Rect): void {
+  const { subject } = sketch.scale;
+  const points = Array.from({ length: 9 }, (_, i) =>
+    point(slot.x - 2 + ((slot.width + 4) * i) / 8, slot.y + subject * (i % 2 === 0 ? 1.1 : 1.6)),
+  );
+  sketch.wire(`break:${id}`, points, { colour: GROUND, width: subject * 0.5 });
+}
+
+function drawLevels(sketch: Sketch, gauge: Gauge, slot: Rect, top: number, t: Translate): void {
+  const { id, pod, used, demand, limit, end } = gauge;
   const { scale } = sketch;
   const yOf = (bytes: number) => bottomOf(slot) - slot.height * Math.min(1, bytes / top);
   const upTo = (bytes: number) => rect(slot.x, yOf(bytes), slot.width, bottomOf(slot) - yOf(bytes));
   const { x } = centreOf(slot);
   drawTank(sketch, id, limit > 0 ? upTo(limit) : slot);
-  if (end === 'OOMKilled' && limit > 0) {
-    drawLevel(sketch, id, upTo(limit), TONES.bad, true);
-    sketch.wire(`rise:${id}`, [point(x, bottomOf(slot) - 10), point(x, yOf(limit) + scale.subject * 0.7)], {
-      colour: TONES.bad,
-      width: 4,
-      hasArrow: true,
-      span: [0.3, 0.7],
-    });
-    sketch.label(
-      `kill:${id}`,
-      centred(
-        { gap: 2, cue: 0.7 },
-        bold(end, scale.subject, TONES.bad),
-        gauge.exit && bold(t('stage.time.exit', { code: gauge.exit.code }), scale.label, TONES.bad),
-        outcomeMark(false, scale.subject * 1.3),
-      ),
-      point(x, yOf(limit) + scale.subject * 0.65),
-      ANCHORS.bottom,
-    );
-  } else if (end)
-    sketch.place(
-      `end:${id}`,
-      centred(
-        { gap: 4 },
-        icon('eviction', scale.subject * 1.8, TONES.bad),
-        bold(end, scale.subject, TONES.bad),
-      ),
-      point(x, slot.y + slot.height * 0.68),
-    );
-  else {
-    drawLevel(sketch, id, upTo(used), pod.colour);
-    if (used > 0)
-      sketch.place(
-        `used:${id}`,
-        { ...bold(amountText(used), scale.subject), cue: 0.3 },
-        point(x, bottomOf(slot) - 8),
-        ANCHORS.bottom,
-      );
-    if (used > top)
-      sketch.place(
-        `more:${id}`,
-        icon('overflow', scale.subject * 1.8, inkOf(pod.colour)),
-        point(x, slot.y + 4),
-        ANCHORS.top,
-      );
-  }
-  if (gauge.request === 0 && limit === 0 && !sketch.isNarrow)
+  if (end === 'OOMKilled' && limit > 0) return drawKill(sketch, gauge, upTo(limit), t);
+  const isGhost = end !== undefined || used === 0;
+  const bytes = isGhost ? demand : used;
+  if (!isGhost) drawLevel(sketch, id, upTo(used), pod.colour);
+  else if (bytes > 0) sketch.paint(`demand:${id}`, ghostOf(pod.colour), upTo(bytes));
+  if (bytes > top) drawBreak(sketch, id, slot);
+  const verb = t(end ? 'form.memory.used' : 'form.memory.needs');
+  sketch.place(
+    `used:${id}`,
+    centred(
+      { cue: 0.3 },
+      end && icon('eviction', scale.subject * 1.8, TONES.bad),
+      end && bold(end, scale.subject, TONES.bad),
+      bytes > 0 && isGhost && word(verb, scale.label, INK),
+      bytes > 0 && bold(amountText(bytes), scale.subject),
+    ),
+    point(x, bottomOf(slot) - 8),
+    ANCHORS.bottom,
+  );
+}
+
+function drawGauge(sketch: Sketch, gauge: Gauge, slot: Rect, top: number, t: Translate): void {
+  const { id, pod, status } = gauge;
+  const { scale, isNarrow } = sketch;
+  drawLevels(sketch, gauge, slot, top, t);
+  if (gauge.request === 0 && gauge.limit === 0 && !isNarrow)
     sketch.place(
       `unset:${id}`,
       centred({}, bold(gauge.qosClass, scale.label), word(t('form.memory.unset'), scale.label, INK)),
-      point(x, slot.y + scale.subject * 2.4),
+      point(centreOf(slot).x, slot.y + scale.subject * 2.4),
       ANCHORS.top,
     );
-  const note = restarts > 0 ? t('form.restarts', { count: restarts }) : gauge.status;
+  const letters = Math.floor(slot.width / (scale.label * 0.6));
   sketch.fill(
-    podBlock(pod, scale, note, { id: `pod:${id}`, padding: [2, 2] }),
+    podBlock(pod, scale, elide(status, letters), { id: `pod:${id}`, padding: [2, 2] }),
     rect(slot.x, bottomOf(slot) + scale.gap, slot.width, scale.subject * 2.8),
   );
 }
@@ -189,12 +230,13 @@ function drawNode(
   const capacity = kubelet.memoryCapacityInBytes;
   drawTank(sketch, 'node', tank);
   let y = bottomOf(tank);
-  for (const { id, pod, used, end } of gauges) {
-    const height = end ? 0 : Math.min(y - tank.y, (tank.height * used) / capacity);
+  for (const { id, pod, used, demand, end } of gauges) {
+    const bytes = end === 'Evicted' && kubelet.hasMemoryPressure ? demand : end ? 0 : used;
+    const height = Math.min(y - tank.y, (tank.height * bytes) / capacity);
     y -= height;
     sketch.paint(
       `share:${id}`,
-      { kind: 'rect', fill: tint(pod.colour, 0.55), radius: 2 },
+      end ? ghostOf(pod.colour) : surface(tint(pod.colour, 0.55), { radius: 2 }),
       rect(tank.x + 3, y, tank.width - 6, height),
     );
   }
@@ -233,7 +275,7 @@ export const memoryForm: Form = (reading) => {
   const kubelet = viewStateDetailOf(trace.viewStateAt(`kubelet/${node}`, us), 'kubelet');
   if (kubelet === undefined) return undefined;
   const all = gaugesOf(reading, node, kubelet);
-  const gauges = all.slice(-GAUGES_MAX);
+  const gauges = all.slice(-GAUGES_MAX).toSorted((a, b) => Number(b.limit > 0) - Number(a.limit > 0));
   const marks = gauges.flatMap(({ limit, request }) => [limit, request]);
   const top = 1.35 * (Math.max(0, ...marks) || Math.max(64 * MIB, ...gauges.map(({ used }) => used)));
 
@@ -255,6 +297,6 @@ export const memoryForm: Form = (reading) => {
     for (const [i, gauge] of gauges.entries()) drawGauge(sketch, gauge, slots[i] as Rect, top, t);
     drawLines(sketch, gauges, slots, top, t);
     if (!isNarrow)
-      drawNode(sketch, all, kubelet, rect(rightOf(area) - nodeWidth * 0.72, y, nodeWidth * 0.44, height), t);
+      drawNode(sketch, all, kubelet, rect(rightOf(area) - nodeWidth * 0.76, y, nodeWidth * 0.44, height), t);
   };
 };

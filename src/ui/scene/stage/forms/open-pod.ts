@@ -27,7 +27,8 @@ import { nodeId } from '../shapes/node.ts';
 import { blockLook } from '../shapes/pod.ts';
 import { trailLabel } from '../shapes/trail-label.ts';
 import { nameOf } from '../views/names.ts';
-import { type Form, isHidden } from './form.ts';
+import { type Form, isAdded, isHidden } from './form.ts';
+import { REQUEST_COLOUR } from './lanes.ts';
 import { drawLifetimes } from './lifetimes.ts';
 import type { Sketch } from './sketch.ts';
 import { panel, podId, statusBox, titleRow } from './parts.ts';
@@ -41,6 +42,8 @@ interface Member {
   readonly state: PodState;
   readonly note: string;
   readonly restarts: number;
+  /** Its place in the order of starting, or of stopping once the Pod is being deleted. */
+  readonly turn: number | undefined;
 }
 
 function stateOf(
@@ -65,7 +68,7 @@ function stateOf(
 }
 
 function memberBox(
-  { spec, kind, state, note, restarts }: Member,
+  { spec, kind, state, note, restarts, turn }: Member,
   i: number,
   colour: string,
   scale: Scale,
@@ -76,9 +79,9 @@ function memberBox(
     { grow: 1, gap: scale.gap },
     row(
       { height: scale.label + 11 },
-      note === '?'
+      turn === undefined
         ? bold(t(`form.pod.${kind}`), scale.label)
-        : trailLabel(i, t(`form.pod.${kind}`), INK, scale),
+        : trailLabel(turn, t(`form.pod.${kind}`), INK, scale),
     ),
     centred(
       {
@@ -100,6 +103,9 @@ function memberBox(
   );
 }
 
+const isBeingDeleted = ({ metadata }: Pod, isGone: boolean): boolean =>
+  metadata.deletionTimestamp !== undefined && !isGone;
+
 export const openPodForm: Form = (reading) => {
   const { key, trace, us, t, cluster } = reading;
   const pod = lastVersionOf(trace, key, us) as Pod | undefined;
@@ -108,11 +114,12 @@ export const openPodForm: Form = (reading) => {
   const history = pickPod(podHistories(trace, `kubelet/${node}`, us), [key], us);
   const samples = (history ?? []).filter(({ atUs }) => atUs <= us);
   const [isBare, isGone] = [isHidden(reading, 'states'), samples.at(-1)?.presence === 'gone'];
+  const isStopping = isBeingDeleted(pod, isGone);
   const own = history && sampleAt(history, us).row;
   const statuses = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])];
   const members = [...(pod.spec.initContainers ?? []), ...pod.spec.containers]
     .slice(0, CONTAINERS_MAX)
-    .map((spec): Member => {
+    .map((spec, i, all): Member => {
       const found = own?.containers.find(({ name }) => name === spec.name);
       const kind = pod.spec.containers.includes(spec)
         ? 'app'
@@ -126,7 +133,11 @@ export const openPodForm: Form = (reading) => {
             statuses.find(({ name }) => name === spec.name),
             t,
           );
-      return { spec, kind, restarts: isBare ? 0 : (found?.restarts ?? 0), ...state };
+      const stopTurn = { app: 0, sidecar: all.length - pod.spec.containers.length - i, init: undefined }[
+        kind
+      ];
+      const turn = isBare ? undefined : isStopping ? stopTurn : i;
+      return { spec, kind, turn, restarts: isBare ? 0 : (found?.restarts ?? 0), ...state };
     });
   const volumes = (pod.spec.volumes ?? [])
     .filter(({ name }) => !name.startsWith('kube-api-access'))
@@ -173,11 +184,18 @@ export const openPodForm: Form = (reading) => {
         },
         ...content,
       );
-    const arrow = column(
-      { justify: 'centre', padding: [0, isNarrow ? 0 : scale.gap] },
-      row({ height: scale.subject * 1.5 }),
-      icon('plain', scale.subject, isBare ? 'none' : QUIET),
-    );
+    const arrow = (from: Member | undefined, to: Member) => {
+      const isCalled =
+        !isNarrow && isAdded(reading, 'localhost') && from?.kind === 'sidecar' && to.kind === 'app';
+      return centred(
+        { padding: [0, isNarrow ? 0 : scale.gap] },
+        row({ height: scale.subject * 1.5 }),
+        isCalled && code('localhost', scale.label, REQUEST_COLOUR),
+        isCalled
+          ? icon('plain', scale.subject * 1.8, REQUEST_COLOUR)
+          : icon('plain', scale.subject, isBare || isStopping ? 'none' : QUIET),
+      );
+    };
     sketch.fill(
       panel(
         { id: nodeId(node) },
@@ -195,7 +213,10 @@ export const openPodForm: Form = (reading) => {
           header(sketch),
           row(
             { grow: 1, align: 'stretch' },
-            ...members.flatMap((member, i) => [i > 0 && arrow, memberBox(member, i, colour, scale, t)]),
+            ...members.flatMap((member, i) => [
+              i > 0 && arrow(members[i - 1], member),
+              memberBox(member, i, colour, scale, t),
+            ]),
           ),
           volumes.length > 0 && row({ height: scale.label * 0.9 }),
           ...volumes.map((volume) =>
@@ -206,7 +227,7 @@ export const openPodForm: Form = (reading) => {
               code(elide(volume.name, 16), scale.subject),
             ),
           ),
-          row({ id: 'lifetimes', height: scale.label * (1.3 + 1.6 * members.length) }),
+          row({ id: 'lifetimes', height: scale.label * (1.3 + 1.9 * members.length) }),
         ),
       ),
     );

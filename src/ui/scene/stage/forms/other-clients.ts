@@ -2,10 +2,13 @@
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { type Box, column, row } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, type Point, point, rightOf } from '../../../diagram/geometry.ts';
-import { bold, icon, INK, QUIET, type Scale, TONES, word } from '../shapes/basics.ts';
+import { bold, code, icon, INK, QUIET, type Scale, TONES, word } from '../shapes/basics.ts';
 import { nodeId } from '../shapes/node.ts';
+import { isApiRequest } from '../story/writes.ts';
 import { usualFields } from '../views/fields.ts';
 import type { FormReading } from './form.ts';
+import { REQUEST_COLOUR } from './lanes.ts';
+import { pathSegmentsOf } from './path-segments.ts';
 import { fieldRow, formPodOf, outcomeMark, panel, paper, podBlock, standsFor, titleRow } from './parts.ts';
 import type { Sketch } from './sketch.ts';
 
@@ -87,7 +90,7 @@ export function drawLinks(sketch: Sketch, reading: FormReading, isDown: boolean)
       centreOf(node),
       point(rightOf(server), server.y + (server.height * (i + 1)) / (NODES_MAX + 1)),
     ];
-    const x = end.x + 26 + i * 8;
+    const x = end.x + 46 - i * 14;
     link(name, [point(node.x, y), point(x, y), point(x, end.y), end], point(node.x - 22, y));
   }
   for (const [i, id] of ['controllers', 'scheduler', 'etcd'].entries()) {
@@ -97,5 +100,47 @@ export function drawLinks(sketch: Sketch, reading: FormReading, isDown: boolean)
     const points =
       id === 'etcd' ? [end, point(end.x, card.y)] : [point(x, card.y), point(x, y), point(end.x, y), end];
     link(id, points, point(id === 'etcd' ? end.x : x, card.y - 17));
+  }
+}
+
+const WRITERS_MAX = 4;
+
+/** The objects that other components have created since an instant, and the first report of a kubelet. */
+export function writersBox({ trace, us, t }: FormReading, sinceUs: number, scale: Scale): Box {
+  const requests = trace
+    .eventsBetween(sinceUs, us)
+    .filter(isApiRequest)
+    .filter(({ from, label }) => from !== 'kubectl' && !/\/(?:events|leases|token|nodes)\b/.test(label));
+  const writes = [
+    ...requests.filter(({ verb }) => verb === 'POST'),
+    ...requests.filter(({ verb, from }) => verb === 'PATCH' && from.startsWith('kubelet/')).slice(0, 1),
+  ];
+  return row(
+    { gap: scale.gap, padding: [scale.padding, 0], align: 'stretch' },
+    ...writes.slice(0, WRITERS_MAX).map(({ from, verb, label }, i) => {
+      const name = from.replace(/\/.*/, '').replace('kube-controller-manager', t('form.controllers'));
+      return panel(
+        { id: `writer:${i}`, grow: 1, cue: 0.25 + 0.15 * i, gap: 0 },
+        scale,
+        bold(name, scale.label),
+        code(`${verb} ${pathSegmentsOf(label).at(-1)?.text.slice(1)}`, scale.label, REQUEST_COLOUR),
+      );
+    }),
+  );
+}
+
+export function drawWriters(sketch: Sketch): void {
+  const server = sketch.rectOf('apiserver');
+  const cards = sketch.items.filter(({ id }) => /^writer:\d$/.test(id));
+  for (const [i, { id, rect }] of cards.entries()) {
+    const end = point(server.x + (server.width * (i + 1)) / (cards.length + 1), bottomOf(server));
+    const x = centreOf(rect).x;
+    const y = end.y + 10 + 7 * (x < end.x ? i : cards.length - 1 - i);
+    sketch.wire(id, [point(x, rect.y), point(x, y), point(end.x, y), end], {
+      colour: REQUEST_COLOUR,
+      width: 2.5,
+      hasArrow: true,
+      span: [0.25 + 0.15 * i, 0.4 + 0.15 * i],
+    });
   }
 }

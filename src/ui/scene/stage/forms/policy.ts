@@ -58,7 +58,10 @@ function doorOf({ from = [], ports = [] }: NetworkPolicyRule, t: Translate): Doo
   };
 }
 
-function policiesOf({ cluster }: FormReading, { metadata: { namespace = '', labels } }: Pod) {
+export function policiesOf(
+  { cluster }: Pick<FormReading, 'cluster'>,
+  { metadata: { namespace = '', labels } }: Pod,
+) {
   return cluster.index
     .list<NetworkPolicy>('networkpolicies.networking.k8s.io', namespace)
     .filter(
@@ -67,6 +70,14 @@ function policiesOf({ cluster }: FormReading, { metadata: { namespace = '', labe
         matchesLabelSelector(spec.podSelector, labels),
     );
 }
+
+/** The keys of the Pods that accept only what a policy allows. */
+export const isolatedPodsOf = (cluster: FormReading['cluster'], policy: string): readonly string[] =>
+  cluster.index
+    .list<Pod>('pods', policy.split('/')[1])
+    .flatMap(({ key, object }) =>
+      policiesOf({ cluster }, object).some((one) => one.key === policy) ? key : [],
+    );
 
 function clientsOf(reading: FormReading, server: Pod, changedAtUs: number): readonly Client[] {
   const { trace, us, cluster, subjects, key } = reading;

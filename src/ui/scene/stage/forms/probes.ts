@@ -22,6 +22,7 @@ import {
   LINE,
   QUIET,
   surface,
+  tint,
   TONES,
   word,
 } from '../shapes/basics.ts';
@@ -128,13 +129,43 @@ interface Axis {
   readonly pitchInUs: number;
 }
 
-function drawLanes(
+interface Marks {
+  readonly size: number;
+  readonly xOf: (us: number) => number;
+  readonly cueAt: (us: number) => { readonly cue?: number };
+}
+
+/** The stretch in which the Pod gets no traffic. */
+function drawUnready(
   sketch: Sketch,
-  { pod, lanes, restartsAtUs, unreadyAtUs }: Row,
+  { pod, lanes, unreadyAtUs }: Row,
   at: Rect,
-  axis: Axis,
+  { size, xOf, cueAt }: Marks,
   t: Translate,
 ): void {
+  if (unreadyAtUs === undefined) return;
+  const { scale } = sketch;
+  const [from, { y }] = [xOf(unreadyAtUs) - size * 0.7, centreOf(at)];
+  const readyUs = lanes[0]?.ticks.find(({ atUs, isOk }) => isOk && atUs > unreadyAtUs)?.atUs;
+  const to = readyUs === undefined ? rightOf(at) - 4 : xOf(readyUs) - size * 0.7;
+  const band = surface(tint(TONES.bad, 0.14), { isGrowing: true });
+  const label = bold(t('form.probes.noTraffic'), scale.label, inkOf(TONES.bad));
+  sketch.paint(
+    `unready:${pod.key}:band`,
+    band,
+    rect(from, y - size * 0.7, to - from, size * 1.4),
+    cueAt(unreadyAtUs).cue,
+  );
+  sketch.place(
+    `unready:${pod.key}`,
+    { ...label, ...cueAt(unreadyAtUs) },
+    point(Math.min(from, rightOf(at) - 4 - label.width), y + size * 0.7),
+    [0, 0],
+  );
+}
+
+function drawLanes(sketch: Sketch, own: Row, at: Rect, axis: Axis, t: Translate): void {
+  const { pod, lanes, restartsAtUs } = own;
   const { scale } = sketch;
   const names =
     Math.max(...KINDS.map((kind) => bold(t(`form.probes.${kind}`), scale.label).width)) + scale.subject;
@@ -144,11 +175,15 @@ function drawLanes(
   const cueAt = (us: number): { readonly cue?: number } =>
     us > axis.newFromUs ? { cue: 0.28 + (0.55 * (us - axis.newFromUs)) / (axis.toUs - axis.newFromUs) } : {};
   const restartUs = restartsAtUs.findLast((us) => us > axis.fromUs);
+  // A quick restart would hide behind the failure that caused it.
+  const failureUs = lanes.at(-1)?.ticks.findLast(({ atUs }) => atUs <= (restartUs ?? 0))?.atUs ?? axis.fromUs;
+  const restartX = Math.max(xOf(restartUs ?? 0), xOf(failureUs) + (lanes.length === 1 ? size * 0.9 : 0));
+  if (lanes.length === 1 && size >= 17) drawUnready(sketch, own, at, { size, xOf, cueAt }, t);
   if (restartUs !== undefined)
     sketch.paint(
       `restarted:${pod.key}`,
       surface(INK),
-      rect(xOf(restartUs) - 1.5, at.y - 4, 3, at.height + 4),
+      rect(restartX - 1.5, at.y - 4, 3, at.height + 4),
       cueAt(restartUs).cue,
     );
   for (const [i, { kind, ticks }] of lanes.entries()) {
@@ -162,15 +197,7 @@ function drawLanes(
   }
   if (lanes.length === 0)
     sketch.place(`none:${pod.key}`, word(t('form.probes.none'), scale.label), centreOf(at));
-  if (unreadyAtUs !== undefined && lanes.length === 1 && size >= 17)
-    sketch.place(
-      `unready:${pod.key}`,
-      { ...bold(`↑ ${t('form.probes.notReady')}`, scale.label, inkOf(TONES.bad)), ...cueAt(unreadyAtUs) },
-      point(Math.min(xOf(unreadyAtUs) - 7, rightOf(at) - scale.label * 6), centreOf(at).y + size / 2 + 1),
-      [0, 0],
-    );
   if (restartUs === undefined) return;
-  const x = xOf(restartUs);
   sketch.label(
     `restart:${pod.key}`,
     row(
@@ -178,7 +205,7 @@ function drawLanes(
       icon('controllers', scale.label, GROUND),
       bold(t('form.probes.restart'), scale.label, GROUND),
     ),
-    point(Math.min(x, rightOf(at) - scale.subject * 2.4), at.y - 2),
+    point(Math.min(restartX, rightOf(at) - scale.subject * 2.4), at.y - 2),
     ANCHORS.bottom,
   );
 }
@@ -195,7 +222,7 @@ function drawRow(sketch: Sketch, own: Row, at: Rect, axis: Axis, t: Translate): 
     icon('kubelet', scale.label, 'var(--t2)'),
     bold('kubelet', scale.label),
     !isNarrow && word(node, scale.label),
-    !isNarrow && own.check !== '' && own.lanes.length === 1 && word(own.check, scale.label, 'var(--t2)'),
+    !isNarrow && own.check !== '' && own.lanes.length === 1 && word(own.check, scale.label, INK),
   );
   const status = statusBox(
     isReady ? { text: 'Ready', tone: 'good' } : { text: t('form.probes.notReady'), tone: 'bad' },

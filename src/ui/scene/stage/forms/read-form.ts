@@ -1,5 +1,6 @@
 /** Chooses the form that a step or the user has opened. */
 import { type FormName, formOfSubject } from '../../../../protocol/step-view.ts';
+import type { StoryStep } from '../../../narration/story-step.ts';
 import type { Moment } from '../overview/moment.ts';
 import { Snapshot } from '../story/snapshot.ts';
 import { autoscalerForm } from './autoscaler.ts';
@@ -10,7 +11,7 @@ import { openPodForm } from './open-pod.ts';
 import { policyForm } from './policy.ts';
 import { runtimesForm } from './runtimes.ts';
 import { dnsForm } from './dns.ts';
-import type { Form, FormView } from './form.ts';
+import type { Form, FormReading, FormView } from './form.ts';
 import { memoryForm } from './memory.ts';
 import { probesForm } from './probes.ts';
 import { rolloutForm } from './rollout.ts';
@@ -23,7 +24,7 @@ import { routingForm } from './routing.ts';
 import { usageForm } from './usage.ts';
 import './texts.ts';
 
-const FORMS: Readonly<Record<FormName, Form>> = {
+export const FORMS: Readonly<Record<FormName, Form>> = {
   connection: connectionForm,
   leader: leaderForm,
   balancer: balancerForm,
@@ -47,6 +48,12 @@ const FORMS: Readonly<Record<FormName, Form>> = {
 /** Outside a step, changes stay marked for this long. */
 const RECENT_IN_US = 5_000_000;
 
+function spanOf(step: StoryStep | undefined, nowUs: number): Pick<FormReading, 'sinceUs' | 'us'> {
+  if (step === undefined) return { sinceUs: Math.floor(nowUs - RECENT_IN_US), us: nowUs };
+  const { atUs, standUs } = step.recalled ?? step;
+  return { sinceUs: Math.floor(atUs), us: step.recalled ? standUs : Math.max(nowUs, standUs) };
+}
+
 /** A step's form is read at its hold, and the tween plays the way there. */
 export function formReader(): (moment: Moment) => FormView | undefined {
   let known: { readonly id: string; readonly view: FormView | undefined } | undefined;
@@ -56,9 +63,7 @@ export function formReader(): (moment: Moment) => FormView | undefined {
     const subject = subjects.find(formOfSubject) ?? '';
     const form = formOfSubject(subject);
     if (form === undefined) return undefined;
-    const step = viewing.form === '' ? focus?.step : undefined;
-    const us = Math.max(moment.us, step?.standUs ?? 0);
-    const sinceUs = Math.floor(step?.atUs ?? us - RECENT_IN_US);
+    const { sinceUs, us } = spanOf(viewing.form === '' ? focus?.step : undefined, moment.us);
     const id = [trace.cuts, sinceUs, us, ...subjects].join();
     if (known?.id !== id) {
       const cluster = us === moment.us ? moment.cluster : new Snapshot(trace, us, [], new Set());

@@ -1,70 +1,93 @@
-/** The forms that the user can open from an object. */
+/** The forms that belong to an object or a component. */
 import type { KubeObject } from '../../../../kube/json/value.ts';
+import type { HorizontalPodAutoscaler } from '../../../../kube/types/autoscaling.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { FormName } from '../../../../protocol/step-view.ts';
-import type { TraceWindow } from '../../../trace/trace-window.ts';
+import { lookupAt } from '../../../trace/traffic/dns-lookup.ts';
 import { claimNameOf } from '../../cluster/model/volumes.ts';
 import { Snapshot } from '../story/snapshot.ts';
-import { cpuTargetOf } from './autoscaler.ts';
-import type { HorizontalPodAutoscaler } from '../../../../kube/types/autoscaling.ts';
+import type { FormReading } from './form.ts';
+import { addonsAt } from './parts.ts';
+import { isolatedPodsOf, policiesOf } from './policy.ts';
+import { FORMS } from './read-form.ts';
 
 export interface RelatedForm {
   readonly name: FormName;
   readonly key: string;
 }
 
-function formsOfPod(cluster: Snapshot, key: string, { metadata, spec }: Pod): readonly RelatedForm[] {
+type Keys = Partial<Record<FormName, string | false | undefined>>;
+
+const ADD_ON_FORMS: Readonly<Record<string, Keys>> = {
+  ingress: { routing: 'ingress' },
+  'metrics-server': { usage: 'nodes' },
+  dashboard: { dashboard: 'browser' },
+};
+
+function formsOfPod(reading: FormReading, pod: Pod): Keys {
+  const [{ trace, us, key }, { metadata, spec }] = [reading, pod];
   const owner = metadata.ownerReferences?.find(({ kind }) => kind === 'ReplicaSet');
   const claim = spec.volumes?.map(claimNameOf).find(Boolean);
-  const hasPolicy = cluster.index
-    .list('networkpolicies.networking.k8s.io')
-    .some(({ object }) => object.metadata.namespace === metadata.namespace);
-  const keys: Partial<Record<FormName, string | false | undefined>> = {
+  const addon = trace.dynamicComponents.at(trace.dynamicComponents.addonInPod(key, us) ?? '', us);
+  return {
     pod: spec.nodeName !== undefined && key,
     probes: spec.containers.some((one) => one.readinessProbe ?? one.livenessProbe) && key,
     selector: owner && `replicasets.apps/${metadata.namespace}/${owner.name}`,
     storage: claim && `persistentvolumeclaims/${metadata.namespace}/${claim}`,
-    policy: hasPolicy && key,
+    policy: policiesOf(reading, pod).length > 0 && key,
+    dns: Boolean(lookupAt(trace, us, key)?.name) && key,
+    log: addonsAt(reading, 'log-agent').length > 0 && key,
+    ...ADD_ON_FORMS[addon?.entry.kind ?? ''],
   };
-  return Object.entries(keys).flatMap(([name, own]) => (own ? { name: name as FormName, key: own } : []));
 }
 
-function formsOfWorkload(
-  cluster: Snapshot,
-  key: string,
-  { kind, metadata }: KubeObject,
-): readonly RelatedForm[] {
+function formsOfWorkload({ cluster }: FormReading, key: string, { kind, metadata }: KubeObject): Keys {
   const autoscaler = cluster.index
-    .list<HorizontalPodAutoscaler>('horizontalpodautoscalers.autoscaling')
+    .list<HorizontalPodAutoscaler>('horizontalpodautoscalers.autoscaling', metadata.namespace)
     .find(
-      ({ object }) =>
-        object.metadata.namespace === metadata.namespace &&
-        object.spec.scaleTargetRef.kind === kind &&
-        object.spec.scaleTargetRef.name === metadata.name &&
-        cpuTargetOf(object) !== undefined,
+      ({ object: { spec } }) =>
+        spec.scaleTargetRef.kind === kind && spec.scaleTargetRef.name === metadata.name,
     );
-  return [
-    ...(kind === 'Deployment' ? [{ name: 'rollout', key } as const] : []),
-    ...(autoscaler ? [{ name: 'autoscaler', key: autoscaler.key } as const] : []),
-  ];
+  return { rollout: kind === 'Deployment' && key, autoscaler: autoscaler?.key };
 }
 
-/** `workloadKey` is the topmost owner of the object, or the object itself. */
+/** By the start of an object's key or a part's ID. */
+const BY_KIND: readonly (readonly [RegExp, (key: string, name: string, reading: FormReading) => Keys])[] = [
+  [
+    /^(?:nodes|kubelet)\//,
+    (_, name) => ({ memory: `nodes/${name}`, runtimes: `nodes/${name}`, alert: `kubelet/${name}` }),
+  ],
+  [/^containerd\//, (_, name) => ({ runtimes: `nodes/${name}` })],
+  [/^kube-(?:scheduler|controller-manager)/, (key) => ({ leader: key.split('/')[0] })],
+  [
+    /^(?:kubectl|kube-apiserver|load-balancer)/,
+    () => ({ connection: 'kubectl', balancer: 'kube-apiserver' }),
+  ],
+  [/^browser$/, (key) => ({ dashboard: key })],
+  [/^services\//, (key) => ({ selector: key, probes: key })],
+  [/^replicasets\.apps\//, (key) => ({ selector: key })],
+  [/^persistentvolumeclaims\//, (key) => ({ storage: key })],
+  [/^horizontalpodautoscalers\./, (key) => ({ autoscaler: key })],
+  [/^(?:ingresses|httproutes)\./, () => ({ routing: 'ingress' })],
+  [/^networkpolicies\./, (key, _, reading) => ({ policy: isolatedPodsOf(reading.cluster, key)[0] })],
+];
+
+/** Only those that have something to draw. `workloadKey` is the topmost owner of the object, or the object itself. */
 export function relatedForms(
-  trace: TraceWindow,
-  us: number,
-  key: string,
+  context: Pick<FormReading, 'trace' | 't' | 'topology' | 'us' | 'key'>,
   workloadKey: string,
 ): readonly RelatedForm[] {
-  if (key.startsWith('nodes/'))
-    return [
-      { name: 'memory', key },
-      { name: 'runtimes', key },
-    ];
+  const { trace, us } = context;
   const cluster = new Snapshot(trace, us, [], new Set());
-  const [object, workload] = [cluster.get(key), cluster.get(workloadKey)];
-  return [
-    ...(object?.kind === 'Pod' ? formsOfPod(cluster, key, object as Pod) : []),
-    ...(workload ? formsOfWorkload(cluster, workloadKey, workload) : []),
-  ];
+  const reading = { ...context, cluster, subjects: [], sinceUs: us };
+  const [pod, workload] = [cluster.get(context.key), cluster.get(workloadKey)];
+  const ofKind = BY_KIND.find(([pattern]) => pattern.test(context.key))?.[1];
+  const keys: Keys = {
+    ...(workload && formsOfWorkload(reading, workloadKey, workload)),
+    ...(pod && context.key.startsWith('pods/') && formsOfPod(reading, pod as Pod)),
+    ...ofKind?.(context.key, context.key.split('/')[1] ?? '', reading),
+  };
+  return (Object.entries(keys) as [FormName, Keys[FormName]][]).flatMap(([name, key]) =>
+    key && FORMS[name]({ ...reading, key }) ? { name, key } : [],
+  );
 }

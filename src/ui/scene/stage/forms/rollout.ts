@@ -1,15 +1,17 @@
 /** A Deployment's Pods since its template last changed, between its two limits. */
 import { jsonEqual, type KubeObject } from '../../../../kube/json/value.ts';
 import { isPodActive } from '../../../../kube/pods/pod-status.ts';
-import { revisionOf } from '../../../../kube/pods/rolling-update.ts';
+import { maxSurge, replicasOf, revisionOf } from '../../../../kube/pods/rolling-update.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Deployment } from '../../../../kube/types/workload.ts';
 import { column, row } from '../../../diagram/box.ts';
 import { rect } from '../../../diagram/geometry.ts';
+import { elide } from '../../../diagram/measure-text.ts';
 import { limitsOf, stackOf } from '../motions/rollout.ts';
 import type { StackedPod } from '../pose.ts';
-import { QUIET } from '../shapes/basics.ts';
+import { code, QUIET } from '../shapes/basics.ts';
 import { limitsBox } from '../shapes/limits.ts';
+import { blockLook } from '../shapes/pod.ts';
 import { imageOf, isOutdated, plain, specOf } from '../views/fields.ts';
 import { type Form, type FormReading, isHidden } from './form.ts';
 import { fieldRow, panel, paper, podKeyOf, SECOND_IN_US, titleRow } from './parts.ts';
@@ -73,16 +75,29 @@ export const rolloutForm: Form = (reading) => {
   const last = columns.at(-1) as Column;
   const isDone = columns.length > 1 && last.pods.every((pod) => pod.state === 'ready' && !pod.isOutdated);
   const seconds = Math.ceil((last.atUs - (startUs ?? us)) / SECOND_IN_US);
+  const hasRoom = last.pods.length < replicasOf(deployment) + maxSurge(deployment);
+  const leaving = cluster
+    .podsOf(deployment)
+    .filter(({ metadata }) => hasRoom && !isDone && metadata.deletionTimestamp !== undefined)
+    .slice(0, 1)
+    .map(
+      (pod): StackedPod => ({
+        state: 'terminating',
+        isOutdated: true,
+        label: t('form.rollout.leaving', { image: imageOf(pod) ?? '' }),
+      }),
+    );
   const limits = {
     ...limitsOf(
       deployment,
-      columns.map(({ pods }) => pods),
+      columns.map(({ pods }, i) => (i === columns.length - 1 ? [...pods, ...leaving] : pods)),
       cluster,
       t,
     ),
     axis: startUs === undefined ? '' : isDone ? t('form.rollout.done', { seconds }) : t('form.rollout.axis'),
   };
   const options = {
+    past: t('form.rollout.past'),
     isBare: isHidden(reading, 'limits'),
     firstNew: columns.filter(({ atUs }) => atUs <= sinceUs).length,
   };
@@ -91,11 +106,15 @@ export const rolloutForm: Form = (reading) => {
     ...plain(name, now ?? ''),
     ...(was !== now && { look: 'stamp' as const }),
   });
+  const createdAtUs = (own: string) => trace.objectHistory(own)[0]?.atUs ?? 0;
+  const isJustChanged = startUs !== undefined && startUs > sinceUs - 3 * SECOND_IN_US;
+  const former = isJustChanged ? (trace.objectAt(key, startUs - 1)?.object as KubeObject) : deployment;
   const sets = cluster
     .dependentsOf(deployment)
     .toSorted((a, b) => revisionOf(b.object) - revisionOf(a.object))
     .filter(({ object }, i) => i < 2 || specOf(object).replicas)
-    .slice(0, SETS_MAX);
+    .slice(0, SETS_MAX)
+    .toSorted((a, b) => createdAtUs(b.key) - createdAtUs(a.key));
 
   return (sketch) => {
     const { scale, area, isNarrow } = sketch;
@@ -105,7 +124,7 @@ export const rolloutForm: Form = (reading) => {
         paper(
           { key, kind: 'Deployment', name: deployment.metadata.name ?? '', colour },
           scale,
-          fieldRow(changed('image', imageOf(deployment), imageOf(earlier(key) ?? deployment)), colour, scale),
+          fieldRow(changed('image', imageOf(deployment), imageOf(former)), colour, scale),
         ),
       ...sets.map(({ key: own, object }) => {
         const isOld = isOutdated(object, cluster);
@@ -120,10 +139,15 @@ export const rolloutForm: Form = (reading) => {
           },
           scale,
           !isNarrow &&
-            fieldRow(plain('image', imageOf(object) ?? ''), isOld ? QUIET : colour, {
-              ...scale,
-              subject: scale.label,
-            }),
+            row(
+              { gap: scale.gap },
+              row({
+                width: scale.label * 1.6,
+                height: scale.label,
+                paint: blockLook({ state: 'ready', isOutdated: isOld }, colour).paint,
+              }),
+              code(elide(imageOf(object) ?? '', 16), scale.label),
+            ),
           fieldRow(
             changed('replicas', specOf(object).replicas, specOf(earlier(own)).replicas),
             colour,

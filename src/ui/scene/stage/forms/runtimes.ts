@@ -2,7 +2,7 @@
 import { isPodActive } from '../../../../kube/pods/pod-status.ts';
 import { isSystemObject } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
-import { type Box, row } from '../../../diagram/box.ts';
+import { type Box, row, text } from '../../../diagram/box.ts';
 import {
   boundsOf,
   centreOf,
@@ -13,6 +13,7 @@ import {
   rightOf,
   rowOf,
 } from '../../../diagram/geometry.ts';
+import type { Translate } from '../../../kit/i18n.ts';
 import { spanOf } from '../layout/timing.ts';
 import {
   bold,
@@ -30,12 +31,13 @@ import {
 } from '../shapes/basics.ts';
 import { partId } from '../shapes/card.ts';
 import { nodeId } from '../shapes/node.ts';
-import type { Form, FormReading } from './form.ts';
-import { type FormPod, formPodOf, podBlock } from './parts.ts';
+import { type Form, type FormReading, isAdded, stageCountOf } from './form.ts';
+import { REQUEST_COLOUR } from './lanes.ts';
+import { type FormPod, formPodOf, outcomeMark, podBlock } from './parts.ts';
 import type { Sketch } from './sketch.ts';
 
 const NODES_MAX = 4;
-const CRI = 'var(--w-cri)';
+const CRI = REQUEST_COLOUR;
 /** The kinds of part that may stand in each column. */
 const COLUMNS = [
   ['kubelet', ['kubelet']],
@@ -51,30 +53,62 @@ interface Link {
   readonly column: number;
   readonly isSubject: boolean;
   readonly isRestarted: boolean;
+  /** The step is about its removal from Kubernetes. */
+  readonly isRemoved: boolean;
 }
 
 interface Chain {
   readonly node: string;
   readonly version: string;
   readonly links: readonly Link[];
-  readonly pod: (FormPod & { readonly note: string }) | undefined;
+  /** The first column that a lesson has not revealed yet. */
+  readonly hiddenFrom: number | undefined;
+  readonly pod: (FormPod & { readonly note: string; readonly isReplaced: boolean }) | undefined;
+}
+
+function containerOf(
+  reading: FormReading,
+  pod: Pod,
+  links: readonly Link[],
+  isUnknown: boolean,
+): Chain['pod'] {
+  const isReplaced =
+    Boolean(pod.status?.containerStatuses?.[0]?.restartCount) && links.some(({ isRestarted }) => isRestarted);
+  const image = isUnknown ? '?' : (pod.spec.containers[0]?.image ?? '');
+  return {
+    ...formPodOf(pod, reading),
+    isSubject: false,
+    isReplaced,
+    note: isReplaced ? reading.t('form.runtimes.new') : image,
+  };
 }
 
 function chainsOf(reading: FormReading): readonly Chain[] {
-  const { trace, topology, cluster, subjects, sinceUs, us, t } = reading;
+  const { trace, topology, cluster, subjects, sinceUs, us } = reading;
   const parts = new Set(trace.parts());
   const restarted = trace.notes.flatMap(({ code, atUs, params }) =>
     code === 'root.fault' && params['fault'] === 'restart' && atUs >= sinceUs && atUs <= us
       ? params['part']
       : [],
   );
+  const count = stageCountOf(
+    reading,
+    COLUMNS.map(([name]) => name),
+  );
   return topology.machines.slice(0, NODES_MAX).map(({ name: node }) => {
-    const links = COLUMNS.flatMap(([, kinds], column) =>
+    const links = COLUMNS.slice(0, count).flatMap(([, kinds], column) =>
       kinds.flatMap((kind) => {
         const part = `${kind}/${node}`;
         const name = column === 0 ? kind : (trace.viewStateAt(part, us)?.title ?? kind);
         return parts.has(part)
-          ? { part, name, column, isSubject: subjects.includes(part), isRestarted: restarted.includes(part) }
+          ? {
+              part,
+              name,
+              column,
+              isSubject: subjects.includes(part),
+              isRestarted: restarted.includes(part),
+              isRemoved: kind === 'dockershim' && isAdded(reading, 'removal'),
+            }
           : [];
       }),
     );
@@ -83,19 +117,15 @@ function chainsOf(reading: FormReading): readonly Chain[] {
       .find(
         ({ object }) => object.spec.nodeName === node && isPodActive(object) && !isSystemObject(object),
       )?.object;
-    const restarts = pod?.status?.containerStatuses?.[0]?.restartCount ?? 0;
     const { status } = (cluster.get(`nodes/${node}`) ?? {}) as {
       status?: { nodeInfo?: { kubeletVersion?: string } };
     };
     return {
       node,
       links,
+      hiddenFrom: count < COLUMNS.length ? Math.max(2, count) : undefined,
       version: status?.nodeInfo?.kubeletVersion?.replace(/\.\d+$/, '') ?? '',
-      pod: pod && {
-        ...formPodOf(pod, reading),
-        isSubject: false,
-        note: restarts > 0 ? t('form.restarts', { count: restarts }) : (pod.spec.containers[0]?.image ?? ''),
-      },
+      pod: pod && containerOf(reading, pod, links, count < COLUMNS.length),
     };
   });
 }
@@ -103,39 +133,67 @@ function chainsOf(reading: FormReading): readonly Chain[] {
 const transposed = ({ x, y, width, height }: Rect): Rect => rect(y, x, height, width);
 
 function linkBox(
-  { part, name, isSubject, isRestarted }: Link,
-  note: string,
-  restarted: string,
+  { part, name, isSubject, isRestarted, isRemoved }: Link,
+  machine: string,
   { scale, isNarrow }: Sketch,
+  t: Translate,
 ): Box {
-  const stroke = isRestarted ? TONES.bad : isSubject ? INK : LINE;
+  const isRed = isRestarted || isRemoved;
+  const note =
+    name === 'dockershim'
+      ? t(isRemoved && !isNarrow ? 'form.runtimes.removed' : 'form.runtimes.builtIn')
+      : machine;
+  const size = isNarrow ? 13 : Math.min(scale.subject, 21);
   return centred(
     {
       id: partId(part),
       target: { kind: 'part', id: part, label: part },
       paint: surface(isSubject ? tint('var(--barrier)', 0.35) : 'var(--s2)', {
-        stroke,
-        strokeWidth: isSubject || isRestarted ? 2.5 : 1.5,
+        stroke: isRed ? TONES.bad : isSubject ? INK : LINE,
+        strokeWidth: isSubject || isRed ? 2.5 : 1.5,
         radius: 9,
       }),
     },
-    bold(name, isNarrow ? 13 : Math.min(scale.subject, 21)),
-    note !== '' && word(note, Math.max(13, scale.label - 2), 'var(--t2)'),
+    text(name, { size, colour: INK, isBold: true, isStruck: isRemoved }),
+    note !== '' && word(note, Math.max(13, scale.label - 2), isRemoved ? TONES.bad : 'var(--t2)'),
     isRestarted &&
       row(
         { gap: 3 },
         !isNarrow && icon('fault', scale.label, TONES.bad),
-        bold(restarted, scale.label, TONES.bad),
+        bold(t('form.runtimes.restarted'), scale.label, TONES.bad),
       ),
+  );
+}
+
+/** A container that was replaced in this step stays beside its successor. */
+function drawContainer(sketch: Sketch, pod: NonNullable<Chain['pod']>, at: Rect, t: Translate): void {
+  const { scale, isNarrow } = sketch;
+  const width = pod.isReplaced && !isNarrow ? at.width * 0.44 : 0;
+  if (width > 0)
+    sketch.fill(
+      centred(
+        {
+          id: `stopped:${pod.key}`,
+          paint: surface(tint(TONES.bad, 0.1), { stroke: TONES.bad, isDashed: true, radius: 9 }),
+          cue: 0.5,
+        },
+        outcomeMark(false, scale.subject),
+        bold(t('form.runtimes.old'), scale.label, TONES.bad),
+      ),
+      { ...at, width: width - 4 },
+    );
+  sketch.fill(
+    podBlock({ ...pod, name: pod.app || pod.name }, scale, pod.note, { padding: 0, height: 0, cue: 0.85 }),
+    { ...at, x: at.x + width, width: at.width - width },
   );
 }
 
 function drawChain(
   sketch: Sketch,
-  { node, version, links, pod }: Chain,
+  { node, version, links, pod, hiddenFrom }: Chain,
   band: Rect,
   columns: readonly Rect[],
-  [restarted, builtIn]: readonly [string, string],
+  t: Translate,
 ): void {
   const { scale, isNarrow } = sketch;
   // On a phone, the chains run downward.
@@ -147,6 +205,7 @@ function drawChain(
     y: centreOf(band).y - height / 2,
     height,
   });
+  const machine = isNarrow ? node : `${node} · ${version}`;
   sketch.paint(nodeId(node), panelSurface(true), turn(band));
   // dockershim is part of the kubelet's process.
   const isBuiltIn = links.some(({ name }) => name === 'dockershim');
@@ -157,18 +216,10 @@ function drawChain(
       turn(inflate(boundsOf([cell(0), cell(1)]), isNarrow ? 2 : 6)),
     );
   for (const [i, link] of links.entries()) {
-    const { part, name, column } = link;
+    const { part, column } = link;
     const at = cell(column);
-    sketch.fill(
-      linkBox(
-        link,
-        name === 'dockershim' ? builtIn : column > 0 ? '' : isNarrow ? node : `${node} · ${version}`,
-        restarted,
-        sketch,
-      ),
-      turn(at),
-    );
-    const [next, { y }] = [cell(links[i + 1]?.column ?? COLUMNS.length), centreOf(at)];
+    sketch.fill(linkBox(link, column > 0 ? '' : machine, sketch, t), turn(at));
+    const [next, { y }] = [cell(links[i + 1]?.column ?? hiddenFrom ?? COLUMNS.length), centreOf(at)];
     const isCri = i === 0;
     sketch.wire(`call:${part}`, [pointAt(rightOf(at), y), pointAt(next.x, y)], {
       colour: isCri ? CRI : QUIET,
@@ -186,15 +237,18 @@ function drawChain(
         pointAt((rightOf(at) + next.x) / 2, y),
       );
   }
-  if (pod)
+  if (hiddenFrom !== undefined)
     sketch.fill(
-      podBlock({ ...pod, name: pod.app || pod.name }, scale, pod.note, {
-        padding: 0,
-        height: 0,
-        cue: 0.85,
-      }),
-      turn(cell(COLUMNS.length)),
+      centred(
+        {
+          id: `hidden:${node}`,
+          paint: surface('none', { stroke: LINE, strokeWidth: 2, isDashed: true, radius: 9 }),
+        },
+        bold('?', scale.subject, QUIET),
+      ),
+      turn(boundsOf([cell(hiddenFrom), cell(COLUMNS.length - 1)])),
     );
+  if (pod) drawContainer(sketch, pod, turn(cell(COLUMNS.length)), t);
 }
 
 export const runtimesForm: Form = (reading) => {
@@ -220,12 +274,6 @@ export const runtimesForm: Form = (reading) => {
           bold(t(`form.runtimes.${name}`), scale.label, 'var(--t2)'),
           point(centreOf(columns[i] as Rect).x, area.y + top / 2 - 2),
         );
-    if (!isNarrow)
-      sketch.place(
-        'heading:cri',
-        bold('CRI', scale.label, CRI),
-        point((rightOf(columns[0] as Rect) + (columns[1] as Rect).x) / 2, area.y + top / 2 - 2),
-      );
     const pitch = (area.height - top + scale.gap) / Math.max(3, chains.length);
     for (const [i, chain] of chains.entries())
       drawChain(
@@ -233,7 +281,7 @@ export const runtimesForm: Form = (reading) => {
         chain,
         rect(area.x, area.y + top + i * pitch, area.width, pitch - scale.gap),
         columns,
-        [t('form.runtimes.restarted'), t('form.runtimes.builtIn')],
+        t,
       );
   };
 };

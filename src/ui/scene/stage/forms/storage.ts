@@ -6,7 +6,7 @@ import type {
   PersistentVolumeClaim,
   StorageClass,
 } from '../../../../kube/types/storage.ts';
-import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
+import { type Box, column, row, SPACER, text } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
@@ -68,7 +68,7 @@ interface Disk {
 }
 
 function diskOf(
-  { trace, us, topology }: FormReading,
+  { trace, us, sinceUs, topology }: FormReading,
   volume: PersistentVolume,
   isGone: boolean,
   pod: Pod | undefined,
@@ -78,9 +78,10 @@ function diskOf(
   const { path = '?' } = (volume.spec['hostPath'] ?? volume.spec['local'] ?? {}) as {
     readonly path?: string;
   };
-  const files = (viewStateDetailOf(trace.viewStateAt(runtime, us), 'runtime')?.volumeFiles ?? []).flatMap(
-    ([own, text]) =>
-      !isGone && own.startsWith(`${path}/`) ? [[own.slice(path.length + 1), text] as const] : [],
+  const files = (
+    viewStateDetailOf(trace.viewStateAt(runtime, isGone ? sinceUs : us), 'runtime')?.volumeFiles ?? []
+  ).flatMap(([own, content]) =>
+    own.startsWith(`${path}/`) ? [[own.slice(path.length + 1), content] as const] : [],
   );
   return node === undefined ? undefined : { node, isGone, files: files.slice(0, FILES_MAX) };
 }
@@ -97,13 +98,13 @@ function diskBox({ files, isGone }: Disk, colour: string, scale: Scale, t: Trans
       paint: { kind: 'disk', fill: GROUND, stroke, strokeWidth: 2, isDashed: isGone },
     },
     row({ height: scale.subject }),
-    files.length === 0 &&
+    (files.length === 0 || isGone) &&
       bold(
         t(isGone ? 'form.storage.dataGone' : 'form.storage.empty'),
         scale.label,
         isGone ? TONES.bad : QUIET,
       ),
-    ...files.map(([name, text]) =>
+    ...files.map(([name, content]) =>
       centred(
         { id: `file:${name}`, cue: 0.7, padding: [2, scale.gap], paint: surface(tint(colour, 0.16)) },
         row(
@@ -111,7 +112,13 @@ function diskBox({ files, isGone }: Disk, colour: string, scale: Scale, t: Trans
           icon('file', scale.label, 'var(--t2)'),
           word(elide(name, 12), scale.label, 'var(--t2)'),
         ),
-        code(elide(text.trim().split('\n')[0] ?? '', 11), scale.subject, inkOf(colour)),
+        text(elide(content.trim().split('\n')[0] ?? '', 11), {
+          size: scale.subject,
+          colour: isGone ? TONES.bad : inkOf(colour),
+          isBold: true,
+          isMono: true,
+          isStruck: isGone,
+        }),
       ),
     ),
   );
@@ -122,19 +129,19 @@ const phaseField = (phase: string | undefined): Field => ({
   tone: phase === 'Bound' || phase === 'Running' ? 'good' : 'warning',
 });
 
+/** A claim that waits is no cause for a warning. */
+const claimField = (phase: string, isUnknown: boolean): Field =>
+  isUnknown || phase === 'Pending' ? plain('status', isUnknown ? '?' : phase) : phaseField(phase);
+
 interface Storage {
   readonly claim: PersistentVolumeClaim;
   readonly volume: PersistentVolume | undefined;
   readonly pod: Pod | undefined;
 }
 
-const classField = (
-  { volumeBindingMode, reclaimPolicy }: StorageClass,
-  isBound: boolean,
-  t: FormReading['t'],
-): Field =>
+const classField = ({ volumeBindingMode, reclaimPolicy }: StorageClass, isBound: boolean): Field =>
   !isBound && volumeBindingMode === 'WaitForFirstConsumer'
-    ? { ...plain('', t('form.storage.waits')), tone: 'warning' }
+    ? plain('', volumeBindingMode)
     : plain('reclaimPolicy', reclaimPolicy ?? 'Delete');
 
 const sizeField = (label: string, amounts: Readonly<Record<string, unknown>> | undefined): Field =>
@@ -150,9 +157,10 @@ function cardsOf(reading: FormReading, { claim, volume, pod }: Storage, colour: 
     cluster.index.get(own)
       ? { fields }
       : { isAbsent: true, fields: [{ ...plain('', t('stage.gone')), tone: 'bad' } as const] };
+  const pinned = volume && pinnedNodeOf(volume);
   const none = { name: t('form.storage.none'), isAbsent: true, fields: [] };
   const policy =
-    storageClass && !isHidden(reading, 'policy') ? [classField(storageClass, volume !== undefined, t)] : [];
+    storageClass && !isHidden(reading, 'policy') ? [classField(storageClass, volume !== undefined)] : [];
   return [
     {
       kind: 'Pod',
@@ -168,7 +176,7 @@ function cardsOf(reading: FormReading, { claim, volume, pod }: Storage, colour: 
       colour,
       ...stored(key, [
         sizeField(t('form.storage.requests'), resources?.requests),
-        isHidden(reading, 'states') ? plain('', '?') : phaseField(claim.status?.phase),
+        claimField(claim.status?.phase ?? 'Pending', isHidden(reading, 'states')),
       ]),
     },
     {
@@ -178,7 +186,10 @@ function cardsOf(reading: FormReading, { claim, volume, pod }: Storage, colour: 
         ? {
             key: volumeKey,
             name: nameOf(volume),
-            ...stored(volumeKey, [sizeField(t('form.storage.capacity'), volume.spec.capacity)]),
+            ...stored(volumeKey, [
+              sizeField(t('form.storage.capacity'), volume.spec.capacity),
+              ...(pinned ? [plain(t('form.storage.pinned'), pinned)] : []),
+            ]),
           }
         : { ...none, key: 'volume' }),
     },
@@ -211,6 +222,24 @@ function drawLinks(sketch: Sketch, cards: readonly Card[], words: readonly strin
         ANCHORS.bottom,
       );
   }
+}
+
+/** Until it has a volume, a claim points at its class. */
+function drawRequest(sketch: Sketch, [, claim, , storageClass]: readonly Card[], t: Translate): void {
+  if (claim === undefined || storageClass === undefined) return;
+  const [from, to] = [sketch.rectOf(recordId(claim.key)), sketch.rectOf(recordId(storageClass.key))];
+  const [a, b] = [centreOf(from).x, centreOf(to).x];
+  const y = bottomOf(sketch.rectOf('etcd')) + sketch.scale.subject * 0.55;
+  const points = [point(a, bottomOf(from)), point(a, y), point(b, y), point(b, bottomOf(to))];
+  sketch.wire('request', points, { colour: claim.colour, width: 3, hasArrow: true });
+  sketch.label(
+    'request',
+    row(
+      { padding: [0, 8], paint: surface(GROUND, { stroke: claim.colour, radius: 12 }) },
+      bold(t('form.storage.asks'), sketch.scale.label, inkOf(claim.colour)),
+    ),
+    point((a + b) / 2, y),
+  );
 }
 
 interface Host {
@@ -265,7 +294,13 @@ export const storageForm: Form = (reading) => {
   return (sketch) => {
     const { scale, isNarrow } = sketch;
     const card = (one: Card) => ({
-      ...paper(one, scale, ...one.fields.map((field) => fieldRow(field, colour, scale))),
+      ...paper(
+        one,
+        scale,
+        ...one.fields.map((field) =>
+          fieldRow(field, colour, field.value.length > 14 ? { ...scale, subject: scale.label } : scale),
+        ),
+      ),
       grow: 1,
     });
     const line = (some: readonly Card[]) =>
@@ -341,7 +376,7 @@ export const storageForm: Form = (reading) => {
       ),
     );
     drawLinks(sketch, cards, [t('form.storage.uses'), t('form.storage.bound'), t('form.storage.creates')]);
-    if (disk === undefined) return;
+    if (disk === undefined) return isNarrow ? undefined : drawRequest(sketch, cards, t);
     const [from, to] = [sketch.rectOf(recordId(volumeKey)), sketch.rectOf('disk')];
     const y = bottomOf(sketch.rectOf('etcd')) + scale.subject * 0.6;
     if (!disk.isGone)

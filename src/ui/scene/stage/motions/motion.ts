@@ -56,7 +56,7 @@ export interface Staging {
   readonly client?: Partial<Component>;
   readonly controllers?: Partial<Component>;
   readonly scheduler?: Partial<Component>;
-  /** The subjects of a topic that draws the step instead, where it has room. */
+  /** The subjects of a form or a time strip that draws the step instead, or of a topic that does where it has room. */
   readonly topic?: readonly string[] | undefined;
   readonly passage?: Passage;
   readonly logs?: RaftLogs;

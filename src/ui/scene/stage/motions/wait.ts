@@ -1,19 +1,19 @@
 /** Time passes until a deadline. */
 import { isSystemObject } from '../../../../kube/relations/app.ts';
-import type { Node } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { NoteEvent } from '../../../../protocol/trace.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { fieldOf, fieldText } from '../../cluster/model/object-field.ts';
+import { TIME } from '../../cluster/model/subjects.ts';
 import type { Countdown } from '../pose.ts';
 import type { Snapshot } from '../story/snapshot.ts';
 import type { Write } from '../story/writes.ts';
 import { caption } from '../texts.ts';
-import { HEARTBEAT_IN_US, leaseKeyOf } from '../time/node-history.ts';
+import { leaseKeyOf } from '../time/node-history.ts';
 import { exitCodeOf, plain, SIGKILL_EXIT_CODE } from '../views/fields.ts';
 import { nameOf } from '../views/names.ts';
 import type { Motion, Shot } from './motion.ts';
-import { accountOf, senderOf } from './sender.ts';
+import { accountOf, keysOf } from './sender.ts';
 
 import '../../cluster/texts.ts';
 
@@ -67,83 +67,47 @@ function shutdown(mark: Write, removal: Write): Motion {
   };
 }
 
-const BEATS = { arrivedMax: 3, missedMax: 6 } as const;
-
 /** A node's heartbeat is the renewal of its Lease. */
-function leaseOf(
-  node: string,
-  cluster: Snapshot,
-  t: Translate,
-  isLate: boolean,
-): Pick<Shot, 'sources' | 'fields'> {
+function leaseOf(node: string, cluster: Snapshot, t: Translate): Pick<Shot, 'sources' | 'fields'> {
   const key = leaseKeyOf(node);
   const lease = cluster.get(key);
   const field = lease && plain('renewTime', fieldText(t, fieldOf(lease, 'spec.renewTime').value, cluster.us));
   return field
     ? {
         sources: [key],
-        fields: new Map([[key, [isLate ? { ...field, look: 'stamp', tone: 'warning' } : field]]]),
+        fields: new Map([[key, [field]]]),
       }
     : {};
 }
 
-function heartbeatWait(faultUs: number, end: Write): Motion {
-  const { name = '' } = end.object.metadata;
-  const { atUs } = end.request;
+function heartbeatWait(faultUs: number, { key, object, request: { atUs } }: Write): Motion {
+  const name = nameOf(object);
   return {
     atUs,
     writes: [],
-    show(cluster, t) {
-      const renewals = cluster.trace
-        .objectHistory(leaseKeyOf(name))
-        .filter((one) => one.atUs < atUs)
-        .slice(-BEATS.arrivedMax);
-      const seconds = Math.floor((atUs - (renewals.at(-1)?.atUs ?? faultUs)) / SECOND_IN_US);
-      const beats = [
-        ...renewals.map(() => true),
-        ...Array.from(
-          { length: Math.min(BEATS.missedMax, Math.floor((seconds * SECOND_IN_US) / HEARTBEAT_IN_US)) },
-          () => false,
-        ),
-      ];
+    show({ trace }) {
+      const renewal = trace.objectHistory(leaseKeyOf(name)).findLast((one) => one.atUs < atUs);
+      const seconds = Math.floor((atUs - (renewal?.atUs ?? faultUs)) / SECOND_IN_US);
       return {
         chapter: 'wait',
         ...caption('heartbeat', 'heartbeat', { seconds, name }),
-        subjects: [end.key],
-        ...leaseOf(name, cluster, t, true),
-        controllers: {
-          ...senderOf(end, t).opens.controllers,
-          inside: { ...countdown(seconds, [0, 1], t('stage.heartbeat'), t), beats },
-        },
+        subjects: [key],
+        topic: [TIME + key, key],
       };
     },
   };
 }
 
-function tolerationWait(taint: Write, evictions: readonly Write[], end: Write): Motion {
-  const seconds = secondsBetween(taint.event.atUs, end.request.atUs);
-  const taints = (taint.object as Node).spec?.taints ?? [];
-  const fields = new Map(
-    evictions.flatMap(({ key, object }) => {
-      const limit = (object as Pod).spec.tolerations?.find(
-        (one) =>
-          one.tolerationSeconds !== undefined && taints.some((other) => !one.key || one.key === other.key),
-      )?.tolerationSeconds;
-      return limit === undefined ? [] : [[key, [plain('tolerationSeconds', limit)]] as const];
-    }),
-  );
+function tolerationWait({ key, object, event }: Write, evictions: readonly Write[], end: Write): Motion {
+  const seconds = secondsBetween(event.atUs, end.request.atUs);
   return {
     atUs: end.request.atUs,
     writes: [],
-    show: (_, t) => ({
+    show: () => ({
       chapter: 'wait',
-      ...caption('toleration', 'toleration', { seconds, name: nameOf(taint.object) }),
-      subjects: fields.size > 0 ? [...fields.keys()] : [taint.key],
-      fields,
-      controllers: {
-        ...senderOf(end, t).opens.controllers,
-        inside: countdown(seconds, [0, 1], t('stage.toleration'), t),
-      },
+      ...caption('toleration', 'toleration', { seconds, name: nameOf(object) }),
+      subjects: keysOf(evictions),
+      topic: [TIME + key, key, ...keysOf(evictions)],
     }),
   };
 }
@@ -177,7 +141,7 @@ export const nodeFault = ({ atUs }: NoteEvent, name: string): Motion => ({
   writes: [],
   show: (cluster, t) => ({
     chapter: 'fault',
-    ...leaseOf(name, cluster, t, false),
+    ...leaseOf(name, cluster, t),
     ...caption('fault', 'fault', { name }),
     subjects: [`nodes/${name}`],
   }),

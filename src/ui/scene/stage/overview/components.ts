@@ -314,9 +314,11 @@ export function schedulerOf(moment: Moment): SchedulerView {
   const reason = isIdle
     ? t('canvas.waiting.schedulerIs', { word: card.note.text })
     : t('canvas.waiting.scheduler');
+  // A scheduler that is down has no copy of a Pod whose record the step shows.
+  const isOnlyStored = (key: string) => isIdle && moment.unfolded.records.includes(key);
   return {
     ...card,
-    queue: waitingPodsOf(moment, reason).filter(({ key }) => key !== admitted),
+    queue: waitingPodsOf(moment, reason).filter(({ key }) => key !== admitted && !isOnlyStored(key)),
     emptyText: t('scene.queue'),
   };
 }

@@ -63,7 +63,7 @@ export function namedPodOf(t: Translate, view: PrintedPod, colour: string, isDea
     isOutdated: false,
     isMuted: view.isSystem,
     state: isDead ? 'off' : stateOf(view),
-    words: isDead ? [t('clusterScene.notRunning')] : statusWordsOf(t, view),
+    words: isDead ? [word === 'Terminating' ? word : t('clusterScene.notRunning')] : statusWordsOf(t, view),
     label: t('canvas.label.pod', {
       name: view.name,
       status: isDead ? t('clusterScene.dead', { status: word }) : podStatusLabel(view, t),

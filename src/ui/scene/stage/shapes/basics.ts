@@ -94,11 +94,7 @@ export const failureMark = (size: number): Box =>
     icon('cross', size - 2, GROUND),
   );
 
-export function countdownBox(
-  { value, label, start, share, beats = [] }: Countdown,
-  scale: Scale,
-  isRow = false,
-): Box {
+export function countdownBox({ value, label, start, share }: Countdown, scale: Scale, isRow = false): Box {
   // The digits confirm what the ring has shown.
   const digits = { ...bold(value, scale.subject), ...(start !== share && { cue: 0.8 }) };
   const size = Math.max(scale.subject * 3.6, digits.width + 24);
@@ -110,22 +106,7 @@ export function countdownBox(
     ? row(
         { gap: scale.padding, justify: 'centre' },
         ring,
-        column(
-          { gap: scale.gap },
-          paragraph(label, scale.subject, scale.subject * 15, INK),
-          beats.length > 0 &&
-            row(
-              { gap: scale.gap },
-              ...beats.map((hasArrived, i) => ({
-                ...icon(
-                  hasArrived ? 'kubelet' : 'cross',
-                  scale.subject * 1.5,
-                  TONES[hasArrived ? 'good' : 'bad'],
-                ),
-                cue: 0.3 + (0.55 * i) / beats.length,
-              })),
-            ),
-        ),
+        paragraph(label, scale.subject, scale.subject * 15, INK),
       )
     : centred({ gap: 2 }, ring, bold(label, scale.label));
 }

@@ -3,7 +3,20 @@ import { type Box, column, row, text } from '../../../diagram/box.ts';
 import { clamp, type Size } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Limits, StackedPod } from '../pose.ts';
-import { bold, centred, code, INK, icon, QUIET, type Scale, SMALL, surface, TONES, word } from './basics.ts';
+import {
+  bold,
+  centred,
+  code,
+  INK,
+  icon,
+  LINE,
+  QUIET,
+  type Scale,
+  SMALL,
+  surface,
+  TONES,
+  word,
+} from './basics.ts';
 import { blockLook } from './pod.ts';
 
 /** For a chart that has the canvas to itself. */
@@ -12,7 +25,11 @@ interface Room extends Size {
   readonly isBare: boolean;
   /** From this column on, they appear one by one. */
   readonly firstNew: number;
+  /** The label of the columns before the last. */
+  readonly past: string;
 }
+
+const DIVIDER = row({ width: 2, paint: surface(LINE) });
 
 interface Metrics {
   readonly unit: number;
@@ -27,6 +44,16 @@ function metricsOf(top: number, scale: Scale, room: Room | undefined): Metrics {
     columnsMax: scale === SMALL ? 6 : 10,
     note: SMALL.label,
   };
+}
+
+function axisBox(axis: string, size: number, room: Room | undefined, pastWidth: number): Box | false {
+  if (room === undefined)
+    return axis !== '' && row({ gap: 4 }, word(axis, size, QUIET), icon('plain', size, QUIET));
+  return row(
+    { height: size * 1.4, gap: 8 },
+    pastWidth > 0 && row({ width: pastWidth }, word(room.past, size, INK)),
+    bold(axis, size),
+  );
 }
 
 export function limitsBox({ ceiling, floor, history, colour, axis }: Limits, scale: Scale, room?: Room): Box {
@@ -54,14 +81,15 @@ export function limitsBox({ ceiling, floor, history, colour, axis }: Limits, sca
     );
   const shown = [...history.entries()].slice(-columnsMax);
   const gap = shown.length > 12 ? 2 : scale.gap;
-  const free = (room?.width ?? 0) - lastWidth - limitBox(floor, INK, true).width - 2 * gap - 12;
+  const free = (room?.width ?? 0) - lastWidth - limitBox(floor, INK, true).width - 2 * gap - 12 - subject;
   const width = room
-    ? clamp(free / Math.max(1, shown.length - 1) - gap, 4, subject * 3)
+    ? clamp(free / Math.max(1, shown.length - 1) - gap, 4, subject * 1.1)
     : subject * (isSmall ? 0.9 : 1.3);
   const cueOf = (time: number) =>
     room && time >= room.firstNew
       ? { cue: 0.28 + (0.55 * (time - room.firstNew)) / (history.length - room.firstNew) }
       : {};
+  const hasPast = room !== undefined && shown.length > 1;
   const stack = (from: number, to: number) =>
     shown.map(([time, pods]) => {
       const isLast = time === history.length - 1;
@@ -80,10 +108,11 @@ export function limitsBox({ ceiling, floor, history, colour, axis }: Limits, sca
         ),
       );
       const spare = room ? Math.max(0, free - (shown.length - 1) * (width + gap)) : 0;
-      return column(
+      const own = column(
         { width: isLast ? lastWidth + spare : width, height: unit * (to - from), justify: 'end' },
         ...cells.toReversed(),
       );
+      return isLast && hasPast ? row({ align: 'stretch', gap: subject / 2 - 1 }, row({}), DIVIDER, own) : own;
     });
   const band = (limit: Limits['ceiling'], ink: string, from: number, to: number) => [
     row({ height: room ? 4 : 2.5, ...(!room?.isBare && { paint: surface(ink, { radius: 1 }) }) }),
@@ -102,7 +131,6 @@ export function limitsBox({ ceiling, floor, history, colour, axis }: Limits, sca
     top > ceiling.count && row({ gap }, ...stack(ceiling.count, top)),
     ...band(ceiling, INK, floor.count, ceiling.count),
     ...band(floor, TONES.good, 0, floor.count),
-    (axis !== '' || room !== undefined) &&
-      row({ gap: 4 }, word(axis, note, room ? INK : QUIET), axis !== '' && icon('plain', note, QUIET)),
+    axisBox(axis, note, room, hasPast ? (shown.length - 1) * (width + gap) + subject : 0),
   );
 }

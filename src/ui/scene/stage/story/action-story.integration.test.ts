@@ -42,6 +42,23 @@ test.each<[string, Case]>(Object.entries(CASES))(
   },
 );
 
+test.each([
+  ['crash-loop', /^time:pods\//],
+  ['power-off', /^time:nodes\/node-2,time:nodes\/node-2$/],
+  ['oom-kill', /^memory:/],
+  ['init-container', /^pod:/],
+  ['policy', /^policy:/],
+  ['autoscale', /^autoscaler:/],
+  ['leader', /^leader:kube-scheduler$/],
+  ['balancer', /^balancer:/],
+  ['refused', /^connection:/],
+  ['create', /^$/],
+] as const)('the replay of %s draws the subjects %s in place of a motion', (name, pattern) => {
+  const { trace, action } = playCase(CASES[name]);
+  const steps = actionStory(trace, action, t).filter((step) => !isStageStep(step));
+  expect(steps.flatMap(({ subjects = [] }) => subjects.slice(0, 1)).join()).toMatch(pattern);
+});
+
 test('at rest beside the terminal, each of 12 apps and 8 nodes has its name', () => {
   const { trace, action } = playCase(CASES.crowded);
   const pose = (actionStory(trace, action, t)[0] as StageStep).poseBefore();

@@ -15,6 +15,7 @@ import { keysOf } from '../motions/sender.ts';
 import { nodeFault } from '../motions/wait.ts';
 import { statusField } from '../views/fields.ts';
 import { type Episode, selectMotions } from './select-motions.ts';
+import { withForms } from './step-forms.ts';
 import { MOTION_IN_US, stepsOf } from './steps.ts';
 import { writesOf } from './writes.ts';
 
@@ -182,8 +183,9 @@ export function actionStory(trace: TraceWindow, action: NoteEvent, t: Translate)
   const motions = isStaged
     ? [...(node === undefined ? [] : [nodeFault(action, node)]), ...selectMotions(episode)]
     : [];
-  if (motions.length === 0) return narratedSteps(trace, action.id);
+  if (motions.length === 0) return withForms(trace, action, narratedSteps(trace, action.id), t);
   const { closing, last } = endingOf(episode, motions);
   const steps = withTopics(trace, stepsOf(episode, [...motions, ...closing], t), topics);
-  return steps.map((step) => (step === steps.at(-1) ? { ...step, ...last } : step));
+  const ended = steps.map((step) => (step === steps.at(-1) ? { ...step, ...last } : step));
+  return withForms(trace, action, ended, t);
 }

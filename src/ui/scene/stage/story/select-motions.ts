@@ -7,6 +7,7 @@ import { schedulingCyclesOf } from '../../../narration/decision/cycles.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { copyMotions } from '../motions/copies.ts';
 import { gateMotions, reviewMotions } from '../motions/gates.ts';
+import { isolationMotions } from '../motions/isolation.ts';
 import type { Motion } from '../motions/motion.ts';
 import { commandOf } from '../motions/pod-messages.ts';
 import { proxyMotions } from '../motions/proxy.ts';
@@ -230,6 +231,8 @@ export function selectMotions(episode: Episode): readonly Motion[] {
   return [
     ...(ownPod ? main.map(closely(ownPod)) : main),
     ...(slice ? proxyMotions(trace, slice, untilUs) : []),
-    ...(writes.length === 1 ? own.flatMap((write) => copyMotions(trace, write, untilUs)) : []),
+    ...(writes.length === 1
+      ? own.flatMap((write) => [...copyMotions(trace, write, untilUs), ...isolationMotions(trace, write)])
+      : []),
   ];
 }

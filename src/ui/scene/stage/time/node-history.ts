@@ -7,6 +7,7 @@ import { tolerates } from '../../../../kube/pods/tolerations.ts';
 import { appOf, isSystemObject } from '../../../../kube/relations/app.ts';
 import type { Node, Taint } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { elide } from '../../../diagram/measure-text.ts';
 import { appColoursOf } from '../../../widgets/objects/app-colour.ts';
 import {
   type History,
@@ -20,7 +21,7 @@ import {
   waitSpan,
 } from './strip.ts';
 
-export const HEARTBEAT_IN_US = 10 * SECOND_IN_US;
+const HEARTBEAT_IN_US = 10 * SECOND_IN_US;
 const BEATS_BEFORE = 3;
 /** After an outage has been over for this long, the strip shows the recent heartbeats again. */
 const KEPT_IN_US = 300 * SECOND_IN_US;
@@ -122,11 +123,11 @@ function podLane(reading: Reading, key: string, pod: Pod, outage: Outage, startU
   };
 }
 
-function nodeLane({ t }: Reading, { fromUs, toUs, node }: Outage): Lane {
+function nodeLane({ t }: Reading, name: string, { fromUs, toUs, node }: Outage): Lane {
   const lost = node.find(({ object }) => readyCondition(object)?.status !== 'True');
   const back = lost && node.find(({ atUs, object }) => atUs > lost.atUs && isReady(object));
   return {
-    name: t('stage.time.node'),
+    name: elide(name, 10),
     spans: [waitSpan(t, 'grace', fromUs, NODE_MONITOR_GRACE_IN_US, toUs)],
     ticks: [
       ...(lost ? [{ kind: 'failure', atUs: lost.atUs, text: 'NotReady' } as const] : []),
@@ -179,7 +180,7 @@ export function nodeHistory(reading: Reading, key: string): History | undefined 
   const pod = own?.object as Pod | undefined;
   const isUp = isReady(trace.objectAt(key, us)?.object as Node | undefined);
   const ready: Lane = {
-    name: t('stage.time.node'),
+    name: elide(name, 10),
     spans: [],
     ticks: [{ kind: isUp ? 'success' : 'failure', atUs: us, text: isUp ? 'Ready' : 'NotReady' }],
   };
@@ -189,7 +190,7 @@ export function nodeHistory(reading: Reading, key: string): History | undefined 
     colour: pod ? appColoursOf(trace)(appOf(pod)) : 'var(--t3)',
     lanes: [
       heartbeats,
-      gap < 0 ? ready : nodeLane(reading, outage),
+      gap < 0 ? ready : nodeLane(reading, name, outage),
       ...(own && pod ? [podLane(reading, own.key, pod, outage, startUs)] : []),
     ],
   };

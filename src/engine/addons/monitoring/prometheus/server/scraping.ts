@@ -1,4 +1,6 @@
 /** Asks a target when its time has come, and takes in what it says. Models the scrape loop of scrape/scrape.go. */
+import type { ScrapedCounter } from '../../../../../protocol/addons/metrics.ts';
+import { valueOf } from '../labels.ts';
 import type { Context } from '../../../../sim/part.ts';
 import type { ClientEvent } from '../../../../client-go/client.ts';
 import { callWeb, type WebReply, type WebResult } from '../../../../os/net/web-client.ts';
@@ -28,6 +30,13 @@ function replyOf({ url }: Target, reply: WebReply): ScrapeReply {
   return { status: code, reason: STATUS_TEXTS[code] ?? '', contentType, body };
 }
 
+function counterIn(body: string): ScrapedCounter | undefined {
+  const samples = [...body.matchAll(/^(\w+_total)(?:\{.*\})? (\d+)$/gm)];
+  const name = samples[0]?.[1];
+  const value = samples.reduce((sum, [, own, text]) => sum + (own === name ? Number(text) : 0), 0);
+  return name === undefined ? undefined : { name, value };
+}
+
 function take(
   state: PrometheusState,
   key: string,
@@ -40,13 +49,24 @@ function take(
   const { target } = active;
   const durationInS = (context.nowUs - startedAtUs) / 1_000_000;
   const startedAtMs = Math.floor(nowMsOf(context) - durationInS * 1000);
+  const answer = reply(target);
   const {
     store,
     memory,
     error = '',
-  } = takeScrape(state.store, target, active.memory, reply(target), startedAtMs, durationInS);
+  } = takeScrape(state.store, target, active.memory, answer, startedAtMs, durationInS);
   const health = error === '' ? 'up' : 'down';
-  const next = { target, memory, health, error, scrapedAtMs: startedAtMs, durationInS } as const;
+  const counter =
+    'body' in answer && valueOf(target.labels, 'namespace') === 'default' && counterIn(answer.body);
+  const next = {
+    target,
+    memory,
+    health,
+    error,
+    scrapedAtMs: startedAtMs,
+    durationInS,
+    ...(counter && { counter }),
+  } as const;
   return { ...state, store, targets: state.targets.with(key, next) };
 }
 

@@ -1,3 +1,4 @@
+import type { ScrapedCounter } from '../../../../../protocol/addons/metrics.ts';
 import type { SmallMap } from '../../../../../base/collections/small-map.ts';
 import type { SortedMap } from '../../../../../base/collections/sorted-map.ts';
 import type { PartId, PartKind } from '../../../../../protocol/ids.ts';
@@ -31,6 +32,7 @@ export interface ActiveTarget {
   /** Of the last scrape that has ended; 0 before the first. */
   readonly scrapedAtMs: number;
   readonly durationInS: number;
+  readonly counter?: ScrapedCounter;
 }
 
 export interface RunningGroup {

@@ -41,6 +41,15 @@ const alertingRulesOf = (rules: readonly RuleView[]): PrometheusDetail['rules'] 
       : [],
   );
 
+const countersOf = ({ targets }: PrometheusState): PrometheusDetail['counters'] =>
+  Object.fromEntries(
+    [...targets.values()]
+      .flatMap(({ target, counter }) =>
+        counter ? [[`pods/default/${valueOf(target.labels, 'pod')}`, counter] as const] : [],
+      )
+      .slice(0, ROWS_MAX),
+  );
+
 export function prometheusViewState(
   { id, kind, place }: PrometheusOptions,
   state: PrometheusState,
@@ -71,6 +80,12 @@ export function prometheusViewState(
     ],
     charts: [],
     timers: [],
-    detail: { kind: 'prometheus', upCount: up, targetCount: targets.size, rules: alertingRulesOf(rules) },
+    detail: {
+      kind: 'prometheus',
+      upCount: up,
+      targetCount: targets.size,
+      counters: countersOf(state),
+      rules: alertingRulesOf(rules),
+    },
   };
 }

@@ -1,0 +1,32 @@
+/** The settings that kubectl takes from its kubeconfig file. */
+import { KUBECONFIG } from '../../../../protocol/kubeconfig.ts';
+import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
+import type { Surface } from '../../../diagram/frame.ts';
+import { elide } from '../../../diagram/measure-text.ts';
+import { KUBECTL } from '../../cluster/model/topology.ts';
+import { viewStateDetailOf } from '../../cluster/model/view-state-detail.ts';
+import { bold, code, icon, QUIET, type Scale, surface, tint, word } from '../shapes/basics.ts';
+import { sheetSurface } from '../shapes/record.ts';
+import type { FormReading } from './form.ts';
+
+export const HIGHLIGHT: Surface = surface(tint('var(--barrier)', 0.35));
+
+export function kubeconfigBox({ trace, us }: FormReading, { label, subject, gap }: Scale): Box {
+  const namespace =
+    viewStateDetailOf(trace.viewStateAt(KUBECTL, us), 'kubectl')?.contextNamespace || 'default';
+  const line = (name: string, value: Box) =>
+    row({ gap }, word(name, Math.max(13, label - 1), 'var(--t2)'), SPACER, value);
+  return column(
+    { id: 'kubeconfig', gap: 2, padding: gap, paint: sheetSurface(QUIET, 0.06) },
+    row({ gap: 4 }, icon('file', label, 'var(--t2)'), bold('kubeconfig', label)),
+    line('server', code(KUBECONFIG.server, Math.max(13, label - 1))),
+    line('user', code(KUBECONFIG.user, Math.max(13, label - 1))),
+    line(
+      'namespace',
+      row(
+        { padding: [0, 4], paint: HIGHLIGHT, cue: 0.6 },
+        code(elide(namespace, 12), Math.max(13, subject * 0.9)),
+      ),
+    ),
+  );
+}

@@ -1,0 +1,96 @@
+/** The latest command that reads logs, and where its answer comes from. */
+import type { Box } from '../../../diagram/box.ts';
+import { bottomOf, centreOf, clamp, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
+import { elide } from '../../../diagram/measure-text.ts';
+import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
+import { APISERVER, KUBECTL } from '../../cluster/model/topology.ts';
+import { bold, code, INK, type Scale, TONES } from '../shapes/basics.ts';
+import type { FormReading } from './form.ts';
+import { REQUEST_COLOUR } from './lanes.ts';
+import { panel, standsFor } from './parts.ts';
+import { ANCHORS, type Sketch } from './sketch.ts';
+
+function terminalBox(
+  { trace, us }: FormReading,
+  scale: Scale,
+): { readonly box: Box; readonly source: string; readonly isFailure: boolean } | undefined {
+  const command = latestCommandContaining(trace, us, '');
+  if (command === undefined) return undefined;
+  const output = command.output
+    .map(({ text }) => text)
+    .join('\n')
+    .trim();
+  const [count, isFailure] = [
+    /"count":\d+/.exec(output)?.[0],
+    command.output.some(({ stream }) => stream === 'stderr'),
+  ];
+  const lines = count
+    ? [count]
+    : isFailure
+      ? [/\(\w+\)/.exec(output)?.[0] ?? output, output.split('): ').at(-1)?.split(' in ')[0] ?? '']
+      : output.split('\n').slice(0, 2);
+  return {
+    isFailure,
+    source: count ? 'elasticsearch' : 'log-file',
+    box: panel(
+      { gap: 2, target: standsFor(KUBECTL) },
+      scale,
+      code(
+        `$ ${count ? `curl …/${command.prompt.text.split('/').at(-1)}` : elide(command.prompt.text, 28)}`,
+        scale.label,
+      ),
+      ...lines.map((line) => ({
+        ...code(elide(line, 28), scale.subject, isFailure ? TONES.bad : INK),
+        cue: 0.7,
+      })),
+    ),
+  };
+}
+
+const ARROW = { colour: REQUEST_COLOUR, width: 3, hasArrow: true } as const;
+
+/** From the file through the kubelet and kube-apiserver to the terminal. */
+function drawRelay(sketch: Sketch, terminal: Box, file: Rect, top: number): void {
+  const { scale } = sketch;
+  const y = top + terminal.height / 2;
+  const hop = (name: string) => panel({}, scale, bold(name, scale.subject));
+  let last = sketch.place('relay:kubelet', hop('kubelet'), point(centreOf(file).x, y));
+  sketch.wire('relay', [point(centreOf(file).x, bottomOf(file)), point(centreOf(file).x, last.y)], {
+    ...ARROW,
+    span: [0.3, 0.42],
+  });
+  for (const [i, box] of [hop(APISERVER), terminal].entries()) {
+    const next = sketch.place(
+      i === 0 ? 'apiserver' : 'client',
+      box,
+      point(rightOf(last) + scale.subject * 2.4, y),
+      ANCHORS.left,
+    );
+    sketch.wire(`relay:${i}`, [point(rightOf(last), y), point(next.x, y)], {
+      ...ARROW,
+      span: [0.44 + 0.13 * i, 0.56 + 0.13 * i],
+    });
+    last = next;
+  }
+}
+
+/** Returns whether the followed line still has room beside it. */
+export function drawTerminal(sketch: Sketch, reading: FormReading, top: number): boolean {
+  const terminal = terminalBox(reading, sketch.scale);
+  if (terminal === undefined) return true;
+  const { box, source, isFailure } = terminal;
+  const { area, isNarrow } = sketch;
+  const from = sketch.rectOf(source);
+  if (source === 'log-file' && !isFailure && !isNarrow) {
+    drawRelay(sketch, box, from, top);
+    return false;
+  }
+  const x = clamp(centreOf(from).x, area.x + box.width / 2, rightOf(area) - box.width / 2);
+  const to = sketch.place('client', box, point(x, top), ANCHORS.top);
+  if (!isFailure && !isNarrow)
+    sketch.wire(`answer:${source}`, [point(x, bottomOf(from)), point(x, to.y)], {
+      ...ARROW,
+      span: [0.35, 0.7],
+    });
+  return isFailure && !isNarrow;
+}

@@ -1,0 +1,23 @@
+/** A NetworkPolicy isolates the Pods that it selects. */
+import type { TraceWindow } from '../../../trace/trace-window.ts';
+import { isolatedPodsOf } from '../forms/policy.ts';
+import { Snapshot } from '../story/snapshot.ts';
+import type { Write } from '../story/writes.ts';
+import { caption } from '../texts.ts';
+import { nameOf } from '../views/names.ts';
+import type { Motion } from './motion.ts';
+
+export function isolationMotions(trace: TraceWindow, { key, object, event }: Write): readonly Motion[] {
+  if (!key.startsWith('networkpolicies.')) return [];
+  const pods = isolatedPodsOf(new Snapshot(trace, event.atUs, [], new Set()), key);
+  return pods.slice(0, 1).map((pod) => ({
+    atUs: event.atUs,
+    writes: [],
+    show: () => ({
+      chapter: 'result',
+      ...caption('isolation', 'isolation', { name: nameOf(object), count: pods.length }),
+      subjects: [key],
+      topic: [`policy:${pod}`, ...pods.slice(1, 3)],
+    }),
+  }));
+}
