@@ -44,7 +44,7 @@ for (const lesson of LESSONS) {
       if (steps[steps.indexOf(step) - 1]?.kind === 'try' && ['say', 'end'].includes(step.kind))
         await expect(page.getByText('Solved with one command')).toBeVisible();
     });
-    const onward = steps.at(-1)?.subjects.length ? 'Carry on by hand' : 'Try next';
+    const onward = steps.at(-1)?.subjects.length ? 'Open in Playground' : 'Try next';
     await expect(page.getByText(onward, { exact: true }).filter({ visible: true })).toBeVisible();
   });
 }

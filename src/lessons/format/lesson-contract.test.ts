@@ -137,6 +137,22 @@ test('both languages say the same things, shortly', () => {
   ]);
 });
 
+test('only the last step can recall a step, and only one with a form', () => {
+  const recalling = (subject: string, id: string) =>
+    problemsOf(
+      YAML.replace(
+        '  - break: b',
+        `  - break: b\n    do: { kubectl: get pods }\n    subjects: ["${subject}"]`,
+      ).replace('  - end: e', `  - end: e\n    subjects: ["recall:${id}"]`),
+    ).join();
+  expect(recalling('memory:nodes/node-1', 'b')).toBe('');
+  expect(recalling('memory:nodes/node-1', 'typo')).toContain(
+    '"e" recalls "typo", which is no earlier step with a form',
+  );
+  expect(recalling('kubectl', 'b')).toContain('"e" recalls "b"');
+  expect(recalling('recall:q', 'b')).toContain('"b" recalls a step, which only the last step can do');
+});
+
 test('where the reader is waited for there may be hints, and what they are to reach can be reached', () => {
   const trying = (step: string, next: string) =>
     problemsOf(

@@ -61,18 +61,18 @@ steps:
 
   - say: context-changed
     until: { prints: modified }
-    subjects: ["connection:kubectl", "with:kubeconfig", deployments.apps/default/web]
+    subjects: ["connection:kubectl", "with:kubeconfig", deployments.apps/default/web, "pods/default/web-*"]
 
   - say: not-found
     do: { kubectl: "get deployment web -v=6" }
     until: { prints: NotFound }
-    subjects: ["connection:kubectl", "with:kubeconfig", deployments.apps/default/web]
+    subjects: ["connection:kubectl", "with:kubeconfig", deployments.apps/default/web, "pods/default/web-*"]
 
   - say: found
     replaces: [switch-back]
     do: { kubectl: "get deployment web --namespace=default -v=6" }
     until: { prints: READY }
-    subjects: ["connection:kubectl", "with:kubeconfig", deployments.apps/default/web]
+    subjects: ["connection:kubectl", "with:kubeconfig", deployments.apps/default/web, "pods/default/web-*"]
 
   - end: summary
     subjects: ["recall:request"]

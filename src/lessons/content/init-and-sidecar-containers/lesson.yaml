@@ -68,7 +68,6 @@ steps:
     replaces: [shared-volume]
     do: { kubectl: "exec web -c content-sync -- wget -qO- http://localhost/" }
     until: { prints: Hello from }
-    show: { output: wget, mark: [Hello from] }
     subjects: ["pod:pods/default/web", "with:localhost"]
 
   - check: init-again
@@ -94,6 +93,7 @@ steps:
     do: { kubectl: "delete pod web --wait=false" }
     until: { state: Stopping, chart: container, about: "default/web/content-sync" }
     subjects: ["pod:pods/default/web"]
+    wait: 2s
 
   - say: init-fails
     do:

@@ -114,4 +114,4 @@ steps:
     subjects: ["packet:nftables"]
 
   - end: summary
-    subjects: ["packet:nftables"]
+    subjects: ["packet:nftables", "packet:iptables", "packet:ipvs"]

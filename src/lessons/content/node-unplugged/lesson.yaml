@@ -51,7 +51,7 @@ steps:
 
   - say: given-up
     until: { object: "pods/default/{pod}", has: { metadata.deletionTimestamp: "*" } }
-    subjects: [deployments.apps/default/shop, nodes/node-1, "pods/default/shop-*", "time:nodes/node-1"]
+    subjects: [deployments.apps/default/shop, nodes/node-1, "pods/default/{pod}", "time:nodes/node-1"]
 
   - say: it-runs
     replaces: [replaced, how-many-known, { step: terminating, numbered: no }]
@@ -65,7 +65,7 @@ steps:
     choose: [{ value: 1, text: moves-back }, { value: 0, text: stays-empty }]
     answer: { count: "pods/default/shop-*", has: { spec.nodeName: node-1 }, at: power-again }
     wrong: { "1": never-moves }
-    subjects: [deployments.apps/default/shop, nodes/node-1, "pods/default/shop-*", "time:nodes/node-1"]
+    subjects: [deployments.apps/default/shop, nodes/node-1, "pods/default/{pod}", "time:nodes/node-1"]
 
   - say: power-again
     replaces: [{ step: cleaned-up, numbered: no }]

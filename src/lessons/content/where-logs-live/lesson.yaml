@@ -87,10 +87,10 @@ steps:
     subjects: ["log:pods/default/shop"]
 
   - check: which-copies
-    choose: [1, 2, 3]
-    answer: { count: "pods/logging/elasticsearch-*", has: { spec.containers.0.name: elasticsearch } }
     wrong: { "1": one-is-not-enough, "2": it-comes-back }
     subjects: ["log:pods/default/shop"]
+    choose: [1, 2, 3]
+    answer: { count: "pods/logging/elasticsearch-*", has: { spec.containers.0.name: elasticsearch } }
 
   - end: logs-that-stay
     replaces: [{ step: member-returns, numbered: no }]

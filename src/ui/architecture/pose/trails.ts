@@ -191,9 +191,10 @@ export function drawTrails(
       trailLabel(index, verb, trail.colour, isPlaying ? MEDIUM : SMALL),
       trail.isFailure && outcomeMark(false, 20),
     );
-    // Work inside a card is noted below it.
-    const below = [point(at.x, bottomOf(at) + 4), point(rightOf(at), bottomOf(at) + 4)];
-    const centre = labelPlace(label, legs.length > 0 ? legs : [below], others, solids, size);
+    // Work inside a card is noted above it.
+    const y = at.y - label.height / 2 - 2;
+    const above = [point(rightOf(at) + label.width / 2, y), point(at.x - label.width / 2, y)];
+    const centre = labelPlace(label, legs.length > 0 ? legs : [above], others, solids, size);
     solids.push(rectAround(centre, label.width + 4, label.height + 4));
     return placeAt(label, centre);
   });

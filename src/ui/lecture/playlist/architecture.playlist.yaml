@@ -36,7 +36,7 @@ items:
       en: |-
         Allow about 30 seconds per component. This is the map for the rest of the lecture, so postpone detailed questions.
 
-        Before you add each component, ask what is still missing: "We can store a Pod. Who decides where it runs?"
+        Before each component, ask what is still missing: "We can store a Pod. Who decides where it runs?"
 
         Point out that the scheduler, the controllers and the kubelets all connect to kube-apiserver, and that nothing else talks to etcd.
 
@@ -44,7 +44,7 @@ items:
       zh-CN: |-
         每个组件讲 30 秒左右。这张图是整堂课的地图，细节问题留到后面。
 
-        每添加一个组件之前，先问还缺什么：“现在能保存 Pod 了，谁来决定它在哪里运行？”
+        每讲一个组件之前，先问还缺什么：“现在能保存 Pod 了，谁来决定它在哪里运行？”
 
         指出调度器、控制器和各 kubelet 都连接到 kube-apiserver，而且只有它访问 etcd。
 
@@ -91,7 +91,7 @@ items:
         答案是不会：已经在运行的 Pod 照常提供服务。停下来的是各种变更，比如调度、扩缩容和替换故障 Pod。
 
   - lesson: between-you-and-etcd
-    from: access-checks
+    from: what-stands-between
     to: name-first
     minutes: 5
     notes:
@@ -121,20 +121,20 @@ items:
       en: |-
         Draw the loop: observe, compare actual state with desired state, act, repeat. Every controller works this way, and so does every operator.
 
-        Point at the new Pod's name and IP address.
+        Point at the new Pod's name: it differs from the deleted one's.
 
         Misconception: Kubernetes restarts or moves a deleted Pod. The ReplicaSet controller creates a different one.
       zh-CN: |-
         画出控制循环：观察，比较实际状态与期望状态，行动，再重复。每个控制器都这样工作，Operator 也一样。
 
-        指出新 Pod 的名称和 IP 地址。
+        指出新 Pod 的名称：它和被删除的那个不同。
 
         常见误解：Kubernetes 会重启或迁移被删除的 Pod。其实是 ReplicaSet 控制器另建了一个。
   - { lesson: it-comes-back, from: it-counts-again }
 
   - lesson: how-the-scheduler-chooses
     from: your-guess
-    to: chosen
+    to: started
     minutes: 6
     notes:
       en: |-
@@ -239,7 +239,7 @@ items:
       en: |-
         Stress that the kubelet runs the probes and restarts containers by itself, without the control plane.
 
-        Point at the READY and RESTARTS values: each probe changes a different one.
+        Compare the two rows: after three failures, one Pod gets no traffic and the other is restarted.
 
         Ask: "Should a liveness probe check the database?" No: a database outage would restart every replica and fix nothing.
 
@@ -247,7 +247,7 @@ items:
       zh-CN: |-
         强调探针由 kubelet 执行，重启容器也由它独立完成，不需要控制平面参与。
 
-        指出 READY 和 RESTARTS 两个值，对比两种探针各自造成的变化。
+        对比两行：失败三次之后，一个 Pod 不再接收流量，另一个被重启。
 
         提问：“存活探针应该检查数据库吗？”不应该：数据库一出故障，所有副本都会被重启，问题却解决不了。
 
@@ -256,7 +256,7 @@ items:
 
   - lesson: is-docker-gone
     from: same-call
-    to: native-cri
+    to: all-end-in-runc
     minutes: 4
     notes:
       en: |-
@@ -278,8 +278,8 @@ items:
   - { lesson: is-docker-gone, from: only-one-way-is-gone }
 
   - lesson: name-of-another-namespace
-    from: two-who-ask
-    to: to-the-cluster-ip
+    from: why-not-for-me
+    to: the-baker-finds-it
     minutes: 4
     notes:
       en: |-
@@ -354,34 +354,24 @@ items:
   - { lesson: canary, from: small-steps }
 
   - slide:
-      en: Kubernetes architecture in 90 minutes
-      zh-CN: 90 分钟了解 Kubernetes 架构
+      en: 3. Observability and multiple clusters
+      zh-CN: 3. 可观测性与多集群
     caption:
-      en: |-
-        1. The control plane
-        2. Nodes and networking
-        3. Observability and multiple clusters
-      zh-CN: |-
-        1. 控制平面
-        2. 节点与网络
-        3. 可观测性与多集群
+      en: Prometheus, the ELK stack, the Dashboard and federation
+      zh-CN: Prometheus、ELK、Dashboard 和联邦
     minutes: 2
     notes:
       en: |-
-        Ask for a show of hands: who has run kubectl apply? Who can name everything that happens next?
+        Nothing in this part belongs to Kubernetes itself. Each system is an add-on that runs in ordinary Pods and uses the same API as kubectl.
 
-        Write two questions on the board and return to them for each component: "What does it watch?" and "What breaks when it stops?"
-
-        Say that this is a simulation of Kubernetes v1.36: every message on screen is computed, and students can repeat each lesson in a browser.
+        Ask how the class would find out that a node has failed at night, and where they would look for the logs of a deleted Pod.
       zh-CN: |-
-        请学生举手：谁用过 kubectl apply？谁能说出之后发生的每一件事？
+        这一部分的内容都不属于 Kubernetes 本身。每个系统都是插件，运行在普通的 Pod 中，和 kubectl 使用同一套 API。
 
-        在黑板上写两个问题，每讲一个组件都回头问一遍：“它监视什么？”“它停了会怎样？”
-
-        向学生说明，这是对 Kubernetes v1.36 的模拟：屏幕上的每条消息都是计算出来的，学生课后可以在浏览器里重做每一节课。
+        提问：节点在夜里出了故障，你怎么知道？已经删除的 Pod，它的日志要到哪里去找？
 
   - lesson: who-wakes-you
-    from: samples
+    from: it-asks
     to: it-rings
     minutes: 4
     notes:
@@ -404,7 +394,7 @@ items:
   - { lesson: who-wakes-you, from: pull-and-wait }
 
   - lesson: where-logs-live
-    from: log-file
+    from: where-is-its-log
     to: also-sent
     minutes: 4
     notes:
@@ -427,7 +417,7 @@ items:
   - { lesson: where-logs-live, from: logs-that-stay }
 
   - lesson: just-a-client
-    from: signed-in
+    from: a-token
     to: refused
     minutes: 3
     notes:

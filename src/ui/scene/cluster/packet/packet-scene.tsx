@@ -5,7 +5,7 @@ import { lerp, type Point } from '../../../diagram/geometry.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
 import { useAtPlayhead, useObjects, useSession } from '../../../session/hooks.ts';
 import { useAppColours } from '../../../widgets/objects/app-colour.ts';
-import { Place } from '../../shapes/basics.tsx';
+import { Fade, Place } from '../../shapes/basics.tsx';
 import type { Topology } from '../model/topology.ts';
 import { Dns } from './layers/dns.tsx';
 import { POLICY, RuleTracks } from './layers/kernel.tsx';
@@ -109,6 +109,12 @@ function progressOf({ step: { part, connection }, previous, progress }: PacketSc
   return ramp(progress, previous && !isMode(part) ? 0.08 : OPENING, 0.98);
 }
 
+/** The comparison of the modes grows out of the kernel, and takes the nodes' place. */
+function modesOpennessOf({ step, previous, progress }: PacketSceneProps): number {
+  if (!isMode(step.part) || !step.connection) return 0;
+  return isMode(previous?.part) ? 1 : ease(progress, 0, OPENING + 0.1);
+}
+
 function Motion(props: PictureProps) {
   const { picture, step, storyStep, previous } = props;
   const { trace } = useSession();
@@ -125,10 +131,8 @@ function Motion(props: PictureProps) {
   const motion = { picture, progress, children: <Kernels {...{ picture, progress, at, colour, before }} /> };
   if (!row) return <AtRest {...motion} hub={WATCH_SOURCE} colour={colour} />;
   const request = { ...motion, row, connection };
-  if (isMode(part)) {
-    const openness = isMode(previous?.part) ? 1 : ease(props.progress, 0, OPENING + 0.1);
-    return <Modes {...request} {...{ colour, openness }} mode={part} />;
-  }
+  if (isMode(part))
+    return <Modes {...request} colour={colour} openness={modesOpennessOf(props)} mode={part} />;
   if (part === 'dns') return <Dns {...request} />;
   if (part === 'reply' || part === 'snat') return <SourceRewrite {...request} />;
   return (
@@ -149,8 +153,10 @@ export function PacketScene(props: PacketSceneProps) {
   );
   return (
     <g pointerEvents="none" data-topic="packet">
-      <Network picture={picture} storyStep={props.storyStep} progress={props.progress} />
-      <Nodes {...props} picture={picture} />
+      <Fade opacity={1 - modesOpennessOf(props)}>
+        <Network picture={picture} storyStep={props.storyStep} progress={props.progress} />
+        <Nodes {...props} picture={picture} />
+      </Fade>
       <Motion {...props} picture={picture} />
     </g>
   );

@@ -31,7 +31,9 @@ const planOf: Topic['planOf'] = (storyStep, { topology, isNarrow }) => {
   if (step === undefined) return undefined;
   const panel = panelOf(rowsOf(membersOf(topology).length));
   if (isNarrow) return { cards: [ETCD], side: 'none', ...narrowAreasOf(panel, step) };
-  const apiserver = rect(PORT_X - 300, bottomOf(panel) + WIRE_LENGTH, 400, 56);
+  // Beside the histories, the card may list its replicas.
+  const height = step.parts.includes('v2') ? 84 : 56;
+  const apiserver = rect(PORT_X - 300, bottomOf(panel) + WIRE_LENGTH, 400, height);
   return {
     cards: [ETCD],
     side: 'right',

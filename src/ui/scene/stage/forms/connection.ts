@@ -60,14 +60,21 @@ export function terminalBox({ prompt, output }: TerminalCommand, scale: Scale, w
     wrapText(content, { size, isBold: true, isMono: true }, width, linesMax).map((line) =>
       code(elide(line, Math.floor(width / (size * MONO_WIDTH_IN_EM)) + 1), size, colour),
     );
+  const flag = / --namespace=\S+/.exec(prompt.text)?.[0] ?? '';
   // Verbose output comes first.
   const last = output.findLast(({ text }) => text.trim() !== '');
   // Wrapped, a table is unreadable, so only its first column is shown.
   const isTable = /\S {3}.*\n/.test(last?.text.trim() ?? '');
-  const rows = (last?.text.trim().split('\n') ?? []).slice(1, 6).map((line) => line.split(' ')[0] ?? '');
+  const rows = (last?.text.trim().split('\n') ?? [])
+    .slice(1, 6)
+    .map((line) => [line.split(' ')[0], / \S+\/v\d\w*/.exec(line)?.[0]].join(''));
   return column(
     { gap: scale.gap },
-    column({}, ...lines(`$ ${prompt.text.replace(/^kubectl /, '')}`, 3, INK)),
+    column(
+      { align: 'start' },
+      ...lines(`$ ${prompt.text.replace(/^kubectl /, '').replace(flag, '')}`, 3, INK),
+      flag !== '' && row({ paint: HIGHLIGHT }, column({}, ...lines(flag.trim(), 2, INK))),
+    ),
     isTable &&
       column(
         { cue: 0.85 },
@@ -80,7 +87,10 @@ export function terminalBox({ prompt, output }: TerminalCommand, scale: Scale, w
       column(
         { cue: 0.85 },
         ...lines(
-          last.text.trim().replaceAll(/\s+/g, ' '),
+          last.text
+            .trim()
+            .replaceAll(/\s+/g, ' ')
+            .replace(/"[^"]{22,}"/, (name) => elide(name, 20)),
           4,
           last.stream === 'stderr' ? TONES.bad : 'var(--t2)',
         ),
@@ -121,7 +131,8 @@ function storedBox(reading: FormReading, scale: Scale): Box | false {
   const content = subjectsBox(reading, scale);
   if (!isAdded(reading, 'kubeconfig')) return content;
   return centred(
-    { id: 'stored', width: scale.subject * 11, padding: scale.gap, paint: FLOOR },
+    { id: 'stored', gap: 4, width: scale.subject * 11, padding: scale.gap, paint: FLOOR },
+    bold(reading.t('form.connection.cluster'), scale.label, 'var(--t2)'),
     content || word(reading.t('form.connection.empty'), scale.label, 'var(--t2)'),
   );
 }

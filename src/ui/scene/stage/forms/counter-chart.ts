@@ -1,10 +1,11 @@
 /** The samples of one counter, above the `up` sample of each scrape. */
 import type { ScrapedCounter } from '../../../../protocol/addons/metrics.ts';
-import { column } from '../../../diagram/box.ts';
+import { column, row } from '../../../diagram/box.ts';
 import { bottomOf, point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
-import { bold, code, inkOf, LINE, QUIET, surface, TONES, word } from '../shapes/basics.ts';
+import { bold, code, INK, inkOf, LINE, QUIET, surface, TONES, word } from '../shapes/basics.ts';
+import { HIGHLIGHT } from './kubeconfig.ts';
 import { outcomeMark, SECOND_IN_US } from './parts.ts';
 import { ANCHORS, type Sketch } from './sketch.ts';
 
@@ -17,9 +18,39 @@ export interface CounterChart {
   /** The latest sample is still on its way. */
   readonly isLastHidden: boolean;
   readonly colour: string;
+  /** The alerting rule's expression, once it has been evaluated without a match. */
+  readonly rule?: string | undefined;
 }
 
 const SAMPLES_MAX = 6;
+
+function drawNames(sketch: Sketch, chart: CounterChart, area: Rect, upY: number, t: Translate): void {
+  const { scale, isNarrow } = sketch;
+  const { samples, colour } = chart;
+  const name = code(elide(samples[0]?.name ?? '', 22), scale.label, inkOf(colour));
+  sketch.place(
+    'counter',
+    column({}, name, !isNarrow && word(t('form.alert.counter'), scale.label, 'var(--t2)')),
+    point(area.x, area.y),
+    [0, 0],
+  );
+  sketch.place('up', code('up = 1', scale.label, inkOf(TONES.good)), point(area.x, upY), ANCHORS.left);
+  if (chart.rule !== undefined && !isNarrow)
+    sketch.place(
+      'rule',
+      column(
+        { padding: [3, 8], paint: HIGHLIGHT, cue: 0.5 },
+        row(
+          { gap: scale.gap },
+          word(t('form.alert.rule'), scale.label, INK),
+          code(elide(chart.rule, 14), scale.subject),
+        ),
+        bold(t('form.alert.noMatch'), scale.label, inkOf(TONES.good)),
+      ),
+      point(area.x, upY - scale.label),
+      [0, 1],
+    );
+}
 
 export function drawCounterChart(sketch: Sketch, chart: CounterChart, area: Rect, t: Translate): void {
   const { scale, isNarrow } = sketch;
@@ -35,14 +66,7 @@ export function drawCounterChart(sketch: Sketch, chart: CounterChart, area: Rect
       floor - ((floor - top) * value) / most,
     ),
   );
-  const name = code(elide(samples[0]?.name ?? '', 22), scale.label, inkOf(colour));
-  sketch.place(
-    'counter',
-    column({}, name, !isNarrow && word(t('form.alert.counter'), scale.label, 'var(--t2)')),
-    point(area.x, area.y),
-    [0, 0],
-  );
-  sketch.place('up', code('up = 1', scale.label, inkOf(TONES.good)), point(area.x, upY), ANCHORS.left);
+  drawNames(sketch, chart, area, upY, t);
   sketch.paint('axis', surface(LINE), rect(left, floor, rightOf(area) - left, 1));
   for (const [i, { atUs, value }] of samples.slice(0, isLastHidden ? -1 : undefined).entries()) {
     const [at = point(0, 0), before] = [places[i], places[i - 1]];

@@ -138,7 +138,7 @@ function proxyBox(reading: FormReading, part: string | undefined, scale: Scale):
     scale,
     reading.t,
     pod &&
-      podBlock({ ...formPodOf(pod, reading), app: '' }, scale, 'Running', {
+      podBlock({ ...formPodOf(pod, reading), name: appOf(pod).name }, scale, 'Running', {
         id: 'dashboard:pod',
         padding: [2, 4],
       }),

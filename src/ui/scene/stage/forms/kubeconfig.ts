@@ -3,6 +3,7 @@ import { KUBECONFIG } from '../../../../protocol/kubeconfig.ts';
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import type { Surface } from '../../../diagram/frame.ts';
 import { elide } from '../../../diagram/measure-text.ts';
+import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
 import { KUBECTL } from '../../cluster/model/topology.ts';
 import { viewStateDetailOf } from '../../cluster/model/view-state-detail.ts';
 import { bold, code, icon, QUIET, type Scale, surface, tint, word } from '../shapes/basics.ts';
@@ -14,6 +15,9 @@ export const HIGHLIGHT: Surface = surface(tint('var(--barrier)', 0.35));
 export function kubeconfigBox({ trace, us }: FormReading, { label, subject, gap }: Scale): Box {
   const namespace =
     viewStateDetailOf(trace.viewStateAt(KUBECTL, us), 'kubectl')?.contextNamespace || 'default';
+  const command = latestCommandContaining(trace, us, '')?.prompt.text ?? '';
+  // A flag overrides it.
+  const isUsed = !command.includes('--namespace') || command.includes('set-context');
   const line = (name: string, value: Box) =>
     row({ gap }, word(name, Math.max(13, label - 1), 'var(--t2)'), SPACER, value);
   return column(
@@ -24,7 +28,7 @@ export function kubeconfigBox({ trace, us }: FormReading, { label, subject, gap 
     line(
       'namespace',
       row(
-        { padding: [0, 4], paint: HIGHLIGHT, cue: 0.6 },
+        { padding: [0, 4], ...(isUsed && { paint: HIGHLIGHT }), cue: 0.6 },
         code(elide(namespace, 12), Math.max(13, subject * 0.9)),
       ),
     ),

@@ -4,7 +4,7 @@ import { point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import type { PodSample } from '../../../trace/kubelet/pod-history.ts';
-import { code, LINE, QUIET, surface, word } from '../shapes/basics.ts';
+import { bold, code, LINE, QUIET, surface, word } from '../shapes/basics.ts';
 import { blockLook } from '../shapes/pod.ts';
 import { outcomeMark, SECOND_IN_US } from './parts.ts';
 import { ANCHORS, type Sketch } from './sketch.ts';
@@ -71,8 +71,11 @@ export function drawLifetimes(
         { ...blockLook({ state, isOutdated: false }, colour).paint, isGrowing: true },
         rect(xOf(start), y - pitch * 0.36, Math.max(4, xOf(toUs) - xOf(start)), pitch * 0.72),
       );
+      const note = state === 'terminating' && bold(t('form.pod.stopping'), Math.max(13, scale.label - 3));
+      if (note && note.width + pitch < xOf(toUs) - xOf(start))
+        sketch.place(`${id}:name`, note, point(xOf(start) + 4, y), ANCHORS.left);
       if (exitCode !== undefined)
-        sketch.place(
+        sketch.label(
           `${id}:exit`,
           { ...outcomeMark(exitCode === 0, pitch * 0.8), cue: 0.5 },
           point(xOf(toUs), y),

@@ -1,17 +1,18 @@
 /** The latest command that reads logs, and where its answer comes from. */
+import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Box } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, clamp, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
 import { APISERVER, KUBECTL } from '../../cluster/model/topology.ts';
-import { bold, code, INK, type Scale, TONES } from '../shapes/basics.ts';
+import { bold, code, INK, type Scale, TONES, word } from '../shapes/basics.ts';
 import type { FormReading } from './form.ts';
 import { REQUEST_COLOUR } from './lanes.ts';
 import { panel, standsFor } from './parts.ts';
 import { ANCHORS, type Sketch } from './sketch.ts';
 
 function terminalBox(
-  { trace, us }: FormReading,
+  { trace, us, t }: FormReading,
   scale: Scale,
 ): { readonly box: Box; readonly source: string; readonly isFailure: boolean } | undefined {
   const command = latestCommandContaining(trace, us, '');
@@ -25,10 +26,10 @@ function terminalBox(
     command.output.some(({ stream }) => stream === 'stderr'),
   ];
   const lines = count
-    ? [count]
+    ? [t('form.log.matches', { n: Number(count.split(':')[1]) })]
     : isFailure
       ? [/\(\w+\)/.exec(output)?.[0] ?? output, output.split('): ').at(-1)?.split(' in ')[0] ?? '']
-      : output.split('\n').slice(0, 2);
+      : output.split('\n').slice(0, 3);
   return {
     isFailure,
     source: count ? 'elasticsearch' : 'log-file',
@@ -50,11 +51,12 @@ function terminalBox(
 const ARROW = { colour: REQUEST_COLOUR, width: 3, hasArrow: true } as const;
 
 /** From the file through the kubelet and kube-apiserver to the terminal. */
-function drawRelay(sketch: Sketch, terminal: Box, file: Rect, top: number): void {
+function drawRelay(sketch: Sketch, terminal: Box, file: Rect, top: number, node: string): void {
   const { scale } = sketch;
   const y = top + terminal.height / 2;
-  const hop = (name: string) => panel({}, scale, bold(name, scale.subject));
-  let last = sketch.place('relay:kubelet', hop('kubelet'), point(centreOf(file).x, y));
+  const hop = (name: string, note = '') =>
+    panel({ gap: 0 }, scale, bold(name, scale.subject), note !== '' && word(note, scale.label, 'var(--t2)'));
+  let last = sketch.place('relay:kubelet', hop('kubelet', node), point(centreOf(file).x, y));
   sketch.wire('relay', [point(centreOf(file).x, bottomOf(file)), point(centreOf(file).x, last.y)], {
     ...ARROW,
     span: [0.3, 0.42],
@@ -80,17 +82,20 @@ export function drawTerminal(sketch: Sketch, reading: FormReading, top: number):
   if (terminal === undefined) return true;
   const { box, source, isFailure } = terminal;
   const { area, isNarrow } = sketch;
-  const from = sketch.rectOf(source);
+  const from = sketch.rectOf('log-file');
   if (source === 'log-file' && !isFailure && !isNarrow) {
-    drawRelay(sketch, box, from, top);
+    drawRelay(sketch, box, from, top, reading.cluster.index.get<Pod>(reading.key)?.spec.nodeName ?? '');
     return false;
   }
   const x = clamp(centreOf(from).x, area.x + box.width / 2, rightOf(area) - box.width / 2);
-  const to = sketch.place('client', box, point(x, top), ANCHORS.top);
-  if (!isFailure && !isNarrow)
-    sketch.wire(`answer:${source}`, [point(x, bottomOf(from)), point(x, to.y)], {
-      ...ARROW,
-      span: [0.35, 0.7],
-    });
-  return isFailure && !isNarrow;
+  sketch.place(isFailure ? 'client' : 'search', box, point(x, top), ANCHORS.top);
+  return !isNarrow;
+}
+
+/** From the stored line to the search that counts it. */
+export function drawMatch(sketch: Sketch): void {
+  const [search, line] = ['search', 'line'].map((id) => sketch.items.find((item) => item.id === id)?.rect);
+  if (search === undefined || line === undefined) return;
+  const { y } = centreOf(search);
+  sketch.wire('match', [point(line.x, y), point(rightOf(search), y)], { ...ARROW, span: [0.35, 0.7] });
 }

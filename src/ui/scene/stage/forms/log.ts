@@ -30,7 +30,7 @@ import { trailLabel } from '../shapes/trail-label.ts';
 import { type Form, type FormReading, stageCountOf } from './form.ts';
 import { HIGHLIGHT } from './kubeconfig.ts';
 import { linesOfPod, LOG_STAGES, type LogJourney, logJourneyOf } from './log-journey.ts';
-import { drawTerminal } from './log-query.ts';
+import { drawMatch, drawTerminal } from './log-query.ts';
 import {
   addonPanel,
   addonsAt,
@@ -197,6 +197,20 @@ function fieldsOf(
   ];
 }
 
+/** `query` is empty until somebody searches. */
+const kibanaBox = (query: string, scale: Scale, { t }: FormReading): Box =>
+  panel(
+    { id: 'part:kibana', justify: 'centre', align: 'centre', target: standsFor('kibana') },
+    scale,
+    icon('search', scale.subject * 1.4, INK),
+    bold('Kibana', scale.subject),
+    query !== '' && row({ padding: [2, 6], paint: HIGHLIGHT, cue: 0.3 }, code(elide(query, 8), scale.label)),
+    row(
+      { height: scale.label * 1.6 },
+      query !== '' && { ...statusBox({ text: t('form.log.found'), tone: 'good' }, scale), cue: 0.5 },
+    ),
+  );
+
 /** Below the station that the line has reached. */
 function drawDocument(sketch: Sketch, document: Box, at: Rect | undefined, colour: string): void {
   if (at === undefined) return;
@@ -236,6 +250,7 @@ export const logForm: Form = (reading) => {
     ) === true;
   const fields = fieldsOf(reading, pod, line?.text ?? '', journey, count);
   const own = formPodOf(pod, reading);
+  const app = own.app || own.name;
   const stored = count > 4 ? own.colour : undefined;
   const litCount = isDeleted || subjects.includes(KUBECTL) ? 0 : count;
   const isChosen = subjects.some((one) => one.startsWith('line:'));
@@ -257,9 +272,9 @@ export const logForm: Form = (reading) => {
       word(agent ? 'DaemonSet' : t('form.noPod'), scale.label, 'var(--t2)'),
     );
     const source = podBlock(
-      { ...own, ...(isDeleted && { state: 'off' }), isSubject: false },
+      { ...own, name: app, app: '', ...(isDeleted && { state: 'off' }), isSubject: false },
       scale,
-      isDeleted ? t('form.log.deleted') : own.app,
+      isDeleted ? t('form.log.deleted') : 'Pod',
     );
     const onNode = panel(
       { id: nodeId(node), grow: isNarrow ? 0 : 3 },
@@ -293,16 +308,7 @@ export const logForm: Form = (reading) => {
       { ...scale, subject: Math.min(20, scale.subject) },
       t,
     );
-    const search = panel(
-      { id: 'part:kibana', justify: 'centre', align: 'centre', target: standsFor('kibana') },
-      scale,
-      icon('search', scale.subject * 1.4, INK),
-      bold('Kibana', scale.subject),
-      row(
-        { height: scale.label * 1.6 },
-        count > 5 && { ...statusBox({ text: t('form.log.found'), tone: 'good' }, scale), cue: 0.5 },
-      ),
-    );
+    const search = kibanaBox(count > 5 ? app : '', scale, reading);
     const rest: readonly Child[] = [parser, lane, storeBox(reading, stored, scale), lane, search];
     const document = column(
       { gap: 3, padding: scale.padding, paint: { ...sheetSurface(own.colour), strokeWidth: 2 } },
@@ -347,5 +353,6 @@ export const logForm: Form = (reading) => {
     const top = sketch.rectOf('below').y;
     if (!subjects.includes(KUBECTL) || drawTerminal(sketch, reading, top))
       drawDocument(sketch, document, stations[count - 1], own.colour);
+    drawMatch(sketch);
   };
 };

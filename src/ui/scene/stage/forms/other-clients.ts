@@ -104,6 +104,8 @@ export function drawLinks(sketch: Sketch, reading: FormReading, isDown: boolean)
 }
 
 const WRITERS_MAX = 4;
+/** The controller that creates each resource of a Deployment. */
+const OWNERS: Readonly<Record<string, string>> = { replicasets: 'Deployment', pods: 'ReplicaSet' };
 
 /** The objects that other components have created since an instant, and the first report of a kubelet. */
 export function writersBox({ trace, us, t }: FormReading, sinceUs: number, scale: Scale): Box {
@@ -118,12 +120,14 @@ export function writersBox({ trace, us, t }: FormReading, sinceUs: number, scale
   return row(
     { gap: scale.gap, padding: [scale.padding, 0], align: 'stretch' },
     ...writes.slice(0, WRITERS_MAX).map(({ from, verb, label }, i) => {
-      const name = from.replace(/\/.*/, '').replace('kube-controller-manager', t('form.controllers'));
+      const resource = pathSegmentsOf(label).at(-1)?.text.slice(1) ?? '';
+      const owner = OWNERS[resource];
+      const name = owner ? t('stage.controller', { kind: owner }) : from.replace(/\/.*/, '');
       return panel(
         { id: `writer:${i}`, grow: 1, cue: 0.25 + 0.15 * i, gap: 0 },
         scale,
         bold(name, scale.label),
-        code(`${verb} ${pathSegmentsOf(label).at(-1)?.text.slice(1)}`, scale.label, REQUEST_COLOUR),
+        code(`${verb} ${resource}`, scale.label, REQUEST_COLOUR),
       );
     }),
   );

@@ -1,5 +1,6 @@
 /** The requests from outside, with what each end makes of them. */
 import { isPodActive } from '../../../../kube/pods/pod-status.ts';
+import { appOf } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { endsOfFault } from '../../../../protocol/fault.ts';
 import { type Box, column, row } from '../../../diagram/box.ts';
@@ -146,7 +147,12 @@ export function outsideConnection(reading: FormReading): Drawing | undefined {
             t('form.connection.cluster'),
             isNarrow ? { ...scale, subject: scale.label } : scale,
           ),
-          podBlock({ ...formPodOf(first.object, reading), isSubject: false }, scale, '', { grow: 1 }),
+          podBlock(
+            { ...formPodOf(first.object, reading), name: appOf(first.object).name, isSubject: false },
+            scale,
+            'Pod',
+            { grow: 1 },
+          ),
           line !== undefined &&
             centred(
               { padding: scale.gap, paint: HIGHLIGHT, cue: 0.6 },

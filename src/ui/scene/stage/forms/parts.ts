@@ -238,9 +238,11 @@ export function subjectsBox(reading: FormReading, scale: Scale): Box | false {
           titleRow('node', t('form.nodes'), { ...small, subject: scale.label }),
           ...pods.map(({ object }) =>
             podBlock(
-              { ...formPodOf(object, reading), isSubject: false },
+              { ...formPodOf(object, reading), name: appOf(object).name, isSubject: false },
               small,
-              [formPodOf(object, reading).app, statusField(object)?.value].filter(Boolean).join(' · '),
+              [formPodOf(object, reading).app && nameOf(object), statusField(object)?.value]
+                .filter(Boolean)
+                .join(' · '),
               {
                 padding: [0, scale.gap],
               },

@@ -63,6 +63,8 @@ interface Row {
   readonly ip: string;
   /** What its slowest probe does, and how often. */
   readonly check: string;
+  /** The number of failures after which its first probe counts as failed. */
+  readonly threshold: number;
   readonly unreadyAtUs: number | undefined;
   readonly isEndpoint: boolean;
   readonly lanes: readonly Lane[];
@@ -89,12 +91,18 @@ function checkOf(pod: Pod, t: Translate): string {
   return action && t('form.probes.runs', { action: elide(action, 24) });
 }
 
+function thresholdOf({ spec }: Pod): number {
+  const { readinessProbe, livenessProbe } = spec.containers[0] ?? {};
+  return (readinessProbe ?? livenessProbe)?.failureThreshold ?? 3;
+}
+
 function rowOf(reading: FormReading, pod: Pod, fromUs: number, endpoints: readonly string[]): Row {
   const { trace, us, t } = reading;
   const [key, node = '', name = ''] = [podKeyOf(pod), pod.spec.nodeName, pod.spec.containers[0]?.name];
   const samples = (pickPod(podHistories(trace, `kubelet/${node}`, us), [key], us) ?? []).filter(
     ({ atUs }) => atUs <= us,
   );
+  const threshold = thresholdOf(pod);
   const restartsOf = (i: number) =>
     samples[i]?.row.containers.find((one) => one.name === name)?.restarts ?? 0;
   return {
@@ -104,9 +112,9 @@ function rowOf(reading: FormReading, pod: Pod, fromUs: number, endpoints: readon
     isRunning: pod.status?.containerStatuses?.[0]?.state?.running !== undefined,
     ip: pod.status?.podIP ?? '',
     check: checkOf(pod, t),
+    threshold,
     unreadyAtUs: probeTicks(samples, name, 'readiness', { fromUs, toUs: us }).findLast(
-      ({ isOk, streak }) =>
-        !isOk && streak === (pod.spec.containers[0]?.readinessProbe?.failureThreshold ?? 3),
+      ({ isOk, streak }, i) => !isOk && (streak === threshold || (i === 0 && streak > threshold)),
     )?.atUs,
     isEndpoint: endpoints.includes(key),
     lanes: probesOf(pod).map(({ kind }) => ({
@@ -165,7 +173,7 @@ function drawUnready(
 }
 
 function drawLanes(sketch: Sketch, own: Row, at: Rect, axis: Axis, t: Translate): void {
-  const { pod, lanes, restartsAtUs } = own;
+  const { pod, lanes, restartsAtUs, threshold } = own;
   const { scale } = sketch;
   const names =
     Math.max(...KINDS.map((kind) => bold(t(`form.probes.${kind}`), scale.label).width)) + scale.subject;
@@ -191,7 +199,7 @@ function drawLanes(sketch: Sketch, own: Row, at: Rect, axis: Axis, t: Translate)
     sketch.place(id, bold(t(`form.probes.${kind}`), scale.label, 'var(--t2)'), point(at.x, y), ANCHORS.left);
     sketch.paint(`${id}:line`, surface(LINE), rect(left - size / 2, y - 1, rightOf(at) - left + size / 2, 2));
     for (const { atUs, isOk, streak } of ticks) {
-      const mark = outcomeMark(isOk, size, isOk || size < 17 || streak > 9 ? '' : String(streak));
+      const mark = outcomeMark(isOk, size, isOk || size < 17 || streak > threshold ? '' : String(streak));
       sketch.place(`${id}:${atUs}`, { ...mark, ...cueAt(atUs) }, point(xOf(atUs), y));
     }
   }

@@ -132,7 +132,7 @@ export function Modes({ picture, row, connection, mode, colour, progress, openne
                 {...{ table, colour }}
                 mode={one}
                 width={box.width}
-                isLit={i === current}
+                isLit={picture.step.subjects.includes(`packet:${one}`)}
                 progress={i === current ? progress : Number(i < current)}
               />
             </Place>
