@@ -84,6 +84,10 @@ export const isPodMotion = (step: StoryStep | undefined): boolean =>
   step.title === undefined &&
   !step.isInside;
 
+/** A step of a replay that names what it draws. It shows no messages, at any depth. */
+export const isDirectedReplay = (step: StoryStep | undefined): boolean =>
+  step?.subjects !== undefined && step.position === undefined;
+
 /** Whoever tells what is seen: the free story, a scheduling decision from inside, a lesson. Beats are sorted by time and pure functions of the trace. */
 export interface StorySource {
   readonly storySteps: (trace: TraceWindow) => readonly StoryStep[];

@@ -101,6 +101,7 @@ export class Playhead {
   /** Set while the engine moves the trace's window. */
   #destinationUs: number | null = null;
   #askedAtUs = 0;
+  #actedAtUs = -1;
   #chunkInUs = CHUNK_MIN_IN_US;
   #searching: StepSize | null = null;
   /** A step that waits for the messages around the playhead. */
@@ -276,10 +277,14 @@ export class Playhead {
     if (step === undefined || seconds === undefined) return false;
     this.#lastStep = null;
     this.ambient = false;
-    if (this.us >= step.atUs || this.#options.playsMotions?.() === false) this.seek(step.standUs);
+    // A lesson acts just after the previous hold, which is already inside the step that the action leads to.
+    const fromUs = this.us;
+    const isAtAction = step.position !== undefined && !wasMoving && fromUs === this.#actedAtUs;
+    if ((fromUs >= step.atUs && !isAtAction) || this.#options.playsMotions?.() === false)
+      this.seek(step.standUs);
     else
       this.#motion.start(step, seconds, (us) => {
-        this.#move(us);
+        this.#move(Math.max(fromUs, us));
         this.#wantMore();
         this.#changed();
       });
@@ -419,6 +424,7 @@ export class Playhead {
     this.#lastStep = null;
     this.#chunkInUs = CHUNK_MIN_IN_US;
     this.playedToUs = this.destinationUs;
+    this.#actedAtUs = this.destinationUs;
     this.#frozen = true;
   }
 

@@ -23,11 +23,12 @@ export function useCaptionText(step: StoryStep | undefined): CaptionText {
   const hasActed = useSessionState((state) => state.hasActed);
   // A lesson's captions cover all clusters.
   const cluster = useSessionState((state) => (state.lesson === null ? state.cluster : ''));
+  const isLesson = useSessionState((state) => state.lesson !== null);
   const chains = useDiagnosis(hasActed && needsDiagnosis(step));
   // In a long run, the trace may begin after the last action.
   const isLate = useAtPlayhead((trace) => trace.startUs > 0);
   if (!hasActed || step === undefined) {
-    const code = hasActed && isLate ? 'shell.quiet' : 'shell.first';
+    const code = isLesson ? 'shell.setup' : hasActed && isLate ? 'shell.quiet' : 'shell.first';
     return { id: '', what: t(code), why: t(`${code}.why`) };
   }
   const { what, why, problem } = diagnosedCaption(step, chains, t);

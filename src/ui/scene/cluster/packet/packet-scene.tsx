@@ -132,7 +132,15 @@ function Motion(props: PictureProps) {
   if (!row) return <AtRest {...motion} hub={WATCH_SOURCE} colour={colour} />;
   const request = { ...motion, row, connection };
   if (isMode(part))
-    return <Modes {...request} colour={colour} openness={modesOpennessOf(props)} mode={part} />;
+    return (
+      <Modes
+        {...request}
+        colour={colour}
+        openness={modesOpennessOf(props)}
+        subjects={storyStep.subjects ?? []}
+        mode={part}
+      />
+    );
   if (part === 'dns') return <Dns {...request} />;
   if (part === 'reply' || part === 'snat') return <SourceRewrite {...request} />;
   return (

@@ -5,8 +5,8 @@ import { useSession } from '../../../session/hooks.ts';
 import type { Topic, TopicProps } from '../model/topic.ts';
 import { cardOfNode } from '../model/topology.ts';
 import { narrowShotOf } from './model/narrow-shot.ts';
-import { packetStepOf } from './model/packet-step.ts';
-import { areaOf, boxOf, stageOf } from './model/stage.ts';
+import { isMode, packetStepOf } from './model/packet-step.ts';
+import { areaOf, boxOf, stageOf, lookupBoxOf } from './model/stage.ts';
 import { PacketScene } from './packet-scene.tsx';
 import './texts.ts';
 
@@ -20,7 +20,9 @@ const planOf: Topic['planOf'] = (storyStep, { trace, topology, isNarrow }) => {
     cards: [],
     side: 'left',
     area,
-    opens: Object.fromEntries(stage.rows.map((row) => [cardOfNode(row.node), boxOf(row)])),
+    opens: Object.fromEntries(
+      stage.rows.map((row) => [cardOfNode(row.node), isMode(step.part) ? lookupBoxOf(stage) : boxOf(row)]),
+    ),
   };
 };
 

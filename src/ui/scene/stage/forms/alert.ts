@@ -1,13 +1,13 @@
 /** Prometheus scrapes one target, evaluates a rule, and passes its alert to Alertmanager. */
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { type Box, column, row } from '../../../diagram/box.ts';
-import { bottomOf, centreOf, inflate, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
+import { centreOf, inflate, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { partFaultOn } from '../../cluster/model/part-fault.ts';
 import { viewStateDetailOf } from '../../cluster/model/view-state-detail.ts';
 import type { Note } from '../pose.ts';
-import { bold, code, INK, panelSurface, type Scale, TONES, word } from '../shapes/basics.ts';
+import { bold, code, panelSurface, type Scale, TONES, word } from '../shapes/basics.ts';
 import { nodeId } from '../shapes/node.ts';
 import { type AlertChart, drawAlertChart } from './alert-chart.ts';
 import { type AlertHistory, alertHistoryOf, type Scrape, scrapesOf } from './alert-history.ts';
@@ -230,12 +230,6 @@ export const alertForm: Form = (reading) => {
     const plot = inflate(sketch.rectOf('chart'), -scale.padding * 0.7);
     if (counter) drawCounterChart(sketch, { ...counter, rule }, plot, t);
     else drawAlertChart(sketch, chart, plot, t);
-    if (isNarrow) return;
-    drawAlert(sketch, history, from, to);
-    const { x } = centreOf(from);
-    sketch.wire('stores', [point(x, bottomOf(from)), point(x, sketch.rectOf('chart').y)], {
-      colour: INK,
-      width: 4,
-    });
+    if (!isNarrow) drawAlert(sketch, history, from, to);
   };
 };

@@ -5,7 +5,8 @@ import { overlaps, point, rect } from '../../../diagram/geometry.ts';
 import { routeThrough } from '../../../diagram/route.ts';
 import { useIsBesideTerminal } from '../../../kit/beside-terminal.ts';
 import { useText } from '../../../kit/i18n.ts';
-import { useSessionState } from '../../../session/hooks.ts';
+import { isDirectedReplay } from '../../../narration/story-step.ts';
+import { useSessionState, useStoryStep } from '../../../session/hooks.ts';
 import { KUBECTL } from '../../cluster/model/topology.ts';
 import { Box } from '../../shapes/basics.tsx';
 import { Trail } from '../../shapes/component.tsx';
@@ -43,7 +44,8 @@ function freeBottomOf(
 
 export function MessageLegend({ layout }: { readonly layout: PlacedCards }) {
   const t = useText();
-  const isWanted = useSessionState(({ depth, pace }) => depth === 2 && pace !== 'live');
+  const hasMessages = !isDirectedReplay(useStoryStep());
+  const isWanted = useSessionState(({ depth, pace }) => depth === 2 && pace !== 'live') && hasMessages;
   const hasToolbar = useIsBesideTerminal();
   const bottom = useStore((flow) =>
     isWanted ? freeBottomOf(layout, flow, hasToolbar ? 0 : TOP_MIN) : undefined,

@@ -14,7 +14,7 @@ import {
 } from '../../../diagram/geometry.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { hopGroupLabel, isAnswer } from '../../../narration/hop-labels.ts';
-import type { StoryStep } from '../../../narration/story-step.ts';
+import { isDirectedReplay } from '../../../narration/story-step.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../../../session/hooks.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { isTraffic } from '../../../trace/traffic/traffic-log.ts';
@@ -156,9 +156,6 @@ function Message({
   );
 }
 
-const showsResult = ({ ending, subjects, position }: StoryStep): boolean =>
-  ending === 'done' || (subjects !== undefined && position === undefined);
-
 /** A lesson shows the messages that lead to its step, and a topic draws its own. */
 function onlyOf(
   trace: TraceWindow,
@@ -167,8 +164,9 @@ function onlyOf(
   isStoryDepth: boolean,
 ): readonly number[] | undefined {
   if (frame?.current.hasOwnMessages || (frame && hasOpenedInside(frame))) return [];
+  if (isDirectedReplay(frame?.current.step)) return [];
   // A story's last frame shows the result, not whatever is still on its way.
-  if (isStoryDepth && frame && showsResult(frame.current.step) && us <= frame.current.step.standUs) return [];
+  if (isStoryDepth && frame?.current.step.ending === 'done' && us <= frame.current.step.standUs) return [];
   if (!isStoryDepth || !frame?.current.step.position) return undefined;
   // One that has arrived has left its trail, even if it still waits for its response.
   return (frame.current.step.hops ?? []).filter((id) => (trace.hopById(id)?.dueAtUs ?? 0) > us);

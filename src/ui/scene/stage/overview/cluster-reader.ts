@@ -1,6 +1,7 @@
 /** Reads the pose of the whole cluster from the trace. */
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Translate } from '../../../kit/i18n.ts';
+import { isDirectedReplay } from '../../../narration/story-step.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { subjectEnds, subjectWires } from '../../../widgets/subjects/subject-keys.ts';
 import type { Flight } from '../../cluster/model/flights.ts';
@@ -91,9 +92,14 @@ function objectReader(trace: TraceWindow) {
   };
 }
 
+/** Components open to show their messages, and a directed step has none. */
+const viewingFor = (viewing: Viewing, focus: StepCards | undefined): Viewing =>
+  isDirectedReplay(focus?.step) ? { ...viewing, isOpen: false } : viewing;
+
 export function clusterReader(trace: TraceWindow, topology: Topology, t: Translate): ClusterReader {
   const [objectsAt, latestAt, formAt] = [objectReader(trace), latestCommandReader(trace), formReader()];
-  return (us, viewing, focus, flights = []) => {
+  return (us, given, focus, flights = []) => {
+    const viewing = viewingFor(given, focus);
     const unfolded = focus?.unfolded ?? FOLDED;
     const isDirected = focus?.step.subjects !== undefined;
     // A replay is about its own command, even if that writes nothing.

@@ -29,8 +29,6 @@ interface Room extends Size {
   readonly past: string;
 }
 
-const DIVIDER = row({ width: 2, paint: surface(LINE) });
-
 interface Metrics {
   readonly unit: number;
   readonly columnsMax: number;
@@ -98,7 +96,8 @@ export function limitsBox({ ceiling, floor, history, colour, axis }: Limits, sca
           { padding: [inset, 0] },
           centred(
             {
-              id: `limits:${time}:${from + i}`,
+              // In a form, the present keeps its place while the history grows beside it.
+              id: `limits:${isLast && room ? 'now' : time}:${from + i}`,
               height: unit - 2 * inset,
               paint: blockLook(pod, colour).paint,
               ...cueOf(time),
@@ -112,10 +111,21 @@ export function limitsBox({ ceiling, floor, history, colour, axis }: Limits, sca
         { width: isLast ? lastWidth + spare : width, height: unit * (to - from), justify: 'end' },
         ...cells.toReversed(),
       );
-      return isLast && hasPast ? row({ align: 'stretch', gap: subject / 2 - 1 }, row({}), DIVIDER, own) : own;
+      return isLast && hasPast
+        ? row(
+            { align: 'stretch', gap: subject / 2 - 1 },
+            row({}),
+            row({ id: `limits:divider:${from}`, width: 2, paint: surface(LINE) }),
+            own,
+          )
+        : own;
     });
   const band = (limit: Limits['ceiling'], ink: string, from: number, to: number) => [
-    row({ height: room ? 4 : 2.5, ...(!room?.isBare && { paint: surface(ink, { radius: 1 }) }) }),
+    row({
+      id: `limits:line:${ink}`,
+      height: room ? 4 : 2.5,
+      ...(!room?.isBare && { paint: surface(ink, { radius: 1 }) }),
+    }),
     row(
       { gap, align: 'stretch' },
       ...stack(from, to),

@@ -90,9 +90,21 @@ interface ModesProps extends RequestMotionProps {
   readonly colour: string;
   /** 0 to 1, as the comparison grows out of the kernel. */
   readonly openness: number;
+  /** Each mode that they name is lit. */
+  readonly subjects: readonly string[];
 }
 
-export function Modes({ picture, row, connection, mode, colour, progress, openness, children }: ModesProps) {
+export function Modes({
+  picture,
+  row,
+  connection,
+  mode,
+  colour,
+  progress,
+  openness,
+  subjects,
+  children,
+}: ModesProps) {
   const t = useText();
   const { trace } = useSession();
   const table = serviceTableAt(
@@ -132,7 +144,7 @@ export function Modes({ picture, row, connection, mode, colour, progress, openne
                 {...{ table, colour }}
                 mode={one}
                 width={box.width}
-                isLit={picture.step.subjects.includes(`packet:${one}`)}
+                isLit={subjects.includes(`packet:${one}`)}
                 progress={i === current ? progress : Number(i < current)}
               />
             </Place>
