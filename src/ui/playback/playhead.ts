@@ -266,6 +266,12 @@ export class Playhead {
     return true;
   }
 
+  /** A lesson acts just after the previous hold, which is already inside the step that the action leads to. */
+  #hasBegun({ atUs, position }: StoryStep, wasMoving: boolean): boolean {
+    const isAtAction = position !== undefined && !wasMoving && this.us === this.#actedAtUs;
+    return this.us >= atUs && !isAtAction;
+  }
+
   /** Finishes an unfinished motion or plays the next one. Returns false if there is neither. */
   #stepByMotion(direction: 1 | -1, wasMoving = false): boolean {
     if (direction === -1) return false;
@@ -277,11 +283,8 @@ export class Playhead {
     if (step === undefined || seconds === undefined) return false;
     this.#lastStep = null;
     this.ambient = false;
-    // A lesson acts just after the previous hold, which is already inside the step that the action leads to.
     const fromUs = this.us;
-    const isAtAction = step.position !== undefined && !wasMoving && fromUs === this.#actedAtUs;
-    if ((fromUs >= step.atUs && !isAtAction) || this.#options.playsMotions?.() === false)
-      this.seek(step.standUs);
+    if (this.#hasBegun(step, wasMoving) || this.#options.playsMotions?.() === false) this.seek(step.standUs);
     else
       this.#motion.start(step, seconds, (us) => {
         this.#move(Math.max(fromUs, us));

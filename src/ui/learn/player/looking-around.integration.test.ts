@@ -136,6 +136,18 @@ describe('at a task', () => {
   });
 });
 
+test('a step that runs an action plays its motion, like any other', async () => {
+  const { session, step, next, until, play } = await open(lessonNamed('how-kubectl-works'));
+  while (step()?.text !== 'which-method') await next();
+  session.set({ reducedMotion: false });
+  session.playhead.step(1, 'storyStep');
+  await until(() => session.playhead.isInMotion || step()?.text === 'request');
+  await play(10);
+  expect([session.playhead.isInMotion, session.playhead.isInPast]).toEqual([true, false]);
+  await play(30);
+  expect([session.playhead.isInMotion, step()?.text]).toEqual([false, 'request']);
+});
+
 test.each(['first-pod', 'it-comes-back', 'let-in-not-drawn-in'].map(lessonNamed))(
   '$id: a command at every step changes neither the steps nor the answers',
   async (lesson) => {

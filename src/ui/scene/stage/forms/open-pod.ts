@@ -91,7 +91,7 @@ function memberBox(
         padding: scale.gap,
         height: scale.subject * 3.4,
         paint: { ...paint, radius: 10 },
-        cue: 0.3 + 0.15 * i,
+        cue: 0.3 + 0.15 * (turn ?? i),
       },
       code(elide(spec.name, 14), scale.subject, ink),
       (scale.subject > 16 ? row : column)(

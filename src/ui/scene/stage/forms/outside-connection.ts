@@ -155,7 +155,7 @@ export function outsideConnection(reading: FormReading): Drawing | undefined {
           ),
           line !== undefined &&
             centred(
-              { padding: scale.gap, paint: HIGHLIGHT, cue: 0.6 },
+              { id: 'log-line', padding: scale.gap, paint: HIGHLIGHT, cue: 0.6 },
               word('kubectl logs', scale.label, 'var(--t2)'),
               code(line, scale.subject),
             ),

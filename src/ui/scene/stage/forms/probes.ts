@@ -137,6 +137,9 @@ interface Axis {
   readonly pitchInUs: number;
 }
 
+const cueOn = ({ newFromUs, toUs }: Axis, us: number): { readonly cue?: number } =>
+  us > newFromUs ? { cue: 0.28 + (0.55 * (us - newFromUs)) / (toUs - newFromUs) } : {};
+
 interface Marks {
   readonly size: number;
   readonly xOf: (us: number) => number;
@@ -180,8 +183,7 @@ function drawLanes(sketch: Sketch, own: Row, at: Rect, axis: Axis, t: Translate)
   const [left, width] = [at.x + names, at.width - names - scale.subject * 1.3];
   const xOf = (us: number) => left + (width * (us - axis.fromUs)) / (axis.toUs - axis.fromUs);
   const size = clamp(xOf(axis.fromUs + axis.pitchInUs) - left - 2, 6, scale.subject * 1.25);
-  const cueAt = (us: number): { readonly cue?: number } =>
-    us > axis.newFromUs ? { cue: 0.28 + (0.55 * (us - axis.newFromUs)) / (axis.toUs - axis.newFromUs) } : {};
+  const cueAt = (us: number) => cueOn(axis, us);
   const restartUs = restartsAtUs.findLast((us) => us > axis.fromUs);
   // A quick restart would hide behind the failure that caused it.
   const failureUs = lanes.at(-1)?.ticks.findLast(({ atUs }) => atUs <= (restartUs ?? 0))?.atUs ?? axis.fromUs;
@@ -236,6 +238,9 @@ function drawRow(sketch: Sketch, own: Row, at: Rect, axis: Axis, t: Translate): 
     isReady ? { text: 'Ready', tone: 'good' } : { text: t('form.probes.notReady'), tone: 'bad' },
     scale,
   );
+  // The Pod changes when the probe result that causes it has appeared.
+  const changedUs = Math.max(own.unreadyAtUs ?? 0, ...own.restartsAtUs);
+  const cue = cueOn(axis, changedUs);
   const id = sketch.items.some((item) => item.id === nodeId(node)) ? `row:${pod.key}` : nodeId(node);
   const drawn = sketch.fill(
     panel(
@@ -245,7 +250,7 @@ function drawRow(sketch: Sketch, own: Row, at: Rect, axis: Axis, t: Translate): 
         { grow: 1, align: 'stretch' },
         column({ padding: [0, 4] }, title),
         SPACER,
-        column({ gap: 3, justify: 'centre' }, block, row({ justify: 'centre' }, status)),
+        column({ gap: 3, justify: 'centre', ...cue }, block, row({ justify: 'centre' }, status)),
       ),
     ),
     at,
