@@ -90,7 +90,7 @@ test('a fault is replayed from the canvas', async ({ page }) => {
   );
   await page.getByRole('button', { name: 'Replay', exact: true }).click();
   await page.getByRole('button', { name: /^The Pods stay on node-2/ }).click();
-  await expect(page.locator(STAGE)).toContainText('300 s');
+  await expect(page.getByRole('img', { name: /50 s grace period.*300 s toleration/ })).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(page.locator('#map')).toContainText('API says Ready');
 });

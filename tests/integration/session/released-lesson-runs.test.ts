@@ -39,14 +39,16 @@ const IN_EVERY_RUN = [
 /** Some steps of these lessons now wait for another event, or the next action overtakes them. */
 const MOVED_BY_SECONDS: Readonly<Record<string, number>> = {
   'answer-lost': 25,
+  canary: 5,
   'let-in-not-drawn-in': 6,
+  'many-api-servers': 6,
   'monitor-without-targets': 110,
   'more-people-more-pods': 12,
   'one-deployment-three-clusters': 20,
   'readiness-takes-a-pod-out': 10,
   // The third failed request comes 4 s later than it did.
   'rolling-update-loses-requests': 5,
-  'two-probes': 10,
+  'two-probes': 12,
   'watch-from-the-past': 62,
   'when-changes-arrive': 92,
   'where-logs-live': 10,

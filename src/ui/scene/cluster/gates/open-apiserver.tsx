@@ -208,7 +208,7 @@ export function OpenApiserver({ passage, passedBefore, progress, isClientAbove }
       <g data-subject={namesOf('request').join(' ')}>
         <Place
           at={lerpPoint(centreOf(WINDOW), RAIL.at(share), sent)}
-          scale={(passed === 0 || isStored ? 1.3 : 1) * ramp(sent, 0, 0.3)}
+          scale={(passed === 0 || isStored ? 1.3 : 1.25) * ramp(sent, 0, 0.3)}
         >
           <RecordCargo
             kind={model.request.verb}

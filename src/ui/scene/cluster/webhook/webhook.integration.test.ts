@@ -38,7 +38,13 @@ test('a webhook call is narrated, outlined and flown as what it was', () => {
     outlined.flatMap(
       (step) => (isStageStep(step) ? step.pose().closeUp?.decision?.plays : step.subjects) ?? [],
     ),
-  ).toEqual([...own.flatMap(({ subjects }) => subjects), 'filter', 'score', 'choose']);
+  ).toEqual([
+    ...own.flatMap(({ subjects }) => subjects),
+    'filter',
+    'score',
+    'choose',
+    'pod:pods/default/web',
+  ]);
 
   const [call] = webhookCallsAt(trace, trace.frontierUs, 2);
   expect(call && patchOf(call).map(shortPatchLine)).toEqual(['+ containers: cache']);

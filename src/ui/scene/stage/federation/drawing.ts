@@ -38,7 +38,7 @@ const turnOf = ({ phases }: Changes, phase: Phase): Turn => ({
 function statusOf({ status }: Member, { scale, subjects, isNarrow, t }: Style) {
   if (status === null || (status.isReady && status.taints.length === 0 && !subjects.includes(status.key)))
     return undefined;
-  const small = isNarrow ? { ...scale, label: 13 } : scale;
+  const small = { ...scale, label: isNarrow ? 13 : Math.min(scale.subject, scale.label + 2) };
   const taint = status.taints.includes('NoExecute') ? 'NoExecute' : status.taints[0];
   return column(
     { id: status.key, gap: 2, target: standsFor(status.key) },

@@ -92,7 +92,7 @@ function partsBox({ name, parts }: ClusterView, { scale, subjects, t }: Style, w
         }),
       },
       icon(isDown ? 'fault' : iconOf(kind), scale.label, colour),
-      named.includes(part) && bold(label, scale.label, colour),
+      named.includes(part) && bold(label, Math.min(scale.subject, scale.label + 2), colour),
     );
   };
   const forms = [

@@ -26,8 +26,8 @@ import {
 } from '../shapes/basics.ts';
 import { type Drawing, type Form, type FormReading, isAdded, isHidden } from './form.ts';
 import { drawLanes, IDLE_LANE, type Lanes, REQUEST_COLOUR } from './lanes.ts';
-import { FLOOR, panel, subjectsBox, standsFor, statusBox, titleRow } from './parts.ts';
-import { HIGHLIGHT, kubeconfigBox } from './kubeconfig.ts';
+import { FLOOR, panel, subjectsBox, standsFor, statusBox, titleRow, HIGHLIGHT } from './parts.ts';
+import { kubeconfigBox } from './kubeconfig.ts';
 import { componentsBox, drawLinks, drawWriters, nodesBox, writersBox } from './other-clients.ts';
 import { outsideConnection } from './outside-connection.ts';
 import type { Sketch } from './sketch.ts';

@@ -5,8 +5,7 @@ import { bottomOf, point, type Rect, rect, rightOf } from '../../../diagram/geom
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { bold, code, INK, inkOf, LINE, QUIET, surface, TONES, word } from '../shapes/basics.ts';
-import { HIGHLIGHT } from './kubeconfig.ts';
-import { outcomeMark, SECOND_IN_US } from './parts.ts';
+import { outcomeMark, SECOND_IN_US, HIGHLIGHT } from './parts.ts';
 import { ANCHORS, type Sketch } from './sketch.ts';
 
 export interface CounterSample extends ScrapedCounter {

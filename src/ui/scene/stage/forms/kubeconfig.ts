@@ -1,16 +1,14 @@
 /** The settings that kubectl takes from its kubeconfig file. */
 import { KUBECONFIG } from '../../../../protocol/kubeconfig.ts';
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
-import type { Surface } from '../../../diagram/frame.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
 import { KUBECTL } from '../../cluster/model/topology.ts';
 import { viewStateDetailOf } from '../../cluster/model/view-state-detail.ts';
-import { bold, code, icon, QUIET, type Scale, surface, tint, word } from '../shapes/basics.ts';
+import { bold, code, icon, QUIET, type Scale, word } from '../shapes/basics.ts';
 import { sheetSurface } from '../shapes/record.ts';
 import type { FormReading } from './form.ts';
-
-export const HIGHLIGHT: Surface = surface(tint('var(--barrier)', 0.35));
+import { HIGHLIGHT } from './parts.ts';
 
 export function kubeconfigBox({ trace, us }: FormReading, { label, subject, gap }: Scale): Box {
   const namespace =

@@ -28,7 +28,6 @@ import { nodeId } from '../shapes/node.ts';
 import { sheetSurface } from '../shapes/record.ts';
 import { trailLabel } from '../shapes/trail-label.ts';
 import { type Form, type FormReading, stageCountOf } from './form.ts';
-import { HIGHLIGHT } from './kubeconfig.ts';
 import { linesOfPod, LOG_STAGES, type LogJourney, logJourneyOf } from './log-journey.ts';
 import { drawMatch, drawTerminal } from './log-query.ts';
 import {
@@ -41,6 +40,7 @@ import {
   standsFor,
   statusBox,
   titleRow,
+  HIGHLIGHT,
 } from './parts.ts';
 import { ANCHORS, type Sketch } from './sketch.ts';
 

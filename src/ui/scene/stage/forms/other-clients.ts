@@ -49,7 +49,7 @@ export function nodesBox(reading: FormReading, scale: Scale): Box {
 }
 
 export function componentsBox({ cluster, subjects, t }: FormReading, scale: Scale): Box {
-  const small = { ...scale, subject: scale.label };
+  const small = { ...scale, subject: Math.min(scale.subject, scale.label + 2) };
   const records = subjects.flatMap((key) => {
     const object = key.startsWith('pods/') ? undefined : cluster.get(key);
     if (object === undefined) return [];

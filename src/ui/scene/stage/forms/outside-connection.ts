@@ -12,7 +12,6 @@ import { CLIENTS } from '../../../trace/traffic/traffic-log.ts';
 import { type DroppedPacket, droppedPacketAt } from '../../cluster/model/dropped-packets.ts';
 import { bold, centred, code, icon, INK, QUIET, type Scale, TONES, word } from '../shapes/basics.ts';
 import type { Drawing, FormReading } from './form.ts';
-import { HIGHLIGHT } from './kubeconfig.ts';
 import { drawLanes, IDLE_LANE, type Lanes, REQUEST_COLOUR } from './lanes.ts';
 import {
   envelope,
@@ -25,6 +24,7 @@ import {
   SECOND_IN_US,
   standsFor,
   titleRow,
+  HIGHLIGHT,
 } from './parts.ts';
 import { ANCHORS, type Sketch } from './sketch.ts';
 

@@ -171,6 +171,9 @@ export const panel = (
 /** The ground of a namespace or of the control plane. */
 export const FLOOR = surface(mix('var(--bg)', QUIET, 0.11), { radius: 16 });
 
+/** Behind what a step points at. */
+export const HIGHLIGHT = surface(tint('var(--barrier)', 0.35));
+
 export const statusBox = (note: Note, { label }: Scale): Box => row({}, noteBox(note, label));
 
 export const outcomeMark = (isOk: boolean, size: number, content = ''): Box =>

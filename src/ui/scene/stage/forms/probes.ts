@@ -323,7 +323,8 @@ function podsOf({ key, cluster, subjects }: FormReading, service: Service | unde
   const isShown = (own: string, pod: Pod) =>
     service
       ? pod.metadata.namespace === service.metadata.namespace &&
-        matchesLabelSelector({ matchLabels: service.spec.selector ?? {} }, pod.metadata.labels)
+        service.spec.selector !== undefined &&
+        matchesLabelSelector({ matchLabels: service.spec.selector }, pod.metadata.labels)
       : own === key || subjects.includes(own);
   return cluster.index
     .list<Pod>('pods')

@@ -18,6 +18,7 @@ test.each([
   ['kube-scheduler/cp-2', ['leader']],
   ['kube-apiserver/cp-1', ['connection', 'balancer']],
   ['services/default/web', ['selector', 'probes']],
+  ['services/default/kubernetes', []],
   ['pods/default/box', ['pod', 'dns']],
   ['pods/default/web', ['pod']],
   // Prometheus is not installed, so there is no alert to show.

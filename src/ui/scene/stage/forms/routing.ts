@@ -32,7 +32,6 @@ import {
 import { recordId } from '../shapes/record.ts';
 import { plain } from '../views/fields.ts';
 import { type Form, type FormReading, isAdded } from './form.ts';
-import { HIGHLIGHT } from './kubeconfig.ts';
 import {
   addonPanel,
   addonsAt,
@@ -46,6 +45,7 @@ import {
   podBlock,
   standsFor,
   titleRow,
+  HIGHLIGHT,
 } from './parts.ts';
 import { ANCHORS, type Sketch } from './sketch.ts';
 

@@ -85,7 +85,9 @@ export function withForms(
   return steps.map((step, i) => {
     if (step.subjects?.some((one) => one.startsWith(TIME) || formOfSubject(one)))
       return redrawn(step, step.subjects, steps[i - 1]);
-    if (step.ending === undefined || step.subjects) return step;
+    // A stuck rollout has its own picture.
+    if (step.ending === undefined || step.subjects || step.what.code.startsWith('stage.rollout.'))
+      return step;
     const ending = { action, step, t, cluster: new Snapshot(trace, step.standUs, [], new Set()) };
     const subjects =
       podPicture(ending) ?? autoscalerPicture(ending) ?? replicaPicture(ending) ?? connectionPicture(ending);
