@@ -10,6 +10,13 @@ import type enEmbed from './i18n/en/embed.json';
 import enFaults from './i18n/en/faults.json';
 import type enGrading from './i18n/en/grading.json';
 import type enForms from './i18n/en/forms.json';
+import type enFormsScheduling from './i18n/en/forms-scheduling.json';
+import type enFormsNode from './i18n/en/forms-node.json';
+import type enFormsApi from './i18n/en/forms-api.json';
+import type enFormsNetwork from './i18n/en/forms-network.json';
+import type enFormsWorkloads from './i18n/en/forms-workloads.json';
+import type enFormsExtensions from './i18n/en/forms-extensions.json';
+import type enFormsControlPlane from './i18n/en/forms-control-plane.json';
 import type enHandsOn from './i18n/en/hands-on.json';
 import enInspector from './i18n/en/inspector.json';
 import type enKeys from './i18n/en/keys.json';
@@ -85,6 +92,13 @@ export type TextCode =
   | keyof typeof enFaults
   | keyof typeof enGrading
   | keyof typeof enForms
+  | keyof typeof enFormsScheduling
+  | keyof typeof enFormsNode
+  | keyof typeof enFormsApi
+  | keyof typeof enFormsNetwork
+  | keyof typeof enFormsWorkloads
+  | keyof typeof enFormsExtensions
+  | keyof typeof enFormsControlPlane
   | keyof typeof enHandsOn
   | keyof typeof enInspector
   | keyof typeof enKeys

@@ -22,9 +22,16 @@ import { dashboardForm } from './dashboard.ts';
 import { logForm } from './log.ts';
 import { routingForm } from './routing.ts';
 import { usageForm } from './usage.ts';
+import { SCHEDULING_FORMS } from './scheduling/forms.ts';
+import { NODE_FORMS } from './node/forms.ts';
+import { API_FORMS } from './api/forms.ts';
+import { NETWORK_FORMS } from './network/forms.ts';
+import { WORKLOADS_FORMS } from './workloads/forms.ts';
+import { EXTENSIONS_FORMS } from './extensions/forms.ts';
+import { CONTROL_PLANE_FORMS } from './control-plane/forms.ts';
 import './texts.ts';
 
-export const FORMS: Readonly<Record<FormName, Form>> = {
+export const FORMS: Readonly<Partial<Record<FormName, Form>>> = {
   connection: connectionForm,
   leader: leaderForm,
   balancer: balancerForm,
@@ -43,6 +50,13 @@ export const FORMS: Readonly<Record<FormName, Form>> = {
   usage: usageForm,
   alert: alertForm,
   log: logForm,
+  ...SCHEDULING_FORMS,
+  ...NODE_FORMS,
+  ...API_FORMS,
+  ...NETWORK_FORMS,
+  ...WORKLOADS_FORMS,
+  ...EXTENSIONS_FORMS,
+  ...CONTROL_PLANE_FORMS,
 };
 
 /** Outside a step, changes stay marked for this long. */
@@ -67,7 +81,7 @@ export function formReader(): (moment: Moment) => FormView | undefined {
     const id = [trace.cuts, sinceUs, us, ...subjects].join();
     if (known?.id !== id) {
       const cluster = us === moment.us ? moment.cluster : new Snapshot(trace, us, [], new Set());
-      const draw = FORMS[form.name]({ trace, t, topology, key: form.key, subjects, sinceUs, us, cluster });
+      const draw = FORMS[form.name]?.({ trace, t, topology, key: form.key, subjects, sinceUs, us, cluster });
       known = { id, view: draw && { subject, label: t(`form.${form.name}`), draw } };
     }
     return known.view;

@@ -88,6 +88,6 @@ export function relatedForms(
     ...ofKind?.(context.key, context.key.split('/')[1] ?? '', reading),
   };
   return (Object.entries(keys) as [FormName, Keys[FormName]][]).flatMap(([name, key]) =>
-    key && FORMS[name]({ ...reading, key }) ? { name, key } : [],
+    key && FORMS[name]?.({ ...reading, key }) ? { name, key } : [],
   );
 }

@@ -1,6 +1,27 @@
 import { registerTranslations } from '../../../kit/catalog.ts';
 import en from '../../../kit/i18n/en/forms.json';
 import zhCN from '../../../kit/i18n/zh-CN/forms.json';
+import enScheduling from '../../../kit/i18n/en/forms-scheduling.json';
+import zhCNScheduling from '../../../kit/i18n/zh-CN/forms-scheduling.json';
+import enNode from '../../../kit/i18n/en/forms-node.json';
+import zhCNNode from '../../../kit/i18n/zh-CN/forms-node.json';
+import enApi from '../../../kit/i18n/en/forms-api.json';
+import zhCNApi from '../../../kit/i18n/zh-CN/forms-api.json';
+import enNetwork from '../../../kit/i18n/en/forms-network.json';
+import zhCNNetwork from '../../../kit/i18n/zh-CN/forms-network.json';
+import enWorkloads from '../../../kit/i18n/en/forms-workloads.json';
+import zhCNWorkloads from '../../../kit/i18n/zh-CN/forms-workloads.json';
+import enExtensions from '../../../kit/i18n/en/forms-extensions.json';
+import zhCNExtensions from '../../../kit/i18n/zh-CN/forms-extensions.json';
+import enControlPlane from '../../../kit/i18n/en/forms-control-plane.json';
+import zhCNControlPlane from '../../../kit/i18n/zh-CN/forms-control-plane.json';
 import '../texts.ts';
 
 registerTranslations({ en, 'zh-CN': zhCN });
+registerTranslations({ en: enScheduling, 'zh-CN': zhCNScheduling });
+registerTranslations({ en: enNode, 'zh-CN': zhCNNode });
+registerTranslations({ en: enApi, 'zh-CN': zhCNApi });
+registerTranslations({ en: enNetwork, 'zh-CN': zhCNNetwork });
+registerTranslations({ en: enWorkloads, 'zh-CN': zhCNWorkloads });
+registerTranslations({ en: enExtensions, 'zh-CN': zhCNExtensions });
+registerTranslations({ en: enControlPlane, 'zh-CN': zhCNControlPlane });

@@ -1,0 +1,4 @@
+import type { FormName } from '../../../../../protocol/step-view.ts';
+import type { Form } from '../form.ts';
+
+export const NODE_FORMS = {} satisfies Partial<Record<FormName, Form>>;

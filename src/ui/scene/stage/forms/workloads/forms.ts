@@ -1,0 +1,4 @@
+import type { FormName } from '../../../../../protocol/step-view.ts';
+import type { Form } from '../form.ts';
+
+export const WORKLOADS_FORMS = {} satisfies Partial<Record<FormName, Form>>;
