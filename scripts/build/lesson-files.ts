@@ -12,6 +12,7 @@ import type { BuiltInCard, Lesson, LessonLocale, LessonOutline } from '../../src
 import { readCounterexample, readLesson } from '../../src/lessons/format/read-lesson.ts';
 import { readPicture } from '../../src/lessons/format/read-picture.ts';
 import { sceneOf } from '../../src/lessons/format/scene.ts';
+import { MERGED_LESSONS } from '../../src/lessons/merged-lessons.ts';
 
 export const LESSONS = join(import.meta.dirname, '../../src/lessons/content');
 
@@ -123,6 +124,9 @@ function cardOf(lesson: Lesson, folder: string): BuiltInCard {
     scene: sceneOf(lesson),
     topic: course.topic,
     keywords: course.keywords,
+    ...([...MERGED_LESSONS.values()].some(({ into }) => into === id) && {
+      stepIds: lesson.steps.map(({ text }) => text),
+    }),
     ...(shapes.length > 0 && { picture: shapes }),
   };
 }

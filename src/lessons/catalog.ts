@@ -1,6 +1,7 @@
 /** The lesson catalog: cards, levels and search terms of all lessons, and the loader for a single lesson. */
 import { COURSE } from './course.ts';
 import type { BuiltInCard, Lesson, LessonCard } from './format/lesson.ts';
+import { currentLessonId, mergedStepsOf } from './merged-lessons.ts';
 
 /** How far one has come with Kubernetes, by the numbers of the curriculum; `more` has lessons without a number. */
 export type Level = 'first' | 'working' | 'inside' | 'more';
@@ -53,6 +54,16 @@ export function lessonAfter(id: string): BuiltInCard | undefined {
     : lessonCards;
   const next = order.find((_, i) => order[i - 1]?.id === id);
   return lessonCards.find((card) => card.id === next?.id);
+}
+
+/** The card of a lesson, or of the one that it was merged into. */
+export const lessonCardOf = (id: string): BuiltInCard | undefined =>
+  lessonCards.find((card) => card.id === currentLessonId(id));
+
+/** The number on screen of the step to which a merged lesson's step leads; 0 if it had no such step. */
+export function mergedStepNumber(id: string, number: number, isPermanent = false): number {
+  const step = mergedStepsOf(id, isPermanent)[number - 1] ?? '';
+  return (lessonCardOf(id)?.stepIds ?? []).indexOf(step) + 1;
 }
 
 /** Fetches a lesson with its texts; undefined if there is none of this name. */

@@ -24,6 +24,7 @@ const ADD_ON_PARTS = {
   'short-log': [],
   standbys: [],
   'etcd-4': [],
+  'etcd-5': [],
   'single-cp': [],
   runtimes: [],
   docker: [],
@@ -55,7 +56,7 @@ const CHOICES: readonly (readonly [readonly AddOnName[], string])[] = [
   [MODES, 'kube-proxy works in one mode'],
   [RUNTIME_NAMES, 'a node has one container runtime'],
   [['metrics', 'fast-metrics'], 'a cluster has one metrics-server'],
-  [['etcd-4', 'single-cp'], 'each sets the number of control plane machines'],
+  [['etcd-4', 'etcd-5', 'single-cp'], 'each sets the number of control plane machines'],
   [MONITORING, 'one Prometheus watches the cluster'],
 ];
 

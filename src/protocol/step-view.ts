@@ -51,7 +51,7 @@ const FORM_NAMES = [
   'controller',
   'targets',
   'components',
-  'revisions',
+  'raft',
 ] as const;
 export type FormName = (typeof FORM_NAMES)[number];
 

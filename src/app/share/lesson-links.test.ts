@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { toEngineAction, interpolateAction } from '../../lessons/format/lesson-action.ts';
 import { lessonCards, openLesson } from '../../lessons/catalog.ts';
 import { hasStepId } from '../../lessons/format/step-ids.ts';
+import { MERGED_LESSONS } from '../../lessons/merged-lessons.ts';
 import type { JournalEntry } from '../../protocol/action.ts';
 import { encodeMomentHash } from '../../ui/storage/link/url-hash.ts';
 import { toMomentRecord } from '../../ui/storage/link/moment-record.ts';
@@ -60,7 +61,7 @@ test('every lesson with fifty more acts fits into an address of 2,000 characters
   expect(tooLong).toEqual([]);
 });
 
-test.each(Object.entries(NUMBERED_STEPS))(
+test.each(Object.entries(NUMBERED_STEPS).filter(([id]) => !MERGED_LESSONS.has(id)))(
   'the numbers of the steps of %s lead where they led',
   async (id, steps) => {
     const lesson = await openLesson(id);

@@ -1,4 +1,5 @@
 /** Opens the state in the page's URL, or shows why it is invalid. */
+import { currentLessonId } from '../../lessons/merged-lessons.ts';
 import { showLinkError } from '../../ui/session/open-moment.ts';
 import { UnreadableLinkError } from '../../ui/storage/link/unreadable-link-error.ts';
 import type { Session } from '../../ui/session/session.ts';
@@ -17,6 +18,6 @@ export async function openStateFromUrl(session: Session, text: string): Promise<
 
 /** Reports `#lessons/ID` with an unknown ID, for which the index would silently show another lesson. */
 export async function checkLessonInUrl(session: Session, id: string): Promise<void> {
-  if ((await loadAnyLesson(id)) === undefined)
+  if ((await loadAnyLesson(currentLessonId(id))) === undefined)
     showLinkError(session, new UnreadableLinkError({ code: 'state.bad.lesson', params: { lesson: id } }));
 }

@@ -9,6 +9,7 @@ export const PRESET_SETTINGS: { readonly [Name in AddOnName]?: Partial<Topology>
   'short-log': { etcdLog: { snapshotEvery: 100, keepBehind: 50 } },
   standbys: { hasStandbys: true },
   'etcd-4': { controlPlanes: ['cp-1', 'cp-2', 'cp-3', 'cp-4'] },
+  'etcd-5': { controlPlanes: ['cp-1', 'cp-2', 'cp-3', 'cp-4', 'cp-5'] },
   'single-cp': { controlPlanes: ['cp-1'], apiservers: 1 },
   runtimes: { roads: ['dockershim', 'cri-dockerd', 'containerd', 'cri-o'] },
   docker: { roads: ['cri-dockerd'] },

@@ -69,7 +69,11 @@ const figure = convert(
   ({ count, ...fields }) => ({ ...fields, counter: count }),
 );
 
-function checkValues({ values, start, setsControlPlanes, setup, run }: Dial, report: Report): void {
+function checkValues(dial: Dial, report: Report): void {
+  const { values, start, setsControlPlanes, setup, run } = dial;
+  const worlds = 'worlds' in dial ? dial.worlds : undefined;
+  if (worlds && worlds.length !== values.length)
+    report(complaint('needs one preset for each value'), 'worlds');
   if (values.length < 2 || new Set(values).size < values.length)
     report(complaint('needs at least two values, all different'), 'values');
   else if (!values.includes(start)) report(complaint('must be one of "values"'), 'start');
@@ -78,7 +82,7 @@ function checkValues({ values, start, setsControlPlanes, setup, run }: Dial, rep
     !values.every((value) => /^\d$/.test(value) && +value >= 1 && +value <= CONTROL_PLANES_MAX)
   )
     report(complaint(`must be numbers of machines, from 1 to ${CONTROL_PLANES_MAX}`), 'values');
-  if (!setsControlPlanes && !JSON.stringify([setup, run]).includes('{value}'))
+  if (!setsControlPlanes && !worlds && !JSON.stringify([setup, run]).includes('{value}'))
     report(complaint('does not use {value} in "setup" or "run"'));
 }
 
@@ -103,6 +107,7 @@ export function dialSchema(world: Schema<string>): Schema<Dial> {
       ...shared,
       run: list(byKey<DialStep>({ wait, ...ACTIONS }, 'first wins')),
       subjects: list(text),
+      worlds: v.optional(list(world)),
     }),
     ({ start, ...fields }, report): Dial => {
       const dial = { ...fields, start: start ?? fields.values[0] ?? '', setsControlPlanes: false };

@@ -95,6 +95,13 @@ function followWith(
       const names = moments.at(-1)?.names ?? initial;
       const acts = step.acts.map((act) => interpolateAction(act, names));
       const conditions = () => conditionsOf(trace, search.sinceUs, { lesson, step, names });
+      const isSkipped =
+        isActionDue(acts, search) && predatesAction(trace, search, steps.slice(moments.length), names);
+      if (isSkipped) {
+        const moment = momentOf(trace, step, NOTHING, { search, names, moments });
+        moments = withMoment(moments, moment);
+        continue;
+      }
       const reached = isActionDue(acts, search) ? findAction(trace, search, acts, conditions()) : null;
       if (isActionDue(acts, search) && reached === null) return progressWith(acts, search.triedAtUs);
       const overtaker = overtakerOf(trace, steps, moments.length, names);
@@ -239,6 +246,26 @@ function overtakerOf(
 interface Overtaker {
   readonly isNextAction: (event: TraceEvent) => boolean;
   readonly overtakes: (event: TraceEvent) => boolean;
+}
+
+/** A run that was saved before a step's action was added goes straight on to the next released action. */
+function predatesAction(
+  trace: LessonTrace,
+  search: Search,
+  [step, ...later]: readonly LessonStep[],
+  names: LessonVariables,
+): boolean {
+  if (!step?.isAdded) return false;
+  const released = later.find(({ acts, isAdded }) => acts.length > 0 && !isAdded);
+  const isActionOf = (event: TraceEvent, { acts }: LessonStep) =>
+    acts.some((act) => isEventOfAction(trace, event, interpolateAction(act, names)));
+  for (let at = search.at; released && at < trace.events.length; at += 1) {
+    const event = trace.events[at] as TraceEvent;
+    if (event.kind !== 'note') continue;
+    if (isActionOf(event, step)) return false;
+    if (isActionOf(event, released)) return true;
+  }
+  return false;
 }
 
 /** Another release may meet a condition slightly after the instant at which the saved run acted on it. */

@@ -69,6 +69,8 @@ interface DialRun {
 /** The scene shows these subjects at the end of the run. */
 export interface SceneDial extends DialRun {
   readonly subjects: readonly string[];
+  /** One preset for each value, in place of `world`. */
+  readonly worlds?: readonly string[] | undefined;
 }
 
 /** A chart beside the summary shows the whole run. */
@@ -163,6 +165,8 @@ export interface LessonCard {
 export interface BuiltInCard extends LessonCard {
   readonly topic: LessonTopic | undefined;
   readonly keywords: string;
+  /** Only for a lesson into which another was merged. */
+  readonly stepIds?: readonly string[];
 }
 
 export const PICTURE_TAGS = ['rect', 'circle', 'path'] as const;
@@ -267,6 +271,8 @@ export interface LessonStep {
   readonly hints: number;
   /** False: addresses such as `first-pod@5` do not count it, since it came after they were given away. */
   readonly isNumbered: boolean;
+  /** Its action came after the lesson's release, so older runs lack it. */
+  readonly isAdded?: boolean;
   /** Set if the step has moved since it was released with this number. */
   readonly number?: number;
   /** Released steps that were merged into this one. Their IDs and numbers lead here. */

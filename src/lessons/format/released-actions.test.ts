@@ -1,10 +1,11 @@
 /**
  * A link or saved work holds the actions that a lesson ran. A lesson that waits for any other action stalls on
- * replay. It may drop one, which then counts as the learner's.
+ * replay. It may drop one, which then counts as the learner's, or mark a new one as `added`.
  */
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { lessonFolders, readLessonFolder } from '../../../scripts/build/lesson-files.ts';
+import { MERGED_LESSONS } from '../merged-lessons.ts';
 import { initialNames } from './follow-lesson.ts';
 import { interpolateAction } from './lesson-action.ts';
 import type { Lesson } from './lesson.ts';
@@ -18,8 +19,8 @@ const fingerprintOf = (value: unknown): string =>
 
 function fingerprintsOf(lesson: Lesson): readonly string[] {
   const names = initialNames(lesson, 'was');
-  const actions = [...lesson.setup, ...lesson.steps].flatMap(({ acts }) =>
-    acts.map((act) => ({ ...interpolateAction(act, names), text: '' })),
+  const actions = [...lesson.setup, ...lesson.steps].flatMap(({ acts, isAdded }) =>
+    (isAdded ? [] : acts).map((act) => ({ ...interpolateAction(act, names), text: '' })),
   );
   return [RELEASED_WORLDS[lesson.id] ?? lesson.world, ...actions].map(fingerprintOf);
 }
@@ -30,7 +31,7 @@ const lessons = new Map(
     .map((lesson) => [lesson.id, lesson]),
 );
 
-test.each(Object.entries(RELEASED_ACTIONS))(
+test.each(Object.entries(RELEASED_ACTIONS).filter(([id]) => !MERGED_LESSONS.has(id)))(
   '%s runs only actions that it ran when it was released, in the same order',
   (id, released) => {
     expect(released).toMatch(new RegExp(`^${fingerprintsOf(lessons.get(id) as Lesson).join('.* ')}`));

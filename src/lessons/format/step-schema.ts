@@ -39,6 +39,7 @@ const replacedStep: Schema<LessonStep['replaces'][number]> = either(
 
 const RUNNING = {
   do: v.optional(actionSchema),
+  added: v.optional(oneOf(['yes', 'no']), 'no'),
   until: v.optional(conditionSchema),
   wait: v.optional(durationInUs),
   names: v.optional(dictionary(either(isMapping, measureSchema, text)), {}),
@@ -107,6 +108,7 @@ function step<Entries extends v.ObjectEntries>(
         isNumbered: fields.numbered === 'yes',
         ...(fields.number !== undefined && { number: fields.number }),
         replaces: fields.replaces ?? [],
+        ...(fields.added === 'yes' && { isAdded: true }),
         isStaged: fields.stage !== undefined,
         offered,
       };
@@ -161,8 +163,9 @@ const UNSHOWN: Omit<LessonStep, 'text' | 'acts' | 'until' | 'waitInUs' | 'names'
 };
 
 export const setupSchema: Schema<readonly LessonStep[]> = convert(list(mapping(RUNNING)), (steps) =>
-  steps.map(({ do: action, until = null, wait = 0, names }, i) => ({
+  steps.map(({ do: action, until = null, wait = 0, names, added }, i) => ({
     ...UNSHOWN,
+    ...(added === 'yes' && { isAdded: true }),
     text: `setup ${i + 1}`,
     acts: action === undefined ? [] : [action],
     until,

@@ -62,7 +62,7 @@ export function lookInside(session: Session, card: Card): (() => void) | undefin
 
 /** Lesson IDs, the best introduction first. */
 export const LESSONS: Partial<Readonly<Record<ComponentKind, readonly string[]>>> = {
-  kubectl: ['first-pod', 'who-talks-to-whom'],
+  kubectl: ['first-pod', 'power-on'],
   'load-balancer': ['many-api-servers'],
   apiserver: ['between-you-and-etcd', 'how-everyone-knows', 'api-server-dies'],
   etcd: ['when-a-write-is-safe', 'etcd-loses-members', 'a-draw-in-etcd'],
@@ -74,7 +74,7 @@ export const LESSONS: Partial<Readonly<Record<ComponentKind, readonly string[]>>
   runtime: ['what-a-container-is', 'is-docker-gone', 'image-pull-back-off'],
   'kube-proxy': ['kube-proxy-stopped', 'readiness-takes-a-pod-out'],
   kernel: ['ping-a-service', 'one-long-connection', 'default-denied'],
-  users: ['control-plane-dead-shop-sells', 'node-unplugged-traffic'],
+  users: ['api-server-dies', 'node-unplugged'],
   'cloud-load-balancer': ['service-types'],
   app: ['first-pod', 'it-comes-back'],
   ingress: ['an-ingress-and-nobody', 'canary', 'gateway-api'],

@@ -104,6 +104,8 @@ export interface Frame {
   readonly labels: readonly Item[];
   /** Items that exist only on their way into this frame. */
   readonly cargo?: readonly Item[];
+  /** A chart with a motion of its own gives the frames that lead to this one. */
+  readonly playedTo?: (progress: number) => Frame;
 }
 
 /** A colour `share` of the way from one to the other. */

@@ -164,8 +164,20 @@ function wireTweens(before: readonly Wire[], after: readonly Wire[]): readonly T
   return [...after.map((wire) => wireTween(wire, from.get(wire.id))), ...gone.map(fade)];
 }
 
+/** The share of a motion before a chart starts to play: after the same kind of chart, and after another picture. */
+const LEAD_IN = { same: 0.12, other: 0.35 } as const;
+
+function played(from: Frame, to: Frame, playedTo: (progress: number) => Frame): (progress: number) => Frame {
+  const [leadIn, opening] = [LEAD_IN[from.playedTo ? 'same' : 'other'], tween(from, playedTo(0))];
+  return (progress) => {
+    if (progress < leadIn) return opening((progress / leadIn) * (MOVED_AT + CHANGE_SHARE));
+    return progress >= 1 ? to : playedTo(ramp(progress, leadIn, 1));
+  };
+}
+
 /** Matches the two frames once. The returned function is cheap enough for every animation frame. */
 export function tween(from: Frame, to: Frame): (progress: number) => Frame {
+  if (to.playedTo) return played(from, to, to.playedTo);
   const items = itemTweens(from.items, to.items);
   const labels = itemTweens(from.labels, to.labels, to.cargo);
   const wires = wireTweens(from.wires, to.wires);

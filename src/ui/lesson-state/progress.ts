@@ -1,3 +1,5 @@
+import { mergedStepNumber } from '../../lessons/catalog.ts';
+import { MERGED_LESSONS } from '../../lessons/merged-lessons.ts';
 import { localValue } from '../kit/local-value.ts';
 
 /**
@@ -39,9 +41,23 @@ export const NO_PROGRESS: SavedLessonProgress = {
 
 const stored = localValue<ProgressByLesson>(KEY, (value) =>
   typeof value === 'object' && value !== null
-    ? Object.fromEntries(Object.entries(value).map(([id, entry]) => [id, progressOf(entry)]))
+    ? withMergedLessons(
+        Object.fromEntries(Object.entries(value).map(([id, entry]) => [id, progressOf(entry)])),
+      )
     : {},
 );
+
+/** What was done in a merged lesson counts for the one that replaces it. The old entry stays as it is. */
+export function withMergedLessons(progress: ProgressByLesson): ProgressByLesson {
+  const all = { ...progress };
+  for (const [id, { into }] of MERGED_LESSONS) {
+    const [former, own] = [progress[id], all[into] ?? NO_PROGRESS];
+    if (former === undefined) continue;
+    const step = own.step === 0 && own.branch === '' ? mergedStepNumber(id, former.step) : own.step;
+    all[into] = { ...own, step, isDone: own.isDone || former.isDone };
+  }
+  return all;
+}
 
 /** Turns any stored value into valid progress. */
 function progressOf(value: unknown): SavedLessonProgress {

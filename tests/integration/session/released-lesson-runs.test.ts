@@ -8,6 +8,7 @@ import { IS_FULL_RUN } from '../../../src/base/testing/test-size.ts';
 import { openLesson } from '../../../src/lessons/catalog.ts';
 import { hasStepId } from '../../../src/lessons/format/step-ids.ts';
 import { RELEASED_ACTIONS } from '../../../src/lessons/format/testing/released-actions.ts';
+import { MERGED_LESSONS } from '../../../src/lessons/merged-lessons.ts';
 import { parseMomentRecord } from '../../../src/ui/storage/link/moment-record.ts';
 import { lessonNarrationOf } from '../../../src/ui/lesson-state/lesson-narration.ts';
 import { Frames, openSession } from '../../../src/ui/learn/player/testing/run-lesson.ts';
@@ -26,8 +27,10 @@ const RUNS = readFileSync(new URL('released-lesson-runs.jsonl', import.meta.url)
   .split('\n')
   .map((line) => JSON.parse(line) as ReleasedRun);
 
-/** Between them: generated Pod names, renamed objects, faults, a task, inserted steps, and commands that end late. */
+/** Between them: generated Pod names, renamed objects, faults, a task, inserted steps and actions, a merged lesson, and commands that end late. */
 const IN_EVERY_RUN = [
+  'api-server-dies',
+  'four-are-no-safer',
   'it-comes-back',
   'many-api-servers',
   'where-logs-live',
@@ -49,7 +52,6 @@ const MOVED_BY_SECONDS: Readonly<Record<string, number>> = {
   // The third failed request comes 4 s later than it did.
   'rolling-update-loses-requests': 5,
   'two-probes': 12,
-  'watch-from-the-past': 62,
   'when-changes-arrive': 92,
   'where-logs-live': 10,
   'who-wakes-you': 35,
@@ -57,9 +59,7 @@ const MOVED_BY_SECONDS: Readonly<Record<string, number>> = {
 /** Steps that were added at the end of a lesson may take this long. */
 const EXTRA_TIME_IN_US = 120_000_000;
 
-async function replay({ lesson: id, world, steps, acts }: ReleasedRun) {
-  const lesson = await openLesson(id);
-  if (lesson === undefined) throw new Error(`There is no lesson "${id}".`);
+async function openRun({ lesson, world, steps, acts }: ReleasedRun) {
   const atUs = Math.max(...Object.values(steps));
   const session = await openSession(1, world, new Frames());
   await session.openShared(
@@ -72,9 +72,16 @@ async function replay({ lesson: id, world, steps, acts }: ReleasedRun) {
       atUs,
       depth: 1,
       locale: 'en',
-      lesson: id,
+      lesson,
     }),
   );
+  return { session, atUs };
+}
+
+async function replay(run: ReleasedRun) {
+  const lesson = await openLesson(run.lesson);
+  if (lesson === undefined) throw new Error(`There is no lesson "${run.lesson}".`);
+  const { session, atUs } = await openRun(run);
   const narration = lessonNarrationOf(lesson);
   const progress = () => narration.progress(session.wholeTrace);
   await session.waitForFrontier(atUs + 1);
@@ -88,7 +95,19 @@ test('every lesson of that commit has a recorded run, and keeps its actions', ()
   expect(RUNS.filter(({ lesson }) => !(lesson in RELEASED_ACTIONS))).toEqual([]);
 });
 
-test.each(RUNS.filter(({ lesson }) => IS_FULL_RUN || IN_EVERY_RUN.includes(lesson)))(
+const CHECKED = RUNS.filter(({ lesson }) => IS_FULL_RUN || IN_EVERY_RUN.includes(lesson));
+
+test.each(CHECKED.filter(({ lesson }) => MERGED_LESSONS.has(lesson)))(
+  'a released run of the merged lesson $lesson opens with all its actions',
+  async (run) => {
+    const { session, atUs } = await openRun(run);
+    await session.waitForFrontier(atUs + 1);
+    const actions = session.wholeTrace.notes.filter(({ code }) => /^root\.(?:action|fault)$/.test(code));
+    expect(run.acts.filter((act) => !actions.some((note) => note.atUs === (act as number[])[0]))).toEqual([]);
+  },
+);
+
+test.each(CHECKED.filter(({ lesson }) => !MERGED_LESSONS.has(lesson)))(
   'a released run of $lesson shows each step at about the same time, and reaches the end',
   async (run) => {
     const { lesson, moments } = await replay(run);

@@ -38,6 +38,7 @@ steps:
     until: { state: Leader, chart: raft-role }
     names: { second: { leader: etcd } }
     subjects: ["raft:votes", "raft:timers", "{second}"]
+    wait: 20ms
 
   - say: three-again
     do: { heal: all }
@@ -62,6 +63,7 @@ steps:
     do: { heal: links }
     until: { state: Leader, chart: raft-role }
     subjects: ["raft:timers", "raft:votes"]
+    wait: 20ms
 
   - check: can-it-write
     numbered: no

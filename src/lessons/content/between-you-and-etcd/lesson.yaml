@@ -2,7 +2,7 @@ minutes: 3
 number: 14
 topic: api
 exams: [cka/architecture, ckad/configuration]
-after: [who-talks-to-whom]
+after: [power-on]
 asks: [why-refused, more-than-i-wrote]
 keywords: admission validation defaulting authentication authorization PodSecurity 422 403 request pipeline
 terms: [term-authentication, term-authorization, term-admission, term-validation]

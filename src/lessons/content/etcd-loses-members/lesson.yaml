@@ -3,8 +3,8 @@ number: 42b
 topic: control-plane
 exams: [cka/architecture, cka/troubleshooting]
 after: [api-server-dies]
-asks: [why-three, two-are-dead]
-keywords: Raft quorum majority leader control plane nodes scale down cluster 3 1
+asks: [why-three, two-are-dead, why-odd]
+keywords: etcd Raft quorum majority leader control plane nodes scale down cluster 3 1 odd members
 renamed:
   pod1: { now: web-1, was: one }
   pod2: { now: web-2, was: two }
@@ -34,6 +34,7 @@ steps:
     subjects: ["raft:members", etcd-3]
 
   - say: two-are-left
+    wait: 3s
     subjects: ["raft:quorum", etcd-3]
 
   - say: one-is-stored
@@ -44,7 +45,7 @@ steps:
 
   - say: one-runs
     until: { object: "pods/default/{pod1}", has: { status.phase: Running } }
-    subjects: ["pods/default/{pod1}", etcd-3]
+    subjects: ["raft:quorum", "pods/default/{pod1}"]
 
   - say: another-goes
     do: { stop: etcd-2 }
@@ -65,17 +66,28 @@ steps:
 
   - say: still-running
     numbered: no
-    subjects: ["pods/default/{pod1}", etcd]
+    subjects: ["raft:quorum", "pods/default/{pod1}"]
 
   - say: they-are-back
     do: { heal: all }
     until: { state: Leader, chart: raft-role }
+    wait: 2s
     subjects: ["raft:quorum", "raft:votes"]
 
   - say: write-succeeds
     numbered: no
     do: { kubectl: "run {pod2} --image=nginx:1.27" }
     until: { object: "pods/default/{pod2}", has: { status.phase: Running } }
-    subjects: ["pods/default/{pod2}", etcd-2]
+    subjects: ["raft:quorum", "pods/default/{pod2}"]
 
   - end: more-than-half
+    subjects: ["raft:quorum"]
+
+dial:
+  values: [3, 4, 5]
+  worlds: [standard, standard+etcd-4, standard+etcd-5]
+  start: 4
+  run:
+    - stop: [etcd-2, etcd-3]
+    - wait: 10s
+  subjects: ["raft:quorum"]

@@ -1,14 +1,14 @@
-minutes: 2
-number: 46b
+minutes: 5
+number: 46
 topic: control-plane
 exams: [cka/architecture]
-after: [watch-from-the-past]
-asks: [why-v3]
-keywords: etcd2 etcd3 v2 v3 event history 1000 outdated and cleared MVCC gRPC
+after: [etcd-loses-members]
+asks: [why-v3, does-it-miss-anything, has-been-compacted]
+keywords: etcd2 etcd3 v2 v3 event history 1000 outdated and cleared MVCC gRPC revision resourceVersion compaction 410 Gone list-watch
 world: ha
 goal:
   - { object: deployments.apps/default/web }
-terms: [term-v2, term-v3, term-history]
+terms: [term-revision, term-mvcc, term-compaction, term-v2]
 commands:
   - etcdctl endpoint status -w json
   - etcdctl watch --prefix /registry/pods --rev=1
@@ -31,31 +31,56 @@ steps:
     subjects: ["raft:v2", "raft:v3"]
 
   - say: watch-stops
-    subjects: ["raft:v2", "raft:watch"]
-
-  - say: window-fills
-    chapter: store
-    do: { kubectl: "create deployment web --image=nginx:1.27 --replicas=100" }
-    until: { object: "pods/default/web-*", has: { status.phase: Running }, count: 20 }
-    subjects: ["raft:v2", "raft:watch"]
+    subjects: ["raft:v2", "raft:v3", "raft:watch"]
 
   - say: v2-forgets
+    replaces: [window-fills]
+    do: { kubectl: "create deployment web --image=nginx:1.27 --replicas=100" }
     until: { object: deployments.apps/default/web, has: { status.readyReplicas: "100" } }
-    subjects: ["raft:v2", "raft:watch"]
+    subjects: ["raft:v2", "raft:v3", "raft:watch"]
 
   - check: must-it-list
     number: 8
     choose:
       - { value: "0", text: no-list }
       - { value: 1+, text: must-list }
-    answer: { messages: { message: Range, from: kube-apiserver/cp-2, about: "range /registry/pods/*" }, since: must-it-list, at: reconnects }
+    answer: { messages: { message: Range, from: kube-apiserver/cp-2, about: "*/registry/pods/*" }, since: must-it-list, at: reconnects }
     wrong: { 1+: only-with-v2 }
-    subjects: ["raft:v2", "raft:watch"]
+    subjects: ["raft:v2", "raft:v3", "raft:watch"]
 
   - say: reconnects
     do: { heal: all }
     until: { message: "*", from: "etcd-*", to: kube-apiserver/cp-2, about: "*/registry/pods/*" }
+    wait: 3s
     subjects: ["raft:v2", "raft:v3", "raft:watch"]
 
+  - say: disconnected-again
+    numbered: no
+    added: yes
+    do: { isolate: kube-apiserver/cp-2 }
+    subjects: ["raft:v3", "raft:watch"]
+    until: { message: Compact }
+
+  - say: compacted
+    numbered: no
+    added: yes
+    do: { kubectl: "scale deployment web --replicas=10" }
+    until: { message: Compact }
+    subjects: ["raft:v3", "raft:watch"]
+    wait: 1s
+
+  - say: rejected
+    numbered: no
+    added: yes
+    do: { heal: all }
+    until: { message: canceled, from: "etcd-*", to: kube-apiserver/cp-2 }
+    subjects: ["raft:v3", "raft:watch"]
+
+  - say: relisted
+    numbered: no
+    until: { message: Range, from: kube-apiserver/cp-2, about: "*/registry/pods/*" }
+    wait: 2s
+    subjects: ["raft:v3", "raft:watch"]
+
   - end: by-time-not-count
-    subjects: ["raft:v2", "raft:v3"]
+    subjects: ["recall:reconnects"]

@@ -1,5 +1,5 @@
 minutes: 2
-number: 2
+number: 1
 topic: workloads
 exams: [cka/workloads]
 asks: [after-enter, created-not-running]
@@ -17,16 +17,17 @@ goal:
   - { gone: "pods/default/{broken}" }
 steps:
   - question: from-command-to-running
+    subjects: [kubectl, control-plane]
 
   - say: asked
     do: { kubectl: "run web --image=nginx:1.27" }
     until: { message: POST, from: kubectl, about: pods/default/web }
-    subjects: [kubectl, kube-apiserver, kubectl~kube-apiserver/cp-1]
+    subjects: ["motion:request", pods/default/web]
 
   - say: written
     chapter: store
     until: { prints: pod/web created }
-    subjects: [pods/default/web, "field:spec.nodeName", "field:status.phase", kubectl]
+    subjects: ["motion:store", pods/default/web]
 
   - predict: who-starts-it
     chapter: choose
@@ -38,37 +39,32 @@ steps:
   - say: node-chosen
     until: { object: pods/default/web, has: { spec.nodeName: "*" } }
     names: { node: spec.nodeName }
-    subjects: [pods/default/web, "field:spec.nodeName", "field:status.phase", kube-scheduler, "kube-scheduler/cp-1~kube-apiserver/cp-1"]
+    subjects: ["motion:bind", pods/default/web]
 
   - say: noticed
     chapter: start
     until: { message: ADDED, to: "kubelet/*", about: pods/default/web }
-    subjects: [pods/default/web, "field:spec.nodeName", "field:status.phase", "kubelet/{node}", "kube-apiserver/cp-1~kubelet/{node}"]
+    subjects: ["motion:deliver", pods/default/web]
 
   - say: image
-    until: { message: PullImage, about: "*default/web*" }
-    subjects: ["kubelet/{node}", "containerd/{node}", "kubelet/{node}~containerd/{node}"]
-
-  - say: pulled
-    numbered: no
+    replaces: [{ step: pulled, numbered: no }]
     until: { message: CreateContainer, about: "*default/web*" }
-    xray: { part: kubelet, about: pods/default/web }
-    subjects: [image, pull]
+    subjects: ["motion:pull", pods/default/web]
 
   - say: runs
     chapter: end
     until: { object: pods/default/web, has: { status.phase: Running } }
-    subjects: [pods/default/web, "field:spec.nodeName", "field:status.phase", "kubelet/{node}", "kubelet/{node}~kube-apiserver/cp-1"]
+    subjects: ["motion:status", pods/default/web]
 
   - break: now-break-it
     offer:
       - { text: misspelt, kubectl: "run {broken} --image=ngnix:1.27" }
-    subjects: [kubectl, pods/default/web]
+    subjects: ["motion:status", pods/default/web]
 
   - say: no-such-image
     until: { object: "pods/default/{broken}", has: { status.containerStatuses.0.state.waiting.reason: "Err*" } }
-    xray: { part: kubelet, about: "pods/default/{broken}" }
-    subjects: [image, problem, status]
+    wait: 1s
+    subjects: ["motion:pull", "pods/default/{broken}"]
 
   - check: who-chose-the-node
     click: part
@@ -78,3 +74,4 @@ steps:
 
   - end: that-is-it
     do: { kubectl: "delete pod {broken}" }
+    subjects: ["motion:summary", pods/default/web]

@@ -1,6 +1,7 @@
 /** Finds what is wrong with a frame, without a browser. */
-import type { Frame, Item } from '../frame.ts';
-import { bottomOf, inflate, overlaps, type Rect, rect, rightOf, type Size } from '../geometry.ts';
+import type { Frame, Item, Wire } from '../frame.ts';
+import { bottomOf, inflate, overlaps, type Point, type Rect, rect, rightOf, type Size } from '../geometry.ts';
+import { routeThrough } from '../route.ts';
 import { countHits, segmentsOf } from '../wiring.ts';
 
 const SMALLEST_TEXT_IN_PX = 13;
@@ -17,6 +18,13 @@ function contains(outer: Rect, inner: Rect): boolean {
 }
 
 const touches = (a: Item, b: Item): boolean => overlaps(inflate(a.rect, -TOLERANCE), b.rect);
+
+/** A message that is in flight at a hold has only a part of its wire. */
+function drawnPointsOf({ points, drawn = 1 }: Wire): readonly Point[] {
+  if (drawn === 1) return points;
+  const route = routeThrough(points, 0);
+  return Array.from({ length: 41 }, (_, i) => route.at((drawn * i) / 40));
+}
 
 export const textsOf = ({ items, labels }: Frame): readonly string[] =>
   [...items, ...labels].flatMap(({ paint }) => (paint?.kind === 'text' ? [paint.text] : []));
@@ -43,7 +51,7 @@ export function frameProblems({ size, items, labels, wires }: Frame, area: Size)
     for (const other of solid.slice(i + 1))
       if (touches(item, other)) problems.push(`${other.id} covers ${item.id}`);
   for (const wire of wires.filter(({ hasArrow }) => hasArrow)) {
-    const segments = segmentsOf(wire.points);
+    const segments = segmentsOf(drawnPointsOf(wire));
     // A wire's own label has its id, and labels without text are stations on the way.
     const crossed = solid.filter(
       ({ id, rect: at }) =>

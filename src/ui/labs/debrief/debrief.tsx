@@ -3,7 +3,7 @@ import './texts.ts';
 import { BookOpen, ChevronDown, ChevronUp, Play } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { FULL_SCORE, type Grade } from '../../../labs/attempt.ts';
-import { lessonCards } from '../../../lessons/catalog.ts';
+import { lessonCardOf } from '../../../lessons/catalog.ts';
 import { Button, IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
@@ -159,7 +159,7 @@ function Explanation({
 }) {
   const t = useText();
   const { problem, revealedBy } = history;
-  const lesson = lessonCards.find(({ id }) => id === problem.lesson);
+  const lesson = lessonCardOf(problem.lesson);
   return (
     <div className={css.explanation}>
       <LabText text={problem.explanation} />

@@ -2,7 +2,7 @@
 import './texts.ts';
 import type { Exam } from '../../../labs/competencies.ts';
 import { practiceLabFor } from '../../../labs/exams.ts';
-import { lessonCards } from '../../../lessons/catalog.ts';
+import { lessonCardOf } from '../../../lessons/catalog.ts';
 import { useText } from '../../kit/i18n.ts';
 import { isPassed } from '../progress/progress.ts';
 import { labProgress } from '../progress/store.ts';
@@ -25,7 +25,7 @@ export function NextSteps({ exam }: { readonly exam: Exam }) {
   );
   const links = {
     lab: missed.flatMap(({ lab }) => practiceLabFor(lab, exam, unpassedFirst) ?? []),
-    lesson: missed.flatMap(({ lab }) => lessonCards.find(({ id }) => id === lab.problems[0]?.lesson) ?? []),
+    lesson: missed.flatMap(({ lab }) => lessonCardOf(lab.problems[0]?.lesson ?? '') ?? []),
   };
   return (
     <div className={css.nextSteps}>

@@ -33,7 +33,7 @@ export async function runDialValue(
     await run.act(toEngineAction(interpolateAction(step, { value }), run.trace.faultsAt(run.us)));
     if (isSetup && step.kind === 'kubectl') await finish(step.session);
   };
-  await run.start(dial.world ?? lessonWorld);
+  await run.start(dial.worlds?.[dial.values.indexOf(value)] ?? dial.world ?? lessonWorld);
   for (const step of dial.setup) await take(step, true);
   for (const step of dial.run) await take(step, false);
   return run;

@@ -4,7 +4,12 @@ import { parseJson, validateJson } from '../../../base/schema/json-file.ts';
 import { dictionary, entriesOf, openMapping } from '../../../base/schema/mappings.ts';
 import { boolean, convert, integer, versionOf } from '../../../base/schema/values.ts';
 import type { TranslatableText } from '../../kit/i18n.ts';
-import { type ProgressByLesson, type SavedLessonProgress, NO_PROGRESS } from '../../lesson-state/progress.ts';
+import {
+  type ProgressByLesson,
+  type SavedLessonProgress,
+  NO_PROGRESS,
+  withMergedLessons,
+} from '../../lesson-state/progress.ts';
 
 export const PROGRESS_FILE_NAME = 'kube-orrery-lessons.json';
 /** Far more than the progress of all lessons takes. */
@@ -65,7 +70,7 @@ const lessonProgress = convert(
 const progressFile = openMapping({ lessons: dictionary(lessonProgress) });
 
 export const readProgressFile = (text: string): ProgressByLesson =>
-  openProgressFile(text, KIND, progressFile).lessons;
+  withMergedLessons(openProgressFile(text, KIND, progressFile).lessons);
 
 /** Both together: what was done in one of them is done, and what was right stays right. */
 export function mergeProgress(mine: ProgressByLesson, read: ProgressByLesson): ProgressByLesson {

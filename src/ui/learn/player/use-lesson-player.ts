@@ -6,6 +6,7 @@ import { setMode } from '../../session/mode.ts';
 import { switchMode } from '../../lesson-state/switch-mode.ts';
 import { loadAnyLesson } from '../../lesson-state/custom-lessons.ts';
 import { prepareOpening } from '../../lesson-state/fast-forward.ts';
+import { updateMergedLessonNotice } from '../../lesson-state/merged-lesson-notice.ts';
 import { pendingVerdict } from './pending-verdict.ts';
 import {
   canResumeLesson,
@@ -72,6 +73,7 @@ function useFollowedBranch(id: string | null): void {
     // The name of a branch comes before what happened on it.
     void whenBranchShown(session, (shown) => shown === branch).then(async () => {
       const here = lessonOnBranch(session);
+      if (isWanted) updateMergedLessonNotice(session);
       if (!isWanted || session.state.lesson !== null || here === undefined) return;
       // Earlier releases left a lesson on its own branch.
       if (isFirst && savedProgressOf(here).isLeft) return;

@@ -198,7 +198,8 @@ items:
   - { lesson: a-draw-in-etcd, from: it-writes-again }
 
   - lesson: etcd-v2-and-v3
-    from: window-fills
+    from: v2-forgets
+    to: reconnects
     minutes: 4
     notes:
       en: |-
@@ -213,6 +214,7 @@ items:
         提问：为什么固定的事件数量撑不住大集群？集群越忙，这些事件覆盖的时间越短，watch 一旦落后，客户端就得重新全量 list。
 
         常见误解：v3 换掉了 Raft。两个版本都用 Raft。Kubernetes 从 1.6 起默认使用 v3，在 1.13 移除了对 v2 的支持。
+  - { lesson: etcd-v2-and-v3, from: by-time-not-count }
 
   - slide:
       en: 2. Nodes and networking

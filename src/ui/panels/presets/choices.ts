@@ -19,6 +19,7 @@ const BUILT_IN_OPTIONS: readonly AddOnName[] = [
   'short-log',
   'standbys',
   'etcd-4',
+  'etcd-5',
   'single-cp',
   ...PROXY_MODES,
   ...RUNTIMES,

@@ -22,7 +22,7 @@ export const LESSONS_BY_KEYWORD: readonly (readonly [words: string, lesson: stri
 ];
 
 /** What kubectl is, and whom it talks to. */
-export const FALLBACK_LESSON = 'who-talks-to-whom';
+export const FALLBACK_LESSON = 'power-on';
 
 /** Where the last command of a terminal was answered with "not simulated": the id of the nearest lesson. Else null. */
 export function nearestLesson(logs: readonly Pick<LogEvent, 'stream' | 'text'>[]): string | null {

@@ -6,13 +6,11 @@ import { HELM_TOPIC } from './helm/topic.tsx';
 import type { Topic } from './model/topic.ts';
 import { OPERATOR_TOPIC } from './operator/topic.tsx';
 import { PACKET_TOPIC } from './packet/topic.tsx';
-import { RAFT_TOPIC } from './raft/topic.tsx';
 import { STATIC_PODS_TOPIC } from './static-pods/topic.tsx';
 
 export const TOPICS: readonly Topic[] = [
   GATES_TOPIC,
   HELM_TOPIC,
-  RAFT_TOPIC,
   PACKET_TOPIC,
   OPERATOR_TOPIC,
   STATIC_PODS_TOPIC,

@@ -28,7 +28,7 @@ import { type Drawing, type Form, type FormReading, isAdded, isHidden } from './
 import { drawLanes, IDLE_LANE, type Lanes, REQUEST_COLOUR } from './lanes.ts';
 import { FLOOR, panel, subjectsBox, standsFor, statusBox, titleRow, HIGHLIGHT } from './parts.ts';
 import { kubeconfigBox } from './kubeconfig.ts';
-import { componentsBox, drawLinks, drawWriters, nodesBox, writersBox } from './other-clients.ts';
+import { drawWriters, writersBox } from './writers.ts';
 import { outsideConnection } from './outside-connection.ts';
 import type { Sketch } from './sketch.ts';
 import { pathSegmentsOf } from './path-segments.ts';
@@ -146,7 +146,7 @@ interface Exchange {
   readonly explained: HopEvent | undefined;
 }
 
-function exchangeOf(reading: FormReading): Exchange {
+export function exchangeOf(reading: FormReading): Exchange {
   const { trace, us, t, topology } = reading;
   const command = latestCommandContaining(trace, us, '');
   const latest = trace.hops
@@ -215,13 +215,12 @@ function belowBox(reading: FormReading, { command, explained }: Exchange, { scal
 
 function kubectlConnection(reading: FormReading): Drawing {
   const exchange = exchangeOf(reading);
-  const { fault, lanes, command } = exchange;
+  const { lanes, command } = exchange;
   const idle = isAdded(reading, 'writers') ? 'form.connection.done' : 'form.connection.none';
   return (sketch) => {
     const { scale, isNarrow, area } = sketch;
-    const hasPlane = reading.subjects.includes('control-plane') && !isNarrow;
-    const results = !hasPlane && !isNarrow && storedBox(reading, scale);
-    const height = Math.min(area.height * (isNarrow || hasPlane ? 0.5 : 0.72), scale.subject * 17);
+    const results = !isNarrow && storedBox(reading, scale);
+    const height = Math.min(area.height * (isNarrow ? 0.5 : 0.72), scale.subject * 17);
     const main = column(
       { gap: scale.padding * 1.5, justify: 'centre', grow: 1 },
       row(
@@ -231,15 +230,10 @@ function kubectlConnection(reading: FormReading): Drawing {
         serverBox(reading, exchange, sketch),
         ...(results ? [row({ width: scale.padding }), results] : []),
       ),
-      ...(hasPlane
-        ? [row({ grow: 1, height: scale.subject * 1.6 }), componentsBox(reading, scale)]
-        : [belowBox(reading, exchange, sketch)]),
+      belowBox(reading, exchange, sketch),
     );
-    sketch.fill(
-      row({ align: 'stretch', gap: scale.subject * 4 }, main, hasPlane && nodesBox(reading, scale)),
-    );
+    sketch.fill(main);
     drawWriters(sketch);
-    if (hasPlane) drawLinks(sketch, reading, fault !== null);
     const [client, server] = [sketch.rectOf('client'), sketch.rectOf('apiserver')];
     drawLanes(sketch, lanes, client, server);
     if (lanes.request.state !== 'idle' || !isAdded(reading, 'kubeconfig')) return;

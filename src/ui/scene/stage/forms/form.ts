@@ -29,6 +29,8 @@ export interface FormView {
   readonly subject: string;
   readonly label: string;
   readonly draw: Drawing;
+  /** A step has a motion. A form that the user has opened just follows the playhead. */
+  readonly isOfStep: boolean;
 }
 
 /** A question may hide what would give its answer away. */

@@ -82,7 +82,10 @@ export function formReader(): (moment: Moment) => FormView | undefined {
     if (known?.id !== id) {
       const cluster = us === moment.us ? moment.cluster : new Snapshot(trace, us, [], new Set());
       const draw = FORMS[form.name]?.({ trace, t, topology, key: form.key, subjects, sinceUs, us, cluster });
-      known = { id, view: draw && { subject, label: t(`form.${form.name}`), draw } };
+      known = {
+        id,
+        view: draw && { subject, label: t(`form.${form.name}`), draw, isOfStep: viewing.form === '' },
+      };
     }
     return known.view;
   };

@@ -40,10 +40,24 @@ export class Sketch {
   readonly labels: Item[] = [];
   readonly cargo: Item[] = [];
 
-  constructor(area: Rect, scale: Scale, isNarrow: boolean) {
+  readonly #progress: number;
+  #isPlayed = false;
+
+  constructor(area: Rect, scale: Scale, isNarrow: boolean, progress = 1) {
+    this.#progress = progress;
     this.area = area;
     this.scale = scale;
     this.isNarrow = isNarrow;
+  }
+
+  /** For a chart whose motion no tween can produce. It is drawn again for each progress, from 0 to 1. */
+  play(): number {
+    this.#isPlayed = true;
+    return this.#progress;
+  }
+
+  get isPlayed(): boolean {
+    return this.#isPlayed;
   }
 
   /** Stretches a box over a rectangle. One that is too large overflows it. A box with text needs an id. */

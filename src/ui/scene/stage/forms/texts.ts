@@ -15,9 +15,12 @@ import enExtensions from '../../../kit/i18n/en/forms-extensions.json';
 import zhCNExtensions from '../../../kit/i18n/zh-CN/forms-extensions.json';
 import enControlPlane from '../../../kit/i18n/en/forms-control-plane.json';
 import zhCNControlPlane from '../../../kit/i18n/zh-CN/forms-control-plane.json';
+import enRaft from '../../../kit/i18n/en/raft.json';
+import zhCNRaft from '../../../kit/i18n/zh-CN/raft.json';
 import '../texts.ts';
 
 registerTranslations({ en, 'zh-CN': zhCN });
+registerTranslations({ en: enRaft, 'zh-CN': zhCNRaft });
 registerTranslations({ en: enScheduling, 'zh-CN': zhCNScheduling });
 registerTranslations({ en: enNode, 'zh-CN': zhCNNode });
 registerTranslations({ en: enApi, 'zh-CN': zhCNApi });

@@ -19,7 +19,7 @@ import { nodeId } from '../shapes/node.ts';
 import { arrangementOf, type Canvas, type Placed } from './cluster-places.ts';
 import { MARGIN } from './places.ts';
 
-export interface PlacedForm extends Placed, Pick<Frame, 'wires' | 'labels' | 'cargo'> {}
+export interface PlacedForm extends Placed, Pick<Frame, 'wires' | 'labels' | 'cargo' | 'playedTo'> {}
 
 const SCALES: readonly Scale[] = [
   { subject: 24, label: 18, gap: 8, padding: 14, lettersMax: 28 },
@@ -28,6 +28,7 @@ const SCALES: readonly Scale[] = [
   MEDIUM,
   SMALL,
 ];
+const RAILS_FROM = 1000;
 const RAIL_WIDTH = 56;
 const RAIL_PITCH = 40;
 const NARROW_BELOW = 640;
@@ -94,15 +95,14 @@ function railsOf(pose: ClusterPose, drawn: readonly Item[]): readonly [Box[], Bo
   ];
 }
 
-export function placeForm(pose: ClusterPose, { draw, subject, label }: FormView, canvas: Canvas): PlacedForm {
-  const { width, height, corner = { width: 0, height: 0 } } = canvas;
-  const hasRails = width >= 1000;
-  const [left, right] = hasRails
-    ? [Math.max(RAIL_WIDTH, corner.width + MARGIN), RAIL_WIDTH]
-    : [MARGIN, MARGIN];
-  const top = MARGIN + (hasRails ? 0 : corner.height);
-  const area = rect(left, top, width - left - right, height - top - MARGIN);
-  const sketch = fittedSketch(draw, area, width);
+function placedOf(
+  pose: ClusterPose,
+  { subject, label }: FormView,
+  canvas: Canvas,
+  sketch: Sketch,
+): PlacedForm {
+  const { width, height } = canvas;
+  const hasRails = width >= RAILS_FROM;
   const reach = reachOf(sketch);
   const rails = (hasRails ? railsOf(pose, sketch.items) : []).flatMap((cards, i) =>
     arrange(
@@ -113,7 +113,7 @@ export function placeForm(pose: ClusterPose, { draw, subject, label }: FormView,
   const target = { kind: 'group', id: subject, label, region: label } as const;
   return {
     arrangement: arrangementOf(canvas),
-    size: { width: rightOf(reach) + right, height: bottomOf(reach) + MARGIN },
+    size: { width: rightOf(reach) + (hasRails ? RAIL_WIDTH : MARGIN), height: bottomOf(reach) + MARGIN },
     items: [
       ...rails,
       { id: FORM_ID, parent: '', rect: reach, paint: undefined, cue: undefined, target },
@@ -123,4 +123,23 @@ export function placeForm(pose: ClusterPose, { draw, subject, label }: FormView,
     labels: sketch.labels,
     cargo: sketch.cargo,
   };
+}
+
+export function placeForm(pose: ClusterPose, form: FormView, canvas: Canvas): PlacedForm {
+  const { width, height, corner = { width: 0, height: 0 } } = canvas;
+  const hasRails = width >= RAILS_FROM;
+  const [left, right] = hasRails
+    ? [Math.max(RAIL_WIDTH, corner.width + MARGIN), RAIL_WIDTH]
+    : [MARGIN, MARGIN];
+  const top = MARGIN + (hasRails ? 0 : corner.height);
+  const area = rect(left, top, width - left - right, height - top - MARGIN);
+  const sketch = fittedSketch(form.draw, area, width);
+  const placed = placedOf(pose, form, canvas, sketch);
+  if (!sketch.isPlayed || !form.isOfStep) return placed;
+  const playedTo = (progress: number): Frame => {
+    const moving = new Sketch(area, sketch.scale, sketch.isNarrow, progress);
+    form.draw(moving);
+    return { ...placedOf(pose, form, canvas, moving), size: placed.size };
+  };
+  return { ...placed, playedTo };
 }

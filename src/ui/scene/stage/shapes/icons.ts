@@ -1,6 +1,8 @@
 import {
   ArrowRight,
   Bell,
+  Hand,
+  Scissors,
   ChartLine,
   Funnel,
   Globe,
@@ -90,6 +92,8 @@ export const ICONS = {
   filter: Funnel,
   metrics: ChartLine,
   alert: Bell,
+  candidate: Hand,
+  cut: Scissors,
 } as const;
 
 export type IconName = keyof typeof ICONS;

@@ -1,4 +1,8 @@
 import type { FormName } from '../../../../../protocol/step-view.ts';
 import type { Form } from '../form.ts';
+import { raftForm } from '../raft/raft.ts';
+import { componentsForm } from './components.ts';
 
-export const CONTROL_PLANE_FORMS = {} satisfies Partial<Record<FormName, Form>>;
+export const CONTROL_PLANE_FORMS = { components: componentsForm, raft: raftForm } satisfies Partial<
+  Record<FormName, Form>
+>;

@@ -3,7 +3,7 @@ import type { PartId } from '../../../../../protocol/ids.ts';
 import type { HopEvent } from '../../../../../protocol/trace.ts';
 import { countUpTo } from '../../../../trace/sorted-index.ts';
 import type { TraceWindow } from '../../../../trace/trace-window.ts';
-import { isSevered } from '../../model/severed.ts';
+import { isSevered } from '../../../cluster/model/severed.ts';
 import { etcdDetailAt } from './members.ts';
 
 export interface Span {

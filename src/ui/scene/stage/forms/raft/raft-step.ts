@@ -1,5 +1,4 @@
 /** What a lesson step's subjects ask the open etcd to show. */
-import type { StoryStep } from '../../../../narration/story-step.ts';
 
 const PREFIX = 'raft:';
 
@@ -23,7 +22,7 @@ export interface RaftStep {
   readonly links: readonly string[];
 }
 
-export function raftStepOf({ subjects = [] }: Pick<StoryStep, 'subjects'>): RaftStep | undefined {
+export function raftStepOf({ subjects }: { readonly subjects: readonly string[] }): RaftStep | undefined {
   const parts = subjects.flatMap((key) => (key.startsWith(PREFIX) ? [key.slice(PREFIX.length)] : []));
   if (parts.length === 0) return undefined;
   const form = PARTS_OF_FORMS.find(([, own]) => own.some((part) => parts.includes(part)))?.[0] ?? 'logs';

@@ -1,4 +1,5 @@
 /** Which revisions etcd still has, and which of them a disconnected kube-apiserver needs. */
+import { faultTargetOf } from '../../../../../protocol/fault.ts';
 import type { PartId } from '../../../../../protocol/ids.ts';
 import type { TraceWindow } from '../../../../trace/trace-window.ts';
 import { etcdDetailAt } from './members.ts';
@@ -11,7 +12,9 @@ export interface History {
   /** The newest revision that each store has discarded. */
   readonly discarded: { readonly v2: number; readonly v3: number };
   /** The revision at which a kube-apiserver was last isolated. */
-  readonly watch: { readonly revision: number; readonly isBack: boolean } | undefined;
+  readonly watch:
+    | { readonly revision: number; readonly isBack: boolean; readonly server: PartId }
+    | undefined;
 }
 
 export function historyAt(trace: TraceWindow, members: readonly PartId[], us: number): History {
@@ -30,6 +33,7 @@ export function historyAt(trace: TraceWindow, members: readonly PartId[], us: nu
     discarded: { v2: Math.max(0, revision - V2_HISTORY_SIZE), v3: highest('compactedRevision', us) },
     watch: isolation && {
       revision: highest('revision', isolation.sinceUs),
+      server: faultTargetOf(isolation.fault) ?? '',
       isBack: !trace.faultsAt(us - 1).some(({ id }) => id === isolation.id),
     },
   };

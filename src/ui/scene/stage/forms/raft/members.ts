@@ -3,8 +3,8 @@ import type { PartId } from '../../../../../protocol/ids.ts';
 import type { EtcdDetail } from '../../../../../protocol/view-state.ts';
 import { clamp } from '../../../../diagram/geometry.ts';
 import type { TraceWindow } from '../../../../trace/trace-window.ts';
-import { type PartFault, partFaultOn } from '../../model/part-fault.ts';
-import { viewStateDetailOf } from '../../model/view-state-detail.ts';
+import { type PartFault, partFaultOn } from '../../../cluster/model/part-fault.ts';
+import { viewStateDetailOf } from '../../../cluster/model/view-state-detail.ts';
 
 /** An election timeout is between one and two times etcd's `--election-timeout`. */
 export const TIMEOUT_MAX_IN_US = 2_000_000;

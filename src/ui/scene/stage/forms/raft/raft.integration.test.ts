@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import type { Action } from '../../../../protocol/action.ts';
-import type { Fault } from '../../../../protocol/fault.ts';
-import { openStoryHarness } from '../../../narration/story/testing/story-harness.ts';
-import { historyAt } from './model/history.ts';
-import { leaderOf, memberAt } from './model/members.ts';
-import { type Motion, motionOf, poseAt } from './model/motion.ts';
-import { type RaftStep, raftStepOf } from './model/raft-step.ts';
+import type { Action } from '../../../../../protocol/action.ts';
+import type { Fault } from '../../../../../protocol/fault.ts';
+import { openStoryHarness } from '../../../../narration/story/testing/story-harness.ts';
+import { historyAt } from './history.ts';
+import { leaderOf, memberAt } from './members.ts';
+import { type Motion, motionOf, poseAt } from './motion.ts';
+import { type RaftStep, raftStepOf } from './raft-step.ts';
 
 const IDS = ['etcd-1', 'etcd-2', 'etcd-3'];
 const SECOND = 1_000_000;

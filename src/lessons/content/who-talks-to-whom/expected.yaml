@@ -1,1 +1,0 @@
-answers: ["kube-apiserver", "2"]

@@ -1,0 +1,139 @@
+/** What passes between the members, in the left margin: heartbeats, faults on their links, and votes. */
+import { isOnLink } from '../../../../../protocol/fault.ts';
+import type { HopEvent } from '../../../../../protocol/trace.ts';
+import { ramp } from '../../../../diagram/easing.ts';
+import { bottomOf, lerpPoint, type Point, point } from '../../../../diagram/geometry.ts';
+import { routeThrough } from '../../../../diagram/route.ts';
+import { linkFaultWordOf } from '../../../cluster/model/link-fault.ts';
+import { isSevered } from '../../../cluster/model/severed.ts';
+import { centred, GROUND, icon, surface, TONES, word } from '../../shapes/basics.ts';
+import { trailLabel } from '../../shapes/trail-label.ts';
+import { envelope } from '../parts.ts';
+import { ANCHORS } from '../sketch.ts';
+import { leaderOf, type Member } from './members.ts';
+import { isGranted, isVote } from './messages.ts';
+import { drawArrow, drawVerb, pillBox, RAFT, rowOf, type Scene } from './pieces.ts';
+
+const isResponse = ({ verb }: HopEvent): boolean => verb.endsWith('Resp');
+const middleOf = (points: readonly Point[]): Point => lerpPoint(points[1] as Point, points[2] as Point, 0.5);
+
+/** Where the margin's caption is. */
+const footOf = ({ layout: { panel, body, unit, gauge }, sketch }: Scene): Point =>
+  point(
+    panel.x + unit * 0.4,
+    sketch.isNarrow && gauge ? bottomOf(body) + unit * 0.7 : bottomOf(panel) - unit * 0.9,
+  );
+
+function drawLink(scene: Scene, [a, b]: readonly [Member, Member], opacity: number): void {
+  const { sketch, layout, pose, step, reading } = scene;
+  const [leader, ends, { faults }] = [leaderOf(pose.members), [a.id, b.id] as const, pose.motion];
+  const skipped = rowOf(scene, b.id) - rowOf(scene, a.id) - 1;
+  const inset = layout.unit * (skipped === 0 ? 0.5 : -0.3);
+  const [top, bottom] = [layout.yOf(rowOf(scene, a.id)) + inset, layout.yOf(rowOf(scene, b.id)) - inset];
+  const path = layout.marginPath(top, bottom, Math.max(0, 0.62 - 0.22 * skipped - (skipped > 0 ? 0.24 : 0)));
+  const [points, id] = [b === leader ? path.toReversed() : path, `link:${ends.join('~')}`];
+  if (isSevered([ends], faults)) {
+    const size = layout.unit * 1.6;
+    const paint = surface(GROUND, { stroke: TONES.bad, strokeWidth: 2, radius: size });
+    sketch.wire(id, points, { colour: TONES.bad, width: 3, isDotted: true, opacity });
+    return sketch.label(
+      id,
+      centred({ width: size, height: size, paint, opacity }, icon('cut', layout.unit, TONES.bad)),
+      middleOf(points),
+    );
+  }
+  const fault = faults.find((one) => isOnLink(one, ...ends));
+  const isNamed = step.links.some((link) => link.split('~').toSorted().join() === ends.toSorted().join());
+  const hasArrow = leader !== undefined && [a, b].includes(leader) && !a.down && !b.down;
+  const colour = fault ? TONES.warning : isNamed ? RAFT : 'var(--line3)';
+  if (fault || isNamed || hasArrow) sketch.wire(id, points, { colour, width: 3, hasArrow, opacity });
+  if (fault)
+    sketch.label(
+      id,
+      { ...pillBox(linkFaultWordOf(reading.t, fault), colour, sketch.scale.label), opacity },
+      point(layout.panel.x + 4, middleOf(points).y),
+      ANCHORS.left,
+    );
+}
+
+export function drawLinks(scene: Scene): void {
+  const { pose, sketch, reading } = scene;
+  const { members, motion } = pose;
+  // Votes travel in the same margin.
+  const opacity = 1 - ramp(pose.shareOf(motion.rounds.flat().find(isVote)), 0, 0.2);
+  if (opacity === 0) return;
+  for (const [i, a] of members.entries())
+    for (const b of members.slice(i + 1)) drawLink(scene, [a, b], opacity);
+  const leader = leaderOf(members);
+  if (leader && members.some((one) => one !== leader && !one.down))
+    sketch.place(
+      'heartbeats',
+      { ...word(reading.t('raft.heartbeats'), sketch.scale.label, 'var(--t2)'), opacity },
+      footOf(scene),
+      ANCHORS.left,
+    );
+}
+
+function drawVote(scene: Scene, hop: HopEvent, round: readonly HopEvent[], opacity: number): void {
+  const { sketch, layout, pose, reading } = scene;
+  const { unit, marginPath, rowHeight } = layout;
+  const [from, to] = [layout.yOf(rowOf(scene, hop.from)), layout.yOf(rowOf(scene, hop.to))];
+  const [id, share, direction] = [`vote:${hop.id}:`, pose.shareOf(hop), Math.sign(to - from)];
+  // Messages that cross keep to their own sides.
+  const side = round.some((other) => other.from === hop.to) ? direction : 0;
+  if (!isResponse(hop)) {
+    const reach = unit * (0.6 + 0.25 * side) * direction;
+    const points = marginPath(from - (side === 0 ? 0 : reach), to + reach, 0.08 - 0.06 * side);
+    drawArrow(sketch, id, points, { share, opacity, colour: RAFT });
+    if (share > 0 && share < 1)
+      sketch.label(id, envelope(`${id}ballot`, RAFT, unit * 0.8), routeThrough(points, 12).at(share));
+    return;
+  }
+  const colour = TONES[isGranted(hop) ? 'good' : 'bad'];
+  const inset = unit * (side === 0 ? 0.65 : 0.4 - 0.2 * side) * direction;
+  const points = marginPath(from + (side === 0 ? inset / 2 : inset), to - inset, 0.64 - 0.06 * side);
+  const y =
+    Math.abs(to - from) > rowHeight + 1
+      ? from + rowHeight * 0.55 * direction
+      : (from + to) / 2 - unit * 0.62 * side;
+  drawArrow(sketch, id, points, { share, opacity, colour });
+  const pill = pillBox(reading.t(isGranted(hop) ? 'raft.yes' : 'raft.no'), colour, sketch.scale.label);
+  drawVerb(sketch, id, pill, { at: point(marginPath(0, 0, 0.64)[1]?.x ?? 0, y), share: share * opacity });
+}
+
+export function drawVotes(scene: Scene): void {
+  const { motion, shareOf } = scene.pose;
+  const rounds = motion.rounds.filter((round) => round.some(isVote));
+  const requests = rounds.filter((round) => !round.some(isResponse));
+  for (const round of rounds) {
+    const exchange = requests.findLastIndex((one) => rounds.indexOf(one) <= rounds.indexOf(round));
+    // A new request replaces the exchange before it.
+    const next = requests[exchange + 1]?.[0];
+    const opacity = next && next.atUs <= motion.fromUs ? 0 : 1 - ramp(shareOf(next), 0, 0.3);
+    if (opacity === 0) continue;
+    for (const hop of round) drawVote(scene, hop, round, opacity);
+    const label = trailLabel(exchange, round[0]?.verb.replace('Msg', '') ?? '', RAFT, scene.sketch.scale);
+    if (requests.includes(round))
+      drawVerb(scene.sketch, `exchange:${exchange}`, label, {
+        at: footOf(scene),
+        share: shareOf(round[0]) * opacity,
+        anchor: ANCHORS.left,
+      });
+  }
+}
+
+/** A candidate's own vote and those that have reached it. Undefined for any other member. */
+export function voteCountOf({ pose }: Scene, { id, role, term }: Member): number | undefined {
+  const granted = pose.motion.rounds
+    .flat()
+    .filter(
+      (hop) =>
+        hop.verb === 'MsgVoteResp' &&
+        isGranted(hop) &&
+        hop.to === id &&
+        hop.label.startsWith(`term ${term} `),
+    );
+  return role === 'Candidate' || (role === 'Leader' && granted.length > 0)
+    ? 1 + granted.filter((hop) => pose.shareOf(hop) > 0.95).length
+    : undefined;
+}
