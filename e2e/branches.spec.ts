@@ -68,7 +68,7 @@ test('two branches side by side: in step, what differs ringed, counted and marke
   await page.getByRole('menuitem', { name: 'Compare with main' }).click();
   const compare = page.getByRole('region', { name: 'Compare two branches' });
   const mapOf = (letter: string) =>
-    compare.getByRole('group', { name: new RegExp(`^Map of branch ${letter}`) });
+    compare.getByRole('group', { name: new RegExp(`^Scene of branch ${letter}`) });
   await expect(compare.getByRole('region', { name: 'A · main' })).toBeVisible();
   await advanceBy(page, 3_000_000);
   await expect(compare.getByRole('status')).toHaveText(/^1 difference/);

@@ -144,7 +144,7 @@ test('a comparison draws the scene on both sides, and rings what differs', async
   await performAndAdvance(page, { kind: 'fault', fault }, 1_000_000);
   await page.evaluate(() => window.__orrery.compare('main'));
   const [a, b] = ['A', 'B'].map((letter) =>
-    page.getByRole('group', { name: `Map of branch ${letter}` }).locator('[data-form^="scene"]'),
+    page.getByRole('group', { name: `Scene of branch ${letter}` }).locator('[data-form^="scene"]'),
   ) as [Locator, Locator];
   await expect(a.getByRole('button', { name: /^kube-scheduler/ })).not.toContainText('stopped');
   await expect(b.getByRole('button', { name: /^kube-scheduler, stopped/ })).toHaveAttribute('data-lit');
@@ -160,7 +160,7 @@ test('the exported picture is the scene', async ({ page }) => {
   );
   await page.evaluate(() => window.__orrery.set({ overlay: 'take-home' }));
   const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Picture of the map, SVG' }).click();
+  await page.getByRole('button', { name: 'Picture of the scene, SVG' }).click();
   const svg = readFileSync(await (await download).path(), 'utf8');
   for (const text of ['kube-controller-manager', 'queue', 'node-3', 'web'])
     expect(svg).toContain(`>${text}</text>`);

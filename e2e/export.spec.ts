@@ -17,7 +17,7 @@ test('the map is taken home as shapes and words that need no browser, the run as
   await goToInstant(stage, endUs - 1_000_000);
   await stage.evaluate(() => window.__orrery.set({ overlay: 'take-home' }));
   const download = stage.waitForEvent('download');
-  await stage.getByRole('button', { name: 'Picture of the map, SVG' }).click();
+  await stage.getByRole('button', { name: 'Picture of the scene, SVG' }).click();
   const file = await download;
   expect(file.suggestedFilename()).toMatch(/^kube-orrery .*map \d+\.\d{3}s\.svg$/);
   const svg = readFileSync(await file.path(), 'utf8');
@@ -26,7 +26,7 @@ test('the map is taken home as shapes and words that need no browser, the run as
   expect(svg).toContain('@font-face');
   expect(svg).not.toContain('foreignObject');
   const second = stage.waitForEvent('download');
-  await stage.getByRole('button', { name: 'Picture of the map, PNG' }).click();
+  await stage.getByRole('button', { name: 'Picture of the scene, PNG' }).click();
   const png = readFileSync(await (await second).path());
   expect(png.toString('latin1', 1, 4)).toBe('PNG');
   // An empty ground of this size takes a few kilobytes.

@@ -29,7 +29,7 @@ const focusedThing = (page: Page) =>
 
 test('the whole first Pod needs no mouse', async ({ stage: page }) => {
   await page.keyboard.press('Tab');
-  await expect(page.getByRole('link', { name: 'Skip to the map' })).toBeFocused();
+  await expect(page.getByRole('link', { name: 'Skip to the scene' })).toBeFocused();
   await tabTo(page, 'Run an nginx Pod');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('button', { name: /^GET \/api.* from kubectl/ })).toBeVisible();

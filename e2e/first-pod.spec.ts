@@ -172,6 +172,6 @@ test('a double click on a part shows it from inside; a click on a Pod, a wire an
   const xray = page.getByRole('region', { name: /^Inside / });
   await expect(xray).toBeVisible();
   await expect(xray.getByRole('table')).toContainText('TaintToleration');
-  await xray.getByRole('button', { name: 'Map', exact: true }).click();
+  await xray.getByRole('button', { name: 'Whole cluster', exact: true }).click();
   await expect(xray).toHaveCount(0);
 });

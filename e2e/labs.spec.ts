@@ -47,7 +47,7 @@ test('a lab is solved in the terminal and survives a reload', { tag: '@quick' },
   await expect.poll(() => rewind(page)).toBeLessThan(0);
 });
 
-test('an exam hides the map, keeps its clock over a reload, and is submitted at zero', async ({ page }) => {
+test('an exam hides the scene, keeps its clock over a reload, and is submitted at zero', async ({ page }) => {
   const labs = [1, 2, 3].map((seed) => ({ id: LAB, seed }));
   await openRun(page, { title: 'Quiz', mode: 'exam', limitInSeconds: 1_800, labs });
   await expect(page.getByText('Exam mode:')).toBeVisible();

@@ -64,7 +64,7 @@ test('a Pod in the user’s own cluster is readable on a phone, up to Running', 
   await expectReadable(page);
 
   await page.getByRole('button', { name: 'Scene', exact: true }).tap();
-  await page.getByRole('button', { name: 'Map', exact: true }).tap();
+  await page.getByRole('button', { name: 'Whole cluster', exact: true }).tap();
   await goToStoryStep(page, 'story.end-pod');
   const pod = page.locator('[data-pod="web"]');
   await expect(pod).toContainText('Running');

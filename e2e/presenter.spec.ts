@@ -13,7 +13,7 @@ async function expectLarge(page: Page): Promise<void> {
   await settle(page);
   expect(await smallTexts(page, MAP_LEAST_IN_PX), 'on the map').toEqual([]);
   const hidden = await page.addStyleTag({ content: '#map { visibility: hidden }' });
-  expect(await smallTexts(page, WORDS_LEAST_IN_PX), 'below the map').toEqual([]);
+  expect(await smallTexts(page, WORDS_LEAST_IN_PX), 'below the scene').toEqual([]);
   await hidden.evaluate((style) => (style as HTMLStyleElement).remove());
 }
 

@@ -52,7 +52,7 @@ test('a replay shows the decision and the running Pod, and returns to Live', asy
     .getByRole('button', { name: 'Show scheduling' })
     .click();
   await expect(page.locator('section[data-motion="enqueue"]')).toBeVisible();
-  await page.getByRole('button', { name: 'Map', exact: true }).click();
+  await page.getByRole('button', { name: 'Whole cluster', exact: true }).click();
   await expect(page.locator('section[data-motion]')).toHaveCount(0);
   await lastSegment.click();
   await caption.getByRole('button', { name: 'Play', exact: true }).click();

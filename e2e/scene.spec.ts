@@ -30,7 +30,7 @@ test('a node is guessed, the decision plays, and What if asks the scheduler agai
   await page.waitForFunction(() => !window.__orrery.playhead.isInMotion);
   await page.evaluate(() => window.__orrery.set({ overlay: 'take-home' }));
   const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Picture of the map, SVG' }).click();
+  await page.getByRole('button', { name: 'Picture of the scene, SVG' }).click();
   expect(readFileSync(await (await download).path(), 'utf8')).toContain('>131</text>');
   await page.evaluate(() => window.__orrery.set({ overlay: null }));
 
@@ -44,7 +44,7 @@ test('a node is guessed, the decision plays, and What if asks the scheduler agai
   await expectAccessible(page, 'What if');
   await expectActionCount(page, 2);
 
-  await scene.getByRole('button', { name: 'Map' }).click();
+  await scene.getByRole('button', { name: 'Whole cluster' }).click();
   await page.locator('[data-pod="web"]').click();
   await page.getByRole('button', { name: 'Show scheduling' }).click();
   await expect(scene).toHaveAttribute('data-motion', 'enqueue');

@@ -20,7 +20,7 @@ async function goTo(page: Page, line: string): Promise<void> {
 
 test('go to a step, a time, a resourceVersion and a word', async ({ stage: page }) => {
   await computeFirstPodLifecycle(page);
-  await page.getByRole('application', { name: 'Map' }).or(page.getByRole('main')).first().focus();
+  await page.getByRole('application', { name: 'Cluster scene' }).or(page.getByRole('main')).first().focus();
   await goTo(page, '13.5s');
   expect(await nowUs(page)).toBe(13_500_000);
   await goTo(page, '3');
@@ -91,7 +91,7 @@ test('what is chosen stays when it is gone; depth changes what is shown and neve
         page.getByRole('region', { name: 'Requests', exact: true }).locator('[aria-current]'),
       ).toHaveCount(1);
     if (depth === '1') expect(await tokens.count()).toBeLessThanOrEqual(12);
-    for (const name of [depth === '1' ? 'What happens and why' : 'Time', 'Map of the cluster'])
+    for (const name of [depth === '1' ? 'What happens and why' : 'Time', 'Cluster scene'])
       await expect(page.getByLabel(name, { exact: true })).toHaveAttribute('data-t', String(us));
   }
   expect(await hashesAt(page, [us])).toEqual(hashes);

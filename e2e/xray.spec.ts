@@ -51,7 +51,7 @@ test('the scene beside an inside view shows what travels, and leads to other com
   await expect(inside.getByRole('heading', { name: 'containerd' })).toBeVisible();
   await expect(card(/^node-3/)).toHaveAttribute('aria-current', 'page');
 
-  await inside.getByRole('button', { name: 'Map', exact: true }).focus();
+  await inside.getByRole('button', { name: 'Whole cluster', exact: true }).focus();
   await page.keyboard.press('Shift+Tab');
   await expect(scene).toBeFocused();
   await page.keyboard.press('ArrowRight');

@@ -221,7 +221,8 @@ async function take(stage: PageHarness, shot: Shot, path: string): Promise<void>
   await dress(page, { theme: 'dark', locale: 'en', depth: 2, ...view });
   if (typeof shot.moment === 'string') await goToStoryStep(page, shot.moment);
   else if (shot.moment !== undefined) await goTo(page, shot.moment);
-  if (view.xray !== undefined) await page.getByRole('button', { name: 'Map', exact: true }).waitFor();
+  if (view.xray !== undefined)
+    await page.getByRole('button', { name: 'Whole cluster', exact: true }).waitFor();
   // Prometheus and Elasticsearch have to be asked first.
   if (view.xray === 'outage')
     for (const known of [

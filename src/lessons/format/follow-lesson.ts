@@ -95,11 +95,8 @@ function followWith(
       const names = moments.at(-1)?.names ?? initial;
       const acts = step.acts.map((act) => interpolateAction(act, names));
       const conditions = () => conditionsOf(trace, search.sinceUs, { lesson, step, names });
-      const isSkipped =
-        isActionDue(acts, search) && predatesAction(trace, search, steps.slice(moments.length), names);
-      if (isSkipped) {
-        const moment = momentOf(trace, step, NOTHING, { search, names, moments });
-        moments = withMoment(moments, moment);
+      if (predatesAction(trace, search, steps.slice(moments.length), names)) {
+        moments = withMoment(moments, momentOf(trace, step, NOTHING, { search, names, moments }));
         continue;
       }
       const reached = isActionDue(acts, search) ? findAction(trace, search, acts, conditions()) : null;
@@ -255,7 +252,7 @@ function predatesAction(
   [step, ...later]: readonly LessonStep[],
   names: LessonVariables,
 ): boolean {
-  if (!step?.isAdded) return false;
+  if (!step?.isAdded || !isActionDue(step.acts, search)) return false;
   const released = later.find(({ acts, isAdded }) => acts.length > 0 && !isAdded);
   const isActionOf = (event: TraceEvent, { acts }: LessonStep) =>
     acts.some((act) => isEventOfAction(trace, event, interpolateAction(act, names)));

@@ -24,6 +24,14 @@ export function measureText(text: string, font: Font): number {
   return widthInEm * font.size;
 }
 
+/** One line, which loses its end if it is too wide. */
+export function clipText(text: string, font: Font, width: number): string {
+  if (measureText(text, font) <= width) return text;
+  const characters = Array.from(text).slice(0, Math.max(0, Math.ceil((width * 4) / font.size)));
+  while (characters.length > 0 && measureText(`${characters.join('')}…`, font) > width) characters.pop();
+  return `${characters.join('')}…`;
+}
+
 /** Removes the middle, because names differ at their end. */
 export function elide(text: string, lengthMax: number): string {
   const characters = Array.from(text.replaceAll(/\s+/g, ' '));

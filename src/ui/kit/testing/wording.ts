@@ -19,6 +19,7 @@ const BANNED_WORDING: Readonly<Record<Locale, readonly BannedWording[]>> = {
     ban(/\bdoors?\b/i, 'endpoint, port'),
     ban(/\bdemos?\b/i, 'lesson'),
     ban(/\btake home\b/i, 'export'),
+    ban(/\b(the|cluster) map\b/i, 'the scene'),
     ban(/\bfilms?\b/i, 'video'),
     ban(/\bf(alls?|ell|allen) (ill|silent)\b/i, 'fails its probe, stops responding'),
     ban(/\bhas to do with\b/i, 'concerns, is related to'),

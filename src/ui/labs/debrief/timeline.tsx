@@ -1,4 +1,5 @@
 /** The student's commands above one time axis, and the root causes below it. */
+import { ChartLabel } from '../../diagram/svg-text.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useWidth } from '../../kit/resize.ts';
 import { StatusShape } from '../../kit/status-glyph.tsx';
@@ -82,9 +83,7 @@ export function Timeline({ facts, verdict }: { readonly facts: DebriefFacts; rea
           {cards.map(({ command, stemX, x, time, isKey }) => (
             <g key={command.prompt.id} data-key={isKey}>
               <path d={`M${stemX} 0V${STEM_HEIGHT}L${x} ${AXIS_Y - 4}V${isKey ? AXIS_Y + 14 : AXIS_Y}`} />
-              <text x={stemX + 6} y={14}>
-                {time}
-              </text>
+              <ChartLabel x={stemX + 6} y={14} room={60} text={time} />
             </g>
           ))}
           {marks

@@ -34,7 +34,7 @@ items:
     minutes: 9
     notes:
       en: |-
-        Allow about 30 seconds per component. This is the map for the rest of the lecture, so postpone detailed questions.
+        Allow about 30 seconds per component. This is the overview for the rest of the lecture, so postpone detailed questions.
 
         Before each component, ask what is still missing: "We can store a Pod. Who decides where it runs?"
 

@@ -2,6 +2,7 @@
 import { useStore, ViewportPortal } from '@xyflow/react';
 import { memo } from 'react';
 import type { Relation } from '../../../kube/relations/relation.ts';
+import { ChartLabel } from '../../diagram/svg-text.tsx';
 import type { Point } from '../../diagram/geometry.ts';
 import { routeThrough } from '../../diagram/route.ts';
 import { StatusShape } from '../../kit/status-glyph.tsx';
@@ -95,14 +96,14 @@ const Edge = memo(
         )}
         {hasLabel &&
           edge.labelLines.map((line, i) => (
-            <text
+            <ChartLabel
               key={line}
               x={label?.x}
               y={baselineOf(label, i, edge.labelLines.length)}
               textAnchor={label?.anchor}
-            >
-              {line}
-            </text>
+              room={320}
+              text={line}
+            />
           ))}
       </g>
     );

@@ -1,4 +1,5 @@
 import { useLayoutEffect, useRef } from 'react';
+import { ChartLabel } from '../../diagram/svg-text.tsx';
 import { formatClock, formatDuration } from '../../kit/template.ts';
 import { useAtPlayhead, usePlayhead, useSession } from '../../session/hooks.ts';
 import { AXIS_HEIGHT } from './track-layout.ts';
@@ -41,9 +42,13 @@ export function TraceAxis({ startUs, widthUs, width, height }: AxisProps) {
           <g key={us}>
             <line x1={x} x2={x} y1={AXIS_HEIGHT - 4} y2={height} className={css.grid} />
             {x < width - 60 && (x + LABEL < chipX - CHIP_HALF || x > chipX + CHIP_HALF + 8) && (
-              <text x={x + 4} y={15} className={css.tick}>
-                {i === 0 ? formatClock(us) : `+${formatDuration(us - first)}`}
-              </text>
+              <ChartLabel
+                x={x + 4}
+                y={15}
+                className={css.tick}
+                room={width - x}
+                text={i === 0 ? formatClock(us) : `+${formatDuration(us - first)}`}
+              />
             )}
           </g>
         );
@@ -74,7 +79,7 @@ export function PlayheadLine({ startUs, widthUs, width, height }: AxisProps) {
       <line y1={20} y2={height} />
       <g ref={chip}>
         <rect x={-CHIP_HALF} y={0} width={2 * CHIP_HALF} height={20} rx={10} />
-        <text ref={text} x={0} y={14} />
+        <ChartLabel ref={text} x={0} y={14} room={2 * CHIP_HALF} text="" />
       </g>
     </g>
   );

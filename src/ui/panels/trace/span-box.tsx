@@ -1,3 +1,4 @@
+import { ChartLabel } from '../../diagram/svg-text.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { formatClock, formatDuration } from '../../kit/template.ts';
 import { useSession } from '../../session/hooks.ts';
@@ -81,9 +82,14 @@ export function SpanBox({ span, part, x, end, y, now, hatch, picked, lit, limit 
         </>
       )}
       {word && (
-        <text x={word.x} y={y + SPAN_HEIGHT / 2 + 4} className={css.label} data-ahead={word.ahead}>
-          {word.text}
-        </text>
+        <ChartLabel
+          x={word.x}
+          y={y + SPAN_HEIGHT / 2 + 4}
+          className={css.label}
+          data-ahead={word.ahead}
+          room={limit}
+          text={word.text}
+        />
       )}
     </g>
   );

@@ -3,6 +3,7 @@ import { memo, type ReactNode } from 'react';
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { jsonEqual } from '../../../kube/json/value.ts';
 import type { Frame, Item, Paint, Surface, Wire } from '../../diagram/frame.ts';
+import { BoxText } from '../../diagram/svg-text.tsx';
 import { bottomOf, centreOf, type Rect } from '../../diagram/geometry.ts';
 import { routeThrough } from '../../diagram/route.ts';
 import { simplified } from '../../diagram/wiring.ts';
@@ -105,16 +106,7 @@ function PaintView({ paint, rect }: { readonly paint: Paint; readonly rect: Rect
   if (paint.kind === 'text')
     return (
       <>
-        <text
-          x={rect.x}
-          y={y + paint.size * 0.355}
-          fontSize={paint.size}
-          fontWeight={paint.isBold ? 650 : 500}
-          fontFamily={paint.isMono ? 'var(--font-mono)' : 'var(--font-ui)'}
-          fill={paint.colour}
-        >
-          {paint.text}
-        </text>
+        <BoxText text={paint.text} style={paint} rect={rect} />
         {paint.isStruck && (
           <path d={`M${rect.x - 2} ${y}h${rect.width + 4}`} stroke={paint.colour} strokeWidth={1.4} />
         )}

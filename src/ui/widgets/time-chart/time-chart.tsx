@@ -1,4 +1,5 @@
 import { type KeyboardEvent, type PointerEvent, type ReactNode, useLayoutEffect, useRef } from 'react';
+import { ChartLabel } from '../../diagram/svg-text.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useWidth } from '../../kit/resize.ts';
 import { formatClock, formatDuration } from '../../kit/template.ts';
@@ -86,9 +87,14 @@ export function TimeChart(props: TimeChartProps) {
     >
       <svg width={width} height={height} aria-hidden>
         {timeTicks(window, plotWidth, TICK_SPACING_IN_PX * textScale).map((atUs) => (
-          <text key={atUs} x={Math.min(xOf(atUs), width - 24 * textScale)} y={height - 3} textAnchor="middle">
-            {atUs === 0 ? '0' : formatDuration(atUs)}
-          </text>
+          <ChartLabel
+            key={atUs}
+            x={Math.min(xOf(atUs), width - 24 * textScale)}
+            y={height - 3}
+            textAnchor="middle"
+            room={TICK_SPACING_IN_PX * textScale}
+            text={atUs === 0 ? '0' : formatDuration(atUs)}
+          />
         ))}
         {children(plot)}
         <PlayheadLine plot={plot} />

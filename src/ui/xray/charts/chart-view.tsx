@@ -1,5 +1,6 @@
 import { useId, useMemo } from 'react';
 import type { ChartPicture } from '../../../protocol/view-state.ts';
+import { ChartLabel } from '../../diagram/svg-text.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useNoteScale } from '../../widgets/use-note-scale.ts';
 import { useWidth } from '../../kit/resize.ts';
@@ -90,15 +91,15 @@ function Arrows({ placed, countIn, marker }: DrawnProps & { readonly marker: str
           </path>
         ))}
       {placed.groups.map((group) => (
-        <text
+        <ChartLabel
           key={`${group.name} ${group.y}`}
           x={group.row === 0 ? group.x + 8 : group.x + group.width - 8}
           y={group.y + 15}
           className={css.groupName}
           textAnchor={group.row === 0 ? 'start' : 'end'}
-        >
-          {group.name}
-        </text>
+          room={group.width}
+          text={group.name}
+        />
       ))}
     </>
   );
@@ -118,9 +119,12 @@ function States({ placed, countIn }: DrawnProps) {
               height={STATE_HEIGHT}
               rx={state.final ? 6 : STATE_HEIGHT / 2}
             />
-            <text x={state.x + state.width / 2} y={state.y + 19}>
-              {count > 1 ? `${state.word} ×${count}` : state.word}
-            </text>
+            <ChartLabel
+              x={state.x + state.width / 2}
+              y={state.y + 19}
+              room={state.width}
+              text={count > 1 ? `${state.word} ×${count}` : state.word}
+            />
           </g>
         );
       })}

@@ -1,3 +1,4 @@
+import { ChartLabel } from '../../../diagram/svg-text.tsx';
 import { useText } from '../../../kit/i18n.ts';
 import { GridLine, type Plot, TimeChart } from '../../../widgets/time-chart/time-chart.tsx';
 import type { TimeWindow } from '../../../widgets/time-chart/use-time-window.ts';
@@ -46,9 +47,13 @@ export function Histogram({ window, height, bars, later }: HistogramProps) {
       {(plot) => (
         <>
           <GridLine plot={plot} y={plot.bottom} />
-          <text x={plot.left - 6} y={plot.top + 8 * plot.textScale} textAnchor="end">
-            {max}
-          </text>
+          <ChartLabel
+            x={plot.left - 6}
+            y={plot.top + 8 * plot.textScale}
+            textAnchor="end"
+            room={plot.left - 6}
+            text={String(max)}
+          />
           {drawBars(plot, later, css.later)}
           {drawBars(plot, bars, css.count)}
         </>

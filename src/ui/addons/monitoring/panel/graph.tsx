@@ -1,4 +1,5 @@
 import type { MetricSeries } from '../../../../protocol/addons/metrics.ts';
+import { ChartLabel } from '../../../diagram/svg-text.tsx';
 import { GridLine, type Plot, TimeChart } from '../../../widgets/time-chart/time-chart.tsx';
 import type { TimeWindow } from '../../../widgets/time-chart/use-time-window.ts';
 import { useSessionState } from '../../../session/hooks.ts';
@@ -53,9 +54,13 @@ export function Graph({ label, window, height, series, later, lit, textScale }: 
         {gridValues.map((value) => (
           <g key={value}>
             <GridLine plot={plot} y={yOf(value)} />
-            <text x={plot.left - 6} y={yOf(value) + 4} textAnchor="end">
-              {formatMetricValue(value)}
-            </text>
+            <ChartLabel
+              x={plot.left - 6}
+              y={yOf(value) + 4}
+              textAnchor="end"
+              room={plot.left - 6}
+              text={formatMetricValue(value)}
+            />
           </g>
         ))}
         {later.map((one, i) => line(behind(one, us), i, css.later))}

@@ -1,7 +1,7 @@
 /** The small pieces that every shape is made of. */
 import { type Box, type BoxOptions, type Child, column, row, text } from '../../../diagram/box.ts';
 import { mix, type Surface } from '../../../diagram/frame.ts';
-import { elide, measureText, wrapText } from '../../../diagram/measure-text.ts';
+import { clipText, elide, wrapText } from '../../../diagram/measure-text.ts';
 import type { Countdown, Note, Tone } from '../pose.ts';
 import type { IconName } from './icons.ts';
 
@@ -114,8 +114,5 @@ export function countdownBox({ value, label, start, share }: Countdown, scale: S
 /** One line, which loses its end if it is too wide. */
 export function clipped(content: string, size: number, width: number, colour = QUIET, isBold = false): Box {
   const style = { size, colour, isBold };
-  if (measureText(content, style) <= width) return text(content, style);
-  const characters = Array.from(content).slice(0, Math.max(0, Math.ceil((width * 4) / size)));
-  while (characters.length > 0 && measureText(`${characters.join('')}…`, style) > width) characters.pop();
-  return text(`${characters.join('')}…`, style);
+  return text(clipText(content, style, width), style);
 }
