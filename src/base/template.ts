@@ -3,7 +3,8 @@ export type TextParams = Readonly<Record<string, string | number>>;
 
 /**
  * Fills a template: `{name}` is a value as it is, `{n, plural, one {# Pod} other {# Pods}}` picks by Intl.PluralRules (`=0 {…}` wins over a
- * category; `#` is the number), `{at, duration}` writes microseconds as people read them. Unknown places stay visible as `{name}`.
+ * category; `#` is the number), `{at, duration}` writes microseconds as people read them, and `{kind, many}` the English plural
+ * of a kind. Unknown places stay visible as `{name}`.
  */
 export function fillTemplate(template: string, params: TextParams, locale: string): string {
   let out = '';
@@ -40,12 +41,17 @@ function fillPlaceholder(place: string, params: TextParams, locale: string): str
   const rest = place.slice(comma + 1).trim();
   if (rest === 'duration') return formatDuration(Number(value));
   if (rest === 'number') return withThousands(Number(value));
+  if (rest === 'many') return pluralOfKind(String(value));
   if (!rest.startsWith('plural')) return String(value);
   const cases = pluralCases(rest.slice(rest.indexOf(',') + 1));
   const n = Number(value);
   const chosen = cases.get(`=${n}`) ?? cases.get(pluralCategory(n, locale)) ?? cases.get('other') ?? '';
   return fillTemplate(chosen.replaceAll('#', String(n)), params, locale);
 }
+
+/** `Pods`, `Ingresses`, `NetworkPolicies`, and `Endpoints` as it is. */
+const pluralOfKind = (kind: string): string =>
+  /[^su]s$/.test(kind) ? kind : `${kind.replace(/(?<=[^aeiou])y$/, 'ie').replace(/(?:[sx]|[cs]h)$/, '$&e')}s`;
 
 function pluralCases(text: string): ReadonlyMap<string, string> {
   const cases = new Map<string, string>();

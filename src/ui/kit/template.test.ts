@@ -14,6 +14,13 @@ describe('fillTemplate', () => {
     expect(fillTemplate('{n, plural, =0 {none} one {# Pod} other {# Pods}}', { n }, 'en')).toBe(wanted);
   });
 
+  test('writes the plural of a kind', () => {
+    const kinds = ['Pod', 'Ingress', 'NetworkPolicy', 'Gateway', 'Endpoints'];
+    expect(kinds.map((kind) => fillTemplate('{kind, many}', { kind }, 'en')).join()).toBe(
+      'Pods,Ingresses,NetworkPolicies,Gateways,Endpoints',
+    );
+  });
+
   test('fills places inside a plural', () => {
     expect(fillTemplate('{n, plural, other {# on {node}}}', { n: 3, node: 'node-1' }, 'zh-CN')).toBe(
       '3 on node-1',
