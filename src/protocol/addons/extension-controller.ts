@@ -2,6 +2,8 @@
  * The user's controller as the page sees it. It runs in the Pod `orrery-extensions/NAME`, as a part of the kind
  * `js-controller` that joins when the container starts and leaves when it ends. It has one worker.
  */
+import { leavesOf } from '../../kube/json/leaves.ts';
+import type { KubeObject } from '../../kube/json/value.ts';
 import type { CodeError, CodeLog } from './extensions.ts';
 
 export const CONTROLLER_IMAGE = 'kube-orrery.example/js-controller';
@@ -77,10 +79,18 @@ export interface Reconcile {
   readonly requeueAfterInUs?: number;
 }
 
+/** One telling field, such as `replicas: 3`. May be empty. */
+export function summaryOf(object: KubeObject): string {
+  const { spec, data, status } = object as { spec?: { replicas?: number }; data?: object; status?: object };
+  if (spec?.replicas !== undefined) return `replicas: ${spec.replicas}`;
+  if (status && 'phase' in status) return `phase: ${String(status.phase)}`.slice(0, 40);
+  const [first] = leavesOf(spec ?? data);
+  return first?.join(': ').slice(0, 40) ?? '';
+}
+
 export interface CacheEntry {
   readonly key: string;
   readonly resourceVersion: string;
-  /** One telling field, such as `replicas: 3`. May be empty. */
   readonly summary: string;
 }
 

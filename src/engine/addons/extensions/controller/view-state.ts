@@ -1,21 +1,15 @@
-import { leavesOf } from '../../../../kube/json/leaves.ts';
-import type { KubeObject } from '../../../../kube/json/value.ts';
 import { qualifiedResource } from '../../../../kube/kinds/kinds.ts';
 import { watchedKinds } from '../../../../protocol/addons/controller-exports.ts';
-import type { InformerCache, JsControllerDetail } from '../../../../protocol/addons/extension-controller.ts';
+import {
+  type InformerCache,
+  type JsControllerDetail,
+  summaryOf,
+} from '../../../../protocol/addons/extension-controller.ts';
 import type { ViewState } from '../../../../protocol/view-state.ts';
 import { isSynced } from './caches.ts';
 import { resourceOfKind } from './calls.ts';
 import type { ControllerState } from './types.ts';
 import { ROWS_MAX } from './worker.ts';
-
-function summaryOf(object: KubeObject): string {
-  const { spec, data, status } = object as { spec?: { replicas?: number }; data?: object; status?: object };
-  if (spec?.replicas !== undefined) return `replicas: ${spec.replicas}`;
-  if (status && 'phase' in status) return `phase: ${String(status.phase)}`.slice(0, 40);
-  const [first] = leavesOf(spec ?? data);
-  return first?.join(': ').slice(0, 40) ?? '';
-}
 
 /** The worker changes the state far more often than the watches change a store. */
 const shownEntries = new WeakMap<object, InformerCache['entries']>();
