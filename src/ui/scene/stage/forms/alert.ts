@@ -71,7 +71,7 @@ function lanesOf(
   };
 }
 
-function stateOf({ activeUs, firedUs, resolvedUs }: AlertHistory): Note {
+export function alertStateOf({ activeUs, firedUs, resolvedUs }: AlertHistory): Note {
   if (activeUs === undefined || resolvedUs !== undefined) return { text: 'inactive', tone: 'good' };
   return firedUs === undefined ? { text: 'pending', tone: 'warning' } : { text: 'firing', tone: 'bad' };
 }
@@ -192,7 +192,7 @@ export const alertForm: Form = (reading) => {
           row(
             { gap: scale.gap, cue: 0.8 },
             !isNarrow && code(elide(history.rule.name, 12), scale.label),
-            statusBox(stateOf(history), scale),
+            statusBox(alertStateOf(history), scale),
           ),
       ),
     );

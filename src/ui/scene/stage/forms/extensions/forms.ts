@@ -1,4 +1,9 @@
 import type { FormName } from '../../../../../protocol/step-view.ts';
 import type { Form } from '../form.ts';
+import { controllerForm } from './controller.ts';
+import { targetsForm } from './targets.ts';
 
-export const EXTENSIONS_FORMS = {} satisfies Partial<Record<FormName, Form>>;
+export const EXTENSIONS_FORMS = {
+  controller: controllerForm,
+  targets: targetsForm,
+} satisfies Partial<Record<FormName, Form>>;
