@@ -13,11 +13,8 @@ commands:
 docs: https://book.kubebuilder.io/quick-start.html
 goal:
   - { object: deployments.apps/default/blog, has: { status.readyReplicas: 3 } }
-steps:
-  - question: how-little-code
-
-  - say: loaded
-    do:
+setup:
+  - do:
       terminal: kubectl apply -f crd.yaml && orrery load sites.js
       files:
         crd.yaml: |
@@ -88,8 +85,10 @@ steps:
           ]
     until: { prints: "is running for Website" }
     names: { node: { field: spec.nodeName, of: pods/orrery-extensions/sites } }
-    show: { code: sites.js, mark: [function reconcile] }
-    subjects: ["process/*/orrery-extensions/sites/*"]
+steps:
+  - question: how-little-code
+    replaces: [loaded]
+    subjects: ["controller:sites"]
 
   - say: queued
     chapter: control
@@ -104,74 +103,60 @@ steps:
           spec:
             replicas: 2
     until: { message: POST, from: "process/*/orrery-extensions/*" }
-    xray: { part: js-controller, about: watch queue }
-    subjects: [informer-cache, work-queue]
-
-  - say: reads
-    xray: { part: js-controller, about: take read }
-    subjects: [worker, informer-cache]
+    subjects: ["controller:sites", "reached:queue"]
 
   - say: creates
-    xray: { part: js-controller, about: request }
-    subjects: [worker, kube-apiserver]
-
-  - say: running
-    until: { object: deployments.apps/default/blog, has: { status.readyReplicas: 2 } }
-    subjects: ["pods/default/blog-*"]
+    replaces: [reads]
+    subjects: ["controller:sites", "reached:worker"]
 
   - predict: does-it-return
+    replaces: [running]
+    until: { object: deployments.apps/default/blog, has: { status.readyReplicas: 2 } }
+    wait: 1s
     choose:
       - { value: "0", text: stays-deleted }
       - { value: "1", text: is-created-again }
-    answer: { count: deployments.apps/default/blog, at: running-again }
+    answer: { count: deployments.apps/default/blog, at: crash-it }
     wrong: { "0": owner-is-queued }
-    subjects: [deployments.apps/default/blog, websites.example.com/default/blog]
+    subjects: ["controller:sites"]
 
   - say: owner-queued
     do: { kubectl: delete deployment blog }
     until: { message: POST, from: "process/*/orrery-extensions/*" }
-    xray: { part: js-controller, about: watch queue }
-    subjects: [informer-cache, work-queue]
+    subjects: ["controller:sites", "reached:queue"]
 
   - say: same-code
-    xray: { part: js-controller, about: take request }
-    subjects: [worker, informer-cache, kube-apiserver]
-
-  - say: running-again
-    until: { object: deployments.apps/default/blog, has: { status.readyReplicas: 2 } }
-    subjects: ["pods/default/blog-*"]
+    subjects: ["controller:sites", "reached:worker"]
 
   - break: crash-it
+    replaces: [running-again]
+    until: { object: deployments.apps/default/blog, has: { status.readyReplicas: 2 } }
+    wait: 1s
     offer:
       - { text: crash-button, crash: "process/{node}/orrery-extensions/sites/controller" }
-    subjects: ["process/*/orrery-extensions/sites/*"]
+    subjects: ["controller:sites"]
 
   - say: crashed
-    xray: { part: js-controller, about: stop }
-    subjects: [informer-cache, work-queue]
-
-  - say: missed
-    do: { kubectl: "patch website blog --type=merge -p '{\"spec\":{\"replicas\":3}}'" }
-    until: { prints: patched }
-    subjects: [websites.example.com/default/blog, "field:spec.replicas", "process/{node}/orrery-extensions/sites/controller"]
+    subjects: ["controller:sites"]
 
   - check: how-many-replicas
+    replaces: [missed]
+    do: { kubectl: "patch website blog --type=merge -p '{\"spec\":{\"replicas\":3}}'" }
+    until: { prints: patched }
     choose: [2, 3]
-    answer: { field: spec.replicas, of: deployments.apps/default/blog, at: scaled }
+    answer: { field: spec.replicas, of: deployments.apps/default/blog, at: in-go }
     wrong: { "2": level-triggered }
-    subjects: [deployments.apps/default/blog, "field:spec.replicas", "process/{node}/orrery-extensions/sites/controller"]
+    subjects: ["controller:sites"]
 
   - say: restarted
     until: { message: PUT, from: "process/*/orrery-extensions/*" }
-    xray: { part: js-controller, about: start queue }
-    subjects: [informer-cache, work-queue]
+    subjects: ["controller:sites", "reached:queue"]
 
   - say: updates
-    xray: { part: js-controller, about: take request }
-    subjects: [worker, informer-cache, kube-apiserver]
-
-  - say: scaled
-    until: { object: deployments.apps/default/blog, has: { status.readyReplicas: 3 } }
-    subjects: ["pods/default/blog-*"]
+    subjects: ["controller:sites", "reached:worker"]
 
   - end: in-go
+    replaces: [scaled]
+    until: { object: deployments.apps/default/blog, has: { status.readyReplicas: 3 } }
+    wait: 1s
+    subjects: ["controller:sites"]
