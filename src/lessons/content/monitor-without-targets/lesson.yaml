@@ -15,13 +15,8 @@ docs: https://prometheus-operator.dev/docs/platform/troubleshooting/
 world: standard+dns+prometheus-operator
 goal:
   - { object: servicemonitors.monitoring.coreos.com/default/shop, has: { metadata.labels.release: main } }
-steps:
-  - question: how-does-it-know
-    view: architecture
-    layer: metrics
-
-  - say: shop-and-monitor
-    do:
+setup:
+  - do:
       kubectl: apply -f shop.yaml
       files:
         shop.yaml: |
@@ -56,33 +51,29 @@ steps:
           spec:
             selector: { matchLabels: { app: shop } }
             endpoints: [{ port: web }]
-    until: { object: servicemonitors.monitoring.coreos.com/default/shop }
-    show:
-      - { yaml: servicemonitors.monitoring.coreos.com/default/shop, mark: [spec.selector.matchLabels.app, spec.endpoints.0.port] }
-      - { yaml: services/default/shop, mark: [metadata.labels.app, spec.ports.0.name] }
+    until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
+    wait: 1s
+steps:
+  - question: how-does-it-know
+    subjects: ["targets:servicemonitors.monitoring.coreos.com/default/shop", "reached:objects"]
+
+  - say: shop-and-monitor
+    subjects: ["targets:servicemonitors.monitoring.coreos.com/default/shop", "reached:service"]
 
   - say: operator-writes
     chapter: control
-    until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
-    xray: { part: prometheus, view: monitors, about: default/shop }
-    subjects: [monitor-selector, configuration]
-
-  - say: reloaded
-    numbered: no
-    until: { message: GET, to: "process/*/default/shop-*" }
-    xray: { part: prometheus, view: monitors, about: default/shop }
-    subjects: [configuration]
+    subjects: ["targets:servicemonitors.monitoring.coreos.com/default/shop", "with:label"]
 
   - say: it-comes
+    replaces: [{ step: reloaded, numbered: no }]
     until: { message: GET, to: "process/*/default/shop-*" }
-    xray: { part: prometheus, view: monitors, about: default/shop }
-    subjects: [service-selector, pods-selector, port-selector]
+    wait: 15s
+    subjects: ["targets:servicemonitors.monitoring.coreos.com/default/shop"]
 
   - say: down-not-missing
     numbered: no
-    until: { message: GET, to: "process/*/default/shop-*" }
-    xray: { part: prometheus, view: monitors, about: default/shop }
-    subjects: [targets]
+    wait: 75s
+    subjects: ["targets:servicemonitors.monitoring.coreos.com/default/shop"]
 
   - predict: will-it-be-refused
     choose:
@@ -90,52 +81,39 @@ steps:
       - { value: mian, text: takes-it }
     answer: { field: metadata.labels.release, of: servicemonitors.monitoring.coreos.com/default/shop, at: nobody-complains }
     wrong: { main: any-word }
-    xray: { part: prometheus, view: monitors, about: default/shop }
-    subjects: [monitor-selector]
+    subjects: ["targets:servicemonitors.monitoring.coreos.com/default/shop", "with:label"]
 
   - break: two-letters
     offer:
       - { text: mistype-it, kubectl: "label servicemonitor shop release=mian --overwrite" }
-    xray: { part: prometheus, view: monitors, about: default/shop }
-    subjects: [monitor-selector]
+    subjects: ["targets:servicemonitors.monitoring.coreos.com/default/shop", "with:label"]
 
   - say: nobody-complains
+    replaces: [{ step: operator-drops-it, numbered: no }]
     until: { object: servicemonitors.monitoring.coreos.com/default/shop, has: { metadata.labels.release: mian } }
-    xray: { part: prometheus, view: monitors, about: default/shop }
-    subjects: [monitor-selector]
-
-  - say: operator-drops-it
-    numbered: no
-    until: { message: "200", to: "process/*/monitoring/prometheus-operator-*", about: secrets/monitoring/prometheus-main }
-    xray: { part: prometheus, view: monitors, about: default/shop }
-    subjects: [configuration]
-
-  - say: three-minutes
-    do: { kubectl: "wait --for=delete servicemonitor/shop --timeout=180s" }
-    until: { prints: "timed out" }
-    xray: { part: prometheus, view: monitors, about: default/shop }
-    subjects: [configuration]
-
-  - say: still-quiet
-    do: { kubectl: "wait --for=delete servicemonitor/shop --timeout=30s" }
-    until: { prints: "timed out" }
-    subjects: ["pods/monitoring/prometheus-main-*", "pods/default/shop-*"]
+    wait: 1s
+    subjects: ["targets:servicemonitors.monitoring.coreos.com/default/shop"]
 
   - check: how-many-now
+    replaces: [three-minutes, still-quiet]
+    do: { kubectl: "wait --for=delete servicemonitor/shop --timeout=180s" }
+    until: { prints: "timed out" }
     choose: [0, 1, 2]
-    answer: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: three-minutes }
+    answer: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: how-many-now, at: no-series }
     wrong: { "1": not-one, "2": not-one }
-    subjects: ["pods/monitoring/prometheus-main-*", "pods/default/shop-*"]
+    subjects: ["targets:servicemonitors.monitoring.coreos.com/default/shop", "hide:targets"]
 
   - say: no-series
     numbered: no
-    xray: { part: prometheus, view: graph, about: 'count(up{job="shop"})' }
-    subjects: [graph]
+    do: { kubectl: "wait --for=delete servicemonitor/shop --timeout=30s" }
+    until: { prints: "timed out" }
+    subjects: ["targets:servicemonitors.monitoring.coreos.com/default/shop"]
 
   - say: right-again
     do: { kubectl: "label servicemonitor shop release=main --overwrite" }
     until: { message: GET, to: "process/*/default/shop-*" }
-    xray: { part: prometheus, view: monitors, about: default/shop }
-    subjects: [monitor-selector, targets]
+    wait: 15s
+    subjects: ["targets:servicemonitors.monitoring.coreos.com/default/shop"]
 
   - end: four-gates
+    subjects: ["recall:no-series"]
