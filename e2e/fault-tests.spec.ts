@@ -22,6 +22,9 @@ test('the Website example fails a fault test, and the failure travels in a link'
   await expect(page.getByText('Seed 1: expected 1 Deployment for fault-test/blog, found 2.')).toBeVisible();
   await press('Replay failure');
   await page.waitForFunction(() => window.__orrery.state.xray !== null);
+  const inside = page.getByRole('group', { name: /^Inside the controller/ });
+  await expect(inside).toContainText('Informer cache');
+  await expect(page.getByText(/^(?:Reconciling|Idle)$/)).toBeInViewport({ ratio: 1 });
 
   await page.goto(await shareLink(page));
   await page.reload();

@@ -36,7 +36,7 @@ export function Results({ extension: { name } }: { readonly extension: Extension
   const step = () => stepThrough(session, name, lastChangeUs(session.trace, name, session.playhead.us));
   const crash = () => void session.act({ kind: 'fault', fault: { kind: 'crash', part } });
   return (
-    <div className={css.results}>
+    <>
       <p className={css.state}>
         <StatusGlyph status={CONTROLLER_STATUS[state]} word={t(`reconcile.state.${state}`)} />
         <bdi>{t(`reconcile.state.${state}.why`, { name, subject, reason, count })}</bdi>
@@ -61,6 +61,6 @@ export function Results({ extension: { name } }: { readonly extension: Extension
           </Button>
         )}
       </div>
-    </div>
+    </>
   );
 }

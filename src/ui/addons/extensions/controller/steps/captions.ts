@@ -26,7 +26,7 @@ export const shorten = (text: string, lengthMax = MESSAGE_LENGTH_MAX): string =>
   text.length > lengthMax ? `${text.slice(0, lengthMax - 1)}…` : text;
 
 /** An error message without the object's and the client's names, which come before its point. */
-export const briefOf = (message: string, lengthMax = MESSAGE_LENGTH_MAX): string =>
+const briefOf = (message: string, lengthMax = MESSAGE_LENGTH_MAX): string =>
   shorten(message.replace(/\S+(?: "[^"]*")? is forbidden: (?:User "[^"]*" )?/, ''), lengthMax);
 
 /** The engine writes a missing value as a dash. */

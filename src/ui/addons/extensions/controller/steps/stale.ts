@@ -1,11 +1,10 @@
 /** Compares a read from the informer cache with what kube-apiserver had stored at that instant. */
 import type { KubeObject } from '../../../../../kube/json/value.ts';
 import type { ApiCall, JsControllerDetail } from '../../../../../protocol/addons/extension-controller.ts';
+import { RECORDED_WITHIN_IN_US } from '../../../../scene/stage/forms/extensions/controller-copies.ts';
 import type { TraceWindow } from '../../../../trace/trace-window.ts';
 
-const RECORDED_WITHIN_IN_US = 20_000;
-
-export const storedVersionOf = (trace: TraceWindow, key: string, us: number): number =>
+const storedVersionOf = (trace: TraceWindow, key: string, us: number): number =>
   Number((trace.objectAt(key, us)?.object as KubeObject | undefined)?.metadata.resourceVersion ?? 0);
 
 /** The key of an object of the read's kind whose latest write the cache has not seen. For a get, only its own. */

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { frameProblems } from '../../../../diagram/testing/frame-problems.ts';
 import { translatorFor } from '../../../../kit/i18n.ts';
-import type { StoryStep } from '../../../../narration/story-step.ts';
+import { type StoryStep, storyStepAt } from '../../../../narration/story-step.ts';
 import { openStoryHarness } from '../../../../narration/story/testing/story-harness.ts';
 import { FLIGHT_IN_US, FlightPlan } from '../../../../scene/cluster/model/flights.ts';
 import { topologyOf } from '../../../../scene/cluster/model/topology.ts';
@@ -11,9 +12,9 @@ import { AREAS } from '../../../../scene/stage/testing/story-problems.ts';
 import { controllerDetailAt, controllerPartAt, controllerStateOf } from '../../../../trace/js-controller.ts';
 import { annotationsOf } from '../annotations.ts';
 import { examples } from '../api.ts';
-import { frameAt, lessonInstantOf, liveInstantOf, storedVersionIn } from '../xray/frame.ts';
+import { lessonInstantOf, liveInstantOf, loopFrameOf, loopOfStep } from '../xray/frame.ts';
 import { lastChangeUs } from './open.ts';
-import { controllerSteps } from './steps.ts';
+import { type ControllerStep, controllerSteps } from './steps.ts';
 import blog from '../examples/blog.yaml?raw';
 import crd from '../examples/website-crd.yaml?raw';
 
@@ -105,9 +106,10 @@ describe('a controller for Websites', () => {
   test('shows a key in the queue and then in the worker, and the line that waits', () => {
     const steps = run(scale(3), 10);
     const heldAt = (kind: string) => steps.find((step) => step.kind === kind)?.standUs ?? 0;
-    const shownAt = (us: number) => frameAt(trace, 'sites', steps, us).detail;
-    expect(shownAt(heldAt('watch'))?.caches[0]?.entries[0]?.summary).toBe('replicas: 2');
-    expect(shownAt(heldAt('queue') - 0.25)).toMatchObject({
+    const stepAt = (us: number) => storyStepAt(steps, us) as ControllerStep | undefined;
+    const loopAt = (us: number) => loopOfStep(trace, 'sites', stepAt(us));
+    const shownAt = (us: number) => loopAt(us).detail;
+    expect(shownAt(heldAt('watch'))).toMatchObject({
       queue: [],
       caches: [{ entries: [{ summary: 'replicas: 3' }] }, {}],
     });
@@ -126,11 +128,11 @@ describe('a controller for Websites', () => {
       expect(queueLength > 0 || isQueuedAgain).toBe(true);
     }
     const response = steps.find(({ kind }) => kind === 'response');
-    expect(storedVersionIn(trace, frameAt(trace, 'sites', steps, heldAt('response')))).toBe(
-      Number(response?.call?.resourceVersion),
-    );
+    expect(loopAt(heldAt('response')).kinds[1]?.stored).toMatchObject([
+      { metadata: { resourceVersion: response?.call?.resourceVersion } },
+    ]);
     const liveKindAt = (afterInUs: number) =>
-      frameAt(trace, 'sites', steps, liveInstantOf(steps, heldAt('watch') + afterInUs) ?? 0).step?.kind;
+      stepAt(liveInstantOf(steps, heldAt('watch') + afterInUs) ?? 0)?.kind;
     expect([100_000, 400_000, 700_000, 60 * SECOND].map(liveKindAt)).toEqual([
       'watch',
       'queue',
@@ -196,6 +198,21 @@ describe('a controller for Websites', () => {
     const steps = stepsFrom(fromUs);
     expect(steps.slice(0, 4).map(({ kind }) => kind)).toEqual(['stop', 'start', 'watch', 'queue']);
     expect(controllerStateOf(detailAt(steps[0]?.standUs)).state).toBe('down');
+  });
+
+  test('draws each kind of step beside the Code tab and on a phone', () => {
+    const samples = new Map(
+      stepsFrom(0).map((step) => [[step.kind, step.label, step.isStale, step.call?.verb].join(), step]),
+    );
+    const problems = [...samples].flatMap(([id, step]) =>
+      [t, translatorFor('zh-CN')].flatMap((translate) =>
+        [{ width: 644, height: 462 }, AREAS.phone].flatMap((size) => {
+          const view = { loop: loopOfStep(trace, 'sites', step), t: translate, subjects: [] };
+          return frameProblems(loopFrameOf(view, size), size).map((one) => `${id} ${size.width}: ${one}`);
+        }),
+      ),
+    );
+    expect(problems).toEqual([]);
   });
 
   test('keeps all steps in order, with complete captions in both languages', () => {

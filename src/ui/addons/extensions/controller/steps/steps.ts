@@ -2,6 +2,7 @@
 import type { ApiCall, ControllerNotes } from '../../../../../protocol/addons/extension-controller.ts';
 import type { NoteEvent } from '../../../../../protocol/trace.ts';
 import type { StoryStep } from '../../../../narration/story-step.ts';
+import { EVENT_TYPES, type LoopMove } from '../../../../scene/stage/forms/extensions/controller-loop.ts';
 import { podOfProcess } from '../../../../trace/dynamic-components.ts';
 import { controllerDetailAt, podOfController } from '../../../../trace/js-controller.ts';
 import type { TraceWindow } from '../../../../trace/trace-window.ts';
@@ -16,33 +17,7 @@ import {
 } from './captions.ts';
 import { staleKeyOf } from './stale.ts';
 
-interface Draft extends Caption {
-  /** `local` is a call that neither reads the cache nor sends a request. */
-  readonly kind:
-    | 'start'
-    | 'stop'
-    | 'watch'
-    | 'queue'
-    | 'retry'
-    | 'take'
-    | 'read'
-    | 'local'
-    | 'request'
-    | 'response'
-    | 'done'
-    | 'backoff'
-    | 'verdict';
-  /** The key in the work queue. */
-  readonly key?: string;
-  /** What a watch event or a call is about. */
-  readonly object?: Pick<ApiCall, 'kind' | 'key' | 'resourceVersion'>;
-  /** That object was deleted. */
-  readonly isGone?: boolean;
-  readonly call?: ApiCall;
-  /** A message's verb or status. */
-  readonly label?: string;
-  readonly isStale?: boolean;
-}
+type Draft = Caption & LoopMove;
 
 export type ControllerStep = StoryStep & Draft;
 
@@ -85,7 +60,7 @@ function queuedSteps({ trace, name }: Reading, note: NoteEvent): readonly TimedD
   };
   const hop = trace.hopById(note.cause);
   if (hop === undefined) return [{ kind: 'queue', ...queued }];
-  const label = { add: 'ADDED', update: 'MODIFIED', delete: 'DELETED' }[why as 'add'];
+  const label = EVENT_TYPES[why as 'add'];
   const times = { atUs: hop.atUs, standUs: note.atUs - 1, event: hop.id };
   return [
     { kind: 'watch', ...about, label, ...times, ...caption(`watch.${why}`, params, 'watch') },

@@ -1,30 +1,39 @@
 /** The user's controller from inside. While it is open, the player steps through its API calls. */
-import { useLayoutEffect } from 'react';
+import { useLayoutEffect, useMemo } from 'react';
 import type { KubeObject } from '../../../../../kube/json/value.ts';
 import { extensionOf, EXTENSIONS_NAMESPACE } from '../../../../../protocol/addons/extensions.ts';
-import { centreOf, rectAround } from '../../../../diagram/geometry.ts';
-import { fitText } from '../../../../diagram/text-width.ts';
+import type { Size } from '../../../../diagram/geometry.ts';
+import { tween } from '../../../../diagram/tween.ts';
 import { useText } from '../../../../kit/i18n.ts';
-import { iconOf } from '../../../../kit/part-icon.tsx';
-import { Box, Label, mix } from '../../../../scene/shapes/basics.tsx';
-import { Hatch } from '../../../../scene/shapes/hatch.tsx';
+import { useSize } from '../../../../kit/resize.ts';
+import { progressAt, storyStepAt } from '../../../../narration/story-step.ts';
+import { InteractiveFrame } from '../../../../scene/stage/canvas/interactive-frame.tsx';
+import type { Loop } from '../../../../scene/stage/forms/extensions/controller-loop.ts';
+import { lazy } from '../../../../scene/stage/lazy.ts';
 import { useAtPlayhead, useObject, useSession, useSessionState } from '../../../../session/hooks.ts';
 import { arePanelsOpen } from '../../../../session/open-terminal.ts';
-import { shortName } from '../../../../widgets/objects/short-name.ts';
-import { useInsideStep, XrayPicture } from '../../../../xray/frame/picture.tsx';
-import { nameIn } from '../steps/captions.ts';
+import { useSubjects } from '../../../../widgets/subjects/use-subjects.ts';
+import { useInsideStep } from '../../../../xray/frame/picture.tsx';
+import type { ControllerStep } from '../steps/steps.ts';
 import { playedSteps } from '../steps/verdict.ts';
-import { Backoff, Cache, Card, Note, Queue, Worker } from './cards.tsx';
-import { type Frame, frameAt, lessonInstantOf, liveInstantOf, storedVersionIn } from './frame.ts';
+import { lessonInstantOf, liveInstantOf, loopFrameOf, loopOfStep } from './frame.ts';
 import { Listing } from './listing.tsx';
-import { Cargo, Wires } from './motion.tsx';
-import { APISERVER, AREA, PROCESS } from './places.ts';
 import '../view-texts.ts';
 import css from './controller-xray.module.css';
 
-function useFrame(name: string): Frame {
+/** While Live is at rest, the picture is read this often. */
+const REFRESH_IN_US = 100_000;
+/** In a larger view, the whole picture is enlarged. */
+const AREA_MAX: Size = { width: 800, height: 540 };
+
+interface Instant {
+  readonly steps: readonly ControllerStep[];
+  readonly us: number;
+}
+
+/** The playhead, a slowed-down step in Live, or a part of a lesson's step. */
+function useInstant(name: string): Instant {
   const session = useSession();
-  const { trace } = session;
   const hasOwnSteps = useSessionState(({ lesson, replay }) => lesson === null && replay === null);
   const isLive = useSessionState(({ pace }) => pace === 'live');
   const about = useSessionState(({ xrayAbout }) => xrayAbout);
@@ -38,88 +47,67 @@ function useFrame(name: string): Frame {
     session.narrateScene({ storySteps: () => playedSteps(session, name) });
     return () => session.narrateScene(null);
   }, [session, name, hasOwnSteps, isLive]);
-  if (isLive) {
-    const shownUs = isMoving && isPlaying ? liveInstantOf(steps, us) : undefined;
-    return frameAt(trace, name, shownUs === undefined ? [] : steps, shownUs ?? us);
-  }
-  return frameAt(trace, name, steps, inside?.position ? lessonInstantOf(steps, inside, about, us) : us);
+  if (!isLive) return { steps, us: inside?.position ? lessonInstantOf(steps, inside, about, us) : us };
+  const slowedUs = isMoving && isPlaying ? liveInstantOf(steps, us) : undefined;
+  return slowedUs === undefined
+    ? { steps: [], us: isPlaying ? us - (us % REFRESH_IN_US) : us }
+    : { steps, us: slowedUs };
 }
 
-/** It names the stored version of the step's object, to compare with the cache's. */
-function Apiserver({ frame }: { readonly frame: Frame }) {
+const sizeOf = ({ width, height }: Size): Size => ({ width, height });
+
+interface PictureProps {
+  readonly loop: Loop;
+  readonly stepBefore: ControllerStep | undefined;
+  readonly progress: number;
+}
+
+function LoopPicture({ loop, stepBefore, progress }: PictureProps) {
   const t = useText();
   const { trace } = useSession();
-  const { step } = frame;
-  const key = step?.object?.key ?? '';
-  const version = storedVersionIn(trace, frame);
-  const text = version > 0 ? t('reconcile.stored', { name: shortName(nameIn(key), 11), version }) : '';
-  const isActive = step?.kind === 'request';
+  const subjects = useSubjects();
+  const { ref, size } = useSize<HTMLDivElement, Size>(AREA_MAX, sizeOf, true);
+  const { held, motion } = useMemo(() => {
+    const zoom = Math.max(1, Math.min(size.width / AREA_MAX.width, size.height / AREA_MAX.height));
+    const frameOf = (shown: Loop) =>
+      loopFrameOf({ loop: shown, t, subjects }, { width: size.width / zoom, height: size.height / zoom });
+    const after = frameOf(loop);
+    return {
+      held: after,
+      motion: lazy(() => tween(frameOf(loopOfStep(trace, loop.name, stepBefore)), after)),
+    };
+  }, [trace, loop, stepBefore, size, t, subjects]);
+  const frame = progress < 1 ? motion()(progress) : held;
   return (
-    <Card
-      subject="kube-apiserver"
-      box={APISERVER}
-      icon={iconOf('kube-apiserver')}
-      title="kube-apiserver"
-      isActive={isActive}
-    >
-      <Note x={APISERVER.x + 11} y={APISERVER.y + 48} text={fitText(text, APISERVER.width - 10, 12.5)} />
-    </Card>
-  );
-}
-
-function Stopped() {
-  const t = useText();
-  const centre = centreOf(PROCESS);
-  return (
-    <>
-      <Box box={PROCESS} radius={18} fill="var(--bg)" opacity={0.55} />
-      <Hatch box={PROCESS} />
-      <Box
-        box={rectAround(centre, 220, 48)}
-        radius={12}
-        fill="var(--bg)"
-        stroke="var(--st-failed)"
-        strokeWidth={2}
-      />
-      <Label {...centre} size={21} weight={600} anchor="middle" fill="var(--st-failed)">
-        {t('reconcile.state.down')}
-      </Label>
-    </>
+    <div ref={ref} className={css.picture} data-form="scene-inside">
+      <svg
+        viewBox={`0 0 ${frame.size.width} ${frame.size.height}`}
+        role="group"
+        aria-label={t('reconcile.picture', { name: loop.name })}
+      >
+        <InteractiveFrame frame={frame} />
+      </svg>
+    </div>
   );
 }
 
 export function ControllerXray({ part }: { readonly part: string }) {
-  const t = useText();
+  const { trace } = useSession();
   const name = part.split('/')[3] ?? '';
-  const frame = useFrame(name);
+  const { steps, us } = useInstant(name);
+  const step = storyStepAt(steps, us) as ControllerStep | undefined;
+  const heldUs = Math.max(us, step?.standUs ?? 0);
+  const loop = useMemo(() => loopOfStep(trace, name, step, heldUs), [trace, name, step, heldUs]);
+  const stepBefore = step && (storyStepAt(steps, step.atUs - 0.25) as ControllerStep | undefined);
   const configMap = useObject(`configmaps/${EXTENSIONS_NAMESPACE}/${name}`)?.object as KubeObject | undefined;
   const source = configMap && extensionOf(configMap)?.source;
   const isEditorShown = useSessionState(
     (state) => arePanelsOpen(state) && [state.bottomTab, state.splitTab].includes('code'),
   );
   return (
-    <div className={css.view} data-controller-step={frame.step?.kind}>
-      {source !== undefined && !isEditorShown && <Listing source={source} detail={frame.detail} />}
-      <XrayPicture label={t('reconcile.picture', { name })} area={AREA}>
-        {() => (
-          <>
-            <Box
-              box={PROCESS}
-              radius={18}
-              fill={mix('var(--bg)', 'var(--own)', 0.04)}
-              stroke="var(--own)"
-              strokeWidth={1.5}
-            />
-            <Wires frame={frame} />
-            <Cache frame={frame} />
-            <Queue frame={frame} />
-            <Backoff frame={frame} />
-            <Worker frame={frame} />
-            <Apiserver frame={frame} />
-            {frame.detail === undefined ? <Stopped /> : <Cargo frame={frame} />}
-          </>
-        )}
-      </XrayPicture>
+    <div className={css.view} data-controller-step={step?.kind}>
+      {source !== undefined && !isEditorShown && <Listing source={source} detail={loop.detail} />}
+      <LoopPicture {...{ loop, stepBefore }} progress={step ? progressAt(step, us) : 1} />
     </div>
   );
 }

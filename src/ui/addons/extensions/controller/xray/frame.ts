@@ -1,46 +1,26 @@
-/** What the X-ray shows at an instant. */
+/** What the inside view shows at an instant. */
 import { memoizeByIdentity } from '../../../../../base/collections/memo.ts';
-import { isAboutAddOn } from '../../../../../kube/relations/app.ts';
-import type {
-  InformerCache,
-  JsControllerDetail,
-} from '../../../../../protocol/addons/extension-controller.ts';
-import {
-  instantAtProgress,
-  progressAt,
-  type StoryStep,
-  storyStepAt,
-} from '../../../../narration/story-step.ts';
+import type { Frame } from '../../../../diagram/frame.ts';
+import type { Size } from '../../../../diagram/geometry.ts';
+import { instantAtProgress, progressAt, type StoryStep } from '../../../../narration/story-step.ts';
 import { LIVE_MOTION_IN_US } from '../../../../playback/live-clock.ts';
-import { controllerDetailAt } from '../../../../trace/js-controller.ts';
+import type { LoopView } from '../../../../scene/stage/forms/extensions/controller-cards.ts';
+import { loopDrawing } from '../../../../scene/stage/forms/extensions/controller-drawing.ts';
+import { type Loop, loopAt } from '../../../../scene/stage/forms/extensions/controller-loop.ts';
+import '../../../../scene/stage/forms/texts.ts';
+import { drawingFrameOf } from '../../../../scene/stage/layout/form-places.ts';
 import type { TraceWindow } from '../../../../trace/trace-window.ts';
-import { storedVersionOf } from '../steps/stale.ts';
 import type { ControllerStep } from '../steps/steps.ts';
 
-export interface Frame {
-  readonly us: number;
-  /** Undefined while the container is not running. */
-  readonly detail: JsControllerDetail | undefined;
-  /** Undefined while Live is at rest. */
-  readonly step: ControllerStep | undefined;
-  readonly progress: number;
-}
-
-/** What moves in a step arrives at its hold, but where it comes from must be there from the start. */
-export function frameAt(
+/** A step is read at its hold, and the tween plays the way there. */
+export const loopOfStep = (
   trace: TraceWindow,
   name: string,
-  steps: readonly ControllerStep[],
-  us: number,
-): Frame {
-  const step = storyStepAt(steps, us) as ControllerStep | undefined;
-  const now = controllerDetailAt(trace, name, us);
-  if (step === undefined) return { us, detail: now, step, progress: 1 };
-  const held = controllerDetailAt(trace, name, Math.max(us, step.standUs));
-  const isCall = step.kind === 'read' || step.kind === 'local';
-  const detail = isCall ? held : step.kind === 'queue' && now && held ? { ...now, caches: held.caches } : now;
-  return { us, detail, step, progress: progressAt(step, us) };
-}
+  step: ControllerStep | undefined,
+  us = 0,
+): Loop => loopAt(trace, name, { us: Math.max(us, step?.standUs ?? 0), moves: step ? [step] : [] });
+
+export const loopFrameOf = (view: LoopView, size: Size): Frame => drawingFrameOf(loopDrawing(view), size);
 
 /**
  * The instant that a lesson step shows. Its `about` is `FROM TO`, two kinds of step: it plays the steps up to
@@ -80,47 +60,4 @@ export function liveInstantOf(steps: readonly ControllerStep[], us: number): num
   const index = starts.findLastIndex((startUs) => startUs <= us);
   const share = (us - (starts[index] ?? -Infinity)) / LIVE_STEP_IN_US;
   return share < 1 ? instantAtProgress(steps[index] as ControllerStep, Math.min(1, share * 1.15)) : undefined;
-}
-
-/** The resourceVersion of the step's object in etcd, or 0. A message can be ahead of the trace's record of the write. */
-export function storedVersionIn(trace: TraceWindow, { us, step, detail }: Frame): number {
-  const { kind, key, resourceVersion } = step?.object ?? {};
-  const cache = detail?.caches.find((one) => one.kind === kind);
-  const stored = storedVersionOf(trace, `${cache?.resource}/${key}`, us);
-  return stored === 0 || step?.isGone ? 0 : Math.max(stored, Number(resourceVersion ?? 0));
-}
-
-/** The objects that the step, or else the running reconcile, is about: `Kind key`. */
-export function subjectsOf({ step, detail }: Frame): readonly string[] {
-  const objects = step?.object ? [step.object] : (detail?.running?.calls ?? []);
-  return objects.map(({ kind, key }) => `${kind} ${key}`);
-}
-
-const isSystemKey = (key: string): boolean => {
-  const [namespace, name] = key.split('/');
-  return namespace === 'kube-system' || isAboutAddOn({ namespace, name });
-};
-
-/** Shares `rowCount` rows among the caches. Each keeps the subjects, and then the newest of the user's objects. */
-export function shownCachesOf(
-  frame: Frame,
-  caches: readonly InformerCache[],
-  rowCount: number,
-): readonly InformerCache[] {
-  const subjects = subjectsOf(frame);
-  const ranked = caches.flatMap(({ kind, entries }) => {
-    const weightOf = ({ key, resourceVersion }: (typeof entries)[number]) =>
-      subjects.includes(`${kind} ${key}`) ? Number.MAX_SAFE_INTEGER : Number(resourceVersion);
-    return entries
-      .filter(({ key }) => !isSystemKey(key) || subjects.includes(`${kind} ${key}`))
-      .toSorted((a, b) => weightOf(b) - weightOf(a))
-      .map((entry, rank) => ({ entry, rank }));
-  });
-  const shown = new Set(
-    ranked
-      .toSorted((a, b) => a.rank - b.rank)
-      .slice(0, rowCount)
-      .map(({ entry }) => entry),
-  );
-  return caches.map((cache) => ({ ...cache, entries: cache.entries.filter((entry) => shown.has(entry)) }));
 }
