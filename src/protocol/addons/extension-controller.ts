@@ -16,8 +16,6 @@ export const RELOAD_IN_US = 300_000;
 export const CALL_LIMIT = 100;
 /** How long the client waits for a response. */
 export const REQUEST_TIMEOUT_IN_US = 5_000_000;
-/** After its nth failure in a row, a key waits for this times 2^(n-1), and 1,000 s at most. */
-export const BACKOFF_BASE_IN_US = 5_000;
 
 export const CALL_VERBS = [
   'get',
