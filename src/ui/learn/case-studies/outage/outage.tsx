@@ -69,7 +69,7 @@ function useSharedAxis({ fromUs, toUs }: OutageAxis): void {
 }
 
 /** Of all rows with their smallest pictures. */
-const ROWS_HEIGHT = 590;
+const ROWS_HEIGHT = 576;
 const SPARE_MAX = 90;
 
 function ObserverRows({ known }: { readonly known: OutageData }) {
@@ -80,7 +80,7 @@ function ObserverRows({ known }: { readonly known: OutageData }) {
   const isStory = useSessionState((state) => state.depth === 1);
   const isLarge = useSessionState((state) => state.textSize === 'large') || isStory;
   const box = useRef<HTMLDivElement>(null);
-  const track = useAxisBounds(box, !isStory);
+  const track = useAxisBounds(box, !isLarge);
   const columns = { '--left': `${track.left}px`, '--plot': `${track.width}px` };
   // What a high window has left goes to the pictures.
   const spare = Math.max(0, track.height - ROWS_HEIGHT) / (hasMetrics && hasLogs ? 2 : 1);

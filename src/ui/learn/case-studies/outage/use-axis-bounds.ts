@@ -1,5 +1,6 @@
-/** Measures the transport's timeline so that the outage view's axis lines up with it. */
+/** Divides the outage view into three columns: the observers' names, the time axis and the explanations. */
 import { type RefObject, useLayoutEffect, useState } from 'react';
+import { clamp } from '../../../diagram/geometry.ts';
 import { observeResize } from '../../../kit/resize.ts';
 
 /** Where the shared axis lies, in pixels from the left edge of the view. */
@@ -10,23 +11,22 @@ export interface AxisBounds {
   readonly height: number;
 }
 
-/** Without a transport below it the view has the axis where there is room. */
-const OWN = { left: 0.24, width: 0.72 } as const;
+const NAMES_SHARE = 0.24;
+const EXPLANATIONS = { share: 0.23, minInPx: 200, maxInPx: 340 } as const;
+/** Without explanations, the last tick's label still needs room. */
+const MARGIN_SHARE = 0.04;
 
-/** The transport's line, and the view above it to the pixel. */
-export function useAxisBounds(box: RefObject<HTMLElement | null>, hasTransport: boolean): AxisBounds {
+export function useAxisBounds(box: RefObject<HTMLElement | null>, hasExplanations: boolean): AxisBounds {
   const [track, setTrack] = useState<AxisBounds>({ left: 390, width: 710, height: 600 });
   useLayoutEffect(() => {
     const element = box.current;
     if (element === null) return undefined;
-    const line = hasTransport ? document.querySelector<HTMLElement>('#transport [role="slider"]') : null;
     const measure = () => {
-      const whole = element.getBoundingClientRect();
-      const own = { left: whole.width * OWN.left, width: whole.width * OWN.width };
-      const seen = line?.getBoundingClientRect();
-      const { left, width } = seen === undefined ? own : { left: seen.left - whole.left, width: seen.width };
-      const height = element.parentElement?.clientHeight ?? 0;
-      const next = { left, width, height };
+      const whole = element.clientWidth;
+      const { share, minInPx, maxInPx } = EXPLANATIONS;
+      const left = whole * NAMES_SHARE;
+      const right = hasExplanations ? clamp(whole * share, minInPx, maxInPx) : whole * MARGIN_SHARE;
+      const next = { left, width: whole - left - right, height: element.parentElement?.clientHeight ?? 0 };
       setTrack((before) =>
         before.left === next.left && before.width === next.width && before.height === next.height
           ? before
@@ -34,7 +34,7 @@ export function useAxisBounds(box: RefObject<HTMLElement | null>, hasTransport: 
       );
     };
     measure();
-    return observeResize([element, element.parentElement, line], measure);
-  }, [box, hasTransport]);
+    return observeResize([element, element.parentElement], measure);
+  }, [box, hasExplanations]);
   return track;
 }
