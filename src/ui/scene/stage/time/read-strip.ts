@@ -18,17 +18,9 @@ const GRIDLINES_MAX = 10;
 const historyOf = (reading: Reading, key: string): History | undefined =>
   READERS.find(([prefix]) => key.startsWith(prefix))?.[1](reading, key);
 
-/** The axis reaches to `untilUs` and to the last deadline, so that it rests while a wait fills. */
-export function timeStripOf(reading: Reading, key: string, untilUs = reading.us): TimeStrip | undefined {
-  const history = historyOf(reading, key);
-  if (history === undefined) return undefined;
+/** The axis reaches a little beyond `lastUs`. */
+export function fittedStrip(history: History, subject: string, nowUs: number, lastUs: number): TimeStrip {
   const { startUs, zeroUs, lanes } = history;
-  const later = untilUs > reading.us ? historyOf({ ...reading, us: untilUs }, key) : history;
-  const lastUs = Math.max(
-    reading.us,
-    untilUs,
-    ...(later?.lanes ?? []).flatMap(({ spans }) => spans.map(({ toUs }) => toUs)),
-  );
   // The rest is room for the last label.
   const lengthInUs = Math.max(20 * SECOND_IN_US, (lastUs - startUs) * 1.15);
   const stepInUs =
@@ -43,12 +35,25 @@ export function timeStripOf(reading: Reading, key: string, untilUs = reading.us)
   );
   return {
     ...history,
-    subject: TIME + key,
+    subject,
     label: label.join('; '),
     stepInUs,
-    nowUs: reading.us,
+    nowUs,
     endUs: zeroUs + Math.ceil((startUs + lengthInUs - zeroUs) / stepInUs) * stepInUs,
   };
+}
+
+/** The axis reaches to `untilUs` and to the last deadline, so that it rests while a wait fills. */
+export function timeStripOf(reading: Reading, key: string, untilUs = reading.us): TimeStrip | undefined {
+  const history = historyOf(reading, key);
+  if (history === undefined) return undefined;
+  const later = untilUs > reading.us ? historyOf({ ...reading, us: untilUs }, key) : history;
+  const lastUs = Math.max(
+    reading.us,
+    untilUs,
+    ...(later?.lanes ?? []).flatMap(({ spans }) => spans.map(({ toUs }) => toUs)),
+  );
+  return fittedStrip(history, TIME + key, reading.us, lastUs);
 }
 
 /** That of a lesson step's `time:` subject, or of the open menu's object if it has had to wait. */

@@ -1,15 +1,17 @@
-/** A time strip: up to three lanes on one linear axis. Instants are virtual microseconds. */
+/** A time strip: lanes on one linear axis. Instants are virtual microseconds. */
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 
 export interface Span {
-  /** A `wait` fills toward its deadline, which may lie in the future. */
-  readonly kind: 'run' | 'wait';
+  /** A `wait` fills toward its deadline, which may lie in the future. A `gap` is a time of failure, and `absent` did not happen. */
+  readonly kind: 'run' | 'wait' | 'gap' | 'absent';
   readonly fromUs: number;
   readonly toUs: number;
   /** The ways to label it, fullest first. */
   readonly texts: readonly string[];
+  /** Instead of the strip's. */
+  readonly colour?: string;
 }
 
 export interface Tick {
@@ -22,6 +24,8 @@ export interface Lane {
   readonly name: string;
   readonly spans: readonly Span[];
   readonly ticks: readonly Tick[];
+  /** Its height, as a multiple of an ordinary lane's. */
+  readonly share?: number;
 }
 
 /** What has happened to one object, up to an instant. */
@@ -33,6 +37,12 @@ export interface History {
   readonly lanes: readonly Lane[];
 }
 
+export interface Axis {
+  readonly gridlines: readonly { readonly atUs: number; readonly text: string }[];
+  /** The cursor's label. Without one, there is no cursor. */
+  readonly now: string;
+}
+
 export interface TimeStrip extends History {
   readonly subject: string;
   readonly label: string;
@@ -40,6 +50,10 @@ export interface TimeStrip extends History {
   readonly nowUs: number;
   /** From one gridline to the next. */
   readonly stepInUs: number;
+  /** Instead of minutes and seconds at even steps. */
+  readonly axis?: Axis;
+  /** What happened after this appears in the course of a motion. */
+  readonly sinceUs?: number;
 }
 
 export interface Reading {
