@@ -60,6 +60,8 @@ export function formOfSubject(
 ): { readonly name: FormName; readonly key: string } | undefined {
   // Released lesson files have this name for it.
   if (subject === 'kubectl:request') return { name: 'connection', key: 'kubectl' };
+  // These are about the latest Helm command, whatever its release.
+  if (subject.startsWith('helm:')) return { name: 'release', key: '' };
   const name = FORM_NAMES.find((one) => subject.startsWith(`${one}:`));
   return name && { name, key: subject.slice(name.length + 1) };
 }
