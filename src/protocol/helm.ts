@@ -21,6 +21,8 @@ export interface SuppliedValue {
 
 export interface ReleaseContent {
   readonly values: readonly SuppliedValue[];
+  /** The first line of a template that prints each of those values, under its path. */
+  readonly templateLines: Readonly<Record<string, string>>;
   readonly manifest: string;
   /** The manifest of the revision that it replaces, or empty. */
   readonly previous: string;

@@ -2,7 +2,6 @@
 import { EntranceView } from './entrance/layer.tsx';
 import { entrancePlanOf } from './entrance/shot.ts';
 import { GATES_TOPIC } from './gates/topic.tsx';
-import { HELM_TOPIC } from './helm/topic.tsx';
 import type { Topic } from './model/topic.ts';
 import { OPERATOR_TOPIC } from './operator/topic.tsx';
 import { PACKET_TOPIC } from './packet/topic.tsx';
@@ -10,7 +9,6 @@ import { STATIC_PODS_TOPIC } from './static-pods/topic.tsx';
 
 export const TOPICS: readonly Topic[] = [
   GATES_TOPIC,
-  HELM_TOPIC,
   PACKET_TOPIC,
   OPERATOR_TOPIC,
   STATIC_PODS_TOPIC,

@@ -67,7 +67,7 @@ interface Disk {
   readonly files: readonly (readonly [name: string, text: string])[];
 }
 
-function diskOf(
+export function diskOf(
   { trace, us, sinceUs, topology }: FormReading,
   volume: PersistentVolume,
   isGone: boolean,

@@ -1,8 +1,9 @@
 /** Records in the trace what a revision is made of, for the replay. */
+import { textOfBase64 } from '../../../../../base/encoding/base64.ts';
 import { ownValue } from '../../../../../base/lookup.ts';
 import { HELM_NOTE, type ReleaseContent, type SuppliedValue } from '../../../../../protocol/helm.ts';
 import type { Yield } from '../../types.ts';
-import { record } from '../charts/metadata.ts';
+import { list, record, text } from '../charts/metadata.ts';
 import type { Release } from './release.ts';
 
 function leavesOf(values: unknown, defaults: unknown, prefix = ''): readonly SuppliedValue[] {
@@ -12,6 +13,21 @@ function leavesOf(values: unknown, defaults: unknown, prefix = ''): readonly Sup
       ? leavesOf(value, fallback, `${path}.`)
       : [{ path, value: JSON.stringify(value), chartDefault: JSON.stringify(fallback) ?? '' }];
   });
+}
+
+function templateLinesOf(chart: unknown, values: readonly SuppliedValue[]): ReleaseContent['templateLines'] {
+  const lines = list(record(chart)['templates'])
+    .map(record)
+    .filter(({ name }) => /\.ya?ml$/.test(text(name)))
+    .flatMap(({ data }) => textOfBase64(text(data)).split('\n'))
+    .map((line) => line.trim())
+    .filter((line) => !line.startsWith('{{'));
+  return Object.fromEntries(
+    values.flatMap(({ path }) => {
+      const found = lines.find((line) => line.split(/[\s{}()|]/).includes(`.Values.${path}`));
+      return found === undefined ? [] : [[path, found]];
+    }),
+  );
 }
 
 interface Origin {
@@ -26,8 +42,10 @@ export function releaseNote(
   { name, version, chart, config, manifest }: Release,
   { previous, restored = 0, defaults = chart.values }: Origin = {},
 ): Yield {
+  const values = leavesOf(config, defaults);
   const data: ReleaseContent = {
-    values: leavesOf(config, defaults),
+    values,
+    templateLines: templateLinesOf(chart, values),
     manifest,
     previous: previous?.manifest ?? '',
   };

@@ -1,5 +1,5 @@
 /** The few lines of a rendered manifest that fit into the scene. */
-import type { ReleaseContent } from '../../../../protocol/helm.ts';
+import type { ReleaseContent } from '../../../../../protocol/helm.ts';
 
 /** An object, or a line of the object above it. `sign` compares it with the previous revision. */
 export interface ExcerptRow {
@@ -8,6 +8,8 @@ export interface ExcerptRow {
   /** The path of an object's template. Undefined for a line. */
   readonly template?: string;
 }
+
+type Content = Omit<ReleaseContent, 'templateLines'>;
 
 interface Document {
   readonly name: string;
@@ -53,7 +55,7 @@ function changedLines(before: Document, after: Document): readonly ExcerptRow[] 
 }
 
 /** Replicas, images, and the lines that have a supplied value under the same key. */
-function keyLines({ lines }: Document, { values }: ReleaseContent): readonly ExcerptRow[] {
+function keyLines({ lines }: Document, { values }: Content): readonly ExcerptRow[] {
   const supplied = new Set(values.map(({ path, value }) => `${path.split('.').at(-1)}: ${unquoted(value)}`));
   const isKey = (line: string) => KEY_LINE.test(line) || supplied.has(line.replace(/^- |"/g, ''));
   return [...new Set(lines.filter(isKey))].map((text) => ({ text, sign: '' }));
@@ -61,7 +63,7 @@ function keyLines({ lines }: Document, { values }: ReleaseContent): readonly Exc
 
 /** If there are too many rows, the objects with something to show stay. */
 export function excerptOf(
-  content: ReleaseContent,
+  content: Content,
   rowsMax: number,
 ): { readonly rows: readonly ExcerptRow[]; readonly omittedCount: number } {
   const [before, after] = [documentsOf(content.previous), documentsOf(content.manifest)];

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { excerptOf } from './excerpt.ts';
+import { excerptOf } from './manifest-excerpt.ts';
 
 const document = (kind: string, body = '') =>
   `---\n# Source: web/templates/${kind.toLowerCase()}.yaml\nkind: ${kind}\nmetadata:\n  labels:\n    name: other\n  name: "web"\n${body}`;
