@@ -14,11 +14,8 @@ commands:
 docs: https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/
 goal:
   - { object: cronjobs.batch/default/backup, has: { spec.concurrencyPolicy: Forbid } }
-steps:
-  - question: on-a-schedule
-
-  - say: created
-    do:
+setup:
+  - do:
       kubectl: apply -f backup.yaml
       files:
         backup.yaml: |
@@ -37,37 +34,29 @@ steps:
                         image: busybox:1.36
                         command: [echo, backup done]
     until: { object: cronjobs.batch/default/backup }
-    subjects: [cronjobs.batch/default/backup, "field:spec.schedule", "field:status.lastScheduleTime"]
-
-  - predict: who-owns-the-pod
-    choose: [CronJob, Job]
-    answer: { field: metadata.ownerReferences.0.kind, of: "pods/default/{pod}", at: first-run }
-    wrong: { CronJob: only-jobs }
-    subjects: [cronjobs.batch/default/backup, "field:spec.schedule", "field:status.lastScheduleTime"]
+steps:
+  - question: on-a-schedule
+    replaces: [created, who-owns-the-pod]
+    subjects: ["jobs:cronjobs.batch/default/backup", "hide:history", "hide:policy"]
 
   - say: first-job
+    replaces: [first-run]
     chapter: control
-    until: { object: "jobs.batch/default/backup-*" }
+    until: { object: "jobs.batch/default/backup-*", has: { status.succeeded: 1 } }
     names: { first: metadata.name }
-    subjects: [cronjobs.batch/default/backup, "jobs.batch/default/{first}", kube-controller-manager]
-
-  - say: first-run
-    chapter: start
-    until: { object: "pods/default/{first}-*", has: { spec.nodeName: "*" } }
-    names: { pod: metadata.name }
-    subjects: ["pods/default/{pod}", "field:metadata.ownerReferences.0.kind", "field:spec.nodeName", kube-controller-manager]
+    wait: 10s
+    subjects: ["jobs:cronjobs.batch/default/backup", "hide:history", "hide:policy"]
 
   - predict: how-many-kept
-    chapter: control
-    until: { object: "jobs.batch/default/{first}", has: { status.succeeded: 1 } }
     choose: [1, 3, 4]
     answer: { count: "jobs.batch/default/backup-*", at: history }
     wrong: { "1": new-job-each-time, "4": not-all }
-    subjects: [cronjobs.batch/default/backup, "field:spec.schedule", "field:status.lastScheduleTime", "pods/default/backup-*"]
+    subjects: ["jobs:cronjobs.batch/default/backup", "hide:history", "hide:policy"]
 
   - say: history
-    until: { gone: "pods/default/{pod}" }
-    subjects: [cronjobs.batch/default/backup, "field:spec.successfulJobsHistoryLimit", "field:spec.failedJobsHistoryLimit", "pods/default/backup-*"]
+    until: { gone: "pods/default/{first}-*" }
+    wait: 25s
+    subjects: ["jobs:cronjobs.batch/default/backup", "hide:policy"]
 
   - break: slow-down
     offer:
@@ -89,36 +78,39 @@ steps:
                         - name: backup
                           image: busybox:1.36
                           command: [sleep, "300"]
-    subjects: [cronjobs.batch/default/backup, "field:spec.schedule", "field:spec.jobTemplate.spec.template.spec.containers.0.command", "pods/default/backup-*"]
+    subjects: ["jobs:cronjobs.batch/default/backup", "hide:history", "hide:policy"]
 
   - predict: how-many-at-once
     chapter: start
     until: { object: "pods/default/backup-*", has: { status.phase: Running, spec.containers.0.command.0: sleep } }
+    wait: 30s
     choose: [1, 2]
     answer: { running: "default/backup-*", at: overlap }
     wrong: { "1": does-not-wait }
-    subjects: [cronjobs.batch/default/backup, "field:spec.schedule", "field:spec.jobTemplate.spec.template.spec.containers.0.command", "pods/default/backup-*"]
+    subjects: ["jobs:cronjobs.batch/default/backup", "hide:history", "hide:policy"]
 
   - say: overlap
     until: { object: "pods/default/backup-*", has: { status.phase: Running }, count: 2 }
-    subjects: [cronjobs.batch/default/backup, "field:spec.schedule", "field:spec.concurrencyPolicy", "field:status.lastScheduleTime", "pods/default/backup-*"]
+    wait: 30s
+    subjects: ["jobs:cronjobs.batch/default/backup", "hide:history"]
 
   - try: forbid-it
     chapter: control
     hints: 3
     solution: { kubectl: "patch cronjob backup -p '{\"spec\":{\"concurrencyPolicy\":\"Forbid\"}}'" }
-    subjects: [cronjobs.batch/default/backup, "field:spec.schedule", "field:spec.concurrencyPolicy"]
+    subjects: ["jobs:cronjobs.batch/default/backup", "hide:history"]
 
   - check: how-many-now
     until: { object: cronjobs.batch/default/backup, has: { spec.concurrencyPolicy: Forbid } }
     choose: [1, 2, 3]
     answer: { running: "default/backup-*", at: skipped }
     wrong: { "1": stops-nothing, "3": no-new-job }
-    subjects: [cronjobs.batch/default/backup, "field:spec.schedule", "field:spec.concurrencyPolicy", "field:status.lastScheduleTime", "pods/default/backup-*"]
+    subjects: ["jobs:cronjobs.batch/default/backup", "hide:history"]
 
   - say: skipped
     until: { object: "events/default/backup.*", has: { reason: JobAlreadyActive } }
-    show: { events: cronjobs.batch/default/backup, mark: [JobAlreadyActive] }
-    subjects: ["pods/default/backup-*"]
+    wait: 30s
+    subjects: ["jobs:cronjobs.batch/default/backup", "hide:history"]
 
   - end: summary
+    subjects: ["jobs:cronjobs.batch/default/backup", "hide:history"]
