@@ -259,7 +259,9 @@ async function liveLostRequests(page: Page): Promise<void> {
   const { lesson } = readLessonFolder(
     join(import.meta.dirname, '../../src/lessons/content/rolling-update-loses-requests'),
   );
-  const acts = lesson.steps.flatMap(({ acts: [act] }) => (act === undefined ? [] : [act]));
+  const acts = [...lesson.setup, ...lesson.steps].flatMap(({ acts: [act] }) =>
+    act === undefined ? [] : [act],
+  );
   for (const act of acts) await performAndAdvance(page, toEngineAction(act, []), REPLACED_IN_US);
   await page.evaluate((title) => {
     window.__orrery.renameBranch(window.__orrery.state.branch, title);

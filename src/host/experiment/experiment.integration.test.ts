@@ -10,10 +10,6 @@ const LESSONS = lessonFolders().map((folder) => readLessonFolder(folder).lesson)
 
 type Claim = (figureAt: (value: string) => number) => void;
 
-const rises =
-  (from: string, to: string): Claim =>
-  (at) =>
-    expect(at(to)).toBeGreaterThan(at(from));
 const vanishes =
   (from: string, to: string): Claim =>
   (at) =>
@@ -26,8 +22,6 @@ const CLAIMS: Readonly<Record<string, Claim>> = {
   canary: (at) => expect([at('0'), at('100')]).toEqual([0, 100]),
   'drain-and-budget': (at) => expect([at('0') < 30, at('6')]).toEqual([true, Number.POSITIVE_INFINITY]),
   'four-are-no-safer': (at) => expect(['1', '3', '4', '7'].map(at)).toEqual([0, 1, 1, 3]),
-  'job-fails': rises('0', '5'),
-  'rolling-update-loses-requests': vanishes('0', '5'),
   'two-probes': vanishes('1', '6'),
 };
 

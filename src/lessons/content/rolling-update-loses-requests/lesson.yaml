@@ -13,11 +13,8 @@ commands:
 docs: https://kubernetes.io/docs/tutorials/services/pods-and-endpoint-termination-flow/
 goal:
   - { object: "pods/default/shop-*", has: { status.phase: Running, spec.containers.0.image: "nginx:1.28" }, count: 3 }
-steps:
-  - question: does-anybody-notice
-
-  - say: three-serve
-    do:
+setup:
+  - do:
       kubectl: apply -f shop.yaml
       files:
         shop.yaml: |
@@ -44,67 +41,68 @@ steps:
             selector: { app: shop }
             ports: [{ port: 80, nodePort: 30080 }]
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
-    subjects: [services/default/shop, "pods/default/shop-*"]
-
-  - say: people-come
-    do: { traffic: "http://192.0.2.10:30080/", per-second: 40 }
     # For the first second, the rules have only the Pod that was ready first.
-    until: { requests: "200", count: 100 }
-    subjects: [clients, service, "pods/default/shop-*"]
+    wait: 1500ms
+  - do: { traffic: "http://192.0.2.10:30080/", per-second: 40 }
+    wait: 2500ms
+steps:
+  - question: does-anybody-notice
+    replaces: [three-serve, people-come]
+    subjects: ["termination:clients"]
 
   - predict: is-any-lost
     chapter: control
     choose:
       - { value: "0", text: none }
       - { value: 1+, text: some }
-    answer: { requests: "E*", at: in-vain }
+    answer: { requests: "E*", at: all-new }
     wrong: { "0": three-at-all-times }
-    subjects: [clients, "pods/default/shop-*"]
+    subjects: ["termination:clients"]
 
   - break: a-new-version
     offer:
       - { text: ship-it, kubectl: "set image deployment/shop shop=nginx:1.28" }
-    subjects: ["pods/default/shop-*"]
+    subjects: ["termination:clients"]
 
   - say: two-messages
-    until: { object: "pods/default/shop-*", has: { metadata.deletionTimestamp: "*" } }
+    # The Pod on node-1, where the requests enter, loses none of them.
+    until: { object: "pods/default/shop-*", has: { metadata.deletionTimestamp: "*", spec.nodeName: node-2 } }
+    wait: 20ms
     names: { old: metadata.name, node: spec.nodeName }
-    subjects: ["pods/default/{old}", "kube-apiserver~kubelet/{node}", kube-apiserver~kube-controller-manager]
+    subjects: ["termination:pods/default/{old}"]
 
   - say: too-early
     chapter: start
     until: { state: Exited, chart: container, about: "default/{old}/*" }
-    xray: { part: lost-requests, about: "pods/default/{old}" }
-    subjects: [endpoint-removal, container-shutdown]
+    wait: 450ms
+    subjects: ["termination:pods/default/{old}"]
 
   - check: how-many-run
     choose: [2, 3]
     answer: { running: "default/shop-*" }
     wrong: { 2: one-too-few }
-    xray: { part: lost-requests, about: "pods/default/{old}" }
-    subjects: [container-shutdown]
+    subjects: ["termination:pods/default/{old}", "hide:pods"]
 
   - say: in-vain
-    until: { requests: "E*", count: 3 }
-    xray: { part: lost-requests }
-    subjects: [requests, lost-count]
+    wait: 800ms
+    subjects: ["termination:pods/default/{old}"]
 
   - say: all-new
-    until: { requests: "200", count: 300 }
-    names: { lost: { requests: "E*" } }
-    subjects: [clients, "pods/default/shop-*"]
+    until: { object: "pods/default/shop-*", has: { spec.containers.0.image: "nginx:1.27" }, count: 0 }
+    # A client gives up on an unanswered request after ten seconds.
+    wait: 11s
+    subjects: ["termination:pods/default/{old}"]
 
   - say: no-prestop
     numbered: no
-    show:
-      yaml: deployments.apps/default/shop
-      mark: [spec.template.spec.containers.0.lifecycle.preStop]
-      context: [spec.template.spec.containers.0.image, spec.template.spec.terminationGracePeriodSeconds]
+    subjects: ["termination:pods/default/{old}", "with:preStop"]
 
   - end: a-pause-before-the-end
+    subjects: ["termination:pods/default/{old}", "with:preStop"]
 
 dial:
   values: [0, 1, 2, 3, 5]
+  start: 5
   setup:
     - kubectl: apply -f shop.yaml
       files:
@@ -130,14 +128,9 @@ dial:
     - kubectl: rollout status deployment/shop
     - wait: 2s
     - { delay: "kube-proxy/node-1 ~ kube-apiserver/cp-1", by-ms: 2000 }
-    - { traffic: "http://192.0.2.10:30080/", per-second: 30 }
+    - { traffic: "http://192.0.2.10:30080/", per-second: 20 }
   run:
     - wait: 1s
-    - mark: update
     - kubectl: set image deployment/shop shop=nginx:1.28
     - wait: 27s
-  every: 500ms
-  plot:
-    - { text: failed, color: failed, count: &failed { responses: "E*" } }
-    - { text: answered, color: app-1, count: { responses: 200 } }
-  figure: { measure: total, count: *failed }
+  subjects: ["termination:clients"]
