@@ -14,67 +14,55 @@ commands:
 docs: https://helm.sh/docs/intro/using_helm/
 goal:
   - { object: secrets/default/sh.helm.release.v1.web.v3, has: { metadata.labels.status: deployed } }
+setup:
+  - do: { terminal: "helm install web orrery/nginx --version 1.0.0 --set replicaCount=2" }
+    until: { message: POST, from: kubectl, about: "*secrets*" }
 steps:
   - question: what-helm-does
+    subjects: ["release:web", "reached:values"]
 
   - say: rendered
-    do: { terminal: "helm template web orrery/nginx --version 1.0.0 --set replicaCount=2 --skip-tests | grep -E '^kind:|replicas:|image:'" }
-    until: { prints: "replicas: 2" }
-    show: { output: "helm template", mark: ["replicas: 2"] }
-    subjects: [kubectl]
+    subjects: ["release:web", "reached:manifest"]
 
   - say: applied
-    do: { terminal: "helm install web orrery/nginx --version 1.0.0 --set replicaCount=2" }
-    until: { message: "201", to: kubectl, about: deployments.apps/default/web-nginx }
-    subjects: [kubectl~kube-apiserver, deployments.apps/default/web-nginx, "field:spec.replicas"]
-
-  - say: running
+    replaces: [running]
     until: { object: deployments.apps/default/web-nginx, has: { status.readyReplicas: 2 } }
-    subjects: ["pods/default/web-nginx-*"]
+    subjects: ["release:web", "reached:objects"]
 
   - say: recorded
     chapter: store
     do: { terminal: "helm list" }
     until: { prints: nginx-1.0.0 }
-    subjects: [secrets/default/sh.helm.release.v1.web.v1, "field:metadata.labels.version", "field:metadata.labels.status"]
+    subjects: ["release:web", secrets/default/sh.helm.release.v1.web.v1]
 
   - break: upgrade
     offer:
       - { text: to-the-next-version, terminal: "helm upgrade web orrery/nginx --version 1.1.0 --reuse-values" }
-    subjects: ["pods/default/web-nginx-*"]
+    subjects: ["release:web"]
 
   - say: upgraded
+    replaces: [superseded]
     chapter: control
     until: { object: "pods/default/web-nginx-*", has: { spec.containers.0.image: "nginx:1.28.0", status.phase: Running } }
-    subjects: ["pods/default/web-nginx-*"]
-
-  - say: superseded
-    chapter: store
-    do: { terminal: "kubectl rollout status deployment/web-nginx; helm history web" }
-    until: { prints: "Upgrade complete" }
-    subjects: [secrets/default/sh.helm.release.v1.web.v1, "field:metadata.labels.version", "field:metadata.labels.status"]
+    subjects: ["release:web"]
 
   - predict: how-many-revisions
+    until: { object: "pods/default/web-nginx-*", has: { spec.containers.0.image: "nginx:1.27*" }, count: 0 }
     choose:
       - { value: "1", text: one }
       - { value: "2", text: two }
       - { value: "3", text: three }
-    answer: { count: "secrets/default/sh.helm.release.v1.web.*", at: third-revision }
+    answer: { count: "secrets/default/sh.helm.release.v1.web.*", at: rolled-back }
     wrong: { "1": history-only-grows }
-    subjects: [secrets/default/sh.helm.release.v1.web.v2, "field:metadata.labels.version", "field:metadata.labels.status"]
+    subjects: ["release:web"]
 
   - say: rolled-back
+    replaces: [third-revision]
     chapter: control
     do: { terminal: "helm rollback web 1; kubectl rollout status deployment/web-nginx" }
     until: { prints: "successfully rolled out" }
-    subjects: ["pods/default/web-nginx-*"]
-
-  - say: third-revision
-    chapter: store
-    do: { terminal: "sleep 5; helm history web | cut -f1,6 | tr '\\t' ' '" }
-    until: { prints: "Rollback to 1" }
-    show: { output: "helm history web", mark: [Rollback to 1] }
-    subjects: [secrets/default/sh.helm.release.v1.web.v3]
+    wait: 3s
+    subjects: ["release:web"]
 
   - check: does-it-return
     choose:
@@ -82,11 +70,12 @@ steps:
       - { value: "0", text: stays-gone }
     answer: { count: deployments.apps/default/web-nginx, at: still-deployed }
     wrong: { "1": no-controller }
-    subjects: [deployments.apps/default/web-nginx, "pods/default/web-nginx-*"]
+    subjects: ["release:web"]
 
   - say: still-deployed
     do: { terminal: "kubectl delete deployment web-nginx; sleep 30; helm status web" }
     until: { prints: "STATUS: deployed" }
-    subjects: [secrets/default/sh.helm.release.v1.web.v3, "field:metadata.labels.status", "nodes/*"]
+    subjects: ["release:web"]
 
   - end: only-a-client
+    subjects: ["recall:rolled-back"]
