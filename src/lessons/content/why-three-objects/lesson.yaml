@@ -14,91 +14,69 @@ commands:
 docs: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/
 goal:
   - { object: deployments.apps/default/shop, has: { status.updatedReplicas: 3, status.readyReplicas: 3 } }
+setup:
+  - do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=3" }
+    until: { object: deployments.apps/default/shop }
 steps:
   - question: why-three
-
-  - say: you-write-one
-    do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=3" }
-    until: { object: deployments.apps/default/shop }
-    view: objects
-    subjects: [deployments.apps/default/shop]
+    replaces: [you-write-one]
+    subjects: ["owners:deployments.apps/default/shop", "hide:roles"]
 
   - say: the-second
     chapter: control
     until: { object: "replicasets.apps/default/shop-*" }
     names: { first: metadata.name }
-    view: objects
-    subjects: ["replicasets.apps/default/{first}", "deployments.apps/default/shop~replicasets.apps/default/{first}"]
+    subjects: ["owners:deployments.apps/default/shop", "hide:roles"]
 
   - say: they-run
     replaces: [the-third]
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
-    view: objects
-    subjects: ["replicasets.apps/default/{first}", "pods/default/{first}-*"]
+    subjects: ["owners:deployments.apps/default/shop", "hide:roles"]
 
   - predict: how-many-sets
     chapter: control
     choose: [1, 2]
     answer: { count: "replicasets.apps/default/shop-*", at: new-ones-run }
     wrong: { "1": not-changed }
-    view: objects
-    subjects: ["replicasets.apps/default/{first}"]
+    subjects: ["owners:deployments.apps/default/shop", "hide:roles"]
 
   - say: one-for-the-new
     do: { kubectl: "set image deployment/shop nginx=nginx:1.28" }
     until: { object: "replicasets.apps/default/shop-*", count: 2 }
     names: { second: metadata.name }
-    view: objects
-    subjects: ["replicasets.apps/default/{second}", "deployments.apps/default/shop~replicasets.apps/default/{second}"]
+    wait: 1s
+    subjects: ["owners:deployments.apps/default/shop", "hide:roles"]
 
   - say: new-ones-run
     chapter: start
     until: { object: "replicasets.apps/default/{first}", has: { spec.replicas: 0 } }
-    view: objects
-    subjects: ["replicasets.apps/default/{first}", "replicasets.apps/default/{second}"]
+    wait: 3s
+    subjects: ["owners:deployments.apps/default/shop", "hide:roles"]
 
   - break: take-the-middle-out
     chapter: control
     offer:
       - { text: delete-the-set, kubectl: "delete replicaset {second} --wait=false" }
-    view: objects
-    subjects: ["replicasets.apps/default/{second}"]
+    subjects: ["owners:deployments.apps/default/shop", "hide:roles"]
+
+  - say: owner-deleted
+    numbered: no
+    until: { gone: "replicasets.apps/default/{second}" }
+    subjects: ["owners:deployments.apps/default/shop", "hide:roles"]
 
   - say: written-again
-    until: { message: POST, from: "kube-controller-manager/*", about: "*replicasets*" }
-    xray: { part: kube-controller-manager, about: "controller:deployment POST" }
-    subjects: [compare, write]
-
-  - say: three-again
+    replaces: [three-again, { step: go-back, numbered: no }, back-to-the-old]
     chapter: start
     until: { object: "replicasets.apps/default/{second}", has: { status.readyReplicas: 3 } }
-    view: objects
-    subjects: ["replicasets.apps/default/{second}", "pods/default/{second}-*"]
-
-  - try: go-back
-    numbered: no
-    chapter: control
-    until: { object: "pods/default/shop-*", count: 3 }
-    hints: 3
-    solution: { kubectl: "rollout undo deployment/shop" }
-    view: objects
-    subjects: ["replicasets.apps/default/{first}", "replicasets.apps/default/{second}"]
-
-  - say: back-to-the-old
-    until: { object: "replicasets.apps/default/{first}", has: { status.readyReplicas: 3 } }
-    view: objects
-    subjects: ["replicasets.apps/default/{first}", "pods/default/{first}-*"]
+    wait: 2s
+    subjects: ["owners:deployments.apps/default/shop", "hide:roles"]
 
   - check: whose-pods
     choose: [0, 3]
     answer: { count: "pods/default/shop-*", has: { metadata.ownerReferences.0.kind: Deployment } }
     wrong: { "3": M22 }
-    until: { gone: "pods/default/{second}-*" }
-    subjects: [deployments.apps/default/shop, "field:spec.replicas", "pods/default/shop-*"]
-
-  - say: owners
-    numbered: no
-    view: objects
-    subjects: [deployments.apps/default/shop, "replicasets.apps/default/{first}", "pods/default/{first}-*"]
+    subjects: ["owners:deployments.apps/default/shop", "hide:roles", "hide:owners"]
 
   - end: one-job-each
+    replaces: [{ step: owners, numbered: no }]
+    subjects: ["owners:deployments.apps/default/shop"]
