@@ -13,11 +13,8 @@ commands:
 docs: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/
 goal:
   - { object: statefulsets.apps/default/db, has: { status.readyReplicas: 3 } }
-steps:
-  - question: what-is-kept
-
-  - say: the-first
-    do:
+setup:
+  - do:
       kubectl: apply -f db.yaml
       files:
         db.yaml: |
@@ -49,66 +46,64 @@ steps:
                   accessModes: [ReadWriteOnce]
                   resources: { requests: { storage: 1Gi } }
     until: { object: pods/default/db-0, has: { status.phase: Running } }
-    subjects: [statefulsets.apps/default/db, "field:spec.replicas", "pods/default/db-*"]
+steps:
+  - question: what-is-kept
+    replaces: [the-first]
+    subjects: ["ordinals:statefulsets.apps/default/db"]
 
   - say: one-by-one
     until: { object: statefulsets.apps/default/db, has: { status.readyReplicas: 3 } }
-    subjects: [statefulsets.apps/default/db, "field:spec.replicas", "pods/default/db-*"]
+    subjects: ["ordinals:statefulsets.apps/default/db"]
 
   - predict: who-comes-then
     chapter: control
     choose: [db-1, db-3]
     answer: { field: metadata.name, of: "pods/default/{new}", at: same-name }
     wrong: { db-3: like-a-deployment }
-    subjects: [pods/default/db-1, "field:metadata.uid", "field:status", "nodes/*"]
+    subjects: ["ordinals:statefulsets.apps/default/db", pods/default/db-1, "with:next"]
 
   - say: first-it-ends
     do: { kubectl: "delete pod db-1 --wait=false" }
     until: { object: pods/default/db-1, has: { metadata.deletionTimestamp: "*" } }
-    subjects: [pods/default/db-1, "field:metadata.uid", "field:status", "nodes/*"]
+    subjects: ["ordinals:statefulsets.apps/default/db", pods/default/db-1]
 
   - say: same-name
-    until: { object: "pods/default/db-*", has: { status.phase: Pending } }
-    names: { new: metadata.name }
-    subjects: [pods/default/db-1, "field:metadata.uid", "field:status", kube-controller-manager]
-
-  - say: same-disk
+    replaces: [same-disk]
     chapter: start
-    until: { object: pods/default/db-1, has: { status.phase: Running } }
-    names: { disk: spec.volumes.0.persistentVolumeClaim.claimName, node: spec.nodeName }
-    subjects: [pods/default/db-1, "field:metadata.uid", "field:spec.volumes.0.persistentVolumeClaim.claimName", "nodes/*"]
+    until: { object: "pods/default/db-*", has: { status.phase: Pending } }
+    names: { new: metadata.name, disk: spec.volumes.0.persistentVolumeClaim.claimName }
+    wait: 3s
+    subjects: ["ordinals:statefulsets.apps/default/db", pods/default/db-1]
 
   - break: pull-the-plug
     chapter: control
     offer:
       - { text: switch-it-off, power-off: node-2 }
-    subjects: [nodes/node-2, "pods/default/db-*"]
+    subjects: ["ordinals:statefulsets.apps/default/db"]
 
   - say: who-was-there
     until: { object: "pods/default/db-*", has: { spec.nodeName: node-2 } }
     names: { lost: metadata.name }
-    subjects: ["pods/default/{lost}", "field:spec.nodeName", "field:status", nodes/node-2]
-
-  - say: marked
-    until: { object: "pods/default/{lost}", has: { metadata.deletionTimestamp: "*" } }
-    subjects: ["pods/default/{lost}", "field:spec.nodeName", "field:status", kube-controller-manager]
+    wait: 120s
+    subjects: ["ordinals:statefulsets.apps/default/db"]
 
   - check: how-many-now
+    replaces: [marked]
+    until: { object: "pods/default/{lost}", has: { metadata.deletionTimestamp: "*" } }
     choose: [2, 3]
     answer: { field: status.readyReplicas, of: statefulsets.apps/default/db, at: still-two }
     wrong: { "3": not-replaced }
-    subjects: ["pods/default/db-*"]
+    subjects: ["ordinals:statefulsets.apps/default/db", "hide:replacement"]
 
   - say: still-two
-    do: { terminal: "sleep 60; kubectl get pods" }
-    until: { prints: Terminating }
-    show: { output: get pods, mark: [Terminating] }
-    subjects: ["pods/default/db-*"]
+    wait: 60s
+    subjects: ["ordinals:statefulsets.apps/default/db", "pods/default/{lost}"]
 
   - say: recreated
     numbered: no
     do: { heal: all }
     until: { object: statefulsets.apps/default/db, has: { status.readyReplicas: 3 } }
-    subjects: ["pods/default/db-*"]
+    subjects: ["ordinals:statefulsets.apps/default/db", "pods/default/{lost}"]
 
   - end: it-is-back
+    subjects: ["recall:recreated"]
