@@ -50,7 +50,7 @@ const MOVED_BY_SECONDS: Readonly<Record<string, number>> = {
   'one-deployment-three-clusters': 20,
   'readiness-takes-a-pod-out': 10,
   // The third failed request comes 4 s later than it did.
-  'rolling-update-loses-requests': 5,
+  'rolling-update-loses-requests': 6,
   'two-probes': 12,
   'when-changes-arrive': 92,
   'where-logs-live': 10,

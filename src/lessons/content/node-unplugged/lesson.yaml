@@ -1,10 +1,10 @@
 minutes: 3
 number: 37
 topic: nodes
-exams: [cka/troubleshooting]
+exams: [cka/troubleshooting, cka/networking]
 after: [it-comes-back]
-asks: [dead-yet-running, why-so-late, stuck-in-terminating]
-keywords: NotReady Lease eviction toleration taint node down failure Terminating stuck
+asks: [dead-yet-running, why-so-late, stuck-in-terminating, only-some-time-out, when-is-it-avoided]
+keywords: NotReady Lease eviction toleration taint node down failure Terminating stuck timeout endpoints traffic
 terms: [term-lease, term-not-ready, term-eviction, term-terminating]
 commands:
   - kubectl get leases -n kube-node-lease
@@ -19,8 +19,13 @@ setup:
   - do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=3" }
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
   - until: { object: "pods/default/shop-*", has: { spec.nodeName: node-1 } }
-    wait: 30s
     names: { pod: metadata.name }
+  - do: { kubectl: "create service nodeport shop --tcp=80 --node-port=30080" }
+    added: yes
+    wait: 3s
+  - do: { traffic: "http://192.0.2.11:30080/", per-second: 2 }
+    added: yes
+    wait: 27s
 steps:
   - question: when-is-it-missed
     replaces: [one-each, { step: heartbeat, numbered: no }]
@@ -47,6 +52,11 @@ steps:
       - { value: 5, text: in-five }
     answer: { minutes-since: not-ready, at: given-up }
     wrong: { "0": M28, "1": M28 }
+    subjects: [deployments.apps/default/shop, nodes/node-1, "pods/default/shop-*", "time:nodes/node-1"]
+
+  - say: traffic-recovers
+    numbered: no
+    wait: 18s
     subjects: [deployments.apps/default/shop, nodes/node-1, "pods/default/shop-*", "time:nodes/node-1"]
 
   - say: given-up

@@ -9,6 +9,7 @@ import type { Node, Taint } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { appColoursOf } from '../../../widgets/objects/app-colour.ts';
+import { requestLane } from './request-history.ts';
 import {
   type History,
   type Lane,
@@ -136,6 +137,10 @@ function nodeLane({ t }: Reading, name: string, { fromUs, toUs, node }: Outage):
   };
 }
 
+/** A fourth lane makes them all thinner, so that the cluster still fits above. */
+const withRequests = (lanes: readonly Lane[], requests: Lane | undefined): readonly Lane[] =>
+  requests ? [...lanes, requests].map((lane) => ({ ...lane, share: 0.78 })) : lanes;
+
 export function nodeHistory(reading: Reading, key: string): History | undefined {
   const { trace, us, t } = reading;
   const name = key.slice('nodes/'.length);
@@ -188,10 +193,13 @@ export function nodeHistory(reading: Reading, key: string): History | undefined 
     startUs,
     zeroUs,
     colour: pod ? appColoursOf(trace)(appOf(pod)) : 'var(--t3)',
-    lanes: [
-      heartbeats,
-      gap < 0 ? ready : nodeLane(reading, name, outage),
-      ...(own && pod ? [podLane(reading, own.key, pod, outage, startUs)] : []),
-    ],
+    lanes: withRequests(
+      [
+        heartbeats,
+        gap < 0 ? ready : nodeLane(reading, name, outage),
+        ...(own && pod ? [podLane(reading, own.key, pod, outage, startUs)] : []),
+      ],
+      requestLane(reading, startUs, zeroUs),
+    ),
   };
 }
