@@ -17,7 +17,8 @@ import { Box } from '../../shapes/basics.tsx';
 import { Block, BlockName } from '../../shapes/block.tsx';
 import { gateAt, PANEL, restingShareOf } from '../gates/geometry.ts';
 import { GATES } from '../gates/passage.ts';
-import { Detour, REVIEW_COLOUR, replyTextOf } from './shapes.tsx';
+import { REVIEW_COLOUR, replyTextOf } from './reply-text.ts';
+import { Detour } from './shapes.tsx';
 
 const CALLS_MAX = 16;
 

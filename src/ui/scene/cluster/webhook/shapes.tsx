@@ -2,7 +2,7 @@
 import { glide, ramp } from '../../../diagram/easing.ts';
 import { lerp } from '../../../diagram/geometry.ts';
 import type { Route } from '../../../diagram/route.ts';
-import { type Translate, useText } from '../../../kit/i18n.ts';
+import { useText } from '../../../kit/i18n.ts';
 import {
   hasFailed,
   isRejection,
@@ -13,30 +13,13 @@ import { Fade, Place } from '../../shapes/basics.tsx';
 import { FAILED } from '../../shapes/block.tsx';
 import { Pill } from '../../shapes/cargo.tsx';
 import { Trail } from '../../shapes/component.tsx';
-import './texts.ts';
-
-export const REVIEW_COLOUR = 'var(--own)';
+import { REVIEW_COLOUR, replyTextOf } from './reply-text.ts';
 
 export function colourOf(call: WebhookCall): string {
   if (isRejection(call)) return FAILED;
   const verdict = verdictOf(call);
   if (verdict === 'ignored' || verdict === 'not-simulated') return 'var(--st-warning)';
   return verdict === 'allowed' ? 'var(--st-ready)' : REVIEW_COLOUR;
-}
-
-const CAUSES = [
-  ['no-endpoints', /^no endpoints/],
-  ['no-service', /^service .* not found/],
-  ['refused', /connection refused$/],
-  ['500', /^HTTP 500/],
-] as const;
-
-/** What came back, or why nothing did, in a word or two. */
-export function replyTextOf({ result, timeoutInSeconds }: WebhookCall, t: Translate): string {
-  const outcome = result?.outcome ?? 'allowed';
-  const cause =
-    outcome === 'failed' && CAUSES.find(([, pattern]) => pattern.test(result?.message ?? ''))?.[0];
-  return t(`webhookScene.reply.${cause || outcome}`, { n: timeoutInSeconds });
 }
 
 interface DetourProps {
