@@ -16,7 +16,6 @@ import type { StoryHarness } from '../../src/ui/narration/story/testing/story-ha
 import { type StepCards, storyReader } from '../../src/ui/scene/cluster/model/story-frame.ts';
 import { topologyOf } from '../../src/ui/scene/cluster/model/topology.ts';
 import { TOPICS } from '../../src/ui/scene/cluster/topics.ts';
-import { WebhookStep } from '../../src/ui/scene/cluster/webhook/step.tsx';
 import type { Clip } from '../../src/ui/scene/stage/clip.ts';
 import { FrameView } from '../../src/ui/scene/stage/frame-view.tsx';
 import { arrangementOf } from '../../src/ui/scene/stage/layout/cluster-places.ts';
@@ -97,11 +96,7 @@ export function stepPictures(
       const { routes } = scene;
       const overlays = current?.topic
         ? [h(TopicBox, { scene, before, previous, progress, isNarrow })]
-        : [
-            h(WebhookStep, { step, routes }),
-            h(Trails, { story, drawn: scene }),
-            h(Messages, { story, routes, onSelectedAt: () => undefined }),
-          ];
+        : [h(Trails, { story, drawn: scene }), h(Messages, { story, routes, onSelectedAt: () => undefined })];
       const text = {
         locale: t.locale,
         children: svgOf(tween(before.frame, scene.frame)(progress), scene.canvas, ...overlays),

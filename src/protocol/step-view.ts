@@ -62,6 +62,8 @@ export function formOfSubject(
   if (subject === 'kubectl:request') return { name: 'connection', key: 'kubectl' };
   // These are about the latest Helm command, whatever its release.
   if (subject.startsWith('helm:')) return { name: 'release', key: '' };
+  if (subject === 'operator') return { name: 'kinds', key: '' };
+  if (subject.startsWith('webhook:')) return { name: 'admission', key: '' };
   const name = FORM_NAMES.find((one) => subject.startsWith(`${one}:`));
   return name && { name, key: subject.slice(name.length + 1) };
 }

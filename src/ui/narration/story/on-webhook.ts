@@ -18,7 +18,7 @@ export function onWebhookNote(telling: NarrationContext, run: StoryRun, note: No
       text: `webhook-${text}`,
       params: call,
       lights: [note.part],
-      subjects: [`webhook:${part}`],
+      subjects: [`webhook:${part}`, `with:${uid}`],
       subject,
       event: note.id,
       atUs,

@@ -57,8 +57,6 @@ export interface EtcdView extends CardView {
 export interface ApiserverView extends CardView {
   readonly gates: readonly Gate[];
   readonly activity: string;
-  /** An object that waits at the admission gate. */
-  readonly waiting: RecordView | undefined;
 }
 
 export interface ControllersView extends CardView {

@@ -5,12 +5,11 @@ import { progressAt, type StoryStep } from '../../../narration/story-step.ts';
 import { countUpTo } from '../../../trace/sorted-index.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { subjectEnds } from '../../../widgets/subjects/subject-keys.ts';
-import { callOfStep } from '../webhook/waiting.ts';
 import { nodeOf } from './pod-view.ts';
 import { decisionOf } from './step-decision.ts';
 import { cardsOfKey, TIME, type Unfolded, unfoldedOf } from './subjects.ts';
 import type { SceneContext, Topic, TopicPlan } from './topic.ts';
-import { APISERVER, cardOfNode, type Topology } from './topology.ts';
+import { cardOfNode, type Topology } from './topology.ts';
 
 export interface StepCards {
   readonly step: StoryStep;
@@ -97,14 +96,6 @@ function cardsOf(context: SceneContext, topics: readonly Topic[], step: StorySte
         hasOwnMessages: true,
       };
   }
-  const call = callOfStep(context.trace, step);
-  if (call)
-    return {
-      step,
-      unfolded: { ...unfolded, pods: [...unfolded.pods, call.pod] },
-      cards: new Set([APISERVER, cardOfNode(call.node)]),
-      hasOwnMessages: true,
-    };
   return { step, unfolded, ...(step.position ? lessonCardsOf : narratedCardsOf)(context, step) };
 }
 

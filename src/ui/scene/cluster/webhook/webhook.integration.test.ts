@@ -13,7 +13,6 @@ import { actionStory } from '../../stage/story/action-story.ts';
 import { isStageStep } from '../../stage/story/stage-step.ts';
 import { FlightPlan } from '../model/flights.ts';
 import { topologyOf } from '../model/topology.ts';
-import { callOfStep } from './waiting.ts';
 
 const SOURCE = `export const timeoutSeconds = 8;
 export function mutate({ object }) { object.spec.containers.push({ name: 'cache', image: 'redis:7.4' }); }
@@ -26,7 +25,7 @@ test('a webhook call is narrated, outlined and flown as what it was', () => {
   type('orrery load hook.js');
   const startUs = trace.frontierUs;
   const steps = type('kubectl run web --image=nginx:1.27');
-  const own = steps.filter((step) => callOfStep(trace, step));
+  const own = steps.filter(({ subjects }) => subjects?.[0]?.startsWith('webhook:'));
   expect(own.map((step) => read(step).split('.')[0])).toEqual([
     'kube-apiserver calls the mutating webhook hook',
     'The webhook responds with a JSON patch',

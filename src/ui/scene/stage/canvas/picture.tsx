@@ -6,7 +6,6 @@ import type { Point, Rect } from '../../../diagram/geometry.ts';
 import { CHANGE_SHARE, LEFT_AT, MOVED_AT, tween } from '../../../diagram/tween.ts';
 import { useAtPlayhead, useSession } from '../../../session/hooks.ts';
 import type { Story } from '../../cluster/input/use-story.ts';
-import { WebhookStep } from '../../cluster/webhook/step.tsx';
 import { Fade } from '../../shapes/basics.tsx';
 import { FrameView } from '../frame-view.tsx';
 import { replayFrameOf } from '../layout/layout.ts';
@@ -154,7 +153,6 @@ export function Picture({ shown, story, isNarrow, actions, visible, replaced, on
       {scene && !scene.focus?.topic && !('wires' in scene.placed) && (
         <>
           {flights && <LiveMotion plan={flights} routes={scene.routes} />}
-          {scene.focus && <WebhookStep step={scene.focus.step} routes={scene.routes} />}
           <Trails story={story} drawn={scene} />
           <Messages routes={scene.routes} story={story} onSelectedAt={onSelectedAt} />
         </>

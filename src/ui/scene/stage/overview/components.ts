@@ -21,7 +21,6 @@ import {
   SCHEDULER,
 } from '../../cluster/model/topology.ts';
 import { viewStateDetailOf } from '../../cluster/model/view-state-detail.ts';
-import { callOfStep, waitingRecordOf } from '../../cluster/webhook/waiting.ts';
 import type {
   ApiserverView,
   CardView,
@@ -239,7 +238,6 @@ function userRequestsOf({ trace, us, t }: Moment): string {
 export function apiserverOf(moment: Moment): ApiserverView {
   const {
     t,
-    trace,
     focus,
     subjects,
     topology: { balancer = '' },
@@ -265,12 +263,10 @@ export function apiserverOf(moment: Moment): ApiserverView {
     note: fault,
     isSubject: subjects.has(balancer),
   };
-  const waiting = focus && waitingRecordOf(trace, focus.step, t);
-  const passed = waiting ? 2.5 : (GATES_PASSED[stage] ?? 0);
+  const passed = GATES_PASSED[stage] ?? 0;
   return {
     ...card,
     activity,
-    waiting,
     replicas: balancer !== '' && card.replicas.length > 0 ? [...card.replicas, front] : card.replicas,
     gates: GATES.map((id, i) => ({
       id,
@@ -308,8 +304,6 @@ export function controllersOf(moment: Moment): ControllersView {
 export function schedulerOf(moment: Moment): SchedulerView {
   const { t, trace, us } = moment;
   const card = cardOf(moment, componentAt(moment, SCHEDULER), { icon: 'scheduler' });
-  // A step about a webhook still shows its Pod at the admission gate.
-  const admitted = moment.focus && callOfStep(trace, moment.focus.step)?.subject;
   const isIdle = card.note !== undefined && partFaultOn(trace, us, card.target.id) !== 'slow';
   const reason = isIdle
     ? t('canvas.waiting.schedulerIs', { word: card.note.text })
@@ -318,7 +312,7 @@ export function schedulerOf(moment: Moment): SchedulerView {
   const isOnlyStored = (key: string) => isIdle && moment.unfolded.records.includes(key);
   return {
     ...card,
-    queue: waitingPodsOf(moment, reason).filter(({ key }) => key !== admitted && !isOnlyStored(key)),
+    queue: waitingPodsOf(moment, reason).filter(({ key }) => !isOnlyStored(key)),
     emptyText: t('scene.queue'),
   };
 }

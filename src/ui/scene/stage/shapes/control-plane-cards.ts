@@ -4,7 +4,6 @@ import { groupBy } from '../../../../base/collections/group-by.ts';
 import { type Box, column, firstFitting, row, text, wrapped } from '../../../diagram/box.ts';
 import type { Target } from '../../../diagram/frame.ts';
 import { elide, LINE_HEIGHT_IN_EM, measureText } from '../../../diagram/measure-text.ts';
-import { MOVED_AT } from '../../../diagram/tween.ts';
 import { KUBECTL } from '../../cluster/model/topology.ts';
 import {
   type ApiserverView,
@@ -43,7 +42,7 @@ import {
 } from './card.ts';
 import type { IconName } from './icons.ts';
 import { podName, podNote } from './named-pod.ts';
-import { recordBox, sheetSurface } from './record.ts';
+import { sheetSurface } from './record.ts';
 
 /** Wires cross kube-apiserver this far from its sides, so its text keeps clear of them. */
 export const RAIL_INSET = { left: 12, right: 22 } as const;
@@ -123,7 +122,7 @@ const activityBox = (activity: string, width: number): Box =>
   );
 
 export function apiserverCard(view: ApiserverView, style: CardStyle): Box {
-  const { gates, activity, waiting } = view;
+  const { gates, activity } = view;
   const { scale, isLow, isEnlarged } = style;
   const width = innerWidthOf(style) - RAIL_INSET.right;
   const pitch = (width - RAIL_INSET.left) / gates.length;
@@ -142,11 +141,7 @@ export function apiserverCard(view: ApiserverView, style: CardStyle): Box {
         { gap: 3 },
         spread(
           gates.map(({ id, tone }) =>
-            gateBox(
-              id,
-              tone,
-              Math.min(isLow ? 13 : scale.subject * (isEnlarged && !waiting ? 1.7 : 1), pitch / 1.7),
-            ),
+            gateBox(id, tone, Math.min(isLow ? 13 : scale.subject * (isEnlarged ? 1.7 : 1), pitch / 1.7)),
           ),
           'gates',
         ),
@@ -156,11 +151,6 @@ export function apiserverCard(view: ApiserverView, style: CardStyle): Box {
             : pitch < 45 && activity !== ''
               ? paragraph(activity, SMALL.label, width - RAIL_INSET.left, INK)
               : activityBox(activity, width - RAIL_INSET.left)),
-        waiting &&
-          row(
-            { justify: 'end', padding: [4, 0] },
-            recordBox(waiting, 'card', scale, waiting.fields[0]?.look === 'stamp' ? 0.88 : MOVED_AT),
-          ),
       ),
     ),
   );
