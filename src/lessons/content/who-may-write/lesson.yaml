@@ -11,11 +11,8 @@ commands:
 docs: https://kubernetes.io/docs/reference/using-api/api-concepts/
 goal:
   - { object: deployments.apps/default/shop, has: { spec.replicas: 3, spec.template.spec.containers.0.image: "nginx:1.28" } }
-steps:
-  - question: who-wins
-
-  - say: both-read
-    do:
+setup:
+  - do:
       kubectl: apply -f shop.yaml
       files:
         shop.yaml: |
@@ -34,10 +31,10 @@ steps:
                     image: nginx:1.27
     until: { object: deployments.apps/default/shop, has: { status.availableReplicas: 2 } }
     names: { version: metadata.resourceVersion }
-    show:
-      yaml: deployments.apps/default/shop
-      mark: [metadata.resourceVersion]
-      context: [spec.replicas, spec.template.spec.containers.0.image]
+steps:
+  - question: who-wins
+    replaces: [both-read]
+    subjects: ["conflict:deployments.apps/default/shop", "with:editors=Ann,Ben"]
 
   - say: ann-writes
     chapter: store
@@ -60,9 +57,9 @@ steps:
                   - name: shop
                     image: nginx:1.27
     until: { object: deployments.apps/default/shop, has: { spec.replicas: 3 } }
-    names: { newer: metadata.resourceVersion }
-    show: { yaml: deployments.apps/default/shop, mark: [metadata.resourceVersion, spec.replicas] }
-    subjects: [deployments.apps/default/shop]
+    # The controller's status updates change the version too.
+    wait: 10s
+    subjects: ["conflict:deployments.apps/default/shop", "with:editors=Ann,Ben", "hide:verdict"]
 
   - predict: ben-writes
     choose:
@@ -70,10 +67,7 @@ steps:
       - { value: "3", text: ann-stays }
     answer: { field: spec.replicas, of: deployments.apps/default/shop, at: refused }
     wrong: { "2": M37 }
-    show:
-      yaml: deployments.apps/default/shop
-      mark: [spec.replicas]
-      context: [metadata.resourceVersion, spec.template.spec.containers.0.image]
+    subjects: ["conflict:deployments.apps/default/shop", "with:editors=Ann,Ben", "hide:verdict", "hide:request"]
 
   - say: refused
     do:
@@ -95,8 +89,8 @@ steps:
                 containers:
                   - name: shop
                     image: nginx:1.28
-    until: { message: "409", to: kubectl }
-    subjects: ["gate:storage", "gate:response"]
+    until: { prints: "(Conflict)", session: t2 }
+    subjects: ["conflict:deployments.apps/default/shop", "with:editors=Ann,Ben"]
 
   - break: once-more
     offer:
@@ -119,26 +113,23 @@ steps:
                   containers:
                     - name: shop
                       image: nginx:1.28
-    subjects: ["gate:storage", "gate:response"]
+    subjects: ["conflict:deployments.apps/default/shop", "with:editors=Ann,Ben", "hide:request"]
 
   - say: refused-again
-    until: { message: "409", to: kubectl }
-    subjects: ["gate:storage", "gate:response"]
+    until: { prints: "(Conflict)", session: t2 }
+    subjects: ["conflict:deployments.apps/default/shop", "with:editors=Ann,Ben"]
 
   - check: who-refused
-    click: part
+    choose: [kubectl, kube-apiserver, etcd]
     answer: { sender: { message: "409", to: kubectl } }
     wrong: { etcd: M37b }
-    subjects: [deployments.apps/default/shop]
+    subjects: ["conflict:deployments.apps/default/shop", "with:editors=Ann,Ben", "hide:request"]
 
   - say: ben-reads-again
     do: { kubectl: "get deployment shop -o yaml", session: t2 }
-    until: { object: deployments.apps/default/shop, has: { status.availableReplicas: 3 } }
-    names: { newest: metadata.resourceVersion }
-    show:
-      yaml: deployments.apps/default/shop
-      mark: [metadata.resourceVersion, spec.replicas]
-      context: [spec.template.spec.containers.0.image]
+    until: { prints: "kind: Deployment", session: t2 }
+    names: { newest: { field: metadata.resourceVersion, of: deployments.apps/default/shop } }
+    subjects: ["conflict:deployments.apps/default/shop", "with:editors=Ann,Ben"]
 
   - say: retry-succeeds
     numbered: no
@@ -161,10 +152,8 @@ steps:
                 containers:
                   - name: shop
                     image: nginx:1.28
-    until: { object: deployments.apps/default/shop, has: { spec.template.spec.containers.0.image: "nginx:1.28" } }
-    show:
-      yaml: deployments.apps/default/shop
-      mark: [spec.replicas, spec.template.spec.containers.0.image]
-      context: [metadata.resourceVersion]
+    until: { prints: configured, session: t2 }
+    subjects: ["conflict:deployments.apps/default/shop", "with:editors=Ann,Ben"]
 
   - end: read-then-write
+    subjects: ["recall:refused"]
