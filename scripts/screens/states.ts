@@ -105,7 +105,7 @@ const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
   'lesson-question': (page) => openLesson(page, 'node-unplugged@6'),
   'lesson-rollout': (page) => openLesson(page, 'it-comes-back@6'),
   'lesson-objects-rollout': (page) => openLesson(page, 'why-three-objects@7'),
-  'lesson-objects-rbac': (page) => openLesson(page, 'who-are-you-may-you@7'),
+  'lesson-rbac': (page) => openLesson(page, 'who-are-you-may-you@7'),
   'lesson-storage': (page) => openLesson(page, 'what-stays-the-same@4'),
   'lesson-packet-namespaces': (page) => openLesson(page, 'name-of-another-namespace@3'),
   async 'lessons-index'(page) {

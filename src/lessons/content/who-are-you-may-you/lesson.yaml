@@ -16,25 +16,17 @@ docs: https://kubernetes.io/docs/reference/access-authn-authz/rbac/
 goal:
   - { object: pods/default/web, has: { status.phase: Running } }
   - { object: serviceaccounts/default/anna }
+setup:
+  - do: { kubectl: "run web --image=nginx:1.27" }
+    until: { object: pods/default/web, has: { status.phase: Running } }
+  - do: { kubectl: "create serviceaccount anna" }
+    until: { object: serviceaccounts/default/anna }
+  - do: { kubectl: "create token anna" }
+    until: { prints: eyJ }
 steps:
   - question: who-or-may
-    subjects: [kube-apiserver]
-
-  - say: something-to-see
-    do: { kubectl: "run web --image=nginx:1.27" }
-    until: { object: pods/default/web, has: { status.phase: Running } }
-    subjects: ["gate:authentication", "gate:authorization"]
-
-  - say: an-account
-    do: { kubectl: "create serviceaccount anna" }
-    until: { object: serviceaccounts/default/anna }
-    names: { uid: metadata.uid }
-    show: { yaml: serviceaccounts/default/anna, mark: [metadata.name, metadata.uid] }
-
-  - say: a-token
-    do: { kubectl: "create token anna" }
-    until: { prints: eyJ }
-    show: { output: "create token" }
+    replaces: [something-to-see, an-account, a-token]
+    subjects: ["access:serviceaccounts/default/anna", "hide:rules"]
 
   - predict: does-she-see-pods
     choose:
@@ -42,63 +34,56 @@ steps:
       - { value: "1+", text: she-is-refused }
     answer: { messages: { message: "403", to: "process/*/headlamp/*" }, at: forbidden }
     wrong: { "0": known-is-not-allowed }
-    xray: { part: dashboard }
-    subjects: [sign-in]
+    subjects: ["access:serviceaccounts/default/anna", "hide:rules", "with:command=list pods"]
 
   - say: forbidden
     do: { dashboard: "sign-in default/anna" }
     until: { message: "403", to: browser }
-    subjects: ["gate:authorization", "gate:response"]
+    subjects: ["access:serviceaccounts/default/anna"]
 
   - say: a-role
     do: { kubectl: "create rolebinding anna --clusterrole=view --serviceaccount=default:anna" }
     until: { object: rolebindings.rbac.authorization.k8s.io/default/anna }
-    view: objects
-    subjects: [serviceaccounts/default/anna, rolebindings.rbac.authorization.k8s.io/default/anna, clusterroles.rbac.authorization.k8s.io/view]
+    subjects: ["access:serviceaccounts/default/anna"]
 
   - say: now-she-may
     do: { dashboard: "list pods/default" }
     until: { message: "200", to: browser }
-    subjects: ["gate:authentication", "gate:authorization"]
+    wait: 1s
+    subjects: ["access:serviceaccounts/default/anna"]
 
   - break: away-with-her
     offer:
       - { text: delete-the-account, kubectl: "delete serviceaccount anna" }
-    subjects: ["gate:authentication", "gate:authorization"]
+    subjects: ["access:serviceaccounts/default/anna", "hide:request"]
 
   - say: it-is-gone
+    replaces: [a-name-is-left]
     until: { gone: serviceaccounts/default/anna }
-    view: objects
-    subjects: [serviceaccounts/default/anna]
-
-  - say: a-name-is-left
-    do: { terminal: "sleep 10; kubectl get rolebindings" }
-    until: { prints: anna }
-    view: objects
-    subjects: [rolebindings.rbac.authorization.k8s.io/default/anna, serviceaccounts/default/anna]
+    # kube-apiserver caches a successful token check for 10 s.
+    wait: 11s
+    subjects: ["access:serviceaccounts/default/anna"]
 
   - say: unauthorized
     do: { dashboard: "list pods/default" }
-    until: { message: "401", to: "process/*/headlamp/*" }
-    subjects: ["gate:authentication", "gate:response"]
+    until: { message: "401", to: browser }
+    subjects: ["access:serviceaccounts/default/anna"]
 
   - check: same-name-again
+    replaces: [an-account-again]
+    do: { kubectl: "create serviceaccount anna" }
+    until: { object: serviceaccounts/default/anna }
     choose:
       - { value: "0", text: works-again }
       - { value: "1+", text: still-401 }
     answer: { messages: { message: "401", to: "process/*/headlamp/*" }, since: same-name-again, at: not-the-same }
     wrong: { "0": only-the-name }
-    view: objects
-    subjects: [serviceaccounts/default/anna, rolebindings.rbac.authorization.k8s.io/default/anna]
-
-  - say: an-account-again
-    do: { kubectl: "create serviceaccount anna" }
-    until: { object: serviceaccounts/default/anna }
-    show: { yaml: serviceaccounts/default/anna, mark: [metadata.uid] }
+    subjects: ["access:serviceaccounts/default/anna", "hide:uid", "with:command=list pods"]
 
   - say: not-the-same
     do: { dashboard: "list pods/default" }
-    until: { message: "401", to: "process/*/headlamp/*" }
-    subjects: ["gate:authentication", "gate:response"]
+    until: { message: "401", to: browser }
+    subjects: ["access:serviceaccounts/default/anna"]
 
   - end: two-gates
+    subjects: ["access:serviceaccounts/default/anna", "hide:request", "with:codes"]
