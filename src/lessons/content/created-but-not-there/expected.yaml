@@ -1,1 +1,1 @@
-answers: ["1", "kube-apiserver"]
+answers: ["1", "0"]

@@ -13,67 +13,63 @@ commands:
 docs: https://kubernetes.io/docs/concepts/policy/resource-quotas/
 goal:
   - { object: deployments.apps/default/shop, has: { status.readyReplicas: 4 } }
+setup:
+  - do: { kubectl: "create quota small --hard=pods=2" }
+    until: { object: resourcequotas/default/small, has: { status.hard.pods: "2" } }
 steps:
   - question: who-says-no
-
-  - say: a-limit
-    chapter: store
-    do: { kubectl: "create quota small --hard=pods=2" }
-    until: { object: resourcequotas/default/small, has: { status.hard.pods: "2" } }
-    show: { yaml: resourcequotas/default/small, mark: [spec.hard], context: [status.used] }
+    replaces: [a-limit]
+    subjects: ["quota:resourcequotas/default/small", "hide:request"]
 
   - predict: will-it-be-taken
+    chapter: store
     choose:
       - { value: "1", text: takes-it }
       - { value: "0", text: refuses-it }
     answer: { count: deployments.apps/default/shop, at: created }
     wrong: { "0": too-early }
-    show: { yaml: resourcequotas/default/small, mark: [spec.hard], context: [status.used] }
+    subjects: ["quota:resourcequotas/default/small", "hide:request", "with:command=create deployment shop --replicas=4"]
 
   - say: created
     do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=4" }
     until: { prints: "created" }
-    subjects: ["gate:request", "gate:response"]
+    subjects: ["quota:resourcequotas/default/small"]
 
   - say: refused
     chapter: control
     until: { message: "403", to: "kube-controller-manager/*" }
-    xray: { part: kube-apiserver, about: "POST pods 403" }
-    subjects: [client, "gate:admission", "gate:response"]
+    wait: 1s
+    subjects: ["quota:resourcequotas/default/small", "hide:missing", "hide:events"]
 
-  - say: only-two
-    chapter: start
+  - check: only-two
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
-    xray: { part: kube-controller-manager, about: "controller:replicaset 403" }
-    subjects: [desired, actual, missing]
+    choose:
+      - { value: "2", text: two-pending }
+      - { value: "0", text: none-pending }
+    answer: { count: "pods/default/*", has: { status.phase: Pending } }
+    wrong: { "2": never-stored }
+    subjects: ["quota:resourcequotas/default/small", "hide:missing", "hide:events", "hide:request", "with:command=get pods"]
 
   - say: where-it-stands
-    chapter: control
+    replaces: [who-refused]
     do: { kubectl: "describe replicaset" }
     until: { prints: "exceeded quota" }
-    subjects: ["replicasets.apps/default/shop-*"]
-    show: { output: "describe replicaset", mark: [exceeded quota] }
-
-  - check: who-refused
-    click: part
-    answer: { sender: { message: "403", to: "kube-controller-manager/*" } }
-    wrong: { kube-scheduler: never-saw-it, kube-controller-manager: it-asked, kubelet: never-saw-it }
-    subjects: ["pods/default/shop-*"]
+    subjects: ["quota:resourcequotas/default/small"]
 
   - break: more-room
     chapter: store
     offer:
       - { text: allow-four, kubectl: "patch quota small --patch '{\"spec\":{\"hard\":{\"pods\":\"4\"}}}'" }
-    show: { yaml: resourcequotas/default/small, mark: [spec.hard, status.used] }
+    subjects: ["quota:resourcequotas/default/small"]
 
   - say: it-is-allowed
-    until: { object: resourcequotas/default/small, has: { spec.hard.pods: "4" } }
-    xray: { part: kube-controller-manager, about: "controller:replicaset 403" }
-    subjects: [backoff]
+    until: { prints: patched }
+    subjects: ["quota:resourcequotas/default/small"]
 
   - say: all-four
     numbered: no
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 4 } }
-    subjects: ["pods/default/shop-*"]
+    subjects: ["quota:resourcequotas/default/small"]
 
   - end: ask-the-replicaset
+    subjects: ["recall:where-it-stands"]
