@@ -1,1 +1,1 @@
-answers: ["0", "kube-apiserver"]
+answers: ["0", "1"]

@@ -15,14 +15,13 @@ goal:
   - { object: pods/default/web, has: { status.phase: Running, metadata.labels.tier: "*" } }
 steps:
   - question: who-told-them
-    view: architecture
+    subjects: ["watches:pods/default/web", "hide:watches", "hide:filters"]
 
   - say: asked-once
     chapter: choose
     do: { restart: kube-scheduler/cp-1 }
     until: { message: "200", to: kube-scheduler/cp-1, about: "/api/v1/pods?*" }
-    xray: { part: kube-apiserver, view: watches }
-    subjects: [kube-scheduler/cp-1]
+    subjects: ["watches:pods/default/web", kube-scheduler/cp-1, "hide:filters"]
 
   - predict: how-often
     choose:
@@ -31,62 +30,54 @@ steps:
     answer: { messages: { message: GET, from: kube-scheduler/cp-1, about: "/api/v1/pods?*" }, since: how-often, at: it-is-told }
     wrong: { 1+: M36 }
     hints: 1
-    xray: { part: kube-apiserver, view: watches }
-    subjects: [kube-scheduler/cp-1]
+    subjects: ["watches:pods/default/web", kube-scheduler/cp-1, "hide:filters"]
 
   - say: it-is-told
     do: { kubectl: "run web --image=nginx:1.27" }
     until: { message: ADDED, to: kube-scheduler/cp-1, about: pods/default/web }
-    xray: { part: kube-apiserver, view: watches }
-    subjects: [pods/default/web, kube-scheduler/cp-1]
+    wait: 1ms
+    subjects: ["watches:pods/default/web", "hide:filters", "hide:copies"]
+
+  - check: how-many-kubelets
+    numbered: no
+    choose: [{ value: "1", text: one-kubelet }, { value: "3", text: all-kubelets }]
+    answer: { receivers: { message: ADDED, to: "kubelet/*", about: pods/default/web }, at: so-are-all }
+    subjects: ["watches:pods/default/web", "hide:filters", "hide:copies"]
 
   - say: so-are-all
     until: { object: pods/default/web, has: { status.phase: Running } }
-    xray: { part: kube-apiserver, view: watches }
-    subjects: [watchers]
-
-  - say: informer-cache
-    replaces: [{ step: versions, numbered: no }]
-    numbered: no
-    until: { message: MODIFIED, to: "kubelet/*", about: pods/default/web }
-    xray: { part: kube-apiserver, view: watches }
-    subjects: [informer-cache, resource-version]
+    wait: 100ms
+    subjects: ["watches:pods/default/web", "hide:copies"]
 
   - break: break-the-line
+    replaces: [{ step: informer-cache, numbered: no }, { step: versions, numbered: no }]
     # The 410 after the restart needs a write that is newer than the last change to a Pod.
     until: { message: "200", to: "kubelet/*", about: "*/leases/*" }
     chapter: store
     offer:
       - { text: restart-it, restart: kube-apiserver/cp-1 }
-    xray: { part: kube-apiserver, view: watches }
-    subjects: [watchers]
+    subjects: ["watches:pods/default/web"]
 
   - say: from-where-it-was
     until: { message: ERROR, to: kube-scheduler/cp-1, about: "/api/v1/pods?*" }
-    xray: { part: kube-apiserver, view: watches }
-    subjects: [kube-scheduler/cp-1, watch-cache]
+    subjects: ["watches:pods/default/web", kube-scheduler/cp-1]
 
   - say: lists-again
     numbered: no
     until: { message: ADDED, to: kube-scheduler/cp-1, about: pods/default/web }
-    xray: { part: kube-apiserver, view: watches }
-    subjects: [kube-scheduler/cp-1, relisted]
+    wait: 6s
+    subjects: ["watches:pods/default/web", kube-scheduler/cp-1]
 
   - try: your-change
     hints: 3
     solution: { kubectl: "label pod web tier=front" }
-    xray: { part: kube-apiserver, view: watches }
-    subjects: [kube-scheduler/cp-1]
+    subjects: ["watches:pods/default/web"]
 
   - say: heard-again
     until: { object: pods/default/web, has: { metadata.labels.tier: "*" } }
-    xray: { part: kube-apiserver, view: watches }
-    subjects: [kube-scheduler/cp-1]
-
-  - check: who-tells
-    click: part
-    answer: { sender: { message: ADDED, to: kube-scheduler/cp-1, about: pods/default/web } }
-    wrong: { etcd: M05, kubectl: M01, kube-controller-manager: M03 }
-    subjects: [kube-scheduler]
+    wait: 100ms
+    subjects: ["watches:pods/default/web"]
 
   - end: a-copy-for-everyone
+    replaces: [who-tells]
+    subjects: ["recall:break-the-line"]
