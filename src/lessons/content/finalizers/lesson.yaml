@@ -14,12 +14,8 @@ docs: https://kubernetes.io/docs/concepts/overview/working-with-objects/finalize
 goal:
   - { gone: persistentvolumeclaims/default/db-data }
   - { gone: namespaces/staging }
-steps:
-  - question: why-terminating
-
-  - say: claim-in-use
-    chapter: store
-    do:
+setup:
+  - do:
       kubectl: apply -f db.yaml
       files:
         db.yaml: |
@@ -44,31 +40,36 @@ steps:
               - name: data
                 persistentVolumeClaim: { claimName: db-data }
     until: { object: pods/default/db, has: { status.phase: Running } }
-    subjects: [persistentvolumeclaims/default/db-data, "field:status", pods/default/db]
+steps:
+  - question: why-terminating
+    replaces: [claim-in-use]
+    subjects: ["finalizers:persistentvolumeclaims/default/db-data", "hide:finalizers", "hide:request"]
 
   - predict: is-it-deleted
+    chapter: store
     choose:
       - { value: "0", text: it-is-gone }
       - { value: "1", text: it-stays }
     answer: { count: persistentvolumeclaims/default/db-data, at: only-marked }
     wrong: { "0": accepted-is-not-removed }
-    subjects: [persistentvolumeclaims/default/db-data, "field:status", pods/default/db]
+    subjects: ["finalizers:persistentvolumeclaims/default/db-data", "hide:finalizers", "hide:request", "with:command=delete pvc db-data"]
 
   - say: only-marked
     replaces: [two-fields]
     do: { kubectl: "delete pvc db-data --wait=false" }
     until: { prints: deleted }
-    subjects: [persistentvolumeclaims/default/db-data, "field:status", "field:metadata.deletionTimestamp", "field:metadata.finalizers", pods/default/db]
+    wait: 10s
+    subjects: ["finalizers:persistentvolumeclaims/default/db-data"]
 
   - break: release-the-claim
     chapter: control
     offer:
       - { text: delete-the-pod, kubectl: "delete pod db --wait=false" }
-    subjects: [persistentvolumeclaims/default/db-data, "field:status", "field:metadata.deletionTimestamp", "field:metadata.finalizers", pods/default/db]
+    subjects: ["finalizers:persistentvolumeclaims/default/db-data", "hide:request", "with:command=delete pod db"]
 
   - say: finalizer-removed
     until: { message: "200", to: "kube-controller-manager/*", about: persistentvolumeclaims/default/db-data }
-    subjects: [persistentvolumeclaims/default/db-data, "field:metadata.finalizers", kube-controller-manager]
+    subjects: ["finalizers:persistentvolumeclaims/default/db-data"]
 
   - say: no-controller
     do:
@@ -86,14 +87,14 @@ steps:
             name: settings
             namespace: staging
             finalizers: [example.com/backup]
-    until: { object: configmaps/staging/settings }
-    subjects: [configmaps/staging/settings, "field:metadata.namespace", "field:metadata.finalizers"]
+    until: { prints: configmap/settings created }
+    subjects: ["finalizers:configmaps/staging/settings"]
 
   - say: namespace-stuck
     do: { kubectl: "delete namespace staging --wait=false" }
     until: { object: namespaces/staging, has: { status.conditions.4.status: "True" } }
-    show: { yaml: namespaces/staging, mark: [status.conditions.4.message] }
-    subjects: [namespaces/staging, configmaps/staging/settings]
+    wait: 60s
+    subjects: ["finalizers:configmaps/staging/settings"]
 
   - check: does-force-help
     choose:
@@ -101,21 +102,22 @@ steps:
       - { value: "1", text: it-stays }
     answer: { count: configmaps/staging/settings, at: force-fails }
     wrong: { "0": only-the-grace-period }
-    subjects: [configmaps/staging/settings, "field:status", "field:metadata.deletionTimestamp", "field:metadata.finalizers"]
+    subjects: ["finalizers:configmaps/staging/settings", "hide:request", "with:command=delete configmap settings --force"]
 
   - say: force-fails
     do: { kubectl: "delete configmap settings -n staging --force --wait=false" }
     until: { prints: "force deleted" }
-    show: { output: "--force", mark: [force deleted] }
-    subjects: [configmaps/staging/settings, "field:status", "field:metadata.deletionTimestamp", "field:metadata.finalizers"]
+    wait: 30s
+    subjects: ["finalizers:configmaps/staging/settings"]
 
   - try: remove-it
     hints: 3
     solution: { kubectl: "patch configmap settings -n staging -p '{\"metadata\":{\"finalizers\":null}}'" }
-    subjects: [configmaps/staging/settings, "field:status", "field:metadata.deletionTimestamp", "field:metadata.finalizers"]
+    subjects: ["finalizers:configmaps/staging/settings", "hide:request"]
 
   - say: namespace-gone
     until: { gone: namespaces/staging }
-    subjects: [namespaces/staging, configmaps/staging/settings, kube-controller-manager]
+    subjects: ["finalizers:configmaps/staging/settings"]
 
   - end: find-the-controller
+    subjects: ["recall:only-marked"]
