@@ -14,11 +14,8 @@ docs: https://kubernetes.io/docs/concepts/extend-kubernetes/api-extension/custom
 goal:
   - { object: customresourcedefinitions.apiextensions.k8s.io/backups.example.com }
   - { gone: backups.example.com/default/nightly }
-steps:
-  - question: your-own-kind
-
-  - say: unknown-kind
-    do:
+setup:
+  - do:
       kubectl: apply -f nightly.yaml
       files:
         nightly.yaml: |
@@ -30,9 +27,13 @@ steps:
             database: shop
             keepDays: 7
     until: { prints: "no matches for kind" }
-    show: { output: "apply -f nightly.yaml", mark: [no matches for kind] }
+steps:
+  - question: your-own-kind
+    replaces: [unknown-kind]
+    subjects: ["kinds:backups.example.com"]
 
   - say: definition
+    replaces: [schema]
     chapter: store
     do:
       kubectl: apply -f crd.yaml
@@ -70,16 +71,7 @@ steps:
     until:
       object: customresourcedefinitions.apiextensions.k8s.io/backups.example.com
       has: { status.conditions.1.status: "True" }
-    show:
-      yaml: customresourcedefinitions.apiextensions.k8s.io/backups.example.com
-      mark: [spec.group, spec.names.kind, spec.names.plural]
-      context: [spec.scope, spec.versions.0.name]
-
-  - say: schema
-    do: { kubectl: "explain backup.spec" }
-    until: { prints: keepDays }
-    show: { output: "explain backup.spec", mark: [database, keepDays] }
-    subjects: [customresourcedefinitions.apiextensions.k8s.io/backups.example.com]
+    subjects: ["kinds:backups.example.com"]
 
   - say: rejected
     do:
@@ -94,17 +86,18 @@ steps:
             database: shop
             keepDays: 0
     until: { prints: "is invalid" }
-    subjects: ["gate:validation", "gate:response"]
+    subjects: ["kinds:backups.example.com"]
 
   - predict: how-many-pods
     choose:
       - { value: "0", text: no-pod }
       - { value: "1+", text: a-pod }
-    answer: { count: "pods/default/*", at: only-data }
+    answer: { count: "pods/default/*", at: stored }
     wrong: { "1+": no-behavior }
-    subjects: [customresourcedefinitions.apiextensions.k8s.io/backups.example.com, "nodes/*"]
+    subjects: ["kinds:backups.example.com", "hide:request", "with:pods", "with:command=apply -f nightly.yaml"]
 
   - say: stored
+    replaces: [only-data]
     do:
       kubectl: apply -f nightly.yaml
       files:
@@ -117,18 +110,12 @@ steps:
             database: shop
             keepDays: 7
     until: { prints: "nightly created" }
-    subjects: ["gate:storage", "gate:response", backups.example.com/default/nightly]
-
-  - say: only-data
-    chapter: control
-    do: { terminal: "sleep 10; kubectl get backups" }
-    until: { prints: nightly }
-    subjects: [backups.example.com/default/nightly, "field:spec.database", "field:spec.keepDays", "field:status", "nodes/*"]
+    wait: 10s
+    subjects: ["kinds:backups.example.com", "with:pods"]
 
   - say: operator
-    do: { kubectl: "get backup nightly -o yaml" }
-    until: { prints: "kind: Backup" }
-    subjects: [backups.example.com/default/nightly, "field:spec.database", "field:spec.keepDays", "field:status", operator, kube-apiserver]
+    chapter: control
+    subjects: ["kinds:backups.example.com", "with:operator"]
 
   - check: what-remains
     choose:
@@ -136,17 +123,17 @@ steps:
       - { value: "0", text: it-is-deleted }
     answer: { count: "backups.example.com/*/*", at: all-gone }
     wrong: { "1": deleted-with-it }
-    subjects: [customresourcedefinitions.apiextensions.k8s.io/backups.example.com, backups.example.com/default/nightly]
+    subjects: ["kinds:backups.example.com", "hide:request", "with:command=delete crd backups.example.com"]
 
   - break: uninstall
     chapter: store
     offer:
       - { text: delete-the-crd, kubectl: "delete crd backups.example.com" }
-    subjects: [customresourcedefinitions.apiextensions.k8s.io/backups.example.com, backups.example.com/default/nightly]
+    subjects: ["kinds:backups.example.com", "hide:request", "with:command=delete crd backups.example.com"]
 
   - say: all-gone
     until: { gone: customresourcedefinitions.apiextensions.k8s.io/backups.example.com }
-    subjects: [customresourcedefinitions.apiextensions.k8s.io/backups.example.com, backups.example.com/default/nightly]
+    subjects: ["kinds:backups.example.com"]
 
   - say: reinstalled
     do:
@@ -185,6 +172,7 @@ steps:
     until:
       object: customresourcedefinitions.apiextensions.k8s.io/backups.example.com
       has: { status.conditions.1.status: "True" }
-    subjects: [customresourcedefinitions.apiextensions.k8s.io/backups.example.com, backups.example.com/default/nightly]
+    subjects: ["kinds:backups.example.com"]
 
   - end: data-and-behavior
+    subjects: ["recall:operator"]
