@@ -13,11 +13,8 @@ commands:
 docs: https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/
 goal:
   - { object: pods/default/api, has: { status.phase: Running } }
-steps:
-  - question: extra-container
-
-  - say: server
-    do:
+setup:
+  - do:
       terminal: orrery load injector.js
       files:
         injector.js: |
@@ -29,40 +26,33 @@ steps:
             });
           }
     until: { prints: is running }
-    show: { code: injector.js, mark: [containers.push, proxy] }
-    subjects: ["pods/orrery-extensions/injector-*"]
+steps:
+  - question: extra-container
+    replaces: [server]
+    subjects: ["admission:mutatingwebhookconfigurations.admissionregistration.k8s.io/injector", "with:code", "hide:configuration", "with:command=run web"]
 
   - say: configuration
     chapter: store
-    show:
-      yaml: mutatingwebhookconfigurations.admissionregistration.k8s.io/injector
-      mark: [webhooks.0.clientConfig.service.name, webhooks.0.rules.0.operations, webhooks.0.rules.0.resources]
-      context: [webhooks.0.failurePolicy]
-    subjects: [kube-apiserver]
+    subjects: ["admission:mutatingwebhookconfigurations.admissionregistration.k8s.io/injector", "hide:policy", "with:command=run web"]
 
   - say: review
     do: { kubectl: "run web --image=nginx:1.27" }
-    until: { message: POST, to: "process/*/orrery-extensions/*" }
-    subjects: ["webhook:call"]
+    until: { object: pods/default/web }
+    subjects: ["admission:mutatingwebhookconfigurations.admissionregistration.k8s.io/injector", "hide:policy", "reached:call"]
 
   - say: patch
-    until: { prints: pod/web created }
-    subjects: ["webhook:reply"]
-
-  - say: two-containers
-    chapter: start
+    replaces: [two-containers]
     until: { object: pods/default/web, has: { status.phase: Running } }
-    show: { table: "pods/default/*", mark: [2/2] }
-    subjects: [pods/default/web]
+    subjects: ["admission:mutatingwebhookconfigurations.admissionregistration.k8s.io/injector", "hide:policy"]
 
   - break: stop-webhook
     offer:
       - { text: scale-to-zero, kubectl: "scale deployment injector -n orrery-extensions --replicas=0" }
-    subjects: ["pods/orrery-extensions/injector-*"]
+    subjects: ["admission:mutatingwebhookconfigurations.admissionregistration.k8s.io/injector", "hide:policy"]
 
   - say: webhook-gone
     until: { gone: "pods/orrery-extensions/*" }
-    subjects: [pods/default/web]
+    subjects: ["admission:mutatingwebhookconfigurations.admissionregistration.k8s.io/injector", "hide:policy"]
 
   - predict: is-it-created
     choose:
@@ -70,37 +60,54 @@ steps:
       - { value: "0", text: not-created }
     answer: { count: pods/default/api, at: rejected }
     wrong: { "1": fails-closed }
-    subjects: [kubectl, kube-apiserver]
+    subjects: ["admission:mutatingwebhookconfigurations.admissionregistration.k8s.io/injector", "hide:policy", "with:command=run api"]
 
   - say: rejected
     do: { kubectl: "run api --image=nginx:1.27" }
     until: { prints: failed calling webhook }
-    subjects: ["webhook:call", "webhook:reply"]
+    subjects: ["admission:mutatingwebhookconfigurations.admissionregistration.k8s.io/injector"]
 
-  - say: ignore
+  - check: how-many-containers
+    replaces: [ignore]
     do:
       kubectl: >-
         patch mutatingwebhookconfiguration injector --type=json
         -p '[{"op":"replace","path":"/webhooks/0/failurePolicy","value":"Ignore"}]'
     until: { prints: injector patched }
-    show:
-      yaml: mutatingwebhookconfigurations.admissionregistration.k8s.io/injector
-      mark: [webhooks.0.failurePolicy]
-    subjects: [kube-apiserver]
-
-  - check: how-many-containers
     choose: [0, 1, 2]
-    answer: { running: default/api, at: one-container }
-    subjects: [kubectl, kube-apiserver]
+    answer: { running: default/api, at: admitted }
+    subjects: ["admission:mutatingwebhookconfigurations.admissionregistration.k8s.io/injector", "with:command=run api"]
 
   - say: admitted
+    replaces: [one-container]
     do: { kubectl: "run api --image=nginx:1.27" }
-    until: { prints: pod/api created }
-    subjects: ["webhook:call", "webhook:reply"]
-
-  - say: one-container
     until: { object: pods/default/api, has: { status.phase: Running } }
-    show: { table: "pods/default/*", mark: [1/1] }
-    subjects: [pods/default/api, pods/default/web]
+    subjects: ["admission:mutatingwebhookconfigurations.admissionregistration.k8s.io/injector"]
 
   - end: trade-off
+    subjects: ["admission:mutatingwebhookconfigurations.admissionregistration.k8s.io/injector"]
+
+dial:
+  values: [Fail, Ignore]
+  start: Fail
+  setup:
+    - kubectl: create service clusterip injector --tcp=443
+    - kubectl: apply -f injector.yaml
+      files:
+        injector.yaml: |
+          apiVersion: admissionregistration.k8s.io/v1
+          kind: MutatingWebhookConfiguration
+          metadata: { name: injector }
+          webhooks:
+            - name: injector.example.com
+              clientConfig:
+                service: { namespace: default, name: injector }
+              rules:
+                - { apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods] }
+              failurePolicy: {value}
+              sideEffects: None
+              admissionReviewVersions: [v1]
+  run:
+    - kubectl: run api --image=nginx:1.27
+    - wait: 15s
+  subjects: ["admission:mutatingwebhookconfigurations.admissionregistration.k8s.io/injector"]
