@@ -130,7 +130,8 @@ function drawCall(sketch: Sketch, reading: FormReading, current: Reviewed, isWai
     sketch.send(
       objectBox(reading, `carried:${index}`, current, index === 2, { ...scale, subject: scale.label }),
       way,
-      spanOf(index, 3),
+      // A step that continues a call has all its time for the reply.
+      call.note.atUs < reading.sinceUs ? [spanOf(0, 3)[0], REPLIED] : spanOf(index, 3),
     );
   if (!isWaiting && hasFailed(call)) {
     const verb = replyTextOf(call, t);
@@ -149,8 +150,10 @@ function drawCall(sketch: Sketch, reading: FormReading, current: Reviewed, isWai
       side: -1,
       verb,
       colour: REVIEW_COLOUR,
+      // Without an endpoint, nothing is sent.
+      isDashed: call.node === '',
     });
-    if (isWaiting) return carry(1, way);
+    if (isWaiting) return call.node === '' ? undefined : carry(1, way);
     const colour = isRejection(call) ? TONES.bad : REVIEW_COLOUR;
     carry(
       2,

@@ -37,7 +37,7 @@ export function configurationBox(
     look: isMarked ? 'stamp' : 'text',
   };
   const fields = [...matchFieldsOf(reading, webhook), ...(isHidden(reading, 'policy') ? [] : [policy])];
-  const small = { ...scale, subject: Math.min(scale.subject, 20), lettersMax: 16 };
+  const small = { ...scale, subject: Math.min(scale.subject, 20), lettersMax: 18 };
   const box = paper(
     { key, kind: configuration.kind, name: configuration.metadata.name ?? '', colour: 'var(--t2)' },
     { ...small, lettersMax: 28, gap: 2 },
