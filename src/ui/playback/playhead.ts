@@ -506,9 +506,9 @@ export class Playhead {
     const { frontierUs } = this.#options.trace;
     if (this.pace === 'live') return this.#live.advance(this.us, seconds * 1_000_000, this.speed, frontierUs);
     if (this.mode === 'ratio') return Math.min(frontierUs, this.us + seconds * this.speed * 1_000_000);
-    // A lesson's step keeps its reading time even if the cluster is idle until the next one.
+    // A lesson's step keeps its reading time and the length of its motion, even if the cluster is idle.
     const lastStep = this.#storySteps.at(-1);
-    const isBeforeLessonStep = lastStep?.position !== undefined && lastStep.atUs > this.us;
+    const isBeforeLessonStep = lastStep?.position !== undefined && lastStep.standUs > this.us;
     if (this.ambient && !isBeforeLessonStep)
       return this.#targetBy(this.#shown.ambientPaceAt(this.us), this.us, seconds * this.speed, frontierUs);
     // Quiet time is entered only when it is known what ends it: otherwise the playhead would run away with the frontier.
