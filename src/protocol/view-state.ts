@@ -459,7 +459,21 @@ export interface KubeletDetail {
     readonly untilUs: number;
   }[];
   /** The files of its static Pods, by the Pod's namespace/name. */
-  readonly manifests: readonly { readonly pod: string; readonly file: string }[];
+  readonly manifests: readonly {
+    readonly pod: string;
+    readonly file: string;
+    /** The words of its command that the machine's original file lacks. Absent if there are none. */
+    readonly newArguments?: readonly string[];
+  }[];
+}
+
+export interface ImageRow {
+  readonly name: string;
+  readonly sizeInBytes: number;
+  /** A number or a name. Absent means root, and null that the model does not know. */
+  readonly user?: string | null;
+  /** The usual places for its configuration, its data and its temporary files. */
+  readonly directories: readonly (readonly [path: string, uid: number, mode: number])[];
 }
 
 export interface RuntimeDetail {
@@ -482,7 +496,7 @@ export interface RuntimeDetail {
   }[];
   /** The first few files in dynamically provisioned volumes, with shortened contents. Absent if there are none. */
   readonly volumeFiles?: readonly (readonly [path: string, text: string])[];
-  readonly images: readonly { readonly name: string; readonly sizeInBytes: number }[];
+  readonly images: readonly ImageRow[];
   readonly pulling: readonly {
     readonly image: string;
     readonly sinceUs: number;

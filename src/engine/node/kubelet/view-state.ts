@@ -1,9 +1,9 @@
 /** The kubelet's view state. */
-import type { ViewState } from '../../../protocol/view-state.ts';
+import type { KubeletDetail, ViewState } from '../../../protocol/view-state.ts';
 import type { MachineProblem } from '../../../protocol/machine-problem.ts';
 import { podRow } from './pod-row.ts';
 import { manifestsOf } from './static-pods.ts';
-import type { KubeletConfig, KubeletState } from './types.ts';
+import type { KubeletConfig, KubeletState, Manifest } from './types.ts';
 
 const ROWS_MAX = 110;
 
@@ -15,6 +15,19 @@ function problemsOf(
   return kubeconfig?.error === undefined
     ? problems
     : [{ kind: 'server', file: kubeconfig.file, message: kubeconfig.server }, ...problems];
+}
+
+const argumentsOf = ({ pod }: Manifest): readonly string[] =>
+  pod.spec.containers.flatMap(({ command = [], args = [] }) => [...command, ...args]);
+
+function manifestRow(config: KubeletConfig, manifest: Manifest): KubeletDetail['manifests'][number] {
+  const { file, pod } = manifest;
+  const row = { pod: `${pod.metadata.namespace ?? 'default'}/${pod.metadata.name}-${config.node}`, file };
+  const original = config.manifests?.find((one) => one.file === file);
+  if (original === undefined || original.pod === pod) return row;
+  const known = new Set(argumentsOf(original));
+  const newArguments = argumentsOf(manifest).filter((word) => !known.has(word));
+  return newArguments.length === 0 ? row : { ...row, newArguments };
 }
 
 /** The kubelet as the page sees it. */
@@ -69,10 +82,7 @@ export function kubeletViewState(config: KubeletConfig, state: KubeletState, now
         const { delayInUs = 0, untilUs = 0 } = state.imageBackoff.get(key) ?? {};
         return state.pods.has(key.slice(0, key.indexOf('_'))) ? [{ key, delayInUs, untilUs }] : [];
       }),
-      manifests: manifestsOf(state, config).map(({ file, pod: { metadata } }) => ({
-        pod: `${metadata.namespace ?? 'default'}/${metadata.name}-${config.node}`,
-        file,
-      })),
+      manifests: manifestsOf(state, config).map((manifest) => manifestRow(config, manifest)),
     },
   };
 }

@@ -1,9 +1,15 @@
 /** The container runtime's view state. */
-import type { ViewState } from '../../../protocol/view-state.ts';
+import { memoizeByIdentity } from '../../../base/collections/memo.ts';
+import { parseImageReference } from '../../../kube/notation/image-reference.ts';
+import type { ImageRow, ViewState } from '../../../protocol/view-state.ts';
+import type { Catalogue } from '../../os/catalogue.ts';
 import { entriesBelow, inodeOf } from '../../os/files/tree.ts';
+import type { CriImage } from '../../wires/cri.ts';
 import { podOf } from './answers.ts';
 import { PROVISIONED_ROOT } from './host-paths.ts';
-import type { RuntimeConfig, RuntimeState } from './types.ts';
+import { catalogued } from './images.ts';
+import { filesOfImage } from './known-images/image-files.ts';
+import { CATALOGUE, type RuntimeConfig, type RuntimeState } from './types.ts';
 import { memoryOf } from './usage.ts';
 
 const ROWS_MAX = 120;
@@ -15,6 +21,21 @@ const volumeFilesOf = ({ disk }: RuntimeState) =>
     const inode = entry === null ? undefined : inodeOf(entry);
     return inode?.type === 'file' ? [[path, inode.text.slice(0, FILE_LETTERS_MAX)] as const] : [];
   });
+
+function imageRow(catalogue: Catalogue, { name, sizeInBytes, user }: CriImage): ImageRow {
+  const reference = parseImageReference(name);
+  const image = typeof reference === 'string' ? undefined : catalogued(catalogue, reference);
+  const data = Object.keys(image?.files ?? {}).find((path) => /^\/(?:data$|var\/(?:cache|lib)\/)/.test(path));
+  const directories = ['/etc', data ?? '', '/tmp'].flatMap((path) => {
+    const { type, uid, mode } = inodeOf(filesOfImage(image).get(path) ?? '');
+    return type === 'directory' ? [[path, uid, mode] as const] : [];
+  });
+  return { name, sizeInBytes, directories, ...(user !== undefined && { user }) };
+}
+
+const imageRowIn = memoizeByIdentity((catalogue: Catalogue) =>
+  memoizeByIdentity((image: CriImage) => imageRow(catalogue, image)),
+);
 
 /** The runtime as the page sees it. */
 export function runtimeViewState(config: RuntimeConfig, state: RuntimeState): ViewState {
@@ -65,10 +86,7 @@ export function runtimeViewState(config: RuntimeConfig, state: RuntimeState): Vi
         memoryInBytes: c.info.state === 'RUNNING' ? memoryOf(state, c) : 0,
       })),
       ...(volumeFiles.length > 0 && { volumeFiles }),
-      images: [...state.images.values()].map((image) => ({
-        name: image.name,
-        sizeInBytes: image.sizeInBytes,
-      })),
+      images: [...state.images.values()].map(imageRowIn(state[CATALOGUE])),
       pulling: pulls.map((p) => ({
         image: p.image,
         sinceUs: p.sinceUs,
