@@ -30,6 +30,8 @@ import { nameOf } from '../views/names.ts';
 import { type Form, isAdded, isHidden } from './form.ts';
 import { REQUEST_COLOUR } from './lanes.ts';
 import { drawLifetimes } from './lifetimes.ts';
+import { openPodSurface } from './node/parts.ts';
+import { restartsForm } from './node/restarts.ts';
 import type { Sketch } from './sketch.ts';
 import { panel, podId, statusBox, titleRow } from './parts.ts';
 
@@ -106,7 +108,7 @@ function memberBox(
 const isBeingDeleted = ({ metadata }: Pod, isGone: boolean): boolean =>
   metadata.deletionTimestamp !== undefined && !isGone;
 
-export const openPodForm: Form = (reading) => {
+const containersForm: Form = (reading) => {
   const { key, trace, us, t, cluster } = reading;
   const pod = lastVersionOf(trace, key, us) as Pod | undefined;
   const node = pod?.spec.nodeName;
@@ -207,7 +209,7 @@ export const openPodForm: Form = (reading) => {
             grow: 1,
             gap: scale.gap,
             padding: isNarrow ? 4 : scale.padding,
-            paint: surface(tint(colour, 0.06), { stroke: colour, strokeWidth: 2.5, radius: 16 }),
+            paint: openPodSurface(colour),
             target: { kind: 'pod', id: key, label: `Pod ${pod.metadata.name}` },
           },
           header(sketch),
@@ -262,3 +264,5 @@ export const openPodForm: Form = (reading) => {
       }
   };
 };
+
+export const openPodForm: Form = (reading) => restartsForm(reading) ?? containersForm(reading);

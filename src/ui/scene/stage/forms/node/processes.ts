@@ -1,0 +1,269 @@
+/** From an image to a process: the runtime's tools, the sandbox's namespaces, and the node's one kernel. */
+import { keyOf } from '../../../../../kube/json/value.ts';
+import { type Box, column, row, SPACER } from '../../../../diagram/box.ts';
+import { bottomOf, centreOf, point } from '../../../../diagram/geometry.ts';
+import { elide } from '../../../../diagram/measure-text.ts';
+import {
+  bold,
+  centred,
+  code,
+  GROUND,
+  icon,
+  INK,
+  QUIET,
+  surface,
+  tint,
+  TONES,
+  word,
+} from '../../shapes/basics.ts';
+import { partId } from '../../shapes/card.ts';
+import { nodeId } from '../../shapes/node.ts';
+import { CRI } from '../../shapes/open-node.ts';
+import { sheetSurface, valueBox } from '../../shapes/record.ts';
+import { plain } from '../../views/fields.ts';
+import { type Form, type FormReading, isAdded, isHidden } from '../form.ts';
+import { FLOOR, panel, podId, statusBox, titleRow } from '../parts.ts';
+import type { Sketch } from '../sketch.ts';
+import {
+  containerBlock,
+  type ContainerView,
+  drawArrow,
+  EMPTY,
+  flow,
+  gapBox,
+  imageBox,
+  ONLY_TURN,
+  partOptions,
+  podFrame,
+} from './parts.ts';
+import { containerStateOf, imageIn, podOnNode, type PodOnNode, programOf, runtimeAt } from './pod-on-node.ts';
+
+const CONTAINERS_MAX = 2;
+
+interface Scene {
+  readonly own: PodOnNode;
+  /** The runtime, and its helper and runc in a world that has them. */
+  readonly tools: readonly string[];
+  readonly sandbox: 'none' | 'ready' | 'lost';
+  readonly ip: string;
+  readonly formerIp: string;
+  readonly hasBundle: boolean;
+  readonly processes: readonly (ContainerView & { readonly id: string })[];
+  /** What the step has done. */
+  readonly change: 'sandbox' | 'create' | 'start' | undefined;
+}
+
+const isRunning = (own: PodOnNode | undefined): boolean =>
+  own?.containers.some(({ state }) => state === 'Running') === true;
+
+function changeOf(own: PodOnNode, before: PodOnNode | undefined): Scene['change'] {
+  if (isRunning(own)) return isRunning(before) ? undefined : 'start';
+  if (own.containers.some(({ state }) => /Created|Starting/.test(state))) return 'create';
+  return own.sandboxes.length > (before?.sandboxes.length ?? 0) ? 'sandbox' : undefined;
+}
+
+function processesOf(reading: FormReading, own: PodOnNode, sandbox: Scene['sandbox']): Scene['processes'] {
+  const { trace, us, t } = reading;
+  const { pod, node, colour, runtime } = own;
+  const rows = trace.viewStateAt(`runc/${node}`, us)?.rows ?? [];
+  const pidOf = (container: string) =>
+    rows
+      .find(({ name, value }) => name === `${keyOf(pod)}/${container}` && value.startsWith('running'))
+      ?.value.match(/PID \d+/)?.[0];
+  const apps = pod.spec.containers.slice(0, CONTAINERS_MAX).map(({ name, image = name }) => {
+    const { state, note } = containerStateOf(own, reading, name);
+    const shown = { ready: pidOf(name) ?? note, starting: '?' }[state as string] ?? note;
+    return { id: `container:${name}`, name: elide(programOf(image), 12), colour, state, note: shown };
+  });
+  // CRI-O pins the namespaces without a process.
+  if (sandbox === 'none' || runtime.startsWith('cri-o')) return apps;
+  const pause =
+    sandbox === 'ready'
+      ? ({ state: 'ready', note: pidOf('POD') ?? t('form.pod.running') } as const)
+      : ({ state: 'failing', note: t('form.pod.finished') } as const);
+  return [
+    ...apps,
+    { id: 'pause', name: 'pause', colour: 'var(--t2)', isSubject: isAdded(reading, 'pause'), ...pause },
+  ];
+}
+
+function sceneOf(reading: FormReading, own: PodOnNode): Scene {
+  const before = podOnNode({ ...reading, us: reading.sinceUs });
+  const ready = own.sandboxes.find(({ state }) => state === 'Ready');
+  const sandbox = ready ? 'ready' : own.sandboxes.some(({ state }) => state === 'NotReady') ? 'lost' : 'none';
+  const formerIp = before?.sandboxes.find(({ ip }) => ip !== '')?.ip ?? '';
+  const helpers = ['shim', 'conmon', 'runc'].map((kind) => `${kind}/${own.node}`);
+  return {
+    own,
+    sandbox,
+    formerIp,
+    ip: ready?.ip ?? formerIp,
+    tools: [own.runtime, ...helpers.filter((part) => reading.trace.viewStateAt(part, reading.us))],
+    hasBundle: own.containers.length > 0,
+    processes: processesOf(reading, own, sandbox),
+    change: changeOf(own, before),
+  };
+}
+
+function toolsBox(reading: FormReading, { own, tools, hasBundle, change }: Scene, sketch: Sketch): Box {
+  const [{ t, trace, us }, { scale, isNarrow }] = [reading, sketch];
+  const tool = (part: string, i: number) => {
+    const hasExited = part.startsWith('runc/') && hasBundle && change !== 'create';
+    const isSupervising = i === 1 && isRunning(own);
+    return centred(
+      {
+        ...partOptions(part),
+        grow: 1,
+        height: scale.subject * 3,
+        padding: [0, scale.gap],
+        width: scale.subject * 4,
+        paint: hasExited ? EMPTY : surface('var(--s3)', { radius: 10, stroke: QUIET }),
+      },
+      bold(i === 1 ? (part.split('/')[0] ?? '') : (trace.viewStateAt(part, us)?.title ?? ''), scale.subject),
+      hasExited && word(t('form.pod.finished'), scale.label, 'var(--t2)'),
+      isSupervising && word(t('form.processes.stays'), scale.label, 'var(--t2)'),
+    );
+  };
+  const file = (name: string, note: string) =>
+    column(
+      { padding: [isNarrow ? 0 : 3, 0] },
+      code(name, (scale.label + scale.subject) / 2),
+      !isNarrow && word(note, scale.label, 'var(--t2)'),
+    );
+  const bundle = column(
+    {
+      id: 'bundle',
+      grow: 1,
+      justify: 'centre',
+      align: hasBundle ? 'start' : 'centre',
+      gap: scale.gap / 2,
+      width: scale.label * (isNarrow ? 8 : 17),
+      padding: [scale.gap, scale.padding],
+      paint: hasBundle ? sheetSurface('var(--t2)', 0.06) : EMPTY,
+      cue: 0.55,
+    },
+    bold('OCI bundle', scale.subject, hasBundle ? INK : QUIET),
+    hasBundle && file('rootfs/', t('form.processes.rootfs')),
+    hasBundle && file('config.json', t('form.processes.config')),
+  );
+  const isPulled = imageIn(runtimeAt(reading, own.runtime), own.main.image) !== undefined;
+  return column(
+    { gap: scale.subject * 2.2 },
+    row(
+      { grow: 1, gap: scale.subject * 2, align: 'stretch' },
+      centred({}, imageBox(own.main.image ?? '', isPulled ? own.colour : undefined, scale)),
+      bundle,
+    ),
+    row({ gap: scale.subject * 1.3 }, ...tools.map(tool)),
+  );
+}
+
+function sandboxBox({ t }: FormReading, scene: Scene, sketch: Sketch): Box {
+  const [{ own, sandbox, ip, formerIp, processes }, { scale, isNarrow }] = [scene, sketch];
+  const isLost = sandbox === 'lost';
+  const restarts = own.row?.containers.find(({ name }) => name === own.main.name)?.restarts ?? 0;
+  const address = { ...plain('', ip), ...(formerIp !== ip && formerIp !== '' && { was: formerIp }) };
+  const namespaces = centred(
+    {
+      id: 'namespaces',
+      padding: scale.gap,
+      gap: 2,
+      paint: surface(GROUND, { stroke: isLost ? TONES.bad : own.colour, strokeWidth: 2, isDashed: isLost }),
+    },
+    isLost
+      ? statusBox({ text: t('form.processes.lost'), tone: 'bad' }, scale)
+      : bold(t('form.processes.shared'), scale.label, 'var(--t2)'),
+    valueBox(isLost ? { ...address, tone: 'bad' } : address, own.colour, scale),
+  );
+  return podFrame(
+    own,
+    sketch,
+    {
+      width: isNarrow ? 0 : scale.subject * 14,
+      status:
+        restarts > 0 && statusBox({ text: t('form.restarts', { count: restarts }), tone: 'warning' }, scale),
+    },
+    sandbox !== 'none' && namespaces,
+    sandbox !== 'none' && row({ height: scale.subject * 0.9 }),
+    row(
+      { grow: 1, gap: scale.padding, align: 'stretch' },
+      ...processes.map((one) =>
+        containerBlock(one, scale, { id: one.id, grow: 1, width: scale.subject * 6, cue: 0.7 }),
+      ),
+    ),
+  );
+}
+
+function kernelBox({ t }: FormReading, { scale, isNarrow }: Sketch): Box {
+  const feature = (name: string) =>
+    row({ padding: [2, scale.gap], paint: surface(GROUND) }, bold(name, scale.label, 'var(--t2)'));
+  return row(
+    { id: 'kernel', gap: scale.gap, padding: [scale.gap * 1.5, scale.padding], paint: FLOOR },
+    icon('kernel', scale.subject * 1.2, INK),
+    bold(t('form.processes.kernel'), scale.subject),
+    SPACER,
+    !isNarrow && feature(t('form.processes.namespaces')),
+    !isNarrow && feature(t('form.processes.cgroups')),
+  );
+}
+
+/** A running process is joined to the sandbox's namespaces above it, and to the kernel below it. */
+function drawLinks(sketch: Sketch, { processes, sandbox }: Scene, hasKernel: boolean): void {
+  for (const { id, colour } of processes.filter(({ state }) => state === 'ready')) {
+    const block = sketch.rectOf(id);
+    const link = (name: string, fromY: number, toY: number) =>
+      sketch.wire(`${name}:${id}`, [point(centreOf(block).x, fromY), point(centreOf(block).x, toY)], {
+        colour: tint(colour, 0.6),
+        width: sketch.scale.subject * 0.4,
+        span: [0.75, 0.9],
+      });
+    if (sandbox === 'ready') link('namespaces', block.y, bottomOf(sketch.rectOf('namespaces')));
+    if (hasKernel) link('kernel', bottomOf(block), sketch.rectOf('kernel').y);
+  }
+}
+
+function drawCalls({ t }: FormReading, { own, tools, hasBundle, change }: Scene, sketch: Sketch): void {
+  const ids = tools.map(partId);
+  const [last = '', hasRunc] = [ids.at(-1), tools.length > 1];
+  const at = sketch.isNarrow ? 0.03 : 0.5;
+  for (const [i, id] of ids.slice(1).entries()) drawArrow(sketch, ids[i] ?? '', id, { colour: CRI });
+  if (hasBundle) drawArrow(sketch, 'image', 'bundle');
+  if (change === 'create') {
+    drawArrow(sketch, ids[0] ?? '', 'image', {
+      colour: CRI,
+      verb: t('form.pull.pull'),
+      turn: { index: 0, count: 2 },
+    });
+    drawArrow(sketch, 'bundle', last, { colour: CRI, verb: 'create', turn: { index: 1, count: 2 }, at });
+  } else if (change !== undefined) {
+    const verb = hasRunc && change === 'start' ? 'runc start' : t('form.processes.start');
+    drawArrow(sketch, last, podId(own.key), { colour: CRI, verb, turn: ONLY_TURN, at });
+  }
+}
+
+export const processesForm: Form = (reading) => {
+  const own = podOnNode(reading);
+  if (!own?.runtime) return undefined;
+  const [scene, hasKernel] = [sceneOf(reading, own), !isHidden(reading, 'kernel')];
+  return (sketch) => {
+    const { scale } = sketch;
+    sketch.fill(
+      panel(
+        { id: nodeId(own.node) },
+        scale,
+        titleRow('node', own.node, scale),
+        flow(
+          sketch,
+          { grow: 1 },
+          toolsBox(reading, scene, sketch),
+          gapBox(sketch, 5.8),
+          sandboxBox(reading, scene, sketch),
+        ),
+        hasKernel && row({ height: scale.gap }),
+        hasKernel && kernelBox(reading, sketch),
+      ),
+    );
+    drawLinks(sketch, scene, hasKernel);
+    drawCalls(reading, scene, sketch);
+  };
+};

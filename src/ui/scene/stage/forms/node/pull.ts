@@ -1,0 +1,190 @@
+/** Each node pulls its Pods' images from the registry. After a failure, its kubelet waits and tries again. */
+import { type Box, column, row, SPACER } from '../../../../diagram/box.ts';
+import { elide } from '../../../../diagram/measure-text.ts';
+import { centred, code, icon, INK, surface, tint, TONES, word } from '../../shapes/basics.ts';
+import { partId } from '../../shapes/card.ts';
+import { nodeId } from '../../shapes/node.ts';
+import { CRI } from '../../shapes/open-node.ts';
+import { programBox } from '../../shapes/tracked-node.ts';
+import { timeStripOf } from '../../time/read-strip.ts';
+import { plain, statusField } from '../../views/fields.ts';
+import { shortImage } from '../../views/names.ts';
+import { type Form, type FormReading, isAdded, isHidden } from '../form.ts';
+import { envelope, fieldRow, formPodOf, outcomeMark, panel, paper, podBlock, titleRow } from '../parts.ts';
+import type { Sketch } from '../sketch.ts';
+import { drawArrow, fillAboveStrip, messageBox, ONLY_TURN } from './parts.ts';
+import { type Pull, type Pulls, pullsOf, type Workload } from './pulls.ts';
+
+function workloadBox(reading: FormReading, workload: Workload, { scale, isNarrow }: Sketch): Box {
+  const [{ key, cluster, t }, { kind, metadata, spec, status }] = [reading, workload];
+  const [colour, replicas] = [cluster.colourOf(workload), spec.replicas ?? 1];
+  const image = plain('', elide(shortImage(spec.template?.spec.containers[0]?.image ?? ''), 14));
+  const fields = isHidden(reading, 'states')
+    ? [
+        plain('replicas', replicas),
+        plain('maxUnavailable', spec.strategy?.rollingUpdate?.maxUnavailable ?? '?'),
+      ]
+    : [plain(t('form.pull.ready'), `${status?.readyReplicas ?? 0}/${replicas}`)];
+  const record = paper(
+    { key, kind, name: metadata.name ?? '', colour },
+    scale,
+    (isNarrow ? row : column)(
+      { gap: scale.gap * (isNarrow ? 2 : 1) },
+      ...[image, ...fields].map((field) => fieldRow(field, colour, scale)),
+    ),
+  );
+  return column({ justify: 'centre', width: isNarrow ? 0 : scale.subject * 10 }, record);
+}
+
+function podBox(reading: FormReading, { own, state }: Pull, { scale, isNarrow }: Sketch): Box {
+  const pod = formPodOf(own.pod, reading);
+  const options = {
+    grow: 1,
+    padding: [0, scale.gap],
+    height: scale.subject * 2.3,
+    width: scale.subject * (isNarrow ? 0 : 5),
+  } as const;
+  const roomy = { ...scale, lettersMax: 26 };
+  if (state !== 'present')
+    return podBlock(
+      { ...pod, state: state === 'failed' ? 'failing' : 'starting' },
+      roomy,
+      statusField(own.pod)?.value,
+      options,
+    );
+  return isHidden(reading, 'states')
+    ? podBlock({ ...pod, state: 'starting' }, roomy, '?', options)
+    : podBlock(pod, roomy, elide(shortImage(own.main.image ?? ''), 12), options);
+}
+
+function nodeBox(
+  reading: FormReading,
+  { name, pulls }: Pulls['nodes'][number],
+  failure: Pulls['failure'],
+  sketch: Sketch,
+): Box {
+  const { scale, isNarrow } = sketch;
+  const isOpen = failure?.own.node === name;
+  const title = titleRow('node', name, scale);
+  return panel(
+    {
+      id: nodeId(name),
+      grow: 1,
+      gap: scale.gap * (isNarrow ? 1 : 1.7),
+      padding: [scale.gap * 0.7, isNarrow ? 6 : scale.padding],
+    },
+    scale,
+    isNarrow && title,
+    row(
+      { grow: 1, gap: scale.gap, align: 'stretch' },
+      !isNarrow && row({ width: scale.subject * 5.4 }, title),
+      ...pulls.map((pull) => podBox(reading, pull, sketch)),
+    ),
+    isOpen &&
+      row(
+        { gap: scale.subject * 1.4 },
+        programBox(`kubelet/${name}`, 'kubelet', scale.subject, false),
+        !isNarrow && SPACER,
+        programBox(failure.own.runtime, 'container', scale.subject, false),
+      ),
+  );
+}
+
+function registryBox(
+  { t }: FormReading,
+  { nodes, registry, repository, failure }: Pulls,
+  { scale, isNarrow }: Sketch,
+): Box {
+  const present = nodes.flatMap(({ pulls }) =>
+    pulls.flatMap(({ tag, state }) => (state === 'present' ? tag : [])),
+  );
+  const tagBox = (tag: string, isFound: boolean) => {
+    const colour = TONES[isFound ? 'good' : 'bad'];
+    return centred(
+      {
+        id: `tag:${tag}`,
+        padding: isNarrow ? 4 : scale.gap,
+        paint: surface(tint(colour), { stroke: colour, strokeWidth: 2, isDashed: !isFound }),
+        cue: 0.8,
+      },
+      row(
+        { gap: scale.gap },
+        outcomeMark(isFound, scale.label),
+        code(elide(tag, isNarrow ? 5 : 9), scale.subject),
+      ),
+      !isFound &&
+        failure?.message.endsWith('not found') &&
+        word(t('form.config.missing'), scale.label, TONES.bad),
+    );
+  };
+  return panel(
+    { id: 'registry', padding: isNarrow ? 4 : scale.padding, justify: 'centre' },
+    scale,
+    centred(
+      {},
+      icon('registry', scale.subject * 1.4, INK),
+      word(t('form.pull.registry'), scale.label, 'var(--t2)'),
+      !isNarrow && word(elide(registry, 14), scale.label, 'var(--t2)'),
+      code(elide(repository, isNarrow ? 8 : 11), scale.subject),
+    ),
+    ...[...new Set(present)].slice(0, 2).map((tag) => tagBox(tag, true)),
+    failure && tagBox(failure.tag, false),
+  );
+}
+
+function drawPulls(reading: FormReading, { nodes, failure }: Pulls, sketch: Sketch): void {
+  const verb = (tag: string) => (sketch.isNarrow ? '' : `${reading.t('form.pull.pull')} ${elide(tag, 6)}`);
+  if (failure === undefined) {
+    for (const { name, pulls } of nodes)
+      drawArrow(sketch, nodeId(name), 'registry', {
+        colour: TONES.good,
+        verb: verb(pulls.at(-1)?.tag ?? ''),
+      });
+    return;
+  }
+  const { node, runtime } = failure.own;
+  if (!isHidden(reading, 'caller'))
+    drawArrow(sketch, partId(`kubelet/${node}`), partId(runtime), {
+      colour: CRI,
+      verb: sketch.isNarrow ? '' : reading.t('form.pull.retries'),
+    });
+  drawArrow(sketch, partId(runtime), 'registry', {
+    colour: TONES.bad,
+    verb: verb(failure.tag),
+    fails: true,
+    turn: ONLY_TURN,
+    cargo: envelope('request', TONES.bad, sketch.scale.label),
+  });
+}
+
+export const pullForm: Form = (reading) => {
+  const pulls = pullsOf(reading);
+  if (pulls === undefined) return undefined;
+  const { workload, nodes, failure } = pulls;
+  const event = failure &&
+    isAdded(reading, 'event') && {
+      title: reading.t('form.security.event'),
+      lines: [failure.message],
+      isError: true,
+    };
+  const strip =
+    failure && !event && !isHidden(reading, 'time') ? timeStripOf(reading, failure.own.key) : undefined;
+  return (sketch) => {
+    const { scale, isNarrow } = sketch;
+    const record = workload && workloadBox(reading, workload, sketch);
+    const main = row(
+      { grow: 1, align: 'stretch' },
+      !isNarrow && record,
+      !isNarrow && record && row({ width: scale.padding }),
+      column({ grow: 1, gap: scale.gap }, ...nodes.map((node) => nodeBox(reading, node, failure, sketch))),
+      row({ width: scale.subject * (isNarrow ? 2 : 6) }),
+      registryBox(reading, pulls, sketch),
+    );
+    fillAboveStrip(
+      sketch,
+      column({ gap: scale.gap * 1.5 }, isNarrow && record, main, event && messageBox(event, sketch)),
+      strip,
+    );
+    drawPulls(reading, pulls, sketch);
+  };
+};
