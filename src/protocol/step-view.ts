@@ -58,12 +58,14 @@ export type FormName = (typeof FORM_NAMES)[number];
 export function formOfSubject(
   subject: string,
 ): { readonly name: FormName; readonly key: string } | undefined {
-  // Released lesson files have this name for it.
+  // Released lesson files have these older names.
   if (subject === 'kubectl:request') return { name: 'connection', key: 'kubectl' };
   // These are about the latest Helm command, whatever its release.
   if (subject.startsWith('helm:')) return { name: 'release', key: '' };
   if (subject === 'operator') return { name: 'kinds', key: '' };
   if (subject.startsWith('webhook:')) return { name: 'admission', key: '' };
+  if (subject.startsWith('static-pods:'))
+    return { name: 'static', key: subject.slice('static-pods:'.length) };
   const name = FORM_NAMES.find((one) => subject.startsWith(`${one}:`));
   return name && { name, key: subject.slice(name.length + 1) };
 }

@@ -4,12 +4,10 @@ import { entrancePlanOf } from './entrance/shot.ts';
 import { GATES_TOPIC } from './gates/topic.tsx';
 import type { Topic } from './model/topic.ts';
 import { PACKET_TOPIC } from './packet/topic.tsx';
-import { STATIC_PODS_TOPIC } from './static-pods/topic.tsx';
 
 export const TOPICS: readonly Topic[] = [
   GATES_TOPIC,
   PACKET_TOPIC,
-  STATIC_PODS_TOPIC,
   // Last, because it also opens for any step about the nodes while clients send requests.
   { planOf: entrancePlanOf, View: EntranceView },
 ];
