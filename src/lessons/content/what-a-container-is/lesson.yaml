@@ -15,12 +15,8 @@ docs: https://kubernetes.io/docs/concepts/containers/
 world: standard+runtimes
 goal:
   - { object: pods/default/web, has: { status.phase: Running, status.containerStatuses.0.ready: true } }
-steps:
-  - question: what-is-it
-    subjects: [nodes/node-3, containerd/node-3]
-
-  - say: for-node-3
-    do:
+setup:
+  - do:
       kubectl: apply -f web.yaml
       files:
         web.yaml: |
@@ -31,46 +27,36 @@ steps:
             nodeName: node-3
             containers: [{ name: web, image: "nginx:1.27" }]
     until: { object: pods/default/web }
-    show: { yaml: pods/default/web, mark: [spec.nodeName, spec.containers.0.image] }
+steps:
+  - question: what-is-it
+    replaces: [for-node-3]
+    subjects: ["processes:pods/default/web", "hide:kernel"]
 
   - say: pause-first
     chapter: start
-    until: { message: "runc create", from: shim/node-3 }
-    xray: { part: kubelet, view: timeline, about: pods/default/web }
-    subjects: [sandbox]
-
-  - say: unpacked
-    until: { state: Present, chart: image }
-    xray: { part: kubelet, view: timeline, about: pods/default/web }
-    subjects: [image, pull]
+    until: { state: Ready, chart: sandbox, about: "default/web" }
+    subjects: ["processes:pods/default/web", "hide:kernel"]
 
   - say: a-folder
+    replaces: [unpacked]
     until: { message: "runc create", from: shim/node-3 }
-    xray: { part: runtimes, view: bundle, about: pods/default/web }
-    subjects: ["bundle:web"]
+    subjects: ["processes:pods/default/web", "hide:kernel"]
 
   - say: a-process
-    until: { message: "runc start", from: shim/node-3 }
-    xray: { part: runtimes }
-    subjects: [shim/node-3, runc/node-3]
-
-  - say: it-listens
+    replaces: [it-listens]
     until: { object: pods/default/web, has: { status.phase: Running } }
     names: { ip: status.podIP }
-    xray: { part: kubelet, view: network, about: pods/default/web }
-    subjects: ["container:web", pod-ip]
+    subjects: ["processes:pods/default/web", "hide:kernel"]
 
   - check: how-many-kernels
     choose: [0, 1, 2]
-    answer: { receivers: { message: listen, from: "process/node-3/*" }, since: for-node-3 }
+    answer: { receivers: { message: listen, from: "process/node-3/*" }, since: what-is-it }
     wrong: { "0": none-of-its-own, "2": not-a-machine }
-    xray: { part: kubelet, view: network, about: pods/default/web }
-    subjects: [pause, "container:web"]
+    subjects: ["processes:pods/default/web", "hide:kernel"]
 
   - say: one-kernel
     numbered: no
-    xray: { part: runtimes, view: bundle, about: pods/default/web }
-    subjects: [kernel, processes]
+    subjects: ["processes:pods/default/web"]
 
   - predict: without-pause
     choose:
@@ -78,24 +64,21 @@ steps:
       - { value: "1", text: starts-anew }
     answer: { field: status.containerStatuses.0.restartCount, of: pods/default/web, at: another-address }
     wrong: { "0": not-without-namespaces }
-    xray: { part: kubelet, view: network, about: pods/default/web }
-    subjects: [pause, "container:web"]
+    subjects: ["processes:pods/default/web", "with:pause"]
 
   - break: end-the-pause
     offer:
       - { text: end-it, crash: process/node-3/default/web/pause }
-    xray: { part: kubelet, view: network, about: pods/default/web }
-    subjects: [pause]
+    subjects: ["processes:pods/default/web", "with:pause"]
 
   - say: sandbox-lost
-    until: { message: StopContainer, from: kubelet/node-3 }
-    xray: { part: kubelet, view: timeline, about: pods/default/web }
-    subjects: [pause, "container:web"]
+    until: { state: Exited, chart: container, about: "default/web/web" }
+    subjects: ["processes:pods/default/web"]
 
   - say: another-address
     until: { object: pods/default/web, has: { status.containerStatuses.0.restartCount: "1", status.containerStatuses.0.ready: true } }
     names: { new: status.podIP }
-    xray: { part: kubelet, view: network, about: pods/default/web }
-    subjects: [pod-ip, restarts]
+    subjects: ["processes:pods/default/web"]
 
   - end: only-a-process
+    subjects: ["recall:one-kernel"]
