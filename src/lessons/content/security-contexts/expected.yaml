@@ -1,1 +1,1 @@
-answers: ["Pending", "1+", "0"]
+answers: ["Pending", "1+"]

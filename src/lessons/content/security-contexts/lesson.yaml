@@ -14,25 +14,16 @@ commands:
 docs: https://kubernetes.io/docs/tasks/configure-pod-container/security-context/
 goal:
   - { object: pods/default/hardened, has: { status.containerStatuses.0.ready: true } }
+setup:
+  - do: { terminal: "kubectl run web --image=nginx:1.27; kubectl wait pod/web --for=condition=Ready; kubectl exec web -- id" }
+    until: { prints: "uid=" }
 steps:
   - question: which-user
-
-  - say: root-by-default
-    do: { terminal: "kubectl run web --image=nginx:1.27; kubectl wait pod/web --for=condition=Ready; kubectl exec web -- id" }
-    until: { prints: "uid=" }
-    show: { output: "-- id", mark: ["uid=0"] }
+    replaces: [root-by-default]
+    subjects: ["processes:pods/default/web", "with:security"]
 
   - predict: require-non-root
     chapter: start
-    choose:
-      - { value: Running, text: runs-as-other }
-      - { value: Pending, text: does-not-start }
-    answer: { field: status.phase, of: pods/default/non-root, at: refused }
-    wrong: { Running: only-a-check }
-    show: { yaml: non-root.yaml, mark: [spec.securityContext.runAsNonRoot], context: [spec.containers.0.image] }
-    subjects: ["nodes/*"]
-
-  - say: refused
     do:
       kubectl: apply -f non-root.yaml
       files:
@@ -44,20 +35,19 @@ steps:
             securityContext: { runAsNonRoot: true }
             containers:
               - { name: nginx, image: "nginx:1.27" }
-    until: { object: pods/default/non-root, has: { status.containerStatuses.0.state.waiting.reason: CreateContainerConfigError } }
-    xray: { part: kubelet, about: pods/default/non-root }
-    subjects: [problem, status]
-
-  - predict: choose-a-user
+    until: { object: pods/default/non-root }
     choose:
-      - { value: "0", text: serves }
-      - { value: "1+", text: crashes }
-    answer: { field: status.containerStatuses.0.restartCount, of: pods/default/user-1000, at: unprivileged-image }
-    wrong: { "0": files-belong-to-root }
-    show: { yaml: user-1000.yaml, mark: [spec.securityContext.runAsUser], context: [spec.containers.0.image] }
-    subjects: ["nodes/*"]
+      - { value: Running, text: runs-as-other }
+      - { value: Pending, text: does-not-start }
+    answer: { field: status.phase, of: pods/default/non-root, at: refused }
+    wrong: { Running: only-a-check }
+    subjects: ["processes:pods/default/non-root", "with:runAsNonRoot", "hide:states"]
 
-  - say: permission-denied
+  - say: refused
+    until: { object: pods/default/non-root, has: { status.containerStatuses.0.state.waiting.reason: CreateContainerConfigError } }
+    subjects: ["processes:pods/default/non-root", "with:runAsNonRoot"]
+
+  - check: choose-a-user
     do:
       kubectl: apply -f user-1000.yaml
       files:
@@ -69,8 +59,18 @@ steps:
             securityContext: { runAsUser: 1000 }
             containers:
               - { name: nginx, image: "nginx:1.27" }
+    until: { object: pods/default/user-1000 }
+    choose:
+      - { value: "0", text: serves }
+      - { value: "1+", text: crashes }
+    answer: { field: status.containerStatuses.0.restartCount, of: pods/default/user-1000, at: permission-denied }
+    wrong: { "0": files-belong-to-root }
+    subjects: ["processes:pods/default/user-1000", "with:runAsUser", "hide:states"]
+
+  - say: permission-denied
     until: { object: pods/default/user-1000, has: { status.containerStatuses.0.state.terminated.exitCode: 1 } }
-    show: { logs: pods/default/user-1000, mark: [Permission denied] }
+    wait: 3s
+    subjects: ["processes:pods/default/user-1000", "with:runAsUser"]
 
   - say: unprivileged-image
     do:
@@ -85,8 +85,7 @@ steps:
             containers:
               - { name: nginx, image: "nginxinc/nginx-unprivileged:1.27" }
     until: { prints: "uid=101" }
-    show: { output: "unprivileged -- id", mark: ["uid=101"] }
-    subjects: [pods/default/unprivileged]
+    subjects: ["processes:pods/default/unprivileged"]
 
   - break: lock-the-root
     offer:
@@ -103,14 +102,15 @@ steps:
                 - name: nginx
                   image: nginxinc/nginx-unprivileged:1.27
                   securityContext: { readOnlyRootFilesystem: true }
-    show: { yaml: read-only.yaml, mark: [spec.containers.0.securityContext.readOnlyRootFilesystem], context: [spec.containers.0.image] }
-    subjects: ["nodes/*"]
+    subjects: ["processes:pods/default/unprivileged"]
 
   - say: cannot-write
     until: { object: pods/default/read-only, has: { status.containerStatuses.0.state.terminated.exitCode: 1 } }
-    show: { logs: pods/default/read-only, mark: [emerg] }
+    wait: 3s
+    subjects: ["processes:pods/default/read-only", "with:readOnlyRootFilesystem"]
 
   - say: writable-volume
+    replaces: [group-owns-volume]
     do:
       kubectl: apply -f hardened.yaml
       files:
@@ -130,24 +130,11 @@ steps:
                 volumeMounts: [{ name: tmp, mountPath: /tmp }]
             volumes: [{ name: tmp, emptyDir: {} }]
     until: { object: pods/default/hardened, has: { status.containerStatuses.0.ready: true } }
-    subjects: [pods/default/hardened, "field:spec.containers.0.securityContext.readOnlyRootFilesystem", "field:spec.containers.0.volumeMounts.0.mountPath"]
-
-  - say: group-owns-volume
-    do: { kubectl: "exec hardened -- ls -ldn /tmp /etc" }
-    until: { prints: "2000" }
-    show:
-      - { yaml: pods/default/hardened, mark: [spec.securityContext.fsGroup] }
-      - { output: "ls -ldn", mark: ["2000"] }
+    subjects: ["processes:pods/default/hardened", "with:fsGroup", "hide:capabilities"]
 
   - say: drop-capabilities
-    subjects: [pods/default/hardened, "field:spec.containers.0.securityContext.capabilities", "field:spec.containers.0.securityContext.allowPrivilegeEscalation"]
-
-  - check: any-restarts
-    choose:
-      - { value: "0", text: never }
-      - { value: "1+", text: at-least-once }
-    answer: { field: status.containerStatuses.0.restartCount, of: pods/default/non-root }
-    wrong: { "1+": nothing-to-restart }
-    subjects: [pods/default/non-root, "field:spec.securityContext.runAsNonRoot", "field:spec.containers.0.image"]
+    replaces: [any-restarts]
+    subjects: ["processes:pods/default/hardened", "with:capabilities.drop", "with:allowPrivilegeEscalation"]
 
   - end: summary
+    subjects: ["processes:pods/default/hardened"]
