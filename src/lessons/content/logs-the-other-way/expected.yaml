@@ -1,1 +1,1 @@
-answers: ["kube-apiserver", "3"]
+answers: ["kube-apiserver", "1"]

@@ -14,70 +14,63 @@ commands:
 docs: https://kubernetes.io/docs/concepts/architecture/control-plane-node-communication/
 goal:
   - { object: nodes/node-1, has: { status.conditions.3.status: "True" } }
+setup:
+  - do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=3" }
+    until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
+  - until: { message: PUT, from: kubelet/node-1, to: "kube-apiserver/*" }
+  - until: { object: "pods/default/shop-*", has: { spec.nodeName: node-1 } }
+    names: { pod: metadata.name }
 steps:
   - question: who-calls-whom
-    subjects: [kube-apiserver, "kubelet/node-*"]
-
-  - say: one-each
-    do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=3" }
-    until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
-    subjects: ["pods/default/shop-*"]
-
-  - say: the-usual-way
-    replaces: [this-one]
-    until: { message: PUT, from: kubelet/node-1, to: "kube-apiserver/*" }
-    subjects: [kubelet/node-1, "kubelet/node-1~kube-apiserver"]
+    replaces: [one-each, this-one, the-usual-way]
+    subjects: ["stream:pods/default/{pod}"]
 
   - predict: who-asks-the-kubelet
-    until: { object: "pods/default/shop-*", has: { spec.nodeName: node-1 } }
-    names: { pod: metadata.name }
-    click: part
+    choose: [kubectl, kube-apiserver, etcd]
     answer: { sender: { message: GET, to: kubelet/node-1 } }
-    wrong: { kubectl: not-directly, etcd: M34, kube-scheduler: M03 }
-    subjects: ["pods/default/{pod}", kubelet/node-1]
+    wrong: { kubectl: not-directly, etcd: M34 }
+    subjects: ["stream:pods/default/{pod}"]
 
   - say: turned-round
     do: { kubectl: "logs {pod}" }
     until: { message: GET, from: "kube-apiserver/*", to: kubelet/node-1 }
-    subjects: [kubelet/node-1, "kubectl~kube-apiserver", "kube-apiserver~kubelet/node-1"]
+    subjects: ["stream:pods/default/{pod}", "reached:request"]
 
   - say: the-lines
-    until: { message: "200", from: "kubelet/node-1", to: "kube-apiserver/*" }
-    subjects: [kubectl, "kubelet/node-1~kube-apiserver", "kube-apiserver~kubectl"]
+    until: { prints: "worker process" }
+    subjects: ["stream:pods/default/{pod}"]
 
   - say: a-command-too
     do: { kubectl: "exec {pod} -- hostname" }
     until: { prints: "{pod}" }
-    subjects: ["kubectl~kube-apiserver/cp-1", "kube-apiserver~kubelet/node-1", "kubelet/node-1~containerd/node-1", "pods/default/{pod}"]
+    subjects: ["stream:pods/default/{pod}"]
 
   - break: nobody-there
     offer:
       - { text: stop-the-kubelet, stop: kubelet/node-1 }
-    subjects: [kubelet/node-1]
-
-  - say: it-is-silent
-    subjects: [kubelet/node-1]
-
-  - say: refused
-    do: { kubectl: "logs {pod}" }
-    until: { prints: "10250" }
-    show: { output: "logs {pod}", mark: ["10250"] }
-    subjects: [kubelet/node-1]
+    subjects: ["stream:pods/default/{pod}", "hide:call"]
 
   - check: does-it-run
+    number: 12
     choose:
-      - { value: "3", text: it-runs }
-      - { value: "2", text: it-ended }
-    answer: { running: "default/shop-*" }
-    wrong: { "2": M12 }
-    show: { output: "logs {pod}", mark: ["10250"] }
-    subjects: [kube-apiserver]
+      - { value: "1", text: it-runs }
+      - { value: "0", text: it-ended }
+    answer: { running: "default/{pod}", at: refused }
+    wrong: { "0": M12 }
+    subjects: ["stream:pods/default/{pod}", "hide:states"]
+
+  - say: refused
+    replaces: [it-is-silent]
+    do: { kubectl: "logs {pod}" }
+    until: { prints: "10250" }
+    subjects: ["stream:pods/default/{pod}"]
 
   - say: kubelet-is-back
     numbered: no
     replaces: [{ step: still-running, numbered: no }]
     do: { heal: all }
     until: { message: PUT, from: kubelet/node-1, to: "kube-apiserver/*" }
-    subjects: [kubelet/node-1, "kubelet/node-1~kube-apiserver", "pods/default/{pod}"]
+    subjects: ["stream:pods/default/{pod}"]
 
   - end: one-exception
+    subjects: ["recall:the-lines"]
