@@ -17,11 +17,8 @@ renamed:
 goal:
   - { object: pods/default/shop, has: { status.phase: Running } }
   - { object: "pods/default/{copy}", has: { status.phase: Running } }
-steps:
-  - question: when-does-it-see-it
-
-  - say: two-ways-in
-    do:
+setup:
+  - do:
       kubectl: apply -f shop.yaml
       files:
         shop.yaml: |
@@ -45,59 +42,56 @@ steps:
               - name: settings
                 configMap: { name: shop }
     until: { object: pods/default/shop, has: { status.phase: Running } }
-    xray: { part: kubelet, view: volumes, about: "pods/default/shop" }
-    subjects: ["volume:settings", "env:PRICE"]
+    wait: 20s
+steps:
+  - question: when-does-it-see-it
+    replaces: [two-ways-in]
+    subjects: ["config:pods/default/shop"]
 
   - predict: is-it-restarted
     choose:
       - { value: "0", text: runs-on }
       - { value: "1+", text: restarted }
-    answer: { field: status.containerStatuses.0.restartCount, of: pods/default/shop, at: the-file-follows }
+    answer: { field: status.containerStatuses.0.restartCount, of: pods/default/shop, at: seven-is-stored }
     wrong: { "1+": M41 }
-    xray: { part: kubelet, view: volumes, about: "pods/default/shop" }
-    subjects: [configmaps/default/shop]
+    subjects: ["config:pods/default/shop"]
 
   - say: seven-is-stored
     chapter: store
     do: { kubectl: "patch configmap shop --patch '{\"data\":{\"price\":\"7\"}}'" }
     until: { object: configmaps/default/shop, has: { data.price: "7" } }
-    xray: { part: kubelet, view: volumes, about: "pods/default/shop" }
-    subjects: ["volume:settings"]
+    wait: 15s
+    subjects: ["config:pods/default/shop", "hide:variable"]
+
+  - say: the-file-follows
+    chapter: start
+    do: { terminal: "sleep 90; kubectl exec shop -- cat /etc/shop/price" }
+    until: { prints: "7" }
+    subjects: ["config:pods/default/shop", "hide:variable"]
 
   - check: variable-later
     numbered: no
     choose: [5, 7]
     answer: { field: metadata.labels.price, of: pods/default/shop, at: it-says }
     wrong: { "7": only-at-the-start }
-    xray: { part: kubelet, view: volumes, about: "pods/default/shop" }
-    subjects: ["env:PRICE"]
-
-  - say: the-file-follows
-    chapter: start
-    do: { terminal: "sleep 90; kubectl exec shop -- cat /etc/shop/price" }
-    until: { prints: "7" }
-    xray: { part: kubelet, view: volumes, about: "pods/default/shop" }
-    subjects: ["volume:settings"]
+    subjects: ["config:pods/default/shop", "hide:variable"]
 
   - say: it-says
     replaces: [and-the-variable]
     do: { terminal: "kubectl label pod shop price=$(kubectl exec shop -- printenv PRICE)" }
     until: { object: pods/default/shop, has: { metadata.labels.price: "*" } }
     names: { price: metadata.labels.price }
-    xray: { part: kubelet, view: volumes, about: "pods/default/shop" }
-    subjects: ["env:PRICE"]
+    subjects: ["config:pods/default/shop"]
 
   - break: take-it-away
     chapter: store
     offer:
       - { text: delete-it, kubectl: "delete configmap shop" }
-    xray: { part: kubelet, view: volumes, about: "pods/default/shop" }
-    subjects: [configmaps/default/shop]
+    subjects: ["config:pods/default/shop"]
 
   - say: it-is-gone
     until: { gone: configmaps/default/shop }
-    xray: { part: kubelet, view: volumes, about: "pods/default/shop" }
-    subjects: [configmaps/default/shop, status]
+    subjects: ["config:pods/default/shop"]
 
   - say: the-new-one-waits
     chapter: start
@@ -116,23 +110,16 @@ steps:
                   - name: PRICE
                     valueFrom: { configMapKeyRef: { name: shop, key: price } }
     until: { object: "pods/default/{copy}", has: { status.containerStatuses.0.state.waiting.reason: CreateContainerConfigError } }
-    xray: { part: kubelet, view: volumes, about: "pods/default/{copy}" }
-    subjects: [status, problem, "env:PRICE"]
+    subjects: ["config:pods/default/shop", "pods/default/{copy}"]
 
   - say: a-secret-too
     chapter: store
     do: { terminal: "kubectl create secret generic {secret} --from-literal=code=1234 && kubectl get secret {secret} -o jsonpath={.data.code} | base64 -d" }
     until: { prints: "1234" }
-    show:
-      - { yaml: "secrets/default/{secret}", mark: [data.code] }
-      - { output: base64, mark: ["1234"] }
-
-  - say: config-is-back
-    numbered: no
-    chapter: start
-    do: { kubectl: "create configmap shop --from-literal=price=7" }
-    until: { object: "pods/default/{copy}", has: { status.phase: Running } }
-    xray: { part: kubelet, view: volumes, about: "pods/default/{copy}" }
-    subjects: [status, "env:PRICE"]
+    subjects: ["config:pods/default/shop", "secrets/default/{secret}"]
 
   - end: start-anew
+    replaces: [{ step: config-is-back, numbered: no }]
+    chapter: start
+    do: { kubectl: "create configmap shop --from-literal=price=7" }
+    subjects: ["config:pods/default/shop", "pods/default/{copy}"]
