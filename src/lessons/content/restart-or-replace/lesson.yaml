@@ -13,15 +13,15 @@ commands:
 docs: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/
 goal:
   - { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
-steps:
-  - question: who-mends-what
-    subjects: ["kubelet/*", kube-controller-manager]
-
-  - say: three-run
-    do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=3" }
+setup:
+  - do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=3" }
     until: { object: "pods/default/shop-*", has: { status.phase: Running }, count: 3 }
     names: { pod: metadata.name }
-    subjects: ["pods/default/{pod}", "pod-field:status.podIP", "nodes/*"]
+    wait: 10s
+steps:
+  - question: who-mends-what
+    replaces: [three-run]
+    subjects: ["pod:pods/default/{pod}", "with:restarts", "hide:policy"]
 
   - predict: same-or-new
     chapter: start
@@ -30,56 +30,51 @@ steps:
       - { value: "0", text: new-pod }
     answer: { count: "pods/default/{pod}", at: runs-again }
     wrong: { "0": M10 }
-    subjects: ["pods/default/{pod}", "pod-field:status.podIP", "nodes/*"]
+    subjects: ["pod:pods/default/{pod}", "with:restarts", "hide:policy"]
 
   - say: it-has-ended
     do: { kubectl: "exec {pod} -- sh -c 'kill 1'" }
-    until: { state: Exited, chart: container, about: "*default/{pod}/*" }
-    xray: { part: kubelet, about: "pods/default/{pod}" }
-    subjects: ["container:nginx", pause]
+    until: { message: CreateContainer, about: "pods/default/{pod}" }
+    subjects: ["pod:pods/default/{pod}", "with:restarts", "hide:policy"]
 
   - say: runs-again
+    replaces: [{ step: restart-policy, numbered: no }]
     until: { object: "pods/default/{pod}", has: { status.containerStatuses.0.restartCount: 1, status.containerStatuses.0.ready: true } }
-    xray: { part: kubelet, about: "pods/default/{pod}" }
-    subjects: [restarts, "container:nginx"]
-
-  - say: restart-policy
-    numbered: no
-    subjects: ["pods/default/{pod}", "field:spec.restartPolicy", "field:status.containerStatuses.0.lastState.terminated.exitCode", "pod-field:status.podIP"]
+    wait: 10s
+    subjects: ["pod:pods/default/{pod}", "with:restarts"]
 
   - say: it-waits-now
     do: { kubectl: "exec {pod} -- sh -c 'kill 1'" }
-    until: { object: "pods/default/{pod}", has: { status.containerStatuses.0.state.waiting.reason: CrashLoopBackOff } }
-    xray: { part: kubelet, about: "pods/default/{pod}" }
-    subjects: [status, back-off]
+    until: { state: Exited, chart: container, about: "*default/{pod}/*" }
+    wait: 7s
+    subjects: ["pod:pods/default/{pod}", "with:restarts"]
 
   - say: third-start
     until: { object: "pods/default/{pod}", has: { status.containerStatuses.0.restartCount: 2, status.containerStatuses.0.ready: true } }
-    xray: { part: kubelet, about: "pods/default/{pod}" }
-    subjects: [restarts, "container:nginx"]
+    wait: 8s
+    subjects: ["pod:pods/default/{pod}", "with:restarts"]
 
   - break: the-whole-pod
     chapter: control
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
     offer:
       - { text: delete-it, kubectl: "delete pod {pod} --wait=false" }
-    subjects: ["pods/default/{pod}", "field:metadata.ownerReferences.0.kind", "pod-field:status.podIP"]
-
-  - say: a-new-pod
-    until: { object: "pods/default/shop-*", has: { status.phase: Pending } }
-    names: { new: metadata.name }
-    xray: { part: kube-controller-manager, about: "controller:replicaset" }
-    subjects: [desired, actual, write]
+    subjects: ["pod:pods/default/{pod}", "with:restarts"]
 
   - check: how-often-restarted
+    replaces: [a-new-pod]
+    until: { object: "pods/default/shop-*", has: { status.phase: Pending } }
+    names: { new: metadata.name }
     choose: [0, 2, 3]
     answer: { field: status.containerStatuses.0.restartCount, of: "pods/default/{new}", at: begins-at-zero }
     wrong: { "2": not-the-same, "3": not-the-same }
-    subjects: ["pods/default/{new}", "pods/default/{pod}"]
+    subjects: ["pod:pods/default/{pod}", "with:restarts", "pods/default/{new}", "hide:restarts"]
 
   - say: begins-at-zero
     chapter: start
     until: { object: "pods/default/{new}", has: { status.phase: Running } }
-    subjects: ["pods/default/{new}", "field:status.containerStatuses.0.restartCount", "pod-field:status.podIP"]
+    wait: 1s
+    subjects: ["pod:pods/default/{pod}", "with:restarts", "pods/default/{new}"]
 
   - end: two-levels
+    subjects: ["pod:pods/default/{pod}", "with:restarts", "pods/default/{new}"]
