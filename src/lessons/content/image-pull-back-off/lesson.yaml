@@ -13,70 +13,70 @@ commands:
 docs: https://kubernetes.io/docs/concepts/containers/images/#imagepullbackoff
 goal:
   - { object: deployments.apps/default/shop, has: { spec.template.spec.containers.0.image: "nginx:1.28", status.updatedReplicas: 3, status.readyReplicas: 3, status.replicas: 3 } }
+setup:
+  - do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=3" }
+    until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
+  - until: { object: "pods/default/shop-*" }
+    names: { hash: metadata.labels.pod-template-hash }
 steps:
   - question: who-waits-for-what
-
-  - say: shop-runs
-    do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=3" }
-    until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
-    subjects: ["pods/default/shop-*"]
+    replaces: [shop-runs]
+    subjects: ["pull:deployments.apps/default/shop"]
 
   - break: a-new-version
     offer:
       - { text: mistype-it, kubectl: "set image deployment/shop nginx=nginx:1.82" }
-    subjects: [deployments.apps/default/shop, "field:spec.template.spec.containers.0.image", "pods/default/shop-*"]
-
-  - say: it-is-asked-for
-    chapter: start
-    until: { message: PullImage, from: "kubelet/*" }
-    xray: { part: kubelet, about: "pods/default/shop-*" }
-    subjects: [image]
+    subjects: ["pull:deployments.apps/default/shop"]
 
   - say: there-is-none
+    replaces: [it-is-asked-for]
+    chapter: start
     until: { object: "pods/default/shop-*", has: { status.containerStatuses.0.state.waiting.reason: ErrImagePull } }
     names: { new: metadata.name, node: spec.nodeName }
-    subjects: [deployments.apps/default/shop, "field:spec.template.spec.containers.0.image", "pods/default/shop-*"]
+    subjects: ["pull:deployments.apps/default/shop", "hide:caller", "hide:time"]
 
   - predict: who-tries-again
-    click: part
+    choose:
+      - { value: kube-controller-manager, text: the-controller }
+      - kubelet
+      - containerd
     answer: { sender: { message: PullImage } }
-    wrong: { kube-scheduler: not-its-job, kube-controller-manager: not-its-job, kube-apiserver: M04, containerd: only-when-told }
-    subjects: ["pods/default/{new}"]
+    wrong: { kube-controller-manager: not-its-job, containerd: only-when-told }
+    subjects: ["pull:deployments.apps/default/shop", "hide:caller", "hide:time"]
 
   - say: it-waits
+    replaces: [asked-again]
     until: { object: "pods/default/{new}", has: { status.containerStatuses.0.state.waiting.reason: ImagePullBackOff } }
-    subjects: ["pods/default/{new}", "field:status", "time:pods/default/{new}"]
-
-  - say: asked-again
-    until: { message: PullImage, from: "kubelet/*" }
-    subjects: ["pods/default/{new}", "field:spec.containers.0.image", "kubelet/{node}", "time:pods/default/{new}"]
+    wait: 55s
+    subjects: ["pull:deployments.apps/default/shop"]
 
   - check: how-many-serve
     choose: [0, 2, 3]
     answer: { field: status.readyReplicas, of: deployments.apps/default/shop }
     wrong: { "0": old-ones-stay, "2": old-ones-stay }
-    subjects: [deployments.apps/default/shop, "field:spec.replicas", "field:spec.strategy.rollingUpdate.maxUnavailable"]
+    subjects: ["pull:deployments.apps/default/shop", "hide:states"]
 
   - say: rollout-stalls
     numbered: no
-    subjects: [deployments.apps/default/shop, "field:spec.replicas", "field:status.readyReplicas", "pods/default/shop-*"]
+    subjects: ["pull:deployments.apps/default/shop", "pods/default/shop-{hash}-*"]
 
   - say: the-reason
     do: { kubectl: "describe pod {new}" }
     until: { prints: "not found" }
-    show: { events: "pods/default/{new}", mark: [not found] }
+    subjects: ["pull:deployments.apps/default/shop", "with:event"]
 
   - try: mend-it
     numbered: no
     hints: 3
     solution: { kubectl: "set image deployment/shop nginx=nginx:1.28" }
-    subjects: [deployments.apps/default/shop, "field:spec.template.spec.containers.0.image", "pods/default/shop-*"]
+    subjects: ["pull:deployments.apps/default/shop", "with:event"]
 
   - say: fixed
     numbered: no
     until:
       object: deployments.apps/default/shop
       has: { spec.template.spec.containers.0.image: "nginx:1.28", status.updatedReplicas: 3, status.readyReplicas: 3, status.replicas: 3 }
-    subjects: [deployments.apps/default/shop, "field:spec.template.spec.containers.0.image", "pods/default/shop-*"]
+    subjects: ["pull:deployments.apps/default/shop"]
 
   - end: put-right
+    subjects: ["recall:it-waits"]
