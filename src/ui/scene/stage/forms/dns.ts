@@ -41,7 +41,7 @@ import {
 } from './parts.ts';
 import { cueOf, type Sketch } from './sketch.ts';
 
-const RUNGS_MAX = 4;
+export const RUNGS_MAX = 4;
 
 interface Target {
   readonly key: string;
@@ -51,7 +51,8 @@ interface Target {
 }
 
 const namespaceOf = (key: string): string => key.split('/')[1] ?? '';
-const toneOf = ({ outcome }: Rung) =>
+export const untriedRung = (suffix: string): Rung => ({ suffix, outcome: 'untried', query: null }) as Rung;
+export const toneOf = ({ outcome }: Rung): string =>
   outcome === 'found' ? TONES.good : outcome === 'untried' || outcome === 'waiting' ? QUIET : TONES.bad;
 
 /** The Service among the subjects, or else the one that the lookup found or might have meant. */
@@ -81,7 +82,7 @@ function targetOf(reading: FormReading, { rungs, name }: Lookup): Target | undef
   };
 }
 
-function rungBox(name: string, rung: Rung, i: number, scale: Scale, isNarrow: boolean): Box {
+export function rungBox(name: string, rung: Rung, i: number, scale: Scale, isNarrow: boolean): Box {
   const [colour, isTried] = [toneOf(rung), rung.outcome !== 'untried'];
   const size = isNarrow ? 13 : scale.subject * 0.9 + 1.3;
   const cell = (content: string, fill: string, ink: string) =>
@@ -191,8 +192,7 @@ export const dnsForm: Form = (reading) => {
   if (found === null || client === undefined) return undefined;
   const lookup = isHidden(reading, 'lookup') ? { ...found, name: '', rungs: [] } : found;
   const target = targetOf(reading, lookup);
-  const untried = (suffix: string) => ({ suffix, outcome: 'untried', query: null }) as Rung;
-  const rungs = (lookup.name === '' ? lookup.conf.search.map(untried) : lookup.rungs).slice(0, RUNGS_MAX);
+  const rungs = (lookup.name === '' ? lookup.conf.search.map(untriedRung) : lookup.rungs).slice(0, RUNGS_MAX);
   const tried = rungs.filter(({ outcome }) => outcome !== 'untried');
   const connects =
     target !== undefined && lookup.name !== '' && lookup.result === 'found' && isConnected(reading);

@@ -1,21 +1,20 @@
 /** The Ingress controller's latest request: the rule that matched, and how its backends share the requests. */
 import { isPodActive } from '../../../../kube/pods/pod-status.ts';
+import type { Ingress } from '../../../../kube/types/network.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import {
   endpointCountKey,
   type IngressDetail,
   type IngressRule,
-  type RoutedRequest,
 } from '../../../../protocol/addons/ingress.ts';
-import { type Box, column, row } from '../../../diagram/box.ts';
+import { type Box, type Child, column, row } from '../../../diagram/box.ts';
 import { elbowBetween } from '../../../diagram/elbow.ts';
-import { bottomOf, centreOf, point, rightOf } from '../../../diagram/geometry.ts';
+import { bottomOf, centreOf, type Point, point, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { clientsAt } from '../../../trace/traffic/responses.ts';
 import { hostAndPort } from '../../../trace/traffic/services.ts';
-import { CLIENTS } from '../../../trace/traffic/traffic-log.ts';
 import { lastVersionOf } from '../../cluster/model/subjects.ts';
-import { viewStateDetailOf } from '../../cluster/model/view-state-detail.ts';
+import type { Field } from '../pose.ts';
 import {
   bold,
   centred,
@@ -27,33 +26,43 @@ import {
   type Scale,
   surface,
   tint,
+  TONES,
   word,
 } from '../shapes/basics.ts';
 import { recordId } from '../shapes/record.ts';
 import { plain } from '../views/fields.ts';
-import { type Form, type FormReading, isAdded } from './form.ts';
+import { type Form, type FormReading, isAdded, isHidden } from './form.ts';
+import { proxyOf, ROUTES } from './network/gateway-routes.ts';
+import { recentRequestsOf, resultOf } from './network/requests.ts';
+import {
+  clientsPanel,
+  drawInlet,
+  lane,
+  PACKET_COLOUR,
+  pile,
+  repeated,
+  sendStream,
+} from './network/shapes.ts';
 import {
   addonPanel,
   addonsAt,
-  envelope,
   fieldRow,
   FLOOR,
   type FormPod,
   formPodOf,
-  panel,
+  HIGHLIGHT,
   paper,
   podBlock,
   standsFor,
-  titleRow,
-  HIGHLIGHT,
+  statusBox,
 } from './parts.ts';
 import { ANCHORS, type Sketch } from './sketch.ts';
 
-const COLOUR = 'var(--w-packet)';
 const PODS_MAX = 4;
 const RULES_MAX = 2;
 const DOTS = { columns: 16, rows: 16 } as const;
 const WEIGHT = 'nginx.ingress.kubernetes.io/canary-weight';
+const NO_CONTROLLER: IngressDetail = { kind: 'ingress', rules: [], moreRules: 0, latest: null, counts: {} };
 
 interface Backend {
   readonly pod: FormPod;
@@ -84,91 +93,168 @@ function backendsOf(reading: FormReading, { rules, latest, counts }: IngressDeta
 const line = (name: string, value: string, scale: Scale): Box =>
   row({ gap: scale.gap }, word(name, scale.label, 'var(--t2)'), code(elide(value, 18), scale.label));
 
-function clientsBox(reading: FormReading, { host, method, path }: RoutedRequest, scale: Scale): Box {
+function requestBox(reading: FormReading, { rules, latest }: IngressDetail, scale: Scale): readonly Child[] {
   const { trace, us, t } = reading;
   const hasLayers = isAdded(reading, 'layers');
-  const address = hostAndPort(clientsAt(trace, us)?.url ?? '');
+  const clients = clientsAt(trace, us);
+  const address = hostAndPort(clients?.url ?? '');
+  const { host = clients?.host ?? '', method = 'GET', path = '/', headers = [] } = latest ?? {};
+  const tested = rules
+    .flatMap(({ conditions, backends }) => [...conditions, ...backends.map(({ override }) => override)])
+    .map((condition) => condition.split(':')[0]?.toLowerCase());
   const layer = (number: 4 | 7, ...lines: readonly Box[]) =>
     column(
       { gap: 2, padding: scale.gap, paint: hasLayers && number === 7 ? HIGHLIGHT : FLOOR },
       hasLayers && bold(t(`form.routing.layer${number}`), scale.label),
       ...lines,
     );
-  return panel(
-    { id: 'users', target: standsFor(CLIENTS) },
-    scale,
-    titleRow('users', t('form.clients'), scale),
+  return [
     hasLayers && layer(4, code(`${address.host}:${address.port}`, scale.label)),
-    layer(7, line('Host', host, scale), line(method, path, scale)),
-  );
+    host !== '' &&
+      layer(
+        7,
+        line('Host', host, scale),
+        line(method, path, scale),
+        ...headers.flatMap(([name, value]) =>
+          tested.includes(name.toLowerCase()) ? line(name, value, scale) : [],
+        ),
+      ),
+  ];
 }
 
-function ruleBox({ host, path, backends }: IngressRule, isMatched: boolean, scale: Scale): Box {
-  return column(
+const framed = (colour: string | undefined, scale: Scale, ...content: readonly Box[]): Box =>
+  column(
     {
       gap: 2,
       padding: scale.gap,
-      paint: surface(tint(COLOUR, isMatched ? 0.14 : 0), {
-        stroke: isMatched ? COLOUR : LINE,
-        strokeWidth: 2,
-      }),
+      paint: surface(tint(colour ?? LINE, colour ? 0.14 : 0), { stroke: colour ?? LINE, strokeWidth: 2 }),
     },
+    ...content,
+  );
+
+const ruleBox = ({ host, path, conditions, backends }: IngressRule, isMatched: boolean, scale: Scale): Box =>
+  framed(
+    isMatched ? PACKET_COLOUR : undefined,
+    scale,
     code(elide(host + path, 18), scale.subject),
+    ...conditions.slice(0, 1).map((condition) => code(elide(condition, 22), scale.label)),
     ...backends.slice(0, 2).map(({ service }) => line('→ Service', service.split('/').at(-1) ?? '', scale)),
+  );
+
+/** A missing controller leaves a dashed place. */
+function controllerBox(reading: FormReading, { rules, latest }: IngressDetail, scale: Scale): Box {
+  const { t } = reading;
+  const [part] = addonsAt(reading, 'ingress');
+  const shown = rules
+    .toSorted((a, b) => Number(b.id === latest?.rule) - Number(a.id === latest?.rule))
+    .slice(0, RULES_MAX);
+  const name = t(shown[0]?.source.startsWith(ROUTES) ? 'form.routing.proxy' : 'form.routing.controller');
+  if (part === undefined) {
+    const isOpen = isHidden(reading, 'controller');
+    const paint = surface('none', {
+      stroke: isOpen ? QUIET : TONES.bad,
+      strokeWidth: 2.5,
+      isDashed: true,
+      radius: 13,
+    });
+    return centred(
+      {
+        id: 'ingress',
+        paint,
+        padding: scale.padding * 1.6,
+        width: scale.subject * 11.5,
+        height: scale.subject * 7.5,
+      },
+      ...(isOpen
+        ? [bold('?', scale.subject * 2, QUIET)]
+        : [bold(name, scale.subject), bold(t('form.routing.missing'), scale.subject, TONES.bad)]),
+    );
+  }
+  return addonPanel(
+    { id: 'ingress', symbol: 'balancer', name, part },
+    scale,
+    t,
+    ...shown.map((rule) => ({ ...ruleBox(rule, rule.id === latest?.rule, scale), cue: 0.5 })),
+    latest?.rule === '' &&
+      framed(
+        TONES.bad,
+        scale,
+        bold(t('form.routing.noRule'), scale.subject, TONES.bad),
+        line(t('form.routing.defaultBackend'), String(latest.code || ''), scale),
+      ),
   );
 }
 
-/** The Ingresses among the subjects. One that the step has deleted is dashed. */
-function recordsOf({ trace, us, subjects, cluster, t }: FormReading, scale: Scale): readonly Box[] {
-  return subjects.flatMap((key) => {
-    const object = key.startsWith('ingresses.') ? lastVersionOf(trace, key, us) : undefined;
+function addressFields({ status }: Ingress, reading: FormReading): readonly Field[] {
+  const { ip, hostname = ip } = status?.loadBalancer?.ingress?.[0] ?? {};
+  if (hostname !== undefined) return [plain('ADDRESS', hostname)];
+  // A running controller takes up to a minute to publish it.
+  if (addonsAt(reading, 'ingress').length > 0) return [];
+  return [{ ...plain('ADDRESS', reading.t('form.routing.empty')), look: 'blank' }];
+}
+
+/** The first rule of an Ingress, and the address that a controller has given it. */
+function ruleFields(ingress: Ingress, reading: FormReading): readonly Field[] {
+  const [rule] = ingress.spec?.rules ?? [];
+  return [
+    plain('host', rule?.host ?? '*'),
+    plain('Service', rule?.http?.paths?.[0]?.backend?.service?.name ?? ''),
+    ...addressFields(ingress, reading),
+  ];
+}
+
+const isRecord = (key: string): boolean => key.startsWith('ingresses.') || key.startsWith(ROUTES);
+
+/** The Ingresses and HTTPRoutes among the subjects. One that has been deleted is dashed. */
+function recordsOf(reading: FormReading, scale: Scale): readonly Box[] {
+  const { trace, us, subjects, cluster, t } = reading;
+  return subjects.filter(isRecord).flatMap((key) => {
+    const object = lastVersionOf(trace, key, us);
     if (!object) return [];
     const [isAbsent, weight] = [cluster.index.get(key) === undefined, object.metadata.annotations?.[WEIGHT]];
-    const field = isAbsent
-      ? plain('', t('stage.gone'))
-      : weight && { ...plain('canary-weight', weight), look: 'stamp' as const };
+    const kind = key.startsWith(ROUTES) ? 'HTTPRoute' : 'Ingress';
+    const fields = [
+      ...(isAdded(reading, 'rules') && kind === 'Ingress' ? ruleFields(object, reading) : []),
+      ...(weight ? [{ ...plain('canary-weight', weight), look: 'stamp' as const }] : []),
+    ];
     const small = { ...scale, subject: Math.min(20, scale.subject) };
     const record = paper(
-      { key, kind: 'Ingress', name: object.metadata.name ?? '', colour: 'var(--t2)', isAbsent },
+      { key, kind, name: object.metadata.name ?? '', colour: 'var(--t2)', isAbsent },
       small,
-      field ? fieldRow(field, INK, small) : undefined,
+      ...(isAbsent ? [plain('', t('stage.gone'))] : fields).map((field) => fieldRow(field, INK, small)),
     );
     return isAbsent ? { ...record, target: standsFor(key) } : record;
   });
 }
 
-/** One dot for each request. */
 function backendBox(
   { pod, count }: Backend,
   rows: number,
   { scale, isNarrow }: Sketch,
   { t }: FormReading,
 ): Box {
-  const pitch = scale.label * 0.8;
-  const colours = Array.from({ length: Math.min(DOTS.columns * rows, count) }, () => pod.colour);
   const own = { ...pod, name: pod.app || pod.name, app: '' };
   return column(
     { id: `backend:${pod.key}`, gap: scale.gap, justify: 'centre' },
     podBlock(own, scale, 'Running', { padding: [2, scale.gap] }),
     bold(t('form.routing.requests', { n: count }), scale.label, inkOf(pod.colour)),
-    !isNarrow &&
-      row({
-        width: DOTS.columns * pitch,
-        height: rows * pitch,
-        paint: { kind: 'dots', pitch, colours, columns: DOTS.columns },
-        cue: 0.8,
-      }),
+    !isNarrow && pile(repeated(pod.colour, count), DOTS.columns, rows, scale.label * 0.8),
   );
 }
 
 /** A pipe is as wide as its share. */
-function drawPipes(sketch: Sketch, backends: readonly Backend[], controller: string): void {
+function drawPipes(
+  sketch: Sketch,
+  backends: readonly Backend[],
+  controller: string,
+  inlet: readonly Point[],
+): void {
   const { scale, isNarrow } = sketch;
-  const [from, users] = [sketch.rectOf(controller), sketch.rectOf('users')];
+  const from = sketch.rectOf(controller);
   const full = scale.subject * (isNarrow ? 0.6 : 1.2);
-  const inlet = elbowBetween(users, from);
-  sketch.wire('requests', inlet, { colour: tint(COLOUR, 0.35), width: full });
-  sketch.wire('direction', inlet, { colour: COLOUR, width: 3, hasArrow: true });
+  // Replicas of one app always have equal shares.
+  const hasShares =
+    !isNarrow && (backends.length === 1 || new Set(backends.map(({ pod }) => pod.app)).size > 1);
   for (const [i, { pod, share }] of backends.entries()) {
     const to = sketch.rectOf(`pod:${pod.key}`);
     const y = centreOf(from).y + (i - (backends.length - 1) / 2) * full * 1.4;
@@ -179,82 +265,83 @@ function drawPipes(sketch: Sketch, backends: readonly Backend[], controller: str
         ? { colour: tint(pod.colour, 0.6), width: Math.max(3, full * share) }
         : { colour: QUIET, isDotted: true };
     sketch.wire(`pipe:${pod.key}`, points, look);
-    if (!isNarrow)
+    if (hasShares)
       sketch.place(
         `share:${pod.key}`,
         bold(`${Math.round(share * 100)}%`, scale.subject, share > 0 ? inkOf(pod.colour) : QUIET),
         point((end.x + x) / 2, end.y - full / 2 - 2),
         ANCHORS.bottom,
       );
-    for (let n = 0; n < Math.ceil(share * 4); n++)
-      sketch.send(
-        envelope(`packet:${pod.key}:${n}`, pod.colour, scale.label),
-        [...inlet, ...points],
-        [0.1 + 0.11 * n + 0.05 * i, 0.5 + 0.11 * n + 0.05 * i],
-      );
+    sendStream(sketch, `packet:${pod.key}`, [...inlet, ...points], pod.colour, Math.ceil(share * 4));
+  }
+}
+
+function drawRecords(
+  sketch: Sketch,
+  reading: FormReading,
+  records: readonly Box[],
+  controller: string,
+): void {
+  const { scale } = sketch;
+  const at = sketch.rectOf(controller);
+  const above = sketch.place(
+    'records',
+    row({ gap: scale.gap, align: 'end' }, ...records),
+    point(at.x, at.y - scale.subject * 1.4),
+    [0, 1],
+  );
+  const isRead = addonsAt(reading, 'ingress').length > 0;
+  for (const key of reading.subjects.filter(
+    (one) => isRead && isRecord(one) && reading.cluster.index.get(one),
+  )) {
+    const x = Math.min(centreOf(sketch.rectOf(recordId(key))).x, rightOf(at) - scale.subject);
+    sketch.wire(`configures:${key}`, [point(x, bottomOf(above)), point(x, at.y)], {
+      colour: QUIET,
+      width: 2.5,
+      hasArrow: true,
+    });
   }
 }
 
 export const routingForm: Form = (reading) => {
-  const { trace, us, t } = reading;
-  const [part] = addonsAt(reading, 'ingress');
-  const detail = viewStateDetailOf(trace.viewStateAt(part ?? '', us), 'ingress');
-  if (!detail?.latest) return undefined;
-  const { latest } = detail;
-  const rules = detail.rules
-    .toSorted((a, b) => Number(b.id === latest.rule) - Number(a.id === latest.rule))
-    .slice(0, RULES_MAX);
+  const { t, subjects } = reading;
+  const detail = proxyOf(reading) ?? NO_CONTROLLER;
+  if (detail.latest === null && !subjects.some(isRecord)) return undefined;
   const backends = backendsOf(reading, detail);
+  const [request] = recentRequestsOf(reading, 1);
+  const rows = Math.floor(DOTS.rows / backends.length ** (backends.length > 2 ? 1.5 : 1));
 
   return (sketch) => {
     const { scale, isNarrow } = sketch;
-    const controller = addonPanel(
-      { id: 'ingress', symbol: 'balancer', name: t('form.routing.controller'), part },
-      scale,
-      t,
-      ...rules.map((rule) => ruleBox(rule, rule.id === latest.rule, scale)),
-    );
-    const lane = (width: number) => centred({ grow: 1, width: scale.subject * width, height: 30 });
+    const controller = controllerBox(reading, detail, scale);
     const pods = (isNarrow ? row : column)(
       { id: 'backends', gap: scale.padding, justify: 'centre' },
-      ...backends.map((backend) =>
-        backendBox(
-          backend,
-          Math.floor(DOTS.rows / backends.length ** (backends.length > 2 ? 1.5 : 1)),
-          sketch,
-          reading,
-        ),
-      ),
+      ...backends.map((backend) => backendBox(backend, rows, sketch, reading)),
     );
-    const [clients, records] = [clientsBox(reading, latest, scale), recordsOf(reading, scale)];
-    const drop = row({ height: records.length > 0 ? scale.subject * 3 : 0 });
+    const result = request && { ...statusBox(resultOf(request, t), scale), cue: 0.7 };
+    const clients = clientsPanel(sketch, t, ...requestBox(reading, detail, scale), result);
+    const records = recordsOf(reading, scale);
+    const hasRules = isAdded(reading, 'rules');
+    const drop = row({ height: scale.subject * Math.min(records.length, 1) * (hasRules ? 9 : 3) });
+    const gap = (width: number) => lane(scale.subject * width);
     // Users are on the right, as in the whole cluster.
     sketch.fill(
       isNarrow
-        ? column({}, clients, lane(1), controller, lane(1), pods)
-        : row({}, pods, lane(6), column({}, drop, controller), lane(2.5), column({}, drop, clients)),
+        ? column(
+            {},
+            clients,
+            gap(1),
+            row({ gap: scale.gap, justify: 'centre' }, ...(hasRules ? records : []), {
+              ...controller,
+              grow: 1,
+            }),
+            gap(1),
+            pods,
+          )
+        : row({}, pods, gap(6), column({}, drop, controller), gap(2.5), column({}, drop, clients)),
     );
-    drawPipes(sketch, backends, controller.id ?? '');
-    if (isNarrow || records.length === 0) return;
-    const at = sketch.rectOf(controller.id ?? '');
-    const above = sketch.place(
-      'records',
-      row({ gap: scale.gap, align: 'end' }, ...records),
-      point(at.x, at.y - scale.subject * 1.4),
-      [0, 1],
-    );
-    for (const { id = '' } of records) {
-      const record = sketch.rectOf(id);
-      const x = Math.min(centreOf(record).x, rightOf(at) - scale.subject);
-      const isAbsent = reading.subjects.some(
-        (key) => recordId(key) === id && !reading.cluster.index.get(key),
-      );
-      if (!isAbsent)
-        sketch.wire(`configures:${id}`, [point(x, bottomOf(above)), point(x, at.y)], {
-          colour: QUIET,
-          width: 2.5,
-          hasArrow: true,
-        });
-    }
+    const id = controller.id ?? '';
+    drawPipes(sketch, backends, id, drawInlet(sketch, sketch.rectOf(id), request));
+    if (!isNarrow && records.length > 0) drawRecords(sketch, reading, records, id);
   };
 };
