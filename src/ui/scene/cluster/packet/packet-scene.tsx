@@ -7,12 +7,14 @@ import { useAtPlayhead, useObjects, useSession } from '../../../session/hooks.ts
 import { useAppColours } from '../../../widgets/objects/app-colour.ts';
 import { Fade, Place } from '../../shapes/basics.tsx';
 import type { Topology } from '../model/topology.ts';
+import { Cni } from './layers/cni.tsx';
 import { Dns } from './layers/dns.tsx';
 import { POLICY, RuleTracks } from './layers/kernel.tsx';
 import { Kernels } from './layers/kernels.tsx';
 import { Modes } from './layers/modes.tsx';
 import type { MotionProps } from './layers/motion.ts';
 import { Network } from './layers/network.tsx';
+import { NodeFacts } from './layers/node-facts.tsx';
 import { OpenNodeCard } from './layers/open-node.tsx';
 import { BridgeLabels, Counts, Namespaces, Request } from './layers/request.tsx';
 import { SourceRewrite } from './layers/source-rewrite.tsx';
@@ -94,9 +96,11 @@ function AtRest({ hub, colour, ...motion }: MotionProps & { readonly hub: Point;
   const named = rows.flatMap((row) =>
     row.shown.filter((pod) => isPodLit(step, row, pod)).map(({ view }) => ({ row, pod: view.key })),
   );
+  const created = named.find(({ pod }) => pod === step.subjects[0]);
   return (
     <g data-subject={`packet:${step.part}`}>
       {motion.children}
+      {step.part === 'cni' && created && <Cni {...created} progress={motion.progress} />}
       {step.part === 'cidr' ? named[0] && <BridgeLabels {...named[0]} /> : <Namespaces pods={named} />}
     </g>
   );
@@ -164,6 +168,7 @@ export function PacketScene(props: PacketSceneProps) {
       <Fade opacity={1 - modesOpennessOf(props)}>
         <Network picture={picture} storyStep={props.storyStep} progress={props.progress} />
         <Nodes {...props} picture={picture} />
+        <NodeFacts picture={picture} subjects={props.storyStep.subjects ?? []} />
       </Fade>
       <Motion {...props} picture={picture} />
     </g>

@@ -11,7 +11,7 @@ import { PacketScene } from './packet-scene.tsx';
 import './texts.ts';
 
 const planOf: Topic['planOf'] = (storyStep, { trace, topology, isNarrow }) => {
-  const step = packetStepOf(trace, storyStep);
+  const step = packetStepOf(trace, storyStep.recalled ?? storyStep);
   if (step === undefined || topology.machines.length === 0) return undefined;
   const stage = stageOf(step, topology, isNarrow);
   const area = areaOf(step, stage);
@@ -28,12 +28,14 @@ const planOf: Topic['planOf'] = (storyStep, { trace, topology, isNarrow }) => {
 
 function usePacketStep(storyStep: StoryStep | undefined) {
   const { trace } = useSession();
-  return useMemo(() => storyStep && packetStepOf(trace, storyStep), [trace, storyStep]);
+  return useMemo(() => storyStep && packetStepOf(trace, storyStep.recalled ?? storyStep), [trace, storyStep]);
 }
 
 function View(props: TopicProps) {
   const [step, previous] = [usePacketStep(props.step), usePacketStep(props.previous)];
-  return step && <PacketScene {...props} {...{ step, previous }} storyStep={props.step} />;
+  return (
+    step && <PacketScene {...props} {...{ step, previous }} storyStep={props.step.recalled ?? props.step} />
+  );
 }
 
 export const PACKET_TOPIC: Topic = { planOf, View };

@@ -71,15 +71,16 @@ function Rules({
 }
 
 /** The node's share of the cluster's Pod addresses. */
-function Range({ picture: { rows }, row }: KernelProps) {
+function Range({ picture: { rows, step }, row }: KernelProps) {
   const left = AT.forkX + 14;
+  const isCalled = step.part === 'cni' && row.shown.some(({ view }) => view.key === step.subjects[0]);
   return (
     <>
       <KernelTitle text="Pod CIDR" />
       <Label x={left} y={58} size={TEXT + 8} weight={700} isMono>
         {row.podCidr}
       </Label>
-      {rows.map(({ node }, i) => (
+      {(isCalled ? [] : rows).map(({ node }, i) => (
         <Box
           key={node}
           box={rect(left + i * 168, 88, 162, 20)}

@@ -39,6 +39,9 @@ export function Network({ picture: { rows, spineX, outside, step }, storyStep, p
         return (
           <g key={ends.join()} data-subject={subjectAttribute(ends.join('~'))}>
             <path d={route.pathTo(1)} stroke="var(--line3)" strokeWidth={1.5} />
+            {isSevered([ends], faults) && (
+              <path d={route.pathTo(1)} stroke={FAILED} strokeWidth={4} strokeDasharray="6 9" />
+            )}
           </g>
         );
       })}

@@ -37,8 +37,10 @@ function PodBlock({
   const sizeOf = (text: string) => Math.min(TEXT, (box.width - 9) / monoWidth(text, 1));
   return (
     <g data-subject={light > 0.5 ? pod.view.key : undefined}>
-      <path d={`M${x} ${AT.podsY + AT.podHeight}V${AT.laneY}`} stroke="var(--line3)" strokeWidth={2} />
-      <circle cx={x} cy={AT.laneY} r={4.5} fill="var(--s2)" stroke="var(--line3)" strokeWidth={1.5} />
+      <Fade opacity={Number(pod.address !== '')}>
+        <path d={`M${x} ${AT.podsY + AT.podHeight}V${AT.laneY}`} stroke="var(--line3)" strokeWidth={2} />
+        <circle cx={x} cy={AT.laneY} r={4.5} fill="var(--s2)" stroke="var(--line3)" strokeWidth={1.5} />
+      </Fade>
       {!isServing ? (
         <Box box={box} fill="var(--s2)" stroke={colour} strokeDasharray="5 4" />
       ) : (
@@ -49,9 +51,9 @@ function PodBlock({
       </Label>
       <Fade opacity={light * 2 - 1}>
         <Label x={x} y={y + 13} size={sizeOf(pod.address)} weight={600} anchor="middle" fill={ink} isMono>
-          {pod.address}
+          {pod.address || t('packet.noAddress')}
         </Label>
-        {!pod.isReady && !pod.isTerminating && (
+        {!pod.isReady && !pod.isTerminating && pod.address !== '' && (
           <Label x={x + 9} y={AT.laneY - 24} size={TEXT} weight={600} fill="var(--st-warning)">
             {t('packet.notReady')}
           </Label>

@@ -11,7 +11,7 @@ import { Fade, Icon, Label, mix, Place } from '../../../shapes/basics.tsx';
 import { FAILED, WELL } from '../../../shapes/block.tsx';
 import { Trail } from '../../../shapes/component.tsx';
 import { showsChoice } from '../model/lights.ts';
-import { hasFailed } from '../model/packet-step.ts';
+import { hasFailed, isDirect } from '../model/packet-step.ts';
 import { GATE_X, type Legs, type Phase, rowOf, spanOf } from '../model/paths.ts';
 import { type OpenNode, rowCountOf, vethOf } from '../model/picture.ts';
 import { AT, ENDPOINTS_MAX, endpointYOf, podBoxOf, TEXT, WIDTH, within } from '../model/stage.ts';
@@ -130,7 +130,11 @@ function Failure({ picture, row, connection, tip }: RequestProps & { readonly ti
   const laneX = outcome === 'dropped' ? GATE_X - 26 - half : WIDTH - 14 - half;
   const below = point(clamp(tip.x, last.x + half, last.x + WIDTH - half), last.y + AT.belowY);
   const onNode = last === row ? below : within(last, laneX, AT.laneY);
-  const at = outcome === 'lost' ? point(tip.x - 272 - half, tip.y) : onNode;
+  // A packet that shows both addresses leaves no room to its left.
+  const beside = isDirect(connection)
+    ? point(tip.x - 40 - half, tip.y + 48 * Math.sign(tip.y - row.y))
+    : point(tip.x - 272 - half, tip.y);
+  const at = outcome === 'lost' ? beside : onNode;
   return (
     <g data-subject="packet:drop">
       <Pill at={at} text={text} height={28} fill={mix(WELL, FAILED, 0.1)} stroke={FAILED} ink={FAILED} />
@@ -152,7 +156,7 @@ function RouteLabel({ picture, row, connection }: RequestProps) {
   return <Pill at={at} text={text} height={28} stroke="var(--line3)" />;
 }
 
-/** The packet, and a dashed copy with the address that it was sent to. */
+/** The packet, and a dashed copy with the addresses that it was sent with. */
 function Packet({
   picture,
   row,
@@ -163,21 +167,29 @@ function Packet({
   failed,
 }: RequestProps & { readonly tip: Point; readonly failed: number }) {
   const t = useText();
+  const { source, destination, newDestination, first } = connection;
+  // Between two Pods, the point is that neither address changes.
+  const hasSource = isDirect(connection) && first.verb !== 'ping';
   const shared = {
     span: spanOf(picture, row),
-    word: t(connection.first.verb === 'ping' ? 'packet.ping' : 'packet.to'),
-    address: connection.destination,
+    word: t(first.verb === 'ping' ? 'packet.ping' : hasSource ? 'packet.from' : 'packet.to'),
+    address: hasSource ? `${source} ${t('packet.to')} ${destination}` : destination,
   };
+  const hasCopy = hasSource && connection.serverNode !== row.node;
   const isCovered = connection.serverNode === row.node && connection.client !== '' ? at('deliver') : 0;
   return (
     <>
-      <Fade opacity={legs.has('rewrite') ? ramp(at('match'), 0.3, 1) * (1 - isCovered) : 0}>
+      <Fade
+        opacity={
+          legs.has('rewrite') ? ramp(at('match'), 0.3, 1) * (1 - isCovered) : Number(hasCopy) * at('arrive')
+        }
+      >
         <Capsule {...shared} at={(legs.get('send') as Route).at(1)} look="ghost" />
       </Fade>
       <Capsule
         {...shared}
         at={tip}
-        newAddress={connection.newDestination}
+        newAddress={hasSource ? shared.address : newDestination}
         flip={at('rewrite')}
         colour={mix(PACKET, FAILED, failed)}
         scale={ramp(at('send'), 0, 0.5)}
@@ -222,7 +234,7 @@ export function Request(props: RequestProps) {
           <Fade opacity={ramp(at('deliver'), 0.1, 0.25)}>
             <RouteLabel {...props} />
           </Fade>
-          {target && connection.client !== '' && (
+          {target && connection.client !== '' && !isDirect(connection) && (
             <Fade opacity={at('arrive')}>
               <BridgeLabels row={target} pod={connection.server} />
             </Fade>

@@ -27,11 +27,14 @@ interface CapsuleProps {
   readonly scale?: number;
 }
 
+/** A Chinese character takes two columns. */
+const addressWidthOf = (text: string): number => monoWidth(text.replaceAll(/\p{Script=Han}/gu, '00'), TEXT);
+
 export function Capsule(props: CapsuleProps) {
   const { at, span, word = '', address, newAddress = address, flip = 0 } = props;
   const { look = 'request', colour = PACKET, icon = Mail, scale = 1 } = props;
   const wordWidth = word === '' ? 0 : textWidth(word, TEXT) + 8;
-  const addressWidth = lerp(monoWidth(address, TEXT), monoWidth(newAddress, TEXT), flip);
+  const addressWidth = lerp(addressWidthOf(address), addressWidthOf(newAddress), flip);
   const width = 46 + wordWidth + addressWidth;
   const [left, turning] = [34 - width / 2, Math.sin(flip * Math.PI)];
   const ink = { request: INK, reply: colour, ghost: mix(colour, 'var(--s2)', 0.2) }[look];

@@ -30,7 +30,7 @@ export const showsChoice = ({ part, connection }: PacketStep, { node, rules }: O
 export type KernelView = 'rules' | 'idle-rules' | 'policies' | 'routes' | 'range' | 'none';
 
 function viewAtRest({ part, service, nodes }: PacketStep, row: OpenNode): KernelView {
-  if (part === 'cidr') return 'range';
+  if (part === 'cidr' || part === 'cni') return 'range';
   if (service) return 'rules';
   if (row.policies.length > 0) return 'policies';
   return row.node === nodes[0] ? 'routes' : 'none';

@@ -20,7 +20,7 @@ function restOf({ part, service, connection }: PacketStep): Place {
 /** Where something happens before the motion ends elsewhere. */
 function passedOf(step: PacketStep): Place | undefined {
   const { part, connection } = step;
-  if (part === 'dns' || part === 'cidr') return 'pods';
+  if (part === 'dns' || part === 'cidr' || part === 'cni') return 'pods';
   if (connection === undefined || part === 'send') return undefined;
   return isTranslated(connection) || connection.node !== connection.serverNode ? 'kernel' : undefined;
 }

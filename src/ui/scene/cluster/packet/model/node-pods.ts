@@ -7,6 +7,7 @@ import { SLOTS } from './stage.ts';
 
 export interface BridgedPod {
   readonly view: PodView;
+  /** Empty until the CNI plugin has connected it. */
   readonly address: string;
   readonly isTerminating: boolean;
   readonly isReady: boolean;
@@ -24,15 +25,16 @@ const isDns = ({ app }: PodView): boolean => app.id === 'kube-system/coredns';
 export function podsOn(node: string, pods: readonly ObjectNow[], wanted: readonly string[]): NodePods {
   const own = pods.flatMap(({ key, object }) => {
     const { metadata, spec, status } = object as Pod;
-    if (nodeOf(object) !== node || spec.hostNetwork === true || !status?.podIP) return [];
+    if (nodeOf(object) !== node || spec.hostNetwork === true || !(status?.podIP ?? wanted.includes(key)))
+      return [];
     const view = podView(key, object, undefined, true);
-    const place = wanted.findIndex((one) => one === key || one === status.podIP);
-    if (place < 0 && (status.phase !== 'Running' || (view.isSystem && !isDns(view)))) return [];
+    const place = wanted.findIndex((one) => one === key || one === status?.podIP);
+    if (place < 0 && (status?.phase !== 'Running' || (view.isSystem && !isDns(view)))) return [];
     const rank =
       place < 0 ? wanted.length + Number(view.isSystem) + 2 * Number(!isPodReady(object as Pod)) : place;
     const isTerminating = metadata.deletionTimestamp !== undefined;
     const [isReady, created] = [isPodReady(object as Pod), metadata.creationTimestamp ?? ''];
-    return [{ view, address: status.podIP, isTerminating, isReady, rank, created }];
+    return [{ view, address: status?.podIP ?? '', isTerminating, isReady, rank, created }];
   });
   const ranked = own.toSorted((a, b) => a.rank - b.rank);
   return {

@@ -21,7 +21,7 @@ import { servicePortFor, type ServicePortKey } from './kernel-tables.ts';
 export const MODES = ['iptables', 'ipvs', 'nftables'] as const;
 export type Mode = (typeof MODES)[number];
 
-const AT_REST = ['network', 'cidr', 'rules', 'policy'] as const;
+const AT_REST = ['network', 'cidr', 'cni', 'rules', 'policy'] as const;
 const OF_A_REQUEST = ['dns', 'send', 'dnat', 'route', 'drop', 'snat', 'reply', ...MODES] as const;
 export type Part = (typeof AT_REST | typeof OF_A_REQUEST)[number];
 
@@ -50,6 +50,10 @@ const CANDIDATES_MAX = 12;
 
 export const isTranslated = ({ destination, newDestination }: Connection): boolean =>
   destination !== newDestination;
+
+/** From one Pod to another Pod's own address. */
+export const isDirect = (connection: Connection): boolean =>
+  connection.client !== '' && connection.server !== '' && !isTranslated(connection);
 
 export const hasFailed = ({ outcome }: Connection): boolean =>
   outcome !== 'answered' && outcome !== 'waiting';
