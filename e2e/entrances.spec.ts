@@ -4,10 +4,13 @@ import { lessonFolders, readLessonFolder } from '../scripts/build/lesson-files.t
 import { expect, test } from './support/test-fixture.ts';
 
 const { lesson } = readLessonFolder(lessonFolders().find((folder) => folder.endsWith('/gateway-api')) ?? '');
-const pileOf = async (page: Page, app: string) =>
-  Number(await page.locator(`[data-pile="${app}"]`).getAttribute('data-count'));
 
-test('the Gateway API lesson opens an envelope, and piles up the requests that each version served', async ({
+async function requestsOf(page: Page): Promise<readonly number[]> {
+  const texts = await page.locator('#map text', { hasText: /^\d+ requests?$/ }).allTextContents();
+  return texts.map((text) => Number.parseInt(text, 10));
+}
+
+test('the Gateway API lesson attaches a route, and counts the requests that each version served', async ({
   stage: page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
@@ -20,11 +23,15 @@ test('the Gateway API lesson opens an envelope, and piles up the requests that e
   await expect(page.locator('[data-step]')).toHaveAttribute('data-lesson-id', lesson.id);
   await playLessonSteps(page, lesson, async ({ text }, problems) => {
     expect(problems, text).toEqual([]);
-    if (text === 'header-match')
-      await expect(page.locator('[data-entrance="layer-7"]')).toContainText('X-Beta: true');
+    const map = page.locator('#map');
+    await expect(map).not.toContainText('Ingress controller');
+    if (text === 'not-accepted') await expect(map).toContainText('NotAllowedByListeners');
+    if (text === 'header-match') await expect(map).toContainText('X-Beta: true');
     if (text === 'split') {
-      const [stable, canary] = [await pileOf(page, 'shop-v1'), await pileOf(page, 'shop-v2')];
+      const [stable = 0, canary = 0] = await requestsOf(page);
       expect([stable + canary, canary > 0, canary < 30]).toEqual([100, true, true]);
     }
+    if (text === 'most-specific')
+      expect((await requestsOf(page)).map((count) => count > 0)).toEqual([false, true]);
   });
 });

@@ -14,16 +14,9 @@ commands:
 docs: https://kubernetes.io/docs/concepts/services-networking/gateway/
 goal:
   - { object: httproutes.gateway.networking.k8s.io/default/shop, has: { status.parents.0.conditions.0.reason: Accepted } }
-steps:
-  - question: intro
-
-  - say: gateway-class
-    until: { object: deployments.apps/ingress-nginx/ingress-nginx-controller, has: { status.readyReplicas: 1 } }
-    view: objects
-    subjects: [gatewayclasses.gateway.networking.k8s.io/nginx]
-
-  - say: gateway
-    do:
+setup:
+  - until: { object: deployments.apps/ingress-nginx/ingress-nginx-controller, has: { status.readyReplicas: 1 } }
+  - do:
       kubectl: apply -f gateway.yaml
       files:
         gateway.yaml: |
@@ -38,8 +31,13 @@ steps:
             gatewayClassName: nginx
             listeners: [{ name: http, protocol: HTTP, port: 80 }]
     until: { object: gateways.gateway.networking.k8s.io/infra/public, has: { status.addresses.0.value: "*" } }
-    view: objects
-    subjects: [gateways.gateway.networking.k8s.io/infra/public, gatewayclasses.gateway.networking.k8s.io/nginx]
+steps:
+  - question: intro
+    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop, "hide:class", "hide:allowedRoutes"]
+
+  - say: gateway
+    replaces: [gateway-class]
+    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop, gatewayclasses.gateway.networking.k8s.io/nginx, "hide:allowedRoutes"]
 
   - predict: will-it-attach
     choose:
@@ -47,8 +45,7 @@ steps:
       - { value: "False", text: does-not-attach }
     answer: { field: status.parents.0.conditions.0.status, of: httproutes.gateway.networking.k8s.io/default/shop, at: not-accepted }
     wrong: { "True": both-must-agree }
-    view: objects
-    subjects: [gateways.gateway.networking.k8s.io/infra/public, gatewayclasses.gateway.networking.k8s.io/nginx]
+    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop, "hide:allowedRoutes"]
 
   - say: not-accepted
     replaces: [route]
@@ -95,8 +92,7 @@ steps:
                   - { name: shop-v1, port: 80, weight: 90 }
                   - { name: shop-v2, port: 80, weight: 10 }
     until: { object: "deployments.apps/default/*", has: { status.readyReplicas: 1 }, count: 2 }
-    view: objects
-    subjects: [httproutes.gateway.networking.k8s.io/default/shop, gateways.gateway.networking.k8s.io/infra/public]
+    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop]
 
   - break: allow-routes
     offer:
@@ -110,24 +106,19 @@ steps:
             spec:
               gatewayClassName: nginx
               listeners: [{ name: http, protocol: HTTP, port: 80, allowedRoutes: { namespaces: { from: All } } }]
-    view: objects
-    subjects: [httproutes.gateway.networking.k8s.io/default/shop, gateways.gateway.networking.k8s.io/infra/public]
-
-  - say: accepted
-    until: { object: httproutes.gateway.networking.k8s.io/default/shop, has: { status.parents.0.conditions.0.reason: Accepted } }
-    view: objects
-    subjects: [httproutes.gateway.networking.k8s.io/default/shop, gateways.gateway.networking.k8s.io/infra/public]
+    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop]
 
   # The proxy loads a change up to 4.3 s after it is stored.
-  - say: loaded
-    do: { terminal: "sleep 5; kubectl get httproute" }
-    until: { prints: shop.example }
-    subjects: ["entrance:split", httproutes.gateway.networking.k8s.io/default/shop]
+  - say: accepted
+    until: { object: httproutes.gateway.networking.k8s.io/default/shop, has: { status.parents.0.conditions.0.reason: Accepted } }
+    wait: 5s
+    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop]
 
   - say: split
+    replaces: [loaded]
     do: { traffic: "http://192.0.2.10:30080/", per-second: 20, headers: { Host: shop.example, X-Beta: "true" } }
     until: { requests: "200", count: 100 }
-    subjects: ["entrance:split"]
+    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop, clients]
 
   - check: which-rule
     choose:
@@ -135,7 +126,7 @@ steps:
       - { value: "0", text: header-rule }
     answer: { messages: { message: GET, to: "process/*/default/shop-v1-*" }, since: header-match, at: most-specific }
     wrong: { 1+: order-breaks-ties }
-    subjects: ["entrance:split"]
+    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop, clients]
 
   - say: header-match
     do:
@@ -155,10 +146,11 @@ steps:
               - matches: [{ headers: [{ name: X-Beta, value: "true" }] }]
                 backendRefs: [{ name: shop-v2, port: 80 }]
     until: { prints: shop.example }
-    subjects: ["entrance:layer-7"]
+    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop, "hide:requests"]
 
   - say: most-specific
-    until: { requests: "200", count: 40 }
-    subjects: ["entrance:split", services/default/shop-v2]
+    until: { requests: "200", count: 20 }
+    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop, services/default/shop-v2]
 
   - end: summary
+    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop]
