@@ -13,11 +13,8 @@ commands:
 docs: https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/
 goal:
   - { object: "endpointslices.discovery.k8s.io/default/shop-*", has: { endpoints.length: 3 } }
-steps:
-  - question: why-does-nobody-answer
-
-  - say: three-behind-one
-    do:
+setup:
+  - do:
       kubectl: apply -f shop.yaml
       files:
         shop.yaml: |
@@ -44,18 +41,18 @@ steps:
             selector: { app: shop }
             ports: [{ port: 80, nodePort: 30080 }]
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
-    view: objects
-    subjects: [services/default/shop, "pods/default/shop-*"]
+    wait: 2s
+  - do: { traffic: "http://192.0.2.10:30080/" }
+    until: { requests: "200", count: 1 }
+    wait: 4s
+steps:
+  - question: why-does-nobody-answer
+    replaces: [three-behind-one, people-come]
+    subjects: ["endpoints:services/default/shop", services/default/shop, clients, "hide:slice"]
 
   - say: three-endpoints
     numbered: no
-    view: objects
-    subjects: ["endpointslices.discovery.k8s.io/default/shop-*"]
-
-  - say: people-come
-    do: { traffic: "http://192.0.2.10:30080/" }
-    until: { requests: "200", count: 20 }
-    subjects: [clients, service, "pods/default/shop-*"]
+    subjects: ["endpoints:services/default/shop", services/default/shop, "endpointslices.discovery.k8s.io/default/shop-*"]
 
   - predict: will-it-be-refused
     chapter: store
@@ -64,55 +61,44 @@ steps:
       - { value: shpo, text: takes-it }
     answer: { field: spec.selector.app, of: services/default/shop, at: an-empty-list }
     wrong: { shop: any-word }
-    view: objects
-    subjects: [services/default/shop, "pods/default/shop-*"]
+    subjects: ["endpoints:services/default/shop", services/default/shop]
 
   - break: two-letters
     offer:
       - { text: mistype-it, kubectl: "set selector service shop app=shpo" }
-    view: objects
-    subjects: [services/default/shop, "pods/default/shop-*"]
+    subjects: ["endpoints:services/default/shop", services/default/shop]
 
   - say: an-empty-list
     replaces: [nobody-complains]
     chapter: control
     until: { object: "endpointslices.discovery.k8s.io/default/shop-*", has: { endpoints.length: 3 }, count: 0 }
-    view: objects
-    subjects: [services/default/shop, "endpointslices.discovery.k8s.io/default/shop-*"]
-
-  - say: refused
-    until: { requests: ECONNREFUSED, count: 5 }
-    subjects: [clients, service]
+    subjects: ["endpoints:services/default/shop", services/default/shop, "endpointslices.discovery.k8s.io/default/shop-*"]
 
   - check: which-pod-refused
-    replaces: [nobody-gets-in]
-    until: { requests: ECONNREFUSED, count: 20 }
-    show:
-      - { table: "pods/default/shop-*", mark: [Running] }
-      - { table: "endpointslices.discovery.k8s.io/default/shop-*" }
+    replaces: [refused, nobody-gets-in]
+    until: { requests: ECONNREFUSED, count: 1 }
+    wait: 2s
     choose: [0, 1, 3]
-    answer: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: refused }
+    answer: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: which-pod-refused, at: reject-rule }
     wrong: { "1": the-node-did, "3": the-node-did }
+    subjects: ["endpoints:services/default/shop", services/default/shop, clients, "hide:rules"]
 
   - say: reject-rule
     numbered: no
-    subjects: ["packet:drop"]
+    wait: 3s
+    subjects: ["endpoints:services/default/shop", services/default/shop, clients]
 
   - try: bring-them-back
     numbered: no
     hints: 3
     solution: { kubectl: "set selector service shop app=shop" }
-    show:
-      - { yaml: services/default/shop, mark: [spec.selector.app] }
-      - { yaml: "pods/default/shop-*", mark: [metadata.labels.app] }
-
-  - say: listed-again
-    numbered: no
-    until: { object: "endpointslices.discovery.k8s.io/default/shop-*", has: { endpoints.length: 3 } }
-    subjects: ["packet:rules", services/default/shop]
+    subjects: ["endpoints:services/default/shop", services/default/shop]
 
   - say: back-again
-    until: { requests: "200", count: 10 }
-    subjects: [clients, "pods/default/shop-*"]
+    replaces: [{ step: listed-again, numbered: no }]
+    until: { object: "endpointslices.discovery.k8s.io/default/shop-*", has: { endpoints.length: 3 } }
+    wait: 5s
+    subjects: ["endpoints:services/default/shop", services/default/shop, "endpointslices.discovery.k8s.io/default/shop-*", clients]
 
   - end: look-at-the-list
+    subjects: ["recall:reject-rule"]
