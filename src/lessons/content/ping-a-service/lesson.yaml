@@ -13,11 +13,8 @@ commands:
 docs: https://kubernetes.io/docs/reference/networking/virtual-ips/
 goal:
   - { object: pods/default/visitor, has: { status.phase: Running } }
-steps:
-  - question: why-does-it-not-answer
-
-  - say: a-shop
-    do:
+setup:
+  - do:
       kubectl: apply -f shop.yaml
       files:
         shop.yaml: |
@@ -43,76 +40,64 @@ steps:
             selector: { app: shop }
             ports: [{ port: 80 }]
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
-    subjects: [services/default/shop, "pods/default/shop-*"]
-
-  - say: an-address
-    replaces: [a-visitor]
-    do: { kubectl: "run visitor --image=busybox:1.36 -- sleep 1d" }
+  - do: { kubectl: "run visitor --image=busybox:1.36 -- sleep 1d" }
     until: { object: pods/default/visitor, has: { status.phase: Running } }
     names: { node: spec.nodeName, address: { field: spec.clusterIP, of: services/default/shop } }
-    subjects: ["packet:rules", services/default/shop]
+  - until: { object: "pods/default/shop-*", has: { status.phase: Running } }
+    names: { ip: status.podIP }
+steps:
+  - question: why-does-it-not-answer
+    replaces: [a-shop, a-visitor, an-address]
+    subjects: ["ports:services/default/shop", services/default/shop, pods/default/visitor, "hide:targetPort"]
 
   - say: a-page
+    replaces: [{ step: rewritten, numbered: no }, { step: delivered, numbered: no }, { step: replied, numbered: no }]
     do: { kubectl: "exec visitor -- wget -qO- -T 5 http://{address}" }
     until: { prints: "Welcome to nginx" }
-    subjects: ["packet:send", pods/default/visitor]
-
-  - say: rewritten
-    numbered: no
-    subjects: ["packet:dnat", pods/default/visitor]
-
-  - say: delivered
-    numbered: no
-    subjects: ["packet:route", pods/default/visitor]
-
-  - say: replied
-    numbered: no
-    subjects: ["packet:reply", pods/default/visitor]
+    subjects: ["ports:services/default/shop", services/default/shop, pods/default/visitor, "hide:targetPort"]
 
   - predict: how-many-pings
     choose: [0, 2]
     answer: { messages: { message: echo-reply, to: "process/*/default/visitor/*" }, at: silence }
     wrong: { "2": M13 }
-    subjects: ["packet:reply", pods/default/visitor]
+    subjects: ["ports:services/default/shop", services/default/shop, pods/default/visitor, "hide:targetPort"]
 
   - say: silence
     do: { kubectl: "exec visitor -- ping -c 2 -W 2 {address}" }
     until: { prints: "packet loss" }
-    subjects: ["packet:drop", pods/default/visitor]
-
-  - say: one-pod
-    until: { object: "pods/default/shop-*", has: { status.phase: Running } }
-    names: { pod: metadata.name, ip: status.podIP }
-    subjects: ["packet:network", pods/default/visitor, "pods/default/{pod}"]
+    subjects: ["ports:services/default/shop", services/default/shop, pods/default/visitor, "hide:targetPort"]
 
   - say: a-pod-answers
+    replaces: [one-pod]
     do: { kubectl: "exec visitor -- ping -c 2 -W 2 {ip}" }
     until: { prints: "packet loss" }
-    subjects: ["packet:reply", pods/default/visitor, "pods/default/{pod}"]
+    subjects: ["ports:services/default/shop", services/default/shop, pods/default/visitor, "hide:targetPort"]
 
   - check: who-has-it
     choose: [0, 1, 2]
     answer: { count: "pods/*", has: { status.podIP: "{address}" } }
     wrong: { "1": no-machine, "2": no-machine }
-    subjects: ["packet:network", services/default/shop, "pods/default/shop-*"]
+    subjects: ["ports:services/default/shop", services/default/shop, pods/default/visitor, "hide:targetPort", "hide:addresses"]
 
   - break: close-it
     offer:
       - { text: no-pods, kubectl: "scale deployment shop --replicas=0" }
-    subjects: ["packet:network", services/default/shop, "pods/default/shop-*"]
+    subjects: ["ports:services/default/shop", services/default/shop, pods/default/visitor, "hide:targetPort"]
 
   - say: nobody-there
     until: { gone: "pods/default/shop-*" }
-    subjects: ["packet:rules", services/default/shop]
+    wait: 2s
+    subjects: ["ports:services/default/shop", services/default/shop, pods/default/visitor, "hide:targetPort"]
 
   - say: the-same-silence
     do: { kubectl: "exec visitor -- ping -c 3 -W 2 {address}" }
     until: { prints: "packet loss" }
-    subjects: ["packet:drop", pods/default/visitor]
+    subjects: ["ports:services/default/shop", services/default/shop, pods/default/visitor, "hide:targetPort"]
 
   - say: refused
     do: { kubectl: "exec visitor -- wget -qO- -T 5 http://{address}" }
     until: { prints: "refused" }
-    subjects: ["packet:drop", pods/default/visitor]
+    subjects: ["ports:services/default/shop", services/default/shop, pods/default/visitor, "hide:targetPort"]
 
   - end: ask-its-port
+    subjects: ["recall:a-pod-answers"]
