@@ -14,11 +14,8 @@ commands:
 docs: https://kubernetes.io/docs/concepts/services-networking/ingress-controllers/
 goal:
   - { object: ingresses.networking.k8s.io/default/shop }
-steps:
-  - question: why-does-nobody-open
-
-  - say: a-door-on-paper
-    do:
+setup:
+  - do:
       kubectl: apply -f shop.yaml
       files:
         shop.yaml: |
@@ -47,10 +44,10 @@ steps:
                 http:
                   paths: [{ path: /, pathType: Prefix, backend: { service: { name: shop, port: { number: 80 } } } }]
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
-    show:
-      yaml: ingresses.networking.k8s.io/default/shop
-      mark: [spec.rules.0.host, spec.rules.0.http.paths.0.backend.service.name]
-      context: [spec.ingressClassName, spec.rules.0.http.paths.0.path]
+steps:
+  - question: why-does-nobody-open
+    replaces: [a-door-on-paper]
+    subjects: ["routing:ingress", ingresses.networking.k8s.io/default/shop, "pods/default/shop-*", "with:rules", "hide:controller"]
 
   - predict: what-do-they-get
     choose:
@@ -58,30 +55,28 @@ steps:
       - { value: "0", text: no-page }
     answer: { requests: "200", at: refused }
     wrong: { "1+": M16 }
-    subjects: [clients, "pods/default/shop-*"]
+    subjects: ["routing:ingress", ingresses.networking.k8s.io/default/shop, "pods/default/shop-*", "with:rules", "hide:controller"]
 
   - say: refused
     do: { traffic: "http://192.0.2.10:30080/", headers: { Host: shop.example } }
     until: { requests: ECONNREFUSED, count: 10 }
-    subjects: [clients, nodes/node-1]
+    subjects: ["routing:ingress", ingresses.networking.k8s.io/default/shop, "pods/default/shop-*", "with:rules", clients]
 
   - break: somebody-is-missing
     offer:
       - { text: install-it, kubectl: "apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.15.1/deploy/static/provider/baremetal/deploy.yaml" }
-    show: { table: ingresses.networking.k8s.io/default/shop, mark: [shop.example] }
+    subjects: ["routing:ingress", ingresses.networking.k8s.io/default/shop, "pods/default/shop-*", "with:rules"]
 
   - say: it-runs
     chapter: start
     until: { object: deployments.apps/ingress-nginx/ingress-nginx-controller, has: { status.readyReplicas: 1 } }
-    subjects: [ingress]
+    subjects: ["routing:ingress", ingresses.networking.k8s.io/default/shop, "pods/default/shop-*", "with:rules", "hide:requests"]
 
   - say: pages-at-last
+    replaces: [{ step: two-layers, numbered: no }]
     until: { requests: "200", count: 20 }
-    subjects: ["entrance:stream", ingress]
-
-  - say: two-layers
-    numbered: no
-    subjects: ["entrance:layer-7"]
+    wait: 4s
+    subjects: ["routing:ingress", ingresses.networking.k8s.io/default/shop, "pods/default/shop-*", "with:rules", clients]
 
   - check: without-the-paper
     choose:
@@ -89,13 +84,13 @@ steps:
       - { value: "1+", text: not-found }
     answer: { requests: "404", at: nobody-knows-it }
     wrong: { "0": it-follows }
-    subjects: [ingress]
+    subjects: ["routing:ingress", ingresses.networking.k8s.io/default/shop, "pods/default/shop-*", "with:rules"]
 
   - say: nobody-knows-it
     chapter: control
     do: { kubectl: "delete ingress shop" }
     until: { requests: "404", count: 10 }
-    subjects: ["entrance:stream", ingress]
+    subjects: ["routing:ingress", ingresses.networking.k8s.io/default/shop, "pods/default/shop-*", "with:rules", clients]
 
   - say: written-again
     do:
@@ -112,6 +107,8 @@ steps:
                 http:
                   paths: [{ path: /, pathType: Prefix, backend: { service: { name: shop, port: { number: 80 } } } }]
     until: { requests: "200", count: 10 }
-    subjects: ["entrance:stream", ingress]
+    wait: 2s
+    subjects: ["routing:ingress", ingresses.networking.k8s.io/default/shop, "pods/default/shop-*", "with:rules", clients]
 
   - end: paper-and-porter
+    subjects: ["recall:pages-at-last"]
