@@ -13,11 +13,8 @@ commands:
 docs: https://kubernetes.io/docs/reference/networking/virtual-ips/
 goal:
   - { object: deployments.apps/default/shop, has: { status.readyReplicas: 4 } }
-steps:
-  - question: where-are-the-others
-
-  - say: one-serves
-    do:
+setup:
+  - do:
       kubectl: apply -f shop.yaml
       files:
         shop.yaml: |
@@ -44,60 +41,58 @@ steps:
             selector: { app: shop }
             ports: [{ port: 80, nodePort: 30080 }]
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 1 } }
-    subjects: [services/default/shop, "pods/default/shop-*"]
-
-  - say: a-connection-is-kept
-    do: { traffic: "http://192.0.2.10:30080/", kept-connections: 1 }
-    until: { requests: "200", count: 10 }
-    subjects: [clients, "pods/default/shop-*"]
+  - do: { traffic: "http://192.0.2.10:30080/", kept-connections: 1 }
+    until: { requests: "200", count: 1 }
+    wait: 4s
+steps:
+  - question: where-are-the-others
+    replaces: [one-serves, a-connection-is-kept]
+    subjects: ["keepalive:services/default/shop", services/default/shop, clients]
 
   - predict: how-many-get-requests
     choose: [1, 4]
-    answer: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: four-are-ready, at: still-one }
+    answer: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: how-many-get-requests, at: still-one }
     wrong: { "4": not-shared-out }
-    subjects: [service, "pods/default/shop-*"]
-
-  - say: four-are-ready
-    do: { kubectl: "scale deployment shop --replicas=4" }
-    until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 4 } }
-    subjects: ["packet:rules", services/default/shop]
+    subjects: ["keepalive:services/default/shop", services/default/shop, clients]
 
   - say: still-one
-    until: { requests: "200", count: 50 }
-    subjects: [service, "pods/default/shop-*"]
+    replaces: [four-are-ready]
+    do: { kubectl: "scale deployment shop --replicas=4" }
+    until: { requests: "200", count: 100 }
+    subjects: ["keepalive:services/default/shop", services/default/shop, clients]
+    lights: ["pods/default/shop-*"]
 
   - say: tracked
     numbered: no
-    until: { requests: "200", count: 3 }
-    subjects: ["packet:route", "packet:conntrack"]
+    wait: 300ms
+    subjects: ["keepalive:services/default/shop", services/default/shop, clients, "with:conntrack"]
 
   - break: cut-it
     offer:
       - { text: delete-them, kubectl: "delete pods -l app=shop" }
-    subjects: ["pods/default/shop-*"]
+    subjects: ["keepalive:services/default/shop", services/default/shop, clients, "with:conntrack"]
 
   - say: torn
     until: { message: RST, to: clients }
-    subjects: [clients]
-
-  - say: again-one
-    until: { requests: "200", count: 50 }
-    subjects: ["packet:route", "packet:conntrack"]
+    subjects: ["keepalive:services/default/shop", services/default/shop, clients]
 
   - check: and-now
+    replaces: [again-one]
+    until: { requests: "200", count: 50 }
     choose: [1, 4]
     answer: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: torn }
     wrong: { "4": one-lot }
-    subjects: ["packet:network", services/default/shop, "pods/default/shop-*"]
+    subjects: ["keepalive:services/default/shop", services/default/shop, clients, "hide:pods"]
 
   - say: pinned-again
     numbered: no
-    subjects: [service]
+    subjects: ["keepalive:services/default/shop", services/default/shop, clients, "with:conntrack"]
 
   - say: a-new-one-each-time
     do: { traffic: "http://192.0.2.10:30080/" }
     until: { requests: "200", count: 60 }
     names: { all: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: and-now } }
-    subjects: [service, "pods/default/shop-*"]
+    subjects: ["keepalive:services/default/shop", services/default/shop, clients, "with:conntrack"]
 
   - end: spread-them-yourself
+    subjects: ["recall:tracked"]
