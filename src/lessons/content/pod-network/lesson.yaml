@@ -13,17 +13,8 @@ commands:
 docs: https://kubernetes.io/docs/concepts/cluster-administration/networking/
 goal:
   - { object: "pods/default/*", has: { status.phase: Running }, count: 2 }
-steps:
-  - question: intro
-
-  - say: ranges
-    do: { kubectl: "get nodes -o custom-columns=NAME:.metadata.name,POD-CIDR:.spec.podCIDR" }
-    until: { prints: POD-CIDR }
-    names: { cidr: { field: spec.podCIDR, of: nodes/node-2 } }
-    subjects: ["packet:cidr", nodes/node-2]
-
-  - say: sandbox
-    do:
+setup:
+  - do:
       kubectl: apply -f web.yaml
       files:
         web.yaml: |
@@ -34,17 +25,14 @@ steps:
           spec:
             nodeName: node-2
             containers: [{ name: nginx, image: "nginx:1.27", ports: [{ containerPort: 80 }] }]
-    until: { state: Networking, chart: sandbox, about: default/web }
-    xray: { part: kubelet, view: network, about: pods/default/web }
-    subjects: [sandbox, cni]
-
-  - say: connected
     until: { object: pods/default/web, has: { status.phase: Running } }
-    names: { webIp: status.podIP }
-    xray: { part: kubelet, view: network, about: pods/default/web }
-    subjects: [pod-ip, cni, pod-cidr]
+    names: { webIp: status.podIP, cidr: { field: spec.podCIDR, of: nodes/node-2 } }
+steps:
+  - question: intro
+    replaces: [ranges]
+    subjects: ["packet:cidr", pods/default/web]
 
-  - say: second-node
+  - say: sandbox
     do:
       kubectl: apply -f client.yaml
       files:
@@ -56,9 +44,14 @@ steps:
           spec:
             nodeName: node-1
             containers: [{ name: client, image: "busybox:1.36", command: [sleep, 1d] }]
+    until: { state: Networking, chart: sandbox, about: default/client }
+    subjects: ["packet:cni", pods/default/client, pods/default/web]
+
+  - say: connected
+    replaces: [second-node]
     until: { object: pods/default/client, has: { status.phase: Running } }
     names: { clientIp: status.podIP }
-    subjects: ["packet:cidr", pods/default/client, pods/default/web]
+    subjects: ["packet:cni", pods/default/client, pods/default/web]
 
   - predict: which-source
     choose:
@@ -66,17 +59,13 @@ steps:
       - { value: "0", text: the-node-ip }
     answer: { messages: { message: SYN, to: kernel/node-2, about: "*{clientIp}:*{webIp}:80" }, at: routed }
     wrong: { "0": no-nat }
-    subjects: ["packet:network", pods/default/client, pods/default/web]
+    subjects: ["packet:network", "packet:node-ip", pods/default/client, pods/default/web]
 
   - say: routed
+    replaces: [access-log]
     do: { kubectl: "exec client -- wget -qO- -T 3 http://{webIp}" }
     until: { prints: "Welcome to nginx" }
-    subjects: ["packet:route", pods/default/client, pods/default/web]
-
-  - say: access-log
-    do: { kubectl: "logs web --tail=1" }
-    until: { prints: "GET /" }
-    subjects: ["packet:reply", pods/default/client, pods/default/web]
+    subjects: ["packet:route", "packet:node-ip", pods/default/client, pods/default/web]
 
   - break: cut-the-link
     offer:
@@ -98,10 +87,7 @@ steps:
     subjects: ["packet:drop", pods/default/client, pods/default/web]
 
   - say: looks-healthy
-    do: { kubectl: get nodes }
-    until: { prints: VERSION }
-    show:
-      - { table: "pods/default/*", mark: [Running] }
-      - { table: "nodes/*", mark: [node-1, node-2] }
+    subjects: ["packet:drop", "packet:ready", pods/default/client, pods/default/web]
 
   - end: summary
+    subjects: ["recall:routed"]
