@@ -1,4 +1,4 @@
-/** An inside view grows out of its component, and the scene stays beside it. */
+/** Look inside: a header above the component's picture in the scene, or its Details beside the scene. */
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import { useWidth } from '../ui/kit/resize.ts';
 import { subjectSelector } from '../ui/kit/subject.ts';
@@ -15,13 +15,15 @@ const WHOLE_CANVAS = new Set(['runtimes', 'outage', 'lost-requests']);
 /**
  * `directed`: a lesson step has opened the view, and its camera keeps the component beside it.
  * `opened`: the user has, and the whole cluster is beside it and leads to the other components.
+ * `header`: the scene draws the view, and the panel has only its header.
  */
-type Placement = 'none' | 'directed' | 'opened' | 'alone';
+type Placement = 'none' | 'directed' | 'opened' | 'alone' | 'header';
 
 function usePlacement(widthInPx: number): Placement {
   const form = useStoryStep()?.isInside ? 'directed' : 'opened';
-  return useSessionState(({ xray, clusters }) => {
+  return useSessionState(({ xray, xrayPicture, clusters }) => {
     if (xray === null) return 'none';
+    if (xrayPicture !== '') return 'header';
     const isAmongClusters = clusters.length > 0 && form === 'directed';
     const isWide = WHOLE_CANVAS.has(xray) || showsOwnController({ xray });
     return isWide || isAmongClusters || widthInPx < WIDTH_MIN_IN_PX[form] ? 'alone' : form;

@@ -23,8 +23,6 @@ import { RestoreCover } from '../restore-cover.tsx';
 import css from './embed.module.css';
 import { allowPageScroll } from './touch-scroll.ts';
 
-const XRay = lazy(async () => ({ default: (await import('../../ui/xray/xray.tsx')).XRay }));
-
 /** Starts the page that other pages show. It keeps nothing: a visit to it is no session of the reader's. */
 export async function bootEmbedded(engine: EnginePort): Promise<void> {
   const shown = await resolveEmbedContent(location.hash);
@@ -88,7 +86,6 @@ function Embedded() {
 /** The cluster, or what a lesson shows from inside. */
 function Map() {
   const t = useText();
-  const xray = useSessionState((state) => state.xray);
   const inside = useSessionState((state) => state.inside);
   const box = useRef<HTMLElement>(null);
   useTimeAttribute(box);
@@ -104,15 +101,9 @@ function Map() {
       tabIndex={-1}
     >
       <RestoreCover isSmall />
-      <ErrorBoundary resetKey={inside ?? xray ?? 'map'}>
+      <ErrorBoundary resetKey={inside ?? 'map'}>
         <Suspense fallback={null}>
-          {inside !== null ? (
-            <DecisionView pod={inside} />
-          ) : xray === null ? (
-            <ClusterPicture isFixed />
-          ) : (
-            <XRay part={xray} />
-          )}
+          {inside !== null ? <DecisionView pod={inside} /> : <ClusterPicture isFixed />}
         </Suspense>
       </ErrorBoundary>
     </main>

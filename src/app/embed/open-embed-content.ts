@@ -2,7 +2,6 @@
  * Opens the lesson or moment that an embedded page's URL names. An embedded lesson asks no questions and
  * saves no progress.
  */
-import { readPreset } from '../../protocol/presets.ts';
 import type { Session } from '../../ui/session/session.ts';
 import { playLesson } from '../../ui/learn/player/play-lesson.ts';
 import { prepareOpening } from '../../ui/lesson-state/fast-forward.ts';
@@ -19,12 +18,7 @@ export async function openEmbedContent(
 ): Promise<void> {
   if (lesson !== null) {
     session.playhead.pause();
-    if (moment === null) {
-      // Older lesson files do not choose their views.
-      const isDirected = lesson.steps.some(({ subjects }) => subjects.length > 0);
-      const isAboutRuntimes = !isDirected && readPreset(lesson.world).addOns.includes('runtimes');
-      session.set({ lesson: lesson.id, hasActed: true, xray: isAboutRuntimes ? 'runtimes' : null });
-    }
+    if (moment === null) session.set({ lesson: lesson.id, hasActed: true });
     await prepareOpening(session, lesson);
     playLesson(session, lesson);
   }

@@ -210,13 +210,13 @@ const LOG_VIEWS = ['line', 'search', 'shards', 'details'];
 
 /** The views within X-rays that a step can ask for, by kind of part. */
 export const XRAY_VIEWS_BY_KIND: ReadonlyMap<string, readonly string[]> = new Map([
-  ['etcd', ['members', 'request', 'disk', 'keys', 'stores', 'v2', 'v3']],
-  ['kube-scheduler', ['queues', 'decision']],
+  ['etcd', ['members', 'request', 'disk', 'keys', 'stores', 'v2', 'v3', 'details']],
+  ['kube-scheduler', ['queues', 'decision', 'placement']],
   ['kernel', ['rules', 'sync', 'cost']],
-  ['runtimes', ['chains', 'bundle']],
+  ['runtimes', ['chains', 'bundle', 'details']],
   ['kube-apiserver', ['gates', 'watches', 'details', 'request']],
   ['kube-controller-manager', ['compare', 'details', 'loop']],
-  ['kubelet', ['timeline', 'volumes', 'network', 'memory', 'details']],
+  ['kubelet', ['timeline', 'probes', 'volumes', 'network', 'memory', 'details']],
   ['coredns', ['lookup', 'details']],
   ['ingress', ['routing', 'layers', 'details']],
   ['dashboard', ['page', 'details']],

@@ -219,6 +219,8 @@ export interface SessionState {
   readonly xrayView: string;
   /** What the X-ray follows, such as an object key or a query; empty lets the view choose. */
   readonly xrayAbout: string;
+  /** The subjects, separated by spaces, with which the scene draws the open component. Empty while Details are open. */
+  readonly xrayPicture: string;
   /** What the current lesson step is about: part IDs, object keys, wires (`a~b`) and names that views define. */
   readonly subjects: readonly string[];
   /** What the current lesson step shows in place of the canvas. */
@@ -351,6 +353,7 @@ export const initialState: SessionState = {
   xray: null,
   xrayView: '',
   xrayAbout: '',
+  xrayPicture: '',
   subjects: [],
   exhibits: [],
   axis: null,

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { useText } from '../../kit/i18n.ts';
-import { useViewState } from '../../session/hooks.ts';
+import { useSessionState, useThrottledAtPlayhead, useViewState } from '../../session/hooks.ts';
+import { InScene } from '../frame/in-scene.tsx';
 import { usePictureOrDetails, XrayViewSwitch } from '../frame/view-switch.tsx';
 import { Fitted } from '../stages/fitted.tsx';
 import { MoreDetails } from '../stages/more-details.tsx';
@@ -10,12 +11,17 @@ import { RequestView } from './request-view.tsx';
 import './texts.ts';
 import { WatchesView } from './watches-view.tsx';
 
-const VIEWS = ['gates', 'watches', 'details'] as const;
+const VIEWS = ['gates', 'watches', 'watchers', 'details'] as const;
 
 /** kube-apiserver from inside: one request through its stages, or the watches on one resource. */
 export function ApiserverXray({ part }: { readonly part: string }): ReactNode {
   const t = useText();
   const view = usePictureOrDetails(VIEWS, 'request', isInGatesView);
+  const resource = useSessionState(({ xrayAbout }) => xrayAbout || 'pods');
+  const changed = useThrottledAtPlayhead(
+    (trace, us) =>
+      trace.objectWrites.findLast(({ atUs, key }) => atUs <= us && key.startsWith(resource))?.key ?? '',
+  );
   const isStopped = useViewState(part)?.status === 'stopped';
   return (
     <>
@@ -29,10 +35,12 @@ export function ApiserverXray({ part }: { readonly part: string }): ReactNode {
           {t('xray.api.stopped')}
         </p>
       )}
-      {view === 'watches' ? (
-        <Fitted>
-          <WatchesView part={part} />
-        </Fitted>
+      {view === 'watches' || view === 'watchers' ? (
+        <InScene pictures={view === 'watches' ? [`watches:${changed}`] : []}>
+          <Fitted>
+            <WatchesView part={part} />
+          </Fitted>
+        </InScene>
       ) : (
         <RequestView isDetails={view === 'details'} />
       )}

@@ -1,7 +1,9 @@
 import type { ReactNode } from 'react';
+import type { FormName } from '../../../protocol/step-view.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import { resourceOf } from '../../trace/request-resource.ts';
+import { InScene } from '../frame/in-scene.tsx';
 import { usePictureOrDetails, XrayControls, XrayViewSwitch } from '../frame/view-switch.tsx';
 import { useIsGuided } from '../frame/frame.tsx';
 import { useInsideStep } from '../frame/picture.tsx';
@@ -10,7 +12,6 @@ import { parseAbout } from '../../trace/api-requests/about.ts';
 import { nameOfKey } from '../stages/names.ts';
 import { Picker, useChoice } from '../stages/picker.tsx';
 import { roundPlayhead } from '../time-format.ts';
-import { ComparePicture, isInComparePicture } from './compare-picture.tsx';
 import { CONTROLLER_KINDS, controllerTitle } from './controller-kinds.ts';
 import { Loop } from './loop.tsx';
 import { isReconciling, loopModelOf } from './loop-model.ts';
@@ -20,11 +21,24 @@ import './texts.ts';
 
 const VIEWS = ['compare', 'details'] as const;
 const RUNS_LISTED = 12;
+const LOOP_SUBJECT = /^(?:informer-cache|work-queue|echo)$/;
+
+/** The form that shows what a controller keeps in step, by the resource that it reconciles. */
+const FORMS: ReadonlyMap<string, FormName> = new Map([
+  ['deployments.apps', 'owners'],
+  ['replicasets.apps', 'selector'],
+  ['statefulsets.apps', 'ordinals'],
+  ['jobs.batch', 'jobs'],
+  ['cronjobs.batch', 'jobs'],
+  ['services', 'endpoints'],
+  ['horizontalpodautoscalers.autoscaling', 'autoscaler'],
+  ['persistentvolumeclaims', 'storage'],
+]);
 
 /** kube-controller-manager from inside: one controller's reconcile loop. */
 export function ControllersXray({ part }: { readonly part: string }): ReactNode {
   const t = useText();
-  const view = usePictureOrDetails(VIEWS, 'loop', isInComparePicture);
+  const view = usePictureOrDetails(VIEWS, 'loop', (subject) => !LOOP_SUBJECT.test(subject));
   return (
     <>
       <XrayViewSwitch
@@ -72,6 +86,7 @@ function LoopView({ isDetails }: { readonly isDetails: boolean }): ReactNode {
   });
   const isFiltered = aboutText + controller !== '';
   const notice = t(isRunning ? (isFiltered ? 'xray.loop.noMatch' : 'xray.loop.none') : 'xray.stopped');
+  const form = isDetails ? undefined : FORMS.get(model?.objectKey.split('/')[0] ?? '');
   const controllers = names.map((name) => ({ value: name, label: controllerTitle(name) }));
   return (
     <>
@@ -91,13 +106,9 @@ function LoopView({ isDetails }: { readonly isDetails: boolean }): ReactNode {
           />
         )}
       </XrayControls>
-      {isDetails ? (
+      <InScene pictures={form ? [`${form}:${model?.objectKey}`] : []}>
         <Loop {...{ model, isRunning, notice }} us={nowUs} />
-      ) : model === null ? (
-        <p>{notice}</p>
-      ) : (
-        <ComparePicture {...{ model, isRunning }} us={nowUs} />
-      )}
+      </InScene>
     </>
   );
 }

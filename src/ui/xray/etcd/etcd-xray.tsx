@@ -1,22 +1,35 @@
 import { lazy, Suspense, useState } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { SegmentedControl } from '../../kit/tabs.tsx';
-import { useSessionState } from '../../session/hooks.ts';
+import { useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
+import { InScene } from '../frame/in-scene.tsx';
 import { useXrayView, XrayViewSwitch } from '../frame/view-switch.tsx';
 import css from './etcd-xray.module.css';
 import { Members } from './members.tsx';
 import { Revisions } from './revisions.tsx';
 import './texts.ts';
 
-const WritePath = lazy(async () => ({ default: (await import('./write-path/write-path.tsx')).WritePath }));
 const MemberDisk = lazy(async () => ({ default: (await import('./write-path/member-disk.tsx')).MemberDisk }));
 const StoreComparison = lazy(async () => ({
   default: (await import('./v2/store-comparison.tsx')).StoreComparison,
 }));
 
-const VIEWS = ['members', 'request', 'disk', 'keys', 'v2', 'stores', 'v3'] as const;
+const VIEWS = ['members', 'request', 'disk', 'keys', 'v2', 'stores', 'v3', 'details'] as const;
 /** How long a watch may have been away, in seconds. */
 const AWAY = [10, 60, 180, 600, 900] as const;
+
+/** That of the named object, or else of any that is not written routinely. */
+function LatestWrite({ about }: { readonly about: string }) {
+  const key = useThrottledAtPlayhead(
+    (trace, us) =>
+      trace.objectWrites.findLast(
+        (write) =>
+          write.atUs <= us &&
+          (about.includes('/') ? write.key === about : !/^(?:leases|events)\b/.test(write.key)),
+      )?.key ?? '',
+  );
+  return <InScene pictures={[`raft:layers ${key}`]} />;
+}
 
 /** etcd from inside: its members, the write path, a member's disk, revisions, and the v2 and v3 stores. */
 export function EtcdXray() {
@@ -34,7 +47,10 @@ export function EtcdXray() {
   const isStores = view === 'v2' || view === 'stores' || view === 'v3';
   return (
     <div className={css.whole}>
-      <XrayViewSwitch views={VIEWS} labelOf={(id) => t(`xray.etcd.view.${id}`)} />
+      <XrayViewSwitch
+        views={VIEWS}
+        labelOf={(id) => t(id === 'details' ? 'xray.frame.details' : `xray.etcd.view.${id}`)}
+      />
       {isStores && (
         <div className={css.views}>
           <span>{t('xray.etcd.away')}</span>
@@ -53,8 +69,9 @@ export function EtcdXray() {
         </div>
       )}
       <Suspense fallback={<span hidden aria-busy />}>
-        {view === 'members' && <Members members={members} />}
-        {view === 'request' && <WritePath members={ids} />}
+        {view === 'members' && <InScene pictures={['raft:quorum raft:timers']} />}
+        {view === 'request' && <LatestWrite about={about} />}
+        {view === 'details' && <Members members={members} />}
         {view === 'disk' && <MemberDisk members={ids} />}
         {view === 'keys' && <Revisions members={ids} rowsMax={isPresenting ? 5 : 9} />}
         {isStores && <StoreComparison members={ids} view={view} awayInUs={awayInSeconds * 1_000_000} />}

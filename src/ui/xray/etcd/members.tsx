@@ -3,15 +3,13 @@ import { etcdMembershipOf, isRunningVoter } from '../../../protocol/etcd-members
 import type { RosterEntry } from '../../../protocol/update.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useFaults, useThrottledAtPlayhead } from '../../session/hooks.ts';
-import { useWidth } from '../../kit/resize.ts';
 import { useIsGuided } from '../frame/frame.tsx';
 import css from './etcd-xray.module.css';
 import { MemberCard } from './member-card.tsx';
-import { MemberLinks } from './member-links.tsx';
 import { memberFaultsOf, quorumOf } from './quorum.ts';
 import { Revisions } from './revisions.tsx';
 
-/** The members with their Raft roles, logs and links. Lessons have room for the revisions only in their own view. */
+/** The members with their Raft roles and logs. Lessons have room for the revisions only in their own view. */
 export function Members({ members }: { readonly members: readonly RosterEntry[] }) {
   const t = useText();
   const ids = members.map((m) => m.id);
@@ -23,12 +21,10 @@ export function Members({ members }: { readonly members: readonly RosterEntry[] 
   });
   const voting = members.filter(({ id }) => running.includes(id));
   const { group, hasQuorum, text } = quorumOf(voting, faults, voters);
-  const { ref, width } = useWidth<HTMLDivElement>(1200);
   const Mark = hasQuorum ? Check : TriangleAlert;
   return (
     <>
-      <section ref={ref} className={css.cluster} aria-label={t('xray.etcd.members')}>
-        <MemberLinks members={ids} width={width} />
+      <section className={css.cluster} aria-label={t('xray.etcd.members')}>
         <div
           className={css.members}
           data-subject="members"

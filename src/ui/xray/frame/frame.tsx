@@ -29,13 +29,15 @@ interface FrameProps {
 export function XrayFrame({ id, label, children }: FrameProps): ReactNode {
   const context = useSessionState(contextOf);
   const { ref, size } = useSize<HTMLElement, typeof UNMEASURED>(UNMEASURED, sizeOf);
-  const scale = xrayScale(context, size.width, size.height);
+  const isHeader = useSessionState(({ xrayPicture }) => xrayPicture !== '');
+  const scale = isHeader ? 1 : xrayScale(context, size.width, size.height);
   return (
     <section
       ref={ref}
       className={css.frame}
       aria-label={label}
       data-xray={id}
+      data-header={isHeader}
       data-guided={context !== 'normal'}
     >
       <div className={css.scaled} style={{ '--xray-scale': scale } as CSSProperties}>

@@ -4,18 +4,17 @@ import { useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts'
 import type { SessionState } from '../../session/state.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { useSubjects } from '../../widgets/subjects/use-subjects.ts';
-import { useXrayView, XrayViewSwitch } from '../frame/view-switch.tsx';
+import { InScene } from '../frame/in-scene.tsx';
+import { useXrayView, XrayControls, XrayViewSwitch } from '../frame/view-switch.tsx';
 import { GenericXray } from '../generic/generic-xray.tsx';
 import css from './kubelet-xray.module.css';
-import { MemoryView } from './memory-view.tsx';
-import { podPictureAt } from './model/pod-picture.ts';
-import { NetworkView } from './network-view.tsx';
-import { PodHeading, STAGE_IDS, Stages } from './pod-heading.tsx';
+import { type PodPicture, podPictureAt } from './model/pod-picture.ts';
+import { PodHeading, PodPicker, Stages } from './pod-heading.tsx';
 import './texts.ts';
-import { TimelineView } from './timeline-view.tsx';
 import { VolumesView } from './volumes-view.tsx';
 
-const VIEWS = ['timeline', 'volumes', 'network', 'memory', 'details'] as const;
+const VIEWS = ['timeline', 'probes', 'volumes', 'network', 'memory', 'details'] as const;
+type View = (typeof VIEWS)[number];
 
 /** The kubelet from inside: how it runs one Pod. */
 export function KubeletXray({ part }: { readonly part: string }): ReactNode {
@@ -27,9 +26,20 @@ export function KubeletXray({ part }: { readonly part: string }): ReactNode {
         views={VIEWS}
         labelOf={(id) => t(id === 'details' ? 'xray.frame.details' : `xray.kubelet.view.${id}`)}
       />
-      {view === 'details' ? <GenericXray part={part} /> : <OnePod part={part} view={view} />}
+      {view === 'memory' ? (
+        <InScene pictures={[`memory:nodes/${part.split('/')[1]}`]} />
+      ) : (
+        <OnePod part={part} view={view} />
+      )}
+      {view === 'details' && <GenericXray part={part} />}
     </>
   );
+}
+
+function picturesOf(view: View, { key, claims, isPulling }: PodPicture): readonly string[] {
+  if (view === 'timeline') return [...(isPulling ? [`pull:${key}`] : []), `pod:${key}`];
+  if (view === 'volumes') return [`config:${key}`, ...claims.map((claim) => `storage:${claim}`)];
+  return view === 'details' ? [] : [`${view === 'network' ? 'processes' : view}:${key}`];
 }
 
 function runtimeOf({ roster }: SessionState, kubelet: string): string {
@@ -37,13 +47,12 @@ function runtimeOf({ roster }: SessionState, kubelet: string): string {
   return roster.find(({ kind, machine }) => kind === 'runtime' && machine === node)?.id ?? '';
 }
 
-function OnePod({ part, view }: { readonly part: string; readonly view: (typeof VIEWS)[number] }) {
+function OnePod({ part, view }: { readonly part: string; readonly view: View }) {
   const t = useText();
   const runtime = useSessionState((state) => runtimeOf(state, part));
   const about = useSessionState((state) => state.xrayAbout);
   const selected = useSessionState((state) => state.selection?.id ?? '');
   const subjects = useSubjects();
-  const isPresenting = useSessionState((state) => state.presenting !== null);
   const read = useCallback(
     (trace: TraceWindow, us: number) =>
       podPictureAt(trace, { kubelet: part, runtime }, [about, ...subjects, selected], us),
@@ -64,22 +73,23 @@ function OnePod({ part, view }: { readonly part: string; readonly view: (typeof 
       </div>
     );
   const notice = isStopped ? t('xray.kubelet.stopped') : picture.problem;
-  // On a projector, a step about the timeline gives it the room of the stages.
-  const isTimelineAlone =
-    isPresenting && subjects.length > 0 && !STAGE_IDS.some((id) => subjects.includes(id));
   return (
-    <div className={css.whole} data-large={isTimelineAlone && (view === 'timeline' || view === 'memory')}>
-      <PodHeading picture={picture} />
-      {view === 'timeline' && !isTimelineAlone && <Stages stages={picture.stages} />}
-      {view === 'timeline' && <TimelineView timeline={picture.timeline} ip={picture.network.ip} />}
-      {view === 'volumes' && <VolumesView paths={picture.dataPaths} />}
-      {view === 'network' && <NetworkView network={picture.network} pod={picture.key} />}
-      {view === 'memory' && <MemoryView picture={picture} only={isPresenting ? subjects : []} />}
-      {notice !== '' && (
-        <p className={css.problem} data-subject="problem">
-          {notice}
-        </p>
-      )}
-    </div>
+    <>
+      <XrayControls>
+        <PodPicker picture={picture} />
+      </XrayControls>
+      <InScene pictures={picturesOf(view, picture)}>
+        <div className={css.whole}>
+          <PodHeading picture={picture} />
+          {view !== 'volumes' && <Stages stages={picture.stages} />}
+          {(view === 'volumes' || picture.dataPaths.length > 0) && <VolumesView paths={picture.dataPaths} />}
+          {notice !== '' && (
+            <p className={css.problem} data-subject="problem">
+              {notice}
+            </p>
+          )}
+        </div>
+      </InScene>
+    </>
   );
 }

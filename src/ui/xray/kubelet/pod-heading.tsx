@@ -17,27 +17,32 @@ function glyphOf({ status, ready, presence }: PodPicture): GlyphStatus {
   return /^(Init:\d|ContainerCreating|PodInitializing|Pending)/.test(status) ? 'pending' : 'failed';
 }
 
-/** The Pod picker, and the columns that `kubectl get pods` prints once the kubelet has reported them. */
+export function PodPicker({ picture }: { readonly picture: PodPicture }): ReactNode {
+  const session = useSession();
+  return (
+    <label className={css.pod} data-subject={picture.key}>
+      <Box size="1.1em" aria-hidden />
+      <select
+        aria-label="Pod"
+        value={picture.key}
+        onChange={(event) => session.set({ xrayAbout: event.target.value })}
+      >
+        {picture.choices.map((key) => (
+          <option key={key} value={key}>
+            {key.replace(/^pods\/(default\/)?/, '')}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+/** The columns that `kubectl get pods` prints once the kubelet has reported them. */
 export function PodHeading({ picture }: { readonly picture: PodPicture }): ReactNode {
   const t = useText();
-  const session = useSession();
   const glyph = glyphOf(picture);
   return (
     <div className={css.heading}>
-      <label className={css.pod} data-subject={picture.key}>
-        <Box size="1.1em" aria-hidden />
-        <select
-          aria-label="Pod"
-          value={picture.key}
-          onChange={(event) => session.set({ xrayAbout: event.target.value })}
-        >
-          {picture.choices.map((key) => (
-            <option key={key} value={key}>
-              {key.replace(/^pods\/(default\/)?/, '')}
-            </option>
-          ))}
-        </select>
-      </label>
       <b className={css.fact} data-subject="status" style={{ color: `var(--st-${glyph})` }}>
         <StatusShape status={glyph} size={18} />
         {picture.presence === 'gone' ? t('xray.kubelet.gone') : picture.status}
@@ -52,7 +57,7 @@ export function PodHeading({ picture }: { readonly picture: PodPicture }): React
   );
 }
 
-export const STAGE_IDS: readonly Stage['id'][] = ['source', 'volumes', 'sandbox', 'image', 'containers'];
+const STAGE_IDS: readonly Stage['id'][] = ['source', 'volumes', 'sandbox', 'image', 'containers'];
 const GLYPHS = { now: 'pending', done: 'ready', failed: 'failed', ended: 'terminating' } as const;
 
 /** The order in which the kubelet starts a Pod. Without a Pod, each stage says what it is for. */

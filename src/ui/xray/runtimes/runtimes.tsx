@@ -3,8 +3,9 @@ import { type CSSProperties, useCallback, useMemo, useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { SegmentedControl } from '../../kit/tabs.tsx';
-import { useStoryStep, useSession, useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
+import { useSession, useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import { useIsGuided, XrayBody, XrayFrame } from '../frame/frame.tsx';
+import { InScene } from '../frame/in-scene.tsx';
 import { useXrayView } from '../frame/view-switch.tsx';
 import '../frame/texts.ts';
 import { BundleView } from './bundle-view.tsx';
@@ -12,14 +13,12 @@ import { callLogOf, CRI_METHODS } from './call-log.ts';
 import { Containers } from './containers.tsx';
 import { DaemonRestarts } from './daemon-restarts.tsx';
 import { type CallSnapshot, callSnapshotAt } from './call-snapshot.ts';
-import { RuntimeChainColumn } from './runtime-chain-column.tsx';
 import { type RuntimeChain, runtimeChainsOf } from './runtime-chains.ts';
 import css from './runtimes.module.css';
 import { lastCallMidpoint } from './call-midpoint.ts';
 
-const VIEWS = ['chains', 'bundle'] as const;
+const VIEWS = ['chains', 'bundle', 'details'] as const;
 const LATEST = 'latest';
-const NOTHING: readonly string[] = [];
 
 /** The same call on the way from each node's kubelet to its container: one column a node, at the playhead. */
 export function Runtimes() {
@@ -37,7 +36,6 @@ export function Runtimes() {
     [roads, method],
   );
   const picture = useThrottledAtPlayhead(read);
-  const lights = useStoryStep()?.lights ?? NOTHING;
   const choose = (next: string) => {
     setChosen(next);
     const atUs =
@@ -70,7 +68,10 @@ export function Runtimes() {
             label={t('xray.frame.views')}
             value={view}
             onChange={(xrayView) => session.set({ xrayView })}
-            options={VIEWS.map((id) => ({ id, label: t(`xray.bundle.view.${id}`) }))}
+            options={VIEWS.map((id) => ({
+              id,
+              label: t(id === 'details' ? 'xray.frame.details' : `xray.bundle.view.${id}`),
+            }))}
           />
           {view === 'chains' && (
             <SegmentedControl
@@ -87,7 +88,9 @@ export function Runtimes() {
         {view === 'bundle' ? (
           <BundleView chains={roads} />
         ) : (
-          <Grid roads={roads} picture={picture} lights={lights} />
+          <InScene pictures={view === 'chains' && picture.method !== '' ? ['runtimes:nodes'] : []}>
+            <Grid roads={roads} picture={picture} />
+          </InScene>
         )}
       </XrayBody>
     </XrayFrame>
@@ -97,29 +100,22 @@ export function Runtimes() {
 interface GridProps {
   readonly roads: readonly RuntimeChain[];
   readonly picture: CallSnapshot;
-  /** What the sentence speaks of. */
-  readonly lights: readonly string[];
 }
 
-function Grid({ roads, picture, lights }: GridProps) {
+function Grid({ roads, picture }: GridProps) {
   const columns = { '--columns': roads.length } as CSSProperties;
   return (
     <div className={css.sheet} style={columns} data-verdicts={picture.deed !== null}>
       <div className={css.roads}>
-        {roads.map((road, i) => (
-          <RuntimeChainColumn
-            key={road.node}
-            road={road}
-            now={picture.columns[i]}
-            at={i + 1}
-            lights={lights}
-            isSince={i === 1 && roads[0]?.kind === 'dockershim'}
-          />
+        {roads.map(({ node, stations }) => (
+          <h3 key={node} className={css.title}>
+            {node}
+            <small>{[...new Set(stations.map(({ part }) => part.split('/')[0]))].join(' → ')}</small>
+          </h3>
         ))}
       </div>
       <Containers roads={roads} picture={picture} />
       <DaemonRestarts roads={roads} picture={picture} />
-      <Legend />
     </div>
   );
 }
@@ -131,19 +127,5 @@ function ToMap() {
     <Button icon={ChevronLeft} look="fill" onClick={() => session.set({ xray: null })}>
       {t('xray.map')}
     </Button>
-  );
-}
-
-function Legend() {
-  const t = useText();
-  return (
-    <ul className={css.legend}>
-      {(['cri', 'docker', 'local'] as const).map((wire) => (
-        <li key={wire}>
-          <i data-wire={wire} aria-hidden />
-          {t(`xray.roads.wire.${wire}`)}
-        </li>
-      ))}
-    </ul>
   );
 }

@@ -10,10 +10,10 @@ import type { QueryAdapter } from '../../../widgets/server-query/query-runner.ts
 import { useServerQuery } from '../../../widgets/server-query/use-server-query.ts';
 import { SubjectPicker } from '../../../widgets/stages/stages.tsx';
 import { useInsideStep } from '../../../xray/frame/picture.tsx';
+import { InScene } from '../../../xray/frame/in-scene.tsx';
 import { XrayControls } from '../../../xray/frame/view-switch.tsx';
 import { LineFacts } from './line-facts.tsx';
 import { lineJourneyOf } from './line-model.ts';
-import { LinePicture } from './line-picture.tsx';
 import { type PickedLine, pickLine, podsWithLogs } from './pick-line.ts';
 
 const PIPELINE: QueryAdapter<LogLineQuery, LogLineAnswer> = {
@@ -32,7 +32,9 @@ export function LineView({ about, isDetails }: { readonly about: string; readonl
   return (
     <>
       <LineControls picked={picked} />
-      <FollowedLine picked={picked} isDetails={isDetails} />
+      <InScene pictures={isDetails ? [] : [`log:${picked.key} line:${picked.line?.event} reached:search`]}>
+        <FollowedLine picked={picked} />
+      </InScene>
     </>
   );
 }
@@ -75,7 +77,7 @@ function LineControls({ picked: { key, number, lineCount } }: { readonly picked:
 
 const NO_LINE: PrintedLine = { pod: '', container: '', atUs: 0, text: '' };
 
-function FollowedLine({ picked, isDetails }: { readonly picked: PickedLine; readonly isDetails: boolean }) {
+function FollowedLine({ picked }: { readonly picked: PickedLine }) {
   const t = useText();
   const step = useInsideStep();
   const { node, line = NO_LINE } = picked;
@@ -85,7 +87,7 @@ function FollowedLine({ picked, isDetails }: { readonly picked: PickedLine; read
   return (
     <>
       <Updating isOutdated={isOutdated} />
-      {isDetails ? <LineFacts {...props} /> : <LinePicture {...props} />}
+      <LineFacts {...props} />
     </>
   );
 }

@@ -12,7 +12,7 @@ export interface PickedLine {
   readonly node: string;
   readonly isDeleted: boolean;
   /** Undefined until the Pod has printed that line. */
-  readonly line: (PrintedLine & { readonly stream: string }) | undefined;
+  readonly line: (PrintedLine & { readonly stream: string; readonly event: number }) | undefined;
   /** Counts from 1. */
   readonly number: number;
   readonly lineCount: number;
@@ -38,7 +38,14 @@ function nthLine(events: readonly LogEvent[], number: number): PickedLine['line'
     const text = linesOf(event)[index];
     if (text !== undefined) {
       const [, namespace, name, container = ''] = event.source.split('/');
-      return { pod: `${namespace}/${name}`, container, atUs: event.atUs, stream: event.stream, text };
+      return {
+        pod: `${namespace}/${name}`,
+        container,
+        atUs: event.atUs,
+        stream: event.stream,
+        event: event.id,
+        text,
+      };
     }
     index -= linesOf(event).length;
   }

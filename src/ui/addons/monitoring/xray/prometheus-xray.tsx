@@ -1,17 +1,19 @@
 import './texts.ts';
+import type { MetricLabels } from '../../../../protocol/addons/metrics.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { useObjects, useRosterEntry, useSession, useSessionState } from '../../../session/hooks.ts';
 import { Notice, Updating } from '../../../widgets/server-query/query-panel.tsx';
 import { Note, SubjectPicker } from '../../../widgets/stages/stages.tsx';
 import { useInsideStep } from '../../../xray/frame/picture.tsx';
+import { InScene } from '../../../xray/frame/in-scene.tsx';
 import { useXrayView, XrayControls, XrayViewSwitch } from '../../../xray/frame/view-switch.tsx';
 import { GenericXray } from '../../../xray/generic/generic-xray.tsx';
 import { useMetrics } from '../panel/use-metrics.ts';
 import { GraphView } from './graph-view.tsx';
-import { MonitorView } from './monitor-view.tsx';
 import { PipelineFacts } from './pipeline-facts.tsx';
 import { alertPipelineOf } from './pipeline-model.ts';
-import { PipelinePicture } from './pipeline-picture.tsx';
+
+const MONITORS = 'servicemonitors.monitoring.coreos.com/';
 
 const VIEWS = {
   plain: ['pipeline', 'graph', 'details'],
@@ -40,6 +42,34 @@ export function PrometheusXray({ part }: { readonly part: string }) {
   );
 }
 
+function MonitorView({ about }: { readonly about: string }) {
+  const t = useText();
+  const session = useSession();
+  const monitors = useObjects(MONITORS).map(({ key }) => key.slice(MONITORS.length));
+  const chosen = monitors.find((monitor) => about === '' || `/${about}`.endsWith(`/${monitor}`));
+  return (
+    <>
+      <XrayControls>
+        <SubjectPicker
+          label="ServiceMonitor"
+          value={chosen ?? ''}
+          options={monitors}
+          onChange={(xrayAbout) => session.set({ xrayAbout })}
+        />
+      </XrayControls>
+      <InScene pictures={chosen ? [`targets:${MONITORS}${chosen}`] : []}>
+        <Notice>{about === '' ? t('monitors.none') : t('prometheus.monitor.missing', { about })}</Notice>
+      </InScene>
+    </>
+  );
+}
+
+/** The scene draws the scrapes of a kubelet or a Pod. */
+function picturesOf({ job, instance, namespace, pod }: MetricLabels): readonly string[] {
+  if (job === 'kubelet') return [`alert:kubelet/${instance}`];
+  return pod === undefined ? [] : [`alert:pods/${namespace}/${pod}`];
+}
+
 function PipelineView({ about, isDetails }: { readonly about: string; readonly isDetails: boolean }) {
   const t = useText();
   const session = useSession();
@@ -62,11 +92,9 @@ function PipelineView({ about, isDetails }: { readonly about: string; readonly i
       {pipeline.target === undefined && (
         <Note>{about === '' ? t('metrics.noTargets') : t('prometheus.scrape.noMatch', { about })}</Note>
       )}
-      {isDetails ? (
+      <InScene pictures={isDetails ? [] : picturesOf(pipeline.target?.labels ?? {})}>
         <PipelineFacts pipeline={pipeline} us={now.atUs} />
-      ) : (
-        <PipelinePicture pipeline={pipeline} />
-      )}
+      </InScene>
     </>
   );
 }

@@ -44,7 +44,9 @@ export function useViewing(
     expanded,
     controls,
     menu: useSessionState(({ menu, selection }) => (menu === selection?.id ? menu : '')),
-    form: useSessionState(({ form, replay, xray }) => ((replay ?? xray) === null ? (form ?? '') : '')),
+    form: useSessionState(({ form, replay, xray, xrayPicture }) =>
+      xray === null ? (replay === null && form) || '' : xrayPicture,
+    ),
     isLive: useSessionState(({ pace }) => pace === 'live'),
     // Components also open whenever single messages can be followed.
     isOpen:

@@ -68,23 +68,37 @@ function spanOf(step: StoryStep | undefined, nowUs: number): Pick<FormReading, '
   return { sinceUs: Math.floor(atUs), us: step.recalled ? standUs : Math.max(nowUs, standUs) };
 }
 
+/** Whether the form among these subjects has anything to draw at an instant. */
+export function hasDrawing(
+  context: Pick<FormReading, 'trace' | 't' | 'topology' | 'us' | 'subjects'>,
+): boolean {
+  const { trace, us, subjects } = context;
+  const form = subjects.map(formOfSubject).find(Boolean);
+  const cluster = new Snapshot(trace, us, [], new Set());
+  return (
+    form !== undefined &&
+    FORMS[form.name]?.({ ...context, ...spanOf(undefined, us), key: form.key, cluster }) !== undefined
+  );
+}
+
 /** A step's form is read at its hold, and the tween plays the way there. */
 export function formReader(): (moment: Moment) => FormView | undefined {
   let known: { readonly id: string; readonly view: FormView | undefined } | undefined;
   return (moment) => {
     const { trace, t, topology, focus, viewing } = moment;
-    const subjects = viewing.form === '' ? (focus?.step.subjects ?? []) : [viewing.form];
+    const subjects = viewing.form === '' ? (focus?.step.subjects ?? []) : viewing.form.split(' ');
     const subject = subjects.find(formOfSubject) ?? '';
     const form = formOfSubject(subject);
     if (form === undefined) return undefined;
-    const { sinceUs, us } = spanOf(viewing.form === '' ? focus?.step : undefined, moment.us);
+    const step = viewing.form === '' || focus?.step.isInside ? focus?.step : undefined;
+    const { sinceUs, us } = spanOf(step, moment.us);
     const id = [trace.cuts, sinceUs, us, ...subjects].join();
     if (known?.id !== id) {
       const cluster = us === moment.us ? moment.cluster : new Snapshot(trace, us, [], new Set());
       const draw = FORMS[form.name]?.({ trace, t, topology, key: form.key, subjects, sinceUs, us, cluster });
       known = {
         id,
-        view: draw && { subject, label: t(`form.${form.name}`), draw, isOfStep: viewing.form === '' },
+        view: draw && { subject, label: t(`form.${form.name}`), draw, isOfStep: step !== undefined },
       };
     }
     return known.view;

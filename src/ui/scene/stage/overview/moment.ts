@@ -20,6 +20,7 @@ export interface Viewing {
   /** The object whose menu is open. */
   readonly menu: string;
   /** The subject of the form that the user has opened. */
+  /** Several subjects are separated by spaces. */
   readonly form: string;
   /** Components show their replicas, and nodes their programs. */
   readonly isOpen: boolean;

@@ -24,7 +24,19 @@ export function requestLane({ trace, us, t }: Reading, startUs: number, faultUs:
   // A few successes in a row can be chance.
   const isOver = sent.length - sent.indexOf(last) > RECOVERED_AFTER;
   const toUs = isOver ? last.atUs : us;
-  const params = { count: lost.length, all: sent.filter(({ atUs }) => atUs >= first.atUs && atUs <= toUs).length };
-  const failing: Span = { kind: 'gap', fromUs: first.atUs, toUs, texts: [t('stage.time.failOf', params), t('stage.time.fail', params), String(lost.length)] };
-  return { name, ticks: [], spans: [served(fromUs, first.atUs), failing, ...(isOver ? [served(toUs, us)] : [])] };
+  const params = {
+    count: lost.length,
+    all: sent.filter(({ atUs }) => atUs >= first.atUs && atUs <= toUs).length,
+  };
+  const failing: Span = {
+    kind: 'gap',
+    fromUs: first.atUs,
+    toUs,
+    texts: [t('stage.time.failOf', params), t('stage.time.fail', params), String(lost.length)],
+  };
+  return {
+    name,
+    ticks: [],
+    spans: [served(fromUs, first.atUs), failing, ...(isOver ? [served(toUs, us)] : [])],
+  };
 }

@@ -1,7 +1,6 @@
 /** The kubelet X-ray at one instant, as plain data. */
+import { claimNameOf } from '../../../scene/cluster/model/volumes.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
-import { type ContainerMemory, containerMemoryOf, type NodeMemory, nodeMemoryOf } from './memory.ts';
-import { type PodNetwork, podNetworkOf } from './network.ts';
 import {
   pickPod,
   podHistories,
@@ -11,7 +10,6 @@ import {
 } from '../../../trace/kubelet/pod-history.ts';
 import { type NodeParts, phasesOf, type PodScene, podSceneAt, stateAt } from './pod-scene.ts';
 import { problemOf, type Stage, stagesOf } from './stages.ts';
-import { type Timeline, timelineOf } from './timeline.ts';
 import { type DataPath, dataPathsOf } from './volumes.ts';
 
 export interface PodPicture {
@@ -22,17 +20,16 @@ export interface PodPicture {
   readonly status: string;
   readonly ready: string;
   readonly restarts: number;
-  readonly qosClass: string;
   readonly problem: string;
+  /** The kubelet cannot pull one of its images. */
+  readonly isPulling: boolean;
+  /** The keys of the claims that it mounts. */
+  readonly claims: readonly string[];
   readonly stages: readonly Stage[];
-  readonly timeline: Timeline;
   readonly dataPaths: readonly DataPath[];
-  readonly network: PodNetwork;
-  readonly containerMemory: readonly ContainerMemory[];
-  readonly nodeMemory: NodeMemory | undefined;
 }
 
-/** The kubelet learns of an exit up to a second late, so the heading follows the runtime, as the timeline does. */
+/** The kubelet learns of an exit up to a second late, so the heading follows the runtime. */
 function statusOf(scene: PodScene): Pick<PodPicture, 'status' | 'ready'> {
   const { status, ready, containers } = scene.row;
   const exited = containers.filter(
@@ -65,13 +62,13 @@ export function podPictureAt(
     presence: scene.now.presence,
     ...statusOf(scene),
     restarts: row.containers.reduce((sum, { restarts }) => sum + restarts, 0),
-    qosClass: scene.pod?.status?.qosClass ?? '',
+    isPulling: /ImagePull/.test(row.status),
+    claims: (scene.pod?.spec.volumes ?? []).flatMap((volume) => {
+      const name = claimNameOf(volume);
+      return name ? `persistentvolumeclaims/${scene.pod?.metadata.namespace}/${name}` : [];
+    }),
     problem: problemOf(scene),
     stages: stagesOf(scene),
-    timeline: timelineOf(scene),
     dataPaths: dataPathsOf(scene),
-    network: podNetworkOf(scene),
-    containerMemory: containerMemoryOf(scene),
-    nodeMemory: nodeMemoryOf(scene),
   };
 }

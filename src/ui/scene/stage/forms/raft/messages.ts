@@ -109,7 +109,13 @@ export function writeOf(
   key: string,
   toUs: number,
 ): Write | undefined {
-  const hops = hopsIn(trace, { fromUs: toUs - FLIGHT_MAX_IN_US, toUs });
+  const storedUs = trace.objectHistory(key).findLast(({ atUs }) => atUs <= toUs)?.atUs ?? toUs;
+  const around = (us: number) =>
+    hopsIn(trace, { fromUs: us - FLIGHT_MAX_IN_US, toUs: Math.min(toUs, us + FLIGHT_MAX_IN_US) });
+  const recent = around(toUs);
+  const hops = recent.some(({ verb, subject }) => verb === 'MsgApp' && subject === key)
+    ? recent
+    : around(storedUs);
   const first = hops.findLast(({ verb, subject }) => verb === 'MsgApp' && subject === key);
   const index = entriesIn(first?.label ?? '')?.[0];
   const request = hops.findLast(
