@@ -493,6 +493,8 @@ export interface RuntimeDetail {
     readonly state: string;
     /** What its processes use or are trying to allocate; 0 unless it runs. */
     readonly memoryInBytes: number;
+    /** What its processes use, without the work that they do for requests. */
+    readonly milliCpu: number;
   }[];
   /** The first few files in dynamically provisioned volumes, with shortened contents. Absent if there are none. */
   readonly volumeFiles?: readonly (readonly [path: string, text: string])[];

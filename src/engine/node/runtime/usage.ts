@@ -41,10 +41,15 @@ function lookUpLoad(state: RuntimeState, record: ContainerRecord): Load {
   return memoryInBytes === undefined ? load : { ...load, memoryInBytes };
 }
 
-function cpuOf(state: RuntimeState, record: ContainerRecord, nowUs: number): number {
+/** Without the work that it does for requests. */
+export function ownCoresOf(state: RuntimeState, record: ContainerRecord): number {
   const { idleInMilliCores } = ownLoad(state, record);
   const { cpuLimitInCores = Number.POSITIVE_INFINITY } = record.spec;
-  const cores = Math.min(idleInMilliCores / 1000 + (record.program?.cores ?? 0), cpuLimitInCores);
+  return Math.min(idleInMilliCores / 1000 + (record.program?.cores ?? 0), cpuLimitInCores);
+}
+
+function cpuOf(state: RuntimeState, record: ContainerRecord, nowUs: number): number {
+  const cores = ownCoresOf(state, record);
   const ran = nowUs - record.info.startedAtUs;
   const forOthers = state.usage.served.get(record.process)?.cpuInUs ?? 0;
   return Math.round(START_IN_US + ran * cores + record.cpuInUs + forOthers);

@@ -10,7 +10,7 @@ import { PROVISIONED_ROOT } from './host-paths.ts';
 import { catalogued } from './images.ts';
 import { filesOfImage } from './known-images/image-files.ts';
 import { CATALOGUE, type RuntimeConfig, type RuntimeState } from './types.ts';
-import { memoryOf } from './usage.ts';
+import { memoryOf, ownCoresOf } from './usage.ts';
 
 const ROWS_MAX = 120;
 const VOLUME_ENTRIES_MAX = 24;
@@ -84,6 +84,7 @@ export function runtimeViewState(config: RuntimeConfig, state: RuntimeState): Vi
         image: c.info.image,
         state: c.value,
         memoryInBytes: c.info.state === 'RUNNING' ? memoryOf(state, c) : 0,
+        milliCpu: c.info.state === 'RUNNING' ? Math.round(ownCoresOf(state, c) * 1000) : 0,
       })),
       ...(volumeFiles.length > 0 && { volumeFiles }),
       images: [...state.images.values()].map(imageRowIn(state[CATALOGUE])),
