@@ -1,4 +1,9 @@
 import type { FormName } from '../../../../../protocol/step-view.ts';
 import type { Form } from '../form.ts';
+import { budgetForm } from './budget.ts';
+import { placementForm } from './placement.ts';
 
-export const SCHEDULING_FORMS = {} satisfies Partial<Record<FormName, Form>>;
+export const SCHEDULING_FORMS = {
+  placement: placementForm,
+  budget: budgetForm,
+} satisfies Partial<Record<FormName, Form>>;

@@ -1,0 +1,174 @@
+/** Reads where the Pods are, and the scheduler's latest decision about the Pod that the form follows. */
+import type { KubeObject } from '../../../../../kube/json/value.ts';
+import { isPodActive, isPodTerminal } from '../../../../../kube/pods/pod-status.ts';
+import type { Pod, PodSpec } from '../../../../../kube/types/pod.ts';
+import type { Decision } from '../../../../../protocol/view-state.ts';
+import { schedulingCyclesOf } from '../../../../narration/decision/cycles.ts';
+import { viewStateDetailOf } from '../../../cluster/model/view-state-detail.ts';
+import type { DecisionView } from '../../close-up-pose.ts';
+import { attemptOf } from '../../motions/schedule.ts';
+import type { PodState } from '../../pose.ts';
+import { decisionViewOf, stagesOf } from '../../views/decision.ts';
+import { statusField } from '../../views/fields.ts';
+import { nameOf } from '../../views/names.ts';
+import { largestOf, nodesAt, type SceneNode, scenePodOf } from '../../views/node-usage.ts';
+import { podStateOf } from '../../views/nodes.ts';
+import { type FormReading, isAdded, isHidden } from '../form.ts';
+import { podKeyOf } from '../parts.ts';
+import { nodeRuleOf, templateSpecOf, toleratedKeyOf } from './rules.ts';
+
+/** Width means CPU only if a request of the subject, or else of any Pod, is at least this share of the largest node. */
+const CPU_SHARE_MIN = 0.12;
+
+export interface Placement {
+  readonly reading: FormReading;
+  readonly nodes: readonly SceneNode[];
+  /** The Pod or workload that the form is about, with its spec or its template's. */
+  readonly object: KubeObject | undefined;
+  readonly spec: PodSpec | undefined;
+  readonly ownPods: readonly Pod[];
+  readonly waiting: readonly Pod[];
+  /** The Pod whose verdicts are shown. */
+  readonly followed: Pod | undefined;
+  readonly decision: Decision | undefined;
+  readonly verdicts: DecisionView | undefined;
+  /** What the longest track stands for, or 0 if all Pods are equally wide. */
+  readonly trackInMilliCpu: number;
+  /** The distinct priorities in ascending order. Empty if no Pod has one. */
+  readonly priorities: readonly number[];
+}
+
+export interface PodTile {
+  readonly key: string;
+  readonly name: string;
+  /** Its failure, or what tells it from its app's other replicas. */
+  readonly note: string;
+  readonly colour: string;
+  readonly state: PodState;
+  readonly isSubject: boolean;
+  readonly milliCpu: number;
+  readonly usedMilliCpu: number | undefined;
+  /** Why it is leaving or gone. */
+  readonly fate: string;
+  readonly priority: { readonly value: number; readonly level: number } | undefined;
+  readonly selector: string;
+  readonly toleration: string;
+  /** Its node, if the step points at that field. */
+  readonly pin: string;
+}
+
+export const disruptionOf = ({ status }: Pod): string =>
+  status?.conditions?.find(({ type }) => type === 'DisruptionTarget')?.reason ?? '';
+
+export const nominationOf = (pod: Pod | undefined, reading: FormReading): string =>
+  pod?.spec.nodeName || isHidden(reading, 'nomination') ? '' : (pod?.status?.nominatedNodeName ?? '');
+
+/** A deleted Pod frees its place once its containers have stopped, shortly before its record goes. */
+export function hasLeft(key: string, { cluster }: FormReading): boolean {
+  const pod = cluster.index.get<Pod>(key);
+  return pod === undefined || (isPodTerminal(pod) && pod.metadata.deletionTimestamp !== undefined);
+}
+
+export const isNewlyBound = (pod: Pod, { trace, sinceUs }: FormReading): boolean =>
+  Boolean(pod.spec.nodeName) &&
+  !(trace.objectAt(podKeyOf(pod), sinceUs)?.object as Pod | undefined)?.spec.nodeName;
+
+function fateOf(pod: Pod, reading: FormReading): string {
+  const { t } = reading;
+  const reason = disruptionOf(pod);
+  if (reason !== '')
+    return t(reason === 'PreemptionByScheduler' ? 'form.placement.preempted' : 'form.placement.evicted');
+  if (hasLeft(podKeyOf(pod), reading)) return t('form.placement.deleted');
+  return pod.metadata.deletionTimestamp ? 'Terminating' : '';
+}
+
+function noteOf(pod: Pod): string {
+  if (podStateOf(pod) === 'failing') return statusField(pod)?.value ?? '';
+  return pod.metadata.generateName === undefined ? '' : nameOf(pod);
+}
+
+function usageOf({ metadata, spec }: Pod, { trace, us, topology }: FormReading): number {
+  const runtime = topology.machines.find(({ name }) => name === spec.nodeName)?.runtime ?? '';
+  return (viewStateDetailOf(trace.viewStateAt(runtime, us), 'runtime')?.containers ?? [])
+    .filter(({ pod }) => pod === `${metadata.namespace}/${metadata.name}`)
+    .reduce((sum, { milliCpu }) => sum + milliCpu, 0);
+}
+
+export function tileOf(pod: Pod, { reading, nodes, priorities }: Placement): PodTile {
+  const { key, app, requests } = scenePodOf(pod);
+  const { nodeName = '', priority = 0 } = pod.spec;
+  const objects = nodes.map(({ object }) => object);
+  return {
+    key,
+    name: pod.metadata.generateName === undefined ? nameOf(pod) : app.name,
+    note: noteOf(pod),
+    colour: reading.cluster.colourOf(pod),
+    state: hasLeft(key, reading) ? 'off' : podStateOf(pod),
+    isSubject:
+      key === reading.key ||
+      reading.subjects.includes(key) ||
+      (isAdded(reading, 'new') && isNewlyBound(pod, reading)),
+    milliCpu: requests.milliCpu,
+    usedMilliCpu:
+      isAdded(reading, 'usage') && nodeName !== '' && isPodActive(pod) ? usageOf(pod, reading) : undefined,
+    fate: fateOf(pod, reading),
+    priority:
+      priorities.length > 0
+        ? { value: priority, level: priorities.filter((one) => one <= priority).length / priorities.length }
+        : undefined,
+    selector: nodeRuleOf(pod.spec)?.text ?? '',
+    toleration: isHidden(reading, 'tolerations') ? '' : toleratedKeyOf(pod.spec, objects),
+    pin: isAdded(reading, 'nodeName') ? nodeName : '',
+  };
+}
+
+/** Once a Pod has its node, the decision is shown only in the step that made it. */
+function decisionOf(reading: FormReading, pod: Pod | undefined): Pick<Placement, 'decision' | 'verdicts'> {
+  const { trace, us, sinceUs, cluster, t, key } = reading;
+  const none = { decision: undefined, verdicts: undefined };
+  if (pod === undefined || isHidden(reading, 'verdicts')) return none;
+  const cycle = schedulingCyclesOf(trace, podKeyOf(pod)).findLast(
+    ({ decision }) => decision.startedAtUs <= us,
+  );
+  if (cycle === undefined) return none;
+  const { decision } = cycle;
+  const isOld = decision.startedAtUs < sinceUs && !isAdded(reading, 'verdicts');
+  if (pod.spec.nodeName ? isOld : decision.chosen !== '' && key !== podKeyOf(pod)) return none;
+  const hasVictims = decision.preemption?.chosen?.pods.some(
+    (victim) => cluster.get(`pods/${victim}`)?.metadata.deletionTimestamp,
+  );
+  const plays = stagesOf(decision).filter((stage) => stage !== 'preempt' || hasVictims);
+  return { decision, verdicts: decisionViewOf(trace, { pod }, { ...attemptOf(trace, cycle), plays }, [], t) };
+}
+
+export function readPlacement(reading: FormReading): Placement {
+  const { trace, us, cluster, key } = reading;
+  const named = cluster.get(key);
+  const pod = key.startsWith('pods/') ? (named as Pod | undefined) : undefined;
+  const spec = pod?.spec ?? templateSpecOf(named);
+  const object = spec && named;
+  const ownPods = (pod ? [pod] : object ? cluster.podsOf(object) : []).filter(isPodActive);
+  const pods = cluster.index
+    .list<Pod>('pods')
+    .map((one) => scenePodOf(one.object))
+    .filter((one) => !one.isSystem || ownPods.includes(one.object));
+  const nodes = nodesAt(trace, us, []);
+  const { milliCpu } = largestOf(nodes);
+  const measured = ownPods.length > 0 ? ownPods.map(scenePodOf) : pods;
+  const followed = pod ?? ownPods.find((one) => !one.spec.nodeName);
+  const priorities = [...new Set(pods.map((one) => one.object.spec.priority ?? 0))].sort((a, b) => a - b);
+  return {
+    reading,
+    nodes,
+    object,
+    spec,
+    ownPods,
+    followed,
+    ...decisionOf(reading, followed),
+    waiting: pods.map((one) => one.object).filter((one) => !one.spec.nodeName && isPodActive(one)),
+    trackInMilliCpu: measured.some(({ requests }) => requests.milliCpu >= milliCpu * CPU_SHARE_MIN)
+      ? milliCpu
+      : 0,
+    priorities: priorities.some((one) => one !== 0) ? priorities : [],
+  };
+}
