@@ -18,11 +18,8 @@ renamed:
   job: { now: gpu-job, was: render }
 goal:
   - { object: "pods/default/{job}", has: { status.phase: Running, spec.nodeName: node-3 } }
-steps:
-  - question: how-do-they-get-there
-
-  - say: before
-    do:
+setup:
+  - do:
       kubectl: apply -f before.yaml
       files:
         before.yaml: |
@@ -50,21 +47,18 @@ steps:
                     image: nginx:1.27
                     resources: { requests: { cpu: "1" } }
     until: { object: "pods/default/*", has: { status.phase: Running }, count: 2 }
-    subjects: ["pods/default/{old}", "pods/default/shop-*"]
+steps:
+  - question: how-do-they-get-there
+    replaces: [before]
+    subjects: ["placement:nodes/node-3"]
 
   - say: closed-to-others
     do: { kubectl: "taint nodes node-3 gpu=yes:NoSchedule" }
     until: { object: nodes/node-3, has: { spec.taints.0.key: gpu } }
-    subjects: [taints, "pods/default/{old}"]
+    subjects: ["placement:nodes/node-3", "with:others"]
 
   - predict: where-does-it-go
     chapter: choose
-    click: node
-    answer: { field: spec.nodeName, of: "pods/default/{tolerating}", at: it-went }
-    wrong: { node-3: M08 }
-    subjects: [taints]
-
-  - say: it-went
     do:
       kubectl: apply -f draw.yaml
       files:
@@ -78,29 +72,28 @@ steps:
               - name: {tolerating}
                 image: nginx:1.27
                 resources: { requests: { cpu: "1" } }
+    until: { object: "pods/default/{tolerating}" }
+    click: node
+    answer: { field: spec.nodeName, of: "pods/default/{tolerating}", at: it-went }
+    wrong: { node-3: M08 }
+    subjects: ["placement:pods/default/{tolerating}", "hide:verdicts"]
+
+  - say: it-went
     until: { object: "pods/default/{tolerating}", has: { status.phase: Running } }
     names: { node: spec.nodeName }
-    subjects: ["pods/default/{tolerating}", taints, verdicts]
+    subjects: ["placement:pods/default/{tolerating}"]
 
   - try: mark-it
     numbered: no
     hints: 3
     solution: { kubectl: "label node node-3 gpu=yes" }
-    subjects: [nodes/node-3, taints]
+    subjects: ["placement:nodes/node-3"]
 
   - say: a-label-draws
     until: { object: nodes/node-3, has: { metadata.labels.gpu: "yes" } }
-    subjects: [labels, taints]
+    subjects: ["placement:nodes/node-3", "with:others"]
 
   - check: only-the-wish
-    choose:
-      - { value: Running, text: runs-there }
-      - { value: Pending, text: it-waits }
-    answer: { field: status.phase, of: "pods/default/{selecting}", at: not-let-in }
-    wrong: { Running: both-needed }
-    subjects: [labels, taints]
-
-  - say: not-let-in
     do:
       kubectl: apply -f paint.yaml
       files:
@@ -114,32 +107,37 @@ steps:
               - name: {selecting}
                 image: nginx:1.27
                 resources: { requests: { cpu: "1" } }
+    until: { object: "pods/default/{selecting}" }
+    choose:
+      - { value: Running, text: runs-there }
+      - { value: Pending, text: it-waits }
+    answer: { field: status.phase, of: "pods/default/{selecting}", at: not-let-in }
+    wrong: { Running: both-needed }
+    subjects: ["placement:pods/default/{selecting}", "hide:verdicts"]
+
+  - say: not-let-in
     until: { state: unschedulable, chart: scheduling-cycle, about: "pods/default/{selecting}" }
-    subjects: ["pods/default/{selecting}", labels, taints, verdicts]
+    subjects: ["placement:pods/default/{selecting}"]
 
   - break: everybody-out
     chapter: control
     offer:
       - { text: harder-taint, kubectl: "taint nodes node-3 repair=now:NoExecute" }
-    subjects: ["pods/default/{old}", labels, taints]
+    subjects: ["placement:pods/default/{old}"]
 
   - say: put-out
     until: { object: "pods/default/{old}", has: { metadata.deletionTimestamp: "*" } }
-    subjects: ["pods/default/{old}", kube-controller-manager, taints]
+    subjects: ["placement:pods/default/{old}", "with:controllers"]
 
   - say: open-again
+    replaces: [{ step: needs-both, numbered: no }]
     do: { kubectl: "taint nodes node-3 repair-" }
     until: { prints: untainted }
-    subjects: [labels, taints]
+    wait: 2s
+    subjects: ["placement:nodes/node-3"]
 
-  - say: needs-both
-    numbered: no
-    until: { gone: "pods/default/{old}" }
-    subjects: ["pods/default/{tolerating}", "pods/default/{selecting}", labels, taints]
-
-  - say: runs-on-gpu-node
-    numbered: no
-    chapter: choose
+  - end: both
+    replaces: [{ step: runs-on-gpu-node, numbered: no }]
     do:
       kubectl: apply -f render.yaml
       files:
@@ -154,7 +152,4 @@ steps:
               - name: {job}
                 image: nginx:1.27
                 resources: { requests: { cpu: "1" } }
-    until: { object: "pods/default/{job}", has: { status.phase: Running } }
-    subjects: ["pods/default/{job}", labels, taints]
-
-  - end: both
+    subjects: ["placement:pods/default/{job}", "hide:verdicts", "with:others"]
