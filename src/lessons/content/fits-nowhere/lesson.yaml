@@ -14,11 +14,8 @@ commands:
 docs: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
 goal:
   - { object: pods/default/web, has: { status.phase: Running } }
-steps:
-  - question: when-is-full
-
-  - say: filled
-    do:
+setup:
+  - do:
       kubectl: apply -f db.yaml
       files:
         db.yaml: |
@@ -37,19 +34,13 @@ steps:
                     image: redis:7
                     resources: { requests: { cpu: "3" } }
     until: { object: "pods/default/db-*", has: { status.phase: Running }, count: 3 }
-    subjects: ["pods/default/db-*", free-cpu]
+steps:
+  - question: when-is-full
+    replaces: [filled]
+    subjects: ["placement:deployments.apps/default/db", "with:usage"]
 
   - predict: where-does-it-go
     chapter: choose
-    choose:
-      - { value: Running, text: it-runs }
-      - { value: Pending, text: it-waits }
-      - { value: Failed, text: it-fails }
-    answer: { field: status.phase, of: pods/default/web, at: no-place }
-    wrong: { Running: M07 }
-    subjects: [free-cpu]
-
-  - say: no-place
     do:
       kubectl: apply -f web.yaml
       files:
@@ -62,35 +53,47 @@ steps:
               - name: web
                 image: nginx:1.27
                 resources: { requests: { cpu: "2" } }
+    until: { object: pods/default/web }
+    choose:
+      - { value: Running, text: it-runs }
+      - { value: Pending, text: it-waits }
+      - { value: Failed, text: it-fails }
+    answer: { field: status.phase, of: pods/default/web, at: no-place }
+    wrong: { Running: M07 }
+    subjects: ["placement:pods/default/web", "with:usage", "hide:verdicts"]
+
+  - say: no-place
     until: { state: unschedulable, chart: scheduling-cycle, about: pods/default/web }
-    subjects: ["scheduling:unschedulable", pods/default/web]
+    subjects: ["placement:pods/default/web", "with:usage"]
 
   - say: it-says-why
     until: { object: "events*/default/web.*", has: { reason: FailedScheduling } }
-    show: { events: pods/default/web, mark: [Insufficient cpu] }
+    subjects: ["placement:pods/default/web", "with:usage", "with:event", "hide:record"]
 
   - break: make-room
     offer:
       - { text: take-one-away, kubectl: "scale deployment db --replicas=2" }
-    subjects: [pods/default/web, "pods/default/db-*"]
+    subjects: ["placement:deployments.apps/default/db", "with:usage", kube-scheduler]
 
   - say: there-is-room
     until: { object: pods/default/web, has: { status.phase: Running } }
     names: { node: spec.nodeName }
-    subjects: [pods/default/web]
+    subjects: ["placement:pods/default/web", "with:usage"]
 
   - check: and-the-third
+    do: { kubectl: "scale deployment db --replicas=3" }
+    until: { object: "pods/default/db-*", has: { status.phase: Pending } }
+    names: { third: metadata.name }
     choose:
       - { value: Running, text: it-runs }
       - { value: Pending, text: it-waits }
     answer: { field: status.phase, of: "pods/default/{third}", at: it-waits-now }
     wrong: { Running: M31 }
-    subjects: [free-cpu]
+    subjects: ["placement:pods/default/{third}", "with:usage", "hide:verdicts"]
 
   - say: it-waits-now
-    do: { kubectl: "scale deployment db --replicas=3" }
-    until: { state: unschedulable, chart: scheduling-cycle, about: "pods/default/db-*" }
-    names: { third: metadata.name }
-    subjects: ["scheduling:unschedulable", "pods/default/{third}"]
+    until: { state: unschedulable, chart: scheduling-cycle, about: "pods/default/{third}" }
+    subjects: ["placement:pods/default/{third}", "with:usage"]
 
   - end: full-is-what-was-asked
+    subjects: ["recall:no-place"]
