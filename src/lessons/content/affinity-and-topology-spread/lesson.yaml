@@ -13,21 +13,14 @@ commands:
 docs: https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/
 goal:
   - { object: "pods/default/web-*", has: { status.phase: Running }, count: 7 }
-steps:
-  - question: where-replicas-run
-
-  - say: zones
-    do:
+setup:
+  - do:
       terminal: >-
         kubectl label node node-1 node-2 topology.kubernetes.io/zone=zone-a;
         kubectl label node node-3 topology.kubernetes.io/zone=zone-b;
         kubectl get nodes -L topology.kubernetes.io/zone
     until: { prints: zone-b }
-    subjects: [zones]
-
-  - say: node-affinity
-    chapter: choose
-    do:
+  - do:
       kubectl: apply -f backup.yaml
       files:
         backup.yaml: |
@@ -43,8 +36,14 @@ steps:
                         - { key: topology.kubernetes.io/zone, operator: In, values: [zone-b] }
             containers: [{ name: backup, image: "nginx:1.27" }]
     until: { object: pods/default/backup, has: { status.phase: Running } }
-    show: { yaml: pods/default/backup, mark: [spec.affinity.nodeAffinity, spec.nodeName] }
-    subjects: [pods/default/backup, zones]
+steps:
+  - question: where-replicas-run
+    replaces: [zones]
+    subjects: ["placement:nodes"]
+
+  - say: node-affinity
+    chapter: choose
+    subjects: ["placement:pods/default/backup", "with:verdicts"]
 
   - say: anti-affinity
     do:
@@ -67,21 +66,22 @@ steps:
                         topologyKey: kubernetes.io/hostname
                 containers: [{ name: cache, image: "redis:7" }]
     until: { object: deployments.apps/default/cache, has: { status.readyReplicas: 3 } }
-    show: { yaml: "pods/default/cache-*", mark: [spec.affinity.podAntiAffinity] }
+    subjects: ["placement:deployments.apps/default/cache", "hide:deleted"]
 
   - predict: fourth-replica
+    do: { kubectl: "scale deployment cache --replicas=4" }
+    until: { object: "pods/default/cache-*", has: { status.phase: Pending } }
+    names: { fourth: metadata.name }
     choose:
       - { value: Running, text: shares-a-node }
       - { value: Pending, text: stays-pending }
     answer: { field: status.phase, of: "pods/default/{fourth}", at: no-fourth-node }
     wrong: { Running: required-is-a-filter }
-    subjects: ["pods/default/cache-*"]
+    subjects: ["placement:deployments.apps/default/cache", "hide:verdicts", "hide:deleted"]
 
   - say: no-fourth-node
-    do: { kubectl: "scale deployment cache --replicas=4" }
-    until: { state: unschedulable, chart: scheduling-cycle, about: "pods/default/cache-*" }
-    names: { fourth: metadata.name }
-    subjects: ["pods/default/cache-*", verdicts]
+    until: { state: unschedulable, chart: scheduling-cycle, about: "pods/default/{fourth}" }
+    subjects: ["placement:pods/default/{fourth}"]
 
   - say: spread-constraint
     do:
@@ -103,44 +103,43 @@ steps:
                     labelSelector: { matchLabels: { app: web } }
                 containers: [{ name: web, image: "nginx:1.27" }]
     until: { object: deployments.apps/default/web, has: { status.readyReplicas: 1 } }
-    show: { yaml: "pods/default/web-*", mark: [spec.topologySpreadConstraints] }
-    subjects: ["pods/default/web-*", zones]
+    wait: 2s
+    subjects: ["placement:deployments.apps/default/web", "hide:deleted"]
 
   - predict: how-many-on-node-3
     choose: [1, 2, 3]
     answer: { count: "pods/default/web-*", has: { spec.nodeName: node-3 }, at: three-per-zone }
     wrong: { "1": skew-too-large, "2": zones-not-nodes }
-    subjects: [nodes/node-3, zones]
+    subjects: ["placement:deployments.apps/default/web", "hide:limit", nodes/node-3]
 
   - say: three-per-zone
     do: { kubectl: "scale deployment web --replicas=6" }
     until: { object: deployments.apps/default/web, has: { status.readyReplicas: 6 } }
-    subjects: ["pods/default/web-*", zones]
+    subjects: ["placement:deployments.apps/default/web", "hide:limit"]
 
   - break: block-a-zone
     offer:
       - { text: cordon-node-3, kubectl: "cordon node-3" }
-    subjects: ["pods/default/web-*", zones]
-
-  - say: cordoned
-    until: { object: nodes/node-3, has: { spec.unschedulable: true } }
-    subjects: ["pods/default/web-*", zones]
+    subjects: ["placement:deployments.apps/default/web", "hide:limit", nodes/node-3]
 
   - check: scale-to-eight
+    replaces: [cordoned]
+    until: { object: nodes/node-3, has: { spec.unschedulable: true } }
     choose: [6, 7, 8]
     answer: { field: status.readyReplicas, of: deployments.apps/default/web, at: skew-limit }
     wrong: { "6": one-is-allowed, "8": zone-still-counts }
-    subjects: ["pods/default/web-*", zones]
+    subjects: ["placement:deployments.apps/default/web", "hide:limit"]
 
   - say: skew-limit
     do: { kubectl: "scale deployment web --replicas=8" }
     until: { object: deployments.apps/default/web, has: { status.readyReplicas: 7 } }
-    subjects: ["pods/default/web-*", verdicts]
+    subjects: ["placement:deployments.apps/default/web"]
 
   - end: required-or-preferred
+    subjects: ["placement:deployments.apps/default/web"]
 
 dial:
-  values: [1, 2, 3, 4, 5, 6]
+  values: [1, 2, 3, 4]
   setup:
     - kubectl: label node node-1 node-2 topology.kubernetes.io/zone=zone-a
     - kubectl: label node node-3 topology.kubernetes.io/zone=zone-b
@@ -151,7 +150,7 @@ dial:
           kind: Deployment
           metadata: { name: web }
           spec:
-            replicas: 0
+            replicas: 4
             selector: { matchLabels: { app: web } }
             template:
               metadata: { labels: { app: web } }
@@ -164,27 +163,9 @@ dial:
                 containers:
                   - name: web
                     image: nginx:1.27
-    - kubectl: run web --image=nginx:1.27 --labels=app=web --overrides='{"spec":{"nodeName":"node-3"}}'
+    - kubectl: rollout status deployment/web
     - kubectl: cordon node-3
   run:
-    - wait: 5s
-    - kubectl: scale deployment web --replicas=1
-    - wait: 5s
-    - kubectl: scale deployment web --replicas=2
-    - wait: 5s
-    - kubectl: scale deployment web --replicas=3
-    - wait: 5s
-    - kubectl: scale deployment web --replicas=4
-    - wait: 5s
-    - kubectl: scale deployment web --replicas=5
-    - wait: 5s
-    - kubectl: scale deployment web --replicas=6
-    - wait: 5s
-    - kubectl: scale deployment web --replicas=7
-    - wait: 5s
-  every: 5s
-  plot:
-    - { text: zone-b, color: app-2, count: { objects: pods/default/*, has: { spec.nodeName: node-3 } } }
-    - { text: zone-a, color: app-1, count: { objects: pods/default/*, has: { spec.nodeName: [node-1, node-2] } } }
-    - { text: pending, color: warning, count: &pending { objects: pods/default/*, has: { "status.conditions[*].reason": Unschedulable } } }
-  figure: { measure: last, count: *pending }
+    - kubectl: scale deployment web --replicas=8
+    - wait: 10s
+  subjects: ["placement:deployments.apps/default/web"]
