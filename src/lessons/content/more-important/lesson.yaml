@@ -18,11 +18,8 @@ renamed:
 goal:
   - { object: "pods/default/report-*", has: { status.phase: Running } }
   - { object: "pods/default/shop-*", has: { status.phase: Running } }
-steps:
-  - question: may-it-push
-
-  - say: three-ranks
-    do:
+setup:
+  - do:
       kubectl: apply -f full.yaml
       files:
         full.yaml: |
@@ -74,21 +71,13 @@ steps:
                 priorityClassName: high
                 containers: [{ name: checkout, image: "nginx:1.27", resources: { requests: { cpu: "3" } } }]
     until: { object: "pods/default/*", has: { status.phase: Running }, count: 3 }
-    subjects: ["pods/default/*", free-cpu]
-
-  - say: priority-classes
-    numbered: no
-    show: { table: "priorityclasses.scheduling.k8s.io/*", mark: [low, middle, high] }
-    subjects: ["pods/default/*"]
+steps:
+  - question: may-it-push
+    replaces: [three-ranks, { step: priority-classes, numbered: no }]
+    subjects: ["placement:nodes", "with:classes"]
 
   - predict: who-has-to-go
     chapter: choose
-    choose: [report, shop, checkout]
-    answer: { field: metadata.labels.app, of: "pods/default/{victim}", at: it-is-ended }
-    wrong: { checkout: higher-stays, shop: lowest-first }
-    subjects: ["pods/default/*"]
-
-  - say: no-room
     do:
       kubectl: apply -f alarm.yaml
       files:
@@ -99,24 +88,30 @@ steps:
           spec:
             priorityClassName: high
             containers: [{ name: {urgent}, image: "nginx:1.27", resources: { requests: { cpu: "3" } } }]
+    until: { object: "pods/default/{urgent}" }
+    choose: [report, shop, checkout]
+    answer: { field: metadata.labels.app, of: "pods/default/{victim}", at: it-is-ended }
+    wrong: { checkout: higher-stays, shop: lowest-first }
+    subjects: ["placement:pods/default/{urgent}", "hide:verdicts"]
+
+  - say: no-room
     until: { state: PostFilter, chart: scheduling-cycle, about: "pods/default/{urgent}" }
-    subjects: ["scheduling:filter", "pods/default/{urgent}"]
+    subjects: ["placement:pods/default/{urgent}"]
 
   - say: it-is-ended
     until: { object: "pods/default/*", has: { metadata.deletionTimestamp: "*" } }
     names: { victim: metadata.name, node: spec.nodeName }
-    subjects: ["scheduling:preempt", "pods/default/{urgent}"]
+    subjects: ["placement:pods/default/{urgent}", "hide:nomination"]
 
   - say: place-is-kept
     until: { object: "pods/default/{urgent}", has: { status.nominatedNodeName: "*" } }
-    show: { yaml: "pods/default/{urgent}", mark: [status.nominatedNodeName], context: [status.phase] }
-    subjects: ["pods/default/{victim}"]
+    subjects: ["placement:pods/default/{urgent}"]
 
   - say: it-runs
     replaces: [next-in-line]
     chapter: start
     until: { object: "pods/default/{urgent}", has: { status.phase: Running } }
-    subjects: ["pods/default/{urgent}", kube-scheduler]
+    subjects: ["placement:pods/default/{urgent}", "hide:verdicts"]
 
   - break: one-more
     chapter: choose
@@ -131,23 +126,15 @@ steps:
             spec:
               priorityClassName: high
               containers: [{ name: {another}, image: "nginx:1.27", resources: { requests: { cpu: "3" } } }]
-    subjects: ["pods/default/shop-*", "pods/default/checkout-*"]
+    subjects: ["placement:nodes", "with:classes", "pods/default/shop-*", "pods/default/checkout-*"]
 
   - say: shop-goes-too
     chapter: start
     until: { object: "pods/default/{another}", has: { status.phase: Running } }
-    subjects: ["scheduling:preempt", "pods/default/{another}"]
+    subjects: ["placement:pods/default/{another}", "hide:verdicts"]
 
   - check: and-a-third
     chapter: choose
-    choose:
-      - { value: Running, text: checkout-goes }
-      - { value: Pending, text: it-waits }
-    answer: { field: status.phase, of: "pods/default/{last}", at: equals-do-not-push }
-    wrong: { Running: only-lower }
-    subjects: ["pods/default/{urgent}", "pods/default/{another}", "pods/default/checkout-*"]
-
-  - say: equals-do-not-push
     do:
       kubectl: apply -f third.yaml
       files:
@@ -158,13 +145,24 @@ steps:
           spec:
             priorityClassName: high
             containers: [{ name: {last}, image: "nginx:1.27", resources: { requests: { cpu: "3" } } }]
+    until: { object: "pods/default/{last}" }
+    choose:
+      - { value: Running, text: checkout-goes }
+      - { value: Pending, text: it-waits }
+    answer: { field: status.phase, of: "pods/default/{last}", at: equals-do-not-push }
+    wrong: { Running: only-lower }
+    subjects: ["placement:pods/default/{last}", "hide:verdicts"]
+
+  - say: equals-do-not-push
     until: { object: "events*/default/{last}.*", has: { reason: FailedScheduling } }
-    subjects: ["scheduling:unschedulable", "pods/default/{last}"]
+    subjects: ["placement:pods/default/{last}"]
 
   - say: running-again
     numbered: no
     do: { kubectl: "delete pod {last} {another} {urgent} --wait=false" }
     until: { object: "pods/default/report-*", has: { status.phase: Running } }
-    subjects: ["pods/default/report-*", "pods/default/shop-*"]
+    wait: 1s
+    subjects: ["placement:nodes", "with:classes", "pods/default/report-*", "pods/default/shop-*"]
 
   - end: room-again
+    subjects: ["recall:it-runs"]
