@@ -11,11 +11,8 @@ commands:
 docs: https://kubernetes.io/docs/concepts/scheduling-eviction/scheduling-framework/
 goal:
   - { object: pods/default/cache, has: { status.phase: Running } }
-steps:
-  - question: what-if
-
-  - say: setup
-    do:
+setup:
+  - do:
       kubectl: apply -f first.yaml
       files:
         first.yaml: |
@@ -39,7 +36,10 @@ steps:
                 image: nginx:1.27
                 resources: { requests: { cpu: "1" } }
     until: { object: "pods/default/*", has: { status.phase: Running }, count: 2 }
-    subjects: [pods/default/db, pods/default/mail, free-cpu]
+steps:
+  - question: what-if
+    replaces: [setup]
+    subjects: ["placement:nodes"]
 
   - say: loaded
     do:
@@ -59,17 +59,10 @@ steps:
           }
           export const weight = 3;
     until: { prints: Loaded scheduler plugin }
-    show: { code: bin-packing.js, mark: [function score, 100 * share, weight] }
-    subjects: [kube-scheduler]
+    subjects: ["placement:nodes", "with:score"]
 
   - predict: where-web
     chapter: choose
-    click: node
-    answer: { field: spec.nodeName, of: pods/default/web }
-    wrong: { node-3: default-choice }
-    subjects: [free-cpu]
-
-  - say: scored
     do:
       kubectl: apply -f web.yaml
       files:
@@ -82,25 +75,21 @@ steps:
               - name: web
                 image: nginx:1.27
                 resources: { requests: { cpu: "1" } }
-    until: { state: PreFilter, chart: scheduling-cycle, about: pods/default/web }
-    subjects: ["scheduling:score", pods/default/web]
+    until: { object: pods/default/web }
+    click: node
+    answer: { field: spec.nodeName, of: pods/default/web }
+    wrong: { node-3: default-choice }
+    subjects: ["placement:pods/default/web", "hide:record", "with:score", "hide:verdicts"]
 
   - say: chosen
-    until: { object: pods/default/web, has: { spec.nodeName: "*" } }
-    subjects: ["scheduling:choose", pods/default/web]
+    replaces: [scored]
+    until: { object: pods/default/web, has: { status.phase: Running } }
+    subjects: ["placement:pods/default/web", "hide:record", "with:score"]
 
   - say: the-filter
-    until: { object: pods/default/web, has: { status.phase: Running } }
-    show: { code: bin-packing.js, mark: [function filter, "0.9"] }
-    subjects: [pods/default/web, pods/default/db]
+    subjects: ["placement:nodes", "with:filter", "with:90%"]
 
   - check: where-api
-    click: node
-    answer: { field: spec.nodeName, of: pods/default/api, at: second-best }
-    wrong: { node-1: too-full }
-    subjects: [free-cpu]
-
-  - say: filtered
     do:
       kubectl: apply -f api.yaml
       files:
@@ -113,12 +102,16 @@ steps:
               - name: api
                 image: nginx:1.27
                 resources: { requests: { cpu: "1" } }
-    until: { state: PreFilter, chart: scheduling-cycle, about: pods/default/api }
-    subjects: ["scheduling:filter", pods/default/api]
+    until: { object: pods/default/api }
+    click: node
+    answer: { field: spec.nodeName, of: pods/default/api, at: second-best }
+    wrong: { node-1: too-full }
+    subjects: ["placement:pods/default/api", "hide:record", "with:filter", "with:90%", "hide:verdicts"]
 
   - say: second-best
-    until: { object: pods/default/api, has: { spec.nodeName: "*" } }
-    subjects: ["scheduling:choose", pods/default/api]
+    replaces: [filtered]
+    until: { object: pods/default/api, has: { status.phase: Running } }
+    subjects: ["placement:pods/default/api", "hide:record", "with:filter", "with:90%"]
 
   - break: add-a-bug
     offer:
@@ -138,12 +131,11 @@ steps:
               return Math.round(1000 * share);
             }
             export const weight = 3;
-    subjects: [kube-scheduler]
+    subjects: ["placement:nodes", "with:score"]
 
   - say: the-bug
     until: { prints: Loaded scheduler plugin }
-    show: { code: bin-packing.js, mark: [1000 * share] }
-    subjects: [kube-scheduler]
+    subjects: ["placement:nodes", "with:score"]
 
   - say: failed
     do:
@@ -159,17 +151,15 @@ steps:
                 image: nginx:1.27
                 resources: { requests: { cpu: "1" } }
     until: { state: error, chart: scheduling-cycle, about: pods/default/cache }
-    subjects: ["scheduling:unschedulable", pods/default/cache]
+    subjects: ["placement:pods/default/cache", "hide:record", "with:score", "with:90%"]
 
   - say: fixed
     do:
       terminal: orrery load bin-packing.js
       files: *plugin
-    until: { object: pods/default/cache, has: { spec.nodeName: "*" } }
-    subjects: ["scheduling:choose", pods/default/cache]
-
-  - say: the-cost
     until: { object: pods/default/cache, has: { status.phase: Running } }
-    subjects: ["pods/default/*", free-cpu]
+    subjects: ["placement:pods/default/cache", "hide:record", "with:score", "with:90%"]
 
   - end: in-go
+    replaces: [the-cost]
+    subjects: ["placement:nodes", "with:filter", "with:score", "with:90%"]
