@@ -14,11 +14,8 @@ docs: https://kubernetes.io/docs/concepts/workloads/controllers/daemonset/
 goal:
   - { object: daemonsets.apps/default/agent, has: { status.numberReady: 3 } }
   - { object: nodes/node-1, has: { spec.unschedulable: true }, count: 0 }
-steps:
-  - question: who-sees-to-it
-
-  - say: no-number
-    do:
+setup:
+  - do:
       kubectl: apply -f agent.yaml
       files:
         agent.yaml: |
@@ -34,40 +31,36 @@ steps:
                   - name: agent
                     image: nginx:1.27
     until: { object: daemonsets.apps/default/agent }
-    subjects: [daemonsets.apps/default/agent, "field:spec.replicas", "field:spec.template.spec.containers.0.image", "nodes/*"]
+steps:
+  - question: who-sees-to-it
+    replaces: [no-number]
+    subjects: ["placement:daemonsets.apps/default/agent"]
 
   - say: three-are-made
+    replaces: [{ step: pinned, numbered: no }]
     chapter: control
-    until: { object: "pods/default/agent-*", count: 3 }
-    xray: { part: kube-controller-manager, about: "controller:daemonset POST" }
-    subjects: [desired, write]
-
-  - say: pinned
-    numbered: no
-    show: { yaml: "pods/default/agent-*", mark: [spec.affinity.nodeAffinity] }
-    subjects: [kube-scheduler]
+    until: { object: "pods/default/agent-*" }
+    names: { first: metadata.name }
+    subjects: ["placement:pods/default/{first}", "with:controllers", "hide:queue"]
 
   - predict: who-places-them
     chapter: choose
     click: part
     answer: { sender: { message: POST, about: "*/binding" } }
     wrong: { kube-controller-manager: only-names-it, kubelet: only-starts-it, kube-apiserver: M04 }
-    subjects: ["pods/default/agent-*"]
-
-  - say: each-has-one-place
-    until: { message: POST, from: "kube-scheduler/*", about: "*/binding" }
-    subjects: [kube-scheduler, kube-scheduler/cp-1~kube-apiserver/cp-1, "pods/default/agent-*"]
+    subjects: ["placement:pods/default/{first}", "with:apiserver", "with:controllers", "hide:counts", "hide:queue"]
 
   - say: all-run
+    replaces: [each-has-one-place]
     chapter: start
     until: { object: daemonsets.apps/default/agent, has: { status.numberReady: 3 } }
-    subjects: [daemonsets.apps/default/agent, "field:status.desiredNumberScheduled", "field:status.numberReady", "pods/default/agent-*"]
+    subjects: ["placement:daemonsets.apps/default/agent", "with:controllers", kube-scheduler]
 
   - say: closed
     chapter: control
     do: { kubectl: "cordon node-1" }
     until: { object: nodes/node-1, has: { spec.unschedulable: true } }
-    subjects: [nodes/node-1, "pods/default/agent-*"]
+    subjects: ["placement:daemonsets.apps/default/agent", "with:others", "hide:tolerations"]
 
   - break: end-it
     replaces: [the-one-there]
@@ -75,7 +68,7 @@ steps:
     names: { pod: metadata.name }
     offer:
       - { text: delete-it, kubectl: "delete pod {pod} --wait=false" }
-    subjects: ["pods/default/{pod}", "nodes/*"]
+    subjects: ["placement:pods/default/{pod}", "with:others", "hide:tolerations"]
 
   - check: where-is-the-new-one
     choose:
@@ -84,31 +77,25 @@ steps:
     answer: { count: "pods/default/{new}", has: { spec.nodeName: node-1 }, at: there-all-the-same }
     wrong: { "0": closed-to-others }
     until: { object: "pods/default/{pod}", has: { metadata.deletionTimestamp: "*" } }
-    subjects: ["pods/default/{pod}", "nodes/*"]
+    subjects: ["placement:pods/default/{pod}", "hide:tolerations"]
 
   - say: a-new-one
     until: { object: "pods/default/agent-*", has: { status.phase: Pending } }
     names: { new: metadata.name }
-    subjects: [kube-controller-manager, "pods/default/{new}", nodes/node-1]
+    subjects: ["placement:pods/default/{new}", "hide:verdicts", "hide:deleted"]
 
   - say: there-all-the-same
+    replaces: [{ step: tolerated, numbered: no }]
     chapter: start
     until: { object: "pods/default/{new}", has: { status.phase: Running } }
-    subjects: ["pods/default/{new}", "nodes/*"]
-
-  - say: tolerated
-    numbered: no
-    subjects: ["pods/default/{new}", "field:spec.tolerations.5.key", "field:spec.tolerations.5.effect", taints]
+    subjects: ["placement:pods/default/{new}", "with:others", "hide:verdicts"]
 
   - try: repair-is-over
     numbered: no
     hints: 3
     solution: { kubectl: "uncordon node-1" }
-    subjects: [nodes/node-1, "field:spec.unschedulable"]
-
-  - say: uncordoned
-    numbered: no
-    until: { object: nodes/node-1, has: { spec.unschedulable: true }, count: 0 }
-    subjects: [nodes/node-1, "field:spec.unschedulable", "pods/default/agent-*"]
+    subjects: ["placement:daemonsets.apps/default/agent", "with:others", nodes/node-1]
 
   - end: open-again
+    replaces: [{ step: uncordoned, numbered: no }]
+    subjects: ["placement:daemonsets.apps/default/agent", "with:controllers"]
