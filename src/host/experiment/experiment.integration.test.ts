@@ -19,7 +19,6 @@ const vanishes =
 const CLAIMS: Readonly<Record<string, Claim>> = {
   'affinity-and-topology-spread': vanishes('1', '6'),
   canary: (at) => expect([at('0'), at('100')]).toEqual([0, 100]),
-  'drain-and-budget': (at) => expect([at('0') < 30, at('6')]).toEqual([true, Number.POSITIVE_INFINITY]),
   'four-are-no-safer': (at) => expect(['1', '3', '4', '7'].map(at)).toEqual([0, 1, 1, 3]),
   'two-probes': vanishes('1', '6'),
 };

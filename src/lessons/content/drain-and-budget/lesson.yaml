@@ -13,18 +13,15 @@ commands:
 docs: https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/
 goal:
   - { object: "pods/default/shop-*", has: { status.phase: Running } }
+setup:
+  - do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=3" }
+    until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
+  - do: { kubectl: "create poddisruptionbudget shop --selector=app=shop --min-available=3" }
+    until: { object: poddisruptionbudgets.policy/default/shop, has: { status.currentHealthy: 3 } }
 steps:
   - question: may-they-just-go
-
-  - say: one-each
-    do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=3" }
-    until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
-    subjects: ["pods/default/shop-*"]
-
-  - say: the-budget
-    do: { kubectl: "create poddisruptionbudget shop --selector=app=shop --min-available=3" }
-    until: { object: poddisruptionbudgets.policy/default/shop, has: { status.currentHealthy: 3 } }
-    subjects: [poddisruptionbudgets.policy/default/shop, "field:spec.minAvailable", "field:status.currentHealthy", "pods/default/shop-*"]
+    replaces: [one-each, the-budget]
+    subjects: ["budget:poddisruptionbudgets.policy/default/shop", "hide:allowed"]
 
   - predict: will-it-go
     choose:
@@ -32,44 +29,50 @@ steps:
       - { value: "1", text: it-stays }
     answer: { count: "pods/default/shop-*", has: { spec.nodeName: node-1 }, at: asks-again }
     wrong: { "0": no-new-one-first }
-    subjects: [poddisruptionbudgets.policy/default/shop, "field:spec.minAvailable", "field:status.currentHealthy", "pods/default/shop-*"]
+    subjects: ["budget:poddisruptionbudgets.policy/default/shop", "hide:allowed", nodes/node-1]
 
   - say: closed
     do: { kubectl: "drain node-1" }
     until: { object: nodes/node-1, has: { spec.unschedulable: true } }
-    subjects: [poddisruptionbudgets.policy/default/shop, "field:spec.minAvailable", "field:status.currentHealthy", nodes/node-1, "pods/default/shop-*"]
+    subjects: ["budget:poddisruptionbudgets.policy/default/shop", "hide:allowed", nodes/node-1]
 
   - say: refused
     until: { message: "429", to: kubectl, about: "pods/default/shop-*" }
-    subjects: ["connection:kubectl", poddisruptionbudgets.policy/default/shop]
+    wait: 1s
+    subjects: ["budget:poddisruptionbudgets.policy/default/shop"]
 
   - say: asks-again
     until: { message: POST, from: kubectl, about: "*/eviction" }
-    show: { output: drain, mark: [disruption budget] }
-    subjects: ["pods/default/shop-*"]
+    wait: 6s
+    subjects: ["budget:poddisruptionbudgets.policy/default/shop"]
 
   - break: make-room
     offer:
       - { text: one-more, kubectl: "scale deployment shop --replicas=4", session: t2 }
       - { text: want-less, kubectl: "patch poddisruptionbudget shop --patch '{\"spec\":{\"minAvailable\":2}}'", session: t2 }
-    subjects: [poddisruptionbudgets.policy/default/shop, "field:spec.minAvailable", "field:status.currentHealthy", "field:status.disruptionsAllowed", "pods/default/shop-*"]
+    subjects: ["budget:poddisruptionbudgets.policy/default/shop", poddisruptionbudgets.policy/default/shop]
+
+  - say: allowed
+    numbered: no
+    until: { object: poddisruptionbudgets.policy/default/shop, has: { status.disruptionsAllowed: 1 } }
+    subjects: ["budget:poddisruptionbudgets.policy/default/shop", "hide:request", "with:new"]
 
   - say: may-go
     until: { message: "201", to: kubectl, about: "pods/default/shop-*" }
-    names: { pod: metadata.name }
-    subjects: [kubectl, kube-apiserver, "pods/default/shop-*"]
+    subjects: ["budget:poddisruptionbudgets.policy/default/shop"]
 
   - say: empty
     until: { prints: "node/node-1 drained" }
-    subjects: [nodes/node-1, "pods/default/shop-*"]
+    subjects: ["budget:poddisruptionbudgets.policy/default/shop", "hide:request", "with:new", nodes/node-1]
 
   - check: who-said-no
     click: part
     answer: { sender: { message: "429" } }
     wrong: { kube-controller-manager: only-counts, kubelet: only-stops, kube-scheduler: only-places }
-    subjects: [kubectl]
+    subjects: ["budget:poddisruptionbudgets.policy/default/shop", "hide:request"]
 
   - end: open-it-again
+    subjects: ["budget:poddisruptionbudgets.policy/default/shop"]
 
 dial:
   values: [0, 2, 3, 4, 5, 6]
@@ -97,12 +100,6 @@ dial:
   run:
     - kubectl: create poddisruptionbudget shop --selector=app=shop --min-available={value}
     - wait: 4s
-    - mark: drain
     - kubectl: drain node-1 --ignore-daemonsets
-    - wait: 76s
-  every: 2s
-  plot:
-    - { text: old, color: app-1, count: { objects: pods/default/*, state: ready, has: { spec.nodeName: node-1 } } }
-    - { text: moved, color: app-2, count: &moved { objects: pods/default/*, state: ready, has: { spec.nodeName: [node-2, node-3] } } }
-    - { text: starting, color: pending, count: { objects: pods/default/*, state: not-ready } }
-  figure: { measure: seconds-until, count: *moved, reaches: 6 }
+    - wait: 18s
+  subjects: ["budget:poddisruptionbudgets.policy/default/shop"]
