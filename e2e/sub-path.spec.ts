@@ -8,8 +8,8 @@ import { expect, test } from './support/test-fixture.ts';
 import { actionCount, advanceBy, expectActionCount, hashesAt, nowUs } from './support/time.ts';
 
 const BASE = '/course/kube-orrery/';
-const LESSON = readLessonFolder(join(import.meta.dirname, '../src/lessons/content/node-unplugged'))
-  .lesson.texts.en;
+const LESSON = readLessonFolder(join(import.meta.dirname, '../src/lessons/content/node-unplugged')).lesson
+  .texts.en;
 
 test.use({ serviceWorkers: 'allow' });
 

@@ -55,17 +55,20 @@ const FORM_NAMES = [
 ] as const;
 export type FormName = (typeof FORM_NAMES)[number];
 
+/** Released lesson files have these older names. An empty key stands for the latest one of its kind. */
+const ALIASES: readonly (readonly [pattern: RegExp, name: FormName])[] = [
+  [/^(kubectl):request$/, 'connection'],
+  [/^helm:/, 'release'],
+  [/^operator$/, 'kinds'],
+  [/^webhook:/, 'admission'],
+  [/^static-pods:(.*)/, 'static'],
+];
+
 export function formOfSubject(
   subject: string,
 ): { readonly name: FormName; readonly key: string } | undefined {
-  // Released lesson files have these older names.
-  if (subject === 'kubectl:request') return { name: 'connection', key: 'kubectl' };
-  // These are about the latest Helm command, whatever its release.
-  if (subject.startsWith('helm:')) return { name: 'release', key: '' };
-  if (subject === 'operator') return { name: 'kinds', key: '' };
-  if (subject.startsWith('webhook:')) return { name: 'admission', key: '' };
-  if (subject.startsWith('static-pods:'))
-    return { name: 'static', key: subject.slice('static-pods:'.length) };
+  const [pattern, alias] = ALIASES.find(([one]) => one.test(subject)) ?? [];
+  if (alias) return { name: alias, key: pattern?.exec(subject)?.[1] ?? '' };
   const name = FORM_NAMES.find((one) => subject.startsWith(`${one}:`));
   return name && { name, key: subject.slice(name.length + 1) };
 }

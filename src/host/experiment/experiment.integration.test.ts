@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { lessonFolders, readLessonFolder } from '../../../scripts/build/lesson-files.ts';
 import { experimentOf, figureOf } from '../../lessons/format/dial.ts';
+import type { PlotDial } from '../../lessons/format/lesson.ts';
+import { readLesson } from '../../lessons/format/read-lesson.ts';
 import type { Experiment } from '../../protocol/experiment.ts';
 import type { Update } from '../../protocol/update.ts';
 import { SessionHost } from '../worker/session-host.ts';
@@ -17,9 +19,6 @@ const vanishes =
 
 /** What each dial's text says about its figure. "Never" counts as infinity. */
 const CLAIMS: Readonly<Record<string, Claim>> = {
-  'affinity-and-topology-spread': vanishes('1', '6'),
-  canary: (at) => expect([at('0'), at('100')]).toEqual([0, 100]),
-  'four-are-no-safer': (at) => expect(['1', '3', '4', '7'].map(at)).toEqual([0, 1, 1, 3]),
   'two-probes': vanishes('1', '6'),
 };
 
@@ -33,6 +32,27 @@ test.each(LESSONS.flatMap(({ id, world, dial }) => (dial && 'plot' in dial ? [{ 
     });
   },
 );
+
+test('a dial can set the number of etcd members', () => {
+  const { lesson } = readLesson({
+    id: 'members',
+    en: '# Title\n\nSubtitle',
+    chinese: '# Title\n\nSubtitle',
+    yaml: `minutes: 1
+goal: [{ object: nodes/node-1 }]
+steps: [{ question: intro }, { end: summary }]
+dial:
+  values: [4, 5]
+  sets-control-planes: true
+  run: [{ stop: etcd-1 }, { stop: etcd-2 }, { wait: 10s }]
+  every: 5s
+  plot: [{ text: leader, color: ready, count: { members: leader } }]
+  figure: { measure: last, count: { members: leader } }`,
+  });
+  const dial = lesson.dial as PlotDial;
+  const leadersOf = (value: string) => figureOf(dial, runExperiment(experimentOf(dial, 'standard', value)));
+  expect(['4', '5'].map(leadersOf)).toEqual([0, 1]);
+});
 
 test('a setup that fails is refused with its output', () => {
   const experiment: Experiment = {

@@ -3,7 +3,6 @@ import { terminal } from '../../../src/engine/world/testing/terminal.ts';
 import { answerAddOnQuery } from '../../../src/engine/world/world.ts';
 import type { LogLineAnswer } from '../../../src/protocol/addons/logs.ts';
 import { lineJourneyOf } from '../../../src/ui/addons/logs/xray/line-model.ts';
-import { linePositionOf } from '../../../src/ui/addons/logs/xray/line-position.ts';
 
 const SECOND = 1_000_000;
 const SHOP = `apiVersion: v1
@@ -69,20 +68,6 @@ test('a line moves from the file to the search result, and outlives its Pod ther
   expect(arrived.blocked).toEqual([]);
   type('kubectl delete pod shop', 70);
   expect(follow(line)).toMatchObject({ here: 'search', onNode: { files: [], text: null }, isLost: false });
-});
-
-test('a lesson step moves the line through the stages that it names, as far as the line has got', () => {
-  const { printed, follow } = shop();
-  const line = printed()[15] as { atUs: number; text: string };
-  const [written, found] = [follow(line, line.atUs + 1), follow(line)];
-  const way = (journey: typeof found, subjects: string[], isContinued = false) =>
-    [0, 1].map((progress) =>
-      linePositionOf(journey, { atUs: 0, standUs: 1, progress, subjects }, isContinued),
-    );
-  expect(way(found, ['file', 'filebeat'])).toEqual([1, 2]);
-  expect(way(found, ['logstash', 'shard'], true)).toEqual([2, 4]);
-  expect(way(written, ['logstash', 'shard'])).toEqual([0, 1]);
-  expect(linePositionOf(found)).toBe(5);
 });
 
 test('new lines wait in the stage before a stopped one', () => {

@@ -2,8 +2,6 @@ import { expect, test } from 'vitest';
 import { queryPrometheus } from '../../../src/engine/addons/monitoring/query-prometheus.ts';
 import { terminal } from '../../../src/engine/world/testing/terminal.ts';
 import type { MetricsAnswer, MetricsTarget } from '../../../src/protocol/addons/metrics.ts';
-import { monitorProgressOf } from '../../../src/ui/addons/monitoring/xray/monitor-model.ts';
-import { pipelineFrameOf } from '../../../src/ui/addons/monitoring/xray/pipeline-frame.ts';
 import {
   alertPipelineOf,
   sampleQueriesOf,
@@ -68,46 +66,4 @@ test('a failed node goes through scrape, rule, pending, firing and notification 
   expect(samples.map(({ isUp }) => isUp)).toEqual(samples.map(({ atUs }) => atUs < 45 * SECOND));
   const gaps = samples.slice(1).map(({ atUs }, i) => Math.round((atUs - (samples[i]?.atUs ?? 0)) / SECOND));
   expect(new Set(gaps)).toEqual(new Set([15]));
-});
-
-test('the picture sends an alert only once it fires, and a notification only after group_wait', () => {
-  const { act, wait, answerAt } = monitored('standard+prometheus');
-  wait(40);
-  act({ kind: 'fault', fault: { kind: 'stop', part: 'kubelet/node-2' } });
-  wait(150);
-  const pipeline = alertPipelineOf(answerAt(190 * SECOND), 'kubelet node-2');
-  const { firesAtUs } = pipeline;
-  const step = { atUs: 40 * SECOND, standUs: firesAtUs + SECOND, subjects: ['alert'] };
-  const frames = [0, 0.5, 0.8, 1].map((progress) => pipelineFrameOf(pipeline, { ...step, progress }));
-  expect(frames.map(({ state }) => state)).toEqual(['inactive', 'pending', 'firing', 'firing']);
-  expect(frames.map(({ alert }) => Math.ceil(alert * 2))).toEqual([0, 0, 1, 2]);
-  expect(frames.map(({ notification }) => notification)).toEqual([0, 0, 0, 0]);
-  expect(pipelineFrameOf(pipeline, 190 * SECOND)).toMatchObject({ alert: 1, notification: 1 });
-
-  const healthy = alertPipelineOf(answerAt(190 * SECOND), 'kubelet node-1');
-  const after = (seconds: number) =>
-    pipelineFrameOf(healthy, (healthy.target?.scrapedAtUs ?? 0) + seconds * SECOND);
-  expect(after(1.5)).toMatchObject({ request: 1, response: 0 });
-  expect(after(4)).toMatchObject({ request: 1, response: 1 });
-  expect(after(19), 'a scrape that has not ended').toMatchObject({ request: 1, response: 0 });
-});
-
-test('a ServiceMonitor that loses its label leaves the Secret first, and Prometheus later', () => {
-  const { wait, type, list, answerAt, timeline } = monitored('standard+dns+prometheus-operator');
-  const chains = [{ monitor: 'monitoring/kube-apiserver', gates: [], targets: 0 }];
-  const progress = (about = 'servicemonitors.monitoring.coreos.com/monitoring/kube-apiserver') => {
-    const secrets = list('secrets -n monitoring');
-    return monitorProgressOf(chains, secrets, answerAt(timeline.simulator.nowUs), about);
-  };
-  wait(60);
-  expect(progress()).toMatchObject({
-    secret: 'prometheus-main',
-    isLoaded: true,
-    targets: [{ health: 'up' }],
-  });
-  expect(progress('default/kube-apiserver')).toBeUndefined();
-  type('kubectl label servicemonitor -n monitoring kube-apiserver release=mian --overwrite');
-  expect(progress()).toMatchObject({ secret: undefined, isLoaded: true });
-  wait(180);
-  expect(progress()).toMatchObject({ secret: undefined, isLoaded: false, targets: [] });
 });

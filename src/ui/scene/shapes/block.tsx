@@ -53,25 +53,3 @@ export function Block({ colour, muted = 0, ...name }: BlockProps) {
   );
 }
 
-interface GhostProps {
-  readonly box: Rect;
-  readonly name: string;
-  readonly colour: string;
-  /** 0 to 1. It turns red. */
-  readonly rejected?: number;
-}
-
-export function Ghost({ box, name, colour, rejected = 0 }: GhostProps) {
-  return (
-    <>
-      <Box
-        box={box}
-        fill={mix(WELL, colour, 0.18)}
-        stroke={mix(colour, FAILED, rejected)}
-        strokeWidth={2}
-        strokeDasharray="6 6"
-      />
-      <BlockName box={box} name={name} fill={colour} />
-    </>
-  );
-}

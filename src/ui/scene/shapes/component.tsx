@@ -1,7 +1,7 @@
 /** Components, and the wires and trails between them. */
 import type { ReactNode } from 'react';
 import { clamp, lerp, type Point, type Rect, rightOf } from '../../diagram/geometry.ts';
-import { type Route, routeThrough } from '../../diagram/route.ts';
+import { type Route } from '../../diagram/route.ts';
 import { textWidth } from '../../diagram/text-width.ts';
 import { iconOf } from '../../kit/part-icon.tsx';
 import { Box, Fade, Icon, Label, mix, Place } from './basics.tsx';
@@ -58,17 +58,6 @@ export function Panel({
         </Label>
         {children}
       </Fade>
-    </g>
-  );
-}
-
-export function Wire({ points }: { readonly points: readonly Point[] }) {
-  return (
-    <g stroke="var(--line2)" strokeWidth={1.5}>
-      <path d={routeThrough(points).pathTo(1)} />
-      {[points[0], points.at(-1)].map((end, i) => (
-        <circle key={i} cx={end?.x} cy={end?.y} r={3.5} fill="var(--bg)" stroke="var(--line3)" />
-      ))}
     </g>
   );
 }

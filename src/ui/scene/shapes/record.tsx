@@ -1,7 +1,6 @@
 /** API objects are paper: a record, its dashed watch copy, and the tags that change its fields. */
-import { type Point, point, rectAround, type Size } from '../../diagram/geometry.ts';
-import { monoWidth } from '../../diagram/text-width.ts';
-import { Box, Label, mix, Place } from './basics.tsx';
+import { type Point, type Size } from '../../diagram/geometry.ts';
+import { mix } from './basics.tsx';
 
 interface PaperProps extends Size {
   readonly fold: number;
@@ -32,24 +31,3 @@ export function Paper({ width, height, fold, colour, isCopy = false, strokeWidth
   );
 }
 
-interface TagProps {
-  readonly at: Point;
-  readonly text: string;
-  readonly colour?: string;
-  readonly scale?: number;
-  /** Longer texts are set smaller. */
-  readonly widthMax?: number;
-}
-
-/** A changed field. It travels, and is then stamped onto the record. */
-export function Tag({ at, text, colour = 'var(--now)', scale = 1, widthMax = 240 }: TagProps) {
-  const width = monoWidth(text, 18) + 20;
-  return (
-    <Place at={at} scale={scale * Math.min(1, widthMax / width)}>
-      <Box box={rectAround(point(0, 0), width, 30)} radius={6} fill={colour} />
-      <Label x={0} y={0} size={18} weight={700} anchor="middle" fill="var(--nowink)" isMono>
-        {text}
-      </Label>
-    </Place>
-  );
-}

@@ -1,6 +1,5 @@
 /** An inside view that is one picture, drawn and lit like the scene. */
 import type { ReactNode } from 'react';
-import { glide } from '../../diagram/easing.ts';
 import { type Rect, rect } from '../../diagram/geometry.ts';
 import { useWidth } from '../../kit/resize.ts';
 import { progressAt, type StoryStep, storyStepAt } from '../../narration/story-step.ts';
@@ -34,16 +33,6 @@ export function usePlayedStep(): PlayedStep | undefined {
   return step && { atUs: step.atUs, standUs: step.standUs, progress, subjects };
 }
 
-/** 0 to 1 between `from` and `to` of a step that is about one of `names`. For any other step it is 1. */
-export function shareIn(
-  step: PlayedStep | undefined,
-  names: readonly string[],
-  from: number,
-  to: number,
-): number {
-  return step?.subjects.some((subject) => names.includes(subject)) ? glide(step.progress, from, to) : 1;
-}
-
 interface PictureProps {
   readonly label: string;
   /** For a picture that has only one form, its coordinates. */
@@ -60,16 +49,5 @@ export function XrayPicture({ label, area, children }: PictureProps) {
         {children(box === NARROW)}
       </svg>
     </div>
-  );
-}
-
-/** Dims its children while the step is about something else. `subject` may list several names. */
-export function Lit({ subject, children }: { readonly subject: string; readonly children: ReactNode }) {
-  const subjects = useSubjects();
-  const isLit = subjects.length === 0 || subject.split(' ').some((name) => subjects.includes(name));
-  return (
-    <g className={css.lit} data-subject={subject} data-lit={isLit}>
-      {children}
-    </g>
   );
 }

@@ -2,6 +2,7 @@ import type { ViewState, SchedulerDetail } from '../../../protocol/view-state.ts
 import { useText } from '../../kit/i18n.ts';
 import { useAtPlayhead, useViewState } from '../../session/hooks.ts';
 import { useIsGuided } from '../frame/frame.tsx';
+import { InScene } from '../frame/in-scene.tsx';
 import { useXrayView, XrayViewSwitch } from '../frame/view-switch.tsx';
 import { Cycles } from './cycles.tsx';
 import { DecisionTable } from './decision-table.tsx';
@@ -14,37 +15,49 @@ export function schedulerDetailOf(viewState: ViewState | undefined): SchedulerDe
   return viewState?.detail.kind === 'kube-scheduler' ? viewState.detail : undefined;
 }
 
-const GUIDED_VIEWS = ['queues', 'decision'] as const;
+const VIEWS = ['placement', 'details'] as const;
+const GUIDED_VIEWS = ['queues', 'decision', 'placement'] as const;
 
 /** The scheduler's queues, its two cycles and its last decision. Lessons and Present split these into two views. */
 export function SchedulerXray({ part }: { readonly part: string }) {
   const t = useText();
   const detail = schedulerDetailOf(useViewState(part));
   const isGuided = useIsGuided();
-  const view = useXrayView(GUIDED_VIEWS);
+  const views = isGuided ? GUIDED_VIEWS : VIEWS;
+  const view = useXrayView<(typeof views)[number]>(views);
   if (!detail) return <p className="t3">{t('xray.stopped')}</p>;
-  if (isGuided)
-    return (
-      <div className={css.guided}>
-        <XrayViewSwitch views={GUIDED_VIEWS} labelOf={(id) => t(`xray.scheduler.view.${id}`)} />
-        {view === 'queues' ? (
-          <>
-            <Queues detail={detail} />
-            <Cycles part={part} detail={detail} />
-          </>
-        ) : (
-          <LastDecision detail={detail} />
-        )}
-      </div>
-    );
+  const { decision } = detail;
   return (
-    <div className={css.whole}>
-      <Queues detail={detail} />
-      <div className={css.main}>
-        <Cycles part={part} detail={detail} />
-        <LastDecision detail={detail} />
-      </div>
-    </div>
+    <>
+      <XrayViewSwitch<typeof view>
+        views={views}
+        labelOf={(id) => t(id === 'details' ? 'xray.frame.details' : `xray.scheduler.view.${id}`)}
+      />
+      <InScene
+        pictures={view === 'placement' && decision ? [`placement:pods/${decision.pod} with:verdicts`] : []}
+      >
+        {isGuided ? (
+          <div className={css.guided}>
+            {view === 'queues' ? (
+              <>
+                <Queues detail={detail} />
+                <Cycles part={part} detail={detail} />
+              </>
+            ) : (
+              <LastDecision detail={detail} />
+            )}
+          </div>
+        ) : (
+          <div className={css.whole}>
+            <Queues detail={detail} />
+            <div className={css.main}>
+              <Cycles part={part} detail={detail} />
+              <LastDecision detail={detail} />
+            </div>
+          </div>
+        )}
+      </InScene>
+    </>
   );
 }
 

@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { Button } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
 import { endDetour, startDetour, useWaitingLesson } from '../../../lesson-state/detour.ts';
-import { useSession, useSessionState } from '../../../session/hooks.ts';
+import { useSession, useSessionState, useStoryStep } from '../../../session/hooks.ts';
 import { openTerminal } from '../../../session/open-terminal.ts';
 import { terminalInputOf, type TerminalInput } from '../../../widgets/terminal-input/terminal-input.ts';
 import { Announcement } from './announcement.tsx';
@@ -12,6 +12,7 @@ import { CommandText } from './command-text.tsx';
 import { Preview } from './preview.tsx';
 import { PromptInput } from './prompt-input.tsx';
 import css from './prompt.module.css';
+import { lessonActionOf } from './lesson-action.ts';
 import { type LatestAction, useLatestAction } from './use-latest-action.ts';
 import { endReplay } from '../../../session/end-replay.ts';
 
@@ -26,7 +27,10 @@ export function PromptLine() {
   const preview = useSessionState((state) => state.preview);
   const isPresenting = useSessionState((state) => state.presenting !== null);
   const latest = useLatestAction();
-  const shown = preview === null && !isTyping ? latest : null;
+  const hasTyped = useStore(input.store, ({ typed }) => typed.length > 0);
+  const step = useStoryStep();
+  const own = latest && step?.position && !hasTyped ? lessonActionOf(latest, step.position) : latest;
+  const shown = preview === null && !isTyping ? own : null;
   const unfold = () => {
     endReplay(session);
     openTerminal(session);

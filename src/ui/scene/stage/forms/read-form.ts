@@ -31,7 +31,7 @@ import { EXTENSIONS_FORMS } from './extensions/forms.ts';
 import { CONTROL_PLANE_FORMS } from './control-plane/forms.ts';
 import './texts.ts';
 
-export const FORMS: Readonly<Partial<Record<FormName, Form>>> = {
+export const FORMS: Readonly<Record<FormName, Form>> = {
   connection: connectionForm,
   leader: leaderForm,
   balancer: balancerForm,
@@ -77,7 +77,7 @@ export function hasDrawing(
   const cluster = new Snapshot(trace, us, [], new Set());
   return (
     form !== undefined &&
-    FORMS[form.name]?.({ ...context, ...spanOf(undefined, us), key: form.key, cluster }) !== undefined
+    FORMS[form.name]({ ...context, ...spanOf(undefined, us), key: form.key, cluster }) !== undefined
   );
 }
 
@@ -95,7 +95,7 @@ export function formReader(): (moment: Moment) => FormView | undefined {
     const id = [trace.cuts, sinceUs, us, ...subjects].join();
     if (known?.id !== id) {
       const cluster = us === moment.us ? moment.cluster : new Snapshot(trace, us, [], new Set());
-      const draw = FORMS[form.name]?.({ trace, t, topology, key: form.key, subjects, sinceUs, us, cluster });
+      const draw = FORMS[form.name]({ trace, t, topology, key: form.key, subjects, sinceUs, us, cluster });
       known = {
         id,
         view: draw && { subject, label: t(`form.${form.name}`), draw, isOfStep: step !== undefined },

@@ -24,6 +24,11 @@ const ADD_ON_FORMS: Readonly<Record<string, Keys>> = {
   dashboard: { dashboard: 'browser' },
 };
 
+const formsOfState = (key: string, { metadata, status }: Pod): Keys => ({
+  pull: status?.containerStatuses?.some(({ state }) => state?.waiting?.reason?.includes('ImagePull')) && key,
+  controller: metadata.namespace === 'orrery-extensions' && key,
+});
+
 function formsOfPod(reading: FormReading, pod: Pod): Keys {
   const [{ trace, us, key }, { metadata, spec }] = [reading, pod];
   const owner = metadata.ownerReferences?.find(({ kind }) => kind === 'ReplicaSet');
@@ -36,7 +41,11 @@ function formsOfPod(reading: FormReading, pod: Pod): Keys {
     storage: claim && `persistentvolumeclaims/${metadata.namespace}/${claim}`,
     policy: policiesOf(reading, pod).length > 0 && key,
     dns: Boolean(lookupAt(trace, us, key)?.name) && key,
+    placement: key,
+    processes: key,
+    config: key,
     log: addonsAt(reading, 'log-agent').length > 0 && key,
+    ...formsOfState(key, pod),
     ...ADD_ON_FORMS[addon?.entry.kind ?? ''],
   };
 }
@@ -48,14 +57,25 @@ function formsOfWorkload({ cluster }: FormReading, key: string, { kind, metadata
       ({ object: { spec } }) =>
         spec.scaleTargetRef.kind === kind && spec.scaleTargetRef.name === metadata.name,
     );
-  return { rollout: kind === 'Deployment' && key, autoscaler: autoscaler?.key };
+  return {
+    rollout: kind === 'Deployment' && key,
+    owners: kind === 'Deployment' && key,
+    ordinals: kind === 'StatefulSet' && key,
+    jobs: /^(?:Cron)?Job$/.test(kind ?? '') && key,
+    autoscaler: autoscaler?.key,
+  };
 }
 
 /** By the start of an object's key or a part's ID. */
 const BY_KIND: readonly (readonly [RegExp, (key: string, name: string, reading: FormReading) => Keys])[] = [
   [
     /^(?:nodes|kubelet)\//,
-    (_, name) => ({ memory: `nodes/${name}`, runtimes: `nodes/${name}`, alert: `kubelet/${name}` }),
+    (_, name) => ({
+      memory: `nodes/${name}`,
+      static: name,
+      runtimes: `nodes/${name}`,
+      alert: `kubelet/${name}`,
+    }),
   ],
   [/^containerd\//, (_, name) => ({ runtimes: `nodes/${name}` })],
   [/^kube-(?:scheduler|controller-manager)/, (key) => ({ leader: key.split('/')[0] })],
@@ -64,11 +84,18 @@ const BY_KIND: readonly (readonly [RegExp, (key: string, name: string, reading: 
     () => ({ connection: 'kubectl', balancer: 'kube-apiserver' }),
   ],
   [/^browser$/, (key) => ({ dashboard: key })],
-  [/^services\//, (key) => ({ selector: key, probes: key })],
+  [/^services\//, (key) => ({ selector: key, endpoints: key, ports: key, probes: key })],
   [/^replicasets\.apps\//, (key) => ({ selector: key })],
   [/^persistentvolumeclaims\//, (key) => ({ storage: key })],
   [/^horizontalpodautoscalers\./, (key) => ({ autoscaler: key })],
   [/^(?:ingresses|httproutes)\./, () => ({ routing: 'ingress' })],
+  [/^gateways\./, (key) => ({ gateway: key })],
+  [/^poddisruptionbudgets\./, (key) => ({ budget: key })],
+  [/^resourcequotas\//, (key) => ({ quota: key })],
+  [/^serviceaccounts\//, (key) => ({ access: key })],
+  [/^servicemonitors\./, (key) => ({ targets: key })],
+  [/^customresourcedefinitions\./, (_, name) => ({ kinds: name })],
+  [/^(?:mutating|validating)webhookconfigurations\./, (key) => ({ admission: key })],
   [/^networkpolicies\./, (key, _, reading) => ({ policy: isolatedPodsOf(reading.cluster, key)[0] })],
 ];
 
@@ -85,9 +112,10 @@ export function relatedForms(
   const keys: Keys = {
     ...(workload && formsOfWorkload(reading, workloadKey, workload)),
     ...(pod && context.key.startsWith('pods/') && formsOfPod(reading, pod as Pod)),
+    finalizers: Boolean(pod?.metadata.deletionTimestamp && pod.metadata.finalizers?.length) && context.key,
     ...ofKind?.(context.key, context.key.split('/')[1] ?? '', reading),
   };
   return (Object.entries(keys) as [FormName, Keys[FormName]][]).flatMap(([name, key]) =>
-    key && FORMS[name]?.({ ...reading, key }) ? { name, key } : [],
+    key && FORMS[name]({ ...reading, key }) ? { name, key } : [],
   );
 }
