@@ -4,7 +4,7 @@ import { openPageHarness } from '../scripts/browser/page.ts';
 import { FRAMES, type Frames, type FrameTimer, giveTimer, WARM_FRAMES, withWork } from './frame-timer.ts';
 
 /** A packet's path, and a stream of requests that splits by weight. */
-const STEPS = ['ping-a-service@4', 'canary@5'] as const;
+const STEPS = ['kube-proxy-stopped:3', 'canary@5'] as const;
 
 /** Presses Next whenever no motion is playing. */
 const timeFrames = (page: Page): Promise<Frames> =>

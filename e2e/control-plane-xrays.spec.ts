@@ -6,6 +6,7 @@ import { expect, test } from './support/test-fixture.ts';
 const run = (page: Page, line: string) =>
   performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 3_000_000);
 
+const picture = (page: Page, form: string) => page.locator(`[data-subject^="${form}:"]`);
 const subject = (page: Page, name: string) => page.locator(`[data-xray] [data-subject~="${name}"]`);
 
 test('kube-apiserver shows where a request stopped, an earlier request, and the watches', async ({
@@ -28,6 +29,8 @@ test('kube-apiserver shows where a request stopped, an earlier request, and the 
   await expect(subject(page, 'watch')).toContainText('scheduler');
 
   await page.getByRole('radio', { name: 'Watches' }).click();
+  await expect(picture(page, 'watches')).toContainText('watch cache');
+  await page.getByRole('radio', { name: 'All watchers' }).click();
   await expect(page.getByRole('row', { name: /scheduler/ })).toContainText('ADDED');
   await expectAccessible(page, 'watches view');
 });
@@ -35,12 +38,13 @@ test('kube-apiserver shows where a request stopped, an earlier request, and the 
 test('the controller manager shows what each controller compared and wrote', async ({ stage: page }) => {
   await run(page, 'kubectl create deployment shop --image=nginx:1.27 --replicas=3');
   await page.evaluate(() => window.__orrery.set({ xray: 'kube-controller-manager/cp-1' }));
-  await expect(subject(page, 'missing')).toHaveCount(3);
-  await expect(subject(page, 'write')).toContainText('Create Pod ×3');
+  await expect(picture(page, 'selector')).toContainText('ReplicaSet controller');
   await expectAccessible(page, 'reconcile loop');
 
   await page.getByRole('combobox', { name: 'Controller to show' }).selectOption('Deployment');
-  await expect(subject(page, 'write')).toContainText('replicas: 3');
+  await expect(picture(page, 'owners')).toContainText('nginx:1.27');
+  await page.getByRole('radio', { name: 'Details' }).click();
+  await expect(subject(page, 'write')).toContainText('POST');
 });
 
 test('an older name of a view, or a subject that the picture lacks, opens Details', async ({
@@ -51,7 +55,6 @@ test('an older name of a view, or a subject that the picture lacks, opens Detail
     ['kube-apiserver/cp-1', '', 'authorization', 'Request'],
     ['kube-apiserver/cp-1', '', 'groups', 'Details'],
     ['kube-apiserver/cp-1', 'request', 'authorization', 'Details'],
-    ['kube-controller-manager/cp-1', '', 'desired', 'Reconcile'],
     ['kube-controller-manager/cp-1', '', 'work-queue', 'Details'],
     ['kube-controller-manager/cp-1', 'loop', 'desired', 'Details'],
   ] as const) {

@@ -171,6 +171,8 @@ test('a double click on a part shows it from inside; a click on a Pod, a wire an
   await page.getByRole('button', { name: /^kube-scheduler/ }).dblclick();
   const xray = page.getByRole('region', { name: /^Inside / });
   await expect(xray).toBeVisible();
+  await expect(page.locator('[data-subject^="placement:"]')).toContainText('web');
+  await xray.getByRole('radio', { name: 'Details' }).click();
   await expect(xray.getByRole('table')).toContainText('TaintToleration');
   await xray.getByRole('button', { name: 'Whole cluster', exact: true }).click();
   await expect(xray).toHaveCount(0);

@@ -11,9 +11,7 @@ test('the CoreDNS Pod opens the latest lookup from its inspector @full', async (
     session.select({ kind: 'pod', id: pod?.key ?? '' });
   });
   await page.getByRole('button', { name: 'Look inside', exact: true }).click();
-  await expect(page.locator('[data-subject~="query-1"]')).toContainText('NXDOMAIN');
-  await expect(page.locator('[data-subject~="query-4"]')).toContainText('forwarded upstream');
-  await expect(page.locator('[data-subject~="lookup-result"]')).toHaveText('203.0.113.80');
+  await expect(page.locator('[data-subject^="resolver:"]')).toContainText(/NXDOMAIN.*203\.0\.113\.80/);
 });
 
 test('a Scale button in the dashboard shows its API request @full', async ({ page }) => {

@@ -13,9 +13,9 @@ test("the kubelet's X-ray follows a Pod and grows on a projector", async ({ stag
     return pod.status.podIP;
   });
   await expect(page.getByRole('combobox', { name: 'Pod' })).toHaveValue('pods/default/web');
-  await expect(page.getByRole('region', { name: 'Timeline' })).toContainText(ip);
-  await page.getByRole('radio', { name: 'Network' }).click();
-  const address = page.locator('[data-subject="pod-ip"]');
+  await expect(page.locator('[data-subject^="processes:"]')).toContainText(ip);
+  await page.getByRole('radio', { name: 'Details' }).click();
+  const address = page.locator('[data-xray] [data-subject="sandbox"]');
   await expect(address).toContainText(ip);
 
   await page.keyboard.press('p');
@@ -35,8 +35,9 @@ test('the views of etcd and the scheduler fit in Present and name their subjects
   await goToStoryStep(page, 'captions.story.end-pod');
   await page.keyboard.press('p');
   for (const [xray, xrayView, subjects] of [
-    ['etcd-1', 'members', ['leader', 'quorum', 'log:etcd-2']],
-    ['etcd-1', 'request', ['majority', 'wal']],
+    ['etcd-1', 'members', ['raft:quorum']],
+    ['etcd-1', 'request', ['raft:layers']],
+    ['etcd-1', 'details', ['leader', 'quorum', 'log:etcd-2']],
     ['kube-scheduler/cp-1', 'decision', ['winner', 'score:NodeResourcesFit', 'why-not']],
   ] as const) {
     await page.evaluate((change) => window.__orrery.set(change), {
@@ -45,6 +46,6 @@ test('the views of etcd and the scheduler fit in Present and name their subjects
       xrayAbout: 'pods/default/web',
     });
     for (const subject of subjects)
-      await expect(page.locator(`[data-subject~="${subject}"]`)).toBeInViewport({ ratio: 0.999 });
+      await expect(page.locator(`[data-subject~="${subject}"]`).first()).toBeInViewport({ ratio: 0.999 });
   }
 });

@@ -33,7 +33,7 @@ test('the scene beside an inside view shows what travels, and leads to other com
 }) => {
   await computeFirstPodLifecycle(page);
   await goTo(page, { where: { kind: 'hop', verb: '201', to: 'kubectl' }, at: 0.5 });
-  await page.evaluate(() => window.__orrery.set({ xray: 'kube-scheduler/cp-1' }));
+  await page.evaluate(() => window.__orrery.set({ xray: 'kube-scheduler/cp-1', xrayView: 'details' }));
   const inside = page.getByRole('region', { name: /^Inside / });
   const scene = page.locator('[data-inside="opened"]').getByRole('application', { name: 'Cluster' });
   const card = (name: RegExp) => scene.locator('[data-card]').getByRole('button', { name }).first();
@@ -74,7 +74,7 @@ test('where nodes differ, the scheduler says why each was not taken and what wou
     await expectActionCount(page, i + 1);
     await advanceBy(page, 2_000_000);
   }
-  await page.evaluate(() => window.__orrery.set({ xray: 'kube-scheduler/cp-1' }));
+  await page.evaluate(() => window.__orrery.set({ xray: 'kube-scheduler/cp-1', xrayView: 'details' }));
   const inside = page.getByRole('region', { name: /^Inside / });
   const waiting = inside.getByRole('region', { name: 'unschedulable' });
   await expect(waiting).toContainText('big');
@@ -94,14 +94,15 @@ test('a link that is cut between members shows it, and the frame leaves out who 
   await page.evaluate(async () => {
     for (const a of ['etcd-1', 'etcd-2'])
       await window.__orrery.act({ kind: 'fault', fault: { kind: 'cut', a, b: 'etcd-3' } });
-    window.__orrery.set({ xray: 'etcd-1' });
+    window.__orrery.set({ xray: 'etcd-1', xrayView: 'details' });
   });
   await expectActionCount(page, 2);
   await advanceBy(page, 4_000_000);
   const members = page.getByRole('region', { name: 'Members' });
   await expect(members).toContainText('Quorum: 2 of 3 members are connected');
-  await expect(members.getByText(/^[1-9]\d* lost$/)).toHaveCount(2);
   await expect(members.getByRole('article', { name: 'etcd-3' })).toContainText('retry in');
+  await page.getByRole('radio', { name: 'Members' }).click();
+  await expect(page.getByRole('application', { name: 'Cluster' })).toContainText('pre-candidate');
 });
 
 test('the trace is walked by keys, its span moved in the overview, the requests are filtered', {

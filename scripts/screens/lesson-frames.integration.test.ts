@@ -11,12 +11,10 @@ import { lessonFolders, readLessonFolder } from '../build/lesson-files.ts';
 import { lessonPainter, type StepPicture } from './step-pictures.ts';
 
 const LESSONS = lessonFolders().map((folder) => readLessonFolder(folder).lesson);
-/** These keep one picture to the end. */
-const DIRECTED = LESSONS.filter(({ steps }) => (steps.at(-1)?.subjects.length ?? 0) > 0);
 
 const wordsOf = (svg: string): string => svg.replaceAll(/<[^>]*>/g, ' ').toLowerCase();
 
-test.each(DIRECTED)(
+test.each(LESSONS)(
   '$id fits a laptop and a phone, and shows the values that its captions state',
   async (lesson) => {
     const paint = await lessonPainter(lesson);
@@ -42,7 +40,7 @@ test.each(DIRECTED)(
       );
     };
     const pictures = paint({ t: translatorFor('en'), area: AREAS.wide, shares: [1] });
-    expect(pictures.length).toBeGreaterThan(4);
+    expect(pictures).toHaveLength(lesson.steps.length);
     expect([...problems, ...pictures.flatMap(missingValues)]).toEqual([]);
   },
 );

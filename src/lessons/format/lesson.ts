@@ -214,7 +214,7 @@ export const XRAY_VIEWS_BY_KIND: ReadonlyMap<string, readonly string[]> = new Ma
   ['kube-scheduler', ['queues', 'decision', 'placement']],
   ['kernel', ['rules', 'sync', 'cost']],
   ['runtimes', ['chains', 'bundle', 'details']],
-  ['kube-apiserver', ['gates', 'watches', 'details', 'request']],
+  ['kube-apiserver', ['gates', 'watches', 'watchers', 'details', 'request']],
   ['kube-controller-manager', ['compare', 'details', 'loop']],
   ['kubelet', ['timeline', 'probes', 'volumes', 'network', 'memory', 'details']],
   ['coredns', ['lookup', 'details']],

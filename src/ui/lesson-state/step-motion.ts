@@ -75,9 +75,9 @@ const isAboutRequests = ({ step }: LessonMoment, subjects: readonly string[]): b
       /^(?:entrance:|gate:|webhook:|scheduling:|time:|motion|reconcile:|packet:(?!network|cidr))/.test(key),
   );
 
-const MOVING_VIEWS = ['pipeline', 'monitors', 'line', 'gates', 'compare'];
+const MOVING_VIEWS = ['pipeline', 'monitors', 'line', 'gates', 'compare', 'members', 'request'];
 const PARTS_WITH_MOVING_DEFAULT =
-  /prometheus|alertmanager|logstash|log-agent|filebeat|kube-apiserver|kube-controller-manager|js-controller/;
+  /etcd|prometheus|alertmanager|logstash|log-agent|filebeat|kube-apiserver|kube-controller-manager|js-controller/;
 
 /** These inside views are pictures that move with the step's progress. */
 export const opensMovingView = ({ step: { xray } }: LessonMoment): boolean =>

@@ -68,6 +68,7 @@ function Header({ entry, isGuided }: { readonly entry: RosterEntry; readonly isG
   const session = useSession();
   const viewState = useViewState(entry.id);
   const cluster = useEtcdClusterSummary();
+  const isPicture = useSessionState(({ xrayPicture }) => xrayPicture !== '');
   const close = () => session.set({ xray: null });
   const isEtcd = entry.kind === 'etcd';
   const where = entry.kind === 'node-kernel' ? t('xray.kernel.hint') : whereText(t, entry.machine, viewState);
@@ -86,7 +87,7 @@ function Header({ entry, isGuided }: { readonly entry: RosterEntry; readonly isG
       <Slot name="xray-controls" className={css.controls} />
       {!isGuided && (
         <>
-          <Neighbour part={entry.id} machine={entry.machine} kind={entry.kind} />
+          {!isPicture && <Neighbour part={entry.id} machine={entry.machine} kind={entry.kind} />}
           {!isEtcd && entry.kind !== 'js-controller' && viewState?.waitingFor && (
             <span className={css.waits}>{t.say(viewState.waitingFor)}</span>
           )}

@@ -33,7 +33,7 @@ export function Closing({ lesson, moment, runs }: ClosingProps) {
       {runs && !isSummary && <DialPicture runs={runs} />}
       <Callout label={t('lessons.closing')}>
         {runs && !isSummary && <DialSlider {...{ lesson, runs }} />}
-        {recalled > 0 && !isSummary && (
+        {recalled > 0 && !isSummary && !lesson.dial && (
           <p className={css.recalled}>{t('lessons.closing.recalled', { step: recalled })}</p>
         )}
         {lesson.summary.terms.length > 0 && (

@@ -52,4 +52,3 @@ export function Block({ colour, muted = 0, ...name }: BlockProps) {
     </>
   );
 }
-

@@ -1,5 +1,5 @@
 /** API objects are paper: a record, its dashed watch copy, and the tags that change its fields. */
-import { type Point, type Size } from '../../diagram/geometry.ts';
+import { type Size } from '../../diagram/geometry.ts';
 import { mix } from './basics.tsx';
 
 interface PaperProps extends Size {
@@ -30,4 +30,3 @@ export function Paper({ width, height, fold, colour, isCopy = false, strokeWidth
     </g>
   );
 }
-

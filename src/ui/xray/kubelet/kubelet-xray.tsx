@@ -36,8 +36,12 @@ export function KubeletXray({ part }: { readonly part: string }): ReactNode {
   );
 }
 
-function picturesOf(view: View, { key, claims, isPulling }: PodPicture): readonly string[] {
-  if (view === 'timeline') return [...(isPulling ? [`pull:${key}`] : []), `pod:${key}`];
+function picturesOf(view: View, { key, claims, isPulling, ready, restarts }: PodPicture): readonly string[] {
+  if (view === 'timeline') {
+    // One container that has never restarted has no order or history to show.
+    const isPlain = ready.endsWith('/1') && restarts === 0;
+    return [`${isPulling ? 'pull' : isPlain ? 'processes' : 'pod'}:${key}`];
+  }
   if (view === 'volumes') return [`config:${key}`, ...claims.map((claim) => `storage:${claim}`)];
   return view === 'details' ? [] : [`${view === 'network' ? 'processes' : view}:${key}`];
 }

@@ -22,10 +22,12 @@ export function pointerHandlers(session: Session, selection: Selection, menu: Se
     ...highlightHandlers(session, [selection.id]),
     onClick: (event: MouseEvent) => {
       event.stopPropagation();
-      const xray = session.state.xray === null ? undefined : insidePartOf(session, selection);
+      // Beside Details, the scene leads to the other components' Details.
+      const isBeside = session.state.xray !== null && session.state.xrayPicture === '';
+      const xray = isBeside ? insidePartOf(session, selection) : undefined;
       if (xray === undefined) selectOnScene(session, selection);
       else if (xray !== session.state.xray)
-        session.set({ xray, xrayView: '', xrayAbout: '', selection: null });
+        session.set({ xray, xrayView: 'details', xrayAbout: '', selection: null });
     },
     onDoubleClick: (event: MouseEvent) => {
       event.stopPropagation();

@@ -40,8 +40,9 @@ export function Target({
   const session = useSession();
   const isSelected = useSessionState((state) => keys.includes(mapElementOf(state.selection?.id ?? '')));
   // A node stands for all of its parts.
-  const isOpen = useSessionState(({ xray }) =>
-    keys.some((key) => key === xray || key === `nodes/${xray?.split('/')[1]}`),
+  const isOpen = useSessionState(
+    ({ xray, xrayPicture }) =>
+      xrayPicture === '' && keys.some((key) => key === xray || key === `nodes/${xray?.split('/')[1]}`),
   );
   const isLit = useIsHighlighted(keys);
   const isCurrent = useIsCaptionFocus(keys) && !isRecord;
