@@ -107,6 +107,7 @@ steps:
 
   - say: creates
     replaces: [reads]
+    until: { object: deployments.apps/default/blog }
     subjects: ["controller:sites", "reached:worker"]
 
   - predict: does-it-return
@@ -126,6 +127,7 @@ steps:
     subjects: ["controller:sites", "reached:queue"]
 
   - say: same-code
+    until: { object: deployments.apps/default/blog }
     subjects: ["controller:sites", "reached:worker"]
 
   - break: crash-it
@@ -153,7 +155,8 @@ steps:
     subjects: ["controller:sites", "reached:queue"]
 
   - say: updates
-    subjects: ["controller:sites", "reached:worker"]
+    until: { object: deployments.apps/default/blog, has: { spec.replicas: 3 } }
+    subjects: ["controller:sites", "reached:worker", "with:line=8", "with:line=9"]
 
   - end: in-go
     replaces: [scaled]

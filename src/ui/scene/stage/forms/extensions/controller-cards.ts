@@ -102,7 +102,7 @@ function card(
 
 function storeCard(cards: Cards, isCache: boolean): Box {
   const { loop, scale, t, isNarrow, hasChanged = () => false } = cards;
-  const cue = isCache ? spanOfMove(loop, 'watch')[1] : 0.2;
+  const cue = spanOfMove(loop, isCache ? 'watch' : 'request')[1];
   const rows = storeRows(loop, { scale, t, isNarrow, isCache, cue, hasChanged });
   const count = loop.kinds.reduce((sum, { otherCount }) => sum + otherCount, 0);
   const others = count > 0 && loop.detail && word(t('form.controller.others', { count }), scale.label);
@@ -204,7 +204,7 @@ function workerCard(cards: Cards, width: number): Box {
     isStacked && row({}, key),
     source === undefined || isStacked
       ? callsBox(loop, scale, t, isNarrow)
-      : sourceBox(loop, source, scale, width - 2 * scale.padding, cues),
+      : sourceBox(cards, source, scale, width - 2 * scale.padding, cues),
   );
 }
 

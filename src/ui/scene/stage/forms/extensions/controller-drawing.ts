@@ -19,7 +19,7 @@ import { REQUEST_COLOUR } from '../lanes.ts';
 import { envelope, outcomeMark } from '../parts.ts';
 import { type Anchor, ANCHORS, type Sketch } from '../sketch.ts';
 import { keyChip, loopBox, type LoopView, OWN_COLOUR, STACKED_BELOW } from './controller-cards.ts';
-import type { Loop, LoopMove } from './controller-loop.ts';
+import { type Loop, type LoopMove, ownedKindOf } from './controller-loop.ts';
 
 const WIRES = ['watch', 'queue', 'take', 'read', 'request', 'backoff', 'retry'] as const;
 type WireName = (typeof WIRES)[number];
@@ -91,12 +91,12 @@ function routesOf(sketch: Sketch): Readonly<Record<WireName, Route>> {
 }
 
 function verbOf({ loop, t }: LoopView, name: WireName, move: LoopMove | undefined): string {
-  const { call, label, object, kind } = move ?? {};
+  const { call, label, kind } = move ?? {};
   if (name === 'watch') return label ?? 'watch';
   if (kind === 'response') return label ?? t('form.controller.error');
   if (call && name === 'request') return METHODS[call.verb];
   if (call && name === 'read') return call.verb;
-  const isOwner = name === 'queue' && object !== undefined && object.kind !== loop.kinds[0]?.cache.kind;
+  const isOwner = name === 'queue' && ownedKindOf(loop) !== undefined;
   return t(`form.controller.${isOwner ? 'owner' : IDLE_VERBS[name]}`);
 }
 
@@ -199,6 +199,16 @@ function drawWire(sketch: Sketch, view: LoopView, name: WireName, route: Route):
   if (!isCrowded) drawVerb(sketch, `verb:${name}`, verb, route, 6);
 }
 
+/** From a deleted object's row in the cache to its owner's. */
+function drawOwnership(sketch: Sketch, loop: Loop): void {
+  const ids = [`cached:${ownedKindOf(loop)}:none`, `copy:${loop.kinds[0]?.cache.resource}/${loop.key}`];
+  const [from, to] = ids.map((id) => sketch.items.find((item) => item.id === id)?.rect);
+  if (!from || !to) return;
+  const [start, end, x] = [centreOf(from).y, centreOf(to).y, sketch.area.x + 2];
+  const points = [point(from.x, start), point(x, start), point(x, end), point(to.x, end)];
+  sketch.wire('ownership', points, { colour: OWN_COLOUR, width: 3, hasArrow: true, span: spanOf(1, 2) });
+}
+
 /** The controller's process surrounds everything but kube-apiserver and the Pods. */
 function drawProcess(sketch: Sketch, { detail }: Loop): void {
   const { area, items } = sketch;
@@ -219,6 +229,7 @@ export const loopDrawing =
     const scale = sketch.scale.subject > LARGE.subject ? LARGE : sketch.scale;
     sketch.fill(loopBox(view, { area: sketch.area, scale }));
     drawProcess(sketch, view.loop);
+    drawOwnership(sketch, view.loop);
     const routes = routesOf(sketch);
     for (const name of WIRES) drawWire(sketch, view, name, routes[name]);
   };

@@ -50,6 +50,8 @@ export interface LoopMove {
 interface LoopMoment {
   readonly us: number;
   readonly moves: readonly LoopMove[];
+  /** kube-apiserver is shown at this later instant, so that a write has taken effect. */
+  readonly storedAtUs?: number;
 }
 
 export interface Loop extends LoopMoment {
@@ -99,6 +101,7 @@ export function calledMomentOf(trace: TraceWindow, name: string, us: number): Lo
   };
   return {
     us: note.atUs,
+    storedAtUs: us,
     moves: [{ kind: 'take', key }, ...last('read', 'cache'), ...last('request', 'server')],
   };
 }
@@ -119,7 +122,7 @@ function cachesOf(detail: JsControllerDetail | undefined, before: JsControllerDe
 
 function kindsOf(
   trace: TraceWindow,
-  { us, moves }: LoopMoment,
+  { us, moves, storedAtUs = us }: LoopMoment,
   key: string,
   caches: JsControllerDetail['caches'],
   calls: readonly ApiCall[],
@@ -129,7 +132,7 @@ function kindsOf(
   const versions = [...objects, ...caches.flatMap(({ entries }) => entries)];
   const query = {
     trace,
-    us,
+    us: storedAtUs,
     owner: { kind: caches[0]?.kind ?? '', key },
     touched: objects.map((one) => `${one.kind} ${one.key}`),
     seenVersion: Math.max(0, ...versions.map(({ resourceVersion }) => Number(resourceVersion) || 0)),
@@ -166,4 +169,10 @@ export function loopAt(trace: TraceWindow, name: string, moment: LoopMoment): Lo
     colourOf,
     delayedCount: isLate ? unseen.length : 0,
   };
+}
+
+/** The kind of the object whose event has just queued its owner's key. */
+export function ownedKindOf({ moves, kinds }: Loop): string | undefined {
+  const kind = moves.find((move) => move.kind === 'queue')?.object?.kind;
+  return kind === kinds[0]?.cache.kind ? undefined : kind;
 }

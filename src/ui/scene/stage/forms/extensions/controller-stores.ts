@@ -11,7 +11,7 @@ import { plain } from '../../views/fields.ts';
 import { nameOf } from '../../views/names.ts';
 import { HIGHLIGHT } from '../parts.ts';
 import { type KindCopies, versionOf } from './controller-copies.ts';
-import type { Loop } from './controller-loop.ts';
+import { type Loop, ownedKindOf } from './controller-loop.ts';
 
 interface StoreLook {
   readonly scale: Scale;
@@ -97,7 +97,11 @@ function emptyRow(loop: Loop, copies: KindCopies, look: StoreLook, options: BoxO
   const colour = isLit ? inkOf(TONES.warning) : QUIET;
   const paint = surface(isLit ? HIGHLIGHT.fill : 'none', { stroke: colour, isDashed: true });
   const text = (isLit ? bold : word)(emptyText(loop, copies, look), look.scale.label, colour);
-  return row({ ...options, paint, justify: 'centre' }, text);
+  const isOwned = look.isCache && !look.isNarrow && ownedKindOf(loop) === cache.kind;
+  const name = elide(loop.key.split('/').at(-1) ?? '', 8);
+  const owner =
+    isOwned && bold(look.t('form.controller.ownedBy', { name }), look.scale.label, inkOf('var(--own)'));
+  return row({ ...options, paint, gap: look.scale.padding, justify: 'centre' }, text, owner);
 }
 
 function kindRows(loop: Loop, copies: KindCopies, look: StoreLook): readonly Box[] {

@@ -69,7 +69,14 @@ interface CallCues {
   readonly request: number;
 }
 
-export function sourceBox(loop: Loop, source: string, scale: Scale, width: number, cues: CallCues): Box {
+/** The trace has only the lines of calls. A step marks others with a subject such as `with:line=8`. */
+export function sourceBox(
+  { loop, subjects }: Readonly<{ loop: Loop; subjects: readonly string[] }>,
+  source: string,
+  scale: Scale,
+  width: number,
+  cues: CallCues,
+): Box {
   const { detail, reconcile } = loop;
   const calls = detail?.running?.calls ?? [];
   const failedLine = reconcile?.error?.line;
@@ -78,7 +85,7 @@ export function sourceBox(loop: Loop, source: string, scale: Scale, width: numbe
   const size = clamp(Math.floor(width / letters / MONO_ADVANCE_IN_EM), 13, scale.subject);
   const paintOf = (number: number, call: ApiCall | undefined) => {
     if (number === failedLine || call?.error) return FAILED;
-    if (call === undefined) return surface('none');
+    if (call === undefined) return subjects.includes(`with:line=${number}`) ? HIGHLIGHT : surface('none');
     return call === calls.at(-1) ? HIGHLIGHT : surface(tint(QUIET, 0.18));
   };
   return column(

@@ -41,7 +41,7 @@ export const controllerForm: Form = (reading) => {
   const loop = loopAt(trace, name, moment || { us, moves: [] });
   const hasChanged = (key: string, object: KubeObject) => {
     const before = trace.objectAt(key, sinceUs)?.object as KubeObject | undefined;
-    return before !== undefined && summaryOf(before) !== summaryOf(object);
+    return before === undefined || summaryOf(before) !== summaryOf(object);
   };
   return loopDrawing({
     loop,

@@ -79,9 +79,7 @@ function serverBox(
   { scale }: Sketch,
 ): Box {
   const { t } = reading;
-  const isAsked = isHidden(reading, 'targets');
-  const isLit =
-    targetCount === 0 && !isWritten && !isAsked && stageCountOf(reading, STAGES) === STAGES.length;
+  const isLit = targetCount === 0 && !isWritten && stageCountOf(reading, STAGES) === STAGES.length;
   return panel(
     { id: 'prometheus', isBroken: part === undefined, target: standsFor('targets'), justify: 'centre' },
     scale,
@@ -94,8 +92,8 @@ function serverBox(
         cue: 0.75,
         paint: isLit ? HIGHLIGHT : surface('none'),
       },
-      bold(isAsked ? '?' : String(targetCount), scale.subject * 2.1),
-      bold(t('form.targets.count', { count: isAsked ? 0 : targetCount }), scale.subject),
+      bold(String(targetCount), scale.subject * 2.1),
+      bold(t('form.targets.count', { count: targetCount }), scale.subject),
     ),
     alert &&
       column(
@@ -104,7 +102,7 @@ function serverBox(
         row(
           { gap: scale.gap, height: scale.label * 1.6, width: scale.label * 11.5 },
           code(elide(alert.rule.expression, 9), scale.label),
-          !isAsked && statusBox(alertStateOf(alert), scale),
+          statusBox(alertStateOf(alert), scale),
         ),
       ),
   );
@@ -125,8 +123,9 @@ function drawSeries(
   const xOf = (atUs: number) => left + (width * (atUs - fromUs)) / CHART_SPAN_IN_US;
   const height = bottomOf(area) - scale.label * 1.3 - top;
   const size = Math.min(scale.subject, (width * 15 * SECOND_IN_US) / CHART_SPAN_IN_US - 1);
-  const legend = (isUp: boolean) => [outcomeMark(isUp, scale.label), code(`up = ${+isUp}`, scale.label)];
-  sketch.place('legend', row({ gap: scale.gap * 1.5 }, ...legend(true), ...legend(false)), area, [0, 0]);
+  const legend = (isUp: boolean) =>
+    row({ gap: scale.gap }, outcomeMark(isUp, scale.label), code(`up = ${+isUp}`, scale.label));
+  sketch.place('legend', row({ gap: scale.label * 2.5 }, legend(true), legend(false)), area, [0, 0]);
   for (let n = 0; n < CHART_SPAN_IN_US / (60 * SECOND_IN_US); n += isNarrow ? 3 : 2) {
     const at = point(xOf(fromUs + n * 60 * SECOND_IN_US), bottomOf(area));
     sketch.place(`minute:${n}`, word(t('form.targets.minutes', { n }), scale.label), at, ANCHORS.bottom);
@@ -150,9 +149,9 @@ function drawSeries(
     if (next - atUs < GAP_IN_US) continue;
     const gap = centred(
       { id: `gap:${atUs}`, cue: 0.7, paint: surface(tint('var(--barrier)', 0.35)) },
-      isHidden(reading, 'targets')
-        ? bold('?', scale.subject * 2)
-        : bold(t('form.targets.noSamples'), scale.label),
+      ...t('form.targets.noSamples')
+        .split(' ')
+        .map((part) => bold(part, scale.label)),
     );
     const at = rect(xOf(atUs) + size, top, xOf(next) - xOf(atUs) - 2 * size, height);
     sketch.fill(gap.width < at.width ? gap : { ...gap, width: 0, children: [] }, at);
@@ -170,8 +169,7 @@ function drawDelivery(sketch: Sketch, reading: FormReading, selection: Selection
   sketch.wire(`reload:${isPending}`, reload, { colour, width: 3, hasArrow: true, isDashed: isPending });
   if (isNarrow) return;
   const state = bold(t(isPending ? 'form.targets.notLoaded' : 'form.targets.loaded'), scale.label, colour);
-  if (!isHidden(reading, 'targets'))
-    sketch.label('state', state, point((rightOf(secret) + server.x) / 2, y - 8), ANCHORS.bottom);
+  sketch.label('state', state, point((rightOf(secret) + server.x) / 2, y - 8), ANCHORS.bottom);
   const [x, top] = [secret.x + scale.padding * 2, bottomOf(sketch.rectOf(prometheusId(selection)))];
   sketch.wire('operator', [point(x, top), point(x, secret.y)], {
     colour: 'var(--t2)',
@@ -201,18 +199,16 @@ function drawScrape(sketch: Sketch, { us }: FormReading, { series, targetCount }
   sketch.label('scrape', verb, point((from + to) / 2, y));
 }
 
-export const targetsForm: Form = (reading) => {
+export const targetsForm: Form = (given) => {
+  // A question about the targets keeps the previous step's picture.
+  const reading = isHidden(given, 'targets') ? { ...given, us: given.sinceUs } : given;
   const monitor = reading.cluster.index.get<ServiceMonitor>(reading.key);
   if (monitor?.kind !== 'ServiceMonitor') return undefined;
   const stageCount = stageCountOf(reading, STAGES);
   const selection = selectionOf(reading, monitor);
-  const actual = scrapingOf(reading, selection);
-  const isAsked = isHidden(reading, 'targets');
   const scraping: Scraping = {
-    ...actual,
+    ...scrapingOf(reading, selection),
     ...(stageCount < STAGES.length && { isWritten: false, isLoaded: false }),
-    // The samples stop at the previous step.
-    ...(isAsked && { series: scrapingOf({ ...reading, us: reading.sinceUs }, selection).series }),
   };
   return (sketch) => {
     const { scale, isNarrow } = sketch;
@@ -235,6 +231,6 @@ export const targetsForm: Form = (reading) => {
     drawGates(sketch, selection, SHOWN_GATES[stageCount - 1] ?? []);
     drawDelivery(sketch, reading, selection, scraping);
     drawSeries(sketch, reading, scraping, inflate(sketch.rectOf('chart'), -scale.padding * 0.8));
-    if (!isAsked) drawScrape(sketch, reading, scraping);
+    drawScrape(sketch, reading, scraping);
   };
 };
