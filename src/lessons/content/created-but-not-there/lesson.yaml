@@ -48,7 +48,7 @@ steps:
       - { value: "0", text: none-pending }
     answer: { count: "pods/default/*", has: { status.phase: Pending } }
     wrong: { "2": never-stored }
-    subjects: ["quota:resourcequotas/default/small", "hide:missing", "hide:events", "hide:request", "with:command=get pods"]
+    subjects: ["quota:resourcequotas/default/small", "hide:missing", "hide:events", "hide:request", "hide:output", "with:command=get pods"]
 
   - say: where-it-stands
     replaces: [who-refused]

@@ -94,7 +94,7 @@ steps:
       - { value: "1+", text: a-pod }
     answer: { count: "pods/default/*", at: stored }
     wrong: { "1+": no-behavior }
-    subjects: ["kinds:backups.example.com", "hide:request", "with:pods", "with:command=apply -f nightly.yaml"]
+    subjects: ["kinds:backups.example.com", "hide:request", "with:command=apply -f nightly.yaml"]
 
   - say: stored
     replaces: [only-data]
@@ -115,7 +115,7 @@ steps:
 
   - say: operator
     chapter: control
-    subjects: ["kinds:backups.example.com", "with:operator"]
+    subjects: ["kinds:backups.example.com", "with:operator", "with:missing=Job"]
 
   - check: what-remains
     choose:

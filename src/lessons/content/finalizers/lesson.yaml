@@ -43,7 +43,7 @@ setup:
 steps:
   - question: why-terminating
     replaces: [claim-in-use]
-    subjects: ["finalizers:persistentvolumeclaims/default/db-data", "hide:finalizers", "hide:request"]
+    subjects: ["finalizers:persistentvolumeclaims/default/db-data", "hide:locks", "hide:request"]
 
   - predict: is-it-deleted
     chapter: store
@@ -52,7 +52,7 @@ steps:
       - { value: "1", text: it-stays }
     answer: { count: persistentvolumeclaims/default/db-data, at: only-marked }
     wrong: { "0": accepted-is-not-removed }
-    subjects: ["finalizers:persistentvolumeclaims/default/db-data", "hide:finalizers", "hide:request", "with:command=delete pvc db-data"]
+    subjects: ["finalizers:persistentvolumeclaims/default/db-data", "hide:locks", "hide:request", "with:command=delete pvc db-data"]
 
   - say: only-marked
     replaces: [two-fields]
@@ -102,7 +102,7 @@ steps:
       - { value: "1", text: it-stays }
     answer: { count: configmaps/staging/settings, at: force-fails }
     wrong: { "0": only-the-grace-period }
-    subjects: ["finalizers:configmaps/staging/settings", "hide:request", "with:command=delete configmap settings --force"]
+    subjects: ["finalizers:configmaps/staging/settings", "hide:request", "with:command=delete configmap settings -n staging --force"]
 
   - say: force-fails
     do: { kubectl: "delete configmap settings -n staging --force --wait=false" }

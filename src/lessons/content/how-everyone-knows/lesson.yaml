@@ -30,7 +30,7 @@ steps:
     answer: { messages: { message: GET, from: kube-scheduler/cp-1, about: "/api/v1/pods?*" }, since: how-often, at: it-is-told }
     wrong: { 1+: M36 }
     hints: 1
-    subjects: ["watches:pods/default/web", kube-scheduler/cp-1, "hide:filters"]
+    subjects: ["watches:pods/default/web", kube-scheduler/cp-1, "hide:watches", "hide:filters"]
 
   - say: it-is-told
     do: { kubectl: "run web --image=nginx:1.27" }

@@ -78,7 +78,7 @@ steps:
       - { value: "1+", text: still-401 }
     answer: { messages: { message: "401", to: "process/*/headlamp/*" }, since: same-name-again, at: not-the-same }
     wrong: { "0": only-the-name }
-    subjects: ["access:serviceaccounts/default/anna", "hide:uid", "with:command=list pods"]
+    subjects: ["access:serviceaccounts/default/anna", "hide:uid", "with:command=list pods", "with:namespace=default"]
 
   - say: not-the-same
     do: { dashboard: "list pods/default" }

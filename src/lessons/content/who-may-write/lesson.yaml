@@ -113,7 +113,7 @@ steps:
                   containers:
                     - name: shop
                       image: nginx:1.28
-    subjects: ["conflict:deployments.apps/default/shop", "with:editors=Ann,Ben", "hide:request"]
+    subjects: ["conflict:deployments.apps/default/shop", "with:editors=Ann,Ben", "hide:verdict", "hide:request"]
 
   - say: refused-again
     until: { prints: "(Conflict)", session: t2 }

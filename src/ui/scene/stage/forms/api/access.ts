@@ -45,15 +45,20 @@ function clientBox(
     ),
     uidRow(reading, tokenUid, scale),
   );
+  const namespace = request?.namespace ?? settingOf(reading, 'namespace') ?? '';
+  const scope = word(scopeText(reading, { namespace }), scale.label, 'var(--t2)');
   const result = centred(
     { gap: scale.gap / 2, grow: 1 },
     ...(request
       ? [
           code(`${request.verb} ${elide(request.resource, 10)}`, scale.subject),
-          word(scopeText(reading, request), scale.label, 'var(--t2)'),
+          scope,
           noteOf(statusText(String(request.code)), request.code < 300 ? 'good' : 'bad', scale, ANSWERED),
         ]
-      : [next !== undefined && row({ padding: 4, paint: HIGHLIGHT }, code(`${next}?`, scale.subject))]),
+      : [
+          next !== undefined &&
+            centred({ padding: 4, paint: HIGHLIGHT }, code(`${next}?`, scale.subject), scope),
+        ]),
   );
   return panel(
     { id: 'client:browser', width: scale.subject * 9.4 },
@@ -80,14 +85,15 @@ function recordsBox(
     accountUid === '' ? noteOf(t('form.api.deleted'), 'bad', scale, 0.3) : uidRow(reading, accountUid, scale),
   );
   const gap = scale.subject * (isNarrow ? 1.2 : 2);
-  const rbacBox = ({ binding, role }: Grant): Box => {
+  const rbacBox = ({ binding, role, rule }: Grant): Box => {
     const namespace = binding.kind === 'RoleBinding' ? (key.split('/')[1] ?? '') : '';
     const scope = word(scopeText(reading, { namespace }), scale.label, 'var(--t2)');
+    const allowed = rule && word(`${elide(rule.verbs.join(', '), 16)} pods, …`, scale.label, 'var(--t2)');
     // On a phone, a ClusterRoleBinding is too wide to share a row with its role.
     return (isNarrow && namespace === '' ? column : row)(
       { grow: 1, gap, align: 'stretch', cue: 0.3 },
       { ...paper({ ...binding, colour: RBAC_COLOUR }, small, scope), grow: 1 },
-      { ...paper({ ...role, colour: RBAC_COLOUR }, small), grow: 1 },
+      { ...paper({ ...role, colour: RBAC_COLOUR }, small, !isNarrow && allowed), grow: 1 },
     );
   };
   const unbound = centred(

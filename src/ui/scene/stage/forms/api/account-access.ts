@@ -24,7 +24,7 @@ export interface Access {
   readonly tokenUid: string;
   readonly request: (ProxiedClick & Scope & { readonly verb: string }) | undefined;
   readonly rows: readonly (Scope & { readonly allowed: readonly boolean[] })[];
-  /** The first binding that names the account. */
+  /** The binding that lets the account list Pods, or else the first that names it. */
   readonly grant: Grant | undefined;
 }
 
@@ -57,9 +57,8 @@ export function accessOf(reading: FormReading): Access {
   const issued = lastWriteOf(reading, ({ label }) =>
     label.includes(`/namespaces/${namespace}/serviceaccounts/${name}/token`),
   );
-  // No rule has this resource, so unless one allows everything, all of the account's bindings are checked.
-  const any = decide('list', { group: '', resource: '-', namespace }, []);
-  const grant = any.by === 'rbac' ? any.grant : any.by === 'nobody' ? any.checked[0] : undefined;
+  const pods = decide('list', { group: '', resource: 'pods', namespace }, []);
+  const grant = pods.by === 'rbac' ? pods.grant : pods.by === 'nobody' ? pods.checked[0] : undefined;
   const request = requestOf(reading, user, [key, grant?.binding.key ?? '']);
   const { group = '', resource = 'pods' } = request ?? {};
   const groups = ['system:authenticated', 'system:serviceaccounts', `system:serviceaccounts:${namespace}`];

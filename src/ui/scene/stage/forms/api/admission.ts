@@ -4,7 +4,6 @@ import { type Point, point, type Rect } from '../../../../diagram/geometry.ts';
 import { elide } from '../../../../diagram/measure-text.ts';
 import { hasFailed, isRejection, verdictOf } from '../../../../trace/api-requests/webhook-calls.ts';
 import { KUBECTL } from '../../../cluster/model/topology.ts';
-import { colourOfName } from '../../../../widgets/objects/app-colour.ts';
 import { REVIEW_COLOUR, replyTextOf } from '../../../cluster/webhook/reply-text.ts';
 import { spanOf } from '../../layout/timing.ts';
 import type { Tone } from '../../pose.ts';
@@ -37,29 +36,23 @@ const VERDICT_TONES: Readonly<Record<string, Tone>> = {
   rejected: 'bad',
   'bad-patch': 'bad',
 };
-const turn = (index: number) => ({ index, count: 3 });
+const turn = (index: number) => ({ index, count: 4 });
 const REPLIED = cueOf(turn(2));
 
 const chip = (name: string, colour: string, { subject, label }: Scale): Box =>
   centred(
-    { padding: [2, 4], paint: surface(inkOf(colour)) },
+    { padding: [2, 9], paint: surface(inkOf(colour)) },
     code(elide(name, 18), name.length > 8 ? 13 : (subject + label) / 2, GROUND),
   );
 
-function objectBox(
-  { trace }: FormReading,
-  id: string,
-  reviewed: Reviewed,
-  isPatched: boolean,
-  scale: Scale,
-): Box {
+/** A rejected object never gets an app's colour, so all of them have that of a request. */
+function objectBox(id: string, reviewed: Reviewed, isPatched: boolean, scale: Scale): Box {
   const { call, containers, added, otherChanges } = reviewed;
-  const colour = colourOfName(trace, call.name) ?? REQUEST_COLOUR;
   const changes = isPatched ? [...added.map((name) => `+ ${name}`), ...otherChanges].slice(0, LINES_MAX) : [];
   const { target: _target, ...sheet } = paper(
-    { key: call.subject, kind: elide(call.kind, 14), name: call.name, colour },
+    { key: call.subject, kind: elide(call.kind, 14), name: call.name, colour: REQUEST_COLOUR },
     { ...scale, lettersMax: 11 },
-    ...containers.slice(0, LINES_MAX).map((name) => chip(elide(name, 8), colour, scale)),
+    ...containers.slice(0, LINES_MAX).map((name) => chip(elide(name, 8), REQUEST_COLOUR, scale)),
     ...changes.map((line) => chip(line, REVIEW_COLOUR, scale)),
   );
   return { ...sheet, id, width: Math.max(sheet.width, scale.subject * 4.8) };
@@ -74,7 +67,7 @@ function gateRow(reading: FormReading, { current, isWaiting }: WebhookReview, sc
     centred({ width: scale.subject * 4.8, grow: 1, cue }, content);
   const result = isRejected
     ? outcomeMark(false, scale.subject * 2)
-    : current && !isWaiting && objectBox(reading, `admitted:${current.call.uid}`, current, true, scale);
+    : current && !isWaiting && objectBox(`admitted:${current.call.uid}`, current, true, scale);
   return column(
     {
       grow: 1,
@@ -83,7 +76,7 @@ function gateRow(reading: FormReading, { current, isWaiting }: WebhookReview, sc
     },
     row(
       { grow: 1, gap: scale.gap / 2, height: scale.subject * 5.8 },
-      side(current && objectBox(reading, `sent:${current.call.uid}`, current, false, scale), cueOf(turn(0))),
+      side(current && objectBox(`sent:${current.call.uid}`, current, false, scale), cueOf(turn(0))),
       centred(
         { gap: 2 },
         gateMark('admission', tone, scale.subject * 1.3),
@@ -100,10 +93,10 @@ function gateRow(reading: FormReading, { current, isWaiting }: WebhookReview, sc
   );
 }
 
-function storedBox(reading: FormReading, reviewed: Reviewed, scale: Scale): Box {
+function storedBox(reviewed: Reviewed, scale: Scale): Box {
   const { object, call } = reviewed;
   const status = object && statusField(object);
-  const box = objectBox(reading, recordId(call.subject), reviewed, true, scale);
+  const box = objectBox(recordId(call.subject), reviewed, true, scale);
   return {
     ...column(box, ...box.children, status && word(status.value, scale.label, 'var(--t2)')),
     target: { kind: 'record', id: call.subject, label: `${call.name} (${call.kind})` },
@@ -128,10 +121,10 @@ function drawCall(sketch: Sketch, reading: FormReading, current: Reviewed, isWai
   });
   const carry = (index: number, way: readonly Point[]) =>
     sketch.send(
-      objectBox(reading, `carried:${index}`, current, index === 2, { ...scale, subject: scale.label }),
+      objectBox(`carried:${index}`, current, index === 2, { ...scale, subject: scale.label }),
       way,
       // A step that continues a call has all its time for the reply.
-      call.note.atUs < reading.sinceUs ? [spanOf(0, 3)[0], REPLIED] : spanOf(index, 3),
+      call.note.atUs < reading.sinceUs ? [spanOf(0, 4)[0], REPLIED] : spanOf(index, 4),
     );
   if (!isWaiting && hasFailed(call)) {
     const verb = replyTextOf(call, t);
@@ -165,9 +158,9 @@ function drawCall(sketch: Sketch, reading: FormReading, current: Reviewed, isWai
       }),
     );
   }
-  if (hasFailed(call) && exchange?.response)
+  if (exchange?.response)
     drawMessage(sketch, `response:${call.uid}`, server, client, {
-      ...turn(2),
+      ...turn(hasFailed(call) ? 2 : 3),
       side: 1,
       verb: exchange.response,
       colour: TONES[exchange.isOk ? 'good' : 'bad'],
@@ -203,7 +196,7 @@ function layoutOf(reading: FormReading, review: WebhookReview, sketch: Sketch): 
     { width: scale.subject * 8, grow: Number(isNarrow) },
     (isNarrow ? row : column)(
       { ...line, gap: scale.gap },
-      ...review.stored.map((one) => storedBox(reading, one, scale)),
+      ...review.stored.map((one) => storedBox(one, scale)),
     ),
   );
   const configuration = !isHidden(reading, 'configuration') && configurationBox(reading, review, sketch);

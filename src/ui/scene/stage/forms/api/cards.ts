@@ -8,7 +8,7 @@ import { gateBox } from '../../shapes/apiserver.ts';
 import { clipped, code, icon, INK, QUIET, type Scale, surface } from '../../shapes/basics.ts';
 import type { IconName } from '../../shapes/icons.ts';
 import { terminalBox } from '../connection.ts';
-import type { FormReading } from '../form.ts';
+import { type FormReading, isHidden } from '../form.ts';
 import { HIGHLIGHT, panel, standsFor, statusBox, titleRow } from '../parts.ts';
 import type { Sketch } from '../sketch.ts';
 import { ARRIVED } from './exchange.ts';
@@ -69,7 +69,7 @@ export function clientPanel(
 
 /** What people search for. */
 const KEY_PHRASE =
-  /no matches for kind \S+|failed calling webhook|denied the request|force deleted|\S+ \S+ is invalid/;
+  /no matches for kind \S+|failed calling webhook|denied the request|force deleted|exceeded quota: [\w.-]+|\S+ \S+ is invalid/;
 const WORD_LETTERS_MAX = 19;
 
 /** An error shrinks to its key phrase, or else to its last clause. */
@@ -82,10 +82,11 @@ function shortResultOf(line: string): string {
   return result.indexOf(' ') > WORD_LETTERS_MAX ? result.replace(/^[^/ ]+[/ ]/, '') : result;
 }
 
+/** Without a patch, an image, or a namespace that would fill a line. */
 const shortCommandOf = (line: string): string =>
   line
     .replace(/ (?:-p|--patch|--type)\b.*/s, ' …')
-    .replaceAll(/ --image=\S+| -n \S+/g, '')
+    .replaceAll(/ --image=\S+| -n \S{10,}/g, '')
     .replaceAll(/\S+/g, (part) => elide(part, WORD_LETTERS_MAX));
 
 /** Output that takes several lines is left out. */
@@ -109,7 +110,7 @@ export function kubectlPanel(reading: FormReading, sketch: Sketch): Box {
   if (next !== undefined) {
     const lines = wrapText(`$ ${next}`, { size: scale.label, isBold: true, isMono: true }, width - 8, 3);
     const typed = column({ padding: 4, paint: HIGHLIGHT }, ...lines.map((line) => code(line, scale.label)));
-    return clientPanel(sketch, own, typed);
+    return clientPanel(sketch, own, typed, isHidden(reading, 'output') && code('?', scale.subject * 1.5));
   }
   const command = latestCommandContaining(reading.trace, reading.us, '');
   const larger = { ...scale, label: scale.label + 2 };

@@ -61,7 +61,7 @@ function editorBox(reading: FormReading, { attempts, copy }: Editor, index: numb
   const writes = attempts.filter(({ request }) => request.verb !== 'GET');
   const isSaved = writes.at(-1) === attempts.at(-1) && writes.at(-1)?.code === '200';
   const isCurrent = versionOf(copy) === versionOf(cluster.get(key));
-  const state = isSaved ? 'saved' : isCurrent ? 'current' : 'outdated';
+  const state = isCurrent ? 'current' : isSaved ? 'saved' : 'outdated';
   const isJudged = !isHidden(reading, 'verdict');
   const tone = isJudged ? ({ saved: 'plain', current: 'good', outdated: 'bad' } as const)[state] : 'plain';
   const base = trace
@@ -78,7 +78,7 @@ function editorBox(reading: FormReading, { attempts, copy }: Editor, index: numb
     { ...sheet, id: `copy:${index}`, paint: sheet.paint && { ...sheet.paint, isDashed: true } } as Box,
     row(
       { height: scale.label * 1.5 },
-      isJudged && noteOf(t(`form.conflict.${state}`), isSaved ? 'good' : tone, scale, ANSWERED),
+      isJudged && noteOf(t(`form.conflict.${state}`), tone, scale, ANSWERED),
     ),
   );
 }
@@ -151,7 +151,12 @@ export const conflictForm: Form = (reading) => {
         ? column({ justify: 'centre' }, store, row({ height: 24 }), server, gap, row(cards, left, right))
         : column({ justify: 'centre' }, row(cards, left, store, right), gap, server),
     );
-    drawStorage(sketch, hasWritten ? latest.request.id : undefined);
+    drawStorage(
+      sketch,
+      hasWritten ? latest.request.id : undefined,
+      ARRIVED,
+      reading.t('form.conflict.write'),
+    );
     if (exchange === undefined) return;
     const from = sketch.rectOf(`editor:${editors.findIndex((one) => one.attempts.at(-1) === latest)}`);
     const response = isNarrow ? exchange.response : statusText(exchange.response);

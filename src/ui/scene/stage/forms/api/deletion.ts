@@ -39,7 +39,7 @@ export function deletionOf(reading: FormReading): Deletion | undefined {
     markedAtUs,
     request,
     isGone: cluster.get(key) === undefined,
-    finalizers: isHidden(reading, 'finalizers') ? [] : finalizers,
+    finalizers: isHidden(reading, 'locks') ? [] : finalizers,
     hasWritten: request?.verb !== 'DELETE' || request.atUs < (markedAtUs ?? us),
   };
 }

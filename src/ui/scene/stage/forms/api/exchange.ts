@@ -2,13 +2,13 @@
 import type { HopEvent } from '../../../../../protocol/trace.ts';
 import { bottomOf, type Point, point, type Rect, rightOf } from '../../../../diagram/geometry.ts';
 import { spanOf } from '../../layout/timing.ts';
-import { LINE, TONES } from '../../shapes/basics.ts';
+import { bold, inkOf, LINE, TONES } from '../../shapes/basics.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
 import { answerAt, requestList } from '../../../../trace/api-requests/requests.ts';
 import { type FormReading, isHidden } from '../form.ts';
 import { REQUEST_COLOUR } from '../lanes.ts';
 import { envelope } from '../parts.ts';
-import { cueOf, type Sketch, type Turn } from '../sketch.ts';
+import { ANCHORS, cueOf, type Sketch, type Turn } from '../sketch.ts';
 
 export interface Exchange {
   readonly id: number;
@@ -60,14 +60,19 @@ interface Message extends Turn {
   readonly side: -1 | 1;
   /** It would be sent, but is not. */
   readonly isDashed?: boolean;
+  /** Only real traffic has a number. */
+  readonly isNumbered?: boolean;
 }
 
 /** One direction of an exchange, with its label on the outer side. Returns its way. */
 export function drawMessage(sketch: Sketch, id: string, from: Rect, to: Rect, message: Message) {
-  const { side, index, count, verb, colour, isDashed = false } = message;
+  const { side, index, count, verb, colour, isDashed = false, isNumbered = true } = message;
   const way = wayBetween(from, to, side * sketch.scale.subject * 0.5);
   const [start, end] = way;
-  const [label, span] = [trailLabel(index, verb, colour, sketch.scale), spanOf(index, count)];
+  const label = isNumbered
+    ? trailLabel(index, verb, colour, sketch.scale)
+    : bold(verb, sketch.scale.label, colour);
+  const span = spanOf(index, count);
   const at =
     start.y === end.y
       ? point((start.x + end.x) / 2, start.y + side * (label.height / 2 + 6))
@@ -92,9 +97,12 @@ export function drawExchange(sketch: Sketch, client: Rect, server: Rect, exchang
 }
 
 /** kube-apiserver's line to etcd. It becomes an arrow for a request that has written something. */
-export function drawStorage(sketch: Sketch, writeId?: number, start = ARRIVED): void {
+export function drawStorage(sketch: Sketch, writeId?: number, start = ARRIVED, verb = ''): void {
   const way = wayBetween(sketch.rectOf('apiserver'), sketch.rectOf('etcd'));
   if (writeId === undefined) return sketch.wire('storage', way, { colour: LINE });
   const span = [start - 0.03, start + 0.07] as const;
   sketch.wire(`storage:${writeId}`, way, { colour: REQUEST_COLOUR, width: 3, hasArrow: true, span });
+  if (verb === '') return;
+  const label = { ...bold(verb, sketch.scale.label, inkOf(REQUEST_COLOUR)), cue: start };
+  sketch.label('storage', label, point(way[0].x + 10, (way[0].y + way[1].y) / 2), ANCHORS.left);
 }

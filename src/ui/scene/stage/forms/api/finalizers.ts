@@ -1,10 +1,9 @@
-/** A finalizer as a lock on its record, tied to the controller that removes it, and how long the deletion has waited. */
+/** A finalizer as a lock on its record, the controller that removes it, and how long the deletion has waited. */
 import { isPodTerminal } from '../../../../../kube/pods/pod-status.ts';
 import { claimNamesOf } from '../../../../../kube/pods/volumes.ts';
 import type { Namespace } from '../../../../../kube/types/node.ts';
 import type { Pod } from '../../../../../kube/types/pod.ts';
 import { type Box, type Child, column, row, SPACER, text } from '../../../../diagram/box.ts';
-import { bottomOf, centreOf, point } from '../../../../diagram/geometry.ts';
 import { elide } from '../../../../diagram/measure-text.ts';
 import { lastSegmentOf } from '../../../../trace/hop-search.ts';
 import { lastVersionOf } from '../../../cluster/model/subjects.ts';
@@ -26,8 +25,7 @@ import {
   word,
 } from '../../shapes/basics.ts';
 import { GATES } from '../../shapes/apiserver.ts';
-import { usualFields } from '../../views/fields.ts';
-import { bar } from '../../shapes/record.ts';
+import { plain, usualFields } from '../../views/fields.ts';
 import { type Form, type FormReading, isHidden } from '../form.ts';
 import { fieldRow, figure, FLOOR, floorTitle, formPodOf, paper, podBlock, SECOND_IN_US } from '../parts.ts';
 import type { Sketch } from '../sketch.ts';
@@ -48,8 +46,9 @@ import { BUILT_IN, type Deletion, deletionOf } from './deletion.ts';
 const LOCK_COLOUR = TONES.warning;
 const LOCKS_MAX = 2;
 const PVC_PROTECTION = 'kubernetes.io/pvc-protection';
-/** A deletion has no deadline, so its bar is half full after this time and never fills. */
+/** A deletion has no deadline, so its bar has no track, and trails off. It has half its greatest length after this time. */
 const HALF_BAR_IN_SECONDS = 20;
+const BAR_TAIL_OPACITIES = [0.6, 0.35, 0.15];
 
 function lockBox(finalizer: string, isRemoved: boolean, scale: Scale): Box {
   const cut = finalizer.lastIndexOf('/') + 1;
@@ -82,6 +81,7 @@ function recordBox(
   scale: Scale,
 ): Box {
   const { key, cluster, t } = reading;
+  const listed = (object.metadata.finalizers ?? []).map((one) => plain('finalizers', lastSegmentOf(one)));
   const locks = finalizers.slice(0, LOCKS_MAX).map((one) => lockBox(one, isGone, scale));
   return paper(
     { key, kind: object.kind, name: lastSegmentOf(key), colour: cluster.colourOf(object), isAbsent: isGone },
@@ -91,7 +91,7 @@ function recordBox(
       : markedAtUs !== undefined && noteOf(t('form.finalizers.marked'), 'warning', scale),
     ...(locks.length > 0
       ? [word('finalizers', scale.label, 'var(--t2)'), ...locks]
-      : usualFields(object, cluster, t)
+      : [...usualFields(object, cluster, t).slice(0, listed.length > 0 ? 1 : 2), ...listed]
           .slice(0, 2)
           .map((field) => fieldRow(field, cluster.colourOf(object), { ...scale, lettersMax: 14 }))),
   );
@@ -137,7 +137,7 @@ function usersBox(reading: FormReading, { object }: Deletion, scale: Scale): Chi
   if (pod === undefined) return noteOf(t('form.finalizers.unused'), 'good', scale, 0.3);
   return column(
     { gap: scale.gap / 2 },
-    !isHidden(reading, 'finalizers') && word(t('form.finalizers.waitsFor'), scale.label, 'var(--t2)'),
+    !isHidden(reading, 'locks') && word(t('form.finalizers.waitsFor'), scale.label, 'var(--t2)'),
     podBlock(
       formPodOf(pod.object, reading),
       scale,
@@ -157,15 +157,21 @@ function controllerBox(reading: FormReading, deletion: Deletion, sketch: Sketch)
   const users = centred({ grow: 1, align: 'stretch' }, usersBox(reading, deletion, scale));
   if (finalizer === undefined)
     return clientPanel(sketch, { ...own, id: 'users', symbol: 'node', name: t('form.nodes') }, users);
+  const duty = row(
+    { gap: scale.gap / 2 },
+    icon('lock', scale.subject, LOCK_COLOUR),
+    code(elide(lastSegmentOf(finalizer), 14), scale.label, inkOf(LOCK_COLOUR)),
+  );
   if (finalizer === PVC_PROTECTION)
-    return clientPanel(sketch, { ...own, name: t('form.finalizers.protection') }, users);
+    return clientPanel(sketch, { ...own, name: t('form.finalizers.protection') }, duty, users);
   const name = BUILT_IN.test(finalizer)
     ? t('form.finalizers.builtIn')
     : lastSegmentOf(podsWatching(trace, us, key)[0] ?? '');
-  if (name !== '') return clientPanel(sketch, { ...own, name });
+  if (name !== '') return clientPanel(sketch, { ...own, name }, duty);
   return clientPanel(
     sketch,
     { ...own, id: 'controller:missing', name: t('form.finalizers.controller'), paint: ABSENT },
+    duty,
     centred({ grow: 1 }, noteOf(t('form.api.notRunning'), 'bad', scale, 0.3)),
   );
 }
@@ -182,6 +188,8 @@ function decisionBox(
     );
   const seconds = Math.floor((us - markedAtUs) / SECOND_IN_US);
   const [count, width] = [isGone ? 0 : finalizers.length, scale.subject * 8];
+  const piece = (length: number, opacity: number) =>
+    row({ width: length, height: scale.subject, opacity, paint: surface(LOCK_COLOUR, { radius: 2 }) });
   return (isNarrow ? row : column)(
     { id: 'decision', grow: 1, gap: scale.subject, align: 'centre', justify: 'centre', cue: ARRIVED },
     figure(
@@ -200,32 +208,14 @@ function decisionBox(
             SPACER,
             bold(t('form.alert.seconds', { n: seconds }), scale.subject),
           ),
-          bar(seconds / (seconds + HALF_BAR_IN_SECONDS), width, scale.subject, LOCK_COLOUR),
-          row({ justify: 'end' }, word(t('form.finalizers.noTimeout'), scale.label, 'var(--t2)')),
+          row(
+            { width, gap: 3 },
+            piece((width * 0.75 * seconds) / (seconds + HALF_BAR_IN_SECONDS), 1),
+            ...BAR_TAIL_OPACITIES.map((opacity) => piece(width * 0.06, opacity)),
+          ),
+          word(t('form.finalizers.noTimeout'), scale.label, 'var(--t2)'),
         ),
   );
-}
-
-/** It passes below kube-apiserver, because it is a responsibility and not a message. */
-function drawTie(sketch: Sketch, from: string, finalizer: string, label: string): void {
-  const [start, end] = [sketch.rectOf(from), sketch.rectOf(`lock:${finalizer}`)];
-  const [left, right, y] = [
-    centreOf(start).x,
-    centreOf(end).x,
-    bottomOf(sketch.area) - sketch.scale.label * 0.8,
-  ];
-  const points = [point(left, bottomOf(start)), point(left, y), point(right, y), point(right, bottomOf(end))];
-  sketch.wire(`tie:${finalizer}`, points, {
-    colour: LOCK_COLOUR,
-    width: 3,
-    isDashed: true,
-    span: [ARRIVED, 0.9],
-  });
-  const box = row(
-    { padding: [0, 8], paint: surface('var(--bg)'), cue: 0.8 },
-    bold(label, sketch.scale.label, inkOf(LOCK_COLOUR)),
-  );
-  sketch.label('tie', box, point((left + right) / 2, y));
 }
 
 export const finalizersForm: Form = (reading) => {
@@ -235,7 +225,7 @@ export const finalizersForm: Form = (reading) => {
   const exchange = request && exchangeOf(reading, request);
 
   return (sketch) => {
-    const { scale, isNarrow } = sketch;
+    const { scale } = sketch;
     const controller = controllerBox(reading, deletion, sketch);
     const record = inNamespace(
       reading,
@@ -253,13 +243,7 @@ export const finalizersForm: Form = (reading) => {
       { height: scale.subject * 7.6 },
       decisionBox(reading, deletion, sketch),
     );
-    sketch.fill(
-      column(
-        {},
-        chainBox(sketch, [kubectlPanel(reading, sketch), controller], server, store),
-        !isNarrow && row({ height: scale.label * 1.8 }),
-      ),
-    );
+    sketch.fill(chainBox(sketch, [kubectlPanel(reading, sketch), controller], server, store));
     drawStorage(sketch, hasWritten && exchange?.isOk ? exchange.id : undefined);
     if (request && exchange)
       drawExchange(
@@ -268,8 +252,5 @@ export const finalizersForm: Form = (reading) => {
         sketch.rectOf('apiserver'),
         exchange,
       );
-    const [first] = deletion.finalizers;
-    if (first !== undefined && !isNarrow)
-      drawTie(sketch, controller.id ?? '', first, reading.t('form.finalizers.tie'));
   };
 };

@@ -46,7 +46,7 @@ test.each([
   [['conflict:configmaps/default/settings'], 'Terminal 2'],
   [['access:serviceaccounts/default/default'], 'ClusterRoleBinding'],
   [['quota:resourcequotas/default/mixed'], '8/50'],
-  [['watches:configmaps/default/settings'], 'MODIFIED'],
+  [['watches:configmaps/default/settings'], 'MODIFIED ×2'],
   [['finalizers:configmaps/default/settings'], 'not running'],
   [['kinds:certificaterequests.security.example.com'], 'CertificateRequest'],
   // Released lesson files have these subjects.

@@ -36,6 +36,7 @@ import {
   kubectlPanel,
   noteOf,
   serverPanel,
+  settingOf,
   storePanel,
 } from './cards.ts';
 import { ARRIVED, drawExchange, drawMessage, drawStorage, exchangeOf, shownWriteOf } from './exchange.ts';
@@ -107,16 +108,13 @@ function shelfBox(reading: FormReading, kind: CustomKind, { scale, isNarrow }: S
   const padding = [scale.gap, scale.padding] as const;
   const builtIn = Object.entries(BUILT_IN)
     .slice(0, isNarrow ? 1 : undefined)
-    .map(([name, resource]) =>
-      column(
-        {
-          id: `kind:${name}`,
-          padding,
-          paint: isAdded(reading, resource) ? HIGHLIGHT : surface('var(--s2)', { stroke: LINE }),
-        },
-        drawerRow(reading, name, trace.objectsAt(us, `${resource}/default/`).length, QUIET, scale),
-      ),
-    );
+    .map(([name, resource]) => {
+      const count = isAdded(reading, resource)
+        ? trace.objectsAt(us, `${resource}/default/`).length
+        : undefined;
+      const paint = count === undefined ? surface('var(--s2)', { stroke: LINE }) : HIGHLIGHT;
+      return column({ id: `kind:${name}`, padding, paint }, drawerRow(reading, name, count, QUIET, scale));
+    });
   const own = { id: 'kind:custom', grow: 1, gap: scale.gap / 2, padding, cue: ARRIVED };
   return column(
     { grow: 1, gap: scale.gap },
@@ -145,7 +143,8 @@ function recordsOf(
   const key =
     reading.subjects.find((one) => one.startsWith(`${resource}/`)) ??
     trace.objectsAt(us, `${resource}/`)[0]?.key ??
-    trace.objectWrites.findLast((one) => one.atUs <= us && one.key.startsWith(`${resource}/`))?.key;
+    trace.objectWrites.findLast((one) => !definition && one.atUs <= us && one.key.startsWith(`${resource}/`))
+      ?.key;
   const object = cluster.get(key ?? '');
   const deleted = noteOf(t('form.api.deleted'), 'bad', scale);
   const fieldsOf = (own: KubeObject): readonly Field[] => [
@@ -154,6 +153,7 @@ function recordsOf(
       ? (statusField(own) ?? { name: 'status', value: '…', look: 'text' })
       : { name: 'status', value: t('form.kinds.empty'), look: 'blank' },
   ];
+  const missing = settingOf(reading, 'missing');
   const wide = { ...scale, subject: Math.min(scale.subject, 20), lettersMax: 28 };
   return [
     lastVersionOf(trace, DEFINITIONS + resource, us) &&
@@ -178,6 +178,12 @@ function recordsOf(
             )
           : [deleted]),
       ),
+    missing !== undefined &&
+      paper(
+        { key: 'missing', kind: missing, name: lastSegmentOf(key ?? ''), colour: COLOUR, isAbsent: true },
+        scale,
+        word(t('form.kinds.wouldCreate'), scale.label, 'var(--t2)'),
+      ),
   ].map((box) => box && { ...box, cue: ARRIVED });
 }
 
@@ -200,18 +206,23 @@ function operatorBox({ t }: FormReading, kind: string, pod: string | undefined, 
 /** What an operator does. The arrows are dashed if none is running. */
 function drawLoop(sketch: Sketch, { t }: FormReading, isRunning: boolean): void {
   const [operator, server] = [sketch.rectOf('operator'), sketch.rectOf('apiserver')];
-  const look = { count: 2, colour: isRunning ? COLOUR : 'var(--t2)', isDashed: !isRunning };
+  const look = {
+    count: 2,
+    colour: isRunning ? COLOUR : 'var(--t2)',
+    isDashed: !isRunning,
+    isNumbered: isRunning,
+  };
   drawMessage(sketch, 'loop:watch', server, operator, {
     ...look,
     index: 0,
     side: -1,
-    verb: t('form.kinds.watch'),
+    verb: t(isRunning ? 'form.kinds.watch' : 'form.kinds.wouldWatch'),
   });
   drawMessage(sketch, 'loop:write', operator, server, {
     ...look,
     index: 1,
     side: 1,
-    verb: t('form.kinds.write'),
+    verb: t(isRunning ? 'form.kinds.write' : 'form.kinds.wouldWrite'),
   });
 }
 

@@ -85,15 +85,17 @@ function quotaBox(reading: FormReading, { metadata, spec, status }: ResourceQuot
 function ownerBox(reading: FormReading, { key, object }: KeyedObject, scale: Scale): Box {
   const { cluster, t } = reading;
   const [colour, slots] = [cluster.colourOf(object), countField(object, cluster)?.slots];
-  const sheet = (i: number, { filled }: { readonly filled: number }) =>
+  const { filled = 0, total = 0 } = slots ?? {};
+  // A Pod that was never created has no record.
+  const count = total > SLOTS_MAX ? 0 : isHidden(reading, 'missing') ? total : Math.min(filled, total);
+  const sheet = (i: number) =>
     centred(
       {
         width: scale.subject * 1.5,
         height: scale.subject * 1.8,
         paint: i < filled ? sheetSurface(colour, 0.5) : EMPTY_SLOT,
       },
-      i >= filled &&
-        (isHidden(reading, 'missing') ? word('?', scale.subject) : outcomeMark(false, scale.label)),
+      i >= filled && word('?', scale.subject),
     );
   return paper(
     { key, kind: object.kind, name: nameOf(object), colour },
@@ -101,7 +103,7 @@ function ownerBox(reading: FormReading, { key, object }: KeyedObject, scale: Sca
     slots &&
       row(
         { gap: scale.gap / 2 },
-        ...Array.from({ length: slots.total > SLOTS_MAX ? 0 : slots.total }, (_, i) => sheet(i, slots)),
+        ...Array.from({ length: count }, (_, i) => sheet(i)),
         SPACER,
         bold(t('form.quota.pods', slots), scale.label),
       ),
@@ -185,7 +187,7 @@ function serverBox(reading: FormReading, quota: ResourceQuota, { request }: Acti
   );
 }
 
-function storeBox(reading: FormReading, { created, owner }: Activity, { scale, isNarrow }: Sketch): Box {
+function storeBox(reading: FormReading, { owner }: Activity, { scale, isNarrow }: Sketch): Box {
   const { cluster, t } = reading;
   const top = owner ? cluster.ownerOf(owner.object) : latestOf(reading, 'deployments.apps');
   const topBox = ({ key, object }: KeyedObject): Box => {
@@ -193,8 +195,6 @@ function storeBox(reading: FormReading, { created, owner }: Activity, { scale, i
     const field = replicas !== undefined && fieldRow(plain('replicas', replicas), colour, scale);
     return { ...paper({ key, kind: object.kind, name: nameOf(object), colour }, scale, field), cue: ARRIVED };
   };
-  const hasFailed =
-    created !== undefined && !exchangeOf(reading, created).isOk && !isHidden(reading, 'events');
   return storePanel(
     scale,
     { width: scale.subject * 13.4 },
@@ -203,7 +203,7 @@ function storeBox(reading: FormReading, { created, owner }: Activity, { scale, i
       !(top ?? owner) && word(t('form.quota.empty'), scale.label, 'var(--t2)'),
       top && !(isNarrow && owner) && topBox(top),
       owner && ownerBox(reading, owner, scale),
-      owner && hasFailed && eventBox(reading, owner.object, scale),
+      owner && !isHidden(reading, 'events') && eventBox(reading, owner.object, scale),
     ),
   );
 }

@@ -1,4 +1,6 @@
 /** One object's changes, from etcd through the watch cache and the open watches to each informer's copy. */
+import { groupBy } from '../../../../../base/collections/group-by.ts';
+import type { Pod } from '../../../../../kube/types/pod.ts';
 import { type Box, column, row, SPACER } from '../../../../diagram/box.ts';
 import { centreOf, point, type Rect, rect, rightOf } from '../../../../diagram/geometry.ts';
 import { elide } from '../../../../diagram/measure-text.ts';
@@ -29,7 +31,7 @@ import { versionOf } from './editors.ts';
 import { ANSWERED, drawExchange, type Exchange, wayBetween } from './exchange.ts';
 import { type WatchCache, watchCacheOf, type Watcher, watchersOf } from './watchers.ts';
 
-const ENVELOPES_MAX = 4;
+const LABELS_MAX = 2;
 /** A change reaches the cache, and then all watchers at once. */
 const TO_CACHE = [0.33, 0.45] as const;
 const TO_WATCHERS = [0.5, 0.85] as const;
@@ -92,13 +94,14 @@ function watcherBox(
 function cacheBox(
   { t }: FormReading,
   { changes, start }: WatchCache,
+  isRecovering: boolean,
   colour: string,
   { scale, isNarrow }: Sketch,
 ): Box {
   return column(
     { id: 'cache', grow: 1, gap: scale.gap, padding: scale.gap, paint: FLOOR },
     word(t('form.watches.cache'), scale.label, 'var(--t2)'),
-    start !== '' && changes.length === 0 && !isNarrow && noteOf(t('form.watches.erased'), 'bad', scale, 0.3),
+    start !== '' && isRecovering && !isNarrow && noteOf(t('form.watches.erased'), 'bad', scale, 0.3),
     start !== '' &&
       centred(
         { id: 'cache:start', padding: [scale.gap, 0], paint: surface(tint('var(--barrier)', 0.35)) },
@@ -131,17 +134,29 @@ function storeBox({ key, cluster, t }: FormReading, colour: string, { scale, isN
     colour,
     isAbsent: !object,
   };
-  const version = (isNarrow ? row : column)(
-    { gap: isNarrow ? scale.gap : 0, height: scale.subject * (isNarrow ? 1.8 : 2.6) },
-    word(object ? 'resourceVersion' : t('form.watches.empty'), Math.max(13, scale.label - 3), 'var(--t2)'),
-    object && code(versionOf(object), scale.subject * 1.4),
-  );
+  const field = (name: string, size: number, ...values: readonly string[]) =>
+    (isNarrow ? row : column)(
+      { gap: isNarrow ? scale.gap : 0 },
+      word(name, Math.max(13, scale.label - 3), 'var(--t2)'),
+      ...values.map((value) => code(elide(value, 11), size)),
+    );
+  const node = (object as Partial<Pod> | undefined)?.spec?.nodeName;
+  const labels = Object.entries(object?.metadata.labels ?? {})
+    .slice(-LABELS_MAX)
+    .map((pair) => pair.join('='));
+  const fields = object
+    ? [
+        field('resourceVersion', scale.subject * 1.4, versionOf(object)),
+        node !== undefined && field('nodeName', scale.subject, node),
+        labels.length > 0 && field('labels', scale.label, ...labels),
+      ]
+    : [field(t('form.watches.empty'), 0)];
   return storePanel(
     scale,
     { width: scale.subject * 7.4 },
     centred(
       { grow: 1, align: 'stretch' },
-      paper(record, { ...scale, lettersMax: isNarrow ? 30 : 11 }, version),
+      paper(record, { ...scale, lettersMax: isNarrow ? 30 : 11 }, ...fields),
     ),
   );
 }
@@ -169,15 +184,16 @@ function openingOf({ t }: FormReading, watcher: Watcher, isNarrow: boolean): Exc
 }
 
 function eventsBox({ events }: Watcher, colour: string, scale: Scale, isNarrow: boolean): Box {
-  return row(
-    { gap: 4, cue: TO_WATCHERS[1] },
-    ...events
-      .slice(1, isNarrow ? 0 : ENVELOPES_MAX + 1)
-      .map((_, i) => envelope(`event:${events[i]?.id}`, colour, scale.label)),
-    row(
-      { padding: [2, 6], paint: surface(inkOf(colour)) },
-      code(events.at(-1)?.verb ?? '', scale.label, GROUND),
-    ),
+  return (isNarrow ? column : row)(
+    { gap: isNarrow ? 1 : 4, cue: TO_WATCHERS[1] },
+    ...[...groupBy(events, ({ verb }) => verb)]
+      .slice(-2)
+      .map(([verb, { length }]) =>
+        row(
+          { padding: [2, 6], paint: surface(inkOf(colour)) },
+          code(length > 1 ? `${verb} ×${length}` : verb, scale.label, GROUND),
+        ),
+      ),
   );
 }
 
@@ -229,6 +245,7 @@ export const watchesForm: Form = (reading) => {
   const object = cluster.get(key);
   const colour = object ? cluster.colourOf(object) : QUIET;
   const cache = watchCacheOf(reading, watchers[0].request.to);
+  const isRecovering = watchers.some(({ state }) => state !== 'open');
 
   return (sketch) => {
     const { scale, isNarrow } = sketch;
@@ -237,7 +254,7 @@ export const watchesForm: Form = (reading) => {
       { id: 'apiserver', target: standsFor(APISERVER) },
       scale,
       isNarrow ? bold(APISERVER, 13) : titleRow('apiserver', APISERVER, scale),
-      cacheBox(reading, cache, colour, sketch),
+      cacheBox(reading, cache, isRecovering, colour, sketch),
     );
     const hasCopies = watchers.some(({ cached }) => cached !== '') && !isHidden(reading, 'copies');
     const rest = [

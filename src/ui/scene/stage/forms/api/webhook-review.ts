@@ -42,13 +42,18 @@ export interface WebhookReview {
 const configurationKeyOf = ({ phase, configuration }: WebhookCall): string =>
   `${WEBHOOK_KINDS[phase].toLowerCase()}s.admissionregistration.k8s.io/${configuration}`;
 
-function reviewedOf({ cluster }: FormReading, call: WebhookCall): Reviewed {
+function reviewedOf({ cluster, trace }: FormReading, call: WebhookCall): Reviewed {
   const object = cluster.get(call.subject);
   const lines = patchOf(call).map(shortPatchLine);
   const added = lines
     .filter((line) => ADDED_CONTAINER.test(line))
     .map((line) => line.replace(ADDED_CONTAINER, ''));
-  const all = object?.kind === 'Pod' ? (object as Pod).spec.containers.map(({ name }) => name) : [];
+  // The trace has no body for a rejected Pod, but kubectl run names the container after it.
+  const isRun = latestCommandContaining(trace, call.note.atUs, '')?.prompt.text.includes(
+    ` run ${call.name} `,
+  );
+  const sent = isRun && call.kind === 'Pod' ? [call.name] : [];
+  const all = object?.kind === 'Pod' ? (object as Pod).spec.containers.map(({ name }) => name) : sent;
   const otherChanges = lines.filter((line) => !ADDED_CONTAINER.test(line));
   return { call, object, added, otherChanges, containers: all.filter((name) => !added.includes(name)) };
 }
