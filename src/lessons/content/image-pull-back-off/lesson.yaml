@@ -16,24 +16,22 @@ goal:
 setup:
   - do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=3" }
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
-  - until: { object: "pods/default/shop-*" }
-    names: { hash: metadata.labels.pod-template-hash }
 steps:
   - question: who-waits-for-what
     replaces: [shop-runs]
-    subjects: ["pull:deployments.apps/default/shop"]
+    subjects: ["pull:deployments.apps/default/shop", "with:tag:1.28"]
 
   - break: a-new-version
     offer:
       - { text: mistype-it, kubectl: "set image deployment/shop nginx=nginx:1.82" }
-    subjects: ["pull:deployments.apps/default/shop"]
+    subjects: ["pull:deployments.apps/default/shop", "with:tag:1.28"]
 
   - say: there-is-none
     replaces: [it-is-asked-for]
     chapter: start
     until: { object: "pods/default/shop-*", has: { status.containerStatuses.0.state.waiting.reason: ErrImagePull } }
     names: { new: metadata.name, node: spec.nodeName }
-    subjects: ["pull:deployments.apps/default/shop", "hide:caller", "hide:time"]
+    subjects: ["pull:deployments.apps/default/shop", "hide:caller", "hide:time", "hide:ready", "with:tag:1.28"]
 
   - predict: who-tries-again
     choose:
@@ -42,34 +40,34 @@ steps:
       - containerd
     answer: { sender: { message: PullImage } }
     wrong: { kube-controller-manager: not-its-job, containerd: only-when-told }
-    subjects: ["pull:deployments.apps/default/shop", "hide:caller", "hide:time"]
+    subjects: ["pull:deployments.apps/default/shop", "hide:caller", "hide:time", "hide:ready", "with:tag:1.28"]
 
   - say: it-waits
     replaces: [asked-again]
     until: { object: "pods/default/{new}", has: { status.containerStatuses.0.state.waiting.reason: ImagePullBackOff } }
     wait: 55s
-    subjects: ["pull:deployments.apps/default/shop"]
+    subjects: ["pull:deployments.apps/default/shop", "hide:ready", "with:tag:1.28"]
 
   - check: how-many-serve
     choose: [0, 2, 3]
     answer: { field: status.readyReplicas, of: deployments.apps/default/shop }
     wrong: { "0": old-ones-stay, "2": old-ones-stay }
-    subjects: ["pull:deployments.apps/default/shop", "hide:states"]
+    subjects: ["pull:deployments.apps/default/shop", "hide:states", "with:tag:1.28"]
 
   - say: rollout-stalls
     numbered: no
-    subjects: ["pull:deployments.apps/default/shop", "pods/default/shop-{hash}-*"]
+    subjects: ["pull:deployments.apps/default/shop", "with:ready", "with:tag:1.28"]
 
   - say: the-reason
     do: { kubectl: "describe pod {new}" }
     until: { prints: "not found" }
-    subjects: ["pull:deployments.apps/default/shop", "with:event"]
+    subjects: ["pull:deployments.apps/default/shop", "with:event", "with:tag:1.28"]
 
   - try: mend-it
     numbered: no
     hints: 3
     solution: { kubectl: "set image deployment/shop nginx=nginx:1.28" }
-    subjects: ["pull:deployments.apps/default/shop", "with:event"]
+    subjects: ["pull:deployments.apps/default/shop", "with:event", "with:tag:1.28"]
 
   - say: fixed
     numbered: no

@@ -68,13 +68,13 @@ steps:
     choose: [0, 2, 3]
     answer: { field: status.containerStatuses.0.restartCount, of: "pods/default/{new}", at: begins-at-zero }
     wrong: { "2": not-the-same, "3": not-the-same }
-    subjects: ["pod:pods/default/{pod}", "with:restarts", "pods/default/{new}", "hide:restarts"]
+    subjects: ["pod:pods/default/{pod}", "with:restarts", "pods/default/{new}", "hide:restarts", "hide:policy", "hide:restarter"]
 
   - say: begins-at-zero
     chapter: start
     until: { object: "pods/default/{new}", has: { status.phase: Running } }
     wait: 1s
-    subjects: ["pod:pods/default/{pod}", "with:restarts", "pods/default/{new}"]
+    subjects: ["pod:pods/default/{pod}", "with:restarts", "pods/default/{new}", "hide:policy", "hide:restarter"]
 
   - end: two-levels
-    subjects: ["pod:pods/default/{pod}", "with:restarts", "pods/default/{new}"]
+    subjects: ["pod:pods/default/{pod}", "with:restarts", "pods/default/{new}", "hide:policy"]

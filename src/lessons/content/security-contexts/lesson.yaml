@@ -85,7 +85,7 @@ steps:
             containers:
               - { name: nginx, image: "nginxinc/nginx-unprivileged:1.27" }
     until: { prints: "uid=101" }
-    subjects: ["processes:pods/default/unprivileged"]
+    subjects: ["processes:pods/default/unprivileged", "with:image"]
 
   - break: lock-the-root
     offer:
@@ -130,7 +130,7 @@ steps:
                 volumeMounts: [{ name: tmp, mountPath: /tmp }]
             volumes: [{ name: tmp, emptyDir: {} }]
     until: { object: pods/default/hardened, has: { status.containerStatuses.0.ready: true } }
-    subjects: ["processes:pods/default/hardened", "with:fsGroup", "hide:capabilities"]
+    subjects: ["processes:pods/default/hardened", "hide:capabilities", "with:volume"]
 
   - say: drop-capabilities
     replaces: [any-restarts]

@@ -118,8 +118,11 @@ steps:
     until: { prints: "1234" }
     subjects: ["config:pods/default/shop", "secrets/default/{secret}"]
 
-  - end: start-anew
-    replaces: [{ step: config-is-back, numbered: no }]
+  - say: config-is-back
+    numbered: no
     chapter: start
     do: { kubectl: "create configmap shop --from-literal=price=7" }
+    until: { object: "pods/default/{copy}", has: { status.phase: Running } }
     subjects: ["config:pods/default/shop", "pods/default/{copy}"]
+  - end: start-anew
+    subjects: ["recall:it-says"]

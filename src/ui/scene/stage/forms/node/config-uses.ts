@@ -1,6 +1,7 @@
 /** The copies of a ConfigMap's value in a container: a mounted file and an environment variable. */
 import { keyOf } from '../../../../../kube/json/value.ts';
 import type { ConfigMap } from '../../../../../kube/types/config.ts';
+import { lastVersionOf } from '../../../cluster/model/subjects.ts';
 import { SECOND_IN_US, type Span, type TimeStrip, versionsOf } from '../../time/strip.ts';
 import { timeStripOf } from '../../time/read-strip.ts';
 import { elide } from '../../../../diagram/measure-text.ts';
@@ -31,6 +32,10 @@ export const storedValueAt = (
   { source, entry }: Pick<ConfigUse, 'source' | 'entry'>,
   us: number,
 ): string | undefined => dataAt(reading, source, us)?.[entry]?.slice(0, VALUE_LENGTH_MAX);
+
+/** Even if the ConfigMap has been deleted since. */
+export const latestValueOf = ({ trace, us }: FormReading, { source, entry }: ConfigUse): string | undefined =>
+  (lastVersionOf(trace, source, us) as ConfigMap | undefined)?.data?.[entry]?.slice(0, VALUE_LENGTH_MAX);
 
 const sourceKey = ({ pod }: PodOnNode, name = '') => `configmaps/${pod.metadata.namespace}/${name}`;
 

@@ -21,7 +21,7 @@ import { type Form, type FormReading, isHidden } from '../form.ts';
 import { REQUEST_COLOUR } from '../lanes.ts';
 import { panel, paper, statusBox } from '../parts.ts';
 import type { Sketch } from '../sketch.ts';
-import { configStripOf, type ConfigUse, configUsesOf, storedValueAt } from './config-uses.ts';
+import { configStripOf, type ConfigUse, configUsesOf, latestValueOf, storedValueAt } from './config-uses.ts';
 import { type Arrow, drawArrow, EMPTY, fillAboveStrip, ONLY_TURN, podFrame, statusOf } from './parts.ts';
 import { containerStateOf, otherPodsOf, podOnNode, type PodOnNode } from './pod-on-node.ts';
 
@@ -30,16 +30,16 @@ const PODS_MAX = 2;
 interface Copy extends ConfigUse {
   readonly id: string;
   readonly value: string | undefined;
-  readonly state: 'hidden' | 'absent' | 'current' | 'new' | 'old' | 'orphaned';
+  readonly state: 'hidden' | 'absent' | 'current' | 'new' | 'old';
 }
 
 function copyOf(reading: FormReading, { key }: PodOnNode, use: ConfigUse): Copy {
   const { us, sinceUs } = reading;
-  const [value, stored] = [use.valueAt(us), storedValueAt(reading, use, us)];
+  const value = use.valueAt(us);
   const own = { ...use, value, id: `copy:${key}:${use.kind}` };
   if (isHidden(reading, use.kind)) return { ...own, state: 'hidden', value: '?' };
   if (value === undefined) return { ...own, state: 'absent' };
-  if (value !== stored) return { ...own, state: stored === undefined ? 'orphaned' : 'old' };
+  if (value !== latestValueOf(reading, use)) return { ...own, state: 'old' };
   return { ...own, state: use.valueAt(sinceUs) === value ? 'current' : 'new' };
 }
 
@@ -124,13 +124,13 @@ function arrowOf(
   const verb = (name: 'mounted' | 'set' | 'sync' | 'waits' | 'once' | 'missing') =>
     isNarrow ? '' : reading.t(`form.config.${name}`);
   const isFile = kind === 'file';
+  if (state !== 'hidden' && storedValueAt(reading, copy, reading.us) === undefined)
+    return state === 'absent'
+      ? { colour: TONES.bad, verb: verb('missing'), fails: true, turn: ONLY_TURN }
+      : undefined;
   switch (state) {
-    case 'orphaned':
-      return undefined;
     case 'absent':
-      return storedValueAt(reading, copy, reading.us) === undefined
-        ? { colour: TONES.bad, verb: verb('missing'), fails: true, turn: ONLY_TURN }
-        : { isDotted: true };
+      return { isDotted: true };
     case 'old':
       return { colour: TONES.warning, verb: verb(isFile ? 'waits' : 'once'), isDotted: true };
     case 'new': {

@@ -55,6 +55,12 @@ export const partOptions = (part: string): BoxOptions => ({
 export const openPodSurface = (colour: string): Surface =>
   surface(tint(colour, 0.06), { stroke: colour, strokeWidth: 2.5, radius: 16 });
 
+/** Outlines a box that the step points at. */
+export const outlinedIf = (isSubject: boolean, box: Box): Box =>
+  isSubject && box.paint
+    ? { ...box, paint: { ...(box.paint as Surface), stroke: 'var(--barrier)', strokeWidth: 5 } }
+    : box;
+
 /** An open Pod. `status` is at the end of its heading. */
 export const podFrame = (
   { key, name, colour }: Pick<PodOnNode, 'key' | 'name' | 'colour'>,
@@ -85,6 +91,7 @@ export const podFrame = (
 /** What kubectl prints as the Pod's status. */
 export function statusOf({ row: own }: PodOnNode): Note {
   const text = own?.status ?? 'Pending';
+  if (text === 'Completed') return { text, tone: 'plain', icon: 'standby' };
   return {
     text,
     tone: text === 'Running' ? 'good' : /Err|BackOff|Invalid|OOM/.test(text) ? 'bad' : 'warning',

@@ -1,6 +1,6 @@
 /** From an image to a process: the runtime's tools, the sandbox's namespaces, and the node's one kernel. */
 import { keyOf } from '../../../../../kube/json/value.ts';
-import { type Box, column, row, SPACER } from '../../../../diagram/box.ts';
+import { type Box, column, row } from '../../../../diagram/box.ts';
 import { bottomOf, centreOf, point } from '../../../../diagram/geometry.ts';
 import { elide } from '../../../../diagram/measure-text.ts';
 import {
@@ -42,7 +42,7 @@ const CONTAINERS_MAX = 2;
 
 interface Scene {
   readonly own: PodOnNode;
-  /** The runtime, and its helper and runc in a world that has them. */
+  /** The chain of callers. runc is left out once it has done its work. */
   readonly tools: readonly string[];
   readonly sandbox: 'none' | 'ready' | 'lost';
   readonly ip: string;
@@ -55,6 +55,8 @@ interface Scene {
 
 const isRunning = (own: PodOnNode | undefined): boolean =>
   own?.containers.some(({ state }) => state === 'Running') === true;
+
+const isSupervisor = (part = ''): boolean => /^(?:shim|conmon)\//.test(part);
 
 function changeOf(own: PodOnNode, before: PodOnNode | undefined): Scene['change'] {
   if (isRunning(own)) return isRunning(before) ? undefined : 'start';
@@ -92,24 +94,29 @@ function sceneOf(reading: FormReading, own: PodOnNode): Scene {
   const ready = own.sandboxes.find(({ state }) => state === 'Ready');
   const sandbox = ready ? 'ready' : own.sandboxes.some(({ state }) => state === 'NotReady') ? 'lost' : 'none';
   const formerIp = before?.sandboxes.find(({ ip }) => ip !== '')?.ip ?? '';
-  const helpers = ['shim', 'conmon', 'runc'].map((kind) => `${kind}/${own.node}`);
+  const [change, hasBundle] = [changeOf(own, before), own.containers.length > 0];
+  const helpers = ['shim', 'conmon', ...(hasBundle && !change ? [] : ['runc'])]
+    .map((kind) => `${kind}/${own.node}`)
+    .filter((part) => reading.trace.viewStateAt(part, reading.us));
   return {
     own,
     sandbox,
     formerIp,
     ip: ready?.ip ?? formerIp,
-    tools: [own.runtime, ...helpers.filter((part) => reading.trace.viewStateAt(part, reading.us))],
-    hasBundle: own.containers.length > 0,
+    tools: [...(sandbox === 'lost' ? [`kubelet/${own.node}`] : []), own.runtime, ...helpers],
+    hasBundle,
     processes: processesOf(reading, own, sandbox),
-    change: changeOf(own, before),
+    change,
   };
 }
 
 function toolsBox(reading: FormReading, { own, tools, hasBundle, change }: Scene, sketch: Sketch): Box {
   const [{ t, trace, us }, { scale, isNarrow }] = [reading, sketch];
-  const tool = (part: string, i: number) => {
+  // The bundle matters only until the first start.
+  const isSettled = hasBundle && (!change || containerStateOf(own, reading).restarts > 0);
+  const isOpen = hasBundle && !isSettled;
+  const tool = (part: string) => {
     const hasExited = part.startsWith('runc/') && hasBundle && change !== 'create';
-    const isSupervising = i === 1 && isRunning(own);
     return centred(
       {
         ...partOptions(part),
@@ -119,9 +126,12 @@ function toolsBox(reading: FormReading, { own, tools, hasBundle, change }: Scene
         width: scale.subject * 4,
         paint: hasExited ? EMPTY : surface('var(--s3)', { radius: 10, stroke: QUIET }),
       },
-      bold(i === 1 ? (part.split('/')[0] ?? '') : (trace.viewStateAt(part, us)?.title ?? ''), scale.subject),
+      bold(
+        (part === own.runtime ? trace.viewStateAt(part, us)?.title : part.split('/')[0]) ?? '',
+        scale.subject,
+      ),
       hasExited && word(t('form.pod.finished'), scale.label, 'var(--t2)'),
-      isSupervising && word(t('form.processes.stays'), scale.label, 'var(--t2)'),
+      isSupervisor(part) && change === 'start' && word(t('form.processes.stays'), scale.label, 'var(--t2)'),
     );
   };
   const file = (name: string, note: string) =>
@@ -142,15 +152,15 @@ function toolsBox(reading: FormReading, { own, tools, hasBundle, change }: Scene
       paint: hasBundle ? sheetSurface('var(--t2)', 0.06) : EMPTY,
       cue: 0.55,
     },
-    bold('OCI bundle', scale.subject, hasBundle ? INK : QUIET),
-    hasBundle && file('rootfs/', t('form.processes.rootfs')),
-    hasBundle && file('config.json', t('form.processes.config')),
+    bold('OCI bundle', scale.subject, isOpen ? INK : QUIET),
+    isOpen && file('rootfs/', t('form.processes.rootfs')),
+    isOpen && file('config.json', t('form.processes.config')),
   );
   const isPulled = imageIn(runtimeAt(reading, own.runtime), own.main.image) !== undefined;
   return column(
     { gap: scale.subject * 2.2 },
     row(
-      { grow: 1, gap: scale.subject * 2, align: 'stretch' },
+      { grow: 1, gap: scale.subject * 2, align: isSettled ? 'centre' : 'stretch' },
       centred({}, imageBox(own.main.image ?? '', isPulled ? own.colour : undefined, scale)),
       bundle,
     ),
@@ -195,15 +205,11 @@ function sandboxBox({ t }: FormReading, scene: Scene, sketch: Sketch): Box {
 }
 
 function kernelBox({ t }: FormReading, { scale, isNarrow }: Sketch): Box {
-  const feature = (name: string) =>
-    row({ padding: [2, scale.gap], paint: surface(GROUND) }, bold(name, scale.label, 'var(--t2)'));
   return row(
-    { id: 'kernel', gap: scale.gap, padding: [scale.gap * 1.5, scale.padding], paint: FLOOR },
+    { id: 'kernel', gap: scale.gap * 2, padding: [scale.gap * 1.5, scale.padding], paint: FLOOR },
     icon('kernel', scale.subject * 1.2, INK),
     bold(t('form.processes.kernel'), scale.subject),
-    SPACER,
-    !isNarrow && feature(t('form.processes.namespaces')),
-    !isNarrow && feature(t('form.processes.cgroups')),
+    !isNarrow && word(t('form.processes.features'), scale.label, 'var(--t2)'),
   );
 }
 
@@ -222,7 +228,11 @@ function drawLinks(sketch: Sketch, { processes, sandbox }: Scene, hasKernel: boo
   }
 }
 
-function drawCalls({ t }: FormReading, { own, tools, hasBundle, change }: Scene, sketch: Sketch): void {
+function drawCalls(
+  { t }: FormReading,
+  { own, tools, hasBundle, change, sandbox }: Scene,
+  sketch: Sketch,
+): void {
   const ids = tools.map(partId);
   const [last = '', hasRunc] = [ids.at(-1), tools.length > 1];
   const at = sketch.isNarrow ? 0.03 : 0.5;
@@ -238,7 +248,15 @@ function drawCalls({ t }: FormReading, { own, tools, hasBundle, change }: Scene,
   } else if (change !== undefined) {
     const verb = hasRunc && change === 'start' ? 'runc start' : t('form.processes.start');
     drawArrow(sketch, last, podId(own.key), { colour: CRI, verb, turn: ONLY_TURN, at });
-  }
+  } else if (sandbox === 'lost')
+    drawArrow(sketch, last, podId(own.key), {
+      colour: CRI,
+      verb: t('form.processes.stop'),
+      turn: ONLY_TURN,
+      at,
+    });
+  else if (isRunning(own) && isSupervisor(tools.at(-1)))
+    drawArrow(sketch, last, podId(own.key), { colour: CRI, verb: t('form.processes.stays'), at });
 }
 
 export const processesForm: Form = (reading) => {

@@ -1,6 +1,7 @@
 /** Each node pulls its Pods' images from the registry. After a failure, its kubelet waits and tries again. */
 import { type Box, column, row, SPACER } from '../../../../diagram/box.ts';
 import { elide } from '../../../../diagram/measure-text.ts';
+import type { Field } from '../../pose.ts';
 import { centred, code, icon, INK, surface, tint, TONES, word } from '../../shapes/basics.ts';
 import { partId } from '../../shapes/card.ts';
 import { nodeId } from '../../shapes/node.ts';
@@ -12,25 +13,35 @@ import { shortImage } from '../../views/names.ts';
 import { type Form, type FormReading, isAdded, isHidden } from '../form.ts';
 import { envelope, fieldRow, formPodOf, outcomeMark, panel, paper, podBlock, titleRow } from '../parts.ts';
 import type { Sketch } from '../sketch.ts';
+import { stampedIf } from '../workloads/pieces.ts';
 import { drawArrow, fillAboveStrip, messageBox, ONLY_TURN } from './parts.ts';
 import { type Pull, type Pulls, pullsOf, type Workload } from './pulls.ts';
 
+function countsOf(reading: FormReading, { kind, spec, status }: Workload): readonly Field[] {
+  const { replicas = 1, strategy } = spec;
+  if (isHidden(reading, 'states'))
+    return [
+      plain('replicas', replicas),
+      plain('maxUnavailable', strategy?.rollingUpdate?.maxUnavailable ?? '?'),
+    ];
+  const share = (name: 'updated' | 'ready', count = 0) =>
+    stampedIf(isAdded(reading, name), plain(reading.t(`form.pull.${name}`), `${count}/${replicas}`));
+  return [
+    ...(kind === 'Deployment' ? [share('updated', status?.updatedReplicas)] : []),
+    ...(isHidden(reading, 'ready') ? [] : [share('ready', status?.readyReplicas)]),
+  ];
+}
+
 function workloadBox(reading: FormReading, workload: Workload, { scale, isNarrow }: Sketch): Box {
-  const [{ key, cluster, t }, { kind, metadata, spec, status }] = [reading, workload];
-  const [colour, replicas] = [cluster.colourOf(workload), spec.replicas ?? 1];
+  const [{ key, cluster }, { kind, metadata, spec }] = [reading, workload];
+  const colour = cluster.colourOf(workload);
   const image = plain('', elide(shortImage(spec.template?.spec.containers[0]?.image ?? ''), 14));
-  const fields = isHidden(reading, 'states')
-    ? [
-        plain('replicas', replicas),
-        plain('maxUnavailable', spec.strategy?.rollingUpdate?.maxUnavailable ?? '?'),
-      ]
-    : [plain(t('form.pull.ready'), `${status?.readyReplicas ?? 0}/${replicas}`)];
   const record = paper(
     { key, kind, name: metadata.name ?? '', colour },
     scale,
     (isNarrow ? row : column)(
       { gap: scale.gap * (isNarrow ? 2 : 1) },
-      ...[image, ...fields].map((field) => fieldRow(field, colour, scale)),
+      ...[image, ...countsOf(reading, workload)].map((field) => fieldRow(field, colour, scale)),
     ),
   );
   return column({ justify: 'centre', width: isNarrow ? 0 : scale.subject * 10 }, record);
@@ -92,18 +103,15 @@ function nodeBox(
 
 function registryBox(
   { t }: FormReading,
-  { nodes, registry, repository, failure }: Pulls,
+  { tags, registry, repository, failure }: Pulls,
   { scale, isNarrow }: Sketch,
 ): Box {
-  const present = nodes.flatMap(({ pulls }) =>
-    pulls.flatMap(({ tag, state }) => (state === 'present' ? tag : [])),
-  );
   const tagBox = (tag: string, isFound: boolean) => {
     const colour = TONES[isFound ? 'good' : 'bad'];
     return centred(
       {
         id: `tag:${tag}`,
-        padding: isNarrow ? 4 : scale.gap,
+        padding: isNarrow ? 4 : [3, scale.gap],
         paint: surface(tint(colour), { stroke: colour, strokeWidth: 2, isDashed: !isFound }),
         cue: 0.8,
       },
@@ -118,7 +126,7 @@ function registryBox(
     );
   };
   return panel(
-    { id: 'registry', padding: isNarrow ? 4 : scale.padding, justify: 'centre' },
+    { id: 'registry', padding: isNarrow ? 4 : [scale.gap, scale.padding], justify: 'centre' },
     scale,
     centred(
       {},
@@ -127,7 +135,7 @@ function registryBox(
       !isNarrow && word(elide(registry, 14), scale.label, 'var(--t2)'),
       code(elide(repository, isNarrow ? 8 : 11), scale.subject),
     ),
-    ...[...new Set(present)].slice(0, 2).map((tag) => tagBox(tag, true)),
+    ...tags.map((tag) => tagBox(tag, true)),
     failure && tagBox(failure.tag, false),
   );
 }

@@ -8,6 +8,7 @@ import { imageIn, podOnNode, type PodOnNode, runtimeAt } from './pod-on-node.ts'
 
 const NODES_MAX = 3;
 const PODS_MAX = 3;
+const TAGS_MAX = 2;
 
 export interface Workload extends KubeObject {
   readonly spec: {
@@ -16,7 +17,7 @@ export interface Workload extends KubeObject {
     readonly template?: Pick<Pod, 'spec'>;
     readonly strategy?: { readonly rollingUpdate?: { readonly maxUnavailable?: number | string } };
   };
-  readonly status?: { readonly readyReplicas?: number };
+  readonly status?: { readonly readyReplicas?: number; readonly updatedReplicas?: number };
 }
 
 export interface Pull {
@@ -31,6 +32,8 @@ export interface Pulls {
   readonly nodes: readonly { readonly name: string; readonly pulls: readonly Pull[] }[];
   readonly registry: string;
   readonly repository: string;
+  /** Those that a node has pulled, and those that a subject such as `with:tag:1.28` adds. */
+  readonly tags: readonly string[];
   /** The first Pod whose pull has failed, with the message of its Event. */
   readonly failure: (Pull & { readonly message: string }) | undefined;
 }
@@ -83,8 +86,14 @@ export function pullsOf(reading: FormReading): Pulls | undefined {
     .map(({ name }) => ({ name, pulls: pulls.filter(({ own }) => own.node === name).slice(-PODS_MAX) }))
     .filter((node) => node.pulls.length > 0);
   const first = Math.max(0, used.findIndex(({ name }) => name === failed?.own.node) - NODES_MAX + 1);
+  const prefix = `${reference.registry}/${reference.repository}:`;
+  const tags = topology.machines
+    .flatMap(({ runtime }) => runtimeAt(reading, runtime)?.images ?? [])
+    .flatMap(({ name }) => (name.startsWith(prefix) ? name.slice(prefix.length) : []))
+    .concat(reading.subjects.flatMap((subject) => /^with:tag:(.+)/.exec(subject)?.[1] ?? []));
   return {
     workload,
+    tags: [...new Set(tags)].toSorted().slice(-TAGS_MAX),
     nodes: used.slice(first, first + NODES_MAX),
     registry: reference.registry,
     repository: reference.repository.replace('library/', ''),

@@ -19,9 +19,20 @@ import { partId } from '../../shapes/card.ts';
 import { CRI } from '../../shapes/open-node.ts';
 import { timeStripOf } from '../../time/read-strip.ts';
 import type { TimeStrip } from '../../time/strip.ts';
+import { plain, specOf } from '../../views/fields.ts';
 import { type Form, type FormReading, isAdded, isHidden } from '../form.ts';
 import { REQUEST_COLOUR } from '../lanes.ts';
-import { figure, HIGHLIGHT, panel, podId, SECOND_IN_US, standsFor, statusBox, titleRow } from '../parts.ts';
+import {
+  fieldRow,
+  figure,
+  HIGHLIGHT,
+  panel,
+  podId,
+  SECOND_IN_US,
+  standsFor,
+  statusBox,
+  titleRow,
+} from '../parts.ts';
 import type { Sketch } from '../sketch.ts';
 import {
   containerBlock,
@@ -47,13 +58,15 @@ function backoffBox(backoffInUs: number, { label, subject }: Scale, unit: string
   const bar = (seconds: number) => {
     const isCurrent = seconds * SECOND_IN_US === backoffInUs;
     return column(
-      { align: 'centre', justify: 'end', ...(isCurrent && { paint: HIGHLIGHT, padding: [0, 3] }) },
+      { align: 'centre', justify: 'end', gap: 3 },
       row({
         width: label * 2,
-        height: Math.max(3, (subject * 2 * seconds) / 300),
-        paint: surface(isCurrent ? TONES.warning : tint('var(--barrier)', 0.5), { radius: 2 }),
+        height: (subject * 2.4 * seconds) / 300,
+        paint: surface(isCurrent ? TONES.warning : tint(QUIET, 0.6), { radius: 1 }),
       }),
-      isCurrent ? bold(String(seconds), subject) : word(String(seconds), label, 'var(--t2)'),
+      isCurrent
+        ? row({ padding: [0, 6], paint: HIGHLIGHT }, bold(String(seconds), label))
+        : word(String(seconds), label, 'var(--t2)'),
     );
   };
   return row(
@@ -77,14 +90,7 @@ function kubeletBox(reading: FormReading, own: PodOnNode, { scale, isNarrow }: S
       { gap: scale.gap },
       column({}, titleRow('kubelet', 'kubelet', scale), word(own.node, scale.label, 'var(--t2)')),
       SPACER,
-      backoffInUs
-        ? backoffBox(backoffInUs, scale, reading.t('form.restart.seconds'))
-        : !isHidden(reading, 'policy') &&
-            column(
-              { align: 'end' },
-              word('restartPolicy', scale.label, 'var(--t2)'),
-              code(own.pod.spec.restartPolicy ?? 'Always', scale.subject),
-            ),
+      !!backoffInUs && backoffBox(backoffInUs, scale, reading.t('form.restart.seconds')),
     ),
   );
 }
@@ -106,6 +112,13 @@ function podBox(reading: FormReading, own: PodOnNode, isBare: boolean, sketch: S
     );
   const ip = own.samples.findLast((sample) => sample.row.ip)?.row.ip ?? '';
   const status = isGone ? ({ text: t('stage.gone'), tone: 'bad' } as const) : statusOf(own);
+  const policy =
+    !isHidden(reading, 'policy') &&
+    row(
+      { gap: scale.gap },
+      word('restartPolicy', scale.label, 'var(--t2)'),
+      code(own.pod.spec.restartPolicy ?? 'Always', scale.label),
+    );
   return podFrame(
     own,
     sketch,
@@ -126,7 +139,7 @@ function podBox(reading: FormReading, own: PodOnNode, isBare: boolean, sketch: S
         code('RESTARTS', scale.label, 'var(--t2)'),
       ),
     ),
-    isNarrow && code(ip, scale.subject),
+    isNarrow ? row({}, code(ip, scale.subject), SPACER, policy) : policy,
   );
 }
 
@@ -151,6 +164,9 @@ function controllerBox(
     .filter(
       ({ object }) => controllerOf(object)?.uid === owner.uid && !object.metadata.deletionTimestamp,
     ).length;
+  const desired = cluster.index.all.find(({ object }) => object.metadata.uid === owner.uid)?.object;
+  const share = (actual: number) => `${actual}/${(desired && specOf(desired).replicas) ?? count}`;
+  const name = t('form.restart.pods');
   return panel(
     {
       id: 'controllers',
@@ -158,13 +174,14 @@ function controllerBox(
       grow: Number(!hasReplaced),
       height: scale.subject * (isNarrow ? 0 : 3.9),
       justify: 'centre',
-      padding: [scale.gap, scale.padding],
+      gap: 2,
+      padding: [hasReplaced ? 2 : scale.gap, scale.padding],
     },
     scale,
     titleRow('controllers', t('form.restart.controller', { kind: owner.kind }), scale),
-    !hasReplaced &&
-      !isNarrow &&
-      centred({ grow: 1 }, figure(String(count), t('form.restart.pods', { count }), 'var(--t2)', scale)),
+    hasReplaced
+      ? fieldRow({ ...plain(name, share(count)), was: share(count - 1) }, INK, scale)
+      : !isNarrow && centred({ grow: 1 }, figure(share(count), name, 'var(--t2)', scale)),
   );
 }
 
@@ -212,7 +229,7 @@ export const restartsForm: Form = (reading) => {
         at: 0.2,
         isDotted: true,
       });
-    else if (restarts > 0)
+    else if (restarts > 0 && !isHidden(reading, 'restarter'))
       drawArrow(sketch, kubelet, podId(own.key), {
         colour: CRI,
         verb: t(restarts > before ? 'form.restart.restarts' : 'form.restart.restarted'),

@@ -36,6 +36,7 @@ import {
   imageBox,
   messageBox,
   ONLY_TURN,
+  outlinedIf,
   podFrame,
   statusOf,
 } from './parts.ts';
@@ -63,12 +64,9 @@ function settingsOf({ capabilities, ...context }: SecurityContext): readonly Set
   ];
 }
 
-/** A step marks a setting with a subject such as `with:fsGroup`. */
+/** A step marks a setting with a subject such as `with:fsGroup`, and the image with `with:image`. */
 function specBox(reading: FormReading, own: PodOnNode, { imageUser }: Access, sketch: Sketch): Box {
   const [{ t }, { scale, isNarrow }] = [reading, sketch];
-  const settings = settingsOf(securityContextOf(own)).filter(
-    ([name]) => !isHidden(reading, 'capabilities') || !/capabilities|Privilege/.test(name),
-  );
   const setting = ([name, value]: Setting) => {
     const isMarked = isAdded(reading, name);
     const size = isMarked ? Math.min(scale.subject, 20) : scale.label;
@@ -79,23 +77,37 @@ function specBox(reading: FormReading, own: PodOnNode, { imageUser }: Access, sk
       code(value, size),
     );
   };
+  const level = (path: 'pod' | 'container', context: SecurityContext = {}) => {
+    const settings = settingsOf(context).filter(
+      ([name]) => !isHidden(reading, 'capabilities') || !/capabilities|Privilege/.test(name),
+    );
+    return settings.length > 0
+      ? [bold(t(`form.security.${path}`), scale.label, 'var(--t2)'), ...settings.map(setting)]
+      : [];
+  };
+  const lines = [
+    ...level('pod', own.pod.spec.securityContext),
+    ...level('container', own.main.securityContext),
+  ];
   const record = paper(
     { ...own, kind: 'Pod' },
     scale,
-    bold('securityContext', scale.label, 'var(--t2)'),
-    ...(settings.length > 0 ? settings.map(setting) : [word(t('form.security.unset'), scale.label)]),
+    ...(lines.length > 0 ? lines : [word(t('form.security.unset'), scale.label)]),
   );
   const user = imageUser === undefined ? '?' : userName(imageUser);
   return column(
     { gap: scale.gap * 1.5, width: isNarrow ? 0 : scale.label * 21.8 },
     { ...record, id: recordId('spec'), grow: 1 },
-    panel(
-      { id: 'image-card', padding: scale.gap },
-      scale,
-      (isNarrow ? row : column)(
-        { align: 'centre', justify: 'centre', gap: isNarrow ? scale.subject : 0 },
-        imageBox(own.main.image ?? '', own.colour, scale),
-        code(`USER ${user}`, scale.subject),
+    outlinedIf(
+      isAdded(reading, 'image'),
+      panel(
+        { id: 'image-card', padding: scale.gap },
+        scale,
+        (isNarrow ? row : column)(
+          { align: 'centre', justify: 'centre', gap: isNarrow ? scale.subject : 0 },
+          imageBox(own.main.image ?? '', own.colour, scale),
+          code(`USER ${user}`, scale.subject),
+        ),
       ),
     ),
   );
@@ -193,7 +205,12 @@ export const securityForm: Form = (reading) => {
         processBox(reading, own, access, sketch),
         column(
           { grow: 1, gap: scale.gap },
-          ...access.directories.map((one) => directoryBox(one, isBare || isRefused, sketch)),
+          ...access.directories.map((one) =>
+            outlinedIf(
+              one.isVolume && isAdded(reading, 'volume'),
+              directoryBox(one, isBare || isRefused, sketch),
+            ),
+          ),
         ),
       ),
     );

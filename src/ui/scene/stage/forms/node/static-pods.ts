@@ -18,6 +18,7 @@ import {
   TONES,
   word,
 } from '../../shapes/basics.ts';
+import { partId } from '../../shapes/card.ts';
 import { nodeId } from '../../shapes/node.ts';
 import { CRI } from '../../shapes/open-node.ts';
 import { recordId, sheetSurface } from '../../shapes/record.ts';
@@ -74,7 +75,7 @@ const cellOptions = ({ isOpen }: Row, { subject, label }: Scale): BoxOptions => 
   grow: isOpen ? 4 : 1,
   gap: 2,
   padding: [0, 8],
-  height: isOpen ? subject * 5 : label * 1.8,
+  height: isOpen ? subject * 5.6 : label * 1.8,
 });
 
 const nameScale = ({ isOpen }: Row, scale: Scale): Scale =>
@@ -87,7 +88,11 @@ function fileBox(reading: FormReading, own: Row, scale: Scale): Box {
   const { file, isOpen, isEdited, newArgument, before } = own;
   const options = { ...cellOptions(own, scale), id: `file:${file}`, width: scale.subject * 12.2 };
   if (isHidden(reading, 'files')) return centred({ ...options, paint: EMPTY }, bold('?', scale.label, QUIET));
-  const change = newArgument ?? (isEdited ? reading.t('form.static.edited') : '');
+  // A step points at a flag with a subject such as `with:--secure-port`.
+  const flag = own.mirror?.spec.containers[0]?.command?.find((one) =>
+    isAdded(reading, one.replace(/=.*/, '')),
+  );
+  const change = newArgument ?? flag ?? (isEdited ? reading.t('form.static.edited') : '');
   return centred(
     { ...options, paint: sheetSurface('var(--t2)', 0.05) },
     nameBox(file, own, scale),
@@ -95,16 +100,17 @@ function fileBox(reading: FormReading, own: Row, scale: Scale): Box {
       change !== '' &&
       row({ padding: [1, 4], paint: HIGHLIGHT }, code(elide(change, 20), scale.label)),
     isOpen &&
-      change === '' &&
+      !isEdited &&
       before?.newArgument !== undefined &&
       statusBox({ text: reading.t('form.static.corrected'), tone: 'good' }, scale),
   );
 }
 
-function containerBox({ t }: FormReading, own: Row, scale: Scale): Box {
-  const { key, container, isOpen, isRunning, restarts } = own;
+function containerBox({ t }: FormReading, own: Row, { scale, isNarrow }: Sketch): Box {
+  const { key, container, isOpen, isRunning, restarts, isEdited, before } = own;
   const note = t(isRunning ? 'form.pod.running' : 'form.pod.finished');
-  return containerBlock(
+  const isReplaced = isEdited && before?.isEdited === false && !isRunning;
+  const block = containerBlock(
     {
       name: elide(container, isOpen ? 15 : 23),
       colour: isOpen ? REQUEST_COLOUR : QUIET,
@@ -114,15 +120,28 @@ function containerBox({ t }: FormReading, own: Row, scale: Scale): Box {
     nameScale(own, scale),
     {
       ...cellOptions(own, scale),
+      height: scale.label * 1.8,
       id: podId(key),
       target: { kind: 'pod', id: key, label: `${container}, ${note}` },
       cue: 0.7,
     },
     isOpen &&
       statusBox(
-        { text: t('form.restarts', { count: restarts }), tone: restarts > 0 ? 'warning' : 'good' },
+        isReplaced
+          ? { text: t('form.static.new'), tone: 'plain' }
+          : { text: t('form.restarts', { count: restarts }), tone: restarts > 0 ? 'warning' : 'good' },
         scale,
       ),
+  );
+  if (!isOpen) return block;
+  // The kubelet's arrow to the mirror Pod passes through this room.
+  const room = isReplaced
+    ? centred({ height: scale.label * 2, paint: EMPTY }, word(t('form.static.old'), scale.label, 'var(--t2)'))
+    : row({ width: scale.subject * 1.5, height: scale.label * 2 });
+  return (isNarrow && !isReplaced ? row : column)(
+    { ...cellOptions(own, scale), padding: 0, align: 'stretch' },
+    block,
+    room,
   );
 }
 
@@ -170,7 +189,8 @@ function commandOf(reading: FormReading): (Message & { readonly isLocal: boolean
       .replace('--namespace=', '-n ')
       .replace(' --wait=false', '')}`,
     lines: last?.stream === 'stderr' ? last.text.split('\n').slice(-1) : [],
-    isError: last?.stream === 'stderr',
+    // `crictl logs` passes on the container's stderr.
+    isError: last?.stream === 'stderr' && !line.startsWith('crictl logs'),
   };
 }
 
@@ -214,23 +234,26 @@ function nodeBox(reading: FormReading, machine: Machine, rows: readonly Row[], s
       cellsBox(
         scale,
         !isNarrow && heading(t('form.static.containers')),
-        rows.map((own) => containerBox(reading, own, scale)),
+        rows.map((own) => containerBox(reading, own, sketch)),
       ),
     ),
   );
 }
 
-function drawRow(reading: FormReading, own: Row, isDown: boolean, sketch: Sketch): void {
+function drawRow(reading: FormReading, own: Row, kubelet: string, isDown: boolean, sketch: Sketch): void {
   const { key, file, isOpen, mirror, isMirrorNew, before, restarts, isRunning } = own;
   const isStarted = restarts !== before?.restarts || isRunning !== before.isRunning;
-  if (!isHidden(reading, 'files') && !isHidden(reading, 'starter'))
-    drawArrow(sketch, `file:${file}`, podId(key), {
-      colour: isOpen ? CRI : QUIET,
-      turn: isStarted ? ONLY_TURN : undefined,
-    });
-  if (isDown || mirror === undefined) return;
-  const look = isMirrorNew ? { colour: REQUEST_COLOUR, turn: ONLY_TURN } : { isDotted: true };
-  drawArrow(sketch, podId(key), recordId(key), { ...look, at: sketch.isNarrow ? 0.8 : 0.5 });
+  if (isHidden(reading, 'files') || isHidden(reading, 'starter')) return;
+  drawArrow(sketch, `file:${file}`, podId(key), {
+    colour: isOpen ? CRI : QUIET,
+    turn: isStarted ? ONLY_TURN : undefined,
+  });
+  if (isDown || !isOpen || mirror === undefined) return;
+  drawArrow(sketch, partId(kubelet), recordId(key), {
+    ...(isMirrorNew && { colour: REQUEST_COLOUR, turn: ONLY_TURN }),
+    verb: sketch.isNarrow ? '' : reading.t(isMirrorNew ? 'form.static.creates' : 'form.static.reports'),
+    at: 0.98,
+  });
 }
 
 export const staticForm: Form = (reading) => {
@@ -264,7 +287,7 @@ export const staticForm: Form = (reading) => {
         command && messageBox(command, sketch),
       ),
     );
-    for (const own of rows) drawRow(reading, own, isDown, sketch);
+    for (const own of rows) drawRow(reading, own, machine.kubelet, isDown, sketch);
     if (command === undefined || isNarrow) return;
     const fails = isDown && !command.isLocal;
     drawArrow(sketch, 'message', command.isLocal ? nodeId(machine.name) : 'apiserver', {

@@ -171,11 +171,11 @@ function nodeBox(reading: FormReading, own: PodOnNode, sketch: Sketch): Box {
       (isNarrow ? row : column)(
         { grow: 1, align: 'stretch', gap: scale.subject * (isNarrow ? 1.4 : 2) },
         file,
+        runtime,
         podBlock({ ...formPodOf(own.pod, reading), state, isSubject: false }, scale, note, {
           grow: 1,
           padding: scale.gap,
         }),
-        runtime,
       ),
     ),
     isNarrow && titleRow('node', own.node, scale),
@@ -218,7 +218,9 @@ function drawCall({ t }: FormReading, own: PodOnNode, { kind, outcome }: Call, s
     });
   if (outcome === 'pending') return;
   const response = (index: number, verb: string) =>
-    isReturning ? trail(index, verb, TONES.good) : { colour: TONES.good };
+    isReturning
+      ? trail(index, verb, TONES.good)
+      : { colour: TONES.good, verb: sketch.isNarrow ? '' : t('form.stream.output') };
   drawArrow(sketch, kubelet, 'apiserver', { ...response(1, t('form.stream.lines')), at: LANES.response });
   drawArrow(sketch, 'apiserver', 'client', { ...response(2, t('form.stream.lines')), at: LANES.response });
   if (isLogs) return drawArrow(sketch, source, kubelet, response(0, t('form.usage.read')));
@@ -226,6 +228,7 @@ function drawCall({ t }: FormReading, own: PodOnNode, { kind, outcome }: Call, s
   drawArrow(sketch, source, podId(own.key), {
     colour: REQUEST_COLOUR,
     verb: sketch.isNarrow ? '' : t('form.stream.run'),
+    at: 0.1,
   });
 }
 
@@ -251,7 +254,9 @@ export const streamForm: Form = (reading) => {
     );
     drawPort(sketch, partId(kubelet), isUp);
     drawArrow(sketch, 'apiserver', 'etcd');
-    drawArrow(sketch, podId(own.key), 'log-file', { colour: own.colour, verb: isNarrow ? '' : 'stdout' });
+    const output = (verb: string) => ({ colour: own.colour, verb: isNarrow ? '' : verb, at: 0.55 });
+    drawArrow(sketch, podId(own.key), partId(own.runtime), output('stdout'));
+    drawArrow(sketch, partId(own.runtime), 'log-file', output(t('form.security.write')));
     if (isUp)
       drawArrow(sketch, partId(kubelet), 'apiserver', {
         colour: 'var(--t2)',
