@@ -70,12 +70,12 @@ steps:
       - { value: "0", text: stays-gone }
     answer: { count: deployments.apps/default/web-nginx, at: still-deployed }
     wrong: { "1": no-controller }
-    subjects: ["release:web"]
+    subjects: ["release:web", "deployments.apps/default/web-nginx", "hide:changes"]
 
   - say: still-deployed
     do: { terminal: "kubectl delete deployment web-nginx; sleep 30; helm status web" }
     until: { prints: "STATUS: deployed" }
-    subjects: ["release:web"]
+    subjects: ["release:web", "hide:changes"]
 
   - end: only-a-client
-    subjects: ["recall:rolled-back"]
+    subjects: ["recall:upgraded"]

@@ -69,13 +69,13 @@ steps:
     until: { object: "pods/default/shop-*", has: { metadata.deletionTimestamp: "*", spec.nodeName: node-2 } }
     wait: 20ms
     names: { old: metadata.name, node: spec.nodeName }
-    subjects: ["termination:pods/default/{old}"]
+    subjects: ["termination:pods/default/{old}", "hide:pods"]
 
   - say: too-early
     chapter: start
     until: { state: Exited, chart: container, about: "default/{old}/*" }
     wait: 450ms
-    subjects: ["termination:pods/default/{old}"]
+    subjects: ["termination:pods/default/{old}", "hide:pods"]
 
   - check: how-many-run
     choose: [2, 3]

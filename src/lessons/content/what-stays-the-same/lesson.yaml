@@ -106,4 +106,4 @@ steps:
     subjects: ["ordinals:statefulsets.apps/default/db", "pods/default/{lost}"]
 
   - end: it-is-back
-    subjects: ["recall:recreated"]
+    subjects: ["recall:still-two"]

@@ -57,7 +57,7 @@ steps:
     chapter: control
     offer:
       - { text: delete-the-set, kubectl: "delete replicaset {second} --wait=false" }
-    subjects: ["owners:deployments.apps/default/shop", "hide:roles"]
+    subjects: ["owners:deployments.apps/default/shop", "hide:roles", "replicasets.apps/default/{second}"]
 
   - say: owner-deleted
     numbered: no

@@ -5,18 +5,7 @@ import { EPOCH_SECONDS } from '../../../../../protocol/epoch.ts';
 import { type Box, column, row } from '../../../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, rect, rightOf } from '../../../../diagram/geometry.ts';
 import { elide } from '../../../../diagram/measure-text.ts';
-import {
-  centred,
-  code,
-  failureMark,
-  GROUND,
-  inkOf,
-  QUIET,
-  type Scale,
-  surface,
-  TONES,
-  word,
-} from '../../shapes/basics.ts';
+import { centred, code, GROUND, icon, inkOf, QUIET, type Scale, surface, word } from '../../shapes/basics.ts';
 import { recordId } from '../../shapes/record.ts';
 import { fittedStrip } from '../../time/read-strip.ts';
 import { cueAt } from '../../time/strip-items.ts';
@@ -37,7 +26,7 @@ import {
   widePaper,
 } from './pieces.ts';
 
-const TIMES_MAX = { wide: 6, narrow: 5 };
+const TIMES_MAX = { wide: 7, narrow: 5 };
 /** An edit stays marked for this long. */
 const RECENT_IN_US = 3 * SECOND_IN_US;
 /** A narrower column has room for a few digits only. */
@@ -130,7 +119,7 @@ interface Column {
 }
 
 function timeBox({ run, isMissed }: ScheduledTime, text: string, colour: string, size: number): Box {
-  const stroke = isMissed ? TONES.bad : run ? colour : QUIET;
+  const stroke = run ? colour : QUIET;
   return row(
     {
       padding: [1, size / 3],
@@ -188,8 +177,8 @@ function drawTime(
   const noJob = isMissed
     ? centred(
         {},
-        failureMark(scale.subject * 1.7),
-        width > NAMED_WIDTH_MIN && word(t('form.jobs.noJob'), scale.label, inkOf(TONES.bad)),
+        icon('barrier', scale.subject * 1.5, QUIET),
+        width > NAMED_WIDTH_MIN && word(t('form.jobs.noJob'), scale.label, 'var(--t2)'),
       )
     : paper({ key: `${atUs}`, kind: 'Job', name: '?', colour, isAbsent: true }, scale);
   const boxes = [
@@ -200,7 +189,7 @@ function drawTime(
     })),
   ];
   const isPast = run !== undefined || isMissed;
-  const stroke = isMissed ? TONES.bad : run?.isDeleted ? QUIET : colour;
+  const stroke = isMissed || run?.isDeleted ? QUIET : colour;
   let above = sketch.rectOf(recordId(key));
   for (const [i, box] of boxes.entries()) {
     const cue = (cueAt(strip, atUs).cue ?? 0.2) + i * 0.06;
@@ -268,7 +257,10 @@ export const cronJobForm: Form = (reading) => {
         { align: 'start' },
         !isNarrow && word('Event', scale.label, 'var(--t2)'),
         statusBox(
-          { text: reason, tone: 'bad' },
+          // Its Event has the type Normal.
+          reason === 'JobAlreadyActive'
+            ? { text: reason, tone: 'plain', icon: 'standby' }
+            : { text: reason, tone: 'bad' },
           { ...scale, label: isNarrow ? 13 : Math.min(20, scale.subject) },
         ),
       ),

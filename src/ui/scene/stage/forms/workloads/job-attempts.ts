@@ -60,7 +60,12 @@ export function stripOfRuns(reading: FormReading, runs: readonly Run[]): TimeStr
       spans: all.flatMap(({ spans, colour }) => spans.map((span) => ({ ...span, texts: [], colour }))),
       ticks: all.flatMap(({ ticks }) => ticks),
     },
-    isHidden(reading, 'retries') ? { ...waits, spans: [] } : waits,
+    {
+      ...waits,
+      spans: isHidden(reading, 'retries') ? [] : waits.spans,
+      // Beside another Job, the result would seem to be that one's.
+      ticks: runs.length > 1 ? [] : waits.ticks,
+    },
   ];
   const nowUs = Math.max(...runs.map((run) => run.history?.lanes[1]?.ticks[0]?.atUs ?? reading.us));
   const lastUs = Math.max(nowUs, history.startUs + AXIS_MIN_IN_US, ...waits.spans.map(({ toUs }) => toUs));

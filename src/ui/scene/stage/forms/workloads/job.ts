@@ -15,6 +15,7 @@ import {
   TONES,
   word,
 } from '../../shapes/basics.ts';
+import { blockLook } from '../../shapes/pod.ts';
 import { recordId } from '../../shapes/record.ts';
 import { cueAt } from '../../time/strip-items.ts';
 import { exitCodeOf, plain, statusField } from '../../views/fields.ts';
@@ -98,17 +99,18 @@ function attemptBox(
   const exitCode = exitCodeOf(pod);
   const source = `${key}/${pod.spec.containers[0]?.name}`;
   const line = trace.logsOf(source, us).at(-1)?.text.trim().split('\n').at(-1);
+  const own = formPodOf(pod, reading);
+  // A dashed outline would suggest that a failed Pod has been deleted.
+  const paint = { ...blockLook(own, own.colour).paint, radius: 9, isDashed: own.state === 'starting' };
   return column(
     { id: `attempt:${key}`, gap: 4, width: scale.subject * 5.4 },
     podBlock(
-      formPodOf(pod, reading),
+      own,
       scale,
       exitCode === undefined
         ? (statusField(pod)?.value ?? '').replace(/^Container/, '')
         : t('stage.exit', { exitCode }),
-      {
-        padding: [scale.gap, scale.gap],
-      },
+      { padding: scale.gap, ...(!own.isSubject && { paint }) },
     ),
     hasLog &&
       line !== undefined &&
@@ -155,7 +157,7 @@ export const jobForm: Form = (reading) => {
   const { key, subjects, sinceUs } = reading;
   const runs = [...new Set([key, ...subjects])].flatMap((one) => runOf(reading, one)).slice(0, 2);
   if (runs[0]?.key !== key) return undefined;
-  const strip = stripOfRuns(reading, runs);
+  const strip = isHidden(reading, 'pods') ? undefined : stripOfRuns(reading, runs);
 
   return (sketch) => {
     const { scale, area, isNarrow } = sketch;
@@ -170,18 +172,12 @@ export const jobForm: Form = (reading) => {
           ...(strip && one.atUs > sinceUs && cueAt(strip, one.atUs)),
         }),
       );
-      const free = Array.from({ length: i === 0 ? Math.max(0, 3 - cells.length) : 0 }, (_, j) =>
-        cell(
-          j === 0 && isHidden(reading, 'retries')
-            ? emptyBlock('next', '?', scale, { width: scale.subject * 5.4 })
-            : row({}),
-        ),
-      );
+      const free = Array.from({ length: i === 0 ? Math.max(0, 3 - cells.length) : 0 }, () => cell(row({})));
       return column(
         { grow: i === 0 ? 3 : 1, gap: scale.label * (isNarrow ? 3.4 : 3.8) },
         jobPaper(reading, run, scale, area.width, runs.length === 1),
         isHidden(reading, 'pods')
-          ? column({ height: scale.subject * 4.2 }, emptyBlock(`pods:${run.key}`, 'Pods: ?', scale))
+          ? emptyBlock(`pods:${run.key}`, 'Pods: ?', scale, { height: scale.subject * (isNarrow ? 4 : 13) })
           : row({ align: 'start', gap: scale.gap, height: scale.subject * 4.2 }, ...cells, ...free),
       );
     };

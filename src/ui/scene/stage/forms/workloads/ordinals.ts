@@ -23,7 +23,8 @@ import {
 import { recordId } from '../../shapes/record.ts';
 import { plain } from '../../views/fields.ts';
 import { type Form, type FormReading, isAdded, isHidden } from '../form.ts';
-import { FLOOR, formPodOf, panel, paper, podBlock, podId, standsFor, statusBox, titleRow } from '../parts.ts';
+import { containerBlock } from '../node/parts.ts';
+import { FLOOR, formPodOf, panel, paper, podBlock, podId, statusBox, titleRow } from '../parts.ts';
 import type { Sketch } from '../sketch.ts';
 import { diskOf } from '../storage.ts';
 import { outageOf, type Slot, slotOf } from './ordinal-slot.ts';
@@ -77,11 +78,12 @@ function podsColumn(
   return column(
     { gap: 5 * stretch, justify: 'centre', height: size.height * 2 + 5 * stretch },
     former &&
-      podBlock({ ...block(former), state: 'off', isSubject: false }, scale, uidOf(former), {
-        ...size,
-        id: `former:${key}`,
-        target: standsFor(`former:${key}`),
-      }),
+      containerBlock(
+        { name: elide(name, 9), colour, state: 'off', note: uidOf(former) },
+        scale,
+        { ...size, id: `former:${key}`, gap: 0 },
+        statusBox({ text: t('stage.gone'), tone: 'bad' }, { ...scale, label: Math.max(13, scale.label - 2) }),
+      ),
     pod
       ? podBlock(
           { ...block(pod), ...(isOff && { state: 'off' }) },
@@ -202,7 +204,7 @@ function drawLinks(
       colour: 'var(--t2)',
       width: 2.5,
     });
-  if (!pod?.spec.nodeName || fault || (sketch.isNarrow && pod.metadata.deletionTimestamp)) return;
+  if (!pod?.spec.nodeName || (sketch.isNarrow && pod.metadata.deletionTimestamp)) return;
   sketch.wire(
     `mount:${pod.metadata.uid}`,
     sketch.isNarrow
@@ -210,7 +212,9 @@ function drawLinks(
       : [point(rightOf(block), y), point(disk.x, y)],
     {
       colour: tint(colour, 0.55),
-      width: sketch.scale.subject * 0.6,
+      // Nobody knows whether a Pod on an unreachable node still writes.
+      width: sketch.scale.subject * (fault ? 0.2 : 0.6),
+      isDashed: fault !== undefined,
       span: former ? [0.6, 0.85] : [0.8, 0.9],
     },
   );

@@ -3,7 +3,7 @@ import { controllerOf } from '../../../../../kube/api/owner-references.ts';
 import type { KubeObject } from '../../../../../kube/json/value.ts';
 import { revisionOf } from '../../../../../kube/pods/rolling-update.ts';
 import type { Pod } from '../../../../../kube/types/pod.ts';
-import { type Box, column, row } from '../../../../diagram/box.ts';
+import { type Box, column, row, text } from '../../../../diagram/box.ts';
 import { centreOf, point, type Rect, rightOf } from '../../../../diagram/geometry.ts';
 import { elide } from '../../../../diagram/measure-text.ts';
 import { bold, centred, code, INK, paragraph, QUIET, type Scale, word } from '../../shapes/basics.ts';
@@ -11,6 +11,7 @@ import { blockLook } from '../../shapes/pod.ts';
 import { recordId } from '../../shapes/record.ts';
 import { countField, imageOf, isOutdated, plain, specOf } from '../../views/fields.ts';
 import { type Form, type FormReading, isHidden } from '../form.ts';
+import { outlinedIf } from '../node/parts.ts';
 import { fieldRow, FLOOR, formPodOf, paper, podBlock, podId, podKeyOf, statusBox } from '../parts.ts';
 import type { Sketch } from '../sketch.ts';
 import { arrow, createdAtUs, emptyBlock, pill, stampedIf } from './pieces.ts';
@@ -121,17 +122,25 @@ function setPaper(reading: FormReading, version: Version, colour: string, scale:
 
 function podsColumn(
   reading: FormReading,
-  { key, pods, isOld }: Version,
+  { key, set, pods, isOld, isDeleted }: Version,
   colour: string,
   { scale, isNarrow }: Sketch,
   isAlone: boolean,
 ): Box {
+  const { trace, sinceUs, cluster, t } = reading;
+  const gone = trace
+    .objectsAt(sinceUs, `pods/${set.metadata.namespace}/${set.metadata.name}-`)
+    .filter((one) => !cluster.get(one.key))
+    .slice(0, PODS_MAX)
+    .map((one) =>
+      text(one.key.slice(-5), { size: scale.label, colour: 'var(--t2)', isMono: true, isStruck: true }),
+    );
   const block = (pod: Pod) => {
-    const own = { ...formPodOf(pod, reading), colour, isOutdated: isOld };
+    const own = { ...formPodOf(pod, reading), colour, isOutdated: isOld || isDeleted };
     return podBlock(
       isNarrow ? own : { ...own, name: pod.metadata.name ?? '' },
       { ...scale, lettersMax: 42 },
-      elide(imageOf(pod) ?? '', 14),
+      isDeleted ? t('form.owners.orphan') : elide(imageOf(pod) ?? '', 14),
       {
         padding: [0, scale.gap],
         height: scale.subject * (isAlone ? 3.8 : 2.6),
@@ -143,7 +152,14 @@ function podsColumn(
     { id: `pods:${key}`, gap: scale.gap * (isAlone ? 4 : 0.75), justify: 'centre' },
     ...pods.slice(0, PODS_MAX).map(block),
     pods.length > PODS_MAX && word(`+${pods.length - PODS_MAX}`, scale.label, 'var(--t2)'),
-    pods.length === 0 && emptyBlock(`none:${key}`, reading.t('form.owners.none'), scale),
+    pods.length === 0 && emptyBlock(`none:${key}`, t('form.owners.none'), scale),
+    gone.length > 0 &&
+      !isNarrow &&
+      row(
+        { gap: scale.gap, justify: 'centre' },
+        statusBox({ text: t('stage.gone'), tone: 'bad' }, scale),
+        ...gone,
+      ),
   );
 }
 
@@ -216,7 +232,7 @@ export const ownersForm: Form = (reading) => {
     );
     const levels = versions.map((one) =>
       level(
-        setPaper(reading, one, colour, scale),
+        outlinedIf(reading.subjects.includes(one.key), setPaper(reading, one, colour, scale)),
         podsColumn(reading, one, colour, sketch, versions.length === 1),
       ),
     );

@@ -18,7 +18,7 @@ import {
 } from '../../shapes/basics.ts';
 import { valueBox } from '../../shapes/record.ts';
 import { plain } from '../../views/fields.ts';
-import { type FormReading } from '../form.ts';
+import { type FormReading, isHidden } from '../form.ts';
 import { HIGHLIGHT, panel, statusBox, titleRow } from '../parts.ts';
 import type { Sketch } from '../sketch.ts';
 import { type ExcerptRow, excerptOf } from './manifest-excerpt.ts';
@@ -65,7 +65,8 @@ function markedLine(id: string, line: string, size: number): Box {
   return row({ gap: size / 3 }, code(line.slice(0, at), size), marked(id, line.slice(at).trim(), size));
 }
 
-function manifestFile({ reading: { t }, content, isRendered }: Scene, scale: Scale, rowsMax: number): Box {
+function manifestFile({ reading, content: full, isRendered }: Scene, scale: Scale, rowsMax: number): Box {
+  const [{ t }, content] = [reading, isHidden(reading, 'changes') ? { ...full, previous: '' } : full];
   const { rows, omittedCount } = excerptOf(content, rowsMax);
   const { path = '', value = '' } = content.values[0] ?? {};
   const filled = `${content.templateLines[path]?.split(':')[0]}: ${value}`;
@@ -141,10 +142,27 @@ function chartFile({ reading, content, chart, preparedAtUs, revisions }: Scene, 
   );
 }
 
+/** What the manifest comes from. A rollback renders nothing. */
+function sourceFiles(scene: Scene, scale: Scale): readonly Box[] {
+  const [{ t }, n] = [scene.reading, scene.revisions.at(-1)?.restored];
+  if (scene.isUninstall) return [];
+  return n
+    ? [
+        file(
+          'release:stored',
+          t('form.release.read'),
+          scale,
+          false,
+          bold(t('form.release.stored', { n }), scale.subject),
+          word(t('form.release.reused'), scale.label, 'var(--t2)'),
+        ),
+      ]
+    : [valuesFile(scene, scale), chartFile(scene, scale)];
+}
+
 export function clientPanel(scene: Scene, { scale, isNarrow }: Sketch): Box {
   const {
     reading: { t, us },
-    isUninstall,
     exitedAtUs,
   } = scene;
   return panel(
@@ -160,18 +178,16 @@ export function clientPanel(scene: Scene, { scale, isNarrow }: Sketch): Box {
     ),
     column(
       { grow: 1, gap: scale.label * (isNarrow ? 1.3 : 1.7) },
-      ...(isUninstall ? [] : [valuesFile(scene, scale), chartFile(scene, scale)]),
+      ...sourceFiles(scene, scale),
       manifestFile(scene, scale, isNarrow ? 3 : ROWS_MAX.manifest),
     ),
   );
 }
 
-export function drawRendering(
-  sketch: Sketch,
-  { reading, content, stageCount, isUninstall, preparedAtUs }: Scene,
-): void {
-  if (isUninstall) return;
-  const ids = ['release:values', 'release:chart', 'release:manifest'];
+export function drawRendering(sketch: Sketch, { reading, content, stageCount, preparedAtUs }: Scene): void {
+  const ids = ['release:stored', 'release:values', 'release:chart', 'release:manifest'].filter((id) =>
+    sketch.items.some((item) => item.id === id),
+  );
   for (const [i, id] of ids.slice(1).entries()) {
     const [from, to] = [sketch.rectOf(ids[i] ?? ''), sketch.rectOf(id)];
     arrow(sketch, `fills:${i}`, [point(centreOf(from).x, bottomOf(from)), point(centreOf(to).x, to.y)], {

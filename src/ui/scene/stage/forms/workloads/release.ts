@@ -7,6 +7,7 @@ import { bold, code, INK, inkOf, QUIET, type Scale, word } from '../../shapes/ba
 import { recordId } from '../../shapes/record.ts';
 import { imageOf, isOutdated, plain, specOf } from '../../views/fields.ts';
 import { type Form, stageCountOf } from '../form.ts';
+import { outlinedIf } from '../node/parts.ts';
 import { formPodOf, panel, paper, podBlock, statusBox, titleRow } from '../parts.ts';
 import type { Sketch } from '../sketch.ts';
 import { arrow, createdAtUs, emptyBlock, pill, stackedField, stampedIf, widePaper } from './pieces.ts';
@@ -115,7 +116,10 @@ function clusterColumn(scene: Scene, { scale, isNarrow }: Sketch): Box {
       row({ grow: 1, height: scale.label * 2 }),
       row(
         { gap: scale.gap },
-        { ...workloadPaper(scene, scale), grow: 1 },
+        outlinedIf(reading.subjects.includes(workload?.key ?? ''), {
+          ...workloadPaper(scene, scale),
+          grow: 1,
+        }),
         stageCount > 2 &&
           otherCount > 0 &&
           word(t('form.release.others', { n: otherCount }), Math.max(13, scale.label - 2), 'var(--t2)'),
@@ -172,7 +176,7 @@ function drawWrites(
     });
   }
   const source = revisions.find(({ number }) => number === latest?.restored);
-  if (!latest || !source) return;
+  if (!latest || !source || !hasWritten) return;
   const [from, to] = [sketch.rectOf(recordId(source.key)), sketch.rectOf(recordId(latest.key))];
   const y = bottomOf(from) + scale.label * 1.3;
   const points = [

@@ -4,7 +4,21 @@ import type { Pod } from '../../../../../kube/types/pod.ts';
 import { type Box, column, row, SPACER, text, wrapped } from '../../../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, rect, rightOf } from '../../../../diagram/geometry.ts';
 import { lastVersionOf } from '../../../cluster/model/subjects.ts';
-import { bold, code, failureMark, INK, inkOf, LINE, QUIET, tint, TONES, word } from '../../shapes/basics.ts';
+import {
+  bold,
+  centred,
+  code,
+  failureMark,
+  icon,
+  INK,
+  inkOf,
+  LINE,
+  QUIET,
+  surface,
+  tint,
+  TONES,
+  word,
+} from '../../shapes/basics.ts';
 import { recordId, valueBox } from '../../shapes/record.ts';
 import { cueAt } from '../../time/strip-items.ts';
 import type { TimeStrip } from '../../time/strip.ts';
@@ -106,7 +120,13 @@ function drawBackend(sketch: Sketch, { reading, ending, colour, podOf }: Scene, 
   const size = { height, padding: [0, 4] } as const;
   const own = key === ending?.pod && ending;
   if (!own && isHidden(reading, 'pods')) {
-    sketch.fill(emptyBlock(podId(key), '?', { ...scale, subject: scale.label }, size), at);
+    const others = emptyBlock(
+      'others',
+      t('form.termination.others'),
+      { ...scale, subject: scale.label },
+      size,
+    );
+    sketch.fill(others, { ...at, y: y + scale.gap, height: height * 2.6 });
     return;
   }
   const hasExited = own && own.exitAtUs <= us;
@@ -203,10 +223,20 @@ function drawFork(sketch: Sketch, { reading, ending, colour, backends: [followed
 }
 
 /** Requests that are close together pile up, the lost ones first. */
-function drawRequests(sketch: Sketch, { requestsIn }: Scene, strip: TimeStrip): void {
+function drawRequests(sketch: Sketch, { requestsIn, reading }: Scene, strip: TimeStrip): void {
   const { xOf, lanes } = drawStrip(sketch, strip);
   const lane = lanes[2] as Rect;
   const size = Math.min(lane.height / 2 - 1, sketch.scale.subject * 0.85);
+  const wouldSucceed =
+    isAdded(reading, 'preStop') &&
+    centred(
+      {
+        width: size,
+        height: size,
+        paint: surface('none', { stroke: TONES.good, radius: size, isDashed: true }),
+      },
+      icon('check', size * 0.75, TONES.good),
+    );
   for (const [i, requests] of groupBy(requestsIn(strip.startUs, strip.endUs), ({ atUs }) =>
     Math.round(xOf(atUs) / (size + 1)),
   ))
@@ -216,7 +246,7 @@ function drawRequests(sketch: Sketch, { requestsIn }: Scene, strip: TimeStrip): 
       .entries())
       sketch.place(
         `sent:${atUs}`,
-        { ...outcomeMark(!isLost, size), ...cueAt(strip, atUs) },
+        { ...((isLost && wouldSucceed) || outcomeMark(!isLost, size)), ...cueAt(strip, atUs) },
         point(i * (size + 1), lane.y + 2 + level * (size + 1)),
         ANCHORS.top,
       );
@@ -231,7 +261,11 @@ export const terminationForm: Form = (reading) => {
     (cluster.get(key) ?? { kind: 'Pod', ...lastVersionOf(trace, key, us) }) as Pod;
   if (race.backends.some(({ pod }) => lastVersionOf(trace, pod, us) === undefined)) return undefined;
   const colour = cluster.colourOf(podOf(followed.pod));
-  const scene = { ...race, reading, colour, podOf };
+  // One entry stands for all hidden Pods, so that they cannot be counted.
+  const backends: Race['backends'] = isHidden(reading, 'pods')
+    ? [followed, ...race.backends.slice(1, 2).map((one) => ({ ...one, address: '…' }))]
+    : race.backends;
+  const scene = { ...race, backends, reading, colour, podOf };
   const strip = raceStripOf(reading, race, colour);
   const service = cluster.get(followed.slice)?.metadata.labels?.['kubernetes.io/service-name'] ?? '';
 
@@ -283,7 +317,7 @@ export const terminationForm: Form = (reading) => {
       isNarrow ? [point(x, from.y), point(x, bottomOf(to))] : [point(rightOf(from), y), point(to.x, y)],
       { colour: tint(colour, 0.6), width: 5 },
     );
-    for (const { pod } of race.backends) drawBackend(sketch, scene, pod);
+    for (const { pod } of backends) drawBackend(sketch, scene, pod);
     drawFork(sketch, scene);
     drawRequests(sketch, scene, strip);
   };
