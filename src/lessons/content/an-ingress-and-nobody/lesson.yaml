@@ -65,7 +65,7 @@ steps:
   - break: somebody-is-missing
     offer:
       - { text: install-it, kubectl: "apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.15.1/deploy/static/provider/baremetal/deploy.yaml" }
-    subjects: ["routing:ingress", ingresses.networking.k8s.io/default/shop, "pods/default/shop-*", "with:rules"]
+    subjects: ["routing:ingress", ingresses.networking.k8s.io/default/shop, "pods/default/shop-*", "with:rules", "with:ADDRESS"]
 
   - say: it-runs
     chapter: start

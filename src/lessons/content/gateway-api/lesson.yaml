@@ -106,7 +106,7 @@ steps:
             spec:
               gatewayClassName: nginx
               listeners: [{ name: http, protocol: HTTP, port: 80, allowedRoutes: { namespaces: { from: All } } }]
-    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop]
+    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop, "with:allowedRoutes"]
 
   # The proxy loads a change up to 4.3 s after it is stored.
   - say: accepted
@@ -118,14 +118,6 @@ steps:
     replaces: [loaded]
     do: { traffic: "http://192.0.2.10:30080/", per-second: 20, headers: { Host: shop.example, X-Beta: "true" } }
     until: { requests: "200", count: 100 }
-    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop, clients]
-
-  - check: which-rule
-    choose:
-      - { value: 1+, text: first-rule }
-      - { value: "0", text: header-rule }
-    answer: { messages: { message: GET, to: "process/*/default/shop-v1-*" }, since: header-match, at: most-specific }
-    wrong: { 1+: order-breaks-ties }
     subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop, clients]
 
   - say: header-match
@@ -146,6 +138,15 @@ steps:
               - matches: [{ headers: [{ name: X-Beta, value: "true" }] }]
                 backendRefs: [{ name: shop-v2, port: 80 }]
     until: { prints: shop.example }
+    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop, "hide:requests"]
+
+  - check: which-rule
+    number: 11
+    choose:
+      - { value: 1+, text: first-rule }
+      - { value: "0", text: header-rule }
+    answer: { messages: { message: GET, to: "process/*/default/shop-v1-*" }, since: header-match, at: most-specific }
+    wrong: { 1+: order-breaks-ties }
     subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop, "hide:requests"]
 
   - say: most-specific

@@ -71,7 +71,7 @@ steps:
   - say: defaulted
     until: { object: "endpointslices.discovery.k8s.io/default/shop-*", has: { ports.0.port: 8080 } }
     wait: 2s
-    subjects: ["ports:services/default/shop", services/default/shop, pods/default/client]
+    subjects: ["ports:services/default/shop", services/default/shop, pods/default/client, "with:default"]
 
   - say: refused
     do: { terminal: "sleep 2; kubectl exec client -- wget -qO- -T 3 http://{address}:8080" }
@@ -82,7 +82,7 @@ steps:
     choose: [0, 1]
     answer: { count: "endpointslices.discovery.k8s.io/default/shop-*", has: { endpoints.0.conditions.ready: true } }
     wrong: { "0": not-tested }
-    subjects: ["ports:services/default/shop", services/default/shop, pods/default/client]
+    subjects: ["ports:services/default/shop", services/default/shop, pods/default/client, "hide:rules"]
 
   - try: fix-it
     replaces: [wrong-port]

@@ -81,7 +81,7 @@ steps:
     choose: [0, 1, 3]
     answer: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: which-pod-refused, at: reject-rule }
     wrong: { "1": the-node-did, "3": the-node-did }
-    subjects: ["endpoints:services/default/shop", services/default/shop, clients, "hide:rules"]
+    subjects: ["endpoints:services/default/shop", services/default/shop, clients, "hide:rules", "hide:slice", "hide:matches"]
 
   - say: reject-rule
     numbered: no

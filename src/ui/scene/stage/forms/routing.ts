@@ -87,7 +87,14 @@ function backendsOf(reading: FormReading, { rules, latest, counts }: IngressDeta
         count: counts[endpointCountKey(rule?.id ?? '', own?.name ?? '', address)] ?? 0,
       };
     })
-    .slice(0, PODS_MAX);
+    .slice(0, PODS_MAX)
+    .map(({ pod, ...backend }, _, all) => {
+      const isReplica = all.filter((one) => one.pod.app === pod.app).length > 1;
+      return {
+        ...backend,
+        pod: { ...pod, name: [pod.app, (isReplica || !pod.app) && pod.name].filter(Boolean).join('-') },
+      };
+    });
 }
 
 const line = (name: string, value: string, scale: Scale): Box =>
@@ -150,7 +157,7 @@ function controllerBox(reading: FormReading, { rules, latest }: IngressDetail, s
     .slice(0, RULES_MAX);
   const name = t(shown[0]?.source.startsWith(ROUTES) ? 'form.routing.proxy' : 'form.routing.controller');
   if (part === undefined) {
-    const isOpen = isHidden(reading, 'controller');
+    const [isOpen, url] = [isHidden(reading, 'controller'), clientsAt(reading.trace, reading.us)?.url];
     const paint = surface('none', {
       stroke: isOpen ? QUIET : TONES.bad,
       strokeWidth: 2.5,
@@ -168,6 +175,12 @@ function controllerBox(reading: FormReading, { rules, latest }: IngressDetail, s
       ...(isOpen
         ? [bold('?', scale.subject * 2, QUIET)]
         : [bold(name, scale.subject), bold(t('form.routing.missing'), scale.subject, TONES.bad)]),
+      !isOpen &&
+        url !== undefined &&
+        statusBox(
+          { text: t('form.routing.closed', { port: String(hostAndPort(url).port) }), tone: 'bad' },
+          scale,
+        ),
     );
   }
   return addonPanel(
@@ -185,12 +198,12 @@ function controllerBox(reading: FormReading, { rules, latest }: IngressDetail, s
   );
 }
 
-function addressFields({ status }: Ingress, reading: FormReading): readonly Field[] {
+function addressField({ status }: Ingress, reading: FormReading): Field {
   const { ip, hostname = ip } = status?.loadBalancer?.ingress?.[0] ?? {};
-  if (hostname !== undefined) return [plain('ADDRESS', hostname)];
+  if (hostname !== undefined) return plain('ADDRESS', hostname);
   // A running controller takes up to a minute to publish it.
-  if (addonsAt(reading, 'ingress').length > 0) return [];
-  return [{ ...plain('ADDRESS', reading.t('form.routing.empty')), look: 'blank' }];
+  const state = addonsAt(reading, 'ingress').length > 0 ? 'pending' : 'empty';
+  return { ...plain('ADDRESS', reading.t(`form.routing.${state}`)), look: 'blank' };
 }
 
 /** The first rule of an Ingress, and the address that a controller has given it. */
@@ -199,7 +212,7 @@ function ruleFields(ingress: Ingress, reading: FormReading): readonly Field[] {
   return [
     plain('host', rule?.host ?? '*'),
     plain('Service', rule?.http?.paths?.[0]?.backend?.service?.name ?? ''),
-    ...addressFields(ingress, reading),
+    addressField(ingress, reading),
   ];
 }
 
@@ -221,7 +234,10 @@ function recordsOf(reading: FormReading, scale: Scale): readonly Box[] {
     const record = paper(
       { key, kind, name: object.metadata.name ?? '', colour: 'var(--t2)', isAbsent },
       small,
-      ...(isAbsent ? [plain('', t('stage.gone'))] : fields).map((field) => fieldRow(field, INK, small)),
+      ...(isAbsent ? [plain('', t('stage.gone'))] : fields).map((field) => ({
+        ...fieldRow(field, INK, small),
+        ...(isAdded(reading, field.name) && { paint: HIGHLIGHT }),
+      })),
     );
     return isAbsent ? { ...record, target: standsFor(key) } : record;
   });
@@ -233,10 +249,9 @@ function backendBox(
   { scale, isNarrow }: Sketch,
   { t }: FormReading,
 ): Box {
-  const own = { ...pod, name: pod.app || pod.name, app: '' };
   return column(
     { id: `backend:${pod.key}`, gap: scale.gap, justify: 'centre' },
-    podBlock(own, scale, 'Running', { padding: [2, scale.gap] }),
+    podBlock(pod, scale, 'Running', { padding: [2, scale.gap] }),
     bold(t('form.routing.requests', { n: count }), scale.label, inkOf(pod.colour)),
     !isNarrow && pile(repeated(pod.colour, count), DOTS.columns, rows, scale.label * 0.8),
   );

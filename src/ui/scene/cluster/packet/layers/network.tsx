@@ -12,7 +12,7 @@ import { FAILED, WELL } from '../../../shapes/block.tsx';
 import { isSevered } from '../../model/severed.ts';
 import { routeOf } from '../model/paths.ts';
 import type { PacketPicture } from '../model/picture.ts';
-import { AT, hasOutside, TEXT, WIDTH, within } from '../model/stage.ts';
+import { AT, cutOf, hasOutside, linkXOf, TEXT, WIDTH, within } from '../model/stage.ts';
 
 interface NetworkProps {
   readonly picture: PacketPicture;
@@ -21,7 +21,8 @@ interface NetworkProps {
   readonly progress: number;
 }
 
-export function Network({ picture: { rows, spineX, outside, step }, storyStep, progress }: NetworkProps) {
+export function Network({ picture, storyStep, progress }: NetworkProps) {
+  const { rows, outside, step } = picture;
   const t = useText();
   const active = useFaults();
   const faultsBefore = (us: number) => active.flatMap(({ fault, sinceUs }) => (sinceUs < us ? [fault] : []));
@@ -35,7 +36,8 @@ export function Network({ picture: { rows, spineX, outside, step }, storyStep, p
     <>
       {links.map(({ a, b, ends }) => {
         const [from, to] = [within(a, WIDTH, AT.laneY), within(b, WIDTH, AT.laneY)];
-        const route = routeOf([from, point(spineX, from.y), point(spineX, to.y), to]);
+        const linkX = linkXOf(picture, a, b);
+        const route = routeOf([from, point(linkX, from.y), point(linkX, to.y), to]);
         return (
           <g key={ends.join()} data-subject={subjectAttribute(ends.join('~'))}>
             <path d={route.pathTo(1)} stroke="var(--line3)" strokeWidth={1.5} />
@@ -47,10 +49,10 @@ export function Network({ picture: { rows, spineX, outside, step }, storyStep, p
       })}
       {links
         .filter(({ ends }) => isSevered([ends], faults))
-        .map(({ a, ends }) => (
+        .map(({ a, b, ends }) => (
           <Place
             key={ends.join()}
-            at={point(spineX, a.y + AT.belowY + 46)}
+            at={cutOf(picture, a, b)}
             scale={isSevered([ends], older) ? 1 : ease(progress, 0.1, 0.6)}
           >
             <circle r={19} fill={WELL} stroke={FAILED} strokeWidth={2} />

@@ -64,9 +64,11 @@ function PodBlock({
 }
 
 /** The program that writes the kernel's rules. It is never on a packet's path. */
-function Writer({ part, light }: { readonly part: string; readonly light: number }) {
+function Writer({ row, writer, writerLight: light }: Pick<OpenNodeProps, 'row' | 'writer' | 'writerLight'>) {
+  const part = `${writer}/${row.node}`;
   const t = useText();
   const isDown = usePartFault(part) !== null;
+  if (!row.rules && !isDown && light === 0) return null;
   const isProxy = part.startsWith('kube-proxy/');
   const { y } = centreOf(PROXY_BOX);
   const colour = isDown ? FAILED : 'var(--t1)';
@@ -130,7 +132,7 @@ export function OpenNodeCard({ row, light, podLight, writer, writerLight }: Open
         <path d={`M22 ${AT.laneY}H${AT.kernelX - 16}`} stroke="var(--line2)" strokeWidth={9} />
         <path d={`M${AT.kernelX - 12} ${AT.laneY}H${box.width}`} stroke="var(--line3)" strokeWidth={1.5} />
       </g>
-      <Writer part={`${writer}/${row.node}`} light={writerLight} />
+      <Writer {...{ row, writer, writerLight }} />
       {row.shown.map((pod, slot) => (
         <PodBlock key={pod.view.key} pod={pod} slot={slot} light={podLight(pod)} />
       ))}

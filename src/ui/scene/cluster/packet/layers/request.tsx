@@ -122,7 +122,9 @@ function Failure({ picture, row, connection, tip }: RequestProps & { readonly ti
       : outcome === 'left' && picture.step.service
         ? 'noRule'
         : outcome;
-  const text = t(`packet.failure.${reason}`, {
+  const seconds = Math.round((picture.step.us - connection.first.atUs) / 1_000_000);
+  const text = t(`packet.failure.${reason === 'lost' && seconds > 0 ? 'waited' : reason}`, {
+    seconds,
     port: newDestination.slice(addressOf(newDestination).length + 1),
   });
   const half = textWidth(text, TEXT) / 2 + 18;
@@ -130,11 +132,7 @@ function Failure({ picture, row, connection, tip }: RequestProps & { readonly ti
   const laneX = outcome === 'dropped' ? GATE_X - 26 - half : WIDTH - 14 - half;
   const below = point(clamp(tip.x, last.x + half, last.x + WIDTH - half), last.y + AT.belowY);
   const onNode = last === row ? below : within(last, laneX, AT.laneY);
-  // A packet that shows both addresses leaves no room to its left.
-  const beside = isDirect(connection)
-    ? point(tip.x - 40 - half, tip.y + 48 * Math.sign(tip.y - row.y))
-    : point(tip.x - 272 - half, tip.y);
-  const at = outcome === 'lost' ? beside : onNode;
+  const at = outcome === 'lost' && !picture.isNarrow ? within(row, AT.kernelX - 126, AT.laneY) : onNode;
   return (
     <g data-subject="packet:drop">
       <Pill at={at} text={text} height={28} fill={mix(WELL, FAILED, 0.1)} stroke={FAILED} ink={FAILED} />
@@ -175,7 +173,7 @@ function Packet({
     word: t(first.verb === 'ping' ? 'packet.ping' : hasSource ? 'packet.from' : 'packet.to'),
     address: hasSource ? `${source} ${t('packet.to')} ${destination}` : destination,
   };
-  const hasCopy = hasSource && connection.serverNode !== row.node;
+  const hasCopy = hasSource && connection.serverNode !== row.node && !hasFailed(connection);
   const isCovered = connection.serverNode === row.node && connection.client !== '' ? at('deliver') : 0;
   return (
     <>
@@ -216,7 +214,7 @@ export function Request(props: RequestProps) {
           key={one}
           route={leg}
           share={at(one) * (one === 'arrive' ? 1 : 1 + 4 / leg.length)}
-          colour={PACKET}
+          colour={one === 'arrive' && connection.outcome === 'lost' ? FAILED : PACKET}
           hasHead={one === 'arrive'}
           width={3.5}
         />

@@ -5,7 +5,7 @@ import { type Route, routeThrough, withoutRepeats } from '../../../../diagram/ro
 import type { Connection } from '../../../../trace/traffic/connection.ts';
 import { isTranslated, type PacketStep, type Part } from './packet-step.ts';
 import { type OpenNode, type PacketPicture, rowCountOf, vethOf } from './picture.ts';
-import { AT, endpointYOf, within } from './stage.ts';
+import { AT, cutOf, endpointYOf, linkXOf, within } from './stage.ts';
 
 /** A route needs two distinct points, so one that does not move gets a tiny length. */
 export function routeOf(points: readonly Point[]): Route {
@@ -25,6 +25,8 @@ export const switchTo = (y: number): readonly Point[] =>
 /** Where a packet waits for a NetworkPolicy's verdict. */
 export const GATE_X = AT.forkX + 18;
 const GATE_GAP = 168;
+/** A lost packet stays in its node, where it covers no border. Its trail goes on to the cut. */
+const LOST_X = 760;
 
 /** From the client to the kernel's left edge. Requests from outside come in above the node. */
 export function approachOf(picture: PacketPicture, row: OpenNode, { client }: Connection): readonly Point[] {
@@ -36,7 +38,7 @@ export function approachOf(picture: PacketPicture, row: OpenNode, { client }: Co
 
 /** From the lane of the first node to the server's end, which may be outside the cluster. */
 export function onwardOf(picture: PacketPicture, row: OpenNode, connection: Connection): readonly Point[] {
-  const { spineX, outside } = picture;
+  const { outside } = picture;
   const target = rowOf(picture, connection.serverNode);
   const y = row.y + AT.laneY;
   if (target === undefined)
@@ -45,7 +47,8 @@ export function onwardOf(picture: PacketPicture, row: OpenNode, connection: Conn
       point(centreOf(outside).x, y),
       point(centreOf(outside).x, bottomOf(outside)),
     ];
-  const across = target === row ? [] : [point(spineX, y), point(spineX, target.y + AT.laneY)];
+  const x = linkXOf(picture, row, target);
+  const across = target === row ? [] : [point(x, y), point(x, target.y + AT.laneY)];
   return [...across, ...vethOf(target, connection.server).toReversed()];
 }
 
@@ -59,8 +62,11 @@ function endOf(picture: PacketPicture, row: OpenNode, connection: Connection, on
   if (target === undefined) return { travelled: onward.slice(0, 1), rest: onward };
   const across = target === row ? [] : onward.slice(0, 2);
   if (connection.outcome === 'lost' && across[0]) {
-    const y = row.y + (target.y > row.y ? AT.belowY : AT.aboveY);
-    return { travelled: [across[0], point(picture.spineX, y)], rest: [] };
+    const [last, cut] = [within(row, LOST_X, AT.laneY), cutOf(picture, row, target)];
+    return {
+      travelled: [last],
+      rest: [last, across[0], point(cut.x, cut.y - 22 * Math.sign(target.y - row.y))],
+    };
   }
   if (connection.outcome === 'dropped') {
     const isFromPod = target === row && connection.client !== '' && !isTranslated(connection);

@@ -51,6 +51,8 @@ export interface Stage {
   readonly rows: readonly Row[];
   /** The network between the nodes runs down this line. */
   readonly spineX: number;
+  /** The link that skips a node has a line of its own, unless the outside is in the way. */
+  readonly bypassX: number;
   /** Stands for everything outside the cluster. */
   readonly outside: Rect;
   readonly isNarrow: boolean;
@@ -58,6 +60,13 @@ export interface Stage {
 
 export const within = (row: Point, x: number, y: number): Point => point(row.x + x, row.y + y);
 export const boxOf = (row: Point): Rect => rect(row.x, row.y, WIDTH, NODE.height);
+
+export const linkXOf = ({ spineX, bypassX }: Stage, a: Point, b: Point): number =>
+  Math.abs(a.y - b.y) > PITCH ? bypassX : spineX;
+
+/** Where a link is cut. */
+export const cutOf = (stage: Stage, a: Point, b: Point): Point =>
+  point(linkXOf(stage, a, b), (a.y + b.y) / 2 + AT.laneY);
 
 /** Up to three nodes open, in a column. */
 export function stageOf(step: PacketStep, { machines }: Topology, isNarrow: boolean): Stage {
@@ -67,7 +76,8 @@ export function stageOf(step: PacketStep, { machines }: Topology, isNarrow: bool
   const rows = shown.map((node, i): Row => ({ node, x: 0, y: i * PITCH }));
   const spineX = WIDTH + SPINE_GAP;
   const top = rows.find(({ node }) => node === step.connection?.node)?.y ?? 0;
-  return { rows, spineX, outside: rect(spineX + SPINE_GAP, top + 18, 132, 80), isNarrow };
+  const bypassX = spineX + (hasOutside(step) ? 0 : SPINE_GAP * 2);
+  return { rows, spineX, bypassX, outside: rect(spineX + SPINE_GAP, top + 18, 132, 80), isNarrow };
 }
 
 export const hasOutside = ({ connection, part }: PacketStep): boolean =>
@@ -87,7 +97,7 @@ export function areaOf(step: PacketStep, stage: Stage): Rect {
   if (isMode(part) && stage.isNarrow) return lookupBoxOf(stage);
   return inflate(
     boundsOf([
-      ...stage.rows.map((row) => ({ ...boxOf(row), width: stage.spineX })),
+      ...stage.rows.map((row) => ({ ...boxOf(row), width: stage.bypassX })),
       ...(isMode(part) ? [lookupBoxOf(stage)] : []),
       ...(hasOutside(step) ? [stage.outside, { ...stage.outside, y: stage.outside.y - 30 }] : []),
       ...(part === 'rules' || part === 'policy' ? [rectAround(WATCH_SOURCE, 150, 0)] : []),

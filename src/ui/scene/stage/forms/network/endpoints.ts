@@ -1,5 +1,6 @@
 /** From a Service's selector to its traffic: the Pods' labels, the EndpointSlice, a node's rules and the clients. */
 import { formatLabelSelector } from '../../../../../kube/notation/labels.ts';
+import { isPodReady } from '../../../../../kube/pods/pod-status.ts';
 import type { Service } from '../../../../../kube/types/service.ts';
 import { type Box, column, row, SPACER } from '../../../../diagram/box.ts';
 import { bottomOf, centreOf, type Point, point, rightOf } from '../../../../diagram/geometry.ts';
@@ -21,7 +22,7 @@ import { recordId, valueBox } from '../../shapes/record.ts';
 import { plain } from '../../views/fields.ts';
 import { shortLabels } from '../../views/names.ts';
 import { type Form, type FormReading, isHidden } from '../form.ts';
-import { fieldRow, FLOOR, type FormPod, formPodOf, paper, podBlock, podId } from '../parts.ts';
+import { fieldRow, FLOOR, type FormPod, formPodOf, paper, podBlock, podId, statusBox } from '../parts.ts';
 import { ANCHORS, type Sketch } from '../sketch.ts';
 import { recentRequestsOf, resultOf } from './requests.ts';
 import { addressOfPod, forwardedBy, neighboursOf, PODS_MAX, selects, slicesOf } from './service.ts';
@@ -42,6 +43,7 @@ interface Candidate extends FormPod {
   readonly address: string;
   readonly label: string;
   readonly isMatch: boolean;
+  readonly isReady: boolean;
   readonly isInRules: boolean;
   readonly count: number;
 }
@@ -66,6 +68,7 @@ function candidatesOf(
         address,
         label: shortLabels(`${name}=${pod.metadata.labels?.[name]}`),
         isMatch: matching.length > 0,
+        isReady: isPodReady(pod),
         isInRules: rules?.map(addressOf).includes(address) ?? false,
         count: requests.filter(({ server }) => server === own.key).length,
       };
@@ -91,11 +94,15 @@ function podCell(pod: Candidate, hasCount: boolean, { scale, isNarrow }: Sketch,
   };
   const block = podBlock(pod, scale, pod.address, { padding: [2, isNarrow ? 4 : scale.padding] });
   if (isNarrow) return centred({ gap: 2 }, tag, block);
+  const ready = statusBox(
+    pod.isReady ? { text: 'Ready', tone: 'good' } : { text: t('form.probes.notReady'), tone: 'bad' },
+    scale,
+  );
   return row(
     { gap: scale.gap },
     row({ width: scale.subject * 3.2 }),
     tag,
-    block,
+    centred({}, row({ height: ready.height }), block, ready),
     column(
       { width: scale.subject * 8.6, padding: [0, scale.padding], gap: scale.gap * 1.6 },
       hasCount && {
@@ -184,9 +191,10 @@ export const endpointsForm: Form = (reading) => {
   const pods = all.slice(0, PODS_MAX);
   const [slice] = isHidden(reading, 'slice') ? [] : slicesOf(reading, service);
   const colour = pods[0]?.colour ?? cluster.colourOf(service);
+  const hasMatches = !isHidden(reading, 'matches');
   const selector = {
     ...plain('selector', shortLabels(formatLabelSelector({ matchLabels: service.spec.selector }))),
-    look: pods[0]?.isMatch ? ('label' as const) : ('mismatch' as const),
+    look: pods[0]?.isMatch || !hasMatches ? ('label' as const) : ('mismatch' as const),
   };
 
   return (sketch) => {
@@ -197,7 +205,7 @@ export const endpointsForm: Form = (reading) => {
       fieldRow(selector, colour, scale),
     );
     const cells = (isNarrow ? row : column)(
-      { gap: isNarrow ? 4 : scale.subject * 1.3, justify: 'centre', grow: Number(!isNarrow) },
+      { gap: isNarrow ? 4 : 0, justify: 'centre', grow: Number(!isNarrow) },
       ...pods.map((pod) => podCell(pod, rules !== undefined && requests.length > 0, sketch, t)),
       all.length > PODS_MAX && bold(`+${all.length - PODS_MAX}`, scale.label, QUIET),
     );
@@ -241,7 +249,7 @@ export const endpointsForm: Form = (reading) => {
     );
     const inlet = drawInlet(sketch, sketch.rectOf('kernel'), rules && requests.at(-1));
     for (const pod of pods) {
-      drawSelection(sketch, pod, key);
+      if (hasMatches) drawSelection(sketch, pod, key);
       if (pod.isInRules || rules === undefined) drawPipe(sketch, pod, inlet);
     }
     if (slice) drawUpdates(sketch, key, slice.key, t);

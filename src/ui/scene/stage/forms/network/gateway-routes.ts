@@ -23,6 +23,10 @@ export interface Gateway extends KubeObject {
   };
 }
 
+export interface GatewayClass extends KubeObject {
+  readonly spec: { readonly controllerName: string };
+}
+
 interface Match {
   readonly path?: { readonly value?: string };
   readonly method?: string;
@@ -47,8 +51,10 @@ interface HttpRoute extends KubeObject {
 }
 
 export interface RouteRule {
-  /** Its path, or else the method, headers and query parameters that it tests. */
-  readonly match: string;
+  readonly path: string;
+  /** The method, headers and query parameters that it also tests. */
+  readonly conditions: string;
+  readonly isNew: boolean;
   /** The latest request took it. */
   readonly isMatched: boolean;
   readonly backends: readonly { readonly key: string; readonly weight: number; readonly count: number }[];
@@ -85,9 +91,12 @@ function rulesOf(reading: FormReading, key: string, { metadata, spec }: HttpRout
       .flatMap(({ name, addresses }) => addresses.map((one) => endpointCountKey(taken?.id ?? '', name, one)))
       .reduce((sum, one) => sum + (proxy?.counts[one] ?? 0), 0);
   const rules = spec.rules ?? [];
+  const before = reading.trace.objectAt(key, reading.sinceUs)?.object as HttpRoute | undefined;
   const matched = rules.findIndex(({ matches = [{}] }) => matches.some(isTaken));
   return rules.map(({ matches: [match = {}] = [], backendRefs = [] }, i) => ({
-    match: conditionsOf(match).join(', ') || `path ${match.path?.value ?? '/'}`,
+    path: match.path?.value ?? '/',
+    conditions: conditionsOf(match).join(', '),
+    isNew: i >= (before?.spec.rules ?? rules).length,
     isMatched: i === matched,
     backends: backendRefs.map(({ name, namespace = metadata.namespace, weight = 1 }) => ({
       key: `services/${namespace}/${name}`,

@@ -1,7 +1,15 @@
 /** A Gateway and an HTTPRoute in their namespaces. The route attaches to the listener, or bounces off it. */
 import { type Box, type Child, column, row, SPACER } from '../../../../diagram/box.ts';
 import { elbowBetween } from '../../../../diagram/elbow.ts';
-import { bottomOf, centreOf, lerpPoint, type Point, point, rightOf } from '../../../../diagram/geometry.ts';
+import {
+  bottomOf,
+  centreOf,
+  lerpPoint,
+  type Point,
+  point,
+  type Rect,
+  rightOf,
+} from '../../../../diagram/geometry.ts';
 import { elide } from '../../../../diagram/measure-text.ts';
 import type { Translate } from '../../../../kit/i18n.ts';
 import {
@@ -11,6 +19,7 @@ import {
   GROUND,
   inkOf,
   LINE,
+  paragraph,
   QUIET,
   type Scale,
   surface,
@@ -20,11 +29,12 @@ import {
 } from '../../shapes/basics.ts';
 import { recordId, sheetSurface } from '../../shapes/record.ts';
 import { plain } from '../../views/fields.ts';
-import { type Form, type FormReading, isHidden } from '../form.ts';
+import { type Form, type FormReading, isAdded, isHidden } from '../form.ts';
 import {
   fieldRow,
   FLOOR,
   floorTitle,
+  HIGHLIGHT,
   outcomeMark,
   paper,
   serviceBox,
@@ -32,7 +42,15 @@ import {
   statusBox,
 } from '../parts.ts';
 import { ANCHORS, type Sketch } from '../sketch.ts';
-import { type Gateway, proxyOf, type Route, routeOf, type RouteRule, ROUTES } from './gateway-routes.ts';
+import {
+  type Gateway,
+  type GatewayClass,
+  proxyOf,
+  type Route,
+  routeOf,
+  type RouteRule,
+  ROUTES,
+} from './gateway-routes.ts';
 import { recentRequestsOf, resultOf } from './requests.ts';
 import { clientsPanel, drawInlet, lane, PACKET_COLOUR, pile, repeated, sendStream } from './shapes.ts';
 
@@ -72,22 +90,39 @@ function gatewayPaper(reading: FormReading, { metadata, spec }: Gateway, scale: 
         scale.subject,
       ),
       !isHidden(reading, 'allowedRoutes') &&
-        column({}, bold('allowedRoutes', scale.label), fieldRow(allowed, COLOUR, scale)),
+        column(
+          isAdded(reading, 'allowedRoutes') ? { paint: HIGHLIGHT } : {},
+          bold('allowedRoutes', scale.label),
+          fieldRow(allowed, COLOUR, scale),
+        ),
     ),
   );
 }
 
-const ruleBox = ({ match, isMatched, backends }: RouteRule, i: number, scale: Scale): Box =>
+const classPaper = (key: string, controller: string, { scale, isNarrow }: Sketch): Box =>
+  paper(
+    { key, kind: 'GatewayClass', name: nameIn(key), colour: COLOUR },
+    scale,
+    !isNarrow &&
+      column(
+        {},
+        word('controllerName', scale.label, 'var(--t2)'),
+        ...controller.split(/(?<=\/)/, 2).map((part) => code(elide(part, 16), scale.label)),
+      ),
+  );
+
+const ruleBox = ({ path, conditions, isNew, isMatched, backends }: RouteRule, i: number, scale: Scale): Box =>
   column(
     {
       id: `rule:${i}`,
       padding: [scale.gap / 2, scale.gap],
-      paint: surface(tint(PACKET_COLOUR, isMatched ? 0.16 : 0), {
+      paint: surface(isNew ? HIGHLIGHT.fill : tint(PACKET_COLOUR, isMatched ? 0.16 : 0), {
         stroke: isMatched ? PACKET_COLOUR : LINE,
         strokeWidth: isMatched ? 3 : 2,
       }),
     },
-    code(elide(match, 18), scale.subject),
+    code(elide(`path ${path}`, 18), scale.subject),
+    conditions !== '' && code(elide(`+ ${conditions}`, 18), scale.subject),
     ...backends
       .slice(0, BACKENDS_MAX)
       .map(({ key, weight }) =>
@@ -244,6 +279,13 @@ function drawBackends(
     }
 }
 
+/** The picture's traffic passes through API objects, but real traffic does not. */
+function drawProxyNote(sketch: Sketch, gateway: Rect, t: Translate): void {
+  const { label, gap } = sketch.scale;
+  const note = paragraph(t('form.gateway.proxy'), label, gateway.width, 'var(--t2)');
+  if (!sketch.isNarrow) sketch.label('proxy', note, point(gateway.x, bottomOf(gateway) + gap), [0, 0]);
+}
+
 export const gatewayForm: Form = (reading) => {
   const { key, cluster, t, subjects } = reading;
   const gateway = cluster.index.get<Gateway>(key);
@@ -251,7 +293,9 @@ export const gatewayForm: Form = (reading) => {
   const route = routeOf(reading, gateway);
   const routeKey = route?.key ?? subjects.find((one) => one.startsWith(`${ROUTES}/`));
   const classKey = `${CLASSES}/${gateway.spec.gatewayClassName}`;
-  const hasClass = !isHidden(reading, 'class') && cluster.get(classKey) !== undefined;
+  const controller = isHidden(reading, 'class')
+    ? undefined
+    : cluster.index.get<GatewayClass>(classKey)?.spec.controllerName;
   const services = servicesOf(reading, route);
   const [latest] = recentRequestsOf(reading, 1);
   const { host = '', headers = [] } = proxyOf({ ...reading, subjects: [] })?.latest ?? {};
@@ -288,13 +332,7 @@ export const gatewayForm: Form = (reading) => {
       key,
       row({ justify: isNarrow ? 'end' : 'centre' }, margin, gatewayPaper(reading, gateway, scale)),
     );
-    const kind =
-      hasClass &&
-      paper(
-        { key: classKey, kind: 'GatewayClass', name: nameIn(classKey), colour: COLOUR },
-        scale,
-        !isNarrow && word(t('form.gateway.class'), scale.label, 'var(--t2)'),
-      );
+    const kind = controller !== undefined && classPaper(classKey, controller, sketch);
     const clients = clientsPanel(
       sketch,
       t,
@@ -329,13 +367,10 @@ export const gatewayForm: Form = (reading) => {
       });
     if (kind && !isNarrow) {
       const [to, x] = [sketch.rectOf(recordId(classKey)), rightOf(at) - scale.subject * 1.2];
-      const y = bottomOf(to) + scale.subject * 0.9;
-      sketch.wire(
-        'class',
-        [point(x, at.y), point(x, y), point(centreOf(to).x, y), point(centreOf(to).x, bottomOf(to))],
-        { colour: COLOUR, hasArrow: true },
-      );
+      const { y } = centreOf(to);
+      sketch.wire('class', [point(x, at.y), point(x, y), point(to.x, y)], { colour: COLOUR, hasArrow: true });
     }
+    if (latest) drawProxyNote(sketch, at, t);
     if (route) drawBackends(sketch, route, services, [...inlet, ...drawAttachment(sketch, route, key)]);
   };
 };

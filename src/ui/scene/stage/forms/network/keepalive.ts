@@ -12,6 +12,7 @@ import {
   type Rect,
   rightOf,
 } from '../../../../diagram/geometry.ts';
+import { LINE_HEIGHT_IN_EM } from '../../../../diagram/measure-text.ts';
 import type { Translate } from '../../../../kit/i18n.ts';
 import { addressOf, type Connection } from '../../../../trace/traffic/connection.ts';
 import { clientsAt } from '../../../../trace/traffic/responses.ts';
@@ -27,6 +28,7 @@ import {
   podId,
   podKeyOf,
   serviceBox,
+  statusBox,
 } from '../parts.ts';
 import { ANCHORS, type Sketch } from '../sketch.ts';
 import { recentRequestsOf, resultOf, SAMPLE_SIZE } from './requests.ts';
@@ -161,9 +163,9 @@ function squared({ isNarrow, scale }: Sketch, [start, end]: readonly [Point, Poi
   return [start, point(start.x - x, start.y - y), point(end.x + x, end.y + y), end];
 }
 
-function drawPipes(sketch: Sketch, pipes: readonly Pipe[], t: Translate): void {
+function drawPipes(sketch: Sketch, pipes: readonly Pipe[], hub: string, open: number, t: Translate): void {
   const { scale, isNarrow } = sketch;
-  const [users, kernel] = [sketch.rectOf('users'), sketch.rectOf('kernel')];
+  const [users, kernel] = [sketch.rectOf('users'), sketch.rectOf(hub)];
   const pitch = Math.min(scale.subject * 2.2, (scale.subject * 7) / pipes.length);
   const width = Math.max(1.5, pitch * 0.6 - 1);
   for (const [i, { port, pod }] of pipes.entries()) {
@@ -200,13 +202,14 @@ function drawPipes(sketch: Sketch, pipes: readonly Pipe[], t: Translate): void {
           );
     }
   }
-  const [start, end] = between(sketch, users, kernel, (-pitch * pipes.length) / 2 - 4);
-  const count = bold(
-    t('form.keepalive.connections', { n: pipes.length }),
-    isNarrow ? scale.label : scale.subject,
+  const [start, end] = between(
+    sketch,
+    users,
+    sketch.rectOf('kernel'),
+    (-pitch * Math.max(1, pipes.length)) / 2 - 4,
   );
-  if (pipes.length > 0)
-    sketch.label('connections', count, lerpPoint(start, end, 0.5), isNarrow ? ANCHORS.right : ANCHORS.bottom);
+  const count = bold(t('form.keepalive.connections', { n: open }), isNarrow ? scale.label : scale.subject);
+  sketch.label('connections', count, lerpPoint(start, end, 0.5), isNarrow ? ANCHORS.right : ANCHORS.bottom);
 }
 
 export const keepaliveForm: Form = (reading) => {
@@ -216,7 +219,8 @@ export const keepaliveForm: Form = (reading) => {
   const [requests, latest] = [isHidden(reading, 'pods') ? [] : all, all.at(-1)];
   if (service === undefined || latest === undefined) return undefined;
   const rules = forwardedBy(reading, '') ?? [];
-  const connections = connectionsOf(reading, requests);
+  const kept = connectionsOf(reading, all);
+  const connections = requests.length > 0 ? kept : [];
   const backends = backendsOf(reading, service, [...new Set(connections.map(({ server }) => server))], {
     requests,
     rules,
@@ -226,12 +230,22 @@ export const keepaliveForm: Form = (reading) => {
   );
   const colour = backends[0]?.colour ?? cluster.colourOf(service);
   const results = all.map((one) => resultOf(one, t));
-  const reset = pipes.at(-1)?.pod.isGone
-    ? { text: t('form.request.reset'), tone: 'bad' as const }
-    : undefined;
+  const open = kept.length - pipes.filter(({ pod }) => pod.isGone).length;
 
   return (sketch) => {
     const { scale, isNarrow } = sketch;
+    const address = serviceBox(
+      key,
+      colour,
+      scale,
+      word(t('form.endpoints.count', { n: rules.length }), scale.label, 'var(--t2)'),
+    );
+    const conntrack = isAdded(reading, 'conntrack') && conntrackBox(pipes, scale, t);
+    const isThrough = conntrack !== false && !isNarrow;
+    // The earlier requests succeeded, which would contradict the reset.
+    const outcome = pipes.at(-1)?.pod.isGone
+      ? centred({ width: scale.label * 12 }, statusBox({ text: t('form.request.reset'), tone: 'bad' }, scale))
+      : resultsBox(results, sketch, t);
     sketch.fill(
       (isNarrow ? column : row)(
         { align: 'centre' },
@@ -245,19 +259,14 @@ export const keepaliveForm: Form = (reading) => {
           { height: scale.subject * (isNarrow ? 8 : 15), width: scale.subject * 11.4 },
           scale,
           t,
-          centred(
-            { grow: 1 },
-            serviceBox(
-              key,
-              colour,
-              scale,
-              word(t('form.endpoints.count', { n: rules.length }), scale.label, 'var(--t2)'),
-            ),
-          ),
-          isAdded(reading, 'conntrack') && conntrackBox(pipes, scale, t),
+          centred({ grow: 1 }, address),
+          conntrack,
+          // As high as the title and the Service, so that conntrack is level with the pipes.
+          isThrough &&
+            row({ grow: 1, height: address.height + scale.subject * LINE_HEIGHT_IN_EM + scale.gap }),
         ),
         lane(scale.subject * 8.2, 50),
-        clientsPanel(sketch, t, resultsBox(results, sketch, t, reset)),
+        clientsPanel(sketch, t, outcome),
       ),
     );
     for (const { key: own } of backends.filter(
@@ -268,6 +277,6 @@ export const keepaliveForm: Form = (reading) => {
         isDotted: true,
       });
     if (pipes.length === 0) drawInlet(sketch, sketch.rectOf('kernel'), latest);
-    drawPipes(sketch, pipes, t);
+    drawPipes(sketch, pipes, isThrough ? 'conntrack' : 'kernel', open, t);
   };
 };

@@ -49,7 +49,8 @@ export interface PortMapping {
   readonly attempts: readonly Attempt[];
 }
 
-function serverOf(reading: FormReading, pod: Pod, rules: readonly string[]): Server {
+function serverOf(reading: FormReading, pod: Pod, node: string): Server {
+  const rules = isHidden(reading, 'rules') ? [] : (forwardedBy(reading, node) ?? []);
   const { trace, us } = reading;
   const address = addressOfPod(pod);
   const kernel = viewStateDetailOf(trace.viewStateAt(`kernel/${pod.spec.nodeName}`, us), 'node-kernel');
@@ -73,6 +74,7 @@ function attemptsOf(
   port: ServicePort,
   pods: readonly Pod[],
 ): readonly Attempt[] {
+  if (isHidden(reading, 'addresses') || isHidden(reading, 'rules')) return [];
   const { trace, us, key } = reading;
   const keys = [key, ...slicesOf(reading, service).map((slice) => slice.key)];
   const changedAtUs = Math.max(...keys.map((one) => trace.objectAt(one, us)?.atUs ?? 0));
@@ -107,20 +109,25 @@ export function portMappingOf(reading: FormReading): PortMapping | undefined {
   if (service === undefined || port === undefined || !/^\d/.test(service.spec.clusterIP ?? ''))
     return undefined;
   const pods = neighboursOf(reading, service).filter((pod) => selects(service, pod));
-  const attempts = isHidden(reading, 'addresses') ? [] : attemptsOf(reading, service, port, pods);
+  const attempts = attemptsOf(reading, service, port, pods);
   const named = subjects.find((one) => one.startsWith('pods/') && !pods.map(podKeyOf).includes(one));
   const client = cluster.index.get<Pod>(attempts[0]?.client ?? named ?? '');
   const node = client?.spec.nodeName ?? '';
-  const rules = forwardedBy(reading, node) ?? [];
   const isReached = (pod: Pod) => attempts.some(({ server }) => server === podKeyOf(pod));
   const shown = pods.toSorted((a, b) => Number(isReached(b)) - Number(isReached(a))).slice(0, SERVERS_MAX);
+  // A packet to a Pod's own IP arrives from below.
+  const direct = attempts.find(({ path }) => path === 'direct')?.server;
   return {
     service,
     port,
     isTargetChanged: attempts.length === 0 && wasRetargeted(reading, port),
     client: client && { ...formPodOf(client, reading), isSubject: false },
     node,
-    servers: pods.filter((pod) => shown.includes(pod)).map((pod) => serverOf(reading, pod, rules)),
+    servers: pods
+      .filter((pod) => shown.includes(pod))
+      .map((pod) => serverOf(reading, pod, node))
+      .toReversed()
+      .toSorted((a, b) => Number(a.key === direct) - Number(b.key === direct)),
     attempts,
   };
 }

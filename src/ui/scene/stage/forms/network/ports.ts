@@ -81,17 +81,16 @@ function ruleBox(
   scale: Scale,
 ): Box {
   const { t } = reading;
-  const { protocol = 'TCP', targetPort = port.port } = port;
+  const { protocol = 'TCP' } = port;
   const isPlain = isHidden(reading, 'targetPort');
-  const [name, value] = isPlain ? [t('form.ports.rewrite'), 'DNAT'] : ['targetPort', String(targetPort)];
-  const target = servers.some((server) => server.target !== undefined)
-    ? socketBox(
-        'target',
-        name,
-        value,
-        outline(colour, isTargetChanged ? { fill: HIGHLIGHT.fill } : {}),
-        scale,
-      )
+  // A rule holds numbers, even if the Service names the port.
+  const numbers = isHidden(reading, 'rules')
+    ? '?'
+    : [...new Set(servers.flatMap((one) => one.target ?? []))].join();
+  const [name, value] = isPlain ? [t('form.ports.rewrite'), 'DNAT'] : ['targetPort', numbers];
+  const paint = outline(colour, isTargetChanged && numbers !== '?' ? { fill: HIGHLIGHT.fill } : {});
+  const target = numbers
+    ? socketBox('target', name, value, paint, scale)
     : socketBox('target', t('form.endpoints.none'), 'REJECT', outline(TONES.bad), scale);
   return row(
     {
@@ -135,24 +134,31 @@ function sentCard(attempt: Attempt, scale: Scale, t: Translate): Box {
 /** What a Pod declares, and the EndpointSlice if the step names it. */
 function recordsOf(
   reading: FormReading,
-  { service, servers: [server] }: PortMapping,
+  { service, port, servers: [server] }: PortMapping,
   colour: string,
   scale: Scale,
 ): readonly Child[] {
   const slice = slicesOf(reading, service).find(({ key }) => reading.subjects.includes(key));
   const declared = server?.declared;
-  const field = declared && fieldRow(plain('containerPort', declared.containerPort), colour, scale);
+  const isNamed = declared?.name === port.targetPort;
+  const field = (name: string, value: string | number, isMarked: boolean) => ({
+    ...fieldRow(plain(name, value), colour, scale),
+    ...(isMarked && { paint: HIGHLIGHT }),
+  });
   return [
-    slice && slicePaper(slice, colour, scale, reading.t),
-    field &&
+    slice && slicePaper(slice, colour, scale, reading.t, true),
+    declared &&
       paper(
         { key: server.key, kind: 'Pod', name: server.name, colour },
         scale,
-        isAdded(reading, 'containerPort') ? { ...field, paint: HIGHLIGHT } : field,
-        declared.name !== undefined && fieldRow(plain('name', declared.name), colour, scale),
+        field('containerPort', declared.containerPort, isNamed || isAdded(reading, 'containerPort')),
+        declared.name !== undefined && field(reading.t('form.ports.name'), declared.name, isNamed),
       ),
   ];
 }
+
+const remark = (text: string, { label }: Scale): Box =>
+  row({ padding: [1, 6], paint: HIGHLIGHT, cue: 0.5 }, bold(text, label));
 
 /** Straight down from one box to the middle of another. */
 function dropOf(sketch: Sketch, upper: string, lower: string): readonly Point[] {
@@ -173,7 +179,7 @@ function cableOf(sketch: Sketch, { key, target }: Server): readonly Point[] {
 function wayOf(sketch: Sketch, { path, client, server }: Attempt): readonly Point[] {
   const [from, kernel, slot] = [sketch.rectOf(podId(client)), sketch.rectOf('kernel'), sketch.rectOf('slot')];
   const [{ x }, pod] = [centreOf(from), sketch.rectOf(podId(server))];
-  const [aside, podY] = [rightOf(pod) + sketch.scale.subject * 1.1, centreOf(pod).y];
+  const eth0 = point(centreOf(pod).x, bottomOf(pod) + sketch.scale.label * 1.6);
   if (sketch.isNarrow) {
     const edge = sketch.area.x + 2;
     return path === 'direct'
@@ -189,9 +195,7 @@ function wayOf(sketch: Sketch, { path, client, server }: Attempt): readonly Poin
   const { y } = centreOf(sketch.rectOf(`lane:${path}`));
   if (path === 'rule') return [point(rightOf(from), y), point(slot.x, y)];
   const start = [point(x, bottomOf(from)), point(x, y)];
-  return path === 'miss'
-    ? [...start, point(centreOf(slot).x, y)]
-    : [...start, point(aside, y), point(aside, podY), point(rightOf(pod), podY)];
+  return path === 'miss' ? [...start, point(centreOf(slot).x, y)] : [...start, point(eth0.x, y), eth0];
 }
 
 function drawAttempt(sketch: Sketch, attempt: Attempt, { servers }: PortMapping, t: Translate): void {
@@ -221,6 +225,7 @@ function drawAttempt(sketch: Sketch, attempt: Attempt, { servers }: PortMapping,
     sketch.wire(`forwarded:${first.id}`, cable, { ...look, span: FORWARDED });
     sketch.label(`forwarded:${first.id}`, card, centreOf(sketch.rectOf('lane:forwarded')));
   }
+  if (path === 'direct' && !isNarrow) sketch.label('eth0', remark('eth0', scale), end, ANCHORS.bottom);
   const back = scale.subject * 0.6;
   if (outcome !== 'answered')
     drawCross(
@@ -325,8 +330,66 @@ function arrangement(sketch: Sketch, reading: FormReading, mapping: PortMapping,
         ),
       ),
     ),
-    row({ width: subject * 1.3 }),
+    row({ width: subject * 0.5 }),
   );
+}
+
+/** Where the rule and its port come from. */
+function drawSources(sketch: Sketch, reading: FormReading, mapping: PortMapping, colour: string): void {
+  const { scale } = sketch;
+  const { key, subjects, t } = reading;
+  const {
+    service,
+    port,
+    servers: [first],
+  } = mapping;
+  const [target, look] = [sketch.rectOf('target'), { colour, isDashed: true }];
+  const beside = (id: string, box: Box, [from, to]: readonly Point[]) => {
+    if (from && to) sketch.label(id, box, point(from.x - 8, (from.y + to.y) / 2), ANCHORS.right);
+  };
+  beside(
+    'everywhere',
+    word(t('form.ports.everyNode'), scale.label, 'var(--t2)'),
+    dropOf(sketch, recordId(key), 'rule'),
+  );
+  if (isAdded(reading, 'default'))
+    sketch.label(
+      'default',
+      remark(t('form.ports.default'), scale),
+      point(rightOf(target), bottomOf(target) + 4),
+      [1, 0],
+    );
+  if (first?.declared === undefined) return;
+  const declares = dropOf(sketch, recordId(first.key), podId(first.key));
+  sketch.wire('declares', declares, look);
+  if (isAdded(reading, 'containerPort')) {
+    const socket = sketch.rectOf(socketId(first.key, first.sockets[0]?.port));
+    beside('declared', remark(t('form.ports.declares'), scale), declares);
+    sketch.label(
+      'opened',
+      remark(t('form.ports.opened'), scale),
+      point(rightOf(socket) - 6, bottomOf(socket) + 6),
+      [1, 0],
+    );
+  }
+  const slice = slicesOf(reading, service).find((one) => subjects.includes(one.key));
+  if (slice === undefined) return;
+  const [record, pod] = [sketch.rectOf(recordId(slice.key)), sketch.rectOf(recordId(first.key))];
+  const [{ x, y }, turn] = [centreOf(record), target.y - scale.subject * 2];
+  const written = [
+    point(x, bottomOf(record)),
+    point(x, turn),
+    point(centreOf(target).x, turn),
+    point(centreOf(target).x, target.y),
+  ];
+  sketch.wire('listed', [point(pod.x, y), point(rightOf(record), y)], { colour, hasArrow: true });
+  sketch.wire('written', written, { colour, hasArrow: true });
+  if (typeof port.targetPort === 'string' && first.target !== undefined)
+    sketch.label(
+      'written',
+      remark(`targetPort ${port.targetPort} → ${first.target}`, scale),
+      point(x, (bottomOf(record) + turn) / 2),
+    );
 }
 
 export const portsForm: Form = (reading) => {
@@ -352,12 +415,7 @@ export const portsForm: Form = (reading) => {
         colour: QUIET,
         isDotted: true,
       });
-    const [first] = mapping.servers;
-    if (first?.declared && !sketch.isNarrow)
-      sketch.wire('declares', dropOf(sketch, recordId(first.key), podId(first.key)), {
-        colour,
-        isDashed: true,
-      });
+    if (!sketch.isNarrow) drawSources(sketch, reading, mapping, colour);
     for (const attempt of mapping.attempts) drawAttempt(sketch, attempt, mapping, t);
   };
 };

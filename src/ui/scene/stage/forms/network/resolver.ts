@@ -22,7 +22,7 @@ import {
   statusBox,
   titleRow,
 } from '../parts.ts';
-import { cueOf, type Sketch } from '../sketch.ts';
+import { ANCHORS, cueOf, type Sketch } from '../sketch.ts';
 import { drawCross, lane } from './shapes.ts';
 
 const SLOTS_MAX = 8;
@@ -63,7 +63,12 @@ function dotsBox({ name, conf: { ndots } }: Lookup, scale: Scale, t: Translate):
       ...elide(name, 28)
         .split(/(\.)/)
         .filter(Boolean)
-        .map((part) => row(part === '.' ? { paint: HIGHLIGHT } : {}, code(part, scale.subject * 1.4))),
+        .map((part, i, all) =>
+          row(
+            part === '.' && (!isAbsolute || i === all.length - 1) ? { paint: HIGHLIGHT } : {},
+            code(part, scale.subject * 1.4),
+          ),
+        ),
     ),
     !isAbsolute &&
       row({ gap: scale.gap }, ...Array.from({ length: Math.min(SLOTS_MAX, ndots) }, (_, i) => slot(i))),
@@ -102,14 +107,31 @@ function rungsOf({ name, rungs, conf }: Lookup): readonly Rung[] {
     : all.slice(0, RUNGS_MAX);
 }
 
-function drawQuery(sketch: Sketch, rung: Rung, span: readonly [number, number], id: string): void {
+function drawQuery(
+  sketch: Sketch,
+  rung: Rung,
+  span: readonly [number, number],
+  id: string,
+  perName: number,
+): void {
   const [from, server, upstream] = [sketch.rectOf(id), sketch.rectOf('coredns'), sketch.rectOf('upstream')];
   const { y } = centreOf(from);
   const look = { colour: toneOf(rung), width: 3, hasArrow: true, span };
   const points = [point(rightOf(from), y), point(server.x, y)];
   sketch.wire(`query:${id}:${rung.suffix}:${rung.outcome}`, points, look);
-  if (rung.outcome === 'unanswered')
-    drawCross(sketch, `unanswered:${id}`, point(server.x - sketch.scale.subject * 0.6, y));
+  if (rung.outcome === 'unanswered') {
+    const { subject, label } = sketch.scale;
+    const sent = Array.from({ length: Math.min(2, rung.attempts) * perName }, (_, n) =>
+      envelope(`sent:${id}:${n}`, look.colour, label * 0.9),
+    );
+    sketch.label(
+      `sent:${id}`,
+      row({ gap: 3, cue: 0.6 }, ...sent),
+      point(server.x - subject * 0.3, y + subject * 1.5),
+      ANCHORS.right,
+    );
+    drawCross(sketch, `unanswered:${id}`, point(server.x - subject * 0.6, y));
+  }
   if (rung.query?.upstream)
     sketch.wire(`forwarded:${id}`, [point(rightOf(server), y), point(upstream.x, y)], look);
 }
@@ -124,6 +146,7 @@ export const resolverForm: Form = (reading) => {
   const [rungs, servers] = [rungsOf(lookup), serversOf(reading)];
   const tried = rungs.filter(({ outcome }) => outcome !== 'untried' && outcome !== 'waiting');
   const perName = Math.min(2, Math.ceil(lookup.queryCount / Math.max(1, tried.length)));
+  const unanswered = rungs.find(({ outcome }) => outcome === 'unanswered');
   const hasFailed = lookup.result === 'not-found' || lookup.result === 'unanswered';
 
   return (sketch) => {
@@ -150,7 +173,13 @@ export const resolverForm: Form = (reading) => {
         }),
         subject,
       ),
-      hasFailed && { ...statusBox({ text: t('form.dns.notFound'), tone: 'bad' }, scale), cue: 0.85 },
+      hasFailed && {
+        ...statusBox({ text: t(unanswered ? 'form.dns.noAnswer' : 'form.dns.notFound'), tone: 'bad' }, scale),
+        cue: 0.85,
+      },
+      unanswered &&
+        !isNarrow &&
+        word(t('form.resolver.attempts', { n: unanswered.attempts }), label, 'var(--t2)'),
     );
     const title = row(
       { gap },
@@ -202,13 +231,15 @@ export const resolverForm: Form = (reading) => {
             scale,
             ...bands(
               titleRow('cluster', t('form.resolver.upstream'), scale),
-              rungs.map((rung) => word(rung.query?.upstream?.address ?? '', label, 'var(--t2)')),
+              rungs.map((rung) =>
+                word(rung.query?.upstream ? t('form.resolver.forwarded') : '', label, 'var(--t2)'),
+              ),
             ),
           ),
         ),
       ),
     );
     for (const [i, rung] of tried.entries())
-      drawQuery(sketch, rung, spanOf(i, tried.length), `rung:${rungs.indexOf(rung)}`);
+      drawQuery(sketch, rung, spanOf(i, tried.length), `rung:${rungs.indexOf(rung)}`, perName);
   };
 };

@@ -11,7 +11,7 @@ import { bold, centred, code, icon, QUIET, type Scale, tint, TONES, word } from 
 import { valueBox } from '../../shapes/record.ts';
 import { plain } from '../../views/fields.ts';
 import { nameOf } from '../../views/names.ts';
-import { envelope, outcomeMark, panel, paper, standsFor, statusBox, titleRow } from '../parts.ts';
+import { envelope, HIGHLIGHT, outcomeMark, panel, paper, standsFor, statusBox, titleRow } from '../parts.ts';
 import type { Sketch } from '../sketch.ts';
 import { isRefused, SAMPLE_SIZE } from './requests.ts';
 
@@ -42,13 +42,8 @@ export const clientsPanel = ({ scale }: Sketch, t: Translate, ...content: readon
   );
 
 /** How the latest request ended, above one dot for each recent one. */
-export function resultsBox(
-  results: readonly Note[],
-  { scale, isNarrow }: Sketch,
-  t: Translate,
-  last = results.at(-1),
-): Child {
-  const columns = isNarrow ? 20 : 10;
+export function resultsBox(results: readonly Note[], { scale, isNarrow }: Sketch, t: Translate): Child {
+  const [last, columns] = [results.at(-1), isNarrow ? 20 : 10];
   return (
     last &&
     column(
@@ -84,6 +79,7 @@ export function slicePaper(
   colour: string,
   scale: Scale,
   t: Translate,
+  isPortMarked = false,
 ): Box {
   const [endpoints, port] = [object.endpoints ?? [], object.ports?.[0]?.port];
   const lines = endpoints
@@ -96,7 +92,11 @@ export function slicePaper(
       row(
         { gap: scale.gap },
         icon(isReady ? 'good' : 'bad', scale.label, TONES[isReady ? 'good' : 'bad']),
-        code([address, port].filter(Boolean).join(':'), scale.label),
+        row(
+          {},
+          code(address, scale.label),
+          port !== undefined && row(isPortMarked ? { paint: HIGHLIGHT } : {}, code(`:${port}`, scale.label)),
+        ),
       ),
     );
   return paper(
