@@ -3,7 +3,7 @@ import { shortName } from '../../../widgets/objects/short-name.ts';
 import { addonPodNameOf } from './addon-name.ts';
 import type { PodView } from './pod-view.ts';
 
-export type Pods = readonly [PodView, ...PodView[]];
+type Pods = readonly [PodView, ...PodView[]];
 
 const GENERATED_SUFFIX = /-([a-z0-9]{5})$/;
 const SUFFIX_LETTERS_MIN = 3;

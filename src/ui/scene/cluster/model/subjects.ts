@@ -58,7 +58,6 @@ export function cardsOfKey(
   if (/^(?:kubectl|gate):/.test(key)) return [KUBECTL, APISERVER];
   if (key.startsWith(RECORD_FIELD)) return [ETCD];
   if (isOnAllNodes(key)) return topology.machines.map(({ name }) => cardOfNode(name));
-  if (key.startsWith('entrance:')) return [USERS, ...topology.machines.map(({ name }) => cardOfNode(name))];
   if (TRAFFIC_SUBJECTS.has(key) || isService(key)) return [USERS];
   if (key.startsWith('nodes/')) return [cardOfNode(key.slice('nodes/'.length))];
   const volumeNodes = nodesOfVolume(trace, us, key);

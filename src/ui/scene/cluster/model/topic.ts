@@ -33,8 +33,6 @@ export interface TopicProps extends Omit<SceneContext, 'trace'> {
   /** Set if the previous step has the same topic. */
   readonly previous: StoryStep | undefined;
   readonly progress: number;
-  /** Where the scene has drawn a part or an object. */
-  readonly boxOf: (key: string) => Rect | undefined;
 }
 
 export interface Topic {

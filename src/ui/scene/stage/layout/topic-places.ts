@@ -15,7 +15,7 @@ import {
 import { cheapest } from '../../../diagram/wiring.ts';
 import type { TopicPlan } from '../../cluster/model/topic.ts';
 import { isNodeCard } from '../../cluster/model/topology.ts';
-import type { CardView, ClusterPose, MachineView } from '../cluster-pose.ts';
+import type { CardView, ClusterPose } from '../cluster-pose.ts';
 import { LARGE, MEDIUM, panelSurface, type Scale, SMALL } from '../shapes/basics.ts';
 import type { CardStyle } from '../shapes/card.ts';
 import {
@@ -54,10 +54,6 @@ interface Card {
   readonly at: (room: Size, scale: Scale) => Box;
 }
 
-/** Beside one or two subjects, the other Pods fold to leave room for the paths to them. */
-const laneOf = ({ pods }: MachineView): number =>
-  [1, 2].includes(pods.filter(({ role }) => role === 'subject').length) ? 30 : 0;
-
 function cardsOf(pose: ClusterPose): readonly Card[] {
   const of = <View extends CardView>(
     id: string,
@@ -84,7 +80,7 @@ function cardsOf(pose: ClusterPose): readonly Card[] {
           node.target,
           node.notes.some(({ tone }) => tone === 'bad'),
         ),
-        at: (room, scale) => nodeCard(node, room, scale, laneOf(node)),
+        at: (room, scale) => nodeCard(node, room, scale),
       }),
     ),
   ];

@@ -2,7 +2,7 @@
 
 import type { Viewport } from '../../../diagram/camera.ts';
 import { glide, ramp } from '../../../diagram/easing.ts';
-import { lerp, lerpPoint, rect } from '../../../diagram/geometry.ts';
+import { lerp, lerpPoint } from '../../../diagram/geometry.ts';
 import { CHANGE_SHARE, MOVED_AT, movedAt } from '../../../diagram/tween.ts';
 import type { StepCards } from '../../cluster/model/story-frame.ts';
 import { Fade, Place } from '../../shapes/basics.tsx';
@@ -35,18 +35,6 @@ export function TopicBox({
   const goesOn = previous?.topic?.View === View;
   const start = goesOn && before && 'held' in before.placed ? before.placed.held : passed;
   const at = between(between(start, passed, movedAt(progress)), held, glide(progress, 0.75, 1));
-  const boxOf = (key: string) => {
-    const box = routes.find(key);
-    return (
-      box &&
-      rect(
-        (box.x - held.x) / held.zoom,
-        (box.y - held.y) / held.zoom,
-        box.width / held.zoom,
-        box.height / held.zoom,
-      )
-    );
-  };
   return (
     <Fade opacity={goesOn ? 1 : ramp(progress, MOVED_AT - CHANGE_SHARE, MOVED_AT)}>
       <Place at={at} scale={at.zoom}>
@@ -54,7 +42,7 @@ export function TopicBox({
           step={focus.step}
           previous={goesOn ? previous.step : undefined}
           topology={routes.topology}
-          {...{ progress, isNarrow, boxOf }}
+          {...{ progress, isNarrow }}
         />
       </Place>
     </Fade>

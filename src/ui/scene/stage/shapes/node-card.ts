@@ -204,8 +204,7 @@ function capacityCard(node: MachineView, own: BoxOptions, room: Size, scale: Sca
   );
 }
 
-/** `lane` is kept free below the Pods, for a topic's paths. */
-export function nodeCard(node: MachineView, room: Size, scale: Scale, lane = 0): Box {
+export function nodeCard(node: MachineView, room: Size, scale: Scale): Box {
   const { name, target, emphasis, notes, pods, volumes } = node;
   const paint = cardSurface(
     emphasis,
@@ -214,7 +213,7 @@ export function nodeCard(node: MachineView, room: Size, scale: Scale, lane = 0):
   const own = { id: nodeId(name), target, width: room.width, height: room.height, paint };
   if (room.width < NODE_CARD_MIN.width || room.height < NODE_CARD_MIN.height)
     return cellBox(node, room, { ...own, paint: { ...paint, radius: 5 } });
-  const sized = lane === 0 ? capacityCard(node, own, room, scale) : undefined;
+  const sized = capacityCard(node, own, room, scale);
   if (sized) return sized;
   const [inset, gap] = [room.width > 240 ? 16 : 13, room.height > 110 ? scale.gap : 2];
   const width = room.width - 2 * inset;
@@ -231,11 +230,7 @@ export function nodeCard(node: MachineView, room: Size, scale: Scale, lane = 0):
         : 24;
     const content =
       pods.length + volumes.length > 0
-        ? podTray(
-            node,
-            { width: width - 2 * padding, height: Math.max(least, free - lane - 2 * padding) },
-            scale,
-          )
+        ? podTray(node, { width: width - 2 * padding, height: Math.max(least, free - 2 * padding) }, scale)
         : free > 20 &&
           centred({ grow: 1 }, clipped(node.emptyText, SMALL.label, width - 2 * padding, 'var(--t2)'));
     return column(

@@ -1,13 +1,13 @@
 /** Reads the requests of a time span: the way that each took, how it ended, and where. */
-import type { Pod } from '../../../../kube/types/pod.ts';
-import type { EventId, PartId } from '../../../../protocol/ids.ts';
-import { isFailedOutcome, PENDING } from '../../../../protocol/request-outcome.ts';
-import type { HopEvent } from '../../../../protocol/trace.ts';
-import { podOfProcess } from '../../../trace/dynamic-components.ts';
-import { countUpTo } from '../../../trace/sorted-index.ts';
-import type { TraceWindow } from '../../../trace/trace-window.ts';
-import { requestPathOf } from '../../../trace/traffic/request-path.ts';
-import { CLIENTS, isHandshake } from '../../../trace/traffic/traffic-log.ts';
+import type { Pod } from '../../../../../kube/types/pod.ts';
+import type { EventId, PartId } from '../../../../../protocol/ids.ts';
+import { isFailedOutcome, PENDING } from '../../../../../protocol/request-outcome.ts';
+import type { HopEvent } from '../../../../../protocol/trace.ts';
+import { podOfProcess } from '../../../../trace/dynamic-components.ts';
+import { countUpTo } from '../../../../trace/sorted-index.ts';
+import type { TraceWindow } from '../../../../trace/trace-window.ts';
+import { requestPathOf } from '../../../../trace/traffic/request-path.ts';
+import { CLIENTS, isHandshake } from '../../../../trace/traffic/traffic-log.ts';
 
 export interface Span {
   readonly fromUs: number;
@@ -21,13 +21,10 @@ export interface Stop {
 }
 
 export interface TracedRequest {
-  readonly id: EventId;
   readonly atUs: number;
   /** The node whose kernel got it first, and the Pod that sent it, if one did. */
   readonly entry: Stop;
-  /** The Pod that passed it on, such as an Ingress controller. */
-  readonly proxy: Stop | undefined;
-  /** The farthest place that it was sent to. */
+  /** The first Pod that it was sent to, which may be an Ingress controller, or else the farthest node. */
   readonly end: Stop;
   /** An HTTP status, a socket error or `pending`. */
   readonly outcome: string;
@@ -65,7 +62,7 @@ function tracedRequestOf(
 ): TracedRequest | undefined {
   const path = requestPathOf(trace, exchange);
   const [sender, ...stops] = path?.stops.filter((stop) => stop.atUs <= toUs) ?? [];
-  const [first, last] = [stops[0], stops.at(-1)];
+  const [first, last] = [stops[0], stops.find(({ part }) => podOfProcess(part) !== '') ?? stops.at(-1)];
   if (sender === undefined || first === undefined || last === undefined) return undefined;
   const hops = trace.byExchange(exchange).filter((hop) => hop.atUs <= toUs);
   const response = hops.find((hop) => hop.to === sender.part && !isHandshake(hop) && !lost.has(hop.id));
@@ -76,17 +73,8 @@ function tracedRequestOf(
   const reached = stopOf(last.part);
   const isAtPod = reached.pod !== '' || dropped !== undefined;
   const end = isAtPod ? reached : { ...reached, pod: addresseeOf(trace, last.ends, atUs) };
-  const proxy = stops.slice(0, -1).find(({ part }) => podOfProcess(part) !== '');
   const failedAt = !response && dropped?.to === CLIENTS ? entry : end;
-  return {
-    id: exchange,
-    atUs,
-    entry,
-    proxy: proxy && stopOf(proxy.part),
-    end,
-    outcome,
-    failedAt: isFailedOutcome(outcome) ? failedAt : undefined,
-  };
+  return { atUs, entry, end, outcome, failedAt: isFailedOutcome(outcome) ? failedAt : undefined };
 }
 
 /** It has reached a Pod that served it, even if the response was lost later. */
