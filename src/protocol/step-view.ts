@@ -52,6 +52,7 @@ const FORM_NAMES = [
   'targets',
   'components',
   'raft',
+  'entrance',
 ] as const;
 export type FormName = (typeof FORM_NAMES)[number];
 
@@ -69,6 +70,7 @@ export function formOfSubject(
 ): { readonly name: FormName; readonly key: string } | undefined {
   const [pattern, alias] = ALIASES.find(([one]) => one.test(subject)) ?? [];
   if (alias) return { name: alias, key: pattern?.exec(subject)?.[1] ?? '' };
+  if (/^entrance:(?:split|layer-7)$/.test(subject)) return { name: 'routing', key: 'ingress' };
   const name = FORM_NAMES.find((one) => subject.startsWith(`${one}:`));
   return name && { name, key: subject.slice(name.length + 1) };
 }

@@ -5,6 +5,7 @@ import type { LessonStep, XrayView } from '../../lessons/format/lesson.ts';
 import { interpolateVariables, matchesWildcard } from '../../lessons/format/pattern.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { exhibitSourcesOf } from './exhibit-sources.ts';
+import { withImpliedSubjects } from './implied-subjects.ts';
 
 /** The step's picture is the cluster scene, possibly with evidence beside it. */
 export const isInScene = ({ view, xray, inside }: LessonStep): boolean =>
@@ -57,11 +58,13 @@ function patternsOf(trace: TraceWindow, { step, names, standUs: us }: LessonMome
 }
 
 function stepSubjectsOf(trace: TraceWindow, moment: LessonMoment): readonly string[] {
-  const { names, standUs } = moment;
+  const { step, names, standUs } = moment;
   const subjects = patternsOf(trace, moment).flatMap((one) =>
     expand(trace, standUs, interpolateVariables(one, names)),
   );
-  return [...new Set(subjects)];
+  // A question that is answered by clicking a card needs the whole cluster.
+  const isFree = isInScene(step) && typeof step.ask?.places !== 'string';
+  return [...new Set(isFree ? withImpliedSubjects(trace, standUs, subjects) : subjects)];
 }
 
 export type SubjectReader = (trace: TraceWindow, moment: LessonMoment) => readonly string[];

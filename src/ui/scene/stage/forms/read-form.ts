@@ -11,6 +11,7 @@ import { openPodForm } from './open-pod.ts';
 import { policyForm } from './policy.ts';
 import { runtimesForm } from './runtimes.ts';
 import { dnsForm } from './dns.ts';
+import { entranceForm } from './entrance/drawing.ts';
 import type { Form, FormReading, FormView } from './form.ts';
 import { memoryForm } from './memory.ts';
 import { probesForm } from './probes.ts';
@@ -50,6 +51,7 @@ export const FORMS: Readonly<Record<FormName, Form>> = {
   usage: usageForm,
   alert: alertForm,
   log: logForm,
+  entrance: entranceForm,
   ...SCHEDULING_FORMS,
   ...NODE_FORMS,
   ...API_FORMS,
@@ -58,6 +60,9 @@ export const FORMS: Readonly<Record<FormName, Form>> = {
   ...EXTENSIONS_FORMS,
   ...CONTROL_PLANE_FORMS,
 };
+
+/** These also point at the whole form. */
+const WHOLE_FORM = /^(?:entrance:.*|ingress|dropped-packets)$/;
 
 /** Outside a step, changes stay marked for this long. */
 const RECENT_IN_US = 5_000_000;
@@ -96,9 +101,10 @@ export function formReader(): (moment: Moment) => FormView | undefined {
     if (known?.id !== id) {
       const cluster = us === moment.us ? moment.cluster : new Snapshot(trace, us, [], new Set());
       const draw = FORMS[form.name]({ trace, t, topology, key: form.key, subjects, sinceUs, us, cluster });
+      const names = subjects.filter((one) => one === subject || WHOLE_FORM.test(one)).join(' ');
       known = {
         id,
-        view: draw && { subject, label: t(`form.${form.name}`), draw, isOfStep: step !== undefined },
+        view: draw && { subject: names, label: t(`form.${form.name}`), draw, isOfStep: step !== undefined },
       };
     }
     return known.view;

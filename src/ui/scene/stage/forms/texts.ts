@@ -17,10 +17,13 @@ import enControlPlane from '../../../kit/i18n/en/forms-control-plane.json';
 import zhCNControlPlane from '../../../kit/i18n/zh-CN/forms-control-plane.json';
 import enRaft from '../../../kit/i18n/en/raft.json';
 import zhCNRaft from '../../../kit/i18n/zh-CN/raft.json';
+import enEntrance from '../../../kit/i18n/en/entrance.json';
+import zhCNEntrance from '../../../kit/i18n/zh-CN/entrance.json';
 import '../texts.ts';
 
 registerTranslations({ en, 'zh-CN': zhCN });
 registerTranslations({ en: enRaft, 'zh-CN': zhCNRaft });
+registerTranslations({ en: enEntrance, 'zh-CN': zhCNEntrance });
 registerTranslations({ en: enScheduling, 'zh-CN': zhCNScheduling });
 registerTranslations({ en: enNode, 'zh-CN': zhCNNode });
 registerTranslations({ en: enApi, 'zh-CN': zhCNApi });
