@@ -1,16 +1,12 @@
-import type { Page } from '@playwright/test';
 import { playLessonSteps } from '../scripts/browser/lesson-steps.ts';
 import { lessonFolders, readLessonFolder } from '../scripts/build/lesson-files.ts';
 import { expect, test } from './support/test-fixture.ts';
 
-const { lesson } = readLessonFolder(lessonFolders().find((folder) => folder.endsWith('/gateway-api')) ?? '');
+const { lesson } = readLessonFolder(
+  lessonFolders().find((folder) => folder.endsWith('/service-types')) ?? '',
+);
 
-async function requestsOf(page: Page): Promise<readonly number[]> {
-  const texts = await page.locator('#map text', { hasText: /^\d+ requests?$/ }).allTextContents();
-  return texts.map((text) => Number.parseInt(text, 10));
-}
-
-test('the Gateway API lesson attaches a route, and counts the requests that each version served', async ({
+test('the Service types lesson adds one address after another, and counts the requests that survive a node', async ({
   stage: page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
@@ -18,20 +14,16 @@ test('the Gateway API lesson attaches a route, and counts the requests that each
   await page.evaluate(() => window.__orrery.set({ reducedMotion: true }));
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox').fill(lesson.texts.en.title);
-  await expect(page.getByRole('option', { name: lesson.texts.en.title }).first()).toBeVisible();
-  await page.keyboard.press('Enter');
+  await page.getByRole('option', { name: lesson.texts.en.line }).first().click();
   await expect(page.locator('[data-step]')).toHaveAttribute('data-lesson-id', lesson.id);
+  const form = page.getByRole('region', { name: 'Paths to a Service' });
   await playLessonSteps(page, lesson, async ({ text }, problems) => {
     expect(problems, text).toEqual([]);
-    const map = page.locator('#map');
-    await expect(map).not.toContainText('Ingress controller');
-    if (text === 'not-accepted') await expect(map).toContainText('NotAllowedByListeners');
-    if (text === 'header-match') await expect(map).toContainText('X-Beta: true');
-    if (text === 'split') {
-      const [stable = 0, canary = 0] = await requestsOf(page);
-      expect([stable + canary, canary > 0, canary < 30]).toEqual([100, true, true]);
+    if (text === 'cluster-ip') await expect(form.getByText(/^10\.96\./)).toHaveCount(3);
+    if (text === 'any-node') await expect(form.getByText(':30080', { exact: true })).toHaveCount(3);
+    if (text === 'still-reachable') {
+      await expect(form.getByRole('button', { name: 'node-1, no power' })).toBeVisible();
+      await expect(form.locator('[data-subject="clients"]')).toHaveText(/^Clients5\dsucceeded$/);
     }
-    if (text === 'most-specific')
-      expect((await requestsOf(page)).map((count) => count > 0)).toEqual([false, true]);
   });
 });

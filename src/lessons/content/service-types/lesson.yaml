@@ -56,7 +56,7 @@ steps:
     do: { terminal: "kubectl expose deployment shop --port=80; sleep 2; kubectl get service shop" }
     until: { prints: ClusterIP }
     names: { clusterIp: { field: spec.clusterIP, of: services/default/shop } }
-    subjects: ["entrance:types", "pods/default/shop-*"]
+    subjects: ["entrance:addresses", "pods/default/shop-*"]
 
   - say: from-inside
     do: { kubectl: "exec client -- wget -qO- -T 3 http://{clusterIp}" }
@@ -75,7 +75,7 @@ steps:
       - { value: "0", text: they-are-refused }
     answer: { requests: "200", at: any-node }
     wrong: { "0": every-node }
-    subjects: ["entrance:types", nodes/node-1, "pods/default/shop-*"]
+    subjects: ["entrance:types", nodes/node-1, "pods/default/shop-*", "hide:outcome"]
 
   - say: any-node
     do: { traffic: "http://192.0.2.10:30080/" }
@@ -89,7 +89,7 @@ steps:
       - { value: "0", text: replaces-both }
     answer: { count: services/default/shop, has: { spec.clusterIP: "{clusterIp}", spec.ports.0.nodePort: 30080 }, at: load-balancer }
     wrong: { "0": nested }
-    subjects: ["entrance:types"]
+    subjects: ["entrance:types", pods/default/client, "hide:outcome"]
 
   - say: load-balancer
     replaces: [three-ways-in, still-a-node-port]
@@ -115,4 +115,4 @@ steps:
 
   - end: summary
     wait: 3s
-    subjects: ["entrance:types", "entrance:stream"]
+    subjects: ["recall:load-balancer"]

@@ -18,18 +18,17 @@ steps:
             selector: { app: shop }
             ports: [{ port: 80, nodePort: 30080 }]
     until: { object: pods/default/shop, has: { status.phase: Running } }
-    subjects: [pods/default/shop]
+    subjects: ["components:cluster", services/default/shop, pods/default/shop]
 
   - say: people-buy
     do: { traffic: "http://192.0.2.10:30080/" }
     until: { requests: "200", count: 10 }
-    subjects: [clients, pods/default/shop]
+    subjects: ["components:cluster", clients, services/default/shop, pods/default/shop]
 
   - say: all-off
     do: { power-off: [cp-1, cp-2, cp-3] }
     until: { requests: "200", count: 60 }
-    names: { served: { requests: "200" } }
-    subjects: [control-plane, clients]
+    subjects: ["components:cluster", clients, services/default/shop, pods/default/shop]
 
   - end: it-sells
-    subjects: [clients, pods/default/shop]
+    subjects: ["recall:all-off"]
