@@ -30,7 +30,9 @@ test('external requests reach a Service once it has a node port, and every Pod s
   await expect(clients).toHaveAccessibleName(/, Requests succeed$/);
   await expect(page.getByRole('button', { name: /^Service web, .*3 of 3 endpoints ready/ })).toBeVisible();
   await expect(page.locator('[data-pod^="web-"]', { hasText: /[1-9]\d* responses?/ })).toHaveCount(3);
-  await expect(page.getByRole('button', { name: /^kube-apiserver, 0 of \d+ came here/ })).toBeVisible();
+  await expect(
+    page.getByRole('button', { name: /^kube-apiserver, gets 0 of \d+ app requests/ }),
+  ).toBeVisible();
   await expect(panel.getByRole('row', { name: /^200 \d+$/ })).toBeVisible();
 
   await expectAccessible(page, 'requests on the map');

@@ -16,18 +16,10 @@ function textsOf({ texts }: Lesson, locale: LessonLocale): readonly string[] {
   return [title, line, ...Object.values(said).flatMap(({ what, why }) => [what, why])];
 }
 
-/** Their last action only removes an object that the lesson is done with, so there is no result to show. */
-const CLEANS_UP_AT_END = ['first-pod'];
-
-describe.each(LESSONS)('$id', ({ id, steps, summary }) => {
-  test('every step between the opening question and the summary declares its subjects', () => {
-    const undirected = steps.slice(1, -1).filter(({ subjects, show }) => subjects.length + show.length === 0);
-    expect(undirected.map(({ text }) => text)).toEqual([]);
-  });
-
-  test('the summary does not hide the result of an action', () => {
-    const { acts = [], subjects = [] } = steps.at(-1) ?? {};
-    expect(subjects.length > 0 ? [] : acts).toHaveLength(CLEANS_UP_AT_END.includes(id) ? 1 : 0);
+describe.each(LESSONS)('$id', ({ steps, summary }) => {
+  test('every step has subjects, in the scene', () => {
+    const others = steps.filter(({ subjects, xray, inside }) => subjects.length === 0 || xray || inside);
+    expect(others.map(({ text }) => text)).toEqual([]);
   });
 
   test('ends with key terms, commands and a link to the documentation', () => {

@@ -3,7 +3,4 @@ import { GATES_TOPIC } from './gates/topic.tsx';
 import type { Topic } from './model/topic.ts';
 import { PACKET_TOPIC } from './packet/topic.tsx';
 
-export const TOPICS: readonly Topic[] = [
-  GATES_TOPIC,
-  PACKET_TOPIC,
-];
+export const TOPICS: readonly Topic[] = [GATES_TOPIC, PACKET_TOPIC];

@@ -3,6 +3,7 @@ import { memo, type MouseEvent, type ReactNode } from 'react';
 import { jsonEqual } from '../../../../kube/json/value.ts';
 import type { Frame, Target as FrameTarget, Wire } from '../../../diagram/frame.ts';
 import { overlaps, type Rect } from '../../../diagram/geometry.ts';
+import { subjectAttribute } from '../../../kit/subject.ts';
 import { useSession } from '../../../session/hooks.ts';
 import { showTrafficDiagnosis } from '../../../widgets/diagnosis/use-traffic-diagnosis.ts';
 import type { Pair } from '../../cluster/model/severed.ts';
@@ -122,7 +123,7 @@ const GroupView = memo(
         data-card={card && true}
         data-id={card}
         data-pod={kind === 'pod' ? id.split('/').at(-1) : undefined}
-        data-subject={kind === 'group' ? id : undefined}
+        data-subject={kind === 'group' ? subjectAttribute(id, ...(target.keys ?? [])) : undefined}
       >
         <Button
           {...{ target, box, actions }}

@@ -78,7 +78,7 @@ export const raftForm: Form = (reading) => {
         {
           id: 'etcd',
           padding: [scale.gap, scale.padding],
-          target: { kind: 'image', id: ETCD, label: ETCD, keys },
+          target: { kind: 'group', id: ETCD, label: ETCD, keys },
         },
         scale,
         row({}, titleRow('etcd', ETCD, scale)),

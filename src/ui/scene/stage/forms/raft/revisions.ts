@@ -294,7 +294,7 @@ export function revisionsDrawing(reading: FormReading, members: readonly PartId[
         {
           id: 'etcd',
           padding: [scale.gap, scale.padding],
-          target: { kind: 'image', id: ETCD, label: ETCD, keys },
+          target: { kind: 'group', id: ETCD, label: ETCD, keys },
         },
         scale,
         titleRow('etcd', ETCD, scale),
