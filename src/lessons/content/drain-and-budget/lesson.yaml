@@ -69,7 +69,7 @@ steps:
     click: part
     answer: { sender: { message: "429" } }
     wrong: { kube-controller-manager: only-counts, kubelet: only-stops, kube-scheduler: only-places }
-    subjects: ["budget:poddisruptionbudgets.policy/default/shop", "hide:request"]
+    subjects: ["budget:poddisruptionbudgets.policy/default/shop", "hide:request", "hide:link"]
 
   - end: open-it-again
     subjects: ["budget:poddisruptionbudgets.policy/default/shop"]

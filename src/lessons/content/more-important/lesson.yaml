@@ -111,7 +111,7 @@ steps:
     replaces: [next-in-line]
     chapter: start
     until: { object: "pods/default/{urgent}", has: { status.phase: Running } }
-    subjects: ["placement:pods/default/{urgent}", "hide:verdicts"]
+    subjects: ["placement:pods/default/{urgent}", "hide:verdicts", "with:new"]
 
   - break: one-more
     chapter: choose
@@ -126,12 +126,12 @@ steps:
             spec:
               priorityClassName: high
               containers: [{ name: {another}, image: "nginx:1.27", resources: { requests: { cpu: "3" } } }]
-    subjects: ["placement:nodes", "with:classes", "pods/default/shop-*", "pods/default/checkout-*"]
+    subjects: ["placement:nodes", "with:classes", "pods/default/shop-*", "pods/default/checkout-*", "with:new"]
 
   - say: shop-goes-too
     chapter: start
     until: { object: "pods/default/{another}", has: { status.phase: Running } }
-    subjects: ["placement:pods/default/{another}", "hide:verdicts"]
+    subjects: ["placement:pods/default/{another}", "hide:verdicts", "with:new"]
 
   - check: and-a-third
     chapter: choose
@@ -151,18 +151,18 @@ steps:
       - { value: Pending, text: it-waits }
     answer: { field: status.phase, of: "pods/default/{last}", at: equals-do-not-push }
     wrong: { Running: only-lower }
-    subjects: ["placement:pods/default/{last}", "hide:verdicts"]
+    subjects: ["placement:pods/default/{last}", "hide:verdicts", "with:new"]
 
   - say: equals-do-not-push
     until: { object: "events*/default/{last}.*", has: { reason: FailedScheduling } }
-    subjects: ["placement:pods/default/{last}"]
+    subjects: ["placement:pods/default/{last}", "with:new"]
 
   - say: running-again
     numbered: no
     do: { kubectl: "delete pod {last} {another} {urgent} --wait=false" }
     until: { object: "pods/default/report-*", has: { status.phase: Running } }
     wait: 1s
-    subjects: ["placement:nodes", "with:classes", "pods/default/report-*", "pods/default/shop-*"]
+    subjects: ["placement:nodes", "with:classes", "pods/default/report-*", "pods/default/shop-*", "with:new"]
 
   - end: room-again
     subjects: ["recall:it-runs"]

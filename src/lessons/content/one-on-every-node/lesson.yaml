@@ -41,20 +41,20 @@ steps:
     chapter: control
     until: { object: "pods/default/agent-*" }
     names: { first: metadata.name }
-    subjects: ["placement:pods/default/{first}", "with:controllers", "hide:queue"]
+    subjects: ["placement:pods/default/{first}", "with:controllers", "hide:queue", "hide:tolerations"]
 
   - predict: who-places-them
     chapter: choose
     click: part
     answer: { sender: { message: POST, about: "*/binding" } }
     wrong: { kube-controller-manager: only-names-it, kubelet: only-starts-it, kube-apiserver: M04 }
-    subjects: ["placement:pods/default/{first}", "with:apiserver", "with:controllers", "hide:counts", "hide:queue"]
+    subjects: ["placement:pods/default/{first}", "with:apiserver", "with:controllers", "hide:counts", "hide:queue", "hide:tolerations"]
 
   - say: all-run
     replaces: [each-has-one-place]
     chapter: start
     until: { object: daemonsets.apps/default/agent, has: { status.numberReady: 3 } }
-    subjects: ["placement:daemonsets.apps/default/agent", "with:controllers", kube-scheduler]
+    subjects: ["placement:daemonsets.apps/default/agent", "with:controllers", kube-scheduler, "hide:tolerations"]
 
   - say: closed
     chapter: control
@@ -98,4 +98,4 @@ steps:
 
   - end: open-again
     replaces: [{ step: uncordoned, numbered: no }]
-    subjects: ["placement:daemonsets.apps/default/agent", "with:controllers"]
+    subjects: ["recall:there-all-the-same"]

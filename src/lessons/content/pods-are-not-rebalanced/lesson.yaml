@@ -55,7 +55,7 @@ steps:
     chapter: choose
     until: { object: "pods/default/web-*", has: { spec.nodeName: node-3, status.phase: Running } }
     names: { new: metadata.name }
-    subjects: ["placement:pods/default/{new}"]
+    subjects: ["placement:pods/default/{new}", "with:new"]
 
   - check: who-created-it
     click: part

@@ -39,7 +39,7 @@ setup:
 steps:
   - question: what-if
     replaces: [setup]
-    subjects: ["placement:nodes"]
+    subjects: ["placement:nodes", "with:share"]
 
   - say: loaded
     do:
@@ -59,7 +59,7 @@ steps:
           }
           export const weight = 3;
     until: { prints: Loaded scheduler plugin }
-    subjects: ["placement:nodes", "with:score"]
+    subjects: ["placement:nodes", "with:score", "with:share"]
 
   - predict: where-web
     chapter: choose
@@ -79,15 +79,15 @@ steps:
     click: node
     answer: { field: spec.nodeName, of: pods/default/web }
     wrong: { node-3: default-choice }
-    subjects: ["placement:pods/default/web", "hide:record", "with:score", "hide:verdicts"]
+    subjects: ["placement:pods/default/web", "hide:record", "with:score", "hide:verdicts", "with:share"]
 
   - say: chosen
     replaces: [scored]
     until: { object: pods/default/web, has: { status.phase: Running } }
-    subjects: ["placement:pods/default/web", "hide:record", "with:score"]
+    subjects: ["placement:pods/default/web", "hide:record", "with:score", "with:share"]
 
   - say: the-filter
-    subjects: ["placement:nodes", "with:filter", "with:90%"]
+    subjects: ["placement:nodes", "with:filter", "with:90%", "with:share"]
 
   - check: where-api
     do:
@@ -106,12 +106,12 @@ steps:
     click: node
     answer: { field: spec.nodeName, of: pods/default/api, at: second-best }
     wrong: { node-1: too-full }
-    subjects: ["placement:pods/default/api", "hide:record", "with:filter", "with:90%", "hide:verdicts"]
+    subjects: ["placement:pods/default/api", "hide:record", "with:filter", "with:90%", "hide:verdicts", "with:share"]
 
   - say: second-best
     replaces: [filtered]
     until: { object: pods/default/api, has: { status.phase: Running } }
-    subjects: ["placement:pods/default/api", "hide:record", "with:filter", "with:90%"]
+    subjects: ["placement:pods/default/api", "hide:record", "with:filter", "with:90%", "with:share"]
 
   - break: add-a-bug
     offer:
@@ -131,11 +131,11 @@ steps:
               return Math.round(1000 * share);
             }
             export const weight = 3;
-    subjects: ["placement:nodes", "with:score"]
+    subjects: ["placement:nodes", "with:score", "with:90%", "with:share"]
 
   - say: the-bug
     until: { prints: Loaded scheduler plugin }
-    subjects: ["placement:nodes", "with:score"]
+    subjects: ["placement:nodes", "with:score", "with:90%", "with:share"]
 
   - say: failed
     do:
@@ -151,15 +151,15 @@ steps:
                 image: nginx:1.27
                 resources: { requests: { cpu: "1" } }
     until: { state: error, chart: scheduling-cycle, about: pods/default/cache }
-    subjects: ["placement:pods/default/cache", "hide:record", "with:score", "with:90%"]
+    subjects: ["placement:pods/default/cache", "hide:record", "with:score", "with:90%", "with:share"]
 
   - say: fixed
     do:
       terminal: orrery load bin-packing.js
       files: *plugin
     until: { object: pods/default/cache, has: { status.phase: Running } }
-    subjects: ["placement:pods/default/cache", "hide:record", "with:score", "with:90%"]
+    subjects: ["placement:pods/default/cache", "hide:record", "with:score", "with:90%", "with:share"]
 
   - end: in-go
     replaces: [the-cost]
-    subjects: ["placement:nodes", "with:filter", "with:score", "with:90%"]
+    subjects: ["placement:nodes", "with:filter", "with:score", "with:90%", "with:share"]

@@ -131,7 +131,14 @@ export const budgetForm: Form = (reading) => {
       : [field('disruptionsAllowed', (one) => one.status?.disruptionsAllowed)]),
   ];
   const placement = readPlacement(reading);
-  const rows = nodeRowsOf(placement).map((node) => ({ ...node, zone: '' }));
+  const blocked = gauge.isAsked ? exchange.request?.subject : '';
+  const rows = nodeRowsOf(placement).map((node) => ({
+    ...node,
+    zone: '',
+    pods: node.pods.map((pod) =>
+      pod.key === blocked ? { ...pod, isSubject: true, fate: t('form.budget.blocked') } : pod,
+    ),
+  }));
 
   return (sketch) => {
     const { area, scale, isNarrow } = sketch;

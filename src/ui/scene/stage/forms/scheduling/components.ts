@@ -63,7 +63,7 @@ function countsBox(owner: KubeObject, { reading: { cluster, t }, nodes }: Placem
     { gap: scale.gap * 2, justify: 'centre', align: 'start' },
     figure(`${desired}`, t(isDaemon ? 'form.placement.eligible' : 'form.placement.desired'), colour, small),
     bold(desired === actual ? '=' : '≠', small.subject * 2.1, colour),
-    figure(`${actual}`, t('form.placement.actual'), colour, small),
+    figure(`${actual}`, t('form.placement.actual', { count: actual }), colour, small),
   );
 }
 
@@ -118,6 +118,11 @@ function queueBox(placement: Placement, scale: Scale, width: number, trackWidth:
   );
 }
 
+const stuckBox = (pods: readonly Pod[], scale: Scale): Child =>
+  pods.length > 0 &&
+  pods.every(({ status }) => status?.conditions?.some(({ reason }) => reason === 'Unschedulable')) &&
+  statusBox({ text: 'Unschedulable', tone: 'warning' }, scale);
+
 export function schedulerCard(
   placement: Placement,
   scale: Scale,
@@ -127,9 +132,8 @@ export function schedulerCard(
   const inner = width - 2 * scale.padding;
   const failure = decision && failedRunOf(decision)?.failure;
   const hasScores = verdicts !== undefined && verdicts.plugins.length > 0;
-  const count = reading.subjects.includes(SCHEDULER)
-    ? ownPods.filter((pod) => isNewlyBound(pod, reading)).length
-    : 0;
+  const isSubject = reading.subjects.includes(SCHEDULER);
+  const count = isSubject ? ownPods.filter((pod) => isNewlyBound(pod, reading)).length : 0;
   const isCramped = failure !== undefined && scale === SMALL;
   const hasQueue =
     !isCramped && !isHidden(reading, 'queue') && (waiting.length > 0 || !(isBrief || hasScores || count > 0));
@@ -137,6 +141,7 @@ export function schedulerCard(
     'scheduler',
     reading,
     scale,
+    isSubject && stuckBox(waiting, scale),
     hasQueue && queueBox(placement, scale, inner, trackWidth),
     count > 0 &&
       statusBox(
@@ -147,7 +152,7 @@ export function schedulerCard(
     failure &&
       column(
         { cue: 0.5 },
-        statusBox({ text: 'SchedulerError', tone: 'bad' }, scale),
+        statusBox({ text: 'Pending: SchedulerError', tone: 'bad' }, scale),
         paragraph(failure.error.message, scale.label, inner, TONES.bad),
       ),
   );

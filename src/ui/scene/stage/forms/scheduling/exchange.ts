@@ -45,7 +45,7 @@ function wordsOf({ prompt, output, exit }: TerminalCommand, sinceUs: number, isR
   const lastLine = (stream: string) =>
     output.findLast((log) => log.stream === stream)?.text.split('\n')[0] ?? '';
   // An error's cause is its last part, and may end in a long list of fields.
-  const cause = (lastLine('stderr').split(': ').at(-1) ?? '').replace(/ `.*/, '…');
+  const cause = (lastLine('stderr').split(': ').at(-1) ?? '').replace(/`(.*?)`.*/, '$1, …');
   return {
     // The spaces let JSON wrap between its words.
     command: prompt.text.replace(/^kubectl /, '').replaceAll('":', '": '),
@@ -62,7 +62,7 @@ export function readExchange(
 ): Exchange {
   const { trace, us, sinceUs } = reading;
   const command = latestCommandContaining(trace, us, text);
-  const isOver = !command || (command.exit?.atUs ?? us) < sinceUs || isHidden(reading, 'request');
+  const isOver = !command || (command.exit?.atUs ?? us) < sinceUs;
   const writes = (isOver ? [] : trace.eventsBetween(command.prompt.atUs, us + 1)).filter(
     (one): one is HopEvent =>
       one.kind === 'hop' && one.from === KUBECTL && one.verb !== 'GET' && concerns(one),
@@ -71,14 +71,14 @@ export function readExchange(
     const answer = hop && trace.answerOf(hop.exchange);
     return answer && answer.atUs <= us ? answer.verb : '';
   };
-  const request = writes.at(-1);
+  const request = isHidden(reading, 'request') ? undefined : writes.at(-1);
   const status = statusOf(request);
   return {
     request,
     status,
     ...(command ? wordsOf(command, sinceUs, /^[45]/.test(status)) : { command: '', error: '', result: '' }),
     attempts: writes
-      .filter((hop) => hop.label === request?.label && statusOf(hop) !== '')
+      .filter((hop) => hop.label === writes.at(-1)?.label && statusOf(hop) !== '')
       .slice(-ATTEMPTS_MAX)
       .map((hop) => ({ atUs: hop.atUs, isOk: statusOf(hop).startsWith('2') })),
   };
@@ -138,8 +138,10 @@ export function exchangeBox(exchange: Exchange, reading: FormReading, scale: Sca
 export function drawExchange(
   sketch: Sketch,
   { request, status, command }: Exchange,
-  { t }: FormReading,
+  reading: FormReading,
 ): void {
+  if (isHidden(reading, 'link')) return;
+  const { t } = reading;
   const [from, to] = [sketch.rectOf('client'), sketch.rectOf('apiserver')];
   const [top, bottom] = [bottomOf(from), to.y];
   const size = Math.min(16, sketch.scale.label);

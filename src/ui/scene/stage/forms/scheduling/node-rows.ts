@@ -7,6 +7,7 @@ import type { DecisionView } from '../../close-up-pose.ts';
 import {
   bold,
   centred,
+  code,
   icon,
   INK,
   panelSurface,
@@ -56,7 +57,7 @@ const slot = (width: number, build: (inner: number) => Box): Box =>
   centred({ width }, build(Math.max(width / 2, width - INSET)));
 
 const colourOf = ({ kind, colour }: Ghost, overflows: boolean): string =>
-  kind === 'idle' ? QUIET : kind === 'fits' || kind === 'nominated' || overflows ? colour : TONES.bad;
+  kind === 'refused' && !overflows ? TONES.bad : colour || QUIET;
 
 function outsideBox({ name, ghost, gone }: NodeRow, size: Size, { scale, t }: RowStyle): Child {
   if (size.width < 40) return false;
@@ -177,7 +178,10 @@ function trackRow(node: NodeRow, { width, height }: Size, style: RowStyle): Box 
       blocks,
       freePart(node, { width: free, height: inner }, needed, excess > 0.5, scale),
     ),
-    barrier && { ...postBox(isOpen ? 'open' : barrier, height), id: `post:${name}` },
+    barrier && {
+      ...postBox(isOpen && ghost?.kind !== 'barred' ? 'open' : barrier, height),
+      id: `post:${name}`,
+    },
     excess > 0.5
       ? centred(
           {
@@ -216,13 +220,31 @@ function outcomeBox({ candidate, idle, name }: NodeRow, size: Size, { scale, ver
     );
   }
   const { verdict, error, detail } = candidate;
-  const line = verdictLine(verdict, Math.min(subject, 22), size.width);
-  const reason = error ? verdictLine(error, label, size.width) : word(detail, label, 'var(--t2)');
+  const line = verdictLine(error ?? verdict, Math.min(subject, 22), size.width);
+  const reason = word(error ? t('form.placement.passed') : detail, label, 'var(--t2)');
   return row(
     { id: `verdict:${name}`, gap: 12, cue: VERDICT_CUE },
     line,
     line.width + reason.width + 12 <= size.width && reason,
   );
+}
+
+/** A taint that also evicts is solid red, if there is room for it. */
+function taintsBox({ taints }: NodeRow, size: number, width: number): Box {
+  const evicting = taints.find(({ text }) => text.endsWith(':NoExecute'));
+  const plain = marksBox(taints, size, width);
+  if (!evicting) return plain;
+  const ticket = row(
+    { gap: 4, padding: [2, 9], paint: { ...surface(TONES.bad), kind: 'ticket' } },
+    icon('eviction', size, 'var(--s1)'),
+    code(evicting.text, size, 'var(--s1)'),
+  );
+  const others = marksBox(
+    taints.filter((one) => one !== evicting),
+    size,
+    width,
+  );
+  return firstFitting([row({ gap: 5 }, ticket, others), plain], { width }, (one) => one);
 }
 
 export const needsFoot = ({ labels, candidate, idle }: NodeRow): boolean =>
@@ -239,7 +261,7 @@ export function nodeRowBox(node: NodeRow, style: RowStyle): Box {
   const height = clamp(style.height - taken, 46, Math.max(80, subject * 4));
   const title = nodeTitle(name, subject);
   const barriers = {
-    ...marksBox(taints, label, width - title.width - 2 * gap),
+    ...taintsBox(node, label, width - title.width - 2 * gap),
     id: `taints:${name}`,
     cue: 0.3,
   };

@@ -88,8 +88,8 @@ function candidateOf(
   if (own.victims.length > 0 && nominationOf(followed, reading) === name)
     return {
       ...own,
-      verdict: { text: t('form.placement.nominated'), tone: 'good', icon: 'lock' },
-      detail: t('form.placement.reserved'),
+      verdict: { text: t('form.placement.nominated'), tone: 'warning' },
+      detail: t('form.placement.notBound'),
     };
   if (own.barrier) return { ...own, verdict: { text: own.verdict.text, tone: 'bad' }, detail: '' };
   const preemption = own.verdict.tone === 'bad' && priorities.length > 0 && decision?.preemption;
@@ -115,9 +115,11 @@ function ghostOn(node: SceneNode, candidate: Candidate | undefined, placement: P
   const { reading, followed } = placement;
   if (followed && candidate && followed.spec.nodeName !== node.name) {
     const isNominated = candidate.victims.length > 0 && nominationOf(followed, reading) === node.name;
+    const kind = isNominated ? 'nominated' : trialOf(candidate, placement);
     return {
       ...tileOf(followed, placement),
-      kind: isNominated ? 'nominated' : trialOf(candidate, placement),
+      kind,
+      ...(kind === 'idle' && { name: reading.t('form.placement.wouldFit') }),
     };
   }
   return isAdded(reading, 'others') && hardTaintsOf(node.object).length > 0
@@ -125,13 +127,15 @@ function ghostOn(node: SceneNode, candidate: Candidate | undefined, placement: P
     : vacancyOn(node, placement);
 }
 
-function marksOn({ object }: SceneNode, { reading, spec, verdicts }: Placement) {
+function marksOn({ object }: SceneNode, { reading, spec, verdicts, ownPods }: Placement) {
   const marks = marksOf(object, reading.t);
   const own = isHidden(reading, 'tolerations') ? undefined : spec;
   const { labelKey = '', text = '' } = (spec && nodeRuleOf(spec)) ?? {};
   const isSelected = (mark: Mark) => Number(mark.text.startsWith(`${shortLabelKey(labelKey)}=`));
   const isMissing = verdicts !== undefined && labelKey !== '' && !object.metadata.labels?.[labelKey];
-  const showsCordonTaint = own && object.spec.unschedulable && isTolerated(own, CORDON);
+  // A DaemonSet's template lacks the tolerations that its Pods get.
+  const actual = ownPods[0]?.spec ?? spec;
+  const showsCordonTaint = actual && object.spec.unschedulable && isTolerated(actual, CORDON);
   return {
     isOpen: own !== undefined && hardTaintsOf(object).every((taint) => isTolerated(own, taint)),
     taints: [
@@ -161,10 +165,14 @@ const zoneOf = ({ object }: SceneNode, placement: Placement): string =>
   object.metadata.labels?.[spreadOf(placement)?.topologyKey ?? ZONE_LABEL] ?? '';
 
 /** A Pod that requests no CPU has no width in a CPU track, so it is counted here. */
-function freeOn({ allocatable, pods }: SceneNode, { t }: FormReading): string {
+function freeOn({ allocatable, pods }: SceneNode, reading: FormReading): string {
+  const { t } = reading;
   const free = allocatable.milliCpu - pods.reduce((sum, { requests }) => sum + requests.milliCpu, 0);
   const { length } = pods.filter(({ isSystem, requests }) => !isSystem && requests.milliCpu === 0);
-  const amount = t('scene.cpusFree', { cpu: milliCpuToCores(Math.max(0, free)) });
+  const percent = Math.round(100 * (1 - free / Math.max(1, allocatable.milliCpu)));
+  const amount = isAdded(reading, 'share')
+    ? t('form.placement.share', { percent })
+    : t('scene.cpusFree', { cpu: milliCpuToCores(Math.max(0, free)) });
   return length > 0 ? `${amount} · ${t('scene.withoutRequest')} ${length}` : amount;
 }
 

@@ -10,7 +10,7 @@ import { attemptOf } from '../../motions/schedule.ts';
 import type { PodState } from '../../pose.ts';
 import { decisionViewOf, stagesOf } from '../../views/decision.ts';
 import { statusField } from '../../views/fields.ts';
-import { nameOf } from '../../views/names.ts';
+import { fullNameOf, nameOf } from '../../views/names.ts';
 import { largestOf, nodesAt, type SceneNode, scenePodOf } from '../../views/node-usage.ts';
 import { podStateOf } from '../../views/nodes.ts';
 import { type FormReading, isAdded, isHidden } from '../form.ts';
@@ -41,11 +41,12 @@ export interface Placement {
 export interface PodTile {
   readonly key: string;
   readonly name: string;
-  /** Its failure, or what tells it from its app's other replicas. */
+  /** Its trouble, or what tells it from its app's other replicas. */
   readonly note: string;
   readonly colour: string;
   readonly state: PodState;
   readonly isSubject: boolean;
+  readonly isNew: boolean;
   readonly milliCpu: number;
   readonly usedMilliCpu: number | undefined;
   /** Why it is leaving or gone. */
@@ -73,6 +74,11 @@ export const isNewlyBound = (pod: Pod, { trace, sinceUs }: FormReading): boolean
   Boolean(pod.spec.nodeName) &&
   !(trace.objectAt(podKeyOf(pod), sinceUs)?.object as Pod | undefined)?.spec.nodeName;
 
+const isReplacement = (pod: Pod, reading: FormReading): boolean =>
+  isAdded(reading, 'new') &&
+  pod.metadata.generateName !== undefined &&
+  (!pod.spec.nodeName || isNewlyBound(pod, reading));
+
 function fateOf(pod: Pod, reading: FormReading): string {
   const { t } = reading;
   const reason = disruptionOf(pod);
@@ -82,7 +88,8 @@ function fateOf(pod: Pod, reading: FormReading): string {
   return pod.metadata.deletionTimestamp ? 'Terminating' : '';
 }
 
-function noteOf(pod: Pod): string {
+function noteOf(pod: Pod, { t }: FormReading): string {
+  if (podStateOf(pod) === 'starting' && pod.spec.nodeName) return t('form.placement.unready');
   if (podStateOf(pod) === 'failing') return statusField(pod)?.value ?? '';
   return pod.metadata.generateName === undefined ? '' : nameOf(pod);
 }
@@ -94,20 +101,28 @@ function usageOf({ metadata, spec }: Pod, { trace, us, topology }: FormReading):
     .reduce((sum, { milliCpu }) => sum + milliCpu, 0);
 }
 
-export function tileOf(pod: Pod, { reading, nodes, priorities }: Placement): PodTile {
+/** A question hides which taint it is, but not that there is a toleration. */
+export function tolerationOf(spec: PodSpec, { reading, nodes }: Placement): string {
+  const objects = nodes.map(({ object }) => object);
+  const key = toleratedKeyOf(spec, objects);
+  return key && isHidden(reading, 'tolerations') ? '…' : key;
+}
+
+export function tileOf(pod: Pod, placement: Placement): PodTile {
+  const { reading, priorities } = placement;
   const { key, app, requests } = scenePodOf(pod);
   const { nodeName = '', priority = 0 } = pod.spec;
-  const objects = nodes.map(({ object }) => object);
+  const isNew = isReplacement(pod, reading);
+  // The second line is taken, so the name has to tell a Pod from its replacement.
+  const hasSuffix = priorities.length > 0 || hasLeft(key, reading);
   return {
     key,
-    name: pod.metadata.generateName === undefined ? nameOf(pod) : app.name,
-    note: noteOf(pod),
+    isNew,
+    name: hasSuffix ? fullNameOf(pod) : pod.metadata.generateName ? app.name : nameOf(pod),
+    note: noteOf(pod, reading),
     colour: reading.cluster.colourOf(pod),
     state: hasLeft(key, reading) ? 'off' : podStateOf(pod),
-    isSubject:
-      key === reading.key ||
-      reading.subjects.includes(key) ||
-      (isAdded(reading, 'new') && isNewlyBound(pod, reading)),
+    isSubject: key === reading.key || reading.subjects.includes(key) || isNew,
     milliCpu: requests.milliCpu,
     usedMilliCpu:
       isAdded(reading, 'usage') && nodeName !== '' && isPodActive(pod) ? usageOf(pod, reading) : undefined,
@@ -117,7 +132,7 @@ export function tileOf(pod: Pod, { reading, nodes, priorities }: Placement): Pod
         ? { value: priority, level: priorities.filter((one) => one <= priority).length / priorities.length }
         : undefined,
     selector: nodeRuleOf(pod.spec)?.text ?? '',
-    toleration: isHidden(reading, 'tolerations') ? '' : toleratedKeyOf(pod.spec, objects),
+    toleration: tolerationOf(pod.spec, placement),
     pin: isAdded(reading, 'nodeName') ? nodeName : '',
   };
 }

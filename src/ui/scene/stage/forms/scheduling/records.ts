@@ -18,8 +18,8 @@ import { scenePodOf } from '../../views/node-usage.ts';
 import { selectorsOf } from '../../views/rejection.ts';
 import { isAdded, isHidden } from '../form.ts';
 import { HIGHLIGHT, paper } from '../parts.ts';
-import { isNewlyBound, nominationOf, type Placement } from './read-placement.ts';
-import { nodeRuleOf, toleratedKeyOf } from './rules.ts';
+import { isNewlyBound, nominationOf, type Placement, tolerationOf } from './read-placement.ts';
+import { nodeRuleOf } from './rules.ts';
 import { keyBox, priorityBars, tagBox } from './tile.ts';
 
 export const RULE_ID = 'rule';
@@ -30,26 +30,36 @@ type Entry = readonly [name: string, value: Field | Box] | false | undefined;
 const stamp = (value: string | number): Field => ({ ...plain('', value), look: 'stamp' });
 const blank = (value: string): Field => ({ ...plain('', value), look: 'blank' });
 
-function ruleEntries(spec: PodSpec, { nodes, reading }: Placement, { label }: Scale): readonly Entry[] {
+function topologyEntries(spec: PodSpec, { reading }: Placement, label: number): readonly Entry[] {
   const rule = nodeRuleOf(spec);
-  const objects = isHidden(reading, 'tolerations') ? [] : nodes.map(({ object }) => object);
-  const tolerated = toleratedKeyOf(spec, objects);
-  const none = markBox({ kind: 'taint', text: reading.t('form.placement.none'), state: 'preview' }, label);
   const [apart] = spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
   const [spread] = spec.topologySpreadConstraints ?? [];
-  const domain = (spread ?? apart)?.topologyKey;
+  const term = spread ?? apart;
+  const hasStrength = term !== undefined || (rule?.field === 'nodeAffinity' && rule.labelKey !== '');
+  const strength = spread?.whenUnsatisfiable === 'ScheduleAnyway' ? 'preferred' : 'required';
   return [
-    rule && [rule.field, { ...tagBox(elide(rule.text, 18), label), id: RULE_ID }],
-    (tolerated !== '' || objects.some((node) => userTaintsOf(node).length > 0)) && [
-      'tolerations',
-      tolerated === '' ? none : keyBox(elide(tolerated, 16), label),
-    ],
     apart && [
       'podAntiAffinity',
       tagBox(elide(shortLabels(selectorsOf(spec.affinity?.podAntiAffinity)), 18), label),
     ],
     spread && ['maxSkew', plain('', spread.maxSkew)],
-    domain !== undefined && ['topologyKey', plain('', shortLabelKey(domain))],
+    term && ['topologyKey', plain('', shortLabelKey(term.topologyKey))],
+    hasStrength && [reading.t('form.placement.rule'), plain('', strength)],
+  ];
+}
+
+function ruleEntries(spec: PodSpec, placement: Placement, { label }: Scale): readonly Entry[] {
+  const { nodes, reading } = placement;
+  const rule = nodeRuleOf(spec);
+  const tolerated = tolerationOf(spec, placement);
+  const none = markBox({ kind: 'taint', text: reading.t('form.placement.none'), state: 'preview' }, label);
+  return [
+    rule && [rule.field, { ...tagBox(elide(rule.text, 18), label), id: RULE_ID }],
+    (tolerated !== '' || nodes.some(({ object }) => userTaintsOf(object).length > 0)) && [
+      'tolerations',
+      tolerated === '' ? none : keyBox(elide(tolerated, 16), label),
+    ],
+    ...topologyEntries(spec, placement, label),
   ];
 }
 

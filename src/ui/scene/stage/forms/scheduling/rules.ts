@@ -21,9 +21,11 @@ export const hardTaintsOf = ({ spec: { taints = [], unschedulable } }: Node): re
 export const isTolerated = ({ tolerations = [] }: PodSpec, taint: Taint): boolean =>
   tolerations.some((toleration) => tolerates(toleration, taint));
 
-/** The key of a taint that it tolerates on one of the nodes, or empty. */
+/** The key of a taint that it tolerates on one of the nodes, or would on a cordoned one. Otherwise empty. */
 export const toleratedKeyOf = (spec: PodSpec, nodes: readonly Node[]): string =>
-  shortLabelKey(nodes.flatMap(hardTaintsOf).find((taint) => isTolerated(spec, taint))?.key ?? '');
+  shortLabelKey(
+    [...nodes.flatMap(hardTaintsOf), CORDON].find((taint) => isTolerated(spec, taint))?.key ?? '',
+  );
 
 /** The DaemonSet controller adds tolerations for the taints that report a node's condition. */
 export const isEligible = (spec: PodSpec, node: Node): boolean =>

@@ -61,7 +61,10 @@ function detailsOf(tile: PodTile, size: number, ink: string, t: Translate): read
   }
   if (priority) return [[bars, rank], [bars, value], [value]];
   if (usedMilliCpu !== undefined) {
-    const amounts = { cpu: milliCpuToCores(tile.milliCpu), used: `${usedMilliCpu / 1000}` };
+    const amounts = {
+      cpu: t('scene.cpus', { cpu: milliCpuToCores(tile.milliCpu) }),
+      used: `${usedMilliCpu / 1000}`,
+    };
     return [
       [bold(t('form.placement.usage', amounts), size, ink)],
       [bold(t('form.placement.uses', amounts), size, ink)],
@@ -96,7 +99,10 @@ export function tileBox(tile: PodTile, { width, height }: Size, scale: Scale, t:
     usageBar(usedMilliCpu / Math.max(1, milliCpu), width - 12, colour);
   const room = height - (height > 50 ? 6 : 0) - (bar ? bar.height : 0);
   const details = [scale.label, (scale.label + SMALL.label) / 2, SMALL.label].map((size) =>
-    detailsOf(tile, size, ink, t),
+    detailsOf(tile, size, ink, t).map((parts) => [
+      tile.isNew && markBox({ kind: 'cordon', text: t('form.placement.new'), state: 'set' }, size),
+      ...parts,
+    ]),
   );
   const detail = firstFitting(
     [...(details[0] ?? []).flatMap((_, i) => details.map((forms) => forms[i] ?? [])), []],
