@@ -61,7 +61,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'ui/storage': [...SHARED, 'ui/kit', 'ui/trace', 'ui/narration', 'ui/playback'],
   'ui/session': UI_STATE,
   'ui/diagram': [],
-  'ui/widgets': UI_STATE,
+  'ui/widgets': [...UI_STATE, 'ui/diagram'],
   'ui/scene': [...UI_STATE, 'ui/diagram', 'ui/widgets'],
   'ui/objects': [...UI_STATE, 'ui/diagram', 'ui/widgets'],
   'ui/xray': [...UI_STATE, 'ui/diagram', 'ui/widgets', 'ui/scene'],

@@ -1,4 +1,4 @@
-/** The only SVG text in the page. Each piece has a box or a width, which it cannot overflow. */
+/** The page's SVG text. Each piece has a box or a width, which it cannot overflow. */
 import type { ReactElement, SVGProps } from 'react';
 import type { TextStyle } from './frame.ts';
 import { centreOf, type Rect } from './geometry.ts';

@@ -1,18 +1,12 @@
 import '../texts.ts';
-import { Globe } from 'lucide-react';
-import { type CSSProperties, type ReactNode, useCallback } from 'react';
+import { type ReactNode } from 'react';
 import { useText } from '../../../kit/i18n.ts';
-import { StatusGlyph } from '../../../kit/status-glyph.tsx';
-import { useRoster, useSession, useSessionState, useThrottledAtPlayhead } from '../../../session/hooks.ts';
-import { podOfProcess } from '../../../trace/dynamic-components.ts';
-import type { TraceWindow } from '../../../trace/trace-window.ts';
-import { FlowCanvas, FlowTitle } from '../../../widgets/flow/flow.tsx';
-import { useIsGuided } from '../../../xray/frame/frame.tsx';
+import { useSession, useSessionState, useThrottledAtPlayhead } from '../../../session/hooks.ts';
 import { InScene } from '../../../xray/frame/in-scene.tsx';
 import { useXrayView, XrayViewSwitch } from '../../../xray/frame/view-switch.tsx';
 import { GenericXray } from '../../../xray/generic/generic-xray.tsx';
 import css from './dns-xray.module.css';
-import { askingPodsAt, lookupAt } from '../../../trace/traffic/dns-lookup.ts';
+import { askingPodsAt } from '../../../trace/traffic/dns-lookup.ts';
 
 const VIEWS = ['lookup', 'details'] as const;
 

@@ -4,7 +4,7 @@ import { useText } from '../../../kit/i18n.ts';
 import { StatusGlyph } from '../../../kit/status-glyph.tsx';
 import { useSessionState, useThrottledAtPlayhead } from '../../../session/hooks.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
-import { FlowArrow, FlowCanvas } from '../../../widgets/flow/flow.tsx';
+import { FlowCanvas } from '../../../widgets/flow/flow.tsx';
 import { InScene } from '../../../xray/frame/in-scene.tsx';
 import { useXrayView, XrayViewSwitch } from '../../../xray/frame/view-switch.tsx';
 import { GenericXray } from '../../../xray/generic/generic-xray.tsx';

@@ -1,6 +1,7 @@
 /** The outage as Prometheus sees it: scrapes, series and alerts. */
 import { BellRing, ChartLine, PackageOpen } from 'lucide-react';
 import type { MetricSeries, MetricsRule } from '../../../../protocol/addons/metrics.ts';
+import { ChartLabel } from '../../../diagram/svg-text.tsx';
 import { Button } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
 import { StatusGlyph } from '../../../kit/status-glyph.tsx';
@@ -18,6 +19,8 @@ import css from './outage.module.css';
 import type { Scrape } from './scrapes.ts';
 import type { OutageData } from './use-outage.ts';
 import '../../../addons/monitoring/texts.ts';
+
+const LABEL_ROOM = 260;
 
 const GRAPH_LEAST = 64;
 /** Series that have their name in the graph. */
@@ -197,15 +200,23 @@ function Lines({ series, axis, widthInPx, us, height, lit }: LinesProps) {
         // A name stands above its line, or below it where another is near.
         const isNear = above !== undefined && yOf(value) - yOf(above.value) < NAME_HEIGHT;
         return (
-          <text key={value} x="4" y={yOf(value) + (isNear ? NAME_HEIGHT - 2 : -5)}>
-            {`${names.join(', ')}: ${formatMetricValue(value)}`}
-          </text>
+          <ChartLabel
+            key={value}
+            x="4"
+            y={yOf(value) + (isNear ? NAME_HEIGHT - 2 : -5)}
+            room={LABEL_ROOM}
+            text={`${names.join(', ')}: ${formatMetricValue(value)}`}
+          />
         );
       })}
       {end !== undefined && end < us - 4 * stepInUs && (
-        <text x={xOf(end) + 8} y={yOf(low) - 6} data-lit>
-          {t('outage.noNumbers', { name: lit ?? '' })}
-        </text>
+        <ChartLabel
+          x={xOf(end) + 8}
+          y={yOf(low) - 6}
+          data-lit
+          room={LABEL_ROOM}
+          text={t('outage.noNumbers', { name: lit ?? '' })}
+        />
       )}
     </svg>
   );
