@@ -38,7 +38,6 @@ steps:
     until: { state: Leader, chart: raft-role }
     names: { second: { leader: etcd } }
     subjects: ["raft:votes", "raft:timers", "{second}"]
-    wait: 20ms
 
   - say: three-again
     do: { heal: all }

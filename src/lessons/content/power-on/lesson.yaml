@@ -30,14 +30,14 @@ setup:
 steps:
   - question: why-not-yet
     replaces: [all-off]
-    subjects: ["components:cluster", deployments.apps/default/shop, "pods/default/shop-*"]
+    subjects: ["components:cluster"]
 
   - break: refused
     do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=2" }
     until: { prints: "was refused" }
     offer:
       - { text: start-etcd, heal: [etcd-1, etcd-2, etcd-3] }
-    subjects: ["components:cluster", deployments.apps/default/shop, "pods/default/shop-*"]
+    subjects: ["components:cluster"]
 
   - predict: enough-now
     chapter: store
@@ -48,19 +48,19 @@ steps:
       - { value: "0", text: refused-again }
     answer: { count: deployments.apps/default/shop, at: still-refused }
     wrong: { "1": no-way-past }
-    subjects: ["components:cluster", deployments.apps/default/shop, "pods/default/shop-*"]
+    subjects: ["components:cluster"]
 
   - break: still-refused
     do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=2" }
     until: { prints: "was refused" }
     offer:
       - { text: start-apiserver, heal: kube-apiserver/cp-1 }
-    subjects: ["components:cluster", deployments.apps/default/shop, "pods/default/shop-*"]
+    subjects: ["components:cluster"]
 
   - say: it-reads
     until: { message: "*", from: "etcd-*", to: kube-apiserver/cp-1 }
     wait: 2s
-    subjects: ["components:cluster", deployments.apps/default/shop, "pods/default/shop-*"]
+    subjects: ["components:cluster"]
 
   - break: no-pods
     chapter: control
@@ -68,7 +68,7 @@ steps:
     until: { prints: created }
     offer:
       - { text: start-controllers, heal: kube-controller-manager/cp-1 }
-    subjects: ["components:cluster", deployments.apps/default/shop, "pods/default/shop-*"]
+    subjects: ["components:cluster", deployments.apps/default/shop]
 
   - break: no-node
     chapter: choose

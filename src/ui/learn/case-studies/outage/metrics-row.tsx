@@ -20,7 +20,7 @@ import type { Scrape } from './scrapes.ts';
 import type { OutageData } from './use-outage.ts';
 import '../../../addons/monitoring/texts.ts';
 
-const LABEL_ROOM = 260;
+const LABEL_ROOM = 480;
 
 const GRAPH_LEAST = 64;
 /** Series that have their name in the graph. */

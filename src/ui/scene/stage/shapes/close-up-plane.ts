@@ -242,7 +242,7 @@ function openApiserver(style: PlaneStyle, { gates }: Passage): Box {
         width: Math.max(paper.width, laneInset(0, 1, style) * 2 - 2 * scale.padding),
         height: paper.height,
       },
-      draft?.to === at && paper,
+      draft?.to === at && { ...paper, target: { ...podTarget(pod), kind: 'group' } },
     );
   const [nameSize, gateSize] = isRoomy
     ? [usual.subject * (fold === 0 ? 1.15 : 0.9), usual.subject * 2.7]

@@ -167,7 +167,7 @@ function nodeBox(picture: Picture, node: PlaneNode): Box {
       gap: 4,
       padding: scale.gap,
       height: scale.subject * 5.6,
-      width: isNarrow ? 0 : scale.subject * (picture.traffic ? 8 : 11),
+      width: isNarrow ? 0 : scale.subject * (picture.traffic ? 6.6 : 9.6),
       isBroken: node.isOff,
       target,
     },
@@ -197,7 +197,7 @@ function planeBox(picture: Picture): Box {
     {
       id: 'plane',
       grow: isNarrow ? 1 : 0,
-      width: isNarrow ? 0 : scale.subject * (traffic ? 17 : 20.5),
+      width: isNarrow ? 0 : scale.subject * (traffic ? 15.5 : 20.5),
       padding: [4, scale.gap],
       gap: 2,
       paint: FLOOR,
@@ -288,7 +288,7 @@ function clientsBox({ reading: { t }, sketch: { scale, isNarrow }, traffic }: Pi
         id: 'users',
         align: 'centre',
         padding: scale.gap,
-        width: isNarrow ? 0 : scale.subject * 7.4,
+        width: isNarrow ? 0 : scale.subject * 7,
         target: standsFor(CLIENTS),
       },
       scale,
@@ -333,9 +333,7 @@ export const componentsForm: Form = (reading) => {
   return (sketch) => {
     const { scale, isNarrow, area } = sketch;
     const picture: Picture = { ...plane, sketch, reading };
-    const width = isNarrow
-      ? area.width * (plane.traffic ? 0.6 : 1)
-      : scale.subject * (plane.traffic ? 10.5 : 11);
+    const width = isNarrow ? area.width * (plane.traffic ? 0.6 : 1) : scale.subject * 9.6;
     const client = panel(
       {
         id: 'client',
@@ -368,11 +366,11 @@ export const componentsForm: Form = (reading) => {
       row(
         { align: 'stretch' },
         row({ width }),
-        gap(6.6, 1),
+        gap(5.6, 1),
         planeBox(picture),
-        gap(clients ? 2.8 : 7.4, 0.2),
+        gap(clients ? 2.4 : 4.8, 0.3),
         nodes,
-        ...(clients ? [gap(3.4), centred({}, clients)] : []),
+        ...(clients ? [gap(2.8), centred({}, clients)] : []),
       ),
     );
     const server = sketch.rectOf('apiserver');
