@@ -15,7 +15,7 @@ docs: https://etcd.io/docs/v3.6/op-guide/failures/
 steps:
   - question: who-leads-next
     names: { leader: { leader: etcd } }
-    subjects: ["raft:members", "{leader}"]
+    subjects: ["raft:timers", "{leader}"]
 
   - predict: how-many-votes
     choose: [0, 1, 2]
@@ -38,16 +38,18 @@ steps:
     until: { state: Leader, chart: raft-role }
     names: { second: { leader: etcd } }
     subjects: ["raft:votes", "raft:timers", "{second}"]
+    wait: 20ms
 
   - say: three-again
     do: { heal: all }
     until: { message: MsgHeartbeatResp, from: "{leader}" }
     names: { one: { leader: etcd, nth: 1 }, other: { leader: etcd, nth: 2 } }
     subjects: ["raft:log:{leader}", "{leader}"]
+    wait: 300ms
 
   - say: slow-wire
     stage: { delay: "{one} ~ {other}", by-ms: 1000 }
-    subjects: ["raft:members", "{one}~{other}"]
+    subjects: ["raft:timers", "{one}~{other}"]
 
   - say: both-stand
     do: { crash: "{second}" }
@@ -72,7 +74,7 @@ steps:
       - { value: "0", text: not-stored }
     answer: { count: pods/default/web, at: write-succeeds }
     wrong: { "0": quorum-is-enough }
-    subjects: ["raft:members"]
+    subjects: ["raft:timers"]
 
   - say: write-succeeds
     numbered: no
@@ -81,4 +83,4 @@ steps:
     subjects: ["raft:commit", pods/default/web]
 
   - end: it-writes-again
-    subjects: ["raft:members"]
+    subjects: ["recall:next-round"]

@@ -67,8 +67,8 @@ steps:
   - say: it-is-back
     do: { heal: all }
     until: { message: "2*", from: "kube-apiserver/cp-1", to: "kubelet/*" }
-    wait: 20s
     subjects: ["components:cluster", clients, deployments.apps/default/shop, "pods/default/shop-*"]
+    wait: 45s
 
   - end: the-only-way-in
     subjects: ["recall:no-answer"]

@@ -19,7 +19,7 @@ steps:
   - say: only-a-template
     do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=3" }
     until: { object: "karmada:deployments.apps/default/shop" }
-    subjects: ["karmada:deployments.apps/default/shop"]
+    subjects: [karmada]
 
   - predict: whose-scheduler
     choose:

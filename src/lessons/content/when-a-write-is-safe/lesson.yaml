@@ -78,4 +78,4 @@ steps:
     subjects: ["raft:log:{one}", "pods/default/{pod2}"]
 
   - end: nothing-was-lost
-    subjects: ["raft:logs", "pods/default/{pod2}"]
+    subjects: ["recall:two-have-it"]

@@ -24,7 +24,7 @@ import { trailLabel } from '../../shapes/trail-label.ts';
 import { usualFields } from '../../views/fields.ts';
 import { nameOf } from '../../views/names.ts';
 import { exchangeOf, terminalBox } from '../connection.ts';
-import type { Form, FormReading } from '../form.ts';
+import { type Form, type FormReading, isHidden } from '../form.ts';
 import { drawLanes, REQUEST_COLOUR } from '../lanes.ts';
 import {
   envelope,
@@ -42,7 +42,7 @@ import {
   titleRow,
 } from '../parts.ts';
 import { ANCHORS, type Sketch } from '../sketch.ts';
-import { type Component, type Plane, type PlaneNode, planeOf } from './plane.ts';
+import { type Component, type Plane, type PlaneNode, planeOf, TRAFFIC_SPAN_IN_SECONDS } from './plane.ts';
 
 interface Picture extends Plane {
   readonly sketch: Sketch;
@@ -52,10 +52,12 @@ interface Picture extends Plane {
 type Role = 'etcd' | 'apiserver' | 'controllers' | 'scheduler' | 'kubelet';
 
 /** Its fault, or else its job. */
-const noteOf = ({ reading: { t }, sketch }: Picture, { fault }: Component, role: Role): Child =>
+const noteOf = ({ reading, reading: { t }, sketch }: Picture, { fault }: Component, role: Role): Child =>
   fault
     ? faultBox(t(`canvas.fault.${fault}`), sketch.scale.label)
-    : !sketch.isNarrow && word(t(`form.components.role.${role}`), sketch.scale.label, 'var(--t2)');
+    : !sketch.isNarrow &&
+      !isHidden(reading, 'roles') &&
+      word(t(`form.components.role.${role}`), sketch.scale.label, 'var(--t2)');
 
 const targetOf = ({ id, parts }: Component, card = id): Target => ({
   kind: 'part',
@@ -294,6 +296,7 @@ function clientsBox({ reading: { t }, sketch: { scale, isNarrow }, traffic }: Pi
       scale,
       !isNarrow && icon('users', scale.subject * 2, INK),
       bold(t('form.clients'), scale.subject),
+      word(t('form.components.span', { seconds: TRAFFIC_SPAN_IN_SECONDS }), scale.label, 'var(--t2)'),
       count(true, `${traffic.ok} × 200 OK`),
       traffic.failed > 0 && count(false, t('form.components.failed', { count: traffic.failed })),
     )

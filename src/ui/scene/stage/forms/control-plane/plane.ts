@@ -8,8 +8,7 @@ import type { FormReading } from '../form.ts';
 import { podKeyOf, SECOND_IN_US } from '../parts.ts';
 
 const NODES_MAX = 3;
-/** A step that takes no time shows the requests of the moments before it. */
-const TRAFFIC_MIN_IN_US = 4 * SECOND_IN_US;
+export const TRAFFIC_SPAN_IN_SECONDS = 5;
 
 export interface Component {
   readonly id: string;
@@ -59,6 +58,9 @@ export function planeOf(reading: FormReading): Plane {
   // A fault at the instant of a hold belongs to the next step.
   const faultOf = (parts: readonly PartId[], atUs = us - 1) =>
     parts.map((part) => partFaultOn(trace, atUs, part)).reduce((a, b) => a && b, 'stop');
+  const servers = topology.components.find(({ id }) => id === 'kube-apiserver')?.parts ?? [];
+  // Every component catches up then, which is beside the point.
+  const hasStartedServer = faultOf(servers, sinceUs - 1) !== null && faultOf(servers) === null;
   const componentOf = (
     id: string,
     parts: readonly PartId[],
@@ -68,7 +70,7 @@ export function planeOf(reading: FormReading): Plane {
     const hasAsked = requests.some(
       (hop) => parts.includes(hop.from) && hop.verb === method && hop.label.includes(own),
     );
-    return { id, parts, fault: faultOf(parts), verb: hasAsked ? verb : undefined };
+    return { id, parts, fault: faultOf(parts), verb: hasAsked && !hasStartedServer ? verb : undefined };
   };
   const named = (id: string, verb?: Component['verb']) =>
     componentOf(id, topology.components.find((one) => one.id === id)?.parts ?? [], verb);
@@ -76,12 +78,11 @@ export function planeOf(reading: FormReading): Plane {
   const hasStored = subjects.some((key) =>
     trace.objectHistory(key).some(({ atUs }) => atUs > sinceUs && atUs <= us),
   );
-  const hasStarted = faultOf(apiserver.parts, sinceUs - 1) !== null && apiserver.fault === null;
-  const trafficUs = Math.min(sinceUs, us - TRAFFIC_MIN_IN_US);
+  const trafficUs = us - TRAFFIC_SPAN_IN_SECONDS * SECOND_IN_US;
   return {
     apiserver,
     pods,
-    etcd: { ...named('etcd'), verb: hasStarted ? 'load' : hasStored ? 'store' : undefined },
+    etcd: { ...named('etcd'), verb: hasStartedServer ? 'load' : hasStored ? 'store' : undefined },
     controllers: named('kube-controller-manager', 'create'),
     scheduler: named('kube-scheduler', 'bind'),
     traffic: trafficOf(reading, trafficUs),

@@ -22,7 +22,7 @@ export interface RaftLayout {
 export function raftLayoutOf(
   { area, scale, isNarrow }: Sketch,
   count: number,
-  hasGauge: boolean,
+  { hasGauge, isElection }: { readonly hasGauge: boolean; readonly isElection: boolean },
 ): RaftLayout {
   const unit = scale.subject;
   const panel = rect(area.x, area.y, area.width, area.height - unit * (isNarrow ? 6.4 : 4.3));
@@ -30,7 +30,7 @@ export function raftLayoutOf(
   const below = unit * (isNarrow && hasGauge ? 7 : 1.7);
   const rowHeight = Math.min(unit * 7, (bottomOf(panel) - top - below) / Math.max(count, 3));
   const avatar = {
-    left: panel.x + unit * (isNarrow ? 3.8 : 4.9),
+    left: panel.x + unit * (isNarrow ? 3.8 : isElection ? 11 : 4.9),
     size: Math.min(unit * 3.1, rowHeight - (isNarrow ? unit * 3 : 6)),
   };
   const left = avatar.left + unit * (isNarrow ? 6.4 : 11);

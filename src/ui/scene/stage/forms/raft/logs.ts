@@ -6,7 +6,7 @@ import { routeThrough } from '../../../../diagram/route.ts';
 import { bold, centred, code, INK, QUIET, surface, TONES, word } from '../../shapes/basics.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
 import { ANCHORS } from '../sketch.ts';
-import { voteCountOf } from './margin.ts';
+import { votersOf } from './margin.ts';
 import { leaderOf, type Member } from './members.ts';
 import { hasEntry, type Write } from './messages.ts';
 import { NEWEST_SLOT, type Stop } from './motion.ts';
@@ -273,7 +273,7 @@ export function drawLogs(scene: Scene): void {
   for (const [i, member] of pose.members.entries()) {
     sketch.paint(`log:${member.id}`, WELL, rect(body.x, yOf(i) - height / 2, body.width, height));
     drawGap(axis, i);
-    const count = gauge || sketch.isNarrow ? undefined : voteCountOf(scene, member);
+    const count = gauge || sketch.isNarrow ? 0 : votersOf(scene, member).length;
     const tally =
       count && tallyBox(count, pose.members.length, reading.t('raft.votes', { count }), sketch.scale.label);
     if (tally) sketch.place(`votes:${member.id}`, tally, point(rightOf(body) - 8, yOf(i)), ANCHORS.right);

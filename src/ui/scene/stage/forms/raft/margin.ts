@@ -83,7 +83,7 @@ function drawVote(scene: Scene, hop: HopEvent, round: readonly HopEvent[], opaci
   const side = round.some((other) => other.from === hop.to) ? direction : 0;
   if (!isResponse(hop)) {
     const reach = unit * (0.6 + 0.25 * side) * direction;
-    const points = marginPath(from - (side === 0 ? 0 : reach), to + reach, 0.08 - 0.06 * side);
+    const points = marginPath(from - (side === 0 ? 0 : reach), to + reach, 0.12 - 0.06 * side);
     drawArrow(sketch, id, points, { share, opacity, colour: RAFT });
     if (share > 0 && share < 1)
       sketch.label(id, envelope(`${id}ballot`, RAFT, unit * 0.8), routeThrough(points, 12).at(share));
@@ -97,7 +97,9 @@ function drawVote(scene: Scene, hop: HopEvent, round: readonly HopEvent[], opaci
       ? from + rowHeight * 0.55 * direction
       : (from + to) / 2 - unit * 0.62 * side;
   drawArrow(sketch, id, points, { share, opacity, colour });
-  const pill = pillBox(reading.t(isGranted(hop) ? 'raft.yes' : 'raft.no'), colour, sketch.scale.label);
+  const answer = reading.t(isGranted(hop) ? 'raft.yes' : 'raft.no');
+  const isNamed = hop.verb.includes('Pre') && scene.step.form === 'election' && !sketch.isNarrow;
+  const pill = pillBox(isNamed ? reading.t('raft.preVote', { answer }) : answer, colour, sketch.scale.label);
   drawVerb(sketch, id, pill, { at: point(marginPath(0, 0, 0.64)[1]?.x ?? 0, y), share: share * opacity });
 }
 
@@ -111,7 +113,9 @@ export function drawVotes(scene: Scene): void {
     const next = requests[exchange + 1]?.[0];
     const opacity = next && next.atUs <= motion.fromUs ? 0 : 1 - ramp(shareOf(next), 0, 0.3);
     if (opacity === 0) continue;
-    for (const hop of round) drawVote(scene, hop, round, opacity);
+    // A pre-vote that is still on its way at the hold decides nothing, and would cross the one that does.
+    const shown = round.filter((hop) => hop.verb !== 'MsgPreVoteResp' || hop.dueAtUs <= motion.toUs);
+    for (const hop of shown) drawVote(scene, hop, shown, opacity);
     const label = trailLabel(exchange, round[0]?.verb.replace('Msg', '') ?? '', RAFT, scene.sketch.scale);
     if (requests.includes(round))
       drawVerb(scene.sketch, `exchange:${exchange}`, label, {
@@ -122,8 +126,8 @@ export function drawVotes(scene: Scene): void {
   }
 }
 
-/** A candidate's own vote and those that have reached it. Undefined for any other member. */
-export function voteCountOf({ pose }: Scene, { id, role, term }: Member): number | undefined {
+/** A candidate and those whose votes have reached it. Empty for any other member. */
+export function votersOf({ pose }: Scene, { id, role, term }: Member): readonly string[] {
   const granted = pose.motion.rounds
     .flat()
     .filter(
@@ -134,6 +138,6 @@ export function voteCountOf({ pose }: Scene, { id, role, term }: Member): number
         hop.label.startsWith(`term ${term} `),
     );
   return role === 'Candidate' || (role === 'Leader' && granted.length > 0)
-    ? 1 + granted.filter((hop) => pose.shareOf(hop) > 0.95).length
-    : undefined;
+    ? [id, ...granted.filter((hop) => pose.shareOf(hop) > 0.95).map(({ from }) => from)]
+    : [];
 }

@@ -56,7 +56,7 @@ function avatarBox({ pose, layout, step, reading, sketch }: Scene, index: number
   const leftInUs = blend((one) => one.leftInUs);
   const share = leftInUs / TIMEOUT_MAX_IN_US;
   // A pre-candidate's timer starts again, which would hide that it expired first.
-  const isTiming = step.parts.includes('timers') && role !== 'PreCandidate';
+  const isTiming = step.form === 'logs' && step.parts.includes('timers') && role !== 'PreCandidate';
   const seconds = reading.t('raft.seconds', { seconds: (leftInUs / SECOND_IN_US).toFixed(1) });
   return centred(
     {
@@ -91,7 +91,7 @@ export function drawMembers(scene: Scene): void {
     );
     sketch.fill(box, rect(layout.avatar.left, layout.yOf(i) - box.height / 2, 0, 0));
   }
-  if (step.parts.includes('timers'))
+  if (step.form === 'logs' && step.parts.includes('timers'))
     sketch.place(
       'timer',
       bold(reading.t('raft.timer'), scale.label, RAFT),
@@ -108,14 +108,15 @@ export function drawQuorum({ sketch, layout: { gauge }, pose, reading: { t } }: 
   const running = pose.blend(({ members }) => members.filter(({ down }) => down === null).length);
   const [count, quorum] = [Math.round(running), quorumSizeOf(all)];
   const colour = TONES[count >= quorum ? 'good' : 'bad'];
-  const slots = pose.members.map((_, i) => {
+  const names = pose.members.toSorted((a, b) => Number(a.down !== null) - Number(b.down !== null));
+  const slots = names.map(({ id }, i) => {
     const paint =
       i < count
         ? surface(tint(colour, 0.35), { stroke: colour, strokeWidth: 2 })
         : surface(GROUND, { stroke: 'var(--line3)', isDashed: true });
     return centred(
       { id: `quorum:${i}`, grow: 1, height: scale.subject * 1.2, paint },
-      icon('etcd', scale.subject, i < count ? INK : LINE),
+      bold(id, scale.label, i < count ? INK : QUIET),
     );
   });
   const bar = row({ width: 3, height: 3, grow: isNarrow ? 0 : 1, paint: surface(NOW) });

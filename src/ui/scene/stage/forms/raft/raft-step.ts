@@ -2,8 +2,8 @@
 
 const PREFIX = 'raft:';
 
-/** `logs` has the members' logs, `layers` the layers inside each member, and `history` the stored revisions. */
-export type RaftForm = 'logs' | 'layers' | 'history';
+/** `logs` has the members' logs, `election` their timers and votes, `layers` the layers inside each member, and `history` the stored revisions. */
+export type RaftForm = 'logs' | 'election' | 'layers' | 'history';
 
 const PARTS_OF_FORMS: readonly (readonly [RaftForm, readonly string[]])[] = [
   ['layers', ['layers', 'wal', 'majority', 'store']],
@@ -25,11 +25,15 @@ export interface RaftStep {
 export function raftStepOf({ subjects }: { readonly subjects: readonly string[] }): RaftStep | undefined {
   const parts = subjects.flatMap((key) => (key.startsWith(PREFIX) ? [key.slice(PREFIX.length)] : []));
   if (parts.length === 0) return undefined;
-  const form = PARTS_OF_FORMS.find(([, own]) => own.some((part) => parts.includes(part)))?.[0] ?? 'logs';
+  const object = subjects.find((key) => key.includes('/')) ?? '';
+  const isElection = object === '' && parts.every((part) => part === 'timers' || part === 'votes');
+  const form =
+    PARTS_OF_FORMS.find(([, own]) => own.some((part) => parts.includes(part)))?.[0] ??
+    (isElection ? 'election' : 'logs');
   return {
     form,
     parts,
-    object: subjects.find((key) => key.includes('/')) ?? '',
+    object,
     isFollowed: form === 'layers' || parts.includes('commit'),
     links: subjects.filter((key) => key.includes('~')),
   };

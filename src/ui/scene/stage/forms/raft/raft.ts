@@ -9,6 +9,7 @@ import { code, TONES } from '../../shapes/basics.ts';
 import type { Form } from '../form.ts';
 import { formPodOf, panel, podBlock, standsFor, titleRow } from '../parts.ts';
 import { ANCHORS } from '../sketch.ts';
+import { drawElection } from './election.ts';
 import { drawLayers } from './layers.ts';
 import { raftLayoutOf } from './layout.ts';
 import { drawLogs } from './logs.ts';
@@ -64,13 +65,17 @@ export const raftForm: Form = (reading) => {
   if (step === undefined || ids.length === 0) return undefined;
   if (step.form === 'history') return revisionsDrawing(reading, ids, step.parts.includes('v2'));
   const motion = motionOf(trace, ids, { atUs: sinceUs, standUs: us }, step);
+  const drawBody = { logs: drawLogs, layers: drawLayers, election: drawElection }[step.form];
   const keys = [
     ETCD,
     ...subjects.filter((key) => key.startsWith('raft:') || key === step.object),
     ...step.links,
   ];
   return (sketch) => {
-    const layout = raftLayoutOf(sketch, ids.length, step.form === 'logs' && step.parts.includes('quorum'));
+    const layout = raftLayoutOf(sketch, ids.length, {
+      hasGauge: step.form === 'logs' && step.parts.includes('quorum'),
+      isElection: step.form === 'election',
+    });
     const scene: Scene = { sketch, reading, layout, step, pose: poseAt(motion, sketch.play()) };
     const { scale } = sketch;
     sketch.fill(
@@ -85,14 +90,6 @@ export const raftForm: Form = (reading) => {
       ),
       layout.panel,
     );
-    for (const draw of [
-      drawLinks,
-      drawMembers,
-      step.form === 'logs' ? drawLogs : drawLayers,
-      drawVotes,
-      drawQuorum,
-      drawClient,
-    ])
-      draw(scene);
+    for (const draw of [drawLinks, drawMembers, drawBody, drawVotes, drawQuorum, drawClient]) draw(scene);
   };
 };
