@@ -21,7 +21,7 @@ const state = (xrayView: string, pod: string) => async (page: Page) => {
 
 export const KUBELET_STATES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
   'kubelet-init': state('timeline', 'shop'),
-  'kubelet-probes': state('timeline', 'hangs'),
+  'kubelet-probes': state('probes', 'hangs'),
   'kubelet-back-off': state('timeline', 'typo'),
   'kubelet-volumes': state('volumes', 'shop'),
   'kubelet-network': state('network', 'shop'),

@@ -19,18 +19,18 @@ const at =
       const xray = parts.find(({ kind }) => kind === part)?.id ?? part;
       session.set({ xray, xrayView: view, xrayAbout: about });
     }, shown);
-    await page.locator(`[data-subject~="${subject}"]`).first().waitFor();
+    await page.locator(`[data-subject~="${subject}"], [data-subject^="${subject}:"]`).first().waitFor();
   };
 
 export const OBSERVABILITY_STATES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
-  'prometheus-pipeline': at('who-wakes-you@4', 'samples', { part: 'prometheus' }),
+  'prometheus-pipeline': at('who-wakes-you@4', 'alert', { part: 'prometheus' }),
   'prometheus-graph': at('who-wakes-you@6', 'legend', {
     part: 'prometheus',
     view: 'graph',
     about: 'kubelet_running_pods',
   }),
   'prometheus-monitors': at('monitor-without-targets@7', 'targets', { part: 'prometheus', view: 'monitors' }),
-  'logs-line': at('where-logs-live@8', 'shard', { part: 'logstash', view: 'line' }),
+  'logs-line': at('where-logs-live@8', 'log', { part: 'logstash', view: 'line' }),
   'logs-search': at('where-logs-live@8', 'hits', { part: 'logstash', view: 'search', about: 'sold' }),
   'logs-shards': at('where-logs-live@10', 'shards', { part: 'elasticsearch' }),
   'case-study-outage': at('who-wakes-you@6', 'alert', { part: 'outage' }),
