@@ -127,6 +127,10 @@ function statusPatch(old: PodStatus | undefined, fresh: PodStatus): JsonObject |
     if (key === 'conditions' || jsonEqual(before[key], fresh[key])) continue;
     patch[key] = fresh[key];
   }
+  // This list is merged by IP, so the address of an earlier sandbox has to be deleted.
+  const lostIps = (old?.podIPs ?? []).filter(({ ip }) => fresh.podIPs?.every((one) => one.ip !== ip));
+  if (lostIps.length > 0)
+    patch['podIPs'] = [...(fresh.podIPs ?? []), ...lostIps.map(({ ip }) => ({ $patch: 'delete', ip }))];
   if (fresh.containerStatuses === undefined)
     for (const key of RUNNING_FIELDS) if (key in before) patch[key] = null;
   const changed = conditionsPatch(old?.conditions ?? [], fresh.conditions ?? []);
