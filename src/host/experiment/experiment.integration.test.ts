@@ -39,6 +39,7 @@ test('a dial can set the number of etcd members', () => {
     en: '# Title\n\nSubtitle',
     chinese: '# Title\n\nSubtitle',
     yaml: `minutes: 1
+terms: [term-quorum]
 goal: [{ object: nodes/node-1 }]
 steps: [{ question: intro }, { end: summary }]
 dial:

@@ -17,10 +17,10 @@ const context = { trace, t: translatorFor('en'), topology: topologyOf(roster, []
 test.each([
   ['kube-scheduler/cp-2', ['leader']],
   ['kube-apiserver/cp-1', ['connection', 'balancer']],
-  ['services/default/web', ['selector', 'probes']],
-  ['services/default/kubernetes', []],
-  ['pods/default/box', ['pod', 'dns']],
-  ['pods/default/web', ['pod']],
+  ['services/default/web', ['selector', 'endpoints', 'ports', 'probes']],
+  ['services/default/kubernetes', ['ports']],
+  ['pods/default/box', ['pod', 'dns', 'placement', 'processes']],
+  ['pods/default/web', ['pod', 'placement', 'processes']],
   // Prometheus is not installed, so there is no alert to show.
   ['nodes/node-1', ['memory', 'runtimes']],
   ['etcd-1', []],

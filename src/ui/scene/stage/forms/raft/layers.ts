@@ -142,11 +142,11 @@ function drawRequest(scene: Layers): void {
   const [server, raft] = [columnOf(scene, 'server'), columnOf(scene, 'raft')];
   const [askedY, leaderY] = [yOf(write.request.to), yOf(write.leader)];
   const [asked, answered] = [pose.shareOf(write.request), pose.shareOf(write.response)];
-  const [x, isAnswered] = [body.x - unit * 0.6, answered > 0.3];
+  const [x, isAnswered] = [body.x - unit * (sketch.isNarrow ? 1.1 : 0.6), answered > 0.3];
   const path = [
     point(x, clientY),
     point(x, askedY),
-    point(body.x + (sketch.isNarrow ? 0 : unit * 0.8), askedY),
+    point(body.x + unit * (sketch.isNarrow ? -0.2 : 0.8), askedY),
   ];
   drawArrow(sketch, 'request', path, { share: asked, colour, opacity: 1 - ramp(answered, 0, 0.2) });
   drawArrow(sketch, 'response', path.toReversed(), { share: answered });

@@ -51,7 +51,8 @@ function drawLink(scene: Scene, [a, b]: readonly [Member, Member], opacity: numb
     sketch.label(
       id,
       { ...pillBox(linkFaultWordOf(reading.t, fault), colour, sketch.scale.label), opacity },
-      point(layout.panel.x + 4, middleOf(points).y),
+      // A phone's margin is too narrow for it beside the other links.
+      point(layout.panel.x + 4, sketch.isNarrow ? layout.body.y : middleOf(points).y),
       ANCHORS.left,
     );
 }

@@ -36,12 +36,13 @@ function openCluster(preset = 'standard') {
 
 test('the subjects choose the form', () => {
   const formOf = (...subjects: readonly string[]) => raftStepOf({ subjects })?.form;
-  expect([formOf('etcd-1'), formOf('raft:log:etcd-1'), formOf('raft:wal', POD), formOf('raft:v2')]).toEqual([
-    undefined,
-    'logs',
-    'layers',
-    'history',
-  ]);
+  expect([
+    formOf('etcd-1'),
+    formOf('raft:log:etcd-1'),
+    formOf('raft:wal', POD),
+    formOf('raft:v2'),
+    formOf('raft:votes'),
+  ]).toEqual([undefined, 'logs', 'layers', 'history', 'election']);
 });
 
 test('a write skips a member that is cut off, and is answered only after its commit', () => {
@@ -113,7 +114,11 @@ test('a large Deployment pushes what a watch needs out of the history of v2, but
   expect(historyAt(trace, IDS, isolatedUs).watch).toBeUndefined();
   expect(historyAt(trace, IDS, healedUs).watch?.isBack).toBe(false);
   const { watch, discarded } = historyAt(trace, IDS, healedUs + 1);
-  expect(watch).toEqual({ revision: historyAt(trace, IDS, isolatedUs).revision, isBack: true });
+  expect(watch).toEqual({
+    revision: historyAt(trace, IDS, isolatedUs).revision,
+    isBack: true,
+    server: 'kube-apiserver/cp-2',
+  });
   expect(discarded.v2).toBeGreaterThan(watch?.revision ?? Infinity);
   expect(discarded.v3).toBe(0);
 }, 120_000);

@@ -82,6 +82,8 @@ export const raftForm: Form = (reading) => {
       panel(
         {
           id: 'etcd',
+          // With larger text, a phone would have room for only one entry.
+          width: scale.subject * (step.form === 'election' ? 22 : 26),
           padding: [scale.gap, scale.padding],
           target: { kind: 'group', id: ETCD, label: ETCD, keys },
         },

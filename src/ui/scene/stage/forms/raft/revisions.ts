@@ -293,6 +293,8 @@ export function revisionsDrawing(reading: FormReading, members: readonly PartId[
       panel(
         {
           id: 'etcd',
+          // With larger text, a phone would have no room for the bars.
+          width: unit * 22,
           padding: [scale.gap, scale.padding],
           target: { kind: 'group', id: ETCD, label: ETCD, keys },
         },
