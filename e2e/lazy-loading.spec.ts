@@ -64,9 +64,46 @@ test('the code of an add-on is fetched when a cluster comes to have it, and no s
   await expect(page.getByRole('button', { name: 'Uninstall ingress-nginx' })).toBeVisible();
 });
 
-test("a lesson fetches its later steps' views at its first step", async ({ page }) => {
+const INSIDE_LESSON = `minutes: 1
+goal: [{ gone: pods/default/web }]
+steps:
+  - question: intro
+  - predict: phase
+    choose: [Pending, Running]
+    answer: { field: status.phase, of: pods/default/web, at: runs }
+  - say: runs
+    do: { kubectl: "run web --image=nginx:1.27" }
+    until: { object: pods/default/web, has: { status.phase: Running } }
+    xray: { part: kubelet, about: pods/default/web }
+  - check: count
+    choose: [0, 1]
+    answer: { count: "pods/default/*" }
+  - break: delete
+    offer: [{ text: button, kubectl: "delete pod web" }]
+  - end: summary
+--- en
+# Inside
+
+The kubelet
+
+${['intro', 'phase', 'phase.after', 'runs', 'count', 'count.after', 'delete', 'button', 'summary'].map((id) => `## ${id}\nWhat now?`).join('\n\n')}
+`;
+
+test("a teacher's lesson fetches an inside view at its first step, and the scene draws it", async ({
+  page,
+}) => {
+  await page.route(
+    (url) => url.pathname.endsWith('/inside.lesson'),
+    (route) => route.fulfill({ body: INSIDE_LESSON }),
+  );
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   const insideView = page.waitForRequest(/\/kubelet-xray-/);
-  await page.goto('/#first-pod@1');
+  await page.goto('/?lesson=inside.lesson');
   await insideView;
-  await expect(page.locator('[data-step]')).toHaveAttribute('data-step', 'from-command-to-running');
+  for (const step of ['intro', 'phase']) {
+    await expect(page.locator('[data-step]')).toHaveAttribute('data-step', step);
+    await page.waitForFunction(() => !window.__orrery.state.playing && !window.__orrery.state.searching);
+    await page.keyboard.press('PageDown');
+  }
+  await expect(page.locator('[data-subject^="processes:"]')).toContainText('nginx');
 });

@@ -68,7 +68,7 @@ steps:
     do: { heal: all }
     until: { message: "2*", from: "kube-apiserver/cp-1", to: "kubelet/*" }
     subjects: ["components:cluster", clients, deployments.apps/default/shop, "pods/default/shop-*"]
-    wait: 125s
+    wait: 110s
 
   - end: the-only-way-in
     subjects: ["recall:no-answer"]
