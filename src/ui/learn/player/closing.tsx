@@ -17,9 +17,11 @@ interface ClosingProps {
   readonly lesson: Lesson;
   readonly moment: LessonMoment;
   readonly runs: DialRuns | undefined;
+  /** The step before was a task, which has no other place to be confirmed. */
+  readonly isBehindTry: boolean;
 }
 
-export function Closing({ lesson, moment, runs }: ClosingProps) {
+export function Closing({ lesson, moment, runs, isBehindTry }: ClosingProps) {
   const t = useText();
   const session = useSession();
   const isSummary = useSessionState(({ exhibits }) => exhibits[0]?.kind === 'summary');
@@ -32,6 +34,11 @@ export function Closing({ lesson, moment, runs }: ClosingProps) {
     <>
       {runs && !isSummary && <DialPicture runs={runs} />}
       <Callout label={t('lessons.closing')}>
+        {isBehindTry && (
+          <p className={css.recalled} role="status">
+            {t('lesson-aids.reached', { n: moment.actsTaken })}
+          </p>
+        )}
         {runs && !isSummary && <DialSlider {...{ lesson, runs }} />}
         {recalled > 0 && !isSummary && !lesson.dial && (
           <p className={css.recalled}>{t('lessons.closing.recalled', { step: recalled })}</p>

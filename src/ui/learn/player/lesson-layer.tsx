@@ -137,7 +137,7 @@ function AtMoment({
     return <AnswerFeedback key={text} {...{ played, ...due, onRead }} said={said[text] ?? ''} />;
   }
   if (step.kind === 'end' && step.subjects.length > 0)
-    return <Closing lesson={played.lesson} {...{ moment, runs }} />;
+    return <Closing lesson={played.lesson} isBehindTry={isBehindTry(played, moment)} {...{ moment, runs }} />;
   if (isBehindTry(played, moment)) return <GoalReached {...{ moment }} />;
   if (step.kind === 'break') return <LessonFaultButtons {...{ played, moment }} />;
   if (step.kind === 'try') return <YourTurn {...{ played, moment }} />;
