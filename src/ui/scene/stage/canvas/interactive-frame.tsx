@@ -131,6 +131,10 @@ const GroupView = memo(
         >
           {painted}
         </Button>
+        {/* A replay paints its items elsewhere, so only this gives the subject its extent. */}
+        {kind === 'group' && painted.length === 1 && !paint && nested.length === 0 && (
+          <rect x={box.x} y={box.y} width={box.width} height={box.height} fill="none" />
+        )}
         {nested}
       </g>
     );
