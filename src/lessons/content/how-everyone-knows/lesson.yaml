@@ -71,7 +71,7 @@ steps:
   - try: your-change
     hints: 3
     solution: { kubectl: "label pod web tier=front" }
-    subjects: ["watches:pods/default/web"]
+    subjects: ["watches:pods/default/web", "hide:copies"]
 
   - say: heard-again
     until: { object: pods/default/web, has: { metadata.labels.tier: "*" } }
