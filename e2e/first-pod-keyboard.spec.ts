@@ -137,6 +137,7 @@ test('the palette opens the scheduler and etcd from inside, Escape closes them',
     await expect(page.getByRole('dialog')).toBeVisible();
     await page.keyboard.type(name);
     await page.keyboard.press('Enter');
+    await xray.getByRole('radio', { name: 'Details' }).click();
     await expect(xray).toContainText(inside);
     await expect(page.getByRole('region', { name: 'Time' })).toBeVisible();
     await page.keyboard.press('Escape');
