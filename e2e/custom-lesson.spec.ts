@@ -1,22 +1,11 @@
 /** End-to-end tests of user-written lessons. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { waitForWorld } from '../scripts/browser/moments.ts';
+import { dropCustomLesson } from './support/custom-lesson.ts';
 import { expect, test } from './support/test-fixture.ts';
-
-const FOLDER = join(import.meta.dirname, '../src/lessons/content/first-pod');
-const read = (name: string) => readFileSync(join(FOLDER, name), 'utf8');
 
 test('a lesson that is dropped on the page begins, follows the theme, and goes on after a reload', {
   tag: '@quick',
 }, async ({ stage: page }) => {
-  await waitForWorld(page);
-  const content = `${read('lesson.yaml')}\n--- en\n${read('en.md').replace(/^# .*/, '# Mine & <i>yours</i>')}`;
-  await page.evaluate((text) => {
-    const dataTransfer = new DataTransfer();
-    dataTransfer.items.add(new File([text], 'mine.lesson'));
-    document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
-  }, content);
+  await dropCustomLesson(page, (text) => text.replace(/(--- en\n)# .*/, '$1# Mine & <i>yours</i>'));
   const lesson = page.getByRole('banner');
   await expect(lesson).toContainText('Mine & <i>yours</i>');
   const backgrounds = new Set<string>();

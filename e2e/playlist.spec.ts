@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test';
 import { waitForWorld } from '../scripts/browser/moments.ts';
 import { expectAccessible } from './support/axe.ts';
+import { dropCustomLesson } from './support/custom-lesson.ts';
 import { expect, test } from './support/test-fixture.ts';
 
 test.use({ viewport: { width: 1280, height: 720 } });
@@ -67,10 +68,18 @@ test('a playlist is edited, opens from its link and prints as slides @full', asy
   await expect(slides.first()).toContainText('Ask who runs a cluster.');
 });
 
-test('a printed slide keeps the indentation of YAML @full', async ({ page }) => {
+test('a printed slide keeps the indentation of YAML @full', async ({ stage: page }) => {
+  await dropCustomLesson(page, (text) =>
+    text.replace(
+      'subjects: ["motion:store", pods/default/web]',
+      'show: { yaml: pods/default/web, mark: [spec.containers.0.image] }',
+    ),
+  );
+  await expect(page.locator('[data-lesson-id="~mine"]')).toBeAttached();
+  await page.evaluate(() => window.__orrery.saveNow());
   await openFile(
     page,
-    'playlist: 1\ntitle: Week 1\nitems: [{ lesson: two-probes, from: startup-probe, to: startup-probe, minutes: 1 }]',
+    'playlist: 1\ntitle: Week 1\nitems: [{ lesson: "~mine", from: written, to: written, minutes: 1 }]',
   );
   await page.getByRole('button', { name: 'Print slides' }).click();
   await expect(page.getByRole('button', { name: 'Print or save as PDF' })).toBeEnabled({ timeout: 60_000 });
