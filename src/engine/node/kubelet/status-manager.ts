@@ -119,6 +119,13 @@ function conditionsPatch(old: readonly Condition[], fresh: readonly Condition[])
   return changed;
 }
 
+/** `podIPs` is merged by IP, so the address of an earlier sandbox has to be deleted. */
+function lostPodIpsPatch(old: PodStatus | undefined, { podIPs }: PodStatus): Record<string, unknown> {
+  if (podIPs === undefined) return {};
+  const lost = (old?.podIPs ?? []).filter(({ ip }) => podIPs.every((one) => one.ip !== ip));
+  return lost.length > 0 ? { podIPs: [...podIPs, ...lost.map(({ ip }) => ({ $patch: 'delete', ip }))] } : {};
+}
+
 /** The strategic merge patch from what the server has to what is so; null when nothing differs. */
 function statusPatch(old: PodStatus | undefined, fresh: PodStatus): JsonObject | null {
   const patch: Record<string, unknown> = {};
@@ -127,10 +134,7 @@ function statusPatch(old: PodStatus | undefined, fresh: PodStatus): JsonObject |
     if (key === 'conditions' || jsonEqual(before[key], fresh[key])) continue;
     patch[key] = fresh[key];
   }
-  // This list is merged by IP, so the address of an earlier sandbox has to be deleted.
-  const lostIps = (old?.podIPs ?? []).filter(({ ip }) => fresh.podIPs?.every((one) => one.ip !== ip));
-  if (lostIps.length > 0)
-    patch['podIPs'] = [...(fresh.podIPs ?? []), ...lostIps.map(({ ip }) => ({ $patch: 'delete', ip }))];
+  Object.assign(patch, lostPodIpsPatch(old, fresh));
   if (fresh.containerStatuses === undefined)
     for (const key of RUNNING_FIELDS) if (key in before) patch[key] = null;
   const changed = conditionsPatch(old?.conditions ?? [], fresh.conditions ?? []);
