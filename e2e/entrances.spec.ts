@@ -1,5 +1,6 @@
 import { playLessonSteps } from '../scripts/browser/lesson-steps.ts';
 import { lessonFolders, readLessonFolder } from '../scripts/build/lesson-files.ts';
+import { openLessonFromPalette } from './support/open-lesson.ts';
 import { expect, test } from './support/test-fixture.ts';
 
 const { lesson } = readLessonFolder(
@@ -9,13 +10,7 @@ const { lesson } = readLessonFolder(
 test('the Service types lesson adds one address after another, and counts the requests that survive a node', async ({
   stage: page,
 }) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.evaluate(() => window.__orrery.set({ reducedMotion: true }));
-  await page.keyboard.press('Control+k');
-  await page.getByRole('combobox').fill(lesson.texts.en.title);
-  await page.getByRole('option', { name: lesson.texts.en.line }).first().click();
-  await expect(page.locator('[data-step]')).toHaveAttribute('data-lesson-id', lesson.id);
+  await openLessonFromPalette(page, lesson);
   const form = page.getByRole('region', { name: 'Paths to a Service' });
   await playLessonSteps(page, lesson, async ({ text }, problems) => {
     expect(problems, text).toEqual([]);

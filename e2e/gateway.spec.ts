@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { playLessonSteps } from '../scripts/browser/lesson-steps.ts';
 import { lessonFolders, readLessonFolder } from '../scripts/build/lesson-files.ts';
+import { openLessonFromPalette } from './support/open-lesson.ts';
 import { expect, test } from './support/test-fixture.ts';
 
 const { lesson } = readLessonFolder(lessonFolders().find((folder) => folder.endsWith('/gateway-api')) ?? '');
@@ -13,14 +14,7 @@ async function requestsOf(page: Page): Promise<readonly number[]> {
 test('the Gateway API lesson attaches a route, and counts the requests that each version served', async ({
   stage: page,
 }) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.evaluate(() => window.__orrery.set({ reducedMotion: true }));
-  await page.keyboard.press('Control+k');
-  await page.getByRole('combobox').fill(lesson.texts.en.title);
-  await expect(page.getByRole('option', { name: lesson.texts.en.title }).first()).toBeVisible();
-  await page.keyboard.press('Enter');
-  await expect(page.locator('[data-step]')).toHaveAttribute('data-lesson-id', lesson.id);
+  await openLessonFromPalette(page, lesson);
   await playLessonSteps(page, lesson, async ({ text }, problems) => {
     expect(problems, text).toEqual([]);
     const map = page.locator('#map');
