@@ -15,6 +15,7 @@ goal:
   - { object: "karmada:deployments.apps/default/shop", has: { status.readyReplicas: 3 } }
 steps:
   - question: who-starts-them
+    subjects: [karmada, east, north, west]
 
   - say: only-a-template
     do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=3" }
