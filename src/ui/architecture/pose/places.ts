@@ -4,9 +4,10 @@ import { type Box, type Child, column, firstFitting, row, SPACER, wrapped } from
 import type { Size } from '../../diagram/geometry.ts';
 import type { NamedPod } from '../../scene/stage/cluster-pose.ts';
 import { FLOOR, standsFor } from '../../scene/stage/forms/parts.ts';
-import { bold, centred, icon, INK, LINE, surface, word } from '../../scene/stage/shapes/basics.ts';
-import { cardSurface, TRAY_SURFACE } from '../../scene/stage/shapes/card.ts';
+import { bold, centred, INK, LINE, surface, word } from '../../scene/stage/shapes/basics.ts';
+import { TRAY_SURFACE } from '../../scene/stage/shapes/card.ts';
 import { stacked } from '../../scene/stage/shapes/named-pod.ts';
+import { etcdShape, etcdTitle } from '../../scene/stage/things/etcd.ts';
 import { isInControlPlane } from '../focus.ts';
 import { ADD_ON_KINDS, type ComponentKind } from '../model/components.ts';
 import type { ArchitecturePose, CardPose } from './pose.ts';
@@ -70,21 +71,16 @@ function etcdBox(pose: ArchitecturePose, form: Form): Box {
   );
   return column(
     {
-      id: 'etcd',
+      ...etcdShape({ emphasis: emphasis === 'subject' ? 'normal' : emphasis }),
       gap: 6,
       padding: [7, 9],
       justify: 'centre',
       grow: 1,
-      paint: cardSurface(emphasis === 'subject' ? 'normal' : emphasis, false),
       target: { ...standsFor('etcd'), keys: pairs.flat() },
     },
     row(
       { id: 'etcd title', gap: 8 },
-      row(
-        { gap: 6 },
-        icon('etcd', 16, INK),
-        bold('etcd', sizeOf({ emphasis }, form), emphasis === 'muted' ? 'var(--t2)' : INK),
-      ),
+      etcdTitle(sizeOf({ emphasis }, form), { colour: emphasis === 'muted' ? 'var(--t2)' : INK }),
       SPACER,
       ...pose.records.map((record) => sheetBox(record, form, false)),
     ),

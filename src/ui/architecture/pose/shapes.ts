@@ -1,6 +1,6 @@
 /** The scene's shapes in their smallest named forms, so that one screen has room for every system. */
 import { type Box, type BoxOptions, type Child, column, row, SPACER } from '../../diagram/box.ts';
-import { mix, type Target } from '../../diagram/frame.ts';
+import { type Target } from '../../diagram/frame.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { outcomeMark } from '../../scene/stage/forms/parts.ts';
@@ -21,11 +21,12 @@ import {
   TONES,
   word,
 } from '../../scene/stage/shapes/basics.ts';
-import { cardSurface, partId } from '../../scene/stage/shapes/card.ts';
+import { partId } from '../../scene/stage/shapes/card.ts';
 import type { IconName } from '../../scene/stage/shapes/icons.ts';
-import { nodeId } from '../../scene/stage/shapes/node.ts';
-import { blockLook } from '../../scene/stage/shapes/pod.ts';
-import { recordId, sheetSurface } from '../../scene/stage/shapes/record.ts';
+import { nodeId } from '../../scene/stage/things/node.ts';
+import { panelPaint } from '../../scene/stage/things/panel.ts';
+import { closedPod, podId, podInk } from '../../scene/stage/things/pod.ts';
+import { recordId, recordPaint, recordTitle } from '../../scene/stage/things/record.ts';
 import { ETCD_LAYERS } from '../focus.ts';
 import type { ComponentKind } from '../model/components.ts';
 import type { CardPose, SheetView } from './pose.ts';
@@ -50,7 +51,7 @@ const SHARED_IDS: Partial<Record<ComponentKind, string>> = {
 };
 
 export function itemIdOf({ kind, id, name, block, isReplica }: CardPose): string {
-  if (block) return `pod:${id}`;
+  if (block) return podId(id);
   if (kind === 'apiserver' && !isReplica) return 'apiserver';
   return kind === 'node' ? nodeId(name) : (SHARED_IDS[kind] ?? partId(id));
 }
@@ -136,10 +137,10 @@ export const panelOptions = (card: CardPose): BoxOptions => ({
   gap: 4,
   padding: [7, 9],
   paint: {
-    ...cardSurface(
-      card.kind === 'node' && card.emphasis === 'subject' ? 'normal' : card.emphasis,
-      isBroken(card),
-    ),
+    ...panelPaint({
+      emphasis: card.kind === 'node' && card.emphasis === 'subject' ? 'normal' : card.emphasis,
+      isBroken: isBroken(card),
+    }),
     isDashed: card.isAbsent === true,
   },
 });
@@ -210,23 +211,15 @@ export function podTile(card: CardPose, style: Style, height: number): Box {
   if (block === undefined) return SPACER;
   const state = isBroken(card) && block.state === 'ready' ? 'failing' : block.state;
   const own = kind === 'app' ? block.colour : emphasis === 'subject' ? SOFT : QUIET;
-  const { paint, ink } =
-    state === 'ready' && emphasis === 'muted'
-      ? { paint: surface(mix(GROUND, own, 0.18)), ink: SOFT }
-      : blockLook({ state, isOutdated: false }, own);
+  const look = { state, colour: own, isMuted: emphasis === 'muted' };
+  const ink = podInk(look);
   const size = kind === 'app' ? sizeOf(card, style) : Math.min(16, sizeOf(card, style));
   const status = block.words.at(-1) ?? card.note?.text;
   const name = `${elide(block.app, 12)}${block.keys.length > 1 ? ` ×${block.keys.length}` : ''}`;
-  const tile = centred(
-    {
-      id: itemIdOf(card),
-      target: targetOf(card),
-      paint,
-      height,
-      width: size * 2.8,
-      padding: [1, 6],
-      cue: style.cue,
-    },
+  const tile = closedPod(
+    card.id,
+    look,
+    { target: targetOf(card), height, width: size * 2.8, padding: [1, 6], cue: style.cue },
     ...(kind === 'app'
       ? [code(name, size, ink)]
       : (status ? [card.title] : linesOf(card.title)).map((line) => bold(line, size, ink))),
@@ -247,13 +240,12 @@ export function sheetBox(sheet: SheetView, { size, cue }: Style, isCopy: boolean
       cue,
       padding: [2, 7],
       width: 96,
-      paint: { ...sheetSurface(colour, isCopy ? 0 : 0.12), strokeWidth: 1.8, isDashed: isCopy },
+      paint: recordPaint({ colour, isCopy }),
     },
-    row(
-      { gap: 5 },
-      word(kind, NOTE_SIZE, SOFT),
-      code(elide(name, 8), Math.min(16, size), inkOf(colour)),
-      row({ width: 3 }),
+    recordTitle(
+      { kind, name: elide(name, 8), colour },
+      { subject: Math.min(16, size), label: NOTE_SIZE },
+      true,
     ),
     field !== '' && code(elide(field, 14), NOTE_SIZE + 1),
   );

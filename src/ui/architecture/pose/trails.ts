@@ -19,8 +19,8 @@ import { cheapest, countHits, type Path, segmentsOf } from '../../diagram/wiring
 import { envelope, outcomeMark } from '../../scene/stage/forms/parts.ts';
 import { isGate } from '../../scene/stage/shapes/apiserver.ts';
 import { MEDIUM, SMALL, tint } from '../../scene/stage/shapes/basics.ts';
-import { sheetSurface } from '../../scene/stage/shapes/record.ts';
 import { trailLabel } from '../../scene/stage/shapes/trail-label.ts';
+import { sheetSurface } from '../../scene/stage/things/record.ts';
 import type { ArchitecturePose, TrailPose } from './pose.ts';
 import { itemIdOf } from './shapes.ts';
 

@@ -28,10 +28,10 @@ import {
 } from '../../stage/shapes/basics.ts';
 import { titleBox } from '../../stage/shapes/component.ts';
 import type { IconName } from '../../stage/shapes/icons.ts';
-import { nodeId } from '../../stage/shapes/node.ts';
 import { recordBox } from '../../stage/shapes/record.ts';
 import { trailLabel } from '../../stage/shapes/trail-label.ts';
 import { isRejected } from '../../stage/story/effect.ts';
+import { nodeId } from '../../stage/things/node.ts';
 
 export type Admission = 'waiting' | 'admitted' | 'rejected';
 

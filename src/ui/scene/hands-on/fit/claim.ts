@@ -6,10 +6,7 @@ import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import {
   centred,
-  code,
-  GROUND,
   icon,
-  inkOf,
   LARGE,
   MEDIUM,
   paragraph,
@@ -19,11 +16,11 @@ import {
   surface,
   tint,
   TONES,
-  word,
 } from '../../stage/shapes/basics.ts';
 import { verdictLine } from '../../stage/shapes/candidates.ts';
 import { ghostBox } from '../../stage/shapes/track.ts';
 import { diskBox } from '../../stage/shapes/volume.ts';
+import { recordPaint, recordTitle } from '../../stage/things/record.ts';
 
 export interface ClaimView {
   readonly name: string;
@@ -68,15 +65,11 @@ function chainBox(
         id: 'claim:record',
         padding: scale.padding,
         paint: {
-          kind: 'paper',
-          fill: state === 'missing' ? GROUND : tint(colour),
-          stroke: colour,
-          strokeWidth: 2,
+          ...recordPaint({ colour, state: state === 'missing' ? state : 'stored' }),
           isDashed: state !== 'unusable',
         },
       },
-      word('PVC', scale.label, 'var(--t2)'),
-      code(elide(name, scale === SMALL ? 12 : 16), scale.subject, inkOf(colour)),
+      recordTitle({ kind: 'PVC', name: elide(name, scale === SMALL ? 12 : 16), colour }, scale),
     ),
     link(state === 'unusable'),
     diskBox(

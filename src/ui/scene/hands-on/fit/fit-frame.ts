@@ -8,7 +8,6 @@ import type { Track } from '../../stage/close-up-pose.ts';
 import {
   INK,
   LARGE,
-  LINE,
   MEDIUM,
   TONES,
   bold,
@@ -26,7 +25,6 @@ import {
 } from '../../stage/shapes/basics.ts';
 import { verdictLine } from '../../stage/shapes/candidates.ts';
 import { POST_WIDTH, markBox, marksBox, postBox } from '../../stage/shapes/marks.ts';
-import { nodeId } from '../../stage/shapes/node.ts';
 import {
   OVERFLOW_SURFACE,
   ghostBox,
@@ -36,7 +34,7 @@ import {
   WELL_SURFACE,
   usedOf,
 } from '../../stage/shapes/track.ts';
-import { nodeTitle } from '../../stage/shapes/tracked-node.ts';
+import { nodeShape, nodeTitle } from '../../stage/things/node.ts';
 import { PATH_WIDTH, withBindingPath } from './binding-path.ts';
 import { claimBox } from './claim.ts';
 import { domainItems } from './domains.ts';
@@ -49,7 +47,7 @@ const DOMAINS_FROM_WIDTH = 460;
 const PATH_FROM: Size = { width: PATH_WIDTH + 560, height: 400 };
 const INSET = 14;
 const ROW_HEIGHT_MAX = 170;
-const OUTLINES = { chosen: TONES.good, pointed: INK, none: LINE } as const;
+const OUTLINES = { chosen: TONES.good, pointed: INK, none: false } as const;
 
 export const verdictsId = (node: string): string => `verdicts:${node}`;
 export const barId = (node: string): string => `bar:${node}`;
@@ -109,12 +107,7 @@ function cardBox({ name, track, gauge: other, free, marks, ticket, outline }: Fi
   return row(
     {
       ...card,
-      id: nodeId(name),
-      paint: surface('var(--s2)', {
-        radius: 13,
-        stroke: OUTLINES[outline],
-        strokeWidth: outline === 'none' ? 1.3 : 2.5,
-      }),
+      ...nodeShape(name, { emphasis: 'normal', outline: OUTLINES[outline] }),
     },
     row({ width: INSET }),
     column(

@@ -5,7 +5,7 @@ import { bottomOf, centreOf, point, rightOf } from '../../../diagram/geometry.ts
 import type { ClusterPose, NamedPod } from '../../stage/cluster-pose.ts';
 import type { ClusterFrame } from '../../stage/layout/cluster-layout.ts';
 import { centred, FADED, GROUND, icon, INK, surface } from '../../stage/shapes/basics.ts';
-import { nodeId } from '../../stage/shapes/node.ts';
+import { nodeId } from '../../stage/things/node.ts';
 
 const RECEDING = ['etcd', 'apiserver', 'controllers'];
 

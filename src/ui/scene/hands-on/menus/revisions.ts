@@ -10,7 +10,7 @@ import type { Translate } from '../../../kit/i18n.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import type { Note, PodState } from '../../stage/pose.ts';
 import { centred, clipped, icon, MEDIUM, TONES } from '../../stage/shapes/basics.ts';
-import { blockLook } from '../../stage/shapes/pod.ts';
+import { blockLook } from '../../stage/things/pod.ts';
 import { podStateOf } from '../../stage/views/nodes.ts';
 
 export interface Revision {

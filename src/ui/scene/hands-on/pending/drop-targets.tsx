@@ -3,7 +3,7 @@ import { type KeyboardEvent, useEffect, useRef } from 'react';
 import type { Frame } from '../../../diagram/frame.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { ARROW_KEY_DIRECTIONS } from '../../cluster/input/keyboard.ts';
-import { nodeId } from '../../stage/shapes/node.ts';
+import { nodeId } from '../../stage/things/node.ts';
 import { placeIn } from '../controls/box-view.tsx';
 import { barId } from '../fit/fit-frame.ts';
 import type { FitRow } from '../fit/fit-pose.ts';

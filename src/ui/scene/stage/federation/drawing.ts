@@ -9,8 +9,8 @@ import { ANCHORS, cueOf, type Sketch, type Turn } from '../forms/sketch.ts';
 import { drawingFrameOf } from '../layout/form-places.ts';
 import { spanOf } from '../layout/timing.ts';
 import { code, QUIET, TONES } from '../shapes/basics.ts';
-import { recordId, sheetSurface } from '../shapes/record.ts';
 import { trailLabel } from '../shapes/trail-label.ts';
+import { recordId, recordPaint } from '../things/record.ts';
 import { type Changes, changesOf, type Phase } from './changes.ts';
 import type { Member, Overview } from './overview.ts';
 import { clusterId, karmadaBox, memberBox, type Style } from './shapes.ts';
@@ -79,7 +79,10 @@ function drawLane(
       ANCHORS.left,
     );
   else if (works.length > 0) {
-    const look = { ...sheetSurface(QUIET, 0.06), isDashed: works.every(({ work }) => work === 'going') };
+    const look = recordPaint({
+      colour: QUIET,
+      state: works.every(({ work }) => work === 'going') ? 'gone' : 'stored',
+    });
     const work = row(
       {
         padding: [3, 10],

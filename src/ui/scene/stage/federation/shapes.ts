@@ -4,7 +4,7 @@ import { type Box, type Child, column, firstFitting, row, SPACER, wrapped } from
 import type { Target } from '../../../diagram/frame.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
-import { FLOOR, panel, standsFor, statusBox } from '../forms/parts.ts';
+import { panel, standsFor, statusBox } from '../forms/parts.ts';
 import type { PodState } from '../pose.ts';
 import {
   bold,
@@ -12,7 +12,6 @@ import {
   code,
   icon,
   INK,
-  inkOf,
   LINE,
   QUIET,
   type Scale,
@@ -23,8 +22,9 @@ import {
   word,
 } from '../shapes/basics.ts';
 import type { IconName } from '../shapes/icons.ts';
-import { blockLook } from '../shapes/pod.ts';
-import { recordId, sheetSurface } from '../shapes/record.ts';
+import { nodeShape, nodeTitle } from '../things/node.ts';
+import { closedPod, podInk } from '../things/pod.ts';
+import { recordPaint, recordShape, recordTitle } from '../things/record.ts';
 import { replicasIn } from './changes.ts';
 import type { ClusterView, NodeOfCluster, PodOfCluster } from './cluster-view.ts';
 import type { ObjectSummary } from './object-summaries.ts';
@@ -127,15 +127,13 @@ function sheetBox(sheet: Coloured<ObjectSummary>, { scale, subjects, isNarrow, t
   );
   return column(
     {
-      id: recordId(key),
+      ...recordShape(key, { colour, role: subjects.includes(key) ? 'subject' : 'source' }),
       gap: 2,
       padding: [scale.gap, scale.padding],
       justify: 'centre',
       target: image(`${kind} ${name}`, key),
-      paint: { ...sheetSurface(colour), strokeWidth: subjects.includes(key) ? 3 : 1.6 },
     },
-    row({}, word(kind, scale.label, SOFT), row({ width: 10 })),
-    code(elide(name, 20), scale.subject, inkOf(colour)),
+    recordTitle({ kind, name: elide(name, 20), colour }, scale),
     detail !== undefined && bold(elide(detail, 30), scale.label),
     replicas !== undefined &&
       row({ gap: 4 }, ...cells, bold(t('canvas.clusters.replicas', { n: replicas }), scale.label)),
@@ -189,10 +187,10 @@ function bindingBox({ karmada, placements, members }: Overview, style: Style): B
       justify: 'centre',
       padding: [0, 6],
       target: image(`ResourceBinding: ${placements.map(({ name }) => name).join(', ')}`, ...keys),
-      paint: {
-        ...sheetSurface(QUIET, 0.06),
-        strokeWidth: keys.some((key) => subjects.includes(key)) ? 2.5 : 1.4,
-      },
+      paint: recordPaint({
+        colour: QUIET,
+        role: keys.some((key) => subjects.includes(key)) ? 'subject' : 'source',
+      }),
     },
     isNarrow && word('ResourceBinding', scale.label, SOFT),
     row({}, ...members.map(shareBox)),
@@ -268,18 +266,18 @@ function stateOf({ status, word: text }: PodOfCluster, { outage }: Member): PodS
 function nodeBox({ name, isReady, pods }: NodeOfCluster, member: Member, style: Style, width: number): Box {
   const { scale, cues, t } = style;
   const block = (pod: PodOfCluster, size: number, isNamed: boolean) => {
-    const { paint, ink } = blockLook({ state: stateOf(pod, member), isOutdated: false }, pod.colour);
-    return centred(
+    const look = { state: stateOf(pod, member), colour: pod.colour };
+    return closedPod(
+      pod.key,
+      look,
       {
-        id: `pod:${pod.key}`,
         cue: cues.run,
-        paint,
         width: size,
         height: size * (isNamed ? 2.2 : 1),
         padding: [0, isNamed ? 9 : 0],
         target: image(`Pod ${pod.name}, ${pod.word}`, pod.key),
       },
-      isNamed && code(elide(pod.app, 8), size, ink),
+      isNamed && code(elide(pod.app, 8), size, podInk(look)),
     );
   };
   const forms = [
@@ -298,15 +296,18 @@ function nodeBox({ name, isReady, pods }: NodeOfCluster, member: Member, style: 
   );
   return column(
     {
+      ...nodeShape(name, { emphasis: 'normal', isBroken: !isReady, isSmall: true }),
       id: clusterId(member.name, name),
       grow: 1,
       width,
       gap: 2,
       padding: 6,
-      paint: { ...FLOOR, radius: 8 },
       target: standsFor(nameIn(member.name, `nodes/${name}`)),
     },
-    word(name || t('canvas.clusters.noNode'), Math.max(13, scale.label - 2), isReady ? SOFT : TONES.bad),
+    nodeTitle(name || t('canvas.clusters.noNode'), Math.max(13, scale.label - 2), {
+      colour: isReady ? SOFT : TONES.bad,
+      hasIcon: width > 90,
+    }),
     column({ grow: 1, justify: 'centre', height: scale.subject * 1.8 }, tray),
   );
 }
@@ -328,16 +329,20 @@ export function memberBox(member: Member, style: Style): Box {
   const copies = objects.slice(0, 2).map(({ key, kind, name: own, colour, replicas }) =>
     row(
       {
-        id: recordId(key),
-        gap: 5,
+        ...recordShape(key, { colour }),
         padding: [2, 6],
         cue: cues.send,
-        paint: sheetSurface(colour),
         target: image(`${kind} ${own}`, key),
       },
-      !isNarrow && word(kind, scale.label, SOFT),
-      code(`${elide(own, 8)}${replicas === undefined ? '' : ` ×${replicas}`}`, scale.label, inkOf(colour)),
-      row({ width: 4 }),
+      recordTitle(
+        {
+          kind: isNarrow ? '' : kind,
+          name: `${elide(own, 8)}${replicas === undefined ? '' : ` ×${replicas}`}`,
+          colour,
+        },
+        { ...scale, subject: scale.label },
+        true,
+      ),
     ),
   );
   const buttons = style.hasButtons && row({ id: clusterId(name, 'buttons'), ...BUTTONS });

@@ -8,7 +8,7 @@ import { partFaultOn } from '../../cluster/model/part-fault.ts';
 import { viewStateDetailOf } from '../../cluster/model/view-state-detail.ts';
 import type { Note } from '../pose.ts';
 import { bold, code, panelSurface, type Scale, TONES, word } from '../shapes/basics.ts';
-import { nodeId } from '../shapes/node.ts';
+import { nodeShape, nodeTitle } from '../things/node.ts';
 import { type AlertChart, drawAlertChart } from './alert-chart.ts';
 import { type AlertHistory, alertHistoryOf, type Scrape, scrapesOf } from './alert-history.ts';
 import { type CounterChart, type CounterSample, drawCounterChart } from './counter-chart.ts';
@@ -23,7 +23,6 @@ import {
   SECOND_IN_US,
   standsFor,
   statusBox,
-  titleRow,
 } from './parts.ts';
 import { ANCHORS, type Sketch } from './sketch.ts';
 
@@ -37,9 +36,9 @@ function targetBox(reading: FormReading, scale: Scale): Box {
   const [kind = '', machine = ''] = pod ? ['', pod.spec.nodeName] : key.split('/');
   const fault = partFaultOn(trace, us, pod ? `kubelet/${machine}` : key);
   return panel(
-    { id: nodeId(machine), isBroken: fault !== null, justify: 'centre', target: standsFor(key) },
+    { ...nodeShape(machine, { isBroken: fault !== null }), justify: 'centre', target: standsFor(key) },
     scale,
-    titleRow('node', machine, scale),
+    nodeTitle(machine, scale.subject),
     pod ? podBlock(formPodOf(pod, reading), scale) : bold(elide(kind, 14), scale.subject),
     fault === null
       ? word(t('form.alert.target'), scale.label, 'var(--t2)')

@@ -27,7 +27,8 @@ import {
   word,
 } from '../shapes/basics.ts';
 import { smallPod } from '../shapes/pod.ts';
-import { recordId } from '../shapes/record.ts';
+import { podId } from '../things/pod.ts';
+import { recordId } from '../things/record.ts';
 import { plain, specOf } from '../views/fields.ts';
 import { type Form, type FormReading, isHidden } from './form.ts';
 import { drawLevel, drawTank, drawThreshold } from './gauge.ts';
@@ -181,7 +182,7 @@ function drawLoad(sketch: Sketch, load: Load, plot: Rect, t: Translate): void {
     sketch.fill(
       block.width <= slot.width
         ? block
-        : smallPod({ ...pod, role: 'subject', status: '' }, false, { id: `pod:${pod.key}` }),
+        : smallPod({ ...pod, role: 'subject', status: '' }, false, { id: podId(pod.key) }),
       rect(slot.x, bottomOf(plot) + scale.gap, slot.width, scale.subject * 1.9),
     );
   }

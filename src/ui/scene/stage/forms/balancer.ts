@@ -6,6 +6,7 @@ import { viewStateDetailOf } from '../../cluster/model/view-state-detail.ts';
 import { bold, code, icon, LINE, QUIET, surface, TONES, word } from '../shapes/basics.ts';
 import { partId } from '../shapes/card.ts';
 import type { IconName } from '../shapes/icons.ts';
+import { etcdShape, etcdTitle } from '../things/etcd.ts';
 import type { Form, FormReading } from './form.ts';
 import { REQUEST_COLOUR } from './lanes.ts';
 import { outcomeMark, panel, standsFor, statusBox, subjectsBox, titleRow } from './parts.ts';
@@ -167,7 +168,7 @@ export const balancerForm: Form = (reading) => {
         row({ grow: 3, width: scale.subject * 4 }),
         column({ id: 'apiserver', gap: scale.padding }, ...servers.map(server)),
         !isNarrow && row({ width: scale.subject * 1.2 }),
-        !isNarrow && panel({ id: 'etcd', justify: 'centre' }, scale, titleRow('etcd', 'etcd', scale)),
+        !isNarrow && panel({ ...etcdShape(), justify: 'centre' }, scale, etcdTitle(scale.subject)),
         // Running Pods are not in etcd.
         !isNarrow && row({ width: scale.padding }),
         !isNarrow && subjectsBox(reading, scale),

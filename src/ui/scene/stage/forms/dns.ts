@@ -23,9 +23,10 @@ import {
   TONES,
   word,
 } from '../shapes/basics.ts';
-import { recordId } from '../shapes/record.ts';
 import { trailLabel } from '../shapes/trail-label.ts';
 import { spanOf } from '../layout/timing.ts';
+import { podId } from '../things/pod.ts';
+import { recordId } from '../things/record.ts';
 import { type Form, type FormReading, isHidden } from './form.ts';
 import {
   FLOOR,
@@ -34,7 +35,6 @@ import {
   formPodOf,
   panel,
   podBlock,
-  podId,
   serviceBox,
   statusBox,
   titleRow,

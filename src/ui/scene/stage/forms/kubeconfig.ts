@@ -6,7 +6,7 @@ import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
 import { KUBECTL } from '../../cluster/model/topology.ts';
 import { viewStateDetailOf } from '../../cluster/model/view-state-detail.ts';
 import { bold, code, icon, QUIET, type Scale, word } from '../shapes/basics.ts';
-import { sheetSurface } from '../shapes/record.ts';
+import { sheetSurface } from '../things/record.ts';
 import type { FormReading } from './form.ts';
 import { HIGHLIGHT } from './parts.ts';
 

@@ -19,7 +19,8 @@ import {
   word,
 } from '../shapes/basics.ts';
 import { partId } from '../shapes/card.ts';
-import { recordId, sheetSurface } from '../shapes/record.ts';
+import { etcdShape, etcdTitle } from '../things/etcd.ts';
+import { recordId, recordShape } from '../things/record.ts';
 import { plain } from '../views/fields.ts';
 import { type Form, type FormReading, isHidden } from './form.ts';
 import { fieldRow, outcomeMark, panel, paper, podKeyOf, SECOND_IN_US, titleRow } from './parts.ts';
@@ -71,10 +72,9 @@ function leaseBox(
   const isBare = isHidden(reading, 'time');
   return row(
     {
-      id: recordId(key),
+      ...recordShape(key, { colour: 'var(--t2)', role: 'source' }),
       gap: scale.padding * 1.5,
       padding: [scale.gap, scale.padding * 1.5],
-      paint: { ...sheetSurface('var(--t2)', 0), strokeWidth: 2 },
       target: { kind: 'record', id: key, label: 'Lease' },
     },
     centred(
@@ -265,11 +265,11 @@ export const leaderForm: Form = (reading) => {
       column(
         {},
         panel(
-          { id: 'etcd', grow: 1, justify: 'centre' },
+          { ...etcdShape(), grow: 1, justify: 'centre' },
           scale,
           (isNarrow ? column : row)(
             { gap: scale.padding, align: 'centre' },
-            row({ width: isNarrow ? 0 : scale.subject * 9 }, titleRow('etcd', 'etcd', scale)),
+            row({ width: isNarrow ? 0 : scale.subject * 9 }, etcdTitle(scale.subject)),
             ...(isNarrow ? [records, lease] : [lease, records]),
           ),
         ),

@@ -5,7 +5,7 @@ import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import type { PodSample } from '../../../trace/kubelet/pod-history.ts';
 import { bold, code, LINE, QUIET, surface, word } from '../shapes/basics.ts';
-import { blockLook } from '../shapes/pod.ts';
+import { blockLook } from '../things/pod.ts';
 import { outcomeMark, SECOND_IN_US } from './parts.ts';
 import { ANCHORS, type Sketch } from './sketch.ts';
 

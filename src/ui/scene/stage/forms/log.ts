@@ -24,9 +24,10 @@ import {
   TONES,
   word,
 } from '../shapes/basics.ts';
-import { nodeId } from '../shapes/node.ts';
-import { sheetSurface } from '../shapes/record.ts';
 import { trailLabel } from '../shapes/trail-label.ts';
+import { nodeId, nodeShape, nodeTitle } from '../things/node.ts';
+import { closedPod, podId } from '../things/pod.ts';
+import { sheetSurface } from '../things/record.ts';
 import { type Form, type FormReading, stageCountOf } from './form.ts';
 import { linesOfPod, LOG_STAGES, type LogJourney, logJourneyOf } from './log-journey.ts';
 import { drawMatch, drawTerminal } from './log-query.ts';
@@ -36,10 +37,8 @@ import {
   formPodOf,
   panel,
   podBlock,
-  podId,
   standsFor,
   statusBox,
-  titleRow,
   HIGHLIGHT,
 } from './parts.ts';
 import { ANCHORS, type Sketch } from './sketch.ts';
@@ -277,9 +276,9 @@ export const logForm: Form = (reading) => {
       isDeleted ? t('form.log.deleted') : 'Pod',
     );
     const onNode = panel(
-      { id: nodeId(node), grow: isNarrow ? 0 : 3 },
+      { ...nodeShape(node), grow: isNarrow ? 0 : 3 },
       scale,
-      titleRow('node', node, scale),
+      nodeTitle(node, scale.subject),
       row(
         { grow: 1 },
         source,
@@ -323,15 +322,15 @@ export const logForm: Form = (reading) => {
     );
     const below = row({ id: 'below', height: scale.subject * 6.6 });
     const peers = others.map((part) =>
-      row(
-        {
-          id: podId(cardOfPart(part)),
-          gap: scale.gap,
-          padding: [3, scale.gap],
-          paint: surface(tint('var(--t2)', 0.16)),
-        },
-        word(part.split('/')[1] ?? '', scale.label, 'var(--t2)'),
-        bold('Filebeat', scale.label),
+      closedPod(
+        cardOfPart(part),
+        { state: 'ready', colour: QUIET, isMuted: true },
+        { padding: [3, scale.gap] },
+        row(
+          { gap: scale.gap },
+          word(part.split('/')[1] ?? '', scale.label, 'var(--t2)'),
+          bold('Filebeat', scale.label),
+        ),
       ),
     );
     sketch.fill(

@@ -12,11 +12,11 @@ import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { viewStateDetailOf } from '../../cluster/model/view-state-detail.ts';
 import { bold, centred, icon, INK, GROUND, surface, tint, TONES, word } from '../shapes/basics.ts';
-import { nodeId } from '../shapes/node.ts';
+import { nodeShape, nodeTitle } from '../things/node.ts';
 import { statusField } from '../views/fields.ts';
 import type { Form, FormReading } from './form.ts';
 import { drawLevel, drawTank, drawThreshold } from './gauge.ts';
-import { type FormPod, formPodOf, outcomeMark, panel, podBlock, statusBox, titleRow } from './parts.ts';
+import { type FormPod, formPodOf, outcomeMark, panel, podBlock, statusBox } from './parts.ts';
 import { ANCHORS, type Sketch } from './sketch.ts';
 
 const GAUGES_MAX = 4;
@@ -282,8 +282,13 @@ export const memoryForm: Form = (reading) => {
   return (sketch) => {
     const { scale, area, isNarrow } = sketch;
     const pressure = kubelet.hasMemoryPressure && statusBox({ text: 'MemoryPressure', tone: 'bad' }, scale);
-    const title = titleRow('node', node, scale, word(t('form.memory'), scale.label), pressure);
-    sketch.fill(panel({ id: nodeId(node) }, scale, title));
+    const title = row(
+      { gap: scale.gap },
+      nodeTitle(node, scale.subject),
+      word(t('form.memory'), scale.label),
+      pressure,
+    );
+    sketch.fill(panel(nodeShape(node), scale, title));
     const [labels, nodeWidth] = isNarrow ? [62, 0] : [scale.subject * 5.6, scale.subject * 8.5];
     const y = area.y + title.height + scale.padding * 2 + scale.label * 0.6;
     const height = bottomOf(area) - y - scale.subject * 2.8 - scale.gap - scale.padding;

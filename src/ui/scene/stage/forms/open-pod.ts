@@ -23,17 +23,16 @@ import {
   tint,
   word,
 } from '../shapes/basics.ts';
-import { nodeId } from '../shapes/node.ts';
-import { blockLook } from '../shapes/pod.ts';
 import { trailLabel } from '../shapes/trail-label.ts';
+import { nodeShape, nodeTitle } from '../things/node.ts';
+import { blockLook, openPodShape } from '../things/pod.ts';
 import { nameOf } from '../views/names.ts';
 import { type Form, isAdded, isHidden } from './form.ts';
 import { REQUEST_COLOUR } from './lanes.ts';
 import { drawLifetimes } from './lifetimes.ts';
-import { openPodSurface } from './node/parts.ts';
 import { restartsForm } from './node/restarts.ts';
 import type { Sketch } from './sketch.ts';
-import { panel, podId, statusBox, titleRow } from './parts.ts';
+import { panel, statusBox } from './parts.ts';
 
 const CONTAINERS_MAX = 4;
 const VOLUMES_MAX = 2;
@@ -200,17 +199,15 @@ const containersForm: Form = (reading) => {
     };
     sketch.fill(
       panel(
-        { id: nodeId(node) },
+        nodeShape(node),
         scale,
-        titleRow('node', node, scale),
+        nodeTitle(node, scale.subject),
         column(
           {
-            id: podId(key),
+            ...openPodShape(key, colour),
             grow: 1,
             gap: scale.gap,
             padding: isNarrow ? 4 : scale.padding,
-            paint: openPodSurface(colour),
-            target: { kind: 'pod', id: key, label: `Pod ${pod.metadata.name}` },
           },
           header(sketch),
           row(

@@ -15,10 +15,8 @@ import {
   code,
   GROUND,
   icon,
-  INK,
   inkOf,
   noteBox,
-  panelSurface,
   QUIET,
   type Scale,
   surface,
@@ -27,8 +25,11 @@ import {
   word,
 } from '../shapes/basics.ts';
 import type { IconName } from '../shapes/icons.ts';
-import { blockLook } from '../shapes/pod.ts';
-import { recordId, sheetSurface, valueBox } from '../shapes/record.ts';
+import { valueBox } from '../shapes/record.ts';
+import { nodeTitle } from '../things/node.ts';
+import { panelPaint, panelTitle } from '../things/panel.ts';
+import { closedPod, podId, podInk, podTarget } from '../things/pod.ts';
+import { recordId, recordShape, recordTitle } from '../things/record.ts';
 import { plain, statusField, usualFields } from '../views/fields.ts';
 import { nameOf } from '../views/names.ts';
 import { podStateOf } from '../views/nodes.ts';
@@ -37,7 +38,6 @@ import type { FormReading } from './form.ts';
 export const SECOND_IN_US = 1_000_000;
 
 export const podKeyOf = (pod: KubeObject): string => `pods/${keyOf(pod)}`;
-export const podId = (key: string): string => `pod:${key}`;
 
 export interface FormPod {
   readonly key: string;
@@ -66,13 +66,13 @@ export function formPodOf(pod: Pod, { cluster, subjects }: FormReading): FormPod
 
 /** A Pod's block. `note` is its second line. */
 export function podBlock(pod: FormPod, scale: Scale, note = '', options: BoxOptions = {}): Box {
-  const { key, app, name, colour } = pod;
-  const { paint, ink } = blockLook(pod, colour);
-  return centred(
+  const { key, app, name } = pod;
+  const ink = podInk(pod);
+  return closedPod(
+    key,
+    { ...pod, isOutlined: pod.isSubject },
     {
-      id: podId(key),
-      paint: { ...paint, radius: 9, ...(pod.isSubject && { stroke: 'var(--barrier)', strokeWidth: 5 }) },
-      target: { kind: 'pod', id: key, label: `Pod ${key.split('/').at(-1)}${note && `, ${note}`}` },
+      target: podTarget(key, note),
       padding: [scale.gap, scale.padding],
       height: scale.subject * 2.6,
       ...options,
@@ -104,23 +104,15 @@ export function paper(
   scale: Scale,
   ...content: readonly Child[]
 ): Box {
+  const look = { colour, state: isAbsent ? 'gone' : 'stored' } as const;
   return column(
     {
-      id: recordId(key),
+      ...recordShape(key, look),
       gap: scale.gap - 2,
       padding: [scale.padding * 0.7, scale.padding],
-      paint: {
-        ...sheetSurface(isAbsent ? QUIET : colour, isAbsent ? 0 : 0.08),
-        strokeWidth: 2,
-        isDashed: isAbsent,
-      },
       ...(!isAbsent && { target: { kind: 'record', id: key, label: `${name} (${kind})` } }),
     },
-    column(
-      {},
-      row({}, word(kind, scale.label, 'var(--t2)'), row({ width: 14 })),
-      code(elide(name, scale.lettersMax * 0.7), scale.subject, isAbsent ? QUIET : inkOf(colour)),
-    ),
+    recordTitle({ ...look, kind, name: elide(name, scale.lettersMax * 0.7) }, scale),
     ...content,
   );
 }
@@ -145,12 +137,7 @@ export const serviceBox = (key: string, colour: string, scale: Scale, note: Box)
   );
 
 export const titleRow = (symbol: IconName, name: string, scale: Scale, ...rest: readonly Child[]): Box =>
-  row(
-    { gap: scale.gap },
-    icon(symbol, scale.subject, INK),
-    bold(elide(name, scale.lettersMax), scale.subject),
-    ...rest,
-  );
+  row({ gap: scale.gap }, panelTitle(symbol, name, scale.subject, { lettersMax: scale.lettersMax }), ...rest);
 
 /** A component or a node. */
 export const panel = (
@@ -162,7 +149,7 @@ export const panel = (
     {
       gap: scale.gap,
       padding: [scale.padding * 0.8, scale.padding],
-      paint: { ...panelSurface(true, isBroken), ...(isBroken && { fill: tint(TONES.bad, 0.06) }) },
+      paint: panelPaint({ isBroken }),
       ...options,
     },
     ...content,
@@ -238,7 +225,7 @@ export function subjectsBox(reading: FormReading, scale: Scale): Box | false {
         panel(
           { id: 'results:nodes' },
           small,
-          titleRow('node', t('form.nodes'), { ...small, subject: scale.label }),
+          nodeTitle(t('form.nodes'), scale.label),
           ...pods.map(({ object }) =>
             podBlock(
               { ...formPodOf(object, reading), name: appOf(object).name, isSubject: false },

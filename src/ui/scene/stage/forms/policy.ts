@@ -7,8 +7,10 @@ import { centreOf, point, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { connectionOf, isDnsQuery, requestsUpTo } from '../../../trace/traffic/connection.ts';
-import { bold, centred, code, GROUND, INK, surface, tint, TONES, word } from '../shapes/basics.ts';
-import { sheetSurface, valueBox } from '../shapes/record.ts';
+import { bold, centred, GROUND, INK, surface, tint, TONES } from '../shapes/basics.ts';
+import { valueBox } from '../shapes/record.ts';
+import { podId } from '../things/pod.ts';
+import { recordPaint, recordTitle } from '../things/record.ts';
 import { plain } from '../views/fields.ts';
 import { shortLabels } from '../views/names.ts';
 import type { Form, FormReading } from './form.ts';
@@ -20,7 +22,6 @@ import {
   formPodOf,
   outcomeMark,
   podBlock,
-  podId,
   podKeyOf,
   statusBox,
 } from './parts.ts';
@@ -222,10 +223,12 @@ export const policyForm: Form = (reading) => {
               {
                 id: `policy:${own}`,
                 padding: [scale.gap / 2, scale.padding],
-                paint: { ...sheetSurface(INK, 0), strokeWidth: 2 },
+                paint: recordPaint({ colour: INK, role: 'source' }),
               },
-              row({}, word('NetworkPolicy', scale.label, 'var(--t2)'), row({ width: 6 })),
-              code(elide(object.metadata.name ?? '', 18), scale.label),
+              recordTitle(
+                { kind: 'NetworkPolicy', name: elide(object.metadata.name ?? '', 18), colour: INK },
+                { ...scale, subject: scale.label },
+              ),
             ),
           ),
         ),

@@ -26,8 +26,9 @@ import {
   TONES,
   word,
 } from '../shapes/basics.ts';
-import { nodeId } from '../shapes/node.ts';
-import { recordId, sheetSurface } from '../shapes/record.ts';
+import { nodeId } from '../things/node.ts';
+import { podId } from '../things/pod.ts';
+import { recordId, recordPaint } from '../things/record.ts';
 import { type Form, type FormReading, isHidden } from './form.ts';
 import {
   envelope,
@@ -37,7 +38,6 @@ import {
   panel,
   serviceBox,
   podBlock,
-  podId,
   podKeyOf,
   SECOND_IN_US,
   statusBox,
@@ -401,7 +401,7 @@ export const probesForm: Form = (reading) => {
       ),
     );
     const slice = column(
-      { id: 'slice', gap: 2, padding: scale.gap, paint: sheetSurface(colour, 0.06) },
+      { id: 'slice', gap: 2, padding: scale.gap, paint: recordPaint({ colour }) },
       word('EndpointSlice', scale.label, 'var(--t2)'),
       ...addresses,
     );

@@ -11,7 +11,7 @@ import { limitsOf, stackOf } from '../motions/rollout.ts';
 import type { StackedPod } from '../pose.ts';
 import { code, QUIET } from '../shapes/basics.ts';
 import { limitsBox } from '../shapes/limits.ts';
-import { blockLook } from '../shapes/pod.ts';
+import { blockLook } from '../things/pod.ts';
 import { imageOf, isOutdated, plain, specOf } from '../views/fields.ts';
 import { type Form, type FormReading, isHidden } from './form.ts';
 import { fieldRow, panel, paper, podKeyOf, SECOND_IN_US, titleRow } from './parts.ts';

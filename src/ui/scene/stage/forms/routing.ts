@@ -29,7 +29,7 @@ import {
   TONES,
   word,
 } from '../shapes/basics.ts';
-import { recordId } from '../shapes/record.ts';
+import { recordId } from '../things/record.ts';
 import { plain } from '../views/fields.ts';
 import { type Form, type FormReading, isAdded, isHidden } from './form.ts';
 import { proxyOf, ROUTES } from './network/gateway-routes.ts';

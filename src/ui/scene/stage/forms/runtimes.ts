@@ -30,7 +30,7 @@ import {
   word,
 } from '../shapes/basics.ts';
 import { partId } from '../shapes/card.ts';
-import { nodeId } from '../shapes/node.ts';
+import { nodeId } from '../things/node.ts';
 import { type Form, type FormReading, isAdded, stageCountOf } from './form.ts';
 import { REQUEST_COLOUR } from './lanes.ts';
 import { type FormPod, formPodOf, outcomeMark, podBlock } from './parts.ts';

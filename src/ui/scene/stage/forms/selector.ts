@@ -19,12 +19,14 @@ import {
   TONES,
   word,
 } from '../shapes/basics.ts';
-import { recordId, valueBox } from '../shapes/record.ts';
+import { valueBox } from '../shapes/record.ts';
 import { trailLabel } from '../shapes/trail-label.ts';
+import { podId } from '../things/pod.ts';
+import { recordId } from '../things/record.ts';
 import { plain, specOf } from '../views/fields.ts';
 import { shortLabels } from '../views/names.ts';
 import type { Form, FormReading } from './form.ts';
-import { fieldRow, figure, type FormPod, formPodOf, panel, paper, podBlock, podId } from './parts.ts';
+import { fieldRow, figure, type FormPod, formPodOf, panel, paper, podBlock } from './parts.ts';
 import { ANCHORS, cueOf, type Sketch, type Turn } from './sketch.ts';
 
 const INSIDE_MAX = 5;

@@ -31,26 +31,25 @@ import {
   TONES,
   word,
 } from '../shapes/basics.ts';
-import { nodeId } from '../shapes/node.ts';
-import { recordId } from '../shapes/record.ts';
 import { isUnschedulable } from '../story/effect.ts';
+import { etcdShape, etcdTitle } from '../things/etcd.ts';
+import { nodeShape, nodeTitle } from '../things/node.ts';
+import { podId } from '../things/pod.ts';
+import { recordId } from '../things/record.ts';
 import { plain } from '../views/fields.ts';
 import { nameOf } from '../views/names.ts';
 import { barriersOf } from '../views/nodes.ts';
 import { type Form, type FormReading, isHidden } from './form.ts';
 import {
   fieldRow,
-  FLOOR,
   type FormPod,
   formPodOf,
   type FormRecord,
   panel,
   paper,
   podBlock,
-  podId,
   podKeyOf,
   statusBox,
-  titleRow,
 } from './parts.ts';
 import { ANCHORS, type Sketch } from './sketch.ts';
 
@@ -309,12 +308,11 @@ export const storageForm: Form = (reading) => {
       const isHome = node === disk?.node;
       const isRuledOut = disk !== undefined && !isHome && pod !== undefined && isUnschedulable(pod);
       return panel(
-        { id: nodeId(node), grow: isHome ? 3 : 1 },
+        { ...nodeShape(node), grow: isHome ? 3 : 1 },
         scale,
-        titleRow(
-          'node',
-          node,
-          scale,
+        row(
+          { gap: scale.gap },
+          nodeTitle(node, scale.subject),
           ...notes.slice(0, isHome ? 1 : 0).map((note) => statusBox(note, scale)),
         ),
         disk === undefined &&
@@ -364,12 +362,8 @@ export const storageForm: Form = (reading) => {
       column(
         { gap: scale.subject * 1.3 },
         column(
-          { id: 'etcd', paint: FLOOR, padding: [scale.gap, scale.padding], gap: scale.gap },
-          row(
-            { gap: 5 },
-            icon('etcd', scale.label, 'var(--t2)'),
-            word(t('form.storage.records'), scale.label, 'var(--t2)'),
-          ),
+          { ...etcdShape({ emphasis: 'normal' }), padding: [scale.gap, scale.padding], gap: scale.gap },
+          etcdTitle(scale.label),
           ...(isNarrow ? [cards.slice(0, 2), cards.slice(2)] : [cards]).map(line),
         ),
         row({ gap: scale.padding, align: 'stretch', grow: 1 }, ...hosts.map(host)),

@@ -7,7 +7,7 @@ import { centreOf, point, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { viewStateDetailOf } from '../../cluster/model/view-state-detail.ts';
 import { code, surface, word } from '../shapes/basics.ts';
-import { nodeId } from '../shapes/node.ts';
+import { nodeId, nodeShape, nodeTitle } from '../things/node.ts';
 import type { Form } from './form.ts';
 import { addonPanel, addonsAt, FLOOR, panel, standsFor, titleRow } from './parts.ts';
 
@@ -56,9 +56,9 @@ export const usageForm: Form = (reading) => {
     );
     const kubelets = nodes.map(({ name }) =>
       panel(
-        { id: nodeId(name), target: standsFor(`nodes/${name}`) },
+        { ...nodeShape(name), target: standsFor(`nodes/${name}`) },
         scale,
-        word(name, scale.label, 'var(--t2)'),
+        nodeTitle(name, scale.label),
         titleRow('kubelet', 'kubelet', scale),
       ),
     );

@@ -5,7 +5,7 @@ import type { Size } from '../../../diagram/geometry.ts';
 import { MOVED_AT } from '../../../diagram/tween.ts';
 import { cheapest } from '../../../diagram/wiring.ts';
 import type { CloseUp, RuntimeView, TrackedNode } from '../close-up-pose.ts';
-import { centred, type CloseUpForm, LARGE, MEDIUM, panelSurface, SMALL, word } from '../shapes/basics.ts';
+import { centred, type CloseUpForm, LARGE, MEDIUM, SMALL, word } from '../shapes/basics.ts';
 import { closeUpClient, closeUpPlane, foldedPlane, type PlaneStyle } from '../shapes/close-up-plane.ts';
 import { targetOf, titleBox } from '../shapes/component.ts';
 import { cellsBox, nodeBox } from '../shapes/node.ts';
@@ -15,6 +15,7 @@ import { schedulerViewBox } from '../shapes/scheduler-view.ts';
 import { ghostBox } from '../shapes/track.ts';
 import { type TrackedForm, trackedNodeBox, trackInsetOf } from '../shapes/tracked-node.ts';
 import type { Pose } from '../step-pose.ts';
+import { etcdShape } from '../things/etcd.ts';
 import type { Canvas } from './cluster-places.ts';
 import { impactBox, ROOMY_FROM_WIDTH } from './places.ts';
 import { cuesOf } from './timing.ts';
@@ -255,7 +256,7 @@ function aroundOpenNode(
     fold < 2 &&
     record &&
     row(
-      { id: 'etcd', padding: [4, 9], gap: 6, paint: panelSurface(false), target: targetOf(pose.etcd) },
+      { ...etcdShape({ emphasis: 'muted' }), padding: [4, 9], gap: 6, target: targetOf(pose.etcd) },
       titleBox('etcd', pose.etcd.name, false, MEDIUM),
       SPACER,
       recordBox({ ...record, role: 'source' }, 'fields', SMALL, MOVED_AT),

@@ -19,8 +19,8 @@ import type { ClusterPose } from '../cluster-pose.ts';
 import { LINE, tint } from '../shapes/basics.ts';
 import { partId } from '../shapes/card.ts';
 import { NODE_CARD_MIN } from '../shapes/node-card.ts';
-import { nodeId } from '../shapes/node.ts';
 import { serviceId } from '../shapes/traffic.ts';
+import { nodeId } from '../things/node.ts';
 import type { Routes } from './routes.ts';
 
 const LINED_SERVICES_MAX = 4;

@@ -15,7 +15,7 @@ import type { Drawing, FormView } from '../forms/form.ts';
 import { FORM_ID, Sketch } from '../forms/sketch.ts';
 import { LARGE, MEDIUM, type Scale, SMALL } from '../shapes/basics.ts';
 import { foldedCard } from '../shapes/control-plane-cards.ts';
-import { nodeId } from '../shapes/node.ts';
+import { nodeId } from '../things/node.ts';
 import { arrangementOf, type Canvas, type Placed } from './cluster-places.ts';
 import { MARGIN } from './places.ts';
 

@@ -24,9 +24,9 @@ import { gateId, isGate } from '../shapes/apiserver.ts';
 import { type CloseUpForm, LINE } from '../shapes/basics.ts';
 import { partId } from '../shapes/card.ts';
 import { laneInset, stopId } from '../shapes/close-up-plane.ts';
-import { nodeId } from '../shapes/node.ts';
 import { trailLabel } from '../shapes/trail-label.ts';
 import type { Pose } from '../step-pose.ts';
+import { nodeId } from '../things/node.ts';
 import { spanOf } from './timing.ts';
 
 const LABEL_STEP = 6;

@@ -12,7 +12,8 @@ import {
 } from '../../../diagram/geometry.ts';
 import type { Path } from '../../../diagram/wiring.ts';
 import { gateId } from '../shapes/apiserver.ts';
-import { KUBELET_SIZE, nodeId } from '../shapes/node.ts';
+import { KUBELET_SIZE } from '../shapes/node.ts';
+import { nodeId } from '../things/node.ts';
 import { MARGIN, type Places } from './places.ts';
 
 const NOWHERE = rect(0, 0, 0, 0);

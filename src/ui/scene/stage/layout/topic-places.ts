@@ -28,7 +28,7 @@ import {
 } from '../shapes/control-plane-cards.ts';
 import { etcdCard } from '../shapes/etcd-card.ts';
 import { nodeCard } from '../shapes/node-card.ts';
-import { nodeId } from '../shapes/node.ts';
+import { nodeId } from '../things/node.ts';
 import { arrangementOf, type Canvas, type Placed, planeBox } from './cluster-places.ts';
 import { MARGIN } from './places.ts';
 import { cardRectsOf } from './routes.ts';

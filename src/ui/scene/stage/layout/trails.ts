@@ -16,8 +16,8 @@ import type { Passage, Trail } from '../pose.ts';
 import { gateId } from '../shapes/apiserver.ts';
 import { SMALL, TONES } from '../shapes/basics.ts';
 import { BOUNDARY } from '../shapes/etcd.ts';
-import { recordId, sheetSurface } from '../shapes/record.ts';
 import { trailLabel } from '../shapes/trail-label.ts';
+import { recordId, sheetSurface } from '../things/record.ts';
 import type { Ports } from './ports.ts';
 import { spanOf } from './timing.ts';
 

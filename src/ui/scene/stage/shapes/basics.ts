@@ -68,9 +68,9 @@ export const surface = (fill: string, more: Partial<Surface> = {}): Surface => (
 export const centred = (options: BoxOptions, ...children: readonly Child[]): Box =>
   column({ align: 'centre', justify: 'centre', ...options }, ...children);
 
-/** A component or a node. An idle one recedes, but its text keeps its contrast. */
+/** A component. An idle one recedes, but its text keeps its contrast. */
 export const panelSurface = (isActive: boolean, isBroken = false): Surface =>
-  surface(isActive ? GROUND : mix('var(--bg)', GROUND, 0.55), {
+  surface(isActive ? 'var(--s2)' : mix('var(--bg)', GROUND, 0.55), {
     radius: 13,
     stroke: isBroken ? TONES.bad : isActive ? 'var(--line3)' : 'var(--line)',
     strokeWidth: isActive || isBroken ? 1.6 : 1.2,

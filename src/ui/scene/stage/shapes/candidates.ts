@@ -13,14 +13,14 @@ import {
   type Switch,
 } from '../close-up-pose.ts';
 import type { Note } from '../pose.ts';
+import { nodeShape, nodeTarget, nodeTitle } from '../things/node.ts';
+import type { PanelLook } from '../things/panel.ts';
 import {
   centred,
   clipped,
   type CloseUpForm,
-  GROUND,
   icon,
   INK,
-  LINE,
   paragraph,
   QUIET,
   type Scale,
@@ -29,10 +29,9 @@ import {
   TONES,
   word,
 } from './basics.ts';
-import { nodeId } from './node.ts';
 import { scoreBar, scoreLegend, stageCue } from './scores.ts';
 import { OVERFLOW_MAX, thinTrackBox, trackBlockBox, trackBox, usedOf } from './track.ts';
-import { nodeTitle, trackInsetOf, withUnsized } from './tracked-node.ts';
+import { trackInsetOf, withUnsized } from './tracked-node.ts';
 
 export interface DecisionStyle extends CloseUpForm {
   readonly view: DecisionView;
@@ -60,9 +59,9 @@ const spillOf = ({ track, verdict }: Candidate, { isRoomy }: DecisionStyle): num
 export const verdictCue = (view: DecisionView, index: number): number =>
   stageCue(view, 'filter', (index + 1) / view.candidates.length);
 
-export const candidateOptions = ({ name, verdict }: Candidate): BoxOptions => ({
-  id: nodeId(name),
-  target: { kind: 'object', id: `nodes/${name}`, label: `${name}, ${verdict.text}` },
+export const candidateOptions = ({ name, verdict }: Candidate, look: PanelLook = {}): BoxOptions => ({
+  ...nodeShape(name, look),
+  target: nodeTarget(name, verdict.text),
 });
 
 export function verdictLine({ text: title, tone, icon: own }: Note, size: number, width: number): Box {
@@ -163,17 +162,15 @@ function candidateCard(candidate: Candidate, cue: number, style: DecisionStyle):
   });
   return column(
     {
-      ...candidateOptions(candidate),
+      ...candidateOptions(candidate, {
+        emphasis: view.result && !isChosen ? 'muted' : 'normal',
+        outline: isChosen && 'var(--now)',
+      }),
       width: cardWidthOf(style),
       padding: [scale.gap, inset],
       gap: scale.gap - 2,
       justify: 'centre',
       cue: stageCue(view, 'choose', 0),
-      paint: surface(view.result && !isChosen ? mix('var(--bg)', GROUND, 0.5) : 'var(--s2)', {
-        radius: 13,
-        stroke: isChosen ? 'var(--now)' : LINE,
-        strokeWidth: isChosen ? 3 : 1.3,
-      }),
     },
     column(
       { cue: MOVED_AT - CHANGE_SHARE, gap: scale.gap - 2 },

@@ -10,11 +10,12 @@ import {
   SPACER,
   wrapped,
 } from '../../../diagram/box.ts';
-import { mix, type Surface } from '../../../diagram/frame.ts';
+import { mix } from '../../../diagram/frame.ts';
 import { LINE_HEIGHT_IN_EM, wrapText } from '../../../diagram/measure-text.ts';
 import type { LogCell } from '../../cluster/model/log-view.ts';
 import type { CardView, Emphasis, PartView, Toggle } from '../cluster-pose.ts';
 import type { Note } from '../pose.ts';
+import { panelPaint, panelTitle } from '../things/panel.ts';
 import {
   bold,
   clipped,
@@ -23,7 +24,6 @@ import {
   inkOf,
   LINE,
   noteBox,
-  panelSurface,
   QUIET,
   type Scale,
   SMALL,
@@ -47,15 +47,6 @@ export const partId = (part: string): string => `part:${part}`;
 export const titleSizeOf = (emphasis: Emphasis, { subject, label }: Scale): number =>
   ({ subject, normal: (subject + label) / 2, muted: label })[emphasis];
 
-export function cardSurface(emphasis: Emphasis, isBroken: boolean): Surface {
-  const paint = {
-    ...panelSurface(emphasis !== 'muted', isBroken),
-    ...(emphasis !== 'muted' && { fill: 'var(--s2)' }),
-  };
-  if (emphasis === 'subject') return { ...paint, strokeWidth: 2, ...(!isBroken && { stroke: 'var(--t2)' }) };
-  return emphasis === 'normal' && !isBroken ? { ...paint, stroke: LINE, strokeWidth: 1.3 } : paint;
-}
-
 export const cardOptions = (
   id: string,
   { target, emphasis, note }: CardView,
@@ -67,7 +58,7 @@ export const cardOptions = (
   gap: scale.gap - 1,
   padding: [scale.gap + 1, scale.padding],
   paint: {
-    ...cardSurface(emphasis, note?.tone === 'bad'),
+    ...panelPaint({ emphasis, isBroken: note?.tone === 'bad' }),
     ...(note?.icon === 'fault' && { fill: 'var(--bg)', hatch: tint(TONES.bad, 0.12) }),
   },
 });
@@ -85,7 +76,7 @@ export function cardTitle(
   const short = name.replace(/^(?:kube|karmada)-/, '');
   const count = replicaCount > 1 && replicas.length === 0 && word(`×${replicaCount}`, SMALL.label);
   const forms = [
-    [icon(symbol, size, colour), bold(name, size, colour), count],
+    [panelTitle(symbol, name, size, { colour }), count],
     [bold(name, size, colour)],
     [bold(name, Math.max(smallest, scale.label), colour)],
     [bold(name, smallest, colour)],

@@ -3,8 +3,8 @@
 import { type Box, column, row } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { RecordView } from '../pose.ts';
-import { bold, code, inkOf, type Scale, surface, word } from './basics.ts';
-import { sheetSurface } from './record.ts';
+import { recordName, recordPaint, recordTitle } from '../things/record.ts';
+import { bold, code, type Scale, surface } from './basics.ts';
 
 export const CARGO = { draft: 'cargo:draft', copy: 'cargo:copy', tag: 'cargo:tag' } as const;
 
@@ -19,10 +19,9 @@ export function paperBox(
       id,
       padding: [scale.gap * 0.7, scale.padding * 0.8],
       width: scale.subject * 3.4,
-      paint: { ...sheetSurface(colour, 0.14), strokeWidth: 2, isDashed: id === CARGO.copy },
+      paint: recordPaint({ colour, isCopy: id === CARGO.copy }),
     },
-    row({}, word(kind, scale.label, 'var(--t2)'), row({ width: 12 })),
-    code(name, scale.subject, inkOf(colour)),
+    recordTitle({ kind, name, colour }, scale),
     detail !== '' && bold(detail, scale.label),
   );
 }
@@ -39,7 +38,7 @@ export const slipBox = ({ name, colour }: Pick<RecordView, 'name' | 'colour'>, s
     {
       id: CARGO.copy,
       padding: [size * 0.2, 10],
-      paint: { ...sheetSurface(colour, 0.14), strokeWidth: 2, isDashed: true },
+      paint: recordPaint({ colour, isCopy: true }),
     },
-    code(name, size, inkOf(colour)),
+    recordName({ name, colour }, size),
   );

@@ -44,7 +44,7 @@ import { targetOf } from './component.ts';
 import { commandBox, loopsBox } from './control-plane-cards.ts';
 import { appSheet } from './etcd.ts';
 import { enlarged, recordBox } from './record.ts';
-import { decidingTarget, feedbackBox, podTarget, resultBox, VIEW_SURFACE } from './scheduler-view.ts';
+import { decidingTarget, feedbackBox, copyTarget, resultBox, VIEW_SURFACE } from './scheduler-view.ts';
 import { WELL_SURFACE } from './track.ts';
 
 type Own = 'client' | 'etcd' | 'apiserver' | 'controllers' | 'scheduler';
@@ -242,7 +242,7 @@ function openApiserver(style: PlaneStyle, { gates }: Passage): Box {
         width: Math.max(paper.width, laneInset(0, 1, style) * 2 - 2 * scale.padding),
         height: paper.height,
       },
-      draft?.to === at && { ...paper, target: { ...podTarget(pod), kind: 'group' } },
+      draft?.to === at && { ...paper, target: { ...copyTarget(pod), kind: 'group' } },
     );
   const [nameSize, gateSize] = isRoomy
     ? [usual.subject * (fold === 0 ? 1.15 : 0.9), usual.subject * 2.7]
@@ -395,7 +395,7 @@ export function foldedPlane(style: PlaneStyle): Box {
           target: decidingTarget(pose.scheduler, decision),
         },
         wrapped(width - 2 * scale.padding, scale.gap * 2, [
-          { ...paperBox(CARGO.copy, pod, scale), target: podTarget(pod) },
+          { ...paperBox(CARGO.copy, pod, scale), target: copyTarget(pod) },
           row({}, !decision.slider && resultBox(decision, scale.subject)),
         ]),
       )

@@ -3,6 +3,7 @@ import { type Box, column, row } from '../../../diagram/box.ts';
 import type { Target } from '../../../diagram/frame.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Component } from '../pose.ts';
+import { panelTitle } from '../things/panel.ts';
 import {
   bold,
   centred,
@@ -29,7 +30,7 @@ export const targetOf = ({ part, name, fault }: Component): Target => ({
 
 export function titleBox(symbol: IconName, title: string, isActive: boolean, scale: Scale): Box {
   const [size, colour] = isActive ? [scale.subject, INK] : [scale.label, QUIET];
-  return row({ gap: 7 }, icon(symbol, size, colour), bold(elide(title, 32), size, colour));
+  return panelTitle(symbol, title, size, { colour });
 }
 
 function insideBox(inside: NonNullable<Component['inside']>, scale: Scale): Box {

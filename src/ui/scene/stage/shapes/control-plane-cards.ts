@@ -13,6 +13,8 @@ import {
   type SchedulerView,
   SLOTS,
 } from '../cluster-pose.ts';
+import { panelPaint } from '../things/panel.ts';
+import { sheetSurface } from '../things/record.ts';
 import { gateBox } from './apiserver.ts';
 import {
   centred,
@@ -34,7 +36,6 @@ import {
   cardHeader,
   cardOptions,
   type CardStyle,
-  cardSurface,
   innerWidthOf,
   replicasBox,
   TRAY_SURFACE,
@@ -42,7 +43,6 @@ import {
 } from './card.ts';
 import type { IconName } from './icons.ts';
 import { podName, podNote } from './named-pod.ts';
-import { sheetSurface } from './record.ts';
 
 /** Wires cross kube-apiserver this far from its sides, so its text keeps clear of them. */
 export const RAIL_INSET = { left: 12, right: 22 } as const;
@@ -85,7 +85,7 @@ export function submitCard(client: ClientView, style: CardStyle): Box {
       ...cardOptions('client', client, style),
       gap: 8,
       target: { kind: 'group', id: 'submit', label: '', card },
-      paint: cardSurface('subject', false),
+      paint: panelPaint({ emphasis: 'subject' }),
     },
     { ...cardHeader(client, style.scale, innerWidthOf(style)), id: 'client-title', target },
     row({ id: SLOTS.submit, height: 222 }),
@@ -105,7 +105,7 @@ export function clientCard(client: ClientView, style: CardStyle): Box {
         commandBox(command, emphasis === 'subject' ? scale.label + 2 : SMALL.label, width),
     );
   const paint = {
-    ...cardSurface(emphasis, note?.tone === 'bad'),
+    ...panelPaint({ emphasis, isBroken: note?.tone === 'bad' }),
     ...(origin === 'own' ? { stroke: note?.tone === 'bad' ? TONES.bad : 'var(--own)' } : { isDashed: true }),
   };
   return column(

@@ -4,6 +4,8 @@ import { type Box, column, row, SPACER, wrapped } from '../../../diagram/box.ts'
 import { elide } from '../../../diagram/measure-text.ts';
 import type { AppView, RecordView } from '../pose.ts';
 import type { Pose } from '../step-pose.ts';
+import { etcdShape } from '../things/etcd.ts';
+import { sheetSurface } from '../things/record.ts';
 import {
   centred,
   code,
@@ -11,7 +13,6 @@ import {
   faultBox,
   icon,
   INK,
-  panelSurface,
   type Scale,
   SMALL,
   surface,
@@ -25,7 +26,7 @@ import { targetOf, titleBox } from './component.ts';
 import { appTile } from './pod.ts';
 import { raftLogsBox } from './raft-logs.ts';
 import { recordTree, type TreeFold } from './record-tree.ts';
-import { recordBox, sheetSurface } from './record.ts';
+import { recordBox } from './record.ts';
 
 export const BOUNDARY = 'boundary';
 const SHELF_MAX = 7;
@@ -135,10 +136,9 @@ export function etcdBox(
   const isOpen = records.length > 0 || isListed || logs !== undefined;
   return column(
     {
-      id: 'etcd',
+      ...etcdShape({ emphasis: isOpen ? undefined : 'muted', isBroken: etcd.fault !== undefined }),
       grow: isOpen ? 4 : 0,
       padding: [scale.gap + 1, scale.padding],
-      paint: panelSurface(isOpen, etcd.fault !== undefined),
     },
     row(
       { gap: 8 },

@@ -3,6 +3,7 @@ import { type Box, column, row, text } from '../../../diagram/box.ts';
 import { clamp, type Size } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Limits, StackedPod } from '../pose.ts';
+import { blockLook } from '../things/pod.ts';
 import {
   bold,
   centred,
@@ -17,7 +18,6 @@ import {
   TONES,
   word,
 } from './basics.ts';
-import { blockLook } from './pod.ts';
 
 /** For a chart that has the canvas to itself. */
 interface Room extends Size {

@@ -7,6 +7,7 @@ import { elide, LINE_HEIGHT_IN_EM, measureText } from '../../../diagram/measure-
 import { MONO_ADVANCE_IN_EM } from '../../../diagram/text-width.ts';
 import type { NamedPod, SandboxView } from '../cluster-pose.ts';
 import type { PodState } from '../pose.ts';
+import { blockLook, closedPod, openPodShape, podId, podInk } from '../things/pod.ts';
 import {
   centred,
   clipped,
@@ -23,7 +24,7 @@ import {
   word,
 } from './basics.ts';
 import type { IconName } from './icons.ts';
-import { appTile, blockLook, smallPod } from './pod.ts';
+import { appTile, smallPod } from './pod.ts';
 import { bar } from './record.ts';
 
 /** `large` and `line` have the subject's size. `large` and `block` also say what the Pod is doing. */
@@ -76,12 +77,7 @@ function sandboxBox(
     ),
   );
   return column(
-    {
-      ...own,
-      padding: 5,
-      gap: 3,
-      paint: surface(tint(colour), { stroke: colour, strokeWidth: 1.8, isDashed: !isReady }),
-    },
+    { ...openPodShape(pod.key, colour, isReady), ...own, padding: 5, gap: 3 },
     wrapped(width - 10, 6, [
       podName(pod, scale.label, width - 10, inkOf(colour)),
       row({}, word(note, SMALL.label, INK)),
@@ -91,7 +87,7 @@ function sandboxBox(
 }
 
 export const podOptions = ({ key, label, keys, isPreview }: NamedPod): BoxOptions => ({
-  id: `pod:${key}`,
+  id: podId(key),
   ...(!isPreview && { target: { kind: 'pod', id: key, label, keys } }),
 });
 
@@ -102,10 +98,7 @@ const MARKS: Readonly<Partial<Record<PodState, IconName>>> = {
 };
 
 function blockOf(pod: NamedPod, form: Exclude<NamedForm, 'tile'>, scale: Scale, widthMax: number): Box {
-  const { paint, ink } =
-    pod.isMuted && pod.state === 'ready'
-      ? { paint: surface(tint(pod.colour, 0.14), { stroke: tint(pod.colour, 0.6) }), ink: INK }
-      : blockLook(pod, pod.colour);
+  const ink = podInk(pod);
   const size = form === 'large' || form === 'line' ? scale.subject : SMALL.label;
   const mark = MARKS[pod.state];
   const name = row(
@@ -113,12 +106,14 @@ function blockOf(pod: NamedPod, form: Exclude<NamedForm, 'tile'>, scale: Scale, 
     mark && icon(mark, SMALL.label, ink),
     podName(pod, size, widthMax - (mark ? 28 : 12), mark ? inkOf(pod.colour) : ink),
   );
-  const own = { ...podOptions(pod), paint, padding: [3, 6] } as const;
-  if (form === 'line' || form === 'chip') return centred({ ...own, height: 24 }, name);
+  const own = { ...podOptions(pod), padding: [3, 6] } as const;
+  if (form === 'line' || form === 'chip') return closedPod(pod.key, pod, { ...own, height: 24 }, name);
   const width = Math.min(widthMax, Math.max(name.width + size, BLOCK_WIDTH_MIN_IN_EM[form] * size));
   const isSubject = pod.role === 'subject' && form === 'large';
   const noteSize = isSubject ? scale.label : SMALL.label;
-  return centred(
+  return closedPod(
+    pod.key,
+    pod,
     { ...own, width, height: (size + noteSize) * LINE_HEIGHT_IN_EM + 6 },
     name,
     podNote(pod, noteSize, (isSubject ? widthMax : width) - 12, ink),

@@ -12,10 +12,9 @@ import {
   countBoxes,
 } from '../../../diagram/box.ts';
 import type { Size } from '../../../diagram/geometry.ts';
-import { elide } from '../../../diagram/measure-text.ts';
 import type { Fact, MachineView, Capacity } from '../cluster-pose.ts';
+import { nodeShape, nodeTitle } from '../things/node.ts';
 import {
-  bold,
   centred,
   clipped,
   failureMark,
@@ -31,18 +30,9 @@ import {
   MEDIUM,
 } from './basics.ts';
 import { capacityBox } from './capacity.ts';
-import {
-  cardSurface,
-  partBox,
-  type PartForm,
-  titleSizeOf,
-  toggleBox,
-  TRAY_SURFACE,
-  wrappedNote,
-} from './card.ts';
+import { partBox, type PartForm, titleSizeOf, toggleBox, TRAY_SURFACE, wrappedNote } from './card.ts';
 import { marksBox } from './marks.ts';
 import { podDots, podOptions } from './named-pod.ts';
-import { nodeId } from './node.ts';
 import { podTray } from './pod-tray.ts';
 import { bar } from './record.ts';
 
@@ -88,8 +78,11 @@ function headerBox(
   const [size, colour] = [titleSizeOf(emphasis, scale), emphasis === 'muted' ? QUIET : INK];
   const title = row(
     { gap: 6, height: 24 },
-    width > (capacity?.marks.some(({ kind }) => kind === 'label') ? 340 : 150) && icon('node', size, colour),
-    bold(elide(name, Math.floor(width / size / 0.65)), size, colour),
+    nodeTitle(name, size, {
+      colour,
+      hasIcon: width > (capacity?.marks.some(({ kind }) => kind === 'label') ? 340 : 150),
+      lettersMax: Math.floor(width / size / 0.65),
+    }),
     capacity &&
       marksBox(
         capacity.marks.filter(({ kind }) => kind === 'label'),
@@ -206,13 +199,15 @@ function capacityCard(node: MachineView, own: BoxOptions, room: Size, scale: Sca
 
 export function nodeCard(node: MachineView, room: Size, scale: Scale): Box {
   const { name, target, emphasis, notes, pods, volumes } = node;
-  const paint = cardSurface(
-    emphasis,
-    notes.some(({ tone }) => tone === 'bad'),
-  );
-  const own = { id: nodeId(name), target, width: room.width, height: room.height, paint };
-  if (room.width < NODE_CARD_MIN.width || room.height < NODE_CARD_MIN.height)
-    return cellBox(node, room, { ...own, paint: { ...paint, radius: 5 } });
+  const isSmall = room.width < NODE_CARD_MIN.width || room.height < NODE_CARD_MIN.height;
+  const isBroken = notes.some(({ tone }) => tone === 'bad');
+  const own = {
+    ...nodeShape(name, { emphasis, isBroken, isSmall }),
+    target,
+    width: room.width,
+    height: room.height,
+  };
+  if (isSmall) return cellBox(node, room, own);
   const sized = capacityCard(node, own, room, scale);
   if (sized) return sized;
   const [inset, gap] = [room.width > 240 ? 16 : 13, room.height > 110 ? scale.gap : 2];

@@ -3,6 +3,8 @@ import { type Box, type BoxOptions, column, row, SPACER, wrapped } from '../../.
 import { mix, type Target } from '../../../diagram/frame.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { NodeView, Note, PodView } from '../pose.ts';
+import { nodeShape, nodeTarget, nodeTitle } from '../things/node.ts';
+import type { PanelLook } from '../things/panel.ts';
 import {
   bold,
   centred,
@@ -13,7 +15,6 @@ import {
   inkOf,
   LINE,
   noteBox,
-  panelSurface,
   QUIET,
   type Scale,
   SMALL,
@@ -38,8 +39,6 @@ export interface NodeStyle {
 /** Leaves room for the kubelet, which sits on the left edge. */
 const INSET = 16;
 const TRAY = 4;
-
-export const nodeId = (name: string): string => `node:${name}`;
 
 const relevanceOf = ({ role, state, inside }: PodView): number =>
   (inside ? 8 : 0) + { subject: 4, related: 1, other: 0 }[role] + (state === 'failing' ? 2 : 0);
@@ -127,8 +126,7 @@ function cardBox(node: NodeView, form: NodeForm, style: NodeStyle, own: BoxOptio
     { ...own, grow: 1, width: style.width, padding: [scale.gap, inset], gap: scale.gap - 1 },
     row(
       { gap: 6 },
-      icon('node', scale.label, colour),
-      bold(elide(name, 16), scale.label + Number(scale !== SMALL), colour),
+      nodeTitle(name, scale.label + Number(scale !== SMALL), { colour }),
       SPACER,
       agent !== undefined && style.width > 150 && word(agent, SMALL.label, 'var(--t2)'),
     ),
@@ -158,17 +156,13 @@ function cardBox(node: NodeView, form: NodeForm, style: NodeStyle, own: BoxOptio
   );
 }
 
-export const nodeOptions = ({ name, notes, isSubject }: NodeView): BoxOptions => ({
-  id: nodeId(name),
-  paint: panelSurface(
-    isSubject,
-    notes.some(({ tone }) => tone === 'bad'),
-  ),
-  target: {
-    kind: 'object',
-    id: `nodes/${name}`,
-    label: [name, ...notes.map((note) => note.text)].join(', '),
-  },
+export const nodeOptions = ({ name, notes, isSubject }: NodeView, look: PanelLook = {}): BoxOptions => ({
+  ...nodeShape(name, {
+    emphasis: isSubject ? undefined : 'muted',
+    isBroken: notes.some(({ tone }) => tone === 'bad'),
+    ...look,
+  }),
+  target: nodeTarget(name, ...notes.map((note) => note.text)),
 });
 
 export function nodeBox(node: NodeView, form: NodeForm, style: NodeStyle): Box {

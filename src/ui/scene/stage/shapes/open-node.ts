@@ -4,6 +4,8 @@ import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { elide, LINE_HEIGHT_IN_EM } from '../../../diagram/measure-text.ts';
 import { MOVED_AT } from '../../../diagram/tween.ts';
 import type { CloseUp, RuntimeView, TrackedNode } from '../close-up-pose.ts';
+import { nodeTitle } from '../things/node.ts';
+import { blockLook, openPodShape } from '../things/pod.ts';
 import {
   bold,
   centred,
@@ -20,10 +22,8 @@ import {
   TONES,
   word,
 } from './basics.ts';
-import { cardSurface } from './card.ts';
 import { fittedNote, nodeOptions } from './node.ts';
-import { blockLook } from './pod.ts';
-import { nodeTitle, programBox } from './tracked-node.ts';
+import { programBox } from './tracked-node.ts';
 
 export const CRI = 'var(--w-cri)';
 
@@ -57,18 +57,11 @@ function sandboxBox(
   const address = row({ cue, gap }, word(sandbox.name, label, inkOf(colour)), code(sandbox.value, label));
   return column(
     {
-      id: `pod:${key}`,
+      ...openPodShape(key, exists ? colour : TONES.bad, exists),
       cue,
       grow: 1,
       gap: gap / 2,
       padding: gap * 0.8,
-      target: { kind: 'pod', id: key, label: `Pod ${key.split('/').at(-1)}` },
-      paint: surface(tint(colour, 0.12), {
-        stroke: exists ? colour : TONES.bad,
-        strokeWidth: 2.5,
-        radius: 12,
-        isDashed: !exists,
-      }),
     },
     row({ gap }, code(name, label, inkOf(colour)), SPACER, exists && address),
     row(
@@ -154,11 +147,10 @@ export function openNodeBox(
   const [image, calls] = [imageBox(view, pod.colour, scale, isStacked), callBoxes(view, scale)];
   return column(
     {
-      ...nodeOptions(node),
+      ...nodeOptions(node, { emphasis: 'subject' }),
       grow: 1,
       padding: [gap, padding],
       gap: gap / 2,
-      paint: cardSurface('subject', false),
     },
     row({ gap }, nodeTitle(name, subject), node.notes[0] && fittedNote(node.notes[0], subject * 10)),
     // Here its width does not mean CPU, so it has left the track.

@@ -1,8 +1,8 @@
 /** A Pod on its node, drawn as a block. */
 import { type Box, type BoxOptions, column, row, SPACER } from '../../../diagram/box.ts';
-import type { Surface } from '../../../diagram/frame.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { PodInside, PodView } from '../pose.ts';
+import { blockLook, closedPod, podId, podInk, podTarget } from '../things/pod.ts';
 import {
   bold,
   centred,
@@ -10,12 +10,9 @@ import {
   countdownBox,
   GROUND,
   icon,
-  INK,
-  inkOf,
   LARGE,
   LINE,
   noteBox,
-  QUIET,
   type Scale,
   SMALL,
   surface,
@@ -27,32 +24,6 @@ import { valueBox } from './record.ts';
 import { volumeBox } from './volume.ts';
 
 export type PodForm = 'block' | 'tile' | 'dot';
-
-export function blockLook(
-  { state, isOutdated }: Pick<PodView, 'state' | 'isOutdated'>,
-  colour: string,
-): { readonly paint: Surface; readonly ink: string } {
-  const outlined = (stroke: string, more: Partial<Surface>) => ({
-    paint: surface(tint(stroke), { stroke, strokeWidth: 1.8, ...more }),
-    ink: inkOf(stroke),
-  });
-  switch (state) {
-    case 'ready':
-      return isOutdated
-        ? { paint: surface(tint(colour, 0.36)), ink: INK }
-        : { paint: surface(inkOf(colour)), ink: GROUND };
-    case 'starting':
-      return outlined(colour, { isDashed: true });
-    case 'failing':
-      return outlined(TONES.bad, { isDashed: true });
-    case 'terminating':
-      return outlined(colour, { hatch: tint(colour, 0.24) });
-    case 'off':
-      return outlined(QUIET, { isDashed: true });
-    case 'finished':
-      return outlined(TONES.plain, {});
-  }
-}
 
 export const appTile = (app: string, colour: string, options: BoxOptions): Box =>
   centred(
@@ -124,12 +95,12 @@ function withDisk(block: Box, { disks: [name] = [], colour }: PodView, scale: Sc
 export function podBox(pod: PodView, form: PodForm, scale: Scale, cue: number): Box {
   const { key, inside, state, colour } = pod;
   const own: BoxOptions = {
-    id: `pod:${key}`,
-    target: { kind: 'pod', id: key, label: `Pod ${key.split('/').at(-1)}, ${pod.status}` },
+    id: podId(key),
+    target: podTarget(key, pod.status),
     ...(pod.role === 'subject' && { cue }),
   };
   if (form === 'dot' || form === 'tile') return smallPod(pod, form === 'tile', own);
-  const { paint, ink } = blockLook(pod, colour);
+  const ink = podInk(pod);
   const name = row(
     { gap: 5, justify: 'centre' },
     state === 'finished' && icon('good', scale.label, TONES.good),
@@ -137,13 +108,21 @@ export function podBox(pod: PodView, form: PodForm, scale: Scale, cue: number): 
     code(elide(pod.name, scale === SMALL ? 10 : 14), scale.subject, ink),
   );
   const inPod = (content: Box) =>
-    column({ ...own, paint, grow: 1, padding: scale.gap, gap: scale.gap }, name, content);
+    closedPod(
+      key,
+      pod,
+      { ...own, align: 'stretch', justify: 'start', grow: 1, padding: scale.gap, gap: scale.gap },
+      name,
+      content,
+    );
 
   if (inside)
     return inPod(column({ padding: scale.gap, paint: surface(GROUND) }, insideBox(inside, colour, scale)));
   const note = state === 'failing' ? pod.status : pod.grace;
-  const block = centred(
-    { ...own, paint, grow: 1, padding: [scale.gap - 1, scale.gap] },
+  const block = closedPod(
+    key,
+    pod,
+    { ...own, grow: 1, padding: [scale.gap - 1, scale.gap] },
     name,
     note !== undefined && scale !== SMALL && bold(elide(note, 20), SMALL.label, ink),
   );

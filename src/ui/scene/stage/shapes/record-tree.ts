@@ -1,8 +1,9 @@
 /** Records with their dependents, from left to right. Each depth is a column, so trails can pass between them. */
 import { type Box, column, row, wrapped } from '../../../diagram/box.ts';
 import { flatten, type RecordView } from '../pose.ts';
+import { recordId } from '../things/record.ts';
 import { type Scale, word } from './basics.ts';
-import { type RecordForm, recordBox, recordId } from './record.ts';
+import { type RecordForm, recordBox } from './record.ts';
 
 export interface TreeFold {
   /** Of one set of siblings, this many keep their text. */

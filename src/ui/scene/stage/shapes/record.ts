@@ -1,8 +1,9 @@
-/** An API object, drawn as paper. */
+/** A record with its fields, in forms from open to a bare sheet. */
 import { type Box, type BoxOptions, type Child, column, row, SPACER, text } from '../../../diagram/box.ts';
-import type { Surface, Target } from '../../../diagram/frame.ts';
+import type { Target } from '../../../diagram/frame.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Field, RecordView } from '../pose.ts';
+import { recordName, recordShape, recordTitle, sheetSurface } from '../things/record.ts';
 import {
   bold,
   centred,
@@ -17,7 +18,6 @@ import {
   type Scale,
   SMALL,
   surface,
-  tint,
   TONES,
   word,
 } from './basics.ts';
@@ -29,36 +29,6 @@ const SLOTS_MAX = 8;
 const NOTES_MAX = 5;
 /** On a line, these values need no name. */
 const SELF_EVIDENT = /^(?:nodeName|status|image|labels|selector|podIP|exitCode)$/;
-
-export const recordId = (key: string): string => `record:${key}`;
-
-export const sheetSurface = (colour: string, share = 0.1): Surface => ({
-  kind: 'paper',
-  fill: tint(colour, share),
-  stroke: colour,
-  strokeWidth: 1.4,
-  radius: 2,
-});
-
-function paperOf({ colour, state, role, isOutdated, isFailing }: RecordView): Surface {
-  if (state === 'gone' || state === 'missing')
-    return {
-      kind: 'paper',
-      fill: GROUND,
-      stroke: state === 'gone' ? QUIET : TONES.bad,
-      isDashed: true,
-      strokeWidth: 1.4,
-    };
-  const isLit = role !== 'context';
-  const own = isOutdated ? tint(colour, 0.45) : colour;
-  return {
-    kind: 'paper',
-    fill: role === 'subject' ? tint(own) : tint(QUIET, 0.04),
-    stroke: isFailing ? TONES.bad : isLit || isOutdated ? own : LINE,
-    strokeWidth: role === 'subject' ? 2.2 : 1.6,
-    ...(state === 'terminating' && { hatch: tint(colour, 0.2) }),
-  };
-}
 
 export function bar(share: number, width: number, height: number, colour: string): Box {
   return row(
@@ -192,24 +162,23 @@ const targetOf = ({ key, kind, fields, notes, aliases = [] }: RecordView): Targe
 });
 
 export function recordBox(record: RecordView, form: RecordForm, given: Scale, cue: number): Box {
-  const { key, kind, colour, fields, state } = record;
+  const { key, kind, colour, fields } = record;
   const scale = form === 'open' ? enlarged(given) : given;
   const { subject, label, gap, padding } = scale;
   const own: BoxOptions = {
-    id: recordId(key),
-    paint: paperOf(record),
+    ...recordShape(key, record),
     target: targetOf(record),
     ...(record.role === 'subject' && { cue }),
   };
   if (form === 'sheet') return sheetBox(record, subject, own);
-  const name = code(elide(record.name, scale.lettersMax), subject, state === 'gone' ? QUIET : inkOf(colour));
-  const title = (size: number) =>
-    word(
+  const shown = {
+    ...record,
+    name: elide(record.name, scale.lettersMax),
+    kind:
       elide(form === 'line' ? kind.replace('PersistentVolumeClaim', 'PVC') : kind, 24) +
-        (record.revision && given.subject > SMALL.subject ? ` · ${record.revision}` : ''),
-      size,
-      'var(--t2)',
-    );
+      (record.revision && given.subject > SMALL.subject ? ` · ${record.revision}` : ''),
+  };
+  const name = recordName(shown, subject);
   const [first] = fields;
   if (form === 'line') {
     const needsName =
@@ -220,7 +189,7 @@ export function recordBox(record: RecordView, form: RecordForm, given: Scale, cu
       { ...own, padding: [gap - 1, padding], gap: 2 },
       row(
         { gap: 8, height: subject * 1.4 },
-        title(label),
+        word(shown.kind, label, 'var(--t2)'),
         name,
         SPACER,
         needsName && fieldName(first, scale),
@@ -245,7 +214,7 @@ export function recordBox(record: RecordView, form: RecordForm, given: Scale, cu
           name,
           row({ width: 10 }),
         )
-      : column({}, row({}, title((subject + label) / 2), row({ width: 14 })), name),
+      : recordTitle(shown, { subject, label: (subject + label) / 2 }),
     ...fields
       .slice(
         0,

@@ -88,13 +88,13 @@ function headerBox({ name }: Component, style: DecisionStyle): Box {
   }
   if (isRoomy) return row({}, bold(view.title, scale.subject * 0.9, 'var(--t2)'));
   const title = titleBox('scheduler', name, true, scale);
-  const copy = { ...slipBox(pod, scale.subject), target: podTarget(pod) };
+  const copy = { ...slipBox(pod, scale.subject), target: copyTarget(pod) };
   return firstFitting([title, icon('scheduler', scale.subject, INK)], room, (start) =>
     row({ gap: 6 }, start, copy, ...end),
   );
 }
 
-export const podTarget = ({ key }: CloseUp['pod']): Target => ({
+export const copyTarget = ({ key }: CloseUp['pod']): Target => ({
   kind: 'record',
   id: key,
   label: `Pod ${key.split('/').at(-1)}`,

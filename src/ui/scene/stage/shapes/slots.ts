@@ -2,7 +2,8 @@
 import { type Box, row, SPACER } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Slots } from '../pose.ts';
-import { bold, centred, code, icon, INK, inkOf, type Scale, SMALL, tint, TONES, word } from './basics.ts';
+import { recordPaint } from '../things/record.ts';
+import { bold, centred, code, icon, INK, inkOf, type Scale, SMALL, TONES, word } from './basics.ts';
 import { bar } from './record.ts';
 
 const SLOTS_MAX = 8;
@@ -20,7 +21,7 @@ export function slotsBox({ desired, names, colour, words }: Slots, scale: Scale)
         width: subject * (hasText ? 4.4 : 1.5),
         height: subject * 3,
         padding: [0, 4],
-        paint: { kind: 'paper', fill: tint(stroke), stroke, strokeWidth: 2, isDashed: name !== undefined },
+        paint: recordPaint({ colour: stroke, isCopy: name !== undefined }),
       },
       hasText &&
         (name === undefined

@@ -5,6 +5,7 @@ import { clamp, type Size } from '../../../diagram/geometry.ts';
 import { elide, LINE_HEIGHT_IN_EM, measureText } from '../../../diagram/measure-text.ts';
 import { CHANGE_SHARE } from '../../../diagram/tween.ts';
 import type { Track, TrackBlock } from '../close-up-pose.ts';
+import { closedPod, podInk } from '../things/pod.ts';
 import {
   centred,
   clipped,
@@ -20,7 +21,6 @@ import {
   TONES,
 } from './basics.ts';
 import { barrierPaint } from './marks.ts';
-import { blockLook } from './pod.ts';
 
 /** A request may be many times a node's capacity, so its overflow is cut off at this share. */
 export const OVERFLOW_MAX = 0.13;
@@ -53,7 +53,8 @@ export function nameIn(name: string, { width, height }: Size, sizeMax: number, i
 
 export function trackBlockBox(block: TrackBlock, size: Size, scale: Scale): Box {
   const { key, name, note, label, colour, state, emphasis } = block;
-  const { paint, ink } = blockLook({ state, isOutdated: emphasis === 'muted' }, colour);
+  const look = { state, colour, isOutdated: emphasis === 'muted' };
+  const ink = podInk(look);
   const detail =
     note !== '' &&
     size.height >= 36 &&
@@ -61,8 +62,10 @@ export function trackBlockBox(block: TrackBlock, size: Size, scale: Scale): Box 
     clipped(note, SMALL.label, size.width - 4, ink, true);
   const mark = state === 'failing' && !detail && size.height >= 36 && size.width > 16 && icon('bad', 16, ink);
   const second = detail || mark;
-  return centred(
-    { ...size, id: `pod:${key}`, paint, ...(label !== '' && { target: { kind: 'pod', id: key, label } }) },
+  return closedPod(
+    key,
+    look,
+    { ...size, ...(label !== '' && { target: { kind: 'pod', id: key, label } }) },
     nameIn(name, { ...size, height: size.height - (second ? second.height : 0) }, scale.subject, ink),
     second,
   );

@@ -1,13 +1,13 @@
 /** The forms of a node that have a track. */
 
 import { type Box, type Child, column, firstFitting, row, SPACER } from '../../../diagram/box.ts';
-import { elide } from '../../../diagram/measure-text.ts';
 import { nodeNameOfPart, partRoleOf } from '../../../narration/captions/caption-names.ts';
 import type { TrackedNode } from '../close-up-pose.ts';
 import type { Emphasis } from '../cluster-pose.ts';
 import type { PodView } from '../pose.ts';
+import { nodeTitle } from '../things/node.ts';
 import { bold, clipped, icon, INK, LINE, QUIET, type Scale, SMALL, surface, word } from './basics.ts';
-import { cardSurface, partId, wrappedNote } from './card.ts';
+import { partId, wrappedNote } from './card.ts';
 import { slipBox } from './cargo.ts';
 import type { IconName } from './icons.ts';
 import { fittedNote, nodeOptions, type NodeStyle, smallPods } from './node.ts';
@@ -34,9 +34,6 @@ export const programBox = (part: string, symbol: IconName, size: number, isLit: 
     icon(symbol, size, isLit ? INK : 'var(--t2)'),
     word(partRoleOf(part), size, isLit ? INK : 'var(--t2)'),
   );
-
-export const nodeTitle = (name: string, size: number, colour = INK): Box =>
-  row({ gap: size * 0.4 }, icon('node', size, colour), bold(elide(name, 16), size, colour));
 
 const guessBox = ({ guess }: TrackedNode, { label }: Scale): Child =>
   guess !== undefined &&
@@ -103,13 +100,12 @@ export function trackedNodeBox(
   const inset = trackInsetOf(scale);
   const width = outer - 2 * inset;
   const own = {
-    ...nodeOptions(node),
+    ...nodeOptions(node, {
+      emphasis: node.guess ? 'subject' : emphasis,
+      isBroken: [...notes, remark].some((note) => note?.tone === 'bad'),
+    }),
     width: outer,
     grow: 1,
-    paint: cardSurface(
-      node.guess ? 'subject' : emphasis,
-      [...notes, remark].some((note) => note?.tone === 'bad'),
-    ),
   };
   const colour = emphasis === 'muted' ? QUIET : INK;
   const marks = [
@@ -119,7 +115,7 @@ export function trackedNodeBox(
   if (form === 'line') {
     const title = row(
       { gap: 4, width: scale.label * 4.5 },
-      bold(elide(name, 9), scale.label, colour),
+      nodeTitle(name, scale.label, { colour, hasIcon: false, lettersMax: 9 }),
       ...marks,
     );
     return row(
@@ -128,7 +124,7 @@ export function trackedNodeBox(
       trackBox(name, track, { width: width - title.width, height: 24 }, SMALL, cue),
     );
   }
-  const title = nodeTitle(name, width > 200 ? scale.subject : scale.label, colour);
+  const title = nodeTitle(name, width > 200 ? scale.subject : scale.label, { colour });
   const named = [marks[0], ...notes.slice(0, 1).map((note) => fittedNote(note, width - title.width - 34))];
   const ends = [guessBox(node, scale) || (capacity !== '' && word(capacity, scale.label))];
   const headers = [named, marks].flatMap((remarks) =>

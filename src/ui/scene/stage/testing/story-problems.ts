@@ -7,8 +7,8 @@ import type { StoryStep } from '../../../narration/story-step.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { layout } from '../layout/layout.ts';
 import { flatten, type Place, type Trail } from '../pose.ts';
-import { recordId } from '../shapes/record.ts';
 import { isStageStep, type StageStep } from '../story/stage-step.ts';
+import { recordId } from '../things/record.ts';
 
 /** The canvas in a 1280×720 window, beside the terminal, and on a phone. */
 export const AREAS = {

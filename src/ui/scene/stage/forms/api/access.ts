@@ -5,7 +5,7 @@ import type { Grant } from '../../../../trace/api-requests/authorization.ts';
 import { statusText } from '../../../../trace/api-requests/status-text.ts';
 import { lastVersionOf } from '../../../cluster/model/subjects.ts';
 import { centred, code, icon, inkOf, type Scale, tint, word } from '../../shapes/basics.ts';
-import { recordId } from '../../shapes/record.ts';
+import { recordId } from '../../things/record.ts';
 import { plain } from '../../views/fields.ts';
 import { type Form, type FormReading, isHidden } from '../form.ts';
 import { REQUEST_COLOUR } from '../lanes.ts';

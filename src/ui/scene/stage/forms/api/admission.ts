@@ -8,7 +8,7 @@ import { REVIEW_COLOUR, replyTextOf } from '../../../cluster/webhook/reply-text.
 import { spanOf } from '../../layout/timing.ts';
 import type { Tone } from '../../pose.ts';
 import { bold, centred, code, GROUND, inkOf, type Scale, surface, TONES, word } from '../../shapes/basics.ts';
-import { recordId } from '../../shapes/record.ts';
+import { recordId } from '../../things/record.ts';
 import { statusField } from '../../views/fields.ts';
 import { type Form, type FormReading, isHidden } from '../form.ts';
 import { REQUEST_COLOUR } from '../lanes.ts';

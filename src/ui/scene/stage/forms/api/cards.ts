@@ -7,6 +7,7 @@ import type { Gate, Tone } from '../../pose.ts';
 import { gateBox } from '../../shapes/apiserver.ts';
 import { clipped, code, icon, INK, QUIET, type Scale, surface } from '../../shapes/basics.ts';
 import type { IconName } from '../../shapes/icons.ts';
+import { etcdShape, etcdTitle } from '../../things/etcd.ts';
 import { terminalBox } from '../connection.ts';
 import { type FormReading, isHidden } from '../form.ts';
 import { HIGHLIGHT, panel, standsFor, statusBox, titleRow } from '../parts.ts';
@@ -30,12 +31,7 @@ export const serverPanel = (scale: Scale, options: BoxOptions, ...content: reado
   );
 
 export const storePanel = (scale: Scale, options: BoxOptions, ...content: readonly Child[]): Box =>
-  panel(
-    { id: 'etcd', target: standsFor(ETCD), ...options },
-    scale,
-    titleRow('etcd', ETCD, scale),
-    ...content,
-  );
+  panel({ ...etcdShape(), target: standsFor(ETCD), ...options }, scale, etcdTitle(scale.subject), ...content);
 
 export const gateMark = (id: Gate['id'], tone: Tone, size: number): Box => ({
   ...gateBox(id, tone, size),

@@ -22,7 +22,7 @@ import {
   TONES,
   word,
 } from '../../shapes/basics.ts';
-import { sheetSurface } from '../../shapes/record.ts';
+import { sheetSurface } from '../../things/record.ts';
 import { statusField, usualFields } from '../../views/fields.ts';
 import { type Form, type FormReading, isAdded } from '../form.ts';
 import { REQUEST_COLOUR } from '../lanes.ts';

@@ -23,7 +23,8 @@ import {
   TONES,
   word,
 } from '../../shapes/basics.ts';
-import { bar, sheetSurface } from '../../shapes/record.ts';
+import { bar } from '../../shapes/record.ts';
+import { recordPaint, sheetSurface } from '../../things/record.ts';
 import { countField, plain, specOf } from '../../views/fields.ts';
 import { nameOf } from '../../views/names.ts';
 import { type Form, type FormReading, isHidden } from '../form.ts';
@@ -51,7 +52,7 @@ function slotsBox({ cluster, key }: FormReading, total: number, { scale, isNarro
     if (pod === undefined) return row({ ...size, id: `slot:${i}`, paint: EMPTY_SLOT, cue: ARRIVED });
     const colour = cluster.colourOf(pod.object);
     return centred(
-      { ...size, id: `slot:${pod.key}`, paint: sheetSurface(colour, 0.25), cue: 0.3 },
+      { ...size, id: `slot:${pod.key}`, paint: recordPaint({ colour }), cue: 0.3 },
       word('Pod', scale.label, 'var(--t2)'),
       code(elide(nameOf(pod.object), 5), scale.subject, inkOf(colour)),
     );
@@ -160,7 +161,7 @@ function serverBox(reading: FormReading, quota: ResourceQuota, { request }: Acti
       width: scale.subject * 3.7,
       gap: 2,
       padding: scale.padding,
-      paint: { ...sheetSurface(TONES.bad), isDashed: true },
+      paint: recordPaint({ colour: TONES.bad, state: 'missing' }),
     },
     request?.label.includes('/pods') && word('Pod', scale.label, 'var(--t2)'),
     outcomeMark(false, scale.subject * 1.3),

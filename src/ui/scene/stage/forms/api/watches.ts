@@ -21,7 +21,7 @@ import {
   word,
 } from '../../shapes/basics.ts';
 import type { IconName } from '../../shapes/icons.ts';
-import { sheetSurface } from '../../shapes/record.ts';
+import { recordPaint } from '../../things/record.ts';
 import { type Form, type FormReading, isHidden } from '../form.ts';
 import { REQUEST_COLOUR } from '../lanes.ts';
 import { envelope, FLOOR, panel, paper, standsFor, titleRow } from '../parts.ts';
@@ -62,7 +62,7 @@ function watcherBox(
       width: scale.subject * 3.2,
       cue: ANSWERED,
       padding: [2, 4],
-      paint: { ...sheetSurface(colour), isDashed: true },
+      paint: recordPaint({ colour, isCopy: true }),
     },
     code(elide(lastSegmentOf(key), 6), scale.label, inkOf(colour)),
     code(cached, scale.label),

@@ -19,8 +19,9 @@ import {
   TONES,
   word,
 } from '../../shapes/basics.ts';
-import { nodeId } from '../../shapes/node.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
+import { nodeId, nodeShape, nodeTitle } from '../../things/node.ts';
+import { podId } from '../../things/pod.ts';
 import { usualFields } from '../../views/fields.ts';
 import { nameOf } from '../../views/names.ts';
 import { exchangeOf, terminalBox } from '../connection.ts';
@@ -35,7 +36,6 @@ import {
   panel,
   paper,
   podBlock,
-  podId,
   podKeyOf,
   SECOND_IN_US,
   standsFor,
@@ -164,17 +164,16 @@ function nodeBox(picture: Picture, node: PlaneNode): Box {
   const target = { ...targetOf(node, `machine/${node.id}`), keys: [`nodes/${node.id}`, ...node.parts] };
   return panel(
     {
-      id: nodeId(node.id),
+      ...nodeShape(node.id, { isBroken: node.isOff }),
       grow: 1,
       gap: 4,
       padding: scale.gap,
       height: scale.subject * 5.6,
       width: isNarrow ? 0 : scale.subject * (picture.traffic ? 6.6 : 9.6),
-      isBroken: node.isOff,
       target,
     },
     scale,
-    isNarrow ? bold(node.id, scale.subject) : titleRow('node', node.id, scale),
+    nodeTitle(node.id, scale.subject, { hasIcon: !isNarrow }),
     (isNarrow ? column : row)(
       { gap: 4, height: scale.label * 1.3 + 5 },
       row(

@@ -19,8 +19,9 @@ import {
   TONES,
   word,
 } from '../../shapes/basics.ts';
+import { nodeTitle } from '../../things/node.ts';
 import type { FormReading } from '../form.ts';
-import { FLOOR, outcomeMark, panel, podBlock, standsFor, titleRow } from '../parts.ts';
+import { FLOOR, outcomeMark, panel, podBlock, standsFor } from '../parts.ts';
 import type { Sketch } from '../sketch.ts';
 import { readyEndpointsOf } from './entrance.ts';
 import type { Plan } from './plan.ts';
@@ -76,7 +77,7 @@ export function nodeContent(picture: Picture, { name, nodes, fault, slots }: Nod
     { gap: 2, width },
     name === ''
       ? bold(picture.reading.t('entrance.moreNodes', { n: nodes.length }), scale.label)
-      : titleRow('node', name, { ...scale, lettersMax: 14 }),
+      : nodeTitle(name, scale.subject, { lettersMax: 14 }),
     fault !== '' && paragraph(fault, scale.label, width, TONES.bad),
   );
   const pods = column(

@@ -6,8 +6,8 @@ import { type Box, column, row, SPACER } from '../../../../diagram/box.ts';
 import { mix } from '../../../../diagram/frame.ts';
 import { bottomOf, centreOf, point, type Rect, rect, rightOf } from '../../../../diagram/geometry.ts';
 import { elide } from '../../../../diagram/measure-text.ts';
-import { bold, centred, INK, inkOf, panelSurface, surface } from '../../shapes/basics.ts';
-import { nodeId } from '../../shapes/node.ts';
+import { bold, centred, INK, inkOf, surface } from '../../shapes/basics.ts';
+import { nodeId, nodeShape, nodeTarget } from '../../things/node.ts';
 import { panel, paper, standsFor } from '../parts.ts';
 import type { Sketch } from '../sketch.ts';
 import { balancerBox, clientsBox, nodeContent, type Picture, portBox, rulesBox } from './boxes.ts';
@@ -30,16 +30,12 @@ function nodeBox({ reading }: Picture, { name, fault }: NodeRow, content: Box, s
   const isLit = fault === '' && reading.subjects.includes(key);
   return panel(
     {
-      id: nodeId(name),
-      isBroken: fault !== '',
+      ...nodeShape(name, { isBroken: fault !== '', outline: isLit && 'var(--barrier)' }),
       grow: name === '' ? 0 : 1,
       padding: [sketch.scale.gap, sketch.scale.padding],
       align: 'start',
       justify: 'centre',
-      ...(isLit && { paint: { ...panelSurface(true), stroke: 'var(--barrier)', strokeWidth: 4 } }),
-      ...(name !== '' && {
-        target: { kind: 'object', id: key, label: [name, fault].filter(Boolean).join(', ') },
-      }),
+      ...(name !== '' && { target: nodeTarget(name, fault) }),
     },
     sketch.scale,
     content,

@@ -8,7 +8,7 @@ import {
   type Rect,
   rightOf,
 } from '../../../../diagram/geometry.ts';
-import { nodeId } from '../../shapes/node.ts';
+import { nodeId } from '../../things/node.ts';
 import type { Sketch } from '../sketch.ts';
 import type { Picture } from './boxes.ts';
 import { isStacked } from './layout.ts';

@@ -3,8 +3,9 @@ import { isPodActive } from '../../../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../../../kube/types/pod.ts';
 import { nodeStateAt } from '../../../cluster/model/node-state.ts';
 import { partFaultOn } from '../../../cluster/model/part-fault.ts';
+import { podId } from '../../things/pod.ts';
 import type { FormReading } from '../form.ts';
-import { type FormPod, formPodOf, podId } from '../parts.ts';
+import { type FormPod, formPodOf } from '../parts.ts';
 import { isServed } from './outcomes.ts';
 import type { Plan } from './plan.ts';
 

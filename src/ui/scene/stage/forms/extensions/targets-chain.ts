@@ -8,7 +8,8 @@ import { bottomOf, centreOf, lerpPoint, type Point, point, rightOf } from '../..
 import { spanOf } from '../../layout/timing.ts';
 import type { Field } from '../../pose.ts';
 import { INK, QUIET, TONES, word } from '../../shapes/basics.ts';
-import { recordId, valueBox } from '../../shapes/record.ts';
+import { valueBox } from '../../shapes/record.ts';
+import { recordId } from '../../things/record.ts';
 import { plain } from '../../views/fields.ts';
 import { shortLabels } from '../../views/names.ts';
 import { type FormReading, isAdded } from '../form.ts';

@@ -27,7 +27,7 @@ import {
   TONES,
   word,
 } from '../../shapes/basics.ts';
-import { recordId } from '../../shapes/record.ts';
+import { recordId } from '../../things/record.ts';
 import { nameOf } from '../../views/names.ts';
 import { alertStateOf } from '../alert.ts';
 import { type Form, type FormReading, isHidden, stageCountOf } from '../form.ts';

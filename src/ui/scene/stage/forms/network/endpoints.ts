@@ -18,11 +18,13 @@ import {
   TONES,
   word,
 } from '../../shapes/basics.ts';
-import { recordId, valueBox } from '../../shapes/record.ts';
+import { valueBox } from '../../shapes/record.ts';
+import { podId } from '../../things/pod.ts';
+import { recordId } from '../../things/record.ts';
 import { plain } from '../../views/fields.ts';
 import { shortLabels } from '../../views/names.ts';
 import { type Form, type FormReading, isHidden } from '../form.ts';
-import { fieldRow, FLOOR, type FormPod, formPodOf, paper, podBlock, podId, statusBox } from '../parts.ts';
+import { fieldRow, FLOOR, type FormPod, formPodOf, paper, podBlock, statusBox } from '../parts.ts';
 import { ANCHORS, type Sketch } from '../sketch.ts';
 import { recentRequestsOf, resultOf } from './requests.ts';
 import { addressOfPod, forwardedBy, neighboursOf, PODS_MAX, selects, slicesOf } from './service.ts';

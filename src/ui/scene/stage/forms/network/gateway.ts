@@ -27,7 +27,7 @@ import {
   TONES,
   word,
 } from '../../shapes/basics.ts';
-import { recordId, sheetSurface } from '../../shapes/record.ts';
+import { recordId, sheetSurface } from '../../things/record.ts';
 import { plain } from '../../views/fields.ts';
 import { type Form, type FormReading, isAdded, isHidden } from '../form.ts';
 import {

@@ -18,6 +18,7 @@ import { addressOf, type Connection } from '../../../../trace/traffic/connection
 import { clientsAt } from '../../../../trace/traffic/responses.ts';
 import { lastVersionOf } from '../../../cluster/model/subjects.ts';
 import { bold, centred, code, inkOf, QUIET, type Scale, tint, TONES, word } from '../../shapes/basics.ts';
+import { podId } from '../../things/pod.ts';
 import { type Form, type FormReading, isAdded, isHidden } from '../form.ts';
 import {
   envelope,
@@ -25,7 +26,6 @@ import {
   formPodOf,
   HIGHLIGHT,
   podBlock,
-  podId,
   podKeyOf,
   serviceBox,
   statusBox,

@@ -19,10 +19,11 @@ import {
   TONES,
   word,
 } from '../../shapes/basics.ts';
-import { recordId } from '../../shapes/record.ts';
+import { podId } from '../../things/pod.ts';
+import { recordId } from '../../things/record.ts';
 import { plain } from '../../views/fields.ts';
 import { type Form, type FormReading, isAdded, isHidden } from '../form.ts';
-import { envelope, fieldRow, HIGHLIGHT, paper, podBlock, podId, serviceBox, statusBox } from '../parts.ts';
+import { envelope, fieldRow, HIGHLIGHT, paper, podBlock, serviceBox, statusBox } from '../parts.ts';
 import { ANCHORS, type Sketch } from '../sketch.ts';
 import { type Attempt, type PortMapping, portMappingOf, type Server } from './port-mapping.ts';
 import { resultOf } from './requests.ts';

@@ -15,7 +15,8 @@ import {
   TONES,
   word,
 } from '../../shapes/basics.ts';
-import { recordId, valueBox } from '../../shapes/record.ts';
+import { valueBox } from '../../shapes/record.ts';
+import { recordId } from '../../things/record.ts';
 import { plain } from '../../views/fields.ts';
 import { type Form, type FormReading, isHidden } from '../form.ts';
 import { REQUEST_COLOUR } from '../lanes.ts';

@@ -28,13 +28,13 @@ import {
   word,
 } from '../../shapes/basics.ts';
 import { partId } from '../../shapes/card.ts';
-import { blockLook } from '../../shapes/pod.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
+import { blockLook, openPodShape } from '../../things/pod.ts';
 import type { TimeStrip } from '../../time/strip.ts';
 import { stripHeightOf, stripItems } from '../../time/strip-items.ts';
 import { shortImage } from '../../views/names.ts';
 import { FORM_ID, type Sketch, type Turn } from '../sketch.ts';
-import { outcomeMark, podId } from '../parts.ts';
+import { outcomeMark } from '../parts.ts';
 import type { PodOnNode } from './pod-on-node.ts';
 
 export const ONLY_TURN: Turn = { index: 0, count: 1 };
@@ -52,9 +52,6 @@ export const partOptions = (part: string): BoxOptions => ({
   target: { kind: 'part', id: part, label: part },
 });
 
-export const openPodSurface = (colour: string): Surface =>
-  surface(tint(colour, 0.06), { stroke: colour, strokeWidth: 2.5, radius: 16 });
-
 /** Outlines a box that the step points at. */
 export const outlinedIf = (isSubject: boolean, box: Box): Box =>
   isSubject && box.paint
@@ -70,12 +67,10 @@ export const podFrame = (
 ): Box =>
   column(
     {
-      id: podId(key),
+      ...openPodShape(key, colour),
       grow: 1,
       gap: scale.gap,
       padding: isNarrow ? 6 : scale.padding,
-      paint: openPodSurface(colour),
-      target: { kind: 'pod', id: key, label: `Pod ${key.split('/').at(-1)}` },
       ...options,
     },
     row(

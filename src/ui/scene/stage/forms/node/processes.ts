@@ -17,12 +17,14 @@ import {
   word,
 } from '../../shapes/basics.ts';
 import { partId } from '../../shapes/card.ts';
-import { nodeId } from '../../shapes/node.ts';
 import { CRI } from '../../shapes/open-node.ts';
-import { sheetSurface, valueBox } from '../../shapes/record.ts';
+import { valueBox } from '../../shapes/record.ts';
+import { nodeShape, nodeTitle } from '../../things/node.ts';
+import { podId } from '../../things/pod.ts';
+import { sheetSurface } from '../../things/record.ts';
 import { plain } from '../../views/fields.ts';
 import { type Form, type FormReading, isAdded, isHidden } from '../form.ts';
-import { FLOOR, panel, podId, statusBox, titleRow } from '../parts.ts';
+import { FLOOR, panel, statusBox } from '../parts.ts';
 import type { Sketch } from '../sketch.ts';
 import {
   containerBlock,
@@ -267,9 +269,9 @@ export const processesForm: Form = (reading) => {
     const { scale } = sketch;
     sketch.fill(
       panel(
-        { id: nodeId(own.node) },
+        nodeShape(own.node),
         scale,
-        titleRow('node', own.node, scale),
+        nodeTitle(own.node, scale.subject),
         flow(
           sketch,
           { grow: 1 },

@@ -4,14 +4,14 @@ import { elide } from '../../../../diagram/measure-text.ts';
 import type { Field } from '../../pose.ts';
 import { centred, code, icon, INK, surface, tint, TONES, word } from '../../shapes/basics.ts';
 import { partId } from '../../shapes/card.ts';
-import { nodeId } from '../../shapes/node.ts';
 import { CRI } from '../../shapes/open-node.ts';
 import { programBox } from '../../shapes/tracked-node.ts';
+import { nodeId, nodeShape, nodeTitle } from '../../things/node.ts';
 import { timeStripOf } from '../../time/read-strip.ts';
 import { plain, statusField } from '../../views/fields.ts';
 import { shortImage } from '../../views/names.ts';
 import { type Form, type FormReading, isAdded, isHidden } from '../form.ts';
-import { envelope, fieldRow, formPodOf, outcomeMark, panel, paper, podBlock, titleRow } from '../parts.ts';
+import { envelope, fieldRow, formPodOf, outcomeMark, panel, paper, podBlock } from '../parts.ts';
 import type { Sketch } from '../sketch.ts';
 import { stampedIf } from '../workloads/pieces.ts';
 import { drawArrow, fillAboveStrip, messageBox, ONLY_TURN } from './parts.ts';
@@ -76,10 +76,10 @@ function nodeBox(
 ): Box {
   const { scale, isNarrow } = sketch;
   const isOpen = failure?.own.node === name;
-  const title = titleRow('node', name, scale);
+  const title = nodeTitle(name, scale.subject);
   return panel(
     {
-      id: nodeId(name),
+      ...nodeShape(name),
       grow: 1,
       gap: scale.gap * (isNarrow ? 1 : 1.7),
       padding: [scale.gap * 0.7, isNarrow ? 6 : scale.padding],

@@ -17,6 +17,7 @@ import {
 } from '../../shapes/basics.ts';
 import { partId } from '../../shapes/card.ts';
 import { CRI } from '../../shapes/open-node.ts';
+import { openPodShape, podId } from '../../things/pod.ts';
 import { timeStripOf } from '../../time/read-strip.ts';
 import type { TimeStrip } from '../../time/strip.ts';
 import { plain, specOf } from '../../views/fields.ts';
@@ -27,7 +28,6 @@ import {
   figure,
   HIGHLIGHT,
   panel,
-  podId,
   SECOND_IN_US,
   standsFor,
   statusBox,
@@ -40,7 +40,6 @@ import {
   fillAboveStrip,
   flow,
   ONLY_TURN,
-  openPodSurface,
   partOptions,
   podFrame,
   statusOf,
@@ -128,7 +127,7 @@ function podBox(reading: FormReading, own: PodOnNode, isBare: boolean, sketch: S
         !isNarrow && code(ip, scale.subject, isGone ? QUIET : INK),
         statusBox(status, scale),
       ),
-      ...(isGone && { paint: { ...openPodSurface(QUIET), isDashed: true } }),
+      ...(isGone && openPodShape(own.key, QUIET, false)),
     },
     row(
       { grow: 1, gap: scale.gap, align: 'stretch' },

@@ -15,7 +15,7 @@ import {
   TONES,
   word,
 } from '../../shapes/basics.ts';
-import { recordId } from '../../shapes/record.ts';
+import { recordId } from '../../things/record.ts';
 import { type Form, type FormReading, isAdded, isHidden } from '../form.ts';
 import { REQUEST_COLOUR } from '../lanes.ts';
 import { HIGHLIGHT, panel, paper, statusBox } from '../parts.ts';

@@ -19,12 +19,13 @@ import {
   word,
 } from '../../shapes/basics.ts';
 import { partId } from '../../shapes/card.ts';
-import { nodeId } from '../../shapes/node.ts';
 import { CRI } from '../../shapes/open-node.ts';
-import { recordId, sheetSurface } from '../../shapes/record.ts';
+import { nodeId, nodeShape, nodeTitle } from '../../things/node.ts';
+import { podId } from '../../things/pod.ts';
+import { recordId, recordPaint, sheetSurface } from '../../things/record.ts';
 import { type Form, type FormReading, isAdded, isHidden } from '../form.ts';
 import { REQUEST_COLOUR } from '../lanes.ts';
-import { HIGHLIGHT, panel, podId, standsFor, statusBox, titleRow } from '../parts.ts';
+import { HIGHLIGHT, panel, standsFor, statusBox, titleRow } from '../parts.ts';
 import type { Sketch } from '../sketch.ts';
 import { type StaticPodRow, staticPodsAt } from './manifests.ts';
 import {
@@ -165,7 +166,7 @@ function mirrorBox({ t }: FormReading, own: Row, scale: Scale, isDown: boolean, 
   return centred(
     {
       ...options,
-      paint: sheetSurface(isOpen ? REQUEST_COLOUR : QUIET, 0.08),
+      paint: recordPaint({ colour: REQUEST_COLOUR, role: isOpen ? 'subject' : 'context' }),
       target: { kind: 'record', id: key, label: `${lastSegmentOf(key)} (Pod)` },
     },
     name(INK),
@@ -217,9 +218,9 @@ function nodeBox(reading: FormReading, machine: Machine, rows: readonly Row[], s
     isNarrow && icon('kubelet', scale.subject, INK),
   );
   return panel(
-    { id: nodeId(machine.name), grow: 2 },
+    { ...nodeShape(machine.name), grow: 2 },
     scale,
-    titleRow('node', machine.name, scale),
+    nodeTitle(machine.name, scale.subject),
     flow(
       sketch,
       { grow: 1 },

@@ -10,12 +10,14 @@ import { APISERVER, ETCD, KUBECTL } from '../../../cluster/model/topology.ts';
 import { bold, centred, code, GROUND, icon, INK, QUIET, surface, TONES, word } from '../../shapes/basics.ts';
 import { partId } from '../../shapes/card.ts';
 import type { IconName } from '../../shapes/icons.ts';
-import { nodeId } from '../../shapes/node.ts';
-import { sheetSurface } from '../../shapes/record.ts';
+import { etcdShape, etcdTitle } from '../../things/etcd.ts';
+import { nodeShape, nodeTitle } from '../../things/node.ts';
+import { podId } from '../../things/pod.ts';
+import { sheetSurface } from '../../things/record.ts';
 import { type Form, type FormReading, isHidden, stageCountOf } from '../form.ts';
 import { REQUEST_COLOUR } from '../lanes.ts';
 import { linesOfPod } from '../log-journey.ts';
-import { envelope, formPodOf, panel, podBlock, podId, standsFor, statusBox, titleRow } from '../parts.ts';
+import { envelope, formPodOf, panel, podBlock, standsFor, statusBox, titleRow } from '../parts.ts';
 import type { Sketch } from '../sketch.ts';
 import { type Arrow, drawArrow, flow, gapBox, type Message, messageBox, partOptions } from './parts.ts';
 import { containerStateOf, podOnNode, type PodOnNode } from './pod-on-node.ts';
@@ -84,9 +86,9 @@ function clientsBox({ t }: FormReading, call: Call | undefined, sketch: Sketch):
         : centred({ gap: scale.gap }, icon(symbol, scale.subject * 1.5, INK), bold(subject, scale.subject)),
     );
   const etcd = panel(
-    { id: 'etcd', target: standsFor(ETCD), padding: scale.gap, gap: 0, align: 'centre' },
+    { ...etcdShape(), target: standsFor(ETCD), padding: scale.gap, gap: 0, align: 'centre' },
     scale,
-    titleRow('etcd', ETCD, scale),
+    etcdTitle(scale.subject),
     !isNarrow && word(t('form.stream.objects'), scale.label, 'var(--t2)'),
   );
   const [client, server] = [card('client', KUBECTL, 'client'), card('apiserver', APISERVER, 'apiserver')];
@@ -143,9 +145,9 @@ function nodeBox(reading: FormReading, own: PodOnNode, sketch: Sketch): Box {
     bold(own.runtime.split('/')[0] ?? '', scale.subject),
   );
   return panel(
-    { id: nodeId(own.node), grow: Number(isNarrow) },
+    { ...nodeShape(own.node), grow: Number(isNarrow) },
     scale,
-    !isNarrow && titleRow('node', own.node, scale),
+    !isNarrow && nodeTitle(own.node, scale.subject),
     flow(
       sketch,
       { grow: 1 },
@@ -178,7 +180,7 @@ function nodeBox(reading: FormReading, own: PodOnNode, sketch: Sketch): Box {
         }),
       ),
     ),
-    isNarrow && titleRow('node', own.node, scale),
+    isNarrow && nodeTitle(own.node, scale.subject),
   );
 }
 

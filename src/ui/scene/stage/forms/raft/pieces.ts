@@ -6,7 +6,7 @@ import type { Point } from '../../../../diagram/geometry.ts';
 import { elide } from '../../../../diagram/measure-text.ts';
 import { shortName } from '../../../../widgets/objects/short-name.ts';
 import { bold, centred, code, GROUND, inkOf, QUIET, surface, tint, TONES } from '../../shapes/basics.ts';
-import { sheetSurface } from '../../shapes/record.ts';
+import { sheetSurface } from '../../things/record.ts';
 import type { FormReading } from '../form.ts';
 import { ANCHORS, type Anchor, type Sketch } from '../sketch.ts';
 import type { RaftLayout } from './layout.ts';

@@ -6,6 +6,7 @@ import { bottomOf, centreOf, point, rect, rightOf } from '../../../../diagram/ge
 import { wrapText } from '../../../../diagram/measure-text.ts';
 import { APISERVER, ETCD } from '../../../cluster/model/topology.ts';
 import { code, TONES } from '../../shapes/basics.ts';
+import { etcdShape, etcdTitle } from '../../things/etcd.ts';
 import type { Form } from '../form.ts';
 import { formPodOf, panel, podBlock, standsFor, titleRow } from '../parts.ts';
 import { ANCHORS } from '../sketch.ts';
@@ -81,14 +82,14 @@ export const raftForm: Form = (reading) => {
     sketch.fill(
       panel(
         {
-          id: 'etcd',
+          ...etcdShape(),
           // With larger text, a phone would have room for only one entry.
           width: scale.subject * (step.form === 'election' ? 22 : 26),
           padding: [scale.gap, scale.padding],
           target: { kind: 'group', id: ETCD, label: ETCD, keys },
         },
         scale,
-        row({}, titleRow('etcd', ETCD, scale)),
+        row({}, etcdTitle(scale.subject)),
       ),
       layout.panel,
     );

@@ -8,6 +8,7 @@ import { bottomOf, inflate, lerp, point, type Rect, rect, rightOf } from '../../
 import { APISERVER, ETCD } from '../../../cluster/model/topology.ts';
 import { viewStateDetailOf } from '../../../cluster/model/view-state-detail.ts';
 import { bold, icon, INK, LINE, paragraph, QUIET, surface, tint, TONES, word } from '../../shapes/basics.ts';
+import { etcdShape, etcdTitle } from '../../things/etcd.ts';
 import type { Drawing, FormReading } from '../form.ts';
 import { outcomeMark, panel, statusBox, titleRow } from '../parts.ts';
 import { ANCHORS, type Sketch } from '../sketch.ts';
@@ -292,14 +293,14 @@ export function revisionsDrawing(reading: FormReading, members: readonly PartId[
     sketch.fill(
       panel(
         {
-          id: 'etcd',
+          ...etcdShape(),
           // With larger text, a phone would have no room for the bars.
           width: unit * 22,
           padding: [scale.gap, scale.padding],
           target: { kind: 'group', id: ETCD, label: ETCD, keys },
         },
         scale,
-        titleRow('etcd', ETCD, scale),
+        etcdTitle(scale.subject),
         row({ grow: 1 }),
         stored,
       ),

@@ -10,7 +10,6 @@ import {
   code,
   icon,
   INK,
-  panelSurface,
   QUIET,
   type Scale,
   SMALL,
@@ -21,10 +20,9 @@ import {
 } from '../../shapes/basics.ts';
 import { verdictLine } from '../../shapes/candidates.ts';
 import { barrierPaint, marksBox, POST_WIDTH, postBox } from '../../shapes/marks.ts';
-import { nodeId } from '../../shapes/node.ts';
 import { scoreBar } from '../../shapes/scores.ts';
 import { ghostBox, OVERFLOW_SURFACE, WELL_SURFACE } from '../../shapes/track.ts';
-import { nodeTitle } from '../../shapes/tracked-node.ts';
+import { nodeShape, nodeTarget, nodeTitle } from '../../things/node.ts';
 import { outcomeMark } from '../parts.ts';
 import type { Ghost, NodeRow } from './read-nodes.ts';
 import type { PodTile } from './read-placement.ts';
@@ -271,20 +269,15 @@ export function nodeRowBox(node: NodeRow, style: RowStyle): Box {
   const isChosen = candidate?.isChosen === true;
   return column(
     {
-      id: nodeId(name),
+      ...nodeShape(name, { outline: isChosen && 'var(--now)' }),
       grow: 1,
       width: style.width,
       justify: 'centre',
       gap: gap / 2,
       padding: [gap, padding],
-      paint: { ...panelSurface(true), ...(isChosen && { stroke: 'var(--now)', strokeWidth: 3 }) },
       target: {
-        kind: 'object',
-        id: `nodes/${name}`,
+        ...nodeTarget(name, ...taints.map(({ text }) => text), free, candidate?.verdict.text),
         card: cardOfNode(name),
-        label: [name, ...taints.map(({ text }) => text), free, candidate?.verdict.text]
-          .filter(Boolean)
-          .join(', '),
       },
     },
     row(

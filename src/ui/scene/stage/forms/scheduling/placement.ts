@@ -4,7 +4,7 @@ import { type Box, type Child, column, row } from '../../../../diagram/box.ts';
 import { bottomOf, centreOf, overlaps, point, rect, rightOf } from '../../../../diagram/geometry.ts';
 import { failedRunOf } from '../../../../narration/decision/user-plugins.ts';
 import { bold, type Scale, TONES, word } from '../../shapes/basics.ts';
-import { nodeId } from '../../shapes/node.ts';
+import { nodeId } from '../../things/node.ts';
 import { type Form, isAdded } from '../form.ts';
 import { ANCHORS, type Sketch } from '../sketch.ts';
 import { componentCard, controllersCard, schedulerCard } from './components.ts';

@@ -9,7 +9,8 @@ import { milliCpuToCores } from '../../../../narration/decision/captions.ts';
 import type { Field, Mark } from '../../pose.ts';
 import { bold, code, INK, type Scale, SMALL, TONES, word } from '../../shapes/basics.ts';
 import { markBox } from '../../shapes/marks.ts';
-import { sheetSurface, valueBox } from '../../shapes/record.ts';
+import { valueBox } from '../../shapes/record.ts';
+import { recordPaint } from '../../things/record.ts';
 import { shortLabelKey } from '../../views/constraints.ts';
 import { plain, specOf, statusField } from '../../views/fields.ts';
 import { marksOf, userTaintsOf } from '../../views/marks.ts';
@@ -175,7 +176,7 @@ export const sheet = (
       id,
       gap: gap / 2,
       padding: [padding * 0.7, padding],
-      paint: { ...sheetSurface(colour, 0.05), strokeWidth: 2 },
+      paint: recordPaint({ colour }),
     },
     ...content,
   );

@@ -5,7 +5,6 @@ import type { Translate } from '../../../../kit/i18n.ts';
 import { milliCpuToCores } from '../../../../narration/decision/captions.ts';
 import {
   bold,
-  centred,
   code,
   GROUND,
   icon,
@@ -17,9 +16,8 @@ import {
   TONES,
 } from '../../shapes/basics.ts';
 import { markBox } from '../../shapes/marks.ts';
-import { blockLook } from '../../shapes/pod.ts';
 import { nameIn } from '../../shapes/track.ts';
-import { podId } from '../parts.ts';
+import { closedPod, podInk, podTarget } from '../../things/pod.ts';
 import type { PodTile } from './read-placement.ts';
 
 /** A toleration is its taint's ticket, with a key on it. */
@@ -92,7 +90,8 @@ const usageBar = (share: number, width: number, colour: string): Box =>
 
 export function tileBox(tile: PodTile, { width, height }: Size, scale: Scale, t: Translate): Box {
   const { key, name, colour, state, isSubject, usedMilliCpu, milliCpu, fate } = tile;
-  const { paint, ink } = blockLook({ state, isOutdated: false }, colour);
+  const look = { state, colour, isOutlined: isSubject && state === 'ready' };
+  const ink = podInk(look);
   const bar =
     usedMilliCpu !== undefined &&
     width > 30 &&
@@ -109,19 +108,10 @@ export function tileBox(tile: PodTile, { width, height }: Size, scale: Scale, t:
     { width: width - 10, height: Math.max(0, room - SMALL.label * 1.25) },
     (parts) => row({ gap: 5 }, ...parts),
   );
-  return centred(
-    {
-      id: podId(key),
-      width,
-      height,
-      paint: {
-        ...paint,
-        ...(isSubject && state === 'ready' && { stroke: 'var(--barrier)', strokeWidth: 4 }),
-      },
-      ...(state !== 'off' && {
-        target: { kind: 'pod', id: key, label: `Pod ${key.split('/').at(-1)}${fate && `, ${fate}`}` },
-      }),
-    },
+  return closedPod(
+    key,
+    look,
+    { width, height, ...(state !== 'off' && { target: podTarget(key, fate) }) },
     nameIn(name, { width, height: room - detail.height }, scale.subject, ink),
     detail,
     bar,

@@ -6,7 +6,7 @@ import { type Box, column, row } from '../../../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, rect, rightOf } from '../../../../diagram/geometry.ts';
 import { elide } from '../../../../diagram/measure-text.ts';
 import { centred, code, GROUND, icon, inkOf, QUIET, type Scale, surface, word } from '../../shapes/basics.ts';
-import { recordId } from '../../shapes/record.ts';
+import { recordId } from '../../things/record.ts';
 import { fittedStrip } from '../../time/read-strip.ts';
 import { cueAt } from '../../time/strip-items.ts';
 import type { Lane, Span, Tick, TimeStrip } from '../../time/strip.ts';

@@ -15,12 +15,12 @@ import {
   TONES,
   word,
 } from '../../shapes/basics.ts';
-import { blockLook } from '../../shapes/pod.ts';
-import { recordId } from '../../shapes/record.ts';
+import { blockLook, podId } from '../../things/pod.ts';
+import { recordId } from '../../things/record.ts';
 import { cueAt } from '../../time/strip-items.ts';
 import { exitCodeOf, plain, statusField } from '../../views/fields.ts';
 import { type Form, type FormReading, isAdded, isHidden } from '../form.ts';
-import { formPodOf, outcomeMark, podBlock, podId } from '../parts.ts';
+import { formPodOf, outcomeMark, podBlock } from '../parts.ts';
 import type { Sketch } from '../sketch.ts';
 import { type Attempt, hasFailed, type Run, runOf, stripOfRuns } from './job-attempts.ts';
 import {
@@ -101,7 +101,7 @@ function attemptBox(
   const line = trace.logsOf(source, us).at(-1)?.text.trim().split('\n').at(-1);
   const own = formPodOf(pod, reading);
   // A dashed outline would suggest that a failed Pod has been deleted.
-  const paint = { ...blockLook(own, own.colour).paint, radius: 9, isDashed: own.state === 'starting' };
+  const paint = { ...blockLook(own, own.colour).paint, isDashed: own.state === 'starting' };
   return column(
     { id: `attempt:${key}`, gap: 4, width: scale.subject * 5.4 },
     podBlock(

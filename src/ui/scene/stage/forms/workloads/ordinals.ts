@@ -20,11 +20,13 @@ import {
   TONES,
   word,
 } from '../../shapes/basics.ts';
-import { recordId } from '../../shapes/record.ts';
+import { nodeTitle } from '../../things/node.ts';
+import { podId } from '../../things/pod.ts';
+import { recordId } from '../../things/record.ts';
 import { plain } from '../../views/fields.ts';
 import { type Form, type FormReading, isAdded, isHidden } from '../form.ts';
 import { containerBlock } from '../node/parts.ts';
-import { FLOOR, formPodOf, panel, paper, podBlock, podId, statusBox, titleRow } from '../parts.ts';
+import { FLOOR, formPodOf, panel, paper, podBlock, statusBox } from '../parts.ts';
 import type { Sketch } from '../sketch.ts';
 import { diskOf } from '../storage.ts';
 import { outageOf, type Slot, slotOf } from './ordinal-slot.ts';
@@ -171,7 +173,7 @@ function slotBox(reading: FormReading, slot: Slot, look: Look, { scale, isNarrow
       scale,
       line(
         { gap: scale.gap },
-        titleRow('node', node ?? t('stage.noNode'), { ...scale, subject: scale.label, lettersMax: 12 }),
+        nodeTitle(node ?? t('stage.noNode'), scale.label, { lettersMax: 12 }),
         fault && statusBox(fault, { ...scale, label: Math.max(13, scale.label - 2) }),
       ),
       line(

@@ -7,12 +7,12 @@ import { type Box, column, row, text } from '../../../../diagram/box.ts';
 import { centreOf, point, type Rect, rightOf } from '../../../../diagram/geometry.ts';
 import { elide } from '../../../../diagram/measure-text.ts';
 import { bold, centred, code, INK, paragraph, QUIET, type Scale, word } from '../../shapes/basics.ts';
-import { blockLook } from '../../shapes/pod.ts';
-import { recordId } from '../../shapes/record.ts';
+import { blockLook, podId } from '../../things/pod.ts';
+import { recordId } from '../../things/record.ts';
 import { countField, imageOf, isOutdated, plain, specOf } from '../../views/fields.ts';
 import { type Form, type FormReading, isHidden } from '../form.ts';
 import { outlinedIf } from '../node/parts.ts';
-import { fieldRow, FLOOR, formPodOf, paper, podBlock, podId, podKeyOf, statusBox } from '../parts.ts';
+import { fieldRow, FLOOR, formPodOf, paper, podBlock, podKeyOf, statusBox } from '../parts.ts';
 import type { Sketch } from '../sketch.ts';
 import { arrow, createdAtUs, emptyBlock, pill, stampedIf } from './pieces.ts';
 
@@ -73,7 +73,7 @@ function templateBox(
 ): Box {
   const { paint, ink } = blockLook({ state: isOld ? 'off' : 'starting', isOutdated: false }, colour);
   return centred(
-    { id, padding: [2, scale.gap], paint: { ...paint, radius: 9 } },
+    { id, padding: [2, scale.gap], paint },
     name !== '' && word(name, scale.label, ink),
     code(elide(imageOf(owner) ?? '', 14), scale.subject, ink),
   );

@@ -7,8 +7,8 @@ import type { Wire } from '../../../../diagram/frame.ts';
 import { lerpPoint, type Point, type Rect } from '../../../../diagram/geometry.ts';
 import type { Field } from '../../pose.ts';
 import { bold, centred, code, GROUND, inkOf, QUIET, type Scale, surface, word } from '../../shapes/basics.ts';
-import { blockLook } from '../../shapes/pod.ts';
 import { valueBox } from '../../shapes/record.ts';
+import { blockLook } from '../../things/pod.ts';
 import {
   stripHeightOf,
   stripItems,
@@ -67,7 +67,7 @@ export const emptyBlock = (id: string, name: string, scale: Scale, options: BoxO
   centred(
     {
       id,
-      paint: { ...blockLook({ state: 'off', isOutdated: false }, QUIET).paint, fill: 'none', radius: 9 },
+      paint: { ...blockLook({ state: 'off', isOutdated: false }, QUIET).paint, fill: 'none' },
       padding: [0, scale.padding],
       height: scale.subject * 2.6,
       ...options,

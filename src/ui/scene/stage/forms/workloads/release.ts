@@ -4,7 +4,8 @@ import { type Box, column, row } from '../../../../diagram/box.ts';
 import { bottomOf, centreOf, point, rightOf } from '../../../../diagram/geometry.ts';
 import { elide } from '../../../../diagram/measure-text.ts';
 import { bold, code, INK, inkOf, QUIET, type Scale, word } from '../../shapes/basics.ts';
-import { recordId } from '../../shapes/record.ts';
+import { nodeTitle } from '../../things/node.ts';
+import { recordId } from '../../things/record.ts';
 import { imageOf, isOutdated, plain, specOf } from '../../views/fields.ts';
 import { type Form, stageCountOf } from '../form.ts';
 import { outlinedIf } from '../node/parts.ts';
@@ -128,7 +129,7 @@ function clusterColumn(scene: Scene, { scale, isNarrow }: Sketch): Box {
     panel(
       { id: 'release:nodes', gap: scale.gap / 2 },
       scale,
-      !isNarrow && titleRow('node', t('form.nodes'), { ...scale, subject: scale.label }),
+      !isNarrow && nodeTitle(t('form.nodes'), scale.label),
       row(
         { gap: scale.gap, height: scale.subject * 2.6 },
         ...blocks,

@@ -19,13 +19,15 @@ import {
   TONES,
   word,
 } from '../../shapes/basics.ts';
-import { recordId, valueBox } from '../../shapes/record.ts';
+import { valueBox } from '../../shapes/record.ts';
+import { podId } from '../../things/pod.ts';
+import { recordId } from '../../things/record.ts';
 import { cueAt } from '../../time/strip-items.ts';
 import type { TimeStrip } from '../../time/strip.ts';
 import { imageOf, isOutdated, plain } from '../../views/fields.ts';
 import { nameOf } from '../../views/names.ts';
 import { type Form, type FormReading, isAdded, isHidden } from '../form.ts';
-import { envelope, formPodOf, outcomeMark, panel, paper, podBlock, podId, titleRow } from '../parts.ts';
+import { envelope, formPodOf, outcomeMark, panel, paper, podBlock, titleRow } from '../parts.ts';
 import { ANCHORS, type Sketch } from '../sketch.ts';
 import { arrow, drawStrip, emptyBlock, pill, stampedIf, stripRoom } from './pieces.ts';
 import { type Race, raceOf, raceStripOf } from './termination-race.ts';
