@@ -20,6 +20,11 @@ test('the bank has at least 60 tasks, and none is a practice lab', () => {
   expect(labCards.filter(({ id }) => isExamTask(id))).toEqual([]);
 });
 
+test('tasks about RBAC link to the lesson about access', () => {
+  const tasks = TASKS.filter(({ competencies }) => competencies.includes('cka/architecture/rbac'));
+  expect(new Set(tasks.map(({ lesson }) => lesson))).toEqual(new Set(['who-are-you-may-you']));
+});
+
 describe.each(EXAMS)('a %s mock exam', (exam) => {
   test("draws from the tasks of each domain, in proportion to the domain's weight", () => {
     const { length } = drawExam({ exam, seed: 1 });
