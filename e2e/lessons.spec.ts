@@ -42,7 +42,7 @@ for (const lesson of LESSONS) {
     await playLessonSteps(page, lesson, async (step, problems) => {
       expect.soft(problems, step.text).toEqual([]);
       if (steps[steps.indexOf(step) - 1]?.kind === 'try' && ['say', 'end'].includes(step.kind))
-        await expect(page.getByText('Solved with one command')).toBeVisible();
+        await expect(page.getByText('Solved with'), 'the task was skipped').toHaveCount(0);
     });
     const onward = steps.at(-1)?.subjects.length ? 'Open in Playground' : 'Try next';
     await expect(page.getByText(onward, { exact: true }).filter({ visible: true })).toBeVisible();
@@ -76,10 +76,10 @@ test('a lesson is found by its question, answered on the map, left to play and t
   await expect(caption(page)).toContainText('What happens between a command and a running Pod?');
   await playAtMaxSpeed(page);
   // It asks, and stands still for as long as one likes.
-  await page
-    .getByRole('group', { name: /^Which component will start the container/ })
-    .getByRole('button', { name: 'kube-scheduler' })
-    .click();
+  const answers = page.getByRole('group', { name: /^Which component will start the container/ });
+  await expect(answers.getByRole('button', { name: 'etcd' })).toBeVisible();
+  for (const badge of await answers.getByText('?').all()) await expect(badge).toBeInViewport({ ratio: 1 });
+  await answers.getByRole('button', { name: 'kube-scheduler' }).click();
   const feedback = page.getByRole('group', { name: 'What happened' });
   await expect(feedback).toContainText(/only chooses a node\. The kubelet on node-\d started it\./);
   await expect(caption(page)).toContainText('web is Running.');
@@ -105,4 +105,20 @@ test('a lesson is found by its question, answered on the map, left to play and t
   await feedback.getByRole('button', { name: 'Continue' }).click();
   await page.getByRole('button', { name: 'Run “ngnix”' }).click();
   await expect(caption(page)).toContainText('bad-image cannot start');
+});
+
+test('the longest lesson title is whole beside the count of active faults', async ({ page }) => {
+  const [longest] = LESSONS.toSorted((a, b) => b.texts.en.title.length - a.texts.en.title.length);
+  await page.goto(`/#${longest?.id}@1`);
+  await expect(running(page)).toBeAttached();
+  await page.evaluate(() =>
+    window.__orrery.act({ kind: 'fault', fault: { kind: 'power-off', machine: 'node-3' } }),
+  );
+  const bar = page.getByRole('banner');
+  await expect(bar.getByRole('button', { name: /fault/ })).toBeVisible();
+  for (const width of [1280, 1366, 1600, 1700]) {
+    await page.setViewportSize({ width, height: 720 });
+    const cutInPx = () => bar.locator('strong').evaluate((title) => title.scrollWidth - title.clientWidth);
+    await expect.poll(cutInPx, `at ${width} px`).toBe(0);
+  }
 });

@@ -17,11 +17,11 @@ interface ClosingProps {
   readonly lesson: Lesson;
   readonly moment: LessonMoment;
   readonly runs: DialRuns | undefined;
-  /** The step before was a task, which has no other place to be confirmed. */
-  readonly isBehindTry: boolean;
+  /** The learner solved the task before, which has no other place to be confirmed. */
+  readonly isSolved: boolean;
 }
 
-export function Closing({ lesson, moment, runs, isBehindTry }: ClosingProps) {
+export function Closing({ lesson, moment, runs, isSolved }: ClosingProps) {
   const t = useText();
   const session = useSession();
   const isSummary = useSessionState(({ exhibits }) => exhibits[0]?.kind === 'summary');
@@ -34,7 +34,7 @@ export function Closing({ lesson, moment, runs, isBehindTry }: ClosingProps) {
     <>
       {runs && !isSummary && <DialPicture runs={runs} />}
       <Callout label={t('lessons.closing')}>
-        {isBehindTry && (
+        {isSolved && (
           <p className={css.recalled} role="status">
             {t('lesson-aids.reached', { n: moment.actsTaken })}
           </p>

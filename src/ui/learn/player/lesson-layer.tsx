@@ -1,6 +1,7 @@
 /** The overlay of a running lesson: its question, the answer markers and the exit button. */
 import { Undo2, X } from 'lucide-react';
 import { type RefObject, useEffect, useRef } from 'react';
+import { useStore } from 'zustand';
 import { lessonCards } from '../../../lessons/catalog.ts';
 import { IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
@@ -105,9 +106,11 @@ function RunningLesson({ played }: { readonly played: LessonPlayer }) {
   );
 }
 
-/** The step that tells what the reader's own turn has led to. */
-function isBehindTry({ lesson: { steps } }: LessonPlayer, { step }: LessonMoment): boolean {
-  return (step.kind === 'say' || step.kind === 'end') && steps[steps.indexOf(step) - 1]?.kind === 'try';
+/** Whether the step shows the result of a task that the learner solved, and did not skip. */
+function useIsSolved({ lesson: { steps }, store }: LessonPlayer, { step }: LessonMoment): boolean {
+  const before = steps[steps.indexOf(step) - 1]?.text ?? '';
+  const isDone = useStore(store, ({ isDoneByLearner }) => isDoneByLearner[before] === true);
+  return isDone && (step.kind === 'say' || step.kind === 'end');
 }
 
 /** One thing at a time: what the run said to an answer, else what is asked or offered. */
@@ -125,6 +128,7 @@ function AtMoment({
   readonly runs: DialRuns | undefined;
 }) {
   const session = useSession();
+  const isSolved = useIsSolved(played, moment);
   const { step } = moment;
   const { said, read, right } = progress;
   const trace = session.wholeTrace;
@@ -137,8 +141,8 @@ function AtMoment({
     return <AnswerFeedback key={text} {...{ played, ...due, onRead }} said={said[text] ?? ''} />;
   }
   if (step.kind === 'end' && step.subjects.length > 0)
-    return <Closing lesson={played.lesson} isBehindTry={isBehindTry(played, moment)} {...{ moment, runs }} />;
-  if (isBehindTry(played, moment)) return <GoalReached {...{ moment }} />;
+    return <Closing lesson={played.lesson} {...{ moment, runs, isSolved }} />;
+  if (isSolved) return <GoalReached {...{ moment }} />;
   if (step.kind === 'break') return <LessonFaultButtons {...{ played, moment }} />;
   if (step.kind === 'try') return <YourTurn {...{ played, moment }} />;
   if (step.isStaged) return <SetupNote {...{ played, moment }} />;

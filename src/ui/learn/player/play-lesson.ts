@@ -20,6 +20,8 @@ export interface PlayerState {
   readonly hintsShown: Readonly<Record<string, number>>;
   /** The task at which Next step was pressed once; a second press runs its solution. */
   readonly skipRequestedAt: string | null;
+  /** By task: the last command there was the learner's. The trace does not say who entered a solution. */
+  readonly isDoneByLearner: Readonly<Record<string, boolean>>;
 }
 
 export interface PlayLessonOptions {
@@ -44,6 +46,7 @@ export class LessonPlayer {
   readonly store: StoreApi<PlayerState> = createStore<PlayerState>(() => ({
     hintsShown: {},
     skipRequestedAt: null,
+    isDoneByLearner: {},
   }));
   readonly #session: Session;
   readonly #hasTerminal: boolean;
@@ -100,7 +103,7 @@ export class LessonPlayer {
     const wasPlaying = playhead.playing;
     this.#cutsAtAction = session.trace.cuts;
     this.#isSending = true;
-    this.store.setState({ skipRequestedAt: null });
+    this.#noteCommand(this.#progress.moments.at(-1), false);
     // Acting in the past would start a new branch.
     if (playhead.us < playhead.playedToUs) playhead.seek(playhead.playedToUs);
     const action = freeTerminalFor(session, this, chosen) ?? chosen;
@@ -123,6 +126,14 @@ export class LessonPlayer {
 
   get #progress() {
     return this.reading.progress(this.#session.wholeTrace);
+  }
+
+  #noteCommand(moment: LessonMoment | undefined, isLearners: boolean): void {
+    const task = moment?.step.kind === 'try' && { [moment.step.text]: isLearners };
+    this.store.setState(({ isDoneByLearner }) => ({
+      skipRequestedAt: null,
+      isDoneByLearner: { ...isDoneByLearner, ...task },
+    }));
   }
 
   #isTurn({ step }: LessonMoment): boolean {
@@ -175,7 +186,6 @@ export class LessonPlayer {
   async #afterCommand(wasPlaying: boolean): Promise<void> {
     const session = this.#session;
     const { playhead } = session;
-    this.store.setState({ skipRequestedAt: null });
     const { moments, triedAtUs } = this.#progress;
     const moment = lessonMomentAt(moments, playhead.us);
     const isSolved = () => {
@@ -183,6 +193,7 @@ export class LessonPlayer {
       return now.next === 'time' || now.moments.at(-1)?.step !== moment?.step;
     };
     const enteredAtUs = this.reading.commands(session.wholeTrace).at(-1)?.prompt.atUs ?? 0;
+    this.#noteCommand(lessonMomentAt(moments, enteredAtUs), true);
     if (moment?.step.kind !== 'try' || (triedAtUs < enteredAtUs && !isSolved())) {
       if (!wasPlaying) playhead.pause();
     } else if (!playhead.playing) {

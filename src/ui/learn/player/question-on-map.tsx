@@ -98,6 +98,9 @@ function Asked({ question }: { readonly question: TranslatableText }) {
 const valueOf = (card: CardBox, kind: 'node' | 'part'): string =>
   card.id.startsWith('machine/') ? (kind === 'node' ? card.id.slice('machine/'.length) : 'kubelet') : card.id;
 
+/** A badge sticks out above its card, as far as the canvas has room. */
+const BADGE_RISE_IN_PX = 12;
+
 function AnswerMarkers({
   layer,
   kind,
@@ -122,7 +125,9 @@ function AnswerMarkers({
           style={{ left: card.x, top: card.y, width: card.width, height: card.height }}
           onClick={() => onChoose(valueOf(card, kind))}
         >
-          <span aria-hidden>?</span>
+          <span aria-hidden style={{ top: -Math.min(BADGE_RISE_IN_PX, card.y) }}>
+            ?
+          </span>
         </button>
       ))}
     </div>
