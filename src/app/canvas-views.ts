@@ -15,7 +15,7 @@ export const OutageView = lazyView(async () => ({
   default: (await import('../ui/learn/case-studies/outage/outage.tsx')).OutageView,
 }));
 export const TerminationView = lazyView(async () => ({
-  default: (await import('../ui/learn/case-studies/lost-requests/termination-view.tsx')).TerminationView,
+  default: (await import('../ui/xray/termination-view.tsx')).TerminationView,
 }));
 
 export const Composer = lazyView(async () => ({

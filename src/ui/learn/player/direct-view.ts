@@ -7,6 +7,7 @@ import type { Session } from '../../session/session.ts';
 import { CARDS_CLOSED, type SessionState } from '../../session/state.ts';
 import { lessonTextCode } from '../../lesson-state/lesson-narration.ts';
 import { expandSubject, findPart } from '../../lesson-state/resolve-names.ts';
+import { viewForSubjects } from './subject-view.ts';
 
 /** These subjects say how to draw, and are not drawn themselves. */
 const DIRECTION = /^(?:motion\b|(?:reconcile|hide|reached|recall|with):|tracks$)/;
@@ -34,6 +35,22 @@ function kubeletOfPod({ trace }: Session, us: number, part: string, about: strin
   return typeof node === 'string' ? { xray: `kubelet/${node}`, xrayAbout: newest ?? about } : {};
 }
 
+function xrayStateOf(session: Session, moment: LessonMoment): Partial<SessionState> {
+  const { step, names, standUs } = moment;
+  if (step.xray === null) return {};
+  const part = interpolateVariables(step.xray.part, names);
+  const xrayAbout = interpolateVariables(step.xray.about, names);
+  const xray = findPart(session, moment, part) ?? part;
+  const parts = [...session.state.roster, ...session.trace.dynamicComponents.presentAt(standUs)];
+  const kind = parts.find(({ id }) => id === xray)?.kind ?? part;
+  return {
+    xray,
+    xrayView: viewForSubjects(kind, step.xray.view, step.subjects),
+    xrayAbout,
+    ...kubeletOfPod(session, standUs, part, xrayAbout),
+  };
+}
+
 function stateOf(session: Session, lesson: Lesson, moment: LessonMoment): Partial<SessionState> {
   const { step, names, standUs } = moment;
   if (showsSummary(lesson, step)) return summaryStateOf(lesson);
@@ -48,12 +65,7 @@ function stateOf(session: Session, lesson: Lesson, moment: LessonMoment): Partia
     subjects: [...new Set([...subjects, ...exhibitSubjects(exhibits)])],
     exhibits,
     ...(step.inside === '' ? {} : { inside: fill(step.inside) }),
-    ...(step.xray && {
-      xray: findPart(session, moment, fill(step.xray.part)) ?? fill(step.xray.part),
-      xrayView: step.xray.view,
-      xrayAbout: fill(step.xray.about),
-      ...kubeletOfPod(session, standUs, step.xray.part, fill(step.xray.about)),
-    }),
+    ...xrayStateOf(session, moment),
     ...(step.view === 'architecture' ? { layer: step.layer } : {}),
   };
 }

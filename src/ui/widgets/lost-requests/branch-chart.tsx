@@ -43,25 +43,23 @@ interface ChartProps {
   readonly nodesMax: number;
   /** Large words, and fewer of them. */
   readonly isLarge: boolean;
-  /** How much more room the axis labels need, where the container enlarges the text. */
-  readonly labelScale?: number;
 }
 
 /** Both chains of one ending and the requests around it, on the axis that all branches share. */
 export function BranchChart(props: ChartProps) {
   const t = useText();
-  const { analysis, lanes, axis, us, perSecond, nodesMax, isLarge, labelScale = 1 } = props;
+  const { analysis, lanes, axis, us, perSecond, nodesMax, isLarge } = props;
   const { chains, zeroUs } = analysis;
   const { ref, width } = useWidth<HTMLDivElement>(WIDTH);
   const words = WORDS[isLarge ? 'large' : 'normal'];
-  const ticks = timeAxisTicks(axis, (words.time * labelScale) / width, (words.act * labelScale) / width);
+  const ticks = timeAxisTicks(axis, words.time / width, words.act / width);
   const isBrief = isLarge || width < BRIEF_BELOW;
   return (
     <div className={css.chart} aria-hidden data-t={us}>
       <Field {...props} ticks={ticks} />
       <Times {...props} ticks={ticks} track={ref} />
       {chains !== null && <TerminationRows {...{ chains, axis, us, nodesMax, isLarge, isBrief }} />}
-      <div data-subject="requests">
+      <div>
         <div className={`${css.row} ${css.title}`}>
           <span>{t('compare.lost.requests', { n: perSecond })}</span>
           <div className={css.track}>

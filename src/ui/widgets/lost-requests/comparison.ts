@@ -24,7 +24,7 @@ export interface RequestsBranch {
 export type BranchPair = readonly [RequestsBranch, RequestsBranch];
 
 /** What is told of a branch, and its requests by Pod. */
-export interface BranchRequests {
+interface BranchRequests {
   readonly analysis: RequestAnalysis;
   readonly lanes: readonly PodLane[];
   /** Of very many requests only some are known one by one. */
@@ -57,11 +57,7 @@ export function hasRequests(sides: BranchPair): boolean {
 }
 
 /** The requests that fall on the axis, by Pod. */
-export function requestsOnAxis(
-  trace: TraceWindow,
-  analysis: RequestAnalysis,
-  axis: TimeAxis,
-): BranchRequests {
+function requestsOnAxis(trace: TraceWindow, analysis: RequestAnalysis, axis: TimeAxis): BranchRequests {
   const fromUs = analysis.zeroUs + startOfAxis(axis);
   const toUs = Math.min(trace.frontierUs, analysis.zeroUs + endOfAxis(axis));
   const lanes = podLanesOf(trace, analysis, fromUs, toUs);

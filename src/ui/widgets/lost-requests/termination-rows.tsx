@@ -35,7 +35,7 @@ export function TerminationRows(props: ChainsProps) {
     .sort((a, b) => (a.node < b.node ? -1 : 1));
   return (
     <>
-      <div data-subject="endpoint-removal">
+      <div>
         <p className={`${css.row} ${css.title}`}>
           {t('compare.lost.away')}
           {last.length > 1 &&
@@ -75,7 +75,7 @@ export function TerminationRows(props: ChainsProps) {
           </ChartRow>
         ))}
       </div>
-      <div data-subject="container-shutdown">
+      <div>
         <p className={`${css.row} ${css.title}`}>{t('compare.lost.container')}</p>
         <Kubelet {...props} />
       </div>

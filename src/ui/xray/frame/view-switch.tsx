@@ -20,7 +20,7 @@ export function useXrayView<View extends string>(views: readonly [View, ...View[
 export function usePictureOrDetails<View extends string>(
   views: readonly [View, ...View[]],
   formerView: string,
-  isDrawn: (subject: string) => boolean,
+  isDrawn: (subject: string) => boolean = () => true,
 ): View | 'details' {
   const isPhone = useIsPhone();
   return useSessionState(

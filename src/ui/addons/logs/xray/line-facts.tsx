@@ -1,7 +1,7 @@
 /** What each stage knows about the followed line, in words. */
 import type { LogLineAnswer } from '../../../../protocol/addons/logs.ts';
 import { type Translate, useText } from '../../../kit/i18n.ts';
-import { type FactRow, Facts } from '../../../xray/generic/facts.tsx';
+import { type FactRows, Facts } from '../../../xray/generic/facts.tsx';
 import { bytesText } from '../pipeline/bytes.ts';
 import type { LineJourney } from './line-model.ts';
 import { isCollected, type PickedLine } from './pick-line.ts';
@@ -47,16 +47,24 @@ export function LineFacts(props: LineProps) {
     return `${role}: ${state === 'UNASSIGNED' ? t('discover.nowhere') : member}`;
   });
   const query = `kubernetes.pod.name: ${key.split('/').at(-1)}`;
-  const rows: readonly FactRow[] = [
-    [t('logLine.output', { stream: line?.stream ?? 'stdout' }), line?.text, t('logLine.number', { n, all })],
-    [t('logLine.file'), ...files, fileFactOf(t, props)],
-    [
+  const rows: FactRows = {
+    stdout: [
+      t('logLine.output', { stream: line?.stream ?? 'stdout' }),
+      line?.text,
+      t('logLine.number', { n, all }),
+    ],
+    file: [t('logLine.file'), ...files, fileFactOf(t, props)],
+    logstash: [
       'Logstash',
       props.journey.blocked.includes('logstash') && t('logLine.logstash.retrying', { n: retried }),
     ],
-    ['Elasticsearch', stored && `${stored.index} · ${t('logLine.shard', { n: stored.shard })}`, ...copies],
-    [t('logLine.search'), query, delayOf(t, props) || t('logLine.found')],
-    [t('logLine.fields'), ...fields.map(([name, value]) => `${name}: ${value}`)],
-  ];
+    shard: [
+      'Elasticsearch',
+      stored && `${stored.index} · ${t('logLine.shard', { n: stored.shard })}`,
+      ...copies,
+    ],
+    search: [t('logLine.search'), query, delayOf(t, props) || t('logLine.found')],
+    fields: [t('logLine.fields'), ...fields.map(([name, value]) => `${name}: ${value}`)],
+  };
   return <Facts title={t('logLine.view.line')} rows={rows} />;
 }
