@@ -22,7 +22,7 @@ test('the bank has at least 60 tasks, and none is a practice lab', () => {
 
 test('tasks about RBAC link to the lesson about access', () => {
   const tasks = TASKS.filter(({ competencies }) => competencies.includes('cka/architecture/rbac'));
-  expect(new Set(tasks.map(({ lesson }) => lesson))).toEqual(new Set(['who-are-you-may-you']));
+  expect(new Set(tasks.map(({ problems }) => problems[0]?.lesson))).toEqual(new Set(['who-are-you-may-you']));
 });
 
 describe.each(EXAMS)('a %s mock exam', (exam) => {
