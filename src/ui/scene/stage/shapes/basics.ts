@@ -70,7 +70,7 @@ export const centred = (options: BoxOptions, ...children: readonly Child[]): Box
 
 /** A component. An idle one recedes, but its text keeps its contrast. */
 export const panelSurface = (isActive: boolean, isBroken = false): Surface =>
-  surface(isActive ? 'var(--s2)' : mix('var(--bg)', GROUND, 0.55), {
+  surface(isActive ? GROUND : mix('var(--bg)', GROUND, 0.55), {
     radius: 13,
     stroke: isBroken ? TONES.bad : isActive ? 'var(--line3)' : 'var(--line)',
     strokeWidth: isActive || isBroken ? 1.6 : 1.2,

@@ -16,15 +16,15 @@ export interface PanelLook {
   readonly isSmall?: boolean;
 }
 
-const STROKES: Readonly<Record<Emphasis, Partial<Surface>>> = {
-  subject: { stroke: 'var(--t2)', strokeWidth: 2 },
-  normal: { stroke: LINE, strokeWidth: 1.3 },
+const EMPHASES: Readonly<Record<Emphasis, Partial<Surface>>> = {
+  subject: { fill: 'var(--s2)', stroke: 'var(--t2)', strokeWidth: 2 },
+  normal: { fill: 'var(--s2)', stroke: LINE, strokeWidth: 1.3 },
   muted: {},
 };
 
 export const panelPaint = ({ emphasis, isBroken, outline, isSmall }: PanelLook): Surface => ({
   ...panelSurface(emphasis !== 'muted'),
-  ...(emphasis && STROKES[emphasis]),
+  ...(emphasis && EMPHASES[emphasis]),
   ...(isBroken && { stroke: TONES.bad, strokeWidth: 1.8, fill: tint(TONES.bad, 0.05) }),
   ...(outline && { stroke: outline, strokeWidth: 3 }),
   ...(isSmall && { radius: 5 }),
