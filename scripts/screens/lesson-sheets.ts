@@ -38,6 +38,7 @@ export async function renderLessonSheet(
     await playLessonSteps(page, lesson, async ({ text }, missing) => {
       // Steps are taken without motion, but reduced motion also draws messages differently.
       await page.evaluate(() => window.__orrery.set({ reducedMotion: false }));
+      await page.locator('[data-dial][aria-busy="true"]').waitFor({ state: 'detached', timeout: 180_000 });
       await page.waitForTimeout(SETTLE_IN_MS);
       const caption = `${shots.length + 1}-${text}`;
       const png = await page.screenshot({ path: join(own, `${caption}.png`), animations: 'disabled' });

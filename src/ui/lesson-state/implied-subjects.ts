@@ -15,7 +15,7 @@ const BARE_SUBJECTS = new Map([
 
 /** Any other subject has a picture of its own, or needs the whole cluster. */
 const FITS_FORM =
-  /^(?:(?:pods|nodes|services|kube-proxy|kernel)\/|(?:ingresses|httproutes)\.|(?:hide|with):|clients~|entrance:stream$)/;
+  /^(?:(?:pods|nodes|services|kube-proxy|kernel)\/|(?:ingresses|httproutes)\.|(?:hide|if|with):|clients~|entrance:stream$)/;
 
 const isRoute = (key: string): boolean => /^(?:ingresses|httproutes)\./.test(key);
 

@@ -12,7 +12,8 @@ export const isInScene = ({ view, xray, inside }: LessonStep): boolean =>
   view === 'cluster' && xray === null && inside === '';
 
 function expand(trace: TraceWindow, us: number, subject: string): readonly string[] {
-  if (!subject.includes('*')) return [subject];
+  // A premise is matched against what is drawn.
+  if (!subject.includes('*') || subject.startsWith('if:')) return [subject];
   const [from = '', to] = subject.split('~');
   if (to !== undefined)
     return expand(trace, us, from).flatMap((a) => expand(trace, us, to).map((b) => `${a}~${b}`));

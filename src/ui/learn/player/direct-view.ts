@@ -10,7 +10,7 @@ import { expandSubject, findPart } from '../../lesson-state/resolve-names.ts';
 import { viewForSubjects } from './subject-view.ts';
 
 /** These subjects say how to draw, and are not drawn themselves. */
-const DIRECTION = /^(?:motion\b|(?:reconcile|hide|reached|recall|with):|tracks$)/;
+const DIRECTION = /^(?:motion\b|(?:reconcile|hide|if|reached|recall|with):|tracks$)/;
 
 /** A last step that has subjects shows them, and offers the summary. */
 const showsSummary = ({ summary }: Lesson, { kind, subjects }: LessonStep): boolean =>

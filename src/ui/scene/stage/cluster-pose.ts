@@ -11,6 +11,13 @@ import type { IconName } from './shapes/icons.ts';
 import type { TimeStrip } from './time/strip.ts';
 
 /** A `subject` is what the step is about. Beside one, the other things are `muted`. */
+/** What a question supposes. Without words, it only asks about the subject. */
+export interface Premise {
+  readonly about: string;
+  readonly words: string;
+  readonly value: string;
+}
+
 export type Emphasis = 'subject' | 'normal' | 'muted';
 
 /** A replica, an etcd member or a program on a node. */
@@ -200,6 +207,7 @@ export interface ClusterPose {
   readonly isDirected: boolean;
   /** The step asks to click a card, and puts a badge on each card's corner. */
   readonly hasBadges: boolean;
+  readonly premises: readonly Premise[];
   /** The layout keeps `SLOTS` free for the page's controls. */
   readonly hasSlots: boolean;
   readonly planeTitle: string;

@@ -17,6 +17,7 @@ import { type Canvas, placeCluster, type Placed } from './cluster-places.ts';
 import { clusterWires } from './cluster-wires.ts';
 import { type PlacedForm, placeForm } from './form-places.ts';
 import { MARGIN } from './places.ts';
+import { withPremises } from './premise-marks.ts';
 import { Routes } from './routes.ts';
 import { type PlacedTopic, placeTopic } from './topic-places.ts';
 
@@ -84,18 +85,22 @@ export function clusterFrameOf(
   topology: Topology,
   offsets: CardOffsets = new Map(),
 ): ClusterFrame {
-  if ('wires' in placed) return { routes: new Routes(placed, topology, new Map()), frame: placed };
+  if ('wires' in placed)
+    return { routes: new Routes(placed, topology, new Map()), frame: withPremises(placed, pose.premises) };
   const items = offsets.size === 0 ? placed.items : moved(placed.items, offsets);
   const routes = new Routes({ ...placed, items }, topology, offsets);
   // A topic draws its own connections.
   const wires = pose.topic && pose.topic.side !== 'plane' ? [] : clusterWires(routes, pose, items);
   return {
     routes,
-    frame: {
-      size: placed.size,
-      items: items.filter((item) => !isGate(item)),
-      wires,
-      labels: [...items.filter(isGate), ...kubelets(routes, pose)],
-    },
+    frame: withPremises(
+      {
+        size: placed.size,
+        items: items.filter((item) => !isGate(item)),
+        wires,
+        labels: [...items.filter(isGate), ...kubelets(routes, pose)],
+      },
+      pose.premises,
+    ),
   };
 }

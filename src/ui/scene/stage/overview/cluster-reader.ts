@@ -20,6 +20,7 @@ import { etcdOf } from './etcd.ts';
 import { latestCommandReader } from './latest-command.ts';
 import { machinesOf, summaryOf, volumeMovesOf } from './machines.ts';
 import type { Moment, Viewing } from './moment.ts';
+import { premisesOf } from './premises.ts';
 import { trafficOf } from './traffic.ts';
 import '../../texts.ts';
 import '../../cluster/texts.ts';
@@ -139,6 +140,7 @@ export function clusterReader(trace: TraceWindow, topology: Topology, t: Transla
     return {
       isDirected,
       hasBadges: focus?.step.asksForCard === true,
+      premises: premisesOf(focus?.step.subjects ?? [], t),
       hasSlots: viewing.controls === 'slots',
       planeTitle: t('scene.controlPlane'),
       clients: clientsOf(moment),

@@ -35,7 +35,10 @@ export function clusterProblems({ frame, canvas, routes, focus, pose }: DrawnClu
     !focus.step.isInside &&
     arrangementOf(canvas) !== 'stacked';
   const missing = subjectEnds(isChecked ? (focus.step.subjects ?? []) : []).filter(
-    (key) => key !== TRACKS && routes.find(key) === undefined,
+    (key) => key !== TRACKS && !key.startsWith('if:') && routes.find(key) === undefined,
   );
-  return [...frameProblems(frame, canvas), ...missing.map((key) => `${key} is not drawn`)];
+  const unmarked = pose.premises.flatMap(({ about }) =>
+    frame.labels.some(({ id }) => id === `premise:${about}`) ? [] : about,
+  );
+  return [...frameProblems(frame, canvas), ...[...missing, ...unmarked].map((key) => `${key} is not drawn`)];
 }

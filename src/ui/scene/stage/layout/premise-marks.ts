@@ -1,0 +1,106 @@
+/** Outlines what a question is about, and tags it with the change that has not happened yet. */
+import { matchesWildcard } from '../../../../base/wildcard.ts';
+import { arrange, type Box, row } from '../../../diagram/box.ts';
+import type { Frame, Item, Wire } from '../../../diagram/frame.ts';
+import {
+  bottomOf,
+  boundsOf,
+  centreOf,
+  clamp,
+  inflate,
+  point,
+  type Rect,
+  rect,
+  rightOf,
+  type Size,
+} from '../../../diagram/geometry.ts';
+import { elide } from '../../../diagram/measure-text.ts';
+import { cheapest, countHits, segmentsOf } from '../../../diagram/wiring.ts';
+import type { Premise } from '../cluster-pose.ts';
+import { bold, code, surface, tint } from '../shapes/basics.ts';
+
+const COLOUR = 'var(--barrier)';
+const SHARES = [1, 0.85, 0.7, 0.5, 0.3, 0.15, 0];
+const SIZES = [20, 16, 13];
+
+const tagBox = (id: string, { words, value }: Premise, size: number): Box =>
+  row(
+    {
+      id,
+      gap: size / 3,
+      padding: [size / 8, size / 2],
+      paint: surface(tint(COLOUR, 0.25), { stroke: COLOUR, strokeWidth: 2, radius: size }),
+    },
+    bold(words || '?', size),
+    value !== '' && code(elide(value, 34), size),
+  );
+
+function rectOf({ items, labels, wires }: Frame, about: string): Rect | undefined {
+  const item =
+    [...items, ...labels].find(({ id, target }) =>
+      [id, target?.id ?? ''].some((name) => matchesWildcard(name, about)),
+    ) ?? items.findLast(({ target }) => target?.keys?.some((key) => matchesWildcard(key, about)));
+  const wire = wires.find(({ id }) => matchesWildcard(id, about));
+  return item?.rect ?? (wire && inflate(boundsOf(segmentsOf(wire.points)), 8));
+}
+
+/** On the outline's top or bottom edge, then just outside or inside it, then beside it. */
+function placesAround(outline: Rect, { width, height }: Size, canvas: Size): readonly Rect[] {
+  const [top, bottom, middle] = [outline.y, bottomOf(outline), centreOf(outline).y - height / 2];
+  return [
+    ...[top - height / 2, bottom - height / 2, top - height, bottom, top, bottom - height, middle].flatMap(
+      (y) => SHARES.map((share) => point(outline.x + (outline.width - width) * share, y)),
+    ),
+    point(rightOf(outline), middle),
+    point(outline.x - width, middle),
+  ].map(({ x, y }) =>
+    rect(clamp(x, 1, canvas.width - width - 1), clamp(y, 1, canvas.height - height - 1), width, height),
+  );
+}
+
+function tagItems(
+  { items, labels, wires, size }: Frame,
+  id: string,
+  premise: Premise,
+  outline: Rect,
+): readonly Item[] {
+  const obstacles = [
+    ...[...items.filter(({ paint }) => paint?.kind === 'text' || paint?.kind === 'icon'), ...labels].map(
+      (item) => item.rect,
+    ),
+    ...wires.flatMap(({ hasArrow, points }) => (hasArrow ? segmentsOf(points) : [])),
+  ];
+  const options = SIZES.map((one) => tagBox(id, premise, one))
+    .filter(({ width }, i) => width < size.width / 2 || i === SIZES.length - 1)
+    .flatMap((box) => placesAround(outline, box, size).map((at) => ({ box, at })));
+  const best = cheapest(options, ({ at }) => countHits([at], obstacles));
+  return arrange(best.box, best.at);
+}
+
+function outlineWire(id: string, at: Rect): Wire {
+  const [start, right, bottom] = [point(centreOf(at).x, at.y), rightOf(at), bottomOf(at)];
+  const points = [
+    start,
+    point(right, at.y),
+    point(right, bottom),
+    point(at.x, bottom),
+    point(at.x, at.y),
+    start,
+  ];
+  return { id, points, colour: COLOUR, width: 3, isDashed: true };
+}
+
+export function withPremises(frame: Frame, premises: readonly Premise[]): Frame {
+  let marked = frame;
+  for (const premise of premises) {
+    const at = rectOf(frame, premise.about);
+    if (at === undefined) continue;
+    const [id, outline] = [`premise:${premise.about}`, inflate(at, 4)];
+    marked = {
+      ...marked,
+      wires: [...marked.wires, outlineWire(id, outline)],
+      labels: [...marked.labels, ...tagItems(marked, id, premise, outline)],
+    };
+  }
+  return marked;
+}
