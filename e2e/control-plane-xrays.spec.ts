@@ -15,8 +15,8 @@ test('kube-apiserver shows where a request stopped, an earlier request, and the 
   await run(page, 'kubectl run web --image=nginx:1.27');
   await run(page, 'kubectl run Shop --image=nginx:1.27');
   await page.evaluate(() => window.__orrery.set({ xray: 'kube-apiserver/cp-1' }));
-  await expect(subject(page, 'response')).toHaveText('422 Invalid');
-  await expect(page.getByRole('group', { name: 'Request' })).toContainText('Invalid value: "Shop"');
+  await expect(page.locator('[data-subject~="response"]')).toHaveText('422 Invalid');
+  await expect(page.getByRole('region', { name: 'Request pipeline' })).toContainText('Invalid value: "Shop"');
   await expectAccessible(page, 'gates');
 
   await page.getByRole('radio', { name: 'Details' }).click();
@@ -60,6 +60,7 @@ test('an older name of a view, or a subject that the picture lacks, opens Detail
   ] as const) {
     await page.evaluate((change) => window.__orrery.set(change), { xray, xrayView, subjects: [name] });
     await expect(page.getByRole('radio', { name: view })).toBeChecked();
-    await expect(subject(page, name)).toBeInViewport();
+    const home = page.locator(view === 'Request' ? '[data-card="stage"]' : '[data-xray]');
+    await expect(home.locator(`[data-subject~="${name}"]`)).toBeInViewport();
   }
 });

@@ -17,6 +17,8 @@ test('the CoreDNS Pod opens the latest lookup from its inspector @full', async (
 test('a Scale button in the dashboard shows its API request @full', async ({ page }) => {
   await NETWORK_STATES['xray-dashboard']?.(page);
   const xray = page.locator('[data-xray]');
+  await expect(page.getByRole('region', { name: 'Dashboard request' })).toContainText('Headlamp');
+  await page.getByRole('radio', { name: 'Page' }).click();
   await xray.getByRole('button', { name: 'Scale shop' }).click();
   await expectAccessible(page, 'the dashboard X-ray');
   await xray.getByRole('spinbutton').fill('5');

@@ -26,3 +26,8 @@ export interface RequestFacts {
   /** The resourceVersion in the body; empty if there is none. */
   readonly sentVersion: string;
 }
+
+/** The facts that the page gets with the trace, for the requests of clients outside the system. */
+export interface SceneFacts extends RequestFacts {
+  readonly kind: string | undefined;
+}

@@ -38,6 +38,7 @@ const FORM_NAMES = [
   'finalizers',
   'kinds',
   'admission',
+  'gate',
   'endpoints',
   'ports',
   'keepalive',

@@ -1,12 +1,19 @@
 /** Prepares a trace event for the page. */
 import type { PhaseEvent, TraceEvent } from '../../protocol/trace.ts';
-import { accessFactsOf, reviewFactsOf, type PipelineData } from '../../engine/inspect/request-facts.ts';
+import type { SceneFacts } from '../../protocol/request-facts.ts';
+import type { HttpRequest } from '../../engine/wires/http.ts';
+import {
+  accessFactsOf,
+  requestFactsOf,
+  reviewFactsOf,
+  type PipelineData,
+} from '../../engine/inspect/request-facts.ts';
 import type { Simulator } from '../../engine/world/world.ts';
 import { sizeOnWire } from './wire-size.ts';
 
 /** Sizes are computed here and not in the engine, so that only a page pays for them. */
 export function eventForPage(trace: Simulator['trace'], event: TraceEvent): TraceEvent {
-  if (event.kind === 'phase') return withoutBodies(event);
+  if (event.kind === 'phase') return withoutBodies(trace, event);
   if (event.kind !== 'hop') return event;
   const body = trace.payloadOf(event.id);
   if (typeof body !== 'object' || body === null) return event;
@@ -14,8 +21,18 @@ export function eventForPage(trace: Simulator['trace'], event: TraceEvent): Trac
   return Object.assign(event, { sizeInBytes: sizeOnWire(body) });
 }
 
+/** Their requests are too many to compare the bodies of each. */
+const SYSTEM_USER = /^system:(?:kube-|node:|apiserver|serviceaccount:kube-system:)/;
+
+function sceneFactsOf(trace: Simulator['trace'], event: PhaseEvent): SceneFacts | undefined {
+  const data = event.data as PipelineData;
+  if (event.chart !== 'request-pipeline' || event.background || SYSTEM_USER.test(data.user)) return undefined;
+  const request = trace.payloadOf(Number(event.subject.slice('req '.length))) as HttpRequest | undefined;
+  return request && { ...requestFactsOf(request, data), kind: data.info.resource?.kind };
+}
+
 /** Bodies stay in the worker until the inspector asks. Numbers, strings and stage marks are sent. */
-function withoutBodies(event: PhaseEvent): TraceEvent {
+function withoutBodies(trace: Simulator['trace'], event: PhaseEvent): TraceEvent {
   if (typeof event.data !== 'object' || event.data === null) return event;
   const data: Record<string, unknown> = {};
   for (const [name, value] of Object.entries(event.data))
@@ -26,5 +43,7 @@ function withoutBodies(event: PhaseEvent): TraceEvent {
   const review =
     event.chart === 'request-pipeline' && data['code'] === 201 && reviewFactsOf(event.data as PipelineData);
   if (review) data['review'] = review;
+  const facts = sceneFactsOf(trace, event);
+  if (facts) data['facts'] = facts;
   return { ...event, data };
 }

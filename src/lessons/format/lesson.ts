@@ -219,7 +219,7 @@ export const XRAY_VIEWS_BY_KIND: ReadonlyMap<string, readonly string[]> = new Ma
   ['kubelet', ['timeline', 'probes', 'volumes', 'network', 'memory', 'details']],
   ['coredns', ['lookup', 'details']],
   ['ingress', ['routing', 'layers', 'details']],
-  ['dashboard', ['page', 'details']],
+  ['dashboard', ['request', 'page', 'details']],
   ['prometheus', METRICS_VIEWS],
   ['prometheus-operator', METRICS_VIEWS],
   ['alertmanager', METRICS_VIEWS],

@@ -1,6 +1,5 @@
 /** The topics of the scene. The first one that has a plan for a step gets it. */
-import { GATES_TOPIC } from './gates/topic.tsx';
 import type { Topic } from './model/topic.ts';
 import { PACKET_TOPIC } from './packet/topic.tsx';
 
-export const TOPICS: readonly Topic[] = [GATES_TOPIC, PACKET_TOPIC];
+export const TOPICS: readonly Topic[] = [PACKET_TOPIC];

@@ -1,34 +1,12 @@
 /** The SVG elements that every shape is made of. */
 import type { LucideIcon } from 'lucide-react';
 import type { ReactNode, SVGProps } from 'react';
-import { clamp, type Point, type Rect } from '../../diagram/geometry.ts';
+import { type Point, type Rect } from '../../diagram/geometry.ts';
 import { type GlyphStatus, StatusShape } from '../../kit/status-glyph.tsx';
+import { Fade, Place } from '../stage/overlays/place.tsx';
 
+export { Fade, Place };
 export { mix } from '../../diagram/frame.ts';
-
-const INVISIBLE_BELOW = 0.005;
-
-/** Renders nothing while it is invisible. */
-export function Fade({ opacity, children }: { readonly opacity: number; readonly children: ReactNode }) {
-  return opacity < INVISIBLE_BELOW ? null : <g opacity={clamp(opacity).toFixed(2)}>{children}</g>;
-}
-
-/** Moves the origin of its children to `at`. */
-export function Place({
-  at,
-  scale = 1,
-  children,
-}: {
-  readonly at: Point;
-  readonly scale?: number;
-  readonly children: ReactNode;
-}) {
-  return (
-    <g transform={`translate(${at.x.toFixed(2)} ${at.y.toFixed(2)}) scale(${scale.toFixed(3)})`}>
-      {children}
-    </g>
-  );
-}
 
 type Paint = Pick<
   SVGProps<SVGRectElement>,

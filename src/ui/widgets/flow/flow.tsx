@@ -1,4 +1,4 @@
-/** Cards and labelled arrows for views that draw the path of a request. All sizes are in `em`. */
+/** The root and the titles of an add-on's tables. All sizes are in `em`. */
 import type { ReactNode } from 'react';
 import { PartIcon } from '../../kit/part-icon.tsx';
 import css from './flow.module.css';
@@ -27,28 +27,6 @@ export function FlowTitle({ icon, title, note }: FlowTitleProps): ReactNode {
       {typeof icon === 'string' ? <PartIcon kind={icon} size={18} coloured /> : icon}
       <h3>{title}</h3>
       {note !== undefined && <span>{note}</span>}
-    </div>
-  );
-}
-
-interface FlowArrowProps {
-  readonly direction?: 'right' | 'left' | 'down' | 'up';
-  /** `ahead` is dashed and grey, `now` is highlighted, and `failed` ends in a cross. */
-  readonly state?: 'ahead' | 'now' | 'done' | 'failed';
-  readonly wire: 'dns' | 'packet' | 'http';
-  readonly children?: ReactNode;
-}
-
-export function FlowArrow({
-  direction = 'right',
-  state = 'done',
-  wire,
-  children,
-}: FlowArrowProps): ReactNode {
-  return (
-    <div className={css.arrow} data-direction={direction} data-state={state} data-wire={wire}>
-      {children !== undefined && <span>{children}</span>}
-      <i aria-hidden />
     </div>
   );
 }

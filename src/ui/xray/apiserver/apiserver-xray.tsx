@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
 import { useText } from '../../kit/i18n.ts';
+import { isGateSubject } from '../../scene/stage/forms/gates/passage.ts';
 import { useSessionState, useThrottledAtPlayhead, useViewState } from '../../session/hooks.ts';
 import { InScene } from '../frame/in-scene.tsx';
 import { usePictureOrDetails, XrayViewSwitch } from '../frame/view-switch.tsx';
 import { Fitted } from '../stages/fitted.tsx';
 import { MoreDetails } from '../stages/more-details.tsx';
-import { isInGatesView } from './gates-view.tsx';
 import css from './request.module.css';
 import { RequestView } from './request-view.tsx';
 import './texts.ts';
@@ -16,7 +16,11 @@ const VIEWS = ['gates', 'watches', 'watchers', 'details'] as const;
 /** kube-apiserver from inside: one request through its stages, or the watches on one resource. */
 export function ApiserverXray({ part }: { readonly part: string }): ReactNode {
   const t = useText();
-  const view = usePictureOrDetails(VIEWS, 'request', isInGatesView);
+  const view = usePictureOrDetails(
+    VIEWS,
+    'request',
+    (subject) => subject === 'client' || isGateSubject(subject),
+  );
   const resource = useSessionState(({ xrayAbout }) => xrayAbout || 'pods');
   const changed = useThrottledAtPlayhead(
     (trace, us) =>

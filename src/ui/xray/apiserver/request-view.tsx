@@ -6,12 +6,14 @@ import { subjectAttribute } from '../../kit/subject.ts';
 import { useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import { resourceOf } from '../../trace/request-resource.ts';
 import { useRequestFacts } from '../../widgets/use-request-facts.ts';
-import { useInsideStep } from '../frame/picture.tsx';
+import { useInsideStep } from '../frame/use-inside-step.ts';
 import { Fitted } from '../stages/fitted.tsx';
-import { GatesView } from './gates-view.tsx';
+import { InScene } from '../frame/in-scene.tsx';
+import { useGatesPicture } from './use-gates-picture.ts';
 import { XrayControls } from '../frame/view-switch.tsx';
 import { parseAbout } from '../../trace/api-requests/about.ts';
-import { clientKind, clientName } from '../stages/names.ts';
+import { clientName } from '../../narration/client-name.ts';
+import { clientKind } from '../stages/names.ts';
 import { Picker, useChoice } from '../stages/picker.tsx';
 import { formatTimeSpan } from '../time-format.ts';
 import css from './request.module.css';
@@ -43,6 +45,7 @@ export function RequestView({ isDetails }: { readonly isDetails: boolean }): Rea
     };
   });
   const facts = useRequestFacts(model);
+  const picture = useGatesPicture(isDetails ? null : model);
   const notice = (
     <p className={css.line} data-subject="request response">
       {about === '' ? t('xray.api.none') : t('xray.api.noMatch', { about })}
@@ -58,16 +61,12 @@ export function RequestView({ isDetails }: { readonly isDetails: boolean }): Rea
           onChange={pick}
         />
       </XrayControls>
-      {isDetails ? (
+      <InScene pictures={[picture]}>
         <Fitted>
           {model === null ? notice : <RequestLine model={model} />}
           <RequestStages model={model} facts={facts} />
         </Fitted>
-      ) : model === null ? (
-        notice
-      ) : (
-        <GatesView model={model} />
-      )}
+      </InScene>
     </>
   );
 }

@@ -2,7 +2,8 @@ import type { ReactNode } from 'react';
 import { type TextCode, useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
 import { subjectAttribute } from '../../kit/subject.ts';
-import { clientKind, clientName } from '../stages/names.ts';
+import { clientName } from '../../narration/client-name.ts';
+import { clientKind } from '../stages/names.ts';
 import css from './request.module.css';
 import { Refusal, Row, type StageProps } from './stage-parts.tsx';
 

@@ -6,7 +6,7 @@ import { resourceOf } from '../../trace/request-resource.ts';
 import { InScene } from '../frame/in-scene.tsx';
 import { usePictureOrDetails, XrayControls, XrayViewSwitch } from '../frame/view-switch.tsx';
 import { useIsGuided } from '../frame/frame.tsx';
-import { useInsideStep } from '../frame/picture.tsx';
+import { useInsideStep } from '../frame/use-inside-step.ts';
 import { MoreDetails } from '../stages/more-details.tsx';
 import { parseAbout } from '../../trace/api-requests/about.ts';
 import { nameOfKey } from '../stages/names.ts';

@@ -3,36 +3,44 @@ import type { ReactNode } from 'react';
 import { useText } from '../../../kit/i18n.ts';
 import { useSessionState } from '../../../session/hooks.ts';
 import { FlowCanvas } from '../../../widgets/flow/flow.tsx';
-import { useXrayView, XrayViewSwitch } from '../../../xray/frame/view-switch.tsx';
+import { InScene } from '../../../xray/frame/in-scene.tsx';
+import { XrayViewSwitch } from '../../../xray/frame/view-switch.tsx';
 import { GenericXray } from '../../../xray/generic/generic-xray.tsx';
 import { BrowserWindow } from '../panel/browser-window.tsx';
 import { useDashboardPage } from '../panel/use-dashboard.ts';
 import css from './dashboard-xray.module.css';
-import { RequestPath } from './request-path.tsx';
+import { RequestTable } from './request-table.tsx';
 
-const VIEWS = ['page', 'details'] as const;
+const VIEWS = ['request', 'page', 'details'] as const;
 
-/** The web page beside the API request behind its latest click. */
+/** The request behind the latest click: its path in the scene, or its facts beside the web page. */
 export function DashboardXray({ part }: { readonly part: string }): ReactNode {
   const t = useText();
-  const view = useXrayView(VIEWS);
+  // A lesson's subjects are on the page and in its table.
+  const view = useSessionState(
+    ({ xrayView, subjects }) =>
+      VIEWS.find((one) => one === xrayView) ?? (subjects.length > 0 ? 'page' : 'request'),
+  );
   const page = useDashboardPage();
   const hasBrowser = useSessionState((state) => state.roster.some(({ kind }) => kind === 'browser'));
   return (
     <>
-      <XrayViewSwitch views={VIEWS} labelOf={(id) => t(`dashboard.view.${id}`)} />
+      <XrayViewSwitch views={VIEWS} shown={view} labelOf={(id) => t(`dashboard.view.${id}`)} />
       {view === 'details' && <GenericXray part={part} />}
-      {view === 'page' &&
-        (page === undefined ? (
-          <p>{t(hasBrowser ? 'shell.loading' : 'dashboard.noBrowser')}</p>
-        ) : (
-          <FlowCanvas className={css.canvas}>
-            <div className={css.window} data-subject="page">
-              <BrowserWindow page={page} />
-            </div>
-            <RequestPath />
-          </FlowCanvas>
-        ))}
+      {view !== 'details' && (
+        <InScene pictures={view === 'request' ? ['dashboard:browser'] : []}>
+          {page === undefined ? (
+            <p>{t(hasBrowser ? 'shell.loading' : 'dashboard.noBrowser')}</p>
+          ) : (
+            <FlowCanvas className={css.canvas}>
+              <div className={css.window} data-subject="page">
+                <BrowserWindow page={page} />
+              </div>
+              <RequestTable />
+            </FlowCanvas>
+          )}
+        </InScene>
+      )}
     </>
   );
 }

@@ -9,7 +9,7 @@ import { Notice, Updating } from '../../../widgets/server-query/query-panel.tsx'
 import type { QueryAdapter } from '../../../widgets/server-query/query-runner.ts';
 import { useServerQuery } from '../../../widgets/server-query/use-server-query.ts';
 import { SubjectPicker } from '../../../widgets/stages/stages.tsx';
-import { useInsideStep } from '../../../xray/frame/picture.tsx';
+import { useInsideStep } from '../../../xray/frame/use-inside-step.ts';
 import { InScene } from '../../../xray/frame/in-scene.tsx';
 import { XrayControls } from '../../../xray/frame/view-switch.tsx';
 import { LineFacts } from './line-facts.tsx';

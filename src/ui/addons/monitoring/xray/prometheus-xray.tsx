@@ -4,7 +4,7 @@ import { useText } from '../../../kit/i18n.ts';
 import { useObjects, useRosterEntry, useSession, useSessionState } from '../../../session/hooks.ts';
 import { Notice, Updating } from '../../../widgets/server-query/query-panel.tsx';
 import { Note, SubjectPicker } from '../../../widgets/stages/stages.tsx';
-import { useInsideStep } from '../../../xray/frame/picture.tsx';
+import { useInsideStep } from '../../../xray/frame/use-inside-step.ts';
 import { InScene } from '../../../xray/frame/in-scene.tsx';
 import { useXrayView, XrayControls, XrayViewSwitch } from '../../../xray/frame/view-switch.tsx';
 import { GenericXray } from '../../../xray/generic/generic-xray.tsx';

@@ -4,7 +4,7 @@ import type { PartId } from '../../../../protocol/ids.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { glide, ramp } from '../../../diagram/easing.ts';
 import { lerp, type Point } from '../../../diagram/geometry.ts';
-import { type Route, routeThrough, withoutRepeats } from '../../../diagram/route.ts';
+import { routeThrough, withoutRepeats } from '../../../diagram/route.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { isHandshake, isTraffic } from '../../../trace/traffic/traffic-log.ts';
 import type { Link, Routes } from '../../stage/layout/routes.ts';
@@ -82,7 +82,7 @@ export interface PlacedMessage {
   readonly hop: HopEvent;
   /** How many messages between the same two cards it stands for. */
   readonly count: number;
-  readonly route: Route;
+  readonly points: readonly Point[];
   readonly share: number;
   readonly at: Point;
   /** Less than 1 between kube-apiserver's gates. */
@@ -118,7 +118,7 @@ function travelledOf(hop: HopEvent, hold: number, { trace, us, frame, isStill }:
   return us <= standUs ? hold * travelled : lerp(hold, 1, ramp(us, standUs, hop.dueAtUs));
 }
 
-type Position = Pick<PlacedMessage, 'route' | 'share' | 'scale' | 'at'>;
+type Position = Pick<PlacedMessage, 'points' | 'share' | 'scale' | 'at'>;
 
 export const isInsideCard = ({ topology: { cardOf } }: Routes, { from, to }: HopEvent): boolean =>
   cardOf(from) === cardOf(to);
@@ -144,7 +144,7 @@ function positionOf(hop: HopEvent, routes: Routes, moment: MessageMoment): Posit
       rail.length > 0 && isNodeCard(routes.topology.cardOf(hop.from) ?? '')
         ? Math.max(0.3, 1 - (2 * HOLD_DISTANCE) / route.length)
         : 1;
-    return { route, share, at: route.at(share * end), scale: 1 };
+    return { points, share, at: route.at(share * end), scale: 1 };
   }
   const whole = routeThrough(withoutRepeats([...points, ...rail]));
   const railLength = whole.length - route.length;
@@ -155,7 +155,7 @@ function positionOf(hop: HopEvent, routes: Routes, moment: MessageMoment): Posit
       return 1 - (routes.hub.x - gates.x - (gates.width * passed) / 3) / railLength;
     });
   const scale = lerp(1, SCALE_AT_GATES, ramp(covered, 0, 30));
-  return { route, share: 1, at: whole.at((route.length + covered) / whole.length), scale };
+  return { points, share: 1, at: whole.at((route.length + covered) / whole.length), scale };
 }
 
 /** Messages that share a path and have both arrived, or both not, are drawn as one. */

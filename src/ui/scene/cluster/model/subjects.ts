@@ -55,7 +55,7 @@ export function cardsOfKey(
 ): readonly string[] {
   if (isNodeCard(key) || topology.components.some(({ id }) => id === key)) return [key];
   if (key === CONTROL_PLANE) return [APISERVER, ETCD, SCHEDULER, CONTROLLERS];
-  if (/^(?:kubectl|gate):/.test(key)) return [KUBECTL, APISERVER];
+  if (key.startsWith('kubectl:')) return [KUBECTL, APISERVER];
   if (key.startsWith(RECORD_FIELD)) return [ETCD];
   if (isOnAllNodes(key)) return topology.machines.map(({ name }) => cardOfNode(name));
   if (TRAFFIC_SUBJECTS.has(key) || isService(key)) return [USERS];

@@ -5,11 +5,11 @@ import { point } from '../../../diagram/geometry.ts';
 import { routeThrough, withoutRepeats } from '../../../diagram/route.ts';
 import { useSession } from '../../../session/hooks.ts';
 import { webhookCallsOf } from '../../../trace/api-requests/webhook-calls.ts';
-import { Fade, Place } from '../../shapes/basics.tsx';
+import { Fade, Place } from '../../stage/overlays/place.tsx';
 import type { Routes } from '../../stage/layout/routes.ts';
 import type { WebhookLeg } from '../model/flights.ts';
 import { admissionGateOf, reviewWayOf } from './geometry.ts';
-import { Detour } from './shapes.tsx';
+import { Detour } from './detour.tsx';
 
 interface LegProps {
   readonly leg: WebhookLeg;
@@ -34,10 +34,8 @@ export function LiveWebhookLeg({ leg: { kind, uid }, from, routes, progress, chi
       {kind !== 'arrival' && (
         <Detour
           call={call}
-          scale={1}
-          {...reviewWayOf(routes, call)}
+          points={reviewWayOf(routes, call)}
           progress={progress + Number(kind !== 'review')}
-          restAt={86}
         />
       )}
     </Fade>

@@ -1,17 +1,17 @@
 /** Wires that can be selected and cut, with their faults where they happen. */
-import { type Point, point } from '../../../diagram/geometry.ts';
+import { placeAt } from '../../../diagram/box.ts';
+import type { Point } from '../../../diagram/geometry.ts';
 import { routeThrough } from '../../../diagram/route.ts';
 import { simplified } from '../../../diagram/wiring.ts';
 import { useText } from '../../../kit/i18n.ts';
-import { iconOf } from '../../../kit/part-icon.tsx';
 import { useFaults, useSession, useSessionState } from '../../../session/hooks.ts';
 import { pointerHandlers } from '../../cluster/input/pointer-handlers.ts';
 import { useIsCaptionFocus, useIsHighlighted } from '../../cluster/input/use-part.ts';
 import { type LinkFault, linkFaultOf } from '../../cluster/model/link-fault.ts';
 import { componentOf } from '../../cluster/model/map-element.ts';
 import type { Pair } from '../../cluster/model/severed.ts';
-import { Icon, Place } from '../../shapes/basics.tsx';
-import { FAILED } from '../../shapes/block.tsx';
+import { FrameView } from '../frame-view.tsx';
+import { centred, icon, surface, TONES } from '../shapes/basics.ts';
 import css from '../stage.module.css';
 
 export type LinkKind = 'http' | 'etcd' | 'raft' | 'cri';
@@ -26,13 +26,13 @@ interface LinkWireProps {
 const MARK_DISTANCE = 34;
 
 function FaultMark({ fault: { isCut }, at }: { readonly fault: LinkFault; readonly at: Point }) {
-  const colour = isCut ? FAILED : 'var(--st-warning)';
-  return (
-    <Place at={at}>
-      <circle r={12} fill="var(--bg)" stroke={colour} strokeWidth={1.5} />
-      <Icon icon={iconOf(isCut ? 'cut' : 'fault')} {...point(0, 0)} size={15} colour={colour} />
-    </Place>
+  const colour = TONES[isCut ? 'bad' : 'warning'];
+  const paint = surface('var(--bg)', { stroke: colour, strokeWidth: 1.5, radius: 12 });
+  const mark = centred(
+    { id: 'fault', width: 24, height: 24, paint },
+    icon(isCut ? 'cut' : 'fault', 15, colour),
   );
+  return <FrameView frame={{ items: placeAt(mark, at) }} />;
 }
 
 /** A lesson may name an end by its replica, its component or its Node. */
@@ -64,7 +64,7 @@ export function LinkWire({ wire, pairs, points }: LinkWireProps) {
   const isLit = [useIsHighlighted(keys), isSelected, isCurrent, isSubject].includes(true);
   const [a, b] = pairs[0] ?? [];
   const isSevered = fault?.isSevered === true;
-  const stroke = isSevered ? FAILED : isLit ? 'var(--now)' : 'var(--line2)';
+  const stroke = isSevered ? TONES.bad : isLit ? 'var(--now)' : 'var(--line2)';
   const line = (
     <path
       d={d}

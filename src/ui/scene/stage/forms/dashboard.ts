@@ -54,7 +54,6 @@ import {
 } from './parts.ts';
 import { drawPermissions } from './permissions.ts';
 import type { Sketch } from './sketch.ts';
-import '../../cluster/gates/texts.ts';
 
 const GATE_TONES = { untried: 'plain', passed: 'good', failed: 'bad' } as const satisfies Record<
   Check,

@@ -9,7 +9,7 @@ import { CARGO, paperBox, tagBox } from '../shapes/cargo.ts';
 
 const NAME_LETTERS_MAX = 12;
 
-const CentredBox = ({ box, y = 0 }: { readonly box: Box; readonly y?: number }) => (
+export const CentredBox = ({ box, y = 0 }: { readonly box: Box; readonly y?: number }) => (
   <FrameView frame={{ items: placeAt(box, point(0, y)) }} />
 );
 

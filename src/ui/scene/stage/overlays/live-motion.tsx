@@ -9,11 +9,11 @@ import { type Flight, FLIGHT_IN_US, type FlightPlan } from '../../cluster/model/
 import { REQUEST_IN_US, requestsAt, type SampledRequest } from '../../cluster/model/requests.ts';
 import { APISERVER, ETCD } from '../../cluster/model/topology.ts';
 import { LiveWebhookLeg } from '../../cluster/webhook/live.tsx';
-import { Fade, Place } from '../../shapes/basics.tsx';
-import { Envelope } from '../../shapes/cargo.tsx';
 import { WireView } from '../frame-view.tsx';
 import type { Routes } from '../layout/routes.ts';
-import { RecordCargo, TagCargo } from './cargo-view.tsx';
+import { packetBox } from '../shapes/cargo.ts';
+import { CentredBox, RecordCargo, TagCargo } from './cargo-view.tsx';
+import { Fade, Place } from './place.tsx';
 
 /** No trail crosses a record. */
 const LAYERS = ['trails', 'cargo'] as const;
@@ -88,7 +88,7 @@ function FlyingRequest({
   return (
     <Fade opacity={ramp(progress, 0, 0.08) * ramp(progress, 1, 0.9)}>
       <Place at={routeThrough(points).at(ramp(progress, 0, isDelivered ? 1 : 0.7))}>
-        <Envelope hasFailed={!isDelivered && progress > 0.7} />
+        <CentredBox box={packetBox(!isDelivered && progress > 0.7)} />
       </Place>
     </Fade>
   );

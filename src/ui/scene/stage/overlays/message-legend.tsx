@@ -2,14 +2,12 @@
 import { type ReactFlowState, useStore } from '@xyflow/react';
 import type { PlacedCards } from '../../../diagram/card-offsets.ts';
 import { overlaps, point, rect } from '../../../diagram/geometry.ts';
-import { routeThrough } from '../../../diagram/route.ts';
 import { useIsBesideTerminal } from '../../../kit/beside-terminal.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { isDirectedReplay } from '../../../narration/story-step.ts';
 import { useSessionState, useStoryStep } from '../../../session/hooks.ts';
 import { KUBECTL } from '../../cluster/model/topology.ts';
-import { Box } from '../../shapes/basics.tsx';
-import { Trail } from '../../shapes/component.tsx';
+import { WireView } from '../frame-view.tsx';
 import css from './message-legend.module.css';
 
 const ROWS = [
@@ -21,7 +19,7 @@ const ROWS = [
   { text: 'canvas.legend.cri', wire: 'cri' },
   { text: 'canvas.legend.packet', wire: 'packet' },
 ] as const;
-const SAMPLE = routeThrough([point(2, 6), point(26, 6)]);
+const SAMPLE = [point(2, 6), point(26, 6)];
 /** Above the Send requests button. */
 const PLACE = { left: 12, bottom: 48, width: 144, height: 140 } as const;
 
@@ -58,16 +56,12 @@ export function MessageLegend({ layout }: { readonly layout: PlacedCards }) {
         return (
           <li key={row.text}>
             <svg width={36} height={12} fill="none" strokeLinecap="round" aria-hidden>
-              <Trail
-                route={SAMPLE}
-                share={1}
-                colour={colour}
-                isWatch={'isWatch' in row}
-                hasHead={false}
-                width={2}
+              <WireView
+                wire={{ id: row.text, points: SAMPLE, colour, width: 2.5, isDotted: 'isWatch' in row }}
               />
-              <Box
-                box={rect(18, 1, 17, 10)}
+              <rect
+                {...rect(18, 1, 17, 10)}
+                rx={5}
                 fill={'isResponse' in row ? 'var(--bg)' : colour}
                 stroke={colour}
               />

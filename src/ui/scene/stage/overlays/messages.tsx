@@ -31,11 +31,11 @@ import {
 import { isTooFastToFollow } from '../../cluster/model/playback-speed.ts';
 import { hasOpenedInside, type StoryFrame } from '../../cluster/model/story-frame.ts';
 import { trailsAt } from '../../cluster/model/trails.ts';
-import { Place } from '../../shapes/basics.tsx';
-import { Pill, pillSizeOf } from '../../shapes/cargo.tsx';
-import { Badge, Trail } from '../../shapes/component.tsx';
+import { WireView } from '../frame-view.tsx';
 import type { Routes } from '../layout/routes.ts';
-import { RecordCargo, recordSizeOf, TagCargo } from './cargo-view.tsx';
+import { numberBox, pillBox } from '../shapes/cargo.ts';
+import { CentredBox, RecordCargo, recordSizeOf, TagCargo } from './cargo-view.tsx';
+import { Place } from './place.tsx';
 import css from '../stage.module.css';
 
 const DIMMED_OPACITY = 0.15;
@@ -64,7 +64,7 @@ interface MessageProps {
 }
 
 function Message({
-  message: { hop, count, route, share, at, hasArrived, scale },
+  message: { hop, count, points, share, at, hasArrived, scale },
   bounds,
   hasTrail,
   isSelected,
@@ -78,7 +78,8 @@ function Message({
   const colours = useAppColours();
   const colour = record?.app ? colours(record.app) : wireColourOf(hop);
   const text = hopGroupLabel(hop) + (count > 1 ? ` +${count - 1}` : '');
-  const { width, height } = record ? recordSizeOf(record.kind, record.name) : pillSizeOf(text);
+  const pill = pillBox(text, colour, !isAnswer(hop));
+  const { width, height } = record ? recordSizeOf(record.kind, record.name) : pill;
   const label = t(count > 1 ? 'canvas.label.tokens' : 'canvas.label.token', {
     verb: hop.verb,
     label: hop.label,
@@ -86,7 +87,7 @@ function Message({
     to: hop.to,
     n: count,
   });
-  const reach = (Math.max(width, pillSizeOf(text).width) * scale) / 2 + 8;
+  const reach = (Math.max(width, pill.width) * scale) / 2 + 8;
   const selection = { kind: 'hop', id: String(hop.id) } as const;
   // Both stop time, so that the message does not run away.
   const onClick = () => {
@@ -102,13 +103,8 @@ function Message({
     <g className={css.lit} opacity={isDimmed ? DIMMED_OPACITY : undefined}>
       {/* A line between a node's programs would cross out their names. */}
       <g opacity={hop.wire === 'cri' || hop.wire === 'netlink' || hasTrail ? 0 : hasArrived ? 0.45 : 1}>
-        <Trail
-          route={route}
-          share={share}
-          colour={colour}
-          isWatch={isWatchEvent(hop)}
-          hasHead={false}
-          width={2.5}
+        <WireView
+          wire={{ id: 'trail', points, colour, width: 2.5, drawn: share, isDotted: isWatchEvent(hop) }}
         />
       </g>
       <Place
@@ -139,11 +135,13 @@ function Message({
               isCopy={hop.role === 'event'}
             />
           ) : (
-            <Pill text={text} colour={colour} isFilled={!isAnswer(hop)} />
+            <CentredBox box={pill} />
           )}
           {record && <TagCargo y={-37} text={text} colour={colour} />}
           {number !== undefined && (
-            <Badge at={point(-width / 2 - 6, -height / 2)} number={number} shown={1} scale={0.94} />
+            <Place at={point(-width / 2 - 6, -height / 2)}>
+              <CentredBox box={numberBox(number)} />
+            </Place>
           )}
           <rect
             {...rectAround(point(0, 0), width + 4, height + 4)}

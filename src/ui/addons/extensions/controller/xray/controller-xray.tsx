@@ -13,7 +13,7 @@ import { lazy } from '../../../../scene/stage/lazy.ts';
 import { useAtPlayhead, useObject, useSession, useSessionState } from '../../../../session/hooks.ts';
 import { arePanelsOpen } from '../../../../session/open-terminal.ts';
 import { useSubjects } from '../../../../widgets/subjects/use-subjects.ts';
-import { useInsideStep } from '../../../../xray/frame/picture.tsx';
+import { useInsideStep } from '../../../../xray/frame/use-inside-step.ts';
 import type { ControllerStep } from '../steps/steps.ts';
 import { playedSteps } from '../steps/verdict.ts';
 import { lessonInstantOf, liveInstantOf, loopFrameOf, loopOfStep } from './frame.ts';

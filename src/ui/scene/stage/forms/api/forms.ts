@@ -1,5 +1,6 @@
 import type { FormName } from '../../../../../protocol/step-view.ts';
 import type { Form } from '../form.ts';
+import { gatesForm } from '../gates/drawing.ts';
 import { accessForm } from './access.ts';
 import { admissionForm } from './admission.ts';
 import { conflictForm } from './conflict.ts';
@@ -16,4 +17,5 @@ export const API_FORMS = {
   finalizers: finalizersForm,
   kinds: kindsForm,
   admission: admissionForm,
+  gate: gatesForm,
 } satisfies Partial<Record<FormName, Form>>;
