@@ -45,7 +45,7 @@ steps:
       - { value: "0", text: the-rule }
     answer: { messages: { message: "422", to: kubectl }, at: name-first }
     wrong: { "0": one-after-the-other }
-    subjects: [namespaces/default, "field:metadata.labels.pod-security.kubernetes.io/enforce"]
+    subjects: ["gate:validation", "gate:admission", "with:pod=Shop"]
 
   - say: name-first
     do: { kubectl: "run Shop --image=nginx:1.27" }
@@ -58,12 +58,12 @@ steps:
     choose: [1, 2]
     answer: { count: "pods/default/*", at: then-the-rule }
     wrong: { "2": nothing-left }
-    subjects: ["gate:validation", "gate:response"]
+    subjects: ["gate:storage", "with:pod=shop"]
 
   - break: proper-name
     offer:
       - { text: small-letter, kubectl: "run shop --image=nginx:1.27" }
-    subjects: ["gate:validation"]
+    subjects: ["gate:request", "with:pod=shop"]
 
   - say: then-the-rule
     replaces: [rule-is-off, { step: now-admitted, numbered: no }]
@@ -71,4 +71,4 @@ steps:
     subjects: ["gate:admission", "gate:response"]
 
   - end: gate-by-gate
-    subjects: ["gate:request", "gate:response"]
+    subjects: ["recall:checked-and-stored"]
