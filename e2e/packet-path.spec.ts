@@ -24,22 +24,23 @@ test('Next follows a request from a Pod through DNS, DNAT and back, and the node
     return /"clusterIP":"([\d.]+)"/.exec(service)?.[1] ?? 'no ClusterIP';
   });
   const subject = (part: string) => page.locator(`[data-subject~="packet:${part}"]`);
+  const packet = page.locator('[data-subject="packet"]');
   const next = async () => {
     await page.keyboard.press('PageDown');
     await page.waitForFunction(() => !window.__orrery.playhead.isInMotion);
   };
-  await expect(subject('dns')).toContainText(clusterIp);
+  await expect(packet).toContainText(clusterIp);
   await next();
-  await expect(subject('send')).toHaveText(`to${clusterIp}:80`);
+  await expect(packet).toHaveText(`to${clusterIp}:80`);
   await next();
-  await expect(subject('dnat')).toHaveText(/:80to10\.244\.\d+\.\d+:80$/);
+  await expect(packet).toHaveText(/^to10\.244\.\d+\.\d+:80$/);
   await expect(subject('conntrack')).toContainText(clusterIp);
   await expectAccessible(page, 'a packet in the kernel');
   await next();
   await expect(subject('route')).toBeVisible();
   await next();
-  await expect(subject('reply')).toHaveText(`200 from${clusterIp}:80`);
+  await expect(packet).toHaveText(`200 from${clusterIp}:80`);
   await next();
-  await expect(page.locator('[data-topic="packet"]')).toHaveCount(0);
+  await expect(page.getByRole('region', { name: "A packet's path" })).toHaveCount(0);
   await expect(page.getByRole('button', { name: 'Pod client, Running' })).toBeAttached();
 });

@@ -54,6 +54,7 @@ const FORM_NAMES = [
   'components',
   'raft',
   'entrance',
+  'packet',
 ] as const;
 export type FormName = (typeof FORM_NAMES)[number];
 

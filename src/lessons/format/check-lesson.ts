@@ -58,14 +58,11 @@ function planProblems({ steps, goal }: Lesson): readonly FileProblem[] {
   return found.filter((text) => text !== '').map(inPlan);
 }
 
-const canBeRecalled = (subject: string): boolean =>
-  formOfSubject(subject) !== undefined || subject.startsWith('packet:');
-
 function recallProblem({ text, kind, subjects }: LessonStep, earlier: readonly LessonStep[]): string {
   const id = recalledStepOf(subjects);
   if (id === undefined) return '';
   if (kind !== 'end') return `"${text}" recalls a step, which only the last step can do`;
-  return earlier.find((step) => step.text === id)?.subjects.some(canBeRecalled)
+  return earlier.find((step) => step.text === id)?.subjects.some(formOfSubject)
     ? ''
     : `"${text}" recalls "${id}", which is no earlier step with a form`;
 }

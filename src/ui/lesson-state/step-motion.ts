@@ -72,7 +72,7 @@ const isAboutRequests = ({ step }: LessonMoment, subjects: readonly string[]): b
     (key) =>
       (step.until?.kind === 'requests' && key === 'clients') ||
       formOfSubject(key) !== undefined ||
-      /^(?:scheduling:|time:|motion|reconcile:|packet:(?!network|cidr))/.test(key),
+      /^(?:scheduling:|time:|motion|reconcile:)/.test(key),
   );
 
 const MOVING_VIEWS = ['pipeline', 'monitors', 'line', 'gates', 'compare', 'members', 'request'];

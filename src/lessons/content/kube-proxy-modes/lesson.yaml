@@ -47,7 +47,7 @@ setup:
 steps:
   - question: intro
     replaces: [three-modes]
-    subjects: ["packet:route", clients, "pods/default/shop-*"]
+    subjects: ["packet:iptables", "packet:ipvs", "packet:nftables", "hide:checks"]
 
   - say: find-the-service
     subjects: ["packet:iptables"]
@@ -63,7 +63,7 @@ steps:
     choose: [2, 3]
     answer: { receivers: { message: iptables-restore, to: "kernel/*" }, since: which-nodes, at: longer-list }
     wrong: { "2": any-client }
-    subjects: ["packet:network", "pods/default/shop-*"]
+    subjects: ["packet:network", "hide:rules", "pods/default/shop-*"]
 
   - break: add-services
     offer:
@@ -99,7 +99,7 @@ steps:
   - say: longer-list
     replaces: [iptables-at-scale]
     until: { requests: "200", count: 50 }
-    subjects: ["packet:iptables"]
+    subjects: ["packet:iptables", "with:nodes"]
 
   - say: ipvs
     subjects: ["packet:ipvs"]
@@ -111,7 +111,7 @@ steps:
     choose: [kube-apiserver, kubelet, kube-proxy]
     answer: { sender: { message: iptables-restore, to: kernel/node-1 } }
     wrong: { kube-apiserver: not-in-the-api, kubelet: not-the-kubelet }
-    subjects: ["packet:nftables"]
+    subjects: ["packet:network", services/default/shop, "hide:writer"]
 
   - end: summary
     subjects: ["packet:nftables", "packet:iptables", "packet:ipvs"]

@@ -46,7 +46,7 @@ setup:
 steps:
   - question: does-the-traffic-stop
     replaces: [two-serve, people-come]
-    subjects: ["packet:route", clients, "pods/default/shop-*"]
+    subjects: ["packet:route", clients, kube-proxy/node-1, "pods/default/shop-*"]
 
   - say: rules-written
     numbered: no
@@ -58,12 +58,12 @@ steps:
       - { value: 1+, text: they-are-lost }
     answer: { requests: "E*", at: still-served }
     wrong: { 1+: M14 }
-    subjects: ["packet:network", services/default/shop, kube-proxy/node-1]
+    subjects: ["packet:route", kube-proxy/node-1, "pods/default/shop-*"]
 
   - break: switch-it-off
     offer:
       - { text: stop-it, stop: kube-proxy/node-1 }
-    subjects: ["packet:network", services/default/shop, kube-proxy/node-1]
+    subjects: ["packet:route", kube-proxy/node-1, "pods/default/shop-*"]
 
   - say: still-served
     replaces: [{ step: rules-remain, numbered: no }]
@@ -82,11 +82,11 @@ steps:
     choose: [0, 2]
     answer: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: stale-rules, at: in-vain }
     wrong: { "2": old-addresses }
-    subjects: ["packet:network", services/default/shop, kube-proxy/node-1, "pods/default/shop-*"]
+    subjects: ["packet:send", "packet:ready", kube-proxy/node-1, "pods/default/shop-*"]
 
   - say: in-vain
     until: { requests: "E*", count: 8 }
-    subjects: ["packet:drop", kube-proxy/node-1]
+    subjects: ["packet:drop", kube-proxy/node-1, "pods/default/shop-*"]
 
   - say: it-is-back
     do: { heal: all }
@@ -96,4 +96,4 @@ steps:
   - end: rules-grow-old
     replaces: [{ step: served-again, numbered: no }]
     wait: 3s
-    subjects: ["packet:route", "pods/default/shop-*"]
+    subjects: ["packet:route", "with:write", kube-proxy/node-1, "pods/default/shop-*"]

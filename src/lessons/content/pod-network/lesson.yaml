@@ -59,7 +59,7 @@ steps:
       - { value: "0", text: the-node-ip }
     answer: { messages: { message: SYN, to: kernel/node-2, about: "*{clientIp}:*{webIp}:80" }, at: routed }
     wrong: { "0": no-nat }
-    subjects: ["packet:network", "packet:node-ip", pods/default/client, pods/default/web]
+    subjects: ["packet:network", "packet:node-ip", "hide:source", pods/default/client, pods/default/web]
 
   - say: routed
     replaces: [access-log]
@@ -70,10 +70,10 @@ steps:
   - break: cut-the-link
     offer:
       - { text: cut-button, cut: "kernel/node-1 ~ kernel/node-2" }
-    subjects: ["packet:network", pods/default/client, pods/default/web, kernel/node-1~kernel/node-2]
+    subjects: ["packet:network", pods/default/client, pods/default/web, kernel/node-1~kernel/node-2, nodes/node-3]
 
   - say: link-down
-    subjects: ["packet:network", pods/default/client, pods/default/web, kernel/node-1~kernel/node-2]
+    subjects: ["packet:network", pods/default/client, pods/default/web, kernel/node-1~kernel/node-2, nodes/node-3]
 
   - say: timed-out
     do: { kubectl: "exec client -- wget -qO- -T 60 http://{webIp}" }

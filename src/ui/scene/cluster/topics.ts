@@ -1,5 +1,4 @@
 /** The topics of the scene. The first one that has a plan for a step gets it. */
 import type { Topic } from './model/topic.ts';
-import { PACKET_TOPIC } from './packet/topic.tsx';
 
-export const TOPICS: readonly Topic[] = [PACKET_TOPIC];
+export const TOPICS: readonly Topic[] = [];

@@ -13,6 +13,7 @@ import { cardOfNode, type Topology } from './topology.ts';
 
 export interface StepCards {
   readonly step: StoryStep;
+  readonly stepBefore?: StoryStep | undefined;
   /** Empty if the step is about the whole cluster. */
   readonly cards: ReadonlySet<string>;
   /** Cards that the step's messages only pass. */
@@ -108,15 +109,22 @@ export type StoryReader = (steps: readonly StoryStep[], us: number) => StoryFram
 /** Every card asks in every frame, so the reader returns the same frame until it changes. */
 export function storyReader(context: SceneContext, topics: readonly Topic[] = []): StoryReader {
   let last: StoryFrame | undefined;
-  const stepCardsOf = (step: StoryStep): StepCards =>
-    [last?.current, last?.previous].find((one) => one?.step === step) ?? cardsOf(context, topics, step);
+  const stepCardsOf = (step: StoryStep, stepBefore: StoryStep | undefined): StepCards =>
+    [last?.current, last?.previous].find((one) => one?.step === step) ?? {
+      ...cardsOf(context, topics, step),
+      stepBefore,
+    };
   return (steps, us) => {
     const index = countUpTo(steps, us, ({ atUs }) => atUs) - 1;
     const [step, before] = [steps[index], steps[index - 1]];
     if (step === undefined) return undefined;
     const progress = progressAt(step, us);
     if (last?.current.step !== step || last.progress !== progress)
-      last = { current: stepCardsOf(step), previous: before && stepCardsOf(before), progress };
+      last = {
+        current: stepCardsOf(step, before),
+        previous: before && stepCardsOf(before, steps[index - 2]),
+        progress,
+      };
     return last;
   };
 }

@@ -1,5 +1,6 @@
 /** A form is a picture of one idea, such as a gauge or a boundary. It takes the cluster's place. */
 import type { Translate } from '../../../kit/i18n.ts';
+import type { StoryStep } from '../../../narration/story-step.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import type { Topology } from '../../cluster/model/topology.ts';
 import type { Snapshot } from '../story/snapshot.ts';
@@ -17,6 +18,9 @@ export interface FormReading {
   readonly sinceUs: number;
   readonly us: number;
   readonly cluster: Snapshot;
+  /** For a form that follows the step's own event, or goes on from where the step before stopped. */
+  readonly step?: StoryStep | undefined;
+  readonly stepBefore?: StoryStep | undefined;
 }
 
 /** It is called for one scale after another, until the result fits. */

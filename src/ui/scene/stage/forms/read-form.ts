@@ -8,6 +8,7 @@ import { balancerForm } from './balancer.ts';
 import { connectionForm } from './connection.ts';
 import { leaderForm } from './leader.ts';
 import { openPodForm } from './open-pod.ts';
+import { packetForm } from './packet/packet.ts';
 import { policyForm } from './policy.ts';
 import { runtimesForm } from './runtimes.ts';
 import { dnsForm } from './dns.ts';
@@ -52,6 +53,7 @@ export const FORMS: Readonly<Record<FormName, Form>> = {
   alert: alertForm,
   log: logForm,
   entrance: entranceForm,
+  packet: packetForm,
   ...SCHEDULING_FORMS,
   ...NODE_FORMS,
   ...API_FORMS,
@@ -62,7 +64,7 @@ export const FORMS: Readonly<Record<FormName, Form>> = {
 };
 
 /** These also point at the whole form. */
-const WHOLE_FORM = /^(?:entrance:.*|ingress|dropped-packets)$/;
+const WHOLE_FORM = /^(?:entrance:.*|packet:(?!conntrack|stale).*|ingress|dropped-packets)$/;
 
 /** Outside a step, changes stay marked for this long. */
 const RECENT_IN_US = 5_000_000;
@@ -100,7 +102,18 @@ export function formReader(): (moment: Moment) => FormView | undefined {
     const id = [trace.cuts, sinceUs, us, ...subjects].join();
     if (known?.id !== id) {
       const cluster = us === moment.us ? moment.cluster : new Snapshot(trace, us, [], new Set());
-      const draw = FORMS[form.name]({ trace, t, topology, key: form.key, subjects, sinceUs, us, cluster });
+      const draw = FORMS[form.name]({
+        trace,
+        t,
+        topology,
+        key: form.key,
+        subjects,
+        sinceUs,
+        us,
+        cluster,
+        step,
+        stepBefore: step && focus?.stepBefore,
+      });
       const names = subjects.filter((one) => one === subject || WHOLE_FORM.test(one)).join(' ');
       known = {
         id,

@@ -21,11 +21,14 @@ import enRaft from '../../../kit/i18n/en/raft.json';
 import zhCNRaft from '../../../kit/i18n/zh-CN/raft.json';
 import enEntrance from '../../../kit/i18n/en/entrance.json';
 import zhCNEntrance from '../../../kit/i18n/zh-CN/entrance.json';
+import enPacket from '../../../kit/i18n/en/packet.json';
+import zhCNPacket from '../../../kit/i18n/zh-CN/packet.json';
 import '../texts.ts';
 
 registerTranslations({ en, 'zh-CN': zhCN });
 registerTranslations({ en: enRaft, 'zh-CN': zhCNRaft });
 registerTranslations({ en: enEntrance, 'zh-CN': zhCNEntrance });
+registerTranslations({ en: enPacket, 'zh-CN': zhCNPacket });
 registerTranslations({ en: enScheduling, 'zh-CN': zhCNScheduling });
 registerTranslations({ en: enNode, 'zh-CN': zhCNNode });
 registerTranslations({ en: enApi, 'zh-CN': zhCNApi });

@@ -44,8 +44,8 @@ function fits(sketch: Sketch): boolean {
     ...labels.filter(({ parent }) => parent === ''),
   ].map((item) => inflate(item.rect, -0.5));
   return (
-    reach.width < area.width + 1 &&
-    reach.height < area.height + 1 &&
+    reach.width < area.width + 0.5 &&
+    reach.height < area.height + 0.5 &&
     solid.every((one, i) => solid.slice(i + 1).every((other) => !overlaps(one, other)))
   );
 }

@@ -1,5 +1,6 @@
 import {
   ArrowRight,
+  ArrowRightLeft,
   Bell,
   Hand,
   Scissors,
@@ -23,6 +24,7 @@ import {
   Crown,
   Cylinder,
   Layers,
+  Shield,
   Split,
   Users,
   ChevronsRight,
@@ -30,6 +32,8 @@ import {
   CircleX,
   Container,
   Database,
+  Dice5,
+  EqualNot,
   HeartPulse,
   IdCard,
   KeyRound,
@@ -98,6 +102,10 @@ export const ICONS = {
   alert: Bell,
   candidate: Hand,
   cut: Scissors,
+  random: Dice5,
+  swap: ArrowRightLeft,
+  shield: Shield,
+  unequal: EqualNot,
 } as const;
 
 export type IconName = keyof typeof ICONS;

@@ -1,18 +1,21 @@
 import { describe, expect, test } from 'vitest';
 import type { Action } from '../../../../../protocol/action.ts';
-import { type Rect, rightOf } from '../../../../diagram/geometry.ts';
-import type { StoryStep } from '../../../../narration/story-step.ts';
+import type { Size } from '../../../../diagram/geometry.ts';
+import { frameProblems, textsOf } from '../../../../diagram/testing/frame-problems.ts';
+import { translatorFor } from '../../../../kit/i18n.ts';
 import { openStoryHarness } from '../../../../narration/story/testing/story-harness.ts';
 import { addressOf, type Connection } from '../../../../trace/traffic/connection.ts';
 import { dnsAnswerOf } from '../../../../trace/traffic/dns-answer.ts';
-import { topologyOf } from '../../model/topology.ts';
+import { topologyOf } from '../../../cluster/model/topology.ts';
+import { drawingFrameOf } from '../../layout/form-places.ts';
+import { Snapshot } from '../../story/snapshot.ts';
+import { AREAS } from '../../testing/story-problems.ts';
+import type { FormReading } from '../form.ts';
+import { FORMS } from '../read-form.ts';
 import { serviceTableAt } from './kernel-tables.ts';
-import { narrowShotOf } from './narrow-shot.ts';
 import { type PacketStep, packetStepOf } from './packet-step.ts';
-import { legsOf, phasesAt, rowOf } from './paths.ts';
-import { type OpenNode, pictureOf, rulesBefore, vethOf } from './picture.ts';
-import { requestCountsOf } from './request-counts.ts';
-import { AT, boxOf, stageOf, TEXT } from './stage.ts';
+import { PHASES, phasesAt } from './phases.ts';
+import { pictureOf, rulesBefore } from './picture.ts';
 
 const pod = (name: string, node: string, image: string) => `
 apiVersion: v1
@@ -51,10 +54,31 @@ function openCluster(preset = 'standard') {
       standUs: trace.frontierUs,
       event: 0,
       subjects,
-    } as unknown as StoryStep) as PacketStep;
+    }) as PacketStep;
   const topology = topologyOf(roster, []);
-  const draw = (step: PacketStep) =>
-    pictureOf(trace, step, stageOf(step, topology, false), trace.objectsAt(step.us, 'pods/'));
+  const readingOf = (subjects: readonly string[], sinceUs = trace.frontierUs): FormReading => {
+    const [us, t] = [trace.frontierUs, translatorFor('en')];
+    return {
+      trace,
+      t,
+      topology,
+      key: '',
+      subjects,
+      sinceUs,
+      us,
+      cluster: new Snapshot(trace, us, [], new Set()),
+    };
+  };
+  const draw = (step: PacketStep, sinceUs?: number) => pictureOf(readingOf(step.subjects, sinceUs), step);
+  const frameOf = (subjects: string, area: Size) =>
+    drawingFrameOf(FORMS.packet(readingOf(subjects.split(' '))) ?? expect.unreachable(), area);
+  const expectShown = (subjects: string, text: string) => {
+    for (const [name, area] of Object.entries(AREAS)) {
+      const frame = frameOf(subjects, area);
+      expect.soft(frameProblems(frame, area), `${subjects}, ${text}, ${name}`).toEqual([]);
+      expect.soft(textsOf(frame).join(' '), `${subjects}, ${name}`).toContain(text);
+    }
+  };
   const field = (key: string, name: string) =>
     new RegExp(`"${name}":"([^"]+)"`).exec(JSON.stringify(trace.objectAt(key, trace.frontierUs)))?.[1] ?? '';
   const get = (client: string, host: string) => {
@@ -62,7 +86,7 @@ function openCluster(preset = 'standard') {
     return stepOf('packet:route')?.connection as Connection;
   };
   const [clusterIp, web] = [field('services/default/web', 'clusterIP'), field('pods/default/web', 'podIP')];
-  return { trace, run, kubectl, stepOf, draw, get, field, clusterIp, web };
+  return { frameOf, expectShown, trace, run, kubectl, stepOf, draw, get, field, clusterIp, web };
 }
 
 describe.each(['standard', 'standard+ipvs', 'standard+nftables'])('in %s', (preset) => {
@@ -78,7 +102,7 @@ describe.each(['standard', 'standard+ipvs', 'standard+nftables'])('in %s', (pres
     };
     expect(get('near', `${clusterIp}:8080`)).toMatchObject({ ...rewritten, node: 'node-2' });
     expect(get('far', `${clusterIp}:8080`)).toMatchObject({ ...rewritten, node: 'node-1' });
-    expect(draw(stepOf('packet:dnat')).rows.map(({ rules }) => rules?.endpoints)).toEqual([
+    expect(draw(stepOf('packet:dnat', 'nodes/node-3')).rows.map(({ rules }) => rules?.endpoints)).toEqual([
       [`${web}:80`],
       [`${web}:80`],
       [`${web}:80`],
@@ -168,14 +192,17 @@ test('requests from outside get SNAT, a kept connection skips the rules, and a s
     newSource: '192.0.2.10',
     newDestination: `${web}:80`,
   });
-  const counts = requestCountsOf(trace, ['pods/default/web', 'pods/default/far'], fromUs, trace.frontierUs);
-  expect([...counts.values()]).toEqual([20, 0]);
+  const { requests } = draw(stepOf('packet:route'), fromUs - 1);
+  expect(requests.map(({ end }) => end.pod)).toEqual(Array(20).fill('pods/default/web'));
   run(traffic(0), 1);
   expect(stepOf('packet:route')).toMatchObject({
     service: { key: 'services/default/web' },
     connection: { isTracked: false },
   });
-  expect(serviceTableAt(trace, '192.0.2.10:30080', trace.frontierUs)).toEqual({ size: 2, index: 2 });
+  expect(serviceTableAt(trace, '192.0.2.10:30080', trace.frontierUs)).toEqual({
+    names: ['kubernetes', 'web'],
+    index: 2,
+  });
   run({ kind: 'fault', fault: { kind: 'stop', part: 'kube-proxy/node-1' } }, 1);
   kubectl('delete pod web', 5);
   expect(draw(stepOf('packet:rules')).rows.map(({ rules }) => rules?.stale.map(addressOf))).toEqual([
@@ -213,33 +240,64 @@ test('a step that writes rules plays the sync that is due, but not where kube-pr
   expect(endpoints('packet:rules')).toEqual([`${web}:80`, `${web}:83`, `${web}:83`]);
 });
 
-test('on a phone, the camera passes the kernel and rests on the server, close enough to read', () => {
-  const { stepOf, draw, get, clusterIp } = openCluster();
-  const { server } = get('far', `${clusterIp}:8080`);
-  const step = stepOf('packet:route');
-  const picture = draw(step);
-  const row = rowOf(picture, 'node-2') as OpenNode;
-  const { area, passedArea } = narrowShotOf(step, picture, boxOf(row));
-  const shows = (shot: Rect | undefined, x: number) => shot && shot.x < x && x < rightOf(shot);
-  expect([shows(passedArea, row.x + AT.endpointX), shows(area, vethOf(row, server)[0].x)]).toEqual([
-    true,
-    true,
-  ]);
-  expect((390 / area.width) * TEXT).toBeGreaterThan(14);
+test('every part of a request fits every canvas', () => {
+  const { run, expectShown, get, clusterIp, web } = openCluster('standard+dns');
+  for (const client of ['far', 'near']) {
+    get(client, 'web:8080');
+    expectShown('packet:dns', clusterIp);
+    expectShown('packet:send', `to ${clusterIp}:8080`);
+    expectShown('packet:dnat', 'DNAT');
+    expectShown('packet:route', `to ${web}:80`);
+    expectShown('packet:reply', `200 from ${clusterIp}:8080`);
+    expectShown('packet:ipvs', '1 lookup');
+  }
+  get('far', 'example.com');
+  expectShown('packet:dns', 'NXDOMAIN');
+  expectShown('packet:snat', 'from 192.0.2.10');
+  expectShown('packet:reply', '200 from');
+  run(traffic(1), 2);
+  expectShown('packet:route', 'conntrack');
+  expectShown('packet:reply', 'from 192.0.2.10:30080');
+});
+
+test('every failure and policy fits every canvas', () => {
+  const { run, kubectl, expectShown, get, clusterIp, web } = openCluster();
+  const expectFailure = (text: string, hosts: readonly string[], clients = ['far', 'near']) => {
+    for (const [client, host] of clients.flatMap((one) => hosts.map((other) => [one, other] as const))) {
+      get(client, host);
+      expectShown('packet:drop', text);
+    }
+  };
+  const service = `${clusterIp}:8080`;
+  expectFailure('nothing listens on port 81', [`${web}:81`]);
+  expectFailure('No Pod has this address', [web.replace(/\d+$/, '99')], ['far']);
+  for (const type of ['Ingress', 'Egress']) {
+    kubectl('apply -f f.yaml', 3, policy(type));
+    expectShown('packet:policy', `allows no ${type.toLowerCase()}`);
+    expectShown('packet:network pods/default/web', 'NetworkPolicy');
+    expectFailure('no policy allows it', [web]);
+    expectFailure('Dropped', [service]);
+  }
+  kubectl('delete networkpolicy deny');
+  run({ kind: 'fault', fault: { kind: 'cut', from: 'kernel/node-1', to: 'kernel/node-2' } }, 1);
+  expectFailure('Lost', [web, service], ['far']);
+  kubectl('label pod web app=other --overwrite');
+  expectFailure('no endpoints', [service]);
 });
 
 test('the packet goes from the client’s veth to the server’s without a jump, and a step continues the one before', () => {
-  const { stepOf, draw, get, clusterIp } = openCluster('nodes-10');
-  const connection = get('far', `${clusterIp}:8080`);
+  const { stepOf, frameOf, get, clusterIp } = openCluster('nodes-10');
+  const { client, server } = get('far', `${clusterIp}:8080`);
+  for (const area of Object.values(AREAS)) {
+    const { wires } = frameOf('packet:route', area);
+    const legs = wires.filter(({ id }) => id.startsWith('trail:')).map(({ points }) => points);
+    const [start, end] = [client, server].map(
+      (key) => wires.find(({ id }) => id === `veth:${key}`)?.points[0] ?? expect.unreachable(),
+    );
+    expect([...legs.map((leg) => leg[0]), end]).toEqual([start, ...legs.map((leg) => leg.at(-1))]);
+  }
   const [dnat, route] = [stepOf('packet:dnat'), stepOf('packet:route')];
-  const picture = draw(route);
-  const [first, last] = ['node-1', 'node-2'].map((node) => rowOf(picture, node)) as [OpenNode, OpenNode];
-  const legs = legsOf(picture, first, connection);
-  const routes = [...legs.values()].filter((leg) => leg !== undefined);
-  const starts = [...routes.map((leg) => leg.at(0)), vethOf(last, connection.server)[0]];
-  expect(starts).toEqual([vethOf(first, connection.client)[0], ...routes.map((leg) => leg.at(1))]);
-  const phasesOf = (...args: [PacketStep, PacketStep | undefined, number]) =>
-    [...legs.keys()].map(phasesAt(legs, ...args));
+  const phasesOf = (...args: Parameters<typeof phasesAt>) => PHASES.map(phasesAt(...args));
   expect(phasesOf(dnat, undefined, 1)).toEqual([1, 1, 1, 1, 1, 1, 0, 0]);
   expect(phasesOf(route, dnat, 0)).toEqual(phasesOf(dnat, undefined, 1));
   expect(phasesOf(route, undefined, 0)).toEqual([0, 0, 0, 0, 0, 0, 0, 0]);

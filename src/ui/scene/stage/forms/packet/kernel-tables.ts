@@ -81,6 +81,7 @@ export function servicePortFor(
 export type Direction = 'Ingress' | 'Egress';
 
 export interface PolicyLine {
+  readonly key: string;
   readonly name: string;
   readonly direction: Direction;
   /** Empty if it selects every Pod of its namespace. */
@@ -104,30 +105,33 @@ export function policiesOf(
   const pod = trace.objectAt(podKey, us)?.object as Pod | undefined;
   if (pod === undefined) return [];
   const prefix = `networkpolicies.networking.k8s.io/${pod.metadata.namespace}/`;
-  return trace.objectsAt(us, prefix).flatMap(({ object }) => {
+  return trace.objectsAt(us, prefix).flatMap(({ key, object }) => {
     const { metadata, spec } = object as NetworkPolicy;
     if (!spec.policyTypes?.includes(direction)) return [];
     if (!matchesLabelSelector(spec.podSelector ?? {}, pod.metadata.labels)) return [];
     const rules = (direction === 'Ingress' ? spec.ingress : spec.egress) ?? [];
     const peers = rules.flatMap(({ from, to }) => (from ?? to ?? [{ podSelector: {} }]).map(peerTextOf));
     const selector = formatLabelSelector(spec.podSelector ?? {}).replace('<none>', '');
-    return [{ name: metadata.name ?? '', direction, selector, peers }];
+    return [{ key, name: metadata.name ?? '', direction, selector, peers }];
   });
 }
 
 export interface ServiceTable {
-  /** How many Service ports have a ClusterIP. */
-  readonly size: number;
+  /** The Service of each port that has a ClusterIP. */
+  readonly names: readonly string[];
   /** Where the request's entry is. A node port comes after all of them. */
   readonly index: number;
 }
 
 /** iptables lists the Services in the order of their keys. */
 export function serviceTableAt(trace: TraceWindow, destination: string, us: number): ServiceTable {
-  const addresses = trace.objectsAt(us, 'services/').flatMap(({ object }) => {
-    const { clusterIP = '', ports = [] } = (object as Service).spec;
-    return /^\d/.test(clusterIP) ? ports.map(({ port }) => `${clusterIP}:${port}`) : [];
+  const entries = trace.objectsAt(us, 'services/').flatMap(({ object }) => {
+    const {
+      metadata: { name = '' },
+      spec: { clusterIP = '', ports = [] },
+    } = object as Service;
+    return /^\d/.test(clusterIP) ? ports.map(({ port }) => ({ name, address: `${clusterIP}:${port}` })) : [];
   });
-  const index = addresses.indexOf(destination);
-  return { size: addresses.length, index: index < 0 ? addresses.length : index };
+  const index = entries.findIndex(({ address }) => address === destination);
+  return { names: entries.map(({ name }) => name), index: index < 0 ? entries.length : index };
 }

@@ -15,7 +15,7 @@ import {
 } from '../../../../trace/traffic/connection.ts';
 import { nodeEntryPointsAt } from '../../../../trace/traffic/services.ts';
 import { CLIENTS } from '../../../../trace/traffic/traffic-log.ts';
-import { nodeOf } from '../../model/pod-view.ts';
+import { nodeOf } from '../../../cluster/model/pod-view.ts';
 import { servicePortFor, type ServicePortKey } from './kernel-tables.ts';
 
 export const MODES = ['iptables', 'ipvs', 'nftables'] as const;
@@ -27,6 +27,8 @@ export type Part = (typeof AT_REST | typeof OF_A_REQUEST)[number];
 
 export const isMode = (part: string | undefined): part is Mode => MODES.some((mode) => mode === part);
 
+type Source = Pick<StoryStep, 'event' | 'standUs' | 'subjects'>;
+
 export interface PacketStep {
   readonly part: Part;
   /** The instant whose objects and rules are shown. */
@@ -35,11 +37,12 @@ export interface PacketStep {
   readonly connection: Connection | undefined;
   /** For `dns`, the address queries of the lookup. */
   readonly queries: readonly Connection[];
+  /** While requests from outside keep coming, one for each way that they take. */
+  readonly stream: readonly Connection[];
   /** The Service whose rules the kernels show. */
   readonly service: ServicePortKey | undefined;
-  /** The nodes that take part. Empty if all do. */
+  /** The nodes that take part. The most important is first. */
   readonly nodes: readonly string[];
-  /** The other subjects, such as Pods. */
   readonly subjects: readonly string[];
 }
 
@@ -47,6 +50,7 @@ const PREFIX = 'packet:';
 /** A request from outside that is younger than this may still be on its way. */
 const SETTLED_IN_US = 5_000;
 const CANDIDATES_MAX = 12;
+const QUERIES_MAX = 4;
 
 export const isTranslated = ({ destination, newDestination }: Connection): boolean =>
   destination !== newDestination;
@@ -58,13 +62,28 @@ export const isDirect = (connection: Connection): boolean =>
 export const hasFailed = ({ outcome }: Connection): boolean =>
   outcome !== 'answered' && outcome !== 'waiting';
 
+const settledOf = (latest: readonly HopEvent[], us: number): readonly HopEvent[] =>
+  latest.filter(({ atUs }) => atUs < us - SETTLED_IN_US).slice(0, CANDIDATES_MAX);
+
+function streamOf(trace: TraceWindow, own: Connection, us: number): readonly Connection[] {
+  const alike = settledOf(requestsUpTo(trace, us), us)
+    .map((hop) => connectionOf(trace, hop))
+    .filter(
+      ({ client, node, destination, outcome }) =>
+        client === '' && node === own.node && destination === own.destination && outcome === own.outcome,
+    )
+    // A packet that ends on its first node leaves no record of its endpoint.
+    .filter((one) => isTranslated(one) === isTranslated(own));
+  return [...new Map([own, ...alike].map((one) => [one.newDestination, one])).values()];
+}
+
 /** The step's own request, or else the latest. Of a stream from outside, the latest that shows the most. */
-function requestOf(trace: TraceWindow, { event, standUs }: StoryStep, part: Part): HopEvent | undefined {
+function requestOf(trace: TraceWindow, { event, standUs }: Source, part: Part): HopEvent | undefined {
   const own = trace.hopById(event);
   if (own !== undefined && opensRequest(own)) return own;
   const latest = requestsUpTo(trace, standUs).filter((hop) => part === 'dns' || !isDnsQuery(hop));
   if (latest[0]?.from !== CLIENTS) return latest[0];
-  const settled = latest.filter(({ atUs }) => atUs < standUs - SETTLED_IN_US).slice(0, CANDIDATES_MAX);
+  const settled = settledOf(latest, standUs);
   const isTelling = (hop: HopEvent) => {
     const one = connectionOf(trace, hop);
     return hasFailed(one) === (part === 'drop') && one.serverNode !== one.node;
@@ -86,36 +105,43 @@ function namedService(
   return key === undefined ? undefined : { key, port: 0 };
 }
 
-function stepOfRequest(trace: TraceWindow, step: StoryStep, part: Part) {
+function stepOfRequest(trace: TraceWindow, step: Source, part: Part) {
   const first = requestOf(trace, step, part);
   if (first === undefined) return undefined;
-  const queries = part === 'dns' ? lookupBefore(trace, first).map((hop) => connectionOf(trace, hop)) : [];
+  const queries =
+    part === 'dns'
+      ? lookupBefore(trace, first)
+          .slice(-QUERIES_MAX)
+          .map((hop) => connectionOf(trace, hop))
+      : [];
   const connection = part === 'dns' ? queries.at(-1) : connectionOf(trace, first);
   if (connection === undefined) return undefined;
   const { node, serverNode, destination } = connection;
   const isNodeAddress = nodeEntryPointsAt(trace, first.atUs).some(
     ({ address }) => address === addressOf(destination),
   );
-  const nodes = [node, serverNode, ...queries.map((query) => query.serverNode)];
+  const isStream = connection.client === '' && (part === 'route' || part === 'drop');
+  const stream = isStream ? streamOf(trace, connection, step.standUs) : [];
+  const nodes = [node, serverNode, ...[...queries, ...stream].map((one) => one.serverNode)];
   return {
     connection,
     queries,
+    stream,
     service: servicePortFor(trace, destination, isNodeAddress, first.atUs),
     nodes: nodes.filter(Boolean),
   };
 }
 
 /** The step's first `packet:` subject chooses the motion. */
-export function partOf({ subjects = [] }: StoryStep): Part | undefined {
+function partOf({ subjects = [] }: Source): Part | undefined {
   const first = subjects.find((one) => one.startsWith(PREFIX));
   return [...AT_REST, ...OF_A_REQUEST].find((part) => PREFIX + part === first);
 }
 
 /** Undefined if the step has no `packet:` subject, or the trace has no request for it. */
-export function packetStepOf(trace: TraceWindow, step: StoryStep): PacketStep | undefined {
-  const all = step.subjects ?? [];
+export function packetStepOf(trace: TraceWindow, step: Source): PacketStep | undefined {
+  const { subjects = [] } = step;
   const name = partOf(step);
-  const subjects = all.filter((one) => !one.startsWith(PREFIX));
   const base = { us: step.standUs, subjects };
   const podNodes = subjects.flatMap(
     (key) => (key.startsWith('pods/') && nodeOf(trace.objectAt(key, step.standUs)?.object)) || [],
@@ -129,8 +155,9 @@ export function packetStepOf(trace: TraceWindow, step: StoryStep): PacketStep | 
       part: still,
       connection: undefined,
       queries: [],
+      stream: [],
       service,
-      nodes: still === 'network' && !service ? podNodes : [],
+      nodes: podNodes,
     };
   }
   const part = OF_A_REQUEST.find((one) => one === name);
