@@ -15,14 +15,12 @@ import { instantAtProgress, type StoryStep } from '../../src/ui/narration/story-
 import type { StoryHarness } from '../../src/ui/narration/story/testing/story-harness.ts';
 import { type StepCards, storyReader } from '../../src/ui/scene/cluster/model/story-frame.ts';
 import { topologyOf } from '../../src/ui/scene/cluster/model/topology.ts';
-import { TOPICS } from '../../src/ui/scene/cluster/topics.ts';
 import type { Clip } from '../../src/ui/scene/stage/clip.ts';
 import { FrameView } from '../../src/ui/scene/stage/frame-view.tsx';
 import { arrangementOf } from '../../src/ui/scene/stage/layout/cluster-places.ts';
 import { layout } from '../../src/ui/scene/stage/layout/layout.ts';
 import { motionFrames } from '../../src/ui/scene/stage/layout/motion-frames.ts';
 import { Messages } from '../../src/ui/scene/stage/overlays/messages.tsx';
-import { TopicBox } from '../../src/ui/scene/stage/overlays/topic-box.tsx';
 import { Trails } from '../../src/ui/scene/stage/overlays/trails.tsx';
 import { clusterReader } from '../../src/ui/scene/stage/overview/cluster-reader.ts';
 import { DEFAULT_VIEWING, type Viewing } from '../../src/ui/scene/stage/overview/moment.ts';
@@ -64,10 +62,7 @@ export function stepPictures(
     for (const entry of trace.dynamicComponents.presentAt(step.standUs))
       if (entry.kind === 'js-controller') controllers.set(entry.id, entry);
     const topology = topologyOf([...roster, ...controllers.values()], []);
-    const [read, poseAt] = [
-      storyReader({ trace, topology, isNarrow }, TOPICS),
-      clusterReader(trace, topology, t),
-    ];
+    const [read, poseAt] = [storyReader({ trace, topology }), clusterReader(trace, topology, t)];
     const viewing: Viewing = {
       ...DEFAULT_VIEWING,
       isLive: false,
@@ -94,9 +89,10 @@ export function stepPictures(
       const us = instantAtProgress(step, progress);
       const [scene, before, story] = [draw(current, us), draw(previous, step.atUs), () => read(steps, us)];
       const { routes } = scene;
-      const overlays = current?.topic
-        ? [h(TopicBox, { scene, before, previous, progress, isNarrow })]
-        : [h(Trails, { story, drawn: scene }), h(Messages, { story, routes, onSelectedAt: () => undefined })];
+      const overlays = [
+        h(Trails, { story, drawn: scene }),
+        h(Messages, { story, routes, onSelectedAt: () => undefined }),
+      ];
       const text = {
         locale: t.locale,
         children: svgOf(tween(before.frame, scene.frame)(progress), scene.canvas, ...overlays),
@@ -124,7 +120,7 @@ const svgOf = (frame: Frame, size: Size, ...overlays: readonly ReactNode[]) =>
     ...overlays,
   );
 
-/** As much of a session as the topics and the messages read. */
+/** As much of a session as the messages read. */
 function pausedSession(
   trace: TraceWindow,
   roster: readonly RosterEntry[],

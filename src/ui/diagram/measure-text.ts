@@ -1,6 +1,5 @@
 /** Exact text widths from the font's metrics. Text must be drawn without kerning and ligatures to match. */
 import metrics from './font-metrics.json' with { type: 'json' };
-import { MONO_ADVANCE_IN_EM } from './text-width.ts';
 
 export interface Font {
   readonly size: number;
@@ -8,6 +7,7 @@ export interface Font {
   readonly isMono?: boolean;
 }
 
+export const MONO_ADVANCE_IN_EM = 0.6;
 export const LINE_HEIGHT_IN_EM = 1.25;
 const EMOJI = /\p{Extended_Pictographic}/u;
 

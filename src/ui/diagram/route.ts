@@ -7,8 +7,6 @@ export interface Route {
   readonly at: (share: number) => Point;
   /** SVG path data from the start up to a share of the length. */
   readonly pathTo: (share: number) => string;
-  /** The share of the length at which the route comes closest to a point. */
-  readonly shareNear: (target: Point) => number;
 }
 
 const CORNER_SEGMENTS = 6;
@@ -55,10 +53,6 @@ export function routeThrough(corners: readonly Point[], radius = 14): Route {
     at,
     pathTo: (share) =>
       `M${[...points.slice(0, segmentAt(share)), at(share)].map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`,
-    shareNear: (target) => {
-      const distances = points.map((one) => distance(one, target));
-      return offsetAt(distances.indexOf(Math.min(...distances))) / (length || 1);
-    },
   };
 }
 

@@ -11,7 +11,7 @@ export const MOVED_AT = 0.28;
 export const CHANGE_SHARE = 0.1;
 
 /** How far the items have moved to their new places. */
-export const movedAt = (progress: number): number => glide(progress, LEFT_AT / 2, MOVED_AT);
+const movedAt = (progress: number): number => glide(progress, LEFT_AT / 2, MOVED_AT);
 
 function blend(
   from: Paint | undefined,

@@ -6,7 +6,7 @@ import { IS_FULL_RUN } from '../../../src/base/testing/test-size.ts';
 import { translatorFor } from '../../../src/ui/kit/i18n.ts';
 import { AREAS } from '../../../src/ui/scene/stage/testing/story-problems.ts';
 
-/** Between them: records and fields, replicas, programs on nodes, facts, webhooks and topics. */
+/** Between them: records and fields, replicas, programs on nodes, facts, webhooks and forms. */
 const IN_EVERY_RUN = [
   'first-pod',
   'admission-webhooks',

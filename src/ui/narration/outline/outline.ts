@@ -39,7 +39,7 @@ export const narratedSteps = (trace: TraceWindow, root: EventId): readonly Story
     .map(withTitle);
 
 /** The steps that have a picture of their own: Helm's rendering, webhook calls and packets. */
-export const topicSteps = (trace: TraceWindow, root: EventId): readonly StoryStep[] => [
+export const formSteps = (trace: TraceWindow, root: EventId): readonly StoryStep[] => [
   ...helmSteps(trace, root),
   ...narratedSteps(trace, root).filter(({ subjects }) => subjects !== undefined),
 ];

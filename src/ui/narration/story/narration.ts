@@ -35,7 +35,7 @@ export interface StepDraft {
   readonly why?: string;
   readonly params?: Params;
   readonly lights: readonly string[];
-  /** For a topic of the scene, such as `packet:dnat`. */
+  /** For a form of the scene, such as `packet:dnat`. */
   readonly subjects?: readonly string[];
   readonly subject: string;
   readonly event: EventId;

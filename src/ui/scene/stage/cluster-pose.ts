@@ -3,7 +3,6 @@
 import type { PartId } from '../../../protocol/ids.ts';
 import type { BalancerTarget } from '../cluster/model/cloud-balancer.ts';
 import type { LogCell } from '../cluster/model/log-view.ts';
-import type { TopicPlan } from '../cluster/model/topic.ts';
 import type { Target } from '../../diagram/frame.ts';
 import type { AppView, Gate, Note, PodView, RecordView, Barrier, Mark } from './pose.ts';
 import type { FormView } from './forms/form.ts';
@@ -222,7 +221,6 @@ export interface ClusterPose {
   readonly traffic: TrafficView | undefined;
   /** Pairs of subjects. */
   readonly arrows: readonly (readonly [from: string, to: string])[];
-  readonly topic: TopicPlan | undefined;
   /** In place of the cards. */
   readonly form: FormView | undefined;
   /** Below the cards. */

@@ -16,7 +16,6 @@ import { PodFilterBar } from '../cluster/input/pod-filter-bar.tsx';
 import { useStory } from '../cluster/input/use-story.ts';
 import { useTopology } from '../cluster/input/use-topology.ts';
 import { ZoomControls } from '../cluster/input/zoom-controls.tsx';
-import { TOPICS } from '../cluster/topics.ts';
 import { HandsOnLayer, useControlsPlacement } from '../hands-on/layer.tsx';
 import { useOutcome } from '../hands-on/preview/use-outcome.ts';
 import { SlotControls } from '../hands-on/submit/scene-controls.tsx';
@@ -113,7 +112,7 @@ function Flow({
   const session = useSession();
   const topology = useTopology();
   const isNarrow = arrangementOf(screen) === 'stacked';
-  const story = useStory(topology, isNarrow, TOPICS);
+  const story = useStory(topology);
   const canAct = !isStill && !isFixed;
   const { controls, area } = useControlsPlacement(screen, canAct);
   const outcome = useOutcome(controls !== 'none');
@@ -167,7 +166,7 @@ function Flow({
           controls === 'slots' && shown.scene && <SlotControls frame={shown.scene.frame} zoom={zoom} />
         }
       >
-        <Picture {...{ shown, story, isNarrow, actions, visible, replaced, onSelectedAt }} />
+        <Picture {...{ shown, story, actions, visible, replaced, onSelectedAt }} />
       </FlowCanvas>
       {canAct && <HandsOnLayer {...{ viewing, outcome, screen }} />}
       {camera.isMoved && shown.cards.cards.size > 0 && <Minimap layout={shown.cards} extent={extent} />}

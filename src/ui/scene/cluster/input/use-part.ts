@@ -1,8 +1,6 @@
-import type { PartId } from '../../../../protocol/ids.ts';
 import { isHighlighted } from '../../../session/highlight.ts';
 import { useAtPlayhead, useSession, useSessionState } from '../../../session/hooks.ts';
 import { captionFocusAt } from '../model/caption-focus.ts';
-import { type PartFault, partFaultOn } from '../model/part-fault.ts';
 
 export function useIsHighlighted(keys: readonly string[]): boolean {
   return useSessionState((state) => keys.some((key) => isHighlighted(state, key)));
@@ -12,8 +10,4 @@ export function useIsHighlighted(keys: readonly string[]): boolean {
 export function useIsCaptionFocus(keys: readonly string[]): boolean {
   const session = useSession();
   return useAtPlayhead((_, us) => keys.includes(captionFocusAt(session, us)));
-}
-
-export function usePartFault(part: PartId): PartFault | null {
-  return useAtPlayhead((trace, us) => partFaultOn(trace, us, part));
 }

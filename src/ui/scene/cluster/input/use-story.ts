@@ -3,7 +3,6 @@ import { useEffect, useMemo } from 'react';
 import { useSession } from '../../../session/hooks.ts';
 import { hasCaption } from '../model/caption-focus.ts';
 import { type StoryFrame, storyReader } from '../model/story-frame.ts';
-import type { Topic } from '../model/topic.ts';
 import type { Topology } from '../model/topology.ts';
 
 const MOTION_IN_SECONDS = 1.6;
@@ -11,15 +10,15 @@ const MOTION_IN_SECONDS = 1.6;
 /** The frame at the playhead. Undefined where no step is shown, or where steps pass too quickly to follow. */
 export type Story = () => StoryFrame | undefined;
 
-export function useStory(topology: Topology, isNarrow: boolean, topics: readonly Topic[]): Story {
+export function useStory(topology: Topology): Story {
   const session = useSession();
   useEffect(() => session.playhead.playMotions(MOTION_IN_SECONDS), [session]);
   return useMemo(() => {
-    const read = storyReader({ trace: session.trace, topology, isNarrow }, topics);
+    const read = storyReader({ trace: session.trace, topology });
     return () => {
       const { state, playhead } = session;
       const isFollowed = hasCaption(state) && state.compare === null && playhead.mode === 'human';
       return isFollowed ? read(session.storySteps, playhead.us) : undefined;
     };
-  }, [session, topology, isNarrow, topics]);
+  }, [session, topology]);
 }

@@ -15,7 +15,7 @@ function cluster(preset = 'standard') {
   };
   const topology = topologyOf(roster, []);
   const step = (...subjects: string[]) => ({ subjects, standUs: trace.frontierUs }) as unknown as StoryStep;
-  return { trace, run, step, context: { trace, topology, isNarrow: false } };
+  return { trace, run, step, context: { trace, topology } };
 }
 
 test('a Pod is a record only if the step names its fields, and a deleted object stays one', () => {

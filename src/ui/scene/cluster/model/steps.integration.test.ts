@@ -22,7 +22,7 @@ function runPod(preset: string) {
   const { trace, roster, tell } = openStoryHarness(42, preset);
   const steps = tell({ kind: 'kubectl', session: 't1', line: 'kubectl run web --image=nginx' }, 2);
   const topology = topologyOf(roster, []);
-  const read = storyReader({ trace, topology, isNarrow: false });
+  const read = storyReader({ trace, topology });
   const frameAt = (us: number) => read(steps, us) as StoryFrame;
   const poseAt = clusterReader(trace, topology, translatorFor('en'));
   const draw = (us: number, area: Size = AREAS.wide) =>

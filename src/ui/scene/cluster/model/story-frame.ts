@@ -7,8 +7,7 @@ import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { subjectEnds } from '../../../widgets/subjects/subject-keys.ts';
 import { nodeOf } from './pod-view.ts';
 import { decisionOf } from './step-decision.ts';
-import { cardsOfKey, TIME, type Unfolded, unfoldedOf } from './subjects.ts';
-import type { SceneContext, Topic, TopicPlan } from './topic.ts';
+import { cardsOfKey, type SceneContext, TIME, type Unfolded, unfoldedOf } from './subjects.ts';
 import { cardOfNode, type Topology } from './topology.ts';
 
 export interface StepCards {
@@ -18,8 +17,7 @@ export interface StepCards {
   readonly cards: ReadonlySet<string>;
   /** Cards that the step's messages only pass. */
   readonly passed?: readonly string[];
-  readonly topic?: { readonly plan: TopicPlan; readonly View: Topic['View'] };
-  /** A topic or a webhook call draws the step's messages. */
+  /** A form draws the step's messages. */
   readonly hasOwnMessages?: boolean;
   readonly unfolded: Unfolded;
 }
@@ -82,21 +80,10 @@ function narratedCardsOf({ trace, topology }: SceneContext, step: StoryStep): Ca
   };
 }
 
-function cardsOf(context: SceneContext, topics: readonly Topic[], step: StoryStep): StepCards {
+function cardsOf(context: SceneContext, step: StoryStep): StepCards {
   const unfolded = unfoldedOf(context, step);
   if (step.subjects?.some(formOfSubject)) return { step, unfolded, cards: new Set(), hasOwnMessages: true };
   if (step.asksForCard) return { step, unfolded: { ...unfolded, pods: [] }, cards: new Set() };
-  for (const { planOf, View } of topics) {
-    const plan = planOf(step, context);
-    if (plan)
-      return {
-        step,
-        unfolded: { ...unfolded, hasTopic: true },
-        cards: new Set(plan.cards),
-        topic: { plan, View },
-        hasOwnMessages: true,
-      };
-  }
   return { step, unfolded, ...(step.position ? lessonCardsOf : narratedCardsOf)(context, step) };
 }
 
@@ -107,11 +94,11 @@ export const hasOpenedInside = ({ current, progress }: StoryFrame): boolean =>
 export type StoryReader = (steps: readonly StoryStep[], us: number) => StoryFrame | undefined;
 
 /** Every card asks in every frame, so the reader returns the same frame until it changes. */
-export function storyReader(context: SceneContext, topics: readonly Topic[] = []): StoryReader {
+export function storyReader(context: SceneContext): StoryReader {
   let last: StoryFrame | undefined;
   const stepCardsOf = (step: StoryStep, stepBefore: StoryStep | undefined): StepCards =>
     [last?.current, last?.previous].find((one) => one?.step === step) ?? {
-      ...cardsOf(context, topics, step),
+      ...cardsOf(context, step),
       stepBefore,
     };
   return (steps, us) => {

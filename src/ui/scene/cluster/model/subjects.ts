@@ -7,7 +7,6 @@ import { subjectEnds } from '../../../widgets/subjects/subject-keys.ts';
 import { NODE_FACTS, type NodeFact } from './node-fact.ts';
 import { pathsIn, POD_FIELD, RECORD_FIELD } from './object-field.ts';
 import { nodeOf } from './pod-view.ts';
-import type { SceneContext } from './topic.ts';
 import {
   APISERVER,
   cardOfNode,
@@ -20,6 +19,11 @@ import {
   USERS,
 } from './topology.ts';
 import { volumesAt } from './volumes.ts';
+
+export interface SceneContext {
+  readonly trace: TraceWindow;
+  readonly topology: Topology;
+}
 
 export const CONTROL_PLANE = 'control-plane';
 /** Followed by an object's key. */
@@ -48,11 +52,7 @@ export const lastVersionOf = (trace: TraceWindow, key: string, us: number): Kube
     ?.object as KubeObject | undefined;
 
 /** The cards that draw a part or an object. An object without a shape of its own is a record in etcd. */
-export function cardsOfKey(
-  { trace, topology }: Pick<SceneContext, 'trace' | 'topology'>,
-  key: string,
-  us: number,
-): readonly string[] {
+export function cardsOfKey({ trace, topology }: SceneContext, key: string, us: number): readonly string[] {
   if (isNodeCard(key) || topology.components.some(({ id }) => id === key)) return [key];
   if (key === CONTROL_PLANE) return [APISERVER, ETCD, SCHEDULER, CONTROLLERS];
   if (key.startsWith('kubectl:')) return [KUBECTL, APISERVER];
@@ -83,8 +83,6 @@ export interface Unfolded {
 
   /** Components that show their replicas. */
   readonly opened: readonly string[];
-  /** A topic draws the step, with its own counts of responses. */
-  readonly hasTopic?: boolean;
 }
 
 export const FOLDED: Unfolded = {

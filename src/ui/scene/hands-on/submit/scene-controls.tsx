@@ -92,7 +92,7 @@ export function SlotControls({ frame, zoom }: { readonly frame: Frame; readonly 
   const [scheduler, hint, addNode] = [SLOTS.scheduler, SLOTS.hint, SLOTS.addNode].map((id) =>
     placeIn(frame, id),
   );
-  /* A topic's picture has no slots. */
+  /* A form has no slots. */
   if (!placeIn(frame, SLOTS.submit)) return null;
   const placement = (id: 'pack' | 'hand') => (
     <Switch

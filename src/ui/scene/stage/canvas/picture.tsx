@@ -1,9 +1,9 @@
-/** The frame at the playhead, with the topic and the messages on it. */
+/** The frame at the playhead, with the messages on it. */
 import { useMemo, useState } from 'react';
 import { jsonEqual } from '../../../../kube/json/value.ts';
 import type { Frame } from '../../../diagram/frame.ts';
 import type { Point, Rect } from '../../../diagram/geometry.ts';
-import { CHANGE_SHARE, LEFT_AT, MOVED_AT, tween } from '../../../diagram/tween.ts';
+import { CHANGE_SHARE, MOVED_AT, tween } from '../../../diagram/tween.ts';
 import { useAtPlayhead, useSession } from '../../../session/hooks.ts';
 import type { Story } from '../../cluster/input/use-story.ts';
 import { FrameView } from '../frame-view.tsx';
@@ -12,8 +12,6 @@ import { motionFrames } from '../layout/motion-frames.ts';
 import { lazy } from '../lazy.ts';
 import { LiveMotion } from '../overlays/live-motion.tsx';
 import { Messages } from '../overlays/messages.tsx';
-import { Fade } from '../overlays/place.tsx';
-import { TopicBox } from '../overlays/topic-box.tsx';
 import { Trails } from '../overlays/trails.tsx';
 import type { Pose } from '../step-pose.ts';
 import { type FrameActions, InteractiveFrame } from './interactive-frame.tsx';
@@ -75,32 +73,12 @@ function useFrame(
 interface PictureProps {
   readonly shown: Shown;
   readonly story: Story;
-  readonly isNarrow: boolean;
   readonly actions: FrameActions;
   readonly visible: Rect | undefined;
   /** The frame of the view before, from which this one glides. */
   readonly replaced: Frame | undefined;
   /** Called with the selected message's position, for the camera to follow. */
   readonly onSelectedAt: (at: Point) => void;
-}
-
-function Topics({
-  shown: { scene, previous, sceneBefore },
-  progress,
-  isNarrow,
-}: Pick<PictureProps, 'shown' | 'isNarrow'> & { readonly progress: number }) {
-  const before = progress < 1 && previous?.topic ? sceneBefore() : undefined;
-  const isClosing = before !== undefined && previous?.topic?.View !== scene?.focus?.topic?.View;
-  return (
-    <>
-      {isClosing && (
-        <Fade opacity={1 - progress / LEFT_AT}>
-          <TopicBox scene={before} before={undefined} previous={previous} progress={1} isNarrow={isNarrow} />
-        </Fade>
-      )}
-      {scene && <TopicBox {...{ scene, before, previous, progress, isNarrow }} />}
-    </>
-  );
 }
 
 /** Nearly everything moves in a replay, so its buttons wait at their final places instead of rendering in every frame. */
@@ -131,7 +109,7 @@ function Replayed({
   );
 }
 
-export function Picture({ shown, story, isNarrow, actions, visible, replaced, onSelectedAt }: PictureProps) {
+export function Picture({ shown, story, actions, visible, replaced, onSelectedAt }: PictureProps) {
   const { step, scene, flights } = shown;
   const progress = useProgress(step ?? scene?.focus?.step);
   const frame = useWallGlide(replaced, useFrame(shown, progress), HANDOVER_IN_MS);
@@ -149,8 +127,7 @@ export function Picture({ shown, story, isNarrow, actions, visible, replaced, on
       ) : (
         <InteractiveFrame {...{ frame, actions, visible }} />
       )}
-      <Topics {...{ shown, progress, isNarrow }} />
-      {scene && !scene.focus?.topic && !('wires' in scene.placed) && (
+      {scene && !('wires' in scene.placed) && (
         <>
           {flights && <LiveMotion plan={flights} routes={scene.routes} />}
           <Trails story={story} drawn={scene} />

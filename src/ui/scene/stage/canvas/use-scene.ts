@@ -18,7 +18,6 @@ import type { Canvas, Placed } from '../layout/cluster-places.ts';
 import { replayFrameOf } from '../layout/layout.ts';
 import { MARGIN } from '../layout/places.ts';
 import { cardRectsOf } from '../layout/routes.ts';
-import type { PlacedTopic } from '../layout/topic-places.ts';
 import { lazy } from '../lazy.ts';
 import { clusterReader } from '../overview/cluster-reader.ts';
 import type { Viewing } from '../overview/moment.ts';
@@ -33,14 +32,13 @@ const MOTION_SPEED_MAX = 2;
 const NO_CARDS: PlacedCards = { cards: new Map(), nodesFrame: null };
 
 export interface Scene extends ClusterFrame {
-  readonly placed: Placed | PlacedTopic;
+  readonly placed: Placed;
   readonly focus: StepCards | undefined;
 }
 
 /** In the picture's units at rest. The stacked arrangement has no room to spare. */
 function movableCardsOf(placed: Placed | undefined, zoom: number): PlacedCards {
-  if (placed === undefined || placed.arrangement === 'stacked' || 'held' in placed || 'wires' in placed)
-    return NO_CARDS;
+  if (placed === undefined || placed.arrangement === 'stacked' || 'wires' in placed) return NO_CARDS;
   const cards = new Map([...cardRectsOf(placed.items)].map(([id, box]) => [id, scaled(box, 1 / zoom)]));
   const nodes = [...cards].filter(([id]) => isNodeCard(id)).map(([, box]) => box);
   return { cards, nodesFrame: nodes.length > 4 ? boundsOf(nodes) : null };
@@ -105,7 +103,7 @@ export function useScene({
     [trace, t, focus, previous],
   );
   const lessonStep = isAlone ? staged : undefined;
-  const step = isStageStep(told) ? ownPictureOf(told, isReplay && !focus?.topic) : lessonStep;
+  const step = isStageStep(told) ? ownPictureOf(told, isReplay) : lessonStep;
   const isMoving = useSessionState(
     ({ pace, speed, reducedMotion }) => pace === 'live' && speed <= MOTION_SPEED_MAX && !reducedMotion,
   );
@@ -122,7 +120,7 @@ export function useScene({
     () => (actual && outcome ? withOutcome(actual, outcome, t, futureColoursOf(trace)) : actual),
     [actual, outcome, t, trace],
   );
-  const zoom = pose === undefined || pose.topic || pose.form ? 1 : detailZoom;
+  const zoom = pose === undefined || pose.form ? 1 : detailZoom;
   const canvas = useStable({ ...room.canvasOf(told), zoom });
   const placed = useMemo(() => pose && placesFor(pose, canvas), [pose, canvas]);
   const cards = useMemo(() => movableCardsOf(placed, zoom), [placed, zoom]);
@@ -145,7 +143,7 @@ export function useScene({
         const old = reader(startUs, viewing, previous);
         const places = placesFor(old, { ...room.canvasOf(previous?.step), zoom });
         return {
-          ...clusterFrameOf(old, places, topology, new Map(old.topic ? [] : moves)),
+          ...clusterFrameOf(old, places, topology, new Map(moves)),
           placed: places,
           focus: previous,
         };

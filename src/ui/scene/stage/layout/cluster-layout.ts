@@ -19,7 +19,6 @@ import { type PlacedForm, placeForm } from './form-places.ts';
 import { MARGIN } from './places.ts';
 import { withPremises } from './premise-marks.ts';
 import { Routes } from './routes.ts';
-import { type PlacedTopic, placeTopic } from './topic-places.ts';
 
 export interface ClusterFrame {
   readonly frame: Frame;
@@ -50,9 +49,8 @@ function placeWithStrip(pose: ClusterPose, strip: TimeStrip, canvas: Canvas): Pl
   };
 }
 
-export function placesFor(pose: ClusterPose, canvas: Canvas): Placed | PlacedTopic | PlacedForm {
+export function placesFor(pose: ClusterPose, canvas: Canvas): Placed | PlacedForm {
   if (pose.form) return placeForm(pose, pose.form, canvas);
-  if (pose.topic) return placeTopic({ ...pose, hasSlots: false }, pose.topic, canvas);
   return (pose.strip && placeWithStrip(pose, pose.strip, canvas)) ?? placeCluster(pose, canvas);
 }
 
@@ -89,8 +87,7 @@ export function clusterFrameOf(
     return { routes: new Routes(placed, topology, new Map()), frame: withPremises(placed, pose.premises) };
   const items = offsets.size === 0 ? placed.items : moved(placed.items, offsets);
   const routes = new Routes({ ...placed, items }, topology, offsets);
-  // A topic draws its own connections.
-  const wires = pose.topic && pose.topic.side !== 'plane' ? [] : clusterWires(routes, pose, items);
+  const wires = clusterWires(routes, pose, items);
   return {
     routes,
     frame: withPremises(

@@ -17,7 +17,7 @@ export function isolationMotions(trace: TraceWindow, { key, object, event }: Wri
       chapter: 'result',
       ...caption('isolation', 'isolation', { name: nameOf(object), count: pods.length }),
       subjects: [key],
-      topic: [`policy:${pod}`, ...pods.slice(1, 3)],
+      picture: [`policy:${pod}`, ...pods.slice(1, 3)],
     }),
   }));
 }

@@ -56,8 +56,8 @@ export interface Staging {
   readonly client?: Partial<Component>;
   readonly controllers?: Partial<Component>;
   readonly scheduler?: Partial<Component>;
-  /** The subjects of a form or a time strip that draws the step instead, or of a topic that does where it has room. */
-  readonly topic?: readonly string[] | undefined;
+  /** The subjects of a form or a time strip that draws the step instead. */
+  readonly picture?: readonly string[] | undefined;
   readonly passage?: Passage;
   readonly logs?: RaftLogs;
   readonly openPod?: { readonly key: string; readonly inside: PodInside } | undefined;

@@ -53,7 +53,7 @@ export function proxyMotions(trace: TraceWindow, slice: Write, untilUs: number):
       show: (cluster, t) => ({
         ...show(cluster, [clusterIP, t('stage.nodePort', { nodePort })]),
         ...caption('nodePort', 'nodePort', { nodePort }),
-        topic: ['entrance:addresses', key, ...pods],
+        picture: ['entrance:addresses', key, ...pods],
       }),
     },
   ];

@@ -92,7 +92,7 @@ function heartbeatWait(faultUs: number, { key, object, request: { atUs } }: Writ
         chapter: 'wait',
         ...caption('heartbeat', 'heartbeat', { seconds, name }),
         subjects: [key],
-        topic: [TIME + key, key],
+        picture: [TIME + key, key],
       };
     },
   };
@@ -107,7 +107,7 @@ function tolerationWait({ key, object, event }: Write, evictions: readonly Write
       chapter: 'wait',
       ...caption('toleration', 'toleration', { seconds, name: nameOf(object) }),
       subjects: keysOf(evictions),
-      topic: [TIME + key, key, ...keysOf(evictions)],
+      picture: [TIME + key, key, ...keysOf(evictions)],
     }),
   };
 }

@@ -154,7 +154,7 @@ function Message({
   );
 }
 
-/** A lesson shows the messages that lead to its step, and a topic draws its own. */
+/** A lesson shows the messages that lead to its step, and a form draws its own. */
 function onlyOf(
   trace: TraceWindow,
   us: number,

@@ -44,12 +44,10 @@ function arrowsOf(moment: Moment): ClusterPose['arrows'] {
   const isWired = (ends: readonly string[]) =>
     ends.some((key) => key.startsWith('kubelet/') || cardOf(key) === APISERVER) ||
     ends.every((key) => moment.topology.cardOf(key) === ETCD);
-  return focus?.topic
-    ? []
-    : [
-        ...subjectWires(focus?.step.subjects ?? []).filter((ends) => !isWired(ends)),
-        ...volumeMovesOf(moment).map(({ name }) => [`left:${name}`, `volume:${name}`] as const),
-      ];
+  return [
+    ...subjectWires(focus?.step.subjects ?? []).filter((ends) => !isWired(ends)),
+    ...volumeMovesOf(moment).map(({ name }) => [`left:${name}`, `volume:${name}`] as const),
+  ];
 }
 
 /** Keeps the objects for as long as none of those that are drawn changes. */
@@ -152,7 +150,6 @@ export function clusterReader(trace: TraceWindow, topology: Topology, t: Transla
       summary: summaryOf(moment),
       traffic: trafficOf(moment, traffic),
       arrows: arrowsOf(moment),
-      topic: focus?.topic?.plan,
       form: formAt(moment),
       strip: stripOf(moment),
     };

@@ -67,7 +67,7 @@ function cpuOf({ t, trace }: Moment, node: Node | undefined, pods: readonly Stor
 
 /** While the scheduler decides, each node has its verdict or its score. */
 function verdictsOf({ trace, t, focus }: Moment): ReadonlyMap<string, readonly Fact[]> {
-  const made = focus && !focus.topic ? decisionOf(trace, focus.step) : undefined;
+  const made = focus && decisionOf(trace, focus.step);
   const pod =
     made &&
     (trace.objectAt(`pods/${made.decision.pod}`, made.decision.startedAtUs)?.object as Pod | undefined);

@@ -144,7 +144,7 @@ export function podReader(
       .filter((object) => !(isAboutNode && isSystemObject(object)))
       .map((object) => appOf(object).id),
   );
-  const countsResponses = isSending(clientsAt(trace, us)) && !unfolded.hasTopic;
+  const countsResponses = isSending(clientsAt(trace, us));
   // Colours cannot tell many apps apart, so in a large cluster a selection mutes the other Pods.
   const mutesOthers =
     unfolded.pods.length > 0 ||

@@ -39,7 +39,7 @@ export function stillFrameOf(
     subjects,
     position: { step: 1, of: 1 },
   };
-  const focus = storyReader({ trace, topology, isNarrow: false })([step], us)?.current;
+  const focus = storyReader({ trace, topology })([step], us)?.current;
   const pose = clusterReader(trace, topology, t)(
     us,
     { ...DEFAULT_VIEWING, isLive: false, systemPods: 'always' },

@@ -49,7 +49,7 @@ export const RAIL_INSET = { left: 12, right: 22 } as const;
 const COMMAND_LINES = 4;
 const QUEUE_HEIGHT = 53;
 
-export const clientId = (card: string): string => (card === KUBECTL ? 'client' : `client:${card}`);
+const clientId = (card: string): string => (card === KUBECTL ? 'client' : `client:${card}`);
 
 /** A line ends at a space, or else inside a long flag or path. */
 function commandLines(command: string, letters: number): readonly string[] {
@@ -260,7 +260,7 @@ export function schedulerCard(view: SchedulerView, style: CardStyle & { readonly
   );
 }
 
-/** Beside a topic's picture, a card is only its icon. */
+/** Beside a form, a card is only its icon. */
 export function foldedCard(id: string, symbol: IconName, target: Target, isBroken: boolean): Box {
   // It is too small to stand for a lesson's subject.
   return centred(

@@ -2,8 +2,7 @@
 import { SPACER, column, firstFitting, row, type Box } from '../../../diagram/box.ts';
 import type { Paint } from '../../../diagram/frame.ts';
 import { clamp } from '../../../diagram/geometry.ts';
-import { elide } from '../../../diagram/measure-text.ts';
-import { MONO_ADVANCE_IN_EM } from '../../../diagram/text-width.ts';
+import { elide, MONO_ADVANCE_IN_EM } from '../../../diagram/measure-text.ts';
 import type { Barrier, Mark } from '../pose.ts';
 import { TONES, bold, code, inkOf, surface, tint, word, icon } from './basics.ts';
 

@@ -3,8 +3,7 @@
 import { groupBy } from '../../../../base/collections/group-by.ts';
 import { type Box, type BoxOptions, type Child, column, row, text, wrapped } from '../../../diagram/box.ts';
 import { clamp, type Size } from '../../../diagram/geometry.ts';
-import { elide, LINE_HEIGHT_IN_EM, measureText } from '../../../diagram/measure-text.ts';
-import { MONO_ADVANCE_IN_EM } from '../../../diagram/text-width.ts';
+import { elide, LINE_HEIGHT_IN_EM, measureText, MONO_ADVANCE_IN_EM } from '../../../diagram/measure-text.ts';
 import type { NamedPod, SandboxView } from '../cluster-pose.ts';
 import type { PodState } from '../pose.ts';
 import { blockLook, closedPod, openPodShape, podId, podInk } from '../things/pod.ts';

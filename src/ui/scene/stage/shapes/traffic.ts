@@ -1,8 +1,7 @@
 /** The users beyond the nodes, their load balancer, and the Services. */
 
 import { type Box, column, firstFitting, row, SPACER, wrapped } from '../../../diagram/box.ts';
-import { elide } from '../../../diagram/measure-text.ts';
-import { MONO_ADVANCE_IN_EM } from '../../../diagram/text-width.ts';
+import { elide, MONO_ADVANCE_IN_EM } from '../../../diagram/measure-text.ts';
 import type { BalancerView, ServiceCard, TrafficView, UsersView } from '../cluster-pose.ts';
 import {
   bold,

@@ -3,7 +3,7 @@ import type { KubeObject } from '../../../../kube/json/value.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { NoteEvent } from '../../../../protocol/trace.ts';
 import type { Translate } from '../../../kit/i18n.ts';
-import { narratedSteps, topicSteps } from '../../../narration/outline/outline.ts';
+import { narratedSteps, formSteps } from '../../../narration/outline/outline.ts';
 import { commandSteps } from '../../../narration/replay-steps.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
 import { notesOfCommand } from '../../../trace/command-notes.ts';
@@ -106,21 +106,21 @@ const stall = ({ writes }: Episode, { what, why, standUs, subject }: StoryStep):
   },
 });
 
-/** A topic shows a true instant, so it keeps its time, and a motion that would overlap it plays afterwards. */
-function withTopics(
+/** A form shows a true instant, so it keeps its time, and a motion that would overlap it plays afterwards. */
+function withFormSteps(
   trace: TraceWindow,
   steps: readonly StoryStep[],
-  topics: readonly StoryStep[],
+  forms: readonly StoryStep[],
 ): readonly StoryStep[] {
   // The narrator may show a packet only after its connection has ended.
   const orderOf = (step: StoryStep) =>
-    topics.includes(step) ? Math.min(step.atUs, trace.eventById(step.event)?.atUs ?? step.atUs) : step.atUs;
+    forms.includes(step) ? Math.min(step.atUs, trace.eventById(step.event)?.atUs ?? step.atUs) : step.atUs;
   let freeUs = 0;
-  return [...topics, ...steps]
+  return [...forms, ...steps]
     .toSorted((a, b) => orderOf(a) - orderOf(b))
     .map((step) => {
       const atUs = Math.max(step.atUs, freeUs);
-      const standUs = Math.max(step.standUs, atUs + (topics.includes(step) ? 1 : MOTION_IN_US));
+      const standUs = Math.max(step.standUs, atUs + (forms.includes(step) ? 1 : MOTION_IN_US));
       freeUs = standUs + 1;
       return { ...step, atUs, standUs };
     });
@@ -175,17 +175,17 @@ function endingOf(
 export function actionStory(trace: TraceWindow, action: NoteEvent, t: Translate): readonly StoryStep[] {
   const node = lostNodeOf(trace, action);
   const episode = episodeOf(trace, action, node);
-  const topics = topicSteps(trace, action.id);
+  const forms = formSteps(trace, action.id);
   const isStaged =
     node !== undefined ||
     (action.code !== 'root.fault' &&
-      (episode.writes.some(({ isOwn }) => isOwn) || (episode.writes.length === 0 && topics.length === 0)));
+      (episode.writes.some(({ isOwn }) => isOwn) || (episode.writes.length === 0 && forms.length === 0)));
   const motions = isStaged
     ? [...(node === undefined ? [] : [nodeFault(action, node)]), ...selectMotions(episode)]
     : [];
   if (motions.length === 0) return withForms(trace, action, narratedSteps(trace, action.id), t);
   const { closing, last } = endingOf(episode, motions);
-  const steps = withTopics(trace, stepsOf(episode, [...motions, ...closing], t), topics);
+  const steps = withFormSteps(trace, stepsOf(episode, [...motions, ...closing], t), forms);
   const ended = steps.map((step) => (step === steps.at(-1) ? { ...step, ...last } : step));
   return withForms(trace, action, ended, t);
 }

@@ -96,7 +96,7 @@ export function stagedStep(
   focus: StepCards | undefined,
   previous?: StoryStep,
 ): StageStep | undefined {
-  if (focus === undefined || focus.topic || focus.step.asksForCard) return undefined;
+  if (focus === undefined || focus.step.asksForCard) return undefined;
   const { step } = focus;
   if (isStageStep(step)) return step;
   const played = motionPoseOf(trace, step, t);

@@ -25,11 +25,10 @@ export function drawCluster(
   return { ...clusterFrameOf(pose, placed, topology), placed, pose, canvas, focus };
 }
 
-/** A topic draws its own subjects, and a wire between replicas has several names, so only a browser finds those. */
+/** A form draws its own subjects, and a wire between replicas has several names, so only a browser finds those. */
 export function clusterProblems({ frame, canvas, routes, focus, pose }: DrawnCluster): readonly string[] {
   const isChecked =
     focus !== undefined &&
-    !focus.topic &&
     pose.form === undefined &&
     !focus.step.hasEvidence &&
     !focus.step.isInside &&

@@ -2,8 +2,7 @@
 import type { ApiCall } from '../../../../../protocol/addons/extension-controller.ts';
 import { type Box, column, row, SPACER, text } from '../../../../diagram/box.ts';
 import { clamp } from '../../../../diagram/geometry.ts';
-import { elide } from '../../../../diagram/measure-text.ts';
-import { MONO_ADVANCE_IN_EM } from '../../../../diagram/text-width.ts';
+import { elide, MONO_ADVANCE_IN_EM } from '../../../../diagram/measure-text.ts';
 import type { Translate } from '../../../../kit/i18n.ts';
 import {
   code,

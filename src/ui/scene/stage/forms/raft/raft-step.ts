@@ -12,7 +12,7 @@ const PARTS_OF_FORMS: readonly (readonly [RaftForm, readonly string[]])[] = [
 
 export interface RaftStep {
   readonly form: RaftForm;
-  /** The topic's subjects, without their prefix. */
+  /** The form's subjects, without their prefix. */
   readonly parts: readonly string[];
   /** The key of the object whose entries are named, or empty. */
   readonly object: string;

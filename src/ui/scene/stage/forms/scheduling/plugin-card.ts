@@ -2,8 +2,7 @@
 import type { KubeObject } from '../../../../../kube/json/value.ts';
 import { EXTENSIONS_NAMESPACE, extensionOf, fileNameOf } from '../../../../../protocol/addons/extensions.ts';
 import { type Child, column, row, text } from '../../../../diagram/box.ts';
-import { elide } from '../../../../diagram/measure-text.ts';
-import { MONO_ADVANCE_IN_EM } from '../../../../diagram/text-width.ts';
+import { elide, MONO_ADVANCE_IN_EM } from '../../../../diagram/measure-text.ts';
 import { code, INK, QUIET, type Scale, SMALL, surface, tint, TONES } from '../../shapes/basics.ts';
 import { type FormReading, isAdded } from '../form.ts';
 import { HIGHLIGHT } from '../parts.ts';
