@@ -118,7 +118,7 @@ test('a machine that is switched off takes its etcd member along, in the inspect
   await selected(page, 'etcd-3').getByRole('button', { name: 'Look inside' }).click();
   const inside = page.getByRole('region', { name: /^Inside / });
   await inside.getByRole('radio', { name: 'Details' }).click();
-  await expect(inside.getByRole('article', { name: 'etcd-3' })).toContainText('switched off');
+  await expect(inside.getByRole('row', { name: /^etcd-3/ })).toContainText('switched off');
   await expect(inside).toContainText('2 of 3');
 });
 

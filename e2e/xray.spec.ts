@@ -88,7 +88,7 @@ test('where nodes differ, the scheduler says why each was not taken and what wou
   await expect(why).toContainText('if the Pod tolerated gpu=yes:NoSchedule');
 });
 
-test('a link that is cut between members shows it, and the frame leaves out who hears nobody', {
+test('a link that is cut between members shows it, and the quorum leaves out the isolated one', {
   tag: '@full',
 }, async ({ stage: page }) => {
   await page.evaluate(async () => {
@@ -100,7 +100,7 @@ test('a link that is cut between members shows it, and the frame leaves out who 
   await advanceBy(page, 4_000_000);
   const members = page.getByRole('region', { name: 'Members' });
   await expect(members).toContainText('Quorum: 2 of 3 members are connected');
-  await expect(members.getByRole('article', { name: 'etcd-3' })).toContainText('retry in');
+  await expect(members.getByRole('row', { name: /^etcd-3/ })).toContainText('retry in');
   await page.getByRole('radio', { name: 'Members' }).click();
   await expect(page.getByRole('application', { name: 'Cluster' })).toContainText('pre-candidate');
 });

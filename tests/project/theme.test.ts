@@ -74,10 +74,9 @@ describe.each([
     expect(tooWeak(colours, [...wires, 'focus', 'line3'], GROUNDS, graphics)).toEqual([]);
   });
 
-  it('has words of 4.5:1 on messages, full or hollow, and on the cells of a log', () => {
+  it('has words of 4.5:1 on messages, full or hollow', () => {
     expect(wires).toHaveLength(7);
     expect(tooWeak(colours, wires, ['pill-ink', 'bg', 's1'], 4.5)).toEqual([]);
-    expect(tooWeak(colours, ['term-ink'], ['term-even'], 4.5)).toEqual([]);
   });
 
   it('has eight app colours of 3:1 that stay apart with every kind of colour vision', () => {

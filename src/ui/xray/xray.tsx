@@ -92,7 +92,7 @@ function Header({ entry, isGuided }: { readonly entry: RosterEntry; readonly isG
             <span className={css.waits}>{t.say(viewState.waitingFor)}</span>
           )}
           {!isEtcd && viewState && <NextTimer viewState={viewState} />}
-          <IconButton icon={X} label={t('xray.close')} onClick={close} />
+          <IconButton icon={X} className={css.close} label={t('xray.close')} onClick={close} />
         </>
       )}
     </header>

@@ -59,8 +59,8 @@ test('a line moves from the file to the search result, and outlives its Pod ther
   ]);
   const arrived = follow(line);
   expect(arrived.onNode?.text).toMatch(/Z stdout F INFO order 16$/);
-  expect(arrived.filebeatFields).toContainEqual(['kubernetes.pod.name', 'shop']);
-  expect(arrived.logstashFields[0]).toEqual(['log.level', 'info']);
+  expect(arrived.fields).toContainEqual(['kubernetes.pod.name', 'shop']);
+  expect(arrived.fields).toContainEqual(['log.level', 'info']);
   expect(arrived.stored?.copies).toMatchObject([
     { isPrimary: true, hasLine: true },
     { isPrimary: false, hasLine: true },

@@ -4,8 +4,10 @@ import type { RosterEntry } from '../../../protocol/update.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useFaults, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import { useIsGuided } from '../frame/frame.tsx';
+import { Card } from '../generic/card.tsx';
+import { Table } from '../generic/table.tsx';
 import css from './etcd-xray.module.css';
-import { MemberCard } from './member-card.tsx';
+import { MemberRow } from './member-row.tsx';
 import { memberFaultsOf, quorumOf } from './quorum.ts';
 import { Revisions } from './revisions.tsx';
 
@@ -24,29 +26,25 @@ export function Members({ members }: { readonly members: readonly RosterEntry[] 
   const Mark = hasQuorum ? Check : TriangleAlert;
   return (
     <>
-      <section className={css.cluster} aria-label={t('xray.etcd.members')}>
-        <div
-          className={css.members}
-          data-subject="members"
-          data-many={members.length > 3}
-          style={{ gridTemplateColumns: `repeat(${members.length}, minmax(0, 1fr))` }}
-        >
-          {members.map((member, i) => (
-            <div
-              key={member.id}
-              className={css.frame}
-              data-in={group.has(member.id)}
-              data-joins={i > 0 && group.has(member.id) && group.has(ids[i - 1] ?? '')}
-            >
-              <MemberCard part={member.id} place={member.machine} faults={memberFaultsOf(member, faults)} />
-            </div>
-          ))}
-        </div>
+      <Card title={t('xray.etcd.members')} subject="members">
         <p className={css.quorum} data-good={hasQuorum} data-subject="quorum">
           <Mark size={14} aria-hidden />
           {t.say(text)}
         </p>
-      </section>
+        <Table
+          columns={[t('xray.etcd.member'), t('xray.etcd.chart'), t('xray.timers'), t('xray.etcd.log'), 'WAL']}
+        >
+          {members.map((member) => (
+            <MemberRow
+              key={member.id}
+              part={member.id}
+              place={member.machine}
+              faults={memberFaultsOf(member, faults)}
+              isConnected={group.has(member.id)}
+            />
+          ))}
+        </Table>
+      </Card>
       {!isGuided && <Revisions members={ids} rowsMax={5} />}
     </>
   );

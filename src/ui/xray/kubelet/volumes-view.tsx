@@ -1,25 +1,34 @@
-import { ArrowRight, Lock } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { subjectAttribute } from '../../kit/subject.ts';
+import { Card } from '../generic/card.tsx';
+import { Table } from '../generic/table.tsx';
 import type { DataPath, Entries } from './model/volumes.ts';
-import css from './volumes-view.module.css';
+
+const LETTERS_MAX = 60;
 
 /** One row for each volume or variable: its source, what the kubelet makes of it, and what a container sees. */
 export function VolumesView({ paths }: { readonly paths: readonly DataPath[] }): ReactNode {
   const t = useText();
   return (
-    <section className={css.volumes} aria-label={t('xray.kubelet.view.volumes')} data-subject="volumes">
-      <div className={css.columns}>
-        <h3>{t('xray.kubelet.data.source')}</h3>
-        <h3>{t('xray.kubelet.data.node')}</h3>
-        <h3>{t('xray.kubelet.data.container')}</h3>
-      </div>
-      {paths.length === 0 && <p className="t2">{t('xray.kubelet.data.none')}</p>}
-      {paths.map((path, i) => (
-        <Path key={`${path.subject} ${i}`} path={path} />
-      ))}
-    </section>
+    <Card
+      title={t('xray.kubelet.view.volumes')}
+      count={paths.length}
+      empty={t('xray.kubelet.data.none')}
+      subject="volumes"
+    >
+      <Table
+        columns={[
+          t('xray.kubelet.data.source'),
+          t('xray.kubelet.data.node'),
+          t('xray.kubelet.data.container'),
+        ]}
+      >
+        {paths.map((path, i) => (
+          <Path key={`${path.subject} ${i}`} path={path} />
+        ))}
+      </Table>
+    </Card>
   );
 }
 
@@ -28,44 +37,30 @@ function Path({ path }: { readonly path: DataPath }) {
   const { source, onNode, kind, targets } = path;
   const isReady = onNode !== undefined;
   return (
-    <div className={css.path} data-subject={path.subject}>
-      <div className={css.card} data-subject={subjectAttribute(source.key)} data-missing={source.isMissing}>
-        <p>
-          <b>{source.kind}</b> <code>{source.name}</code>
-        </p>
-        {source.isMissing && <span className={css.missing}>{t('xray.kubelet.data.missing')}</span>}
+    <tr data-subject={path.subject}>
+      <td data-subject={subjectAttribute(source.key)}>
+        <b>{source.kind}</b> <code>{source.name}</code>
+        {source.isMissing && <small data-problem>{t('xray.kubelet.data.missing')}</small>}
         <Values entries={source.entries} current={[]} />
-      </div>
-      <ArrowRight aria-hidden />
-      <div className={css.card} data-ahead={!isReady} data-passing={kind === 'env'}>
-        {kind !== 'env' && (
-          <p>
-            <b>{t('xray.kubelet.data.volume')}</b> <code>{path.volume}</code>
-          </p>
-        )}
+      </td>
+      <td>
+        {kind !== 'env' && <code>{path.volume}</code>}
         <Values entries={onNode ?? []} current={source.entries} />
         <small>
           {t(isReady || kind === 'env' ? `xray.kubelet.data.${kind}` : 'xray.kubelet.data.unmounted')}
         </small>
-      </div>
-      <ArrowRight aria-hidden />
-      <div className={css.card} data-ahead={!isReady}>
+      </td>
+      <td>
         {targets.length === 0 && <small>{t('xray.kubelet.data.unused')}</small>}
         {targets.map(({ container, place, entries, isFrozen }) => (
           <div key={`${container} ${place}`}>
-            <p>
-              <b>{container}</b> <code>{place}</code>{' '}
-              {isFrozen && kind !== 'env' && (
-                <small>
-                  <Lock size="0.9em" aria-hidden /> {t('xray.kubelet.data.subPath')}
-                </small>
-              )}
-            </p>
+            <b>{container}</b> <code>{place}</code>
+            {isFrozen && kind !== 'env' && <small>{t('xray.kubelet.data.subPath')}</small>}
             <Values entries={entries} current={source.entries} isNameless={place.startsWith('$')} />
           </div>
         ))}
-      </div>
-    </div>
+      </td>
+    </tr>
   );
 }
 
@@ -81,13 +76,13 @@ function Values({ entries, current, isNameless = false }: ValuesProps) {
   return entries.map(([key, value]) => {
     const isStale = current.some(([name, now]) => name === key && now !== value);
     return (
-      <p key={key} className={css.value} data-stale={isStale}>
+      <div key={key}>
         <code title={value}>
           {isNameless ? '' : `${key}: `}
-          <b>{value}</b>
-        </code>
-        {isStale && <span>{t('xray.kubelet.data.stale')}</span>}
-      </p>
+          {value.length > LETTERS_MAX ? `${value.slice(0, LETTERS_MAX)}…` : value}
+        </code>{' '}
+        {isStale && <span data-problem>{t('xray.kubelet.data.stale')}</span>}
+      </div>
     );
   });
 }

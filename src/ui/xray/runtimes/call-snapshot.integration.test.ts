@@ -19,21 +19,18 @@ test('a road has its stations in the order of a call', () => {
 describe('one call on four roads', () => {
   const trace = run();
 
-  test('is shown in step, with who works on it and in whose words', () => {
+  test('can be jumped to', () => {
     const atUs = lastCallMidpoint(callLogOf(trace).calls, trace, runtimeChains, 'StartContainer') ?? 0;
-    const { columns } = callSnapshotAt(trace, runtimeChains, 'StartContainer', atUs);
-    expect(columns.map(({ call }) => call?.at)).toEqual(['runc/node-1', 'runc/node-2', 'runc/node-3', '']);
-    const asked = (i: number, part: string) => columns[i]?.call?.visits[part]?.asked;
-    expect(asked(0, 'dockerd/node-1')).toBe('POST /containers/…/start');
-    expect(asked(1, 'containerd/node-2')).toBe('Tasks/Create');
-    expect(asked(3, 'runc/node-4')).toBe('runc start');
-    expect(new Set(columns.slice(0, 3).map(({ call }) => call?.tookInUs)).size).toBe(1);
+    const call = callLogOf(trace).calls.findLast(
+      ({ from, verb }) => from === 'kubelet/node-1' && verb === 'StartContainer',
+    );
+    expect(call?.atUs).toBeLessThan(atUs);
+    expect(trace.answerOf(call?.exchange ?? 0)?.dueAtUs).toBeGreaterThan(atUs);
   });
 
   test('ends in the same image', () => {
-    const { columns, deed } = callSnapshotAt(trace, runtimeChains, '', 14_000_000);
+    const { columns, deed } = callSnapshotAt(trace, runtimeChains, 14_000_000);
     expect(new Set(columns.map(({ container }) => container?.digest)).size).toBe(1);
-    expect(columns.map(({ version }) => version)).toEqual(['1.23.17', '1.36.3', '1.36.3', '1.36.3']);
     expect(deed).toBeNull();
   });
 });
@@ -43,7 +40,7 @@ test.each([
   ['containerd', ['containerd/node-1', 'containerd/node-3'], ['lives', 'lives', 'lives', 'lives']],
 ] as const)('says what a restart of %s did', (program, parts, outcomes) => {
   const trace = run(...parts.map((part): Fault => ({ kind: 'restart', part })));
-  const { columns, deed } = callSnapshotAt(trace, runtimeChains, '', 40_000_000);
+  const { columns, deed } = callSnapshotAt(trace, runtimeChains, 40_000_000);
   expect(deed?.program).toBe(program);
   expect(columns.map(({ outcome }) => outcome)).toEqual(outcomes);
 });

@@ -1,31 +1,7 @@
-/**
- * One call across all runtime chains at a given time: each component's request, which one is working, the
- * resulting container, and the effect of the last restart on it.
- */
-import type { PartId } from '../../../protocol/ids.ts';
-import type { HopEvent } from '../../../protocol/trace.ts';
+/** Each node's latest container, and what the last restart of a daemon did to it. */
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { callLogOf } from './call-log.ts';
 import type { RuntimeChain } from './runtime-chains.ts';
-
-interface Visit {
-  /** What it was asked last for this call, in the words of its wire. */
-  readonly asked: string;
-  readonly hop: number;
-  readonly isOpen: boolean;
-}
-
-interface Call {
-  readonly verb: string;
-  readonly hop: number;
-  readonly isOver: boolean;
-  /** So far, or until its answer came. */
-  readonly tookInUs: number;
-  /** By station. */
-  readonly visits: Readonly<Record<PartId, Visit>>;
-  /** The station that works on it now, or empty. */
-  readonly at: PartId;
-}
 
 interface ContainerNow {
   readonly pod: string;
@@ -37,8 +13,6 @@ interface ContainerNow {
 export type RestartOutcome = 'lives' | 'ended' | 'again';
 
 interface ColumnNow {
-  readonly version: string;
-  readonly call: Call | null;
   readonly container: ContainerNow | null;
   /** Null while nothing was done to a daemon. */
   readonly outcome: RestartOutcome | null;
@@ -54,61 +28,17 @@ interface DaemonOperation {
 }
 
 export interface CallSnapshot {
+  /** That of the latest call. Empty before the first. */
   readonly method: string;
   readonly deed: DaemonOperation | null;
   readonly columns: readonly ColumnNow[];
 }
 
-const RUNTIME_CHAIN_WIRES: ReadonlySet<string> = new Set(['cri', 'docker', 'task', 'exec']);
-const HOPS_MAX = 200;
-const ID = /[0-9a-f]{64}/g;
-
-/** `POST /containers/…/start`; what goes to a service or a program is called by its verb. */
-function wordOf({ wire, verb, label }: HopEvent): string {
-  return wire === 'docker' ? `${verb} ${(label.split('?', 1)[0] ?? '').replace(ID, '…')}` : verb;
-}
-
-/** Everything that was asked below a call, in the order in which it came about. */
-function askedFor(trace: TraceWindow, call: HopEvent, us: number): readonly HopEvent[] {
-  const found: HopEvent[] = [];
-  const open: HopEvent[] = [call];
-  for (let next = open.shift(); next !== undefined && found.length < HOPS_MAX; next = open.shift()) {
-    found.push(next);
-    for (const effect of trace.effectsOf(next.id))
-      if (
-        effect.kind === 'hop' &&
-        RUNTIME_CHAIN_WIRES.has(effect.wire) &&
-        effect.atUs <= us &&
-        next.to !== call.from
-      )
-        open.push(effect);
-  }
-  return found.filter(({ role }) => role === 'request');
-}
-
-function callNow(trace: TraceWindow, call: HopEvent, us: number): Call {
-  const isOpen = (hop: HopEvent) => (trace.answerOf(hop.exchange)?.dueAtUs ?? Number.POSITIVE_INFINITY) > us;
-  const visits: Record<PartId, Visit> = {};
-  let at = '';
-  for (const hop of askedFor(trace, call, us)) {
-    const open = isOpen(hop);
-    visits[hop.to] = { asked: wordOf(hop), hop: hop.id, isOpen: open };
-    if (open) at = hop.to;
-  }
-  const isOver = !isOpen(call);
-  const endUs = isOver ? (trace.answerOf(call.exchange)?.dueAtUs ?? us) : us;
-  return { verb: call.verb, hop: call.id, isOver, tookInUs: Math.round(endUs - call.atUs), visits, at };
-}
-
 interface StoredPod {
-  readonly spec?: { readonly nodeName?: string };
   readonly status?: {
     readonly podIP?: string;
     readonly containerStatuses?: readonly { readonly name: string; readonly imageID?: string }[];
   };
-}
-interface StoredNode {
-  readonly status?: { readonly nodeInfo?: { readonly kubeletVersion?: string } };
 }
 
 function containerNow(trace: TraceWindow, pod: string, us: number): ContainerNow | null {
@@ -167,105 +97,19 @@ function outcomeOf(
   return phases.slice(ended).some(({ to }) => to === 'Running') ? 'again' : 'ended';
 }
 
-/** The call of a kubelet that is nearest to another one's, whenever it was made. */
-function nearest(calls: readonly HopEvent[], to: HopEvent, from: PartId): HopEvent | undefined {
-  let best: HopEvent | undefined;
-  const distance = (call: HopEvent) => Math.abs(call.atUs - to.atUs);
-  for (const call of calls)
-    if (
-      call.verb === to.verb &&
-      call.from === from &&
-      (best === undefined || distance(call) < distance(best))
-    )
-      best = call;
-  return best;
-}
-
-/** What a column shows: a call, and the instant at which it is looked at. */
-interface Look {
-  readonly call: HopEvent | undefined;
-  readonly atUs: number;
-}
-
-/** The latest call before the playhead on each road, all at its instant. */
-function atOneInstant(
-  roads: readonly RuntimeChain[],
-  shown: string,
-  us: number,
-  calls: readonly HopEvent[],
-): readonly Look[] {
-  return roads.map(({ node }) => ({
-    call: calls.findLast(
-      ({ atUs, from, verb }) => atUs <= us && from === `kubelet/${node}` && verb === shown,
-    ),
-    atUs: us,
-  }));
-}
-
-/** All roads as far into the same call as the first one is at the playhead: pulls take longer on one node than on another, and calls seldom coincide. */
-function inStep(
-  roads: readonly RuntimeChain[],
-  method: string,
-  us: number,
-  calls: readonly HopEvent[],
-): readonly Look[] {
-  const [first] = atOneInstant(roads, method, us, calls).filter(({ call }) => call !== undefined);
-  const reference = first?.call;
-  if (reference === undefined) return atOneInstant(roads, method, us, calls);
-  return roads.map(({ node }) => {
-    const call = nearest(calls, reference, `kubelet/${node}`);
-    return { call, atUs: call === undefined ? us : call.atUs + us - reference.atUs };
-  });
-}
-
-const versionOn = (trace: TraceWindow, node: string, us: number): string => {
-  const stored = trace.objectAt(`nodes/${node}`, us)?.object as StoredNode | undefined;
-  return (stored?.status?.nodeInfo?.kubeletVersion ?? '').replace(/^v/, '');
-};
-
-/** The Pod of the call that is shown, or of the kubelet's last one. */
-function podOf(trace: TraceWindow, node: string, call: HopEvent | undefined, us: number): string {
-  const any =
-    call ?? callLogOf(trace).calls.findLast(({ atUs, from }) => atUs <= us && from === `kubelet/${node}`);
-  return any?.subject ?? '';
-}
-
-function columnOf(
-  trace: TraceWindow,
-  road: RuntimeChain,
-  look: Look,
-  deed: DaemonOperation | null,
-  us: number,
-): ColumnNow {
-  const { call, atUs } = look;
-  const version = versionOn(trace, road.node, us);
-  const pod = podOf(trace, road.node, call, us);
-  if (pod === '') return { version, call: null, container: null, outcome: null, ip: '' };
-  const stored = trace.objectAt(pod, us)?.object as StoredPod | undefined;
-  return {
-    version,
-    call: call === undefined ? null : callNow(trace, call, atUs),
-    container: containerNow(trace, pod, atUs),
-    outcome: deed === null ? null : outcomeOf(trace, road, deed.atUs, us),
-    ip: stored?.status?.podIP ?? '',
-  };
-}
-
-/** `method`: the call that a person wants to see in step on all roads; empty: the latest, at this instant. */
-export function callSnapshotAt(
-  trace: TraceWindow,
-  roads: readonly RuntimeChain[],
-  method: string,
-  us: number,
-): CallSnapshot {
-  const calls = callLogOf(trace).calls;
+export function callSnapshotAt(trace: TraceWindow, roads: readonly RuntimeChain[], us: number): CallSnapshot {
   const kubelets = new Set(roads.map(({ node }) => `kubelet/${node}`));
-  const latest = calls.findLast(({ atUs, from }) => atUs <= us && kubelets.has(from));
-  const shown = method || (latest?.verb ?? '');
+  const calls = callLogOf(trace).calls.filter(({ atUs, from }) => atUs <= us && kubelets.has(from));
   const deed = lastDaemonOperation(trace, roads, us);
-  const looks = (method === '' ? atOneInstant : inStep)(roads, shown, us, calls);
-  const columns = roads.map((road, i) =>
-    columnOf(trace, road, looks[i] ?? { call: undefined, atUs: us }, deed, us),
-  );
-  return { method: shown, deed, columns };
+  const columns = roads.map((road): ColumnNow => {
+    const pod = calls.findLast(({ from }) => from === `kubelet/${road.node}`)?.subject ?? '';
+    if (pod === '') return { container: null, outcome: null, ip: '' };
+    const stored = trace.objectAt(pod, us)?.object as StoredPod | undefined;
+    return {
+      container: containerNow(trace, pod, us),
+      outcome: deed === null ? null : outcomeOf(trace, road, deed.atUs, us),
+      ip: stored?.status?.podIP ?? '',
+    };
+  });
+  return { method: calls.at(-1)?.verb ?? '', deed, columns };
 }

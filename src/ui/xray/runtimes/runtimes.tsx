@@ -27,13 +27,12 @@ export function Runtimes() {
   const roster = useSessionState((state) => state.roster);
   const roads = useMemo(() => runtimeChainsOf(roster), [roster]);
   const [chosen, setChosen] = useState<string>(LATEST);
-  const method = chosen === LATEST ? '' : chosen;
   const isGuided = useIsGuided();
   const view = useXrayView(VIEWS);
   const read = useCallback(
     (trace: Parameters<typeof callSnapshotAt>[0], us: number): CallSnapshot =>
-      callSnapshotAt(trace, roads, method, us),
-    [roads, method],
+      callSnapshotAt(trace, roads, us),
+    [roads],
   );
   const picture = useThrottledAtPlayhead(read);
   const choose = (next: string) => {
@@ -56,9 +55,7 @@ export function Runtimes() {
           <>
             <h2 className="type-xray">{t('xray.roads.title')}</h2>
             {view === 'chains' && (
-              <span className={css.hint}>
-                {t(method === '' ? 'xray.roads.hint' : 'xray.roads.inStep', { n: roads.length })}
-              </span>
+              <span className={css.hint}>{t('xray.roads.hint', { n: roads.length })}</span>
             )}
           </>
         )}
@@ -110,7 +107,7 @@ function Grid({ roads, picture }: GridProps) {
         {roads.map(({ node, stations }) => (
           <h3 key={node} className={css.title}>
             {node}
-            <small>{[...new Set(stations.map(({ part }) => part.split('/')[0]))].join(' → ')}</small>
+            <small>{stations.map(({ name }) => name).join(' → ')}</small>
           </h3>
         ))}
       </div>

@@ -1,14 +1,12 @@
 import '../texts.ts';
 import { type ReactNode, useCallback } from 'react';
 import { useText } from '../../../kit/i18n.ts';
-import { StatusGlyph } from '../../../kit/status-glyph.tsx';
 import { useSessionState, useThrottledAtPlayhead } from '../../../session/hooks.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
-import { FlowCanvas } from '../../../widgets/flow/flow.tsx';
+import { Card } from '../../../xray/generic/card.tsx';
 import { InScene } from '../../../xray/frame/in-scene.tsx';
 import { useXrayView, XrayViewSwitch } from '../../../xray/frame/view-switch.tsx';
 import { GenericXray } from '../../../xray/generic/generic-xray.tsx';
-import css from './ingress-xray.module.css';
 import { routingAt } from './routing-model.ts';
 import { RuleTable } from './rule-table.tsx';
 
@@ -41,10 +39,9 @@ function Rules({ part }: { readonly part: string }) {
   );
   if (routing === null)
     return (
-      <FlowCanvas className={css.stopped}>
-        <StatusGlyph status="stopped" size={20} word={t('ingress.stopped')} />
+      <Card title={t('ingress.stopped')}>
         <p>{t('ingress.stopped.why')}</p>
-      </FlowCanvas>
+      </Card>
     );
-  return <RuleTable routing={routing} part={part} />;
+  return <RuleTable {...{ routing, part, about }} />;
 }

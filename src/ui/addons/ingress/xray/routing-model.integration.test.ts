@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { openStoryHarness } from '../../../narration/story/testing/story-harness.ts';
 import { trafficTargetsAt } from '../../../scene/cluster/model/external-access.ts';
-import { routingAt, routingHeadersOf, serviceHopAt } from './routing-model.ts';
+import { routingAt, routingHeadersOf } from './routing-model.ts';
 
 const SECOND = 1_000_000;
 const { trace, act, runTo } = openStoryHarness(42, 'standard+ingress+dashboard');
@@ -56,14 +56,6 @@ test('"Send requests" offers the Ingress and the Services, not the dashboard', (
     'Service new',
     'Service old',
   ]);
-});
-
-test('the layer 4 hop is the NodePort of the Service in front of the controller', () => {
-  const request = now()?.request;
-  expect(request && serviceHopAt(trace, trace.frontierUs, request)).toEqual({
-    dialled: '192.0.2.10:30080',
-    service: 'services/ingress-nginx/ingress-nginx-controller',
-  });
 });
 
 test('the measured split restarts when the canary weight changes', () => {

@@ -8,22 +8,19 @@ import {
 } from '../../../../protocol/addons/ingress.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
-import { clientsAt } from '../../../trace/traffic/responses.ts';
-import { endpointsAt, hostAndPort, servicesAt, serviceView } from '../../../trace/traffic/services.ts';
+import { endpointsAt, serviceView } from '../../../trace/traffic/services.ts';
 
 export interface PodShare {
   readonly address: string;
   /** Empty if no Pod has the address any more. */
   readonly key: string;
   readonly count: number;
-  readonly isChosen: boolean;
 }
 
 export interface BackendShare extends Omit<IngressBackend, 'addresses'> {
   readonly key: string;
   readonly pods: readonly PodShare[];
   readonly count: number;
-  readonly isChosen: boolean;
   /** Why it has no endpoints. `not-synced`: the Service has some, but the controller has not loaded them yet. */
   readonly problem: 'no-service' | 'no-endpoints' | 'not-synced' | null;
 }
@@ -63,23 +60,21 @@ function verdictOf({ rule, backend, code, host }: RoutedRequest, rules: readonly
 function backendShareOf(
   trace: TraceWindow,
   us: number,
-  { counts, latest }: IngressDetail,
+  { counts }: IngressDetail,
   rule: string,
   { addresses, ...backend }: IngressBackend,
 ): BackendShare {
   const key = `services/${backend.service}`;
   const service = trace.objectAt(key, us);
   const endpoints = service === undefined ? [] : endpointsAt(trace, us, serviceView(key, service.object));
-  const isChosen = latest?.rule === rule && latest.backend === backend.name;
   const pods = addresses.map((address) => ({
     address,
     key: endpoints.find((endpoint) => endpoint.address === address)?.pod ?? '',
     count: counts[endpointCountKey(rule, backend.name, address)] ?? 0,
-    isChosen: isChosen && latest.address === address,
   }));
   const missing = endpoints.some(({ isReady }) => isReady) ? 'not-synced' : 'no-endpoints';
   const problem = pods.length > 0 ? null : service === undefined ? 'no-service' : missing;
-  return { ...backend, key, pods, count: pods.reduce((sum, { count }) => sum + count, 0), isChosen, problem };
+  return { ...backend, key, pods, count: pods.reduce((sum, { count }) => sum + count, 0), problem };
 }
 
 /** `about` is a rule's id or the key of an Ingress or HTTPRoute. Null while the controller is not running. */
@@ -110,24 +105,4 @@ export function routingHeadersOf({ request, rules }: Routing): RoutedRequest['he
   return (request?.headers ?? []).filter(
     ([name]) => /^x-/i.test(name) || tested.some((one) => one.startsWith(`${name.toLowerCase()}:`)),
   );
-}
-
-/** The layer 4 hop before the controller. */
-export interface ServiceHop {
-  /** The address and port that the client connected to; empty if it is not known. */
-  readonly dialled: string;
-  /** The key of the controller's own Service; empty if it has none. */
-  readonly service: string;
-}
-
-export function serviceHopAt(trace: TraceWindow, us: number, request: RoutedRequest): ServiceHop {
-  const [own] = request.receivedOn.split(':');
-  const service = servicesAt(trace, us).find((one) =>
-    endpointsAt(trace, us, one).some(({ address }) => address === own),
-  );
-  const first = trace.hopById(request.exchange);
-  // Under heavy traffic the trace holds only a sample, and then the requests are those of the external clients.
-  const { host, port } = hostAndPort(first === undefined ? (clientsAt(trace, us)?.url ?? '') : '');
-  const dialled = host === '' ? (/→ (\S+)$/.exec(first?.label ?? '')?.[1] ?? '') : `${host}:${port}`;
-  return { dialled, service: service?.key ?? '' };
 }

@@ -1,74 +1,90 @@
 import type { ReactNode } from 'react';
-import type { IngressRule } from '../../../../protocol/addons/ingress.ts';
 import { useText } from '../../../kit/i18n.ts';
-import { useSession, useSessionState } from '../../../session/hooks.ts';
+import { useSession } from '../../../session/hooks.ts';
 import { podOfProcess } from '../../../trace/dynamic-components.ts';
-import { FlowTitle } from '../../../widgets/flow/flow.tsx';
-import css from './ingress-xray.module.css';
-import type { Routing } from './routing-model.ts';
-
-/** More rules than this are listed without their source, to fit. */
-const DETAILED_MAX = 4;
-
-const nameIn = (key: string): string => key.split('/').at(-1) ?? '';
-
-function sourceText({ source }: IngressRule): string {
-  return `${source.startsWith('httproutes') ? 'HTTPRoute' : 'Ingress'} ${nameIn(source)}`;
-}
+import { Card } from '../../../xray/generic/card.tsx';
+import { Table } from '../../../xray/generic/table.tsx';
+import { nameOfKey } from '../../../xray/stages/names.ts';
+import { type BackendShare, type Routing, routingHeadersOf } from './routing-model.ts';
 
 /** The rules in effect, with the one that matched. Clicking a rule shows its backends. */
 export function RuleTable({
   routing,
   part,
+  about,
 }: {
   readonly routing: Routing;
   readonly part: string;
+  readonly about: string;
 }): ReactNode {
   const t = useText();
   const session = useSession();
-  const about = useSessionState((state) => state.xrayAbout);
-  const { rules, moreRules, request, verdict } = routing;
-  const isUnmatched = verdict === 'no-host' || verdict === 'no-path';
-  const pod = podOfProcess(part);
+  const { rules, moreRules, request, verdict, shown, backends, total } = routing;
   return (
-    <section className={css.card} data-subject={`rules ${part} ${pod}`}>
-      <FlowTitle icon="ingress" title={t('ingress.rules')} note={t('ingress.rules.note')} />
-      <ul className={css.rules}>
-        {rules.length === 0 && <li>{t('ingress.rules.none')}</li>}
-        {rules.map((rule) => {
-          const isMatched = rule.id === request?.rule;
-          return (
-            <li key={rule.id}>
+    <Card
+      title={t('ingress.rules')}
+      aside={t('ingress.rules.note')}
+      subject={`rules ${part} ${podOfProcess(part)}`}
+    >
+      {request && verdict && (
+        <p>
+          <code>
+            {request.method} {request.host}
+            {request.path}
+            {routingHeadersOf(routing).map(([name, value]) => `, ${name}: ${value}`)}
+            {request.code > 0 && ` → ${request.code}`}
+          </code>{' '}
+          {t(`ingress.verdict.${verdict}`, { host: request.host, path: request.path })}
+        </p>
+      )}
+      {rules.length === 0 && <p>{t('ingress.rules.none')}</p>}
+      <Table columns={[t('ingress.rule'), 'pathType', 'Service']}>
+        {rules.map((rule) => (
+          <tr
+            key={rule.id}
+            aria-current={rule.id === request?.rule}
+            data-subject={rule.id === request?.rule ? `${rule.source} matched-rule` : rule.source}
+          >
+            <th scope="row">
               <button
                 type="button"
-                className={css.rule}
-                aria-current={isMatched}
                 aria-pressed={rule.id === about}
-                data-subject={isMatched ? `${rule.source} matched-rule` : rule.source}
                 onClick={() => session.set({ xrayAbout: rule.id === about ? '' : rule.id })}
               >
-                <code>
-                  {rule.host} <b>{rule.path}</b> {rule.conditions.join(', ')}
-                </code>
-                <span>{rule.pathType}</span>
-                {(rules.length <= DETAILED_MAX || isMatched) && (
-                  <small>
-                    {sourceText(rule)} → {rule.backends.map(({ service }) => nameIn(service)).join(', ')}
-                  </small>
-                )}
+                {rule.host} {rule.path} {rule.conditions.join(', ')}
               </button>
-            </li>
-          );
-        })}
-        {moreRules > 0 && <li>{t('ingress.rules.more', { n: moreRules })}</li>}
-        <li
-          className={`${css.rule} ${css.fallback}`}
-          aria-current={isUnmatched}
-          data-subject="default-backend"
-        >
-          {t('ingress.rules.fallback')}
-        </li>
-      </ul>
-    </section>
+              <small>
+                {rule.source.startsWith('httproutes') ? 'HTTPRoute' : 'Ingress'} {nameOfKey(rule.source)}
+              </small>
+            </th>
+            <td>{rule.pathType}</td>
+            <td>
+              {rule.id === shown?.id
+                ? backends.map((backend) => <Backend key={backend.name} {...{ backend, total }} />)
+                : rule.backends.map(({ service }) => nameOfKey(service)).join(', ')}
+            </td>
+          </tr>
+        ))}
+        <tr aria-current={verdict === 'no-host' || verdict === 'no-path'} data-subject="default-backend">
+          <td colSpan={3}>{t('ingress.rules.fallback')}</td>
+        </tr>
+      </Table>
+      {moreRules > 0 && <p>{t('ingress.rules.more', { n: moreRules })}</p>}
+    </Card>
+  );
+}
+
+function Backend({ backend, total }: { readonly backend: BackendShare; readonly total: number }) {
+  const t = useText();
+  const { key, share, isCanary, override, count, pods, problem } = backend;
+  return (
+    <div data-subject={key}>
+      <b>{nameOfKey(key)}</b> · {t('ingress.weight')} {Math.round(share * 100)}%{' '}
+      {isCanary && t('ingress.canary')}
+      {override !== '' && <small>{t('ingress.override', { override })}</small>}
+      {total > 0 && <small>{t('ingress.countOf', { n: count, total })}</small>}
+      <small>{pods.map((pod) => nameOfKey(pod.key) || pod.address).join(', ')}</small>
+      {problem && <small data-problem>{t(`ingress.problem.${problem}`)}</small>}
+    </div>
   );
 }

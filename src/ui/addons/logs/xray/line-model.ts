@@ -7,25 +7,16 @@ export type LineStageName = (typeof STAGES)[number];
 /** `here` is the furthest stage that holds the line. */
 export type LinePosition = 'passed' | 'here' | 'ahead';
 
-export type Fields = LogLineAnswer['fields'];
-
 export interface LineJourney {
   readonly positions: Readonly<Record<LineStageName, LinePosition>>;
   /** The stages that cannot hand lines to the next one. */
   readonly blocked: readonly LineStageName[];
   /** No stage holds the line any more. */
   readonly isLost: boolean;
-  readonly filebeatFields: Fields;
-  /** The fields that Logstash added, with those of its filters first. */
-  readonly logstashFields: Fields;
 }
 
 /** A bulk request takes milliseconds; after this long, Elasticsearch is not responding. */
 const SLOW_IN_US = 5_000_000;
-const FILEBEAT_FIELD =
-  /^(?:@timestamp|message|stream|log\.(?:file|offset)|input|agent|ecs|kubernetes|container|host)\b/;
-const SHOWN_FILEBEAT_FIELDS = ['kubernetes.namespace', 'kubernetes.pod.name'];
-const LOGSTASH_OWN_FIELDS = new Set(['@version', 'tags', 'event.original']);
 
 function furthestStageOf({ stored, logstash, filebeat, onNode }: LogLineAnswer): LineStageName | undefined {
   if (stored !== null) return stored.isSearchable ? 'search' : 'shard';
@@ -54,15 +45,10 @@ export function lineJourneyOf(answer: LogLineAnswer): LineJourney {
     stage,
     i < reached ? 'passed' : i === reached ? 'here' : 'ahead',
   ]);
-  const rank = (name: string) => Number(LOGSTASH_OWN_FIELDS.has(name));
   return {
     positions: Object.fromEntries(positions) as LineJourney['positions'],
     blocked: blockedStagesOf(answer),
     // A stopped node or Elasticsearch member may still have the line on its disk.
     isLost: furthest === undefined && answer.onNode !== null && answer.isComplete,
-    filebeatFields: answer.fields.filter(([name]) => SHOWN_FILEBEAT_FIELDS.includes(name)),
-    logstashFields: answer.fields
-      .filter(([name]) => !FILEBEAT_FIELD.test(name))
-      .toSorted(([a], [b]) => rank(a) - rank(b)),
   };
 }

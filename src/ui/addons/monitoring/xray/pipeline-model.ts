@@ -5,7 +5,6 @@ import type {
   MetricsAlert,
   MetricsAnswer,
   MetricsNotice,
-  MetricsResult,
   MetricsRule,
   MetricsTarget,
 } from '../../../../protocol/addons/metrics.ts';
@@ -15,14 +14,12 @@ export interface DiscoverySource {
   /** A role of `kubernetes_sd_configs`, or `static`. */
   readonly role: string;
   readonly targetCount: number;
-  readonly isFollowed: boolean;
 }
 
 export interface JobHealth {
   /** The `job` label. */
   readonly name: string;
   readonly upCount: number;
-  readonly downCount: number;
   readonly count: number;
 }
 
@@ -36,15 +33,6 @@ export interface AlertPipeline {
   /** When the alert fired or will fire. */
   readonly firesAtUs: number;
   readonly notice: MetricsNotice | undefined;
-  /** Alerts of the same rule that go to the same receiver. */
-  readonly groupSize: number;
-  /** The furthest stage that something is happening in. */
-  readonly stage: 'discovery' | 'scrape' | 'rule' | 'alert' | 'notification';
-}
-
-export interface UpSample {
-  readonly atUs: number;
-  readonly isUp: boolean;
 }
 
 const STATE_RANK = { firing: 0, pending: 1, inactive: 2 } as const;
@@ -64,15 +52,11 @@ export const upQueryOf = (target: MetricsTarget): string => `up${seriesText(iden
 const isNamed = ({ job, labels }: MetricsTarget, word: string): boolean =>
   [labels['job'], labels['instance'], labels['pod']].includes(word) || job.includes(`/${word}/`);
 
-function sourcesOf(
-  { jobs, targets }: MetricsAnswer,
-  target: MetricsTarget | undefined,
-): readonly DiscoverySource[] {
+function sourcesOf({ jobs, targets }: MetricsAnswer): readonly DiscoverySource[] {
   const roleOf = new Map(jobs.map(({ name, roles }) => [name, roles[0] ?? 'static']));
   return [...new Set(roleOf.values())].map((role) => ({
     role,
     targetCount: targets.filter(({ job }) => roleOf.get(job) === role).length,
-    isFollowed: target !== undefined && roleOf.get(target.job) === role,
   }));
 }
 
@@ -81,7 +65,6 @@ function jobHealthOf(targets: readonly MetricsTarget[]): readonly JobHealth[] {
   return Array.from(groups, ([name, all]) => ({
     name,
     upCount: all.filter(({ health }) => health === 'up').length,
-    downCount: all.filter(({ health }) => health === 'down').length,
     count: all.length,
   })).sort((a, b) => a.name.localeCompare(b.name, 'en'));
 }
@@ -102,12 +85,6 @@ function firingTimeOf(rule: MetricsRule | undefined, alert: MetricsAlert | undef
   return alert.activeAtUs + Math.ceil(rule.holdInUs / rule.intervalInUs) * rule.intervalInUs;
 }
 
-function stageOf(target: MetricsTarget | undefined, alert: MetricsAlert | undefined, hasNotice: boolean) {
-  if (alert !== undefined) return hasNotice ? 'notification' : 'alert';
-  if (target === undefined) return 'discovery';
-  return target.health === 'down' ? 'rule' : 'scrape';
-}
-
 /** `about` has space-separated words that name a rule or a target. Without any, the worst target is followed. */
 export function alertPipelineOf(answer: MetricsAnswer, about: string): AlertPipeline {
   const words = about.split(' ').filter(Boolean);
@@ -122,38 +99,13 @@ export function alertPipelineOf(answer: MetricsAnswer, about: string): AlertPipe
     (isFree ? answer.rules.toSorted((a, b) => STATE_RANK[a.state] - STATE_RANK[b.state]) : answer.rules)[0];
   const alert = rule?.alerts.find(isOwn) ?? (isFree ? rule?.alerts[0] : undefined);
   const notice = alert && answer.notices.find(({ labels }) => hasLabels(labels, alert.labels));
-  const group = answer.notices.filter(
-    ({ labels, receiver }) => labels['alertname'] === rule?.name && receiver === notice?.receiver,
-  );
   return {
-    sources: sourcesOf(answer, target),
+    sources: sourcesOf(answer),
     jobs: jobHealthOf(answer.targets),
     target,
     rule,
     alert,
     firesAtUs: firingTimeOf(rule, alert),
     notice,
-    groupSize: group.length,
-    stage: stageOf(target, alert, notice !== undefined),
   };
-}
-
-/** The queries whose results `samplesOf` reads. A graph's points are at its steps; these give the scrape times. */
-export const sampleQueriesOf = (target: MetricsTarget): readonly string[] => [
-  upQueryOf(target),
-  `timestamp(${upQueryOf(target)})`,
-];
-
-/** The stored samples of a target's `up` series, oldest first. */
-export function samplesOf(results: readonly MetricsResult[], epochSeconds: number): readonly UpSample[] {
-  const [values = [], times = []] = results.map((result) =>
-    'error' in result
-      ? []
-      : [...(result.series[0]?.values ?? []), ...result.values.slice(0, 1).map(({ value }) => value)],
-  );
-  const byTime = new Map(times.map((seconds, i) => [seconds, values[i] === 1]));
-  return Array.from(byTime, ([seconds, isUp]) => ({
-    atUs: Math.round((seconds - epochSeconds) * 1e6),
-    isUp,
-  }));
 }

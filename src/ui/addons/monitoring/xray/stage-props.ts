@@ -1,17 +1,10 @@
 import { formatDuration } from '../../../kit/template.ts';
-import type { GlyphStatus } from '../../../kit/status-glyph.tsx';
-import type { MetricsNotice, MetricsTarget } from '../../../../protocol/addons/metrics.ts';
+import type { MetricsNotice } from '../../../../protocol/addons/metrics.ts';
 
 const ROLE_KINDS = ['Node', 'Pod', 'Service', 'Endpoints', 'EndpointSlice', 'Ingress'];
 
 export const roleKindOf = (role: string): string =>
   ROLE_KINDS.find((kind) => kind.toLowerCase() === role) ?? 'static_configs';
-
-export const HEALTH_STATUS: Readonly<Record<MetricsTarget['health'], GlyphStatus>> = {
-  up: 'ready',
-  down: 'failed',
-  unknown: 'unknown',
-};
 
 /** A duration in whole seconds, for countdowns. */
 export const wholeSeconds = (us: number): string =>

@@ -52,7 +52,7 @@ export function raftMotions(trace: TraceWindow, write: Write): readonly Motion[]
       .map(({ part }) => part)
       .toSorted();
   if (txn === undefined || voters === undefined) return [];
-  const entry = writePathStateOf(trace, voters, txn, write.event.atUs);
+  const entry = writePathStateOf(trace, txn, write.event.atUs);
   const { index, leader } = entry;
   const reachedUs = (member: PartId, field: 'lastIndex' | 'committed'): readonly number[] => {
     for (const {
