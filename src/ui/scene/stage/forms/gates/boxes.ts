@@ -1,7 +1,8 @@
 /** A gate, the record that passes it, and the response. */
 import { type Box, column, row, text } from '../../../../diagram/box.ts';
 import type { Target } from '../../../../diagram/frame.ts';
-import { elide, wrapText } from '../../../../diagram/measure-text.ts';
+import { clamp } from '../../../../diagram/geometry.ts';
+import { elide, measureText, wrapText } from '../../../../diagram/measure-text.ts';
 import type { Tone } from '../../pose.ts';
 import { gateBox } from '../../shapes/apiserver.ts';
 import {
@@ -53,7 +54,7 @@ function markBox({ name }: GateView, tone: Tone, size: number): Box {
 
 function findingBox({ label, value, isPolicy }: Finding, tone: Tone, { scale, isWide, room }: Look): Box {
   const colour = TONES[isPolicy && tone === 'plain' ? 'warning' : tone];
-  const size = value.length > 14 ? Math.max(13, scale.label - 1) : scale.label;
+  const size = clamp(Math.floor((room - 8) / measureText(value, { size: 1, isBold: true })), 13, scale.label);
   const name =
     label !== '' &&
     clipped(label, isWide ? scale.label - Number(scale.label > 13) : 13, room - 8, 'var(--t2)');
@@ -129,7 +130,7 @@ export function requestBox(
 
 /** It keeps its room while there is no response, so that the gates stay in place. */
 export function responseBox(response: Plan['response'], { scale, isWide }: Look, width: number): Box {
-  const own = { id: 'response', height: scale.label * (isWide ? 2.5 : 4.1) + 10 };
+  const own = { id: 'response', height: scale.label * (isWide ? 2.5 : 4.7) + 10 };
   if (response === undefined) return row(own);
   const colour = TONES[response.tone];
   const status = row(

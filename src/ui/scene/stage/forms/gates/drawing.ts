@@ -46,7 +46,7 @@ function progressOf(sketch: Sketch, { from, to }: Plan): Progress {
 
 function lookOf({ scale, area }: Sketch): Look {
   if (area.width < WIDE_FROM) return { scale, isWide: false, room: area.width * 0.38 };
-  const inner = area.width - 2 * (endWidthOf({ scale }) + scale.subject * 1.9 + scale.padding);
+  const inner = area.width - 2 * (endWidthOf({ scale }) + scale.subject * 1.6 + scale.padding);
   return { scale, isWide: true, room: inner / GATES.length - scale.gap };
 }
 
@@ -84,7 +84,7 @@ function layoutOf(reading: FormReading, plan: Plan, { at, returned }: Progress, 
     row({ gap: scale.gap, align: 'start', grow: 0.5 }, ...stations),
     response,
   );
-  return row({ align: 'stretch', gap: scale.subject * 1.4 }, sender, server, store);
+  return row({ align: 'stretch', gap: scale.subject * 1.2 }, sender, server, store);
 }
 
 const questionMark = (size: number): Box =>
@@ -127,7 +127,8 @@ function drawRequest(sketch: Sketch, plan: Plan, { at }: Progress): void {
         Math.min(lane.x + STEM, rightOf(lane) - box.width) + halfWidth,
         clamp(y, lane.y + halfHeight, bottomOf(lane) - halfHeight),
       );
-  const start = centreOf(sketch.rectOf(isWide ? 'outbox' : 'response'));
+  const outbox = centreOf(sketch.rectOf(isWide ? 'outbox' : 'response'));
+  const start = point(Math.max(outbox.x, sketch.area.x + halfWidth), outbox.y);
   const place = sketch.fill(box, rectAround(lerpPoint(start, inside, clamp(at + 1)), box.width, box.height));
   if (at < 0) return;
   const first = marks[0] as Rect;

@@ -14,6 +14,7 @@ import {
   TONES,
   word,
 } from '../../shapes/basics.ts';
+import { nameOf } from '../../views/names.ts';
 import { storePanel } from '../api/cards.ts';
 import type { FormReading } from '../form.ts';
 import { REQUEST_COLOUR } from '../lanes.ts';
@@ -21,7 +22,7 @@ import { panel, paper, standsFor, titleRow } from '../parts.ts';
 import { type Look, targetOf } from './boxes.ts';
 import type { Plan } from './plan.ts';
 
-export const endWidthOf = ({ scale }: Pick<Look, 'scale'>): number => scale.subject * 7;
+export const endWidthOf = ({ scale }: Pick<Look, 'scale'>): number => scale.subject * 6.3;
 
 function browserBox({ t }: FormReading, click: NonNullable<Plan['click']>, { scale, isWide }: Look): Box {
   return panel(
@@ -64,7 +65,7 @@ export function senderBox(
           { grow: 1 },
           title,
           row({ grow: 1 }),
-          row({ id: 'outbox', height: scale.subject * 4.6 }),
+          row({ id: 'outbox', height: scale.subject * 5.6 }),
           centred({}, ...request),
           row({ grow: 1.6 }),
         )
@@ -88,10 +89,10 @@ export function storageBox({ t, cluster }: FormReading, plan: Plan, isReached: b
           {
             key,
             kind: elide(object.kind ?? '', 11),
-            name: object.metadata.name ?? '',
+            name: nameOf(object),
             colour: cluster.colourOf(object),
           },
-          { ...scale, lettersMax: 11 },
+          { ...scale, padding: 8, lettersMax: 11 },
         )
       );
     }),
@@ -104,7 +105,7 @@ export function storageBox({ t, cluster }: FormReading, plan: Plan, isReached: b
         paragraph(
           t('gates.noPods', { namespace: plan.namespace }),
           scale.label,
-          scale.subject * (isWide ? 5.4 : 12),
+          scale.subject * (isWide ? 5.2 : 12),
         ),
       ),
   ];

@@ -41,7 +41,10 @@ function userOf({ t, trace, passage }: Source): Finding {
   const event = trace.eventById(passage.model.phase);
   const { user = '' } = (event?.kind === 'phase' ? event.data : {}) as { readonly user?: string };
   const account = /^system:serviceaccount:.*:(.*)/.exec(user)?.[1];
-  return account ? { label: 'ServiceAccount', value: account } : { label: t('gates.user'), value: user };
+  if (account) return { label: 'ServiceAccount', value: account };
+  // A system user's name is too long for one line.
+  const prefix = /^system:(?:node:)?/.exec(user)?.[0] ?? '';
+  return { label: prefix || t('gates.user'), value: user.slice(prefix.length) };
 }
 
 const UID_LETTERS = 8;

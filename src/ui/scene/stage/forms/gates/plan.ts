@@ -107,15 +107,15 @@ function addressOf({ written, request: { subject, label } }: Passage['model']) {
     : { key, collection: type, namespace: '', name: second };
 }
 
-/** A step in which the request neither starts nor ends leaves its move to the tween. */
+/** A step continues a request in front of the first stage that it names. One that is over does not travel again. */
 function travelOf(
   { sinceUs }: FormReading,
   { model, subjects, reached: to }: Passage,
 ): Pick<Plan, 'from' | 'to'> {
   const { atUs } = model.request;
   if (atUs >= sinceUs) return { from: -1, to };
-  const endsNow = model.code !== '' && atUs + model.durationInUs > sinceUs;
-  return { from: endsNow ? Math.min(to, STAGES.indexOf(subjects[0] ?? 'authentication') - 1) : to, to };
+  const goesOn = model.code === '' || atUs + model.durationInUs > sinceUs;
+  return { from: goesOn ? Math.min(to, STAGES.indexOf(subjects[0] ?? 'authentication') - 1) : to, to };
 }
 
 function sentPlanOf(reading: FormReading, passage: Passage): Plan {
