@@ -17,8 +17,12 @@ const withoutCues = ({ size, items, wires, labels }: Frame): Frame => ({
 export function useWallGlide(from: Frame | undefined, to: Frame, durationInMs: number): Frame {
   const isStill = useSessionState(({ reducedMotion }) => reducedMotion);
   const [played, setPlayed] = useState({ from, share: 0 });
+  // A glide that was skipped must not start later, when motion is turned on.
+  const [skipped, setSkipped] = useState<Frame>();
+  if (isStill && skipped !== from) setSkipped(from);
+  const isSkipped = isStill || skipped === from;
   useEffect(() => {
-    if (from === undefined || isStill) return undefined;
+    if (from === undefined || isSkipped) return undefined;
     const startMs = performance.now();
     let request = requestAnimationFrame(function tick(nowMs) {
       const share = (nowMs - startMs) / durationInMs;
@@ -26,9 +30,9 @@ export function useWallGlide(from: Frame | undefined, to: Frame, durationInMs: n
       if (share < 1) request = requestAnimationFrame(tick);
     });
     return () => cancelAnimationFrame(request);
-  }, [from, isStill, durationInMs]);
+  }, [from, isSkipped, durationInMs]);
   const share = played.from === from ? played.share : 0;
-  const start = share < 1 && !isStill ? from : undefined;
+  const start = share < 1 && !isSkipped ? from : undefined;
   const frameAt = useMemo(() => start && tween(start, withoutCues(to)), [start, to]);
   return frameAt?.(share * (MOVED_AT + CHANGE_SHARE)) ?? to;
 }
