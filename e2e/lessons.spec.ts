@@ -73,7 +73,7 @@ test('a lesson is found by its question, answered on the map, left to play and t
     .getByRole('button', { name: 'Start', exact: true })
     .click();
   await expect(running(page)).toBeAttached();
-  await expect(caption(page)).toContainText('What happens between a command and a running Pod?');
+  await expect(caption(page)).toContainText('What does the cluster do when you run this command?');
   await playAtMaxSpeed(page);
   // It asks, and stands still for as long as one likes.
   const answers = page.getByRole('group', { name: /^Which component will start the container/ });

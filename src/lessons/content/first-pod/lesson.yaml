@@ -17,7 +17,7 @@ goal:
   - { gone: "pods/default/{broken}" }
 steps:
   - question: from-command-to-running
-    subjects: [kubectl, control-plane]
+    subjects: [kubectl, control-plane, "with:command=run web --image=nginx:1.27", "if:control-plane"]
 
   - say: asked
     do: { kubectl: "run web --image=nginx:1.27" }
@@ -59,7 +59,7 @@ steps:
   - break: now-break-it
     offer:
       - { text: misspelt, kubectl: "run {broken} --image=ngnix:1.27" }
-    subjects: ["motion:status", pods/default/web]
+    subjects: [kubectl, "with:command=run {broken} --image=ngnix:1.27", "if:kubectl=image: ngnix"]
 
   - say: no-such-image
     until: { object: "pods/default/{broken}", has: { status.containerStatuses.0.state.waiting.reason: "Err*" } }

@@ -44,7 +44,7 @@ setup:
 steps:
   - question: which-node
     replaces: [two-are-there]
-    subjects: [tracks, pods/default/db, pods/default/mail]
+    subjects: [tracks, kube-scheduler, pods/default/db, pods/default/mail, "with:command=apply -f web.yaml", "if:kube-scheduler"]
 
   - predict: your-guess
     chapter: choose
@@ -84,15 +84,15 @@ steps:
   - say: started
     numbered: no
     wait: 1s
-    subjects: ["motion:summary", pods/default/web]
+    subjects: ["motion:status", pods/default/web]
 
   - break: without-it
     offer:
       - { text: stop-it, stop: kube-scheduler/cp-1 }
-    subjects: [tracks, kube-scheduler]
+    subjects: [tracks, kube-scheduler, "with:command=", "if:kube-scheduler=stopped"]
 
   - say: it-is-off
-    subjects: [tracks, kube-scheduler, "pods/default/*"]
+    subjects: [tracks, kube-scheduler, "pods/default/*", "with:command="]
 
   - check: and-this-one
     replaces: [nobody-chooses]

@@ -29,21 +29,21 @@ setup:
 steps:
   - question: when-is-it-missed
     replaces: [one-each, { step: heartbeat, numbered: no }]
-    subjects: [deployments.apps/default/shop, nodes/node-1, "pods/default/shop-*", "time:nodes/node-1"]
+    subjects: [deployments.apps/default/shop, nodes/node-1, "pods/default/shop-*", "time:nodes/node-1", "with:command=", "if:nodes/node-1=failing"]
 
   - break: pull-the-plug
     offer:
       - { text: switch-it-off, power-off: node-1 }
-    subjects: [deployments.apps/default/shop, nodes/node-1, "pods/default/shop-*", "time:nodes/node-1"]
+    subjects: [deployments.apps/default/shop, nodes/node-1, "pods/default/shop-*", "time:nodes/node-1", "with:command=", "if:nodes/node-1=stopped"]
 
   - say: nobody-knows
     wait: 25s
-    subjects: [deployments.apps/default/shop, nodes/node-1, "pods/default/shop-*", "time:nodes/node-1"]
+    subjects: [deployments.apps/default/shop, nodes/node-1, "pods/default/shop-*", "time:nodes/node-1", "with:command="]
 
   - say: not-ready
     chapter: control
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 2 } }
-    subjects: [deployments.apps/default/shop, nodes/node-1, "pods/default/shop-*", "time:nodes/node-1"]
+    subjects: [deployments.apps/default/shop, nodes/node-1, "pods/default/shop-*", "time:nodes/node-1", "with:command="]
 
   - predict: when-is-it-replaced
     choose:
@@ -52,41 +52,41 @@ steps:
       - { value: 5, text: in-five }
     answer: { minutes-since: not-ready, at: given-up }
     wrong: { "0": M28, "1": M28 }
-    subjects: [deployments.apps/default/shop, nodes/node-1, "pods/default/shop-*", "time:nodes/node-1"]
+    subjects: [deployments.apps/default/shop, nodes/node-1, "pods/default/shop-*", "time:nodes/node-1", "with:command=", "if:pods/default/{pod}"]
 
   - say: traffic-recovers
     numbered: no
     wait: 18s
-    subjects: [deployments.apps/default/shop, nodes/node-1, "pods/default/shop-*", "time:nodes/node-1"]
+    subjects: [deployments.apps/default/shop, nodes/node-1, "pods/default/shop-*", "time:nodes/node-1", "with:command=", services/default/shop]
 
   - say: given-up
     until: { object: "pods/default/{pod}", has: { metadata.deletionTimestamp: "*" } }
-    subjects: [deployments.apps/default/shop, nodes/node-1, "pods/default/{pod}", "time:nodes/node-1"]
+    subjects: [deployments.apps/default/shop, nodes/node-1, "pods/default/shop-*", "time:nodes/node-1", "with:command="]
 
   - say: it-runs
     replaces: [replaced, how-many-known, { step: terminating, numbered: no }]
     chapter: start
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
     wait: 30s
-    subjects: [deployments.apps/default/shop, "pods/default/shop-*", "time:nodes/node-1"]
+    subjects: [deployments.apps/default/shop, "pods/default/shop-*", "time:nodes/node-1", "with:command="]
 
   - check: does-it-move-back
     numbered: no
     choose: [{ value: 1, text: moves-back }, { value: 0, text: stays-empty }]
     answer: { count: "pods/default/shop-*", has: { spec.nodeName: node-1 }, at: power-again }
     wrong: { "1": never-moves }
-    subjects: [deployments.apps/default/shop, nodes/node-1, "pods/default/{pod}", "time:nodes/node-1"]
+    subjects: [deployments.apps/default/shop, nodes/node-1, "pods/default/shop-*", "time:nodes/node-1", "with:command=", "if:nodes/node-1=restarted"]
 
   - say: power-again
     replaces: [{ step: cleaned-up, numbered: no }]
     do: { heal: all }
     until: { gone: "pods/default/{pod}" }
     wait: 20s
-    subjects: [deployments.apps/default/shop, nodes/node-1, "pods/default/shop-*", "time:nodes/node-1"]
+    subjects: [deployments.apps/default/shop, nodes/node-1, "pods/default/shop-*", "time:nodes/node-1", "with:command="]
 
   - end: it-stays-there
     until: { gone: "pods/default/{pod}" }
-    subjects: [deployments.apps/default/shop, nodes/node-1, "time:nodes/node-1"]
+    subjects: [deployments.apps/default/shop, nodes/node-1, "time:nodes/node-1", "with:command="]
 
 dial:
   values: [0, 30, 60, 120, 300]
@@ -114,4 +114,4 @@ dial:
     - wait: 30s
     - power-off: node-1
     - wait: 380s
-  subjects: [deployments.apps/default/shop, nodes/node-1, "time:nodes/node-1"]
+  subjects: [deployments.apps/default/shop, nodes/node-1, "time:nodes/node-1", "with:command="]

@@ -155,10 +155,12 @@ export interface MachineView {
   readonly emphasis: Emphasis;
   readonly notes: readonly Note[];
   readonly facts: readonly Fact[];
-  readonly cpu: {
-    readonly text: string;
-    readonly shares: readonly (readonly [colour: string, share: number])[];
-  };
+  readonly cpu:
+    | {
+        readonly text: string;
+        readonly shares: readonly (readonly [colour: string, share: number])[];
+      }
+    | undefined;
   readonly system: (Toggle & { readonly count: number }) | undefined;
   readonly pods: readonly NamedPod[];
   /** Every node has few Pods, so the subjects can be enlarged on all of them alike. */

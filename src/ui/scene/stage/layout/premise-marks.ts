@@ -17,7 +17,7 @@ import {
 import { elide } from '../../../diagram/measure-text.ts';
 import { cheapest, countHits, segmentsOf } from '../../../diagram/wiring.ts';
 import type { Premise } from '../cluster-pose.ts';
-import { bold, code, surface, tint } from '../shapes/basics.ts';
+import { bold, code, SMALL, surface, tint } from '../shapes/basics.ts';
 
 const COLOUR = 'var(--barrier)';
 const SHARES = [1, 0.85, 0.7, 0.5, 0.3, 0.15, 0];
@@ -70,9 +70,13 @@ function tagItems(
     ),
     ...wires.flatMap(({ hasArrow, points }) => (hasArrow ? segmentsOf(points) : [])),
   ];
-  const options = SIZES.map((one) => tagBox(id, premise, one))
-    .filter(({ width }, i) => width < size.width / 2 || i === SIZES.length - 1)
-    .flatMap((box) => placesAround(outline, box, size).map((at) => ({ box, at })));
+  const tags = SIZES.map((one) => tagBox(id, premise, one)).filter(
+    ({ width }, i) => width < size.width / 2 || i === SIZES.length - 1,
+  );
+  // Where the words would cover something, a question mark has to do.
+  const options = [...tags, tagBox(id, { ...premise, words: '', value: '' }, SMALL.label)].flatMap((box) =>
+    placesAround(outline, box, size).map((at) => ({ box, at })),
+  );
   const best = cheapest(options, ({ at }) => countHits([at], obstacles));
   return arrange(best.box, best.at);
 }

@@ -45,7 +45,11 @@ function notesOf(
 }
 
 /** A full track is the node's allocatable CPU. */
-function cpuOf({ t, trace }: Moment, node: Node | undefined, pods: readonly StoredPod[]): MachineView['cpu'] {
+function cpuOf(
+  { t, trace, focus }: Moment,
+  node: Node | undefined,
+  pods: readonly StoredPod[],
+): MachineView['cpu'] {
   const capacity = milliValueOf(node?.status?.allocatable?.['cpu']);
   const byColour = new Map<string, number>();
   let requested = 0;
@@ -56,6 +60,8 @@ function cpuOf({ t, trace }: Moment, node: Node | undefined, pods: readonly Stor
     if (requests.milliCpu > 0) byColour.set(colour, (byColour.get(colour) ?? 0) + requests.milliCpu);
     requested += requests.milliCpu;
   }
+  // In a lesson, an empty gauge is beside the point.
+  if (requested === 0 && focus?.step.position) return undefined;
   return {
     text: t('clusterScene.cpu', {
       requested: Number(milliCpuToCores(requested).toFixed(1)),

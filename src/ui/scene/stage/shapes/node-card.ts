@@ -42,7 +42,7 @@ const TRACK_WIDTH = 64;
 /** Room for the wire between the kubelet and the runtime. */
 const PROGRAM_GAP = 18;
 
-const cpuBox = ({ text: amount, shares }: MachineView['cpu'], hasTrack: boolean): Box =>
+const cpuBox = ({ text: amount, shares }: NonNullable<MachineView['cpu']>, hasTrack: boolean): Box =>
   row(
     { gap: 6 },
     word(amount, SMALL.label),
@@ -108,7 +108,7 @@ function headerBox(
     );
   const extras = [
     ...(capacity?.isSized ? [[toggle, word(capacity.free, MEDIUM.label, 'var(--t2)')], [toggle]] : []),
-    ...(facts.length > 0
+    ...(facts.length > 0 || !cpu
       ? []
       : [
           [toggle, cpuBox(cpu, true)],

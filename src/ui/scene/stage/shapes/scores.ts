@@ -47,6 +47,8 @@ export function scoreBar(view: DecisionView, candidate: Candidate, { width, heig
   const segments = points.map(({ value, text: product }, i) => {
     const [{ fill, ink }, cue] = [shadeOf(view, i), stageCue(view, 'score', i / points.length)];
     const digits = [product, String(value)]
+      // The total is beside the bar.
+      .filter((one) => points.length > 1 || one !== String(value))
       .map((one) => bold(one, sizeOf(0.46), ink))
       .find((one) => one.width + 4 < value * unit);
     return centred(

@@ -34,7 +34,7 @@ export function clusterProblems({ frame, canvas, routes, focus, pose }: DrawnClu
     !focus.step.isInside &&
     arrangementOf(canvas) !== 'stacked';
   const missing = subjectEnds(isChecked ? (focus.step.subjects ?? []) : []).filter(
-    (key) => key !== TRACKS && !key.startsWith('if:') && routes.find(key) === undefined,
+    (key) => key !== TRACKS && !/^(?:if|with):/.test(key) && routes.find(key) === undefined,
   );
   const unmarked = pose.premises.flatMap(({ about }) =>
     frame.labels.some(({ id }) => id === `premise:${about}`) ? [] : about,
