@@ -53,7 +53,7 @@ export function requestFactsOf(request: HttpRequest, data: PipelineData): Reques
     // Decoding also drops empty and unknown fields, which is not defaulting.
     defaults: isWhole ? changesBetween(sent, defaulted).filter(({ sign }) => sign !== '-') : null,
     mutations: changesBetween(defaulted, mutated),
-    sentVersion: String((sent as Partial<KubeObject> | null)?.metadata?.resourceVersion ?? ''),
+    sentVersion: shortForm((sent as Partial<KubeObject> | null)?.metadata?.resourceVersion),
   };
 }
 
