@@ -71,10 +71,7 @@ function decisionIn(
       ? Math.min(before.stages.length, stages.length - 1)
       : 0,
   );
-  return [
-    { pod, deciding: { ...played, plays } },
-    stages.includes('choose') ? step.standUs : decision.startedAtUs,
-  ];
+  return [{ pod, deciding: { ...played, plays } }, decision.startedAtUs];
 }
 
 /** The step waits for PullImage, and points at nothing but the two ends of that call. */
