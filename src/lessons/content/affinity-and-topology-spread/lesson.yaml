@@ -110,7 +110,7 @@ steps:
     choose: [1, 2, 3]
     answer: { count: "pods/default/web-*", has: { spec.nodeName: node-3 }, at: three-per-zone }
     wrong: { "1": skew-too-large, "2": zones-not-nodes }
-    subjects: ["placement:deployments.apps/default/web", "hide:limit", nodes/node-3]
+    subjects: ["placement:deployments.apps/default/web", "hide:limit", nodes/node-3, "if:deployments.apps/default/web=replicas: 6"]
 
   - say: three-per-zone
     do: { kubectl: "scale deployment web --replicas=6" }
@@ -120,7 +120,7 @@ steps:
   - break: block-a-zone
     offer:
       - { text: cordon-node-3, kubectl: "cordon node-3" }
-    subjects: ["placement:deployments.apps/default/web", "hide:limit", nodes/node-3]
+    subjects: ["placement:deployments.apps/default/web", "hide:limit", nodes/node-3, "if:nodes/node-3=kubectl cordon"]
 
   - check: scale-to-eight
     replaces: [cordoned]
@@ -128,15 +128,15 @@ steps:
     choose: [6, 7, 8]
     answer: { field: status.readyReplicas, of: deployments.apps/default/web, at: skew-limit }
     wrong: { "6": one-is-allowed, "8": zone-still-counts }
-    subjects: ["placement:deployments.apps/default/web", "hide:limit"]
+    subjects: ["placement:deployments.apps/default/web", "hide:limit", "if:deployments.apps/default/web=replicas: 8"]
 
   - say: skew-limit
     do: { kubectl: "scale deployment web --replicas=8" }
     until: { object: deployments.apps/default/web, has: { status.readyReplicas: 7 } }
-    subjects: ["placement:deployments.apps/default/web"]
+    subjects: ["placement:deployments.apps/default/web", "kube-scheduler"]
 
   - end: required-or-preferred
-    subjects: ["placement:deployments.apps/default/web"]
+    subjects: ["placement:deployments.apps/default/web", "kube-scheduler"]
 
 dial:
   values: [1, 2, 3, 4]
@@ -168,4 +168,4 @@ dial:
   run:
     - kubectl: scale deployment web --replicas=8
     - wait: 10s
-  subjects: ["placement:deployments.apps/default/web"]
+  subjects: ["placement:deployments.apps/default/web", kube-scheduler]

@@ -78,7 +78,7 @@ steps:
                         - name: backup
                           image: busybox:1.36
                           command: [sleep, "300"]
-    subjects: ["jobs:cronjobs.batch/default/backup", "hide:history", "hide:policy"]
+    subjects: ["jobs:cronjobs.batch/default/backup", "hide:history", "hide:policy", "if:cronjobs.batch/default/backup=sleep 300"]
 
   - predict: how-many-at-once
     chapter: start
@@ -113,4 +113,4 @@ steps:
     subjects: ["jobs:cronjobs.batch/default/backup", "hide:history"]
 
   - end: summary
-    subjects: ["jobs:cronjobs.batch/default/backup", "hide:history"]
+    subjects: ["recall:overlap"]

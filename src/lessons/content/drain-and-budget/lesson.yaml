@@ -21,7 +21,7 @@ setup:
 steps:
   - question: may-they-just-go
     replaces: [one-each, the-budget]
-    subjects: ["budget:poddisruptionbudgets.policy/default/shop", "hide:allowed"]
+    subjects: ["budget:poddisruptionbudgets.policy/default/shop", "hide:allowed", "if:nodes/node-1=drained"]
 
   - predict: will-it-go
     choose:
@@ -29,7 +29,7 @@ steps:
       - { value: "1", text: it-stays }
     answer: { count: "pods/default/shop-*", has: { spec.nodeName: node-1 }, at: asks-again }
     wrong: { "0": no-new-one-first }
-    subjects: ["budget:poddisruptionbudgets.policy/default/shop", "hide:allowed", nodes/node-1]
+    subjects: ["budget:poddisruptionbudgets.policy/default/shop", "hide:allowed", nodes/node-1, "if:nodes/node-1=drained"]
 
   - say: closed
     do: { kubectl: "drain node-1" }

@@ -38,7 +38,7 @@ steps:
   - break: upgrade
     offer:
       - { text: to-the-next-version, terminal: "helm upgrade web orrery/nginx --version 1.1.0 --reuse-values" }
-    subjects: ["release:web"]
+    subjects: ["release:web", "if:release:chart=nginx-1.1.0"]
 
   - say: upgraded
     replaces: [superseded]
@@ -54,7 +54,7 @@ steps:
       - { value: "3", text: three }
     answer: { count: "secrets/default/sh.helm.release.v1.web.*", at: rolled-back }
     wrong: { "1": history-only-grows }
-    subjects: ["release:web"]
+    subjects: ["release:web", "hide:changes", "if:secrets/default/sh.helm.release.v1.web.v1=helm rollback"]
 
   - say: rolled-back
     replaces: [third-revision]
@@ -70,7 +70,7 @@ steps:
       - { value: "0", text: stays-gone }
     answer: { count: deployments.apps/default/web-nginx, at: still-deployed }
     wrong: { "1": no-controller }
-    subjects: ["release:web", "deployments.apps/default/web-nginx", "hide:changes"]
+    subjects: ["release:web", "hide:changes", "if:deployments.apps/default/web-nginx=deleted"]
 
   - say: still-deployed
     do: { terminal: "kubectl delete deployment web-nginx; sleep 30; helm status web" }

@@ -19,12 +19,12 @@ setup:
 steps:
   - question: who-waits-for-what
     replaces: [shop-runs]
-    subjects: ["pull:deployments.apps/default/shop", "with:tag:1.28"]
+    subjects: ["pull:deployments.apps/default/shop", "with:tag:1.28", "if:arrow:*node-1>registry*=failing"]
 
   - break: a-new-version
     offer:
       - { text: mistype-it, kubectl: "set image deployment/shop nginx=nginx:1.82" }
-    subjects: ["pull:deployments.apps/default/shop", "with:tag:1.28"]
+    subjects: ["pull:deployments.apps/default/shop", "with:tag:1.28", "if:deployments.apps/default/shop=nginx:1.82"]
 
   - say: there-is-none
     replaces: [it-is-asked-for]

@@ -51,7 +51,7 @@ steps:
     choose: [1, 2, 3]
     answer: { running: default/web, at: init-runs }
     wrong: { "2": in-order, "3": app-waits }
-    subjects: ["pod:pods/default/web", "hide:states"]
+    subjects: ["pod:pods/default/web", "hide:states", "with:duration"]
 
   - say: init-runs
     do: { terminal: "sleep 6; kubectl get pod web" }
@@ -77,12 +77,12 @@ steps:
       - { value: "1", text: runs-again }
     wrong: { "1": only-that-container }
     answer: { field: status.initContainerStatuses.0.restartCount, of: pods/default/web, at: sidecar-restarts }
-    subjects: ["pod:pods/default/web"]
+    subjects: ["pod:pods/default/web", "if:container:content-sync=failing", "if:container:build-page"]
 
   - break: stop-sidecar
     offer:
       - { text: kill-sidecar, kubectl: "exec web -c content-sync -- touch /tmp/crash" }
-    subjects: ["pod:pods/default/web"]
+    subjects: ["pod:pods/default/web", "if:container:content-sync=failing"]
 
   - say: sidecar-restarts
     until: { object: pods/default/web, has: { status.initContainerStatuses.1.restartCount: 1, status.initContainerStatuses.1.ready: true } }

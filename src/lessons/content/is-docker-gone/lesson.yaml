@@ -32,7 +32,7 @@ setup:
 steps:
   - question: is-docker-gone
     replaces: [one-on-each]
-    subjects: ["runtimes:nodes", "reached:kubelet"]
+    subjects: ["runtimes:nodes", "reached:docker", "with:removal", "hide:cri-dockerd", "cri-dockerd/node-2"]
 
   - say: same-call
     chapter: start
@@ -52,7 +52,7 @@ steps:
     choose: [2, 4]
     answer: { count: "pods/default/web-*", has: { status.phase: Running }, at: all-end-in-runc }
     wrong: { "2": M21 }
-    subjects: ["runtimes:nodes", "reached:runtime"]
+    subjects: ["runtimes:nodes", "reached:runtime", "if:pods/default/web-*=docker build"]
 
   - say: all-end-in-runc
     until: { object: "pods/default/web-*", has: { status.phase: Running }, count: 4 }
@@ -62,12 +62,12 @@ steps:
     choose: [0, 2, 4]
     answer: { count: "pods/default/web-*", has: { status.containerStatuses.0.restartCount: "0" }, at: two-ended }
     wrong: { "4": not-by-docker, "0": not-all-on-docker }
-    subjects: ["runtimes:nodes", dockerd/node-1, dockerd/node-2]
+    subjects: ["runtimes:nodes", dockerd/node-1, dockerd/node-2, "with:restart"]
 
   - break: restart-dockerd
     offer:
       - { text: restart-it, restart: [dockerd/node-1, dockerd/node-2] }
-    subjects: ["runtimes:nodes", "dockerd/node-1", "dockerd/node-2"]
+    subjects: ["runtimes:nodes", "dockerd/node-1", "dockerd/node-2", "with:restart"]
 
   - say: two-ended
     until: { object: "pods/default/web-*", has: { status.containerStatuses.0.restartCount: "1", status.containerStatuses.0.ready: true }, count: 2 }

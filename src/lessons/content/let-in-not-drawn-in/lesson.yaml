@@ -50,7 +50,7 @@ setup:
 steps:
   - question: how-do-they-get-there
     replaces: [before]
-    subjects: ["placement:nodes/node-3"]
+    subjects: ["placement:nodes/node-3", "if:node:node-3=gpu=yes"]
 
   - say: closed-to-others
     do: { kubectl: "taint nodes node-3 gpu=yes:NoSchedule" }
@@ -123,7 +123,7 @@ steps:
     chapter: control
     offer:
       - { text: harder-taint, kubectl: "taint nodes node-3 repair=now:NoExecute" }
-    subjects: ["placement:pods/default/{old}"]
+    subjects: ["placement:pods/default/{old}", "if:nodes/node-3=repair=now:NoExecute"]
 
   - say: put-out
     until: { object: "pods/default/{old}", has: { metadata.deletionTimestamp: "*" } }

@@ -29,7 +29,7 @@ steps:
     choose: [kubectl, kube-apiserver, etcd]
     answer: { sender: { message: GET, to: kubelet/node-1 } }
     wrong: { kubectl: not-directly, etcd: M34 }
-    subjects: ["stream:pods/default/{pod}"]
+    subjects: ["stream:pods/default/{pod}", "if:message=kubectl logs"]
 
   - say: turned-round
     do: { kubectl: "logs {pod}" }
@@ -48,7 +48,7 @@ steps:
   - break: nobody-there
     offer:
       - { text: stop-the-kubelet, stop: kubelet/node-1 }
-    subjects: ["stream:pods/default/{pod}", "hide:call"]
+    subjects: ["stream:pods/default/{pod}", "hide:call", "if:kubelet/node-1=stopped"]
 
   - check: does-it-run
     number: 12
@@ -73,4 +73,4 @@ steps:
     subjects: ["stream:pods/default/{pod}"]
 
   - end: one-exception
-    subjects: ["recall:the-lines"]
+    subjects: ["recall:turned-round"]

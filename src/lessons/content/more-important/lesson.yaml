@@ -71,14 +71,7 @@ setup:
                 priorityClassName: high
                 containers: [{ name: checkout, image: "nginx:1.27", resources: { requests: { cpu: "3" } } }]
     until: { object: "pods/default/*", has: { status.phase: Running }, count: 3 }
-steps:
-  - question: may-it-push
-    replaces: [three-ranks, { step: priority-classes, numbered: no }]
-    subjects: ["placement:nodes", "with:classes"]
-
-  - predict: who-has-to-go
-    chapter: choose
-    do:
+  - do:
       kubectl: apply -f alarm.yaml
       files:
         alarm.yaml: |
@@ -89,6 +82,13 @@ steps:
             priorityClassName: high
             containers: [{ name: {urgent}, image: "nginx:1.27", resources: { requests: { cpu: "3" } } }]
     until: { object: "pods/default/{urgent}" }
+steps:
+  - question: may-it-push
+    replaces: [three-ranks, { step: priority-classes, numbered: no }]
+    subjects: ["placement:nodes", "with:classes", "if:queue=requests.cpu: 3"]
+
+  - predict: who-has-to-go
+    chapter: choose
     choose: [report, shop, checkout]
     answer: { field: metadata.labels.app, of: "pods/default/{victim}", at: it-is-ended }
     wrong: { checkout: higher-stays, shop: lowest-first }
@@ -151,11 +151,11 @@ steps:
       - { value: Pending, text: it-waits }
     answer: { field: status.phase, of: "pods/default/{last}", at: equals-do-not-push }
     wrong: { Running: only-lower }
-    subjects: ["placement:pods/default/{last}", "hide:verdicts", "with:new"]
+    subjects: ["placement:pods/default/{last}", "hide:verdicts"]
 
   - say: equals-do-not-push
     until: { object: "events*/default/{last}.*", has: { reason: FailedScheduling } }
-    subjects: ["placement:pods/default/{last}", "with:new"]
+    subjects: ["placement:pods/default/{last}"]
 
   - say: running-again
     numbered: no
@@ -165,4 +165,4 @@ steps:
     subjects: ["placement:nodes", "with:classes", "pods/default/report-*", "pods/default/shop-*", "with:new"]
 
   - end: room-again
-    subjects: ["recall:it-runs"]
+    subjects: ["recall:it-is-ended"]

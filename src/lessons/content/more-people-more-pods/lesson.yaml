@@ -51,7 +51,7 @@ setup:
 steps:
   - question: who-sees-the-load
     replaces: [one-pod]
-    subjects: ["autoscaler:horizontalpodautoscalers.autoscaling/default/shop", "hide:formula"]
+    subjects: ["autoscaler:horizontalpodautoscalers.autoscaling/default/shop", "hide:formula", "with:growth"]
 
   - predict: more-or-bigger
     numbered: no
@@ -76,7 +76,7 @@ steps:
   - break: take-its-eyes
     offer:
       - { text: no-metrics, kubectl: "scale deployment metrics-server --replicas=0 --namespace=kube-system" }
-    subjects: ["autoscaler:horizontalpodautoscalers.autoscaling/default/shop", "hide:before"]
+    subjects: ["autoscaler:horizontalpodautoscalers.autoscaling/default/shop", "hide:before", "if:metrics=stopped"]
 
   - check: what-becomes-of-them
     replaces: [it-sees-nothing]
@@ -86,7 +86,7 @@ steps:
       - { value: 1+, text: they-stay }
     answer: { running: "default/shop-*", at: replicas-stay }
     wrong: { "0": keeps-what-it-has }
-    subjects: ["autoscaler:horizontalpodautoscalers.autoscaling/default/shop", "hide:before"]
+    subjects: ["autoscaler:horizontalpodautoscalers.autoscaling/default/shop", "hide:before", "if:deployments.apps/default/shop"]
 
   - say: replicas-stay
     numbered: no

@@ -68,7 +68,7 @@ steps:
     names: { pod: metadata.name }
     offer:
       - { text: delete-it, kubectl: "delete pod {pod} --wait=false" }
-    subjects: ["placement:pods/default/{pod}", "with:others", "hide:tolerations"]
+    subjects: ["placement:pods/default/{pod}", "with:others", "hide:tolerations", "if:pods/default/{pod}=deleted"]
 
   - check: where-is-the-new-one
     choose:
@@ -98,4 +98,4 @@ steps:
 
   - end: open-again
     replaces: [{ step: uncordoned, numbered: no }]
-    subjects: ["recall:there-all-the-same"]
+    subjects: ["placement:daemonsets.apps/default/agent", "with:controllers"]

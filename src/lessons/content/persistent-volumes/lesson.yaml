@@ -28,7 +28,7 @@ setup:
 steps:
   - question: where-data-lives
     replaces: [the-claim, the-class]
-    subjects: ["storage:persistentvolumeclaims/default/db-data", "hide:policy", "hide:states"]
+    subjects: ["storage:persistentvolumeclaims/default/db-data", "hide:policy", "hide:states", "with:data"]
 
   - predict: claim-status
     chapter: control
@@ -67,23 +67,23 @@ steps:
                     persistentVolumeClaim: { claimName: db-data }
     until: { object: "pods/default/db-*", has: { status.phase: Running } }
     names: { pod: metadata.name, node: spec.nodeName }
-    subjects: ["storage:persistentvolumeclaims/default/db-data", "hide:policy"]
+    subjects: ["storage:persistentvolumeclaims/default/db-data", "hide:policy", "hide:affinity"]
 
   - say: written
     do: { kubectl: "exec {pod} -- sh -c 'echo order-42 > /data/orders; cat /data/orders'" }
     until: { prints: order-42 }
-    subjects: ["storage:persistentvolumeclaims/default/db-data", "hide:policy"]
+    subjects: ["storage:persistentvolumeclaims/default/db-data", "hide:policy", "hide:affinity"]
 
   - say: data-survives
     do: { terminal: "kubectl delete pod {pod}; sleep 10; kubectl exec deploy/db -- cat /data/orders" }
     until: { prints: order-42 }
-    subjects: ["storage:persistentvolumeclaims/default/db-data", "hide:policy"]
+    subjects: ["storage:persistentvolumeclaims/default/db-data", "hide:policy", "hide:affinity"]
 
   - break: another-node
     chapter: choose
     offer:
       - { text: drain-button, kubectl: "drain {node}" }
-    subjects: ["storage:persistentvolumeclaims/default/db-data", "hide:policy"]
+    subjects: ["storage:persistentvolumeclaims/default/db-data", "hide:policy", "hide:affinity", "if:node:{node}=drained"]
 
   - say: tied-to-a-node
     until: { state: unschedulable, chart: scheduling-cycle, about: "pods/default/db-*" }
@@ -97,7 +97,7 @@ steps:
       - { value: "0", text: volume-is-deleted }
     answer: { count: "persistentvolumes/*", at: reclaimed }
     wrong: { "1": only-with-retain }
-    subjects: ["storage:persistentvolumeclaims/default/db-data", "hide:policy"]
+    subjects: ["storage:persistentvolumeclaims/default/db-data", "hide:policy", "hide:verdicts", "if:persistentvolumeclaims/default/db-data=deleted", "if:disk"]
 
   - say: reclaimed
     replaces: [{ step: shared-volume, numbered: no }, { step: follows-the-pod, numbered: no }]

@@ -20,14 +20,14 @@ setup:
 steps:
   - question: do-pods-move
     replaces: [two-nodes]
-    subjects: ["placement:deployments.apps/default/web"]
+    subjects: ["placement:deployments.apps/default/web", "if:nodes/node-3=kubectl uncordon"]
 
   - predict: how-many-move
     chapter: choose
     choose: [0, 1, 2]
     answer: { count: "pods/default/web-*", has: { spec.nodeName: node-3 }, at: still-empty }
     wrong: { "1": not-gradually, "2": only-new-pods }
-    subjects: ["placement:deployments.apps/default/web", nodes/node-3]
+    subjects: ["placement:deployments.apps/default/web", nodes/node-3, "if:nodes/node-3=kubectl uncordon"]
 
   - say: still-empty
     do: { terminal: "kubectl uncordon node-3; sleep 120; kubectl get pods -o wide" }
@@ -49,7 +49,7 @@ steps:
   - break: delete-one
     offer:
       - { text: delete-button, kubectl: "delete pod {pod}" }
-    subjects: ["placement:pods/default/{pod}"]
+    subjects: ["placement:pods/default/{pod}", "if:pods/default/{pod}=deleted"]
 
   - say: replaced
     chapter: choose

@@ -37,7 +37,7 @@ setup:
 steps:
   - question: too-much-memory
     replaces: [request-and-limit]
-    subjects: ["memory:nodes/node-1"]
+    subjects: ["memory:nodes/node-1", "with:growth"]
 
   - predict: above-request
     chapter: start
@@ -46,7 +46,7 @@ steps:
       - { value: "1+", text: is-killed }
     answer: { field: status.containerStatuses.0.restartCount, of: pods/default/cache, at: request-is-no-cap }
     wrong: { "1+": not-a-cap }
-    subjects: ["memory:nodes/node-1"]
+    subjects: ["memory:nodes/node-1", "if:demand:default/cache/app"]
 
   - say: request-is-no-cap
     replaces: [requests-add-up]
@@ -72,7 +72,7 @@ steps:
                   resources:
                     requests: { memory: 100Mi }
                     limits: { memory: 200Mi }
-    subjects: ["memory:nodes/node-1"]
+    subjects: ["memory:nodes/node-1", "with:next=big-cache,250Mi,100Mi,200Mi"]
 
   - check: above-limit
     number: 6
@@ -81,7 +81,7 @@ steps:
       - { value: "0", text: pod-fails }
     answer: { field: status.containerStatuses.0.restartCount, of: pods/default/big-cache, at: oom-killed }
     wrong: { "0": hard-limit }
-    subjects: ["memory:nodes/node-1"]
+    subjects: ["memory:nodes/node-1", "if:demand:default/big-cache/app=OOMKilled"]
     until: { object: pods/default/big-cache, has: { spec.nodeName: node-1 } }
     wait: 200ms
 
@@ -105,7 +105,7 @@ steps:
                 - name: app
                   image: polinux/stress
                   command: [stress, --vm, "1", --vm-bytes, 8000M]
-    subjects: ["memory:nodes/node-1"]
+    subjects: ["memory:nodes/node-1", "with:next=no-limit,8000Mi"]
 
   - say: memory-pressure
     until: { message: StopContainer, about: "*default/no-limit*" }

@@ -21,7 +21,7 @@ setup:
 steps:
   - question: who-mends-what
     replaces: [three-run]
-    subjects: ["pod:pods/default/{pod}", "with:restarts", "hide:policy"]
+    subjects: ["pod:pods/default/{pod}", "with:restarts", "hide:policy", "if:run:*=stopped"]
 
   - predict: same-or-new
     chapter: start
@@ -30,7 +30,7 @@ steps:
       - { value: "0", text: new-pod }
     answer: { count: "pods/default/{pod}", at: runs-again }
     wrong: { "0": M10 }
-    subjects: ["pod:pods/default/{pod}", "with:restarts", "hide:policy"]
+    subjects: ["pod:pods/default/{pod}", "with:restarts", "hide:policy", "if:run:*=kill 1"]
 
   - say: it-has-ended
     do: { kubectl: "exec {pod} -- sh -c 'kill 1'" }
@@ -59,7 +59,7 @@ steps:
     until: { object: deployments.apps/default/shop, has: { status.readyReplicas: 3 } }
     offer:
       - { text: delete-it, kubectl: "delete pod {pod} --wait=false" }
-    subjects: ["pod:pods/default/{pod}", "with:restarts"]
+    subjects: ["pod:pods/default/{pod}", "with:restarts", "if:pods/default/{pod}=deleted"]
 
   - check: how-often-restarted
     replaces: [a-new-pod]

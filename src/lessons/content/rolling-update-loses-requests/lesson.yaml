@@ -48,7 +48,7 @@ setup:
 steps:
   - question: does-anybody-notice
     replaces: [three-serve, people-come]
-    subjects: ["termination:clients"]
+    subjects: ["termination:clients", "if:pod:*=nginx:1.28"]
 
   - predict: is-any-lost
     chapter: control
@@ -57,12 +57,12 @@ steps:
       - { value: 1+, text: some }
     answer: { requests: "E*", at: all-new }
     wrong: { "0": three-at-all-times }
-    subjects: ["termination:clients"]
+    subjects: ["termination:clients", "if:clients", "if:pod:*=nginx:1.28"]
 
   - break: a-new-version
     offer:
       - { text: ship-it, kubectl: "set image deployment/shop shop=nginx:1.28" }
-    subjects: ["termination:clients"]
+    subjects: ["termination:clients", "if:pod:*=nginx:1.28"]
 
   - say: two-messages
     # The Pod on node-1, where the requests enter, loses none of them.

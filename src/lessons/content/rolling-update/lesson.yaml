@@ -38,13 +38,13 @@ setup:
 steps:
   - question: without-a-gap
     replaces: [three-old]
-    subjects: ["rollout:deployments.apps/default/shop", "hide:limits"]
+    subjects: ["rollout:deployments.apps/default/shop", "hide:limits", "with:next=nginx:1.28"]
 
   - predict: how-many-old
     choose: [0, 2, 3]
     answer: { running: "default/shop-*", at: one-more }
     wrong: { "0": all-at-once }
-    subjects: ["rollout:deployments.apps/default/shop", "hide:limits"]
+    subjects: ["rollout:deployments.apps/default/shop", "hide:limits", "with:next=nginx:1.28"]
 
   - say: one-more
     replaces: [second-set, { step: the-limits, numbered: no }]
@@ -82,7 +82,7 @@ steps:
     choose: [0, 2, 3]
     answer: { running: "default/shop-*", at: way-out }
     wrong: { "2": one-was-taken }
-    subjects: ["rollout:deployments.apps/default/shop"]
+    subjects: ["rollout:deployments.apps/default/shop", "hide:limits", "with:next=ngnix:1.29", "with:broken"]
 
   - break: a-bad-one
     chapter: control
@@ -104,7 +104,7 @@ steps:
                   containers:
                     - name: shop
                       image: ngnix:1.29
-    subjects: ["rollout:deployments.apps/default/shop"]
+    subjects: ["rollout:deployments.apps/default/shop", "hide:limits", "with:next=ngnix:1.29", "with:broken"]
 
   - try: way-out
     numbered: no

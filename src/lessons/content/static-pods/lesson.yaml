@@ -28,7 +28,7 @@ steps:
       - { value: "1", text: it-goes-on }
     answer: { running: "kube-system/kube-scheduler-cp-1", at: only-a-mirror }
     wrong: { "0": not-the-real-one }
-    subjects: ["static:cp-1", pods/kube-system/kube-scheduler-cp-1, "hide:files"]
+    subjects: ["static:cp-1", pods/kube-system/kube-scheduler-cp-1, "hide:files", "if:record:pods/kube-system/kube-scheduler-cp-1=deleted"]
 
   - say: only-a-mirror
     do: { kubectl: "delete pod kube-scheduler-cp-1 --namespace=kube-system --wait=false" }
@@ -40,7 +40,7 @@ steps:
     until: { object: pods/kube-system/kube-scheduler-cp-1, has: { status.phase: Running } }
     offer:
       - { text: kill-it, crash: kube-scheduler/cp-1 }
-    subjects: ["static:cp-1", pods/kube-system/kube-scheduler-cp-1]
+    subjects: ["static:cp-1", pods/kube-system/kube-scheduler-cp-1, "if:pods/kube-system/kube-scheduler-cp-1=stopped"]
 
   - check: who-started-it
     replaces: [it-is-back]
@@ -54,7 +54,7 @@ steps:
     replaces: [these-are-the-files]
     offer:
       - { text: misspell-it, terminal: "ssh cp-1 sed -i s/--secure-port/--secure-prot/ /etc/kubernetes/manifests/kube-apiserver.yaml" }
-    subjects: ["static:cp-1", pods/kube-system/kube-apiserver-cp-1, "with:--secure-port"]
+    subjects: ["static:cp-1", pods/kube-system/kube-apiserver-cp-1, "with:--secure-port", "if:file:kube-apiserver.yaml=--secure-prot"]
 
   - say: it-does-not-start
     replaces: [it-is-ended]

@@ -64,12 +64,12 @@ steps:
       - { value: "1", text: starts-anew }
     answer: { field: status.containerStatuses.0.restartCount, of: pods/default/web, at: another-address }
     wrong: { "0": not-without-namespaces }
-    subjects: ["processes:pods/default/web", "with:pause"]
+    subjects: ["processes:pods/default/web", "with:pause", "if:pause=kill -9"]
 
   - break: end-the-pause
     offer:
       - { text: end-it, crash: process/node-3/default/web/pause }
-    subjects: ["processes:pods/default/web", "with:pause"]
+    subjects: ["processes:pods/default/web", "with:pause", "if:pause=kill -9"]
 
   - say: sandbox-lost
     until: { state: Exited, chart: container, about: "default/web/web" }

@@ -49,7 +49,7 @@ setup:
 steps:
   - question: what-is-kept
     replaces: [the-first]
-    subjects: ["ordinals:statefulsets.apps/default/db"]
+    subjects: ["ordinals:statefulsets.apps/default/db", "if:pods/default/db-0=deleted"]
 
   - say: one-by-one
     until: { object: statefulsets.apps/default/db, has: { status.readyReplicas: 3 } }
@@ -60,7 +60,7 @@ steps:
     choose: [db-1, db-3]
     answer: { field: metadata.name, of: "pods/default/{new}", at: same-name }
     wrong: { db-3: like-a-deployment }
-    subjects: ["ordinals:statefulsets.apps/default/db", pods/default/db-1, "with:next"]
+    subjects: ["ordinals:statefulsets.apps/default/db", pods/default/db-1, "with:next", "if:pods/default/db-1=deleted"]
 
   - say: first-it-ends
     do: { kubectl: "delete pod db-1 --wait=false" }
@@ -79,7 +79,7 @@ steps:
     chapter: control
     offer:
       - { text: switch-it-off, power-off: node-2 }
-    subjects: ["ordinals:statefulsets.apps/default/db"]
+    subjects: ["ordinals:statefulsets.apps/default/db", "if:host:*:node-2=stopped"]
 
   - say: who-was-there
     until: { object: "pods/default/db-*", has: { spec.nodeName: node-2 } }

@@ -46,7 +46,7 @@ setup:
 steps:
   - question: when-does-it-see-it
     replaces: [two-ways-in]
-    subjects: ["config:pods/default/shop"]
+    subjects: ["config:pods/default/shop", "if:configmaps/default/*=price: 7"]
 
   - predict: is-it-restarted
     choose:
@@ -54,7 +54,7 @@ steps:
       - { value: "1+", text: restarted }
     answer: { field: status.containerStatuses.0.restartCount, of: pods/default/shop, at: seven-is-stored }
     wrong: { "1+": M41 }
-    subjects: ["config:pods/default/shop"]
+    subjects: ["config:pods/default/shop", "if:configmaps/default/*=price: 7"]
 
   - say: seven-is-stored
     chapter: store
@@ -87,7 +87,7 @@ steps:
     chapter: store
     offer:
       - { text: delete-it, kubectl: "delete configmap shop" }
-    subjects: ["config:pods/default/shop"]
+    subjects: ["config:pods/default/shop", "if:configmaps/default/*=deleted"]
 
   - say: it-is-gone
     until: { gone: configmaps/default/shop }

@@ -38,7 +38,7 @@ steps:
     choose: [1, 2]
     answer: { count: "replicasets.apps/default/shop-*", at: new-ones-run }
     wrong: { "1": not-changed }
-    subjects: ["owners:deployments.apps/default/shop", "hide:roles"]
+    subjects: ["owners:deployments.apps/default/shop", "hide:roles", "if:deployments.apps/default/shop=nginx:1.28"]
 
   - say: one-for-the-new
     do: { kubectl: "set image deployment/shop nginx=nginx:1.28" }
@@ -57,7 +57,7 @@ steps:
     chapter: control
     offer:
       - { text: delete-the-set, kubectl: "delete replicaset {second} --wait=false" }
-    subjects: ["owners:deployments.apps/default/shop", "hide:roles", "replicasets.apps/default/{second}"]
+    subjects: ["owners:deployments.apps/default/shop", "hide:roles", "if:replicasets.apps/default/{second}=deleted"]
 
   - say: owner-deleted
     numbered: no

@@ -39,7 +39,7 @@ setup:
 steps:
   - question: what-if
     replaces: [setup]
-    subjects: ["placement:nodes", "with:share"]
+    subjects: ["placement:nodes", "with:share", "kube-scheduler", "if:nodes/node-1=+1 Pod"]
 
   - say: loaded
     do:
@@ -131,7 +131,7 @@ steps:
               return Math.round(1000 * share);
             }
             export const weight = 3;
-    subjects: ["placement:nodes", "with:score", "with:90%", "with:share"]
+    subjects: ["placement:nodes", "with:score", "with:90%", "with:share", "if:plugin=failing"]
 
   - say: the-bug
     until: { prints: Loaded scheduler plugin }

@@ -30,8 +30,8 @@ import { smallPod } from '../shapes/pod.ts';
 import { podId } from '../things/pod.ts';
 import { recordId } from '../things/record.ts';
 import { plain, specOf } from '../views/fields.ts';
-import { type Form, type FormReading, isHidden } from './form.ts';
-import { drawLevel, drawTank, drawThreshold } from './gauge.ts';
+import { type Form, type FormReading, isAdded, isHidden } from './form.ts';
+import { drawGrowth, drawLevel, drawTank, drawThreshold } from './gauge.ts';
 import {
   fieldRow,
   type FormPod,
@@ -86,6 +86,9 @@ function measurementsOf({ trace, key, us }: FormReading, pods: readonly Pod[]): 
 
 const peakOf = ({ percents }: Measurement): number => Math.max(0, ...percents.values());
 
+const wantedOf = ({ total, desired }: Measurement, target: number): number =>
+  Math.abs(total / desired / target - 1) <= 0.1 ? desired : Math.max(1, Math.ceil(total / target));
+
 interface Load {
   readonly pods: readonly FormPod[];
   readonly colour: string;
@@ -93,6 +96,7 @@ interface Load {
   readonly top: number;
   readonly now: Measurement | undefined;
   readonly isSliced: boolean;
+  readonly isGrowing: boolean;
   /** The first Pod's highest recent load, if other Pods have taken some of it since. */
   readonly before: number | undefined;
 }
@@ -149,34 +153,72 @@ function drawSlices(
   const count = Math.ceil(percent / target);
   const { label } = sketch.scale;
   if (count < 3 || yOf(0) - yOf(target) < label * 1.6) return;
-  for (let i = 1; i < count; i++) {
+  for (let i = 0; i < count; i++) {
     const [id, cue] = [`slice:${slot.x}:${i}`, 0.3 + (0.4 * i) / count];
     const middle = (yOf(i * target) + yOf(Math.min(percent, (i + 1) * target))) / 2;
-    sketch.paint(id, surface(GROUND, { radius: 0 }), rect(slot.x, yOf(i * target) - 2, slot.width, 4), cue);
+    if (i > 0)
+      sketch.paint(id, surface(GROUND, { radius: 0 }), rect(slot.x, yOf(i * target) - 2, slot.width, 4), cue);
     if (percent - i * target > target / 2)
       sketch.place(`${id}:n`, { ...bold(`Pod ${i + 1}`, label), cue }, point(centreOf(slot).x, middle));
   }
 }
 
+/** The Pods that the formula asks for, beyond what one scale-up may add. */
+function drawMissing(sketch: Sketch, count: number, tank: Rect, t: Translate): void {
+  const { gap, label, subject } = sketch.scale;
+  const paint = surface('none', { stroke: QUIET, strokeWidth: 2, isDashed: true, radius: 9 });
+  const words = [t('form.autoscaler.later', { count }), `+${count}`]
+    .map((one) => bold(one, label))
+    .find(({ width }) => width < tank.width);
+  sketch.paint('missing:tank', paint, tank);
+  sketch.fill(
+    centred({ id: 'missing', paint }, words),
+    rect(tank.x, bottomOf(tank) + gap, tank.width, subject * 1.9),
+  );
+}
+
+function drawUsage(
+  sketch: Sketch,
+  load: Load,
+  pod: FormPod,
+  slot: Rect,
+  yOf: (percent: number) => number,
+): void {
+  const [{ colour, target, now }, { scale }] = [load, sketch];
+  const percent = now?.percents.get(pod.key);
+  const upTo = (value: number) => rect(slot.x, yOf(value), slot.width, bottomOf(slot) - yOf(value));
+  drawTank(sketch, pod.key, upTo(100));
+  drawLevel(sketch, pod.key, upTo(percent ?? 0), colour);
+  const isOverflowing = (percent ?? 0) > Math.max(100, target * 2);
+  if (load.isSliced && isOverflowing) drawSlices(sketch, slot, percent ?? 0, target, yOf);
+  const text = bold(
+    percent === undefined ? '?' : `${percent}%`,
+    slot.width > scale.subject * 3.2 ? scale.subject : SMALL.label,
+    percent === undefined ? QUIET : percent > target * 1.5 ? TONES.bad : INK,
+  );
+  if (text.width < slot.width)
+    sketch.place(
+      `percent:${pod.key}`,
+      text,
+      point(centreOf(slot).x, yOf(isOverflowing ? (percent ?? 0) : 0) - 3),
+      ANCHORS.bottom,
+    );
+}
+
 function drawLoad(sketch: Sketch, load: Load, plot: Rect, t: Translate): void {
-  const { pods, colour, target, top, now } = load;
+  const { pods, target, top, now } = load;
   const { scale } = sketch;
   const yOf = (percent: number) => bottomOf(plot) - (plot.height * percent) / top;
-  const slots = rowOf(plot, Math.max(4, pods.length), pods.length > 6 ? 4 : scale.gap * 1.5);
+  const missing =
+    load.isSliced && now && wantedOf(now, target) > now.desired ? wantedOf(now, target) - pods.length : 0;
+  const slots = rowOf(
+    plot,
+    Math.max(4, pods.length + Number(missing > 0)),
+    pods.length > 6 ? 4 : scale.gap * 1.5,
+  );
   for (const [i, pod] of pods.entries()) {
     const slot = slots[i] as Rect;
-    const percent = now?.percents.get(pod.key);
-    const upTo = (value: number) => rect(slot.x, yOf(value), slot.width, bottomOf(plot) - yOf(value));
-    drawTank(sketch, pod.key, upTo(100));
-    drawLevel(sketch, pod.key, upTo(percent ?? 0), colour);
-    if (load.isSliced) drawSlices(sketch, slot, percent ?? 0, target, yOf);
-    const text = bold(
-      percent === undefined ? '?' : `${percent}%`,
-      slot.width > scale.subject * 3.2 ? scale.subject : SMALL.label,
-      percent === undefined ? QUIET : percent > target * 1.5 ? TONES.bad : INK,
-    );
-    if (text.width < slot.width)
-      sketch.place(`percent:${pod.key}`, text, point(centreOf(slot).x, bottomOf(plot) - 3), ANCHORS.bottom);
+    drawUsage(sketch, load, pod, slot, yOf);
     const own = slot.width > scale.subject * 3.4 ? scale : SMALL;
     const block = podBlock({ ...pod, app: '' }, own, '', { padding: 2, height: 0 });
     sketch.fill(
@@ -187,6 +229,20 @@ function drawLoad(sketch: Sketch, load: Load, plot: Rect, t: Translate): void {
     );
   }
   drawSpread(sketch, load, slots, yOf, t);
+  if (missing > 0)
+    drawMissing(
+      sketch,
+      missing,
+      { ...(slots[pods.length] as Rect), y: yOf(100), height: yOf(0) - yOf(100) },
+      t,
+    );
+  if (load.isGrowing)
+    drawGrowth(
+      sketch,
+      { ...(slots[0] as Rect), y: yOf(top * 0.85), height: yOf(target * 0.7) - yOf(top * 0.85) },
+      t('form.autoscaler.growth'),
+    );
+  sketch.wire('request:tick', [point(plot.x - 4, yOf(100)), point(plot.x + 10, yOf(100))], { colour: INK });
   drawThreshold(sketch, 'target', {
     from: plot.x - 8,
     to: rightOf(plot) + 8,
@@ -229,8 +285,7 @@ function formulaOf({ now, target, colour }: Load, scale: Scale, t: Translate): B
       icon('warning', scale.subject, TONES.warning),
       bold(t('form.autoscaler.unknown'), scale.subject, inkOf(TONES.warning)),
     );
-  const isSteady = Math.abs(now.total / now.desired / target - 1) <= 0.1;
-  const wanted = isSteady ? now.desired : Math.max(1, Math.ceil(now.total / target));
+  const wanted = wantedOf(now, target);
   const term = (value: string, name: string, ink = INK) => termBox(value, name, scale, ink);
   return column(
     { gap: scale.gap },
@@ -273,6 +328,10 @@ const rateBox = (rate: string, { scale, isNarrow }: Sketch): Box =>
     bold(rate, isNarrow ? scale.label : scale.subject, REQUEST_COLOUR),
   );
 
+/** It is as open as the count, so that a question hints at neither. */
+const requestField = (pod: Pod | undefined, count: Field, t: Translate): Field =>
+  plain(t('form.autoscaler.request'), pod && count.value !== '?' ? `${heldMilliCpuOf(pod)}m` : '?');
+
 function loadOf(reading: FormReading, pods: readonly Pod[], target: number, colour: string): Load {
   const all = measurementsOf(reading, pods);
   const now = all.at(-1);
@@ -285,7 +344,8 @@ function loadOf(reading: FormReading, pods: readonly Pod[], target: number, colo
     target,
     now,
     isSliced: !isUndecided,
-    top: Math.max(250, target * 1.2, ...all.map(peakOf)) * 1.04,
+    isGrowing: isAdded(reading, 'growth'),
+    top: Math.max(250, target * 1.2, ...all.map(peakOf)) * 1.1,
     before:
       now && !isHidden(reading, 'before') && pods.length > 1 && peak > peakOf(now) + 50 ? peak : undefined,
     pods: shown.slice(0, PODS_MAX).map((pod) => formPodOf(pod, reading)),
@@ -340,6 +400,7 @@ export const autoscalerForm: Form = (reading) => {
       },
       scale,
       fieldRow(count, colour, scale),
+      !isNarrow && fieldRow(requestField(pods[0], count, t), colour, scale),
     );
     const source = panel(
       { id: 'metrics', isBroken: metrics.tone === 'bad' },
@@ -348,7 +409,7 @@ export const autoscalerForm: Form = (reading) => {
       statusBox(metrics, scale),
     );
     const side = isNarrow
-      ? row({ gap: scale.gap, align: 'stretch' }, decision, record)
+      ? column({ gap: scale.gap }, source, row({ gap: scale.gap, align: 'stretch' }, decision, record))
       : column({ gap: scale.subject * 1.5, width: scale.subject * 12.6 }, source, decision, record);
     sketch.fill(side, isNarrow ? { ...area, height: 0 } : { ...area, width: 0 });
     const links = isNarrow
@@ -373,7 +434,7 @@ export const autoscalerForm: Form = (reading) => {
       { gap: scale.gap },
       bold(t('form.autoscaler.usage'), scale.subject),
       row({ grow: 1 }),
-      perSecond > 0 && rateBox(t('form.perSecond', { count: perSecond }), sketch),
+      (perSecond > 0 || load.isGrowing) && rateBox(t('form.perSecond', { count: perSecond }), sketch),
     );
     sketch.fill(panel({ id: 'load' }, scale, title), room);
     const [left, right, top] = [scale.label * 5.8, scale.subject * 4.2, title.height + scale.padding * 2];

@@ -1,6 +1,6 @@
 /** The pieces of a gauge: a tank, its level, and a line to compare it with. */
 import { column, row } from '../../../diagram/box.ts';
-import { point, type Rect } from '../../../diagram/geometry.ts';
+import { bottomOf, centreOf, point, type Rect } from '../../../diagram/geometry.ts';
 import { bold, INK, LINE, QUIET, surface, tint, TONES, word } from '../shapes/basics.ts';
 import { ANCHORS, type Sketch } from './sketch.ts';
 
@@ -12,6 +12,23 @@ export function drawLevel(sketch: Sketch, id: string, at: Rect, colour: string, 
     ? surface(tint(colour, 0.06), { hatch: tint(colour, 0.22), radius: 7 })
     : surface(tint(colour, 0.42), { radius: 7 });
   sketch.paint(`level:${id}`, paint, { ...at, x: at.x + 3, width: at.width - 6 });
+}
+
+/** A question supposes that the level rises through this area. */
+export function drawGrowth(sketch: Sketch, at: Rect, question: string): void {
+  const [{ x }, { subject, gap }] = [centreOf(at), sketch.scale];
+  const colour = 'var(--barrier)';
+  sketch.paint(
+    'growth',
+    surface(tint(colour, 0.14), { stroke: colour, strokeWidth: 2, isDashed: true, radius: 7 }),
+    at,
+  );
+  sketch.wire('growth', [point(x, bottomOf(at) - gap), point(x, at.y + gap)], {
+    colour,
+    width: 5,
+    hasArrow: true,
+  });
+  sketch.label('growth:question', bold(question, subject), point(x, at.y - 2), ANCHORS.bottom);
 }
 
 interface Threshold {

@@ -1,11 +1,11 @@
 /** A gauge for each container on a node, against its request and limit, and one for the node. */
 import { keyOf } from '../../../../kube/json/value.ts';
-import { valueOf } from '../../../../kube/notation/quantity.ts';
+import { quantityError, valueOf } from '../../../../kube/notation/quantity.ts';
 import { EVICTION_MEMORY_IN_BYTES } from '../../../../kube/pods/node-resources.ts';
 import { isSystemObject } from '../../../../kube/relations/app.ts';
 import type { Container, Pod } from '../../../../kube/types/pod.ts';
 import type { KubeletDetail, ViewState } from '../../../../protocol/view-state.ts';
-import { row } from '../../../diagram/box.ts';
+import { type Box, row } from '../../../diagram/box.ts';
 import type { Surface } from '../../../diagram/frame.ts';
 import { bottomOf, centreOf, point, type Rect, rect, rightOf, rowOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
@@ -14,14 +14,15 @@ import { viewStateDetailOf } from '../../cluster/model/view-state-detail.ts';
 import { bold, centred, icon, INK, GROUND, surface, tint, TONES, word } from '../shapes/basics.ts';
 import { nodeShape, nodeTitle } from '../things/node.ts';
 import { statusField } from '../views/fields.ts';
-import type { Form, FormReading } from './form.ts';
-import { drawLevel, drawTank, drawThreshold } from './gauge.ts';
-import { type FormPod, formPodOf, outcomeMark, panel, podBlock, statusBox } from './parts.ts';
+import { type Form, type FormReading, isAdded } from './form.ts';
+import { drawGrowth, drawLevel, drawTank, drawThreshold } from './gauge.ts';
+import { type FormPod, formPodOf, outcomeMark, panel, podBlock, standsFor, statusBox } from './parts.ts';
 import { ANCHORS, type Sketch } from './sketch.ts';
 
 const GAUGES_MAX = 4;
 const PEAK_SPAN_IN_US = 600_000_000;
 const MIB = 2 ** 20;
+const PLANNED = 'planned';
 
 /** Amounts are in bytes, and 0 if they are not set. */
 interface Gauge {
@@ -82,7 +83,7 @@ function gaugesOf(reading: FormReading, node: string, kubelet: KubeletDetail): r
     const isKilled = wasKilled(state, exit) || (limit > 0 && wanted > limit);
     return {
       id: `${keyOf(pod)}/${name}`,
-      pod: { ...formPodOf(pod, reading), ...(isKilled && { state: 'ready' }) },
+      pod: { ...formPodOf(pod, reading), ...(isKilled && { state: 'failing' }) },
       status: isEvicted ? 'Failed' : statusOf(pod),
       used: Math.min(wanted, limit || wanted),
       demand: isEvicted ? peak() : demandOf(container),
@@ -104,6 +105,43 @@ function gaugesOf(reading: FormReading, node: string, kubelet: KubeletDetail): r
     .flatMap((pod) => pod.spec.containers.map((container) => gaugeOf(pod, container)));
 }
 
+/** The Pod that a task is about to create, from `with:next=NAME,NEED,REQUEST,LIMIT`. */
+function plannedOf({ subjects, t }: FormReading): readonly Gauge[] {
+  const [name, ...amounts] =
+    subjects
+      .find((one) => one.startsWith('with:next='))
+      ?.split(/[=,]/)
+      .slice(1) ?? [];
+  if (name === undefined) return [];
+  const [demand = 0, request = 0, limit = 0] = amounts.map((amount) =>
+    quantityError(amount) ? 0 : valueOf(amount),
+  );
+  const pod: FormPod = {
+    key: PLANNED,
+    app: '',
+    name,
+    colour: 'var(--barrier)',
+    state: 'starting',
+    isOutdated: false,
+    isSubject: false,
+  };
+  return [
+    {
+      id: PLANNED,
+      pod,
+      status: t('form.memory.planned'),
+      used: 0,
+      demand,
+      request,
+      limit,
+      restarts: 0,
+      exit: undefined,
+      qosClass: '',
+      end: undefined,
+    },
+  ];
+}
+
 const ghostOf = (colour: string): Surface =>
   surface(tint(colour, 0.08), { stroke: colour, strokeWidth: 2, isDashed: true, radius: 7 });
 
@@ -118,6 +156,7 @@ function drawKill(sketch: Sketch, { id, exit, restarts }: Gauge, tank: Rect, t: 
     centred(
       { gap: 2, cue: 0.7 },
       bold('OOMKilled', scale.subject, TONES.bad),
+      !isNarrow && bold(t('form.memory.byKernel'), scale.label, TONES.bad),
       exit && bold(t('stage.time.exit', { code: exit.code }), scale.label, TONES.bad),
       outcomeMark(false, scale.subject * 1.3),
     ),
@@ -146,6 +185,14 @@ function drawBreak(sketch: Sketch, id: string, slot: Rect): void {
   sketch.wire(`break:${id}`, points, { colour: GROUND, width: subject * 0.5 });
 }
 
+const endBox = (end: string, { scale, isNarrow }: Sketch, t: Translate): Box =>
+  centred(
+    {},
+    icon('eviction', scale.subject * 1.8, TONES.bad),
+    bold(end, scale.subject, TONES.bad),
+    end === 'Evicted' && !isNarrow && bold(t('form.memory.byKubelet'), scale.label, TONES.bad),
+  );
+
 function drawLevels(sketch: Sketch, gauge: Gauge, slot: Rect, top: number, t: Translate): void {
   const { id, pod, used, demand, limit, end } = gauge;
   const { scale } = sketch;
@@ -164,8 +211,7 @@ function drawLevels(sketch: Sketch, gauge: Gauge, slot: Rect, top: number, t: Tr
     `used:${id}`,
     centred(
       { cue: 0.3 },
-      end && icon('eviction', scale.subject * 1.8, TONES.bad),
-      end && bold(end, scale.subject, TONES.bad),
+      end && endBox(end, sketch, t),
       bytes > 0 && isGhost && word(verb, scale.label, INK),
       bytes > 0 && bold(amountText(bytes), scale.subject),
     ),
@@ -187,7 +233,11 @@ function drawGauge(sketch: Sketch, gauge: Gauge, slot: Rect, top: number, t: Tra
     );
   const letters = Math.floor(slot.width / (scale.label * 0.6));
   sketch.fill(
-    podBlock(pod, scale, elide(status, letters), { id: `pod:${id}`, padding: [2, 2] }),
+    podBlock(pod, scale, elide(status, letters), {
+      id: `pod:${id}`,
+      padding: [2, 2],
+      ...(id === PLANNED && { target: standsFor(pod.name) }),
+    }),
     rect(slot.x, bottomOf(slot) + scale.gap, slot.width, scale.subject * 2.8),
   );
 }
@@ -269,13 +319,20 @@ function drawNode(
   );
 }
 
+/** The kubelet keeps the condition for a while, so that it does not flap. */
+const isRelieved = (gauges: readonly Gauge[], { memoryCapacityInBytes }: KubeletDetail): boolean =>
+  gauges.reduce((sum, { used }) => sum + used, 0) < memoryCapacityInBytes / 2;
+
 export const memoryForm: Form = (reading) => {
   const { key, trace, us, t } = reading;
   const node = key.slice('nodes/'.length);
   const kubelet = viewStateDetailOf(trace.viewStateAt(`kubelet/${node}`, us), 'kubelet');
   if (kubelet === undefined) return undefined;
   const all = gaugesOf(reading, node, kubelet);
-  const gauges = all.slice(-GAUGES_MAX).toSorted((a, b) => Number(b.limit > 0) - Number(a.limit > 0));
+  const planned = plannedOf(reading).filter(({ pod }) => !all.some((one) => one.pod.name === pod.name));
+  const gauges = [...all, ...planned]
+    .slice(-GAUGES_MAX)
+    .toSorted((a, b) => Number(b.limit > 0) - Number(a.limit > 0));
   const marks = gauges.flatMap(({ limit, request }) => [limit, request]);
   const top = 1.35 * (Math.max(0, ...marks) || Math.max(64 * MIB, ...gauges.map(({ used }) => used)));
 
@@ -287,6 +344,10 @@ export const memoryForm: Form = (reading) => {
       nodeTitle(node, scale.subject),
       word(t('form.memory'), scale.label),
       pressure,
+      pressure &&
+        !isNarrow &&
+        isRelieved(all, kubelet) &&
+        word(t('form.memory.lingers'), scale.label, 'var(--t2)'),
     );
     sketch.fill(panel(nodeShape(node), scale, title));
     const [labels, nodeWidth] = isNarrow ? [62, 0] : [scale.subject * 5.6, scale.subject * 8.5];
@@ -301,6 +362,12 @@ export const memoryForm: Form = (reading) => {
     );
     for (const [i, gauge] of gauges.entries()) drawGauge(sketch, gauge, slots[i] as Rect, top, t);
     drawLines(sketch, gauges, slots, top, t);
+    if (isAdded(reading, 'growth') && slots[0] && gauges[0])
+      drawGrowth(
+        sketch,
+        { ...slots[0], y: y + height * 0.08, height: height * Math.max(0.2, 0.91 - gauges[0].demand / top) },
+        t('form.memory.growth'),
+      );
     if (!isNarrow)
       drawNode(sketch, all, kubelet, rect(rightOf(area) - nodeWidth * 0.76, y, nodeWidth * 0.44, height), t);
   };

@@ -1,6 +1,6 @@
 /** A Pod's containers in the order in which they start, with the network and the volumes that they share. */
 import type { Container, ContainerStatus, Pod } from '../../../../kube/types/pod.ts';
-import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
+import { type Box, type BoxOptions, column, row, SPACER } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
@@ -18,24 +18,26 @@ import {
   inkOf,
   LINE,
   QUIET,
-  type Scale,
   surface,
   tint,
+  TONES,
   word,
 } from '../shapes/basics.ts';
 import { trailLabel } from '../shapes/trail-label.ts';
 import { nodeShape, nodeTitle } from '../things/node.ts';
 import { blockLook, openPodShape } from '../things/pod.ts';
 import { nameOf } from '../views/names.ts';
-import { type Form, isAdded, isHidden } from './form.ts';
+import { type Form, type FormReading, isAdded, isHidden } from './form.ts';
 import { REQUEST_COLOUR } from './lanes.ts';
-import { drawLifetimes } from './lifetimes.ts';
+import { drawExpectedRun, drawLifetimes } from './lifetimes.ts';
 import { restartsForm } from './node/restarts.ts';
 import type { Sketch } from './sketch.ts';
 import { panel, statusBox } from './parts.ts';
 
 const CONTAINERS_MAX = 4;
 const VOLUMES_MAX = 2;
+const PATH_LETTERS_MAX = 22;
+const LETTER_IN_EM = 0.62;
 
 interface Member {
   readonly spec: Container;
@@ -46,6 +48,8 @@ interface Member {
   /** Its place in the order of starting, or of stopping once the Pod is being deleted. */
   readonly turn: number | undefined;
 }
+
+const isTokenVolume = (name: string): boolean => name.startsWith('kube-api-access');
 
 function stateOf(
   now: ContainerRow | undefined,
@@ -72,17 +76,29 @@ function memberBox(
   { spec, kind, state, note, restarts, turn }: Member,
   i: number,
   colour: string,
-  scale: Scale,
+  { scale, isNarrow }: Sketch,
   t: Translate,
+  isStopping: boolean,
 ): Box {
   const { paint, ink } = blockLook({ state, isOutdated: false }, colour);
+  const role = t(`form.pod.${kind}`);
+  const path = spec.volumeMounts?.find(({ name }) => !isTokenVolume(name))?.mountPath ?? '';
+  const pathWidth =
+    (Math.min(path.length, PATH_LETTERS_MAX) + 1) * scale.label * LETTER_IN_EM +
+    scale.subject +
+    scale.gap * 2;
   return column(
-    { grow: 1, gap: scale.gap },
+    { grow: 1, gap: scale.gap, width: scale.subject > 16 ? pathWidth : 0 },
     row(
       { height: scale.label + 11 },
       turn === undefined
-        ? bold(t(`form.pod.${kind}`), scale.label)
-        : trailLabel(turn, t(`form.pod.${kind}`), INK, scale),
+        ? bold(role, scale.label)
+        : trailLabel(
+            turn,
+            isStopping && !isNarrow ? t('form.pod.stops', { role }) : role,
+            isStopping ? TONES.warning : INK,
+            scale,
+          ),
     ),
     centred(
       {
@@ -103,6 +119,18 @@ function memberBox(
     ),
   );
 }
+
+/** For what the containers share, when the step is about that. */
+const emphasisOf = (reading: FormReading): BoxOptions =>
+  isAdded(reading, 'localhost')
+    ? {
+        paint: surface(tint('var(--barrier)', 0.14), {
+          stroke: 'var(--barrier)',
+          strokeWidth: 2.5,
+          radius: 9,
+        }),
+      }
+    : {};
 
 const isBeingDeleted = ({ metadata }: Pod, isGone: boolean): boolean =>
   metadata.deletionTimestamp !== undefined && !isGone;
@@ -140,10 +168,9 @@ const containersForm: Form = (reading) => {
       const turn = isBare ? undefined : isStopping ? stopTurn : i;
       return { spec, kind, turn, restarts: isBare ? 0 : (found?.restarts ?? 0), ...state };
     });
-  const volumes = (pod.spec.volumes ?? [])
-    .filter(({ name }) => !name.startsWith('kube-api-access'))
-    .slice(0, VOLUMES_MAX);
+  const volumes = (pod.spec.volumes ?? []).filter(({ name }) => !isTokenVolume(name)).slice(0, VOLUMES_MAX);
   const colour = cluster.colourOf(pod);
+  const emphasis = emphasisOf(reading);
   const [ready = '0', total] = own?.ready.split('/') ?? [];
 
   const header = ({ scale, isNarrow }: Sketch): Box =>
@@ -154,7 +181,7 @@ const containersForm: Form = (reading) => {
       (own?.ip ?? '') !== '' &&
         !isNarrow &&
         row(
-          { id: 'network', gap: scale.gap, padding: [0, scale.padding] },
+          { id: 'network', gap: scale.gap, padding: [2, scale.padding], ...emphasis },
           icon('proxy', scale.label, 'var(--t2)'),
           word(t('form.pod.network'), scale.label, 'var(--t2)'),
           code(own?.ip ?? '', scale.label),
@@ -182,6 +209,7 @@ const containersForm: Form = (reading) => {
           gap: scale.gap,
           padding: [scale.gap, scale.padding],
           paint: surface(GROUND, { stroke: LINE, strokeWidth: 1.5, radius: 9 }),
+          ...emphasis,
         },
         ...content,
       );
@@ -214,7 +242,7 @@ const containersForm: Form = (reading) => {
             { grow: 1, align: 'stretch' },
             ...members.flatMap((member, i) => [
               i > 0 && arrow(members[i - 1], member),
-              memberBox(member, i, colour, scale, t),
+              memberBox(member, i, colour, sketch, t, isStopping),
             ]),
           ),
           volumes.length > 0 && row({ height: scale.label * 0.9 }),
@@ -238,6 +266,13 @@ const containersForm: Form = (reading) => {
       us,
       t,
     );
+    if (isAdded(reading, 'duration'))
+      drawExpectedRun(
+        sketch,
+        members.map(({ spec }) => spec),
+        colour,
+        t,
+      );
     for (const [i, { name }] of volumes.slice(0, 1).entries())
       for (const { spec } of members) {
         const mount = spec.volumeMounts?.find((one) => one.name === name);
@@ -248,7 +283,7 @@ const containersForm: Form = (reading) => {
           colour: tint(colour, 0.6),
           width: scale.subject * 0.4,
         });
-        const letters = Math.floor((rightOf(from) - x - scale.gap * 2) / (scale.label * 0.62));
+        const letters = Math.floor((rightOf(from) - x - scale.gap * 2) / (scale.label * LETTER_IN_EM));
         sketch.place(
           `path:${i}:${spec.name}`,
           code(elide(mount.mountPath, letters), scale.label, inkOf(colour)),

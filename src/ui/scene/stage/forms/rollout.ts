@@ -4,19 +4,21 @@ import { isPodActive } from '../../../../kube/pods/pod-status.ts';
 import { maxSurge, replicasOf, revisionOf } from '../../../../kube/pods/rolling-update.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Deployment } from '../../../../kube/types/workload.ts';
-import { column, row } from '../../../diagram/box.ts';
+import { type Box, column, row } from '../../../diagram/box.ts';
 import { rect } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { limitsOf, stackOf } from '../motions/rollout.ts';
-import type { StackedPod } from '../pose.ts';
-import { code, QUIET } from '../shapes/basics.ts';
+import type { Limits, StackedPod } from '../pose.ts';
+import { bold, centred, code, icon, INK, QUIET, word } from '../shapes/basics.ts';
 import { limitsBox } from '../shapes/limits.ts';
 import { blockLook } from '../things/pod.ts';
 import { imageOf, isOutdated, plain, specOf } from '../views/fields.ts';
-import { type Form, type FormReading, isHidden } from './form.ts';
-import { fieldRow, panel, paper, podKeyOf, SECOND_IN_US, titleRow } from './parts.ts';
+import { type Form, type FormReading, isAdded, isHidden } from './form.ts';
+import { fieldRow, panel, paper, podKeyOf, SECOND_IN_US, statusBox, titleRow } from './parts.ts';
+import type { Sketch } from './sketch.ts';
 
 const SETS_MAX = 3;
+const LABEL_LETTERS_MAX = 18;
 
 interface Column {
   readonly atUs: number;
@@ -65,16 +67,51 @@ function columnsOf(reading: FormReading, deployment: Deployment, fromUs: number)
   return columns;
 }
 
+/** The version that a question is about, from `with:next=IMAGE`. */
+function nextBox(reading: FormReading, image: string, colour: string, { scale, isNarrow }: Sketch): Box {
+  const [{ t }, isBroken] = [reading, isAdded(reading, 'broken')];
+  const { paint, ink } = blockLook({ state: isBroken ? 'failing' : 'starting', isOutdated: false }, colour);
+  return row(
+    { gap: scale.gap },
+    centred({}, bold('?', scale.subject * 1.5), icon('plain', scale.subject * 2, INK)),
+    centred(
+      { id: 'next', gap: scale.gap, paint, padding: [scale.subject * 2, scale.padding * (isNarrow ? 1 : 2)] },
+      word(t('form.rollout.next'), scale.label, INK),
+      code(elide(image, 14), scale.subject, ink),
+      isBroken && statusBox({ text: t('form.rollout.broken'), tone: 'bad' }, scale),
+    ),
+  );
+}
+
+function axisOf({ t }: FormReading, { pods, atUs }: Column, startUs: number, isDone: boolean): string {
+  if (isDone) return t('form.rollout.done', { seconds: Math.ceil((atUs - startUs) / SECOND_IN_US) });
+  return t(
+    pods.some((pod) => pod.state === 'failing' && !pod.isOutdated)
+      ? 'form.rollout.stuck'
+      : 'form.rollout.axis',
+  );
+}
+
+/** The present column also says which Pods are ready, where that fits. */
+const withReadiness = ({ history }: Limits, { t }: FormReading): Limits['history'] =>
+  history.map((pods) =>
+    pods.map((pod) =>
+      pod.state === 'ready' && pod.label.length <= LABEL_LETTERS_MAX
+        ? { ...pod, label: t('form.rollout.ready', { pod: pod.label }) }
+        : pod,
+    ),
+  );
+
 export const rolloutForm: Form = (reading) => {
   const { key, cluster, t, us, sinceUs, trace } = reading;
   const deployment = cluster.index.get<Deployment>(key);
   if (deployment?.kind !== 'Deployment') return undefined;
   const colour = cluster.colourOf(deployment);
-  const startUs = changedAtUs(reading);
+  const next = reading.subjects.find((one) => one.startsWith('with:next='))?.split('=')[1];
+  const startUs = next ? undefined : changedAtUs(reading);
   const columns = columnsOf(reading, deployment, startUs ?? us);
   const last = columns.at(-1) as Column;
   const isDone = columns.length > 1 && last.pods.every((pod) => pod.state === 'ready' && !pod.isOutdated);
-  const seconds = Math.ceil((last.atUs - (startUs ?? us)) / SECOND_IN_US);
   const hasRoom = last.pods.length < replicasOf(deployment) + maxSurge(deployment);
   const leaving = cluster
     .podsOf(deployment)
@@ -94,7 +131,7 @@ export const rolloutForm: Form = (reading) => {
       cluster,
       t,
     ),
-    axis: startUs === undefined ? '' : isDone ? t('form.rollout.done', { seconds }) : t('form.rollout.axis'),
+    axis: startUs === undefined ? '' : axisOf(reading, last, startUs, isDone),
   };
   const options = {
     past: t('form.rollout.past'),
@@ -116,10 +153,12 @@ export const rolloutForm: Form = (reading) => {
     .slice(0, SETS_MAX)
     .toSorted((a, b) => createdAtUs(b.key) - createdAtUs(a.key));
 
+  const olderCount = cluster.dependentsOf(deployment).length - sets.length;
+
   return (sketch) => {
     const { scale, area, isNarrow } = sketch;
     const records = (isNarrow ? row : column)(
-      { gap: scale.padding, align: 'stretch', justify: 'centre', width: isNarrow ? 0 : scale.subject * 11.5 },
+      { gap: scale.gap, align: 'stretch', justify: 'centre', width: isNarrow ? 0 : scale.subject * 11.5 },
       !isNarrow &&
         paper(
           { key, kind: 'Deployment', name: deployment.metadata.name ?? '', colour },
@@ -155,13 +194,22 @@ export const rolloutForm: Form = (reading) => {
           ),
         );
       }),
+      !isNarrow &&
+        olderCount > 0 &&
+        word(t('form.rollout.older', { count: olderCount }), scale.label, 'var(--t2)'),
     );
     const [x, y] = isNarrow ? [0, records.height + scale.gap] : [records.width + scale.padding * 1.5, 0];
     const room = rect(area.x + x, area.y + y, area.width - x, area.height - y);
     sketch.fill(records, isNarrow ? { ...area, height: 0 } : { ...area, width: 0 });
     const title = titleRow('container', t('form.rollout.pods'), scale);
+    const coming = next === undefined ? undefined : nextBox(reading, next, colour, sketch);
+    const chart = {
+      ...limits,
+      ...(scale.subject > 16 && { history: withReadiness(limits, reading) }),
+      ...(options.isBare && { floor: { ...limits.floor, label: '', field: '' } }),
+    };
     const inner = {
-      width: room.width - 2 * scale.padding,
+      width: room.width - 2 * scale.padding - (coming?.width ?? 0),
       height: room.height - title.height - scale.gap - 2 * scale.padding,
     };
     sketch.fill(
@@ -169,7 +217,11 @@ export const rolloutForm: Form = (reading) => {
         { id: 'rollout' },
         scale,
         title,
-        column({ grow: 1, justify: 'end' }, limitsBox(limits, scale, { ...inner, ...options })),
+        row(
+          { grow: 1, align: 'stretch' },
+          column({ grow: 1, justify: 'end' }, limitsBox(chart, scale, { ...inner, ...options })),
+          coming && column({ justify: 'centre' }, row({ height: inner.height / 6 }), coming),
+        ),
       ),
       room,
     );

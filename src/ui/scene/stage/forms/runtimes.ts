@@ -31,7 +31,7 @@ import {
 } from '../shapes/basics.ts';
 import { partId } from '../shapes/card.ts';
 import { nodeId } from '../things/node.ts';
-import { type Form, type FormReading, isAdded, stageCountOf } from './form.ts';
+import { type Form, type FormReading, isAdded, isHidden, stageCountOf } from './form.ts';
 import { REQUEST_COLOUR } from './lanes.ts';
 import { type FormPod, formPodOf, outcomeMark, podBlock } from './parts.ts';
 import type { Sketch } from './sketch.ts';
@@ -53,6 +53,8 @@ interface Link {
   readonly column: number;
   readonly isSubject: boolean;
   readonly isRestarted: boolean;
+  /** A question supposes its restart. */
+  readonly mayRestart: boolean;
   /** The step is about its removal from Kubernetes. */
   readonly isRemoved: boolean;
 }
@@ -66,15 +68,10 @@ interface Chain {
   readonly pod: (FormPod & { readonly note: string; readonly isReplaced: boolean }) | undefined;
 }
 
-function containerOf(
-  reading: FormReading,
-  pod: Pod,
-  links: readonly Link[],
-  isUnknown: boolean,
-): Chain['pod'] {
+function containerOf(reading: FormReading, pod: Pod, links: readonly Link[]): Chain['pod'] {
   const isReplaced =
     Boolean(pod.status?.containerStatuses?.[0]?.restartCount) && links.some(({ isRestarted }) => isRestarted);
-  const image = isUnknown ? '?' : (pod.spec.containers[0]?.image ?? '');
+  const image = pod.spec.containers[0]?.image ?? '';
   return {
     ...formPodOf(pod, reading),
     isSubject: false,
@@ -82,6 +79,12 @@ function containerOf(
     note: isReplaced ? reading.t('form.runtimes.new') : image,
   };
 }
+
+const columnCountOf = (reading: FormReading): number =>
+  stageCountOf(
+    reading,
+    COLUMNS.map(([name]) => name),
+  );
 
 function chainsOf(reading: FormReading): readonly Chain[] {
   const { trace, topology, cluster, subjects, sinceUs, us } = reading;
@@ -91,10 +94,7 @@ function chainsOf(reading: FormReading): readonly Chain[] {
       ? params['part']
       : [],
   );
-  const count = stageCountOf(
-    reading,
-    COLUMNS.map(([name]) => name),
-  );
+  const count = columnCountOf(reading);
   return topology.machines.slice(0, NODES_MAX).map(({ name: node }) => {
     const links = COLUMNS.slice(0, count).flatMap(([, kinds], column) =>
       kinds.flatMap((kind) => {
@@ -103,10 +103,11 @@ function chainsOf(reading: FormReading): readonly Chain[] {
         return parts.has(part)
           ? {
               part,
-              name,
+              name: isHidden(reading, kind) ? '?' : name,
               column,
               isSubject: subjects.includes(part),
               isRestarted: restarted.includes(part),
+              mayRestart: subjects.includes(part) && isAdded(reading, 'restart'),
               isRemoved: kind === 'dockershim' && isAdded(reading, 'removal'),
             }
           : [];
@@ -125,7 +126,7 @@ function chainsOf(reading: FormReading): readonly Chain[] {
       links,
       hiddenFrom: count < COLUMNS.length ? Math.max(2, count) : undefined,
       version: status?.nodeInfo?.kubeletVersion?.replace(/\.\d+$/, '') ?? '',
-      pod: pod && containerOf(reading, pod, links, count < COLUMNS.length),
+      pod: pod && containerOf(reading, pod, links),
     };
   });
 }
@@ -133,7 +134,7 @@ function chainsOf(reading: FormReading): readonly Chain[] {
 const transposed = ({ x, y, width, height }: Rect): Rect => rect(y, x, height, width);
 
 function linkBox(
-  { part, name, isSubject, isRestarted, isRemoved }: Link,
+  { part, name, isSubject, isRestarted, mayRestart, isRemoved }: Link,
   machine: string,
   { scale, isNarrow }: Sketch,
   t: Translate,
@@ -156,6 +157,8 @@ function linkBox(
     },
     text(name, { size, colour: INK, isBold: true, isStruck: isRemoved }),
     note !== '' && word(note, Math.max(13, scale.label - 2), isRemoved ? TONES.bad : 'var(--t2)'),
+    mayRestart &&
+      row({ gap: 3 }, icon('controllers', scale.label, INK), bold(t('form.runtimes.restart'), scale.label)),
     isRestarted &&
       row(
         { gap: 3 },
@@ -253,7 +256,7 @@ function drawChain(
 
 export const runtimesForm: Form = (reading) => {
   const chains = chainsOf(reading);
-  const { t } = reading;
+  const [{ t }, count] = [reading, columnCountOf(reading)];
   return (sketch) => {
     const { scale, isNarrow } = sketch;
     const area = isNarrow ? transposed(sketch.area) : sketch.area;
@@ -268,7 +271,7 @@ export const runtimesForm: Form = (reading) => {
       ? []
       : [...COLUMNS.map(([own]) => own), 'container' as const]
     ).entries())
-      if (i > 0)
+      if (i > 0 && (i < count || name === 'runtime' || name === 'container'))
         sketch.place(
           `heading:${name}`,
           bold(t(`form.runtimes.${name}`), scale.label, 'var(--t2)'),

@@ -22,7 +22,6 @@ import {
   icon,
   INK,
   inkOf,
-  LINE,
   paragraph,
   QUIET,
   type Scale,
@@ -34,12 +33,12 @@ import {
 import { isUnschedulable } from '../story/effect.ts';
 import { etcdShape, etcdTitle } from '../things/etcd.ts';
 import { nodeShape, nodeTitle } from '../things/node.ts';
-import { podId } from '../things/pod.ts';
+import { blockLook, podId } from '../things/pod.ts';
 import { recordId } from '../things/record.ts';
 import { plain } from '../views/fields.ts';
 import { nameOf } from '../views/names.ts';
 import { barriersOf } from '../views/nodes.ts';
-import { type Form, type FormReading, isHidden } from './form.ts';
+import { type Form, type FormReading, isAdded, isHidden } from './form.ts';
 import {
   fieldRow,
   type FormPod,
@@ -123,6 +122,34 @@ function diskBox({ files, isGone }: Disk, colour: string, scale: Scale, t: Trans
   );
 }
 
+/** A node before there is a disk. A question may add a Pod whose data needs one. */
+function vacancyBox(reading: FormReading, colour: string, { scale, isNarrow }: Sketch): Box {
+  const [{ t }, { subject, label, gap }] = [reading, scale];
+  const hasData = isAdded(reading, 'data');
+  const { paint, ink } = blockLook({ state: 'starting', isOutdated: false }, colour);
+  return (isNarrow ? column : row)(
+    { grow: 1, gap, align: 'centre', justify: 'centre' },
+    hasData &&
+      centred(
+        { gap, padding: scale.padding, paint },
+        code('Pod', subject, ink),
+        row({ gap: 4 }, icon('file', label, INK), bold(t('form.storage.data'), label)),
+      ),
+    hasData && !isNarrow && icon('plain', subject * 1.3, INK),
+    centred(
+      {
+        width: subject * 4.8,
+        height: subject * 4.8,
+        paint: { kind: 'disk', fill: GROUND, stroke: QUIET, strokeWidth: 2, isDashed: true },
+      },
+      row({ height: subject }),
+      isHidden(reading, 'states')
+        ? bold('?', subject * 1.4)
+        : word(t('form.storage.noDisk'), label, 'var(--t2)'),
+    ),
+  );
+}
+
 const phaseField = (phase: string | undefined): Field => ({
   ...plain('', phase ?? 'Pending'),
   tone: phase === 'Bound' || phase === 'Running' ? 'good' : 'warning',
@@ -140,11 +167,16 @@ interface Storage {
 
 const classField = ({ volumeBindingMode, reclaimPolicy }: StorageClass, isBound: boolean): Field =>
   !isBound && volumeBindingMode === 'WaitForFirstConsumer'
-    ? plain('', volumeBindingMode)
+    ? { ...plain('', volumeBindingMode), look: 'stamp' }
     : plain('reclaimPolicy', reclaimPolicy ?? 'Delete');
 
 const sizeField = (label: string, amounts: Readonly<Record<string, unknown>> | undefined): Field =>
   plain(label, String(amounts?.['storage'] ?? ''));
+
+function affinityFields(reading: FormReading, volume: PersistentVolume): readonly Field[] {
+  const node = pinnedNodeOf(volume);
+  return node && !isHidden(reading, 'affinity') ? [plain(reading.t('form.storage.pinned'), node)] : [];
+}
 
 function cardsOf(reading: FormReading, { claim, volume, pod }: Storage, colour: string): readonly Card[] {
   const { key, cluster, t } = reading;
@@ -156,7 +188,7 @@ function cardsOf(reading: FormReading, { claim, volume, pod }: Storage, colour: 
     cluster.index.get(own)
       ? { fields }
       : { isAbsent: true, fields: [{ ...plain('', t('stage.gone')), tone: 'bad' } as const] };
-  const pinned = volume && pinnedNodeOf(volume);
+
   const none = { name: t('form.storage.none'), isAbsent: true, fields: [] };
   const policy =
     storageClass && !isHidden(reading, 'policy') ? [classField(storageClass, volume !== undefined)] : [];
@@ -166,7 +198,13 @@ function cardsOf(reading: FormReading, { claim, volume, pod }: Storage, colour: 
       colour,
       ...(pod
         ? { key: podKeyOf(pod), name: nameOf(pod), fields: [phaseField(pod.status?.phase)] }
-        : { ...none, key: 'pod' }),
+        : {
+            ...none,
+            key: 'pod',
+            fields: policy
+              .filter(({ value }) => value === 'WaitForFirstConsumer')
+              .map((field) => ({ ...field, value: t('form.storage.consumer') })),
+          }),
     },
     {
       key,
@@ -187,10 +225,10 @@ function cardsOf(reading: FormReading, { claim, volume, pod }: Storage, colour: 
             name: nameOf(volume),
             ...stored(volumeKey, [
               sizeField(t('form.storage.capacity'), volume.spec.capacity),
-              ...(pinned ? [plain(t('form.storage.pinned'), pinned)] : []),
+              ...affinityFields(reading, volume),
             ]),
           }
-        : { ...none, key: 'volume' }),
+        : { ...none, key: 'volume', ...(isHidden(reading, 'states') && { name: '?' }) }),
     },
     ...(storageClass
       ? [{ key: classKey, kind: 'StorageClass', name: storageClassName, colour: 'var(--t2)', fields: policy }]
@@ -198,7 +236,11 @@ function cardsOf(reading: FormReading, { claim, volume, pod }: Storage, colour: 
   ];
 }
 
-function drawLinks(sketch: Sketch, cards: readonly Card[], words: readonly string[]): void {
+const isAwaitedBy = (pod: Card, claim: Card): boolean =>
+  pod.isAbsent === true && pod.fields.length > 0 && !claim.isAbsent;
+
+function drawLinks(sketch: Sketch, cards: readonly Card[], t: Translate): void {
+  const words = [t('form.storage.uses'), t('form.storage.bound'), t('form.storage.creates')];
   for (const [i, verb] of words.entries()) {
     const [left, right] = [cards[i], cards[i + 1]];
     if (left === undefined || right === undefined) continue;
@@ -206,17 +248,18 @@ function drawLinks(sketch: Sketch, cards: readonly Card[], words: readonly strin
     if (b.x < rightOf(a)) continue;
     const [y, isLinked] = [centreOf(a).y + sketch.scale.label / 2, !left.isAbsent && !right.isAbsent];
     const ends = [point(rightOf(a), y), point(b.x, y)];
+    const isAwaited = i === 0 && isAwaitedBy(left, right);
     sketch.wire(
       `link:${i}`,
-      i === 2 ? ends.toReversed() : ends,
+      i === 2 || isAwaited ? ends.toReversed() : ends,
       isLinked
         ? { colour: INK, width: 2.5, hasArrow: i !== 1 }
-        : { colour: QUIET, width: 2.5, isDotted: true },
+        : { colour: isAwaited ? INK : QUIET, width: 2.5, isDotted: true, hasArrow: isAwaited },
     );
-    if (isLinked && !sketch.isNarrow)
+    if ((isLinked || isAwaited) && !sketch.isNarrow)
       sketch.place(
         `link:${i}`,
-        bold(verb, Math.max(13, sketch.scale.label - 2), 'var(--t2)'),
+        bold(isAwaited ? t('form.storage.waits') : verb, Math.max(13, sketch.scale.label - 2), 'var(--t2)'),
         point((rightOf(a) + b.x) / 2, y - 8),
         ANCHORS.bottom,
       );
@@ -297,7 +340,7 @@ export const storageForm: Form = (reading) => {
         one,
         scale,
         ...one.fields.map((field) =>
-          fieldRow(field, colour, field.value.length > 14 ? { ...scale, subject: scale.label } : scale),
+          fieldRow(field, colour, field.value.length > 13 ? { ...scale, subject: scale.label } : scale),
         ),
       ),
       grow: 1,
@@ -306,7 +349,12 @@ export const storageForm: Form = (reading) => {
       row({ gap: isNarrow ? 22 : scale.label * 4.2, align: 'stretch' }, ...some.map(card));
     const host = ({ name: node, notes }: Host) => {
       const isHome = node === disk?.node;
-      const isRuledOut = disk !== undefined && !isHome && pod !== undefined && isUnschedulable(pod);
+      const isRuledOut =
+        disk !== undefined &&
+        !isHome &&
+        pod !== undefined &&
+        isUnschedulable(pod) &&
+        !isHidden(reading, 'verdicts');
       return panel(
         { ...nodeShape(node), grow: isHome ? 3 : 1 },
         scale,
@@ -315,19 +363,7 @@ export const storageForm: Form = (reading) => {
           nodeTitle(node, scale.subject),
           ...notes.slice(0, isHome ? 1 : 0).map((note) => statusBox(note, scale)),
         ),
-        disk === undefined &&
-          centred(
-            { grow: 1 },
-            centred(
-              {
-                width: scale.subject * 4.6,
-                height: scale.subject * 4.6,
-                paint: { kind: 'disk', fill: 'none', stroke: LINE, strokeWidth: 2, isDashed: true },
-              },
-              row({ height: scale.subject }),
-              bold('?', scale.subject * 1.4, QUIET),
-            ),
-          ),
+        disk === undefined && vacancyBox(reading, colour, sketch),
         isRuledOut &&
           centred(
             { grow: 1, gap: scale.gap, cue: 0.6 },
@@ -369,7 +405,7 @@ export const storageForm: Form = (reading) => {
         row({ gap: scale.padding, align: 'stretch', grow: 1 }, ...hosts.map(host)),
       ),
     );
-    drawLinks(sketch, cards, [t('form.storage.uses'), t('form.storage.bound'), t('form.storage.creates')]);
+    drawLinks(sketch, cards, t);
     if (disk === undefined) return isNarrow ? undefined : drawRequest(sketch, cards, t);
     const [from, to] = [sketch.rectOf(recordId(volumeKey)), sketch.rectOf('disk')];
     const y = bottomOf(sketch.rectOf('etcd')) + scale.subject * 0.6;

@@ -24,7 +24,7 @@ import { podId } from '../../things/pod.ts';
 import { sheetSurface } from '../../things/record.ts';
 import { plain } from '../../views/fields.ts';
 import { type Form, type FormReading, isAdded, isHidden } from '../form.ts';
-import { FLOOR, panel, statusBox } from '../parts.ts';
+import { panel, statusBox } from '../parts.ts';
 import type { Sketch } from '../sketch.ts';
 import {
   containerBlock,
@@ -208,7 +208,12 @@ function sandboxBox({ t }: FormReading, scene: Scene, sketch: Sketch): Box {
 
 function kernelBox({ t }: FormReading, { scale, isNarrow }: Sketch): Box {
   return row(
-    { id: 'kernel', gap: scale.gap * 2, padding: [scale.gap * 1.5, scale.padding], paint: FLOOR },
+    {
+      id: 'kernel',
+      gap: scale.gap * 2,
+      padding: [scale.gap * 1.5, scale.padding],
+      paint: surface(tint(CRI, 0.16), { stroke: CRI, strokeWidth: 2, radius: 16 }),
+    },
     icon('kernel', scale.subject * 1.2, INK),
     bold(t('form.processes.kernel'), scale.subject),
     !isNarrow && word(t('form.processes.features'), scale.label, 'var(--t2)'),
@@ -248,7 +253,10 @@ function drawCalls(
     });
     drawArrow(sketch, 'bundle', last, { colour: CRI, verb: 'create', turn: { index: 1, count: 2 }, at });
   } else if (change !== undefined) {
-    const verb = hasRunc && change === 'start' ? 'runc start' : t('form.processes.start');
+    const verb =
+      hasRunc && change === 'start'
+        ? 'runc start'
+        : t(change === 'sandbox' ? 'form.processes.sandbox' : 'form.processes.start');
     drawArrow(sketch, last, podId(own.key), { colour: CRI, verb, turn: ONLY_TURN, at });
   } else if (sandbox === 'lost')
     drawArrow(sketch, last, podId(own.key), {

@@ -8,10 +8,20 @@ import { CRI } from '../../shapes/open-node.ts';
 import { programBox } from '../../shapes/tracked-node.ts';
 import { nodeId, nodeShape, nodeTitle } from '../../things/node.ts';
 import { timeStripOf } from '../../time/read-strip.ts';
+import type { Lane } from '../../time/strip.ts';
 import { plain, statusField } from '../../views/fields.ts';
 import { shortImage } from '../../views/names.ts';
 import { type Form, type FormReading, isAdded, isHidden } from '../form.ts';
-import { envelope, fieldRow, formPodOf, outcomeMark, panel, paper, podBlock } from '../parts.ts';
+import {
+  envelope,
+  fieldRow,
+  formPodOf,
+  outcomeMark,
+  panel,
+  paper,
+  podBlock,
+  SECOND_IN_US,
+} from '../parts.ts';
 import type { Sketch } from '../sketch.ts';
 import { stampedIf } from '../workloads/pieces.ts';
 import { drawArrow, fillAboveStrip, messageBox, ONLY_TURN } from './parts.ts';
@@ -47,10 +57,15 @@ function workloadBox(reading: FormReading, workload: Workload, { scale, isNarrow
   return column({ justify: 'centre', width: isNarrow ? 0 : scale.subject * 10 }, record);
 }
 
-function podBox(reading: FormReading, { own, state }: Pull, { scale, isNarrow }: Sketch): Box {
+function podBox(
+  reading: FormReading,
+  { own, state }: Pull,
+  hasFailure: boolean,
+  { scale, isNarrow }: Sketch,
+): Box {
   const pod = formPodOf(own.pod, reading);
   const options = {
-    grow: 1,
+    grow: Number(isNarrow || state !== 'present' || !hasFailure),
     padding: [0, scale.gap],
     height: scale.subject * 2.3,
     width: scale.subject * (isNarrow ? 0 : 5),
@@ -89,7 +104,7 @@ function nodeBox(
     row(
       { grow: 1, gap: scale.gap, align: 'stretch' },
       !isNarrow && row({ width: scale.subject * 5.4 }, title),
-      ...pulls.map((pull) => podBox(reading, pull, sketch)),
+      ...pulls.map((pull) => podBox(reading, pull, failure !== undefined, sketch)),
     ),
     isOpen &&
       row(
@@ -165,18 +180,34 @@ function drawPulls(reading: FormReading, { nodes, failure }: Pulls, sketch: Sket
   });
 }
 
+const withNamedWaits = (lane: Lane, { t }: FormReading): Lane => ({
+  ...lane,
+  spans: lane.spans.map((span) =>
+    span.kind === 'run'
+      ? span
+      : {
+          ...span,
+          texts: [
+            `ImagePullBackOff ${t('form.alert.seconds', { n: Math.round((span.toUs - span.fromUs) / SECOND_IN_US) })}`,
+            ...span.texts,
+          ],
+        },
+  ),
+});
+
 export const pullForm: Form = (reading) => {
   const pulls = pullsOf(reading);
   if (pulls === undefined) return undefined;
   const { workload, nodes, failure } = pulls;
   const event = failure &&
     isAdded(reading, 'event') && {
-      title: reading.t('form.security.event'),
+      title: `Pod ${failure.own.name} · ${reading.t('form.security.event')}`,
       lines: [failure.message],
       isError: true,
     };
-  const strip =
+  const history =
     failure && !event && !isHidden(reading, 'time') ? timeStripOf(reading, failure.own.key) : undefined;
+  const strip = history && { ...history, lanes: history.lanes.map((lane) => withNamedWaits(lane, reading)) };
   return (sketch) => {
     const { scale, isNarrow } = sketch;
     const record = workload && workloadBox(reading, workload, sketch);

@@ -232,7 +232,7 @@ export const restartsForm: Form = (reading) => {
       drawArrow(sketch, kubelet, podId(own.key), {
         colour: CRI,
         verb: t(restarts > before ? 'form.restart.restarts' : 'form.restart.restarted'),
-        at: 0.2,
+        at: next || sketch.isNarrow ? 0.2 : 0.6,
         turn: restarts > before ? ONLY_TURN : undefined,
       });
   };

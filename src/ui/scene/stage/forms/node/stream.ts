@@ -167,6 +167,9 @@ function nodeBox(reading: FormReading, own: PodOnNode, sketch: Sketch): Box {
           fault === null
             ? icon('kubelet', scale.subject * 1.4, TONES.good)
             : statusBox({ text: t(`canvas.fault.${fault}`), tone: 'bad' }, { ...scale, label: size }),
+          fault === null &&
+            partFaultOn(trace, reading.sinceUs - 1, kubelet) !== null &&
+            bold(t('form.runtimes.restarted'), size, TONES.good),
         ),
       ),
       gapBox(sketch, 4.6),
@@ -187,8 +190,8 @@ function nodeBox(reading: FormReading, own: PodOnNode, sketch: Sketch): Box {
 function drawPort(sketch: Sketch, kubelet: string, isOpen: boolean): void {
   const [server, box, { scale, isNarrow }] = [sketch.rectOf('apiserver'), sketch.rectOf(kubelet), sketch];
   const port = row(
-    { padding: [3, 6], paint: surface(isOpen ? INK : TONES.bad) },
-    code(KUBELET_PORT, scale.subject, GROUND),
+    { padding: 3, paint: surface(isOpen ? INK : TONES.bad) },
+    code(`:${KUBELET_PORT}`, scale.subject, GROUND),
   );
   const at = isNarrow
     ? point(lerp(box.x, server.x + server.width, LANES.request), box.y)
@@ -226,7 +229,8 @@ function drawCall({ t }: FormReading, own: PodOnNode, { kind, outcome }: Call, s
   drawArrow(sketch, kubelet, 'apiserver', { ...response(1, t('form.stream.lines')), at: LANES.response });
   drawArrow(sketch, 'apiserver', 'client', { ...response(2, t('form.stream.lines')), at: LANES.response });
   if (isLogs) return drawArrow(sketch, source, kubelet, response(0, t('form.usage.read')));
-  drawArrow(sketch, kubelet, source, request(2));
+  drawArrow(sketch, kubelet, source, { ...request(2), at: 0.3 });
+  drawArrow(sketch, source, kubelet, { colour: TONES.good, at: 0.75 });
   drawArrow(sketch, source, podId(own.key), {
     colour: REQUEST_COLOUR,
     verb: sketch.isNarrow ? '' : t('form.stream.run'),
@@ -257,8 +261,11 @@ export const streamForm: Form = (reading) => {
     drawPort(sketch, partId(kubelet), isUp);
     drawArrow(sketch, 'apiserver', 'etcd');
     const output = (verb: string) => ({ colour: own.colour, verb: isNarrow ? '' : verb, at: 0.55 });
-    drawArrow(sketch, podId(own.key), partId(own.runtime), output('stdout'));
-    drawArrow(sketch, partId(own.runtime), 'log-file', output(t('form.security.write')));
+    // The output of `exec` bypasses the log.
+    if (call?.kind !== 'exec' && !isHidden(reading, 'states')) {
+      drawArrow(sketch, podId(own.key), partId(own.runtime), output('stdout'));
+      drawArrow(sketch, partId(own.runtime), 'log-file', output(t('form.security.write')));
+    }
     if (isUp)
       drawArrow(sketch, partId(kubelet), 'apiserver', {
         colour: 'var(--t2)',

@@ -121,19 +121,26 @@ function queueBox(placement: Placement, scale: Scale, width: number, trackWidth:
 const stuckBox = (pods: readonly Pod[], scale: Scale): Child =>
   pods.length > 0 &&
   pods.every(({ status }) => status?.conditions?.some(({ reason }) => reason === 'Unschedulable')) &&
-  statusBox({ text: 'Unschedulable', tone: 'warning' }, scale);
+  statusBox(
+    { text: scale.subject > 16 ? 'Pending: Unschedulable' : 'Unschedulable', tone: 'warning' },
+    scale,
+  );
+
+/** A Pod that still waits matters more than those that were bound. */
+const boundCountOf = ({ waiting, ownPods, reading }: Placement): number =>
+  waiting.length > 0 ? 0 : ownPods.filter((pod) => isNewlyBound(pod, reading)).length;
 
 export function schedulerCard(
   placement: Placement,
   scale: Scale,
   { width, trackWidth, isBrief }: QueueStyle,
 ): Box {
-  const { reading, verdicts, decision, waiting, ownPods } = placement;
+  const { reading, verdicts, decision, waiting } = placement;
   const inner = width - 2 * scale.padding;
   const failure = decision && failedRunOf(decision)?.failure;
   const hasScores = verdicts !== undefined && verdicts.plugins.length > 0;
   const isSubject = reading.subjects.includes(SCHEDULER);
-  const count = isSubject ? ownPods.filter((pod) => isNewlyBound(pod, reading)).length : 0;
+  const count = isSubject ? boundCountOf(placement) : 0;
   const isCramped = failure !== undefined && scale === SMALL;
   const hasQueue =
     !isCramped && !isHidden(reading, 'queue') && (waiting.length > 0 || !(isBrief || hasScores || count > 0));

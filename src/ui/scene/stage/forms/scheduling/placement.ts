@@ -3,6 +3,7 @@ import { matchesRequiredNodeAffinity } from '../../../../../kube/pods/node-selec
 import { type Box, type Child, column, row } from '../../../../diagram/box.ts';
 import { bottomOf, centreOf, overlaps, point, rect, rightOf } from '../../../../diagram/geometry.ts';
 import { failedRunOf } from '../../../../narration/decision/user-plugins.ts';
+import { SCHEDULER } from '../../../cluster/model/topology.ts';
 import { bold, type Scale, TONES, word } from '../../shapes/basics.ts';
 import { nodeId } from '../../things/node.ts';
 import { type Form, isAdded } from '../form.ts';
@@ -46,7 +47,8 @@ function sideBox(
   ];
   const plugin = pluginCard(reading, scale, width, Boolean(decision && failedRunOf(decision)));
   const cards = [...records(width), plugin, ...components(width)];
-  if (cards.filter(Boolean).length === 1 && waiting.length === 0) return undefined;
+  if (cards.filter(Boolean).length === 1 && waiting.length === 0 && !reading.subjects.includes(SCHEDULER))
+    return undefined;
   const half = (width - gap) / 2;
   return isNarrow && records(half).some(Boolean)
     ? column(

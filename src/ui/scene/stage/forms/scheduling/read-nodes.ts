@@ -143,7 +143,15 @@ function marksOn({ object }: SceneNode, { reading, spec, verdicts, ownPods }: Pl
       ...(showsCordonTaint ? [{ kind: 'taint', text: shortTaintText(CORDON), state: 'set' } as const] : []),
     ],
     labels: [
-      ...(isMissing ? [{ kind: 'label', text, state: 'missing' } as const] : []),
+      ...(isMissing
+        ? [
+            {
+              kind: 'label',
+              text: reading.t('form.placement.lacks', { label: text }),
+              state: 'missing',
+            } as const,
+          ]
+        : []),
       ...marks.filter(({ kind }) => kind === 'label').sort((a, b) => isSelected(b) - isSelected(a)),
     ],
   };

@@ -5,7 +5,19 @@ import { EPOCH_SECONDS } from '../../../../../protocol/epoch.ts';
 import { type Box, column, row } from '../../../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, rect, rightOf } from '../../../../diagram/geometry.ts';
 import { elide } from '../../../../diagram/measure-text.ts';
-import { centred, code, GROUND, icon, inkOf, QUIET, type Scale, surface, word } from '../../shapes/basics.ts';
+import {
+  bold,
+  centred,
+  code,
+  GROUND,
+  icon,
+  inkOf,
+  QUIET,
+  type Scale,
+  surface,
+  TONES,
+  word,
+} from '../../shapes/basics.ts';
 import { recordId } from '../../things/record.ts';
 import { fittedStrip } from '../../time/read-strip.ts';
 import { cueAt } from '../../time/strip-items.ts';
@@ -151,7 +163,7 @@ function runBoxes(
   const { t } = reading;
   const isWide = width > NAMED_WIDTH_MIN;
   const number = job.metadata.name?.split('-').at(-1) ?? '';
-  const kind = isDeleted && isWide ? `Job · ${t('stage.gone')}` : 'Job';
+  const kind = isDeleted && isWide ? t('stage.gone') : 'Job';
   const card = paper(
     { key, kind, name: isWide ? number : `…${number.slice(-3)}`, colour, isAbsent: isDeleted },
     scale,
@@ -177,8 +189,8 @@ function drawTime(
   const noJob = isMissed
     ? centred(
         {},
-        icon('barrier', scale.subject * 1.5, QUIET),
-        width > NAMED_WIDTH_MIN && word(t('form.jobs.noJob'), scale.label, 'var(--t2)'),
+        icon('barrier', scale.subject * 1.5, TONES.warning),
+        width > NAMED_WIDTH_MIN && bold(t('form.jobs.noJob'), scale.subject, inkOf(TONES.warning)),
       )
     : paper({ key: `${atUs}`, kind: 'Job', name: '?', colour, isAbsent: true }, scale);
   const boxes = [

@@ -169,7 +169,13 @@ function slotBox(reading: FormReading, slot: Slot, look: Look, { scale, isNarrow
       claim,
     ),
     panel(
-      { id: `host:${ordinal}`, grow: 1, isBroken: fault !== undefined, padding: scale.gap, gap: 4 },
+      {
+        id: `host:${ordinal}:${node ?? ''}`,
+        grow: 1,
+        isBroken: fault !== undefined,
+        padding: scale.gap,
+        gap: 4,
+      },
       scale,
       line(
         { gap: scale.gap },
@@ -275,7 +281,7 @@ export const ordinalsForm: Form = (reading) => {
             centred(
               { id: 'next', gap: scale.subject },
               ordinalBox(next, QUIET, scale),
-              emptyBlock('next:pod', elide(`${set.metadata.name}-${next}`, 9), scale),
+              emptyBlock('next:pod', elide(`${set.metadata.name}-${next}?`, 9), scale),
             ),
         ),
         strip && stripRoom(sketch, strip, 0),

@@ -19,7 +19,7 @@ import {
 import { valueBox } from '../../shapes/record.ts';
 import { plain } from '../../views/fields.ts';
 import { type FormReading, isHidden } from '../form.ts';
-import { HIGHLIGHT, panel, statusBox, titleRow } from '../parts.ts';
+import { HIGHLIGHT, panel, titleRow } from '../parts.ts';
 import type { Sketch } from '../sketch.ts';
 import { type ExcerptRow, excerptOf } from './manifest-excerpt.ts';
 import { arrow, stampedIf } from './pieces.ts';
@@ -174,7 +174,7 @@ export function clientPanel(scene: Scene, { scale, isNarrow }: Sketch): Box {
       scale,
       word(t('form.release.client'), scale.label, 'var(--t2)'),
       SPACER,
-      exitedAtUs <= us && statusBox({ text: t('form.pod.finished'), tone: 'plain', icon: 'standby' }, scale),
+      exitedAtUs <= us && bold(t('form.pod.finished'), scale.label),
     ),
     column(
       { grow: 1, gap: scale.label * (isNarrow ? 1.3 : 1.7) },

@@ -20,7 +20,7 @@ import {
   word,
 } from '../../shapes/basics.ts';
 import { valueBox } from '../../shapes/record.ts';
-import { podId } from '../../things/pod.ts';
+import { blockLook, podId } from '../../things/pod.ts';
 import { recordId } from '../../things/record.ts';
 import { cueAt } from '../../time/strip-items.ts';
 import type { TimeStrip } from '../../time/strip.ts';
@@ -29,7 +29,7 @@ import { nameOf } from '../../views/names.ts';
 import { type Form, type FormReading, isAdded, isHidden } from '../form.ts';
 import { envelope, formPodOf, outcomeMark, panel, paper, podBlock, titleRow } from '../parts.ts';
 import { ANCHORS, type Sketch } from '../sketch.ts';
-import { arrow, drawStrip, emptyBlock, pill, stampedIf, stripRoom } from './pieces.ts';
+import { arrow, drawStrip, pill, stampedIf, stripRoom } from './pieces.ts';
 import { type Race, raceOf, raceStripOf } from './termination-race.ts';
 
 const PILE_MAX = 20;
@@ -122,13 +122,18 @@ function drawBackend(sketch: Sketch, { reading, ending, colour, podOf }: Scene, 
   const size = { height, padding: [0, 4] } as const;
   const own = key === ending?.pod && ending;
   if (!own && isHidden(reading, 'pods')) {
-    const others = emptyBlock(
-      'others',
-      t('form.termination.others'),
-      { ...scale, subject: scale.label },
-      size,
+    const { paint, ink } = blockLook({ state: 'ready', isOutdated: false }, colour);
+    const others = centred(
+      { id: 'others', paint, padding: [0, scale.gap] },
+      bold(t('form.termination.others'), scale.label, ink),
     );
-    sketch.fill(others, { ...at, y: y + scale.gap, height: height * 2.6 });
+    drawForwarding(
+      sketch,
+      key,
+      sketch.fill(others, { ...at, y: y + scale.gap, height: height * 2.6 }),
+      colour,
+      false,
+    );
     return;
   }
   const hasExited = own && own.exitAtUs <= us;
