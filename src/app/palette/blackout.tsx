@@ -1,4 +1,4 @@
-import { useEffect } from 'react';
+import { useLayoutEffect } from 'react';
 import { useText } from '../../ui/kit/i18n.ts';
 import { useSession } from '../../ui/session/hooks.ts';
 import css from './blackout.module.css';
@@ -7,7 +7,8 @@ import css from './blackout.module.css';
 export function Blackout() {
   const session = useSession();
   const t = useText();
-  useEffect(() => {
+  // The listener has to be there by the time the screen is black.
+  useLayoutEffect(() => {
     session.playhead.pause();
     const back = (event: KeyboardEvent) => {
       event.preventDefault();
