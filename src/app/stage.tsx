@@ -190,9 +190,8 @@ function ClusterView() {
   const roster = useSessionState((state) => state.roster);
   const hasRuntimeChains = useMemo(() => roster.some(({ kind }) => kind === 'runc'), [roster]);
   // A lesson's form has no free corner.
-  const isObservable = useSessionState(
-    (state) => hasObservability(state) && !state.subjects.some(formOfSubject),
-  );
+  const hasCorner = useSessionState((state) => !state.subjects.some(formOfSubject)) && !isCovered;
+  const isObservable = useSessionState(hasObservability);
   const isBeside = useIsBesideTerminal();
   const hasSelectionBar = useSessionState(offersSelectionBar) && !isBeside;
   const isFree = useSessionState((state) => state.lesson === null && state.replay === null);
@@ -207,8 +206,8 @@ function ClusterView() {
       <Suspense fallback={null}>
         {hasControls && canSendTraffic && <TrafficButton />}
         {isLive && hasControls && hasAllViews && <ProblemsButton isBar={isBeside} />}
-        {hasRuntimeChains && !isCovered && (isFree || hasControls) && <CompareRuntimesButton />}
-        {isObservable && hasAllViews && !isCovered && <OutageButton />}
+        {hasRuntimeChains && hasCorner && (isFree || hasControls) && <CompareRuntimesButton />}
+        {isObservable && hasAllViews && hasCorner && <OutageButton />}
       </Suspense>
     </Suspense>
   );
