@@ -55,7 +55,7 @@ steps:
       - { value: "0", text: no-page }
     answer: { requests: "200", at: refused }
     wrong: { "1+": M16 }
-    subjects: ["routing:ingress", ingresses.networking.k8s.io/default/shop, "pods/default/shop-*", "with:rules", "hide:controller"]
+    subjects: ["routing:ingress", ingresses.networking.k8s.io/default/shop, "pods/default/shop-*", "with:rules", "hide:controller", "with:host=shop.example"]
 
   - say: refused
     do: { traffic: "http://192.0.2.10:30080/", headers: { Host: shop.example } }
@@ -84,7 +84,7 @@ steps:
       - { value: "1+", text: not-found }
     answer: { requests: "404", at: nobody-knows-it }
     wrong: { "0": it-follows }
-    subjects: ["routing:ingress", ingresses.networking.k8s.io/default/shop, "pods/default/shop-*", "with:rules"]
+    subjects: ["routing:ingress", ingresses.networking.k8s.io/default/shop, "pods/default/shop-*", "with:rules", "if:ingresses.networking.k8s.io/default/shop=deleted"]
 
   - say: nobody-knows-it
     chapter: control

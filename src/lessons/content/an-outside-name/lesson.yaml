@@ -22,13 +22,13 @@ setup:
 steps:
   - question: how-often
     replaces: [two-who-know, a-visitor]
-    subjects: ["resolver:pods/default/visitor", pods/default/visitor]
+    subjects: ["resolver:pods/default/visitor", pods/default/visitor, "with:name=example.com"]
 
   - predict: how-many-names
     choose: [1, 2, 4]
     answer: { messages: { message: "A?", from: "process/*/default/visitor/*" }, since: how-often, at: found }
     wrong: { "1": as-it-stands }
-    subjects: ["resolver:pods/default/visitor", pods/default/visitor]
+    subjects: ["resolver:pods/default/visitor", pods/default/visitor, "with:name=example.com"]
 
   - say: no-such-name
     replaces: [first]
@@ -50,7 +50,7 @@ steps:
     choose: [1, 4]
     answer: { messages: { message: "A?", from: "process/*/default/visitor/*" }, since: with-a-dot, at: at-once }
     wrong: { "4": the-dot-ends-it }
-    subjects: ["resolver:pods/default/visitor", pods/default/visitor]
+    subjects: ["resolver:pods/default/visitor", pods/default/visitor, "hide:lookup", "with:name=example.com."]
 
   - say: at-once
     do: { kubectl: "exec visitor -- wget -qO- -T 5 http://example.com." }
@@ -60,7 +60,7 @@ steps:
   - break: without-dns
     offer:
       - { text: stop-it, kubectl: "scale deployment coredns -n kube-system --replicas=0" }
-    subjects: ["resolver:pods/default/visitor", pods/default/visitor]
+    subjects: ["resolver:pods/default/visitor", pods/default/visitor, "if:coredns=stopped"]
 
   - say: nobody-left
     until: { gone: "pods/kube-system/coredns-*" }
@@ -75,7 +75,7 @@ steps:
     replaces: [{ step: dns-is-back, numbered: no }]
     do: { kubectl: "scale deployment coredns -n kube-system --replicas=2" }
     until: { object: deployments.apps/kube-system/coredns, has: { status.readyReplicas: 2 } }
-    subjects: ["resolver:pods/default/visitor", pods/default/visitor, "hide:lookup"]
+    subjects: ["resolver:pods/default/visitor", "hide:lookup"]
 
 dial:
   values: [1, 2, 3, 4, 5]

@@ -79,7 +79,7 @@ steps:
       - { value: 1+, text: about-ten }
     answer: { messages: { message: GET, to: "process/*/default/{v2}-*" }, since: a-tenth, at: counted }
     wrong: { "0": both-answer }
-    subjects: ["routing:ingress", "pods/default/*", ingresses.networking.k8s.io/default/shop]
+    subjects: ["routing:ingress", "pods/default/*", ingresses.networking.k8s.io/default/shop, "with:weight=10"]
 
   - say: a-tenth
     do:
@@ -111,7 +111,7 @@ steps:
     offer:
       - { text: half, kubectl: "annotate ingress canary nginx.ingress.kubernetes.io/canary-weight=50 --overwrite" }
       - { text: everybody, kubectl: "annotate ingress canary nginx.ingress.kubernetes.io/canary-weight=100 --overwrite" }
-    subjects: ["routing:ingress", "pods/default/*", ingresses.networking.k8s.io/default/shop, ingresses.networking.k8s.io/default/canary]
+    subjects: ["routing:ingress", "pods/default/*", ingresses.networking.k8s.io/default/shop, ingresses.networking.k8s.io/default/canary, "with:canary-weight"]
 
   - say: more
     until: { requests: "200", count: 200 }
@@ -122,7 +122,7 @@ steps:
     choose: [0, 1]
     answer: { count: "pods/default/{v2}-*", has: { status.phase: Running }, at: back }
     wrong: { "0": only-the-way }
-    subjects: ["routing:ingress", "pods/default/*", ingresses.networking.k8s.io/default/shop, ingresses.networking.k8s.io/default/canary]
+    subjects: ["routing:ingress", "pods/default/*", ingresses.networking.k8s.io/default/shop, ingresses.networking.k8s.io/default/canary, "if:ingresses.networking.k8s.io/default/canary=deleted"]
 
   - say: back
     replaces: [still-there, { step: still-running, numbered: no }]

@@ -53,7 +53,7 @@ setup:
 steps:
   - question: who-may-come
     replaces: [a-shop, its-address]
-    subjects: ["policy:pods/default/shop", "pods/default/customer", "pods/elsewhere/stranger"]
+    subjects: ["policy:pods/default/shop", "pods/default/customer", "pods/elsewhere/stranger", "with:request=customer", "with:request=stranger"]
 
   - predict: from-elsewhere
     choose:
@@ -61,7 +61,7 @@ steps:
       - { value: 1+, text: the-page }
     answer: { messages: { message: "200", from: "process/*/default/shop/*" }, at: no-walls }
     wrong: { "0": M30 }
-    subjects: ["policy:pods/default/shop", "pods/default/customer", "pods/elsewhere/stranger"]
+    subjects: ["policy:pods/default/shop", "pods/default/customer", "pods/elsewhere/stranger", "with:request=stranger"]
 
   - say: no-walls
     do: { kubectl: "exec -n elsewhere stranger -- wget -qO- -T 5 http://{address}" }
@@ -81,7 +81,7 @@ steps:
             spec:
               podSelector: {}
               policyTypes: [Ingress]
-    subjects: ["policy:pods/default/shop", "pods/default/customer", "pods/elsewhere/stranger"]
+    subjects: ["policy:pods/default/shop", "pods/default/customer", "pods/elsewhere/stranger", "if:namespace:default=NetworkPolicy default-deny"]
 
   - say: the-agent-writes
     replaces: [{ step: empty-policy, numbered: no }]
@@ -121,7 +121,7 @@ steps:
       - { value: 1+, text: the-page }
     answer: { messages: { message: "200", from: "process/*/default/shop/*" }, since: and-the-stranger, at: still-outside }
     wrong: { 1+: only-who-is-named }
-    subjects: ["policy:pods/default/shop", "pods/default/customer", "pods/elsewhere/stranger"]
+    subjects: ["policy:pods/default/shop", "pods/default/customer", "pods/elsewhere/stranger", "with:request=stranger"]
 
   - say: still-outside
     do: { kubectl: "exec -n elsewhere stranger -- wget -qO- -T 3 http://{address}" }

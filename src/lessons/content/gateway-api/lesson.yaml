@@ -45,7 +45,7 @@ steps:
       - { value: "False", text: does-not-attach }
     answer: { field: status.parents.0.conditions.0.status, of: httproutes.gateway.networking.k8s.io/default/shop, at: not-accepted }
     wrong: { "True": both-must-agree }
-    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop, "hide:allowedRoutes"]
+    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop, "hide:allowedRoutes", "with:attachment", "hide:class"]
 
   - say: not-accepted
     replaces: [route]
@@ -92,7 +92,7 @@ steps:
                   - { name: shop-v1, port: 80, weight: 90 }
                   - { name: shop-v2, port: 80, weight: 10 }
     until: { object: "deployments.apps/default/*", has: { status.readyReplicas: 1 }, count: 2 }
-    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop]
+    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop, "hide:class"]
 
   - break: allow-routes
     offer:
@@ -106,19 +106,19 @@ steps:
             spec:
               gatewayClassName: nginx
               listeners: [{ name: http, protocol: HTTP, port: 80, allowedRoutes: { namespaces: { from: All } } }]
-    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop, "with:allowedRoutes"]
+    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop, "with:allowedRoutes", "hide:class"]
 
   # The proxy loads a change up to 4.3 s after it is stored.
   - say: accepted
     until: { object: httproutes.gateway.networking.k8s.io/default/shop, has: { status.parents.0.conditions.0.reason: Accepted } }
     wait: 5s
-    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop]
+    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop, "hide:class"]
 
   - say: split
     replaces: [loaded]
     do: { traffic: "http://192.0.2.10:30080/", per-second: 20, headers: { Host: shop.example, X-Beta: "true" } }
     until: { requests: "200", count: 100 }
-    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop, clients]
+    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop, clients, "hide:class"]
 
   - say: header-match
     do:
@@ -138,7 +138,7 @@ steps:
               - matches: [{ headers: [{ name: X-Beta, value: "true" }] }]
                 backendRefs: [{ name: shop-v2, port: 80 }]
     until: { prints: shop.example }
-    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop, "hide:requests"]
+    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop, "hide:requests", "hide:class"]
 
   - check: which-rule
     number: 11
@@ -147,11 +147,11 @@ steps:
       - { value: "0", text: header-rule }
     answer: { messages: { message: GET, to: "process/*/default/shop-v1-*" }, since: header-match, at: most-specific }
     wrong: { 1+: order-breaks-ties }
-    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop, "hide:requests"]
+    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop, "hide:requests", "hide:class", "if:rule:0", "if:rule:1"]
 
   - say: most-specific
     until: { requests: "200", count: 20 }
-    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop, services/default/shop-v2]
+    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop, services/default/shop-v2, "hide:class"]
 
   - end: summary
-    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop]
+    subjects: ["gateway:gateways.gateway.networking.k8s.io/infra/public", gateways.gateway.networking.k8s.io/infra/public, httproutes.gateway.networking.k8s.io/default/shop, "hide:class"]

@@ -73,7 +73,7 @@ steps:
   - say: down-not-missing
     numbered: no
     wait: 75s
-    subjects: ["targets:servicemonitors.monitoring.coreos.com/default/shop"]
+    subjects: ["targets:servicemonitors.monitoring.coreos.com/default/shop", "with:alert"]
 
   - predict: will-it-be-refused
     choose:
@@ -81,12 +81,12 @@ steps:
       - { value: mian, text: takes-it }
     answer: { field: metadata.labels.release, of: servicemonitors.monitoring.coreos.com/default/shop, at: nobody-complains }
     wrong: { main: any-word }
-    subjects: ["targets:servicemonitors.monitoring.coreos.com/default/shop", "with:label"]
+    subjects: ["targets:servicemonitors.monitoring.coreos.com/default/shop", "with:label", "if:monitor:1=mian"]
 
   - break: two-letters
     offer:
       - { text: mistype-it, kubectl: "label servicemonitor shop release=mian --overwrite" }
-    subjects: ["targets:servicemonitors.monitoring.coreos.com/default/shop", "with:label"]
+    subjects: ["targets:servicemonitors.monitoring.coreos.com/default/shop", "with:label", "if:monitor:1=mian"]
 
   - say: nobody-complains
     replaces: [{ step: operator-drops-it, numbered: no }]
@@ -116,4 +116,4 @@ steps:
     subjects: ["targets:servicemonitors.monitoring.coreos.com/default/shop"]
 
   - end: four-gates
-    subjects: ["recall:no-series"]
+    subjects: ["targets:servicemonitors.monitoring.coreos.com/default/shop", "with:order"]

@@ -65,7 +65,7 @@ setup:
 steps:
   - question: why-not-for-me
     replaces: [a-bakery, two-who-ask]
-    subjects: ["dns:pods/bakery/baker", services/bakery/bread, pods/bakery/baker, pods/default/visitor]
+    subjects: ["dns:pods/bakery/baker", services/bakery/bread, pods/bakery/baker, pods/default/visitor, "if:pods/bakery/baker", "if:pods/default/visitor"]
 
   - say: the-baker-finds-it
     replaces: [{ step: to-the-cluster-ip, numbered: no }]
@@ -79,12 +79,12 @@ steps:
       - { value: 1+, text: no-such-name }
     answer: { messages: { message: NXDOMAIN, from: "process/*/kube-system/coredns-*" }, since: the-baker-finds-it, at: a-bad-address }
     wrong: { "0": one-name-for-all }
-    subjects: ["dns:pods/default/visitor", services/bakery/bread, pods/bakery/baker, pods/default/visitor]
+    subjects: ["dns:pods/default/visitor", services/bakery/bread, pods/bakery/baker, pods/default/visitor, "with:name=bread"]
 
   - break: ask-the-same
     offer:
       - { text: ask-it, kubectl: "exec visitor -- wget -qO- -T 5 http://bread" }
-    subjects: ["dns:pods/default/visitor", services/bakery/bread, pods/bakery/baker, pods/default/visitor]
+    subjects: ["dns:pods/default/visitor", services/bakery/bread, pods/bakery/baker, pods/default/visitor, "with:name=bread"]
 
   - say: a-bad-address
     replaces: [another-name]
@@ -96,7 +96,7 @@ steps:
     choose: [1, 2, 4]
     answer: { messages: { message: "A?", from: "process/*/default/visitor/*" }, since: a-bad-address, at: with-its-namespace }
     wrong: { "1": its-own-first }
-    subjects: ["dns:pods/default/visitor", services/bakery/bread, pods/bakery/baker, pods/default/visitor, "hide:lookup"]
+    subjects: ["dns:pods/default/visitor", services/bakery/bread, pods/bakery/baker, pods/default/visitor, "hide:lookup", "with:name=bread.bakery"]
 
   - say: with-its-namespace
     replaces: [how-many-names, { step: second-domain, numbered: no }]

@@ -53,7 +53,7 @@ steps:
     choose: [1, 4]
     answer: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: how-many-get-requests, at: still-one }
     wrong: { "4": not-shared-out }
-    subjects: ["keepalive:services/default/shop", services/default/shop, clients]
+    subjects: ["keepalive:services/default/shop", services/default/shop, clients, "if:backends=replicas: 4"]
 
   - say: still-one
     replaces: [four-are-ready]
@@ -70,7 +70,7 @@ steps:
   - break: cut-it
     offer:
       - { text: delete-them, kubectl: "delete pods -l app=shop" }
-    subjects: ["keepalive:services/default/shop", services/default/shop, clients, "with:conntrack"]
+    subjects: ["keepalive:services/default/shop", services/default/shop, clients, "with:conntrack", "if:backends=delete pods"]
 
   - say: torn
     until: { message: RST, to: clients }

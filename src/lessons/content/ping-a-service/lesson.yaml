@@ -48,7 +48,7 @@ setup:
 steps:
   - question: why-does-it-not-answer
     replaces: [a-shop, a-visitor, an-address]
-    subjects: ["ports:services/default/shop", services/default/shop, pods/default/visitor, "hide:targetPort"]
+    subjects: ["ports:services/default/shop", services/default/shop, pods/default/visitor, "hide:targetPort", "with:ping"]
 
   - say: a-page
     replaces: [{ step: rewritten, numbered: no }, { step: delivered, numbered: no }, { step: replied, numbered: no }]
@@ -60,7 +60,7 @@ steps:
     choose: [0, 2]
     answer: { messages: { message: echo-reply, to: "process/*/default/visitor/*" }, at: silence }
     wrong: { "2": M13 }
-    subjects: ["ports:services/default/shop", services/default/shop, pods/default/visitor, "hide:targetPort"]
+    subjects: ["ports:services/default/shop", services/default/shop, pods/default/visitor, "hide:targetPort", "with:ping"]
 
   - say: silence
     do: { kubectl: "exec visitor -- ping -c 2 -W 2 {address}" }
@@ -82,7 +82,7 @@ steps:
   - break: close-it
     offer:
       - { text: no-pods, kubectl: "scale deployment shop --replicas=0" }
-    subjects: ["ports:services/default/shop", services/default/shop, pods/default/visitor, "hide:targetPort"]
+    subjects: ["ports:services/default/shop", services/default/shop, pods/default/visitor, "hide:targetPort", "if:servers=replicas: 0"]
 
   - say: nobody-there
     until: { gone: "pods/default/shop-*" }

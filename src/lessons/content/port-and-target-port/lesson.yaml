@@ -60,13 +60,13 @@ steps:
     choose: [80, 8080]
     answer: { field: spec.ports.0.targetPort, of: services/default/shop, at: defaulted }
     wrong: { "80": not-from-the-pod }
-    subjects: ["ports:services/default/shop", services/default/shop, pods/default/client]
+    subjects: ["ports:services/default/shop", services/default/shop, pods/default/client, "hide:rules"]
 
   - break: omit-it
     offer:
       - text: remove-target-port
         kubectl: patch service shop --type=json -p '[{"op":"remove","path":"/spec/ports/0/targetPort"}]'
-    subjects: ["ports:services/default/shop", services/default/shop, pods/default/client]
+    subjects: ["ports:services/default/shop", services/default/shop, pods/default/client, "if:target=deleted"]
 
   - say: defaulted
     until: { object: "endpointslices.discovery.k8s.io/default/shop-*", has: { ports.0.port: 8080 } }
@@ -82,7 +82,7 @@ steps:
     choose: [0, 1]
     answer: { count: "endpointslices.discovery.k8s.io/default/shop-*", has: { endpoints.0.conditions.ready: true } }
     wrong: { "0": not-tested }
-    subjects: ["ports:services/default/shop", services/default/shop, pods/default/client, "hide:rules"]
+    subjects: ["ports:services/default/shop", services/default/shop, pods/default/client, "endpointslices.discovery.k8s.io/default/shop-*", "hide:endpoints"]
 
   - try: fix-it
     replaces: [wrong-port]

@@ -50,19 +50,19 @@ setup:
 steps:
   - question: who-keeps-them-away
     replaces: [three-serve, people-come]
-    subjects: ["probes:services/default/shop"]
+    subjects: ["probes:services/default/shop", "if:pods/default/{ill}=failing"]
 
   - predict: how-many-get-requests
     replaces: [this-one]
     choose: [2, 3]
     answer: { receivers: { message: GET, to: "process/*/default/shop-*" }, since: it-is-forgotten, at: how-often-restarted }
     wrong: { "3": it-still-runs }
-    subjects: ["probes:services/default/shop", "pods/default/{ill}"]
+    subjects: ["probes:services/default/shop", "if:pods/default/{ill}=failing"]
 
   - break: lose-the-page
     offer:
       - { text: delete-it, kubectl: "exec {ill} -- rm /usr/share/nginx/html/index.html" }
-    subjects: ["probes:services/default/shop", "pods/default/{ill}"]
+    subjects: ["probes:services/default/shop", "if:pods/default/{ill}=rm index.html"]
 
   - say: one-in-three
     wait: 4100ms
@@ -83,7 +83,7 @@ steps:
       - { value: "1", text: once }
     answer: { field: status.containerStatuses.0.restartCount, of: "pods/default/{ill}" }
     wrong: { "1": M18 }
-    subjects: ["probes:services/default/shop", "hide:restarts"]
+    subjects: ["probes:services/default/shop", "hide:restarts", "if:pods/default/{ill}"]
 
   - say: with-a-livenessprobe
     chapter: control
@@ -118,16 +118,16 @@ steps:
     names: { next: metadata.name }
     offer:
       - { text: delete-it, kubectl: "exec {next} -- rm /usr/share/nginx/html/index.html" }
-    subjects: ["probes:services/default/shop", "pods/default/{next}"]
+    subjects: ["probes:services/default/shop", "if:pods/default/{next}=rm index.html"]
 
   - say: started-anew
     chapter: start
     until: { object: "pods/default/{next}", has: { status.containerStatuses.0.ready: false } }
     wait: 4s
-    subjects: ["probes:services/default/shop"]
+    subjects: ["probes:services/default/shop", "hide:healthy"]
 
   - end: out-or-anew
     replaces: [{ step: ready-again, numbered: no }]
     until: { object: "pods/default/{next}", has: { status.containerStatuses.0.restartCount: 1 } }
     wait: 6s
-    subjects: ["probes:services/default/shop"]
+    subjects: ["probes:services/default/shop", "hide:healthy"]

@@ -89,7 +89,7 @@ steps:
       - { value: "0", text: replaces-both }
     answer: { count: services/default/shop, has: { spec.clusterIP: "{clusterIp}", spec.ports.0.nodePort: 30080 }, at: load-balancer }
     wrong: { "0": nested }
-    subjects: ["entrance:types", pods/default/client, "hide:outcome"]
+    subjects: ["entrance:types", pods/default/client, "hide:outcome", "if:outline:NodePort=LoadBalancer"]
 
   - say: load-balancer
     replaces: [three-ways-in, still-a-node-port]

@@ -43,14 +43,14 @@ setup:
 steps:
   - question: who-notices
     replaces: [both-well]
-    subjects: ["probes:pods/default/readiness", pods/default/liveness]
+    subjects: ["probes:pods/default/readiness", pods/default/liveness, "if:pods/default/readiness=failing", "if:pods/default/liveness=failing"]
 
   - predict: how-many-restart
     chapter: start
     choose: [0, 1, 2]
     answer: { count: "pods/default/*", has: { status.containerStatuses.0.restartCount: 1 }, at: started-anew }
     wrong: { "0": one-is-killed, "2": one-runs-on }
-    subjects: ["probes:pods/default/readiness", pods/default/liveness]
+    subjects: ["probes:pods/default/readiness", pods/default/liveness, "if:pods/default/readiness=failing", "if:pods/default/liveness=failing"]
 
   - say: not-ready
     until: { object: pods/default/readiness, has: { status.containerStatuses.0.ready: false } }
@@ -76,7 +76,7 @@ steps:
                 - name: nginx
                   image: nginx:1.27
                   livenessProbe: { periodSeconds: 5, httpGet: { path: /no-such-page, port: 80 } }
-    subjects: ["probes:pods/default/readiness", pods/default/liveness]
+    subjects: ["probes:pods/default/readiness", "with:pod=web", "with:path=/no-such-page"]
 
   - say: for-nothing
     replaces: [{ step: startup-probe, numbered: no }, { step: probe-events, numbered: no }]
@@ -90,7 +90,7 @@ steps:
       - { value: "1", text: once }
     answer: { field: status.containerStatuses.0.restartCount, of: pods/default/readiness }
     wrong: { "1": no-restart }
-    subjects: ["probes:pods/default/readiness", pods/default/liveness, "hide:restarts"]
+    subjects: ["probes:pods/default/readiness", pods/default/liveness, "hide:restarts", "if:pods/default/readiness"]
 
   - end: which-one
     replaces: [{ step: never-restarted, numbered: no }]

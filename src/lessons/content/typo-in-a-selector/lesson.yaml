@@ -61,12 +61,12 @@ steps:
       - { value: shpo, text: takes-it }
     answer: { field: spec.selector.app, of: services/default/shop, at: an-empty-list }
     wrong: { shop: any-word }
-    subjects: ["endpoints:services/default/shop", services/default/shop]
+    subjects: ["endpoints:services/default/shop", services/default/shop, "if:services/default/shop=app=shpo"]
 
   - break: two-letters
     offer:
       - { text: mistype-it, kubectl: "set selector service shop app=shpo" }
-    subjects: ["endpoints:services/default/shop", services/default/shop]
+    subjects: ["endpoints:services/default/shop", services/default/shop, "if:services/default/shop=app=shpo"]
 
   - say: an-empty-list
     replaces: [nobody-complains]

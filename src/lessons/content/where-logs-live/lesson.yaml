@@ -35,7 +35,7 @@ setup:
 steps:
   - question: where-is-its-log
     replaces: [it-talks, { step: log-file, numbered: no }]
-    subjects: ["log:pods/default/shop", "reached:file"]
+    subjects: ["log:pods/default/shop", "reached:file", "if:pods/default/shop=deleted"]
 
   - say: node-agent
     numbered: no
@@ -57,7 +57,7 @@ steps:
       - { value: 1+, text: everything }
     answer: { count: pods/default/shop, at: gone }
     wrong: { "1+": kept-by-kubectl }
-    subjects: ["log:pods/default/shop", kubectl]
+    subjects: ["log:pods/default/shop", kubectl, "if:pods/default/shop=deleted", "hide:output"]
 
   - say: gone
     do: { kubectl: delete pod shop }
@@ -79,16 +79,16 @@ steps:
     offer:
       - { text: one, kubectl: "delete pod -n logging elasticsearch-1 --grace-period=1" }
       - { text: another, kubectl: "delete pod -n logging elasticsearch-2 --grace-period=1" }
-    subjects: ["log:pods/default/shop"]
+    subjects: ["log:pods/default/shop", "with:members"]
 
   - say: one-less
     replaces: [the-copy-answers]
     until: { object: statefulsets.apps/logging/elasticsearch, has: { status.readyReplicas: 2 } }
-    subjects: ["log:pods/default/shop"]
+    subjects: ["log:pods/default/shop", "with:members"]
 
   - check: which-copies
     wrong: { "1": one-is-not-enough, "2": it-comes-back }
-    subjects: ["log:pods/default/shop"]
+    subjects: ["log:pods/default/shop", "with:members", "if:elasticsearch"]
     choose: [1, 2, 3]
     answer: { count: "pods/logging/elasticsearch-*", has: { spec.containers.0.name: elasticsearch } }
 

@@ -44,7 +44,7 @@ steps:
     choose: [2, 3, 4]
     answer: { count: "pods/default/shop-*", has: { status.phase: Running }, at: four-run }
     wrong: { "2": label-stops-nothing, "3": nobody-ends-it }
-    subjects: ["selector:replicasets.apps/default/shop", "pods/default/{pod}"]
+    subjects: ["selector:replicasets.apps/default/shop", "if:pods/default/{pod}=app=test"]
 
   - say: let-go
     do: { kubectl: "label pod {pod} app=test --overwrite" }
@@ -61,7 +61,7 @@ steps:
     chapter: control
     offer:
       - { text: same-label-again, kubectl: "label pod {pod} app=shop --overwrite" }
-    subjects: ["selector:replicasets.apps/default/shop", "pods/default/{pod}"]
+    subjects: ["selector:replicasets.apps/default/shop", "if:pods/default/{pod}=app=shop"]
 
   - say: one-too-many
     until: { object: "pods/default/shop-*", has: { metadata.deletionTimestamp: "*" } }
@@ -75,7 +75,7 @@ steps:
       - { value: "0", text: it-goes }
     answer: { count: "pods/default/{manual}", at: only-the-label }
     wrong: { "1": who-made-it }
-    subjects: ["selector:replicasets.apps/default/shop"]
+    subjects: ["selector:replicasets.apps/default/shop", "with:pod={manual}", "if:planned"]
 
   - say: taken-and-deleted
     do: { kubectl: "run {manual} --image=nginx:1.27 --labels=app=shop" }
@@ -85,4 +85,4 @@ steps:
 
   - end: only-the-label
     until: { gone: "pods/default/{manual}" }
-    subjects: ["selector:replicasets.apps/default/shop"]
+    subjects: ["recall:taken-and-deleted"]

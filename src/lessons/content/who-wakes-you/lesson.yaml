@@ -18,7 +18,7 @@ setup:
   - wait: 40s
 steps:
   - question: who-calls-whom
-    subjects: ["alert:kubelet/node-2", "hide:scrape"]
+    subjects: ["alert:kubelet/node-2", "hide:scrape", "if:kubelet/node-2=failing"]
 
   - say: it-asks
     replaces: [{ step: discovery, numbered: no }, { step: samples, numbered: no }]
@@ -28,7 +28,7 @@ steps:
   - break: lose-a-node
     offer:
       - { text: switch-it-off, power-off: node-2 }
-    subjects: ["alert:kubelet/node-2"]
+    subjects: ["alert:kubelet/node-2", "if:kubelet/node-2=stopped"]
 
   - say: no-answer
     until: { message: CANCEL, from: "process/*/monitoring/prometheus-*", to: kubelet/node-2 }
@@ -41,7 +41,7 @@ steps:
       - { value: 1+, text: a-minute }
     answer: { minutes-since: no-answer, at: it-rings }
     wrong: { "0": not-at-every-gap }
-    subjects: ["alert:kubelet/node-2", "hide:alert"]
+    subjects: ["alert:kubelet/node-2", "hide:alert", "with:send"]
 
   - say: pending
     numbered: no
@@ -69,7 +69,7 @@ steps:
       - { value: 1+, text: kubelets-push }
     answer: { messages: { message: POST, from: "kubelet/*", to: "process/*/monitoring/prometheus-*" } }
     wrong: { 1+: they-answer }
-    subjects: ["alert:kubelet/node-2", "hide:scrape"]
+    subjects: ["alert:kubelet/node-2", "hide:scrape", "with:push"]
 
   - end: pull-and-wait
-    subjects: ["alert:kubelet/node-2"]
+    subjects: ["recall:notified"]

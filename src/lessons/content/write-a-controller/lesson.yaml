@@ -119,7 +119,7 @@ steps:
       - { value: "1", text: is-created-again }
     answer: { count: deployments.apps/default/blog, at: crash-it }
     wrong: { "0": owner-is-queued }
-    subjects: ["controller:sites"]
+    subjects: ["controller:sites", "if:record:deployments.apps/default/blog=deleted"]
 
   - say: owner-queued
     do: { kubectl: delete deployment blog }

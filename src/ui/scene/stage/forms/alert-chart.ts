@@ -8,6 +8,7 @@ import {
   centred,
   code,
   GROUND,
+  icon,
   INK,
   inkOf,
   LINE,
@@ -107,8 +108,8 @@ function drawSamples(
       sketch.place(
         'fault:name',
         bold(chart.fault, scale.label, inkOf(TONES.bad)),
-        point(xOf(faultUs) - 6, area.y),
-        [1, 0],
+        point(xOf(faultUs), area.y),
+        ANCHORS.top,
       );
   }
   for (const scrape of scrapes) {
@@ -143,10 +144,17 @@ function drawWaits(
       rect(xOf(start), yOf(lane) - height / 2, Math.max(3, xOf(to) - xOf(start)), height);
     sketch.paint(`${id}:whole`, surface(GROUND, { stroke: colour, strokeWidth: 2 }), span(end), cueAt(start));
     sketch.paint(`${id}:filled`, surface(tint(colour, 0.4), { isGrowing: true }), span(filled), cueAt(start));
-    const text = { ...centred({}, code(label, scale.label)), cue: cueAt(start) };
+    const text = {
+      ...centred({}, code(label, id === 'firing' ? Math.max(13, scale.label - 3) : scale.label)),
+      cue: cueAt(start),
+    };
     const { x, width } = span(end);
     if (text.width < width) sketch.place(`${id}:name`, text, point(x + width / 2, yOf(lane)));
-    else if (id === 'firing' && x + width + text.width + 8 < rightOf(area))
+    else if (
+      id === 'firing' &&
+      history?.resolvedUs === undefined &&
+      x + width + text.width + 8 < rightOf(area)
+    )
       sketch.place(`${id}:name`, text, point(x + width + 8, yOf(lane)), ANCHORS.left);
     else if (lane === 3)
       sketch.place(`${id}:name`, { ...text, paint: surface(GROUND) }, point(x - 6, yOf(lane)), ANCHORS.right);
@@ -163,6 +171,13 @@ function drawWaits(
   );
   if (firedUs === undefined) return;
   bar('firing', 2, [firedUs, resolvedUs], TONES.bad, 'firing');
+  if (history?.resolvedUs !== undefined)
+    sketch.place(
+      'resolved',
+      { ...outcomeMark(true, scale.subject), cue: 0.85 },
+      point(xOf(resolvedUs) + 4, yOf(2)),
+      ANCHORS.left,
+    );
   if (notice === undefined) return;
   bar(
     'wait',
@@ -173,6 +188,12 @@ function drawWaits(
   );
   if (notice.toldAtUs > us || faultUs === undefined) return;
   const [from, to] = [xOf(faultUs), xOf(notice.toldAtUs)];
+  sketch.place(
+    'told',
+    row({ cue: 0.85, paint: surface(GROUND) }, icon('alert', scale.subject, TONES.bad)),
+    point(to + 2, yOf(3)),
+    ANCHORS.left,
+  );
   const total = bold(
     t('form.alert.total', { n: secondsOf(notice.toldAtUs - faultUs) }),
     scale.label,
@@ -182,7 +203,14 @@ function drawWaits(
   sketch.place(
     'total',
     row({ cue: 0.85 }, total),
-    point(clamp((from + to) / 2, area.x + total.width / 2, rightOf(area) - total.width / 2), area.y),
+    point(
+      clamp(
+        (from + to) / 2,
+        (isNarrow ? area.x : rightOf(sketch.rectOf('fault:name')) + scale.padding) + total.width / 2,
+        rightOf(area) - total.width / 2,
+      ),
+      area.y,
+    ),
     ANCHORS.top,
   );
 }

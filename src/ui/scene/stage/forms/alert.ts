@@ -1,19 +1,31 @@
 /** Prometheus scrapes one target, evaluates a rule, and passes its alert to Alertmanager. */
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { type Box, column, row } from '../../../diagram/box.ts';
-import { centreOf, inflate, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
+import { bottomOf, centreOf, inflate, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { partFaultOn } from '../../cluster/model/part-fault.ts';
 import { viewStateDetailOf } from '../../cluster/model/view-state-detail.ts';
 import type { Note } from '../pose.ts';
-import { bold, code, panelSurface, type Scale, TONES, word } from '../shapes/basics.ts';
+import {
+  bold,
+  centred,
+  code,
+  icon,
+  panelSurface,
+  type Scale,
+  surface,
+  tint,
+  TONES,
+  word,
+} from '../shapes/basics.ts';
 import { nodeShape, nodeTitle } from '../things/node.ts';
 import { type AlertChart, drawAlertChart } from './alert-chart.ts';
 import { type AlertHistory, alertHistoryOf, type Scrape, scrapesOf } from './alert-history.ts';
 import { type CounterChart, type CounterSample, drawCounterChart } from './counter-chart.ts';
-import { type Form, type FormReading, isHidden, stageCountOf } from './form.ts';
+import { type Form, type FormReading, isAdded, isHidden, stageCountOf } from './form.ts';
 import { drawLanes, IDLE_LANE, type Lanes, REQUEST_COLOUR } from './lanes.ts';
+import { drawAsked } from './network/shapes.ts';
 import {
   addonPanel,
   addonsAt,
@@ -83,10 +95,44 @@ function noticeOf(history: AlertHistory | undefined, us: number, t: Translate): 
     : { text: t('form.alert.grouping'), tone: 'warning' };
 }
 
+const between = (from: Rect, to: Rect) =>
+  [point(rightOf(from), centreOf(from).y), point(to.x, centreOf(from).y)] as const;
+
+/** The person on call, below Alertmanager. */
+function drawReceiver(
+  sketch: Sketch,
+  { us, t }: FormReading,
+  history: AlertHistory | undefined,
+  manager: Rect,
+): void {
+  const { scale } = sketch;
+  const isRinging = noticeOf(history, us, t).icon === 'alert';
+  const colour = isRinging ? TONES.bad : 'var(--t2)';
+  const phone = centred(
+    {
+      gap: scale.gap,
+      width: scale.subject * 5.2,
+      height: scale.subject * 7.5,
+      cue: 0.85,
+      paint: surface(tint(colour, isRinging ? 0.2 : 0.04), { stroke: colour, strokeWidth: 3, radius: 16 }),
+    },
+    icon(isRinging ? 'alert' : 'users', scale.subject * 2, colour),
+    bold(t('form.alert.you'), scale.subject),
+    word(t('form.alert.receiver'), scale.label, 'var(--t2)'),
+  );
+  const at = sketch.place('receiver', phone, centreOf(sketch.rectOf('beside')));
+  const { x } = centreOf(at);
+  sketch.wire(
+    `notifies:${isRinging}`,
+    [point(x, bottomOf(manager)), point(x, at.y)],
+    isRinging ? { colour, width: 4, hasArrow: true, span: [0.7, 0.85] } : {},
+  );
+}
+
 function drawAlert(sketch: Sketch, history: AlertHistory | undefined, from: Rect, to: Rect): void {
   const { scale } = sketch;
   const { y } = centreOf(from);
-  const points = [point(rightOf(from), y), point(to.x, y)];
+  const points = between(from, to);
   const sent =
     history?.firedUs === undefined
       ? undefined
@@ -150,6 +196,45 @@ function chartOf(
   };
 }
 
+function serverBox(
+  { scale, isNarrow }: Sketch,
+  reading: FormReading,
+  prometheus: string,
+  detail: Readonly<{ upCount: number; targetCount: number }>,
+  history: AlertHistory | undefined,
+): Box {
+  const [{ t }, stageCount] = [reading, stageCountOf(reading, STAGES)];
+  return addonPanel(
+    {
+      id: 'prometheus',
+      symbol: 'metrics',
+      name: 'Prometheus',
+      part: prometheus,
+      justify: 'centre',
+      width: isNarrow ? 0 : scale.subject * 11,
+    },
+    scale,
+    t,
+    word(t('form.alert.targets', { up: detail.upCount, n: detail.targetCount }), scale.label, 'var(--t2)'),
+    row(
+      { height: scale.label * 1.6 },
+      history &&
+        stageCount === STAGES.length &&
+        row(
+          { gap: scale.gap, cue: 0.8 },
+          !isNarrow && code(elide(history.rule.name, 12), scale.label),
+          isHidden(reading, 'alert') ? bold('?', scale.label) : statusBox(alertStateOf(history), scale),
+        ),
+    ),
+  );
+}
+
+function drawScrape(sketch: Sketch, reading: FormReading, lanes: Lanes, node: Rect, from: Rect): void {
+  if (isAdded(reading, 'push')) drawAsked(sketch, 'push', between(node, from), REQUEST_COLOUR);
+  else if (isHidden(reading, 'scrape')) sketch.wire('to target', between(node, from));
+  else drawLanes(sketch, lanes, node, from);
+}
+
 export const alertForm: Form = (reading) => {
   const { trace, key, us, t } = reading;
   const [[prometheus], [alertmanager]] = [addonsAt(reading, 'prometheus'), addonsAt(reading, 'alertmanager')];
@@ -170,31 +255,9 @@ export const alertForm: Form = (reading) => {
 
   return (sketch) => {
     const { scale, isNarrow } = sketch;
+    const hasReceiver = !isNarrow && counter === undefined;
     const target = targetBox(reading, scale);
-    const server = addonPanel(
-      {
-        id: 'prometheus',
-        symbol: 'metrics',
-        name: 'Prometheus',
-        part: prometheus,
-        justify: 'centre',
-        width: isNarrow ? 0 : scale.subject * 11,
-      },
-      scale,
-      t,
-      word(t('form.alert.targets', { up: detail.upCount, n: detail.targetCount }), scale.label, 'var(--t2)'),
-      row(
-        { height: scale.label * 1.6 },
-        history &&
-          stageCount === STAGES.length &&
-          !isHidden(reading, 'alert') &&
-          row(
-            { gap: scale.gap, cue: 0.8 },
-            !isNarrow && code(elide(history.rule.name, 12), scale.label),
-            statusBox(alertStateOf(history), scale),
-          ),
-      ),
-    );
+    const server = serverBox(sketch, reading, prometheus, detail, history);
     const manager = addonPanel(
       {
         id: 'alertmanager',
@@ -221,14 +284,22 @@ export const alertForm: Form = (reading) => {
           !isNarrow && manager,
         ),
         isNarrow && manager,
-        row({ id: 'chart', grow: 1, height: scale.label * 13, paint: panelSurface(true) }),
+        row(
+          { grow: 1, align: 'stretch', gap: scale.padding },
+          row({ id: 'chart', grow: 1, height: scale.label * 13, paint: panelSurface(true) }),
+          hasReceiver && row({ id: 'beside', width: scale.subject * 5.4 }),
+        ),
       ),
     );
     const [from, to] = [sketch.rectOf(server.id ?? ''), sketch.rectOf(manager.id ?? '')];
-    drawLanes(sketch, lanesOf(scrape, sample, stageCount, isNarrow, t), sketch.rectOf(target.id ?? ''), from);
+    const node = sketch.rectOf(target.id ?? '');
+    drawScrape(sketch, reading, lanesOf(scrape, sample, stageCount, isNarrow, t), node, from);
     const plot = inflate(sketch.rectOf('chart'), -scale.padding * 0.7);
     if (counter) drawCounterChart(sketch, { ...counter, rule }, plot, t);
     else drawAlertChart(sketch, chart, plot, t);
-    if (!isNarrow) drawAlert(sketch, history, from, to);
+    if (hasReceiver) drawReceiver(sketch, reading, history, to);
+    if (isNarrow) return;
+    if (isAdded(reading, 'send')) drawAsked(sketch, 'send', between(from, to), TONES.warning);
+    else drawAlert(sketch, history, from, to);
   };
 };

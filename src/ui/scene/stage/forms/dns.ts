@@ -27,12 +27,15 @@ import { trailLabel } from '../shapes/trail-label.ts';
 import { spanOf } from '../layout/timing.ts';
 import { podId } from '../things/pod.ts';
 import { recordId } from '../things/record.ts';
+import { settingOf } from './api/cards.ts';
 import { type Form, type FormReading, isHidden } from './form.ts';
+import { drawAsked } from './network/shapes.ts';
 import {
   FLOOR,
   floorTitle,
   type FormPod,
   formPodOf,
+  HIGHLIGHT,
   panel,
   podBlock,
   serviceBox,
@@ -140,7 +143,9 @@ function floorBox(
           { gap: scale.gap },
           ...clients
             .filter(({ key }) => namespaceOf(key) === namespace)
-            .map((pod) => podBlock(pod, scale, '', { width: scale.subject * 5.5 })),
+            .map((pod) =>
+              podBlock(pod, scale, 'Pod', { width: scale.subject * 5.5, padding: [2, scale.gap] }),
+            ),
         ),
       ),
       own && SPACER,
@@ -148,7 +153,9 @@ function floorBox(
         row(
           { gap: scale.subject, padding: [scale.gap, 0] },
           serviceBox(own.key, own.colour, scale, code(own.service.spec.clusterIP ?? '', scale.label)),
-          own.pod && scale.subject > 13 && podBlock({ ...own.pod, name: 'Pod', app: '' }, scale),
+          own.pod &&
+            scale.subject > 13 &&
+            podBlock({ ...own.pod, name: own.pod.app || own.pod.name, app: '' }, scale),
         ),
     ),
     row({ height: scale.label * 1.2 }),
@@ -172,13 +179,47 @@ function drawConnection(sketch: Sketch, client: FormPod, target: Target, index: 
   sketch.trail(
     'connect',
     [point(startX, bottomOf(from)), point(startX, y), point(endX, y), point(endX, bottomOf(to))],
-    { index, count: index + 1, verb, colour: client.colour, at: point((startX + endX) / 2, y) },
+    {
+      index,
+      count: index + 1,
+      verb,
+      colour: client.colour,
+      at: point(Math.min((startX + endX) / 2, startX + sketch.scale.subject * 4.5), y),
+    },
   );
 }
 
 function isConnected({ trace, us, key }: FormReading): boolean {
   const last = requestsUpTo(trace, us).find(({ from }) => podOfProcess(from) === key);
   return last !== undefined && !isDnsQuery(last) && connectionOf(trace, last, us).outcome === 'answered';
+}
+
+/** `next` is the name that a question asks about. */
+function headingBox(
+  client: FormPod,
+  lookup: Lookup,
+  next: string | undefined,
+  scale: Scale,
+  t: Translate,
+): Box {
+  return row(
+    { gap: scale.gap * 1.5, height: scale.subject * 1.4 },
+    code(client.name, scale.subject, inkOf(client.colour)),
+    word(
+      t(next ? 'form.dns.next' : lookup.name === '' ? 'form.dns.searchList' : 'form.dns.looksUp'),
+      scale.label,
+      'var(--t2)',
+    ),
+    next !== undefined &&
+      row({ id: 'next', padding: [0, scale.gap], paint: HIGHLIGHT }, code(elide(next, 24), scale.subject)),
+    lookup.name !== '' && code(elide(lookup.name, 24), scale.subject),
+    SPACER,
+    lookup.name !== '' &&
+      lookup.result === 'not-found' && {
+        ...statusBox({ text: t('form.dns.notFound'), tone: 'bad' }, scale),
+        cue: 0.85,
+      },
+  );
 }
 
 export const dnsForm: Form = (reading) => {
@@ -191,6 +232,7 @@ export const dnsForm: Form = (reading) => {
   const [client] = clients;
   if (found === null || client === undefined) return undefined;
   const lookup = isHidden(reading, 'lookup') ? { ...found, name: '', rungs: [] } : found;
+  const next = settingOf(reading, 'name');
   const target = targetOf(reading, lookup);
   const rungs = (lookup.name === '' ? lookup.conf.search.map(untriedRung) : lookup.rungs).slice(0, RUNGS_MAX);
   const tried = rungs.filter(({ outcome }) => outcome !== 'untried');
@@ -206,18 +248,7 @@ export const dnsForm: Form = (reading) => {
 
   return (sketch) => {
     const { scale, isNarrow } = sketch;
-    const heading = row(
-      { gap: scale.gap * 1.5, height: scale.subject * 1.4 },
-      code(client.name, scale.subject, inkOf(client.colour)),
-      word(t(lookup.name === '' ? 'form.dns.searchList' : 'form.dns.looksUp'), scale.label, 'var(--t2)'),
-      lookup.name !== '' && code(elide(lookup.name, 24), scale.subject),
-      SPACER,
-      lookup.name !== '' &&
-        lookup.result === 'not-found' && {
-          ...statusBox({ text: t('form.dns.notFound'), tone: 'bad' }, scale),
-          cue: 0.85,
-        },
-    );
+    const heading = headingBox(client, lookup, next, scale, t);
     const answer = (rung: Rung, index: number) => ({
       ...trailLabel(index, answerOf(rung, t), toneOf(rung), scale),
       cue: cueOf({ index, count }),
@@ -247,6 +278,7 @@ export const dnsForm: Form = (reading) => {
             },
             scale,
             heading,
+            next !== undefined && word(t('form.resolver'), scale.label, 'var(--t2)'),
             ...lines,
           ),
           !isNarrow &&
@@ -288,6 +320,11 @@ export const dnsForm: Form = (reading) => {
         colour: target.colour,
         width: 3,
       });
+    }
+    if (next !== undefined && !isNarrow) {
+      const name = sketch.rectOf('next');
+      const { y } = centreOf(name);
+      drawAsked(sketch, 'asked', [point(rightOf(name), y), point(server.x, y)], client.colour);
     }
     if (connects) drawConnection(sketch, client, target, tried.length, t('form.dns.connect'));
   };

@@ -6,15 +6,16 @@ import { elide } from '../../../diagram/measure-text.ts';
 import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
 import { APISERVER, KUBECTL } from '../../cluster/model/topology.ts';
 import { bold, code, INK, type Scale, TONES, word } from '../shapes/basics.ts';
-import type { FormReading } from './form.ts';
+import { type FormReading, isHidden } from './form.ts';
 import { REQUEST_COLOUR } from './lanes.ts';
 import { panel, standsFor } from './parts.ts';
 import { ANCHORS, type Sketch } from './sketch.ts';
 
 function terminalBox(
-  { trace, us, t }: FormReading,
+  reading: FormReading,
   scale: Scale,
 ): { readonly box: Box; readonly source: string; readonly isFailure: boolean } | undefined {
+  const { trace, us, t } = reading;
   const command = latestCommandContaining(trace, us, '');
   if (command === undefined) return undefined;
   const output = command.output
@@ -40,7 +41,7 @@ function terminalBox(
         `$ ${count ? `curl …/${command.prompt.text.split('/').at(-1)}` : elide(command.prompt.text, 28)}`,
         scale.label,
       ),
-      ...lines.map((line) => ({
+      ...(isHidden(reading, 'output') ? ['?'] : lines).map((line) => ({
         ...code(elide(line, 28), scale.subject, isFailure ? TONES.bad : INK),
         cue: 0.7,
       })),
@@ -84,8 +85,27 @@ export function drawTerminal(sketch: Sketch, reading: FormReading, top: number):
   const { area, isNarrow } = sketch;
   const from = sketch.rectOf('log-file');
   if (source === 'log-file' && !isFailure && !isNarrow) {
-    drawRelay(sketch, box, from, top, reading.cluster.index.get<Pod>(reading.key)?.spec.nodeName ?? '');
+    drawRelay(
+      sketch,
+      box,
+      from,
+      top,
+      reading.t('form.log.on', { node: reading.cluster.index.get<Pod>(reading.key)?.spec.nodeName ?? '' }),
+    );
     return false;
+  }
+  if (isFailure && !isNarrow) {
+    const { scale } = sketch;
+    const y = top + box.height / 2;
+    const server = sketch.place(
+      'apiserver',
+      panel({}, scale, bold(APISERVER, scale.label)),
+      point(area.x, y),
+      ANCHORS.left,
+    );
+    const client = sketch.place('client', box, point(rightOf(server) + scale.subject * 1.8, y), ANCHORS.left);
+    sketch.wire('error', [point(rightOf(server), y), point(client.x, y)], { ...ARROW, colour: TONES.bad });
+    return true;
   }
   const x = clamp(centreOf(from).x, area.x + box.width / 2, rightOf(area) - box.width / 2);
   sketch.place(isFailure ? 'client' : 'search', box, point(x, top), ANCHORS.top);

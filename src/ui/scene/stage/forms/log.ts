@@ -28,7 +28,7 @@ import { trailLabel } from '../shapes/trail-label.ts';
 import { nodeId, nodeShape, nodeTitle } from '../things/node.ts';
 import { closedPod, podId } from '../things/pod.ts';
 import { sheetSurface } from '../things/record.ts';
-import { type Form, type FormReading, stageCountOf } from './form.ts';
+import { type Form, type FormReading, isAdded, stageCountOf } from './form.ts';
 import { linesOfPod, LOG_STAGES, type LogJourney, logJourneyOf } from './log-journey.ts';
 import { drawMatch, drawTerminal } from './log-query.ts';
 import {
@@ -45,6 +45,7 @@ import { ANCHORS, type Sketch } from './sketch.ts';
 
 const COLOUR = 'var(--w-etcd)';
 const PEERS_MAX = 2;
+const VERBS = ['write', 'read', 'ship', 'store'] as const;
 const FILE_LINES = 3;
 const HEALTH_TONES = { green: 'good', yellow: 'warning', red: 'bad' } as const;
 
@@ -80,8 +81,8 @@ function fileBox(
 }
 
 /** The members, each with the copy of the newest index that it has. */
-function storeBox(reading: FormReading, stored: string | undefined, scale: Scale): Box {
-  const { trace, us, t } = reading;
+function membersOf(reading: FormReading) {
+  const { trace, us } = reading;
   const members = addonsAt(reading, 'elasticsearch').flatMap(
     (part) => viewStateDetailOf(trace.viewStateAt(part, us), 'elasticsearch') ?? [],
   );
@@ -92,11 +93,68 @@ function storeBox(reading: FormReading, stored: string | undefined, scale: Scale
   ]
     .sort()
     .slice(0, 3);
-  const memberBox = (name: string) => {
-    const copy = copies.find(({ member }) => member === name);
-    const isUp = master?.members.includes(name) === true;
-    const colour = isUp ? (copy?.state === 'STARTED' ? COLOUR : LINE) : TONES.bad;
-    return row(
+  return {
+    master,
+    members: names.map((name) => {
+      const copy = copies.find(({ member }) => member === name);
+      const isUp = master?.members.includes(name) === true;
+      const colour = isUp ? (copy?.state === 'STARTED' ? COLOUR : LINE) : TONES.bad;
+      const role = isUp ? copy && (copy.isPrimary ? 'primary' : 'replica') : 'down';
+      return { name, copy, isUp, colour, role: role ? reading.t(`form.log.${role}`) : '' };
+    }),
+  };
+}
+
+/** Elasticsearch alone, with the followed line in each member that has a copy. */
+function drawMembers(sketch: Sketch, reading: FormReading, message: string, ink: string): void {
+  const [{ scale, isNarrow }, { t }] = [sketch, reading];
+  const { subject, label, gap, padding } = scale;
+  const { master, members } = membersOf(reading);
+  const line = centred({ padding, paint: sheetSurface(ink) }, code(elide(message, 14), subject, inkOf(ink)));
+  const cards = members.map(({ name, copy, isUp, colour, role }) =>
+    column(
+      {
+        id: `member:${name}`,
+        gap,
+        padding,
+        align: 'centre',
+        width: subject * 12,
+        height: subject * (isNarrow ? 7 : 11),
+        paint: surface(tint(colour, 0.1), { stroke: colour, strokeWidth: 2, isDashed: !isUp, radius: 12 }),
+      },
+      code(elide(name, 18), subject),
+      centred(
+        { grow: 1, gap },
+        bold(role || t('form.log.noCopy'), subject, role ? inkOf(colour) : QUIET),
+        isUp && copy?.state === 'STARTED' && line,
+      ),
+    ),
+  );
+  const owner = reading.cluster.get(cardOfPart(addonsAt(reading, 'elasticsearch')[0] ?? ''))?.metadata
+    .ownerReferences?.[0]?.kind;
+  const title = row(
+    { gap: padding },
+    bold('Elasticsearch', subject),
+    word(owner ?? '', label, 'var(--t2)'),
+    SPACER,
+    master && statusBox({ text: master.health, tone: HEALTH_TONES[master.health] }, scale),
+  );
+  sketch.place(
+    'store',
+    panel(
+      { id: 'elasticsearch', gap: padding, target: standsFor('elasticsearch') },
+      scale,
+      title,
+      (isNarrow ? column : row)({ gap: padding }, ...cards),
+    ),
+    centreOf(sketch.area),
+  );
+}
+
+function storeBox(reading: FormReading, stored: string | undefined, scale: Scale): Box {
+  const { master, members } = membersOf(reading);
+  const rows = members.map(({ name, copy, isUp, colour, role }) =>
+    row(
       {
         id: `member:${name}`,
         gap: scale.gap,
@@ -109,13 +167,9 @@ function storeBox(reading: FormReading, stored: string | undefined, scale: Scale
         copy &&
         stored !== undefined &&
         row({ width: scale.label * 0.8, height: scale.label, paint: sheetSurface(stored, 0.5), cue: 0.5 }),
-      bold(
-        isUp ? (copy ? t(copy.isPrimary ? 'form.log.primary' : 'form.log.replica') : '') : t('form.log.down'),
-        scale.label,
-        inkOf(colour),
-      ),
-    );
-  };
+      bold(role, scale.label, inkOf(colour)),
+    ),
+  );
   return panel(
     {
       id: 'elasticsearch',
@@ -126,12 +180,18 @@ function storeBox(reading: FormReading, stored: string | undefined, scale: Scale
     },
     scale,
     bold('Elasticsearch', scale.subject),
-    ...names.map(memberBox),
+    ...rows,
     master && statusBox({ text: master.health, tone: HEALTH_TONES[master.health] }, scale),
   );
 }
 
-function drawStages(sketch: Sketch, stations: readonly Rect[], count: number, isNumbered: boolean): void {
+function drawStages(
+  sketch: Sketch,
+  stations: readonly Rect[],
+  count: number,
+  isNumbered: boolean,
+  { t }: FormReading,
+): void {
   for (const [i, to] of stations.slice(1).entries()) {
     const from = stations[i] as Rect;
     // On a phone, the pipeline continues on a second row.
@@ -149,6 +209,14 @@ function drawStages(sketch: Sketch, stations: readonly Rect[], count: number, is
     if (i + 1 >= count) sketch.wire(`pipe:${i}`, points);
     else {
       sketch.wire(`stage:${i}`, points, { colour: COLOUR, width: 3.5, hasArrow: true, span: [0.1, 0.45] });
+      const verb = VERBS[i];
+      if (verb && !isNumbered && !sketch.isNarrow)
+        sketch.label(
+          `verb:${i}`,
+          bold(t(`form.log.${verb}`), Math.max(13, sketch.scale.label - 3), inkOf(COLOUR)),
+          point(end.x - sketch.scale.subject * 0.95, start.y - 8),
+          ANCHORS.bottom,
+        );
       if (isNumbered && !sketch.isNarrow)
         sketch.label(
           `stage:${i}`,
@@ -221,6 +289,16 @@ function drawDocument(sketch: Sketch, document: Box, at: Rect | undefined, colou
     sketch.wire('pointer', [point(x, bottomOf(at)), point(x, top)], { colour, isDotted: true, width: 3 });
 }
 
+/** The file's lines from the followed one on, or up to one that the user has chosen. */
+function excerptOf(
+  lines: readonly LogEvent[],
+  line: LogEvent | undefined,
+  isChosen: boolean,
+): readonly LogEvent[] {
+  const first = Math.max(0, lines.indexOf(line as LogEvent) - (isChosen ? FILE_LINES - 1 : 0));
+  return lines.slice(first, first + FILE_LINES);
+}
+
 export const logForm: Form = (reading) => {
   const { trace, us, t, key, subjects, cluster } = reading;
   const pod = (cluster.index.get(key) ?? lastVersionOf(trace, key, us)) as Pod | undefined;
@@ -247,14 +325,16 @@ export const logForm: Form = (reading) => {
     viewStateDetailOf(trace.viewStateAt(agent ?? '', us), 'log-agent')?.files.some(({ name }) =>
       `pods/${name}`.startsWith(`${key}/`),
     ) === true;
-  const fields = fieldsOf(reading, pod, line?.text ?? '', journey, count);
+  const message = line?.text ?? '';
+  const fields = fieldsOf(reading, pod, message, journey, count);
   const own = formPodOf(pod, reading);
+  if (isAdded(reading, 'members'))
+    return (sketch) => drawMembers(sketch, reading, message.trim(), own.colour);
   const app = own.app || own.name;
   const stored = count > 4 ? own.colour : undefined;
   const litCount = isDeleted || subjects.includes(KUBECTL) ? 0 : count;
   const isChosen = subjects.some((one) => one.startsWith('line:'));
-  const first = Math.max(0, lines.indexOf(line as LogEvent) - (isChosen ? FILE_LINES - 1 : 0));
-  const written = count < 2 ? [] : lines.slice(first, first + FILE_LINES);
+  const written = count < 2 ? [] : excerptOf(lines, line, isChosen);
 
   return (sketch) => {
     const { scale, isNarrow } = sketch;
@@ -274,6 +354,7 @@ export const logForm: Form = (reading) => {
       { ...own, name: app, app: '', ...(isDeleted && { state: 'off' }), isSubject: false },
       scale,
       isDeleted ? t('form.log.deleted') : 'Pod',
+      isNarrow ? { height: scale.subject * 5.5 } : {},
     );
     const onNode = panel(
       { ...nodeShape(node), grow: isNarrow ? 0 : 3 },
@@ -348,7 +429,7 @@ export const logForm: Form = (reading) => {
     const stations = [source, { id: 'log-file' }, shipper, parser, { id: 'elasticsearch' }, search].map(
       ({ id = '' }) => sketch.rectOf(id),
     );
-    drawStages(sketch, stations, litCount, isChosen);
+    drawStages(sketch, stations, litCount, isChosen, reading);
     const top = sketch.rectOf('below').y;
     if (!subjects.includes(KUBECTL) || drawTerminal(sketch, reading, top))
       drawDocument(sketch, document, stations[count - 1], own.colour);

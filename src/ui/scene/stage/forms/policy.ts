@@ -3,17 +3,18 @@ import { formatLabelSelector, matchesLabelSelector } from '../../../../kube/nota
 import type { NetworkPolicy, NetworkPolicyRule } from '../../../../kube/types/network.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { column, row, SPACER } from '../../../diagram/box.ts';
-import { centreOf, point, rightOf } from '../../../diagram/geometry.ts';
+import { bottomOf, centreOf, type Point, point, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { connectionOf, isDnsQuery, requestsUpTo } from '../../../trace/traffic/connection.ts';
-import { bold, centred, GROUND, INK, surface, tint, TONES } from '../shapes/basics.ts';
+import { bold, centred, GROUND, INK, surface, tint, TONES, word } from '../shapes/basics.ts';
 import { valueBox } from '../shapes/record.ts';
 import { podId } from '../things/pod.ts';
 import { recordPaint, recordTitle } from '../things/record.ts';
 import { plain } from '../views/fields.ts';
 import { shortLabels } from '../views/names.ts';
-import type { Form, FormReading } from './form.ts';
+import { type Form, type FormReading, isAdded } from './form.ts';
+import { drawAsked } from './network/shapes.ts';
 import {
   envelope,
   FLOOR,
@@ -38,7 +39,10 @@ interface Door {
 interface Client extends FormPod {
   readonly label: string;
   readonly isNeighbour: boolean;
-  readonly isIsolated: boolean;
+  /** The keys of the policies that isolate it. */
+  readonly policies: readonly string[];
+  /** A question asks about its next attempt. */
+  readonly isAsked: boolean;
   /** Of its latest attempt under the current policies. */
   readonly connects: boolean | undefined;
 }
@@ -98,20 +102,56 @@ function clientsOf(reading: FormReading, server: Pod, changedAtUs: number): read
       isSubject: false,
       label: label ? shortLabels(label.join('=')) : '',
       isNeighbour: pod.metadata.namespace === server.metadata.namespace,
-      isIsolated: policiesOf(reading, pod).length > 0,
+      policies: policiesOf(reading, pod).map((one) => one.key),
+      isAsked: isAdded(reading, `request=${pod.metadata.name}`),
       connects: attempt && attempt.outcome === 'answered',
     };
   });
 }
 
-function drawAttempt(sketch: Sketch, { key, colour, connects, isNeighbour }: Client, server: string): void {
-  if (connects === undefined) return;
-  const [from, to] = [sketch.rectOf(podId(key)), sketch.rectOf(connects ? podId(server) : 'wall')];
+/** From each policy to the walls that it builds. */
+function drawSelections(
+  sketch: Sketch,
+  policies: readonly string[],
+  client: Client | undefined,
+  t: Translate,
+): void {
+  const look = { colour: 'var(--t2)', isDotted: true, width: 3 };
+  for (const [i, key] of policies.entries()) {
+    const from = sketch.labels.find(({ id }) => id === `policy:${key}`)?.rect;
+    if (from === undefined) continue;
+    const { x, y } = centreOf(from);
+    sketch.wire(`selects:${key}`, [point(x, bottomOf(from)), point(x, sketch.rectOf('wall').y)], look);
+    if (i > 0 || !client?.policies.includes(key)) continue;
+    const wall = sketch.rectOf(`wall:${client.key}`);
+    const turn = point(centreOf(wall).x, y + sketch.scale.gap * 2);
+    sketch.wire(`selects:${client.key}`, [point(from.x, turn.y), turn, point(turn.x, wall.y)], look);
+    sketch.label(
+      'selects',
+      word(t('form.policy.isolates'), sketch.scale.label, 'var(--t2)'),
+      point((from.x + turn.x) / 2, turn.y + 4),
+      ANCHORS.top,
+    );
+  }
+}
+
+function drawAttempt(
+  sketch: Sketch,
+  { key, colour, connects, isNeighbour, isAsked }: Client,
+  server: string,
+  isWalled: boolean,
+): void {
+  if (connects === undefined && !isAsked) return;
+  const [from, to] = [
+    sketch.rectOf(podId(key)),
+    sketch.rectOf(connects || (isAsked && !isWalled) ? podId(server) : 'wall'),
+  ];
   const { y } = centreOf(from);
   const stop = connects ? 0 : sketch.scale.subject * 0.8;
-  const points = isNeighbour
+  const points: [Point, Point] = isNeighbour
     ? [point(rightOf(from), y), point(to.x - stop, y)]
     : [point(from.x, y), point(rightOf(to) + stop, y)];
+  if (isAsked) return drawAsked(sketch, `asked:${key}`, points, colour);
   sketch.wire(`attempt:${key}:${connects}`, points, { colour, width: 4, hasArrow: true, span: [0.3, 0.7] });
   sketch.send(envelope(`packet:${key}`, colour, sketch.scale.label), points, [0.3, 0.7]);
   if (!connects)
@@ -120,6 +160,43 @@ function drawAttempt(sketch: Sketch, { key, colour, connects, isNeighbour }: Cli
       { ...outcomeMark(false, sketch.scale.subject * 1.5), cue: 0.7 },
       point(isNeighbour ? to.x : rightOf(to), y),
     );
+}
+
+const tag = (content: string, colour: string, { scale }: Sketch) =>
+  valueBox({ ...plain('', content), look: 'label' }, colour, {
+    ...scale,
+    subject: scale.label,
+    lettersMax: 20,
+  });
+
+function drawDoors(sketch: Sketch, doors: readonly Door[], t: Translate): void {
+  const [{ scale, isNarrow }, at] = [sketch, sketch.rectOf('wall')];
+  for (const [i, { from, ports }] of doors.entries()) {
+    const y = centreOf(at).y + (i - (doors.length - 1) / 2) * scale.subject * 4.6;
+    sketch.paint(
+      `door:${i}`,
+      surface(tint(TONES.good, 0.3), { stroke: TONES.good, strokeWidth: 3 }),
+      { x: at.x - 11, y: y - scale.subject * 1.2, width: 22, height: scale.subject * 2.4 },
+      0.4,
+    );
+    const sign = column(
+      {
+        align: 'end',
+        gap: 3,
+        padding: isNarrow ? 3 : scale.gap,
+        paint: surface(GROUND, { stroke: TONES.good }),
+        cue: 0.4,
+      },
+      bold(t('form.policy.allows', { ports }), Math.max(13, scale.label - 2), TONES.good),
+      tag(from, TONES.good, sketch),
+    );
+    sketch.label(
+      `sign:${i}`,
+      sign,
+      point(at.x + (isNarrow ? 20 : -16), y - scale.subject * (isNarrow ? 3.8 : 0.5)),
+      [ANCHORS.right[0], 1],
+    );
+  }
 }
 
 export const policyForm: Form = (reading) => {
@@ -141,32 +218,32 @@ export const policyForm: Form = (reading) => {
     clients.filter(({ isNeighbour }) => isNeighbour === is).slice(0, CLIENTS_MAX),
   ) as [Client[], Client[]];
 
+  // One that also isolates a client is on that side.
+  const isShared = (policy: string) => Number(near[0]?.policies.includes(policy) ?? false);
+  const shown = policies.toSorted((a, b) => isShared(b.key) - isShared(a.key)).slice(0, 2);
+
   return (sketch) => {
     const { scale, isNarrow } = sketch;
-    const tag = (content: string, colour: string) =>
-      valueBox({ ...plain('', content), look: 'label' }, colour, {
-        ...scale,
-        subject: scale.label,
-        lettersMax: 20,
+
+    const wallPaint = (isThere: boolean) =>
+      surface('none', {
+        radius: isNarrow ? 12 : 24,
+        stroke: isThere ? 'var(--t2)' : 'none',
+        strokeWidth: isNarrow ? 5 : 10,
       });
     const cell = (client: Client) =>
       centred(
-        { gap: scale.gap },
-        row({ height: scale.label * 1.6 }, client.label !== '' && tag(client.label, client.colour)),
-        centred(
-          {
-            padding: 7,
-            paint: surface('none', {
-              radius: 14,
-              stroke: client.isIsolated ? 'var(--t2)' : 'none',
-              strokeWidth: 4,
-            }),
-          },
-          podBlock(client, scale, '', {
-            width: scale.subject * (isNarrow ? 5.4 : 6),
-            height: scale.subject * 3,
-          }),
-        ),
+        {
+          id: `wall:${client.key}`,
+          gap: scale.gap,
+          padding: isNarrow ? 7 : [scale.gap * 1.5, scale.padding * 1.3],
+          paint: wallPaint(client.policies.length > 0),
+        },
+        row({ height: scale.label * 1.6 }, client.label !== '' && tag(client.label, client.colour, sketch)),
+        podBlock(client, scale, '', {
+          width: scale.subject * (isNarrow ? 5.4 : 6),
+          height: scale.subject * 3,
+        }),
         row(
           { height: scale.label * 1.6, cue: 0.75 },
           client.connects !== undefined &&
@@ -183,12 +260,12 @@ export const policyForm: Form = (reading) => {
     const wall = centred(
       {
         id: 'wall',
-        padding: [scale.subject * (isNarrow ? 6.5 : 3.6), scale.subject * (isNarrow ? 1 : 2.4)],
-        paint: surface('none', { radius: 24, stroke: isWalled ? 'var(--t2)' : 'none', strokeWidth: 12 }),
+        padding: [scale.subject * (isNarrow ? 6.5 : 2.4), scale.subject * (isNarrow ? 1 : 2.8)],
+        paint: wallPaint(isWalled),
       },
       podBlock({ ...formPodOf(server, reading), isSubject: false }, scale, '', {
         width: scale.subject * 5,
-        height: scale.subject * 8,
+        height: scale.subject * (isNarrow || near.length > 1 || far.length > 1 ? 8 : 6.5),
       }),
     );
     const floor = (name: string, grow: number, ...content: Parameters<typeof row>[1][]) =>
@@ -218,7 +295,7 @@ export const policyForm: Form = (reading) => {
         'policies',
         (isNarrow ? column : row)(
           { gap: scale.gap },
-          ...policies.slice(0, 2).map(({ key: own, object }) =>
+          ...shown.map(({ key: own, object }) =>
             centred(
               {
                 id: `policy:${own}`,
@@ -232,28 +309,16 @@ export const policyForm: Form = (reading) => {
             ),
           ),
         ),
-        point(centreOf(at).x, at.y),
+        point(centreOf(at).x, at.y - (isNarrow ? 0 : scale.subject * 2.5)),
       );
-    for (const [i, { from, ports }] of doors.entries()) {
-      const y = centreOf(at).y + (i - (doors.length - 1) / 2) * scale.subject * 4.6;
-      sketch.paint(
-        `door:${i}`,
-        surface(tint(TONES.good, 0.3), { stroke: TONES.good, strokeWidth: 3 }),
-        { x: at.x - 11, y: y - scale.subject * 1.2, width: 22, height: scale.subject * 2.4 },
-        0.4,
+    if (!isNarrow)
+      drawSelections(
+        sketch,
+        shown.map((one) => one.key),
+        near[0],
+        t,
       );
-      const sign = column(
-        { align: 'end', padding: 3, paint: surface(GROUND, { stroke: TONES.good }), cue: 0.4 },
-        bold(t('form.policy.allows', { ports }), Math.max(13, scale.label - 2), TONES.good),
-        tag(from, TONES.good),
-      );
-      sketch.label(
-        `sign:${i}`,
-        sign,
-        point(at.x + (isNarrow ? 20 : -16), y - scale.subject * (isNarrow ? 3.8 : 0.5)),
-        [ANCHORS.right[0], 1],
-      );
-    }
-    for (const client of [...near, ...far]) drawAttempt(sketch, client, key);
+    drawDoors(sketch, doors, t);
+    for (const client of [...near, ...far]) drawAttempt(sketch, client, key, isWalled);
   };
 };

@@ -29,11 +29,14 @@ import {
 import { nodeId } from '../things/node.ts';
 import { podId } from '../things/pod.ts';
 import { recordId, recordPaint } from '../things/record.ts';
+import { settingOf } from './api/cards.ts';
 import { type Form, type FormReading, isHidden } from './form.ts';
+import { drawAsked } from './network/shapes.ts';
 import {
   envelope,
   type FormPod,
   formPodOf,
+  HIGHLIGHT,
   outcomeMark,
   panel,
   serviceBox,
@@ -41,6 +44,7 @@ import {
   podKeyOf,
   SECOND_IN_US,
   statusBox,
+  titleRow,
 } from './parts.ts';
 import { ANCHORS, type Sketch } from './sketch.ts';
 
@@ -52,6 +56,7 @@ const TRAFFIC_SPAN_IN_SECONDS = 3;
 
 interface Lane {
   readonly kind: (typeof KINDS)[number];
+  readonly periodInUs: number;
   readonly ticks: readonly ProbeTick[];
 }
 
@@ -61,8 +66,12 @@ interface Row {
   readonly isReady: boolean;
   readonly isRunning: boolean;
   readonly ip: string;
-  /** What its slowest probe does, and how often. */
+  /** What its probes do, if they all do the same. */
   readonly check: string;
+  /** The HTTP status of the latest failed probe, or empty. */
+  readonly failure: string;
+  /** Its lanes make way for those of a failing Pod. */
+  readonly isFolded?: boolean;
   /** The number of failures after which its first probe counts as failed. */
   readonly threshold: number;
   readonly unreadyAtUs: number | undefined;
@@ -85,10 +94,60 @@ const probesOf = ({
   });
 
 function checkOf(pod: Pod, t: Translate): string {
-  const { livenessProbe, readinessProbe } = pod.spec.containers[0] ?? {};
-  const { httpGet, exec } = livenessProbe ?? readinessProbe ?? {};
-  const action = httpGet ? `GET ${httpGet.path ?? '/'}` : (exec?.command?.join(' ') ?? '');
-  return action && t('form.probes.runs', { action: elide(action, 24) });
+  const [action = '', ...others] = probesOf(pod).map(({ kind }) => {
+    const { httpGet, exec } = pod.spec.containers[0]?.[`${kind}Probe`] ?? {};
+    return httpGet ? `GET ${httpGet.path ?? '/'}` : (exec?.command?.join(' ') ?? '');
+  });
+  return action && others.every((one) => one === action)
+    ? t('form.probes.runs', { action: elide(action, 24) })
+    : '';
+}
+
+const failureOf = ({ trace, us }: FormReading, { metadata }: Pod): string =>
+  trace
+    .objectsAt(us, `events/${metadata.namespace}/${metadata.name}.`)
+    .flatMap(
+      ({ object }) =>
+        /statuscode: (\d+)/.exec((object as { readonly message?: string }).message ?? '')?.[1] ?? [],
+    )
+    .at(-1) ?? '';
+
+const isFailing = ({ lanes }: Row): boolean => lanes.some(({ ticks }) => ticks.some(({ isOk }) => !isOk));
+
+/** A Pod that the learner is about to create, with a liveness probe that has not run yet. */
+function drawPlanned(sketch: Sketch, name: string, path: string, t: Translate): void {
+  const { scale, area, isNarrow } = sketch;
+  const pod: FormPod = {
+    key: 'planned',
+    name,
+    app: '',
+    colour: INK,
+    state: 'off',
+    isOutdated: false,
+    isSubject: false,
+  };
+  const probe = centred(
+    { id: 'probe', padding: scale.padding, gap: scale.gap, paint: HIGHLIGHT },
+    bold('livenessProbe', scale.label),
+    code(`GET ${elide(path, 16)}`, scale.subject),
+  );
+  sketch.place(
+    'planned',
+    panel(
+      {},
+      scale,
+      titleRow('kubelet', 'kubelet', scale),
+      row(
+        { height: scale.subject * 7, gap: scale.subject * (isNarrow ? 3.5 : 14) },
+        probe,
+        podBlock(pod, scale, t('form.gateway.absent'), { height: scale.subject * 4 }),
+      ),
+    ),
+    centreOf(area),
+  );
+  const [from, to] = [sketch.rectOf('probe'), sketch.rectOf(podId(pod.key))];
+  const { y } = centreOf(from);
+  drawAsked(sketch, 'asked', [point(rightOf(from), y), point(to.x, y)], INK);
 }
 
 function thresholdOf({ spec }: Pod): number {
@@ -112,13 +171,15 @@ function rowOf(reading: FormReading, pod: Pod, fromUs: number, endpoints: readon
     isRunning: pod.status?.containerStatuses?.[0]?.state?.running !== undefined,
     ip: pod.status?.podIP ?? '',
     check: checkOf(pod, t),
+    failure: failureOf(reading, pod),
     threshold,
     unreadyAtUs: probeTicks(samples, name, 'readiness', { fromUs, toUs: us }).findLast(
       ({ isOk, streak }, i) => !isOk && (streak === threshold || (i === 0 && streak > threshold)),
     )?.atUs,
     isEndpoint: endpoints.includes(key),
-    lanes: probesOf(pod).map(({ kind }) => ({
+    lanes: probesOf(pod).map(({ kind, periodInUs }) => ({
       kind,
+      periodInUs,
       ticks: probeTicks(samples, name, kind, { fromUs, toUs: us }),
     })),
     note: isHidden(reading, 'restarts') ? '' : t('form.restarts', { count: restartsOf(samples.length - 1) }),
@@ -154,10 +215,12 @@ function drawUnready(
   { size, xOf, cueAt }: Marks,
   t: Translate,
 ): void {
-  if (unreadyAtUs === undefined) return;
+  const hasRoom = lanes.length === 1 || at.height / lanes.length > sketch.scale.subject * 3.2;
+  if (unreadyAtUs === undefined || !hasRoom) return;
   const { scale } = sketch;
-  const [from, { y }] = [xOf(unreadyAtUs) - size * 0.7, centreOf(at)];
-  const readyUs = lanes[0]?.ticks.find(({ atUs, isOk }) => isOk && atUs > unreadyAtUs)?.atUs;
+  const index = lanes.findIndex(({ kind }) => kind === 'readiness');
+  const [from, y] = [xOf(unreadyAtUs) - size * 0.7, at.y + (at.height * (index + 0.5)) / lanes.length];
+  const readyUs = lanes[index]?.ticks.find(({ atUs, isOk }) => isOk && atUs > unreadyAtUs)?.atUs;
   const to = readyUs === undefined ? rightOf(at) - 4 : xOf(readyUs) - size * 0.7;
   const band = surface(tint(TONES.bad, 0.14), { isGrowing: true });
   const label = bold(t('form.probes.noTraffic'), scale.label, inkOf(TONES.bad));
@@ -170,13 +233,50 @@ function drawUnready(
   sketch.place(
     `unready:${pod.key}`,
     { ...label, ...cueAt(unreadyAtUs) },
-    point(Math.min(from, rightOf(at) - 4 - label.width), y + size * 0.7),
+    point(Math.min(from, to - 6 - label.width), y + size * 0.7),
     [0, 0],
   );
 }
 
+function drawTicks(
+  sketch: Sketch,
+  { pod, lanes, threshold }: Row,
+  at: Rect,
+  { left, size, xOf, cueAt }: Marks & { readonly left: number },
+  t: Translate,
+): void {
+  const { scale } = sketch;
+  for (const [i, { kind, ticks, periodInUs }] of lanes.entries()) {
+    const [id, y] = [`${kind}:${pod.key}`, at.y + (at.height * (i + 0.5)) / lanes.length];
+    const hasPeriod = !sketch.isNarrow && at.height / lanes.length > scale.label * 2.5;
+    const name = column(
+      {},
+      bold(t(`form.probes.${kind}`), scale.label),
+      hasPeriod &&
+        word(
+          t('form.probes.period', { n: periodInUs / SECOND_IN_US }),
+          Math.max(13, scale.label - 3),
+          'var(--t2)',
+        ),
+    );
+    sketch.place(id, name, point(at.x, y), ANCHORS.left);
+    sketch.paint(`${id}:line`, surface(LINE), rect(left - size / 2, y - 1, rightOf(at) - left + size / 2, 2));
+    for (const [n, { atUs, isOk, streak }] of ticks.entries()) {
+      // A probe also runs out of turn after a restart.
+      if (
+        size >= 17 &&
+        xOf(ticks[n + 1]?.atUs ?? Number.POSITIVE_INFINITY) - xOf(atUs) < size * 0.9 &&
+        (isOk || streak > threshold)
+      )
+        continue;
+      const mark = outcomeMark(isOk, size, isOk || size < 17 || streak > threshold ? '' : String(streak));
+      sketch.place(`${id}:${atUs}`, { ...mark, ...cueAt(atUs) }, point(xOf(atUs), y));
+    }
+  }
+}
+
 function drawLanes(sketch: Sketch, own: Row, at: Rect, axis: Axis, t: Translate): void {
-  const { pod, lanes, restartsAtUs, threshold } = own;
+  const { pod, lanes, restartsAtUs } = own;
   const { scale } = sketch;
   const names =
     Math.max(...KINDS.map((kind) => bold(t(`form.probes.${kind}`), scale.label).width)) + scale.subject;
@@ -188,7 +288,7 @@ function drawLanes(sketch: Sketch, own: Row, at: Rect, axis: Axis, t: Translate)
   // A quick restart would hide behind the failure that caused it.
   const failureUs = lanes.at(-1)?.ticks.findLast(({ atUs }) => atUs <= (restartUs ?? 0))?.atUs ?? axis.fromUs;
   const restartX = Math.max(xOf(restartUs ?? 0), xOf(failureUs) + (lanes.length === 1 ? size * 0.9 : 0));
-  if (lanes.length === 1 && size >= 17) drawUnready(sketch, own, at, { size, xOf, cueAt }, t);
+  if (size >= 17) drawUnready(sketch, own, at, { size, xOf, cueAt }, t);
   if (restartUs !== undefined)
     sketch.paint(
       `restarted:${pod.key}`,
@@ -196,14 +296,16 @@ function drawLanes(sketch: Sketch, own: Row, at: Rect, axis: Axis, t: Translate)
       rect(restartX - 1.5, at.y - 4, 3, at.height + 4),
       cueAt(restartUs).cue,
     );
-  for (const [i, { kind, ticks }] of lanes.entries()) {
-    const [id, y] = [`${kind}:${pod.key}`, at.y + (at.height * (i + 0.5)) / lanes.length];
-    sketch.place(id, bold(t(`form.probes.${kind}`), scale.label, 'var(--t2)'), point(at.x, y), ANCHORS.left);
-    sketch.paint(`${id}:line`, surface(LINE), rect(left - size / 2, y - 1, rightOf(at) - left + size / 2, 2));
-    for (const { atUs, isOk, streak } of ticks) {
-      const mark = outcomeMark(isOk, size, isOk || size < 17 || streak > threshold ? '' : String(streak));
-      sketch.place(`${id}:${atUs}`, { ...mark, ...cueAt(atUs) }, point(xOf(atUs), y));
-    }
+  drawTicks(sketch, own, at, { left, size, xOf, cueAt }, t);
+  if (!sketch.isNarrow && lanes.length === 1 && at.height > scale.subject * 6.5) {
+    const ago = t('form.probes.ago', { n: Math.round((axis.toUs - axis.fromUs) / SECOND_IN_US) });
+    sketch.place(`from:${pod.key}`, word(ago, scale.label), point(left, bottomOf(at)), ANCHORS.bottom);
+    sketch.place(
+      `to:${pod.key}`,
+      word(t('form.probes.now'), scale.label),
+      point(left + width, bottomOf(at)),
+      [0, 1],
+    );
   }
   if (lanes.length === 0)
     sketch.place(`none:${pod.key}`, word(t('form.probes.none'), scale.label), centreOf(at));
@@ -227,12 +329,18 @@ function drawRow(sketch: Sketch, own: Row, at: Rect, axis: Axis, t: Translate): 
     padding: [0, scale.gap],
     width: scale.subject * 5.6,
   });
+  // The restart's label needs the room.
+  const hasCheck = !isNarrow && own.check !== '' && (own.lanes.length === 1 || own.restartsAtUs.length === 0);
   const title = row(
     { gap: scale.gap },
     icon('kubelet', scale.label, 'var(--t2)'),
     bold('kubelet', scale.label),
     !isNarrow && word(node, scale.label),
-    !isNarrow && own.check !== '' && own.lanes.length === 1 && word(own.check, scale.label, INK),
+    hasCheck && word(own.check, scale.label, INK),
+    hasCheck &&
+      own.failure !== '' &&
+      isFailing(own) &&
+      bold(`→ ${own.failure}`, scale.label, inkOf(TONES.bad)),
   );
   const status = statusBox(
     isReady ? { text: 'Ready', tone: 'good' } : { text: t('form.probes.notReady'), tone: 'bad' },
@@ -248,13 +356,18 @@ function drawRow(sketch: Sketch, own: Row, at: Rect, axis: Axis, t: Translate): 
       scale,
       row(
         { grow: 1, align: 'stretch' },
-        column({ padding: [0, 4] }, title),
+        column(
+          { padding: [0, 4], gap: scale.gap },
+          title,
+          own.isFolded && statusBox({ text: t('form.probes.pass'), tone: 'good' }, scale),
+        ),
         SPACER,
         column({ gap: 3, justify: 'centre', ...cue }, block, row({ justify: 'centre' }, status)),
       ),
     ),
     at,
   );
+  if (own.isFolded) return;
   const y = drawn.y + scale.gap + title.height + 2;
   drawLanes(
     sketch,
@@ -308,6 +421,13 @@ function drawStream(sketch: Sketch, { pod, isEndpoint, ok, failed }: Row, servic
           tally(failed, false, scale.subject),
         )
       : bold(t('form.probes.noRequests'), scale.label, 'var(--t2)');
+  if (ok + failed > 0)
+    sketch.place(
+      `${id}:unit`,
+      word(t('form.probes.requests'), scale.label, 'var(--t2)'),
+      point(middle.x, middle.y + (isEndpoint ? 6 : scale.subject * 0.75)),
+      ANCHORS.top,
+    );
   if (ok + failed > 0 || !isEndpoint)
     sketch.place(
       `${id}:count`,
@@ -337,6 +457,8 @@ function podsOf({ key, cluster, subjects }: FormReading, service: Service | unde
 
 export const probesForm: Form = (reading) => {
   const { key, cluster, t, trace, us, sinceUs } = reading;
+  const [planned, path] = [settingOf(reading, 'pod'), settingOf(reading, 'path')];
+  if (planned && path) return (sketch) => drawPlanned(sketch, planned, path, t);
   const service = key.startsWith('services/') ? cluster.index.get<Service>(key) : undefined;
   const pods = podsOf(reading, service);
   if (pods.length === 0) return undefined;
@@ -355,6 +477,7 @@ export const probesForm: Form = (reading) => {
   const [ok, failed] = (['ok', 'failed'] as const).map((kind) =>
     rows.reduce((sum, one) => sum + one[kind], 0),
   ) as [number, number];
+  const failing = isHidden(reading, 'healthy') ? rows.filter(isFailing) : [];
   const hasClients = clientsAt(trace, us) !== null;
   const colour = rows[0]?.pod.colour ?? INK;
 
@@ -379,8 +502,15 @@ export const probesForm: Form = (reading) => {
       (area.height - bottom + scale.gap) / rows.length,
     );
     const top = area.y + (area.height - bottom + scale.gap - height * rows.length) / 2;
-    for (const [i, own] of rows.entries())
-      drawRow(sketch, own, rect(area.x, top + i * height, width, height - scale.gap), axis, t);
+    const open = hasSide && failing.length > 0 ? failing : rows;
+    const folded = scale.subject * 5.1;
+    let next = top;
+    for (const own of rows) {
+      const isFolded = !open.includes(own);
+      const share = isFolded ? folded : folded + ((height - folded) * rows.length) / open.length;
+      drawRow(sketch, { ...own, isFolded }, rect(area.x, next, width, share - scale.gap), axis, t);
+      next += share;
+    }
     if (bottom > 0) sketch.fill(clients, rect(area.x, bottomOf(area) - clients.height, area.width, 0));
     if (!hasSide) return;
     const record = serviceBox(
@@ -390,7 +520,8 @@ export const probesForm: Form = (reading) => {
       bold(t('form.probes.endpoints', { count: endpoints.length }), scale.label),
     );
     const sideWidth = scale.subject * 8;
-    const y = centreOf(sketch.rectOf(podId((rows[Math.floor((rows.length - 1) / 2)] as Row).pod.key))).y;
+    const middle = sketch.rectOf(podId((rows[Math.floor((rows.length - 1) / 2)] as Row).pod.key));
+    const { y } = centreOf(open === rows || open[0] === rows[1] ? middle : area);
     const at = sketch.fill(record, rect(rightOf(area) - sideWidth, y - record.height / 2, sideWidth, 0));
     for (const own of rows) drawStream(sketch, own, sketch.rectOf(recordId(key)), t);
     const addresses = rows.map(({ ip, isEndpoint }) =>

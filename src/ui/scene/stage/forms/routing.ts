@@ -31,6 +31,7 @@ import {
 } from '../shapes/basics.ts';
 import { recordId } from '../things/record.ts';
 import { plain } from '../views/fields.ts';
+import { settingOf } from './api/cards.ts';
 import { type Form, type FormReading, isAdded, isHidden } from './form.ts';
 import { proxyOf, ROUTES } from './network/gateway-routes.ts';
 import { recentRequestsOf, resultOf } from './network/requests.ts';
@@ -70,6 +71,8 @@ interface Backend {
   readonly share: number;
   /** Since the rule last changed. */
   readonly count: number;
+  /** A question asks for its share. */
+  readonly isAsked: boolean;
 }
 
 /** The Pods of the matched rule, and those among the subjects that get nothing. */
@@ -83,6 +86,7 @@ function backendsOf(reading: FormReading, { rules, latest, counts }: IngressDeta
       if (!isPodActive(object) || (own === undefined && !reading.subjects.includes(key))) return [];
       return {
         pod: { ...formPodOf(object, reading), isSubject: false },
+        isAsked: settingOf(reading, 'weight') !== undefined,
         share: own ? own.share / own.addresses.length : 0,
         count: counts[endpointCountKey(rule?.id ?? '', own?.name ?? '', address)] ?? 0,
       };
@@ -105,7 +109,12 @@ function requestBox(reading: FormReading, { rules, latest }: IngressDetail, scal
   const hasLayers = isAdded(reading, 'layers');
   const clients = clientsAt(trace, us);
   const address = hostAndPort(clients?.url ?? '');
-  const { host = clients?.host ?? '', method = 'GET', path = '/', headers = [] } = latest ?? {};
+  const {
+    host = clients?.host ?? settingOf(reading, 'host') ?? '',
+    method = 'GET',
+    path = '/',
+    headers = [],
+  } = latest ?? {};
   const tested = rules
     .flatMap(({ conditions, backends }) => [...conditions, ...backends.map(({ override }) => override)])
     .map((condition) => condition.split(':')[0]?.toLowerCase());
@@ -243,8 +252,22 @@ function recordsOf(reading: FormReading, scale: Scale): readonly Box[] {
   });
 }
 
+/** The canary Ingress that a question supposes. */
+function plannedCanary(reading: FormReading, scale: Scale): readonly Box[] {
+  const weight = settingOf(reading, 'weight');
+  if (weight === undefined) return [];
+  const small = { ...scale, subject: Math.min(20, scale.subject) };
+  return [
+    paper(
+      { key: 'planned', kind: 'Ingress', name: 'canary', colour: INK, isAbsent: true },
+      small,
+      fieldRow({ ...plain('canary-weight', weight), look: 'stamp' }, INK, small),
+    ),
+  ];
+}
+
 function backendBox(
-  { pod, count }: Backend,
+  { pod, count, isAsked }: Backend,
   rows: number,
   { scale, isNarrow }: Sketch,
   { t }: FormReading,
@@ -252,8 +275,8 @@ function backendBox(
   return column(
     { id: `backend:${pod.key}`, gap: scale.gap, justify: 'centre' },
     podBlock(pod, scale, 'Running', { padding: [2, scale.gap] }),
-    bold(t('form.routing.requests', { n: count }), scale.label, inkOf(pod.colour)),
-    !isNarrow && pile(repeated(pod.colour, count), DOTS.columns, rows, scale.label * 0.8),
+    bold(isAsked ? '' : t('form.routing.requests', { n: count }), scale.label, inkOf(pod.colour)),
+    !isNarrow && pile(repeated(pod.colour, isAsked ? 0 : count), DOTS.columns, rows, scale.label * 0.8),
   );
 }
 
@@ -270,20 +293,30 @@ function drawPipes(
   // Replicas of one app always have equal shares.
   const hasShares =
     !isNarrow && (backends.length === 1 || new Set(backends.map(({ pod }) => pod.app)).size > 1);
-  for (const [i, { pod, share }] of backends.entries()) {
+  for (const [i, { pod, share, isAsked }] of backends.entries()) {
     const to = sketch.rectOf(`pod:${pod.key}`);
     const y = centreOf(from).y + (i - (backends.length - 1) / 2) * full * 1.4;
-    const [x, end] = [from.x - scale.subject * 1.6, point(rightOf(to), centreOf(to).y)];
+    // Lower pipes turn earlier when they go down, and later when they go up, so that none merge.
+    const turn = backends.length > 2 ? 0.8 * (1 + (centreOf(to).y < y ? i : backends.length - 1 - i)) : 1.6;
+    const [x, end] = [from.x - scale.subject * turn, point(rightOf(to), centreOf(to).y)];
     const points = isNarrow ? elbowBetween(from, to) : [point(from.x, y), point(x, y), point(x, end.y), end];
     const look =
       share > 0
         ? { colour: tint(pod.colour, 0.6), width: Math.max(3, full * share) }
         : { colour: QUIET, isDotted: true };
-    sketch.wire(`pipe:${pod.key}`, points, look);
+    sketch.wire(
+      `pipe:${pod.key}`,
+      points,
+      isAsked ? { colour: pod.colour, width: 3, isDashed: true, hasArrow: true } : look,
+    );
     if (hasShares)
       sketch.place(
         `share:${pod.key}`,
-        bold(`${Math.round(share * 100)}%`, scale.subject, share > 0 ? inkOf(pod.colour) : QUIET),
+        bold(
+          `${isAsked ? '? ' : Math.round(share * 100)}%`,
+          scale.subject,
+          isAsked || share > 0 ? inkOf(pod.colour) : QUIET,
+        ),
         point((end.x + x) / 2, end.y - full / 2 - 2),
         ANCHORS.bottom,
       );
@@ -335,7 +368,7 @@ export const routingForm: Form = (reading) => {
     );
     const result = request && { ...statusBox(resultOf(request, t), scale), cue: 0.7 };
     const clients = clientsPanel(sketch, t, ...requestBox(reading, detail, scale), result);
-    const records = recordsOf(reading, scale);
+    const records = [...recordsOf(reading, scale), ...plannedCanary(reading, scale)];
     const hasRules = isAdded(reading, 'rules');
     const drop = row({ height: scale.subject * Math.min(records.length, 1) * (hasRules ? 9 : 3) });
     const gap = (width: number) => lane(scale.subject * width);
@@ -344,7 +377,9 @@ export const routingForm: Form = (reading) => {
       isNarrow
         ? column(
             {},
-            clients,
+            hasRules || records.length < 2
+              ? clients
+              : row({ gap: scale.gap }, { ...clients, grow: 1 }, records.at(-1)),
             gap(1),
             row({ gap: scale.gap, justify: 'centre' }, ...(hasRules ? records : []), {
               ...controller,

@@ -25,8 +25,9 @@ import { podId } from '../things/pod.ts';
 import { recordId } from '../things/record.ts';
 import { plain, specOf } from '../views/fields.ts';
 import { shortLabels } from '../views/names.ts';
+import { settingOf } from './api/cards.ts';
 import type { Form, FormReading } from './form.ts';
-import { fieldRow, figure, type FormPod, formPodOf, panel, paper, podBlock } from './parts.ts';
+import { fieldRow, figure, type FormPod, formPodOf, HIGHLIGHT, panel, paper, podBlock } from './parts.ts';
 import { ANCHORS, cueOf, type Sketch, type Turn } from './sketch.ts';
 
 const INSIDE_MAX = 5;
@@ -117,6 +118,47 @@ const podSizeOf = ({ scale, isNarrow }: Sketch) => ({
   height: scale.subject * (isNarrow ? 3.6 : 4.4),
 });
 
+/** A Pod that a question supposes. */
+const plannedCell = (name: string, labels: string, colour: string, sketch: Sketch): Box =>
+  centred(
+    { gap: sketch.scale.gap },
+    podBlock(
+      { key: 'planned', name, app: '', colour, state: 'off', isOutdated: false, isSubject: false },
+      sketch.scale,
+      '',
+      podSizeOf(sketch),
+    ),
+    tagBox(labels, true, colour, sketch.scale),
+  );
+
+function drawVerbs(
+  sketch: Sketch,
+  shown: readonly Candidate[],
+  turnsOf: (pod: Candidate) => readonly (Turn & { verb: Verb })[],
+  { t }: FormReading,
+): void {
+  const { scale, isNarrow } = sketch;
+  for (const pod of shown) {
+    const block = sketch.rectOf(podId(pod.key));
+    const labels = turnsOf(pod).map((turn) => ({
+      ...trailLabel(
+        turn.index,
+        t(`form.selector.${turn.verb}`),
+        turn.verb === 'delete' ? TONES.bad : INK,
+        isNarrow ? scale : { ...scale, subject: scale.label },
+      ),
+      cue: cueOf(turn) - 0.1,
+    }));
+    if (labels.length > 0)
+      sketch.label(
+        `verbs:${pod.key}`,
+        centred({ gap: 2 }, ...labels),
+        point(centreOf(block).x, block.y - 4),
+        ANCHORS.bottom,
+      );
+  }
+}
+
 export const selectorForm: Form = (reading) => {
   const { key, cluster, t } = reading;
   const object = cluster.get(key);
@@ -131,7 +173,13 @@ export const selectorForm: Form = (reading) => {
   const { changes, counts, pods, gone, count } = changesOf(reading, selection);
   const colour = cluster.colourOf(object);
   const [labelKey = ''] = Object.keys(selector.matchLabels ?? {});
-  const candidates = [...pods].map(([podKey, pod]): Candidate => {
+  // A new Pod keeps its place in the next step.
+  const byAge = [...pods].toSorted(
+    ([a, one], [b, other]) =>
+      (one.metadata.creationTimestamp ?? '').localeCompare(other.metadata.creationTimestamp ?? '') ||
+      a.localeCompare(b),
+  );
+  const candidates = byAge.map(([podKey, pod]): Candidate => {
     const isGone = gone.has(podKey) || !isPodActive(pod);
     const value = pod.metadata.labels?.[labelKey];
     return {
@@ -152,6 +200,7 @@ export const selectorForm: Form = (reading) => {
   const [inside, outside] = [true, false].map((isMatch) =>
     candidates.filter((pod) => pod.isMatch === isMatch),
   ) as [Candidate[], Candidate[]];
+  const planned = settingOf(reading, 'pod');
   const turnsOf = (pod: Candidate) =>
     changes.flatMap(({ key: own, verb }, index): (Turn & { verb: Verb })[] =>
       own === pod.key ? [{ verb, index, count: changes.length }] : [],
@@ -237,16 +286,12 @@ export const selectorForm: Form = (reading) => {
           row(
             { gap: scale.padding, align: 'start', ...cue },
             figure(count === wanted ? '=' : '≠', '', tone, scale),
-            figure(
-              String(count),
-              was === undefined || changes.length === 0
-                ? t('form.selector.matching')
-                : t('form.selector.was', { was }),
-              tone,
-              scale,
-            ),
+            figure(String(count), t('form.selector.matching'), tone, scale),
           ),
         ),
+        was !== undefined &&
+          changes.length > 0 &&
+          centred({ paint: HIGHLIGHT, ...cue }, bold(t('form.selector.was', { was, count }), scale.subject)),
       );
     sketch.fill(
       column(
@@ -276,6 +321,17 @@ export const selectorForm: Form = (reading) => {
             surface(tint(colour, 0.09), { stroke: colour, strokeWidth: 2.5, isDashed: true, radius: 22 }),
             isNarrow ? 0 : 1,
           ),
+          planned !== undefined &&
+            group(
+              'planned',
+              [plannedCell(planned, text, colour, sketch)],
+              centred(
+                { height: scale.subject * 1.4 },
+                bold(t('form.gateway.absent'), scale.label, 'var(--t2)'),
+              ),
+              undefined,
+              0,
+            ),
           outside.length > 0 &&
             group(
               'others',
@@ -292,24 +348,6 @@ export const selectorForm: Form = (reading) => {
     );
     const shown = [...inside.slice(0, INSIDE_MAX), ...outside.slice(0, OUTSIDE_MAX)];
     drawOwnership(sketch, key, colour, shown, t('stage.owns'));
-    for (const pod of shown) {
-      const block = sketch.rectOf(podId(pod.key));
-      const labels = turnsOf(pod).map((turn) => ({
-        ...trailLabel(
-          turn.index,
-          t(`form.selector.${turn.verb}`),
-          turn.verb === 'delete' ? TONES.bad : INK,
-          isNarrow ? scale : { ...scale, subject: scale.label },
-        ),
-        cue: cueOf(turn) - 0.1,
-      }));
-      if (labels.length > 0)
-        sketch.label(
-          `verbs:${pod.key}`,
-          centred({ gap: 2 }, ...labels),
-          point(centreOf(block).x, block.y - 4),
-          ANCHORS.bottom,
-        );
-    }
+    drawVerbs(sketch, shown, turnsOf, reading);
   };
 };

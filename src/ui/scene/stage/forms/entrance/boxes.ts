@@ -141,7 +141,11 @@ export const balancerBox = ({ reading: { t }, externalIp }: Picture, scale: Scal
     code(externalIp, scale.subject),
   );
 
-export function clientsBox({ reading: { t }, stream }: Picture, scale: Scale, isStacked: boolean): Box {
+export function clientsBox(
+  { reading: { t }, stream, hasTypes }: Picture,
+  scale: Scale,
+  isStacked: boolean,
+): Box {
   const nameOf = (outcome: string) =>
     outcome === '' ? t('entrance.succeeded') : outcome === PENDING ? t('entrance.noResponse') : outcome;
   const outcomes = [...groupBy(stream, ({ failedAt, outcome }) => (failedAt ? outcome : ''))]
@@ -171,6 +175,7 @@ export function clientsBox({ reading: { t }, stream }: Picture, scale: Scale, is
       icon('users', scale.subject * 1.3, INK),
       bold(t('form.clients'), scale.subject),
     ),
+    hasTypes && outcomes.length === 0 && !isStacked && word(t('entrance.outside'), scale.label, 'var(--t2)'),
     ...outcomes,
   );
 }

@@ -1,13 +1,22 @@
 /** How requests reach a Service's Pods: through its ClusterIP, a node port or a load balancer. */
 import { groupBy } from '../../../../../base/collections/group-by.ts';
 import { bottomOf, centreOf, lerpPoint, type Point, point } from '../../../../diagram/geometry.ts';
-import { nodeEntryPointsAt } from '../../../../trace/traffic/services.ts';
 import { balancerTargetsAt } from '../../../cluster/model/cloud-balancer.ts';
 import { spanOf } from '../../layout/timing.ts';
-import { bold, centred, failureMark, GROUND, INK, QUIET, surface, TONES } from '../../shapes/basics.ts';
+import {
+  bold,
+  centred,
+  failureMark,
+  GROUND,
+  INK,
+  inkOf,
+  QUIET,
+  surface,
+  TONES,
+} from '../../shapes/basics.ts';
 import { specOf } from '../../views/fields.ts';
 import { type Form, isHidden } from '../form.ts';
-import { envelope } from '../parts.ts';
+import { envelope, statusBox } from '../parts.ts';
 import { ANCHORS, type Sketch } from '../sketch.ts';
 import type { Picture } from './boxes.ts';
 import { readyEndpointsOf } from './entrance.ts';
@@ -150,10 +159,19 @@ function drawAddresses(stage: Stage): void {
   const nodes = rows.flatMap((one) => (one.isOff ? [] : one.nodes.slice(0, 1)));
   if (!service?.clusterIP || nodes[0] === undefined) return;
   if (externalIp !== '') {
-    const host = nodeEntryPointsAt(reading.trace, reading.us).find(({ node }) => node === nodes[0])?.address;
     const direct = paths.direct(paths.portOf(nodes[0]));
     const at = isStacked(sketch) ? lerpPoint(direct[0] as Point, middleOf(direct), 0.3) : middleOf(direct);
-    const verb = reading.t('entrance.connect', { address: `${host}:${nodePort}` });
+    const verb = reading.t('entrance.nodePort');
+    const balancer = sketch.rectOf('balancer');
+    if (!isStacked(sketch))
+      sketch.label(
+        'external',
+        bold(reading.t('entrance.externalIp'), sketch.scale.subject, inkOf(PACKET)),
+        point(centreOf(balancer).x, bottomOf(balancer) + 4),
+        ANCHORS.top,
+      );
+    for (const end of readyEndpointsOf(picture))
+      sketch.wire(`serves:${end.pod}`, paths.forward(end.node, end), { colour, hasArrow: true });
     return drawTrails(stage, [
       [
         'way:cluster-ip',
@@ -229,6 +247,14 @@ function drawFollowed(stage: Stage, request: TracedRequest): void {
   ]);
   sketch.send(envelope('request:packet', PACKET, sketch.scale.subject), paths.whole(request), spanOf(0, 1));
   drawFailure(stage, request);
+  const caller = sketch.items.find(({ target }) => target?.id === entry.pod)?.rect;
+  if (caller && request.outcome === '200' && !isStacked(sketch))
+    sketch.label(
+      'reply',
+      { ...statusBox({ text: '200 OK', tone: 'good' }, sketch.scale), cue: 0.85 },
+      point(caller.x - 6, caller.y),
+      [1, 0],
+    );
 }
 
 /** A path is as wide as its share of the requests. */

@@ -6,7 +6,7 @@ import { type Box, column, row, SPACER } from '../../../../diagram/box.ts';
 import { mix } from '../../../../diagram/frame.ts';
 import { bottomOf, centreOf, point, type Rect, rect, rightOf } from '../../../../diagram/geometry.ts';
 import { elide } from '../../../../diagram/measure-text.ts';
-import { bold, centred, INK, inkOf, surface } from '../../shapes/basics.ts';
+import { bold, centred, code, INK, inkOf, surface } from '../../shapes/basics.ts';
 import { nodeId, nodeShape, nodeTarget } from '../../things/node.ts';
 import { panel, paper, standsFor } from '../parts.ts';
 import type { Sketch } from '../sketch.ts';
@@ -141,7 +141,12 @@ function drawOutlines(sketch: Sketch, { service, hasTypes, colour }: Picture): v
     outline(TYPES[level] ?? '', level, edges[stacked && level === 2 ? 0 : level] ?? 0, level === outer);
   if (stacked) return;
   const record = paper({ key: service.key, kind: 'Service', name: elide(service.name, 8), colour }, scale);
-  sketch.place('record', record, point(rightOf(at('clients')), rules.y - scale.subject * 1.8 - 8), [1, 0]);
+  const top = rules.y - scale.subject * 1.8 - 8;
+  const { x } = sketch.place('record', record, point(rightOf(at('clients')), top), [1, 0]);
+  if (outer < 0) return;
+  const [y, edge] = [top + scale.subject * 1.2, edges[outer + 1] ?? x];
+  sketch.wire('type', [point(x, y), point(edge, y)], { colour, isDotted: true });
+  sketch.label('type', code('type', scale.label, inkOf(colour)), point((x + edge) / 2, y - 2), [0.5, 1]);
 }
 
 function placeOutside(sketch: Sketch, picture: Picture): void {

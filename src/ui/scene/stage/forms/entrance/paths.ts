@@ -67,7 +67,7 @@ export class Paths {
     const { x } = centreOf(clients);
     const isLevel = port.y > clients.y - 12 && port.y < bottomOf(clients) + 12;
     if (!isLevel) return [point(x, clamp(port.y, clients.y, bottomOf(clients))), point(x, port.y), port];
-    const y = clamp(port.y, clients.y + 10, bottomOf(clients) - 10);
+    const y = clamp(port.y, clients.y + 5, bottomOf(clients) - 5);
     if (this.#picture.externalIp === '') return via(point(clients.x, y), centreOf(bus).x, port);
     return [
       point(x, clients.y),

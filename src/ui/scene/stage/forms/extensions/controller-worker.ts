@@ -45,7 +45,7 @@ function excerptOf(source: string, line: number) {
   return lines.slice(start, Math.min(to, start + LINES_MAX));
 }
 
-function codeLine(content: string, size: number): readonly Box[] {
+function codeLine(content: string, size: number, isLit: boolean): readonly Box[] {
   const shown = content.length > LETTERS_MAX ? `${content.slice(0, LETTERS_MAX - 1)}…` : content;
   const indent = shown.length - shown.trimStart().length;
   return [
@@ -57,7 +57,7 @@ function codeLine(content: string, size: number): readonly Box[] {
       .flatMap((piece, i) => {
         if (piece === '') return [];
         return i % 2
-          ? code(piece, size, inkOf(REQUEST_COLOUR))
+          ? code(piece, size, isLit ? INK : inkOf(REQUEST_COLOUR))
           : text(piece, { size, colour: INK, isMono: true });
       }),
   ];
@@ -91,15 +91,17 @@ export function sourceBox(
     { grow: 1 },
     ...lines.map(({ number, content }) => {
       const call = calls.findLast(({ line }) => line === number);
+      const paint = paintOf(number, call);
+      const isLit = paint === HIGHLIGHT;
       const cue = call && { cue: call.source === 'server' ? cues.request : cues.read };
       return row(
-        { id: `line:${number}`, grow: 1, paint: paintOf(number, call), ...cue },
+        { id: `line:${number}`, grow: 1, paint, ...cue },
         row(
           { width: size * 1.5, justify: 'end' },
-          text(String(number), { size, colour: QUIET, isMono: true }),
+          text(String(number), { size, colour: isLit ? INK : QUIET, isMono: true }),
         ),
         row({ width: size * 0.7 }),
-        ...codeLine(content, size),
+        ...codeLine(content, size, isLit),
       );
     }),
   );

@@ -157,4 +157,18 @@ export function drawGates(sketch: Sketch, { matches }: Selection, shown: readonl
   }
 }
 
+/** Numbers the selectors in the order in which to check them. */
+export function drawOrder(sketch: Sketch): void {
+  for (const [index, gate] of (['monitor', 'service', 'pods', 'port'] as const).entries()) {
+    const points = wireOf(sketch, gate);
+    sketch.trail(`check:${gate}`, points, {
+      index,
+      count: GATES.length,
+      verb: '',
+      colour: 'var(--barrier)',
+      at: lerpPoint(...points, 0.38),
+    });
+  }
+}
+
 export const prometheusId = (selection: Selection): string => recordId(prometheusKeyOf(selection));

@@ -30,7 +30,7 @@ import {
 import { recordId } from '../../things/record.ts';
 import { nameOf } from '../../views/names.ts';
 import { alertStateOf } from '../alert.ts';
-import { type Form, type FormReading, isHidden, stageCountOf } from '../form.ts';
+import { type Form, type FormReading, isAdded, isHidden, stageCountOf } from '../form.ts';
 import { REQUEST_COLOUR } from '../lanes.ts';
 import {
   envelope,
@@ -44,7 +44,7 @@ import {
   titleRow,
 } from '../parts.ts';
 import { ANCHORS, type Sketch } from '../sketch.ts';
-import { chainBox, drawGates, prometheusId } from './targets-chain.ts';
+import { chainBox, drawGates, drawOrder, prometheusId } from './targets-chain.ts';
 import {
   CHART_SPAN_IN_US,
   type Scraping,
@@ -68,7 +68,11 @@ function secretBox({ t, key }: FormReading, { secret, isWritten }: Scraping, { s
   const record = paper(
     { key: secret, kind: 'Secret', name: lastSegmentOf(secret), colour: INK },
     { ...scale, subject: scale.label },
-    { ...statusBox({ text, tone: isWritten ? 'good' : 'bad' }, scale), id: `job:${isWritten}`, cue: 0.7 },
+    {
+      ...statusBox({ text, ...(isWritten ? { tone: 'good' } : { tone: 'plain', icon: 'standby' }) }, scale),
+      id: `job:${isWritten}`,
+      cue: 0.7,
+    },
   );
   return { ...record, width: Math.max(record.width, scale.label * 11.5) };
 }
@@ -97,8 +101,8 @@ function serverBox(
     ),
     alert &&
       column(
-        { id: 'rule', cue: 0.8 },
-        word(elide(alert.rule.name, 18), scale.label, 'var(--t2)'),
+        { id: 'rule', cue: 0.8, padding: [2, 4], ...(isAdded(reading, 'alert') && { paint: HIGHLIGHT }) },
+        word(t('form.targets.alert', { name: elide(alert.rule.name, 14) }), scale.label, INK),
         row(
           { gap: scale.gap, height: scale.label * 1.6, width: scale.label * 11.5 },
           code(elide(alert.rule.expression, 9), scale.label),
@@ -153,10 +157,11 @@ function drawSeries(
         .split(' ')
         .map((part) => bold(part, scale.label)),
     );
-    const at = rect(xOf(atUs) + size, top, xOf(next) - xOf(atUs) - 2 * size, height);
+    const at = rect(xOf(atUs) + size, top, xOf(next) - xOf(atUs) - size * (next === us ? 0.5 : 2), height);
     sketch.fill(gap.width < at.width ? gap : { ...gap, width: 0, children: [] }, at);
   }
-  sketch.paint('now', surface(QUIET), rect(xOf(us) + size / 2 + 2, top, 2, height));
+  // The axis starts at the first sample.
+  if (times.length > 0) sketch.paint('now', surface(QUIET), rect(xOf(us) + size / 2 + 2, top, 2, height));
 }
 
 function drawDelivery(sketch: Sketch, reading: FormReading, selection: Selection, scraping: Scraping): void {
@@ -228,7 +233,8 @@ export const targetsForm: Form = (given) => {
         isNarrow && chart,
       ),
     );
-    drawGates(sketch, selection, SHOWN_GATES[stageCount - 1] ?? []);
+    if (isAdded(reading, 'order')) drawOrder(sketch);
+    else drawGates(sketch, selection, SHOWN_GATES[stageCount - 1] ?? []);
     drawDelivery(sketch, reading, selection, scraping);
     drawSeries(sketch, reading, scraping, inflate(sketch.rectOf('chart'), -scale.padding * 0.8));
     drawScrape(sketch, reading, scraping);

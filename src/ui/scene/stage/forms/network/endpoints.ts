@@ -1,7 +1,7 @@
 /** From a Service's selector to its traffic: the Pods' labels, the EndpointSlice, a node's rules and the clients. */
 import { formatLabelSelector } from '../../../../../kube/notation/labels.ts';
 import { isPodReady } from '../../../../../kube/pods/pod-status.ts';
-import type { Service } from '../../../../../kube/types/service.ts';
+import type { EndpointSlice, Service } from '../../../../../kube/types/service.ts';
 import { type Box, column, row, SPACER } from '../../../../diagram/box.ts';
 import { bottomOf, centreOf, type Point, point, rightOf } from '../../../../diagram/geometry.ts';
 import type { Translate } from '../../../../kit/i18n.ts';
@@ -77,6 +77,10 @@ function candidatesOf(
     })
     .toSorted((a, b) => a.address.localeCompare(b.address));
 }
+
+/** The last endpoint has gone, but the node still forwards. */
+const isBehind = (rules: readonly string[] | undefined, slice: EndpointSlice | undefined): boolean =>
+  slice !== undefined && !slice.endpoints?.length && Boolean(rules?.length);
 
 function ruleBox(rules: readonly string[] | undefined, colour: string, scale: Scale, t: Translate): Box {
   const size = { id: 'rule', padding: scale.gap, height: scale.subject * 3.2, cue: 0.5 };
@@ -196,8 +200,10 @@ export const endpointsForm: Form = (reading) => {
   const hasMatches = !isHidden(reading, 'matches');
   const selector = {
     ...plain('selector', shortLabels(formatLabelSelector({ matchLabels: service.spec.selector }))),
-    look: pods[0]?.isMatch || !hasMatches ? ('label' as const) : ('mismatch' as const),
+    look: pods[0]?.isMatch ? ('label' as const) : ('mismatch' as const),
   };
+
+  const isStale = isBehind(rules, slice?.object);
 
   return (sketch) => {
     const { scale, isNarrow } = sketch;
@@ -212,7 +218,15 @@ export const endpointsForm: Form = (reading) => {
       all.length > PODS_MAX && bold(`+${all.length - PODS_MAX}`, scale.label, QUIET),
     );
     const listed = slice && slicePaper(slice, colour, scale, t);
-    const kernel = kernelPanel(node, {}, scale, t, ruleBox(rules, colour, scale, t));
+
+    const kernel = kernelPanel(
+      node,
+      {},
+      scale,
+      t,
+      ruleBox(rules, colour, scale, t),
+      isStale && statusBox({ text: t('form.endpoints.stale'), tone: 'warning' }, scale),
+    );
     const clients = clientsPanel(
       sketch,
       t,

@@ -12,6 +12,7 @@ import {
 } from '../../../../diagram/geometry.ts';
 import { elide } from '../../../../diagram/measure-text.ts';
 import type { Translate } from '../../../../kit/i18n.ts';
+import type { Connection } from '../../../../trace/traffic/connection.ts';
 import {
   bold,
   centred,
@@ -52,7 +53,16 @@ import {
   ROUTES,
 } from './gateway-routes.ts';
 import { recentRequestsOf, resultOf } from './requests.ts';
-import { clientsPanel, drawInlet, lane, PACKET_COLOUR, pile, repeated, sendStream } from './shapes.ts';
+import {
+  clientsPanel,
+  drawAsked,
+  drawInlet,
+  lane,
+  PACKET_COLOUR,
+  pile,
+  repeated,
+  sendStream,
+} from './shapes.ts';
 
 const COLOUR = 'var(--w-http)';
 const RULES_MAX = 3;
@@ -193,13 +203,18 @@ function servicesBox(services: Services, hasCounts: boolean, { scale, isNarrow }
   );
 }
 
-function drawAttachment(sketch: Sketch, route: Route, gateway: string): readonly Point[] {
-  const { scale, isNarrow } = sketch;
-  const [from, to] = [sketch.rectOf(recordId(route.key)), sketch.rectOf(recordId(gateway))];
-  const { x, y } = centreOf(isNarrow ? from : to);
-  const [start, end] = isNarrow
+function linkOf(sketch: Sketch, route: string, gateway: string): readonly [Point, Point] {
+  const [from, to] = [sketch.rectOf(recordId(route)), sketch.rectOf(recordId(gateway))];
+  const { x, y } = centreOf(sketch.isNarrow ? from : to);
+  return sketch.isNarrow
     ? [point(x, from.y), point(x, bottomOf(to))]
     : [point(rightOf(from), y), point(to.x, y)];
+}
+
+function drawAttachment(sketch: Sketch, route: Route, gateway: string): readonly Point[] {
+  const { scale, isNarrow } = sketch;
+  const [start, end] = linkOf(sketch, route.key, gateway);
+  const { x, y } = start;
   const isOk = isAttached(route);
   const colour = route.accepted ? TONES[isOk ? 'good' : 'bad'] : QUIET;
   const [middle, away] = [lerpPoint(start, end, 0.42), scale.subject * 1.3];
@@ -286,6 +301,17 @@ function drawProxyNote(sketch: Sketch, gateway: Rect, t: Translate): void {
   if (!sketch.isNarrow) sketch.label('proxy', note, point(gateway.x, bottomOf(gateway) + gap), [0, 0]);
 }
 
+function drawRequests(sketch: Sketch, at: Rect, latest: Connection | undefined): readonly Point[] {
+  const { isNarrow } = sketch;
+  const inlet = isNarrow ? [] : drawInlet(sketch, at, latest);
+  if (isNarrow)
+    sketch.wire('requests', elbowBetween(sketch.rectOf('users'), sketch.rectOf('team:platform')), {
+      colour: latest ? PACKET_COLOUR : QUIET,
+      width: 3,
+    });
+  return inlet;
+}
+
 export const gatewayForm: Form = (reading) => {
   const { key, cluster, t, subjects } = reading;
   const gateway = cluster.index.get<Gateway>(key);
@@ -298,8 +324,11 @@ export const gatewayForm: Form = (reading) => {
     : cluster.index.get<GatewayClass>(classKey)?.spec.controllerName;
   const services = servicesOf(reading, route);
   const [latest] = recentRequestsOf(reading, 1);
-  const { host = '', headers = [] } = proxyOf({ ...reading, subjects: [] })?.latest ?? {};
-  const lines = [host, ...headers.flatMap(([name, value]) => (/^x-/i.test(name) ? `${name}: ${value}` : []))];
+  const { host = '', path = '', headers = [] } = proxyOf({ ...reading, subjects: [] })?.latest ?? {};
+  const lines = [
+    host + path,
+    ...headers.flatMap(([name, value]) => (/^x-/i.test(name) ? `${name}: ${value}` : [])),
+  ];
 
   return (sketch) => {
     const { scale, isNarrow } = sketch;
@@ -359,17 +388,14 @@ export const gatewayForm: Form = (reading) => {
           ),
     );
     const at = sketch.rectOf(recordId(key));
-    const inlet = isNarrow ? [] : drawInlet(sketch, at, latest);
-    if (isNarrow)
-      sketch.wire('requests', elbowBetween(sketch.rectOf('users'), sketch.rectOf('team:platform')), {
-        colour: latest ? PACKET_COLOUR : QUIET,
-        width: 3,
-      });
+    const inlet = drawRequests(sketch, at, latest);
     if (kind && !isNarrow) {
       const [to, x] = [sketch.rectOf(recordId(classKey)), rightOf(at) - scale.subject * 1.2];
       const { y } = centreOf(to);
       sketch.wire('class', [point(x, at.y), point(x, y), point(to.x, y)], { colour: COLOUR, hasArrow: true });
     }
+    if (routeKey !== undefined && isAdded(reading, 'attachment'))
+      drawAsked(sketch, 'asked', linkOf(sketch, routeKey, key), COLOUR);
     if (latest) drawProxyNote(sketch, at, t);
     if (route) drawBackends(sketch, route, services, [...inlet, ...drawAttachment(sketch, route, key)]);
   };

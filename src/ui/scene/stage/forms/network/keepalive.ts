@@ -95,6 +95,11 @@ function backendsOf(
   }));
 }
 
+function noteOf({ isGone, state }: Backend, isNarrow: boolean, t: Translate): string {
+  if (isGone) return t('stage.gone');
+  return state === 'ready' || isNarrow ? '' : t('form.probes.notReady');
+}
+
 function backendBox(pod: Backend, hasCount: boolean, { scale, isNarrow }: Sketch, t: Translate): Box {
   const count = hasCount && !pod.isGone ? t('form.routing.requests', { n: pod.count }) : '';
   const columns = isNarrow ? 8 : 10;
@@ -120,7 +125,7 @@ function backendBox(pod: Backend, hasCount: boolean, { scale, isNarrow }: Sketch
     podBlock(
       pod,
       scale,
-      pod.isGone ? t('stage.gone') : '',
+      noteOf(pod, isNarrow, t),
       isNarrow ? { padding: 3 } : { width: scale.subject * 5.5, height: scale.subject * 3.5 },
     ),
   );
@@ -250,7 +255,7 @@ export const keepaliveForm: Form = (reading) => {
       (isNarrow ? column : row)(
         { align: 'centre' },
         (isNarrow ? row : column)(
-          { gap: isNarrow ? 4 : scale.subject * 0.7, align: 'end' },
+          { id: 'backends', gap: isNarrow ? 4 : scale.subject * 0.7, align: 'end' },
           ...backends.map((pod) => backendBox(pod, requests.length > 0, sketch, t)),
         ),
         lane(scale.subject * 4.6, 50),

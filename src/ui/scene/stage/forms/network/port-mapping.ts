@@ -9,7 +9,7 @@ import {
   requestsUpTo,
 } from '../../../../trace/traffic/connection.ts';
 import { viewStateDetailOf } from '../../../cluster/model/view-state-detail.ts';
-import { type FormReading, isHidden } from '../form.ts';
+import { type FormReading, isAdded, isHidden } from '../form.ts';
 import { type FormPod, formPodOf, podKeyOf } from '../parts.ts';
 import { addressOfPod, forwardedBy, neighboursOf, selects, slicesOf } from './service.ts';
 
@@ -74,7 +74,7 @@ function attemptsOf(
   port: ServicePort,
   pods: readonly Pod[],
 ): readonly Attempt[] {
-  if (isHidden(reading, 'addresses') || isHidden(reading, 'rules')) return [];
+  if (isHidden(reading, 'addresses') || isHidden(reading, 'rules') || isAdded(reading, 'ping')) return [];
   const { trace, us, key } = reading;
   const keys = [key, ...slicesOf(reading, service).map((slice) => slice.key)];
   const changedAtUs = Math.max(...keys.map((one) => trace.objectAt(one, us)?.atUs ?? 0));

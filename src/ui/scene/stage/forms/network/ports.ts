@@ -22,6 +22,7 @@ import {
 import { podId } from '../../things/pod.ts';
 import { recordId } from '../../things/record.ts';
 import { plain } from '../../views/fields.ts';
+import { nameOf } from '../../views/names.ts';
 import { type Form, type FormReading, isAdded, isHidden } from '../form.ts';
 import { envelope, fieldRow, HIGHLIGHT, paper, podBlock, serviceBox, statusBox } from '../parts.ts';
 import { ANCHORS, type Sketch } from '../sketch.ts';
@@ -143,11 +144,18 @@ function recordsOf(
   const declared = server?.declared;
   const isNamed = declared?.name === port.targetPort;
   const field = (name: string, value: string | number, isMarked: boolean) => ({
-    ...fieldRow(plain(name, value), colour, scale),
+    ...row({ padding: [0, 4] }, { ...fieldRow(plain(name, value), colour, scale), grow: 1 }),
     ...(isMarked && { paint: HIGHLIGHT }),
   });
   return [
-    slice && slicePaper(slice, colour, scale, reading.t, true),
+    slice &&
+      (isHidden(reading, 'endpoints')
+        ? paper(
+            { key: slice.key, kind: 'EndpointSlice', name: nameOf(slice.object), colour },
+            scale,
+            field(reading.t('form.ports.ready'), '?', true),
+          )
+        : slicePaper(slice, colour, scale, reading.t, true)),
     declared &&
       paper(
         { key: server.key, kind: 'Pod', name: server.name, colour },
@@ -252,6 +260,19 @@ function drawAttempt(sketch: Sketch, attempt: Attempt, { servers }: PortMapping,
     );
 }
 
+/** The ping that a question asks about. */
+function drawNextPing(sketch: Sketch, client: string, address: string, t: Translate): void {
+  const { scale } = sketch;
+  const title = t('form.ports.to', { protocol: 'ping' });
+  const way = elbowBetween(sketch.rectOf(podId(client)), sketch.rectOf('kernel'));
+  sketch.wire('next', way, { colour: INK, width: 3, isDashed: true, hasArrow: true });
+  sketch.label(
+    'next',
+    packetCard(title, address, INK, scale, remark(t('form.ports.anyReply'), scale)),
+    centreOf(sketch.rectOf('lane:rule')),
+  );
+}
+
 function arrangement(sketch: Sketch, reading: FormReading, mapping: PortMapping, colour: string): Box {
   const { scale, isNarrow } = sketch;
   const { subject, label, gap } = scale;
@@ -283,14 +304,14 @@ function arrangement(sketch: Sketch, reading: FormReading, mapping: PortMapping,
         {},
         row({ width: 12 }),
         sender,
-        row({ id: `lane:${attempts[0]?.path}`, grow: 1, height: subject * 5.4 }),
+        row({ id: `lane:${attempts[0]?.path ?? 'rule'}`, grow: 1, height: subject * 5.4 }),
       ),
       kernelPanel(node, {}, scale, t, centred({}, address), row({ height: 4 }), rule),
       row(
         { grow: 1, height: subject * 5, align: 'start' },
         row({ id: 'lane:forwarded', width: subject * 12, height: subject * 3.4 }),
       ),
-      row({ gap, justify: 'centre', align: 'end' }, ...pods),
+      row({ id: 'servers', gap, justify: 'centre', align: 'end' }, ...pods),
       row({ gap, justify: 'centre', height: 14, align: 'start' }, ...records),
     );
   const below = attempts.filter(({ path }) => path !== 'rule');
@@ -318,7 +339,7 @@ function arrangement(sketch: Sketch, reading: FormReading, mapping: PortMapping,
       ...bands(
         records[1],
         column(
-          { gap: subject * 0.3 },
+          { id: 'servers', gap: subject * 0.3 },
           ...pods,
           pods.length === 0 &&
             centred(
@@ -374,7 +395,7 @@ function drawSources(sketch: Sketch, reading: FormReading, mapping: PortMapping,
     );
   }
   const slice = slicesOf(reading, service).find((one) => subjects.includes(one.key));
-  if (slice === undefined) return;
+  if (slice === undefined || isHidden(reading, 'endpoints')) return;
   const [record, pod] = [sketch.rectOf(recordId(slice.key)), sketch.rectOf(recordId(first.key))];
   const [{ x, y }, turn] = [centreOf(record), target.y - scale.subject * 2];
   const written = [
@@ -383,7 +404,9 @@ function drawSources(sketch: Sketch, reading: FormReading, mapping: PortMapping,
     point(centreOf(target).x, turn),
     point(centreOf(target).x, target.y),
   ];
-  sketch.wire('listed', [point(pod.x, y), point(rightOf(record), y)], { colour, hasArrow: true });
+  // Only a named port is looked up in the Pod.
+  if (typeof port.targetPort === 'string')
+    sketch.wire('listed', [point(pod.x, y), point(rightOf(record), y)], { colour, hasArrow: true });
   sketch.wire('written', written, { colour, hasArrow: true });
   if (typeof port.targetPort === 'string' && first.target !== undefined)
     sketch.label(
@@ -411,7 +434,9 @@ export const portsForm: Form = (reading) => {
     });
     for (const server of mapping.servers.filter(({ target }) => target !== undefined))
       sketch.wire(`cable:${server.key}`, cableOf(sketch, server), { colour: tint(colour, 0.45), width: 9 });
-    if (mapping.client && !sketch.isNarrow && mapping.attempts[0]?.path !== 'rule')
+    if (mapping.client && isAdded(reading, 'ping'))
+      drawNextPing(sketch, mapping.client.key, all.service.spec.clusterIP ?? '', t);
+    else if (mapping.client && !sketch.isNarrow && mapping.attempts[0]?.path !== 'rule')
       sketch.wire('idle', elbowBetween(sketch.rectOf(podId(mapping.client.key)), sketch.rectOf('slot')), {
         colour: QUIET,
         isDotted: true,

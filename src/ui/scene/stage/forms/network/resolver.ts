@@ -9,6 +9,7 @@ import { cardOfPart } from '../../../../trace/hop-search.ts';
 import { dotsIn, type Lookup, lookupAt, type Rung } from '../../../../trace/traffic/dns-lookup.ts';
 import { spanOf } from '../../layout/timing.ts';
 import { bold, centred, code, GROUND, INK, noteBox, type Scale, surface, word } from '../../shapes/basics.ts';
+import { settingOf } from '../api/cards.ts';
 import { rungBox, RUNGS_MAX, toneOf, untriedRung } from '../dns.ts';
 import { type Form, type FormReading, isHidden } from '../form.ts';
 import {
@@ -86,6 +87,18 @@ function dotsBox({ name, conf: { ndots } }: Lookup, scale: Scale, t: Translate):
   );
 }
 
+/** The name that a question asks about. */
+const nextBox = (name: string, { subject, label, gap }: Scale, t: Translate): Box =>
+  centred(
+    { id: 'next', grow: 1, gap },
+    word(t('form.dns.next'), label, 'var(--t2)'),
+    row(
+      {},
+      code(elide(name.replace(/\.$/, ''), 28), subject * 1.4),
+      name.endsWith('.') && row({ paint: HIGHLIGHT }, code('.', subject * 1.4)),
+    ),
+  );
+
 function answerBox(rung: Rung, { label }: Scale, t: Translate): Box {
   const { outcome, query } = rung;
   if (outcome === 'found') return noteBox({ text: query?.records?.[0] ?? 'NOERROR', tone: 'good' }, label);
@@ -158,7 +171,7 @@ export const resolverForm: Form = (reading) => {
       (isNarrow || rung.outcome !== 'unanswered') &&
       row(
         { gap: 4, cue: cueOf({ index, count: tried.length }), justify: isNarrow ? 'end' : 'start' },
-        ...Array.from({ length: perName }, (_, n) => envelope(`query:${index}:${n}`, toneOf(rung), label)),
+        perName > 1 ? code('A+AAAA', label, 'var(--t2)') : envelope(`query:${index}`, toneOf(rung), label),
         answerBox(rung, scale, t),
         rung.query?.isFromCache === true &&
           rung.outcome === 'found' &&
@@ -201,7 +214,8 @@ export const resolverForm: Form = (reading) => {
       row(
         { gap: padding },
         rungBox(nameOf(rung), rung, i, large, isNarrow),
-        nameOf(rung) !== lookup.name && word(t('form.resolver.skipped'), label, 'var(--t2)'),
+        (nameOf(rung) !== lookup.name || (hasFailed && !isNarrow && rung.outcome === 'untried')) &&
+          word(t('form.resolver.skipped'), label, 'var(--t2)'),
       ),
     );
     const client = row(
@@ -209,7 +223,8 @@ export const resolverForm: Form = (reading) => {
       podBlock({ ...formPodOf(pod, reading), isSubject: false }, scale, '', { height: subject * 4.5 }),
       confBox(lookup, scale, t),
     );
-    const dots = lookup.name !== '' && dotsBox(lookup, scale, t);
+    const next = settingOf(reading, 'name');
+    const dots = next ? nextBox(next, scale, t) : lookup.name !== '' && dotsBox(lookup, scale, t);
     const coredns = { id: 'coredns', isBroken: servers.length === 0 };
     if (isNarrow) {
       const lines = rungs.map((rung, i) => column({ gap: 2 }, ladder[i], answer(rung, i)));

@@ -2,12 +2,24 @@
 import type { EndpointSlice } from '../../../../../kube/types/service.ts';
 import { type Box, type BoxOptions, type Child, column, row } from '../../../../diagram/box.ts';
 import { elbowBetween } from '../../../../diagram/elbow.ts';
-import type { Point, Rect } from '../../../../diagram/geometry.ts';
+import { lerpPoint, type Point, type Rect } from '../../../../diagram/geometry.ts';
 import type { Translate } from '../../../../kit/i18n.ts';
 import type { Connection } from '../../../../trace/traffic/connection.ts';
 import { CLIENTS } from '../../../../trace/traffic/traffic-log.ts';
 import type { Note } from '../../pose.ts';
-import { bold, centred, code, icon, QUIET, type Scale, tint, TONES, word } from '../../shapes/basics.ts';
+import {
+  bold,
+  centred,
+  code,
+  GROUND,
+  icon,
+  QUIET,
+  type Scale,
+  surface,
+  tint,
+  TONES,
+  word,
+} from '../../shapes/basics.ts';
 import { valueBox } from '../../shapes/record.ts';
 import { plain } from '../../views/fields.ts';
 import { nameOf } from '../../views/names.ts';
@@ -111,6 +123,18 @@ export function slicePaper(
 
 export function drawCross(sketch: Sketch, id: string, at: Point, cue = 0.7): void {
   sketch.label(id, { ...outcomeMark(false, sketch.scale.subject * 1.3), cue }, at);
+}
+
+/** A straight arrow whose outcome a question asks about. */
+export function drawAsked(sketch: Sketch, id: string, points: readonly [Point, Point], colour: string): void {
+  const size = sketch.scale.subject * 1.6;
+  const paint = surface(GROUND, { stroke: colour, strokeWidth: 2, radius: size });
+  sketch.wire(id, points, { colour, width: 3, isDashed: true, hasArrow: true });
+  sketch.label(
+    id,
+    centred({ width: size, height: size, paint }, bold('?', sketch.scale.subject)),
+    lerpPoint(...points, 0.45),
+  );
 }
 
 /** Envelopes that follow each other along a way. */
