@@ -15,19 +15,19 @@ docs: https://etcd.io/docs/v3.6/op-guide/failures/
 steps:
   - question: who-leads-next
     names: { leader: { leader: etcd } }
-    subjects: ["raft:timers", "{leader}"]
+    subjects: ["raft:timers", "{leader}", "hide:quorum", "if:{leader}=failing"]
 
   - predict: how-many-votes
     choose: [0, 1, 2]
     answer: { messages: { message: MsgVoteResp, about: "* yes" }, at: elected }
     wrong: { "0": not-by-itself, "2": all-needed }
     hints: 2
-    subjects: ["raft:members"]
+    subjects: ["raft:timers", "hide:quorum", "if:{leader}=failing"]
 
   - break: crash-it
     offer:
       - { text: crash-the-leader, crash: "{leader}" }
-    subjects: ["raft:timers", "{leader}"]
+    subjects: ["raft:timers", "{leader}", "if:{leader}=failing"]
 
   - say: silence
     chapter: store
@@ -49,7 +49,7 @@ steps:
 
   - say: slow-wire
     stage: { delay: "{one} ~ {other}", by-ms: 1000 }
-    subjects: ["raft:timers", "{one}~{other}"]
+    subjects: ["raft:timers", "{one}~{other}", "if:{second}=failing"]
 
   - say: both-stand
     do: { crash: "{second}" }
@@ -74,7 +74,7 @@ steps:
       - { value: "0", text: not-stored }
     answer: { count: pods/default/web, at: write-succeeds }
     wrong: { "0": quorum-is-enough }
-    subjects: ["raft:timers"]
+    subjects: ["raft:timers", "if:apiserver=kubectl run web"]
 
   - say: write-succeeds
     numbered: no

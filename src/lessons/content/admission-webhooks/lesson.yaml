@@ -48,7 +48,7 @@ steps:
   - break: stop-webhook
     offer:
       - { text: scale-to-zero, kubectl: "scale deployment injector -n orrery-extensions --replicas=0" }
-    subjects: ["admission:mutatingwebhookconfigurations.admissionregistration.k8s.io/injector", "hide:policy"]
+    subjects: ["admission:mutatingwebhookconfigurations.admissionregistration.k8s.io/injector", "hide:policy", "if:pods/orrery-extensions/*=deleted"]
 
   - say: webhook-gone
     until: { gone: "pods/orrery-extensions/*" }

@@ -46,7 +46,7 @@ setup:
 steps:
   - question: who-is-right
     replaces: [a-shop, people-come]
-    subjects: ["connection:clients", "pods/default/shop-*"]
+    subjects: ["connection:clients", "pods/default/shop-*", "if:seen=timeout"]
 
   - predict: do-they-arrive
     chapter: control
@@ -55,21 +55,21 @@ steps:
       - { value: 1+, text: some }
     answer: { messages: { message: "200", from: "process/*/default/shop-*" }, since: lose-the-answers, at: in-vain }
     wrong: { "0": two-directions }
-    subjects: ["connection:clients", "pods/default/shop-*"]
+    subjects: ["connection:clients", "pods/default/shop-*", "if:lane:1=disconnected"]
 
   - break: lose-the-answers
     offer:
       - { text: one-way, cut: "kernel/node-1 > clients" }
-    subjects: ["connection:clients", "pods/default/shop-*"]
+    subjects: ["connection:clients", "pods/default/shop-*", "if:lane:1=disconnected"]
 
   - say: in-vain
     until: { requests: "E*" }
-    subjects: ["connection:clients", "pods/default/shop-*"]
+    subjects: ["connection:clients", "pods/default/shop-*", "with:first"]
 
   - say: its-log
     do: { kubectl: "logs deployment/shop --tail=1" }
     until: { prints: '" 200 ' }
-    subjects: ["connection:clients", "pods/default/shop-*"]
+    subjects: ["connection:clients", "pods/default/shop-*", "with:first"]
 
   - check: who-comes-new
     choose:
@@ -77,7 +77,7 @@ steps:
       - { value: 1+, text: some }
     answer: { messages: { message: "200", from: "process/*/default/shop-*" }, since: who-comes-new, at: no-connection }
     wrong: { 1+: no-handshake }
-    subjects: ["connection:clients", "pods/default/shop-*"]
+    subjects: ["connection:clients", "pods/default/shop-*", "with:new", "if:pods/default/shop-*"]
 
   - say: no-connection
     do: { traffic: "http://192.0.2.10:30080/", per-second: 1 }

@@ -28,19 +28,19 @@ setup:
 steps:
   - question: do-the-apps-die
     replaces: [two-run]
-    subjects: ["components:cluster", clients, deployments.apps/default/shop, "pods/default/shop-*"]
+    subjects: ["components:cluster", clients, deployments.apps/default/shop, "pods/default/shop-*", "if:plane=failing"]
 
   - predict: how-many-run-on
     chapter: control
     choose: [0, 2]
     answer: { running: "default/shop-*", at: no-answer }
     wrong: { "0": M12 }
-    subjects: ["components:cluster", clients, deployments.apps/default/shop, "pods/default/shop-*"]
+    subjects: ["components:cluster", clients, deployments.apps/default/shop, "pods/default/shop-*", "if:apiserver=failing"]
 
   - break: switch-it-off
     offer:
       - { text: crash-it, crash: kube-apiserver/cp-1 }
-    subjects: ["components:cluster", clients, deployments.apps/default/shop, "pods/default/shop-*"]
+    subjects: ["components:cluster", clients, deployments.apps/default/shop, "pods/default/shop-*", "if:apiserver=failing"]
 
   - say: it-is-gone
     wait: 8s
@@ -62,7 +62,7 @@ steps:
     choose: [2, 4]
     answer: { count: "pods/default/shop-*", at: it-is-back }
     wrong: { "4": not-stored }
-    subjects: ["components:cluster", clients, deployments.apps/default/shop, "pods/default/shop-*"]
+    subjects: ["components:cluster", clients, deployments.apps/default/shop, "pods/default/shop-*", "if:apiserver=restarted"]
 
   - say: it-is-back
     do: { heal: all }

@@ -94,7 +94,7 @@ steps:
       - { value: "1+", text: a-pod }
     answer: { count: "pods/default/*", at: stored }
     wrong: { "1+": no-behavior }
-    subjects: ["kinds:backups.example.com", "hide:request", "with:command=apply -f nightly.yaml"]
+    subjects: ["kinds:backups.example.com", "hide:request", "with:command=apply -f nightly.yaml", "if:kind:Pod", "if:kind:custom=name: nightly"]
 
   - say: stored
     replaces: [only-data]
@@ -172,7 +172,7 @@ steps:
     until:
       object: customresourcedefinitions.apiextensions.k8s.io/backups.example.com
       has: { status.conditions.1.status: "True" }
-    subjects: ["kinds:backups.example.com"]
+    subjects: ["kinds:backups.example.com", "with:deleted"]
 
   - end: data-and-behavior
     subjects: ["recall:operator"]

@@ -26,12 +26,12 @@ steps:
       - { value: "0", text: not-stored }
     answer: { count: "pods/default/{pod1}", at: one-is-stored }
     wrong: { "0": all-needed }
-    subjects: ["raft:members", etcd-3, "if:etcd-3=stopped"]
+    subjects: ["raft:members", etcd-3, "if:etcd-3=stopped", "if:apiserver=kubectl run {pod1}"]
 
   - break: one-goes
     offer:
       - { text: off-3, stop: etcd-3 }
-    subjects: ["raft:members", etcd-3]
+    subjects: ["raft:members", etcd-3, "if:etcd-3=stopped"]
 
   - say: two-are-left
     wait: 3s
@@ -49,12 +49,12 @@ steps:
 
   - say: another-goes
     do: { stop: etcd-2 }
-    subjects: ["raft:quorum", etcd-1]
+    subjects: ["raft:quorum", etcd-1, "pods/default/{pod1}", "hide:states"]
 
   - say: no-majority
     do: { kubectl: "run {pod2} --image=nginx:1.27" }
     until: { prints: "rror" }
-    subjects: ["raft:quorum", "pods/default/{pod2}"]
+    subjects: ["raft:quorum", "pods/default/{pod2}", "pods/default/{pod1}", "hide:states"]
 
   - check: what-of-the-first
     choose:
@@ -62,7 +62,7 @@ steps:
       - { value: "0", text: it-stopped }
     answer: { running: "default/{pod1}" }
     wrong: { "0": M12 }
-    subjects: ["raft:quorum"]
+    subjects: ["raft:quorum", "pods/default/{pod1}", "hide:states", "if:pods/default/{pod1}"]
 
   - say: still-running
     numbered: no
@@ -72,7 +72,7 @@ steps:
     do: { heal: all }
     until: { state: Leader, chart: raft-role }
     wait: 2s
-    subjects: ["raft:quorum", "raft:votes"]
+    subjects: ["raft:quorum", "pods/default/{pod1}"]
 
   - say: write-succeeds
     numbered: no

@@ -15,7 +15,7 @@ commands:
 docs: https://etcd.io/docs/v3.6/learning/data_model/
 steps:
   - question: why-replaced
-    subjects: ["raft:v2", "raft:v3"]
+    subjects: ["raft:v2", "raft:v3", "kube-apiserver/cp-2", "if:apiserver=disconnected"]
 
   - predict: does-v3-resume
     choose:
@@ -23,12 +23,12 @@ steps:
       - { value: 1+, text: it-is-rejected }
     answer: { messages: { message: canceled, from: "etcd-*", to: kube-apiserver/cp-2 }, since: disconnect, at: reconnects }
     wrong: { 1+: no-fixed-size }
-    subjects: ["raft:v2", "raft:v3"]
+    subjects: ["raft:v2", "raft:v3", "kube-apiserver/cp-2", "if:apiserver=disconnected", "with:missed"]
 
   - break: disconnect
     offer:
       - { text: isolate-it, isolate: kube-apiserver/cp-2 }
-    subjects: ["raft:v2", "raft:v3"]
+    subjects: ["raft:v2", "raft:v3", "kube-apiserver/cp-2", "if:apiserver=disconnected", "with:missed"]
 
   - say: watch-stops
     subjects: ["raft:v2", "raft:v3", "raft:watch"]
@@ -46,7 +46,7 @@ steps:
       - { value: 1+, text: must-list }
     answer: { messages: { message: Range, from: kube-apiserver/cp-2, about: "*/registry/pods/*" }, since: must-it-list, at: reconnects }
     wrong: { 1+: only-with-v2 }
-    subjects: ["raft:v2", "raft:v3", "raft:watch"]
+    subjects: ["raft:v2", "raft:v3", "raft:watch", "if:apiserver"]
 
   - say: reconnects
     do: { heal: all }

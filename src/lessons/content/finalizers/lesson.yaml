@@ -43,7 +43,7 @@ setup:
 steps:
   - question: why-terminating
     replaces: [claim-in-use]
-    subjects: ["finalizers:persistentvolumeclaims/default/db-data", "hide:locks", "hide:request"]
+    subjects: ["finalizers:persistentvolumeclaims/default/db-data", "hide:locks", "hide:request", "if:persistentvolumeclaims/default/db-data=deleted"]
 
   - predict: is-it-deleted
     chapter: store
@@ -52,7 +52,7 @@ steps:
       - { value: "1", text: it-stays }
     answer: { count: persistentvolumeclaims/default/db-data, at: only-marked }
     wrong: { "0": accepted-is-not-removed }
-    subjects: ["finalizers:persistentvolumeclaims/default/db-data", "hide:locks", "hide:request", "with:command=delete pvc db-data"]
+    subjects: ["finalizers:persistentvolumeclaims/default/db-data", "hide:locks", "hide:request", "with:command=delete pvc db-data", "if:persistentvolumeclaims/default/db-data=deleted"]
 
   - say: only-marked
     replaces: [two-fields]

@@ -15,7 +15,7 @@ goal:
   - { object: pods/default/web, has: { status.phase: Running, metadata.labels.tier: "*" } }
 steps:
   - question: who-told-them
-    subjects: ["watches:pods/default/web", "hide:watches", "hide:filters"]
+    subjects: ["watches:pods/default/web", "hide:watches", "hide:filters", "if:record:pods/default/web=kubectl run web"]
 
   - say: asked-once
     chapter: choose
@@ -30,7 +30,7 @@ steps:
     answer: { messages: { message: GET, from: kube-scheduler/cp-1, about: "/api/v1/pods?*" }, since: how-often, at: it-is-told }
     wrong: { 1+: M36 }
     hints: 1
-    subjects: ["watches:pods/default/web", kube-scheduler/cp-1, "hide:watches", "hide:filters"]
+    subjects: ["watches:pods/default/web", "hide:filters", "if:scheduler", "if:record:pods/default/web=kubectl run web"]
 
   - say: it-is-told
     do: { kubectl: "run web --image=nginx:1.27" }
@@ -42,7 +42,7 @@ steps:
     numbered: no
     choose: [{ value: "1", text: one-kubelet }, { value: "3", text: all-kubelets }]
     answer: { receivers: { message: ADDED, to: "kubelet/*", about: pods/default/web }, at: so-are-all }
-    subjects: ["watches:pods/default/web", "hide:filters", "hide:copies"]
+    subjects: ["watches:pods/default/web", "hide:filters", "hide:copies", "if:pods/default/web=nodeName: node-?", "if:kubelet/node-1", "if:kubelet/node-2", "if:kubelet/node-3"]
 
   - say: so-are-all
     until: { object: pods/default/web, has: { status.phase: Running } }
@@ -71,7 +71,7 @@ steps:
   - try: your-change
     hints: 3
     solution: { kubectl: "label pod web tier=front" }
-    subjects: ["watches:pods/default/web", "hide:copies"]
+    subjects: ["watches:pods/default/web", "if:pods/default/web=tier=front"]
 
   - say: heard-again
     until: { object: pods/default/web, has: { metadata.labels.tier: "*" } }

@@ -17,7 +17,7 @@ goal:
 steps:
   - question: intro
     replaces: [kubeconfig]
-    subjects: ["connection:kubectl", "with:kubeconfig"]
+    subjects: ["connection:kubectl", "with:kubeconfig", "with:command=create deployment web"]
 
   - say: discovery
     replaces: [resources]
@@ -31,7 +31,7 @@ steps:
       - { value: "3", text: three-posts }
     answer: { messages: { message: POST, from: kubectl }, since: discovery, at: controllers }
     wrong: { "3": only-the-deployment }
-    subjects: ["connection:kubectl", "with:kubeconfig"]
+    subjects: ["connection:kubectl", "with:kubeconfig", "with:command=create deployment web", "with:missing=Deployment,ReplicaSet,Pod"]
 
   - say: request
     replaces: [response]
@@ -42,7 +42,7 @@ steps:
   - say: controllers
     chapter: start
     until: { object: "pods/default/web-*", has: { status.phase: Running } }
-    subjects: ["connection:kubectl", "with:kubeconfig", "with:writers", deployments.apps/default/web, "pods/default/web-*"]
+    subjects: ["connection:kubectl", "with:kubeconfig", "with:writers", deployments.apps/default/web, "replicasets.apps/default/web-*", "pods/default/web-*"]
 
   - check: still-there
     number: 12
@@ -50,29 +50,29 @@ steps:
       - { value: "1", text: it-exists }
       - { value: "0", text: it-is-gone }
     wrong: { "0": only-the-url }
-    subjects: ["connection:kubectl", "with:kubeconfig", "with:writers", deployments.apps/default/web, "pods/default/web-*"]
+    subjects: ["connection:kubectl", "with:kubeconfig", deployments.apps/default/web, "replicasets.apps/default/web-*", "pods/default/web-*", "hide:request", "if:kubeconfig=namespace: kube-system"]
     answer: { count: deployments.apps/default/web, at: not-found }
 
   - break: switch-namespace
     chapter: ask
     offer:
       - { text: use-kube-system, kubectl: "config set-context --current --namespace=kube-system" }
-    subjects: ["connection:kubectl", "with:kubeconfig", "with:writers", deployments.apps/default/web, "pods/default/web-*"]
+    subjects: ["connection:kubectl", "with:kubeconfig", deployments.apps/default/web, "replicasets.apps/default/web-*", "pods/default/web-*", "hide:request", "if:kubeconfig=namespace: kube-system"]
 
   - say: context-changed
     until: { prints: modified }
-    subjects: ["connection:kubectl", "with:kubeconfig", deployments.apps/default/web, "pods/default/web-*"]
+    subjects: ["connection:kubectl", "with:kubeconfig", deployments.apps/default/web, "replicasets.apps/default/web-*", "pods/default/web-*"]
 
   - say: not-found
     do: { kubectl: "get deployment web -v=6" }
     until: { prints: NotFound }
-    subjects: ["connection:kubectl", "with:kubeconfig", deployments.apps/default/web, "pods/default/web-*"]
+    subjects: ["connection:kubectl", "with:kubeconfig", deployments.apps/default/web, "replicasets.apps/default/web-*", "pods/default/web-*"]
 
   - say: found
     replaces: [switch-back]
     do: { kubectl: "get deployment web --namespace=default -v=6" }
     until: { prints: READY }
-    subjects: ["connection:kubectl", "with:kubeconfig", deployments.apps/default/web, "pods/default/web-*"]
+    subjects: ["connection:kubectl", "with:kubeconfig", deployments.apps/default/web, "replicasets.apps/default/web-*", "pods/default/web-*"]
 
   - end: summary
     subjects: ["recall:request"]

@@ -45,19 +45,19 @@ steps:
   - say: refused
     do: { dashboard: "delete deployments.apps/default/shop" }
     until: { message: "403", to: browser }
-    subjects: ["dashboard:browser", "pods/default/shop-*"]
+    subjects: ["dashboard:browser", "pods/default/shop-*", "with:kubectl"]
 
   - check: who-refused
     number: 10
     choose: [{ value: dashboard, text: by-headlamp }, { value: kube-apiserver, text: by-apiserver }]
     answer: { sender: { message: "403", to: "process/*/headlamp/*" } }
     wrong: { dashboard: only-forwards }
-    subjects: ["dashboard:browser", "pods/default/shop-*", "hide:click"]
+    subjects: ["dashboard:browser", "pods/default/shop-*", "hide:checks", "if:apiserver", "if:pods/headlamp/*"]
 
   - break: take-it-away
     offer:
       - { text: no-dashboard, kubectl: "scale deployment headlamp -n headlamp --replicas=0" }
-    subjects: ["dashboard:browser", "pods/default/shop-*", "hide:click"]
+    subjects: ["dashboard:browser", "pods/default/shop-*", "hide:click", "if:pods/headlamp/*=deleted"]
 
   - say: page-is-gone
     until: { gone: "pods/headlamp/headlamp-*" }

@@ -21,7 +21,7 @@ docs: https://kubernetes.io/docs/concepts/architecture/leases/
 steps:
   - question: why-not-placed-twice
     names: { leader: { leader: kube-scheduler } }
-    subjects: ["leader:kube-scheduler"]
+    subjects: ["leader:kube-scheduler", "hide:lease"]
 
   - say: one-places-it
     replaces: [a-lease]
@@ -35,12 +35,12 @@ steps:
     choose: [0, 15, 60]
     answer: { seconds-since: how-long, at: taken-over }
     wrong: { "0": nobody-is-told, "60": no-node }
-    subjects: ["leader:kube-scheduler", "hide:time"]
+    subjects: ["leader:kube-scheduler", "hide:time", "pods/default/{pod1}", "if:part:{leader}=failing"]
 
   - break: crash-it
     offer:
       - { text: crash-the-leader, crash: "{leader}" }
-    subjects: ["leader:kube-scheduler", "hide:time"]
+    subjects: ["leader:kube-scheduler", "hide:time", "pods/default/{pod1}", "if:part:{leader}=failing"]
 
   - say: nobody-sees-it
     subjects: ["leader:kube-scheduler"]
@@ -63,7 +63,7 @@ steps:
       - { value: "0", text: it-waits }
     answer: { count: "pods/default/{pod3}", has: { spec.nodeName: "*" }, at: schedules-alone }
     wrong: { "0": M27 }
-    subjects: ["leader:kube-scheduler"]
+    subjects: ["leader:kube-scheduler", "pods/default/{pod2}", "if:part:{second}=failing"]
 
   - say: the-last-one
     replaces: [{ step: last-one-leads, numbered: no }]

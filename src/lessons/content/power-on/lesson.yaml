@@ -48,7 +48,7 @@ steps:
       - { value: "0", text: refused-again }
     answer: { count: deployments.apps/default/shop, at: still-refused }
     wrong: { "1": no-way-past }
-    subjects: ["components:cluster"]
+    subjects: ["components:cluster", "with:command=create deployment shop --replicas=2"]
 
   - break: still-refused
     do: { kubectl: "create deployment shop --image=nginx:1.27 --replicas=2" }
@@ -92,7 +92,7 @@ steps:
     click: part
     answer: { sender: { message: POST, about: "*/binding" } }
     wrong: { kube-controller-manager: it-made-them, kubelet: not-its-turn, kube-apiserver: it-answers }
-    subjects: ["components:cluster", deployments.apps/default/shop, "pods/default/shop-*", "hide:roles"]
+    subjects: ["components:cluster", deployments.apps/default/shop, "pods/default/shop-*", "hide:roles", "if:pods/default/shop-*=nodeName: null"]
 
   - end: one-after-the-other
     wait: 2s

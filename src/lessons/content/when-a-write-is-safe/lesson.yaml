@@ -19,7 +19,7 @@ docs: https://etcd.io/docs/v3.6/learning/persistent-storage-files/
 steps:
   - question: when-is-it-safe
     names: { leader: { leader: etcd }, other: { leader: etcd, nth: 1 }, one: { leader: etcd, nth: 2 } }
-    subjects: ["raft:logs"]
+    subjects: ["raft:logs", "if:{leader}=failing"]
 
   - say: sent-to-all
     chapter: store
@@ -43,15 +43,15 @@ steps:
       - { value: 1+, text: must-wait }
     answer: { messages: { message: MsgAppResp, from: "{one}" }, since: one-is-deaf, at: stored-without-it }
     wrong: { 1+: not-for-the-last }
-    subjects: ["raft:logs", "{leader}~{one}", "{one}"]
+    subjects: ["raft:logs", "{leader}~{one}", "{one}", "if:{one}=disconnected", "pods/default/{pod1}"]
 
   - break: cut-the-wire
     offer:
       - { text: cut-it, cut: "{leader} ~ {one}" }
-    subjects: ["raft:logs", "{leader}~{one}"]
+    subjects: ["raft:logs", "{leader}~{one}", "if:{one}=disconnected", "pods/default/{pod1}"]
 
   - say: one-is-deaf
-    subjects: ["raft:logs", "{leader}~{one}", "{one}"]
+    subjects: ["raft:logs", "{leader}~{one}", "{one}", "pods/default/{pod1}"]
 
   - say: stored-without-it
     do: { kubectl: "run {pod2} --image=nginx:1.27" }
@@ -63,13 +63,13 @@ steps:
     choose: ["{other}", "{one}"]
     answer: { leader: etcd, at: only-the-whole-log }
     wrong: { "{one}": it-lacks-two }
-    subjects: ["raft:log:{one}", "raft:log:{other}", "pods/default/{pod2}"]
+    subjects: ["raft:log:{one}", "raft:log:{other}", "pods/default/{pod2}", "if:{leader}=failing"]
 
   - say: only-the-whole-log
     do: { crash: "{leader}" }
     until: { state: Leader, chart: raft-role }
     names: { next: { leader: etcd } }
-    subjects: ["raft:votes", "raft:timers", "{next}", "pods/default/{pod2}"]
+    subjects: ["raft:votes", "{next}", "pods/default/{pod2}"]
 
   - say: catches-up
     numbered: no

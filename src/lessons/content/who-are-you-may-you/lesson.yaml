@@ -26,7 +26,7 @@ setup:
 steps:
   - question: who-or-may
     replaces: [something-to-see, an-account, a-token]
-    subjects: ["access:serviceaccounts/default/anna", "hide:rules"]
+    subjects: ["access:serviceaccounts/default/anna", "hide:rules", "with:errors"]
 
   - predict: does-she-see-pods
     choose:
@@ -55,7 +55,7 @@ steps:
   - break: away-with-her
     offer:
       - { text: delete-the-account, kubectl: "delete serviceaccount anna" }
-    subjects: ["access:serviceaccounts/default/anna", "hide:request"]
+    subjects: ["access:serviceaccounts/default/anna", "hide:request", "if:serviceaccounts/default/anna=deleted"]
 
   - say: it-is-gone
     replaces: [a-name-is-left]
@@ -78,7 +78,7 @@ steps:
       - { value: "1+", text: still-401 }
     answer: { messages: { message: "401", to: "process/*/headlamp/*" }, since: same-name-again, at: not-the-same }
     wrong: { "0": only-the-name }
-    subjects: ["access:serviceaccounts/default/anna", "hide:uid", "with:command=list pods", "with:namespace=default"]
+    subjects: ["access:serviceaccounts/default/anna", "hide:uid", "with:command=list pods", "with:namespace=default", "if:token"]
 
   - say: not-the-same
     do: { dashboard: "list pods/default" }

@@ -67,7 +67,7 @@ steps:
       - { value: "3", text: ann-stays }
     answer: { field: spec.replicas, of: deployments.apps/default/shop, at: refused }
     wrong: { "2": M37 }
-    subjects: ["conflict:deployments.apps/default/shop", "with:editors=Ann,Ben", "hide:verdict", "hide:request"]
+    subjects: ["conflict:deployments.apps/default/shop", "with:editors=Ann,Ben", "hide:verdict", "hide:request", "if:editor:1=image: nginx:1.28"]
 
   - say: refused
     do:
@@ -113,7 +113,7 @@ steps:
                   containers:
                     - name: shop
                       image: nginx:1.28
-    subjects: ["conflict:deployments.apps/default/shop", "with:editors=Ann,Ben", "hide:verdict", "hide:request"]
+    subjects: ["conflict:deployments.apps/default/shop", "with:editors=Ann,Ben", "hide:verdict", "hide:request", "if:editor:1=apply -f ben.yaml"]
 
   - say: refused-again
     until: { prints: "(Conflict)", session: t2 }
@@ -123,7 +123,7 @@ steps:
     choose: [kubectl, kube-apiserver, etcd]
     answer: { sender: { message: "409", to: kubectl } }
     wrong: { etcd: M37b }
-    subjects: ["conflict:deployments.apps/default/shop", "with:editors=Ann,Ben", "hide:request"]
+    subjects: ["conflict:deployments.apps/default/shop", "with:editors=Ann,Ben", "hide:request", "if:editor:1", "if:apiserver", "if:etcd"]
 
   - say: ben-reads-again
     do: { kubectl: "get deployment shop -o yaml", session: t2 }

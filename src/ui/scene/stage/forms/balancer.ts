@@ -1,19 +1,32 @@
 /** The API servers behind their load balancer, with a line from each client to the replica that it uses. */
-import { column, row, SPACER } from '../../../diagram/box.ts';
+import { appOf } from '../../../../kube/relations/app.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point, rightOf } from '../../../diagram/geometry.ts';
+import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
 import { partFaultOn } from '../../cluster/model/part-fault.ts';
 import { viewStateDetailOf } from '../../cluster/model/view-state-detail.ts';
-import { bold, code, icon, LINE, QUIET, surface, TONES, word } from '../shapes/basics.ts';
+import { bold, code, icon, QUIET, surface, TONES, word } from '../shapes/basics.ts';
 import { partId } from '../shapes/card.ts';
 import type { IconName } from '../shapes/icons.ts';
 import { etcdShape, etcdTitle } from '../things/etcd.ts';
 import type { Form, FormReading } from './form.ts';
 import { REQUEST_COLOUR } from './lanes.ts';
-import { outcomeMark, panel, standsFor, statusBox, subjectsBox, titleRow } from './parts.ts';
+import {
+  formPodOf,
+  outcomeMark,
+  panel,
+  podBlock,
+  standsFor,
+  statusBox,
+  subjectsBox,
+  titleRow,
+} from './parts.ts';
 import type { Sketch } from './sketch.ts';
 
 const SERVERS_MAX = 3;
 const KUBELETS_MAX = 3;
+const PODS_MAX = 3;
 
 interface Client {
   readonly part: string;
@@ -47,6 +60,54 @@ function clientsOf({ trace, topology, us, sinceUs }: FormReading, balancer: stri
   });
 }
 
+/** A node has the step's Pods, with the new ones outlined, and kubectl the step's command. */
+function clientBox(
+  reading: FormReading,
+  { part, name, symbol, server, hasMoved }: Client,
+  { scale, isNarrow }: Sketch,
+): Box {
+  const { trace, us, sinceUs, cluster, subjects, t } = reading;
+  const pods = cluster.index
+    .list<Pod>('pods')
+    .filter(({ key, object }) => !isNarrow && subjects.includes(key) && object.spec.nodeName === name)
+    .slice(0, PODS_MAX)
+    .map(({ key, object }) =>
+      podBlock(
+        {
+          ...formPodOf(object, reading),
+          name: appOf(object).name,
+          isSubject: trace.objectAt(key, sinceUs) === undefined,
+        },
+        { ...scale, subject: Math.min(scale.subject, 20), label: 13 },
+        object.status?.phase,
+        { padding: [2, 8], height: 0 },
+      ),
+    );
+  const prompt = latestCommandContaining(trace, us, '')?.prompt;
+  const verb = prompt && prompt.atUs >= sinceUs ? prompt.text.split(' ')[1] : undefined;
+  const note = verb
+    ? code(verb, scale.label, REQUEST_COLOUR)
+    : server === undefined && word(t('form.balancer.idle'), scale.label);
+  return panel(
+    {
+      id: partId(part),
+      gap: 6,
+      padding: [5, isNarrow ? 4 : scale.gap],
+      width: isNarrow ? 0 : scale.subject * 7.4,
+      height: symbol === 'kubelet' && !isNarrow ? scale.subject * 3.6 : 0,
+      target: { kind: 'part', id: part, label: part },
+    },
+    scale,
+    row(
+      { gap: scale.gap },
+      icon(symbol, scale.label, hasMoved ? REQUEST_COLOUR : 'var(--t2)'),
+      !isNarrow && bold(name, scale.label, hasMoved ? REQUEST_COLOUR : undefined),
+      !isNarrow && part === 'kubectl' && note,
+    ),
+    pods.length > 0 && row({ gap: scale.gap }, ...pods),
+  );
+}
+
 function drawConnections(sketch: Sketch, clients: readonly Client[], isDown: boolean): void {
   const { subject } = sketch.scale;
   const box = sketch.rectOf('balancer');
@@ -73,7 +134,7 @@ function drawConnections(sketch: Sketch, clients: readonly Client[], isDown: boo
         sketch.label(`lost:${lost}`, outcomeMark(false, subject * 1.3), at);
     }
     if (isDown || server === undefined) {
-      sketch.wire(`idle:${part}`, way, { colour: isDown ? TONES.bad : LINE, width: 2.5, isDotted: isDown });
+      if (isDown) sketch.wire(`idle:${part}`, way, { colour: TONES.bad, width: 2.5, isDotted: true });
       continue;
     }
     const to = sketch.rectOf(partId(server));
@@ -108,20 +169,6 @@ export const balancerForm: Form = (reading) => {
 
   return (sketch) => {
     const { scale, isNarrow } = sketch;
-    const client = ({ part, name, symbol, hasMoved }: Client) =>
-      panel(
-        {
-          id: partId(part),
-          padding: [scale.gap, isNarrow ? 4 : scale.padding],
-          target: { kind: 'part', id: part, label: part },
-        },
-        scale,
-        row(
-          { gap: scale.gap },
-          icon(symbol, scale.label, hasMoved ? REQUEST_COLOUR : 'var(--t2)'),
-          !isNarrow && bold(name, scale.label, hasMoved ? REQUEST_COLOUR : undefined),
-        ),
-      );
     const server = (part: string) =>
       panel(
         {
@@ -137,6 +184,7 @@ export const balancerForm: Form = (reading) => {
           { gap: scale.gap },
           code(part.split('/')[1] ?? '', scale.subject, 'var(--t2)'),
           !isNarrow && SPACER,
+          !isNarrow && word(t('form.balancer.stateless'), scale.label, 'var(--t2)'),
         ),
         statusBox(noteOf(part) ?? { text: t('form.balancer.serving'), tone: 'good' }, scale),
       );
@@ -144,36 +192,44 @@ export const balancerForm: Form = (reading) => {
     const label = isNarrow
       ? icon('balancer', scale.subject, 'var(--t1)')
       : titleRow('balancer', t('form.balancer'), scale);
-    sketch.fill(
-      row(
-        { align: 'stretch' },
-        column({ gap: scale.padding * 1.5, justify: 'centre' }, ...clients.map(client)),
-        row({ grow: 2, width: scale.subject * 3 }),
-        column(
-          { justify: 'centre' },
-          panel(
-            {
-              id: 'balancer',
-              height: scale.subject * 9.5,
-              isBroken: down !== undefined,
-              target: standsFor(balancer),
-            },
-            scale,
-            label,
-            SPACER,
-            !isNarrow &&
-              (down ? statusBox(down, scale) : word(t('form.balancer.address'), scale.label, 'var(--t2)')),
-          ),
-        ),
-        row({ grow: 3, width: scale.subject * 4 }),
-        column({ id: 'apiserver', gap: scale.padding }, ...servers.map(server)),
-        !isNarrow && row({ width: scale.subject * 1.2 }),
-        !isNarrow && panel({ ...etcdShape(), justify: 'centre' }, scale, etcdTitle(scale.subject)),
-        // Running Pods are not in etcd.
-        !isNarrow && row({ width: scale.padding }),
-        !isNarrow && subjectsBox(reading, scale),
+    const store = panel(
+      { ...etcdShape(), justify: 'centre' },
+      scale,
+      etcdTitle(scale.subject),
+      subjectsBox(
+        { ...reading, subjects: reading.subjects.filter((one) => !one.startsWith('pods/')) },
+        { ...scale, padding: 8, gap: 4 },
       ),
     );
+    const main = row(
+      { align: 'stretch', grow: 1 },
+      column(
+        { gap: scale.padding, justify: 'centre' },
+        ...clients.map((one) => clientBox(reading, one, sketch)),
+      ),
+      row({ grow: 2, width: scale.subject * 3 }),
+      column(
+        { justify: 'centre' },
+        panel(
+          {
+            id: 'balancer',
+            height: scale.subject * 9.5,
+            isBroken: down !== undefined,
+            target: standsFor(balancer),
+          },
+          scale,
+          label,
+          SPACER,
+          !isNarrow &&
+            (down ? statusBox(down, scale) : word(t('form.balancer.address'), scale.label, 'var(--t2)')),
+        ),
+      ),
+      row({ grow: 3, width: scale.subject * 4 }),
+      column({ id: 'apiserver', gap: scale.padding }, ...servers.map(server)),
+      !isNarrow && row({ width: scale.subject * 1.2 }),
+      !isNarrow && store,
+    );
+    sketch.fill(column({ gap: scale.padding }, main, isNarrow && store));
     drawConnections(sketch, clients, down !== undefined);
     if (!isNarrow && clients.some(({ hasMoved }) => hasMoved)) {
       const box = sketch.rectOf('balancer');

@@ -1,4 +1,6 @@
 /** kubectl's latest request with its response. */
+import { appOf } from '../../../../kube/relations/app.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { centreOf, point, rightOf } from '../../../diagram/geometry.ts';
@@ -24,9 +26,21 @@ import {
   TONES,
   word,
 } from '../shapes/basics.ts';
-import { type Drawing, type Form, type FormReading, isAdded, isHidden } from './form.ts';
+import { type Drawing, type Form, type FormReading, isAdded, isHidden, settingOf } from './form.ts';
 import { drawLanes, IDLE_LANE, type Lanes, REQUEST_COLOUR } from './lanes.ts';
-import { FLOOR, panel, subjectsBox, standsFor, statusBox, titleRow, HIGHLIGHT } from './parts.ts';
+import {
+  FLOOR,
+  floorTitle,
+  formPodOf,
+  HIGHLIGHT,
+  panel,
+  paper,
+  podBlock,
+  standsFor,
+  statusBox,
+  subjectsBox,
+  titleRow,
+} from './parts.ts';
 import { kubeconfigBox } from './kubeconfig.ts';
 import { drawWriters, writersBox } from './writers.ts';
 import { outsideConnection } from './outside-connection.ts';
@@ -34,6 +48,7 @@ import type { Sketch } from './sketch.ts';
 import { pathSegmentsOf } from './path-segments.ts';
 
 const MONO_WIDTH_IN_EM = 0.6;
+const OBJECTS_MAX = 3;
 
 export function lanesOf(
   request: Pick<HopEvent, 'verb'> | undefined,
@@ -54,6 +69,12 @@ export function lanesOf(
   };
 }
 
+/** A command that has not run yet. */
+export function typedBox(command: string, { label }: Scale, width: number): Box {
+  const lines = wrapText(`$ ${command}`, { size: label, isBold: true, isMono: true }, width - 8, 4);
+  return column({ padding: 4, paint: HIGHLIGHT }, ...lines.map((line) => code(line, label)));
+}
+
 export function terminalBox({ prompt, output }: TerminalCommand, scale: Scale, width: number): Box {
   const size = Math.max(13, scale.label - 2);
   const lines = (content: string, linesMax: number, colour: string) =>
@@ -72,7 +93,7 @@ export function terminalBox({ prompt, output }: TerminalCommand, scale: Scale, w
     { gap: scale.gap },
     column(
       { align: 'start' },
-      ...lines(`$ ${prompt.text.replace(/^kubectl /, '').replace(flag, '')}`, 3, INK),
+      ...lines(`$ ${prompt.text.replace(/^kubectl /, '').replace(flag, '')}`, 4, INK),
       flag !== '' && row({ paint: HIGHLIGHT }, column({}, ...lines(flag.trim(), 2, INK))),
     ),
     isTable &&
@@ -90,6 +111,8 @@ export function terminalBox({ prompt, output }: TerminalCommand, scale: Scale, w
           last.text
             .trim()
             .replaceAll(/\s+/g, ' ')
+            .replace(/^The connection to .* was refused.*/, 'connection refused')
+            .replace(/^Context "[^"]*"/, 'Context')
             .replace(/"[^"]{22,}"/, (name) => elide(name, 20)),
           4,
           last.stream === 'stderr' ? TONES.bad : 'var(--t2)',
@@ -126,10 +149,46 @@ function pathBox({ verb, label }: HopEvent, scale: Scale, isNarrow: boolean, t: 
   );
 }
 
+/** The step's objects under their namespace, or the kinds that a question is about. */
+function objectsBox(reading: FormReading, full: Scale): Box | false {
+  const { cluster, subjects, t } = reading;
+  const scale = { ...full, subject: Math.min(full.subject, 20), padding: 8 };
+  const objects = subjects.flatMap((key) => {
+    const object = cluster.get(key);
+    return object ? { key, object } : [];
+  });
+  const boxes = [
+    ...(settingOf(reading, 'missing')?.split(',') ?? []).map((kind) =>
+      paper({ key: kind, kind, name: '?', colour: QUIET, isAbsent: true }, scale),
+    ),
+    ...objects.map(({ key, object }) =>
+      object.kind === 'Pod'
+        ? podBlock(
+            { ...formPodOf(object as Pod, reading), name: appOf(object).name, isSubject: false },
+            scale,
+            `Pod · ${(object as Pod).status?.phase ?? ''}`,
+          )
+        : paper(
+            { key, kind: object.kind, name: object.metadata.name ?? '', colour: cluster.colourOf(object) },
+            scale,
+          ),
+    ),
+  ].slice(0, OBJECTS_MAX);
+  const namespace = objects[0]?.object.metadata.namespace;
+  return (
+    boxes.length > 0 &&
+    column(
+      { id: 'results', gap: scale.gap, width: scale.subject * 9, cue: 0.6 },
+      namespace !== undefined && floorTitle(namespace, scale, t),
+      ...boxes,
+    )
+  );
+}
+
 /** Beside the kubeconfig, it keeps its width while it is empty, so that the server stays in place. */
 function storedBox(reading: FormReading, scale: Scale): Box | false {
-  const content = subjectsBox(reading, scale);
-  if (!isAdded(reading, 'kubeconfig')) return content;
+  if (!isAdded(reading, 'kubeconfig')) return subjectsBox(reading, scale);
+  const content = objectsBox(reading, scale);
   return centred(
     { id: 'stored', gap: 4, width: scale.subject * 11, padding: scale.gap, paint: FLOOR },
     bold(reading.t('form.connection.cluster'), scale.label, 'var(--t2)'),
@@ -146,6 +205,12 @@ interface Exchange {
   readonly explained: HopEvent | undefined;
 }
 
+/** A request from before the server failed or recovered says nothing about it now, nor about a command that comes next. */
+function isOutdated(reading: FormReading, request: HopEvent | undefined, fault: PartFault | null): boolean {
+  if (settingOf(reading, 'command') !== undefined || isHidden(reading, 'request')) return true;
+  return request !== undefined && partFaultOn(reading.trace, request.atUs, request.to) !== fault;
+}
+
 export function exchangeOf(reading: FormReading): Exchange {
   const { trace, us, t, topology } = reading;
   const command = latestCommandContaining(trace, us, '');
@@ -157,8 +222,7 @@ export function exchangeOf(reading: FormReading): Exchange {
     .findLast(({ from, role, wire }) => from === KUBECTL && role === 'request' && wire === 'http');
   const server = latest?.to ?? topology.components.find(({ id }) => id === APISERVER)?.parts[0] ?? '';
   const fault = partFaultOn(trace, us, server);
-  // A request from before the server failed or recovered says nothing about it now.
-  const isStale = latest !== undefined && partFaultOn(trace, latest.atUs, server) !== fault;
+  const isStale = isOutdated(reading, latest, fault);
   const request = isStale || isAdded(reading, 'writers') ? undefined : latest;
   const answer = request && trace.answerOf(request.id);
   const lanes = lanesOf(request, answer && answer.atUs <= us ? answer : undefined, t);
@@ -196,10 +260,12 @@ function serverBox(
 
 function clientBox(reading: FormReading, { command }: Exchange, { scale, isNarrow, area }: Sketch): Box {
   const width = isNarrow ? area.width * 0.34 : scale.subject * 12.5;
+  const next = settingOf(reading, 'command');
   return panel(
     { id: 'client', width, target: standsFor(KUBECTL) },
     scale,
     titleRow('client', KUBECTL, scale),
+    next !== undefined && typedBox(next, scale, width - 2 * scale.padding),
     command && terminalBox(command, scale, width - 2 * scale.padding),
     ...(isAdded(reading, 'kubeconfig') && !isNarrow ? [SPACER, kubeconfigBox(reading, scale)] : []),
   );
@@ -208,6 +274,7 @@ function clientBox(reading: FormReading, { command }: Exchange, { scale, isNarro
 function belowBox(reading: FormReading, { command, explained }: Exchange, { scale, isNarrow }: Sketch): Box {
   if (isAdded(reading, 'writers') && !isNarrow)
     return writersBox(reading, command?.prompt.atUs ?? reading.us, scale);
+  if (isNarrow && !explained && isAdded(reading, 'kubeconfig')) return kubeconfigBox(reading, scale);
   return explained
     ? pathBox(explained, scale, isNarrow, reading.t)
     : row({ height: isNarrow ? 0 : scale.subject * 3.7 });
@@ -236,7 +303,8 @@ function kubectlConnection(reading: FormReading): Drawing {
     drawWriters(sketch);
     const [client, server] = [sketch.rectOf('client'), sketch.rectOf('apiserver')];
     drawLanes(sketch, lanes, client, server);
-    if (lanes.request.state !== 'idle' || !isAdded(reading, 'kubeconfig')) return;
+    if (lanes.request.state !== 'idle' || !isAdded(reading, 'kubeconfig') || isHidden(reading, 'request'))
+      return;
     sketch.place(
       'idle',
       bold(command ? reading.t(idle) : '?', scale.subject, 'var(--t2)'),

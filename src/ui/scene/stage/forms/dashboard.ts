@@ -39,12 +39,13 @@ import {
 } from '../shapes/basics.ts';
 import { lanesOf, terminalBox } from './connection.ts';
 import { type Form, type FormReading, isAdded, isHidden } from './form.ts';
-import { drawLanes, REQUEST_COLOUR } from './lanes.ts';
+import { drawLanes, type Lanes, REQUEST_COLOUR } from './lanes.ts';
 import {
   addonPanel,
   addonsAt,
   FLOOR,
   formPodOf,
+  outcomeMark,
   panel,
   podBlock,
   standsFor,
@@ -90,7 +91,9 @@ const nameIn = (key: string): string => elide(key.split('/').at(-1) ?? '', 15);
 const listBox = (rows: readonly DashboardRow[], { gap, label }: Scale): Box =>
   column(
     { gap: 2, padding: gap, paint: SHEET, cue: 0.9 },
-    ...rows.slice(0, ROWS_MAX).map(({ on }) => code(nameIn(on), label, 'var(--t2)')),
+    ...rows
+      .slice(0, ROWS_MAX)
+      .map(({ on }) => code(nameIn(on.replace(/-\w{8,10}-(\w{5})$/, ' $1')), label, 'var(--t2)')),
   );
 
 /** The click that has changed something, or the deletion that a question is about. */
@@ -152,6 +155,29 @@ function drawDirect(sketch: Sketch, verb: string, server: Rect): void {
   sketch.trail('direct', points, { verb, at, colour: REQUEST_COLOUR, index: 0, count: 1 });
 }
 
+/** kubectl would send the same request with the same token. */
+function drawTwin(sketch: Sketch, { t }: FormReading, status: number, server: Rect): void {
+  const [from, { subject, label }] = [sketch.rectOf('client'), sketch.scale];
+  const [x, y] = [
+    Math.min(rightOf(from) - subject, server.x - subject * 2),
+    bottomOf(server) - subject * 0.7,
+  ];
+  const [bend, turn] = [(from.y + bottomOf(server)) / 2, server.x - subject * 2];
+  const points = [
+    point(x, from.y),
+    ...(x < turn ? [point(x, bend), point(turn, bend)] : []),
+    point(turn, y),
+    point(server.x, y),
+  ];
+  sketch.wire('twin', points, { colour: REQUEST_COLOUR, width: 3, hasArrow: true, isDashed: true });
+  sketch.label(
+    'twin',
+    bold(t('form.dashboard.same', { status }), label, TONES[status < 300 ? 'good' : 'bad']),
+    point(x - 10, bend),
+    [1, 0.5],
+  );
+}
+
 type Checks = Pick<ProxiedClick, 'authentication' | 'authorization'>;
 
 function serverBox({ t }: FormReading, user: string, request: Checks | undefined, scale: Scale): Box {
@@ -191,8 +217,67 @@ const pathBox = (request: ProxiedClick, { scale, isNarrow }: Sketch): Box =>
     code(elide(request.uri.split('?')[0] ?? '', isNarrow ? 34 : 60), scale.label, INK),
   );
 
+const browserBox = ({ scale, isNarrow }: Sketch, { t }: FormReading, page: Box): Box =>
+  panel(
+    { id: 'client:browser', width: isNarrow ? 0 : scale.subject * 9.5, target: standsFor(BROWSER) },
+    scale,
+    titleRow('browser', t('canvas.browser'), scale),
+    page,
+  );
+
+/** The request's path, alone or as kubectl would send it. */
+function requestBox(
+  sketch: Sketch,
+  reading: FormReading,
+  request: ProxiedClick | undefined,
+  account: string,
+): Box | undefined {
+  const [{ scale, isNarrow }, path] = [sketch, request && pathBox(request, sketch)];
+  if (!path || isNarrow || !isAdded(reading, 'kubectl')) return path;
+  const token = { ...tokenBox(accountOf(account), scale, reading), id: 'token:kubectl' };
+  return panel(
+    { id: 'client', target: standsFor(KUBECTL) },
+    scale,
+    titleRow('client', KUBECTL, scale, token),
+    path,
+  );
+}
+
+/** The forwarded token, and the wire of the path's box. */
+function drawRequest(
+  sketch: Sketch,
+  reading: FormReading,
+  request: ProxiedClick | undefined,
+  account: string,
+  proxy: Rect,
+): void {
+  if (request === undefined) return;
+  const [{ scale }, browser, server] = [sketch, sketch.rectOf('client:browser'), sketch.rectOf('apiserver')];
+  const token = tokenBox(accountOf(account), { ...scale, subject: 15, label: 13 }, reading);
+  const at = point((rightOf(proxy) + server.x) / 2, centreOf(proxy).y - scale.subject * 4.8);
+  if (!isHidden(reading, 'checks')) sketch.label('token:sent', { ...token, id: 'token:sent:ticket' }, at);
+  const x = browser.x + scale.subject;
+  if (!isAdded(reading, 'kubectl'))
+    sketch.wire('path', [point(x, bottomOf(browser)), point(x, sketch.rectOf('path').y)]);
+  else if (request.code) drawTwin(sketch, reading, request.code, server);
+}
+
+function drawUnreachable(sketch: Sketch, part: string | undefined, browser: Rect, proxy: Rect): void {
+  const at = point((rightOf(browser) + proxy.x) / 2, centreOf(browser).y);
+  if (part === undefined) sketch.label('unreachable', outcomeMark(false, sketch.scale.subject * 1.5), at);
+}
+
+function shortLanesOf({ t }: FormReading, request: ProxiedClick | undefined): Lanes {
+  const lanes = lanesOf(
+    request && { verb: request.method },
+    request?.code ? { verb: String(request.code) } : undefined,
+    t,
+  );
+  return { ...lanes, response: { ...lanes.response, verb: lanes.response.verb.slice(0, 3) } };
+}
+
 export const dashboardForm: Form = (reading) => {
-  const { trace, us, t } = reading;
+  const { trace, us } = reading;
   const page = viewStateDetailOf(trace.viewStateAt(BROWSER, us), 'browser')?.page;
   if (page === undefined) return undefined;
   const [part] = addonsAt(reading, 'dashboard');
@@ -209,25 +294,16 @@ export const dashboardForm: Form = (reading) => {
       ({ from, role }) => from === KUBECTL && role === 'request',
     );
   const isAllowed = direct && trace.answerOf(direct.id)?.verb.startsWith('2');
+  const shown = isHidden(reading, 'checks') ? undefined : request;
   const checks: Checks | undefined = isAllowed
     ? { authentication: 'passed', authorization: 'passed' }
-    : request;
+    : shown;
   const [user, account] = [direct ? KUBECONFIG.user : page.user, page.user || page.copied];
-  const lanes = lanesOf(
-    request && { verb: request.method },
-    request?.code ? { verb: String(request.code) } : undefined,
-    t,
-  );
-  const short = { ...lanes, response: { ...lanes.response, verb: lanes.response.verb.slice(0, 3) } };
+  const short = shortLanesOf(reading, shown);
 
   return (sketch) => {
     const { scale, isNarrow, area } = sketch;
-    const browser = panel(
-      { id: 'client:browser', width: isNarrow ? 0 : scale.subject * 9.5, target: standsFor(BROWSER) },
-      scale,
-      titleRow('browser', t('canvas.browser'), scale),
-      pageBox(page, request, scale, reading),
-    );
+    const browser = browserBox(sketch, reading, pageBox(page, request, scale, reading));
     const proxy = proxyBox(reading, part, scale);
     const [server, lane] = [
       serverBox(reading, user, checks, scale),
@@ -242,6 +318,7 @@ export const dashboardForm: Form = (reading) => {
         titleRow('client', KUBECTL, scale),
         terminalBox(command, scale, isNarrow ? area.width - 20 : scale.subject * 22),
       );
+
     sketch.fill(
       column(
         { gap: scale.padding, justify: 'centre' },
@@ -255,7 +332,7 @@ export const dashboardForm: Form = (reading) => {
         isNarrow && server,
         row(
           { align: 'centre', height: scale.subject * 7 },
-          terminal ?? (request && pathBox(request, sketch)),
+          terminal ?? requestBox(sketch, reading, request, account),
         ),
         isNarrow && !terminal && results,
       ),
@@ -266,9 +343,11 @@ export const dashboardForm: Form = (reading) => {
       sketch.rectOf('apiserver'),
     ];
     drawLanes(sketch, short, first, second, { index: 0, count: isNarrow ? 1 : 2 });
+    drawUnreachable(sketch, part, first, second);
     if (isNarrow) return;
+    if (!terminal) drawRequest(sketch, reading, request, account, second);
     drawLanes(sketch, short, second, third, { index: 1, count: 2 });
     if (direct) drawDirect(sketch, direct.verb, third);
-    else drawPermissions(sketch, reading, account, third);
+    else if (shown === request) drawPermissions(sketch, reading, account, third);
   };
 };

@@ -27,8 +27,7 @@ import { trailLabel } from '../shapes/trail-label.ts';
 import { spanOf } from '../layout/timing.ts';
 import { podId } from '../things/pod.ts';
 import { recordId } from '../things/record.ts';
-import { settingOf } from './api/cards.ts';
-import { type Form, type FormReading, isHidden } from './form.ts';
+import { type Form, type FormReading, isHidden, settingOf } from './form.ts';
 import { drawAsked } from './network/shapes.ts';
 import {
   FLOOR,

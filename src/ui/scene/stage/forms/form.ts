@@ -45,6 +45,10 @@ export const isHidden = ({ subjects }: FormReading, detail: string): boolean =>
 export const isAdded = ({ subjects }: FormReading, detail: string): boolean =>
   subjects.includes(`with:${detail}`);
 
+/** The value of a subject such as `with:command=delete pod web`. */
+export const settingOf = ({ subjects }: FormReading, name: string): string | undefined =>
+  subjects.find((subject) => subject.startsWith(`with:${name}=`))?.slice(`with:${name}=`.length);
+
 /** How many of its stages a form shows. A subject such as `reached:file` holds back the later ones. */
 export function stageCountOf({ subjects }: FormReading, stages: readonly string[]): number {
   return stages.findIndex((stage) => subjects.includes(`reached:${stage}`)) + 1 || stages.length;

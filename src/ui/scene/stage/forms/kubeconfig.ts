@@ -14,8 +14,9 @@ export function kubeconfigBox({ trace, us }: FormReading, { label, subject, gap 
   const namespace =
     viewStateDetailOf(trace.viewStateAt(KUBECTL, us), 'kubectl')?.contextNamespace || 'default';
   const command = latestCommandContaining(trace, us, '')?.prompt.text ?? '';
-  // A flag overrides it.
-  const isUsed = !command.includes('--namespace') || command.includes('set-context');
+  // Only a changed namespace is highlighted, unless a flag overrides it.
+  const isUsed =
+    namespace !== 'default' && (!command.includes('--namespace') || command.includes('set-context'));
   const line = (name: string, value: Box) =>
     row({ gap }, word(name, Math.max(13, label - 1), 'var(--t2)'), SPACER, value);
   return column(

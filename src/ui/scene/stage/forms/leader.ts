@@ -113,21 +113,26 @@ function leaseBox(
           code(now.holder, scale.subject, GROUND),
         ),
       ),
+      hasChanged &&
+        bold(t('form.leader.waited', { seconds: before.durationInSeconds }), scale.label, TONES.warning),
     ),
   );
 }
 
 function replicaBox(
-  { t, key }: FormReading,
+  reading: FormReading,
   { part, machine, fault, isHolder }: Replica,
   scale: Scale,
   isNarrow: boolean,
 ): Box {
+  const { t, key } = reading;
   const [symbol, name, fill, ink] = fault
     ? (['fault', fault, tint(TONES.bad, 0.14), inkOf(TONES.bad)] as const)
-    : isHolder
-      ? (['leader', t('form.leader.leader'), TONES.good, GROUND] as const)
-      : (['standby', t('form.leader.standby'), 'var(--s3)', 'var(--t2)'] as const);
+    : isHidden(reading, 'lease')
+      ? (['check', t('form.leader.running'), 'var(--s3)', 'var(--t1)'] as const)
+      : isHolder
+        ? (['leader', t('form.leader.leader'), TONES.good, GROUND] as const)
+        : (['standby', t('form.leader.standby'), 'var(--s3)', 'var(--t2)'] as const);
   return panel(
     {
       id: partId(part),
@@ -195,6 +200,24 @@ function drawTraffic(
   }
 }
 
+/** Without the Lease, any replica might bind the Pod. */
+function drawClaim(sketch: Sketch, { t }: FormReading, { part }: Replica): void {
+  const card = sketch.rectOf(partId(part));
+  const [{ x }, y, id] = [centreOf(card), bottomOf(sketch.rectOf('apiserver')), `claims:${part}`];
+  sketch.wire(id, [point(x, card.y), point(x, y)], {
+    colour: QUIET,
+    width: 3,
+    hasArrow: true,
+    isDashed: true,
+  });
+  sketch.label(
+    id,
+    bold(t('form.leader.mayBind'), sketch.scale.label),
+    point(x + 8, (card.y + y) / 2),
+    ANCHORS.left,
+  );
+}
+
 function drawBinding(sketch: Sketch, { cluster, t }: FormReading, { part }: Replica, pod: Pod): void {
   const [card, server, record] = [
     sketch.rectOf(partId(part)),
@@ -252,14 +275,19 @@ export const leaderForm: Form = (reading) => {
         cue: 0.8,
       });
     };
-    const lease = leaseBox(
-      reading,
-      leaseKey,
-      now,
-      before,
-      replicas.some(({ isHolder, fault }) => isHolder && fault),
-      scale,
-    );
+    const lease = isHidden(reading, 'lease')
+      ? paper(
+          { key: 'next', kind: t('form.leader.nextPod'), name: 'nodeName: ?', colour: QUIET, isAbsent: true },
+          { ...scale, subject: scale.subject * 1.5, label: scale.subject, padding: scale.padding * 2 },
+        )
+      : leaseBox(
+          reading,
+          leaseKey,
+          now,
+          before,
+          replicas.some(({ isHolder, fault }) => isHolder && fault),
+          scale,
+        );
     const records = row({ gap: scale.padding, grow: 1, justify: 'centre' }, ...pods.map(podRecord));
     sketch.fill(
       column(
@@ -270,7 +298,9 @@ export const leaderForm: Form = (reading) => {
           (isNarrow ? column : row)(
             { gap: scale.padding, align: 'centre' },
             row({ width: isNarrow ? 0 : scale.subject * 9 }, etcdTitle(scale.subject)),
-            ...(isNarrow ? [records, lease] : [lease, records]),
+            ...(isNarrow
+              ? [records, lease]
+              : [isHidden(reading, 'lease') && row({ width: scale.subject * 7 }), lease, records]),
           ),
         ),
         row({ height: scale.subject }),
@@ -290,7 +320,8 @@ export const leaderForm: Form = (reading) => {
       ),
     );
     for (const replica of replicas)
-      drawTraffic(sketch, reading, replica, leaseKey, before.holder !== now.holder);
+      if (isHidden(reading, 'lease')) drawClaim(sketch, reading, replica);
+      else drawTraffic(sketch, reading, replica, leaseKey, before.holder !== now.holder);
     const [bound] = pods.filter((pod) => pod.spec.nodeName);
     const leader = replicas.find(({ isHolder, fault }) => isHolder && !fault);
     if (bound && leader && key === SCHEDULER && !isNarrow) drawBinding(sketch, reading, leader, bound);

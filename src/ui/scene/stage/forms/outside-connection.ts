@@ -10,8 +10,9 @@ import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
 import { clientsAt, responsesOfPod } from '../../../trace/traffic/responses.ts';
 import { CLIENTS } from '../../../trace/traffic/traffic-log.ts';
 import { type DroppedPacket, droppedPacketAt } from '../../cluster/model/dropped-packets.ts';
-import { bold, centred, code, icon, INK, QUIET, type Scale, TONES, word } from '../shapes/basics.ts';
+import { bold, centred, code, icon, INK, QUIET, type Scale, surface, TONES, word } from '../shapes/basics.ts';
 import type { Drawing, FormReading } from './form.ts';
+import { isAdded } from './form.ts';
 import { drawLanes, IDLE_LANE, type Lanes, REQUEST_COLOUR } from './lanes.ts';
 import {
   envelope,
@@ -37,21 +38,23 @@ const TRAFFIC_SPAN_IN_US = 4 * SECOND_IN_US;
 function drawCopies(sketch: Sketch, { offsetsInUs }: DroppedPacket, t: Translate): void {
   const { scale } = sketch;
   const [left, right] = [sketch.rectOf('server'), sketch.rectOf('users')];
-  const copies = [...new Set(offsetsInUs.map((us) => Math.round(us / 100_000) / 10))]
-    .slice(0, COPIES_MAX)
-    .map((seconds, i) =>
-      centred(
-        { gap: 2, cue: 0.45 + 0.07 * i },
-        row({}, envelope(`copy:${i}`, TONES.good, scale.label), icon('cross', scale.label, TONES.bad)),
-        word(t('form.alert.seconds', { n: seconds }), Math.max(13, scale.label - 2), 'var(--t2)'),
-      ),
-    );
+  const times = [...new Set(offsetsInUs.map((us) => Math.round(us / 100_000) / 10))].slice(0, COPIES_MAX);
+  const pitch =
+    Math.max(0, right.x - rightOf(left) - scale.label * (times.length * 2.8 + 2)) / (times.at(-1) || 1);
+  const copies = times.flatMap((seconds, i) => [
+    row({ width: pitch * (seconds - (times[i - 1] ?? 0)), height: 2, paint: surface(QUIET) }),
+    centred(
+      { gap: 2, cue: 0.45 + 0.07 * i },
+      row({}, envelope(`copy:${i}`, TONES.good, scale.label), icon('cross', scale.label, TONES.bad)),
+      word(t('form.alert.seconds', { n: seconds }), Math.max(13, scale.label - 2), 'var(--t2)'),
+    ),
+  ]);
   sketch.place(
     'copies',
     centred(
       { gap: scale.gap },
       bold(t('form.connection.copies'), scale.label, 'var(--t2)'),
-      row({ gap: scale.padding }, ...copies),
+      row({ gap: 2 }, ...copies),
     ),
     point((rightOf(left) + right.x) / 2, bottomOf(left)),
     ANCHORS.bottom,
@@ -101,27 +104,44 @@ export function outsideConnection(reading: FormReading): Drawing | undefined {
       );
     return countAt(us) - (sinceUs === startUs ? 0 : countAt(sinceUs));
   };
-  const [ok, failed] = [seen(/^[123]/), seen(/^[^123]/)];
-  const logged = pods.reduce(
-    (sum, { object }) => sum + responsesOfPod(trace, podKeyOf(object), sinceUs, us).ok,
-    0,
+  // A question about new connections has no outcomes yet.
+  const [isNew, isFirst] = [isAdded(reading, 'new'), isAdded(reading, 'first')];
+  const shown = (count: number) => (isNew ? 0 : isFirst ? Math.min(count, 1) : count);
+  const [ok, failed] = [shown(seen(/^[123]/)), shown(seen(/^[^123]/))];
+  const logged = shown(
+    pods.reduce((sum, { object }) => sum + responsesOfPod(trace, podKeyOf(object), sinceUs, us).ok, 0),
   );
   const isTorn = (from: boolean) => cuts.some(({ a, isOneWay }) => !isOneWay || (a === CLIENTS) === from);
   const isHandshake = cuts.length > 0 && clients.keptConnections === 0;
+  const nothing = isNew ? '?' : t('form.connection.nothing');
   const lanes: Lanes = {
     isRefused: false,
     isReversed: true,
     request: {
       state: isTorn(true) ? 'torn' : 'open',
       colour: REQUEST_COLOUR,
-      verb: t(isHandshake ? 'form.connection.syn' : 'form.connection.requests'),
+      verb: t(
+        isNew
+          ? 'form.connection.new'
+          : isHandshake
+            ? 'form.connection.syn'
+            : isFirst
+              ? 'form.connection.first'
+              : 'form.connection.requests',
+      ),
     },
     response: isTorn(true)
       ? IDLE_LANE
       : {
           state: isTorn(false) ? 'torn' : 'open',
           colour: TONES.good,
-          verb: t(isHandshake ? 'form.connection.synAck' : 'form.connection.responses'),
+          verb: t(
+            isNew
+              ? 'form.connection.back'
+              : isHandshake
+                ? 'form.connection.synAck'
+                : 'form.connection.responses',
+          ),
         },
   };
 
@@ -131,11 +151,7 @@ export function outsideConnection(reading: FormReading): Drawing | undefined {
     const { scale, isNarrow, area } = sketch;
     const width = isNarrow ? 0 : scale.subject * 10.5;
     const verdict =
-      failed > ok
-        ? t('form.connection.timeouts', { count: failed })
-        : ok > 0
-          ? `${ok} × 200 OK`
-          : t('form.connection.nothing');
+      failed > ok ? t('form.connection.timeouts', { count: failed }) : ok > 0 ? `${ok} × 200 OK` : nothing;
     sketch.fill(
       row(
         { align: 'stretch', padding: [Math.max(0, (area.height - scale.subject * 19) / 2), 0] },
@@ -159,13 +175,7 @@ export function outsideConnection(reading: FormReading): Drawing | undefined {
               word('kubectl logs', scale.label, 'var(--t2)'),
               code(line, scale.subject),
             ),
-          tallyBox(
-            t('form.connection.log'),
-            logged,
-            0,
-            logged > 0 ? `${logged} × 200 OK` : t('form.connection.nothing'),
-            scale,
-          ),
+          tallyBox(t('form.connection.log'), logged, 0, logged > 0 ? `${logged} × 200 OK` : nothing, scale),
         ),
         row({ grow: 1, width: scale.subject * 7 }),
         panel(
@@ -176,11 +186,11 @@ export function outsideConnection(reading: FormReading): Drawing | undefined {
             icon('users', scale.subject * 2.4, INK),
             bold(t('form.clients'), scale.subject),
           ),
-          tallyBox(t('form.connection.seen'), ok, failed, verdict, scale),
+          { ...tallyBox(t('form.connection.seen'), ok, failed, verdict, scale), id: 'seen' },
         ),
       ),
     );
     drawLanes(sketch, lanes, sketch.rectOf('server'), sketch.rectOf('users'));
-    if (dropped && !isNarrow) drawCopies(sketch, dropped, t);
+    if (dropped && !isNarrow && !isNew) drawCopies(sketch, dropped, t);
   };
 }

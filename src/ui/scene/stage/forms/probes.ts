@@ -29,8 +29,7 @@ import {
 import { nodeId } from '../things/node.ts';
 import { podId } from '../things/pod.ts';
 import { recordId, recordPaint } from '../things/record.ts';
-import { settingOf } from './api/cards.ts';
-import { type Form, type FormReading, isHidden } from './form.ts';
+import { type Form, type FormReading, isHidden, settingOf } from './form.ts';
 import { drawAsked } from './network/shapes.ts';
 import {
   envelope,

@@ -31,8 +31,7 @@ import {
 } from '../shapes/basics.ts';
 import { recordId } from '../things/record.ts';
 import { plain } from '../views/fields.ts';
-import { settingOf } from './api/cards.ts';
-import { type Form, type FormReading, isAdded, isHidden } from './form.ts';
+import { type Form, type FormReading, isAdded, isHidden, settingOf } from './form.ts';
 import { proxyOf, ROUTES } from './network/gateway-routes.ts';
 import { recentRequestsOf, resultOf } from './network/requests.ts';
 import {

@@ -25,8 +25,8 @@ import { podId } from '../things/pod.ts';
 import { recordId } from '../things/record.ts';
 import { plain, specOf } from '../views/fields.ts';
 import { shortLabels } from '../views/names.ts';
-import { settingOf } from './api/cards.ts';
 import type { Form, FormReading } from './form.ts';
+import { settingOf } from './form.ts';
 import { fieldRow, figure, type FormPod, formPodOf, HIGHLIGHT, panel, paper, podBlock } from './parts.ts';
 import { ANCHORS, cueOf, type Sketch, type Turn } from './sketch.ts';
 

@@ -1,5 +1,5 @@
 /** The other components that write to kube-apiserver after a command. */
-import { type Box, row } from '../../../diagram/box.ts';
+import { type Box, column, row } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point } from '../../../diagram/geometry.ts';
 import { bold, code, type Scale } from '../shapes/basics.ts';
 import { isApiRequest } from '../story/writes.ts';
@@ -23,8 +23,8 @@ export function writersBox({ trace, us, t }: FormReading, sinceUs: number, scale
     ...requests.filter(({ verb }) => verb === 'POST'),
     ...requests.filter(({ verb, from }) => verb === 'PATCH' && from.startsWith('kubelet/')).slice(0, 1),
   ];
-  return row(
-    { gap: scale.gap, padding: [scale.padding, 0], align: 'stretch' },
+  const cards = row(
+    { gap: scale.gap, align: 'stretch' },
     ...writes.slice(0, WRITERS_MAX).map(({ from, verb, label }, i) => {
       const resource = pathSegmentsOf(label).at(-1)?.text.slice(1) ?? '';
       const owner = OWNERS[resource];
@@ -37,6 +37,7 @@ export function writersBox({ trace, us, t }: FormReading, sinceUs: number, scale
       );
     }),
   );
+  return column({}, row({ height: scale.padding * 2.4 }), cards);
 }
 
 export function drawWriters(sketch: Sketch): void {
@@ -45,7 +46,7 @@ export function drawWriters(sketch: Sketch): void {
   for (const [i, { id, rect }] of cards.entries()) {
     const end = point(server.x + (server.width * (i + 1)) / (cards.length + 1), bottomOf(server));
     const x = centreOf(rect).x;
-    const y = end.y + 10 + 7 * (x < end.x ? i : cards.length - 1 - i);
+    const y = end.y + 16 + 10 * (x < end.x ? i : cards.length - 1 - i);
     sketch.wire(id, [point(x, rect.y), point(x, y), point(end.x, y), end], {
       colour: REQUEST_COLOUR,
       width: 2.5,

@@ -7,19 +7,18 @@ import { lastVersionOf } from '../../../cluster/model/subjects.ts';
 import { centred, code, icon, inkOf, type Scale, tint, word } from '../../shapes/basics.ts';
 import { recordId } from '../../things/record.ts';
 import { plain } from '../../views/fields.ts';
-import { type Form, type FormReading, isHidden } from '../form.ts';
+import { type Form, type FormReading, isAdded, isHidden, settingOf } from '../form.ts';
 import { REQUEST_COLOUR } from '../lanes.ts';
 import { fieldRow, HIGHLIGHT, panel, paper, titleRow } from '../parts.ts';
 import type { Sketch } from '../sketch.ts';
 import { type Access, accessOf } from './account-access.ts';
-import { ABSENT, noteOf, serverPanel, settingOf, storePanel } from './cards.ts';
+import { ABSENT, noteOf, serverPanel, storePanel } from './cards.ts';
 import { ANSWERED, ARRIVED, drawExchange, wayBetween } from './exchange.ts';
 import { checkBox, gridBox, identityBox, scopeText } from './access-checks.ts';
 
 const RBAC_COLOUR = 'var(--t2)';
 
-const uidRow = (reading: FormReading, uid: string, scale: Scale): Box =>
-  fieldRow(plain('UID', isHidden(reading, 'uid') ? '?' : `${uid}…`), REQUEST_COLOUR, scale);
+const uidRow = (value: string, scale: Scale): Box => fieldRow(plain('UID', value), REQUEST_COLOUR, scale);
 
 function clientBox(
   reading: FormReading,
@@ -43,7 +42,7 @@ function clientBox(
         code(elide(name, 9), scale.subject, inkOf(REQUEST_COLOUR)),
       ),
     ),
-    uidRow(reading, tokenUid, scale),
+    uidRow(`${tokenUid}…`, scale),
   );
   const namespace = request?.namespace ?? settingOf(reading, 'namespace') ?? '';
   const scope = word(scopeText(reading, { namespace }), scale.label, 'var(--t2)');
@@ -56,6 +55,13 @@ function clientBox(
           noteOf(statusText(String(request.code)), request.code < 300 ? 'good' : 'bad', scale, ANSWERED),
         ]
       : [
+          ...(isAdded(reading, 'errors') ? ['401', '403'] : []).map((status) =>
+            centred(
+              { padding: [isNarrow ? 0 : scale.gap, 0] },
+              !isNarrow && code('GET', scale.subject),
+              noteOf(statusText(status), 'bad', scale),
+            ),
+          ),
           next !== undefined &&
             centred({ padding: 4, paint: HIGHLIGHT }, code(`${next}?`, scale.subject), scope),
         ]),
@@ -82,7 +88,9 @@ function recordsBox(
   const account = paper(
     { key, kind: 'ServiceAccount', name, colour: REQUEST_COLOUR, isAbsent: accountUid === '' },
     small,
-    accountUid === '' ? noteOf(t('form.api.deleted'), 'bad', scale, 0.3) : uidRow(reading, accountUid, scale),
+    accountUid === ''
+      ? noteOf(t('form.api.deleted'), 'bad', scale, 0.3)
+      : uidRow(isHidden(reading, 'uid') ? '?' : `${accountUid}…`, scale),
   );
   const gap = scale.subject * (isNarrow ? 1.2 : 2);
   const rbacBox = ({ binding, role, rule }: Grant): Box => {

@@ -8,9 +8,9 @@ import { gateBox } from '../../shapes/apiserver.ts';
 import { clipped, code, icon, INK, QUIET, type Scale, surface } from '../../shapes/basics.ts';
 import type { IconName } from '../../shapes/icons.ts';
 import { etcdShape, etcdTitle } from '../../things/etcd.ts';
-import { terminalBox } from '../connection.ts';
-import { type FormReading, isHidden } from '../form.ts';
-import { HIGHLIGHT, panel, standsFor, statusBox, titleRow } from '../parts.ts';
+import { terminalBox, typedBox } from '../connection.ts';
+import { type FormReading, isHidden, settingOf } from '../form.ts';
+import { panel, standsFor, statusBox, titleRow } from '../parts.ts';
 import type { Sketch } from '../sketch.ts';
 import { ARRIVED } from './exchange.ts';
 
@@ -94,18 +94,13 @@ const shortened = ({ prompt, output, exit }: TerminalCommand): TerminalCommand =
     .filter(({ text }) => !text.trim().includes('\n')),
 });
 
-/** The value of a subject such as `with:command=delete pod web`. */
-export const settingOf = ({ subjects }: FormReading, name: string): string | undefined =>
-  subjects.find((subject) => subject.startsWith(`with:${name}=`))?.slice(`with:${name}=`.length);
-
 /** The latest command, or the one that a question is about. */
 export function kubectlPanel(reading: FormReading, sketch: Sketch): Box {
   const { scale } = sketch;
   const [next, width] = [settingOf(reading, 'command'), clientWidthOf(sketch) - 2 * scale.padding];
   const own = { id: 'client', symbol: 'client', name: KUBECTL, target: standsFor(KUBECTL) } as const;
   if (next !== undefined) {
-    const lines = wrapText(`$ ${next}`, { size: scale.label, isBold: true, isMono: true }, width - 8, 3);
-    const typed = column({ padding: 4, paint: HIGHLIGHT }, ...lines.map((line) => code(line, scale.label)));
+    const typed = typedBox(next, scale, width);
     return clientPanel(sketch, own, typed, isHidden(reading, 'output') && code('?', scale.subject * 1.5));
   }
   const command = latestCommandContaining(reading.trace, reading.us, '');

@@ -7,10 +7,10 @@ import { APISERVER } from '../../../cluster/model/topology.ts';
 import type { Field, Tone } from '../../pose.ts';
 import { bold, centred, code, INK, inkOf, type Scale, TONES, word } from '../../shapes/basics.ts';
 import { imageOf, plain, specOf, usualFields } from '../../views/fields.ts';
-import { type Form, type FormReading, isHidden } from '../form.ts';
+import { type Form, type FormReading, isHidden, settingOf } from '../form.ts';
 import { fieldRow, outcomeMark, panel, paper, standsFor, titleRow } from '../parts.ts';
 import type { Sketch } from '../sketch.ts';
-import { noteOf, settingOf, storePanel } from './cards.ts';
+import { noteOf, storePanel } from './cards.ts';
 import { type Attempt, type Editor, editorsOf, versionOf } from './editors.ts';
 import { ANSWERED, ARRIVED, drawExchange, drawStorage, exchangeOf } from './exchange.ts';
 
@@ -74,11 +74,23 @@ function editorBox(reading: FormReading, { attempts, copy }: Editor, index: numb
   return panel(
     { id: `editor:${index}`, grow: 1, width: sketch.isNarrow ? 0 : scale.subject * 12.6 },
     scale,
-    titleRow('client', name, scale, SPACER, row({ gap: 4, cue: ANSWERED }, ...marks)),
+    titleRow(
+      'client',
+      name,
+      scale,
+      SPACER,
+      row(
+        { gap: 4, cue: ANSWERED },
+        marks.length > 0 && !sketch.isNarrow && word(t('form.conflict.tries'), scale.label, 'var(--t2)'),
+        ...marks,
+      ),
+    ),
     { ...sheet, id: `copy:${index}`, paint: sheet.paint && { ...sheet.paint, isDashed: true } } as Box,
     row(
       { height: scale.label * 1.5 },
-      isJudged && noteOf(t(`form.conflict.${state}`), tone, scale, ANSWERED),
+      isHidden(reading, 'request') && attempts.at(-1)?.code === '409'
+        ? noteOf(statusText('409'), 'bad', scale)
+        : isJudged && noteOf(t(`form.conflict.${state}`), tone, scale, ANSWERED),
     ),
   );
 }

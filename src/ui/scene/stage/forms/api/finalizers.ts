@@ -89,6 +89,12 @@ function recordBox(
     isGone
       ? noteOf(t('form.finalizers.removed'), 'good', scale)
       : markedAtUs !== undefined && noteOf(t('form.finalizers.marked'), 'warning', scale),
+    !isGone &&
+      markedAtUs !== undefined &&
+      object['status'] !== undefined && {
+        ...bold('Terminating', scale.subject, inkOf(LOCK_COLOUR)),
+        cue: ARRIVED,
+      },
     ...(locks.length > 0
       ? [word('finalizers', scale.label, 'var(--t2)'), ...locks]
       : [...usualFields(object, cluster, t).slice(0, listed.length > 0 ? 1 : 2), ...listed]
@@ -159,8 +165,14 @@ function controllerBox(reading: FormReading, deletion: Deletion, sketch: Sketch)
     return clientPanel(sketch, { ...own, id: 'users', symbol: 'node', name: t('form.nodes') }, users);
   const duty = row(
     { gap: scale.gap / 2 },
-    icon('lock', scale.subject, LOCK_COLOUR),
-    code(elide(lastSegmentOf(finalizer), 14), scale.label, inkOf(LOCK_COLOUR)),
+    !deletion.isGone && icon('lock', scale.subject, LOCK_COLOUR),
+    text(elide(lastSegmentOf(finalizer), 14), {
+      size: scale.label,
+      isBold: true,
+      isMono: true,
+      isStruck: deletion.isGone,
+      colour: deletion.isGone ? QUIET : inkOf(LOCK_COLOUR),
+    }),
   );
   if (finalizer === PVC_PROTECTION)
     return clientPanel(sketch, { ...own, name: t('form.finalizers.protection') }, duty, users);
@@ -204,7 +216,7 @@ function decisionBox(
           { gap: scale.gap / 2 },
           row(
             { gap: scale.gap },
-            word('Terminating', scale.label, 'var(--t2)'),
+            word(t('form.finalizers.waiting'), scale.label, 'var(--t2)'),
             SPACER,
             bold(t('form.alert.seconds', { n: seconds }), scale.subject),
           ),

@@ -24,7 +24,7 @@ import {
 } from '../../shapes/basics.ts';
 import { sheetSurface } from '../../things/record.ts';
 import { statusField, usualFields } from '../../views/fields.ts';
-import { type Form, type FormReading, isAdded } from '../form.ts';
+import { type Form, type FormReading, isAdded, settingOf } from '../form.ts';
 import { REQUEST_COLOUR } from '../lanes.ts';
 import { fieldRow, HIGHLIGHT, paper } from '../parts.ts';
 import type { Sketch } from '../sketch.ts';
@@ -36,7 +36,6 @@ import {
   kubectlPanel,
   noteOf,
   serverPanel,
-  settingOf,
   storePanel,
 } from './cards.ts';
 import { ARRIVED, drawExchange, drawMessage, drawStorage, exchangeOf, shownWriteOf } from './exchange.ts';
@@ -75,7 +74,7 @@ function drawerRow(
     code(elide(kind, 14), scale.subject, colour === QUIET ? 'var(--t2)' : inkOf(colour)),
     SPACER,
     ...Array.from({ length: Math.min(count ?? 0, SHEETS_MAX) }, () => sheet),
-    count !== undefined && word(count === 0 ? t('form.kinds.none') : String(count), scale.label, 'var(--t2)'),
+    count !== undefined && word(count === 0 ? t('form.kinds.none') : String(count), scale.label, 'var(--t1)'),
   );
 }
 
@@ -143,8 +142,10 @@ function recordsOf(
   const key =
     reading.subjects.find((one) => one.startsWith(`${resource}/`)) ??
     trace.objectsAt(us, `${resource}/`)[0]?.key ??
-    trace.objectWrites.findLast((one) => !definition && one.atUs <= us && one.key.startsWith(`${resource}/`))
-      ?.key;
+    trace.objectWrites.findLast(
+      (one) =>
+        (!definition || isAdded(reading, 'deleted')) && one.atUs <= us && one.key.startsWith(`${resource}/`),
+    )?.key;
   const object = cluster.get(key ?? '');
   const deleted = noteOf(t('form.api.deleted'), 'bad', scale);
   const fieldsOf = (own: KubeObject): readonly Field[] => [

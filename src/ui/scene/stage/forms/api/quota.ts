@@ -111,7 +111,7 @@ function ownerBox(reading: FormReading, { key, object }: KeyedObject, scale: Sca
   );
 }
 
-function eventBox({ trace, us, key }: FormReading, owner: KubeObject, scale: Scale): Child {
+function eventBox({ trace, us, key, t }: FormReading, owner: KubeObject, scale: Scale): Child {
   const event = trace
     .objectsAt(us, `events/${key.split('/')[1]}/`)
     .map((one) => ({ key: one.key, object: one.object as Event }))
@@ -120,8 +120,18 @@ function eventBox({ trace, us, key }: FormReading, owner: KubeObject, scale: Sca
         object.involvedObject.uid === owner.metadata.uid && object.message?.includes('exceeded quota'),
     );
   if (event === undefined) return false;
-  const record = { key: event.key, kind: 'Event', name: event.object.reason ?? '', colour: TONES.bad };
-  return { ...paper(record, scale, noteOf('exceeded quota', 'bad', scale, 0.3)), id: 'event' };
+  const isPast =
+    (owner['status'] as { replicas?: number } | undefined)?.replicas === (specOf(owner).replicas ?? -1);
+  const record = {
+    key: event.key,
+    kind: t(isPast ? 'form.quota.pastEvent' : 'form.quota.event', { kind: owner.kind }),
+    name: event.object.reason ?? '',
+    colour: isPast ? 'var(--t2)' : TONES.bad,
+  };
+  return {
+    ...paper(record, scale, noteOf('exceeded quota', isPast ? 'plain' : 'bad', scale, 0.3)),
+    id: 'event',
+  };
 }
 
 /** The rest of the back-off that the refused request began. */

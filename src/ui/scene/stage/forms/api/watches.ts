@@ -129,7 +129,7 @@ function storeBox({ key, cluster, t }: FormReading, colour: string, { scale, isN
   const object = cluster.get(key);
   const record = {
     key,
-    kind: object?.kind ?? key.split(/[./]/)[0] ?? '',
+    kind: object?.kind ?? (key.startsWith('pods/') ? 'Pod' : (key.split(/[./]/)[0] ?? '')),
     name: lastSegmentOf(key),
     colour,
     isAbsent: !object,
@@ -188,6 +188,7 @@ function eventsBox({ events }: Watcher, colour: string, scale: Scale, isNarrow: 
     { gap: isNarrow ? 1 : 4, cue: TO_WATCHERS[1] },
     ...[...groupBy(events, ({ verb }) => verb)]
       .slice(-2)
+      .toReversed()
       .map(([verb, { length }]) =>
         row(
           { padding: [2, 6], paint: surface(inkOf(colour)) },

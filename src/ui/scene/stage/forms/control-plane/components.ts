@@ -22,10 +22,11 @@ import {
 import { trailLabel } from '../../shapes/trail-label.ts';
 import { nodeId, nodeShape, nodeTitle } from '../../things/node.ts';
 import { podId } from '../../things/pod.ts';
+import { recordPaint } from '../../things/record.ts';
 import { usualFields } from '../../views/fields.ts';
 import { nameOf } from '../../views/names.ts';
-import { exchangeOf, terminalBox } from '../connection.ts';
-import { type Form, type FormReading, isHidden } from '../form.ts';
+import { exchangeOf, terminalBox, typedBox } from '../connection.ts';
+import { type Form, type FormReading, isHidden, settingOf } from '../form.ts';
 import { drawLanes, REQUEST_COLOUR } from '../lanes.ts';
 import {
   envelope,
@@ -95,7 +96,22 @@ function componentBox(
   );
 }
 
-function recordsBox({ reading, sketch: { scale, isNarrow }, pods, traffic }: Picture): Box {
+/** What a kube-apiserver that has just started holds in its cache. */
+const loadedBox = ({ etcd, nodes, pods, sketch: { scale, isNarrow } }: Picture): Child =>
+  etcd.verb === 'load' &&
+  pods.length === 0 &&
+  !isNarrow &&
+  row(
+    { gap: scale.gap, cue: 0.8 },
+    ...nodes.map(({ id }) =>
+      row(
+        { padding: [2, 12], paint: recordPaint({ colour: REQUEST_COLOUR, isCopy: true }) },
+        code(id, scale.label),
+      ),
+    ),
+  );
+
+function recordsBox({ reading, sketch: { scale, isNarrow }, pods, nodes, traffic }: Picture): Box {
   const { cluster, subjects, t } = reading;
   const small: Scale = {
     ...scale,
@@ -130,6 +146,9 @@ function recordsBox({ reading, sketch: { scale, isNarrow }, pods, traffic }: Pic
     ...box,
     cue: 0.8,
   }));
+  const others = isNarrow
+    ? [word(t('form.components.empty'), scale.label)]
+    : nodes.map(({ id }) => paper({ key: `nodes/${id}`, kind: 'Node', name: id, colour: QUIET }, small));
   return (isNarrow ? column : row)(
     {
       gap: scale.gap,
@@ -137,7 +156,7 @@ function recordsBox({ reading, sketch: { scale, isNarrow }, pods, traffic }: Pic
       align: records.length > 0 ? 'stretch' : 'centre',
       height: small.subject * 4.4,
     },
-    ...(records.length > 0 ? records : [word(t('form.components.empty'), scale.label)]),
+    ...(records.length > 0 ? records : others),
   );
 }
 
@@ -146,7 +165,9 @@ function nodeBox(picture: Picture, node: PlaneNode): Box {
     reading,
     sketch: { scale, isNarrow },
   } = picture;
-  const blocks = node.pods.slice(0, 1).map((pod) => {
+  // A stopped kubelet has not heard of a new Pod.
+  const known = node.pods.filter(({ status }) => !node.fault || status?.phase !== 'Pending');
+  const blocks = known.slice(0, 1).map((pod) => {
     const own = formPodOf(pod, reading);
     const note = node.isOff ? reading.t('canvas.fault.power-off') : (pod.status?.phase ?? '');
     return podBlock(
@@ -176,11 +197,15 @@ function nodeBox(picture: Picture, node: PlaneNode): Box {
     nodeTitle(node.id, scale.subject, { hasIcon: !isNarrow }),
     (isNarrow ? column : row)(
       { gap: 4, height: scale.label * 1.3 + 5 },
-      row(
-        { gap: 4 },
-        icon('kubelet', scale.label, node.fault ? TONES.bad : INK),
-        bold('kubelet', scale.label),
-      ),
+      (!node.isOff || isNarrow) &&
+        row(
+          { gap: 4 },
+          icon('kubelet', scale.label, node.fault ? TONES.bad : INK),
+          bold('kubelet', scale.label),
+        ),
+      node.isOff &&
+        !isNarrow &&
+        bold(reading.t('form.components.offFor', { seconds: node.offInSeconds }), scale.label, TONES.bad),
       !node.isOff && !picture.traffic && noteOf(picture, node, 'kubelet'),
     ),
     ...blocks,
@@ -207,7 +232,7 @@ function planeBox(picture: Picture): Box {
     bold(t('form.components.plane'), Math.min(scale.subject, 20), 'var(--t2)'),
     { ...componentBox(picture, 'etcd', 'etcd', recordsBox(picture)), grow: 0 },
     gap,
-    componentBox(picture, 'apiserver', APISERVER),
+    componentBox(picture, 'apiserver', APISERVER, loadedBox(picture)),
     gap,
     row(
       { gap: scale.gap, align: 'stretch', padding: [2, 0], grow: 0.5 },
@@ -332,6 +357,11 @@ export const componentsForm: Form = (reading) => {
   const isAsked =
     (command?.prompt.atUs ?? 0) >= reading.sinceUs - 1 ||
     (lanes.isRefused && reading.us - reading.sinceUs < SECOND_IN_US);
+  const next = settingOf(reading, 'command');
+  const short = command && {
+    ...command,
+    prompt: { ...command.prompt, text: command.prompt.text.replace(/ --image=\S+/, '') },
+  };
   return (sketch) => {
     const { scale, isNarrow, area } = sketch;
     const picture: Picture = { ...plane, sketch, reading };
@@ -347,7 +377,8 @@ export const componentsForm: Form = (reading) => {
       },
       scale,
       titleRow('client', KUBECTL, scale),
-      isAsked && command && terminalBox(command, scale, width - 2 * scale.gap),
+      next !== undefined && typedBox(next, scale, width - 2 * scale.gap),
+      isAsked && short && terminalBox(short, { ...scale, label: scale.label + 2 }, width - 2 * scale.gap),
     );
     const [nodes, clients] = [
       column({ gap: scale.gap }, ...plane.nodes.map((node) => nodeBox(picture, node))),

@@ -21,6 +21,7 @@ export interface Component {
 
 export interface PlaneNode extends Component {
   readonly isOff: boolean;
+  readonly offInSeconds: number;
   readonly pods: readonly Pod[];
   /** The responses that its Pods have given. */
   readonly served: number;
@@ -93,7 +94,11 @@ export function planeOf(reading: FormReading): Plane {
         (sum, pod) => sum + responsesOfPod(trace, podKeyOf(pod), trafficUs, us).ok,
         0,
       );
-      return { ...kubelet, pods: here, served, isOff: kubelet.fault === 'power-off' };
+      const off = trace
+        .faultsAt(us - 1)
+        .find(({ fault }) => fault.kind === 'power-off' && fault.machine === name);
+      const offInSeconds = Math.round((us - (off?.sinceUs ?? us)) / SECOND_IN_US);
+      return { ...kubelet, pods: here, served, offInSeconds, isOff: kubelet.fault === 'power-off' };
     }),
   };
 }

@@ -9,9 +9,8 @@ import { cardOfPart } from '../../../../trace/hop-search.ts';
 import { dotsIn, type Lookup, lookupAt, type Rung } from '../../../../trace/traffic/dns-lookup.ts';
 import { spanOf } from '../../layout/timing.ts';
 import { bold, centred, code, GROUND, INK, noteBox, type Scale, surface, word } from '../../shapes/basics.ts';
-import { settingOf } from '../api/cards.ts';
 import { rungBox, RUNGS_MAX, toneOf, untriedRung } from '../dns.ts';
-import { type Form, type FormReading, isHidden } from '../form.ts';
+import { type Form, type FormReading, isHidden, settingOf } from '../form.ts';
 import {
   addonsAt,
   envelope,

@@ -1,7 +1,8 @@
 /** Each member's election timer, and the votes that a candidate has. */
 import { type Box, row } from '../../../../diagram/box.ts';
-import { point, type Rect, rect, rightOf } from '../../../../diagram/geometry.ts';
+import { centreOf, point, type Rect, rect, rightOf } from '../../../../diagram/geometry.ts';
 import { bold, centred, GROUND, surface, tint, TONES, word } from '../../shapes/basics.ts';
+import { isHidden } from '../form.ts';
 import { SECOND_IN_US, statusBox } from '../parts.ts';
 import { ANCHORS } from '../sketch.ts';
 import { votersOf } from './margin.ts';
@@ -11,8 +12,8 @@ import { NOW, RAFT, type Scene, WELL } from './pieces.ts';
 function drawTimer({ sketch, pose, reading: { t } }: Scene, index: number, track: Rect): void {
   const { id, role, down } = pose.members[index] as Member;
   const { scale, isNarrow } = sketch;
-  const inside = point(track.x + 10, track.y + track.height / 2);
-  const write = (box: Box) => sketch.place(`timer:${id}:text`, box, inside, ANCHORS.left);
+  const write = (box: Box, offset = 0) =>
+    sketch.place(`timer:${id}:text`, box, point(track.x + 10 + offset, centreOf(track).y), ANCHORS.left);
   sketch.paint(`timer:${id}`, WELL, track);
   if (down) return;
   if (role === 'Leader') return void write(word(t('raft.sendsHeartbeats'), scale.label, 'var(--t2)'));
@@ -30,7 +31,8 @@ function drawTimer({ sketch, pose, reading: { t } }: Scene, index: number, track
     ...track,
     width,
   });
-  write(bold(t('raft.left', { seconds: (leftInUs / SECOND_IN_US).toFixed(1) }), scale.subject));
+  const left = bold(t('raft.left', { seconds: (leftInUs / SECOND_IN_US).toFixed(1) }), scale.subject);
+  write(left, left.width + 16 > width && width + left.width + 10 < track.width ? width : 0);
 }
 
 /** One cell for each vote that a quorum needs. */
@@ -63,7 +65,9 @@ export function drawElection(scene: Scene): void {
   const width = isNarrow ? body.width : body.width * 0.55;
   const votesX = isNarrow ? body.x : body.x + width + unit;
   sketch.place('timers', bold(t('raft.timer'), scale.label, RAFT), point(body.x, body.y), [0, 1]);
-  const needed = t('raft.votesNeeded', { count: quorumSizeOf(pose.members.length) });
+  const needed = t('raft.votesNeeded', {
+    count: isHidden(scene.reading, 'quorum') ? '?' : quorumSizeOf(pose.members.length),
+  });
   if (!isNarrow) sketch.place('votes', bold(needed, scale.label), point(votesX, body.y), [0, 1]);
   for (const [i, member] of pose.members.entries()) {
     const top = yOf(i) - (isNarrow ? height + 2 : height / 2);
@@ -71,5 +75,6 @@ export function drawElection(scene: Scene): void {
     const cell = rect(votesX, isNarrow ? top + height + 4 : top, rightOf(body) - votesX, height);
     const votes = votesBox(scene, member, cell);
     if (votes) sketch.fill(votes, cell);
+    else if (!isNarrow) sketch.paint(`ballots:${member.id}`, WELL, cell);
   }
 }

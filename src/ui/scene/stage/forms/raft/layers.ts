@@ -16,6 +16,7 @@ import { trailLabel } from '../../shapes/trail-label.ts';
 import { ANCHORS } from '../sketch.ts';
 import { quorumSizeOf } from './members.ts';
 import type { Write } from './messages.ts';
+import { reachOf } from './motion.ts';
 import {
   colourOfKey,
   drawArrow,
@@ -63,6 +64,8 @@ function drawFsyncs(scene: Layers): void {
   } = scene;
   const [wal, quorum] = [columnOf(scene, 'wal'), quorumSizeOf(pose.members.length)];
   const endsUs = fsyncs.map(({ toUs }) => toUs).toSorted((a, b) => a - b);
+  const majorityUs = endsUs[quorum - 1] ?? Number.POSITIVE_INFINITY;
+  const majority = new Set(fsyncs.filter(({ toUs }) => toUs <= majorityUs).map(({ member }) => member));
   const startUs = Math.min(...fsyncs.map(({ fromUs }) => fromUs));
   const xOf = (us: number) =>
     lerp(wal.x + 6, rightOf(wal) - unit * 1.6, ramp(us, startUs, endsUs.at(-1) ?? 0));
@@ -77,21 +80,21 @@ function drawFsyncs(scene: Layers): void {
       sketch.scale.label,
     );
     const paint = surface(tint(colour, isDone ? 0.45 : 0.14), { stroke: colour, strokeWidth: 2 });
-    const hasText = text.width + 16 < width;
+    const hasText = text.width + unit + 14 < width;
     sketch.fill(
       row({ id: `fsync:${member}`, paint, padding: [0, hasText ? 8 : 0] }, hasText && text),
       rect(xOf(fromUs), y - unit * 0.85, width, unit * 1.7),
     );
-    if (isDone)
+    if (isDone && majority.has(member))
       sketch.place(
         `synced:${member}`,
         icon('check', unit, TONES.good),
-        point(xOf(toUs) + 6, y),
-        ANCHORS.left,
+        point(xOf(toUs) - 4, y),
+        ANCHORS.right,
       );
   }
-  for (const hop of acks.slice(0, quorum - 1)) {
-    const [from, to, share] = [yOf(hop.from), yOf(leader), pose.shareOf(hop)];
+  for (const hop of acks.filter(({ from }) => majority.has(from))) {
+    const [from, to, share] = [yOf(hop.from), yOf(leader), reachOf(pose.shareOf(hop))];
     const [direction, x, raftX] = [
       Math.sign(to - from),
       xOf(hop.atUs) - unit * 0.6,
@@ -115,7 +118,7 @@ function drawFsyncs(scene: Layers): void {
       anchor: ANCHORS.left,
     });
   }
-  const majorityUs = endsUs[quorum - 1] ?? Number.POSITIVE_INFINITY;
+
   if (majorityUs > pose.us) return;
   sketch.wire('majority', [point(xOf(majorityUs), body.y), point(xOf(majorityUs), bottomOf(body))], {
     colour: NOW,

@@ -9,7 +9,7 @@ import { ANCHORS } from '../sketch.ts';
 import { votersOf } from './margin.ts';
 import { leaderOf, type Member } from './members.ts';
 import { hasEntry, type Write } from './messages.ts';
-import { NEWEST_SLOT, type Stop } from './motion.ts';
+import { NEWEST_SLOT, reachOf, type Stop } from './motion.ts';
 import {
   colourOfKey,
   drawArrow,
@@ -115,6 +115,10 @@ function deliveryOf(axis: Axis, member: number, index: number) {
   return isWritten ? { hop: write.request, path: requestPath(axis, write), shrink: 0 } : undefined;
 }
 
+/** Beside a step's object, only Pods have their colours. */
+const entryColourOf = ({ reading, step: { object } }: Axis, key: string): string =>
+  ['', key].includes(object) || key.startsWith('pods/') ? colourOfKey(reading, key) : QUIET;
+
 function drawEntry(axis: Axis, member: number, index: number): void {
   const {
     sketch,
@@ -129,25 +133,27 @@ function drawEntry(axis: Axis, member: number, index: number): void {
     ? pose.shareOf(delivery.hop)
     : clamp(pose.blend((stop) => memberOf(stop).lastIndex) - index + 1);
   const light = pose.blend((stop) => (memberOf(stop).down ? DOWN_OPACITY : 1));
-  const opacity = axis.opacityOf(index) * light * ramp(share, 0, delivery ? 0.15 : 1);
+  // An entry is faint until it has arrived.
+  const opacity =
+    axis.opacityOf(index) * light * (delivery ? Math.max(share, ramp(share, 0, 0.15) / 2) : share);
   if (opacity === 0) return;
   const { key, isStale } = contentOf(axis, member, index);
   const isNamed = pose.motion.write ? pose.motion.write.index === index : key !== '' && key === object;
-  const size = 1 - (delivery?.shrink ?? 0) * Math.sin(share * Math.PI);
+  const size = 1 - (delivery?.shrink ?? 0) * Math.sin(reachOf(share) * Math.PI);
   const name = isNamed ? nameOfKey(object) : key === 'empty' ? reading.t('raft.noOp') : '';
   const box = entryBox(
     {
       opacity,
       width: entry.width * size,
       height: entry.height * size,
-      colour: colourOfKey(reading, isNamed ? object : key),
+      colour: entryColourOf(axis, isNamed ? object : key),
       name: size < 0.95 ? '' : name,
       committed: isStale ? 0 : clamp(pose.blend(commitOf) - index + 1),
     },
     Math.max(13, sketch.scale.subject * 0.85),
   );
   const at = delivery
-    ? routeThrough(delivery.path).at(share)
+    ? routeThrough(delivery.path).at(reachOf(share))
     : point(axis.xOf(index), axis.layout.yOf(member));
   sketch.place(`entry:${member}:${index}`, box, at);
 }
@@ -182,7 +188,7 @@ function drawAppends(axis: Axis): void {
     const carried = indices.filter((index) => hasEntry(hop.label, index) && opacityOf(index) > 0.5);
     for (const index of carried.slice(Math.abs(to - from) === 1 ? 0 : -1))
       drawArrow(sketch, `append:${hop.id}:${index}`, appendPath(axis, xOf(index), from, to, 1), {
-        share: pose.shareOf(hop),
+        share: reachOf(pose.shareOf(hop)),
         colour: RAFT,
       });
   }
@@ -220,9 +226,11 @@ function drawWrite(axis: Axis, write: Write): void {
     share: answered,
     anchor: ANCHORS.left,
   });
-  const between = (layout.yOf(leader) + layout.yOf(leader === 0 ? 1 : leader - 1)) / 2;
+  const follower = rowOf(axis, write.appends[0]?.to ?? write.leader);
+  const between = layout.yOf(follower - Math.sign(follower - leader) / 2);
+  const shift = Math.abs(follower - leader) > 1 ? axis.pitch * 0.85 - 4 : -unit;
   drawVerb(sketch, 'append', label(1, t('raft.replicate'), RAFT), {
-    at: point(axis.xOf(write.index) - 10, between),
+    at: point(axis.xOf(write.index) + shift, between),
     share: pose.shareOf(write.appends[0]),
     anchor: ANCHORS.right,
   });

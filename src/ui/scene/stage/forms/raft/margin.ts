@@ -1,13 +1,13 @@
 /** What passes between the members, in the left margin: heartbeats, faults on their links, and votes. */
 import { isOnLink } from '../../../../../protocol/fault.ts';
 import type { HopEvent } from '../../../../../protocol/trace.ts';
+import { row } from '../../../../diagram/box.ts';
 import { ramp } from '../../../../diagram/easing.ts';
 import { bottomOf, lerpPoint, type Point, point } from '../../../../diagram/geometry.ts';
 import { routeThrough } from '../../../../diagram/route.ts';
 import { linkFaultWordOf } from '../../../cluster/model/link-fault.ts';
 import { isSevered } from '../../../cluster/model/severed.ts';
 import { centred, GROUND, icon, surface, TONES, word } from '../../shapes/basics.ts';
-import { trailLabel } from '../../shapes/trail-label.ts';
 import { envelope } from '../parts.ts';
 import { ANCHORS } from '../sketch.ts';
 import { leaderOf, type Member } from './members.ts';
@@ -69,10 +69,39 @@ export function drawLinks(scene: Scene): void {
   if (leader && members.some((one) => one !== leader && !one.down))
     sketch.place(
       'heartbeats',
-      { ...word(reading.t('raft.heartbeats'), sketch.scale.label, 'var(--t2)'), opacity },
+      row(
+        { gap: 6, opacity },
+        row({ width: sketch.scale.subject, height: 3, paint: surface('var(--line3)') }),
+        word(reading.t('raft.heartbeats'), sketch.scale.label, 'var(--t2)'),
+      ),
       footOf(scene),
       ANCHORS.left,
     );
+}
+
+const faultOn = ({ pose }: Scene, { from, to }: HopEvent) =>
+  pose.motion.faults.find((one) => isOnLink(one, from, to));
+
+/** What a round of requests asks, above its arrows, and the fault that holds it up. */
+function drawQuestion(scene: Scene, id: string, round: readonly HopEvent[], share: number): void {
+  const {
+    sketch,
+    layout,
+    reading: { t },
+  } = scene;
+  const { scale, isNarrow } = sketch;
+  const top = Math.min(...round.flatMap(({ from, to }) => [rowOf(scene, from), rowOf(scene, to)]));
+  const fault = round.map((hop) => faultOn(scene, hop)).find(Boolean);
+  const box = row(
+    { gap: 4 },
+    pillBox(t(round[0]?.verb === 'MsgPreVote' ? 'raft.asksPreVote' : 'raft.asksVote'), RAFT, scale.label),
+    fault && scene.step.form === 'election' && pillBox(linkFaultWordOf(t, fault), TONES.warning, scale.label),
+  );
+  const reach = round.some(({ to }) => rowOf(scene, to) === top) ? 1.6 : 0.8;
+  const at = isNarrow
+    ? footOf(scene)
+    : point(layout.marginPath(0, 0, 0.06)[1]?.x ?? 0, layout.yOf(top) - layout.unit * reach);
+  drawVerb(sketch, id, box, { at, share, anchor: ANCHORS.left });
 }
 
 function drawVote(scene: Scene, hop: HopEvent, round: readonly HopEvent[], opacity: number): void {
@@ -85,9 +114,13 @@ function drawVote(scene: Scene, hop: HopEvent, round: readonly HopEvent[], opaci
   if (!isResponse(hop)) {
     const reach = unit * (0.6 + 0.25 * side) * direction;
     const points = marginPath(from - (side === 0 ? 0 : reach), to + reach, 0.12 - 0.06 * side);
-    drawArrow(sketch, id, points, { share, opacity, colour: RAFT });
-    if (share > 0 && share < 1)
+    const colour = faultOn(scene, hop) ? TONES.warning : RAFT;
+
+    drawArrow(sketch, id, points, { share, opacity, colour });
+    if (share % 1 > 0) {
+      sketch.wire(`${id}ahead`, points, { colour, opacity, isDotted: true });
       sketch.label(id, envelope(`${id}ballot`, RAFT, unit * 0.8), routeThrough(points, 12).at(share));
+    }
     return;
   }
   const colour = TONES[isGranted(hop) ? 'good' : 'bad'];
@@ -117,13 +150,8 @@ export function drawVotes(scene: Scene): void {
     // A pre-vote that is still on its way at the hold decides nothing, and would cross the one that does.
     const shown = round.filter((hop) => hop.verb !== 'MsgPreVoteResp' || hop.dueAtUs <= motion.toUs);
     for (const hop of shown) drawVote(scene, hop, shown, opacity);
-    const label = trailLabel(exchange, round[0]?.verb.replace('Msg', '') ?? '', RAFT, scene.sketch.scale);
     if (requests.includes(round))
-      drawVerb(scene.sketch, `exchange:${exchange}`, label, {
-        at: footOf(scene),
-        share: shareOf(round[0]) * opacity,
-        anchor: ANCHORS.left,
-      });
+      drawQuestion(scene, `exchange:${exchange}`, round, shareOf(round[0]) * opacity);
   }
 }
 

@@ -18,7 +18,7 @@ import {
 } from '../../shapes/basics.ts';
 import { SECOND_IN_US } from '../parts.ts';
 import { ANCHORS } from '../sketch.ts';
-import { type Member, quorumSizeOf, TIMEOUT_MAX_IN_US } from './members.ts';
+import { connectedOf, type Member, quorumSizeOf, TIMEOUT_MAX_IN_US } from './members.ts';
 import { NOW, RAFT, type Scene } from './pieces.ts';
 
 const ROLES = {
@@ -53,6 +53,14 @@ function avatarBox({ pose, layout, step, reading, sketch }: Scene, index: number
   );
   if (role === 'Leader')
     return framed(centred({ ...disc, paint }, icon(symbol, size * 0.4, 'var(--nowink)')));
+  // There, the timer is a bar.
+  if (step.form === 'election')
+    return framed(
+      centred(
+        { ...disc, paint: { ...paint, stroke: colour, strokeWidth: 2 } },
+        icon(symbol, size * 0.4, colour),
+      ),
+    );
   const leftInUs = blend((one) => one.leftInUs);
   const share = leftInUs / TIMEOUT_MAX_IN_US;
   // A pre-candidate's timer starts again, which would hide that it expired first.
@@ -78,6 +86,7 @@ export function drawMembers(scene: Scene): void {
     const box = (isNarrow ? column : row)(
       {
         id: `member:${id}`,
+        width: isNarrow ? 0 : layout.unit * 10,
         gap: isNarrow ? 0 : scale.gap,
         align: isNarrow ? 'start' : 'centre',
         target: { kind: 'part', id, label },
@@ -100,19 +109,20 @@ export function drawMembers(scene: Scene): void {
     );
 }
 
-/** The running members are stacked against the line that a quorum must reach. */
+/** The connected members are stacked against the line that a quorum must reach. */
 export function drawQuorum({ sketch, layout: { gauge }, pose, reading: { t } }: Scene): void {
   if (gauge === undefined) return;
   const { scale, isNarrow } = sketch;
   const all = pose.members.length;
-  const running = pose.blend(({ members }) => members.filter(({ down }) => down === null).length);
-  const [count, quorum] = [Math.round(running), quorumSizeOf(all)];
+  const connected = connectedOf(pose.members, pose.motion.faults);
+  const [count, quorum] = [connected.length, quorumSizeOf(all)];
+  const isPartitioned = pose.members.filter(({ down }) => down === null).length > count;
   const colour = TONES[count >= quorum ? 'good' : 'bad'];
-  const names = pose.members.toSorted((a, b) => Number(a.down !== null) - Number(b.down !== null));
+  const names = [...connected, ...pose.members.filter((one) => !connected.includes(one))];
   const slots = names.map(({ id }, i) => {
     const paint =
       i < count
-        ? surface(tint(colour, 0.35), { stroke: colour, strokeWidth: 2 })
+        ? surface(tint(TONES.good, 0.35), { stroke: TONES.good, strokeWidth: 2 })
         : surface(GROUND, { stroke: 'var(--line3)', isDashed: true });
     return centred(
       { id: `quorum:${i}`, grow: 1, height: scale.subject * 1.2, paint },
@@ -123,7 +133,7 @@ export function drawQuorum({ sketch, layout: { gauge }, pose, reading: { t } }: 
   const name = bold(t('raft.quorum', { quorum }), scale.label, NOW);
   const stack = isNarrow
     ? row({ gap: 4, align: 'stretch' }, ...slots.toSpliced(quorum, 0, bar))
-    : column({ gap: 4, grow: 1 }, ...slots.toSpliced(quorum, 0, row({ gap: 6 }, bar, name)).toReversed());
+    : column({ gap: 4, grow: 1 }, ...slots.toSpliced(quorum, 0, row({ gap: 6 }, bar, name)));
   sketch.fill(
     column(
       {
@@ -132,7 +142,12 @@ export function drawQuorum({ sketch, layout: { gauge }, pose, reading: { t } }: 
         padding: scale.padding * 0.7,
         paint: surface(GROUND, { stroke: LINE, radius: 12 }),
       },
-      row({}, bold(t('raft.running', { count, all }), scale.subject), SPACER, isNarrow && name),
+      row(
+        {},
+        bold(t(isPartitioned ? 'raft.connected' : 'raft.running', { count, all }), scale.subject),
+        SPACER,
+        isNarrow && name,
+      ),
       stack,
       row(
         { gap: 4 },

@@ -1,9 +1,11 @@
 /** The etcd members at one instant: roles, election timers and logs. */
+import type { Fault } from '../../../../../protocol/fault.ts';
 import type { PartId } from '../../../../../protocol/ids.ts';
 import type { EtcdDetail } from '../../../../../protocol/view-state.ts';
 import { clamp } from '../../../../diagram/geometry.ts';
 import type { TraceWindow } from '../../../../trace/trace-window.ts';
 import { type PartFault, partFaultOn } from '../../../cluster/model/part-fault.ts';
+import { isSevered } from '../../../cluster/model/severed.ts';
 import { viewStateDetailOf } from '../../../cluster/model/view-state-detail.ts';
 
 /** An election timeout is between one and two times etcd's `--election-timeout`. */
@@ -52,5 +54,14 @@ export function memberAtHold(trace: TraceWindow, id: PartId, us: number): Member
 /** During a partition, two members may act as leaders. Only the one with the higher term can commit. */
 export const leaderOf = (members: readonly Member[]): Member | undefined =>
   members.filter(({ role }) => role === 'Leader').toSorted((a, b) => b.term - a.term)[0];
+
+/** The largest group of running members that one of them can reach, and so could lead. */
+export function connectedOf(members: readonly Member[], faults: readonly Fault[]): readonly Member[] {
+  const running = members.filter(({ down }) => down === null);
+  const groups = running
+    .filter(({ id }) => !faults.some((fault) => fault.kind === 'isolate' && fault.part === id))
+    .map((one) => running.filter((other) => other === one || !isSevered([[one.id, other.id]], faults)));
+  return groups.toSorted((a, b) => b.length - a.length)[0] ?? [];
+}
 
 export const quorumSizeOf = (count: number): number => Math.floor(count / 2) + 1;

@@ -17,6 +17,8 @@ import type { RaftStep } from './raft-step.ts';
 export const NEWEST_SLOT = 5;
 /** Where a message is drawn while it is in flight at a hold. */
 const IN_FLIGHT = 0.55;
+/** How far along its way an entry or its acknowledgement is drawn. At a hold, it points at its receiver. */
+export const reachOf = (share: number): number => ramp(share, 0, IN_FLIGHT);
 /** Relative shares of the motion. */
 const WEIGHT = { idle: 0.05, change: 0.4, fault: 0.7, message: 1, fsync: 1.4, timeout: 2.4 } as const;
 const GAP_IN_US = { fsync: 500, timeout: 200_000 } as const;

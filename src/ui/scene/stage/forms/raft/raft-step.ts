@@ -25,7 +25,7 @@ export interface RaftStep {
 export function raftStepOf({ subjects }: { readonly subjects: readonly string[] }): RaftStep | undefined {
   const parts = subjects.flatMap((key) => (key.startsWith(PREFIX) ? [key.slice(PREFIX.length)] : []));
   if (parts.length === 0) return undefined;
-  const object = subjects.find((key) => key.includes('/')) ?? '';
+  const object = subjects.find((key) => key.includes('/') && !key.startsWith('if:')) ?? '';
   const isElection = object === '' && parts.every((part) => part === 'timers' || part === 'votes');
   const form =
     PARTS_OF_FORMS.find(([, own]) => own.some((part) => parts.includes(part)))?.[0] ??

@@ -3,7 +3,7 @@ import type { Action } from '../../../../../protocol/action.ts';
 import type { Fault } from '../../../../../protocol/fault.ts';
 import { openStoryHarness } from '../../../../narration/story/testing/story-harness.ts';
 import { historyAt } from './history.ts';
-import { leaderOf, memberAt } from './members.ts';
+import { connectedOf, leaderOf, memberAt } from './members.ts';
 import { type Motion, motionOf, poseAt } from './motion.ts';
 import { type RaftStep, raftStepOf } from './raft-step.ts';
 
@@ -61,6 +61,14 @@ test('a write skips a member that is cut off, and is answered only after its com
     expect(leaderOf(members)?.committed).toBeGreaterThanOrEqual(index);
     expect(members[IDS.indexOf(far)]?.lastIndex).toBeLessThan(index);
   }
+});
+
+test('an isolated member does not count toward the quorum, but one cut link costs nothing', () => {
+  const { trace } = openCluster();
+  const members = IDS.map((id) => memberAt(trace, id, trace.frontierUs - 1));
+  const idsWith = (fault: Fault) => connectedOf(members, [fault]).map(({ id }) => id);
+  expect(idsWith({ kind: 'isolate', part: 'etcd-1' })).toEqual(['etcd-2', 'etcd-3']);
+  expect(idsWith({ kind: 'cut', a: 'etcd-1', b: 'etcd-2' })).toEqual(IDS);
 });
 
 describe('after the leader crashes', () => {

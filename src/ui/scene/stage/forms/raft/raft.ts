@@ -8,6 +8,7 @@ import { APISERVER, ETCD } from '../../../cluster/model/topology.ts';
 import { code, TONES } from '../../shapes/basics.ts';
 import { etcdShape, etcdTitle } from '../../things/etcd.ts';
 import type { Form } from '../form.ts';
+import { isHidden } from '../form.ts';
 import { formPodOf, panel, podBlock, standsFor, titleRow } from '../parts.ts';
 import { ANCHORS } from '../sketch.ts';
 import { drawElection } from './election.ts';
@@ -34,9 +35,12 @@ function drawClient({ sketch, layout, pose, reading, step }: Scene): void {
     ),
     rect(left, clientY, rightOf(area) - left, height),
   );
-  const pod = step.parts.includes('quorum') ? reading.cluster.index.get<Pod>(step.object) : undefined;
-  if (pod?.spec?.nodeName && pod.status?.phase === 'Running' && isPodActive(pod)) {
-    const note = isNarrow ? 'Running' : reading.t('raft.onNode', { node: pod.spec.nodeName });
+  const pod = (step.parts.includes('quorum') ? reading.subjects : [])
+    .flatMap((key) => (key.startsWith('pods/') ? (reading.cluster.index.get<Pod>(key) ?? []) : []))
+    .find((one) => one.status?.phase === 'Running' && isPodActive(one));
+  if (pod?.spec.nodeName) {
+    const state = isNarrow ? 'Running' : reading.t('raft.onNode', { node: pod.spec.nodeName });
+    const note = isHidden(reading, 'states') ? pod.spec.nodeName : state;
     const block = podBlock({ ...formPodOf(pod, reading), isSubject: false }, scale, note, {
       padding: [2, scale.gap],
     });

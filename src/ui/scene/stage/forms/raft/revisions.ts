@@ -7,9 +7,22 @@ import { glide, ramp } from '../../../../diagram/easing.ts';
 import { bottomOf, inflate, lerp, point, type Rect, rect, rightOf } from '../../../../diagram/geometry.ts';
 import { APISERVER, ETCD } from '../../../cluster/model/topology.ts';
 import { viewStateDetailOf } from '../../../cluster/model/view-state-detail.ts';
-import { bold, icon, INK, LINE, paragraph, QUIET, surface, tint, TONES, word } from '../../shapes/basics.ts';
+import {
+  bold,
+  centred,
+  icon,
+  INK,
+  LINE,
+  paragraph,
+  QUIET,
+  surface,
+  tint,
+  TONES,
+  word,
+} from '../../shapes/basics.ts';
 import { etcdShape, etcdTitle } from '../../things/etcd.ts';
 import type { Drawing, FormReading } from '../form.ts';
+import { isAdded } from '../form.ts';
 import { outcomeMark, panel, statusBox, titleRow } from '../parts.ts';
 import { ANCHORS, type Sketch } from '../sketch.ts';
 import { type History, historyAt, V2_HISTORY_SIZE } from './history.ts';
@@ -18,8 +31,8 @@ import { drawArrow, NOW, pillBox, tagBox, WELL } from './pieces.ts';
 const KEPT = 'var(--w-etcd)';
 const DOTS_MAX = 100;
 
-/** The axis has room for v2's whole history, also before it is full. */
-const lengthOf = ({ revision }: History): number => Math.max(revision, V2_HISTORY_SIZE) * 1.02;
+/** The axis has room for more than v2's whole history, also before that is full. */
+const lengthOf = ({ revision }: History): number => Math.max(revision, V2_HISTORY_SIZE * 1.4) * 1.02;
 
 interface State extends History {
   /** The user's Pods, in etcd and in the server's watch cache. */
@@ -33,6 +46,8 @@ interface Chart {
   readonly from: State;
   readonly to: State;
   readonly progress: number;
+  /** The server has listed everything again, and started a new watch. */
+  readonly hasListed: boolean;
   readonly left: number;
   readonly right: number;
   readonly blend: (valueOf: (one: State) => number) => number;
@@ -49,7 +64,7 @@ function drawBlocks(chart: Chart, store: string, bar: Rect, discarded: number): 
     25 * Math.ceil(lengthOf(to) / (sketch.isNarrow ? 700 : 1500)),
   ];
   const missedFrom =
-    to.watch && (!to.watch.isBack || to.watch.revision < discarded)
+    to.watch && !chart.hasListed && (!to.watch.isBack || to.watch.revision < discarded)
       ? to.watch.revision
       : Number.POSITIVE_INFINITY;
   for (let first = 0; first < revision; first += size) {
@@ -72,7 +87,7 @@ function drawVerdict(chart: Chart, store: 'v2' | 'v3', bar: Rect, discarded: num
     reading: { t },
   } = chart;
   const replayed = replayedOf(chart);
-  if (watch === undefined || (watch.revision >= discarded && replayed === 0)) return;
+  if (watch === undefined || chart.hasListed || (watch.revision >= discarded && replayed === 0)) return;
   const [isLost, x, y] = [watch.revision < discarded, xOf(watch.revision), bar.y + bar.height / 2];
   const [colour, size] = [TONES[isLost ? 'bad' : 'good'], Math.min(sketch.scale.subject, 20)];
   const end = Math.max(isLost ? x + size * 3 : xOf(chart.blend((one) => one.revision)), x + 16);
@@ -83,7 +98,7 @@ function drawVerdict(chart: Chart, store: 'v2' | 'v3', bar: Rect, discarded: num
   const lost = t(replayed > 0.5 ? `raft.rejects.${store}` : 'raft.lost', {
     count: Math.round(discarded - watch.revision),
   });
-  const text = isLost ? lost : t('raft.resumes');
+  const text = `${store} · ${isLost ? lost : t('raft.resumes')}`;
   const box = row(
     { gap: 4 },
     icon(isLost ? 'cross' : 'check', size, colour),
@@ -92,6 +107,44 @@ function drawVerdict(chart: Chart, store: 'v2' | 'v3', bar: Rect, discarded: num
   const fitsRight = x + 10 + box.width <= rightOf(bar);
   const left = sketch.isNarrow ? bar.x : fitsRight ? x + 10 : Math.max(bar.x, x - 10 - box.width);
   sketch.place(`verdict:${store}`, box, point(left, bottomOf(bar) + 2), [0, 0]);
+}
+
+/** Where compaction has cut the history, or the changes that a question supposes. */
+function drawSpans({ sketch, reading, to, xOf }: Chart, bar: Rect, discarded: number): void {
+  const [{ t }, { label, subject }, x] = [reading, sketch.scale, xOf(discarded)];
+  const tag = pillBox(t('raft.compacted'), INK, label);
+  if (x - bar.x > tag.width + 6) {
+    sketch.wire('compaction', [point(x, bar.y), point(x, bottomOf(bar))], { colour: INK, width: 3 });
+    sketch.label('compaction', tag, point(x - 4, bar.y + 8), [1, 0]);
+  }
+  if (!isAdded(reading, 'missed')) return;
+  const left = xOf(to.revision) + 4;
+  const paint = surface('none', { stroke: TONES.warning, strokeWidth: 2, isDashed: true });
+  sketch.fill(
+    centred(
+      { id: 'missed', paint },
+      bold(t('raft.wouldMiss'), sketch.isNarrow ? label : subject, TONES.warning),
+    ),
+    rect(left, bar.y + 5, rightOf(bar) - left - 4, bar.height - 10),
+  );
+}
+
+function legendBox({ sketch: { scale }, reading: { t } }: Chart): Box {
+  const paints = [
+    ['received', surface(tint(KEPT, 0.45), { stroke: KEPT, radius: 3 })],
+    ['missed', surface(tint(TONES.warning, 0.45), { stroke: TONES.warning, radius: 3 })],
+    ['discarded', surface('none', { stroke: QUIET, radius: 3, isDashed: true })],
+  ] as const;
+  return row(
+    { gap: scale.padding },
+    ...paints.map(([name, paint]) =>
+      row(
+        { gap: 5 },
+        row({ width: scale.label * 0.7, height: scale.subject, paint }),
+        word(t(`raft.change.${name}`), scale.label, 'var(--t2)'),
+      ),
+    ),
+  );
 }
 
 function drawStore(chart: Chart, store: 'v2' | 'v3', top: number, height: number): void {
@@ -122,6 +175,7 @@ function drawStore(chart: Chart, store: 'v2' | 'v3', top: number, height: number
   drawBlocks(chart, store, bar, discarded);
   const window = rect(xOf(discarded), top, xOf(discarded + V2_HISTORY_SIZE) - xOf(discarded), height);
   if (store === 'v2') sketch.paint('window', surface('none', { stroke: INK, strokeWidth: 2.5 }), window);
+  else drawSpans(chart, bar, discarded);
   drawVerdict(chart, store, bar, discarded);
 }
 
@@ -156,9 +210,10 @@ function podsBox(
     : row({ gap: scale.gap }, title, row({ width: scale.subject * 4.6 }, amount), grid);
 }
 
-function drawWatch(chart: Chart, etcd: Rect, server: Rect, hasListed: boolean): void {
+function drawWatch(chart: Chart, etcd: Rect, server: Rect): void {
   const {
     sketch,
+    hasListed,
     to: { watch, discarded },
     reading: { t },
   } = chart;
@@ -174,9 +229,11 @@ function drawWatch(chart: Chart, etcd: Rect, server: Rect, hasListed: boolean): 
         : isCanceled
           ? 'canceled'
           : 'replay';
-  const isBroken = state === 'cutOff' || state === 'canceled';
-  const colour = isBroken ? TONES.bad : watch ? TONES.good : QUIET;
+  const isBroken = state === 'cutOff';
+  const colour = isBroken || state === 'canceled' ? TONES.bad : watch ? TONES.good : QUIET;
   sketch.wire('watch', points, { colour, width: 3, hasArrow: !isBroken, isDotted: isBroken });
+  if (!sketch.isNarrow)
+    sketch.place('legend', legendBox(chart), point(etcd.x + sketch.scale.padding, y), ANCHORS.left);
   if (isBroken) sketch.label('watch:cut', outcomeMark(false, sketch.scale.subject), point(x, y));
   sketch.label(
     'watch:state',
@@ -187,7 +244,7 @@ function drawWatch(chart: Chart, etcd: Rect, server: Rect, hasListed: boolean): 
 }
 
 function drawMarks(
-  { sketch, reading: { t }, to: { watch }, blend, xOf, right }: Chart,
+  { sketch, reading: { t }, to: { watch }, blend, xOf, right, hasListed }: Chart,
   top: number,
   bottom: number,
 ): void {
@@ -195,11 +252,17 @@ function drawMarks(
   const revision = blend((one) => one.revision);
   const now = bold(t('raft.revision', { revision: Math.round(revision) }), sketch.scale.label);
   const y = top - (sketch.isNarrow ? size * 1.4 : 0);
-  sketch.place('revision', now, point(Math.min(xOf(revision) + 6, right - now.width), y - 2), [0, 1]);
+  if (!hasListed || !watch)
+    sketch.place('revision', now, point(Math.min(xOf(revision) + 6, right - now.width), y - 2), [0, 1]);
   if (watch === undefined) return;
   const [x, tag, tagY] = [
-    xOf(watch.revision),
-    tagBox(t('raft.watch', { revision: watch.revision }), size),
+    xOf(hasListed ? revision : watch.revision),
+    tagBox(
+      hasListed
+        ? t('raft.newWatch', { revision: Math.round(revision) })
+        : t('raft.watch', { revision: watch.revision }),
+      size,
+    ),
     y - size * 1.4,
   ];
   sketch.wire('interrupted', [point(x, sketch.isNarrow ? top : tagY), point(x, bottom)], {
@@ -209,9 +272,10 @@ function drawMarks(
   sketch.place('interrupted', tag, point(Math.min(x - 1.75, right - tag.width), tagY), [0, 1]);
 }
 
-function statesOf({ trace, sinceUs, us, topology }: FormReading, members: readonly PartId[]) {
+function statesOf({ trace, sinceUs, us, topology, subjects }: FormReading, members: readonly PartId[]) {
   const server =
     historyAt(trace, members, us).watch?.server ??
+    subjects.find((key) => key.startsWith(`${APISERVER}/`)) ??
     topology.components.find(({ id }) => id === APISERVER)?.parts.at(-1) ??
     '';
   const stateAt = (atUs: number): State => {
@@ -261,6 +325,7 @@ export function revisionsDrawing(reading: FormReading, members: readonly PartId[
       from,
       to,
       progress,
+      hasListed,
       left,
       right,
       blend,
@@ -276,7 +341,7 @@ export function revisionsDrawing(reading: FormReading, members: readonly PartId[
         target: { kind: 'part', id: server, label: server, keys: [APISERVER, server] },
       },
       scale,
-      titleRow('apiserver', to.watch ? server : APISERVER, scale),
+      titleRow('apiserver', server, scale),
       row(
         { gap: scale.padding },
         podsBox(chart, t('raft.cache'), lerp(from.cached, to.cached, ramp(progress, 0.3, 0.9)), colour),
@@ -314,11 +379,6 @@ export function revisionsDrawing(reading: FormReading, members: readonly PartId[
     if (hasV2) drawStore(chart, 'v2', top, height);
     drawStore(chart, 'v3', top + (hasV2 ? pitch : 0), height);
     drawMarks(chart, top, top + (hasV2 && !isNarrow ? pitch : 0) + height);
-    drawWatch(
-      chart,
-      etcd,
-      sketch.fill(cache, rect(area.x, bottomOf(area) - cache.height, area.width, 0)),
-      hasListed,
-    );
+    drawWatch(chart, etcd, sketch.fill(cache, rect(area.x, bottomOf(area) - cache.height, area.width, 0)));
   };
 }
