@@ -35,11 +35,15 @@ const tagBox = (id: string, { words, value }: Premise, size: number): Box =>
     value !== '' && code(elide(value, 34), size),
   );
 
+const isFolded = ({ target }: Item): boolean => target?.keys?.length === 0;
+
 function rectOf({ items, labels, wires }: Frame, about: string): Rect | undefined {
+  // A card that is folded to an icon has no keys, and counts only if nothing else matches.
   const item =
-    [...items, ...labels].find(({ id, target }) =>
-      [id, target?.id ?? ''].some((name) => matchesWildcard(name, about)),
-    ) ?? items.findLast(({ target }) => target?.keys?.some((key) => matchesWildcard(key, about)));
+    [...items, ...labels]
+      .toSorted((a, b) => Number(isFolded(a)) - Number(isFolded(b)))
+      .find(({ id, target }) => [id, target?.id ?? ''].some((name) => matchesWildcard(name, about))) ??
+    items.findLast(({ target }) => target?.keys?.some((key) => matchesWildcard(key, about)));
   const wire = wires.find(({ id }) => matchesWildcard(id, about));
   return item?.rect ?? (wire && inflate(boundsOf(segmentsOf(wire.points)), 8));
 }

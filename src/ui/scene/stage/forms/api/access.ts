@@ -7,7 +7,7 @@ import { lastVersionOf } from '../../../cluster/model/subjects.ts';
 import { centred, code, icon, inkOf, type Scale, tint, word } from '../../shapes/basics.ts';
 import { recordId } from '../../things/record.ts';
 import { plain } from '../../views/fields.ts';
-import { type Form, type FormReading, isAdded, isHidden, settingOf } from '../form.ts';
+import { type Form, type FormReading, isHidden, settingOf } from '../form.ts';
 import { REQUEST_COLOUR } from '../lanes.ts';
 import { fieldRow, HIGHLIGHT, panel, paper, titleRow } from '../parts.ts';
 import type { Sketch } from '../sketch.ts';
@@ -55,13 +55,6 @@ function clientBox(
           noteOf(statusText(String(request.code)), request.code < 300 ? 'good' : 'bad', scale, ANSWERED),
         ]
       : [
-          ...(isAdded(reading, 'errors') ? ['401', '403'] : []).map((status) =>
-            centred(
-              { padding: [isNarrow ? 0 : scale.gap, 0] },
-              !isNarrow && code('GET', scale.subject),
-              noteOf(statusText(status), 'bad', scale),
-            ),
-          ),
           next !== undefined &&
             centred({ padding: 4, paint: HIGHLIGHT }, code(`${next}?`, scale.subject), scope),
         ]),
