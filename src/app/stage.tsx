@@ -182,15 +182,15 @@ const offersSelectionBar = (state: SessionState): boolean =>
   state.xray === null &&
   !(isPresentationLayout(state) && state.lesson !== null);
 
+const isCovered = (state: SessionState): boolean =>
+  state.xray !== null || state.exhibits.length > 0 || state.replay !== null;
+
 function ClusterView() {
-  const isCovered = useSessionState(
-    (state) => state.xray !== null || state.exhibits.length > 0 || state.replay !== null,
-  );
   const hasControls = useSessionState((state) => !isPresentationLayout(state) && state.xray === null);
   const roster = useSessionState((state) => state.roster);
   const hasRuntimeChains = useMemo(() => roster.some(({ kind }) => kind === 'runc'), [roster]);
   // A lesson's form has no free corner.
-  const hasCorner = useSessionState((state) => !state.subjects.some(formOfSubject)) && !isCovered;
+  const hasCorner = useSessionState((state) => !isCovered(state) && !state.subjects.some(formOfSubject));
   const isObservable = useSessionState(hasObservability);
   const isBeside = useIsBesideTerminal();
   const hasSelectionBar = useSessionState(offersSelectionBar) && !isBeside;

@@ -161,6 +161,10 @@ const targetOf = ({ key, kind, fields, notes, aliases = [] }: RecordView): Targe
   ].join(', '),
 });
 
+const kindLineOf = ({ kind, revision }: RecordView, form: RecordForm, { subject }: Scale): string =>
+  elide(form === 'line' ? kind.replace('PersistentVolumeClaim', 'PVC') : kind, 24) +
+  (revision && subject > SMALL.subject ? ` · ${revision}` : '');
+
 export function recordBox(record: RecordView, form: RecordForm, given: Scale, cue: number): Box {
   const { key, kind, colour, fields } = record;
   const scale = form === 'open' ? enlarged(given) : given;
@@ -174,9 +178,7 @@ export function recordBox(record: RecordView, form: RecordForm, given: Scale, cu
   const shown = {
     ...record,
     name: elide(record.name, scale.lettersMax),
-    kind:
-      elide(form === 'line' ? kind.replace('PersistentVolumeClaim', 'PVC') : kind, 24) +
-      (record.revision && given.subject > SMALL.subject ? ` · ${record.revision}` : ''),
+    kind: kindLineOf(record, form, given),
   };
   const name = recordName(shown, subject);
   const [first] = fields;

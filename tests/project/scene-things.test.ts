@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
-const UI = join(import.meta.dirname, '../../..');
+const UI = join(import.meta.dirname, '../../src/ui');
 
 const SOURCES = readdirSync(UI, { recursive: true, encoding: 'utf8' })
   .filter((path) => /^(?:scene|architecture.pose).*(?<!\.test)\.tsx?$/.test(path) && !/\bthings\b/.test(path))
