@@ -8,7 +8,7 @@ import { useIsPhone } from '../ui/kit/use-is-phone.ts';
 import { SelectionBar } from '../ui/panels/faults/selection-bar.tsx';
 import { isInspecting } from '../ui/session/close-card.ts';
 import { offersGestures } from '../ui/session/gesture.ts';
-import { usePermits, useSessionState, useTimeAttribute } from '../ui/session/hooks.ts';
+import { usePermits, useSessionState, useStoryStep, useTimeAttribute } from '../ui/session/hooks.ts';
 import { permits } from '../ui/session/permissions.ts';
 import { isPresentationLayout } from '../ui/session/presenting.ts';
 import type { SessionState } from '../ui/session/state.ts';
@@ -185,12 +185,15 @@ const offersSelectionBar = (state: SessionState): boolean =>
 const isCovered = (state: SessionState): boolean =>
   state.xray !== null || state.exhibits.length > 0 || state.replay !== null;
 
+const useHasForm = (): boolean => useStoryStep()?.subjects?.some(formOfSubject) ?? false;
+
 function ClusterView() {
   const hasControls = useSessionState((state) => !isPresentationLayout(state) && state.xray === null);
   const roster = useSessionState((state) => state.roster);
   const hasRuntimeChains = useMemo(() => roster.some(({ kind }) => kind === 'runc'), [roster]);
   // A lesson's form has no free corner.
-  const hasCorner = useSessionState((state) => !isCovered(state) && !state.subjects.some(formOfSubject));
+  const hasForm = useHasForm();
+  const hasCorner = useSessionState((state) => !isCovered(state) && !hasForm);
   const isObservable = useSessionState(hasObservability);
   const isBeside = useIsBesideTerminal();
   const hasSelectionBar = useSessionState(offersSelectionBar) && !isBeside;
