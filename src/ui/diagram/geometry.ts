@@ -61,3 +61,9 @@ export function rowOf(area: Rect, count: number, gap: number): readonly Rect[] {
 
 export const scaled = ({ x, y, width, height }: Rect, factor: number): Rect =>
   rect(x * factor, y * factor, width * factor, height * factor);
+
+export const encloses = (outer: Rect, inner: Rect): boolean =>
+  inner.x >= outer.x &&
+  inner.y >= outer.y &&
+  rightOf(inner) <= rightOf(outer) &&
+  bottomOf(inner) <= bottomOf(outer);

@@ -1,21 +1,13 @@
 /** Finds what is wrong with a frame, without a browser. */
 import type { Frame, Item, Wire } from '../frame.ts';
-import { bottomOf, inflate, overlaps, type Point, type Rect, rect, rightOf, type Size } from '../geometry.ts';
+import { encloses, inflate, overlaps, type Point, type Rect, rect, type Size } from '../geometry.ts';
 import { routeThrough } from '../route.ts';
 import { countHits, segmentsOf } from '../wiring.ts';
 
 const SMALLEST_TEXT_IN_PX = 13;
 const TOLERANCE = 0.5;
 
-function contains(outer: Rect, inner: Rect): boolean {
-  const core = inflate(inner, -TOLERANCE);
-  return (
-    core.x >= outer.x &&
-    core.y >= outer.y &&
-    rightOf(core) <= rightOf(outer) &&
-    bottomOf(core) <= bottomOf(outer)
-  );
-}
+const contains = (outer: Rect, inner: Rect): boolean => encloses(outer, inflate(inner, -TOLERANCE));
 
 const touches = (a: Item, b: Item): boolean => overlaps(inflate(a.rect, -TOLERANCE), b.rect);
 

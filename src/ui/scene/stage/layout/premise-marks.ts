@@ -7,7 +7,9 @@ import {
   boundsOf,
   centreOf,
   clamp,
+  encloses,
   inflate,
+  overlaps,
   point,
   type Rect,
   rect,
@@ -17,6 +19,7 @@ import {
 import { elide } from '../../../diagram/measure-text.ts';
 import { cheapest, countHits, segmentsOf } from '../../../diagram/wiring.ts';
 import type { Premise } from '../cluster-pose.ts';
+import { FORM_ID } from '../forms/sketch.ts';
 import { bold, code, SMALL, surface, tint } from '../shapes/basics.ts';
 
 const COLOUR = 'var(--barrier)';
@@ -49,18 +52,33 @@ function rectOf({ items, labels, wires }: Frame, about: string): Rect | undefine
 }
 
 /** On the outline's top or bottom edge, then just outside or inside it, then beside it. */
-function placesAround(outline: Rect, { width, height }: Size, canvas: Size): readonly Rect[] {
+function placesAround(outline: Rect, { width, height }: Size, room: Rect): readonly Rect[] {
   const [top, bottom, middle] = [outline.y, bottomOf(outline), centreOf(outline).y - height / 2];
   return [
-    ...[top - height / 2, bottom - height / 2, top - height, bottom, top, bottom - height, middle].flatMap(
-      (y) => SHARES.map((share) => point(outline.x + (outline.width - width) * share, y)),
-    ),
+    ...[
+      top - height / 2,
+      bottom - height / 2,
+      top - height,
+      bottom,
+      top + 10,
+      bottom - height - 10,
+      middle,
+    ].flatMap((y) => SHARES.map((share) => point(outline.x + (outline.width - width) * share, y))),
     point(rightOf(outline), middle),
     point(outline.x - width, middle),
   ].map(({ x, y }) =>
-    rect(clamp(x, 1, canvas.width - width - 1), clamp(y, 1, canvas.height - height - 1), width, height),
+    rect(clamp(x, room.x, rightOf(room) - width), clamp(y, room.y, bottomOf(room) - height), width, height),
   );
 }
+
+/** A tag on another card would seem to be about that one. Crossing a border is only untidy. */
+const clutterOf = (tag: Rect, outline: Rect, cards: readonly Rect[]): number =>
+  cards
+    .filter((card) => overlaps(card, tag))
+    .reduce(
+      (sum, card) => sum + (encloses(card, inflate(outline, -5)) ? Number(!encloses(card, tag)) : 3),
+      0,
+    );
 
 function tagItems(
   { items, labels, wires, size }: Frame,
@@ -77,11 +95,19 @@ function tagItems(
   const tags = SIZES.map((one) => tagBox(id, premise, one)).filter(
     ({ width }, i) => width < size.width / 2 || i === SIZES.length - 1,
   );
+  const cards = items.flatMap((item) => (item.paint && 'fill' in item.paint ? item.rect : []));
+  // The page's controls are to the left of a form.
+  const left = items.find((item) => item.id === FORM_ID)?.rect.x ?? 3;
+  const room = rect(left, 1, size.width - left - 3, size.height - 2);
   // Where the words would cover something, a question mark has to do.
-  const options = [...tags, tagBox(id, { ...premise, words: '', value: '' }, SMALL.label)].flatMap((box) =>
-    placesAround(outline, box, size).map((at) => ({ box, at })),
+  const options = [...tags, tagBox(id, { ...premise, words: '', value: '' }, SMALL.label)].flatMap((box, i) =>
+    placesAround(outline, box, room).map((at) => ({ box, at, loss: i < tags.length ? 2 * i : 100 })),
   );
-  const best = cheapest(options, ({ at }) => countHits([at], obstacles));
+  const best = cheapest(
+    options,
+    ({ at, loss }) =>
+      1000 * countHits([at], obstacles) + loss + (premise.words ? clutterOf(at, outline, cards) : 0),
+  );
   return arrange(best.box, best.at);
 }
 
