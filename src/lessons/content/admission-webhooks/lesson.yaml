@@ -29,7 +29,7 @@ setup:
 steps:
   - question: extra-container
     replaces: [server]
-    subjects: ["admission:mutatingwebhookconfigurations.admissionregistration.k8s.io/injector", "with:code", "hide:configuration", "with:command=run web"]
+    subjects: ["admission:mutatingwebhookconfigurations.admissionregistration.k8s.io/injector", "with:pod=web", "with:sidecar=proxy", "hide:configuration", "with:command=run web"]
 
   - say: configuration
     chapter: store
@@ -43,7 +43,7 @@ steps:
   - say: patch
     replaces: [two-containers]
     until: { object: pods/default/web, has: { status.phase: Running } }
-    subjects: ["admission:mutatingwebhookconfigurations.admissionregistration.k8s.io/injector", "hide:policy"]
+    subjects: ["admission:mutatingwebhookconfigurations.admissionregistration.k8s.io/injector", "hide:configuration", "with:code"]
 
   - break: stop-webhook
     offer:

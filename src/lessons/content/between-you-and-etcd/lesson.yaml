@@ -45,7 +45,7 @@ steps:
       - { value: "0", text: the-rule }
     answer: { messages: { message: "422", to: kubectl }, at: name-first }
     wrong: { "0": one-after-the-other }
-    subjects: ["gate:validation", "gate:admission", "with:pod=Shop"]
+    subjects: ["gate:validation", "gate:admission", "with:pod=Shop", "with:invalid", "with:violation"]
 
   - say: name-first
     do: { kubectl: "run Shop --image=nginx:1.27" }
@@ -58,12 +58,12 @@ steps:
     choose: [1, 2]
     answer: { count: "pods/default/*", at: then-the-rule }
     wrong: { "2": nothing-left }
-    subjects: ["gate:storage", "with:pod=shop"]
+    subjects: ["gate:storage", "with:pod=shop", "with:violation"]
 
   - break: proper-name
     offer:
       - { text: small-letter, kubectl: "run shop --image=nginx:1.27" }
-    subjects: ["gate:request", "with:pod=shop"]
+    subjects: ["gate:request", "with:pod=shop", "with:violation"]
 
   - say: then-the-rule
     replaces: [rule-is-off, { step: now-admitted, numbered: no }]

@@ -95,4 +95,4 @@ steps:
     subjects: ["keepalive:services/default/shop", services/default/shop, clients, "with:conntrack"]
 
   - end: spread-them-yourself
-    subjects: ["recall:a-new-one-each-time"]
+    subjects: ["recall:tracked"]

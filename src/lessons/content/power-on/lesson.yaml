@@ -92,7 +92,7 @@ steps:
     click: part
     answer: { sender: { message: POST, about: "*/binding" } }
     wrong: { kube-controller-manager: it-made-them, kubelet: not-its-turn, kube-apiserver: it-answers }
-    subjects: ["components:cluster", deployments.apps/default/shop, "pods/default/shop-*", "hide:roles", "if:pods/default/shop-*=nodeName: null"]
+    subjects: ["components:cluster", "pods/default/shop-*", "hide:roles", "with:pending"]
 
   - end: one-after-the-other
     wait: 2s

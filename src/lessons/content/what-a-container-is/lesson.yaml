@@ -56,7 +56,7 @@ steps:
 
   - say: one-kernel
     numbered: no
-    subjects: ["processes:pods/default/web"]
+    subjects: ["processes:pods/default/web", "with:isolation"]
 
   - predict: without-pause
     choose:

@@ -26,7 +26,7 @@ setup:
 steps:
   - question: who-or-may
     replaces: [something-to-see, an-account, a-token]
-    subjects: ["access:serviceaccounts/default/anna", "hide:rules", "if:client*=401 / 403"]
+    subjects: ["access:serviceaccounts/default/anna", "hide:rules", "with:failures"]
 
   - predict: does-she-see-pods
     choose:

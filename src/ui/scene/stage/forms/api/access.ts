@@ -1,13 +1,14 @@
 /** A token is checked against its ServiceAccount, and then the request against a grid of verbs and resources. */
 import { type Box, column, row } from '../../../../diagram/box.ts';
+import { centreOf, point, rightOf } from '../../../../diagram/geometry.ts';
 import { elide } from '../../../../diagram/measure-text.ts';
 import type { Grant } from '../../../../trace/api-requests/authorization.ts';
 import { statusText } from '../../../../trace/api-requests/status-text.ts';
 import { lastVersionOf } from '../../../cluster/model/subjects.ts';
-import { centred, code, icon, inkOf, type Scale, tint, word } from '../../shapes/basics.ts';
+import { bold, centred, code, icon, inkOf, type Scale, tint, TONES, word } from '../../shapes/basics.ts';
 import { recordId } from '../../things/record.ts';
 import { plain } from '../../views/fields.ts';
-import { type Form, type FormReading, isHidden, settingOf } from '../form.ts';
+import { type Form, type FormReading, isAdded, isHidden, settingOf } from '../form.ts';
 import { REQUEST_COLOUR } from '../lanes.ts';
 import { fieldRow, HIGHLIGHT, panel, paper, titleRow } from '../parts.ts';
 import type { Sketch } from '../sketch.ts';
@@ -17,8 +18,44 @@ import { ANSWERED, ARRIVED, drawExchange, wayBetween } from './exchange.ts';
 import { checkBox, gridBox, identityBox, scopeText } from './access-checks.ts';
 
 const RBAC_COLOUR = 'var(--t2)';
+const FAILURES = ['401', '403'];
 
 const uidRow = (value: string, scale: Scale): Box => fieldRow(plain('UID', value), REQUEST_COLOUR, scale);
+
+/** The two responses that a question compares. They are dashed, because no request has been sent. */
+const failuresBox = ({ t }: FormReading, scale: Scale): Box =>
+  column(
+    { grow: 1, gap: scale.padding, justify: 'centre' },
+    ...FAILURES.map((status) =>
+      centred(
+        {
+          id: `failure:${status}`,
+          padding: [scale.subject > 16 ? scale.subject : 2, scale.gap],
+          paint: { ...ABSENT, fill: tint(TONES.bad), stroke: TONES.bad },
+        },
+        bold(t('form.access.why', { code: status }), scale.subject, TONES.bad),
+        word(statusText(status).replace(`${status} `, ''), scale.label, 'var(--t2)'),
+      ),
+    ),
+  );
+
+function drawFailures(sketch: Sketch, { t }: FormReading): void {
+  const [{ x }, edge] = [sketch.rectOf('apiserver'), rightOf(sketch.rectOf('client:browser'))];
+  const look = { width: 3, isDashed: true, hasArrow: true };
+  for (const status of FAILURES) {
+    const { y } = centreOf(sketch.rectOf(`failure:${status}`));
+    sketch.wire(`asks:${status}`, [point(edge, y - 10), point(x, y - 10)], {
+      ...look,
+      colour: REQUEST_COLOUR,
+    });
+    sketch.wire(`fails:${status}`, [point(x, y + 14), point(edge, y + 14)], { ...look, colour: TONES.bad });
+    sketch.label(
+      `asks:${status}`,
+      bold(t('form.access.request'), sketch.scale.label, inkOf(REQUEST_COLOUR)),
+      point((edge + x) / 2, y - 30),
+    );
+  }
+}
 
 function clientBox(
   reading: FormReading,
@@ -66,7 +103,7 @@ function clientBox(
     (isNarrow ? row : column)(
       { grow: 1, gap: scale.gap },
       tokenUid === '' ? word(t('form.access.noToken'), scale.label, 'var(--t2)') : token,
-      result,
+      isAdded(reading, 'failures') ? failuresBox(reading, scale) : result,
     ),
   );
 }
@@ -170,5 +207,6 @@ export const accessForm: Form = (reading) => {
           ),
     );
     drawLinks(sketch, key, access);
+    if (isAdded(reading, 'failures') && !isNarrow) drawFailures(sketch, reading);
   };
 };

@@ -10,11 +10,12 @@ import type { Tone } from '../../pose.ts';
 import { bold, centred, code, GROUND, inkOf, type Scale, surface, TONES, word } from '../../shapes/basics.ts';
 import { recordId } from '../../things/record.ts';
 import { statusField } from '../../views/fields.ts';
-import { type Form, type FormReading, isHidden } from '../form.ts';
+import { type Form, type FormReading, isHidden, settingOf } from '../form.ts';
 import { REQUEST_COLOUR } from '../lanes.ts';
 import { outcomeMark, paper, standsFor } from '../parts.ts';
 import { ANCHORS, cueOf, type Sketch } from '../sketch.ts';
 import {
+  ABSENT,
   clientPanel,
   exchangeGap,
   gateMark,
@@ -58,6 +59,33 @@ function objectBox(id: string, reviewed: Reviewed, isPatched: boolean, scale: Sc
   return { ...sheet, id, width: Math.max(sheet.width, scale.subject * 4.8) };
 }
 
+/** A coming Pod that a question is about, before or after admission. */
+function supposedBox(reading: FormReading, isPatched: boolean, scale: Scale): Child {
+  const [name, sidecar] = [settingOf(reading, 'pod'), settingOf(reading, 'sidecar')];
+  return (
+    name !== undefined &&
+    column(
+      { id: `supposed:${isPatched}`, gap: scale.gap, padding: scale.gap, paint: ABSENT },
+      bold(isPatched ? 'Pod' : reading.t('form.admission.manifest'), scale.subject),
+      chip(name, REQUEST_COLOUR, scale),
+      isPatched && sidecar !== undefined && chip(`+ ${sidecar}?`, REVIEW_COLOUR, scale),
+    )
+  );
+}
+
+function drawSupposed(sketch: Sketch): void {
+  const stops = ['supposed:false', 'check:admission', 'supposed:true'].map((id) => sketch.rectOf(id));
+  for (const [i, stop] of stops.slice(1).entries())
+    sketch.wire(`supposed:${i}`, wayBetween(stops[i] as Rect, stop), {
+      colour: REQUEST_COLOUR,
+      width: 3,
+      isDashed: true,
+      hasArrow: true,
+    });
+  sketch.wire('client', wayBetween(sketch.rectOf('client'), sketch.rectOf('apiserver')));
+  drawRegistration(sketch, '?');
+}
+
 function gateRow(reading: FormReading, { current, isWaiting }: WebhookReview, scale: Scale): Box {
   const { t, subjects } = reading;
   const verdict = current && (isWaiting ? 'waiting' : verdictOf(current.call));
@@ -76,13 +104,18 @@ function gateRow(reading: FormReading, { current, isWaiting }: WebhookReview, sc
     },
     row(
       { grow: 1, gap: scale.gap / 2, height: scale.subject * 5.8 },
-      side(current && objectBox(`sent:${current.call.uid}`, current, false, scale), cueOf(turn(0))),
+      side(
+        current
+          ? objectBox(`sent:${current.call.uid}`, current, false, scale)
+          : supposedBox(reading, false, scale),
+        cueOf(turn(0)),
+      ),
       centred(
         { gap: 2 },
         gateMark('admission', tone, scale.subject * 1.3),
         word(t('scene.gate.admission'), scale.label, 'var(--t2)'),
       ),
-      side(result, REPLIED),
+      side(current ? result : supposedBox(reading, true, scale), REPLIED),
     ),
     row(
       { justify: 'centre', height: scale.label * 1.5 },
@@ -220,6 +253,7 @@ export const admissionForm: Form = (reading) => {
     sketch.fill(layoutOf(reading, review, sketch));
     drawStorage(sketch, hasWritten ? current.call.exchange : undefined, REPLIED);
     if (current) drawCall(sketch, reading, current, isWaiting);
+    else if (settingOf(reading, 'pod') !== undefined) drawSupposed(sketch);
     if (isHidden(reading, 'configuration')) return;
     if (!current) drawRegistration(sketch, reading.t('form.admission.registered'));
     const way = wayBetween(sketch.rectOf(recordId(key)), sketch.rectOf('webhook'));

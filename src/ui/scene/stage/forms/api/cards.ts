@@ -73,15 +73,15 @@ const shortErrorOf = (error: string): string =>
   KEY_PHRASE.exec(error)?.[0] ?? error.split('\n')[0]?.split(': ').at(-1) ?? '';
 
 /** Without the namespace, and without a resource type that is too long for a line. */
-function shortResultOf(line: string): string {
+export function shortResultOf(line: string): string {
   const result = KEY_PHRASE.exec(line)?.[0] ?? line.replace(/ from \S+ namespace/, '');
   return result.indexOf(' ') > WORD_LETTERS_MAX ? result.replace(/^[^/ ]+[/ ]/, '') : result;
 }
 
-/** Without a patch, an image, or a namespace that would fill a line. */
+/** Without an image, or a namespace that would fill a line. Of a patch, only a field that it removes. */
 const shortCommandOf = (line: string): string =>
   line
-    .replace(/ (?:-p|--patch|--type)\b.*/s, ' …')
+    .replace(/ (?:-p|--patch|--type)\b.*/s, (patch) => ` … ${/"\w+":null/.exec(patch)?.[0] ?? ''}`.trimEnd())
     .replaceAll(/ --image=\S+| -n \S{10,}/g, '')
     .replaceAll(/\S+/g, (part) => elide(part, WORD_LETTERS_MAX));
 

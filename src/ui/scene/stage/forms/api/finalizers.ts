@@ -66,7 +66,7 @@ function lockBox(finalizer: string, isRemoved: boolean, scale: Scale): Box {
         isDashed: isRemoved,
       }),
     },
-    icon(isRemoved ? 'authorization' : 'lock', scale.subject * 2.6, colour),
+    !isRemoved && icon('lock', scale.subject * 2.6, colour),
     column(
       {},
       cut > 0 && code(elide(finalizer.slice(0, cut), 18), scale.label, 'var(--t2)'),

@@ -25,14 +25,16 @@ import { podId } from '../../things/pod.ts';
 import { recordPaint } from '../../things/record.ts';
 import { usualFields } from '../../views/fields.ts';
 import { nameOf } from '../../views/names.ts';
+import { shortResultOf } from '../api/cards.ts';
 import { exchangeOf, terminalBox, typedBox } from '../connection.ts';
-import { type Form, type FormReading, isHidden, settingOf } from '../form.ts';
+import { type Form, type FormReading, isAdded, isHidden, settingOf } from '../form.ts';
 import { drawLanes, REQUEST_COLOUR } from '../lanes.ts';
 import {
   envelope,
   fieldRow,
   FLOOR,
   formPodOf,
+  HIGHLIGHT,
   outcomeMark,
   panel,
   paper,
@@ -68,6 +70,15 @@ const targetOf = ({ id, parts }: Component, card = id): Target => ({
   keys: [card, ...parts],
 });
 
+/** The Nodes are still stored while a step's objects take their place. */
+const foldedNodesBox = ({ reading: { cluster, subjects, t }, nodes, traffic }: Picture): Child =>
+  !traffic &&
+  subjects.some((key) => !key.startsWith('nodes/') && cluster.get(key) !== undefined) &&
+  row(
+    { padding: [2, 16], paint: recordPaint({ colour: QUIET }) },
+    word(t('form.components.nodeObjects', { nodes: nodes.length }), 14, 'var(--t2)'),
+  );
+
 function componentBox(
   picture: Picture,
   id: Exclude<Role, 'kubelet'>,
@@ -90,7 +101,14 @@ function componentBox(
     scale,
     isNarrow
       ? bold(name, scale.subject)
-      : titleRow(id, name, scale, isWide && SPACER, isWide && noteOf(picture, component, id)),
+      : titleRow(
+          id,
+          name,
+          scale,
+          isWide && foldedNodesBox(picture),
+          isWide && SPACER,
+          isWide && noteOf(picture, component, id),
+        ),
     !isWide && row({ height: scale.label * 1.3 + 5 }, noteOf(picture, component, id)),
     ...content,
   );
@@ -142,7 +160,22 @@ function recordsBox({ reading, sketch: { scale, isNarrow }, pods, nodes, traffic
         ? code(pod.spec.nodeName, small.label + 2)
         : bold(t('form.components.noNode'), small.label + 2, TONES.warning),
     );
-  const records = [...owners.slice(0, 1), ...(traffic ? [] : pods.slice(0, 2).map(podRecord))].map((box) => ({
+  const supposed =
+    isAdded(reading, 'pending') &&
+    centred(
+      {
+        id: 'supposed',
+        padding: [2, 10],
+        paint: { ...HIGHLIGHT, stroke: TONES.warning, strokeWidth: 2, isDashed: true },
+      },
+      word(t('form.components.supposed'), scale.label, INK),
+      code('Pending', scale.subject),
+      bold(t('form.components.noNode'), scale.label),
+    );
+  const records = [
+    ...(supposed ? [supposed] : owners.slice(0, 1)),
+    ...(traffic ? [] : pods.slice(0, 2).map(podRecord)),
+  ].map((box) => ({
     ...box,
     cue: 0.8,
   }));
@@ -361,6 +394,9 @@ export const componentsForm: Form = (reading) => {
   const short = command && {
     ...command,
     prompt: { ...command.prompt, text: command.prompt.text.replace(/ --image=\S+/, '') },
+    output: command.output.map((line) =>
+      line.stream === 'stderr' ? line : { ...line, text: shortResultOf(line.text) },
+    ),
   };
   return (sketch) => {
     const { scale, isNarrow, area } = sketch;

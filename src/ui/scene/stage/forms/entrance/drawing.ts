@@ -152,12 +152,25 @@ function drawDeadEnd(stage: Stage): void {
   sketch.label('no-route:text', text, point(x, y + 8), ANCHORS.top);
 }
 
-/** From each node's rules to each ready Pod, or else one numbered arrow to each of the three addresses. */
+/** From each node's rules to each ready Pod. With a load balancer, the three ways in are numbered. */
 function drawAddresses(stage: Stage): void {
   const { sketch, picture, paths } = stage;
   const { rows, service, nodePort, externalIp, colour, reading } = picture;
   const nodes = rows.flatMap((one) => (one.isOff ? [] : one.nodes.slice(0, 1)));
   if (!service?.clusterIP || nodes[0] === undefined) return;
+  const isLocal = specOf(reading.cluster.get(service.key)).externalTrafficPolicy === 'Local';
+  const look = { width: 3, hasArrow: true };
+  for (const node of nodes) {
+    const ends = readyEndpointsOf(picture).filter(
+      (end) => !isLocal || paths.rowOf(end.node) === paths.rowOf(node),
+    );
+    for (const [y, [end]] of groupBy(ends, (one) => paths.podOf(one).y))
+      sketch.wire(`way:${node}:${y}`, paths.forward(node, end as Stop), {
+        ...look,
+        colour,
+        span: spanOf(1, 2),
+      });
+  }
   if (externalIp !== '') {
     const direct = paths.direct(paths.portOf(nodes[0]));
     const at = isStacked(sketch) ? lerpPoint(direct[0] as Point, middleOf(direct), 0.3) : middleOf(direct);
@@ -170,37 +183,26 @@ function drawAddresses(stage: Stage): void {
         point(centreOf(balancer).x, bottomOf(balancer) + 4),
         ANCHORS.top,
       );
-    for (const end of readyEndpointsOf(picture))
-      sketch.wire(`serves:${end.pod}`, paths.forward(end.node, end), { colour, hasArrow: true });
+    const caller = callerOf(picture) ?? { node: nodes[0], pod: '' };
+    const call = paths.call(caller);
     return drawTrails(stage, [
       [
         'way:cluster-ip',
-        paths.call(callerOf(picture) ?? { node: nodes[0], pod: '' }),
+        call,
         reading.t('entrance.call'),
+        point((paths.podOf(caller).x + paths.laneX) / 2, call[2]?.y ?? 0),
       ],
       ...(nodePort > 0 ? [['way:node-port', direct, verb, at] as const] : []),
       ['way:balancer', paths.toBalancer(), ''],
     ]);
   }
-  const isLocal = specOf(reading.cluster.get(service.key)).externalTrafficPolicy === 'Local';
-  for (const node of nodes) {
-    const look = { width: 3, hasArrow: true };
-    if (nodePort > 0)
-      sketch.wire(`way:${node}`, paths.direct(paths.portOf(node)), {
-        ...look,
-        colour: PACKET,
-        span: spanOf(0, 2),
-      });
-    const ends = readyEndpointsOf(picture).filter(
-      (end) => !isLocal || paths.rowOf(end.node) === paths.rowOf(node),
-    );
-    for (const [y, [end]] of groupBy(ends, (one) => paths.podOf(one).y))
-      sketch.wire(`way:${node}:${y}`, paths.forward(node, end as Stop), {
-        ...look,
-        colour,
-        span: spanOf(1, 2),
-      });
-  }
+  if (nodePort === 0) return;
+  for (const node of nodes)
+    sketch.wire(`way:${node}`, paths.direct(paths.portOf(node)), {
+      ...look,
+      colour: PACKET,
+      span: spanOf(0, 2),
+    });
 }
 
 function drawFollowed(stage: Stage, request: TracedRequest): void {

@@ -93,7 +93,7 @@ export function stationBox(gate: GateView, isReached: boolean, look: Look): Box 
 
 /** Without room for the values, it has only the names of the changed fields. */
 export function requestBox(
-  { id, record, formerName, changes, gates }: Plan,
+  { id, record, formerName, flaws = [], changes, gates }: Plan,
   isMutated: boolean,
   scale: Scale,
   room: number,
@@ -107,6 +107,13 @@ export function requestBox(
         ? code(elide(change, 34), scale.label)
         : clipped(change.split(':')[0] ?? '', 13, room - 16, INK),
     );
+  const flawBoxes = flaws.map((flaw) =>
+    row(
+      { gap: 4, padding: [2, 4], paint: surface(tint(TONES.bad)) },
+      icon('warning', scale.label, TONES.bad),
+      column({}, ...(hasValues ? flaw.split(' ') : [flaw]).map((line) => bold(line, scale.label, TONES.bad))),
+    ),
+  );
   const sheet = paper(
     record,
     hasValues ? { ...scale, subject: scale.subject * 1.2 } : { ...scale, padding: 6, lettersMax: 20 },
@@ -118,6 +125,7 @@ export function requestBox(
         isBold: true,
         isStruck: true,
       }),
+    flaws.length > 0 && (hasValues ? column : row)({ gap: 4 }, ...flawBoxes),
     isMutated && changes.length > 0 && column({ gap: 2 }, ...changes.map(lineOf)),
   );
   return {

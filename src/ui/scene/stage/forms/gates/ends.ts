@@ -42,7 +42,7 @@ function browserBox({ t }: FormReading, click: NonNullable<Plan['click']>, { sca
 
 export function senderBox(
   reading: FormReading,
-  { client, verb, resource, click }: Plan,
+  { client, verb, resource, click, flaws = [] }: Plan,
   look: Look,
   response: Box,
 ): Box {
@@ -65,7 +65,7 @@ export function senderBox(
           { grow: 1 },
           title,
           row({ grow: 1 }),
-          row({ id: 'outbox', height: scale.subject * 5.6 }),
+          row({ id: 'outbox', height: scale.subject * (flaws.length > 0 ? 9.6 : 5.6) }),
           centred({}, ...request),
           row({ grow: 1.6 }),
         )

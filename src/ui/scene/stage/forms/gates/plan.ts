@@ -6,7 +6,7 @@ import { colourOfName } from '../../../../widgets/objects/app-colour.ts';
 import { KUBECTL } from '../../../cluster/model/topology.ts';
 import type { Tone } from '../../pose.ts';
 import type { FormReading } from '../form.ts';
-import { settingOf } from '../form.ts';
+import { isAdded, settingOf } from '../form.ts';
 import { REQUEST_COLOUR } from '../lanes.ts';
 import type { FormRecord } from '../parts.ts';
 import { changesOf, type Finding, findingOf, outcomeOf, podSecurityOf } from './findings.ts';
@@ -33,6 +33,8 @@ export interface Plan {
   readonly record: FormRecord;
   /** That of the rejected request which this one corrects. */
   readonly formerName?: string | undefined;
+  /** What a question says is wrong with a coming request. */
+  readonly flaws?: readonly string[];
   readonly namespace: string;
   readonly changes: readonly string[];
   readonly gates: readonly GateView[];
@@ -88,6 +90,9 @@ const unsentPlanOf = (reading: FormReading, name: string): Plan => ({
   resource: 'pods',
   record: { key: name, kind: 'Pod', name, colour: REQUEST_COLOUR },
   formerName: formerNameOf(reading, name),
+  flaws: (['invalid', 'violation'] as const)
+    .filter((flaw) => isAdded(reading, flaw))
+    .map((flaw) => reading.t(`gates.flaw.${flaw}`)),
   namespace: 'default',
   changes: [],
   gates: gatesOf(reading, podSecurityOf(reading, 'default', reading.us)),

@@ -170,7 +170,30 @@ function toolsBox(reading: FormReading, { own, tools, hasBundle, change }: Scene
   );
 }
 
-function sandboxBox({ t }: FormReading, scene: Scene, sketch: Sketch): Box {
+/** A running process inside the two boundaries that make it a container. */
+function isolatedBox(
+  { t }: FormReading,
+  process: Scene['processes'][number],
+  { scale, isNarrow }: Sketch,
+): Box {
+  const boundary = (name: string, note: string, colour: string, inside: Box) =>
+    column(
+      {
+        grow: 1,
+        gap: 3,
+        padding: isNarrow ? 3 : 6,
+        paint: surface(tint(colour, 0.08), { stroke: colour, strokeWidth: 2.5, radius: 12 }),
+      },
+      centred({}, bold(name, scale.label), !isNarrow && word(note, scale.label, 'var(--t2)')),
+      inside,
+    );
+  const block = containerBlock(process, scale, { grow: 1, padding: 2 });
+  const isolated = boundary(t('form.processes.own'), t('form.processes.isolated'), process.colour, block);
+  return { ...boundary('cgroup', t('form.processes.resources'), CRI, isolated), id: process.id };
+}
+
+function sandboxBox(reading: FormReading, scene: Scene, sketch: Sketch): Box {
+  const { t } = reading;
   const [{ own, sandbox, ip, formerIp, processes }, { scale, isNarrow }] = [scene, sketch];
   const isLost = sandbox === 'lost';
   const restarts = own.row?.containers.find(({ name }) => name === own.main.name)?.restarts ?? 0;
@@ -200,7 +223,9 @@ function sandboxBox({ t }: FormReading, scene: Scene, sketch: Sketch): Box {
     row(
       { grow: 1, gap: scale.padding, align: 'stretch' },
       ...processes.map((one) =>
-        containerBlock(one, scale, { id: one.id, grow: 1, width: scale.subject * 6, cue: 0.7 }),
+        isAdded(reading, 'isolation') && one.state === 'ready'
+          ? isolatedBox(reading, one, sketch)
+          : containerBlock(one, scale, { id: one.id, grow: 1, width: scale.subject * 6, cue: 0.7 }),
       ),
     ),
   );

@@ -15,6 +15,7 @@ import {
   QUIET,
   type Scale,
   surface,
+  tint,
   TONES,
   word,
 } from '../../shapes/basics.ts';
@@ -85,6 +86,9 @@ const nameScale = ({ isOpen }: Row, scale: Scale): Scale =>
 const nameBox = (name: string, own: Row, scale: Scale, colour = INK): Box =>
   code(elide(name, own.isOpen ? 19 : 28), nameScale(own, scale).subject, colour);
 
+const changeLookOf = ({ isEdited, isRunning }: Row): readonly [paint: typeof HIGHLIGHT, ink: string] =>
+  isEdited && !isRunning ? [surface(tint(TONES.bad), { stroke: TONES.bad }), TONES.bad] : [HIGHLIGHT, INK];
+
 function fileBox(reading: FormReading, own: Row, scale: Scale): Box {
   const { file, isOpen, isEdited, newArgument, before } = own;
   const options = { ...cellOptions(own, scale), id: `file:${file}`, width: scale.subject * 12.2 };
@@ -93,13 +97,12 @@ function fileBox(reading: FormReading, own: Row, scale: Scale): Box {
   const flag = own.mirror?.spec.containers[0]?.command?.find((one) =>
     isAdded(reading, one.replace(/=.*/, '')),
   );
+  const [paint, ink] = changeLookOf(own);
   const change = newArgument ?? flag ?? (isEdited ? reading.t('form.static.edited') : '');
   return centred(
     { ...options, paint: sheetSurface('var(--t2)', 0.05) },
     nameBox(file, own, scale),
-    isOpen &&
-      change !== '' &&
-      row({ padding: [1, 4], paint: HIGHLIGHT }, code(elide(change, 20), scale.label)),
+    isOpen && change !== '' && row({ padding: [1, 4], paint }, code(elide(change, 20), scale.label, ink)),
     isOpen &&
       !isEdited &&
       before?.newArgument !== undefined &&
@@ -107,7 +110,21 @@ function fileBox(reading: FormReading, own: Row, scale: Scale): Box {
   );
 }
 
-function containerBox({ t }: FormReading, own: Row, { scale, isNarrow }: Sketch): Box {
+/** `former` is a note on the container that this one has replaced, if any. */
+function openCellBox(block: Box, own: Row, former: string, { scale, isNarrow }: Sketch): Box {
+  const isReplaced = former !== '';
+  // The kubelet's arrow to the mirror Pod passes through this room.
+  const room = isReplaced
+    ? centred({ height: scale.label * 2, paint: EMPTY }, word(former, scale.label, 'var(--t2)'))
+    : row({ width: scale.subject * 1.5, height: scale.label * 2 });
+  return (isNarrow && !isReplaced ? row : column)(
+    { ...cellOptions(own, scale), padding: 0, align: 'stretch' },
+    ...(isReplaced && !isNarrow ? [room, block] : [block, room]),
+  );
+}
+
+function containerBox({ t }: FormReading, own: Row, sketch: Sketch): Box {
+  const { scale } = sketch;
   const { key, container, isOpen, isRunning, restarts, isEdited, before } = own;
   const note = t(isRunning ? 'form.pod.running' : 'form.pod.finished');
   const isReplaced = isEdited && before?.isEdited === false && !isRunning;
@@ -116,7 +133,7 @@ function containerBox({ t }: FormReading, own: Row, { scale, isNarrow }: Sketch)
       name: elide(container, isOpen ? 15 : 23),
       colour: isOpen ? REQUEST_COLOUR : QUIET,
       state: isRunning ? 'ready' : 'failing',
-      note: isOpen ? note : '',
+      note: isOpen && !isReplaced ? note : '',
     },
     nameScale(own, scale),
     {
@@ -129,21 +146,12 @@ function containerBox({ t }: FormReading, own: Row, { scale, isNarrow }: Sketch)
     isOpen &&
       statusBox(
         isReplaced
-          ? { text: t('form.static.new'), tone: 'plain' }
+          ? { text: t('form.static.new'), tone: 'bad' }
           : { text: t('form.restarts', { count: restarts }), tone: restarts > 0 ? 'warning' : 'good' },
         scale,
       ),
   );
-  if (!isOpen) return block;
-  // The kubelet's arrow to the mirror Pod passes through this room.
-  const room = isReplaced
-    ? centred({ height: scale.label * 2, paint: EMPTY }, word(t('form.static.old'), scale.label, 'var(--t2)'))
-    : row({ width: scale.subject * 1.5, height: scale.label * 2 });
-  return (isNarrow && !isReplaced ? row : column)(
-    { ...cellOptions(own, scale), padding: 0, align: 'stretch' },
-    block,
-    room,
-  );
+  return isOpen ? openCellBox(block, own, isReplaced ? t('form.static.old') : '', sketch) : block;
 }
 
 function mirrorBox({ t }: FormReading, own: Row, scale: Scale, isDown: boolean, isBare: boolean): Box {

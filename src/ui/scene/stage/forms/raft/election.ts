@@ -66,7 +66,7 @@ export function drawElection(scene: Scene): void {
   const votesX = isNarrow ? body.x : body.x + width + unit;
   sketch.place('timers', bold(t('raft.timer'), scale.label, RAFT), point(body.x, body.y), [0, 1]);
   const needed = t('raft.votesNeeded', {
-    count: isHidden(scene.reading, 'quorum') ? '?' : quorumSizeOf(pose.members.length),
+    count: isHidden(scene.reading, 'quorum') ? '?' : quorumSizeOf(pose.members.length) - 1,
   });
   if (!isNarrow) sketch.place('votes', bold(needed, scale.label), point(votesX, body.y), [0, 1]);
   for (const [i, member] of pose.members.entries()) {

@@ -3,7 +3,7 @@ import { isOnLink } from '../../../../../protocol/fault.ts';
 import type { HopEvent } from '../../../../../protocol/trace.ts';
 import { row } from '../../../../diagram/box.ts';
 import { ramp } from '../../../../diagram/easing.ts';
-import { bottomOf, lerpPoint, type Point, point } from '../../../../diagram/geometry.ts';
+import { bottomOf, lerp, lerpPoint, type Point, point } from '../../../../diagram/geometry.ts';
 import { routeThrough } from '../../../../diagram/route.ts';
 import { linkFaultWordOf } from '../../../cluster/model/link-fault.ts';
 import { isSevered } from '../../../cluster/model/severed.ts';
@@ -24,27 +24,39 @@ const footOf = ({ layout: { panel, body, unit, gauge }, sketch }: Scene): Point 
     sketch.isNarrow && gauge ? bottomOf(body) + unit * 0.7 : bottomOf(panel) - unit * 0.9,
   );
 
-function drawLink(scene: Scene, [a, b]: readonly [Member, Member], opacity: number): void {
+/** As `aside` goes from 0 to 1, a link moves out around the votes. */
+function courseOf(scene: Scene, [a, b]: readonly [Member, Member], aside: number) {
+  const { layout } = scene;
+  const skipped = rowOf(scene, b.id) - rowOf(scene, a.id) - 1;
+  const inset = layout.unit * lerp(skipped === 0 ? 0.5 : -0.3, -1.1, aside);
+  const [top, bottom] = [layout.yOf(rowOf(scene, a.id)) + inset, layout.yOf(rowOf(scene, b.id)) - inset];
+  const lane = Math.max(0, 0.62 - 0.22 * skipped - (skipped > 0 ? 0.24 : 0));
+  const path = layout.marginPath(top, bottom, lane * (1 - aside));
+  return { path, corner: layout.marginPath(top, bottom, 0.5)[a.down ? 1 : 2] as Point };
+}
+
+function drawLink(scene: Scene, [a, b]: readonly [Member, Member], voting: number): void {
   const { sketch, layout, pose, step, reading } = scene;
   const [leader, ends, { faults }] = [leaderOf(pose.members), [a.id, b.id] as const, pose.motion];
-  const skipped = rowOf(scene, b.id) - rowOf(scene, a.id) - 1;
-  const inset = layout.unit * (skipped === 0 ? 0.5 : -0.3);
-  const [top, bottom] = [layout.yOf(rowOf(scene, a.id)) + inset, layout.yOf(rowOf(scene, b.id)) - inset];
-  const path = layout.marginPath(top, bottom, Math.max(0, 0.62 - 0.22 * skipped - (skipped > 0 ? 0.24 : 0)));
+  const [isCut, areUp] = [isSevered([ends], faults), !a.down && !b.down];
+  // A member that is down has no votes in its margin, so its cut link only moves aside.
+  const [aside, opacity] = isCut && !areUp ? [voting, 1] : [0, 1 - voting];
+  if (opacity === 0) return;
+  const { path, corner } = courseOf(scene, [a, b], aside);
   const [points, id] = [b === leader ? path.toReversed() : path, `link:${ends.join('~')}`];
-  if (isSevered([ends], faults)) {
+  if (isCut) {
     const size = layout.unit * 1.6;
     const paint = surface(GROUND, { stroke: TONES.bad, strokeWidth: 2, radius: size });
     sketch.wire(id, points, { colour: TONES.bad, width: 3, isDotted: true, opacity });
     return sketch.label(
       id,
       centred({ width: size, height: size, paint, opacity }, icon('cut', layout.unit, TONES.bad)),
-      middleOf(points),
+      lerpPoint(middleOf(points), corner, aside),
     );
   }
   const fault = faults.find((one) => isOnLink(one, ...ends));
   const isNamed = step.links.some((link) => link.split('~').toSorted().join() === ends.toSorted().join());
-  const hasArrow = leader !== undefined && [a, b].includes(leader) && !a.down && !b.down;
+  const hasArrow = leader !== undefined && [a, b].includes(leader) && areUp;
   const colour = fault ? TONES.warning : isNamed ? RAFT : 'var(--line3)';
   if (fault || isNamed || hasArrow) sketch.wire(id, points, { colour, width: 3, hasArrow, opacity });
   if (fault)
@@ -62,11 +74,10 @@ export function drawLinks(scene: Scene): void {
   const { members, motion } = pose;
   // Votes travel in the same margin.
   const opacity = 1 - ramp(pose.shareOf(motion.rounds.flat().find(isVote)), 0, 0.2);
-  if (opacity === 0) return;
   for (const [i, a] of members.entries())
-    for (const b of members.slice(i + 1)) drawLink(scene, [a, b], opacity);
+    for (const b of members.slice(i + 1)) drawLink(scene, [a, b], 1 - opacity);
   const leader = leaderOf(members);
-  if (leader && members.some((one) => one !== leader && !one.down))
+  if (opacity > 0 && leader && members.some((one) => one !== leader && !one.down))
     sketch.place(
       'heartbeats',
       row(
