@@ -30,6 +30,7 @@ const RUNS = readFileSync(new URL('released-lesson-runs.jsonl', import.meta.url)
 /** Between them: generated Pod names, renamed objects, faults, a task, inserted steps and actions, a merged lesson, and commands that end late. */
 const IN_EVERY_RUN = [
   'api-server-dies',
+  'first-pod',
   'four-are-no-safer',
   'it-comes-back',
   'many-api-servers',

@@ -46,8 +46,9 @@ steps:
     until: { message: ADDED, to: "kubelet/*", about: pods/default/web }
     subjects: ["motion:deliver", pods/default/web]
 
-  - say: image
-    replaces: [{ step: pulled, numbered: no }]
+  - say: pulled
+    numbered: no
+    replaces: [image]
     until: { message: CreateContainer, about: "*default/web*" }
     subjects: ["motion:pull", pods/default/web]
 
