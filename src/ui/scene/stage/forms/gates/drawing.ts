@@ -75,7 +75,7 @@ function layoutOf(reading: FormReading, plan: Plan, { at, returned }: Progress, 
       store,
     );
   }
-  const tallest = requestBox({ ...plan, changes: ['+', '+', '+'] }, true, scale, width);
+  const tallest = requestBox({ ...plan, flaws: [], changes: ['+', '+', '+'] }, true, scale, width);
   const lane = row({ id: 'lane', grow: 1, height: tallest.height + STEM });
   const server = serverPanel(
     scale,
