@@ -188,7 +188,10 @@ class User {
 
 const seeds = Array.from({ length: testSize('WORK_SEEDS', 20, 500) }, (_, i) => i + 1);
 
-test.each(seeds)('no accepted action is lost, repeated or mixed up (seed %i)', async (seed) => {
+// With 401, the idle replacement of a broken engine fails while a file is being opened.
+const actionSeeds = [...new Set([...seeds, 401])];
+
+test.each(actionSeeds)('no accepted action is lost, repeated or mixed up (seed %i)', async (seed) => {
   const user = new User(seed);
   for (let i = 0; i < 60; i += 1) await user.doSomething();
   await user.finish();

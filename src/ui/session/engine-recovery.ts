@@ -47,11 +47,13 @@ export class EngineRecovery {
   #incident: Incident | null = null;
   #trial: Trial | null = null;
   #stage: RecoveryStage = 'restarting';
+  #hasReplacementFailed = false;
 
   constructor(deps: Deps) {
     this.#deps = deps;
     deps.store.subscribe(({ engine }, before) => {
       if (engine === before.engine) return;
+      if (engine === 'starting' && this.#hasReplacementFailed) this.#replaceEngine();
       // Another session is being loaded.
       if (engine === 'starting') this.#incident = this.#trial = null;
       else if (engine === 'ready' && before.engine === 'restarting') this.#onRestarted();
@@ -79,8 +81,9 @@ export class EngineRecovery {
   /** Replaces the engine and replays the session. Gives up at the third failure in a row. */
   onFailure(reason: EngineFailure): void {
     const { store, saver, world } = this.#deps;
-    // The idle replacement can fail too, if its code cannot be loaded.
-    if (store.getState().engine === 'broken') return;
+    // The idle replacement can fail too, if its code cannot be loaded. It is replaced when it is needed.
+    this.#hasReplacementFailed = store.getState().engine === 'broken';
+    if (this.#hasReplacementFailed) return;
     const { stepsBegun } = this;
     const [earlier, trial] = [this.#incident, this.#trial];
     const { reachedUs, untilUs } = this.#spanOfFailure();
@@ -148,7 +151,12 @@ export class EngineRecovery {
     }
     world.isBooting = true;
     playhead.pause();
-    world.replaceEngine();
+    this.#replaceEngine();
+  }
+
+  #replaceEngine(): void {
+    this.#hasReplacementFailed = false;
+    this.#deps.world.replaceEngine();
     this.stepsBegun = 0;
   }
 
