@@ -6,7 +6,6 @@ export const ROOT = join(import.meta.dirname, '../..');
 
 const BUILD_OUTPUT = /^(node_modules|dist|test-results|playwright-report|\.(?!github$).*)$/;
 const CODE = /^ *```[\s\S]*?^ *```|`[^`\n]+`/gm;
-const LINK_TARGET = /(?<=\]\()[^)\s]+/g;
 
 export const readMarkdown = (file: string): string =>
   readFileSync(join(ROOT, file), 'utf8').replaceAll('\r\n', '\n');
@@ -48,14 +47,4 @@ export function anchorsIn(markdown: string): string[] {
       .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
       .replaceAll(' ', '-'),
   );
-}
-
-/** Rewrites relative links so that text from the file `from` can be copied into the file `to`. */
-export function rebaseLinks(markdown: string, from: string, to: string): string {
-  const codeOrTarget = new RegExp(`(${CODE.source})|${LINK_TARGET.source}`, 'gm');
-  return markdown.replaceAll(codeOrTarget, (target: string, code?: string) => {
-    if (code !== undefined || !isRelative(target)) return target;
-    const { path, fragment } = resolveLink(from, target);
-    return posix.relative(posix.dirname(to), path) + (fragment === '' ? '' : `#${fragment}`);
-  });
 }

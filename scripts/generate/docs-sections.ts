@@ -2,6 +2,7 @@
  * The generated sections of the manual. A page marks one with the lines `<!-- generated: NAME -->` and
  * `<!-- end generated -->`.
  */
+import { posix } from 'node:path';
 import { UNSUPPORTED_COMMANDS } from '../../src/engine/cli/kubectl/kubectl-unsupported.ts';
 import {
   type CommandSpec,
@@ -28,7 +29,7 @@ import { loadCatalog } from '../../src/ui/kit/catalog.ts';
 import { translatorFor } from '../../src/ui/kit/i18n.ts';
 import { baseLabel, clusterSizes } from '../../src/ui/panels/presets/choices.ts';
 import { registerAddons } from '../../src/ui/widgets/addon-registry.ts';
-import { markdownFiles, readMarkdown, rebaseLinks } from './docs-markdown.ts';
+import { markdownFiles, readMarkdown } from './docs-markdown.ts';
 
 registerAddons(ADDONS);
 await loadCatalog('en');
@@ -70,52 +71,107 @@ function addOnTable(): string {
   return table(['Add-on', 'Label on the page', 'Also installs', 'Cannot be combined with'], rows);
 }
 
-function supportTable(heading: string, rows: readonly (readonly [string, SupportRow])[]): string {
+const LEVEL_HEADINGS: Readonly<Record<SupportLevel, string>> = {
+  modelled: 'Modelled',
+  noEffect: 'No visible effect here',
+  notModelled: 'Not modelled',
+};
+
+/** The names at the given levels. A row that has none is left out. */
+function supportTable(
+  heading: string,
+  rows: readonly (readonly [string, SupportRow])[],
+  levels: readonly SupportLevel[],
+): string {
   const namesIn = (row: SupportRow, level: SupportLevel) => {
     const exceptions = Object.entries(level === 'notModelled' ? (row.exceptValues ?? {}) : {});
     const values = exceptions.flatMap(([name, list]) => list.map((value) => `${name}: ${value}`));
     return codeList([...namesAt(row, level), ...values].sort());
   };
   return table(
-    [heading, 'Modelled', 'No visible effect here', 'Not modelled'],
-    rows.map(([name, row]) => [code(name), ...SUPPORT_LEVELS.map((level) => namesIn(row, level))]),
+    [heading, ...levels.map((level) => LEVEL_HEADINGS[level])],
+    rows
+      .map(([name, row]) => [code(name), ...levels.map((level) => namesIn(row, level))])
+      .filter(([, ...cells]) => cells.some((cell) => cell !== '')),
   );
 }
 
 const fieldSupportTable = (): string =>
   supportTable(
     'Type',
-    [...FIELD_SUPPORT]
-      .filter(([, row]) => row.modelled !== 'spec')
-      .map(([name, row]) => [name.slice(name.indexOf('.') + 1), row]),
+    [...FIELD_SUPPORT].map(([name, row]) => [name.slice(name.indexOf('.') + 1), row]),
+    SUPPORT_LEVELS.filter((level) => level !== 'modelled'),
   );
 
-/** The "Left out" section of a README, under the README's title and with links that work from `page`. */
-export function leftOutOf(readme: string, markdown: string, page: string): string | undefined {
-  const body = /^## Left out\n([\s\S]*?)(?=^##? |(?![\s\S]))/m.exec(markdown)?.[1];
-  if (body === undefined) return undefined;
-  const title = /^# (.*)/m.exec(markdown)?.[1] ?? readme;
-  const source = `From [${readme.replace('/README.md', '')}](README.md).`;
-  const text = `### ${title}\n\n${source}\n\n${body.trim().replaceAll(/^###/gm, '####')}`;
-  return rebaseLinks(text, readme, page);
+/** A link from `page` to the "Left out" section of a README, if it has one. */
+export function leftOutLink(readme: string, markdown: string, page: string): string | undefined {
+  if (!/^## Left out$/m.test(markdown)) return undefined;
+  const title = /^# ([^:\n]*)/m.exec(markdown)?.[1] ?? readme;
+  return `[${title}](${posix.relative(posix.dirname(page), readme)}#left-out)`;
 }
 
-/** The core components come first, in the order of Kubernetes' architecture. */
-const GROUP_ORDER = [
-  'engine/control-plane',
-  'engine/node',
-  'engine/network',
-  'engine/cli',
-  'kube',
-  'engine/addons',
-];
+/** A README belongs to the first area that contains it. */
+const AREAS = [
+  ['Control plane', 'src/engine/control-plane'],
+  ['Nodes', 'src/engine/node'],
+  ['Networking', 'src/engine/network'],
+  ['Commands', 'src/engine/cli'],
+  ['Shell', 'src/engine/shell'],
+  ['API types and name resolution', 'src/kube'],
+  ['Add-ons', 'src/engine/addons'],
+  ['The simulator and its libraries', 'src/engine'],
+] as const;
 
-function leftOutSections(page: string): string {
-  const files = [...GROUP_ORDER, 'engine'].flatMap((group) => markdownFiles(`src/${group}`));
-  return [...new Set(files)]
-    .filter((file) => file.endsWith('/README.md'))
-    .flatMap((file) => leftOutOf(file, readMarkdown(file), page) ?? [])
-    .join('\n\n');
+function leftOutIndex(page: string): string {
+  const areaOf = (file: string) => AREAS.find(([, folder]) => file.startsWith(`${folder}/`))?.[0];
+  const rows = AREAS.map(([area, folder]) => [
+    area,
+    markdownFiles(folder)
+      .filter((file) => file.endsWith('/README.md') && areaOf(file) === area)
+      .flatMap((file) => leftOutLink(file, readMarkdown(file), page) ?? [])
+      .join(', '),
+  ]);
+  return table(['Area', 'Known gaps'], rows);
+}
+
+const OUTPUT_FLAGS = ['output', 'template', 'allow-missing-template-keys', 'show-managed-fields'];
+const WRITE_FLAGS = [...OUTPUT_FLAGS, 'dry-run', 'field-manager'];
+
+/** Flags that many commands share. A group comes before the groups that it contains. */
+const FLAG_GROUPS = [
+  ['file', ['filename', 'kustomize', 'recursive']],
+  ['create', [...WRITE_FLAGS, 'validate', 'save-config']],
+  ['write', WRITE_FLAGS],
+  ['output', OUTPUT_FLAGS],
+] as const;
+
+function groupedFlags(flags: readonly FlagSpec[]): string {
+  const groups: string[] = [];
+  let rest = flags;
+  for (const [group, names] of FLAG_GROUPS) {
+    const others = rest.filter(({ name }) => !names.some((member) => member === name));
+    if (rest.length - others.length !== names.length) continue;
+    groups.push(`*${group}*`);
+    rest = others;
+  }
+  return [...groups, ...(rest.length > 0 ? [kubectlFlags(rest)] : [])].join(', ');
+}
+
+function kubectlCommands(): string {
+  const commands = COMMANDS.toSorted((a, b) => (a.name < b.name ? -1 : 1));
+  const allFlags = commands.flatMap(({ flags }) => flags);
+  const groups = FLAG_GROUPS.map(([group, names]) => [
+    `*${group}*`,
+    kubectlFlags(names.flatMap((name) => allFlags.find((flag) => flag.name === name) ?? [])),
+  ]);
+  return [
+    `Every command accepts ${kubectlFlags(GLOBAL_FLAGS)}. A name in italics stands for a group of flags:`,
+    table(['Group', 'Flags'], groups),
+    table(
+      ['Command', 'Flags'],
+      commands.map(({ name, flags }) => [code(name), groupedFlags(flags)]),
+    ),
+  ].join('\n\n');
 }
 
 const SECTIONS: Readonly<Record<string, (page: string) => string>> = {
@@ -134,20 +190,14 @@ const SECTIONS: Readonly<Record<string, (page: string) => string>> = {
       ['Add-on', 'Manifest URL'],
       MANIFEST_URLS.map(({ addOn, url }) => [code(addOn), code(url)]),
     ),
-  'kubectl-commands': () =>
-    `Every command accepts ${kubectlFlags(GLOBAL_FLAGS)}.\n\n${table(
-      ['Command', 'Flags'],
-      COMMANDS.toSorted((a, b) => (a.name < b.name ? -1 : 1)).map(({ name, flags }) => [
-        code(name),
-        kubectlFlags(flags),
-      ]),
-    )}`,
+  'kubectl-commands': kubectlCommands,
   'kubectl-unsupported': () => `${codeList(Object.keys(UNSUPPORTED_COMMANDS).sort())}.`,
   'shell-commands': () => `${codeList(SHELL_COMMANDS)}.`,
   'field-support': fieldSupportTable,
-  'annotation-support': () => supportTable('Prefix', [[INGRESS_NGINX_PREFIX, INGRESS_NGINX_ANNOTATIONS]]),
+  'annotation-support': () =>
+    supportTable('Prefix', [[INGRESS_NGINX_PREFIX, INGRESS_NGINX_ANNOTATIONS]], SUPPORT_LEVELS),
   'stored-only-kinds': () => `${codeList([...STORED_ONLY_KINDS])}.`,
-  'left-out': leftOutSections,
+  'left-out': leftOutIndex,
 };
 
 /** Returns the page with all its generated sections up to date. */

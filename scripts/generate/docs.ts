@@ -9,7 +9,7 @@ parseCommandLine({
   name: 'npm run docs --',
   description:
     'Regenerate the marked sections of the pages under docs/: CLI flags, presets, kubectl commands and the ' +
-    '"Left out" lists of the engine READMEs.',
+    'links to the "Left out" lists of the engine READMEs.',
   flags: [],
 });
 

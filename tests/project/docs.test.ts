@@ -11,7 +11,7 @@ import {
   resolveLink,
   ROOT,
 } from '../../scripts/generate/docs-markdown.ts';
-import { leftOutOf, regenerate } from '../../scripts/generate/docs-sections.ts';
+import { leftOutLink, regenerate } from '../../scripts/generate/docs-sections.ts';
 import { parseScenario } from '../../src/engine/world/scenario-file/scenario.ts';
 import { readLessonFile } from '../../src/lessons/format/lesson-file.ts';
 import { defaultKeys, singleKeyLabel } from '../../src/ui/panels/commands/keys.ts';
@@ -39,13 +39,12 @@ describe('generated sections', () => {
     expect(() => regenerate('a.md', unclosed)).toThrow('a.md: the section "cli-sim" has no');
   });
 
-  test('copy only the "Left out" section of a README, with working links', () => {
-    const readme =
-      '# etcd\n\nIntro\n\n## Left out\n\n[A](../a/README.md#x), `[b](c)`, [D](https://d.example)\n\n## Next\n';
-    expect(leftOutOf('src/etcd/README.md', readme, 'docs/page.md')).toBe(
-      '### etcd\n\nFrom [src/etcd](../src/etcd/README.md).\n\n' +
-        '[A](../src/a/README.md#x), `[b](c)`, [D](https://d.example)',
+  test('link to the "Left out" section of a README that has one', () => {
+    const link = (markdown: string) => leftOutLink('src/etcd/README.md', markdown, 'docs/page.md');
+    expect(link('# etcd: the store\n\n## Left out\n\n- bbolt\n')).toBe(
+      '[etcd](../src/etcd/README.md#left-out)',
     );
+    expect(link('# etcd\n')).toBeUndefined();
   });
 });
 
