@@ -36,7 +36,7 @@ export interface VitestReport {
 }
 
 const VITEST_SKIPS =
-  'SKIPPED, because they need reference data (ORACLE_DIR), the real Helm or the real kube-scheduler:';
+  'SKIPPED, because they need upstream files (tests/vectors/README.md), the real Helm or the real kube-scheduler:';
 
 export function vitestTally({ testResults }: VitestReport, root: string): Tally {
   const files = testResults.map(({ name, status, startTime, endTime, assertionResults }): Tally => {

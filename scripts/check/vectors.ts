@@ -2,8 +2,8 @@
 // Plays recorded cases of the real Kubernetes against the product's own functions, and prints how many come out the same.
 import { existsSync, statSync } from 'node:fs';
 import { parseCommandLine } from '../../src/host/node/command-line.ts';
-import { type Miss, ORACLE } from '../../src/kube/testing/vectors.ts';
-import { findVectors, playFile, type VectorFile } from '../../tests/vectors/vector-files.ts';
+import type { Miss } from '../../src/kube/testing/vectors.ts';
+import { defaultVectors, findVectors, playFile, type VectorFile } from '../../tests/vectors/vector-files.ts';
 
 const USAGE = 'npm run vectors -- [--dir DIR] [--diff] [--only NAME]';
 const MISSES_SHOWN = 3;
@@ -24,15 +24,20 @@ function isNamed({ path, folder }: VectorFile, name: string): boolean {
   return [path, bare, folder].includes(name) || bare.split('/').includes(name.replace(/\.\w+$/, ''));
 }
 
-function chosenFiles(directory: string, only: string | undefined): readonly VectorFile[] {
+function filesIn(directory: string): readonly VectorFile[] {
   if (!existsSync(directory) || !statSync(directory).isDirectory())
     throw new Error(`There is no directory ${directory}: name one with --dir, or with ORACLE_DIR.`);
   const files = findVectors(directory);
   if (files.length === 0) throw new Error(`${directory} holds no files of recorded cases.`);
+  return files;
+}
+
+function chosenFiles(directory: string | undefined, only: string | undefined): readonly VectorFile[] {
+  const files = directory === undefined ? defaultVectors() : filesIn(directory);
   const chosen = only === undefined ? files : files.filter((file) => isNamed(file, only));
   if (chosen.length === 0)
     throw new Error(
-      `${directory} holds no cases named "${only}". There are ${files.map(({ path }) => path).join(', ')}.`,
+      `${directory ?? 'The repository'} holds no cases named "${only}". There are ${files.map(({ path }) => path).join(', ')}.`,
     );
   return chosen;
 }
@@ -46,7 +51,7 @@ function main(): void {
       {
         name: 'dir',
         value: 'DIR',
-        description: 'Read the vectors from this directory instead of $ORACLE_DIR.',
+        description: 'Read the vectors from this directory instead of $ORACLE_DIR or tests/vectors/recorded.',
       },
       { name: 'only', value: 'NAME', description: 'Run only this file or folder, such as quantity or raft.' },
       { name: 'diff', description: `Show the first ${MISSES_SHOWN} mismatches of each file.` },
@@ -54,7 +59,7 @@ function main(): void {
   });
   let passed = 0;
   let failed = 0;
-  for (const file of chosenFiles(values.dir ?? ORACLE, values.only)) {
+  for (const file of chosenFiles(values.dir ?? process.env['ORACLE_DIR'], values.only)) {
     const score = playFile(file);
     if (score === undefined) {
       console.log(`${file.path} no adapter`);

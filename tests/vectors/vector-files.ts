@@ -1,7 +1,7 @@
 /** Finds files of recorded cases, and plays those that have an adapter. What a file holds is told by its name, or by the folder it lies in. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, extname, join, posix, resolve, sep } from 'node:path';
-import { playCases, type Score } from '../../src/kube/testing/vectors.ts';
+import { ORACLE, playCases, RECORDED, type Score } from '../../src/kube/testing/vectors.ts';
 import { ADAPTERS, PLAYERS } from './vector-adapters.ts';
 
 /** Folders of the oracle that hold cases, with the ending of their files. */
@@ -51,6 +51,12 @@ export function findVectors(directory: string): readonly VectorFile[] {
   const laidOut = found.some(({ folder }) => folder === 'vectors' || folder === 'prometheus');
   return laidOut ? found : [...filesIn(directory, '', 'vectors', '.jsonl'), ...found];
 }
+
+/** The repository's recordings, and etcd-io/raft's transcripts if they have been downloaded. */
+export const defaultVectors = (): readonly VectorFile[] => [
+  ...findVectors(RECORDED),
+  ...findVectors(ORACLE).filter(({ folder }) => folder.startsWith('raft')),
+];
 
 /** The score of a file, or undefined when nobody here answers such cases. */
 export function playFile({ full, folder }: VectorFile): Score | undefined {

@@ -4,20 +4,19 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { hasOracle, ORACLE, playCases } from '../../src/kube/testing/vectors.ts';
-import { findVectors, playFile } from './vector-files.ts';
+import { hasOracle, playCases } from '../../src/kube/testing/vectors.ts';
+import { defaultVectors, playFile } from './vector-files.ts';
 import reached from './vectors-reached.json' with { type: 'json' };
 
-const figures = Object.entries(reached);
+describe('recorded cases of the real programs', () => {
+  const files = new Map(defaultVectors().map((file) => [file.path, file]));
 
-describe.runIf(hasOracle())('recorded cases of the real Kubernetes', () => {
-  const files = new Map(findVectors(ORACLE).map((file) => [file.path, file]));
-
-  test.each(figures)('%s: %i pass, or more', (path, figure) => {
-    const file = files.get(path);
-    const score = file === undefined ? undefined : playFile(file);
-    expect((score?.total ?? 0) - (score?.misses.length ?? 0)).toBeGreaterThanOrEqual(figure);
-  });
+  for (const [path, figure] of Object.entries(reached))
+    test.runIf(!path.startsWith('raft/') || hasOracle('raft'))(`${path}: ${figure} pass, or more`, () => {
+      const file = files.get(path);
+      const score = file === undefined ? undefined : playFile(file);
+      expect((score?.total ?? 0) - (score?.misses.length ?? 0)).toBeGreaterThanOrEqual(figure);
+    });
 });
 
 describe('npm run vectors', () => {

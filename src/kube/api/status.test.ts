@@ -15,7 +15,7 @@ import {
   unsupportedMediaType,
   type Status,
 } from './status.ts';
-import { hasOracle, oracleFile } from '../testing/vectors.ts';
+import { recordedFile } from '../testing/vectors.ts';
 
 const pods = { group: '', plural: 'pods' };
 const deployments = { group: 'apps', plural: 'deployments' };
@@ -36,7 +36,7 @@ describe('refusals', () => {
     );
   });
 
-  it.runIf(hasOracle('http-recordings'))('have the shape that a real server answered with', () => {
+  it('have the shape that a real server answered with', () => {
     const mine: readonly Status[] = [
       notFound({ group: '', plural: 'configmaps' }, 'nosuch'),
       notFound(deployments, 'nosuch'),
@@ -52,7 +52,7 @@ describe('refusals', () => {
       ]),
     ];
     const files = ['accept', 'patches', 'ssa', 'namespaces', 'watch', 'tokens', 'bodies'].map((name) =>
-      oracleFile(`http-recordings/${name}.json`),
+      recordedFile(`../../conformance/http-recordings/${name}.json`),
     );
     const seen = new Set(files.flatMap((text) => statusesIn(JSON.parse(text))).map(canonical));
     for (const status of mine) expect([...seen], status.message).toContain(canonical(status));

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { hasOracle, oracleFile } from '../testing/vectors.ts';
+import { recordedFile } from '../testing/vectors.ts';
 import {
   apiPathOf,
   etcdKeyOf,
@@ -62,8 +62,8 @@ describe('kinds', () => {
     expect(qualifiedKind(deployment)).toBe('Deployment.apps');
   });
 
-  it.runIf(hasOracle('etcd-keys.jsonl'))('keep their objects where a real etcd has them', () => {
-    const text = oracleFile('etcd-keys.jsonl');
+  it('keep their objects where a real etcd has them', () => {
+    const text = recordedFile('etcd-keys.jsonl');
     const lines = text
       .trim()
       .split('\n')

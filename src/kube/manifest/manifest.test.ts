@@ -7,7 +7,7 @@ import {
   type ManifestDocument,
 } from './manifest.ts';
 import { printJson, printYaml } from '../printers/yaml-json.ts';
-import { hasOracle, oracleFile } from '../testing/vectors.ts';
+import { recordedFile } from '../testing/vectors.ts';
 
 const documents = (text: string): readonly ManifestDocument[] => {
   const manifest = parseManifest(text, 'x.yaml');
@@ -110,8 +110,8 @@ describe('-o yaml and -o json', () => {
     expect(printJson({ b: 1, a: [] })).toBe('{\n    "a": [],\n    "b": 1\n}\n');
   });
 
-  it.runIf(hasOracle('recordings'))('print what a real kubectl printed', () => {
-    const text = oracleFile('recordings/kubelet-run.json');
+  it('print what a real kubectl printed', () => {
+    const text = recordedFile('recordings/kubelet-run.json');
     const steps = (JSON.parse(text) as { raw: readonly { out: string }[] }).raw;
     const printed = steps.filter((s) => s.out.startsWith('{\n')).map((s) => s.out);
     expect(printed.length).toBeGreaterThan(0);

@@ -1,8 +1,12 @@
-/** Test support only: plays recorded cases, and reads files of the oracle. It may use Node, which the room itself may not. */
+/** Test support: reads and plays recorded cases. Unlike the rest of the package, it may use Node. */
 import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { jsonEqual } from '../json/value.ts';
 
-/** The optional reference data that is kept outside the repository. */
+/** Our own recordings of the real programs. */
+export const RECORDED = join(import.meta.dirname, '../../../tests/vectors/recorded');
+
+/** Other projects' files, which stay outside the repository. tests/vectors/README.md says how to get them. */
 export const ORACLE = process.env['ORACLE_DIR'] ?? '../shared/oracle';
 
 /** Plays one case against the product's own functions. Undefined: both agree; else what the product answers. */
@@ -27,10 +31,9 @@ interface RecordedCase {
 }
 
 /** Whether the reference data has this file or folder. Pass it to `test.runIf`, so that the run reports the skip. */
-export const hasOracle = (path = ''): boolean => existsSync(`${ORACLE}/${path}`);
+export const hasOracle = (path: string): boolean => existsSync(`${ORACLE}/${path}`);
 
-/** The text of a file of the reference data. */
-export const oracleFile = (path: string): string => readFileSync(`${ORACLE}/${path}`, 'utf8');
+export const recordedFile = (path: string): string => readFileSync(join(RECORDED, path), 'utf8');
 
 /** Plays a file of cases, one JSON object a line. A line that is no case, and an adapter that throws, have missed. */
 export function playCases(text: string, adapter: Adapter): Score {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { hasOracle, oracleFile } from '../../../src/kube/testing/vectors.ts';
+import { recordedFile } from '../../../src/kube/testing/vectors.ts';
 import type { Job } from '../../../src/kube/types/batch.ts';
 import type { Pod } from '../../../src/kube/types/pod.ts';
 import { terminal } from '../../../src/engine/world/testing/terminal.ts';
@@ -31,11 +31,11 @@ describe('a Job', () => {
     expect(asked.length).toBeLessThan(12);
   });
 
-  test.runIf(hasOracle('recordings'))('ends with the status that a real cluster recorded', () => {
+  test('ends with the status that a real cluster recorded', () => {
     const { apply, wait, get } = terminal();
     apply(PI);
     wait(40);
-    const last = oracleFile('recordings/job-basic.changes.jsonl')
+    const last = recordedFile('recordings/job-basic.changes.jsonl')
       .split('\n')
       .findLast((line) => line.includes('/registry/jobs/default/pi'));
     const real = (JSON.parse(last as string) as { object: Job }).object.status;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { hasOracle, oracleFile } from '../../../src/kube/testing/vectors.ts';
+import { recordedFile } from '../../../src/kube/testing/vectors.ts';
 import type { HopEvent, TraceEvent } from '../../../src/protocol/trace.ts';
 import type { HttpRequest } from '../../../src/engine/wires/http.ts';
 import { createTimeline, createWorld } from '../../../src/engine/world/world.ts';
@@ -68,8 +68,8 @@ describe('the life of one Pod', () => {
     }
   });
 
-  test.runIf(hasOracle('recordings'))('asks request for request what a real cluster was asked', () => {
-    const lines = oracleFile('recordings/kubelet-run.requests.jsonl').trim().split('\n');
+  test('asks request for request what a real cluster was asked', () => {
+    const lines = recordedFile('recordings/kubelet-run.requests.jsonl').trim().split('\n');
     const all = lines.map(
       (line) => JSON.parse(line) as { agent: string; verb: string; uri: string; code: number },
     );

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { hasOracle, oracleFile } from '../../../kube/testing/vectors.ts';
+import { recordedFile } from '../../../kube/testing/vectors.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { runUntil, testSimulator } from '../../sim/testing/harness.ts';
 import { createRuntime } from '../runtime/runtime.ts';
@@ -49,7 +49,7 @@ function play(
   readonly missing: readonly string[];
   readonly ours: readonly string[];
 } {
-  const changes = oracleFile(`recordings/${name}.changes.jsonl`)
+  const changes = recordedFile(`recordings/${name}.changes.jsonl`)
     .trim()
     .split('\n')
     .map((line) => JSON.parse(line) as Change);
@@ -88,7 +88,7 @@ function play(
   return { wanted, ours, missing: wanted.filter((text) => !ours.includes(text)) };
 }
 
-it.runIf(hasOracle('recordings')).each([
+it.each([
   ['kubelet-run', 12, 0, { atUs: 9 * S, delete: 'a', grace: 2 }],
   ['kubelet-crash', 75, 2, undefined],
   ['kubelet-pull', 60, 2, undefined],

@@ -4,7 +4,7 @@ import type { Pod } from '../../../../kube/types/pod.ts';
 import { parseTimeUs } from '../../../../kube/notation/time.ts';
 import { eventsText } from './sections.ts';
 import type { KubeObject } from '../../../../kube/json/value.ts';
-import { hasOracle, oracleFile } from '../../../../kube/testing/vectors.ts';
+import { recordedFile } from '../../../../kube/testing/vectors.ts';
 import { describeDeployment } from './deployment.ts';
 import { describePod } from './pod.ts';
 import { alignTabs } from './tabwriter.ts';
@@ -19,8 +19,8 @@ function recording(name: string): {
   readonly changes: readonly Change[];
   readonly outputs: readonly string[];
 } {
-  const text = oracleFile(`recordings/${name}.json`);
-  const changes = oracleFile(`recordings/${name}.changes.jsonl`);
+  const text = recordedFile(`recordings/${name}.json`);
+  const changes = recordedFile(`recordings/${name}.changes.jsonl`);
   const { raw } = JSON.parse(text) as { raw: readonly { out: string }[] };
   return {
     changes: changes
@@ -44,7 +44,7 @@ describe('kubectl describe', () => {
     expect(alignTabs('a:\tb\nlong:\tc\nplain\nd:\te\n')).toBe('a:     b\nlong:  c\nplain\nd:  e\n');
   });
 
-  it.runIf(hasOracle('recordings'))('prints a Pod as a real kubectl printed it', () => {
+  it('prints a Pod as a real kubectl printed it', () => {
     for (const [name, pod] of [
       ['kubelet-run', 'a'],
       ['kubelet-crash', 'crash'],
@@ -84,7 +84,7 @@ describe('kubectl describe', () => {
     ]);
   });
 
-  it.runIf(hasOracle('recordings'))('prints a Deployment as a real kubectl printed it', () => {
+  it('prints a Deployment as a real kubectl printed it', () => {
     const played = recording('deploy-basic');
     const wanted = played.outputs.find((out) => out.startsWith('Name:')) as string;
     const sets = played.changes
