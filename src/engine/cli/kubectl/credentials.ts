@@ -2,6 +2,7 @@
  * Checks a command's server and chooses its credentials. Models client-go tools/clientcmd: client_config.go and
  * validation.go.
  */
+import { memoizeRecent } from '../../../base/collections/memo.ts';
 import { textOfBase64 } from '../../../base/encoding/base64.ts';
 import { CLUSTER_CA } from '../../../kube/api/cluster-ca.ts';
 import { isOtherKey, privateKeyIn } from '../../../kube/api/private-key.ts';
@@ -20,6 +21,12 @@ const CERTIFICATE_NOTE =
   'kube-orrery: using the token. On a real cluster, a client certificate in the kubeconfig takes precedence over it.';
 const BEGIN_CERTIFICATE = '-----BEGIN CERTIFICATE-----';
 
+// A command checks its credentials again after every response, so the decoding is cached.
+const decoded = memoizeRecent(8, textOfBase64);
+const isOtherKeyThanIn = memoizeRecent(4, (certificate: string) =>
+  memoizeRecent(1, (key: string) => isOtherKey(key, parseCertificate(certificate)?.raw.publicKey)),
+);
+
 const refused = (server: string) =>
   `The connection to the server ${server} was refused - did you specify the right host or port?`;
 
@@ -36,7 +43,7 @@ export function contentsOf(
   field: string,
 ): string | undefined {
   const path = pathOf(entry, field);
-  return textOfBase64(fieldOf(entry, `${field}-data`)) || (path && readLocalFile(shell, path));
+  return decoded(fieldOf(entry, `${field}-data`)) || (path && readLocalFile(shell, path));
 }
 
 function missingFileError(
@@ -67,7 +74,7 @@ function userError(shell: Shell, user: KubeconfigEntry | undefined): string | un
   if (!certificate.includes(BEGIN_CERTIFICATE))
     return 'error: tls: failed to find any PEM data in certificate input';
   if (privateKeyIn(key) === '') return 'error: tls: failed to find any PEM data in key input';
-  return isOtherKey(key, parseCertificate(certificate)?.raw.publicKey)
+  return isOtherKeyThanIn(certificate)(key)
     ? 'error: tls: private key does not match public key'
     : undefined;
 }
