@@ -14,6 +14,7 @@ describe.each([
 ])('the page server %s', (_, door) => {
   const folder = mkdtempSync(join(tmpdir(), 'orrery-serve-'));
   let server: Server;
+  let url: string;
 
   beforeAll(async () => {
     const root = join(folder, 'dist');
@@ -22,7 +23,7 @@ describe.each([
     writeFileSync(join(root, 'large.js'), Buffer.alloc(4_000_000));
     writeFileSync(join(folder, 'my.lesson'), 'lesson');
     writeFileSync(join(folder, 'outside.txt'), 'not served');
-    ({ server } = await serve(0, door, folder, root));
+    ({ server, url } = await serve(0, door, folder, root));
   });
 
   afterAll(() => {
@@ -53,6 +54,17 @@ describe.each([
     ['*', 400],
   ])('answers %s with %i', async (target, code) => {
     expect(await sendRaw(server, { target })).toBe(code);
+  });
+
+  test.each([
+    ['gzip, deflate, br', 'gzip'],
+    ['gzip;q=0.5', 'gzip'],
+    ['gzip;q=0, identity', null],
+    ['identity', null],
+  ])('answers Accept-Encoding "%s" with the encoding %s', async (accepted, encoding) => {
+    const response = await fetch(`${url}large.js`, { headers: { 'accept-encoding': accepted } });
+    expect(response.headers.get('content-encoding')).toBe(encoding);
+    expect((await response.arrayBuffer()).byteLength).toBe(4_000_000);
   });
 
   test('survives random requests', async () => {

@@ -19,6 +19,7 @@ import { TAB_PATH, type TabEndpoint } from '../../src/host/node/tab/tab-endpoint
 import { RELEASE } from '../../src/protocol/release.ts';
 import { repairLink } from '../../src/ui/storage/link/repair-link.ts';
 import { contentSecurityPolicy } from '../build/content-security-policy.ts';
+import { gzippedFor } from './gzipped-files.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 const DIST = join(ROOT, 'dist');
@@ -138,7 +139,11 @@ interface Served {
 function sendFile(path: string, response: ServerResponse, { isOpenToKubectl, lessons, root }: Served): void {
   const file = lessonAt(path, lessons) ?? fileAt(path, root);
   if (file === undefined) return redirectOrRefuse(response);
+  const isPage = file === join(root, 'index.html');
+  const gzipped = isPage ? undefined : gzippedFor(response.req, file);
   response.writeHead(200, {
+    ...(gzipped && { 'content-encoding': 'gzip' }),
+    vary: 'accept-encoding',
     'content-type': TYPES[extname(file)] ?? 'application/octet-stream',
     'content-security-policy': contentSecurityPolicy,
     // Other pages may embed this one, also in a sandbox: it has no account, and what it keeps is kept apart for each of them.
@@ -148,8 +153,8 @@ function sendFile(path: string, response: ServerResponse, { isOpenToKubectl, les
     'referrer-policy': 'no-referrer',
     'x-content-type-options': 'nosniff',
   });
-  if (isOpenToKubectl && file === join(root, 'index.html'))
-    response.end(withTabEndpoint(readFileSync(file, 'utf8')));
+  if (gzipped !== undefined) response.end(gzipped);
+  else if (isOpenToKubectl && isPage) response.end(withTabEndpoint(readFileSync(file, 'utf8')));
   // On a read error or a disconnect, `pipeline` closes both streams; nothing else needs to be done.
   else pipeline(createReadStream(file), response, () => {});
 }
