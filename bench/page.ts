@@ -30,6 +30,8 @@ export function runFirstLoad(): Promise<void> {
     print('first-load', {
       throttle: THROTTLE,
       button_ms: Math.round(medianOf(visits.map(({ buttonInMs }) => buttonInMs))),
+      picture_ms: Math.round(medianOf(visits.map(({ pictureInMs }) => pictureInMs))),
+      picture_kb: Math.round(medianOf(visits.map(({ pictureInKb }) => pictureInKb))),
       scene_ms: Math.round(medianOf(visits.map(({ sceneInMs }) => sceneInMs))),
     });
   });
@@ -45,9 +47,12 @@ export function runMemory(): Promise<void> {
   });
 }
 
-/** From the start of a visit until the first button takes a click, and until the scene is drawn. */
+/** From the start of a visit until the first button takes a click, the cluster is drawn, and its story can play. */
 interface Visit {
   readonly buttonInMs: number;
+  readonly pictureInMs: number;
+  /** Everything that the page had requested by then, as sent. */
+  readonly pictureInKb: number;
   readonly sceneInMs: number;
 }
 
@@ -60,10 +65,28 @@ function watchVisit(lookEveryInMs: number): void {
       const look = () => (isSo() ? seen(performance.now()) : void setTimeout(look, lookEveryInMs));
       look();
     });
+  const picture = new Promise<number>((seen) => {
+    const observer = new MutationObserver(() => {
+      if (document.querySelector('#map svg text') === null) return;
+      observer.disconnect();
+      // The message arrives once the frame has been painted.
+      const { port1, port2 } = new MessageChannel();
+      port1.addEventListener('message', () => seen(performance.now()));
+      port1.start();
+      requestAnimationFrame(() => port2.postMessage(null));
+    });
+    observer.observe(document, { childList: true, subtree: true });
+  });
   void (async () => {
     const buttonInMs = await when(() => [...document.querySelectorAll('button')].some(isButton));
+    const pictureInMs = await picture;
     const sceneInMs = await when(() => document.querySelector('[data-motion] svg text') !== null);
-    const visit: Visit = { buttonInMs, sceneInMs };
+    const pictureInKb = performance
+      .getEntries()
+      .filter((entry) => entry instanceof PerformanceResourceTiming)
+      .filter(({ startTime }) => startTime < pictureInMs)
+      .reduce((sum, { encodedBodySize }) => sum + encodedBodySize / 1024, 0);
+    const visit: Visit = { buttonInMs, pictureInMs, pictureInKb, sceneInMs };
     console.info(JSON.stringify(visit));
   })();
 }

@@ -1,9 +1,13 @@
+import type { Route } from '@playwright/test';
 import { waitForWorld } from '../scripts/browser/moments.ts';
 import { expectAccessible } from './support/axe.ts';
 import { promptOf, typeInPrompt } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
 
 test.use({ viewport: { width: 1366, height: 768 }, hasFirstPage: true });
+
+/** Gzipped, with the fonts. The goal is 450. */
+const FIRST_PICTURE_BUDGET_IN_KB = 470;
 
 const TO_THE_END =
   'admission store enqueue filter score choose bind deliver sandbox pull start status summary whatIf';
@@ -40,6 +44,39 @@ test('the first page plays a Pod to Running, and leads into the Playground with 
   );
   await expect(promptOf(page).locator('pre')).toHaveText(new RegExp(`^${rows.join('\n')}$`));
   await expect.poll(() => page.workers().length).toBe(1);
+});
+
+test('the first picture needs no engine, takes a guess, and is replaced by an identical one', async ({
+  page,
+  context,
+}) => {
+  const held: Route[] = [];
+  const later = /assets\/(?!index-|start-|rolldown-runtime-).*\.js$/;
+  await context.route(later, (route) => void held.push(route));
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/');
+  await page.getByRole('button', { name: 'I guess node-2' }).click();
+  const loadedInKb = await page.evaluate(async () => {
+    await document.fonts.ready;
+    const files = performance.getEntriesByType('resource') as PerformanceResourceTiming[];
+    return files.reduce((sum, { encodedBodySize }) => sum + encodedBodySize, 0) / 1024;
+  });
+  expect(loadedInKb).toBeLessThan(FIRST_PICTURE_BUDGET_IN_KB);
+  const shapes = () =>
+    page.locator('#map [role=img] :is(rect, text, path)').evaluateAll((all) =>
+      all.map((shape) => {
+        const { x, y, width, height } = shape.getBoundingClientRect();
+        return [shape.outerHTML, ...[x, y, width, height].map(Math.round)].join();
+      }),
+    );
+  const recorded = await shapes();
+  expect(recorded.join()).toContain('kube-apiserver');
+
+  await context.route(later, (route) => route.continue());
+  await Promise.all(held.map((route) => route.continue()));
+  await expect(page.locator('[data-first-picture]')).toHaveCount(0);
+  await expect(page.locator('[data-motion=submit]')).toBeVisible();
+  expect(await shapes()).toEqual(recorded);
 });
 
 test('the steps have distinct names and one tab stop, with arrow keys inside', async ({ page }) => {

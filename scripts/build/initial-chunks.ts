@@ -13,9 +13,10 @@ const GROUPS = [
   { name: 'start', test: isStarter, priority: 5 },
   { name: 'page', tags: ['$initial' as const], priority: 4 },
   { name: 'react-flow', test: /[\\/]@xyflow[\\/]/, priority: 3 },
+  { name: 'pod-scene', test: /[\\/]pod-scene\.tsx$/, priority: 2 },
   {
     name: 'beside-map',
-    test: /[\\/](lesson-layer|lesson-catalog|custom-lesson-list|glossary-tooltip|traffic-button)\.tsx$/,
+    test: /[\\/](lesson-layer|lesson-catalog|custom-lesson-list|traffic-button)\.tsx$/,
     priority: 1,
   },
 ];

@@ -11,9 +11,11 @@ interface DecisionViewProps {
   readonly pod: string;
   /** Set on the first page, which shows this until the Pod's story has been computed. */
   readonly loading?: ReactNode;
+  /** A node that was guessed before the scene had loaded. */
+  readonly earlyGuess?: string;
 }
 
-export function DecisionView({ pod, loading }: DecisionViewProps) {
+export function DecisionView({ pod, loading, earlyGuess = '' }: DecisionViewProps) {
   const [showsDetails, setShowsDetails] = useState(false);
   const [guess, setGuess] = useState({ pod, node: '' });
   const [PodScene] = useState(podSceneComponent);
@@ -30,7 +32,7 @@ export function DecisionView({ pod, loading }: DecisionViewProps) {
       key={pod}
       pod={pod}
       loading={loading}
-      guess={guess.pod === pod ? guess.node : ''}
+      guess={guess.pod === pod ? guess.node || earlyGuess : ''}
       onGuess={(node) => setGuess({ pod, node })}
       onDetails={() => setShowsDetails(true)}
     />

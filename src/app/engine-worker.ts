@@ -1,3 +1,5 @@
+import { firstPaint } from './first-paint.ts';
+
 /** Stands for a worker that may not be made of its address. */
 class AddressOfWorker {
   readonly address: URL;
@@ -30,6 +32,7 @@ export async function makeWorker(): Promise<Worker> {
 
 /** In a frame with `sandbox` the page has no origin, and a worker must be of the page's own making: one that imports the engine. */
 async function spawn(): Promise<Worker> {
+  if (firstPaint !== undefined) await firstPaint;
   const Worker = globalThis.origin === 'null' ? AddressOfWorker : globalThis.Worker;
   // The address must stand here as it is: the bundler finds the worker by this very expression.
   const made = new Worker(new URL('../host/worker/worker.ts', import.meta.url), {

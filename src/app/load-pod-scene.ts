@@ -1,12 +1,14 @@
 /** Loads a Pod's scene so that it can replace the cluster without an empty frame in between. */
 import { type ComponentProps, type ComponentType, lazy, useEffect, useState } from 'react';
 import type { PodScene } from '../ui/scene/pod-scene.tsx';
+import { firstPaint } from './first-paint.ts';
 
 type Component = ComponentType<ComponentProps<typeof PodScene>>;
 
 let loaded: Component | undefined;
 
 export async function loadPodScene(): Promise<Component> {
+  await firstPaint;
   loaded = (await import('../ui/scene/pod-scene.tsx')).PodScene;
   return loaded;
 }

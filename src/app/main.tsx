@@ -13,7 +13,11 @@ import { initialState } from '../ui/session/state.ts';
 import { connectEngine } from './connect.ts';
 import { openClassLinks, openNamedLesson, openNamedPlaylist, listenForDroppedFiles } from './open-files.ts';
 import { ErrorBoundary } from './error-boundary.tsx';
-import { followFirstPage, openFirstPageFromUrl } from './first-page/follow-first-page.ts';
+import {
+  followFirstPage,
+  openFirstPageFromUrl,
+  whenFirstPageSettles,
+} from './first-page/follow-first-page.ts';
 import { makeSession } from './make-session.ts';
 import { readPreferences, writePreferences } from './preferences.ts';
 import { Page } from './shell.tsx';
@@ -61,6 +65,7 @@ function boot(engine: EnginePort): void {
   // Behind the first picture: what is kept for later must not delay it.
   if (import.meta.env.PROD)
     void whenReady(session.store)
+      .then(whenFirstPageSettles)
       .then(() => import('./offline/register-service-worker.ts'))
       .then(({ registerServiceWorker }) => registerServiceWorker());
   session.store.subscribe((state, before) => writePreferences(state, before, session.isLending));

@@ -1,4 +1,4 @@
-import { lazy, type ReactNode, Suspense, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { lazy, type ReactNode, Suspense, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 
 import { BesideTerminal } from '../ui/kit/beside-terminal.ts';
@@ -11,6 +11,7 @@ import { keyNamesOf } from '../ui/panels/commands/keys.ts';
 import { useShortcuts } from './palette/shortcut-listener.ts';
 import { TopBar } from '../ui/panels/top-bar/top-bar.tsx';
 import { useTimeAttribute, useSessionState } from '../ui/session/hooks.ts';
+import { GlossaryTooltip } from '../ui/widgets/glossary/glossary-tooltip.tsx';
 import { LessonCatalogContext } from '../ui/widgets/lesson-catalog-context.ts';
 import { Banners } from './banners.tsx';
 import { connectEngine } from './connect.ts';
@@ -18,6 +19,7 @@ import { ErrorBoundary } from './error-boundary.tsx';
 import { FaultMenuLayer } from './fault-menu-layer.tsx';
 import { FirstPage } from './first-page/first-page.tsx';
 import { firstPageStore } from './first-page/follow-first-page.ts';
+import { releaseAfterPaint } from './first-paint.ts';
 import { InspectorSheet } from './inspector-sheet.tsx';
 import type { PageLayout } from './page-layout.ts';
 import { Panels } from './panels.tsx';
@@ -40,9 +42,7 @@ const LessonCatalog = lazy(async () => ({
 const StorySidebar = lazy(async () => ({
   default: (await import('../ui/panels/suggestions/story-sidebar.tsx')).StorySidebar,
 }));
-const GlossaryTooltip = lazy(async () => ({
-  default: (await import('../ui/widgets/glossary/glossary-tooltip.tsx')).GlossaryTooltip,
-}));
+
 const Presenter = lazy(async () => ({
   default: (await import('../ui/lecture/presenter/presenter.tsx')).Presenter,
 }));
@@ -76,6 +76,7 @@ export function Page() {
   const locale = useSessionState((state) => state.locale);
   const ownKeys = useSessionState((state) => state.ownKeys);
   const keyNames = useMemo(() => keyNamesOf(ownKeys), [ownKeys]);
+  useEffect(releaseAfterPaint, []);
   return (
     <TextProvider locale={locale}>
       <KeyNames value={keyNames}>
@@ -120,9 +121,7 @@ function Shell() {
       </div>
       <FaultMenuLayer />
       <Sheets />
-      <Suspense fallback={null}>
-        <GlossaryTooltip />
-      </Suspense>
+      <GlossaryTooltip />
     </div>
   );
 }

@@ -13,6 +13,7 @@ import { DecisionView } from '../decision-view.tsx';
 import { ErrorBoundary } from '../error-boundary.tsx';
 import shell from '../shell.module.css';
 import { SUBMIT_AT_US } from './first-page-session.ts';
+import { FirstPicture } from './first-picture.tsx';
 import css from './first-page.module.css';
 import { switchMode } from '../../ui/lesson-state/switch-mode.ts';
 import { useStore } from 'zustand';
@@ -32,10 +33,24 @@ export function FirstPage({ session }: { readonly session: Session }) {
   );
 }
 
+function useIsReady(): boolean {
+  const step = useStoryStep();
+  return useSessionState((state) => !state.isRestoring) && step?.motionInSeconds !== undefined;
+}
+
 function Scene() {
   const t = useText();
   const engine = useSessionState((state) => state.engine);
-  const loading = (
+  const [guess, setGuess] = useState('');
+  const isReady = useIsReady();
+  const [hasBeenReady, setHasBeenReady] = useState(false);
+  useEffect(() => {
+    if (!isReady) return undefined;
+    // React Flow needs a frame to mount its picture.
+    const frame = requestAnimationFrame(() => setHasBeenReady(true));
+    return () => cancelAnimationFrame(frame);
+  }, [isReady]);
+  const loading = hasBeenReady && (
     <p className={css.note} aria-busy>
       {t('shell.loading')}
     </p>
@@ -49,9 +64,10 @@ function Scene() {
               {t('shell.firstPage.broken')}
             </p>
           ) : (
-            <DecisionView pod={FIRST_POD_KEY} loading={loading} />
+            <DecisionView pod={FIRST_POD_KEY} loading={loading} earlyGuess={guess} />
           )}
         </Suspense>
+        {!hasBeenReady && engine !== 'broken' && <FirstPicture guess={guess} onGuess={setGuess} />}
       </ErrorBoundary>
     </main>
   );
@@ -61,7 +77,7 @@ function Scene() {
 function useStart(): Pick<Opening, 'isAtStart' | 'isWaiting' | 'onStart'> {
   const session = useSession();
   const step = useStoryStep();
-  const isReady = useSessionState((state) => !state.isRestoring) && step?.motionInSeconds !== undefined;
+  const isReady = useIsReady();
   const [wasEarly, setEarly] = useState(false);
   const hasStarted = useRef(false);
   useEffect(() => {

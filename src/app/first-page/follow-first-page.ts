@@ -2,24 +2,13 @@
 import { createStore } from 'zustand/vanilla';
 import type { Session } from '../../ui/session/session.ts';
 import { openFirstPageSession, SUBMIT_AT_US } from './first-page-session.ts';
+import { currentVisit, rememberLeaving } from './first-visit.ts';
 import { beginsOnFirstPage, FIRST_PAGE_HASH, leavesFirstPage } from './visit.ts';
 import { whenReady } from '../../ui/session/when-ready.ts';
 import { isEngineUp } from '../../ui/session/state.ts';
 import { setMode } from '../../ui/session/mode.ts';
 import { setPace } from '../../ui/session/pace.ts';
 import { firstPageExits } from '../../ui/lesson-state/switch-mode.ts';
-
-/** In sessionStorage, so that a reload does not lead back to the first page. */
-const LEFT_KEY = 'kube-orrery.left-first-page';
-
-/** Storage may be blocked. */
-function withStorage<T>(work: (storage: Storage) => T): T | undefined {
-  try {
-    return work(sessionStorage);
-  } catch {
-    return undefined;
-  }
-}
 
 /** The first page's session while that page is shown. */
 export const firstPageStore = createStore<Session | null>(() => null);
@@ -69,16 +58,22 @@ export function followFirstPage(page: Session): void {
     } else if (!isCopyingStore.getState() && leavesFirstPage(state, before))
       page.set({ isOnFirstPage: false });
   });
-  const { search, hash } = location;
-  const hasLeft = withStorage((storage) => storage.getItem(LEFT_KEY) !== null) ?? false;
-  page.set({
-    isOnFirstPage: beginsOnFirstPage(page.state, { search, hash, hasLeft }),
+  page.set({ isOnFirstPage: beginsOnFirstPage(page.state, currentVisit()) });
+}
+
+/** Resolves once the first page has its story, or is not shown. */
+export function whenFirstPageSettles(): Promise<void> {
+  const session = firstPageStore.getState();
+  if (session?.state.engine !== 'starting') return Promise.resolve();
+  return new Promise((resolve) => {
+    firstPageStore.subscribe(() => resolve());
+    void whenReady(session.store).then(resolve);
   });
 }
 
 function onLeft(): void {
   firstPageStore.setState(null, true);
-  withStorage((storage) => storage.setItem(LEFT_KEY, 'true'));
+  rememberLeaving();
   if (location.hash === FIRST_PAGE_HASH)
     history.replaceState(history.state, '', location.pathname + location.search);
 }

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_WORLD } from '../../protocol/default-world.ts';
 import { initialState, type SessionState } from '../../ui/session/state.ts';
-import { beginsOnFirstPage, leavesFirstPage, type Visit } from './visit.ts';
+import type { Visit } from './first-visit.ts';
+import { beginsOnFirstPage, leavesFirstPage } from './visit.ts';
 
 const FRESH: SessionState = { ...initialState, depth: 1, world: '' };
 const PLAIN: Visit = { search: '', hash: '', hasLeft: false };

@@ -1,22 +1,15 @@
 /** Decides when the page shows the first Pod's scene instead of the user's own cluster. */
 import { DEFAULT_WORLD } from '../../protocol/default-world.ts';
 import type { SessionState } from '../../ui/session/state.ts';
+import { leadsToFirstPage, type Visit } from './first-visit.ts';
 
 /** Opens the first page for anybody, whatever they have saved. */
 export const FIRST_PAGE_HASH = '#intro';
 
-export interface Visit {
-  readonly search: string;
-  readonly hash: string;
-  /** The user has already left the first page in this tab. */
-  readonly hasLeft: boolean;
-}
-
 /** Whether a visit begins there. Saved work that turns up later ends it. */
-export function beginsOnFirstPage(state: SessionState, { search, hash, hasLeft }: Visit): boolean {
-  const asksForMore = hash !== '' || /[?&](?:mode|view|lab|lesson|sample)\b/.test(search);
+export function beginsOnFirstPage(state: SessionState, visit: Visit): boolean {
   const isDefault = state.depth === 1 && state.presenting === null;
-  return isDefault && !asksForMore && !hasLeft;
+  return isDefault && leadsToFirstPage(visit);
 }
 
 /** Each of these changes is about the user's own cluster, which must then be shown. */

@@ -1,10 +1,9 @@
-/** Invisible HTML controls over what the frame has drawn: the nodes for a guess, and What if's slider and switches. */
+/** Invisible HTML controls over what the frame has drawn: What if's slider and switches. */
 import type { Frame } from '../diagram/frame.ts';
 import { useText } from '../kit/i18n.ts';
 import { milliCpuToCores } from '../narration/decision/captions.ts';
 import { placeIn } from './hands-on/controls/box-view.tsx';
 import type { DecisionView } from './stage/close-up-pose.ts';
-import type { NodeView } from './stage/pose.ts';
 import { SLIDER } from './stage/shapes/scheduler-view.ts';
 import { nodeId } from './stage/things/node.ts';
 import { switchId } from './stage/views/decision.ts';
@@ -12,34 +11,6 @@ import type { WhatIf } from './use-what-if.ts';
 import css from './scene.module.css';
 
 const STEP_IN_MILLI_CPU = 100;
-
-interface GuessProps {
-  readonly frame: Frame;
-  readonly nodes: readonly NodeView[];
-  /** The guessed node, or empty. */
-  readonly guess: string;
-  readonly onGuess: (node: string) => void;
-}
-
-export function GuessControls({ frame, nodes, guess, onGuess }: GuessProps) {
-  const t = useText();
-  return (
-    <div className={css.controls}>
-      {nodes.map(({ name }) => (
-        <button
-          key={name}
-          type="button"
-          className={css.target}
-          style={placeIn(frame, nodeId(name))}
-          title={name}
-          aria-label={t('decision.guess.choose', { node: name })}
-          aria-pressed={name === guess}
-          onClick={() => onGuess(name)}
-        />
-      ))}
-    </div>
-  );
-}
 
 interface WhatIfProps {
   readonly frame: Frame;

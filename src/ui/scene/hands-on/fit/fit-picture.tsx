@@ -7,7 +7,7 @@ import { CHANGE_SHARE, MOVED_AT, tween } from '../../../diagram/tween.ts';
 import { useSize } from '../../../kit/resize.ts';
 import { useSession, useSessionState, useAtPlayhead } from '../../../session/hooks.ts';
 import { schedulingClusterAt } from '../../../widgets/scheduling/cluster-at.ts';
-import { NO_SIZE, sizeOfRect } from '../../stage/canvas/flow-canvas.tsx';
+import { NO_SIZE, sizeOfRect } from '../../stage/canvas/use-room.ts';
 import { useStable } from '../../stage/canvas/use-stable.ts';
 import { FrameView } from '../../stage/frame-view.tsx';
 import { appStyle } from '../controls/box-view.tsx';

@@ -12,7 +12,7 @@ import { useSize } from '../../../kit/resize.ts';
 import { useObjects, useSession } from '../../../session/hooks.ts';
 import { DecisionButton } from '../../../widgets/decision-button.tsx';
 import { useAppColours } from '../../../widgets/objects/app-colour.ts';
-import { NO_SIZE, sizeOfRect } from '../../stage/canvas/flow-canvas.tsx';
+import { NO_SIZE, sizeOfRect } from '../../stage/canvas/use-room.ts';
 import { gateBox, GATES } from '../../stage/shapes/apiserver.ts';
 import { centred, LINE, MEDIUM, panelSurface, surface } from '../../stage/shapes/basics.ts';
 import { titleBox } from '../../stage/shapes/component.ts';

@@ -13,9 +13,6 @@ const OPTIONS = { hideAttribution: true } as const;
 /** Inside another page the wheel belongs to that page, and zooms only with Ctrl or Cmd. */
 const IS_EMBEDDED = globalThis.window !== undefined && window.self !== window.top;
 
-export const NO_SIZE: Size = { width: 0, height: 0 };
-export const sizeOfRect = ({ width, height }: DOMRectReadOnly): Size => ({ width, height });
-
 interface FlowCanvasProps {
   readonly fitted: Viewport;
   readonly camera: Camera;

@@ -6,8 +6,7 @@ import { useText } from '../../../kit/i18n.ts';
 import { useSize } from '../../../kit/resize.ts';
 import { FrameView } from '../frame-view.tsx';
 import { type Run, stillFrameOf } from '../overview/still-frame.ts';
-import { NO_SIZE, sizeOfRect } from './flow-canvas.tsx';
-import { useRoom } from './use-room.ts';
+import { NO_SIZE, sizeOfRect, useRoom } from './use-room.ts';
 import { useBefore, useWallGlide } from './use-wall-glide.ts';
 
 const GLIDE_IN_MS = 300;

@@ -12,6 +12,9 @@ import { useStable } from './use-stable.ts';
 const AREA_MAX: Size = { width: 1366, height: 560 };
 const LARGE_TEXT_ZOOM = 1.1;
 
+export const NO_SIZE: Size = { width: 0, height: 0 };
+export const sizeOfRect = ({ width, height }: DOMRectReadOnly): Size => ({ width, height });
+
 /** How far the view switch reaches into the top left corner. */
 function cornerOf(root: Element | null): Size {
   const { left = 0, top = 0 } = root?.getBoundingClientRect() ?? {};

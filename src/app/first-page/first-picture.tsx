@@ -1,0 +1,42 @@
+/** The first step of the first page, drawn from a recorded pose until the engine has computed the story. */
+import { useMemo } from 'react';
+import type { Size } from '../../ui/diagram/geometry.ts';
+import { type Locale, useText } from '../../ui/kit/i18n.ts';
+import { useSize } from '../../ui/kit/resize.ts';
+import { viewportFor } from '../../ui/diagram/camera.ts';
+import { GuessControls } from '../../ui/scene/guess-controls.tsx';
+import { NO_SIZE, sizeOfRect, useRoom } from '../../ui/scene/stage/canvas/use-room.ts';
+import { FrameView } from '../../ui/scene/stage/frame-view.tsx';
+import { replayFrameOf } from '../../ui/scene/stage/layout/layout.ts';
+import stage from '../../ui/scene/stage/stage.module.css';
+import css from './first-page.module.css';
+import recorded from './first-pose.json';
+import { type RecordedPose, withGuess } from './first-pose.ts';
+
+const RECORDED = recorded as unknown as Readonly<Record<Locale, RecordedPose>>;
+
+interface FirstPictureProps {
+  readonly guess: string;
+  readonly onGuess: (node: string) => void;
+}
+
+export function FirstPicture({ guess, onGuess }: FirstPictureProps) {
+  const first = RECORDED[useText().locale];
+  const pose = useMemo(() => withGuess(first, guess), [first, guess]);
+  const { ref, size } = useSize<HTMLDivElement, Size>(NO_SIZE, sizeOfRect, true);
+  const canvas = useRoom(ref, size, true, false).canvasOf(undefined);
+  if (size.width === 0 || size.height === 0) return <div ref={ref} className={css.firstPicture} />;
+
+  const frame = replayFrameOf(pose, canvas);
+  const { x, y, zoom } = viewportFor({ x: 0, y: 0, ...frame.size }, size);
+  return (
+    <div ref={ref} className={css.firstPicture} data-first-picture>
+      <div style={{ transform: `translate(${x}px, ${y}px) scale(${zoom})`, transformOrigin: '0 0' }}>
+        <svg className={stage.picture} {...frame.size} role="img" aria-label={first.label}>
+          <FrameView frame={frame} />
+        </svg>
+        <GuessControls nodes={pose.nodes} {...{ frame, guess, onGuess }} />
+      </div>
+    </div>
+  );
+}

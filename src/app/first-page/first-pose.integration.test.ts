@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest';
+import { loadCatalog } from '../../ui/kit/catalog.ts';
+import { type Locale, translatorFor } from '../../ui/kit/i18n.ts';
+import { FIRST_POD } from '../../ui/scene/first-pod.ts';
+import type { PodStep } from '../../ui/scene/stage/story/pod-story.ts';
+import { playScene } from '../../ui/scene/testing/scene-harness.ts';
+import { type RecordedPose, withGuess } from './first-pose.ts';
+
+await loadCatalog('zh-CN');
+const scene = playScene(FIRST_POD);
+const firstStepIn = (locale: Locale) => scene.stepsIn(translatorFor(locale))[0] as PodStep;
+
+function record(locale: Locale): RecordedPose {
+  const t = translatorFor(locale);
+  return { pose: firstStepIn(locale).pose(), label: t('scene.picture'), guessTag: t('scene.guess.mine') };
+}
+
+test('the recorded pose is what the engine computes (update it with "npx vitest run first-pose -u")', async () => {
+  const poses: Record<Locale, RecordedPose> = { en: record('en'), 'zh-CN': record('zh-CN') };
+  await expect(`${JSON.stringify(poses)}\n`).toMatchFileSnapshot('./first-pose.json');
+});
+
+test.each(['', 'node-1', 'node-3'])('the guess "%s" looks the same before the engine is there', (guess) => {
+  const stored = JSON.parse(JSON.stringify(record('en'))) as RecordedPose;
+  expect(withGuess(stored, guess)).toEqual(firstStepIn('en').with({ guess }).pose());
+});
