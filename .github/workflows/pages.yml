@@ -29,7 +29,7 @@ jobs:
       - run: npm run build
       - name: Test the site under a sub-path
         run: npx playwright test e2e/sub-path.spec.ts
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
 
@@ -45,4 +45,4 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
