@@ -9,9 +9,9 @@ const SECOND = 1_000_000;
 const API = 'kube-apiserver/cp-1';
 
 /** A cluster, a terminal at it, and what it says with the second in which it says so. */
-function terminal() {
+function terminal(preset = 'standard') {
   let nowUs = 4 * SECOND;
-  const { timeline } = bootedCluster('standard', 42, nowUs);
+  const { timeline } = bootedCluster(preset, 42, nowUs);
   const act = (action: Action) => timeline.act(nowUs, action);
   const wait = (seconds: number) => {
     nowUs += seconds * SECOND;
@@ -110,8 +110,41 @@ describe('long-running requests', () => {
     broken({ kind: 'power-off', machine: 'node-2' });
     wait(seconds - 1);
     const { text, afterS } = type('kubectl exec shell -- hostname', 35);
-    expect(text).toMatch(/dial tcp [\d.]+:10250: i\/o timeout/);
+    expect(text).toMatch(/: error dialing backend: dial tcp [\d.]+:10250: i\/o timeout/);
     expect(afterS).toBeGreaterThanOrEqual(30);
+  });
+
+  const RUN_WEB = `kubectl run web --image=nginx:1.27 --overrides='{"spec":{"nodeName":"node-2"}}'`;
+  const PROXY = 'kubectl get --raw /api/v1/namespaces/default/pods/web/proxy/';
+
+  test.each<[Fault, string]>([
+    [{ kind: 'power-off', machine: 'node-2' }, 'i/o timeout'],
+    [{ kind: 'stop', part: 'kubelet/node-2' }, 'connect: connection refused'],
+  ])('after %j, logs fails with %s', (fault, cause) => {
+    const { type, broken, wait } = terminal();
+    type(RUN_WEB, 15);
+    broken(fault);
+    wait(39);
+    expect(type('kubectl logs web --tail=5', 35).text.replace(/[\d.]+:10250/g, 'NODE')).toBe(
+      `Error from server: Get "https://NODE/containerLogs/default/web/web?tailLines=5": dial tcp NODE: ${cause}`,
+    );
+  });
+
+  test('a proxied request has a dial timeout', () => {
+    const { type, broken } = terminal('standard+dns');
+    type(RUN_WEB, 15);
+    broken({ kind: 'power-off', machine: 'node-2' });
+    expect(type(PROXY, 35).text).toMatch(/error trying to reach service: dial tcp [\d.]+:80: i\/o timeout/);
+  });
+
+  test('a proxied request outlasts the request timeout', () => {
+    const { type, broken, timeline } = terminal('standard+dns');
+    type(RUN_WEB, 15);
+    const server = timeline.simulator.trace
+      .events()
+      .flatMap((e) => (e.kind === 'hop' && e.from.endsWith('default/web/web') ? [e.from] : []));
+    broken({ kind: 'pause', part: server[0] ?? '' });
+    expect(type(`timeout 70 ${PROXY}`, 75)).toMatchObject({ code: '124', afterS: 70 });
   });
 
   test('a command ends with an error if its node loses power meanwhile', () => {

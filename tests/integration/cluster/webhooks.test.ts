@@ -261,3 +261,57 @@ test('new code is loaded even if the old code rejects its Pod', () => {
   );
   expect(type('kubectl run web --image=nginx:1.27')).toContain('denied the request: new');
 });
+
+test.each(['mutate', 'validate'])('%s reviews each object of a namespace that is being deleted', (entry) => {
+  const { load, type } = cluster();
+  type('kubectl create ns team; for n in a b c; do kubectl -n team create cm $n; done');
+  type('kubectl -n team create secret generic s; kubectl -n team label cm b keep=yes');
+  load(
+    'keep',
+    `export const rules = [{ operations: ['DELETE'], resources: ['configmaps'] }];
+    export const ${entry} = ({ name, oldObject }) => !oldObject.metadata.labels?.keep || 'protected, name ' + name;`,
+  );
+  type('kubectl delete ns team --wait=false', 7);
+  expect(type('kubectl -n team get cm,secret -o name')).toBe(
+    'configmap/b\nconfigmap/c\nconfigmap/kube-root-ca.crt',
+  );
+  expect(type(`kubectl get ns team -o jsonpath='{.status.conditions[?(@.status=="True")].message}'`)).toBe(
+    'Failed to delete all resource types, 1 remaining: admission webhook "keep.kube-orrery.example" denied the request: protected, name undefined',
+  );
+  type('kubectl -n team label cm b keep-', 15);
+  expect(type('kubectl get ns team')).toContain('NotFound');
+});
+
+test('an admission policy reviews each object of a collection too', () => {
+  const { apply, type } = cluster();
+  apply(`apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: {name: keep}
+spec:
+  matchConstraints:
+    resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: ["*"], resources: [secrets]}]
+  validations:
+  - expression: "request.operation == 'CREATE' ? has(object.metadata.uid) : oldObject.metadata.name != 'b'"
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata: {name: keep}
+spec: {policyName: keep, validationActions: [Deny]}`);
+  type('kubectl create ns team; for n in a b; do kubectl -n team create secret generic $n; done');
+  type('kubectl delete ns team --wait=false', 6);
+  expect(type('kubectl -n team get secrets -o name')).toBe('secret/b');
+});
+
+test('only a validating webhook sees the UID and creation time of a new object', () => {
+  const { load, type, get } = cluster();
+  load(
+    'show',
+    `${CONFIG_MAPS}export const mutate = ({ object: { metadata } }, { warn }) => warn(metadata.uid + ' ' + metadata.creationTimestamp);
+    export const validate = mutate;`,
+  );
+  const printed = type('kubectl create cm a');
+  const { uid, creationTimestamp } = get('cm a').metadata;
+  expect(printed).toBe(
+    `Warning: undefined undefined\nWarning: ${uid} ${creationTimestamp}\nconfigmap/a created`,
+  );
+});

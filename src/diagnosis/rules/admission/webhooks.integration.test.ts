@@ -39,6 +39,19 @@ testBreakages([
     healsInSeconds: 3,
   },
   {
+    name: 'a webhook that keeps a namespace from being emptied',
+    after: (_, cluster) => {
+      cluster.type('kubectl create namespace doomed');
+      load(
+        cluster,
+        "export const rules = [{ operations: ['DELETE'], resources: ['configmaps'] }]; export const validate = () => 'protected';",
+      );
+      cluster.type('kubectl delete namespace doomed --wait=false');
+    },
+    waitInSeconds: 60,
+    names: () => ['doomed', 'guard', 'protected'],
+  },
+  {
     name: 'a webhook that blocks its own replacement Pod',
     after: (app, cluster) => {
       load(

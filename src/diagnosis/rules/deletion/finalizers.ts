@@ -6,7 +6,7 @@ import type { ApiService } from '../../../kube/types/administration.ts';
 import type { Namespace } from '../../../kube/types/node.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { PersistentVolume } from '../../../kube/types/storage.ts';
-import { causeAt, linkTo } from '../../findings.ts';
+import { causeAt, excerpt, linkTo } from '../../findings.ts';
 import { jsonPatch, kubectl, quote, run, secondsSince, titleOf } from '../../objects.ts';
 import { CONTROLLER_MANAGER } from '../../outages.ts';
 import { type Finding, objectRule, type Rule } from '../../rule.ts';
@@ -115,6 +115,21 @@ function heldByDiscovery(
   };
 }
 
+/** An admission webhook or policy keeps the namespace controller from deleting something. */
+function heldByAdmission(subject: KeyedObject<Namespace>): Finding | undefined {
+  const failure = conditionOf(subject.object.status, 'NamespaceDeletionContentFailure');
+  const [error] =
+    /(?:admission webhook|failed calling webhook|ValidatingAdmissionPolicy) .*/.exec(
+      failure?.message ?? '',
+    ) ?? [];
+  if (error === undefined) return undefined;
+  const object = titleOf(subject.object);
+  return {
+    links: [linkTo(subject, text('object.terminating', { object }), quote(failure))],
+    rootCause: causeAt(subject.key, text('cause.deletion-refused', { object, error: excerpt(error, 240) })),
+  };
+}
+
 const namespace = objectRule<Namespace>('namespaces', (subject, snapshot) => {
   const { metadata, spec, status } = subject.object;
   if (!metadata.deletionTimestamp) return undefined;
@@ -147,7 +162,9 @@ const namespace = objectRule<Namespace>('namespaces', (subject, snapshot) => {
       ),
     };
   const api = /([\w.-]+\/v\w+):/.exec(discovery?.message ?? '')?.[1];
-  return api === undefined ? { links, next } : heldByDiscovery(subject, api, links, snapshot);
+  return api === undefined
+    ? (heldByAdmission(subject) ?? { links, next })
+    : heldByDiscovery(subject, api, links, snapshot);
 });
 
 export const finalizerRules: readonly Rule[] = [namespace, finalizers];

@@ -31,6 +31,7 @@ import { onComponentHealth } from './component-statuses.ts';
 import { onEtcdReset, onRefused, reconnect } from './etcd-connections.ts';
 import { CLEANUP_TIMER, cleanUpDefinitions, reconcileDefinitions } from './custom-resources/controllers.ts';
 import { DEFINITIONS } from './custom-resources/definitions.ts';
+import { onCollectionItemReviewed } from './delete-collection.ts';
 import { endpointOf } from './etcd-client.ts';
 import { NO_LEASE } from './event-lease.ts';
 import { apiserverViewState } from './view-state.ts';
@@ -145,7 +146,7 @@ function handle(env: Env, delivery: Delivery): void {
     case 'timer':
       return onTimer(env, delivery.name, delivery.data);
     case 'refused':
-      // A connection to a Pod whose node is off runs into the request's deadline.
+      // A connection to a Pod whose node is off runs into the dial timeout.
       if (delivery.wire === 'syscall') return undefined;
       return delivery.wire === 'etcd'
         ? onRefused(env, delivery.to, delivery.body as EtcdRequest)
@@ -153,7 +154,7 @@ function handle(env: Env, delivery: Delivery): void {
     case 'reset':
       return delivery.wire === 'etcd'
         ? onEtcdReset(env, delivery.peer, delivery.silent)
-        : onPeerReset(env, delivery.peer);
+        : onPeerReset(env, delivery.peer, delivery.silent);
     default:
       return undefined;
   }
@@ -186,7 +187,8 @@ function endWebhookCall(env: Env, isMeant: (sent: WebhookCall) => boolean, event
     const proceed = () => {
       const call = onWebhookEvent(env, flight, sent, event);
       if (call === undefined) return;
-      advance(env, call);
+      if (call.info.verb === 'deletecollection') onCollectionItemReviewed(env, call);
+      else advance(env, call);
       if (!env.draft.flights.some((other) => other.call.exchange === call.exchange)) releaseSeat(env, call);
     };
     env.context.withCause(event === 'reset' ? flight.call.exchange : 0, () =>
@@ -271,11 +273,11 @@ function resume(env: Env, prefix: string): void {
 }
 
 /** Who was asked is not there, or went away. */
-function onGone(env: Env, flight: InFlightRequest): void {
+function onGone(env: Env, flight: InFlightRequest, isSilent = false): void {
   if (flight.call.plan.kind === 'components') onComponentHealth(env, flight, undefined);
   else if (flight.waitsFor === 'pod') failProxy(env, flight, 'i/o timeout');
   else if (isAggregatedRequest(flight)) onAggregatedServerGone(env, flight);
-  else onKubeletGone(env, flight);
+  else onKubeletGone(env, flight, isSilent);
 }
 
 function onKubeletRefused(env: Env, message: HttpMessage): void {
@@ -286,10 +288,11 @@ function onKubeletRefused(env: Env, message: HttpMessage): void {
 }
 
 /** A client or kubelet ended: its watches and requests end with it, and the logs that came from it. */
-function onPeerReset(env: Env, peer: string): void {
+function onPeerReset(env: Env, peer: string, isSilent: boolean): void {
   dropWatches(env.draft, env.context, (watcher) => watcher.client === peer);
   for (const flight of env.draft.flights) {
-    if (flight.kubelet === peer) env.context.withCause(flight.call.exchange, () => onGone(env, flight));
+    if (flight.kubelet === peer)
+      env.context.withCause(flight.call.exchange, () => onGone(env, flight, isSilent));
     else if (flight.call.client === peer) {
       abandonWrite(env, flight);
       removeInFlight(env, flight);

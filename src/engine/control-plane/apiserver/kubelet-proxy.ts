@@ -162,8 +162,8 @@ export function onKubeletMessage(env: Env, flight: InFlightRequest, message: Htt
   refuse(call, env, status, 0);
 }
 
-/** The kubelet is not there, or went away while it answered. */
-export function onKubeletGone(env: Env, flight: InFlightRequest): void {
+/** The kubelet is not there, or went away while it answered. `isSilent`: its node does not respond either. */
+export function onKubeletGone(env: Env, flight: InFlightRequest, isSilent: boolean): void {
   removeInFlight(env, flight);
   const { call } = flight;
   const { context } = env;
@@ -179,28 +179,26 @@ export function onKubeletGone(env: Env, flight: InFlightRequest): void {
     });
     return;
   }
-  refuse(call, env, dialErrorOf(call, 'connect: connection refused'), 0);
+  refuse(call, env, dialErrorOf(call, isSilent ? 'i/o timeout' : 'connect: connection refused'), 0);
 }
 
+const LOG_OPTIONS = [
+  'follow',
+  'limitBytes',
+  'previous',
+  'sinceSeconds',
+  'sinceTime',
+  'tailLines',
+  'timestamps',
+];
+
+/** A log is a plain GET. The others upgrade their connection (apimachinery util/proxy/upgradeaware.go). */
 function dialErrorOf(call: Call, cause: string): Status {
-  const pod = call.object as Pod | undefined;
-  const address = `${pod?.status?.hostIP ?? pod?.spec.nodeName ?? ''}:10250`;
-  return plainError(`Get "https://${address}${rootOf(call)}": dial tcp ${address}: ${cause}`);
-}
-
-const LONG_RUNNING: ReadonlySet<string> = new Set(['attach', 'exec', 'log', 'portforward']);
-/** The timeout of client-go's dialer (transport/cache.go). */
-const DIAL_TIMEOUT_IN_US = 30_000_000;
-
-/** The request timeout does not apply to these. Models LongRunningFunc in pkg/controlplane/apiserver/config.go. */
-export const isLongRunning = ({ waitsFor, call }: InFlightRequest): boolean =>
-  waitsFor === 'kubelet' && LONG_RUNNING.has(call.info.subresource);
-
-/** Ends the request if its kubelet has been unreachable ever since it was sent, for the whole dial timeout. */
-export function failDial(env: Env, flight: InFlightRequest): void {
-  if (env.context.nowUs < flight.sentAtUs + DIAL_TIMEOUT_IN_US) return;
-  const silence = env.context.silenceOf(flight.kubelet);
-  if (silence?.kind !== 'cut' || silence.sinceUs > flight.sentAtUs) return;
-  removeInFlight(env, flight);
-  refuse(flight.call, env, dialErrorOf(flight.call, 'i/o timeout'), 0);
+  const pod = call.object as Pod;
+  const address = `${pod.status?.hostIP ?? pod.spec.nodeName ?? ''}:10250`;
+  const error = `dial tcp ${address}: ${cause}`;
+  if (call.info.subresource !== 'log') return plainError(`error dialing backend: ${error}`);
+  const path = `${rootOf(call)}/${containerOf(call, pod) as string}`;
+  const query = LOG_OPTIONS.flatMap((name) => call.request.query.filter(([key]) => key === name));
+  return plainError(`Get "https://${address}${uriOf({ path, query })}": ${error}`);
 }

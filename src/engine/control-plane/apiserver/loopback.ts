@@ -8,13 +8,15 @@ import type { HttpRequest } from '../../wires/http.ts';
 import { takeId } from './etcd-client.ts';
 import type { Env } from './types.ts';
 
+export const LOOPBACK_USER = 'system:apiserver';
+
 export function sendLoopbackRequest(
   env: Env,
   method: HttpRequest['method'],
   path: string,
   body: KubeObject | null,
 ): void {
-  sendOwnRequest(env, env.config.id, 'system:apiserver', method, path, body);
+  sendOwnRequest(env, env.config.id, LOOPBACK_USER, method, path, body);
 }
 
 /** Sends a request on the server's own behalf, and returns its id. */

@@ -16,7 +16,8 @@ import { type Call, callWith, type Env, type InFlightRequest, type Plan } from '
 
 type ProxyPlan = Extract<Plan, { kind: 'proxy' }>;
 
-const DIAL_TIMEOUT_IN_US = 30_000_000;
+/** The timeout of client-go's dialer (transport/cache.go). */
+export const DIAL_TIMEOUT_IN_US = 30_000_000;
 const socketOf = (id: number) => `proxy/${id}`;
 
 export function proxyToPod(
@@ -73,7 +74,11 @@ export function proxyToPod(
   });
   addInFlight(env, {
     id,
-    call: callWith(call, { seated: true, level: '' }),
+    call: callWith(call, {
+      seated: true,
+      level: '',
+      plan: { ...plan, isLost: context.silenceOf(kernel) !== null },
+    }),
     waitsFor: 'pod',
     kubelet: kernel,
   });

@@ -4,7 +4,8 @@ import { closeWatches, loseConnection, readTimeoutError } from './etcd-connectio
 import { endpointOf, TCP_TIMEOUT_IN_US } from './etcd-client.ts';
 import { isGranting } from './event-lease.ts';
 import { deadlineOf, removeInFlight, SWEEP_IN_US } from './in-flight.ts';
-import { failDial, isLongRunning } from './kubelet-proxy.ts';
+import { onKubeletGone } from './kubelet-proxy.ts';
+import { DIAL_TIMEOUT_IN_US, failProxy } from './pod-proxy.ts';
 import { releaseSeat, resumeLeased } from './requests.ts';
 import { noSeat, takeOverdue } from './seats.ts';
 import type { Call, Env, InFlightRequest } from './types.ts';
@@ -22,6 +23,22 @@ function timeoutOf({ info }: Call): Status {
     ...bare
   } = timeout('request did not complete within the allotted timeout');
   return bare as Status;
+}
+
+const LONG_RUNNING: ReadonlySet<string> = new Set(['attach', 'exec', 'log', 'portforward']);
+
+/** The request timeout does not apply to these. Models LongRunningFunc in pkg/controlplane/apiserver/config.go. */
+const isLongRunning = ({ waitsFor, call }: InFlightRequest): boolean =>
+  call.plan.kind === 'proxy' || (waitsFor === 'kubelet' && LONG_RUNNING.has(call.info.subresource));
+
+/** Ends a request whose node could not be reached within the dial timeout. */
+function failDial(env: Env, flight: InFlightRequest): void {
+  if (env.context.nowUs < flight.sentAtUs + DIAL_TIMEOUT_IN_US) return;
+  const { plan } = flight.call;
+  const silence = env.context.silenceOf(flight.kubelet);
+  if (plan.kind === 'proxy') {
+    if (plan.isLost || silence !== null) failProxy(env, flight, 'i/o timeout');
+  } else if (silence?.kind === 'cut' && silence.sinceUs <= flight.sentAtUs) onKubeletGone(env, flight, true);
 }
 
 /** Once a second while something waits: ends what is too late, and leaves an etcd member that says nothing at all. */

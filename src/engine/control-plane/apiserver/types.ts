@@ -113,6 +113,8 @@ export type Plan =
   /** Sent on to a port of a Pod. */
   | {
       readonly kind: 'proxy';
+      /** The node was unreachable when the request was sent, so its kernel will not report a timeout. */
+      readonly isLost?: boolean;
       readonly node: string;
       readonly nodeAddress: string;
       readonly to: Endpoint;
@@ -183,6 +185,8 @@ export interface WebhookPlan {
   readonly invoked: readonly ConfiguredWebhook[];
   /** The keys of those after which the object has changed. */
   readonly again: readonly string[];
+  /** The deletecollection whose next object is under review. */
+  readonly collection?: Extract<Plan, { readonly kind: 'collection' }>;
   readonly refusal?: Status;
 }
 

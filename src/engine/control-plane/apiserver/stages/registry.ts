@@ -2,7 +2,6 @@ import { copyOf, withFields } from '../../../../base/collections/copy.ts';
 import { withUpdatedManagedFields } from '../../../../kube/patch/server-side-apply/apply.ts';
 import { emptyObject } from '../../../../kube/patch/server-side-apply/go-object.ts';
 import type { Resource } from '../../../../kube/kinds/kinds.ts';
-import { randomUid } from '../../../../kube/notation/names.ts';
 import {
   conflict,
   methodNotAllowed,
@@ -11,8 +10,6 @@ import {
   type Status,
   success,
 } from '../../../../kube/api/status.ts';
-import { isShapedByUid } from '../../../../kube/schema/strategy/strategy.ts';
-import { timeText } from '../../../../kube/notation/time.ts';
 import { jsonEqual, type KubeObject, type ObjectMeta } from '../../../../kube/json/value.ts';
 import { actorOf, isApply, shapeOf } from '../field-managers.ts';
 import { listOptionsRefusal, listRevision } from '../list-options.ts';
@@ -29,6 +26,7 @@ import { planProxy } from './proxying.ts';
 import { planReview } from './reviews.ts';
 import { routingRefusal } from './routing.ts';
 import { applyScale, writtenScale } from './scale.ts';
+import { systemFieldsOf } from './system-fields.ts';
 
 /** Those that are the kubelet's business. */
 const RUNS: ReadonlySet<string> = new Set(['exec', 'attach', 'portforward']);
@@ -119,8 +117,7 @@ function planCreate(call: Call, world: StageWorld): Plan | Status {
   if (object.metadata.resourceVersion !== undefined && object.metadata.resourceVersion !== '')
     return plainError('resourceVersion should not be set on objects to be created');
   const metadata = copyOf(forNew(object.metadata));
-  metadata.uid = (isShapedByUid(object) && object.metadata.uid) || randomUid(() => world.next());
-  metadata.creationTimestamp = timeText(world.nowUs, world.epochSeconds);
+  [metadata.uid, metadata.creationTimestamp] = systemFieldsOf(call, object, world);
   return written(call, {
     kind: 'write',
     verb: 'ADDED',

@@ -98,7 +98,7 @@ function send(
   const review = reviewOf(uid, hook, call, match);
   const route = routeOf(env, hook);
   const { endpoint, server, otherwise } = route;
-  const { object, operation } = match.attributes;
+  const { object, old, operation } = match.attributes;
   const note: WebhookCalled = {
     uid,
     exchange: call.exchange,
@@ -110,7 +110,7 @@ function send(
     timeoutInSeconds: hook.timeoutSeconds ?? 10,
     operation,
     kind: review.request?.kind.kind ?? '',
-    name: call.info.name || (call.object?.metadata.name ?? ''),
+    name: call.info.name || ((call.object ?? old)?.metadata.name ?? ''),
     subject: subjectOfCall(call),
     ...targetOf(route),
   };

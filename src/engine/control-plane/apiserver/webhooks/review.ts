@@ -15,7 +15,8 @@ import { toVersion } from '../versions.ts';
 type Objects = Pick<AdmissionAttributes, 'object' | 'old'>;
 
 /** The pipeline keeps no object for these subresources: they read the body themselves. */
-export const hasOwnKind = ({ info, object }: Call): boolean => object === undefined && info.verb !== 'delete';
+export const hasOwnKind = ({ info, object }: Call): boolean =>
+  object === undefined && info.verb !== 'delete' && info.verb !== 'deletecollection';
 
 const KINDS: Readonly<Record<string, readonly [apiVersion: string, kind: string]>> = lookupTable({
   binding: ['v1', 'Binding'],

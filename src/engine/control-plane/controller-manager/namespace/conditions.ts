@@ -6,13 +6,13 @@ import type { Condition } from '../../../../kube/json/value.ts';
 export interface Remaining {
   readonly objects: ReadonlyMap<string, number>;
   readonly finalizers: ReadonlyMap<string, number>;
-  /** The first thing that went wrong, or empty. */
-  readonly failure: string;
+  /** One error for each resource that could not be deleted. */
+  readonly failures: readonly string[];
   /** Group versions whose server is unavailable. */
   readonly stale: readonly string[];
 }
 
-export const NOTHING_LEFT: Remaining = { objects: new Map(), finalizers: new Map(), failure: '', stale: [] };
+export const NOTHING_LEFT: Remaining = { objects: new Map(), finalizers: new Map(), failures: [], stale: [] };
 
 const GOOD: readonly (readonly [type: string, reason: string, message: string])[] = [
   ['NamespaceDeletionDiscoveryFailure', 'ResourcesDiscovered', 'All resources successfully discovered'],
@@ -40,7 +40,7 @@ function listed(counts: ReadonlyMap<string, number>, between: string): string {
 function troubles({
   objects,
   finalizers,
-  failure,
+  failures,
   stale,
 }: Remaining): ReadonlyMap<string, readonly [string, string]> {
   const found = new Map<string, readonly [reason: string, message: string]>();
@@ -49,10 +49,10 @@ function troubles({
       'DiscoveryFailed',
       `Discovery failed for some groups, ${stale.length} failing: ${discoveryErrorOf(stale)}`,
     ]);
-  if (failure !== '')
+  if (failures.length > 0)
     found.set('NamespaceDeletionContentFailure', [
       'ContentDeletionFailed',
-      `Failed to delete all resource types, 1 remaining: ${failure}`,
+      `Failed to delete all resource types, ${failures.length} remaining: ${failures.toSorted().join(', ')}`,
     ]);
   if (objects.size > 0)
     found.set('NamespaceContentRemaining', [

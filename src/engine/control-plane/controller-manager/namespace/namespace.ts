@@ -5,6 +5,7 @@ import {
   type ServedResource,
   staleGroupVersions,
 } from '../../../../kube/api/discovery.ts';
+import type { Status } from '../../../../kube/api/status.ts';
 import type { ApiService } from '../../../../kube/types/administration.ts';
 import { apiPathOf, qualifiedResource } from '../../../../kube/kinds/kinds.ts';
 import { isPodTerminal } from '../../../../kube/pods/pod-status.ts';
@@ -39,6 +40,8 @@ type Step =
       readonly at: 'pods' | 'content';
       readonly namespace: Namespace;
       readonly discovered: Discovered;
+      /** Why the Pods could not be deleted. */
+      readonly failures?: readonly string[];
     };
 
 interface Discovered {
@@ -72,7 +75,7 @@ function emptied(resource: ServedResource, namespace: string): readonly Batch[] 
   const path = apiPathOf(resource, namespace);
   const body = { kind: 'DeleteOptions', apiVersion: 'v1', propagationPolicy: 'Background' };
   return [
-    { actions: [{ method: 'DELETE', path, body, subject }] },
+    { actions: [{ method: 'DELETE', path, body, subject, mayFail: true }] },
     { actions: [{ method: 'GET', path, subject, mark: `${resource.plural}.${resource.group}` }] },
   ];
 }
@@ -115,14 +118,14 @@ function proceed(key: string, view: View<null>, then: unknown, answers: readonly
     return emptyOfPods(namespace, { custom, stale: staleGroupVersions(answers[0]?.body) });
   }
   const { discovered } = step;
-  const remaining = remainingIn(answers, discovered);
+  const remaining = remainingIn(answers, discovered, step.failures);
   if (step.at === 'pods' && remaining.objects.size === 0)
     return {
       batches: [...namespacedResources.slice(1), ...discovered.custom].flatMap((resource) =>
         emptied(resource, key),
       ),
       saw: ['has no Pods left'],
-      then: { at: 'content', namespace, discovered } satisfies Step,
+      then: { at: 'content', namespace, discovered, failures: remaining.failures } satisfies Step,
     };
   const seconds = Math.max(
     step.at === 'pods' ? secondsOfPods(namespace, answers, view) : 0,
@@ -133,21 +136,38 @@ function proceed(key: string, view: View<null>, then: unknown, answers: readonly
     const failure = discoveryErrorOf(discovered.stale);
     return { batches: statusBatches(namespace, reported, view), saw: [], failure };
   }
+  if (remaining.failures.length > 0)
+    return {
+      batches: statusBatches(namespace, remaining, view),
+      saw: [],
+      failure: remaining.failures.join(', '),
+    };
   if (remaining.objects.size === 0) return letGo(namespace, view);
   return wait(namespace, remaining, seconds, step.at, view);
 }
 
-function remainingIn(answers: readonly Answer[], { stale }: Discovered): Remaining {
+/** A resource whose deletion was refused counts as a failure, and its objects are not counted. */
+function remainingIn(
+  answers: readonly Answer[],
+  { stale }: Discovered,
+  earlier: readonly string[] = [],
+): Remaining {
+  const refused = answers.filter(({ code }) => code >= 400);
+  const failures = [
+    ...earlier,
+    ...refused.map(({ code, body }) => (body as Status | null)?.message ?? String(code)),
+  ];
   const objects = new Map<string, number>();
   const finalizers = new Map<string, number>();
   for (const { action, body } of answers) {
     const items = (body as Partial<KubeList>).items ?? [];
     if (action.mark === undefined || items.length === 0) continue;
+    if (refused.some((one) => one.action.path === action.path)) continue;
     objects.set(action.mark, items.length);
     for (const { metadata } of items)
       for (const name of metadata.finalizers ?? []) finalizers.set(name, (finalizers.get(name) ?? 0) + 1);
   }
-  return { objects, finalizers, failure: '', stale };
+  return { objects, finalizers, failures, stale };
 }
 
 /** The longest grace period of a Pod, unless it should be over by now. Models estimateGracefulTermination. */
@@ -187,7 +207,11 @@ function wait(
   const names = [...remaining.objects.keys()].join(', ');
   if (seconds === 0) {
     const failure = `unexpected items still remain in namespace: ${namespace.metadata.name} for gvr: ${names}`;
-    return { batches: statusBatches(namespace, { ...remaining, failure }, view), saw: [], failure };
+    return {
+      batches: statusBatches(namespace, { ...remaining, failures: [failure] }, view),
+      saw: [],
+      failure,
+    };
   }
   // While Pods are waited for, nothing is counted yet.
   const told = at === 'pods' ? NOTHING_LEFT : remaining;

@@ -11,6 +11,7 @@ import { apiVersionOf, type KubeObject } from '../../../../../kube/json/value.ts
 import { type Call, NO_STAGE_OUTPUT, type Stage, type StageWorld } from '../../types.ts';
 import { isDryRun } from '../dry-run.ts';
 import { isReview } from '../reviews.ts';
+import { withSystemFields } from '../system-fields.ts';
 
 const POLICIES = 'validatingadmissionpolicies';
 const POLICY_BINDINGS = 'validatingadmissionpolicybindings';
@@ -29,6 +30,7 @@ const OPERATIONS: Readonly<Record<string, AdmissionAttributes['operation']>> = l
   update: 'UPDATE',
   patch: 'UPDATE',
   delete: 'DELETE',
+  deletecollection: 'DELETE',
 });
 
 export function admissionRequestOf(call: Call, resource: Resource, world: StageWorld): AdmissionAttributes {
@@ -93,13 +95,16 @@ export const admissionPolicies: Stage = (call, world) => {
   if (resource.group === 'admissionregistration.k8s.io') return NO_STAGE_OUTPUT;
   const bindings = world.objectsOf(POLICY_BINDINGS);
   if (bindings.size === 0) return NO_STAGE_OUTPUT;
-  const asked = admissionRequestOf(call, resource, world);
+  // A collection is reviewed later, one object at a time.
+  if (call.info.verb === 'deletecollection' && call.current === undefined) return NO_STAGE_OUTPUT;
+  const asked = admissionRequestOf(withSystemFields(call, world), resource, world);
   const { refusal, warnings } = readCustomKinds().evaluatePolicies(
     byName<Policy>(world.objectsOf(POLICIES)),
     [...bindings.values()].map((binding) => binding as PolicyBinding),
     asked,
     (kind, ref) => paramsIn(world, kind, ref, call.info.namespace),
   );
-  if (refusal !== undefined) return refusalOf(resource, asked.name, refusal.message, refusal.reason);
+  if (refusal !== undefined)
+    return refusalOf(resource, asked.name || 'Unknown', refusal.message, refusal.reason);
   return warnings.length === 0 ? NO_STAGE_OUTPUT : { warnings };
 };
