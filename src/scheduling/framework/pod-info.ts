@@ -23,7 +23,7 @@ export interface PodInfo {
   readonly nonZeroMemory: number;
   /** `protocol/address/port` of each host port. */
   readonly hostPorts: readonly string[];
-  /** Image of each container, init containers first, with its tag. */
+  /** Image of each init container, container and image volume, with its tag. */
   readonly images: readonly string[];
   /** `NO_TERMS` itself when it has none. */
   readonly terms: AffinityTerms;
@@ -154,6 +154,12 @@ function withPodLevel(pod: Pod, sum: Resource): Resource {
   return overhead === undefined ? out : addResource(out, resourceOf(overhead));
 }
 
+function imagesOf({ spec: { initContainers = [], containers, volumes = [] } }: Pod): readonly string[] {
+  const names = [...initContainers, ...containers].map(({ image }) => image ?? '');
+  for (const { image } of volumes) if (image) names.push((image as { reference?: string }).reference ?? '');
+  return names.map(normalizedImageName);
+}
+
 /** `nginx` → `nginx:latest`. Models image_locality.go normalizedImageName. */
 function normalizedImageName(name: string): string {
   return name.lastIndexOf(':') <= name.lastIndexOf('/') ? `${name}:latest` : name;
@@ -169,9 +175,7 @@ export function podInfoOf(pod: Pod): PodInfo {
     nonZeroMilliCpu: nonZero.milliCpu,
     nonZeroMemory: nonZero.memory,
     hostPorts: hostPortsOf(pod),
-    images: [...(pod.spec.initContainers ?? []), ...pod.spec.containers].map(({ image }) =>
-      normalizedImageName(image ?? ''),
-    ),
+    images: imagesOf(pod),
     terms: affinityTermsOf(pod),
   };
 }
