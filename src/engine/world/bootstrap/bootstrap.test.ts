@@ -1,4 +1,7 @@
 import { expect, test } from 'vitest';
+import { kindOf } from '../../../kube/kinds/kinds.ts';
+import { isPrivilegedDisallowedError } from '../../../kube/schema/validation/security.ts';
+import { validateUpdate } from '../../../kube/schema/validation/validation.ts';
 import type { IpAddress } from '../../../kube/types/administration.ts';
 import type { EndpointSlice, Service } from '../../../kube/types/service.ts';
 import { bootstrapObjects } from './bootstrap.ts';
@@ -40,5 +43,20 @@ test.each(['prometheus', 'prometheus-operator'])(
       .filter((ip) => ip !== 'None');
     expect(ips.length).toBeGreaterThan(6);
     expect(ips).toEqual([...new Set(ips)]);
+  },
+);
+
+test.each(['standard+dns+ingress+metrics+prometheus+logs+dashboard', 'kubeadm+prometheus-operator'])(
+  'every initial object of %s is valid, so that it can be updated',
+  (preset) => {
+    const errors = bootstrapObjects(presetOf(preset), 1).flatMap(([key, object]) => {
+      // Custom resources are validated against their definitions.
+      if (kindOf(object.apiVersion, object.kind) === undefined) return [];
+      const stored = { ...object, metadata: { ...object.metadata, resourceVersion: '1' } };
+      return validateUpdate(stored, stored)
+        .filter((error) => !isPrivilegedDisallowedError(error))
+        .map((error) => `${key} ${JSON.stringify(error)}`);
+    });
+    expect(errors).toEqual([]);
   },
 );

@@ -4,6 +4,7 @@ import { CLUSTER_CA, ROOT_CA_ANNOTATIONS, ROOT_CA_CONFIG_MAP } from '../../../ku
 import { type InitialObject, initialObjects } from '../../../kube/kinds/first-objects.ts';
 import { etcdKeyOf } from '../../../kube/kinds/kinds.ts';
 import { nodeResources } from '../../../kube/pods/node-resources.ts';
+import { isShapedByUid, prepareForCreate } from '../../../kube/schema/strategy/strategy.ts';
 import type { Service } from '../../../kube/types/service.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { formatSeconds as rfc3339 } from '../../../kube/notation/time.ts';
@@ -92,7 +93,8 @@ export function bootstrapObjects(topology: Topology, seed: number): readonly Boo
   }
   const install = ({ resource, object }: InitialObject) => {
     const { name = '', namespace = '' } = object.metadata;
-    add(etcdKeyOf(resource, namespace, name), { ...object, metadata: meta(name, object.metadata) });
+    const created = { ...object, metadata: meta(name, object.metadata) };
+    add(etcdKeyOf(resource, namespace, name), isShapedByUid(created) ? prepareForCreate(created) : created);
   };
   installedIn(topology).forEach(install);
   for (const [key, claim] of missingClaims(entries))
