@@ -1,6 +1,7 @@
 /** Values that Go's templates and formats tell apart, though JavaScript does not. A plain number is a float64. */
 import { LIMITS } from '../limits.ts';
 import { generalFloat } from './float.ts';
+import { charge } from './step-budget.ts';
 
 export class GoInt {
   readonly value: number;
@@ -57,6 +58,7 @@ export function withType<T extends GoMap | readonly GoValue[]>(type: string, val
 
 /** JSON as Kubernetes decodes it: whole numbers are int64. */
 export function fromJson(value: unknown): GoValue {
+  charge(1);
   if (typeof value === 'number') return Number.isInteger(value) ? new GoInt(value, 'int64') : value;
   if (typeof value !== 'object' || value === null) return (value ?? undefined) as GoValue;
   if (Array.isArray(value)) return value.map(fromJson);
@@ -72,6 +74,7 @@ export function isGoMap(value: GoValue): value is GoMap {
 
 /** Joins the elements of a collection. A template can build one that is exponentially larger than its memory. */
 export function joinElements(texts: readonly string[]): string {
+  charge(texts.length);
   const text = texts.join(' ');
   if (text.length > LIMITS.shellTextInBytes) throw new RangeError('too large');
   return text;

@@ -1,6 +1,7 @@
 /** Fills a template with data. Models text/template/exec.go of Go. */
 import { describeLimit, LIMITS } from '../../limits.ts';
 import { quote } from '../quote.ts';
+import { CHARACTERS_PER_STEP, charge, OutOfSteps, type StepBudget } from '../step-budget.ts';
 import {
   ANY_MAP,
   GoInt,
@@ -27,6 +28,11 @@ class LeavesLoop extends Error {
   }
 }
 
+/** Created once, because an Error records its stack. */
+const LOOP_EXITS = { break: new LeavesLoop(false), continue: new LeavesLoop(true) };
+const LOOP_EXIT_IN_STEPS = 10;
+const VARIABLES_PER_STEP = 64;
+
 const MOST_DEPTH = 1000;
 
 export const TOO_LARGE = `a value contains itself, or exceeds ${describeLimit(LIMITS.shellTextInBytes, 'bytes')}`;
@@ -51,7 +57,7 @@ export interface TemplateSet {
   /** A method of a value, bound to it. */
   readonly methodOf: (receiver: GoValue, name: string) => TemplateFunction | undefined;
   /** Shared by all executions, since a function may start another. */
-  readonly budget: { steps: number; depth: number; readonly stepsMax: number };
+  readonly budget: StepBudget & { depth: number };
 }
 
 /** The arguments of a command. `last` is what came through the pipe. */
@@ -103,7 +109,11 @@ class Executor {
     const { budget } = this.set;
     budget.steps += steps;
     if (budget.steps > budget.stepsMax || this.output.length > LIMITS.shellTextInBytes)
-      throw this.problem({ at: 0 }, `exceeded ${describeLimit(budget.stepsMax, 'template steps')}`);
+      throw this.outOfSteps();
+  }
+
+  outOfSteps(): ExecutionProblem {
+    return this.problem({ at: 0 }, `exceeded ${describeLimit(this.set.budget.stepsMax, 'template steps')}`);
   }
 
   run(name: string, { source, nodes }: Definition, data: GoValue): void {
@@ -122,8 +132,7 @@ class Executor {
         if (node.pipeline.variables.length === 0)
           this.output += value === undefined ? '<no value>' : valueText(value);
       } else if (node.kind === 'template') this.call(node, dot);
-      else if (node.kind === 'break' || node.kind === 'continue')
-        throw new LeavesLoop(node.kind === 'continue');
+      else if (node.kind === 'break' || node.kind === 'continue') throw LOOP_EXITS[node.kind];
       else this.branch(node, dot);
     }
   }
@@ -175,6 +184,7 @@ class Executor {
 
   private range(node: Branch, value: GoValue, dot: GoValue): void {
     const items = this.items(value);
+    charge(items.length);
     if (items.length === 0) {
       this.walk(node.otherwise, dot);
       return;
@@ -188,14 +198,20 @@ class Executor {
         this.walkWith(node.body, item, typeName(value).endsWith('interface {}'));
       } catch (error) {
         if (!(error instanceof LeavesLoop)) throw error;
+        charge(LOOP_EXIT_IN_STEPS);
         if (!error.goesOn) return;
       }
       this.variables.length = known;
     }
   }
 
+  private variableNamed(name: string): Variable | undefined {
+    charge(this.variables.length / VARIABLES_PER_STEP);
+    return this.variables.findLast((variable) => variable.name === name);
+  }
+
   private assign(name: string, value: GoValue, isNew: boolean): void {
-    const known = isNew ? undefined : this.variables.findLast((variable) => variable.name === name);
+    const known = isNew ? undefined : this.variableNamed(name);
     if (known === undefined) this.variables.push({ name, value });
     else known.value = value;
   }
@@ -223,6 +239,7 @@ class Executor {
   /** `args` go to the last field, which must then be a method. */
   private value(operand: Operand, dot: GoValue, args?: Arguments): GoValue {
     this.current = operand;
+    charge(('fields' in operand ? operand.fields.length + 1 : 1) / 4);
     const none = { node: operand, operands: [], last: [] };
     if (operand.kind === 'constant') return operand.value;
     if (operand.kind === 'function')
@@ -246,7 +263,7 @@ class Executor {
     if (operand.kind === 'dot') return dot;
     return operand.kind === 'pipeline'
       ? this.pipeline(operand.pipeline, dot)
-      : this.variables.findLast(({ name }) => name === operand.name)?.value;
+      : this.variableNamed(operand.name)?.value;
   }
 
   private fieldOf(value: GoValue, field: string, isBoxed: boolean): readonly [GoValue, isBoxed: boolean] {
@@ -336,8 +353,10 @@ export function executeInSet(
   const executor = new Executor(options.set, options.functions, options.missingKey);
   try {
     executor.run(name, definition, data);
+    charge(executor.output.length / CHARACTERS_PER_STEP);
     return { text: executor.output };
-  } catch (error) {
+  } catch (thrown) {
+    const error = thrown instanceof OutOfSteps ? executor.outOfSteps() : thrown;
     if (error instanceof ExecutionProblem) return { text: executor.output, error: error.message };
     throw error;
   }

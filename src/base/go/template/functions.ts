@@ -3,6 +3,7 @@ import { percentEncode } from '../url.ts';
 import { utf8Bytes, utf8Size, utf8Text } from '../../encoding/utf8.ts';
 import { lookupTable, ownValue } from '../../lookup.ts';
 import { sprint, sprintf } from '../printf.ts';
+import { chargedKeys } from '../step-budget.ts';
 import { GoInt, type GoValue, isGoMap, STRING_MAP, typeName, valueText, withType } from '../value.ts';
 
 /** Told in the template's own error, behind `error calling …:`. */
@@ -22,7 +23,7 @@ export function isTrue(value: GoValue): boolean {
   if (typeof value === 'number') return value !== 0;
   if (typeof value !== 'object') return Boolean(value);
   if (Array.isArray(value)) return value.length > 0;
-  return isGoMap(value) ? Object.keys(value).length > 0 : true;
+  return isGoMap(value) ? chargedKeys(value).length > 0 : true;
 }
 
 type Basic = readonly [kind: 'bool' | 'float' | 'int' | 'string', value: boolean | number | string];
@@ -100,7 +101,8 @@ export function indexed(value: GoValue, keys: readonly GoValue[]): GoValue {
 function lengthOf(value: GoValue): GoValue {
   if (value === undefined) throw new CallProblem('reflect: call of reflect.Value.Type on zero Value');
   if (typeof value === 'string') return new GoInt(utf8Size(value));
-  if (isCollection(value)) return new GoInt(Object.keys(value).length);
+  if (Array.isArray(value)) return new GoInt(value.length);
+  if (isGoMap(value)) return new GoInt(chargedKeys(value).length);
   throw new CallProblem(`len of type ${typeName(value)}`);
 }
 

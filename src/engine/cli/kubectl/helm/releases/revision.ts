@@ -1,5 +1,6 @@
 /** Renders a chart into a new revision of a release. Models renderResources of pkg/action. */
 import { quote } from '../../../../../base/go/quote.ts';
+import { LIMITS } from '../../../../../base/limits.ts';
 import { ownValue } from '../../../../../base/lookup.ts';
 import type { Step } from '../../types.ts';
 import { type Chart, SCHEMA_FILE, type SourceFile } from '../charts/chart.ts';
@@ -66,6 +67,7 @@ export const renderOptions = (
   seed: run.shell.seed ?? 0,
   nowEpochUs: epochUsOf(run),
   warn: run.warn,
+  budget: { steps: 0, depth: 0, stepsMax: LIMITS.helmTemplateSteps },
 });
 
 function* lookUp(run: Run, [apiVersion, kind, namespace, name]: LookupArguments): Step<unknown> {

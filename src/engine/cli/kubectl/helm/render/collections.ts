@@ -1,4 +1,5 @@
 /** Sprig's functions for lists, dictionaries, defaults and types. */
+import { chargedKeys } from '../../../../../base/go/step-budget.ts';
 import { CallProblem, isTrue } from '../../../../../base/go/template/functions.ts';
 import { GoInt, type GoValue, typeName, valueText, withType } from '../../../../../base/go/value.ts';
 import { ownValue, setOwnValue } from '../../../../../base/lookup.ts';
@@ -18,9 +19,9 @@ function deepEqual(a: GoValue, b: GoValue, count?: () => void): boolean {
   if (a === b || typeof a !== 'object' || typeName(a) !== typeName(b)) return a === b;
   if (!isList(a) && !isDict(a)) return valueText(a) === valueText(b);
   const [left, right, counter] = [a as Dict, b as Dict, count ?? nodeCounter()];
-  const keys = Object.keys(left);
+  const keys = chargedKeys(left);
   return (
-    keys.length === Object.keys(right).length &&
+    keys.length === chargedKeys(right).length &&
     keys.every((key) => Object.hasOwn(right, key) && deepEqual(left[key], right[key], counter))
   );
 }
@@ -91,7 +92,11 @@ function dict(args: readonly GoValue[]): Dict {
 
 const keysWhere = (isWanted: boolean) =>
   variadic(['map'], 'string', (map, keys) =>
-    Object.fromEntries(Object.entries(map).filter(([key]) => keys.includes(key) === isWanted)),
+    Object.fromEntries(
+      chargedKeys(map)
+        .filter((key) => keys.includes(key) === isWanted)
+        .map((key) => [key, map[key]]),
+    ),
   );
 
 const list = variadic([], 'any', (items) => items);
@@ -158,9 +163,9 @@ export const COLLECTION_FUNCTIONS: Functions = {
     maps.filter((map) => Object.hasOwn(map, key)).map((map) => map[key]),
   ),
   // Go returns keys and values in random order.
-  keys: variadic([], 'map', (maps) => strings(maps.flatMap((map) => Object.keys(map).sort()))),
+  keys: variadic([], 'map', (maps) => strings(maps.flatMap((map) => chargedKeys(map).sort()))),
   values: fn(['map'], (map) =>
-    Object.keys(map)
+    chargedKeys(map)
       .sort()
       .map((key) => map[key]),
   ),

@@ -1,20 +1,21 @@
 /** Renders the templates of a chart and its subcharts. Models pkg/engine/engine.go. */
 import { quote } from '../../../../../base/go/quote.ts';
+import { charge, withBudget } from '../../../../../base/go/step-budget.ts';
 import { type Definition, executeInSet, type TemplateSet } from '../../../../../base/go/template/execute.ts';
 import { BUILT_IN, CallProblem, type TemplateFunction } from '../../../../../base/go/template/functions.ts';
 import type { Template } from '../../../../../base/go/template/nodes.ts';
 import { parseTemplate } from '../../../../../base/go/template/parse.ts';
 import { fromJson, type GoValue, withType } from '../../../../../base/go/value.ts';
-import { LIMITS } from '../../../../../base/limits.ts';
 import { ownValue } from '../../../../../base/lookup.ts';
 import type { Chart, SourceFile } from '../charts/chart.ts';
 import { baseName } from '../charts/glob.ts';
 import { HelmError, logLine, notSimulated, type Warn } from '../errors.ts';
-import { type Dict, isDict, isList, mapValues } from '../values/values.ts';
+import { type Dict, isDict } from '../values/values.ts';
 import type { Capabilities } from './capabilities.ts';
 import { COLLECTION_FUNCTIONS } from './collections.ts';
 import { ENCODING_FUNCTIONS } from './encodings.ts';
 import { generatedFunctions } from './generated.ts';
+import { metered } from './metering.ts';
 import { NUMBER_FUNCTIONS } from './numbers.ts';
 import {
   capabilitiesObject,
@@ -24,7 +25,7 @@ import {
   VALUES_TYPE,
   VERSION_FUNCTIONS,
 } from './objects.ts';
-import { checkSize, fn, type Functions, int, variadic } from './signature.ts';
+import { fn, type Functions, int, variadic } from './signature.ts';
 import { STRING_FUNCTIONS } from './strings.ts';
 import { timeFunctions } from './times.ts';
 
@@ -41,6 +42,8 @@ export interface RenderOptions {
   readonly seed: number;
   readonly nowEpochUs: number;
   readonly warn: Warn;
+  /** Shared by all passes over the chart, since `lookup` repeats the rendering. */
+  readonly budget: TemplateSet['budget'];
   /** Returns the object or list as JSON, or an error as a string. Without it, nothing is found. */
   readonly lookup?: (...args: LookupArguments) => unknown;
   /** `required` and `fail` only log. */
@@ -58,12 +61,9 @@ const WITH_MUST =
 
 /** Lower than Helm's 1,000, so that the JavaScript stack never decides. */
 const INCLUDE_DEPTH_MAX = 100;
-/** A function's work is charged as one step for this many characters or items that it takes and returns. */
-const SIZE_PER_STEP = 32;
 const [FAILURE_START, FAILURE_END] = ['HELM_ERR_START', 'HELM_ERR_END'];
 
 const withoutNoValue = (text: string) => text.replaceAll('<no value>', '');
-const sizeOf = (value: GoValue) => (typeof value === 'string' || isList(value) ? value.length : 0);
 
 function helmFunctions({ isLint, warn, lookup }: RenderOptions): Functions {
   const fail = (message: string, logged: string) => {
@@ -100,13 +100,18 @@ class Engine {
   private includeDepth = 0;
   private readonly functions: Functions;
   private readonly functionNames: ReadonlySet<string>;
-  private readonly set: TemplateSet = {
-    find: (name) => this.definitions.get(name),
-    methodOf,
-    budget: { steps: 0, depth: 0, stepsMax: LIMITS.helmTemplateSteps },
-  };
+  private readonly set: TemplateSet;
 
   constructor(options: RenderOptions) {
+    options.budget.depth = 0;
+    this.set = {
+      find: (name) => this.definitions.get(name),
+      methodOf: (receiver, name) => {
+        const method = methodOf(receiver, name);
+        return method && metered(name, method);
+      },
+      budget: options.budget,
+    };
     const all: Record<string, TemplateFunction> = {
       ...BUILT_IN,
       ...STRING_FUNCTIONS,
@@ -122,18 +127,8 @@ class Engine {
     };
     for (const name of WITH_MUST)
       all[`must${name.charAt(0).toUpperCase()}${name.slice(1)}`] = all[name] as TemplateFunction;
-    this.functions = mapValues(all, (one) => this.metered(one));
+    this.functions = Object.fromEntries(Object.entries(all).map(([name, one]) => [name, metered(name, one)]));
     this.functionNames = new Set(Object.keys(all));
-  }
-
-  private metered(inner: TemplateFunction): TemplateFunction {
-    const call = (...args: readonly GoValue[]) => {
-      const result = inner.call(...args);
-      this.set.budget.steps +=
-        args.reduce<number>((size, one) => size + sizeOf(one), checkSize(sizeOf(result))) / SIZE_PER_STEP;
-      return result;
-    };
-    return { ...inner, call };
   }
 
   /** Returns the template, or the parser's error. An empty definition does not replace an earlier one. */
@@ -177,7 +172,10 @@ class Engine {
   private tpl(text: string, data: GoValue): string {
     if (!text.includes('{{')) return withoutNoValue(text);
     const outer = this.definitions;
-    if (/define|block/.test(text)) this.definitions = new Map(outer);
+    if (/define|block/.test(text)) {
+      charge(outer.size / 4);
+      this.definitions = new Map(outer);
+    }
     const source = this.add('gotpl', text);
     if (typeof source === 'string') throw new CallProblem(`cannot parse template ${quote(text)}: ${source}`);
     const prefix = `error during tpl function execution for ${quote(text)}: `;
@@ -258,7 +256,7 @@ export function renderChart(chart: Chart, values: Dict, options: RenderOptions):
     .filter(({ path }) => !baseName(path).startsWith('_'))
     .map(({ path, scope, basePath }) => {
       scope['Template'] = withType(VALUES_TYPE, { Name: path, BasePath: basePath });
-      const { text, error } = engine.execute(path, scope);
+      const { text, error } = withBudget(options.budget, () => engine.execute(path, scope));
       if (error !== undefined) throw new HelmError(executionError(error));
       return { path, text: withoutNoValue(text) };
     })

@@ -1,4 +1,5 @@
 /** The built-in objects `.Chart`, `.Files` and `.Capabilities`, and the methods of all values. */
+import { charge, chargedKeys } from '../../../../../base/go/step-budget.ts';
 import { CallProblem, type TemplateFunction } from '../../../../../base/go/template/functions.ts';
 import {
   GoStringer,
@@ -103,7 +104,7 @@ function filesMethods(files: Dict): Functions {
   const get = (path: string) => valueText(ownValue(files, path) ?? '');
   const byBaseName = (encode: (text: string) => string) =>
     fn([], () =>
-      toYaml(Object.fromEntries(Object.keys(files).map((path) => [baseName(path), encode(get(path))]))),
+      toYaml(Object.fromEntries(chargedKeys(files).map((path) => [baseName(path), encode(get(path))]))),
     );
   return {
     Get: fn(['string'], get),
@@ -114,7 +115,12 @@ function filesMethods(files: Dict): Functions {
     Glob: fn(['string'], (glob) =>
       withType(
         FILES_TYPE,
-        Object.fromEntries(Object.entries(files).filter(([path]) => matchesGlob(glob, path))),
+        Object.fromEntries(
+          Object.entries(files).filter(([path]) => {
+            charge(path.length + glob.length);
+            return matchesGlob(glob, path);
+          }),
+        ),
       ),
     ),
     AsConfig: byBaseName((text) => text),
@@ -176,7 +182,7 @@ export const VERSION_FUNCTIONS: Functions = {
 };
 
 const valuesMethods = (values: Dict): Functions => ({
-  AsMap: fn([], () => ({ ...values })),
+  AsMap: fn([], () => Object.fromEntries(chargedKeys(values).map((key) => [key, values[key]]))),
   YAML: fn([], () => `${toYaml(values)}\n`),
   Table: fn(['string'], (path) => valueAt(values, path)),
   PathValue: fn(['string'], (path) => valueAt(values, path)),

@@ -1,4 +1,5 @@
 /** Helm's values as Go holds them: numbers from YAML and JSON are float64, and null is `undefined`. */
+import { charge } from '../../../../../base/go/step-budget.ts';
 import {
   GoInt,
   GoStringer,
@@ -31,6 +32,7 @@ export function nodeCounter(): () => void {
   let count = 0;
   return () => {
     count += 1;
+    charge(1);
     if (count > LIMITS.helmValueNodes) throw new RangeError('too large');
   };
 }
