@@ -1,18 +1,16 @@
 /** Base64 (RFC 4648), in the standard alphabet and the URL-safe one. */
-import { utf8Bytes, utf8Text } from './utf8.ts';
+import { CODES_PER_CALL, utf8Bytes, utf8Text } from './utf8.ts';
 
 const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const URL_DIGITS = `${DIGITS.slice(0, 62)}-_`;
 const DIGIT_BY_CODE = Int8Array.from({ length: 128 }, (_, code) =>
   Math.max(DIGITS.indexOf(String.fromCharCode(code)), URL_DIGITS.indexOf(String.fromCharCode(code))),
 );
-/** As many arguments as every engine takes in one call. */
-const CHUNK = 4096;
 
 function encoded(bytes: ArrayLike<number>, digits: string, filler: string): string {
   const size = 4 * Math.ceil(bytes.length / 3);
   // Of the size that it will have: an array that grows is copied again and again.
-  const codes = new Array<number>(Math.min(size, CHUNK));
+  const codes = new Array<number>(Math.min(size, CODES_PER_CALL));
   let used = 0;
   // A text that grows digit by digit would stay a chain of its pieces, twenty times its size.
   let out = '';
@@ -22,7 +20,7 @@ function encoded(bytes: ArrayLike<number>, digits: string, filler: string): stri
     codes[used++] = digits.charCodeAt((bits >> 12) & 63);
     codes[used++] = digits.charCodeAt((bits >> 6) & 63);
     codes[used++] = digits.charCodeAt(bits & 63);
-    if (used < CHUNK) continue;
+    if (used < CODES_PER_CALL) continue;
     out += String.fromCharCode(...codes);
     used = 0;
   }

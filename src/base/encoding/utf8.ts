@@ -61,15 +61,19 @@ function codePointAt(
   return [code, following + 1];
 }
 
+/** As many arguments as every engine takes in one call. */
+export const CODES_PER_CALL = 4096;
+
 /** Decodes as Go does: each invalid byte is replaced on its own, by default with U+FFFD. */
 export function utf8Text(bytes: ArrayLike<number>, replace: (byte: number) => number = () => 0xfffd): string {
-  const characters: string[] = [];
+  let text = '';
+  const codes: number[] = [];
   for (let at = 0; at < bytes.length; ) {
     const [code, length] = codePointAt(bytes, at) ?? [replace(bytes[at] as number), 1];
-    characters.push(String.fromCodePoint(code));
+    if (codes.push(code) === CODES_PER_CALL) text += String.fromCodePoint(...codes.splice(0));
     at += length;
   }
-  return characters.join('');
+  return text + String.fromCodePoint(...codes);
 }
 
 const BEYOND_ASCII = /[\u0080-\uffff]/;

@@ -1,13 +1,20 @@
 /** Converts between file contents (see `FileSystem`) and byte strings, which have one character for each byte. */
-import { utf8Bytes, utf8Text } from '../../../../base/encoding/utf8.ts';
+import { CODES_PER_CALL, utf8Bytes, utf8Text } from '../../../../base/encoding/utf8.ts';
 
 const BEYOND_ASCII = /[\u0080-\uffff]/;
 /** With the `u` flag, the first alternative matches only a surrogate that is not part of a pair. */
 const NON_ASCII_RUN = /([\udc80-\udcff])|[\u0080-\udc7f\udd00-\u{10ffff}]+/gu;
 const ESCAPE_BASE = 0xdc00;
 
-export const byteStringOf = (bytes: ArrayLike<number>): string =>
-  Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
+export function byteStringOf(bytes: ArrayLike<number>): string {
+  let text = '';
+  for (let at = 0; at < bytes.length; ) {
+    const codes: number[] = [];
+    while (at < bytes.length && codes.length < CODES_PER_CALL) codes.push(bytes[at++] as number);
+    text += String.fromCharCode(...codes);
+  }
+  return text;
+}
 
 export function bytesOf(byteString: string): Uint8Array {
   const bytes = new Uint8Array(byteString.length);
