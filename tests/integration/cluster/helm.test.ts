@@ -16,7 +16,9 @@ test('install, test, upgrade, rollback and uninstall', () => {
     'STATUS: deployed',
   );
   expect(deployed()).toBe('2 nginx:1.27.0');
-  expect(type('helm install web ./web')).toContain('cannot reuse a name that is still in use');
+  expect(type('helm install web ./web')).toMatch(
+    /^level=ERROR msg="release name check failed" error="(cannot reuse a name that is still in use)"\nError: .*: \1/,
+  );
   expect(type('helm test web --logs', 20)).toMatch(/Phase: +Succeeded[^]*Welcome to nginx/);
   // New values replace the old ones.
   type('helm upgrade web ./web --set image.tag=1.28 --wait', 30);
@@ -84,7 +86,8 @@ kind: Foo
 metadata: {name: kept, annotations: {helm.sh/resource-policy: keep}}
 {{ end }}`,
   };
-  type('helm install a c -n new --create-namespace', 5, files);
+  expect(type('helm install a c --dry-run=server', 1, files)).toMatch(/^level=WARN .* contains CRDs/);
+  type('helm install a c -n new --create-namespace', 5);
   expect(type('helm uninstall a -n new')).toContain('[Foo] kept');
   expect(type('helm install b c -n new')).toContain(
     '"meta.helm.sh/release-name" must equal "b": current value is "a"',
@@ -143,4 +146,38 @@ spec:
   expect(type('kubectl port-forward web 8081 & sleep 1; curl -s localhost:8081', 3)).toContain(
     'Welcome to nginx',
   );
+});
+
+const CONFIG_CHART = {
+  'c/Chart.yaml': 'apiVersion: v2\nname: c\nversion: 1.0.0',
+  'c/templates/cm.yaml':
+    'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {{ .Values.name }}\ndata: {k: v}',
+};
+
+test('a rollback logs an object that the last revision lacks, and its own failure', () => {
+  const { type } = terminal();
+  type('helm install r c --set name=a; helm upgrade r c --set name=b', 2, CONFIG_CHART);
+  type('kubectl create cm a --from-literal=k=other');
+  expect(type('helm rollback r').split('\n').slice(0, 2)).toEqual([
+    'level=WARN msg="resource exists on cluster but not in original release, using cluster state as baseline" namespace=default name=a kind=ConfigMap',
+    expect.stringMatching(/^level=WARN msg="Rollback \\"r\\" failed: conflict occurred/),
+  ]);
+});
+
+test('a name that YAML reads as a boolean is refused before a release exists', () => {
+  const { type } = terminal();
+  expect(type('helm install r c --set name=n', 1, CONFIG_CHART)).toContain(
+    'from release manifest: unable to decode "": json: cannot unmarshal bool into Go struct field ObjectMeta.metadata.name of type string',
+  );
+  expect(type('helm list -q')).toBe('');
+});
+
+test('a supplied file that does not fit on the disk is reported, and its chart is not installed', () => {
+  const { type } = terminal();
+  const files = { ...CONFIG_CHART, 'c/templates/big.yaml': '#'.repeat(2 ** 20 + 1) };
+  expect(type('helm install r c --set name=a', 1, files).split('\n')).toEqual([
+    expect.stringMatching(/^kube-orrery: could not save \/root\/c\/templates\/big.yaml: .*limit/),
+    expect.stringContaining('kube-orrery: the chart is incomplete without templates/big.yaml'),
+  ]);
+  expect(type('helm list -q')).toBe('');
 });

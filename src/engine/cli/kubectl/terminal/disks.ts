@@ -185,7 +185,8 @@ export function keepSuppliedFiles(
       (!overwrites && present !== undefined && present !== disk.supplied.get(path))
     )
       continue;
-    if (writeFiles(draft, { session: id, machine: '' }, [{ path, text, makesParents: true }]) === '')
-      putDisk(draft, '', { ...diskOf(draft, ''), supplied: new Map(disk.supplied).set(path, text) });
+    const error = writeFiles(draft, { session: id, machine: '' }, [{ path, text, makesParents: true }]);
+    if (error !== '') log(draft, id, 'stderr', `kube-orrery: could not save ${error}`);
+    else putDisk(draft, '', { ...diskOf(draft, ''), supplied: new Map(disk.supplied).set(path, text) });
   }
 }

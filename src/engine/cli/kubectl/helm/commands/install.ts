@@ -4,7 +4,7 @@ import type { Step } from '../../types.ts';
 import { type Chart, crdsOf, loadChart, missingDependencies } from '../charts/chart.ts';
 import { resolveDependencies } from '../charts/dependencies.ts';
 import { baseName } from '../charts/glob.ts';
-import { HelmError, logLine, withPrefix } from '../errors.ts';
+import { HelmError, logLine, messageOf } from '../errors.ts';
 import { checkReachable, serverCapabilities, unless } from '../releases/client.ts';
 import { runHooks } from '../releases/hooks.ts';
 import { releaseNote } from '../releases/notes.ts';
@@ -30,6 +30,10 @@ import { saveDependencies } from './dependency.ts';
 import { applyOptionsOf, type DryRun, dryRunOf } from './release-flags.ts';
 import { DRY_RUN_COMPLETE, printRelease } from './status.ts';
 import { uninstallRelease } from './uninstall.ts';
+
+const REACHABILITY = 'cluster reachability check';
+const CRDS_NOT_INSTALLED =
+  'This chart or one of its subcharts contains CRDs. Rendering may fail or contain inaccuracies.';
 
 export interface Source {
   readonly name: string;
@@ -115,6 +119,30 @@ interface Plan {
   readonly adopted: readonly Item[];
 }
 
+/** `install` logs a failed check before it reports it. */
+function failCheck(run: Run, check: string, cause: unknown): never {
+  const error = messageOf(cause);
+  const text = `${check} failed: ${error}`;
+  run.warn(check === REACHABILITY ? logLine('ERROR', text) : logLine('ERROR', `${check} failed`, { error }));
+  throw new HelmError(text);
+}
+
+function* checked<T>(run: Run, check: string, step: Step<T>): Step<T> {
+  try {
+    return yield* step;
+  } catch (error) {
+    return failCheck(run, check, error);
+  }
+}
+
+function withDependencies(run: Run, chart: Chart, supplied: Dict): Chart {
+  try {
+    return resolveDependencies(chart, supplied);
+  } catch (error) {
+    return failCheck(run, 'chart dependencies processing', error);
+  }
+}
+
 /** Everything up to the first change, except that it installs the CRDs, which the templates may need. */
 export function* planInstall(
   run: Run,
@@ -124,12 +152,12 @@ export function* planInstall(
 ): Step<Plan> {
   const { line, namespace } = run;
   const looksUp = dryRun !== 'client';
-  const kubeVersion = looksUp ? yield* prefixed('cluster reachability check failed', checkReachable()) : '';
-  const replaced = yield* prefixed('release name check failed', checkName(run, name, dryRun, replaces));
-  const chart = withPrefix('chart dependencies processing failed', () =>
-    resolveDependencies(source.chart, supplied),
-  );
+  const kubeVersion = looksUp ? yield* checked(run, REACHABILITY, checkReachable()) : '';
+  const replaced = yield* checked(run, 'release name check', checkName(run, name, dryRun, replaces));
+  const chart = withDependencies(run, source.chart, supplied);
   if (dryRun === 'none') yield* installCrds(run, chart);
+  else if (looksUp && !line.isOn('skip-crds') && crdsOf(chart).length > 0)
+    run.warn(logLine('WARN', CRDS_NOT_INSTALLED));
   const capabilities = looksUp
     ? yield* serverCapabilities(run, kubeVersion)
     : offlineCapabilities(line.value('kube-version'), line.list('api-versions'));
@@ -158,7 +186,7 @@ export function* planInstall(
 function* deploy(run: Run, { release, items, adopted }: Plan): Step<void> {
   const options = applyOptionsOf(run, release);
   yield* prefixed('failed pre-install', runHooks(run, release, 'pre-install'));
-  yield* adopted.length === 0 ? createItems(items, options) : updateItems(adopted, items, options);
+  yield* adopted.length === 0 ? createItems(items, options) : updateItems(run, adopted, items, options);
   yield* waitIfAsked(run, items);
   yield* prefixed('failed post-install', runHooks(run, release, 'post-install'));
 }

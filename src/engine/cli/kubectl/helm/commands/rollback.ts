@@ -2,7 +2,7 @@
 import { quote } from '../../../../../base/go/quote.ts';
 import { print } from '../../script.ts';
 import type { Step } from '../../types.ts';
-import { HelmError } from '../errors.ts';
+import { HelmError, logLine } from '../errors.ts';
 import { checkReachable } from '../releases/client.ts';
 import { runHooks, timestampOf } from '../releases/hooks.ts';
 import { releaseNote } from '../releases/notes.ts';
@@ -22,7 +22,7 @@ function* deploy(run: Run, last: Release, release: Release): Step<void> {
   const target = ownedBy(release, yield* itemsOf(run, release, 'new'));
   yield* runHooks(run, release, 'pre-rollback');
   const created: Item[] = [];
-  const refused = yield* attempt(updateItems(current, target, applyOptionsOf(run, release), created));
+  const refused = yield* attempt(updateItems(run, current, target, applyOptionsOf(run, release), created));
   const late = refused === undefined ? yield* attempt(waitIfAsked(run, target)) : undefined;
   if (refused === undefined && late === undefined) return yield* runHooks(run, release, 'post-rollback');
   setStatus(
@@ -32,6 +32,7 @@ function* deploy(run: Run, last: Release, release: Release): Step<void> {
   );
   yield* attempt(updateRelease(run, release));
   if (refused === undefined) throw new HelmError(`release ${release.name} failed: ${late}`);
+  run.warn(logLine('WARN', release.info.description));
   setStatus(last, 'superseded');
   yield* attempt(updateRelease(run, last));
   if (run.line.isOn('cleanup-on-fail')) yield* deleteItems(created);

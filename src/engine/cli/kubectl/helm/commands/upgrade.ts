@@ -59,7 +59,7 @@ function* deploy(
   created: Item[],
 ): Step<void> {
   yield* prefixed('pre-upgrade hooks failed', runHooks(run, release, 'pre-upgrade'));
-  yield* updateItems(current, target, applyOptionsOf(run, release), created);
+  yield* updateItems(run, current, target, applyOptionsOf(run, release), created);
   yield* waitIfAsked(run, target);
   yield* prefixed('post-upgrade hooks failed', runHooks(run, release, 'post-upgrade'));
 }

@@ -6,10 +6,11 @@ import { schemaOfKind } from '../../../../../kube/kinds/schema.ts';
 import { manifestObjectError, objectsOf } from '../../../../../kube/manifest/manifest.ts';
 import { PatchError } from '../../../../../kube/patch/patch-meta.ts';
 import { createThreeWayPatch } from '../../../../../kube/patch/three-way.ts';
+import { metadataError } from '../../commands/metadata-error.ts';
 import { MERGE_PATCH, STRATEGIC_PATCH } from '../../script.ts';
 import type { Step } from '../../types.ts';
 import { record, text } from '../charts/metadata.ts';
-import { HelmError, messageOf } from '../errors.ts';
+import { HelmError, logLine, messageOf } from '../errors.ts';
 import { attempt, prefixed, type Run } from '../run.ts';
 import { readDocuments } from '../values/values.ts';
 import { find, type Place, requestTo, resourceOf, send, StatusError, unless } from './client.ts';
@@ -35,6 +36,8 @@ export function* buildItems(run: Run, manifest: string): Step<readonly Item[]> {
   for (const value of readDocuments(manifest).flatMap(objectsOf)) {
     const invalid = manifestObjectError(value, '');
     if (invalid !== undefined) throw new HelmError(invalid.replace(/^error: |; if you choose.*/g, ''));
+    const undecodable = metadataError(value);
+    if (undecodable !== undefined) throw new HelmError(`unable to decode "": ${undecodable}`);
     const { apiVersion, kind } = value as unknown as KubeObject;
     const { namespace: given, ...metadata } = record(value['metadata']);
     const name = text(metadata['name']);
@@ -189,8 +192,12 @@ export function* deleteItems(items: readonly Item[], propagationPolicy = 'Backgr
   throwErrors(errors, '; ');
 }
 
+const NOT_IN_RELEASE =
+  'resource exists on cluster but not in original release, using cluster state as baseline';
+
 /** Turns the objects of one revision into those of another, and adds the new ones to `created`. */
 export function* updateItems(
+  run: Run,
   current: readonly Item[],
   target: readonly Item[],
   options: ApplyOptions,
@@ -208,7 +215,12 @@ export function* updateItems(
     if (live === undefined) {
       created.push(item);
       yield* prefixed('failed to create resource', createItem(item, options));
-    } else errors.push(yield* attempt(updateItem(item, original ?? live, live, options)));
+      continue;
+    }
+    const { namespace, name, resource } = item;
+    if (original === undefined)
+      run.warn(logLine('WARN', NOT_IN_RELEASE, { namespace, name, kind: resource.kind }));
+    errors.push(yield* attempt(updateItem(item, original ?? live, live, options)));
   }
   throwErrors(errors, ' && ');
   for (const item of current.filter(

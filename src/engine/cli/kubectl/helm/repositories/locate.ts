@@ -5,7 +5,7 @@ import { listLocalFiles, readLocalFile } from '../../local-files.ts';
 import type { Step } from '../../types.ts';
 import { type ChartFiles, unpack } from '../charts/archive.ts';
 import { ignoreRules } from '../charts/glob.ts';
-import { HelmError } from '../errors.ts';
+import { HelmError, NotSimulated } from '../errors.ts';
 import { isUrl, type Run } from '../run.ts';
 import {
   cachedIndex,
@@ -28,6 +28,16 @@ export function readChartDirectory({ shell }: Run, name: string): ChartFiles | u
       `unable to detect chart at ${prefix}Chart.yaml: open ${prefix}Chart.yaml: no such file or directory`,
     );
   const isIgnored = ignoreRules(readLocalFile(shell, `${prefix}.helmignore`) ?? '');
+  const unsaved = Object.keys(shell.files)
+    .filter((file) => file !== '-' && !file.includes('://'))
+    .map((file) => absolute(file, shell.cwd))
+    .find(
+      (path) => path.startsWith(prefix) && !paths.includes(path) && !isIgnored(path.slice(prefix.length)),
+    );
+  if (unsaved !== undefined)
+    throw new NotSimulated(
+      `the chart is incomplete without ${unsaved.slice(prefix.length)}. Supply the chart as a .tgz archive instead`,
+    );
   const kept = paths.map((path) => path.slice(prefix.length)).filter((path) => !isIgnored(path));
   return new Map(kept.sort().map((path) => [path, readLocalFile(shell, prefix + path) ?? '']));
 }
