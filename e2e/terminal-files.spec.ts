@@ -94,6 +94,7 @@ test('a dropped file lands in the home directory, and nano downloads it', { tag:
   await drop('huge.yaml', 'x', 2 ** 20 + 1);
   await expect(page.getByText('huge.yaml is larger than the limit of 1 MiB')).toBeVisible();
   await drop('notes.txt', 'first\n');
+  await expect(page.getByText('Nothing was saved')).toBeHidden();
   await expect(page.getByText('Saved 1 file')).toBeVisible();
 
   await typeLine(page, 'nano notes.txt; cat notes.txt');

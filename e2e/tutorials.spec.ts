@@ -85,13 +85,13 @@ test('a typed address is downloaded after consent, and a link replays it without
     (text) => window.__orrery.act({ kind: 'kubectl', session: 't1', line: text, downloadKey: 1 }),
     line,
   );
-  await expect(terminalOf(page)).toContainText('Waiting for a download');
+  await expect(terminalOf(page)).toContainText(/Waiting for a download|do not resume downloads/);
   const link = await shareLink(page);
   // With another query, the page loads again. The tab keeps its consent.
   await page.goto(link.replace('#', '?again#'));
   await waitForWorld(page);
   await expect(terminalOf(page)).toContainText('configmap/second created');
-  await expect(terminalOf(page)).toContainText('Waiting for a download');
+  await expect(terminalOf(page)).toContainText('do not resume downloads');
   await expect(question).toBeHidden();
   expect(requests).toHaveLength(3);
 });

@@ -12,7 +12,10 @@ export interface CommandStatus {
   readonly isStuck: boolean;
 }
 
-type Playback = Pick<SessionState, 'pace' | 'playing' | 'playheadUs' | 'roster'>;
+type Playback = Pick<SessionState, 'pace' | 'playing' | 'playheadUs' | 'roster'> & {
+  /** The command is at the end of the run and was not typed in this page, so no download will arrive. */
+  readonly isRestored?: boolean;
+};
 
 /** In Live, a command that ends sooner needs no explanation. */
 const EXPLAIN_AFTER_IN_US = 1_000_000;
@@ -29,10 +32,17 @@ function terminalAt(trace: TraceWindow, { part, source }: LogEvent, us: number) 
 }
 
 /** The status of a command that waits for the user or the page, and not for the cluster. */
-function idleStatusOf(trace: TraceWindow, prompt: LogEvent, us: number): CommandStatus | null {
+function idleStatusOf(
+  trace: TraceWindow,
+  prompt: LogEvent,
+  { playheadUs: us, isRestored }: Playback,
+): CommandStatus | null {
   const offers = { canSkip: false, isStuck: false };
   if (terminalAt(trace, prompt, us)?.download)
-    return { text: { code: 'terminal.status.download' }, ...offers };
+    return {
+      text: { code: isRestored ? 'terminal.status.downloadNotResumed' : 'terminal.status.download' },
+      ...offers,
+    };
   const isServing = SERVER.test(prompt.text) && trace.logsOf(prompt.source, us).at(-1)?.stream === 'stdout';
   return isServing ? { text: { code: 'terminal.status.serving' }, ...offers } : null;
 }
@@ -72,7 +82,7 @@ export function commandStatusOf(
 ): CommandStatus | null {
   const { pace, playing, playheadUs } = playback;
   const waitedInUs = playheadUs - prompt.atUs;
-  const idle = idleStatusOf(trace, prompt, playheadUs);
+  const idle = idleStatusOf(trace, prompt, playback);
   if (idle !== null) return idle;
   const request = terminalAt(trace, prompt, playheadUs)?.waitsFor ?? '';
   const isWaitingForChange = request === '' || STREAM.test(request);

@@ -8,6 +8,7 @@ import {
   terminalTranscriptOf,
   type Transcript,
 } from '../../widgets/terminal-input/transcript.ts';
+import { terminalInputOf } from '../../widgets/terminal-input/terminal-input.ts';
 import { useComments } from './use-comments.ts';
 
 /** A terminal's scrollback at the playhead. During a replay, it stays as it was before the replay. */
@@ -40,7 +41,16 @@ export function useCommandStatus(running: LogEvent | null): CommandStatus | null
   const prompt = useSessionState((state) => (state.replay === null ? running : null));
   const read = useCallback(
     (trace: TraceWindow, playheadUs: number) =>
-      prompt && commandStatusOf(trace, prompt, { pace, playing, playheadUs, roster: session.state.roster }),
+      prompt &&
+      commandStatusOf(trace, prompt, {
+        pace,
+        playing,
+        playheadUs,
+        roster: session.state.roster,
+        isRestored:
+          playheadUs >= Math.floor(session.playhead.playedToUs) &&
+          !terminalInputOf(session, prompt.source).downloads.isActive,
+      }),
     [session, prompt, pace, playing],
   );
   return useThrottledAtPlayhead(read);

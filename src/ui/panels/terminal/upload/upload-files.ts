@@ -98,6 +98,7 @@ export async function uploadFiles(
     if (!(error instanceof DOMException)) throw error;
     return { refusal: { code: 'terminal.upload.unreadable', params: { error: error.message } } };
   });
+  session.unsay('refusal' in outcome ? 'uploaded' : 'upload');
   if ('refusal' in outcome) return session.say({ id: 'upload', tone: 'problem', text: outcome.refusal });
   session.say({ id: 'uploaded', tone: 'note', text: outcome.saved });
   openTerminal(session);
