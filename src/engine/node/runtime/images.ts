@@ -4,6 +4,7 @@ import { fnv1a32 } from '../../../base/hashing/hash.ts';
 import type { ImageReference } from '../../../kube/notation/image-reference.ts';
 import { type Catalogue, type CatalogueImage, MB } from '../../os/catalogue.ts';
 import type { CriImage } from '../../wires/cri.ts';
+import { originsOf } from './known-images/mirrors.ts';
 import {
   NON_ROOT_OFFICIAL_NAMES,
   OFFICIAL_IMAGES,
@@ -20,9 +21,24 @@ const BY_REPOSITORY = new Map(
 const builtInImage = (repository: string) =>
   BY_REPOSITORY.get(repository) ?? BY_REPOSITORY.get(canonicalRepository(repository));
 
+const RESERVED_DOMAIN = /\.(?:invalid|test|example|localhost)(?::|$)/;
+
+/** The image's repository, or the known one that it is a copy of. */
+function repositoryOf(catalogue: Catalogue, reference: ImageReference): string {
+  const own = `${reference.registry}/${reference.repository}`;
+  const imageAt = (repository: string) => catalogue.images.get(repository) ?? builtInImage(repository);
+  if (imageAt(own) || RESERVED_DOMAIN.test(reference.registry)) return own;
+  const { repositories, isMirror } = originsOf(reference);
+  const origin = repositories.find((repository) => {
+    const image = imageAt(repository);
+    return image !== undefined && (isMirror || tagExists(image, reference.tag));
+  });
+  return origin ?? own;
+}
+
 /** Looks an image up in the given catalogue and among the built-in images. */
 export function catalogued(catalogue: Catalogue, reference: ImageReference): CatalogueImage | undefined {
-  const repository = `${reference.registry}/${reference.repository}`;
+  const repository = repositoryOf(catalogue, reference);
   const builtIn = builtInImage(repository);
   return catalogue.images.get(repository) ?? (builtIn && variantOf(builtIn, reference.tag));
 }
@@ -42,7 +58,8 @@ type Resolution =
   | { readonly ok: true; readonly compressedInBytes: number }
   | { readonly ok: false; readonly code: string; readonly message: string; readonly tookInUs: number };
 
-const RESERVED_DOMAINS = ['.invalid', '.test', '.example', '.localhost'];
+/** Tutorials make up such names to show a failed pull. */
+const SAYS_MISSING = /(?:\b|_)(?:non?|not|does[-_]?no?t)[-_]?(?:exist|such)/;
 
 function notFound(reference: ImageReference): Resolution {
   const message = `failed to pull and unpack image "${reference.full}": failed to resolve image: ${reference.full}: not found`;
@@ -77,9 +94,18 @@ function isMissingComponentImage({ registry, repository, tag }: ImageReference):
   return minor > newestMinor || patch > (minor === newestMinor ? newestPatch : 17);
 }
 
+/** Docker Hub's official images are a closed set, so a misspelt name is refused. */
+function isMissingRepository(reference: ImageReference): boolean {
+  const { registry, repository } = reference;
+  const official = /^(?:docker\.io\/)?library\/([^/]+)/.exec(repository)?.[1];
+  return official !== undefined && (registry === 'docker.io' || originsOf(reference).isMirror)
+    ? !OTHER_OFFICIAL_NAMES.has(official)
+    : SAYS_MISSING.test(repository);
+}
+
 /**
- * Asks the registry for an image. Docker Hub's official images are a closed set, so a misspelt name is
- * refused. Any other image is assumed to exist, with a size derived from its name. `registries` overrides this.
+ * Asks the registry for an image. Most unknown images are assumed to exist, with a size derived from their name.
+ * `registries` overrides this.
  */
 export function resolveImage(
   catalogue: Catalogue,
@@ -88,7 +114,7 @@ export function resolveImage(
 ): Resolution {
   if (registries === 'everything') return { ok: true, compressedInBytes: 0 };
   const host = reference.registry.split(':', 1)[0] ?? '';
-  if (RESERVED_DOMAINS.some((domain) => host.endsWith(domain) && !catalogued(catalogue, reference)))
+  if (RESERVED_DOMAIN.test(host) && !catalogued(catalogue, reference))
     return unreachable(reference, `dial tcp: lookup ${host} on 192.0.2.254:53: no such host`, 40_000);
   if (host === 'localhost' || host === '127.0.0.1')
     return unreachable(
@@ -103,9 +129,9 @@ export function resolveImage(
     return tagExists(known, reference.tag)
       ? { ok: true, compressedInBytes: sizeOf(known, reference.tag) }
       : notFound(reference);
-  const [account, name = ''] = reference.repository.split('/', 2);
-  if (reference.registry === 'docker.io' && account === 'library' && !OTHER_OFFICIAL_NAMES.has(name))
-    return accessDenied(reference);
+  if (isMissingRepository(reference))
+    return reference.registry === 'docker.io' ? accessDenied(reference) : notFound(reference);
+  if (SAYS_MISSING.test(reference.tag)) return notFound(reference);
   return {
     ok: true,
     compressedInBytes: 8 * MB + (fnv1a32(`${reference.registry}/${reference.repository}`) % (150 * MB)),
@@ -120,7 +146,7 @@ function digestOf(text: string): string {
 }
 
 function userOf(catalogue: Catalogue, reference: ImageReference): CriImage['user'] {
-  const repository = `${reference.registry}/${reference.repository}`;
+  const repository = repositoryOf(catalogue, reference);
   const builtIn = builtInImage(repository);
   if (builtIn) return builtIn.user;
   const name = repository.replace('docker.io/library/', '');
