@@ -67,7 +67,10 @@ export function recordStart(
   const enforced = nodeEvent(started, 'Normal', 'NodeAllocatableEnforced', message, env);
   // A kubelet builds its first status from scratch, so every pressure condition counts as new.
   const conditions = node.status?.conditions?.filter(({ type }) => existed && type === 'Ready');
-  return recordCordon(recordStatusChanges(assuming(enforced, { conditions }), status, env), env);
+  // A Node that the cluster starts with has a placeholder status, which is not that of an earlier boot.
+  // Saved runs depend on the number of these Events.
+  const known = state.isRestarted ? { conditions } : { conditions: [], nodeInfo: status.nodeInfo };
+  return recordCordon(recordStatusChanges(assuming(enforced, known), status, env), env);
 }
 
 /** Records that the node was cordoned or uncordoned since the last status check. */

@@ -102,6 +102,12 @@ function machineId(node: string): string {
 const extendedResources = (node: Node | null): ResourceList =>
   Object.fromEntries(Object.entries(node?.status?.capacity ?? {}).filter(([name]) => name.includes('/')));
 
+/** The extended resources that have left the capacity, but are still allocatable. */
+const removedResources = (node: Node | null): readonly string[] =>
+  Object.keys(node?.status?.allocatable ?? {}).filter(
+    (name) => name.includes('/') && node?.status?.capacity?.[name] === undefined,
+  );
+
 function statusOf(state: KubeletState, env: Env): NodeStatus {
   const { config } = env;
   const uuid = (what: string) =>
@@ -194,9 +200,11 @@ export function onNodeChange(state: KubeletState, change: Change, { config, cont
     const readySince = timeText(context.nowUs, context.epochSeconds);
     return stateWith(next, { agent: { ...state.agent, readySince, statusDue: true } });
   }
-  const isStale = Object.entries(extendedResources(node)).some(
-    ([name, amount]) => node.status?.allocatable?.[name] !== amount,
-  );
+  const isStale =
+    removedResources(node).length > 0 ||
+    Object.entries(extendedResources(node)).some(
+      ([name, amount]) => node.status?.allocatable?.[name] !== amount,
+    );
   return isStale ? stateWith(next, { agent: { ...state.agent, statusDue: true } }) : next;
 }
 
@@ -303,7 +311,9 @@ function armStatus({ context }: Env, name: string, afterInUs: number): void {
 /** Status of the Node: now, because something changed, or because five minutes are over. */
 export function reportStatus(state: KubeletState, env: Env): KubeletState {
   if (state.agent.phase !== 'registered') return state;
-  const body = { status: statusOf(state, env) };
+  const status = statusOf(state, env);
+  const removals = Object.fromEntries(removedResources(state.node).map((name) => [name, null]));
+  const body = { status: { ...status, allocatable: { ...removals, ...status.allocatable } } };
   const spec = {
     method: 'PATCH' as const,
     path: nodePath(env, '/status'),
@@ -316,7 +326,7 @@ export function reportStatus(state: KubeletState, env: Env): KubeletState {
     heartbeat: request(state.heartbeat, env.context, spec),
     agent: { ...state.agent, statusDue: false },
   });
-  return recordStatusChanges(next, body.status, env);
+  return recordStatusChanges(next, status, env);
 }
 
 /** The long period between reports when nothing changes. */
