@@ -73,6 +73,9 @@ export function admitted(cluster: SchedulingCluster, pod: Pod): Pod {
   );
   const spec = mapContainers(withClasses(cluster, pod.spec), ({ resources, ...container }) => ({
     ...container,
+    ...(pod.spec.hostNetwork && {
+      ports: container.ports?.map((port) => ({ ...port, hostPort: port.containerPort })),
+    }),
     resources: { ...resources, requests: { ...defaults, ...resources?.limits, ...resources?.requests } },
   }));
   return withAffinityLabelKeys({ ...pod, metadata: { ...pod.metadata, namespace, uid: 'draft' }, spec });

@@ -19,3 +19,7 @@ export function hostPortsConflict(a: string, b: string): boolean {
   if (protocolA !== protocolB || portA !== portB) return false;
   return addressA === addressB || addressA === ANY_ADDRESS || addressB === ANY_ADDRESS;
 }
+
+/** The field in which a manifest chooses a host port. With `hostNetwork`, `hostPort` is only a copy. */
+export const hostPortFieldOf = ({ hostNetwork }: Pod['spec']): string =>
+  hostNetwork ? 'containerPort' : 'hostPort';

@@ -1,5 +1,5 @@
 /** Why a kubelet has rejected a Pod, or has evicted it for a reason other than node pressure. */
-import { hostPortsConflict, hostPortsOf } from '../../../kube/pods/host-ports.ts';
+import { hostPortFieldOf, hostPortsConflict, hostPortsOf } from '../../../kube/pods/host-ports.ts';
 import { isPodActive } from '../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { RootCause } from '../../chain.ts';
@@ -41,9 +41,15 @@ function takenHostPort(pod: PodCase): RootCause | undefined {
     for (const { path, container } of containersOf(pod)) {
       const i = container.ports?.findIndex(({ hostPort }) => hostPort === number) ?? -1;
       if (i >= 0)
-        return blameSpec(pod, 'cause.host-port-taken', `${path}.ports[${i}].hostPort`, number, {
-          other: titleOf(other),
-        });
+        return blameSpec(
+          pod,
+          'cause.host-port-taken',
+          `${path}.ports[${i}].${hostPortFieldOf(object.spec)}`,
+          number,
+          {
+            other: titleOf(other),
+          },
+        );
     }
   }
   return undefined;

@@ -1,5 +1,6 @@
 /** Puts a blockage into words. The findings continue a chain, so their links may be empty. */
 import type { TextParams } from '../../../base/template.ts';
+import { hostPortFieldOf } from '../../../kube/pods/host-ports.ts';
 import { maxUnavailable } from '../../../kube/pods/rolling-update.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { Deployment } from '../../../kube/types/workload.ts';
@@ -39,7 +40,9 @@ const blame = (
 function explainHostPort({ object: { spec }, source }: PodCase, port: number): Finding {
   const [field = ''] = (['containers', 'initContainers'] as const).flatMap((list) =>
     (spec[list] ?? []).flatMap(({ ports = [] }, i) =>
-      ports.flatMap(({ hostPort }, j) => (hostPort === port ? `${list}[${i}].ports[${j}].hostPort` : [])),
+      ports.flatMap(({ hostPort }, j) =>
+        hostPort === port ? `${list}[${i}].ports[${j}].${hostPortFieldOf(spec)}` : [],
+      ),
     ),
   );
   return blame(source, 'cause.host-port', field, port);

@@ -142,11 +142,8 @@ export function podSpecDefaults(spec: PodSpec): PodSpec {
   for (const key in SPEC)
     if ((out as Record<string, unknown>)[key] === '')
       out = put(out, key, (SPEC as Record<string, unknown>)[key]);
-  for (const key of ['containers', 'initContainers', 'ephemeralContainers']) {
+  for (const key of ['containers', 'initContainers', 'ephemeralContainers'])
     out = alterEach(out, key, container);
-    if (out.hostNetwork === true && key !== 'ephemeralContainers')
-      out = alterEach(out, key, (c: Container) => alterEach(c, 'ports', hostPort));
-  }
   out = alter(out, 'overhead', storedResourceList);
   out = alter(out, 'resources', resourceRequirements);
   return alterEach(out, 'volumes', volumeDefaults);
@@ -161,8 +158,11 @@ const defaulted = new WeakMap<PodSpec, PodSpec>();
 
 function ownSpecDefaults(given: PodSpec): PodSpec {
   let spec = fill(podSpecDefaults(given), { enableServiceLinks: true });
-  spec = alterEach(spec, 'containers', requestsFromLimits);
-  spec = alterEach(spec, 'initContainers', requestsFromLimits);
+  for (const key of ['containers', 'initContainers']) {
+    spec = alterEach(spec, key, requestsFromLimits);
+    if (spec.hostNetwork === true)
+      spec = alterEach(spec, key, (c: Container) => alterEach(c, 'ports', hostPort));
+  }
   // A manifest may have anything where a spec should be.
   if (typeof given === 'object') defaulted.set(given, spec);
   return spec;
