@@ -5,6 +5,7 @@ import { healthyPodsIn } from './healthy-pods.ts';
 import { withRanks } from './ranking.ts';
 import type { Finding, Rule } from './rule.ts';
 import { RULES } from './rules/index.ts';
+import { withStandInCause } from './rules/references/stand-ins.ts';
 import { perSnapshot, type Snapshot } from './snapshot.ts';
 
 type Path = Omit<Chain, 'affected'> & Pick<Finding, 'searchFixes'>;
@@ -59,7 +60,8 @@ function allPaths(snapshot: Snapshot): readonly WholePath[] {
     for (const rule of rulesFor(resourceOfKey(subject))) {
       const findings = (rule.isFallback ?? false) === isFallback ? rule.check(subject, snapshot) : undefined;
       if (findings === undefined) continue;
-      for (const finding of 'links' in findings ? [findings] : findings) paths.push(...follow(finding));
+      for (const finding of 'links' in findings ? [findings] : findings)
+        paths.push(...follow(withStandInCause(finding, snapshot)));
     }
     return paths;
   }

@@ -27,6 +27,7 @@ import { portForwardRule } from './network/port-forward.ts';
 import { requestRule } from './network/requests.ts';
 import { dnsServiceRule, serviceRule } from './network/services.ts';
 import { referenceRules } from './references/pods.ts';
+import { standInRules } from './references/stand-ins.ts';
 import { pendingRules } from './scheduling/pending.ts';
 import { claimRules } from './storage/claims.ts';
 import { jobRules } from './workloads/jobs.ts';
@@ -61,6 +62,7 @@ export const RULES: readonly Rule[] = [
   ...claimRules,
   ...drainRules,
   ...finalizerRules,
+  ...standInRules,
   ...commandRules,
   ...etcdRules,
   ...certificateRules,

@@ -6,6 +6,7 @@
 import type { KubeObject } from '../../kube/json/value.ts';
 import type { InitialObject } from '../../kube/kinds/first-objects.ts';
 import type { AddOnAnswer, AddOnQuery } from '../../protocol/addons/queries.ts';
+import type { AddOnDenial } from '../wires/admission.ts';
 import type { PrintedLineFinder } from '../wires/files.ts';
 import type { PartId } from '../../protocol/ids.ts';
 import type { AddOnName } from '../../protocol/presets.ts';
@@ -66,6 +67,8 @@ export interface AddOn {
   /** Images that every node has already pulled, even without the preset. */
   readonly preloadedImages?: readonly string[];
   readonly programs?: readonly AddOnProgram[];
+  /** Why a created or updated object is denied, if it is. */
+  readonly denialOf?: AddOnDenial;
   /** Routes the add-on's own kinds of action to its parts. */
   readonly routeAction?: ActionRouter;
   /** Answers the page's queries from the state of its parts. Returns undefined for other add-ons' queries. */

@@ -1,4 +1,6 @@
 /** An AdmissionReview goes from kube-apiserver straight to a Pod's program, on the `http` wire. */
+import type { SortedMap } from '../../base/collections/sorted-map.ts';
+import type { KubeObject } from '../../kube/json/value.ts';
 import type { Context, Delivery } from '../sim/part.ts';
 import { headerOf, type HttpMessage, type HttpRequest, type HttpResponse } from './http.ts';
 
@@ -37,3 +39,9 @@ export function incomingReviewOf(delivery: Delivery, context: Context): Incoming
 }
 
 export const refusedAt = (address: string): string => `dial tcp ${address}: connect: connection refused`;
+
+/** An add-on's check that kube-apiserver runs itself, in place of a webhook. `objectsOf` takes an etcd prefix. */
+export type AddOnDenial = (
+  object: KubeObject,
+  objectsOf: (prefix: string) => SortedMap<KubeObject>,
+) => string | undefined;

@@ -9,6 +9,7 @@ import type { Catalogue } from '../os/catalogue.ts';
 import type { DynamicComponent } from '../sim/part.ts';
 import type { ActionRouter } from '../sim/simulator-core.ts';
 import type { Simulator } from '../sim/simulator.ts';
+import type { AddOnDenial } from '../wires/admission.ts';
 import type { ProgramConfig } from '../wires/program.ts';
 import type { Topology } from './topology.ts';
 
@@ -41,6 +42,11 @@ export const addOnsIn = ({ addOns, members }: Topology): readonly AddOnPreset[] 
 
 export const browserIn = (topology: Topology): AddOnPreset['browser'] =>
   addOnsIn(topology).find(({ browser }) => browser !== undefined)?.browser;
+
+const DENIALS = ADD_ONS.flatMap(({ denialOf }) => denialOf ?? []);
+
+export const addOnDenialOf: AddOnDenial = (object, objectsOf) =>
+  DENIALS.map((denialOf) => denialOf(object, objectsOf)).find(Boolean);
 
 export const routeAddOnAction: ActionRouter = (action) =>
   ADD_ONS.flatMap(({ routeAction }) => routeAction?.(action) ?? [])[0];

@@ -1,3 +1,4 @@
+import { runsStandIn } from '../node/runtime/runs-stand-in.ts';
 import { MANIFESTS } from '../wires/machine.ts';
 import type { LinkEntry } from '../../protocol/update.ts';
 import { nameIn } from '../../protocol/cluster-id.ts';
@@ -29,6 +30,7 @@ import type { ClusterInfo } from '../addons/descriptor.ts';
 import {
   ADD_ON_CATALOGUE,
   ADD_ON_PROGRAMS,
+  addOnDenialOf,
   addOnProcessOf,
   addOnsIn,
   browserIn,
@@ -395,6 +397,8 @@ export function partsOf(topology: Topology, bootstrap: readonly BootstrapEntry[]
         components: componentsOn(isStacked(topology) ? (cp[i] as string) : machine),
         ...(isStacked(topology) && { etcdHosts: etcdHostsOf(topology, i) }),
         hasPeers: apiservers.length > 1,
+        addOnDenialOf,
+        runsStandIn: (container) => runsStandIn(ADD_ON_CATALOGUE, container),
         allowPrivileged: true,
         isKubeadm: topology.isKubeadm === true,
         reportsGaps: (topology.backing ?? 'whole') === 'whole',

@@ -45,7 +45,7 @@ export const WEBHOOK_KINDS = {
 export interface AdmissionResponse {
   readonly uid: string;
   readonly allowed: boolean;
-  readonly status?: { readonly code: number; readonly message: string };
+  readonly status?: { readonly code: number; readonly reason?: 'BadRequest'; readonly message: string };
   readonly patchType?: 'JSONPatch';
   /** Base64. */
   readonly patch?: string;

@@ -12,6 +12,7 @@ import { CONTROLLER_MANAGER } from '../../outages.ts';
 import { type Finding, objectRule, type Rule } from '../../rule.ts';
 import { perSnapshot, type Snapshot } from '../../snapshot.ts';
 import { text } from '../../texts.ts';
+import { standInApiFinding } from '../references/stand-ins.ts';
 
 /** How long a controller may take to remove its finalizer. */
 const PATIENCE_IN_SECONDS = 3;
@@ -91,14 +92,15 @@ function heldByDiscovery(
   subject: KeyedObject,
   api: string,
   links: Finding['links'],
-  { objects }: Snapshot,
+  snapshot: Snapshot,
 ): Finding | undefined {
   const name = api.split('/').reverse().join('.');
   const key = `apiservices.apiregistration.k8s.io/${name}`;
-  const object = objects.get<ApiService>(key);
+  const object = snapshot.objects.get<ApiService>(key);
   const available = conditionOf(object?.status, 'Available');
   // The condition of the namespace lags behind a repair until the controller's next retry.
   if (object === undefined || available?.status === 'True') return undefined;
+  if (standInApiFinding({ key, object }, snapshot) !== undefined) return { links, next: [key] };
   const { namespace, name: service } = object.spec?.service ?? {};
   return {
     links: [

@@ -104,6 +104,9 @@ test('a chart installs, routes, upgrades and uninstalls without a diagnosis', ()
   );
   expect.soft(curl()).toContain('308');
   expect.soft(type('kubectl logs -n front deploy/edge')).toContain('not simulated: use-gzip');
+  expect(type("kubectl create ingress copy --class=edge --rule='a.test/*=web:80'")).toContain(
+    '"edge.example.com" denied the request: host "a.test" and path "/" is already defined in ingress default/web',
+  );
 
   type('kubectl delete ingress web; helm uninstall edge -n front', 20);
   expect(type('kubectl get pods -n front')).toContain('No resources');

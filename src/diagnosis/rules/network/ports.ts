@@ -145,15 +145,18 @@ function selectorTooWide(
     target: port.targetPort ?? port.port,
   };
   const labels = podLabelsOf(podSourceOf(backend, snapshot));
+  const canNarrow = Object.entries(labels ?? {}).some(
+    ([key, value]) => stranger.object.metadata.labels?.[key] !== value,
+  );
   return {
     links: [linkAt(service.key, text('service.selector-wide', params), describe(at))],
     rootCause: {
       subject: service.key,
       field: 'spec.selector',
       value: selector,
-      text: text('service.selector-wide.cause', params),
+      text: text(canNarrow ? 'service.selector-wide.cause' : 'service.same-labels.cause', params),
     },
-    fix: setField(service.object, 'spec.selector', labels, formatLabels(labels)),
+    ...(canNarrow && { fix: setField(service.object, 'spec.selector', labels, formatLabels(labels)) }),
   };
 }
 

@@ -52,9 +52,12 @@ function missingObject(
     ...hints,
   );
   const params = { object: pod.source.title, kind, field, value: name, namespace: namespace ?? '' };
+  const isEarlyHook = /\bpre-(?:install|upgrade|rollback)\b/.test(
+    pod.source.object.metadata.annotations?.['helm.sh/hook'] ?? '',
+  );
   return {
     links: [symptom, link],
-    rootCause: causeAt(pod.source.key, text('cause.not-found', params)),
+    rootCause: causeAt(pod.source.key, text(isEarlyHook ? 'cause.hook-order' : 'cause.not-found', params)),
     ...renameFix(pod, field, closest),
   };
 }

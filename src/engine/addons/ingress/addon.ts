@@ -1,16 +1,23 @@
 /** Ingress and the Gateway API with ingress-nginx. */
+import type { Ingress } from '../../../kube/types/network.ts';
 import { idleLoad, MB } from '../../os/catalogue.ts';
 import { fixedResponse, listen, logNotSimulated } from '../../os/program-steps.ts';
 import type { AddOn } from '../descriptor.ts';
 import { createCertgen } from './certgen/certgen.ts';
 import { INGRESS_IMAGE } from './image.ts';
+import { builtInDenialOf } from './ingress-nginx/admission.ts';
 import { createIngressInContainer } from './ingress-nginx/in-container.ts';
 import { ingressAddOnObjects } from './manifests.ts';
 
 export const ingress: AddOn = {
   presets: {
     ingress: {
-      load: () => Promise.all([import('./manifests.ts'), import('./ingress-nginx/in-container.ts')]),
+      load: () =>
+        Promise.all([
+          import('./manifests.ts'),
+          import('./ingress-nginx/in-container.ts'),
+          import('./ingress-nginx/admission.ts'),
+        ]),
       manifests: () => ingressAddOnObjects(),
     },
   },
@@ -31,6 +38,10 @@ export const ingress: AddOn = {
     shell: 'none',
     user: '65532',
   })),
+  denialOf: (object, objectsOf) =>
+    object.kind === 'Ingress' && object.apiVersion === 'networking.k8s.io/v1'
+      ? builtInDenialOf(object as Ingress, objectsOf)
+      : undefined,
   preloadedImages: [INGRESS_IMAGE],
   programs: [
     {

@@ -6,11 +6,13 @@ import type { Resource } from '../../../kube/kinds/kinds.ts';
 import type { Selector } from '../../../kube/notation/labels.ts';
 import type { Status } from '../../../kube/api/status.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
+import type { Container } from '../../../kube/types/pod.ts';
 import type { AdmissionResponse, Webhook, WebhookPhase } from '../../../kube/types/webhook.ts';
 import type { WebhookCalled } from '../../../protocol/addons/webhooks.ts';
 import type { StageMark } from '../../../protocol/view-state.ts';
 import type { EventId, PartId } from '../../../protocol/ids.ts';
 import type { Context } from '../../sim/part.ts';
+import type { AddOnDenial } from '../../wires/admission.ts';
 import type { Endpoint } from '../../wires/packet.ts';
 import type { EtcdRequest } from '../../wires/etcd.ts';
 import type { HttpRequest, HttpResponse } from '../../wires/http.ts';
@@ -37,6 +39,9 @@ export interface ApiserverConfig {
   readonly allowPrivileged?: boolean;
   /** Warn about fields that are not simulated. Off where responses are compared with a real server's. */
   readonly reportsGaps?: boolean;
+  readonly addOnDenialOf?: AddOnDenial;
+  /** Whether the runtime would replace the container's program with a stand-in. */
+  readonly runsStandIn?: (container: Container) => boolean;
   /** The administrator gets access through RBAC, as kubeadm sets it up, and is not in `system:masters`. */
   readonly isKubeadm?: boolean;
 }
@@ -294,6 +299,8 @@ export interface StageWorld {
   writing(prefix: string): readonly KubeObject[];
   /** All cached objects of a resource in a namespace. */
   cachedIn(prefix: string, namespace: string): readonly KubeObject[];
+  addOnDenialOf(object: KubeObject): string | undefined;
+  runsStandIn(container: Container): boolean;
   aggregatedApis(): readonly AggregatedApi[];
   /** Resources that definitions have brought. */
   readonly custom: readonly Resource[];

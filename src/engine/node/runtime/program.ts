@@ -1,3 +1,4 @@
+import { STAND_IN_LOG_PREFIX } from '../../../kube/support/stand-ins.ts';
 import type { PartId, PartKind } from '../../../protocol/ids.ts';
 import type { Credentials } from '../../os/files/file-system.ts';
 import { fixedResponse, listen, type OnTerm, stderr, stdout, type Step } from '../../os/program-steps.ts';
@@ -63,9 +64,7 @@ export function fails(steps: readonly Step[], code = 1): Program {
 
 /** Stands in for an unknown program. Its log and its responses say so, or they would pass for the real ones. */
 export const standIn = (what: string, { hostname }: { readonly hostname: string }): readonly Step[] => [
-  ...stdout(
-    `(Kube Orrery does not know what ${what} does: it runs, answers on every port, and ends on SIGTERM)`,
-  ),
+  ...stdout(`${STAND_IN_LOG_PREFIX}${what} does: it runs, answers on every port, and ends on SIGTERM)`),
   listen(
     0,
     fixedResponse(`This is a stand-in in the Pod ${hostname}: Kube Orrery does not simulate ${what}.\n`),
@@ -85,7 +84,7 @@ export const ignoredSettings = (program: string, names: readonly string[]): read
 
 const SKIPPED = 'is not simulated; it is assumed to succeed';
 
-const skippedNotice = (what: string): string => `${what} ${SKIPPED}`;
+export const skippedNotice = (what: string): string => `${what} ${SKIPPED}`;
 
 /** `isTested`: the assumption decides an `if` or a loop of a script. */
 export const skippedNotices = (what: string, isTested = false): readonly string[] => [

@@ -1,8 +1,10 @@
 /** The Ingress controller: it does what Ingress objects say, with requests that arrive at its ports. */
 import type { Context, Delivery, Part } from '../../../sim/part.ts';
 import { addInformer, allSynced, handleInformers, startInformers } from '../../../client-go/informer.ts';
+import { incomingReviewOf } from '../../../wires/admission.ts';
 import { PROGRAM_TIMERS } from '../../../wires/program.ts';
 import type { SocketEvent } from '../../../wires/syscall.ts';
+import { answerReview } from './admission.ts';
 import { logDenial } from './denials.ts';
 import { isBuiltIn } from './built-in.ts';
 import { joinElection, onElection } from './election.ts';
@@ -27,6 +29,7 @@ import { closeSocket, draftOf, type Dispatch } from './proxy/dispatch.ts';
 import { onReadTimeout, READ_TIMER } from './proxy/upstream.ts';
 import { handleReporting } from './status/reporting.ts';
 import {
+  cachesOf,
   configMapInformer,
   INGRESSES,
   onChanges,
@@ -153,6 +156,12 @@ function handle(
   context: Context,
 ): IngressState {
   if (state.phase === 'ended') return state;
+  const review = incomingReviewOf(delivery, context);
+  if (review !== undefined) {
+    if (state.phase !== 'serving' || review.port !== options.flags.webhookPort) review.refuse();
+    else answerReview(review, cachesOf(state.informers), options.flags);
+    return state;
+  }
   if (delivery.kind === 'message' && delivery.wire === 'syscall')
     return withTraffic(options, state, context, (turn) =>
       onSocket(turn, delivery.body as SocketEvent, delivery.exchange),

@@ -109,7 +109,7 @@ function gatewayCaches(informers: InformerSet): GatewayCaches | undefined {
   };
 }
 
-const cachesOf = (informers: InformerSet): Caches => ({
+export const cachesOf = (informers: InformerSet): Caches => ({
   ingresses: storeOf<Ingress>(informers, 'ingresses'),
   classes: storeOf<IngressClass>(informers, 'ingressclasses'),
   services: storeOf<Service>(informers, 'services'),

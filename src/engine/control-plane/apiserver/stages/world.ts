@@ -1,6 +1,7 @@
 import { SortedMap } from '../../../../base/collections/sorted-map.ts';
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import type { Resource } from '../../../../kube/kinds/kinds.ts';
+import type { Container } from '../../../../kube/types/pod.ts';
 import { type AggregatedApi, API_SERVICES } from '../aggregated-groups.ts';
 import { aggregatedApisOf } from '../availability.ts';
 import { customResourcesIn, DEFINITIONS } from '../custom-resources/definitions.ts';
@@ -53,6 +54,14 @@ export class DispatchWorld implements StageWorld {
 
   get reachesEtcd(): boolean {
     return this.env.draft.refusals === 0;
+  }
+
+  addOnDenialOf(object: KubeObject): string | undefined {
+    return this.env.config.addOnDenialOf?.(object, (prefix) => this.objectsOf(prefix));
+  }
+
+  runsStandIn(container: Container): boolean {
+    return this.env.config.runsStandIn?.(container) ?? false;
   }
 
   metrics(): string {

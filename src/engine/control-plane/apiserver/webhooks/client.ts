@@ -90,9 +90,9 @@ export function routeOf(env: Env, hook: Webhook): Route {
   if (pod === undefined) return { otherwise: { gap: `${address} is not a Pod, and is never called` } };
   const server = serverIn(env, pod, port);
   const kind = server && env.context.kindOf(server);
-  if (kind === 'process' || kind === 'js-webhook')
+  if (kind === 'process' || kind === 'js-webhook' || kind === 'ingress')
     return { endpoint, server, otherwise: transportFailure(hook, TIMED_OUT) };
-  // An add-on, such as ingress-nginx, is modelled without its webhook.
+  // The other add-ons are modelled without their webhooks.
   if (kind || env.config.programOf === undefined)
     return { endpoint, otherwise: programGap(pod.metadata.name ?? '') };
   const isSilent = !env.context.hasPower(pod.spec.nodeName ?? '');

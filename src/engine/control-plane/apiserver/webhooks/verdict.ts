@@ -82,7 +82,11 @@ function verdictOfResponse(call: Call, sent: WebhookCall, response: AdmissionRes
       outcome: 'denied',
       message,
       warnings,
-      refusal: { ...plainError(text), code: Math.max(400, status?.code ?? 0) },
+      refusal: {
+        ...plainError(text),
+        ...(status?.reason && { reason: status.reason }),
+        code: Math.max(400, status?.code ?? 0),
+      },
     };
   }
   if (response.patch === undefined) return { outcome: 'allowed', warnings };

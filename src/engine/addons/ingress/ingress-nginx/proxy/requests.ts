@@ -58,7 +58,7 @@ function onRequest(turn: Dispatch, event: DataEvent, exchange: EventId): void {
   if (event.to.port === flags.healthzPort)
     return reply(turn, event.socket, healthPage(request, turn.phase === 'serving'), request, exchange);
   if (event.to.port === flags.webhookPort) {
-    const notice = '(Kube Orrery: the admission webhook is not simulated)\n';
+    const notice = '(Kube Orrery: calling the admission webhook directly is not simulated)\n';
     return reply(turn, event.socket, { code: 501, headers: [], body: notice }, request, exchange);
   }
   const asker: ClientRequest = {

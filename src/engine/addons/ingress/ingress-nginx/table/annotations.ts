@@ -32,6 +32,9 @@ export const CONFIG_MAP_KEYS: ReadonlySet<string> = new Set([
   'proxy-read-timeout',
   'proxy-next-upstream',
   'proxy-next-upstream-tries',
+  // Only the admission webhook reads these.
+  'strict-validate-path-type',
+  'allow-snippet-annotations',
 ]);
 
 export interface Annotated {

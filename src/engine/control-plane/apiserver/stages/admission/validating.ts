@@ -1,4 +1,6 @@
 import { isRefusal, NO_STAGE_OUTPUT, type Stage } from '../../types.ts';
+import { standInWarnings } from '../../warnings/stand-ins.ts';
+import { addOnChecks } from './add-ons.ts';
 import { certificateChecks } from './certificates.ts';
 import { limitRangerCheck } from './limit-ranger.ts';
 import { modelLimits } from './model-limits.ts';
@@ -24,6 +26,8 @@ const VALIDATING: readonly Stage[] = [
   podResize,
   admissionPolicies,
   modelLimits,
+  addOnChecks,
+  standInWarnings,
 ];
 
 /** Plugins that see the object as it will be stored. Each gives its own warnings. Webhooks and ResourceQuota follow. */

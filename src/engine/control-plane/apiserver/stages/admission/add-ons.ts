@@ -1,0 +1,10 @@
+import { badRequest } from '../../../../../kube/api/status.ts';
+import { NO_STAGE_OUTPUT, type Stage } from '../../types.ts';
+
+/** Denies what the webhooks of the built-in add-ons would deny on a real cluster. */
+export const addOnChecks: Stage = ({ object, info }, world) => {
+  if (object === undefined || info.subresource !== '' || info.verb.startsWith('delete'))
+    return NO_STAGE_OUTPUT;
+  const denial = world.addOnDenialOf(object);
+  return denial === undefined ? NO_STAGE_OUTPUT : badRequest(denial);
+};

@@ -1,0 +1,70 @@
+/** A stand-in replaces an unknown program. Its ServiceAccount's permissions show what the real one might have done. */
+import { allows } from '../api/rbac-rules.ts';
+import type { KubeObject } from '../json/value.ts';
+import type { PodSpec } from '../types/pod.ts';
+import type { PolicyRule, Role, RoleBinding } from '../types/rbac.ts';
+
+export const STAND_IN_LOG_PREFIX = '(Kube Orrery does not know what ';
+
+export interface Grant {
+  readonly rule: PolicyRule;
+  /** Undefined for all namespaces. */
+  readonly namespace: string | undefined;
+}
+
+/** The rules of the bindings that name a Pod's ServiceAccount. `list` takes a plural such as `roles`. */
+export function grantsOf(
+  namespace: string | undefined,
+  { serviceAccountName }: PodSpec,
+  list: (plural: string) => readonly KubeObject[],
+): readonly Grant[] {
+  const account = serviceAccountName || 'default';
+  const bindings = [...list('clusterrolebindings'), ...list('rolebindings')] as RoleBinding[];
+  return bindings
+    .filter(({ subjects, metadata }) =>
+      subjects?.some(
+        (one) =>
+          one.kind === 'ServiceAccount' &&
+          one.name === account &&
+          (one.namespace || metadata.namespace) === namespace,
+      ),
+    )
+    .flatMap(({ roleRef, metadata: { namespace: scope } }) => {
+      const role: Role | undefined = list(roleRef.kind === 'Role' ? 'roles' : 'clusterroles').find(
+        ({ metadata }) => metadata.name === roleRef.name && (metadata.namespace ?? scope) === scope,
+      );
+      return (role?.rules ?? []).map((rule) => ({ rule, namespace: scope }));
+    });
+}
+
+interface Target {
+  readonly group: string;
+  readonly resource: string;
+  readonly namespace: string;
+}
+
+const permits = ({ rule, namespace }: Grant, verb: string, target: Target, subresource = ''): boolean =>
+  (namespace ?? target.namespace) === target.namespace &&
+  allows(rule, { ...target, verb, subresource, name: '', path: '' });
+
+export const mayCreate = (grants: readonly Grant[], target: Target): boolean =>
+  grants.some((grant) => permits(grant, 'create', target));
+
+/** A controller writes the status. A wildcard for the API group says nothing about what a program is for. */
+export const isControllerOf = (grants: readonly Grant[], target: Target): boolean =>
+  grants.some(
+    (grant) =>
+      grant.rule.apiGroups?.includes(target.group) &&
+      ['update', 'patch'].some((verb) => permits(grant, verb, target, 'status')),
+  );
+
+const WRITE_VERBS = new Set(['*', 'create', 'update', 'patch', 'delete']);
+/** Even programs that manage no objects write these. */
+const BOOKKEEPING = /^(?:events|leases)$|reviews$/;
+
+export const mayChangeObjects = (grants: readonly Grant[]): boolean =>
+  grants.some(
+    ({ rule: { verbs, resources } }) =>
+      verbs.some((verb) => WRITE_VERBS.has(verb)) &&
+      resources?.some((resource) => !BOOKKEEPING.test(resource)),
+  );
