@@ -408,3 +408,6 @@ export interface CriLogLine {
 
 /** As the input of an `Attach`: the container's terminal sends SIGINT to its foreground processes. */
 export const CTRL_C = '\x03';
+
+/** Why `Attach` fails for a program whose standard input is not simulated. */
+export const NO_STDIN_READER = 'nothing in it reads what is typed';

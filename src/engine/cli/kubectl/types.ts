@@ -63,6 +63,8 @@ export interface CommandRequest {
   readonly timeoutInUs?: number;
   /** All of standard input, for a command in a container. */
   readonly stdin?: string;
+  /** On `attach`: no more input follows. */
+  readonly closesStdin?: true;
   /** The headers of `--as`, names in lower case. */
   readonly impersonation?: HttpRequest['headers'];
   /** As in `HttpRequest`; left out for the administrator's client certificate. */

@@ -4,7 +4,7 @@
  */
 import { LIMITS } from '../../../base/limits.ts';
 import type { Context } from '../../sim/part.ts';
-import { CTRL_C } from '../../wires/cri.ts';
+import { CTRL_C, NO_STDIN_READER } from '../../wires/cri.ts';
 import { answer, answerError, answerMissing, withContainer } from './answers.ts';
 import { absolute } from '../../os/files/paths.ts';
 import type { Output } from '../../shell/host.ts';
@@ -33,12 +33,12 @@ import {
   withFiles,
   writeLog,
 } from './execution.ts';
-import { type Files, isInstalled, readScript } from './files.ts';
+import { type Files, readScript } from './files.ts';
 import { truncateOutput } from './pacing.ts';
 import { environmentOf } from './programs.ts';
 import { scriptOfInput } from './shell/client-input.ts';
 import { containerHostOf } from './shell/host.ts';
-import { holdsProgram } from './shell/image-programs.ts';
+import { hasProgram } from './shell/image-programs.ts';
 import { type CommandProgress, runAhead } from './shell/run-ahead.ts';
 import { createContainerShell } from './shell/start.ts';
 import type { Call, Caller, ContainerRecord, Reply, RunningCommand, RuntimeState } from './types.ts';
@@ -61,7 +61,7 @@ export function commandIn(
   const cwd = record.spec.workingDir ?? '/';
   const image = imageOfContainer(state, record);
   const isScript = typed.includes('/') && readScript(files, absolute(typed, cwd)) !== undefined;
-  if (!isScript && !holdsProgram(name, image) && !isInstalled(files, name)) return null;
+  if (!isScript && !hasProgram(name, image, files)) return null;
   const place = startupEnvOf(state, record, files, context);
   const env = environmentOf(record.spec, place.hostname);
   return withArgv(createContainerShell(image, place, { env, cwd, stdin }), argv);
@@ -149,15 +149,14 @@ export function attach(
   }
   const prompt = record?.program?.prompt;
   if (!prompt || record?.info.state !== 'RUNNING') {
-    const why =
-      record?.info.state === 'EXITED'
-        ? 'container is in CONTAINER_EXITED state'
-        : 'nothing in it reads what is typed';
+    const why = record?.info.state === 'EXITED' ? 'container is in CONTAINER_EXITED state' : NO_STDIN_READER;
     answerError(context, reply, 'Unknown', `failed to attach to container: ${why}`);
     return state;
   }
-  const script = scriptOfInput(record.program, call.stdin);
-  return goOn(state, begun(call.container, withScript(prompt, script), reply, ATTACHED), 0, context);
+  const typed = withScript(prompt, scriptOfInput(record.program, call.stdin));
+  const command = begun(call.container, typed, reply, ATTACHED);
+  if (!call.closesStdin) return goOn(state, command, 0, context);
+  return goOn(state, { ...command, shell: withScript(typed, 'exit'), isLastInput: true }, 0, context);
 }
 
 /** Joins consecutive writes to a stream, so that an endless loop does not pile them up. */
@@ -310,7 +309,8 @@ function finish(
   const logged = output.length === 0 ? record : writeLog(state, record, outputLinesOf(output), context);
   const program = record.program && { ...record.program, prompt: shell };
   const next = withContainer(state, { ...logged, program });
-  if (end.kind === 'prompt') return next;
+  // A syntax error discards the rest of the input, including the final `exit`.
+  if (end.kind === 'prompt' && !command.isLastInput) return next;
   const { exitCode, reason } = endOf(end.code);
   return endContainer(next, container, exitCode, reason, context, false);
 }

@@ -3,6 +3,7 @@ import { type Credentials, FileError, type FileSystem } from '../../os/files/fil
 import { makeDirectories, openFileSystem, orUndefined } from '../../os/files/open.ts';
 import { isWithin } from '../../os/files/paths.ts';
 import { type FileStore, mountOf, pathOnDisk } from '../../os/files/store.ts';
+import { file } from '../../os/files/tree.ts';
 import type { CriMount } from '../../wires/cri.ts';
 
 /** A working copy of a container's files, and the user that its processes run as. */
@@ -38,6 +39,15 @@ export function readFile(files: Files, path: string): string | undefined {
 /** The contents of a program that a package manager installed. */
 const BINARY = '\u007FELF\n';
 
+/** A program that came with the image. */
+export const IMAGE_PROGRAM = file(`${BINARY}\0`, 0o755);
+
+/** Whether a program of the image has been deleted or renamed. */
+export function isRemoved(files: Files, name: string): boolean {
+  const path = `/usr/bin/${name}`;
+  return files.image.has(path) && openFiles(files).stat(path) === undefined;
+}
+
 /** Throws a `FileError`. */
 export function installProgram(files: FileSystem, name: string): void {
   makeDirectories(files, '/usr/bin');
@@ -52,7 +62,7 @@ export function isInstalled(files: Files, name: string): boolean {
 /** Undefined if the file is missing or is a binary. */
 export function readScript(files: Files, path: string): string | undefined {
   const text = readFile(files, path);
-  return text === BINARY ? undefined : text;
+  return text?.startsWith(BINARY) ? undefined : text;
 }
 
 export const exists = (files: Files, path: string): boolean => openFiles(files).stat(path) !== undefined;

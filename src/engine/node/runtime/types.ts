@@ -155,6 +155,8 @@ export interface RunningCommand {
   readonly timeoutInSeconds: number;
   /** It was typed to the shell that waits in the container: that shell goes on from where it ends. */
   readonly isAttached: boolean;
+  /** The attached shell's standard input is closed after it. */
+  readonly isLastInput?: true;
   /** Its notices go to the container's log. */
   readonly isHook?: true;
   readonly reply: Reply;

@@ -2,21 +2,24 @@
 import { containerStatusOf } from '../../../../kube/pods/pod-status.ts';
 import type { Container, Pod } from '../../../../kube/types/pod.ts';
 import { clientPromptOf } from '../../../os/clients/prompts.ts';
-import { CTRL_C } from '../../../wires/cri.ts';
+import { CTRL_C, NO_STDIN_READER } from '../../../wires/cri.ts';
 import { isOn, type CommandLine } from '../command-line.ts';
 import { pathOf, subjectOf } from '../resource-args.ts';
 import { runRemotely } from '../remote-command.ts';
-import { discover, fail, followStream, JSON_OR_ANY, print } from '../script.ts';
+import { discover, fail, followStream, JSON_OR_ANY, print, printExact } from '../script.ts';
 import { failureOf } from '../status-text.ts';
 import { enterClient } from '../terminal/client-prompt.ts';
 import type { AfterDetachOptions, CommandRequest, Script, Shell, Step } from '../types.ts';
-import { afterDetach } from './after-detach.ts';
+import { afterDetach, type Attached } from './after-detach.ts';
 import { attachableContainer, attachablePod, streamRequest } from './attachable-pod.ts';
 import { completedPodError } from './exec.ts';
 import { PODS } from './pods-of-object.ts';
 
 const WELCOME =
   "All commands and output from this session will be recorded in container logs, including credentials and sensitive information passed through the command prompt.\nIf you don't see a command prompt, try pressing enter.";
+
+const INPUT_NOT_SIMULATED =
+  "kube-orrery: piped input to this container's program is not simulated. It works for shells, their tools and database clients.";
 
 interface Place {
   readonly pod: Pod;
@@ -72,6 +75,27 @@ const specOf = ({ pod: { spec }, container }: Place): Partial<Container> =>
 const clientPromptIn = ({ command = [], args = [] }: Partial<Container>) =>
   clientPromptOf([...command, ...args]);
 
+/** Sends piped input and its end. A waiting shell responds with its output; other programs write to the log. */
+function* pipeInto(place: Place, attached: Attached, input: string): Script {
+  const request = streamRequest('attach', place.pod, place.container, {
+    command: [],
+    stdin: true,
+    tty: false,
+  });
+  const hasPrompt = (yield* runRemotely(request, '')).hasRun;
+  const { stdout, stderr, error, hasRun } = yield* runRemotely({ ...request, closesStdin: true }, input);
+  const isUnread = error.includes(NO_STDIN_READER);
+  const hasExited = /CONTAINER_EXITED|container not found/.test(error);
+  if (isUnread ? input !== '' : !hasRun && !hasExited) {
+    yield* afterDetach({ ...attached, afterwards: { ...attached.afterwards, waitsForEnd: false } }, false);
+    return yield* fail(isUnread ? INPUT_NOT_SIMULATED : error);
+  }
+  yield* printExact(stdout);
+  yield* print(stderr, 'stderr');
+  if (!hasPrompt) yield* showOutput({ ...place, fromStart: true });
+  return yield* afterDetach(attached, false);
+}
+
 /** Talks to the shell that waits in a container; of anything else it shows what it prints, until it ends. */
 export function* attachTo(line: CommandLine, shell: Shell, place: Place): Script {
   const { pod, container, afterwards } = place;
@@ -86,11 +110,19 @@ export function* attachTo(line: CommandLine, shell: Shell, place: Place): Script
     yield* showOutput(place);
     return yield* afterDetach(attached, false);
   }
+  return yield* attachToRunning(line, shell, place, attached);
+}
+
+function* attachToRunning(line: CommandLine, shell: Shell, place: Place, attached: Attached): Script {
+  const { pod, container, afterwards } = place;
   const spec = specOf(place);
+  const piped = shell.files['-'];
   const hasTty = spec['tty'] === true;
-  const stdin = isOn(line, 'stdin') && shell.files['-'] === undefined;
+  const stdin = isOn(line, 'stdin') && piped === undefined;
   const tty = stdin && hasTty;
   if (!afterwards.isQuiet) yield* welcome(container, isOn(line, 'tty') && !hasTty);
+  if (piped !== undefined && isOn(line, 'stdin') && spec['stdin'] === true)
+    return yield* pipeInto(place, attached, piped);
   const request = streamRequest('attach', pod, container, { command: [], stdin, tty });
   const inside = { ...attached, ask: request, isAttached: true, isBash: false, cwd: '/' };
   const client = tty ? clientPromptIn(spec) : undefined;

@@ -22,7 +22,7 @@ export const HTTP_CLIENTS: ReadonlyMap<string, Client> = new Map([
 ]);
 
 const NO_DNS =
-  'kube-orrery: the terminal is outside the cluster, and resolves only localhost. Use kubectl port-forward for a Service, and curl --resolve for an Ingress host.';
+  'kube-orrery: the terminal is outside the cluster, and resolves only localhost and the names in /etc/hosts. Use kubectl port-forward for a Service, and curl --resolve for an Ingress host.';
 
 const NOT_TYPED =
   'kube-orrery: public files are downloaded only for an https address that you type in the terminal, and not in labs or background jobs.';
@@ -65,7 +65,7 @@ function placeOf(name: string, shell: Shell): ClientProgramConfig {
     namedFiles: namedFilesOf(argv, (path) => readLocalFile(shell, path)),
     resolver: 'glibc',
     resolvConf: '',
-    hosts: `127.0.0.1\tlocalhost\n${publicHost === undefined ? '' : `${PUBLIC_ADDRESS}\t${publicHost}\n`}`,
+    hosts: `127.0.0.1\tlocalhost\n${publicHost === undefined ? '' : `${PUBLIC_ADDRESS}\t${publicHost}\n`}${readLocalFile(shell, '/etc/hosts') ?? ''}`,
     address: '127.0.0.1',
     container: '',
     containerId: '',

@@ -2,6 +2,8 @@
 import type { Account, CatalogueImage } from '../../../os/catalogue.ts';
 import { LINUX_TREE } from '../../../os/files/linux-tree.ts';
 import { file, type ImageFiles, omitted, symlink } from '../../../os/files/tree.ts';
+import { IMAGE_PROGRAM } from '../files.ts';
+import { addedProgramsOf } from '../shell/image-programs.ts';
 
 interface BaseSystem {
   readonly accounts: readonly Account[];
@@ -87,6 +89,7 @@ function buildFiles(image: CatalogueImage | undefined): ImageFiles {
     ['/etc/shadow', file(accounts.map(({ name }) => `${name}:*:20000:0:99999:7:::\n`).join(''), 0o600)],
     ...(osRelease === undefined ? [] : [['/etc/os-release', osRelease] as const]),
     ...Object.entries(omitted(omittedFiles)),
+    ...(image ? addedProgramsOf(image) : []).map((name) => [`/usr/bin/${name}`, IMAGE_PROGRAM] as const),
     ...Object.entries(image?.files ?? {}),
   ]);
 }

@@ -9,6 +9,7 @@ import type { DatabaseAccess, DatabaseEngine } from '../../../wires/program.ts';
 import { ends, fails, type Program, server } from '../program.ts';
 import { prepareDirectories, secretOf } from './entrypoint.ts';
 import {
+  accountNamed,
   fileSystemOf,
   firstFailure,
   type Launch,
@@ -292,7 +293,19 @@ export const mysql: Server = (launch) => {
   };
 };
 
+/** A volume at /var/run hides the image's directory. The entrypoint makes a new one, and ignores a failure. */
+function makeSocketDirectory(launch: Launch): void {
+  const path = '/var/run/postgresql';
+  const { uid } = accountNamed(launch, POSTGRES.account) ?? {};
+  if (!launch.hasEntrypoint || uid === undefined) return;
+  firstFailure(launch, [
+    { do: 'mkdir', path, mode: 0o3775, error: '' },
+    { do: 'chown', path, uid, error: '' },
+  ]);
+}
+
 export const postgres: Server = (launch) => {
+  makeSocketDirectory(launch);
   const isOldMount = launch.files.mounts.some(({ containerPath }) => containerPath === OLD_POSTGRES_DATA);
   if (!isOldMount || !POSTGRES.dataDirectory(launch).endsWith('/docker')) return start(launch, POSTGRES);
   return fails(

@@ -40,7 +40,7 @@ export const interpreter: Server = (launch) => {
   if (argv.length < 2 && launch.isStdinOpen)
     return server(stderr(`(Kube Orrery: ${argv[0]} waits for input, but its prompt is not simulated)`), null);
   if (argv.length < 2) return { steps: [{ do: 'exit', code: 0 }], onTerm: null, shell: null };
-  const steps = readOneLiner(argv);
+  const steps = readOneLiner(argv, launch.env);
   if (steps !== undefined) return { steps, onTerm: null, shell: null };
   if (argv.includes('http.server')) return httpServer(launch);
   return missingScript(launch) ?? server(standIn(argv.join(' '), launch), null);

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { piText, readOneLiner } from './one-liner.ts';
 
 const of = (...words: string[]) =>
-  readOneLiner(words)
+  readOneLiner(words, new Map([['INDEX', '3']]))
     ?.slice(1)
     .map((step) => (step.do === 'print' ? step.text : step.do === 'exit' ? step.code : step.do));
 
@@ -24,4 +24,20 @@ it('says that it skips other statements, and does not end an endless loop or a s
   expect(of('python3', '-c', 'import flask')).toEqual([notice, 0]);
   expect(of('python3', '-c', 'import time\nwhile True: time.sleep(5)')).toEqual([notice]);
   expect(of('node', '-e', 'require("http").createServer(f).listen(80)')).toBeUndefined();
+});
+
+const UNKNOWN = expect.stringContaining('unknown condition is not simulated');
+
+it.each([
+  ['if os.environ["INDEX"] == "0":\n  sys.exit(3)', [0]],
+  ['if int(os.environ.get("INDEX")) % 2 == 1: sys.exit(4)', [4]],
+  [
+    'i = int(os.getenv("INDEX", "0"))\nif i < 3:\n  exit(1)\nelif i >= 3:\n  print("b")\nelse:\n  exit(2)',
+    ['b', 0],
+  ],
+  ['if __name__ == "__main__":\n  if not os.getenv("INDEX"):\n    exit(1)\n  else:\n    exit(2)', [2]],
+  ['if random() > 0.5:\n  exit(1)\nelse:\n  exit(2)\nprint("end")', [UNKNOWN, 'end', 0]],
+  ['i = 0\ni += 1\nif i == 0: exit(1)', [expect.stringContaining('is not run'), UNKNOWN, 0]],
+])('takes only the branch that applies: %j', (source, expected) => {
+  expect(of('python3', '-c', source)).toEqual(expected);
 });

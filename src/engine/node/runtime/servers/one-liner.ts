@@ -1,8 +1,10 @@
 /**
  * Reads the programs of `perl -e`, `python -c` and `node -e` without running them. It understands printed texts,
- * sleeps, exits and the digits of pi, and reports that it skips the rest.
+ * sleeps, exits, simple conditions and the digits of pi, and reports that it skips the rest.
  */
 import { stderr, type Step } from '../../../os/program-steps.ts';
+import { skippedNotice } from '../program.ts';
+import { statementsOf } from './branches.ts';
 
 /** Flags whose next word is a program: `-c`, `-e`, `-wle`, `-r`. */
 const PROGRAM_FLAG = /^-[a-z]*[cer]$/;
@@ -65,13 +67,20 @@ function stepsOf(statement: string): readonly Step[] {
 }
 
 /** Undefined if the command line has no program, or one that is a server. */
-export function readOneLiner(words: readonly string[]): readonly Step[] | undefined {
+export function readOneLiner(
+  words: readonly string[],
+  env: ReadonlyMap<string, string>,
+): readonly Step[] | undefined {
   const flag = words.findIndex((word, i) => i > 0 && PROGRAM_FLAG.test(word));
   const source = flag < 0 ? undefined : words[flag + 1];
   if (source === undefined || SERVES.test(source)) return undefined;
   const steps: Step[] = [];
   let isComplete = true;
-  for (const statement of source.split(/[;\n]/).map((text) => text.trim())) {
+  for (const statement of statementsOf(source, env)) {
+    if (statement === null) {
+      steps.push(...stderr(`(Kube Orrery: ${skippedNotice('an if statement with an unknown condition')})`));
+      continue;
+    }
     const own = stepsOf(statement);
     if (own.length === 0 && !HARMLESS.test(statement)) isComplete = false;
     steps.push(...own);

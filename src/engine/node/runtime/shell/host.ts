@@ -10,7 +10,7 @@ import { argvOf, programOfArguments } from '../programs.ts';
 import { INTERPRETERS } from '../servers/interpreter-names.ts';
 import { CATALOGUE, type ContainerRecord, type RuntimeState } from '../types.ts';
 import { assumeSuccess, CONTAINER_TOOLS, type ContainerView } from './container-tools.ts';
-import { holdsProgram, isSystemProgram, shDialectOf } from './image-programs.ts';
+import { hasProgram, isSystemProgram, shDialectOf } from './image-programs.ts';
 
 export interface ContainerHost extends ShellHost {
   /** The signals that commands have sent to PID 1, or to the nginx that runs beside the shell. */
@@ -111,7 +111,7 @@ export function containerHostOf(
   const signals: string[] = [];
   const instant = (run: (tool: ProgramContext) => number): ShellProgram => ({ kind: 'instant', run });
   const findProgram = (name: string, args: readonly string[]): ShellProgram | undefined => {
-    if (!holdsProgram(name, image) && !isInstalled(files, name)) return undefined;
+    if (!hasProgram(name, image, files)) return undefined;
     const client = state.kernel === '' ? undefined : networkClientOf(record, name, args);
     if (client !== undefined) return client;
     if (name === 'tail' && args.includes('/dev/zero'))

@@ -1,6 +1,7 @@
 /** Which programs an image contains, and which shell is its `sh`. */
 import type { CatalogueImage } from '../../../os/catalogue.ts';
 import type { Dialect } from '../../../shell/host.ts';
+import { type Files, isInstalled, isRemoved } from '../files.ts';
 import { INTERPRETERS } from '../servers/interpreter-names.ts';
 
 const setOf = (...rows: readonly string[]): ReadonlySet<string> => new Set(rows.join(' ').split(' '));
@@ -80,6 +81,16 @@ export function holdsProgram(name: string, image: CatalogueImage | undefined): b
   if (client) return own.some((word) => word === client.server);
   return INTERPRETERS.has(name) && own.some((word) => name.startsWith(word.replace(/\d+$/, '')));
 }
+
+/** Whether a running container has a program, after what was installed and removed in it. */
+export const hasProgram = (name: string, image: CatalogueImage | undefined, files: Files): boolean =>
+  holdsProgram(name, image) ? !isRemoved(files, name) : isInstalled(files, name);
+
+/** The tools and database clients that an image adds to its base system. */
+export const addedProgramsOf = (image: CatalogueImage): readonly string[] =>
+  [...(image.tools ?? []), ...DATABASE_CLIENTS.keys()].filter(
+    (name) => !isSystemProgram(name) && holdsProgram(name, image),
+  );
 
 /** Images that are built on Red Hat's family, where `sh` is bash. */
 const SH_IS_BASH = /\/(?:mysql|elasticsearch|kibana|logstash|filebeat)$/;
