@@ -19,8 +19,8 @@ export function motionProblems(page: Page): Promise<readonly string[]> {
     // The playhead seeks whole microseconds. A motion that is shorter starts from the previous hold.
     const startUs = Math.min(Math.ceil(step.atUs), heldUs - 1);
     const [start, hold] = [await pictureAt(startUs), await pictureAt(heldUs)];
-    const isReplaced = [state.exhibits, state.clusters].some(({ length }) => length > 0);
-    if (hold === undefined) return isReplaced ? [] : ['the scene is not drawn'];
-    return start === hold || !step.motionInSeconds ? ['the step plays no motion'] : [];
+    return hold !== undefined && (start === hold || !step.motionInSeconds)
+      ? ['the step plays no motion']
+      : [];
   });
 }

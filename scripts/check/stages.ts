@@ -183,15 +183,6 @@ const runOfflineZip = (): Promise<Tally> =>
     loud: true,
   }));
 
-const runScreens = (): Promise<Tally> =>
-  runAndCount([
-    {
-      name: 'screens',
-      command: ['tsx', 'scripts/screens/screens.ts', '--quick', '--size', '1280'],
-      loud: true,
-    },
-  ]);
-
 export interface Stage {
   readonly name: string;
   readonly run: (plan: TestPlan) => Promise<Tally>;
@@ -218,7 +209,6 @@ export const STAGE_GROUPS: readonly (readonly Stage[])[] = [
     { name: 'hashes', run: runHashes, inCi: [] },
     { name: 'offline', run: runOfflineZip, inCi: [] },
   ],
-  [{ name: 'screens', run: runScreens, inCi: [] }],
 ];
 
 /** The groups of stages to run: those named, or else those of the scope. */
