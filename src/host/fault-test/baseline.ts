@@ -1,14 +1,20 @@
 /** Runs the workload without faults: it copies one reconciled object, changes it, and deletes it again. */
-import { controllerOf } from '../../kube/api/owner-references.ts';
 import { isObject, type JsonObject, keyOf, type KubeObject, objectKey } from '../../kube/json/value.ts';
 import { formatCodeError } from '../../protocol/addons/extensions.ts';
-import { type Samples, TEST_SESSION } from '../../protocol/addons/fault-test.ts';
+import { type OwnedCounts, type Samples, TEST_SESSION } from '../../protocol/addons/fault-test.ts';
 import type { Text } from '../../protocol/text.ts';
 import type { HiddenBranch } from '../grader/hidden-branch.ts';
 import type { Objects } from '../grader/object-conditions.ts';
 import { quoted } from '../grader/verdict.ts';
 import { differencesOf } from './differences.ts';
 import { controllerIn, ObservedRun, type Subject, type Write } from './observed-run.ts';
+import {
+  ownedBy,
+  ownedCountsOf,
+  replacementProblem,
+  type SettledStep,
+  type WorkloadStep,
+} from './owned-objects.ts';
 import { samplesIn } from './samples.ts';
 
 const COMMAND_TIMEOUT_IN_US = 10_000_000;
@@ -40,6 +46,7 @@ export interface Baseline {
   readonly points: readonly FaultPoint[];
   /** Fields that differ even between two runs without faults, such as a random password. */
   readonly ignored: ReadonlySet<string>;
+  readonly counts: OwnedCounts | undefined;
 }
 
 /** kubectl's arguments for an object's key. */
@@ -64,7 +71,7 @@ export function resultsIn(
 }
 
 /** Merge patches that change one field and change it back: `replicas`, or else a number, boolean or string. */
-function changesOf(manifest: KubeObject): readonly JsonObject[] {
+function changesOf(manifest: KubeObject): readonly { readonly patch: JsonObject; readonly label: Text }[] {
   const part = 'spec' in manifest ? 'spec' : 'data';
   const content = (manifest as unknown as JsonObject)[part];
   const fields = Object.entries(isObject(content) ? content : {});
@@ -77,7 +84,10 @@ function changesOf(manifest: KubeObject): readonly JsonObject[] {
   const [name, value] = field;
   const changed =
     typeof value === 'number' ? value + 1 : typeof value === 'boolean' ? !value : `${String(value)}2`;
-  return [changed, value].map((one) => ({ [part]: { [name]: one } }));
+  return [changed, value].map((one) => ({
+    patch: { [part]: { [name]: one } },
+    label: { code: one === value ? 'restored' : 'changed', params: { name, value: quoted(String(one)) } },
+  }));
 }
 
 function copyOf(sample: KubeObject, namespace: string): KubeObject {
@@ -121,32 +131,51 @@ function prepare(branch: HiddenBranch, name: string, resource: string, sample: K
   };
 }
 
-/** Starts each step of the workload in turn. */
-function* stepsOf(run: ObservedRun, workload: Workload): Generator<void> {
+/** Starts each step in turn. The deletion comes before the changes, whose leftovers could hide a missing object. */
+function* stepsOf(run: ObservedRun, workload: Workload): Generator<WorkloadStep> {
   const target = argumentsFor(workload.objectKey);
-  yield run.kubectl('create -f copy.json', { 'copy.json': JSON.stringify(workload.manifest) });
-  for (const patch of changesOf(workload.manifest))
-    yield run.kubectl(
+  run.kubectl('create -f copy.json', { 'copy.json': JSON.stringify(workload.manifest) });
+  yield { label: { code: 'created' } };
+  const owned = [...ownedBy(run.branch.objects(), workload.objectKey)];
+  const first = owned.find(([, { kind }]) => kind === 'Pod') ?? owned[0];
+  if (first !== undefined) {
+    const [key, deleted] = first;
+    run.kubectl(`delete ${argumentsFor(key)} --wait=false`);
+    yield { label: { code: 'deleted' }, deleted };
+  }
+  for (const { patch, label } of changesOf(workload.manifest)) {
+    run.kubectl(
       `patch ${target} --type=merge -p '${JSON.stringify(patch).replaceAll(`'`, String.raw`\u0027`)}'`,
     );
-  const objects = run.branch.objects();
-  const uid = objects.get(workload.objectKey)?.metadata.uid;
-  const owned = [...objects].find(([, object]) => uid !== undefined && controllerOf(object)?.uid === uid);
-  if (owned !== undefined) yield run.kubectl(`delete ${argumentsFor(owned[0])} --wait=false`);
-  yield run.kubectl(`delete ${target} --wait=false`);
+    yield { label };
+  }
+  run.kubectl(`delete ${target} --wait=false`);
+  yield {};
+}
+
+interface StepState extends SettledStep {
+  readonly objects: Objects;
+  readonly writeCount: number;
 }
 
 /** The state after each step, and how many writes there had been. */
-function play(run: ObservedRun, workload: Workload): readonly (readonly [Objects, number])[] | Text {
-  const states: (readonly [Objects, number])[] = [];
-  for (const _ of stepsOf(run, workload)) {
+function play(run: ObservedRun, workload: Workload): readonly StepState[] | Text {
+  const states: StepState[] = [];
+  for (const step of stepsOf(run, workload)) {
     const isSettled = run.settle(() => false);
-    const error = run.last?.error;
-    if (error !== undefined)
-      return { code: 'fails', params: { error: quoted(formatCodeError(workload.controller, error)) } };
+    const objects = run.branch.objects();
+    states.push({
+      ...step,
+      objects,
+      owned: ownedBy(objects, workload.objectKey),
+      writeCount: run.writes.length,
+    });
+    const error = run.last?.error && quoted(formatCodeError(workload.controller, run.last.error));
+    const problem = replacementProblem(states, error);
+    if (problem !== undefined) return problem;
+    if (error !== undefined) return { code: 'fails', params: { error } };
     if (!isSettled) return { code: 'restless' };
     if (run.last === undefined) return { code: 'not-created', params: { kind: workload.manifest.kind } };
-    states.push([run.branch.objects(), run.writes.length]);
   }
   return states;
 }
@@ -163,20 +192,26 @@ function baselineWith(start: HiddenBranch, workload: Workload | Text): Baseline 
   const again = play(second, workload);
   if ('code' in again) return again;
   const writes = [...run.writes, ...second.writes];
-  const differences = states.flatMap(([objects], i) =>
+  const differences = states.flatMap(({ objects }, i) =>
     differencesOf(
       resultsIn(objects, workload, writes),
-      resultsIn(again[i]?.[0] ?? new Map(), workload, writes),
+      resultsIn(again[i]?.objects ?? new Map(), workload, writes),
       writes,
     ),
   );
   const count = differences.find(({ key }) => key === undefined);
   if (count !== undefined) return { code: 'unstable', params: { kind: count.kind } };
   const points = run.writes.flatMap((write, i) => {
-    const [expected] = states.find(([, writeCount]) => i < writeCount) ?? [];
+    const expected = states.find(({ writeCount }) => i < writeCount)?.objects;
     return expected !== undefined && write.call.outcome === 'ok' ? [{ write, expected }] : [];
   });
-  return { workload, run, points, ignored: new Set(differences.map(({ id }) => id)) };
+  return {
+    workload,
+    run,
+    points,
+    ignored: new Set(differences.map(({ id }) => id)),
+    counts: ownedCountsOf(states),
+  };
 }
 
 function reconciledBy(branch: HiddenBranch, name: string): { kind: string; resource: string } | Text {

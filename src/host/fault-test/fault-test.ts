@@ -80,7 +80,9 @@ export function faultTesterOf(
 ): (fault: TestedFault, seed: number) => FaultTestResult {
   const { baseline, samples } = baselineOf(branch, name, sample);
   return (fault, seed) => ({
-    ...('code' in baseline ? { outcome: 'untestable', problem: baseline } : runSeed(baseline, fault, seed)),
+    ...('code' in baseline
+      ? { outcome: 'untestable', problem: baseline }
+      : { ...runSeed(baseline, fault, seed), counts: baseline.counts }),
     samples,
   });
 }

@@ -51,7 +51,15 @@ export interface Samples {
   readonly keys: readonly string[];
 }
 
-export type FaultTestResult = { readonly samples?: Samples } & (
+/** How many objects of one kind the copy owned after each step of the run without faults. */
+export interface OwnedCounts {
+  readonly kind: string;
+  readonly steps: readonly Text[];
+  /** It owned more after its change was undone than before the change. */
+  readonly hasLeftovers: boolean;
+}
+
+export type FaultTestResult = { readonly samples?: Samples; readonly counts?: OwnedCounts } & (
   | { readonly outcome: 'passed' }
   /** The fault did not fire. `hasWrite` is false if no write suits it, as when a controller never updates. */
   | { readonly outcome: 'skipped'; readonly hasWrite: boolean }

@@ -18,6 +18,7 @@ import {
   ownBranchOf,
 } from '../../../src/ui/addons/extensions/controller/faults/leave-replay.ts';
 import { playedSteps } from '../../../src/ui/addons/extensions/controller/steps/verdict.ts';
+import { POOL_FILES, POOL_LINE } from '../../../src/ui/addons/extensions/controller/testing/pool.ts';
 
 const { source, trials } = examples[0] as Example;
 const create = trials[0] as Trial;
@@ -26,7 +27,7 @@ const fixed = source.replace(`generateName: name + '-'`, 'name');
 function testerOf(code: string, line = create.line, sample?: string) {
   const world = createWorld('nodes-1', 1);
   const branch = new HiddenBranch(world, createTimeline(world), 4e6);
-  const files = { ...create.files, 'c.js': code };
+  const files = { ...create.files, ...POOL_FILES, 'c.js': code };
   branch.run({ kind: 'kubectl', session: 't1', line: `orrery load c.js; ${line}`, files }, 60e6);
   branch.wait(10e6);
   return faultTesterOf(branch, 'c', sample);
@@ -149,4 +150,30 @@ test.each([
   ['fails', fixed.replace('if (!site) return', ''), create.line],
 ])('says why it cannot test: %s', (code, program, line) => {
   expect(testerOf(program, line)('restart', 1)).toMatchObject({ outcome: 'untestable', problem: { code } });
+});
+
+const CREATE_POD = `api.create({ kind: 'Pod', metadata: { ...metadata, name: name + '-' + i }, spec })`;
+const testPool = (first: string, body: string) =>
+  testerOf(
+    POOL_FILES['pool.js'].replace(/for \(.*/, `for (let i = ${first}; i < pool.spec.size; i++) ${body}`),
+    POOL_LINE.replace('orrery load pool.js;', ''),
+  )('restart', 1);
+
+test.each([
+  ['replace-fails', CREATE_POD],
+  ['not-replaced', `try { ${CREATE_POD} } catch {}`],
+])('a controller that cannot replace a deleted Pod does not pass: %s', (code, body) => {
+  expect(testPool('pods.length', body)).toMatchObject({
+    outcome: 'untestable',
+    problem: { code, params: { kind: 'Pod', name: 'p-0', expected: 4, found: 3 } },
+  });
+});
+
+test('the counts without faults show a controller that never scales down', () => {
+  const { counts } = testPool(
+    '0',
+    `if (!pods.some((pod) => pod.metadata.name === name + '-' + i)) ${CREATE_POD}`,
+  );
+  expect(counts).toMatchObject({ kind: 'Pod', hasLeftovers: true });
+  expect(counts?.steps.map(({ params }) => params?.['count'])).toEqual([4, 4, 5, 5]);
 });

@@ -19,7 +19,7 @@ import en from '../../i18n/en/controller-faults.json';
 import zhCN from '../../i18n/zh-CN/controller-faults.json';
 import css from './fault-tests.module.css';
 import { leaveReplay, ownBranchOf } from './leave-replay.ts';
-import { replayFailure, runTests, stopTests, testStoreOf } from './run-tests.ts';
+import { type FaultTests as Tests, replayFailure, runTests, stopTests, testStoreOf } from './run-tests.ts';
 
 declare module '../../../../kit/catalog.ts' {
   interface AddonTexts {
@@ -95,6 +95,7 @@ export function FaultTests({ extension }: { readonly extension: Extension }) {
         )}
       </header>
       {tests?.samples && <SampleChoice extension={extension} samples={tests.samples} />}
+      <Counts tests={tests} />
       {tests?.problem && (
         <p className={css.problem} role="alert" ref={reveal}>
           <CodeText text={{ ...tests.problem, code: `faultTest.problem.${tests.problem.code}` }} />
@@ -102,6 +103,19 @@ export function FaultTests({ extension }: { readonly extension: Extension }) {
       )}
       {tests !== null && tests.problem === undefined && rows.map((row) => <Row key={row.fault} {...row} />)}
     </section>
+  );
+}
+
+/** A seed passes if it ends like the run without faults, so the user has to see how that run went. */
+function Counts({ tests }: { readonly tests: Tests | null }) {
+  const t = useText();
+  if (tests?.counts === undefined) return null;
+  const { kind, steps, hasLeftovers } = tests.counts;
+  const counts = steps.map((step) => t.say({ ...step, code: `faultTest.step.${step.code}` })).join(' → ');
+  return (
+    <p className={hasLeftovers ? css.problem : css.counts}>
+      {t('faultTest.counts', { kind, counts })} {hasLeftovers && <b>{t('faultTest.leftovers')}</b>}
+    </p>
   );
 }
 

@@ -5,6 +5,7 @@ import {
   type FaultFailure,
   type FaultTestRequest,
   type FaultTestResult,
+  type OwnedCounts,
   type Samples,
   SEEDS_PER_FAULT,
   TESTED_FAULTS,
@@ -26,6 +27,7 @@ export interface FaultTests {
   readonly results: Readonly<Partial<Record<TestedFault, readonly FaultTestResult[]>>>;
   readonly problem?: Text;
   readonly samples?: Samples;
+  readonly counts?: OwnedCounts;
   /** The object that the user chose. It also applies to later versions of the file. */
   readonly sample?: string;
 }
@@ -86,7 +88,7 @@ export async function runTests(
     for (const fault of TESTED_FAULTS) {
       const result = await testSeed(session, { name: extension.name, atUs, test, sample, fault, seed });
       if (test !== testCount) return;
-      tests = { ...tests, samples: result.samples };
+      tests = { ...tests, samples: result.samples, counts: result.counts };
       if (result.outcome === 'untestable')
         return store.setState({ ...tests, isRunning: false, problem: result.problem }, true);
       tests = { ...tests, results: { ...tests.results, [fault]: [...(tests.results[fault] ?? []), result] } };
