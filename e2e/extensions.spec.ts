@@ -45,7 +45,8 @@ test('a plugin is written in a new file, corrected, and found again after a relo
   await expect(page.getByLabel('File name')).toBeFocused();
   await page.keyboard.type('second.js\n');
   const editor = page.getByRole('textbox', { name: 'Source of second.js' });
-  await editor.click();
+  await expect(editor).toContainText('export function score');
+  await editor.press('ControlOrMeta+a');
   await page.keyboard.insertText('export function filter(pod, node) { return node.');
   await page.keyboard.type('nam');
   await page.getByRole('option', { name: 'name', exact: true }).click();

@@ -1,11 +1,18 @@
 import { compareRuns } from '../../ui/session/open-moment.ts';
+import { openPanel } from '../../ui/session/open-terminal.ts';
 import type { Session } from '../../ui/session/session.ts';
 import { guestIdOf } from '../../ui/storage/guest-session.ts';
 import type { SharedMoment } from '../../ui/storage/shared-moment.ts';
 
-/** Once a moment's run has been computed, compares it with the sender's and opens its replay, if it has one. */
+/** Once a moment's run has been computed, compares it with the sender's and opens its code and its replay. */
 export async function finishOpening(session: Session, moment: SharedMoment): Promise<void> {
   await compareRuns(session, moment);
+  if (moment.code !== undefined && session.state.guest === guestIdOf(moment)) {
+    session.isLending = true;
+    session.set({ codeFile: moment.code });
+    openPanel(session, 'code');
+    session.isLending = false;
+  }
   if (moment.replay === undefined) return;
   const { resumeReplay } = await import('../../ui/panels/transport/start-replay.ts');
   // The user may have cancelled, or opened something else.

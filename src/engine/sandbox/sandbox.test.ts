@@ -120,3 +120,22 @@ test('ordinary recursion and a large input fit', () => {
     value: 20_000,
   });
 });
+
+test.each([
+  ['function f(pod: Pod, node: Node) {}', true],
+  ['function f({ name }: Request) {}', true],
+  ['function f(a): number {}', true],
+  ['const f = (a: string) => a', true],
+  ['let n: number = 1', true],
+  ['interface Spec {}', true],
+  ['return input as Pod', true],
+  ['return input!.name', true],
+  ['f({ kind: Pod name: "as Pod" })', false],
+  ['return (a ? b : c', false],
+])('the syntax error in %s mentions TypeScript: %s', (body, isMentioned) => {
+  expect(run(body).error?.message.includes('TypeScript')).toBe(isMentioned);
+});
+
+test('an endless loop after a declaration is reported on its own line', () => {
+  expect(run('let i = 0\nwhile (true) {}').error?.line).toBe(3);
+});

@@ -8,6 +8,7 @@ import {
 } from '../../protocol/addons/extensions.ts';
 import { createMachine, type Machine } from './machine.ts';
 import { SOURCE_NAME } from './prelude.ts';
+import { looksLikeTypeScript } from './typescript.ts';
 
 export interface SandboxCall {
   /** The user's code: one ECMAScript module. */
@@ -132,12 +133,14 @@ function ask(
   }
 }
 
-/** Stopped at the top of a loop, QuickJS names the statement before it. */
+/** Stopped at the top of a loop, QuickJS names an earlier statement. Simple declarations have no position. */
 function atLoop(source: string, position: Position): Position {
   const lines = source.split('\n');
   const isLoop = (index: number) => /\b(?:while|for)\s*\(|\bdo\s*\{/.test(lines[index] ?? '');
   if (position.line === 0 || isLoop(position.line - 1)) return position;
-  const next = lines.findIndex((text, i) => i >= position.line && !/^[\s;)}\]]*(?:\/\/.*)?$/.test(text));
+  const next = lines.findIndex(
+    (text, i) => i >= position.line && !/^[\s;)}\]]*(?:\/\/.*|(?:let|const|var) [^(]*)?$/.test(text),
+  );
   return isLoop(next) ? { line: next + 1, column: (lines[next] ?? '').search(/\S/) + 1 } : position;
 }
 
@@ -156,10 +159,12 @@ function describeFailure(current: Machine, source: string, thrown: QuickJSHandle
     return { kind: 'stack', message: LIMIT_MESSAGES.stack, ...position };
   if (/^InternalError: (?:out of memory|string too long)$/.test(message))
     return { kind: 'memory', message: LIMIT_MESSAGES.memory, ...position };
-  return { kind: 'exception', message: shorten(withAdvice(message)), ...position };
+  return { kind: 'exception', message: shorten(withAdvice(message, source, position)), ...position };
 }
 
-function withAdvice(message: string): string {
+function withAdvice(message: string, source: string, { line }: Position): string {
+  if (message.startsWith('SyntaxError') && looksLikeTypeScript(source.split('\n')[line - 1] ?? ''))
+    return `${message}; this looks like TypeScript. Only JavaScript runs here, so remove the types`;
   if (message.startsWith('ReferenceError: could not load module'))
     return 'import is not available; put all code in one file';
   const isMissing =

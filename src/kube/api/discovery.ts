@@ -19,6 +19,7 @@ interface GroupList {
         readonly resource: string;
         readonly responseKind: { readonly kind: string };
         readonly scope: string;
+        readonly subresources?: readonly { readonly subresource: string }[];
         readonly verbs: readonly string[];
       }[];
     }[];
@@ -44,6 +45,15 @@ export function customResourcesInDiscovery(answer: unknown): readonly ServedReso
           ),
         ),
   );
+}
+
+/** The custom kinds of an APIGroupDiscoveryList that have no status subresource. */
+export function customKindsWithoutStatus(answer: unknown): readonly string[] {
+  return (answer as GroupList).items
+    .flatMap(({ metadata, versions }) => (BUILT_IN_GROUPS.has(metadata.name ?? '') ? [] : versions))
+    .flatMap((version) => version.resources ?? [])
+    .filter(({ subresources = [] }) => !subresources.some(({ subresource }) => subresource === 'status'))
+    .map(({ responseKind }) => responseKind.kind);
 }
 
 /** The group versions of an APIGroupDiscoveryList whose server is unavailable, such as `metrics.k8s.io/v1beta1`. */

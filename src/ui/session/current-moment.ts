@@ -2,6 +2,7 @@
 import { LIMITS } from '../../base/limits.ts';
 import type { SessionRecord } from '../../protocol/action.ts';
 import { userBookmarksOnBranch } from '../storage/user-bookmark-list.ts';
+import { showsCode } from './open-terminal.ts';
 import type { Session } from './session.ts';
 import { sharedReplayOf } from './shared-replay.ts';
 import {
@@ -43,6 +44,7 @@ export async function currentMomentRecord(
     mode: state.mode,
     view: state.view,
     layer: state.layer,
+    code: showsCode(state) && state.lesson === null ? state.codeFile : undefined,
     ...given,
   };
   const endUs = Math.max(atUs, record.journal.at(-1)?.atUs ?? 0);

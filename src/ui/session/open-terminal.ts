@@ -32,6 +32,9 @@ export const arePanelsOpen = (state: SessionState): boolean =>
   !showsPrompt(state) &&
   (usesDrawer(state) ? state.drawerOpen : permits(state, 'gestures') || state.bottomOpen);
 
+export const showsCode = (state: SessionState): boolean =>
+  arePanelsOpen(state) && [state.bottomTab, state.splitTab].includes('code');
+
 export function setPanelsOpen(session: Session, isOpen: boolean): void {
   const { state } = session;
   const folds = permits(state, 'gestures') && !isPresentationLayout(state);

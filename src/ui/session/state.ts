@@ -254,6 +254,8 @@ export interface SessionState {
   readonly openTabs: readonly BottomTab[];
   /** The tab in the second pane, or null. */
   readonly splitTab: BottomTab | null;
+  /** The file that was chosen in the Code tab or by a link. Empty for the tab's default. */
+  readonly codeFile: string;
   /** The menu "break this" is open for a thing, at a place of the page (pixels). */
   readonly faultMenu: { readonly target: Selection; readonly x: number; readonly y: number } | null;
   readonly overlay:
@@ -368,6 +370,7 @@ export const initialState: SessionState = {
   bottomTab: 'terminal',
   openTabs: [],
   splitTab: null,
+  codeFile: '',
   faultMenu: null,
   overlay: null,
   details: {},

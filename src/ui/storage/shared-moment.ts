@@ -38,6 +38,8 @@ export interface SharedMoment {
   readonly saved: SavedSession;
   readonly view: Partial<SharedView>;
   readonly replay?: SharedReplay;
+  /** Set if the Code tab was open: its file, or empty for the default. */
+  readonly code?: string;
   /** The sender's name, if they gave one. */
   readonly by?: string;
   /** The sender's release and run fingerprint. */

@@ -3,10 +3,13 @@ import type { ComponentType } from 'react';
 import type { Extension } from '../../../protocol/addons/extensions.ts';
 import type { TextCode } from '../../kit/i18n.ts';
 import type { Session } from '../../session/session.ts';
+import type { ClusterFacts } from './cluster-facts.ts';
 
 /** A terminal command that gives an example something to do. */
 export interface Trial {
   readonly label: TextCode;
+  /** Fills `{kind}` in the label. */
+  readonly kind?: string;
   readonly line: string;
   readonly files?: Readonly<Record<string, string>>;
 }
@@ -49,6 +52,10 @@ export interface Annotation {
 
 export interface ExtensionView {
   readonly examples: readonly Example[];
+  /** The text of a new file. */
+  readonly starter: string;
+  /** `example` is the one that the source was made from, if any. */
+  readonly trialsFor: (source: string, example: Example | undefined, facts: ClusterFacts) => readonly Trial[];
   readonly api: readonly ApiEntry[];
   /** The Kubernetes kind of an expression, for completion: `{ pod: 'Pod' }`. */
   readonly objectKinds: Readonly<Record<string, string>>;

@@ -23,6 +23,7 @@ export interface MomentView extends SharedView {
   readonly marks: readonly Pick<UserBookmark, 'atUs' | 'name'>[];
   readonly moves?: CardMoves;
   readonly replay?: SharedReplay | undefined;
+  readonly code?: string | undefined;
   readonly made: RunProvenance;
   /** The name of whoever shares it; empty if they gave none. */
   readonly by?: string;
@@ -69,10 +70,15 @@ export function toMomentRecord(
     ...(view.mode === 'playground' ? { mode: view.mode } : {}),
     ...(view.view === undefined || view.view === 'cluster' ? {} : { view: view.view }),
     ...(view.view === 'architecture' && view.layer !== undefined ? { layer: view.layer } : {}),
-    ...(view.replay && { replay: view.replay }),
+    ...openViewsOf(view),
     ...(by === '' ? {} : { by }),
   };
 }
+
+const openViewsOf = ({ replay, code }: MomentView) => ({
+  ...(replay && { replay }),
+  ...(code !== undefined && { code }),
+});
 
 function compactAction({ retargeted: _retargeted, ...action }: Action): unknown {
   const usual = action.kind === 'kubectl' && action.session === TERMINAL && action.files === undefined;
@@ -128,6 +134,7 @@ const momentRecord = openMapping({
   view: v.optional(oneOf(['cluster', 'objects', 'architecture'], UNKNOWN_NAME)),
   layer: v.optional(oneOf(ARCHITECTURE_LAYERS, UNKNOWN_NAME)),
   replay: v.optional(sharedReplay),
+  code: v.optional(string),
   by: v.optional(string),
   run: string,
 });
@@ -135,8 +142,22 @@ const momentRecord = openMapping({
 /** Throws UnreadableLinkError at the first field that is wrong. `source` is the text of the record's file. */
 export function parseMomentRecord(value: unknown, source?: string): SharedMoment {
   const record = readRecord(momentRecord, value, { name: 'moment', source });
-  const { release, run, by, seed, world, acts, atUs, playedToUs, branch, marks, moves, replay, ...view } =
-    record;
+  const {
+    release,
+    run,
+    by,
+    seed,
+    world,
+    acts,
+    atUs,
+    playedToUs,
+    branch,
+    marks,
+    moves,
+    replay,
+    code,
+    ...view
+  } = record;
   const steps: SessionStep[] = acts.map((act) => ({ kind: 'act', playedToUs: act.atUs, ...act }));
   if (branch !== BRANCH) steps.push({ kind: 'rename-branch', branch: BRANCH, name: branch });
   const made = { release, run };
@@ -153,6 +174,7 @@ export function parseMomentRecord(value: unknown, source?: string): SharedMoment
     view: { ...view, lesson: view.lesson ?? null, inside: view.inside ?? null },
     made,
     ...(replay && { replay }),
+    ...(code !== undefined && { code }),
     ...(by === undefined ? {} : { by: by.slice(0, NAME_MAX) }),
   };
 }

@@ -1,5 +1,9 @@
 /** Finds the watched kinds through discovery, runs their informers, and maps their changes to keys. */
-import { customResourcesInDiscovery, WHOLE_DISCOVERY } from '../../../../kube/api/discovery.ts';
+import {
+  customKindsWithoutStatus,
+  customResourcesInDiscovery,
+  WHOLE_DISCOVERY,
+} from '../../../../kube/api/discovery.ts';
 import { controllerOf } from '../../../../kube/api/owner-references.ts';
 import { objectKey } from '../../../../kube/json/value.ts';
 import { apiPathOf } from '../../../../kube/kinds/kinds.ts';
@@ -51,7 +55,13 @@ export function onDiscovery(
 ): ControllerState {
   const response = outcome !== 'lost' && outcome.kind === 'answer' ? outcome.response : undefined;
   const isOk = response?.code === 200;
-  let state = isOk ? { ...before, customResources: customResourcesInDiscovery(response.body) } : before;
+  let state = isOk
+    ? {
+        ...before,
+        customResources: customResourcesInDiscovery(response.body),
+        kindsWithoutStatus: customKindsWithoutStatus(response.body),
+      }
+    : before;
   const kinds = watchedKinds(state.program as Program);
   for (const name of kinds) {
     if (!isOk || state.informers.informers.has(name)) continue;

@@ -247,6 +247,18 @@ export function answerOf({ verb }: ApiCall, outcome: CallOutcome): CallAnswer {
   return { value: select(objects, (outcome.purpose['filter'] as ListFilter | undefined) ?? {}) };
 }
 
+/** Without the subresource, kube-apiserver reports that the object itself is not found. */
+export function withStatusHint(
+  { kindsWithoutStatus = [] }: ControllerState,
+  { verb, kind }: ApiCall,
+  answer: CallAnswer,
+): CallAnswer {
+  const isNotFound = 'error' in answer && answer.error.code === 404;
+  if (!isNotFound || verb !== 'updateStatus' || !kindsWithoutStatus.includes(kind)) return answer;
+  const message = `${answer.error.message}; updateStatus needs "subresources: { status: {} }" in the CRD's version`;
+  return { error: { ...answer.error, message } };
+}
+
 /** The call as it is shown once it has its answer. */
 export function completed(call: ApiCall, answer: CallAnswer): ApiCall {
   if ('error' in answer) return { ...call, outcome: 'failed', error: answer.error };

@@ -33,6 +33,7 @@ export interface ControllerState {
   readonly program: Program | null;
   readonly loadError?: string;
   readonly customResources: readonly ServedResource[];
+  readonly kindsWithoutStatus?: readonly string[];
   /** Named by kind. */
   readonly informers: InformerSet;
   readonly cacheErrors: SortedMap<CallError>;

@@ -15,7 +15,7 @@ import {
 } from '../../../client-go/work-queue.ts';
 import type { Context } from '../../../sim/part.ts';
 import { discover, isSynced } from './caches.ts';
-import { answerOf, type CallOutcome, completed, planCall } from './calls.ts';
+import { answerOf, type CallOutcome, completed, planCall, withStatusHint } from './calls.ts';
 import { type RawCall, replay } from './replay.ts';
 import { note, print } from './report.ts';
 import type { ControllerState, Program, Run } from './types.ts';
@@ -109,7 +109,7 @@ export function onResponse(state: ControllerState, outcome: CallOutcome, context
   const { run } = state;
   const waiting = run?.reconcile.calls.at(-1);
   if (run === null || waiting?.outcome !== 'waiting') return state;
-  const answer = answerOf(waiting, outcome);
+  const answer = withStatusHint(state, waiting, answerOf(waiting, outcome));
   const call = completed(waiting, answer);
   const { key, calls } = run.reconcile;
   const cause = note(context, 'js-controller.answered', { key, index: calls.length - 1, call });

@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import { fnv1a32 } from '../../../../base/hashing/hash.ts';
 import { type FieldError, fieldErrorText } from '../../../../kube/api/field-error.ts';
+import { unknownResourcesIn } from '../../../../kube/api/webhook-rules.ts';
 import type { JsonObject, KubeObject } from '../../../../kube/json/value.ts';
 import { readCustomKinds } from '../../../../kube/schema/custom-resources/read-custom-kinds.ts';
 import { applyDefaults } from '../../../../kube/schema/defaults/defaults.ts';
@@ -125,10 +126,21 @@ function* rollOut(name: string): Step<boolean> {
   return (yield* kubectl('rollout', 'status', ...deployment, '--timeout=60s')).isOk;
 }
 
+function* warnOfUnknownResources(constants: LoadedModule['constants']): Step<void> {
+  const { rules } = v.parse(Settings, constants);
+  if (unknownResourcesIn(rules, []).length === 0) return;
+  const { isOk, output } = yield* kubectl('get', 'crds', '-o', 'jsonpath={.items[*].metadata.name}');
+  if (!isOk) return;
+  for (const { name, suggestion } of unknownResourcesIn(rules, output.match(/\S+/g) ?? [])) {
+    const advice = suggestion === '' ? 'See "kubectl api-resources".' : `Did you mean ${suggestion}?`;
+    yield* print(`Warning: the rule for "${name}" matches no resource in this cluster. ${advice}`, 'stderr');
+  }
+}
+
 export const webhookInstaller: Installer = {
   objectsOf,
   isDeferred: ({ kind }) => ENTRIES.some((entry) => entry[1] === kind),
-  *start({ name, functions }, applyDeferred) {
+  *start({ name, functions, constants }, applyDeferred) {
     for (const [entry, kind] of ENTRIES)
       if (!functions.includes(entry)) yield* kubectl('delete', kind, '-l', `${NAME_LABEL}=${name}`);
     if (!(yield* rollOut(name)))
@@ -136,7 +148,9 @@ export const webhookInstaller: Installer = {
         `error: the new Pod of ${fileNameOf(name)} did not become ready, so its webhook configuration was not applied. See "kubectl get events -n ${EXTENSIONS_NAMESPACE}", or run "orrery unload ${name}".`,
       );
     const code = yield* applyDeferred;
-    if (code === 0) yield* print(`${fileNameOf(name)} is running as an admission webhook.`);
-    return code;
+    if (code !== 0) return code;
+    yield* print(`${fileNameOf(name)} is running as an admission webhook.`);
+    yield* warnOfUnknownResources(constants);
+    return 0;
   },
 };

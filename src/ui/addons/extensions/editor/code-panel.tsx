@@ -5,9 +5,10 @@ import { type Extension, type ExtensionKind, fileNameOf } from '../../../../prot
 import { Button } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
 import { StatusGlyph } from '../../../kit/status-glyph.tsx';
-import { useSession, useSessionState } from '../../../session/hooks.ts';
+import { useSession, useSessionState, useThrottledAtPlayhead } from '../../../session/hooks.ts';
 import { DraftNotice } from '../../../widgets/editor/draft-notice.tsx';
 import { CommandButton } from '../../../widgets/kubectl/command-button.tsx';
+import { clusterFactsAt } from '../cluster-facts.ts';
 import type { Annotation, Example } from '../extension-view.ts';
 import { type CodeFile, TERMINAL } from './code-files.ts';
 import css from './code-panel.module.css';
@@ -188,10 +189,14 @@ function Below({ file: { loaded }, kind, error, showsHelp }: BelowProps) {
   );
 }
 
-function Trials({ extension: { kind, name, source } }: { readonly extension: Extension }) {
+function Trials({ extension }: { readonly extension: Extension }) {
   const t = useText();
   const session = useSession();
-  const trials = trialsFor(kind, name, source).map((trial) => ({ ...trial, title: t(trial.label) }));
+  const facts = useThrottledAtPlayhead((trace, us) => clusterFactsAt(trace, us, extension.name));
+  const trials = trialsFor(extension, facts).map((trial) => ({
+    ...trial,
+    title: t(trial.label, { kind: trial.kind ?? '' }),
+  }));
   // In a lab, they would change the objects that its checks look at.
   const isInLabs = useSessionState((state) => state.isInLabs);
   if (trials.length === 0 || isInLabs) return null;

@@ -1,12 +1,18 @@
 import { ChevronDown, FileCode2 } from 'lucide-react';
 import { type FormEvent, useEffect, useState } from 'react';
-import { fileNameOf, isExtensionName } from '../../../../protocol/addons/extensions.ts';
+import {
+  EXTENSION_KINDS,
+  type ExtensionKind,
+  fileNameOf,
+  isExtensionName,
+} from '../../../../protocol/addons/extensions.ts';
 import { Button } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
 import { Menu, type MenuEntry } from '../../../kit/menu.tsx';
 import css from './code-panel.module.css';
 import type { CodeFile } from './code-files.ts';
 import type { Files } from './use-files.ts';
+import { guessKind, VIEWS } from './views.ts';
 
 export type FileQuestion = 'new' | 'copy' | 'delete';
 
@@ -67,6 +73,7 @@ interface FileFormProps extends FileProps {
 export function FileForm({ files, file, question, onClose }: FileFormProps) {
   const t = useText();
   const [typed, setTyped] = useState(question === 'new' ? 'my-code' : `my-${file.name}`);
+  const [kind, setKind] = useState(() => guessKind(file.text) ?? 'plugin');
   useEffect(() => focusForm(), []);
   const asksName = question !== 'delete';
   const name = typed.trim().replace(/\.js$/, '');
@@ -75,7 +82,7 @@ export function FileForm({ files, file, question, onClose }: FileFormProps) {
   const submit = (event: FormEvent) => {
     event.preventDefault();
     if (problem) return;
-    if (asksName) files.write(name, question === 'copy' ? file.text : '');
+    if (asksName) files.write(name, question === 'copy' ? file.text : VIEWS[kind].starter);
     else files.remove(file.name);
     onClose();
   };
@@ -88,6 +95,18 @@ export function FileForm({ files, file, question, onClose }: FileFormProps) {
         </label>
       ) : (
         t('code.files.deleteQuestion', { file: fileNameOf(file.name) })
+      )}
+      {question === 'new' && (
+        <label>
+          {t('code.files.kind')}
+          <select value={kind} onChange={(event) => setKind(event.target.value as ExtensionKind)}>
+            {EXTENSION_KINDS.map((one) => (
+              <option key={one} value={one}>
+                {t(`code.kind.${one}`)}
+              </option>
+            ))}
+          </select>
+        </label>
       )}
       <Button size="small" type="submit" disabled={problem !== false}>
         {t(asksName ? 'code.save' : 'code.delete')}

@@ -45,7 +45,9 @@ export function useFiles(): Files {
     .names()
     .flatMap((name) => (name.startsWith(prefix) ? name.slice(prefix.length) : []));
   const names = [...new Set([...[...extensions, ...sourceFiles].map(({ name }) => name), ...drafted])].sort();
-  const selected = drafts.read(selection)?.text ?? '';
+  const linked = useSessionState(({ codeFile, guest }) => (guest === '' ? '' : codeFile));
+  const selected = drafts.read(selection)?.text ?? linked;
+  useEffect(() => session.set({ codeFile: selected }), [session, selected]);
   const name = names.includes(selected) ? selected : (extensions[0]?.name ?? names[0]);
   // The views cache their results by the identity of `loaded`.
   const loaded = extensions.find((one) => one.name === name);

@@ -1,6 +1,12 @@
-import { ENTRY_POINTS, EXTENSION_KINDS, type ExtensionKind } from '../../../../protocol/addons/extensions.ts';
+import {
+  ENTRY_POINTS,
+  EXTENSION_KINDS,
+  type Extension,
+  type ExtensionKind,
+} from '../../../../protocol/addons/extensions.ts';
+import type { ClusterFacts } from '../cluster-facts.ts';
 import { controllerView } from '../controller/view.ts';
-import type { ExtensionView, Trial } from '../extension-view.ts';
+import type { Example, ExtensionView, Trial } from '../extension-view.ts';
 import { pluginView } from '../plugin/view.ts';
 import { webhookView } from '../webhook/view.ts';
 
@@ -16,12 +22,19 @@ export function guessKind(source: string): ExtensionKind | undefined {
   return EXTENSION_KINDS.find((kind) => ENTRY_POINTS[kind].some((entry) => names.includes(entry)));
 }
 
-/** Those of the example that a file has the most lines in common with. */
-export function trialsFor(kind: ExtensionKind, name: string, source: string): readonly Trial[] {
-  const lines = new Set(source.split('\n'));
+/** The example with the file's name, or else one whose subject or most of whose lines the file has. */
+function exampleOf({ kind, name, source }: Extension): Example | undefined {
   const examples = VIEWS[kind].examples.filter(({ subject = '' }) => source.includes(subject));
-  const likeness = examples.map((example) =>
-    example.name === name ? Infinity : example.source.split('\n').filter((line) => lines.has(line)).length,
+  const isAlike = (example: Example) => {
+    const lines = example.source.match(/\w.*/g) ?? [];
+    return lines.filter((line) => source.includes(line)).length > lines.length / 2;
+  };
+  return (
+    examples.find((one) => one.name === name) ??
+    examples.find(isAlike) ??
+    examples.find(({ subject }) => subject !== undefined)
   );
-  return examples[likeness.indexOf(Math.max(...likeness))]?.trials ?? [];
 }
+
+export const trialsFor = (extension: Extension, facts: ClusterFacts): readonly Trial[] =>
+  VIEWS[extension.kind].trialsFor(extension.source, exampleOf(extension), facts);

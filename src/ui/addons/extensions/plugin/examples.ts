@@ -38,11 +38,14 @@ const PRICE: Trial = {
   line: 'kubectl label nodes --all price=60 --overwrite && kubectl label node node-2 price=20 --overwrite',
 };
 
+export const COMMON_TRIALS: readonly Trial[] = [CREATE, DELETE];
+export const STARTER = SOURCES['./examples/starter.js'] as string;
+
 const example = (name: string, title: Example['title'], ...first: readonly Trial[]): Example => ({
   name,
   title,
   source: SOURCES[`./examples/${name}.js`] as string,
-  trials: [...first, CREATE, DELETE],
+  trials: [...first, ...COMMON_TRIALS],
 });
 
 export const EXAMPLES: readonly Example[] = [

@@ -1,13 +1,15 @@
 import './texts.ts';
 import type { ExtensionView } from '../extension-view.ts';
 import { annotationsOf } from './annotations.ts';
-import { EXAMPLES } from './examples.ts';
+import { COMMON_TRIALS, EXAMPLES, STARTER } from './examples.ts';
 import { Results } from './results.tsx';
 import { useShownDecision } from './shown-decision.ts';
 import { useText } from '../../../kit/i18n.ts';
 
 export const pluginView: ExtensionView = {
   examples: EXAMPLES,
+  starter: STARTER,
+  trialsFor: (_, example) => example?.trials ?? COMMON_TRIALS,
   api: [
     { signature: 'export function filter(pod, node)', text: 'plugin.api.filter' },
     { signature: 'export function score(pod, node)', text: 'plugin.api.score' },

@@ -1,11 +1,15 @@
 /* oxlint-disable import/default -- the linter reads a ?raw import of a .js file as a module */
 import './texts.ts';
+import { createElement, Fragment } from 'react';
+import { listsOrWildcard } from '../../../../kube/api/webhook-rules.ts';
 import type { ExtensionView, Trial } from '../extension-view.ts';
 import { deploy } from '../plugin/examples.ts';
 import imagePolicy from './examples/image-policy.js?raw';
 import sidecarInjector from './examples/sidecar-injector.js?raw';
+import starter from './examples/starter.js?raw';
 import { Results } from './results.tsx';
 import { useAnnotations } from './reviews.ts';
+import { RuleWarnings } from './rule-warnings.tsx';
 
 const API = [
   ['export function mutate(request, { deny, warn })', 'mutate'],
@@ -46,6 +50,31 @@ spec:
   },
 });
 
+/** Kind, API group and command. */
+const CREATIONS = [
+  ['Pod', '', createPod('nginx:1.27')],
+  ['Deployment', 'apps', { line: 'kubectl create deployment demo-$RANDOM --image=nginx:1.27' }],
+  ['Service', '', { line: 'kubectl create service clusterip demo-$RANDOM --tcp=80' }],
+  ['ConfigMap', '', { line: 'kubectl create configmap demo-$RANDOM --from-literal=key=value' }],
+  ['Secret', '', { line: 'kubectl create secret generic demo-$RANDOM --from-literal=key=value' }],
+  ['Namespace', '', { line: 'kubectl create namespace demo-$RANDOM' }],
+  ['Job', 'batch', { line: 'kubectl create job demo-$RANDOM --image=busybox -- true' }],
+] as const;
+
+/** Offers only requests that the webhook's rules match. */
+const trialsFor: ExtensionView['trialsFor'] = (_, example, { rules }) => {
+  const matched = CREATIONS.filter(([kind, group]) =>
+    rules?.some(
+      ({ operations, apiGroups, resources }) =>
+        listsOrWildcard(operations, 'CREATE') &&
+        listsOrWildcard(apiGroups, group) &&
+        listsOrWildcard(resources, `${kind.toLowerCase()}s`),
+    ),
+  );
+  if (example !== undefined && (rules === undefined || matched[0]?.[0] === 'Pod')) return example.trials;
+  return matched.map(([kind, , command]) => ({ label: 'webhook.try.create', kind, ...command }));
+};
+
 export const webhookView: ExtensionView = {
   examples: [
     {
@@ -68,8 +97,11 @@ export const webhookView: ExtensionView = {
       ],
     },
   ],
+  starter,
+  trialsFor,
   api: API.map(([signature, name]) => ({ signature, text: `webhook.api.${name}` })),
   objectKinds: { 'request.object': 'Pod', 'request.oldObject': 'Pod' },
   useAnnotations,
-  Results,
+  Results: (props) =>
+    createElement(Fragment, null, createElement(RuleWarnings, props), createElement(Results, props)),
 };

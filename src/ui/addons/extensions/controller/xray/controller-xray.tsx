@@ -11,7 +11,7 @@ import { InteractiveFrame } from '../../../../scene/stage/canvas/interactive-fra
 import type { Loop } from '../../../../scene/stage/forms/extensions/controller-loop.ts';
 import { lazy } from '../../../../scene/stage/lazy.ts';
 import { useAtPlayhead, useObject, useSession, useSessionState } from '../../../../session/hooks.ts';
-import { arePanelsOpen } from '../../../../session/open-terminal.ts';
+import { showsCode } from '../../../../session/open-terminal.ts';
 import { useSubjects } from '../../../../widgets/subjects/use-subjects.ts';
 import { useInsideStep } from '../../../../xray/frame/use-inside-step.ts';
 import type { ControllerStep } from '../steps/steps.ts';
@@ -101,9 +101,7 @@ export function ControllerXray({ part }: { readonly part: string }) {
   const stepBefore = step && (storyStepAt(steps, step.atUs - 0.25) as ControllerStep | undefined);
   const configMap = useObject(`configmaps/${EXTENSIONS_NAMESPACE}/${name}`)?.object as KubeObject | undefined;
   const source = configMap && extensionOf(configMap)?.source;
-  const isEditorShown = useSessionState(
-    (state) => arePanelsOpen(state) && [state.bottomTab, state.splitTab].includes('code'),
-  );
+  const isEditorShown = useSessionState(showsCode);
   return (
     <div className={css.view} data-controller-step={step?.kind}>
       {source !== undefined && !isEditorShown && <Listing source={source} detail={loop.detail} />}
