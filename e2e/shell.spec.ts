@@ -25,7 +25,7 @@ test('lines of teaching material work in the terminal', { tag: '@full' }, async 
     'deployment.apps/shop rolled back',
   );
   expect(await runInTerminal(page, 'kubectl get pods > pods.txt; grep -c NAME pods.txt')).toBe('1');
-  expect(await runInTerminal(page, 'kubectl completion bash')).toContain('not simulated yet');
+  expect(await runInTerminal(page, 'kubectl plugin list')).toContain('not simulated yet');
   await expect(page.getByRole('button', { name: /^Nearest lesson: / })).toBeVisible();
 });
 

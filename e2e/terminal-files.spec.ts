@@ -108,3 +108,36 @@ test('a dropped file lands in the home directory, and nano downloads it', { tag:
   await page.keyboard.press('y');
   await expect(terminalOf(page)).toContainText('the first');
 });
+
+test('keys typed before the editor has loaded go to the editor', async ({ stage: page }) => {
+  await typeLine(page, 'echo old > a');
+  let release = (): void => undefined;
+  const typed = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await page.route(/vim-editor/, (route) => typed.then(() => route.continue()));
+  await typeLine(page, 'vi a');
+  await page.keyboard.type('A 1\n2');
+  await page.keyboard.press('Escape');
+  await page.keyboard.type(':1s/o/b/\n:wq\nnano a\n0');
+  await page.keyboard.press('Control+x');
+  await page.keyboard.type('yxargs<a\n');
+  await expect(terminalOf(page)).toContainText('A 1^M2^[');
+  release();
+  await expect(terminalOf(page)).toContainText('0bld 1 2');
+});
+
+test('text without key events is typed once, and Ctrl+R finds it', async ({ stage: page }) => {
+  await typeLine(page, 'true');
+  await page.keyboard.insertText('echo ü');
+  await page.keyboard.type('A b');
+  const client = await page.context().newCDPSession(page);
+  await client.send('Input.imeSetComposition', { text: 'e', selectionStart: 1, selectionEnd: 1 });
+  await page.keyboard.insertText('é');
+  await expect(terminalOf(page)).toContainText('é');
+  await page.keyboard.type('.\n');
+  await expect(terminalOf(page)).toContainText(/bé\..*bé\./);
+  await page.keyboard.press('Control+r');
+  await page.keyboard.type('ec');
+  await expect(terminalOf(page)).toContainText("(reverse-i-search)`ec': echo üA bé.");
+});

@@ -16,6 +16,15 @@ export const isLabSession = (session: string): boolean =>
 /** Sizes in bytes by absolute path. The path of a directory ends in a slash. */
 export type FileListing = Readonly<Record<string, number>>;
 
+/** The lines that were entered in a shell, oldest first. */
+export interface ShellHistory {
+  /** The number that `history` shows for the first line. */
+  readonly first: number;
+  readonly lines: readonly string[];
+}
+
+export const NO_HISTORY: ShellHistory = { first: 1, lines: [] };
+
 /** The file `~/NAME.js`, which the Code tab edits. */
 export interface SourceFile {
   readonly name: string;

@@ -12,7 +12,7 @@ import type { AlertmanagerDetail, PrometheusDetail } from './addons/metrics.ts';
 import type { UserPlugins } from './addons/scheduler-plugins.ts';
 import type { EventId, PartId, PartKind } from './ids.ts';
 import type { MachineProblem } from './machine-problem.ts';
-import type { FileListing, OpenFile, SourceFile } from './terminal.ts';
+import type { FileListing, OpenFile, SourceFile, ShellHistory } from './terminal.ts';
 import type { SchedulerProfile } from './scheduler-profile.ts';
 import type { Text } from './text.ts';
 import type { DeniedRequest, PodRequest } from './request-outcome.ts';
@@ -105,6 +105,8 @@ export interface TerminalSession {
   readonly cwd?: string;
   /** The user's aliases and functions. */
   readonly commands?: readonly string[];
+  /** What `!` refers to. Null if history expansion is off. */
+  readonly history?: ShellHistory | null;
   readonly editor?: OpenFile;
   readonly download?: PendingDownload;
 }

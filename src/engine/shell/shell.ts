@@ -1,5 +1,7 @@
 /** The shell's entry points. A `Shell` is plain, immutable data; every function returns a new one. */
+import { NO_HISTORY, type ShellHistory } from '../../protocol/terminal.ts';
 import { BUILTIN_NAMES, UTILITIES } from './builtins/builtins.ts';
+import { appendToHistory } from './builtins/history.ts';
 import type { CallResult, Dialect, Output, ShellHost, ShellOptions, Turn } from './host.ts';
 import { runTurn } from './interpreter/scheduler.ts';
 import type { CallProgress, Descriptor, Frame, Shell, Task } from './interpreter/state.ts';
@@ -22,7 +24,12 @@ export function createShell(options: ShellOptions): Shell {
     pid,
     parent: 0,
     frames: [],
-    scope: { ...scope, isInteractive, aliases: options.aliases ?? scope.aliases },
+    scope: {
+      ...scope,
+      isInteractive,
+      aliases: options.aliases ?? scope.aliases,
+      options: isInteractive && dialect === 'bash' ? ['histexpand'] : [],
+    },
     descriptors: new Map<number, Descriptor>([
       [0, stdin === undefined ? { kind: 'host', stream: 'stdin' } : { kind: 'reader', pipe: STDIN_PIPE }],
       [1, { kind: 'host', stream: 'stdout' }],
@@ -64,6 +71,18 @@ function withWork(shell: Shell, frame: Frame): Shell {
 
 export function withScript(shell: Shell, source: string): Shell {
   return withWork(shell, { kind: 'script', source, line: 1 });
+}
+
+export function withHistoryLine(shell: Shell, line: string): Shell {
+  const main = mainOf(shell);
+  const scope = { ...main.scope, history: appendToHistory(main.scope.history ?? NO_HISTORY, line) };
+  return { ...shell, tasks: shell.tasks.map((task) => (task === main ? { ...task, scope } : task)) };
+}
+
+/** What `!` refers to. Null after `set +H`. */
+export function expandableHistoryOf(shell: Shell): ShellHistory | null {
+  const { options, history = NO_HISTORY } = mainOf(shell).scope;
+  return options.includes('histexpand') ? history : null;
 }
 
 export function withCommand(shell: Shell, argv: readonly string[]): Shell {

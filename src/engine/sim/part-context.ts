@@ -319,6 +319,10 @@ export class PartContext implements Context {
     this.simulator.push(signal === 'SIGTERM' ? { ...item, isAsked: true } : item);
   }
 
+  argvOf(process: PartId): readonly string[] | undefined {
+    return this.simulator.runningOf(this.simulator.indexOf(process)).argv;
+  }
+
   exitCodeOf(process: PartId): number | null {
     const { status, exitCode = 0 } = this.simulator.runningOf(this.simulator.indexOf(process));
     return status === 'stopped' ? exitCode : null;

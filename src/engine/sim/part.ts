@@ -199,6 +199,8 @@ export interface Context {
   signalProcess(process: PartId, signal: 'SIGTERM' | 'SIGKILL'): void;
   /** The code with which it ended last; null while it runs. */
   exitCodeOf(process: PartId): number | null;
+  /** The `argv` of the process's last launch, if it had one. */
+  argvOf(process: PartId): readonly string[] | undefined;
   /** Asks the service manager of a part's machine to stop, start or restart it. */
   manage(part: PartId, verb: 'stop' | 'start' | 'restart'): void;
   /** Undefined for a part that is not a service: it has a keeper, or no machine. */

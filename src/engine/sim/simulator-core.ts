@@ -72,6 +72,8 @@ export interface ProcessState {
   readonly held: readonly QueueItem[];
   /** How the last process ended; only of parts that have a keeper. */
   readonly exitCode?: number;
+  /** The command line with which its keeper last started it. */
+  readonly argv?: readonly string[];
   /** Only of parts that have a machine and no keeper. */
   readonly service?: ServiceState;
 }

@@ -346,6 +346,8 @@ export class Simulator implements SimulatorCore {
   startPart(part: number, cause: EventId, launch?: unknown): void {
     const running = this.runningOf(part);
     this.running[part] = { ...running, status: 'running', incarnation: running.incarnation + 1, held: [] };
+    const argv = (launch as { readonly argv?: readonly string[] } | undefined)?.argv;
+    if (argv !== undefined) this.running[part] = { ...this.runningOf(part), argv };
     this.context.enter(part, cause, false);
     this.states[part] = this.partAt(part).start(running.disk, this.context, launch);
     // What was left for it while it was down (Context.stir).

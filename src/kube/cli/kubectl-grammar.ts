@@ -548,6 +548,7 @@ export const COMMANDS: readonly CommandSpec[] = [
   },
   { name: 'api-versions', args: 'none', flags: [] },
   { name: 'cluster-info', args: 'none', flags: [] },
+  { name: 'completion', args: 'name', flags: [] },
 ];
 
 /** Second names of commands. */
@@ -601,7 +602,7 @@ const RESOURCE_WORDS: readonly string[] = [
   ...new Set(resources.filter((r) => r.verbs.includes('list')).map((r) => r.plural)),
 ].sort();
 
-function names(objects: KnownObjects, plural: string, namespace: string): readonly string[] {
+export function objectNames(objects: KnownObjects, plural: string, namespace: string): readonly string[] {
   return objects.flatMap((key) => {
     const [kind = '', a = '', b] = key.split('/');
     if ((kind.split('.')[0] ?? '') !== plural) return [];
@@ -616,12 +617,12 @@ function pluralOf(word: string): string {
   );
 }
 
-function flagCandidates(command: CommandSpec, word: string): readonly string[] {
+function flagCandidates(command: CommandSpec, word: string, objects: KnownObjects): readonly string[] {
   const equals = word.indexOf('=');
   if (equals < 0)
     return [...command.flags, ...GLOBAL_FLAGS].map((f) => `--${f.name}${f.value === 'required' ? '=' : ''}`);
-  const spec = flagOf(command, word.slice(2, equals), false);
-  return (spec?.values ?? []).map((value) => `${word.slice(0, equals + 1)}${value}`);
+  const spec = flagOf(command, word.slice(0, equals).replace(/^--?/, ''), !word.startsWith('--'));
+  return (spec ? valuesOf(spec, objects) : []).map((value) => `${word.slice(0, equals + 1)}${value}`);
 }
 
 /** Flags whose value is the name of something that there is. */
@@ -637,17 +638,17 @@ function argCandidates(
   objects: KnownObjects,
   namespace: string,
 ): readonly string[] {
-  if (command.args === 'pod') return names(objects, 'pods', namespace);
-  if (command.args === 'node') return names(objects, 'nodes', '');
-  if (command.args === 'context') return names(objects, 'contexts', '');
+  if (command.args === 'pod') return objectNames(objects, 'pods', namespace);
+  if (command.args === 'node') return objectNames(objects, 'nodes', '');
+  if (command.args === 'context') return objectNames(objects, 'contexts', '');
   if (command.args !== 'resource') return [];
   const slash = word.indexOf('/');
   if (slash > 0)
-    return names(objects, pluralOf(word.slice(0, slash)), namespace).map(
+    return objectNames(objects, pluralOf(word.slice(0, slash)), namespace).map(
       (name) => `${word.slice(0, slash)}/${name}`,
     );
   const [kind] = args;
-  return kind === undefined ? RESOURCE_WORDS : names(objects, pluralOf(kind), namespace);
+  return kind === undefined ? RESOURCE_WORDS : objectNames(objects, pluralOf(kind), namespace);
 }
 
 function commandWords(before: readonly string[]): readonly string[] {
@@ -682,14 +683,11 @@ function argumentsOf(
 /** What may follow a flag. */
 function valuesOf({ name, values = [] }: FlagSpec, objects: KnownObjects): readonly string[] {
   const plural = Object.hasOwn(NAMED_BY_FLAG, name) ? NAMED_BY_FLAG[name] : undefined;
-  return plural === undefined ? values : names(objects, plural, '');
+  return plural === undefined ? values : objectNames(objects, plural, '');
 }
 
-/** `east`, or `--context=east` where the flag stands in the same word. */
-function contextWords(word: string, objects: KnownObjects): readonly string[] {
-  const flagged = word.startsWith('--context=') ? '--context=' : '';
-  return names(objects, 'contexts', '').map((name) => flagged + name);
-}
+/** Before the command is known, only the global flags apply. */
+const NO_COMMAND: CommandSpec = { name: '', args: 'none', flags: [] };
 
 /** How many words at the beginning are flags that stand before the command, with their values: `--context east get`. */
 function flagsInFront(words: readonly string[]): number {
@@ -717,14 +715,10 @@ export function complete(line: string, objects: KnownObjects): readonly string[]
   const fits = (candidates: readonly string[]) =>
     [...new Set(candidates)].filter((c) => c.startsWith(word) && c !== word).sort();
   if (words.length < 2) return fits(['kubectl']);
-  if (word.startsWith('--context=') || (before.length === 0 && front.at(-1) === '--context'))
-    return fits(contextWords(word, objects));
-  const command = commandOf(before);
-  if (!command) return fits(commandWords(before));
+  const command = commandOf(before) ?? NO_COMMAND;
   const rest = [...front, ...before.slice(command.name.split(' ').length)];
   const { args, namespace, open } = argumentsOf(command, rest);
   if (open) return fits(valuesOf(open, objects));
-  if (word.startsWith('-')) return fits(flagCandidates(command, word));
-  const subcommands = args.length === 0 ? commandWords(before) : [];
-  return fits([...subcommands, ...argCandidates(command, args, word, objects, namespace)]);
+  if (word.startsWith('-')) return fits(flagCandidates(command, word, objects));
+  return fits([...commandWords(before), ...argCandidates(command, args, word, objects, namespace)]);
 }

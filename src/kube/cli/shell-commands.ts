@@ -4,11 +4,11 @@ import { ALIASES, COMMANDS } from './kubectl-grammar.ts';
 /** The everyday commands, which Tab completes. The shell has more. */
 export const SHELL_COMMANDS: readonly string[] =
   `alias apt-cache apt-get apt-mark awk base64 basename bash cat cd chmod column cp crictl ctr cut date
-  diff dirname docker echo env etcdctl etcdutl exit export false find grep head helm hostname iptables iptables-save ipvsadm
+  diff dirname docker echo env etcdctl etcdutl exit export false find grep head helm history hostname iptables iptables-save ipvsadm
   journalctl jq kubeadm kubectl ls minikube mkdir mv nano nft openssl orrery printf ps pwd rm scp sed seq sleep sort source ssh sudo systemctl tail tar tee
   timeout touch tr true unalias uniq unset vi vim watch wc which xargs yq`.split(/\s+/);
 
-const OTHER_KUBECTL_COMMANDS = 'alpha completion help kuberc options plugin'.split(' ');
+const OTHER_KUBECTL_COMMANDS = 'alpha help kuberc options plugin'.split(' ');
 
 export function isKubectlCommand(word: string): boolean {
   const names = [...COMMANDS.map(({ name }) => name), ...Object.keys(ALIASES), ...OTHER_KUBECTL_COMMANDS];

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { archiveText } from '../../../src/base/encoding/decode-text.ts';
 import { IS_FULL_RUN } from '../../../src/base/testing/test-size.ts';
 import { bytesOfText } from '../../../src/engine/cli/kubectl/helm/charts/bytes.ts';
-import { flagSpecs, GLOBAL_FLAGS } from '../../../src/engine/cli/kubectl/helm/command-line.ts';
+import { flagSpecs, GLOBAL_FLAGS } from '../../../src/kube/cli/helm-grammar.ts';
 import { COMMANDS } from '../../../src/engine/cli/kubectl/helm/commands/commands.ts';
 import { chartFor, EXPRESSIONS, resultOf } from '../../../src/engine/cli/kubectl/helm/testing/expressions.ts';
 import { offlineHelm } from '../../../src/engine/cli/kubectl/helm/testing/offline.ts';

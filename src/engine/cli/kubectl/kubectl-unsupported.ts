@@ -8,7 +8,6 @@ import REAL_FLAGS from './real-flags.json' with { type: 'json' };
 /** Commands of the real kubectl that are not simulated yet, each with the nearest line that is; empty if none comes near. */
 export const UNSUPPORTED_COMMANDS: Readonly<Record<string, string>> = lookupTable({
   alpha: '',
-  completion: '',
   kuberc: 'kubectl config view',
   options: 'kubectl help',
   plugin: '',

@@ -28,7 +28,7 @@ function handle(
 
 function sessionViewOf(
   { jobs }: KubectlState,
-  { id, line, running, machine, cwd, commands, downloadKey: key }: Session,
+  { id, line, running, machine, cwd, commands, history, downloadKey: key }: Session,
 ): TerminalSession {
   const own = [...jobs.values()].filter(({ session }) => session === id);
   const ask = own.findLast(({ pending }) => pending !== null)?.pending?.ask;
@@ -36,7 +36,18 @@ function sessionViewOf(
   const waitsFor = ask ? `${ask.method} ${uriOf({ path: ask.path, query: ask.query ?? [] })}` : '';
   const url = own.find((job) => job.download !== undefined)?.download?.url;
   const download = url !== undefined && key !== undefined && { download: { url, key } };
-  return { id, line, waitsFor, running, machine, cwd, commands, ...(editor && { editor }), ...download };
+  return {
+    id,
+    line,
+    waitsFor,
+    running,
+    machine,
+    cwd,
+    commands,
+    history,
+    ...(editor && { editor }),
+    ...download,
+  };
 }
 
 function viewStateOf(config: KubectlConfig, state: KubectlState): ViewState {

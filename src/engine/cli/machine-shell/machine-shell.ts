@@ -2,6 +2,7 @@
  * A program on a machine, for as long as it runs: it begins, asks its neighbours, prints and ends. A program is a generator, which cannot stand in a checkpoint; its
  * answers can: so it is run anew from its first line whenever one arrives, and what it has done already is skipped.
  */
+import type { PartId } from '../../../protocol/ids.ts';
 import { BUG_EXIT_CODE, BUG_NOTICE, reportBug } from '../../../base/bug.ts';
 import { appended } from '../../../base/collections/appended.ts';
 import { SmallMap } from '../../../base/collections/small-map.ts';
@@ -55,6 +56,9 @@ const NOBODY = 0;
 const SLEEPS = -1;
 const WAKE = 'wake';
 const ANSWERED_AT_ONCE: ReadonlySet<Step['do']> = new Set(['open', 'look', 'service']);
+
+const runningArgvOf = (part: PartId, context: Context): readonly string[] | null =>
+  context.exitCodeOf(part) === null ? (context.argvOf(part) ?? []) : null;
 
 type Wait = Extract<Step, { do: 'hear' | 'sleep' | 'call terminal' }>;
 
@@ -124,7 +128,7 @@ function carryOut(
     case 'open':
       return { state: send(state, step.ask, env), value: state.nextExchange };
     case 'look':
-      return { state, value: context.exitCodeOf(step.part) === null };
+      return { state, value: runningArgvOf(step.part, context) };
     case 'print':
       return { state: { ...state, output: printed(state.output, step) } };
     case 'write':

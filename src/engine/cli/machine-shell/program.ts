@@ -146,9 +146,14 @@ export function* sleep(inUs: number): Subroutine<number> {
   return ((yield { do: 'sleep', inUs }) as Answer).atUs;
 }
 
+/** The command line of a process in a container. Empty for any other process, and null if it is not running. */
+export function* argvOf(part: PartId): Subroutine<readonly string[] | null> {
+  return ((yield { do: 'look', part }) as Extract<Answer, { kind: 'known' }>).value as string[] | null;
+}
+
 /** Whether a process of the same machine runs, as one sees by looking. */
 export function* isRunning(part: PartId): Subroutine<boolean> {
-  return ((yield { do: 'look', part }) as Extract<Answer, { kind: 'known' }>).value as boolean;
+  return (yield* argvOf(part)) !== null;
 }
 
 /** What systemd knows about a service of the same machine. */

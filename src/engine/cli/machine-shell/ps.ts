@@ -1,5 +1,5 @@
 /** `ps` of procps, for the services of a machine and the components that run in its static Pods. */
-import { isRunning, print, type Program } from './program.ts';
+import { argvOf, print, type Program } from './program.ts';
 import { findService, pidOf } from './systemd/units.ts';
 
 /** `ps aux` and `ps -ef` */
@@ -7,9 +7,13 @@ export const ps: Program = function* listProcesses(run) {
   const { args, machine } = run;
   const running: { readonly pid: number; readonly command: string }[] = [{ pid: 1, command: '/sbin/init' }];
   for (const { part, command } of machine.processes) {
-    if (!(yield* isRunning(part))) continue;
+    const argv = yield* argvOf(part);
+    if (argv === null) continue;
     const service = yield* findService(run, command);
-    running.push({ pid: pidOf(machine, part, service?.state.runs), command: service?.command ?? command });
+    running.push({
+      pid: pidOf(machine, part, service?.state.runs),
+      command: service?.command ?? (argv.join(' ') || command),
+    });
   }
   const option = args.join('').replace(/^-/, '');
   const isFull = option.includes('e') || option.includes('f');
@@ -26,6 +30,6 @@ export const ps: Program = function* listProcesses(run) {
     : isFull
       ? 'UID          PID    PPID TTY      CMD'
       : '    PID TTY      CMD';
-  yield* print([title, ...(isFull || isBsd ? lines : lines.slice(0, 1))].join('\n'));
+  yield* print([title, ...(/[efuxA]/.test(option) ? lines : lines.slice(0, 1))].join('\n'));
   return 0;
 };

@@ -6,6 +6,7 @@ import { alias, declare, letBuiltin, unalias, unset } from './declarations.ts';
 import { commandBuiltin, hash, typeBuiltin, which } from './describe.ts';
 import { evalBuiltin, exec, exitBuiltin, leaveLoop, returnBuiltin, sourceBuiltin } from './flow.ts';
 import { tail } from './follow.ts';
+import { history } from './history.ts';
 import { jobs, kill, trap, wait } from './jobs.ts';
 import type { Builtin } from './options.ts';
 import { echo, echoBuiltin, printf } from './printf.ts';
@@ -67,6 +68,7 @@ const BASH: Table = {
   ...each('complete disown', succeed),
   ...each('pushd popd dirs compgen bind caller enable fc help', notSimulated),
   builtin: commandBuiltin(isBuiltin),
+  history,
   logout: exitBuiltin,
   shopt,
 };

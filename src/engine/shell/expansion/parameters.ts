@@ -31,6 +31,7 @@ export const OPTION_LETTERS: ReadonlyMap<string, string> = new Map([
   ['x', 'xtrace'],
   ['C', 'noclobber'],
   ['E', 'errtrace'],
+  ['H', 'histexpand'],
 ]);
 
 function scalarOf(process: Process, name: string): string | undefined {

@@ -2,6 +2,7 @@
  * A shell is a small process table. Each task is a stack of frames that says what it has yet to do, so any
  * task can stop anywhere and continue in a later turn.
  */
+import type { ShellHistory } from '../../../protocol/terminal.ts';
 import type { Dialect, ExternalCall, Output, ShellHost } from '../host.ts';
 import type { Assignment, Command, CommandOf } from '../syntax/ast.ts';
 
@@ -33,6 +34,8 @@ export interface Scope {
   readonly shellPid: number;
   /** `$!` */
   readonly lastJobPid?: number;
+  /** Only if the host records the lines. */
+  readonly history?: ShellHistory;
   /** For `$SECONDS`. */
   readonly startedUs?: number;
   /** How far `getopts` is inside a group such as `-abc`. */

@@ -156,6 +156,10 @@ class ClusterContext implements Context {
   signalProcess(process: PartId, signal: 'SIGTERM' | 'SIGKILL'): void {
     this.world.signalProcess(this.known(process), signal);
   }
+  argvOf(process: PartId): readonly string[] | undefined {
+    return this.world.argvOf(this.known(process));
+  }
+
   exitCodeOf(process: PartId): number | null {
     return this.world.exitCodeOf(this.known(process));
   }

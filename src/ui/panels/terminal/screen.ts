@@ -4,6 +4,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import { observeResize } from '../../kit/resize.ts';
 import { colourAt } from '../../kit/theme-colours.ts';
 import { displayWidth } from '../../widgets/terminal-input/line-editor.ts';
+import { onKeylessInput } from './keyless-input.ts';
 import { commandRows, endOf, roomForCommand, type VisibleRow, withRoom } from './screen-layout.ts';
 import type { TranscriptLine } from '../../widgets/terminal-input/transcript.ts';
 
@@ -66,6 +67,7 @@ export class TerminalScreen {
     });
     this.xterm.loadAddon(this.fit);
     this.xterm.open(host);
+    onKeylessInput(this.xterm.textarea as HTMLTextAreaElement, (text) => this.xterm.input(text));
     this.relabel(label);
     // xterm would announce all of its text at each repaint. terminal-view.tsx announces only new lines.
     host.querySelector('.live-region')?.setAttribute('aria-live', 'off');

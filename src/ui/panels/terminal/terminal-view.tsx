@@ -66,7 +66,15 @@ export function TerminalView({ id }: TerminalViewProps) {
   const t = useText();
   const session = useSession();
   const input = terminalInputOf(session, id);
-  const { line, earlierLines, queue: typedAhead, local, candidates } = useStore(input.store);
+  const {
+    line,
+    earlierLines,
+    queue: typedAhead,
+    local,
+    candidates,
+    search,
+    heldKeys,
+  } = useStore(input.store);
   const queue = useQueue(id, typedAhead);
   const isRestoring = useSessionState((state) => state.isRestoring);
   const box = useRef<HTMLDivElement>(null);
@@ -82,8 +90,8 @@ export function TerminalView({ id }: TerminalViewProps) {
   const status = useCommandStatus(running);
   const prompt = running === null ? sign || ownPrompt : null;
   const live = useMemo(
-    () => liveAreaOf(t, { line, earlierLines, queue }, prompt, status),
-    [t, line, earlierLines, queue, prompt, status],
+    () => liveAreaOf(t, { line, earlierLines, queue, search, heldKeys }, prompt, status),
+    [t, line, earlierLines, queue, search, heldKeys, prompt, status],
   );
   const shown = useMemo(() => {
     if (isRestoring) return [{ text: dim(t('terminal.restoring')) }];
@@ -91,7 +99,8 @@ export function TerminalView({ id }: TerminalViewProps) {
   }, [isRestoring, lines, t]);
 
   const onData = (data: string) => input.press(data, leave);
-  const { host, screen } = useScreen(onData, t('panels.terminal.hint'), () => input.state.line.text === '');
+  const isEmpty = () => input.state.line.text === '' && !input.state.heldKeys?.length;
+  const { host, screen } = useScreen(onData, t('panels.terminal.hint'), isEmpty);
   useEffect(() => screen?.show(shown, live), [screen, shown, live]);
 
   const take = (candidate: string) => {

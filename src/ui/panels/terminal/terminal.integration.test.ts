@@ -112,3 +112,43 @@ test('in Live, a wait is explained after a second and counts as stuck later, but
   });
   expect(input.state.typed).not.toContain('echo dropped');
 });
+
+test('typed lines expand the history, also when queued, and the journal gets the result', async () => {
+  const { session, input, play, enter } = await open('live');
+  for (const line of ['echo a', '!! b', '!nope', '!1']) enter(line);
+  input.submit('echo !!');
+  for (const line of ['set +H', 'echo !1']) enter(line);
+  await play(40);
+  const lines = ['echo a', 'echo a b', 'echo a', 'echo !!', 'set +H', 'echo !1'];
+  expect(session.state.branches[0]?.journal).toMatchObject(lines.map((line) => ({ action: { line } })));
+  expect(input.state.local).toMatchObject([{ text: 'bash: !nope: event not found' }]);
+});
+
+test('Ctrl+R searches the history', async () => {
+  const { input, play, enter, finished } = await open('live');
+  for (const line of ['echo web', 'echo db', 'echo web-2']) enter(line);
+  await play(20);
+  const after = (keys: string) => {
+    for (const key of keys) input.press(key);
+    return [input.state.line.text, input.state.search?.hasFailed];
+  };
+  expect(after('ls\x12we')).toEqual(['echo web-2', false]);
+  expect(after('\x12')).toEqual(['echo web', false]);
+  expect(after('x')).toEqual(['echo web', true]);
+  expect(after('\x7f')).toEqual(['echo web', false]);
+  expect(after('\x07')).toEqual(['ls', undefined]);
+  expect(after('\x12\x12\x1bmy-')).toEqual(['echo my-web-2', undefined]);
+  after('\x12db\r');
+  await play(10);
+  expect(finished().at(-1)).toBe('db');
+});
+
+test('keys typed after vi wait for the editor, and the shell gets those that it leaves', async () => {
+  const { session, input, play, enter, finished } = await open('live');
+  for (const line of ['vi a', ':q', 'echo after']) enter(line);
+  await play(10);
+  expect([input.state.queue, input.takeHeldKey(), input.takeHeldKey()]).toEqual([[], ':q', '\r']);
+  await session.act({ kind: 'editor', session: 't1', closes: true });
+  await play(20);
+  expect(finished()).toEqual(['', 'after']);
+});

@@ -1,3 +1,4 @@
+import { helmCandidates } from '../../../kube/cli/helm-completion.ts';
 import { commandOf, complete } from '../../../kube/cli/kubectl-grammar.ts';
 import { omitsKubectl, SHELL_COMMANDS } from '../../../kube/cli/shell-commands.ts';
 import { HOME } from '../../../protocol/terminal.ts';
@@ -99,6 +100,16 @@ function candidatesFor(
   }
   if (name === 'kubectl' || name === 'k') return kubectlCandidates(args, word, objects, context);
   if (mayOmitKubectl && omitsKubectl(before + word)) return kubectlCandidates(words, word, objects, context);
+  return argumentCandidates(words, word, objects, context);
+}
+
+function argumentCandidates(
+  [name, ...args]: readonly string[],
+  word: string,
+  objects: readonly string[],
+  context: TerminalContext,
+): readonly string[] {
+  if (name === 'helm') return helmCandidates(args, word, objects, (path) => pathsFor(path, context));
   if (name === 'ssh' && args.length === 0)
     return objects.flatMap((key) => /^nodes\/(.+)/.exec(key)?.slice(1) ?? []);
   return pathsFor(word, context).filter((path) => name !== 'cd' || path.endsWith('/'));

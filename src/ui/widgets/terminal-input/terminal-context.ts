@@ -1,5 +1,5 @@
 /** What the engine reports about a terminal session's shell. */
-import { type FileListing, HOME } from '../../../protocol/terminal.ts';
+import { type FileListing, HOME, NO_HISTORY, type ShellHistory } from '../../../protocol/terminal.ts';
 import type { Session } from '../../session/session.ts';
 
 export interface TerminalContext {
@@ -10,12 +10,21 @@ export interface TerminalContext {
   readonly commands: readonly string[];
   /** The machine that the session is logged in to, or empty. */
   readonly machine: string;
+  /** What `!` refers to, unless history expansion is off. */
+  readonly history?: ShellHistory | null;
+  readonly isEditing?: boolean;
 }
 
 export function terminalContextAt(session: Session, id: string): TerminalContext {
   const us = session.state.replay?.returnUs ?? session.playhead.us;
   const detail = session.trace.viewStateAt('kubectl', us)?.detail;
   const { sessions = [], files = {} } = detail?.kind === 'kubectl' ? detail : {};
-  const { cwd = HOME, commands = [], machine = '' } = sessions.find((one) => one.id === id) ?? {};
-  return { cwd, commands, machine, files: files[machine] ?? {} };
+  const {
+    cwd = HOME,
+    commands = [],
+    machine = '',
+    history = NO_HISTORY,
+    editor,
+  } = sessions.find((one) => one.id === id) ?? {};
+  return { cwd, commands, machine, history, isEditing: editor !== undefined, files: files[machine] ?? {} };
 }

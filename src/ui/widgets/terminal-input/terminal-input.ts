@@ -1,5 +1,6 @@
 /** A terminal's input: the line being edited, the history and the queue of commands that were typed ahead. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import { sanitizeTerminalText } from '../../../base/encoding/terminal-text.ts';
 import { normalizeCommand } from '../../../base/encoding/user-text.ts';
 import { isYesOrNo } from '../../../protocol/terminal.ts';
 import { translatorFor } from '../../kit/i18n.ts';
@@ -9,6 +10,8 @@ import { isEngineUp } from '../../session/state.ts';
 import { runningPrompt } from '../../trace/terminal-commands.ts';
 import { builtInOf, completeLine, endingOf, normalizeKubectlLine, wordStart } from './completion.ts';
 import { Downloads } from './downloads.ts';
+import { expandHistory } from './history-expansion.ts';
+import { continueSearch, CTRL_R, type HistorySearch } from './history-search.ts';
 import { openEditTarget } from './kubectl-edit.ts';
 import { applyInput, EMPTY_LINE, type InputLine, type LineCommand } from './line-editor.ts';
 import { splitCommands } from './split-commands.ts';
@@ -28,12 +31,17 @@ export interface InputState {
   readonly recall: number;
   /** Completions to choose from. */
   readonly candidates: readonly string[];
+  readonly search: HistorySearch | null;
+  /** Keys for an editor that is about to open. Null while keys go to the input line. */
+  readonly heldKeys: readonly string[] | null;
 }
 
 const TYPED_MAX = 200;
 /** Other lines get no download key, which would make links longer. */
 const MAY_NAME_ADDRESS = /https?:\/\/|[$`]|\.sh\b|\b(?:curl|wget|xargs)\b/;
-const NO_INPUT = { line: EMPTY_LINE, earlierLines: [], candidates: [], recall: 0 } as const;
+const OPENS_EDITOR =
+  /(?:^|[;&] *)(?:sudo +|\w+=\S* +)*(?:vim?|nano|(?:k(?:ubectl)? +(?:-\S+ +(?:\w\S* +)?)*)?edit)(?: |$)/;
+const NO_INPUT = { line: EMPTY_LINE, earlierLines: [], candidates: [], recall: 0, search: null } as const;
 
 /** Outlives the panel that shows it, so queued commands also run while the panel is closed. */
 export class TerminalInput {
@@ -42,14 +50,16 @@ export class TerminalInput {
     queue: [],
     local: [],
     typed: [],
+    heldKeys: null,
   }));
   readonly downloads: Downloads;
-  /** The commands that were entered with the Enter key, and not by a button. Only these may download. */
+  /** The commands that were entered with the Enter key, and not by a button. Only these download and expand `!`. */
   private readonly entered = new Set<string>();
   private readonly session: Session;
   private readonly id: string;
   /** A command that the trace does not show yet. */
   private sent: { isSaved: boolean } | null = null;
+  private lastQuery = '';
 
   constructor(session: Session, id: string) {
     this.session = session;
@@ -60,9 +70,10 @@ export class TerminalInput {
       // Not during the playhead's notification, whose other listeners do not expect an action.
       if (this.downloads.isActive) queueMicrotask(() => this.serveDownloads());
       if (this.state.queue.length > 0) queueMicrotask(() => this.runQueue());
+      if (this.state.heldKeys !== null) queueMicrotask(() => this.releaseKeys());
     });
     session.store.subscribe((state, before) => {
-      if (state.world !== before.world) this.set({ queue: [] });
+      if (state.world !== before.world) this.set({ queue: [], heldKeys: null });
     });
   }
 
@@ -72,6 +83,7 @@ export class TerminalInput {
 
   /** Handles a key, a paste or a composed word. A paste never runs before Enter. */
   press(data: string, onEscape: () => void = () => undefined): void {
+    if (this.holdKey(data) || this.searchWith(data)) return;
     const { line, earlierLines } = this.state;
     const lastEarlier = earlierLines.at(-1);
     if (data === '\x7f' && line.cursor === 0 && lastEarlier !== undefined) {
@@ -117,6 +129,59 @@ export class TerminalInput {
     }
   }
 
+  /** The editor takes the held keys one at a time, because those after `:wq` are the shell's. */
+  takeHeldKey(): string | undefined {
+    const [key, ...rest] = this.state.heldKeys ?? [];
+    if (this.state.heldKeys !== null) this.set({ heldKeys: key === undefined ? null : rest });
+    return key;
+  }
+
+  private holdKey(data: string): boolean {
+    this.releaseKeys();
+    const { heldKeys } = this.state;
+    const isEditing =
+      this.session.state.replay === null && terminalContextAt(this.session, this.id).isEditing;
+    if (data === '\x03' || (heldKeys === null && !isEditing)) return false;
+    this.set({ heldKeys: [...(heldKeys ?? []), data] });
+    return true;
+  }
+
+  /** As in a real terminal, the shell reads the keys that the command has left unread. */
+  private releaseKeys(): void {
+    const { heldKeys, queue } = this.state;
+    if (heldKeys === null || queue.length + this.session.state.waitingInput.length > 0 || this.isBusy())
+      return;
+    this.set({ heldKeys: null });
+    for (const key of heldKeys) this.press(key);
+  }
+
+  /** False if the key is the input line's. Most keys that end a search also have their usual effect. */
+  private searchWith(data: string): boolean {
+    const { search, earlierLines, line } = this.state;
+    if (search === null) {
+      if (data !== CTRL_R) return false;
+      const original = [...earlierLines, line.text].join('\n');
+      this.set({
+        search: { query: '', index: this.history().length, hasFailed: false, original },
+        candidates: [],
+      });
+      return true;
+    }
+    const history = this.history();
+    const next = continueSearch(search, data, history, this.lastQuery);
+    if (next === null) {
+      this.lastQuery = search.query;
+      this.set({ search: null, recall: history.length - search.index });
+      if (data === '\x07') this.write(search.original);
+      return ['\x07', '\x1b', '\n', '\t'].includes(data);
+    }
+    this.write(history[next.index] ?? search.original);
+    const { text } = this.state.line;
+    const at = text.lastIndexOf(next.query);
+    this.set({ search: next, line: { text, cursor: at < 0 ? Math.min(line.cursor, text.length) : at } });
+    return true;
+  }
+
   private serveDownloads(): void {
     const { playhead, state } = this.session;
     const isOver =
@@ -136,6 +201,7 @@ export class TerminalInput {
     this.set({ ...NO_INPUT, earlierLines: commands === null ? lines : [] });
     for (const command of commands ?? []) this.entered.add(normalizeCommand(command));
     this.submit(...(commands ?? []));
+    if (OPENS_EDITOR.test(commands?.at(-1) ?? '')) this.set({ heldKeys: [] });
   }
 
   private enter(line: string): void {
@@ -147,7 +213,7 @@ export class TerminalInput {
   private interrupt(): void {
     const { session, id } = this;
     const action = { kind: 'interrupt', session: id } as const;
-    this.set({ ...NO_INPUT, queue: [] });
+    this.set({ ...NO_INPUT, queue: [], heldKeys: null });
     this.downloads.end();
     session.discardInput(
       (input) => ['kubectl', 'interrupt'].includes(input.kind) && 'session' in input && input.session === id,
@@ -178,8 +244,7 @@ export class TerminalInput {
     const { line } = this.state;
     const context = terminalContextAt(this.session, this.id);
     // The page does not know a container's files.
-    const isInContainer = this.isInShell() && context.machine === '';
-    if (!isInContainer) this.set(completeLine(line, this.session.namesFor(line.text), context));
+    if (!this.isInContainer()) this.set(completeLine(line, this.session.namesFor(line.text), context));
   }
 
   /** The prompt of a command that was sent appears only when the engine has computed past it. */
@@ -206,6 +271,10 @@ export class TerminalInput {
     return (logs.findLast(({ stream }) => stream === 'shell')?.text ?? '') !== '';
   }
 
+  private isInContainer(): boolean {
+    return this.isInShell() && terminalContextAt(this.session, this.id).machine === '';
+  }
+
   /** Only Enter may start a branch: rewinding past the running command must not release the queue. */
   private runQueue({ mayBranch = false } = {}): void {
     const { playhead } = this.session;
@@ -214,11 +283,21 @@ export class TerminalInput {
       const [command, ...queue] = this.state.queue;
       if (command === undefined || this.isBusy()) return;
       this.set({ queue });
-      this.run(command);
+      this.expandAndRun(command);
     }
   }
 
-  private run(text: string): void {
+  /** The journal gets the expanded line, so a replay does not depend on the history. */
+  private expandAndRun(line: string): void {
+    const { history } = terminalContextAt(this.session, this.id);
+    const isEntered = this.entered.has(line);
+    const result = isEntered && history && !this.isInContainer() ? expandHistory(line, history) : { line };
+    if ('line' in result) return this.run(result.line, isEntered);
+    this.set({ typed: [...this.state.typed, line].slice(-TYPED_MAX) });
+    this.say({ kind: 'said', atUs: this.nowUs(), line, text: sanitizeTerminalText(result.message) });
+  }
+
+  private run(text: string, isEntered = false): void {
     const t = translatorFor(this.session.state.locale);
     const builtIn = builtInOf(text);
     const { commands } = terminalContextAt(this.session, this.id);
@@ -226,7 +305,7 @@ export class TerminalInput {
     this.set({ typed: [...this.state.typed, line].slice(-TYPED_MAX) });
     switch (builtIn) {
       case undefined:
-        return this.send(line, this.entered.has(text));
+        return this.send(line, isEntered);
       case 'clear':
         return this.say({ kind: 'clear', atUs: this.nowUs() });
       case 'help':

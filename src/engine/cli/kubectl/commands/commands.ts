@@ -18,6 +18,7 @@ import { canI, whoAmI } from './auth.ts';
 import { autoscale } from './autoscale.ts';
 import { withBuiltInManifests } from './built-in-manifests.ts';
 import { certificate } from './certificate.ts';
+import { completion } from './completion.ts';
 import {
   configCurrentContext,
   configDeleteContext,
@@ -141,6 +142,7 @@ const BY_NAME: ReadonlyMap<string, Command> = new Map<string, Command>([
   ['api-resources', apiResources],
   ['api-versions', apiVersions],
   ['cluster-info', clusterInfo],
+  ['completion', completion],
 ]);
 
 /** Commands that print several objects as one stream of YAML documents. */

@@ -2,33 +2,8 @@
 import { getopt } from '../../../../base/getopt.ts';
 import { durationError, parseDurationUs } from '../../../../base/go/duration.ts';
 import { quote } from '../../../../base/go/quote.ts';
+import { type FlagSpec, flagSpecs, GLOBAL_FLAGS } from '../../../../kube/cli/helm-grammar.ts';
 import { HelmError, notSimulated } from './errors.ts';
-
-/**
- * Flags are declared as words: `wait` is a switch, `set=` takes a value, and `f,values=` has a short form.
- * A leading `!` marks a flag of the real Helm that is not simulated.
- */
-export const GLOBAL_FLAGS = `n,namespace= kube-context= kube-as-user= kube-as-group= kube-token= debug h,help color= colour=
-  no-color burst-limit= qps= !kubeconfig= !kube-apiserver= !kube-ca-file= !kube-insecure-skip-tls-verify
-  !kube-tls-server-name= !content-cache= !registry-config= !repository-cache= !repository-config=`;
-
-export interface FlagSpec {
-  readonly name: string;
-  readonly short: string;
-  readonly takesValue: boolean;
-  readonly isSimulated: boolean;
-}
-
-export function flagSpecs(declared: string): readonly FlagSpec[] {
-  return [...declared.matchAll(/(!)?(?:(\w),)?([\w-]+)(=)?/g)].map(
-    ([, gap, short = '', name = '', value]) => ({
-      name,
-      short,
-      takesValue: value !== undefined,
-      isSimulated: gap === undefined,
-    }),
-  );
-}
 
 /** Switches that also take a word, as in `--wait=watcher`. */
 const WITH_MODE = new Set(['dry-run', 'wait']);

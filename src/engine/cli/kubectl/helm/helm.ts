@@ -1,6 +1,7 @@
 /** `helm` as a program of the terminal. This is the only module of the package that is imported from outside it. */
 import { quote } from '../../../../base/go/quote.ts';
 import { TOO_LARGE } from '../../../../base/go/template/execute.ts';
+import { resolveAlias } from '../../../../kube/cli/helm-grammar.ts';
 import { HELM_NOTE } from '../../../../protocol/helm.ts';
 import { parseCommand } from '../command-line.ts';
 import { authenticated } from '../credentials.ts';
@@ -9,7 +10,7 @@ import { SERVER, serverOf } from '../kubeconfig.ts';
 import { fail, print } from '../script.ts';
 import type { Script, Shell, Step } from '../types.ts';
 import { type CommandLine, commandWords, parseCommandLine } from './command-line.ts';
-import { ALIASES, type Command, COMMANDS, NOT_SIMULATED } from './commands/commands.ts';
+import { type Command, COMMANDS, NOT_SIMULATED } from './commands/commands.ts';
 import { checkReleaseFlags } from './commands/release-flags.ts';
 import { HelmError, messageOf, NotSimulated, notSimulated } from './errors.ts';
 import { commandHelp, overview, usageOf } from './help.ts';
@@ -108,9 +109,7 @@ function withKubeconfig(shell: Shell, line: CommandLine, command: Command): Scri
 function* dispatch(shell: Shell): Step<number | string> {
   const typed = commandWords(shell.words);
   const wantsHelp = typed[0] === 'help';
-  const [first = '', second] = typed
-    .slice(Number(wantsHelp))
-    .map((word) => ALIASES.find((names) => names.includes(word))?.[0] ?? word);
+  const [first = '', second] = typed.slice(Number(wantsHelp)).map(resolveAlias);
   const isNamed = (name: string) => name === first || name === `${first} ${second}`;
   const missing = NOT_SIMULATED.find(isNamed);
   if (missing !== undefined)

@@ -1,6 +1,6 @@
 /** `helm help` and `--help`. */
 import { alignColumns } from '../../../../kube/printers/print-table.ts';
-import { flagSpecs, GLOBAL_FLAGS } from './command-line.ts';
+import { flagSpecs, GLOBAL_FLAGS } from '../../../../kube/cli/helm-grammar.ts';
 import { type Command, COMMANDS, NOT_SIMULATED } from './commands/commands.ts';
 import { HELM_VERSION } from './render/capabilities.ts';
 

@@ -37,7 +37,7 @@ const ALTERNATIVES: Readonly<Record<string, string>> = lookupTable({
 
 const OTHERS = new Set(
   `apparmor_parser argocd aws az bridge buildah cfssl cilium conntrack containerd
-  crontab df dmesg dnf dpkg eksctl flux free gcloud git go gpg history host htop ifconfig ip istioctl kube-bench lsblk
+  crontab df dmesg dnf dpkg eksctl flux free gcloud git go gpg host htop ifconfig ip istioctl kube-bench lsblk
   lsof make mount netstat node nsenter perl python python3 route rsync runc screen
   shutdown snap ss ssh-keygen strace tcpdump telnet terraform tmux top traceroute trivy umount unzip
   kompose mongo mongosh mysql psql skaffold

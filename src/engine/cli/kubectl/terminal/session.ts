@@ -9,8 +9,10 @@ import {
   commandNamesOf,
   createShell,
   cwdOf,
+  expandableHistoryOf,
   statusOf,
   withCommand,
+  withHistoryLine,
   withInterrupt,
   withScript,
 } from '../../../shell/shell.ts';
@@ -43,7 +45,10 @@ const NEW_SESSION = {
   unfinished: null,
   cwd: HOME,
   commands: [],
+  history: null,
 } as const;
+
+const isTyped = (id: string): boolean => id !== UPLOAD && id !== BROWSER_SESSION && !isLabSession(id);
 
 const foregroundOf = ({ state }: Draft, session: Session) => state.shells.get(foregroundShellId(session));
 
@@ -81,7 +86,8 @@ function runInShell(draft: Draft, session: Session): void {
     // Saved work has lines in which the page put `kubectl` before an alias.
     const isAlias =
       afterKubectl !== undefined && aliasesOf(shell).has(afterKubectl) && !isKubectlCommand(afterKubectl);
-    return withScript(shell, isAlias ? line.slice('kubectl'.length) : line);
+    const recorded = isTyped(session.id) && line !== '' ? withHistoryLine(shell, line) : shell;
+    return withScript(recorded, isAlias ? line.slice('kubectl'.length) : line);
   });
 }
 
@@ -138,7 +144,7 @@ export function interrupt(draft: Draft, id: string): void {
 
 let builtinNames: ReadonlySet<string> | undefined;
 
-/** Notes what the page needs for its prompt and for completion. */
+/** Notes what the page needs for its prompt, completion and history expansion. */
 function noteShell(draft: Draft, id: string): void {
   const session = sessionOf(draft, id);
   const { interpreter } = foregroundOf(draft, session) as ShellProcess;
@@ -146,7 +152,8 @@ function noteShell(draft: Draft, id: string): void {
     commandNamesOf(createShell({ dialect: 'bash', env: new Map(), cwd: '/' })),
   ));
   const commands = commandNamesOf(interpreter).filter((name) => !builtins.has(name));
-  changeSession(draft, id, { cwd: cwdOf(interpreter), commands });
+  const history = isTyped(id) ? expandableHistoryOf(interpreter) : null;
+  changeSession(draft, id, { cwd: cwdOf(interpreter), commands, history });
 }
 
 /** A login ends. The terminal's own shell is replaced by a new one. */
@@ -179,8 +186,7 @@ export function settleSession(draft: Draft, session: Session): void {
   if (!session.running) return flush(draft, id);
   if (pause?.kind !== 'prompt' || findJob(draft, (job) => job.session === id && job.caller === null)) return;
   const hasBackgroundJobs = Number.isFinite(pause.wakeAtUs) || findJob(draft, (job) => job.session === id);
-  const isTyped = id !== UPLOAD && id !== BROWSER_SESSION && !isLabSession(id);
-  if (session.machine === '' && isTyped && !hasBackgroundJobs)
+  if (session.machine === '' && isTyped(id) && !hasBackgroundJobs)
     draft.state = { ...draft.state, lastShell: interpreter };
   if (session.nextMachine !== '') logIn(draft, session);
   noteShell(draft, id);

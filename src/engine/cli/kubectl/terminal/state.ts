@@ -2,7 +2,7 @@
 import type { DownloadResult } from '../../../../protocol/download.ts';
 import type { EventId, PartId } from '../../../../protocol/ids.ts';
 import type { ForwardedPort } from '../../../../protocol/port-forward.ts';
-import type { FileListing, OpenFile } from '../../../../protocol/terminal.ts';
+import type { FileListing, OpenFile, ShellHistory } from '../../../../protocol/terminal.ts';
 import type { Output, Pause } from '../../../shell/host.ts';
 import type { Shell as Interpreter } from '../../../shell/shell.ts';
 import type { Answer, CommandRequest, DiskFiles, Follow, InnerShell, Shell } from '../types.ts';
@@ -34,6 +34,7 @@ export interface Session {
   readonly cwd: string;
   /** The user's aliases and functions. */
   readonly commands: readonly string[];
+  readonly history: ShellHistory | null;
 }
 
 /** Which streams go straight to the screen, and not into a pipe or a file. */

@@ -27,6 +27,7 @@ export class FileBuffer {
   readonly store: StoreApi<BufferState>;
   readonly #drafts: Drafts;
   readonly #send: (request: EditorRequest) => void;
+  #hasQuit = false;
   /** The engine takes one request at a time, so `:w` and then `:q` must wait for each other. */
   #afterSave: (() => void) | null = null;
   #textSavedOnClose: string | null = null;
@@ -55,6 +56,11 @@ export class FileBuffer {
   /** An unchanged file keeps its exact bytes. */
   get content(): string {
     return isModified(this.state) ? toFile(this.state.text) : this.state.file.text;
+  }
+
+  /** It is saving or closing. */
+  get isBusy(): boolean {
+    return this.state.isSaving || this.#hasQuit;
   }
 
   setText(text: string): void {
@@ -88,15 +94,13 @@ export class FileBuffer {
 
   /** `:x` and `ZZ` write only a modified file. */
   saveAndClose(): void {
-    this.#whenIdle(() =>
-      isModified(this.state) ? this.save({ closes: true }) : this.#send({ closes: true }),
-    );
+    this.#whenIdle(() => (isModified(this.state) ? this.save({ closes: true }) : this.#quit()));
   }
 
   /** With unsaved changes, the Close button and nano ask, and `:q` refuses. */
   close(ifModified: 'ask' | 'refuse'): void {
     this.#whenIdle(() => {
-      if (!isModified(this.state)) this.#send({ closes: true });
+      if (!isModified(this.state)) this.#quit();
       else if (ifModified === 'ask') this.ask({ kind: 'unsaved' });
       else this.store.setState({ notice: 'quitRefused' });
     });
@@ -106,7 +110,7 @@ export class FileBuffer {
     this.#whenIdle(() => {
       this.#writeDraft(this.state.file, undefined);
       this.ask(null);
-      this.#send({ closes: true });
+      this.#quit();
     });
   }
 
@@ -129,6 +133,11 @@ export class FileBuffer {
   /** The editor has left the page. Its draft stays, unless the text was saved on closing. */
   dispose(): void {
     if (this.#textSavedOnClose === this.state.text) this.#writeDraft(this.state.file, undefined);
+  }
+
+  #quit(): void {
+    this.#hasQuit = true;
+    this.#send({ closes: true });
   }
 
   #whenIdle(step: () => void): void {

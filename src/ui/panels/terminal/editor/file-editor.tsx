@@ -9,8 +9,10 @@ import { saveFile } from '../../../kit/save-file.ts';
 import { useLeaveWarning } from '../../../kit/use-leave-warning.ts';
 import { useSession } from '../../../session/hooks.ts';
 import { useDrafts } from '../../../widgets/editor/use-drafts.ts';
+import { terminalInputOf } from '../../../widgets/terminal-input/terminal-input.ts';
 import { type BufferState, FileBuffer, isModified } from './file-buffer.ts';
 import css from './file-editor.module.css';
+import { useHeldKeys } from './held-keys.ts';
 import { nanoKeys } from './nano-keys.ts';
 import { QuestionBar } from './question-bar.tsx';
 import { useEditorView } from './use-editor-view.ts';
@@ -40,6 +42,7 @@ export function FileEditor({ terminal, file, keysFor = nanoKeys }: FileEditorPro
   const state = useStore(buffer.store);
   const keys = useMemo(() => keysFor(buffer, t), [keysFor, buffer, t]);
   const { host, view } = useEditorView(buffer, keys);
+  useHeldKeys(terminalInputOf(session, terminal), buffer, view);
   const path = abbreviateHome(file.path) || t('terminal.editor.unnamed');
   const name = file.host === '' ? path : `${file.host}:${path}`;
   const label = t('terminal.editor.label', { name });

@@ -1,4 +1,4 @@
-import { type ClipboardEvent, type KeyboardEvent, useEffect } from 'react';
+import { type ChangeEvent, type ClipboardEvent, type KeyboardEvent, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { useText } from '../../../kit/i18n.ts';
 import { useCurrentLesson, useStepIndex } from '../../../lesson-state/current-lesson.ts';
@@ -8,6 +8,7 @@ import { openTerminal } from '../../../session/open-terminal.ts';
 import type { TerminalInput } from '../../../widgets/terminal-input/terminal-input.ts';
 import css from './prompt.module.css';
 import { isInShell } from '../../../widgets/kubectl/run-in-terminal.ts';
+import { CTRL_R } from '../../../widgets/terminal-input/history-search.ts';
 
 /** What a terminal sends for a key that a text field cannot handle. Tab leaves an empty line. */
 function sequenceOf({
@@ -17,6 +18,7 @@ function sequenceOf({
   currentTarget: field,
 }: KeyboardEvent<HTMLInputElement>): string | undefined {
   if (key === 'Tab') return shiftKey || field.value === '' ? undefined : '\t';
+  if (key === 'r' && ctrlKey) return CTRL_R;
   if (key === 'c' && ctrlKey) return field.selectionStart === field.selectionEnd ? '\x03' : undefined;
   return { Enter: '\r', ArrowUp: '\x1b[A', ArrowDown: '\x1b[B' }[key];
 }
@@ -31,6 +33,10 @@ export function PromptInput({ input }: { readonly input: TerminalInput }) {
   useUnfoldWhenNeeded(input);
   const copyLine = ({ value, selectionStart }: HTMLInputElement) =>
     input.store.setState({ line: { text: value, cursor: selectionStart ?? value.length }, candidates: [] });
+  // Until the terminal has unfolded, the keys for a search or an editor arrive here.
+  const isKeyByKey = () => (input.state.search ?? input.state.heldKeys) !== null;
+  const onChange = ({ currentTarget, nativeEvent }: ChangeEvent<HTMLInputElement>) =>
+    isKeyByKey() ? input.press((nativeEvent as InputEvent).data ?? '\x7f') : copyLine(currentTarget);
   const submit = (sequence: string) => {
     // At a task, the command is the answer and belongs to the lesson.
     if (lesson === null || lesson.steps[step]?.kind === 'try') input.press(sequence);
@@ -38,6 +44,7 @@ export function PromptInput({ input }: { readonly input: TerminalInput }) {
   };
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
     if (event.nativeEvent.isComposing) return;
+    if (event.key === 'Escape' && isKeyByKey()) return input.press('\x1b');
     if (event.key === 'Escape') document.querySelector<HTMLElement>('#map')?.focus();
     const sequence = sequenceOf(event);
     if (sequence === undefined) return;
@@ -63,14 +70,14 @@ export function PromptInput({ input }: { readonly input: TerminalInput }) {
       autoComplete="off"
       autoCorrect="off"
       spellCheck={false}
-      onChange={({ currentTarget }) => copyLine(currentTarget)}
+      onChange={onChange}
       onKeyDown={onKeyDown}
       onPaste={onPaste}
     />
   );
 }
 
-/** One line has no room for vi, a shell, a download's question, the help or input of several lines. */
+/** One line has no room for vi, a shell, a download's question, the help, a search or input of several lines. */
 function useUnfoldWhenNeeded(input: TerminalInput): void {
   const session = useSession();
   const detail = useViewState('kubectl')?.detail;
@@ -78,7 +85,10 @@ function useUnfoldWhenNeeded(input: TerminalInput): void {
     detail?.kind === 'kubectl' && detail.sessions.some(({ id, editor }) => id === 't1' && editor);
   const hasShell = useAtPlayhead(() => isInShell(session, 't1'));
   const isAsking = useStore(input.downloads.store, ({ question }) => question !== null);
-  const isLong = useStore(input.store, ({ earlierLines }) => earlierLines.length > 0);
+  const isLong = useStore(
+    input.store,
+    ({ earlierLines, search }) => earlierLines.length > 0 || search !== null,
+  );
   const isTyping = useStore(input.store, ({ line }) => line.text !== '');
   const isNeeded = isEditing || hasShell || isAsking || isLong;
   useEffect(() => {

@@ -1,0 +1,68 @@
+/** Types into the editor the keys that the terminal received before the editor was ready. */
+import type { EditorView } from '@codemirror/view';
+import { type RefObject, useEffect } from 'react';
+import { flushSync } from 'react-dom';
+import type { TerminalInput } from '../../../widgets/terminal-input/terminal-input.ts';
+import type { FileBuffer } from './file-buffer.ts';
+
+/** Vim's prompts read `keyCode`. */
+const NAMED_KEYS: ReadonlyMap<string, KeyboardEventInit> = new Map([
+  ['\r', { key: 'Enter', keyCode: 13 }],
+  ['\t', { key: 'Tab' }],
+  ['\x7f', { key: 'Backspace' }],
+  ['\x1b', { key: 'Escape', keyCode: 27 }],
+  ['\x1b[A', { key: 'ArrowUp' }],
+  ['\x1b[B', { key: 'ArrowDown' }],
+  ['\x1b[C', { key: 'ArrowRight' }],
+  ['\x1b[D', { key: 'ArrowLeft' }],
+  ['\x1b[H', { key: 'Home' }],
+  ['\x1b[F', { key: 'End' }],
+  ['\x1b[3~', { key: 'Delete' }],
+]);
+
+/** Undefined for a paste. */
+function keyOf(data: string): KeyboardEventInit | undefined {
+  if (NAMED_KEYS.has(data) || data.length > 1) return NAMED_KEYS.get(data);
+  return data < ' ' ? { key: String.fromCharCode(data.charCodeAt(0) + 96), ctrlKey: true } : { key: data };
+}
+
+function typeKey(view: EditorView, data: string): void {
+  if (!view.dom.closest('[data-file-editor]')?.contains(document.activeElement)) view.focus();
+  const target = document.activeElement;
+  const key = keyOf(data);
+  if (
+    key &&
+    !target?.dispatchEvent(new KeyboardEvent('keydown', { ...key, bubbles: true, cancelable: true }))
+  )
+    return;
+  // A synthetic event has no default action.
+  const text = /^\p{Cc}$/u.test(data) || data.startsWith('\x1b') ? '' : data;
+  if (target instanceof HTMLInputElement)
+    target.value = data === '\x7f' ? target.value.slice(0, -1) : target.value + text;
+  else if (target === view.contentDOM && text !== '')
+    view.dispatch(view.state.replaceSelection(text), { userEvent: 'input.type', scrollIntoView: true });
+}
+
+export function useHeldKeys(
+  input: TerminalInput,
+  buffer: FileBuffer,
+  view: RefObject<EditorView | null>,
+): void {
+  useEffect(() => {
+    const typeAll = () => {
+      const editor = view.current;
+      while (editor?.dom.isConnected && !buffer.isBusy) {
+        const key = input.takeHeldKey();
+        if (key === undefined) return;
+        // A key may open a question, which the next key answers.
+        flushSync(() => typeKey(editor, key));
+      }
+    };
+    const schedule = () => queueMicrotask(typeAll);
+    const stops = [input.store.subscribe(schedule), buffer.store.subscribe(schedule)];
+    schedule();
+    return () => {
+      for (const stop of stops) stop();
+    };
+  }, [input, buffer, view]);
+}
