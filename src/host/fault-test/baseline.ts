@@ -131,23 +131,43 @@ function prepare(branch: HiddenBranch, name: string, resource: string, sample: K
   };
 }
 
+type Entries = readonly (readonly [key: string, object: KubeObject])[];
+
+/** The copy's Pods, or else whatever it owns. */
+function deletableIn(run: ObservedRun, workload: Workload): Entries {
+  const owned = [...ownedBy(run.branch.objects(), workload.objectKey)];
+  const pods = owned.filter(([, { kind }]) => kind === 'Pod');
+  return pods.length > 0 ? pods : owned;
+}
+
+function* deleteFirst(run: ObservedRun, [first]: Entries): Generator<WorkloadStep> {
+  if (first === undefined) return;
+  const [key, deleted] = first;
+  run.kubectl(`delete ${argumentsFor(key)} --wait=false`);
+  yield { label: { code: 'deleted' }, deleted };
+}
+
 /** Starts each step in turn. The deletion comes before the changes, whose leftovers could hide a missing object. */
 function* stepsOf(run: ObservedRun, workload: Workload): Generator<WorkloadStep> {
   const target = argumentsFor(workload.objectKey);
   run.kubectl('create -f copy.json', { 'copy.json': JSON.stringify(workload.manifest) });
   yield { label: { code: 'created' } };
-  const owned = [...ownedBy(run.branch.objects(), workload.objectKey)];
-  const first = owned.find(([, { kind }]) => kind === 'Pod') ?? owned[0];
-  if (first !== undefined) {
-    const [key, deleted] = first;
-    run.kubectl(`delete ${argumentsFor(key)} --wait=false`);
-    yield { label: { code: 'deleted' }, deleted };
-  }
+  const owned = deletableIn(run, workload);
+  yield* deleteFirst(run, owned);
   for (const { patch, label } of changesOf(workload.manifest)) {
     run.kubectl(
       `patch ${target} --type=merge -p '${JSON.stringify(patch).replaceAll(`'`, String.raw`\u0027`)}'`,
     );
     yield { label };
+    // Code that can replace its only Pod may still fail to fill a gap among several.
+    const grown = deletableIn(run, workload);
+    if (
+      label.code === 'changed' &&
+      owned.length < 2 &&
+      grown.length > owned.length &&
+      grown[0]?.[1].kind === 'Pod'
+    )
+      yield* deleteFirst(run, grown);
   }
   run.kubectl(`delete ${target} --wait=false`);
   yield {};

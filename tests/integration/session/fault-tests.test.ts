@@ -153,10 +153,10 @@ test.each([
 });
 
 const CREATE_POD = `api.create({ kind: 'Pod', metadata: { ...metadata, name: name + '-' + i }, spec })`;
-const testPool = (first: string, body: string) =>
+const testPool = (first: string, body: string, size = 4) =>
   testerOf(
     POOL_FILES['pool.js'].replace(/for \(.*/, `for (let i = ${first}; i < pool.spec.size; i++) ${body}`),
-    POOL_LINE.replace('orrery load pool.js;', ''),
+    POOL_LINE.replace('orrery load pool.js;', '').replace('p.yaml', `<(sed s/4/${size}/ p.yaml)`),
   )('restart', 1);
 
 test.each([
@@ -176,4 +176,10 @@ test('the counts without faults show a controller that never scales down', () =>
   );
   expect(counts).toMatchObject({ kind: 'Pod', hasLeftovers: true });
   expect(counts?.steps.map(({ params }) => params?.['count'])).toEqual([4, 4, 5, 5]);
+});
+
+test('a controller that cannot replace one of several Pods is also found with a sample of size 1', () => {
+  expect(testPool('pods.length', CREATE_POD, 1)).toMatchObject({
+    problem: { code: 'replace-fails', params: { expected: 2, found: 1 } },
+  });
 });

@@ -110,6 +110,8 @@ export function FaultTests({ extension }: { readonly extension: Extension }) {
 function Counts({ tests }: { readonly tests: Tests | null }) {
   const t = useText();
   if (tests?.counts === undefined) return null;
+  // The explanation of a failure needs the room.
+  if (countOf(Object.values(tests.results).flat(), 'failed') > 0) return null;
   const { kind, steps, hasLeftovers } = tests.counts;
   const counts = steps.map((step) => t.say({ ...step, code: `faultTest.step.${step.code}` })).join(' → ');
   return (
