@@ -122,6 +122,8 @@ test('typed lines expand the history, also when queued, and the journal gets the
   const lines = ['echo a', 'echo a b', 'echo a', 'echo !!', 'set +H', 'echo !1'];
   expect(session.state.branches[0]?.journal).toMatchObject(lines.map((line) => ({ action: { line } })));
   expect(input.state.local).toMatchObject([{ text: 'bash: !nope: event not found' }]);
+  input.press('\x1b[A');
+  expect(input.state.line.text, 'Up recalls the latest line').toBe('echo !1');
 });
 
 test('Ctrl+R searches the history', async () => {

@@ -339,14 +339,19 @@ export class TerminalInput {
     });
   }
 
-  /** Oldest first: this terminal's commands in the branch's journal, then those typed since. */
+  /** Oldest first: this terminal's commands in the branch's journal, merged with those that were only typed. */
   private history(): readonly string[] {
     const { branches, branch } = this.session.state;
     const journal = branches.find((entry) => entry.id === branch)?.journal ?? [];
-    const done = journal.flatMap(({ action }) =>
+    const lines = journal.flatMap(({ action }) =>
       action.kind === 'kubectl' && action.session === this.id ? [action.line] : [],
     );
-    const lines = [...done, ...this.state.typed.filter((line) => !done.includes(line))];
+    let end = lines.length;
+    for (const line of this.state.typed.toReversed()) {
+      const at = lines.slice(0, end).lastIndexOf(line);
+      if (at < 0) lines.splice(end, 0, line);
+      else end = at;
+    }
     return lines.filter((line, i) => line !== lines[i - 1]);
   }
 
