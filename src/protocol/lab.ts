@@ -53,6 +53,8 @@ export interface CommandCondition {
   /** Texts that the output must and must not contain, with wildcards. */
   readonly prints: readonly string[];
   readonly omits: readonly string[];
+  /** For a line that fails silently: a command whose output is reported in its place. */
+  readonly shows?: string | undefined;
 }
 
 /** This and the next two conditions compare the cluster with the start of the lab. All names may have wildcards. */
@@ -112,11 +114,22 @@ export interface LabCheck {
   readonly conditions: readonly LabCondition[];
 }
 
+/** Why a check failed. A parameter named `value` may give away the answer. */
+export interface CheckFailure {
+  /** The index of the condition that failed. Absent if a step of the experiment did. */
+  readonly condition?: number;
+  readonly tried: Text;
+  readonly expected: Text;
+  readonly actual: Text;
+}
+
 export interface CheckResult {
   readonly id: string;
   readonly passed: boolean;
   /** What the first failing condition found, or else the last one. `src/labs/observations` has the texts. */
   readonly observed: Text;
+  /** Absent if it passed, and in the grades that earlier releases saved. */
+  readonly failure?: CheckFailure;
   /** Only in a final result, for a check without an experiment. */
   readonly passedAtStart?: boolean;
 }

@@ -27,7 +27,7 @@ function codesSaid(): Set<string> {
 
 function templates(language: string): Set<string> {
   return new Set(
-    translationFiles(language).flatMap((file) =>
+    [...translationFiles(language), `src/labs/observations/${language}.json`].flatMap((file) =>
       Object.keys(JSON.parse(readFileSync(join(ROOT, file), 'utf8')) as object),
     ),
   );

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { TEXT_FILES } from '../../../src/labs/format/lab-texts.ts';
-import type { Lab, LabProblem, LabSource } from '../../../src/labs/format/lab.ts';
+import type { GradedCheck, Lab, LabProblem, LabSource } from '../../../src/labs/format/lab.ts';
 import { variantOf } from '../../build/lab-files.ts';
 import { LESSONS } from '../../build/lesson-files.ts';
 
@@ -36,9 +36,16 @@ function variantsOf(source: LabSource): readonly [Lab, ...Lab[]] {
   return [first, ...Array.from({ length: count - 1 }, (_, i) => variantOf(source, i + 1))];
 }
 
+/** A student can read one command in a failed check, but not a script. */
+const describesScripts = ({ conditions, wording }: GradedCheck): boolean =>
+  conditions.every(
+    (one, i) => one.kind !== 'command' || !(one.shows ?? one.line).includes('\n') || wording[i]?.tried.en,
+  );
+
 const commonRules = (source: LabSource, variants: readonly [Lab, ...Lab[]]) => ({
   'the lab needs both languages': Object.values(TEXT_FILES).every((name) => name in source.files),
   'the lab needs competencies': variants[0].competencies.length > 0,
+  'a check that runs a script needs "shows" or a "tried" text': variants[0].checks.every(describesScripts),
   'the task must vary with the seed': new Set(variants.map(({ task }) => JSON.stringify(task))).size > 1,
 });
 

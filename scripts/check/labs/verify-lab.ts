@@ -5,7 +5,11 @@ import { type CommandResult, HiddenBranch, retargetIn } from '../../../src/host/
 import { reportOn } from '../../../src/host/node/diagnose-scenario.ts';
 import { type Grade, gradeOf } from '../../../src/labs/attempt.ts';
 import type { Lab, LabProblem } from '../../../src/labs/format/lab.ts';
-import { describeObservation } from '../../../src/labs/observations/describe.ts';
+import {
+  describeFailure,
+  describeObservation,
+  FAILURE_PARTS,
+} from '../../../src/labs/observations/describe.ts';
 import type { CheckResult, LabCondition, LabStep } from '../../../src/protocol/lab.ts';
 import { SETUP_SESSION } from '../../../src/protocol/terminal.ts';
 
@@ -24,6 +28,16 @@ const failuresIn = (results: readonly CheckResult[]): string =>
     .filter(({ passed }) => !passed)
     .map(lineOf)
     .join('; ');
+
+/** A failure is printed as the student reads it. */
+function reportOf({ checks }: Lab, result: CheckResult): string {
+  const check = checks.find(({ id }) => id === result.id);
+  if (result.passed || check === undefined) return `  ✓ ${lineOf(result)}`;
+  const texts = describeFailure(check, result, 'en');
+  const name = [check.id, (result.failure?.condition ?? -1) + 1 || 'experiment'].join('.');
+  const parts = FAILURE_PARTS.map((part) => `      ${part}: ${texts[part]}`);
+  return [`  ✗ ${name}: ${check.label.en}`, ...parts].join('\n');
+}
 
 /** The cluster as the student finds it. */
 export function setUpLab(lab: Lab): HiddenBranch {
@@ -89,7 +103,7 @@ class Trial {
     });
     if (failed !== undefined) return `${name}: "${failed.line}" fails: ${failed.output}`;
     const grade = gradeOf(this.lab, this.results(branch, true), 0);
-    for (const result of grade.results) this.log?.(`  ${result.passed ? '✓' : '✗'} ${lineOf(result)}`);
+    for (const result of grade.results) this.log?.(reportOf(this.lab, result));
     return { branch, grade };
   }
 }

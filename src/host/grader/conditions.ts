@@ -1,17 +1,16 @@
 /** Tests the conditions of a check on a hidden branch. */
-import { BUG_NOTICE } from '../../base/bug.ts';
 import { matchesWildcard } from '../../base/wildcard.ts';
-import type { CommandCondition, LabCondition, ObjectCondition } from '../../protocol/lab.ts';
-import { GRADER_SESSION, SHELL_EXITED } from '../../protocol/terminal.ts';
+import type { LabCondition, ObjectCondition } from '../../protocol/lab.ts';
 import { viewStateOf } from '../worker/view-state-of.ts';
 import { testConnections } from './changed-connections.ts';
 import { testNoChanges } from './changed-objects.ts';
 import { testNoNewPermissions } from './changed-permissions.ts';
-import { applyWrite, type CommandResult, type HiddenBranch } from './hidden-branch.ts';
+import { testCommand } from './command-conditions.ts';
+import { applyWrite, type HiddenBranch } from './hidden-branch.ts';
 import { type Objects, testObjects } from './object-conditions.ts';
 import { matches } from './patterns.ts';
 import { testSurvival } from './survived-faults.ts';
-import { allOf, quoted, type Verdict, verdict } from './verdict.ts';
+import { allOf, expecting, quotedPattern, type Verdict, verdict } from './verdict.ts';
 
 /** The state when the student took over. */
 export interface LabStart {
@@ -19,38 +18,7 @@ export interface LabStart {
   readonly objects: () => Objects;
 }
 
-const COMMAND_TIMEOUT_IN_US = 30_000_000;
 const CLIENTS = 'clients';
-
-/** Quotes the line that says most: the one that was looked for, or else the last. */
-export function commandVerdict(
-  passed: boolean,
-  result: CommandResult,
-  wanted: readonly string[] = [],
-): Verdict {
-  const { exitCode, timeoutInUs, output } = result;
-  // A check that expects its command to fail must not pass for this reason.
-  if (output.includes(BUG_NOTICE)) return verdict(false, 'bug');
-  if (exitCode === null) return verdict(passed, 'timeout', { seconds: timeoutInUs / 1_000_000 });
-  const lines = output
-    .split('\n')
-    .filter((line) => line !== SHELL_EXITED && !/^\s*$|^command terminated with exit code/.test(line));
-  const line = lines.find((one) => wanted.some((text) => matchesWildcard(one, `*${text}*`))) ?? lines.at(-1);
-  return line === undefined
-    ? verdict(passed, 'exit', { code: exitCode })
-    : verdict(passed, 'output', { output: quoted(line) });
-}
-
-function testCommand({ line, files, exit, prints, omits }: CommandCondition, branch: HiddenBranch): Verdict {
-  const result = branch.run({ kind: 'kubectl', session: GRADER_SESSION, line, files }, COMMAND_TIMEOUT_IN_US);
-  const isPrinted = (text: string): boolean => matchesWildcard(result.output, `*${text}*`);
-  const passed =
-    result.exitCode !== null &&
-    matches(result.exitCode, exit) &&
-    prints.every(isPrinted) &&
-    !omits.some(isPrinted);
-  return commandVerdict(passed, result, passed ? prints : omits);
-}
 
 function testResponses(
   { status, percent }: Extract<LabCondition, { kind: 'responses' }>,
@@ -94,23 +62,31 @@ function testHistory(condition: ObjectCondition, branch: HiddenBranch, start: La
   for (const write of writes) {
     const { passed, observed } = latest;
     if (passed === (condition.when === 'once'))
-      return verdict(passed, observed.code, { ...observed.params, earlier: 1 });
+      return { ...latest, ...verdict(passed, observed.code, { ...observed.params, earlier: 1 }) };
     applyWrite(objects, write);
     latest = test();
   }
-  return latest;
+  if (condition.when === 'always') return latest;
+  return { ...latest, actual: { ...latest.observed, params: { ...latest.observed.params, never: 1 } } };
 }
+
+/** Adds a flag to the expectation, for which its text gets a remark. */
+const qualified = (found: Verdict, flag: string): Verdict =>
+  found.expected ? expecting(found, found.expected.code, { ...found.expected.params, [flag]: 1 }) : found;
 
 function testCondition(condition: LabCondition, branch: HiddenBranch, start: LabStart): Verdict {
   switch (condition.kind) {
     case 'objects':
       return condition.when === 'now'
         ? testObjects(condition, branch.objects(), start.objects)
-        : testHistory(condition, branch, start);
+        : qualified(testHistory(condition, branch, start), condition.when);
     case 'command':
       return testCommand(condition, branch);
     case 'responses':
-      return testResponses(condition, branch);
+      return expecting(testResponses(condition, branch), 'responses', {
+        status: quotedPattern(condition.status),
+        percent: condition.percent.join(' / '),
+      });
     case 'no-changes':
       return testNoChanges(condition, branch.objects(), start.objects());
     case 'no-new-permissions':
@@ -122,7 +98,9 @@ function testCondition(condition: LabCondition, branch: HiddenBranch, start: Lab
       return testSurvival(condition, branch);
     case 'any': {
       const verdicts = condition.conditions.map((one) => testCondition(one, branch, start));
-      return verdicts.find(({ passed }) => passed) ?? verdicts[0] ?? NOTHING_TO_TEST;
+      return (
+        verdicts.find(({ passed }) => passed) ?? qualified(verdicts[0] ?? NOTHING_TO_TEST, 'alternative')
+      );
     }
   }
 }
@@ -136,7 +114,7 @@ export function testConditions(
   start: LabStart,
 ): Verdict {
   function* verdicts(): Iterable<Verdict> {
-    for (const condition of conditions) yield testCondition(condition, branch, start);
+    for (const [i, one] of conditions.entries()) yield { ...testCondition(one, branch, start), condition: i };
   }
   return allOf(verdicts(), NOTHING_TO_TEST);
 }

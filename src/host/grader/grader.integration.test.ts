@@ -1,6 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { setUpLab, verifyLab } from '../../../scripts/check/labs/verify-lab.ts';
-import { describeObservation } from '../../labs/observations/describe.ts';
+import type { GradedCheck } from '../../labs/format/lab.ts';
+import { describeFailure, describeObservation, type Withheld } from '../../labs/observations/describe.ts';
 import { labOf } from '../../labs/testing/lab-of.ts';
 import { checkLab } from './grader.ts';
 import type { HiddenBranch } from './hidden-branch.ts';
@@ -84,6 +85,68 @@ test.each([
   ["{ responses: '200' }", 'fail: No request has finished yet'],
 ])('%s → %s', (condition, expected) => {
   expect(observe(`{ expect: ${condition} }`)).toEqual([expected]);
+});
+
+describe('a failed check says what was tried, what was expected and what happened', () => {
+  function explain(fields: string, withheld?: Withheld): readonly string[] {
+    const { checks, startUs } = labWith(`{ ${fields} }`);
+    return checkLab(start.world, start.timeline, { checks, startUs, atUs: start.nowUs, isFinal: true })
+      .flatMap((result) => Object.values(describeFailure(checks[0] as GradedCheck, result, 'en', withheld)))
+      .map((text) => text.replaceAll('`', ''));
+  }
+  const LOOKUP = 'Looked up deployments/web in namespace default';
+  const CURL = 'kubectl exec deployment/web -- curl -s localhost/gone';
+
+  test.each([
+    [
+      '{ run: echo connected, prints: blocked }',
+      ['Ran echo connected', 'The output contains blocked', 'The output was connected'],
+    ],
+    [
+      `{ run: ${CURL}, prints: Welcome }`,
+      [`Ran ${CURL}`, 'The output contains Welcome', 'The output was 404 Not Found'],
+    ],
+    ["{ run: seq 3, omits: '2' }", ['Ran seq 3', 'The output does not contain 2', 'The output was 2']],
+    [
+      '{ run: seq 99, prints: x }',
+      ['Ran seq 99', 'The output contains x', '99 lines of output, ending with 99'],
+    ],
+    ['{ run: seq 2 | grep 3, shows: seq 2 }', ['Ran seq 2', 'The command succeeds', 'The output was 1 ↵ 2']],
+    [
+      `{ ${WEB}, has: { spec.replicas: [1, '>= 3'] }, when: once }`,
+      [
+        LOOKUP,
+        'spec.replicas is 1 or at least 3, at some point in the lab',
+        'That never happened. Now: deployments/web: spec.replicas is 2',
+      ],
+    ],
+    [
+      '{ any: [{ object: nodes/gone }, { run: "false" }] }',
+      ['Looked up nodes/gone', 'It exists (or an equivalent)', 'nodes/gone does not exist'],
+    ],
+  ])('%s', (condition, expected) => {
+    expect(explain(`expect: ${condition}`)).toEqual(expected);
+  });
+
+  test('for a step of its experiment', () => {
+    expect(explain(`experiment: ["echo no; false"], expect: { ${WEB} }`)).toEqual([
+      'Ran echo no; false',
+      'The command succeeds',
+      'It failed with no',
+    ]);
+  });
+
+  test('without giving away the answer', () => {
+    const withheld = { values: true, commands: true };
+    for (const condition of [
+      'run: echo a | grep secret, prints: secret',
+      `${WEB}, has: { kind: secret }`,
+      `${WEB}, where: { kind: secret }`,
+    ]) {
+      expect(explain(`expect: { ${condition} }`).join()).toContain('secret');
+      expect(explain(`expect: { ${condition} }`, withheld).join()).not.toContain('secret');
+    }
+  });
 });
 
 describe('conditions on the time since the start', () => {

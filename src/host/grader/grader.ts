@@ -2,10 +2,11 @@
 import type { Timeline, World } from '../../engine/world/world.ts';
 import type { CheckRequest, CheckResult, LabCheck } from '../../protocol/lab.ts';
 import { GRADER_SESSION } from '../../protocol/terminal.ts';
-import { commandVerdict, type LabStart, testConditions } from './conditions.ts';
+import { failedCommand } from './command-conditions.ts';
+import { type LabStart, testConditions } from './conditions.ts';
 import { HiddenBranch } from './hidden-branch.ts';
 import type { Objects } from './object-conditions.ts';
-import type { Verdict } from './verdict.ts';
+import { resultOf } from './verdict.ts';
 
 /** Lets a rollout finish, and a container that is only briefly up crash again. */
 const SETTLE_IN_US = 30_000_000;
@@ -15,14 +16,15 @@ function testCheck(
   { experiment, conditions, withinUs }: LabCheck,
   from: HiddenBranch,
   start: LabStart,
-): Verdict {
+): Omit<CheckResult, 'id'> {
   const branch = from.fork();
   const failed = branch.play(experiment, GRADER_SESSION);
-  if (failed !== undefined) return commandVerdict(false, failed);
+  if (failed !== undefined) return resultOf(failedCommand(failed));
   const deadlineUs = branch.nowUs + withinUs;
   for (;;) {
     const result = testConditions(conditions, branch, start);
-    if (result.passed || branch.nowUs >= deadlineUs) return result;
+    if (result.passed || branch.nowUs >= deadlineUs)
+      return resultOf(result, conditions[result.condition ?? 0]);
     branch.wait(RETRY_IN_US);
   }
 }

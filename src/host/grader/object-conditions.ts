@@ -2,8 +2,9 @@
 import { matchesWildcard } from '../../base/wildcard.ts';
 import type { KubeObject } from '../../kube/json/value.ts';
 import type { ObjectCondition } from '../../protocol/lab.ts';
+import type { Text } from '../../protocol/text.ts';
 import { matches, valuesAt } from './patterns.ts';
-import { allOf, quoted, type Verdict, verdict } from './verdict.ts';
+import { allOf, expecting, quoted, quotedPattern, type Verdict, verdict } from './verdict.ts';
 
 export type Objects = ReadonlyMap<string, KubeObject>;
 
@@ -14,6 +15,11 @@ const REPLICATED_KINDS = ['Deployment', 'StatefulSet', 'ReplicaSet'];
 const resourceOf = (key: string): string => key.split(/[./]/, 1)[0] ?? '';
 export const nameOf = (key: string): string => `${resourceOf(key)}/${key.split('/').at(-1)}`;
 const numberAt = (object: KubeObject, path: string): number => Number(valuesAt(object, path)[0] ?? 0);
+const isWorkload = ({ kind }: KubeObject): boolean => kind === 'DaemonSet' || REPLICATED_KINDS.includes(kind);
+
+/** `containers[?(@.name=="web")]` becomes `containers[name=web]`. */
+const readablePath = (path: string): string =>
+  path.replaceAll(/\?\(@\.([\w.]+)=="?([^")]*)"?\)/g, '$1=$2').replaceAll(/\[\*\]|\\/g, '');
 
 function isSelected(key: string, object: KubeObject, condition: ObjectCondition): boolean {
   const { labels = {}, deletionTimestamp } = object.metadata;
@@ -44,8 +50,7 @@ function workloadReadiness(name: string, object: KubeObject): Verdict {
 }
 
 function readiness(name: string, object: KubeObject): Verdict {
-  if (object.kind === 'DaemonSet' || REPLICATED_KINDS.includes(object.kind))
-    return workloadReadiness(name, object);
+  if (isWorkload(object)) return workloadReadiness(name, object);
   const [status] = READY_CONDITIONS.flatMap((type) =>
     valuesAt(object, `status.conditions[?(@.type=="${type}")].status`),
   );
@@ -89,22 +94,50 @@ function* verdictsOn(
   ] as const)
     for (const [path, pattern] of Object.entries(patterns)) {
       const values = valuesAt(object, path);
-      yield fieldVerdict(values.some((value) => matches(value, pattern)) === isWanted, name, path, values);
+      const passed = values.some((value) => matches(value, pattern)) === isWanted;
+      const code = `${isWanted ? 'has' : 'lacks'}${pattern.includes('*') ? '-any' : ''}`;
+      const params = { path: readablePath(path), value: quotedPattern(pattern) };
+      yield expecting(fieldVerdict(passed, name, path, values), code, params);
     }
-  for (const path of condition.unchanged) yield unchangedVerdict(name, path, object, atStart().get(key));
-  if (condition.isReady) yield readiness(name, object);
+  for (const path of condition.unchanged)
+    yield expecting(
+      unchangedVerdict(name, path, object, atStart().get(key)),
+      path === 'metadata.uid' ? 'original' : 'unchanged',
+      { path: readablePath(path) },
+    );
+  if (condition.isReady) yield expecting(readiness(name, object), isWorkload(object) ? 'replicas' : 'ready');
   if (condition.endpoints.length > 0) {
     const count = readyEndpointsOf(object, objects);
-    yield verdict(matches(count, condition.endpoints), 'endpoints', { count });
+    const found = verdict(matches(count, condition.endpoints), 'endpoints', { count });
+    yield expecting(found, 'endpoints', { count: quotedPattern(condition.endpoints) });
   }
 }
 
 function countVerdict({ key, count, labels, where }: ObjectCondition, found: number): Verdict {
   const passed = matches(found, count);
   const isNamed = !key.includes('*') && Object.keys({ ...labels, ...where }).length === 0;
-  return isNamed
-    ? verdict(passed, found === 0 ? 'missing' : 'exists', { object: nameOf(key) })
-    : verdict(passed, 'count', { count: found, resource: resourceOf(key) });
+  if (isNamed) {
+    const [is, wanted] = found === 0 ? ['missing', 'exists'] : ['exists', 'missing'];
+    return expecting(verdict(passed, is, { object: nameOf(key) }), wanted);
+  }
+  const params = { count: quotedPattern(count), resource: resourceOf(key) };
+  const counted = verdict(passed, 'count', { ...params, count: found });
+  const value = Object.entries(where)
+    .map(([path, pattern]) => `${readablePath(path)}: ${quotedPattern(pattern)}`)
+    .join('`, `');
+  return value === ''
+    ? expecting(counted, 'count', params)
+    : expecting(counted, 'count-where', { ...params, value });
+}
+
+function lookupOf({ key, labels }: ObjectCondition): Text {
+  const [, namespace = '*', name] = key.split('/');
+  const selector = Object.entries(labels)
+    .map(([label, value]) => `${label}=${value}`)
+    .join(',');
+  const object = nameOf(key).replace(/\/\*$/, '');
+  const code = name === undefined || namespace === '*' ? 'objects' : 'objects-in';
+  return { code, params: { object, namespace, ...(selector !== '' && { selector }) } };
 }
 
 export function testObjects(condition: ObjectCondition, objects: Objects, atStart: () => Objects): Verdict {
@@ -113,9 +146,8 @@ export function testObjects(condition: ObjectCondition, objects: Objects, atStar
     .map(([key]) => key)
     .sort();
   const counted = countVerdict(condition, keys.length);
-  if (!counted.passed) return counted;
-  return allOf(
-    keys.flatMap((key) => [...verdictsOn(key, condition, objects, atStart)]),
-    counted,
-  );
+  const verdicts = counted.passed
+    ? keys.flatMap((key) => [...verdictsOn(key, condition, objects, atStart)])
+    : [];
+  return { ...allOf(verdicts, counted), tried: lookupOf(condition) };
 }

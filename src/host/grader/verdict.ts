@@ -1,14 +1,35 @@
 import type { TextParams } from '../../base/template.ts';
-import type { CheckResult } from '../../protocol/lab.ts';
+import type { CheckFailure, CheckResult, LabCondition, ValuePattern } from '../../protocol/lab.ts';
 
-export type Verdict = Pick<CheckResult, 'passed' | 'observed'>;
+/** Carries those parts of a failure that its test knows. `resultOf` completes them. */
+export type Verdict = Pick<CheckResult, 'passed' | 'observed'> & Partial<CheckFailure>;
 
-const SHOWN_LENGTH_MAX = 160;
+export const SHOWN_LENGTH_MAX = 160;
 
 export const verdict = (passed: boolean, code: string, params: TextParams = {}): Verdict => ({
   passed,
   observed: { code, params },
 });
+
+export const expecting = (found: Verdict, code: string, params: TextParams = {}): Verdict => ({
+  ...found,
+  expected: { code, params },
+});
+
+const kindOf = (condition?: LabCondition): string =>
+  condition?.kind === 'any' ? kindOf(condition.conditions[0]) : (condition?.kind ?? '');
+
+/** Where a test names nothing more specific, the kind of its condition says what was tried and expected. */
+export function resultOf(found: Verdict, condition?: LabCondition): Omit<CheckResult, 'id'> {
+  const { passed, observed, ...known } = found;
+  if (passed) return { passed, observed };
+  const general = { code: kindOf(condition) };
+  const failure = { tried: general, expected: general, actual: observed, ...known };
+  return { passed, observed, failure };
+}
+
+/** For a place between backticks, so that each alternative is set as code. */
+export const quotedPattern = (pattern: ValuePattern): string => pattern.map(quoted).join('` / `');
 
 /** A value as it is quoted in an observation, where a backtick would end the quotation. */
 export function quoted(value: string): string {

@@ -111,7 +111,13 @@ const connectionExceptions = v.optional(
 export const conditionSchema: Schema<LabCondition> = byKey<LabCondition>({
   object: objectConditionSchema,
   run: convert(
-    mapping({ run: text, exit: v.optional(pattern, 0), prints: texts, omits: texts }),
+    mapping({
+      run: text,
+      exit: v.optional(pattern, 0),
+      prints: texts,
+      omits: texts,
+      shows: v.optional(text),
+    }),
     ({ run, ...fields }) => ({
       kind: 'command',
       line: run.trimEnd(),

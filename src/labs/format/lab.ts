@@ -57,6 +57,8 @@ export type LabText = Localized<readonly TextBlock[]>;
 
 export interface GradedCheck extends LabCheck {
   readonly label: Localized<string>;
+  /** The author's words for a failure, by the condition's index or for `experiment`. Empty ones are generated. */
+  readonly wording: Readonly<Record<string, Readonly<Record<'tried' | 'expected', Localized<string>>>>>;
   /** A guard holds at the start and must not be broken. It earns nothing. */
   readonly isGuard: boolean;
   readonly weight: number;

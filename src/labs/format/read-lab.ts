@@ -34,9 +34,17 @@ interface Reader {
 }
 
 function checkOf(id: string, check: CheckPlan, { files, texts }: Reader): GradedCheck {
+  const wordingIn = (...sections: readonly string[]) => {
+    const line = (part: string) => asLine(texts.optional(...sections.map((name) => `check.${name}.${part}`)));
+    return { tried: line('tried'), expected: line('expected') };
+  };
   return {
     id,
     label: asLine(texts.required(`check.${id}`)),
+    wording: {
+      ...Object.fromEntries(check.expect.map((_, i) => [i, wordingIn(`${id}.${i + 1}`, id)])),
+      experiment: wordingIn(`${id}.experiment`),
+    },
     isGuard: check.guard,
     weight: check.weight,
     since: check.since,
