@@ -37,6 +37,7 @@ test('a lab is solved in the terminal and survives a reload', { tag: '@quick' },
 
   await button(page, 'Submit task').click();
   await expect(page.getByText('Not solved yet: 2 of 5 checks failed.')).toBeVisible();
+  await expect(check(page, 'request')).toContainText(/Ran kubectl.*Shown when the task ends.*curl: \(7\)/);
   await typeLine(page, await solutionOf(page));
   await expect(page.getByText('1 more check passed')).toBeVisible();
   await page.reload();

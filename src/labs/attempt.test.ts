@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Action } from '../protocol/action.ts';
 import { GRADER_SESSION } from '../protocol/terminal.ts';
-import { gradeOf, labAtRevision, recordOf } from './attempt.ts';
+import { gradeOf, labAtRevision, pointsByCheck, recordOf } from './attempt.ts';
 import { labOf } from './testing/lab-of.ts';
 
 const lab = labOf(`
@@ -29,6 +29,11 @@ test('the score is the weighted share of what was not passing at the start, minu
   expect(grade(['small', 'large', 'guard'])).toEqual([false, 80]);
   expect(grade(['small', 'large', 'free', 'guard'], 2)).toEqual([true, 80]);
   expect(grade(['small', 'free', 'guard'], 3)).toEqual([false, 0]);
+});
+
+test('a check is worth its share, unless it is a guard or passed from the start', () => {
+  const free = { id: 'free', passed: true, passedAtStart: true, observed: { code: 'exists' } };
+  expect(Object.fromEntries(pointsByCheck(lab, [free]))).toEqual({ small: 25, large: 75 });
 });
 
 test('a broken guard or a missing result does not pass', () => {

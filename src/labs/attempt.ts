@@ -2,7 +2,7 @@
 import type { JournalEntry, SessionRecord } from '../protocol/action.ts';
 import { type CheckRequest, type CheckResult, isStudentAction } from '../protocol/lab.ts';
 import { LEGACY_SUFFIX } from '../protocol/presets.ts';
-import type { Lab, LabSource } from './format/lab.ts';
+import type { GradedCheck, Lab, LabSource } from './format/lab.ts';
 
 /** Names a variant. `source` is set for a lab that is not built in. */
 export interface LabRef {
@@ -51,11 +51,28 @@ export interface Grade {
   readonly results: readonly CheckResult[];
 }
 
+type ScoredCheck = GradedCheck & Partial<CheckResult>;
+
+const scoredChecksOf = ({ checks }: Lab, results: readonly CheckResult[]): readonly ScoredCheck[] =>
+  checks.map((check) => ({ ...check, ...results.find(({ id }) => id === check.id) }));
+const earnsPoints = (row: ScoredCheck): boolean => !row.isGuard && !(row.passed && row.passedAtStart);
+const weightOf = (rows: readonly ScoredCheck[]): number => rows.reduce((sum, { weight }) => sum + weight, 0);
+
+/** What each check is worth, by ID and rounded down. Those that earn nothing are left out. */
+export function pointsByCheck(lab: Lab, results: readonly CheckResult[]): ReadonlyMap<string, number> {
+  const counted = scoredChecksOf(lab, results).filter(earnsPoints);
+  return new Map(
+    counted.map(({ id, weight }) => [id, Math.floor((FULL_SCORE * weight) / weightOf(counted))]),
+  );
+}
+
+export const failedChecksOf = (lab: Lab, grade: Grade | null): readonly GradedCheck[] =>
+  scoredChecksOf(lab, grade?.results ?? []).filter(({ passed }) => passed === false);
+
 /** Checks that passed from the start earn nothing, and a broken guard forfeits the score. */
-export function gradeOf({ checks }: Lab, results: readonly CheckResult[], hints: number): Grade {
-  const rows = checks.map((check) => ({ ...check, ...results.find(({ id }) => id === check.id) }));
-  const counted = rows.filter((row) => !row.isGuard && !(row.passed && row.passedAtStart));
-  const weightOf = (list: typeof rows): number => list.reduce((sum, { weight }) => sum + weight, 0);
+export function gradeOf(lab: Lab, results: readonly CheckResult[], hints: number): Grade {
+  const rows = scoredChecksOf(lab, results);
+  const counted = rows.filter(earnsPoints);
   const passed = rows.every((row) => row.passed);
   const share = passed ? 1 : weightOf(counted.filter((row) => row.passed)) / Math.max(1, weightOf(counted));
   const earned = rows.some((row) => row.isGuard && !row.passed) ? 0 : Math.floor(FULL_SCORE * share);

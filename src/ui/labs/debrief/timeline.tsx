@@ -1,10 +1,13 @@
 /** The student's commands above one time axis, and the root causes below it. */
+import { failedChecksOf } from '../../../labs/attempt.ts';
+import { measureText } from '../../diagram/measure-text.ts';
 import { ChartLabel } from '../../diagram/svg-text.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useWidth } from '../../kit/resize.ts';
 import { StatusShape } from '../../kit/status-glyph.tsx';
 import { formatTime } from '../player/format-time.ts';
 import { LabLine } from '../state/lab-text.tsx';
+import { useTask } from '../state/store.ts';
 import { layOutCards } from './card-layout.ts';
 import css from './debrief.module.css';
 import { outcomeText, type Verdict } from './outcome-text.ts';
@@ -28,9 +31,6 @@ const CARD_WIDTH_MAX = 176;
 const STEM_HEIGHT = 17;
 const AXIS_Y = 32;
 
-const textWidth = (text: string, perLetter: number): number =>
-  text.length * perLetter + (text.match(/\p{Script=Han}/gu)?.length ?? 0) * (12 - perLetter);
-
 export function Timeline({ facts, verdict }: { readonly facts: DebriefFacts; readonly verdict: Verdict }) {
   const t = useText();
   const { ref, width } = useWidth<HTMLDivElement>(800);
@@ -41,13 +41,16 @@ export function Timeline({ facts, verdict }: { readonly facts: DebriefFacts; rea
   const marks = commands.map((command) => {
     const sinceStartInUs = command.prompt.atUs - lab.startUs;
     const note = outcomeText(t, command, verdict);
-    const content = Math.max(textWidth(command.label.text, 7.3), textWidth(note, 6.4));
+    const content = Math.max(
+      measureText(command.label.text, { size: 12, isMono: true }),
+      measureText(note, { size: 12 }),
+    );
     return {
       command,
       note,
       time: formatTime(sinceStartInUs / 1_000_000),
       x: FIRST_X + ((lastX - FIRST_X) * sinceStartInUs) / spanInUs,
-      width: Math.min(CARD_WIDTH_MAX, Math.ceil(content) + 22),
+      width: Math.min(CARD_WIDTH_MAX, Math.ceil(content) + 28),
       rank: RANKS[command.outcome],
       isKey: isEmphasized(command.outcome),
     };
@@ -110,6 +113,13 @@ export function Timeline({ facts, verdict }: { readonly facts: DebriefFacts; rea
   );
 }
 
+function useFailedLabels(): string {
+  const { locale } = useText();
+  const task = useTask();
+  const failed = task === undefined ? [] : failedChecksOf(task.lab, task.grade);
+  return failed.map(({ label }) => label[locale]).join(' · ');
+}
+
 interface CauseProps {
   readonly history: ProblemHistory;
   readonly verdict: Verdict;
@@ -121,10 +131,11 @@ interface CauseProps {
 function Cause({ history: { problem, isFixed }, verdict: { lab, isWorkaround }, share }: CauseProps) {
   const t = useText();
   const isBuild = lab.kind === 'build';
-  const cause = problem.cause[t.locale] || lab.summary[t.locale];
+  const cause = problem.cause[t.locale] || lab.summary[t.locale] || lab.title[t.locale];
+  const checks = useFailedLabels();
   const isEarly = isFixed && share < 0.4;
   const repaired = problem.fix[t.locale] || t(isBuild ? 'debrief.done' : 'debrief.repaired');
-  const after = isWorkaround ? t('debrief.checksFail') : repaired;
+  const after = isWorkaround ? t('debrief.checksFail', { checks }) : repaired;
   const [before, now] = [isBuild ? 'pending' : 'failed', isWorkaround ? 'warning' : 'ready'] as const;
   return (
     <div className={css.cause}>
@@ -141,7 +152,9 @@ function Cause({ history: { problem, isFixed }, verdict: { lab, isWorkaround }, 
         <p data-status={now}>
           <StatusShape status={now} />
           <span>
-            <LabLine text={isEarly ? t('debrief.earlyFix', { after, cause }) : after} />
+            <LabLine
+              text={isEarly && problem.cause[t.locale] ? t('debrief.earlyFix', { after, cause }) : after}
+            />
           </span>
         </p>
       )}

@@ -1,10 +1,12 @@
 import { FlaskConical } from 'lucide-react';
+import { pointsByCheck } from '../../../labs/attempt.ts';
 import { describeObservation } from '../../../labs/observations/describe.ts';
 import { useText } from '../../kit/i18n.ts';
 import { type GlyphStatus, StatusShape } from '../../kit/status-glyph.tsx';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { LabLine } from '../state/lab-text.tsx';
 import type { LabTask } from '../state/store.ts';
+import { CheckFailure } from './check-failure.tsx';
 import { type CheckRow, type CheckState, checkRowsOf } from './check-rows.ts';
 import { nowUsOf } from './follow-task.ts';
 import css from './task-panel.module.css';
@@ -18,6 +20,10 @@ const GLYPHS: Readonly<Partial<Record<CheckState, GlyphStatus>>> = {
   passed: 'ready',
   failed: 'failed',
 };
+
+/** Before the first Submit, most checks fail, so each gets only one line. */
+const isExplained = ({ result }: CheckRow, { grade }: LabTask): boolean =>
+  grade !== null && result?.failure !== undefined;
 
 export function CheckList({ task }: { readonly task: LabTask }) {
   const t = useText();
@@ -57,7 +63,11 @@ export function CheckList({ task }: { readonly task: LabTask }) {
                 ) : (
                   <Observed row={row} task={task} />
                 )}
+                {isSubmitted && <Worth row={row} task={task} />}
               </span>
+              {row.result && isExplained(row, task) && (
+                <CheckFailure check={row.check} result={row.result} task={task} />
+              )}
             </li>
           );
         })}
@@ -71,13 +81,21 @@ interface RowProps {
   readonly task: LabTask;
 }
 
-function Observed({ row: { state, result }, task }: RowProps) {
+function Worth({ row: { check, state }, task: { lab, grade } }: RowProps) {
   const t = useText();
+  if (check.isGuard && state === 'failed') return ` · ${t('lab.check.forfeits')}`;
+  const points = grade?.results.length ? pointsByCheck(lab, grade.results).get(check.id) : undefined;
+  return points !== undefined && ` · ${t('lab.check.worth', { points })}`;
+}
+
+function Observed({ row, task }: RowProps) {
+  const t = useText();
+  const { state, result } = row;
   const what = result === undefined ? '' : describeObservation(result, t.locale);
   const isEarlier = !task.attempt.isSubmitted && (state === 'passed' || state === 'failed');
-  return (
-    <LabLine text={t.say({ code: `lab.check.${state}${isEarlier ? '.earlier' : ''}`, params: { what } })} />
-  );
+  const status = t.say({ code: `lab.check.${state}${isEarlier ? '.earlier' : ''}` });
+  if (result?.passed !== false || isExplained(row, task)) return status;
+  return <LabLine text={t('lab.check.observed', { status, what })} />;
 }
 
 function PassingSince({ row, task }: RowProps) {

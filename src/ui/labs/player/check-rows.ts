@@ -1,5 +1,8 @@
 /** Decides what the task panel shows for each check. */
+import type { Attempt } from '../../../labs/attempt.ts';
+import { isExamTask } from '../../../labs/exam-bank.ts';
 import type { GradedCheck } from '../../../labs/format/lab.ts';
+import type { Withheld } from '../../../labs/observations/describe.ts';
 import type { CheckResult } from '../../../protocol/lab.ts';
 import type { LabTask } from '../state/store.ts';
 
@@ -37,3 +40,11 @@ function rowOf(check: GradedCheck, { live, grade, attempt }: LabTask): CheckRow 
 
 export const checkRowsOf = (task: LabTask): readonly CheckRow[] =>
   task.lab.checks.map((check) => rowOf(check, task));
+
+/** Only the commands of the built-in practice labs are known not to contain the answer. */
+export const withheldIn = ({
+  id,
+  source,
+  isSubmitted,
+}: Pick<Attempt, 'id' | 'source' | 'isSubmitted'>): Withheld =>
+  isSubmitted ? {} : { values: true, commands: source !== undefined || isExamTask(id) };

@@ -5,6 +5,7 @@ import type { CheckResult } from '../../../protocol/lab.ts';
 import type { Session } from '../../session/session.ts';
 import { checkLab } from '../state/check-lab.ts';
 import { type LabTask, labsStore, updateAttempt, updateTask } from '../state/store.ts';
+import { measureTime } from './time-spent.ts';
 
 const CHECK_EVERY_IN_MS = 1_000;
 /** Checks share the worker with the student's commands, and take at most this share of its time. */
@@ -77,14 +78,11 @@ export function followTask(session: Session, lab: Lab): () => void {
       recordAttempt(session, lab);
     if (before.engine === 'starting' && isUp(session)) timer ??= setTimeout(() => void check());
   });
-  const clock = setInterval(() => {
-    if (isUp(session) && document.visibilityState === 'visible')
-      updateAttempt(lab, ({ spentInSeconds }) => ({ spentInSeconds: spentInSeconds + 1 }));
-  }, 1_000);
+  const stopMeasuring = measureTime(lab, () => isUp(session));
   return () => {
     isStopped = true;
     clearTimeout(timer);
-    clearInterval(clock);
+    stopMeasuring();
     unsubscribe();
   };
 }

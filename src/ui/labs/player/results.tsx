@@ -1,6 +1,7 @@
 /** The end of a run: the total, and each task with its score. */
-import { FULL_SCORE } from '../../../labs/attempt.ts';
+import { failedChecksOf, FULL_SCORE } from '../../../labs/attempt.ts';
 import { type Exam, mainDomainOf } from '../../../labs/competencies.ts';
+import { passesExam } from '../../../labs/exams.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { StatusGlyph } from '../../kit/status-glyph.tsx';
@@ -9,11 +10,12 @@ import { NextSteps } from '../index/next-steps.tsx';
 import { MockExamResult } from '../index/mock-exam-result.tsx';
 import { runTitleOf } from '../index/mock-exam.ts';
 import { showTask } from '../state/actions.ts';
+import { LabLine } from '../state/lab-text.tsx';
 import { type LabTask, useLabs } from '../state/store.ts';
 import { formatTime } from './format-time.ts';
 import css from './results.module.css';
 import { isUngraded } from './submit.ts';
-import { STATUS_GLYPHS, taskStatusOf } from './task-status.ts';
+import { failuresFirst, STATUS_GLYPHS, taskStatusOf } from './task-status.ts';
 
 const COLUMNS = ['task', 'domain', 'result', 'time', 'hints', 'score'] as const;
 
@@ -25,7 +27,9 @@ export function Results() {
   const [score, total] = [sum(({ grade }) => grade?.score ?? 0), tasks.length * FULL_SCORE];
   const graded = sum((task) => Number(!isUngraded(task)));
   const isGraded = graded === tasks.length;
-  const exam = run?.mockExam?.exam;
+  const { failed, others } = failuresFirst(tasks);
+  const percent = Math.floor((100 * score) / total);
+  const verdict = run?.mockExam && t(passesExam(percent) ? 'labs.passed' : 'labs.notPassed');
   return (
     <div className={css.results}>
       <header>
@@ -36,8 +40,8 @@ export function Results() {
         {isGraded ? (
           <>
             <Figure
-              value={`${Math.floor((100 * score) / total)}%`}
-              label={t('lab.score', { score, total })}
+              value={`${percent}%`}
+              label={[verdict, t('lab.score', { score, total })].filter(Boolean).join(' · ')}
             />
             <Figure
               value={`${sum(({ grade }) => Number(grade?.passed === true))} / ${tasks.length}`}
@@ -56,28 +60,39 @@ export function Results() {
         )}
       </div>
       <HandIn />
+      <TaskTable tasks={failed} heading={t('lab.results.failed')} />
       {isGraded && run?.mockExam !== undefined && <MockExamResult mockExam={run.mockExam} />}
       {isGraded && run?.mockExam !== undefined && <NextSteps exam={run.mockExam.exam} />}
-      <table>
-        <thead>
-          <tr>
-            {COLUMNS.filter((column) => column !== (exam ? 'hints' : 'domain')).map((column) => (
-              <th key={column} scope="col" data-column={column}>
-                {t(`lab.results.${column}`)}
-              </th>
-            ))}
-            <th scope="col">
-              <span className="unseen">{t('lab.results.review')}</span>
-            </th>
-          </tr>
-        </thead>
-        <tbody>
-          {tasks.map((task, i) => (
-            <Row key={i} task={task} index={i} exam={exam} />
-          ))}
-        </tbody>
-      </table>
+      <TaskTable tasks={others} heading={t(failed.length > 0 ? 'lab.results.others' : 'lab.results.task')} />
     </div>
+  );
+}
+
+function TaskTable({ tasks, heading }: { readonly tasks: readonly LabTask[]; readonly heading: string }) {
+  const t = useText();
+  const all = useLabs((state) => state.tasks);
+  const exam = useLabs(({ run }) => run?.mockExam?.exam);
+  if (tasks.length === 0) return null;
+  return (
+    <table aria-label={heading}>
+      <thead>
+        <tr>
+          {COLUMNS.filter((column) => column !== (exam ? 'hints' : 'domain')).map((column) => (
+            <th key={column} scope="col" data-column={column}>
+              {column === 'task' ? heading : t(`lab.results.${column}`)}
+            </th>
+          ))}
+          <th scope="col">
+            <span className="unseen">{t('lab.results.review')}</span>
+          </th>
+        </tr>
+      </thead>
+      <tbody>
+        {tasks.map((task) => (
+          <Row key={all.indexOf(task)} task={task} index={all.indexOf(task)} exam={exam} />
+        ))}
+      </tbody>
+    </table>
   );
 }
 
@@ -106,6 +121,11 @@ function Row({
     <tr>
       <th scope="row">
         <span className={`${css.number} numbers`}>{index + 1}</span> {title}
+        {failedChecksOf(lab, grade).map(({ id, label }) => (
+          <small key={id}>
+            <LabLine text={t('lab.results.failedCheck', { label: label[t.locale] })} />
+          </small>
+        ))}
       </th>
       {exam && <td data-column="domain">{t.say({ code: `index.exam.${mainDomainOf(lab, exam)}` })}</td>}
       <td>

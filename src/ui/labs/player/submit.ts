@@ -10,6 +10,7 @@ import { type ConnectEngine, checkByReplay, checkLab } from '../state/check-lab.
 import { isSingleLab } from '../state/run.ts';
 import { currentTask, type LabsState, type LabTask, labsStore, updateTask } from '../state/store.ts';
 import { recordAttempt } from './follow-task.ts';
+import { catchUpWithClock } from './time-spent.ts';
 
 /** The running cluster saves a replay. If it fails or is closed meanwhile, the replay takes over. */
 function finalResults(
@@ -59,6 +60,7 @@ export function submitTask(connect: ConnectEngine, { givesUp = false } = {}): Pr
     endReplay(session);
     setPace(session, 'live');
     recordAttempt(session, lab);
+    catchUpWithClock();
     const task = taskOf(lab);
     if (task === undefined) return;
     // Time stands still meanwhile, so that the debrief ends where the graded attempt does.
@@ -79,6 +81,7 @@ export function finishRun(): void {
   const lab = currentTask(state)?.lab;
   if (state.run === null) return;
   if (state.session !== null && lab !== undefined) recordAttempt(state.session, lab);
+  catchUpWithClock();
   state.session?.playhead.pause();
   const tasks = labsStore
     .getState()

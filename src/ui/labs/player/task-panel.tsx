@@ -6,7 +6,7 @@ import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
 import { terminalStore } from '../../session/kubectl-bridge/terminal-state.ts';
 import { Hints } from '../hints/hints.tsx';
-import { LabText } from '../state/lab-text.tsx';
+import { LabLine, LabText } from '../state/lab-text.tsx';
 import { hidesChecks, type LabTask, useLabs } from '../state/store.ts';
 import { CheckList } from './check-list.tsx';
 import { ProgressStrip } from './progress-strip.tsx';
@@ -29,7 +29,9 @@ export function TaskPanel({ task }: { readonly task: LabTask }) {
           {!task.attempt.isSubmitted && <ConnectButton />}
         </section>
         {isBlind ? (
-          <p className={css.blind}>{t(isMockExam ? 'lab.mock.noChecks' : 'lab.exam.noChecks')}</p>
+          <p className={css.blind}>
+            <LabLine text={t(isMockExam ? 'lab.mock.noChecks' : 'lab.exam.noChecks')} />
+          </p>
         ) : (
           <CheckList task={task} />
         )}

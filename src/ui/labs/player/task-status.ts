@@ -19,3 +19,14 @@ export const STATUS_GLYPHS = {
   failed: 'failed',
   skipped: 'unknown',
 } as const satisfies Record<TaskStatus, GlyphStatus>;
+
+/** The order of the result page: the tasks that were tried and failed, then the skipped ones, then the passed. */
+export function failuresFirst(
+  tasks: readonly LabTask[],
+): Readonly<Record<'failed' | 'others', readonly LabTask[]>> {
+  const isPassed = (task: LabTask) => Number(taskStatusOf(task) === 'passed');
+  return {
+    failed: tasks.filter((task) => taskStatusOf(task) === 'failed'),
+    others: tasks.filter((task) => taskStatusOf(task) !== 'failed').sort((a, b) => isPassed(a) - isPassed(b)),
+  };
+}
