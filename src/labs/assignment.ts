@@ -1,5 +1,6 @@
 /** A set of labs that a teacher gives to a class, and each student's variants of them. */
 import { sha256 } from '../base/hashing/sha256.ts';
+import type { MockExam } from './exams.ts';
 import type { LabSource } from './format/lab.ts';
 
 export const TITLE_LENGTH_MAX = 120;
@@ -12,6 +13,8 @@ export interface AssignmentTerms {
   readonly limitInSeconds: number | null;
   /** Unix time. */
   readonly dueInMs: number | null;
+  /** Set if the labs are the tasks of this exam, whose rules then apply. */
+  readonly mockExam?: MockExam;
 }
 
 export interface Assignment extends AssignmentTerms {
@@ -41,9 +44,16 @@ export function labDigest({ files }: LabSource): string {
 }
 
 /** Equal for the same assignment, even if a release has changed one of its built-in labs. */
-export function assignmentKey({ title, mode, limitInSeconds, dueInMs, labs }: AssignmentOutline): string {
+export function assignmentKey({
+  title,
+  mode,
+  limitInSeconds,
+  dueInMs,
+  labs,
+  mockExam,
+}: AssignmentOutline): string {
   const ids = labs.map(({ id, isCustom, digest }) => [id, isCustom ? digest : '']);
-  return JSON.stringify([title, mode, limitInSeconds, dueInMs, ids]);
+  return JSON.stringify([title, mode, limitInSeconds, dueInMs, ids, mockExam]);
 }
 
 /** One line, without characters that are invisible or reorder the text. Persian needs its joiners. */

@@ -66,3 +66,25 @@ export const EXAM_BANK: Readonly<Record<ExamDomain, TaskPool>> = {
     silent-service`,
   ),
 };
+
+/** Releases that had only the table above accepted every number of up to nine digits. */
+export const SECOND_SERIES_START = 1_000_000_000;
+
+/** From that number on, these take places in their domains. This table never changes either. */
+const REQUIRED: Readonly<Partial<Record<ExamDomain, readonly TaskPool[]>>> = {
+  'cka/architecture': [pool(1, 'restore-snapshot upgrade-control-plane')],
+  'cka/troubleshooting': [
+    pool(1, 'kubelet-address worker-down'),
+    pool(1, 'api-refused no-replicas nothing-scheduled'),
+  ],
+};
+
+export function poolsOf(domain: ExamDomain, seed: number): readonly TaskPool[] {
+  const required = seed < SECOND_SERIES_START ? [] : (REQUIRED[domain] ?? []);
+  const { count, ids } = EXAM_BANK[domain];
+  const rest = {
+    count: required.reduce((left, taken) => left - taken.count, count),
+    ids: ids.filter((id) => !required.some((taken) => taken.ids.includes(id))),
+  };
+  return [...required, rest];
+}

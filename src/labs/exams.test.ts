@@ -3,8 +3,17 @@ import { Hasher, hashToHex } from '../base/hashing/hash.ts';
 import { testSize } from '../base/testing/test-size.ts';
 import { examTaskIds, labCards, loadLabSource } from './catalog.ts';
 import { CURRICULUM, domainsOf, EXAMS, mainDomainOf } from './competencies.ts';
-import { EXAM_BANK, isExamTask } from './exam-bank.ts';
-import { drawExam, EXAM_MINUTES, examResultOf, passesExam, practiceLabFor } from './exams.ts';
+import { EXAM_BANK, isExamTask, poolsOf, SECOND_SERIES_START } from './exam-bank.ts';
+import {
+  drawExam,
+  EXAM_MINUTES,
+  examResultOf,
+  latestExam,
+  mockExamId,
+  parseMockExam,
+  passesExam,
+  practiceLabFor,
+} from './exams.ts';
 import type { Lab, LabSource } from './format/lab.ts';
 import { readLab } from './format/read-lab.ts';
 
@@ -30,7 +39,8 @@ describe.each(EXAMS)('a %s mock exam', (exam) => {
     const { length } = drawExam({ exam, seed: 1 });
     expect([16, 17]).toContain(length);
     for (const domain of domainsOf(exam)) {
-      const { count, ids } = EXAM_BANK[domain];
+      const { count } = EXAM_BANK[domain];
+      const ids = poolsOf(domain, SECOND_SERIES_START).flatMap((pool) => pool.ids);
       const own = TASKS.filter((task) => mainDomainOf(task, exam) === domain).map(({ id }) => id);
       expect(ids.toSorted()).toEqual(own.toSorted());
       expect(Math.abs(count - (length * CURRICULUM[domain].percent) / 100)).toBeLessThan(1);
@@ -38,8 +48,9 @@ describe.each(EXAMS)('a %s mock exam', (exam) => {
   });
 
   test('differs by seed, has no task twice, and takes about two hours', () => {
-    const draws = SEEDS.map((seed) => drawExam({ exam, seed }).map(({ id }) => id));
-    expect(new Set(draws.map(String)).size).toBe(SEEDS.length);
+    const seeds = SEEDS.flatMap((seed) => [seed, SECOND_SERIES_START + seed]);
+    const draws = seeds.map((seed) => drawExam({ exam, seed }).map(({ id }) => id));
+    expect(new Set(draws.map(String)).size).toBe(seeds.length);
     for (const ids of draws) {
       const tasks = TASKS.filter(({ id }) => ids.includes(id));
       expect(tasks).toHaveLength(ids.length);
@@ -55,13 +66,34 @@ describe.each(EXAMS)('a %s mock exam', (exam) => {
   });
 });
 
-// Teachers hand out exam numbers, so this hash must never change.
-test('an exam number gives the same exam in every release', () => {
+// Teachers hand out exam numbers, so these hashes must never change.
+test.each([
+  ['0254f9b03d0b3211', [1, 42, 53_100]],
+  ['cd1cc7695776235c', [...Array.from({ length: 100 }, (_, i) => i ** 4 * 10 + i), 999_999_999]],
+  ['f500220a0181bda3', [1_000_000_000, 1_000_036_393, 1_999_999_999]],
+])('an exam number gives the same exam in every release: %s', (hash, seeds) => {
   const hasher = new Hasher();
-  hasher.text(
-    JSON.stringify(EXAMS.flatMap((exam) => [1, 42, 53_100].map((seed) => drawExam({ exam, seed })))),
-  );
-  expect(hashToHex(hasher.value())).toBe('0254f9b03d0b3211');
+  hasher.text(JSON.stringify(EXAMS.flatMap((exam) => seeds.map((seed) => drawExam({ exam, seed })))));
+  expect(hashToHex(hasher.value())).toBe(hash);
+});
+
+test('a new CKA exam has a broken node, a broken control plane, and an upgrade or a restore', () => {
+  const kinds = [
+    /kubelet-address|worker-down/,
+    /api-refused|no-replicas|nothing-scheduled/,
+    /restore-snapshot|upgrade-control-plane/,
+  ];
+  for (const n of SEEDS) {
+    const tasks = drawExam(latestExam('cka', n));
+    expect(tasks).toHaveLength(17);
+    expect(kinds.map((kind) => tasks.filter(({ id }) => kind.test(id)).length)).toEqual([1, 1, 1]);
+  }
+});
+
+test('the numbers of both series are accepted, and higher ones are not', () => {
+  for (const mockExam of [{ exam: 'cka', seed: 999_999_999 } as const, latestExam('cka', 99_999)])
+    expect(parseMockExam(mockExamId(mockExam))).toEqual(mockExam);
+  expect(parseMockExam('cka-2000000000')).toBeUndefined();
 });
 
 test("a practice lab with the task's main competency comes before others of its domain", () => {

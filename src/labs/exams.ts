@@ -2,8 +2,8 @@
 import { groupBy } from '../base/collections/group-by.ts';
 import type { ExamDomain } from '../lessons/format/lesson.ts';
 import type { LabRef } from './attempt.ts';
-import { domainsOf, type Exam, mainDomainOf } from './competencies.ts';
-import { EXAM_BANK } from './exam-bank.ts';
+import { domainsOf, type Exam, EXAMS, mainDomainOf } from './competencies.ts';
+import { poolsOf, SECOND_SERIES_START } from './exam-bank.ts';
 import type { LabCard } from './format/lab.ts';
 import { streamOf } from './format/variant.ts';
 
@@ -20,6 +20,21 @@ export interface MockExam {
   readonly seed: number;
 }
 
+/** The nth exam of the latest series. Only the CKA has a second one. */
+export const latestExam = (exam: Exam, n: number): MockExam => ({
+  exam,
+  seed: exam === 'cka' ? SECOND_SERIES_START + n : n,
+});
+
+export const mockExamId = ({ exam, seed }: MockExam): string => `${exam}-${seed}`;
+
+/** Undefined unless the value looks like `cka-123`. Higher numbers are refused, to keep them for later series. */
+export function parseMockExam(value: string): MockExam | undefined {
+  const [, name, seed] = /^(\w+)-(1?\d{1,9})$/.exec(value.toLowerCase()) ?? [];
+  const exam = EXAMS.find((one) => one === name);
+  return exam && { exam, seed: Number(seed) };
+}
+
 export interface ExamTask extends LabRef {
   readonly domain: ExamDomain;
 }
@@ -32,12 +47,13 @@ function shuffled(tasks: readonly ExamTask[], seed: number, purpose: string): re
 
 /** Every task counts the same, so each domain gets a number of tasks in proportion to its weight. */
 export function drawExam({ exam, seed }: MockExam): readonly ExamTask[] {
-  const drawn = domainsOf(exam).flatMap((domain) => {
-    const { count, ids } = EXAM_BANK[domain];
-    const seedOf = (id: string) => streamOf(seed, `${exam} variant ${id}`).between(1, SEED_MAX);
-    const pool = ids.map((id) => ({ id, domain, seed: seedOf(id) }));
-    return shuffled(pool, seed, `${exam} draw`).slice(0, count);
-  });
+  const drawn = domainsOf(exam).flatMap((domain) =>
+    poolsOf(domain, seed).flatMap(({ count, ids }) => {
+      const seedOf = (id: string) => streamOf(seed, `${exam} variant ${id}`).between(1, SEED_MAX);
+      const pool = ids.map((id) => ({ id, domain, seed: seedOf(id) }));
+      return shuffled(pool, seed, `${exam} draw`).slice(0, count);
+    }),
+  );
   return shuffled(drawn, seed, `${exam} order`);
 }
 

@@ -7,16 +7,17 @@ import {
   LIMIT_MAX_IN_MINUTES,
   TITLE_LENGTH_MAX,
 } from '../../../labs/assignment.ts';
+import { drawExam, PASS_MARK_IN_PERCENT } from '../../../labs/exams.ts';
 import { IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { fileNameOf, saveFile } from '../../kit/save-file.ts';
 import { SegmentedControl } from '../../kit/tabs.tsx';
 import { assignmentEnvelope } from './assignment-format.ts';
 import css from './assignments.module.css';
+import { ContentPicker } from './content-picker.tsx';
 import { encodeFile } from './envelope.ts';
-import { LabPicker } from './lab-picker.tsx';
 import { ShareRecord } from './share-record.tsx';
-import { type Draft, useDraft } from './store.ts';
+import { type Draft, mockExamOf, useDraft } from './store.ts';
 import { TeacherHeader } from './teacher-header.tsx';
 
 const MODES = ['practice', 'exam'] as const;
@@ -25,15 +26,26 @@ const isValidLimit = (minutes: string): boolean =>
   minutes === '' ||
   (/^\d+$/.test(minutes) && Number(minutes) >= 1 && Number(minutes) <= LIMIT_MAX_IN_MINUTES);
 
+function contentOf(draft: Draft): Pick<Assignment, 'mode' | 'labs' | 'mockExam'> {
+  const mockExam = mockExamOf(draft);
+  if (mockExam) return { mode: 'exam', mockExam, labs: drawExam(mockExam).map(({ id }) => ({ id })) };
+  const labs = draft.content === 'labs' ? draft.labs : [];
+  return {
+    mode: draft.mode,
+    labs: labs.map(({ card, source }) => ({ id: card.id, ...(source && { source }) })),
+  };
+}
+
 /** Null while the form is incomplete. */
-function assignmentOf({ title, mode, minutes, due, labs }: Draft): Assignment | null {
-  if (cleanLine(title) === '' || labs.length === 0 || !isValidLimit(minutes)) return null;
+function assignmentOf(draft: Draft): Assignment | null {
+  const { title, minutes, due } = draft;
+  const content = contentOf(draft);
+  if (cleanLine(title) === '' || content.labs.length === 0 || !isValidLimit(minutes)) return null;
   return {
     title: cleanLine(title),
-    mode,
     limitInSeconds: minutes === '' ? null : Number(minutes) * 60,
     dueInMs: Number.isNaN(Date.parse(due)) ? null : Date.parse(due),
-    labs: labs.map(({ card, source }) => ({ id: card.id, ...(source && { source }) })),
+    ...content,
   };
 }
 
@@ -49,11 +61,11 @@ export function AssignmentForm() {
     <div className={css.page}>
       <TeacherHeader page="assignments" />
       <div className={css.columns}>
-        <LabPicker />
+        <ContentPicker />
         <div className={css.side}>
           <section className={css.card}>
             <Terms />
-            <ChosenLabs />
+            {draft.content === 'labs' && <ChosenLabs />}
           </section>
           <section className={css.card}>
             <h3>{t('assignment.send')}</h3>
@@ -74,7 +86,7 @@ export function AssignmentForm() {
 
 function Terms() {
   const t = useText();
-  const { title, mode, minutes, due } = useDraft();
+  const { title, mode, minutes, due, content } = useDraft();
   return (
     <>
       <label className={css.field}>
@@ -86,15 +98,19 @@ function Terms() {
           onChange={(event) => useDraft.setState({ title: event.target.value })}
         />
       </label>
-      <div className={css.mode}>
-        <SegmentedControl
-          label={t('assignment.mode')}
-          options={MODES.map((id) => ({ id, label: t(`assignment.mode.${id}`) }))}
-          value={mode}
-          onChange={(chosen) => useDraft.setState({ mode: chosen })}
-        />
-        <p className={css.hint}>{t(`assignment.mode.${mode}.detail`)}</p>
-      </div>
+      {content === 'labs' ? (
+        <div className={css.mode}>
+          <SegmentedControl
+            label={t('assignment.mode')}
+            options={MODES.map((id) => ({ id, label: t(`assignment.mode.${id}`) }))}
+            value={mode}
+            onChange={(chosen) => useDraft.setState({ mode: chosen })}
+          />
+          <p className={css.hint}>{t(`assignment.mode.${mode}.detail`)}</p>
+        </div>
+      ) : (
+        <p className={css.hint}>{t('assignment.exam.detail', { percent: PASS_MARK_IN_PERCENT })}</p>
+      )}
       <div className={css.row}>
         <label className={css.field}>
           {t('assignment.limit.field')}

@@ -12,6 +12,7 @@ import {
   LIMIT_MAX_IN_MINUTES,
   TITLE_LENGTH_MAX,
 } from '../../../labs/assignment.ts';
+import { drawExam, mockExamId, parseMockExam } from '../../../labs/exams.ts';
 import { joinLabFile, splitLabFile } from '../../../labs/format/lab-file.ts';
 import { readRecord } from '../../storage/link/read-record.ts';
 import type { UnreadableLinkError } from '../../storage/link/unreadable-link-error.ts';
@@ -46,11 +47,18 @@ export const labList = <T extends { readonly id: string }>(item: Schema<T>): Sch
 export const labRefusal = (problem: FileProblem | undefined): UnreadableLinkError =>
   refusal('lab', { ...problem });
 
-export const termsRecord = ({ title, mode, limitInSeconds, dueInMs }: AssignmentTerms): PlainObject => ({
+export const termsRecord = ({
+  title,
+  mode,
+  limitInSeconds,
+  dueInMs,
+  mockExam,
+}: AssignmentTerms): PlainObject => ({
   title,
   mode,
   ...(limitInSeconds === null ? {} : { limitInSeconds }),
   ...(dueInMs === null ? {} : { due: new Date(dueInMs).toISOString() }),
+  ...(mockExam && { mockExam: mockExamId(mockExam) }),
 });
 
 const TERMS = {
@@ -58,22 +66,31 @@ const TERMS = {
   mode: oneOf(['practice', 'exam']),
   limitInSeconds: v.nullish(integer(60, LIMIT_MAX_IN_MINUTES * 60)),
   due: v.nullish(time),
+  mockExam: v.nullish(
+    convert(string, (id, report) => parseMockExam(id) ?? report(message('assignment.bad.exam'))),
+  ),
 };
 
-const termsOf = ({ title, mode, limitInSeconds, due }: Fields<typeof TERMS>): AssignmentTerms => ({
+const termsOf = ({ title, mode, limitInSeconds, due, mockExam }: Fields<typeof TERMS>): AssignmentTerms => ({
   title,
   mode,
   limitInSeconds: limitInSeconds ?? null,
   dueInMs: due ?? null,
+  ...(mockExam && { mockExam }),
 });
+
+const idsOf = (labs: readonly { readonly id: string }[]): string => labs.map(({ id }) => id).join('\n');
 
 /** The terms of an assignment, and at least one lab. */
 export const assignmentWith = <T extends { readonly id: string }>(
   lab: Schema<T>,
 ): Schema<AssignmentTerms & { readonly labs: readonly T[] }> =>
-  convert(openMapping({ ...TERMS, labs: labList(lab) }), ({ labs, ...terms }, report) =>
-    labs.length === 0 ? report(message('assignment.bad.empty')) : { ...termsOf(terms), labs },
-  );
+  convert(openMapping({ ...TERMS, labs: labList(lab) }), ({ labs, ...terms }, report) => {
+    if (labs.length === 0) return report(message('assignment.bad.empty'));
+    if (terms.mockExam && (terms.mode !== 'exam' || idsOf(labs) !== idsOf(drawExam(terms.mockExam))))
+      return report(message('assignment.bad.examTasks'));
+    return { ...termsOf(terms), labs };
+  });
 
 export function assignmentEnvelope(assignment: Assignment): Envelope {
   const labs = assignment.labs.map(({ id, source }) => ({

@@ -7,14 +7,21 @@ import { outlineRecord, parseOutline } from './hand-in-format.ts';
 import type { LoadedAssignment } from './load-assignment.ts';
 
 export function runOf({ outline, labs }: LoadedAssignment, name: string): LabRun {
-  const { title, mode, limitInSeconds } = outline;
+  const { title, mode, limitInSeconds, mockExam } = outline;
   const student = cleanLine(name);
   const refs = outline.labs.map(({ id, isCustom }) => {
     const source = isCustom ? labs.get(id)?.source : undefined;
     return { id, seed: seedFor(student, id), ...(source && { source }) };
   });
   const assignment = JSON.stringify(outlineRecord(outline));
-  return { title, mode, limitInSeconds, labs: refs, handIn: { assignment, student } };
+  return {
+    title,
+    mode,
+    limitInSeconds,
+    labs: refs,
+    handIn: { assignment, student },
+    ...(mockExam && { mockExam }),
+  };
 }
 
 export function handInOfRun(

@@ -3,11 +3,14 @@ import { describe, expect, test } from 'vitest';
 import { LIMITS } from '../../../base/limits.ts';
 import { ENCODINGS, gbk } from '../../../base/testing/encodings.ts';
 import { testSize } from '../../../base/testing/test-size.ts';
+import { assignmentKey } from '../../../labs/assignment.ts';
+import { drawExam, latestExam } from '../../../labs/exams.ts';
 import { streamOf } from '../../../labs/format/variant.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 import { deflateText } from '../../storage/link/compress.ts';
 import { repairLink } from '../../storage/link/repair-link.ts';
 import { assignmentEnvelope } from './assignment-format.ts';
+import { handInOfRun, runOf } from './assignment-run.ts';
 import { encodeFile, encodeFragment } from './envelope.ts';
 import { encodeHandInFile, handInEnvelope } from './hand-in-format.ts';
 import { loadAssignment } from './load-assignment.ts';
@@ -215,4 +218,31 @@ test('a zip file gives its hand-ins, and names the files that it cannot use', as
   expect((await read(zip.slice(0, 200))).map(summaryOf)).toEqual([
     expect.stringContaining('zip file is damaged'),
   ]);
+});
+
+describe('a mock exam as an assignment', () => {
+  const mockExam = latestExam('cka', 7);
+  const labs = drawExam(mockExam).map(({ id }) => ({ id }));
+  const exam = { ...ASSIGNMENT, mode: 'exam', mockExam, labs } as const;
+  const file = encodeFile(assignmentEnvelope(exam));
+
+  test('keeps its number from the file to the run and the hand-in', async () => {
+    const [input] = await read(file);
+    if (input?.kind !== 'assignment') throw new Error('The assignment was refused.');
+    const { outline } = input.assignment;
+    const run = runOf(input.assignment, 'Ada');
+    expect(run).toMatchObject({ mockExam, labs });
+    const handIn = handInOfRun(run.handIn as NonNullable<typeof run.handIn>, [], sample);
+    expect(await read(await linkTo(handIn))).toMatchObject([{ handIn: { assignment: outline } }]);
+    // Without its number, the same tasks would have hints.
+    expect(assignmentKey({ ...outline, mockExam: undefined })).not.toBe(assignmentKey(outline));
+  });
+
+  test.each([
+    ['cka-1000000007', 'cks-1', 'must name a mock exam'],
+    ['cka-1000000007', 'cka-7', 'exactly the tasks of its number'],
+    ['"exam"', '"practice"', 'needs the mode'],
+  ])('is refused if %s becomes %s', async (from, to, cause) => {
+    expect((await read(file.replace(from, to))).map(summaryOf)).toEqual([expect.stringContaining(cause)]);
+  });
 });

@@ -2,6 +2,7 @@
 import { Play } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { NAME_LENGTH_MAX, nameKey } from '../../../labs/assignment.ts';
+import { PASS_MARK_IN_PERCENT } from '../../../labs/exams.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
@@ -36,20 +37,26 @@ export function StartAssignment({ opened }: { readonly opened: OpenedAssignment 
         <p className={css.hint}>{t('assignment.open')}</p>
         <h2>{outline.title}</h2>
         <p>{termsText(outline, t)}</p>
-        <p className={css.hint}>{t(`assignment.mode.${outline.mode}.detail`)}</p>
+        <p className={css.hint}>
+          {outline.mockExam
+            ? t('assignment.exam.rules', { n: labs.size, percent: PASS_MARK_IN_PERCENT })
+            : t(`assignment.mode.${outline.mode}.detail`)}
+        </p>
         {openedInMs > (outline.dueInMs ?? Infinity) && (
           <p className={css.warning}>{t('assignment.due.past')}</p>
         )}
       </header>
       <NameForm assignment={opened.assignment} runs={runs} />
-      <ol className={css.chosen} aria-label={t('assignment.labs')}>
-        {[...labs].map(([id, { card }]) => (
-          <li key={id}>
-            <span>{card.title[t.locale]}</span>
-            <small>{t('assignment.minutes', { n: card.minutes })}</small>
-          </li>
-        ))}
-      </ol>
+      {outline.mockExam === undefined && (
+        <ol className={css.chosen} aria-label={t('assignment.labs')}>
+          {[...labs].map(([id, { card }]) => (
+            <li key={id}>
+              <span>{card.title[t.locale]}</span>
+              <small>{t('assignment.minutes', { n: card.minutes })}</small>
+            </li>
+          ))}
+        </ol>
+      )}
       <p className={css.hint}>{t('assignment.start.detail')}</p>
       <p className={css.hint}>{t('assignment.homework')}</p>
       <div>

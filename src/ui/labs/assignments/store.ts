@@ -1,6 +1,8 @@
 /** The assignment that a student has opened, and the one that a teacher is writing. */
 import { create } from 'zustand';
 import type { Assignment } from '../../../labs/assignment.ts';
+import type { Exam } from '../../../labs/competencies.ts';
+import { type MockExam, parseMockExam } from '../../../labs/exams.ts';
 import type { LabCard, LabSource } from '../../../labs/format/lab.ts';
 import type { Session } from '../../session/session.ts';
 import { labsStore } from '../state/store.ts';
@@ -18,7 +20,14 @@ export interface Draft {
   readonly minutes: string;
   readonly due: string;
   readonly labs: readonly DraftLab[];
+  /** A mock exam takes the place of `labs` and `mode`. */
+  readonly content: 'labs' | Exam;
+  readonly examNumber: string;
 }
+
+/** Undefined for labs, and while the number is not valid. */
+export const mockExamOf = ({ content, examNumber }: Draft): MockExam | undefined =>
+  parseMockExam(`${content}-${examNumber}`);
 
 export type OpenedAssignment = Exclude<Input, { kind: 'hand-in' }>;
 
@@ -28,6 +37,8 @@ export const useDraft = create<Draft>(() => ({
   minutes: '',
   due: '',
   labs: [],
+  content: 'labs',
+  examNumber: '',
 }));
 
 export const useOpened = create<{ readonly opened: OpenedAssignment | null }>(() => ({ opened: null }));

@@ -1,7 +1,7 @@
 /** A result table as CSV (RFC 4180) that a spreadsheet opens without changing or evaluating its text. */
 import { FULL_SCORE } from '../../../labs/attempt.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { type Cell, type ResultTable, type Row, scoreOf } from './results.ts';
+import { type Cell, percentOf, type ResultTable, type Row, scoreOf } from './results.ts';
 
 type Value = string | number | null;
 
@@ -31,11 +31,12 @@ function failedChecksIn(cell: Cell): readonly string[] {
 }
 
 /** A lab that is not graded has an empty cell, and so has the total. */
-export function resultsCsv({ columns }: ResultTable, rows: readonly Row[], t: Translate): string {
+export function resultsCsv({ columns, outline }: ResultTable, rows: readonly Row[], t: Translate): string {
   const header = [
     t('grading.column.name'),
     ...columns.map(({ title }) => title[t.locale]),
     t('grading.column.total', { most: columns.length * FULL_SCORE }),
+    ...(outline.mockExam ? [t('grading.csv.percent')] : []),
     t('grading.csv.minutes'),
     t('grading.column.hints'),
     t('grading.csv.made'),
@@ -47,6 +48,7 @@ export function resultsCsv({ columns }: ResultTable, rows: readonly Row[], t: Tr
     entry.handIn.student,
     ...cells.map(scoreOf),
     total,
+    ...(outline.mockExam ? [percentOf({ total, cells })] : []),
     Math.round(spentInSeconds / 6) / 10,
     hints,
     new Date(entry.handIn.madeInMs).toISOString(),

@@ -3,10 +3,11 @@ import { ArrowDown, ArrowUp, Download, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { create } from 'zustand';
 import { FULL_SCORE } from '../../../labs/attempt.ts';
+import { passesExam } from '../../../labs/exams.ts';
 import { Button, IconButton } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { fileNameOf, saveFile } from '../../kit/save-file.ts';
-import { StatusShape } from '../../kit/status-glyph.tsx';
+import { StatusGlyph, StatusShape } from '../../kit/status-glyph.tsx';
 import { formatElapsed } from '../../kit/wall-clock.ts';
 import { useSession } from '../../session/hooks.ts';
 import shared from '../assignments/assignments.module.css';
@@ -18,6 +19,7 @@ import { resultsCsv } from './results-csv.ts';
 import {
   type Cell,
   failedChecks,
+  percentOf,
   type ResultTable,
   type Row,
   scoreOf,
@@ -36,6 +38,8 @@ function averageOf(values: readonly (number | null)[]): number | null {
   return known.length === 0 ? null : Math.round(known.reduce((sum, value) => sum + value, 0) / known.length);
 }
 
+const percentText = (percent: number | null): string => (percent === null ? '' : `${percent}%`);
+
 interface SectionProps {
   readonly table: ResultTable;
   readonly onRemove: (entryId: number) => void;
@@ -44,6 +48,8 @@ interface SectionProps {
 export function ResultsSection({ table, onRemove }: SectionProps) {
   const t = useText();
   const { outline, columns } = table;
+  // An exam has too many tasks for their titles, and no hints.
+  const isExam = outline.mockExam !== undefined;
   const rows = sortRows(table.rows, useOrder());
   const exportCsv = () =>
     saveFile(
@@ -64,7 +70,7 @@ export function ResultsSection({ table, onRemove }: SectionProps) {
           {t('grading.export')}
         </Button>
       </header>
-      <div className={css.results} data-wide={columns.length > 4}>
+      <div className={css.results} data-wide={columns.length > 4} data-exam={isExam}>
         <div className={css.scroller}>
           <table aria-label={outline.title}>
             <thead>
@@ -72,14 +78,16 @@ export function ResultsSection({ table, onRemove }: SectionProps) {
                 <SortHeader by="name">{t('grading.column.name')}</SortHeader>
                 {columns.map(({ id, title }, i) => (
                   <SortHeader key={id} by={i}>
-                    {title[t.locale]}
+                    {isExam ? <abbr title={title[t.locale]}>{i + 1}</abbr> : title[t.locale]}
                   </SortHeader>
                 ))}
                 <SortHeader by="total">
-                  {t('grading.column.total', { most: columns.length * FULL_SCORE })}
+                  {isExam
+                    ? t('grading.column.result')
+                    : t('grading.column.total', { most: columns.length * FULL_SCORE })}
                 </SortHeader>
                 <SortHeader by="time">{t('grading.column.time')}</SortHeader>
-                <SortHeader by="hints">{t('grading.column.hints')}</SortHeader>
+                {!isExam && <SortHeader by="hints">{t('grading.column.hints')}</SortHeader>}
                 <SortHeader by="flags">{t('grading.column.flags')}</SortHeader>
                 <th scope="col">
                   <span className="unseen">{t('grading.assignment.unload')}</span>
@@ -88,7 +96,7 @@ export function ResultsSection({ table, onRemove }: SectionProps) {
             </thead>
             <tbody>
               {rows.map((row) => (
-                <StudentRow key={row.entry.id} row={row} onRemove={onRemove} />
+                <StudentRow key={row.entry.id} row={row} isExam={isExam} onRemove={onRemove} />
               ))}
             </tbody>
             <tfoot>
@@ -97,7 +105,11 @@ export function ResultsSection({ table, onRemove }: SectionProps) {
                 {columns.map(({ id }, i) => (
                   <td key={id}>{averageOf(rows.map(({ cells }) => scoreOf(cells[i])))}</td>
                 ))}
-                <td>{averageOf(rows.map(({ total }) => total))}</td>
+                <td>
+                  {isExam
+                    ? percentText(averageOf(rows.map(percentOf)))
+                    : averageOf(rows.map(({ total }) => total))}
+                </td>
                 <td>{formatElapsed((averageOf(rows.map((row) => row.spentInSeconds)) ?? 0) * 1_000)}</td>
               </tr>
             </tfoot>
@@ -133,7 +145,23 @@ function SortHeader({ by, children }: { readonly by: SortOrder['by']; readonly c
   );
 }
 
-function StudentRow({ row, onRemove }: { readonly row: Row } & Pick<SectionProps, 'onRemove'>) {
+function ExamResult({ percent }: { readonly percent: number | null }) {
+  const t = useText();
+  if (percent === null) return null;
+  const passed = passesExam(percent);
+  return (
+    <StatusGlyph
+      status={passed ? 'ready' : 'failed'}
+      word={`${t(passed ? 'labs.passed' : 'labs.notPassed')} · ${percentText(percent)}`}
+    />
+  );
+}
+
+function StudentRow({
+  row,
+  isExam,
+  onRemove,
+}: { readonly row: Row; readonly isExam: boolean } & Pick<SectionProps, 'onRemove'>) {
   const t = useText();
   const { id, name, handIn } = row.entry;
   return (
@@ -143,12 +171,18 @@ function StudentRow({ row, onRemove }: { readonly row: Row } & Pick<SectionProps
       </th>
       {row.cells.map((cell, i) => (
         <td key={i}>
-          <Score id={`${id} ${i}`} cell={cell} student={handIn.student} />
+          {isExam && (cell.kind === 'absent' || cell.kind === 'waiting') ? (
+            <abbr className="t3" title={t(`grading.cell.${cell.kind}`)}>
+              {cell.kind === 'absent' ? '–' : '…'}
+            </abbr>
+          ) : (
+            <Score id={`${id} ${i}`} cell={cell} student={handIn.student} />
+          )}
         </td>
       ))}
-      <td className={css.total}>{row.total}</td>
+      <td className={css.total}>{isExam ? <ExamResult percent={percentOf(row)} /> : row.total}</td>
       <td>{formatElapsed(row.spentInSeconds * 1_000)}</td>
-      <td>{row.hints}</td>
+      {!isExam && <td>{row.hints}</td>}
       <td data-column="flags">
         {row.flags.length > 0 && (
           <details>

@@ -6,6 +6,7 @@ import {
   labDigest,
   type OutlinedLab,
 } from '../../../labs/assignment.ts';
+import { failedChecksOf } from '../../../labs/attempt.ts';
 import type { Localized } from '../../../labs/format/lab.ts';
 import { flagsOf, hintsOpened, similaritiesAmong, timeSpentInSeconds } from '../../../labs/hand-in.ts';
 import type { Text } from '../../../protocol/text.ts';
@@ -58,6 +59,10 @@ export function scoreOf(cell: Cell | undefined): number | null {
   return cell?.kind === 'absent' ? 0 : null;
 }
 
+/** Rounded down, like the student's own result. */
+export const percentOf = ({ total, cells }: Pick<Row, 'total' | 'cells'>): number | null =>
+  total === null ? null : Math.floor(total / cells.length);
+
 function cellOf(state: GradingState, entry: Entry, lab: OutlinedLab): Cell {
   if (attemptAt(entry, lab) === undefined) return { kind: 'absent' };
   const replay = replayOf(state, entry, lab);
@@ -100,9 +105,7 @@ export function resultTables(state: GradingState, release: string): readonly Res
 export function failedChecks({ columns, rows }: ResultTable): readonly FailedCheck[] {
   const checks = columns.flatMap((column, i) => {
     const graded = rows.flatMap(({ cells }) => (cells[i]?.kind === 'graded' ? [cells[i]] : []));
-    const failures = graded.flatMap(({ lab, grade }) =>
-      lab.checks.filter((check) => grade.results.some(({ id, passed }) => id === check.id && !passed)),
-    );
+    const failures = graded.flatMap(({ lab, grade }) => failedChecksOf(lab, grade));
     return [...groupBy(failures, ({ id }) => id)].map(([id, all]) => ({
       column,
       id,

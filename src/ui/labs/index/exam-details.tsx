@@ -7,6 +7,7 @@ import {
   type MockExam,
   PASS_MARK_IN_PERCENT,
   passesExam,
+  latestExam,
 } from '../../../labs/exams.ts';
 import { Button, IconButton } from '../../kit/button.tsx';
 import { CopyButton } from '../../kit/copy-button.tsx';
@@ -58,7 +59,7 @@ export function ExamDetails({ mockExam, progress, runs, onChange }: Props) {
           icon={Shuffle}
           iconSize={14}
           label={t('labs.exam.draw')}
-          onClick={() => onChange({ exam, seed: randomSeed() })}
+          onClick={() => onChange(latestExam(exam, randomSeed()))}
         />
       </p>
       <h4>{t('labs.exam.domains')}</h4>

@@ -3,7 +3,7 @@ import { Dices, Flag, History, type LucideIcon, Timer } from 'lucide-react';
 import { useState } from 'react';
 import { labCards } from '../../../labs/catalog.ts';
 import { EXAMS } from '../../../labs/competencies.ts';
-import { RANDOM_INCIDENT } from '../../../labs/exams.ts';
+import { RANDOM_INCIDENT, latestExam } from '../../../labs/exams.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
@@ -49,7 +49,7 @@ function useEntries({ progress }: ChoiceProps): readonly Entry[] {
       title: mockExamTitle(t, { exam }),
       note:
         percents.length === 0 ? t('labs.exam.note') : t('labs.exam.best', { percent: Math.max(...percents) }),
-      selection: { kind: 'exam', mockExam: { exam, seed }, place: exam },
+      selection: { kind: 'exam', mockExam: latestExam(exam, seed), place: exam },
     });
   }
   return entries;

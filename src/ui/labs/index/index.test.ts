@@ -2,10 +2,11 @@ import './texts.ts';
 import { expect, test } from 'vitest';
 import { COMPETENCIES } from '../../../labs/competencies.ts';
 import type { LabCard } from '../../../labs/format/lab.ts';
+import { parseMockExam } from '../../../labs/exams.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 import { NO_LAB_PROGRESS } from '../progress/progress.ts';
 import { coverageOf, filterLabs, type LabFilter, nextLab, NO_FILTER } from './find-labs.ts';
-import { mockExamRun, parseMockExam, runTitleOf } from './mock-exam.ts';
+import { mockExamRun, runTitleOf } from './mock-exam.ts';
 
 const t = translatorFor('en');
 

@@ -5,6 +5,7 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { labCards } from '../../../labs/catalog.ts';
 import { EXAMS } from '../../../labs/competencies.ts';
 import { LAB_KINDS } from '../../../labs/format/lab.ts';
+import { parseMockExam } from '../../../labs/exams.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { SegmentedControl } from '../../kit/tabs.tsx';
@@ -28,7 +29,7 @@ import { filterLabs, type LabFilter, listedLabs, nextLab, NO_FILTER } from './fi
 import { LabDetails } from './lab-details.tsx';
 import css from './lab-index.module.css';
 import { LabList } from './lab-list.tsx';
-import { EXAM_PARAMETER, parseMockExam } from './mock-exam.ts';
+import { EXAM_PARAMETER } from './mock-exam.ts';
 import type { Selection } from './selection.ts';
 
 const VIEWS = ['labs', 'coverage'] as const;
