@@ -74,9 +74,7 @@ function userError(shell: Shell, user: KubeconfigEntry | undefined): string | un
   if (!certificate.includes(BEGIN_CERTIFICATE))
     return 'error: tls: failed to find any PEM data in certificate input';
   if (privateKeyIn(key) === '') return 'error: tls: failed to find any PEM data in key input';
-  return isOtherKeyThanIn(certificate)(key)
-    ? 'error: tls: private key does not match public key'
-    : undefined;
+  return isOtherKeyThanIn(certificate)(key) ? 'error: tls: private key does not match public key' : undefined;
 }
 
 /** Whether a bundle has the CA that signed the API server's certificate, or the placeholder that Pods get for it. */
