@@ -91,6 +91,14 @@ function podOf(app: string, index: number, isBroken: boolean): NamedPod {
 const overlapping = (boxes: readonly Rect[]): readonly Rect[] =>
   boxes.filter((box, i) => boxes.slice(0, i).some((other) => overlaps(inflate(box, -0.01), other)));
 
+test('on a low canvas, kubectl is below the zoom buttons', () => {
+  const canvas = { width: 1366, height: 400, corner: { width: 246, height: 72 }, hasButtons: true };
+  const buttons = { x: 16, y: 82, width: 34, height: 114 };
+  const { cards } = clusterOf(3)(canvas).routes;
+  expect([...cards.keys()]).toContain('kubectl');
+  expect([...cards.values()].filter((card) => overlaps(card, buttons))).toEqual([]);
+});
+
 test.each(SEEDS)('cards do not overlap, also with the offsets of an old link (seed %i)', (seed) => {
   const pick = pickerOf(seed);
   const { pose, placed, routes } = clusterOf(pick([0, 1, 2, 3, 3, 6, 13, 100]))(pick(Object.values(AREAS)));

@@ -41,6 +41,8 @@ export interface Placed {
 
 const GUTTER = { wide: 52, compact: 38, stacked: 26 } as const;
 const BUTTONS_WIDTH = 52;
+/** From the view switch to below the zoom buttons. */
+const BUTTONS_HEIGHT = 132;
 /** Its three rows of low cards, without the gaps. */
 const PLANE_HEIGHT_MIN = 114;
 const CLIENTS_WIDTH = { usual: 140, subject: 210, submit: 200 } as const;
@@ -277,11 +279,12 @@ function attemptsOf(
   return scales.flatMap((scale) => (isFolded ? [true] : [false, true]).map((isLow) => ({ scale, isLow })));
 }
 
-/** kubectl is level with the gates, and the other clients are below it. */
+/** kubectl is level with the gates, unless that is above `minY`. The other clients are below it. */
 function clientColumn(
   { clients, hasSlots }: ClusterPose,
   items: readonly Item[],
   area: Rect,
+  minY: number,
 ): readonly Item[] {
   const cards = clients.map((client, i) =>
     (hasSlots && i === 0 ? submitCard : clientCard)(client, {
@@ -293,7 +296,8 @@ function clientColumn(
   const box = column({ gap: 8 }, ...cards);
   const level =
     centreOf(items.find(({ id }) => id === 'gates')?.rect ?? area).y - (cards[0]?.height ?? 0) / 2;
-  return arrange(box, { ...area, y: clamp(level, area.y, bottomOf(area) - box.height), height: box.height });
+  const y = clamp(Math.max(level, minY), area.y, bottomOf(area) - box.height);
+  return arrange(box, { ...area, y, height: box.height });
 }
 
 const clientsWidthOf = ({ hasSlots, isDirected, clients }: ClusterPose): number =>
@@ -322,12 +326,13 @@ function placeAround(pose: ClusterPose, canvas: Canvas, isBeside: boolean): Plac
   );
   const taken = rect(left, top, Math.max(area.width, root.width), Math.max(area.height, root.height));
   const items = arrange(root, taken);
+  const buttonsBottom = canvas.hasButtons ? (corner.height + BUTTONS_HEIGHT) * zoom : 0;
   return {
     arrangement,
     size: { width: rightOf(taken) + MARGIN, height: bottomOf(taken) + MARGIN },
     items: [
       ...(arrangement === 'wide'
-        ? clientColumn(pose, items, { ...taken, x: 2 * MARGIN, width: clientsWidth })
+        ? clientColumn(pose, items, { ...taken, x: 2 * MARGIN, width: clientsWidth }, buttonsBottom)
         : []),
       ...items,
     ],
