@@ -83,10 +83,17 @@ class Expander {
     return match;
   }
 
+  #heredocBody(delimiter: string): string {
+    const at = this.#rest.indexOf(`\n${delimiter}\n`);
+    const body = at < 0 ? this.#rest : this.#rest.slice(0, at + 1 + delimiter.length);
+    this.#rest = this.#rest.slice(body.length);
+    return body;
+  }
+
   #literal(): string | undefined {
     if (this.#open.at(-1) === '"') return (this.#take(LITERAL) ?? this.#take(/^!(?=")/))?.[0];
     const delimiter = this.#rest.startsWith('\n') ? this.#heredocs.shift() : undefined;
-    if (delimiter !== undefined) return this.#take(new RegExp(`^[^]*?(?:\n${delimiter}(?=\n)|$)`))?.[0];
+    if (delimiter !== undefined) return this.#heredocBody(delimiter);
     const heredoc = this.#take(HEREDOC);
     if (heredoc !== null) this.#heredocs.push(heredoc[2] as string);
     return (heredoc ??

@@ -6,21 +6,25 @@ import type { Trial } from '../extension-view.ts';
 /** The group and the plural have to agree with the controller's RBAC rules. */
 function resourceOf(source: string, singular: string): { readonly group: string; readonly plural: string } {
   const rules = source.match(/\{[^{}]*\bapiGroups\b[^{}]*\}/g) ?? [];
-  const named = new RegExp(`['"](${singular.slice(0, -1)}[a-z0-9]{1,3})['"]`);
-  const rule = rules.find((one) => named.test(one)) ?? rules.join();
+  const isPlural = (word: string) =>
+    word.startsWith(singular.slice(0, -1)) &&
+    word.length >= singular.length &&
+    word.length <= singular.length + 2;
+  const pluralIn = (text: string) => text.match(/(?<=['"])[a-z0-9]+(?=['"])/g)?.find(isPlural);
+  const rule = rules.find((one) => pluralIn(one) !== undefined) ?? rules.join();
   const groups = rule.match(/(?<=['"])[a-z0-9-]+(?:\.[a-z0-9-]+)+(?=['"])/g) ?? [];
   return {
     group: groups.find((one) => !resources.some(({ group }) => group === one)) ?? 'example.com',
     plural:
-      named.exec(rule)?.[1] ??
-      `${singular.replace(/(?<![aeiou])y$/, 'ie').replace(/(?:[sx]|[cs]h)$/, '$&e')}s`,
+      pluralIn(rule) ?? `${singular.replace(/(?<![aeiou])y$/, 'ie').replace(/(?:[sx]|[cs]h)$/, '$&e')}s`,
   };
 }
 
 function specOf(source: string, kind: string): string {
-  const variable =
-    new RegExp(String.raw`(\w+)\s*=[\w\s.]*\.get\(\s*['"]${kind}['"]`).exec(source)?.[1] ?? kind;
-  const fields = new Set(source.match(new RegExp(String.raw`(?<=\b${variable}\??\.spec\??\.)\w+`, 'g')));
+  const gets = [...source.matchAll(/\b(\w+)\s*=[\w\s.]*\.get\(\s*['"](\w+)['"]/g)];
+  const variable = gets.find((match) => match[2] === kind)?.[1] ?? kind;
+  const reads = [...source.matchAll(/\b(\w+)\??\.spec\??\.(\w+)/g)];
+  const fields = new Set(reads.flatMap(([, name, field = '']) => (name === variable ? field : [])));
   const lines = [...fields].map((field) => {
     const text = /image/i.test(field) ? 'nginx:1.27' : 'example';
     return `\n  ${field}: ${/replicas|size|count/i.test(field) ? 2 : text}`;
