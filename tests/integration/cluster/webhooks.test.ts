@@ -102,12 +102,10 @@ test('what the model cannot call is skipped with a warning', () => {
 });
 
 test('the webhook of an add-on that is modelled without one is skipped with a warning', () => {
-  const { configure, probe, wait } = cluster('standard+ingress');
+  const { configure, probe, wait } = cluster('standard+dns');
   wait(20);
-  configure({ clientConfig: { service: { namespace: 'ingress-nginx', name: 'ingress-nginx-controller' } } });
-  expect(probe()).toMatch(
-    /^Warning: .*Pod ingress-nginx-controller\S+ is not simulated.*\nconfigmap\/probe created/,
-  );
+  configure({ clientConfig: { service: { namespace: 'kube-system', name: 'kube-dns', port: 53 } } });
+  expect(probe()).toMatch(/^Warning: .*Pod coredns\S+ is not simulated.*\nconfigmap\/probe created/);
 });
 
 test('a webhook for every request leaves the cluster working', () => {
