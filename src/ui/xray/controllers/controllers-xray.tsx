@@ -21,6 +21,7 @@ import './texts.ts';
 
 const VIEWS = ['compare', 'details'] as const;
 const RUNS_LISTED = 12;
+const LOOP_SUBJECT = /^(?:informer-cache|work-queue|echo)$/;
 
 /** The form that shows what a controller keeps in step, by the resource that it reconciles. */
 const FORMS: ReadonlyMap<string, FormName> = new Map([
@@ -37,7 +38,7 @@ const FORMS: ReadonlyMap<string, FormName> = new Map([
 /** kube-controller-manager from inside: one controller's reconcile loop. */
 export function ControllersXray({ part }: { readonly part: string }): ReactNode {
   const t = useText();
-  const view = usePictureOrDetails(VIEWS, 'loop');
+  const view = usePictureOrDetails(VIEWS, 'loop', (subject) => !LOOP_SUBJECT.test(subject));
   return (
     <>
       <XrayViewSwitch
