@@ -51,7 +51,7 @@ export function runMemory(): Promise<void> {
 interface Visit {
   readonly buttonInMs: number;
   readonly pictureInMs: number;
-  /** Everything that the page had requested by then, as sent. */
+  /** Everything that the page had received by then, as sent. */
   readonly pictureInKb: number;
   readonly sceneInMs: number;
 }
@@ -80,11 +80,11 @@ function watchVisit(lookEveryInMs: number): void {
   void (async () => {
     const buttonInMs = await when(() => [...document.querySelectorAll('button')].some(isButton));
     const pictureInMs = await picture;
-    const sceneInMs = await when(() => document.querySelector('[data-motion] svg text') !== null);
+    const sceneInMs = await when(() => document.querySelector('section[data-motion] svg text') !== null);
     const pictureInKb = performance
       .getEntries()
       .filter((entry) => entry instanceof PerformanceResourceTiming)
-      .filter(({ startTime }) => startTime < pictureInMs)
+      .filter(({ responseEnd }) => responseEnd < pictureInMs)
       .reduce((sum, { encodedBodySize }) => sum + encodedBodySize / 1024, 0);
     const visit: Visit = { buttonInMs, pictureInMs, pictureInKb, sceneInMs };
     console.info(JSON.stringify(visit));
