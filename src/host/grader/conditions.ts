@@ -7,6 +7,7 @@ import { testNoChanges } from './changed-objects.ts';
 import { testNoNewPermissions } from './changed-permissions.ts';
 import { testCommand } from './command-conditions.ts';
 import { applyWrite, type HiddenBranch } from './hidden-branch.ts';
+import { testObjectsNow } from './lasting-readiness.ts';
 import { type Objects, testObjects } from './object-conditions.ts';
 import { matches } from './patterns.ts';
 import { testSurvival } from './survived-faults.ts';
@@ -78,7 +79,7 @@ function testCondition(condition: LabCondition, branch: HiddenBranch, start: Lab
   switch (condition.kind) {
     case 'objects':
       return condition.when === 'now'
-        ? testObjects(condition, branch.objects(), start.objects)
+        ? testObjectsNow(condition, branch, start.objects)
         : qualified(testHistory(condition, branch, start), condition.when);
     case 'command':
       return testCommand(condition, branch);

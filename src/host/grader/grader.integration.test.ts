@@ -132,7 +132,7 @@ describe('a failed check says what was tried, what was expected and what happene
     expect(explain(`experiment: ["echo no; false"], expect: { ${WEB} }`)).toEqual([
       'Ran echo no; false',
       'The command succeeds',
-      'It failed with no',
+      'The command failed, with the output no',
     ]);
   });
 
@@ -366,5 +366,26 @@ describe('npm run labs', () => {
       `setup: [kubectl delete pod x]\nchecks:\n  it: { expect: { ${WEB} } }\nsolutions: [ls]`,
     );
     expect(verifyLab(broken)).toEqual([expect.stringContaining('pods "x" not found')]);
+  });
+});
+
+describe('readiness on Submit', () => {
+  const create = (script: string) =>
+    `kubectl create deployment app --image=nginx:1.27 -- sh -c "${script}"; kubectl rollout status deployment/app`;
+  const submit = (line: string, condition: string) =>
+    observe(`{ experiment: ['${line}'], expect: ${condition} }`, start, true).join();
+
+  test.each([
+    '{ object: deployments.apps/default/app, ready: true }',
+    '{ object: pods/default/app-*, ready: true }',
+    '{ object: deployments.apps/default/app, has: { status.readyReplicas: 1 } }',
+    '{ any: [{ object: pods/default/app-*, ready: true }] }',
+  ])('%s does not hold for a container that is about to crash', (condition) => {
+    expect(submit(create('sleep 2; exit 1'), condition)).toMatch(/^fail/);
+    expect(submit(create('sleep 999'), condition)).toMatch(/^pass/);
+  });
+
+  test('a crash elsewhere does not matter', () => {
+    expect(submit(create('sleep 2; exit 1'), `{ ${WEB}, ready: true }`)).toMatch(/^pass/);
   });
 });
