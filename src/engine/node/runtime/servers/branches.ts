@@ -9,8 +9,11 @@ interface Scope {
 
 const ENV = /^os\.(?:environ\[|environ\.get\(|getenv\()["'](\w+)["'](?:, ?(.+))?[\])]$/;
 const BRANCH = /^(?:\} ?)?(if|elif|elsif|else if|else|unless|except|catch)\b(.*)$/;
+const BRACED_BRANCH = /^\s*(?:(?:if|elsif|else if|unless) ?\(|else ?\{)/;
 const CONDITION = /^((?:[^:"']|"[^"]*"|'[^']*')*):(.*)$/;
 const ASSIGNMENT = /^(?:for )?(\w+) ?(=|[-+*/%]+=| in )(.*)$/;
+const TOKEN = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|[(){};:#]/g;
+const CONSTANTS = { __name__: '__main__', None: null, True: 1, False: 0 };
 /** Longer expressions count as unknown, which bounds the recursion. */
 const EXPRESSION_LENGTH_MAX = 200;
 
@@ -41,7 +44,11 @@ function compare(left: Value, operator: string, right: Value): boolean | undefin
   return left === right ? operator.endsWith('=') : operator.startsWith(left < right ? '<' : '>');
 }
 
-function truthOf(condition: string, scope: Scope): boolean | undefined {
+function truthOf(source: string, scope: Scope): boolean | undefined {
+  const condition = source
+    .replace(/^ ?\((.*)\) *$/, ' $1')
+    .replace(/ is None$/, '== None')
+    .replace(/ is not None$/, '!= None');
   const [first = '', operator, ...rest] = condition.replace(/^ not /, '').split(/([=!<>]=|[<>])/);
   const [left, right] = [first, rest.join('')].map((text) => valueOf(text, scope));
   if (left === undefined) return undefined;
@@ -68,13 +75,30 @@ function branchOf(keyword: string, rest: string, isOpen: boolean, scope: Scope) 
   return { isTaken, staysOpen: isTaken === false, body };
 }
 
+/** Gives each statement its own line. In Python, everything after a colon stays with its condition. */
+function splitLine(line: string): readonly string[] {
+  const parts: string[] = [];
+  let [start, depth] = [0, 0];
+  for (const { 0: token, index } of line.matchAll(TOKEN)) {
+    depth += Number('({'.includes(token)) - Number(')}'.includes(token));
+    if (depth !== 0) continue;
+    if (':#'.includes(token)) break;
+    const part = line.slice(start, index);
+    if (token !== ';' && !(token === '}' && BRACED_BRANCH.test(part))) continue;
+    parts.push(part);
+    start = index + 1;
+  }
+  const indent = /^\s*/.exec(line)?.[0] ?? '';
+  return [...parts, line.slice(start)].map((part) => indent + part.trim());
+}
+
 /** The statements that run, in order. Null stands for an `if` with an unknown condition, of which no branch runs. */
 export function statementsOf(source: string, env: ReadonlyMap<string, string>): readonly (string | null)[] {
-  const scope: Scope = { env, variables: new Map(Object.entries({ __name__: '__main__', None: null })) };
+  const scope: Scope = { env, variables: new Map(Object.entries(CONSTANTS)) };
   const statements: (string | null)[] = [];
   const isOpenAt = new Map<number, boolean>();
   let skipsBeyond = Infinity;
-  for (const line of source.split('\n')) {
+  for (const line of source.split('\n').flatMap(splitLine)) {
     const indent = line.search(/\S/);
     if (indent < 0 || indent > skipsBeyond || line[indent] === '#') continue;
     const [, keyword, rest = ''] = BRANCH.exec(line.trim()) ?? [];

@@ -36,8 +36,24 @@ it.each([
     ['b', 0],
   ],
   ['if __name__ == "__main__":\n  if not os.getenv("INDEX"):\n    exit(1)\n  else:\n    exit(2)', [2]],
+  ['if os.getenv("OTHER") is None: exit(3)', [3]],
+  ['if os.getenv("OTHER") is not None: print("a"); exit(3)', [0]],
+  ['if (os.getenv("INDEX") == "3"): exit(3)', [3]],
+  ['fails = True\nif fails: exit(3)', [3]],
   ['if random() > 0.5:\n  exit(1)\nelse:\n  exit(2)\nprint("end")', [UNKNOWN, 'end', 0]],
   ['i = 0\ni += 1\nif i == 0: exit(1)', [expect.stringContaining('is not run'), UNKNOWN, 0]],
 ])('takes only the branch that applies: %j', (source, expected) => {
   expect(of('python3', '-c', source)).toEqual(expected);
+});
+
+it.each([
+  ['if (a) { console.log("};"); process.exit(1) }; process.exit(4)', [UNKNOWN, 4]],
+  ['if (a) { process.exit(1) } else { process.exit(2) } console.log("end")', [UNKNOWN, 'end', 0]],
+  ['console.log("start"); if (a) process.exit(1); process.exit(4)', ['start', UNKNOWN, 4]],
+  [
+    'if (a) {\n  process.exit(1);\n} else {\n  process.exit(2);\n}\nprocess.exit(4)',
+    [expect.stringContaining('is not run'), UNKNOWN, 4],
+  ],
+])('skips only the if statement in JavaScript: %j', (source, expected) => {
+  expect(of('node', '-e', source)).toEqual(expected);
 });
