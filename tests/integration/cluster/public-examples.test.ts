@@ -98,8 +98,14 @@ test('the ingress add-on denies what the real webhook denies', () => {
     'Snippet directives are disabled',
   );
   expect(create('api', '/api(/|$)(.*)')).toContain('path /api(/|$)(.*) cannot be used with pathType Prefix');
-  type(
-    `kubectl -n ingress-nginx patch cm ingress-nginx-controller -p '{"data":{"strict-validate-path-type":"false"}}'`,
-  );
+  const configure = (key: string, value: string) =>
+    type(`kubectl -n ingress-nginx patch cm ingress-nginx-controller -p '{"data":{"${key}":"${value}"}}'`);
+  configure('strict-validate-path-type', 'false');
   expect(create('api', '/api(/|$)(.*)')).toContain('created');
+  configure('allow-snippet-annotations', 'true');
+  expect(create('snippet', '/a', `${annotation}/server-snippet=a`)).toContain(
+    'annotation group ServerSnippet contains risky annotation',
+  );
+  configure('annotations-risk-level', 'Critical');
+  expect(create('snippet', '/a', `${annotation}/server-snippet=a`)).toContain('created');
 });

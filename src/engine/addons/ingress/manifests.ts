@@ -1,5 +1,5 @@
 /**
- * ingress-nginx as its manifest for bare metal installs it (deploy/static/provider/baremetal), without the admission webhook's objects, and with the Gateway API, by which the model's controller goes, too.
+ * ingress-nginx as its manifest for bare metal installs it (deploy/static/provider/baremetal), without the admission webhook's objects, and with the Gateway API, which the model's controller also implements.
  * The same objects are there as texts for `kubectl apply` and as what etcd holds where a world begins with them.
  */
 import { lookupTable } from '../../../base/lookup.ts';

@@ -15,6 +15,13 @@ type Known = Pick<Caches, 'ingresses' | 'classes' | 'config'>;
 
 const PLAIN_PATH = /^\/[\w./-]*$/;
 const NAMESPACE = 'ingress-nginx';
+const SNIPPET_GROUPS = [
+  ['auth-snippet', 'ExternalAuth'],
+  ['configuration-snippet', 'ConfigurationSnippet'],
+  ['modsecurity-snippet', 'ModSecurity'],
+  ['server-snippet', 'ServerSnippet'],
+  ['stream-snippet', 'StreamSnippet'],
+] as const;
 
 const keyOf = ({ metadata }: Ingress) => `${metadata.namespace}/${metadata.name}`;
 
@@ -42,6 +49,14 @@ function overlapOf(ingress: Ingress, { ingresses, classes }: Known, flags: Flags
   return undefined;
 }
 
+/** Snippets have the risk level Critical, and the default limit is High. */
+function riskOf({ metadata: { annotations = {} } }: Ingress, { config }: Known): string | undefined {
+  if (config?.['annotations-risk-level']?.toLowerCase() === 'critical') return undefined;
+  const [, group] =
+    SNIPPET_GROUPS.find(([name]) => `nginx.ingress.kubernetes.io/${name}` in annotations) ?? [];
+  return group && `annotation group ${group} contains risky annotation based on ingress configuration`;
+}
+
 function denialOf(ingress: Ingress, known: Known, flags: Flags): string | undefined {
   const { deletionTimestamp, annotations = {} } = ingress.metadata;
   if (deletionTimestamp || !isOurs(ingress, known.classes, flags)) return undefined;
@@ -53,7 +68,7 @@ function denialOf(ingress: Ingress, known: Known, flags: Flags): string | undefi
   const snippet = Object.keys(annotations).find((key) => key.endsWith('-snippet'));
   if (snippet !== undefined && known.config?.['allow-snippet-annotations'] !== 'true')
     return `${snippet} annotation cannot be used. Snippet directives are disabled by the Ingress administrator`;
-  return overlapOf(ingress, known, flags);
+  return overlapOf(ingress, known, flags) ?? riskOf(ingress, known);
 }
 
 export function answerReview({ request, respond }: IncomingReview, known: Known, flags: Flags): void {

@@ -35,6 +35,7 @@ export const CONFIG_MAP_KEYS: ReadonlySet<string> = new Set([
   // Only the admission webhook reads these.
   'strict-validate-path-type',
   'allow-snippet-annotations',
+  'annotations-risk-level',
 ]);
 
 export interface Annotated {
