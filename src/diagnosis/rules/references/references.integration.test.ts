@@ -33,7 +33,7 @@ const podWithSecret = (
 
 test('a Secret that a stand-in might have written is not blamed on the user', () => {
   const { apply, output, report } = withOperator(secretsRule('create'));
-  expect(output).toMatch(/^Warning: acme\/operator is not simulated.*creates and updates no objects/);
+  expect(output).toMatch(/^Warning: acme\/operator is not simulated.*will not create or update any objects/);
   apply(podWithSecret());
   expect(report()).toMatch(/^Root cause: Secret `members`.*Deployment `operator` may create it.*stand-in/m);
 });

@@ -31,7 +31,7 @@ function warningsOf(object: KubeObject, resource: Resource | null, world: StageW
   const { etcdPrefix, group, plural } = resource;
   if (WORKLOADS.includes(etcdPrefix)) {
     const notice = noticeOf(object, world, mayChangeObjects);
-    return notice === undefined ? [] : [`${notice}, which creates and updates no objects`];
+    return notice === undefined ? [] : [`${notice}, which will not create or update any objects`];
   }
   if (resource.custom === undefined) return [];
   const target = { group, resource: plural, namespace: object.metadata.namespace ?? '' };
