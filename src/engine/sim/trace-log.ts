@@ -1,4 +1,4 @@
-import { fnv1a32, Hasher, type Hash64, hashToHex } from '../../base/hashing/hash.ts';
+import { Hasher, type Hash64, hashToHex } from '../../base/hashing/hash.ts';
 import { must } from '../../base/assert.ts';
 import type { EventId, PartId } from '../../protocol/ids.ts';
 import type { HopEvent, ObjectEvent, TraceEvent } from '../../protocol/trace.ts';
@@ -7,8 +7,6 @@ import type { ObjectAt } from '../../protocol/update.ts';
 import type { PhaseRequest } from './part.ts';
 import type { DeliverItem } from './queue-item.ts';
 import { PAGE_SIZE, type RareEvent, type HopMetadata, TracePage } from './trace-page.ts';
-
-const KIND_CODE = { hop: 1, phase: 2, object: 3, log: 4, note: 5 } as const;
 
 /**
  * The events of a branch in order, with a rolling hash. The event with id n is at index n − 1. Payloads (a
@@ -65,7 +63,7 @@ export class TraceLog {
   private added(): EventId {
     const id = this.count + 1;
     if (id > this.stored) this.stored = id;
-    else this.mixAgain((this.passing as TracePage).eventAt(this.count % PAGE_SIZE, id));
+    else this.mixAgain();
     this.count = id;
     return id;
   }
@@ -200,48 +198,14 @@ export class TraceLog {
   }
 
   private catchUp(): void {
-    for (; this.hashed < this.count; this.hashed += 1) this.mix(this.eventOf(this.hashed + 1));
+    for (; this.hashed < this.count; this.hashed += 1)
+      this.pageAt(this.hashed).mixInto(this.hasher, this.hashed % PAGE_SIZE);
   }
 
   /** Hashes the replayed event and not the stored one, so that a replay that differs has another hash. */
-  private mixAgain(event: TraceEvent): void {
+  private mixAgain(): void {
     this.catchUp();
-    this.mix(event);
+    (this.passing as TracePage).mixInto(this.hasher, this.count % PAGE_SIZE);
     this.hashed += 1;
-  }
-
-  private name(text: string): void {
-    this.hasher.int(fnv1a32(text));
-  }
-
-  private mix(event: TraceEvent): void {
-    const h = this.hasher;
-    h.int(KIND_CODE[event.kind]);
-    h.long(event.atUs);
-    h.int(event.cause);
-    if (event.kind === 'hop') {
-      h.long(event.dueAtUs);
-      this.name(event.from);
-      this.name(event.to);
-      this.name(event.verb);
-      h.text(event.label);
-      h.int(event.exchange);
-    } else if (event.kind === 'phase') {
-      this.name(event.part);
-      h.text(event.subject);
-      this.name(event.to);
-      h.long(event.untilUs ?? 0);
-    } else if (event.kind === 'object') {
-      this.name(event.verb);
-      h.text(event.key);
-      h.int(event.resourceVersion);
-    } else if (event.kind === 'log') {
-      h.text(event.source);
-      h.text(event.text);
-    } else {
-      this.name(event.part);
-      this.name(event.code);
-      h.int(event.of);
-    }
   }
 }

@@ -1,3 +1,4 @@
+import { fnv1a32, type Hasher } from '../../base/hashing/hash.ts';
 import type { EventId, PartId, Wire } from '../../protocol/ids.ts';
 import type { HopEvent, PhaseEvent, TraceEvent } from '../../protocol/trace.ts';
 import { type Label, labelText, type PhaseRequest } from './part.ts';
@@ -18,6 +19,26 @@ const HOP = 128;
 const PHASE = 256;
 
 const THINGS = 6;
+
+const KIND_CODE = { hop: 1, phase: 2, object: 3, log: 4, note: 5 } as const;
+
+function mixRare(hasher: Hasher, event: RareEvent): void {
+  hasher.int(KIND_CODE[event.kind]);
+  hasher.long(event.atUs);
+  hasher.int(event.cause);
+  if (event.kind === 'object') {
+    hasher.int(fnv1a32(event.verb));
+    hasher.text(event.key);
+    hasher.int(event.resourceVersion);
+  } else if (event.kind === 'log') {
+    hasher.text(event.source);
+    hasher.text(event.text);
+  } else {
+    hasher.int(fnv1a32(event.part));
+    hasher.int(fnv1a32(event.code));
+    hasher.int(event.of);
+  }
+}
 
 /**
  * A block of a trace's events, stored in columns. That takes half the memory of objects and gives the garbage
@@ -103,6 +124,30 @@ export class TracePage {
 
   eventAt(row: number, id: EventId): TraceEvent {
     return this.rareAt(row) ?? (this.isHop(row) ? this.hopAt(row, id) : this.phaseAt(row, id));
+  }
+
+  /** Adds an event to the trace's hash. Every event is hashed, so this reads the columns and builds no object. */
+  mixInto(hasher: Hasher, row: number): void {
+    const rare = this.rareAt(row);
+    if (rare !== null) return mixRare(hasher, rare);
+    const { things, numbers, times } = this;
+    const at = THINGS * row;
+    const isHop = this.isHop(row);
+    const laterUs = times[2 * row + 1] as number;
+    hasher.int(isHop ? KIND_CODE.hop : KIND_CODE.phase);
+    hasher.long(times[2 * row] as number);
+    hasher.int(numbers[3 * row + 1] as number);
+    if (isHop) {
+      hasher.long(laterUs);
+      for (let i = 1; i <= 3; i += 1) hasher.int(fnv1a32(things[at + i] as string));
+      hasher.text(labelText(things[at + 4] as Label, things[at]));
+      hasher.int(numbers[3 * row + 2] as number);
+    } else {
+      hasher.int(fnv1a32(things[at + 1] as PartId));
+      hasher.text(things[at + 3] as string);
+      hasher.int(fnv1a32(things[at + 5] as string));
+      hasher.long(Math.max(0, laterUs));
+    }
   }
 
   private hopAt(row: number, id: EventId): HopEvent {

@@ -1,4 +1,5 @@
 /** Fetches and refreshes the ServiceAccount tokens of projected volumes. Models pkg/kubelet/token. */
+import { withFields } from '../../../base/collections/copy.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { request } from '../../client-go/client.ts';
 import { draftOfWorker, stateWith } from './draft.ts';
@@ -28,7 +29,7 @@ export function wantedTokensOf(pod: Pod): readonly WantedToken[] {
       sources?: readonly { serviceAccountToken?: TokenSource }[];
     };
     for (const { serviceAccountToken: source } of sources)
-      if (source) wanted.set(tokenKeyOf(source), { ...source, volume: name });
+      if (source) wanted.set(tokenKeyOf(source), withFields(source, { volume: name }));
   }
   return [...wanted.values()];
 }

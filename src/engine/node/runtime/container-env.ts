@@ -1,4 +1,5 @@
 /** The environment of a container's processes: files, open ports and names. */
+import { withFields } from '../../../base/collections/copy.ts';
 import { parseImageReference } from '../../../kube/notation/image-reference.ts';
 import type { Context } from '../../sim/part.ts';
 import type { CriContainerSpec } from '../../wires/cri.ts';
@@ -76,7 +77,7 @@ export function filesOf(state: RuntimeState, record: ContainerRecord): Files {
     );
     fixedFiles.set(record.spec, fixed);
   }
-  return { ...fixed, layer: record.layer, disk: state.disk, logs: mountedLogsOf(state, record) };
+  return withFields(fixed, { layer: record.layer, disk: state.disk, logs: mountedLogsOf(state, record) });
 }
 
 /** What a program finds when it starts. It writes to `files`. */

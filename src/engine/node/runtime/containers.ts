@@ -214,8 +214,8 @@ export function containerStarted(
   const program =
     own === undefined
       ? programOf(state[CATALOGUE], record.spec, imageOfContainer(state, record), {
-          ...startupEnvOf(state, record, files, context),
           machineFiles: () => mountedMachineFiles(record.spec, state, context),
+          ...startupEnvOf(state, record, files, context),
         })
       : 'error' in own || component === undefined
         ? own

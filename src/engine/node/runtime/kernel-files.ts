@@ -1,4 +1,5 @@
 /** The files in /proc and /sys that describe a container's security context, its limits and its mounts. */
+import { memoizeByIdentity } from '../../../base/collections/memo.ts';
 import type { Credentials } from '../../os/files/file-system.ts';
 import type { CriContainerSpec } from '../../wires/cri.ts';
 
@@ -11,10 +12,12 @@ export const ALL_CAPABILITIES: readonly string[] =
     /\s+/,
   );
 
-const maskOf = (names: readonly string[]) =>
+const maskOf = memoizeByIdentity((names: readonly string[]) =>
   ALL_CAPABILITIES.reduce((mask, name, bit) => (names.includes(name) ? mask + 2 ** bit : mask), 0)
     .toString(16)
-    .padStart(16, '0');
+    .padStart(16, '0'),
+);
+const EMPTY_MASK = maskOf([]);
 
 const CPU_PERIOD_IN_US = 100_000;
 
@@ -46,11 +49,11 @@ export function kernelFilesOf(
     `Uid:${`\t${uid}`.repeat(4)}`,
     `Gid:${`\t${gid}`.repeat(4)}`,
     `Groups:\t${groups.join(' ')}`,
-    `CapInh:\t${maskOf([])}`,
+    `CapInh:\t${EMPTY_MASK}`,
     `CapPrm:\t${effective}`,
     `CapEff:\t${effective}`,
     `CapBnd:\t${maskOf(bounding)}`,
-    `CapAmb:\t${maskOf([])}`,
+    `CapAmb:\t${EMPTY_MASK}`,
     '(Kube Orrery: other fields, such as NoNewPrivs, Seccomp and VmRSS, are not simulated)\n',
   ].join('\n');
   return [

@@ -1,4 +1,5 @@
 /** Decides what a command line starts in a container: a shell, a known server or a stand-in. */
+import { withFields } from '../../../base/collections/copy.ts';
 import { BUG_EXIT_CODE, BUG_NOTICE, reportBug } from '../../../base/bug.ts';
 import type { Catalogue, CatalogueImage, CatalogueProgram, Startup } from '../../os/catalogue.ts';
 import { clientPromptOf } from '../../os/clients/prompts.ts';
@@ -172,7 +173,7 @@ function chooseProgram(
   if (scriptAt(first)) return scriptFailure(first, absolute(first, cwd), files, image) ?? inShell();
   if (!holdsProgram(name, image)) return programMissing(first, hasEntrypoint && head);
   if (SHELLS.has(name)) return inShell();
-  const launch = { ...place, argv, env, cwd, image, hasEntrypoint, isStdinOpen: isOpen };
+  const launch = withFields(place, { argv, env, cwd, image, hasEntrypoint, isStdinOpen: isOpen });
   return application(catalogue, name, launch) ?? inShell();
 }
 
@@ -214,7 +215,8 @@ export function programOf(
   const env = environmentOf(spec, place.hostname);
   const argv = argvOf(spec, image);
   const cwd = spec.workingDir ?? '/';
-  const found = programOfArguments(catalogue, argv, image, env, cwd, { ...place, isPid1: true }, spec.stdin);
+  const asPid1 = withFields(place, { isPid1: true });
+  const found = programOfArguments(catalogue, argv, image, env, cwd, asPid1, spec.stdin);
   if ('error' in found) return found;
   const client = clientOf(spec, argv, found);
   if (client !== undefined) return { ...shellProgram(['sh'], image, env, cwd, place, true), client };

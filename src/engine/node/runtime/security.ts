@@ -18,9 +18,10 @@ const DEFAULT_CAPABILITIES = [
 /** `ALL` is applied first, so `drop: [ALL]` with `add: [CHOWN]` leaves CHOWN. Otherwise `drop` wins. */
 export function capabilitiesOf(security: CriSecurityContext, runtime: Runtime): readonly string[] {
   if (security.isPrivileged) return ALL_CAPABILITIES;
+  const defaults = runtime === 'cri-o' ? CRI_O_CAPABILITIES : DEFAULT_CAPABILITIES;
+  if (!security.addCapabilities?.length && !security.dropCapabilities?.length) return defaults;
   const upperCase = (names: readonly string[] = []) => names.map((name) => name.toUpperCase());
   const [added, dropped] = [upperCase(security.addCapabilities), upperCase(security.dropCapabilities)];
-  const defaults = runtime === 'cri-o' ? CRI_O_CAPABILITIES : DEFAULT_CAPABILITIES;
   const base = dropped.includes('ALL') ? [] : added.includes('ALL') ? ALL_CAPABILITIES : defaults;
   return [...new Set([...base, ...added])].filter((name) => name !== 'ALL' && !dropped.includes(name));
 }

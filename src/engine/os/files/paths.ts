@@ -1,5 +1,9 @@
+/** An empty name, `.` or `..` in a path. */
+const REDUNDANT_NAME = /\/\.{0,2}(?:\/|$)/;
+
 /** An absolute path without `.`, `..` and double slashes. */
 export function absolute(path: string, cwd: string): string {
+  if (path.startsWith('/') && !REDUNDANT_NAME.test(path)) return path;
   const parts: string[] = [];
   for (const part of (path.startsWith('/') ? path : `${cwd}/${path}`).split('/')) {
     if (part === '..') parts.pop();

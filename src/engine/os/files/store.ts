@@ -1,4 +1,5 @@
 /** An overlay of an image, a writable layer and mounts. Paths here have no symbolic links, and no user. */
+import { memoizeByIdentity } from '../../../base/collections/memo.ts';
 import { SortedMap } from '../../../base/collections/sorted-map.ts';
 import { describeLimit, LIMITS } from '../../../base/limits.ts';
 import type { Inode } from '../../wires/files.ts';
@@ -74,12 +75,21 @@ export function pathOnDisk(mount: Mount, path: string): string {
   return mount.hostPath + (mount.writtenAt === undefined ? inner : inner.replace(DATED_DIRECTORY, '')) || '/';
 }
 
+/** The prefixes of all directories that hold a file of the image. */
+const directoryPrefixesOf = memoizeByIdentity((image: ImageFiles): ReadonlySet<string> => {
+  const prefixes = new Set<string>();
+  for (const path of image.keys())
+    for (let at = path.indexOf('/'); at >= 0; at = path.indexOf('/', at + 1))
+      prefixes.add(path.slice(0, at + 1));
+  return prefixes;
+});
+
 function inImage({ image, runtimeFiles }: FileStore, path: string): string | Inode | undefined {
   const entry = runtimeFiles?.get(path) ?? image.get(path);
   if (entry !== undefined) return entry;
   const prefix = prefixOf(path);
-  for (const keys of [image.keys(), runtimeFiles?.keys() ?? []])
-    for (const key of keys) if (key.startsWith(prefix)) return IMPLIED_DIRECTORY;
+  if (directoryPrefixesOf(image).has(prefix)) return IMPLIED_DIRECTORY;
+  for (const key of runtimeFiles?.keys() ?? []) if (key.startsWith(prefix)) return IMPLIED_DIRECTORY;
   return undefined;
 }
 

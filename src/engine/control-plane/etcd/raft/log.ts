@@ -179,7 +179,7 @@ export function append(log: RaftLog, entries: readonly Entry[], env: Env): RaftL
   if (from === log.offset + log.unstable.length)
     return withUnstable(
       log,
-      log.unstable.length === 0 ? entries : log.unstable.concat(entries),
+      log.unstable.length === 0 ? entries : [...log.unstable, ...entries],
       log.offset,
       log.offsetInProgress,
     );
