@@ -31,3 +31,19 @@ test('at Story depth the caption names the root cause, as do exports and the Pla
   await page.getByRole('button', { name: '1 problem' }).click();
   await expect(inspector).toContainText('Root cause');
 });
+
+test('a long root cause in the problem bar leaves Submit uncovered', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto('/?mode=playground');
+  await waitForWorld(page);
+  const line = 'kubectl run storefront-checkout-worker --image=nginx:release-candidate-that-was-never-pushed';
+  await performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 8_000_000);
+
+  const boxOf = (name: RegExp) =>
+    page
+      .getByRole('button', { name })
+      .evaluate((button) => button.getBoundingClientRect().toJSON() as DOMRect);
+  const bar = await boxOf(/^1 problem/);
+  expect(bar.height, 'the text needs more than two lines').toBeGreaterThan(55);
+  await expect.poll(async () => (await boxOf(/^Submit$/)).bottom).toBeLessThanOrEqual(bar.top);
+});

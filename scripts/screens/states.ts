@@ -128,6 +128,11 @@ const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
     };
     await performAndAdvance(page, { kind: 'traffic', traffic }, 5 * SECOND_IN_US);
   },
+  async 'playground-problem'(page) {
+    await openPlayground(page);
+    await run(page, 'kubectl run checkout --image=nginx:release-candidate', 8 * SECOND_IN_US);
+    await page.getByRole('button', { name: /^1 problem/ }).waitFor();
+  },
   async 'playground-replay'(page) {
     await openPlayground(page);
     await run(page, 'kubectl create deployment shop --image=nginx:1.27 --replicas=3', START_UP_IN_US);

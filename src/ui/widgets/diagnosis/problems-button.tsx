@@ -1,12 +1,28 @@
 import { ChevronRight } from 'lucide-react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import { observeResize } from '../../kit/resize.ts';
 import { StatusShape } from '../../kit/status-glyph.tsx';
 import { useSession } from '../../session/hooks.ts';
 import { CodeText } from './code-text.tsx';
 import { openDiagnosis } from './open-diagnosis.ts';
 import css from './problems-button.module.css';
 import { useDiagnosis } from './use-diagnosis.ts';
+
+/** Publishes the bar's height, so that the scene beside it can end above a long text. */
+function reserveHeight(bar: HTMLButtonElement): () => void {
+  const style = bar.parentElement?.style;
+  let frame = 0;
+  // Resizing the scene from within the observer would raise a ResizeObserver loop error.
+  const stop = observeResize([bar], () => {
+    frame = requestAnimationFrame(() => style?.setProperty('--problem-bar-h', `${bar.offsetHeight}px`));
+  });
+  return () => {
+    stop();
+    cancelAnimationFrame(frame);
+    style?.removeProperty('--problem-bar-h');
+  };
+}
 
 /** Counts the cluster's problems, and opens the newest. As a bar below the scene, it also names its cause. */
 export function ProblemsButton({ isBar = false }: { readonly isBar?: boolean }) {
@@ -18,6 +34,7 @@ export function ProblemsButton({ isBar = false }: { readonly isBar?: boolean }) 
   if (chain === undefined || symptom === undefined) return null;
   return (
     <Button
+      ref={isBar ? reserveHeight : undefined}
       className={isBar ? css.bar : css.problems}
       onClick={() => openDiagnosis(session, symptom.subject)}
     >
