@@ -192,7 +192,7 @@ export function ObjectsView() {
         filter={filter}
         onFilter={setFilter}
       />
-      <div ref={ref} className={css.graph}>
+      <div ref={ref} className={css.graph} data-chain={chain !== undefined}>
         {graph.nodes.size === 0 ? (
           <NoObjects />
         ) : scene.cards.length === 0 ? (
