@@ -32,6 +32,7 @@ test.each([
   ['en', 'lease', 'lease'],
   ['en', 'ReplicaSets', 'replicaset'],
   ['zh-CN', '调度器', 'part.kube-scheduler'],
+  ['zh-CN', '控制器', 'controller'],
   ['zh-CN', 'authn', 'stage.authentication'],
 ] as const)('in %s “%s” is found', (locale, text, id) => {
   expect(createTermFinder(translatorFor(locale))(text)?.id).toBe(id);
@@ -40,6 +41,10 @@ test.each([
 test('an everyday word is no term', () => {
   expect(createTermFinder(translatorFor('en'))('log')).toBeUndefined();
   expect(createTermFinder(translatorFor('en'))('')).toBeUndefined();
+});
+
+test.each(['提交', '重试', '目标', '任务', '调度', '存储'])('the everyday label %s is no term', (label) => {
+  expect(createTermFinder(translatorFor('zh-CN'))(label)).toBeUndefined();
 });
 
 /** What drawings in textbooks show. */

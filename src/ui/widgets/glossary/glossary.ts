@@ -102,9 +102,13 @@ export const glossaryTerms: readonly GlossaryTerm[] = TERMS.map(([id, name]) => 
 
 export const definitionOf = (t: Translate, word: GlossaryTerm): string => t.say({ code: `words.${word.id}` });
 
+/** A leading `~` marks an alias that is only for searching, because it means something else as a label. */
+const markedAliasesOf = (t: Translate, word: GlossaryTerm): readonly string[] =>
+  t.say({ code: `words.${word.id}.also` }).split(' ');
+
 /** The search keywords of a term. */
 export const aliasesOf = (t: Translate, word: GlossaryTerm): readonly string[] =>
-  t.say({ code: `words.${word.id}.also` }).split(' ');
+  markedAliasesOf(t, word).map((alias) => alias.replace(/^~/, ''));
 
 /** What a label on the page may say for a word: short names on cards, and phrases of several words. */
 const LABELS: Readonly<Record<string, string>> = {
@@ -143,7 +147,8 @@ export function createTermFinder(t: Translate): (text: string) => GlossaryTerm |
     byText.set(plain(word.name), word);
     byText.set(`${plain(word.name)}s`, word);
     // Chinese names stand alone in the catalogs; English aliases are everyday words.
-    for (const alias of aliasesOf(t, word)) if (/\p{Script=Han}/u.test(alias)) byText.set(alias, word);
+    for (const alias of markedAliasesOf(t, word))
+      if (!alias.startsWith('~') && /\p{Script=Han}/u.test(alias)) byText.set(alias, word);
   }
   for (const [label, id] of Object.entries(LABELS)) {
     const word = byId.get(id);
