@@ -135,6 +135,8 @@ export class BranchHistory {
     if (branch === state.compare || (branch !== null && branch === state.branch)) return;
     beside.clear();
     store.setState({ compare: branch });
+    // It would cover the comparison that it offers.
+    if (branch !== null) dismissBanner(store, 'branch');
     engine.send({
       kind: 'compare',
       branch: branch ?? '',
