@@ -3,8 +3,8 @@ import { useText } from '../../ui/kit/i18n.ts';
 import css from './share.module.css';
 import type { ShareData } from './use-shared-moment.ts';
 
-/** More than that nobody types without a mistake: ten groups and a few. */
-export const SHORT_CODE_MAX = 56;
+/** Twelve groups of four, enough for the first Pod in the default cluster. Longer codes invite typing mistakes. */
+export const SHORT_CODE_MAX = 59;
 
 /** The same state as a short text: to write on a board, or to read aloud. */
 export function ShortCode({ shared: { typed, step } }: { readonly shared: ShareData }) {
