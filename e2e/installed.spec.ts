@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
+import type { Page } from '@playwright/test';
 import manifest from '../package.json' with { type: 'json' };
-import { waitForWorld } from '../scripts/browser/moments.ts';
 import { NOTICES_FILE } from '../scripts/build/license-notices.ts';
 import { NODE_FLAGS } from '../scripts/check/node-flags.ts';
 import { expectCurrentRelease, shareLink } from './support/share.ts';
@@ -17,6 +17,7 @@ const SIM_ARGS = [join(ROOT, 'src/engine/world/scenarios/first-pod.yaml'), '--se
 
 // One worker runs these tests in order, so that they share the tarball and only one of them writes to bin/.
 test.describe.configure({ mode: 'default', timeout: 900_000 });
+test.use({ hasFirstPage: true });
 
 /** Outside the checkout, so that Node cannot find the checkout's packages in a parent folder. */
 let temp = '';
@@ -71,15 +72,31 @@ async function install(source: string, scope: 'local' | 'global') {
   return { modules: join(folder, 'node_modules'), command: join(folder, 'node_modules/.bin/kube-orrery') };
 }
 
+async function runFirstPod(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Run your first Pod' }).click();
+  const scene = page.getByRole('region', { name: 'The path of Pod web' });
+  await expect(scene).toHaveAttribute('data-motion', 'request');
+  await page.evaluate(() => window.__orrery.set({ reducedMotion: true }));
+  await expect
+    .poll(async () => {
+      await page.keyboard.press('ArrowRight');
+      return scene.getAttribute('data-motion');
+    })
+    .toBe('whatIf');
+  await expect(scene).toContainText('Running');
+  await page.getByRole('button', { name: 'Continue in the Playground' }).click();
+  await expect(page.getByText('pod/web created').first()).toBeVisible();
+}
+
 // An install from Git downloads the build tools and builds the page.
 for (const [name, source, tag] of [
   ['a tarball', tarball, []],
   ['a Git URL', gitUrl, ['@full']],
 ] as const)
   for (const scope of ['local', 'global'] as const)
-    test(`a ${scope} install from ${name} serves the page and runs scenarios`, { tag: [...tag] }, async ({
-      page,
-    }) => {
+    test(`a ${scope} install from ${name} runs the first Pod on its page and as a scenario`, {
+      tag: [...tag],
+    }, async ({ page }) => {
       const { modules, command } = await install(await source(), scope);
       expect(readdirSync(modules).filter((entry) => !entry.startsWith('.'))).toEqual(['kube-orrery']);
       const notices = (folder: string) =>
@@ -98,8 +115,7 @@ for (const [name, source, tag] of [
       try {
         const [output] = (await server.stdout.take(1).toArray()) as Buffer[];
         await page.goto(/http:\S+/.exec(String(output))?.[0] ?? '');
-        await waitForWorld(page);
-        await expect(page.getByRole('button', { name: 'Show the introduction' }).first()).toBeVisible();
+        await runFirstPod(page);
         await expectCurrentRelease(await shareLink(page));
         // An open page would log an error when its server stops.
         await page.close();
