@@ -183,6 +183,27 @@ const runOfflineZip = (): Promise<Tally> =>
     loud: true,
   }));
 
+/** A sample of the main views. Each state costs about 25 s of processor time, and there are over a hundred. */
+const SCREEN_STATES = [
+  'first-page',
+  'decision-scene',
+  'lesson-question',
+  'playground-problem',
+  'objects-diagnosis',
+  'hands-on-pending',
+  'etcd-members',
+  'labs-index',
+];
+
+const runScreens = (): Promise<Tally> =>
+  runAndCount([
+    {
+      name: 'screens',
+      command: ['tsx', 'scripts/screens/screens.ts', '--quick', '--size', '1280', ...SCREEN_STATES],
+      loud: true,
+    },
+  ]);
+
 export interface Stage {
   readonly name: string;
   readonly run: (plan: TestPlan) => Promise<Tally>;
@@ -209,6 +230,7 @@ export const STAGE_GROUPS: readonly (readonly Stage[])[] = [
     { name: 'hashes', run: runHashes, inCi: [] },
     { name: 'offline', run: runOfflineZip, inCi: [] },
   ],
+  [{ name: 'screens', run: runScreens, inCi: [] }],
 ];
 
 /** The groups of stages to run: those named, or else those of the scope. */
