@@ -55,6 +55,8 @@ interface Shot {
   /** A key that is pressed at last, or the name of a button. */
   readonly press?: string | RegExp;
   readonly size?: { readonly width: number; readonly height: number };
+  /** The panels' width beside the canvas, or their height below it, is reduced to this. */
+  readonly panelsInPx?: number;
 }
 
 const POST: EventFilter = { kind: 'hop', verb: 'POST', from: 'kubectl' };
@@ -82,6 +84,7 @@ const REPORTED: Moment = { where: { kind: 'hop', verb: 'PATCH' }, at: 0.5, selec
 const THEMES = ['dark', 'light'] as const;
 
 const LAPTOP = { width: 1366, height: 768 } as const;
+const DESKTOP = { width: 1680, height: 1050 } as const;
 const PROJECTOR = { width: 1280, height: 720 } as const;
 
 /** What a newcomer sees, in both themes. */
@@ -98,7 +101,7 @@ const CLASS: readonly Shot[] = [
     { name: `lesson-${theme}`, lesson: 'node-unplugged@6', view: { depth: 1, theme }, size: LAPTOP },
     {
       name: `presenter-${theme}`,
-      lesson: 'service-types@11',
+      lesson: 'service-types:9',
       view: { depth: 1, theme },
       press: 'p',
       size: { width: 1920, height: 1080 },
@@ -124,15 +127,21 @@ const CLASS: readonly Shot[] = [
 const SHOTS: readonly Shot[] = [
   { name: 'animation-en', animation: 'en' },
   { name: 'animation-zh', animation: 'zh-CN' },
-  { name: 'playground-dark', state: 'playground-traffic', size: LAPTOP },
-  { name: 'playground-light', state: 'objects-diagnosis', view: { theme: 'light' }, size: LAPTOP },
+  { name: 'playground-dark', state: 'playground-traffic', panelsInPx: 480 },
+  {
+    name: 'playground-light',
+    state: 'objects-diagnosis',
+    view: { theme: 'light' },
+    size: DESKTOP,
+    panelsInPx: 480,
+  },
   {
     name: 'playground-zh',
     state: 'playground-traffic',
     view: { theme: 'light', locale: 'zh-CN' },
-    size: LAPTOP,
+    panelsInPx: 480,
   },
-  ...['hands-on-drain', 'hands-on-pending'].map(
+  ...['hands-on-drain', 'hands-on-full', 'hands-on-pending'].map(
     (name): Shot => ({ name, state: name, view: { theme: 'light' }, size: LAPTOP }),
   ),
   ...STORY,
@@ -174,10 +183,15 @@ const SHOTS: readonly Shot[] = [
       view: { theme },
     })),
   ),
-  { name: 'first-pod-dark', moment: STORED },
+  { name: 'first-pod-dark', moment: { ...REPORTED, last: true, at: 0.4 }, panelsInPx: 120 },
   { name: 'xray-scheduler', moment: SCORED, view: { xray: 'kube-scheduler' } },
   { name: 'xray-etcd', moment: WRITING, view: { xray: 'etcd-1' } },
-  { name: 'wire-trace', moment: REPORTED, view: { depth: 3, bottomOpen: true, bottomTab: 'trace' } },
+  {
+    name: 'wire-trace',
+    moment: REPORTED,
+    view: { depth: 3, bottomOpen: true, bottomTab: 'trace' },
+    size: DESKTOP,
+  },
   {
     name: 'story-zh',
     state: 'first-page',
@@ -213,12 +227,21 @@ async function press(page: Page, what: string | RegExp, overlay: SessionState['o
   await settle(page);
 }
 
+async function shrinkPanels(page: Page, sizeInPx: number): Promise<void> {
+  const handle = page.locator('[role="separator"][aria-valuenow]');
+  const key = (await handle.getAttribute('aria-orientation')) === 'vertical' ? 'ArrowLeft' : 'ArrowDown';
+  while (Number(await handle.getAttribute('aria-valuenow')) > sizeInPx) await handle.press(key);
+  await handle.blur();
+  await settle(page);
+}
+
 async function take(stage: PageHarness, shot: Shot, path: string): Promise<void> {
   const page = await stage.open(shot.size === undefined ? {} : { viewport: shot.size });
   if (shot.isPublished) await publish(page);
   await live(page, shot);
   const { overlay = null, ...view } = shot.view ?? {};
   await dress(page, { theme: 'dark', locale: 'en', depth: 2, ...view });
+  if (shot.panelsInPx !== undefined) await shrinkPanels(page, shot.panelsInPx);
   if (typeof shot.moment === 'string') await goToStoryStep(page, shot.moment);
   else if (shot.moment !== undefined) await goTo(page, shot.moment);
   if (view.xray !== undefined)
@@ -234,6 +257,10 @@ async function take(stage: PageHarness, shot: Shot, path: string): Promise<void>
   if (overlay !== null) await dress(page, { overlay });
   if (overlay === 'share') await page.getByRole('dialog').locator('figure svg').waitFor();
   if (shot.press !== undefined) await press(page, shot.press, overlay);
+  await page
+    .getByText(/^Loading/)
+    .first()
+    .waitFor({ state: 'hidden' });
   await page.screenshot({ path, animations: 'disabled' });
   await page.context().close();
 }
@@ -263,10 +290,7 @@ async function liveLostRequests(page: Page): Promise<void> {
     act === undefined ? [] : [act],
   );
   for (const act of acts) await performAndAdvance(page, toEngineAction(act, []), REPLACED_IN_US);
-  await page.evaluate((title) => {
-    window.__orrery.renameBranch(window.__orrery.state.branch, title);
-    window.__orrery.set({ depth: 1 });
-  }, lesson.texts.en.title);
+  await page.evaluate(() => window.__orrery.set({ depth: 1 }));
   await page.getByRole('button', { name: 'Rerun with a preStop delay' }).click();
   await page
     .getByText(/of \d+ lost/)

@@ -75,9 +75,12 @@ async function carryTo(page: Page, node: string): Promise<void> {
   await page.locator(`[data-node="${node}"]`).hover();
 }
 
+const clickNode = (page: Page): Promise<void> =>
+  page.locator('[data-focus="nodes/node-2"]').click({ position: { x: 60, y: 14 } });
+
 async function openNodeMenu(page: Page): Promise<void> {
   await openMarkedCluster(page);
-  await page.locator('[data-focus="nodes/node-2"]').click({ position: { x: 60, y: 14 } });
+  await clickNode(page);
 }
 
 async function pointAt(page: Page, name: RegExp): Promise<void> {
@@ -106,7 +109,9 @@ export const HANDS_ON_STATES: Readonly<Record<string, (page: Page) => Promise<vo
       .waitFor();
   },
   async 'hands-on-drain'(page) {
-    await openNodeMenu(page);
+    await openSampleCluster(page);
+    await run(page, 'kubectl taint node node-1 gpu:NoSchedule');
+    await clickNode(page);
     await pointAt(page, /^(Drain|腾空)$/);
   },
   async 'hands-on-taint'(page) {
@@ -133,9 +138,23 @@ export const HANDS_ON_STATES: Readonly<Record<string, (page: Page) => Promise<vo
       { kind: 'fault', fault: { kind: 'power-off', machine: 'node-2' } },
       200_000_000,
     );
-    await page.locator('[data-focus="nodes/node-2"]').click({ position: { x: 60, y: 14 } });
+    await clickNode(page);
   },
   'hands-on-queue': (page) => openMarkedCluster(page, [...ZONES, 'kubectl apply -f pods.yaml']),
+  async 'hands-on-full'(page) {
+    await openSampleCluster(page);
+    await page.evaluate(() => window.__orrery.set({ slowMotion: false }));
+    // The nodes have room for four.
+    for (const app of ['web', 'shop', 'blog', 'chat', 'mail']) {
+      await buttonNamed(page, SUBMIT).click();
+      await page.getByText(`pod/${app} created`).first().waitFor();
+    }
+    await page
+      .locator('[data-id="kube-scheduler"] [data-pod="mail"]')
+      .getByRole('button', { name: /Pending/ })
+      .click();
+    await buttonNamed(page, APPLY).waitFor();
+  },
   'hands-on-pending': (page) => openPending(page, 'web'),
   'hands-on-remedy': (page) => pointAtRemedy(page, 'web', /Tolerate|容忍/),
   'hands-on-spread': (page) => openPending(page, 'shop', ZONES),
