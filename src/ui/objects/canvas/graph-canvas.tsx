@@ -143,6 +143,7 @@ export function GraphCanvas({
       aria-describedby="objects-help"
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- one tab stop, with arrow keys inside
       tabIndex={0}
+      data-canvas
       data-own-arrows
       onClick={onClick}
       onKeyDown={onKeyDown}

@@ -25,7 +25,7 @@ export function ClusterButton() {
       title={t('shell.cluster.label', { name })}
       onClick={() => session.set({ overlay: 'presets' })}
     >
-      <span>{name}</span>
+      <span className={css.label}>{name}</span>
       <ChevronDown size={16} strokeWidth={1.75} aria-hidden />
     </Button>
   );

@@ -1,7 +1,9 @@
+import css from './top-bar.module.css';
+
 /** A small planet with its ring and moon: an orrery. */
 export function Logo() {
   return (
-    <svg width="24" height="24" viewBox="0 0 24 24" fill="none" aria-hidden style={{ flex: 'none' }}>
+    <svg className={css.logo} width="24" height="24" viewBox="0 0 24 24" fill="none" aria-hidden>
       <ellipse
         cx="12"
         cy="12"

@@ -52,7 +52,7 @@ export function TopBar() {
           onClick={() => session.set({ overlay: 'palette' })}
         >
           <Search size={16} strokeWidth={1.75} aria-hidden />
-          <span>{t('shell.search')}</span>
+          <span className={css.label}>{t('shell.search')}</span>
           <kbd aria-hidden>Ctrl K</kbd>
         </button>
         <LanguageMenu />

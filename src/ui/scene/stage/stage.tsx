@@ -196,6 +196,7 @@ export function Stage(props: StageProps) {
       aria-describedby="canvas-help"
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- one tab stop, with arrow keys inside
       tabIndex={0}
+      data-canvas
       data-depth={DEPTH_NAMES[depth]}
       data-form={clip?.form ?? (isReplayed ? 'stage' : `scene-${arrangementOf(size)}`)}
       data-lesson={isLesson || clip !== undefined}

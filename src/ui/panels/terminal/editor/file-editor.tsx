@@ -25,6 +25,21 @@ export interface FileEditorProps {
   readonly keysFor?: (buffer: FileBuffer, t: Translate) => Extension;
 }
 
+/**
+ * Counts the open editors in `data-editing` of the panels around them, which then grow. With `:has()` instead, each
+ * change in the terminal would restyle the page.
+ */
+function markPanels(editor: HTMLElement): () => void {
+  const panels = editor.parentElement?.closest('section');
+  const add = (change: number) => {
+    const count = Number(panels?.getAttribute('data-editing')) + change;
+    if (count > 0) panels?.setAttribute('data-editing', String(count));
+    else panels?.removeAttribute('data-editing');
+  };
+  add(1);
+  return () => add(-1);
+}
+
 /** The editor that `vi`, `vim` and `nano` open over the terminal. */
 export function FileEditor({ terminal, file, keysFor = nanoKeys }: FileEditorProps) {
   const t = useText();
@@ -65,7 +80,7 @@ export function FileEditor({ terminal, file, keysFor = nanoKeys }: FileEditorPro
     run();
   };
   return (
-    <section className={css.editor} aria-label={label} data-file-editor>
+    <section ref={markPanels} className={css.editor} aria-label={label} data-file-editor>
       <div className={css.bar}>
         <code className={css.name}>{name}</code>
         <span className={css.status}>{t(statusCodeOf(state))}</span>
