@@ -3,13 +3,16 @@ import type { Update } from '../protocol/update.ts';
 import type { DisposableEngine } from '../ui/session/engine-port.ts';
 import { makeWorker } from './engine-worker.ts';
 
-/** Starts the engine in a worker at the first command. Whoever asks first gets the one that is already loading. */
-export function connectEngine(): DisposableEngine {
+/**
+ * Starts the engine in a worker at the first command, but not before `turn` has resolved. Whoever asks first gets
+ * the worker that is already loading.
+ */
+export function connectEngine(turn?: Promise<void>): DisposableEngine {
   let listen: (update: Update) => void = () => undefined;
   let worker: Promise<Worker> | null = null;
 
   function spawn(): Promise<Worker> {
-    const made = makeWorker();
+    const made = turn?.then(makeWorker) ?? makeWorker();
     const tell = (update: Update) => {
       if (made === worker) listen(update);
     };

@@ -18,6 +18,7 @@ import {
   openFirstPageFromUrl,
   whenFirstPageSettles,
 } from './first-page/follow-first-page.ts';
+import { mainEngineTurn, releaseAfterLab } from './lab-first.ts';
 import { makeSession } from './make-session.ts';
 import { readPreferences, writePreferences } from './preferences.ts';
 import { Page } from './shell.tsx';
@@ -35,7 +36,7 @@ async function choosePort(): Promise<EnginePort> {
     );
     if (load !== undefined) return (await load())();
   }
-  return connectEngine();
+  return connectEngine(isEmbedded ? undefined : mainEngineTurn);
 }
 
 /** Nothing that may be slow stands before the first picture: not the storage, not the reader's language. */
@@ -60,6 +61,7 @@ function boot(engine: EnginePort): void {
   });
   const opensFullCluster = asksForFullCluster(location.search);
   followUrlMode(session);
+  releaseAfterLab(session);
   followFirstPage(session);
 
   // Behind the first picture: what is kept for later must not delay it.

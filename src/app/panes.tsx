@@ -1,5 +1,6 @@
 import { lazy, Suspense } from 'react';
 import { useText } from '../ui/kit/i18n.ts';
+import { lazyView } from '../ui/kit/lazy-view.ts';
 import type { BottomTab, BuiltInTab } from '../ui/session/state.ts';
 import { ErrorBoundary } from './error-boundary.tsx';
 import { RestoreCover } from './restore-cover.tsx';
@@ -11,7 +12,7 @@ const Inspector = lazy(async () => ({
   default: (await import('../ui/panels/inspector/inspector.tsx')).Inspector,
 }));
 const terminalOf = (id: string) =>
-  lazy(async () => {
+  lazyView(async () => {
     // xterm measures its font once, when it opens, and nothing else on the page may have loaded that font yet.
     const font = document.fonts.load('12px "JetBrains Mono Variable"').catch(() => undefined);
     const { TerminalView } = await import('../ui/panels/terminal/terminal-view.tsx');

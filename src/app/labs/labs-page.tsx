@@ -6,6 +6,7 @@ import css from '../shell.module.css';
 import { Workspace } from './workspace.tsx';
 
 export { openLabsFromUrl } from '../../ui/labs/player/labs-url.ts';
+export { whenLabSettles } from '../../ui/labs/player/when-lab-settles.ts';
 
 export function LabsPage() {
   return (

@@ -4,11 +4,13 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { BesideTerminal } from '../../ui/kit/beside-terminal.ts';
 import { Button } from '../../ui/kit/button.tsx';
 import { useText } from '../../ui/kit/i18n.ts';
+import { preloadView } from '../../ui/kit/lazy-view.ts';
 import { useIsPhone } from '../../ui/kit/use-is-phone.ts';
 import { Debrief } from '../../ui/labs/debrief/debrief.tsx';
 import { WaitButton } from '../../ui/labs/player/wait-button.tsx';
 import { useLabs } from '../../ui/labs/state/store.ts';
 import { SessionPlayer } from '../../ui/panels/caption/session-player.tsx';
+import { preloadClusterPicture } from '../../ui/scene/cluster/cluster-picture.tsx';
 import { useShortcuts } from '../palette/shortcut-listener.ts';
 import { usePermits, useSession, useSessionState } from '../../ui/session/hooks.ts';
 import { openTerminal } from '../../ui/session/open-terminal.ts';
@@ -19,7 +21,7 @@ import { Banners } from '../banners.tsx';
 import { InspectorSheet } from '../inspector-sheet.tsx';
 import { PanelGroup } from '../panel-group.tsx';
 import { defaultPanelWidth } from '../panel-layout.ts';
-import { Pane } from '../panes.tsx';
+import { Pane, paneOf } from '../panes.tsx';
 import { ResizeHandle } from '../resize-handle.tsx';
 import { Sheets } from '../sheets.tsx';
 import { Stage } from '../stage.tsx';
@@ -60,6 +62,11 @@ export function Workspace() {
   const isBeside = hasMap && fitsBeside && !isNarrow && !hasEnded;
   useShortcuts(true);
   usePodHighlight();
+  // These load while the worker runs the lab's setup.
+  useEffect(() => {
+    preloadView(paneOf('terminal').View);
+    if (permitsMap) preloadClusterPicture();
+  }, [permitsMap]);
   useEffect(() => {
     // A lab with starter code opens on the Code tab.
     if (!isStarting && !permits(session.state, 'debrief') && session.state.bottomTab !== 'code')

@@ -44,16 +44,22 @@ const inbox = new Inbox((command) => {
     broken(error);
   }
 }, loadLazyModules);
+let hasCommand = false;
 scope.addEventListener('message', ({ data }: MessageEvent<Command | string>) => {
   // Before its first command the page sends a plain address.
   if (typeof data === 'string') setDescriptionsUrl(data);
-  else inbox.take(data);
+  else {
+    hasCommand = true;
+    inbox.take(data);
+  }
 });
 
 /** In short pieces, so that the page's first command is heard at once. A message to oneself waits for no timer. */
 function bootAhead(): void {
   const { port1, port2 } = new MessageChannel();
-  port1.addEventListener('message', () => (host.bootAhead() ? port2.postMessage(null) : port1.close()));
+  port1.addEventListener('message', () =>
+    !hasCommand && host.bootAhead() ? port2.postMessage(null) : port1.close(),
+  );
   port1.start();
   port2.postMessage(null);
 }

@@ -1,9 +1,11 @@
 /** The cluster at the playhead, or the overview of several clusters. The scene loads on demand. */
-import { lazy } from 'react';
+import { lazyView, preloadView } from '../../kit/lazy-view.ts';
 import { useSessionState } from '../../session/hooks.ts';
 import { fromAddons } from '../../widgets/addon-registry.ts';
 
-const Stage = lazy(async () => ({ default: (await import('../stage/stage.tsx')).Stage }));
+const Stage = lazyView(async () => ({ default: (await import('../stage/stage.tsx')).Stage }));
+
+export const preloadClusterPicture = (): void => preloadView(Stage);
 
 interface ClusterPictureProps {
   /** For an export. */
