@@ -9,6 +9,9 @@ export function sizeOnWire(value: unknown): number {
   if (typeof value === 'number' && Number.isFinite(value)) return String(value).length;
   if (typeof value === 'string' && !ESCAPED.test(value)) return value.length + '""'.length;
   if (typeof value !== 'object' || value === null) return JSON.stringify(value)?.length ?? 'null'.length;
+  // Such as the thousands of lines of iptables-save.
+  if (Array.isArray(value) && value.every((item) => typeof item === 'string'))
+    return JSON.stringify(value).length;
   if (Symbol.iterator in value) {
     let size = 1;
     for (const item of value as Iterable<unknown>) size += sizeOnWire(item) + 1;

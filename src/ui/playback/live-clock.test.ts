@@ -16,3 +16,14 @@ test('an idle cluster gets a frame at each half second, and more while its backg
   expect(clock.frameDelayInMs(idle, 10.02 * SECOND, 1, false)).toBe(480);
   expect(clock.frameDelayInMs(idle, 10.02 * SECOND, 1, true)).toBe(80);
 });
+
+test('batches grow while the engine is behind, and are small again once it has a lead', () => {
+  const clock = new LiveClock();
+  expect(clock.firstBatchSize()).toBe(250);
+  expect([0, 0, 0, 0, 0, SECOND].map((aheadInUs) => clock.nextBatchSize(aheadInUs, 1))).toEqual([
+    500, 1_000, 2_000, 4_000, 4_000, 250,
+  ]);
+  expect(clock.nextBatchSize(SECOND, 10)).toBe(500);
+  clock.backlogInUs = 20 * SECOND;
+  expect(clock.nextBatchSize(SECOND, 1)).toBe(1_000);
+});

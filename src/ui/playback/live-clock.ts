@@ -12,10 +12,28 @@ const IDLE_FRAME_IN_MS = { clock: 500, background: 100 } as const;
 const FRAME_GAP_MAX_IN_US = 1_000_000;
 /** Lets a rollout finish in a hidden tab, without computing hours for a tab that was forgotten. */
 const CATCH_UP_MAX_IN_US = 60_000_000;
+/** Queue entries per run. The page takes in the smallest batch within a frame. */
+const BATCH_SIZE = { min: 250, max: 4_000 } as const;
+/** With less real time than this computed ahead, throughput matters more than even frames. */
+const LEAD_MIN_IN_US = 250_000;
 
 export class LiveClock {
   /** Real time that has not been played yet: it passed in a hidden tab, or while an action was applied. */
   backlogInUs = 0;
+  #batchSize: number = BATCH_SIZE.min;
+
+  /** The size of the first run after an action. It is small, so that the output does not wait for later effects. */
+  firstBatchSize(): number {
+    this.#batchSize = BATCH_SIZE.min;
+    return this.#batchSize;
+  }
+
+  /** The size of the next run. It grows for as long as the engine is barely ahead of the playhead. */
+  nextBatchSize(aheadInUs: number, speed: number): number {
+    const isBehind = aheadInUs - this.backlogInUs < LEAD_MIN_IN_US * speed;
+    this.#batchSize = isBehind ? Math.min(BATCH_SIZE.max, this.#batchSize * 2) : BATCH_SIZE.min;
+    return this.#batchSize;
+  }
 
   /** The user has acted, paused or moved the playhead. */
   reset(): void {

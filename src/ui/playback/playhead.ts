@@ -54,6 +54,7 @@ const HOPS_AHEAD = 60;
 const CHUNK_MIN_IN_US = 250_000;
 const CHUNK_MAX_IN_US = 20_000_000;
 const LIVE_CHUNK_IN_US = 2_000_000;
+const LIVE_LEAD_IN_US = 1_000_000;
 const EVENTS_MAX = 4_000;
 /** So much quiet ahead means that nothing is left to tell; with a fault on, its consequences may take minutes. */
 const IDLE_AFTER_IN_US = 15_000_000;
@@ -420,6 +421,8 @@ export class Playhead {
 
   /** An action at the playhead opened the future again. */
   acted(): void {
+    // The action has a whole microsecond. A playhead beyond it would be placed again, as after an undo.
+    if (this.pace === 'live') this.us = Math.floor(this.us);
     this.#running = false;
     this.ambient = false;
     this.#searching = null;
@@ -446,7 +449,8 @@ export class Playhead {
   runAfterAction(): void {
     this.#running = true;
     this.#askedAtUs = this.destinationUs;
-    this.#options.run(this.destinationUs + CHUNK_MIN_IN_US, EVENTS_MAX);
+    const eventsMax = this.#isRunningLive ? this.#live.firstBatchSize() : EVENTS_MAX;
+    this.#options.run(this.destinationUs + CHUNK_MIN_IN_US, eventsMax);
   }
 
   /** The trace has grown. If Live is behind real time, it advances without waiting for the next frame. */
@@ -564,7 +568,7 @@ export class Playhead {
         : this.#idleAfterInUs();
     const enough =
       this.#searching === null
-        ? (hops >= HOPS_AHEAD && this.#knowsNextStoryStep()) || aheadInUs >= needInUs + CHUNK_MIN_IN_US
+        ? this.#hasEnoughHops(hops, aheadInUs) || aheadInUs >= needInUs + CHUNK_MIN_IN_US
         : aheadInUs >= SEARCH_MAX_IN_US[this.#searching];
     if (enough) return;
     // What is told next may be minutes away, whatever messages lie between.
@@ -576,7 +580,14 @@ export class Playhead {
     // Every run renders the page again, so an idle Live cluster is computed in longer ones.
     const wantedInUs = this.pace === 'live' ? Math.max(LIVE_CHUNK_IN_US, missingInUs) : missingInUs;
     const spanInUs = Math.max(CHUNK_MIN_IN_US, Math.min(this.#chunkInUs, Math.ceil(wantedInUs)));
-    this.#options.run(trace.frontierUs + spanInUs, EVENTS_MAX);
+    const eventsMax = this.#isRunningLive ? this.#live.nextBatchSize(aheadInUs, this.speed) : EVENTS_MAX;
+    this.#options.run(trace.frontierUs + spanInUs, eventsMax);
+  }
+
+  /** Live plays any number of hops in a frame, so it needs a lead in time too. */
+  #hasEnoughHops(hops: number, aheadInUs: number): boolean {
+    if (this.#isRunningLive && aheadInUs < LIVE_LEAD_IN_US) return false;
+    return hops >= HOPS_AHEAD && this.#knowsNextStoryStep();
   }
 
   /** While a beat is told, the next one must be known: it says how long this one may last. */

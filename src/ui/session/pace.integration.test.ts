@@ -32,6 +32,9 @@ describe('Live', () => {
 
   test('the time that it takes to apply a command counts toward its duration', async () => {
     const page = await TimedSession.open('live');
+    // A browser's frames leave the playhead between two microseconds.
+    await page.wait(1, 100);
+    page.session.playhead.advance(0.000_000_5);
     const typed = page.type('kubectl get nodes');
     page.frames.next(100);
     await typed;

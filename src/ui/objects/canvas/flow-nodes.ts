@@ -84,10 +84,13 @@ function flowNodesOf({ cards, lanes, layout }: Scene, options: NodeOptions): rea
 /** Returns the previous version of each node that has not changed, so that it does not render again. */
 function createReuser(): (nodes: readonly Node[]) => Node[] {
   let known = new Map<string, Node>();
+  let last: Node[] = [];
   return (nodes) => {
     const reused = nodes.map((node) =>
       jsonEqual(known.get(node.id), node) ? (known.get(node.id) as Node) : node,
     );
+    if (reused.length === last.length && reused.every((node, i) => node === last[i])) return last;
+    last = reused;
     known = new Map(reused.map((node) => [node.id, node]));
     return reused;
   };

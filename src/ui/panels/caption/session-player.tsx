@@ -54,11 +54,11 @@ function useBarText(step: CaptionState['storyStep'], opening: Opening | undefine
 /** The player of the first page, Learn, the Playground, Replay and Labs. */
 export function SessionPlayer(props: SessionPlayerProps) {
   const { look, opening } = props;
-  const caption = useCaptionState();
+  const caption = useCaptionState(look !== null);
   const hasActed = useSessionState((state) => state.hasActed);
   const { storyStep } = caption;
   const isFirst = !hasActed || storyStep === undefined;
-  const text = useBarText(look === null ? undefined : storyStep, opening);
+  const text = useBarText(storyStep, opening);
   const isScene = isPodMotion(storyStep) || opening !== undefined;
   return (
     <Player

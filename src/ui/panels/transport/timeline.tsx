@@ -1,5 +1,12 @@
 import { Bookmark, Diamond, FastForward, TriangleAlert, UserRound, Zap } from 'lucide-react';
-import { type KeyboardEvent, type PointerEvent, useLayoutEffect, useRef, useSyncExternalStore } from 'react';
+import {
+  type KeyboardEvent,
+  memo,
+  type PointerEvent,
+  useLayoutEffect,
+  useRef,
+  useSyncExternalStore,
+} from 'react';
 import { type Translate, useText } from '../../kit/i18n.ts';
 import { formatClock } from '../../kit/template.ts';
 import { userBookmarksOnBranch } from '../../storage/user-bookmark-list.ts';
@@ -29,6 +36,8 @@ const MARK_ICONS = {
 /** Generous width of a letter in a chapter's name, in pixels; Chinese ones are wider. */
 const LETTER_WIDTH = 7;
 const LAB_SPAN_MIN_IN_US = 30_000_000;
+/** About one for each pixel. A frame in which the head keeps its place needs no layout and no paint. */
+const HEAD_PLACES = 2_000;
 const percent = (place: number) => `${place * 100}%`;
 
 /** An end is whatever was asked for, so it has no more to say here than that it came. */
@@ -42,9 +51,11 @@ function chapterName({ chapter, name, isFault }: ChapterSpan, t: Translate): str
 function useTimelineView(): TimelineView {
   const session = useSession();
   const { trace, playhead } = session;
+  // While Live runs, the playhead renders it often enough.
+  const isRunningLive = useSessionState(({ pace, playing }) => playing && pace === 'live');
   useSyncExternalStore(
     (listen) => trace.subscribe(listen),
-    () => trace.version,
+    () => (isRunningLive ? 0 : trace.version),
   );
   useSessionState((state) => state.hopInSeconds);
   useSessionState((state) => state.bookmarks);
@@ -126,7 +137,7 @@ function Track({ view }: { readonly view: TimelineView }) {
   const lit = useRef<HTMLDivElement>(null);
   const session = useSession();
   const draw = (us: number) => {
-    const place = view.fractionAt(us);
+    const place = Math.round(view.fractionAt(us) * HEAD_PLACES) / HEAD_PLACES;
     const from = Math.min(place, chapterAt(view.chapters, us)?.from ?? place);
     if (head.current !== null) head.current.style.left = percent(place);
     if (played.current !== null) played.current.style.width = percent(place);
@@ -213,12 +224,16 @@ function TimelineLabels({ view, current, width }: TimelineLabelsProps) {
   );
 }
 
+const MarkIcon = memo(function MarkIcon({ kind }: { readonly kind: keyof typeof MARK_ICONS }) {
+  const Icon = MARK_ICONS[kind];
+  return <Icon size={14} strokeWidth={1.75} aria-hidden />;
+});
+
 /** A mark a place: where they crowd, the weightiest stands for all. */
 function Marks({ view, width }: { readonly view: TimelineView; readonly width: number }) {
   const t = useText();
   const { playhead } = useSession();
   return marksThatFit(view.marks, width).map(({ mark, place }) => {
-    const Icon = MARK_ICONS[mark.kind];
     const label = t(`transport.mark.${mark.kind}`, { clock: formatClock(mark.atUs), name: mark.name ?? '' });
     return (
       <button
@@ -233,7 +248,7 @@ function Marks({ view, width }: { readonly view: TimelineView; readonly width: n
         onPointerDown={(event) => event.stopPropagation()}
         onClick={() => playhead.seek(mark.atUs)}
       >
-        <Icon size={14} strokeWidth={1.75} aria-hidden />
+        <MarkIcon kind={mark.kind} />
       </button>
     );
   });

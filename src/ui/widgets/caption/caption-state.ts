@@ -2,13 +2,7 @@
 import { useMemo } from 'react';
 import type { EventId } from '../../../protocol/ids.ts';
 import { type StoryStep, storyStepAt } from '../../narration/story-step.ts';
-import {
-  useAtPlayhead,
-  useStoryStep,
-  useStorySteps,
-  useSession,
-  useSessionState,
-} from '../../session/hooks.ts';
+import { useAtPlayhead, useSession, useSessionState } from '../../session/hooks.ts';
 import { type Bookmark, bookmarksOf } from '../../playback/bookmarks.ts';
 import type { Session } from '../../session/session.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
@@ -62,11 +56,15 @@ export function currentCaptionState(session: Session): CaptionState {
   );
 }
 
-export function useCaptionState(): CaptionState {
-  const { trace } = useSession();
-  const storySteps = useStorySteps();
-  const storyStep = useStoryStep();
-  const marks = useAtPlayhead(bookmarksOf);
+const NONE: readonly never[] = [];
+
+/** A caption that is not shown has no steps, so its player does not render whenever the trace grows. */
+export function useCaptionState(isShown = true): CaptionState {
+  const session = useSession();
+  const { trace } = session;
+  const storySteps = useAtPlayhead(() => (isShown ? session.storySteps : NONE));
+  const storyStep = useAtPlayhead((_, us) => (isShown ? storyStepAt(session.storySteps, us) : undefined));
+  const marks = useAtPlayhead(() => (isShown ? bookmarksOf(trace) : NONE));
   const replayed = useSessionState((state) => state.replay?.root);
   return useMemo(
     () => captionStateOf(trace, storySteps, marks, storyStep, replayed),
