@@ -90,6 +90,9 @@ test('the ingress add-on denies what the real webhook denies', () => {
     'host "shop.test" and path "/" is already defined in ingress default/first',
   );
   expect(create('canary', '/', `${annotation}/canary=true`)).toContain('created');
+  expect(create('buffer', '/', `${annotation}/client-body-buffer-size=1Mi`)).toContain(
+    'annotation nginx.ingress.kubernetes.io/client-body-buffer-size contains invalid value',
+  );
   expect(create('other', '/', '--class=traefik')).toContain('created');
   expect(type(`kubectl patch ingress other -p '{"spec":{"ingressClassName":"nginx"}}'`)).toContain(
     '(BadRequest): admission webhook "validate.nginx.ingress.kubernetes.io" denied the request',

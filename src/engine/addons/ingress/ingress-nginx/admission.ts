@@ -10,18 +10,12 @@ import { isBuiltIn } from './built-in.ts';
 import { type Flags, readFlags } from './flags.ts';
 import type { Caches } from './table/cluster.ts';
 import { isOurs } from './table/table.ts';
+import { riskDenialOf, valueDenialOf } from './table/validation.ts';
 
 type Known = Pick<Caches, 'ingresses' | 'classes' | 'config'>;
 
 const PLAIN_PATH = /^\/[\w./-]*$/;
 const NAMESPACE = 'ingress-nginx';
-const SNIPPET_GROUPS = [
-  ['auth-snippet', 'ExternalAuth'],
-  ['configuration-snippet', 'ConfigurationSnippet'],
-  ['modsecurity-snippet', 'ModSecurity'],
-  ['server-snippet', 'ServerSnippet'],
-  ['stream-snippet', 'StreamSnippet'],
-] as const;
 
 const keyOf = ({ metadata }: Ingress) => `${metadata.namespace}/${metadata.name}`;
 
@@ -49,14 +43,6 @@ function overlapOf(ingress: Ingress, { ingresses, classes }: Known, flags: Flags
   return undefined;
 }
 
-/** Snippets have the risk level Critical, and the default limit is High. */
-function riskOf({ metadata: { annotations = {} } }: Ingress, { config }: Known): string | undefined {
-  if (config?.['annotations-risk-level']?.toLowerCase() === 'critical') return undefined;
-  const [, group] =
-    SNIPPET_GROUPS.find(([name]) => `nginx.ingress.kubernetes.io/${name}` in annotations) ?? [];
-  return group && `annotation group ${group} contains risky annotation based on ingress configuration`;
-}
-
 function denialOf(ingress: Ingress, known: Known, flags: Flags): string | undefined {
   const { deletionTimestamp, annotations = {} } = ingress.metadata;
   if (deletionTimestamp || !isOurs(ingress, known.classes, flags)) return undefined;
@@ -68,7 +54,11 @@ function denialOf(ingress: Ingress, known: Known, flags: Flags): string | undefi
   const snippet = Object.keys(annotations).find((key) => key.endsWith('-snippet'));
   if (snippet !== undefined && known.config?.['allow-snippet-annotations'] !== 'true')
     return `${snippet} annotation cannot be used. Snippet directives are disabled by the Ingress administrator`;
-  return overlapOf(ingress, known, flags) ?? riskOf(ingress, known);
+  return (
+    riskDenialOf(annotations, known.config?.['annotations-risk-level']) ??
+    (flags.validatesAnnotations ? valueDenialOf(annotations) : undefined) ??
+    overlapOf(ingress, known, flags)
+  );
 }
 
 export function answerReview({ request, respond }: IncomingReview, known: Known, flags: Flags): void {

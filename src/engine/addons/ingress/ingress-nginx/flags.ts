@@ -6,6 +6,7 @@ export interface Flags extends TableFlags {
   readonly healthzPort: number;
   /** 0 without `--validating-webhook`. */
   readonly webhookPort: number;
+  readonly validatesAnnotations: boolean;
   /** `namespace/name` of its ConfigMap; empty for none. */
   readonly configMap: string;
   /** The name of the Lease, in its Pod's namespace. */
@@ -31,7 +32,7 @@ const SECOND = 1_000_000;
 /** Flags that are taken and change nothing here, so that manifests for the real one work. */
 const IGNORED = new Set(
   `apiserver-host certificate-authority kubeconfig ingress-class-by-name tcp-services-configmap udp-services-configmap sync-period watch-namespace-selector profiling
-  health-check-path health-check-timeout election-ttl disable-svc-external-name enable-annotation-validation enable-ssl-chain-completion
+  health-check-path health-check-timeout election-ttl disable-svc-external-name enable-ssl-chain-completion
   enable-metrics metrics-per-host metrics-per-undefined-host report-status-classes time-buckets length-buckets size-buckets bucket-factor max-buckets exclude-socket-metrics
   monitor-max-batch-size ssl-passthrough-proxy-port default-server-port healthz-host validating-webhook-certificate validating-webhook-key disable-full-test
   status-port stream-port internal-logger-address profiler-port profiler-address shutdown-grace-period deep-inspect dynamic-configuration-retries
@@ -96,6 +97,7 @@ export function readFlags(argv: readonly string[], namespace: string, pod: strin
     httpsPort: line.number('https-port', 443),
     healthzPort: line.number('healthz-port', 10_254),
     webhookPort: Number(line.text('validating-webhook').split(':').at(-1)) || 0,
+    validatesAnnotations: line.flag('enable-annotation-validation', true),
     configMap: line.text('configmap'),
     electionId: line.text('election-id', 'ingress-controller-leader'),
     hasElection: !line.flag('disable-leader-election', false),

@@ -3,6 +3,7 @@ import { INGRESS_NGINX_PREFIX as PREFIX } from '../../../../../kube/support/netw
 import type { ConfigMap } from '../../../../../kube/types/config.ts';
 import type { Ingress } from '../../../../../kube/types/network.ts';
 import type { CanaryPolicy, ConfigWarning, Settings } from './types.ts';
+import { BOOLEANS, VALIDATORS } from './validation.ts';
 
 const SECOND = 1_000_000;
 
@@ -46,18 +47,6 @@ export interface Annotated {
   readonly complaints: readonly ConfigWarning[];
 }
 
-/** What strconv.ParseBool takes. */
-const BOOLEANS: ReadonlyMap<string, boolean> = new Map([
-  ...['1', 't', 'T', 'TRUE', 'true', 'True'].map((text) => [text, true] as const),
-  ...['0', 'f', 'F', 'FALSE', 'false', 'False'].map((text) => [text, false] as const),
-]);
-const BASIC = /^[/A-Za-z0-9\-._~:]*$/;
-const PATH_WITH_GROUPS = /^\/?[A-Za-z0-9\-._~:/$]*$/;
-const REGEX = /^[/A-Za-z0-9\-._~:^$[\](){}*+?|&=\\]*$/;
-const PROTOCOLS = ['auto_http', 'http', 'https', 'grpc', 'grpcs', 'fcgi'];
-const NEXT_UPSTREAM =
-  /^((error|timeout|invalid_header|http_500|http_502|http_503|http_504|http_403|http_404|http_429|non_idempotent|off)\s?)+$/;
-
 /** Reads one Ingress' annotations, and notes those that it cannot. */
 class Reader {
   readonly complaints: ConfigWarning[] = [];
@@ -73,7 +62,7 @@ class Reader {
   private read<T>(name: string, usual: T, parse: (text: string) => T | undefined): T {
     this.known.add(PREFIX + name);
     const configured = CONFIG_MAP_KEYS.has(name) ? this.config?.[name] : undefined;
-    const otherwise = configured === undefined ? usual : (parse(configured) ?? usual);
+    const otherwise = configured === undefined ? usual : (parse(configured.trim()) ?? usual);
     const text = this.ingress.metadata.annotations?.[PREFIX + name];
     if (text === undefined || text === '') return otherwise;
     const value = parse(text);
@@ -105,28 +94,26 @@ class Reader {
     return this.read(name, otherwise, (text) => (/^[+-]?\d{1,9}$/.test(text) ? Number(text) : undefined));
   }
 
-  text(name: string, pattern: RegExp, otherwise = ''): string {
-    return this.read(name, otherwise, (text) => (pattern.test(text.trim()) ? text.trim() : undefined));
+  text(name: keyof typeof VALIDATORS, otherwise = ''): string {
+    return this.read(name, otherwise, (text) => (VALIDATORS[name](text) ? text.trim() : undefined));
   }
 }
 
 function settingsOf(reader: Reader): Settings {
   const usual = DEFAULT_SETTINGS;
-  const protocol = reader.text('backend-protocol', /^[A-Za-z_]+$/, usual.backendProtocol);
-  const appRoot = reader.text('app-root', PATH_WITH_GROUPS);
-  const next = reader.text('proxy-next-upstream', NEXT_UPSTREAM, usual.nextUpstream.join(' '));
+  const protocol = reader.text('backend-protocol', usual.backendProtocol);
+  const appRoot = reader.text('app-root');
+  const next = reader.text('proxy-next-upstream', usual.nextUpstream.join(' '));
   return {
-    rewriteTarget: reader.text('rewrite-target', PATH_WITH_GROUPS),
+    rewriteTarget: reader.text('rewrite-target'),
     useRegex: reader.flag('use-regex', usual.useRegex),
     sslRedirect: reader.flag('ssl-redirect', usual.sslRedirect),
     forceSslRedirect: reader.flag('force-ssl-redirect', usual.forceSslRedirect),
     preserveTrailingSlash: reader.flag('preserve-trailing-slash', usual.preserveTrailingSlash),
     appRoot: appRoot.startsWith('/') ? appRoot : '',
     serviceUpstream: reader.flag('service-upstream', usual.serviceUpstream),
-    backendProtocol: PROTOCOLS.includes(protocol.toLowerCase())
-      ? protocol.toUpperCase()
-      : usual.backendProtocol,
-    upstreamVhost: reader.text('upstream-vhost', REGEX),
+    backendProtocol: protocol.toUpperCase(),
+    upstreamVhost: reader.text('upstream-vhost'),
     connectTimeoutInUs: secondsOf(reader, 'proxy-connect-timeout', usual.connectTimeoutInUs),
     readTimeoutInUs: secondsOf(reader, 'proxy-read-timeout', usual.readTimeoutInUs),
     nextUpstream: next.split(/\s+/).filter((word) => word !== ''),
@@ -145,10 +132,10 @@ function canaryOf(reader: Reader): CanaryPolicy | null {
     weight: reader.integer('canary-weight', 0),
     // A total below 100 counts as 100.
     weightTotal: Math.max(100, reader.integer('canary-weight-total', 100)),
-    header: reader.text('canary-by-header', BASIC),
-    headerValue: reader.text('canary-by-header-value', BASIC),
-    headerPattern: reader.text('canary-by-header-pattern', REGEX),
-    cookie: reader.text('canary-by-cookie', BASIC),
+    header: reader.text('canary-by-header'),
+    headerValue: reader.text('canary-by-header-value'),
+    headerPattern: reader.text('canary-by-header-pattern'),
+    cookie: reader.text('canary-by-cookie'),
   };
   return isCanary ? policy : null;
 }
