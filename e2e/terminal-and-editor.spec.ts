@@ -50,6 +50,16 @@ test('a Deployment is created and scaled from the terminal', { tag: '@full' }, a
   await expect(podsTable(page)).toContainText('No Pods yet');
 });
 
+test('the choices after Tab wrap, so that all are visible', async ({ stage: page }) => {
+  await page.getByRole('textbox', { name: 'Type a kubectl command.' }).focus();
+  await page.keyboard.type('helm ');
+  await page.keyboard.press('Tab');
+  const choices = page.getByRole('group', { name: /^\d+ choices$/ });
+  await expect(choices).toBeVisible();
+  expect(await choices.evaluate((list) => list.scrollWidth - list.clientWidth)).toBe(0);
+  await expect(choices.getByRole('button', { name: 'upgrade' })).toBeInViewport();
+});
+
 test('the terminal completes, recalls, watches and is interrupted', { tag: '@full' }, async ({
   stage: page,
 }) => {
