@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { GLOBAL_FLAGS } from '../../../kube/cli/kubectl-grammar.ts';
 import { PaceMap } from '../../playback/pace.ts';
 import { sampleUpdates } from '../../session/testing/sample-trace.ts';
 import { storyOf } from '../../narration/story.ts';
@@ -121,4 +122,21 @@ test('in Live, each command names its part of the timeline', () => {
     { name: 'apply shop.yaml', from: 0, to: 0.5 },
     { name: 'scale deploy/web', from: 0.5, to: 1 },
   ]);
+});
+
+test.each([
+  ['kubectl -n kube-system get cm', 'get cm'],
+  ['kubectl --context east get -o wide pods', 'get pods'],
+  ['kubectl get -l "app in (a, b)" -A pods', 'get pods'],
+  ['kubectl -n shop apply -f shop.yaml', 'apply shop.yaml'],
+  ['kubectl logs -c app -f web', 'logs web'],
+  ['helm -n shop upgrade web ./chart', 'helm upgrade web'],
+  ['curl -v shop.test', 'curl shop.test'],
+  ...GLOBAL_FLAGS.filter(({ value }) => value === 'required').map(({ name }): [string, string] => [
+    `kubectl --${name} x get cm`,
+    'get cm',
+  ]),
+])('the label of `%s` is "%s"', (line, name) => {
+  const journal = [{ atUs: 12_000_000, action: { kind: 'kubectl', session: 't1', line } }] as const;
+  expect(actionSpans(journal, sampleView(12_003_000))[0]?.name).toBe(name);
 });
