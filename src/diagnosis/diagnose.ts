@@ -1,12 +1,13 @@
 import { groupBy } from '../base/collections/group-by.ts';
+import { memoizeByIdentity } from '../base/collections/memo.ts';
 import { resourceOfKey } from '../kube/relations/object-index.ts';
 import type { Chain, Link, RootCause } from './chain.ts';
 import { healthyPodsIn } from './healthy-pods.ts';
 import { withRanks } from './ranking.ts';
-import type { Finding, Rule } from './rule.ts';
+import type { DiagnosedSnapshot, Finding, Rule } from './rule.ts';
 import { RULES } from './rules/index.ts';
 import { withStandInCause } from './rules/references/stand-ins.ts';
-import { perSnapshot, type Snapshot } from './snapshot.ts';
+import { perSnapshot } from './snapshot.ts';
 
 type Path = Omit<Chain, 'affected'> & Pick<Finding, 'searchFixes'>;
 
@@ -16,11 +17,12 @@ interface WholePath {
   readonly path: Path;
 }
 
-const rulesByResource = new Map<string, readonly Rule[]>();
+const rulesByResourceOf = memoizeByIdentity<readonly Rule[], Map<string, readonly Rule[]>>(() => new Map());
 
-function rulesFor(resource: string): readonly Rule[] {
+function rulesFor(resource: string, all: readonly Rule[]): readonly Rule[] {
+  const rulesByResource = rulesByResourceOf(all);
   const rules =
-    rulesByResource.get(resource) ?? RULES.filter((rule) => [resource, '*'].includes(rule.resource));
+    rulesByResource.get(resource) ?? all.filter((rule) => [resource, '*'].includes(rule.resource));
   rulesByResource.set(resource, rules);
   return rules;
 }
@@ -46,7 +48,8 @@ function mergeAlike(paths: readonly Path[]): readonly Path[] {
 }
 
 /** Follows the rules from every subject, and visits each subject once. */
-function allPaths(snapshot: Snapshot): readonly WholePath[] {
+function allPaths(snapshot: DiagnosedSnapshot): readonly WholePath[] {
+  const { rules = RULES } = snapshot;
   const known = new Map<string, readonly Path[]>();
   const healthy = healthyPodsIn(snapshot);
   // These two run thousands of times, and loops are several times faster than flatMap.
@@ -57,7 +60,7 @@ function allPaths(snapshot: Snapshot): readonly WholePath[] {
   }
   function applyRules(subject: string, isFallback: boolean): readonly Path[] {
     const paths: Path[] = [];
-    for (const rule of rulesFor(resourceOfKey(subject))) {
+    for (const rule of rulesFor(resourceOfKey(subject), rules)) {
       const findings = (rule.isFallback ?? false) === isFallback ? rule.check(subject, snapshot) : undefined;
       if (findings === undefined) continue;
       for (const finding of 'links' in findings ? [findings] : findings)
@@ -82,7 +85,7 @@ function allPaths(snapshot: Snapshot): readonly WholePath[] {
     return paths;
   }
   const subjects = new Set<string>();
-  for (const rule of RULES) for (const subject of rule.subjects(snapshot)) subjects.add(subject);
+  for (const rule of rules) for (const subject of rule.subjects(snapshot)) subjects.add(subject);
   const all: WholePath[] = [];
   for (const start of subjects)
     if (!healthy.has(start)) for (const path of pathsFrom(start)) all.push({ start, path });
@@ -122,7 +125,7 @@ function withLazyFixes({ searchFixes, ...chain }: Chain & Path): Chain {
 }
 
 /** One chain for each root cause: the longest, which starts at the symptom that users notice. */
-export function diagnose(snapshot: Snapshot): readonly Chain[] {
+export function diagnose(snapshot: DiagnosedSnapshot): readonly Chain[] {
   const problems = causesIn(snapshot).map(({ paths, starts, affected }) => ({
     chain: { ...(longestOf(paths) as Path), affected },
     starts,
@@ -131,7 +134,7 @@ export function diagnose(snapshot: Snapshot): readonly Chain[] {
 }
 
 /** For each root cause that affects the subject, the longest chain through the subject. */
-export function diagnoseSubject(snapshot: Snapshot, subject: string): readonly Chain[] {
+export function diagnoseSubject(snapshot: DiagnosedSnapshot, subject: string): readonly Chain[] {
   return causesIn(snapshot)
     .filter(({ affected }) => affected.includes(subject))
     .map(({ paths, affected }) => {

@@ -33,6 +33,11 @@ export interface Rule {
   readonly isFallback?: boolean;
 }
 
+/** A real cluster brings its own rules, because many of the usual ones rely on the simulator. */
+export interface DiagnosedSnapshot extends Snapshot {
+  readonly rules?: readonly Rule[];
+}
+
 /** A rule for every API object of a resource. */
 export function objectRule<T = KubeObject>(
   resource: string,

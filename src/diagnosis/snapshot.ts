@@ -6,6 +6,7 @@ import type { ActiveFault } from '../protocol/fault.ts';
 import type { PartId } from '../protocol/ids.ts';
 import type { LogEvent } from '../protocol/trace.ts';
 import type { ViewState } from '../protocol/view-state.ts';
+import type { SchedulingCluster } from '../scheduling/cluster.ts';
 import { listeningPortsOf } from './listening-ports.ts';
 
 /** A cluster at one instant. Objects and the time are enough; a dump of a real cluster has nothing else. */
@@ -15,6 +16,8 @@ export interface Snapshot {
   /** Unix time, comparable with the timestamps in the objects. */
   readonly unixUs: number;
   readonly trace?: TraceEvidence;
+  /** For a real cluster: its objects as the scheduler sees them. */
+  readonly cluster?: SchedulingCluster;
 }
 
 /** What the simulator knows beyond the API objects. */

@@ -20,6 +20,8 @@ export interface ClusterOptions {
   readonly profiles?: ReadonlyMap<string, Profile>;
   /** The node that the action `add-machine` would add. */
   readonly spareNode?: Node | undefined;
+  /** The objects are redacted copies from a real cluster, and the remedies will be pasted into the user's shell. */
+  readonly isReal?: boolean;
 }
 
 export interface SchedulingCluster extends ClusterOptions {

@@ -17,8 +17,12 @@ export const isControlPlane = ({ metadata, spec }: Node): boolean =>
 const CONDITION_TAINT =
   /^node\.(cloudprovider\.)?kubernetes\.io\/(not-ready|unreachable|\w+-pressure|network-unavailable|out-of-service|unschedulable|uninitialized|shutdown)$/;
 
+/** Autoscalers set these on a node that they remove, and agents on one that is starting. */
+const LIFECYCLE_TAINT = /^ToBeDeletedByClusterAutoscaler$|^karpenter\.sh\/|\/agent-not-ready$/;
+
 /** The taint reports the state of the node, so neither tolerating nor removing it is a cure. */
-export const isConditionTaint = ({ key }: Taint): boolean => CONDITION_TAINT.test(key);
+export const isConditionTaint = ({ key }: Taint): boolean =>
+  CONDITION_TAINT.test(key) || LIFECYCLE_TAINT.test(key);
 
 /** `dedicated=batch:NoSchedule`. */
 export const taintText = ({ key, value, effect }: Taint): string =>

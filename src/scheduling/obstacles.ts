@@ -1,5 +1,7 @@
 /** Runs every filter on every node, whereas the scheduler stops at a node's first rejection. */
 import { groupBy } from '../base/collections/group-by.ts';
+import { memoizeByIdentity } from '../base/collections/memo.ts';
+import type { ObjectIndex } from '../kube/relations/object-index.ts';
 import type { Node } from '../kube/types/node.ts';
 import type { Pod } from '../kube/types/pod.ts';
 import { infoOf, profileFor, type SchedulingCluster, sortedByName } from './cluster.ts';
@@ -101,17 +103,33 @@ export function spreadOf(cluster: SchedulingCluster, pod: Pod): readonly SpreadC
   });
 }
 
-/** Pods with the same signature meet the same obstacles. */
-export function signatureOf({ snapshot }: SchedulingCluster, pod: Pod): string {
+const selectorsIn = ({ spec }: Pod): string =>
+  JSON.stringify([
+    spec.affinity?.podAffinity,
+    spec.affinity?.podAntiAffinity,
+    spec.topologySpreadConstraints,
+  ]);
+
+/** Includes every label key that a Pod selects other Pods by. */
+const selectedWordsIn = memoizeByIdentity((objects: ObjectIndex): ReadonlySet<string> => {
+  const distinct = new Set(objects.list<Pod>('pods').map(({ object }) => selectorsIn(object)));
+  return new Set([...distinct].flatMap((one) => one.split('"')));
+});
+
+/** No filter reads these, and they often have the Pod's name or a random one. */
+const LOCAL_VOLUMES = ['projected', 'configMap', 'secret', 'emptyDir', 'downwardAPI'];
+
+/** Stored Pods with the same signature meet the same obstacles. */
+export function signatureOf({ objects }: SchedulingCluster, pod: Pod): string {
   const { metadata, spec } = pod;
   const { requests, hostPorts } = infoOf(pod);
-  const doLabelsMatter = snapshot.podsWithAffinity > 0 || spec.affinity || spec.topologySpreadConstraints;
-  // The service account's projected volume has a random name, and an ephemeral volume's claim has the Pod's name.
+  const labels = Object.entries(metadata.labels ?? {}).filter(([key]) => selectedWordsIn(objects).has(key));
+  // An ephemeral volume's claim has the Pod's name.
   const volumes = spec.volumes
-    ?.filter((one) => !one['projected'])
+    ?.filter((one) => !LOCAL_VOLUMES.some((type) => one[type]))
     .map((one) => (one['ephemeral'] ? metadata.name : one));
   return JSON.stringify([
-    [metadata.namespace, doLabelsMatter && metadata.labels, requests, hostPorts, volumes],
+    [metadata.namespace, labels, requests, hostPorts, volumes],
     [spec.nodeSelector, spec.affinity, spec.tolerations, spec.topologySpreadConstraints],
     [spec.schedulerName, spec.priority, spec.preemptionPolicy],
   ]);

@@ -96,8 +96,14 @@ interface Reference {
   readonly name?: string;
 }
 
+/** Set on the metadata of a real cluster's objects, whose age and labels do not say who created them. */
+export const IS_SYSTEM = Symbol('isSystem');
+
 /** True for what the cluster and its add-ons brought; false for what the user created, in any namespace. */
-export function isSystemObject(object: KubeObject): boolean {
+export const isSystemObject = (object: KubeObject): boolean =>
+  (object.metadata as { readonly [IS_SYSTEM]?: boolean })[IS_SYSTEM] ?? isBuiltIn(object);
+
+function isBuiltIn(object: KubeObject): boolean {
   const { kind, metadata } = object;
   if (kind === 'Event') return isAboutAddOn(object['involvedObject'] ?? object['regarding']);
   if (SYSTEM_KINDS.has(kind) || (metadata.creationTimestamp ?? START_OF_RUN) < START_OF_RUN) return true;

@@ -13,7 +13,11 @@ export class ObjectIndex {
   readonly #byScope = new Map<string, KeyedObject[]>();
   readonly #splitResources = new Set<string>();
 
-  constructor(objects: readonly KeyedObject[]) {
+  readonly #covered: ReadonlySet<string> | undefined;
+
+  /** If these are only some of a cluster's objects, `covered` has the complete lists: `nodes/`, `pods/default`. */
+  constructor(objects: readonly KeyedObject[], covered?: ReadonlySet<string>) {
+    this.#covered = covered;
     this.all = objects;
     let prefix = '/';
     let entries: KeyedObject[] = [];
@@ -32,6 +36,11 @@ export class ObjectIndex {
 
   get<T = KubeObject>(key: string): T | undefined {
     return this.#byKey.get(key) as T | undefined;
+  }
+
+  /** Whether an object that is absent here is also absent from the cluster. */
+  covers(resource: string, namespace = ''): boolean {
+    return this.#covered?.has(`${resource}/${namespace}`) ?? true;
   }
 
   /** The objects of a resource (`pods`, `deployments.apps`), in one namespace or in all. */

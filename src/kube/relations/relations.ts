@@ -100,7 +100,7 @@ function referenceEdges(
     const { resource, namespace, name, field, label } = reference;
     const to = `${resource}/${objectKey(namespace, name)}`;
     const object = index.get(to);
-    if (object === undefined && (reference.isOptional || isStaticClass(index, reference))) continue;
+    if (object === undefined && mayBeAbsent(index, reference)) continue;
     if (object === undefined && !missing.has(to)) missing.set(to, notFound(index, reference));
     const fault =
       object === undefined
@@ -126,6 +126,11 @@ const isStaticClass = (index: ObjectIndex, { kind, name }: Reference): boolean =
   index
     .list('persistentvolumes')
     .some((volume) => referencesOf(volume).some((reference) => reference.name === name));
+
+const mayBeAbsent = (index: ObjectIndex, reference: Reference): boolean =>
+  reference.isOptional === true ||
+  !index.covers(reference.resource, reference.namespace) ||
+  isStaticClass(index, reference);
 
 function notFound(index: ObjectIndex, { kind, resource, namespace, name }: Reference): BrokenReason {
   const names = index.list(resource, namespace).map(({ object }) => object.metadata.name ?? '');

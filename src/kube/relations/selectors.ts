@@ -44,7 +44,8 @@ export function podSelections(
   if (selected.length > 0) return edgesTo(selected, from, field, selector);
   const workloads = workloadsIn(index, namespace);
   const planned = matching(selector, workloads);
-  if (planned.length > 0 || isEmpty(selector)) return edgesTo(planned, from, field, selector);
+  if (planned.length > 0 || isEmpty(selector) || !index.covers('pods', namespace))
+    return edgesTo(planned, from, field, selector);
   const elsewhere = matching(selector, [...workloadsIn(index), ...index.list('pods')]);
   return [noMatch(from, field, selector, [...workloads, ...pods], elsewhere)];
 }

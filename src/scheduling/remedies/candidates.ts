@@ -5,7 +5,7 @@ import { keyOf } from '../../kube/json/value.ts';
 import { conditionOf } from '../../kube/pods/pod-status.ts';
 import { maxUnavailable, replicasOf } from '../../kube/pods/rolling-update.ts';
 import type { Node } from '../../kube/types/node.ts';
-import type { NodeSelectorRequirement } from '../../kube/types/pod.ts';
+import type { NodeSelectorRequirement, Pod } from '../../kube/types/pod.ts';
 import { canBePlaced } from '../capacity.ts';
 import { withoutPods } from '../cluster.ts';
 import { priorityClassesIn } from '../draft.ts';
@@ -13,6 +13,7 @@ import type { NodeObstacles, Obstacle } from '../explanation.ts';
 import { affinityTargetElsewhere } from '../facts.ts';
 import { HOSTNAME, type NodeInfo } from '../framework/node-info.ts';
 import { priorityOf } from '../framework/pod-info.ts';
+import { shortfallOf } from '../groups.ts';
 import { unmetAffinity, unmetSelector } from '../node-requirements.ts';
 import { isConditionTaint, isControlPlane } from '../nodes.ts';
 import { obstacleId, obstaclesOf, ofKind } from '../obstacles.ts';
@@ -66,10 +67,11 @@ function selectorOptions(group: Group): readonly Plan[] {
   const { node } = group.first;
   const [selector, affinity] = [unmetSelector(spec, node), unmetAffinity(spec, node)];
   const rest = affinity.length === 0 ? [] : [rules.preferNodes];
+  const meant = group.nodes.find((one) => correctionOf(selector, one.node).length > 0)?.node ?? node;
   const edits =
     selector.length === 0
       ? [[]]
-      : each([...correctionOf(selector, node), rules.dropSelector(selector.map(({ key }) => key))]);
+      : each([...correctionOf(selector, meant), rules.dropSelector(selector.map(({ key }) => key))]);
   return [...edits.map((edit) => [...edit, ...rest]), ...each(label(group, [...affinity, ...selector]))];
 }
 
@@ -140,14 +142,20 @@ const isHealthy = (one: NodeObstacles): boolean =>
   (conditionOf(one.node.status, 'Ready')?.status ?? 'True') === 'True' &&
   !ofKind('taint', one).some(({ taint }) => isConditionTaint(taint));
 
-const shortfallOf = (node: NodeObstacles): number =>
-  ofKind('resource', node).reduce((sum, { requested, free }) => sum + 1 - free / requested, 0);
+const OS = 'kubernetes.io/os';
+const PLATFORM =
+  /kubernetes\.io\/(?:os|arch)\b|^taint (?:eks\.amazonaws\.com\/compute-type|virtual-kubelet\.io\/)/;
+
+/** The Pod could be scheduled there, but a real image would not run. */
+const isOtherPlatform = ({ node, obstacles }: NodeObstacles, { spec }: Pod): boolean =>
+  (node.metadata.labels?.[OS] === 'windows' && spec.nodeSelector?.[OS] !== 'windows') ||
+  obstacles.some((one) => PLATFORM.test(obstacleId(one)));
 
 function nodeSteps(target: Target, plan: Plan, outcome: Outcome): readonly Plan[] {
   const all = obstaclesOf(outcome.cluster, outcome.pod);
   const hasWorkers = all.some(({ node }) => !isControlPlane(node));
   const nearestFirst = all
-    .filter(isHealthy)
+    .filter((one) => isHealthy(one) && !(target.cluster.isReal && isOtherPlatform(one, outcome.pod)))
     .map((one) => ({ one, distance: one.obstacles.length + shortfallOf(one) }))
     .sort((a, b) => a.distance - b.distance)
     .map(({ one }) => one);
@@ -209,7 +217,8 @@ function preemption({ cluster, pod }: Target): readonly Change[] {
   const classes = priorityClassesIn(cluster);
   const [existing] = classes
     .filter(
-      ({ value, preemptionPolicy }) =>
+      ({ value, preemptionPolicy, metadata }) =>
+        !(cluster.isReal && metadata.name?.includes('critical')) &&
         preemptionPolicy !== 'Never' &&
         value <= HIGHEST_USER_PRIORITY &&
         (isBarred ? value === own : value > own),

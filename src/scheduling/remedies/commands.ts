@@ -7,21 +7,30 @@ import type { PodSpec } from '../../kube/types/pod.ts';
 import type { Action } from '../../protocol/action.ts';
 import { ownerOf, templateOf } from '../owners.ts';
 import { editedSpec, editsPod, type Plan, settingOf } from './change.ts';
-import { manifestOf } from './manifest.ts';
+import { manifestOf, recreatable } from './manifest.ts';
 import type { Target } from './target.ts';
 import { withStrategyOf } from './trial.ts';
 
 const kubectl = (verb: string, ...words: readonly string[]): string =>
   `kubectl ${verb} ${words.map(shellWord).join(' ')}`;
 
-const namespaceFlag = ({ metadata: { namespace = 'default' } }: KubeObject): readonly string[] =>
-  namespace === 'default' ? [] : ['-n', namespace];
+/** A real kubeconfig may select another namespace. */
+const namespaceFlag = ({
+  cluster,
+  pod: {
+    metadata: { namespace = 'default' },
+  },
+}: Target): readonly string[] => (namespace === 'default' && !cluster.isReal ? [] : ['-n', namespace]);
 
-const reference = (object: KubeObject): readonly string[] => [
+const reference = (target: Target, object: KubeObject): readonly string[] => [
   object.kind.toLowerCase(),
   object.metadata.name ?? '',
-  ...namespaceFlag(object),
+  ...namespaceFlag(target),
 ];
+
+/** A word from a snapshot must not pass for a flag. */
+const operands = (words: readonly string[]): readonly string[] =>
+  words.some((word) => word.startsWith('-')) ? ['--', ...words] : words;
 
 /** Drops the fields that are undefined. */
 const plain = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T;
@@ -44,12 +53,12 @@ type Files = Record<string, string>;
 const INLINE_PATCH_MAX = 40;
 
 /** A merge patch is easier to read, but repeats whole lists. With `files`, a long patch is added to them. */
-function patch(from: KubeObject, to: KubeObject, files: Files | undefined): string {
+function patch(target: Target, from: KubeObject, to: KubeObject, files: Files | undefined): string {
   const merge = JSON.stringify(createMergePatch(from as JsonObject, to as JsonObject));
   const json = JSON.stringify(jsonPatchBetween(from, to));
   const [type, body] =
     merge.length <= json.length && !/ontainers":/.test(merge) ? ['merge', merge] : ['json', json];
-  const words = [...reference(from), `--type=${type}`];
+  const words = [...reference(target, from), `--type=${type}`];
   if (files === undefined || body.length <= INLINE_PATCH_MAX) return kubectl('patch', ...words, '-p', body);
   const file = `${from.metadata.name}-patch.yaml`;
   files[file] = printYaml(JSON.parse(body) as JsonObject);
@@ -57,7 +66,7 @@ function patch(from: KubeObject, to: KubeObject, files: Files | undefined): stri
 }
 
 /** `kubectl set resources`, if only the requests of one container change. */
-function setResources(workload: KubeObject, before: PodSpec, after: PodSpec): string | undefined {
+function setResources(target: Target, before: PodSpec, after: PodSpec): string | undefined {
   const i = after.containers.findIndex((one, at) => !jsonEqual(one, before.containers[at]));
   const container = before.containers[i];
   if (container === undefined) return undefined;
@@ -70,7 +79,7 @@ function setResources(workload: KubeObject, before: PodSpec, after: PodSpec): st
   const choice = containers.length > 1 || before.initContainers ? ['-c', container.name] : [];
   return kubectl(
     'set resources',
-    ...reference(workload),
+    ...reference(target, target.workload),
     ...choice,
     `--requests=${changed.map((pair) => pair.join('=')).join()}`,
   );
@@ -90,16 +99,18 @@ function withEditedTemplate(plan: Plan, workload: KubeObject): KubeObject {
 }
 
 /** So that the next run does not get stuck again. */
-function patchCronJob(
-  { cluster, workload }: Target,
-  plan: Plan,
-  files: Files | undefined,
-): readonly string[] {
-  const owner = ownerOf(cluster.objects, workload);
+function patchCronJob(target: Target, plan: Plan, files: Files | undefined): readonly string[] {
+  const owner = ownerOf(target.cluster.objects, target.workload);
   if (owner?.kind !== 'CronJob') return [];
   const spec = owner['spec'] as { readonly jobTemplate: KubeObject };
   const edited = { ...owner, spec: { ...spec, jobTemplate: withEditedTemplate(plan, spec.jobTemplate) } };
-  return jsonEqual(owner, edited) ? [] : [patch(owner, edited, files)];
+  return jsonEqual(owner, edited) ? [] : [patch(target, owner, edited, files)];
+}
+
+/** Our copy of a real object lacks its environment and arguments, so kubectl must patch the live one into the file. */
+function exportPatched(target: Target, spec: PodSpec, file: string): string {
+  const command = patch(target, target.workload, plain(recreatable(target.workload, spec)), undefined);
+  return `${command} --dry-run=client -o yaml > ${shellWord(file)}`;
 }
 
 /** Only these changes are allowed on an existing Pod. */
@@ -118,19 +129,24 @@ function workloadCommands(
   if (!editsPod(plan) && isStrategyKept) return [];
   const before = (templateOf(workload) ?? pod).spec;
   const after = plain(editedSpec(plan, before));
-  if (isInPlace(target, plan)) return [patch(pod, { ...pod, spec: after }, patchFiles)];
+  if (isInPlace(target, plan)) return [patch(target, pod, { ...pod, spec: after }, patchFiles)];
   if (method === 'recreate') {
     const file = `${workload.metadata.name}-fixed.yaml`;
-    files[file] = printYaml(plain(manifestOf(workload, after)));
-    return [...patchCronJob(target, plan, patchFiles), kubectl('replace', '--force', '-f', file)];
+    const { isReal } = target.cluster;
+    if (!isReal) files[file] = printYaml(plain(manifestOf(workload, after)));
+    return [
+      ...patchCronJob(target, plan, patchFiles),
+      ...(isReal ? [exportPatched(target, after, file)] : []),
+      kubectl('replace', '--force', '-f', file),
+    ];
   }
   const update =
-    (isStrategyKept && setResources(workload, before, after)) ||
-    patch(workload, withStrategyOf(plan, withEditedTemplate(plan, workload)), patchFiles);
+    (isStrategyKept && setResources(target, before, after)) ||
+    patch(target, workload, withStrategyOf(plan, withEditedTemplate(plan, workload)), patchFiles);
   if (method === 'rollout') return [update];
   // Depending on its update strategy, the controller keeps a Pending Pod or has deleted it already.
   const names = waiting.map(({ metadata }) => metadata.name ?? '');
-  return [update, kubectl('delete pod', ...names, ...namespaceFlag(pod), '--ignore-not-found')];
+  return [update, kubectl('delete pod', ...names, ...namespaceFlag(target), '--ignore-not-found')];
 }
 
 export function actionOf(target: Target, plan: Plan, usesPatchFiles: boolean): Action {
@@ -145,13 +161,15 @@ export function actionOf(target: Target, plan: Plan, usesPatchFiles: boolean): A
   );
   const claims = plan.flatMap(({ newClaim }) => {
     if (newClaim === undefined) return [];
+    if (target.cluster.isReal)
+      return `echo ${shellWord(JSON.stringify(newClaim))} | ${kubectl('create', '-f', '-')}`;
     const file = `${newClaim.metadata.name}-claim.yaml`;
     files[file] = printYaml(newClaim as KubeObject as JsonObject);
     return kubectl('create', '-f', file);
   });
   // Nodes are opened last, or Pods of the old template could take them.
   const onNodes = plan.flatMap(({ nodes }) =>
-    nodes ? kubectl(nodes.verb, ...nodes.names, ...nodes.args) : [],
+    nodes ? kubectl(nodes.verb, ...nodes.names, ...operands(nodes.args)) : [],
   );
   return {
     kind: 'kubectl',

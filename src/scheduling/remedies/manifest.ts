@@ -107,3 +107,14 @@ export function manifestOf(object: KubeObject, podSpec: PodSpec): KubeObject {
   };
   return { ...head, spec: { ...mergePatch(job, job.manualSelector ? {} : { selector: null }), template } };
 }
+
+/** Like `manifestOf`, but it removes only what the API server would reject, so that the difference is a short patch. */
+export function recreatable(object: KubeObject, podSpec: PodSpec): KubeObject {
+  if (object.kind === 'Pod') return { ...object, spec: withoutLabelKeyRequirements(podSpec) };
+  const job = object['spec'] as { readonly manualSelector?: boolean };
+  const edited = { ...object, spec: { ...job, template: { ...templateOf(object), spec: podSpec } } };
+  const metadata = { labels: Object.fromEntries(JOB_LABELS.map((label) => [label, null])) };
+  return job.manualSelector
+    ? edited
+    : mergePatch(edited, { metadata, spec: { selector: null, template: { metadata } } });
+}

@@ -121,6 +121,25 @@ function search(target: Target): readonly Solution[] {
   return found.sort((a, b) => rankOf(a) - rankOf(b) || costOf(a.plan) - costOf(b.plan));
 }
 
+/** On a real cluster there is no Undo, so a deletion is always named. */
+function deletionOf(target: Target, { plan, outcome }: Solution): Text | undefined {
+  const {
+    cluster,
+    method,
+    workload: { kind },
+  } = target;
+  if (!cluster.isReal || method !== 'recreate' || !editsPod(plan) || isInPlace(target, plan))
+    return undefined;
+  return text(
+    outcome.hasPreempted
+      ? 'effect.preempt-recreate'
+      : kind === 'Job'
+        ? 'effect.recreate-job'
+        : 'effect.recreate',
+    { kind },
+  );
+}
+
 /** The most serious one. */
 function sideEffectOf(target: Target, { plan, outcome }: Solution): Text {
   if (outcome.hasPreempted) return text('effect.preempt');
@@ -150,7 +169,7 @@ function remedyOf(target: Target, solution: Solution): Remedy {
   return {
     id: idOf(plan),
     changes: plan.map(({ kind, title, field }) => ({ kind, title, field })),
-    sideEffect: sideEffectOf(target, solution),
+    sideEffect: deletionOf(target, solution) ?? sideEffectOf(target, solution),
     action: actionOf(target, plan, false),
     shortAction: actionOf(target, plan, true),
     after: { ...after, pod: outcome.pod, best: after.preemption ? [after.preemption.node] : after.best },

@@ -6,8 +6,7 @@ import { spareNodeOf } from '../../../scheduling/nodes.ts';
 import { runningProfiles } from '../../../scheduling/running-profiles.ts';
 import { perSnapshot } from '../../snapshot.ts';
 
-export const currentCluster = perSnapshot(({ objects, trace }) => {
-  const cluster = schedulingClusterOf(objects);
+export const currentCluster = perSnapshot(({ objects, trace, cluster = schedulingClusterOf(objects) }) => {
   if (trace === undefined) return cluster;
   const parts = trace.parts();
   const main = runningProfiles(

@@ -12,7 +12,7 @@ import { text } from '../../texts.ts';
 export const nodeList = (nodes: readonly { readonly name: string }[]): string =>
   codeList(nodes.map(({ name }) => name)) + (nodes.length > 5 ? ` (${nodes.length})` : '');
 
-function sentenceOf(alike: readonly Obstacle[], nodes: string): Text {
+export function obstacleSentence(alike: readonly Obstacle[], nodes: string): Text {
   const obstacle = alike[0] as Obstacle;
   switch (obstacle.kind) {
     case 'resource': {
@@ -56,7 +56,7 @@ function sentenceOf(alike: readonly Obstacle[], nodes: string): Text {
 export function obstacleSentences(nodes: readonly NodeObstacles[]): readonly Text[] {
   const all = nodes.flatMap(({ name, obstacles }) => obstacles.map((obstacle) => ({ name, obstacle })));
   return [...groupBy(all, ({ obstacle }) => obstacleId(obstacle)).values()].map((group) =>
-    sentenceOf(
+    obstacleSentence(
       group.map(({ obstacle }) => obstacle),
       nodeList(group),
     ),

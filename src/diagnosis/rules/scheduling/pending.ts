@@ -163,7 +163,7 @@ function unschedulable(pod: PodCase, message: string): Finding | undefined {
   return { ...rest.finding, links: [link, ...rest.finding.links] };
 }
 
-const unscheduled = podRule(
+export const unscheduled: Rule = podRule(
   (pod) => !pod.spec.nodeName && isPodActive(pod),
   (pod) => {
     const scheduled = conditionOf(pod.object.status, 'PodScheduled');
