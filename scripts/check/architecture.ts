@@ -16,6 +16,7 @@ const PART_GROUPS = ['engine/control-plane', 'engine/node', 'engine/network', 'e
 const UI_STATE = [
   ...SHARED,
   'diagnosis',
+  'snapshot',
   'ui/kit',
   'ui/trace',
   'ui/narration',
@@ -34,6 +35,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   protocol: ['base', 'kube'],
   scheduling: ['base', 'kube', 'protocol'],
   diagnosis: SHARED,
+  snapshot: [...SHARED, 'diagnosis'],
   lessons: SHARED,
   labs: [...SHARED, 'lessons'],
   'engine/sim': SHARED,
@@ -48,6 +50,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   host: [
     ...SHARED,
     'diagnosis',
+    'snapshot',
     'engine/sim',
     'engine/wires',
     'engine/shell',
@@ -74,7 +77,8 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'ui/learn': [...UI_SHARED, 'ui/addons'],
   'ui/lecture': UI_FEATURES,
   'ui/labs': [...UI_FEATURES, 'labs'],
-  app: [...UI_FEATURES, 'labs', 'ui/labs'],
+  'ui/snapshot': UI_FEATURES,
+  app: [...UI_FEATURES, 'labs', 'ui/labs', 'ui/snapshot'],
 };
 
 const packageOf = (path: string): string | undefined =>

@@ -1,10 +1,12 @@
 /** Runs the command and the npm scripts as a user would. */
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { IS_FULL_RUN } from '../../src/base/testing/test-size.ts';
 import { type CommandSpec, ROOT_COMMAND } from '../../src/host/node/cli-commands.ts';
+import { listText, sampleObjects } from '../../src/snapshot/sample.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 const manifest = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as {
@@ -15,9 +17,15 @@ const manifest = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as
 /** Loads the engine from the cache that the other tests have filled. */
 const CACHED_LOADER = './scripts/check/strip-types.mjs';
 
-function run(args: readonly string[], env: Readonly<Record<string, string>> = {}, loader = CACHED_LOADER) {
+function run(
+  args: readonly string[],
+  env: Readonly<Record<string, string>> = {},
+  loader = CACHED_LOADER,
+  input = '',
+) {
   return spawnSync(process.execPath, ['--import', loader, ...args], {
     cwd: ROOT,
+    input,
     env: { ...process.env, ...env },
     encoding: 'utf8',
     timeout: 100_000,
@@ -57,6 +65,25 @@ describe('kube-orrery', () => {
     expect(broken.status).toBe(0);
     expect(broken.stdout.match(/^Root cause:.*/gm)).toEqual([expect.stringContaining('kube-scheduler/cp-1')]);
     expect(run(args)).toMatchObject({ status: 0, stdout: 'No problems found.\n' });
+  });
+
+  test('diagnose explains a snapshot from a file, a folder or standard input', () => {
+    const text = listText(sampleObjects());
+    const folder = mkdtempSync(join(tmpdir(), 'snapshot-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    writeFileSync(join(folder, 'cluster.json'), text, 'utf16le');
+    writeFileSync(join(folder, 'cut.txt'), text.slice(0, 5000));
+    const piped = run([entry, 'diagnose', '-'], {}, CACHED_LOADER, text);
+    expect(piped).toMatchObject({ status: 0, stdout: expect.stringContaining('84 Insufficient cpu') });
+    expect(run([entry, 'diagnose', folder]).stdout).toBe(piped.stdout);
+    const pod = /^Pod (ml\/.*)/m.exec(piped.stdout)?.[1] ?? '';
+    const { stdout } = run([entry, 'diagnose', join(folder, 'cluster.json'), '--format=json', '--pod', pod]);
+    expect(JSON.parse(stdout)).toMatchObject({ pending: [{ namespace: 'ml', result: 'unschedulable' }] });
+    expect(run([entry, 'diagnose', join(folder, 'cut.txt')])).toMatchObject({
+      status: 2,
+      stdout: '',
+      stderr: expect.stringMatching(/cut.txt:\d+: error: The data is truncated/),
+    });
   });
 
   test.each([['sim'], ['diagnose'], ['serve', '--scenario']])(

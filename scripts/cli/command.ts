@@ -18,8 +18,8 @@ if (args[0] === 'sim') {
   const { simulate } = await import('../../src/host/node/simulate.ts');
   simulate(args.slice(1), SIM_COMMAND.name);
 } else if (args[0] === 'diagnose') {
-  const { diagnoseScenario } = await import('../../src/host/node/diagnose-scenario.ts');
-  diagnoseScenario(args.slice(1), DIAGNOSE_COMMAND.name);
+  const { runDiagnose } = await import('../../src/host/node/diagnose-command.ts');
+  await runDiagnose(args.slice(1), DIAGNOSE_COMMAND.name);
 } else if (args[0] === 'serve') {
   const { serveCluster } = await import('../../src/host/node/serve.ts');
   await serveCluster(args.slice(1), SERVE_COMMAND.name);

@@ -52,6 +52,11 @@ export const LIMITS = {
   handInReplayInSeconds: 60,
   handIns: 1000,
   handInArchiveInBytes: 64 * 2 ** 20,
+  snapshotInBytes: 2048 * 2 ** 20,
+  snapshotObjects: 250_000,
+  snapshotOnPageInBytes: 512 * 2 ** 20,
+  snapshotObjectsOnPage: 50_000,
+  snapshotObjectInBytes: 16 * 2 ** 20,
 } as const;
 
 /** `5,000`, whatever the host's locale. */

@@ -53,6 +53,15 @@ export function decodeText(bytes: Uint8Array, isCut = false): string {
 /** Only for finding ASCII text, such as a marker or a link: other characters may be wrong. */
 export const skimText = (bytes: Uint8Array): string => withoutBom(utf16Text(bytes) ?? utf8Text(bytes));
 
+/** Decodes a large file piece by piece, given its first bytes. Like `skimText`, it replaces invalid bytes. */
+export function streamDecoder(head: Uint8Array): (bytes: Uint8Array) => string {
+  const lowByte = lowByteOfUtf16(head);
+  const decoder = new TextDecoder(lowByte === undefined ? 'utf-8' : lowByte === 0 ? 'utf-16le' : 'utf-16be', {
+    fatal: false,
+  });
+  return (bytes) => decoder.decode(bytes, { stream: true });
+}
+
 function utf16Text(bytes: Uint8Array): string | undefined {
   const lowByte = lowByteOfUtf16(bytes);
   if (lowByte === undefined) return undefined;

@@ -63,11 +63,17 @@ export const SIM_COMMAND = {
 
 export const DIAGNOSE_COMMAND = {
   name: 'kube-orrery diagnose',
-  operands: '<scenario.yaml>',
+  operands: '<scenario.yaml | snapshot... | ->',
   description:
-    'Run a scenario file and explain what is wrong at its end. Prints one chain from symptom to root cause ' +
-    'for each problem.',
-  flags: [SEED_FLAG, UNTIL_FLAG],
+    'Explain the Pending Pods in a snapshot of a real cluster: the output of kubectl get -o json or yaml, or of ' +
+    'kubectl cluster-info dump, from files, folders or standard input (-). Or run a scenario file, and print ' +
+    'one chain from symptom to root cause for each problem at its end.',
+  flags: [
+    { name: 'format', value: 'text|json', default: 'text', description: 'Output format for a snapshot.' },
+    { name: 'pod', value: '[NAMESPACE/]NAME', description: 'Explain only this Pod of a snapshot.' },
+    SEED_FLAG,
+    UNTIL_FLAG,
+  ],
 } as const satisfies CommandSpec;
 
 export const SERVE_COMMAND = {

@@ -4,8 +4,6 @@ import { formatChains, formatGapNotices } from '../../diagnosis/report.ts';
 import { snapshotOf } from '../../diagnosis/snapshot.ts';
 import type { Timeline, World } from '../../engine/world/world.ts';
 import { clusterOf } from '../../protocol/cluster-id.ts';
-import { DIAGNOSE_COMMAND } from './cli-commands.ts';
-import { reportFailure, parseCommandLine } from './command-line.ts';
 import { recordingOf } from './recording.ts';
 import { runScenarioFile } from './run-scenario.ts';
 
@@ -24,14 +22,7 @@ export function reportOn(world: World, timeline: Timeline): string {
   return sections.join('\n');
 }
 
-/** Runs the `diagnose` command. `name` is how the user invoked it, for help and error messages. */
-export function diagnoseScenario(args: readonly string[], name: string): void {
-  const command = { ...DIAGNOSE_COMMAND, name };
-  try {
-    const { values, positionals } = parseCommandLine(command, args);
-    const { world, timeline } = runScenarioFile(positionals[0], values);
-    process.stdout.write(reportOn(world, timeline));
-  } catch (error) {
-    reportFailure(command, error);
-  }
+export function diagnoseScenario(file: string, flags: Parameters<typeof runScenarioFile>[1]): string {
+  const { world, timeline } = runScenarioFile(file, flags);
+  return reportOn(world, timeline);
 }

@@ -1,4 +1,4 @@
-/** `npm run diagnose -- scenario.yaml [--seed 42] [--until 30s]`. */
-import { diagnoseScenario } from './diagnose-scenario.ts';
+/** `npm run diagnose -- FILE`, for a scenario or a snapshot. */
+import { runDiagnose } from './diagnose-command.ts';
 
-diagnoseScenario(process.argv.slice(2), 'npm run diagnose --');
+await runDiagnose(process.argv.slice(2), 'npm run diagnose --');

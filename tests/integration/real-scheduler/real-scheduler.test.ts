@@ -3,8 +3,7 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { IS_FULL_RUN, testSize } from '../../../src/base/testing/test-size.ts';
 import { keyOf, type KubeObject } from '../../../src/kube/json/value.ts';
-import { resources } from '../../../src/kube/kinds/kinds.ts';
-import { type KeyedObject, ObjectIndex } from '../../../src/kube/relations/object-index.ts';
+import { ObjectIndex } from '../../../src/kube/relations/object-index.ts';
 import type { Pod } from '../../../src/kube/types/pod.ts';
 import type { Decision } from '../../../src/protocol/view-state.ts';
 import { schedulingClusterOf } from '../../../src/scheduling/cluster.ts';
@@ -15,6 +14,7 @@ import { decisionOf } from '../../../src/scheduling/framework/decision.ts';
 import { profileOf } from '../../../src/scheduling/framework/profile.ts';
 import { decide } from '../../../src/scheduling/place.ts';
 import { ControlPlane } from './control-plane.ts';
+import { collectionOf, createOn } from './objects.ts';
 import { PRIORITIES, PROFILES, randomCluster } from './random-cluster.ts';
 import { entriesOf, type RealDecision, realDecisionOf } from './real-decision.ts';
 
@@ -36,25 +36,7 @@ const compared = { decisions: 0, withVolumes: 0, messages: 0, scores: 0, preempt
 const rejectors = new Set<string>();
 let plane: ControlPlane;
 
-function collectionOf(kind: string | undefined) {
-  const { group, version, plural, namespaced } = resources.find(
-    (one) => one.kind === kind,
-  ) as (typeof resources)[0];
-  return {
-    path: `${group ? `/apis/${group}` : '/api'}/${version}${namespaced ? '/namespaces/default' : ''}/${plural}`,
-    resource: group ? `${plural}.${group}` : plural,
-  };
-}
-
-/** Returns the object as it is stored, with its defaults. */
-async function create(given: KubeObject): Promise<KeyedObject> {
-  const { path, resource } = collectionOf(given.kind);
-  let object = await plane.call<KubeObject>('POST', path, given);
-  if ('status' in given)
-    object = await plane.call('PATCH', `${path}/${given.metadata.name}/status`, { status: given['status'] });
-  return { key: `${resource}/${keyOf(object)}`, object };
-}
-
+const create = (given: KubeObject) => createOn(plane, given);
 const listPods = async () => (await plane.call<{ items: readonly Pod[] }>('GET', PODS)).items;
 const remove = (path: string) => plane.call('DELETE', `${path}?gracePeriodSeconds=0`);
 

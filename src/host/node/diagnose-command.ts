@@ -1,0 +1,50 @@
+/** The `diagnose` command. The engine loads only for a scenario. */
+import { statSync } from 'node:fs';
+import { looksLikeSnapshot } from '../../snapshot/detect.ts';
+import { startOf } from '../../snapshot/read/sniff.ts';
+import { DIAGNOSE_COMMAND } from './cli-commands.ts';
+import { parseCommandLine, reportFailure } from './command-line.ts';
+import { streamOf } from './text-file.ts';
+
+/** API objects, a table from kubectl, an error from kubectl, or an archive. */
+const FROM_A_CLUSTER = /^(?:items:|apiVersion:|NAME|Name:|[Ee]rror\b|PK)|"(?:items|apiVersion|metadata)" *:/m;
+
+/** A broken file that shows no sign of a dump gets a scenario's error messages. */
+async function isScenario(path: string): Promise<boolean> {
+  if (path === '-') return false;
+  const stats = statSync(path, { throwIfNoEntry: false });
+  if (stats === undefined || stats.isDirectory()) return stats === undefined;
+  const start = await startOf(streamOf(path));
+  if (start.trim() === '') return /\.ya?ml$/.test(path);
+  return !looksLikeSnapshot(start) && (/^steps:|"steps" *:/m.test(start) || !FROM_A_CLUSTER.test(start));
+}
+
+/** `name` is how the user invoked it, for help and error messages. */
+export async function runDiagnose(args: readonly string[], name: string): Promise<void> {
+  const command = { ...DIAGNOSE_COMMAND, name };
+  // `| head` closes the pipe early.
+  process.stdout.on('error', (error: NodeJS.ErrnoException) => {
+    if (error.code !== 'EPIPE') throw error;
+  });
+  try {
+    const { values, positionals } = parseCommandLine(command, args);
+    const [first] = positionals;
+    if (first === undefined) throw new Error('name a scenario file or a snapshot, or - for standard input.');
+    if (!['text', 'json'].includes(values.format))
+      throw new Error(`--format is "${values.format}"; use text or json.`);
+    if (await isScenario(first)) {
+      const { diagnoseScenario } = await import('./diagnose-scenario.ts');
+      const report = diagnoseScenario(first, values);
+      if (values.format !== 'text' || values.pod !== undefined)
+        throw new Error('--format json and --pod need a snapshot, not a scenario.');
+      process.stdout.write(report);
+    } else {
+      if (values.until !== undefined)
+        throw new Error('--until needs a scenario. A snapshot is not simulated.');
+      const { diagnoseSnapshot } = await import('./diagnose-snapshot.ts');
+      process.stdout.write(await diagnoseSnapshot(positionals, values));
+    }
+  } catch (error) {
+    reportFailure(command, error);
+  }
+}
