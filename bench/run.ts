@@ -10,6 +10,7 @@ const BENCHES: readonly (readonly [name: string, run: Bench])[] = [
   ['pods', () => runBundled('pods')],
   ['plugin', () => runBundled('plugin')],
   ['scheduling', () => runBundled('scheduling')],
+  ['snapshot', async () => (await import('./snapshot.ts')).run()],
   ['seek', () => runBundled('seek')],
   ['network', () => runBundled('network')],
   ['fault-tests', () => runBundled('fault-tests')],

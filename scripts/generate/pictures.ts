@@ -144,6 +144,8 @@ const SHOTS: readonly Shot[] = [
   ...['hands-on-drain', 'hands-on-full', 'hands-on-pending'].map(
     (name): Shot => ({ name, state: name, view: { theme: 'light' }, size: LAPTOP }),
   ),
+  { name: 'snapshot', state: 'snapshot-pending', view: { theme: 'light' }, size: LAPTOP },
+  { name: 'snapshot-zh', state: 'snapshot-pending', view: { theme: 'light', locale: 'zh-CN' }, size: LAPTOP },
   ...STORY,
   ...CLASS,
   ...THEMES.map((theme) => ({

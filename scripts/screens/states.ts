@@ -21,6 +21,7 @@ import { KUBELET_STATES } from './kubelet-states.ts';
 import { XRAY_STATES } from './xray-states.ts';
 import { LAB_STATES } from './lab-states.ts';
 import { HANDS_ON_STATES } from './hands-on-states.ts';
+import { SNAPSHOT_STATES } from './snapshot-states.ts';
 import { LECTURE_STATES } from './lecture-states.ts';
 import { OBSERVABILITY_STATES } from './observability-states.ts';
 import { NETWORK_STATES } from './network-states.ts';
@@ -189,6 +190,7 @@ export const STATES: readonly ScreenState[] = Object.entries({
   ...LAB_STATES,
   ...LECTURE_STATES,
   ...HANDS_ON_STATES,
+  ...SNAPSHOT_STATES,
   ...OBSERVABILITY_STATES,
 }).map(([name, enter]) => ({ name, enter }));
 

@@ -26,6 +26,7 @@ import { ADDONS } from '../ui/addons/addons.ts';
 import { showFullArchitecture } from '../ui/architecture/show-full-architecture.ts';
 import { registerAddons } from '../ui/widgets/addon-registry.ts';
 import { gestureHosts } from '../ui/session/gesture-host.ts';
+import { listenForSnapshots } from './snapshot-layer.tsx';
 
 /** In development `?sample` shows a fixed story without an engine. */
 async function choosePort(): Promise<EnginePort> {
@@ -73,6 +74,7 @@ function boot(engine: EnginePort): void {
   session.store.subscribe((state, before) => writePreferences(state, before, session.isLending));
   keepThroughVisits(session);
   enableKubectlBridge(session);
+  listenForSnapshots();
   listenForDroppedFiles(session);
   createRoot(document.querySelector('#root') as HTMLElement).render(
     <ErrorBoundary>

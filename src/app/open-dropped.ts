@@ -4,7 +4,8 @@ import { LIMITS } from '../base/limits.ts';
 import { isGrading } from '../ui/labs/assignments/store.ts';
 import { bridgeTarget } from '../ui/session/kubectl-bridge/terminal-state.ts';
 import type { Session } from '../ui/session/session.ts';
-import { uploadFiles } from '../ui/panels/terminal/upload/upload-files.ts';
+import { openSnapshotFrom, uploadFiles } from '../ui/panels/terminal/upload/upload-files.ts';
+import { isSnapshotOpen } from '../ui/session/snapshot-request.ts';
 
 const isJson = (start: string): boolean => /^\s*(?:(?:\[\s*)?\{|\/[/*])/.test(start);
 
@@ -19,6 +20,7 @@ async function skim(file: File | undefined): Promise<string> {
 /** A lesson, a playlist, a lab, a moment or a trace. */
 function isPageFile(name: string, text: string): boolean {
   if (/\.(?:lesson|playlist|lab)\b/.test(name)) return true;
+  if (/^\s*\{\s*"(?:apiVersion|kind|items)"/.test(text)) return false;
   if (!isJson(text)) return /^(?:playlist|world):/m.test(text) && !/^apiVersion:/m.test(text);
   const isMoment = ['"version"', '"world"', '"acts"'].every((key) => text.includes(key));
   return (
@@ -35,6 +37,7 @@ export async function openDropped(
   items: readonly (File | FileSystemEntry)[],
   first: File | undefined,
 ): Promise<void> {
+  if (isSnapshotOpen()) return openSnapshotFrom(items);
   const text = await skim(first);
   if (isGrading(session) || isAssignmentOrHandIn(text)) {
     const { openClassFiles } = await import('../ui/labs/assignments/open-inputs.ts');

@@ -29,8 +29,9 @@ export function listenForDroppedFiles(session: Session): void {
 /** `#first-pod:5` or `#first-pod@5`, a lesson's step, or the letters of what was done. */
 const SHORT = /^#(?:[^=&]+[@:]\d+|[\dA-Z]{4}(?:-[\dA-Z]{1,4}){2,})$/;
 
-/** Fragments that other code handles: none, the skip link, the first page, a moment, a playlist, class work and the lesson index. */
-const HANDLED_ELSEWHERE = /^$|^#(?:map$|intro$|v\d+\.|(?:playlist|assignment|hand-in)=|lessons(?:\/|$))/;
+/** Fragments that other code handles: none, the skip link, the first page, a snapshot, a moment, a playlist, class work and the lesson index. */
+const HANDLED_ELSEWHERE =
+  /^$|^#(?:map$|intro$|snapshot$|v\d+\.|(?:playlist|assignment|hand-in)=|lessons(?:\/|$))/;
 
 /**
  * `?lesson=my.lesson` begins the lesson that lies beside the page, `#first-pod@5` brings a late-comer to a lesson's step. With a moment in the address, the lesson of a file

@@ -29,6 +29,7 @@ import { usePodHighlight } from '../ui/widgets/objects/use-pod-highlight.ts';
 import css from './shell.module.css';
 import { Stage } from './stage.tsx';
 import { useHasSelection, useIsNarrow, usePageLayout } from './use-page-layout.ts';
+import { SnapshotLayer } from './snapshot-layer.tsx';
 
 const RequestList = lazy(async () => ({
   default: (await import('../ui/panels/trace/request-list.tsx')).RequestList,
@@ -82,6 +83,7 @@ export function Page() {
       <KeyNames value={keyNames}>
         <TooltipLayer>
           <ShellOrLabs />
+          <SnapshotLayer />
         </TooltipLayer>
       </KeyNames>
     </TextProvider>

@@ -14,6 +14,7 @@ import { nextMachineName } from '../../ui/widgets/objects/node-machines.ts';
 import { type Localized, TRANSLATORS } from '../../ui/search/search-index.ts';
 import { runTypedCommand } from '../../ui/panels/terminal/run-typed-command.ts';
 import type { Entry } from './entry.ts';
+import { openSnapshot } from '../../ui/session/snapshot-request.ts';
 
 const optionalText =
   (code: string): Localized =>
@@ -45,6 +46,7 @@ export function searchOnlyCommands(roster: readonly RosterEntry[]): readonly Ent
       'search.architecture-tour',
       (session) => void openArchitecture(session, { tour: true }),
     ),
+    entry('snapshot', 'shell.snapshot', () => openSnapshot()),
     entry('cluster', 'search.cluster', (session) => setView(session, 'cluster')),
     ...(machine === undefined
       ? []

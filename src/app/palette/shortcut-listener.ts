@@ -4,6 +4,7 @@ import type { Session } from '../../ui/session/session.ts';
 import { permits } from '../../ui/session/permissions.ts';
 import { pageCommands } from '../../ui/panels/commands/commands.ts';
 import { commandOfKey, isClickerKey, isSingleKey, keyPressOf } from '../../ui/panels/commands/keys.ts';
+import { isSnapshotOpen } from '../../ui/session/snapshot-request.ts';
 
 const commandById = new Map(pageCommands.map((command) => [command.id, command]));
 
@@ -91,8 +92,8 @@ export function useShortcuts(isOn: boolean, firstPage: Session | null = null): v
   const shown = firstPage ?? session;
   useEffect(() => {
     if (!isOn) return undefined;
-    const first = (event: KeyboardEvent) => handleFirst(event, session, shown);
-    const listen = (event: KeyboardEvent) => handle(event, session, shown);
+    const first = (event: KeyboardEvent) => isSnapshotOpen() || handleFirst(event, session, shown);
+    const listen = (event: KeyboardEvent) => isSnapshotOpen() || handle(event, session, shown);
     window.addEventListener('pointerdown', noteClick, true);
     window.addEventListener('keydown', first, true);
     window.addEventListener('keydown', listen);

@@ -47,6 +47,7 @@ import type enSearch from './i18n/en/search.json';
 import enShare from './i18n/en/share.json';
 import enShell from './i18n/en/shell.json';
 import enSimplified from './i18n/en/simplified.json';
+import type enSnapshot from './i18n/en/snapshot.json';
 import type enStage from './i18n/en/stage.json';
 import type enState from './i18n/en/state.json';
 import enStorage from './i18n/en/storage.json';
@@ -129,6 +130,7 @@ export type TextCode =
   | keyof typeof enShare
   | keyof typeof enShell
   | keyof typeof enSimplified
+  | keyof typeof enSnapshot
   | keyof typeof enStage
   | keyof typeof enState
   | keyof typeof enStorage

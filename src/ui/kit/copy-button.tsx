@@ -6,7 +6,7 @@ import { useText } from './i18n.ts';
 const SAID_FOR_MS = 2_000;
 
 /** False when the browser refuses. */
-async function copy(text: string): Promise<boolean> {
+export async function copyToClipboard(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text);
     return true;
@@ -39,7 +39,7 @@ export function CopyButton({ text, label }: { readonly text: string; readonly la
       iconSize={14}
       label={isCopied ? t('share.copied') : label}
       data-line={text}
-      onClick={() => void copy(text).then(setCopied)}
+      onClick={() => void copyToClipboard(text).then(setCopied)}
     />
   );
 }

@@ -39,7 +39,7 @@ export function diagnosisAt(
   const known = latest.get(trace);
   if (known?.stamp === stamp) return known.diagnosis;
   const { diagnose, diagnoseSubject, snapshotOf } = rules;
-  const snapshot = snapshotOf(trace, us, epochSeconds);
+  const snapshot = trace.imported ?? snapshotOf(trace, us, epochSeconds);
   const diagnosis = {
     chains: diagnose(snapshot),
     chainsOf: (subject: string) => diagnoseSubject(snapshot, subject),

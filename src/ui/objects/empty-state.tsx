@@ -51,6 +51,7 @@ export function NoObjects() {
   const t = useText();
   const session = useSession();
   const rejection = useThrottledAtPlayhead(rejectionAt);
+  if (session.trace.imported) return <p className={css.empty}>{t('objects.empty.snapshot')}</p>;
   return (
     <div className={css.empty}>
       <h2 className="type-title">

@@ -182,7 +182,12 @@ export function ObjectsView() {
   );
 
   return (
-    <div className={css.view} data-objects-view data-presented={isPresentedStep}>
+    <div
+      className={css.view}
+      data-objects-view
+      data-imported={session.trace.imported !== undefined}
+      data-presented={isPresentedStep}
+    >
       <Toolbar
         graph={graph}
         scene={scene}
@@ -213,6 +218,7 @@ export function ObjectsView() {
           )
         )}
       </div>
+
       <ControlPlaneStrip
         activity={activity}
         kinds={kinds}

@@ -1,9 +1,10 @@
-/** A read-only session over another trace that shares the page's playhead. */
+/** Sessions without an engine or storage, for views of another trace. */
 import type { FrameSource } from '../playback/frames.ts';
 import { memoryJournal } from '../storage/journal.ts';
 import { Session } from './session.ts';
 import type { SessionState } from './state.ts';
-import type { TraceWindow } from '../trace/trace-window.ts';
+import { TraceWindow } from '../trace/trace-window.ts';
+import { preferencesOf } from './follow-preferences.ts';
 
 /** What a view shows as the page does. Selection, highlights and menus are its own. */
 const shared = (state: SessionState) => ({
@@ -58,4 +59,33 @@ export function openReadOnlyView(
       for (const stop of stops) stop();
     },
   };
+}
+
+/** Lets the usual views draw a real cluster's objects. It shares only preferences with the page. */
+export function importedSession(page: Session, snapshot: NonNullable<TraceWindow['imported']>): Session {
+  const trace = new TraceWindow();
+  trace.imported = snapshot;
+  const objects = snapshot.objects.all.map((entry) => ({ ...entry, atUs: 0 }));
+  trace.apply({
+    kind: 'trace',
+    branch: '',
+    rewindToUs: -1,
+    keptEvents: 0,
+    events: [],
+    viewStates: [],
+    objects,
+    faults: [],
+    frontierUs: 0,
+    hash: '',
+  });
+  const settings = { ...preferencesOf(page.state), mode: 'playground', engine: 'ready' } as const;
+  return new Session({
+    port: deaf,
+    frames: noFrames,
+    journal: memoryJournal(),
+    seed: 0,
+    preset: '',
+    settings,
+    trace,
+  });
 }

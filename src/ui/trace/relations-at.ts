@@ -17,10 +17,13 @@ export function relationsAt(trace: TraceWindow, us: number): RelatedObjects {
   const stamp = `${trace.cuts} ${trace.objectEpoch(us)} ${Math.floor(us / 1_000_000)}`;
   const known = latest.get(trace);
   if (known?.stamp === stamp) return known.value;
-  const index = new ObjectIndex(
-    trace.objectsAt(us) as readonly KeyedObject<unknown>[] as readonly KeyedObject[],
-  );
-  const value = { index, relations: relationsOf(index, listeningPortsAt(trace, us)) };
+  const index =
+    trace.imported?.objects ??
+    new ObjectIndex(trace.objectsAt(us) as readonly KeyedObject<unknown>[] as readonly KeyedObject[]);
+  const value = {
+    index,
+    relations: relationsOf(index, trace.imported ? undefined : listeningPortsAt(trace, us)),
+  };
   latest.set(trace, { stamp, value });
   return value;
 }

@@ -21,6 +21,7 @@ import { StringPool } from './string-pool.ts';
 import { Tempo } from './tempo.ts';
 import { countUpTo, insertSorted, lastUpTo } from './sorted-index.ts';
 import { TrafficLog } from './traffic/traffic-log.ts';
+import type { DiagnosedSnapshot } from '../../diagnosis/rule.ts';
 
 const timeOf = (entry: { readonly atUs: number }) => entry.atUs;
 const NO_EVENTS: readonly never[] = [];
@@ -49,6 +50,8 @@ export class TraceWindow {
   frontierUs = 0;
   hash = '';
   branch = '';
+  /** Set if the objects are a real cluster's. Such a trace has one instant and no events. */
+  imported: DiagnosedSnapshot | undefined;
 
   /** All events by time. */
   readonly events: TraceEvent[] = [];

@@ -2,6 +2,7 @@ import { DIAGNOSIS_TEXTS } from '../../../diagnosis/texts.ts';
 import { SCHEDULING_TEXTS } from '../../../scheduling/texts.ts';
 import { chinese } from '../catalog-zh-cn.ts';
 import { english, type Translations } from '../catalog.ts';
+import { SNAPSHOT_TEXTS } from '../../../snapshot/texts.ts';
 
 const files = import.meta.glob<Translations['en']>(['../i18n/*/*.json', '../../addons/*/i18n/*/*.json'], {
   import: 'default',
@@ -16,6 +17,7 @@ const areaOf = (path: string): string =>
 export const areas: Readonly<Record<string, Translations>> = Object.fromEntries([
   ['diagnosis-rules', DIAGNOSIS_TEXTS],
   ['scheduling', SCHEDULING_TEXTS],
+  ['snapshot-results', SNAPSHOT_TEXTS],
   ...Object.entries(files)
     .filter(([path]) => path.includes('/i18n/en/'))
     .map(

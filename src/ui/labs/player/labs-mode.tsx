@@ -2,7 +2,7 @@
 import { type ReactNode, useEffect } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { CommandMarks } from '../../panels/terminal/command-marks.ts';
-import { SessionProvider, useSession, useSessionState } from '../../session/hooks.ts';
+import { SessionProvider } from '../../session/hooks.ts';
 import { AssignmentsPage } from '../assignments/assignments-page.tsx';
 import { GradingPage } from '../grading/grading-page.tsx';
 import { LabIndex } from '../index/lab-index.tsx';
@@ -21,6 +21,7 @@ import css from './player.module.css';
 import { Results } from './results.tsx';
 import { TaskPanel } from './task-panel.tsx';
 import { useRun } from './use-run.ts';
+import { usePausedPage } from '../../session/use-paused-page.ts';
 
 declare global {
   interface Window {
@@ -53,17 +54,6 @@ export function LabsMode({ connect, workspace }: LabsModeProps) {
       <ErrorDialog />
     </ConnectEngineContext>
   );
-}
-
-/** The cluster of Learn and the Playground waits until the user is back. */
-function usePausedPage(): void {
-  const { playhead } = useSession();
-  const isStarting = useSessionState((state) => state.engine === 'starting');
-  useEffect(() => {
-    if (isStarting || !playhead.playing) return undefined;
-    playhead.pause();
-    return () => playhead.play();
-  }, [playhead, isStarting]);
 }
 
 function CurrentPage({ workspace }: Pick<LabsModeProps, 'workspace'>) {

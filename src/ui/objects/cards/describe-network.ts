@@ -24,6 +24,9 @@ interface Slice extends KubeObject {
 
 const specOf = (service: KubeObject): ServiceSpec => service['spec'] ?? {};
 
+const knowsEndpoints = ({ metadata }: KubeObject, { index }: DescribeContext): boolean =>
+  index.covers('endpointslices.discovery.k8s.io', metadata.namespace);
+
 function endpointsOf({ metadata }: KubeObject, { index }: DescribeContext) {
   const all = index
     .list<Slice>('endpointslices.discovery.k8s.io', metadata.namespace)
@@ -37,6 +40,7 @@ export const describeService: Describe = (object, _, context) => {
   const { type, clusterIP, externalName } = specOf(object);
   const note = clusterIP === 'None' ? 'headless' : type === 'ClusterIP' ? undefined : type;
   if (type === 'ExternalName') return { note, lines: [{ text: externalName }] };
+  if (!knowsEndpoints(object, context)) return { note, lines: [{ text: clusterIP }] };
   const { ready, total } = endpointsOf(object, context);
   const endpoints: Line =
     ready > 0
@@ -77,6 +81,8 @@ export const describeEndpointSlice: Describe = (object, _, { t }) => {
 function backendStatus(from: string, field: string, key: string, context: DescribeContext): Status {
   const { t, index, relationsFrom } = context;
   const service = index.get(key);
+  if (service ? !knowsEndpoints(service, context) : !index.covers('services', key.split('/')[1]))
+    return { glyph: 'unknown', word: t('objects.path.unknown') };
   if (service === undefined) return { glyph: 'failed', word: t('objects.card.not-found') };
   const backend = field.slice(0, field.lastIndexOf('.'));
   const edges = [

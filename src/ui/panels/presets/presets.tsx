@@ -1,3 +1,4 @@
+import { Camera } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
 import { type AddOnName, PROXY_MODES, RUNTIMES, withAddOn } from '../../../protocol/presets.ts';
 import { Button } from '../../kit/button.tsx';
@@ -18,6 +19,7 @@ import {
 } from './choices.ts';
 import css from './presets.module.css';
 import { RunningCluster } from './running-cluster.tsx';
+import { openSnapshot } from '../../session/snapshot-request.ts';
 
 /** Changes the running cluster, or opens another one with a different size and add-ons. */
 export function Presets() {
@@ -30,6 +32,16 @@ export function Presets() {
       title={t('shell.presets')}
       onOpenChange={(now) => session.set({ overlay: now ? 'presets' : null })}
     >
+      <Button
+        icon={Camera}
+        className={css.snapshot}
+        onClick={() => {
+          session.set({ overlay: null });
+          openSnapshot();
+        }}
+      >
+        {t('shell.snapshot')}
+      </Button>
       <RunningCluster />
       <PresetForm />
     </Sheet>

@@ -146,7 +146,7 @@ test('every obstacle of every node is drawn, and the matching constraints remove
 test('the picture and its headline are about the obstacle that decides', () => {
   const { trace, run, submit, podsOf, textsFor } = openCluster();
   const headlineOf = (pod: Pod) =>
-    t.say(pendingHeadline(explainPod(schedulingClusterAt(trace, trace.frontierUs), pod)));
+    t.say(pendingHeadline(explainPod(schedulingClusterAt(trace, trace.frontierUs), pod), t));
   submit('db', { kind: 'Deployment', memoryInMi: 5120 });
   submit('search', { memoryInMi: 4096 });
   const [search] = podsOf('search') as [Pod];

@@ -2,10 +2,12 @@ import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { readUserFile } from '../../session/read-user-file.ts';
 import type { Session } from '../../session/session.ts';
+import { divertSnapshot } from '../../session/snapshot-files.ts';
 
 /** Inserts dropped files. CodeMirror's own handler reads every file as UTF-8, and replaces invalid bytes. */
 export function fileDrop(session: Session, repair = (text: string) => text): Extension {
   const insertFiles = async (view: EditorView, files: readonly File[], at: number) => {
+    if (await divertSnapshot(files)) return;
     const texts = await Promise.all(files.map((file) => readUserFile(session, file)));
     if (!texts.every((text) => text !== null)) return;
     const insert = texts.map(repair).join('\n');

@@ -85,13 +85,15 @@ export function CommandLine({ line }: { readonly line: string }) {
   return (
     <div className={css.command}>
       <code>{line}</code>
-      <IconButton
-        size="small"
-        icon={Play}
-        iconSize={13}
-        label={t('object.run')}
-        onClick={() => void runInTerminal(session, line)}
-      />
+      {!session.trace.imported && (
+        <IconButton
+          size="small"
+          icon={Play}
+          iconSize={13}
+          label={t('object.run')}
+          onClick={() => void runInTerminal(session, line)}
+        />
+      )}
       <CopyButton text={line} label={t('panels.copy')} />
     </div>
   );

@@ -8,14 +8,21 @@ import type { Session } from '../../../session/session.ts';
 import { terminalContextAt } from '../../../widgets/terminal-input/terminal-context.ts';
 import '../texts.ts';
 import { sizesOf, uploadRefusal } from './plan-upload.ts';
+import { dataFilesOf, hasSnapshot } from '../../../session/snapshot-files.ts';
+import { openSnapshot } from '../../../session/snapshot-request.ts';
 
 const NAMES_SHOWN_MAX = 3;
 
 const isEntry = (item: File | FileSystemEntry): item is FileSystemEntry => 'isDirectory' in item;
 
 /** Collects files by relative path. It stops past the limit, because a folder may be huge. */
-async function collect(item: File | FileSystemEntry, prefix: string, into: Map<string, File>): Promise<void> {
-  if (into.size > LIMITS.filesPerFileSystem || item.name === '.git' || item.name === '.DS_Store') return;
+async function collect(
+  item: File | FileSystemEntry,
+  prefix: string,
+  into: Map<string, File>,
+  countMax: number,
+): Promise<void> {
+  if (into.size > countMax || item.name === '.git' || item.name === '.DS_Store') return;
   const path = prefix + item.name;
   if (!isEntry(item)) into.set(path, item);
   else if (item.isFile)
@@ -32,14 +39,24 @@ async function collect(item: File | FileSystemEntry, prefix: string, into: Map<s
         reader.readEntries(resolve, reject);
       });
     for (let batch = await nextBatch(); batch.length > 0; batch = await nextBatch())
-      for (const entry of batch) await collect(entry, `${path}/`, into);
+      for (const entry of batch) await collect(entry, `${path}/`, into, countMax);
   }
 }
 
-export async function collectFiles(items: readonly (File | FileSystemEntry)[]): Promise<Map<string, File>> {
+export async function collectFiles(
+  items: readonly (File | FileSystemEntry)[],
+  countMax: number = LIMITS.filesPerFileSystem,
+): Promise<Map<string, File>> {
   const found = new Map<string, File>();
-  for (const item of items) await collect(item, '', found);
+  for (const item of items) await collect(item, '', found, countMax);
   return found;
+}
+
+/** The folder of a large cluster has more files than the terminal takes, and none may be left out. */
+export async function openSnapshotFrom(items: readonly (File | FileSystemEntry)[]): Promise<void> {
+  const found = await collectFiles(items, Number.POSITIVE_INFINITY);
+  const files = dataFilesOf(found);
+  openSnapshot(files.length > 0 ? files : [...found.values()]);
 }
 
 function listOf(names: readonly string[]): string {
@@ -62,8 +79,12 @@ async function textOf(file: File): Promise<string | null> {
 
 type Outcome = { readonly refusal: TranslatableText } | { readonly saved: TranslatableText };
 
-async function upload(session: Session, items: readonly (File | FileSystemEntry)[]): Promise<Outcome> {
+async function upload(
+  session: Session,
+  items: readonly (File | FileSystemEntry)[],
+): Promise<Outcome | 'snapshot'> {
   const found = await collectFiles(items);
+  if (await hasSnapshot(found.values())) return 'snapshot';
   const existing = terminalContextAt(session, UPLOAD).files;
   const early = uploadRefusal(new Map([...found].map(([name, { size }]) => [name, size])), existing);
   if (early !== null) return { refusal: early };
@@ -98,6 +119,7 @@ export async function uploadFiles(
     if (!(error instanceof DOMException)) throw error;
     return { refusal: { code: 'terminal.upload.unreadable', params: { error: error.message } } };
   });
+  if (outcome === 'snapshot') return openSnapshotFrom(items);
   session.unsay('refusal' in outcome ? 'uploaded' : 'upload');
   if ('refusal' in outcome) return session.say({ id: 'upload', tone: 'problem', text: outcome.refusal });
   session.say({ id: 'uploaded', tone: 'note', text: outcome.saved });

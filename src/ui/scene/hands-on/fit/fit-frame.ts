@@ -52,7 +52,7 @@ const OUTLINES = { chosen: TONES.good, pointed: INK, none: false } as const;
 export const verdictsId = (node: string): string => `verdicts:${node}`;
 export const barId = (node: string): string => `bar:${node}`;
 
-interface RowStyle {
+export interface RowStyle {
   readonly pose: FitPose;
   readonly scale: Scale;
   readonly card: Size;
@@ -90,10 +90,18 @@ function gaugeBox(track: Track, { pod, words }: FitPose, width: number): Box {
   );
 }
 
-function cardBox({ name, track, gauge: other, free, marks, ticket, outline }: FitRow, style: RowStyle): Box {
+export function cardBox(
+  { name, track, gauge: other, free, marks, ticket, outline }: FitRow,
+  style: RowStyle,
+): Box {
   const { pose, scale, card } = style;
   const width = trackWidthOf(style);
-  const [title, amount] = [nodeTitle(name, scale.subject), word(free, scale.label, 'var(--t2)')];
+  const [title, amount] = [
+    nodeTitle(name, scale.subject, {
+      lettersMax: Math.max(16, Math.floor((width - 30) / scale.subject / 0.6)),
+    }),
+    word(free, scale.label, 'var(--t2)'),
+  ];
   // A low card has no third line.
   const isLow = card.height < 96;
   const labels = marks.filter(({ kind }) => isLow || kind === 'label');
@@ -212,7 +220,7 @@ function verdictsBox({ name, verdicts, group }: FitRow, style: RowStyle): Box {
 }
 
 /** What reaches out of a card, or lies across its blocks. */
-function overlaysOf(
+export function overlaysOf(
   { name, track, overflow, repeller, ticket, group }: FitRow,
   items: readonly Item[],
   style: RowStyle,

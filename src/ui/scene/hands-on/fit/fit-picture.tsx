@@ -14,6 +14,7 @@ import { appStyle } from '../controls/box-view.tsx';
 import { fitFrameOf } from './fit-frame.ts';
 import type { FitPose, FitRow } from './fit-pose.ts';
 import css from './fit.module.css';
+import { groupFrameOf, GROUPS_FROM_WIDTH } from './group-frame.ts';
 
 const GLIDE_IN_MS = 260;
 /** Free at the frame's right, for a line to what is beside the picture. */
@@ -51,6 +52,9 @@ function GlidingFrame({ frame }: { readonly frame: Frame }) {
   return <FrameView frame={shown} />;
 }
 
+const hasPanels = ({ rows, spread, claim }: FitPose, { width }: Size): boolean =>
+  rows[0]?.chart !== undefined && !spread && !claim && width >= GROUPS_FROM_WIDTH;
+
 const rowLabel = ({ name, group, verdicts, free }: FitRow): string =>
   `${group?.title ?? name}: ${verdicts.map(({ text, detail }) => (detail ? `${text} (${detail})` : text)).join(', ') || free}`;
 
@@ -67,7 +71,10 @@ export function FitPicture({
   const frame = useMemo(
     () =>
       size.width > 0
-        ? fitFrameOf(pose, { width: size.width - LINK_LANE, height: size.height - 1 })
+        ? (hasPanels(pose, size) ? groupFrameOf : fitFrameOf)(pose, {
+            width: size.width - LINK_LANE,
+            height: size.height - 1,
+          })
         : undefined,
     [pose, size],
   );

@@ -27,7 +27,9 @@ import { resourceTrack, tileTrack, type TrackContext } from '../../stage/views/t
 import { type BindingView, bindingViewOf } from './binding-path.ts';
 import { blockingClaimOf, type ClaimView, claimViewOf } from './claim.ts';
 import { freeText, isLackOf, type Measure, measureOf, type Resource, RESOURCES } from './measure.ts';
-import { podNamesOf, verdictOf, type Verdict, namesOf } from './obstacles.ts';
+import { groupVerdictOf, podNamesOf, verdictOf, type Verdict, namesOf } from './obstacles.ts';
+import { groupedByObstacles } from '../../../../scheduling/groups.ts';
+import { type GroupChart, groupChartOf } from './group-chart.ts';
 
 /** More nodes are grouped by their obstacles. */
 export const ROWS_MAX = 6;
@@ -50,6 +52,8 @@ export interface FitRow {
   readonly repeller: string | undefined;
   readonly verdicts: readonly Verdict[];
   readonly outline: 'chosen' | 'pointed' | 'none';
+  /** Set in an overview. */
+  readonly chart?: GroupChart;
   /** The nodes with the same obstacles, and what each has free, as shares. The row shows the nearest miss. */
   readonly group:
     | {
@@ -99,6 +103,10 @@ export interface FitOptions {
   readonly hidesChoice?: boolean;
   readonly pointed?: string | undefined;
   readonly isOwnChoice?: boolean;
+  /** Nodes cannot be picked, so many of them can be drawn as panels. */
+  readonly isOverview?: boolean;
+  /** Takes the place of "Fits" if something could not be checked. */
+  readonly doubt?: string | undefined;
   /** The picture is about where a remedy would place the Pod. */
   readonly isRemedy?: boolean;
   /** The Pod once it has a node. */
@@ -132,8 +140,8 @@ const victimsOn = (
   { explanation: { preemption }, hidesChoice, bound }: Context,
 ): readonly string[] => (preemption?.node === name && !hidesChoice && !bound ? preemption.victims : []);
 
-const isChosen = ({ name }: NodeFit, { explanation, replicas, hidesChoice }: Context): boolean =>
-  !hidesChoice && (replicas ? replicas.has(name) : explanation.best.includes(name));
+const isChosen = ({ name }: NodeFit, { explanation, replicas, hidesChoice, doubt }: Context): boolean =>
+  !hidesChoice && !doubt && (replicas ? replicas.has(name) : explanation.best.includes(name));
 
 function fitWordOf(fit: NodeFit, context: Context): TextCode {
   const { bound, isOwnChoice } = context;
@@ -158,6 +166,7 @@ function verdictsOf(fit: NodeFit, context: Context): readonly Verdict[] {
     ];
   if (fit.obstacles.length > 0) return fit.obstacles.map((obstacle) => verdictOf(obstacle, explanation, t));
   if (context.isClaimInTheWay) return [{ text: t('hands.claim.onlyObstacle'), tone: 'plain', detail: '' }];
+  if (context.doubt) return [{ text: context.doubt, tone: 'plain', detail: '' }];
   const score =
     fit.score === null || hidesChoice || context.isRemedy || !context.hasChoice
       ? ''
@@ -337,34 +346,41 @@ function rowsOf(context: Context): readonly FitRow[] {
       ...singleRowOf(fit, context),
       group: undefined,
     }));
-  const groups = groupBy(nodes.toSorted(byPromise(context)), (fit) =>
-    verdictsOf(fit, context)
-      .map(({ text, mark, detail }) => text + (mark ? detail : ''))
-      .join(),
-  );
-  const rankOf = (same: readonly NodeFit[]) => (same[0]?.obstacles.length === 0 ? nodes.length : same.length);
-  return [...groups.values()]
-    .sort((a, b) => rankOf(b) - rankOf(a))
-    .map((same) => {
-      const shown =
-        same.find(({ name }) => name === (bound?.spec.nodeName ?? pointed)) ??
-        same.find((fit) => isChosen(fit, context)) ??
-        (same[0] as NodeFit);
-      const group = {
-        title: t('hands.nodes', { n: same.length }),
-        request: requests[resource] / largest[resource],
-        nodes: same.map(({ name, free }) => [name, Math.max(0, free[resource]) / largest[resource]] as const),
-      };
-      const own = rowOf(shown, context);
-      if (same.length === 1) return { ...own, group: undefined };
-      // The amounts are those of one node, and its card shows the marks.
-      const verdicts = own.verdicts.map((one, i) =>
-        ['resource', 'taint', 'cordon', 'selector'].includes(shown.obstacles[i]?.kind ?? '')
-          ? { ...one, detail: '' }
-          : one,
+  const preempted = nodes.find((fit) => victimsOn(fit, context).length > 0);
+  const groups = groupedByObstacles(nodes.filter((fit) => fit !== preempted).sort(byPromise(context)));
+  return [...(preempted ? [[preempted] as const] : []), ...groups].map((same) => {
+    const shown =
+      same.find(({ name }) => name === (bound?.spec.nodeName ?? pointed)) ??
+      same.find((fit) => isChosen(fit, context)) ??
+      same[0];
+    const group = {
+      title: t('hands.nodes', { n: same.length }),
+      request: requests[resource] / largest[resource],
+      nodes: same.map(({ name, free }) => [name, Math.max(0, free[resource]) / largest[resource]] as const),
+    };
+    const own = rowOf(shown, context);
+    if (context.isOverview) {
+      const chart = groupChartOf(
+        [shown, ...same.filter((fit) => fit !== shown)],
+        context.explanation,
+        resource,
+        t,
       );
-      return { ...own, verdicts, group };
-    });
+      const verdicts =
+        shown === preempted
+          ? own.verdicts
+          : own.verdicts.map((one, i) => groupVerdictOf(one, shown.obstacles[i]));
+      return { ...own, group, chart, verdicts };
+    }
+    if (same.length === 1) return { ...own, group: undefined };
+    // The amounts are those of one node, and its card shows the marks.
+    const verdicts = own.verdicts.map((one, i) =>
+      ['resource', 'taint', 'cordon', 'selector'].includes(shown.obstacles[i]?.kind ?? '')
+        ? { ...one, detail: '' }
+        : one,
+    );
+    return { ...own, verdicts, group };
+  });
 }
 
 /** The topology key of a spread constraint that is in the way, if its domains are few enough to draw. */

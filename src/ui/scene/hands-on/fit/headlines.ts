@@ -6,9 +6,13 @@ import { elide } from '../../../diagram/measure-text.ts';
 import type { TextCode } from '../../../kit/catalog.ts';
 import { formatMemory, milliCpuToCores } from '../../../narration/decision/captions.ts';
 import { blockingClaimOf } from './claim.ts';
-import { blockingSpreadOf } from './fit-pose.ts';
+import { blockingSpreadOf, ROWS_MAX } from './fit-pose.ts';
 import { isLackOf } from './measure.ts';
 import { podNamesOf, namesOf } from './obstacles.ts';
+import { ofKind } from '../../../../scheduling/obstacles.ts';
+import type { Translate } from '../../../kit/i18n.ts';
+import { resourceAmountText } from './group-chart.ts';
+import { possibleNodesOf } from '../../../../scheduling/groups.ts';
 
 const say = (code: TextCode, { pod }: Explanation, params: Text['params'] = {}): Text => ({
   code,
@@ -35,8 +39,9 @@ export function remedyHeadline(before: Explanation, after: Explanation): Text {
     const counts = spread.find(({ topologyKey }) => topologyKey === blockingSpreadOf(before));
     return counts ? counts.fewest + counts.maxSkew : 0;
   };
-  return limitOf(after) > limitOf(before)
-    ? say('hands.head.limit', after, { n: limitOf(after) })
+  if (limitOf(after) > limitOf(before)) return say('hands.head.limit', after, { n: limitOf(after) });
+  return after.nodes.length > ROWS_MAX && !after.preemption
+    ? say('hands.head.fitsMany', after, { n: possibleNodesOf(after).length })
     : destinationHeadline(after);
 }
 
@@ -86,7 +91,23 @@ function sharedObstacleHeadline(explanation: Explanation): Text | undefined {
   return kind && say(`hands.head.${kind}`, explanation);
 }
 
-export function pendingHeadline(explanation: Explanation): Text {
+/** In a large cluster, the nodes that lack only one resource often have plenty of it between them. */
+function fragmentedHeadline(explanation: Explanation, t: Translate): Text | undefined {
+  const { nodes } = explanation;
+  const lacks = nodes
+    .filter(({ obstacles }) => obstacles.every(({ kind }) => kind === 'resource'))
+    .flatMap((node) => ofKind('resource', node));
+  const { resource = '', requested = 1 } = lacks[0] ?? {};
+  const total = lacks.reduce((sum, { free }) => sum + free, 0);
+  if (nodes.length <= ROWS_MAX || total < requested || lacks.some((one) => one.resource !== resource))
+    return undefined;
+  return say('hands.head.fragmented', explanation, {
+    total: resourceAmountText(resource, total, t),
+    amount: resourceAmountText(resource, requested, t),
+  });
+}
+
+export function pendingHeadline(explanation: Explanation, t: Translate): Text {
   const { held, best, preemption, nodes, pod, notes } = explanation;
   if (held !== null) return say(`hands.head.${held}`, explanation, { name: pod.spec.schedulerName ?? '' });
   if (preemption) return destinationHeadline(explanation);
@@ -95,7 +116,10 @@ export function pendingHeadline(explanation: Explanation): Text {
   const claim = blockingClaimOf(explanation)?.claim;
   if (claim !== undefined) return say('hands.head.claim', explanation, { claim: elide(claim, 26) });
   return (
-    notes.find(isDeciding) ?? sharedObstacleHeadline(explanation) ?? say('hands.head.pending', explanation)
+    notes.find(isDeciding) ??
+    fragmentedHeadline(explanation, t) ??
+    sharedObstacleHeadline(explanation) ??
+    say('hands.head.pending', explanation)
   );
 }
 

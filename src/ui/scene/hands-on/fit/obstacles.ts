@@ -8,6 +8,7 @@ import { shortLabelKey } from '../../stage/views/constraints.ts';
 import { shortTaintText } from '../../stage/views/marks.ts';
 import { shortfallOf } from '../../stage/views/rejection.ts';
 import '../texts.ts';
+import { isConditionTaint } from '../../../../scheduling/nodes.ts';
 
 export interface Verdict extends Note {
   readonly detail: string;
@@ -89,13 +90,24 @@ function wordsOf(
 export function verdictOf(obstacle: Obstacle, explanation: Explanation, t: Translate): Verdict {
   const [text, detail] = wordsOf(obstacle, explanation, t);
   const kind = obstacle.kind === 'taint' ? 'taint' : obstacle.kind === 'selector' ? 'label' : undefined;
+  // A node's card leaves out the taints that only repeat its state.
+  const isOnCard = obstacle.kind === 'taint' && !isConditionTaint(obstacle.taint);
   return {
     text,
     detail,
     tone: 'bad',
     ...(obstacle.kind === 'volume' && { icon: 'volume' }),
     ...(kind && {
-      mark: { kind, text: kind === 'taint' ? t('hands.noToleration') : detail, state: 'missing' },
+      mark: { kind, text: isOnCard ? t('hands.noToleration') : detail, state: 'missing' },
     }),
   };
+}
+
+/** Without the details that hold for only one node of a group. A group has no card, so the verdict names its taint. */
+export function groupVerdictOf(verdict: Verdict, obstacle: Obstacle | undefined): Verdict {
+  if (obstacle?.kind === 'taint')
+    return { ...verdict, mark: { kind: 'taint', text: verdict.detail, state: 'set' } };
+  return obstacle === undefined || ['resource', 'cordon', 'spread'].includes(obstacle.kind)
+    ? { ...verdict, detail: '' }
+    : verdict;
 }

@@ -5,7 +5,7 @@ import { appOf } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Text } from '../../../../protocol/text.ts';
 import type { Remedy } from '../../../../scheduling/explanation.ts';
-import { useText } from '../../../kit/i18n.ts';
+import { type Translate, useText } from '../../../kit/i18n.ts';
 import { SegmentedControl } from '../../../kit/tabs.tsx';
 import { runGesture } from '../../../session/gesture.ts';
 import { useSession } from '../../../session/hooks.ts';
@@ -65,9 +65,9 @@ function phaseOf(pod: Pod, isHeld: boolean): Phase {
   return isHeld || isByHand(pod) ? 'placing' : 'pending';
 }
 
-function headlineOf(phase: Phase, { pod, explanation }: WaitingPod): Text {
+function headlineOf(phase: Phase, { pod, explanation }: WaitingPod, t: Translate): Text {
   const node = pod.spec.nodeName ?? '';
-  if (phase === 'pending') return pendingHeadline(explanation);
+  if (phase === 'pending') return pendingHeadline(explanation, t);
   if (phase === 'placed') return choiceHeadline(explanation, node);
   if (isRejected(pod))
     return {
@@ -77,8 +77,7 @@ function headlineOf(phase: Phase, { pod, explanation }: WaitingPod): Text {
   return { code: `hands.head.${phase}`, params: { node, pod: appOf(pod).name } };
 }
 
-function notesOf({ pod, explanation }: WaitingPod): readonly Text[] {
-  const headline = pendingHeadline(explanation);
+function notesOf({ pod, explanation }: WaitingPod, headline: Text): readonly Text[] {
   return isByHand(pod) || pod.spec.nodeName ? [] : explanation.notes.filter((note) => note !== headline);
 }
 
@@ -87,17 +86,21 @@ interface NodesProps {
   readonly phase: Phase;
   readonly remedy: Remedy | undefined;
   readonly options: FitOptions;
-  readonly placing: Placing;
+  readonly placing?: Placing;
+  /** Replaces the usual one. */
+  readonly headline?: Text | undefined;
 }
 
-function Nodes({ waiting, phase, remedy, options, placing }: NodesProps) {
+export function Nodes({ waiting, phase, remedy, options, placing, headline: given }: NodesProps) {
   const t = useText();
+  const headline = given ?? headlineOf(phase, waiting, t);
   const { pod, explanation } = waiting;
   const [form, setForm] = useState<'domains' | 'nodes'>('domains');
   const spreadBy = phase === 'pending' ? blockingSpreadOf(explanation) : undefined;
   const pose = fitPoseOf(remedy?.after ?? explanation, {
     ...options,
-    pointed: placing.pointed,
+    pointed: placing?.pointed,
+    isOverview: phase === 'pending',
     isRemedy: remedy !== undefined,
     isOwnChoice: phase === 'placed',
     hidesChoice: phase === 'placing',
@@ -113,7 +116,7 @@ function Nodes({ waiting, phase, remedy, options, placing }: NodesProps) {
         <header>
           <h2 aria-live="polite">
             <CodeText
-              text={remedy ? remedyHeadline(explanation, remedy.after) : headlineOf(phase, waiting)}
+              text={remedy ? remedyHeadline(explanation, remedy.after) : headline}
               colourOf={() => options.colour}
             />
           </h2>
@@ -127,7 +130,7 @@ function Nodes({ waiting, phase, remedy, options, placing }: NodesProps) {
             />
           )}
         </header>
-        {notesOf(waiting).map((note) => (
+        {notesOf(waiting, headline).map((note) => (
           <p key={JSON.stringify(note)} className={css.note} style={remedy && { visibility: 'hidden' }}>
             <CodeText text={note} />
           </p>
@@ -143,7 +146,7 @@ function Nodes({ waiting, phase, remedy, options, placing }: NodesProps) {
                     ? remedyWires(frame, slot, one, one === remedy)
                     : [],
                 )
-              : filtersWires(frame, isGrouped ? undefined : placing.pointed);
+              : filtersWires(frame, isGrouped ? undefined : placing?.pointed);
           return (
             <>
               {wires.length > 0 && (
@@ -151,7 +154,9 @@ function Nodes({ waiting, phase, remedy, options, placing }: NodesProps) {
                   <FrameView frame={{ wires }} />
                 </svg>
               )}
-              {phase === 'placing' && <DropTargets frame={frame} rows={pose.rows} placing={placing} />}
+              {phase === 'placing' && placing && (
+                <DropTargets frame={frame} rows={pose.rows} placing={placing} />
+              )}
             </>
           );
         }}
@@ -160,7 +165,7 @@ function Nodes({ waiting, phase, remedy, options, placing }: NodesProps) {
   );
 }
 
-function Scheduler({ phase, children }: { readonly phase: Phase; readonly children: ReactNode }) {
+export function Scheduler({ phase, children }: { readonly phase: Phase; readonly children: ReactNode }) {
   const t = useText();
   const [Icon, name] = phase === 'placing' ? [Hand, t('hands.you')] : [Scale, 'kube-scheduler'];
   return (

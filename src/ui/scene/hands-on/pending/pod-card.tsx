@@ -26,6 +26,8 @@ import { BoxView, appStyle } from '../controls/box-view.tsx';
 import controls from '../controls/controls.module.css';
 import { podNameOf, podNamesOf } from '../fit/obstacles.ts';
 import css from './pending.module.css';
+import { infoOf } from '../../../../scheduling/cluster.ts';
+import { resourceAmountText } from '../fit/group-chart.ts';
 
 const DRAG_FROM_IN_PX = 6;
 const MARK_WIDTH = 170;
@@ -80,13 +82,16 @@ function Demands({ explanation }: { readonly explanation: Explanation }) {
     requests.memoryInBytes > 0 && formatMemory(requests.memoryInBytes),
   ].filter(Boolean);
   const lines = [
+    ...Object.entries(infoOf(pod).requests.scalars).map(([name, amount]) =>
+      resourceAmountText(name, amount, t),
+    ),
     repeller ? '' : apart && t('hands.out.avoids', { pods: apart }),
     together && t('hands.near', { pods: together }),
     ...spread.flatMap(({ topologyKey, maxSkew }) => [
       t('hands.spreadBy', { key: shortLabelKey(topologyKey) }),
       `maxSkew: ${maxSkew}`,
     ]),
-    ...hostPortsOf(pod).map((port) => `hostPort ${port}`),
+    hostPortsOf(pod).length === 0 ? '' : `hostPort ${hostPortsOf(pod).join(', ')}`,
     priority === 0 ? '' : t('hands.priority', { n: priority }),
   ];
   return (

@@ -23,8 +23,10 @@ import { blockingClaimOf } from '../fit/claim.ts';
 import { verdictsId } from '../fit/fit-frame.ts';
 import { LINK_LANE } from '../fit/fit-picture.tsx';
 import { smallDomainsBox } from '../fit/domains.ts';
-import { fitPoseOf, type FitOptions, blockingSpreadOf } from '../fit/fit-pose.ts';
+import { fitPoseOf, type FitOptions, blockingSpreadOf, ROWS_MAX } from '../fit/fit-pose.ts';
 import css from './pending.module.css';
+import { elide } from '../../../diagram/measure-text.ts';
+import { possibleNodesOf } from '../../../../scheduling/groups.ts';
 
 export const remedyGesture = ({ shortAction: action, changes }: Remedy, t: Translate): Gesture => ({
   action,
@@ -153,9 +155,11 @@ interface RemediesProps {
   readonly onPoint: (id: string | undefined) => void;
   /** Without it, the remedies can only be previewed. */
   readonly onApply: ((remedy: Remedy) => void) | undefined;
+  /** The button's label, if it does something else than apply. */
+  readonly labelOf?: (remedy: Remedy) => string;
 }
 
-export function Remedies({ remedies, explanation, options, onPoint, onApply }: RemediesProps) {
+export function Remedies({ remedies, explanation, options, onPoint, onApply, labelOf }: RemediesProps) {
   const t = useText();
   const spread = explanation.spread.find(({ topologyKey }) => topologyKey === blockingSpreadOf(explanation));
   return (
@@ -167,6 +171,7 @@ export function Remedies({ remedies, explanation, options, onPoint, onApply }: R
         {remedies.length === 0 && <NoRemedy pod={`pods/${keyOf(explanation.pod)}`} />}
         {[...slotsOf(remedies, explanation)].map(([remedy, slot]) => {
           const { id, changes, sideEffect, after } = remedy;
+          const n = (after.nodes.length > ROWS_MAX ? possibleNodesOf(after) : after.best).length;
           const title = changes.map((change) => t.say(change.title).replaceAll('`', '')).join('\n+ ');
           return (
             <div
@@ -191,15 +196,17 @@ export function Remedies({ remedies, explanation, options, onPoint, onApply }: R
               />
               <footer>
                 <CircleCheck size={18} aria-hidden />
-                {after.best.length > 1
-                  ? t('hands.oneOf', { n: after.best.length })
-                  : (after.best[0] ?? after.preemption?.node)}
+                {n > 1 ? (
+                  t('hands.oneOf', { n })
+                ) : (
+                  <span title={after.best[0]}>{elide(after.best[0] ?? '', 14)}</span>
+                )}
                 <button
                   type="button"
                   className={controls.plain}
                   onClick={() => (onApply ? onApply(remedy) : onPoint(id))}
                 >
-                  {t(onApply ? 'hands.apply' : 'hands.preview')}
+                  {labelOf?.(remedy) ?? t(onApply ? 'hands.apply' : 'hands.preview')}
                 </button>
               </footer>
             </div>

@@ -23,7 +23,7 @@ export interface WaitingPod {
 export const isByHand = ({ spec }: Pod): boolean => spec.schedulerName === BY_HAND_SCHEDULER;
 
 /** A replacement is drawn under the name and app of the Pod that it replaces. */
-const namedLike = ({ metadata }: Pod, remedy: Remedy): Remedy => ({
+export const namedLike = ({ metadata }: Pod, remedy: Remedy): Remedy => ({
   ...remedy,
   after: { ...remedy.after, pod: { ...remedy.after.pod, metadata } },
 });

@@ -9,7 +9,6 @@ import { ARROW_KEY_DIRECTIONS } from '../../cluster/input/keyboard.ts';
 import controls from '../controls/controls.module.css';
 import css from './composer.module.css';
 import type { WorkloadDraft } from './draft.ts';
-import { changeDraft } from './use-draft.ts';
 
 const STEP = { milliCpu: 250, memoryInMi: 256 } as const;
 const MEBIBYTE = 2 ** 20;
@@ -21,10 +20,12 @@ export function SizeGrid({
   draft: { milliCpu, memoryInMi },
   name,
   node,
+  onChange,
 }: {
   readonly draft: WorkloadDraft;
   readonly name: string;
   readonly node: ResourceAmounts;
+  readonly onChange: (change: Partial<WorkloadDraft>) => void;
 }) {
   const t = useText();
   const max = {
@@ -32,7 +33,7 @@ export function SizeGrid({
     memoryInMi: Math.max(1024, node.memoryInBytes / MEBIBYTE),
   };
   const resize = (cpu: number, memory: number) =>
-    changeDraft({
+    onChange({
       milliCpu: snap(cpu, STEP.milliCpu, max.milliCpu),
       memoryInMi: snap(memory, STEP.memoryInMi, max.memoryInMi),
     });

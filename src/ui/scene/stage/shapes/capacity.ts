@@ -154,7 +154,7 @@ export function capacityBox(node: MachineView, capacity: Capacity, room: Size, s
       row({ width: 6 }),
       hasTray
         ? smallPodsBox({ ...node, pods: small }, capacity, rest, scale)
-        : footerHeight > 0 && rest.width > 60 && word('kubelet', MEDIUM.label),
+        : footerHeight > 0 && rest.width > 60 && node.programs.length > 0 && word('kubelet', MEDIUM.label),
       SPACER,
       footer,
     ),

@@ -129,7 +129,7 @@ function headerBox(
 }
 
 function programsBox({ programs }: MachineView, scale: Scale, width: number): Child {
-  if (programs.length === 1 && !programs[0]?.isSubject) return false;
+  if (programs.length <= 1 && !programs[0]?.isSubject) return false;
   const boxes = (form: PartForm) => programs.map((program) => partBox(program, form, scale));
   const line = firstFitting(['chip', 'name', 'icon'] as const, { width }, (form) =>
     row({ gap: PROGRAM_GAP }, ...boxes(form)),
