@@ -13,9 +13,14 @@ const print = (row: object) => process.stdout.write(`${JSON.stringify({ bench: '
 
 function onCommandLine(command: string, path: string): object {
   const startInMs = performance.now();
-  const { status, stderr } = spawnSync(process.execPath, ['--import', PRINT_PEAK, command, path], {
-    encoding: 'utf8',
-  });
+  // A direct child would inherit this process's peak memory.
+  const { status, stderr } = spawnSync(
+    'sh',
+    ['-c', '"$@"; exit', 'sh', process.execPath, '--import', PRINT_PEAK, command, path],
+    {
+      encoding: 'utf8',
+    },
+  );
   if (status !== 0) throw new Error(stderr);
   return { ms: Math.round(performance.now() - startInMs), peak_mb: Math.round(Number(stderr) / 1000) };
 }

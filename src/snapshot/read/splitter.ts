@@ -25,7 +25,8 @@ export class Splitter {
   }
 
   push(piece: string): void {
-    const source = this.#rest + piece;
+    // With `+`, Node 20's optimized code copies the whole piece for every line.
+    const source = [this.#rest, piece].join('');
     this.#rest = '';
     for (let at = 0; at >= 0 && at < source.length; )
       at = this.#json ? this.#readJson(this.#json, source, at) : this.#readLine(source, at);

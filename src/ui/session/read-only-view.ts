@@ -64,20 +64,7 @@ export function openReadOnlyView(
 /** Lets the usual views draw a real cluster's objects. It shares only preferences with the page. */
 export function importedSession(page: Session, snapshot: NonNullable<TraceWindow['imported']>): Session {
   const trace = new TraceWindow();
-  trace.imported = snapshot;
-  const objects = snapshot.objects.all.map((entry) => ({ ...entry, atUs: 0 }));
-  trace.apply({
-    kind: 'trace',
-    branch: '',
-    rewindToUs: -1,
-    keptEvents: 0,
-    events: [],
-    viewStates: [],
-    objects,
-    faults: [],
-    frontierUs: 0,
-    hash: '',
-  });
+  trace.importObjects(snapshot);
   const settings = { ...preferencesOf(page.state), mode: 'playground', engine: 'ready' } as const;
   return new Session({
     port: deaf,

@@ -93,6 +93,11 @@ export class TraceWindow {
     return () => this.#listeners.delete(listen);
   }
 
+  importObjects(snapshot: DiagnosedSnapshot): void {
+    this.imported = snapshot;
+    this.#objects.replace(snapshot.objects.all.map(({ key, object }) => ({ key, object, atUs: 0 })));
+  }
+
   apply(update: TraceUpdate): void {
     if (update.branch !== this.branch) this.clear();
     this.branch = update.branch;
