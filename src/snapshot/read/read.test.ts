@@ -200,7 +200,9 @@ test('concatenated gzip files are read as one', async () => {
 
 test('a support bundle with masks and error messages is read', async () => {
   const text = yaml(LIST).replace('image: nginx', 'image: ***HIDDEN***:5000/web');
-  expect((await open([text, '[\n  "forbidden"\n]'])).objects.all).toHaveLength(OBJECTS.length);
+  expect((await open([text, '"a": [\n1\n],\n', '[\n  "forbidden"\n]'])).objects.all).toHaveLength(
+    OBJECTS.length,
+  );
 });
 
 test('a list from all namespaces is a snapshot even without Pods', () => {

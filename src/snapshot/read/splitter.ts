@@ -19,6 +19,8 @@ export class Splitter {
   #json: JsonDocument | undefined;
   #yaml: YamlDocument | undefined;
   #isInLog = false;
+  /** A folder may also have broken JSON files that are no part of the dump. */
+  #hasObjects = false;
 
   constructor(sink: DocumentSink) {
     this.#sink = sink;
@@ -27,6 +29,7 @@ export class Splitter {
   push(piece: string): void {
     // With `+`, Node 20's optimized code copies the whole piece for every line.
     const source = [this.#rest, piece].join('');
+    this.#hasObjects ||= source.includes('"metadata"');
     this.#rest = '';
     for (let at = 0; at >= 0 && at < source.length; )
       at = this.#json ? this.#readJson(this.#json, source, at) : this.#readLine(source, at);
@@ -74,7 +77,8 @@ export class Splitter {
   #startAt(line: string): void {
     this.#endYaml();
     if (line.includes('\0')) throw new SnapshotError(text('snapshot.error.binary'), this.#line);
-    if (LIST_END.test(line)) throw new SnapshotError(text('snapshot.error.headless'), this.#line);
+    if (this.#hasObjects && LIST_END.test(line))
+      throw new SnapshotError(text('snapshot.error.headless'), this.#line);
     this.#isInLog = line.startsWith('==== START logs for ');
     if (!YAML_START.test(line)) return;
     this.#yaml = new YamlDocument(this.#sink, this.#line);

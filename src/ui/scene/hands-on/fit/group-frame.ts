@@ -151,6 +151,7 @@ function panelBox(group: Group, { pod }: FitPose, outer: Size): Box {
   const width = outer.width - 2 * PADDING;
   const request =
     chart.request > 0 && clipped(chart.words.request, MEDIUM.label, width / 2, inkOf(pod.colour), true);
+  const count = bold(chart.words.count, 17, INK);
   return firstFitting([64, 44, 26], outer, (height) =>
     column(
       {
@@ -161,7 +162,11 @@ function panelBox(group: Group, { pod }: FitPose, outer: Size): Box {
         padding: [GAP, PADDING],
         paint: panelSurface(false),
       },
-      bold(chart.words.count, 17, INK),
+      row(
+        { gap: GAP },
+        count,
+        chart.bars.length === 1 && clipped(name, MEDIUM.label, width - count.width - GAP, TEXT),
+      ),
       ...verdicts.map((one) => wrapped(width, 4, verdictBoxes(one, MEDIUM.label, width))),
       SPACER,
       row(
