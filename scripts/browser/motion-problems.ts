@@ -27,7 +27,9 @@ export function motionProblems(page: Page): Promise<readonly string[]> {
     const heldUs = playhead.us;
     // The playhead seeks whole microseconds. A motion that is shorter starts from the previous hold.
     const startUs = Math.min(Math.ceil(step.atUs), heldUs - 1);
-    const [start, hold] = [await pictureAt(startUs), await pictureAt(heldUs)];
+    // So does a federation's, in which a new record has already appeared within the first microsecond.
+    const firstUs = state.clusters.length > 0 ? Math.floor(step.atUs) : startUs;
+    const [start, hold] = [await pictureAt(firstUs), await pictureAt(heldUs)];
     const isReplaced = [state.exhibits, state.clusters].some(({ length }) => length > 0);
     if (hold === undefined) return isReplaced ? [] : ['the scene is not drawn'];
     return start === hold || !step.motionInSeconds ? ['the step plays no motion'] : [];
