@@ -29,7 +29,7 @@ interface Bundle {
 }
 
 /** Bundles an entry point into one classic script, with its lazy chunks, images and fonts inlined. */
-async function bundle(entry: string, notices: LicenseNotices): Promise<Bundle> {
+async function bundle(entry: string, notices: LicenseNotices, minify = true): Promise<Bundle> {
   const result = await build({
     root: ROOT,
     configFile: false,
@@ -46,6 +46,7 @@ async function bundle(entry: string, notices: LicenseNotices): Promise<Bundle> {
     ],
     build: {
       write: false,
+      minify,
       target: 'es2023',
       modulePreload: false,
       cssCodeSplit: false,
@@ -68,6 +69,10 @@ async function bundle(entry: string, notices: LicenseNotices): Promise<Bundle> {
 /** The worker's whole program, as it is shipped. */
 export const buildEngine = async (notices = new LicenseNotices()): Promise<string> =>
   (await bundle('src/host/worker/worker.ts', notices)).script;
+
+/** The page without its engine, and not minified, for the tests that drive it in Node. */
+export const buildPageScript = async (): Promise<string> =>
+  (await bundle('src/app/main.tsx', new LicenseNotices(), false)).script;
 
 /** Builds the whole product as one HTML file, and records the bundled packages in `notices`. */
 export async function buildOfflinePage(notices: LicenseNotices): Promise<string> {

@@ -1,0 +1,118 @@
+/** One load of the page: a jsdom window with the browser APIs that the page uses. */
+import { readFileSync } from 'node:fs';
+import { format } from 'node:util';
+import type { UserEvent } from '@testing-library/user-event';
+import { type DOMWindow, JSDOM, VirtualConsole } from 'jsdom';
+import type { Command } from '../../../src/protocol/command.ts';
+import { settle } from './clock.ts';
+import { COMPRESSION } from './compression.ts';
+import { EngineWorker } from './engine-worker.ts';
+import { createUser } from './input.ts';
+import { installLayout, type Screen } from './layout.ts';
+import type { Profile } from './profile.ts';
+import { runPageScript } from './script.ts';
+
+const HTML = readFileSync(new URL('../../../index.html', import.meta.url), 'utf8').replace(
+  /<style>.*<\/style>/s,
+  '',
+);
+
+export interface Tab {
+  readonly profile: Profile;
+  readonly screen: Screen;
+  readonly sessionStorage: Storage;
+  /** The files that the page has saved, oldest first. */
+  readonly downloads: File[];
+}
+
+function define(target: object, values: object): void {
+  for (const [name, value] of Object.entries(values))
+    Object.defineProperty(target, name, { value, writable: true, configurable: true });
+}
+
+export class PageLoad {
+  readonly window: DOMWindow;
+  readonly user: UserEvent;
+  /** The engines that the page has started, oldest first. */
+  readonly workers: EngineWorker[] = [];
+  /** The page has called `location.reload()`. */
+  wantsReload = false;
+  readonly #closed = new AbortController();
+  readonly #tab: Tab;
+
+  constructor(tab: Tab, url: string) {
+    this.#tab = tab;
+    const virtualConsole = new VirtualConsole();
+    virtualConsole.on('error', (...parts: unknown[]) => this.#report(format(...parts)));
+    virtualConsole.on('jsdomError', (error: Error) => {
+      if (error.message.startsWith('Not implemented: navigation')) this.wantsReload = true;
+      else this.#report(Reflect.get(error, 'detail') ?? error);
+    });
+    this.window = new JSDOM(HTML, { url, virtualConsole, pretendToBeVisual: true }).window;
+    this.#installPlatform();
+    this.#installFiles();
+    installLayout(this.window, tab.screen);
+    this.user = createUser(this.window);
+    runPageScript(this.window);
+  }
+
+  /** Requests to IndexedDB that are under way still finish. */
+  async unload(): Promise<void> {
+    this.window.dispatchEvent(new this.window.PageTransitionEvent('pagehide'));
+    for (const worker of this.workers) worker.terminate();
+    this.#closed.abort();
+    await settle();
+  }
+
+  #report(error: unknown): void {
+    this.#tab.profile.errors.push(format(error));
+  }
+
+  #installPlatform(): void {
+    const { window, workers } = this;
+    const { profile, sessionStorage } = this.#tab;
+    const closed = this.#closed.signal;
+    define(window.navigator, { locks: profile.locks.managerFor(closed) });
+    define(window, {
+      ...profile.storageFor(closed),
+      ...profile.clock.timers(closed, (error) => this.#report(error)),
+      ...COMPRESSION,
+      Date: profile.clock.Date,
+      globalThis: window,
+      sessionStorage,
+      structuredClone,
+      TextEncoder,
+      TextDecoder,
+      CSS: { escape: (text: string) => text.replaceAll(/[^\w-]/g, '\\$&') },
+      fetch: async (address: string | URL) => {
+        const { href } = new URL(address, window.location.href);
+        profile.requests.push(href);
+        return profile.network(href);
+      },
+      Worker: class extends EngineWorker {
+        constructor() {
+          super(profile.engineGate, (command: Command) => profile.engineBreaksOn(command));
+          workers.push(this);
+        }
+      },
+    });
+  }
+
+  /** Node's `Blob` and `File` can be read, and jsdom's cannot. */
+  #installFiles(): void {
+    const { window } = this;
+    const blobs: Blob[] = [];
+    define(window, { Blob, File });
+    define(window.URL, {
+      createObjectURL: (blob: Blob) => `blob:${blobs.push(blob) - 1}`,
+      revokeObjectURL: () => undefined,
+    });
+    const { downloads } = this.#tab;
+    const { click } = window.HTMLElement.prototype;
+    window.HTMLAnchorElement.prototype.click = function save(this: HTMLAnchorElement) {
+      const blob = blobs[Number(this.href.replace('blob:', ''))];
+      if (blob === undefined) click.call(this);
+      else downloads.push(new File([blob], this.download, { type: blob.type }));
+    };
+  }
+}

@@ -1,0 +1,84 @@
+/** What the tabs of one browser profile share, and what outlives a reload. */
+import * as idb from 'fake-indexeddb';
+import type { Command } from '../../../src/protocol/command.ts';
+import { emptyLocalStorage } from '../../../src/ui/storage/testing/local-storage.ts';
+import { WallClock } from './clock.ts';
+import { Gate } from './gate.ts';
+import { Locks } from './locks.ts';
+
+const IDB_CLASSES = Object.fromEntries(Object.entries(idb).filter(([name]) => name.startsWith('IDB')));
+
+export class Profile {
+  readonly localStorage = emptyLocalStorage();
+  readonly indexedDB = new idb.IDBFactory();
+  /** While it holds, no database opens. */
+  readonly storageGate = new Gate();
+  /** While it holds, no engine answers. */
+  readonly engineGate = new Gate();
+  /** The engine reports an internal error instead of running these commands. */
+  engineBreaksOn: (command: Command) => boolean = () => false;
+  /** Answers `fetch`. */
+  network: (url: string) => Response = (url) => {
+    throw new TypeError(`Failed to fetch ${url}`);
+  };
+  /** Every address that a page has fetched. */
+  readonly requests: string[] = [];
+  /** Uncaught exceptions and console errors. Any that remain at the end fail the test. */
+  readonly errors: string[] = [];
+  readonly clock = new WallClock();
+  readonly locks = new Locks();
+  readonly #channels = new Set<EventTarget & { readonly name: string }>();
+
+  /** The storage globals of one page. */
+  storageFor(closed: AbortSignal) {
+    return {
+      ...IDB_CLASSES,
+      localStorage: this.localStorage,
+      indexedDB: {
+        open: (name: string, version?: number) => this.#open(name, version, closed),
+        deleteDatabase: (name: string) => this.indexedDB.deleteDatabase(name),
+        databases: () => this.indexedDB.databases(),
+      },
+      BroadcastChannel: this.#channelClass(closed),
+    };
+  }
+
+  #open(name: string, version: number | undefined, closed: AbortSignal): IDBOpenDBRequest {
+    const request = this.indexedDB.open(name, version);
+    const listen = request.addEventListener.bind(request);
+    // A closed page must not block another page that deletes or upgrades the database.
+    listen('success', () =>
+      request.result.addEventListener('versionchange', () => closed.aborted && request.result.close()),
+    );
+    request.addEventListener = (type: string, listener: EventListener) =>
+      listen(type, (event) =>
+        type === 'success' ? this.storageGate.pass(() => closed.aborted || listener(event)) : listener(event),
+      );
+    return request;
+  }
+
+  #channelClass(closed: AbortSignal) {
+    const open = this.#channels;
+    return class extends EventTarget {
+      readonly name: string;
+
+      constructor(name: string) {
+        super();
+        this.name = name;
+        open.add(this);
+        closed.addEventListener('abort', () => this.close());
+      }
+
+      postMessage(message: unknown): void {
+        const data = structuredClone(message);
+        for (const other of open)
+          if (other !== this && other.name === this.name)
+            setImmediate(() => open.has(other) && other.dispatchEvent(new MessageEvent('message', { data })));
+      }
+
+      close(): void {
+        open.delete(this);
+      }
+    };
+  }
+}

@@ -1,0 +1,66 @@
+/** Bundles the page once, and runs it in a window. Each run has its own module state, as a page load does. */
+import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { compileFunction } from 'node:vm';
+import type { DOMWindow } from 'jsdom';
+import { NODE_FLAGS } from '../../../scripts/check/node-flags.ts';
+
+const ROOT = join(import.meta.dirname, '../../..');
+const CACHE = join(ROOT, 'node_modules/.cache/page-script');
+const TEST_CODE = /\.test\.tsx?$|[\\/]testing[\\/]/;
+const KEEP_IN_MS = 3_600_000;
+/** Libraries take these as a sign that they run in Node. */
+const NODE_GLOBALS = ['process', 'global', 'Buffer'];
+
+function sourceStamp(): string {
+  const paths = ['src', 'scripts/build']
+    .flatMap((folder) =>
+      readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' }).map((name) =>
+        join(folder, name),
+      ),
+    )
+    .filter((path) => !TEST_CODE.test(path));
+  const hash = createHash('sha1');
+  for (const path of [...paths.sort(), 'package-lock.json']) {
+    const stat = statSync(join(ROOT, path));
+    if (stat.isFile()) hash.update(`${path} ${stat.size} ${stat.mtimeMs}\n`);
+  }
+  return hash.digest('hex').slice(0, 12);
+}
+
+function buildIfStale(): string {
+  const path = join(CACHE, `${sourceStamp()}.js`);
+  if (existsSync(path)) return path;
+  mkdirSync(CACHE, { recursive: true });
+  for (const old of readdirSync(CACHE).map((name) => join(CACHE, name)))
+    if (statSync(old).mtimeMs < Date.now() - KEEP_IN_MS) rmSync(old, { force: true });
+  // Vite reads NODE_ENV, which vitest has set to "test" in this process.
+  execFileSync(process.execPath, [...NODE_FLAGS, join(import.meta.dirname, 'write-script.ts'), path], {
+    env: { ...process.env, NODE_ENV: 'production' },
+  });
+  return path;
+}
+
+/** The window's globals become parameters: that is faster than a VM context, and shares `Array` with the test. */
+function compile(window: DOMWindow): (window: DOMWindow) => void {
+  const filename = buildIfStale();
+  const own = Object.getOwnPropertyNames(window).filter(
+    (name) => /^[a-z]\w*$/i.test(name) && window[name] !== Reflect.get(globalThis, name),
+  );
+  const names = [...new Set([...own, ...NODE_GLOBALS, 'addEventListener', 'removeEventListener'])];
+  const run = compileFunction(readFileSync(filename, 'utf8'), names, { filename });
+  return (target) =>
+    void run.apply(
+      target,
+      names.map((name) => target[name]),
+    );
+}
+
+let compiled: ReturnType<typeof compile> | undefined;
+
+export function runPageScript(window: DOMWindow): void {
+  compiled ??= compile(window);
+  compiled(window);
+}

@@ -1,0 +1,36 @@
+/** The controls that are behind a menu. */
+import { expect } from 'vitest';
+import type { TestPage } from '../driver/test-page.ts';
+
+/** Chooses a pace or, in the Playground, a depth. */
+export async function chooseInPaceMenu(page: TestPage, name: string): Promise<void> {
+  await page.getByRole('button', { name: /^Pace settings/ }).click();
+  await page.getByRole('dialog', { name: 'Pace' }).getByRole('radio', { name, exact: true }).click();
+  await page.keyboard.press('Escape');
+}
+
+export async function openTab(page: TestPage, name: string): Promise<void> {
+  await page.getByRole('button', { name: 'Open a tab' }).click();
+  await page.getByRole('menuitem', { name, exact: true }).click();
+}
+
+export async function chooseInPanelMenu(page: TestPage, name: string): Promise<void> {
+  await page.getByRole('button', { name: 'Panel options' }).click();
+  await page.getByRole('menuitem', { name }).click();
+}
+
+export async function resetCluster(page: TestPage): Promise<void> {
+  await page
+    .getByRole('banner')
+    .getByRole('button', { name: /^Cluster: / })
+    .click();
+  await page.getByRole('button', { name: 'Reset the cluster' }).click();
+}
+
+/** Opens the Share dialog and returns its link. */
+export async function shareLink(page: TestPage): Promise<string> {
+  page.session.set({ overlay: 'share' });
+  const field = page.getByRole('textbox', { name: /^(Link to this moment|这一刻的链接)$/ });
+  await expect(field).toHaveValue(/#v1\./);
+  return field.inputValue();
+}
