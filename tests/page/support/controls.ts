@@ -27,6 +27,16 @@ export async function resetCluster(page: TestPage): Promise<void> {
   await page.getByRole('button', { name: 'Reset the cluster' }).click();
 }
 
+/** Switches to the cluster of a preset, and waits until it has booted. */
+export async function changeWorld(page: TestPage, preset: string): Promise<void> {
+  const { session } = page;
+  await page.finish(session.changeWorld(preset));
+  await page.until(() => {
+    expect(session.state).toMatchObject({ world: preset, engine: 'ready' });
+    expect(session.playhead.us).toBeGreaterThan(0);
+  });
+}
+
 /** Opens the Share dialog and returns its link. */
 export async function shareLink(page: TestPage): Promise<string> {
   page.session.set({ overlay: 'share' });

@@ -28,6 +28,24 @@ export async function performAndAdvance(page: TestPage, action: Action, inUs: nu
   await goToInstant(page, atUs + inUs);
 }
 
+/** Runs a command line without typing it, and pauses `inUs` later. */
+export const runAndAdvance = (
+  page: TestPage,
+  line: string,
+  inUs: number,
+  files: Readonly<Record<string, string>> = {},
+): Promise<void> => performAndAdvance(page, { kind: 'kubectl', session: 't1', line, files }, inUs);
+
+/** Pauses at the end of the first story step whose caption code contains `code`. */
+export async function goToStoryStep(page: TestPage, code: string): Promise<void> {
+  const step = await page.until(() => {
+    const found = page.session.storySteps.find(({ what }) => what.code.includes(code));
+    if (found === undefined) throw new Error(`No story step has the caption ${code}.`);
+    return found;
+  });
+  await goToInstant(page, step.standUs);
+}
+
 /** Runs Pod `web`, and computes its start without moving the playhead. */
 export async function computeFirstPodLifecycle(page: TestPage): Promise<void> {
   const { session } = page;
