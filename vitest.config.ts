@@ -3,6 +3,7 @@ import { labPlugin } from './scripts/build/lab-files.ts';
 import { lessonPlugin } from './scripts/build/lesson-files.ts';
 import { releasePlugin } from './scripts/build/release-plugin.ts';
 import { textWeightsPlugin } from './scripts/build/text-weights.ts';
+import { LongestFirst } from './scripts/check/longest-first.ts';
 import { NODE_FLAGS } from './scripts/check/node-flags.ts';
 import { INTEGRATION_TESTS, testFiles } from './scripts/check/test-files.ts';
 import { workerCount } from './scripts/check/worker-count.ts';
@@ -49,5 +50,6 @@ export default defineConfig({
           ],
     // Not in the projects: a value there would win over --maxWorkers.
     maxWorkers: workerCount(),
+    sequence: { sequencer: LongestFirst },
   },
 });

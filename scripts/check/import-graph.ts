@@ -22,6 +22,24 @@ export function importsOf(path: string, source: string): readonly string[] {
   return [...new Set(paths)];
 }
 
+/**
+ * The specifiers that a module can load at run time, packages included. `undefined` is an `import()` whose
+ * argument is computed. Only `import type` is erased: `import { type A }` still loads its module.
+ */
+export function runtimeSpecifiersOf(path: string, source: string): readonly (string | undefined)[] {
+  const { staticImports, staticExports, dynamicImports } = parseSync(path, source).module;
+  const textOf = ({ start, end }: { start: number; end: number }): string => source.slice(start, end);
+  const isKept = (statement: { start: number; end: number }): boolean =>
+    !/^(import|export) type (?!from )/.test(textOf(statement));
+  return [
+    ...staticImports.filter(isKept).map(({ moduleRequest }) => moduleRequest.value),
+    ...staticExports
+      .filter(isKept)
+      .flatMap(({ entries }) => entries.flatMap(({ moduleRequest }) => moduleRequest?.value ?? [])),
+    ...dynamicImports.map(({ moduleRequest }) => /^['"]([^'"]+)['"]$/.exec(textOf(moduleRequest))?.[1]),
+  ];
+}
+
 export function readImportGraph(root: string, folders: readonly string[]): ImportGraph {
   const paths = folders
     .flatMap((folder) =>

@@ -4,8 +4,11 @@ import { join, relative } from 'node:path';
 import { findBrowser } from '../browser/browser.ts';
 import { ALL_BROWSERS, browserProblems } from '../browser/browser-kinds.ts';
 import { lessonFolders } from '../build/lesson-files.ts';
+import { writeDerivedFiles } from '../generate/on-install.ts';
 import { conformance, conformanceTally } from './conformance.ts';
+import type { Unit } from './input-hash.ts';
 import { NODE_FLAGS } from './node-flags.ts';
+import { type Passes, runChanged, type UnitResults } from './run-changed.ts';
 import { type Outcome, runStep, runSteps, type Step } from './steps.ts';
 import {
   failureOf,
@@ -16,21 +19,15 @@ import {
   type VitestReport,
   vitestTally,
 } from './tally.ts';
+import { cacheFolder, recordDurations } from './test-cache.ts';
 import { quickSpecFiles, testFiles } from './test-files.ts';
-import {
-  formatShard,
-  fullShareOf,
-  itemsOf,
-  type Scope,
-  type Shard,
-  splitShard,
-  type TestPlan,
-  treeHash,
-} from './test-plan.ts';
+import { formatShard, itemsOf, type Scope, splitShard, type TestPlan } from './test-plan.ts';
 import { workerCount } from './worker-count.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 const CACHE = join(ROOT, 'node_modules/.cache');
+/** A copy, because finding the browser sets a variable. */
+const ENV_AT_START = { ...process.env };
 
 /**
  * The compiler and the linter's type checker are Go programs. Their threads repeat each other's work, which only
@@ -73,28 +70,64 @@ async function runAndRead<R>(step: Step, path: string, read: (report: R) => Tall
   return withExitStatus(read(JSON.parse(readFileSync(path, 'utf8')) as R), outcome);
 }
 
-function runVitest({ scope, shard }: TestPlan): Promise<Tally> {
-  const path = join(CACHE, `vitest-${scope}.json`);
-  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${path}`];
-  const step: Step = {
-    name: 'vitest',
-    command: ['vitest', 'run', ...reporters, ...(shard.count > 1 ? [`--shard=${formatShard(shard)}`] : [])],
-    env: { TEST_SCOPE: scope, ...(scope === 'full' && { TEST_FULL: '1' }) },
-  };
-  return runAndRead(step, path, (report: VitestReport) => vitestTally(report, ROOT));
+/** Runs the units, or with the cache only those that have not passed with their present inputs. */
+function runUnits(
+  { usesCache }: TestPlan,
+  units: readonly Unit[],
+  run: (names: readonly string[]) => Promise<UnitResults>,
+): Promise<Tally> {
+  if (!usesCache) return run(units.map(({ name }) => name)).then(({ tally }) => tally);
+  // Generated files are inputs too, so they must be up to date before they are hashed.
+  writeDerivedFiles();
+  return runChanged({ root: ROOT, cache: cacheFolder(), env: ENV_AT_START }, units, run);
 }
 
-function runPlaywright(name: string, filter: readonly string[], shard: Shard): Promise<Tally> {
-  const path = join(CACHE, `playwright-${name}.json`);
-  const selection = [...filter, `--shard=${formatShard(shard)}`];
-  console.log(`npx playwright test ${selection.join(' ')}`);
-  const step: Step = {
-    name: `e2e ${name}`,
-    command: ['playwright', 'test', '--reporter=list,json', `--output=test-results/${name}`, ...selection],
-    env: { PLAYWRIGHT_JSON_OUTPUT_NAME: path },
-    loud: true,
+/** What each stage runs and uses, besides the runner itself. */
+export const STAGE_ENTRIES = {
+  conformance: ['src/host/node/serve-main.ts', 'tests/conformance'],
+  labs: ['scripts/check/labs.ts'],
+  e2e: ['.'],
+} as const;
+
+/** Makes a stage one unit, which is skipped or run as a whole. */
+const asUnit =
+  (stage: keyof typeof STAGE_ENTRIES, run: Stage['run']): Stage['run'] =>
+  (plan) => {
+    const name = `${stage} ${formatShard(plan.shard)}`;
+    return runUnits(plan, [{ name, entries: STAGE_ENTRIES[stage] }], async () => {
+      const tally = await run(plan);
+      const isClean = tally.failed === 0 && (tally.skipped ?? []).length === 0;
+      return { tally, passes: isClean ? { [name]: tally.passed } : {} };
+    });
   };
-  return runAndRead(step, path, playwrightTally);
+
+async function runVitestFiles(scope: Scope, selection: readonly string[]): Promise<UnitResults> {
+  const path = join(CACHE, `vitest-${scope}.json`);
+  const passesPath = join(CACHE, `vitest-${scope}-passes.json`);
+  const reporters = ['default', 'json', './scripts/check/passes-reporter.ts'].map(
+    (name) => `--reporter=${name}`,
+  );
+  const step: Step = {
+    name: 'vitest',
+    command: ['vitest', 'run', ...reporters, `--outputFile.json=${path}`, ...selection],
+    env: { TEST_SCOPE: scope, TEST_PASSES_FILE: passesPath, ...(scope === 'full' && { TEST_FULL: '1' }) },
+  };
+  rmSync(passesPath, { force: true });
+  const tally = await runAndRead(step, path, (report: VitestReport) => vitestTally(report, ROOT));
+  if (scope !== 'full') recordDurations(cacheFolder(), tally.timings ?? []);
+  const passes = existsSync(passesPath) ? (JSON.parse(readFileSync(passesPath, 'utf8')) as Passes) : {};
+  return { tally, passes };
+}
+
+async function runVitest(plan: TestPlan): Promise<Tally> {
+  const { scope, shard } = plan;
+  if (scope !== 'rest')
+    return (await runVitestFiles(scope, shard.count > 1 ? [`--shard=${formatShard(shard)}`] : [])).tally;
+  // Sharded before anything is skipped, so that machines with different caches agree on the shards.
+  const units = itemsOf(testFiles(scope), shard).map((name) => ({ name, entries: [name] }));
+  // Without file names, vitest would run every file.
+  if (units.length === 0) return { passed: 0, failed: 0 };
+  return runUnits(plan, units, (files) => runVitestFiles(scope, files));
 }
 
 async function runEndToEnd({ scope, shard }: TestPlan): Promise<Tally> {
@@ -109,11 +142,19 @@ async function runEndToEnd({ scope, shard }: TestPlan): Promise<Tally> {
     standard: ['--grep-invert=@full'],
     full: [],
   }[scope];
-  const tallies = [built, await runPlaywright(scope, filter, shard)];
-  if (scope === 'rest' && shard.index === 1)
-    tallies.push(await runPlaywright('share', ['--grep=@full'], fullShareOf(treeHash(ROOT))));
-  return sumOf(tallies);
+  const selection = [...filter, `--shard=${formatShard(shard)}`];
+  console.log(`npx playwright test ${selection.join(' ')}`);
+  const path = join(CACHE, `playwright-${scope}.json`);
+  const step: Step = {
+    name: `e2e ${scope}`,
+    command: ['playwright', 'test', '--reporter=list,json', `--output=test-results/${scope}`, ...selection],
+    env: { PLAYWRIGHT_JSON_OUTPUT_NAME: path },
+    loud: true,
+  };
+  return sumOf([built, await runAndRead(step, path, playwrightTally)]);
 }
+
+const runConformance = asUnit('conformance', () => conformance([], false).then(conformanceTally));
 
 /** `npm run lessons`, split into batches so that every core has work until the end. The dials have a test of their own. */
 function runLessons({ shard }: TestPlan): Promise<Tally> {
@@ -218,13 +259,19 @@ export interface Stage {
 /** Groups run one after another. The stages of a group run side by side, since each leaves a core idle at times. */
 export const STAGE_GROUPS: readonly (readonly Stage[])[] = [
   // Alone, because real kubectl runs in real time.
-  [{ name: 'conformance', run: () => conformance([], false).then(conformanceTally), inCi: ['rest'] }],
+  [{ name: 'conformance', run: runConformance, inCi: ['rest'] }],
   [
     { name: 'static', run: () => runAndCount(STATIC_STEPS), inCi: ['quick'] },
     { name: 'vitest', run: runVitest, inCi: ['quick', 'rest'], isSharded: true },
-    { name: 'labs', run: runLabs, inCi: ['rest'], isSharded: true, isBackground: true },
+    {
+      name: 'labs',
+      run: asUnit('labs', runLabs),
+      inCi: ['rest'],
+      isSharded: true,
+      isBackground: true,
+    },
   ],
-  [{ name: 'e2e', run: runEndToEnd, inCi: ['quick', 'rest'], isSharded: true }],
+  [{ name: 'e2e', run: asUnit('e2e', runEndToEnd), inCi: ['quick', 'rest'], isSharded: true }],
   [{ name: 'lessons', run: runLessons, inCi: [], isSharded: true }],
   [
     { name: 'hashes', run: runHashes, inCi: [] },
@@ -256,6 +303,6 @@ export function leftOutOf(scope: Scope): readonly string[] {
     ...{ quick: [rest], rest: ['  npm test            the static checks and the quick tests'], standard: [] }[
       scope
     ],
-    '  npm run test:full   more seeds, all browser tests tagged @full, lessons at every speed, Firefox and WebKit',
+    '  npm run test:full   more seeds, the browser tests tagged @full, lessons at every speed, Firefox and WebKit',
   ];
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { summaryOf } from './summary.ts';
-import { labsTally, playwrightTally, vitestTally } from './tally.ts';
+import { labsTally, playwrightTally, sumOf, vitestTally } from './tally.ts';
 
 const file = (name: string, seconds: number, status: string, ...statuses: string[]) => ({
   name: `/root/${name}`,
@@ -41,6 +41,17 @@ test('a flaky browser test is named, and counts as failed', () => {
     'FLAKY e2e/a.spec.ts: it is flaky',
     'FAILED e2e/a.spec.ts: it is unexpected',
     '1 passed, 2 failed',
+  ]);
+});
+
+test('tests with unchanged inputs are counted as skipped, not as passed', () => {
+  const tally = sumOf([
+    { passed: 2, failed: 0, unchanged: 30 },
+    { passed: 0, failed: 0, unchanged: 4 },
+  ]);
+  expect(summaryOf(tally, [])).toEqual([
+    expect.stringMatching(/^SKIPPED 34 tests/),
+    '2 passed, 0 failed, 34 skipped',
   ]);
 });
 

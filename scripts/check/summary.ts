@@ -15,13 +15,16 @@ function slowestFiles({ timings = [] }: Tally): readonly string[] {
 }
 
 export function summaryOf(tally: Tally, leftOut: readonly string[]): readonly string[] {
-  const { passed, failed, skipped = [], failures = [], flaky = [] } = tally;
+  const { passed, failed, unchanged = 0, skipped = [], failures = [], flaky = [] } = tally;
   return [
     ...slowestFiles(tally),
     ...skipped,
+    ...(unchanged > 0
+      ? [`SKIPPED ${unchanged} tests that have passed here with the same inputs. --no-cache runs them.`]
+      : []),
     ...leftOut,
     ...flaky.map((name) => `FLAKY ${name}`),
     ...failures.slice(0, FAILURES_SHOWN_MAX).map((name) => `FAILED ${name}`),
-    `${passed} passed, ${failed} failed`,
+    `${passed} passed, ${failed} failed${unchanged > 0 ? `, ${unchanged} skipped` : ''}`,
   ];
 }

@@ -5,6 +5,8 @@ export interface Tally {
   readonly passed: number;
   /** Includes the flaky tests. */
   readonly failed: number;
+  /** Tests that did not run, because they have passed with the same inputs. */
+  readonly unchanged?: number;
   /** Lines that say what did not run, and why. */
   readonly skipped?: readonly string[];
   /** The failed tests by name, because their output may be far above the summary. */
@@ -17,6 +19,7 @@ export interface Tally {
 export const sumOf = (parts: readonly Tally[]): Required<Tally> => ({
   passed: parts.reduce((sum, part) => sum + part.passed, 0),
   failed: parts.reduce((sum, part) => sum + part.failed, 0),
+  unchanged: parts.reduce((sum, part) => sum + (part.unchanged ?? 0), 0),
   skipped: parts.flatMap((part) => part.skipped ?? []),
   failures: parts.flatMap((part) => part.failures ?? []),
   flaky: parts.flatMap((part) => part.flaky ?? []),

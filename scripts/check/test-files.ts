@@ -17,6 +17,7 @@ const isIntegrationTest = (path: string): boolean =>
 export const QUICK_TESTS: Readonly<Record<string, string>> = {
   'scenario transcripts': 'tests/integration/cluster/transcripts.test.ts',
   'caption transcripts': 'src/ui/narration/story/transcripts.integration.test.ts',
+  'recorded cases': 'tests/vectors/vectors.integration.test.ts',
   'API server': 'tests/integration/cluster/several-apiservers.test.ts',
   causes: 'tests/integration/cluster/causes.test.ts',
   controllers: 'tests/integration/cluster/garbage-collection.test.ts',
@@ -51,7 +52,8 @@ export function testFiles(scope: 'quick' | 'rest'): string[] {
     !isIntegrationTest(path) || Object.values(QUICK_TESTS).includes(path);
   return ['src', 'scripts', 'tests']
     .flatMap(filesIn)
-    .filter((path) => /\.test\.tsx?$/.test(path) && isQuick(path) === (scope === 'quick'));
+    .filter((path) => /\.test\.tsx?$/.test(path) && isQuick(path) === (scope === 'quick'))
+    .sort();
 }
 
 export const quickSpecFiles = (): readonly string[] =>

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { selectStages } from './stages.ts';
 import { QUICK_TESTS, testFiles } from './test-files.ts';
-import { fullShareOf, itemsOf, parseShard, type Scope, splitShard } from './test-plan.ts';
+import { itemsOf, parseShard, type Scope, splitShard } from './test-plan.ts';
 
 const stagesOf = (scope: Scope, index = 1, names: readonly string[] = []): string =>
-  selectStages({ scope, shard: { index, count: 2 } }, names)
+  selectStages({ scope, shard: { index, count: 2 }, usesCache: false }, names)
     .flat()
     .map(({ name }) => name)
     .join(' ');
@@ -31,13 +31,6 @@ test('shards select every item once, also on machines with different numbers of 
   const items = Array.from({ length: 50 }, (_, i) => i);
   const shards = [2, 4, 3].flatMap((cores, i) => splitShard({ index: i + 1, count: 3 }, cores));
   expect(shards.flatMap((shard) => itemsOf(items, shard)).sort((a, b) => a - b)).toEqual(items);
-});
-
-test('commits reach every share of the @full tests', () => {
-  const { count } = fullShareOf('');
-  const shares = Array.from({ length: 256 }, (_, i) => fullShareOf(i.toString(16).padStart(8, '0')).index);
-  expect(new Set(shares)).toEqual(new Set(Array.from({ length: count }, (_, i) => i + 1)));
-  expect(fullShareOf('').index).toBe(1);
 });
 
 test('a shard is a part of a whole', () => {

@@ -1,10 +1,9 @@
 /** Which tests a run includes. */
-import { spawnSync } from 'node:child_process';
 
 /**
  * - `standard`: everything but the long runs.
  * - `quick`: the part of `standard` that `npm test` runs.
- * - `rest`: the other part, and a share of the browser tests tagged `@full`.
+ * - `rest`: the other part.
  * - `full`: everything.
  */
 export type Scope = 'quick' | 'rest' | 'standard' | 'full';
@@ -18,6 +17,8 @@ export interface Shard {
 export interface TestPlan {
   readonly scope: Scope;
   readonly shard: Shard;
+  /** Whether to skip tests that have passed with the same inputs. */
+  readonly usesCache: boolean;
 }
 
 export function parseShard(text: string): Shard | undefined {
@@ -33,17 +34,3 @@ export const itemsOf = <T>(items: readonly T[], { index, count }: Shard): readon
 /** Splits a shard into smaller ones that together select the same items. */
 export const splitShard = ({ index, count }: Shard, parts: number): readonly Shard[] =>
   Array.from({ length: parts }, (_, i) => ({ index: index + i * count, count: count * parts }));
-
-const FULL_SHARES = 24;
-
-/** The share of the `@full` tests for a Git hash. Outside a repository, the hash is empty. */
-export const fullShareOf = (hash: string): Shard => ({
-  index: (Number.parseInt(hash.slice(0, 8) || '0', 16) % FULL_SHARES) + 1,
-  count: FULL_SHARES,
-});
-
-/** Hashes the commit's files, so that rewording a commit does not get it past a failing test. */
-export function treeHash(root: string): string {
-  const { status, stdout } = spawnSync('git', ['rev-parse', 'HEAD^{tree}'], { cwd: root, encoding: 'utf8' });
-  return status === 0 ? stdout.trim() : '';
-}

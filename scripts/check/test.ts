@@ -17,6 +17,10 @@ const COMMAND = {
     { name: 'quick', description: 'Run only the quick tests, also of the named stages.' },
     { name: 'rest', description: 'Run what CI adds to the quick tests, as "npm run test:rest" does.' },
     { name: 'full', description: 'Include the long runs, as "npm run test:full" does.' },
+    {
+      name: 'no-cache',
+      description: 'With --rest, also run the tests that have passed with the same inputs.',
+    },
     { name: 'shard', value: 'I/N', default: '1/1', description: 'Run only the Ith of N parts.' },
   ],
 } as const;
@@ -34,6 +38,7 @@ const plan: TestPlan = {
   shard:
     parseShard(values.shard) ??
     exitWithUsage(COMMAND, `--shard needs a part such as 2/8, not "${values.shard}".`),
+  usesCache: values.rest && !values['no-cache'],
 };
 const groups = selectStages(plan, positionals);
 if (groups.length === 0) exitWithUsage(COMMAND, 'These stages cannot be split. They run in the first shard.');
@@ -44,7 +49,8 @@ async function runStage({ name, run, isBackground }: Stage): Promise<Tally & { r
   const startedAtMs = Date.now();
   const tally = await run(plan).catch((error: unknown) => failureOf(`${name}: ${messageOf(error)}`));
   const mark = tally.failed > 0 ? '✗' : tally.passed > 0 ? '✓' : '-';
-  const note = isBackground === true ? ', in the background' : '';
+  const { unchanged = 0 } = tally;
+  const note = `${isBackground === true ? ', in the background' : ''}${unchanged > 0 ? `, ${unchanged} skipped` : ''}`;
   return { ...tally, line: `${mark} ${name.padEnd(11)} ${secondsSince(startedAtMs)} s${note}` };
 }
 
