@@ -1,6 +1,7 @@
 /** The rules for who may import what. Run: `npm run architecture`; `npm run check` includes it. */
 import { join } from 'node:path';
 import { cyclesIn, type ImportGraph, readImportGraph } from './import-graph.ts';
+import { isTestCode, testOnlyFiles } from './test-only-files.ts';
 
 const SHARED = ['base', 'kube', 'protocol', 'scheduling'];
 const PART_LIBRARIES = [
@@ -95,8 +96,6 @@ const addonOf = (path: string): string | undefined =>
 const featureOf = (path: string): string | undefined =>
   /^src\/((?:app|ui\/(?:panels|learn\/case-studies|learn|lecture|labs|addons))\/[^/]+)\//.exec(path)?.[1];
 
-const isTestCode = (path: string): boolean => /^(tests|e2e)\/|\/testing\/|\.test\.tsx?$/.test(path);
-
 const differ = (a: string | undefined, b: string | undefined): boolean =>
   a !== undefined && b !== undefined && a !== b;
 
@@ -168,7 +167,12 @@ if (process.argv[1] === import.meta.filename) {
     'e2e',
     'bench',
   ]);
-  const violations = violationsIn(graph);
+  const violations = [
+    ...violationsIn(graph),
+    ...testOnlyFiles(graph).map(
+      (path) => `no product code imports ${path}: delete it or move it to testing/`,
+    ),
+  ];
   for (const violation of violations) console.log(violation);
   console.log(`${graph.size} files, ${violations.length} violations`);
   process.exitCode = violations.length === 0 ? 0 : 1;

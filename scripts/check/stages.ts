@@ -42,7 +42,6 @@ const STATIC_STEPS: readonly Step[] = [
   { name: 'format', command: ['biome', 'format'] },
   { name: 'lint', command: ['oxlint', '--type-aware', '--deny-warnings'], env: GO_ENV },
   { name: 'unused', command: ['knip', '--no-progress'] },
-  { name: 'test-only', command: ['knip', '--no-progress', '--production', '--include', 'files'] },
 ];
 
 /** Prints one line for a step, after its output if it failed. */
