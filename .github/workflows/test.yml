@@ -16,6 +16,37 @@ concurrency:
 
 jobs:
   test:
+    if: github.event_name == 'push' || github.event_name == 'pull_request'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3]
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          # The oldest supported version. The nightly run covers the others.
+          node-version: 20
+          cache: npm
+      - run: npm ci
+      # The runner image already has Chrome.
+      - run: npm test -- --shard ${{ matrix.shard }}/3
+      - run: npm run test:rest -- --shard ${{ matrix.shard }}/3
+      - name: Upload Playwright traces
+        if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: test-results-${{ matrix.shard }}
+          path: test-results
+          if-no-files-found: ignore
+          retention-days: 7
+
+  full:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     strategy:
@@ -23,9 +54,7 @@ jobs:
       matrix:
         node: [20, 22, 24]
         # The full run takes many hours of processor time, so eight machines share it.
-        shard: ${{ fromJSON((github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && '[1, 2, 3, 4, 5, 6, 7, 8]' || '[1]') }}
-    env:
-      FULL: ${{ github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' }}
+        shard: [1, 2, 3, 4, 5, 6, 7, 8]
     steps:
       - uses: actions/checkout@v5
         with:
@@ -35,16 +64,11 @@ jobs:
           node-version: ${{ matrix.node }}
           cache: npm
       - run: npm ci
-
       # The runner image already has Chrome and Firefox.
-      - if: env.FULL == 'false'
-        run: npm test && npm run test:rest
       - name: Install WebKit
-        if: env.FULL == 'true' && matrix.shard == 1
+        if: matrix.shard == 1
         run: sudo apt-get update && sudo apt-get install -y webkit2gtk-driver xvfb
-      - if: env.FULL == 'true'
-        run: npm run test:full -- --shard ${{ matrix.shard }}/8
-
+      - run: npm run test:full -- --shard ${{ matrix.shard }}/8
       - name: Upload Playwright traces
         if: failure()
         uses: actions/upload-artifact@v7
