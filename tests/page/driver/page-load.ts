@@ -53,6 +53,8 @@ export class PageLoad {
     this.#installFiles();
     installLayout(this.window, tab.screen);
     this.user = createUser(this.window);
+    // Replaces user-event's clipboard, which cannot read Node's blobs.
+    define(this.window.navigator, { clipboard: tab.profile.clipboard });
     runPageScript(this.window);
   }
 

@@ -8,7 +8,16 @@ import { Locks } from './locks.ts';
 
 const IDB_CLASSES = Object.fromEntries(Object.entries(idb).filter(([name]) => name.startsWith('IDB')));
 
+function emptyClipboard() {
+  let content = '';
+  return {
+    readText: () => Promise.resolve(content),
+    writeText: async (text: string) => void (content = text),
+  };
+}
+
 export class Profile {
+  readonly clipboard = emptyClipboard();
   readonly localStorage = emptyLocalStorage();
   readonly indexedDB = new idb.IDBFactory();
   /** While it holds, no database opens. */
