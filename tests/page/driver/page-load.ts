@@ -1,4 +1,5 @@
 /** One load of the page: a jsdom window with the browser APIs that the page uses. */
+import { setMaxListeners } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { format } from 'node:util';
 import type { UserEvent } from '@testing-library/user-event';
@@ -74,6 +75,8 @@ export class PageLoad {
     const { window, workers } = this;
     const { profile, sessionStorage } = this.#tab;
     const closed = this.#closed.signal;
+    // Every lock and channel listens, and Node would warn about more than ten.
+    setMaxListeners(Infinity, closed);
     define(window.navigator, { locks: profile.locks.managerFor(closed) });
     define(window, {
       ...profile.storageFor(closed),
