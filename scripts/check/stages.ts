@@ -129,6 +129,9 @@ async function runVitest(plan: TestPlan): Promise<Tally> {
   return runUnits(plan, units, (files) => runVitestFiles(scope, files));
 }
 
+/** Adds the browser tests tagged `@full`, which play every lesson. */
+export const WANTS_EVERY_LESSON = process.env['LESSONS_OF_DAY'] === 'all';
+
 async function runEndToEnd({ scope, shard }: TestPlan): Promise<Tally> {
   console.log(`End-to-end tests in ${findBrowser()}`);
   // `npm test` has built the page. If not, Playwright's server builds it.
@@ -138,7 +141,7 @@ async function runEndToEnd({ scope, shard }: TestPlan): Promise<Tally> {
     // Naming the files saves compiling the others.
     quick: [...quickSpecFiles(), '--grep=@quick'],
     rest: ['--grep-invert=@quick|@full'],
-    standard: ['--grep-invert=@full'],
+    standard: WANTS_EVERY_LESSON ? [] : ['--grep-invert=@full'],
     full: [],
   }[scope];
   const selection = [...filter, `--shard=${formatShard(shard)}`];

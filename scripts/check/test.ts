@@ -3,7 +3,7 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { exitWithUsage, parseCommandLine } from '../../src/host/node/command-line.ts';
 import { messageOf } from './conformance.ts';
-import { leftOutOf, selectStages, type Stage, STAGE_GROUPS } from './stages.ts';
+import { leftOutOf, selectStages, type Stage, STAGE_GROUPS, WANTS_EVERY_LESSON } from './stages.ts';
 import { summaryOf } from './summary.ts';
 import { failureOf, sumOf, type Tally } from './tally.ts';
 import { parseShard, type TestPlan } from './test-plan.ts';
@@ -32,9 +32,8 @@ if (unknown !== undefined)
 const scopes = (['quick', 'rest', 'full'] as const).filter((flag) => values[flag]);
 if (scopes.length > 1) exitWithUsage(COMMAND, 'Use only one of --quick, --rest and --full.');
 
-const isEveryLessonWanted = process.env['LESSONS_OF_DAY'] === 'all';
 const plan: TestPlan = {
-  scope: scopes[0] ?? (positionals.length > 0 || isEveryLessonWanted ? 'standard' : 'quick'),
+  scope: scopes[0] ?? (positionals.length > 0 || WANTS_EVERY_LESSON ? 'standard' : 'quick'),
   shard:
     parseShard(values.shard) ??
     exitWithUsage(COMMAND, `--shard needs a part such as 2/8, not "${values.shard}".`),
