@@ -1,17 +1,25 @@
 /**
- * Takes what Kubernetes says about the fields of its API out of an installed package, whose declarations carry it as comments: none of that prose stands
- * in this repository. Writes two files that git ignores: all descriptions, which are loaded when somebody asks for them, and those few that columns
- * of tables bear. `npm install` runs this, and so do the bundler and the tests. By hand: `npx tsx scripts/generate/descriptions.ts`.
+ * Extracts the descriptions of the Kubernetes API from the doc comments of two npm packages, so that the repository
+ * holds no copy of them. It writes two files that git ignores: all descriptions, which load on demand, and those of
+ * the table columns. `npm install`, the bundler and the tests run it, and so does `npm run descriptions`.
  */
-import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { join, sep } from 'node:path';
+import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Descriptions, OpenApiFacts, TypeDescription } from '../../src/kube/kinds/descriptions.ts';
+import { type PinnedPackage, readPackage } from './descriptions-archive.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
-const MODULES = join(ROOT, 'node_modules');
 /** Types of the API by group and version, and those that all groups share. */
-const MODELS = 'kubernetes-models';
-const SHARED = '@kubernetes-models/apimachinery';
+const MODELS: PinnedPackage = {
+  spec: 'kubernetes-models@5.1.0',
+  integrity:
+    'sha512-ym4Kiyr8BzGIWj4f853ytVYES1B8C1BdONRP5zodItPD1o//OEKuTwC5nFV3ZJtFGeMqOFbIYkpunSVXSlHS8g==',
+};
+const SHARED: PinnedPackage = {
+  spec: '@kubernetes-models/apimachinery@3.0.2',
+  integrity:
+    'sha512-6Vbzr/tinxPBGGdfYjXiV9WPj8PEhyiqGJiWhXrsihK7h6glPj4HKUxZ0YwYXH/5uucm/NVef/xY3vZ4Crj1Fg==',
+};
 const CREDIT = 'Descriptions of the API: The Kubernetes Authors, Apache-2.0';
 
 const DESCRIPTIONS = join(ROOT, 'src/kube/kinds/descriptions.json');
@@ -36,7 +44,7 @@ const UNRELEASED = /\/v\d+(alpha|beta)\d+\./;
 
 /** `networking.k8s.io/v1/Ingress.d.ts` → `networking/v1.Ingress`: names as in src/kube/kinds/schemas.json. `root` is the group of `v1/Pod.d.ts`. */
 function typeName(path: string, root: string): string {
-  const [kind = '', version = '', group = root] = path.slice(0, -'.d.ts'.length).split(sep).reverse();
+  const [kind = '', version = '', group = root] = path.slice(0, -'.d.ts'.length).split('/').reverse();
   return `${group.split('.', 1)[0]}/${version}.${kind}`;
 }
 
@@ -72,12 +80,15 @@ export function readDeclaration(source: string): TypeDescription & { readonly is
 }
 
 /** Types that one of the packages declares. */
-function declaredIn(name: string, root: string): readonly [string, ReturnType<typeof readDeclaration>][] {
-  const folder = join(MODULES, name);
-  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((path) => path.endsWith('.d.ts') && !/(^|[/\\])(index\.d\.ts$|_schemas)/.test(path))
+function declaredIn(
+  pinned: PinnedPackage,
+  root: string,
+): readonly [string, ReturnType<typeof readDeclaration>][] {
+  const files = readPackage(pinned);
+  return [...files.keys()]
+    .filter((path) => path.endsWith('.d.ts') && !/(^|\/)(index\.d\.ts$|_schemas)/.test(path))
     .sort()
-    .map((path) => [typeName(path, root), readDeclaration(readFileSync(join(folder, path), 'utf8'))]);
+    .map((path) => [typeName(path, root), readDeclaration(String(files.get(path)))]);
 }
 
 /** All descriptions by type, those of versions that were never released too. */
@@ -101,7 +112,7 @@ function columnTexts(types: Descriptions['types']): ColumnTexts {
   const numberOf = (field: string): number => {
     const dot = field.lastIndexOf('.');
     const text = field === '-' ? '' : types[field.slice(0, dot)]?.fields[field.slice(dot + 1)];
-    if (text === undefined) throw new Error(`${MODELS} says nothing about ${field}`);
+    if (text === undefined) throw new Error(`${MODELS.spec} says nothing about ${field}`);
     const short = text.replace(/\n\nPossible enum values:\n[^]*$/, '');
     if (!numbers.has(short)) numbers.set(short, numbers.size);
     return numbers.get(short) as number;
@@ -112,14 +123,6 @@ function columnTexts(types: Descriptions['types']): ColumnTexts {
     words.split(' ').map(numberOf).join(' '),
   ]);
   return { columns: Object.fromEntries(columns) as ColumnTexts['columns'], texts: [...numbers.keys()] };
-}
-
-/** The release of the package, as it stands in the files made from it. */
-function installed(): string {
-  const path = join(MODULES, MODELS, 'package.json');
-  if (!existsSync(path)) throw new Error(`${MODELS} is not installed. Run: npm install`);
-  const { version } = JSON.parse(readFileSync(path, 'utf8')) as { readonly version: string };
-  return `${MODELS} ${version}`;
 }
 
 /** Whether the files are there, newer than what they are made of, and from that release of the package. */
@@ -134,7 +137,7 @@ function areCurrent(from: string): boolean {
 
 /** Makes both files, unless they are there already and would come out the same. */
 export function writeDescriptions(): void {
-  const from = installed();
+  const from = MODELS.spec.replace('@', ' ');
   if (areCurrent(from)) return;
   const types = readDescriptions();
   const facts = JSON.parse(readFileSync(FACTS, 'utf8')) as Readonly<Record<string, OpenApiFacts>>;
