@@ -1,6 +1,7 @@
 /** What earlier releases wrote, and a browser that still holds it. Never regenerate the files. */
 import 'fake-indexeddb/auto';
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { IDBFactory } from 'fake-indexeddb';
 import { openDB } from 'idb';
 import { onTestFinished, vi } from 'vitest';
@@ -8,10 +9,13 @@ import { emptyLocalStorage } from '../../../src/ui/storage/testing/local-storage
 
 export type StorageItems = Readonly<Record<string, string>>;
 
-export function releasedData(commit: '43624241' | '02c540e0', name: string): unknown {
-  const url = new URL(`../../../src/host/testing/sessions/release-${commit}/${name}.json`, import.meta.url);
-  return JSON.parse(readFileSync(url, 'utf8'));
-}
+export type Release = '43624241' | '02c540e0' | 'b75ab29a';
+
+export const releasedPath = (commit: Release, name: string): string =>
+  join(import.meta.dirname, `../../../src/host/testing/sessions/release-${commit}`, name);
+
+export const releasedData = (commit: Release, name: string): unknown =>
+  JSON.parse(readFileSync(releasedPath(commit, `${name}.json`), 'utf8'));
 
 /** Gives the current test an empty IndexedDB, and a localStorage with these items. */
 export function stubBrowser(stored: StorageItems): void {
