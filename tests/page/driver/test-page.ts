@@ -81,7 +81,7 @@ export class TestPage extends Finder implements Tab, LocatorHost {
   }
 
   reload(): Promise<void> {
-    return this.#open(this.url());
+    return this.#open(this.url(), this.window.history.state);
   }
 
   async close(): Promise<void> {
@@ -153,9 +153,11 @@ export class TestPage extends Finder implements Tab, LocatorHost {
     return new Locator(this, description, query);
   }
 
-  async #open(url: string): Promise<void> {
+  async #open(url: string, historyState: unknown = null): Promise<void> {
     await this.close();
     this.#load = new PageLoad(this, url);
+    // The page boots in a later microtask, so it finds this.
+    this.window.history.replaceState(historyState, '');
     await this.wait(FRAME_IN_MS);
   }
 }
