@@ -1,4 +1,4 @@
-/** Labs, assignments, hand-ins, saved runs and progress of commits 43624241 and 02c540e0. */
+/** Labs, assignments, hand-ins, saved runs and progress of commits 43624241, 02c540e0 and b75ab29a. */
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Attempt, Grade } from '../../../src/labs/attempt.ts';
 import { RELEASE } from '../../../src/protocol/release.ts';
@@ -42,6 +42,9 @@ const REVISION_2 = releasedData('02c540e0', 'labs') as Pick<typeof OLD, 'assignm
   readonly records: Readonly<Record<string, { readonly value: unknown }>>;
 };
 
+/** Its assignment is a CKA mock exam, with one task solved and one partly solved. */
+const MOCK_EXAM = releasedData('b75ab29a', 'labs') as typeof REVISION_2;
+
 const OLD_PROGRESS: unknown = JSON.parse(OLD.localStorage['kube-orrery.lab-progress'] ?? '');
 const OLD_RUNS = Object.entries(OLD.localStorage)
   .filter(([key]) => key.startsWith('kube-orrery.lab-run.'))
@@ -67,7 +70,13 @@ test('an assignment keeps its terms', async () => {
   ]);
 });
 
-describe.each([...OLD.assignments, ...REVISION_2.assignments])(
+test('an assigned mock exam keeps its exam and number', async () => {
+  expect(await inputsIn(MOCK_EXAM.assignments[0]?.file ?? '')).toMatchObject([
+    { assignment: { outline: { mockExam: { exam: 'cka', seed: 36_393 }, limitInSeconds: 7200 } } },
+  ]);
+});
+
+describe.each([...OLD.assignments, ...REVISION_2.assignments, ...MOCK_EXAM.assignments])(
   'the work of $handIn.student',
   (assignment) => {
     const { handIn } = assignment;
@@ -141,8 +150,10 @@ describe('in a browser with the localStorage of 43624241', () => {
   });
 });
 
-describe('in a browser with the records of 02c540e0', () => {
-  const { records } = REVISION_2;
+describe.each([
+  ['02c540e0', REVISION_2],
+  ['b75ab29a', MOCK_EXAM],
+])('in a browser with the records of %s', (_commit, { records }) => {
   const runs = Object.entries(records).flatMap(([key, { value }]) =>
     key.startsWith('lab-run.') ? [value as OldRun] : [],
   );
