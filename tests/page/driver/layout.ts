@@ -23,10 +23,12 @@ function matches(query: string, { width, height, media }: Screen): boolean {
   );
 }
 
-/** Every element is as large as the page's content area, except the text by which xterm measures its font. */
+/** Every element is as large as the page's content area, except the text that xterm and CodeMirror measure. */
 function sizeOf(element: Element, { width, height }: Screen): readonly [number, number] {
   if (element.classList.contains('xterm-char-measure-element'))
     return [TERMINAL.cellWidth * element.textContent.length, TERMINAL.cellHeight];
+  // CodeMirror renders only the lines that fit.
+  if (element.classList.contains('cm-line')) return [width, TERMINAL.cellHeight];
   return [width, Math.round(height * CONTENT_SHARE)];
 }
 
