@@ -5,11 +5,17 @@ import { createClock } from '@sinonjs/fake-timers';
 export const FRAME_IN_MS = 64;
 const START = Date.UTC(2026, 0, 15, 9);
 
-/** Lets React, the engine and IndexedDB finish. All three continue their work with `setImmediate`. */
-export async function settle(): Promise<void> {
+/** Callers share one loop, because two would wait for each other's `setImmediate` forever. */
+let settling: Promise<void> | undefined;
+
+async function drainImmediates(): Promise<void> {
   do await new Promise((resolve) => setImmediate(resolve));
   while (process.getActiveResourcesInfo().includes('Immediate'));
+  settling = undefined;
 }
+
+/** Lets React, the engine and IndexedDB finish. All three continue their work with `setImmediate`. */
+export const settle = (): Promise<void> => (settling ??= drainImmediates());
 
 export class WallClock {
   readonly #clock = createClock(START);
