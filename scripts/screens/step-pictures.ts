@@ -2,14 +2,14 @@
 import { createElement as h, type ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { createStore } from 'zustand';
-import type { Lesson } from '../../src/lessons/format/lesson.ts';
+import type { Lesson, LessonStep } from '../../src/lessons/format/lesson.ts';
 import type { RosterEntry } from '../../src/protocol/update.ts';
 import type { Frame } from '../../src/ui/diagram/frame.ts';
 import type { Size } from '../../src/ui/diagram/geometry.ts';
 import { frameProblems } from '../../src/ui/diagram/testing/frame-problems.ts';
 import { tween } from '../../src/ui/diagram/tween.ts';
 import { TextProvider, type Translate } from '../../src/ui/kit/i18n.ts';
-import { runLesson } from '../../src/ui/learn/player/testing/run-lesson.ts';
+import { type PlayedLesson, runLesson } from '../../src/ui/learn/player/testing/run-lesson.ts';
 import { isInScene } from '../../src/ui/lesson-state/step-subjects.ts';
 import { instantAtProgress, type StoryStep } from '../../src/ui/narration/story-step.ts';
 import type { StoryHarness } from '../../src/ui/narration/story/testing/story-harness.ts';
@@ -18,12 +18,14 @@ import { topologyOf } from '../../src/ui/scene/cluster/model/topology.ts';
 import type { Clip } from '../../src/ui/scene/stage/clip.ts';
 import { FrameView } from '../../src/ui/scene/stage/frame-view.tsx';
 import { arrangementOf } from '../../src/ui/scene/stage/layout/cluster-places.ts';
-import { layout } from '../../src/ui/scene/stage/layout/layout.ts';
+import { replayFrameOf } from '../../src/ui/scene/stage/layout/layout.ts';
 import { motionFrames } from '../../src/ui/scene/stage/layout/motion-frames.ts';
+import { lazy } from '../../src/ui/scene/stage/lazy.ts';
 import { Messages } from '../../src/ui/scene/stage/overlays/messages.tsx';
 import { Trails } from '../../src/ui/scene/stage/overlays/trails.tsx';
 import { clusterReader } from '../../src/ui/scene/stage/overview/cluster-reader.ts';
 import { DEFAULT_VIEWING, type Viewing } from '../../src/ui/scene/stage/overview/moment.ts';
+import type { Pose } from '../../src/ui/scene/stage/step-pose.ts';
 import { stagedStep } from '../../src/ui/scene/stage/story/lesson-close-ups.ts';
 import { clusterProblems, drawCluster } from '../../src/ui/scene/stage/testing/cluster-frames.ts';
 import { SessionProvider } from '../../src/ui/session/hooks.ts';
@@ -34,8 +36,17 @@ import { lessonClipOf } from './clip-pictures.ts';
 
 export { architectureClips } from './clip-pictures.ts';
 
+/** What the page draws above a frame. It renders only inside `provide`. */
+export interface Overlays {
+  readonly elements: readonly ReactNode[];
+  readonly provide: (children: ReactNode) => ReactNode;
+}
+
 export interface StepPicture<Step = StoryStep> {
   readonly step: Step;
+  readonly frame: Frame;
+  readonly overlays?: Overlays | undefined;
+  /** Rendered when it is first read, like `problems`. */
   readonly svg: string;
   readonly problems: readonly string[];
 }
@@ -50,62 +61,101 @@ export interface PictureSettings {
 /** About what a lesson's evidence leaves of a wide canvas. */
 const BESIDE_EVIDENCE = 0.52;
 
-export function stepPictures(
-  { trace, roster }: Pick<StoryHarness, 'trace' | 'roster'>,
+function pictureOf<Step>(
+  drawn: Pick<StepPicture<Step>, 'step' | 'frame' | 'overlays'>,
+  size: Size,
+  progress: number,
+  findProblems = () => frameProblems(drawn.frame, size),
+): StepPicture<Step> {
+  const { frame, overlays } = drawn;
+  let svg: string | undefined;
+  const problems = lazy(() => (progress === 1 ? findProblems() : []));
+  return {
+    ...drawn,
+    get svg() {
+      svg ??= renderToStaticMarkup(
+        overlays ? overlays.provide(svgOf(frame, size, ...overlays.elements)) : svgOf(frame, size),
+      );
+      return svg;
+    },
+    get problems() {
+      return problems();
+    },
+  };
+}
+
+type Run = Pick<StoryHarness, 'trace' | 'roster'>;
+
+/** The card of a user's controller stays while it is down. */
+function rosterAt({ trace, roster }: Run, steps: readonly StoryStep[]): readonly RosterEntry[] {
+  const controllers = steps
+    .flatMap(({ standUs }) => trace.dynamicComponents.presentAt(standUs))
+    .filter(({ kind }) => kind === 'js-controller');
+  return [...roster, ...new Map(controllers.map((entry) => [entry.id, entry])).values()];
+}
+
+function picturesOfStep(
+  run: Run,
   steps: readonly StoryStep[],
+  step: StoryStep,
   { t, area, shares }: PictureSettings,
 ): readonly StepPicture[] {
+  const { trace, roster } = run;
   const isNarrow = arrangementOf(area) === 'stacked';
-  // The card of a user's controller stays while it is down.
-  const controllers = new Map<string, RosterEntry>();
-  return steps.flatMap((step) => {
-    for (const entry of trace.dynamicComponents.presentAt(step.standUs))
-      if (entry.kind === 'js-controller') controllers.set(entry.id, entry);
-    const topology = topologyOf([...roster, ...controllers.values()], []);
-    const [read, poseAt] = [storyReader({ trace, topology }), clusterReader(trace, topology, t)];
-    const viewing: Viewing = {
-      ...DEFAULT_VIEWING,
-      isLive: false,
-      systemPods: step.position ? 'always' : 'folded',
-    };
-    const draw = (focus: StepCards | undefined, us: number) =>
-      drawCluster(
-        poseAt(us, viewing, focus),
-        topology,
-        { ...area, width: area.width * (focus?.step.hasEvidence && !isNarrow ? BESIDE_EVIDENCE : 1) },
-        focus,
-      );
-    const { current, previous } = read(steps, step.standUs) ?? {};
-    const staged = stagedStep(trace, t, current, previous?.step);
-    return shares.map((progress) => {
-      if (staged) {
-        const frame = motionFrames(staged, (pose) => layout(pose, area))(progress);
-        return {
-          step,
-          svg: renderToStaticMarkup(svgOf(frame, area)),
-          problems: progress === 1 ? frameProblems(frame, area) : [],
-        };
-      }
-      const us = instantAtProgress(step, progress);
-      const [scene, before, story] = [draw(current, us), draw(previous, step.atUs), () => read(steps, us)];
-      const { routes } = scene;
-      const overlays = [
+  const topology = topologyOf(rosterAt(run, steps.slice(0, steps.indexOf(step) + 1)), []);
+  const [read, poseAt] = [storyReader({ trace, topology }), clusterReader(trace, topology, t)];
+  const viewing: Viewing = {
+    ...DEFAULT_VIEWING,
+    isLive: false,
+    systemPods: step.position ? 'always' : 'folded',
+  };
+  const draw = (focus: StepCards | undefined, us: number) =>
+    drawCluster(
+      poseAt(us, viewing, focus),
+      topology,
+      { ...area, width: area.width * (focus?.step.hasEvidence && !isNarrow ? BESIDE_EVIDENCE : 1) },
+      focus,
+    );
+  const { current, previous } = read(steps, step.standUs) ?? {};
+  const staged = stagedStep(trace, t, current, previous?.step);
+  if (staged) {
+    const frameOf = (pose: Pose) => replayFrameOf(pose, area);
+    const motion = lazy(() => motionFrames(staged, frameOf));
+    return shares.map((progress) =>
+      pictureOf(
+        { step, frame: progress === 1 ? frameOf(staged.pose()) : motion()(progress) },
+        area,
+        progress,
+      ),
+    );
+  }
+  const before = lazy(() => draw(previous, step.atUs).frame);
+  return shares.map((progress) => {
+    const us = instantAtProgress(step, progress);
+    const [scene, story] = [draw(current, us), () => read(steps, us)];
+    const frame = progress === 1 ? scene.frame : tween(before(), scene.frame)(progress);
+    const overlays: Overlays = {
+      elements: [
         h(Trails, { story, drawn: scene }),
-        h(Messages, { story, routes, onSelectedAt: () => undefined }),
-      ];
-      const text = {
-        locale: t.locale,
-        children: svgOf(tween(before.frame, scene.frame)(progress), scene.canvas, ...overlays),
-      };
-      const page = { session: pausedSession(trace, roster, steps, us), children: h(TextProvider, text) };
-      return {
-        step,
-        svg: renderToStaticMarkup(h(SessionProvider, page)),
-        problems: progress === 1 ? clusterProblems(scene) : [],
-      };
-    });
+        h(Messages, { story, routes: scene.routes, onSelectedAt: () => undefined }),
+      ],
+      provide(children) {
+        const text = { locale: t.locale, children };
+        const page = { session: pausedSession(trace, roster, steps, us), children: h(TextProvider, text) };
+        return h(SessionProvider, page);
+      },
+    };
+    // A form draws its own messages.
+    const drawn = { step, frame, overlays: scene.pose.form ? undefined : overlays };
+    return pictureOf(drawn, scene.canvas, progress, () => clusterProblems(scene));
   });
 }
+
+export const stepPictures = (
+  run: Run,
+  steps: readonly StoryStep[],
+  settings: PictureSettings,
+): readonly StepPicture[] => steps.flatMap((step) => picturesOfStep(run, steps, step, settings));
 
 const svgOf = (frame: Frame, size: Size, ...overlays: readonly ReactNode[]) =>
   h(
@@ -160,45 +210,36 @@ export function clipPictures<Step>(
 ): readonly StepPicture<Step>[] {
   return shares.map((progress) => {
     const frame = (progress < 1 && clip.motionOn?.(area)(progress)) || clip.frameOn(area);
-    return {
-      step,
-      svg: renderToStaticMarkup(svgOf(frame, area)),
-      problems: progress === 1 ? frameProblems(frame, area) : [],
-    };
+    return pictureOf({ step, frame }, area, progress);
   });
 }
 
-/** Only the steps that the stage draws. */
-export async function lessonPainter(
-  lesson: Lesson,
-): Promise<(settings: PictureSettings) => readonly StepPicture[]> {
-  const { session, played } = await runLesson(lesson, 'step');
-  const { roster } = session.state;
-  const staged = played.reading.storySteps(session.wholeTrace).flatMap((step, i) => {
+/** The summary takes the canvas at a last step without subjects. */
+const isStaged = ({ summary }: Lesson, step: LessonStep): boolean =>
+  (isInScene(step) || step.view === 'architecture') &&
+  (step.kind !== 'end' || step.subjects.length > 0 || summary.terms.length === 0);
+
+/** Of the steps that the run has reached and that the stage draws: all, or the one at `index`. */
+export function playedPictures(
+  { session, played: { lesson, reading } }: PlayedLesson,
+  settings: PictureSettings,
+  index?: number,
+): readonly StepPicture[] {
+  const staged = reading.storySteps(session.wholeTrace).flatMap((step, i) => {
     const own = lesson.steps[i];
-    const isStaged =
-      own &&
-      (isInScene(own) || own.view === 'architecture') &&
-      (own.kind !== 'end' || own.subjects.length > 0);
-    return isStaged ? { step, own } : [];
+    return own && isStaged(lesson, own) ? { step, own, i } : [];
   });
-  return (settings) => {
-    const clips = staged.map(({ step, own }) => ({
-      step,
-      clip: lessonClipOf(session, own, step, settings.t),
-    }));
-    const rest = stepPictures(
-      { trace: session.trace, roster },
-      clips.flatMap(({ step, clip }) => (clip ? [] : step)),
-      settings,
-    );
-    return clips.flatMap(({ step, clip }) =>
-      clip ? clipPictures({ step, clip }, settings) : rest.filter((picture) => picture.step === step),
-    );
-  };
+  const run = { trace: session.trace, roster: session.state.roster };
+  const steps = staged.flatMap(({ step, own }) => (own.view === 'architecture' ? [] : step));
+  return staged
+    .filter(({ i }) => index === undefined || i === index)
+    .flatMap(({ step, own }) => {
+      const clip = lessonClipOf(session, own, step, settings.t);
+      return clip ? clipPictures({ step, clip }, settings) : picturesOfStep(run, steps, step, settings);
+    });
 }
 
 export const lessonPictures = async (
   lesson: Lesson,
   settings: PictureSettings,
-): Promise<readonly StepPicture[]> => (await lessonPainter(lesson))(settings);
+): Promise<readonly StepPicture[]> => playedPictures(await runLesson(lesson, 'step'), settings);

@@ -1,28 +1,6 @@
 import { expect, test } from 'vitest';
-import { expectedAnswers, lessonFolders, readLessonFolder } from '../../../../scripts/build/lesson-files.ts';
-import { verdictOf } from '../../../lessons/format/measure.ts';
-import { answerProblems } from './testing/answer-problems.ts';
+import { lessonFolders, readLessonFolder } from '../../../../scripts/build/lesson-files.ts';
 import { runLesson } from './testing/run-lesson.ts';
-
-test.each(lessonFolders().map((folder) => [folder.split(/[/\\]/).at(-1), folder] as const))(
-  '%s comes to its end by steps, with the answers that it explains',
-  async (_name, folder) => {
-    const { lesson } = readLessonFolder(folder);
-    // Another seed than the page's: other names, other lots, other delays.
-    const run = await runLesson(lesson, 'step', { seed: 7 });
-    expect(run.isOver).toBe(true);
-    expect(run.session.state.branches).toHaveLength(1);
-    const { moments } = run.played.reading.progress(run.session.wholeTrace);
-    expect(moments.map((moment) => moment.step.text)).toEqual(lesson.steps.map((step) => step.text));
-    const answers = moments
-      .filter((moment) => moment.step.ask !== null)
-      .map((moment) => verdictOf(run.session.wholeTrace, moments, moment)?.answer);
-    expect(answerProblems(lesson, run)).toEqual([]);
-    // The texts explain these answers: if the cluster gives others, the lesson teaches something false.
-    const expected = expectedAnswers(folder);
-    if (expected !== undefined) expect(answers).toEqual(expected);
-  },
-);
 
 test('playing goes over the minutes in which a cluster only waits, and the reader does not', async () => {
   const { lesson } = readLessonFolder(

@@ -19,11 +19,18 @@ interface Reader {
   readonly seed?: number;
   /** Says *Just show me* wherever it stands still. */
   readonly onlyLooks?: boolean;
+  /** The ID of the step at which the run stops, if not the last. */
+  readonly until?: string;
+  /** Called once for each step, on arrival, with the step's index. */
+  readonly onStep?: (run: PlayedLesson, index: number) => void;
 }
 
-export interface LessonRunResult {
+export interface PlayedLesson {
   readonly session: Session;
   readonly played: LessonPlayer;
+}
+
+export interface LessonRunResult extends PlayedLesson {
   /** What was said, in order, with places instead of names: which node it was may depend on when it was asked. */
   readonly said: readonly string[];
   /** The same with its names. */
@@ -91,7 +98,7 @@ const STEPS_MAX = 200;
 export async function runLesson(
   lesson: Lesson,
   manner: PlaybackMode,
-  { seed = 1, onlyLooks = false }: Reader = {},
+  { seed = 1, onlyLooks = false, until, onStep }: Reader = {},
 ): Promise<LessonRunResult> {
   const frames = new Frames();
   const session = await openSession(seed, lesson.world, frames);
@@ -101,24 +108,26 @@ export async function runLesson(
   const t = translatorFor('en');
   const said: string[] = [];
   const told: string[] = [];
+  let position = 0;
   const listen = () => {
     const storyStep = storyStepAt(played.reading.storySteps(session.wholeTrace), session.playhead.us);
     if (storyStep === undefined) return;
+    if (storyStep.position && storyStep.position.step > position) {
+      position = storyStep.position.step;
+      onStep?.({ session, played }, position - 1);
+    }
     const text = `${t.say({ code: storyStep.what.code })} ${t.say({ code: storyStep.why.code })}`;
     if (said.at(-1) === text) return;
     said.push(text);
     told.push(`${t.say(storyStep.what)} ${t.say(storyStep.why)}`);
   };
   listen();
-  const isOver = () =>
-    lessonMomentAt(played.reading.progress(session.wholeTrace).moments, session.playhead.us)?.step.kind ===
-    'end';
+  const currentStep = () =>
+    lessonMomentAt(played.reading.progress(session.wholeTrace).moments, session.playhead.us)?.step;
+  const isOver = () => (until === undefined ? currentStep()?.kind === 'end' : currentStep()?.text === until);
   const stops: string[] = [];
   const goOn = () => {
-    stops.push(
-      lessonMomentAt(played.reading.progress(session.wholeTrace).moments, session.playhead.us)?.step.text ??
-        '',
-    );
+    stops.push(currentStep()?.text ?? '');
     if (onlyLooks) played.show();
     session.playhead.play();
   };

@@ -1,21 +1,17 @@
 import { expect, test } from 'vitest';
 import type { Action } from '../../../../protocol/action.ts';
 import type { NoteEvent } from '../../../../protocol/trace.ts';
-import { frameProblems, textsOf } from '../../../diagram/testing/frame-problems.ts';
-import { loadCatalog } from '../../../kit/catalog.ts';
+import { textsOf } from '../../../diagram/testing/frame-problems.ts';
 import { translatorFor } from '../../../kit/i18n.ts';
 import { FILES } from '../../../narration/story/testing/random-commands.ts';
 import { openStoryHarness } from '../../../narration/story/testing/story-harness.ts';
 import { clientsAt } from '../../../trace/traffic/responses.ts';
 import { layout } from '../layout/layout.ts';
 import { motionFrames } from '../layout/motion-frames.ts';
-import { CASES, type Case, perform, playCase } from '../testing/cases.ts';
+import { CASES, perform, playCase } from '../testing/cases.ts';
 import { AREAS, storyProblems } from '../testing/story-problems.ts';
-import { transcriptOf } from '../testing/transcript.ts';
 import { actionStory } from './action-story.ts';
 import { isStageStep, type StageStep } from './stage-step.ts';
-
-await loadCatalog('zh-CN');
 
 const t = translatorFor('en');
 const WEB = 'kubectl create deployment web --image=nginx:1.27 --replicas=3';
@@ -27,47 +23,6 @@ function openCluster() {
   const replay = (line: string) => actionStory(harness.trace, perform(harness, line), t).filter(isStageStep);
   return { ...harness, replay };
 }
-
-test.each<[string, Case]>(Object.entries(CASES))(
-  'the replay of %s is true and legible, and reads as in its transcript',
-  async (name, example) => {
-    const { trace, action } = playCase(example);
-    const transcripts = [t, translatorFor('zh-CN')].map((translate) => {
-      const steps = actionStory(trace, action, translate);
-      expect(storyProblems(trace, steps, translate)).toEqual([]);
-      expect(steps.filter(isStageStep).length).toBeLessThanOrEqual(10);
-      return transcriptOf(example.lines.at(-1) ?? '', steps, translate);
-    });
-    await expect(transcripts.join('\n')).toMatchFileSnapshot(`transcripts/${name}.txt`);
-  },
-);
-
-test.each([
-  ['crash-loop', /^time:pods\//],
-  ['power-off', /^time:nodes\/node-2,time:nodes\/node-2$/],
-  ['oom-kill', /^memory:/],
-  ['init-container', /^pod:/],
-  ['policy', /^policy:/],
-  ['autoscale', /^autoscaler:/],
-  ['leader', /^leader:kube-scheduler$/],
-  ['balancer', /^balancer:/],
-  ['refused', /^connection:/],
-  ['create', /^$/],
-] as const)('the replay of %s draws the subjects %s in place of a motion', (name, pattern) => {
-  const { trace, action } = playCase(CASES[name]);
-  const steps = actionStory(trace, action, t).filter((step) => !isStageStep(step));
-  expect(steps.flatMap(({ subjects = [] }) => subjects.slice(0, 1)).join()).toMatch(pattern);
-});
-
-test('at rest beside the terminal, each of 12 apps and 8 nodes has its name', () => {
-  const { trace, action } = playCase(CASES.crowded);
-  const pose = (actionStory(trace, action, t)[0] as StageStep).poseBefore();
-  const frame = layout(pose, AREAS.beside);
-  const names = [...pose.apps, ...pose.nodes].map(({ name }) => name);
-  expect(names).toHaveLength(20);
-  expect(textsOf(frame)).toEqual(expect.arrayContaining(names));
-  expect(frameProblems(frame, AREAS.beside)).toEqual([]);
-});
 
 test('a group shows all its Pods without a node, and each of its writes expands down to Raft', () => {
   const { replay, trace } = openCluster();
@@ -136,13 +91,6 @@ test.each([1, 40])(
     ).toBe('Pod db-2 is Running and Ready.');
   },
 );
-
-test('a namespace is removed after everything in it', () => {
-  const { trace, action } = playCase({ lines: ['kubectl delete namespace shop'] });
-  const steps = actionStory(trace, action, t);
-  expect(steps.length).toBeGreaterThan(3);
-  expect(steps.at(-1)?.lights).toEqual(['namespaces/shop']);
-});
 
 test('a custom kind with the name of a built-in one is an ordinary record', () => {
   const { replay } = openCluster();

@@ -153,9 +153,11 @@ export const CASES = {
   'many-nodes': { preset: 'nodes-100', lines: [deploy('web', 30)] },
 } as const satisfies Record<string, Case>;
 
+export type Driver = Pick<StoryHarness, 'trace' | 'roster' | 'act' | 'runTo'>;
+
 /** Runs a command or a fault to the end of its story. */
 export function perform(
-  { trace, act, runTo, roster }: StoryHarness,
+  { trace, act, runTo, roster }: Driver,
   line: string,
   files: Readonly<Record<string, string>> = FILES,
 ): NoteEvent {
@@ -168,12 +170,19 @@ export function perform(
   return action;
 }
 
+export const CASE_SEED = 42;
+export const CASE_PRESET = 'standard+dns';
+
+export function makeUntidy({ trace, act, runTo, roster }: Driver): void {
+  act(actionFromLine(UNTIDY, roster));
+  runTo(trace.frontierUs + 12 * SECOND_IN_US);
+}
+
 export function playCase({
   lines,
-  preset = 'standard+dns',
+  preset = CASE_PRESET,
 }: Case): StoryHarness & { readonly action: NoteEvent } {
-  const harness = openStoryHarness(42, preset);
-  harness.act(actionFromLine(UNTIDY, harness.roster));
-  harness.runTo(harness.trace.frontierUs + 12 * SECOND_IN_US);
+  const harness = openStoryHarness(CASE_SEED, preset);
+  makeUntidy(harness);
   return { ...harness, action: lines.map((line) => perform(harness, line)).at(-1) as NoteEvent };
 }

@@ -5,7 +5,7 @@ import { markedCode } from '../../../kit/catalog.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
-import { layout } from '../layout/layout.ts';
+import { replayFrameOf } from '../layout/layout.ts';
 import { flatten, type Place, type Trail } from '../pose.ts';
 import { isStageStep, type StageStep } from '../story/stage-step.ts';
 import { recordId } from '../things/record.ts';
@@ -51,7 +51,10 @@ function shows(text: string, name: string): boolean {
 }
 
 function captionProblems(step: StageStep, t: Translate): readonly string[] {
-  const [frame, before] = [layout(step.pose(), AREAS.wide), layout(step.poseBefore(), AREAS.wide)];
+  const [frame, before] = [
+    replayFrameOf(step.pose(), AREAS.wide),
+    replayFrameOf(step.poseBefore(), AREAS.wide),
+  ];
   const texts = textsOf(frame);
   const names = t
     .say({ ...step.what, code: markedCode(step.what.code) })
@@ -82,7 +85,7 @@ function layoutProblems(step: StageStep): readonly string[] {
     .filter(({ role }) => role === 'subject')
     .map(({ key }) => recordId(key));
   return Object.entries(AREAS).flatMap(([name, area]) => {
-    const frame = layout(pose, area);
+    const frame = replayFrameOf(pose, area);
     const hasSubject =
       step.lights.length === 0 ||
       textsOf(frame).some(

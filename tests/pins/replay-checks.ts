@@ -1,0 +1,87 @@
+/** Everything that is checked for each example replay, from one run. */
+import { expect } from 'vitest';
+import { stepPictures } from '../../scripts/screens/step-pictures.ts';
+import { frameProblems, textsOf } from '../../src/ui/diagram/testing/frame-problems.ts';
+import { loadCatalog } from '../../src/ui/kit/catalog.ts';
+import { translatorFor } from '../../src/ui/kit/i18n.ts';
+import type { StoryStep } from '../../src/ui/narration/story-step.ts';
+import { layout } from '../../src/ui/scene/stage/layout/layout.ts';
+import { stillFrameOf } from '../../src/ui/scene/stage/overview/still-frame.ts';
+import { actionStory } from '../../src/ui/scene/stage/story/action-story.ts';
+import { isStageStep, type StageStep } from '../../src/ui/scene/stage/story/stage-step.ts';
+import { CASES } from '../../src/ui/scene/stage/testing/cases.ts';
+import { AREAS, storyProblems } from '../../src/ui/scene/stage/testing/story-problems.ts';
+import { transcriptOf } from '../../src/ui/scene/stage/testing/transcript.ts';
+import type { PlayedCase } from './case-player.ts';
+import { outlineOf } from './picture-text.ts';
+import { expectPin, PINNED, pinnedStepOf, pinOf } from './pin-file.ts';
+
+await loadCatalog('zh-CN');
+
+type CaseName = keyof typeof CASES;
+
+type Claim = (steps: readonly StoryStep[], played: PlayedCase) => void;
+
+/** The first subjects of the steps that are drawn in place of a motion. */
+const drawsSubjects =
+  (pattern: RegExp): Claim =>
+  (steps) => {
+    const drawn = steps.filter((step) => !isStageStep(step));
+    expect(drawn.flatMap(({ subjects = [] }) => subjects.slice(0, 1)).join()).toMatch(pattern);
+  };
+
+/** Further claims about single cases. They hold whatever is written to the pins. */
+const CLAIMS: Readonly<Partial<Record<CaseName, Claim>>> = {
+  'crash-loop': drawsSubjects(/^time:pods\//),
+  'power-off': drawsSubjects(/^time:nodes\/node-2,time:nodes\/node-2$/),
+  'oom-kill': drawsSubjects(/^memory:/),
+  'init-container': drawsSubjects(/^pod:/),
+  policy: drawsSubjects(/^policy:/),
+  leader: drawsSubjects(/^leader:kube-scheduler$/),
+  balancer: drawsSubjects(/^balancer:/),
+  refused: drawsSubjects(/^connection:/),
+  create: drawsSubjects(/^$/),
+  autoscale(steps, played) {
+    drawsSubjects(/^autoscaler:/)(steps, played);
+    // No lesson or replay has this form, and this is the only case with metrics.
+    const run = { ...played, us: played.trace.frontierUs };
+    const outline = outlineOf(stillFrameOf(run, ['usage:nodes'], PINNED.area, PINNED.t));
+    expectPin('forms/usage', pinOf([{ title: 'usage:nodes', notes: [], outline }]));
+  },
+  // At rest beside the terminal, each of 12 apps and 8 nodes has its name.
+  crowded(steps) {
+    const pose = (steps[0] as StageStep).poseBefore();
+    const frame = layout(pose, AREAS.beside);
+    const names = [...pose.apps, ...pose.nodes].map(({ name }) => name);
+    expect(names).toHaveLength(20);
+    expect(textsOf(frame)).toEqual(expect.arrayContaining(names));
+    expect(frameProblems(frame, AREAS.beside)).toEqual([]);
+  },
+  // A namespace is removed after everything in it.
+  'delete-namespace'(steps) {
+    expect(steps.length).toBeGreaterThan(3);
+    expect(steps.at(-1)?.lights).toEqual(['namespaces/shop']);
+  },
+};
+
+/** These need large clusters or minutes of simulated time. */
+export const SLOW_CASES: readonly CaseName[] = ['crowded', 'many-nodes', 'power-off'];
+
+export const QUICK_CASES = (Object.keys(CASES) as CaseName[]).filter((name) => !SLOW_CASES.includes(name));
+
+export function checkReplay(name: CaseName, played: PlayedCase): void {
+  const { trace, action } = played;
+  const stories = [PINNED.t, translatorFor('zh-CN')].map((t) => ({
+    t,
+    steps: actionStory(trace, action, t),
+  }));
+  const english = stories[0]?.steps ?? [];
+  const line = CASES[name].lines.at(-1) ?? '';
+  expectPin(`transcripts/${name}`, stories.map(({ t, steps }) => transcriptOf(line, steps, t)).join('\n'));
+  expectPin(`replays/${name}`, pinOf(stepPictures(played, english, PINNED).map(pinnedStepOf)));
+  for (const { t, steps } of stories) {
+    expect(storyProblems(trace, steps, t)).toEqual([]);
+    expect(steps.filter(isStageStep).length).toBeLessThanOrEqual(10);
+  }
+  CLAIMS[name]?.(english, played);
+}
