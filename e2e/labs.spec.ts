@@ -1,119 +1,141 @@
+import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { currentLab, openLab, openRun, solveLab, waitForLab } from '../scripts/browser/labs.ts';
-import { waitForWorld } from '../scripts/browser/moments.ts';
-import { expectAccessible, expectTranslated } from './support/axe.ts';
+import { currentLab, openRun, waitForLab } from '../scripts/browser/labs.ts';
+import { performAndAdvance, waitForWorld } from '../scripts/browser/moments.ts';
+import { splitLabFile } from '../src/labs/format/lab-file.ts';
+import { OWN_LAB } from '../src/ui/labs/assignments/testing/samples.ts';
+import { expectAccessible } from './support/axe.ts';
 import { startServer } from './support/real-kubectl.ts';
-import { terminalOf, typeLine } from './support/terminal.ts';
+import { typeLine } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
 
-const LAB = 'service-unreachable';
-
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
-const check = (page: Page, id: string) => page.locator(`[data-check="${id}"]`);
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 
 async function solutionOf(page: Page): Promise<string> {
   const [step] = (await currentLab(page)).problems[0]?.solutions[0] ?? [];
   return step?.kind === 'run' ? step.line.trim() : '';
 }
 
-/** Tries to go back as far as possible. Returns how far the playhead is from the lab's start. */
-const rewind = (page: Page) =>
-  page.evaluate(() => {
-    const state = window.__orreryLabs?.getState();
-    state?.session?.playhead.home();
-    return (state?.session?.playhead.us ?? 0) - (state?.tasks[state.current]?.lab.startUs ?? Infinity);
-  });
-
-test('a lab is solved in the terminal and survives a reload', { tag: '@quick' }, async ({ page }) => {
-  await openLab(page, LAB);
-  await expect(check(page, 'request')).toContainText('Not passing yet: curl: (7)');
-  await expect(check(page, 'survives')).toContainText('Tested on Submit');
-  await expectAccessible(page, 'a practice lab');
-  await expectTranslated(page, 'a practice lab');
-  expect(await rewind(page)).toBe(0);
-  await typeLine(page, 'undo');
-  await typeLine(page, 'reset');
-  await expect(page.getByText('That is not available in a lab.')).toBeVisible();
-
-  await button(page, 'Submit task').click();
-  await expect(page.getByText('Not solved yet: 2 of 5 checks failed.')).toBeVisible();
-  await expect(check(page, 'request')).toContainText(/Ran kubectl.*Shown when the task ends.*curl: \(7\)/);
-  await typeLine(page, await solutionOf(page));
-  await expect(page.getByText('1 more check passed')).toBeVisible();
-  await page.reload();
-  await expect(terminalOf(page)).toContainText('patched');
-  await button(page, 'Submit task').click();
-  await expect(page.locator('[data-verdict]')).toHaveText('Passed100 of 100 points');
-  await expectAccessible(page, 'a solved lab');
-  await expect.poll(() => rewind(page)).toBeLessThan(0);
-});
-
-test('an exam hides the scene, keeps its clock over a reload, and is submitted at zero', async ({ page }) => {
-  const labs = [1, 2, 3].map((seed) => ({ id: LAB, seed }));
-  await openRun(page, { title: 'Quiz', mode: 'exam', limitInSeconds: 1_800, labs });
-  await expect(page.getByText('Exam mode:')).toBeVisible();
-  await expect(page.getByRole('radio', { name: 'Objects' })).toHaveCount(0);
-  await solveLab(page);
-  await expect(page.getByRole('button', { name: /^Replay/ })).toHaveCount(0);
-  expect(await rewind(page)).toBeGreaterThan(0);
-  await expectAccessible(page, 'an exam');
-  await button(page, 'Skip').click();
-  await waitForLab(page);
-
-  await page.clock.setFixedTime(Date.now() + 600_000);
-  await page.reload();
-  await expect(page.getByRole('timer')).toHaveText(/^1\d:/);
-  await expect(page.getByRole('button', { name: /^Task 2/ })).toHaveAttribute('aria-current', 'step');
-  await page.clock.setFixedTime(Date.now() + 1_800_000);
-  await expect(page.getByText('100 of 300 points')).toBeVisible();
-  await expectAccessible(page, 'the results');
-});
-
-test('a lab file opens from a drop, and the Playground keeps its work', { tag: '@full' }, async ({
+test('a student solves a lab with real kubectl and takes an exam, on accessible pages', async ({
   page,
+  context,
 }) => {
-  const drop = (text: string) =>
-    page.evaluate((content) => {
-      const dataTransfer = new DataTransfer();
-      dataTransfer.items.add(new File([content], 'my.lab'));
-      document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
-    }, text);
-  const file = (field: string) =>
-    `checks:\n  made: { ${field}: { object: namespaces/demo } }\nsolutions: [kubectl create ns demo]\n--- en\n# Add a namespace\n## task\nCreate it.\n## check.made\nIt exists\n`;
-  await page.goto('/?lab=nope');
-  await expect(page.getByRole('dialog')).toContainText('There is no lab with the ID nope.');
-  await button(page, 'OK').click();
-  await page.getByRole('radio', { name: 'Playground' }).click();
-  await waitForWorld(page);
-  await typeLine(page, 'kubectl create namespace mine');
-  await expect(terminalOf(page)).toContainText('namespace/mine created');
-
-  await drop(file('expct'));
-  await expect(page.getByRole('dialog')).toContainText('my.lab:2');
-  await button(page, 'OK').click();
-  await drop(file('expect'));
-  await waitForLab(page);
-  await page.reload();
-  await expect(page.getByRole('heading', { name: 'Add a namespace' })).toBeVisible();
-  await page.getByRole('radio', { name: 'Playground' }).click();
-  await expect(terminalOf(page)).toContainText('namespace/mine created');
-  await expect(page).toHaveURL(/\/\?mode=playground$/);
-});
-
-test('a lab is solved with real kubectl', async ({ page }) => {
   const server = await startServer('scripts/cli/serve.ts');
   try {
-    await page.goto(`${server.address}?lab=${LAB}&seed=1`);
-    await waitForLab(page);
-    await button(page, 'Use your own kubectl').click();
-    await expect(page.getByText('Connected to this tab.')).toBeVisible();
-    await page.keyboard.press('Escape');
-    expect(await server.sh(await solutionOf(page)).end).toContain('patched');
-    await expect(check(page, 'request')).toHaveAttribute('data-state', 'passing');
-    await button(page, 'Submit task').click();
-    await expect(page.locator('[data-verdict]')).toHaveText('Passed100 of 100 points');
+    await test.step('a hint opens in view, beside the task', async () => {
+      await page.setViewportSize({ width: 1280, height: 720 });
+      await page.goto(`${server.address}?mode=labs`);
+      await page.getByRole('searchbox', { name: 'Search labs' }).fill('refuses connections');
+      await page.locator('[data-lab="service-unreachable"]').click();
+      await expectAccessible(page, 'the lab index');
+      await page.goto(`${server.address}?lab=service-unreachable&seed=1`);
+      await waitForLab(page);
+      await expectAccessible(page, 'a practice lab');
+      await button(page, 'Show −5 points: Where to look').click();
+      await expect(page.getByText('Follow the request')).toBeInViewport();
+      await expect(page.getByText('Keep two replicas')).toBeInViewport({ ratio: 1 });
+    });
+
+    await test.step('real kubectl solves the lab', async () => {
+      await button(page, 'Use your own kubectl').click();
+      await expect(page.getByText('Connected to this tab.')).toBeVisible();
+      await page.keyboard.press('Escape');
+      expect(await server.sh(await solutionOf(page)).end).toContain('patched');
+      await expect(page.locator('[data-check="request"]')).toHaveAttribute('data-state', 'passing');
+      await button(page, 'Submit task').click();
+      await expect(page.locator('[data-verdict]')).toHaveText('Passed95 of 100 points');
+      await expect(page.getByRole('region', { name: 'Debrief' })).toContainText('Fixed it');
+      await expectAccessible(page, 'a solved lab with its debrief');
+    });
   } finally {
     await page.goto('about:blank');
     server.stop();
   }
+
+  await test.step('an exam is locked against a second tab, and ends with its results', async () => {
+    const { source } = splitLabFile('answer.lab', OWN_LAB);
+    const labs = [1, 2].map((seed) => ({ id: source.id, seed, source }));
+    await openRun(page, { title: 'Quiz', mode: 'exam', limitInSeconds: 1_800, labs });
+    await expectAccessible(page, 'an exam');
+    const second = await context.newPage();
+    await second.goto(page.url());
+    await expect(second.getByRole('alert')).toContainText('This lab is open in another tab');
+    await expectAccessible(second, 'a lab that is open in another tab');
+    await second.close();
+    await page.evaluate(() => window.__orreryLabs?.setState({ deadlineInMs: Date.now() }));
+    await expect(page.getByText('0 of 200 points')).toBeVisible();
+    await expectAccessible(page, 'the results');
+  });
+});
+
+test('a teacher makes a lab, assigns a mock exam and grades it, on accessible pages', async ({ page }) => {
+  await test.step('the lab maker', async () => {
+    await page.goto('/?mode=playground');
+    await waitForWorld(page);
+    for (const line of [
+      'kubectl create deployment web --image=nginx:lates',
+      'kubectl set image deployment/web nginx=nginx:1.27',
+    ])
+      await performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 15_000_000);
+    await page.evaluate(() => window.__orrery.set({ overlay: 'lab-maker' }));
+    await page.getByRole('textbox', { name: 'Title' }).fill('No Pods');
+    await page.getByRole('textbox', { name: /^Task/ }).fill('Make `web` ready.');
+    await button(page, 'Test lab').click();
+    await expect(page.getByText('The lab works')).toBeVisible();
+    await expectAccessible(page, 'the lab maker');
+  });
+
+  const link = await test.step('the exam coverage and the assignment form', async () => {
+    await page.goto('/?mode=labs&exam=ckad-42');
+    await page.getByRole('radio', { name: 'Exam coverage' }).click();
+    await expectAccessible(page, 'the exam coverage');
+    await page.evaluate(() => window.__orreryLabs?.setState({ page: 'assignments' }));
+    await page.getByRole('textbox', { name: 'Title' }).fill('Rehearsal');
+    const field = page.getByRole('textbox', { name: 'Link to the assignment' });
+    await page
+      .locator('main input[type="file"]')
+      .setInputFiles({ name: 'answer.lab', mimeType: 'text/plain', buffer: Buffer.from(OWN_LAB) });
+    await expect(field).toHaveValue(/#assignment=/);
+    await expectAccessible(page, 'the assignment form');
+    await page.getByRole('radio', { name: 'CKA mock exam' }).click();
+    await page.getByRole('textbox', { name: 'Exam number' }).fill('36393');
+    await expect(page.getByText('Allow traffic from one namespace')).toBeVisible();
+    await expect(field).toHaveValue(/#assignment=/);
+    return field.inputValue();
+  });
+
+  const handIn = await test.step('a student’s failed task is in view on the results page', async () => {
+    await page.goto(link);
+    await page.getByRole('textbox', { name: 'Your name' }).fill('Ada');
+    await expectAccessible(page, 'the start of an assignment');
+    await button(page, 'Start').click();
+    await waitForLab(page);
+    await typeLine(page, 'kubectl create configmap attempt');
+    await page.getByText('configmap/attempt created').first().waitFor({ state: 'attached' });
+    await button(page, 'Flag').click();
+    await expectAccessible(page, 'a mock exam');
+    await page.evaluate(() => window.__orreryLabs?.setState({ deadlineInMs: Date.now() }));
+    await page.getByRole('region', { name: 'Result by domain' }).waitFor();
+    const first = page.getByRole('row').nth(1);
+    await expect(first).toContainText('Failed: ');
+    await expect(first).toBeInViewport();
+    const download = page.waitForEvent('download');
+    await button(page, 'Save as file').click();
+    return readFileSync(await (await download).path(), 'utf8');
+  });
+
+  await test.step('the table of hand-ins, with a copy and a damaged file', async () => {
+    await page.goto('/?mode=labs&page=grading');
+    const texts = { ada: handIn, copy: handIn.replace('"Ada"', '"Bob"'), cut: handIn.slice(0, 300) };
+    await page.locator('main input[type="file"]').setInputFiles(
+      Object.entries(texts).map(([name, text]) => ({
+        name: `${name}.json`,
+        mimeType: 'text/plain',
+        buffer: Buffer.from(text),
+      })),
+    );
+    await expect(page.getByText('Grading finished')).toBeAttached();
+    await expect(page.getByRole('row', { name: /^Ada/ })).toContainText('Not passed');
+    await expectAccessible(page, 'the table of hand-ins');
+  });
 });

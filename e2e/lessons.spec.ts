@@ -1,22 +1,23 @@
 import type { Locator, Page } from '@playwright/test';
 import { playLessonSteps } from '../scripts/browser/lesson-steps.ts';
+import { runPod } from '../scripts/browser/moments.ts';
+import { motionProblems } from '../scripts/browser/motion-problems.ts';
+import { subjectProblems } from '../scripts/browser/subject-problems.ts';
 import { lessonFolders, readLessonFolder } from '../scripts/build/lesson-files.ts';
+import { openLessonFromPalette } from './support/open-lesson.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { playAtMaxSpeed } from './support/time.ts';
 
 test.use({ depth: 1 });
 
 const LESSONS = lessonFolders().map((folder) => readLessonFolder(folder).lesson);
-/** Every CI run plays these. LESSONS_OF_DAY=all adds the others. */
-const IN_EVERY_RUN = ['api-server-dies'];
-const PRESENTED_IN_EVERY_RUN = 'between-you-and-etcd';
-const isInEveryRun = (id: string): boolean =>
-  process.env['LESSONS_OF_DAY'] === 'all' || IN_EVERY_RUN.includes(id);
+/** A view may still be laying itself out, but a step that stays wrong must not use up the test's time. */
+const expectSoon = expect.configure({ soft: true, timeout: 15_000 });
 
 const caption = (page: Page) => page.getByRole('region', { name: 'What happens and why' });
 const running = (page: Page) => page.locator('[data-step]');
 
-/** The cards of the map that something lies over. */
+/** The cards of the map that an element covers. */
 const coveredBy = (thing: Locator): Promise<readonly string[]> =>
   thing.evaluate((element) => {
     const own = element.getBoundingClientRect();
@@ -27,98 +28,114 @@ const coveredBy = (thing: Locator): Promise<readonly string[]> =>
     });
   });
 
+/** Shows the current step in Present, and goes back. The P key would also change the depth that the step asks for. */
+async function expectLegibleInPresent(page: Page, step: string): Promise<void> {
+  await page.evaluate(() => {
+    const { depth, textSize, theme } = window.__orrery.state;
+    window.__orrery.set({
+      presenting: { before: { depth, textSize, theme }, sinceMs: 0 },
+      textSize: 'large',
+    });
+  });
+  await expect(caption(page)).toHaveAttribute('data-look', 'projector');
+  await expectSoon.poll(() => subjectProblems(page), `${step}, in Present`).toEqual([]);
+  expect.soft(await motionProblems(page), `${step}, in Present`).toEqual([]);
+  await page.evaluate(() => window.__orrery.set({ presenting: null, textSize: 'normal' }));
+  await expect(page.getByRole('banner')).toBeVisible();
+}
+
 for (const lesson of LESSONS) {
-  const { id, texts, steps } = lesson;
-  const tag = isInEveryRun(id) ? [] : ['@full'];
-  test(`the lesson ${id} shows the subjects of every step`, { tag }, async ({ stage: page }) => {
-    await page.setViewportSize({ width: 1280, height: 720 });
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await page.evaluate(() => window.__orrery.set({ reducedMotion: true }));
-    await page.keyboard.press('Control+k');
-    await page.getByRole('combobox').fill(texts.en.title);
-    await expect(page.getByRole('option', { name: texts.en.title }).first()).toBeVisible();
-    await page.keyboard.press('Enter');
-    await expect(running(page)).toHaveAttribute('data-lesson-id', id);
+  const { id, steps } = lesson;
+  test(`every step of ${id} moves and shows its subjects, also in Present`, { tag: '@full' }, async ({
+    stage: page,
+  }) => {
+    await openLessonFromPalette(page, lesson);
     await playLessonSteps(page, lesson, async (step, problems) => {
       expect.soft(problems, step.text).toEqual([]);
       if (steps[steps.indexOf(step) - 1]?.kind === 'try' && ['say', 'end'].includes(step.kind))
         await expect(page.getByText('Solved with'), 'the task was skipped').toHaveCount(0);
+      await expectLegibleInPresent(page, step.text);
     });
     const onward = steps.at(-1)?.subjects.length ? 'Open in Playground' : 'Try next';
     await expect(page.getByText(onward, { exact: true }).filter({ visible: true })).toBeVisible();
   });
 }
 
-for (const lesson of LESSONS) {
-  const tag = lesson.id === PRESENTED_IN_EVERY_RUN ? [] : ['@full'];
-  test(`in Present, every step of ${lesson.id} moves and is legible`, { tag }, async ({ page }) => {
+test('captions, questions, dials and titles of lessons fit a small screen', async ({ stage: page }) => {
+  const open = async (id: string, step: number) => {
+    await page.evaluate((hash) => location.assign(hash), `#${id}@${step}`);
+    await expect(running(page)).toHaveAttribute('data-lesson-id', id);
+  };
+
+  await test.step('the caption keeps its height from the first screen to Running', async () => {
+    await page.setViewportSize({ width: 1366, height: 768 });
+    const heightOf = async () => (await caption(page).boundingBox())?.height;
+    const next = caption(page).getByRole('button', { name: 'Next', exact: true });
+    const height = await heightOf();
+    await runPod(page);
+    await expect(next).toBeVisible();
+    while (await next.isVisible()) {
+      const before = await caption(page).getAttribute('data-caption');
+      await next.click();
+      await expect.poll(() => caption(page).getAttribute('data-caption')).not.toBe(before);
+      // A press during a motion would only finish it.
+      await page.evaluate(() => window.__orrery.playhead.finishMotion());
+      expect(await heightOf()).toBe(height);
+    }
+    await expect(caption(page)).toContainText('Pod web is Running.');
+  });
+
+  await test.step('a question’s badges are in view, and its feedback covers no card', async () => {
+    await page.setViewportSize({ width: 1440, height: 900 });
+    await open('first-pod', 4);
+    const answers = page.getByRole('group', { name: /^Which component will start the container/ });
+    await expect(answers.getByRole('button', { name: 'etcd' })).toBeVisible();
+    for (const badge of await answers.getByText('?').all()) await expect(badge).toBeInViewport({ ratio: 1 });
+    await playAtMaxSpeed(page);
+    await answers.getByRole('button', { name: 'kube-scheduler' }).click();
+    const feedback = page.getByRole('group', { name: 'What happened' });
+    await expect(feedback).toBeVisible();
+    for (const width of [1024, 1366]) {
+      await page.setViewportSize({ width, height: 768 });
+      await expect.poll(() => coveredBy(feedback), `at ${width} px`).toEqual([]);
+      await expect(feedback).toBeInViewport({ ratio: 1 });
+    }
+  });
+
+  await test.step('a dial is in view, and takes the arrow keys only until it is clicked', async () => {
     await page.setViewportSize({ width: 1280, height: 720 });
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    await page.goto(`/#${lesson.id}@1`);
-    await expect(running(page)).toHaveAttribute('data-lesson-id', lesson.id);
-    await page.keyboard.press('p');
-    await expect(caption(page)).toHaveAttribute('data-look', 'projector');
-    await playLessonSteps(page, lesson, (step, problems) => expect.soft(problems, step.text).toEqual([]));
+    await page.evaluate(() => window.__orrery.set({ reducedMotion: true }));
+    await page.evaluate(() => location.assign('#four-are-no-safer@8'));
+    const dial = page.getByRole('region', { name: 'Experiment' });
+    const slider = dial.getByRole('slider', { name: 'etcd members' });
+    await expect(dial).toBeInViewport({ ratio: 1 });
+    await slider.press('ArrowLeft');
+    await expect(slider).toHaveAttribute('aria-valuetext', '3');
+    const { width = 0 } = (await slider.boundingBox()) ?? {};
+    await slider.click({ position: { x: width * (2.5 / 3), y: 10 } });
+    await expect(slider).toHaveAttribute('aria-valuetext', '5');
+    await expect(slider).not.toBeFocused();
+    // The clicker's key must not also move the slider.
+    await slider.press('ArrowLeft');
+    await slider.press('PageUp');
+    await expect(dial).toHaveCount(0);
+    await page.keyboard.press('PageDown');
+    await expect(slider).toHaveAttribute('aria-valuetext', '4');
   });
-}
 
-test('a lesson is found by its question, answered on the map, left to play and taken up again, also after a reload', async ({
-  stage: page,
-}) => {
-  await page.getByRole('button', { name: 'All lessons' }).click();
-  const index = page.getByRole('dialog', { name: 'All lessons' });
-  await index.getByRole('searchbox').fill('What happens after I press Enter on kubectl run?');
-  await index
-    .getByRole('complementary', { name: 'Your first Pod: from kubectl run to Running' })
-    .getByRole('button', { name: 'Start', exact: true })
-    .click();
-  await expect(running(page)).toBeAttached();
-  await expect(caption(page)).toContainText('What does the cluster do when you run this command?');
-  await playAtMaxSpeed(page);
-  // It asks, and stands still for as long as one likes.
-  const answers = page.getByRole('group', { name: /^Which component will start the container/ });
-  await expect(answers.getByRole('button', { name: 'etcd' })).toBeVisible();
-  for (const badge of await answers.getByText('?').all()) await expect(badge).toBeInViewport({ ratio: 1 });
-  await answers.getByRole('button', { name: 'kube-scheduler' }).click();
-  const feedback = page.getByRole('group', { name: 'What happened' });
-  await expect(feedback).toContainText(/only chooses a node\. The kubelet on node-\d started it\./);
-  await expect(caption(page)).toContainText('web is Running.');
-  for (const width of [1024, 1366]) {
-    await page.setViewportSize({ width, height: 768 });
-    await expect.poll(() => coveredBy(feedback), `at ${width} px`).toEqual([]);
-    await expect(feedback).toBeInViewport({ ratio: 1 });
-  }
-
-  await page.getByRole('button', { name: 'Exit lesson' }).click();
-  await expect(running(page)).toHaveCount(0);
-  await page.evaluate(() => window.__orrery.kubectl('kubectl delete pod web'));
-  await page.getByRole('button', { name: 'Back to the lesson' }).click();
-  await expect(feedback).toBeVisible();
-
-  await page.reload();
-  await expect(feedback).toBeVisible();
-  await feedback.getByRole('button', { name: /^Test it: / }).click();
-  const detour = page.getByRole('group', { name: 'A short detour' });
-  await expect(detour).toBeVisible();
-  await expect(caption(page)).toHaveAttribute('data-caption', /^lesson\./);
-  await detour.getByRole('button', { name: 'Back to the lesson' }).click();
-  await feedback.getByRole('button', { name: 'Continue' }).click();
-  await page.getByRole('button', { name: 'Run “ngnix”' }).click();
-  await expect(caption(page)).toContainText('bad-image cannot start');
-});
-
-test('the longest lesson title is whole beside the count of active faults', async ({ page }) => {
-  const [longest] = LESSONS.toSorted((a, b) => b.texts.en.title.length - a.texts.en.title.length);
-  await page.goto(`/#${longest?.id}@1`);
-  await expect(running(page)).toBeAttached();
-  await page.evaluate(() =>
-    window.__orrery.act({ kind: 'fault', fault: { kind: 'power-off', machine: 'node-3' } }),
-  );
-  const bar = page.getByRole('banner');
-  await expect(bar.getByRole('button', { name: /fault/ })).toBeVisible();
-  for (const width of [1280, 1366, 1600, 1700]) {
-    await page.setViewportSize({ width, height: 720 });
-    const cutInPx = () => bar.locator('strong').evaluate((title) => title.scrollWidth - title.clientWidth);
-    await expect.poll(cutInPx, `at ${width} px`).toBe(0);
-  }
+  await test.step('the longest title is whole beside the count of active faults', async () => {
+    const [longest] = LESSONS.toSorted((a, b) => b.texts.en.title.length - a.texts.en.title.length);
+    await open(longest?.id ?? '', 1);
+    await page.evaluate(() =>
+      window.__orrery.act({ kind: 'fault', fault: { kind: 'power-off', machine: 'node-3' } }),
+    );
+    const bar = page.getByRole('banner');
+    await expect(bar.getByRole('button', { name: /fault/ })).toBeVisible();
+    for (const width of [1280, 1366, 1600, 1700]) {
+      await page.setViewportSize({ width, height: 720 });
+      const cutInPx = () => bar.locator('strong').evaluate((title) => title.scrollWidth - title.clientWidth);
+      await expect.poll(cutInPx, `at ${width} px`).toBe(0);
+    }
+  });
 });

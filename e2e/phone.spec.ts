@@ -1,13 +1,14 @@
 import type { Locator, Page } from '@playwright/test';
-import { goToStoryStep, settle, runPod } from '../scripts/browser/moments.ts';
+import { goToStoryStep, runPod, settle, waitForWorld } from '../scripts/browser/moments.ts';
 import { showSceneFrame, waitForFirstPage } from '../scripts/browser/scene.ts';
+import { skipFirstPage } from '../scripts/browser/skip-first-page.ts';
 import { smallTexts } from '../scripts/browser/small-texts.ts';
 import { textProblems } from '../scripts/browser/text-problems.ts';
 import { waitForCamera } from './support/camera.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { advanceBy, expectActionCount } from './support/time.ts';
 
-test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, hasFirstPage: true });
 
 /** The camera's zoom causes rounding errors. */
 const WHOLLY = { ratio: 0.99 };
@@ -19,10 +20,9 @@ async function expectReadable(page: Page): Promise<void> {
   expect([...(await textProblems(page)), ...(await smallTexts(page, 11))]).toEqual([]);
 }
 
-test.describe('the first page', () => {
-  test.use({ hasFirstPage: true, reducedMotion: 'reduce' });
-
-  test('is the scene, and a guess and What if work by touch', async ({ page }) => {
+test('the first Pod can be followed on a phone', async ({ page }) => {
+  await test.step('on the first page, a guess and What if work by touch', async () => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto('/');
     await waitForFirstPage(page);
     const scene = sceneOf(page);
@@ -46,34 +46,39 @@ test.describe('the first page', () => {
     await expect(scene.getByRole('button', { name: 'Taint node-2' })).toBeInViewport(WHOLLY);
     await expect(page.getByRole('button', { name: 'Continue in the Playground' })).toBeInViewport(WHOLLY);
   });
-});
 
-test('a Pod in the user’s own cluster is readable on a phone, up to Running', async ({ stage: page }) => {
-  const apiserver = page.getByRole('button', { name: /^kube-apiserver/ });
-  await expect(apiserver).toBeInViewport({ ratio: 1 });
-  await expectReadable(page);
+  await test.step('a Pod in the user’s own cluster is readable up to Running', async () => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
+    await page.evaluate(skipFirstPage);
+    await page.reload();
+    await waitForWorld(page);
+    const apiserver = page.getByRole('button', { name: /^kube-apiserver/ });
+    await expect(apiserver).toBeInViewport({ ratio: 1 });
+    await expectReadable(page);
 
-  await runPod(page);
-  await expectActionCount(page, 1);
-  await advanceBy(page, 10_000_000);
-  await page.evaluate(() => window.__orrery.set({ inside: 'pods/default/web' }));
-  await sceneOf(page).getByRole('button', { name: 'Details' }).tap();
-  await expect(sceneOf(page)).toHaveCount(0);
-  await goToStoryStep(page, 'decision.winner');
-  await expect(page.getByRole('columnheader', { name: 'Total' })).toBeInViewport({ ratio: 1 });
-  await expectReadable(page);
+    await runPod(page);
+    await expectActionCount(page, 1);
+    await advanceBy(page, 10_000_000);
+    await page.evaluate(() => window.__orrery.set({ inside: 'pods/default/web' }));
+    await sceneOf(page).getByRole('button', { name: 'Details' }).tap();
+    await expect(sceneOf(page)).toHaveCount(0);
+    await goToStoryStep(page, 'decision.winner');
+    await expect(page.getByRole('columnheader', { name: 'Total' })).toBeInViewport({ ratio: 1 });
+    await expectReadable(page);
 
-  await page.getByRole('button', { name: 'Scene', exact: true }).tap();
-  await page.getByRole('button', { name: 'Whole cluster', exact: true }).tap();
-  await goToStoryStep(page, 'story.end-pod');
-  const pod = page.locator('[data-pod="web"]');
-  await expect(pod).toContainText('Running');
-  await expect(pod).toBeInViewport(WHOLLY);
-  await waitForCamera(page);
-  expect((await pod.boundingBox())?.y).toBeGreaterThan((await apiserver.boundingBox())?.y ?? Infinity);
-  await expectReadable(page);
+    await page.getByRole('button', { name: 'Scene', exact: true }).tap();
+    await page.getByRole('button', { name: 'Whole cluster', exact: true }).tap();
+    await goToStoryStep(page, 'story.end-pod');
+    const pod = page.locator('[data-pod="web"]');
+    await expect(pod).toContainText('Running');
+    await expect(pod).toBeInViewport(WHOLLY);
+    await waitForCamera(page);
+    expect((await pod.boundingBox())?.y).toBeGreaterThan((await apiserver.boundingBox())?.y ?? Infinity);
+    await expectReadable(page);
 
-  await page.getByRole('banner').getByRole('button', { name: 'More' }).tap();
-  await page.getByRole('menuitem', { name: 'All lessons' }).tap();
-  await expect(page.getByRole('dialog', { name: 'All lessons' })).toBeVisible();
+    await page.getByRole('banner').getByRole('button', { name: 'More' }).tap();
+    await page.getByRole('menuitem', { name: 'All lessons' }).tap();
+    await expect(page.getByRole('dialog', { name: 'All lessons' })).toBeVisible();
+  });
 });

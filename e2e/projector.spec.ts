@@ -1,13 +1,19 @@
 import type { Page } from '@playwright/test';
-import { goTo, computeFirstPodLifecycle, settle } from '../scripts/browser/moments.ts';
+import {
+  computeFirstPodLifecycle,
+  goTo,
+  performAndAdvance,
+  settle,
+  waitForWorld,
+} from '../scripts/browser/moments.ts';
 import type { SessionState } from '../src/ui/session/state.ts';
 import { smallTexts } from '../scripts/browser/small-texts.ts';
 import { expect, test } from './support/test-fixture.ts';
 
-/** As most projectors show it. */
+/** The size of most projectors. */
 test.use({ viewport: { width: 1280, height: 720 } });
 
-const LEAST_IN_PX = 14;
+const TEXT_MIN_IN_PX = 14;
 const POST = { where: { kind: 'hop', verb: 'POST', from: 'kubectl' }, at: 0.5, select: true } as const;
 const RUNS = {
   where: { kind: 'object', key: 'pods/default/web' },
@@ -44,7 +50,7 @@ const DEPTHS_AND_INSIDES: Views = [
 
 async function expectReadable(page: Page, name: string): Promise<void> {
   await settle(page);
-  expect.soft(await smallTexts(page, LEAST_IN_PX), name).toEqual([]);
+  expect.soft(await smallTexts(page, TEXT_MIN_IN_PX), name).toEqual([]);
 }
 
 async function walkThrough(page: Page, views: Views): Promise<void> {
@@ -54,21 +60,36 @@ async function walkThrough(page: Page, views: Views): Promise<void> {
   }
 }
 
-// A recording of so many views would take longer than the journey.
+// Recording so many views would take longer than the test.
 test.use({ trace: 'off' });
 
-test('with Present on nothing is under 14 px, and the choice is kept', { tag: '@full' }, async ({
-  stage: page,
-}) => {
-  await page.getByRole('button', { name: 'Present' }).click();
-  await expectReadable(page, 'first visit');
-  await computeFirstPodLifecycle(page);
-  await goTo(page, POST);
-  await expectReadable(page, 'a message in the Story');
-  await page.evaluate(() => window.__orrery.set({ depth: 2 }));
-  await walkThrough(page, AROUND_THE_MAP);
-  await goTo(page, RUNS);
-  await walkThrough(page, DEPTHS_AND_INSIDES);
-  await page.reload();
-  await expect(page.locator('html')).toHaveAttribute('data-text', 'large');
+test('dense views are readable on a projector', { tag: '@full' }, async ({ stage: page }) => {
+  await test.step('in Present, no text is under 14 px', async () => {
+    await page.getByRole('button', { name: 'Present' }).click();
+    await expectReadable(page, 'first visit');
+    await computeFirstPodLifecycle(page);
+    await goTo(page, POST);
+    await expectReadable(page, 'a message in the Story');
+    await page.evaluate(() => window.__orrery.set({ depth: 2 }));
+    await walkThrough(page, AROUND_THE_MAP);
+    await goTo(page, RUNS);
+    await walkThrough(page, DEPTHS_AND_INSIDES);
+  });
+
+  await test.step('the outage timeline keeps a readable column for its explanations', async () => {
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await page.evaluate(() => window.__orrery.set({ presenting: null, textSize: 'normal', inside: null }));
+    await page.evaluate(() => window.__orrery.changeWorld('standard+dns+prometheus+logs'));
+    await waitForWorld(page);
+    await performAndAdvance(page, { kind: 'kubectl', session: 't1', line: 'kubectl version' }, 45e6);
+    await performAndAdvance(page, { kind: 'fault', fault: { kind: 'power-off', machine: 'node-1' } }, 120e6);
+    await page.evaluate(() => window.__orrery.set({ depth: 2, bottomTab: 'terminal', xray: 'outage' }));
+
+    const timeline = page.getByRole('region', { name: 'Outage timeline' });
+    const explanation = timeline.getByText('pending, to ignore brief failures');
+    await explanation.waitFor({ state: 'attached' });
+    expect((await explanation.boundingBox())?.width).toBeGreaterThan(150);
+    await expect(explanation).toBeInViewport({ ratio: 1 });
+    await expect(timeline.getByRole('heading', { name: /^Logs/ })).toBeInViewport({ ratio: 1 });
+  });
 });

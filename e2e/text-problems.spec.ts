@@ -1,13 +1,34 @@
-import { expect, test } from '@playwright/test';
+/** Plants problems, to prove that the checks behind `npm run screens` and the lesson tests catch them. */
+import { expect, type Page, test } from '@playwright/test';
+import { motionProblems } from '../scripts/browser/motion-problems.ts';
 import { textProblems } from '../scripts/browser/text-problems.ts';
 
 const NARROW = 'width: 60px; white-space: nowrap';
 const AT_TOP = 'position: absolute; top: 0; left: 0';
 
-test('the check behind `npm run screens` finds clipped and overlapping text, and nothing else', async ({
-  page,
-}) => {
-  await page.setContent(`
+const scene = (shapes: string): string =>
+  `<main id="map"><div class="react-flow__viewport"><svg>${shapes}</svg></div></main>`;
+
+/** The problems of a step that starts with one rectangle and ends with the markup `hold`. */
+async function motionProblemsOf(page: Page, hold: string): Promise<readonly string[]> {
+  await page.evaluate(
+    (pictures) => {
+      const session = {
+        playhead: { us: 1, seek: (us: number) => document.body.setHTMLUnsafe(pictures[us] ?? '') },
+        storySteps: [{ atUs: 0, motionInSeconds: 1 }],
+        state: { view: 'cluster', xray: null, inside: null, exhibits: [], clusters: [] },
+        trace: { eventById: () => ({ cause: 1 }) },
+      };
+      Object.assign(window, { __orrery: session });
+    },
+    [scene('<rect x="1"/>'), hold],
+  );
+  return motionProblems(page);
+}
+
+test('the text check and the motion check find planted problems, and nothing else', async ({ page }) => {
+  await test.step('clipped and overlapping text', async () => {
+    await page.setContent(`
     <div style="${AT_TOP}">first label</div>
     <div style="${AT_TOP}">second label</div>
     <div role="tooltip" style="${AT_TOP}">a tooltip covers the page</div>
@@ -16,10 +37,18 @@ test('the check behind `npm run screens` finds clipped and overlapping text, and
     <div style="${NARROW}; overflow: auto">this can be scrolled to</div>
     <div style="position: fixed; right: -30px">off the window</div>
     <p>A line with <b>bold</b> words</p>`);
-  expect(await textProblems(page)).toEqual([
-    'overlapping: "first label" () and "second label" ()',
-    'clipped: "ContainerCreating" ()',
-    'clipped: "two lines in room for one" ()',
-    'clipped: "off the window" ()',
-  ]);
+    expect(await textProblems(page)).toEqual([
+      'overlapping: "first label" () and "second label" ()',
+      'clipped: "ContainerCreating" ()',
+      'clipped: "two lines in room for one" ()',
+      'clipped: "off the window" ()',
+    ]);
+  });
+
+  await test.step('steps without a motion', async () => {
+    expect(await motionProblemsOf(page, scene('<rect x="9"/>'))).toEqual([]);
+    const dimmed = scene('<rect x="1" opacity="0.3" fill="grey"/>');
+    expect(await motionProblemsOf(page, dimmed)).toEqual(['the step plays no motion']);
+    expect(await motionProblemsOf(page, '')).toEqual(['the scene is not drawn']);
+  });
 });

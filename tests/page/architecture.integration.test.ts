@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest';
+import { openPage } from './driver/test-browser.ts';
+import type { TestPage } from './driver/test-page.ts';
+
+const pictureOf = (page: TestPage) => page.getByRole('application', { name: 'Cluster architecture' });
+const captionOf = (page: TestPage) => page.getByRole('region', { name: 'About this picture' });
+const button = (page: TestPage, name: string) => page.getByRole('button', { name });
+
+/** Waits until the sample app has served its first requests. */
+function waitForTraffic(page: TestPage): Promise<void> {
+  return page.until(() => {
+    const { trace, playhead } = page.session;
+    const clients = trace.viewStateAt('clients', playhead.us)?.detail;
+    expect(clients?.kind === 'clients' ? clients.sent : 0).toBeGreaterThan(1);
+  }, 60_000);
+}
+
+test('the Architecture view shows the traffic, explains and stops a component, and gives a tour', async () => {
+  const page = await openPage();
+  const picture = pictureOf(page);
+  await page.getByRole('radio', { name: 'Architecture' }).click();
+  await waitForTraffic(page);
+  expect(page.url()).toMatch(/\/\?view=architecture$/);
+  await page.getByRole('radio', { name: 'Traffic' }).click();
+  const steps = page.getByRole('list', { name: 'Steps of the storyline' });
+  await expect(steps.getByRole('listitem').nth(1)).toContainText('Ingress controller');
+  await expect(picture.getByText('2', { exact: true })).toBeVisible();
+  await page.getByRole('radio', { name: 'Control' }).click();
+
+  await picture.getByRole('button', { name: /^kube-scheduler/ }).press('Enter');
+  const details = page.getByRole('dialog', { name: 'kube-scheduler' });
+  await expect(details).toContainText('filters and scores the nodes');
+  await details.getByRole('button', { name: 'Break…' }).click();
+  await page.getByRole('dialog').getByRole('menuitem', { name: /^Stop/ }).first().click();
+  await expect(picture.getByRole('button', { name: /^kube-scheduler, stopped/ })).toBeVisible();
+  await expect(details).toHaveCount(0);
+  await expect(captionOf(page)).toContainText('You stopped');
+
+  await button(page, 'Guided tour').click();
+  await expect(picture).toContainText('may create Pods');
+  await page.keyboard.press('PageDown');
+  await expect(picture).toContainText('201 Created');
+  await button(page, 'Present').click();
+  await expect(page.getByRole('region', { name: 'What happens and why' })).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await expect(page.getByText('etcd stores every object.', { exact: true })).toBeVisible();
+});
+
+test('a node’s fault menu starts short, and a request to a dead node gets no response', async () => {
+  const page = await openPage('/?view=architecture');
+  await waitForTraffic(page);
+  await page.getByRole('radio', { name: 'Traffic' }).click();
+  await page.getByRole('button', { name: /^node-1/ }).press('Enter');
+  await button(page, 'Break…').click();
+  const items = page.getByRole('menuitem');
+  await expect(items.first()).toBeFocused();
+  expect(items.elements().length).toBeLessThan(16);
+  await page.getByRole('menuitem', { name: 'Show more faults' }).click();
+  await expect(page.locator('[role="menuitem"]:focus')).toContainText(/^(Crash|Stop) /);
+  await page.getByRole('menuitem', { name: /^Switch off node-1/ }).click();
+  await expect(captionOf(page)).toContainText('You switched off node-1.');
+  await expect(captionOf(page)).toContainText('No response');
+});

@@ -1,0 +1,129 @@
+/** A teacher makes labs, assigns them and grades the hand-ins. */
+import { expect, test } from 'vitest';
+import { OWN_LAB } from '../../src/ui/labs/assignments/testing/samples.ts';
+import { openPage } from './driver/test-browser.ts';
+import type { TestPage } from './driver/test-page.ts';
+import { currentLab, runInLab, waitForLab } from './support/labs.ts';
+import { runInTerminal, terminalOf, typeLine } from './support/terminal.ts';
+import { advanceBy } from './support/time.ts';
+import { untranslatedCodes } from './support/untranslated.ts';
+
+const button = (page: TestPage, name: string | RegExp) => page.getByRole('button', { name, exact: true });
+const field = (page: TestPage, name: string | RegExp) => page.getByRole('textbox', { name });
+const filePicker = (page: TestPage) => page.locator('main input[type="file"]');
+
+/** Clicks a button, and returns the text of the file that it saves, with any byte order mark. */
+async function download(page: TestPage, name: string): Promise<string> {
+  const { length } = page.downloads;
+  await button(page, name).click();
+  await page.eventually(() => page.downloads).toHaveLength(length + 1);
+  return Buffer.from(await new Blob(page.downloads.slice(length)).arrayBuffer()).toString();
+}
+
+async function assignmentLink(page: TestPage): Promise<string> {
+  await expect(field(page, 'Link to the assignment')).toHaveValue(/#assignment=/);
+  return field(page, 'Link to the assignment').inputValue();
+}
+
+test('a teacher creates an assignment, a student hands it in, and the teacher grades it', async () => {
+  const page = await openPage('/?mode=labs&page=assignments');
+  await field(page, 'Title').fill('Week 1');
+  await filePicker(page).setInputFiles(new File([OWN_LAB], 'answer.lab'));
+  const link = await assignmentLink(page);
+
+  await page.goto(link);
+  await field(page, 'Your name').fill('张三');
+  await button(page, 'Start').click();
+  await waitForLab(page);
+  const code = await page.getByText(/^code=\d+$/).text();
+  await typeLine(page, `kubectl create configmap answer --from-literal=${code}`);
+  await expect(terminalOf(page)).toContainText('configmap/answer created');
+  await button(page, 'Submit task').click();
+  await button(page, 'Show results').click();
+  const handIn = await download(page, 'Save as file');
+
+  await page.goto('/?mode=labs&page=grading');
+  await field(page, 'Paste links').fill(link);
+  await button(page, 'Add').click();
+  await filePicker(page).setInputFiles(
+    new File([handIn], 'zhang.json'),
+    new File([handIn.replace('张三', '=1+1')], 'copy.json'),
+    new File([handIn.slice(0, 300)], 'cut.json'),
+  );
+  await expect(page.getByText('Grading finished')).toHaveCount(1);
+  await expect(page.getByRole('listitem').filter({ hasText: 'cut.json' })).toContainText(
+    'incomplete or damaged',
+  );
+  await expect(page.getByRole('row', { name: /^=1\+1/ })).toContainText('Wrong variant · Identical actions');
+
+  const score = button(page, /^100 points\. Open the run of 张三/);
+  await score.click();
+  await expect(terminalOf(page)).toContainText('configmap/answer created');
+  await button(page, 'Back to the hand-ins').click();
+  await expect(score).toBeFocused();
+  expect(await download(page, 'Export CSV')).toMatch(
+    /^\ufeff"Name".*\r\n"'=1\+1",50,50,.*\r\n"张三",100,100,/s,
+  );
+});
+
+test('a teacher assigns a mock exam and collects it, and the student learns why a check failed', async () => {
+  const page = await openPage('/?mode=labs&page=assignments');
+  await page.getByRole('radio', { name: 'CKA mock exam' }).click();
+  await expect(field(page, 'Exam number')).toHaveValue(/^1\d{9}$/);
+  await field(page, 'Exam number').fill('36393');
+  await field(page, 'Title').fill('Rehearsal');
+  await expect(page.getByText('Allow traffic from one namespace')).toBeVisible();
+
+  await page.goto(await assignmentLink(page));
+  await field(page, 'Your name').fill('Ada');
+  await expect(page.getByText('Allow traffic from one namespace')).toHaveCount(0);
+  await button(page, 'Start').click();
+  await button(page, /^Task 9:/).click();
+  await waitForLab(page);
+  await expect(page.getByText('and its own shell')).toBeVisible();
+  for (const step of currentLab(page).problems[0]?.cheats[1] ?? [])
+    if (step.kind === 'run') await runInLab(page, step.line);
+  await button(page, 'More actions').click();
+  await page.getByRole('menuitem', { name: 'End exam' }).click();
+  await button(page, 'End exam').click();
+
+  const first = page.getByRole('row').nth(1);
+  await expect(first).toContainText(/^9 Allow traffic.*Failed: Only \w+ reaches port 80/);
+  const handIn = await download(page, 'Save as file');
+  await first.getByRole('button').click();
+  await expect(page.locator('[data-check="namespace"]')).toContainText(
+    /worth 66 points.*from a new Pod.*The connection is blocked.*connected/,
+  );
+  await expect(page.getByRole('region', { name: 'Debrief' })).toContainText('Still failing: Only');
+
+  await page.goto('/?mode=labs&page=grading');
+  await filePicker(page).setInputFiles(new File([handIn], 'ada.json'));
+  await expect(page.getByRole('row', { name: 'Ada' })).toContainText('Not passed · 1%');
+  expect(await download(page, 'Export CSV')).toMatch(/"Percent".*\r\n"Ada",(0,){8}33,(0,){8}33,1,/);
+});
+
+test('a teacher makes a lab in the Playground, and it is solved with kubectl edit', async () => {
+  const page = await openPage('/?mode=playground');
+  await runInTerminal(page, 'kubectl create deployment web --image=nginx:lates');
+  await advanceBy(page, 15_000_000);
+  await runInTerminal(page, 'kubectl set image deployment/web nginx=nginx:1.27');
+  page.session.set({ overlay: 'lab-maker' });
+  await expect(page.getByRole('checkbox', { name: 'Deployment `web` is ready' })).toBeChecked();
+  await field(page, 'Title').fill('No <b>Pods</b>');
+  await field(page, /^Task/).fill('Make `web` ready.');
+  await button(page, 'Test lab').click();
+  await expect(page.getByText('The lab works')).toBeVisible();
+  expect(untranslatedCodes(page)).toEqual([]);
+  await download(page, 'Save file');
+  expect(page.downloads.map(({ name }) => name)).toEqual(['no-b-pods-b.lab']);
+
+  await button(page, 'Try as a student').click();
+  await waitForLab(page);
+  await expect(page.getByRole('heading', { name: 'No <b>Pods</b>' })).toBeVisible();
+  await typeLine(page, 'kubectl edit deployment web');
+  await expect(field(page, /^Editor: .*kubectl-edit/)).toBeFocused();
+  await page.keyboard.type(':%s/lates/1.27/\n:wq\n');
+  await expect(terminalOf(page)).toContainText('deployment.apps/web edited');
+  await button(page, 'Submit task').click();
+  await expect(page.locator('[data-verdict]')).toContainText('Passed');
+});

@@ -1,0 +1,167 @@
+/** Practice labs and exams, as a student takes them. */
+import { expect, test } from 'vitest';
+import { splitLabFile } from '../../src/labs/format/lab-file.ts';
+import { OWN_LAB } from '../../src/ui/labs/assignments/testing/samples.ts';
+import { openPage, TestBrowser } from './driver/test-browser.ts';
+import type { TestPage } from './driver/test-page.ts';
+import { currentLab, openRun, rewindLab, solveLab, waitForLab } from './support/labs.ts';
+import { runInTerminal, terminalOf, typeLine } from './support/terminal.ts';
+import { untranslatedCodes } from './support/untranslated.ts';
+
+const LAB = 'service-unreachable';
+const MINUTE_IN_MS = 60_000;
+
+const button = (page: TestPage, name: string | RegExp) => page.getByRole('button', { name, exact: true });
+const verdictOf = (page: TestPage) => page.locator('[data-verdict]');
+
+test('a lab is solved in the terminal and survives a reload', async () => {
+  const page = await openPage(`/?lab=${LAB}&seed=1`);
+  const check = (id: string) => page.locator(`[data-check="${id}"]`);
+  await waitForLab(page);
+  await expect(check('request')).toContainText('Not passing yet: curl: (7)');
+  await expect(check('survives')).toContainText('Tested on Submit');
+  expect(untranslatedCodes(page)).toEqual([]);
+  expect(rewindLab(page)).toBe(0);
+  await typeLine(page, 'undo');
+  await typeLine(page, 'reset');
+  await expect(page.getByText('That is not available in a lab.')).toBeVisible();
+
+  await button(page, 'Submit task').click();
+  await expect(page.getByText('Not solved yet: 2 of 5 checks failed.')).toBeVisible();
+  await expect(check('request')).toContainText(/Ran kubectl.*Shown when the task ends.*curl: \(7\)/);
+  const [solution] = currentLab(page).problems[0]?.solutions[0] ?? [];
+  await typeLine(page, solution?.kind === 'run' ? solution.line.trim() : '');
+  await expect(page.getByText('1 more check passed')).toBeVisible();
+  await page.reload();
+  await expect(terminalOf(page)).toContainText('patched');
+  await button(page, 'Submit task').click();
+  await expect(verdictOf(page)).toHaveText('Passed100 of 100 points');
+  await page.eventually(() => rewindLab(page)).toBeLessThan(0);
+});
+
+test('a lab is found, solved with a hint, debriefed and recorded', async () => {
+  const page = await openPage('/?mode=labs', { width: 1280, height: 720 });
+  await page.getByRole('searchbox', { name: 'Search labs' }).fill('refuses connections');
+  const row = page.locator(`[data-lab="${LAB}"]`);
+  await row.click();
+  await button(page, /^Start practice/).click();
+  await waitForLab(page);
+
+  await expect(button(page, /What to compare/)).toBeDisabled();
+  await button(page, 'Show −5 points: Where to look').click();
+  await expect(page.getByRole('region', { name: 'Hints' })).toContainText('Follow the request');
+  await solveLab(page);
+  await button(page, 'Submit task').click();
+  const debrief = page.getByRole('region', { name: 'Debrief' });
+  await expect(debrief).toContainText(/Showed the cause.*Fixed it/);
+  expect(untranslatedCodes(page)).toEqual([]);
+
+  await button(page, 'Replay what happened').click();
+  await expect(page.locator('#map').getByText(/kubectl apply -f app\.yaml/)).toBeVisible();
+  await expect(page.locator('[data-form="stage"]')).toBeVisible();
+  await expect(button(page, 'Replaying…')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(debrief).toContainText('Fixed it');
+  await page.goto('/?mode=labs');
+  await expect(row.getByRole('img', { name: 'Passed, 95 points' })).toBeVisible();
+});
+
+test('a lab file opens from a drop, and the Playground keeps its work', async () => {
+  const labWith = (field: string) =>
+    new File(
+      [
+        `checks:\n  made: { ${field}: { object: namespaces/demo } }\nsolutions: [kubectl create ns demo]\n`,
+        '--- en\n# Add a namespace\n## task\nCreate it.\n## check.made\nIt exists\n',
+      ],
+      'my.lab',
+    );
+  const page = await openPage('/?lab=nope');
+  await expect(page.getByRole('dialog')).toContainText('There is no lab with the ID nope.');
+  await button(page, 'OK').click();
+  await page.getByRole('radio', { name: 'Playground' }).click();
+  await page.eventually(() => page.session.state.engine).toBe('ready');
+  expect(await runInTerminal(page, 'kubectl create namespace mine')).toBe('namespace/mine created');
+
+  await page.drop(labWith('expct'));
+  await expect(page.getByRole('dialog')).toContainText('my.lab:2');
+  await button(page, 'OK').click();
+  await page.drop(labWith('expect'));
+  await waitForLab(page);
+  await page.reload();
+  await expect(page.getByRole('heading', { name: 'Add a namespace' })).toBeVisible();
+  await page.getByRole('radio', { name: 'Playground' }).click();
+  await expect(terminalOf(page)).toContainText('namespace/mine created');
+  expect(page.url()).toMatch(/\/\?mode=playground$/);
+});
+
+test('an exam hides the scene, keeps its clock over a reload, and is submitted at zero', async () => {
+  const browser = new TestBrowser();
+  const labs = [1, 2, 3].map((seed) => ({ id: LAB, seed }));
+  const page = await openRun(browser, { title: 'Quiz', mode: 'exam', limitInSeconds: 1_800, labs });
+  await expect(page.getByText('Exam mode:')).toBeVisible();
+  await expect(page.getByRole('radio', { name: 'Objects' })).toHaveCount(0);
+  await solveLab(page);
+  await expect(button(page, /^Replay/)).toHaveCount(0);
+  expect(rewindLab(page)).toBeGreaterThan(0);
+  await button(page, 'Skip').click();
+  await waitForLab(page);
+
+  browser.clock.jump(10 * MINUTE_IN_MS);
+  await page.reload();
+  await expect(page.getByRole('timer')).toHaveText(/^1\d:/);
+  await expect(button(page, /^Task 2/)).toHaveAttribute('aria-current', 'step');
+  browser.clock.jump(20 * MINUTE_IN_MS);
+  await expect(page.getByText('100 of 300 points')).toBeVisible();
+});
+
+test('a mock exam opens from its link, and its result is saved', async () => {
+  const page = await openPage('/?mode=labs&exam=ckad-42');
+  await expect(page.getByText('Exam number 42')).toBeVisible();
+  await page.getByRole('radio', { name: 'Exam coverage' }).click();
+  await button(page, /^Start the exam/).click();
+  await waitForLab(page);
+  await expect(page.locator('[data-check]')).toHaveCount(0);
+  await expect(page.getByRole('heading', { name: 'Hints' })).toHaveCount(0);
+  await solveLab(page);
+  await button(page, 'Flag').click();
+  await button(page, 'Next task').click();
+  await expect(button(page, /^Task 2:/)).toHaveAttribute('aria-current', 'step');
+  await page.reload();
+  await button(page, /^Task 1:.*Flagged/).click();
+  await waitForLab(page);
+
+  page.profile.clock.jump(120 * MINUTE_IN_MS);
+  await expect(page.getByRole('region', { name: 'Result by domain' })).toContainText('Not passed');
+  await expect(page.getByRole('heading', { name: 'Labs to do next' })).toBeVisible();
+  await expect(page.getByRole('cell', { name: 'Configuration', exact: true })).toHaveCount(4);
+  await page.goto('/?mode=labs');
+  await expect(button(page, /^CKAD mock exam/)).toContainText('Your best: 6%');
+});
+
+test('an exam that is submitted in a second tab stays submitted', async () => {
+  const browser = new TestBrowser();
+  const { source } = splitLabFile('answer.lab', OWN_LAB);
+  const labs = [{ id: source.id, seed: 1, source }];
+  const first = await openRun(browser, { title: 'Two tabs', mode: 'exam', limitInSeconds: 3_600, labs });
+  await typeLine(first, 'kubectl create configmap first');
+  await expect(terminalOf(first)).toContainText('configmap/first created');
+
+  const second = await browser.open(first.url());
+  await expect(second.getByRole('alert')).toContainText('This lab is open in another tab');
+  await button(second, 'Continue in this tab').click();
+  await expect(first.getByRole('heading', { name: 'This lab was moved to another tab' })).toBeVisible();
+  await waitForLab(second);
+  const code = await second.getByText(/^code=\d+$/).text();
+  await typeLine(second, `kubectl create configmap answer --from-literal=${code}`);
+  await expect(terminalOf(second)).toContainText('configmap/answer created');
+  await expect(second.locator('[data-check]')).toHaveCount(0);
+  await button(second, 'Submit task').click();
+  await button(second, 'Submit now').click();
+  await expect(verdictOf(second)).toContainText('Passed');
+  await second.close();
+
+  await first.reload();
+  await expect(verdictOf(first)).toContainText('Passed');
+  await expect(terminalOf(first)).toContainText('configmap/first created');
+  await expect(terminalOf(first)).toContainText('configmap/answer created');
+});

@@ -1,0 +1,136 @@
+/** Present, and the playlists that it plays. */
+import { expect, test } from 'vitest';
+import { openPage, TestBrowser } from './driver/test-browser.ts';
+import type { TestPage } from './driver/test-page.ts';
+import { runningLesson } from './support/lessons.ts';
+import { promptOf, runInTerminal, terminalOf, typeInPrompt } from './support/terminal.ts';
+
+const PROJECTOR = { width: 1280, height: 720 };
+const PLAYLIST = `playlist: 1
+title: Week 1
+items:
+  - { slide: Hello <i>class</i>, minutes: 1, notes: Take a vote. }
+  - { lesson: first-pod, from: who-chose-the-node, to: who-chose-the-node, minutes: 4 }
+  - { component: etcd-1, view: stores, minutes: 2 }
+`;
+
+const button = (page: TestPage, name: string | RegExp) => page.getByRole('button', { name });
+const field = (page: TestPage, name: string) => page.getByRole('textbox', { name, exact: true }).first();
+
+async function openPlaylist(): Promise<TestPage> {
+  const page = await openPage('/?playlist=architecture', PROJECTOR);
+  await expect(field(page, 'Playlist title')).toHaveValue(/90 minutes/);
+  const file = new File([PLAYLIST], 'week.playlist.yaml');
+  await page.getByRole('dialog').locator('input[type="file"]').setInputFiles(file);
+  await expect(field(page, 'Playlist title')).toHaveValue('Week 1');
+  return page;
+}
+
+/** Sends a tab the `storage` events that a browser sends it when another tab has written. */
+const announceStorage = (page: TestPage): Promise<void> =>
+  page.input(() => {
+    for (const key of Object.keys(page.profile.localStorage))
+      page.window.dispatchEvent(new page.window.StorageEvent('storage', { key }));
+  });
+
+test('a teacher runs a command, replays it, and acts on a Pod and a node without leaving Present', async () => {
+  const page = await openPage('/?mode=playground', { width: 1366, height: 768 });
+  await button(page, /^Present/).click();
+  await typeInPrompt(page, 'kubectl run web --image=nginx:1.27');
+
+  await button(page, /^Replay$/).click();
+  const replay = page.getByRole('region', { name: 'Replay', exact: true });
+  await expect(replay.getByRole('button', { name: 'Back to Live' })).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(replay).toHaveCount(0);
+  await expect(button(page, 'Tools')).toBeVisible();
+
+  await button(page, /^Pod web, Running/).click();
+  await button(page, 'Delete this Pod').click();
+  await button(page, 'Skip to result').click();
+  await expect(promptOf(page)).toContainText('deleted');
+  await button(page, /^node-1, /).click();
+  await expect(button(page, 'Power off')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(button(page, 'Power off')).toBeHidden();
+  await expect(button(page, 'Tools')).toBeVisible();
+});
+
+test('a teacher tries something in the middle of a lesson, and returns to the same step', async () => {
+  const page = await openPage('/#how-the-scheduler-chooses@5', PROJECTOR);
+  const place = () => {
+    const { lesson, branch, branches, playheadUs, playing, view, inside, subjects } = page.session.state;
+    const { journal } = branches.find(({ id }) => id === branch) ?? {};
+    return { lesson, branch, journal, playheadUs, playing, view, inside, subjects };
+  };
+  await page.keyboard.press('p');
+  await expect(page.getByText(/^Step 5 of/)).toBeVisible();
+  await page.wait(400);
+  const before = place();
+
+  await typeInPrompt(page, 'cordon node-2');
+  await expect(promptOf(page)).toContainText('node/node-2 cordoned');
+  await page.finish(page.session.act({ kind: 'add-machine', machine: 'node-4' }));
+  await expect(promptOf(page)).toContainText('# Add node-4');
+  await promptOf(page).getByRole('button', { name: 'Terminal' }).click();
+  await expect(terminalOf(page)).toContainText('# Add node-4');
+  await button(page, 'Fold').click();
+  await button(page, 'Back to the lesson').click();
+  await page.eventually(place).toEqual(before);
+
+  await button(page, 'What if…?').click();
+  await page.eventually(place).toMatchObject({ lesson: null, playing: false, view: 'cluster', inside: null });
+  await page.input(() => page.session.switchBranch(before.branch));
+  await page.eventually(place).toEqual(before);
+});
+
+test('the clicker runs through a playlist and reveals an answer, and a reload keeps the place', async () => {
+  const page = await openPlaylist();
+  await page.getByRole('dialog').getByRole('button', { name: 'Present', exact: true }).click();
+  await expect(page.getByRole('heading', { name: 'Hello <i>class</i>' })).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await expect(runningLesson(page)).toHaveAttribute('data-step', 'who-chose-the-node');
+  await expect(page.getByText('Preparing the cluster…')).toHaveCount(0);
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('[data-lesson-card]')).toContainText('Answer:');
+  await page.keyboard.press('PageDown');
+  const insideEtcd = { xray: 'etcd-1', xrayView: 'stores' };
+  await page.eventually(() => page.session.state).toMatchObject(insideEtcd);
+
+  await page.finish(page.session.saveNow());
+  await page.reload();
+  await expect(page.getByRole('timer')).toContainText(/Item 3 of 3 · \d+:\d\d of 7 min/);
+  await page.eventually(() => page.session.state).toMatchObject(insideEtcd);
+  expect(page.root.dataset['text']).toBe('large');
+});
+
+test('an edited playlist opens from its link after it was deleted', async () => {
+  const page = await openPlaylist();
+  await field(page, 'Speaker notes').fill('Ask who runs a cluster.');
+  await button(page, 'Get link').click();
+  await expect(field(page, 'Link to this playlist')).toHaveValue(/#playlist=/);
+  const link = await field(page, 'Link to this playlist').inputValue();
+  await button(page, 'Delete playlist').click();
+  await page.goto(link);
+  await expect(field(page, 'Speaker notes')).toHaveValue('Ask who runs a cluster.');
+});
+
+test('the playlist editor and the lesson editor follow a second tab', async () => {
+  const browser = new TestBrowser();
+  const first = await browser.open('/?playlist=architecture');
+  await field(first, 'Playlist title').fill('Mine');
+  const second = await browser.open('/?mode=playground');
+  second.session.set({ overlay: 'playlists' });
+  await field(second, 'Playlist title').fill('From the second');
+  await announceStorage(first);
+  await expect(field(first, 'Playlist title')).toHaveValue('From the second');
+
+  await second.input(() => second.session.set({ overlay: null }));
+  await runInTerminal(second, 'kubectl run web --image=nginx:1.27');
+  for (const tab of [first, second]) tab.session.set({ overlay: 'lesson-maker' });
+  await button(second, 'Create from this session').click();
+  await announceStorage(first);
+  await field(first, 'Title').fill('From the first');
+  await announceStorage(second);
+  await expect(field(second, 'Title')).toHaveValue('From the first');
+});

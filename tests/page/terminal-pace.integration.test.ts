@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest';
+import { openPage } from './driver/test-browser.ts';
+import { terminalOf, typeLine } from './support/terminal.ts';
+
+test('a paused command is skipped, the queued one follows, and the first is replayed', async () => {
+  const page = await openPage('/', { preferences: { depth: 2 } });
+  const terminal = terminalOf(page);
+  await typeLine(page, 'create configmap a');
+  await typeLine(page, 'get configmap a -o name');
+  await expect(terminal).toContainText('Slow motion: the');
+  page.session.playhead.pause();
+  await expect(terminal).toContainText('Paused. The command continues when time does.');
+  await expect(terminal).toContainText('queued: get configmap a -o name');
+
+  const skip = page.locator('[data-session]').getByRole('button', { name: 'Skip ahead' });
+  await skip.click();
+  await expect(terminal).toContainText('configmap/a created');
+  await expect(terminal).toContainText('$ kubectl get configmap a -o name');
+  await skip.click();
+  await expect(page.locator('[data-session="t1"]')).toHaveAttribute('data-running', 'false');
+
+  await page.keyboard.press('Tab');
+  await expect(page.getByRole('button', { name: 'Replay: kubectl create configmap a' })).toBeFocused();
+  await page.keyboard.press('Enter');
+  const command = page.locator('[data-replayed-command]');
+  await expect(command).toContainText('kubectl create configmap a');
+  await expect(page.getByRole('region', { name: 'Replay', exact: true })).toBeFocused();
+  await page.keyboard.press('Escape');
+  await expect(command).toHaveCount(0);
+  await expect(terminal).toContainText('$ kubectl get configmap a -o name');
+});

@@ -1,0 +1,61 @@
+import { expect, test } from 'vitest';
+import type { SessionState } from '../../src/ui/session/state.ts';
+import { openPage } from './driver/test-browser.ts';
+import type { TestPage } from './driver/test-page.ts';
+import { computeFirstPodLifecycle, goToEvent } from './support/time.ts';
+import { untranslatedCodes } from './support/untranslated.ts';
+
+/** Each row changes what the previous one left. */
+const VIEWS: Readonly<Record<string, Partial<SessionState>>> = {
+  inspector: {},
+  'manifest editor': { bottomTab: 'manifest' },
+  'faults and events': { bottomTab: 'faults', splitTab: 'events' },
+  'fault menu': { faultMenu: { target: { kind: 'part', id: 'etcd-2' }, x: 300, y: 200 } },
+  shortcuts: { faultMenu: null, overlay: 'shortcuts' },
+  'X-ray of the scheduler': { overlay: null, xray: 'kube-scheduler/cp-1' },
+  'X-ray of etcd': { xray: 'etcd-1' },
+  Story: { xray: null, depth: 1 },
+  Trace: { depth: 3 },
+};
+const CHINESE = /[\u4e00-\u9fff]/;
+
+async function expectTranslated(page: TestPage, view: string): Promise<void> {
+  await page.wait(400);
+  await expect(page.locator('[class*="_loading_"]')).toHaveCount(0);
+  expect(untranslatedCodes(page), view).toEqual([]);
+}
+
+test.each(['en', 'zh-CN'])('no view shows a translation code in %s', async (locale) => {
+  const page = await openPage('/', { preferences: { depth: 2, locale } });
+  expect(page.root.lang).toBe(locale);
+  page.session.playhead.pause();
+  await expectTranslated(page, 'first screen');
+  await computeFirstPodLifecycle(page);
+  const id = await goToEvent(page, { kind: 'hop', verb: 'POST', from: 'kubectl' }, 0.5);
+  page.session.select({ kind: 'hop', id });
+  for (const [view, state] of Object.entries(VIEWS)) {
+    page.session.set(state);
+    await expectTranslated(page, view);
+  }
+});
+
+test('every step of the first Pod has a Chinese caption', async () => {
+  const page = await openPage('/', { preferences: { depth: 2 } });
+  const { playhead, trace } = page.session;
+  await computeFirstPodLifecycle(page);
+  playhead.step(1, 'storyStep');
+  page.session.set({ locale: 'zh-CN' });
+  await expect(page.locator('[data-caption]')).toContainText(CHINESE);
+  expect(page.root.lang).toBe('zh-CN');
+
+  const lines = page.locator('[data-caption] p:not([role="log"] p)');
+  const runningUs = trace.objectHistory('pods/default/web').at(-1)?.atUs ?? 0;
+  const captions = new Set<string>();
+  for (let beforeUs = -1; playhead.us < runningUs && playhead.us !== beforeUs; ) {
+    beforeUs = playhead.us;
+    await page.input(() => playhead.step(1, 'hop'));
+    for (const { textContent } of lines.elements()) captions.add(textContent);
+  }
+  expect(captions.size).toBeGreaterThan(10);
+  expect([...captions].filter((caption) => !CHINESE.test(caption))).toEqual([]);
+});
