@@ -88,38 +88,42 @@ async function runFirstPod(page: Page): Promise<void> {
   await expect(page.getByText('pod/web created').first()).toBeVisible();
 }
 
+async function checkInstall(page: Page, source: string, scope: 'local' | 'global'): Promise<void> {
+  const { modules, command } = await install(source, scope);
+  expect(readdirSync(modules).filter((entry) => !entry.startsWith('.'))).toEqual(['kube-orrery']);
+  const notices = (folder: string) =>
+    readFileSync(join(modules, 'kube-orrery', folder, NOTICES_FILE), 'utf8');
+  expect(notices('bin/cli')).toMatch(/^ws \d/m);
+  // One package each from the page, the worker and the fonts.
+  for (const bundled of ['react', 're2js', '@fontsource-variable/inter'])
+    expect(notices('dist')).toMatch(new RegExp(`^${bundled} \\d`, 'm'));
+
+  expect(await run(command, ['--version'])).toBe(manifest.version);
+  const hash = lastLine(await run(command, ['sim', ...SIM_ARGS]));
+  expect(hash).toMatch(/^hash [0-9a-f]{16}$/);
+  expect(hash).toBe(await expectedHash());
+
+  const server = spawn(command, ['--port', '0'], { cwd: temp, stdio: ['ignore', 'pipe', 'inherit'] });
+  try {
+    const [output] = (await server.stdout.take(1).toArray()) as Buffer[];
+    await page.goto(/http:\S+/.exec(String(output))?.[0] ?? '');
+    await runFirstPod(page);
+    await expectCurrentRelease(await shareLink(page));
+    // An open page would log an error when its server stops.
+    await page.goto('about:blank');
+  } finally {
+    server.kill();
+  }
+}
+
+test('a local install from a tarball runs the first Pod on its page and as a scenario', async ({ page }) => {
+  await checkInstall(page, await tarball(), 'local');
+});
+
 // An install from Git downloads the build tools and builds the page.
-for (const [name, source, tag] of [
-  ['a tarball', tarball, []],
-  ['a Git URL', gitUrl, ['@full']],
-] as const)
-  for (const scope of ['local', 'global'] as const)
-    test(`a ${scope} install from ${name} runs the first Pod on its page and as a scenario`, {
-      tag: [...tag],
-    }, async ({ page }) => {
-      const { modules, command } = await install(await source(), scope);
-      expect(readdirSync(modules).filter((entry) => !entry.startsWith('.'))).toEqual(['kube-orrery']);
-      const notices = (folder: string) =>
-        readFileSync(join(modules, 'kube-orrery', folder, NOTICES_FILE), 'utf8');
-      expect(notices('bin/cli')).toMatch(/^ws \d/m);
-      // One package each from the page, the worker and the fonts.
-      for (const bundled of ['react', 're2js', '@fontsource-variable/inter'])
-        expect(notices('dist')).toMatch(new RegExp(`^${bundled} \\d`, 'm'));
-
-      expect(await run(command, ['--version'])).toBe(manifest.version);
-      const hash = lastLine(await run(command, ['sim', ...SIM_ARGS]));
-      expect(hash).toMatch(/^hash [0-9a-f]{16}$/);
-      expect(hash).toBe(await expectedHash());
-
-      const server = spawn(command, ['--port', '0'], { cwd: temp, stdio: ['ignore', 'pipe', 'inherit'] });
-      try {
-        const [output] = (await server.stdout.take(1).toArray()) as Buffer[];
-        await page.goto(/http:\S+/.exec(String(output))?.[0] ?? '');
-        await runFirstPod(page);
-        await expectCurrentRelease(await shareLink(page));
-        // An open page would log an error when its server stops.
-        await page.close();
-      } finally {
-        server.kill();
-      }
-    });
+test('a global install and installs from a Git URL do the same', { tag: '@full' }, async ({ page }) => {
+  test.slow();
+  await test.step('global, from a tarball', async () => checkInstall(page, await tarball(), 'global'));
+  await test.step('local, from a Git URL', async () => checkInstall(page, await gitUrl(), 'local'));
+  await test.step('global, from a Git URL', async () => checkInstall(page, await gitUrl(), 'global'));
+});

@@ -62,6 +62,12 @@ test('the code of an add-on is fetched when a cluster comes to have it, and no s
   await works();
   await openPresets(page);
   await expect(page.getByRole('button', { name: 'Uninstall ingress-nginx' })).toBeVisible();
+
+  await test.step('Helm and kubeadm load when a command needs them', async () => {
+    expect(await ask(page, 'helm create web && helm install one web', 3)).toContain('one is at revision 1');
+    // This refusal comes from kubeadm's own code.
+    expect(await ask(page, 'ssh node-1 kubeadm version', 2)).toContain('only in a kubeadm cluster');
+  });
 });
 
 const INSIDE_LESSON = `minutes: 1

@@ -1,8 +1,10 @@
 import type { Page } from '@playwright/test';
 import { settle, waitForWorld } from '../scripts/browser/moments.ts';
 import { expectAccessible } from './support/axe.ts';
+import { openTab } from './support/controls.ts';
 import { runInTerminal, terminalOf } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
+import { advanceBy } from './support/time.ts';
 
 /** The width of the terminal's screen in characters of its own font. */
 const columnsOf = (page: Page): Promise<number> =>
@@ -15,40 +17,80 @@ const columnsOf = (page: Page): Promise<number> =>
 
 const VISIBLE_CONTROLS = 'button, input, select, textarea, [role="slider"], [role="separator"]';
 
-for (const viewport of [
-  { width: 1366, height: 768 },
-  { width: 1280, height: 720 },
-])
-  test(`the Playground has a tall terminal beside the scene, and few controls, at ${viewport.width} px`, async ({
-    page,
-  }) => {
-    await page.setViewportSize(viewport);
-    await page.goto('/?mode=playground');
-    await waitForWorld(page);
-    await runInTerminal(page, 'kubectl create deployment web --image=nginx:1.27');
-    await expect(page.getByRole('application', { name: 'Cluster' })).toHaveAttribute(
-      'data-form',
-      'scene-compact',
-    );
-    expect(await terminalOf(page).getByRole('listitem').count()).toBeGreaterThanOrEqual(26);
-    // The scene's shapes, its Submit bar and the timeline's marks are no separate controls.
-    const count = await page
-      .locator(VISIBLE_CONTROLS)
-      .evaluateAll(
-        (all) =>
-          all.filter(
-            (one) =>
-              one.checkVisibility({ opacityProperty: true, visibilityProperty: true }) &&
-              !one.closest('.react-flow, [data-submit-bar], [data-kind]'),
-          ).length,
-      );
-    expect(count).toBeLessThanOrEqual(32);
-    await expect(page.locator('[data-submit-bar] button')).toHaveCount(4);
+const inspectorOf = (page: Page) => page.getByRole('complementary', { name: 'Inspector' });
 
-    await page.getByRole('button', { name: 'etcd', exact: true }).click();
-    const inspector = page.getByRole('complementary', { name: 'Inspector' });
-    await expect(inspector).toHaveAttribute('data-side', 'right');
-    await settle(page);
-    expect(await columnsOf(page)).toBeGreaterThanOrEqual(80);
-    await expectAccessible(page, 'the Playground with the inspector');
+async function expectRoomyLayout(page: Page): Promise<void> {
+  await expect(page.getByRole('application', { name: 'Cluster' })).toHaveAttribute(
+    'data-form',
+    'scene-compact',
+  );
+  await expect.poll(() => terminalOf(page).getByRole('listitem').count()).toBeGreaterThanOrEqual(26);
+  // The scene's shapes, its Submit bar and the timeline's marks are no separate controls.
+  const count = await page
+    .locator(VISIBLE_CONTROLS)
+    .evaluateAll(
+      (all) =>
+        all.filter(
+          (one) =>
+            one.checkVisibility({ opacityProperty: true, visibilityProperty: true }) &&
+            !one.closest('.react-flow, [data-submit-bar], [data-kind]'),
+        ).length,
+    );
+  expect(count).toBeLessThanOrEqual(32);
+  await expect(page.locator('[data-submit-bar] button')).toHaveCount(4);
+
+  await page.getByRole('button', { name: 'etcd', exact: true }).click();
+  await expect(inspectorOf(page)).toHaveAttribute('data-side', 'right');
+  await settle(page);
+  expect(await columnsOf(page)).toBeGreaterThanOrEqual(80);
+  await expectAccessible(page, 'the Playground with the inspector');
+  await page.evaluate(() => window.__orrery.select(null));
+  await expect(inspectorOf(page)).toBeHidden();
+}
+
+async function inspectFromTable(page: Page, tableResource: string, kind: string): Promise<void> {
+  await page.evaluate(
+    (resource) => window.__orrery.set({ selection: null, bottomTab: 'resources', tableResource: resource }),
+    tableResource,
+  );
+  await page
+    .getByRole('region', { name: `${kind} objects` })
+    .getByRole('button', { name: 'web' })
+    .click();
+}
+
+test('the Playground fits a small laptop, and its views are accessible', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto('/?mode=playground');
+  await waitForWorld(page);
+  await runInTerminal(page, 'kubectl create deployment web --image=nginx:1.27');
+  await expect(page.getByRole('button', { name: 'Undo' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Redo' })).toBeHidden();
+  await test.step('a tall terminal and few controls at 1280 px', () => expectRoomyLayout(page));
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await settle(page);
+  await test.step('a tall terminal and few controls at 1366 px', () => expectRoomyLayout(page));
+
+  await runInTerminal(page, 'kubectl expose deployment web --port=80 --selector=app=wbe');
+  await advanceBy(page, 60_000_000);
+  await test.step('the Details and Diagnosis tabs', async () => {
+    await openTab(page, 'Resources');
+    await inspectFromTable(page, 'deployments.apps', 'Deployment');
+    await inspectorOf(page).getByRole('tab', { name: 'Details' }).click();
+    await expect(inspectorOf(page)).toContainText('Related objects');
+    await expectAccessible(page, 'the Details tab');
+    await inspectFromTable(page, 'services', 'Service');
+    await inspectorOf(page)
+      .getByRole('tab', { name: /^Diagnosis/ })
+      .click();
+    await expect(inspectorOf(page)).toContainText('Root cause');
+    await expectAccessible(page, 'the Diagnosis tab');
   });
+
+  await test.step('the Objects view', async () => {
+    await page.evaluate(() => window.__orrery.set({ selection: null, view: 'objects' }));
+    await expect(page.getByRole('button', { name: /^Service web, No endpoints/ })).toBeVisible();
+    await settle(page);
+    await expectAccessible(page, 'the Objects view');
+  });
+});

@@ -1,25 +1,59 @@
-import { expect, test } from '@playwright/test';
+import type { Request } from '@playwright/test';
+import { computeFirstPodLifecycle, waitForWorld } from '../scripts/browser/moments.ts';
+import { skipFirstPage } from '../scripts/browser/skip-first-page.ts';
+import { openTab } from './support/controls.ts';
+import { terminalOf, typeLine } from './support/terminal.ts';
+import { expect, test } from './support/test-fixture.ts';
 
-test('the page opens without an error and offers the first Pod', async ({ page }) => {
-  const errors: string[] = [];
-  page.on('pageerror', (error) => errors.push(error.message));
-  page.on('console', (message) => {
-    if (message.type() === 'error') errors.push(message.text());
-  });
-  await page.goto('/');
-  await expect(page.getByRole('button', { name: 'Run your first Pod' })).toBeVisible();
-  await expect(page.getByRole('dialog')).toHaveCount(0);
-  expect(errors).toEqual([]);
-});
+test.use({ hasFirstPage: true });
 
-test('the page asks no host but its own', async ({ page, baseURL }) => {
-  const strangers: string[] = [];
-  page.on('request', (request) => {
-    const url = request.url();
-    const own = url.startsWith(baseURL ?? '') || url.startsWith('data:') || url.startsWith('blob:');
-    if (!own) strangers.push(url);
+test('the page contacts no other host, except for a download that the user allows', async ({
+  page,
+  context,
+  baseURL,
+}) => {
+  const foreign: Request[] = [];
+  context.on('request', (request) => {
+    if (![String(baseURL), 'data:', 'blob:'].some((own) => request.url().startsWith(own)))
+      foreign.push(request);
   });
-  await page.goto('/');
-  await expect(page.getByRole('button', { name: 'Run your first Pod' })).toBeVisible();
-  expect(strangers).toEqual([]);
+  // Answers every HTTPS request here, so that none leaves this computer.
+  await context.route(/^https:/, (route) =>
+    route.fulfill({
+      headers: { 'access-control-allow-origin': '*' },
+      body: '{apiVersion: v1, kind: ConfigMap, metadata: {name: downloaded}}',
+    }),
+  );
+
+  await test.step('the first page', async () => {
+    await page.goto('/');
+    await expect(page.getByRole('button', { name: 'Run your first Pod' })).toBeVisible();
+    await expect(page.getByRole('dialog')).toHaveCount(0);
+  });
+
+  await test.step('a first Pod, with the lazily loaded panels', async () => {
+    await page.evaluate(skipFirstPage);
+    await page.goto('/');
+    await computeFirstPodLifecycle(page);
+    await page.evaluate(() => window.__orrery.set({ depth: 2 }));
+    await page.getByRole('tab', { name: 'Editor' }).click();
+    for (const tab of ['Resources', 'Events', 'Trace', 'Faults']) await openTab(page, tab);
+    await page.evaluate(() => window.__orrery.set({ depth: 3 }));
+    await expect(page.getByRole('region', { name: 'Requests', exact: true })).toBeVisible();
+  });
+  expect(foreign.map((request) => request.url())).toEqual([]);
+
+  await test.step('a download sends no cookie and no referrer', async () => {
+    await context.addCookies([
+      { name: 'id', value: '1', url: 'https://files.acme.io', sameSite: 'None', secure: true },
+    ]);
+    await page.goto('/?mode=playground');
+    await waitForWorld(page);
+    await typeLine(page, 'kubectl apply -f https://files.acme.io/map.yaml');
+    await page.getByRole('button', { name: 'Allow' }).click();
+    await expect(terminalOf(page)).toContainText('configmap/downloaded created');
+    expect(foreign.map((request) => request.url())).toEqual(['https://files.acme.io/map.yaml']);
+    const headers = await foreign[0]?.allHeaders();
+    expect([headers?.['cookie'], headers?.['referer']]).toEqual([undefined, undefined]);
+  });
 });

@@ -1,0 +1,91 @@
+import { expect, test } from 'vitest';
+import { openPage } from './driver/test-browser.ts';
+import type { TestPage } from './driver/test-page.ts';
+import { podRow, podsTable, showPods } from './support/pods.ts';
+import { runInTerminal, terminalOf } from './support/terminal.ts';
+import { advanceBy } from './support/time.ts';
+
+const editorOf = (page: TestPage) => page.getByRole('region', { name: 'Editor', exact: true });
+
+async function openEditor(): Promise<TestPage> {
+  const page = await openPage('/', { preferences: { depth: 2 } });
+  await showPods(page);
+  await page.getByRole('tab', { name: 'Editor' }).click();
+  return page;
+}
+
+async function submit(page: TestPage, name: 'Apply' | 'Dry run'): Promise<void> {
+  await editorOf(page).getByRole('button', { name, exact: true }).click();
+  await advanceBy(page, 1_000_000);
+}
+
+test('a dry run creates nothing, and the commands behind the buttons can be copied', async () => {
+  const page = await openEditor();
+  const editor = editorOf(page);
+  await expect(editor).toContainText('No problems found');
+  await expect(editor).toContainText('pods/web is new.');
+  await submit(page, 'Dry run');
+  await expect(editor.getByText('pod/web created (server dry run)')).toBeVisible();
+  await expect(podsTable(page)).toContainText('No Pods yet');
+
+  const { clipboard } = page.profile;
+  await editor.getByRole('button', { name: 'The command and its API calls' }).press('Enter');
+  const dialog = page.getByRole('dialog', { name: 'The command and its API calls' });
+  await dialog.getByRole('button', { name: 'Copy the command' }).first().press('Enter');
+  expect(await clipboard.readText()).toBe('kubectl apply -f manifest.yaml --dry-run=server');
+  await dialog.getByRole('button', { name: 'Copy the API calls' }).last().press('Enter');
+  expect(await clipboard.readText()).toMatch(
+    /^GET \S+\/pods\/web\nPOST \/api\/v1\/namespaces\/default\/pods\?field/,
+  );
+});
+
+test('Apply runs a Pod through kubectl, and an outdated edit can be rebased after a conflict', async () => {
+  const page = await openEditor();
+  const editor = editorOf(page);
+  await submit(page, 'Apply');
+  await expect(editor.getByText('pod/web created', { exact: true })).toBeVisible();
+  await advanceBy(page, 8_000_000);
+  await expect(podRow(page, 'web')).toContainText('Running');
+
+  const version = await runInTerminal(page, 'get pod web -o jsonpath={.metadata.resourceVersion}');
+  await expect(terminalOf(page)).toContainText('kubectl apply -f manifest.yaml');
+  await runInTerminal(page, 'label pod web theirs=yes');
+  await page.getByRole('tab', { name: 'Editor' }).click();
+  await editor
+    .getByRole('textbox')
+    .fill(
+      `apiVersion: v1\nkind: Pod\nmetadata: { name: web, resourceVersion: "${version}" }\nspec:\n  containers:\n  - name: web\n    ports: [{ containerPort: 80 }]\n    ima`,
+    );
+  await page.keyboard.press('Control+Space');
+  await page
+    .getByRole('option')
+    .filter({ hasText: /^image(?!Pull)/ })
+    .click();
+  await page.keyboard.paste('nginx:1.28');
+  const calls = editor.getByRole('group', { name: 'Calls' });
+  await expect(calls).toContainText(
+    /Changes on the server since version \d+:.*theirs.*Changes to .*:.*nginx:1\.27.*nginx:1\.28/,
+  );
+  await submit(page, 'Apply');
+  await expect(calls).toContainText('Error from server (Conflict)');
+  await calls.getByRole('button', { name: /^Base my edit on version/ }).click();
+  await submit(page, 'Apply');
+  await expect(calls).toContainText('pod/web configured');
+});
+
+test('an invalid manifest shows its error with line and column, and the response of kubectl', async () => {
+  const page = await openEditor();
+  const editor = editorOf(page);
+  await editor.getByRole('button', { name: 'Examples' }).click();
+  await page.getByRole('menuitem', { name: 'Manifest with a typo' }).click();
+  await expect(
+    editor.getByRole('button', { name: /Unknown field .*imagee.* Did you mean image ?\? Line 8, column 5/ }),
+  ).toBeVisible();
+  await submit(page, 'Apply');
+  await expect(editor.getByText(/unknown field "spec\.containers\[0\]\.imagee"/).first()).toBeVisible();
+
+  await editor.getByRole('textbox').fill('apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\n name: twice\n');
+  await expect(editor.getByRole('button', { name: /Line [45], column \d+/ }).first()).toBeVisible();
+  await submit(page, 'Apply');
+  await expect(editor.getByText(/error parsing manifest\.yaml: .*yaml: line \d+/).first()).toBeVisible();
+});

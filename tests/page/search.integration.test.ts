@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest';
+import { openPage } from './driver/test-browser.ts';
+import type { TestPage } from './driver/test-page.ts';
+import { advanceBy } from './support/time.ts';
+
+const searchOf = (page: TestPage) => page.getByRole('dialog', { name: 'Search and run' });
+
+test('the search says when nothing matches, previews a kubectl command and injects a fault', async () => {
+  const page = await openPage();
+  await page.keyboard.press('Control+k');
+  const search = searchOf(page);
+  const query = search.getByRole('combobox');
+  await query.fill('xyzzy');
+  await expect(search.getByRole('status')).toContainText('Nothing matches “xyzzy”');
+  await search.getByRole('button', { name: 'Show all commands' }).click();
+  await expect(query).toHaveValue('');
+  await query.fill('kubectl cordon node-2');
+  await expect(search.getByRole('button', { name: 'Show all commands' })).toHaveCount(0);
+  await search.getByText('The command and its API calls').click();
+  await expect(search.getByRole('list', { name: 'API calls' })).toContainText('PATCH /api/v1/nodes/node-2');
+  await query.fill('crash etcd-2');
+  await search.getByRole('option', { name: 'Crash etcd-2' }).click();
+  await expect(search).toHaveCount(0);
+  await expect(page.getByRole('main').getByRole('button', { name: 'etcd-2, crashed' })).toBeVisible();
+});
+
+test('the search opens objects, tables and problems, and understands Chinese on the English page', async () => {
+  const page = await openPage();
+  const search = searchOf(page);
+  const choose = async (query: string, firstResult: RegExp) => {
+    await page.keyboard.press('Control+k');
+    await search.getByRole('combobox').fill(query);
+    await expect(search.getByRole('option', { selected: true })).toHaveText(firstResult);
+    await page.keyboard.press('Enter');
+    await expect(search).toHaveCount(0);
+  };
+  await choose('练习场', /^Open the Playground/);
+  await choose('kubectl create deployment shop --image=ngnix', /^Run: kubectl create/);
+  await advanceBy(page, 20_000_000);
+  await choose('deploy/shop', /^shop Deployment/);
+  expect(page.session.state).toMatchObject({
+    view: 'objects',
+    selection: { id: 'deployments.apps/default/shop' },
+  });
+  await choose('list replicasets', /^List all replicasets/);
+  await expect(page.getByRole('tabpanel', { name: /^Resources/ })).toContainText(/shop-\w+/);
+  await choose('why is shop not working', /ngnix.*Problem$/);
+  await expect(page.getByRole('tab', { name: /^Diagnosis/ })).toHaveAttribute('aria-selected', 'true');
+});
