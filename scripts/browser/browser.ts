@@ -27,7 +27,7 @@ const PLACES = [
 const HELP = `No browser for the page's tests. One of these helps:
   npx playwright install chromium          (Playwright's own)
   apt-get install chromium                 (Debian, Ubuntu)
-  CHROMIUM_PATH=/path/to/chromium npm test (one you have)`;
+  CHROMIUM_PATH=/path/to/chromium npm run test:e2e (one you have)`;
 
 /** Flags for a headless browser in a container: no sandbox for root, no GPU, no calls home. */
 export const BROWSER_FLAGS = [

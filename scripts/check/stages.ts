@@ -20,7 +20,7 @@ import {
   vitestTally,
 } from './tally.ts';
 import { cacheFolder, recordDurations } from './test-cache.ts';
-import { quickSpecFiles, testFiles } from './test-files.ts';
+import { testFiles } from './test-files.ts';
 import { formatShard, itemsOf, type Scope, splitShard, type TestPlan } from './test-plan.ts';
 import { workerCount } from './worker-count.ts';
 
@@ -134,13 +134,11 @@ export const WANTS_EVERY_LESSON = process.env['LESSONS_OF_DAY'] === 'all';
 
 async function runEndToEnd({ scope, shard }: TestPlan): Promise<Tally> {
   console.log(`End-to-end tests in ${findBrowser()}`);
-  // `npm test` has built the page. If not, Playwright's server builds it.
-  const built = await runAndCount(scope === 'rest' ? [] : [{ name: 'build', command: ['vite', 'build'] }]);
+  const built = await runAndCount([{ name: 'build', command: ['vite', 'build'] }]);
   if (built.failed > 0) return built;
   const filter = {
-    // Naming the files saves compiling the others.
-    quick: [...quickSpecFiles(), '--grep=@quick'],
-    rest: ['--grep-invert=@quick|@full'],
+    quick: ['--grep=@quick'],
+    rest: ['--grep-invert=@full'],
     standard: WANTS_EVERY_LESSON ? [] : ['--grep-invert=@full'],
     full: [],
   }[scope];
@@ -273,7 +271,7 @@ export const STAGE_GROUPS: readonly (readonly Stage[])[] = [
       isBackground: true,
     },
   ],
-  [{ name: 'e2e', run: asUnit('e2e', runEndToEnd), inCi: ['quick', 'rest'], isSharded: true }],
+  [{ name: 'e2e', run: asUnit('e2e', runEndToEnd), inCi: ['rest'], isSharded: true }],
   [{ name: 'lessons', run: runLessons, inCi: [], isSharded: true }],
   [
     { name: 'hashes', run: runHashes, inCi: [] },
@@ -299,7 +297,7 @@ export function selectStages(
 /** What a run of the whole scope has not tested, and the commands that test it. */
 export function leftOutOf(scope: Scope): readonly string[] {
   if (scope === 'full') return [];
-  const rest = `  npm run test:rest   ${testFiles('rest').length} integration test files, most browser tests, conformance and the labs`;
+  const rest = `  npm run test:rest   ${testFiles('rest').length} integration test files, the browser tests, conformance and the labs`;
   return [
     'Left out:',
     ...{ quick: [rest], rest: ['  npm test            the static checks and the quick tests'], standard: [] }[

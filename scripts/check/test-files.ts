@@ -1,5 +1,5 @@
 /** Divides the test files between `npm test` and `npm run test:rest`. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
 const ROOT = join(import.meta.dirname, '../..');
@@ -18,6 +18,12 @@ export const QUICK_TESTS: Readonly<Record<string, string>> = {
   'scenario transcripts': 'tests/integration/cluster/transcripts.test.ts',
   'caption transcripts': 'src/ui/narration/story/transcripts.integration.test.ts',
   'recorded cases': 'tests/vectors/vectors.integration.test.ts',
+  'replay pins and transcripts': 'tests/pins/replays.integration.test.ts',
+  'form pins': 'tests/pins/forms.integration.test.ts',
+  'unused pins': 'tests/pins/inventory.integration.test.ts',
+  'first page': 'tests/page/first-page.integration.test.ts',
+  'saved work': 'tests/page/saved-session.integration.test.ts',
+  links: 'tests/page/shared-moments.integration.test.ts',
   'API server': 'tests/integration/cluster/several-apiservers.test.ts',
   causes: 'tests/integration/cluster/causes.test.ts',
   controllers: 'tests/integration/cluster/garbage-collection.test.ts',
@@ -55,8 +61,3 @@ export function testFiles(scope: 'quick' | 'rest'): string[] {
     .filter((path) => /\.test\.tsx?$/.test(path) && isQuick(path) === (scope === 'quick'))
     .sort();
 }
-
-export const quickSpecFiles = (): readonly string[] =>
-  filesIn('e2e').filter(
-    (path) => path.endsWith('.spec.ts') && readFileSync(join(ROOT, path), 'utf8').includes('@quick'),
-  );

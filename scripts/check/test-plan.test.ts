@@ -10,7 +10,7 @@ const stagesOf = (scope: Scope, index = 1, names: readonly string[] = []): strin
     .join(' ');
 
 test('each run has its stages, and a stage that cannot be split runs in one shard', () => {
-  expect(stagesOf('quick')).toBe('static vitest e2e');
+  expect(stagesOf('quick')).toBe('static vitest');
   expect(stagesOf('rest')).toBe('conformance vitest labs e2e');
   expect(stagesOf('full')).toBe('conformance static vitest labs e2e lessons hashes offline screens');
   expect(stagesOf('full', 2)).toBe('vitest labs e2e lessons');
