@@ -26,13 +26,6 @@ async function openPlaylist(): Promise<TestPage> {
   return page;
 }
 
-/** Sends a tab the `storage` events that a browser sends it when another tab has written. */
-const announceStorage = (page: TestPage): Promise<void> =>
-  page.input(() => {
-    for (const key of Object.keys(page.profile.localStorage))
-      page.window.dispatchEvent(new page.window.StorageEvent('storage', { key }));
-  });
-
 test('a teacher runs a command, replays it, and acts on a Pod and a node without leaving Present', async () => {
   const page = await openPage('/?mode=playground', { width: 1366, height: 768 });
   await button(page, /^Present/).click();
@@ -122,15 +115,12 @@ test('the playlist editor and the lesson editor follow a second tab', async () =
   const second = await browser.open('/?mode=playground');
   second.session.set({ overlay: 'playlists' });
   await field(second, 'Playlist title').fill('From the second');
-  await announceStorage(first);
   await expect(field(first, 'Playlist title')).toHaveValue('From the second');
 
   await second.input(() => second.session.set({ overlay: null }));
   await runInTerminal(second, 'kubectl run web --image=nginx:1.27');
   for (const tab of [first, second]) tab.session.set({ overlay: 'lesson-maker' });
   await button(second, 'Create from this session').click();
-  await announceStorage(first);
   await field(first, 'Title').fill('From the first');
-  await announceStorage(second);
   await expect(field(second, 'Title')).toHaveValue('From the first');
 });

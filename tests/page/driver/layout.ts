@@ -109,7 +109,6 @@ export function installLayout(window: DOMWindow, screen: Screen): void {
     scrollTo: ignore,
     scrollBy: ignore,
     getComputedStyle: styleOf,
-    reportError: (error: unknown) => window.console.error(error),
     matchMedia: (query: string) =>
       Object.assign(new EventTarget(), {
         matches: matches(query, screen),

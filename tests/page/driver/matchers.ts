@@ -83,11 +83,11 @@ const CHECKS: {
 };
 
 const waiting = (name: string, check: (locator: Locator, ...expected: never[]) => Verdict) =>
-  async function matcher(this: MatcherState, locator: Locator, ...expected: never[]) {
+  async function matcher(this: MatcherState, locator: Locator, ...expected: unknown[]) {
     const isNot = Boolean(this.isNot);
     try {
       await locator.host.until(() => {
-        const [holds, found] = check(locator, ...expected);
+        const [holds, found] = check(locator, ...(expected as never[]));
         const claim = `${isNot ? 'not.' : ''}${name}(${expected.join(', ')})`;
         if (holds === isNot)
           throw new Error(`${locator.description}: expected ${claim}, found ${JSON.stringify(found)}`);

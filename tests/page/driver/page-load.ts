@@ -79,13 +79,16 @@ export class PageLoad {
     setMaxListeners(Infinity, closed);
     define(window.navigator, { locks: profile.locks.managerFor(closed) });
     define(window, {
-      ...profile.storageFor(closed),
+      ...profile.storageFor(closed, (key) =>
+        window.dispatchEvent(new window.StorageEvent('storage', { key })),
+      ),
       ...profile.clock.timers(closed, (error) => this.#report(error)),
       ...COMPRESSION,
       Date: profile.clock.Date,
       globalThis: window,
       sessionStorage,
       structuredClone,
+      reportError: (error: unknown) => this.#report(error),
       TextEncoder,
       TextDecoder,
       CSS: { escape: (text: string) => text.replaceAll(/[^\w-]/g, '\\$&') },

@@ -36,13 +36,14 @@ export class Profile {
   readonly errors: string[] = [];
   readonly clock = new WallClock();
   readonly locks = new Locks();
+  readonly #storageListeners = new Set<(key: string) => void>();
   readonly #channels = new Set<EventTarget & { readonly name: string }>();
 
-  /** The storage globals of one page. */
-  storageFor(closed: AbortSignal) {
+  /** The storage globals of one page. `onChange` hears what other pages change in localStorage. */
+  storageFor(closed: AbortSignal, onChange: (key: string) => void) {
     return {
       ...IDB_CLASSES,
-      localStorage: this.localStorage,
+      localStorage: this.#localStorageFor(closed, onChange),
       indexedDB: {
         open: (name: string, version?: number) => this.#open(name, version, closed),
         deleteDatabase: (name: string) => this.indexedDB.deleteDatabase(name),
@@ -50,6 +51,21 @@ export class Profile {
       },
       BroadcastChannel: this.#channelClass(closed),
     };
+  }
+
+  #localStorageFor(closed: AbortSignal, onChange: (key: string) => void): Storage {
+    const [shared, listeners] = [this.localStorage, this.#storageListeners];
+    listeners.add(onChange);
+    closed.addEventListener('abort', () => listeners.delete(onChange));
+    const write = (key: string, value: string | null): void => {
+      if (shared.getItem(key) === value) return;
+      if (value === null) shared.removeItem(key);
+      else shared.setItem(key, value);
+      for (const other of listeners)
+        if (other !== onChange) setImmediate(() => listeners.has(other) && other(key));
+    };
+    const methods = { setItem: write, removeItem: (key: string) => write(key, null) };
+    return new Proxy(shared, { get: (_, name) => Reflect.get(methods, name) ?? Reflect.get(shared, name) });
   }
 
   #open(name: string, version: number | undefined, closed: AbortSignal): IDBOpenDBRequest {

@@ -28,8 +28,7 @@ export class TestBrowser extends Profile {
     if (options.preferences !== undefined)
       this.localStorage.setItem('kube-orrery.preferences', JSON.stringify(options.preferences));
     onTestFinished(async () => {
-      // One at a time: two tabs that wait for pending work at once would wait for each other forever.
-      for (const page of this.#pages) await page.close();
+      await Promise.all(this.#pages.map((page) => page.close()));
       expect(this.errors, 'errors on the page').toEqual([]);
     });
   }
