@@ -5,7 +5,7 @@ import { performAndAdvance, waitForWorld } from '../scripts/browser/moments.ts';
 import { splitLabFile } from '../src/labs/format/lab-file.ts';
 import { OWN_LAB } from '../src/ui/labs/assignments/testing/samples.ts';
 import { expectAccessible } from './support/axe.ts';
-import { startServer } from './support/real-kubectl.ts';
+import { startServer } from '../tests/integration/real-clients/server.ts';
 import { typeLine } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
 

@@ -3,7 +3,7 @@ import { waitForWorld } from '../scripts/browser/moments.ts';
 import { checkPortForward, checkTokens, startPod } from '../tests/integration/real-clients/checks.ts';
 import { chooseInPanelMenu } from './support/controls.ts';
 import { podsTable } from './support/pods.ts';
-import { type KubectlServer, startServer } from './support/real-kubectl.ts';
+import { type KubectlServer, startServer } from '../tests/integration/real-clients/server.ts';
 import { expect, test } from './support/test-fixture.ts';
 import { goToInstant, playAtMaxSpeed, nowUs } from './support/time.ts';
 

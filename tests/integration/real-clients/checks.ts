@@ -1,6 +1,6 @@
 /** Checks with the real kubectl that hold for `npm run serve` and for the open page. */
 import { equal, match } from 'node:assert/strict';
-import type { KubectlServer } from '../../../e2e/support/real-kubectl.ts';
+import type { KubectlServer } from './server.ts';
 
 export const CURL = "curl --silent --show-error --noproxy '*'";
 

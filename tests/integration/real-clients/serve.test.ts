@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { type KubectlServer, startServer } from '../../../e2e/support/real-kubectl.ts';
+import { type KubectlServer, startServer } from './server.ts';
 import { checkPortForward, checkTokens, CURL, startPod } from './checks.ts';
 
 let server: KubectlServer;

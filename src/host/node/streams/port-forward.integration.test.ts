@@ -1,4 +1,4 @@
-/** The channel protocol, which client libraries use. e2e/real-clients.spec.ts covers kubectl's SPDY. */
+/** The channel protocol, which client libraries use. tests/integration/real-clients covers kubectl's SPDY. */
 import { once } from 'node:events';
 import type { IncomingMessage } from 'node:http';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';

@@ -3,10 +3,10 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { findKubectl } from '../../scripts/check/kubectl.ts';
-import { NODE_FLAGS } from '../../scripts/check/node-flags.ts';
+import { findKubectl } from '../../../scripts/check/kubectl.ts';
+import { NODE_FLAGS } from '../../../scripts/check/node-flags.ts';
 
-const ROOT = join(import.meta.dirname, '../..');
+const ROOT = join(import.meta.dirname, '../../..');
 
 export interface Running {
   /** Everything that it printed, once it has exited. */
