@@ -1,180 +1,169 @@
-/** End-to-end tests of the scene as the Playground's Cluster view. */
-import { readFileSync } from 'node:fs';
+/** Dragging, panning and zooming in the scene, with a mouse and by touch. */
 import type { Locator, Page } from '@playwright/test';
 import { performAndAdvance, waitForWorld } from '../scripts/browser/moments.ts';
-import { waitForCamera } from './support/camera.ts';
-import { chooseInPaceMenu } from './support/controls.ts';
 import { expectAccessible } from './support/axe.ts';
-import { typeLine } from './support/terminal.ts';
+import { waitForCamera } from './support/camera.ts';
+import { nodeOf } from './support/pods.ts';
 import { expect, test } from './support/test-fixture.ts';
-import { advanceBy, goToInstant, nowUs } from './support/time.ts';
+import { advanceBy } from './support/time.ts';
 
-const sceneOf = (page: Page) => page.getByRole('application', { name: 'Cluster' });
-const selectionOf = (page: Page) => page.evaluate(() => window.__orrery.state.selection?.id);
+interface Point {
+  readonly x: number;
+  readonly y: number;
+}
 
-test.beforeEach(async ({ page }) => {
-  await page.goto('/?mode=playground');
-  await waitForWorld(page);
-});
+const card = (page: Page, id: string) => page.locator(`[data-card][data-id="${id}"]`);
+/** In the picture's coordinates, which do not depend on the camera. */
+const positionOf = (page: Page, id: string) =>
+  card(page, id)
+    .locator('[role="button"] > rect:last-child')
+    .first()
+    .evaluate((outline) => `${outline.getAttribute('x')} ${outline.getAttribute('y')}`);
+const cameraOf = (page: Page) =>
+  page.locator('.react-flow__viewport').evaluate(({ style }) => style.transform);
+const movesOf = (page: Page) => page.evaluate(() => window.__orrery.state.arrangement.moves);
 
-test('a Pod travels to its node in Live, is selected, and is shown dead when its node loses power', async ({
-  page,
-}) => {
-  const scene = sceneOf(page);
-  await typeLine(page, 'kubectl run web --image=nginx:1.27');
-  await expect(scene.locator('[data-live-motion]')).toBeAttached();
-  await scene.getByRole('button', { name: 'Pod web, Running' }).click();
-  expect(await selectionOf(page)).toBe('pods/default/web');
-  await expectAccessible(page, 'the scene with a Pod');
-  await page.keyboard.press('Escape');
+async function middleOf(element: Locator): Promise<Point> {
+  const { x = 0, y = 0, width = 0, height = 0 } = (await element.boundingBox()) ?? {};
+  return { x: x + width / 2, y: y + height / 2 };
+}
 
-  const node = scene.getByRole('region', { name: /^node-\d, Ready, 1 Pod/ });
-  await node.getByRole('button', { name: /^node-\d/ }).click({ button: 'right', position: { x: 40, y: 14 } });
-  await page.getByRole('menuitem', { name: /^Switch off node-/ }).click();
-  await expect(node).toContainText('no power · API says Ready');
-  await expect(
-    scene.getByRole('button', { name: 'Pod web, not running, but the API says Running' }),
-  ).toBeVisible();
-});
-
-test('keys reach the components, zooming opens them, and a card can be dragged', async ({ page }) => {
-  const scene = sceneOf(page);
-  const member = scene.getByRole('button', { name: /^etcd-2,/ });
-  const kubectl = scene.getByRole('button', { name: /^kubectl/ });
-  // A gliding camera would move the card from under the pointer.
-  await page.evaluate(() => window.__orrery.set({ reducedMotion: true }));
-  await page.keyboard.press('Shift');
-  await scene.focus();
-  await page.keyboard.press('ArrowRight');
-  await page.keyboard.press('Enter');
-  expect(await selectionOf(page)).toMatch(/^kube-apiserver/);
-  await page.evaluate(() => window.__orrery.select(null));
-
-  await expect(member).toHaveCount(0);
-  await expect(async () => {
-    await page.getByRole('button', { name: 'Zoom in' }).click();
-    await expect(member).toBeAttached({ timeout: 500 });
-  }).toPass();
-  await waitForCamera(page);
-  const minimap = scene.getByRole('img', { name: 'Minimap' });
-  await minimap.click({ position: { x: 125, y: 40 } });
-  await expect(kubectl).not.toBeInViewport();
-  await minimap.click({ position: { x: 16, y: 70 } });
-  // At a fractional zoom, the browser reports 0.9999993 for a card that is wholly visible.
-  await expect(kubectl).toBeInViewport({ ratio: 0.999 });
-  await page.getByRole('button', { name: 'Fit to view' }).click();
-  await expect(member).toHaveCount(0);
-  await expect(minimap).toHaveCount(0);
-
-  await waitForCamera(page);
-  await kubectl.hover();
-  const { x = 0, y = 0 } = (await kubectl.boundingBox()) ?? {};
+/** Returns the camera before the drop, which may make it fit the picture again. */
+async function drag(page: Page, from: Point, down: number): Promise<string> {
+  await page.mouse.move(from.x, from.y);
   await page.mouse.down();
-  await page.mouse.move(x + 60, y + 140, { steps: 3 });
+  await page.mouse.move(from.x, from.y + down, { steps: 3 });
+  const camera = await cameraOf(page);
   await page.mouse.up();
-  expect(await page.evaluate(() => Object.keys(window.__orrery.state.arrangement.moves))).toEqual([
-    'parts kubectl',
-  ]);
-  await page.getByRole('button', { name: 'Reset the layout' }).click();
-  await expect(page.getByRole('button', { name: 'Reset the layout' })).toHaveCount(0);
+  return camera;
+}
+
+test('the mouse drags cards, pans and zooms, and the scene is accessible', async ({ stage: page }) => {
+  const scene = page.getByRole('application', { name: 'Cluster' });
+  const kubectl = card(page, 'kubectl');
+  // A gliding camera would move a card from under the pointer.
+  await page.evaluate(() => window.__orrery.set({ reducedMotion: true }));
+
+  await test.step('a drag moves a card with its wire, and not the camera', async () => {
+    const wire = page.locator('[data-focus^="edge:"][data-focus*="kubectl"] path').first();
+    await waitForCamera(page);
+    const position = await positionOf(page, 'kubectl');
+    const [path, camera] = [await wire.getAttribute('d'), await cameraOf(page)];
+    expect(await drag(page, await middleOf(kubectl), -120)).toBe(camera);
+    expect(await positionOf(page, 'kubectl')).not.toBe(position);
+    await expect(wire).not.toHaveAttribute('d', path ?? '');
+    expect(await page.evaluate(() => window.__orrery.state.selection)).toBeNull();
+    // The drag has focused the card.
+    const dragged = await positionOf(page, 'kubectl');
+    await page.keyboard.press('Alt+ArrowDown');
+    await expect.poll(() => positionOf(page, 'kubectl')).not.toBe(dragged);
+    await page.getByRole('button', { name: 'Reset the layout' }).click();
+    await expect.poll(() => positionOf(page, 'kubectl')).toBe(position);
+  });
+
+  await test.step('a drag on the background pans', async () => {
+    await waitForCamera(page);
+    const camera = await cameraOf(page);
+    const { x } = await middleOf(kubectl);
+    const { y } = await middleOf(page.getByRole('region', { name: /^node-3,/ }));
+    await drag(page, { x, y }, 60);
+    expect(await cameraOf(page)).not.toBe(camera);
+    await page.getByRole('button', { name: 'Fit to view' }).click();
+  });
+
+  await test.step('in the Playground, zooming opens the components, and the minimap pans', async () => {
+    await page.getByRole('button', { name: 'Skip to the Playground' }).click();
+    await advanceBy(page, 0);
+    const member = scene.getByRole('button', { name: /^etcd-2,/ });
+    const button = scene.getByRole('button', { name: /^kubectl/ });
+    await expect(member).toHaveCount(0);
+    await expect(async () => {
+      await page.getByRole('button', { name: 'Zoom in' }).click();
+      await expect(member).toBeAttached({ timeout: 500 });
+    }).toPass();
+    await waitForCamera(page);
+    const minimap = scene.getByRole('img', { name: 'Minimap' });
+    await minimap.click({ position: { x: 125, y: 40 } });
+    await expect(button).not.toBeInViewport();
+    await minimap.click({ position: { x: 16, y: 70 } });
+    // At a fractional zoom, the browser reports 0.9999993 for a card that is wholly visible.
+    await expect(button).toBeInViewport({ ratio: 0.999 });
+    await page.getByRole('button', { name: 'Fit to view' }).click();
+    await expect(member).toHaveCount(0);
+    await expect(minimap).toHaveCount(0);
+    await waitForCamera(page);
+    await drag(page, await middleOf(button), 140);
+    expect(Object.keys(await movesOf(page))).toEqual(['parts kubectl']);
+    await page.getByRole('button', { name: 'Reset the layout' }).click();
+  });
+
+  await test.step('a selected Pod and a comparison of branches are accessible', async () => {
+    const line = 'kubectl run web --image=nginx:1.27';
+    await performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 8_000_000);
+    await scene.getByRole('button', { name: 'Pod web, Running' }).click();
+    await expectAccessible(page, 'the scene with a Pod');
+    await page.keyboard.press('Escape');
+    await advanceBy(page, -1_000_000);
+    const fault = { kind: 'stop', part: 'kube-scheduler/cp-1' } as const;
+    await performAndAdvance(page, { kind: 'fault', fault }, 1_000_000);
+    await page.evaluate(() => window.__orrery.compare('main'));
+    await expect(page.getByRole('button', { name: /^kube-scheduler, stopped/ })).toHaveAttribute('data-lit');
+    await expectAccessible(page, 'a comparison in the Playground');
+  });
 });
 
-test('Next plays a step, in which its subject opens', async ({ page }) => {
-  const scene = sceneOf(page);
-  const next = page.getByRole('button', { name: /^Next/ });
-  const isInMotion = () => page.evaluate(() => window.__orrery.playhead.isInMotion);
-  const holdAt = (name: string) =>
-    page.evaluate((code) => {
-      const { playhead, storySteps } = window.__orrery;
-      playhead.seek(storySteps.find(({ what }) => what.code.includes(code))?.standUs ?? 0);
-    }, name);
-  await advanceBy(page, 15_000_000);
-  await performAndAdvance(
-    page,
-    { kind: 'kubectl', session: 't1', line: 'kubectl run web --image=nginx:1.27' },
-    8_000_000,
-  );
+test.describe('on a tablet', () => {
+  test.use({ hasTouch: true, viewport: { width: 1024, height: 768 } });
 
-  await chooseInPaceMenu(page, 'Step');
+  test('fingers move a card, zoom, open a menu and place a Pod', async ({ stage: page, context }) => {
+    const browser = await context.newCDPSession(page);
+    const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', ...touchPoints: Point[]) =>
+      browser.send('Input.dispatchTouchEvent', { type, touchPoints });
 
-  await holdAt('Score');
-  await expect(scene.locator('[data-subject="verdicts"]')).toHaveCount(3);
-  await holdAt('token');
-  await next.click();
-  expect(await isInMotion()).toBe(true);
-  await expect.poll(isInMotion).toBe(false);
+    await test.step('one finger moves a card, and not the camera', async () => {
+      await waitForCamera(page);
+      const [position, camera] = [await positionOf(page, 'kubectl'), await cameraOf(page)];
+      const from = await middleOf(card(page, 'kubectl'));
+      await touch('touchStart', from);
+      for (const up of [30, 60, 90]) await touch('touchMove', { ...from, y: from.y - up });
+      expect(await cameraOf(page)).toBe(camera);
+      await touch('touchEnd');
+      await expect(page.getByRole('button', { name: 'Reset the layout' })).toBeVisible();
+      expect(await positionOf(page, 'kubectl')).not.toBe(position);
+    });
 
-  await expect(scene.getByText('creating the sandbox')).toBeInViewport();
-  await expectAccessible(page, 'a step in the scene');
-});
+    await test.step('two fingers on a card zoom, and a long press opens its menu', async () => {
+      await waitForCamera(page);
+      const moves = await movesOf(page);
+      const { x, y } = await middleOf(card(page, 'kube-apiserver'));
+      await touch('touchStart', { x: x - 20, y }, { x: x + 20, y });
+      for (const apart of [30, 40]) await touch('touchMove', { x: x - apart, y }, { x: x + apart, y });
+      await touch('touchEnd');
+      await expect.poll(() => cameraOf(page)).toMatch(/scale\((?:1\.[4-9]|2)/);
+      expect(await movesOf(page)).toEqual(moves);
 
-test('the load balancer shows each share, dropped packets are counted, and Step has a legend', async ({
-  page,
-}) => {
-  const scene = sceneOf(page);
-  await page.setViewportSize({ width: 1600, height: 1000 });
-  await page.evaluate(() => window.__orrery.changeWorld('standard+cloud'));
-  await waitForWorld(page);
-  // The names of the shares and the legend need the wide arrangement.
-  await page.getByRole('button', { name: 'Fold', exact: true }).click();
-  const line = 'kubectl run web --image=nginx:1.27; kubectl expose pod web --port=80 --type=LoadBalancer';
-  await performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 10_000_000);
-  const traffic = { url: 'http://203.0.113.1/', perSecond: 10, keptConnections: 0, headers: [] };
-  await performAndAdvance(page, { kind: 'traffic', traffic }, 4_000_000);
-  await expect(scene.getByRole('img', { name: /^Cloud load balancer/ })).toContainText(/node-3\s*33%/);
-  await performAndAdvance(
-    page,
-    { kind: 'fault', fault: { kind: 'loss', a: 'clients', b: '*', share: 0.8 } },
-    5_000_000,
-  );
-  await expect(scene.getByText(/dropped \d×$/)).toBeVisible();
+      await touch('touchStart', { x, y });
+      await expect
+        .poll(() => page.evaluate(() => window.__orrery.state.faultMenu?.target.id))
+        .toMatch(/^kube-apiserver/);
+      await touch('touchEnd');
+    });
 
-  const legend = scene.getByRole('list', { name: 'Legend' });
-  await expect(legend).toHaveCount(0);
-  await chooseInPaceMenu(page, 'Step');
-  await expect(legend).toContainText('HTTP watch');
-});
-
-test('a comparison draws the scene on both sides, and rings what differs', async ({ page }) => {
-  await advanceBy(page, 2_000_000);
-  const us = await nowUs(page);
-  await advanceBy(page, 3_000_000);
-  await goToInstant(page, us);
-  const fault = { kind: 'stop', part: 'kube-scheduler/cp-1' } as const;
-  await performAndAdvance(page, { kind: 'fault', fault }, 1_000_000);
-  await page.evaluate(() => window.__orrery.compare('main'));
-  const [a, b] = ['A', 'B'].map((letter) =>
-    page.getByRole('group', { name: `Scene of branch ${letter}` }).locator('[data-form^="scene"]'),
-  ) as [Locator, Locator];
-  await expect(a.getByRole('button', { name: /^kube-scheduler/ })).not.toContainText('stopped');
-  await expect(b.getByRole('button', { name: /^kube-scheduler, stopped/ })).toHaveAttribute('data-lit');
-  await expect(a.locator('[data-lit]')).toHaveCount(0);
-  await expectAccessible(page, 'the comparison');
-});
-
-test('the exported picture is the scene', async ({ page }) => {
-  await performAndAdvance(
-    page,
-    { kind: 'kubectl', session: 't1', line: 'kubectl run web --image=nginx:1.27' },
-    8_000_000,
-  );
-  await page.evaluate(() => window.__orrery.set({ overlay: 'take-home' }));
-  const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Picture of the scene, SVG' }).click();
-  const svg = readFileSync(await (await download).path(), 'utf8');
-  for (const text of ['kube-controller-manager', 'queue', 'node-3', 'web'])
-    expect(svg).toContain(`>${text}</text>`);
-  // In Live, the page shows the components closed.
-  expect(svg).not.toContain('>etcd-2</text>');
-  expect(svg).not.toContain('var(--');
-});
-
-test("Karmada's scene shows its two controller managers, and promises no Pods", async ({ page }) => {
-  await page.evaluate(() => window.__orrery.changeWorld('federation'));
-  await waitForWorld(page);
-  await page.evaluate(() => window.__orrery.lookInto('karmada'));
-  const scene = sceneOf(page);
-  await scene.getByRole('button', { name: /^karmada-controller-manager/ }).click();
-  expect(await selectionOf(page)).toMatch(/^karmada-controller-manager/);
-  await expect(scene).not.toContainText('are stored here');
+    await test.step('the first tap on a node previews a Binding, and the second creates it', async () => {
+      const button = (name: string) => page.getByRole('button', { name, exact: true });
+      await page.setViewportSize({ width: 1366, height: 768 });
+      await page.goto('/?mode=playground');
+      await waitForWorld(page);
+      // The switch needs the height of the folded layout.
+      await button('Fold').tap();
+      await page.getByRole('switch', { name: 'By hand' }).tap();
+      await expect(page.getByRole('heading', { name: /would wait for you/ })).toBeVisible();
+      await button('Submit').tap();
+      await button('Bind to node-3').tap();
+      await expect(page.getByRole('heading', { name: 'Every filter accepts node-3' })).toBeVisible();
+      expect(await nodeOf(page, 'web')).toBe('');
+      await button('Bind to node-3').tap();
+      await expect.poll(() => nodeOf(page, 'web')).toBe('node-3');
+    });
+  });
 });

@@ -1,179 +1,110 @@
-import { goTo, computeFirstPodLifecycle } from '../scripts/browser/moments.ts';
-import { podRow, podsTable } from './support/pods.ts';
+/** What needs a browser while the first Pod starts: motion, the tab order, the camera and hit testing. */
+import type { Page } from '@playwright/test';
+import { goTo } from '../scripts/browser/moments.ts';
+import { expectAccessible } from './support/axe.ts';
+import { waitForCamera } from './support/camera.ts';
 import { expect, test } from './support/test-fixture.ts';
-import {
-  expectOneInstant,
-  advanceBy,
-  goToInstant,
-  hashesAt,
-  playAtMaxSpeed,
-  nowUs,
-  stepUntil,
-} from './support/time.ts';
-import { runInTerminal, terminalOf } from './support/terminal.ts';
 
-test.use({ showsPods: true, depth: 2, isSmooth: true });
+test.use({ depth: 2, showsPods: true });
 
-const POST = { where: { kind: 'hop', verb: 'POST', from: 'kubectl' }, at: 0.5, select: true } as const;
+const TABS_MAX = 60;
 
-test('one click leads from an empty cluster to a running Pod', async ({ page }) => {
-  await page.goto('/');
-  const start = page.getByRole('button', { name: 'Run an nginx Pod' });
-  await expect(start).toBeEnabled();
-  await expect(page.getByRole('dialog')).toHaveCount(0);
-  await start.click();
-
-  // Within five seconds a request is on its way from kubectl, and it moves.
-  const token = page
-    .getByRole('group', { name: 'Messages in flight' })
-    .getByRole('button', { name: /^GET \/api.* from kubectl/ });
-  await expect(token).toBeVisible();
-  const first = await token.first().boundingBox();
-  await expect.poll(async () => (await token.first().boundingBox())?.x ?? -1).not.toBe(first?.x);
-  await expect(page.getByRole('region', { name: 'What happens and why' })).toContainText('kubectl');
-
-  await page.getByRole('button', { name: /^Pace/ }).click();
-  await page.getByRole('radio', { name: '0.25 s' }).click();
-  await playAtMaxSpeed(page);
-  await expect(podRow(page, 'web')).toContainText('Running');
-  await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  await expect(terminalOf(page)).toContainText('pod/web created');
-  await expect(podRow(page, 'web').getByRole('cell')).toHaveText(['web', '1/1', 'Running', '0', /^\d+s$/]);
-  await expect(page.getByRole('button', { name: 'Pod web, Running' })).toBeVisible();
-  await expectOneInstant(page);
-  const latestUs = await nowUs(page);
-  await page.getByRole('button', { name: /^Pace/ }).click();
-  await page.getByRole('button', { name: 'To the start' }).click();
-  await page.keyboard.press('Escape');
-  await page.getByRole('slider', { name: 'Timeline' }).press('End');
-  expect(await nowUs(page)).toBe(latestUs);
-});
-
-test('the Pods table says what kubectl get pods prints at the same instant', { tag: '@full' }, async ({
-  stage: page,
-}) => {
-  await computeFirstPodLifecycle(page);
-  // In the middle of a second, so that no age turns between the question and the answer.
-  await goToInstant(page, Math.floor((await nowUs(page)) / 1_000_000) * 1_000_000 + 8_300_000);
-  await playAtMaxSpeed(page);
-  for (const flags of ['', ' -o wide']) {
-    const printed = await runInTerminal(page, `kubectl get pods${flags}`);
-    if (flags !== '') await podsTable(page).getByRole('button', { name: '-o wide' }).click();
-    await expect(podsTable(page)).toHaveAttribute('data-kubectl', `kubectl get pods${flags}`);
-    await expectOneInstant(page);
-    expect((await podsTable(page).getAttribute('data-text'))?.trimEnd()).toBe(printed.trimEnd());
-    expect(printed).toMatch(/^NAME +READY +STATUS +RESTARTS +AGE.*\nweb +1\/1 +Running +0 +\d+s/);
+async function tabTo(page: Page, name: string): Promise<void> {
+  for (let i = 0; i < TABS_MAX; i += 1) {
+    await page.keyboard.press('Tab');
+    const focused = await page.evaluate(() => {
+      const element = document.activeElement;
+      // The view switch has a radio button with the scene's name.
+      if (element?.role === 'radio') return '';
+      return element?.getAttribute('aria-label') ?? element?.textContent ?? '';
+    });
+    if (focused === name) return;
   }
-});
+  throw new Error(`Tab never reaches "${name}".`);
+}
 
-test('stepping back to the start and forward again leads through the same states', { tag: '@full' }, async ({
-  stage: page,
-}) => {
-  await computeFirstPodLifecycle(page);
-  const endUs = await page.evaluate(() => {
-    const { playhead, trace } = window.__orrery;
-    const running = trace.objectHistory('pods/default/web').at(-1)?.atUs ?? 0;
-    playhead.seek(running + 1_000);
-    return playhead.us;
+const focusedItem = (page: Page) =>
+  page.evaluate(() => document.activeElement?.getAttribute('data-focus') ?? '');
+
+test('the first Pod’s messages move, and the keyboard and the mouse reach them', async ({ stage: page }) => {
+  const messages = page.getByRole('group', { name: 'Messages in flight' });
+  const inspector = page.getByRole('complementary', { name: 'Inspector' });
+
+  await test.step('Tab reaches the start button, and the first request moves', async () => {
+    await page.keyboard.press('Tab');
+    await expect(page.getByRole('link', { name: 'Skip to the scene' })).toBeFocused();
+    await tabTo(page, 'Run an nginx Pod');
+    await page.keyboard.press('Enter');
+    const request = messages.getByRole('button', { name: /^GET \/api.* from kubectl/ }).first();
+    await expect(request).toBeVisible();
+    const first = await request.boundingBox();
+    await expect.poll(async () => (await request.boundingBox())?.x ?? -1).not.toBe(first?.x);
   });
-  const back = [endUs, ...(await stepUntil(page, -1, 0))];
-  expect(back.length).toBeGreaterThan(100);
-  expect(back.at(-1)).toBeLessThan(1_000);
-  await page.getByRole('button', { name: /^Pace/ }).click();
-  await page.getByRole('button', { name: 'To the start' }).click();
-  await page.keyboard.press('Escape');
-  expect(await nowUs(page)).toBe(0);
-  await expect(podRow(page, 'web')).toHaveCount(0);
-  await expect(terminalOf(page)).not.toContainText('pod/web created');
 
-  const seen = back.filter((_, i) => i % 16 === 0);
-  const hashesBack = await hashesAt(page, seen);
-  const forward = await stepUntil(page, 1, endUs);
-  expect([...forward, endUs]).toEqual([...new Set(back)].reverse());
-  const hashesForward = await hashesAt(page, [...seen].reverse());
-  expect([...hashesForward].reverse()).toEqual(hashesBack);
-  expect(new Set(hashesBack.map((entry) => entry.stateHash)).size).toBeGreaterThan(10);
-});
+  await test.step('no pixel changes during a pause', async () => {
+    await page.keyboard.press('k');
+    await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+    await expect(async () => {
+      const first = await page.screenshot();
+      await page.waitForTimeout(500);
+      expect(first.equals(await page.screenshot())).toBe(true);
+    }).toPass({ timeout: 30_000 });
+  });
 
-test('one press forward and one back is the same place, by message and by step', { tag: '@full' }, async ({
-  stage: page,
-}) => {
-  await computeFirstPodLifecycle(page);
-  await goTo(page, POST);
-  const placeUs = await nowUs(page);
-  const [before] = await hashesAt(page, [placeUs]);
-  for (const [forward, back] of [
-    ['ArrowRight', 'ArrowLeft'],
-    ['PageDown', 'PageUp'],
-  ] as const) {
-    await page.getByRole('region', { name: 'Time' }).focus();
-    await page.keyboard.press(forward);
-    expect(await nowUs(page)).toBeGreaterThan(placeUs);
-    await page.keyboard.press(back);
-    expect(await nowUs(page)).toBe(placeUs);
-  }
-  expect((await hashesAt(page, [placeUs]))[0]).toEqual(before);
-  await page.getByRole('button', { name: /^Pace/ }).click();
-  await page.getByRole('button', { name: 'Next message' }).click();
-  expect(await nowUs(page)).toBeGreaterThan(placeUs);
-  await page.getByRole('button', { name: 'Previous message' }).click();
-  expect(await nowUs(page)).toBe(placeUs);
-});
+  await test.step('arrow keys follow the wires to a message, and Enter inspects it', async () => {
+    await page.evaluate(() => window.__orrery.waitForFrontier(window.__orrery.playhead.us + 10_000_000));
+    await goTo(page, { where: { kind: 'hop', verb: 'POST', from: 'kubectl' }, at: 0.5 });
+    await tabTo(page, 'Cluster');
+    await page.keyboard.press('ArrowRight');
+    expect(await focusedItem(page)).toMatch(/^part:kube-apiserver\/cp-\d$/);
+    // The three replicas and the load balancer are on the way.
+    for (let i = 0; i < 6 && !(await focusedItem(page)).startsWith('hop:'); i += 1)
+      await page.keyboard.press('ArrowLeft');
+    expect(await focusedItem(page)).toMatch(/^hop:\d+$/);
+    await page.keyboard.press('Enter');
+    await expect(inspector).toContainText('/api/v1/namespaces/default/pods?fieldManager=kubectl-run');
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('Escape');
+    await expect(inspector).toHaveCount(0);
+  });
 
-test('the inspector shows what was sent, what was stored, and why, back to the person', async ({
-  stage: page,
-}) => {
-  await computeFirstPodLifecycle(page);
-  await goTo(page, POST);
-  const inspector = page.getByRole('complementary', { name: 'Inspector' });
-  await expect(inspector).toContainText('/api/v1/namespaces/default/pods?fieldManager=kubectl-run');
-  await expect(inspector).toContainText('In flight');
-  const body = inspector.getByRole('radiogroup', { name: 'Body' });
-  await body.getByRole('radio', { name: 'Sent' }).click();
-  await expect(inspector).toContainText('nginx:1.27');
-  await expect(inspector).not.toContainText('kube-api-access-');
-  await body.getByRole('radio', { name: 'Stored' }).click();
-  await expect(inspector).toContainText('uid');
-  await body.getByRole('radio', { name: /^Diff \+\d+/ }).click();
-  const diff = inspector.getByRole('group', { name: 'What differs' });
-  await expect(diff).toContainText('+');
-  await expect(diff).toContainText('kube-api-access-');
-  await expect(inspector).toContainText('kubectl run web --image=nginx:1.27');
-  await expect(inspector.getByRole('heading', { name: 'Effects' })).toBeVisible();
-  await inspector.getByRole('button', { name: 'Go to your action' }).click();
-  await expect(inspector).toContainText('You ran: kubectl run web --image=nginx:1.27');
-  await advanceBy(page, 0);
-  await expectOneInstant(page);
-});
+  await test.step('F moves the camera to the selected message and back', async () => {
+    await goTo(page, { where: { kind: 'hop', verb: 'POST', from: 'kubectl' }, at: 0.5, select: true });
+    await waitForCamera(page);
+    const viewport = page.locator('.react-flow__viewport');
+    const fitted = (await viewport.getAttribute('style')) ?? '';
+    await page.locator('#map').press('f');
+    await expect(viewport).not.toHaveAttribute('style', fitted);
+    await page.keyboard.press('f');
+    await expect(viewport).toHaveAttribute('style', fitted);
+  });
 
-test('a double click on a part shows it from inside; a click on a Pod, a wire and a message inspects it', {
-  tag: '@full',
-}, async ({ stage: page }) => {
-  // Where panels stand beside the map, it has room for the parts of a node.
-  await page.setViewportSize({ width: 1366, height: 768 });
-  await computeFirstPodLifecycle(page);
-  await goTo(page, { where: { kind: 'hop', wire: 'cri', verb: 'PullImage' }, at: 0.5 });
-  const inspector = page.getByRole('complementary', { name: 'Inspector' });
-  await page
-    .getByRole('group', { name: 'Messages in flight' })
-    .getByRole('button', { name: /^PullImage/ })
-    .click();
-  await expect(inspector).toContainText('PullImage');
-  await page.getByRole('button', { name: /^Pod web, / }).click();
-  await expect(inspector).toContainText('ContainerCreating');
-  // The Pod's actions float over the control plane.
-  await page.evaluate(() => window.__orrery.select(null));
-  await page.getByRole('button', { name: /^kube-scheduler/ }).click({ trial: true });
-  await page
-    .getByRole('button', { name: 'HTTP request from kubectl to load-balancer' })
-    .click({ force: true });
-  await expect(inspector.getByRole('heading', { name: 'Link' })).toBeVisible();
-  await page.getByRole('button', { name: /^kube-scheduler/ }).dblclick();
-  const xray = page.getByRole('region', { name: /^Inside / });
-  await expect(xray).toBeVisible();
-  await expect(page.locator('[data-subject^="placement:"]')).toContainText('web');
-  await xray.getByRole('radio', { name: 'Details' }).click();
-  await expect(xray.getByRole('table')).toContainText('TaintToleration');
-  await xray.getByRole('button', { name: 'Whole cluster', exact: true }).click();
-  await expect(xray).toHaveCount(0);
+  await test.step('the pointer hits a message, a Pod and a wire', async () => {
+    // Where panels are beside the scene, it has room for the components of a node.
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await goTo(page, { where: { kind: 'hop', wire: 'cri', verb: 'PullImage' }, at: 0.5 });
+    await messages.getByRole('button', { name: /^PullImage/ }).click();
+    await page.getByRole('button', { name: /^Pod web, / }).click();
+    // The Pod's actions float over the control plane.
+    await page.evaluate(() => window.__orrery.select(null));
+    await waitForCamera(page);
+    await page
+      .getByRole('button', { name: 'HTTP request from kubectl to load-balancer' })
+      .click({ force: true });
+    await expect(inspector.getByRole('heading', { name: 'Link' })).toBeVisible();
+  });
+
+  await test.step('Go to and the pace settings are accessible', async () => {
+    await page.keyboard.press('g');
+    const sheet = page.getByRole('dialog', { name: 'Go to a step' });
+    await sheet.getByRole('combobox').fill('3');
+    await expect(sheet.getByRole('option').first()).toBeVisible();
+    await expectAccessible(page, 'Go to');
+    await page.keyboard.press('Escape');
+    await page.getByRole('button', { name: /^Pace/ }).click();
+    const speed = page.getByRole('slider', { name: 'Speed, logarithmic' });
+    await speed.press('End');
+    await expect(speed).toHaveAttribute('aria-valuetext', '× 100');
+    await expectAccessible(page, 'the pace settings');
+  });
 });

@@ -1,51 +1,62 @@
+/** The accessibility and the exported picture of a scheduling decision. */
 import { readFileSync } from 'node:fs';
-import { goToStoryStep } from '../scripts/browser/moments.ts';
+import { goToStoryStep, performAndAdvance } from '../scripts/browser/moments.ts';
 import { openScene } from '../scripts/browser/scene.ts';
-import { SCENE_EXAMPLES, type SceneExample } from '../src/ui/scene/testing/examples.ts';
+import { FIRST_POD } from '../src/ui/scene/first-pod.ts';
 import { expectAccessible } from './support/axe.ts';
 import { expect, test } from './support/test-fixture.ts';
-import { expectActionCount } from './support/time.ts';
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
-test('a node is guessed, the decision plays, and What if asks the scheduler again', async ({
-  stage: page,
-}) => {
-  await openScene(page, SCENE_EXAMPLES['first-pod'] as SceneExample);
+test('a scheduling decision is accessible as a scene, a table and a comparison', async ({ stage: page }) => {
   const scene = page.getByRole('region', { name: 'The path of Pod web' });
-  await scene.getByRole('button', { name: 'I guess node-1' }).click();
-  await expectAccessible(page, 'the scene');
+  await page.evaluate(() => window.__orrery.set({ reducedMotion: true }));
+  await openScene(page, FIRST_POD);
 
-  // The guess outlasts a visit to Details.
-  await scene.getByRole('button', { name: 'Details' }).click();
-  await expect(scene).toHaveCount(0);
-  await page.getByRole('button', { name: 'Scene', exact: true }).click();
-  await expect(scene).toBeVisible();
+  await test.step('guess a node in the scene', async () => {
+    await scene.getByRole('button', { name: 'I guess node-1' }).click();
+    await expectAccessible(page, 'the scene');
+  });
 
-  await goToStoryStep(page, 'scene.schedule.score');
-  await page.getByRole('button', { name: 'Next', exact: true }).click();
-  await expect(scene).toHaveAttribute('data-motion', 'choose');
-  await expect(scene).toContainText('You guessed node-1, but it was filtered out: Insufficient cpu.');
+  await test.step('guess a node in the table', async () => {
+    await scene.getByRole('button', { name: 'Details' }).click();
+    await expect(page.getByRole('region', { name: 'Which node for Pod web?' })).toBeVisible();
+    await goToStoryStep(page, 'decision.ask.what');
+    await page.getByRole('button', { name: 'I guess node-1' }).click();
+    await expect(page.getByRole('row', { name: /^node-1/ })).toContainText('your guess');
+    await expectAccessible(page, 'the table of a decision');
+    await page.getByRole('button', { name: 'Scene', exact: true }).click();
+    await expect(scene).toBeVisible();
+  });
 
-  await page.waitForFunction(() => !window.__orrery.playhead.isInMotion);
-  await page.evaluate(() => window.__orrery.set({ overlay: 'take-home' }));
-  const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Picture of the scene, SVG' }).click();
-  expect(readFileSync(await (await download).path(), 'utf8')).toContain('>131</text>');
-  await page.evaluate(() => window.__orrery.set({ overlay: null }));
+  await test.step('export a picture with the scores', async () => {
+    await goToStoryStep(page, 'scene.schedule.score');
+    await page.getByRole('button', { name: 'Next', exact: true }).click();
+    await expect(scene).toHaveAttribute('data-motion', 'choose');
+    await page.evaluate(() => window.__orrery.set({ overlay: 'take-home' }));
+    const download = page.waitForEvent('download');
+    await page.getByRole('button', { name: 'Picture of the scene, SVG' }).click();
+    expect(readFileSync(await (await download).path(), 'utf8')).toContain('>131</text>');
+    await page.evaluate(() => window.__orrery.set({ overlay: null }));
+  });
 
-  await goToStoryStep(page, 'scene.whatIf.ask');
-  await scene.getByRole('button', { name: 'Taint node-3' }).click();
-  await expect(scene).toContainText('The Pod would go to node-2.');
-  await scene.getByRole('slider', { name: 'CPU request' }).fill('2500');
-  await expect(scene).toContainText(
-    '0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 Insufficient cpu.',
-  );
-  await expectAccessible(page, 'What if');
-  await expectActionCount(page, 2);
+  await test.step('ask What if', async () => {
+    await goToStoryStep(page, 'scene.whatIf.ask');
+    await scene.getByRole('button', { name: 'Taint node-3' }).click();
+    await scene.getByRole('slider', { name: 'CPU request' }).fill('2500');
+    await expect(scene).toContainText('0/3 nodes are available');
+    await expectAccessible(page, 'What if');
+    await scene.getByRole('button', { name: 'Whole cluster' }).click();
+  });
 
-  await scene.getByRole('button', { name: 'Whole cluster' }).click();
-  await page.locator('[data-pod="web"]').click();
-  await page.getByRole('button', { name: 'Show scheduling' }).click();
-  await expect(scene).toHaveAttribute('data-motion', 'enqueue');
+  await test.step('compare it with a branch without the Pod', async () => {
+    const line = 'kubectl delete pod web --now';
+    await performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 5_000_000);
+    await page.evaluate(() => {
+      window.__orrery.set({ depth: 2 });
+      window.__orrery.compare('main');
+    });
+    await expect(page.getByRole('row', { name: /^web .* absent$/ })).toBeVisible();
+    await expectAccessible(page, 'a comparison in Learn');
+  });
 });

@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test';
 import { performAndAdvance, waitForWorld } from '../scripts/browser/moments.ts';
 import { measureText } from '../src/ui/diagram/measure-text.ts';
+import { expectAccessible } from './support/axe.ts';
 import { expect, test } from './support/test-fixture.ts';
 
 const STAGE = '[data-form="stage"]';
@@ -47,71 +48,62 @@ const textsOn = (page: Page) =>
     });
   });
 
-test.beforeEach(async ({ page }) => {
+test('the text of a replay and of Live has its measured width and enough contrast', async ({ page }) => {
+  const run = (line: string, inUs: number) =>
+    performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, inUs);
+  const setTheme = async (theme: 'light' | 'dark') => {
+    await page.evaluate((name) => window.__orrery.set({ theme: name }), theme);
+    await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
+  };
   await page.goto('/?mode=playground');
   await waitForWorld(page);
   await page.evaluate(() => window.__orrery.set({ reducedMotion: true }));
-  const line = 'kubectl create deployment web --image=nginx:1.27 --replicas=3';
-  await performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 15_000_000);
-});
-
-test('a replay has the whole width, and its text is as wide as measured and has contrast', async ({
-  page,
-}) => {
-  await page.getByRole('button', { name: /^Replay:/ }).click();
+  await run('kubectl create deployment web --image=nginx:1.27 --replicas=3', 15_000_000);
   const steps = page.getByRole('list', { name: 'Chapters of the replay' }).getByRole('button');
-  await expect(steps).toHaveCount(6);
-  await expect(page.locator(STAGE)).toContainText('nginx:1.27');
-  expect((await page.locator(STAGE).boundingBox())?.width).toBe(page.viewportSize()?.width);
-  await page.evaluate(() => document.fonts.ready);
-  for (const theme of ['light', 'dark'] as const) {
-    await page.evaluate((name) => window.__orrery.set({ theme: name }), theme);
-    for (const step of await steps.all()) {
-      await step.click();
-      await expect(step).toHaveAttribute('aria-current', 'step');
-      const texts = await textsOn(page);
-      expect(texts.length).toBeGreaterThan(10);
-      // The sign comes from a system font.
-      expect(
-        texts.filter(
-          ({ text, font, width }) => text !== '≠' && Math.abs(width - measureText(text, font)) > 1,
-        ),
-      ).toEqual([]);
-      expect(texts.filter(({ contrast }) => contrast < 4.5)).toEqual([]);
+
+  await test.step('a replay takes the whole width, and is accessible', async () => {
+    await page.getByRole('button', { name: /^Replay:/ }).click();
+    await expect(steps).toHaveCount(6);
+    await expect(page.locator(STAGE)).toContainText('nginx:1.27');
+    expect((await page.locator(STAGE).boundingBox())?.width).toBe(page.viewportSize()?.width);
+    await expect(page.locator('[data-session="t1"] textarea')).toBeHidden();
+    await steps.nth(1).click();
+    await expectAccessible(page, 'a replay');
+  });
+
+  await test.step('each step of the replay, in both themes', async () => {
+    await page.evaluate(() => document.fonts.ready);
+    for (const theme of ['light', 'dark'] as const) {
+      await setTheme(theme);
+      for (const step of await steps.all()) {
+        await step.click();
+        await expect(step).toHaveAttribute('aria-current', 'step');
+        const texts = await textsOn(page);
+        expect(texts.length).toBeGreaterThan(10);
+        // The sign comes from a system font.
+        expect(
+          texts.filter(
+            ({ text, font, width }) => text !== '≠' && Math.abs(width - measureText(text, font)) > 1,
+          ),
+        ).toEqual([]);
+        expect(texts.filter(({ contrast }) => contrast < 4.5)).toEqual([]);
+      }
     }
-  }
-});
+    await page.getByRole('button', { name: 'Back to Live' }).click();
+  });
 
-test('a fault is replayed from the canvas', async ({ page }) => {
-  await performAndAdvance(
-    page,
-    { kind: 'fault', fault: { kind: 'power-off', machine: 'node-2' } },
-    1_000_000,
-  );
-  await page.getByRole('button', { name: 'Replay', exact: true }).click();
-  await page.getByRole('button', { name: /^The Pods stay on node-2/ }).click();
-  await expect(page.getByRole('img', { name: /50 s grace period.*300 s toleration/ })).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(page.locator('#map')).toContainText('API says Ready');
-});
-
-test('Live names the latest Service, lists the others on a click, and has contrast', async ({ page }) => {
-  const scene = page.getByRole('application', { name: 'Cluster' });
-  const services = scene.getByRole('button', { name: /^Service / });
-  const lines = [
-    'kubectl run web --image=nginx:1.27; kubectl run typo --image=nginx:nope; kubectl cordon node-3',
-    ['a', 'b', 'c', 'd', 'e'].map((name) => `kubectl create service clusterip ${name} --tcp=80`).join('; '),
-    'kubectl expose pod web --port=80',
-  ];
-  for (const line of lines)
-    await performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 8_000_000);
-  await expect(services.filter({ hasText: 'web' })).toBeVisible();
-  expect(await services.count()).toBeLessThan(6);
-  await scene.getByRole('button', { name: 'Show all Services' }).click();
-  await expect(services).toHaveCount(6);
-  for (const theme of ['light', 'dark'] as const) {
-    await page.evaluate((one) => window.__orrery.set({ theme: one }), theme);
-    await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
-    expect((await textsOn(page)).filter(({ contrast }) => contrast < 4.5)).toEqual([]);
-  }
+  await test.step('Live with Services, a failing Pod and a cordoned node, in both themes', async () => {
+    for (const line of [
+      'kubectl run web --image=nginx:1.27; kubectl run typo --image=nginx:nope; kubectl cordon node-3',
+      'for name in a b c d e; do kubectl create service clusterip $name --tcp=80; done',
+      'kubectl expose pod web --port=80',
+    ])
+      await run(line, 8_000_000);
+    await page.getByRole('button', { name: 'Show all Services' }).click();
+    await expect(page.getByRole('button', { name: /^Service / })).toHaveCount(6);
+    for (const theme of ['dark', 'light'] as const) {
+      await setTheme(theme);
+      expect((await textsOn(page)).filter(({ contrast }) => contrast < 4.5)).toEqual([]);
+    }
+  });
 });

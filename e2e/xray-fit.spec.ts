@@ -1,17 +1,99 @@
-import { performAndAdvance } from '../scripts/browser/moments.ts';
+/** The inside views of the components: their fit, their scale on a projector and their accessibility. */
+import type { Page } from '@playwright/test';
+import { computeFirstPodLifecycle, goToStoryStep, performAndAdvance } from '../scripts/browser/moments.ts';
+import { expectAccessible } from './support/axe.ts';
+import { nodeOf } from './support/pods.ts';
 import { expect, test } from './support/test-fixture.ts';
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
-test('the kube-apiserver and controller views fit at 1280×720', async ({ stage: page }) => {
-  const line = 'kubectl create deployment shop --image=nginx:1.27 --replicas=5';
-  await performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 12_000_000);
-  await page.evaluate(() => window.__orrery.set({ xray: 'kube-apiserver/cp-1', xrayView: 'gates' }));
-  // At a fractional position, the browser reports 0.9999998 for a card that is wholly visible.
-  await expect(page.getByRole('region', { name: 'Request pipeline' })).toBeInViewport({ ratio: 0.999 });
+const API_SERVER = 'kube-apiserver/cp-1';
+const CONTROLLERS = 'kube-controller-manager/cp-1';
+/** At a fractional position, the browser reports 0.9999998 for an element that is wholly visible. */
+const WHOLE = { ratio: 0.999 };
 
-  const xray = 'kube-controller-manager/cp-1';
-  await page.evaluate((change) => window.__orrery.set(change), { xray, xrayView: 'details' });
-  await expect(page.locator(`[data-form] [data-subject~="${xray}"]`)).toBeInViewport({ ratio: 0.999 });
-  await expect(page.locator('[data-xray] [data-subject~="compare"]')).toBeInViewport({ ratio: 1 });
+const open = (page: Page, xray: string, xrayView: string, subjects: readonly string[] = []) =>
+  page.evaluate((change) => window.__orrery.set(change), { xray, xrayView, subjects });
+const subject = (page: Page, name: string, container = '') =>
+  page.locator(`${container} [data-subject~="${name}"]`);
+const run = (page: Page, line: string, inUs: number) =>
+  performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, inUs);
+
+test('inside views fit at 1280×720, grow on a projector, and are accessible', async ({ stage: page }) => {
+  await computeFirstPodLifecycle(page);
+  await goToStoryStep(page, 'captions.story.end-pod');
+
+  await test.step('the keyboard leads from an inside view through the scene to another', async () => {
+    await open(page, `kubelet/${await nodeOf(page, 'web')}`, 'details');
+    await page.getByRole('button', { name: 'Whole cluster', exact: true }).press('Shift+Tab');
+    await expect(page.getByRole('application', { name: 'Cluster' })).toBeFocused();
+    await page.keyboard.press('ArrowRight');
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('heading', { name: 'kube-apiserver' })).toBeVisible();
+  });
+
+  await test.step('in Present, the subjects of etcd and the scheduler are in view', async () => {
+    await page.keyboard.press('p');
+    await page.evaluate(() => window.__orrery.set({ xrayAbout: 'pods/default/web' }));
+    for (const [xray, view, names] of [
+      ['etcd-1', 'members', ['raft:quorum']],
+      ['etcd-1', 'request', ['raft:layers']],
+      ['etcd-1', 'details', ['leader', 'quorum', 'log:etcd-2']],
+      ['kube-scheduler/cp-1', 'decision', ['winner', 'score:NodeResourcesFit', 'why-not']],
+    ] as const) {
+      await open(page, xray, view);
+      for (const name of names) await expect(subject(page, name).first()).toBeInViewport(WHOLE);
+    }
+  });
+
+  await test.step('the kubelet’s view grows on a projector', async () => {
+    await open(page, `kubelet/${await nodeOf(page, 'web')}`, 'details');
+    await expect(page.getByRole('application', { name: 'Cluster' })).toBeVisible();
+    const scale = () =>
+      page
+        .locator('[data-xray] [data-subject="sandbox"]')
+        .evaluate((element: HTMLElement) => element.getBoundingClientRect().width / element.offsetWidth);
+    await expect.poll(scale).toBeCloseTo(1, 1);
+    await page.setViewportSize({ width: 1920, height: 1080 });
+    await expect.poll(scale).toBeGreaterThan(1.4);
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await page.keyboard.press('p');
+    await page.evaluate(() => window.__orrery.set({ xray: null, xrayAbout: '' }));
+  });
+
+  await test.step('the views of kube-apiserver and the controllers fit, and show a requested subject', async () => {
+    await run(page, 'kubectl create deployment shop --image=nginx:1.27 --replicas=5', 12_000_000);
+    await open(page, API_SERVER, 'gates');
+    await expect(page.getByRole('region', { name: 'Request pipeline' })).toBeInViewport(WHOLE);
+    await open(page, CONTROLLERS, 'details');
+    await expect(subject(page, CONTROLLERS, '[data-form]')).toBeInViewport(WHOLE);
+    await expect(subject(page, 'compare', '[data-xray]')).toBeInViewport({ ratio: 1 });
+    for (const [xray, view, name, container] of [
+      [API_SERVER, '', 'authorization', '[data-card="stage"]'],
+      [API_SERVER, '', 'groups', '[data-xray]'],
+      [API_SERVER, 'request', 'authorization', '[data-xray]'],
+      [CONTROLLERS, '', 'work-queue', '[data-xray]'],
+      [CONTROLLERS, 'loop', 'desired', '[data-xray]'],
+    ] as const) {
+      await open(page, xray, view, [name]);
+      await expect(subject(page, name, container)).toBeInViewport();
+    }
+  });
+
+  await test.step('they are accessible', async () => {
+    await open(page, CONTROLLERS, '');
+    await expect(page.locator('[data-subject^="selector:"]')).toBeVisible();
+    await expectAccessible(page, 'a reconcile loop');
+    await run(page, 'kubectl run Shop --image=nginx:1.27', 3_000_000);
+    await open(page, API_SERVER, '');
+    await expect(subject(page, 'response')).toHaveText('422 Invalid');
+    await expectAccessible(page, 'the request pipeline');
+    await page.getByRole('radio', { name: 'Details' }).click();
+    await expect(subject(page, 'validation', '[data-xray]')).toBeVisible();
+    await expectAccessible(page, 'the details of a request');
+    await page.getByRole('radio', { name: 'Watches' }).click();
+    await page.getByRole('radio', { name: 'All watchers' }).click();
+    await expect(page.getByRole('row', { name: /scheduler/ }).first()).toBeVisible();
+    await expectAccessible(page, 'the watchers');
+  });
 });

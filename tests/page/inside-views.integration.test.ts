@@ -1,0 +1,149 @@
+import { expect, test } from 'vitest';
+import { openPage } from './driver/test-browser.ts';
+import type { TestPage } from './driver/test-page.ts';
+import { changeWorld } from './support/controls.ts';
+import { nodeOfWeb, openWithFirstPod, RUN_WEB } from './support/first-pod.ts';
+import { buttonOf, insideViewOf, inspectorOf } from './support/regions.ts';
+import { goToEvent, nowUs, performAndAdvance, runAndAdvance } from './support/time.ts';
+
+const pictureOf = (page: TestPage, form: string) => page.locator(`[data-subject^="${form}:"]`);
+const subjectOf = (page: TestPage, name: string) => page.locator(`[data-xray] [data-subject~="${name}"]`);
+const chooseView = (page: TestPage, name: string) => page.getByRole('radio', { name }).click();
+
+test('a double click opens the scheduler, and Whole cluster closes it', async () => {
+  const page = await openWithFirstPod();
+  await goToEvent(page, { kind: 'hop', wire: 'cri', verb: 'PullImage' }, 0.5);
+  await buttonOf(page, /^kube-scheduler/).dblclick();
+  const inside = insideViewOf(page);
+  await expect(inside).toBeVisible();
+  await expect(pictureOf(page, 'placement')).toContainText('web');
+  await inside.getByRole('radio', { name: 'Details' }).click();
+  await expect(inside.getByRole('table')).toContainText('TaintToleration');
+  await inside.getByRole('button', { name: 'Whole cluster', exact: true }).click();
+  await expect(inside).toHaveCount(0);
+});
+
+test('the scene beside an inside view shows messages, and leads to other components', async () => {
+  const page = await openWithFirstPod();
+  await goToEvent(page, { kind: 'hop', verb: '201', to: 'kubectl' }, 0.5);
+  page.session.set({ xray: 'kube-scheduler/cp-1', xrayView: 'details' });
+  const inside = insideViewOf(page);
+  const scene = page.locator('[data-inside="opened"]').getByRole('application', { name: 'Cluster' });
+  const card = (name: RegExp) => scene.locator('[data-card]').getByRole('button', { name }).first();
+  await expect(card(/^kube-scheduler/)).toHaveAttribute('aria-current', 'page');
+
+  await card(/^etcd/).click();
+  await expect(inside).toContainText('Quorum: 3 of 3 members are connected');
+  await expect(inside.getByRole('region', { name: 'Keys and revisions' })).toContainText(
+    'kube-apiserver watches',
+  );
+
+  await card(/^node-3/).click();
+  await expect(inside.getByRole('heading', { name: 'kubelet' })).toBeVisible();
+  await inside.getByRole('button', { name: 'containerd' }).click();
+  await expect(inside.getByRole('heading', { name: 'containerd' })).toBeVisible();
+  await expect(card(/^node-3/)).toHaveAttribute('aria-current', 'page');
+
+  await scene.locator('[data-focus^="hop:"][aria-label*="201"]').first().click();
+  await expect(inspectorOf(page)).toContainText('201');
+});
+
+test('kube-apiserver shows where a request stopped, an earlier request, and the watches', async () => {
+  const page = await openPage();
+  await runAndAdvance(page, RUN_WEB, 3_000_000);
+  await runAndAdvance(page, 'kubectl run Shop --image=nginx:1.27', 3_000_000);
+  page.session.set({ xray: 'kube-apiserver/cp-1' });
+  await expect(page.locator('[data-subject~="response"]')).toHaveText('422 Invalid');
+  await expect(page.getByRole('region', { name: 'Request pipeline' })).toContainText('Invalid value: "Shop"');
+
+  await chooseView(page, 'Details');
+  await expect(subjectOf(page, 'validation')).toContainText('422 Invalid');
+  await expect(subjectOf(page, 'storage')).toContainText('Not reached');
+
+  const requests = page.getByRole('combobox', { name: 'Request to show' });
+  await requests.selectOption(await requests.getByRole('option').nth(2).inputValue());
+  await expect(subjectOf(page, 'mutating-admission')).toContainText('serviceAccountName: default');
+  await expect(subjectOf(page, 'watch')).toContainText('scheduler');
+
+  await chooseView(page, 'Watches');
+  await expect(pictureOf(page, 'watches')).toContainText('watch cache');
+  await chooseView(page, 'All watchers');
+  await expect(page.getByRole('row', { name: /scheduler/ })).toContainText('ADDED');
+});
+
+test('the controller manager shows what each controller compared and wrote', async () => {
+  const page = await openPage();
+  await runAndAdvance(page, 'kubectl create deployment shop --image=nginx:1.27 --replicas=3', 3_000_000);
+  page.session.set({ xray: 'kube-controller-manager/cp-1' });
+  await expect(pictureOf(page, 'selector')).toContainText('ReplicaSet controller');
+  await page.getByRole('combobox', { name: 'Controller to show' }).selectOption('Deployment');
+  await expect(pictureOf(page, 'owners')).toContainText('nginx:1.27');
+  await chooseView(page, 'Details');
+  await expect(subjectOf(page, 'write')).toContainText('POST');
+});
+
+test('an old view name, or a subject that the picture lacks, opens Details', async () => {
+  const page = await openPage();
+  await runAndAdvance(page, 'kubectl create deployment shop --image=nginx:1.27', 3_000_000);
+  for (const [xray, xrayView, subject, view] of [
+    ['kube-apiserver/cp-1', '', 'authorization', 'Request'],
+    ['kube-apiserver/cp-1', '', 'groups', 'Details'],
+    ['kube-apiserver/cp-1', 'request', 'authorization', 'Details'],
+    ['kube-controller-manager/cp-1', '', 'work-queue', 'Details'],
+    ['kube-controller-manager/cp-1', 'loop', 'desired', 'Details'],
+  ] as const) {
+    await page.input(() => page.session.set({ xray, xrayView, subjects: [subject] }));
+    await expect(page.getByRole('radio', { name: view })).toBeChecked();
+    const container = page.locator(view === 'Request' ? '[data-card="stage"]' : '[data-xray]');
+    await expect(container.locator(`[data-subject~="${subject}"]`)).toBeVisible();
+  }
+});
+
+test('the kubelet follows a Pod, and shows its IP address', async () => {
+  const page = await openPage();
+  await runAndAdvance(page, RUN_WEB, 8_000_000);
+  const pod = JSON.stringify(page.session.trace.objectAt('pods/default/web', nowUs(page)));
+  const ip = /"podIP":"([\d.]+)"/.exec(pod)?.[1] ?? 'no IP address';
+  page.session.set({ xray: `kubelet/${nodeOfWeb(page)}` });
+  await expect(page.getByRole('combobox', { name: 'Pod' })).toHaveValue('pods/default/web');
+  await expect(pictureOf(page, 'processes')).toContainText(ip);
+  await chooseView(page, 'Details');
+  await expect(page.locator('[data-xray] [data-subject="sandbox"]')).toContainText(ip);
+});
+
+test('Look inside on a CoreDNS Pod shows the latest lookup', async () => {
+  const page = await openPage('/?mode=playground');
+  await changeWorld(page, 'standard+dns');
+  await runAndAdvance(page, 'kubectl run client --image=busybox:1.36 -- sleep 1d', 20_000_000);
+  await runAndAdvance(page, 'kubectl exec client -- wget -qO- http://example.com', 1_000_000);
+  const [pod] = page.session.trace.objectsAt(nowUs(page), 'pods/kube-system/coredns-');
+  page.session.select({ kind: 'pod', id: pod?.key ?? '' });
+  await buttonOf(page, 'Look inside').click();
+  await expect(pictureOf(page, 'resolver')).toContainText(/NXDOMAIN.*203\.0\.113\.80/);
+});
+
+test('the dashboard’s Scale button shows its API request and the kubectl equivalent', async () => {
+  const page = await openPage('/?mode=playground');
+  await changeWorld(page, 'standard+dashboard');
+  await runAndAdvance(page, 'kubectl create deployment shop --image=nginx:1.27 --replicas=2', 20_000_000);
+  await runAndAdvance(page, 'kubectl create token viewer -n headlamp', 1_000_000);
+  for (const [operation, on] of [
+    ['sign-in', 'headlamp/viewer'],
+    ['list', 'deployments.apps/default'],
+    ['delete', 'deployments.apps/default/shop'],
+  ] as const)
+    await performAndAdvance(page, { kind: 'dashboard', click: { do: operation, on, value: '' } }, 1_000_000);
+  const parts = page.session.trace.dynamicComponents.presentAt(nowUs(page));
+  page.session.set({ xray: parts.find(({ kind }) => kind === 'dashboard')?.id ?? null });
+  await expect(page.getByRole('region', { name: 'Dashboard request' })).toContainText('Headlamp');
+
+  await chooseView(page, 'Page');
+  const dashboard = page.locator('[data-xray]');
+  await dashboard.getByRole('button', { name: 'Scale shop' }).click();
+  await dashboard.getByRole('spinbutton').fill('5');
+  await dashboard.getByRole('button', { name: 'Scale', exact: true }).click();
+  await expect(subjectOf(page, 'request')).toContainText(
+    'PATCH /apis/apps/v1/namespaces/default/deployments/shop/scale',
+  );
+  await expect(subjectOf(page, 'kubectl-equivalent')).toContainText('--replicas=5');
+});

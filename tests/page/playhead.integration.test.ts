@@ -1,0 +1,183 @@
+import { expect, test } from 'vitest';
+import { openPage } from './driver/test-browser.ts';
+import type { TestPage } from './driver/test-page.ts';
+import { goToPost, openWithFirstPod, phaseOfWeb, selectPost } from './support/first-pod.ts';
+import { podRow, showPods } from './support/pods.ts';
+import { buttonOf, inspectorOf, messagesInFlight } from './support/regions.ts';
+import { terminalOf } from './support/terminal.ts';
+import { advanceBy, expectOneInstant, goToInstant, type Hashes, hashesAt, nowUs } from './support/time.ts';
+import { untranslatedCodes } from './support/untranslated.ts';
+
+/** Steps message by message as far as `untilUs`, and returns the instants on the way. */
+function stepUntil({ session: { playhead } }: TestPage, direction: 1 | -1, untilUs: number): number[] {
+  const instants: number[] = [];
+  for (;;) {
+    const before = playhead.us;
+    playhead.step(direction, 'hop');
+    if (playhead.us === before || (playhead.us - untilUs) * direction > 0) return instants;
+    instants.push(playhead.us);
+  }
+}
+
+async function hashesInOrder(page: TestPage, instants: readonly number[]): Promise<Hashes[]> {
+  const hashes: Hashes[] = [];
+  for (const us of instants) hashes.push(await hashesAt(page, us));
+  return hashes;
+}
+
+test('stepping back to the start and forward again passes through the same states', async () => {
+  const page = await openWithFirstPod();
+  await showPods(page);
+  const endUs = (page.session.trace.objectHistory('pods/default/web').at(-1)?.atUs ?? 0) + 1_000;
+  await goToInstant(page, endUs);
+  await expect(podRow(page, 'web')).toBeVisible();
+  await expect(terminalOf(page)).toContainText('pod/web created');
+  const back = [endUs, ...stepUntil(page, -1, 0)];
+  expect(back.length).toBeGreaterThan(100);
+  expect(back.at(-1)).toBeLessThan(1_000);
+  await buttonOf(page, /^Pace/).click();
+  await page.getByRole('button', { name: 'To the start' }).click();
+  await page.keyboard.press('Escape');
+  expect(nowUs(page)).toBe(0);
+  await expect(podRow(page, 'web')).toHaveCount(0);
+  await expect(terminalOf(page)).not.toContainText('pod/web created');
+
+  const samples = back.filter((_, i) => i % Math.floor(back.length / 16) === 0);
+  const hashes = await hashesInOrder(page, samples);
+  expect([...stepUntil(page, 1, endUs), endUs]).toEqual([...new Set(back)].reverse());
+  expect((await hashesInOrder(page, [...samples].reverse())).reverse()).toEqual(hashes);
+  expect(new Set(hashes.map(({ stateHash }) => stateHash)).size).toBeGreaterThan(10);
+});
+
+test('keys and buttons go forward and back by message, by step and by bookmark', async () => {
+  const page = await openWithFirstPod();
+  await goToPost(page);
+  const start = await hashesAt(page, nowUs(page));
+  const expectRoundTrip = async (use: (name: string) => Promise<void>, forward: string, back: string) => {
+    await use(forward);
+    expect(nowUs(page), forward).toBeGreaterThan(start.atUs);
+    await use(back);
+    expect(nowUs(page), back).toBe(start.atUs);
+  };
+  for (const press of [
+    page.keyboard.press,
+    (key: string) => page.getByRole('region', { name: 'Time' }).press(key),
+  ]) {
+    await expectRoundTrip(press, 'ArrowRight', 'ArrowLeft');
+    await expectRoundTrip(press, 'PageDown', 'PageUp');
+    await selectPost(page);
+  }
+  expect(await hashesAt(page, start.atUs)).toEqual(start);
+  await buttonOf(page, /^Pace/).click();
+  const click = (name: string) => page.getByRole('button', { name }).click();
+  await expectRoundTrip(click, 'Next message', 'Previous message');
+  await page.keyboard.press('Escape');
+
+  await page.keyboard.press('j');
+  const bookmarkUs = nowUs(page);
+  expect(bookmarkUs).toBeLessThan(start.atUs);
+  await page.keyboard.press('l');
+  expect(nowUs(page)).toBeGreaterThan(bookmarkUs);
+});
+
+test('Go to finds a time, a message number, a resourceVersion and a word', async () => {
+  const page = await openWithFirstPod();
+  const { trace } = page.session;
+  const sheet = page.getByRole('dialog', { name: 'Go to a step' });
+  const search = async (text: string) => {
+    await page.keyboard.press('g');
+    await sheet.getByRole('combobox').fill(text);
+    await expect(sheet.getByRole('option').first()).toBeVisible();
+  };
+  const goTo = async (text: string) => {
+    await search(text);
+    await page.keyboard.press('Enter');
+    await expect(sheet).toHaveCount(0);
+  };
+  await goTo('13.5s');
+  expect(nowUs(page)).toBe(13_500_000);
+
+  await goTo('3');
+  await expect(inspectorOf(page)).toContainText('GET');
+  const actedUs = trace.notes.find(({ code }) => code === 'root.action')?.atUs ?? 0;
+  const third = trace.hops.filter(({ atUs, background }) => atUs >= actedUs && !background)[2];
+  expect(page.session.state.selection?.id).toBe(String(third?.id));
+
+  const created = trace.events.find((event) => event.kind === 'object' && event.key === 'pods/default/web');
+  const version = created?.kind === 'object' ? created.resourceVersion : 0;
+  await search(String(version));
+  await expect(sheet.getByRole('option', { name: `etcd revision ${version}` })).toBeVisible();
+  expect(untranslatedCodes(page)).toEqual([]);
+  await sheet.getByRole('option', { name: `resourceVersion ${version}` }).click();
+  expect(phaseOfWeb(page)).toBe('Pending');
+
+  await goTo('PullImage');
+  await expect(inspectorOf(page)).toContainText('PullImage');
+  await expectOneInstant(page);
+});
+
+test('changing the depth keeps the instant and the state', async () => {
+  // In a tall window, the Trace tab has a second list of requests.
+  const page = await openWithFirstPod({ height: 680 });
+  await selectPost(page);
+  await advanceBy(page, 60_000);
+  const before = await hashesAt(page, nowUs(page));
+  const switchDepth = async (key: string, depth: string, pane: string) => {
+    await page.keyboard.press(key);
+    await expect(page.locator(`[data-depth="${depth}"]`)).toBeVisible();
+    for (const name of [pane, 'Cluster scene'])
+      await expect(page.locator(`[aria-label="${name}"]`)).toHaveAttribute('data-t', String(before.atUs));
+  };
+  await switchDepth('3', 'wire', 'Time');
+  const requests = page.getByRole('region', { name: 'Requests', exact: true });
+  await expect(requests.locator('[aria-current]')).toHaveCount(1);
+  await switchDepth('1', 'story', 'What happens and why');
+  expect(messagesInFlight(page).getByRole('button').elements().length).toBeLessThanOrEqual(12);
+  await switchDepth('2', 'components', 'Time');
+  expect(await hashesAt(page, before.atUs)).toEqual(before);
+});
+
+test('a bookmark is named, reached with J and L, kept after a reload, and deleted', async () => {
+  const page = await openWithFirstPod();
+  await advanceBy(page, 4_321_000);
+  const markedUs = nowUs(page);
+  await page.keyboard.press('m');
+  const sheet = page.getByRole('dialog', { name: /^Bookmark at / });
+  await sheet.getByRole('textbox', { name: 'Bookmark name' }).fill('image pulled');
+  await page.keyboard.press('Enter');
+  await expect(sheet).toHaveCount(0);
+  const bookmark = buttonOf(page, /^image pulled, marked at /);
+  await expect(bookmark).toBeVisible();
+  await page.keyboard.press('j');
+  expect(nowUs(page)).toBeLessThan(markedUs);
+  await page.keyboard.press('l');
+  expect(nowUs(page)).toBe(markedUs);
+
+  await page.finish(page.session.saveNow());
+  await page.reload();
+  await expect(bookmark).toBeVisible();
+  await goToInstant(page, markedUs + 1_000);
+  await bookmark.click();
+  expect(nowUs(page)).toBe(markedUs);
+  await page.keyboard.press('m');
+  await sheet.getByRole('button', { name: 'Delete the bookmark' }).click();
+  await expect(bookmark).toHaveCount(0);
+});
+
+test('the speed changes during playback, which pauses exactly when a Pod becomes Running', async () => {
+  const page = await openPage('/', { preferences: { depth: 2 } });
+  await buttonOf(page, /^Pace/).click();
+  const menu = page.getByRole('dialog', { name: 'Pace' });
+  await menu.getByRole('checkbox', { name: 'a Pod becomes Running' }).click();
+  const speed = menu.getByRole('slider', { name: 'Speed, logarithmic' });
+  await expect(speed).toHaveAttribute('aria-valuetext', '× 1');
+  await page.finish(page.session.runFirstPod());
+  await expect(buttonOf(page, 'Pause')).toBeVisible();
+  await speed.fill((await speed.getAttribute('max')) ?? '');
+  await expect(speed).toHaveAttribute('aria-valuetext', '× 100');
+  await expect(page.getByRole('status').filter({ hasText: 'Paused: a Pod became Running.' })).toBeVisible();
+  expect(page.session.state.playing).toBe(false);
+  expect(phaseOfWeb(page)).toBe('Running');
+  await advanceBy(page, -1);
+  expect(phaseOfWeb(page)).toBe('Pending');
+});

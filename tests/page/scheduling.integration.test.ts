@@ -1,0 +1,145 @@
+import { expect, test } from 'vitest';
+import { FIRST_POD, FIRST_POD_KEY } from '../../src/ui/scene/first-pod.ts';
+import { openPage } from './driver/test-browser.ts';
+import type { TestPage } from './driver/test-page.ts';
+import { changeWorld } from './support/controls.ts';
+import { buttonOf, insideViewOf } from './support/regions.ts';
+import { makeRoomForScene } from './support/scene-room.ts';
+import { actionCount, goToInstant, goToStoryStep, nowUs, runAndAdvance } from './support/time.ts';
+
+const STEPS_MAX = 60;
+
+const apply = (page: TestPage, manifest: object, inUs: number) =>
+  runAndAdvance(page, 'kubectl apply -f object.json', inUs, { 'object.json': JSON.stringify(manifest) });
+
+const podRequesting = (requests: object) => ({
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name: 'web' },
+  spec: { containers: [{ name: 'web', image: 'nginx:1.27', resources: { requests } }] },
+});
+
+const decisionOf = (page: TestPage) => page.getByRole('region', { name: 'Which node for Pod web?' });
+
+const currentStep = ({ session: { storySteps, playhead } }: TestPage): string =>
+  storySteps.find(({ standUs }) => standUs === playhead.us)?.what.code ?? '';
+
+/** Schedules a Pod, and opens the table of that decision at its first step. */
+async function openDecision(cpu: string): Promise<TestPage> {
+  const page = await openPage();
+  await apply(page, podRequesting({ cpu }), 1_000_000);
+  page.session.set({ inside: FIRST_POD_KEY });
+  await page.getByRole('button', { name: 'Details' }).click();
+  await expect(decisionOf(page)).toBeVisible();
+  await goToStoryStep(page, 'decision.ask.what');
+  return page;
+}
+
+/** Presses a key until a step is shown, and returns the steps on the way. */
+async function pressUntil(page: TestPage, key: string, last: string): Promise<readonly string[]> {
+  const steps = [currentStep(page)];
+  while (steps.at(-1) !== last && steps.length < STEPS_MAX) {
+    const fromUs = nowUs(page);
+    await page.keyboard.press(key);
+    await page.eventually(() => nowUs(page)).not.toBe(fromUs);
+    steps.push(currentStep(page));
+  }
+  expect(steps.at(-1)).toBe(last);
+  return steps;
+}
+
+test('the scene checks a guess, and What if asks the scheduler again', async () => {
+  const page = await openPage();
+  await makeRoomForScene(page);
+  await changeWorld(page, FIRST_POD.preset);
+  await runAndAdvance(page, FIRST_POD.setup, 30_000_000, FIRST_POD.files);
+  await runAndAdvance(page, FIRST_POD.line, 10_000_000, FIRST_POD.files);
+  page.session.set({ inside: FIRST_POD_KEY });
+  const scene = page.getByRole('region', { name: 'The path of Pod web' });
+  await expect(scene).toBeVisible();
+  await goToInstant(page, page.session.storySteps[0]?.standUs ?? 0);
+  await scene.getByRole('button', { name: 'I guess node-1' }).click();
+
+  // The guess survives a visit to Details.
+  await scene.getByRole('button', { name: 'Details' }).click();
+  await expect(scene).toHaveCount(0);
+  await buttonOf(page, 'Scene').click();
+  await expect(scene).toBeVisible();
+
+  await goToStoryStep(page, 'scene.schedule.score');
+  await buttonOf(page, 'Next').click();
+  await expect(scene).toHaveAttribute('data-motion', 'choose');
+  await expect(scene).toContainText('You guessed node-1, but it was filtered out: Insufficient cpu.');
+
+  await goToStoryStep(page, 'scene.whatIf.ask');
+  await scene.getByRole('button', { name: 'Taint node-3' }).click();
+  await expect(scene).toContainText('The Pod would go to node-2.');
+  await scene.getByRole('slider', { name: 'CPU request' }).fill('2500');
+  await expect(scene).toContainText(
+    '0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 Insufficient cpu.',
+  );
+  expect(actionCount(page), 'What if does not change the cluster').toBe(2);
+
+  await scene.getByRole('button', { name: 'Whole cluster' }).click();
+  await page.locator('[data-pod="web"]').getByRole('button').click();
+  await page.getByRole('button', { name: 'Show scheduling' }).click();
+  await expect(scene).toHaveAttribute('data-motion', 'enqueue');
+});
+
+test('the table steps to the binding and back, and repeats the decision with a full node', async () => {
+  const page = await openDecision('2');
+  const decision = decisionOf(page);
+  const row = (node: string) => decision.getByRole('row', { name: new RegExp(`^${node}`) });
+  await decision.getByRole('button', { name: 'I guess node-2' }).click();
+  await expect(row('node-2')).toContainText('your guess');
+
+  const forward = await pressUntil(page, 'PageDown', 'decision.bound.what');
+  expect(forward.length).toBeGreaterThan(25);
+  await expect(decision.getByRole('row', { name: /chosen/ })).toHaveCount(1);
+  await expect(decision.getByRole('status')).toContainText(/Your guess was right|picked at random/);
+  expect(await pressUntil(page, 'PageUp', 'decision.ask.what')).toEqual([...forward].reverse());
+  await expect(decision.getByText('chosen')).toHaveCount(0);
+
+  await decision.getByRole('button', { name: 'The command and its API calls' }).click();
+  await expect(page.getByRole('dialog', { name: 'The command and its API calls' })).toContainText(
+    /What if node-1 were full\?\$ kubectl apply -f fill-node-1\.yaml.*kubectl taint nodes node-3/,
+  );
+  await page.keyboard.press('Escape');
+  await decision.getByRole('button', { name: 'What if node-1 were full?' }).click();
+  await expect(decision.getByRole('button', { name: 'node-1 is full' })).toHaveAttribute(
+    'aria-current',
+    'true',
+  );
+  await page.eventually(() => currentStep(page)).toBe('decision.ask.what');
+  await pressUntil(page, 'PageDown', 'decision.out.NodeResourcesFit.cpu');
+  await expect(row('node-1')).toContainText('0 free, needs 2');
+  await decision.getByRole('button', { name: 'First decision' }).click();
+  await expect(row('node-1')).toContainText('3.9 free, needs 2');
+});
+
+test('an unschedulable Pod has no scores, and shows its Event and what it waits for', async () => {
+  const page = await openDecision('5');
+  const steps = await pressUntil(page, 'PageDown', 'decision.waits.what');
+  expect(steps.filter((step) => step.startsWith('decision.score'))).toEqual([]);
+  await expect(decisionOf(page)).toContainText(
+    'FailedScheduling 0/3 nodes are available: 3 Insufficient cpu.',
+  );
+  await expect(decisionOf(page)).toContainText('Waits for: Pod deleted, node added or changed.');
+});
+
+test('the scheduler explains why each node was rejected, and what would have to change', async () => {
+  const page = await openPage('/', { preferences: { depth: 2 } });
+  await runAndAdvance(page, 'kubectl taint node node-3 gpu=yes:NoSchedule', 2_000_000);
+  await apply(page, podRequesting({ cpu: '2', memory: '24Gi' }), 2_000_000);
+  page.session.set({ xray: 'kube-scheduler/cp-1', xrayView: 'details' });
+  const queue = insideViewOf(page).getByRole('region', { name: 'unschedulable' });
+  await expect(queue).toContainText('web');
+  await expect(queue).toContainText(
+    'retried on: Pod deleted, node added or changed, taint removed, node added',
+  );
+  const whyNot = insideViewOf(page).getByRole('region', { name: 'Why not' });
+  await whyNot.getByRole('combobox').selectOption('node-1');
+  await expect(whyNot).toContainText('needs 16.2Gi more to pass');
+  await whyNot.getByRole('combobox').selectOption('node-3');
+  await expect(whyNot).toContainText('if the Pod tolerated gpu=yes:NoSchedule');
+});

@@ -1,0 +1,152 @@
+import { expect, test } from 'vitest';
+import { openPage } from './driver/test-browser.ts';
+import type { TestPage } from './driver/test-page.ts';
+import { changeWorld, chooseInPaceMenu } from './support/controls.ts';
+import { RUN_WEB } from './support/first-pod.ts';
+import { buttonOf, sceneOf } from './support/regions.ts';
+import { makeRoomForScene } from './support/scene-room.ts';
+import { runInTerminal } from './support/terminal.ts';
+import { advanceBy, goToInstant, nowUs, performAndAdvance, runAndAdvance } from './support/time.ts';
+import { untranslatedCodes } from './support/untranslated.ts';
+
+const panelOf = (page: TestPage) => page.getByRole('dialog', { name: 'External requests' });
+
+test('external requests reach a Service through a NodePort, and every Pod serves some', async () => {
+  const page = await openPage('/', { preferences: { depth: 2 } });
+  await makeRoomForScene(page);
+  const send = page.getByRole('button', { name: 'Send requests' });
+  await expect(send).toHaveCount(0);
+  expect(await runInTerminal(page, 'create deployment web --image=nginx:1.27 --replicas=3')).toBe(
+    'deployment.apps/web created',
+  );
+  await advanceBy(page, 15_000_000);
+  expect(await runInTerminal(page, 'expose deployment web --port=80')).toContain('service/web exposed');
+
+  await send.click();
+  const panel = panelOf(page);
+  await expect(panel).toContainText('Service web is not reachable from outside the cluster.');
+  await panel.getByRole('button', { name: 'Expose as NodePort' }).click();
+  await advanceBy(page, 1_000_000);
+  await expect(panel).toContainText('To Service web');
+  const startUs = nowUs(page);
+  await panel.getByRole('button', { name: 'Send requests' }).click();
+
+  const clients = buttonOf(page, /^Clients, 10 requests\/s/);
+  await expect(clients).toBeVisible();
+  await advanceBy(page, 10_000_000);
+  await expect(clients).toHaveAttribute('aria-label', /, Requests succeed$/);
+  await expect(buttonOf(page, /^Service web, .*3 of 3 endpoints ready/)).toBeVisible();
+  await expect(page.locator('[data-pod^="web-"]').filter({ hasText: /[1-9]\d* responses?/ })).toHaveCount(3);
+  await expect(buttonOf(page, /^kube-apiserver, gets 0 of \d+ app requests/)).toBeVisible();
+  const successes = panel.getByRole('row', { name: /^200 \d+$/ });
+  await expect(successes).toBeVisible();
+  expect(untranslatedCodes(page)).toEqual([]);
+
+  const laterUs = nowUs(page);
+  await goToInstant(page, startUs - 1_000);
+  await expect(clients).toHaveCount(0);
+  await goToInstant(page, laterUs);
+  await expect(clients).toBeVisible();
+
+  await panel.getByRole('button', { name: 'Stop' }).click();
+  await expect(clients).toHaveCount(0);
+  await expect(successes).toBeVisible();
+});
+
+test('failing requests are marked in the scene, and lead to their diagnosis', async () => {
+  const page = await openPage('/', { preferences: { depth: 2 } });
+  await makeRoomForScene(page);
+  await runAndAdvance(page, 'kubectl create deployment web --image=nginx:1.27', 15_000_000);
+  for (const flags of ['--name=other', '--target-port=8080 --type=NodePort'])
+    await runAndAdvance(page, `kubectl expose deployment web --port=80 ${flags}`, 1_000_000);
+
+  await page.getByRole('button', { name: 'Send requests' }).click();
+  const panel = panelOf(page);
+  await panel.getByLabel('Target').selectOption('Service other');
+  await expect(panel).toContainText('Service other is not reachable');
+  await panel.getByLabel('Target').selectOption('Service web');
+  await panel.getByRole('button', { name: 'Send requests' }).click();
+  await expect(buttonOf(page, /^Clients, /)).toBeVisible();
+  await advanceBy(page, 5_000_000);
+
+  await expect(buttonOf(page, /^Clients, .*All requests fail/)).toBeVisible();
+  await expect(buttonOf(page, /^Service web, .*listens on port 8080/)).toBeVisible();
+  await panel.getByRole('button', { name: 'Show diagnosis' }).click();
+  await expect(page.getByRole('tabpanel', { name: /^Diagnosis/ })).toContainText('spec.ports[0].targetPort');
+});
+
+test('the load balancer shows each node’s share, drops are counted, and Step adds a legend', async () => {
+  // The shares and the legend need the wide layout.
+  const page = await openPage('/?mode=playground', { width: 1600, height: 1000 });
+  await makeRoomForScene(page);
+  const scene = sceneOf(page);
+  await changeWorld(page, 'standard+cloud');
+  await runAndAdvance(page, `${RUN_WEB}; kubectl expose pod web --port=80 --type=LoadBalancer`, 10_000_000);
+  const traffic = { url: 'http://203.0.113.1/', perSecond: 10, keptConnections: 0, headers: [] };
+  await performAndAdvance(page, { kind: 'traffic', traffic }, 4_000_000);
+  await expect(scene.getByRole('img', { name: /^Cloud load balancer/ })).toContainText(/node-3\s*33%/);
+  const fault = { kind: 'loss', a: 'clients', b: '*', share: 0.8 } as const;
+  await performAndAdvance(page, { kind: 'fault', fault }, 5_000_000);
+  await expect(scene.getByText(/dropped \d×$/)).toBeVisible();
+
+  const legend = scene.getByRole('list', { name: 'Legend' });
+  await expect(legend).toHaveCount(0);
+  await chooseInPaceMenu(page, 'Step');
+  await expect(legend).toContainText('HTTP watch');
+});
+
+test('the scene names the latest Service, and lists the others on request', async () => {
+  // The window is too short for six Services.
+  const page = await openPage('/?mode=playground', { height: 640 });
+  await makeRoomForScene(page);
+  const services = sceneOf(page).getByRole('button', { name: /^Service / });
+  for (const line of [
+    RUN_WEB,
+    'for name in a b c d e; do kubectl create service clusterip $name --tcp=80; done',
+    'kubectl expose pod web --port=80',
+  ])
+    await runAndAdvance(page, line, 4_000_000);
+  await expect(services.filter({ hasText: 'web' })).toBeVisible();
+  expect(services.elements().length).toBeLessThan(6);
+  await page.getByRole('button', { name: 'Show all Services' }).click();
+  await expect(services).toHaveCount(6);
+});
+
+test('stepping follows a request from a Pod through DNS and DNAT, and back', async () => {
+  const page = await openPage('/?mode=playground');
+  await makeRoomForScene(page);
+  const { playhead, trace } = page.session;
+  await chooseInPaceMenu(page, 'Step');
+  for (const command of [
+    'create deployment web --image=nginx:1.27 --replicas=2',
+    'expose deployment web --port=80',
+    'run client --image=busybox:1.36 -- sleep 1d',
+    'exec client -- wget -qO- web',
+  ])
+    await runAndAdvance(page, `kubectl ${command}`, 8_000_000);
+  const service = JSON.stringify(trace.objectAt('services/default/web', playhead.us));
+  const clusterIp = /"clusterIP":"([\d.]+)"/.exec(service)?.[1] ?? 'no ClusterIP';
+  const lookup = page.session.storySteps.find(({ subjects }) => subjects?.[0] === 'packet:dns');
+  await goToInstant(page, lookup?.standUs ?? 0);
+  const packet = page.locator('[data-subject="packet"]');
+  const path = page.getByRole('region', { name: "A packet's path" });
+  const next = async () => {
+    await page.keyboard.press('PageDown');
+    await page.input(() => playhead.finishMotion());
+  };
+
+  await expect(packet).toContainText(clusterIp);
+  await next();
+  await expect(packet).toHaveText(`to${clusterIp}:80`);
+  await next();
+  await expect(packet).toHaveText(/^to10\.244\.\d+\.\d+:80$/);
+  await expect(page.locator('[data-subject~="packet:conntrack"]')).toContainText(clusterIp);
+  await next();
+  await expect(page.locator('[data-subject~="packet:route"]')).toBeVisible();
+  await next();
+  await expect(packet).toHaveText(`200 from${clusterIp}:80`);
+  await expect(path).toBeVisible();
+  await next();
+  await expect(path).toHaveCount(0);
+  await expect(page.getByRole('button', { name: 'Pod client, Running' })).toBeVisible();
+});
