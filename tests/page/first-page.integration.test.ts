@@ -66,6 +66,13 @@ test('saved work opens instead of the first page, which #intro still shows', asy
   await expect(sceneOf(next)).toHaveAttribute('data-motion', 'submit');
 });
 
+test('skipping the first page at once does not run its Pod', async () => {
+  const page = await openPage('/', FIRST_VISIT);
+  await button(page, 'Skip to the Playground').click();
+  await expect(promptOf(page)).toContainText('sample-apps.yaml');
+  expect(page.session.state.branches.map(({ journal }) => journal.length)).toEqual([1]);
+});
+
 test('Learn leads back to the first page, which does not replace the user’s work', async () => {
   const page = await openPage('/', FIRST_VISIT);
   await expect(sceneOf(page)).toHaveAttribute('data-motion', 'submit');

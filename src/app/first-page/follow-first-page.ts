@@ -33,11 +33,10 @@ function open(page: Session): () => void {
   firstPageStore.setState(session, true);
   firstPageExits.set(page, async () => {
     isCopyingStore.setState(true, true);
+    // Until the scene supplies its steps, the first one belongs to the setup.
+    const submittedAtUs = Math.max(session.storySteps[0]?.standUs ?? 0, SUBMIT_AT_US);
     // If the copy cannot be loaded, the Playground opens empty.
-    await handOver(
-      page,
-      session.playhead.playedToUs > (session.storySteps[0]?.standUs ?? SUBMIT_AT_US),
-    ).catch(reportError);
+    await handOver(page, session.playhead.playedToUs > submittedAtUs).catch(reportError);
     isCopyingStore.setState(false, true);
   });
   // The table under Details has a button that leads to the map.
