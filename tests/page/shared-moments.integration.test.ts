@@ -44,6 +44,16 @@ test('a shared moment opens in the same state in another browser, without changi
   expect(later.session.state).toMatchObject({ depth: 1, locale: 'en' });
 });
 
+test('the user’s own choice replaces a preference from a link, also after a reload', async () => {
+  const sender = await openPage();
+  sender.session.set({ depth: 3 });
+  const page = await openPage(await shareLink(sender));
+  await page.eventually(() => page.session.state.depth).toBe(3);
+  await page.getByRole('radio', { name: 'Story', exact: true }).click();
+  await page.reload();
+  await expect(page.getByRole('radio', { name: 'Story', exact: true })).toBeChecked();
+});
+
 test('a link pasted into an open tab opens, and one click returns to the user’s session', async () => {
   const page = await openPage();
   await computeFirstPodLifecycle(page);

@@ -27,7 +27,7 @@ const SAMPLES: readonly (readonly [form: FormName, lesson: string, step: string]
   ['finalizers', 'finalizers', 'only-marked'],
   ['gate', 'between-you-and-etcd', 'more-than-you-wrote'],
   ['gateway', 'gateway-api', 'gateway'],
-  ['jobs', 'job-fails', 'first-failed'],
+  ['jobs', 'job-fails', 'second-try'],
   ['keepalive', 'one-long-connection', 'how-many-get-requests'],
   ['kinds', 'custom-resources', 'rejected'],
   ['log', 'where-logs-live', 'also-sent'],

@@ -122,6 +122,15 @@ describe('a session behind commands and updates', () => {
     expect(hashAt(7_000_000)).toBe(done);
   });
 
+  test('a new action discards what could be redone', () => {
+    const { send, branches } = open();
+    send({ kind: 'act', atUs: 4_000_000, playedToUs: 4_000_000, action: RUN });
+    send({ kind: 'undo' });
+    expect(branches().branches).toMatchObject([{ canRedo: true }]);
+    send({ kind: 'act', atUs: 4_000_000, playedToUs: 4_000_000, action: CRASH });
+    expect(branches().branches).toMatchObject([{ canRedo: false }]);
+  });
+
   test('a journal replayed at the start gives the session that wrote it', () => {
     const lived = open();
     lived.send({ kind: 'act', atUs: 4_000_000, playedToUs: 4_000_000, action: RUN });

@@ -37,6 +37,16 @@ test('install, test, upgrade, rollback and uninstall', () => {
   expect(type('kubectl get deploy,secret,sa -o name')).toBe('serviceaccount/default');
 });
 
+test.each(['--reuse-values', '--reset-then-reuse-values'])(
+  'with %s, a new value overrides the old one',
+  (flag) => {
+    const { type } = terminal();
+    type('helm install a orrery/nginx --set replicaCount=2,image.tag=1.28');
+    type(`helm upgrade a orrery/nginx ${flag} --set replicaCount=3`);
+    expect(type('helm get values a -o json')).toBe('{"image":{"tag":"1.28"},"replicaCount":3}');
+  },
+);
+
 test('a failed wait rolls back if asked, and Ctrl-C leaves the release failed, not pending', () => {
   const { type, act } = terminal();
   type('helm install a orrery/nginx --wait', 30);

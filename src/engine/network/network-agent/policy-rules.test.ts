@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import { streamSeed, WordStream } from '../../../base/hashing/random-stream.ts';
 import { contains, parseCidr, parseIp } from '../../../kube/notation/ip-address.ts';
-import { without } from './policy-rules.ts';
+import type { NetworkPolicy } from '../../../kube/types/network.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import { POLICY_CHAIN } from '../../wires/netlink.ts';
+import { policyRules, without } from './policy-rules.ts';
 
 const isIn = (range: string, ip: string) => {
   const [cidr, address] = [parseCidr(range), parseIp(ip)];
@@ -28,4 +31,25 @@ test('a block without its holes holds every address of the block that is in none
   }
   expect(without(block, [])).toEqual([block]);
   expect(without(block, ['10.0.0.0/8'])).toEqual([]);
+});
+
+test('a policy isolates only the Pods of its own namespace', () => {
+  const podIn = (namespace: string, podIP: string): Pod => ({
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'web', namespace },
+    spec: { nodeName: 'node-1', containers: [] },
+    status: { podIP },
+  });
+  const denyAll: NetworkPolicy = {
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: { name: 'deny-all', namespace: 'prod' },
+    spec: { podSelector: {} },
+  };
+  const pods = [podIn('dev', '10.244.1.2'), podIn('prod', '10.244.1.3')];
+  const { chains } = policyRules({ policies: [denyAll], pods, namespaces: [] }, 'node-1');
+  expect(chains.get(POLICY_CHAIN)).toEqual([
+    expect.stringMatching(/^-d 10\.244\.1\.3\/32 .*Ingress of prod\/web/),
+  ]);
 });

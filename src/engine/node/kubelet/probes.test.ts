@@ -37,6 +37,23 @@ describe('liveness', () => {
     });
   });
 
+  it('counts the initial delay from each start of the container', () => {
+    const livenessProbe = {
+      exec: { command: ['cat', '/up'] },
+      initialDelaySeconds: 10,
+      periodSeconds: 1,
+      failureThreshold: 1,
+    };
+    const container = { ...script('sleep 5; touch /up; sleep 15; exit 1'), livenessProbe };
+    const w = world([{ atUs: 2 * S, object: pod('slow', container) }]);
+    w.run(38 * S);
+    expect(w.last().status?.containerStatuses?.[0]).toMatchObject({
+      restartCount: 1,
+      state: { running: {} },
+    });
+    expect(told(w).filter(({ reason }) => reason === 'Unhealthy')).toEqual([]);
+  });
+
   it('leaves a Pod that never restarts ended', () => {
     const container = {
       ...busybox(['sleep', '600']),

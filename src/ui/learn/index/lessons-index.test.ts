@@ -110,6 +110,12 @@ test('progress goes through a file, and nothing that was done is forgotten', () 
   expect(mergeProgress(both, read)).toEqual(both);
 });
 
+test('importing an older file does not undo a finished lesson', () => {
+  const finished = { canary: { ...NO_PROGRESS, isDone: true, step: 9 } };
+  const older = readProgressFile(serializeProgress({ canary: { ...NO_PROGRESS, step: 2 } }));
+  expect(mergeProgress(finished, older)).toEqual(finished);
+});
+
 test('a file that cannot be read says what is wrong with it, and where', () => {
   const problemOf = (text: string) => {
     try {

@@ -215,6 +215,7 @@ export const SCENE_EXAMPLES: Readonly<Record<string, SceneExample>> = {
   },
   readiness: probed('sleep 2; touch /tmp/ok', { readinessProbe: check(3) }),
   startup: probed('sleep 2; touch /tmp/ok', { startupProbe: check(9) }),
+  'startup-fails': probed('true', { startupProbe: check(2) }),
   liveness: probed('touch /tmp/ok; sleep 2; rm /tmp/ok', { livenessProbe: check(3) }),
   delete: { ...ON_NODE_2, later: DELETE },
   'delete-pending': { ...example(SHOP, pod('web', { cpu: 64 })), later: DELETE },

@@ -80,3 +80,21 @@ test('a low canvas closes etcd, with the links between its members', () => {
       .length;
   expect([raftLinksIn(514), raftLinksIn(200)]).toEqual([3, 0]);
 });
+
+test('a Service has a line to a node only while an endpoint there is ready', () => {
+  const probe = { readinessProbe: { exec: { command: ['cat', '/ready'] }, periodSeconds: 1 } };
+  const overrides = JSON.stringify({
+    spec: { nodeName: 'node-2', containers: [{ name: 'app', image: 'nginx:1.27', ...probe }] },
+  });
+  perform(harness, `kubectl run app --image=nginx:1.27 --overrides='${overrides}'`);
+  perform(harness, 'kubectl expose pod app --port=80');
+  const linesLater = () => {
+    harness.runTo(trace.frontierUs + 15_000_000);
+    return draw({}, AREAS.wide)
+      .frame.wires.map(({ id }) => id)
+      .filter((id) => id.startsWith('endpoint:services/default/app:'));
+  };
+  expect(linesLater()).toEqual([]);
+  perform(harness, 'kubectl exec app -- touch /ready');
+  expect(linesLater()).toEqual(['endpoint:services/default/app:node-2']);
+});
