@@ -3,7 +3,6 @@ import type { Locator } from './driver/locator.ts';
 import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { openWithFirstPod, phaseOfWeb } from './support/first-pod.ts';
-import { makeRoomForScene } from './support/scene-room.ts';
 import { runInTerminal } from './support/terminal.ts';
 import {
   advanceBy,
@@ -82,7 +81,6 @@ test('a reload restores the branches, their names and the playhead, even if the 
 
 test('a comparison shows two branches at the same instant, and lists their differences', async () => {
   const page = await openWithFirstPod();
-  await makeRoomForScene(page);
   await deletePodOnSecondBranch(page);
   await chooseInBranchMenu(page, 'Compare with main');
   const comparison = comparisonOf(page);
@@ -130,7 +128,6 @@ test('a comparison describes the impact of a fault on one branch', async () => {
 
 test('a comparison in the Playground draws both scenes, and highlights what differs', async () => {
   const page = await openPage('/?mode=playground');
-  await makeRoomForScene(page);
   await advanceBy(page, 5_000_000);
   await advanceBy(page, -3_000_000);
   await performAndAdvance(page, STOP_SCHEDULER, 1_000_000);

@@ -4,7 +4,6 @@ import type { TestPage } from './driver/test-page.ts';
 import { changeWorld } from './support/controls.ts';
 import { RUN_WEB } from './support/first-pod.ts';
 import { buttonOf, sceneOf } from './support/regions.ts';
-import { makeRoomForScene } from './support/scene-room.ts';
 import { typeLine } from './support/terminal.ts';
 import { actionCount, advanceBy, performAndAdvance, runAndAdvance } from './support/time.ts';
 
@@ -12,7 +11,6 @@ const selectedId = (page: TestPage) => page.session.state.selection?.id;
 
 test('a Pod moves to its node in Live, and is shown as dead when the node loses power', async () => {
   const page = await openPage('/?mode=playground');
-  await makeRoomForScene(page);
   const scene = sceneOf(page);
   await typeLine(page, RUN_WEB);
   await expect(scene.locator('[data-live-motion]')).toHaveCount(1);
@@ -30,7 +28,6 @@ test('a Pod moves to its node in Live, and is shown as dead when the node loses 
 
 test('system Pods are hidden until they are expanded or selected', async () => {
   const page = await openPage();
-  await makeRoomForScene(page);
   const { session } = page;
   const pods = page.locator('[data-pod]');
   await buttonOf(page, /^\+\d system Pods?$/)
@@ -47,7 +44,6 @@ test('system Pods are hidden until they are expanded or selected', async () => {
 
 test('only the node without power has the note that the API still reports it as Ready', async () => {
   const page = await openPage();
-  await makeRoomForScene(page);
   await performAndAdvance(page, { kind: 'fault', fault: { kind: 'power-off', machine: 'node-1' } }, 0);
   await runAndAdvance(page, 'kubectl get nodes', 5_000_000);
   await expect(page.getByRole('region', { name: /^node-1,/ })).toContainText('API says Ready');
@@ -170,7 +166,6 @@ test('a cluster of 50 nodes counts and filters its Pods, and the previous cluste
 
 test('Karmada’s scene shows its own controller manager, and no place for Pods', async () => {
   const page = await openPage('/?mode=playground');
-  await makeRoomForScene(page);
   await changeWorld(page, 'federation');
   page.session.playhead.pause();
   page.session.lookInto('karmada');

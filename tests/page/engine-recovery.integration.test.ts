@@ -72,7 +72,7 @@ test('commands typed during a recovery wait, and then run in the restored cluste
 
 test('a command that the engine refuses is reported, and the engine keeps running', async () => {
   const page = await openPage();
-  void page.session.switchBranch('nowhere');
+  page.session.switchBranch('nowhere');
   const refusal = banner(page, 'there is no branch "nowhere"');
   await refusal.getByRole('button', { name: 'Close' }).click();
   await expect(refusal).toHaveCount(0);

@@ -4,7 +4,6 @@ import type { TestPage } from './driver/test-page.ts';
 import { openTab } from './support/controls.ts';
 import { nodeOfWeb, openWithFirstPod, phaseOfWeb, RUN_WEB, selectPost } from './support/first-pod.ts';
 import { buttonOf } from './support/regions.ts';
-import { makeRoomForScene } from './support/scene-room.ts';
 import { runInTerminal } from './support/terminal.ts';
 import { actionCount, advanceBy, goToInstant, hashesAt, nowUs, runAndAdvance } from './support/time.ts';
 
@@ -19,7 +18,6 @@ async function undo(page: TestPage): Promise<void> {
 
 test('a node is switched off from its card, healed from the list of faults, and both are undone', async () => {
   const page = await openPage();
-  await makeRoomForScene(page);
   await runAndAdvance(page, RUN_WEB, 12_000_000);
   expect(phaseOfWeb(page)).toBe('Running');
   const node = nodeOfWeb(page);
@@ -127,7 +125,6 @@ test('a message in flight is dropped with the keyboard, and Undo brings it back'
 test('a link is cut from its menu, which changes the trace’s hash', async () => {
   const page = await openPage('/', { preferences: { depth: 2 } });
   page.session.playhead.pause();
-  await makeRoomForScene(page);
   const laterUs = nowUs(page) + 2_000_000;
   await page.getByRole('button', { name: 'Raft from etcd-1 to etcd-2' }).press('Shift+F10');
   await page.getByRole('menuitem', { name: 'Cut etcd-1 ↔ etcd-2' }).click();

@@ -4,7 +4,6 @@ import type { TestPage } from './driver/test-page.ts';
 import { openWithFirstPod } from './support/first-pod.ts';
 import { podRow, podsTable, showPods } from './support/pods.ts';
 import { buttonOf, captionOf, messagesInFlight } from './support/regions.ts';
-import { makeRoomForScene } from './support/scene-room.ts';
 import { runInTerminal, terminalOf } from './support/terminal.ts';
 import { advanceBy, expectOneInstant, goToInstant, hashesAt, nowUs } from './support/time.ts';
 
@@ -19,7 +18,6 @@ async function openEmptyCluster(): Promise<TestPage> {
 
 test('one click leads from an empty cluster to a running Pod', async () => {
   const page = await openEmptyCluster();
-  await makeRoomForScene(page);
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await page.getByRole('button', { name: 'Run an nginx Pod' }).click();
   await expect(firstRequest(page)).toBeVisible();

@@ -3,7 +3,6 @@ import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { podOf } from './support/pods.ts';
 import { buttonOf } from './support/regions.ts';
-import { makeRoomForScene } from './support/scene-room.ts';
 import { promptOf } from './support/terminal.ts';
 import { actionCount, advanceBy } from './support/time.ts';
 import { untranslatedCodes } from './support/untranslated.ts';
@@ -16,7 +15,6 @@ async function openSampleCluster(): Promise<TestPage> {
   const page = await openPage('/', { hasFirstPage: true });
   await expect(page.locator('[data-motion="submit"]')).toBeVisible();
   await page.getByRole('button', { name: 'Skip to the Playground' }).click();
-  await makeRoomForScene(page);
   await expect(podsOf(page, 'api')).toBeVisible();
   return page;
 }

@@ -3,7 +3,6 @@ import { openPage } from './driver/test-browser.ts';
 import { goToPost, openWithFirstPod, phaseOfWeb, RUN_WEB, selectPost } from './support/first-pod.ts';
 import { podRow, showPods } from './support/pods.ts';
 import { buttonOf, captionOf, inspectorOf, messagesInFlight } from './support/regions.ts';
-import { makeRoomForScene } from './support/scene-room.ts';
 import { advanceBy, expectOneInstant, goToEvent, goToInstant, runAndAdvance } from './support/time.ts';
 
 /** A text code without a translation is shown as it is. */
@@ -54,7 +53,6 @@ test('every type of message is explained, with its cause, in both languages', as
 
 test('a click inspects a message, a Pod, a link or a component', async () => {
   const page = await openWithFirstPod();
-  await makeRoomForScene(page);
   await goToEvent(page, { kind: 'hop', wire: 'cri', verb: 'PullImage' }, 0.5);
   const inspector = inspectorOf(page);
   await messagesInFlight(page)
@@ -77,7 +75,6 @@ test('a click inspects a message, a Pod, a link or a component', async () => {
 
 test('a Pod and its row highlight each other, and its logs can be searched', async () => {
   const page = await openWithFirstPod();
-  await makeRoomForScene(page);
   const running = page.session.trace.hops.findLast(
     ({ verb, label, background }) => verb === 'MODIFIED' && label === 'pods/default/web' && !background,
   );

@@ -4,7 +4,6 @@ import type { TestPage } from './driver/test-page.ts';
 import { chooseInPaceMenu, shareLink } from './support/controls.ts';
 import { RUN_WEB } from './support/first-pod.ts';
 import { buttonOf, captionOf, inspectorOf, sceneOf } from './support/regions.ts';
-import { makeRoomForScene } from './support/scene-room.ts';
 import { terminalOf, typeLine } from './support/terminal.ts';
 import { advanceBy, goToInstant, goToStoryStep, performAndAdvance, runAndAdvance } from './support/time.ts';
 
@@ -19,7 +18,6 @@ const expectPace = (page: TestPage, pace: string) =>
 
 test('a replay shows the scheduling decision and the running Pod, and returns to Live', async () => {
   const page = await openPlayground();
-  await makeRoomForScene(page);
   const bar = barOf(page);
   const caption = captionOf(page);
   await typeLine(page, CREATE);
@@ -85,7 +83,6 @@ test.each([
 
 test('a fault is replayed from the scene', async () => {
   const page = await openPlayground();
-  await makeRoomForScene(page);
   await runAndAdvance(page, `${CREATE} --replicas=3`, 15_000_000);
   const fault = { kind: 'power-off', machine: 'node-2' } as const;
   await performAndAdvance(page, { kind: 'fault', fault }, 1_000_000);
@@ -111,7 +108,6 @@ test('Next in Live switches to Step and shows the caption, and Play continues in
 
 test('Next plays one step, and the scene opens that step’s subject', async () => {
   const page = await openPlayground();
-  await makeRoomForScene(page);
   const { playhead } = page.session;
   await advanceBy(page, 15_000_000);
   await runAndAdvance(page, RUN_WEB, 8_000_000);

@@ -4,7 +4,6 @@ import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { changeWorld } from './support/controls.ts';
 import { buttonOf, insideViewOf } from './support/regions.ts';
-import { makeRoomForScene } from './support/scene-room.ts';
 import { actionCount, goToInstant, goToStoryStep, nowUs, runAndAdvance } from './support/time.ts';
 
 const STEPS_MAX = 60;
@@ -50,7 +49,6 @@ async function pressUntil(page: TestPage, key: string, last: string): Promise<re
 
 test('the scene checks a guess, and What if asks the scheduler again', async () => {
   const page = await openPage();
-  await makeRoomForScene(page);
   await changeWorld(page, FIRST_POD.preset);
   await runAndAdvance(page, FIRST_POD.setup, 30_000_000, FIRST_POD.files);
   await runAndAdvance(page, FIRST_POD.line, 10_000_000, FIRST_POD.files);

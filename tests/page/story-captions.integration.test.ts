@@ -3,7 +3,6 @@ import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { nodeOfWeb, RUN_WEB } from './support/first-pod.ts';
 import { buttonOf, inspectorOf } from './support/regions.ts';
-import { makeRoomForScene } from './support/scene-room.ts';
 import {
   advanceBy,
   computeFirstPodLifecycle,
@@ -17,7 +16,6 @@ const chaptersOf = (page: TestPage) => page.getByRole('list', { name: 'Chapters'
 
 test('each step highlights one thing, and the cards stay in place', async () => {
   const page = await openPage();
-  await makeRoomForScene(page);
   const highlighted = page.getByRole('main').locator('[aria-current="step"]');
   const card = page.locator('[data-id="kube-apiserver"] rect').first();
   const position = async () => [await card.getAttribute('x'), await card.getAttribute('y')];

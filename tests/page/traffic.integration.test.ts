@@ -4,7 +4,6 @@ import type { TestPage } from './driver/test-page.ts';
 import { changeWorld, chooseInPaceMenu } from './support/controls.ts';
 import { RUN_WEB } from './support/first-pod.ts';
 import { buttonOf, sceneOf } from './support/regions.ts';
-import { makeRoomForScene } from './support/scene-room.ts';
 import { runInTerminal } from './support/terminal.ts';
 import { advanceBy, goToInstant, nowUs, performAndAdvance, runAndAdvance } from './support/time.ts';
 import { untranslatedCodes } from './support/untranslated.ts';
@@ -13,7 +12,6 @@ const panelOf = (page: TestPage) => page.getByRole('dialog', { name: 'External r
 
 test('external requests reach a Service through a NodePort, and every Pod serves some', async () => {
   const page = await openPage('/', { preferences: { depth: 2 } });
-  await makeRoomForScene(page);
   const send = page.getByRole('button', { name: 'Send requests' });
   await expect(send).toHaveCount(0);
   expect(await runInTerminal(page, 'create deployment web --image=nginx:1.27 --replicas=3')).toBe(
@@ -55,7 +53,6 @@ test('external requests reach a Service through a NodePort, and every Pod serves
 
 test('failing requests are marked in the scene, and lead to their diagnosis', async () => {
   const page = await openPage('/', { preferences: { depth: 2 } });
-  await makeRoomForScene(page);
   await runAndAdvance(page, 'kubectl create deployment web --image=nginx:1.27', 15_000_000);
   for (const flags of ['--name=other', '--target-port=8080 --type=NodePort'])
     await runAndAdvance(page, `kubectl expose deployment web --port=80 ${flags}`, 1_000_000);
@@ -78,7 +75,6 @@ test('failing requests are marked in the scene, and lead to their diagnosis', as
 test('the load balancer shows each node’s share, drops are counted, and Step adds a legend', async () => {
   // The shares and the legend need the wide layout.
   const page = await openPage('/?mode=playground', { width: 1600, height: 1000 });
-  await makeRoomForScene(page);
   const scene = sceneOf(page);
   await changeWorld(page, 'standard+cloud');
   await runAndAdvance(page, `${RUN_WEB}; kubectl expose pod web --port=80 --type=LoadBalancer`, 10_000_000);
@@ -98,7 +94,6 @@ test('the load balancer shows each node’s share, drops are counted, and Step a
 test('the scene names the latest Service, and lists the others on request', async () => {
   // The window is too short for six Services.
   const page = await openPage('/?mode=playground', { height: 640 });
-  await makeRoomForScene(page);
   const services = sceneOf(page).getByRole('button', { name: /^Service / });
   for (const line of [
     RUN_WEB,
@@ -114,7 +109,6 @@ test('the scene names the latest Service, and lists the others on request', asyn
 
 test('stepping follows a request from a Pod through DNS and DNAT, and back', async () => {
   const page = await openPage('/?mode=playground');
-  await makeRoomForScene(page);
   const { playhead, trace } = page.session;
   await chooseInPaceMenu(page, 'Step');
   for (const command of [

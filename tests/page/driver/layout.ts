@@ -23,12 +23,14 @@ function matches(query: string, { width, height, media }: Screen): boolean {
   );
 }
 
-/** Every element is as large as the page's content area, except the text that xterm and CodeMirror measure. */
+/** Every element is as large as the page's content area, unless that would keep something from being drawn. */
 function sizeOf(element: Element, { width, height }: Screen): readonly [number, number] {
   if (element.classList.contains('xterm-char-measure-element'))
     return [TERMINAL.cellWidth * element.textContent.length, TERMINAL.cellHeight];
   // CodeMirror renders only the lines that fit.
   if (element.classList.contains('cm-line')) return [width, TERMINAL.cellHeight];
+  // The scene keeps clear of the view switch.
+  if (element.hasAttribute('data-view-switch')) return [240, 32];
   return [width, Math.round(height * CONTENT_SHARE)];
 }
 
