@@ -23,11 +23,3 @@ export async function chooseInPanelMenu(page: Page, name: string): Promise<void>
   await page.getByRole('button', { name: 'Panel options' }).click();
   await page.getByRole('menuitem', { name }).click();
 }
-
-export async function resetCluster(page: Page): Promise<void> {
-  await page
-    .getByRole('banner')
-    .getByRole('button', { name: /^Cluster: / })
-    .click();
-  await page.getByRole('button', { name: 'Reset the cluster' }).click();
-}

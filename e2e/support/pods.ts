@@ -1,20 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 
-/** Shows the Resources tab with Pods in the second pane. The fixture's option `showsPods` does so on every load. */
-export const showPods = (page: Page): Promise<void> =>
-  page.evaluate(() =>
-    window.__orrery.set({ splitTab: 'resources', bottomTab: 'terminal', tableResource: 'pods' }),
-  );
-
 export function podsTable(page: Page): Locator {
   return page.getByRole('region', { name: 'Pod objects' });
-}
-
-/** The row of a Pod in the Pods table. */
-export function podRow(page: Page, name: string): Locator {
-  return podsTable(page)
-    .getByRole('row')
-    .filter({ has: page.getByRole('button', { name, exact: true }) });
 }
 
 /** Phase of a Pod in the store at the playhead; `none` if there is no such Pod. */

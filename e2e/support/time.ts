@@ -56,39 +56,6 @@ export function hashesAt(page: Page, instants: readonly number[]): Promise<reado
   }, instants);
 }
 
-/** Steps until `untilUs` is reached or nothing moves any more; answers every instant on the way, in the order of the walk. */
-export function stepUntil(page: Page, direction: 1 | -1, untilUs: number): Promise<readonly number[]> {
-  return page.evaluate(
-    ({ way, goalUs }) => {
-      const { playhead } = window.__orrery;
-      const instants: number[] = [];
-      for (;;) {
-        const before = playhead.us;
-        playhead.step(way, 'hop');
-        if (playhead.us === before || (way === 1 ? playhead.us > goalUs : playhead.us < goalUs)) break;
-        instants.push(playhead.us);
-      }
-      return instants;
-    },
-    { way: direction, goalUs: untilUs },
-  );
-}
-
-/** Every pane that says which instant it shows shows the playhead's. */
-export async function expectOneInstant(page: Page): Promise<void> {
-  await expect
-    .poll(() =>
-      page.evaluate(() => {
-        const shown = [...document.querySelectorAll('[data-t]')].map((pane) =>
-          Number(pane.getAttribute('data-t')),
-        );
-        const us = Math.floor(window.__orrery.playhead.us);
-        return shown.length > 2 && shown.every((instant) => instant === us);
-      }),
-    )
-    .toBe(true);
-}
-
 /** How many acts the engine has taken on the current branch. */
 export function actionCount(page: Page): Promise<number> {
   return page.evaluate(() => {

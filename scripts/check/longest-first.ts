@@ -9,6 +9,8 @@ const LONG_RUNNING = /lesson|testSize\(|child_process|\/driver\//;
 
 /** A rough guess for a file that has not run on this machine. */
 function estimatedSeconds(path: string): number {
+  // These files are short, but each plays dozens of lessons or replays.
+  if (/tests\/pins\/.*\.integration\./.test(path)) return 100;
   const source = readFileSync(path, 'utf8');
   const perKilobyte = /integration|tests\/page\//.test(path) ? (LONG_RUNNING.test(source) ? 10 : 1) : 0.01;
   return (perKilobyte * source.length) / 1000;
