@@ -22,7 +22,6 @@ export const QUICK_TESTS: Readonly<Record<string, string>> = {
   'form pins': 'tests/pins/forms.integration.test.ts',
   'unused pins': 'tests/pins/inventory.integration.test.ts',
   'first page': 'tests/page/first-page.integration.test.ts',
-  links: 'tests/page/shared-moments.integration.test.ts',
   'API server': 'tests/integration/cluster/several-apiservers.test.ts',
   causes: 'tests/integration/cluster/causes.test.ts',
   controllers: 'tests/integration/cluster/garbage-collection.test.ts',
