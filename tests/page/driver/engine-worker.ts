@@ -6,8 +6,6 @@ import type { Update } from '../../../src/protocol/update.ts';
 import type { Gate } from './gate.ts';
 
 export class EngineWorker extends EventTarget {
-  /** Everything that the page has sent. */
-  readonly commands: Command[] = [];
   isTerminated = false;
   /** A hung worker takes commands and never answers. */
   isHung = false;
@@ -27,7 +25,6 @@ export class EngineWorker extends EventTarget {
 
   postMessage(message: Command): void {
     const command = structuredClone(message);
-    this.commands.push(command);
     this.#gate.pass(() => {
       if (this.isTerminated || this.isHung) return;
       if (this.#breaksOn(command)) this.send({ kind: 'broken', message: 'planted failure', stack: '' });
