@@ -36,12 +36,24 @@ const ENV_AT_START = { ...process.env };
 const HAS_FEW_CORES = workerCount() <= 2;
 const GO_ENV = { GOGC: '400', GOMEMLIMIT: '3GiB', ...(HAS_FEW_CORES && { GOMAXPROCS: '1' }) };
 
-const STATIC_STEPS: readonly Step[] = [
-  { name: 'types', command: ['tsc', '-b', ...(HAS_FEW_CORES ? ['--singleThreaded'] : [])], env: GO_ENV },
-  { name: 'imports', command: ['tsx', 'scripts/check/architecture.ts'] },
-  { name: 'format', command: ['biome', 'format'] },
-  { name: 'lint', command: ['oxlint', '--type-aware', '--deny-warnings'], env: GO_ENV },
-  { name: 'unused', command: ['knip', '--no-progress'] },
+const STATIC_STEPS: readonly (Step & { readonly inCi: Scope })[] = [
+  { name: 'imports', command: ['tsx', 'scripts/check/architecture.ts'], inCi: 'quick' },
+  { name: 'format', command: ['biome', 'format'], inCi: 'quick' },
+  // The linter computes the types anyway, so it reports type errors at no extra cost.
+  {
+    name: 'lint, types',
+    command: ['oxlint', '--type-aware', '--type-check', '--deny-warnings'],
+    env: GO_ENV,
+    inCi: 'quick',
+  },
+  // Only the compiler checks the project references and the declarations.
+  {
+    name: 'projects',
+    command: ['tsc', '-b', ...(HAS_FEW_CORES ? ['--singleThreaded'] : [])],
+    env: GO_ENV,
+    inCi: 'rest',
+  },
+  { name: 'unused', command: ['knip', '--no-progress'], inCi: 'rest' },
 ];
 
 /** Prints one line for a step, after its output if it failed. */
@@ -55,6 +67,9 @@ async function runAndCount(steps: readonly Step[], width = 1): Promise<Tally> {
   const failures = (await runSteps(steps, width, print)).flatMap(({ name, passed }) => (passed ? [] : name));
   return { passed: steps.length - failures.length, failed: failures.length, failures };
 }
+
+const runStatic = ({ scope }: TestPlan): Promise<Tally> =>
+  runAndCount(STATIC_STEPS.filter(({ inCi }) => inCi === scope || scope === 'standard' || scope === 'full'));
 
 /** A runner that fails without a failed test, for example by crashing, counts as one failure. */
 const withExitStatus = (tally: Tally, { name, passed }: Outcome): Tally =>
@@ -261,7 +276,7 @@ export const STAGE_GROUPS: readonly (readonly Stage[])[] = [
   // Alone, because real kubectl runs in real time.
   [{ name: 'conformance', run: runConformance, inCi: ['rest'] }],
   [
-    { name: 'static', run: () => runAndCount(STATIC_STEPS), inCi: ['quick'] },
+    { name: 'static', run: runStatic, inCi: ['quick', 'rest'] },
     { name: 'vitest', run: runVitest, inCi: ['quick', 'rest'], isSharded: true },
     {
       name: 'labs',
@@ -297,12 +312,14 @@ export function selectStages(
 /** What a run of the whole scope has not tested, and the commands that test it. */
 export function leftOutOf(scope: Scope): readonly string[] {
   if (scope === 'full') return [];
-  const rest = `  npm run test:rest   ${testFiles('rest').length} integration test files, the browser tests, conformance and the labs`;
+  const rest = `  npm run test:rest   ${testFiles('rest').length} integration test files, the browser tests, conformance, the labs and unused code`;
   return [
     'Left out:',
-    ...{ quick: [rest], rest: ['  npm test            the static checks and the quick tests'], standard: [] }[
-      scope
-    ],
+    ...{
+      quick: [rest],
+      rest: ['  npm test            lint, types, formatting and the quick tests'],
+      standard: [],
+    }[scope],
     '  npm run test:full   more seeds, the browser tests tagged @full, lessons at every speed, Firefox and WebKit',
   ];
 }

@@ -13,37 +13,74 @@ export const INTEGRATION_TESTS = [
 const isIntegrationTest = (path: string): boolean =>
   path.startsWith('tests/integration/') || path.endsWith('.integration.test.ts');
 
-/** The integration tests in `npm test`, by area. They may need no program but Node. */
-export const QUICK_TESTS: Readonly<Record<string, string>> = {
-  'scenario transcripts': 'tests/integration/cluster/transcripts.test.ts',
-  'caption transcripts': 'src/ui/narration/story/transcripts.integration.test.ts',
-  'recorded cases': 'tests/vectors/vectors.integration.test.ts',
-  'replay pins and transcripts': 'tests/pins/replays.integration.test.ts',
-  'form pins': 'tests/pins/forms.integration.test.ts',
-  'unused pins': 'tests/pins/inventory.integration.test.ts',
-  'first page': 'tests/page/first-page.integration.test.ts',
-  'API server': 'tests/integration/cluster/several-apiservers.test.ts',
-  causes: 'tests/integration/cluster/causes.test.ts',
-  controllers: 'tests/integration/cluster/garbage-collection.test.ts',
-  extensions: 'tests/integration/cluster/scheduler-plugins.test.ts',
-  kubelet: 'src/engine/node/kubelet/volumes.integration.test.ts',
-  storage: 'tests/integration/cluster/storage.test.ts',
-  network: 'tests/integration/cluster/network-policy.test.ts',
-  'add-ons': 'tests/integration/cluster/ingress-tls.test.ts',
-  faults: 'tests/integration/cluster/kubectl-under-faults.test.ts',
-  shell: 'tests/integration/cluster/terminal-files.test.ts',
-  Helm: 'tests/integration/cluster/charts.test.ts',
-  kubeadm: 'src/engine/cli/machine-shell/kubeadm/join.integration.test.ts',
-  diagnosis: 'src/diagnosis/rules/network/services.integration.test.ts',
-  'real clients': 'src/host/node/api-server.integration.test.ts',
-  'time travel': 'tests/integration/session/whole-session.test.ts',
-  releases: 'tests/integration/releases/sessions.test.ts',
-  scene: 'src/ui/scene/cluster/model/steps.integration.test.ts',
-  'replay frames': 'src/ui/scene/stage/random-commands.integration.test.ts',
-  'Objects view': 'src/ui/objects/objects.integration.test.ts',
-  'inside views': 'src/ui/xray/etcd/write-path/write-path-model.integration.test.ts',
-  lessons: 'src/ui/learn/player/alternative-solution.integration.test.ts',
-  labs: 'src/host/grader/grader.integration.test.ts',
+/** The integration tests in `npm test`, by the start of their paths. They may need no program but Node. */
+export const QUICK_PATHS: readonly string[] = [
+  'src/app/',
+  'src/engine/',
+  'src/host/worker/',
+  'src/ui/learn/player/',
+  'src/ui/lesson-state/',
+  'src/ui/narration/story/transcripts.',
+  'src/ui/objects/',
+  'src/ui/playback/',
+  'src/ui/scene/',
+  'tests/integration/cluster/',
+  'tests/integration/session/branch-book.',
+  'tests/integration/session/whole-session.',
+  'tests/pins/forms.',
+  'tests/pins/inventory.',
+  'tests/pins/replays.',
+  'tests/vectors/',
+];
+
+/** Exceptions, each of which takes more than about three seconds on a slow core. */
+export const SLOW_PATHS: readonly string[] = [
+  'src/app/share/replay-links.',
+  'src/engine/cli/machine-shell/kubeadm/upgrade.',
+  'src/engine/world/booted-cluster.',
+  'src/engine/world/presets.',
+  'src/host/worker/action-target.',
+  'src/host/worker/event-sampler.',
+  'src/host/worker/session-host.',
+  'src/ui/learn/player/leave-lesson.',
+  'src/ui/learn/player/looking-around.',
+  'src/ui/learn/player/next-step.',
+  'src/ui/learn/player/player.',
+  'src/ui/scene/stage/forms/entrance/',
+  'src/ui/scene/stage/forms/packet/',
+  'src/ui/scene/stage/forms/raft/',
+  'src/ui/scene/stage/random-commands.',
+  'src/ui/scene/stage/story/action-story.',
+  'src/ui/scene/stage/time/',
+  ...[
+    'branches',
+    'causes',
+    'dashboard-addon',
+    'encoded-checkpoints',
+    'etcd-operations',
+    'fault-impact',
+    'federation',
+    'gateway',
+    'js-controller',
+    'karmada',
+    'kubectl-under-faults',
+    'limits',
+    'log-line-view',
+    'log-shipping',
+    'model-limits',
+    'programs',
+    'real-helm',
+    'real-programs',
+    'runtime-chains',
+    'scheduler-profiles',
+    'systemd',
+    'webhooks',
+  ].map((name) => `tests/integration/cluster/${name}.`),
+];
+
+const isQuick = (path: string): boolean => {
+  const isIn = (starts: readonly string[]): boolean => starts.some((start) => path.startsWith(start));
+  return !isIntegrationTest(path) || (isIn(QUICK_PATHS) && !isIn(SLOW_PATHS));
 };
 
 const filesIn = (folder: string): readonly string[] =>
@@ -52,8 +89,6 @@ const filesIn = (folder: string): readonly string[] =>
   );
 
 export function testFiles(scope: 'quick' | 'rest'): string[] {
-  const isQuick = (path: string): boolean =>
-    !isIntegrationTest(path) || Object.values(QUICK_TESTS).includes(path);
   return ['src', 'scripts', 'tests']
     .flatMap(filesIn)
     .filter((path) => /\.test\.tsx?$/.test(path) && isQuick(path) === (scope === 'quick'))

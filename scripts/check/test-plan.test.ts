@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { selectStages } from './stages.ts';
-import { QUICK_TESTS, testFiles } from './test-files.ts';
+import { QUICK_PATHS, SLOW_PATHS, testFiles } from './test-files.ts';
 import { itemsOf, parseShard, type Scope, splitShard } from './test-plan.ts';
 
 const stagesOf = (scope: Scope, index = 1, names: readonly string[] = []): string =>
@@ -11,7 +11,7 @@ const stagesOf = (scope: Scope, index = 1, names: readonly string[] = []): strin
 
 test('each run has its stages, and a stage that cannot be split runs in one shard', () => {
   expect(stagesOf('quick')).toBe('static vitest');
-  expect(stagesOf('rest')).toBe('conformance vitest labs e2e');
+  expect(stagesOf('rest')).toBe('conformance static vitest labs e2e');
   expect(stagesOf('full')).toBe('conformance static vitest labs e2e lessons hashes offline screens');
   expect(stagesOf('full', 2)).toBe('vitest labs e2e lessons');
   expect(stagesOf('standard', 1, ['hashes', 'labs'])).toBe('labs hashes');
@@ -24,7 +24,9 @@ test('CI runs every test file exactly once', () => {
   const [quick, rest] = [testFiles('quick'), testFiles('rest')];
   // A glob leaves out the file that it is in.
   expect([...quick, ...rest].sort()).toEqual([...all, 'scripts/check/test-plan.test.ts'].sort());
-  expect(Object.values(QUICK_TESTS).filter((path) => !quick.includes(path))).toEqual([]);
+  const unused = (starts: readonly string[], paths: readonly string[]) =>
+    starts.filter((start) => !paths.some((path) => path.startsWith(start)));
+  expect([...unused(QUICK_PATHS, quick), ...unused(SLOW_PATHS, rest)]).toEqual([]);
 });
 
 test('shards select every item once, also on machines with different numbers of cores', () => {
