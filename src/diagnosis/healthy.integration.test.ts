@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { diagnose, diagnoseSubject } from './diagnose.ts';
 import { formatChains } from './report.ts';
 import { generateApp } from './testing/app.ts';
-import { FIRST_SEED, startCluster, type TestCluster } from './testing/breakage.ts';
+import { FIRST_SEED, SMALL_CLUSTER, startCluster, type TestCluster } from './testing/breakage.ts';
 
 /** Diagnoses at irregular instants, most densely right after a change. */
 function expectNoProblems({ wait, snapshot }: TestCluster, seconds: number, stage: string): void {
@@ -17,7 +17,7 @@ test.each([0, 1, 2, 3].map((i) => FIRST_SEED + i))(
   (seed) => {
     const app = generateApp(seed);
     const { name, namespace, manifests, object, podSpec, container, labels } = app;
-    const cluster = startCluster('standard', seed);
+    const cluster = startCluster(seed === FIRST_SEED ? 'standard' : SMALL_CLUSTER, seed);
     const task = {
       restartPolicy: 'Never',
       containers: [{ name: 'task', image: 'busybox:1.36', command: ['sleep', '3'] }],
@@ -74,7 +74,7 @@ test('a rollout whose surge Pod has to wait for a free node is not a problem', (
     replicas: 3,
     strategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 1 } },
   });
-  const cluster = startCluster('standard', FIRST_SEED);
+  const cluster = startCluster(SMALL_CLUSTER, FIRST_SEED);
   cluster.apply(manifests);
   cluster.wait(20);
   cluster.type(`kubectl rollout restart deployment ${name} -n ${namespace}`);
@@ -82,7 +82,7 @@ test('a rollout whose surge Pod has to wait for a free node is not a problem', (
 });
 
 test('independent faults give one chain each, whatever the number of replicas', () => {
-  const cluster = startCluster('standard', FIRST_SEED);
+  const cluster = startCluster(SMALL_CLUSTER, FIRST_SEED);
   cluster.type('kubectl create deployment web --image=nginx:1.999 --replicas=30');
   cluster.type('kubectl create deployment db --image=mysql:8');
   cluster.apply([{ apiVersion: 'v1', kind: 'Event', metadata: { name: 'about-nothing' } }]);
@@ -102,7 +102,7 @@ test('independent faults give one chain each, whatever the number of replicas', 
 });
 
 test('API objects alone are enough, and a cause that they do not show is called unknown', () => {
-  const cluster = startCluster('standard', FIRST_SEED);
+  const cluster = startCluster(SMALL_CLUSTER, FIRST_SEED);
   cluster.act({ kind: 'fault', fault: { kind: 'power-off', machine: 'node-1' } });
   cluster.wait(70);
   cluster.type('kubectl run web --image=nginx:1.999');

@@ -47,7 +47,7 @@ function testClusterOf({ world, timeline }: ReturnType<typeof bootedCluster>): T
 
 export interface Breakage {
   readonly name: string;
-  /** Default: `standard`. */
+  /** Default: `SMALL_CLUSTER`. */
   readonly preset?: string;
   /** Edits the app's manifests before they are applied, or prepares the cluster. */
   readonly before?: (app: App, cluster: TestCluster) => void;
@@ -64,6 +64,9 @@ export interface Breakage {
   readonly healsInSeconds?: number;
 }
 
+/** Three nodes and one etcd member. Three members would cause most of the events. */
+export const SMALL_CLUSTER = 'standard+single-cp';
+
 const STARTUP_IN_SECONDS = 20;
 
 /** Set DIAGNOSIS_SEED to try other apps, and DIAGNOSIS_PRINT to read the chains. */
@@ -71,7 +74,8 @@ export const FIRST_SEED = Number(process.env['DIAGNOSIS_SEED'] ?? 1);
 
 function check(breakage: Breakage, seed: number): void {
   const app = generateApp(seed);
-  const cluster = startCluster(breakage.preset ?? 'standard', seed);
+  // With one seed for all clusters, each preset boots only once.
+  const cluster = startCluster(breakage.preset ?? SMALL_CLUSTER, FIRST_SEED);
   breakage.before?.(app, cluster);
   cluster.apply(app.manifests);
   if (breakage.after !== undefined) {

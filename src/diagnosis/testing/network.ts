@@ -3,8 +3,8 @@ import type { Node } from '../../kube/types/node.ts';
 import type { App, Draft } from './app.ts';
 import type { Breakage, TestCluster } from './breakage.ts';
 
-export const DNS = 'standard+dns';
-export const INGRESS = 'standard+dns+ingress';
+export const DNS = 'standard+dns+single-cp';
+export const INGRESS = 'standard+dns+ingress+single-cp';
 export const NETWORKING = 'networking.k8s.io/v1';
 export const HOST = 'shop.example';
 export const NODE_PORT = 30_500;

@@ -6,11 +6,14 @@ import { TimedSession } from './testing/timed-session.ts';
 const SECOND = 1_000_000;
 const CREATE = 'kubectl create deployment web --image=nginx:1.27';
 
+/** With one etcd member, an idle cluster has far fewer events to compute. */
+const open = (pace: 'step' | 'live') => TimedSession.open(pace, undefined, 'standard+single-cp');
+
 describe('Skip to the result', () => {
   test.each([CREATE, 'kubectl get nope', 'sleep 200'])(
     'goes to the exit of %s and stays paused',
     async (line) => {
-      const page = await TimedSession.open('step');
+      const page = await open('step');
       await skipToResult(page.session, await page.type(line));
       expect(page.logs().at(-1)).toMatchObject({ stream: 'exit', atUs: page.session.playhead.us });
       expect(page.session.state).toMatchObject({ pace: 'step', playing: false });
@@ -18,7 +21,7 @@ describe('Skip to the result', () => {
   );
 
   test('goes to the next output of a watch, and says so when there is none', async () => {
-    const page = await TimedSession.open('step');
+    const page = await open('step');
     const prompt = await page.type('kubectl get namespaces -w');
     await skipToResult(page.session, prompt);
     expect(page.logs().at(-1)?.text).toContain('kube-system');
@@ -31,7 +34,7 @@ describe('Skip to the result', () => {
   test.each([0, SECOND])(
     'one press of "To the latest moment", %i µs back, finishes a command',
     async (backInUs) => {
-      const page = await TimedSession.open('step');
+      const page = await open('step');
       await page.type(`${CREATE} && kubectl rollout status deployment/web`);
       page.session.playhead.seek(page.session.playhead.us - backInUs);
       await goToLatest(page.session);
@@ -52,13 +55,13 @@ describe('Skip ahead', () => {
   }
 
   test('is not offered in an idle cluster, which is not computed far ahead', async () => {
-    const page = await TimedSession.open('live');
+    const page = await open('live');
     expect((await skip(page)).target).toBeUndefined();
     expect(page.session.trace.frontierUs - page.session.playhead.us).toBeLessThan(5 * SECOND);
   });
 
   test('goes to the end of a sleep', async () => {
-    const page = await TimedSession.open('live');
+    const page = await open('live');
     await page.type('sleep 30');
     expect((await skip(page)).seconds).toBeCloseTo(29, 0);
     expect(page.logs().at(-1)?.stream).toBe('exit');
@@ -66,7 +69,7 @@ describe('Skip ahead', () => {
   });
 
   test('goes to the end of an image pull, and then of a grace period', async () => {
-    const page = await TimedSession.open('live');
+    const page = await open('live');
     await page.type('kubectl run db --image=postgres:16 -- sleep 3600');
     await skip(page);
     expect(page.podPhases()).toEqual(['Running']);
@@ -77,7 +80,7 @@ describe('Skip ahead', () => {
   });
 
   test('skips the back-offs of a crash loop', async () => {
-    const page = await TimedSession.open('live');
+    const page = await open('live');
     await page.type('kubectl run crash --image=busybox:1.36 -- false');
     const skips = [];
     for (let i = 0; i < 12; i += 1) skips.push(await skip(page));
@@ -87,7 +90,7 @@ describe('Skip ahead', () => {
   });
 
   test('goes to the moment when a dead node is marked as not ready', async () => {
-    const page = await TimedSession.open('live');
+    const page = await open('live');
     await page.session.act({ kind: 'fault', fault: { kind: 'crash', part: 'kubelet/node-1' } });
     await page.wait(1, 100);
     const { target, seconds } = await skip(page);
@@ -96,7 +99,7 @@ describe('Skip ahead', () => {
   });
 
   test('ignores a target from a future that an action has replaced', async () => {
-    const page = await TimedSession.open('live');
+    const page = await open('live');
     await page.type('sleep 30');
     await page.wait(1, 100);
     const target = await findSkipTarget(page.session);

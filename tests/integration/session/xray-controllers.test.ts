@@ -6,6 +6,7 @@ import { runsOf } from '../../../src/ui/xray/controllers/runs.ts';
 import { parseAbout } from '../../../src/ui/trace/api-requests/about.ts';
 import { startRun, type XrayRun } from './xray-run.ts';
 
+const PRESET = 'standard+single-cp';
 const MANAGER = 'kube-controller-manager/cp-1';
 const TEMPLATE = `
   selector: { matchLabels: { app: NAME } }
@@ -28,7 +29,7 @@ const firstPod = ({ session }: XrayRun) =>
 const nameOf = (key: string) => key.split('/').at(-1);
 
 test('the ReplicaSet controller sees two of three Pods and creates one', async () => {
-  const run = await startRun();
+  const run = await startRun(PRESET);
   expect(matchingRuns(run.session.trace, parseAbout(''), run.session.playhead.us)).toEqual([]);
   await run.kubectl('create deployment shop --image=nginx:1.27 --replicas=3', 20);
   const deleted = firstPod(run);
@@ -58,7 +59,7 @@ test('the ReplicaSet controller sees two of three Pods and creates one', async (
 });
 
 test('every request of a rollout belongs to one reconcile, whose count is the controller’s own', async () => {
-  const run = await startRun();
+  const run = await startRun(PRESET);
   const { trace } = run.session;
   const startUs = run.session.playhead.us;
   await run.kubectl(
@@ -111,7 +112,7 @@ test('the cache is right when the write went through another kube-apiserver', as
 });
 
 test('a quota rejects the write, and the key backs off', async () => {
-  const run = await startRun();
+  const run = await startRun(PRESET);
   await run.kubectl('create quota small --hard=pods=2');
   await run.kubectl('create deployment shop --image=nginx:1.27 --replicas=4', 20);
   expect(shown(run)).toMatchObject({
@@ -123,7 +124,7 @@ test('a quota rejects the write, and the key backs off', async () => {
 });
 
 test('the other controllers compare their own figures', async () => {
-  const run = await startRun('standard+metrics');
+  const run = await startRun(`${PRESET}+metrics`);
   const claims =
     '  volumeClaimTemplates:\n  - metadata: { name: data }\n    spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }';
   await run.kubectl(

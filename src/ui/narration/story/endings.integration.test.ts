@@ -5,6 +5,9 @@ import { actionFromLine, openStoryHarness } from './testing/story-harness.ts';
 
 await loadCatalog('zh-CN');
 
+/** Three etcd members cause most events of an idle cluster, and no ending depends on them. */
+const openCluster = () => openStoryHarness(42, 'standard+single-cp');
+
 const WEB = 'name: web, image: "nginx:1.27"';
 const init = (rest: string) => `containers: [{${WEB}}], initContainers: [{name: prep, ${rest}}]`;
 const shell = (script: string) => `image: "busybox:1.36", command: [sh, -c, "${script}"]`;
@@ -17,7 +20,7 @@ const DEPLOYMENT = (spec: string) =>
 
 /** The sentences of the last of some lines, in English; in Chinese none may have a gap. */
 function toldOf(lines: readonly string[], manifest = ''): readonly string[] {
-  const play = openStoryHarness();
+  const play = openCluster();
   const all = lines.map((line) => play.tell(actionFromLine(line, play.roster, { 'it.yaml': manifest }), 1));
   const storySteps = all.at(-1) ?? [];
   // The diagnosis gives a slow start some time before it reports a problem.
@@ -153,7 +156,7 @@ test.each([
 
 /** The names of all endings up to an instant, with those of their second sentences where these are others. */
 function endingsOf(lines: readonly string[], untilUs: number, manifest = ''): readonly string[] {
-  const play = openStoryHarness();
+  const play = openCluster();
   for (const line of lines)
     play.tell(
       actionFromLine(line.startsWith('crash') ? line : `kubectl ${line}`, play.roster, {
