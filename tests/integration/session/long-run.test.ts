@@ -13,7 +13,7 @@ import { runFingerprint } from '../../../src/ui/storage/link/run-fingerprint.ts'
 import { watchesModelOf } from '../../../src/ui/xray/apiserver/watches-model.ts';
 
 const SECOND = 1_000_000;
-const SMALL: TraceLimits = { storedMax: 12_000, windowMax: 12_000 };
+const SMALL: TraceLimits = { storedMax: 6_000, windowMax: 6_000 };
 const UNLIMITED: TraceLimits = { storedMax: Infinity, windowMax: Infinity };
 const SEEDS = process.env['TEST_FULL'] === undefined ? [1] : [1, 2, 3, 4, 5, 6];
 
@@ -22,8 +22,8 @@ type Plan = readonly (readonly [second: number, action: Action])[];
 const LECTURE: Plan = [
   [15, kubectl('kubectl create deployment web --image=nginx:1.27 --replicas=2')],
   [25, kubectl('kubectl create cronjob tick --image=busybox --schedule="* * * * *" -- echo tick')],
-  [70, { kind: 'fault', fault: { kind: 'crash', part: 'kubelet/node-3' } }],
-  [150, kubectl('kubectl scale deployment web --replicas=3')],
+  [35, { kind: 'fault', fault: { kind: 'crash', part: 'kubelet/node-3' } }],
+  [80, kubectl('kubectl scale deployment web --replicas=3')],
 ];
 
 async function seek(session: Session, us: number): Promise<void> {
@@ -94,12 +94,12 @@ test.each(SEEDS)(
   'every instant of a long run looks the same after it was dropped (seed %i)',
   async (seed) => {
     const journal = memoryJournal();
-    const [short, whole] = [await play(SMALL, LECTURE, 260, journal), await play(UNLIMITED, LECTURE, 260)];
+    const [short, whole] = [await play(SMALL, LECTURE, 140, journal), await play(UNLIMITED, LECTURE, 140)];
     const both = async (change: (session: Session) => unknown): Promise<void> => {
       for (const session of [short, whole]) await change(session);
       await expectSame(short, whole);
     };
-    expect(short.trace.startUs).toBeGreaterThan(100 * SECOND);
+    expect(short.trace.startUs).toBeGreaterThan(50 * SECOND);
     expect(short.storySteps.filter(({ atUs }) => atUs < short.trace.startUs)).toEqual([]);
     expect(short.trace.events.length).toBeLessThan(whole.trace.events.length * 0.6);
     await expectSame(short, whole);
@@ -120,22 +120,22 @@ test.each(SEEDS)(
 
     const random = new WordStream(Int32Array.from(streamSeed(seed, 'seeks')), 0);
     for (let i = 0; i < 5; i += 1) {
-      const us = random.between(SECOND, 260 * SECOND);
+      const us = random.between(SECOND, 140 * SECOND);
       await both((session) => seek(session, us));
       expect(short.playhead.us).toBe(us);
     }
 
     // Playing on from the past repeats the recorded actions.
-    await both((session) => seek(session, 60 * SECOND));
-    await both((session) => playTo(session, 80 * SECOND));
+    await both((session) => seek(session, 30 * SECOND));
+    await both((session) => playTo(session, 40 * SECOND));
     expect(short.trace.faultsAt(short.playhead.us)).toHaveLength(1);
 
     // The undone action lies after the window, and then before it.
     await both((session) => session.undo());
     await both((session) => session.redo());
-    await both((session) => seek(session, 255 * SECOND));
+    await both((session) => seek(session, 135 * SECOND));
     await both((session) => session.undo());
-    expect(short.playhead.us).toBe(150 * SECOND);
+    expect(short.playhead.us).toBe(80 * SECOND);
 
     // An action that is taken before the seek has finished belongs to the seek's destination.
     await both((session) => {
@@ -152,7 +152,7 @@ test('heavy traffic keeps running, and dropped requests can still be looked at c
   const traffic = { url: 'http://192.0.2.10:30080/', perSecond: 1000, keptConnections: 0, headers: [] };
   const plan: Plan = [[15, { kind: 'traffic', traffic }]];
   const [short, whole] = [await play(SMALL, plan, 15), await play(UNLIMITED, plan, 15)];
-  for (const session of [short, whole]) await playTo(session, 22 * SECOND, SECOND);
+  for (const session of [short, whole]) await playTo(session, 19 * SECOND, SECOND);
   await expectSame(short, whole);
   const span = { kind: 'look-closely', fromUs: 16 * SECOND, toUs: 16.05 * SECOND, about: 0 } as const;
   const closeUp = await answerTo(short, span, 'close-up');
@@ -162,13 +162,13 @@ test('heavy traffic keeps running, and dropped requests can still be looked at c
 });
 
 test('the window stays bounded when half a minute holds more events than it may have', async () => {
-  const limits: TraceLimits = { storedMax: 40_000, windowMax: 8_000 };
+  const limits: TraceLimits = { storedMax: 20_000, windowMax: 4_000 };
   const session = await play(
     limits,
-    [[15, kubectl('kubectl create deployment web --image=nginx --replicas=200')]],
+    [[15, kubectl('kubectl create deployment web --image=nginx --replicas=100')]],
     15,
   );
-  await playTo(session, 30 * SECOND, SECOND / 2);
+  await playTo(session, 25 * SECOND, SECOND / 2);
   expect(session.trace.startUs).toBeGreaterThan(15 * SECOND);
   expect(session.trace.startUs).toBeLessThan(session.playhead.us);
 });

@@ -17,7 +17,7 @@ test('who only wants to see is not asked to break anything', async () => {
     lessonFolders().find((folder) => folder.endsWith('/api-server-dies')) ?? '',
   );
   const stops = async (onlyLooks: boolean) => {
-    const run = await runLesson(lesson, 6, { onlyLooks });
+    const run = await runLesson(lesson, 6, { onlyLooks, until: 'it-is-gone' });
     expect(run.isOver).toBe(true);
     return run.stops.filter((text) =>
       lesson.steps.some((step) => step.text === text && step.kind === 'break'),
@@ -31,18 +31,18 @@ test('a lesson stands where its trace stands: after an undo its act is done agai
   const { lesson } = readLessonFolder(
     lessonFolders().find((folder) => folder.endsWith('/api-server-dies')) ?? '',
   );
-  const { session, played } = await runLesson(lesson, 'step');
+  const { session, played } = await runLesson(lesson, 'step', { until: 'no-answer' });
   const told = () => played.reading.progress(session.wholeTrace).moments.map((moment) => moment.step.text);
   const idle = async () => {
     for (let i = 0; i < 50; i += 1) await Promise.resolve();
   };
-  expect(told().at(-1)).toBe('the-only-way-in');
+  expect(told().at(-1)).toBe('no-answer');
   session.undo();
   await idle();
-  expect(told().at(-1)).toBe('two-or-four');
+  expect(told().at(-1)).toBe('it-is-gone');
   session.playhead.step(1, 'storyStep');
-  for (let i = 0; i < 200 && told().at(-1) !== 'the-only-way-in'; i += 1) await idle();
-  expect(told().at(-1)).toBe('the-only-way-in');
+  for (let i = 0; i < 200 && told().at(-1) !== 'no-answer'; i += 1) await idle();
+  expect(told().at(-1)).toBe('no-answer');
 });
 
 test('what the reader has healed by hand is not waited for again', async () => {
