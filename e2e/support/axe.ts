@@ -12,13 +12,33 @@ const codes = translationFiles('en').flatMap((file) =>
 );
 const areas = [...new Set(codes.map((code) => code.slice(0, code.indexOf('.'))))];
 
+const AXE_SOURCE = readFileSync(join(ROOT, 'node_modules/axe-core/axe.min.js'), 'utf8');
+const GRAVE_IMPACTS = ['serious', 'critical'];
+
+interface AxeWindow {
+  readonly axe: { readonly _audit: { readonly rules: readonly { id: string; impact?: string }[] } };
+}
+
+/** Loads axe once per document, and returns the rules whose findings are never serious. */
+async function loadAxe(page: Page): Promise<string[]> {
+  if (!(await page.evaluate(() => Object.hasOwn(window, 'axe')))) await page.evaluate(AXE_SOURCE);
+  return page.evaluate((grave) => {
+    const { _audit: audit } = (window as unknown as AxeWindow).axe;
+    return audit.rules.flatMap(({ id, impact }) => (impact && !grave.includes(impact) ? [id] : []));
+  }, GRAVE_IMPACTS);
+}
+
 /** No finding of axe that is serious or critical, by all rules or by those that are named. */
 export async function expectAccessible(page: Page, place: string, rules?: string[]): Promise<void> {
-  // The page has no frames, which the other mode looks for in a page of its own each time; and nobody reads what passed.
-  const axe = new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ['violations'] });
-  const { violations } = await (rules === undefined ? axe : axe.withRules(rules)).analyze();
+  const minorRules = await loadAxe(page);
+  // With its own source, the builder would load axe twice for every scan.
+  const axe = new AxeBuilder({ page, axeSource: 'undefined' })
+    // The other mode opens an extra page for every scan, to collect results from frames.
+    .setLegacyMode()
+    .options({ resultTypes: ['violations'] });
+  const { violations } = await (rules ? axe.withRules(rules) : axe.disableRules(minorRules)).analyze();
   const grave = violations
-    .filter(({ impact }) => impact === 'serious' || impact === 'critical')
+    .filter(({ impact }) => GRAVE_IMPACTS.includes(impact ?? ''))
     .map(
       ({ id, nodes }) =>
         `${id}: ${nodes.map((node) => `${node.target.join(' ')} ${node.failureSummary ?? ''}`).join('\n  ')}`,
