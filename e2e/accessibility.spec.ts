@@ -23,8 +23,9 @@ const VIEWS: readonly { readonly name: string; readonly state: Partial<SessionSt
   { name: 'Trace', state: { depth: 3 } },
 ];
 
-/** The only rules that the language can affect. */
-const NAME_RULES = [
+/** The only rules that the theme or the language can affect. */
+const LOOK_RULES = [
+  'color-contrast',
   'button-name',
   'link-name',
   'input-button-name',
@@ -38,13 +39,19 @@ async function show(page: Page, state: Partial<SessionState>): Promise<void> {
   await settle(page);
 }
 
-async function expectAccessibleInEveryLook(page: Page, place: string): Promise<void> {
+const DARK_ENGLISH = { theme: 'dark', locale: 'en' } as const;
+const LIGHT_CHINESE = { theme: 'light', locale: 'zh-CN' } as const;
+
+/** Two scans cover both themes and both languages. */
+async function expectAccessibleInEveryLook(
+  page: Page,
+  place: string,
+  state: Partial<SessionState>,
+): Promise<void> {
+  await show(page, { ...state, ...DARK_ENGLISH });
   await expectAccessible(page, place);
-  await show(page, { theme: 'light' });
-  await expectAccessible(page, `${place}, light`, ['color-contrast']);
-  await show(page, { theme: 'dark', locale: 'zh-CN' });
-  await expectAccessible(page, `${place}, Chinese`, NAME_RULES);
-  await page.evaluate(() => window.__orrery.set({ locale: 'en' }));
+  await show(page, LIGHT_CHINESE);
+  await expectAccessible(page, `${place}, light and Chinese`, LOOK_RULES);
 }
 
 const runningAnimations = (page: Page): Promise<number> =>
@@ -62,17 +69,14 @@ test('every view is accessible in both themes and languages, with reduced motion
   });
 
   await test.step('axe finds nothing in any view', async () => {
-    await expectAccessibleInEveryLook(page, 'first screen');
+    await expectAccessibleInEveryLook(page, 'first screen', {});
     await computeFirstPodLifecycle(page);
     await goTo(page, POST);
-    for (const { name, state } of VIEWS) {
-      await show(page, state);
-      await expectAccessibleInEveryLook(page, name);
-    }
+    for (const { name, state } of VIEWS) await expectAccessibleInEveryLook(page, name, state);
   });
 
   await test.step('nothing moves by itself, and a message keeps its place within a step', async () => {
-    await show(page, { theme: 'light', depth: 2, bottomTab: 'terminal', splitTab: null });
+    await show(page, { theme: 'light', locale: 'en', depth: 2, bottomTab: 'terminal', splitTab: null });
     expect(await runningAnimations(page)).toBe(0);
     const place = () => page.getByRole('button', { name: /^POST .* from kubectl/ }).boundingBox();
     const before = await place();
