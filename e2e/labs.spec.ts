@@ -16,18 +16,22 @@ async function solutionOf(page: Page): Promise<string> {
   return step?.kind === 'run' ? step.line.trim() : '';
 }
 
-test('a student solves a lab with real kubectl and takes an exam, on accessible pages', async ({
-  page,
-  context,
-}) => {
+const endExam = (page: Page) =>
+  page.evaluate(() => window.__orreryLabs?.setState({ deadlineInMs: Date.now() }));
+
+async function expectLockedInSecondTab(page: Page): Promise<void> {
+  const second = await page.context().newPage();
+  await second.goto(page.url());
+  await expect(second.getByRole('alert')).toContainText('This lab is open in another tab');
+  await expectAccessible(second, 'a lab that is open in another tab');
+  await second.close();
+}
+
+test('a student solves a lab with real kubectl, on accessible pages', async ({ page }) => {
   const server = await startServer('scripts/cli/serve.ts');
   try {
     await test.step('a hint opens in view, beside the task', async () => {
       await page.setViewportSize({ width: 1280, height: 720 });
-      await page.goto(`${server.address}?mode=labs`);
-      await page.getByRole('searchbox', { name: 'Search labs' }).fill('refuses connections');
-      await page.locator('[data-lab="service-unreachable"]').click();
-      await expectAccessible(page, 'the lab index');
       await page.goto(`${server.address}?lab=service-unreachable&seed=1`);
       await waitForLab(page);
       await expectAccessible(page, 'a practice lab');
@@ -51,26 +55,26 @@ test('a student solves a lab with real kubectl and takes an exam, on accessible 
     await page.goto('about:blank');
     server.stop();
   }
-
-  await test.step('an exam is locked against a second tab, and ends with its results', async () => {
-    const { source } = splitLabFile('answer.lab', OWN_LAB);
-    const labs = [1, 2].map((seed) => ({ id: source.id, seed, source }));
-    await openRun(page, { title: 'Quiz', mode: 'exam', limitInSeconds: 1_800, labs });
-    await expectAccessible(page, 'an exam');
-    const second = await context.newPage();
-    await second.goto(page.url());
-    await expect(second.getByRole('alert')).toContainText('This lab is open in another tab');
-    await expectAccessible(second, 'a lab that is open in another tab');
-    await second.close();
-    await page.evaluate(() => window.__orreryLabs?.setState({ deadlineInMs: Date.now() }));
-    await expect(page.getByText('0 of 200 points')).toBeVisible();
-    await expectAccessible(page, 'the results');
-  });
 });
 
+// CI checks the same with the mock exam below.
+test('an exam of custom labs is locked against a second tab, and ends with its results', {
+  tag: '@full',
+}, async ({ page }) => {
+  const { source } = splitLabFile('answer.lab', OWN_LAB);
+  const labs = [1, 2].map((seed) => ({ id: source.id, seed, source }));
+  await openRun(page, { title: 'Quiz', mode: 'exam', limitInSeconds: 1_800, labs });
+  await expectAccessible(page, 'an exam');
+  await expectLockedInSecondTab(page);
+  await endExam(page);
+  await expect(page.getByText('0 of 200 points')).toBeVisible();
+  await expectAccessible(page, 'the results');
+});
+
+// The test stays in one document, because every load of Labs also boots the hidden Playground.
 test('a teacher makes a lab, assigns a mock exam and grades it, on accessible pages', async ({ page }) => {
   await test.step('the lab maker', async () => {
-    await page.goto('/?mode=playground');
+    await page.goto('/?mode=playground&exam=ckad-42');
     await waitForWorld(page);
     for (const line of [
       'kubectl create deployment web --image=nginx:lates',
@@ -85,11 +89,19 @@ test('a teacher makes a lab, assigns a mock exam and grades it, on accessible pa
     await expectAccessible(page, 'the lab maker');
   });
 
-  const link = await test.step('the exam coverage and the assignment form', async () => {
-    await page.goto('/?mode=labs&exam=ckad-42');
+  await test.step('the exam coverage and the lab index', async () => {
+    await page.evaluate(() => window.__orrery.set({ overlay: null, isInLabs: true }));
     await page.getByRole('radio', { name: 'Exam coverage' }).click();
+    await expect(page.getByText('Exam number 42')).toBeVisible();
     await expectAccessible(page, 'the exam coverage');
-    await page.evaluate(() => window.__orreryLabs?.setState({ page: 'assignments' }));
+    await page.getByRole('radio', { name: 'All labs' }).click();
+    await page.getByRole('searchbox', { name: 'Search labs' }).fill('refuses connections');
+    await page.locator('[data-lab="service-unreachable"]').click();
+    await expectAccessible(page, 'the lab index');
+  });
+
+  const link = await test.step('the assignment form', async () => {
+    await button(page, 'Create assignment').click();
     await page.getByRole('textbox', { name: 'Title' }).fill('Rehearsal');
     const field = page.getByRole('textbox', { name: 'Link to the assignment' });
     await page
@@ -105,7 +117,7 @@ test('a teacher makes a lab, assigns a mock exam and grades it, on accessible pa
   });
 
   const handIn = await test.step('a student’s failed task is in view on the results page', async () => {
-    await page.goto(link);
+    await page.evaluate((hash) => location.assign(hash), new URL(link).hash);
     await page.getByRole('textbox', { name: 'Your name' }).fill('Ada');
     await expectAccessible(page, 'the start of an assignment');
     await button(page, 'Start').click();
@@ -114,18 +126,21 @@ test('a teacher makes a lab, assigns a mock exam and grades it, on accessible pa
     await page.getByText('configmap/attempt created').first().waitFor({ state: 'attached' });
     await button(page, 'Flag').click();
     await expectAccessible(page, 'a mock exam');
-    await page.evaluate(() => window.__orreryLabs?.setState({ deadlineInMs: Date.now() }));
+    await expectLockedInSecondTab(page);
+    await endExam(page);
     await page.getByRole('region', { name: 'Result by domain' }).waitFor();
     const first = page.getByRole('row').nth(1);
     await expect(first).toContainText('Failed: ');
     await expect(first).toBeInViewport();
+    await expectAccessible(page, 'the results of a mock exam');
     const download = page.waitForEvent('download');
     await button(page, 'Save as file').click();
     return readFileSync(await (await download).path(), 'utf8');
   });
 
   await test.step('the table of hand-ins, with a copy and a damaged file', async () => {
-    await page.goto('/?mode=labs&page=grading');
+    await button(page, 'All labs').first().click();
+    await button(page, 'Grade hand-ins').click();
     const texts = { ada: handIn, copy: handIn.replace('"Ada"', '"Bob"'), cut: handIn.slice(0, 300) };
     await page.locator('main input[type="file"]').setInputFiles(
       Object.entries(texts).map(([name, text]) => ({
