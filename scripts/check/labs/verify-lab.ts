@@ -1,5 +1,5 @@
 /** Plays one variant of a lab without a page, and reports what is wrong with it. */
-import { createTimeline, createWorld } from '../../../src/engine/world/world.ts';
+import { bootedCluster } from '../../../src/engine/world/testing/booted-cluster.ts';
 import { checkLab } from '../../../src/host/grader/grader.ts';
 import { type CommandResult, HiddenBranch, retargetIn } from '../../../src/host/grader/hidden-branch.ts';
 import { reportOn } from '../../../src/host/node/diagnose-scenario.ts';
@@ -10,10 +10,15 @@ import {
   describeObservation,
   FAILURE_PARTS,
 } from '../../../src/labs/observations/describe.ts';
-import type { CheckResult, LabCondition, LabStep } from '../../../src/protocol/lab.ts';
+import type { CheckResult, LabCheck, LabCondition, LabStep } from '../../../src/protocol/lab.ts';
 import { SETUP_SESSION } from '../../../src/protocol/terminal.ts';
 
 type Log = (text: string) => void;
+
+interface Submission extends Pick<Grade, 'passed' | 'results'> {
+  /** The IDs of the problems whose `fixed` conditions do not hold. */
+  readonly unfixed: readonly string[];
+}
 
 /** A script exits with the code of its last command, so an earlier failure only shows in the output. */
 const ERROR_LINE = /^(error: |Error from server|The \w+ ".*" is invalid)|: (command )?not found$/m;
@@ -41,8 +46,8 @@ function reportOf({ checks }: Lab, result: CheckResult): string {
 
 /** The cluster as the student finds it. */
 export function setUpLab(lab: Lab): HiddenBranch {
-  const world = createWorld(lab.world.preset, lab.world.seed);
-  const timeline = createTimeline(world);
+  const bootedUs = lab.setup[0]?.atUs ?? lab.startUs;
+  const { world, timeline } = bootedCluster(lab.world.preset, lab.world.seed, bootedUs);
   for (const { atUs, action } of lab.setup) {
     timeline.run(atUs);
     timeline.act(atUs, retargetIn(timeline, action));
@@ -68,6 +73,19 @@ function* setupProblems(lab: Lab, { timeline }: HiddenBranch): Iterable<string> 
   }
 }
 
+const checkOf = (id: string, conditions: readonly LabCondition[]): LabCheck => ({
+  id,
+  experiment: [],
+  withinUs: 0,
+  conditions,
+});
+
+/** The grader also tests a check at the start, unless it has an experiment. Only the score needs that. */
+const unscored = (check: LabCheck): LabCheck => ({
+  ...check,
+  experiment: [{ kind: 'wait', durationInUs: 0 }, ...check.experiment],
+});
+
 class Trial {
   readonly lab: Lab;
   readonly start: HiddenBranch;
@@ -79,22 +97,27 @@ class Trial {
     this.log = log;
   }
 
-  results({ world, timeline, nowUs }: HiddenBranch, isFinal: boolean, checks = this.checks()) {
+  private results({ world, timeline, nowUs }: HiddenBranch, isFinal: boolean, checks: readonly LabCheck[]) {
     return checkLab(world, timeline, { checks, startUs: this.lab.startUs, atUs: nowUs, isFinal });
   }
 
-  private checks(): Parameters<typeof checkLab>[2]['checks'] {
-    return this.lab.checks;
+  holdsAtStart(conditions: readonly LabCondition[]): CheckResult {
+    return this.results(this.start, false, [checkOf('start', conditions)])[0] as CheckResult;
   }
 
-  holds(conditions: readonly LabCondition[], branch: HiddenBranch): CheckResult {
-    return this.results(branch, false, [
-      { id: 'fixed', experiment: [], withinUs: 0, conditions },
-    ])[0] as CheckResult;
+  /** Submits the cluster as the student finds it. */
+  gradeAtStart(): Grade {
+    this.log?.('-- doing nothing');
+    return this.gradeFrom(this.results(this.start, true, this.lab.checks));
   }
 
-  /** Takes the steps as a student would, and submits. */
-  attempt(name: string, steps: readonly LabStep[]): { branch: HiddenBranch; grade: Grade } | string {
+  private gradeFrom(results: readonly CheckResult[]): Grade {
+    for (const result of results) this.log?.(reportOf(this.lab, result));
+    return gradeOf(this.lab, results, 0);
+  }
+
+  /** Takes the steps as a student would, and submits. The grader also tests which of `toFix` are fixed. */
+  attempt(name: string, steps: readonly LabStep[], toFix: readonly LabProblem[] = []): Submission | string {
     this.log?.(`-- ${name}`);
     const branch = this.start.fork();
     const failed = branch.play(steps, 't1', (result) => {
@@ -102,24 +125,26 @@ class Trial {
       return hasFailed(result);
     });
     if (failed !== undefined) return `${name}: "${failed.line}" fails: ${failed.output}`;
-    const grade = gradeOf(this.lab, this.results(branch, true), 0);
-    for (const result of grade.results) this.log?.(reportOf(this.lab, result));
-    return { branch, grade };
+    const { checks } = this.lab;
+    const fixedChecks = toFix.map(({ id, fixed }) => checkOf(id, fixed));
+    const all = this.results(branch, true, [...checks, ...fixedChecks].map(unscored));
+    const { passed, results } = this.gradeFrom(all.slice(0, checks.length));
+    const unfixed = all.slice(checks.length).flatMap((result) => (result.passed ? [] : [result.id]));
+    return { passed, results, unfixed };
   }
 }
 
 function* startProblems(trial: Trial): Iterable<string> {
-  const { lab, start } = trial;
-  const idle = trial.attempt('doing nothing', []);
-  if (typeof idle === 'string') return yield idle;
-  if (idle.grade.score > 0) yield `doing nothing scores ${idle.grade.score} points`;
+  const { lab } = trial;
+  const idle = trial.gradeAtStart();
+  if (idle.score > 0) yield `doing nothing scores ${idle.score} points`;
   const isGuard = ({ id }: CheckResult) => lab.checks.some((check) => check.id === id && check.isGuard);
-  const broken = failuresIn(idle.grade.results.filter(isGuard));
+  const broken = failuresIn(idle.results.filter(isGuard));
   if (broken !== '') yield `a guard fails at the start: ${broken}`;
   for (const { id, fixed, clue } of lab.problems) {
-    if (trial.holds(fixed, start).passed) yield `"${id || 'the task'}" is already solved at the start`;
+    if (trial.holdsAtStart(fixed).passed) yield `"${id || 'the task'}" is already solved at the start`;
     if (clue === null) continue;
-    const shown = trial.holds([{ kind: 'command', ...clue, files: {}, exit: ['*'], omits: [] }], start);
+    const shown = trial.holdsAtStart([{ kind: 'command', ...clue, files: {}, exit: ['*'], omits: [] }]);
     if (!shown.passed) yield `the clue of "${id}" does not show: ${describeObservation(shown, 'en')}`;
   }
 }
@@ -132,13 +157,10 @@ function* solutionProblems(trial: Trial): Iterable<string> {
   const count = Math.max(...problems.map(({ solutions }) => solutions.length));
   for (let index = 0; index < count; index += 1) {
     const name = `solution ${index + 1}`;
-    const tried = trial.attempt(name, solutionOf(problems, index));
+    const tried = trial.attempt(name, solutionOf(problems, index), problems);
     if (typeof tried === 'string') yield tried;
-    else if (tried.grade.passed) {
-      tried.branch.wait(30_000_000);
-      for (const { id, fixed } of problems)
-        if (!trial.holds(fixed, tried.branch).passed) yield `${name} passes, but "${id}" is not "fixed"`;
-    } else yield `${name} does not pass: ${failuresIn(tried.grade.results)}`;
+    else if (tried.passed) yield* tried.unfixed.map((id) => `${name} passes, but "${id}" is not "fixed"`);
+    else yield `${name} does not pass: ${failuresIn(tried.results)}`;
   }
 }
 
@@ -157,7 +179,7 @@ function* cheatProblems(trial: Trial): Iterable<string> {
       const lenient = others.map((step) => (step.kind === 'run' ? { ...step, mayFail: true } : step));
       const tried = trial.attempt(name, [...lenient, ...steps]);
       if (typeof tried === 'string') yield tried;
-      else if (tried.grade.passed) yield `${name} passes`;
+      else if (tried.passed) yield `${name} passes`;
     }
   }
 }
@@ -168,7 +190,7 @@ export function verifyLateSolution(lab: Lab, log?: Log): readonly string[] {
   const delay = { kind: 'wait', durationInUs: lab.minutes * 60_000_000 } as const;
   const tried = new Trial(lab, log).attempt(name, [delay, ...solutionOf(lab.problems, 0)]);
   if (typeof tried === 'string') return [tried];
-  return tried.grade.passed ? [] : [`${name} does not pass: ${failuresIn(tried.grade.results)}`];
+  return tried.passed ? [] : [`${name} does not pass: ${failuresIn(tried.results)}`];
 }
 
 export function verifyLab(lab: Lab, log?: Log): readonly string[] {
