@@ -1,5 +1,6 @@
 /** Playground work of commit 43624241 with a bare `kubectl drain`, which fails on today's kubeadm cluster. */
 import { expect, test } from 'vitest';
+import { recordCoarseViewStates } from '../../../src/host/testing/coarse-view-states.ts';
 import type { RestoreSessionBanner } from '../../../src/ui/session/banners.ts';
 import { currentMomentRecord } from '../../../src/ui/session/current-moment.ts';
 import type { Session } from '../../../src/ui/session/session.ts';
@@ -13,6 +14,8 @@ import {
 import type { SharedMoment } from '../../../src/ui/storage/shared-moment.ts';
 import { type Database, openPage, openSaved, openShared, settled, transcriptOf } from './open-session.ts';
 import { releasedData, type StorageItems } from './released-data.ts';
+
+recordCoarseViewStates();
 
 const OLD = releasedData('43624241', 'kubeadm-session') as {
   readonly link: string;

@@ -1,5 +1,6 @@
 /** Links, saved work and drafts from the built page of commit 02c540e0. */
 import { expect, test } from 'vitest';
+import { recordCoarseViewStates } from '../../../src/host/testing/coarse-view-states.ts';
 import type { Session } from '../../../src/ui/session/session.ts';
 import { Drafts } from '../../../src/ui/storage/drafts.ts';
 import { runFingerprint } from '../../../src/ui/storage/link/run-fingerprint.ts';
@@ -8,6 +9,8 @@ import { decodeMomentFile, decodeMomentHash } from '../../../src/ui/storage/link
 import { RecordStore } from '../../../src/ui/storage/record-store.ts';
 import { type Database, openSaved, openShared, settled, transcriptOf } from './open-session.ts';
 import { fillDatabase, releasedData, type StorageItems, stubBrowser } from './released-data.ts';
+
+recordCoarseViewStates();
 
 interface Run {
   readonly link: string;

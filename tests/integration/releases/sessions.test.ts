@@ -1,9 +1,12 @@
 /** A Playground session of commit 43624241, with files, an editor, a fault, two branches and an undone action. */
 import { expect, test } from 'vitest';
+import { recordCoarseViewStates } from '../../../src/host/testing/coarse-view-states.ts';
 import { decodeShareCode } from '../../../src/ui/storage/link/share-code.ts';
 import { decodeMomentFile, decodeMomentHash } from '../../../src/ui/storage/link/url-hash.ts';
 import { type Database, openSaved, openShared, settled, transcriptOf } from './open-session.ts';
 import { releasedData, type StorageItems } from './released-data.ts';
+
+recordCoarseViewStates();
 
 const OLD = releasedData('43624241', 'session') as {
   readonly link: string;

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
-import { createTimeline, createWorld } from '../../../src/engine/world/world.ts';
+import { bootedCluster } from '../../../src/engine/world/testing/booted-cluster.ts';
 import { faultTesterOf } from '../../../src/host/fault-test/fault-test.ts';
 import { HiddenBranch } from '../../../src/host/grader/hidden-branch.ts';
+import { recordCoarseViewStates } from '../../../src/host/testing/coarse-view-states.ts';
 import { type FaultFailure, TESTED_FAULTS } from '../../../src/protocol/addons/fault-test.ts';
 import { branchRecord } from '../../../src/ui/session/current-moment.ts';
 import { TimedSession } from '../../../src/ui/session/testing/timed-session.ts';
@@ -20,13 +21,15 @@ import {
 import { playedSteps } from '../../../src/ui/addons/extensions/controller/steps/verdict.ts';
 import { POOL_FILES, POOL_LINE } from '../../../src/ui/addons/extensions/controller/testing/pool.ts';
 
+recordCoarseViewStates();
+
 const { source, trials } = examples[0] as Example;
 const create = trials[0] as Trial;
 const fixed = source.replace(`generateName: name + '-'`, 'name');
 
 function testerOf(code: string, line = create.line, sample?: string) {
-  const world = createWorld('nodes-1', 1);
-  const branch = new HiddenBranch(world, createTimeline(world), 4e6);
+  const { world, timeline } = bootedCluster('nodes-1+single-cp', 1, 4e6);
+  const branch = new HiddenBranch(world, timeline, 4e6);
   const files = { ...create.files, ...POOL_FILES, 'c.js': code };
   branch.run({ kind: 'kubectl', session: 't1', line: `orrery load c.js; ${line}`, files }, 60e6);
   branch.wait(10e6);

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { recordCoarseViewStates } from '../../../src/host/testing/coarse-view-states.ts';
 import { engineIdle, openSession } from '../../../src/host/testing/whole-session.ts';
 import type { Pod } from '../../../src/kube/types/pod.ts';
 import { openAsBranch } from '../../../src/app/share/open-as-branch.ts';
@@ -18,6 +19,8 @@ import {
 } from '../../../src/ui/storage/link/url-hash.ts';
 import type { SharedMoment } from '../../../src/ui/storage/shared-moment.ts';
 import { parseDatabaseContents } from '../../../src/ui/storage/storage-format.ts';
+
+recordCoarseViewStates();
 
 /** `current` and `steps` are the IndexedDB records. `transcript` is what the terminal showed in that release. */
 interface Fixture {

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import manifest from '../../../package.json' with { type: 'json' };
 import { releaseFingerprint } from '../../../scripts/build/release-plugin.ts';
+import { recordCoarseViewStates } from '../../../src/host/testing/coarse-view-states.ts';
 import { afterFirstPod, engineIdle, openSession } from '../../../src/host/testing/whole-session.ts';
 import { currentMomentRecord } from '../../../src/ui/session/current-moment.ts';
 import { compareRuns } from '../../../src/ui/session/open-moment.ts';
@@ -15,6 +16,8 @@ import {
   encodeMomentHash,
 } from '../../../src/ui/storage/link/url-hash.ts';
 import type { SharedMoment } from '../../../src/ui/storage/shared-moment.ts';
+
+recordCoarseViewStates();
 
 const CURRENT = `${manifest.version}+${releaseFingerprint()}`;
 

@@ -1,11 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { testSize } from '../../../src/base/testing/test-size.ts';
+import { recordCoarseViewStates } from '../../../src/host/testing/coarse-view-states.ts';
 import type { SessionRecord } from '../../../src/protocol/action.ts';
 import { encodeMomentHash, decodeMomentHash } from '../../../src/ui/storage/link/url-hash.ts';
 import { toMomentRecord } from '../../../src/ui/storage/link/moment-record.ts';
 import { localProvenance } from '../../../src/ui/storage/link/run-fingerprint.ts';
 import { SessionHost } from '../../../src/host/worker/session-host.ts';
 import { Monkey } from '../../../src/host/testing/monkey.ts';
+
+recordCoarseViewStates();
 
 /** `MOMENTS=200 npx vitest run shared-moments` shares more of them. */
 const MOMENTS = testSize('MOMENTS', 20, 100);
