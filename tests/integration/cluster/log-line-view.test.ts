@@ -18,7 +18,7 @@ spec:
 `;
 
 function shop(manifest = SHOP) {
-  const world = terminal('standard+dns+logs');
+  const world = terminal('standard+dns+logs+single-cp');
   const { timeline } = world;
   world.wait(40);
   world.apply(manifest);

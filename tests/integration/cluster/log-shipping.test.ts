@@ -30,7 +30,7 @@ const SHOUTS =
 
 /** A cluster with shippers, whose Logstash prints what it gets. `settings` are put below those of Filebeat. */
 function shipping(settings = '', without = '') {
-  const world = terminal('standard+dns');
+  const world = terminal('standard+dns+single-cp');
   const pipeline = 'input { beats { port => 5044 } } output { stdout { codec => json_lines } }';
   const objects = logShippingObjects().map(({ object }) => {
     const data = object['data'] as Readonly<Record<string, string>> | undefined;
