@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'vite';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { type Loader, lazyModulesOf } from '../../src/engine/world/lazy-modules.ts';
 import { PRESET_SETTINGS } from '../../src/engine/world/preset-settings.ts';
 import type * as FirstCode from '../../src/host/testing/worker-core-entry.ts';
 import { RELEASE_MANIFESTS } from '../../src/protocol/addons/release-manifests.ts';
@@ -44,19 +45,30 @@ function freshEngine(name: string): Promise<Engine> {
   return import(/* @vite-ignore */ pathToFileURL(join(OUT, name, 'engine.mjs')).href) as Promise<Engine>;
 }
 
+const started = new Map<Engine, readonly Loader[]>();
+
+/** Reuses an engine if it has loaded nothing but what this preset loads first, since a fresh one takes seconds. */
+async function engineFor(preset: string): Promise<Engine> {
+  const first = lazyModulesOf(preset, 'first');
+  const reusable = [...started].find(([, loaded]) => loaded.every((loader) => first.includes(loader)));
+  const engine = reusable?.[0] ?? (await freshEngine(preset));
+  started.set(engine, first);
+  return engine;
+}
+
 test.each([
   'standard',
   'ha',
-  'ingress',
   'cloud',
+  ...ADD_ON_PRESETS,
+  'ingress',
   'ipvs',
   'nftables',
   'kubeadm',
-  ...ADD_ON_PRESETS,
   'federation',
   'standard+runtimes',
 ])('a world "%s" begins with the code that is loaded first', async (preset) => {
-  const engine = await freshEngine(preset);
+  const engine = await engineFor(preset);
   await engine.loadLazyModules(preset, 'first');
   const timeline = engine.createTimeline(engine.createWorld(preset, 1));
   timeline.run(BEGINNING_IN_US);

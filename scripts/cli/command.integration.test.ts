@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { IS_FULL_RUN } from '../../src/base/testing/test-size.ts';
 import { type CommandSpec, ROOT_COMMAND } from '../../src/host/node/cli-commands.ts';
+import { diagnoseScenario } from '../../src/host/node/diagnose-scenario.ts';
 import { listText, sampleObjects } from '../../src/snapshot/sample.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
@@ -60,11 +61,11 @@ describe('kube-orrery', () => {
   );
 
   test('diagnose prints one root cause for a fault and none once it is healed, and exits with 0', () => {
-    const args = [entry, 'diagnose', 'src/engine/world/scenarios/scheduler-stopped.yaml'];
-    const broken = run([...args, '--until', '11s']);
+    const file = 'src/engine/world/scenarios/scheduler-stopped.yaml';
+    const broken = run([entry, 'diagnose', file, '--until', '11s']);
     expect(broken.status).toBe(0);
     expect(broken.stdout.match(/^Root cause:.*/gm)).toEqual([expect.stringContaining('kube-scheduler/cp-1')]);
-    expect(run(args)).toMatchObject({ status: 0, stdout: 'No problems found.\n' });
+    expect(diagnoseScenario(join(ROOT, file), { seed: '42', until: undefined })).toBe('No problems found.\n');
   });
 
   test('diagnose explains a snapshot from a file, a folder or standard input', () => {
@@ -86,7 +87,8 @@ describe('kube-orrery', () => {
     });
   });
 
-  test.each([['sim'], ['diagnose'], ['serve', '--scenario']])(
+  // Each loads the engine. releases/command-line checks `sim` and `diagnose` without a new process.
+  test.each([['serve', '--scenario'], ...(IS_FULL_RUN ? [['sim'], ['diagnose']] : [])])(
     '%s names the line of a bad scenario',
     (...args) => {
       const { status, stdout, stderr } = run([entry, ...args, 'package.json']);
@@ -112,16 +114,24 @@ describe('kube-orrery', () => {
   });
 });
 
-const USER_SCRIPTS = ['start', 'sim', 'diagnose', 'serve', 'lessons'];
+const QUICK_SCRIPTS = ['start', 'diagnose'];
 /** Each takes seconds to load, so only the full run starts them. */
-const DEVELOPER_SCRIPTS = ['captions', 'offline', 'hashes', 'conformance', 'vectors', 'bench', 'pictures'];
+const SLOW_SCRIPTS = [
+  'sim',
+  'serve',
+  'lessons',
+  'captions',
+  'offline',
+  'hashes',
+  'conformance',
+  'vectors',
+  'bench',
+  'pictures',
+];
 
-test.each([...USER_SCRIPTS, ...(IS_FULL_RUN ? DEVELOPER_SCRIPTS : [])])(
-  'npm run %s answers --help',
-  (name) => {
-    const [loader, ...args] = (manifest.scripts[name] ?? '').split(' ');
-    const { status, stdout } = run([...args, '--help'], {}, loader);
-    expect(stdout).toContain(`Usage: npm ${name === 'start' ? name : `run ${name}`} -- [options]`);
-    expect(status).toBe(0);
-  },
-);
+test.each([...QUICK_SCRIPTS, ...(IS_FULL_RUN ? SLOW_SCRIPTS : [])])('npm run %s answers --help', (name) => {
+  const [loader, ...args] = (manifest.scripts[name] ?? '').split(' ');
+  const { status, stdout } = run([...args, '--help'], {}, loader);
+  expect(stdout).toContain(`Usage: npm ${name === 'start' ? name : `run ${name}`} -- [options]`);
+  expect(status).toBe(0);
+});
