@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
+import { IS_FULL_RUN } from '../../src/base/testing/test-size.ts';
 import { hasOracle, playCases } from '../../src/kube/testing/vectors.ts';
 import { defaultVectors, playFile } from './vector-files.ts';
 import reached from './vectors-reached.json' with { type: 'json' };
@@ -55,6 +56,10 @@ describe('npm run vectors', () => {
     const missing = run('--dir', join(directory, 'missing'));
     expect([missing.status, missing.stdout]).toEqual([2, '']);
     expect(missing.stderr).toContain('There is no directory');
+  });
+
+  // Each run loads every adapter, which takes seconds.
+  test.runIf(IS_FULL_RUN)('refuses an unknown flag, and a name that no file has', () => {
     expect(run('--dri', directory).status).toBe(2);
     expect(run('--dir', directory, '--only', 'nothing').stderr).toContain('holds no cases named "nothing"');
   });

@@ -25,7 +25,7 @@ import type { Action, JournalEntry } from '../../../src/protocol/action.ts';
 import { ADD_ONS } from '../../../src/protocol/presets.ts';
 
 const SEEDS = Array.from({ length: testSize('CHECKPOINT_SEEDS', 1, 2) }, (_, i) => i + 1);
-const CUTS = 4;
+const CUTS = IS_FULL_RUN ? 4 : 2;
 const SCENARIOS = new URL('../../../src/engine/world/scenarios/', import.meta.url);
 const QUICK_SCENARIOS = ['preemption.yaml', 'view-only-dashboard.yaml'];
 const QUICK_PRESETS = ['nodes-1+dns+prometheus+ipvs', 'ha+nftables+docker', 'kubeadm', 'federation'];

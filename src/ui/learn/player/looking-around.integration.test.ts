@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { expectedAnswers, lessonFolders, readLessonFolder } from '../../../../scripts/build/lesson-files.ts';
+import { IS_FULL_RUN } from '../../../base/testing/test-size.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { verdictOf } from '../../../lessons/format/measure.ts';
 import { commandsIn } from '../../trace/terminal-commands.ts';
@@ -63,37 +64,43 @@ test('some lessons have a task', () => {
   expect(WITH_TASK.length).toBeGreaterThanOrEqual(7);
 });
 
-test.each(WITH_TASK)('$id: looking around neither cancels nor solves the task', async (lesson) => {
-  const { session, progress, step, commands, enter, play, goToTask } = await open(lesson);
-  const solution = await goToTask();
-  const task = step();
-  const before = commands().length;
-  expect(
-    commands().map(({ exit }) => exit?.text),
-    'the lesson interrupts none of its own commands',
-  ).not.toContain('130');
-  const lines = ['kubectl get rs', 'kubectl -n default get pods | wc -l', 'kubectl auth can-i get pods'];
-  for (const line of lines) {
-    await enter(line);
-    expect(commands().at(-1)).toMatchObject({ prompt: { text: line }, exit: { text: '0' } });
-    expect(session.playhead.playing).toBe(false);
-  }
-  session.playhead.play();
-  await play(100);
-  expect(
-    commands()
-      .slice(before)
-      .map(({ prompt }) => prompt.text),
-  ).toEqual(lines);
-  expect([step(), progress().triedAtUs]).toEqual([task, 0]);
+/** The pins run the solution of every task. */
+const IN_EVERY_RUN = ['how-everyone-knows', 'typo-in-a-selector', 'let-in-not-drawn-in'].map(lessonNamed);
 
-  await enter(solution.line);
-  expect(commands().at(-1)?.exit?.text).toBe('0');
-  session.playhead.setPace({ speed: 20 });
-  await play(2_000, () => step() !== task);
-  expect(step()).toBe(lesson.steps[lesson.steps.findIndex((one) => one === task) + 1]);
-  expect(session.state.branches).toHaveLength(1);
-});
+test.each(IS_FULL_RUN ? WITH_TASK : IN_EVERY_RUN)(
+  '$id: looking around neither cancels nor solves the task',
+  async (lesson) => {
+    const { session, progress, step, commands, enter, play, goToTask } = await open(lesson);
+    const solution = await goToTask();
+    const task = step();
+    const before = commands().length;
+    expect(
+      commands().map(({ exit }) => exit?.text),
+      'the lesson interrupts none of its own commands',
+    ).not.toContain('130');
+    const lines = ['kubectl get rs', 'kubectl -n default get pods | wc -l', 'kubectl auth can-i get pods'];
+    for (const line of lines) {
+      await enter(line);
+      expect(commands().at(-1)).toMatchObject({ prompt: { text: line }, exit: { text: '0' } });
+      expect(session.playhead.playing).toBe(false);
+    }
+    session.playhead.play();
+    await play(100);
+    expect(
+      commands()
+        .slice(before)
+        .map(({ prompt }) => prompt.text),
+    ).toEqual(lines);
+    expect([step(), progress().triedAtUs]).toEqual([task, 0]);
+
+    await enter(solution.line);
+    expect(commands().at(-1)?.exit?.text).toBe('0');
+    session.playhead.setPace({ speed: 20 });
+    await play(2_000, () => step() !== task);
+    expect(step()).toBe(lesson.steps[lesson.steps.findIndex((one) => one === task) + 1]);
+    expect(session.state.branches).toHaveLength(1);
+  },
+);
 
 describe('at a task', () => {
   const lesson = lessonNamed('how-everyone-knows');

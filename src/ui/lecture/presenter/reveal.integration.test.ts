@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { lessonFolders, readLessonFolder } from '../../../../scripts/build/lesson-files.ts';
+import { IS_FULL_RUN } from '../../../base/testing/test-size.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 import { storyStepAt } from '../../narration/story-step.ts';
 import { pendingVerdict } from '../../learn/player/pending-verdict.ts';
@@ -38,7 +39,7 @@ async function present(id: string, lesson = lessonNamed(id)) {
   return { lesson, session, screen, next };
 }
 
-test.each(['kube-proxy-stopped', 'canary', 'how-the-scheduler-chooses'])(
+test.each(['kube-proxy-stopped', 'how-the-scheduler-chooses', ...(IS_FULL_RUN ? ['canary'] : [])])(
   'the clicker shows every step of %s, and the answer to each question once',
   async (id) => {
     const { lesson, screen, next } = await present(id);

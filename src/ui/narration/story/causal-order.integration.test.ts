@@ -1,7 +1,10 @@
 import { describe, expect, test } from 'vitest';
+import { testSize } from '../../../base/testing/test-size.ts';
 import { DEFAULT_WORLD } from '../../../protocol/default-world.ts';
 import type { Depth } from '../depth.ts';
 import { actionFromLine, openStoryHarness } from './testing/story-harness.ts';
+
+const SEEDS = Array.from({ length: testSize('STORY_SEEDS', 3, 6) }, (_, i) => i + 1);
 
 const LINES = [
   'kubectl run web --image=nginx:1.27',
@@ -32,7 +35,7 @@ function captionNames(preset: string, seed: number, depth: Depth): string[][] {
 
 // With three API servers, a watch event can overtake the response to kubectl.
 describe.each([DEFAULT_WORLD.preset, 'ha'])('in the cluster %s', (preset) => {
-  const cases = [1, 2, 3, 4, 5, 6].flatMap((seed) => ([1, 2] as const).map((depth) => ({ seed, depth })));
+  const cases = SEEDS.flatMap((seed) => ([1, 2] as const).map((depth) => ({ seed, depth })));
 
   test.each(cases)('causes come before their effects (seed $seed, depth $depth)', ({ seed, depth }) => {
     const runs = captionNames(preset, seed, depth);
