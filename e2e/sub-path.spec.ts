@@ -3,9 +3,11 @@ import { join } from 'node:path';
 import { preview } from 'vite';
 import { waitForWorld } from '../scripts/browser/moments.ts';
 import { readLessonFolder } from '../scripts/build/lesson-files.ts';
+import { playFirstPod, runAddOn } from './support/lazy-code.ts';
 import { expectCurrentRelease, shareLink } from './support/share.ts';
 import { expect, test } from './support/test-fixture.ts';
-import { actionCount, advanceBy, expectActionCount, hashesAt, nowUs } from './support/time.ts';
+import { throttleFrames } from './support/throttle-frames.ts';
+import { actionCount, advanceBy, hashesAt, nowUs } from './support/time.ts';
 
 const BASE = '/course/kube-orrery/';
 const LESSON = readLessonFolder(join(import.meta.dirname, '../src/lessons/content/node-unplugged')).lesson
@@ -13,7 +15,11 @@ const LESSON = readLessonFolder(join(import.meta.dirname, '../src/lessons/conten
 
 test.use({ serviceWorkers: 'allow' });
 
-test('the site works under a sub-path', async ({ page, context, browser }) => {
+test('the site works under a sub-path, also without a network after one visit', async ({
+  page,
+  context,
+  browser,
+}) => {
   const server = await preview({
     root: join(import.meta.dirname, '..'),
     configFile: false,
@@ -33,17 +39,14 @@ test('the site works under a sub-path', async ({ page, context, browser }) => {
 
     await page.goto(site);
     await waitForWorld(page);
+    await advanceBy(page, 0);
     expect(await page.evaluate(async () => (await navigator.serviceWorker.ready).scope)).toBe(site);
 
-    await test.step('the worker loads an add-on on demand', async () => {
-      await page.evaluate(() => window.__orrery.kubectl('kubectl run alerts --image=prom/alertmanager'));
-      await expectActionCount(page, 1);
-      await advanceBy(page, 12_000_000);
-      const pod = await page.evaluate(() => {
-        const { trace, playhead } = window.__orrery;
-        return JSON.stringify(trace.objectAt('pods/default/alerts', playhead.us));
-      });
-      expect(pod).toContain('startedAt');
+    await test.step('offline, the first Pod runs and the worker loads an add-on', async () => {
+      await context.setOffline(true);
+      await page.reload();
+      await playFirstPod(page);
+      await runAddOn(page);
     });
 
     await test.step('a share link opens in another profile', async () => {
@@ -51,18 +54,17 @@ test('the site works under a sub-path', async ({ page, context, browser }) => {
       expect(link.split('#')[0]).toBe(site);
       await expectCurrentRelease(link);
       const other = await browser.newPage({ serviceWorkers: 'block' });
+      await other.addInitScript(throttleFrames);
       await other.goto(link);
       await waitForWorld(other);
-      expect(await actionCount(other)).toBe(1);
+      expect(await actionCount(other)).toBe(2);
       const atUs = await nowUs(other);
       expect(await hashesAt(other, [atUs])).toEqual(await hashesAt(page, [atUs]));
       await other.close();
     });
 
     await test.step('a lesson opens offline', async () => {
-      await context.setOffline(true);
-      await page.reload();
-      await waitForWorld(page);
+      await page.evaluate(() => window.__orrery.set({ overlay: null }));
       await page.keyboard.press('Control+k');
       await page.getByRole('combobox').fill(LESSON.title);
       await page.getByRole('option', { name: LESSON.title }).first().click();

@@ -1,0 +1,22 @@
+/** Operations whose code the page and its worker load on demand. */
+import type { Page } from '@playwright/test';
+import { performAndAdvance, runPod } from '../../scripts/browser/moments.ts';
+import { expect } from './test-fixture.ts';
+
+export async function playFirstPod(page: Page): Promise<void> {
+  await runPod(page);
+  await page.getByRole('list', { name: 'Chapters' }).getByRole('button', { name: 'Running' }).click();
+  await expect(page.getByRole('region', { name: 'What happens and why' })).toContainText(
+    'Pod web is Running.',
+  );
+}
+
+export async function runAddOn(page: Page): Promise<void> {
+  const line = 'kubectl run alerts --image=prom/alertmanager';
+  await performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, 12_000_000);
+  const pod = await page.evaluate(() => {
+    const { trace, playhead } = window.__orrery;
+    return JSON.stringify(trace.objectAt('pods/default/alerts', playhead.us));
+  });
+  expect(pod).toContain('startedAt');
+}
