@@ -1,6 +1,6 @@
 /** Dragging, panning and zooming in the scene, with a mouse and by touch. */
 import type { Locator, Page } from '@playwright/test';
-import { performAndAdvance, waitForWorld } from '../scripts/browser/moments.ts';
+import { performAndAdvance } from '../scripts/browser/moments.ts';
 import { expectAccessible } from './support/axe.ts';
 import { waitForCamera } from './support/camera.ts';
 import { nodeOf } from './support/pods.ts';
@@ -152,8 +152,10 @@ test.describe('on a tablet', () => {
     await test.step('the first tap on a node previews a Binding, and the second creates it', async () => {
       const button = (name: string) => page.getByRole('button', { name, exact: true });
       await page.setViewportSize({ width: 1366, height: 768 });
-      await page.goto('/?mode=playground');
-      await waitForWorld(page);
+      await page.evaluate(() => window.__orrery.set({ faultMenu: null, selection: null }));
+      await button('Reset the layout').tap();
+      await button('Fit to view').tap();
+      await button('Skip to the Playground').tap();
       // The switch needs the height of the folded layout.
       await button('Fold').tap();
       await page.getByRole('switch', { name: 'By hand' }).tap();

@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { waitForWorld, runPod } from '../scripts/browser/moments.ts';
 import { expect, test } from './support/test-fixture.ts';
-import { actionCount, expectActionCount, advanceBy, hashesAt, nowUs } from './support/time.ts';
+import { actionCount, expectActionCount, advanceBy, nowUs } from './support/time.ts';
 
 /** The worker's add-on chunks. They are named after source files, and several add-ons use the same names. */
 const ADD_ON =
@@ -20,7 +20,6 @@ async function ask(page: Page, line: string, seconds: number): Promise<string> {
 /** Lets time pass behind the act of this number. */
 async function pass(page: Page, acts: number, seconds: number): Promise<void> {
   await expectActionCount(page, acts);
-  await hashesAt(page, [0]);
   await advanceBy(page, seconds * 1_000_000);
 }
 

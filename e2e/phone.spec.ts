@@ -1,7 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { goToStoryStep, runPod, settle, waitForWorld } from '../scripts/browser/moments.ts';
 import { showSceneFrame, waitForFirstPage } from '../scripts/browser/scene.ts';
-import { skipFirstPage } from '../scripts/browser/skip-first-page.ts';
 import { smallTexts } from '../scripts/browser/small-texts.ts';
 import { textProblems } from '../scripts/browser/text-problems.ts';
 import { waitForCamera } from './support/camera.ts';
@@ -50,9 +49,8 @@ test('the first Pod can be followed on a phone', async ({ page }) => {
   await test.step('a Pod in the user’s own cluster is readable up to Running', async () => {
     await page.setViewportSize({ width: 390, height: 844 });
     await page.emulateMedia({ reducedMotion: 'no-preference' });
-    await page.evaluate(skipFirstPage);
-    await page.reload();
     await waitForWorld(page);
+    await page.evaluate(() => window.__orrery.set({ isOnFirstPage: false, reducedMotion: false }));
     const apiserver = page.getByRole('button', { name: /^kube-apiserver/ });
     await expect(apiserver).toBeInViewport({ ratio: 1 });
     await expectReadable(page);

@@ -61,7 +61,10 @@ test('whatever a teacher’s step points at is drawn, highlighted and unclipped'
   await test.step('a lesson file shows the subjects of its inside views', async () => {
     await page.setViewportSize({ width: 1366, height: 768 });
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    await page.reload();
+    await page.evaluate(() => {
+      window.__orrery.tellBy(null);
+      window.__orrery.set({ subjects: [], reducedMotion: true });
+    });
     await dropCustomLesson(page, (text) => `${text.replace(/^(?=  - say: asked$)/m, STEPS)}\n${TEXTS}`);
     const running = page.locator('[data-step]');
     await expect(running).toBeAttached();
