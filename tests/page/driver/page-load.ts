@@ -4,14 +4,16 @@ import { readFileSync } from 'node:fs';
 import { format } from 'node:util';
 import type { UserEvent } from '@testing-library/user-event';
 import { type DOMWindow, JSDOM, VirtualConsole } from 'jsdom';
-import type { Command } from '../../../src/protocol/command.ts';
 import { settle } from './clock.ts';
 import { COMPRESSION } from './compression.ts';
 import { EngineWorker } from './engine-worker.ts';
 import { createUser } from './input.ts';
 import { installLayout, type Screen } from './layout.ts';
+import { makeStylesLazy } from './lazy-style.ts';
 import type { Profile } from './profile.ts';
 import { runPageScript } from './script.ts';
+
+makeStylesLazy();
 
 const HTML = readFileSync(new URL('../../../index.html', import.meta.url), 'utf8').replace(
   /<style>.*<\/style>/s,
@@ -71,6 +73,15 @@ export class PageLoad {
     this.#tab.profile.errors.push(format(error));
   }
 
+  /** React renders in a microtask. Deferring it renders a series of engine updates once, not after each. */
+  #deferringMicrotasks(queue: (run: () => void) => void): (run: () => void) => void {
+    const whenQuiet = (run: () => void): void => {
+      if (this.workers.some(({ isExchanging }) => isExchanging)) setImmediate(() => whenQuiet(run));
+      else queue(run);
+    };
+    return whenQuiet;
+  }
+
   #installPlatform(): void {
     const { window, workers } = this;
     const { profile, sessionStorage } = this.#tab;
@@ -89,6 +100,7 @@ export class PageLoad {
       sessionStorage,
       structuredClone,
       reportError: (error: unknown) => this.#report(error),
+      queueMicrotask: this.#deferringMicrotasks(window.queueMicrotask.bind(window)),
       TextEncoder,
       TextDecoder,
       CSS: { escape: (text: string) => text.replaceAll(/[^\w-]/g, '\\$&') },
@@ -99,7 +111,7 @@ export class PageLoad {
       },
       Worker: class extends EngineWorker {
         constructor() {
-          super(profile.engineGate, (command: Command) => profile.engineBreaksOn(command));
+          super(profile, (run, inMs) => window.setTimeout(run, inMs));
           workers.push(this);
         }
       },

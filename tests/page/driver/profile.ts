@@ -5,6 +5,7 @@ import { emptyLocalStorage } from '../../../src/ui/storage/testing/local-storage
 import { WallClock } from './clock.ts';
 import { Gate } from './gate.ts';
 import { Locks } from './locks.ts';
+import { RunGate } from './run-gate.ts';
 
 const IDB_CLASSES = Object.fromEntries(Object.entries(idb).filter(([name]) => name.startsWith('IDB')));
 
@@ -24,6 +25,9 @@ export class Profile {
   readonly storageGate = new Gate();
   /** While it holds, no engine answers. */
   readonly engineGate = new Gate();
+  /** `engineGate` begins to hold at such a command. */
+  engineHoldsAt: (command: Command) => boolean = () => false;
+  readonly runGate = new RunGate();
   /** The engine reports an internal error instead of running these commands. */
   engineBreaksOn: (command: Command) => boolean = () => false;
   /** Answers `fetch`. */

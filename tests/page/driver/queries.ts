@@ -27,10 +27,32 @@ export function matchesText(text: string, wanted: TextMatch, exact = false): boo
 const isAccessible = (element: Element): boolean =>
   isShown(element) && element.closest('[aria-hidden="true"]') === null;
 
+function descendantsOf(root: Element, found: HTMLElement[] = []): HTMLElement[] {
+  for (let child = root.firstElementChild; child !== null; child = child.nextElementSibling) {
+    found.push(child as HTMLElement);
+    descendantsOf(child, found);
+  }
+  return found;
+}
+
+/**
+ * Testing Library selects candidates such as `*[role~="link"],a,area`, and then checks the role of each. jsdom is
+ * slow at such selectors, so this stand-in for `root` finds them by walking the tree.
+ */
+function candidatesIn(root: HTMLElement, role: string): HTMLElement {
+  const querySelectorAll = (selector: string): HTMLElement[] => {
+    const tags = new Set(selector.split(','));
+    return descendantsOf(root).filter(
+      (element) => element.getAttribute('role')?.includes(role) ?? tags.has(element.localName),
+    );
+  };
+  return { querySelector: () => null, querySelectorAll } as unknown as HTMLElement;
+}
+
 export const byRole =
   (role: string, { name, exact, ...state }: RoleOptions): Query =>
   (root) =>
-    queryAllByRole(root, role, {
+    queryAllByRole(candidatesIn(root, role), role, {
       ...state,
       hidden: true,
       ...(name !== undefined && { name: (text: string) => matchesText(text, name, exact) }),
@@ -45,12 +67,14 @@ export const bySelector =
   (selector: string): Query =>
   (root) => [...root.querySelectorAll<HTMLElement>(selector)];
 
+const TEXT_IS_NOT_SHOWN = new Set(['style', 'script', 'title']);
+
 /** The innermost elements that contain the text. */
 export const byText =
   (text: TextMatch, exact?: boolean): Query =>
   (root) => {
-    const all = [root, ...bySelector(':not(style, script, title)')(root)].filter((element) =>
-      matchesText(element.textContent, text, exact),
+    const all = [root, ...descendantsOf(root)].filter(
+      (element) => !TEXT_IS_NOT_SHOWN.has(element.localName) && matchesText(element.textContent, text, exact),
     );
     return all.filter((element) => !all.some((other) => other !== element && element.contains(other)));
   };

@@ -43,6 +43,10 @@ function buildIfStale(): string {
   return path;
 }
 
+/** A class of its own for each load would make every access to a React fiber polymorphic, and slow. */
+const withSharedFiberClass = (script: string): string =>
+  script.replace('new FiberNode(', 'new (sharedClasses.FiberNode ??= FiberNode)(');
+
 /** The window's globals become parameters: that is faster than a VM context, and shares `Array` with the test. */
 function compile(window: DOMWindow): (window: DOMWindow) => void {
   const filename = buildIfStale();
@@ -50,12 +54,10 @@ function compile(window: DOMWindow): (window: DOMWindow) => void {
     (name) => /^[a-z]\w*$/i.test(name) && window[name] !== Reflect.get(globalThis, name),
   );
   const names = [...new Set([...own, ...NODE_GLOBALS, 'addEventListener', 'removeEventListener'])];
-  const run = compileFunction(readFileSync(filename, 'utf8'), names, { filename });
-  return (target) =>
-    void run.apply(
-      target,
-      names.map((name) => target[name]),
-    );
+  const script = withSharedFiberClass(readFileSync(filename, 'utf8'));
+  const run = compileFunction(script, ['sharedClasses', ...names], { filename });
+  const sharedClasses = {};
+  return (target) => void run.call(target, sharedClasses, ...names.map((name) => target[name]));
 }
 
 let compiled: ReturnType<typeof compile> | undefined;

@@ -17,6 +17,8 @@ const ORIGIN = 'http://localhost/';
 /** On the test's clock, so a busy machine changes nothing. */
 const TIMEOUT_IN_MS = 15_000;
 const POLL_MAX_IN_MS = 8 * FRAME_IN_MS;
+/** Many waits are for a short timer, such as React's 300 ms for a lazy component, and need no held run. */
+const RUNS_HELD_IN_MS = 6 * FRAME_IN_MS;
 
 type Matchers = {
   readonly [Name in keyof Assertion as Name extends `to${string}` ? Name : never]: (
@@ -100,25 +102,35 @@ export class TestPage extends Finder implements Tab, LocatorHost {
 
   async input(action: (user: UserEvent) => unknown): Promise<void> {
     await action(this.#loaded.user);
-    await this.wait(FRAME_IN_MS);
+    await this.#advance(FRAME_IN_MS);
   }
 
-  /** Lets wall-clock time pass in every tab of this browser, frame by frame. */
-  async wait(inMs: number): Promise<void> {
-    await this.profile.clock.advance(inMs);
-    if (this.#load?.wantsReload === true) await this.reload();
+  /** Lets the engine catch up, and wall-clock time pass in every tab of this browser, frame by frame. */
+  wait(inMs: number): Promise<void> {
+    return this.profile.runGate.open(
+      () => true,
+      () => this.#advance(inMs),
+    );
   }
 
   async until<T>(attempt: () => T | Promise<T>, timeoutInMs = TIMEOUT_IN_MS): Promise<T> {
-    await this.wait(0);
-    for (let waitedInMs = 0; ; ) {
+    const { runGate } = this.profile;
+    await this.#advance(0);
+    for (let waitedInMs = 0, runs = 1; ; ) {
       try {
         return await attempt();
       } catch (error) {
         if (waitedInMs >= timeoutInMs) throw error;
       }
+      const needsEngine = waitedInMs >= RUNS_HELD_IN_MS;
+      // The engine catches up before more time passes, so that it never causes a timeout.
+      if (needsEngine && runGate.isHolding) {
+        let runsLeft = (runs *= 2);
+        await runGate.open(() => (runsLeft -= 1) >= 0);
+        continue;
+      }
       const stepInMs = Math.min(Math.max(FRAME_IN_MS, Math.floor(waitedInMs / 4)), POLL_MAX_IN_MS);
-      await this.wait(stepInMs);
+      await (needsEngine ? this.wait(stepInMs) : this.#advance(stepInMs));
       waitedInMs += stepInMs;
     }
   }
@@ -145,6 +157,7 @@ export class TestPage extends Finder implements Tab, LocatorHost {
     let isSettled = false;
     const mark = () => (isSettled = true);
     promise.then(mark, mark);
+    await this.profile.runGate.open(() => !isSettled);
     await this.until(() => expect(isSettled, 'the promise has settled').toBe(true));
     return promise;
   }
@@ -153,11 +166,16 @@ export class TestPage extends Finder implements Tab, LocatorHost {
     return new Locator(this, description, query);
   }
 
+  async #advance(inMs: number): Promise<void> {
+    await this.profile.clock.advance(inMs);
+    if (this.#load?.wantsReload === true) await this.reload();
+  }
+
   async #open(url: string, historyState: unknown = null): Promise<void> {
     await this.close();
     this.#load = new PageLoad(this, url);
     // The page boots in a later microtask, so it finds this.
     this.window.history.replaceState(historyState, '');
-    await this.wait(FRAME_IN_MS);
+    await this.#advance(FRAME_IN_MS);
   }
 }

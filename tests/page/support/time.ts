@@ -4,7 +4,7 @@ import type { Action } from '../../../src/protocol/action.ts';
 import type { TestPage } from '../driver/test-page.ts';
 
 /** Long enough for a first Pod to pull its image and run. */
-const POD_START_IN_US = 60_000_000;
+const POD_START_IN_US = 24_000_000;
 
 export const nowUs = (page: TestPage): number => Math.floor(page.session.playhead.us);
 
