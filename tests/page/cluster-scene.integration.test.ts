@@ -139,7 +139,7 @@ test('a cluster of 50 nodes counts and filters its Pods, and the previous cluste
   const nodes = scene.getByRole('region', { name: '50 nodes' });
   await expect(scene.getByRole('region', { name: /^node-50, Ready, 0 Pods/ })).toBeVisible();
   await expect(nodes).toContainText('0 Pods');
-  await runAndAdvance(page, 'kubectl create deployment web --image=nginx:1.27 --replicas=60', 20_000_000);
+  await runAndAdvance(page, 'kubectl create deployment web --image=nginx:1.27 --replicas=60', 14_000_000);
   await expect(nodes).toContainText('60 Pods');
   await expect(nodes).toContainText('60 ready');
 

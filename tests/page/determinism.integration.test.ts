@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { NODE_FLAGS } from '../../scripts/check/node-flags.ts';
+import { testSize } from '../../src/base/testing/test-size.ts';
 import { runScenarioFile } from '../../src/host/node/run-scenario.ts';
 import { openPage, TestBrowser } from './driver/test-browser.ts';
 import { resetCluster } from './support/controls.ts';
@@ -20,6 +21,7 @@ import {
 const OPTIONS = { preferences: { depth: 2 } };
 const ROOT = join(import.meta.dirname, '../..');
 const BOOTED_US = 12_000_000;
+const LONG_SESSION_IN_US = testSize('LONG_SESSION_SECONDS', 60, 356) * 1_000_000;
 
 /** Stores a session in the format of the database's first version. */
 function storeSession(browser: TestBrowser, record: object, playheadUs: number): Promise<unknown> {
@@ -115,11 +117,11 @@ test('Undo removes an action, Redo repeats it, and Reset restores the booted clu
 test('after a long session, Reset stays at 12 s, and Undo returns to the old instant', async () => {
   const page = await openPage('/', OPTIONS);
   await runAndAdvance(page, 'kubectl create deployment shop --image=nginx:1.27 --replicas=3', 0);
-  await goToInstant(page, 356_000_000);
+  await goToInstant(page, LONG_SESSION_IN_US);
   await resetCluster(page);
   await page.eventually(() => nowUs(page)).toBe(BOOTED_US);
   await page.wait(1_000);
   expect(nowUs(page)).toBe(BOOTED_US);
   await page.getByRole('button', { name: 'Undo' }).click();
-  await page.eventually(() => nowUs(page)).toBe(356_000_000);
+  await page.eventually(() => nowUs(page)).toBe(LONG_SESSION_IN_US);
 });

@@ -118,7 +118,7 @@ test('the Objects view draws an app, explains a broken selector and rewinds', as
 
   await page.getByRole('button', { name: /Live$/ }).click();
   await runInTerminal(page, `kubectl patch service shop -p '{"spec":{"selector":{"app":"shpo"}}}'`);
-  await advanceBy(page, 60_000_000);
+  await advanceBy(page, 30_000_000);
   await expect(
     card(/^Service shop, No endpoints, app=shpo matches nothing, Closest: app=shop, Root cause/),
   ).toBeVisible();

@@ -1,9 +1,13 @@
 import { expect, test } from 'vitest';
+import { testSize } from '../../src/base/testing/test-size.ts';
+import { SEEDS_PER_FAULT } from '../../src/protocol/addons/fault-test.ts';
 import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { openTab, shareLink } from './support/controls.ts';
 import { editorText } from './support/editor.ts';
 import { advanceBy, nowUs } from './support/time.ts';
+
+const SEEDS = testSize('FAULT_TEST_SEEDS', 1, SEEDS_PER_FAULT);
 
 const press = (page: TestPage, name: string) => page.getByRole('button', { name, exact: true }).click();
 
@@ -47,9 +51,12 @@ test('the Website example fails a fault test, and a link reproduces the failure'
   await advanceBy(page, 2_000_000);
   await press(page, 'Create a Website');
   await advanceBy(page, 2_000_000);
+  page.profile.engineHoldsAt = (command) => command.kind === 'fault-test' && command.seed > SEEDS;
   await press(page, 'Run tests');
   await expect(page.getByText('Seed 1: expected 1 Deployment for fault-test/blog, found 2.')).toBeVisible();
+  // This also stops the remaining seeds.
   await press(page, 'Replay failure');
+  page.profile.engineGate.release();
   await expect(page.getByRole('group', { name: /^Inside the controller/ })).toContainText('Informer cache');
 
   const other = await openPage(await shareLink(page));

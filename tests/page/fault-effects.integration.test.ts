@@ -62,7 +62,7 @@ test('a Pod stays Pending while the scheduler is stopped, and runs once it is he
   await expect(impactOf(page)).toContainText('New Pods are not scheduled');
   await healInTray(page, 'kube-scheduler stopped');
   await expect(trayOf(page)).toContainText('No active faults.');
-  await advanceBy(page, 40_000_000);
+  await advanceBy(page, 25_000_000);
   expect(nodeOfWeb(page)).toMatch(/^node-\d$/);
   await showPods(page);
   await expect(podRow(page, 'web')).toContainText('Running');
@@ -83,7 +83,7 @@ test('writes commit with one etcd member isolated, and wait with two', async () 
   expect(podOf(page, 'late')).toBeUndefined();
 
   await healInTray(page, 'etcd-3 isolated');
-  await advanceBy(page, 60_000_000);
+  await advanceBy(page, 30_000_000);
   expect(await runInTerminal(page, 'kubectl run again --image=nginx:1.27')).toBe('pod/again created');
   await openTab(page, 'Faults');
   await expect(buttonOf(page, /^1 fault/)).toBeVisible();
@@ -116,7 +116,7 @@ test('a Pod is bound but does not start until its kubelet is healed', async () =
   expect(phaseOfWeb(page)).toBe('Pending');
   await expect(impactOf(page)).toContainText('New Pods do not start');
   await healInTray(page, `kubelet ${nodeOfWeb(page)} crashed`);
-  await advanceBy(page, 40_000_000);
+  await advanceBy(page, 25_000_000);
   expect(phaseOfWeb(page)).toBe('Running');
 });
 

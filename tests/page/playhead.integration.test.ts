@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { IS_FULL_RUN } from '../../src/base/testing/test-size.ts';
 import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { goToPost, openWithFirstPod, phaseOfWeb, selectPost } from './support/first-pod.ts';
@@ -7,6 +8,8 @@ import { buttonOf, inspectorOf, messagesInFlight } from './support/regions.ts';
 import { terminalOf } from './support/terminal.ts';
 import { advanceBy, expectOneInstant, goToInstant, type Hashes, hashesAt, nowUs } from './support/time.ts';
 import { untranslatedCodes } from './support/untranslated.ts';
+
+const HASH_SAMPLES = IS_FULL_RUN ? 16 : 4;
 
 /** Steps message by message as far as `untilUs`, and returns the instants on the way. */
 function stepUntil({ session: { playhead } }: TestPage, direction: 1 | -1, untilUs: number): number[] {
@@ -28,13 +31,16 @@ async function hashesInOrder(page: TestPage, instants: readonly number[]): Promi
 test('stepping back to the start and forward again passes through the same states', async () => {
   const page = await openWithFirstPod();
   await showPods(page);
+  // The boot has thousands of messages, so only the nightly run steps through all of it.
+  const startUs = IS_FULL_RUN ? 0 : nowUs(page);
   const endUs = (page.session.trace.objectHistory('pods/default/web').at(-1)?.atUs ?? 0) + 1_000;
   await goToInstant(page, endUs);
   await expect(podRow(page, 'web')).toBeVisible();
   await expect(terminalOf(page)).toContainText('pod/web created');
-  const back = [endUs, ...stepUntil(page, -1, 0)];
+  const back = [endUs, ...stepUntil(page, -1, startUs)];
   expect(back.length).toBeGreaterThan(100);
-  expect(back.at(-1)).toBeLessThan(1_000);
+  await goToInstant(page, 5_000);
+  expect(stepUntil(page, -1, 0).at(-1)).toBeLessThan(1_000);
   await buttonOf(page, /^Pace/).click();
   await page.getByRole('button', { name: 'To the start' }).click();
   await page.keyboard.press('Escape');
@@ -42,11 +48,12 @@ test('stepping back to the start and forward again passes through the same state
   await expect(podRow(page, 'web')).toHaveCount(0);
   await expect(terminalOf(page)).not.toContainText('pod/web created');
 
-  const samples = back.filter((_, i) => i % Math.floor(back.length / 16) === 0);
+  const samples = back.filter((_, i) => i % Math.floor(back.length / HASH_SAMPLES) === 0);
   const hashes = await hashesInOrder(page, samples);
+  await goToInstant(page, startUs);
   expect([...stepUntil(page, 1, endUs), endUs]).toEqual([...new Set(back)].reverse());
   expect((await hashesInOrder(page, [...samples].reverse())).reverse()).toEqual(hashes);
-  expect(new Set(hashes.map(({ stateHash }) => stateHash)).size).toBeGreaterThan(10);
+  expect(new Set(hashes.map(({ stateHash }) => stateHash)).size).toBeGreaterThan((HASH_SAMPLES * 5) / 8);
 });
 
 test('keys and buttons go forward and back by message, by step and by bookmark', async () => {

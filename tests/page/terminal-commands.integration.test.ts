@@ -59,7 +59,7 @@ test('a Deployment is created, updated, rolled back and scaled from the terminal
   expect(await run('kubectl rollout undo deployment shop')).toBe('deployment.apps/shop rolled back');
 
   expect(await run('scale deployment shop --replicas=3')).toBe('deployment.apps/shop scaled');
-  await advanceBy(page, 20_000_000);
+  await advanceBy(page, 10_000_000);
   await showPods(page);
   await expect(podsTable(page).getByRole('row')).toHaveCount(4);
   await expect(podsTable(page).getByText('Running')).toHaveCount(3);
