@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { subjectSelector } from '../../src/ui/kit/subject.ts';
 import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
-import { builtInLesson, openLessonFromPalette, stepLessonTo } from './support/lessons.ts';
+import { builtInLesson, stepLessonTo } from './support/lessons.ts';
 import { performAndAdvance } from './support/time.ts';
 
 const PROJECTOR = { width: 1280, height: 720, media: ['prefers-reduced-motion: reduce'] };
@@ -16,9 +16,8 @@ const requestCounts = (page: TestPage): readonly number[] =>
     .map(({ textContent }) => Number.parseInt(textContent, 10));
 
 test('the Service types lesson adds one address after another, and counts the requests that survive a node', async () => {
-  const page = await openPage('/', PROJECTOR);
+  const page = await openPage('/#service-types@1', PROJECTOR);
   const form = page.getByRole('region', { name: 'Paths to a Service' });
-  await openLessonFromPalette(page, builtInLesson('service-types'));
   await stepLessonTo(page, 'cluster-ip');
   await expect(form.getByText(/^10\.96\./)).toHaveCount(3);
   await stepLessonTo(page, 'any-node');
@@ -29,10 +28,9 @@ test('the Service types lesson adds one address after another, and counts the re
 });
 
 test('the Gateway API lesson attaches a route, and counts the requests that each version served', async () => {
-  const page = await openPage('/', PROJECTOR);
+  const page = await openPage('/#gateway-api@1', PROJECTOR);
   const lesson = builtInLesson('gateway-api');
   const map = page.locator('#map');
-  await openLessonFromPalette(page, lesson);
   const shown = new Map<string, { readonly text: string; readonly requests: readonly number[] }>();
   for (const { text: step } of lesson.steps) {
     await stepLessonTo(page, step);
