@@ -20,6 +20,6 @@ function booted(preset: string, seed: number): Branches {
   return new Branches(world, TRACE_LIMITS, forkRecorded(main, BOOT_UNTIL_US));
 }
 
-/** A host whose new sessions start from a cluster that boots once in each process. */
+/** A host whose sessions start from a cluster that boots once in each process. */
 export const cachedHost = (post: (update: Update) => void): SessionHost =>
   new SessionHost(post, TRACE_LIMITS, { booted });

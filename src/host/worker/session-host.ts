@@ -44,7 +44,7 @@ type Start = Extract<Command, { kind: 'start' }>;
 interface Platform {
   readonly snapshots?: SnapshotStore;
   readonly nowInMs?: () => number;
-  /** Provides a world that has run until `BOOT_UNTIL_US`, so that a new session need not boot it. */
+  /** Provides a world that has run until `BOOT_UNTIL_US`, so that a session need not boot it. */
   readonly booted?: (preset: string, seed: number) => Branches;
 }
 
@@ -287,10 +287,12 @@ export class SessionHost {
   private beginWorld({ id, record, untilUs, snapshot }: Start): number {
     this.snapshots.prefetch(snapshot);
     const isFirst = record.preset === DEFAULT_WORLD.preset && record.seed === DEFAULT_WORLD.seed;
-    const isNew = untilUs >= BOOT_UNTIL_US && stepsOf(record).length === 0;
-    const ahead = isFirst ? this.ahead : undefined;
+    const [step] = stepsOf(record);
+    const bootsUntouched =
+      step === undefined ? untilUs >= BOOT_UNTIL_US : step.kind === 'act' && step.atUs >= BOOT_UNTIL_US;
+    const ahead = isFirst && step === undefined ? this.ahead : undefined;
     this.ahead = undefined;
-    const booted = isNew ? (ahead ?? this.booted?.(record.preset, record.seed)) : undefined;
+    const booted = bootsUntouched ? (ahead ?? this.booted?.(record.preset, record.seed)) : undefined;
     this.branches = booted ?? this.newBranches(record);
     const restored = this.snapshots.restore(snapshot, record, this.branches);
     this.world = { seed: record.seed, preset: record.preset };
