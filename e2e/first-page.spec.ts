@@ -1,15 +1,16 @@
 import type { Page, Route } from '@playwright/test';
 import { waitForArchitecture, waitForWorld } from '../scripts/browser/moments.ts';
-import { showSceneFrame, waitForFirstPage } from '../scripts/browser/scene.ts';
+import { waitForFirstPage } from '../scripts/browser/scene.ts';
 import { expectAccessible } from './support/axe.ts';
+import { playFirstPageIntoPlayground } from './support/first-page.ts';
 import { promptOf } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
+import { advanceBy } from './support/time.ts';
 
 test.use({ viewport: { width: 1366, height: 768 }, hasFirstPage: true });
 
 /** Gzipped, with the fonts. The goal is 450. */
 const FIRST_PICTURE_BUDGET_IN_KB = 470;
-const LAST_STEP = 15;
 
 const radio = (page: Page, name: string) => page.getByRole('radio', { name, exact: true });
 
@@ -25,21 +26,7 @@ test('the first page plays a Pod to Running, and leads into the Playground', { t
   page,
 }) => {
   await page.goto('/');
-  await page.getByRole('button', { name: 'Run your first Pod' }).click();
-  const scene = page.getByRole('region', { name: 'The path of Pod web' });
-  await expect(scene).toHaveAttribute('data-motion', 'request');
-  // kube-apiserver opens while the motion plays.
-  await expect(scene.getByText('Authentication')).toBeInViewport({ ratio: 1 });
-
-  await page.waitForFunction((last) => window.__orreryFirstPage?.storySteps[last] !== undefined, LAST_STEP);
-  await page.evaluate(() => window.__orreryFirstPage?.playhead.pause());
-  await showSceneFrame(page, LAST_STEP - 1, 1);
-  await page.keyboard.press('ArrowRight');
-  await expect(scene).toHaveAttribute('data-motion', 'whatIf');
-  await expect(scene).toContainText('Running');
-
-  await page.getByRole('button', { name: 'Continue in the Playground' }).click();
-  await expect(promptOf(page)).toContainText('pod/web created');
+  await playFirstPageIntoPlayground(page);
   await expect.poll(() => page.workers().length).toBe(1);
 });
 
@@ -94,6 +81,7 @@ test('a first visit starts with a small download, and nothing jumps from one vie
   await test.step('the Playground opens with a folded terminal', async () => {
     await radio(page, 'Playground').click();
     await expect(promptOf(page)).toContainText('pod/web created');
+    await advanceBy(page, 0);
     await expectAccessible(page, 'the folded terminal');
   });
 
@@ -112,6 +100,8 @@ test('a first visit starts with a small download, and nothing jumps from one vie
 
     await radio(page, 'Architecture').click();
     await waitForArchitecture(page);
+    // The full cluster is expensive to simulate and to draw.
+    await advanceBy(page, 0);
     const picture = page.getByRole('application', { name: 'Cluster architecture' });
     for (const name of [/^kubectl/, /^node-3/, /^Web UI/])
       await expect(picture.getByRole('button', { name })).toBeInViewport({ ratio: 0.99 });

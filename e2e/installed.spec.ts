@@ -9,6 +9,7 @@ import type { Page } from '@playwright/test';
 import manifest from '../package.json' with { type: 'json' };
 import { NOTICES_FILE } from '../scripts/build/license-notices.ts';
 import { NODE_FLAGS } from '../scripts/check/node-flags.ts';
+import { playFirstPageIntoPlayground } from './support/first-page.ts';
 import { expectCurrentRelease, shareLink } from './support/share.ts';
 import { expect, test } from './support/test-fixture.ts';
 
@@ -72,22 +73,6 @@ async function install(source: string, scope: 'local' | 'global') {
   return { modules: join(folder, 'node_modules'), command: join(folder, 'node_modules/.bin/kube-orrery') };
 }
 
-async function runFirstPod(page: Page): Promise<void> {
-  await page.getByRole('button', { name: 'Run your first Pod' }).click();
-  const scene = page.getByRole('region', { name: 'The path of Pod web' });
-  await expect(scene).toHaveAttribute('data-motion', 'request');
-  await page.evaluate(() => window.__orrery.set({ reducedMotion: true }));
-  await expect
-    .poll(async () => {
-      await page.keyboard.press('ArrowRight');
-      return scene.getAttribute('data-motion');
-    })
-    .toBe('whatIf');
-  await expect(scene).toContainText('Running');
-  await page.getByRole('button', { name: 'Continue in the Playground' }).click();
-  await expect(page.getByText('pod/web created').first()).toBeVisible();
-}
-
 async function checkInstall(page: Page, source: string, scope: 'local' | 'global'): Promise<void> {
   const { modules, command } = await install(source, scope);
   expect(readdirSync(modules).filter((entry) => !entry.startsWith('.'))).toEqual(['kube-orrery']);
@@ -107,7 +92,7 @@ async function checkInstall(page: Page, source: string, scope: 'local' | 'global
   try {
     const [output] = (await server.stdout.take(1).toArray()) as Buffer[];
     await page.goto(/http:\S+/.exec(String(output))?.[0] ?? '');
-    await runFirstPod(page);
+    await playFirstPageIntoPlayground(page);
     await expectCurrentRelease(await shareLink(page));
     // An open page would log an error when its server stops.
     await page.goto('about:blank');
