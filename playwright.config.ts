@@ -23,7 +23,8 @@ export default defineConfig({
     ...devices['Desktop Chrome'],
     baseURL: `http://localhost:${PORT}/`,
     viewport: { width: 1440, height: 900 },
-    launchOptions: { executablePath: findBrowser(), args: BROWSER_FLAGS },
+    // The pages of a test close too soon for V8's top compiler to pay off.
+    launchOptions: { executablePath: findBrowser(), args: [...BROWSER_FLAGS, '--js-flags=--no-turbofan'] },
     trace: 'on-first-retry',
     // Otherwise every test would download the whole page for offline use.
     serviceWorkers: 'block',

@@ -1,3 +1,4 @@
+import { BROWSER_FLAGS, findBrowser } from '../scripts/browser/browser.ts';
 import { computeFirstPodLifecycle, performAndAdvance } from '../scripts/browser/moments.ts';
 import { hashesInNode } from './support/node.ts';
 import { runInTerminal } from './support/terminal.ts';
@@ -6,6 +7,8 @@ import { advanceBy, hashesAt, nowUs } from './support/time.ts';
 
 // An extension must not see the browser's time zone.
 test.use({ depth: 2, timezoneId: 'Asia/Shanghai' });
+// The hashes must also hold in fully optimized code, which the other tests turn off.
+test.use({ launchOptions: { executablePath: findBrowser(), args: BROWSER_FLAGS } });
 
 /** Extensions that read the clock, or exceed a limit of the sandbox. */
 const FILES = {
