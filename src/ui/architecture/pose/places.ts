@@ -3,7 +3,7 @@ import { groupBy } from '../../../base/collections/group-by.ts';
 import { type Box, type Child, column, firstFitting, row, SPACER, wrapped } from '../../diagram/box.ts';
 import type { Size } from '../../diagram/geometry.ts';
 import type { NamedPod } from '../../scene/stage/cluster-pose.ts';
-import { FLOOR, standsFor } from '../../scene/stage/forms/parts.ts';
+import { FLOOR, standsFor } from '../../scene/stage/forms/parts/shapes.ts';
 import { bold, centred, INK, LINE, surface, word } from '../../scene/stage/shapes/basics.ts';
 import { TRAY_SURFACE } from '../../scene/stage/shapes/card.ts';
 import { stacked } from '../../scene/stage/shapes/named-pod.ts';

@@ -3,7 +3,7 @@ import { type Box, type BoxOptions, type Child, column, row, SPACER } from '../.
 import { type Target } from '../../diagram/frame.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { outcomeMark } from '../../scene/stage/forms/parts.ts';
+import { outcomeMark } from '../../scene/stage/forms/parts/shapes.ts';
 import { gateBox, GATES } from '../../scene/stage/shapes/apiserver.ts';
 import {
   bold,

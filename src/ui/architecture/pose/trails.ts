@@ -16,7 +16,7 @@ import {
 import { Pathfinder } from '../../diagram/pathfinder.ts';
 import { routeThrough } from '../../diagram/route.ts';
 import { cheapest, countHits, type Path, segmentsOf } from '../../diagram/wiring.ts';
-import { envelope, outcomeMark } from '../../scene/stage/forms/parts.ts';
+import { envelope, outcomeMark } from '../../scene/stage/forms/parts/shapes.ts';
 import { isGate } from '../../scene/stage/shapes/apiserver.ts';
 import { MEDIUM, SMALL, tint } from '../../scene/stage/shapes/basics.ts';
 import { trailLabel } from '../../scene/stage/shapes/trail-label.ts';

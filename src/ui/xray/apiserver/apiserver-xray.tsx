@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useText } from '../../kit/i18n.ts';
-import { isGateSubject } from '../../scene/stage/forms/gates/passage.ts';
+import { isGateSubject } from '../../scene/stage/forms/api/gate/passage.ts';
 import { useSessionState, useThrottledAtPlayhead, useViewState } from '../../session/hooks.ts';
 import { InScene } from '../frame/in-scene.tsx';
 import { usePictureOrDetails, XrayViewSwitch } from '../frame/view-switch.tsx';

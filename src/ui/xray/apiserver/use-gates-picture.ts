@@ -1,4 +1,4 @@
-import { factsOf, isGateSubject, STAGES } from '../../scene/stage/forms/gates/passage.ts';
+import { factsOf, isGateSubject, STAGES } from '../../scene/stage/forms/api/gate/passage.ts';
 import { useAtPlayhead, useSessionState } from '../../session/hooks.ts';
 import type { RequestModel } from '../../trace/api-requests/request-model.ts';
 import { useSubjects } from '../../widgets/subjects/use-subjects.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { StoryStep } from '../../../narration/story-step.ts';
 import { openStoryHarness } from '../../../narration/story/testing/story-harness.ts';
 import { podsWatching } from '../../stage/forms/api/watching-pods.ts';
-import { staticPodsAt } from '../../stage/forms/node/manifests.ts';
+import { staticPodsAt } from '../../stage/forms/node/static/manifests.ts';
 import { decisionOf } from './step-decision.ts';
 import { cardsOfKey, unfoldedOf } from './subjects.ts';
 import { ETCD, type Machine, topologyOf } from './topology.ts';

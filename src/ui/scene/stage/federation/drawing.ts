@@ -4,7 +4,7 @@ import { bottomOf, centreOf, point } from '../../../diagram/geometry.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { cachedLayout, type Clip, clipBetween } from '../clip.ts';
 import type { Drawing } from '../forms/form.ts';
-import { outcomeMark, standsFor, statusBox } from '../forms/parts.ts';
+import { outcomeMark, standsFor, statusBox } from '../forms/parts/shapes.ts';
 import { ANCHORS, cueOf, type Sketch, type Turn } from '../forms/sketch.ts';
 import { drawingFrameOf } from '../layout/form-places.ts';
 import { spanOf } from '../layout/timing.ts';

@@ -4,7 +4,7 @@ import { type Box, type Child, column, firstFitting, row, SPACER, wrapped } from
 import type { Target } from '../../../diagram/frame.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
-import { panel, standsFor, statusBox } from '../forms/parts.ts';
+import { panel, standsFor, statusBox } from '../forms/parts/shapes.ts';
 import type { PodState } from '../pose.ts';
 import {
   bold,

@@ -7,8 +7,8 @@ import { lookupAt } from '../../../trace/traffic/dns-lookup.ts';
 import { claimNameOf } from '../../cluster/model/volumes.ts';
 import { Snapshot } from '../story/snapshot.ts';
 import type { FormReading } from './form.ts';
-import { addonsAt } from './parts.ts';
-import { isolatedPodsOf, policiesOf } from './policy.ts';
+import { addonsAt } from './parts/shapes.ts';
+import { isolatedPodsOf, policiesOf } from './network/policy/form.ts';
 import { FORMS } from './read-form.ts';
 
 export interface RelatedForm {

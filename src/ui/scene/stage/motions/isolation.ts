@@ -1,6 +1,6 @@
 /** A NetworkPolicy isolates the Pods that it selects. */
 import type { TraceWindow } from '../../../trace/trace-window.ts';
-import { isolatedPodsOf } from '../forms/policy.ts';
+import { isolatedPodsOf } from '../forms/network/policy/form.ts';
 import { Snapshot } from '../story/snapshot.ts';
 import type { Write } from '../story/writes.ts';
 import { caption } from '../texts.ts';

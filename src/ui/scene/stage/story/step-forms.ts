@@ -9,7 +9,7 @@ import type { StoryStep } from '../../../narration/story-step.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { partFaultOn } from '../../cluster/model/part-fault.ts';
 import { TIME } from '../../cluster/model/subjects.ts';
-import { cpuTargetOf } from '../forms/autoscaler.ts';
+import { cpuTargetOf } from '../forms/workloads/autoscaler/form.ts';
 import { timeStripOf } from '../time/read-strip.ts';
 import { Snapshot } from './snapshot.ts';
 import type { StageStep } from './stage-step.ts';

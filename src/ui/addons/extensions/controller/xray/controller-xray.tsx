@@ -8,7 +8,7 @@ import { useText } from '../../../../kit/i18n.ts';
 import { useSize } from '../../../../kit/resize.ts';
 import { progressAt, storyStepAt } from '../../../../narration/story-step.ts';
 import { InteractiveFrame } from '../../../../scene/stage/canvas/interactive-frame.tsx';
-import type { Loop } from '../../../../scene/stage/forms/extensions/controller-loop.ts';
+import type { Loop } from '../../../../scene/stage/forms/extensions/controller/controller-loop.ts';
 import { lazy } from '../../../../scene/stage/lazy.ts';
 import { useAtPlayhead, useObject, useSession, useSessionState } from '../../../../session/hooks.ts';
 import { showsCode } from '../../../../session/open-terminal.ts';

@@ -8,9 +8,9 @@ import { gateBox } from '../../shapes/apiserver.ts';
 import { clipped, code, icon, INK, QUIET, type Scale, surface } from '../../shapes/basics.ts';
 import type { IconName } from '../../shapes/icons.ts';
 import { etcdShape, etcdTitle } from '../../things/etcd.ts';
-import { terminalBox, typedBox } from '../connection.ts';
+import { terminalBox, typedBox } from './connection/form.ts';
 import { type FormReading, isHidden, settingOf } from '../form.ts';
-import { panel, standsFor, statusBox, titleRow } from '../parts.ts';
+import { panel, standsFor, statusBox, titleRow } from '../parts/shapes.ts';
 import type { Sketch } from '../sketch.ts';
 import { ARRIVED } from './exchange.ts';
 

@@ -6,8 +6,8 @@ import { bold, inkOf, LINE, TONES } from '../../shapes/basics.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
 import { answerAt, requestList } from '../../../../trace/api-requests/requests.ts';
 import { type FormReading, isHidden } from '../form.ts';
-import { REQUEST_COLOUR } from '../lanes.ts';
-import { envelope } from '../parts.ts';
+import { REQUEST_COLOUR } from '../parts/lanes.ts';
+import { envelope } from '../parts/shapes.ts';
 import { ANCHORS, cueOf, type Sketch, type Turn } from '../sketch.ts';
 
 export interface Exchange {

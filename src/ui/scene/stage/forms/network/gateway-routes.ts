@@ -3,7 +3,7 @@ import type { Condition, KubeObject } from '../../../../../kube/json/value.ts';
 import { endpointCountKey, type IngressDetail } from '../../../../../protocol/addons/ingress.ts';
 import { viewStateDetailOf } from '../../../cluster/model/view-state-detail.ts';
 import { type FormReading, isHidden } from '../form.ts';
-import { addonsAt } from '../parts.ts';
+import { addonsAt } from '../parts/shapes.ts';
 
 export const ROUTES = 'httproutes.gateway.networking.k8s.io';
 

@@ -3,7 +3,7 @@ import { matchesLabelSelector } from '../../../../../kube/notation/labels.ts';
 import { isPodActive } from '../../../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../../../kube/types/pod.ts';
 import type { EndpointSlice, Service } from '../../../../../kube/types/service.ts';
-import { desiredRulesAt, syncedAtUs } from '../packet/kernel-tables.ts';
+import { desiredRulesAt, syncedAtUs } from './kernel-tables.ts';
 import type { FormReading } from '../form.ts';
 
 export const PODS_MAX = 4;

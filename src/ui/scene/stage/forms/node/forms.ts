@@ -1,11 +1,11 @@
 import type { FormName } from '../../../../../protocol/step-view.ts';
 import type { Form } from '../form.ts';
-import { configForm } from './config.ts';
-import { processesForm } from './processes.ts';
-import { pullForm } from './pull.ts';
-import { securityForm } from './security.ts';
-import { staticForm } from './static-pods.ts';
-import { streamForm } from './stream.ts';
+import { configForm } from './config/form.ts';
+import { processesForm } from './processes/form.ts';
+import { pullForm } from './pull/form.ts';
+import { securityForm } from './processes/security.ts';
+import { staticForm } from './static/form.ts';
+import { streamForm } from './stream/form.ts';
 
 export const NODE_FORMS = {
   processes: (reading) => securityForm(reading) ?? processesForm(reading),

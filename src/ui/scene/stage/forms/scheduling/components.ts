@@ -13,7 +13,7 @@ import { scoreLegend } from '../../shapes/scores.ts';
 import { WELL_SURFACE } from '../../shapes/track.ts';
 import { specOf } from '../../views/fields.ts';
 import { type FormReading, isAdded, isHidden } from '../form.ts';
-import { figure, panel, statusBox, titleRow } from '../parts.ts';
+import { figure, panel, statusBox, titleRow } from '../parts/shapes.ts';
 import { disruptionOf, isNewlyBound, type Placement, tileOf } from './read-placement.ts';
 import { isEligible, templateSpecOf } from './rules.ts';
 import { tileBox } from './tile.ts';

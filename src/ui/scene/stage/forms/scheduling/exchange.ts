@@ -20,8 +20,8 @@ import {
 } from '../../shapes/basics.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
 import { type FormReading, isHidden } from '../form.ts';
-import { REQUEST_COLOUR } from '../lanes.ts';
-import { envelope, outcomeMark, SECOND_IN_US } from '../parts.ts';
+import { REQUEST_COLOUR } from '../parts/lanes.ts';
+import { envelope, outcomeMark, SECOND_IN_US } from '../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../sketch.ts';
 import { componentCard } from './components.ts';
 

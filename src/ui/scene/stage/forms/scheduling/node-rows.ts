@@ -23,7 +23,7 @@ import { barrierPaint, marksBox, POST_WIDTH, postBox } from '../../shapes/marks.
 import { scoreBar } from '../../shapes/scores.ts';
 import { ghostBox, OVERFLOW_SURFACE, WELL_SURFACE } from '../../shapes/track.ts';
 import { nodeShape, nodeTarget, nodeTitle } from '../../things/node.ts';
-import { outcomeMark } from '../parts.ts';
+import { outcomeMark } from '../parts/shapes.ts';
 import type { Ghost, NodeRow } from './read-nodes.ts';
 import type { PodTile } from './read-placement.ts';
 import { tileBox } from './tile.ts';

@@ -12,7 +12,7 @@ import { shortLabelKey } from '../../views/constraints.ts';
 import { marksOf, shortTaintText } from '../../views/marks.ts';
 import { type SceneNode, scenePodOf } from '../../views/node-usage.ts';
 import { type FormReading, isAdded, isHidden } from '../form.ts';
-import { podKeyOf, SECOND_IN_US } from '../parts.ts';
+import { podKeyOf, SECOND_IN_US } from '../parts/shapes.ts';
 import { hasLeft, nominationOf, type Placement, type PodTile, tileOf } from './read-placement.ts';
 import { CORDON, hardTaintsOf, isEligible, isTolerated, nodeRuleOf, templateSpecOf } from './rules.ts';
 

@@ -14,7 +14,7 @@ import { fullNameOf, nameOf } from '../../views/names.ts';
 import { largestOf, nodesAt, type SceneNode, scenePodOf } from '../../views/node-usage.ts';
 import { podStateOf } from '../../views/nodes.ts';
 import { type FormReading, isAdded, isHidden } from '../form.ts';
-import { podKeyOf } from '../parts.ts';
+import { podKeyOf } from '../parts/shapes.ts';
 import { nodeRuleOf, templateSpecOf, toleratedKeyOf } from './rules.ts';
 
 /** Width means CPU only if a request of the subject, or else of any Pod, is at least this share of the largest node. */

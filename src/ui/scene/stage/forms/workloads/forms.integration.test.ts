@@ -4,7 +4,7 @@ import { translatorFor } from '../../../../kit/i18n.ts';
 import { openStoryHarness } from '../../../../narration/story/testing/story-harness.ts';
 import { stillFrameOf } from '../../overview/still-frame.ts';
 import { AREAS } from '../../testing/story-problems.ts';
-import { SECOND_IN_US } from '../parts.ts';
+import { SECOND_IN_US } from '../parts/shapes.ts';
 
 const POD = {
   restartPolicy: 'Never',

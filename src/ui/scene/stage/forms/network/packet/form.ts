@@ -1,0 +1,76 @@
+/** The nodes open, and a request is followed through their kernels. */
+import { QUIET } from '../../../shapes/basics.ts';
+import { type Form, isAdded, isHidden } from '../../form.ts';
+import { drawCni } from './cni.ts';
+import { placeNodes } from './layout.ts';
+import { modesDrawing } from './modes.ts';
+import { isMode, type PacketStep, packetStepOf } from './packet-step.ts';
+import { phasesAt } from './phases.ts';
+import { pictureOf, rowOf, rulesBefore } from './picture.ts';
+import { drawGates, drawQuestion, drawRequest } from './request.ts';
+import { drawStations, isSync, type Scene } from './scene.ts';
+import { drawStream } from './stream.ts';
+import { drawWatch, drawWrite } from './sync.ts';
+import { drawWiring } from './wiring.ts';
+
+const STACKED_BELOW = 860;
+
+function drawNodes(scene: Scene): void {
+  const { step, rows, reading } = scene;
+  placeNodes(scene);
+  drawWiring(scene);
+  drawStations(scene);
+  for (const open of rows) {
+    drawCni(scene, open);
+    if (isSync(step)) drawWatch(scene, open);
+    if (isSync(step) || isAdded(reading, 'write')) drawWrite(scene, open);
+  }
+  if (step.connection) drawGates(scene, step.connection);
+  if (step.stream.length > 0) drawStream(scene);
+  else if (step.connection) drawRequest(scene, step.connection);
+  else if (isHidden(reading, 'source')) drawQuestion(scene);
+}
+
+/** A lookup plays its queries one after the other. */
+function playedOf(
+  step: PacketStep,
+  previous: PacketStep | undefined,
+  progress: number,
+): Pick<Scene, 'step' | 'at'> {
+  const { queries, connection } = step;
+  if (queries.length < 2 || previous?.connection?.first.id === connection?.first.id)
+    return { step, at: phasesAt(step, previous, progress) };
+  const index = Math.min(queries.length - 1, Math.floor(progress * queries.length));
+  return {
+    step: { ...step, connection: queries[index] },
+    at: phasesAt(step, undefined, progress * queries.length - index),
+  };
+}
+
+export const packetForm: Form = (reading) => {
+  const { trace, cluster, subjects, sinceUs, us, stepBefore } = reading;
+  const { event = 0, standUs = us } = reading.step?.recalled ?? reading.step ?? {};
+  const step = packetStepOf(trace, { event, standUs, subjects });
+  if (step === undefined) return undefined;
+  const [picture, { part, connection }] = [pictureOf(reading, step), step];
+  if (connection ? !rowOf(picture, connection.node) : picture.rows.length === 0) return undefined;
+  const previous = stepBefore && packetStepOf(trace, stepBefore);
+  const service = cluster.get(step.service?.key ?? '');
+  const colour = service ? cluster.colourOf(service) : QUIET;
+  const before = part === 'rules' ? rulesBefore(trace, picture, sinceUs) : undefined;
+  const draw = isMode(part) && connection ? modesDrawing(reading, picture, connection) : drawNodes;
+  return (sketch) => {
+    const [progress, isStacked] = [sketch.play(), sketch.area.width < STACKED_BELOW];
+    draw({
+      ...picture,
+      ...playedOf(step, previous, progress),
+      sketch,
+      reading,
+      isStacked,
+      colour,
+      progress,
+      before,
+      stations: new Map(),
+    });
+  };
+};
