@@ -69,7 +69,7 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'ui/scene': [...UI_STATE, 'ui/diagram', 'ui/widgets'],
   'ui/objects': [...UI_STATE, 'ui/diagram', 'ui/widgets'],
   'ui/xray': [...UI_STATE, 'ui/diagram', 'ui/widgets', 'ui/scene'],
-  'ui/lesson-state': [...UI_STATE, 'lessons'],
+  'ui/lesson-state': [...UI_STATE, 'lessons', 'ui/scene'],
   'ui/search': [...UI_STATE, 'lessons', 'ui/widgets'],
   'ui/architecture': UI_SHARED,
   // Neither of ui/panels and ui/learn imports the other. What needs both is in ui/lecture or app.

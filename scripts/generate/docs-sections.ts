@@ -28,6 +28,7 @@ import { ADDONS } from '../../src/ui/addons/addons.ts';
 import { loadCatalog } from '../../src/ui/kit/catalog.ts';
 import { translatorFor } from '../../src/ui/kit/i18n.ts';
 import { baseLabel, clusterSizes } from '../../src/ui/panels/presets/choices.ts';
+import { FORMS } from '../../src/ui/scene/stage/forms/catalog.ts';
 import { registerAddons } from '../../src/ui/widgets/addon-registry.ts';
 import { markdownFiles, readMarkdown } from './docs-markdown.ts';
 
@@ -174,6 +175,28 @@ function kubectlCommands(): string {
   ].join('\n\n');
 }
 
+/** `hide:a`, `b`; `with:c` */
+function optionList(options: readonly string[]): string {
+  const groups = ['hide:', 'with:', 'reached:'].map((prefix) =>
+    options
+      .filter((one) => one.startsWith(prefix))
+      .map((one, i) => (i === 0 ? one : one.slice(prefix.length))),
+  );
+  return groups.flatMap((group) => codeList(group) || []).join('; ');
+}
+
+const formTable = (): string =>
+  table(
+    ['Form', 'Keys', 'Drawn as', 'Also draws', 'Options'],
+    FORMS.map(({ name, appliesTo, summary, alsoDraws = '', options }) => [
+      code(name),
+      codeList(appliesTo),
+      summary,
+      alsoDraws,
+      optionList(options),
+    ]),
+  );
+
 const SECTIONS: Readonly<Record<string, (page: string) => string>> = {
   'cli-page': () => commandSection(ROOT_COMMAND),
   'cli-sim': () => commandSection(SIM_COMMAND),
@@ -197,6 +220,7 @@ const SECTIONS: Readonly<Record<string, (page: string) => string>> = {
   'annotation-support': () =>
     supportTable('Prefix', [[INGRESS_NGINX_PREFIX, INGRESS_NGINX_ANNOTATIONS]], SUPPORT_LEVELS),
   'stored-only-kinds': () => `${codeList([...STORED_ONLY_KINDS])}.`,
+  forms: formTable,
   'left-out': leftOutIndex,
 };
 

@@ -23,7 +23,7 @@ function usePlacement(widthInPx: number): Placement {
   const form = useStoryStep()?.isInside ? 'directed' : 'opened';
   return useSessionState(({ xray, xrayPicture, clusters }) => {
     if (xray === null) return 'none';
-    if (xrayPicture !== '') return 'header';
+    if (xrayPicture !== null) return 'header';
     const isAmongClusters = clusters.length > 0 && form === 'directed';
     const isWide = WHOLE_CANVAS.has(xray) || showsOwnController({ xray });
     return isWide || isAmongClusters || widthInPx < WIDTH_MIN_IN_PX[form] ? 'alone' : form;

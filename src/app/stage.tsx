@@ -1,6 +1,5 @@
 /** The canvas: the Cluster, Objects or Architecture view, an X-ray, or a scheduling decision. */
 import { lazy, Suspense, useMemo, useRef } from 'react';
-import { formOfSubject } from '../protocol/step-view.ts';
 import { ClusterPicture } from '../ui/scene/cluster/cluster-picture.tsx';
 import { useText } from '../ui/kit/i18n.ts';
 import { useIsBesideTerminal } from '../ui/kit/beside-terminal.ts';
@@ -185,7 +184,7 @@ const offersSelectionBar = (state: SessionState): boolean =>
 const isCovered = (state: SessionState): boolean =>
   state.xray !== null || state.exhibits.length > 0 || state.replay !== null;
 
-const useHasForm = (): boolean => useStoryStep()?.subjects?.some(formOfSubject) ?? false;
+const useHasForm = (): boolean => useStoryStep()?.form !== undefined;
 
 function ClusterView() {
   const hasControls = useSessionState((state) => !isPresentationLayout(state) && state.xray === null);

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { frameProblems } from '../../src/ui/diagram/testing/frame-problems.ts';
 import { runDialValue } from '../../src/ui/learn/dial/run-dial-value.ts';
 import { localEngine } from '../../src/ui/learn/player/testing/run-lesson.ts';
+import { parseSubjects } from '../../src/ui/lesson-state/parse-subjects.ts';
 import { type Run, stillFrameOf } from '../../src/ui/scene/stage/overview/still-frame.ts';
 import { clientsAt } from '../../src/ui/trace/traffic/responses.ts';
 import { outlineOf } from './picture-text.ts';
@@ -25,7 +26,11 @@ const DIALS = sceneDials();
 test.each(DIALS)('%s draws another picture at each end, as in its pin', async (name, dial, world) => {
   const endAt = async (value = '') => {
     const run = await runDialValue(localEngine(), dial, world, value);
-    return { value, run, frame: stillFrameOf(run, dial.subjects, PINNED.area, PINNED.t) };
+    return {
+      value,
+      run,
+      frame: stillFrameOf(run, parseSubjects(dial.subjects, false), PINNED.area, PINNED.t),
+    };
   };
   const [first, last] = [await endAt(dial.values[0]), await endAt(dial.values.at(-1))];
   const ends = [first, last];

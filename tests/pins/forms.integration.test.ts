@@ -2,8 +2,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readLessonFolder } from '../../scripts/build/lesson-files.ts';
-import { type FormName, formOfSubject } from '../../src/protocol/step-view.ts';
-import { FORMS } from '../../src/ui/scene/stage/forms/read-form.ts';
+import { type FormName, FORMS } from '../../src/ui/scene/stage/forms/catalog.ts';
 import { FORM_ID } from '../../src/ui/scene/stage/forms/sketch.ts';
 import { pinLesson } from './lesson-pin.ts';
 import { expectSections, readPin, sectionsOf } from './pin-file.ts';
@@ -57,7 +56,7 @@ test.each(SAMPLES)('the form %s matches the pin of %s, up to the step %s', async
   const { run, pin, pictures } = await pinLesson(readLessonFolder(join(LESSONS, id)).lesson, { until });
   expect(run.isOver).toBe(true);
   const drawn = pictures.at(-1)?.frame.items.find((item) => item.id === FORM_ID);
-  expect(formOfSubject(drawn?.target?.id.split(' ')[0] ?? '')?.name).toBe(form);
+  expect(drawn?.target?.id.split(':')[0]).toBe(form);
   const [name, sections] = [`lessons/${id}`, sectionsOf(pin)];
   expectSections(name, sections, sectionsOf(readPin(name)).slice(0, sections.length));
 });
@@ -65,7 +64,7 @@ test.each(SAMPLES)('the form %s matches the pin of %s, up to the step %s', async
 test('each form is in a sample above, or in a pin that the quick replays compare', () => {
   const replayed = [...QUICK_CASES.map((name) => `replays/${name}`), 'forms/usage']
     .flatMap((name) => [...readPin(name).matchAll(/^#form <group (\S+)/gm)])
-    .map(([, subject = '']) => formOfSubject(subject)?.name);
+    .map(([, subject = '']) => subject.split(':')[0]);
   const covered = new Set<string | undefined>([...replayed, ...SAMPLES.map(([form]) => form)]);
-  expect(Object.keys(FORMS).filter((form) => !covered.has(form))).toEqual([]);
+  expect(FORMS.map(({ name }) => name).filter((name) => !covered.has(name))).toEqual([]);
 });

@@ -54,7 +54,8 @@ test('the steps in the client point at the values and the manifest of their revi
   const [install, upgrade, rollback] = actions.map((action) => {
     const steps = actionStory(trace, action, translatorFor('en'));
     const note = trace.eventById(
-      steps.find(({ subjects }) => subjects?.includes('helm:manifest'))?.event ?? 0,
+      steps.find(({ form }) => form?.name === 'release' && !form.flags.includes('hide:rendering'))?.event ??
+        0,
     );
     return note?.kind === 'note' ? (note.data as ReleaseContent) : undefined;
   });

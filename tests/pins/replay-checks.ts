@@ -4,6 +4,7 @@ import { stepPictures } from '../../scripts/screens/step-pictures.ts';
 import { frameProblems, textsOf } from '../../src/ui/diagram/testing/frame-problems.ts';
 import { loadCatalog } from '../../src/ui/kit/catalog.ts';
 import { translatorFor } from '../../src/ui/kit/i18n.ts';
+import { SHAPE_IDS, shapeIdsOf, showForm } from '../../src/ui/narration/direction.ts';
 import type { StoryStep } from '../../src/ui/narration/story-step.ts';
 import { layout } from '../../src/ui/scene/stage/layout/layout.ts';
 import { stillFrameOf } from '../../src/ui/scene/stage/overview/still-frame.ts';
@@ -27,7 +28,13 @@ const drawsSubjects =
   (pattern: RegExp): Claim =>
   (steps) => {
     const drawn = steps.filter((step) => !isStageStep(step));
-    expect(drawn.flatMap(({ subjects = [] }) => subjects.slice(0, 1)).join()).toMatch(pattern);
+    expect(
+      drawn
+        .flatMap((step) =>
+          step.timeStrip ? SHAPE_IDS.timeStrip(step.timeStrip) : shapeIdsOf(step).slice(0, 1),
+        )
+        .join(),
+    ).toMatch(pattern);
   };
 
 /** Further claims about single cases. They hold whatever is written to the pins. */
@@ -45,7 +52,7 @@ const CLAIMS: Readonly<Partial<Record<CaseName, Claim>>> = {
     drawsSubjects(/^autoscaler:/)(steps, played);
     // No lesson or replay has this form, and this is the only case with metrics.
     const run = { ...played, us: played.trace.frontierUs };
-    const outline = outlineOf(stillFrameOf(run, ['usage:nodes'], PINNED.area, PINNED.t));
+    const outline = outlineOf(stillFrameOf(run, showForm('usage', 'nodes'), PINNED.area, PINNED.t));
     expectPin('forms/usage', pinOf([{ title: 'usage:nodes', notes: [], outline }]));
   },
   // At rest beside the terminal, each of 12 apps and 8 nodes has its name.

@@ -1,4 +1,3 @@
-import { formOfSubject, recalledStepOf } from '../../protocol/step-view.ts';
 import type { FileProblem } from '../../base/schema/file-problem.ts';
 import { dialTextIds } from './dial.ts';
 import type { Lesson, LessonLocale, LessonStep } from './lesson.ts';
@@ -58,11 +57,10 @@ function planProblems({ steps, goal }: Lesson): readonly FileProblem[] {
   return found.filter((text) => text !== '').map(inPlan);
 }
 
-function recallProblem({ text, kind, subjects }: LessonStep, earlier: readonly LessonStep[]): string {
-  const id = recalledStepOf(subjects);
+function recallProblem({ text, kind, recalls: id }: LessonStep, earlier: readonly LessonStep[]): string {
   if (id === undefined) return '';
   if (kind !== 'end') return `"${text}" recalls a step, which only the last step can do`;
-  return earlier.find((step) => step.text === id)?.subjects.some(formOfSubject)
+  return earlier.find((step) => step.text === id)?.subjects.some((subject) => subject.includes(':'))
     ? ''
     : `"${text}" recalls "${id}", which is no earlier step with a form`;
 }

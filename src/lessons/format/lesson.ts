@@ -264,6 +264,8 @@ export interface LessonStep {
   readonly depth: (typeof MAP_DEPTHS)[number] | null;
   /** What the text is about. The view must draw these, and the page outlines them. */
   readonly subjects: readonly string[];
+  /** The ID of the earlier step whose picture it shows again, from the subject `recall:ID`. */
+  readonly recalls?: string | undefined;
   /** Shown in place of the canvas. */
   readonly show: readonly Exhibit[];
   readonly ask: Question | null;

@@ -12,6 +12,8 @@ import {
 } from '../../protocol/step-view.ts';
 import { type LessonStep, XRAY_VIEWS, type XrayView } from './lesson.ts';
 
+const RECALL = 'recall:';
+
 const texts = v.optional(oneOrMany(text), []);
 
 /** Limits a list to what the page has room for. */
@@ -78,13 +80,14 @@ export const VIEW_ENTRIES = {
 export function stepViewOf(
   fields: Fields<typeof VIEW_ENTRIES>,
   report: Report,
-): Pick<LessonStep, keyof typeof VIEW_ENTRIES> {
+): Pick<LessonStep, keyof typeof VIEW_ENTRIES | 'recalls'> {
   const { lights, subjects, inside, view, layer, depth = null, show } = fields;
   if (layer !== undefined && view !== 'architecture')
     report(complaint('needs "view: architecture"'), 'layer');
   return {
     lights,
     subjects,
+    recalls: subjects.find((subject) => subject.startsWith(RECALL))?.slice(RECALL.length),
     inside,
     xray: fields.xray ?? null,
     view,

@@ -1,4 +1,5 @@
 /** The pictures of a storyline's steps. */
+import type { Direction } from '../narration/direction.ts';
 import { cachedLayout, type Clip, clipBetween, type Layout } from '../scene/stage/clip.ts';
 import type { Translate } from '../kit/i18n.ts';
 import { federationClipOf } from '../scene/stage/federation/drawing.ts';
@@ -12,8 +13,8 @@ import type { Step } from './storylines/step.ts';
 export const architectureLayoutOf = (pose: ArchitecturePose, t: Translate): Layout =>
   cachedLayout((canvas) => architectureFrameOf(pose, canvas, t));
 
-export const formLayoutOf = (run: Run, subjects: readonly string[], t: Translate): Layout =>
-  cachedLayout((canvas) => stillFrameOf(run, subjects, canvas, t));
+export const formLayoutOf = (run: Run, direction: Direction, t: Translate): Layout =>
+  cachedLayout((canvas) => stillFrameOf(run, direction, canvas, t));
 
 /** A step that has a form plays in it. The first opens from the architecture. */
 export function formClipOf(

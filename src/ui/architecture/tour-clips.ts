@@ -1,5 +1,6 @@
 /** The picture that each component of the tour opens into. All are read from the trace. */
 import type { Translate } from '../kit/i18n.ts';
+import { showForm } from '../narration/direction.ts';
 import { type Clip, clipBetween, type Layout } from '../scene/stage/clip.ts';
 import { replayFrameOf } from '../scene/stage/layout/layout.ts';
 import type { Motion } from '../scene/stage/motions/motion.ts';
@@ -101,7 +102,8 @@ function storylineLayout(source: Source, read: typeof logStoryline, id: string):
 
 const PICTURES: Partial<Record<(typeof TOUR)[number]['id'], (source: Source) => Layout | undefined>> = {
   apiserver: (source) => podLayout(source, 'request', 'admission'),
-  kubectl: (source) => formLayoutOf({ ...source, us: source.scaledUs - 1 }, ['connection:kubectl'], source.t),
+  kubectl: (source) =>
+    formLayoutOf({ ...source, us: source.scaledUs - 1 }, showForm('connection', 'kubectl'), source.t),
   etcd(source) {
     const writes = writesTo(source.trace, source.pod);
     return motionLayout(source, writes, writes[0], (write) => raftMotions(source.trace, write).at(-1));
@@ -116,7 +118,7 @@ const PICTURES: Partial<Record<(typeof TOUR)[number]['id'], (source: Source) => 
       'endpointslices',
       (write) => proxyMotions(source.trace, write, source.scaledUs + SETTLED_IN_US)[0],
     ),
-  dashboard: (source) => formLayoutOf(source, ['dashboard:browser'], source.t),
+  dashboard: (source) => formLayoutOf(source, showForm('dashboard', 'browser'), source.t),
   coredns(source) {
     const lookup = requestStoryline(source.trace, source.us - SETTLED_IN_US, source.us).find(
       ({ id }) => id === 'lookup',
@@ -125,16 +127,17 @@ const PICTURES: Partial<Record<(typeof TOUR)[number]['id'], (source: Source) => 
       lookup &&
       formLayoutOf(
         { ...source, sinceUs: lookup.atUs - 1, us: lookup.atUs + SECOND_IN_US / 2 },
-        [`dns:${lookup.stops[0]}`],
+        showForm('dns', lookup.stops[0] ?? ''),
         source.t,
       )
     );
   },
-  ingress: (source) => formLayoutOf(source, ['routing:ingress'], source.t),
-  'metrics-server': (source) => formLayoutOf(source, ['usage:nodes'], source.t),
+  ingress: (source) => formLayoutOf(source, showForm('routing', 'ingress'), source.t),
+  'metrics-server': (source) => formLayoutOf(source, showForm('usage', 'nodes'), source.t),
   prometheus(source) {
-    const form = scrapeStoryline(source.trace, source.us - SECOND_IN_US, source.us)[0]?.form;
-    return form && formLayoutOf(source, form.slice(0, 1), source.t);
+    const [target] =
+      scrapeStoryline(source.trace, source.us - SECOND_IN_US, source.us)[0]?.form?.form?.keys ?? [];
+    return target === undefined ? undefined : formLayoutOf(source, showForm('alert', target), source.t);
   },
   filebeat: (source) => storylineLayout(source, logStoryline, 'read'),
   elasticsearch: (source) => storylineLayout(source, logStoryline, 'search'),

@@ -1,7 +1,6 @@
 /** Registers a lesson's texts and turns its progress in a trace into story steps. */
 import { BOOT_UNTIL_US } from '../../protocol/default-world.ts';
 import { readPreset } from '../../protocol/presets.ts';
-import { recalledStepOf } from '../../protocol/step-view.ts';
 import { followLesson, type LessonProgress } from '../../lessons/format/follow-lesson.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import { markedCode, registerTexts } from '../kit/catalog.ts';
@@ -10,7 +9,7 @@ import type { TraceWindow } from '../trace/trace-window.ts';
 import type { LessonMoment } from '../../lessons/format/lesson-moment.ts';
 import { type LearnerCommand, learnerCommandsOf, postponeSteps } from './learner-commands.ts';
 import { stepMotionOf } from './step-motion.ts';
-import { isInScene, type SubjectReader, subjectReader } from './step-subjects.ts';
+import { isInScene, type DirectionReader, directionReader } from './step-subjects.ts';
 
 /** Code of a lesson's text in the catalogs; its reason has `.why` behind it. */
 export const lessonTextCode = (lesson: Lesson, text: string): string => `lesson.${lesson.id}.${text}`;
@@ -56,11 +55,11 @@ function storyStepsOf(
   trace: TraceWindow,
   moments: readonly LessonMoment[],
   commands: readonly LearnerCommand[],
-  subjectsOf: SubjectReader,
+  directionAt: DirectionReader,
 ): readonly StoryStep[] {
   const isFederation = readPreset(lesson.world).kind === 'federation';
   const steps = moments.map((moment, i): StoryStep => {
-    const step = { ...storyStepOf(lesson, moment), subjects: subjectsOf(trace, moment) };
+    const step = { ...storyStepOf(lesson, moment), ...directionAt(trace, moment) };
     const before = moments[i - 1];
     if (before === undefined) return { ...step, motionInSeconds: 0 };
     const answers = commands.flatMap(({ answeredAtUs: us }) => (us !== null && us < moment.atUs ? [us] : []));
@@ -70,13 +69,13 @@ function storyStepsOf(
     const heldUs = Math.max(before.standUs, decidedUs, ...answers);
     return {
       ...step,
-      ...stepMotionOf(trace, moment, { heldUs, isCut, subjects: step.subjects, isFederation }),
+      ...stepMotionOf(trace, moment, { heldUs, isCut, direction: step, isFederation }),
     };
   });
-  return steps.map((step) => {
-    const id = recalledStepOf(step.subjects ?? []);
-    const recalled = steps[moments.findIndex((moment) => moment.step.text === id)];
-    return recalled ? { ...step, recalled, subjects: recalled.subjects ?? [] } : step;
+  return steps.map((step, i) => {
+    const index = moments.findIndex((moment) => moment.step.text === moments[i]?.step.recalls);
+    const [recalled, moment] = [steps[index], moments[index]];
+    return recalled && moment ? { ...step, ...directionAt(trace, moment), recalled } : step;
   });
 }
 
@@ -100,7 +99,7 @@ const answersOf = (commands: readonly LearnerCommand[]): string =>
 
 export function lessonNarrationOf(lesson: Lesson): LessonNarration {
   const follow = followLesson(lesson, BOOT_UNTIL_US);
-  const subjectsOf = subjectReader();
+  const directionAt = directionReader();
   let known: {
     readonly version: number;
     readonly progress: LessonProgress;
@@ -123,7 +122,7 @@ export function lessonNarrationOf(lesson: Lesson): LessonNarration {
     known = {
       version: trace.version,
       progress: { ...found, next, moments: same?.progress.moments ?? moments },
-      storySteps: same?.storySteps ?? storyStepsOf(lesson, trace, moments, commands, subjectsOf),
+      storySteps: same?.storySteps ?? storyStepsOf(lesson, trace, moments, commands, directionAt),
       commands,
     };
     return known;

@@ -1,8 +1,8 @@
 /** The motion of a lesson step: from the previous step's hold to its own, along the messages that caused it. */
 import type { LessonMoment } from '../../lessons/format/lesson-moment.ts';
 import { matchesWildcard } from '../../lessons/format/pattern.ts';
-import { formOfSubject } from '../../protocol/step-view.ts';
 import type { HopEvent } from '../../protocol/trace.ts';
+import type { Direction } from '../narration/direction.ts';
 import type { Keyframe, StoryStep } from '../narration/story-step.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { isHandshake, isTraffic } from '../trace/traffic/traffic-log.ts';
@@ -67,12 +67,14 @@ const concerns = ({ from, to, subject }: HopEvent, key: string): boolean =>
     (one) => one === key || one.startsWith(`${key}/`) || one.endsWith(key.replace(/^(?:nodes|pods)/, '')),
   );
 
-const isAboutRequests = ({ step }: LessonMoment, subjects: readonly string[]): boolean =>
-  subjects.some(
-    (key) =>
-      (step.until?.kind === 'requests' && key === 'clients') ||
-      formOfSubject(key) !== undefined ||
-      /^(?:scheduling:|time:|motion|reconcile:)/.test(key),
+const isAboutRequests = ({ step }: LessonMoment, direction: Direction): boolean =>
+  (step.until?.kind === 'requests' && direction.subjects.includes('clients')) ||
+  Boolean(
+    direction.form ??
+      direction.timeStrip ??
+      direction.schedulingStages ??
+      direction.podMotion ??
+      direction.playsEvent,
   );
 
 const MOVING_VIEWS = ['pipeline', 'monitors', 'line', 'gates', 'compare', 'members', 'request'];
@@ -91,7 +93,7 @@ interface MotionContext {
   readonly heldUs: number;
   /** The camera has nothing to do. */
   readonly isCut: boolean;
-  readonly subjects: readonly string[];
+  readonly direction: Direction;
   /** The picture is the overview of a federation. */
   readonly isFederation: boolean;
 }
@@ -99,14 +101,15 @@ interface MotionContext {
 export function stepMotionOf(
   trace: TraceWindow,
   moment: LessonMoment,
-  { heldUs, isCut, subjects, isFederation }: MotionContext,
+  { heldUs, isCut, direction, isFederation }: MotionContext,
 ): StepMotion {
   const [atUs, endUs] = [heldUs + MARGIN_IN_US, moment.standUs - MARGIN_IN_US];
   // These draw their requests or their waits themselves, so time runs evenly and slowly.
-  if (opensMovingView(moment) || (!isCut && isAboutRequests(moment, subjects))) {
+  if (opensMovingView(moment) || (!isCut && isAboutRequests(moment, direction))) {
     const keyframes = [[atUs, 0] as const, [moment.standUs, 1] as const];
     return { atUs, keyframes, hops: [], motionInSeconds: SECONDS.max };
   }
+  const { subjects } = direction;
   const causes = causingHopsOf(trace, moment, atUs);
   const isRelevant = (hop: HopEvent) =>
     hop.id === moment.event ||
@@ -131,8 +134,8 @@ export function stepMotionOf(
     if (us > lastUs) elapsed.push([us, before + seconds]);
   }
   const [, total] = elapsed.at(-1) as Keyframe;
-  // The open etcd and a federation's overview play several phases that are not among the hops.
-  const hasPhases = endUs - atUs > 1 && (isFederation || subjects.some((key) => key.startsWith('raft:')));
+  // A federation's overview plays several phases that are not among the hops.
+  const hasPhases = endUs - atUs > 1 && isFederation;
   return {
     atUs,
     keyframes: elapsed.map(([us, seconds]) => [us, seconds / total]),

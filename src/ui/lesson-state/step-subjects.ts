@@ -3,17 +3,33 @@ import { objectsMatching } from '../../lessons/format/condition.ts';
 import type { LessonMoment } from '../../lessons/format/lesson-moment.ts';
 import type { LessonStep, XrayView } from '../../lessons/format/lesson.ts';
 import { interpolateVariables, matchesWildcard } from '../../lessons/format/pattern.ts';
+import type { Direction } from '../narration/direction.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { exhibitSourcesOf } from './exhibit-sources.ts';
-import { withImpliedSubjects } from './implied-subjects.ts';
+import { defaultSubjectsOf } from './form-defaults.ts';
+import { parseSubjects } from './parse-subjects.ts';
 
 /** The step's picture is the cluster scene, possibly with evidence beside it. */
 export const isInScene = ({ view, xray, inside }: LessonStep): boolean =>
   view === 'cluster' && xray === null && inside === '';
 
+/** A question that is answered by clicking a card needs the whole cluster. */
+export const hasShorthands = (step: LessonStep): boolean =>
+  isInScene(step) && typeof step.ask?.places !== 'string';
+
+const parsed = new WeakMap<LessonStep, Direction>();
+
+/** What the step's subjects say, with its variables filled in. */
+export function directionOf({ step, names }: Pick<LessonMoment, 'step' | 'names'>): Direction {
+  const direction = parsed.get(step) ?? parseSubjects(step.subjects, hasShorthands(step));
+  parsed.set(step, direction);
+  return JSON.parse(JSON.stringify(direction), (_, value: unknown) =>
+    typeof value === 'string' ? interpolateVariables(value, names) : value,
+  ) as Direction;
+}
+
 function expand(trace: TraceWindow, us: number, subject: string): readonly string[] {
-  // A premise is matched against what is drawn.
-  if (!subject.includes('*') || subject.startsWith('if:')) return [subject];
+  if (!subject.includes('*')) return [subject];
   const [from = '', to] = subject.split('~');
   if (to !== undefined)
     return expand(trace, us, from).flatMap((a) => expand(trace, us, to).map((b) => `${a}~${b}`));
@@ -40,13 +56,14 @@ function nearestOf(sources: readonly string[]): readonly string[] {
   return sources.includes('nodes/*') ? ['nodes/*'] : sources;
 }
 
-function patternsOf(trace: TraceWindow, { step, names, standUs: us }: LessonMoment): readonly string[] {
+function unresolvedDirectionOf(trace: TraceWindow, moment: LessonMoment): Direction {
+  const { step, names, standUs: us } = moment;
   const { xray, inside, subjects, show } = step;
-  if (inside !== '') return ['kube-scheduler'];
-  // The camera goes to the component before it opens.
-  if (xray !== null) return placesOfXray(trace, us, xray);
-  if (subjects.length > 0) return subjects;
   const fill = (text: string) => interpolateVariables(text, names);
+  if (inside !== '') return { subjects: ['kube-scheduler'] };
+  // The camera goes to the component before it opens.
+  if (xray !== null) return { subjects: placesOfXray(trace, us, xray).map(fill) };
+  if (subjects.length > 0) return directionOf(moment);
   const sources = show.flatMap((one) =>
     exhibitSourcesOf(
       trace,
@@ -55,29 +72,26 @@ function patternsOf(trace: TraceWindow, { step, names, standUs: us }: LessonMome
       step.kind === 'check',
     ),
   );
-  return nearestOf(sources);
+  return { subjects: nearestOf(sources) };
 }
 
-function stepSubjectsOf(trace: TraceWindow, moment: LessonMoment): readonly string[] {
-  const { step, names, standUs } = moment;
-  const subjects = patternsOf(trace, moment).flatMap((one) =>
-    expand(trace, standUs, interpolateVariables(one, names)),
-  );
-  // A question that is answered by clicking a card needs the whole cluster.
-  const isFree = isInScene(step) && typeof step.ask?.places !== 'string';
-  return [...new Set(isFree ? withImpliedSubjects(trace, standUs, subjects) : subjects)];
+function resolvedDirectionOf(trace: TraceWindow, moment: LessonMoment): Direction {
+  const direction = unresolvedDirectionOf(trace, moment);
+  const subjects = direction.subjects.flatMap((one) => expand(trace, moment.standUs, one));
+  const defaults = defaultSubjectsOf(trace, moment.standUs, { ...direction, subjects });
+  return { ...direction, subjects: [...new Set([...subjects, ...defaults])] };
 }
 
-export type SubjectReader = (trace: TraceWindow, moment: LessonMoment) => readonly string[];
+export type DirectionReader = (trace: TraceWindow, moment: LessonMoment) => Direction;
 
 /** All steps are read again whenever one is added, and finding an object's Pods is costly. */
-export function subjectReader(): SubjectReader {
-  const known = new Map<string, readonly string[]>();
+export function directionReader(): DirectionReader {
+  const known = new Map<string, Direction>();
   return (trace, moment) => {
     const { step, event, standUs, names } = moment;
     const key = JSON.stringify([step.text, event, standUs, names, trace.objectEpoch(standUs)]);
-    const subjects = known.get(key) ?? stepSubjectsOf(trace, moment);
-    known.set(key, subjects);
-    return subjects;
+    const direction = known.get(key) ?? resolvedDirectionOf(trace, moment);
+    known.set(key, direction);
+    return direction;
   };
 }

@@ -3,6 +3,7 @@ import type { EventId } from '../../protocol/ids.ts';
 import type { Text } from '../../protocol/text.ts';
 import { countUpTo } from '../trace/sorted-index.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
+import type { Direction } from './direction.ts';
 
 /** The stations of a run, as the strip below the map names them: `story.chapter.<name>`. */
 export type Chapter = 'ask' | 'store' | 'control' | 'choose' | 'start' | 'end';
@@ -14,7 +15,7 @@ export type Ending = 'done' | 'waits' | 'refused';
  * One chosen moment of a telling: what the caption says from `atUs` until the next beat begins. A step stands at `standUs`, where picture and
  * sentence are about the same thing (the middle of a message's way); atUs ≤ standUs < atUs of the next beat.
  */
-export interface StoryStep {
+export interface StoryStep extends Partial<Direction> {
   readonly atUs: number;
   readonly standUs: number;
   readonly what: Text;
@@ -38,8 +39,6 @@ export interface StoryStep {
   readonly motionInSeconds?: number;
   /** How the motion's time on screen is divided. Without them, virtual time runs evenly. */
   readonly keyframes?: readonly Keyframe[];
-  /** In a lesson: what the step points at. */
-  readonly subjects?: readonly string[];
   /** In a lesson: the earlier step whose form it shows again. */
   readonly recalled?: StoryStep;
   /** The step plays in a component's inside view. */

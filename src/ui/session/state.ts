@@ -12,6 +12,7 @@ import type {
   ReplayProgress,
   RosterEntry,
 } from '../../protocol/update.ts';
+import type { Direction } from '../narration/direction.ts';
 import { type CardArrangement, DEFAULT_ARRANGEMENT } from '../storage/card-arrangement.ts';
 import type { Expansion } from '../storage/shared-moment.ts';
 import type { UserBookmark } from '../storage/user-bookmark.ts';
@@ -220,7 +221,7 @@ export interface SessionState {
   /** What the X-ray follows, such as an object key or a query; empty lets the view choose. */
   readonly xrayAbout: string;
   /** The subjects, separated by spaces, with which the scene draws the open component. Empty while Details are open. */
-  readonly xrayPicture: string;
+  readonly xrayPicture: Direction | null;
   /** What the current lesson step is about: part IDs, object keys, wires (`a~b`) and names that views define. */
   readonly subjects: readonly string[];
   /** What the current lesson step shows in place of the canvas. */
@@ -240,7 +241,7 @@ export interface SessionState {
   /** The key of the Pod whose Why Pending view is open. */
   readonly placing: string | null;
   /** The subject of the form that takes the cluster's place, such as `memory:nodes/node-1`. */
-  readonly form: string | null;
+  readonly form: Direction | null;
   /** The card that is open on the canvas: an object key, or `submit`. */
   readonly menu: string | null;
   /** The user has folded the Playground's panels to one line. `showsPrompt` says whether that line is shown. */
@@ -355,7 +356,7 @@ export const initialState: SessionState = {
   xray: null,
   xrayView: '',
   xrayAbout: '',
-  xrayPicture: '',
+  xrayPicture: null,
   subjects: [],
   exhibits: [],
   axis: null,

@@ -2,6 +2,7 @@ import { ChevronLeft } from 'lucide-react';
 import { useCallback } from 'react';
 import { Button } from '../kit/button.tsx';
 import { useText } from '../kit/i18n.ts';
+import { showForm } from '../narration/direction.ts';
 import { useSession, useSessionState, useThrottledAtPlayhead } from '../session/hooks.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import {
@@ -34,7 +35,7 @@ export function TerminationView() {
         <h2 className="type-xray">{t('compare.lost.title')}</h2>
       </header>
       <XrayBody>
-        <InScene pictures={pod === '' ? [] : [`termination:${pod}`]}>
+        <InScene pictures={pod === '' ? [] : [showForm('termination', pod)]}>
           <p>{t('compare.lost.nobody')}</p>
         </InScene>
       </XrayBody>

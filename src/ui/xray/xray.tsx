@@ -68,7 +68,7 @@ function Header({ entry, isGuided }: { readonly entry: RosterEntry; readonly isG
   const session = useSession();
   const viewState = useViewState(entry.id);
   const cluster = useEtcdClusterSummary();
-  const isPicture = useSessionState(({ xrayPicture }) => xrayPicture !== '');
+  const isPicture = useSessionState(({ xrayPicture }) => xrayPicture !== null);
   const close = () => session.set({ xray: null });
   const isEtcd = entry.kind === 'etcd';
   const where = entry.kind === 'node-kernel' ? t('xray.kernel.hint') : whereText(t, entry.machine, viewState);

@@ -54,7 +54,7 @@ steps:
     replaces: [these-are-the-files]
     offer:
       - { text: misspell-it, terminal: "ssh cp-1 sed -i s/--secure-port/--secure-prot/ /etc/kubernetes/manifests/kube-apiserver.yaml" }
-    subjects: ["static:cp-1", pods/kube-system/kube-apiserver-cp-1, "with:--secure-port", "if:file:kube-apiserver.yaml=--secure-prot"]
+    subjects: ["static:cp-1", pods/kube-system/kube-apiserver-cp-1, "with:flag=--secure-port", "if:file:kube-apiserver.yaml=--secure-prot"]
 
   - say: it-does-not-start
     replaces: [it-is-ended]
@@ -79,7 +79,7 @@ steps:
     # The container runs for a moment before the server listens.
     until: { message: "200", from: "kube-apiserver/*", to: "kubelet/*" }
     wait: 1s
-    subjects: ["static:cp-1", pods/kube-system/kube-apiserver-cp-1, "with:--secure-port"]
+    subjects: ["static:cp-1", pods/kube-system/kube-apiserver-cp-1, "with:flag=--secure-port"]
 
   - end: from-a-file
     subjects: ["static:cp-1", pods/kube-system/kube-scheduler-cp-1]

@@ -87,7 +87,7 @@ steps:
     subjects: ["placement:pods/default/web", "hide:record", "with:score", "with:share"]
 
   - say: the-filter
-    subjects: ["placement:nodes", "with:filter", "with:90%", "with:share"]
+    subjects: ["placement:nodes", "with:filter", "with:mark=90", "with:share"]
 
   - check: where-api
     do:
@@ -106,12 +106,12 @@ steps:
     click: node
     answer: { field: spec.nodeName, of: pods/default/api, at: second-best }
     wrong: { node-1: too-full }
-    subjects: ["placement:pods/default/api", "hide:record", "with:filter", "with:90%", "hide:verdicts", "with:share"]
+    subjects: ["placement:pods/default/api", "hide:record", "with:filter", "with:mark=90", "hide:verdicts", "with:share"]
 
   - say: second-best
     replaces: [filtered]
     until: { object: pods/default/api, has: { status.phase: Running } }
-    subjects: ["placement:pods/default/api", "hide:record", "with:filter", "with:90%", "with:share"]
+    subjects: ["placement:pods/default/api", "hide:record", "with:filter", "with:mark=90", "with:share"]
 
   - break: add-a-bug
     offer:
@@ -131,11 +131,11 @@ steps:
               return Math.round(1000 * share);
             }
             export const weight = 3;
-    subjects: ["placement:nodes", "with:score", "with:90%", "with:share", "if:plugin=failing"]
+    subjects: ["placement:nodes", "with:score", "with:mark=90", "with:share", "if:plugin=failing"]
 
   - say: the-bug
     until: { prints: Loaded scheduler plugin }
-    subjects: ["placement:nodes", "with:score", "with:90%", "with:share"]
+    subjects: ["placement:nodes", "with:score", "with:mark=90", "with:share"]
 
   - say: failed
     do:
@@ -151,15 +151,15 @@ steps:
                 image: nginx:1.27
                 resources: { requests: { cpu: "1" } }
     until: { state: error, chart: scheduling-cycle, about: pods/default/cache }
-    subjects: ["placement:pods/default/cache", "hide:record", "with:score", "with:90%", "with:share"]
+    subjects: ["placement:pods/default/cache", "hide:record", "with:score", "with:mark=90", "with:share"]
 
   - say: fixed
     do:
       terminal: orrery load bin-packing.js
       files: *plugin
     until: { object: pods/default/cache, has: { status.phase: Running } }
-    subjects: ["placement:pods/default/cache", "hide:record", "with:score", "with:90%", "with:share"]
+    subjects: ["placement:pods/default/cache", "hide:record", "with:score", "with:mark=90", "with:share"]
 
   - end: in-go
     replaces: [the-cost]
-    subjects: ["placement:nodes", "with:filter", "with:score", "with:90%", "with:share"]
+    subjects: ["placement:nodes", "with:filter", "with:score", "with:mark=90", "with:share"]

@@ -1,5 +1,6 @@
 /** Storylines of the monitoring and logging add-ons. Timers separate their stages, so each is the next of its kind. */
 import type { HopEvent } from '../../../protocol/trace.ts';
+import { showForm } from '../../narration/direction.ts';
 import { SCRAPE_TIMEOUT_IN_US } from '../../scene/stage/forms/observability/alert-history.ts';
 import { logJourneyOf } from '../../scene/stage/forms/parts/log-journey.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
@@ -59,7 +60,10 @@ export const scrapeStoryline: StorylineReader = (trace, beginUs, nowUs) => {
   const [prometheus = '', target = ''] = [scrape.from, scrape.to].map(cardOfPart);
   const params = { app: target.startsWith('pods/') ? appNameOf(trace, target, scrape.atUs) : target };
   const response = responseTo(trace, sent, nowUs);
-  const at = (stage: string) => ({ params, form: [`alert:${target}`, `reached:${stage}`] });
+  const at = (stage: string) => ({
+    params,
+    form: showForm('alert', target, { flags: [`reached:${stage}`] }),
+  });
   const request = stepOf(scrape, 'scrape', 'GET /metrics', at('request'));
   if (response === undefined && nowUs < sent.atUs + SCRAPE_TIMEOUT_IN_US) return request;
   const isUp = response?.verb === '200';
@@ -92,7 +96,10 @@ export const logStoryline: StorylineReader = (trace, beginUs, nowUs) => {
   if (read === undefined || line === undefined) return [];
   const { read: first, received, indexed, searchableUs } = logJourneyOf(trace, line, nowUs);
   const [label, params] = [shortened(line.text), { app: appNameOf(trace, pod, read.atUs) }];
-  const at = (stage: string) => ({ params, form: [`log:${pod}`, `line:${line.id}`, `reached:${stage}`] });
+  const at = (stage: string) => ({
+    params,
+    form: showForm('log', pod, { flags: [`reached:${stage}`], following: String(line.id) }),
+  });
   const instant = (us = 0) => ({ atUs: us, dueAtUs: us });
   return [
     ...stepOf(first, 'print', label, { ...at('file'), ...instant(line.atUs), stops: [pod, read.to] }),

@@ -1,6 +1,7 @@
 /** The steps of a storyline. */
 import type { Text } from '../../../protocol/text.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
+import type { Direction } from '../../narration/direction.ts';
 import { cardOfPart } from '../../trace/hop-search.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 
@@ -18,8 +19,8 @@ export interface Step {
   readonly record?: string;
   /** A Service whose rule it passes, in the kernel among its stops. */
   readonly service?: string;
-  /** The subjects of a form that plays the step, with the form's own first. */
-  readonly form?: readonly string[];
+  /** The form that plays the step. */
+  readonly form?: Direction;
   /** The instant that shows its result, if that is not the present. */
   readonly heldUs?: number | undefined;
   readonly atUs: number;

@@ -1,9 +1,10 @@
 /** A dial that redraws a lesson's key frame: its slider, and the picture of the chosen value. */
-import { useId } from 'react';
+import { useId, useMemo } from 'react';
 import { DIAL_TEXT, dialTextId } from '../../../lessons/format/dial.ts';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { useText } from '../../kit/i18n.ts';
 import { lessonTextCode } from '../../lesson-state/lesson-narration.ts';
+import { parseSubjects } from '../../lesson-state/parse-subjects.ts';
 import { StillScene } from '../../scene/stage/canvas/still-scene.tsx';
 import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
 import css from './scene-dial.module.css';
@@ -57,7 +58,8 @@ export function DialSlider({ lesson, runs: { dial, chosen, results, choose } }: 
 
 /** Until the chosen value's run is ready, the lesson's own picture shows. */
 export function DialPicture({ runs: { dial, chosen, results } }: Pick<DialProps, 'runs'>) {
+  const direction = useMemo(() => parseSubjects(dial.subjects, false), [dial]);
   const result = results[chosen];
   if (result === undefined || result instanceof Error) return null;
-  return <StillScene className={css.picture} run={result} subjects={dial.subjects} />;
+  return <StillScene className={css.picture} run={result} direction={direction} />;
 }

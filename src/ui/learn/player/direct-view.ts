@@ -3,14 +3,14 @@ import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 import type { Lesson, LessonStep } from '../../../lessons/format/lesson.ts';
 import { fieldAtPath, interpolateVariables, matchesWildcard } from '../../../lessons/format/pattern.ts';
 import { type Exhibit, exhibitSubjects } from '../../../protocol/step-view.ts';
+import { directionOf } from '../../lesson-state/step-subjects.ts';
+import { shapeIdsOf } from '../../narration/direction.ts';
+import { TRACKS } from '../../scene/cluster/model/subjects.ts';
 import type { Session } from '../../session/session.ts';
 import { CARDS_CLOSED, type SessionState } from '../../session/state.ts';
 import { lessonTextCode } from '../../lesson-state/lesson-narration.ts';
 import { expandSubject, findPart } from '../../lesson-state/resolve-names.ts';
 import { viewForSubjects } from './subject-view.ts';
-
-/** These subjects say how to draw, and are not drawn themselves. */
-const DIRECTION = /^(?:motion\b|(?:reconcile|hide|if|reached|recall|with):|tracks$)/;
 
 /** A last step that has subjects shows them, and offers the summary. */
 const showsSummary = ({ summary }: Lesson, { kind, subjects }: LessonStep): boolean =>
@@ -58,9 +58,9 @@ function stateOf(session: Session, lesson: Lesson, moment: LessonMoment): Partia
   const exhibits = step.show.map(
     (one): Exhibit => ({ ...one, of: fill(one.of), marks: one.marks.map(fill) }),
   );
-  const subjects = step.subjects
-    .filter((subject) => !DIRECTION.test(subject))
-    .flatMap((subject) => expandSubject(session, standUs, fill(subject)));
+  const subjects = shapeIdsOf(directionOf(moment))
+    .filter((subject) => subject !== TRACKS)
+    .flatMap((subject) => expandSubject(session, standUs, subject));
   return {
     subjects: [...new Set([...subjects, ...exhibitSubjects(exhibits)])],
     exhibits,

@@ -4,6 +4,7 @@ import type { EventId } from '../../../protocol/ids.ts';
 import type { NoteEvent } from '../../../protocol/trace.ts';
 import { notesOfCommand } from '../../trace/command-notes.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
+import { showForm } from '../direction.ts';
 import type { StoryStep } from '../story-step.ts';
 import { outlineText } from './texts.ts';
 
@@ -27,7 +28,7 @@ function clientSteps(note: NoteEvent, root: EventId): readonly StoryStep[] {
       event: note.id,
       lights: [note.part],
       subject: '',
-      subjects: [`helm:${part}`],
+      ...showForm('release', '', { flags: part === 'values' ? ['hide:rendering'] : [] }),
       root,
     };
   });

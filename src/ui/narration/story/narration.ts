@@ -4,6 +4,7 @@ import type { Text } from '../../../protocol/text.ts';
 import type { HopEvent, PhaseEvent, TraceEvent } from '../../../protocol/trace.ts';
 import { templateOf } from '../../kit/catalog.ts';
 import { placeholdersOf } from '../../kit/template.ts';
+import type { Direction } from '../direction.ts';
 import type { StoryStep, Ending } from '../story-step.ts';
 import { captionForEvent } from '../captions/caption-events.ts';
 import { hopSubjectName, objectName } from '../captions/caption-names.ts';
@@ -36,7 +37,7 @@ export interface StepDraft {
   readonly params?: Params;
   readonly lights: readonly string[];
   /** For a form of the scene, such as `packet:dnat`. */
-  readonly subjects?: readonly string[];
+  readonly direction?: Direction;
   readonly subject: string;
   readonly event: EventId;
   readonly atUs: number;
@@ -285,7 +286,7 @@ function add(
     subject: said.subject,
     root: run.root,
     ...(said.concerns && { concerns: said.concerns }),
-    ...(said.subjects && { subjects: said.subjects }),
+    ...said.direction,
   });
   return true;
 }

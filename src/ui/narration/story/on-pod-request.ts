@@ -10,6 +10,7 @@ import {
   requestsUpTo,
 } from '../../trace/traffic/connection.ts';
 import { dnsAnswerOf } from '../../trace/traffic/dns-answer.ts';
+import { showForm } from '../direction.ts';
 import { narrate, type NarrationContext } from './narration.ts';
 import type { StoryRun } from './run.ts';
 
@@ -59,7 +60,7 @@ function narrateRequest(telling: NarrationContext, run: StoryRun, first: HopEven
       text: `packet-${text}`,
       params,
       lights: [client],
-      subjects: [`packet:${part}`],
+      direction: showForm('packet', part),
       subject: '',
       event: first.id,
       atUs,

@@ -1,6 +1,7 @@
 /** A request's detour to an admission webhook. Of a run's calls, the first to each webhook is narrated. */
 import { WEBHOOK_CALLED, WEBHOOK_RETURNED, type WebhookReturned } from '../../../protocol/addons/webhooks.ts';
 import type { NoteEvent } from '../../../protocol/trace.ts';
+import { showForm } from '../direction.ts';
 import { narrate, narrateLater, type NarrationContext } from './narration.ts';
 import type { StoryRun } from './run.ts';
 
@@ -18,7 +19,7 @@ export function onWebhookNote(telling: NarrationContext, run: StoryRun, note: No
       text: `webhook-${text}`,
       params: call,
       lights: [note.part],
-      subjects: [`webhook:${part}`, `with:${uid}`],
+      direction: showForm('admission', '', { flags: [`reached:${part}`], following: uid }),
       subject,
       event: note.id,
       atUs,

@@ -1,7 +1,6 @@
 /** Below an open form: the way back, and the actions of what it shows. */
 import { ChevronLeft } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import { formOfSubject } from '../../../protocol/step-view.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useSession } from '../../session/hooks.ts';
@@ -12,7 +11,6 @@ import css from './submit/scene-controls.module.css';
 export function FormBar({ subject }: { readonly subject: string }) {
   const t = useText();
   const session = useSession();
-  const key = formOfSubject(subject)?.key ?? '';
   const bar = useRef<HTMLDivElement>(null);
   // The menu that had the focus has closed.
   useEffect(() => bar.current?.querySelector('button')?.focus(), []);
@@ -21,7 +19,7 @@ export function FormBar({ subject }: { readonly subject: string }) {
       <Button icon={ChevronLeft} look="fill" onClick={() => session.set({ form: null })}>
         {t('hands.back')}
       </Button>
-      {hasActions(key) && <ActionsButton subject={key} size="medium" />}
+      {hasActions(subject) && <ActionsButton subject={subject} size="medium" />}
     </div>
   );
 }

@@ -58,7 +58,7 @@ export function HandsOnLayer({ screen, viewing: { controls, menu, form }, outcom
       : null;
   return (
     <>
-      {controls === 'bar' && (form === '' ? <SubmitBar /> : <FormBar subject={form} />)}
+      {controls === 'bar' && (form === null ? <SubmitBar /> : <FormBar subject={form.form?.keys[0] ?? ''} />)}
       {menu !== '' && element && <SceneMenu key={menu} subject={menu} root={element} outcome={outcome} />}
     </>
   );

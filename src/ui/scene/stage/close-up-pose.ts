@@ -136,7 +136,5 @@ export interface CloseUp {
   readonly words: Readonly<Record<'plane' | 'queue' | 'cpu' | 'request', string>>;
 }
 
-export const decisionSubject = (stage: DecisionStage): string => `scheduling:${stage}`;
-
 /** More nodes are a funnel, whose tracks always show CPU. */
 export const CANDIDATE_ROWS_MAX = 3;

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { useText } from '../../kit/i18n.ts';
+import { showForm } from '../../narration/direction.ts';
 import { isGateSubject } from '../../scene/stage/forms/api/gate/passage.ts';
 import { useSessionState, useThrottledAtPlayhead, useViewState } from '../../session/hooks.ts';
 import { InScene } from '../frame/in-scene.tsx';
@@ -40,7 +41,7 @@ export function ApiserverXray({ part }: { readonly part: string }): ReactNode {
         </p>
       )}
       {view === 'watches' || view === 'watchers' ? (
-        <InScene pictures={view === 'watches' ? [`watches:${changed}`] : []}>
+        <InScene pictures={view === 'watches' ? [showForm('watches', changed)] : []}>
           <Fitted>
             <WatchesView part={part} />
           </Fitted>

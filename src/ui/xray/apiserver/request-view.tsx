@@ -61,7 +61,7 @@ export function RequestView({ isDetails }: { readonly isDetails: boolean }): Rea
           onChange={pick}
         />
       </XrayControls>
-      <InScene pictures={[picture]}>
+      <InScene pictures={picture}>
         <Fitted>
           {model === null ? notice : <RequestLine model={model} />}
           <RequestStages model={model} facts={facts} />

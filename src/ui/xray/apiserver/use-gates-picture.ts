@@ -1,3 +1,4 @@
+import { type Direction, showForm } from '../../narration/direction.ts';
 import { factsOf, isGateSubject, STAGES } from '../../scene/stage/forms/api/gate/passage.ts';
 import { useAtPlayhead, useSessionState } from '../../session/hooks.ts';
 import type { RequestModel } from '../../trace/api-requests/request-model.ts';
@@ -8,16 +9,18 @@ const STAGE_IN_US = 400_000;
 /** For a component's request, only the stage cards have these. */
 const NEEDS_FACTS = /binding|role|mutat|defaulting/;
 
-/** The subjects with which the scene draws a request. Empty if it cannot. */
-export function useGatesPicture(model: RequestModel | null): string {
-  const named = useSubjects().filter(isGateSubject).join(' ');
+/** How the scene draws a request. Empty if it cannot. */
+export function useGatesPicture(model: RequestModel | null): readonly Direction[] {
+  const named = useSubjects().filter(isGateSubject);
   const isLive = useSessionState(
     ({ pace, playing, reducedMotion }) => pace === 'live' && playing && !reducedMotion,
   );
-  return useAtPlayhead((trace, us) => {
-    if (model === null || (NEEDS_FACTS.test(named) && !factsOf(trace, model))) return '';
-    const { id, atUs } = model.request;
-    const stage = (isLive && STAGES[Math.floor((us - atUs) / STAGE_IN_US)]) || 'response';
-    return `gate:request ${named || `gate:${stage}`} with:request=${id}`;
+  const stage = useAtPlayhead((trace, us) => {
+    if (model === null || (NEEDS_FACTS.test(named.join()) && !factsOf(trace, model))) return '';
+    return (isLive && STAGES[Math.floor((us - model.request.atUs) / STAGE_IN_US)]) || 'response';
   });
+  const keys = named.length > 0 ? ['request'] : ['request', stage];
+  return stage === ''
+    ? []
+    : [showForm('gate', 'request', { keys, subjects: named, following: String(model?.request.id) })];
 }

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
-import type { FormName } from '../../../protocol/step-view.ts';
 import { useText } from '../../kit/i18n.ts';
+import { showForm } from '../../narration/direction.ts';
+import type { FormName } from '../../scene/stage/forms/catalog.ts';
 import { useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import { resourceOf } from '../../trace/request-resource.ts';
 import { InScene } from '../frame/in-scene.tsx';
@@ -106,7 +107,7 @@ function LoopView({ isDetails }: { readonly isDetails: boolean }): ReactNode {
           />
         )}
       </XrayControls>
-      <InScene pictures={form ? [`${form}:${model?.objectKey}`] : []}>
+      <InScene pictures={form ? [showForm(form, model?.objectKey ?? '')] : []}>
         <Loop {...{ model, isRunning, notice }} us={nowUs} />
       </InScene>
     </>

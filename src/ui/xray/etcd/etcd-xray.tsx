@@ -1,6 +1,7 @@
 import { lazy, Suspense, useState } from 'react';
 import { useText } from '../../kit/i18n.ts';
 import { SegmentedControl } from '../../kit/tabs.tsx';
+import { showForm } from '../../narration/direction.ts';
 import { useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import { InScene } from '../frame/in-scene.tsx';
 import { useXrayView, XrayViewSwitch } from '../frame/view-switch.tsx';
@@ -28,7 +29,7 @@ function LatestWrite({ about }: { readonly about: string }) {
           (about.includes('/') ? write.key === about : !/^(?:leases|events)\b/.test(write.key)),
       )?.key ?? '',
   );
-  return <InScene pictures={[`raft:layers ${key}`]} />;
+  return <InScene pictures={[showForm('raft', 'layers', { subjects: [key] })]} />;
 }
 
 /** etcd from inside: its members, the write path, a member's disk, revisions, and the v2 and v3 stores. */
@@ -69,7 +70,9 @@ export function EtcdXray() {
         </div>
       )}
       <Suspense fallback={<span hidden aria-busy />}>
-        {view === 'members' && <InScene pictures={['raft:quorum raft:timers']} />}
+        {view === 'members' && (
+          <InScene pictures={[showForm('raft', 'quorum', { keys: ['quorum', 'timers'] })]} />
+        )}
         {view === 'request' && <LatestWrite about={about} />}
         {view === 'details' && <Members members={members} />}
         {view === 'disk' && <MemberDisk members={ids} />}

@@ -29,7 +29,7 @@ interface FrameProps {
 export function XrayFrame({ id, label, children }: FrameProps): ReactNode {
   const context = useSessionState(contextOf);
   const { ref, size } = useSize<HTMLElement, typeof UNMEASURED>(UNMEASURED, sizeOf);
-  const isHeader = useSessionState(({ xrayPicture }) => xrayPicture !== '');
+  const isHeader = useSessionState(({ xrayPicture }) => xrayPicture !== null);
   const scale = isHeader ? 1 : xrayScale(context, size.width, size.height);
   return (
     <section

@@ -1,5 +1,6 @@
 import { type ReactNode, useCallback } from 'react';
 import { useText } from '../../kit/i18n.ts';
+import { type Direction, showForm } from '../../narration/direction.ts';
 import { useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import type { SessionState } from '../../session/state.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
@@ -27,7 +28,7 @@ export function KubeletXray({ part }: { readonly part: string }): ReactNode {
         labelOf={(id) => t(id === 'details' ? 'xray.frame.details' : `xray.kubelet.view.${id}`)}
       />
       {view === 'memory' ? (
-        <InScene pictures={[`memory:nodes/${part.split('/')[1]}`]} />
+        <InScene pictures={[showForm('memory', `nodes/${part.split('/')[1]}`)]} />
       ) : (
         <OnePod part={part} view={view} />
       )}
@@ -36,14 +37,18 @@ export function KubeletXray({ part }: { readonly part: string }): ReactNode {
   );
 }
 
-function picturesOf(view: View, { key, claims, isPulling, ready, restarts }: PodPicture): readonly string[] {
+function picturesOf(
+  view: View,
+  { key, claims, isPulling, ready, restarts }: PodPicture,
+): readonly Direction[] {
   if (view === 'timeline') {
     // One container that has never restarted has no order or history to show.
     const isPlain = ready.endsWith('/1') && restarts === 0;
-    return [`${isPulling ? 'pull' : isPlain ? 'processes' : 'pod'}:${key}`];
+    return [showForm(isPulling ? 'pull' : isPlain ? 'processes' : 'pod', key)];
   }
-  if (view === 'volumes') return [`config:${key}`, ...claims.map((claim) => `storage:${claim}`)];
-  return view === 'details' ? [] : [`${view === 'network' ? 'processes' : view}:${key}`];
+  if (view === 'volumes')
+    return [showForm('config', key), ...claims.map((claim) => showForm('storage', claim))];
+  return view === 'details' ? [] : [showForm(view === 'network' ? 'processes' : view, key)];
 }
 
 function runtimeOf({ roster }: SessionState, kubelet: string): string {

@@ -3,6 +3,7 @@ import { type CSSProperties, useCallback, useMemo, useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { SegmentedControl } from '../../kit/tabs.tsx';
+import { showForm } from '../../narration/direction.ts';
 import { useSession, useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import { useIsGuided, XrayBody, XrayFrame } from '../frame/frame.tsx';
 import { InScene } from '../frame/in-scene.tsx';
@@ -85,7 +86,9 @@ export function Runtimes() {
         {view === 'bundle' ? (
           <BundleView chains={roads} />
         ) : (
-          <InScene pictures={view === 'chains' && picture.method !== '' ? ['runtimes:nodes'] : []}>
+          <InScene
+            pictures={view === 'chains' && picture.method !== '' ? [showForm('runtimes', 'nodes')] : []}
+          >
             <Grid roads={roads} picture={picture} />
           </InScene>
         )}

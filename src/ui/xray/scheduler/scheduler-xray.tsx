@@ -1,5 +1,6 @@
 import type { ViewState, SchedulerDetail } from '../../../protocol/view-state.ts';
 import { useText } from '../../kit/i18n.ts';
+import { showForm } from '../../narration/direction.ts';
 import { useAtPlayhead, useViewState } from '../../session/hooks.ts';
 import { useIsGuided } from '../frame/frame.tsx';
 import { InScene } from '../frame/in-scene.tsx';
@@ -34,7 +35,11 @@ export function SchedulerXray({ part }: { readonly part: string }) {
         labelOf={(id) => t(id === 'details' ? 'xray.frame.details' : `xray.scheduler.view.${id}`)}
       />
       <InScene
-        pictures={view === 'placement' && decision ? [`placement:pods/${decision.pod} with:verdicts`] : []}
+        pictures={
+          view === 'placement' && decision
+            ? [showForm('placement', `pods/${decision.pod}`, { flags: ['with:verdicts'] })]
+            : []
+        }
       >
         {isGuided ? (
           <div className={css.guided}>

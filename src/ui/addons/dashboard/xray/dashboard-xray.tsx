@@ -1,6 +1,7 @@
 import '../texts.ts';
 import type { ReactNode } from 'react';
 import { useText } from '../../../kit/i18n.ts';
+import { showForm } from '../../../narration/direction.ts';
 import { useSessionState } from '../../../session/hooks.ts';
 import { FlowCanvas } from '../../../widgets/flow/flow.tsx';
 import { InScene } from '../../../xray/frame/in-scene.tsx';
@@ -28,7 +29,7 @@ export function DashboardXray({ part }: { readonly part: string }): ReactNode {
       <XrayViewSwitch views={VIEWS} shown={view} labelOf={(id) => t(`dashboard.view.${id}`)} />
       {view === 'details' && <GenericXray part={part} />}
       {view !== 'details' && (
-        <InScene pictures={view === 'request' ? ['dashboard:browser'] : []}>
+        <InScene pictures={view === 'request' ? [showForm('dashboard', 'browser')] : []}>
           {page === undefined ? (
             <p>{t(hasBrowser ? 'shell.loading' : 'dashboard.noBrowser')}</p>
           ) : (

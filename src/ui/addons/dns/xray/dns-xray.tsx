@@ -1,6 +1,7 @@
 import '../texts.ts';
 import { type ReactNode } from 'react';
 import { useText } from '../../../kit/i18n.ts';
+import { showForm } from '../../../narration/direction.ts';
 import { useSession, useSessionState, useThrottledAtPlayhead } from '../../../session/hooks.ts';
 import { InScene } from '../../../xray/frame/in-scene.tsx';
 import { useXrayView, XrayViewSwitch } from '../../../xray/frame/view-switch.tsx';
@@ -39,7 +40,7 @@ export function DnsXray({ part }: { readonly part: string }): ReactNode {
         )}
       </XrayViewSwitch>
       {view === 'lookup' ? (
-        <InScene pictures={[`resolver:${pod}`]}>
+        <InScene pictures={[showForm('resolver', pod)]}>
           <p>
             {t('dns.empty')} {t('dns.empty.try')}
           </p>

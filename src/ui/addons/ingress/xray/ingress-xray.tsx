@@ -1,6 +1,7 @@
 import '../texts.ts';
 import { type ReactNode, useCallback } from 'react';
 import { useText } from '../../../kit/i18n.ts';
+import { showForm } from '../../../narration/direction.ts';
 import { useSessionState, useThrottledAtPlayhead } from '../../../session/hooks.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { Card } from '../../../xray/generic/card.tsx';
@@ -12,8 +13,8 @@ import { RuleTable } from './rule-table.tsx';
 
 const VIEWS = ['routing', 'layers', 'details'] as const;
 const PICTURES = {
-  routing: ['routing:ingress'],
-  layers: ['routing:ingress with:layers'],
+  routing: [showForm('routing', 'ingress')],
+  layers: [showForm('routing', 'ingress', { flags: ['with:layers'] })],
   details: [],
 } as const;
 

@@ -3,6 +3,7 @@ import { useCallback } from 'react';
 import type { LogLineAnswer, LogLineQuery, PrintedLine } from '../../../../protocol/addons/logs.ts';
 import { IconButton } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
+import { showForm } from '../../../narration/direction.ts';
 import { useSession, useThrottledAtPlayhead } from '../../../session/hooks.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { Notice, Updating } from '../../../widgets/server-query/query-panel.tsx';
@@ -32,7 +33,18 @@ export function LineView({ about, isDetails }: { readonly about: string; readonl
   return (
     <>
       <LineControls picked={picked} />
-      <InScene pictures={isDetails ? [] : [`log:${picked.key} line:${picked.line?.event} reached:search`]}>
+      <InScene
+        pictures={
+          isDetails
+            ? []
+            : [
+                showForm('log', picked.key, {
+                  flags: ['reached:search'],
+                  following: String(picked.line?.event),
+                }),
+              ]
+        }
+      >
         <FollowedLine picked={picked} />
       </InScene>
     </>

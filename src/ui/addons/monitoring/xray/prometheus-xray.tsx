@@ -1,6 +1,7 @@
 import './texts.ts';
 import type { MetricLabels } from '../../../../protocol/addons/metrics.ts';
 import { useText } from '../../../kit/i18n.ts';
+import { type Direction, showForm } from '../../../narration/direction.ts';
 import { useObjects, useRosterEntry, useSession, useSessionState } from '../../../session/hooks.ts';
 import { Notice, Updating } from '../../../widgets/server-query/query-panel.tsx';
 import { Note, SubjectPicker } from '../../../widgets/stages/stages.tsx';
@@ -57,7 +58,7 @@ function MonitorView({ about }: { readonly about: string }) {
           onChange={(xrayAbout) => session.set({ xrayAbout })}
         />
       </XrayControls>
-      <InScene pictures={chosen ? [`targets:${MONITORS}${chosen}`] : []}>
+      <InScene pictures={chosen ? [showForm('targets', MONITORS + chosen)] : []}>
         <Notice>{about === '' ? t('monitors.none') : t('prometheus.monitor.missing', { about })}</Notice>
       </InScene>
     </>
@@ -65,9 +66,9 @@ function MonitorView({ about }: { readonly about: string }) {
 }
 
 /** The scene draws the scrapes of a kubelet or a Pod. */
-function picturesOf({ job, instance, namespace, pod }: MetricLabels): readonly string[] {
-  if (job === 'kubelet') return [`alert:kubelet/${instance}`];
-  return pod === undefined ? [] : [`alert:pods/${namespace}/${pod}`];
+function picturesOf({ job, instance, namespace, pod }: MetricLabels): readonly Direction[] {
+  if (job === 'kubelet') return [showForm('alert', `kubelet/${instance}`)];
+  return pod === undefined ? [] : [showForm('alert', `pods/${namespace}/${pod}`)];
 }
 
 function PipelineView({ about, isDetails }: { readonly about: string; readonly isDetails: boolean }) {

@@ -23,7 +23,7 @@ export function pointerHandlers(session: Session, selection: Selection, menu: Se
     onClick: (event: MouseEvent) => {
       event.stopPropagation();
       // Beside Details, the scene leads to the other components' Details.
-      const isBeside = session.state.xray !== null && session.state.xrayPicture === '';
+      const isBeside = session.state.xray !== null && session.state.xrayPicture === null;
       const xray = isBeside ? insidePartOf(session, selection) : undefined;
       if (xray === undefined) selectOnScene(session, selection);
       else if (xray !== session.state.xray)

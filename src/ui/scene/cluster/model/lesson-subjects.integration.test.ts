@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { parseSubjects } from '../../../lesson-state/parse-subjects.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
 import { openStoryHarness } from '../../../narration/story/testing/story-harness.ts';
 import { podsWatching } from '../../stage/forms/api/watching-pods.ts';
@@ -14,7 +15,8 @@ function cluster(preset = 'standard') {
     runTo(trace.frontierUs + seconds * 1_000_000);
   };
   const topology = topologyOf(roster, []);
-  const step = (...subjects: string[]) => ({ subjects, standUs: trace.frontierUs }) as unknown as StoryStep;
+  const step = (...subjects: string[]) =>
+    ({ ...parseSubjects(subjects), standUs: trace.frontierUs }) as unknown as StoryStep;
   return { trace, run, step, context: { trace, topology } };
 }
 

@@ -5,12 +5,6 @@ import { EPOCH_SECONDS } from '../../../../protocol/epoch.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { objectStatus } from '../../../widgets/objects/object-status.ts';
 
-export const RECORD_FIELD = 'field:';
-export const POD_FIELD = 'pod-field:';
-
-export const pathsIn = (subjects: readonly string[], prefix: string): readonly string[] =>
-  subjects.flatMap((key) => (key.startsWith(prefix) ? [key.slice(prefix.length)] : []));
-
 export interface ObjectField {
   readonly name: string;
   readonly value: unknown;

@@ -1,5 +1,4 @@
 /** The current story step as a motion: how far it has got, and which cards take part in it. */
-import { formOfSubject } from '../../../../protocol/step-view.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { progressAt, type StoryStep } from '../../../narration/story-step.ts';
 import { countUpTo } from '../../../trace/sorted-index.ts';
@@ -7,8 +6,8 @@ import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { subjectEnds } from '../../../widgets/subjects/subject-keys.ts';
 import { nodeOf } from './pod-view.ts';
 import { decisionOf } from './step-decision.ts';
-import { cardsOfKey, type SceneContext, TIME, type Unfolded, unfoldedOf } from './subjects.ts';
-import { cardOfNode, type Topology } from './topology.ts';
+import { cardsOfKey, type SceneContext, type Unfolded, unfoldedOf, VERDICTS } from './subjects.ts';
+import { cardOfNode, ETCD, type Topology } from './topology.ts';
 
 export interface StepCards {
   readonly step: StoryStep;
@@ -63,7 +62,11 @@ type Cards = Omit<StepCards, 'step' | 'unfolded'>;
 function lessonCardsOf(context: SceneContext, step: StoryStep): Cards {
   const cardsOfKeys = (keys: readonly string[]) =>
     keys.flatMap((key) => cardsOfKey(context, key, step.standUs));
-  const own = cardsOfKeys(subjectEnds(step.subjects ?? []).filter((key) => !key.startsWith(TIME)));
+  const own = cardsOfKeys([
+    ...subjectEnds(step.subjects ?? []),
+    ...(step.recordFields ? [ETCD] : []),
+    ...(step.schedulingStages ? [VERDICTS] : []),
+  ]);
   const hops = (step.hops ?? []).flatMap((id) => context.trace.hopById(id) ?? []);
   const passed = own.length === 0 ? [] : cardsOfKeys(hops.flatMap(({ from, to }) => [from, to]));
   return { cards: new Set(own), passed };
@@ -82,7 +85,7 @@ function narratedCardsOf({ trace, topology }: SceneContext, step: StoryStep): Ca
 
 function cardsOf(context: SceneContext, step: StoryStep): StepCards {
   const unfolded = unfoldedOf(context, step);
-  if (step.subjects?.some(formOfSubject)) return { step, unfolded, cards: new Set(), hasOwnMessages: true };
+  if (step.form) return { step, unfolded, cards: new Set(), hasOwnMessages: true };
   if (step.asksForCard) return { step, unfolded: { ...unfolded, pods: [] }, cards: new Set() };
   return { step, unfolded, ...(step.position ? lessonCardsOf : narratedCardsOf)(context, step) };
 }

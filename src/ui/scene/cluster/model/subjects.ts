@@ -5,7 +5,6 @@ import type { StoryStep } from '../../../narration/story-step.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { subjectEnds } from '../../../widgets/subjects/subject-keys.ts';
 import { NODE_FACTS, type NodeFact } from './node-fact.ts';
-import { pathsIn, POD_FIELD, RECORD_FIELD } from './object-field.ts';
 import { nodeOf } from './pod-view.ts';
 import {
   APISERVER,
@@ -13,7 +12,6 @@ import {
   CONTROLLERS,
   ETCD,
   isNodeCard,
-  KUBECTL,
   SCHEDULER,
   type Topology,
   USERS,
@@ -26,8 +24,6 @@ export interface SceneContext {
 }
 
 export const CONTROL_PLANE = 'control-plane';
-/** Followed by an object's key. */
-export const TIME = 'time:';
 /** Each node shows its CPU as a track. */
 export const TRACKS = 'tracks';
 export const VERDICTS = 'verdicts';
@@ -35,8 +31,7 @@ const TRAFFIC_SUBJECTS = new Set([USERS, 'service', 'ingress', 'cloud-load-balan
 
 const isService = (key: string): boolean => key.startsWith('services/default/');
 const isFact = (key: string): key is NodeFact => NODE_FACTS.some((fact) => fact === key);
-const isOnAllNodes = (key: string): boolean =>
-  isFact(key) || key === VERDICTS || key === TRACKS || key.startsWith('scheduling:');
+const isOnAllNodes = (key: string): boolean => isFact(key) || key === VERDICTS || key === TRACKS;
 
 const nodesOfVolume = (trace: TraceWindow, us: number, key: string): readonly string[] =>
   key.startsWith('persistentvolume')
@@ -55,8 +50,6 @@ export const lastVersionOf = (trace: TraceWindow, key: string, us: number): Kube
 export function cardsOfKey({ trace, topology }: SceneContext, key: string, us: number): readonly string[] {
   if (isNodeCard(key) || topology.components.some(({ id }) => id === key)) return [key];
   if (key === CONTROL_PLANE) return [APISERVER, ETCD, SCHEDULER, CONTROLLERS];
-  if (key.startsWith('kubectl:')) return [KUBECTL, APISERVER];
-  if (key.startsWith(RECORD_FIELD)) return [ETCD];
   if (isOnAllNodes(key)) return topology.machines.map(({ name }) => cardOfNode(name));
   if (TRAFFIC_SUBJECTS.has(key) || isService(key)) return [USERS];
   if (key.startsWith('nodes/')) return [cardOfNode(key.slice('nodes/'.length))];
@@ -102,21 +95,21 @@ const programsOf = ({ machines }: Topology): ReadonlySet<PartId | undefined> =>
 
 export function unfoldedOf(
   { trace, topology }: SceneContext,
-  { subjects, atUs, standUs }: StoryStep,
+  { subjects, recordFields: fields = [], podField, atUs, standUs }: StoryStep,
 ): Unfolded {
   if (subjects === undefined) return FOLDED;
-  const keys = subjectEnds(subjects).filter((key) => !key.startsWith(TIME));
+  const keys = subjectEnds(subjects);
   const programs = programsOf(topology);
   const isStored = (key: string) => lastVersionOf(trace, key, standUs) !== undefined;
   const isRecord = (key: string) =>
     !/^(?:pods|nodes)\//.test(key) && !isService(key) && nodesOfVolume(trace, standUs, key).length === 0;
-  const [fields, stored] = [pathsIn(keys, RECORD_FIELD), keys.filter(isStored)];
+  const stored = keys.filter(isStored);
   const isOnNode = (key: string) => topology.cardOf(key)?.startsWith(cardOfNode('')) === true;
   return {
     pods: keys.filter((key) => key.startsWith('pods/')),
     records: fields.length > 0 ? stored.slice(0, 1) : stored.filter(isRecord),
     fields,
-    podField: pathsIn(keys, POD_FIELD)[0],
+    podField,
     startUs: atUs,
     hiddenParts: keys.filter(
       (key) => isOnNode(key) && !programs.has(key) && !/^(?:nodes|process)\//.test(key) && !isStored(key),

@@ -25,7 +25,7 @@ test('a webhook call is narrated, outlined and flown as what it was', () => {
   type('orrery load hook.js');
   const startUs = trace.frontierUs;
   const steps = type('kubectl run web --image=nginx:1.27');
-  const own = steps.filter(({ subjects }) => subjects?.[0]?.startsWith('webhook:'));
+  const own = steps.filter(({ form }) => form?.name === 'admission');
   expect(own.map((step) => read(step).split('.')[0])).toEqual([
     'kube-apiserver calls the mutating webhook hook',
     'The webhook responds with a JSON patch',
@@ -35,15 +35,9 @@ test('a webhook call is narrated, outlined and flown as what it was', () => {
   const outlined = actionStory(trace, trace.eventById(steps[0]?.root ?? 0) as NoteEvent, translatorFor('en'));
   expect(
     outlined.flatMap(
-      (step) => (isStageStep(step) ? step.pose().closeUp?.decision?.plays : step.subjects) ?? [],
+      (step) => (isStageStep(step) ? step.pose().closeUp?.decision?.plays : step.form?.name) ?? [],
     ),
-  ).toEqual([
-    ...own.flatMap(({ subjects }) => subjects),
-    'filter',
-    'score',
-    'choose',
-    'pod:pods/default/web',
-  ]);
+  ).toEqual([...own.map(() => 'admission'), 'filter', 'score', 'choose', 'pod']);
 
   const [call] = webhookCallsAt(trace, trace.frontierUs, 2);
   expect(call && patchOf(call).map(shortPatchLine)).toEqual(['+ containers: cache']);

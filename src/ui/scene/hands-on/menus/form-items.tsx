@@ -3,6 +3,7 @@ import { Eye } from 'lucide-react';
 import { useCallback } from 'react';
 import { Button } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
+import { showForm } from '../../../narration/direction.ts';
 import { useSession, useSessionState, useThrottledAtPlayhead } from '../../../session/hooks.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { useTopology } from '../../cluster/input/use-topology.ts';
@@ -22,14 +23,14 @@ function useForms(key: string): readonly FormChoice[] {
   const topology = useTopology();
   const read = useCallback(
     (trace: TraceWindow, us: number) =>
-      relatedForms({ trace, t, topology, us, key }, workloadKeyOf(trace, us, key)),
+      relatedForms({ trace, t, topology, us }, key, workloadKeyOf(trace, us, key)),
     [t, topology, key],
   );
   return useThrottledAtPlayhead(read).map((form) => ({
     label: t(`form.${form.name}`),
     open() {
       session.select(null);
-      session.set({ form: `${form.name}:${form.key}`, view: 'cluster', menu: null, preview: null });
+      session.set({ form: showForm(form.name, form.key), view: 'cluster', menu: null, preview: null });
     },
   }));
 }

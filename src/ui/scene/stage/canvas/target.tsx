@@ -42,7 +42,7 @@ export function Target({
   // A node stands for all of its parts.
   const isOpen = useSessionState(
     ({ xray, xrayPicture }) =>
-      xrayPicture === '' && keys.some((key) => key === xray || key === `nodes/${xray?.split('/')[1]}`),
+      xrayPicture === null && keys.some((key) => key === xray || key === `nodes/${xray?.split('/')[1]}`),
   );
   const isLit = useIsHighlighted(keys);
   const isCurrent = useIsCaptionFocus(keys) && !isRecord;

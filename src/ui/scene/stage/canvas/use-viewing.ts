@@ -45,7 +45,7 @@ export function useViewing(
     controls,
     menu: useSessionState(({ menu, selection }) => (menu === selection?.id ? menu : '')),
     form: useSessionState(({ form, replay, xray, xrayPicture }) =>
-      xray === null ? (replay === null && form) || '' : xrayPicture,
+      xray === null ? (replay === null && form) || null : xrayPicture,
     ),
     isLive: useSessionState(({ pace }) => pace === 'live'),
     // Components also open whenever single messages can be followed.

@@ -6,14 +6,25 @@ import type { Topology } from '../../cluster/model/topology.ts';
 import type { Snapshot } from '../story/snapshot.ts';
 import type { Sketch } from './sketch.ts';
 
-export interface FormReading {
+type SettingName<Option> = Option extends `${infer Name}=${string}` ? Name : never;
+
+/** `Option` is the options that the code asks for, as the form's declaration has them. */
+export interface FormReading<Option extends string = never> {
   readonly trace: TraceWindow;
   readonly t: Translate;
   readonly topology: Topology;
   /** The part or object that it is about. */
   readonly key: string;
+  /** `key` and the other views that the step names. */
+  readonly keys: readonly string[];
   /** The step's other subjects. */
   readonly subjects: readonly string[];
+  /** The ID of the request, call or log line to show instead of the usual one. */
+  readonly following: string | undefined;
+  has(flag: Exclude<Option, `${string}=${string}`>): boolean;
+  setting(name: SettingName<Option>): string | undefined;
+  /** The values of a repeated option. */
+  settings(name: SettingName<Option>): readonly string[];
   /** A form marks what has changed between these instants. */
   readonly sinceUs: number;
   readonly us: number;
@@ -27,7 +38,7 @@ export interface FormReading {
 export type Drawing = (sketch: Sketch) => void;
 
 /** Undefined if there is nothing to draw. */
-export type Form = (reading: FormReading) => Drawing | undefined;
+export type Form<Reading = FormReading> = (reading: Reading) => Drawing | undefined;
 
 export interface FormView {
   readonly subject: string;
@@ -37,19 +48,8 @@ export interface FormView {
   readonly isOfStep: boolean;
 }
 
-/** A question may hide what would give its answer away. */
-export const isHidden = ({ subjects }: FormReading, detail: string): boolean =>
-  subjects.includes(`hide:${detail}`);
-
-/** A step may add a part that the form usually leaves out. */
-export const isAdded = ({ subjects }: FormReading, detail: string): boolean =>
-  subjects.includes(`with:${detail}`);
-
-/** The value of a subject such as `with:command=delete pod web`. */
-export const settingOf = ({ subjects }: FormReading, name: string): string | undefined =>
-  subjects.find((subject) => subject.startsWith(`with:${name}=`))?.slice(`with:${name}=`.length);
-
-/** How many of its stages a form shows. A subject such as `reached:file` holds back the later ones. */
-export function stageCountOf({ subjects }: FormReading, stages: readonly string[]): number {
-  return stages.findIndex((stage) => subjects.includes(`reached:${stage}`)) + 1 || stages.length;
-}
+/** How many of its stages a form shows. An option such as `reached:file` holds back the later ones. */
+export const stageCountOf = <Stage extends string>(
+  reading: { has(option: `reached:${NoInfer<Stage>}`): boolean },
+  stages: readonly Stage[],
+): number => stages.findIndex((stage) => reading.has(`reached:${stage}`)) + 1 || stages.length;

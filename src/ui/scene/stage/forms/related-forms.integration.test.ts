@@ -17,13 +17,13 @@ const context = { trace, t: translatorFor('en'), topology: topologyOf(roster, []
 test.each([
   ['kube-scheduler/cp-2', ['leader']],
   ['kube-apiserver/cp-1', ['connection', 'balancer']],
-  ['services/default/web', ['selector', 'endpoints', 'ports', 'probes']],
+  ['services/default/web', ['selector', 'probes', 'endpoints', 'ports']],
   ['services/default/kubernetes', ['ports']],
-  ['pods/default/box', ['pod', 'dns', 'placement', 'processes']],
-  ['pods/default/web', ['pod', 'placement', 'processes']],
+  ['pods/default/box', ['placement', 'processes', 'pod', 'dns']],
+  ['pods/default/web', ['placement', 'processes', 'pod']],
   // Prometheus is not installed, so there is no alert to show.
   ['nodes/node-1', ['memory', 'runtimes']],
   ['etcd-1', []],
 ])('%s offers the forms %j', (key, names) => {
-  expect(relatedForms({ ...context, key }, key).map(({ name }) => name)).toEqual(names);
+  expect(relatedForms(context, key, key).map(({ name }) => name)).toEqual(names);
 });

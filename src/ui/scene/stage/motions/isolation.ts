@@ -1,6 +1,7 @@
 /** A NetworkPolicy isolates the Pods that it selects. */
+import { showForm } from '../../../narration/direction.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
-import { isolatedPodsOf } from '../forms/network/policy/form.ts';
+import { isolatedPodsOf } from '../forms/network/policy/selection.ts';
 import { Snapshot } from '../story/snapshot.ts';
 import type { Write } from '../story/writes.ts';
 import { caption } from '../texts.ts';
@@ -17,7 +18,7 @@ export function isolationMotions(trace: TraceWindow, { key, object, event }: Wri
       chapter: 'result',
       ...caption('isolation', 'isolation', { name: nameOf(object), count: pods.length }),
       subjects: [key],
-      picture: [`policy:${pod}`, ...pods.slice(1, 3)],
+      picture: showForm('policy', pod, { subjects: pods.slice(1, 3) }),
     }),
   }));
 }

@@ -5,6 +5,7 @@ import type { Text } from '../../../../protocol/text.ts';
 import type { Decision } from '../../../../protocol/view-state.ts';
 import type { SchedulingChanges } from '../../../../protocol/what-if.ts';
 import type { Translate } from '../../../kit/i18n.ts';
+import type { Direction } from '../../../narration/direction.ts';
 import type { CloseUp, DecisionStage } from '../close-up-pose.ts';
 import type { Component, Field, NodeView, Passage, PodInside, RaftLogs, Trail } from '../pose.ts';
 import type { Snapshot } from '../story/snapshot.ts';
@@ -56,8 +57,8 @@ export interface Staging {
   readonly client?: Partial<Component>;
   readonly controllers?: Partial<Component>;
   readonly scheduler?: Partial<Component>;
-  /** The subjects of a form or a time strip that draws the step instead. */
-  readonly picture?: readonly string[] | undefined;
+  /** A form or a time strip that draws the step instead. */
+  readonly picture?: Direction | undefined;
   readonly passage?: Passage;
   readonly logs?: RaftLogs;
   readonly openPod?: { readonly key: string; readonly inside: PodInside } | undefined;

@@ -1,5 +1,6 @@
 /** kube-proxy turns an EndpointSlice into forwarding rules. */
 import type { KubeObject } from '../../../../kube/json/value.ts';
+import { showForm } from '../../../narration/direction.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { readyAddressesOf } from '../story/effect.ts';
 import type { Snapshot } from '../story/snapshot.ts';
@@ -53,7 +54,7 @@ export function proxyMotions(trace: TraceWindow, slice: Write, untilUs: number):
       show: (cluster, t) => ({
         ...show(cluster, [clusterIP, t('stage.nodePort', { nodePort })]),
         ...caption('nodePort', 'nodePort', { nodePort }),
-        picture: ['entrance:addresses', key, ...pods],
+        picture: showForm('entrance', 'addresses', { subjects: [key, ...pods] }),
       }),
     },
   ];

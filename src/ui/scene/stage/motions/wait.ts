@@ -3,8 +3,8 @@ import { isSystemObject } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { NoteEvent } from '../../../../protocol/trace.ts';
 import type { Translate } from '../../../kit/i18n.ts';
+import { showTimeStrip } from '../../../narration/direction.ts';
 import { fieldOf, fieldText } from '../../cluster/model/object-field.ts';
-import { TIME } from '../../cluster/model/subjects.ts';
 import type { Countdown } from '../pose.ts';
 import type { Snapshot } from '../story/snapshot.ts';
 import type { Write } from '../story/writes.ts';
@@ -92,7 +92,7 @@ function heartbeatWait(faultUs: number, { key, object, request: { atUs } }: Writ
         chapter: 'wait',
         ...caption('heartbeat', 'heartbeat', { seconds, name }),
         subjects: [key],
-        picture: [TIME + key, key],
+        picture: showTimeStrip(key, key),
       };
     },
   };
@@ -107,7 +107,7 @@ function tolerationWait({ key, object, event }: Write, evictions: readonly Write
       chapter: 'wait',
       ...caption('toleration', 'toleration', { seconds, name: nameOf(object) }),
       subjects: keysOf(evictions),
-      picture: [TIME + key, key, ...keysOf(evictions)],
+      picture: showTimeStrip(key, key, ...keysOf(evictions)),
     }),
   };
 }

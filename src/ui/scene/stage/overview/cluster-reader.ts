@@ -138,7 +138,7 @@ export function clusterReader(trace: TraceWindow, topology: Topology, t: Transla
     return {
       isDirected,
       hasBadges: focus?.step.asksForCard === true,
-      premises: premisesOf(focus?.step.subjects ?? [], t),
+      premises: premisesOf(focus?.step.suppositions ?? [], t),
       hasSlots: viewing.controls === 'slots',
       planeTitle: t('scene.controlPlane'),
       clients: clientsOf(moment),

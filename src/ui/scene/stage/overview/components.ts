@@ -159,15 +159,11 @@ function ownControllerOf(moment: Moment, component: Component): ClientView {
   };
 }
 
-/** A question may show a command that has not run yet. */
-const ASKED_COMMAND = 'with:command=';
-
 function terminalOf(moment: Moment, component: Component): ClientView {
   const { trace, us, t } = moment;
   const sessions = viewStateDetailOf(trace.viewStateAt(component.parts[0] ?? '', us), 'kubectl')?.sessions;
   const { line = '', running = false } = sessions?.findLast((one) => one.running) ?? sessions?.at(-1) ?? {};
-  const asked = moment.focus?.step.subjects?.find((subject) => subject.startsWith(ASKED_COMMAND));
-  const command = (asked?.slice(ASKED_COMMAND.length) ?? line)
+  const command = (moment.focus?.step.command ?? line)
     .replace(/^(?:kubectl|helm) /, '')
     .slice(0, COMMAND_LENGTH_MAX);
   const description = labelOf(command, t(running ? 'canvas.kubectl.runs' : 'canvas.kubectl.ready'));

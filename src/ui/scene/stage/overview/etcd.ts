@@ -5,6 +5,7 @@ import { jsonEqual, type KubeObject } from '../../../../kube/json/value.ts';
 import { endsOfFault } from '../../../../protocol/fault.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
 import type { Translate } from '../../../kit/i18n.ts';
+import { SHAPE_IDS } from '../../../narration/direction.ts';
 import { objectStatus } from '../../../widgets/objects/object-status.ts';
 import {
   type EtcdMemberState,
@@ -12,7 +13,7 @@ import {
   etcdMembersViewAt,
 } from '../../cluster/model/etcd-members.ts';
 import { logCells } from '../../cluster/model/log-view.ts';
-import { fieldOf, fieldText, RECORD_FIELD } from '../../cluster/model/object-field.ts';
+import { fieldOf, fieldText } from '../../cluster/model/object-field.ts';
 import { ETCD } from '../../cluster/model/topology.ts';
 import { viewStateDetailOf } from '../../cluster/model/view-state-detail.ts';
 import type { EtcdView, PartView } from '../cluster-pose.ts';
@@ -126,7 +127,7 @@ function recordsOf(moment: Moment): readonly RecordView[] {
     return trees.leaves().map((record) => ({
       ...record,
       notes: [],
-      aliases: unfolded.fields.map((path) => RECORD_FIELD + path),
+      aliases: unfolded.fields.map(SHAPE_IDS.recordField),
     }));
   const isLarge = stored.some(
     ({ object }) => cluster.podsOf(cluster.ownersOf(object).at(-1)?.object ?? object).length > TREE_PODS_MAX,

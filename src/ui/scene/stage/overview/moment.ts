@@ -2,6 +2,7 @@
 
 import type { PartId } from '../../../../protocol/ids.ts';
 import type { Translate } from '../../../kit/i18n.ts';
+import type { Direction } from '../../../narration/direction.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { partFaultOn } from '../../cluster/model/part-fault.ts';
 import type { PodsByNode } from '../../cluster/model/pod-groups.ts';
@@ -19,9 +20,8 @@ export interface Viewing {
   readonly controls: 'slots' | 'bar' | 'none';
   /** The object whose menu is open. */
   readonly menu: string;
-  /** The subject of the form that the user has opened. */
-  /** Several subjects are separated by spaces. */
-  readonly form: string;
+  /** The form that the user or an inside view has opened. */
+  readonly form: Direction | null;
   /** Components show their replicas, and nodes their programs. */
   readonly isOpen: boolean;
   readonly showsContainers: boolean;
@@ -45,7 +45,7 @@ export const DEFAULT_VIEWING: Viewing = {
   isLive: true,
   controls: 'none',
   menu: '',
-  form: '',
+  form: null,
   isOpen: false,
   showsContainers: false,
   systemPods: 'folded',

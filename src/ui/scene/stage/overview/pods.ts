@@ -5,12 +5,13 @@ import type { Pod } from '../../../../kube/types/pod.ts';
 import { BY_HAND_SCHEDULER, PACKING_SCHEDULER } from '../../../../protocol/scheduler-names.ts';
 import type { TextCode } from '../../../kit/catalog.ts';
 import type { Translate } from '../../../kit/i18n.ts';
+import { SHAPE_IDS } from '../../../narration/direction.ts';
 import { calledPodAt } from '../../../trace/api-requests/webhook-calls.ts';
 import { clientsAt, isSending, responseCountOfPod } from '../../../trace/traffic/responses.ts';
 import { appColoursOf } from '../../../widgets/objects/app-colour.ts';
 import { addonNameOf } from '../../cluster/model/addon-name.ts';
 import type { NodeState } from '../../cluster/model/node-state.ts';
-import { fieldOf, fieldText, POD_FIELD } from '../../cluster/model/object-field.ts';
+import { fieldOf, fieldText } from '../../cluster/model/object-field.ts';
 import { podFilter } from '../../cluster/model/pod-filter.ts';
 import type { StoredPod } from '../../cluster/model/pod-groups.ts';
 import { podInsideAt, podRowAt } from '../../cluster/model/pod-inside.ts';
@@ -210,7 +211,7 @@ export function podReader(
             role !== 'subject' &&
             (view.isSystem || isBesideMenu(view, machine) || (mutesOthers && !picked.has(view.key))),
           sandbox: isOpen ? sandboxOf(moment, machine, view) : undefined,
-          ...(unfolded.podField !== undefined && { keys: [view.key, POD_FIELD + unfolded.podField] }),
+          ...(unfolded.podField !== undefined && { keys: [view.key, SHAPE_IDS.podField(unfolded.podField)] }),
         };
       });
 }

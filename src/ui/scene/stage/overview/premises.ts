@@ -1,13 +1,12 @@
-/** What a question supposes, from subjects such as `if:etcd-3=stopped`. */
+/** What a question supposes, as tags on its subjects. */
 import type { Translate } from '../../../kit/i18n.ts';
+import type { Supposition } from '../../../narration/direction.ts';
 import type { Premise } from '../cluster-pose.ts';
 
 const CHANGES = ['stopped', 'deleted', 'disconnected', 'drained', 'restarted', 'failing'] as const;
 
-export function premisesOf(subjects: readonly string[], t: Translate): readonly Premise[] {
-  return subjects.flatMap((subject) => {
-    const [, about, change = ''] = /^if:([^=]+)(?:=(.*))?$/.exec(subject) ?? [];
-    if (about === undefined) return [];
+export function premisesOf(suppositions: readonly Supposition[], t: Translate): readonly Premise[] {
+  return suppositions.map(({ about, change }) => {
     const known = CHANGES.find((one) => one === change);
     return known
       ? { about, words: t(`stage.if.${known}`), value: '' }

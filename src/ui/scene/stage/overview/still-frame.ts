@@ -1,7 +1,8 @@
-/** The frame that a lesson step with these subjects would hold at the end of a run. */
+/** The frame that a lesson step with this direction would hold at the end of a run. */
 import type { RosterEntry } from '../../../../protocol/update.ts';
 import type { Frame } from '../../../diagram/frame.ts';
 import type { Translate } from '../../../kit/i18n.ts';
+import type { Direction } from '../../../narration/direction.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { storyReader } from '../../cluster/model/story-frame.ts';
@@ -21,7 +22,7 @@ export interface Run {
 
 export function stillFrameOf(
   { trace, roster, us, sinceUs = us }: Run,
-  subjects: readonly string[],
+  direction: Direction,
   canvas: Canvas,
   t: Translate,
 ): Frame {
@@ -36,7 +37,7 @@ export function stillFrameOf(
     lights: [],
     chapter: 'end',
     subject: '',
-    subjects,
+    ...direction,
     position: { step: 1, of: 1 },
   };
   const focus = storyReader({ trace, topology })([step], us)?.current;

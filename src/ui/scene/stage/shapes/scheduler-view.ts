@@ -3,7 +3,8 @@
 import { type Box, type Child, column, firstFitting, row, SPACER } from '../../../diagram/box.ts';
 import { mix, type Target } from '../../../diagram/frame.ts';
 import { elide, wrapText } from '../../../diagram/measure-text.ts';
-import { CANDIDATE_ROWS_MAX, type CloseUp, decisionSubject, type DecisionView } from '../close-up-pose.ts';
+import { SHAPE_IDS } from '../../../narration/direction.ts';
+import { CANDIDATE_ROWS_MAX, type CloseUp, type DecisionView } from '../close-up-pose.ts';
 import type { Component } from '../pose.ts';
 import { bold, code, GROUND, icon, INK, inkOf, LINE, noteBox, SMALL, surface, tint, word } from './basics.ts';
 import { candidateRows, candidateTrackWidth, type DecisionStyle } from './candidates.ts';
@@ -102,7 +103,7 @@ export const copyTarget = ({ key }: CloseUp['pod']): Target => ({
 
 export const decidingTarget = (scheduler: Component, { stages }: DecisionView): Target => ({
   ...targetOf(scheduler),
-  keys: [scheduler.part, scheduler.name, ...stages.map(decisionSubject)],
+  keys: [scheduler.part, scheduler.name, ...stages.map(SHAPE_IDS.schedulingStage)],
 });
 
 /** Where there is no room for the control plane, the view is the scheduler's card itself. */

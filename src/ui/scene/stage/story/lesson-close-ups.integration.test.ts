@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { translatorFor } from '../../../kit/i18n.ts';
+import { parseSubjects } from '../../../lesson-state/parse-subjects.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
 import { openStoryHarness } from '../../../narration/story/testing/story-harness.ts';
 import { FOLDED } from '../../cluster/model/subjects.ts';
@@ -35,7 +36,9 @@ test.each([
   ['urgent', 'choose', ['filter', 'choose']],
 ])('for the Pod %s, scheduling:%s plays %j', (pod, stage, stages) => {
   const subjects = [`scheduling:${stage}`, `pods/default/${pod}`];
-  expect(playedDecisionOf(trace, { subjects, standUs: trace.frontierUs })?.stages).toEqual(stages);
+  expect(playedDecisionOf(trace, { ...parseSubjects(subjects), standUs: trace.frontierUs })?.stages).toEqual(
+    stages,
+  );
 });
 
 test('a step about an image pull opens the node, unless it also points elsewhere', () => {
@@ -52,7 +55,7 @@ test('a step about an image pull opens the node, unless it also points elsewhere
       chapter: 'start',
       subject: '',
       event: id,
-      subjects,
+      ...parseSubjects(subjects),
     };
     return stagedStep(trace, translatorFor('en'), { step, cards: new Set(), unfolded: FOLDED })?.pose()
       .closeUp?.runtime?.image?.name;

@@ -4,10 +4,11 @@ import { keyOf } from '../../../../kube/json/value.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { schedulingCyclesOf } from '../../../narration/decision/cycles.ts';
+import { shapeIdsOf } from '../../../narration/direction.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import type { StepCards } from '../../cluster/model/story-frame.ts';
-import { type DecisionStage, decisionSubject } from '../close-up-pose.ts';
+import type { DecisionStage } from '../close-up-pose.ts';
 import { lazy } from '../lazy.ts';
 import type { Attempt, Followed } from '../motions/motion.ts';
 import { requestedPull } from '../motions/runtime.ts';
@@ -28,16 +29,19 @@ export interface PlayedDecision extends Attempt {
 /** The latest decision for a Pod among the subjects that has all the stages which the step names. */
 export function playedDecisionOf(
   trace: TraceWindow,
-  { subjects = [], standUs }: Pick<StoryStep, 'subjects' | 'standUs'>,
+  {
+    subjects = [],
+    schedulingStages: named = [],
+    standUs,
+  }: Pick<StoryStep, 'subjects' | 'schedulingStages' | 'standUs'>,
 ): PlayedDecision | undefined {
-  const named = subjects.filter((key) => key.startsWith('scheduling:'));
   if (named.length === 0) return undefined;
   const cycle = subjects
     .flatMap((key) => (key.startsWith('pods/') ? schedulingCyclesOf(trace, key) : []))
     .filter(
       ({ decision }) =>
         decision.startedAtUs <= standUs &&
-        named.every((key) => stagesOf(decision).map(decisionSubject).includes(key)),
+        named.every((key) => stagesOf(decision).some((stage) => stage === key)),
     )
     .sort((a, b) => a.decision.startedAtUs - b.decision.startedAtUs)
     .at(-1);
@@ -49,7 +53,7 @@ export function playedDecisionOf(
   return {
     ...attemptOf(trace, cycle),
     pod,
-    stages: all.slice(0, all.findLastIndex((stage) => named.includes(decisionSubject(stage))) + 1),
+    stages: all.slice(0, all.findLastIndex((stage) => named.includes(stage)) + 1),
   };
 }
 
@@ -75,8 +79,8 @@ function decisionIn(
 }
 
 /** The step waits for PullImage, and points at nothing but the two ends of that call. */
-function pullIn(trace: TraceWindow, { event, subjects = [] }: StoryStep, t: Translate): Subject | undefined {
-  const call = trace.hopById(event);
+function pullIn(trace: TraceWindow, step: StoryStep, t: Translate): Subject | undefined {
+  const [call, subjects] = [trace.hopById(step.event), shapeIdsOf(step)];
   if (call?.verb !== 'PullImage' || !call.from.startsWith('kubelet/') || !subjects.includes(call.to))
     return undefined;
   const own = [call.from, call.to, call.subject, `${call.from}~${call.to}`];

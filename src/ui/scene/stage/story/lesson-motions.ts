@@ -16,13 +16,6 @@ import { PodStory } from './pod-story.ts';
 import { Snapshot } from './snapshot.ts';
 import { isApiRequest, isWatchEvent, nearestCause, type Write, writesOf, writesTo } from './writes.ts';
 
-const MOTION = 'motion';
-/** Followed by a workload's key. Its controller's comparison stays open. */
-const RECONCILE = 'reconcile:';
-
-const valueOf = (subjects: readonly string[], prefix: string): string | undefined =>
-  subjects.find((subject) => subject.startsWith(prefix))?.slice(prefix.length);
-
 /** The writes of the latest action, and among them the one that the step has waited for. */
 function writesIn(trace: TraceWindow, { event, atUs, standUs }: StoryStep) {
   const action = trace.notes.findLast(
@@ -95,7 +88,7 @@ function eventPose(trace: TraceWindow, step: StoryStep, t: Translate): Pose {
   const kept = writes.filter(({ key }) => key === write?.key || trace.objectAt(key, step.standUs));
   const cluster = new Snapshot(trace, step.standUs, kept, new Set(kept));
   const staging = stagingOf(step, write, cluster, t);
-  const key = valueOf(step.subjects ?? [], RECONCILE) ?? '';
+  const key = step.reconciled ?? '';
   const owner = cluster.get(key);
   return poseOf(
     cluster,
@@ -106,15 +99,13 @@ function eventPose(trace: TraceWindow, step: StoryStep, t: Translate): Pose {
 
 /** `motion:bind` and the like name a motion of the path of the Pod among the subjects. */
 export function motionPoseOf(trace: TraceWindow, step: StoryStep, t: Translate): (() => Pose) | undefined {
-  const { subjects = [], standUs } = step;
-  const [kind, pod] = [valueOf(subjects, `${MOTION}:`), subjects.find((key) => key.startsWith('pods/'))];
+  const { subjects = [], podMotion: kind, standUs } = step;
+  const pod = subjects.find((key) => key.startsWith('pods/'));
   if (kind !== undefined && pod !== undefined) {
     const played = new PodStory(pod, t)
       .storySteps(trace)
       .findLast(({ motion, atUs }) => motion.kind === kind && atUs <= standUs);
     return played && lazy(() => ({ ...played.pose(), firstTrail: 0 }));
   }
-  return subjects.includes(MOTION) || valueOf(subjects, RECONCILE) !== undefined
-    ? lazy(() => eventPose(trace, step, t))
-    : undefined;
+  return step.playsEvent ? lazy(() => eventPose(trace, step, t)) : undefined;
 }

@@ -106,7 +106,7 @@ export function stepsOf(
       why,
       event: trails.find(({ kind }) => kind === 'write')?.hops[0] ?? 0,
       lights: subjects,
-      ...(shot.picture && { subjects: shot.picture }),
+      ...shot.picture,
       subject: subjects[0] ?? '',
       chapter: 'control',
       title: { code: `stage.${shot.chapter}.chapter` },

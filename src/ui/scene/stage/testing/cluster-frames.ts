@@ -1,6 +1,7 @@
 /** The frames of the whole cluster and what is wrong with them, without a browser. */
 
 import { frameProblems } from '../../../diagram/testing/frame-problems.ts';
+import { shapeIdsOf } from '../../../narration/direction.ts';
 import { subjectEnds } from '../../../widgets/subjects/subject-keys.ts';
 import type { StepCards } from '../../cluster/model/story-frame.ts';
 import { TRACKS } from '../../cluster/model/subjects.ts';
@@ -33,8 +34,8 @@ export function clusterProblems({ frame, canvas, routes, focus, pose }: DrawnClu
     !focus.step.hasEvidence &&
     !focus.step.isInside &&
     arrangementOf(canvas) !== 'stacked';
-  const missing = subjectEnds(isChecked ? (focus.step.subjects ?? []) : []).filter(
-    (key) => key !== TRACKS && !/^(?:if|with):/.test(key) && routes.find(key) === undefined,
+  const missing = subjectEnds(isChecked ? shapeIdsOf(focus.step) : []).filter(
+    (key) => key !== TRACKS && routes.find(key) === undefined,
   );
   const unmarked = pose.premises.flatMap(({ about }) =>
     frame.labels.some(({ id }) => id === `premise:${about}`) ? [] : about,

@@ -9,7 +9,7 @@ import { clipped, code, icon, INK, QUIET, type Scale, surface } from '../../shap
 import type { IconName } from '../../shapes/icons.ts';
 import { etcdShape, etcdTitle } from '../../things/etcd.ts';
 import { terminalBox, typedBox } from './connection/form.ts';
-import { type FormReading, isHidden, settingOf } from '../form.ts';
+import type { FormReading } from '../form.ts';
 import { panel, standsFor, statusBox, titleRow } from '../parts/shapes.ts';
 import type { Sketch } from '../sketch.ts';
 import { ARRIVED } from './exchange.ts';
@@ -95,13 +95,13 @@ const shortened = ({ prompt, output, exit }: TerminalCommand): TerminalCommand =
 });
 
 /** The latest command, or the one that a question is about. */
-export function kubectlPanel(reading: FormReading, sketch: Sketch): Box {
+export function kubectlPanel(reading: FormReading<'with:command=TEXT' | 'hide:output'>, sketch: Sketch): Box {
   const { scale } = sketch;
-  const [next, width] = [settingOf(reading, 'command'), clientWidthOf(sketch) - 2 * scale.padding];
+  const [next, width] = [reading.setting('with:command'), clientWidthOf(sketch) - 2 * scale.padding];
   const own = { id: 'client', symbol: 'client', name: KUBECTL, target: standsFor(KUBECTL) } as const;
   if (next !== undefined) {
     const typed = typedBox(next, scale, width);
-    return clientPanel(sketch, own, typed, isHidden(reading, 'output') && code('?', scale.subject * 1.5));
+    return clientPanel(sketch, own, typed, reading.has('hide:output') && code('?', scale.subject * 1.5));
   }
   const command = latestCommandContaining(reading.trace, reading.us, '');
   const larger = { ...scale, label: scale.label + 2 };

@@ -5,7 +5,7 @@ import { spanOf } from '../../layout/timing.ts';
 import { bold, inkOf, LINE, TONES } from '../../shapes/basics.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
 import { answerAt, requestList } from '../../../../trace/api-requests/requests.ts';
-import { type FormReading, isHidden } from '../form.ts';
+import type { FormReading } from '../form.ts';
 import { REQUEST_COLOUR } from '../parts/lanes.ts';
 import { envelope } from '../parts/shapes.ts';
 import { ANCHORS, cueOf, type Sketch, type Turn } from '../sketch.ts';
@@ -33,9 +33,9 @@ export const lastWriteOf = (
 
 /** The latest write that passes the test, unless the step hides it. */
 export const shownWriteOf = (
-  reading: FormReading,
+  reading: FormReading<'hide:request'>,
   test: (request: HopEvent) => boolean,
-): HopEvent | undefined => (isHidden(reading, 'request') ? undefined : lastWriteOf(reading, test));
+): HopEvent | undefined => (reading.has('hide:request') ? undefined : lastWriteOf(reading, test));
 
 export function exchangeOf({ trace, us }: FormReading, request: HopEvent): Exchange {
   const response = answerAt(trace, request, us)?.verb ?? '';

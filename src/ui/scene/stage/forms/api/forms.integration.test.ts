@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { frameProblems, textsOf } from '../../../../diagram/testing/frame-problems.ts';
 import { translatorFor } from '../../../../kit/i18n.ts';
+import { parseSubjects } from '../../../../lesson-state/parse-subjects.ts';
 import { openStoryHarness } from '../../../../narration/story/testing/story-harness.ts';
 import { stillFrameOf } from '../../overview/still-frame.ts';
 import { AREAS } from '../../testing/story-problems.ts';
@@ -55,7 +56,12 @@ test.each([
   [['webhook:call', 'webhook:reply'], 'Denied'],
 ])('%j draws objects that no lesson has', (subjects, text) => {
   for (const area of [AREAS.wide, AREAS.phone]) {
-    const frame = stillFrameOf({ trace, roster, us: trace.frontierUs }, subjects, area, translatorFor('en'));
+    const frame = stillFrameOf(
+      { trace, roster, us: trace.frontierUs },
+      parseSubjects(subjects),
+      area,
+      translatorFor('en'),
+    );
     expect(frameProblems(frame, area)).toEqual([]);
     expect(textsOf(frame)).toContain(text);
   }

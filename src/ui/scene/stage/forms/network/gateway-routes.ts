@@ -2,7 +2,7 @@
 import type { Condition, KubeObject } from '../../../../../kube/json/value.ts';
 import { endpointCountKey, type IngressDetail } from '../../../../../protocol/addons/ingress.ts';
 import { viewStateDetailOf } from '../../../cluster/model/view-state-detail.ts';
-import { type FormReading, isHidden } from '../form.ts';
+import type { FormReading } from '../form.ts';
 import { addonsAt } from '../parts/shapes.ts';
 
 export const ROUTES = 'httproutes.gateway.networking.k8s.io';
@@ -67,10 +67,10 @@ export interface Route {
   readonly rules: readonly RouteRule[];
 }
 
-export function proxyOf(reading: FormReading): IngressDetail | undefined {
+export function proxyOf(reading: FormReading<'hide:requests'>): IngressDetail | undefined {
   const [part = ''] = addonsAt(reading, 'ingress');
   const detail = viewStateDetailOf(reading.trace.viewStateAt(part, reading.us), 'ingress');
-  return detail && isHidden(reading, 'requests') ? { ...detail, latest: null, counts: {} } : detail;
+  return detail && reading.has('hide:requests') ? { ...detail, latest: null, counts: {} } : detail;
 }
 
 /** As the proxy lists them. */

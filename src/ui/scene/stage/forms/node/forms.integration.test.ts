@@ -1,13 +1,12 @@
 import { expect, test } from 'vitest';
-import { formOfSubject } from '../../../../../protocol/step-view.ts';
 import { frameProblems, textsOf } from '../../../../diagram/testing/frame-problems.ts';
 import { translatorFor } from '../../../../kit/i18n.ts';
+import { parseSubjects } from '../../../../lesson-state/parse-subjects.ts';
 import { topologyOf } from '../../../cluster/model/topology.ts';
 import { drawingFrameOf } from '../../layout/form-places.ts';
-import { Snapshot } from '../../story/snapshot.ts';
 import { playCase } from '../../testing/cases.ts';
 import { AREAS } from '../../testing/story-problems.ts';
-import { FORMS } from '../read-form.ts';
+import { drawingOf } from '../read-form.ts';
 
 const LONG = 'a-rather-long-name-for-an-object';
 
@@ -28,21 +27,10 @@ const { trace, roster } = playCase({
   ],
 });
 
-function drawingOf(subject: string) {
-  const { name, key } = formOfSubject(subject) ?? expect.unreachable();
+function drawingFor(subject: string) {
   const us = trace.frontierUs;
-  const cluster = new Snapshot(trace, us, [], new Set());
-  const topology = topologyOf(roster, []);
-  return FORMS[name]?.({
-    trace,
-    t: translatorFor('en'),
-    topology,
-    key,
-    subjects: [],
-    sinceUs: us,
-    us,
-    cluster,
-  });
+  const context = { trace, t: translatorFor('en'), topology: topologyOf(roster, []), sinceUs: us, us };
+  return drawingOf(context, parseSubjects([subject]));
 }
 
 test.each([
@@ -56,7 +44,7 @@ test.each([
   ['pull:pods/default/private', 'Back-off'],
   ['static-pods:cp-1', 'etcd.yaml'],
 ])('%s fits a laptop and a phone, and shows %s', (subject, text) => {
-  const draw = drawingOf(subject) ?? expect.unreachable();
+  const draw = drawingFor(subject) ?? expect.unreachable();
   for (const area of [AREAS.wide, AREAS.phone]) {
     const frame = drawingFrameOf(draw, area);
     expect(frameProblems(frame, area)).toEqual([]);
@@ -73,5 +61,5 @@ test.each([
   `pull:configmaps/default/${LONG}`,
   'static:node-1',
 ])('%s has nothing to draw', (subject) => {
-  expect(drawingOf(subject)).toBeUndefined();
+  expect(drawingFor(subject)).toBeUndefined();
 });

@@ -3,7 +3,7 @@ import type { Translate } from '../../../../kit/i18n.ts';
 import { type Connection, connectionOf, requestsUpTo } from '../../../../trace/traffic/connection.ts';
 import { CLIENTS } from '../../../../trace/traffic/traffic-log.ts';
 import type { Note } from '../../pose.ts';
-import { type FormReading, isHidden } from '../form.ts';
+import type { FormReading } from '../form.ts';
 import { SECOND_IN_US } from './shapes.ts';
 
 export const SAMPLE_SIZE = 40;
@@ -23,10 +23,13 @@ export function resultOf(request: Connection, t: Translate): Note {
 }
 
 /** Oldest first. A request that may still be on its way is left out. */
-export function recentRequestsOf(reading: FormReading, count = SAMPLE_SIZE): readonly Connection[] {
+export function recentRequestsOf(
+  reading: FormReading<'hide:requests'>,
+  count = SAMPLE_SIZE,
+): readonly Connection[] {
   const { trace, us } = reading;
   const startUs = trace.traffic.sinceUs(us);
-  return (isHidden(reading, 'requests') ? [] : requestsUpTo(trace, us))
+  return (reading.has('hide:requests') ? [] : requestsUpTo(trace, us))
     .filter(({ from, verb, atUs }) => from === CLIENTS && verb !== 'FIN' && atUs >= startUs)
     .slice(0, count + 20)
     .map((hop) => connectionOf(trace, hop, us))

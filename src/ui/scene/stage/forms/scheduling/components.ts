@@ -12,8 +12,8 @@ import { bold, centred, paragraph, type Scale, SMALL, TONES, word } from '../../
 import { scoreLegend } from '../../shapes/scores.ts';
 import { WELL_SURFACE } from '../../shapes/track.ts';
 import { specOf } from '../../views/fields.ts';
-import { type FormReading, isAdded, isHidden } from '../form.ts';
 import { figure, panel, statusBox, titleRow } from '../parts/shapes.ts';
+import type { Reading } from './options.ts';
 import { disruptionOf, isNewlyBound, type Placement, tileOf } from './read-placement.ts';
 import { isEligible, templateSpecOf } from './rules.ts';
 import { tileBox } from './tile.ts';
@@ -29,7 +29,7 @@ const CARDS = {
 /** A question can be answered by clicking it. */
 export function componentCard(
   id: keyof typeof CARDS,
-  { topology, trace, us }: FormReading,
+  { topology, trace, us }: Reading,
   scale: Scale,
   ...content: readonly Child[]
 ): Box {
@@ -69,7 +69,7 @@ function countsBox(owner: KubeObject, { reading: { cluster, t }, nodes }: Placem
 
 export function controllersCard(placement: Placement, scale: Scale, width: number): Child {
   const { reading, object } = placement;
-  if (!isAdded(reading, 'controllers')) return false;
+  if (!reading.has('with:controllers')) return false;
   const owner = object?.kind === 'Pod' ? reading.cluster.ownerOf(object)?.object : object;
   const isEvicted = object?.kind === 'Pod' && disruptionOf(object as Pod) === 'DeletionByTaintManager';
   return componentCard(
@@ -83,7 +83,7 @@ export function controllersCard(placement: Placement, scale: Scale, width: numbe
         width - 2 * scale.padding,
         TONES.bad,
       ),
-    owner && !isHidden(reading, 'counts') && countsBox(owner, placement, scale),
+    owner && !reading.has('hide:counts') && countsBox(owner, placement, scale),
   );
 }
 
@@ -143,7 +143,7 @@ export function schedulerCard(
   const count = isSubject ? boundCountOf(placement) : 0;
   const isCramped = failure !== undefined && scale === SMALL;
   const hasQueue =
-    !isCramped && !isHidden(reading, 'queue') && (waiting.length > 0 || !(isBrief || hasScores || count > 0));
+    !isCramped && !reading.has('hide:queue') && (waiting.length > 0 || !(isBrief || hasScores || count > 0));
   return componentCard(
     'scheduler',
     reading,

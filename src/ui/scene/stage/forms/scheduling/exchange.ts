@@ -19,11 +19,11 @@ import {
   word,
 } from '../../shapes/basics.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
-import { type FormReading, isHidden } from '../form.ts';
 import { REQUEST_COLOUR } from '../parts/lanes.ts';
 import { envelope, outcomeMark, SECOND_IN_US } from '../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../sketch.ts';
 import { componentCard } from './components.ts';
+import type { Reading } from './options.ts';
 
 const ATTEMPTS_MAX = 4;
 
@@ -55,11 +55,7 @@ function wordsOf({ prompt, output, exit }: TerminalCommand, sinceUs: number, isR
 }
 
 /** Of the latest command that contains `text`. A request is shown while the command runs, or in the step that sent it. */
-export function readExchange(
-  reading: FormReading,
-  text: string,
-  concerns: (hop: HopEvent) => boolean,
-): Exchange {
+export function readExchange(reading: Reading, text: string, concerns: (hop: HopEvent) => boolean): Exchange {
   const { trace, us, sinceUs } = reading;
   const command = latestCommandContaining(trace, us, text);
   const isOver = !command || (command.exit?.atUs ?? us) < sinceUs;
@@ -71,7 +67,7 @@ export function readExchange(
     const answer = hop && trace.answerOf(hop.exchange);
     return answer && answer.atUs <= us ? answer.verb : '';
   };
-  const request = isHidden(reading, 'request') ? undefined : writes.at(-1);
+  const request = reading.has('hide:request') ? undefined : writes.at(-1);
   const status = statusOf(request);
   return {
     request,
@@ -84,12 +80,7 @@ export function readExchange(
   };
 }
 
-function attemptsBox(
-  { attempts }: Exchange,
-  { t, sinceUs }: FormReading,
-  { label }: Scale,
-  width: number,
-): Box {
+function attemptsBox({ attempts }: Exchange, { t, sinceUs }: Reading, { label }: Scale, width: number): Box {
   const size = label * 1.25;
   const length = (width - ATTEMPTS_MAX * size) / (ATTEMPTS_MAX - 1);
   return row(
@@ -114,7 +105,7 @@ function attemptsBox(
   );
 }
 
-export function exchangeBox(exchange: Exchange, reading: FormReading, scale: Scale, width: number): Box {
+export function exchangeBox(exchange: Exchange, reading: Reading, scale: Scale, width: number): Box {
   const { command, error, result, attempts, request } = exchange;
   const [inner, size] = [width - 2 * scale.padding, Math.max(SMALL.label, scale.label - 2)];
   const lines =
@@ -135,12 +126,8 @@ export function exchangeBox(exchange: Exchange, reading: FormReading, scale: Sca
   );
 }
 
-export function drawExchange(
-  sketch: Sketch,
-  { request, status, command }: Exchange,
-  reading: FormReading,
-): void {
-  if (isHidden(reading, 'link')) return;
+export function drawExchange(sketch: Sketch, { request, status, command }: Exchange, reading: Reading): void {
+  if (reading.has('hide:link')) return;
   const { t } = reading;
   const [from, to] = [sketch.rectOf('client'), sketch.rectOf('apiserver')];
   const [top, bottom] = [bottomOf(from), to.y];

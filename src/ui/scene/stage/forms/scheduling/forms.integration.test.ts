@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { frameProblems, textsOf } from '../../../../diagram/testing/frame-problems.ts';
 import { translatorFor } from '../../../../kit/i18n.ts';
+import { parseSubjects } from '../../../../lesson-state/parse-subjects.ts';
 import { stillFrameOf } from '../../overview/still-frame.ts';
 import { playCase } from '../../testing/cases.ts';
 import { AREAS } from '../../testing/story-problems.ts';
@@ -37,7 +38,12 @@ test.each([
 ] as const)('in the %s cluster, %s fits and shows "%s"', (name, subject, text) => {
   const { trace, roster } = RUNS[name];
   const [wide, phone] = [AREAS.wide, AREAS.phone].map((area) => {
-    const frame = stillFrameOf({ trace, roster, us: trace.frontierUs }, [subject], area, translatorFor('en'));
+    const frame = stillFrameOf(
+      { trace, roster, us: trace.frontierUs },
+      parseSubjects([subject]),
+      area,
+      translatorFor('en'),
+    );
     return { texts: textsOf(frame), problems: frameProblems(frame, area) };
   });
   expect([wide?.problems, phone?.problems]).toEqual([[], []]);

@@ -11,8 +11,8 @@ import type { Barrier, Mark } from '../../pose.ts';
 import { shortLabelKey } from '../../views/constraints.ts';
 import { marksOf, shortTaintText } from '../../views/marks.ts';
 import { type SceneNode, scenePodOf } from '../../views/node-usage.ts';
-import { type FormReading, isAdded, isHidden } from '../form.ts';
 import { podKeyOf, SECOND_IN_US } from '../parts/shapes.ts';
+import type { Reading } from './options.ts';
 import { hasLeft, nominationOf, type Placement, type PodTile, tileOf } from './read-placement.ts';
 import { CORDON, hardTaintsOf, isEligible, isTolerated, nodeRuleOf, templateSpecOf } from './rules.ts';
 
@@ -49,7 +49,7 @@ export interface NodeRow {
   readonly zone: string;
 }
 
-function goneFrom(name: string, reading: FormReading): Pod | undefined {
+function goneFrom(name: string, reading: Reading): Pod | undefined {
   const { trace, sinceUs, us } = reading;
   const before = trace
     .objectsAt(sinceUs, 'pods/')
@@ -61,7 +61,7 @@ function goneFrom(name: string, reading: FormReading): Pod | undefined {
   return last?.object as Pod | undefined;
 }
 
-function idleOf({ name, object }: SceneNode, { trace, us, sinceUs, t }: FormReading): string {
+function idleOf({ name, object }: SceneNode, { trace, us, sinceUs, t }: Reading): string {
   const history = trace.objectHistory(`nodes/${name}`).filter(({ atUs }) => atUs <= us);
   const last = history.findLastIndex((one) => (one.object as Node | null)?.spec.unschedulable);
   const liftedAtUs = last < 0 || object.spec.unschedulable ? 0 : (history[last + 1]?.atUs ?? 0);
@@ -69,7 +69,7 @@ function idleOf({ name, object }: SceneNode, { trace, us, sinceUs, t }: FormRead
   return liftedAtUs > sinceUs && seconds >= WAIT_MIN_IN_SECONDS ? t('form.placement.idle', { seconds }) : '';
 }
 
-function victimsOn(name: string, { candidates }: PreemptionResult, { t, cluster }: FormReading): string {
+function victimsOn(name: string, { candidates }: PreemptionResult, { t, cluster }: Reading): string {
   const victim = candidates.find(({ node }) => node === name)?.pods[0];
   const priority = cluster.index.get<Pod>(`pods/${victim}`)?.spec.priority;
   return priority === undefined
@@ -122,14 +122,14 @@ function ghostOn(node: SceneNode, candidate: Candidate | undefined, placement: P
       ...(kind === 'idle' && { name: reading.t('form.placement.wouldFit') }),
     };
   }
-  return isAdded(reading, 'others') && hardTaintsOf(node.object).length > 0
+  return reading.has('with:others') && hardTaintsOf(node.object).length > 0
     ? { kind: 'barred', name: reading.t('form.placement.others'), colour: '', milliCpu: 0 }
     : vacancyOn(node, placement);
 }
 
 function marksOn({ object }: SceneNode, { reading, spec, verdicts, ownPods }: Placement) {
   const marks = marksOf(object, reading.t);
-  const own = isHidden(reading, 'tolerations') ? undefined : spec;
+  const own = reading.has('hide:tolerations') ? undefined : spec;
   const { labelKey = '', text = '' } = (spec && nodeRuleOf(spec)) ?? {};
   const isSelected = (mark: Mark) => Number(mark.text.startsWith(`${shortLabelKey(labelKey)}=`));
   const isMissing = verdicts !== undefined && labelKey !== '' && !object.metadata.labels?.[labelKey];
@@ -173,12 +173,12 @@ const zoneOf = ({ object }: SceneNode, placement: Placement): string =>
   object.metadata.labels?.[spreadOf(placement)?.topologyKey ?? ZONE_LABEL] ?? '';
 
 /** A Pod that requests no CPU has no width in a CPU track, so it is counted here. */
-function freeOn({ allocatable, pods }: SceneNode, reading: FormReading): string {
+function freeOn({ allocatable, pods }: SceneNode, reading: Reading): string {
   const { t } = reading;
   const free = allocatable.milliCpu - pods.reduce((sum, { requests }) => sum + requests.milliCpu, 0);
   const { length } = pods.filter(({ isSystem, requests }) => !isSystem && requests.milliCpu === 0);
   const percent = Math.round(100 * (1 - free / Math.max(1, allocatable.milliCpu)));
-  const amount = isAdded(reading, 'share')
+  const amount = reading.has('with:share')
     ? t('form.placement.share', { percent })
     : t('scene.cpusFree', { cpu: milliCpuToCores(Math.max(0, free)) });
   return length > 0 ? `${amount} · ${t('scene.withoutRequest')} ${length}` : amount;
@@ -188,7 +188,7 @@ function rowOf(node: SceneNode, placement: Placement): NodeRow {
   const { reading, trackInMilliCpu, ownPods } = placement;
   const { name, object, allocatable, pods } = node;
   const own = new Set(ownPods.map(podKeyOf));
-  const gone = isHidden(reading, 'deleted') ? undefined : goneFrom(name, reading);
+  const gone = reading.has('hide:deleted') ? undefined : goneFrom(name, reading);
   const candidate = candidateOf(name, placement);
   return {
     name,
@@ -256,6 +256,6 @@ export function readSpread(placement: Placement): Spread | undefined {
     counts,
     colour: reading.cluster.colourOf(object),
     fewest: counts.size < (constraint.minDomains ?? 1) ? 0 : Math.min(...counts.values()),
-    maxSkew: isHidden(reading, 'limit') ? undefined : constraint.maxSkew,
+    maxSkew: reading.has('hide:limit') ? undefined : constraint.maxSkew,
   };
 }

@@ -13,15 +13,15 @@ import { statusField } from '../../views/fields.ts';
 import { fullNameOf, nameOf } from '../../views/names.ts';
 import { largestOf, nodesAt, type SceneNode, scenePodOf } from '../../views/node-usage.ts';
 import { podStateOf } from '../../views/nodes.ts';
-import { type FormReading, isAdded, isHidden } from '../form.ts';
 import { podKeyOf } from '../parts/shapes.ts';
+import type { Reading } from './options.ts';
 import { nodeRuleOf, templateSpecOf, toleratedKeyOf } from './rules.ts';
 
 /** Width means CPU only if a request of the subject, or else of any Pod, is at least this share of the largest node. */
 const CPU_SHARE_MIN = 0.12;
 
-export interface Placement {
-  readonly reading: FormReading;
+export interface Placement<Own = Reading> {
+  readonly reading: Own;
   readonly nodes: readonly SceneNode[];
   /** The Pod or workload that the form is about, with its spec or its template's. */
   readonly object: KubeObject | undefined;
@@ -61,25 +61,25 @@ export interface PodTile {
 export const disruptionOf = ({ status }: Pod): string =>
   status?.conditions?.find(({ type }) => type === 'DisruptionTarget')?.reason ?? '';
 
-export const nominationOf = (pod: Pod | undefined, reading: FormReading): string =>
-  pod?.spec.nodeName || isHidden(reading, 'nomination') ? '' : (pod?.status?.nominatedNodeName ?? '');
+export const nominationOf = (pod: Pod | undefined, reading: Reading): string =>
+  pod?.spec.nodeName || reading.has('hide:nomination') ? '' : (pod?.status?.nominatedNodeName ?? '');
 
 /** A deleted Pod frees its place once its containers have stopped, shortly before its record goes. */
-export function hasLeft(key: string, { cluster }: FormReading): boolean {
+export function hasLeft(key: string, { cluster }: Reading): boolean {
   const pod = cluster.index.get<Pod>(key);
   return pod === undefined || (isPodTerminal(pod) && pod.metadata.deletionTimestamp !== undefined);
 }
 
-export const isNewlyBound = (pod: Pod, { trace, sinceUs }: FormReading): boolean =>
+export const isNewlyBound = (pod: Pod, { trace, sinceUs }: Reading): boolean =>
   Boolean(pod.spec.nodeName) &&
   !(trace.objectAt(podKeyOf(pod), sinceUs)?.object as Pod | undefined)?.spec.nodeName;
 
-const isReplacement = (pod: Pod, reading: FormReading): boolean =>
-  isAdded(reading, 'new') &&
+const isReplacement = (pod: Pod, reading: Reading): boolean =>
+  reading.has('with:new') &&
   pod.metadata.generateName !== undefined &&
   (!pod.spec.nodeName || isNewlyBound(pod, reading));
 
-function fateOf(pod: Pod, reading: FormReading): string {
+function fateOf(pod: Pod, reading: Reading): string {
   const { t } = reading;
   const reason = disruptionOf(pod);
   if (reason !== '')
@@ -88,13 +88,13 @@ function fateOf(pod: Pod, reading: FormReading): string {
   return pod.metadata.deletionTimestamp ? 'Terminating' : '';
 }
 
-function noteOf(pod: Pod, { t }: FormReading): string {
+function noteOf(pod: Pod, { t }: Reading): string {
   if (podStateOf(pod) === 'starting' && pod.spec.nodeName) return t('form.placement.unready');
   if (podStateOf(pod) === 'failing') return statusField(pod)?.value ?? '';
   return pod.metadata.generateName === undefined ? '' : nameOf(pod);
 }
 
-function usageOf({ metadata, spec }: Pod, { trace, us, topology }: FormReading): number {
+function usageOf({ metadata, spec }: Pod, { trace, us, topology }: Reading): number {
   const runtime = topology.machines.find(({ name }) => name === spec.nodeName)?.runtime ?? '';
   return (viewStateDetailOf(trace.viewStateAt(runtime, us), 'runtime')?.containers ?? [])
     .filter(({ pod }) => pod === `${metadata.namespace}/${metadata.name}`)
@@ -105,7 +105,7 @@ function usageOf({ metadata, spec }: Pod, { trace, us, topology }: FormReading):
 export function tolerationOf(spec: PodSpec, { reading, nodes }: Placement): string {
   const objects = nodes.map(({ object }) => object);
   const key = toleratedKeyOf(spec, objects);
-  return key && isHidden(reading, 'tolerations') ? '…' : key;
+  return key && reading.has('hide:tolerations') ? '…' : key;
 }
 
 export function tileOf(pod: Pod, placement: Placement): PodTile {
@@ -125,7 +125,7 @@ export function tileOf(pod: Pod, placement: Placement): PodTile {
     isSubject: key === reading.key || reading.subjects.includes(key) || isNew,
     milliCpu: requests.milliCpu,
     usedMilliCpu:
-      isAdded(reading, 'usage') && nodeName !== '' && isPodActive(pod) ? usageOf(pod, reading) : undefined,
+      reading.has('with:usage') && nodeName !== '' && isPodActive(pod) ? usageOf(pod, reading) : undefined,
     fate: fateOf(pod, reading),
     priority:
       priorities.length > 0
@@ -133,21 +133,21 @@ export function tileOf(pod: Pod, placement: Placement): PodTile {
         : undefined,
     selector: nodeRuleOf(pod.spec)?.text ?? '',
     toleration: tolerationOf(pod.spec, placement),
-    pin: isAdded(reading, 'nodeName') ? nodeName : '',
+    pin: reading.has('with:nodeName') ? nodeName : '',
   };
 }
 
 /** Once a Pod has its node, the decision is shown only in the step that made it. */
-function decisionOf(reading: FormReading, pod: Pod | undefined): Pick<Placement, 'decision' | 'verdicts'> {
+function decisionOf(reading: Reading, pod: Pod | undefined): Pick<Placement, 'decision' | 'verdicts'> {
   const { trace, us, sinceUs, cluster, t, key } = reading;
   const none = { decision: undefined, verdicts: undefined };
-  if (pod === undefined || isHidden(reading, 'verdicts')) return none;
+  if (pod === undefined || reading.has('hide:verdicts')) return none;
   const cycle = schedulingCyclesOf(trace, podKeyOf(pod)).findLast(
     ({ decision }) => decision.startedAtUs <= us,
   );
   if (cycle === undefined) return none;
   const { decision } = cycle;
-  const isOld = decision.startedAtUs < sinceUs && !isAdded(reading, 'verdicts');
+  const isOld = decision.startedAtUs < sinceUs && !reading.has('with:verdicts');
   if (pod.spec.nodeName ? isOld : decision.chosen !== '' && key !== podKeyOf(pod)) return none;
   const hasVictims = decision.preemption?.chosen?.pods.some(
     (victim) => cluster.get(`pods/${victim}`)?.metadata.deletionTimestamp,
@@ -156,7 +156,7 @@ function decisionOf(reading: FormReading, pod: Pod | undefined): Pick<Placement,
   return { decision, verdicts: decisionViewOf(trace, { pod }, { ...attemptOf(trace, cycle), plays }, [], t) };
 }
 
-export function readPlacement(reading: FormReading): Placement {
+export function readPlacement(reading: Reading): Placement {
   const { trace, us, cluster, key } = reading;
   const named = cluster.get(key);
   const pod = key.startsWith('pods/') ? (named as Pod | undefined) : undefined;

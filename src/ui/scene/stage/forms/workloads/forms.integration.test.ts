@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { frameProblems, textsOf } from '../../../../diagram/testing/frame-problems.ts';
 import { translatorFor } from '../../../../kit/i18n.ts';
+import { parseSubjects } from '../../../../lesson-state/parse-subjects.ts';
 import { openStoryHarness } from '../../../../narration/story/testing/story-harness.ts';
 import { stillFrameOf } from '../../overview/still-frame.ts';
 import { AREAS } from '../../testing/story-problems.ts';
@@ -57,7 +58,7 @@ test.each([
 ])('%s fits, and shows %s', (subject, text) => {
   const frame = stillFrameOf(
     { trace, roster, us: trace.frontierUs },
-    [subject],
+    parseSubjects([subject]),
     AREAS.wide,
     translatorFor('en'),
   );

@@ -18,7 +18,7 @@ import {
   TONES,
   word,
 } from '../../../shapes/basics.ts';
-import { type FormReading, isAdded, isHidden } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { figure, FLOOR, HIGHLIGHT, outcomeMark } from '../../parts/shapes.ts';
 import { type Access, type Scope, VERBS } from './account-access.ts';
 import { gateMark, noteOf } from '../cards.ts';
@@ -26,11 +26,11 @@ import { ARRIVED } from '../exchange.ts';
 
 const CHECK_TONES = { untried: 'plain', passed: 'good', failed: 'bad' } as const;
 const FAILURE_CODES = { authentication: '401', authorization: '403' } as const;
-export const scopeText = ({ t }: FormReading, { namespace }: Pick<Scope, 'namespace'>): string =>
+export const scopeText = ({ t }: Reading, { namespace }: Pick<Scope, 'namespace'>): string =>
   namespace === '' ? t('form.access.everywhere') : t('form.access.in', { namespace: elide(namespace, 12) });
 
 export function checkBox(
-  reading: FormReading,
+  reading: Reading,
   gate: keyof typeof FAILURE_CODES,
   check: Check,
   scale: Scale,
@@ -59,7 +59,7 @@ export function checkBox(
         word(t(`form.access.${gate}`), scale.label, 'var(--t2)'),
       ),
     ),
-    isAdded(reading, 'codes')
+    reading.has('with:codes')
       ? centred(
           { grow: 1, gap: scale.gap, cue: 0.3 },
           figure(FAILURE_CODES[gate], t(`form.access.${gate}.fix`), TONES.bad, scale),
@@ -70,7 +70,7 @@ export function checkBox(
 }
 
 export function identityBox(
-  { t }: FormReading,
+  { t }: Reading,
   { name, accountUid, tokenUid, request }: Access,
   scale: Scale,
 ): Box {
@@ -95,13 +95,13 @@ export function identityBox(
   );
 }
 
-export function gridBox(reading: FormReading, { rows, request }: Access, scale: Scale): Box {
+export function gridBox(reading: Reading, { rows, request }: Access, scale: Scale): Box {
   const size = { width: scale.label * 4.2, height: scale.label * 1.6 };
   const asked = request?.authorization === 'untried' ? undefined : request;
   const cell = (scope: Scope, verb: string, isAllowed: boolean) => {
     const isAsked =
       asked?.verb === verb && asked.resource === scope.resource && asked.namespace === scope.namespace;
-    const mark = isHidden(reading, 'rules')
+    const mark = reading.has('hide:rules')
       ? word('?', scale.label)
       : isAllowed || isAsked
         ? outcomeMark(isAllowed, scale.label * 1.5)

@@ -3,7 +3,7 @@ import type { KubeObject } from '../../../../../../kube/json/value.ts';
 import { authorizationOf, type Grant } from '../../../../../trace/api-requests/authorization.ts';
 import { type ProxiedClick, proxiedClickAt } from '../../../../../trace/api-requests/dashboard-click.ts';
 import { resourceOf } from '../../../../../trace/request-resource.ts';
-import { type FormReading, isHidden } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { lastWriteOf } from '../exchange.ts';
 
 export const VERBS = ['list', 'create', 'delete'] as const;
@@ -29,9 +29,9 @@ export interface Access {
 }
 
 /** A request from before the last change to one of the records says nothing about them now. */
-function requestOf(reading: FormReading, user: string, records: readonly string[]): Access['request'] {
+function requestOf(reading: Reading, user: string, records: readonly string[]): Access['request'] {
   const { trace, us } = reading;
-  const click = isHidden(reading, 'request') ? null : proxiedClickAt(trace, us);
+  const click = reading.has('hide:request') ? null : proxiedClickAt(trace, us);
   if (click?.user !== user || click.code === 0) return undefined;
   const changes = records.flatMap((key) => trace.objectHistory(key));
   if (changes.some(({ atUs }) => atUs > click.atUs && atUs <= us)) return undefined;
@@ -44,7 +44,7 @@ function requestOf(reading: FormReading, user: string, records: readonly string[
   };
 }
 
-export function accessOf(reading: FormReading): Access {
+export function accessOf(reading: Reading): Access {
   const { trace, us, key } = reading;
   const [, namespace = '', name = ''] = key.split('/');
   const user = `system:serviceaccount:${namespace}:${name}`;

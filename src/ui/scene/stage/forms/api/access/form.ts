@@ -8,7 +8,8 @@ import { lastVersionOf } from '../../../../cluster/model/subjects.ts';
 import { bold, centred, code, icon, inkOf, type Scale, tint, TONES, word } from '../../../shapes/basics.ts';
 import { recordId } from '../../../things/record.ts';
 import { plain } from '../../../views/fields.ts';
-import { type Form, type FormReading, isAdded, isHidden, settingOf } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { fieldRow, HIGHLIGHT, panel, paper, titleRow } from '../../parts/shapes.ts';
 import type { Sketch } from '../../sketch.ts';
@@ -23,7 +24,7 @@ const FAILURES = ['401', '403'];
 const uidRow = (value: string, scale: Scale): Box => fieldRow(plain('UID', value), REQUEST_COLOUR, scale);
 
 /** The two responses that a question compares. They are dashed, because no request has been sent. */
-const failuresBox = ({ t }: FormReading, scale: Scale): Box =>
+const failuresBox = ({ t }: Reading, scale: Scale): Box =>
   column(
     { grow: 1, gap: scale.padding, justify: 'centre' },
     ...FAILURES.map((status) =>
@@ -39,7 +40,7 @@ const failuresBox = ({ t }: FormReading, scale: Scale): Box =>
     ),
   );
 
-function drawFailures(sketch: Sketch, { t }: FormReading): void {
+function drawFailures(sketch: Sketch, { t }: Reading): void {
   const [{ x }, edge] = [sketch.rectOf('apiserver'), rightOf(sketch.rectOf('client:browser'))];
   const look = { width: 3, isDashed: true, hasArrow: true };
   for (const status of FAILURES) {
@@ -57,12 +58,8 @@ function drawFailures(sketch: Sketch, { t }: FormReading): void {
   }
 }
 
-function clientBox(
-  reading: FormReading,
-  { name, tokenUid, request }: Access,
-  { scale, isNarrow }: Sketch,
-): Box {
-  const [{ t }, next] = [reading, settingOf(reading, 'command')];
+function clientBox(reading: Reading, { name, tokenUid, request }: Access, { scale, isNarrow }: Sketch): Box {
+  const [{ t }, next] = [reading, reading.setting('with:command')];
   const token = column(
     {
       id: 'token',
@@ -81,7 +78,7 @@ function clientBox(
     ),
     uidRow(`${tokenUid}…`, scale),
   );
-  const namespace = request?.namespace ?? settingOf(reading, 'namespace') ?? '';
+  const namespace = request?.namespace ?? reading.setting('with:namespace') ?? '';
   const scope = word(scopeText(reading, { namespace }), scale.label, 'var(--t2)');
   const result = centred(
     { gap: scale.gap / 2, grow: 1 },
@@ -103,16 +100,12 @@ function clientBox(
     (isNarrow ? row : column)(
       { grow: 1, gap: scale.gap },
       tokenUid === '' ? word(t('form.access.noToken'), scale.label, 'var(--t2)') : token,
-      isAdded(reading, 'failures') ? failuresBox(reading, scale) : result,
+      reading.has('with:failures') ? failuresBox(reading, scale) : result,
     ),
   );
 }
 
-function recordsBox(
-  reading: FormReading,
-  { name, accountUid, grant }: Access,
-  { scale, isNarrow }: Sketch,
-): Box {
+function recordsBox(reading: Reading, { name, accountUid, grant }: Access, { scale, isNarrow }: Sketch): Box {
   const { key, t } = reading;
   const small = { ...scale, lettersMax: 15 };
   const account = paper(
@@ -120,7 +113,7 @@ function recordsBox(
     small,
     accountUid === ''
       ? noteOf(t('form.api.deleted'), 'bad', scale, 0.3)
-      : uidRow(isHidden(reading, 'uid') ? '?' : `${accountUid}…`, scale),
+      : uidRow(reading.has('hide:uid') ? '?' : `${accountUid}…`, scale),
   );
   const gap = scale.subject * (isNarrow ? 1.2 : 2);
   const rbacBox = ({ binding, role, rule }: Grant): Box => {
@@ -141,7 +134,7 @@ function recordsBox(
   return row(
     { gap, align: 'stretch' },
     { ...account, width: Math.max(account.width, isNarrow ? 0 : scale.subject * 9) },
-    !isHidden(reading, 'rules') && (grant ? rbacBox(grant) : unbound),
+    !reading.has('hide:rules') && (grant ? rbacBox(grant) : unbound),
   );
 }
 
@@ -174,7 +167,7 @@ function drawLinks(sketch: Sketch, key: string, { grant, request }: Access): voi
   drawExchange(sketch, sketch.rectOf('client:browser'), server, exchange);
 }
 
-export const accessForm: Form = (reading) => {
+export const accessForm = defineForm(declaration, (reading) => {
   const { trace, key, us } = reading;
   if (lastVersionOf(trace, key, us)?.kind !== 'ServiceAccount') return undefined;
   const access = accessOf(reading);
@@ -207,6 +200,6 @@ export const accessForm: Form = (reading) => {
           ),
     );
     drawLinks(sketch, key, access);
-    if (isAdded(reading, 'failures') && !isNarrow) drawFailures(sketch, reading);
+    if (reading.has('with:failures') && !isNarrow) drawFailures(sketch, reading);
   };
-};
+});

@@ -20,9 +20,10 @@ import {
 } from '../../../shapes/basics.ts';
 import { recordId } from '../../../things/record.ts';
 import { statusField } from '../../../views/fields.ts';
-import { type Form, type FormReading, isHidden, settingOf } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
-import { outcomeMark, paper, standsFor } from '../../parts/shapes.ts';
+import { outcomeMark, paper } from '../../parts/shapes.ts';
 import { ANCHORS, cueOf, type Sketch } from '../../sketch.ts';
 import {
   ABSENT,
@@ -70,8 +71,8 @@ function objectBox(id: string, reviewed: Reviewed, isPatched: boolean, scale: Sc
 }
 
 /** A coming Pod that a question is about, before or after admission. */
-function supposedBox(reading: FormReading, isPatched: boolean, scale: Scale): Child {
-  const [name, sidecar] = [settingOf(reading, 'pod'), settingOf(reading, 'sidecar')];
+function supposedBox(reading: Reading, isPatched: boolean, scale: Scale): Child {
+  const [name, sidecar] = [reading.setting('with:pod'), reading.setting('with:sidecar')];
   return (
     name !== undefined &&
     column(
@@ -96,8 +97,8 @@ function drawSupposed(sketch: Sketch): void {
   drawRegistration(sketch, '?');
 }
 
-function gateRow(reading: FormReading, { current, isWaiting }: WebhookReview, scale: Scale): Box {
-  const { t, subjects } = reading;
+function gateRow(reading: Reading, { current, isWaiting }: WebhookReview, scale: Scale): Box {
+  const { t } = reading;
   const verdict = current && (isWaiting ? 'waiting' : verdictOf(current.call));
   const isRejected = current !== undefined && !isWaiting && isRejection(current.call);
   const tone = verdict ? (VERDICT_TONES[verdict] ?? 'warning') : 'plain';
@@ -110,7 +111,7 @@ function gateRow(reading: FormReading, { current, isWaiting }: WebhookReview, sc
     {
       grow: 1,
       gap: scale.gap / 2,
-      ...(subjects.includes('webhook:reply') && { id: 'review', target: standsFor('webhook:reply') }),
+      ...(reading.has('reached:reply') && { id: 'review' }),
     },
     row(
       { grow: 1, gap: scale.gap / 2, height: scale.subject * 5.8 },
@@ -147,7 +148,7 @@ function storedBox(reviewed: Reviewed, scale: Scale): Box {
   };
 }
 
-function drawCall(sketch: Sketch, reading: FormReading, current: Reviewed, isWaiting: boolean): void {
+function drawCall(sketch: Sketch, reading: Reading, current: Reviewed, isWaiting: boolean): void {
   const [{ trace, t }, { call }, { scale, isNarrow }] = [reading, current, sketch];
   const [client, server, webhook] = ['client', 'apiserver', 'webhook'].map((id) => sketch.rectOf(id)) as [
     Rect,
@@ -217,7 +218,7 @@ function drawRegistration(sketch: Sketch, label: string): void {
   sketch.label('registered', bold(label, sketch.scale.label, 'var(--t2)'), at, ANCHORS.right);
 }
 
-function clientBox(reading: FormReading, { current, isWaiting }: WebhookReview, sketch: Sketch): Box {
+function clientBox(reading: Reading, { current, isWaiting }: WebhookReview, sketch: Sketch): Box {
   const sender = (current && reading.trace.hopById(current.call.exchange)?.from) ?? KUBECTL;
   const name = (sender.split('/')[0] ?? '').replaceAll('-', ' ');
   // While the request waits, kubectl has printed nothing.
@@ -229,7 +230,7 @@ function clientBox(reading: FormReading, { current, isWaiting }: WebhookReview, 
   return { ...box, grow: 0 };
 }
 
-function layoutOf(reading: FormReading, review: WebhookReview, sketch: Sketch): Box {
+function layoutOf(reading: Reading, review: WebhookReview, sketch: Sketch): Box {
   const { scale, isNarrow } = sketch;
   const [line, gap] = [{ align: 'stretch' } as const, row({ height: scale.subject * 2.7 })];
   const client = clientBox(reading, review, sketch);
@@ -242,7 +243,7 @@ function layoutOf(reading: FormReading, review: WebhookReview, sketch: Sketch): 
       ...review.stored.map((one) => storedBox(one, scale)),
     ),
   );
-  const configuration = !isHidden(reading, 'configuration') && configurationBox(reading, review, sketch);
+  const configuration = !reading.has('hide:configuration') && configurationBox(reading, review, sketch);
   const webhook = webhookBox(reading, review, sketch);
   if (isNarrow) {
     const top = row({ ...line, gap: scale.padding, height: scale.subject * 9.5 }, client, store);
@@ -253,7 +254,7 @@ function layoutOf(reading: FormReading, review: WebhookReview, sketch: Sketch): 
   return row(line, column({ grow: 1 }, above, gap, below), storageGap(sketch), store);
 }
 
-export const admissionForm: Form = (reading) => {
+export const admissionForm = defineForm(declaration, (reading) => {
   const review = webhookReviewOf(reading);
   if (review === undefined) return undefined;
   const { key, current, isWaiting } = review;
@@ -263,10 +264,10 @@ export const admissionForm: Form = (reading) => {
     sketch.fill(layoutOf(reading, review, sketch));
     drawStorage(sketch, hasWritten ? current.call.exchange : undefined, REPLIED);
     if (current) drawCall(sketch, reading, current, isWaiting);
-    else if (settingOf(reading, 'pod') !== undefined) drawSupposed(sketch);
-    if (isHidden(reading, 'configuration')) return;
+    else if (reading.setting('with:pod') !== undefined) drawSupposed(sketch);
+    if (reading.has('hide:configuration')) return;
     if (!current) drawRegistration(sketch, reading.t('form.admission.registered'));
     const way = wayBetween(sketch.rectOf(recordId(key)), sketch.rectOf('webhook'));
     sketch.wire('service', way, { colour: 'var(--t2)', hasArrow: true });
   };
-};
+});

@@ -7,17 +7,14 @@ import { hasFailed } from '../../../../../trace/api-requests/webhook-calls.ts';
 import type { Field } from '../../../pose.ts';
 import { centred, code } from '../../../shapes/basics.ts';
 import { plain } from '../../../views/fields.ts';
-import { type FormReading, isAdded, isHidden } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { fieldRow, formPodOf, panel, paper, podBlock, titleRow } from '../../parts/shapes.ts';
 import { type Sketch } from '../../sketch.ts';
 import { ABSENT, noteOf } from '../cards.ts';
 import { type WebhookReview } from './webhook-review.ts';
 
 const CODE_LINES_MAX = 7;
-const matchFieldsOf = (
-  { t }: FormReading,
-  { rules: [rule] = [], clientConfig }: Webhook,
-): readonly Field[] => [
+const matchFieldsOf = ({ t }: Reading, { rules: [rule] = [], clientConfig }: Webhook): readonly Field[] => [
   plain(t('form.admission.rule'), [rule?.operations, rule?.resources].join(' ')),
   clientConfig?.service
     ? plain('Service', clientConfig.service.name ?? '')
@@ -25,7 +22,7 @@ const matchFieldsOf = (
 ];
 
 export function configurationBox(
-  reading: FormReading,
+  reading: Reading,
   { key, configuration, webhook, current }: WebhookReview,
   { scale, isNarrow }: Sketch,
 ): Box {
@@ -36,7 +33,7 @@ export function configurationBox(
     value: webhook.failurePolicy ?? 'Fail',
     look: isMarked ? 'stamp' : 'text',
   };
-  const fields = [...matchFieldsOf(reading, webhook), ...(isHidden(reading, 'policy') ? [] : [policy])];
+  const fields = [...matchFieldsOf(reading, webhook), ...(reading.has('hide:policy') ? [] : [policy])];
   const small = { ...scale, subject: Math.min(scale.subject, 20), lettersMax: 18 };
   const box = paper(
     { key, kind: configuration.kind, name: configuration.metadata.name ?? '', colour: 'var(--t2)' },
@@ -47,7 +44,7 @@ export function configurationBox(
 }
 
 /** The start of the first file that its Pod mounts from a ConfigMap. */
-function sourceOf({ cluster }: FormReading, { metadata, spec }: Pod): readonly string[] {
+function sourceOf({ cluster }: Reading, { metadata, spec }: Pod): readonly string[] {
   const name = spec.volumes
     ?.map((volume) => (volume as { configMap?: { name?: string } }).configMap?.name)
     .find(Boolean);
@@ -59,14 +56,14 @@ function sourceOf({ cluster }: FormReading, { metadata, spec }: Pod): readonly s
 }
 
 export function webhookBox(
-  reading: FormReading,
+  reading: Reading,
   { pod, webhook, configuration }: WebhookReview,
   { scale, isNarrow }: Sketch,
 ): Box {
   const { t } = reading;
   const isMissing = pod === undefined && webhook.clientConfig?.service !== undefined;
   const size = Math.max(13, scale.label - 2);
-  const source = pod && isAdded(reading, 'code') && !isNarrow ? sourceOf(reading, pod) : [];
+  const source = pod && reading.has('with:code') && !isNarrow ? sourceOf(reading, pod) : [];
   const block =
     pod &&
     podBlock({ ...formPodOf(pod, reading), name: configuration.metadata.name ?? '' }, scale, 'Pod', {

@@ -15,7 +15,7 @@ import {
 } from '../../../../../trace/api-requests/webhook-calls.ts';
 import { latestCommandContaining } from '../../../../../trace/terminal-commands.ts';
 import { specOf } from '../../../views/fields.ts';
-import { type FormReading, isAdded } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 
 const CALLS_MAX = 20;
 const RECORDS_MAX = 2;
@@ -46,7 +46,7 @@ export interface WebhookReview {
 const configurationKeyOf = ({ phase, configuration }: WebhookCall): string =>
   `${WEBHOOK_KINDS[phase].toLowerCase()}s.admissionregistration.k8s.io/${configuration}`;
 
-function reviewedOf({ cluster, trace }: FormReading, call: WebhookCall): Reviewed {
+function reviewedOf({ cluster, trace }: Reading, call: WebhookCall): Reviewed {
   const object = cluster.get(call.subject);
   const lines = patchOf(call).map(shortPatchLine);
   const added = lines
@@ -62,7 +62,7 @@ function reviewedOf({ cluster, trace }: FormReading, call: WebhookCall): Reviewe
   return { call, object, added, otherChanges, containers: all.filter((name) => !added.includes(name)) };
 }
 
-function podOf({ cluster }: FormReading, { clientConfig }: Webhook): Pod | undefined {
+function podOf({ cluster }: Reading, { clientConfig }: Webhook): Pod | undefined {
   const { namespace, name } = clientConfig?.service ?? {};
   const { selector } = specOf(cluster.get(`services/${namespace}/${name}`));
   return cluster.index
@@ -71,16 +71,15 @@ function podOf({ cluster }: FormReading, { clientConfig }: Webhook): Pod | undef
     ?.object;
 }
 
-const isHeldBack = ({ subjects }: FormReading): boolean =>
-  subjects.some((one) => one === 'reached:call' || one === 'webhook:call') &&
-  !subjects.includes('webhook:reply');
+const isHeldBack = (reading: Reading): boolean =>
+  reading.has('reached:call') && !reading.has('reached:reply');
 
 /** The picture of a configuration drops a call once the user has run another command. */
-const isCurrent = ({ trace, us, key }: FormReading, { note }: WebhookCall): boolean =>
+const isCurrent = ({ trace, us, key }: Reading, { note }: WebhookCall): boolean =>
   key === '' || note.atUs >= (latestCommandContaining(trace, us, '')?.prompt.atUs ?? 0);
 
 /** Without a configuration's key, it is about the call that the step names by its uid, or else the latest. */
-export function webhookReviewOf(reading: FormReading): WebhookReview | undefined {
+export function webhookReviewOf(reading: Reading): WebhookReview | undefined {
   const { trace, us, cluster } = reading;
   const calls = webhookCallsAt(
     trace,
@@ -88,7 +87,7 @@ export function webhookReviewOf(reading: FormReading): WebhookReview | undefined
     CALLS_MAX,
     (one) => reading.key === '' || configurationKeyOf(one) === reading.key,
   );
-  const call = calls.find(({ uid }) => isAdded(reading, uid)) ?? calls.at(-1);
+  const call = calls.find(({ uid }) => uid === reading.following) ?? calls.at(-1);
   const key = reading.key || (call ? configurationKeyOf(call) : '');
   const configuration = cluster.index.get<WebhookConfiguration>(key);
   const webhook =

@@ -7,7 +7,8 @@ import { APISERVER } from '../../../../cluster/model/topology.ts';
 import type { Field, Tone } from '../../../pose.ts';
 import { bold, centred, code, INK, inkOf, type Scale, TONES, word } from '../../../shapes/basics.ts';
 import { imageOf, plain, specOf, usualFields } from '../../../views/fields.ts';
-import { type Form, type FormReading, isHidden, settingOf } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { fieldRow, outcomeMark, panel, paper, standsFor, titleRow } from '../../parts/shapes.ts';
 import type { Sketch } from '../../sketch.ts';
 import { noteOf, storePanel } from '../cards.ts';
@@ -16,7 +17,7 @@ import { ANSWERED, ARRIVED, drawExchange, drawStorage, exchangeOf } from '../exc
 
 const MARKS_MAX = 4;
 
-function fieldsOf({ cluster, t }: FormReading, object: KubeObject): readonly Field[] {
+function fieldsOf({ cluster, t }: Reading, object: KubeObject): readonly Field[] {
   const [{ replicas }, image] = [specOf(object), imageOf(object)];
   return replicas !== undefined && image !== undefined
     ? [plain('replicas', replicas), plain('image', image)]
@@ -30,7 +31,7 @@ interface Sheet {
   readonly tone: Tone;
 }
 
-function sheetBox(reading: FormReading, { object, base, tone }: Sheet, { scale, isNarrow }: Sketch): Box {
+function sheetBox(reading: Reading, { object, base, tone }: Sheet, { scale, isNarrow }: Sketch): Box {
   const { key, cluster } = reading;
   const [colour, before] = [cluster.colourOf(cluster.get(key) ?? object), fieldsOf(reading, base ?? object)];
   const small = { ...scale, lettersMax: 12 };
@@ -54,15 +55,15 @@ function sheetBox(reading: FormReading, { object, base, tone }: Sheet, { scale, 
   );
 }
 
-function editorBox(reading: FormReading, { attempts, copy }: Editor, index: number, sketch: Sketch): Box {
+function editorBox(reading: Reading, { attempts, copy }: Editor, index: number, sketch: Sketch): Box {
   const [{ trace, key, cluster, t }, { scale }] = [reading, sketch];
   const name =
-    settingOf(reading, 'editors')?.split(',')[index] ?? t('form.conflict.terminal', { n: index + 1 });
+    reading.setting('with:editors')?.split(',')[index] ?? t('form.conflict.terminal', { n: index + 1 });
   const writes = attempts.filter(({ request }) => request.verb !== 'GET');
   const isSaved = writes.at(-1) === attempts.at(-1) && writes.at(-1)?.code === '200';
   const isCurrent = versionOf(copy) === versionOf(cluster.get(key));
   const state = isCurrent ? 'current' : isSaved ? 'saved' : 'outdated';
-  const isJudged = !isHidden(reading, 'verdict');
+  const isJudged = !reading.has('hide:verdict');
   const tone = isJudged ? ({ saved: 'plain', current: 'good', outdated: 'bad' } as const)[state] : 'plain';
   const base = trace
     .objectHistory(key)
@@ -88,14 +89,14 @@ function editorBox(reading: FormReading, { attempts, copy }: Editor, index: numb
     { ...sheet, id: `copy:${index}`, paint: sheet.paint && { ...sheet.paint, isDashed: true } } as Box,
     row(
       { height: scale.label * 1.5 },
-      isHidden(reading, 'request') && attempts.at(-1)?.code === '409'
+      reading.has('hide:request') && attempts.at(-1)?.code === '409'
         ? noteOf(statusText('409'), 'bad', scale)
         : isJudged && noteOf(t(`form.conflict.${state}`), tone, scale, ANSWERED),
     ),
   );
 }
 
-function comparisonBox({ t }: FormReading, attempt: Attempt | undefined, scale: Scale): Child {
+function comparisonBox({ t }: Reading, attempt: Attempt | undefined, scale: Scale): Child {
   if (attempt === undefined) return false;
   if (attempt.request.verb === 'GET') return noteOf(t('form.conflict.read'), 'plain', scale);
   const isOk = attempt.code !== '409';
@@ -120,13 +121,13 @@ function comparisonBox({ t }: FormReading, attempt: Attempt | undefined, scale: 
   );
 }
 
-export const conflictForm: Form = (reading) => {
+export const conflictForm = defineForm(declaration, (reading) => {
   const { key, cluster } = reading;
   const stored = cluster.get(key);
   if (stored === undefined) return undefined;
   const editors = editorsOf(reading, stored);
   const attempts = editors.flatMap((one) => one.attempts).toSorted((a, b) => a.request.atUs - b.request.atUs);
-  const latest = isHidden(reading, 'request') ? undefined : attempts.at(-1);
+  const latest = reading.has('hide:request') ? undefined : attempts.at(-1);
   const hasWritten = latest?.code === '200' && latest.request.verb !== 'GET';
   const base = hasWritten ? latest.stored : undefined;
   const exchange = latest && exchangeOf(reading, latest.request);
@@ -182,4 +183,4 @@ export const conflictForm: Form = (reading) => {
       { ...exchange, response },
     );
   };
-};
+});

@@ -26,7 +26,9 @@ import {
   TONES,
   word,
 } from '../../../shapes/basics.ts';
-import { type Drawing, type Form, type FormReading, isAdded, isHidden, settingOf } from '../../form.ts';
+import type { Drawing } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { drawLanes, IDLE_LANE, type Lanes, REQUEST_COLOUR } from '../../parts/lanes.ts';
 import {
   FLOOR,
@@ -150,7 +152,7 @@ function pathBox({ verb, label }: HopEvent, scale: Scale, isNarrow: boolean, t: 
 }
 
 /** The step's objects under their namespace, or the kinds that a question is about. */
-function objectsBox(reading: FormReading, full: Scale): Box | false {
+function objectsBox(reading: Reading, full: Scale): Box | false {
   const { cluster, subjects, t } = reading;
   const scale = { ...full, subject: Math.min(full.subject, 20), padding: 8 };
   const objects = subjects.flatMap((key) => {
@@ -158,7 +160,7 @@ function objectsBox(reading: FormReading, full: Scale): Box | false {
     return object ? { key, object } : [];
   });
   const boxes = [
-    ...(settingOf(reading, 'missing')?.split(',') ?? []).map((kind) =>
+    ...(reading.setting('with:missing')?.split(',') ?? []).map((kind) =>
       paper({ key: kind, kind, name: '?', colour: QUIET, isAbsent: true }, scale),
     ),
     ...objects.map(({ key, object }) =>
@@ -186,8 +188,8 @@ function objectsBox(reading: FormReading, full: Scale): Box | false {
 }
 
 /** Beside the kubeconfig, it keeps its width while it is empty, so that the server stays in place. */
-function storedBox(reading: FormReading, scale: Scale): Box | false {
-  if (!isAdded(reading, 'kubeconfig')) return subjectsBox(reading, scale);
+function storedBox(reading: Reading, scale: Scale): Box | false {
+  if (!reading.has('with:kubeconfig')) return subjectsBox(reading, scale);
   const content = objectsBox(reading, scale);
   return centred(
     { id: 'stored', gap: 4, width: scale.subject * 11, padding: scale.gap, paint: FLOOR },
@@ -206,12 +208,12 @@ interface Exchange {
 }
 
 /** A request from before the server failed or recovered says nothing about it now, nor about a command that comes next. */
-function isOutdated(reading: FormReading, request: HopEvent | undefined, fault: PartFault | null): boolean {
-  if (settingOf(reading, 'command') !== undefined || isHidden(reading, 'request')) return true;
+function isOutdated(reading: Reading, request: HopEvent | undefined, fault: PartFault | null): boolean {
+  if (reading.setting('with:command') !== undefined || reading.has('hide:request')) return true;
   return request !== undefined && partFaultOn(reading.trace, request.atUs, request.to) !== fault;
 }
 
-export function exchangeOf(reading: FormReading): Exchange {
+export function exchangeOf(reading: Reading): Exchange {
   const { trace, us, t, topology } = reading;
   const command = latestCommandContaining(trace, us, '');
   const latest = trace.hops
@@ -223,18 +225,14 @@ export function exchangeOf(reading: FormReading): Exchange {
   const server = latest?.to ?? topology.components.find(({ id }) => id === APISERVER)?.parts[0] ?? '';
   const fault = partFaultOn(trace, us, server);
   const isStale = isOutdated(reading, latest, fault);
-  const request = isStale || isAdded(reading, 'writers') ? undefined : latest;
+  const request = isStale || reading.has('with:writers') ? undefined : latest;
   const answer = request && trace.answerOf(request.id);
   const lanes = lanesOf(request, answer && answer.atUs <= us ? answer : undefined, t);
-  const explained = lanes.isRefused || isHidden(reading, 'path') ? undefined : request;
+  const explained = lanes.isRefused || reading.has('hide:path') ? undefined : request;
   return { server, fault, lanes, explained, command: isStale ? undefined : command };
 }
 
-function serverBox(
-  { t, topology }: FormReading,
-  { server, fault }: Exchange,
-  { scale, isNarrow }: Sketch,
-): Box {
+function serverBox({ t, topology }: Reading, { server, fault }: Exchange, { scale, isNarrow }: Sketch): Box {
   const gates = (['authentication', 'authorization', 'admission'] as const).map((gate) =>
     centred(
       { padding: scale.gap / 2 + 2, paint: surface('var(--s2)', { stroke: LINE }) },
@@ -258,32 +256,32 @@ function serverBox(
   );
 }
 
-function clientBox(reading: FormReading, { command }: Exchange, { scale, isNarrow, area }: Sketch): Box {
+function clientBox(reading: Reading, { command }: Exchange, { scale, isNarrow, area }: Sketch): Box {
   const width = isNarrow ? area.width * 0.34 : scale.subject * 12.5;
-  const next = settingOf(reading, 'command');
+  const next = reading.setting('with:command');
   return panel(
     { id: 'client', width, target: standsFor(KUBECTL) },
     scale,
     titleRow('client', KUBECTL, scale),
     next !== undefined && typedBox(next, scale, width - 2 * scale.padding),
     command && terminalBox(command, scale, width - 2 * scale.padding),
-    ...(isAdded(reading, 'kubeconfig') && !isNarrow ? [SPACER, kubeconfigBox(reading, scale)] : []),
+    ...(reading.has('with:kubeconfig') && !isNarrow ? [SPACER, kubeconfigBox(reading, scale)] : []),
   );
 }
 
-function belowBox(reading: FormReading, { command, explained }: Exchange, { scale, isNarrow }: Sketch): Box {
-  if (isAdded(reading, 'writers') && !isNarrow)
+function belowBox(reading: Reading, { command, explained }: Exchange, { scale, isNarrow }: Sketch): Box {
+  if (reading.has('with:writers') && !isNarrow)
     return writersBox(reading, command?.prompt.atUs ?? reading.us, scale);
-  if (isNarrow && !explained && isAdded(reading, 'kubeconfig')) return kubeconfigBox(reading, scale);
+  if (isNarrow && !explained && reading.has('with:kubeconfig')) return kubeconfigBox(reading, scale);
   return explained
     ? pathBox(explained, scale, isNarrow, reading.t)
     : row({ height: isNarrow ? 0 : scale.subject * 3.7 });
 }
 
-function kubectlConnection(reading: FormReading): Drawing {
+function kubectlConnection(reading: Reading): Drawing {
   const exchange = exchangeOf(reading);
   const { lanes, command } = exchange;
-  const idle = isAdded(reading, 'writers') ? 'form.connection.done' : 'form.connection.none';
+  const idle = reading.has('with:writers') ? 'form.connection.done' : 'form.connection.none';
   return (sketch) => {
     const { scale, isNarrow, area } = sketch;
     const results = !isNarrow && storedBox(reading, scale);
@@ -303,7 +301,7 @@ function kubectlConnection(reading: FormReading): Drawing {
     drawWriters(sketch);
     const [client, server] = [sketch.rectOf('client'), sketch.rectOf('apiserver')];
     drawLanes(sketch, lanes, client, server);
-    if (lanes.request.state !== 'idle' || !isAdded(reading, 'kubeconfig') || isHidden(reading, 'request'))
+    if (lanes.request.state !== 'idle' || !reading.has('with:kubeconfig') || reading.has('hide:request'))
       return;
     sketch.place(
       'idle',
@@ -313,5 +311,6 @@ function kubectlConnection(reading: FormReading): Drawing {
   };
 }
 
-export const connectionForm: Form = (reading) =>
-  reading.key === CLIENTS ? outsideConnection(reading) : kubectlConnection(reading);
+export const connectionForm = defineForm(declaration, (reading) =>
+  reading.key === CLIENTS ? outsideConnection(reading) : kubectlConnection(reading),
+);

@@ -7,10 +7,10 @@ import { KUBECTL } from '../../../../cluster/model/topology.ts';
 import { viewStateDetailOf } from '../../../../cluster/model/view-state-detail.ts';
 import { bold, code, icon, QUIET, type Scale, word } from '../../../shapes/basics.ts';
 import { sheetSurface } from '../../../things/record.ts';
-import type { FormReading } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { HIGHLIGHT } from '../../parts/shapes.ts';
 
-export function kubeconfigBox({ trace, us }: FormReading, { label, subject, gap }: Scale): Box {
+export function kubeconfigBox({ trace, us }: Reading, { label, subject, gap }: Scale): Box {
   const namespace =
     viewStateDetailOf(trace.viewStateAt(KUBECTL, us), 'kubectl')?.contextNamespace || 'default';
   const command = latestCommandContaining(trace, us, '')?.prompt.text ?? '';

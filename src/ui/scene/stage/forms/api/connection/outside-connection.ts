@@ -22,8 +22,8 @@ import {
   TONES,
   word,
 } from '../../../shapes/basics.ts';
-import type { Drawing, FormReading } from '../../form.ts';
-import { isAdded } from '../../form.ts';
+import type { Drawing } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { drawLanes, IDLE_LANE, type Lanes, REQUEST_COLOUR } from '../../parts/lanes.ts';
 import {
   envelope,
@@ -73,7 +73,7 @@ function drawCopies(sketch: Sketch, { offsetsInUs }: DroppedPacket, t: Translate
 }
 
 /** The request and the status in the access log line that `kubectl logs` has just printed. */
-function loggedLineOf({ trace, us, sinceUs }: FormReading): string | undefined {
+function loggedLineOf({ trace, us, sinceUs }: Reading): string | undefined {
   const command = latestCommandContaining(trace, us, ' logs ');
   const [, request, status] = /"(\S+ \S+) HTTP[^"]*" (\d+)/.exec(command?.output.at(-1)?.text ?? '') ?? [];
   return request && (command?.prompt.atUs ?? 0) >= sinceUs ? `"${request}" ${status}` : undefined;
@@ -93,7 +93,7 @@ function tallyBox(heading: string, ok: number, failed: number, verdict: string, 
   );
 }
 
-export function outsideConnection(reading: FormReading): Drawing | undefined {
+export function outsideConnection(reading: Reading): Drawing | undefined {
   const { trace, us, t, cluster, subjects } = reading;
   const clients = clientsAt(trace, us);
   const pods = cluster.index
@@ -116,7 +116,7 @@ export function outsideConnection(reading: FormReading): Drawing | undefined {
     return countAt(us) - (sinceUs === startUs ? 0 : countAt(sinceUs));
   };
   // A question about new connections has no outcomes yet.
-  const [isNew, isFirst] = [isAdded(reading, 'new'), isAdded(reading, 'first')];
+  const [isNew, isFirst] = [reading.has('with:new'), reading.has('with:first')];
   const shown = (count: number) => (isNew ? 0 : isFirst ? Math.min(count, 1) : count);
   const [ok, failed] = [shown(seen(/^[123]/)), shown(seen(/^[^123]/))];
   const logged = shown(

@@ -3,7 +3,7 @@ import { type Box, column, row } from '../../../../../diagram/box.ts';
 import { bottomOf, centreOf, point } from '../../../../../diagram/geometry.ts';
 import { bold, code, type Scale } from '../../../shapes/basics.ts';
 import { isApiRequest } from '../../../story/writes.ts';
-import type { FormReading } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { panel } from '../../parts/shapes.ts';
 import { pathSegmentsOf } from './path-segments.ts';
@@ -14,7 +14,7 @@ const WRITERS_MAX = 4;
 const OWNERS: Readonly<Record<string, string>> = { replicasets: 'Deployment', pods: 'ReplicaSet' };
 
 /** The objects that other components have created since an instant, and the first report of a kubelet. */
-export function writersBox({ trace, us, t }: FormReading, sinceUs: number, scale: Scale): Box {
+export function writersBox({ trace, us, t }: Reading, sinceUs: number, scale: Scale): Box {
   const requests = trace
     .eventsBetween(sinceUs, us)
     .filter(isApiRequest)

@@ -38,7 +38,8 @@ import {
   word,
 } from '../../../shapes/basics.ts';
 import { lanesOf, terminalBox } from '../connection/form.ts';
-import { type Form, type FormReading, isAdded, isHidden } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { drawLanes, type Lanes, REQUEST_COLOUR } from '../../parts/lanes.ts';
 import {
   addonPanel,
@@ -66,7 +67,7 @@ const accountOf = (name: string): string => name.split(/[:/]/).at(-1) ?? '';
 const ROWS_MAX = 3;
 const SHEET = surface(GROUND, { stroke: LINE });
 
-const tokenBox = (account: string, scale: Scale, { t }: FormReading): Box =>
+const tokenBox = (account: string, scale: Scale, { t }: Reading): Box =>
   account === ''
     ? word(t('form.dashboard.noToken'), scale.label, 'var(--t2)')
     : row(
@@ -98,21 +99,21 @@ const listBox = (rows: readonly DashboardRow[], { gap, label }: Scale): Box =>
 
 /** The click that has changed something, or the deletion that a question is about. */
 function clickOf(
-  reading: FormReading,
+  reading: Reading,
   request: ProxiedClick | undefined,
 ): Pick<DashboardClick, 'do' | 'on'> | undefined {
   if (request) return request.method === 'GET' ? undefined : readClick(request.click);
   const pod = reading.subjects
     .map((key) => reading.cluster.get(key))
     .find((object) => object?.kind === 'Pod');
-  return pod && isAdded(reading, 'delete') ? { do: 'delete', on: appOf(pod).name } : undefined;
+  return pod && reading.has('with:delete') ? { do: 'delete', on: appOf(pod).name } : undefined;
 }
 
 function pageBox(
   { user, copied, view }: DashboardPage,
   request: ProxiedClick | undefined,
   scale: Scale,
-  reading: FormReading,
+  reading: Reading,
 ): Box {
   const [click, result] = [clickOf(reading, request), request?.code ?? 0];
   return centred(
@@ -132,7 +133,7 @@ function pageBox(
   );
 }
 
-function proxyBox(reading: FormReading, part: string | undefined, scale: Scale): Box {
+function proxyBox(reading: Reading, part: string | undefined, scale: Scale): Box {
   const pod = part === undefined ? undefined : reading.cluster.index.get<Pod>(cardOfPart(part));
   const own = { id: 'dashboard', symbol: 'container', name: 'Headlamp', part, justify: 'centre' } as const;
   return addonPanel(
@@ -156,7 +157,7 @@ function drawDirect(sketch: Sketch, verb: string, server: Rect): void {
 }
 
 /** kubectl would send the same request with the same token. */
-function drawTwin(sketch: Sketch, { t }: FormReading, status: number, server: Rect): void {
+function drawTwin(sketch: Sketch, { t }: Reading, status: number, server: Rect): void {
   const [from, { subject, label }] = [sketch.rectOf('client'), sketch.scale];
   const [x, y] = [
     Math.min(rightOf(from) - subject, server.x - subject * 2),
@@ -180,7 +181,7 @@ function drawTwin(sketch: Sketch, { t }: FormReading, status: number, server: Re
 
 type Checks = Pick<ProxiedClick, 'authentication' | 'authorization'>;
 
-function serverBox({ t }: FormReading, user: string, request: Checks | undefined, scale: Scale): Box {
+function serverBox({ t }: Reading, user: string, request: Checks | undefined, scale: Scale): Box {
   const gate = (name: 'authentication' | 'authorization') => {
     const check = request?.[name] ?? 'untried';
     const result =
@@ -217,7 +218,7 @@ const pathBox = (request: ProxiedClick, { scale, isNarrow }: Sketch): Box =>
     code(elide(request.uri.split('?')[0] ?? '', isNarrow ? 34 : 60), scale.label, INK),
   );
 
-const browserBox = ({ scale, isNarrow }: Sketch, { t }: FormReading, page: Box): Box =>
+const browserBox = ({ scale, isNarrow }: Sketch, { t }: Reading, page: Box): Box =>
   panel(
     { id: 'client:browser', width: isNarrow ? 0 : scale.subject * 9.5, target: standsFor(BROWSER) },
     scale,
@@ -228,12 +229,12 @@ const browserBox = ({ scale, isNarrow }: Sketch, { t }: FormReading, page: Box):
 /** The request's path, alone or as kubectl would send it. */
 function requestBox(
   sketch: Sketch,
-  reading: FormReading,
+  reading: Reading,
   request: ProxiedClick | undefined,
   account: string,
 ): Box | undefined {
   const [{ scale, isNarrow }, path] = [sketch, request && pathBox(request, sketch)];
-  if (!path || isNarrow || !isAdded(reading, 'kubectl')) return path;
+  if (!path || isNarrow || !reading.has('with:kubectl')) return path;
   const token = { ...tokenBox(accountOf(account), scale, reading), id: 'token:kubectl' };
   return panel(
     { id: 'client', target: standsFor(KUBECTL) },
@@ -246,7 +247,7 @@ function requestBox(
 /** The forwarded token, and the wire of the path's box. */
 function drawRequest(
   sketch: Sketch,
-  reading: FormReading,
+  reading: Reading,
   request: ProxiedClick | undefined,
   account: string,
   proxy: Rect,
@@ -255,9 +256,9 @@ function drawRequest(
   const [{ scale }, browser, server] = [sketch, sketch.rectOf('client:browser'), sketch.rectOf('apiserver')];
   const token = tokenBox(accountOf(account), { ...scale, subject: 15, label: 13 }, reading);
   const at = point((rightOf(proxy) + server.x) / 2, centreOf(proxy).y - scale.subject * 4.8);
-  if (!isHidden(reading, 'checks')) sketch.label('token:sent', { ...token, id: 'token:sent:ticket' }, at);
+  if (!reading.has('hide:checks')) sketch.label('token:sent', { ...token, id: 'token:sent:ticket' }, at);
   const x = browser.x + scale.subject;
-  if (!isAdded(reading, 'kubectl'))
+  if (!reading.has('with:kubectl'))
     sketch.wire('path', [point(x, bottomOf(browser)), point(x, sketch.rectOf('path').y)]);
   else if (request.code) drawTwin(sketch, reading, request.code, server);
 }
@@ -267,7 +268,7 @@ function drawUnreachable(sketch: Sketch, part: string | undefined, browser: Rect
   if (part === undefined) sketch.label('unreachable', outcomeMark(false, sketch.scale.subject * 1.5), at);
 }
 
-function shortLanesOf({ t }: FormReading, request: ProxiedClick | undefined): Lanes {
+function shortLanesOf({ t }: Reading, request: ProxiedClick | undefined): Lanes {
   const lanes = lanesOf(
     request && { verb: request.method },
     request?.code ? { verb: String(request.code) } : undefined,
@@ -276,14 +277,14 @@ function shortLanesOf({ t }: FormReading, request: ProxiedClick | undefined): La
   return { ...lanes, response: { ...lanes.response, verb: lanes.response.verb.slice(0, 3) } };
 }
 
-export const dashboardForm: Form = (reading) => {
+export const dashboardForm = defineForm(declaration, (reading) => {
   const { trace, us } = reading;
   const page = viewStateDetailOf(trace.viewStateAt(BROWSER, us), 'browser')?.page;
   if (page === undefined) return undefined;
   const [part] = addonsAt(reading, 'dashboard');
   // The Pod that forwarded an earlier click may be gone.
   const request =
-    part === undefined || isHidden(reading, 'click') ? undefined : (proxiedClickAt(trace, us) ?? undefined);
+    part === undefined || reading.has('hide:click') ? undefined : (proxiedClickAt(trace, us) ?? undefined);
   const command = reading.subjects.includes(KUBECTL) ? latestCommandContaining(trace, us, '') : undefined;
   const direct =
     command &&
@@ -294,7 +295,7 @@ export const dashboardForm: Form = (reading) => {
       ({ from, role }) => from === KUBECTL && role === 'request',
     );
   const isAllowed = direct && trace.answerOf(direct.id)?.verb.startsWith('2');
-  const shown = isHidden(reading, 'checks') ? undefined : request;
+  const shown = reading.has('hide:checks') ? undefined : request;
   const checks: Checks | undefined = isAllowed
     ? { authentication: 'passed', authorization: 'passed' }
     : shown;
@@ -350,4 +351,4 @@ export const dashboardForm: Form = (reading) => {
     if (direct) drawDirect(sketch, direct.verb, third);
     else if (shown === request) drawPermissions(sketch, reading, account, third);
   };
-};
+});

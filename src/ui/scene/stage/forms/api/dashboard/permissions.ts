@@ -3,7 +3,7 @@ import { row } from '../../../../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, rightOf } from '../../../../../diagram/geometry.ts';
 import { authorizationOf } from '../../../../../trace/api-requests/authorization.ts';
 import { code, word } from '../../../shapes/basics.ts';
-import { type FormReading, isHidden } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { outcomeMark, paper } from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../sketch.ts';
 
@@ -11,7 +11,7 @@ const VERBS = ['list', 'delete'] as const;
 const COLOUR = 'var(--t2)';
 
 /** `account` is a user name, or `NAMESPACE/NAME`. */
-export function drawPermissions(sketch: Sketch, reading: FormReading, account: string, server: Rect): void {
+export function drawPermissions(sketch: Sketch, reading: Reading, account: string, server: Rect): void {
   const { trace, us, t } = reading;
   const { scale, area } = sketch;
   const user = account.includes('/') ? `system:serviceaccount:${account.replace('/', ':')}` : account;
@@ -46,7 +46,7 @@ export function drawPermissions(sketch: Sketch, reading: FormReading, account: s
       ...decisions.map(({ verb, decision }) =>
         row(
           { gap: 5 },
-          verb === 'delete' && isHidden(reading, 'verdict')
+          verb === 'delete' && reading.has('hide:verdict')
             ? word('?', scale.subject, COLOUR)
             : outcomeMark(decision.by === 'rbac', scale.label * 1.2),
           code(verb, scale.label),

@@ -3,7 +3,7 @@ import type { KubeObject } from '../../../../../../kube/json/value.ts';
 import type { HopEvent } from '../../../../../../protocol/trace.ts';
 import { lastVersionOf } from '../../../../cluster/model/subjects.ts';
 import { CONTROLLERS, KUBECTL } from '../../../../cluster/model/topology.ts';
-import { type FormReading, isHidden } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { shownWriteOf } from '../exchange.ts';
 
 export const BUILT_IN = /^(?:orphan|foregroundDeletion)$|^(?:[\w.-]+\.)?(?:kubernetes|k8s)\.io\//;
@@ -19,7 +19,7 @@ export interface Deletion {
   readonly hasWritten: boolean;
 }
 
-export function deletionOf(reading: FormReading): Deletion | undefined {
+export function deletionOf(reading: Reading): Deletion | undefined {
   const { trace, us, key, cluster } = reading;
   const object = lastVersionOf(trace, key, us);
   if (object === undefined) return undefined;
@@ -39,7 +39,7 @@ export function deletionOf(reading: FormReading): Deletion | undefined {
     markedAtUs,
     request,
     isGone: cluster.get(key) === undefined,
-    finalizers: isHidden(reading, 'locks') ? [] : finalizers,
+    finalizers: reading.has('hide:locks') ? [] : finalizers,
     hasWritten: request?.verb !== 'DELETE' || request.atUs < (markedAtUs ?? us),
   };
 }

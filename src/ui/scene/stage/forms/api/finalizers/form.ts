@@ -26,7 +26,8 @@ import {
 } from '../../../shapes/basics.ts';
 import { GATES } from '../../../shapes/apiserver.ts';
 import { plain, usualFields } from '../../../views/fields.ts';
-import { type Form, type FormReading, isHidden } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import {
   fieldRow,
   figure,
@@ -85,7 +86,7 @@ function lockBox(finalizer: string, isRemoved: boolean, scale: Scale): Box {
 }
 
 function recordBox(
-  reading: FormReading,
+  reading: Reading,
   { object, finalizers, isGone, markedAtUs }: Deletion,
   scale: Scale,
 ): Box {
@@ -114,7 +115,7 @@ function recordBox(
 
 /** The record on its namespace's floor, unless that is the default one. */
 function inNamespace(
-  { trace, us, cluster, t }: FormReading,
+  { trace, us, cluster, t }: Reading,
   name: string | undefined,
   record: Box,
   scale: Scale,
@@ -139,7 +140,7 @@ function inNamespace(
   );
 }
 
-function usersBox(reading: FormReading, { object }: Deletion, scale: Scale): Child {
+function usersBox(reading: Reading, { object }: Deletion, scale: Scale): Child {
   const { cluster, t } = reading;
   const pod = cluster.index
     .list<Pod>('pods', object.metadata.namespace)
@@ -152,7 +153,7 @@ function usersBox(reading: FormReading, { object }: Deletion, scale: Scale): Chi
   if (pod === undefined) return noteOf(t('form.finalizers.unused'), 'good', scale, 0.3);
   return column(
     { gap: scale.gap / 2 },
-    !isHidden(reading, 'locks') && word(t('form.finalizers.waitsFor'), scale.label, 'var(--t2)'),
+    !reading.has('hide:locks') && word(t('form.finalizers.waitsFor'), scale.label, 'var(--t2)'),
     podBlock(
       formPodOf(pod.object, reading),
       scale,
@@ -161,7 +162,7 @@ function usersBox(reading: FormReading, { object }: Deletion, scale: Scale): Chi
   );
 }
 
-function controllerBox(reading: FormReading, deletion: Deletion, sketch: Sketch): Box {
+function controllerBox(reading: Reading, deletion: Deletion, sketch: Sketch): Box {
   const [{ trace, us, key, t }, { scale, isNarrow }] = [reading, sketch];
   const [finalizer] = deletion.finalizers;
   const own = {
@@ -198,7 +199,7 @@ function controllerBox(reading: FormReading, deletion: Deletion, sketch: Sketch)
 }
 
 function decisionBox(
-  { t, us }: FormReading,
+  { t, us }: Reading,
   { finalizers, isGone, markedAtUs }: Deletion,
   { scale, isNarrow }: Sketch,
 ): Child {
@@ -239,7 +240,7 @@ function decisionBox(
   );
 }
 
-export const finalizersForm: Form = (reading) => {
+export const finalizersForm = defineForm(declaration, (reading) => {
   const deletion = deletionOf(reading);
   if (deletion === undefined) return undefined;
   const { request, hasWritten, object } = deletion;
@@ -274,4 +275,4 @@ export const finalizersForm: Form = (reading) => {
         exchange,
       );
   };
-};
+});

@@ -16,7 +16,7 @@ import {
 } from '../../../shapes/basics.ts';
 import { nameOf } from '../../../views/names.ts';
 import { storePanel } from '../cards.ts';
-import type { FormReading } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { panel, paper, standsFor, titleRow } from '../../parts/shapes.ts';
 import { type Look, targetOf } from './boxes.ts';
@@ -24,7 +24,7 @@ import type { Plan } from './plan.ts';
 
 export const endWidthOf = ({ scale }: Pick<Look, 'scale'>): number => scale.subject * 6.3;
 
-function browserBox({ t }: FormReading, click: NonNullable<Plan['click']>, { scale, isWide }: Look): Box {
+function browserBox({ t }: Reading, click: NonNullable<Plan['click']>, { scale, isWide }: Look): Box {
   return panel(
     { id: 'client:browser', target: standsFor(BROWSER) },
     scale,
@@ -41,7 +41,7 @@ function browserBox({ t }: FormReading, click: NonNullable<Plan['click']>, { sca
 }
 
 export function senderBox(
-  reading: FormReading,
+  reading: Reading,
   { client, verb, resource, click, flaws = [] }: Plan,
   look: Look,
   response: Box,
@@ -76,7 +76,7 @@ export function senderBox(
   return column({ gap }, browser, sender);
 }
 
-export function storageBox({ t, cluster }: FormReading, plan: Plan, isReached: boolean, look: Look): Box {
+export function storageBox({ t, cluster }: Reading, plan: Plan, isReached: boolean, look: Look): Box {
   const { scale, isWide } = look;
   const records = plan.stored.filter((key) => isReached || key !== plan.createdKey);
   const shown = records.slice(0, isWide ? 3 : 1);

@@ -5,7 +5,7 @@ import { byNotability, shortPathOf, shortValueOf } from '../../../../../trace/ap
 import { reasonOf } from '../../../../../trace/api-requests/request-model.ts';
 import { patchOf, shortPatchLine, verdictOf } from '../../../../../trace/api-requests/webhook-calls.ts';
 import '../../../../cluster/webhook/texts.ts';
-import type { FormReading } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import type { GateName, Passage } from './passage.ts';
 
 const CHANGES_MAX = 3;
@@ -18,7 +18,7 @@ export interface Finding {
   readonly isPolicy?: boolean;
 }
 
-interface Source extends Pick<FormReading, 't' | 'trace'> {
+interface Source extends Pick<Reading, 't' | 'trace'> {
   readonly passage: Passage;
 }
 
@@ -92,7 +92,7 @@ export function changesOf({ t, passage }: Source): readonly string[] {
   return [...new Set([...patches.map(shortPatchLine), ...fields])].slice(0, CHANGES_MAX);
 }
 
-export function podSecurityOf({ t, trace }: FormReading, namespace: string, us: number): Finding | undefined {
+export function podSecurityOf({ t, trace }: Reading, namespace: string, us: number): Finding | undefined {
   const object = trace.objectAt(`namespaces/${namespace}`, us)?.object as KubeObject | undefined;
   const level = object?.metadata.labels?.['pod-security.kubernetes.io/enforce'];
   return level ? { label: t('gates.podSecurity'), value: level, isPolicy: true } : undefined;

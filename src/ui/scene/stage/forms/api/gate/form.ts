@@ -15,7 +15,8 @@ import {
 import { bold, centred, GROUND, inkOf, surface, TONES } from '../../../shapes/basics.ts';
 import { serverPanel } from '../cards.ts';
 import { wayBetween } from '../exchange.ts';
-import type { Form, FormReading } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { outcomeMark } from '../../parts/shapes.ts';
 import type { Sketch } from '../../sketch.ts';
@@ -50,7 +51,7 @@ function lookOf({ scale, area }: Sketch): Look {
   return { scale, isWide: true, room: inner / GATES.length - scale.gap };
 }
 
-function layoutOf(reading: FormReading, plan: Plan, { at, returned }: Progress, sketch: Sketch): Box {
+function layoutOf(reading: Reading, plan: Plan, { at, returned }: Progress, sketch: Sketch): Box {
   const look = lookOf(sketch);
   const { scale, isWide, room } = look;
   const stations = plan.gates.map((gate, i) => stationBox(gate, at >= i, look));
@@ -152,7 +153,7 @@ function drawClientWires(sketch: Sketch, { click, response }: Plan, { returned }
   sketch.wire('returned', way, { ...arrow, colour: TONES[response.tone], drawn: returned });
 }
 
-export const gatesForm: Form = (reading) => {
+export const gateForm = defineForm(declaration, (reading) => {
   const plan = planOf(reading);
   if (plan === undefined) return undefined;
   return (sketch) => {
@@ -162,4 +163,4 @@ export const gatesForm: Form = (reading) => {
     drawRequest(sketch, plan, progress);
     drawClientWires(sketch, plan, progress);
   };
-};
+});

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { DashboardOperation } from '../../../../../../protocol/addons/dashboard.ts';
 import { frameProblems, textsOf } from '../../../../../diagram/testing/frame-problems.ts';
 import { translatorFor } from '../../../../../kit/i18n.ts';
+import { parseSubjects } from '../../../../../lesson-state/parse-subjects.ts';
 import { openStoryHarness, type StoryHarness } from '../../../../../narration/story/testing/story-harness.ts';
 import { stillFrameOf } from '../../../overview/still-frame.ts';
 import { AREAS } from '../../../testing/story-problems.ts';
@@ -12,7 +13,7 @@ const { trace, roster, act, runTo } = openStoryHarness();
 function passage(line: string, ...subjects: readonly string[]) {
   act({ kind: 'kubectl', session: 't1', line });
   runTo(trace.frontierUs + 1_000_000);
-  return passageOf({ trace, subjects, us: trace.frontierUs });
+  return passageOf({ trace, keys: parseSubjects(subjects).form?.keys ?? [], subjects, us: trace.frontierUs });
 }
 
 test.each([
@@ -41,7 +42,12 @@ test('a request that is served without etcd does not travel there', () => {
 /** Checks the frame at each size, and returns the words of the widest. */
 function wordsOf(run: Pick<StoryHarness, 'trace' | 'roster'>, subject = 'gate:response'): string {
   const [words = ''] = Object.values(AREAS).map((area) => {
-    const frame = stillFrameOf({ ...run, us: run.trace.frontierUs }, [subject], area, translatorFor('en'));
+    const frame = stillFrameOf(
+      { ...run, us: run.trace.frontierUs },
+      parseSubjects([subject]),
+      area,
+      translatorFor('en'),
+    );
     expect(frameProblems(frame, area)).toEqual([]);
     return textsOf(frame).join(' ');
   });
@@ -80,7 +86,12 @@ test("a click in the Dashboard is its request's client, until kubectl sends the 
   const cluster = openStoryHarness(1, 'standard+dashboard');
   const later = () => {
     cluster.runTo(cluster.trace.frontierUs + 2_000_000);
-    return passageOf({ trace: cluster.trace, subjects: ['gate:response'], us: cluster.trace.frontierUs });
+    return passageOf({
+      trace: cluster.trace,
+      keys: ['response'],
+      subjects: [],
+      us: cluster.trace.frontierUs,
+    });
   };
   const kubectl = (line: string) => {
     cluster.act({ kind: 'kubectl', session: 't1', line });

@@ -18,7 +18,7 @@ import {
 } from '../../../../../trace/api-requests/webhook-calls.ts';
 import type { TraceWindow } from '../../../../../trace/trace-window.ts';
 import { BROWSER } from '../../../../cluster/model/topology.ts';
-import type { FormReading } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 
 const CALLS_MAX = 16;
 const GATE_PREFIX = 'gate:';
@@ -66,8 +66,8 @@ export interface Passage {
   readonly click: DashboardClick | undefined;
 }
 
-export const isNamed = (subjects: readonly string[], name: string): boolean =>
-  namesOf(name).some((one) => subjects.includes(one));
+export const isNamed = ({ keys, subjects }: Pick<Reading, 'keys' | 'subjects'>, name: string): boolean =>
+  keys.includes(name) || namesOf(name).some((one) => subjects.includes(one));
 
 /** The trace has none for the requests of the cluster's own components. */
 export function factsOf(trace: TraceWindow, { phase }: RequestModel): SceneFacts | undefined {
@@ -91,7 +91,7 @@ function clickBehind(trace: TraceWindow, { from, atUs }: HopEvent): DashboardCli
 
 /** The request with that ID, or else the user's latest. */
 export function passageOf(
-  { trace, us, subjects }: Pick<FormReading, 'trace' | 'us' | 'subjects'>,
+  { trace, us, ...named }: Pick<Reading, 'trace' | 'us' | 'keys' | 'subjects'>,
   id = 0,
 ): Passage | undefined {
   const request = trace.hopById(id) ?? requestAt(trace, parseAbout(''), us);
@@ -103,7 +103,7 @@ export function passageOf(
     mutation: jointState(steps.defaulting, steps['mutating-admission']),
     admission: steps['validating-admission'],
   };
-  const isSubject = (name: string) => isNamed(subjects, name);
+  const isSubject = (name: string) => isNamed(named, name);
   const wanted = isSubject('response') ? STAGES.length : STAGES.findLastIndex(isSubject) + 1;
   // A stale update fails in storage, and leaves the two checks before it unreached.
   const stop = STAGES.findIndex((stage) => ['failed', 'now', 'ahead'].includes(states[stage]));

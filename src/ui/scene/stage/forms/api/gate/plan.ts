@@ -5,8 +5,7 @@ import { resourceOf } from '../../../../../trace/request-resource.ts';
 import { colourOfName } from '../../../../../widgets/objects/app-colour.ts';
 import { KUBECTL } from '../../../../cluster/model/topology.ts';
 import type { Tone } from '../../../pose.ts';
-import type { FormReading } from '../../form.ts';
-import { isAdded, settingOf } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import type { FormRecord } from '../../parts/shapes.ts';
 import { changesOf, type Finding, findingOf, outcomeOf, podSecurityOf } from './findings.ts';
@@ -54,11 +53,11 @@ export interface Plan {
 
 const STATE_TONES: Readonly<Record<string, Tone>> = { done: 'good', failed: 'bad', now: 'warning' };
 
-function gatesOf(reading: FormReading, policy: Finding | undefined, passage?: Passage): readonly GateView[] {
-  const { t, subjects } = reading;
-  const isAboutAll = isNamed(subjects, 'response') || !GATES.some((name) => isNamed(subjects, name));
+function gatesOf(reading: Reading, policy: Finding | undefined, passage?: Passage): readonly GateView[] {
+  const { t } = reading;
+  const isAboutAll = isNamed(reading, 'response') || !GATES.some((name) => isNamed(reading, name));
   return GATES.map((name) => {
-    const [isSubject, own] = [isNamed(subjects, name), name === 'admission' ? policy : undefined];
+    const [isSubject, own] = [isNamed(reading, name), name === 'admission' ? policy : undefined];
     return {
       name,
       title: t(`gates.${name}`),
@@ -71,19 +70,19 @@ function gatesOf(reading: FormReading, policy: Finding | undefined, passage?: Pa
   });
 }
 
-const storedOf = ({ trace, us }: FormReading, collection: string, ownKey = ''): readonly string[] =>
+const storedOf = ({ trace, us }: Reading, collection: string, ownKey = ''): readonly string[] =>
   trace
     .objectsAt(us, `${collection}/`)
     .map(({ key }) => key)
     .toSorted((a, b) => Number(b === ownKey) - Number(a === ownKey));
 
-function formerNameOf(reading: FormReading, name: string): string | undefined {
+function formerNameOf(reading: Reading, name: string): string | undefined {
   const model = passageOf(reading)?.model;
   const former = model?.code === '422' ? addressOf(model).name : undefined;
   return former === name ? undefined : former;
 }
 
-const unsentPlanOf = (reading: FormReading, name: string): Plan => ({
+const unsentPlanOf = (reading: Reading, name: string): Plan => ({
   id: name,
   client: KUBECTL,
   verb: 'POST',
@@ -91,7 +90,7 @@ const unsentPlanOf = (reading: FormReading, name: string): Plan => ({
   record: { key: name, kind: 'Pod', name, colour: REQUEST_COLOUR },
   formerName: formerNameOf(reading, name),
   flaws: (['invalid', 'violation'] as const)
-    .filter((flaw) => isAdded(reading, flaw))
+    .filter((flaw) => reading.has(`with:${flaw}`))
     .map((flaw) => reading.t(`gates.flaw.${flaw}`)),
   namespace: 'default',
   changes: [],
@@ -100,7 +99,7 @@ const unsentPlanOf = (reading: FormReading, name: string): Plan => ({
   to: -1,
   stored: storedOf(reading, 'pods/default'),
   isUnsent: true,
-  asksForStorage: isNamed(reading.subjects, 'storage'),
+  asksForStorage: isNamed(reading, 'storage'),
 });
 
 /** The name is empty for a collection, whose key ends with its namespace. */
@@ -114,7 +113,7 @@ function addressOf({ written, request: { subject, label } }: Passage['model']) {
 
 /** A step continues a request in front of the first stage that it names. One that is over does not travel again. */
 function travelOf(
-  { sinceUs }: FormReading,
+  { sinceUs }: Reading,
   { model, subjects, reached: to }: Passage,
 ): Pick<Plan, 'from' | 'to'> {
   const { atUs } = model.request;
@@ -123,7 +122,7 @@ function travelOf(
   return { from: goesOn ? Math.min(to, STAGES.indexOf(subjects[0] ?? 'authentication') - 1) : to, to };
 }
 
-function sentPlanOf(reading: FormReading, passage: Passage): Plan {
+function sentPlanOf(reading: Reading, passage: Passage): Plan {
   const { model, click, failed } = passage;
   const { from, verb, label, dueAtUs } = model.request;
   const [{ key, collection, namespace, name }, resource] = [addressOf(model), resourceOf(label)];
@@ -157,9 +156,9 @@ function sentPlanOf(reading: FormReading, passage: Passage): Plan {
   };
 }
 
-export function planOf(reading: FormReading): Plan | undefined {
-  const unsent = settingOf(reading, 'pod');
+export function planOf(reading: Reading): Plan | undefined {
+  const unsent = reading.setting('with:pod');
   if (unsent !== undefined) return unsentPlanOf(reading, unsent);
-  const passage = passageOf(reading, Number(settingOf(reading, 'request') ?? 0));
+  const passage = passageOf(reading, Number(reading.following ?? 0));
   return passage && sentPlanOf(reading, passage);
 }

@@ -24,7 +24,8 @@ import {
 } from '../../../shapes/basics.ts';
 import { sheetSurface } from '../../../things/record.ts';
 import { statusField, usualFields } from '../../../views/fields.ts';
-import { type Form, type FormReading, isAdded, settingOf } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { fieldRow, HIGHLIGHT, paper } from '../../parts/shapes.ts';
 import type { Sketch } from '../../sketch.ts';
@@ -57,7 +58,7 @@ interface CustomKind {
 }
 
 function drawerRow(
-  { t }: FormReading,
+  { t }: Reading,
   kind: string,
   count: number | undefined,
   colour: string,
@@ -102,13 +103,13 @@ function schemaRows({ definition, message }: CustomKind, scale: Scale): readonly
   ];
 }
 
-function shelfBox(reading: FormReading, kind: CustomKind, { scale, isNarrow }: Sketch): Box {
+function shelfBox(reading: Reading, kind: CustomKind, { scale, isNarrow }: Sketch): Box {
   const { trace, us, t } = reading;
   const padding = [scale.gap, scale.padding] as const;
   const builtIn = Object.entries(BUILT_IN)
     .slice(0, isNarrow ? 1 : undefined)
     .map(([name, resource]) => {
-      const count = isAdded(reading, resource)
+      const count = reading.has(`with:${resource}`)
         ? trace.objectsAt(us, `${resource}/default/`).length
         : undefined;
       const paint = count === undefined ? surface('var(--s2)', { stroke: LINE }) : HIGHLIGHT;
@@ -134,7 +135,7 @@ function shelfBox(reading: FormReading, kind: CustomKind, { scale, isNarrow }: S
 }
 
 function recordsOf(
-  reading: FormReading,
+  reading: Reading,
   { resource, name: kind, definition }: CustomKind,
   scale: Scale,
 ): readonly Child[] {
@@ -144,7 +145,7 @@ function recordsOf(
     trace.objectsAt(us, `${resource}/`)[0]?.key ??
     trace.objectWrites.findLast(
       (one) =>
-        (!definition || isAdded(reading, 'deleted')) && one.atUs <= us && one.key.startsWith(`${resource}/`),
+        (!definition || reading.has('with:deleted')) && one.atUs <= us && one.key.startsWith(`${resource}/`),
     )?.key;
   const object = cluster.get(key ?? '');
   const deleted = noteOf(t('form.api.deleted'), 'bad', scale);
@@ -154,7 +155,7 @@ function recordsOf(
       ? (statusField(own) ?? { name: 'status', value: '…', look: 'text' })
       : { name: 'status', value: t('form.kinds.empty'), look: 'blank' },
   ];
-  const missing = settingOf(reading, 'missing');
+  const missing = reading.setting('with:missing');
   const wide = { ...scale, subject: Math.min(scale.subject, 20), lettersMax: 28 };
   return [
     lastVersionOf(trace, DEFINITIONS + resource, us) &&
@@ -188,7 +189,7 @@ function recordsOf(
   ].map((box) => box && { ...box, cue: ARRIVED });
 }
 
-function operatorBox({ t }: FormReading, kind: string, pod: string | undefined, sketch: Sketch): Box {
+function operatorBox({ t }: Reading, kind: string, pod: string | undefined, sketch: Sketch): Box {
   const { scale, isNarrow } = sketch;
   const width = clientWidthOf(sketch) - 2 * scale.padding;
   return clientPanel(
@@ -205,7 +206,7 @@ function operatorBox({ t }: FormReading, kind: string, pod: string | undefined, 
 }
 
 /** What an operator does. The arrows are dashed if none is running. */
-function drawLoop(sketch: Sketch, { t }: FormReading, isRunning: boolean): void {
+function drawLoop(sketch: Sketch, { t }: Reading, isRunning: boolean): void {
   const [operator, server] = [sketch.rectOf('operator'), sketch.rectOf('apiserver')];
   const look = {
     count: 2,
@@ -227,7 +228,7 @@ function drawLoop(sketch: Sketch, { t }: FormReading, isRunning: boolean): void 
   });
 }
 
-export const kindsForm: Form = (reading) => {
+export const kindsForm = defineForm(declaration, (reading) => {
   const { trace, us, key, subjects, cluster } = reading;
   const named = key || (subjects.find((one) => cluster.get(one)) ?? '');
   const resource = named.replace(DEFINITIONS, '').split('/')[0] ?? '';
@@ -237,7 +238,7 @@ export const kindsForm: Form = (reading) => {
     /no matches for kind "(\w+)"/.exec(command?.output.at(-1)?.text ?? '')?.[1];
   if (name === undefined) return undefined;
   const pod = podsWatching(trace, us, `${resource}/`)[0];
-  const hasOperator = pod !== undefined || isAdded(reading, 'operator') || subjects.includes('operator');
+  const hasOperator = pod !== undefined || reading.has('with:operator');
   const request = shownWriteOf(
     reading,
     ({ from, subject, atUs }) =>
@@ -271,4 +272,4 @@ export const kindsForm: Form = (reading) => {
     if (exchange) drawExchange(sketch, sketch.rectOf('client'), sketch.rectOf('apiserver'), exchange);
     if (hasOperator) drawLoop(sketch, reading, pod !== undefined);
   };
-};
+});

@@ -27,7 +27,8 @@ import { bar } from '../../../shapes/record.ts';
 import { recordPaint, sheetSurface } from '../../../things/record.ts';
 import { countField, plain, specOf } from '../../../views/fields.ts';
 import { nameOf } from '../../../views/names.ts';
-import { type Form, type FormReading, isHidden } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { fieldRow, outcomeMark, paper, SECOND_IN_US } from '../../parts/shapes.ts';
 import type { Sketch } from '../../sketch.ts';
 import { chainBox, clientPanel, gateMark, kubectlPanel, noteOf, serverPanel, storePanel } from '../cards.ts';
@@ -39,7 +40,7 @@ const LIMITS_MAX = 3;
 const COLOUR = 'var(--t2)';
 const EMPTY_SLOT = { ...sheetSurface(QUIET, 0), isDashed: true };
 
-function slotsBox({ cluster, key }: FormReading, total: number, { scale, isNarrow }: Sketch): Box {
+function slotsBox({ cluster, key }: Reading, total: number, { scale, isNarrow }: Sketch): Box {
   const pods = cluster.index
     .list<Pod>('pods', key.split('/')[1])
     .filter(({ object }) => !isPodTerminal(object))
@@ -60,7 +61,7 @@ function slotsBox({ cluster, key }: FormReading, total: number, { scale, isNarro
   return wrapped((size.width + scale.gap) * (isNarrow ? 4 : 2), scale.gap, slots);
 }
 
-function quotaBox(reading: FormReading, { metadata, spec, status }: ResourceQuota, sketch: Sketch): Box {
+function quotaBox(reading: Reading, { metadata, spec, status }: ResourceQuota, sketch: Sketch): Box {
   const { scale } = sketch;
   const limits = Object.entries(spec?.hard ?? {})
     .slice(0, LIMITS_MAX)
@@ -83,12 +84,12 @@ function quotaBox(reading: FormReading, { metadata, spec, status }: ResourceQuot
   return paper(record, { ...scale, lettersMax: 18 }, ...limits);
 }
 
-function ownerBox(reading: FormReading, { key, object }: KeyedObject, scale: Scale): Box {
+function ownerBox(reading: Reading, { key, object }: KeyedObject, scale: Scale): Box {
   const { cluster, t } = reading;
   const [colour, slots] = [cluster.colourOf(object), countField(object, cluster)?.slots];
   const { filled = 0, total = 0 } = slots ?? {};
   // A Pod that was never created has no record.
-  const count = total > SLOTS_MAX ? 0 : isHidden(reading, 'missing') ? total : Math.min(filled, total);
+  const count = total > SLOTS_MAX ? 0 : reading.has('hide:missing') ? total : Math.min(filled, total);
   const sheet = (i: number) =>
     centred(
       {
@@ -111,7 +112,7 @@ function ownerBox(reading: FormReading, { key, object }: KeyedObject, scale: Sca
   );
 }
 
-function eventBox({ trace, us, key, t }: FormReading, owner: KubeObject, scale: Scale): Child {
+function eventBox({ trace, us, key, t }: Reading, owner: KubeObject, scale: Scale): Child {
   const event = trace
     .objectsAt(us, `events/${key.split('/')[1]}/`)
     .map((one) => ({ key: one.key, object: one.object as Event }))
@@ -135,7 +136,7 @@ function eventBox({ trace, us, key, t }: FormReading, owner: KubeObject, scale: 
 }
 
 /** The rest of the back-off that the refused request began. */
-function retryBox({ trace, us, t }: FormReading, refused: HopEvent, owner: KeyedObject, scale: Scale): Child {
+function retryBox({ trace, us, t }: Reading, refused: HopEvent, owner: KeyedObject, scale: Scale): Child {
   const untilUs = viewStateDetailOf(trace.viewStateAt(refused.from, us), 'kube-controller-manager')
     ?.controllers.flatMap(({ backoff }) => backoff)
     .find((entry) => owner.key.endsWith(`/${entry.key}`))?.untilUs;
@@ -145,7 +146,7 @@ function retryBox({ trace, us, t }: FormReading, refused: HopEvent, owner: Keyed
   return countdownBox({ kind: 'countdown', value, label: t('form.quota.retry'), start: share, share }, scale);
 }
 
-function controllerBox(reading: FormReading, { request, created, owner }: Activity, sketch: Sketch): Box {
+function controllerBox(reading: Reading, { request, created, owner }: Activity, sketch: Sketch): Box {
   const [{ t }, { scale, isNarrow }] = [reading, sketch];
   const name = t('form.quota.controller', { kind: owner?.object.kind ?? 'ReplicaSet' });
   const state = (): Child => {
@@ -162,7 +163,7 @@ function controllerBox(reading: FormReading, { request, created, owner }: Activi
   );
 }
 
-function serverBox(reading: FormReading, quota: ResourceQuota, { request }: Activity, sketch: Sketch): Box {
+function serverBox(reading: Reading, quota: ResourceQuota, { request }: Activity, sketch: Sketch): Box {
   const [{ trace, us, t }, { scale }] = [reading, sketch];
   const model = request && requestModelOf(trace, request, us);
   const isRefused = model?.message.includes('exceeded quota') === true;
@@ -198,7 +199,7 @@ function serverBox(reading: FormReading, quota: ResourceQuota, { request }: Acti
   );
 }
 
-function storeBox(reading: FormReading, { owner }: Activity, { scale, isNarrow }: Sketch): Box {
+function storeBox(reading: Reading, { owner }: Activity, { scale, isNarrow }: Sketch): Box {
   const { cluster, t } = reading;
   const top = owner ? cluster.ownerOf(owner.object) : latestOf(reading, 'deployments.apps');
   const topBox = ({ key, object }: KeyedObject): Box => {
@@ -214,12 +215,12 @@ function storeBox(reading: FormReading, { owner }: Activity, { scale, isNarrow }
       !(top ?? owner) && word(t('form.quota.empty'), scale.label, 'var(--t2)'),
       top && !(isNarrow && owner) && topBox(top),
       owner && ownerBox(reading, owner, scale),
-      owner && !isHidden(reading, 'events') && eventBox(reading, owner.object, scale),
+      owner && !reading.has('hide:events') && eventBox(reading, owner.object, scale),
     ),
   );
 }
 
-export const quotaForm: Form = (reading) => {
+export const quotaForm = defineForm(declaration, (reading) => {
   const quota = reading.cluster.index.get<ResourceQuota>(reading.key);
   if (quota?.kind !== 'ResourceQuota') return undefined;
   const activity = activityOf(reading);
@@ -240,4 +241,4 @@ export const quotaForm: Form = (reading) => {
     const sender = sketch.rectOf(request === created ? 'controllers' : 'client');
     if (exchange) drawExchange(sketch, sender, sketch.rectOf('apiserver'), exchange);
   };
-};
+});

@@ -2,7 +2,7 @@
 import type { KeyedObject } from '../../../../../../kube/relations/object-index.ts';
 import type { HopEvent } from '../../../../../../protocol/trace.ts';
 import { CONTROLLERS, KUBECTL } from '../../../../cluster/model/topology.ts';
-import type { FormReading } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { lastWriteOf, shownWriteOf } from '../exchange.ts';
 
 export interface Activity {
@@ -15,7 +15,7 @@ export interface Activity {
 
 /** The one that was written last. */
 export function latestOf(
-  { cluster, trace, us, key }: FormReading,
+  { cluster, trace, us, key }: Reading,
   ...resources: readonly string[]
 ): KeyedObject | undefined {
   const timeOf = (one: KeyedObject) => trace.objectAt(one.key, us)?.atUs ?? 0;
@@ -25,7 +25,7 @@ export function latestOf(
     .at(-1);
 }
 
-export function activityOf(reading: FormReading): Activity {
+export function activityOf(reading: Reading): Activity {
   const path = `/namespaces/${reading.key.split('/')[1]}/`;
   const isControllers = ({ from, verb, label }: HopEvent) =>
     from.startsWith(CONTROLLERS) && verb === 'POST' && label.endsWith(`${path}pods`);

@@ -22,7 +22,8 @@ import {
 } from '../../../shapes/basics.ts';
 import type { IconName } from '../../../shapes/icons.ts';
 import { recordPaint } from '../../../things/record.ts';
-import { type Form, type FormReading, isHidden } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { envelope, FLOOR, panel, paper, standsFor, titleRow } from '../../parts/shapes.ts';
 import type { Sketch } from '../../sketch.ts';
@@ -44,18 +45,13 @@ const KINDS: Readonly<Record<string, readonly [IconName, id: 'scheduler' | 'cont
 const idOf = ({ request: { from } }: Watcher): string =>
   KINDS[from.split('/')[0] ?? '']?.[1] ?? `watcher:${from}`;
 
-function watcherBox(
-  reading: FormReading,
-  watcher: Watcher,
-  colour: string,
-  { scale, isNarrow }: Sketch,
-): Box {
+function watcherBox(reading: Reading, watcher: Watcher, colour: string, { scale, isNarrow }: Sketch): Box {
   const { t, key } = reading;
   const [{ from }, { node, cached }] = [watcher.request, watcher];
   const kind = from.split('/')[0] ?? '';
   const [symbol, id] = KINDS[kind] ?? [node ? 'kubelet' : 'client'];
   const name = id ? t(`form.watches.${id}`) : elide(node ? kind : lastSegmentOf(cardOfPart(from)), 11);
-  const filter = isHidden(reading, 'filters') || isNarrow ? node : `nodeName=${elide(node, 8)}`;
+  const filter = reading.has('hide:filters') || isNarrow ? node : `nodeName=${elide(node, 8)}`;
   const copy = centred(
     {
       id: `copy:${from}`,
@@ -86,13 +82,13 @@ function watcherBox(
         node !== '' && code(filter, Math.max(13, scale.label - 2), 'var(--t2)'),
       ),
       SPACER,
-      cached !== '' && !isHidden(reading, 'copies') && copy,
+      cached !== '' && !reading.has('hide:copies') && copy,
     ),
   );
 }
 
 function cacheBox(
-  { t }: FormReading,
+  { t }: Reading,
   { changes, start }: WatchCache,
   isRecovering: boolean,
   colour: string,
@@ -125,7 +121,7 @@ function cacheBox(
   );
 }
 
-function storeBox({ key, cluster, t }: FormReading, colour: string, { scale, isNarrow }: Sketch): Box {
+function storeBox({ key, cluster, t }: Reading, colour: string, { scale, isNarrow }: Sketch): Box {
   const object = cluster.get(key);
   const record = {
     key,
@@ -162,7 +158,7 @@ function storeBox({ key, cluster, t }: FormReading, colour: string, { scale, isN
 }
 
 /** The request that opened the watch, as long as nothing has happened on it since. */
-function openingOf({ t }: FormReading, watcher: Watcher, isNarrow: boolean): Exchange | undefined {
+function openingOf({ t }: Reading, watcher: Watcher, isNarrow: boolean): Exchange | undefined {
   const {
     request: { id },
     state,
@@ -198,13 +194,7 @@ function eventsBox({ events }: Watcher, colour: string, scale: Scale, isNarrow: 
   );
 }
 
-function drawWatch(
-  sketch: Sketch,
-  reading: FormReading,
-  watcher: Watcher,
-  colour: string,
-  server: Rect,
-): void {
+function drawWatch(sketch: Sketch, reading: Reading, watcher: Watcher, colour: string, server: Rect): void {
   const [{ scale, isNarrow }, { t, subjects }] = [sketch, reading];
   const [{ state, events }, { from }] = [watcher, watcher.request];
   const client = sketch.rectOf(idOf(watcher));
@@ -216,7 +206,7 @@ function drawWatch(
     client.x - rightOf(server),
     scale.subject * 1.8,
   );
-  const isKnown = !isHidden(reading, 'watches');
+  const isKnown = !reading.has('hide:watches');
   const look =
     isKnown && state === 'open'
       ? surface(tint(REQUEST_COLOUR, 0.13), { stroke: tint(REQUEST_COLOUR, 0.4) })
@@ -239,7 +229,7 @@ function drawWatch(
   sketch.label(own, eventsBox(watcher, colour, scale, isNarrow), middle);
 }
 
-export const watchesForm: Form = (reading) => {
+export const watchesForm = defineForm(declaration, (reading) => {
   const { key, cluster, t } = reading;
   const watchers = watchersOf(reading);
   if (watchers[0] === undefined) return undefined;
@@ -257,7 +247,7 @@ export const watchesForm: Form = (reading) => {
       isNarrow ? bold(APISERVER, 13) : titleRow('apiserver', APISERVER, scale),
       cacheBox(reading, cache, isRecovering, colour, sketch),
     );
-    const hasCopies = watchers.some(({ cached }) => cached !== '') && !isHidden(reading, 'copies');
+    const hasCopies = watchers.some(({ cached }) => cached !== '') && !reading.has('hide:copies');
     const rest = [
       server,
       row({ grow: 1, width: scale.subject * (isNarrow ? 7 : 10) }),
@@ -284,4 +274,4 @@ export const watchesForm: Form = (reading) => {
     );
     for (const watcher of watchers) drawWatch(sketch, reading, watcher, colour, at);
   };
-};
+});

@@ -6,7 +6,7 @@ import { isWatch, requestList } from '../../../../../trace/api-requests/requests
 import { resourceOf } from '../../../../../trace/request-resource.ts';
 import { CONTROLLERS, SCHEDULER } from '../../../../cluster/model/topology.ts';
 import { viewStateDetailOf } from '../../../../cluster/model/view-state-detail.ts';
-import type { FormReading } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { versionOf } from '../editors.ts';
 
 const WATCHERS_MAX = 5;
@@ -33,7 +33,7 @@ const rankOf = ({ request: { from } }: Watcher): number =>
   [SCHEDULER, CONTROLLERS, 'kubelet', ''].findIndex((kind) => from.startsWith(kind));
 
 /** `history` has one client's watch requests, oldest first. */
-function watcherOf({ trace, us, key }: FormReading, history: readonly HopEvent[]): Watcher {
+function watcherOf({ trace, us, key }: Reading, history: readonly HopEvent[]): Watcher {
   const request = history.at(-1) as HopEvent;
   const hopsOf = ({ id }: HopEvent) => trace.byExchange(id).filter(({ atUs }) => atUs <= us);
   const hasExpired = (one: HopEvent | undefined) =>
@@ -61,7 +61,7 @@ function watcherOf({ trace, us, key }: FormReading, history: readonly HopEvent[]
 const pluralOf = (key: string): string => key.split(/[./]/, 1)[0] ?? '';
 
 /** Replicas of a component count once. kubectl and Pods are left out once their watch has ended. */
-export function watchersOf(reading: FormReading): readonly Watcher[] {
+export function watchersOf(reading: Reading): readonly Watcher[] {
   const requests = watchRequests(reading.trace, reading.us).filter(
     ({ label }) => resourceOf(label) === pluralOf(reading.key),
   );
@@ -84,7 +84,7 @@ export interface WatchCache {
   readonly start: string;
 }
 
-export function watchCacheOf({ trace, us, key }: FormReading, server: string): WatchCache {
+export function watchCacheOf({ trace, us, key }: Reading, server: string): WatchCache {
   const filledAtUs =
     trace.hops.findLast(
       ({ from, verb, label, atUs }) =>

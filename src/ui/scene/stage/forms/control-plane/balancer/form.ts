@@ -10,7 +10,9 @@ import { bold, code, icon, QUIET, surface, TONES, word } from '../../../shapes/b
 import { partId } from '../../../shapes/card.ts';
 import type { IconName } from '../../../shapes/icons.ts';
 import { etcdShape, etcdTitle } from '../../../things/etcd.ts';
-import type { Form, FormReading } from '../../form.ts';
+import type { FormReading } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import {
   formPodOf,
@@ -152,7 +154,7 @@ function drawConnections(sketch: Sketch, clients: readonly Client[], isDown: boo
   if (isDown) sketch.label('refused', outcomeMark(false, subject * 1.7), point(box.x, centreOf(box).y));
 }
 
-export const balancerForm: Form = (reading) => {
+export const balancerForm = defineForm(declaration, (reading) => {
   const { trace, topology, us, t, key } = reading;
   const { balancer } = topology;
   const servers = topology.components.find(({ id }) => id === key)?.parts.slice(0, SERVERS_MAX) ?? [];
@@ -252,4 +254,4 @@ export const balancerForm: Form = (reading) => {
       });
     }
   };
-};
+});

@@ -27,7 +27,9 @@ import { usualFields } from '../../../views/fields.ts';
 import { nameOf } from '../../../views/names.ts';
 import { shortResultOf } from '../../api/cards.ts';
 import { exchangeOf, terminalBox, typedBox } from '../../api/connection/form.ts';
-import { type Form, type FormReading, isAdded, isHidden, settingOf } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import type { FormReading } from '../../form.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { drawLanes, REQUEST_COLOUR } from '../../parts/lanes.ts';
 import {
   envelope,
@@ -49,7 +51,7 @@ import { type Component, type Plane, type PlaneNode, planeOf, TRAFFIC_SPAN_IN_SE
 
 interface Picture extends Plane {
   readonly sketch: Sketch;
-  readonly reading: FormReading;
+  readonly reading: Reading;
 }
 
 type Role = 'etcd' | 'apiserver' | 'controllers' | 'scheduler' | 'kubelet';
@@ -59,7 +61,7 @@ const noteOf = ({ reading, reading: { t }, sketch }: Picture, { fault }: Compone
   fault
     ? faultBox(t(`canvas.fault.${fault}`), sketch.scale.label)
     : !sketch.isNarrow &&
-      !isHidden(reading, 'roles') &&
+      !reading.has('hide:roles') &&
       word(t(`form.components.role.${role}`), sketch.scale.label, 'var(--t2)');
 
 const targetOf = ({ id, parts }: Component, card = id): Target => ({
@@ -161,7 +163,7 @@ function recordsBox({ reading, sketch: { scale, isNarrow }, pods, nodes, traffic
         : bold(t('form.components.noNode'), small.label + 2, TONES.warning),
     );
   const supposed =
-    isAdded(reading, 'pending') &&
+    reading.has('with:pending') &&
     centred(
       {
         id: 'supposed',
@@ -385,12 +387,12 @@ function drawTraffic({ sketch, nodes, reading, traffic }: Picture): void {
   }
 }
 
-export const componentsForm: Form = (reading) => {
-  const [plane, { command, lanes }] = [planeOf(reading), exchangeOf(reading)];
+export const componentsForm = defineForm(declaration, (reading) => {
+  const [plane, { command, lanes }] = [planeOf(reading), exchangeOf(reading as FormReading)];
   const isAsked =
     (command?.prompt.atUs ?? 0) >= reading.sinceUs - 1 ||
     (lanes.isRefused && reading.us - reading.sinceUs < SECOND_IN_US);
-  const next = settingOf(reading, 'command');
+  const next = reading.setting('with:command');
   const short = command && {
     ...command,
     prompt: { ...command.prompt, text: command.prompt.text.replace(/ --image=\S+/, '') },
@@ -454,4 +456,4 @@ export const componentsForm: Form = (reading) => {
     drawLinks(picture);
     drawTraffic(picture);
   };
-};
+});

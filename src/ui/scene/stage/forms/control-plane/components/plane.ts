@@ -4,7 +4,7 @@ import type { PartId } from '../../../../../../protocol/ids.ts';
 import { clientsAt, responsesOfPod } from '../../../../../trace/traffic/responses.ts';
 import { type PartFault, partFaultOn } from '../../../../cluster/model/part-fault.ts';
 import { isApiRequest } from '../../../story/writes.ts';
-import type { FormReading } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { podKeyOf, SECOND_IN_US } from '../../parts/shapes.ts';
 
 const NODES_MAX = 3;
@@ -37,7 +37,7 @@ export interface Plane {
   readonly traffic: { readonly ok: number; readonly failed: number } | undefined;
 }
 
-function trafficOf({ trace, us }: FormReading, sinceUs: number): Plane['traffic'] {
+function trafficOf({ trace, us }: Reading, sinceUs: number): Plane['traffic'] {
   const countOf = (pattern: RegExp) => {
     const at = (atUs: number) =>
       (clientsAt(trace, atUs)?.answers ?? []).reduce(
@@ -49,7 +49,7 @@ function trafficOf({ trace, us }: FormReading, sinceUs: number): Plane['traffic'
   return clientsAt(trace, us)?.perSecond ? { ok: countOf(/^[123]/), failed: countOf(/^[^123]/) } : undefined;
 }
 
-export function planeOf(reading: FormReading): Plane {
+export function planeOf(reading: Reading): Plane {
   const { trace, topology, cluster, subjects, sinceUs, us } = reading;
   const pods = subjects.flatMap((key) =>
     key.startsWith('pods/') ? (cluster.index.get<Pod>(key) ?? []) : [],

@@ -22,7 +22,8 @@ import { partId } from '../../../shapes/card.ts';
 import { etcdShape, etcdTitle } from '../../../things/etcd.ts';
 import { recordId, recordShape } from '../../../things/record.ts';
 import { plain } from '../../../views/fields.ts';
-import { type Form, type FormReading, isHidden } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { fieldRow, outcomeMark, panel, paper, podKeyOf, SECOND_IN_US, titleRow } from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../sketch.ts';
 
@@ -36,7 +37,7 @@ interface LeaseState {
   readonly leftInSeconds: number;
 }
 
-function leaseAt({ trace }: FormReading, key: string, us: number): LeaseState | undefined {
+function leaseAt({ trace }: Reading, key: string, us: number): LeaseState | undefined {
   const stored = trace.objectAt(key, us);
   if (stored === undefined) return undefined;
   const { holderIdentity = '', leaseDurationSeconds = 15 } = (
@@ -57,7 +58,7 @@ interface Replica {
 }
 
 function leaseBox(
-  reading: FormReading,
+  reading: Reading,
   key: string,
   now: LeaseState,
   before: LeaseState,
@@ -69,7 +70,7 @@ function leaseBox(
   const shareOf = ({ leftInSeconds, durationInSeconds }: LeaseState) =>
     clamp(leftInSeconds / durationInSeconds);
   const hasChanged = before.holder !== now.holder;
-  const isBare = isHidden(reading, 'time');
+  const isBare = reading.has('hide:time');
   return row(
     {
       ...recordShape(key, { colour: 'var(--t2)', role: 'source' }),
@@ -120,7 +121,7 @@ function leaseBox(
 }
 
 function replicaBox(
-  reading: FormReading,
+  reading: Reading,
   { part, machine, fault, isHolder }: Replica,
   scale: Scale,
   isNarrow: boolean,
@@ -128,7 +129,7 @@ function replicaBox(
   const { t, key } = reading;
   const [symbol, name, fill, ink] = fault
     ? (['fault', fault, tint(TONES.bad, 0.14), inkOf(TONES.bad)] as const)
-    : isHidden(reading, 'lease')
+    : reading.has('hide:lease')
       ? (['check', t('form.leader.running'), 'var(--s3)', 'var(--t1)'] as const)
       : isHolder
         ? (['leader', t('form.leader.leader'), TONES.good, GROUND] as const)
@@ -157,7 +158,7 @@ function replicaBox(
 
 function drawTraffic(
   sketch: Sketch,
-  { t }: FormReading,
+  { t }: Reading,
   { part, fault, isHolder }: Replica,
   lease: string,
   isNew: boolean,
@@ -201,7 +202,7 @@ function drawTraffic(
 }
 
 /** Without the Lease, any replica might bind the Pod. */
-function drawClaim(sketch: Sketch, { t }: FormReading, { part }: Replica): void {
+function drawClaim(sketch: Sketch, { t }: Reading, { part }: Replica): void {
   const card = sketch.rectOf(partId(part));
   const [{ x }, y, id] = [centreOf(card), bottomOf(sketch.rectOf('apiserver')), `claims:${part}`];
   sketch.wire(id, [point(x, card.y), point(x, y)], {
@@ -218,7 +219,7 @@ function drawClaim(sketch: Sketch, { t }: FormReading, { part }: Replica): void 
   );
 }
 
-function drawBinding(sketch: Sketch, { cluster, t }: FormReading, { part }: Replica, pod: Pod): void {
+function drawBinding(sketch: Sketch, { cluster, t }: Reading, { part }: Replica, pod: Pod): void {
   const [card, server, record] = [
     sketch.rectOf(partId(part)),
     sketch.rectOf('apiserver'),
@@ -244,7 +245,7 @@ function drawBinding(sketch: Sketch, { cluster, t }: FormReading, { part }: Repl
   );
 }
 
-export const leaderForm: Form = (reading) => {
+export const leaderForm = defineForm(declaration, (reading) => {
   const { key, trace, us, sinceUs, t, topology, cluster, subjects } = reading;
   const leaseKey = `leases.coordination.k8s.io/kube-system/${key}`;
   const now = leaseAt(reading, leaseKey, us);
@@ -275,7 +276,7 @@ export const leaderForm: Form = (reading) => {
         cue: 0.8,
       });
     };
-    const lease = isHidden(reading, 'lease')
+    const lease = reading.has('hide:lease')
       ? paper(
           { key: 'next', kind: t('form.leader.nextPod'), name: 'nodeName: ?', colour: QUIET, isAbsent: true },
           { ...scale, subject: scale.subject * 1.5, label: scale.subject, padding: scale.padding * 2 },
@@ -300,7 +301,7 @@ export const leaderForm: Form = (reading) => {
             row({ width: isNarrow ? 0 : scale.subject * 9 }, etcdTitle(scale.subject)),
             ...(isNarrow
               ? [records, lease]
-              : [isHidden(reading, 'lease') && row({ width: scale.subject * 7 }), lease, records]),
+              : [reading.has('hide:lease') && row({ width: scale.subject * 7 }), lease, records]),
           ),
         ),
         row({ height: scale.subject }),
@@ -320,10 +321,10 @@ export const leaderForm: Form = (reading) => {
       ),
     );
     for (const replica of replicas)
-      if (isHidden(reading, 'lease')) drawClaim(sketch, reading, replica);
+      if (reading.has('hide:lease')) drawClaim(sketch, reading, replica);
       else drawTraffic(sketch, reading, replica, leaseKey, before.holder !== now.holder);
     const [bound] = pods.filter((pod) => pod.spec.nodeName);
     const leader = replicas.find(({ isHolder, fault }) => isHolder && !fault);
     if (bound && leader && key === SCHEDULER && !isNarrow) drawBinding(sketch, reading, leader, bound);
   };
-};
+});

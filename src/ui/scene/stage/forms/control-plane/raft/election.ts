@@ -2,7 +2,6 @@
 import { type Box, row } from '../../../../../diagram/box.ts';
 import { centreOf, point, type Rect, rect, rightOf } from '../../../../../diagram/geometry.ts';
 import { bold, centred, GROUND, surface, tint, TONES, word } from '../../../shapes/basics.ts';
-import { isHidden } from '../../form.ts';
 import { SECOND_IN_US, statusBox } from '../../parts/shapes.ts';
 import { ANCHORS } from '../../sketch.ts';
 import { votersOf } from './margin.ts';
@@ -66,7 +65,7 @@ export function drawElection(scene: Scene): void {
   const votesX = isNarrow ? body.x : body.x + width + unit;
   sketch.place('timers', bold(t('raft.timer'), scale.label, RAFT), point(body.x, body.y), [0, 1]);
   const needed = t('raft.votesNeeded', {
-    count: isHidden(scene.reading, 'quorum') ? '?' : quorumSizeOf(pose.members.length) - 1,
+    count: scene.reading.has('hide:quorum') ? '?' : quorumSizeOf(pose.members.length) - 1,
   });
   if (!isNarrow) sketch.place('votes', bold(needed, scale.label), point(votesX, body.y), [0, 1]);
   for (const [i, member] of pose.members.entries()) {

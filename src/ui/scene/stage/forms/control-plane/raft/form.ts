@@ -7,8 +7,8 @@ import { wrapText } from '../../../../../diagram/measure-text.ts';
 import { APISERVER, ETCD } from '../../../../cluster/model/topology.ts';
 import { code, TONES } from '../../../shapes/basics.ts';
 import { etcdShape, etcdTitle } from '../../../things/etcd.ts';
-import type { Form } from '../../form.ts';
-import { isHidden } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration } from './declaration.ts';
 import { formPodOf, panel, podBlock, standsFor, titleRow } from '../../parts/shapes.ts';
 import { ANCHORS } from '../../sketch.ts';
 import { drawElection } from './election.ts';
@@ -40,7 +40,7 @@ function drawClient({ sketch, layout, pose, reading, step }: Scene): void {
     .find((one) => one.status?.phase === 'Running' && isPodActive(one));
   if (pod?.spec.nodeName) {
     const state = isNarrow ? 'Running' : reading.t('raft.onNode', { node: pod.spec.nodeName });
-    const note = isHidden(reading, 'states') ? pod.spec.nodeName : state;
+    const note = reading.has('hide:states') ? pod.spec.nodeName : state;
     const block = podBlock({ ...formPodOf(pod, reading), isSubject: false }, scale, note, {
       padding: [2, scale.gap],
     });
@@ -63,17 +63,18 @@ function drawClient({ sketch, layout, pose, reading, step }: Scene): void {
   });
 }
 
-export const raftForm: Form = (reading) => {
+export const raftForm = defineForm(declaration, (reading) => {
   const { trace, topology, sinceUs, us, subjects } = reading;
   const step = raftStepOf(reading);
   const ids = topology.components.find(({ id }) => id === ETCD)?.parts ?? [];
-  if (step === undefined || ids.length === 0) return undefined;
+  if (ids.length === 0) return undefined;
   if (step.form === 'history') return revisionsDrawing(reading, ids, step.parts.includes('v2'));
   const motion = motionOf(trace, ids, { atUs: sinceUs, standUs: us }, step);
   const drawBody = { logs: drawLogs, layers: drawLayers, election: drawElection }[step.form];
   const keys = [
     ETCD,
-    ...subjects.filter((key) => key.startsWith('raft:') || key === step.object),
+    ...step.parts.map((part) => `raft:${part}`),
+    ...subjects.filter((key) => key === step.object),
     ...step.links,
   ];
   return (sketch) => {
@@ -99,4 +100,4 @@ export const raftForm: Form = (reading) => {
     );
     for (const draw of [drawLinks, drawMembers, drawBody, drawVotes, drawQuorum, drawClient]) draw(scene);
   };
-};
+});

@@ -7,7 +7,7 @@ import { elide } from '../../../../../diagram/measure-text.ts';
 import { shortName } from '../../../../../widgets/objects/short-name.ts';
 import { bold, centred, code, GROUND, inkOf, QUIET, surface, tint, TONES } from '../../../shapes/basics.ts';
 import { sheetSurface } from '../../../things/record.ts';
-import type { FormReading } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { ANCHORS, type Anchor, type Sketch } from '../../sketch.ts';
 import type { RaftLayout } from './layout.ts';
 import { quorumSizeOf } from './members.ts';
@@ -21,7 +21,7 @@ export const WELL = surface(tint(QUIET, 0.07), { radius: 9 });
 /** Everything that a part of the picture is drawn from. */
 export interface Scene {
   readonly sketch: Sketch;
-  readonly reading: FormReading;
+  readonly reading: Reading;
   readonly layout: RaftLayout;
   readonly step: RaftStep;
   readonly pose: Pose;
@@ -31,7 +31,7 @@ export const rowOf = ({ pose }: Scene, member: string): number =>
   pose.members.findIndex(({ id }) => id === member);
 
 /** The app's colour for an object key. */
-export function colourOfKey({ trace, cluster }: FormReading, key: string): string {
+export function colourOfKey({ trace, cluster }: Reading, key: string): string {
   const object = trace.objectHistory(key).find((version) => version.object)?.object;
   return object ? cluster.colourOf(object as KubeObject) : QUIET;
 }

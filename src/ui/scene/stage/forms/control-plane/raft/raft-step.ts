@@ -1,6 +1,5 @@
 /** What a lesson step's subjects ask the open etcd to show. */
-
-const PREFIX = 'raft:';
+import type { FormReading } from '../../form.ts';
 
 /** `logs` has the members' logs, `election` their timers and votes, `layers` the layers inside each member, and `history` the stored revisions. */
 export type RaftForm = 'logs' | 'election' | 'layers' | 'history';
@@ -12,7 +11,7 @@ const PARTS_OF_FORMS: readonly (readonly [RaftForm, readonly string[]])[] = [
 
 export interface RaftStep {
   readonly form: RaftForm;
-  /** The form's subjects, without their prefix. */
+  /** The views that the step names. */
   readonly parts: readonly string[];
   /** The key of the object whose entries are named, or empty. */
   readonly object: string;
@@ -22,10 +21,8 @@ export interface RaftStep {
   readonly links: readonly string[];
 }
 
-export function raftStepOf({ subjects }: { readonly subjects: readonly string[] }): RaftStep | undefined {
-  const parts = subjects.flatMap((key) => (key.startsWith(PREFIX) ? [key.slice(PREFIX.length)] : []));
-  if (parts.length === 0) return undefined;
-  const object = subjects.find((key) => key.includes('/') && !key.startsWith('if:')) ?? '';
+export function raftStepOf({ keys: parts, subjects }: Pick<FormReading, 'keys' | 'subjects'>): RaftStep {
+  const object = subjects.find((key) => key.includes('/')) ?? '';
   const isElection = object === '' && parts.every((part) => part === 'timers' || part === 'votes');
   const form =
     PARTS_OF_FORMS.find(([, own]) => own.some((part) => parts.includes(part)))?.[0] ??

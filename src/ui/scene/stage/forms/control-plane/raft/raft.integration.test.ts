@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Action } from '../../../../../../protocol/action.ts';
 import type { Fault } from '../../../../../../protocol/fault.ts';
+import { parseSubjects } from '../../../../../lesson-state/parse-subjects.ts';
 import { openStoryHarness } from '../../../../../narration/story/testing/story-harness.ts';
 import { historyAt } from './history.ts';
 import { connectedOf, leaderOf, memberAt } from './members.ts';
@@ -14,6 +15,11 @@ const RUN_POD: Action = { kind: 'kubectl', session: 't1', line: 'kubectl run web
 
 const inject = (fault: Fault): Action => ({ kind: 'fault', fault });
 const posesOf = (motion: Motion) => Array.from({ length: 201 }, (_, i) => poseAt(motion, i / 200));
+
+function stepOf(named: readonly string[]): RaftStep {
+  const { form, subjects } = parseSubjects(named);
+  return raftStepOf({ keys: form?.keys ?? [], subjects });
+}
 
 function openCluster(preset = 'standard') {
   const { trace, act, runTo } = openStoryHarness(1, preset);
@@ -30,19 +36,18 @@ function openCluster(preset = 'standard') {
       return us;
     },
     motion: (fromUs: number, standUs: number, ...subjects: readonly string[]) =>
-      motionOf(trace, IDS, { atUs: fromUs + 0.25, standUs }, raftStepOf({ subjects }) as RaftStep),
+      motionOf(trace, IDS, { atUs: fromUs + 0.25, standUs }, stepOf(subjects)),
   };
 }
 
 test('the subjects choose the form', () => {
-  const formOf = (...subjects: readonly string[]) => raftStepOf({ subjects })?.form;
+  const formOf = (...subjects: readonly string[]) => stepOf(subjects).form;
   expect([
-    formOf('etcd-1'),
     formOf('raft:log:etcd-1'),
     formOf('raft:wal', POD),
     formOf('raft:v2'),
     formOf('raft:votes'),
-  ]).toEqual([undefined, 'logs', 'layers', 'history', 'election']);
+  ]).toEqual(['logs', 'layers', 'history', 'election']);
 });
 
 test('a write skips a member that is cut off, and is answered only after its commit', () => {

@@ -21,8 +21,8 @@ import {
   word,
 } from '../../../shapes/basics.ts';
 import { etcdShape, etcdTitle } from '../../../things/etcd.ts';
-import type { Drawing, FormReading } from '../../form.ts';
-import { isAdded } from '../../form.ts';
+import type { Drawing } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { outcomeMark, panel, statusBox, titleRow } from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../sketch.ts';
 import { type History, historyAt, V2_HISTORY_SIZE } from './history.ts';
@@ -42,7 +42,7 @@ interface State extends History {
 
 interface Chart {
   readonly sketch: Sketch;
-  readonly reading: FormReading;
+  readonly reading: Reading;
   readonly from: State;
   readonly to: State;
   readonly progress: number;
@@ -117,7 +117,7 @@ function drawSpans({ sketch, reading, to, xOf }: Chart, bar: Rect, discarded: nu
     sketch.wire('compaction', [point(x, bar.y), point(x, bottomOf(bar))], { colour: INK, width: 3 });
     sketch.label('compaction', tag, point(x - 4, bar.y + 8), [1, 0]);
   }
-  if (!isAdded(reading, 'missed')) return;
+  if (!reading.has('with:missed')) return;
   const left = xOf(to.revision) + 4;
   const paint = surface('none', { stroke: TONES.warning, strokeWidth: 2, isDashed: true });
   sketch.fill(
@@ -272,7 +272,7 @@ function drawMarks(
   sketch.place('interrupted', tag, point(Math.min(x - 1.75, right - tag.width), tagY), [0, 1]);
 }
 
-function statesOf({ trace, sinceUs, us, topology, subjects }: FormReading, members: readonly PartId[]) {
+function statesOf({ trace, sinceUs, us, topology, subjects }: Reading, members: readonly PartId[]) {
   const server =
     historyAt(trace, members, us).watch?.server ??
     subjects.find((key) => key.startsWith(`${APISERVER}/`)) ??
@@ -293,7 +293,7 @@ function statesOf({ trace, sinceUs, us, topology, subjects }: FormReading, membe
   return { server, from: stateAt(sinceUs), to: stateAt(us) };
 }
 
-export function revisionsDrawing(reading: FormReading, members: readonly PartId[], hasV2: boolean): Drawing {
+export function revisionsDrawing(reading: Reading, members: readonly PartId[], hasV2: boolean): Drawing {
   const { trace, t, sinceUs, us, subjects, cluster } = reading;
   const { server, from, to } = statesOf(reading, members);
   const hasListed = trace
@@ -308,7 +308,7 @@ export function revisionsDrawing(reading: FormReading, members: readonly PartId[
   const pod = cluster.index.list('pods').find(({ object }) => !isSystemObject(object));
   const colour = pod ? cluster.colourOf(pod.object) : LINE;
   const keys = [ETCD, 'raft:v3', ...(hasV2 ? ['raft:v2'] : []), ...(to.watch ? ['raft:watch'] : [])].filter(
-    (key) => subjects.includes(key),
+    (key) => subjects.includes(key) || reading.keys.some((view) => key === `raft:${view}`),
   );
   return (sketch) => {
     const { area, scale, isNarrow } = sketch;

@@ -38,6 +38,7 @@ export interface LoopView {
   readonly t: Translate;
   /** The cards that a lesson's step points at. */
   readonly subjects: readonly string[];
+  readonly markedLines?: readonly number[];
   /** Without it, the worker lists its calls. */
   readonly source?: string | undefined;
   /** The Pods that the key has led to, each with its node. */

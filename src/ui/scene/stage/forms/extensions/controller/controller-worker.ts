@@ -68,9 +68,9 @@ interface CallCues {
   readonly request: number;
 }
 
-/** The trace has only the lines of calls. A step marks others with a subject such as `with:line=8`. */
+/** The trace has only the lines of calls. A step marks others with `with:line`. */
 export function sourceBox(
-  { loop, subjects }: Readonly<{ loop: Loop; subjects: readonly string[] }>,
+  { loop, markedLines = [] }: Readonly<{ loop: Loop; markedLines?: readonly number[] }>,
   source: string,
   scale: Scale,
   width: number,
@@ -84,7 +84,7 @@ export function sourceBox(
   const size = clamp(Math.floor(width / letters / MONO_ADVANCE_IN_EM), 13, scale.subject);
   const paintOf = (number: number, call: ApiCall | undefined) => {
     if (number === failedLine || call?.error) return FAILED;
-    if (call === undefined) return subjects.includes(`with:line=${number}`) ? HIGHLIGHT : surface('none');
+    if (call === undefined) return markedLines.includes(number) ? HIGHLIGHT : surface('none');
     return call === calls.at(-1) ? HIGHLIGHT : surface(tint(QUIET, 0.18));
   };
   return column(

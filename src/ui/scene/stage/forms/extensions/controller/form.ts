@@ -6,14 +6,15 @@ import { summaryOf } from '../../../../../../protocol/addons/extension-controlle
 import { extensionOf, EXTENSIONS_NAMESPACE } from '../../../../../../protocol/addons/extensions.ts';
 import { lastSegmentOf } from '../../../../../trace/hop-search.ts';
 import { Snapshot } from '../../../story/snapshot.ts';
-import type { Form, FormReading } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { formPodOf } from '../../parts/shapes.ts';
 import type { LoopView } from './controller-cards.ts';
 import { loopDrawing } from './controller-drawing.ts';
 import { calledMomentOf, type Loop, loopAt, queuedMomentOf } from './controller-loop.ts';
 
 /** A Pod whose owner was just deleted is still found by its app. */
-function podsOf(reading: FormReading, { key, kinds, us }: Loop): NonNullable<LoopView['pods']> {
+function podsOf(reading: Reading, { key, kinds, us }: Loop): NonNullable<LoopView['pods']> {
   const cluster = us === reading.us ? reading.cluster : new Snapshot(reading.trace, us, [], new Set());
   const owner = `${kinds[0]?.cache.resource}/${key}`;
   const isOwn = (pod: Pod) =>
@@ -28,7 +29,7 @@ function podsOf(reading: FormReading, { key, kinds, us }: Loop): NonNullable<Loo
     ]);
 }
 
-export const controllerForm: Form = (reading) => {
+export const controllerForm = defineForm(declaration, (reading) => {
   const { trace, cluster, subjects, us, sinceUs, t } = reading;
   const name = lastSegmentOf(reading.key);
   const configMap = cluster.get(`configmaps/${EXTENSIONS_NAMESPACE}/${name}`);
@@ -36,8 +37,8 @@ export const controllerForm: Form = (reading) => {
   if (extension?.kind !== 'controller') return undefined;
   // A reconcile takes milliseconds, so several steps that wait for its write can each show a part of it.
   const moment =
-    (subjects.includes('reached:queue') && queuedMomentOf(trace, name, us)) ||
-    (subjects.includes('reached:worker') && calledMomentOf(trace, name, us));
+    (reading.has('reached:queue') && queuedMomentOf(trace, name, us)) ||
+    (reading.has('reached:worker') && calledMomentOf(trace, name, us));
   const loop = loopAt(trace, name, moment || { us, moves: [] });
   const hasChanged = (key: string, object: KubeObject) => {
     const before = trace.objectAt(key, sinceUs)?.object as KubeObject | undefined;
@@ -47,8 +48,9 @@ export const controllerForm: Form = (reading) => {
     loop,
     t,
     subjects,
+    markedLines: reading.settings('with:line').map(Number),
     hasChanged,
     source: extension.source,
     pods: podsOf(reading, loop),
   });
-};
+});

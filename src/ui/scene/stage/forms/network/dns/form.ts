@@ -27,7 +27,8 @@ import { trailLabel } from '../../../shapes/trail-label.ts';
 import { spanOf } from '../../../layout/timing.ts';
 import { podId } from '../../../things/pod.ts';
 import { recordId } from '../../../things/record.ts';
-import { type Form, type FormReading, isHidden, settingOf } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { drawAsked } from '../../parts/traffic.ts';
 import {
   FLOOR,
@@ -58,7 +59,7 @@ export const toneOf = ({ outcome }: Rung): string =>
   outcome === 'found' ? TONES.good : outcome === 'untried' || outcome === 'waiting' ? QUIET : TONES.bad;
 
 /** The Service among the subjects, or else the one that the lookup found or might have meant. */
-function targetOf(reading: FormReading, { rungs, name }: Lookup): Target | undefined {
+function targetOf(reading: Reading, { rungs, name }: Lookup): Target | undefined {
   const { cluster, subjects } = reading;
   const wanted = [
     ...subjects,
@@ -188,7 +189,7 @@ function drawConnection(sketch: Sketch, client: FormPod, target: Target, index: 
   );
 }
 
-function isConnected({ trace, us, key }: FormReading): boolean {
+function isConnected({ trace, us, key }: Reading): boolean {
   const last = requestsUpTo(trace, us).find(({ from }) => podOfProcess(from) === key);
   return last !== undefined && !isDnsQuery(last) && connectionOf(trace, last, us).outcome === 'answered';
 }
@@ -221,7 +222,7 @@ function headingBox(
   );
 }
 
-export const dnsForm: Form = (reading) => {
+export const dnsForm = defineForm(declaration, (reading) => {
   const { key, cluster, t, trace, us, subjects } = reading;
   const found = lookupAt(trace, us, key);
   const clients = [...new Set([key, ...subjects])].flatMap((own) => {
@@ -230,8 +231,8 @@ export const dnsForm: Form = (reading) => {
   });
   const [client] = clients;
   if (found === null || client === undefined) return undefined;
-  const lookup = isHidden(reading, 'lookup') ? { ...found, name: '', rungs: [] } : found;
-  const next = settingOf(reading, 'name');
+  const lookup = reading.has('hide:lookup') ? { ...found, name: '', rungs: [] } : found;
+  const next = reading.setting('with:name');
   const target = targetOf(reading, lookup);
   const rungs = (lookup.name === '' ? lookup.conf.search.map(untriedRung) : lookup.rungs).slice(0, RUNGS_MAX);
   const tried = rungs.filter(({ outcome }) => outcome !== 'untried');
@@ -327,4 +328,4 @@ export const dnsForm: Form = (reading) => {
     }
     if (connects) drawConnection(sketch, client, target, tried.length, t('form.dns.connect'));
   };
-};
+});

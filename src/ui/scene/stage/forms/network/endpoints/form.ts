@@ -23,7 +23,8 @@ import { podId } from '../../../things/pod.ts';
 import { recordId } from '../../../things/record.ts';
 import { plain } from '../../../views/fields.ts';
 import { shortLabels } from '../../../views/names.ts';
-import { type Form, type FormReading, isHidden } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { fieldRow, FLOOR, type FormPod, formPodOf, paper, podBlock, statusBox } from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../sketch.ts';
 import { recentRequestsOf, resultOf } from '../../parts/requests.ts';
@@ -52,7 +53,7 @@ interface Candidate extends FormPod {
 
 /** The Pods that match. If none does, those that have the selector's first key with another value. */
 function candidatesOf(
-  reading: FormReading,
+  reading: Reading,
   service: Service,
   rules: readonly string[] | undefined,
   requests: readonly Connection[],
@@ -186,18 +187,18 @@ function drawUpdates(sketch: Sketch, service: string, slice: string, t: Translat
   sketch.label('proxy', name('kube-proxy'), point(x + 10, (bottomOf(record) + kernel.y) / 2), ANCHORS.left);
 }
 
-export const endpointsForm: Form = (reading) => {
+export const endpointsForm = defineForm(declaration, (reading) => {
   const { key, cluster, t } = reading;
   const service = cluster.index.get<Service>(key);
   if (service?.spec.selector === undefined) return undefined;
   const requests = recentRequestsOf(reading);
   const node = requests.at(-1)?.node ?? '';
-  const rules = isHidden(reading, 'rules') ? undefined : forwardedBy(reading, node);
+  const rules = reading.has('hide:rules') ? undefined : forwardedBy(reading, node);
   const all = candidatesOf(reading, service, rules, requests);
   const pods = all.slice(0, PODS_MAX);
-  const [slice] = isHidden(reading, 'slice') ? [] : slicesOf(reading, service);
+  const [slice] = reading.has('hide:slice') ? [] : slicesOf(reading, service);
   const colour = pods[0]?.colour ?? cluster.colourOf(service);
-  const hasMatches = !isHidden(reading, 'matches');
+  const hasMatches = !reading.has('hide:matches');
   const selector = {
     ...plain('selector', shortLabels(formatLabelSelector({ matchLabels: service.spec.selector }))),
     look: pods[0]?.isMatch ? ('label' as const) : ('mismatch' as const),
@@ -270,4 +271,4 @@ export const endpointsForm: Form = (reading) => {
     }
     if (slice) drawUpdates(sketch, key, slice.key, t);
   };
-};
+});

@@ -20,7 +20,7 @@ import {
   word,
 } from '../../../shapes/basics.ts';
 import { nodeTitle } from '../../../things/node.ts';
-import type { FormReading } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { FLOOR, outcomeMark, panel, podBlock, standsFor } from '../../parts/shapes.ts';
 import type { Sketch } from '../../sketch.ts';
 import { readyEndpointsOf } from './entrance.ts';
@@ -28,7 +28,7 @@ import type { Plan } from './plan.ts';
 import type { NodeRow, Slot } from './rows.ts';
 
 export interface Picture extends Plan {
-  readonly reading: FormReading;
+  readonly reading: Reading;
   readonly rows: readonly NodeRow[];
   /** That of the Pods behind the Service. */
   readonly colour: string;

@@ -15,7 +15,8 @@ import {
   TONES,
 } from '../../../shapes/basics.ts';
 import { specOf } from '../../../views/fields.ts';
-import { type Form, isHidden } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration } from './declaration.ts';
 import { envelope, statusBox } from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../sketch.ts';
 import type { Picture } from './boxes.ts';
@@ -302,7 +303,7 @@ function drawAskedCall(stage: Stage): void {
   else if (node !== undefined) drawQuestion(stage, paths.direct(paths.portOf(node)));
 }
 
-export const entranceForm: Form = (reading) => {
+export const entranceForm = defineForm(declaration, (reading) => {
   const plan = planOf(reading);
   const { service, endpoints, hasTypes, hasAddresses, followed } = plan;
   const rows = rowsOf(reading, plan);
@@ -322,9 +323,9 @@ export const entranceForm: Form = (reading) => {
     const stage = { sketch, picture, paths: new Paths(sketch, picture) };
     drawFixedWires(stage);
     if (plan.nodePort === 0 && picture.externalIp === '') (service ? drawDeadEnd : drawPodCalls)(stage);
-    if (service && isHidden(reading, 'outcome')) drawAskedCall(stage);
+    if (service && reading.has('hide:outcome')) drawAskedCall(stage);
     else if (hasAddresses) drawAddresses(stage);
     else if (followed) drawFollowed(stage, followed);
     else drawStream(stage);
   };
-};
+});

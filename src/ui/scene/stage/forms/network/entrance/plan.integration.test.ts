@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Action } from '../../../../../../protocol/action.ts';
 import type { Fault } from '../../../../../../protocol/fault.ts';
+import { parseSubjects } from '../../../../../lesson-state/parse-subjects.ts';
 import { openStoryHarness } from '../../../../../narration/story/testing/story-harness.ts';
 import { clientsAt, responseCountOfPod } from '../../../../../trace/traffic/responses.ts';
 import { isServed } from '../outcomes.ts';
@@ -17,7 +18,7 @@ function openShop(preset: string, replicas = 3) {
     const us = sinceUs + seconds * 1_000_000;
     act(action);
     runTo(us);
-    return planOf({ trace, subjects, sinceUs, us });
+    return planOf({ trace, keys: parseSubjects(subjects).form?.keys ?? [], subjects, sinceUs, us });
   };
   const kubectl = (line: string, seconds = 3, subjects?: readonly string[]) =>
     step({ kind: 'kubectl', session: 't1', line: `kubectl ${line}` }, seconds, subjects);
@@ -43,7 +44,7 @@ describe('a stream to a node port', () => {
     const us = trace.frontierUs;
     expect(servedIn(plan)).toEqual(plan.endpoints.map(({ pod }) => responseCountOfPod(trace, pod, us)));
     expect([plan.stream.length, plan.endpoints.length]).toEqual([clientsAt(trace, us)?.sent, 3]);
-    const { stream } = planOf({ trace, subjects: [], sinceUs: us - 1, us });
+    const { stream } = planOf({ trace, keys: [], subjects: [], sinceUs: us - 1, us });
     expect(stream.length).toBeGreaterThan(20);
     expect(stream).toEqual(plan.stream.slice(-stream.length));
   });

@@ -2,7 +2,7 @@
 import type { TraceWindow } from '../../../../../trace/trace-window.ts';
 import { serviceView } from '../../../../../trace/traffic/services.ts';
 import { CLIENTS } from '../../../../../trace/traffic/traffic-log.ts';
-import type { FormReading } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { type Entrance, entranceAt } from './entrance.ts';
 import { type Flow, flowsOf } from './flows.ts';
 import { type Span, type TracedRequest, tracedRequestsIn } from '../outcomes.ts';
@@ -50,9 +50,9 @@ function requestToFollow(
   return inside ?? own.findLast(({ entry, end }) => entry.node !== end.node) ?? own.at(-1);
 }
 
-export function planOf(reading: Pick<FormReading, 'trace' | 'subjects' | 'sinceUs' | 'us'>): Plan {
+export function planOf(reading: Pick<Reading, 'trace' | 'keys' | 'subjects' | 'sinceUs' | 'us'>): Plan {
   const { trace, subjects, sinceUs: fromUs, us: toUs } = reading;
-  const has = (name: string) => subjects.includes(`entrance:${name}`);
+  const has = (name: string) => reading.keys.includes(name);
   const hasTypes = has('types') || has('addresses');
   const isStream = !hasTypes || has('stream');
   const entrance = entranceAt(trace, toUs, subjects);

@@ -4,7 +4,7 @@ import type { Pod } from '../../../../../../kube/types/pod.ts';
 import { nodeStateAt } from '../../../../cluster/model/node-state.ts';
 import { partFaultOn } from '../../../../cluster/model/part-fault.ts';
 import { podId } from '../../../things/pod.ts';
-import type { FormReading } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { type FormPod, formPodOf } from '../../parts/shapes.ts';
 import { isServed } from '../outcomes.ts';
 import type { Plan } from './plan.ts';
@@ -38,7 +38,7 @@ function split<T>(all: readonly T[], count: number, rankOf: (one: T) => number):
   return [all.filter((one) => kept.has(one)), all.filter((one) => !kept.has(one))];
 }
 
-export function rowsOf(reading: FormReading, plan: Plan): readonly NodeRow[] {
+export function rowsOf(reading: Reading, plan: Plan): readonly NodeRow[] {
   const { trace, us, t, topology, cluster, subjects } = reading;
   const { service, endpoints, hasTypes, stream, flows, followed } = plan;
   const stops = (followed ? [followed] : flows).flatMap(({ entry, end }) => [entry, end]);

@@ -30,7 +30,8 @@ import {
 } from '../../../shapes/basics.ts';
 import { recordId, sheetSurface } from '../../../things/record.ts';
 import { plain } from '../../../views/fields.ts';
-import { type Form, type FormReading, isAdded, isHidden } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import {
   fieldRow,
   FLOOR,
@@ -73,7 +74,7 @@ const nameIn = (key: string): string => key.split('/').at(-1) ?? '';
 const namespaceIn = (key: string): string => key.split('/')[1] ?? '';
 const isAttached = (route: Route | undefined): boolean => route?.accepted?.status === 'True';
 
-function gatewayPaper(reading: FormReading, { metadata, spec }: Gateway, scale: Scale): Box {
+function gatewayPaper(reading: Reading, { metadata, spec }: Gateway, scale: Scale): Box {
   const { key, trace, sinceUs, t } = reading;
   const fromOf = (listeners: Gateway['spec']['listeners'] = []) =>
     listeners[0]?.allowedRoutes?.namespaces?.from ?? 'Same';
@@ -99,9 +100,9 @@ function gatewayPaper(reading: FormReading, { metadata, spec }: Gateway, scale: 
           .join(),
         scale.subject,
       ),
-      !isHidden(reading, 'allowedRoutes') &&
+      !reading.has('hide:allowedRoutes') &&
         column(
-          isAdded(reading, 'allowedRoutes') ? { paint: HIGHLIGHT } : {},
+          reading.has('with:allowedRoutes') ? { paint: HIGHLIGHT } : {},
           bold('allowedRoutes', scale.label),
           fieldRow(allowed, COLOUR, scale),
         ),
@@ -165,7 +166,7 @@ function routePaper(key: string, route: Route | undefined, scale: Scale, t: Tran
 }
 
 /** Each Service once, with the requests that the matched rule has sent to it. */
-function servicesOf({ cluster }: FormReading, route: Route | undefined) {
+function servicesOf({ cluster }: Reading, route: Route | undefined) {
   const backends = (route?.rules ?? []).flatMap((rule) => rule.backends);
   return [...new Set(backends.map(({ key }) => key))].slice(0, BACKENDS_MAX).map((key) => {
     const service = cluster.get(key);
@@ -312,19 +313,19 @@ function drawRequests(sketch: Sketch, at: Rect, latest: Connection | undefined):
   return inlet;
 }
 
-export const gatewayForm: Form = (reading) => {
+export const gatewayForm = defineForm(declaration, (reading) => {
   const { key, cluster, t, subjects } = reading;
   const gateway = cluster.index.get<Gateway>(key);
   if (gateway?.kind !== 'Gateway') return undefined;
   const route = routeOf(reading, gateway);
   const routeKey = route?.key ?? subjects.find((one) => one.startsWith(`${ROUTES}/`));
   const classKey = `${CLASSES}/${gateway.spec.gatewayClassName}`;
-  const controller = isHidden(reading, 'class')
+  const controller = reading.has('hide:class')
     ? undefined
     : cluster.index.get<GatewayClass>(classKey)?.spec.controllerName;
   const services = servicesOf(reading, route);
   const [latest] = recentRequestsOf(reading, 1);
-  const { host = '', path = '', headers = [] } = proxyOf({ ...reading, subjects: [] })?.latest ?? {};
+  const { host = '', path = '', headers = [] } = proxyOf({ ...reading, has: () => false })?.latest ?? {};
   const lines = [
     host + path,
     ...headers.flatMap(([name, value]) => (/^x-/i.test(name) ? `${name}: ${value}` : [])),
@@ -394,9 +395,9 @@ export const gatewayForm: Form = (reading) => {
       const { y } = centreOf(to);
       sketch.wire('class', [point(x, at.y), point(x, y), point(to.x, y)], { colour: COLOUR, hasArrow: true });
     }
-    if (routeKey !== undefined && isAdded(reading, 'attachment'))
+    if (routeKey !== undefined && reading.has('with:attachment'))
       drawAsked(sketch, 'asked', linkOf(sketch, routeKey, key), COLOUR);
     if (latest) drawProxyNote(sketch, at, t);
     if (route) drawBackends(sketch, route, services, [...inlet, ...drawAttachment(sketch, route, key)]);
   };
-};
+});

@@ -19,7 +19,8 @@ import { clientsAt } from '../../../../../trace/traffic/responses.ts';
 import { lastVersionOf } from '../../../../cluster/model/subjects.ts';
 import { bold, centred, code, inkOf, QUIET, type Scale, tint, TONES, word } from '../../../shapes/basics.ts';
 import { podId } from '../../../things/pod.ts';
-import { type Form, type FormReading, isAdded, isHidden } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import {
   envelope,
   type FormPod,
@@ -62,7 +63,7 @@ interface Pipe {
 const portOf = ({ first }: Connection): string => /:(\d+) → /.exec(first.label)?.[1] ?? '';
 
 /** The connections that reached a Pod. Of kept ones, only the latest are still in use. */
-function connectionsOf({ trace, us }: FormReading, requests: readonly Connection[]) {
+function connectionsOf({ trace, us }: Reading, requests: readonly Connection[]) {
   const all = [...groupBy(requests, portOf)].flatMap(([port, own]) => {
     const server = own.find((one) => one.server !== '')?.server;
     return server === undefined ? [] : { port, server };
@@ -71,7 +72,7 @@ function connectionsOf({ trace, us }: FormReading, requests: readonly Connection
 }
 
 function backendsOf(
-  reading: FormReading,
+  reading: Reading,
   service: Service,
   connected: readonly string[],
   { requests, rules }: { readonly requests: readonly Connection[]; readonly rules: readonly string[] },
@@ -217,11 +218,11 @@ function drawPipes(sketch: Sketch, pipes: readonly Pipe[], hub: string, open: nu
   sketch.label('connections', count, lerpPoint(start, end, 0.5), isNarrow ? ANCHORS.right : ANCHORS.bottom);
 }
 
-export const keepaliveForm: Form = (reading) => {
+export const keepaliveForm = defineForm(declaration, (reading) => {
   const { key, cluster, t } = reading;
   const service = cluster.index.get<Service>(key);
   const all = recentRequestsOf(reading);
-  const [requests, latest] = [isHidden(reading, 'pods') ? [] : all, all.at(-1)];
+  const [requests, latest] = [reading.has('hide:pods') ? [] : all, all.at(-1)];
   if (service === undefined || latest === undefined) return undefined;
   const rules = forwardedBy(reading, '') ?? [];
   const kept = connectionsOf(reading, all);
@@ -245,7 +246,7 @@ export const keepaliveForm: Form = (reading) => {
       scale,
       word(t('form.endpoints.count', { n: rules.length }), scale.label, 'var(--t2)'),
     );
-    const conntrack = isAdded(reading, 'conntrack') && conntrackBox(pipes, scale, t);
+    const conntrack = reading.has('with:conntrack') && conntrackBox(pipes, scale, t);
     const isThrough = conntrack !== false && !isNarrow;
     // The earlier requests succeeded, which would contradict the reset.
     const outcome = pipes.at(-1)?.pod.isGone
@@ -284,4 +285,4 @@ export const keepaliveForm: Form = (reading) => {
     if (pipes.length === 0) drawInlet(sketch, sketch.rectOf('kernel'), latest);
     drawPipes(sketch, pipes, isThrough ? 'conntrack' : 'kernel', open, t);
   };
-};
+});

@@ -1,6 +1,7 @@
 /** The nodes open, and a request is followed through their kernels. */
 import { QUIET } from '../../../shapes/basics.ts';
-import { type Form, isAdded, isHidden } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration } from './declaration.ts';
 import { drawCni } from './cni.ts';
 import { placeNodes } from './layout.ts';
 import { modesDrawing } from './modes.ts';
@@ -23,12 +24,12 @@ function drawNodes(scene: Scene): void {
   for (const open of rows) {
     drawCni(scene, open);
     if (isSync(step)) drawWatch(scene, open);
-    if (isSync(step) || isAdded(reading, 'write')) drawWrite(scene, open);
+    if (isSync(step) || reading.has('with:write')) drawWrite(scene, open);
   }
   if (step.connection) drawGates(scene, step.connection);
   if (step.stream.length > 0) drawStream(scene);
   else if (step.connection) drawRequest(scene, step.connection);
-  else if (isHidden(reading, 'source')) drawQuestion(scene);
+  else if (reading.has('hide:source')) drawQuestion(scene);
 }
 
 /** A lookup plays its queries one after the other. */
@@ -47,14 +48,17 @@ function playedOf(
   };
 }
 
-export const packetForm: Form = (reading) => {
+export const packetForm = defineForm(declaration, (reading) => {
   const { trace, cluster, subjects, sinceUs, us, stepBefore } = reading;
   const { event = 0, standUs = us } = reading.step?.recalled ?? reading.step ?? {};
-  const step = packetStepOf(trace, { event, standUs, subjects });
+  const step = packetStepOf(trace, { event, standUs, views: reading.keys, subjects });
   if (step === undefined) return undefined;
   const [picture, { part, connection }] = [pictureOf(reading, step), step];
   if (connection ? !rowOf(picture, connection.node) : picture.rows.length === 0) return undefined;
-  const previous = stepBefore && packetStepOf(trace, stepBefore);
+  const previous =
+    stepBefore?.form?.name === 'packet'
+      ? packetStepOf(trace, { subjects: [], ...stepBefore, views: stepBefore.form.keys })
+      : undefined;
   const service = cluster.get(step.service?.key ?? '');
   const colour = service ? cluster.colourOf(service) : QUIET;
   const before = part === 'rules' ? rulesBefore(trace, picture, sinceUs) : undefined;
@@ -73,4 +77,4 @@ export const packetForm: Form = (reading) => {
       stations: new Map(),
     });
   };
-};
+});

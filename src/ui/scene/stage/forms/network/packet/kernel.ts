@@ -164,14 +164,14 @@ function snatBox(scene: Scene, { node }: OpenNode): Box {
 function conntrackBox(scene: Scene, { node }: OpenNode): Child {
   const {
     sketch: { scale },
-    step: { part, connection, stream, subjects },
+    step: { part, connection, stream, views },
     at,
     isStacked,
   } = scene;
   if (connection?.node !== node || !isTranslated(connection) || part === 'dns' || part === 'snat')
     return false;
   const isUsed = connection.isTracked || part === 'reply';
-  if (!isUsed && (connection.client === '' || stream.length > 0) && !subjects.includes('packet:conntrack'))
+  if (!isUsed && (connection.client === '' || stream.length > 0) && !views.includes('conntrack'))
     return false;
   const box = (isStacked ? centred : row)(
     {

@@ -20,7 +20,7 @@ import {
 } from '../../../shapes/basics.ts';
 import { nodeShape, nodeTitle } from '../../../things/node.ts';
 import { panelPaint } from '../../../things/panel.ts';
-import { type FormReading, isAdded, isHidden } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { PACKET_COLOUR } from '../../parts/traffic.ts';
 import { envelope, panel } from '../../parts/shapes.ts';
 import { capsuleBox, requestCapsule } from './capsule.ts';
@@ -44,8 +44,8 @@ interface Lookup extends ServiceTable {
 
 /** The modes before the step's own have been played. */
 function shareOf({ step, reading, progress }: Scene, mode: Mode): number {
-  if (isHidden(reading, 'checks')) return 0;
-  if (step.subjects.includes(`packet:${mode}`)) return ramp(progress, 0, mode === 'iptables' ? 0.95 : 0.4);
+  if (reading.has('hide:checks')) return 0;
+  if (step.views.includes(mode)) return ramp(progress, 0, mode === 'iptables' ? 0.95 : 0.4);
   return Number(MODES.indexOf(mode) < MODES.indexOf(step.part as Mode));
 }
 
@@ -83,7 +83,7 @@ function laneBox(scene: Scene, mode: Mode, lookup: Lookup): Box {
     isStacked,
   } = scene;
   const [{ t }, { subject, label, gap }, share] = [reading, scale, shareOf(scene, mode)];
-  const isLit = step.subjects.includes(`packet:${mode}`);
+  const isLit = step.views.includes(mode);
   const name = (isStacked ? row : column)(
     { width: subject * 6, gap: isStacked ? gap * 2 : 0 },
     bold(NAMES[mode], subject * 1.15, isLit ? INK : TONES.plain),
@@ -138,7 +138,7 @@ function drawSearch(scene: Scene, mode: Mode, { own }: Lookup): void {
 }
 
 export function modesDrawing(
-  reading: FormReading,
+  reading: Reading,
   { rows }: PacketPicture,
   { node, destination, first }: Connection,
 ): (scene: Scene) => void {
@@ -148,7 +148,7 @@ export function modesDrawing(
   const entries = Math.max(table.names.length, table.index + 1);
   const count = Math.min(CELLS_MAX, entries);
   const lookup = { ...table, count, own: Math.floor((table.index * count) / entries) };
-  const sizes = (isAdded(reading, 'nodes') ? rows.map((one) => one.node) : [node]).map((name) => ({
+  const sizes = (reading.has('with:nodes') ? rows.map((one) => one.node) : [node]).map((name) => ({
     name,
     n: tableOn(name).names.length,
   }));

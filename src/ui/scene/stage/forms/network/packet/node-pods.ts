@@ -2,7 +2,7 @@
 import { isSystemObject } from '../../../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../../../kube/types/pod.ts';
 import { addressOf } from '../../../../../trace/traffic/connection.ts';
-import type { FormReading } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { type FormPod, formPodOf, podKeyOf } from '../../parts/shapes.ts';
 import { syncedAtUs } from '../kernel-tables.ts';
 import type { PacketStep } from './packet-step.ts';
@@ -15,21 +15,21 @@ export interface BridgedPod extends FormPod {
   readonly isDeleted: boolean;
 }
 
-const podsAt = ({ trace }: FormReading, node: string, us: number): readonly Pod[] =>
+const podsAt = ({ trace }: Reading, node: string, us: number): readonly Pod[] =>
   trace
     .objectsAt(us, 'pods/')
     .map(({ object }) => object as Pod)
     .filter(({ spec }) => spec.nodeName === node && spec.hostNetwork !== true);
 
 /** Replicas are told apart by their addresses. */
-function bridged(pod: Pod, reading: FormReading, rank: number | undefined): BridgedPod {
+function bridged(pod: Pod, reading: Reading, rank: number | undefined): BridgedPod {
   const own = formPodOf(pod, reading);
   const name = own.name.startsWith(own.app) ? own.name : own.app;
   return { ...own, name, isSubject: false, address: pod.status?.podIP ?? '', rank, isDeleted: false };
 }
 
 /** `wanted` has Pod keys and addresses, the most important first. If it is empty, all the user's Pods are. */
-export function podsOn(reading: FormReading, node: string, wanted: readonly string[]): readonly BridgedPod[] {
+export function podsOn(reading: Reading, node: string, wanted: readonly string[]): readonly BridgedPod[] {
   return podsAt(reading, node, reading.us).flatMap((pod) => {
     const rank = wanted.findIndex((one) => one === podKeyOf(pod) || one === pod.status?.podIP);
     if (rank >= 0) return bridged(pod, reading, rank);
@@ -40,7 +40,7 @@ export function podsOn(reading: FormReading, node: string, wanted: readonly stri
 
 /** The Pods that stale rules still send the step's requests to. */
 export function deletedPodsOn(
-  reading: FormReading,
+  reading: Reading,
   node: string,
   { part, connection, stream }: PacketStep,
 ): readonly BridgedPod[] {

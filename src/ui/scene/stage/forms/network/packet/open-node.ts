@@ -15,7 +15,6 @@ import {
   word,
 } from '../../../shapes/basics.ts';
 import { nodeShape, nodeTarget, nodeTitle } from '../../../things/node.ts';
-import { isAdded, isHidden } from '../../form.ts';
 import { PACKET_COLOUR } from '../../parts/traffic.ts';
 import { podBlock, standsFor } from '../../parts/shapes.ts';
 import { CONNECTED, newPodOn } from './cni.ts';
@@ -28,7 +27,7 @@ import { servedBox } from './stream.ts';
 
 /** A step about the rules alone leaves out the network. */
 export const hasBridges = ({ step, reading }: Scene): boolean =>
-  step.connection !== undefined || !(isSync(step) || step.service || isHidden(reading, 'rules'));
+  step.connection !== undefined || !(isSync(step) || step.service || reading.has('hide:rules'));
 
 /** It is never on a packet's path. */
 function writerBox(scene: Scene, open: OpenNode): Child {
@@ -42,7 +41,7 @@ function writerBox(scene: Scene, open: OpenNode): Child {
     { node, writer, isWriterDown },
   ] = [scene, open];
   const isLit = isWriterDown || isSync(step) || step.subjects.includes(writer);
-  if (isHidden(reading, 'writer') || !(isLit || (!isStacked && kernelViewOf(scene, open) === 'rules')))
+  if (reading.has('hide:writer') || !(isLit || (!isStacked && kernelViewOf(scene, open) === 'rules')))
     return false;
   const name = step.part === 'policy' ? reading.t('packet.agent') : 'kube-proxy';
   const [ownInk, size] = isLit ? [INK, scale.subject] : [TONES.plain, scale.label];
@@ -96,7 +95,7 @@ function podBox(scene: Scene, open: OpenNode, pod: BridgedPod): Box {
   );
   const notes = [
     !step.connection && namespaces.size > 1 && code(pod.key.split('/')[1] ?? '', scale.label, TONES.plain),
-    (isUnready || step.subjects.includes('packet:ready')) && readinessBox(scene, pod.state === 'ready'),
+    (isUnready || step.views.includes('ready')) && readinessBox(scene, pod.state === 'ready'),
     servedBox(scene, pod),
   ];
   return isStacked ? centred({ gap: 2 }, ...notes, block) : row({ gap: scale.gap }, block, ...notes);
@@ -105,11 +104,11 @@ function podBox(scene: Scene, open: OpenNode, pod: BridgedPod): Box {
 function factBox(scene: Scene, open: OpenNode): Child {
   const {
     sketch: { scale },
-    step: { subjects, service },
+    step: { views, service },
   } = scene;
-  if (subjects.includes('packet:ready') && !service) return readinessBox(scene, open.isReady);
+  if (views.includes('ready') && !service) return readinessBox(scene, open.isReady);
   if (kernelViewOf(scene, open) === 'snat') return code(open.address, scale.subject, PACKET_COLOUR);
-  return subjects.includes('packet:node-ip') && code(open.address, scale.subject, TONES.plain);
+  return views.includes('node-ip') && code(open.address, scale.subject, TONES.plain);
 }
 
 interface Halves {
@@ -187,7 +186,7 @@ export function nodeBoxes(scene: Scene): readonly Box[] {
             {
               grow: 1,
               align: 'stretch',
-              gap: isSync(step) || isAdded(scene.reading, 'write') ? scale.subject : 0,
+              gap: isSync(step) || scene.reading.has('with:write') ? scale.subject : 0,
             },
             { ...pods, grow: 1, width: widthOf('pods') },
             kernel && { ...kernel, width: widthOf('kernel') },

@@ -1,4 +1,4 @@
-/** What a story step with a `packet:` subject shows: which motion, of which request, on which nodes. */
+/** What a step of the packet form shows: which motion, of which request, on which nodes. */
 import { isSystemObject } from '../../../../../../kube/relations/app.ts';
 import type { Service } from '../../../../../../kube/types/service.ts';
 import type { HopEvent } from '../../../../../../protocol/trace.ts';
@@ -27,7 +27,7 @@ export type Part = (typeof AT_REST | typeof OF_A_REQUEST)[number];
 
 export const isMode = (part: string | undefined): part is Mode => MODES.some((mode) => mode === part);
 
-type Source = Pick<StoryStep, 'event' | 'standUs' | 'subjects'>;
+type Source = Pick<StoryStep, 'event' | 'standUs'> & Pick<PacketStep, 'views' | 'subjects'>;
 
 export interface PacketStep {
   readonly part: Part;
@@ -43,10 +43,11 @@ export interface PacketStep {
   readonly service: ServicePortKey | undefined;
   /** The nodes that take part. The most important is first. */
   readonly nodes: readonly string[];
+  /** The first one chooses the motion. */
+  readonly views: readonly string[];
   readonly subjects: readonly string[];
 }
 
-const PREFIX = 'packet:';
 /** A request from outside that is younger than this may still be on its way. */
 const SETTLED_IN_US = 5_000;
 const CANDIDATES_MAX = 12;
@@ -132,17 +133,11 @@ function stepOfRequest(trace: TraceWindow, step: Source, part: Part) {
   };
 }
 
-/** The step's first `packet:` subject chooses the motion. */
-function partOf({ subjects = [] }: Source): Part | undefined {
-  const first = subjects.find((one) => one.startsWith(PREFIX));
-  return [...AT_REST, ...OF_A_REQUEST].find((part) => PREFIX + part === first);
-}
-
-/** Undefined if the step has no `packet:` subject, or the trace has no request for it. */
+/** Undefined if the trace has no request for the step. */
 export function packetStepOf(trace: TraceWindow, step: Source): PacketStep | undefined {
-  const { subjects = [] } = step;
-  const name = partOf(step);
-  const base = { us: step.standUs, subjects };
+  const { views, subjects } = step;
+  const [name] = views;
+  const base = { us: step.standUs, views, subjects };
   const podNodes = subjects.flatMap(
     (key) => (key.startsWith('pods/') && nodeOf(trace.objectAt(key, step.standUs)?.object)) || [],
   );

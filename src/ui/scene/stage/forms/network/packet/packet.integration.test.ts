@@ -3,15 +3,14 @@ import type { Action } from '../../../../../../protocol/action.ts';
 import type { Size } from '../../../../../diagram/geometry.ts';
 import { frameProblems, textsOf } from '../../../../../diagram/testing/frame-problems.ts';
 import { translatorFor } from '../../../../../kit/i18n.ts';
+import { parseSubjects } from '../../../../../lesson-state/parse-subjects.ts';
 import { openStoryHarness } from '../../../../../narration/story/testing/story-harness.ts';
 import { addressOf, type Connection } from '../../../../../trace/traffic/connection.ts';
 import { dnsAnswerOf } from '../../../../../trace/traffic/dns-answer.ts';
 import { topologyOf } from '../../../../cluster/model/topology.ts';
 import { drawingFrameOf } from '../../../layout/form-places.ts';
-import { Snapshot } from '../../../story/snapshot.ts';
 import { AREAS } from '../../../testing/story-problems.ts';
-import type { FormReading } from '../../form.ts';
-import { FORMS } from '../../read-form.ts';
+import { drawingOf, readingOf } from '../../read-form.ts';
 import { serviceTableAt } from '../kernel-tables.ts';
 import { type PacketStep, packetStepOf } from './packet-step.ts';
 import { PHASES, phasesAt } from './phases.ts';
@@ -53,25 +52,24 @@ function openCluster(preset = 'standard') {
     packetStepOf(trace, {
       standUs: trace.frontierUs,
       event: 0,
-      subjects,
+      views: parseSubjects(subjects).form?.keys ?? [],
+      subjects: parseSubjects(subjects).subjects,
     }) as PacketStep;
   const topology = topologyOf(roster, []);
-  const readingOf = (subjects: readonly string[], sinceUs = trace.frontierUs): FormReading => {
-    const [us, t] = [trace.frontierUs, translatorFor('en')];
-    return {
-      trace,
-      t,
-      topology,
-      key: '',
-      subjects,
-      sinceUs,
-      us,
-      cluster: new Snapshot(trace, us, [], new Set()),
-    };
-  };
-  const draw = (step: PacketStep, sinceUs?: number) => pictureOf(readingOf(step.subjects, sinceUs), step);
+  const contextOf = (sinceUs = trace.frontierUs) => ({
+    trace,
+    t: translatorFor('en'),
+    topology,
+    sinceUs,
+    us: trace.frontierUs,
+  });
+  const draw = (step: PacketStep, sinceUs?: number) =>
+    pictureOf(
+      readingOf(contextOf(sinceUs), { keys: step.views, flags: [], settings: {} }, step.subjects),
+      step,
+    );
   const frameOf = (subjects: string, area: Size) =>
-    drawingFrameOf(FORMS.packet(readingOf(subjects.split(' '))) ?? expect.unreachable(), area);
+    drawingFrameOf(drawingOf(contextOf(), parseSubjects(subjects.split(' '))) ?? expect.unreachable(), area);
   const expectShown = (subjects: string, text: string) => {
     for (const [name, area] of Object.entries(AREAS)) {
       const frame = frameOf(subjects, area);

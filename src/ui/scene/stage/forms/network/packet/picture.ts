@@ -7,7 +7,7 @@ import { CLIENTS } from '../../../../../trace/traffic/traffic-log.ts';
 import { partFaultOn } from '../../../../cluster/model/part-fault.ts';
 import { nodeView } from '../../../../cluster/model/pod-view.ts';
 import { type TracedRequest, tracedRequestsIn } from '../outcomes.ts';
-import { type FormReading, isHidden } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import {
   desiredRulesAt,
   policiesOf,
@@ -117,20 +117,20 @@ function policiesOn(trace: TraceWindow, step: PacketStep, node: string, pods: re
 
 /** A request, or a step about certain Pods, opens only their nodes, and a second one for comparison. */
 function nodesOf(
-  reading: FormReading,
+  reading: Reading,
   { part, nodes, connection, service, subjects }: PacketStep,
 ): readonly string[] {
   const names = reading.topology.machines.map(({ name }) => name);
   const named = subjects.flatMap((key) => /^(?:nodes|kernel|kube-proxy)\/([^~]+)$/.exec(key)?.[1] ?? []);
   const own = new Set([...nodes, ...named].filter((name) => names.includes(name)));
-  const isAboutPods = (part === 'network' || part === 'cni') && !service && !isHidden(reading, 'rules');
+  const isAboutPods = (part === 'network' || part === 'cni') && !service && !reading.has('hide:rules');
   const isLocal = connection ? !isMode(part) : isAboutPods && own.size > 0;
   const count = isLocal ? Math.min(NODES_MAX, Math.max(2, own.size)) : NODES_MAX;
   const shown = [...new Set([...own, ...names])].slice(0, count);
   return names.filter((name) => shown.includes(name));
 }
 
-export function pictureOf(reading: FormReading, step: PacketStep): PacketPicture {
+export function pictureOf(reading: Reading, step: PacketStep): PacketPicture {
   const { trace, sinceUs } = reading;
   const { part, connection, queries, stream, service, subjects } = step;
   const us = connection?.first.dueAtUs ?? step.us;

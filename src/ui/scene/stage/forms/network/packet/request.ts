@@ -17,7 +17,6 @@ import { addressOf, type Connection, type Outcome } from '../../../../../trace/t
 import { bold, centred, GROUND, icon, INK, noteBox, surface, TONES } from '../../../shapes/basics.ts';
 import { nodeId } from '../../../things/node.ts';
 import { podId } from '../../../things/pod.ts';
-import { isHidden } from '../../form.ts';
 import { PACKET_COLOUR } from '../../parts/traffic.ts';
 import { SECOND_IN_US, standsFor } from '../../parts/shapes.ts';
 import { type Capsule, capsuleBox, capsulesOf, requestCapsule } from './capsule.ts';
@@ -43,7 +42,7 @@ export function packetSizeOf(scene: Scene): Size {
   const shown = queries.at(-1) ?? connection;
   const boxes =
     shown && stream.length === 0 ? capsulesOf(scene, shown).map((one) => capsuleBox(one, scale)) : [];
-  if (isHidden(reading, 'source')) boxes.push(questionBox(scene, ''));
+  if (reading.has('hide:source')) boxes.push(questionBox(scene, ''));
   return {
     width: Math.max(0, ...boxes.map(({ width }) => width)),
     height: Math.max(scale.label, ...boxes.map(({ height }) => height)),

@@ -3,7 +3,7 @@ import { type Box, row } from '../../../../../diagram/box.ts';
 import { centreOf, type Rect } from '../../../../../diagram/geometry.ts';
 import type { Connection } from '../../../../../trace/traffic/connection.ts';
 import { isSevered } from '../../../../cluster/model/severed.ts';
-import { type FormReading, isHidden } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import type { Sketch } from '../../sketch.ts';
 import { isTranslated, type PacketStep } from './packet-step.ts';
 import type { Clock } from './phases.ts';
@@ -11,7 +11,7 @@ import type { OpenNode, PacketPicture, ShownRules } from './picture.ts';
 
 export interface Scene extends PacketPicture {
   readonly sketch: Sketch;
-  readonly reading: FormReading;
+  readonly reading: Reading;
   /** Each kernel is below its Pods, not beside them. */
   readonly isStacked: boolean;
   /** That of the Service. */
@@ -65,7 +65,7 @@ function viewOfRequest({ part, service }: PacketStep, connection: Connection, op
 }
 
 export function kernelViewOf({ step, reading }: Scene, open: OpenNode): KernelView {
-  if (isHidden(reading, 'rules')) return 'hidden';
+  if (reading.has('hide:rules')) return 'hidden';
   if (step.connection) return viewOfRequest(step, step.connection, open);
   if (step.part === 'cidr' || step.part === 'cni') return 'range';
   if (step.service && step.part !== 'policy') return 'rules';

@@ -1,5 +1,5 @@
 /** NetworkPolicies as a wall around a Pod, with one door for each ingress rule. */
-import { formatLabelSelector, matchesLabelSelector } from '../../../../../../kube/notation/labels.ts';
+import { formatLabelSelector } from '../../../../../../kube/notation/labels.ts';
 import type { NetworkPolicy, NetworkPolicyRule } from '../../../../../../kube/types/network.ts';
 import type { Pod } from '../../../../../../kube/types/pod.ts';
 import { column, row, SPACER } from '../../../../../diagram/box.ts';
@@ -13,7 +13,8 @@ import { podId } from '../../../things/pod.ts';
 import { recordPaint, recordTitle } from '../../../things/record.ts';
 import { plain } from '../../../views/fields.ts';
 import { shortLabels } from '../../../views/names.ts';
-import { type Form, type FormReading, isAdded } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { drawAsked } from '../../parts/traffic.ts';
 import {
   envelope,
@@ -27,6 +28,7 @@ import {
   statusBox,
 } from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../sketch.ts';
+import { policiesOf } from './selection.ts';
 
 const DOORS_MAX = 3;
 const CLIENTS_MAX = 2;
@@ -63,28 +65,7 @@ function doorOf({ from = [], ports = [] }: NetworkPolicyRule, t: Translate): Doo
   };
 }
 
-export function policiesOf(
-  { cluster }: Pick<FormReading, 'cluster'>,
-  { metadata: { namespace = '', labels } }: Pod,
-) {
-  return cluster.index
-    .list<NetworkPolicy>('networkpolicies.networking.k8s.io', namespace)
-    .filter(
-      ({ object: { spec } }) =>
-        (spec.policyTypes ?? ['Ingress']).includes('Ingress') &&
-        matchesLabelSelector(spec.podSelector, labels),
-    );
-}
-
-/** The keys of the Pods that accept only what a policy allows. */
-export const isolatedPodsOf = (cluster: FormReading['cluster'], policy: string): readonly string[] =>
-  cluster.index
-    .list<Pod>('pods', policy.split('/')[1])
-    .flatMap(({ key, object }) =>
-      policiesOf({ cluster }, object).some((one) => one.key === policy) ? key : [],
-    );
-
-function clientsOf(reading: FormReading, server: Pod, changedAtUs: number): readonly Client[] {
+function clientsOf(reading: Reading, server: Pod, changedAtUs: number): readonly Client[] {
   const { trace, us, cluster, subjects, key } = reading;
   const attempts = requestsUpTo(trace, us)
     .filter((hop) => hop.atUs > changedAtUs && !isDnsQuery(hop))
@@ -103,7 +84,7 @@ function clientsOf(reading: FormReading, server: Pod, changedAtUs: number): read
       label: label ? shortLabels(label.join('=')) : '',
       isNeighbour: pod.metadata.namespace === server.metadata.namespace,
       policies: policiesOf(reading, pod).map((one) => one.key),
-      isAsked: isAdded(reading, `request=${pod.metadata.name}`),
+      isAsked: reading.settings('with:request').includes(pod.metadata.name ?? ''),
       connects: attempt && attempt.outcome === 'answered',
     };
   });
@@ -199,7 +180,7 @@ function drawDoors(sketch: Sketch, doors: readonly Door[], t: Translate): void {
   }
 }
 
-export const policyForm: Form = (reading) => {
+export const policyForm = defineForm(declaration, (reading) => {
   const { key, cluster, t, trace, us } = reading;
   const server = cluster.index.get<Pod>(key);
   if (server === undefined) return undefined;
@@ -321,4 +302,4 @@ export const policyForm: Form = (reading) => {
     drawDoors(sketch, doors, t);
     for (const client of [...near, ...far]) drawAttempt(sketch, client, key, isWalled);
   };
-};
+});

@@ -23,7 +23,8 @@ import { podId } from '../../../things/pod.ts';
 import { recordId } from '../../../things/record.ts';
 import { plain } from '../../../views/fields.ts';
 import { nameOf } from '../../../views/names.ts';
-import { type Form, type FormReading, isAdded, isHidden } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { envelope, fieldRow, HIGHLIGHT, paper, podBlock, serviceBox, statusBox } from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../sketch.ts';
 import { type Attempt, type PortMapping, portMappingOf, type Server } from './port-mapping.ts';
@@ -77,16 +78,16 @@ function serverBox(server: Server, height: number, { scale, isNarrow }: Sketch, 
 
 /** Without endpoints, the rule rejects what it matches. */
 function ruleBox(
-  reading: FormReading,
+  reading: Reading,
   { port, servers, isTargetChanged }: PortMapping,
   colour: string,
   scale: Scale,
 ): Box {
   const { t } = reading;
   const { protocol = 'TCP' } = port;
-  const isPlain = isHidden(reading, 'targetPort');
+  const isPlain = reading.has('hide:targetPort');
   // A rule holds numbers, even if the Service names the port.
-  const numbers = isHidden(reading, 'rules')
+  const numbers = reading.has('hide:rules')
     ? '?'
     : [...new Set(servers.flatMap((one) => one.target ?? []))].join();
   const [name, value] = isPlain ? [t('form.ports.rewrite'), 'DNAT'] : ['targetPort', numbers];
@@ -135,7 +136,7 @@ function sentCard(attempt: Attempt, scale: Scale, t: Translate): Box {
 
 /** What a Pod declares, and the EndpointSlice if the step names it. */
 function recordsOf(
-  reading: FormReading,
+  reading: Reading,
   { service, port, servers: [server] }: PortMapping,
   colour: string,
   scale: Scale,
@@ -149,7 +150,7 @@ function recordsOf(
   });
   return [
     slice &&
-      (isHidden(reading, 'endpoints')
+      (reading.has('hide:endpoints')
         ? paper(
             { key: slice.key, kind: 'EndpointSlice', name: nameOf(slice.object), colour },
             scale,
@@ -160,7 +161,7 @@ function recordsOf(
       paper(
         { key: server.key, kind: 'Pod', name: server.name, colour },
         scale,
-        field('containerPort', declared.containerPort, isNamed || isAdded(reading, 'containerPort')),
+        field('containerPort', declared.containerPort, isNamed || reading.has('with:containerPort')),
         declared.name !== undefined && field(reading.t('form.ports.name'), declared.name, isNamed),
       ),
   ];
@@ -273,7 +274,7 @@ function drawNextPing(sketch: Sketch, client: string, address: string, t: Transl
   );
 }
 
-function arrangement(sketch: Sketch, reading: FormReading, mapping: PortMapping, colour: string): Box {
+function arrangement(sketch: Sketch, reading: Reading, mapping: PortMapping, colour: string): Box {
   const { scale, isNarrow } = sketch;
   const { subject, label, gap } = scale;
   const { key, t } = reading;
@@ -357,7 +358,7 @@ function arrangement(sketch: Sketch, reading: FormReading, mapping: PortMapping,
 }
 
 /** Where the rule and its port come from. */
-function drawSources(sketch: Sketch, reading: FormReading, mapping: PortMapping, colour: string): void {
+function drawSources(sketch: Sketch, reading: Reading, mapping: PortMapping, colour: string): void {
   const { scale } = sketch;
   const { key, subjects, t } = reading;
   const {
@@ -374,7 +375,7 @@ function drawSources(sketch: Sketch, reading: FormReading, mapping: PortMapping,
     word(t('form.ports.everyNode'), scale.label, 'var(--t2)'),
     dropOf(sketch, recordId(key), 'rule'),
   );
-  if (isAdded(reading, 'default'))
+  if (reading.has('with:default'))
     sketch.label(
       'default',
       remark(t('form.ports.default'), scale),
@@ -384,7 +385,7 @@ function drawSources(sketch: Sketch, reading: FormReading, mapping: PortMapping,
   if (first?.declared === undefined) return;
   const declares = dropOf(sketch, recordId(first.key), podId(first.key));
   sketch.wire('declares', declares, look);
-  if (isAdded(reading, 'containerPort')) {
+  if (reading.has('with:containerPort')) {
     const socket = sketch.rectOf(socketId(first.key, first.sockets[0]?.port));
     beside('declared', remark(t('form.ports.declares'), scale), declares);
     sketch.label(
@@ -395,7 +396,7 @@ function drawSources(sketch: Sketch, reading: FormReading, mapping: PortMapping,
     );
   }
   const slice = slicesOf(reading, service).find((one) => subjects.includes(one.key));
-  if (slice === undefined || isHidden(reading, 'endpoints')) return;
+  if (slice === undefined || reading.has('hide:endpoints')) return;
   const [record, pod] = [sketch.rectOf(recordId(slice.key)), sketch.rectOf(recordId(first.key))];
   const [{ x, y }, turn] = [centreOf(record), target.y - scale.subject * 2];
   const written = [
@@ -416,7 +417,7 @@ function drawSources(sketch: Sketch, reading: FormReading, mapping: PortMapping,
     );
 }
 
-export const portsForm: Form = (reading) => {
+export const portsForm = defineForm(declaration, (reading) => {
   const { key, cluster, t } = reading;
   const all = portMappingOf(reading);
   if (all === undefined) return undefined;
@@ -434,7 +435,7 @@ export const portsForm: Form = (reading) => {
     });
     for (const server of mapping.servers.filter(({ target }) => target !== undefined))
       sketch.wire(`cable:${server.key}`, cableOf(sketch, server), { colour: tint(colour, 0.45), width: 9 });
-    if (mapping.client && isAdded(reading, 'ping'))
+    if (mapping.client && reading.has('with:ping'))
       drawNextPing(sketch, mapping.client.key, all.service.spec.clusterIP ?? '', t);
     else if (mapping.client && !sketch.isNarrow && mapping.attempts[0]?.path !== 'rule')
       sketch.wire('idle', elbowBetween(sketch.rectOf(podId(mapping.client.key)), sketch.rectOf('slot')), {
@@ -444,4 +445,4 @@ export const portsForm: Form = (reading) => {
     if (!sketch.isNarrow) drawSources(sketch, reading, mapping, colour);
     for (const attempt of mapping.attempts) drawAttempt(sketch, attempt, mapping, t);
   };
-};
+});

@@ -9,7 +9,7 @@ import {
   requestsUpTo,
 } from '../../../../../trace/traffic/connection.ts';
 import { viewStateDetailOf } from '../../../../cluster/model/view-state-detail.ts';
-import { type FormReading, isAdded, isHidden } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { type FormPod, formPodOf, podKeyOf } from '../../parts/shapes.ts';
 import { addressOfPod, forwardedBy, neighboursOf, selects, slicesOf } from '../service.ts';
 
@@ -49,8 +49,8 @@ export interface PortMapping {
   readonly attempts: readonly Attempt[];
 }
 
-function serverOf(reading: FormReading, pod: Pod, node: string): Server {
-  const rules = isHidden(reading, 'rules') ? [] : (forwardedBy(reading, node) ?? []);
+function serverOf(reading: Reading, pod: Pod, node: string): Server {
+  const rules = reading.has('hide:rules') ? [] : (forwardedBy(reading, node) ?? []);
   const { trace, us } = reading;
   const address = addressOfPod(pod);
   const kernel = viewStateDetailOf(trace.viewStateAt(`kernel/${pod.spec.nodeName}`, us), 'node-kernel');
@@ -60,7 +60,7 @@ function serverOf(reading: FormReading, pod: Pod, node: string): Server {
   return {
     ...formPodOf(pod, reading),
     isSubject: false,
-    address: isHidden(reading, 'addresses') ? 'IP ?' : address,
+    address: reading.has('hide:addresses') ? 'IP ?' : address,
     // Port 0 stands for every port.
     sockets: [...ports].map((port) => ({ port, isOpen: listening.includes(port) || listening.includes(0) })),
     target: targets[0],
@@ -69,12 +69,12 @@ function serverOf(reading: FormReading, pod: Pod, node: string): Server {
 }
 
 function attemptsOf(
-  reading: FormReading,
+  reading: Reading,
   service: Service,
   port: ServicePort,
   pods: readonly Pod[],
 ): readonly Attempt[] {
-  if (isHidden(reading, 'addresses') || isHidden(reading, 'rules') || isAdded(reading, 'ping')) return [];
+  if (reading.has('hide:addresses') || reading.has('hide:rules') || reading.has('with:ping')) return [];
   const { trace, us, key } = reading;
   const keys = [key, ...slicesOf(reading, service).map((slice) => slice.key)];
   const changedAtUs = Math.max(...keys.map((one) => trace.objectAt(one, us)?.atUs ?? 0));
@@ -95,14 +95,14 @@ function attemptsOf(
   });
 }
 
-function wasRetargeted({ trace, key, us }: FormReading, { targetPort }: ServicePort): boolean {
+function wasRetargeted({ trace, key, us }: Reading, { targetPort }: ServicePort): boolean {
   const before = trace.objectAt(key, (trace.objectAt(key, us)?.atUs ?? us) - 1)?.object as
     | Service
     | undefined;
   return before !== undefined && before.spec.ports?.[0]?.targetPort !== targetPort;
 }
 
-export function portMappingOf(reading: FormReading): PortMapping | undefined {
+export function portMappingOf(reading: Reading): PortMapping | undefined {
   const { key, cluster, subjects } = reading;
   const service = cluster.index.get<Service>(key);
   const port = service?.spec.ports?.[0];

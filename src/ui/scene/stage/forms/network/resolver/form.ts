@@ -20,7 +20,8 @@ import {
   word,
 } from '../../../shapes/basics.ts';
 import { rungBox, RUNGS_MAX, toneOf, untriedRung } from '../dns/form.ts';
-import { type Form, type FormReading, isHidden, settingOf } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import {
   addonsAt,
   envelope,
@@ -114,7 +115,7 @@ function answerBox(rung: Rung, { label }: Scale, t: Translate): Box {
   return noteBox({ text: query?.rcode || t('form.dns.noAnswer'), tone: 'bad' }, label);
 }
 
-const serversOf = (reading: FormReading): readonly FormPod[] =>
+const serversOf = (reading: Reading): readonly FormPod[] =>
   addonsAt(reading, 'coredns').flatMap((part) => {
     const pod = reading.cluster.index.get<Pod>(cardOfPart(part));
     return pod && isPodActive(pod) ? { ...formPodOf(pod, reading), app: '', isSubject: false } : [];
@@ -158,11 +159,11 @@ function drawQuery(
     sketch.wire(`forwarded:${id}`, [point(rightOf(server), y), point(upstream.x, y)], look);
 }
 
-export const resolverForm: Form = (reading) => {
+export const resolverForm = defineForm(declaration, (reading) => {
   const { key, cluster, t, trace, us } = reading;
   const [found, pod] = [lookupAt(trace, us, key), cluster.index.get<Pod>(key)];
   if (found === null || pod === undefined) return undefined;
-  const lookup: Lookup = isHidden(reading, 'lookup')
+  const lookup: Lookup = reading.has('hide:lookup')
     ? { ...found, name: '', rungs: [], queryCount: 0, result: 'none' }
     : found;
   const [rungs, servers] = [rungsOf(lookup), serversOf(reading)];
@@ -232,7 +233,7 @@ export const resolverForm: Form = (reading) => {
       podBlock({ ...formPodOf(pod, reading), isSubject: false }, scale, '', { height: subject * 4.5 }),
       confBox(lookup, scale, t),
     );
-    const next = settingOf(reading, 'name');
+    const next = reading.setting('with:name');
     const dots = next ? nextBox(next, scale, t) : lookup.name !== '' && dotsBox(lookup, scale, t);
     const coredns = { id: 'coredns', isBroken: servers.length === 0 };
     if (isNarrow) {
@@ -266,4 +267,4 @@ export const resolverForm: Form = (reading) => {
     for (const [i, rung] of tried.entries())
       drawQuery(sketch, rung, spanOf(i, tried.length), `rung:${rungs.indexOf(rung)}`, perName);
   };
-};
+});

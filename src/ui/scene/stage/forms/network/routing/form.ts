@@ -31,7 +31,8 @@ import {
 } from '../../../shapes/basics.ts';
 import { recordId } from '../../../things/record.ts';
 import { plain } from '../../../views/fields.ts';
-import { type Form, type FormReading, isAdded, isHidden, settingOf } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { proxyOf, ROUTES } from '../gateway-routes.ts';
 import { recentRequestsOf, resultOf } from '../../parts/requests.ts';
 import {
@@ -75,7 +76,7 @@ interface Backend {
 }
 
 /** The Pods of the matched rule, and those among the subjects that get nothing. */
-function backendsOf(reading: FormReading, { rules, latest, counts }: IngressDetail): readonly Backend[] {
+function backendsOf(reading: Reading, { rules, latest, counts }: IngressDetail): readonly Backend[] {
   const rule = rules.find(({ id }) => id === latest?.rule);
   return reading.cluster.index
     .list<Pod>('pods')
@@ -85,7 +86,7 @@ function backendsOf(reading: FormReading, { rules, latest, counts }: IngressDeta
       if (!isPodActive(object) || (own === undefined && !reading.subjects.includes(key))) return [];
       return {
         pod: { ...formPodOf(object, reading), isSubject: false },
-        isAsked: settingOf(reading, 'weight') !== undefined,
+        isAsked: reading.setting('with:weight') !== undefined,
         share: own ? own.share / own.addresses.length : 0,
         count: counts[endpointCountKey(rule?.id ?? '', own?.name ?? '', address)] ?? 0,
       };
@@ -103,13 +104,13 @@ function backendsOf(reading: FormReading, { rules, latest, counts }: IngressDeta
 const line = (name: string, value: string, scale: Scale): Box =>
   row({ gap: scale.gap }, word(name, scale.label, 'var(--t2)'), code(elide(value, 18), scale.label));
 
-function requestBox(reading: FormReading, { rules, latest }: IngressDetail, scale: Scale): readonly Child[] {
+function requestBox(reading: Reading, { rules, latest }: IngressDetail, scale: Scale): readonly Child[] {
   const { trace, us, t } = reading;
-  const hasLayers = isAdded(reading, 'layers');
+  const hasLayers = reading.has('with:layers');
   const clients = clientsAt(trace, us);
   const address = hostAndPort(clients?.url ?? '');
   const {
-    host = clients?.host ?? settingOf(reading, 'host') ?? '',
+    host = clients?.host ?? reading.setting('with:host') ?? '',
     method = 'GET',
     path = '/',
     headers = [],
@@ -157,7 +158,7 @@ const ruleBox = ({ host, path, conditions, backends }: IngressRule, isMatched: b
   );
 
 /** A missing controller leaves a dashed place. */
-function controllerBox(reading: FormReading, { rules, latest }: IngressDetail, scale: Scale): Box {
+function controllerBox(reading: Reading, { rules, latest }: IngressDetail, scale: Scale): Box {
   const { t } = reading;
   const [part] = addonsAt(reading, 'ingress');
   const shown = rules
@@ -165,7 +166,7 @@ function controllerBox(reading: FormReading, { rules, latest }: IngressDetail, s
     .slice(0, RULES_MAX);
   const name = t(shown[0]?.source.startsWith(ROUTES) ? 'form.routing.proxy' : 'form.routing.controller');
   if (part === undefined) {
-    const [isOpen, url] = [isHidden(reading, 'controller'), clientsAt(reading.trace, reading.us)?.url];
+    const [isOpen, url] = [reading.has('hide:controller'), clientsAt(reading.trace, reading.us)?.url];
     const paint = surface('none', {
       stroke: isOpen ? QUIET : TONES.bad,
       strokeWidth: 2.5,
@@ -206,7 +207,7 @@ function controllerBox(reading: FormReading, { rules, latest }: IngressDetail, s
   );
 }
 
-function addressField({ status }: Ingress, reading: FormReading): Field {
+function addressField({ status }: Ingress, reading: Reading): Field {
   const { ip, hostname = ip } = status?.loadBalancer?.ingress?.[0] ?? {};
   if (hostname !== undefined) return plain('ADDRESS', hostname);
   // A running controller takes up to a minute to publish it.
@@ -215,7 +216,7 @@ function addressField({ status }: Ingress, reading: FormReading): Field {
 }
 
 /** The first rule of an Ingress, and the address that a controller has given it. */
-function ruleFields(ingress: Ingress, reading: FormReading): readonly Field[] {
+function ruleFields(ingress: Ingress, reading: Reading): readonly Field[] {
   const [rule] = ingress.spec?.rules ?? [];
   return [
     plain('host', rule?.host ?? '*'),
@@ -224,10 +225,12 @@ function ruleFields(ingress: Ingress, reading: FormReading): readonly Field[] {
   ];
 }
 
+const MARKABLE = ['host', 'Service', 'ADDRESS', 'canary-weight'] as const;
+
 const isRecord = (key: string): boolean => key.startsWith('ingresses.') || key.startsWith(ROUTES);
 
 /** The Ingresses and HTTPRoutes among the subjects. One that has been deleted is dashed. */
-function recordsOf(reading: FormReading, scale: Scale): readonly Box[] {
+function recordsOf(reading: Reading, scale: Scale): readonly Box[] {
   const { trace, us, subjects, cluster, t } = reading;
   return subjects.filter(isRecord).flatMap((key) => {
     const object = lastVersionOf(trace, key, us);
@@ -235,7 +238,7 @@ function recordsOf(reading: FormReading, scale: Scale): readonly Box[] {
     const [isAbsent, weight] = [cluster.index.get(key) === undefined, object.metadata.annotations?.[WEIGHT]];
     const kind = key.startsWith(ROUTES) ? 'HTTPRoute' : 'Ingress';
     const fields = [
-      ...(isAdded(reading, 'rules') && kind === 'Ingress' ? ruleFields(object, reading) : []),
+      ...(reading.has('with:rules') && kind === 'Ingress' ? ruleFields(object, reading) : []),
       ...(weight ? [{ ...plain('canary-weight', weight), look: 'stamp' as const }] : []),
     ];
     const small = { ...scale, subject: Math.min(20, scale.subject) };
@@ -244,7 +247,9 @@ function recordsOf(reading: FormReading, scale: Scale): readonly Box[] {
       small,
       ...(isAbsent ? [plain('', t('stage.gone'))] : fields).map((field) => ({
         ...fieldRow(field, INK, small),
-        ...(isAdded(reading, field.name) && { paint: HIGHLIGHT }),
+        ...(MARKABLE.some((name) => name === field.name && reading.has(`with:${name}`)) && {
+          paint: HIGHLIGHT,
+        }),
       })),
     );
     return isAbsent ? { ...record, target: standsFor(key) } : record;
@@ -252,8 +257,8 @@ function recordsOf(reading: FormReading, scale: Scale): readonly Box[] {
 }
 
 /** The canary Ingress that a question supposes. */
-function plannedCanary(reading: FormReading, scale: Scale): readonly Box[] {
-  const weight = settingOf(reading, 'weight');
+function plannedCanary(reading: Reading, scale: Scale): readonly Box[] {
+  const weight = reading.setting('with:weight');
   if (weight === undefined) return [];
   const small = { ...scale, subject: Math.min(20, scale.subject) };
   return [
@@ -269,7 +274,7 @@ function backendBox(
   { pod, count, isAsked }: Backend,
   rows: number,
   { scale, isNarrow }: Sketch,
-  { t }: FormReading,
+  { t }: Reading,
 ): Box {
   return column(
     { id: `backend:${pod.key}`, gap: scale.gap, justify: 'centre' },
@@ -323,12 +328,7 @@ function drawPipes(
   }
 }
 
-function drawRecords(
-  sketch: Sketch,
-  reading: FormReading,
-  records: readonly Box[],
-  controller: string,
-): void {
+function drawRecords(sketch: Sketch, reading: Reading, records: readonly Box[], controller: string): void {
   const { scale } = sketch;
   const at = sketch.rectOf(controller);
   const above = sketch.place(
@@ -350,7 +350,7 @@ function drawRecords(
   }
 }
 
-export const routingForm: Form = (reading) => {
+export const routingForm = defineForm(declaration, (reading) => {
   const { t, subjects } = reading;
   const detail = proxyOf(reading) ?? NO_CONTROLLER;
   if (detail.latest === null && !subjects.some(isRecord)) return undefined;
@@ -368,7 +368,7 @@ export const routingForm: Form = (reading) => {
     const result = request && { ...statusBox(resultOf(request, t), scale), cue: 0.7 };
     const clients = clientsPanel(sketch, t, ...requestBox(reading, detail, scale), result);
     const records = [...recordsOf(reading, scale), ...plannedCanary(reading, scale)];
-    const hasRules = isAdded(reading, 'rules');
+    const hasRules = reading.has('with:rules');
     const drop = row({ height: scale.subject * Math.min(records.length, 1) * (hasRules ? 9 : 3) });
     const gap = (width: number) => lane(scale.subject * width);
     // Users are on the right, as in the whole cluster.
@@ -393,4 +393,4 @@ export const routingForm: Form = (reading) => {
     drawPipes(sketch, backends, id, drawInlet(sketch, sketch.rectOf(id), request));
     if (!isNarrow && records.length > 0) drawRecords(sketch, reading, records, id);
   };
-};
+});

@@ -5,7 +5,7 @@ import { lastVersionOf } from '../../../../cluster/model/subjects.ts';
 import { SECOND_IN_US, type Span, type TimeStrip, versionsOf } from '../../../time/strip.ts';
 import { timeStripOf } from '../../../time/read-strip.ts';
 import { elide } from '../../../../../diagram/measure-text.ts';
-import type { FormReading } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import type { PodOnNode } from '../../parts/pod-on-node.ts';
 
 /** The kubelet's view state has only the start of a file. */
@@ -24,29 +24,29 @@ export interface ConfigUse {
   readonly instantsUs: readonly number[];
 }
 
-const dataAt = ({ trace }: FormReading, source: string, us: number) =>
+const dataAt = ({ trace }: Reading, source: string, us: number) =>
   (trace.objectAt(source, us)?.object as ConfigMap | undefined)?.data;
 
 export const storedValueAt = (
-  reading: FormReading,
+  reading: Reading,
   { source, entry }: Pick<ConfigUse, 'source' | 'entry'>,
   us: number,
 ): string | undefined => dataAt(reading, source, us)?.[entry]?.slice(0, VALUE_LENGTH_MAX);
 
 /** Even if the ConfigMap has been deleted since. */
-export const latestValueOf = ({ trace, us }: FormReading, { source, entry }: ConfigUse): string | undefined =>
+export const latestValueOf = ({ trace, us }: Reading, { source, entry }: ConfigUse): string | undefined =>
   (lastVersionOf(trace, source, us) as ConfigMap | undefined)?.data?.[entry]?.slice(0, VALUE_LENGTH_MAX);
 
 const sourceKey = ({ pod }: PodOnNode, name = '') => `configmaps/${pod.metadata.namespace}/${name}`;
 
-const creationsOf = ({ trace }: FormReading, { runtime, pod, main }: PodOnNode): readonly number[] =>
+const creationsOf = ({ trace }: Reading, { runtime, pod, main }: PodOnNode): readonly number[] =>
   trace
     .phasesOf(runtime)
     .flatMap(({ subject, to, atUs }) =>
       subject === `${keyOf(pod)}/${main.name}` && to === 'Created' ? atUs : [],
     );
 
-function variableOf(reading: FormReading, own: PodOnNode): ConfigUse | undefined {
+function variableOf(reading: Reading, own: PodOnNode): ConfigUse | undefined {
   const { env = [], envFrom = [] } = own.main;
   const named = env.find(({ valueFrom }) => valueFrom?.configMapKeyRef);
   const keyRef = named?.valueFrom?.configMapKeyRef;
@@ -62,7 +62,7 @@ function variableOf(reading: FormReading, own: PodOnNode): ConfigUse | undefined
   return { kind: 'variable', place: `$${named?.name ?? prefix + entry}`, source, entry, valueAt, instantsUs };
 }
 
-function fileOf(reading: FormReading, own: PodOnNode): ConfigUse | undefined {
+function fileOf(reading: Reading, own: PodOnNode): ConfigUse | undefined {
   const volumeOf = (name: string) =>
     own.pod.spec.volumes?.find((one) => one.name === name)?.configMap as
       | { readonly name?: string; readonly items?: readonly { key: string; path: string }[] }
@@ -89,11 +89,11 @@ function fileOf(reading: FormReading, own: PodOnNode): ConfigUse | undefined {
 }
 
 /** Its first file and its first variable. */
-export const configUsesOf = (reading: FormReading, own: PodOnNode): readonly ConfigUse[] =>
+export const configUsesOf = (reading: Reading, own: PodOnNode): readonly ConfigUse[] =>
   [fileOf(reading, own), variableOf(reading, own)].filter((use) => use !== undefined);
 
 /** One span for each value. A copy waits while it differs from the ConfigMap. */
-function spansOf(reading: FormReading, use: ConfigUse, valueAt: ConfigUse['valueAt']): readonly Span[] {
+function spansOf(reading: Reading, use: ConfigUse, valueAt: ConfigUse['valueAt']): readonly Span[] {
   const { us, t } = reading;
   const writes = versionsOf(reading, use.source).map(({ atUs }) => atUs);
   const changes = [...writes, ...use.instantsUs]
@@ -115,7 +115,7 @@ function spansOf(reading: FormReading, use: ConfigUse, valueAt: ConfigUse['value
   });
 }
 
-export function configStripOf(reading: FormReading, uses: readonly ConfigUse[]): TimeStrip | undefined {
+export function configStripOf(reading: Reading, uses: readonly ConfigUse[]): TimeStrip | undefined {
   const [[first], strip] = [uses, timeStripOf(reading, reading.key)];
   if (first === undefined || strip === undefined) return undefined;
   const lanes = [

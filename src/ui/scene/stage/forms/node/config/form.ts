@@ -18,7 +18,8 @@ import {
 import { valueBox } from '../../../shapes/record.ts';
 import { recordId } from '../../../things/record.ts';
 import { plain } from '../../../views/fields.ts';
-import { type Form, type FormReading, isHidden } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { panel, paper, statusBox } from '../../parts/shapes.ts';
 import type { Sketch } from '../../sketch.ts';
@@ -42,11 +43,11 @@ interface Copy extends ConfigUse {
   readonly state: 'hidden' | 'absent' | 'current' | 'new' | 'old';
 }
 
-function copyOf(reading: FormReading, { key }: PodOnNode, use: ConfigUse): Copy {
+function copyOf(reading: Reading, { key }: PodOnNode, use: ConfigUse): Copy {
   const { us, sinceUs } = reading;
   const value = use.valueAt(us);
   const own = { ...use, value, id: `copy:${key}:${use.kind}` };
-  if (isHidden(reading, use.kind)) return { ...own, state: 'hidden', value: '?' };
+  if (reading.has(`hide:${use.kind}`)) return { ...own, state: 'hidden', value: '?' };
   if (value === undefined) return { ...own, state: 'absent' };
   if (value !== latestValueOf(reading, use)) return { ...own, state: 'old' };
   return { ...own, state: use.valueAt(sinceUs) === value ? 'current' : 'new' };
@@ -60,7 +61,7 @@ const valueScale = (value: string, scale: Scale, factor: number): Scale => ({
 });
 
 function copyBox(
-  { t }: FormReading,
+  { t }: Reading,
   { id, kind, place, value, state }: Copy,
   colour: string,
   { scale, isNarrow }: Sketch,
@@ -91,7 +92,7 @@ function copyBox(
   );
 }
 
-function sourceBox(reading: FormReading, use: ConfigUse, colour: string, { scale, isNarrow }: Sketch): Box {
+function sourceBox(reading: Reading, use: ConfigUse, colour: string, { scale, isNarrow }: Sketch): Box {
   const [value, before] = [reading.us, reading.sinceUs].map((us) => storedValueAt(reading, use, us));
   const isAbsent = reading.trace.objectAt(use.source, reading.us) === undefined;
   const field = {
@@ -124,7 +125,7 @@ function sourceBox(reading: FormReading, use: ConfigUse, colour: string, { scale
 }
 
 function arrowOf(
-  reading: FormReading,
+  reading: Reading,
   copy: Copy,
   colour: string,
   { scale, isNarrow }: Sketch,
@@ -155,7 +156,7 @@ function arrowOf(
 }
 
 /** Only a Secret that the step names is decoded. */
-function secretBox({ subjects, cluster, t }: FormReading, { scale, isNarrow }: Sketch): Box | undefined {
+function secretBox({ subjects, cluster, t }: Reading, { scale, isNarrow }: Sketch): Box | undefined {
   const key = subjects.find((one) => one.startsWith('secrets/')) ?? '';
   const [name, encoded] = Object.entries(cluster.index.get<Secret>(key)?.data ?? {})[0] ?? [];
   if (name === undefined || encoded === undefined) return undefined;
@@ -177,7 +178,7 @@ function secretBox({ subjects, cluster, t }: FormReading, { scale, isNarrow }: S
   );
 }
 
-export const configForm: Form = (reading) => {
+export const configForm = defineForm(declaration, (reading) => {
   const { t } = reading;
   const own = podOnNode(reading);
   const [first] = own ? configUsesOf(reading, own) : [];
@@ -222,4 +223,4 @@ export const configForm: Form = (reading) => {
     if (secret)
       drawArrow(sketch, 'secret', 'decoded', { colour: REQUEST_COLOUR, verb: 'base64 -d', turn: ONLY_TURN });
   };
-};
+});

@@ -22,7 +22,8 @@ import { viewStateDetailOf } from '../../../../cluster/model/view-state-detail.t
 import { bold, centred, icon, INK, GROUND, surface, tint, TONES, word } from '../../../shapes/basics.ts';
 import { nodeShape, nodeTitle } from '../../../things/node.ts';
 import { statusField } from '../../../views/fields.ts';
-import { type Form, type FormReading, isAdded } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { drawGrowth, drawLevel, drawTank, drawThreshold } from '../../parts/gauge.ts';
 import {
   type FormPod,
@@ -72,7 +73,7 @@ function demandOf({ command = [], args = [] }: Container): number {
 const qosClassOf = (pod: Pod): string => pod.status?.qosClass ?? '';
 const statusOf = (pod: Pod): string => statusField(pod)?.value ?? '';
 
-function gaugesOf(reading: FormReading, node: string, kubelet: KubeletDetail): readonly Gauge[] {
+function gaugesOf(reading: Reading, node: string, kubelet: KubeletDetail): readonly Gauge[] {
   const { trace, us, cluster, topology } = reading;
   const runtime = topology.machines.find(({ name }) => name === node)?.runtime ?? '';
   const containerOf = (pod: Pod, name: string) =>
@@ -122,12 +123,9 @@ function gaugesOf(reading: FormReading, node: string, kubelet: KubeletDetail): r
 }
 
 /** The Pod that a task is about to create, from `with:next=NAME,NEED,REQUEST,LIMIT`. */
-function plannedOf({ subjects, t }: FormReading): readonly Gauge[] {
-  const [name, ...amounts] =
-    subjects
-      .find((one) => one.startsWith('with:next='))
-      ?.split(/[=,]/)
-      .slice(1) ?? [];
+function plannedOf(reading: Reading): readonly Gauge[] {
+  const { t } = reading;
+  const [name, ...amounts] = reading.setting('with:next')?.split(',') ?? [];
   if (name === undefined) return [];
   const [demand = 0, request = 0, limit = 0] = amounts.map((amount) =>
     quantityError(amount) ? 0 : valueOf(amount),
@@ -339,7 +337,7 @@ function drawNode(
 const isRelieved = (gauges: readonly Gauge[], { memoryCapacityInBytes }: KubeletDetail): boolean =>
   gauges.reduce((sum, { used }) => sum + used, 0) < memoryCapacityInBytes / 2;
 
-export const memoryForm: Form = (reading) => {
+export const memoryForm = defineForm(declaration, (reading) => {
   const { key, trace, us, t } = reading;
   const node = key.slice('nodes/'.length);
   const kubelet = viewStateDetailOf(trace.viewStateAt(`kubelet/${node}`, us), 'kubelet');
@@ -378,7 +376,7 @@ export const memoryForm: Form = (reading) => {
     );
     for (const [i, gauge] of gauges.entries()) drawGauge(sketch, gauge, slots[i] as Rect, top, t);
     drawLines(sketch, gauges, slots, top, t);
-    if (isAdded(reading, 'growth') && slots[0] && gauges[0])
+    if (reading.has('with:growth') && slots[0] && gauges[0])
       drawGrowth(
         sketch,
         { ...slots[0], y: y + height * 0.08, height: height * Math.max(0.2, 0.91 - gauges[0].demand / top) },
@@ -387,4 +385,4 @@ export const memoryForm: Form = (reading) => {
     if (!isNarrow)
       drawNode(sketch, all, kubelet, rect(rightOf(area) - nodeWidth * 0.76, y, nodeWidth * 0.44, height), t);
   };
-};
+});

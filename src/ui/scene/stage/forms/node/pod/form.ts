@@ -27,7 +27,9 @@ import { trailLabel } from '../../../shapes/trail-label.ts';
 import { nodeShape, nodeTitle } from '../../../things/node.ts';
 import { blockLook, openPodShape } from '../../../things/pod.ts';
 import { nameOf } from '../../../views/names.ts';
-import { type Form, type FormReading, isAdded, isHidden } from '../../form.ts';
+import type { Form } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { drawExpectedRun, drawLifetimes } from './lifetimes.ts';
 import { restartsForm } from './restarts.ts';
@@ -121,8 +123,8 @@ function memberBox(
 }
 
 /** For what the containers share, when the step is about that. */
-const emphasisOf = (reading: FormReading): BoxOptions =>
-  isAdded(reading, 'localhost')
+const emphasisOf = (reading: Reading): BoxOptions =>
+  reading.has('with:localhost')
     ? {
         paint: surface(tint('var(--barrier)', 0.14), {
           stroke: 'var(--barrier)',
@@ -135,14 +137,14 @@ const emphasisOf = (reading: FormReading): BoxOptions =>
 const isBeingDeleted = ({ metadata }: Pod, isGone: boolean): boolean =>
   metadata.deletionTimestamp !== undefined && !isGone;
 
-const containersForm: Form = (reading) => {
+const containersForm: Form<Reading> = (reading) => {
   const { key, trace, us, t, cluster } = reading;
   const pod = lastVersionOf(trace, key, us) as Pod | undefined;
   const node = pod?.spec.nodeName;
   if (pod === undefined || node === undefined) return undefined;
   const history = pickPod(podHistories(trace, `kubelet/${node}`, us), [key], us);
   const samples = (history ?? []).filter(({ atUs }) => atUs <= us);
-  const [isBare, isGone] = [isHidden(reading, 'states'), samples.at(-1)?.presence === 'gone'];
+  const [isBare, isGone] = [reading.has('hide:states'), samples.at(-1)?.presence === 'gone'];
   const isStopping = isBeingDeleted(pod, isGone);
   const own = history && sampleAt(history, us).row;
   const statuses = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])];
@@ -215,7 +217,7 @@ const containersForm: Form = (reading) => {
       );
     const arrow = (from: Member | undefined, to: Member) => {
       const isCalled =
-        !isNarrow && isAdded(reading, 'localhost') && from?.kind === 'sidecar' && to.kind === 'app';
+        !isNarrow && reading.has('with:localhost') && from?.kind === 'sidecar' && to.kind === 'app';
       return centred(
         { padding: [0, isNarrow ? 0 : scale.gap] },
         row({ height: scale.subject * 1.5 }),
@@ -266,7 +268,7 @@ const containersForm: Form = (reading) => {
       us,
       t,
     );
-    if (isAdded(reading, 'duration'))
+    if (reading.has('with:duration'))
       drawExpectedRun(
         sketch,
         members.map(({ spec }) => spec),
@@ -297,4 +299,4 @@ const containersForm: Form = (reading) => {
   };
 };
 
-export const openPodForm: Form = (reading) => restartsForm(reading) ?? containersForm(reading);
+export const podForm = defineForm(declaration, (reading) => restartsForm(reading) ?? containersForm(reading));

@@ -21,7 +21,8 @@ import { openPodShape, podId } from '../../../things/pod.ts';
 import { timeStripOf } from '../../../time/read-strip.ts';
 import type { TimeStrip } from '../../../time/strip.ts';
 import { plain, specOf } from '../../../views/fields.ts';
-import { type Form, type FormReading, isAdded, isHidden } from '../../form.ts';
+import type { Form } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import {
   fieldRow,
@@ -75,7 +76,7 @@ function backoffBox(backoffInUs: number, { label, subject }: Scale, unit: string
   );
 }
 
-function kubeletBox(reading: FormReading, own: PodOnNode, { scale, isNarrow }: Sketch): Box {
+function kubeletBox(reading: Reading, own: PodOnNode, { scale, isNarrow }: Sketch): Box {
   const { backoffInUs } = own.row?.containers[0] ?? {};
   return panel(
     {
@@ -94,7 +95,7 @@ function kubeletBox(reading: FormReading, own: PodOnNode, { scale, isNarrow }: S
   );
 }
 
-function podBox(reading: FormReading, own: PodOnNode, isBare: boolean, sketch: Sketch): Box {
+function podBox(reading: Reading, own: PodOnNode, isBare: boolean, sketch: Sketch): Box {
   const [{ t }, { scale, isNarrow }] = [reading, sketch];
   const { restarts, ...now } = containerStateOf(own, reading);
   const [isGone, name] = [isDeleted(own), elide(own.main.name, 8)];
@@ -112,7 +113,7 @@ function podBox(reading: FormReading, own: PodOnNode, isBare: boolean, sketch: S
   const ip = own.samples.findLast((sample) => sample.row.ip)?.row.ip ?? '';
   const status = isGone ? ({ text: t('stage.gone'), tone: 'bad' } as const) : statusOf(own);
   const policy =
-    !isHidden(reading, 'policy') &&
+    !reading.has('hide:policy') &&
     row(
       { gap: scale.gap },
       word('restartPolicy', scale.label, 'var(--t2)'),
@@ -143,7 +144,7 @@ function podBox(reading: FormReading, own: PodOnNode, isBare: boolean, sketch: S
 }
 
 /** The Pod's own lane is unbroken above the gaps in its container's. */
-function stripOf(reading: FormReading, { name }: PodOnNode): TimeStrip | undefined {
+function stripOf(reading: Reading, { name }: PodOnNode): TimeStrip | undefined {
   const strip = timeStripOf(reading, reading.key);
   if (strip === undefined) return undefined;
   const span = { kind: 'run', fromUs: strip.startUs, toUs: reading.us, texts: [name] } as const;
@@ -151,7 +152,7 @@ function stripOf(reading: FormReading, { name }: PodOnNode): TimeStrip | undefin
 }
 
 function controllerBox(
-  { t, cluster }: FormReading,
+  { t, cluster }: Reading,
   own: PodOnNode,
   hasReplaced: boolean,
   { scale, isNarrow }: Sketch,
@@ -188,11 +189,11 @@ function controllerBox(
  * For a Pod whose only container has been restarted, or a step that asks for it. Once it is deleted, another Pod
  * among the subjects is its replacement.
  */
-export const restartsForm: Form = (reading) => {
+export const restartsForm: Form<Reading> = (reading) => {
   const { t } = reading;
   const own = podOnNode(reading);
   const { restarts = 0 } = own?.row?.containers.length === 1 ? (own.row.containers[0] ?? {}) : {};
-  if (!own?.node || (restarts === 0 && !isAdded(reading, 'restarts'))) return undefined;
+  if (!own?.node || (restarts === 0 && !reading.has('with:restarts'))) return undefined;
   const [next] = isDeleted(own) ? otherPodsOf(reading) : [];
   const strip = next ? undefined : stripOf(reading, own);
   const before = podOnNode({ ...reading, us: reading.sinceUs })?.row?.containers[0]?.restarts ?? 0;
@@ -210,7 +211,7 @@ export const restartsForm: Form = (reading) => {
         sketch,
         { gap: scale.padding * (isNarrow ? 1 : 2) },
         side(kubeletBox(reading, own, sketch), podBox(reading, own, false, sketch), 1),
-        side(controller, next && podBox(reading, next, isHidden(reading, 'restarts'), sketch), next ? 1 : 0),
+        side(controller, next && podBox(reading, next, reading.has('hide:restarts'), sketch), next ? 1 : 0),
       ),
       strip,
     );
@@ -228,7 +229,7 @@ export const restartsForm: Form = (reading) => {
         at: 0.2,
         isDotted: true,
       });
-    else if (restarts > 0 && !isHidden(reading, 'restarter'))
+    else if (restarts > 0 && !reading.has('hide:restarter'))
       drawArrow(sketch, kubelet, podId(own.key), {
         colour: CRI,
         verb: t(restarts > before ? 'form.restart.restarts' : 'form.restart.restarted'),

@@ -37,7 +37,8 @@ import {
 import { nodeId } from '../../../things/node.ts';
 import { podId } from '../../../things/pod.ts';
 import { recordId, recordPaint } from '../../../things/record.ts';
-import { type Form, type FormReading, isHidden, settingOf } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { drawAsked } from '../../parts/traffic.ts';
 import {
   envelope,
@@ -110,7 +111,7 @@ function checkOf(pod: Pod, t: Translate): string {
     : '';
 }
 
-const failureOf = ({ trace, us }: FormReading, { metadata }: Pod): string =>
+const failureOf = ({ trace, us }: Reading, { metadata }: Pod): string =>
   trace
     .objectsAt(us, `events/${metadata.namespace}/${metadata.name}.`)
     .flatMap(
@@ -162,7 +163,7 @@ function thresholdOf({ spec }: Pod): number {
   return (readinessProbe ?? livenessProbe)?.failureThreshold ?? 3;
 }
 
-function rowOf(reading: FormReading, pod: Pod, fromUs: number, endpoints: readonly string[]): Row {
+function rowOf(reading: Reading, pod: Pod, fromUs: number, endpoints: readonly string[]): Row {
   const { trace, us, t } = reading;
   const [key, node = '', name = ''] = [podKeyOf(pod), pod.spec.nodeName, pod.spec.containers[0]?.name];
   const samples = (pickPod(podHistories(trace, `kubelet/${node}`, us), [key], us) ?? []).filter(
@@ -189,8 +190,8 @@ function rowOf(reading: FormReading, pod: Pod, fromUs: number, endpoints: readon
       periodInUs,
       ticks: probeTicks(samples, name, kind, { fromUs, toUs: us }),
     })),
-    note: isHidden(reading, 'restarts') ? '' : t('form.restarts', { count: restartsOf(samples.length - 1) }),
-    restartsAtUs: (isHidden(reading, 'restarts') ? [] : samples).flatMap(({ atUs }, i) =>
+    note: reading.has('hide:restarts') ? '' : t('form.restarts', { count: restartsOf(samples.length - 1) }),
+    restartsAtUs: (reading.has('hide:restarts') ? [] : samples).flatMap(({ atUs }, i) =>
       i > 0 && restartsOf(i) > restartsOf(i - 1) ? atUs : [],
     ),
     ...responsesOfPod(trace, key, us - TRAFFIC_SPAN_IN_SECONDS * SECOND_IN_US, us),
@@ -446,7 +447,7 @@ function drawStream(sketch: Sketch, { pod, isEndpoint, ok, failed }: Row, servic
     sketch.send(envelope(`${id}:${i}`, colour, scale.label), points, [0.2 + i * 0.2, 0.5 + i * 0.2]);
 }
 
-function podsOf({ key, cluster, subjects }: FormReading, service: Service | undefined): readonly Pod[] {
+function podsOf({ key, cluster, subjects }: Reading, service: Service | undefined): readonly Pod[] {
   const isShown = (own: string, pod: Pod) =>
     service
       ? pod.metadata.namespace === service.metadata.namespace &&
@@ -462,9 +463,9 @@ function podsOf({ key, cluster, subjects }: FormReading, service: Service | unde
     .slice(0, ROWS_MAX);
 }
 
-export const probesForm: Form = (reading) => {
+export const probesForm = defineForm(declaration, (reading) => {
   const { key, cluster, t, trace, us, sinceUs } = reading;
-  const [planned, path] = [settingOf(reading, 'pod'), settingOf(reading, 'path')];
+  const [planned, path] = [reading.setting('with:pod'), reading.setting('with:path')];
   if (planned && path) return (sketch) => drawPlanned(sketch, planned, path, t);
   const service = key.startsWith('services/') ? cluster.index.get<Service>(key) : undefined;
   const pods = podsOf(reading, service);
@@ -484,7 +485,7 @@ export const probesForm: Form = (reading) => {
   const [ok, failed] = (['ok', 'failed'] as const).map((kind) =>
     rows.reduce((sum, one) => sum + one[kind], 0),
   ) as [number, number];
-  const failing = isHidden(reading, 'healthy') ? rows.filter(isFailing) : [];
+  const failing = reading.has('hide:healthy') ? rows.filter(isFailing) : [];
   const hasClients = clientsAt(trace, us) !== null;
   const colour = rows[0]?.pod.colour ?? INK;
 
@@ -553,4 +554,4 @@ export const probesForm: Form = (reading) => {
       hasArrow: true,
     });
   };
-};
+});

@@ -1,7 +1,7 @@
 /** Which user a container runs as, and where that user may write. */
 import type { Volume } from '../../../../../../kube/types/pod.ts';
 import type { ImageRow } from '../../../../../../protocol/view-state.ts';
-import type { FormReading } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import type { Message } from '../../parts/containers.ts';
 import { imageIn, type PodOnNode, runtimeAt } from '../../parts/pod-on-node.ts';
 
@@ -44,7 +44,7 @@ export const securityContextOf = ({ pod, main }: PodOnNode): SecurityContext => 
 
 export const userName = (user: string): string => (user === '0' ? 'root' : user);
 
-function problemOf({ trace, us, t }: FormReading, { key, main, row }: PodOnNode): Message | undefined {
+function problemOf({ trace, us, t }: Reading, { key, main, row }: PodOnNode): Message | undefined {
   const { state, message = '' } = row?.containers.find(({ name }) => name === main.name) ?? {};
   if (state === 'CreateContainerConfigError')
     return { title: t('form.security.event'), lines: [message.replace(/ \(pod: .*/, '')], isError: true };
@@ -58,7 +58,7 @@ function problemOf({ trace, us, t }: FormReading, { key, main, row }: PodOnNode)
     : { title: t('form.security.log'), lines: [line.replace(/^.*?\] /, '')], isError: true };
 }
 
-function volumesOf({ t }: FormReading, own: PodOnNode): readonly Omit<Directory, 'hasFailed'>[] {
+function volumesOf({ t }: Reading, own: PodOnNode): readonly Omit<Directory, 'hasFailed'>[] {
   const { fsGroup } = securityContextOf(own);
   const kindOf = (volume: Volume | undefined) =>
     Object.keys(volume ?? {}).find((field) => field !== 'name') ?? '';
@@ -77,7 +77,7 @@ function volumesOf({ t }: FormReading, own: PodOnNode): readonly Omit<Directory,
 }
 
 function imageDirectory(
-  { t }: FormReading,
+  { t }: Reading,
   [path, uid, mode]: ImageRow['directories'][number],
   user: string | undefined,
   isReadOnly: boolean,
@@ -94,7 +94,7 @@ function imageDirectory(
   };
 }
 
-export function accessOf(reading: FormReading, own: PodOnNode): Access {
+export function accessOf(reading: Reading, own: PodOnNode): Access {
   const { runAsUser, readOnlyRootFilesystem = false } = securityContextOf(own);
   // An image is the same on every node, and this one may still be pulling it.
   const imageOn = (part: string | undefined) => imageIn(runtimeAt(reading, part), own.main.image);

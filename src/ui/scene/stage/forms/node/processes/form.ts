@@ -23,7 +23,9 @@ import { nodeShape, nodeTitle } from '../../../things/node.ts';
 import { podId } from '../../../things/pod.ts';
 import { sheetSurface } from '../../../things/record.ts';
 import { plain } from '../../../views/fields.ts';
-import { type Form, type FormReading, isAdded, isHidden } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import type { Form } from '../../form.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { panel, statusBox } from '../../parts/shapes.ts';
 import type { Sketch } from '../../sketch.ts';
 import {
@@ -46,6 +48,7 @@ import {
   programOf,
   runtimeAt,
 } from '../../parts/pod-on-node.ts';
+import { securityForm } from './security.ts';
 
 const CONTAINERS_MAX = 2;
 
@@ -73,7 +76,7 @@ function changeOf(own: PodOnNode, before: PodOnNode | undefined): Scene['change'
   return own.sandboxes.length > (before?.sandboxes.length ?? 0) ? 'sandbox' : undefined;
 }
 
-function processesOf(reading: FormReading, own: PodOnNode, sandbox: Scene['sandbox']): Scene['processes'] {
+function processesOf(reading: Reading, own: PodOnNode, sandbox: Scene['sandbox']): Scene['processes'] {
   const { trace, us, t } = reading;
   const { pod, node, colour, runtime } = own;
   const rows = trace.viewStateAt(`runc/${node}`, us)?.rows ?? [];
@@ -94,11 +97,11 @@ function processesOf(reading: FormReading, own: PodOnNode, sandbox: Scene['sandb
       : ({ state: 'failing', note: t('form.pod.finished') } as const);
   return [
     ...apps,
-    { id: 'pause', name: 'pause', colour: 'var(--t2)', isSubject: isAdded(reading, 'pause'), ...pause },
+    { id: 'pause', name: 'pause', colour: 'var(--t2)', isSubject: reading.has('with:pause'), ...pause },
   ];
 }
 
-function sceneOf(reading: FormReading, own: PodOnNode): Scene {
+function sceneOf(reading: Reading, own: PodOnNode): Scene {
   const before = podOnNode({ ...reading, us: reading.sinceUs });
   const ready = own.sandboxes.find(({ state }) => state === 'Ready');
   const sandbox = ready ? 'ready' : own.sandboxes.some(({ state }) => state === 'NotReady') ? 'lost' : 'none';
@@ -119,7 +122,7 @@ function sceneOf(reading: FormReading, own: PodOnNode): Scene {
   };
 }
 
-function toolsBox(reading: FormReading, { own, tools, hasBundle, change }: Scene, sketch: Sketch): Box {
+function toolsBox(reading: Reading, { own, tools, hasBundle, change }: Scene, sketch: Sketch): Box {
   const [{ t, trace, us }, { scale, isNarrow }] = [reading, sketch];
   // The bundle matters only until the first start.
   const isSettled = hasBundle && (!change || containerStateOf(own, reading).restarts > 0);
@@ -178,11 +181,7 @@ function toolsBox(reading: FormReading, { own, tools, hasBundle, change }: Scene
 }
 
 /** A running process inside the two boundaries that make it a container. */
-function isolatedBox(
-  { t }: FormReading,
-  process: Scene['processes'][number],
-  { scale, isNarrow }: Sketch,
-): Box {
+function isolatedBox({ t }: Reading, process: Scene['processes'][number], { scale, isNarrow }: Sketch): Box {
   const boundary = (name: string, note: string, colour: string, inside: Box) =>
     column(
       {
@@ -199,7 +198,7 @@ function isolatedBox(
   return { ...boundary('cgroup', t('form.processes.resources'), CRI, isolated), id: process.id };
 }
 
-function sandboxBox(reading: FormReading, scene: Scene, sketch: Sketch): Box {
+function sandboxBox(reading: Reading, scene: Scene, sketch: Sketch): Box {
   const { t } = reading;
   const [{ own, sandbox, ip, formerIp, processes }, { scale, isNarrow }] = [scene, sketch];
   const isLost = sandbox === 'lost';
@@ -230,7 +229,7 @@ function sandboxBox(reading: FormReading, scene: Scene, sketch: Sketch): Box {
     row(
       { grow: 1, gap: scale.padding, align: 'stretch' },
       ...processes.map((one) =>
-        isAdded(reading, 'isolation') && one.state === 'ready'
+        reading.has('with:isolation') && one.state === 'ready'
           ? isolatedBox(reading, one, sketch)
           : containerBlock(one, scale, { id: one.id, grow: 1, width: scale.subject * 6, cue: 0.7 }),
       ),
@@ -238,7 +237,7 @@ function sandboxBox(reading: FormReading, scene: Scene, sketch: Sketch): Box {
   );
 }
 
-function kernelBox({ t }: FormReading, { scale, isNarrow }: Sketch): Box {
+function kernelBox({ t }: Reading, { scale, isNarrow }: Sketch): Box {
   return row(
     {
       id: 'kernel',
@@ -267,11 +266,7 @@ function drawLinks(sketch: Sketch, { processes, sandbox }: Scene, hasKernel: boo
   }
 }
 
-function drawCalls(
-  { t }: FormReading,
-  { own, tools, hasBundle, change, sandbox }: Scene,
-  sketch: Sketch,
-): void {
+function drawCalls({ t }: Reading, { own, tools, hasBundle, change, sandbox }: Scene, sketch: Sketch): void {
   const ids = tools.map(partId);
   const [last = '', hasRunc] = [ids.at(-1), tools.length > 1];
   const at = sketch.isNarrow ? 0.03 : 0.5;
@@ -301,10 +296,10 @@ function drawCalls(
     drawArrow(sketch, last, podId(own.key), { colour: CRI, verb: t('form.processes.stays'), at });
 }
 
-export const processesForm: Form = (reading) => {
+const sandboxForm: Form<Reading> = (reading) => {
   const own = podOnNode(reading);
   if (!own?.runtime) return undefined;
-  const [scene, hasKernel] = [sceneOf(reading, own), !isHidden(reading, 'kernel')];
+  const [scene, hasKernel] = [sceneOf(reading, own), !reading.has('hide:kernel')];
   return (sketch) => {
     const { scale } = sketch;
     sketch.fill(
@@ -327,3 +322,8 @@ export const processesForm: Form = (reading) => {
     drawCalls(reading, scene, sketch);
   };
 };
+
+export const processesForm = defineForm(
+  declaration,
+  (reading) => securityForm(reading) ?? sandboxForm(reading),
+);

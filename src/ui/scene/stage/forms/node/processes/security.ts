@@ -16,7 +16,8 @@ import {
   word,
 } from '../../../shapes/basics.ts';
 import { recordId } from '../../../things/record.ts';
-import { type Form, type FormReading, isAdded, isHidden } from '../../form.ts';
+import type { Form } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { HIGHLIGHT, panel, paper, statusBox } from '../../parts/shapes.ts';
 import type { Sketch } from '../../sketch.ts';
@@ -45,19 +46,20 @@ import { containerStateOf, podOnNode, type PodOnNode, programOf } from '../../pa
 /** Every runtime grants these by default. */
 const USUAL_CAPABILITIES = ['CHOWN', 'SETUID', 'KILL'];
 
-type Setting = readonly [name: string, value: string];
+const SCALARS = [
+  'runAsUser',
+  'runAsNonRoot',
+  'readOnlyRootFilesystem',
+  'fsGroup',
+  'privileged',
+  'allowPrivilegeEscalation',
+] as const;
+
+type Setting = readonly [name: (typeof SCALARS)[number] | 'capabilities.drop', value: string];
 
 function settingsOf({ capabilities, ...context }: SecurityContext): readonly Setting[] {
-  const names = [
-    'runAsUser',
-    'runAsNonRoot',
-    'readOnlyRootFilesystem',
-    'fsGroup',
-    'privileged',
-    'allowPrivilegeEscalation',
-  ] as const;
   return [
-    ...names.flatMap((name): Setting[] =>
+    ...SCALARS.flatMap((name): Setting[] =>
       context[name] === undefined ? [] : [[name, String(context[name])]],
     ),
     ...(capabilities?.drop ? [['capabilities.drop', elide(capabilities.drop.join(), 9)] as const] : []),
@@ -65,10 +67,10 @@ function settingsOf({ capabilities, ...context }: SecurityContext): readonly Set
 }
 
 /** A step marks a setting with a subject such as `with:fsGroup`, and the image with `with:image`. */
-function specBox(reading: FormReading, own: PodOnNode, { imageUser }: Access, sketch: Sketch): Box {
+function specBox(reading: Reading, own: PodOnNode, { imageUser }: Access, sketch: Sketch): Box {
   const [{ t }, { scale, isNarrow }] = [reading, sketch];
   const setting = ([name, value]: Setting) => {
-    const isMarked = isAdded(reading, name);
+    const isMarked = reading.has(`with:${name}`);
     const size = isMarked ? Math.min(scale.subject, 20) : scale.label;
     return row(
       { gap: scale.gap, padding: [isMarked && !isNarrow ? 4 : 0, 4], ...(isMarked && { paint: HIGHLIGHT }) },
@@ -79,7 +81,7 @@ function specBox(reading: FormReading, own: PodOnNode, { imageUser }: Access, sk
   };
   const level = (path: 'pod' | 'container', context: SecurityContext = {}) => {
     const settings = settingsOf(context).filter(
-      ([name]) => !isHidden(reading, 'capabilities') || !/capabilities|Privilege/.test(name),
+      ([name]) => !reading.has('hide:capabilities') || !/capabilities|Privilege/.test(name),
     );
     return settings.length > 0
       ? [bold(t(`form.security.${path}`), scale.label, 'var(--t2)'), ...settings.map(setting)]
@@ -99,7 +101,7 @@ function specBox(reading: FormReading, own: PodOnNode, { imageUser }: Access, sk
     { gap: scale.gap * 1.5, width: isNarrow ? 0 : scale.label * 21.8 },
     { ...record, id: recordId('spec'), grow: 1 },
     outlinedIf(
-      isAdded(reading, 'image'),
+      reading.has('with:image'),
       panel(
         { id: 'image-card', padding: scale.gap },
         scale,
@@ -113,8 +115,8 @@ function specBox(reading: FormReading, own: PodOnNode, { imageUser }: Access, sk
   );
 }
 
-function processBox(reading: FormReading, own: PodOnNode, { user }: Access, { scale }: Sketch): Box {
-  const isBare = isHidden(reading, 'states');
+function processBox(reading: Reading, own: PodOnNode, { user }: Access, { scale }: Sketch): Box {
+  const isBare = reading.has('hide:states');
   const { state, note } = isBare
     ? ({ state: 'starting', note: '?' } as const)
     : containerStateOf(own, reading);
@@ -139,7 +141,7 @@ function processBox(reading: FormReading, own: PodOnNode, { user }: Access, { sc
       code(elide(name, 8), scale.subject * 1.4, colour),
     ),
     dropped &&
-      !isHidden(reading, 'capabilities') &&
+      !reading.has('hide:capabilities') &&
       card(
         word(reading.t('form.security.capabilities'), scale.label, 'var(--t2)'),
         ...dropped.slice(0, 4).map(struck),
@@ -167,7 +169,7 @@ function directoryBox(
   );
 }
 
-function drawWrites({ t }: FormReading, { directories }: Access, isRunning: boolean, sketch: Sketch): void {
+function drawWrites({ t }: Reading, { directories }: Access, isRunning: boolean, sketch: Sketch): void {
   const verb = (name: 'write' | 'canWrite') => (sketch.isNarrow ? '' : t(`form.security.${name}`));
   for (const { path, isWritable, hasFailed } of directories) {
     const to = `directory:${path}`;
@@ -184,14 +186,14 @@ function drawWrites({ t }: FormReading, { directories }: Access, isRunning: bool
 }
 
 /** For a Pod with a security context, or a step that asks for it. */
-export const securityForm: Form = (reading) => {
+export const securityForm: Form<Reading> = (reading) => {
   const found = podOnNode(reading);
   // Here colour means allowed or denied, and some app colours are close to those.
   const own = found && { ...found, colour: TONES.plain };
   const context = own && securityContextOf(own);
-  if (!own || !context || (settingsOf(context).length === 0 && !isAdded(reading, 'security')))
+  if (!own || !context || (settingsOf(context).length === 0 && !reading.has('with:security')))
     return undefined;
-  const [access, isBare] = [accessOf(reading, own), isHidden(reading, 'states')];
+  const [access, isBare] = [accessOf(reading, own), reading.has('hide:states')];
   const status = statusOf(own);
   const isRefused = status.text === 'CreateContainerConfigError';
   return (sketch) => {
@@ -207,7 +209,7 @@ export const securityForm: Form = (reading) => {
           { grow: 1, gap: scale.gap },
           ...access.directories.map((one) =>
             outlinedIf(
-              one.isVolume && isAdded(reading, 'volume'),
+              one.isVolume && reading.has('with:volume'),
               directoryBox(one, isBare || isRefused, sketch),
             ),
           ),

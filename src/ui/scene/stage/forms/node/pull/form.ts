@@ -11,7 +11,8 @@ import { timeStripOf } from '../../../time/read-strip.ts';
 import type { Lane } from '../../../time/strip.ts';
 import { plain, statusField } from '../../../views/fields.ts';
 import { shortImage } from '../../../views/names.ts';
-import { type Form, type FormReading, isAdded, isHidden } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import {
   envelope,
   fieldRow,
@@ -27,22 +28,22 @@ import { stampedIf } from '../../parts/pieces.ts';
 import { drawArrow, fillAboveStrip, messageBox, ONLY_TURN } from '../../parts/containers.ts';
 import { type Pull, type Pulls, pullsOf, type Workload } from './pulls.ts';
 
-function countsOf(reading: FormReading, { kind, spec, status }: Workload): readonly Field[] {
+function countsOf(reading: Reading, { kind, spec, status }: Workload): readonly Field[] {
   const { replicas = 1, strategy } = spec;
-  if (isHidden(reading, 'states'))
+  if (reading.has('hide:states'))
     return [
       plain('replicas', replicas),
       plain('maxUnavailable', strategy?.rollingUpdate?.maxUnavailable ?? '?'),
     ];
   const share = (name: 'updated' | 'ready', count = 0) =>
-    stampedIf(isAdded(reading, name), plain(reading.t(`form.pull.${name}`), `${count}/${replicas}`));
+    stampedIf(reading.has(`with:${name}`), plain(reading.t(`form.pull.${name}`), `${count}/${replicas}`));
   return [
     ...(kind === 'Deployment' ? [share('updated', status?.updatedReplicas)] : []),
-    ...(isHidden(reading, 'ready') ? [] : [share('ready', status?.readyReplicas)]),
+    ...(reading.has('hide:ready') ? [] : [share('ready', status?.readyReplicas)]),
   ];
 }
 
-function workloadBox(reading: FormReading, workload: Workload, { scale, isNarrow }: Sketch): Box {
+function workloadBox(reading: Reading, workload: Workload, { scale, isNarrow }: Sketch): Box {
   const [{ key, cluster }, { kind, metadata, spec }] = [reading, workload];
   const colour = cluster.colourOf(workload);
   const image = plain('', elide(shortImage(spec.template?.spec.containers[0]?.image ?? ''), 14));
@@ -58,7 +59,7 @@ function workloadBox(reading: FormReading, workload: Workload, { scale, isNarrow
 }
 
 function podBox(
-  reading: FormReading,
+  reading: Reading,
   { own, state }: Pull,
   hasFailure: boolean,
   { scale, isNarrow }: Sketch,
@@ -78,13 +79,13 @@ function podBox(
       statusField(own.pod)?.value,
       options,
     );
-  return isHidden(reading, 'states')
+  return reading.has('hide:states')
     ? podBlock({ ...pod, state: 'starting' }, roomy, '?', options)
     : podBlock(pod, roomy, elide(shortImage(own.main.image ?? ''), 12), options);
 }
 
 function nodeBox(
-  reading: FormReading,
+  reading: Reading,
   { name, pulls }: Pulls['nodes'][number],
   failure: Pulls['failure'],
   sketch: Sketch,
@@ -117,7 +118,7 @@ function nodeBox(
 }
 
 function registryBox(
-  { t }: FormReading,
+  { t }: Reading,
   { tags, registry, repository, failure }: Pulls,
   { scale, isNarrow }: Sketch,
 ): Box {
@@ -155,7 +156,7 @@ function registryBox(
   );
 }
 
-function drawPulls(reading: FormReading, { nodes, failure }: Pulls, sketch: Sketch): void {
+function drawPulls(reading: Reading, { nodes, failure }: Pulls, sketch: Sketch): void {
   const verb = (tag: string) => (sketch.isNarrow ? '' : `${reading.t('form.pull.pull')} ${elide(tag, 6)}`);
   if (failure === undefined) {
     for (const { name, pulls } of nodes)
@@ -166,7 +167,7 @@ function drawPulls(reading: FormReading, { nodes, failure }: Pulls, sketch: Sket
     return;
   }
   const { node, runtime } = failure.own;
-  if (!isHidden(reading, 'caller'))
+  if (!reading.has('hide:caller'))
     drawArrow(sketch, partId(`kubelet/${node}`), partId(runtime), {
       colour: CRI,
       verb: sketch.isNarrow ? '' : reading.t('form.pull.retries'),
@@ -180,7 +181,7 @@ function drawPulls(reading: FormReading, { nodes, failure }: Pulls, sketch: Sket
   });
 }
 
-const withNamedWaits = (lane: Lane, { t }: FormReading): Lane => ({
+const withNamedWaits = (lane: Lane, { t }: Reading): Lane => ({
   ...lane,
   spans: lane.spans.map((span) =>
     span.kind === 'run'
@@ -195,18 +196,18 @@ const withNamedWaits = (lane: Lane, { t }: FormReading): Lane => ({
   ),
 });
 
-export const pullForm: Form = (reading) => {
+export const pullForm = defineForm(declaration, (reading) => {
   const pulls = pullsOf(reading);
   if (pulls === undefined) return undefined;
   const { workload, nodes, failure } = pulls;
   const event = failure &&
-    isAdded(reading, 'event') && {
+    reading.has('with:event') && {
       title: `Pod ${failure.own.name} · ${reading.t('form.security.event')}`,
       lines: [failure.message],
       isError: true,
     };
   const history =
-    failure && !event && !isHidden(reading, 'time') ? timeStripOf(reading, failure.own.key) : undefined;
+    failure && !event && !reading.has('hide:time') ? timeStripOf(reading, failure.own.key) : undefined;
   const strip = history && { ...history, lanes: history.lanes.map((lane) => withNamedWaits(lane, reading)) };
   return (sketch) => {
     const { scale, isNarrow } = sketch;
@@ -226,4 +227,4 @@ export const pullForm: Form = (reading) => {
     );
     drawPulls(reading, pulls, sketch);
   };
-};
+});

@@ -3,7 +3,7 @@ import type { KubeObject } from '../../../../../../kube/json/value.ts';
 import { parseImageReference } from '../../../../../../kube/notation/image-reference.ts';
 import { matchesLabelSelector } from '../../../../../../kube/notation/labels.ts';
 import type { Pod } from '../../../../../../kube/types/pod.ts';
-import type { FormReading } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { imageIn, podOnNode, type PodOnNode, runtimeAt } from '../../parts/pod-on-node.ts';
 
 const NODES_MAX = 3;
@@ -32,13 +32,13 @@ export interface Pulls {
   readonly nodes: readonly { readonly name: string; readonly pulls: readonly Pull[] }[];
   readonly registry: string;
   readonly repository: string;
-  /** Those that a node has pulled, and those that a subject such as `with:tag:1.28` adds. */
+  /** Those that a node has pulled, and those that `with:tag` adds. */
   readonly tags: readonly string[];
   /** The first Pod whose pull has failed, with the message of its Event. */
   readonly failure: (Pull & { readonly message: string }) | undefined;
 }
 
-function pullOf(reading: FormReading, own: PodOnNode): Pull {
+function pullOf(reading: Reading, own: PodOnNode): Pull {
   const reference = parseImageReference(own.main.image ?? '');
   const tag = typeof reference === 'string' ? '?' : reference.tag || reference.digest;
   if (imageIn(runtimeAt(reading, own.runtime), own.main.image)) return { own, tag, state: 'present' };
@@ -46,7 +46,7 @@ function pullOf(reading: FormReading, own: PodOnNode): Pull {
 }
 
 /** The start of the kubelet's message, and its cause at the end. */
-function messageOf({ trace, us }: FormReading, { pod, row }: PodOnNode): string {
+function messageOf({ trace, us }: Reading, { pod, row }: PodOnNode): string {
   const event = trace
     .objectsAt(us, `events/${pod.metadata.namespace}/${pod.metadata.name}.`)
     .map(({ object }) => (object as { readonly message?: string }).message ?? '')
@@ -55,7 +55,7 @@ function messageOf({ trace, us }: FormReading, { pod, row }: PodOnNode): string 
   return clauses.length > 2 ? `${clauses[0]}: … ${clauses.at(-1)}` : clauses.join(': ');
 }
 
-export function pullsOf(reading: FormReading): Pulls | undefined {
+export function pullsOf(reading: Reading): Pulls | undefined {
   const { key, cluster, topology } = reading;
   const workload = key.startsWith('pods/') ? undefined : cluster.index.get<Workload>(key);
   const selector = workload?.spec?.selector;
@@ -90,7 +90,7 @@ export function pullsOf(reading: FormReading): Pulls | undefined {
   const tags = topology.machines
     .flatMap(({ runtime }) => runtimeAt(reading, runtime)?.images ?? [])
     .flatMap(({ name }) => (name.startsWith(prefix) ? name.slice(prefix.length) : []))
-    .concat(reading.subjects.flatMap((subject) => /^with:tag:(.+)/.exec(subject)?.[1] ?? []));
+    .concat(reading.settings('with:tag'));
   return {
     workload,
     tags: [...new Set(tags)].toSorted().slice(-TAGS_MAX),

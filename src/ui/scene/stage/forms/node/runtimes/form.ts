@@ -31,7 +31,9 @@ import {
 } from '../../../shapes/basics.ts';
 import { partId } from '../../../shapes/card.ts';
 import { nodeId } from '../../../things/node.ts';
-import { type Form, type FormReading, isAdded, isHidden, stageCountOf } from '../../form.ts';
+import { stageCountOf } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { type FormPod, formPodOf, outcomeMark, podBlock } from '../../parts/shapes.ts';
 import type { Sketch } from '../../sketch.ts';
@@ -68,7 +70,7 @@ interface Chain {
   readonly pod: (FormPod & { readonly note: string; readonly isReplaced: boolean }) | undefined;
 }
 
-function containerOf(reading: FormReading, pod: Pod, links: readonly Link[]): Chain['pod'] {
+function containerOf(reading: Reading, pod: Pod, links: readonly Link[]): Chain['pod'] {
   const isReplaced =
     Boolean(pod.status?.containerStatuses?.[0]?.restartCount) && links.some(({ isRestarted }) => isRestarted);
   const image = pod.spec.containers[0]?.image ?? '';
@@ -80,13 +82,13 @@ function containerOf(reading: FormReading, pod: Pod, links: readonly Link[]): Ch
   };
 }
 
-const columnCountOf = (reading: FormReading): number =>
+const columnCountOf = (reading: Reading): number =>
   stageCountOf(
     reading,
     COLUMNS.map(([name]) => name),
   );
 
-function chainsOf(reading: FormReading): readonly Chain[] {
+function chainsOf(reading: Reading): readonly Chain[] {
   const { trace, topology, cluster, subjects, sinceUs, us } = reading;
   const parts = new Set(trace.parts());
   const restarted = trace.notes.flatMap(({ code, atUs, params }) =>
@@ -103,12 +105,12 @@ function chainsOf(reading: FormReading): readonly Chain[] {
         return parts.has(part)
           ? {
               part,
-              name: isHidden(reading, kind) ? '?' : name,
+              name: reading.has(`hide:${kind}`) ? '?' : name,
               column,
               isSubject: subjects.includes(part),
               isRestarted: restarted.includes(part),
-              mayRestart: subjects.includes(part) && isAdded(reading, 'restart'),
-              isRemoved: kind === 'dockershim' && isAdded(reading, 'removal'),
+              mayRestart: subjects.includes(part) && reading.has('with:restart'),
+              isRemoved: kind === 'dockershim' && reading.has('with:removal'),
             }
           : [];
       }),
@@ -254,7 +256,7 @@ function drawChain(
   if (pod) drawContainer(sketch, pod, turn(cell(COLUMNS.length)), t);
 }
 
-export const runtimesForm: Form = (reading) => {
+export const runtimesForm = defineForm(declaration, (reading) => {
   const chains = chainsOf(reading);
   const [{ t }, count] = [reading, columnCountOf(reading)];
   return (sketch) => {
@@ -287,4 +289,4 @@ export const runtimesForm: Form = (reading) => {
         t,
       );
   };
-};
+});

@@ -24,7 +24,8 @@ import { CRI } from '../../../shapes/open-node.ts';
 import { nodeId, nodeShape, nodeTitle } from '../../../things/node.ts';
 import { podId } from '../../../things/pod.ts';
 import { recordId, recordPaint, sheetSurface } from '../../../things/record.ts';
-import { type Form, type FormReading, isAdded, isHidden } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { HIGHLIGHT, panel, standsFor, statusBox, titleRow } from '../../parts/shapes.ts';
 import type { Sketch } from '../../sketch.ts';
@@ -52,7 +53,7 @@ interface Row extends StaticPodRow {
   readonly isMirrorNew: boolean;
 }
 
-function rowsOf({ trace, us, sinceUs, subjects }: FormReading, machine: Machine): readonly Row[] {
+function rowsOf({ trace, us, sinceUs, subjects }: Reading, machine: Machine): readonly Row[] {
   const earlier = staticPodsAt(trace, sinceUs, machine);
   const all = staticPodsAt(trace, us, machine);
   const open =
@@ -89,13 +90,12 @@ const nameBox = (name: string, own: Row, scale: Scale, colour = INK): Box =>
 const changeLookOf = ({ isEdited, isRunning }: Row): readonly [paint: typeof HIGHLIGHT, ink: string] =>
   isEdited && !isRunning ? [surface(tint(TONES.bad), { stroke: TONES.bad }), TONES.bad] : [HIGHLIGHT, INK];
 
-function fileBox(reading: FormReading, own: Row, scale: Scale): Box {
+function fileBox(reading: Reading, own: Row, scale: Scale): Box {
   const { file, isOpen, isEdited, newArgument, before } = own;
   const options = { ...cellOptions(own, scale), id: `file:${file}`, width: scale.subject * 12.2 };
-  if (isHidden(reading, 'files')) return centred({ ...options, paint: EMPTY }, bold('?', scale.label, QUIET));
-  // A step points at a flag with a subject such as `with:--secure-port`.
+  if (reading.has('hide:files')) return centred({ ...options, paint: EMPTY }, bold('?', scale.label, QUIET));
   const flag = own.mirror?.spec.containers[0]?.command?.find((one) =>
-    isAdded(reading, one.replace(/=.*/, '')),
+    reading.settings('with:flag').includes(one.replace(/=.*/, '')),
   );
   const [paint, ink] = changeLookOf(own);
   const change = newArgument ?? flag ?? (isEdited ? reading.t('form.static.edited') : '');
@@ -123,7 +123,7 @@ function openCellBox(block: Box, own: Row, former: string, { scale, isNarrow }: 
   );
 }
 
-function containerBox({ t }: FormReading, own: Row, sketch: Sketch): Box {
+function containerBox({ t }: Reading, own: Row, sketch: Sketch): Box {
   const { scale } = sketch;
   const { key, container, isOpen, isRunning, restarts, isEdited, before } = own;
   const note = t(isRunning ? 'form.pod.running' : 'form.pod.finished');
@@ -154,7 +154,7 @@ function containerBox({ t }: FormReading, own: Row, sketch: Sketch): Box {
   return isOpen ? openCellBox(block, own, isReplaced ? t('form.static.old') : '', sketch) : block;
 }
 
-function mirrorBox({ t }: FormReading, own: Row, scale: Scale, isDown: boolean, isBare: boolean): Box {
+function mirrorBox({ t }: Reading, own: Row, scale: Scale, isDown: boolean, isBare: boolean): Box {
   const { key, mirror, isOpen } = own;
   const options = { ...cellOptions(own, scale), id: recordId(key), cue: 0.7 };
   const name = (colour: string) => nameBox(lastSegmentOf(key), own, scale, colour);
@@ -184,8 +184,8 @@ function mirrorBox({ t }: FormReading, own: Row, scale: Scale, isDown: boolean, 
 }
 
 /** The latest command, as it would be typed on the machine. */
-function commandOf(reading: FormReading): (Message & { readonly isLocal: boolean }) | undefined {
-  const command = isAdded(reading, 'command')
+function commandOf(reading: Reading): (Message & { readonly isLocal: boolean }) | undefined {
+  const command = reading.has('with:command')
     ? latestCommandContaining(reading.trace, reading.us, '')
     : undefined;
   if (command === undefined) return undefined;
@@ -210,9 +210,9 @@ const cellsBox = (scale: Scale, heading: Child, cells: readonly Box[]): Box =>
     ...cells,
   );
 
-function nodeBox(reading: FormReading, machine: Machine, rows: readonly Row[], sketch: Sketch): Box {
+function nodeBox(reading: Reading, machine: Machine, rows: readonly Row[], sketch: Sketch): Box {
   const [{ t }, { scale, isNarrow }] = [reading, sketch];
-  const isBare = isHidden(reading, 'files');
+  const isBare = reading.has('hide:files');
   const heading = (text: string) => word(text, scale.label, 'var(--t2)');
   const kubelet = (isNarrow ? row : column)(
     {
@@ -249,10 +249,10 @@ function nodeBox(reading: FormReading, machine: Machine, rows: readonly Row[], s
   );
 }
 
-function drawRow(reading: FormReading, own: Row, kubelet: string, isDown: boolean, sketch: Sketch): void {
+function drawRow(reading: Reading, own: Row, kubelet: string, isDown: boolean, sketch: Sketch): void {
   const { key, file, isOpen, mirror, isMirrorNew, before, restarts, isRunning } = own;
   const isStarted = restarts !== before?.restarts || isRunning !== before.isRunning;
-  if (isHidden(reading, 'files') || isHidden(reading, 'starter')) return;
+  if (reading.has('hide:files') || reading.has('hide:starter')) return;
   drawArrow(sketch, `file:${file}`, podId(key), {
     colour: isOpen ? CRI : QUIET,
     turn: isStarted ? ONLY_TURN : undefined,
@@ -265,16 +265,13 @@ function drawRow(reading: FormReading, own: Row, kubelet: string, isDown: boolea
   });
 }
 
-export const staticForm: Form = (reading) => {
+export const staticForm = defineForm(declaration, (reading) => {
   const { trace, us, t, topology, key } = reading;
   const machine = topology.machines.find(({ name }) => name === key.replace('nodes/', ''));
   const all = machine ? rowsOf(reading, machine) : [];
   if (machine === undefined || all.length === 0) return undefined;
   const servers = topology.components.find(({ id }) => id === APISERVER)?.parts ?? [];
-  const [isDown, isBare] = [
-    servers.every((part) => partFaultOn(trace, us, part)),
-    isHidden(reading, 'files'),
-  ];
+  const [isDown, isBare] = [servers.every((part) => partFaultOn(trace, us, part)), reading.has('hide:files')];
   const command = commandOf(reading);
   return (sketch) => {
     const { scale, isNarrow } = sketch;
@@ -307,4 +304,4 @@ export const staticForm: Form = (reading) => {
       fails,
     });
   };
-};
+});

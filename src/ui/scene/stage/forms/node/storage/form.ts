@@ -38,7 +38,9 @@ import { recordId } from '../../../things/record.ts';
 import { plain } from '../../../views/fields.ts';
 import { nameOf } from '../../../views/names.ts';
 import { barriersOf } from '../../../views/nodes.ts';
-import { type Form, type FormReading, isAdded, isHidden } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import type { FormReading } from '../../form.ts';
+import { declaration, type Reading } from './declaration.ts';
 import {
   fieldRow,
   type FormPod,
@@ -123,9 +125,9 @@ function diskBox({ files, isGone }: Disk, colour: string, scale: Scale, t: Trans
 }
 
 /** A node before there is a disk. A question may add a Pod whose data needs one. */
-function vacancyBox(reading: FormReading, colour: string, { scale, isNarrow }: Sketch): Box {
+function vacancyBox(reading: Reading, colour: string, { scale, isNarrow }: Sketch): Box {
   const [{ t }, { subject, label, gap }] = [reading, scale];
-  const hasData = isAdded(reading, 'data');
+  const hasData = reading.has('with:data');
   const { paint, ink } = blockLook({ state: 'starting', isOutdated: false }, colour);
   return (isNarrow ? column : row)(
     { grow: 1, gap, align: 'centre', justify: 'centre' },
@@ -143,7 +145,7 @@ function vacancyBox(reading: FormReading, colour: string, { scale, isNarrow }: S
         paint: { kind: 'disk', fill: GROUND, stroke: QUIET, strokeWidth: 2, isDashed: true },
       },
       row({ height: subject }),
-      isHidden(reading, 'states')
+      reading.has('hide:states')
         ? bold('?', subject * 1.4)
         : word(t('form.storage.noDisk'), label, 'var(--t2)'),
     ),
@@ -173,12 +175,12 @@ const classField = ({ volumeBindingMode, reclaimPolicy }: StorageClass, isBound:
 const sizeField = (label: string, amounts: Readonly<Record<string, unknown>> | undefined): Field =>
   plain(label, String(amounts?.['storage'] ?? ''));
 
-function affinityFields(reading: FormReading, volume: PersistentVolume): readonly Field[] {
+function affinityFields(reading: Reading, volume: PersistentVolume): readonly Field[] {
   const node = pinnedNodeOf(volume);
-  return node && !isHidden(reading, 'affinity') ? [plain(reading.t('form.storage.pinned'), node)] : [];
+  return node && !reading.has('hide:affinity') ? [plain(reading.t('form.storage.pinned'), node)] : [];
 }
 
-function cardsOf(reading: FormReading, { claim, volume, pod }: Storage, colour: string): readonly Card[] {
+function cardsOf(reading: Reading, { claim, volume, pod }: Storage, colour: string): readonly Card[] {
   const { key, cluster, t } = reading;
   const { storageClassName = '', resources } = claim.spec;
   const classKey = `storageclasses.storage.k8s.io/${storageClassName}`;
@@ -191,7 +193,7 @@ function cardsOf(reading: FormReading, { claim, volume, pod }: Storage, colour: 
 
   const none = { name: t('form.storage.none'), isAbsent: true, fields: [] };
   const policy =
-    storageClass && !isHidden(reading, 'policy') ? [classField(storageClass, volume !== undefined)] : [];
+    storageClass && !reading.has('hide:policy') ? [classField(storageClass, volume !== undefined)] : [];
   return [
     {
       kind: 'Pod',
@@ -213,7 +215,7 @@ function cardsOf(reading: FormReading, { claim, volume, pod }: Storage, colour: 
       colour,
       ...stored(key, [
         sizeField(t('form.storage.requests'), resources?.requests),
-        claimField(claim.status?.phase ?? 'Pending', isHidden(reading, 'states')),
+        claimField(claim.status?.phase ?? 'Pending', reading.has('hide:states')),
       ]),
     },
     {
@@ -228,7 +230,7 @@ function cardsOf(reading: FormReading, { claim, volume, pod }: Storage, colour: 
               ...affinityFields(reading, volume),
             ]),
           }
-        : { ...none, key: 'volume', ...(isHidden(reading, 'states') && { name: '?' }) }),
+        : { ...none, key: 'volume', ...(reading.has('hide:states') && { name: '?' }) }),
     },
     ...(storageClass
       ? [{ key: classKey, kind: 'StorageClass', name: storageClassName, colour: 'var(--t2)', fields: policy }]
@@ -305,7 +307,7 @@ function drawMount(sketch: Sketch, pod: FormPod, disk: Rect, path: string): void
   );
 }
 
-export const storageForm: Form = (reading) => {
+export const storageForm = defineForm(declaration, (reading) => {
   const { key, cluster, t, trace, us, sinceUs } = reading;
   const claim = lastVersionOf(trace, key, us) as PersistentVolumeClaim | undefined;
   if (claim === undefined) return undefined;
@@ -354,7 +356,7 @@ export const storageForm: Form = (reading) => {
         !isHome &&
         pod !== undefined &&
         isUnschedulable(pod) &&
-        !isHidden(reading, 'verdicts');
+        !reading.has('hide:verdicts');
       return panel(
         { ...nodeShape(node), grow: isHome ? 3 : 1 },
         scale,
@@ -422,4 +424,4 @@ export const storageForm: Form = (reading) => {
       );
     if (mounted) drawMount(sketch, blockOf(mounted), to, path);
   };
-};
+});

@@ -25,7 +25,9 @@ import { etcdShape, etcdTitle } from '../../../things/etcd.ts';
 import { nodeShape, nodeTitle } from '../../../things/node.ts';
 import { podId } from '../../../things/pod.ts';
 import { sheetSurface } from '../../../things/record.ts';
-import { type Form, type FormReading, isHidden, stageCountOf } from '../../form.ts';
+import { stageCountOf } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { linesOfPod } from '../../parts/log-journey.ts';
 import { envelope, formPodOf, panel, podBlock, standsFor, statusBox, titleRow } from '../../parts/shapes.ts';
@@ -62,12 +64,12 @@ const lastLines = (texts: readonly { readonly text: string }[]): readonly string
     .slice(-LINES_MAX)
     .map((line) => line.replace(/^\d.*?\] (?:\d+#\d+: )?/, ''));
 
-function outcomeOf(reading: FormReading, response: HopEvent | undefined): Call['outcome'] {
+function outcomeOf(reading: Reading, response: HopEvent | undefined): Call['outcome'] {
   if (response === undefined || stageCountOf(reading, ['request', 'response']) === 1) return 'pending';
   return /^[12]/.test(response.verb) ? 'answered' : 'failed';
 }
 
-function callOf(reading: FormReading, { key, node, pod, name }: PodOnNode): Call | undefined {
+function callOf(reading: Reading, { key, node, pod, name }: PodOnNode): Call | undefined {
   const { trace, us } = reading;
   const kubelet = `kubelet/${node}`;
   const request = lastHop(
@@ -94,7 +96,7 @@ function callOf(reading: FormReading, { key, node, pod, name }: PodOnNode): Call
   return { kind, outcome, terminal: { title, lines, isError: outcome === 'failed' } };
 }
 
-function clientsBox({ t }: FormReading, call: Call | undefined, sketch: Sketch): Box {
+function clientsBox({ t }: Reading, call: Call | undefined, sketch: Sketch): Box {
   const { scale, isNarrow, area } = sketch;
   const card = (id: string, subject: string, symbol: IconName) =>
     panel(
@@ -133,12 +135,12 @@ function clientsBox({ t }: FormReading, call: Call | undefined, sketch: Sketch):
   );
 }
 
-function nodeBox(reading: FormReading, own: PodOnNode, sketch: Sketch): Box {
+function nodeBox(reading: Reading, own: PodOnNode, sketch: Sketch): Box {
   const [{ trace, us, t }, { scale, isNarrow }] = [reading, sketch];
   const kubelet = `kubelet/${own.node}`;
   const fault = partFaultOn(trace, us, kubelet);
   const size = Math.max(13, scale.label - 2);
-  const { state, note } = isHidden(reading, 'states')
+  const { state, note } = reading.has('hide:states')
     ? ({ state: 'starting', note: '?' } as const)
     : containerStateOf(own, reading);
   const file = column(
@@ -219,7 +221,7 @@ function drawPort(sketch: Sketch, kubelet: string, isOpen: boolean): void {
 }
 
 /** The request's way, and then the response's. Only the one that the step is about has trails. */
-function drawCall({ t }: FormReading, own: PodOnNode, { kind, outcome }: Call, sketch: Sketch): void {
+function drawCall({ t }: Reading, own: PodOnNode, { kind, outcome }: Call, sketch: Sketch): void {
   const [kubelet, isLogs] = [partId(`kubelet/${own.node}`), kind === 'logs'];
   const source = isLogs ? 'log-file' : partId(own.runtime);
   const isReturning = isLogs && outcome === 'answered';
@@ -257,12 +259,12 @@ function drawCall({ t }: FormReading, own: PodOnNode, { kind, outcome }: Call, s
   });
 }
 
-export const streamForm: Form = (reading) => {
+export const streamForm = defineForm(declaration, (reading) => {
   const { trace, us, t } = reading;
   const own = podOnNode(reading);
   if (!own?.runtime) return undefined;
   const [call, kubelet] = [
-    isHidden(reading, 'call') ? undefined : callOf(reading, own),
+    reading.has('hide:call') ? undefined : callOf(reading, own),
     `kubelet/${own.node}`,
   ];
   const isUp = partFaultOn(trace, us, kubelet) === null;
@@ -281,7 +283,7 @@ export const streamForm: Form = (reading) => {
     drawArrow(sketch, 'apiserver', 'etcd');
     const output = (verb: string) => ({ colour: own.colour, verb: isNarrow ? '' : verb, at: 0.55 });
     // The output of `exec` bypasses the log.
-    if (call?.kind !== 'exec' && !isHidden(reading, 'states')) {
+    if (call?.kind !== 'exec' && !reading.has('hide:states')) {
       drawArrow(sketch, podId(own.key), partId(own.runtime), output('stdout'));
       drawArrow(sketch, partId(own.runtime), 'log-file', output(t('form.security.write')));
     }
@@ -293,4 +295,4 @@ export const streamForm: Form = (reading) => {
       });
     if (call) drawCall(reading, own, call, sketch);
   };
-};
+});

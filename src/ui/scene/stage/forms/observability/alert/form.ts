@@ -23,7 +23,9 @@ import { nodeShape, nodeTitle } from '../../../things/node.ts';
 import { type AlertChart, drawAlertChart } from './alert-chart.ts';
 import { type AlertHistory, alertHistoryOf, type Scrape, scrapesOf } from '../alert-history.ts';
 import { type CounterChart, type CounterSample, drawCounterChart } from './counter-chart.ts';
-import { type Form, type FormReading, isAdded, isHidden, stageCountOf } from '../../form.ts';
+import { stageCountOf } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { drawLanes, IDLE_LANE, type Lanes, REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { drawAsked } from '../../parts/traffic.ts';
 import {
@@ -38,11 +40,11 @@ import {
 } from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../sketch.ts';
 
-const STAGES = ['request', 'response', 'sample', 'rule'];
+const STAGES = ['request', 'response', 'sample', 'rule'] as const;
 const MINUTE_IN_US = 60 * SECOND_IN_US;
 const SPAN_MAX_IN_US = 3 * MINUTE_IN_US;
 
-function targetBox(reading: FormReading, scale: Scale): Box {
+function targetBox(reading: Reading, scale: Scale): Box {
   const { key, cluster, trace, us, t } = reading;
   const pod = cluster.index.get<Pod>(key);
   const [kind = '', machine = ''] = pod ? ['', pod.spec.nodeName] : key.split('/');
@@ -101,7 +103,7 @@ const between = (from: Rect, to: Rect) =>
 /** The person on call, below Alertmanager. */
 function drawReceiver(
   sketch: Sketch,
-  { us, t }: FormReading,
+  { us, t }: Reading,
   history: AlertHistory | undefined,
   manager: Rect,
 ): void {
@@ -151,7 +153,7 @@ function drawAlert(sketch: Sketch, history: AlertHistory | undefined, from: Rect
 
 /** Only for a Pod whose scrapes have all succeeded. A scrape takes well under a second. */
 function counterChartOf(
-  { trace, key, us, cluster }: FormReading,
+  { trace, key, us, cluster }: Reading,
   prometheus: string,
   scrapes: readonly Scrape[],
   stageCount: number,
@@ -168,7 +170,7 @@ function counterChartOf(
 }
 
 function chartOf(
-  reading: FormReading,
+  reading: Reading,
   scrapes: readonly Scrape[],
   history: AlertHistory | undefined,
   startUs: number,
@@ -198,7 +200,7 @@ function chartOf(
 
 function serverBox(
   { scale, isNarrow }: Sketch,
-  reading: FormReading,
+  reading: Reading,
   prometheus: string,
   detail: Readonly<{ upCount: number; targetCount: number }>,
   history: AlertHistory | undefined,
@@ -223,19 +225,19 @@ function serverBox(
         row(
           { gap: scale.gap, cue: 0.8 },
           !isNarrow && code(elide(history.rule.name, 12), scale.label),
-          isHidden(reading, 'alert') ? bold('?', scale.label) : statusBox(alertStateOf(history), scale),
+          reading.has('hide:alert') ? bold('?', scale.label) : statusBox(alertStateOf(history), scale),
         ),
     ),
   );
 }
 
-function drawScrape(sketch: Sketch, reading: FormReading, lanes: Lanes, node: Rect, from: Rect): void {
-  if (isAdded(reading, 'push')) drawAsked(sketch, 'push', between(node, from), REQUEST_COLOUR);
-  else if (isHidden(reading, 'scrape')) sketch.wire('to target', between(node, from));
+function drawScrape(sketch: Sketch, reading: Reading, lanes: Lanes, node: Rect, from: Rect): void {
+  if (reading.has('with:push')) drawAsked(sketch, 'push', between(node, from), REQUEST_COLOUR);
+  else if (reading.has('hide:scrape')) sketch.wire('to target', between(node, from));
   else drawLanes(sketch, lanes, node, from);
 }
 
-export const alertForm: Form = (reading) => {
+export const alertForm = defineForm(declaration, (reading) => {
   const { trace, key, us, t } = reading;
   const [[prometheus], [alertmanager]] = [addonsAt(reading, 'prometheus'), addonsAt(reading, 'alertmanager')];
   const detail = viewStateDetailOf(trace.viewStateAt(prometheus ?? '', us), 'prometheus');
@@ -245,10 +247,10 @@ export const alertForm: Form = (reading) => {
   const scrapes = scrapesOf(trace, prometheus, key, startUs, us);
   const whole = alertHistoryOf(trace, [prometheus, alertmanager], key, startUs, us);
   const history =
-    whole && (stageCount < STAGES.length || isHidden(reading, 'alert') ? { rule: whole.rule } : whole);
+    whole && (stageCount < STAGES.length || reading.has('hide:alert') ? { rule: whole.rule } : whole);
   const chart = chartOf(reading, scrapes, history, startUs);
   const counter = counterChartOf(reading, prometheus, scrapes, stageCount);
-  const [scrape, sample] = isHidden(reading, 'scrape') ? [] : [scrapes.at(-1), counter?.samples.at(-1)];
+  const [scrape, sample] = reading.has('hide:scrape') ? [] : [scrapes.at(-1), counter?.samples.at(-1)];
 
   const rule = stageCount === STAGES.length ? history?.rule.expression : undefined;
   const widths = counter ? ([15, 2] as const) : ([9, 6] as const);
@@ -299,7 +301,7 @@ export const alertForm: Form = (reading) => {
     else drawAlertChart(sketch, chart, plot, t);
     if (hasReceiver) drawReceiver(sketch, reading, history, to);
     if (isNarrow) return;
-    if (isAdded(reading, 'send')) drawAsked(sketch, 'send', between(from, to), TONES.warning);
+    if (reading.has('with:send')) drawAsked(sketch, 'send', between(from, to), TONES.warning);
     else drawAlert(sketch, history, from, to);
   };
-};
+});

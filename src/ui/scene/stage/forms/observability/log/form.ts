@@ -28,7 +28,9 @@ import { trailLabel } from '../../../shapes/trail-label.ts';
 import { nodeId, nodeShape, nodeTitle } from '../../../things/node.ts';
 import { closedPod, podId } from '../../../things/pod.ts';
 import { sheetSurface } from '../../../things/record.ts';
-import { type Form, type FormReading, isAdded, stageCountOf } from '../../form.ts';
+import { stageCountOf } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { linesOfPod, LOG_STAGES, type LogJourney, logJourneyOf } from '../../parts/log-journey.ts';
 import { drawMatch, drawTerminal } from './log-query.ts';
 import {
@@ -54,7 +56,7 @@ function fileBox(
   lines: readonly string[],
   followed: number,
   isGone: boolean,
-  { t }: FormReading,
+  { t }: Reading,
   scale: Scale,
 ): Box {
   const size = Math.max(13, scale.label - 2);
@@ -81,7 +83,7 @@ function fileBox(
 }
 
 /** The members, each with the copy of the newest index that it has. */
-function membersOf(reading: FormReading) {
+function membersOf(reading: Reading) {
   const { trace, us } = reading;
   const members = addonsAt(reading, 'elasticsearch').flatMap(
     (part) => viewStateDetailOf(trace.viewStateAt(part, us), 'elasticsearch') ?? [],
@@ -106,7 +108,7 @@ function membersOf(reading: FormReading) {
 }
 
 /** Elasticsearch alone, with the followed line in each member that has a copy. */
-function drawMembers(sketch: Sketch, reading: FormReading, message: string, ink: string): void {
+function drawMembers(sketch: Sketch, reading: Reading, message: string, ink: string): void {
   const [{ scale, isNarrow }, { t }] = [sketch, reading];
   const { subject, label, gap, padding } = scale;
   const { master, members } = membersOf(reading);
@@ -151,7 +153,7 @@ function drawMembers(sketch: Sketch, reading: FormReading, message: string, ink:
   );
 }
 
-function storeBox(reading: FormReading, stored: string | undefined, scale: Scale): Box {
+function storeBox(reading: Reading, stored: string | undefined, scale: Scale): Box {
   const { master, members } = membersOf(reading);
   const rows = members.map(({ name, copy, isUp, colour, role }) =>
     row(
@@ -190,7 +192,7 @@ function drawStages(
   stations: readonly Rect[],
   count: number,
   isNumbered: boolean,
-  { t }: FormReading,
+  { t }: Reading,
 ): void {
   for (const [i, to] of stations.slice(1).entries()) {
     const from = stations[i] as Rect;
@@ -241,7 +243,7 @@ function drawPeers(sketch: Sketch, peers: readonly Box[], node: Rect, parser: Re
 
 /** What the line has gained in its first `count` stages. */
 function fieldsOf(
-  { trace, us, cluster }: FormReading,
+  { trace, us, cluster }: Reading,
   pod: Pod,
   message: string,
   journey: LogJourney,
@@ -265,7 +267,7 @@ function fieldsOf(
 }
 
 /** `query` is empty until somebody searches. */
-const kibanaBox = (query: string, scale: Scale, { t }: FormReading): Box =>
+const kibanaBox = (query: string, scale: Scale, { t }: Reading): Box =>
   panel(
     { id: 'part:kibana', justify: 'centre', align: 'centre', target: standsFor('kibana') },
     scale,
@@ -299,20 +301,17 @@ function excerptOf(
   return lines.slice(first, first + FILE_LINES);
 }
 
-export const logForm: Form = (reading) => {
+export const logForm = defineForm(declaration, (reading) => {
   const { trace, us, t, key, subjects, cluster } = reading;
   const pod = (cluster.index.get(key) ?? lastVersionOf(trace, key, us)) as Pod | undefined;
   if (pod === undefined) return undefined;
   const [isDeleted, node] = [cluster.index.get(key) === undefined, pod.spec.nodeName ?? ''];
   const lines = linesOfPod(trace, key, us);
-  const line = lines.find(({ id }) => subjects.includes(`line:${id}`)) ?? lines[0];
+  const line = lines.find(({ id }) => String(id) === reading.following) ?? lines[0];
   const journey = logJourneyOf(trace, line, us);
   const count = Math.min(
     // Nobody searches unless the step says so.
-    Math.min(
-      stageCountOf(reading, LOG_STAGES),
-      LOG_STAGES.length - Number(!subjects.includes('reached:search')),
-    ),
+    Math.min(stageCountOf(reading, LOG_STAGES), LOG_STAGES.length - Number(!reading.has('reached:search'))),
     [line, line, ...Object.values(journey)].filter((one) => one !== undefined).length,
   );
   const agent = addonsAt(reading, 'log-agent').find((part) => part.startsWith(`process/${node}/`));
@@ -328,12 +327,12 @@ export const logForm: Form = (reading) => {
   const message = line?.text ?? '';
   const fields = fieldsOf(reading, pod, message, journey, count);
   const own = formPodOf(pod, reading);
-  if (isAdded(reading, 'members'))
+  if (reading.has('with:members'))
     return (sketch) => drawMembers(sketch, reading, message.trim(), own.colour);
   const app = own.app || own.name;
   const stored = count > 4 ? own.colour : undefined;
   const litCount = isDeleted || subjects.includes(KUBECTL) ? 0 : count;
-  const isChosen = subjects.some((one) => one.startsWith('line:'));
+  const isChosen = reading.following !== undefined;
   const written = count < 2 ? [] : excerptOf(lines, line, isChosen);
 
   return (sketch) => {
@@ -435,4 +434,4 @@ export const logForm: Form = (reading) => {
       drawDocument(sketch, document, stations[count - 1], own.colour);
     drawMatch(sketch);
   };
-};
+});

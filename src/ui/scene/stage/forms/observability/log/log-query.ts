@@ -6,13 +6,13 @@ import { elide } from '../../../../../diagram/measure-text.ts';
 import { latestCommandContaining } from '../../../../../trace/terminal-commands.ts';
 import { APISERVER, KUBECTL } from '../../../../cluster/model/topology.ts';
 import { bold, code, INK, type Scale, TONES, word } from '../../../shapes/basics.ts';
-import { type FormReading, isHidden } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { panel, standsFor } from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../sketch.ts';
 
 function terminalBox(
-  reading: FormReading,
+  reading: Reading,
   scale: Scale,
 ): { readonly box: Box; readonly source: string; readonly isFailure: boolean } | undefined {
   const { trace, us, t } = reading;
@@ -41,7 +41,7 @@ function terminalBox(
         `$ ${count ? `curl …/${command.prompt.text.split('/').at(-1)}` : elide(command.prompt.text, 28)}`,
         scale.label,
       ),
-      ...(isHidden(reading, 'output') ? ['?'] : lines).map((line) => ({
+      ...(reading.has('hide:output') ? ['?'] : lines).map((line) => ({
         ...code(elide(line, 28), scale.subject, isFailure ? TONES.bad : INK),
         cue: 0.7,
       })),
@@ -78,7 +78,7 @@ function drawRelay(sketch: Sketch, terminal: Box, file: Rect, top: number, node:
 }
 
 /** Returns whether the followed line still has room beside it. */
-export function drawTerminal(sketch: Sketch, reading: FormReading, top: number): boolean {
+export function drawTerminal(sketch: Sketch, reading: Reading, top: number): boolean {
   const terminal = terminalBox(reading, sketch.scale);
   if (terminal === undefined) return true;
   const { box, source, isFailure } = terminal;

@@ -30,7 +30,9 @@ import {
 import { recordId } from '../../../things/record.ts';
 import { nameOf } from '../../../views/names.ts';
 import { alertStateOf } from '../alert/form.ts';
-import { type Form, type FormReading, isAdded, isHidden, stageCountOf } from '../../form.ts';
+import { stageCountOf } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import {
   envelope,
@@ -53,7 +55,7 @@ import {
   selectionOf,
 } from './targets-reading.ts';
 
-const STAGES = ['objects', 'service', 'secret'];
+const STAGES = ['objects', 'service', 'secret'] as const;
 const SHOWN_GATES: readonly (readonly GateName[])[] = [
   [],
   ['service', 'port', 'pods'],
@@ -62,7 +64,7 @@ const SHOWN_GATES: readonly (readonly GateName[])[] = [
 /** A series with no sample for this long has a gap. */
 const GAP_IN_US = 70 * SECOND_IN_US;
 
-function secretBox({ t, key }: FormReading, { secret, isWritten }: Scraping, { scale }: Sketch): Box {
+function secretBox({ t, key }: Reading, { secret, isWritten }: Scraping, { scale }: Sketch): Box {
   const name = elide(lastSegmentOf(key), 10);
   const text = t(isWritten ? 'form.targets.job' : 'form.targets.noJob', { name });
   const record = paper(
@@ -78,7 +80,7 @@ function secretBox({ t, key }: FormReading, { secret, isWritten }: Scraping, { s
 }
 
 function serverBox(
-  reading: FormReading,
+  reading: Reading,
   { part, targetCount, alert, isWritten }: Scraping,
   { scale }: Sketch,
 ): Box {
@@ -101,7 +103,7 @@ function serverBox(
     ),
     alert &&
       column(
-        { id: 'rule', cue: 0.8, padding: [2, 4], ...(isAdded(reading, 'alert') && { paint: HIGHLIGHT }) },
+        { id: 'rule', cue: 0.8, padding: [2, 4], ...(reading.has('with:alert') && { paint: HIGHLIGHT }) },
         word(t('form.targets.alert', { name: elide(alert.rule.name, 14) }), scale.label, INK),
         row(
           { gap: scale.gap, height: scale.label * 1.6, width: scale.label * 11.5 },
@@ -113,12 +115,7 @@ function serverBox(
 }
 
 /** Each target's `up` series, one mark for each scrape. */
-function drawSeries(
-  sketch: Sketch,
-  reading: FormReading,
-  { series, targetCount }: Scraping,
-  area: Rect,
-): void {
+function drawSeries(sketch: Sketch, reading: Reading, { series, targetCount }: Scraping, area: Rect): void {
   const [{ scale, isNarrow }, { t, us, sinceUs, cluster }] = [sketch, reading];
   const times = series.flatMap(({ scrapes }) => scrapes.map(({ atUs }) => atUs)).toSorted((a, b) => a - b);
   const fromUs = (times[0] ?? us) - 10 * SECOND_IN_US;
@@ -164,7 +161,7 @@ function drawSeries(
   if (times.length > 0) sketch.paint('now', surface(QUIET), rect(xOf(us) + size / 2 + 2, top, 2, height));
 }
 
-function drawDelivery(sketch: Sketch, reading: FormReading, selection: Selection, scraping: Scraping): void {
+function drawDelivery(sketch: Sketch, reading: Reading, selection: Selection, scraping: Scraping): void {
   const [{ scale, isNarrow }, { t }] = [sketch, reading];
   const [secret, server] = [sketch.rectOf(recordId(scraping.secret)), sketch.rectOf('prometheus')];
   const { y } = centreOf(secret);
@@ -186,7 +183,7 @@ function drawDelivery(sketch: Sketch, reading: FormReading, selection: Selection
 }
 
 /** Prometheus asks the Pods, not the Service. */
-function drawScrape(sketch: Sketch, { us }: FormReading, { series, targetCount }: Scraping): void {
+function drawScrape(sketch: Sketch, { us }: Reading, { series, targetCount }: Scraping): void {
   const status = series.flatMap(({ scrapes }) => scrapes.at(-1)?.code ?? [])[0];
   if (status === undefined || targetCount === 0 || sketch.isNarrow) return;
   const [server, pods] = [sketch.rectOf('prometheus'), sketch.rectOf('pods')];
@@ -204,9 +201,9 @@ function drawScrape(sketch: Sketch, { us }: FormReading, { series, targetCount }
   sketch.label('scrape', verb, point((from + to) / 2, y));
 }
 
-export const targetsForm: Form = (given) => {
+export const targetsForm = defineForm(declaration, (given) => {
   // A question about the targets keeps the previous step's picture.
-  const reading = isHidden(given, 'targets') ? { ...given, us: given.sinceUs } : given;
+  const reading = given.has('hide:targets') ? { ...given, us: given.sinceUs } : given;
   const monitor = reading.cluster.index.get<ServiceMonitor>(reading.key);
   if (monitor?.kind !== 'ServiceMonitor') return undefined;
   const stageCount = stageCountOf(reading, STAGES);
@@ -233,10 +230,10 @@ export const targetsForm: Form = (given) => {
         isNarrow && chart,
       ),
     );
-    if (isAdded(reading, 'order')) drawOrder(sketch);
+    if (reading.has('with:order')) drawOrder(sketch);
     else drawGates(sketch, selection, SHOWN_GATES[stageCount - 1] ?? []);
     drawDelivery(sketch, reading, selection, scraping);
     drawSeries(sketch, reading, scraping, inflate(sketch.rectOf('chart'), -scale.padding * 0.8));
     drawScrape(sketch, reading, scraping);
   };
-};
+});

@@ -19,7 +19,7 @@ import { valueBox } from '../../../shapes/record.ts';
 import { recordId } from '../../../things/record.ts';
 import { plain } from '../../../views/fields.ts';
 import { shortLabels } from '../../../views/names.ts';
-import { type FormReading, isAdded } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { FLOOR, formPodOf, HIGHLIGHT, outcomeMark, paper, podBlock } from '../../parts/shapes.ts';
 import type { Sketch } from '../../sketch.ts';
 import type { Selection } from './targets-reading.ts';
@@ -67,12 +67,12 @@ function fieldsOf({
   };
 }
 
-export function chainBox(reading: FormReading, selection: Selection, { scale, isNarrow }: Sketch): Box {
+export function chainBox(reading: Reading, selection: Selection, { scale, isNarrow }: Sketch): Box {
   const { cluster, t } = reading;
   const { prometheus, monitor, service, pods } = selection;
   const [fields, colour] = [fieldsOf(selection), cluster.colourOf(service ?? monitor)];
   const values = { ...scale, subject: isNarrow ? scale.label : scale.label + 2, lettersMax: 16 };
-  const isPointedAt = isAdded(reading, 'label');
+  const isPointedAt = reading.has('with:label');
   const line = (gate: GateName, end: 0 | 1) => {
     const field = fields[gate][end];
     const shown: Field =

@@ -16,7 +16,7 @@ import {
   type ServiceMonitor,
 } from '../../../../../../protocol/addons/prometheus-operator/objects.ts';
 import { type AlertHistory, alertHistoryOf, type Scrape, scrapesOf } from '../alert-history.ts';
-import type { FormReading } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { addonsAt, podKeyOf, SECOND_IN_US } from '../../parts/shapes.ts';
 
 export const CHART_SPAN_IN_US = 480 * SECOND_IN_US;
@@ -43,7 +43,7 @@ export interface Scraping {
   readonly alert: AlertHistory | undefined;
 }
 
-export function selectionOf({ cluster }: FormReading, monitor: ServiceMonitor): Selection {
+export function selectionOf({ cluster }: Reading, monitor: ServiceMonitor): Selection {
   const all = <T extends KubeObject>(resource: string, namespace?: string) =>
     cluster.index.list<T>(resource, namespace).map(({ object }) => object);
   const namespaces = new Map(
@@ -78,7 +78,7 @@ export function selectionOf({ cluster }: FormReading, monitor: ServiceMonitor): 
   };
 }
 
-export function scrapingOf(reading: FormReading, { monitor, prometheus, pods }: Selection): Scraping {
+export function scrapingOf(reading: Reading, { monitor, prometheus, pods }: Selection): Scraping {
   const { trace, cluster, us } = reading;
   const [part] = addonsAt(reading, 'prometheus');
   const job = `serviceMonitor/${keyOf(monitor)}/`;

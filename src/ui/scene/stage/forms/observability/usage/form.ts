@@ -8,14 +8,15 @@ import { elide } from '../../../../../diagram/measure-text.ts';
 import { viewStateDetailOf } from '../../../../cluster/model/view-state-detail.ts';
 import { code, surface, word } from '../../../shapes/basics.ts';
 import { nodeId, nodeShape, nodeTitle } from '../../../things/node.ts';
-import type { Form } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration } from './declaration.ts';
 import { addonPanel, addonsAt, FLOOR, panel, standsFor, titleRow } from '../../parts/shapes.ts';
 
 const COLOUR = 'var(--w-cri)';
 const NODES_MAX = 3;
 const PODS_MAX = 6;
 
-export const usageForm: Form = (reading) => {
+export const usageForm = defineForm(declaration, (reading) => {
   const { trace, us, t, cluster, topology } = reading;
   const [part] = addonsAt(reading, 'metrics-server');
   const detail = viewStateDetailOf(trace.viewStateAt(part ?? '', us), 'metrics-server');
@@ -109,4 +110,4 @@ export const usageForm: Form = (reading) => {
         : point((rightOf(api) + middle.x) / 2, y - scale.subject * 1.2),
     });
   };
-};
+});

@@ -18,7 +18,8 @@ import { blockLook } from '../../../things/pod.ts';
 import { recordId } from '../../../things/record.ts';
 import { plain } from '../../../views/fields.ts';
 import { podStateOf } from '../../../views/nodes.ts';
-import { type Form, type FormReading, isHidden } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { drawTank } from '../../parts/gauge.ts';
 import { fieldRow, outcomeMark, paper, podKeyOf } from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../sketch.ts';
@@ -74,7 +75,7 @@ function drawStack(sketch: Sketch, gauge: Gauge, at: Rect, pitch: number, isEvic
   }
 }
 
-function drawGauge(sketch: Sketch, gauge: Gauge, { t }: FormReading): void {
+function drawGauge(sketch: Sketch, gauge: Gauge, { t }: Reading): void {
   const { pods, ready, required, isAsked } = gauge;
   const { label, subject, gap } = sketch.scale;
   const whole = sketch.rectOf(GAUGE_ID);
@@ -103,7 +104,7 @@ function drawGauge(sketch: Sketch, gauge: Gauge, { t }: FormReading): void {
   sketch.label('required', sign, point(centreOf(area).x, Math.min(y, bottomOf(area) - sign.height / 2)));
 }
 
-export const budgetForm: Form = (reading) => {
+export const budgetForm = defineForm(declaration, (reading) => {
   const { key, cluster, trace, sinceUs, t } = reading;
   const budget = cluster.index.get<PodDisruptionBudget>(key);
   if (budget?.kind !== 'PodDisruptionBudget') return undefined;
@@ -134,7 +135,7 @@ export const budgetForm: Form = (reading) => {
   const rule = spec.maxUnavailable === undefined ? 'minAvailable' : 'maxUnavailable';
   const fields = [
     field(rule, (one) => one.spec[rule]),
-    ...(isHidden(reading, 'allowed')
+    ...(reading.has('hide:allowed')
       ? []
       : [field('disruptionsAllowed', (one) => one.status?.disruptionsAllowed)]),
   ];
@@ -195,4 +196,4 @@ export const budgetForm: Form = (reading) => {
       isDashed: true,
     });
   };
-};
+});

@@ -6,7 +6,8 @@ import { failedRunOf } from '../../../../../narration/decision/user-plugins.ts';
 import { SCHEDULER } from '../../../../cluster/model/topology.ts';
 import { bold, type Scale, TONES, word } from '../../../shapes/basics.ts';
 import { nodeId } from '../../../things/node.ts';
-import { type Form, isAdded } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { ANCHORS, type Sketch } from '../../sketch.ts';
 import { componentCard, controllersCard, schedulerCard } from '../components.ts';
 import { drawExchange, type Exchange, exchangeBox, readExchange } from '../exchange.ts';
@@ -24,7 +25,7 @@ const OUTSIDE_SHARE = 0.21;
 
 /** The cards beside the nodes, or above them on a phone. An idle scheduler alone folds away. */
 function sideBox(
-  placement: Placement,
+  placement: Placement<Reading>,
   exchange: Exchange | undefined,
   { scale, isNarrow, area }: Sketch,
 ): Box | undefined {
@@ -41,7 +42,7 @@ function sideBox(
     classesCard(placement, scale),
   ];
   const components = (own: number): readonly Child[] => [
-    !exchange && isAdded(reading, 'apiserver') && componentCard('apiserver', reading, scale),
+    !exchange && reading.has('with:apiserver') && componentCard('apiserver', reading, scale),
     controllersCard(placement, scale, own),
     schedulerCard(placement, scale, { width: own, trackWidth, isBrief: exchange !== undefined }),
   ];
@@ -63,7 +64,7 @@ function sideBox(
 }
 
 /** Dashed lines from the subject's rule to the nodes that it selects or is nominated for. They are not messages. */
-function drawRule(sketch: Sketch, placement: Placement, rows: readonly NodeRow[]): void {
+function drawRule(sketch: Sketch, placement: Placement<Reading>, rows: readonly NodeRow[]): void {
   const { reading, spec, object, nodes, followed } = placement;
   const from = sketch.items.find(({ id }) => id === RULE_ID)?.rect;
   if (!from || !spec || !object) return;
@@ -90,9 +91,8 @@ function drawRule(sketch: Sketch, placement: Placement, rows: readonly NodeRow[]
   }
 }
 
-/** A subject such as `with:90%` marks that share of every track. The line leaves a gap for a Pod's name. */
-function drawShare(sketch: Sketch, subjects: readonly string[], rows: readonly NodeRow[]): void {
-  const percent = subjects.map((one) => /^with:(\d\d?)%$/.exec(one)?.[1]).find(Boolean);
+/** Marks a share of every track. The line leaves a gap for a Pod's name. */
+function drawShare(sketch: Sketch, percent: string | undefined, rows: readonly NodeRow[]): void {
   for (const { name } of percent ? rows : []) {
     const track = sketch.rectOf(`track:${name}`);
     const [x, top, bottom] = [track.x + (track.width * Number(percent)) / 100, track.y - 6, bottomOf(track)];
@@ -121,7 +121,11 @@ function drawShare(sketch: Sketch, subjects: readonly string[], rows: readonly N
 }
 
 /** A refused command that names another node has tried to move the followed Pod there. */
-function withRefusedMove(node: NodeRow, placement: Placement, exchange: Exchange | undefined): NodeRow {
+function withRefusedMove(
+  node: NodeRow,
+  placement: Placement<Reading>,
+  exchange: Exchange | undefined,
+): NodeRow {
   const { followed } = placement;
   return followed && exchange?.error && exchange.command.includes(`"${node.name}"`)
     ? { ...node, ghost: { ...tileOf(followed, placement), kind: 'barred' } }
@@ -137,9 +141,9 @@ export const restBox = (
   nodes.length > rows.length &&
   word(reading.t('form.placement.moreNodes', { count: nodes.length - rows.length }), label);
 
-export const placementForm: Form = (reading) => {
+export const placementForm = defineForm(declaration, (reading) => {
   const placement = readPlacement(reading);
-  const exchange = isAdded(reading, 'kubectl') ? readExchange(reading, '', () => true) : undefined;
+  const exchange = reading.has('with:kubectl') ? readExchange(reading, '', () => true) : undefined;
   const rows = nodeRowsOf(placement).map((node) => withRefusedMove(node, placement, exchange));
   if (rows.length === 0) return undefined;
   const { trackInMilliCpu, verdicts } = placement;
@@ -169,6 +173,6 @@ export const placementForm: Form = (reading) => {
     );
     if (!isNarrow) drawRule(sketch, placement, rows);
     if (exchange) drawExchange(sketch, exchange, reading);
-    if (trackInMilliCpu > 0) drawShare(sketch, reading.subjects, rows);
+    if (trackInMilliCpu > 0) drawShare(sketch, reading.setting('with:mark'), rows);
   };
-};
+});

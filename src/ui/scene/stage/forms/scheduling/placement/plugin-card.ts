@@ -8,24 +8,24 @@ import {
 import { type Child, column, row, text } from '../../../../../diagram/box.ts';
 import { elide, MONO_ADVANCE_IN_EM } from '../../../../../diagram/measure-text.ts';
 import { code, INK, QUIET, type Scale, SMALL, surface, tint, TONES } from '../../../shapes/basics.ts';
-import { type FormReading, isAdded } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { HIGHLIGHT } from '../../parts/shapes.ts';
 import { sheet } from './records.ts';
 
 const CODE_LINES_MAX = 12;
 
-function pluginAt({ trace }: FormReading, us: number) {
+function pluginAt({ trace }: Reading, us: number) {
   return trace
     .objectsAt(us, `configmaps/${EXTENSIONS_NAMESPACE}/`)
     .map(({ object }) => extensionOf(object as KubeObject))
     .find((extension) => extension?.kind === 'plugin');
 }
 
-export const shownFunctionsOf = (reading: FormReading): readonly string[] =>
-  ['filter', 'score'].filter((name) => isAdded(reading, name));
+export const shownFunctionsOf = (reading: Reading): readonly string[] =>
+  (['filter', 'score'] as const).filter((name) => reading.has(`with:${name}`));
 
 /** The functions that the step names. A line that the step has changed is marked, or else each `return`. */
-export function pluginCard(reading: FormReading, scale: Scale, width: number, hasFailed: boolean): Child {
+export function pluginCard(reading: Reading, scale: Scale, width: number, hasFailed: boolean): Child {
   const [plugin, names] = [pluginAt(reading, reading.us), shownFunctionsOf(reading)];
   if (!plugin || names.length === 0) return false;
   const before = pluginAt(reading, reading.sinceUs)?.source ?? plugin.source;

@@ -16,11 +16,11 @@ import { marksOf, userTaintsOf } from '../../../views/marks.ts';
 import { fullNameOf, shortLabels } from '../../../views/names.ts';
 import { scenePodOf } from '../../../views/node-usage.ts';
 import { selectorsOf } from '../../../views/rejection.ts';
-import { isAdded, isHidden } from '../../form.ts';
 import { HIGHLIGHT, paper } from '../../parts/shapes.ts';
 import { isNewlyBound, nominationOf, type Placement, tolerationOf } from '../read-placement.ts';
 import { nodeRuleOf } from '../rules.ts';
 import { keyBox, priorityBars, tagBox } from '../tile.ts';
+import type { Reading } from './declaration.ts';
 
 export const RULE_ID = 'rule';
 const CLASSES_MAX = 4;
@@ -102,9 +102,9 @@ function workloadEntries(object: KubeObject, { reading: { trace, key, sinceUs, t
   return [first, []] as const;
 }
 
-export function subjectCard(placement: Placement, scale: Scale, width: number): Child {
+export function subjectCard(placement: Placement<Reading>, scale: Scale, width: number): Child {
   const { object, spec, reading } = placement;
-  if (!object || !spec || isHidden(reading, 'record')) return false;
+  if (!object || !spec || reading.has('hide:record')) return false;
   const colour = reading.cluster.colourOf(object);
   const inner = width - 2 * scale.padding;
   const small = { ...scale, subject: Math.min(scale.subject, 20), lettersMax: 18 };
@@ -181,8 +181,8 @@ export const sheet = (
   );
 
 /** The latest FailedScheduling Event, without the sentence about preemption. */
-export function eventCard({ reading, followed }: Placement, scale: Scale, width: number): Child {
-  if (!isAdded(reading, 'event')) return false;
+export function eventCard({ reading, followed }: Placement<Reading>, scale: Scale, width: number): Child {
+  if (!reading.has('with:event')) return false;
   const event = reading.trace
     .objectsAt(reading.us, 'events')
     .map(({ key, object }) => ({ key, ...(object as { reason?: string; message?: string; note?: string }) }))
@@ -207,8 +207,8 @@ export function eventCard({ reading, followed }: Placement, scale: Scale, width:
   );
 }
 
-export function classesCard({ reading }: Placement, scale: Scale): Child {
-  if (!isAdded(reading, 'classes')) return false;
+export function classesCard({ reading }: Placement<Reading>, scale: Scale): Child {
+  if (!reading.has('with:classes')) return false;
   const classes = reading.cluster.index
     .list('priorityclasses.scheduling.k8s.io')
     .map(({ object }) => ({ name: object.metadata.name ?? '', value: Number(object['value']) }))

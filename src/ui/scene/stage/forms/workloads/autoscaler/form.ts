@@ -38,7 +38,8 @@ import { smallPod } from '../../../shapes/pod.ts';
 import { podId } from '../../../things/pod.ts';
 import { recordId } from '../../../things/record.ts';
 import { plain, specOf } from '../../../views/fields.ts';
-import { type Form, type FormReading, isAdded, isHidden } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { drawGrowth, drawLevel, drawTank, drawThreshold } from '../../parts/gauge.ts';
 import {
   fieldRow,
@@ -71,7 +72,7 @@ interface Measurement {
   readonly desired: number;
 }
 
-function measurementsOf({ trace, key, us }: FormReading, pods: readonly Pod[]): readonly Measurement[] {
+function measurementsOf({ trace, key, us }: Reading, pods: readonly Pod[]): readonly Measurement[] {
   const recent = trace.objectHistory(key).filter(({ atUs }) => atUs <= us);
   return recent.slice(-MEASUREMENTS_MAX).map(({ atUs, object }) => {
     const { conditions = [], desiredReplicas: desired = 0 } =
@@ -315,7 +316,7 @@ function formulaOf({ now, target, colour }: Load, scale: Scale, t: Translate): B
   );
 }
 
-function metricsNoteOf({ cluster, t }: FormReading): Note {
+function metricsNoteOf({ cluster, t }: Reading): Note {
   const isUp = cluster.index
     .list<Pod>('pods')
     .some(({ key, object }) => key.includes('/metrics-server') && isPodActive(object));
@@ -340,27 +341,27 @@ const rateBox = (rate: string, { scale, isNarrow }: Sketch): Box =>
 const requestField = (pod: Pod | undefined, count: Field, t: Translate): Field =>
   plain(t('form.autoscaler.request'), pod && count.value !== '?' ? `${heldMilliCpuOf(pod)}m` : '?');
 
-function loadOf(reading: FormReading, pods: readonly Pod[], target: number, colour: string): Load {
+function loadOf(reading: Reading, pods: readonly Pod[], target: number, colour: string): Load {
   const all = measurementsOf(reading, pods);
   const now = all.at(-1);
   const peak = Math.max(0, ...all.map(({ percents }) => (pods[0] && percents.get(podKeyOf(pods[0]))) ?? 0));
   // A question shows the measurement without the Pods that it leads to.
-  const isUndecided = isHidden(reading, 'formula');
+  const isUndecided = reading.has('hide:formula');
   const shown = isUndecided ? pods.filter((pod) => now?.percents.has(podKeyOf(pod))) : pods;
   return {
     colour,
     target,
     now,
     isSliced: !isUndecided,
-    isGrowing: isAdded(reading, 'growth'),
+    isGrowing: reading.has('with:growth'),
     top: Math.max(250, target * 1.2, ...all.map(peakOf)) * 1.1,
     before:
-      now && !isHidden(reading, 'before') && pods.length > 1 && peak > peakOf(now) + 50 ? peak : undefined,
+      now && !reading.has('hide:before') && pods.length > 1 && peak > peakOf(now) + 50 ? peak : undefined,
     pods: shown.slice(0, PODS_MAX).map((pod) => formPodOf(pod, reading)),
   };
 }
 
-export const autoscalerForm: Form = (reading) => {
+export const autoscalerForm = defineForm(declaration, (reading) => {
   const { key, cluster, t, trace, us, sinceUs } = reading;
   const autoscaler = cluster.index.get<HorizontalPodAutoscaler>(key);
   const target = autoscaler && cpuTargetOf(autoscaler);
@@ -458,4 +459,4 @@ export const autoscalerForm: Form = (reading) => {
       t,
     );
   };
-};
+});

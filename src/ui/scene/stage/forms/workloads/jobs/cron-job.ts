@@ -23,7 +23,8 @@ import { fittedStrip } from '../../../time/read-strip.ts';
 import { cueAt } from '../../../time/strip-items.ts';
 import type { Lane, Span, Tick, TimeStrip } from '../../../time/strip.ts';
 import { plain, statusField } from '../../../views/fields.ts';
-import { type Form, type FormReading, isHidden } from '../../form.ts';
+import type { Form } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { formPodOf, HIGHLIGHT, paper, podBlock, SECOND_IN_US, statusBox } from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../sketch.ts';
 import { missReasonOf, type ScheduledJob, type ScheduledTime, scheduledTimesOf } from './cron-runs.ts';
@@ -49,7 +50,7 @@ const UNITS = ['minute', 'hour', 'day', 'month', 'weekday'] as const;
 const dateOf = (us: number): string => formatSeconds(EPOCH_SECONDS + Math.floor(us / SECOND_IN_US));
 
 /** Runs that overlap get lanes of their own. */
-function runLanesOf({ us, t }: FormReading, times: readonly ScheduledTime[]): readonly Lane[] {
+function runLanesOf({ us, t }: Reading, times: readonly ScheduledTime[]): readonly Lane[] {
   const lanes: { name: string; spans: Span[]; ticks: Tick[] }[] = [
     { name: t('form.jobs.runs'), spans: [], ticks: [] },
   ];
@@ -64,7 +65,7 @@ function runLanesOf({ us, t }: FormReading, times: readonly ScheduledTime[]): re
   return lanes;
 }
 
-function stripOfTimes(reading: FormReading, times: readonly ScheduledTime[], colour: string): TimeStrip {
+function stripOfTimes(reading: Reading, times: readonly ScheduledTime[], colour: string): TimeStrip {
   const { us, sinceUs, t, key } = reading;
   const [firstUs, lastUs] = [times[0]?.atUs ?? us, times.at(-1)?.atUs ?? us];
   const pitchInUs = (lastUs - firstUs) / Math.max(1, times.length - 1);
@@ -84,7 +85,7 @@ function stripOfTimes(reading: FormReading, times: readonly ScheduledTime[], col
   };
 }
 
-function cronPaper(reading: FormReading, cronJob: CronJob, colour: string, { scale, area }: Sketch): Box {
+function cronPaper(reading: Reading, cronJob: CronJob, colour: string, { scale, area }: Sketch): Box {
   const { key, t, trace, sinceUs } = reading;
   const { schedule, concurrencyPolicy = '', successfulJobsHistoryLimit = 0, jobTemplate } = cronJob.spec;
   const before =
@@ -109,7 +110,7 @@ function cronPaper(reading: FormReading, cronJob: CronJob, colour: string, { sca
         )
       : field('schedule', schedule),
     field('jobTemplate', commandOf(jobTemplate.spec.template), commandOf(before.jobTemplate.spec.template)),
-    !isHidden(reading, 'history') &&
+    !reading.has('hide:history') &&
       column(
         { align: 'start' },
         word('successfulJobsHistoryLimit', scale.label, 'var(--t2)'),
@@ -118,7 +119,7 @@ function cronPaper(reading: FormReading, cronJob: CronJob, colour: string, { sca
           code(String(successfulJobsHistoryLimit), scale.subject),
         ),
       ),
-    !isHidden(reading, 'policy') && field('concurrencyPolicy', concurrencyPolicy, before.concurrencyPolicy),
+    !reading.has('hide:policy') && field('concurrencyPolicy', concurrencyPolicy, before.concurrencyPolicy),
   );
 }
 
@@ -154,7 +155,7 @@ function cardScaleOf(scale: Scale, width: number): Scale {
 
 /** The Job, and below it its Pod. */
 function runBoxes(
-  reading: FormReading,
+  reading: Reading,
   { key, job, pod, isDeleted }: ScheduledJob,
   colour: string,
   scale: Scale,
@@ -176,7 +177,7 @@ function runBoxes(
 
 function drawTime(
   sketch: Sketch,
-  reading: FormReading,
+  reading: Reading,
   time: ScheduledTime,
   { x, width, lanes, strip }: Column,
 ): void {
@@ -229,7 +230,7 @@ function drawKept(sketch: Sketch, xs: readonly number[], width: number, lane: Re
   );
 }
 
-export const cronJobForm: Form = (reading) => {
+export const cronJobForm: Form<Reading> = (reading) => {
   const cronJob = reading.cluster.index.get<CronJob>(reading.key);
   const all = cronJob ? scheduledTimesOf(reading, cronJob, TIMES_MAX.wide) : [];
   if (cronJob === undefined || all.length < 2) return undefined;
@@ -245,7 +246,7 @@ export const cronJobForm: Form = (reading) => {
     );
     const { xOf, lanes, area } = drawStrip(sketch, strip);
     const width = (xOf(times.at(-1)?.atUs ?? 0) - xOf(times[0]?.atUs ?? 0)) / (times.length - 1);
-    if (!isHidden(reading, 'history'))
+    if (!reading.has('hide:history'))
       drawKept(
         sketch,
         times

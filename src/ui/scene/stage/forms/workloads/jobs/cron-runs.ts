@@ -7,7 +7,7 @@ import type { CronJob, Job } from '../../../../../../kube/types/batch.ts';
 import type { Pod } from '../../../../../../kube/types/pod.ts';
 import { EPOCH_SECONDS } from '../../../../../../protocol/epoch.ts';
 import { lastVersionOf } from '../../../../cluster/model/subjects.ts';
-import type { FormReading } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { SECOND_IN_US } from '../../parts/shapes.ts';
 import { createdAtUs, resultOf } from '../../parts/pieces.ts';
 
@@ -35,7 +35,7 @@ export interface ScheduledTime {
 
 const usOf = (unixSeconds: number): number => (unixSeconds - EPOCH_SECONDS) * SECOND_IN_US;
 
-function scheduledJobOf(reading: FormReading, cronJob: CronJob, atUs: number): ScheduledJob | undefined {
+function scheduledJobOf(reading: Reading, cronJob: CronJob, atUs: number): ScheduledJob | undefined {
   const { trace, us, cluster } = reading;
   const { namespace, name, uid } = cronJob.metadata;
   const key = `jobs.batch/${namespace}/${name}-${Math.floor((EPOCH_SECONDS + atUs / SECOND_IN_US) / 60)}`;
@@ -59,7 +59,7 @@ function scheduledJobOf(reading: FormReading, cronJob: CronJob, atUs: number): S
 
 /** The latest times, and at least one that is still to come. Empty if the schedule is never due. */
 export function scheduledTimesOf(
-  reading: FormReading,
+  reading: Reading,
   cronJob: CronJob,
   countMax: number,
 ): readonly ScheduledTime[] {
@@ -91,7 +91,7 @@ export function scheduledTimesOf(
 }
 
 /** The reason in the latest Event about a run that did not start. */
-export function missReasonOf({ trace, us }: FormReading, { metadata }: CronJob): string | undefined {
+export function missReasonOf({ trace, us }: Reading, { metadata }: CronJob): string | undefined {
   return trace
     .objectsAt(us, `events/${metadata.namespace}/${metadata.name}.`)
     .map(({ object }) => (object as { readonly reason?: string }).reason ?? '')

@@ -4,7 +4,7 @@ import type { Pod } from '../../../../../../kube/types/pod.ts';
 import { jobHistory } from '../../../time/job-history.ts';
 import { fittedStrip } from '../../../time/read-strip.ts';
 import type { History, TimeStrip } from '../../../time/strip.ts';
-import { type FormReading, isHidden } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { podKeyOf, SECOND_IN_US } from '../../parts/shapes.ts';
 import { createdAtUs } from '../../parts/pieces.ts';
 
@@ -29,7 +29,7 @@ export interface Run {
 
 export const hasFailed = ({ status }: Pod): boolean => status?.phase === 'Failed';
 
-export function runOf(reading: FormReading, key: string): readonly Run[] {
+export function runOf(reading: Reading, key: string): readonly Run[] {
   const { cluster } = reading;
   const job = key.startsWith('jobs.batch/') ? cluster.index.get<Job>(key) : undefined;
   if (job === undefined) return [];
@@ -49,7 +49,7 @@ export function runOf(reading: FormReading, key: string): readonly Run[] {
 }
 
 /** Further Jobs share the first one's lane of Pods. The clock stops once all have finished. */
-export function stripOfRuns(reading: FormReading, runs: readonly Run[]): TimeStrip | undefined {
+export function stripOfRuns(reading: Reading, runs: readonly Run[]): TimeStrip | undefined {
   const [history] = runs.map((run) => run.history);
   const [pods, waits] = history?.lanes ?? [];
   if (!history || !pods || !waits) return undefined;
@@ -62,7 +62,7 @@ export function stripOfRuns(reading: FormReading, runs: readonly Run[]): TimeStr
     },
     {
       ...waits,
-      spans: isHidden(reading, 'retries') ? [] : waits.spans,
+      spans: reading.has('hide:retries') ? [] : waits.spans,
       // Beside another Job, the result would seem to be that one's.
       ticks: runs.length > 1 ? [] : waits.ticks,
     },

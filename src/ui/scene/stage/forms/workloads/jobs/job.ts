@@ -19,7 +19,8 @@ import { blockLook, podId } from '../../../things/pod.ts';
 import { recordId } from '../../../things/record.ts';
 import { cueAt } from '../../../time/strip-items.ts';
 import { exitCodeOf, plain, statusField } from '../../../views/fields.ts';
-import { type Form, type FormReading, isAdded, isHidden } from '../../form.ts';
+import type { Form } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { formPodOf, outcomeMark, podBlock } from '../../parts/shapes.ts';
 import type { Sketch } from '../../sketch.ts';
 import { type Attempt, hasFailed, type Run, runOf, stripOfRuns } from './job-attempts.ts';
@@ -54,10 +55,10 @@ const token = (size: number, isUsed: boolean, id?: string): Box =>
   );
 
 /** One token for each retry, unless there are many. */
-function limitField(reading: FormReading, { key, job, colour, attempts }: Run, scale: Scale): Box {
+function limitField(reading: Reading, { key, job, colour, attempts }: Run, scale: Scale): Box {
   const { backoffLimit = 0 } = job.spec;
   const used = Math.max(0, ...attempts.map(({ retry }) => retry));
-  const length = isHidden(reading, 'retries') || backoffLimit > TOKENS_MAX ? 0 : backoffLimit;
+  const length = reading.has('hide:retries') || backoffLimit > TOKENS_MAX ? 0 : backoffLimit;
   const tokens = Array.from({ length }, (_, i) =>
     token(scale.subject * 1.3, i < used, `token:${key}:${i + 1}`),
   );
@@ -69,7 +70,7 @@ function limitField(reading: FormReading, { key, job, colour, attempts }: Run, s
   );
 }
 
-function jobPaper(reading: FormReading, run: Run, scale: Scale, width: number, isAlone: boolean): Box {
+function jobPaper(reading: Reading, run: Run, scale: Scale, width: number, isAlone: boolean): Box {
   const { key, job, colour, attempts } = run;
   const { template } = job.spec;
   const { type, reason = '' } = resultOf(job) ?? {};
@@ -90,7 +91,7 @@ function jobPaper(reading: FormReading, run: Run, scale: Scale, width: number, i
 }
 
 function attemptBox(
-  reading: FormReading,
+  reading: Reading,
   { pod, key }: Attempt,
   { scale, isNarrow }: Sketch,
   hasLog: boolean,
@@ -120,7 +121,7 @@ function attemptBox(
           padding: [2, scale.gap],
           paint: surface(
             'var(--now)',
-            isAdded(reading, 'logs') ? { stroke: 'var(--barrier)', strokeWidth: 5 } : {},
+            reading.has('with:logs') ? { stroke: 'var(--barrier)', strokeWidth: 5 } : {},
           ),
         },
         word(t('form.jobs.log'), Math.max(13, scale.label - 2), 'var(--nowink)'),
@@ -131,7 +132,7 @@ function attemptBox(
 
 function drawAttempt(
   sketch: Sketch,
-  { t, sinceUs }: FormReading,
+  { t, sinceUs }: Reading,
   run: Run,
   { pod, key, retry, atUs }: Attempt,
 ): void {
@@ -153,16 +154,16 @@ function drawAttempt(
     );
 }
 
-export const jobForm: Form = (reading) => {
+export const jobForm: Form<Reading> = (reading) => {
   const { key, subjects, sinceUs } = reading;
   const runs = [...new Set([key, ...subjects])].flatMap((one) => runOf(reading, one)).slice(0, 2);
   if (runs[0]?.key !== key) return undefined;
-  const strip = isHidden(reading, 'pods') ? undefined : stripOfRuns(reading, runs);
+  const strip = reading.has('hide:pods') ? undefined : stripOfRuns(reading, runs);
 
   return (sketch) => {
     const { scale, area, isNarrow } = sketch;
     const shownOf = ({ attempts }: Run) =>
-      isHidden(reading, 'pods') ? [] : attempts.slice(-PODS_MAX[isNarrow ? 'narrow' : 'wide']);
+      reading.has('hide:pods') ? [] : attempts.slice(-PODS_MAX[isNarrow ? 'narrow' : 'wide']);
     const cell = (content: Box) =>
       row({ grow: 1, justify: 'centre', width: scale.subject * (isNarrow ? 6.5 : 5.6) }, content);
     const jobColumn = (run: Run, i: number) => {
@@ -176,7 +177,7 @@ export const jobForm: Form = (reading) => {
       return column(
         { grow: i === 0 ? 3 : 1, gap: scale.label * (isNarrow ? 3.4 : 3.8) },
         jobPaper(reading, run, scale, area.width, runs.length === 1),
-        isHidden(reading, 'pods')
+        reading.has('hide:pods')
           ? emptyBlock(`pods:${run.key}`, 'Pods: ?', scale, { height: scale.subject * (isNarrow ? 4 : 13) })
           : row({ align: 'start', gap: scale.gap, height: scale.subject * 4.2 }, ...cells, ...free),
       );

@@ -24,7 +24,8 @@ import { nodeTitle } from '../../../things/node.ts';
 import { podId } from '../../../things/pod.ts';
 import { recordId } from '../../../things/record.ts';
 import { plain } from '../../../views/fields.ts';
-import { type Form, type FormReading, isAdded, isHidden } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { containerBlock } from '../../parts/containers.ts';
 import { FLOOR, formPodOf, panel, paper, podBlock, statusBox } from '../../parts/shapes.ts';
 import type { Sketch } from '../../sketch.ts';
@@ -53,7 +54,7 @@ const uidOf = ({ metadata }: Pod): string => `UID ${metadata.uid?.slice(0, 4)}`;
 
 /** A terminating Pod keeps its replacement from being created. */
 function podsColumn(
-  reading: FormReading,
+  reading: Reading,
   { key, name, pod, former, fault }: Slot,
   { colour, stretch }: Look,
   scale: Scale,
@@ -96,12 +97,12 @@ function podsColumn(
       : emptyBlock(`none:${key}`, elide(name, 9), scale, size),
     isLeaving &&
       !former &&
-      (isHidden(reading, 'replacement') ? emptyBlock(`next:${key}`, '?', scale, size) : blocked),
+      (reading.has('hide:replacement') ? emptyBlock(`next:${key}`, '?', scale, size) : blocked),
   );
 }
 
 function diskBox(
-  reading: FormReading,
+  reading: Reading,
   { key, volume, pod, former }: Slot,
   { colour, stretch }: Look,
   scale: Scale,
@@ -143,7 +144,7 @@ const ordinalBox = (ordinal: number, stroke: string, { subject }: Scale): Box =>
     bold(String(ordinal), subject * 1.3, inkOf(stroke)),
   );
 
-function slotBox(reading: FormReading, slot: Slot, look: Look, { scale, isNarrow }: Sketch): Box {
+function slotBox(reading: Reading, slot: Slot, look: Look, { scale, isNarrow }: Sketch): Box {
   const { t, cluster } = reading;
   const { colour } = look;
   const { ordinal, claimKey, node, fault } = slot;
@@ -228,7 +229,7 @@ function drawLinks(
   );
 }
 
-export const ordinalsForm: Form = (reading) => {
+export const ordinalsForm = defineForm(declaration, (reading) => {
   const { key, cluster, t, trace, sinceUs } = reading;
   const set = cluster.index.get<StatefulSet>(key);
   if (set?.kind !== 'StatefulSet') return undefined;
@@ -276,7 +277,7 @@ export const ordinalsForm: Form = (reading) => {
             ...slotBox(reading, slot, { colour, stretch: strip ? 1 : 1.5 }, sketch),
             ...(created.includes(slot) && { cue: 0.35 + (0.4 * created.indexOf(slot)) / created.length }),
           })),
-          isAdded(reading, 'next') &&
+          reading.has('with:next') &&
             !isNarrow &&
             centred(
               { id: 'next', gap: scale.subject },
@@ -298,4 +299,4 @@ export const ordinalsForm: Form = (reading) => {
     }
     if (strip) drawStrip(sketch, strip);
   };
-};
+});

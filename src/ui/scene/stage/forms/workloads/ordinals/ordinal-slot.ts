@@ -8,7 +8,7 @@ import { pinnedNodeOf } from '../../../../cluster/model/volumes.ts';
 import type { Note } from '../../../pose.ts';
 import { timeStripOf } from '../../../time/read-strip.ts';
 import { SECOND_IN_US, type Span, type TimeStrip } from '../../../time/strip.ts';
-import { type FormReading } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 
 export interface Slot {
   readonly ordinal: number;
@@ -26,7 +26,7 @@ export interface Slot {
 }
 
 /** The node's two waits, and then the time for which the evicted Pod has been stuck. */
-export function outageOf(reading: FormReading, { node, pod }: Slot): TimeStrip | undefined {
+export function outageOf(reading: Reading, { node, pod }: Slot): TimeStrip | undefined {
   const { us, sinceUs, t } = reading;
   const strip = timeStripOf(reading, `nodes/${node}`);
   if (strip === undefined) return undefined;
@@ -38,14 +38,14 @@ export function outageOf(reading: FormReading, { node, pod }: Slot): TimeStrip |
   return { ...strip, lanes, sinceUs };
 }
 
-function faultOf({ trace, us, cluster, t }: FormReading, name: string): Note | undefined {
+function faultOf({ trace, us, cluster, t }: Reading, name: string): Note | undefined {
   if (partFaultOn(trace, us, `kubelet/${name}`) === 'power-off')
     return { text: t('canvas.fault.power-off'), tone: 'bad', icon: 'fault' };
   const node = cluster.get(`nodes/${name}`);
   return node && nodeView(node).word.startsWith('NotReady') ? { text: 'NotReady', tone: 'bad' } : undefined;
 }
 
-export function slotOf(reading: FormReading, { metadata, spec }: StatefulSet, ordinal: number): Slot {
+export function slotOf(reading: Reading, { metadata, spec }: StatefulSet, ordinal: number): Slot {
   const { cluster, trace, sinceUs } = reading;
   const name = `${metadata.name}-${ordinal}`;
   const key = `pods/${metadata.namespace}/${name}`;

@@ -10,7 +10,8 @@ import { bold, centred, code, INK, paragraph, QUIET, type Scale, word } from '..
 import { blockLook, podId } from '../../../things/pod.ts';
 import { recordId } from '../../../things/record.ts';
 import { countField, imageOf, isOutdated, plain, specOf } from '../../../views/fields.ts';
-import { type Form, type FormReading, isHidden } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { outlinedIf } from '../../parts/containers.ts';
 import { fieldRow, FLOOR, formPodOf, paper, podBlock, podKeyOf, statusBox } from '../../parts/shapes.ts';
 import type { Sketch } from '../../sketch.ts';
@@ -35,7 +36,7 @@ interface Version {
 }
 
 /** The newest revisions in the order of their creation, with those that the step has deleted. */
-function versionsOf(reading: FormReading, deployment: KubeObject): readonly Version[] {
+function versionsOf(reading: Reading, deployment: KubeObject): readonly Version[] {
   const { cluster, trace, sinceUs, us } = reading;
   const { namespace, uid } = deployment.metadata;
   const setsAt = (at: number) =>
@@ -79,7 +80,7 @@ function templateBox(
   );
 }
 
-function setPaper(reading: FormReading, version: Version, colour: string, scale: Scale): Box {
+function setPaper(reading: Reading, version: Version, colour: string, scale: Scale): Box {
   const { t, cluster, trace, sinceUs } = reading;
   const { key, set, before, isDeleted, isOld } = version;
   const record = {
@@ -121,7 +122,7 @@ function setPaper(reading: FormReading, version: Version, colour: string, scale:
 }
 
 function podsColumn(
-  reading: FormReading,
+  reading: Reading,
   { key, set, pods, isOld, isDeleted }: Version,
   colour: string,
   { scale, isNarrow }: Sketch,
@@ -177,7 +178,7 @@ interface Link {
 
 function drawLink(
   sketch: Sketch,
-  reading: FormReading,
+  reading: Reading,
   { key, from, to, span, template, colour, isBroken, hasLabel }: Link,
 ): void {
   const [start, end] = [point(rightOf(from), centreOf(from).y), point(to.x, centreOf(to).y)];
@@ -185,14 +186,14 @@ function drawLink(
   const points = [start, point(x, start.y), point(x, end.y), end];
   if (isBroken) return sketch.wire(`lost:${key}`, points, { colour: QUIET, isDotted: true });
   const isNew = createdAtUs(reading, key) > reading.sinceUs;
-  const verb = isHidden(reading, 'roles') ? isNew && 'creates' : 'owns';
+  const verb = reading.has('hide:roles') ? isNew && 'creates' : 'owns';
   const label =
     verb && hasLabel && !sketch.isNarrow && pill(colour, sketch.scale, reading.t(`form.owners.${verb}`));
   arrow(sketch, `owns:${key}`, points, { colour, ...(isNew && { span }) }, label);
   if (isNew) sketch.send({ ...template, id: `copy:${key}` }, [centreOf(from), ...points, centreOf(to)], span);
 }
 
-export const ownersForm: Form = (reading) => {
+export const ownersForm = defineForm(declaration, (reading) => {
   const { key, cluster, t, trace, sinceUs } = reading;
   const deployment = cluster.get(key);
   if (deployment?.kind !== 'Deployment') return undefined;
@@ -242,7 +243,7 @@ export const ownersForm: Form = (reading) => {
       row({ height: scale.subject * 4.3 }),
     );
     const title = ([role, kind]: (typeof LEVELS)[number]) =>
-      isHidden(reading, 'roles')
+      reading.has('hide:roles')
         ? bold(kind, scale.subject, 'var(--t2)')
         : isNarrow
           ? paragraph(t(`form.owners.role.${role}`), scale.label, 80, INK)
@@ -267,7 +268,7 @@ export const ownersForm: Form = (reading) => {
         ),
       ),
     );
-    for (const { key: own, set, pods, isOld, isDeleted } of isHidden(reading, 'owners') ? [] : versions) {
+    for (const { key: own, set, pods, isOld, isDeleted } of reading.has('hide:owners') ? [] : versions) {
       const look = {
         colour: isOld ? QUIET : colour,
         isBroken: isDeleted,
@@ -293,4 +294,4 @@ export const ownersForm: Form = (reading) => {
         });
     }
   };
-};
+});

@@ -7,7 +7,9 @@ import { bold, code, INK, inkOf, QUIET, type Scale, word } from '../../../shapes
 import { nodeTitle } from '../../../things/node.ts';
 import { recordId } from '../../../things/record.ts';
 import { imageOf, isOutdated, plain, specOf } from '../../../views/fields.ts';
-import { type Form, stageCountOf } from '../../form.ts';
+import { stageCountOf } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration } from './declaration.ts';
 import { outlinedIf } from '../../parts/containers.ts';
 import { formPodOf, panel, paper, podBlock, statusBox, titleRow } from '../../parts/shapes.ts';
 import type { Sketch } from '../../sketch.ts';
@@ -23,7 +25,7 @@ import {
 import { clientPanel, drawRendering, type Scene } from './release-client.ts';
 import { releaseOf, type Revision } from './release-history.ts';
 
-const STAGES = ['values', 'manifest', 'objects', 'history'];
+const STAGES = ['values', 'manifest', 'objects', 'history'] as const;
 const PODS_MAX = 4;
 const API = 'var(--w-http)';
 
@@ -202,7 +204,7 @@ function drawWrites(
   );
 }
 
-export const releaseForm: Form = (reading) => {
+export const releaseForm = defineForm(declaration, (reading) => {
   const release = releaseOf(reading);
   if (release === undefined) return undefined;
   const stageCount = stageCountOf(reading, STAGES);
@@ -210,7 +212,7 @@ export const releaseForm: Form = (reading) => {
     ...release,
     reading,
     stageCount,
-    isRendered: stageCount > 1 && !reading.subjects.includes('helm:values'),
+    isRendered: stageCount > 1 && !reading.has('hide:rendering'),
   };
   return (sketch) => {
     const { scale, isNarrow, area } = sketch;
@@ -225,4 +227,4 @@ export const releaseForm: Form = (reading) => {
     drawRendering(sketch, scene);
     drawWrites(sketch, scene);
   };
-};
+});

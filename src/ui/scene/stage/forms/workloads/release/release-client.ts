@@ -18,7 +18,7 @@ import {
 } from '../../../shapes/basics.ts';
 import { valueBox } from '../../../shapes/record.ts';
 import { plain } from '../../../views/fields.ts';
-import { type FormReading, isHidden } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { HIGHLIGHT, panel, titleRow } from '../../parts/shapes.ts';
 import type { Sketch } from '../../sketch.ts';
 import { type ExcerptRow, excerptOf } from './manifest-excerpt.ts';
@@ -30,7 +30,7 @@ const LETTERS_MAX = 38;
 const SIGN_COLOURS = { '': INK, '+': inkOf(TONES.good), '-': inkOf(TONES.bad) };
 
 export interface Scene extends Release {
-  readonly reading: FormReading;
+  readonly reading: Reading;
   readonly stageCount: number;
   readonly isRendered: boolean;
 }
@@ -66,7 +66,7 @@ function markedLine(id: string, line: string, size: number): Box {
 }
 
 function manifestFile({ reading, content: full, isRendered }: Scene, scale: Scale, rowsMax: number): Box {
-  const [{ t }, content] = [reading, isHidden(reading, 'changes') ? { ...full, previous: '' } : full];
+  const [{ t }, content] = [reading, reading.has('hide:changes') ? { ...full, previous: '' } : full];
   const { rows, omittedCount } = excerptOf(content, rowsMax);
   const { path = '', value = '' } = content.values[0] ?? {};
   const filled = `${content.templateLines[path]?.split(':')[0]}: ${value}`;

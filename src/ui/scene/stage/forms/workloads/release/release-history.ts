@@ -4,7 +4,7 @@ import { isWorkload } from '../../../../../../kube/relations/app.ts';
 import { isReleaseSecret, releaseIdOf } from '../../../../../../kube/relations/helm-releases.ts';
 import { HELM_NOTE, type ReleaseContent } from '../../../../../../protocol/helm.ts';
 import { lastVersionOf } from '../../../../cluster/model/subjects.ts';
-import type { FormReading } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 
 /** A replay shows the work in the client just before the note about it. */
 const LEAD_IN_US = 10;
@@ -35,7 +35,7 @@ export interface Release {
 }
 
 /** The key is the release's name, or empty for that of the latest command. */
-export function releaseOf({ trace, cluster, key, us }: FormReading): Release | undefined {
+export function releaseOf({ trace, cluster, key, us }: Reading): Release | undefined {
   const all = trace.notes.filter(({ code, atUs }) => code.startsWith('helm.') && atUs <= us + LEAD_IN_US);
   const note = all.findLast(
     ({ data, params }) => data !== undefined && (key === '' || params['release'] === key),

@@ -13,7 +13,8 @@ import { bold, centred, code, icon, INK, QUIET, word } from '../../../shapes/bas
 import { limitsBox } from '../../../shapes/limits.ts';
 import { blockLook } from '../../../things/pod.ts';
 import { imageOf, isOutdated, plain, specOf } from '../../../views/fields.ts';
-import { type Form, type FormReading, isAdded, isHidden } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { fieldRow, panel, paper, podKeyOf, SECOND_IN_US, statusBox, titleRow } from '../../parts/shapes.ts';
 import type { Sketch } from '../../sketch.ts';
 
@@ -28,7 +29,7 @@ interface Column {
 const templateOf = (object: unknown): unknown => (object as Deployment | null | undefined)?.spec.template;
 
 /** Undefined while it has its first template. */
-const changedAtUs = ({ trace, key, us }: FormReading): number | undefined =>
+const changedAtUs = ({ trace, key, us }: Reading): number | undefined =>
   trace
     .objectHistory(key)
     .findLast(
@@ -37,7 +38,7 @@ const changedAtUs = ({ trace, key, us }: FormReading): number | undefined =>
     )?.atUs;
 
 /** Changes of the same kind share a column. */
-function columnsOf(reading: FormReading, deployment: Deployment, fromUs: number): readonly Column[] {
+function columnsOf(reading: Reading, deployment: Deployment, fromUs: number): readonly Column[] {
   const { trace, us, cluster, t } = reading;
   const sets = new Set(cluster.dependentsOf(deployment).map(({ object }) => object.metadata.uid));
   const isOwn = (pod: unknown) =>
@@ -68,8 +69,8 @@ function columnsOf(reading: FormReading, deployment: Deployment, fromUs: number)
 }
 
 /** The version that a question is about, from `with:next=IMAGE`. */
-function nextBox(reading: FormReading, image: string, colour: string, { scale, isNarrow }: Sketch): Box {
-  const [{ t }, isBroken] = [reading, isAdded(reading, 'broken')];
+function nextBox(reading: Reading, image: string, colour: string, { scale, isNarrow }: Sketch): Box {
+  const [{ t }, isBroken] = [reading, reading.has('with:broken')];
   const { paint, ink } = blockLook({ state: isBroken ? 'failing' : 'starting', isOutdated: false }, colour);
   return row(
     { gap: scale.gap },
@@ -83,7 +84,7 @@ function nextBox(reading: FormReading, image: string, colour: string, { scale, i
   );
 }
 
-function axisOf({ t }: FormReading, { pods, atUs }: Column, startUs: number, isDone: boolean): string {
+function axisOf({ t }: Reading, { pods, atUs }: Column, startUs: number, isDone: boolean): string {
   if (isDone) return t('form.rollout.done', { seconds: Math.ceil((atUs - startUs) / SECOND_IN_US) });
   return t(
     pods.some((pod) => pod.state === 'failing' && !pod.isOutdated)
@@ -93,7 +94,7 @@ function axisOf({ t }: FormReading, { pods, atUs }: Column, startUs: number, isD
 }
 
 /** The present column also says which Pods are ready, where that fits. */
-const withReadiness = ({ history }: Limits, { t }: FormReading): Limits['history'] =>
+const withReadiness = ({ history }: Limits, { t }: Reading): Limits['history'] =>
   history.map((pods) =>
     pods.map((pod) =>
       pod.state === 'ready' && pod.label.length <= LABEL_LETTERS_MAX
@@ -102,12 +103,12 @@ const withReadiness = ({ history }: Limits, { t }: FormReading): Limits['history
     ),
   );
 
-export const rolloutForm: Form = (reading) => {
+export const rolloutForm = defineForm(declaration, (reading) => {
   const { key, cluster, t, us, sinceUs, trace } = reading;
   const deployment = cluster.index.get<Deployment>(key);
   if (deployment?.kind !== 'Deployment') return undefined;
   const colour = cluster.colourOf(deployment);
-  const next = reading.subjects.find((one) => one.startsWith('with:next='))?.split('=')[1];
+  const next = reading.setting('with:next');
   const startUs = next ? undefined : changedAtUs(reading);
   const columns = columnsOf(reading, deployment, startUs ?? us);
   const last = columns.at(-1) as Column;
@@ -135,7 +136,7 @@ export const rolloutForm: Form = (reading) => {
   };
   const options = {
     past: t('form.rollout.past'),
-    isBare: isHidden(reading, 'limits'),
+    isBare: reading.has('hide:limits'),
     firstNew: columns.filter(({ atUs }) => atUs <= sinceUs).length,
   };
   const earlier = (own: string) => trace.objectAt(own, sinceUs)?.object as KubeObject | undefined;
@@ -226,4 +227,4 @@ export const rolloutForm: Form = (reading) => {
       room,
     );
   };
-};
+});

@@ -25,8 +25,8 @@ import { podId } from '../../../things/pod.ts';
 import { recordId } from '../../../things/record.ts';
 import { plain, specOf } from '../../../views/fields.ts';
 import { shortLabels } from '../../../views/names.ts';
-import type { Form, FormReading } from '../../form.ts';
-import { settingOf } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import {
   fieldRow,
   figure,
@@ -78,7 +78,7 @@ function verbOf(before: Pod | undefined, after: Pod | undefined, { owns }: Selec
 }
 
 /** What the owner did during the step, every count that it met, and the last version of each Pod. */
-function changesOf({ trace, sinceUs, us }: FormReading, selection: Selection) {
+function changesOf({ trace, sinceUs, us }: Reading, selection: Selection) {
   const pods = new Map(
     trace.objectsAt(sinceUs, selection.prefix).map(({ key, object }) => [key, object as Pod]),
   );
@@ -144,7 +144,7 @@ function drawVerbs(
   sketch: Sketch,
   shown: readonly Candidate[],
   turnsOf: (pod: Candidate) => readonly (Turn & { verb: Verb })[],
-  { t }: FormReading,
+  { t }: Reading,
 ): void {
   const { scale, isNarrow } = sketch;
   for (const pod of shown) {
@@ -168,7 +168,7 @@ function drawVerbs(
   }
 }
 
-export const selectorForm: Form = (reading) => {
+export const selectorForm = defineForm(declaration, (reading) => {
   const { key, cluster, t } = reading;
   const object = cluster.get(key);
   const selector = object && selectorOf(key, object);
@@ -209,7 +209,7 @@ export const selectorForm: Form = (reading) => {
   const [inside, outside] = [true, false].map((isMatch) =>
     candidates.filter((pod) => pod.isMatch === isMatch),
   ) as [Candidate[], Candidate[]];
-  const planned = settingOf(reading, 'pod');
+  const planned = reading.setting('with:pod');
   const turnsOf = (pod: Candidate) =>
     changes.flatMap(({ key: own, verb }, index): (Turn & { verb: Verb })[] =>
       own === pod.key ? [{ verb, index, count: changes.length }] : [],
@@ -359,4 +359,4 @@ export const selectorForm: Form = (reading) => {
     drawOwnership(sketch, key, colour, shown, t('stage.owns'));
     drawVerbs(sketch, shown, turnsOf, reading);
   };
-};
+});

@@ -26,7 +26,8 @@ import { cueAt } from '../../../time/strip-items.ts';
 import type { TimeStrip } from '../../../time/strip.ts';
 import { imageOf, isOutdated, plain } from '../../../views/fields.ts';
 import { nameOf } from '../../../views/names.ts';
-import { type Form, type FormReading, isAdded, isHidden } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
 import { envelope, formPodOf, outcomeMark, panel, paper, podBlock, titleRow } from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../sketch.ts';
 import { arrow, drawStrip, pill, stampedIf, stripRoom } from '../../parts/pieces.ts';
@@ -35,7 +36,7 @@ import { type Race, raceOf, raceStripOf } from './termination-race.ts';
 const PILE_MAX = 20;
 
 interface Scene extends Race {
-  readonly reading: FormReading;
+  readonly reading: Reading;
   readonly colour: string;
   readonly podOf: (key: string) => Pod;
 }
@@ -121,7 +122,7 @@ function drawBackend(sketch: Sketch, { reading, ending, colour, podOf }: Scene, 
   const at = rect(sketch.rectOf('kubelet').x, y, scale.subject * 4.4, height);
   const size = { height, padding: [0, 4] } as const;
   const own = key === ending?.pod && ending;
-  if (!own && isHidden(reading, 'pods')) {
+  if (!own && reading.has('hide:pods')) {
     const { paint, ink } = blockLook({ state: 'ready', isOutdated: false }, colour);
     const others = centred(
       { id: 'others', paint, padding: [0, scale.gap] },
@@ -207,7 +208,7 @@ function drawFork(sketch: Sketch, { reading, ending, colour, backends: [followed
     left + 12,
     (bottomOf(slice) + rules.y) / 2,
   );
-  const hasHook = ending.preStop !== '' || isAdded(reading, 'preStop');
+  const hasHook = ending.preStop !== '' || reading.has('with:preStop');
   const hook =
     ending.preStop === ''
       ? pill(TONES.warning, scale, t('form.termination.noHook'))
@@ -235,7 +236,7 @@ function drawRequests(sketch: Sketch, { requestsIn, reading }: Scene, strip: Tim
   const lane = lanes[2] as Rect;
   const size = Math.min(lane.height / 2 - 1, sketch.scale.subject * 0.85);
   const wouldSucceed =
-    isAdded(reading, 'preStop') &&
+    reading.has('with:preStop') &&
     centred(
       {
         width: size,
@@ -259,7 +260,7 @@ function drawRequests(sketch: Sketch, { requestsIn, reading }: Scene, strip: Tim
       );
 }
 
-export const terminationForm: Form = (reading) => {
+export const terminationForm = defineForm(declaration, (reading) => {
   const { trace, us, cluster } = reading;
   const race = raceOf(reading);
   if (race === undefined) return undefined;
@@ -269,7 +270,7 @@ export const terminationForm: Form = (reading) => {
   if (race.backends.some(({ pod }) => lastVersionOf(trace, pod, us) === undefined)) return undefined;
   const colour = cluster.colourOf(podOf(followed.pod));
   // One entry stands for all hidden Pods, so that they cannot be counted.
-  const backends: Race['backends'] = isHidden(reading, 'pods')
+  const backends: Race['backends'] = reading.has('hide:pods')
     ? [followed, ...race.backends.slice(1, 2).map((one) => ({ ...one, address: '…' }))]
     : race.backends;
   const scene = { ...race, backends, reading, colour, podOf };
@@ -328,4 +329,4 @@ export const terminationForm: Form = (reading) => {
     drawFork(sketch, scene);
     drawRequests(sketch, scene, strip);
   };
-};
+});

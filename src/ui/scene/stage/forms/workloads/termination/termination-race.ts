@@ -12,7 +12,7 @@ import {
 import { podLanesOf } from '../../../../../widgets/lost-requests/request-analysis.ts';
 import { fittedStrip } from '../../../time/read-strip.ts';
 import type { Axis, Span, TimeStrip } from '../../../time/strip.ts';
-import { type FormReading, isAdded } from '../../form.ts';
+import type { Reading } from './declaration.ts';
 import { SECOND_IN_US } from '../../parts/shapes.ts';
 
 const ENDINGS_MAX = 3;
@@ -38,7 +38,7 @@ export interface Race {
 }
 
 /** It follows the Pod that the key names, or else the last one that was deleted. */
-export function raceOf({ trace, key, us }: FormReading): Race | undefined {
+export function raceOf({ trace, key, us }: Reading): Race | undefined {
   const service = requestedService(trace);
   const seats = (service ? backendPodsOf(trace, service) : []).filter(({ fromUs }) => fromUs <= us);
   const requestsOf = (pod: string, fromUs: number, toUs: number) =>
@@ -71,7 +71,7 @@ export function raceOf({ trace, key, us }: FormReading): Race | undefined {
 }
 
 function axisOf(
-  { t, us }: FormReading,
+  { t, us }: Reading,
   startUs: number,
   zeroUs: number,
   endUs: number,
@@ -94,7 +94,7 @@ function axisOf(
 }
 
 export function raceStripOf(
-  reading: FormReading,
+  reading: Reading,
   { ending, backends: [followed] }: Race,
   colour: string,
 ): TimeStrip {
@@ -134,7 +134,7 @@ export function raceStripOf(
               ...span('run', termAtUs, exitAtUs),
             ]
           : []),
-        ...(isAdded(reading, 'preStop') && !hasHook
+        ...(reading.has('with:preStop') && !hasHook
           ? span(
               'absent',
               exitAtUs,

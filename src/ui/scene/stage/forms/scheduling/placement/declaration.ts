@@ -1,0 +1,26 @@
+import { declareForm, type ReadingOf } from '../../declare.ts';
+import { PLACEMENT_OPTIONS } from '../options.ts';
+
+export const declaration = declareForm({
+  name: 'placement',
+  place: 'kube-scheduler',
+  summary:
+    "Up to three nodes as CPU tracks, with taints, labels, zones and the scheduler's verdicts. `with:mark` draws a line at that percentage of each track.",
+  appliesTo: ['pods/*', '*.apps/*', '*.batch/*', 'nodes', 'nodes/*'],
+  alsoDraws: 'Pods, nodes, `kube-scheduler`',
+  options: [
+    'hide:record',
+    'with:event',
+    'with:classes',
+    'with:apiserver',
+    'with:kubectl',
+    'with:filter',
+    'with:score',
+    'with:mark=N',
+    ...PLACEMENT_OPTIONS,
+  ],
+  keyFor: ({ key, pod }) => pod && key,
+  formerSubjects: [[/^with:(\d\d?)%$/, 'with:mark=$1']],
+});
+
+export type Reading = ReadingOf<typeof declaration>;
