@@ -1,6 +1,7 @@
 /** The nodes open, and a request is followed through their kernels. */
 import { QUIET } from '../../../shapes/basics.ts';
 import { defineForm } from '../../declare.ts';
+import type { FormReading } from '../../form.ts';
 import { declaration } from './declaration.ts';
 import { drawCni } from './cni.ts';
 import { placeNodes } from './layout.ts';
@@ -48,17 +49,19 @@ function playedOf(
   };
 }
 
+const previousStepOf = ({ trace, stepBefore: before }: FormReading) =>
+  before?.form?.name === 'packet'
+    ? packetStepOf(trace, { subjects: [], ...before, views: before.form.keys })
+    : undefined;
+
 export const packetForm = defineForm(declaration, (reading) => {
-  const { trace, cluster, subjects, sinceUs, us, stepBefore } = reading;
+  const { trace, cluster, subjects, sinceUs, us } = reading;
   const { event = 0, standUs = us } = reading.step?.recalled ?? reading.step ?? {};
   const step = packetStepOf(trace, { event, standUs, views: reading.keys, subjects });
   if (step === undefined) return undefined;
   const [picture, { part, connection }] = [pictureOf(reading, step), step];
   if (connection ? !rowOf(picture, connection.node) : picture.rows.length === 0) return undefined;
-  const previous =
-    stepBefore?.form?.name === 'packet'
-      ? packetStepOf(trace, { subjects: [], ...stepBefore, views: stepBefore.form.keys })
-      : undefined;
+  const previous = previousStepOf(reading);
   const service = cluster.get(step.service?.key ?? '');
   const colour = service ? cluster.colourOf(service) : QUIET;
   const before = part === 'rules' ? rulesBefore(trace, picture, sinceUs) : undefined;

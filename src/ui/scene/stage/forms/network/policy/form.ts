@@ -1,6 +1,6 @@
 /** NetworkPolicies as a wall around a Pod, with one door for each ingress rule. */
 import { formatLabelSelector } from '../../../../../../kube/notation/labels.ts';
-import type { NetworkPolicy, NetworkPolicyRule } from '../../../../../../kube/types/network.ts';
+import type { NetworkPolicyRule } from '../../../../../../kube/types/network.ts';
 import type { Pod } from '../../../../../../kube/types/pod.ts';
 import { column, row, SPACER } from '../../../../../diagram/box.ts';
 import { bottomOf, centreOf, type Point, point, rightOf } from '../../../../../diagram/geometry.ts';
