@@ -18,7 +18,7 @@ export function isolationMotions(trace: TraceWindow, { key, object, event }: Wri
       chapter: 'result',
       ...caption('isolation', 'isolation', { name: nameOf(object), count: pods.length }),
       subjects: [key],
-      picture: showForm('policy', pod, { subjects: pods.slice(1, 3) }),
+      picture: showForm('policy', pod),
     }),
   }));
 }

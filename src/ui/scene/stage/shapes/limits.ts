@@ -15,6 +15,7 @@ import {
   type Scale,
   SMALL,
   surface,
+  tint,
   TONES,
   word,
 } from './basics.ts';
@@ -27,6 +28,8 @@ interface Room extends Size {
   readonly firstNew: number;
   /** The label of the columns before the last. */
   readonly past: string;
+  /** Shown below the columns that have no ready Pod. */
+  readonly outage: string;
 }
 
 interface Metrics {
@@ -35,8 +38,31 @@ interface Metrics {
   readonly note: number;
 }
 
-function metricsOf(top: number, scale: Scale, room: Room | undefined): Metrics {
-  if (room) return { unit: (room.height - scale.label * 1.6 - 12) / top, columnsMax: 26, note: scale.label };
+/** A floor of 0 has no Pods beside its label, and so needs room of its own. */
+const floorHeightOf = ({ subject, label }: Scale): number => subject + label * 1.9 + 4;
+
+function outageCell(
+  id: string,
+  pods: readonly StackedPod[],
+  label: string,
+  scale: Scale,
+  width: number,
+): Box {
+  const isDown = pods.every(({ state }) => state !== 'ready');
+  return column(
+    { width, padding: [4, 0] },
+    centred(
+      { id, grow: 1, ...(isDown && { paint: surface(tint(TONES.bad, 0.2), { stroke: TONES.bad }) }) },
+      label === ''
+        ? isDown && icon('cross', Math.min(width, scale.subject), TONES.bad)
+        : bold(label, scale.label, TONES.bad),
+    ),
+  );
+}
+
+function metricsOf(top: number, hasFloor: boolean, scale: Scale, room: Room | undefined): Metrics {
+  const below = scale.label * 1.6 + 12 + (hasFloor ? 0 : floorHeightOf(scale));
+  if (room) return { unit: (room.height - below) / top, columnsMax: 26, note: scale.label };
   return {
     unit: Math.min(scale.subject * 1.9, (scale.subject * 6) / top),
     columnsMax: scale === SMALL ? 6 : 10,
@@ -58,7 +84,7 @@ export function limitsBox({ ceiling, floor, history, colour, axis }: Limits, sca
   const { subject, label } = scale;
   const isSmall = scale === SMALL;
   const top = Math.max(1, ceiling.count, ...history.map(({ length }) => length));
-  const { unit, columnsMax, note } = metricsOf(top, scale, room);
+  const { unit, columnsMax, note } = metricsOf(top, floor.count > 0, scale, room);
   const inset = unit > 40 ? 4 : unit > 8 ? 1.5 : 0;
   const labelOf = (pod: StackedPod) =>
     unit - 2 * inset >= label * 1.25 &&
@@ -69,6 +95,7 @@ export function limitsBox({ ceiling, floor, history, colour, axis }: Limits, sca
     );
   const lastWidth = Math.max(
     subject * 5,
+    bold(room?.outage ?? '', label).width + 14,
     ...(history.at(-1) ?? []).map((pod) => (labelOf(pod) || row({})).width + 14),
   );
   const limitBox = (limit: Limits['ceiling'], ink: string, isColumn: boolean) =>
@@ -81,7 +108,7 @@ export function limitsBox({ ceiling, floor, history, colour, axis }: Limits, sca
   const gap = shown.length > 12 ? 2 : scale.gap;
   const free = (room?.width ?? 0) - lastWidth - limitBox(floor, INK, true).width - 2 * gap - 12 - subject;
   const width = room
-    ? clamp(free / Math.max(1, shown.length - 1) - gap, 4, subject * 1.1)
+    ? clamp(free / Math.max(1, shown.length - 1) - gap, 4, subject * (floor.count > 0 ? 1.1 : 3.5))
     : subject * (isSmall ? 0.9 : 1.3);
   const cueOf = (time: number) =>
     room && time >= room.firstNew
@@ -107,15 +134,22 @@ export function limitsBox({ ceiling, floor, history, colour, axis }: Limits, sca
         ),
       );
       const spare = room ? Math.max(0, free - (shown.length - 1) * (width + gap)) : 0;
-      const own = column(
-        { width: isLast ? lastWidth + spare : width, height: unit * (to - from), justify: 'end' },
-        ...cells.toReversed(),
-      );
+      const breadth = isLast ? lastWidth + spare : width;
+      const own =
+        room?.outage && to === 0
+          ? outageCell(
+              `limits:outage:${isLast ? 'now' : time}`,
+              pods,
+              isLast ? room.outage : '',
+              scale,
+              breadth,
+            )
+          : column({ width: breadth, height: unit * (to - from), justify: 'end' }, ...cells.toReversed());
       return isLast && hasPast
         ? row(
             { align: 'stretch', gap: subject / 2 - 1 },
             row({}),
-            row({ id: `limits:divider:${from}`, width: 2, paint: surface(LINE) }),
+            row({ id: `limits:divider:${to === 0 ? 'outage' : from}`, width: 2, paint: surface(LINE) }),
             own,
           )
         : own;

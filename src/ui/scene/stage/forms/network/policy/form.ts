@@ -1,8 +1,10 @@
-/** NetworkPolicies as a wall around a Pod, with one door for each ingress rule. */
+/** NetworkPolicies as a wall around a Pod and its replicas, with one door for each ingress rule. */
+import { controllerOf } from '../../../../../../kube/api/owner-references.ts';
 import { formatLabelSelector } from '../../../../../../kube/notation/labels.ts';
-import type { NetworkPolicyRule } from '../../../../../../kube/types/network.ts';
+import { isPodActive } from '../../../../../../kube/pods/pod-status.ts';
+import type { NetworkPolicy, NetworkPolicyRule } from '../../../../../../kube/types/network.ts';
 import type { Pod } from '../../../../../../kube/types/pod.ts';
-import { column, row, SPACER } from '../../../../../diagram/box.ts';
+import { type Box, column, row, SPACER } from '../../../../../diagram/box.ts';
 import { bottomOf, centreOf, type Point, point, rightOf } from '../../../../../diagram/geometry.ts';
 import { elide } from '../../../../../diagram/measure-text.ts';
 import type { Translate } from '../../../../../kit/i18n.ts';
@@ -30,8 +32,10 @@ import {
 import { ANCHORS, type Sketch } from '../../sketch.ts';
 import { policiesOf } from './selection.ts';
 
-const DOORS_MAX = 3;
+const DOORS_MAX = { wide: 2, narrow: 1 };
 const CLIENTS_MAX = 2;
+const POLICIES_MAX = 2;
+const REPLICAS_MAX = 3;
 
 interface Door {
   readonly from: string;
@@ -65,16 +69,75 @@ function doorOf({ from = [], ports = [] }: NetworkPolicyRule, t: Translate): Doo
   };
 }
 
+/** The other Pods that exactly the same policies isolate. */
+function peersOf(reading: Reading, server: Pod): readonly Pod[] {
+  const wallOf = (pod: Pod) =>
+    policiesOf(reading, pod)
+      .map(({ key }) => key)
+      .join();
+  return reading.cluster.index
+    .list<Pod>('pods', server.metadata.namespace)
+    .flatMap(({ key, object }) =>
+      key !== reading.key && isPodActive(object) && wallOf(object) === wallOf(server) ? object : [],
+    );
+}
+
+function replicasOf(reading: Reading, server: Pod): readonly Pod[] {
+  const owner = controllerOf(server)?.uid;
+  return [server, ...peersOf(reading, server).filter((pod) => owner && controllerOf(pod)?.uid === owner)];
+}
+
+/** What the picture leaves out. */
+function omissionsOf(
+  reading: Reading,
+  server: Pod,
+  drawn: readonly string[],
+  doorCount: number,
+): readonly string[] {
+  const { t, cluster } = reading;
+  const policies = policiesOf(reading, server);
+  const [policyCount, ruleCount] = [
+    policies.length,
+    policies.flatMap(({ object }) => object.spec.ingress ?? []).length,
+  ];
+  const podCount = peersOf(reading, server).filter((pod) => !drawn.includes(podKeyOf(pod))).length;
+  const hasEgress = cluster.index
+    .list<NetworkPolicy>('networkpolicies.networking.k8s.io', server.metadata.namespace)
+    .some(({ object: { spec } }) => spec.policyTypes?.includes('Egress'));
+  return [
+    policyCount > POLICIES_MAX && t('form.policy.morePolicies', { count: policyCount - POLICIES_MAX }),
+    ruleCount > doorCount && t('form.policy.moreRules', { count: ruleCount - doorCount }),
+    policyCount > 0 && podCount > 0 && t('form.policy.morePods', { count: podCount }),
+    hasEgress && t('form.policy.noEgress'),
+  ].filter((text) => text !== false);
+}
+
+function replicasBox(reading: Reading, replicas: readonly Pod[], height: number, { scale }: Sketch): Box {
+  const shown = replicas.slice(0, REPLICAS_MAX);
+  const size = { width: scale.subject * 5, height: (height - scale.gap * (shown.length - 1)) / shown.length };
+  return column(
+    { gap: scale.gap },
+    ...shown.map((pod) =>
+      podBlock({ ...formPodOf(pod, reading), isSubject: false }, scale, '', {
+        ...size,
+        ...(shown.length > 1 && { padding: [scale.gap / 2, scale.padding] }),
+      }),
+    ),
+    replicas.length > shown.length && centred({}, bold(`+${replicas.length - shown.length}`, scale.label)),
+  );
+}
+
 function clientsOf(reading: Reading, server: Pod, changedAtUs: number): readonly Client[] {
-  const { trace, us, cluster, subjects, key } = reading;
+  const { trace, us, cluster, subjects } = reading;
+  const servers = replicasOf(reading, server).map(podKeyOf);
   const attempts = requestsUpTo(trace, us)
     .filter((hop) => hop.atUs > changedAtUs && !isDnsQuery(hop))
     .slice(0, 20)
     .map((hop) => connectionOf(trace, hop, us))
-    .filter((one) => one.server === key);
+    .filter((one) => servers.includes(one.server));
   const keys = [...new Set([...subjects, ...attempts.map(({ client }) => client)])];
   return keys.flatMap((own) => {
-    const pod = own.startsWith('pods/') && own !== key ? cluster.index.get<Pod>(own) : undefined;
+    const pod = own.startsWith('pods/') && !servers.includes(own) ? cluster.index.get<Pod>(own) : undefined;
     if (pod === undefined) return [];
     const [label] = Object.entries(pod.metadata.labels ?? {});
     const attempt = attempts.find(({ client }) => client === podKeyOf(pod));
@@ -186,10 +249,7 @@ export const policyForm = defineForm(declaration, (reading) => {
   if (server === undefined) return undefined;
   const { namespace = '' } = server.metadata;
   const policies = policiesOf(reading, server);
-  const doors = policies
-    .flatMap(({ object }) => object.spec.ingress ?? [])
-    .slice(0, DOORS_MAX)
-    .map((rule) => doorOf(rule, t));
+  const rules = policies.flatMap(({ object }) => object.spec.ingress ?? []).map((rule) => doorOf(rule, t));
   const clients = clientsOf(
     reading,
     server,
@@ -199,13 +259,17 @@ export const policyForm = defineForm(declaration, (reading) => {
     clients.filter(({ isNeighbour }) => isNeighbour === is).slice(0, CLIENTS_MAX),
   ) as [Client[], Client[]];
 
+  const replicas = replicasOf(reading, server);
+  const drawn = [...replicas.map(podKeyOf), ...near.map((one) => one.key)];
+
   // One that also isolates a client is on that side.
   const isShared = (policy: string) => Number(near[0]?.policies.includes(policy) ?? false);
-  const shown = policies.toSorted((a, b) => isShared(b.key) - isShared(a.key)).slice(0, 2);
+  const shown = policies.toSorted((a, b) => isShared(b.key) - isShared(a.key)).slice(0, POLICIES_MAX);
 
   return (sketch) => {
     const { scale, isNarrow } = sketch;
-
+    const doors = rules.slice(0, DOORS_MAX[isNarrow ? 'narrow' : 'wide']);
+    const omissions = omissionsOf(reading, server, drawn, doors.length);
     const wallPaint = (isThere: boolean) =>
       surface('none', {
         radius: isNarrow ? 12 : 24,
@@ -244,16 +308,19 @@ export const policyForm = defineForm(declaration, (reading) => {
         padding: [scale.subject * (isNarrow ? 6.5 : 2.4), scale.subject * (isNarrow ? 1 : 2.8)],
         paint: wallPaint(isWalled),
       },
-      podBlock({ ...formPodOf(server, reading), isSubject: false }, scale, '', {
-        width: scale.subject * 5,
-        height: scale.subject * (isNarrow || near.length > 1 || far.length > 1 ? 8 : 6.5),
-      }),
+      replicasBox(
+        reading,
+        replicas,
+        scale.subject * (isNarrow || near.length > 1 || far.length > 1 ? 8 : 6.5),
+        sketch,
+      ),
     );
     const floor = (name: string, grow: number, ...content: Parameters<typeof row>[1][]) =>
       column(
         { id: `namespace:${name}`, grow, paint: FLOOR, padding: isNarrow ? 4 : scale.padding },
         row({ height: scale.subject * 2.4, align: 'start' }, floorTitle(name, scale, t)),
         row({ grow: 1 }, ...content),
+        ...(name === namespace ? omissions : []).map((text) => word(text, scale.label, 'var(--t2)')),
       );
     sketch.fill(
       row(
@@ -264,7 +331,7 @@ export const policyForm = defineForm(declaration, (reading) => {
           column({}, ...near.map(cell)),
           SPACER,
           wall,
-          row({ width: isNarrow ? 8 : scale.subject * 2 }),
+          near.length > 0 || isNarrow ? row({ width: isNarrow ? 8 : scale.subject * 2 }) : SPACER,
         ),
         far[0] &&
           floor(far[0].key.split('/')[1] ?? '', isNarrow ? 0 : 1, SPACER, column({}, ...far.map(cell))),

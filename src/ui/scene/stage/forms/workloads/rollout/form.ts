@@ -1,7 +1,12 @@
 /** A Deployment's Pods since its template last changed, between its two limits. */
 import { jsonEqual, type KubeObject } from '../../../../../../kube/json/value.ts';
-import { isPodActive } from '../../../../../../kube/pods/pod-status.ts';
-import { maxSurge, replicasOf, revisionOf } from '../../../../../../kube/pods/rolling-update.ts';
+import { isPodActive, isPodTerminal } from '../../../../../../kube/pods/pod-status.ts';
+import {
+  isRollingUpdate,
+  maxSurge,
+  replicasOf,
+  revisionOf,
+} from '../../../../../../kube/pods/rolling-update.ts';
 import type { Pod } from '../../../../../../kube/types/pod.ts';
 import type { Deployment } from '../../../../../../kube/types/workload.ts';
 import { type Box, column, row } from '../../../../../diagram/box.ts';
@@ -22,9 +27,15 @@ const SETS_MAX = 3;
 const LABEL_LETTERS_MAX = 18;
 
 interface Column {
+  /** Of the first and the last change that it shows. */
+  readonly firstAtUs: number;
   readonly atUs: number;
+  /** Set if no Pod is ready: since when. */
+  readonly downSinceUs?: number | undefined;
   readonly pods: readonly StackedPod[];
 }
+
+const isReady = ({ state }: StackedPod): boolean => state === 'ready';
 
 const templateOf = (object: unknown): unknown => (object as Deployment | null | undefined)?.spec.template;
 
@@ -48,8 +59,13 @@ function columnsOf(reading: Reading, deployment: Deployment, fromUs: number): re
       .objectsAt(fromUs, `pods/${deployment.metadata.namespace}/`)
       .flatMap(({ object }) => (isOwn(object) ? [[podKeyOf(object as Pod), object as Pod] as const] : [])),
   );
-  const stack = () => stackOf(deployment, [...pods.values()].filter(isPodActive), cluster, t, true);
-  const columns: Column[] = [{ atUs: fromUs, pods: stack() }];
+  // A rolling update does not count the Pods that are stopping, but Recreate waits for them.
+  const isCounted = isRollingUpdate(deployment) ? isPodActive : (pod: Pod) => !isPodTerminal(pod);
+  const stack = () =>
+    stackOf(deployment, [...pods.values()].filter(isCounted), cluster, t, true).map((pod) =>
+      pod.state === 'terminating' ? { ...pod, label: t('form.rollout.stopping') } : pod,
+    );
+  const columns: Column[] = [{ firstAtUs: fromUs, atUs: fromUs, pods: stack() }];
   let lastTurn = Number.NaN;
   for (const { key, object, atUs } of trace.objectWrites.slice(
     trace.objectEpoch(fromUs),
@@ -61,11 +77,27 @@ function columnsOf(reading: Reading, deployment: Deployment, fromUs: number): re
     const [before, now] = [(columns.at(-1) as Column).pods, stack()];
     if (jsonEqual(before, now)) continue;
     const turn = Math.sign(now.length - before.length);
-    if (turn === lastTurn) columns.pop();
-    columns.push({ atUs, pods: now });
+    const downSinceUs = now.some(isReady)
+      ? undefined
+      : before.some(isReady)
+        ? atUs
+        : columns.at(-1)?.downSinceUs;
+    // The column that shows an outage stays when the first Pod gets ready.
+    const merged =
+      turn === lastTurn && (before.some(isReady) || !now.some(isReady)) ? columns.pop() : undefined;
+    columns.push({ atUs, firstAtUs: merged?.firstAtUs ?? atUs, downSinceUs, pods: now });
     lastTurn = turn;
   }
   return columns;
+}
+
+/** Empty unless the rollout has left the Deployment without a ready Pod. */
+function outageOf({ t }: Reading, columns: readonly Column[]): string {
+  const index = columns.findLastIndex(({ downSinceUs }) => downSinceUs !== undefined);
+  const [sinceUs, untilUs] = [columns[index]?.downSinceUs, columns[index + 1]?.firstAtUs];
+  if (sinceUs === undefined) return '';
+  if (untilUs === undefined) return t('form.rollout.down');
+  return t('form.rollout.wasDown', { seconds: ((untilUs - sinceUs) / SECOND_IN_US).toFixed(1) });
 }
 
 /** The version that a question is about, from `with:next=IMAGE`. */
@@ -113,7 +145,8 @@ export const rolloutForm = defineForm(declaration, (reading) => {
   const columns = columnsOf(reading, deployment, startUs ?? us);
   const last = columns.at(-1) as Column;
   const isDone = columns.length > 1 && last.pods.every((pod) => pod.state === 'ready' && !pod.isOutdated);
-  const hasRoom = last.pods.length < replicasOf(deployment) + maxSurge(deployment);
+  const hasRoom =
+    isRollingUpdate(deployment) && last.pods.length < replicasOf(deployment) + maxSurge(deployment);
   const leaving = cluster
     .podsOf(deployment)
     .filter(({ metadata }) => hasRoom && !isDone && metadata.deletionTimestamp !== undefined)
@@ -136,6 +169,7 @@ export const rolloutForm = defineForm(declaration, (reading) => {
   };
   const options = {
     past: t('form.rollout.past'),
+    outage: outageOf(reading, columns),
     isBare: reading.has('hide:limits'),
     firstNew: columns.filter(({ atUs }) => atUs <= sinceUs).length,
   };
