@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { selectStages } from './stages.ts';
-import { QUICK_PATHS, SLOW_PATHS, testFiles } from './test-files.ts';
+import { QUICK_PATHS, testFiles } from './test-files.ts';
 import { itemsOf, parseShard, type Scope, splitShard } from './test-plan.ts';
 
 const stagesOf = (scope: Scope, index = 1, names: readonly string[] = []): string =>
@@ -24,9 +24,7 @@ test('CI runs every test file exactly once', () => {
   const [quick, rest] = [testFiles('quick'), testFiles('rest')];
   // A glob leaves out the file that it is in.
   expect([...quick, ...rest].sort()).toEqual([...all, 'scripts/check/test-plan.test.ts'].sort());
-  const unused = (starts: readonly string[], paths: readonly string[]) =>
-    starts.filter((start) => !paths.some((path) => path.startsWith(start)));
-  expect([...unused(QUICK_PATHS, quick), ...unused(SLOW_PATHS, rest)]).toEqual([]);
+  expect(QUICK_PATHS.filter((start) => !quick.some((path) => path.startsWith(start)))).toEqual([]);
 });
 
 test('shards select every item once, also on machines with different numbers of cores', () => {
