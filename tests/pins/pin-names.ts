@@ -21,6 +21,7 @@ export const expectedPins = (): readonly string[] =>
     ...Object.keys(SCENE_EXAMPLES).map((name) => `pod-paths/${name}`),
     ...[...ARCHITECTURE_LAYERS, 'tour'].map((name) => `architecture/${name}`),
     'forms/usage',
+    'live/playground',
   ].sort();
 
 export const storedPins = (): readonly string[] =>

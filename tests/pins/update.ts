@@ -22,6 +22,7 @@ const WRITERS: readonly (readonly [pins: RegExp, file: string])[] = [
   [/^dials\//, 'dials'],
   [/^pod-paths\//, 'pod-story'],
   [/^architecture\//, 'architecture'],
+  [/^live\//, 'live'],
   [/\/helm-release$/, 'helm'],
   [/^/, 'replays'],
 ];

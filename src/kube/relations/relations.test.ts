@@ -50,6 +50,14 @@ test('a selector that matches nothing names the closest labels and other namespa
   ]);
 });
 
+test.each(['initContainers', 'containers'])('%s refer to the ConfigMaps of their variables', (list) => {
+  const envFrom = [{ configMapRef: { name: 'settings' } }];
+  const user = make('Pod', 'web', { spec: { containers, [list]: [{ name: 'setup', envFrom }] } });
+  expect(edges([user, make('ConfigMap', 'settings')]).map(({ to }) => to)).toEqual([
+    'configmaps/default/settings',
+  ]);
+});
+
 test('a Service whose workload has no Pods selects the workload', () => {
   expect(edges([deployment, service('shop')])).toEqual([
     {

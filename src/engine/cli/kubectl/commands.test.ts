@@ -61,6 +61,11 @@ describe('commands that change objects', () => {
       'set env deploy/shop --list',
       '# Deployment shop, container nginx\nC=d\n# MY_KEY from configmap cfg, key my-key',
     ],
+    ['set env deploy/shop MY_KEY=literal', 'deployment.apps/shop env updated'],
+    [
+      "get deploy shop -o 'jsonpath={.spec.template.spec.containers[0].env[1]}'",
+      '{"name":"MY_KEY","value":"literal"}',
+    ],
     ['set resources deploy shop --limits=cpu=200m', 'deployment.apps/shop resource requirements updated'],
     ['rollout pause deploy/shop', 'deployment.apps/shop paused'],
     ['rollout pause deploy/shop', 'error: deployments.apps "shop" is already paused'],

@@ -91,6 +91,11 @@ describe('endpoints of a Service', () => {
     });
   });
 
+  test('policy Local falls back only to terminating endpoints on the node', () => {
+    const leaving = ['a', 'b'].map((node, i) => ({ ip: `10.0.0.${i + 1}`, node, conditions: LEAVING }));
+    expect(used({ internalTrafficPolicy: 'Local' }, leaving)).toMatchObject({ local: '10.0.0.1' });
+  });
+
   test('hints count when every endpoint has one and this zone has some', () => {
     const near = { ip: '10.0.0.1', zone: 'z1' };
     const far = { ip: '10.0.0.2', zone: 'z2' };

@@ -94,6 +94,18 @@ describe('the CronJob controller', () => {
     ]);
   });
 
+  it('has separate limits for failed and successful Jobs', () => {
+    const limits = { successfulJobsHistoryLimit: 3, failedJobsHistoryLimit: 1 };
+    const jobs = ['Failed', 'Complete'].flatMap((end) => [
+      job(`old-${end}`, end, EPOCH - 70),
+      job(`new-${end}`, end),
+    ]);
+    const requests = requestsOf(planOf(cron(limits, { lastScheduleTime: '2027-01-15T08:00:00Z' }), jobs));
+    expect(requests.filter((one) => one.startsWith('DELETE'))).toEqual([
+      'DELETE jobs.batch/default/old-Failed',
+    ]);
+  });
+
   it('says what it missed and does nothing about it', () => {
     const late = planOf(cron({ schedule: '59 7 * * *', startingDeadlineSeconds: 5 }));
     expect(requestsOf(late)).toEqual([]);
