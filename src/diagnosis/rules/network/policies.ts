@@ -1,4 +1,5 @@
 /** Explains a connection that NetworkPolicies block. */
+import { peersOf } from '../../../kube/api/network-policy.ts';
 import type { LabelSelector } from '../../../kube/json/value.ts';
 import { formatLabels, formatLabelSelector, type Labels } from '../../../kube/notation/labels.ts';
 import { podLabelsOf } from '../../../kube/relations/workloads.ts';
@@ -16,7 +17,6 @@ import {
   type Connection,
   type KeyedPolicy,
   type Peer,
-  peersOf,
   sidesThatBlock,
 } from './policy-verdict.ts';
 

@@ -1,6 +1,13 @@
 /** Decides whether NetworkPolicies allow a connection, and which rule came closest if they do not. */
+import {
+  isolates,
+  peerSelects,
+  peersOf,
+  policyTypesOf,
+  portRangesOf,
+  rulesOf,
+} from '../../../kube/api/network-policy.ts';
 import { contains, parseCidr, parseIp } from '../../../kube/notation/ip-address.ts';
-import { matchesLabelSelector } from '../../../kube/notation/labels.ts';
 import type { KeyedObject, ObjectIndex } from '../../../kube/relations/object-index.ts';
 import { declaredPortsOf } from '../../../kube/relations/service-ports.ts';
 import type {
@@ -45,52 +52,43 @@ export interface Blocked {
   readonly unselecting: readonly KeyedPolicy[];
 }
 
-export const peersOf = (rule: NetworkPolicyRule): readonly NetworkPolicyPeer[] => rule.from ?? rule.to ?? [];
-
 function isInBlock(cidr: string, address: string): boolean {
   const [range, ip] = [parseCidr(cidr), parseIp(address)];
   return range !== undefined && ip !== undefined && contains(range, ip);
 }
 
 function isPeer(
-  { ipBlock, namespaceSelector, podSelector }: NetworkPolicyPeer,
+  peer: NetworkPolicyPeer,
   { address, pod }: Peer,
   policy: NetworkPolicy,
   objects: ObjectIndex,
 ): boolean {
+  const { ipBlock } = peer;
   if (ipBlock !== undefined)
     return (
       isInBlock(ipBlock.cidr ?? '', address) && !ipBlock.except?.some((cidr) => isInBlock(cidr, address))
     );
-  if (pod === undefined || pod.object.spec.hostNetwork) return false;
-  const { namespace, labels } = pod.object.metadata;
-  const isInNamespace =
-    namespaceSelector === undefined
-      ? namespace === policy.metadata.namespace
-      : matchesLabelSelector(namespaceSelector, objects.get(`namespaces/${namespace}`)?.metadata.labels);
-  return isInNamespace && matchesLabelSelector(podSelector ?? {}, labels);
+  if (pod === undefined) return false;
+  const namespace = objects.get(`namespaces/${pod.object.metadata.namespace}`);
+  return peerSelects(peer, policy, pod.object, namespace?.metadata.labels ?? {});
 }
 
-function isPort({ protocol = 'TCP', port, endPort }: NetworkPolicyPort, connection: Connection): boolean {
-  if (protocol !== connection.protocol) return false;
-  if (typeof port === 'number') return port <= connection.port && connection.port <= (endPort ?? port);
-  const declared = connection.to.pod === undefined ? [] : declaredPortsOf(connection.to.pod);
-  return (
-    port === undefined ||
-    declared.some(({ name, containerPort }) => name === port && containerPort === connection.port)
-  );
+function isPort(allowed: NetworkPolicyPort, { to, protocol, port }: Connection): boolean {
+  if ((allowed.protocol ?? 'TCP') !== protocol) return false;
+  const ranges = portRangesOf(allowed, to.pod === undefined ? [] : declaredPortsOf(to.pod));
+  return ranges?.some((range) => range.port <= port && port <= (range.endPort ?? range.port)) ?? true;
 }
 
 function blockedAt(direction: Direction, connection: Connection, objects: ObjectIndex): Blocked | undefined {
   const [{ pod }, other] =
     direction === 'ingress' ? [connection.to, connection.from] : [connection.from, connection.to];
-  if (pod === undefined || pod.object.spec.hostNetwork) return undefined;
-  const { namespace, labels } = pod.object.metadata;
+  if (pod === undefined) return undefined;
+  const type = direction === 'ingress' ? 'Ingress' : 'Egress';
   const all = objects
-    .list<NetworkPolicy>('networkpolicies.networking.k8s.io', namespace)
-    .filter(({ object }) => object.spec.policyTypes?.some((type) => type.toLowerCase() === direction));
-  const rulesOf = (policy: KeyedPolicy): readonly RuleMatch[] =>
-    (policy.object.spec[direction] ?? []).map((rule, i) => ({
+    .list<NetworkPolicy>('networkpolicies.networking.k8s.io', pod.object.metadata.namespace)
+    .filter(({ object }) => policyTypesOf(object.spec).includes(type));
+  const matchesOf = (policy: KeyedPolicy): readonly RuleMatch[] =>
+    rulesOf(policy.object, type).map((rule, i) => ({
       policy,
       rule,
       i,
@@ -100,10 +98,10 @@ function blockedAt(direction: Direction, connection: Connection, objects: Object
       matchesPort: !rule.ports?.length || rule.ports.some((port) => isPort(port, connection)),
     }));
   const allows = (policy: KeyedPolicy) =>
-    rulesOf(policy).some(({ matchesPeer, matchesPort }) => matchesPeer && matchesPort);
-  const policies = all.filter(({ object }) => matchesLabelSelector(object.spec.podSelector ?? {}, labels));
+    matchesOf(policy).some(({ matchesPeer, matchesPort }) => matchesPeer && matchesPort);
+  const policies = all.filter(({ object }) => isolates(object, pod.object, type));
   if (policies.length === 0 || policies.some(allows)) return undefined;
-  return { direction, pod, policies, rules: policies.flatMap(rulesOf), unselecting: all.filter(allows) };
+  return { direction, pod, policies, rules: policies.flatMap(matchesOf), unselecting: all.filter(allows) };
 }
 
 /** A connection must be allowed on both sides, so each side that blocks it is returned. */

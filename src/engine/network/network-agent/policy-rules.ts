@@ -3,8 +3,15 @@
  * left at the end is dropped. A Pod that none selects has no chain, and everything passes.
  */
 import { fnv1a32 } from '../../../base/hashing/hash.ts';
+import {
+  isolates,
+  peerSelects,
+  peersOf,
+  type PolicyType,
+  portRangesOf,
+  rulesOf,
+} from '../../../kube/api/network-policy.ts';
 import { ipOfNumber, numberOfIp, parseIp } from '../../../kube/notation/ip-address.ts';
-import { matchesLabelSelector } from '../../../kube/notation/labels.ts';
 import type { Namespace } from '../../../kube/types/node.ts';
 import type {
   NetworkPolicy,
@@ -27,7 +34,6 @@ export interface PolicyRules {
   readonly chains: ReadonlyMap<string, readonly string[]>;
 }
 
-type Direction = 'Ingress' | 'Egress';
 const SIDE = {
   Ingress: { own: '-d', peer: 'src', option: '-s' },
   Egress: { own: '-s', peer: 'dst', option: '-d' },
@@ -47,55 +53,27 @@ const hasAddress = ({ spec, status }: Pod) =>
   status.phase !== 'Succeeded' &&
   status.phase !== 'Failed';
 
-/** `policyTypes` as the API server defaults it. */
-function concerns({ spec }: NetworkPolicy, direction: Direction): boolean {
-  const types = spec?.policyTypes ?? (spec?.egress ? ['Ingress', 'Egress'] : ['Ingress']);
-  return types.includes(direction);
-}
-
 function peerPods(peer: NetworkPolicyPeer, policy: NetworkPolicy, { pods, namespaces }: PolicyWorld) {
-  const { namespaceSelector, podSelector } = peer;
-  const own = policy.metadata.namespace;
-  const chosen =
-    namespaceSelector === undefined
-      ? new Set([own])
-      : new Set(
-          namespaces.flatMap(({ metadata }) =>
-            matchesLabelSelector(namespaceSelector, metadata.labels) ? [metadata.name] : [],
-          ),
-        );
+  const labels = new Map(namespaces.map(({ metadata }) => [metadata.name, metadata.labels ?? {}]));
   return pods.filter(
-    (pod) =>
-      hasAddress(pod) &&
-      chosen.has(pod.metadata.namespace) &&
-      (podSelector === undefined || matchesLabelSelector(podSelector, pod.metadata.labels)),
+    (pod) => hasAddress(pod) && peerSelects(peer, policy, pod, labels.get(pod.metadata.namespace)),
   );
 }
 
 /** Words that ask for a port; a name is what the Pod that is reached calls it. */
-function portWords(
-  { protocol = 'TCP', port, endPort }: NetworkPolicyPort,
-  reached: readonly Pod[],
-): readonly string[] {
-  const name = protocol.toLowerCase();
-  if (port === undefined) return [`-p ${name}`];
-  const numbers =
-    typeof port === 'number'
-      ? [endPort === undefined ? String(port) : `${port}:${endPort}`]
-      : reached.flatMap(({ spec }) =>
-          spec.containers.flatMap(({ ports = [] }) =>
-            ports.flatMap((one) =>
-              one.name === port && (one.protocol ?? 'TCP') === protocol ? [String(one.containerPort)] : [],
-            ),
-          ),
-        );
+function portWords(allowed: NetworkPolicyPort, reached: readonly Pod[]): readonly string[] {
+  const name = (allowed.protocol ?? 'TCP').toLowerCase();
+  const declared = reached.flatMap(({ spec }) => spec.containers.flatMap(({ ports = [] }) => ports));
+  const ranges = portRangesOf(allowed, declared);
+  if (ranges === undefined) return [`-p ${name}`];
+  const numbers = ranges.map(({ port, endPort }) => (endPort === undefined ? port : `${port}:${endPort}`));
   return [...new Set(numbers)].map((number) => `-p ${name} -m ${name} --dport ${number}`);
 }
 
 interface Writing {
   readonly world: PolicyWorld;
   readonly sets: Map<string, readonly string[]>;
-  readonly direction: Direction;
+  readonly direction: PolicyType;
   readonly policy: NetworkPolicy;
   readonly pod: Pod;
 }
@@ -122,7 +100,7 @@ function peerWords(
 
 function ruleLines(writing: Writing, rule: NetworkPolicyRule, at: number): readonly string[] {
   const { direction, policy, pod, world } = writing;
-  const peers = (direction === 'Ingress' ? rule.from : rule.to) ?? [];
+  const peers = peersOf(rule);
   const comment = `-m comment --comment "policy ${keyOf(policy)}"`;
   const ends =
     peers.length === 0
@@ -172,18 +150,12 @@ export function policyRules(world: PolicyWorld, nodeName: string): PolicyRules {
   const own = world.pods.filter((pod) => pod.spec.nodeName === nodeName && hasAddress(pod));
   for (const pod of own)
     for (const direction of ['Ingress', 'Egress'] as const) {
-      const policies = world.policies.filter(
-        (policy) =>
-          policy.metadata.namespace === pod.metadata.namespace &&
-          concerns(policy, direction) &&
-          matchesLabelSelector(policy.spec?.podSelector ?? {}, pod.metadata.labels),
-      );
+      const policies = world.policies.filter((policy) => isolates(policy, pod, direction));
       if (policies.length === 0) continue;
       const chain = `KUBE-POD-${direction === 'Ingress' ? 'IN' : 'OUT'}-${digest(keyOf(pod))}`;
       const lines = policies.flatMap((policy) => {
         const writing: Writing = { world, sets, direction, policy, pod };
-        const rules = (direction === 'Ingress' ? policy.spec?.ingress : policy.spec?.egress) ?? [];
-        return rules.flatMap((rule, i) => ruleLines(writing, rule, i));
+        return rulesOf(policy, direction).flatMap((rule, i) => ruleLines(writing, rule, i));
       });
       const why = `-m comment --comment "no policy lets it pass"`;
       chains.set(chain, [...lines, `${why} -j DROP`]);

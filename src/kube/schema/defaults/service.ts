@@ -1,4 +1,5 @@
 /** Models the defaults of Service, EndpointSlice, Endpoints, Ingress, IngressClass and NetworkPolicy. */
+import { policyTypesOf } from '../../api/network-policy.ts';
 import type { BalancerIngress, Service, ServicePort, ServiceSpec } from '../../types/service.ts';
 import { isExternallyAccessible } from '../validation/service.ts';
 import type { KubeObject } from '../../json/value.ts';
@@ -75,9 +76,6 @@ export function networkPolicyDefaults(object: KubeObject): KubeObject {
     let out = fill(spec, { podSelector: {} });
     for (const direction of ['ingress', 'egress'])
       out = alterEach(out, direction, (rule: object) => alterEach(rule, 'ports', policyPort));
-    const egress = Array.isArray(spec['egress']) && spec['egress'].length > 0;
-    return Array.isArray(out['policyTypes']) && out['policyTypes'].length > 0
-      ? out
-      : put(out, 'policyTypes', egress ? ['Ingress', 'Egress'] : ['Ingress']);
+    return put(out, 'policyTypes', policyTypesOf(out));
   });
 }

@@ -1,5 +1,6 @@
 /** What a node's kernel holds at an instant: a Service's rules, and the NetworkPolicies of its Pods. */
-import { formatLabelSelector, matchesLabelSelector } from '../../../../../kube/notation/labels.ts';
+import { isolates, peersOf, type PolicyType, rulesOf } from '../../../../../kube/api/network-policy.ts';
+import { formatLabelSelector } from '../../../../../kube/notation/labels.ts';
 import type { NetworkPolicy, NetworkPolicyPeer } from '../../../../../kube/types/network.ts';
 import type { Pod } from '../../../../../kube/types/pod.ts';
 import type { EndpointSlice, Service } from '../../../../../kube/types/service.ts';
@@ -78,12 +79,10 @@ export function servicePortFor(
   return undefined;
 }
 
-export type Direction = 'Ingress' | 'Egress';
-
 export interface PolicyLine {
   readonly key: string;
   readonly name: string;
-  readonly direction: Direction;
+  readonly direction: PolicyType;
   /** Empty if it selects every Pod of its namespace. */
   readonly selector: string;
   /** The peers that it allows, `*` for all. Empty if it allows nothing. */
@@ -99,18 +98,19 @@ function peerTextOf({ ipBlock, podSelector, namespaceSelector }: NetworkPolicyPe
 export function policiesOf(
   trace: TraceWindow,
   podKey: string,
-  direction: Direction,
+  direction: PolicyType,
   us: number,
 ): readonly PolicyLine[] {
   const pod = trace.objectAt(podKey, us)?.object as Pod | undefined;
   if (pod === undefined) return [];
   const prefix = `networkpolicies.networking.k8s.io/${pod.metadata.namespace}/`;
   return trace.objectsAt(us, prefix).flatMap(({ key, object }) => {
-    const { metadata, spec } = object as NetworkPolicy;
-    if (!spec.policyTypes?.includes(direction)) return [];
-    if (!matchesLabelSelector(spec.podSelector ?? {}, pod.metadata.labels)) return [];
-    const rules = (direction === 'Ingress' ? spec.ingress : spec.egress) ?? [];
-    const peers = rules.flatMap(({ from, to }) => (from ?? to ?? [{ podSelector: {} }]).map(peerTextOf));
+    const policy = object as NetworkPolicy;
+    if (!isolates(policy, pod, direction)) return [];
+    const { metadata, spec } = policy;
+    const peers = rulesOf(policy, direction)
+      .map(peersOf)
+      .flatMap((listed) => (listed.length === 0 ? '*' : listed.map(peerTextOf)));
     const selector = formatLabelSelector(spec.podSelector ?? {}).replace('<none>', '');
     return [{ key, name: metadata.name ?? '', direction, selector, peers }];
   });

@@ -1,21 +1,13 @@
 /** Which NetworkPolicies isolate which Pods. */
-import { matchesLabelSelector } from '../../../../../../kube/notation/labels.ts';
+import { isolates } from '../../../../../../kube/api/network-policy.ts';
 import type { NetworkPolicy } from '../../../../../../kube/types/network.ts';
 import type { Pod } from '../../../../../../kube/types/pod.ts';
 import type { FormReading } from '../../form.ts';
 
-export function policiesOf(
-  { cluster }: Pick<FormReading, 'cluster'>,
-  { metadata: { namespace = '', labels } }: Pod,
-) {
-  return cluster.index
-    .list<NetworkPolicy>('networkpolicies.networking.k8s.io', namespace)
-    .filter(
-      ({ object: { spec } }) =>
-        (spec.policyTypes ?? ['Ingress']).includes('Ingress') &&
-        matchesLabelSelector(spec.podSelector, labels),
-    );
-}
+export const policiesOf = ({ cluster }: Pick<FormReading, 'cluster'>, pod: Pod) =>
+  cluster.index
+    .list<NetworkPolicy>('networkpolicies.networking.k8s.io', pod.metadata.namespace)
+    .filter(({ object }) => isolates(object, pod, 'Ingress'));
 
 /** The keys of the Pods that accept only what a policy allows. */
 export const isolatedPodsOf = (cluster: FormReading['cluster'], policy: string): readonly string[] =>
