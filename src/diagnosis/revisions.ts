@@ -1,14 +1,12 @@
 /** Tells the Pods and ReplicaSets of a workload's current template from those that it is replacing. */
 import type { KubeObject } from '../kube/json/value.ts';
 import { conditionOf, isConditionTrue, isPodReady } from '../kube/pods/pod-status.ts';
+import { revisionOf } from '../kube/pods/rolling-update.ts';
 import type { Job } from '../kube/types/batch.ts';
 import type { Pod } from '../kube/types/pod.ts';
 import type { StatefulSet } from '../kube/types/workload.ts';
 import { controlledBy, controllerOf, secondsSince } from './objects.ts';
 import type { Snapshot } from './snapshot.ts';
-
-const revisionOf = ({ metadata }: KubeObject): number =>
-  Number(metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0);
 
 export const isJobFinished = ({ status }: Job): boolean =>
   isConditionTrue(status, 'Complete') || isConditionTrue(status, 'Failed');

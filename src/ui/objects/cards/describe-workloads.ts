@@ -1,5 +1,6 @@
 /** Desired against actual state, for the kinds that run Pods. */
 import type { KubeObject } from '../../../kube/json/value.ts';
+import { revisionOf } from '../../../kube/pods/rolling-update.ts';
 import type { ObjectIndex } from '../../../kube/relations/object-index.ts';
 import type { Relation } from '../../../kube/relations/relation.ts';
 import type { Translate } from '../../kit/i18n.ts';
@@ -33,7 +34,6 @@ interface Workload {
 }
 
 const IMAGE_LENGTH_MAX = 18;
-const REVISION = 'deployment.kubernetes.io/revision';
 
 /** The desired count before the change that is under way, if one is. */
 function desiredBefore(versions: readonly (KubeObject | null)[]): number | undefined {
@@ -74,14 +74,12 @@ export const describeWorkload: Describe = (object, key, context) => ({
   lines: replicaLines(object, key, context),
 });
 
-const revisionOf = (object: KubeObject | undefined) => Number(object?.metadata.annotations?.[REVISION]);
-
 /** The image that tells a ReplicaSet from its siblings, or its revision if the image's name is long. */
 function versionOf(object: KubeObject, t: Translate): string {
   const image = (object as Workload).spec?.template?.spec?.containers?.[0]?.image?.split('/').at(-1) ?? '';
   const revision = revisionOf(object);
   if (image.length <= IMAGE_LENGTH_MAX) return image;
-  return Number.isNaN(revision) ? '' : t('objects.card.revision', { revision });
+  return revision === 0 ? '' : t('objects.card.revision', { revision });
 }
 
 export const describeReplicaSet: Describe = (object, key, context) => {
@@ -90,7 +88,7 @@ export const describeReplicaSet: Describe = (object, key, context) => {
   const owner = `deployments.apps/${namespace}/${ownerReferences?.[0]?.name}`;
   const hasPods = (set: string) => relationsFrom(set).some(({ type }) => type === 'owns');
   const hasRival = relationsFrom(owner).some(({ type, to }) => type === 'owns' && to !== key && hasPods(to));
-  const isOld = revisionOf(object) < revisionOf(index.get(owner));
+  const isOld = revisionOf(object) < revisionOf(index.get(owner) ?? object);
   const age = isOld ? t('objects.card.old') : hasRival ? t('objects.card.new') : '';
   const version = versionOf(object, t);
   const tag = age && version.split(':')[1];

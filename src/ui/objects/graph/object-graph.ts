@@ -1,6 +1,7 @@
 /** Chooses the objects and edges that are worth drawing. */
 import { groupBy } from '../../../base/collections/group-by.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
+import { revisionOf } from '../../../kube/pods/rolling-update.ts';
 import { isSystemObject, isWorkload } from '../../../kube/relations/app.ts';
 import {
   type HelmRelease,
@@ -66,10 +67,9 @@ function ownersOf(index: ObjectIndex, relations: readonly Relation[]): ReadonlyM
 }
 
 function isScaledDown(object: KubeObject, owner: KubeObject | undefined): boolean {
-  const revisionOf = (one: KubeObject) => one.metadata.annotations?.['deployment.kubernetes.io/revision'];
   const { spec } = object as { spec?: { replicas?: number } };
   if (object.kind !== 'ReplicaSet' || owner === undefined || spec?.replicas !== 0) return false;
-  return Number(revisionOf(object)) < Number(revisionOf(owner));
+  return revisionOf(object) < revisionOf(owner);
 }
 
 /**

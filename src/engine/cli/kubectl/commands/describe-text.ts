@@ -1,4 +1,5 @@
 /** Reads what belongs to an object, and has it described. Models kubectl pkg/describe. */
+import { REVISION } from '../../../../kube/pods/rolling-update.ts';
 import { describeDeployment } from '../describe/deployment.ts';
 import { describeNode } from '../describe/node.ts';
 import { describePod } from '../describe/pod.ts';
@@ -21,8 +22,6 @@ import { pathOf, subjectOf, type Target } from '../resource-args.ts';
 import { ask, TYPED } from '../script.ts';
 import { bodyOf, codeOf, failureOf, reasonOf } from '../status-text.ts';
 import type { Shell, Step } from '../types.ts';
-
-const REVISION = 'deployment.kubernetes.io/revision';
 
 function* items<T>(path: string, query: [string, string][]): Step<readonly T[]> {
   const answer = yield* ask({ method: 'GET', path, query: [...query, ['limit', '500']], accept: TYPED });

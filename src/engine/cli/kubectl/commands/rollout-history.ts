@@ -1,4 +1,5 @@
 /** The revisions of a workload, and the way back to one. Models kubectl pkg/cmd/rollout/rollout_{history,undo}.go and polymorphichelpers. */
+import { REVISION } from '../../../../kube/pods/rolling-update.ts';
 import { podTemplateLines } from '../describe/deployment.ts';
 import { alignTabs } from '../describe/tabwriter.ts';
 import { formatLabelSelector } from '../../../../kube/notation/labels.ts';
@@ -21,7 +22,6 @@ import { bodyOf, failureOf, reasonOf } from '../status-text.ts';
 import type { Script, Shell, Step } from '../types.ts';
 import { isNothingNamed, noHistoryError, NOTHING_NAMED } from './rollout.ts';
 
-const REVISION = 'deployment.kubernetes.io/revision';
 const CHANGE_CAUSE = 'kubernetes.io/change-cause';
 const TEMPLATE_HASH = 'pod-template-hash';
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';

@@ -1,10 +1,9 @@
 /** Which revision of its Deployment a Pod belongs to, so that a rollout can be seen. */
 import type { KubeObject } from '../../../../kube/json/value.ts';
+import { revisionOf } from '../../../../kube/pods/rolling-update.ts';
 import type { ReplicaSet } from '../../../../kube/types/workload.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import type { PodView } from './pod-view.ts';
-
-const REVISION = 'deployment.kubernetes.io/revision';
 
 export interface PodRevision {
   readonly number: number;
@@ -13,7 +12,6 @@ export interface PodRevision {
   readonly image: string;
 }
 
-const revisionOf = ({ metadata }: KubeObject): number => Number(metadata.annotations?.[REVISION] ?? 0);
 const imageOf = (set: KubeObject): string =>
   (set as ReplicaSet).spec.template?.spec?.containers[0]?.image ?? '';
 const ownerOf = ({ metadata }: KubeObject): string | undefined => metadata.ownerReferences?.[0]?.uid;

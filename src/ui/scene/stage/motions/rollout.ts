@@ -18,7 +18,7 @@ import { isUnschedulable } from '../story/effect.ts';
 import type { Snapshot } from '../story/snapshot.ts';
 import type { Write } from '../story/writes.ts';
 import { caption, type What } from '../texts.ts';
-import { imageOf, isOutdated, plain, revisionOf, specOf, statusField } from '../views/fields.ts';
+import { imageOf, isOutdated, plain, revisionLabelOf, specOf, statusField } from '../views/fields.ts';
 import { nameOf } from '../views/names.ts';
 import { podStateOf } from '../views/nodes.ts';
 import type { Motion, Shot } from './motion.ts';
@@ -85,7 +85,7 @@ export function stackOf(
         : isFirst || (isPlain && !isSameImage && state === 'ready')
           ? `Pod ${imageOf(pod)}`
           : t(`stage.pod.${isOld ? 'old' : state === 'ready' ? 'new' : 'starting'}`, {
-              image: (isSameImage ? revisionOf(pod, cluster, t) : imageOf(pod)) ?? '',
+              image: (isSameImage ? revisionLabelOf(pod, cluster, t) : imageOf(pod)) ?? '',
             });
     return { state, isOutdated: isOld, label };
   };

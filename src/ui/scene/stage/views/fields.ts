@@ -6,6 +6,7 @@ import { formatLabels, type Labels } from '../../../../kube/notation/labels.ts';
 import { quantityText } from '../../../../kube/notation/quantity.ts';
 import { podRequests } from '../../../../kube/pods/pod-requests.ts';
 import { isPodActive, isPodTerminal } from '../../../../kube/pods/pod-status.ts';
+import { revisionOf } from '../../../../kube/pods/rolling-update.ts';
 import type { Job } from '../../../../kube/types/batch.ts';
 import type { Pod, PodSpec } from '../../../../kube/types/pod.ts';
 import type { Role } from '../../../../kube/types/rbac.ts';
@@ -134,11 +135,10 @@ function requestField(object: KubeObject): Field | undefined {
 }
 
 /** Of a ReplicaSet or its Pod. */
-export function revisionOf(object: KubeObject, cluster: Snapshot, t: Translate): string | undefined {
+export function revisionLabelOf(object: KubeObject, cluster: Snapshot, t: Translate): string | undefined {
   const set = object.kind === 'Pod' ? cluster.ownerOf(object)?.object : object;
-  const n =
-    set?.kind === 'ReplicaSet' ? set.metadata.annotations?.['deployment.kubernetes.io/revision'] : undefined;
-  return n && t('stage.revision', { n });
+  const n = set?.kind === 'ReplicaSet' ? revisionOf(set) : 0;
+  return n > 0 ? t('stage.revision', { n: String(n) }) : undefined;
 }
 
 function kindFields(object: KubeObject, cluster: Snapshot, t: Translate): readonly (Field | undefined)[] {

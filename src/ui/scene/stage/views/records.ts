@@ -18,7 +18,7 @@ import {
   isOutdated,
   notesOf,
   plain,
-  revisionOf,
+  revisionLabelOf,
   specOf,
   usualFields,
 } from './fields.ts';
@@ -142,7 +142,7 @@ export class RecordTrees {
           this.#shot.aspect === 'template' &&
           object.kind !== 'Pod' &&
           (this.#isLit(key) || isOutdated(object, cluster))
-            ? revisionOf(object, cluster, this.#t)
+            ? revisionLabelOf(object, cluster, this.#t)
             : undefined,
         colour: cluster.colourOf(object),
         state: isGone ? 'gone' : object.metadata.deletionTimestamp ? 'terminating' : 'stored',
