@@ -2,8 +2,8 @@
 import { Play } from 'lucide-react';
 import { Button } from '../ui/kit/button.tsx';
 import { useText } from '../ui/kit/i18n.ts';
-import { bookmarksOf } from '../ui/playback/bookmarks.ts';
 import { useAtPlayhead, usePermits, useSession, useSessionState } from '../ui/session/hooks.ts';
+import { latestActionAt, promptOf } from '../ui/session/latest-action.ts';
 import type { TraceWindow } from '../ui/trace/trace-window.ts';
 import css from './stage.module.css';
 import { showsPrompt } from '../ui/session/open-terminal.ts';
@@ -23,23 +23,16 @@ export function ReplayedCommand() {
   );
 }
 
-/** The note of a fault, or the line of a command. */
-function latestActionAt(trace: TraceWindow, us: number) {
-  const mark = bookmarksOf(trace).findLast(
-    ({ kind, atUs }) => atUs <= us && (kind === 'action' || kind === 'fault'),
-  );
-  const note = mark && trace.eventById(mark.event);
-  if (note?.kind !== 'note') return undefined;
-  return note.code === 'root.fault' && note.cause === 0
-    ? note
-    : trace.effectsOf(note.id).find((event) => event.kind === 'log');
+function latestPromptAt(trace: TraceWindow, us: number) {
+  const action = latestActionAt(trace, us);
+  return action && promptOf(trace, action);
 }
 
 /** A fault and the editor's Apply have no visible row in the terminal, where commands have their button. */
 export function ReplayLatestButton() {
   const t = useText();
   const session = useSession();
-  const action = useAtPlayhead(latestActionAt);
+  const action = useAtPlayhead(latestPromptAt);
   const canReplay = usePermits('rewind');
   const isOffered = useSessionState(
     ({ replay, bottomTab }) => replay === null && (action?.kind === 'note' || bottomTab === 'manifest'),

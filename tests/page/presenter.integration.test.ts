@@ -37,6 +37,11 @@ test('a teacher runs a command, replays it, and acts on a Pod and a node without
   await page.keyboard.press('Escape');
   await expect(replay).toHaveCount(0);
   await expect(button(page, 'Tools')).toBeVisible();
+  await page.keyboard.press('r');
+  await replay.getByRole('button', { name: 'Exit replay' }).click();
+  await page
+    .eventually(() => page.session.state)
+    .toMatchObject({ replay: null, pace: 'live', playing: true });
 
   await button(page, /^Pod web, Running/).click();
   await button(page, 'Delete this Pod').click();
@@ -74,6 +79,49 @@ test('a teacher tries something in the middle of a lesson, and returns to the sa
   await button(page, 'What if…?').click();
   await page.eventually(place).toMatchObject({ lesson: null, playing: false, view: 'cluster', inside: null });
   await page.input(() => page.session.switchBranch(before.branch));
+  await page.eventually(place).toEqual(before);
+});
+
+test('R replays the latest action of a lesson up to the current step, and returns to that step', async () => {
+  const page = await openPage('/#it-comes-back@6', PROJECTOR);
+  const { session } = page;
+  const replay = page.getByRole('region', { name: 'Replay', exact: true });
+  const place = () => {
+    const { branch, playheadUs, playing, view, xray, subjects, exhibits } = session.state;
+    return { branch, playheadUs, playing, view, xray, subjects, exhibits };
+  };
+  await page.keyboard.press('p');
+  await expect(page.getByText(/^Step 5 of/)).toBeVisible();
+  // After going back, the playhead is no longer at now.
+  await page.keyboard.press('PageUp');
+  await expect(runningLesson(page)).toHaveAttribute('data-step', 'compared');
+  await page.input(() => session.set({ xray: 'etcd-1' }));
+  await page.wait(400);
+  const before = place();
+
+  await page.keyboard.press('r');
+  await expect(replay.getByRole('button', { name: 'Exit replay' })).toBeVisible();
+  await page.eventually(() => session.state.playing).toBe(true);
+  expect(session.state).toMatchObject({
+    xray: null,
+    replay: { prompt: { text: expect.stringContaining('delete pod') } },
+  });
+  const steps = session.storySteps.slice(0, -1);
+  expect(steps.filter(({ atUs }) => atUs > before.playheadUs)).toEqual([]);
+  await page.keyboard.press('r');
+  await page.eventually(place).toEqual(before);
+
+  await page.keyboard.press('r');
+  await page.eventually(() => session.state.playing).toBe(true);
+  for (let i = 0; i < 2 * steps.length && session.state.replay !== null; i += 1)
+    await page.keyboard.press('PageDown');
+  await page.eventually(place).toEqual(before);
+
+  // Going back past its start also returns.
+  await page.keyboard.press('r');
+  await page.eventually(() => session.state.playing).toBe(true);
+  await page.input(() => session.playhead.home());
+  await expect(replay).toHaveCount(0);
   await page.eventually(place).toEqual(before);
 });
 

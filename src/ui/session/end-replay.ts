@@ -10,7 +10,7 @@ export function endReplay({ store, playhead }: Core<'store' | 'playhead'>, { sta
   playhead.setPace(replay.returnPace);
   if (!staysHere) playhead.seek(replay.returnUs);
   // Last, because the terminal and a lesson follow the playhead again as soon as `replay` is null.
-  store.setState({ replay: null, inside: null });
+  store.setState({ replay: null, inside: null, ...replay.returnView });
   playhead.told();
   if (!staysHere && replay.wasPlaying) playhead.play();
 }

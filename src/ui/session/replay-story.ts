@@ -19,16 +19,19 @@ export class ReplayStory implements StorySource {
   readonly #session: Session;
   readonly #action: NoteEvent;
   readonly #reader: StoryReader;
+  /** Steps that begin later are left out. */
+  readonly #untilUs: number;
   #expansions: readonly Expansion[] = [];
   #cacheKey = '';
   #steps: readonly StoryStep[] = [];
   /** Set once the engine has computed the story to its end. */
   isLoaded = false;
 
-  constructor(session: Session, action: NoteEvent, reader: StoryReader) {
+  constructor(session: Session, action: NoteEvent, reader: StoryReader, untilUs = Number.POSITIVE_INFINITY) {
     this.#session = session;
     this.#action = action;
     this.#reader = reader;
+    this.#untilUs = untilUs;
   }
 
   get expansions(): readonly Expansion[] {
@@ -70,10 +73,11 @@ export class ReplayStory implements StorySource {
       this.#expansions,
     ]);
     if (key === this.#cacheKey) return this.#steps;
+    const main: readonly StoryStep[] = this.#mainSteps().filter(({ atUs }) => atUs <= this.#untilUs);
     const steps = this.#expansions.reduce((outer, expansion) => {
       const details = this.#detailsOf(outer, expansion);
       return details.length > 0 ? details : outer;
-    }, this.#mainSteps());
+    }, main);
     const end = steps
       .slice(-1)
       .map((last) => ({ ...last, atUs: last.standUs + 1, standUs: last.standUs + 1 }));

@@ -24,6 +24,8 @@ export interface ReplayOptions {
   readonly staysOpen?: boolean;
   /** The action has just run. The replay ends in Live, at the action's result. */
   readonly isFirstRun?: boolean;
+  /** Returns to the playhead and the view that it was started from, instead of to now. */
+  readonly returnsHere?: boolean;
 }
 
 /** Resolves when the replay has started. */
@@ -39,15 +41,12 @@ export async function replayAction(
   if (playhead.isActing || session.wholeTrace.eventById(prompt.id)?.atUs !== prompt.atUs) return;
   const action = session.wholeTrace.causesOf(prompt.id).at(-1);
   if (action?.kind !== 'note') return sayNothingToReplay(session, options);
-  const story = new ReplayStory(session, action, reader);
+  const story = new ReplayStory(session, action, reader, limitOf(session, options));
   const { mode, speed } = playhead;
   const replay: Replay = { prompt, root: action.id, story, ...returnPointOf(session, options) };
   playhead.pause();
   playhead.isReplaying = true;
-  session.compare(null);
-  // The inspector would cover the picture.
-  if (!session.state.pinned) session.select(null);
-  session.set({ replay, inside: null, xray: null, menu: null, preview: null });
+  show(session, replay);
   playhead.setPace({ mode: 'human', speed: mode === 'human' ? speed : 1, isStepping: false });
   playhead.told();
   playhead.seek(session.storySteps[0]?.atUs ?? prompt.atUs);
@@ -63,15 +62,29 @@ export async function replayAction(
   begin(session, returningToResult(session, replay), story, options);
 }
 
+/** In a lesson, steps after the playhead could give away an answer. */
+const limitOf = ({ state, playhead }: Session, { returnsHere }: ReplayOptions): number | undefined =>
+  returnsHere && state.lesson !== null ? playhead.us : undefined;
+
+/** Gives the canvas to the replay. */
+function show(session: Session, replay: Replay): void {
+  session.compare(null);
+  // The inspector would cover the picture.
+  if (!session.state.pinned) session.select(null);
+  session.set({ replay, inside: null, xray: null, menu: null, preview: null });
+  if (replay.returnView) session.set({ view: 'cluster', exhibits: [], subjects: [] });
+}
+
 function returnPointOf(
-  { playhead }: Session,
-  { isFirstRun }: ReplayOptions,
+  { playhead, state: { view, inside, xray, exhibits, subjects } }: Session,
+  { isFirstRun, returnsHere }: ReplayOptions,
 ): Omit<Replay, 'prompt' | 'root' | 'story'> {
   const { mode, speed, isStepping, playing, playedToUs } = playhead;
-  const returnUs = Math.floor(playedToUs);
+  const returnUs = Math.floor(returnsHere ? playhead.us : playedToUs);
+  const returnView = returnsHere ? { view, inside, xray, exhibits, subjects } : undefined;
   return isFirstRun
     ? { returnUs, returnPace: settingsFor('live', playhead), wasPlaying: true, isFirstRun }
-    : { returnUs, returnPace: { mode, speed, isStepping }, wasPlaying: playing };
+    : { returnUs, returnPace: { mode, speed, isStepping }, wasPlaying: playing, returnView };
 }
 
 /** A first run moves now to the end of the story, so that Live does not show the same events again. */
@@ -135,8 +148,9 @@ function followReplay(session: Session, replay: Replay, story: ReplayStory, stay
     const { us } = playhead;
     const isPastEnd = us >= (steps.at(-1)?.atUs ?? 0);
     if (isPastEnd && story.isExpanded) return story.collapse();
+    const staysHere = !isPastEnd && replay.returnView === undefined;
     if (isPastEnd || us < replay.prompt.atUs)
-      return staysOpen ? pauseWithinSteps(session) : endReplay(session, { staysHere: !isPastEnd });
+      return staysOpen ? pauseWithinSteps(session) : endReplay(session, { staysHere });
     const step = storyStepAt(steps, us);
     const pod = step !== undefined && isPodMotion(step) ? step.subject : null;
     if (pod === openPod) return;

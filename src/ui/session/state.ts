@@ -65,10 +65,12 @@ export interface Replay {
   readonly prompt: LogEvent | NoteEvent;
   /** Its `root.action` or `root.fault` note. */
   readonly root: EventId;
-  /** Now: where the playhead returns to. */
+  /** Where the playhead returns to: now, unless there is a `returnView`. */
   readonly returnUs: number;
   readonly returnPace: PaceSettings;
   readonly wasPlaying: boolean;
+  /** What the canvas showed before a replay that returns to where it was started. */
+  readonly returnView?: Pick<SessionState, 'view' | 'inside' | 'xray' | 'exhibits' | 'subjects'>;
   /** The action has just run, so the replay returns to its result. */
   readonly isFirstRun?: boolean;
   readonly story: StorySource & { readonly expansions: readonly Expansion[] };

@@ -118,9 +118,7 @@ function Tools({ controller }: { readonly controller: PresenterController }) {
   const shownKey = useKeyLabel();
   const t = useText();
   const isPenOn = usePresenterState(controller, (state) => state.isPenOn);
-  const isAgain = usePresenterState(controller, (state) => state.isAgain);
   const isBlocked = usePresenterState(controller, (state) => state.speaker === 'blocked');
-  const pressed: Readonly<Record<string, boolean>> = { pen: isPenOn, again: isAgain };
   return (
     <div className={css.tools} role="toolbar" aria-label={t('presenter.tools')}>
       {isBlocked && <p role="alert">{t('presenter.window.blocked')}</p>}
@@ -130,7 +128,7 @@ function Tools({ controller }: { readonly controller: PresenterController }) {
           <button
             key={command.id}
             type="button"
-            aria-pressed={pressed[command.id]}
+            aria-pressed={command.id === 'pen' ? isPenOn : undefined}
             onClick={() => {
               controller.store.setState({ hasTools: false });
               command.run(controller);

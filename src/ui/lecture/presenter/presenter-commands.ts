@@ -20,13 +20,15 @@ import { stepArchitecture } from '../../architecture/tour.ts';
 import type { TextCode } from '../../kit/i18n.ts';
 import { activeRun, goToItem, isCovered, isPlaylistLoading } from '../playlist/run.ts';
 import { hasStep } from '../playlist/show-item.ts';
-import { toggleReplay } from './replay-action.ts';
 import { restartPresentation } from './restart.ts';
 import { hideAnswer, reopenQuestions, revealAnswer } from './reveal.ts';
 import { type PresenterController, eraseDrawing, presentedLesson } from './presenter-controller.ts';
 import { endReplay } from '../../session/end-replay.ts';
 import { openTerminal } from '../../session/open-terminal.ts';
 import { togglePresenting } from '../../session/presenting.ts';
+import { latestActionAt, promptOf } from '../../session/latest-action.ts';
+import { isArchitectureAlone } from '../../session/mode.ts';
+import type { Session } from '../../session/session.ts';
 import { closeCard } from '../../session/close-card.ts';
 import { stepStory } from '../../session/pace.ts';
 
@@ -61,8 +63,9 @@ function moveStep(controller: PresenterController, direction: 1 | -1): void {
 /** One press of the clicker: reveals an answer, or else goes to the next step, or else to the next playlist item. */
 function step(controller: PresenterController, direction: 1 | -1): void {
   const { session } = controller;
-  controller.stopAgain();
   controller.store.setState({ hasTools: false });
+  // A replay moves through the past of the lesson, whose questions must stay as they are.
+  if (session.state.replay !== null) return stepStory(session, direction);
   if (isPlaylistLoading(session)) return;
   const run = activeRun(session);
   const isHidden = run !== null && isCovered(run);
@@ -75,8 +78,18 @@ function step(controller: PresenterController, direction: 1 | -1): void {
 /** In a playlist, only the current item restarts and the clock keeps running. */
 function restart(controller: PresenterController): void {
   const run = activeRun(controller.session);
-  controller.stopAgain();
+  endReplay(controller.session);
   void (run === null ? restartPresentation(controller) : goToItem(controller.session, run, run.index));
+}
+
+/** Replays the latest action and comes back, or ends the replay that is running. */
+async function toggleReplay(session: Session): Promise<void> {
+  if (session.state.replay !== null) return endReplay(session);
+  const { trace, playhead, state } = session;
+  const action = latestActionAt(trace, playhead.us);
+  if (action === undefined || isArchitectureAlone(state)) return;
+  const { startReplay } = await import('../../panels/transport/start-replay.ts');
+  await startReplay(session, promptOf(trace, action) ?? action, { returnsHere: true });
 }
 
 function toggleFullScreen(): void {
@@ -94,10 +107,9 @@ const toggleCode = ({ session }: PresenterController) =>
 
 /** Esc closes what lies over the map first. */
 function leave(controller: PresenterController): void {
-  const { isPenOn, hasTools, isAgain } = controller.store.getState();
+  const { isPenOn, hasTools } = controller.store.getState();
   const { overlay, faultMenu, replay, selection, lesson, inside, placing } = controller.session.state;
   if (overlay !== null || faultMenu !== null) controller.session.set({ overlay: null, faultMenu: null });
-  else if (isAgain) controller.stopAgain();
   else if (hasTools || isPenOn) controller.store.setState({ hasTools: false, isPenOn: false });
   else if (replay !== null) endReplay(controller.session);
   else if (closeCard(controller.session)) return;
@@ -129,7 +141,13 @@ export const presenterCommands = {
     keys: ['k'],
     run: ({ session }) => session.playhead.toggle(),
   },
-  again: { id: 'again', name: 'presenter.again', icon: Repeat, keys: ['r'], run: toggleReplay },
+  again: {
+    id: 'again',
+    name: 'presenter.again',
+    icon: Repeat,
+    keys: ['r'],
+    run: ({ session }) => void toggleReplay(session),
+  },
   pen: { id: 'pen', name: 'presenter.pen', icon: Pen, keys: ['d'], run: togglePen },
   wipe: { id: 'wipe', name: 'presenter.wipe', icon: Eraser, keys: ['e'], run: eraseDrawing },
   black: {

@@ -1,4 +1,4 @@
-/** The presenter's state and controls for a session: pen, pressed keys, replay and speaker view. */
+/** The presenter's state and controls for a session: pen, pressed keys and speaker view. */
 import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Lesson } from '../../../lessons/format/lesson.ts';
@@ -21,8 +21,6 @@ interface PresenterState {
   readonly wipes: number;
   readonly hasTools: boolean;
   readonly pressed: readonly PressedKey[];
-  /** The last act is shown again. */
-  readonly isAgain: boolean;
   readonly speaker: 'closed' | 'open' | 'blocked';
   /** The lesson that was loaded last. Commands need it without waiting. */
   readonly lesson: Lesson | null;
@@ -33,8 +31,6 @@ export interface PresenterController {
   readonly store: StoreApi<PresenterState>;
   /** Makes an engine of its own, for a rehearsal that nobody sees. */
   readonly connect: () => DisposableEngine;
-  /** Ends *Show that again* at once, where it began. */
-  stopAgain: () => void;
   /** Opens the speaker's own window, or brings it to the front. */
   openSpeaker: () => void;
   closeSpeaker: () => void;
@@ -62,12 +58,11 @@ function createController(session: Session, connect: () => DisposableEngine): Pr
     wipes: 0,
     hasTools: false,
     pressed: [],
-    isAgain: false,
     speaker: 'closed',
     lesson: null,
   }));
   const nothing = (): void => undefined;
-  return { session, store, connect, stopAgain: nothing, openSpeaker: nothing, closeSpeaker: nothing };
+  return { session, store, connect, openSpeaker: nothing, closeSpeaker: nothing };
 }
 
 /** A piece of what the speaker has in hand. The selector must not make new objects. */

@@ -27,7 +27,8 @@ export function Presenter({
   const isCovered = useSessionState((state) => state.overlay === 'playlists');
   usePresenterKeys(controller);
   useEraseOnStep(controller);
-  useEnd(controller);
+  // After a reload, this reconnects the speaker view.
+  useEffect(() => enableSpeakerView(controller), [controller]);
   return (
     <>
       <PresenterCaption controller={controller} hasCallout={hasCallout} />
@@ -46,12 +47,4 @@ function useEraseOnStep(controller: PresenterController): void {
   useEffect(() => {
     if (step !== '') eraseDrawing(controller);
   }, [controller, step]);
-}
-
-/** After a reload the speaker's window is taken up again; who looks deeper is where the class was. */
-function useEnd(controller: PresenterController): void {
-  useEffect(() => {
-    enableSpeakerView(controller);
-    return () => controller.stopAgain();
-  }, [controller]);
 }

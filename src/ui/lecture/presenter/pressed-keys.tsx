@@ -7,11 +7,9 @@ import css from './presenter.module.css';
 export function PressedKeys({ controller }: { readonly controller: PresenterController }) {
   const t = useText();
   const pressed = usePresenterState(controller, (state) => state.pressed);
-  const isAgain = usePresenterState(controller, (state) => state.isAgain);
   const isInside = useSessionState((state) => state.inside !== null || state.xray !== null);
   return (
     <ul className={css.pressed} data-inside={isInside} aria-hidden>
-      {isAgain && <li className={css.again}>{t('presenter.again.slower')}</li>}
       {pressed.map(({ id, key, does }) => (
         <li key={id}>
           <kbd>{key}</kbd>

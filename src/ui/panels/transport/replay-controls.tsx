@@ -27,7 +27,7 @@ const focusTransport = (): void =>
   document.querySelector<HTMLElement>('#transport')?.focus({ preventScroll: true });
 
 /** The way back to now, the replay's chapters and its speed. Each is where Live has its counterpart. */
-export function ReplayControls({ replay: { story, isFirstRun } }: { readonly replay: Replay }) {
+export function ReplayControls({ replay: { story, isFirstRun, returnView } }: { readonly replay: Replay }) {
   const t = useText();
   const session = useSession();
   useEffect(() => listenForEscape(session), [session]);
@@ -42,7 +42,7 @@ export function ReplayControls({ replay: { story, isFirstRun } }: { readonly rep
       ) : (
         <Button look="quiet" className={css.live} title="Esc" onClick={() => endReplay(session)}>
           <i aria-hidden />
-          {t('transport.backToLive')}
+          {t(returnView === undefined ? 'transport.backToLive' : 'transport.replay.exit')}
         </Button>
       )}
       <div className={css.chapters}>

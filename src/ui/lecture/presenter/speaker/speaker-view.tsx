@@ -176,13 +176,13 @@ function Buttons({ controller }: { readonly controller: PresenterController }) {
   const shownKey = useKeyLabel();
   const t = useText();
   const isPenOn = usePresenterState(controller, (state) => state.isPenOn);
-  const isAgain = usePresenterState(controller, (state) => state.isAgain);
+  const isReplaying = useSessionState((state) => state.replay !== null);
   const isBlack = useSessionState((state) => state.overlay === 'black');
   const isCodeShown = useSessionState((state) => state.overlay === 'code');
   const isOn: Readonly<Record<string, boolean>> = {
     pen: isPenOn,
     code: isCodeShown,
-    again: isAgain,
+    again: isReplaying,
     black: isBlack,
   };
   const press = (command: PresenterCommand) => {

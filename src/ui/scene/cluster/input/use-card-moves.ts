@@ -55,7 +55,7 @@ export function useCardMoves(
     };
     const stopPointer = listenForMoves(element, mover);
     const stopPad = session.onView((command) => {
-      const direction = typeof command === 'string' ? DIRECTION_OF_COMMAND[command] : undefined;
+      const direction = DIRECTION_OF_COMMAND[command];
       const id = enclosingCard(element.querySelector('[data-card] [aria-pressed="true"]'));
       if (direction !== undefined && id !== undefined && mover.canMove(id)) mover.nudge(id, direction);
     });

@@ -26,8 +26,6 @@ export function useCamera(fitted: Viewport, screen: Size): Camera {
   const [mode, setMode] = useState<'fitted' | 'free' | 'following'>('fitted');
   const isMoved = mode !== 'fitted';
   const wasMoved = useRef(false);
-  /** Where the camera returns to after a close-up. */
-  const beforeCloseUp = useRef<{ viewport: Viewport; isMoved: boolean } | null>(null);
   const show = useCallback(
     (viewport: Viewport, durationInMs = MOVE_IN_MS) =>
       void flow.setViewport(viewport, {
@@ -62,21 +60,8 @@ export function useCamera(fitted: Viewport, screen: Size): Camera {
   }
 
   useEffect(() => {
-    const closeUp = (near: Rect | null) => {
-      const before = beforeCloseUp.current;
-      beforeCloseUp.current = near && (before ?? { viewport: flow.getViewport(), isMoved });
-      if (near)
-        zoomTo({
-          ...flow.screenToFlowPosition(near),
-          width: near.width / flow.getZoom(),
-          height: near.height / flow.getZoom(),
-        });
-      else if (before?.isMoved) show(before.viewport);
-      else if (before) setMode('fitted');
-    };
     return session.onView((command) => {
-      if (typeof command === 'object') closeUp(command.near);
-      else if (command === 'zoom-in' || command === 'zoom-out') {
+      if (command === 'zoom-in' || command === 'zoom-out') {
         if (!isMoved) setMode('free');
         const zoom = clamp(
           flow.getZoom() * (command === 'zoom-in' ? ZOOM.step : 1 / ZOOM.step),
@@ -87,7 +72,7 @@ export function useCamera(fitted: Viewport, screen: Size): Camera {
       } else if (command === 'follow') setMode(mode === 'following' ? 'fitted' : 'following');
       else if (command === 'fit' || (command === 'leave' && mode === 'following')) setMode('fitted');
     });
-  }, [session, flow, mode, isMoved, show, zoomTo]);
+  }, [session, flow, mode, isMoved]);
 
   const isFollowing = mode === 'following';
   const follow = useCallback(

@@ -1,0 +1,19 @@
+/** Finds the latest action in the trace, for a replay to start from. */
+import type { NoteEvent } from '../../protocol/trace.ts';
+import { bookmarksOf } from '../playback/bookmarks.ts';
+import type { TraceWindow } from '../trace/trace-window.ts';
+import type { Replay } from './state.ts';
+
+export function latestActionAt(trace: TraceWindow, us: number): NoteEvent | undefined {
+  const mark = bookmarksOf(trace).findLast(
+    ({ kind, atUs }) => atUs <= us && (kind === 'action' || kind === 'fault'),
+  );
+  const note = mark && trace.eventById(mark.event);
+  return note?.kind === 'note' ? note : undefined;
+}
+
+/** The note of a fault, or the line of a command. Other actions have neither. */
+export const promptOf = (trace: TraceWindow, action: NoteEvent): Replay['prompt'] | undefined =>
+  action.code === 'root.fault' && action.cause === 0
+    ? action
+    : trace.effectsOf(action.id).find((event) => event.kind === 'log');
