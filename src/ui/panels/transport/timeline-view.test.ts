@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { GLOBAL_FLAGS } from '../../../kube/cli/kubectl-grammar.ts';
+import { translatorFor } from '../../kit/i18n.ts';
 import { PaceMap } from '../../playback/pace.ts';
 import { sampleUpdates } from '../../session/testing/sample-trace.ts';
-import { storyOf } from '../../narration/story.ts';
 import { TraceWindow } from '../../trace/trace-window.ts';
 import { formatSpeed, speedStep } from '../../playback/speed.ts';
 import {
@@ -10,17 +10,18 @@ import {
   type TimelineView,
   labelsThatFit,
   marksThatFit,
-  chapterAt,
   skipsThatFit,
   timelineView,
 } from './timeline-view.ts';
+
+const t = translatorFor('en');
 
 function sampleView(us: number) {
   const trace = new TraceWindow();
   trace.apply(sampleUpdates()[1]);
   const pace = new PaceMap({ hopInSeconds: 1, counts: (event) => !event.background });
   pace.extend(trace.events, trace.frontierUs);
-  return timelineView(trace, storyOf(trace, 1), pace, us, us);
+  return timelineView(trace, pace, us, us);
 }
 
 test('the window begins just before the first thing a person did', () => {
@@ -39,37 +40,16 @@ test('places and instants lead to each other', () => {
     expect(view.usAt(view.fractionAt(us))).toBeCloseTo(us, 0);
 });
 
-test('each chapter ends where the next begins, and an instant has its chapter', () => {
-  const { chapters } = sampleView(12_003_000);
-  for (const [i, span] of chapters.entries()) if (i > 0) expect(span.from).toBe(chapters[i - 1]?.to);
-  expect(chapterAt(chapters, 12_002_000)?.chapter).toBe('store');
-});
-
-test('a chapter that begins with a fault is not called a request', () => {
-  const story = sampleUpdates()[1];
-  const trace = new TraceWindow();
-  const fault = {
-    id: 901,
-    kind: 'note',
-    part: 'etcd-2',
-    code: 'root.fault',
-    of: 0,
-    background: false,
-  } as const;
-  const atUs = story.frontierUs - 1_000_000;
-  const params = { fault: 'crash', part: 'etcd-2' };
-  trace.apply({ ...story, events: [...story.events, { ...fault, atUs, cause: 0, params }] });
-  const pace = new PaceMap({ hopInSeconds: 1, counts: (event) => !event.background });
-  pace.extend(trace.events, trace.frontierUs);
-  const { chapters } = timelineView(trace, storyOf(trace, 1), pace, atUs, atUs);
-  expect(chapters.map(({ isFault }) => isFault)).toEqual(chapters.map((_, i) => i === chapters.length - 1));
-});
-
-test('no two names touch, and the current chapter is always named', () => {
-  const { chapters } = sampleView(12_003_000);
+test('no two names touch, and the current action is always named', () => {
+  const spans = [0, 0.05, 0.3, 0.32, 0.9].map((from, i, all) => ({
+    name: 'get pods',
+    fromUs: i,
+    from,
+    to: all[i + 1] ?? 1,
+  }));
   for (const width of [60, 150, 400, 900]) {
-    for (const current of chapters) {
-      const labels = labelsThatFit(chapters, current, width, () => 50);
+    for (const current of spans) {
+      const labels = labelsThatFit(spans, current, width, () => 50);
       expect(labels.some((label) => label.span === current)).toBe(true);
       for (const [i, label] of labels.entries())
         if (i > 0) expect(label.left).toBeGreaterThanOrEqual((labels[i - 1]?.left ?? 0) + 50);
@@ -107,7 +87,7 @@ test('speed goes in even steps of a logarithmic scale and stays within its ends'
   expect(formatSpeed(0.001)).toBe('1/1000');
 });
 
-test('in Live, each command names its part of the timeline', () => {
+test('each command and fault names its part of the timeline', () => {
   const view = { fromUs: 10, toUs: 110, fractionAt: (us: number) => (us - 10) / 100 } as TimelineView;
   const typed = (atUs: number, line: string) => ({
     atUs,
@@ -117,10 +97,12 @@ test('in Live, each command names its part of the timeline', () => {
     typed(0, 'kubectl get nodes'),
     typed(10, 'kubectl apply -f shop.yaml'),
     typed(60, 'kubectl scale deploy/web --replicas=2; kubectl get pods'),
+    { atUs: 85, action: { kind: 'fault', fault: { kind: 'power-off', machine: 'node-1' } } as const },
   ];
-  expect(actionSpans(journal, view)).toMatchObject([
+  expect(actionSpans(journal, view, t)).toMatchObject([
     { name: 'apply shop.yaml', from: 0, to: 0.5 },
-    { name: 'scale deploy/web', from: 0.5, to: 1 },
+    { name: 'scale deploy/web', from: 0.5, to: 0.75 },
+    { name: 'node-1 switched off', from: 0.75, to: 1 },
   ]);
 });
 
@@ -138,5 +120,5 @@ test.each([
   ]),
 ])('the label of `%s` is "%s"', (line, name) => {
   const journal = [{ atUs: 12_000_000, action: { kind: 'kubectl', session: 't1', line } }] as const;
-  expect(actionSpans(journal, sampleView(12_003_000))[0]?.name).toBe(name);
+  expect(actionSpans(journal, sampleView(12_003_000), t)[0]?.name).toBe(name);
 });

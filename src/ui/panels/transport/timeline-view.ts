@@ -1,21 +1,17 @@
 import type { JournalEntry } from '../../../protocol/action.ts';
 import { isBackgroundAction } from '../../../protocol/external-program.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { describeFault } from '../../narration/fault-labels.ts';
 import type { PaceMap, PaceSegment } from '../../playback/pace.ts';
-import type { StoryStep, Chapter } from '../../narration/story-step.ts';
 import { type Bookmark, bookmarksOf } from '../../playback/bookmarks.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 
-/** A chapter of what is told, with its places on the line, 0 to 1. */
-export interface ChapterSpan {
-  readonly chapter: Chapter;
-  /** Shown instead of the chapter's name. */
-  readonly name?: string;
-  /** It begins with something broken or healed, not with a request. */
-  readonly isFault: boolean;
+/** From one command or fault to the next. `from` and `to` are places on the line, from 0 to 1. */
+export interface ActionSpan {
+  readonly name: string;
   readonly fromUs: number;
   readonly from: number;
   readonly to: number;
-  readonly toUs: number;
 }
 
 /** What the timeline shows: a window of virtual time, laid out by human time so that what takes a person's time takes room. */
@@ -25,7 +21,6 @@ export interface TimelineView {
   /** The position of an instant on the timeline, from 0 to 1. */
   readonly fractionAt: (us: number) => number;
   readonly usAt: (place: number) => number;
-  readonly chapters: readonly ChapterSpan[];
   readonly skips: readonly { readonly segment: PaceSegment; readonly from: number; readonly to: number }[];
   readonly marks: readonly { readonly mark: Bookmark; readonly place: number }[];
 }
@@ -37,7 +32,6 @@ const SKIP_SHOWN_MIN = 0.006;
 /** A stretch of virtual time as it is, each second as long as the other: for a picture that shares its axis with the timeline. */
 export function linearTimelineView(
   trace: TraceWindow,
-  storySteps: readonly StoryStep[],
   { fromUs, toUs }: { readonly fromUs: number; readonly toUs: number },
   own: readonly Bookmark[],
 ): TimelineView {
@@ -50,7 +44,6 @@ export function linearTimelineView(
     toUs,
     fractionAt,
     usAt: (place) => fromUs + place * (toUs - fromUs),
-    chapters: chapterSpans(storySteps, marks, fromUs, toUs, fractionAt).filter((span) => span.fromUs < toUs),
     skips: [],
     marks: marks.map((mark) => ({ mark, place: fractionAt(mark.atUs) })),
   };
@@ -65,7 +58,6 @@ const UNCOMPUTED_MAX_IN_US = 60_000_000;
  */
 export function wholeRunTimelineView(
   trace: TraceWindow,
-  storySteps: readonly StoryStep[],
   journal: readonly JournalEntry[],
   playedToUs: number,
   own: readonly Bookmark[],
@@ -81,13 +73,7 @@ export function wholeRunTimelineView(
         event: 0,
       }),
     );
-  const view = linearTimelineView(trace, storySteps, { fromUs: 0, toUs: playedToUs }, [...own, ...later]);
-  // Nothing is known of the chapters after the window.
-  const end = { toUs: frontierUs, to: view.fractionAt(frontierUs) };
-  return {
-    ...view,
-    chapters: view.chapters.map((span) => (span.toUs > frontierUs ? { ...span, ...end } : span)),
-  };
+  return linearTimelineView(trace, { fromUs: 0, toUs: playedToUs }, [...own, ...later]);
 }
 
 /**
@@ -96,7 +82,6 @@ export function wholeRunTimelineView(
  */
 export function timelineView(
   trace: TraceWindow,
-  storySteps: readonly StoryStep[],
   pace: PaceMap,
   us: number,
   playedToUs: number,
@@ -124,7 +109,6 @@ export function timelineView(
     toUs,
     fractionAt,
     usAt,
-    chapters: firstDone === undefined ? [] : chapterSpans(storySteps, marks, fromUs, toUs, fractionAt),
     skips: pace
       .skips()
       .filter((segment) => segment.toUs > fromUs && segment.fromUs < lastUs)
@@ -134,34 +118,6 @@ export function timelineView(
       .filter((mark) => mark.atUs >= fromUs)
       .map((mark) => ({ mark, place: fractionAt(mark.atUs) })),
   };
-}
-
-function chapterSpans(
-  storySteps: readonly StoryStep[],
-  marks: readonly Bookmark[],
-  fromUs: number,
-  toUs: number,
-  fractionAt: (us: number) => number,
-): readonly ChapterSpan[] {
-  const faults = new Set(marks.filter(({ kind }) => kind === 'fault').map(({ event }) => event));
-  // What is broken when all was done begins something new, although both are told as an end.
-  const first = storySteps.filter(
-    (storyStep, i) => storyStep.chapter !== storySteps[i - 1]?.chapter || faults.has(storyStep.event),
-  );
-  const spans: ChapterSpan[] = [];
-  for (const [i, { chapter, atUs, event }] of first.entries()) {
-    const endUs = first[i + 1]?.atUs ?? toUs;
-    if (endUs > fromUs)
-      spans.push({
-        chapter,
-        isFault: faults.has(event),
-        fromUs: atUs,
-        from: fractionAt(atUs),
-        to: fractionAt(endUs),
-        toUs: endUs,
-      });
-  }
-  return spans;
 }
 
 const NAME_LENGTH_MAX = 26;
@@ -178,48 +134,47 @@ function shortCommand(line: string): string {
   return name.length > NAME_LENGTH_MAX ? `${name.slice(0, NAME_LENGTH_MAX - 1)}…` : name;
 }
 
-/** In Live, the timeline is labelled with what the user did. Each command or fault lasts until the next one. */
-export function actionSpans(journal: readonly JournalEntry[], view: TimelineView): readonly ChapterSpan[] {
-  const shown = journal.filter(
-    ({ atUs, action }) =>
-      atUs >= view.fromUs && atUs <= view.toUs && (action.kind === 'kubectl' || action.kind === 'fault'),
-  );
-  return shown.map(({ atUs, action }, i) => {
-    const toUs = shown[i + 1]?.atUs ?? view.toUs;
-    return {
-      chapter: 'end',
-      ...(action.kind === 'kubectl' ? { name: shortCommand(action.line) } : {}),
-      isFault: action.kind === 'fault',
-      fromUs: atUs,
-      from: view.fractionAt(atUs),
-      to: view.fractionAt(toUs),
-      toUs,
-    };
+/** The timeline is labelled with what the user did. Chapters are left to the player's progress bar. */
+export function actionSpans(
+  journal: readonly JournalEntry[],
+  view: TimelineView,
+  t: Translate,
+): readonly ActionSpan[] {
+  const shown = journal.flatMap(({ atUs, action }) => {
+    if (atUs < view.fromUs || atUs > view.toUs) return [];
+    if (action.kind === 'fault') return { atUs, name: t.say(describeFault(action.fault, (part) => part)) };
+    return action.kind === 'kubectl' ? { atUs, name: shortCommand(action.line) } : [];
   });
+  // Of several actions at one instant, only the last has any length.
+  const lasting = shown.filter(({ atUs }, i) => atUs !== shown[i + 1]?.atUs);
+  return lasting.map(({ atUs, name }, i) => ({
+    name,
+    fromUs: atUs,
+    from: view.fractionAt(atUs),
+    to: view.fractionAt(lasting[i + 1]?.atUs ?? view.toUs),
+  }));
 }
 
-/** The chapter that an instant belongs to. */
-export function chapterAt(spans: readonly ChapterSpan[], us: number): ChapterSpan | undefined {
-  return spans.findLast((span) => span.fromUs <= us);
-}
+export const spanAt = (spans: readonly ActionSpan[], us: number): ActionSpan | undefined =>
+  spans.findLast((span) => span.fromUs <= us);
 
-export interface ChapterLabel {
-  readonly span: ChapterSpan;
+interface SpanLabel {
+  readonly span: ActionSpan;
   /** Left edge in pixels. */
   readonly left: number;
 }
 
 const LABEL_GAP = 8;
 
-/** Names that fit: the current chapter's always, then those of the widest ones, as long as none touches another. `lengthOf` is in pixels. */
+/** Names that fit: the current span's always, then those of the widest ones, as long as none touches another. `lengthOf` is in pixels. */
 export function labelsThatFit(
-  spans: readonly ChapterSpan[],
-  current: ChapterSpan | undefined,
+  spans: readonly ActionSpan[],
+  current: ActionSpan | undefined,
   width: number,
-  lengthOf: (span: ChapterSpan) => number,
-): readonly ChapterLabel[] {
-  const widthOf = (span: ChapterSpan) => (span === current ? Number.POSITIVE_INFINITY : span.to - span.from);
-  const labels: (ChapterLabel & { readonly right: number })[] = [];
+  lengthOf: (span: ActionSpan) => number,
+): readonly SpanLabel[] {
+  const widthOf = (span: ActionSpan) => (span === current ? Number.POSITIVE_INFINITY : span.to - span.from);
+  const labels: (SpanLabel & { readonly right: number })[] = [];
   for (const span of [...spans].sort((a, b) => widthOf(b) - widthOf(a))) {
     const left = Math.max(0, Math.min(span.from * width, width - lengthOf(span)));
     const right = left + lengthOf(span);

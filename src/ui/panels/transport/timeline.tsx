@@ -7,18 +7,19 @@ import {
   useRef,
   useSyncExternalStore,
 } from 'react';
-import { type Translate, useText } from '../../kit/i18n.ts';
+import type { JournalEntry } from '../../../protocol/action.ts';
+import { useText } from '../../kit/i18n.ts';
 import { formatClock } from '../../kit/template.ts';
 import { userBookmarksOnBranch } from '../../storage/user-bookmark-list.ts';
 import { usePlayhead, useSession, useSessionState } from '../../session/hooks.ts';
 import {
+  type ActionSpan,
   actionSpans,
   labelsThatFit,
   marksThatFit,
-  chapterAt,
-  type ChapterSpan,
   linearTimelineView,
   skipsThatFit,
+  spanAt,
   type TimelineView,
   timelineView,
   wholeRunTimelineView,
@@ -33,22 +34,15 @@ const MARK_ICONS = {
   fault: Zap,
   warning: TriangleAlert,
 } as const;
-/** Generous width of a letter in a chapter's name, in pixels; Chinese ones are wider. */
+/** Generous width of a letter in a label, in pixels; Chinese ones are wider. */
 const LETTER_WIDTH = 7;
 const LAB_SPAN_MIN_IN_US = 30_000_000;
 /** About one for each pixel. A frame in which the head keeps its place needs no layout and no paint. */
 const HEAD_PLACES = 2_000;
 const percent = (place: number) => `${place * 100}%`;
 
-/** An end is whatever was asked for, so it has no more to say here than that it came. */
-function chapterName({ chapter, name, isFault }: ChapterSpan, t: Translate): string {
-  if (name !== undefined) return name;
-  if (isFault) return t('story.reached.fault');
-  return chapter === 'end' ? t('story.end.done') : t(`story.chapter.${chapter}`);
-}
-
 /** The view of the timeline. Renders again when the trace, the pace or the playhead changed, and only then. */
-function useTimelineView(): TimelineView {
+function useTimelineView(journal: readonly JournalEntry[]): TimelineView {
   const session = useSession();
   const { trace, playhead } = session;
   // While Live runs, the playhead renders it often enough.
@@ -64,30 +58,32 @@ function useTimelineView(): TimelineView {
     ({ atUs, name }) => ({ kind: 'own', atUs, event: 0, name }) as const,
   );
   const axis = useSessionState((state) => state.axis);
-  const isLive = useSessionState((state) => state.pace === 'live');
-  if (axis !== null) return linearTimelineView(trace, session.storySteps, axis, own);
-  const { branches, branch, lab } = session.state;
+  if (axis !== null) return linearTimelineView(trace, axis, own);
+  const { lab } = session.state;
   if (lab !== null) {
     const toUs = Math.max(lab.startUs + LAB_SPAN_MIN_IN_US, playhead.playedToUs);
-    return linearTimelineView(trace, session.storySteps, { fromUs: lab.startUs, toUs }, own);
+    return linearTimelineView(trace, { fromUs: lab.startUs, toUs }, own);
   }
-  const journal = branches.find(({ id }) => id === branch)?.journal ?? [];
-  const view =
-    wholeRunTimelineView(trace, session.storySteps, journal, playhead.playedToUs, own) ??
-    timelineView(trace, session.storySteps, playhead.paceMap, playheadUs, playhead.playedToUs, own);
-  return isLive ? { ...view, chapters: actionSpans(journal, view) } : view;
+  return (
+    wholeRunTimelineView(trace, journal, playhead.playedToUs, own) ??
+    timelineView(trace, playhead.paceMap, playheadUs, playhead.playedToUs, own)
+  );
 }
 
-/** Scrubber with chapters, bookmarks and skipped spans. Drag, click, or use the arrow keys of the page. */
+/** Scrubber with actions, bookmarks and skipped spans. Drag, click, or use the arrow keys of the page. */
 export function Timeline() {
   const t = useText();
   const session = useSession();
   const { playhead } = session;
   const { ref: line, size: width } = useSize<HTMLDivElement, number>(0, roundedWidth);
-  const view = useTimelineView();
+  const { branches, branch } = session.state;
+  const journal = branches.find(({ id }) => id === branch)?.journal ?? [];
+  const view = useTimelineView(journal);
   const playheadUs = useSessionState((state) => state.playheadUs);
-  const current = chapterAt(view.chapters, playheadUs);
-  const scene = current === undefined ? t('transport.noScene') : chapterName(current, t);
+  // In a lab, the journal would give away the setup.
+  const spans = session.state.lab === null ? actionSpans(journal, view, t) : [];
+  const current = spanAt(spans, playheadUs);
+  const clock = formatClock(playheadUs);
 
   const scrub = (event: PointerEvent) => {
     const box = line.current?.getBoundingClientRect();
@@ -117,28 +113,32 @@ export function Timeline() {
         aria-valuemin={Math.floor(view.fromUs)}
         aria-valuemax={Math.ceil(view.toUs)}
         aria-valuenow={playheadUs}
-        aria-valuetext={t('transport.timeline.value', { clock: formatClock(playheadUs), scene })}
+        aria-valuetext={
+          current
+            ? t('transport.timeline.after', { clock, action: current.name })
+            : t('transport.timeline.value', { clock })
+        }
         onPointerDown={scrub}
         onPointerMove={scrub}
         onKeyDown={find}
       >
-        <Track view={view} />
-        <TimelineLabels view={view} current={current} width={width} />
+        <Track view={view} spans={spans} />
+        <TimelineLabels view={view} spans={spans} current={current} width={width} />
       </div>
       <Marks view={view} width={width} />
     </div>
   );
 }
 
-/** The line itself: chapters, what was played, the lit part of the current one, skips, and the head, which moves without React. */
-function Track({ view }: { readonly view: TimelineView }) {
+/** The line itself: actions, what was played, the lit part of the current one, skips, and the head, which moves without React. */
+function Track({ view, spans }: Pick<TimelineLabelsProps, 'view' | 'spans'>) {
   const head = useRef<HTMLDivElement>(null);
   const played = useRef<HTMLDivElement>(null);
   const lit = useRef<HTMLDivElement>(null);
   const session = useSession();
   const draw = (us: number) => {
     const place = Math.round(view.fractionAt(us) * HEAD_PLACES) / HEAD_PLACES;
-    const from = Math.min(place, chapterAt(view.chapters, us)?.from ?? place);
+    const from = Math.min(place, spanAt(spans, us)?.from ?? place);
     if (head.current !== null) head.current.style.left = percent(place);
     if (played.current !== null) played.current.style.width = percent(place);
     if (lit.current !== null)
@@ -150,7 +150,7 @@ function Track({ view }: { readonly view: TimelineView }) {
   return (
     <>
       <div className={css.track}>
-        {view.chapters.map((span) => (
+        {spans.map((span) => (
           <div
             key={span.fromUs}
             className={css.scene}
@@ -174,36 +174,26 @@ function Track({ view }: { readonly view: TimelineView }) {
 
 interface TimelineLabelsProps {
   readonly view: TimelineView;
-  readonly current: ChapterSpan | undefined;
+  readonly spans: readonly ActionSpan[];
+  readonly current: ActionSpan | undefined;
   readonly width: number;
 }
 
 const roundedWidth = (box: DOMRectReadOnly): number => Math.round(box.width);
 
-/** A chapter that began before the window is named only while it is the current one. */
-function namedChapters(view: TimelineView, current: ChapterSpan | undefined): readonly ChapterSpan[] {
-  return view.chapters.filter((span) => span === current || span.fromUs >= view.fromUs);
-}
-
-/** Names of the chapters, lengths of what is skipped, and the marks; a name that does not fit is left out. */
-function TimelineLabels({ view, current, width }: TimelineLabelsProps) {
+/** Names of the actions, lengths of what is skipped, and the marks; a name that does not fit is left out. */
+function TimelineLabels({ view, spans, current, width }: TimelineLabelsProps) {
   const t = useText();
-  const nameOf = (span: ChapterSpan) => chapterName(span, t);
   const letter = t.locale === 'zh-CN' ? 12 : LETTER_WIDTH;
   return (
     <>
-      {labelsThatFit(
-        namedChapters(view, current),
-        current,
-        width,
-        (span) => nameOf(span).length * letter,
-      ).map(({ span, left }) => (
+      {labelsThatFit(spans, current, width, (span) => span.name.length * letter).map(({ span, left }) => (
         <span
           key={span.fromUs}
           className={span === current ? `${css.label} ${css.labelNow}` : css.label}
           style={{ left }}
         >
-          {nameOf(span)}
+          {span.name}
         </span>
       ))}
       {skipsThatFit(view.skips, marksThatFit(view.marks, width), width).map((skip) => {
