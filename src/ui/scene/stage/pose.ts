@@ -200,5 +200,8 @@ export interface Trail {
   readonly hops: readonly EventId[];
 }
 
+/** The progress of a motion at which the records, the nodes and the inside of a component change. */
+export type Cues = Readonly<Record<'records' | 'nodes' | 'inside', number>>;
+
 export const flatten = (records: readonly RecordView[]): readonly RecordView[] =>
   records.flatMap((record) => [record, ...flatten(record.children)]);

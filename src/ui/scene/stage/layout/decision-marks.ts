@@ -11,17 +11,17 @@ import { CARGO } from '../shapes/cargo.ts';
 import { SCHEDULER_VIEW, VIEW_SURFACE } from '../shapes/scheduler-view.ts';
 import { segmentId, shadeOf, stageCue } from '../shapes/scores.ts';
 import { ghostBox, OVERFLOW_MAX, overflowId, usedOf } from '../shapes/track.ts';
-import type { Lanes } from './lanes.ts';
+import type { Ports } from './ports.ts';
 
 /** Ribbons join the same plugin in neighbouring bars. */
-function ribbons(lanes: Lanes, view: DecisionView): readonly Item[] {
+function ribbons(ports: Ports, view: DecisionView): readonly Item[] {
   const { candidates, plugins } = view;
-  if (lanes.form.isStacked || candidates.length > CANDIDATE_ROWS_MAX) return [];
+  if (ports.style.isStacked || candidates.length > CANDIDATE_ROWS_MAX) return [];
   return candidates.slice(1).flatMap(({ name }, above) =>
     plugins.flatMap((_, i) => {
       const [top, bottom] = [
-        lanes.find(segmentId(candidates[above]?.name ?? '', i)),
-        lanes.find(segmentId(name, i)),
+        ports.find(segmentId(candidates[above]?.name ?? '', i)),
+        ports.find(segmentId(name, i)),
       ];
       if (!top || !bottom) return [];
       const { x, width } = boundsOf([top, bottom]);
@@ -45,8 +45,8 @@ function ribbons(lanes: Lanes, view: DecisionView): readonly Item[] {
 }
 
 /** Joins the scheduler's card and its view into one outline. */
-function neck(lanes: Lanes): readonly Item[] {
-  const [card, view] = [lanes.rectOf('scheduler'), lanes.find(SCHEDULER_VIEW)];
+function neck(ports: Ports): readonly Item[] {
+  const [card, view] = [ports.rectOf('scheduler'), ports.find(SCHEDULER_VIEW)];
   if (view === undefined) return [];
   const edge = row({ height: 1.6, grow: 1, paint: surface(VIEW_SURFACE.stroke ?? LINE, { radius: 0 }) });
   const [x, overlap] = [rightOf(card) - 11, 14];
@@ -60,10 +60,10 @@ function neck(lanes: Lanes): readonly Item[] {
 }
 
 /** The Pod flies from the queue into each node's track. */
-export function trials(lanes: Lanes, view: DecisionView, { app, colour }: CloseUp['pod']): readonly Item[] {
-  const start = centreOf(lanes.rectOf(CARGO.copy));
+export function trials(ports: Ports, view: DecisionView, { app, colour }: CloseUp['pod']): readonly Item[] {
+  const start = centreOf(ports.rectOf(CARGO.copy));
   return (view.plays.includes('filter') ? view.candidates : []).flatMap(({ name, track, verdict }, i) => {
-    const well = lanes.find(`track:${name}`);
+    const well = ports.find(`track:${name}`);
     if (well === undefined || verdict.tone === 'plain') return [];
     const [pixels, used] = [well.width / track.length, Math.min(track.length, usedOf(track))];
     const size = {
@@ -71,7 +71,7 @@ export function trials(lanes: Lanes, view: DecisionView, { app, colour }: CloseU
       height: well.height - 8,
     };
     const end = point(well.x + used * pixels + size.width / 2, centreOf(well).y);
-    return carried(ghostBox(`cargo:trial:${name}`, app, colour, size, lanes.form.scale), {
+    return carried(ghostBox(`cargo:trial:${name}`, app, colour, size, ports.style.scale), {
       points: [start, end],
       span: [verdictCue(view, i - 1), verdictCue(view, i)],
     });
@@ -85,18 +85,19 @@ const limitLine = ({ id, rect: at, cue = 0 }: Item): readonly Item[] =>
     rect(at.x - 2, at.y - 7, 4, at.height + 14),
   );
 
-export function withDecisionMarks(lanes: Lanes, view: DecisionView): readonly Item[] {
+export function withDecisionMarks(ports: Ports, view: DecisionView): readonly Item[] {
+  const items = [...ports.items.values()];
   const spills = new Map(
-    view.candidates.map(({ name }) => [overflowId(name), lanes.rectOf(spillId(name)).width]),
+    view.candidates.map(({ name }) => [overflowId(name), ports.rectOf(spillId(name)).width]),
   );
   const spilled = (item: Item, spill = 0): Item =>
     spill === 0
       ? item
       : { ...item, parent: SCHEDULER_VIEW, rect: { ...item.rect, width: item.rect.width + spill } };
   return [
-    ...lanes.items.map((item) => spilled(item, spills.get(item.id))),
-    ...lanes.items.filter(({ id }) => spills.has(id)).flatMap(limitLine),
-    ...neck(lanes),
-    ...ribbons(lanes, view),
+    ...items.map((item) => spilled(item, spills.get(item.id))),
+    ...items.filter(({ id }) => spills.has(id)).flatMap(limitLine),
+    ...neck(ports),
+    ...ribbons(ports, view),
   ];
 }

@@ -1,37 +1,69 @@
 /** Turns a pose into a frame. It runs once for each pose, never for each animation frame. */
 import { arrange, placeAt } from '../../../diagram/box.ts';
-import type { Frame, Item, Wire } from '../../../diagram/frame.ts';
-import { bottomOf, centreOf, inflate, point, rect, rectAround, rightOf } from '../../../diagram/geometry.ts';
+import { type Frame, type Item, mix, type Wire } from '../../../diagram/frame.ts';
+import {
+  bottomOf,
+  centreOf,
+  clamp,
+  inflate,
+  type Point,
+  point,
+  rectAround,
+  rightOf,
+  type Size,
+} from '../../../diagram/geometry.ts';
 import { CHANGE_SHARE } from '../../../diagram/tween.ts';
 import { countHits, freePlace, type Path, segmentsOf, simplified } from '../../../diagram/wiring.ts';
 import { flatten, type RecordView } from '../pose.ts';
 import { apiserverTitle, isGate } from '../shapes/apiserver.ts';
 import { INK, LINE, SMALL, tint, TONES, word } from '../shapes/basics.ts';
-import { agentBox } from '../shapes/node.ts';
+import { agentBox, agentId } from '../shapes/node.ts';
 import { INDENT } from '../shapes/record-tree.ts';
 import type { Pose } from '../step-pose.ts';
+import { nodeId } from '../things/node.ts';
 import { recordId } from '../things/record.ts';
-import { closeUpFrame } from './close-up-layout.ts';
 import type { Canvas } from './cluster-places.ts';
-import { MARGIN, placesOf } from './places.ts';
+import { withDecisionMarks } from './decision-marks.ts';
+import { type Places, placesOf } from './places.ts';
 import { Ports } from './ports.ts';
-import { drawPassage, drawTrails, sheetsOn } from './trails.ts';
+import { callWires } from './runtime-calls.ts';
+import { cargoOf, withWays } from './trail-cargo.ts';
+import { drawTrails } from './trails.ts';
 
-/** The connections that are always there. */
-function idleWires(ports: Ports, { nodes }: Pose): readonly Wire[] {
-  const apiserver = ports.rectOf('apiserver');
-  const { x } = ports.onBus(0);
-  const below = (id: string, at: number): Path =>
-    ports.down(id, at).map((one, i) => (i === 0 ? point(one.x, bottomOf(apiserver)) : one));
-  const toNodes = new Map(nodes.toReversed().map(({ name }) => [JSON.stringify(ports.toNode(name)), name]));
+/** The connections that are always there. In a close-up, each ends in a port, so that none seems to pass through. */
+function idleWires(ports: Ports): readonly Wire[] {
+  const { apiserver, busY, style } = ports;
+  const { pose, closeUp } = style;
+  if (!ports.find('apiserver') || (closeUp && pose.trails.length > 2)) return [];
+  const isFolded = (closeUp?.decision ?? closeUp?.runtime) !== undefined;
+  const exit = point(rightOf(apiserver), busY);
+  const [hub, end] = closeUp ? [ports.laneOf(), ports.laneOf()] : [ports.onBus(0), exit];
+  const entry = ports.entry('client');
+  const below = (id: string, x: number): Path => {
+    const path = ports.down(id, x).map((one, i) => (i === 0 ? point(one.x, bottomOf(apiserver)) : one));
+    // With another number of points, it is redrawn when a close-up opens, and does not glide away from its port.
+    return ports.find(id) ? (closeUp ? simplified(path) : path) : [];
+  };
+  const nodes = (closeUp ?? pose).nodes.filter(({ isSubject }) => isSubject || !isFolded);
+  const toNodes = new Map(
+    nodes.toReversed().map(({ name }) => [JSON.stringify(ports.toNode(name, exit)), name]),
+  );
   const paths: readonly (readonly [string, Path])[] = [
-    ['bus', [ports.client, point(rightOf(apiserver), ports.busY)]],
-    ['etcd', [point(x, bottomOf(ports.rectOf('etcd'))), point(x, apiserver.y)]],
-    ['controllers', below('controllers', x)],
-    ['scheduler', below('scheduler', rightOf(apiserver))],
-    ...[...toNodes.values()].map((name) => [`node:${name}`, ports.toNode(name)] as const),
+    ['bus', isFolded ? [] : [...(closeUp ? entry : [entry[0]]), end]],
+    ['etcd', [ports.etcdAbove(hub), point(hub.x, apiserver.y)]],
+    ['controllers', below('controllers', 0)],
+    ['scheduler', below('scheduler', end.x)],
+    ...[...toNodes.values()].map((name) => [`node:${name}`, ports.toNode(name, exit)] as const),
   ];
-  return paths.map(([id, points]) => ({ id: `wire:${id}`, points, colour: LINE, width: 1.5 }));
+  return paths
+    .filter(([, points]) => points.length > 0)
+    .map(([id, points]) => ({
+      id: `wire:${id}`,
+      points,
+      colour: closeUp && !isFolded ? mix(LINE, 'var(--line3)', 0.6) : LINE,
+      width: 1.5,
+      ...(closeUp && { junction: points.at(id === 'bus' || id === 'etcd' ? -1 : 0) as Point }),
+    }));
 }
 
 /** Owning is a line, selecting a broad beam, and referring a thin grey line. */
@@ -91,51 +123,88 @@ function ownsLabel(
     : arrange({ ...label, ...(link?.span && { cue: link.span[0] }) }, at);
 }
 
-function kubelets(ports: Ports, { nodes }: Pose): readonly Item[] {
-  return nodes.flatMap(({ name, agent }) => {
-    const at = ports.kubeletOf(name);
+/** Only a node's card has room for one on its edge. A node with a track has its kubelet inside. */
+function kubelets(ports: Ports): readonly Item[] {
+  const { pose, closeUp, isRoomy } = ports.style;
+  return (isRoomy && !closeUp ? pose.nodes : []).flatMap(({ name, agent }) => {
+    const node = ports.rectOf(nodeId(name));
+    const inset = Math.min(24, node.height / 2);
     const program = agent ?? 'kubelet';
     const target = { kind: 'part', id: `${program}/${name}`, label: `${program} (${name})` } as const;
     const box = agentBox(name, program === 'kubelet' ? 'kubelet' : 'proxy', target, agent && INK);
-    return at === undefined ? [] : placeAt(box, at);
+    return node.height < 28
+      ? []
+      : placeAt(box, point(node.x, clamp(ports.busY, node.y + inset, bottomOf(node) - inset)));
   });
 }
 
-export function layout(pose: Pose, area: Canvas): Frame {
-  if (pose.closeUp) return closeUpFrame(pose, pose.closeUp, area);
-  const places = placesOf(pose, area);
-  const { root, client, scale } = places;
-  const size = { width: Math.max(area.width, root.width), height: Math.max(area.height, root.height) };
-  const items = arrange(root, rect(0, 0, size.width, size.height));
-  const ports = new Ports(items, places);
-  const title = apiserverTitle(pose.apiserver, scale);
-  const links = recordLinks(ports, pose);
-  const trails = pose.passage
-    ? drawPassage(ports, pose.passage)
-    : drawTrails(ports, pose.trails, links, title.width);
-  const apiserver = ports.rectOf('apiserver');
+/** As a bar, kube-apiserver has its title wherever the trails leave room. */
+function barTitle(ports: Ports, trails: readonly Wire[]): readonly Item[] {
+  if (!ports.find('gates')) return [];
+  const { apiserver, style } = ports;
+  const title = apiserverTitle(style.pose.apiserver, style.scale);
   const [inset, y] = [title.width / 2 + 8, apiserver.y + title.height / 2 + 4];
-  const titleRect = freePlace(
+  const segments = trails.flatMap(({ points }) => segmentsOf(points));
+  return arrange(
     title,
-    point(apiserver.x + inset, y),
-    point(rightOf(apiserver) - inset, y),
-    trails.wires.flatMap(({ points }) => segmentsOf(points)),
+    freePlace(title, point(apiserver.x + inset, y), point(rightOf(apiserver) - inset, y), segments),
   );
+}
+
+function placedItems(
+  { root, style, margin: [vertical, horizontal], client, registry }: Places,
+  size: Size,
+): readonly Item[] {
+  const items = arrange(root, { x: 0, y: 0, ...size });
+  const ports = new Ports(items, style);
+  const image = centreOf(ports.rectOf('image'));
+  return [
+    ...(client ? placeAt(client, point(horizontal + client.width / 2, ports.busY)) : []),
+    ...items,
+    ...(registry
+      ? placeAt(
+          registry,
+          style.isStacked
+            ? point(image.x, size.height - vertical - registry.height / 2)
+            : point(size.width - horizontal - registry.width / 2, image.y),
+        )
+      : []),
+    ...kubelets(ports),
+  ];
+}
+
+const isCargo = ({ id }: Item): boolean => id.startsWith('cargo:');
+const isStation = (item: Item): boolean => isGate(item) || item.id.startsWith(agentId(''));
+
+export function layout(pose: Pose, area: Canvas): Frame {
+  const { closeUp } = pose;
+  const places = placesOf(pose, area);
+  const { root, style } = places;
+  const size = { width: Math.max(area.width, root.width), height: Math.max(area.height, root.height) };
+  const items = placedItems(places, size);
+  const ports = new Ports(items, style);
+  const links = recordLinks(ports, pose);
+  const trails = drawTrails(ports, links, size);
   return {
     size,
-    cargo: sheetsOn(trails.wires),
-    items: [
-      ...(client ? placeAt(client, point(MARGIN + client.width / 2, ports.busY)) : []),
-      ...items.filter((item) => !isGate(item)),
+    // Wires pass behind the stations and the cargo, so these are painted with the labels.
+    items: (closeUp?.decision ? withDecisionMarks(ports, closeUp.decision) : items).filter(
+      (item) => !isStation(item) && !isCargo(item),
+    ),
+    wires: [
+      ...idleWires(ports),
+      ...links,
+      ...trails.wires,
+      ...(closeUp?.runtime ? callWires(ports, closeUp, closeUp.runtime) : []),
     ],
-    wires: [...idleWires(ports, pose), ...links, ...trails.wires],
     labels: [
-      ...items.filter(isGate),
-      ...kubelets(ports, pose),
-      ...(pose.passage ? [] : arrange(title, titleRect)),
+      ...items.filter(isStation),
+      ...barTitle(ports, trails.wires),
       ...ownsLabel(pose, links, trails.wires),
       ...trails.labels,
+      ...withWays(ports, items.filter(isCargo), trails.wires),
     ],
+    cargo: cargoOf(ports, trails.wires),
   };
 }
 

@@ -11,38 +11,65 @@ import {
   rightOf,
 } from '../../../diagram/geometry.ts';
 import type { Path } from '../../../diagram/wiring.ts';
-import { gateId } from '../shapes/apiserver.ts';
-import { KUBELET_SIZE } from '../shapes/node.ts';
+import type { Place } from '../pose.ts';
+import { gateId, laneInset, stopId } from '../shapes/apiserver.ts';
+import { partId } from '../shapes/card.ts';
+import type { StepStyle } from '../shapes/component.ts';
+import { agentId } from '../shapes/node.ts';
 import { nodeId } from '../things/node.ts';
-import { MARGIN, type Places } from './places.ts';
 
 const NOWHERE = rect(0, 0, 0, 0);
 
 export class Ports {
   readonly items: ReadonlyMap<string, Item>;
-  readonly places: Places;
+  readonly style: StepStyle;
+  readonly apiserver: Rect;
   /** The height of the line through kube-apiserver on which all trails meet. */
   readonly busY: number;
-  readonly client: Point;
 
-  constructor(items: readonly Item[], places: Places) {
+  constructor(items: readonly Item[], style: StepStyle) {
     this.items = new Map(items.map((item) => [item.id, item]));
-    this.places = places;
-    this.busY = centreOf(this.rectOf(this.items.has('gates') ? 'gates' : gateId('admission'))).y;
-    this.client = point(places.client ? MARGIN + places.client.width : 0, this.busY);
+    this.style = style;
+    this.apiserver = this.rectOf('apiserver');
+    this.busY = centreOf(this.find('gates') ?? this.find(gateId('admission')) ?? this.apiserver).y;
+  }
+
+  find(id: string): Rect | undefined {
+    return this.items.get(id)?.rect;
   }
 
   rectOf(id: string): Rect {
-    return this.items.get(id)?.rect ?? NOWHERE;
+    return this.find(id) ?? NOWHERE;
   }
 
   /** The nearest place on the bus that is past the gates. */
   onBus(x: number): Point {
-    const apiserver = this.rectOf('apiserver');
+    const { apiserver, busY } = this;
     return point(
       clamp(x, Math.max(apiserver.x, rightOf(this.rectOf('gates'))) + 12, rightOf(apiserver) - 14),
-      this.busY,
+      busY,
     );
+  }
+
+  /** Where the lane of a close-up's nth trail crosses the bus. */
+  laneOf(index = 0, count = 1): Point {
+    return point(rightOf(this.apiserver) - laneInset(index, count, this.style), this.busY);
+  }
+
+  /** Where a vertical wire from `from` enters etcd. */
+  etcdAbove(from: Point): Point {
+    return point(from.x, bottomOf(this.rectOf('etcd')));
+  }
+
+  /** From a sender to kube-apiserver's entrance. */
+  entry(place: Place): readonly [Point, ...Point[]] {
+    const { apiserver, busY } = this;
+    const [end, client] = [point(apiserver.x + 14, busY), this.find('client')];
+    if (place === 'controllers') return [point(end.x, this.rectOf(place).y), end];
+    if (client === undefined || !this.style.isStacked)
+      return [point(client ? rightOf(client) : 0, busY), end];
+    const [x, { y }] = [client.x - 8, centreOf(client)];
+    return [point(client.x, y), point(x, y), point(x, busY), end];
   }
 
   /** From the bus down to a component. */
@@ -50,37 +77,31 @@ export class Ports {
     const box = this.rectOf(id);
     const inside = (value: number) => clamp(value, box.x + 14, rightOf(box) - 14);
     const start = this.onBus(inside(x));
-    const y = (bottomOf(this.rectOf('apiserver')) + box.y) / 2;
+    const y = (bottomOf(this.apiserver) + box.y) / 2;
     return [start, point(start.x, y), point(inside(start.x), y), point(inside(start.x), box.y)];
   }
 
-  /** Only a node's card has room for it. */
-  kubeletOf(node: string): Point | undefined {
-    const box = this.rectOf(nodeId(node));
-    if (this.places.isStacked || this.places.client === undefined || box.height < 28) return undefined;
-    return point(
-      box.x,
-      clamp(
-        this.busY,
-        box.y + Math.min(24, box.height / 2),
-        Math.max(bottomOf(box) - 24, box.y + box.height / 2),
-      ),
-    );
-  }
-
-  /** From the right end of the bus to a node. All cells share one wire. */
-  toNode(node: string): Path {
-    const item = this.items.get(nodeId(node));
-    const isCell = item?.parent === 'cells';
-    const box = isCell ? this.rectOf('cells') : (item?.rect ?? this.rectOf('nodes'));
-    const start = point(rightOf(this.rectOf('apiserver')), this.busY);
-    const x = rightOf(this.rectOf('control-plane')) + (this.places.isStacked ? 7 : 14);
-    if (this.places.isStacked) {
-      const end = point(centreOf(box).x, this.rectOf('nodes').y);
-      return [start, point(x, start.y), point(x, end.y - 16), point(end.x, end.y - 16), end];
+  /** From a point on or beside the bus to a node's kubelet. All cells share one wire. */
+  toNode(name: string, from: Point): Path {
+    const { closeUp, isStacked } = this.style;
+    const item = this.items.get(nodeId(name));
+    const node = item?.parent === 'cells' ? this.rectOf('cells') : (item?.rect ?? this.rectOf('nodes'));
+    const port = this.find(partId(`kubelet/${name}`)) ?? this.find(agentId(name)) ?? node;
+    const [edge, { y }] = [rightOf(this.rectOf('control-plane')), centreOf(port)];
+    const via = (x: number, ...rest: readonly [Point, ...Point[]]) => [
+      from,
+      point(x, from.y),
+      point(x, rest[0].y),
+      ...rest,
+    ];
+    if (!closeUp) {
+      const top = point(centreOf(node).x, this.rectOf('nodes').y);
+      return isStacked ? via(edge + 7, point(top.x, top.y - 16), top) : via(edge + 14, point(port.x, y));
     }
-    const kubelet = this.kubeletOf(node);
-    const end = kubelet ? point(box.x - KUBELET_SIZE / 2, kubelet.y) : point(box.x, centreOf(box).y);
-    return [start, point(x, start.y), point(x, end.y), end];
+    // Two paths that start on opposite sides of the bus do not cross.
+    const offset = from.y - this.busY;
+    return isStacked
+      ? via(edge + (this.find(stopId('exit')) ? 8 : 19) - offset / 2, point(rightOf(node), y - offset))
+      : via((edge + node.x) / 2 + (y > this.busY ? -offset : offset), point(port.x, y + offset));
   }
 }

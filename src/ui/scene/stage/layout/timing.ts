@@ -1,6 +1,6 @@
 /** When the parts of a motion play: first the layout changes, and then the trails run one after the other. */
 import { CHANGE_SHARE, MOVED_AT } from '../../../diagram/tween.ts';
-import type { Trail } from '../pose.ts';
+import type { Cues, Trail } from '../pose.ts';
 
 const START = MOVED_AT + CHANGE_SHARE / 2;
 const END = 1 - CHANGE_SHARE;
@@ -9,8 +9,6 @@ export const spanOf = (index: number, count: number): readonly [number, number] 
   START + ((END - START) * index) / count,
   START + ((END - START) * (index + 0.9)) / count,
 ];
-
-export type Cues = Readonly<Record<'records' | 'nodes' | 'inside', number>>;
 
 /** A thing changes when the trail that changes it arrives. */
 export function cuesOf({ trails }: { readonly trails: readonly Trail[] }): Cues {

@@ -19,8 +19,8 @@ export const LARGE: Scale = { subject: 20, label: 16, gap: 6, padding: 12, lette
 export const MEDIUM: Scale = { subject: 16, label: 14, gap: 5, padding: 9, lettersMax: 24 };
 export const SMALL: Scale = { subject: 13, label: 13, gap: 3, padding: 6, lettersMax: 22 };
 
-/** How a close-up fits its canvas. Each step of `fold` leaves out more context. */
-export interface CloseUpForm {
+/** How a step fits its canvas. Each step of `fold` leaves out more of a close-up's context. */
+export interface Fit {
   readonly scale: Scale;
   readonly fold: 0 | 1 | 2;
   readonly isRoomy: boolean;

@@ -18,7 +18,7 @@ import type { PanelLook } from '../things/panel.ts';
 import {
   centred,
   clipped,
-  type CloseUpForm,
+  type Fit,
   icon,
   INK,
   paragraph,
@@ -33,7 +33,7 @@ import { scoreBar, scoreLegend, stageCue } from './scores.ts';
 import { OVERFLOW_MAX, thinTrackBox, trackBlockBox, trackBox, usedOf } from './track.ts';
 import { trackInsetOf, withUnsized } from './tracked-node.ts';
 
-export interface DecisionStyle extends CloseUpForm {
+export interface DecisionStyle extends Fit {
   readonly view: DecisionView;
   readonly pod: CloseUp['pod'];
   readonly room: Size;

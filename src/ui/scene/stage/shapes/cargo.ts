@@ -1,6 +1,7 @@
 /** The things that travel: a record, a watch copy of it, a changed value, a message and a packet. */
 
 import { type Box, column, row } from '../../../diagram/box.ts';
+import type { Target } from '../../../diagram/frame.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { RecordView } from '../pose.ts';
 import { recordName, recordPaint, recordTitle } from '../things/record.ts';
@@ -25,6 +26,12 @@ export function paperBox(
     detail !== '' && bold(detail, scale.label),
   );
 }
+
+export const copyTarget = ({ key }: Pick<RecordView, 'key'>): Target => ({
+  kind: 'record',
+  id: key,
+  label: `Pod ${key.split('/').at(-1)}`,
+});
 
 export const tagBox = (value: string, colour: string, size: number): Box =>
   row(

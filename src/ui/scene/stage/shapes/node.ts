@@ -183,13 +183,15 @@ export function nodeBox(node: NodeView, form: NodeForm, style: NodeStyle): Box {
   );
 }
 
-export const KUBELET_SIZE = 24;
+const KUBELET_SIZE = 24;
+
+export const agentId = (node: string): string => `agent:${node}`;
 
 /** The program that takes part, as a port on its node's edge. Without a colour, it is idle. */
 export const agentBox = (node: string, symbol: IconName, target: Target, colour?: string): Box =>
   centred(
     {
-      id: `agent:${node}`,
+      id: agentId(node),
       target,
       width: KUBELET_SIZE,
       height: KUBELET_SIZE,

@@ -4,11 +4,11 @@ import { type Box, type Child, column, firstFitting, row, SPACER } from '../../.
 import { mix, type Target } from '../../../diagram/frame.ts';
 import { elide, wrapText } from '../../../diagram/measure-text.ts';
 import { SHAPE_IDS } from '../../../narration/direction.ts';
-import { CANDIDATE_ROWS_MAX, type CloseUp, type DecisionView } from '../close-up-pose.ts';
+import { CANDIDATE_ROWS_MAX, type DecisionView } from '../close-up-pose.ts';
 import type { Component } from '../pose.ts';
 import { bold, code, GROUND, icon, INK, inkOf, LINE, noteBox, SMALL, surface, tint, word } from './basics.ts';
 import { candidateRows, candidateTrackWidth, type DecisionStyle } from './candidates.ts';
-import { slipBox, tagBox } from './cargo.ts';
+import { copyTarget, slipBox, tagBox } from './cargo.ts';
 import { targetOf, titleBox } from './component.ts';
 import { funnelBox } from './funnel.ts';
 import { stageCue } from './scores.ts';
@@ -94,12 +94,6 @@ function headerBox({ name }: Component, style: DecisionStyle): Box {
     row({ gap: 6 }, start, copy, ...end),
   );
 }
-
-export const copyTarget = ({ key }: CloseUp['pod']): Target => ({
-  kind: 'record',
-  id: key,
-  label: `Pod ${key.split('/').at(-1)}`,
-});
 
 export const decidingTarget = (scheduler: Component, { stages }: DecisionView): Target => ({
   ...targetOf(scheduler),
