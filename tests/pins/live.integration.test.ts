@@ -19,6 +19,7 @@ const SESSION: readonly (readonly [line: string, seconds: number, key: string])[
   ['expose deployment web --port=80 --type=NodePort', 2, 'services/default/web'],
   ['create service externalname db --external-name=db.example.com', 1, 'services/default/db'],
   ['set resources deployment/web --requests=cpu=500m', 14, 'nodes/node-1'],
+  ['set image deployment/web nginx=nginx:1.27', 5, ''],
   ['set image deployment/web nginx=nginx:nope', 5, 'deployments.apps/default/web'],
   ['run typo --image=nginx:nope', 20, 'pods/default/typo'],
   ['run crash --image=busybox:1.36 -- false', 20, 'pods/default/crash'],
