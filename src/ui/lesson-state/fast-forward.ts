@@ -38,9 +38,14 @@ async function goThrough(session: Session, lesson: Lesson, step: number): Promis
   }
 }
 
+/** The opening question may have an action or a wait of its own. A counterexample has no question. */
+const opensLater = ({ setup, steps: [first] }: Lesson): boolean =>
+  setup.length > 0 ||
+  (first?.kind === 'question' && (first.acts.length > 0 || first.until !== null || first.waitInUs > 0));
+
 /** Runs what is left of a lesson's setup, and moves the playhead on to its opening question. */
 export async function prepareOpening(session: Session, lesson: Lesson): Promise<void> {
-  const opening = lesson.setup.length === 0 ? undefined : await goThrough(session, lesson, 1);
+  const opening = opensLater(lesson) ? await goThrough(session, lesson, 1) : undefined;
   if (opening === undefined || session.playhead.us >= opening.standUs) return;
   await session.waitForFrontier(opening.standUs);
   session.playhead.seek(opening.standUs);

@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest';
 import { openLesson } from '../../lessons/catalog.ts';
-import { Frames, openSession } from '../learn/player/testing/run-lesson.ts';
+import { storyStepAt } from '../narration/story-step.ts';
+import { importLessonFile } from '../learn/editor/open-lesson.ts';
+import { playLesson } from '../learn/player/play-lesson.ts';
+import { Frames, openSession, turn } from '../learn/player/testing/run-lesson.ts';
+import { lessonPosition } from './current-lesson.ts';
 import { resumeLesson, startCluster, startLesson } from './lesson-lifecycle.ts';
 import { saveProgress } from './progress.ts';
 
@@ -24,4 +28,43 @@ test('a suspended lesson resumes on its branch after its session was moved to th
   saveProgress(lesson, { branch, world: 'kubeadm' });
   await resumeLesson(session, lesson);
   expect(session.state).toMatchObject({ lesson, world, branch });
+});
+
+const CREATE = 'do: { kubectl: create configmap a }, until: { object: configmaps/default/a }';
+const TEXTS = 'intro guess guess.after stop button stopped again again.after done'
+  .split(' ')
+  .map((id) => `## ${id}\n\nWhat happens next?\n`);
+
+test.each([
+  ['at once', 'steps:\n  - question: intro'],
+  ['after a setup', `setup: [{ ${CREATE} }]\nsteps:\n  - question: intro`],
+  ['after its own action', `steps:\n  - { question: intro, ${CREATE} }`],
+])('an opening question that comes %s is shown, however late the player attaches', async (_, start) => {
+  const frames = new Frames();
+  const session = await openSession(1, 'standard', frames);
+  const play = async (count: number) => {
+    for (let i = 0; i < count; i += 1) {
+      frames.next();
+      await turn();
+    }
+    return storyStepAt(session.storySteps, session.playhead.us)?.position?.step;
+  };
+  const file = `minutes: 1
+goal: [{ object: nodes/node-1 }]
+${start}
+  - { predict: guess, choose: [3], answer: { count: "nodes/*", at: stopped } }
+  - { break: stop, offer: [{ text: button, stop: etcd-1 }] }
+  - { say: stopped }
+  - { check: again, choose: [3], answer: { count: "nodes/*" } }
+  - end: done
+--- en\n# Title\n\nSubtitle\n\n${TEXTS.join('\n')}`;
+  const lesson = importLessonFile(session, 'mine.lesson', file);
+  if (lesson === null) throw new Error('the lesson does not load');
+  session.set({ reducedMotion: false });
+  await startLesson(session, lesson.id);
+  await play(30);
+  playLesson(session, lesson, { frames });
+  expect(await play(15)).toBe(1);
+  await play(60);
+  expect([lessonPosition(session, lesson).index, session.playhead.playing]).toEqual([1, false]);
 });

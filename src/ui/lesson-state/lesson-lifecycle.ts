@@ -12,6 +12,7 @@ import { setPace } from '../session/pace.ts';
 import { loadTrace } from '../session/load-trace.ts';
 import type { Session } from '../session/session.ts';
 import { whenReady } from '../session/when-ready.ts';
+import { isLessonStep, lessonPosition } from './current-lesson.ts';
 import { allLessonCards, loadAnyLesson } from './custom-lessons.ts';
 import {
   type ProgressByLesson,
@@ -85,7 +86,25 @@ export async function startCluster(session: Session, world: string, name: string
 
 /** Starts a lesson in a fresh cluster, on a branch named after it. Earlier work stays on its own branch. */
 export async function startLesson(session: Session, id: string): Promise<void> {
-  if ((await prepare(session, id)) !== undefined && !session.state.reducedMotion) session.playhead.play();
+  const lesson = await prepare(session, id);
+  const hasOpened = lesson !== undefined && lessonPosition(session, lesson).index >= 0;
+  if (hasOpened && !session.state.reducedMotion) playOnceNarrated(session);
+}
+
+/**
+ * The player attaches some frames after the start. The first steps can be a microsecond apart, so playing on
+ * without it would pass them. A pause ends the wait.
+ */
+function playOnceNarrated(session: Session): void {
+  const { playhead } = session;
+  const { lesson } = session.state;
+  playhead.play();
+  const release = playhead.hold();
+  const unsubscribe = playhead.subscribe(() => {
+    if (playhead.playing && session.state.lesson === lesson && !session.storySteps.some(isLessonStep)) return;
+    unsubscribe();
+    release();
+  });
 }
 
 /** After the last lesson of the course or the curriculum, and after a teacher's own, Learn's home page opens. */
@@ -101,7 +120,7 @@ async function prepare(session: Session, id: string): Promise<Lesson | undefined
   const lesson = await loadAnyLesson(id);
   if (lesson === undefined) return undefined;
   await startCluster(session, lesson.world, lesson.texts[session.state.locale].title);
-  if (lesson.setup.length > 0) await prepareOpening(session, lesson);
+  await prepareOpening(session, lesson);
   const { branch } = session.trace;
   setResumableLesson(null);
   saveProgress(id, { branch, world: lesson.world, said: {}, read: [], step: 0 });
