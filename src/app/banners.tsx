@@ -49,7 +49,12 @@ export function Banners({ inCorner }: { readonly inCorner: boolean }) {
             data-tone={banner.tone}
             data-list={banner.entries !== undefined}
           >
-            <p>{t.say(banner.text)}</p>
+            <p>
+              {t.say(banner.text)}
+              {banner.details && (
+                <span className={css.bannerDetails}>{banner.details.map(t.say).join('\n')}</span>
+              )}
+            </p>
             {banner.entries !== undefined && <BannerActions actions={banner.entries} />}
             {banner.action !== undefined && <Action banner={banner} action={banner.action} />}
             {banner.back !== undefined && (

@@ -26,7 +26,7 @@ export async function goToStep(session: Session, number: number): Promise<void> 
 /** Resolves when more is told than so many beats, or false when it was looked for in vain. */
 function moreThan(session: Session, count: number): Promise<boolean> {
   return new Promise((done) => {
-    const isVain = () => session.state.banners.some(({ id }) => id === 'search');
+    const isVain = () => session.state.banners.some(({ id }) => id === 'search' || id === 'stalled');
     const look = () => {
       const isMore = embedSteps(session).length > count;
       if (!isMore && !isVain()) return;

@@ -76,7 +76,7 @@ export function matchingObjectKeys(trace: LessonTrace, us: number, { key, has }:
   );
 }
 
-function hasFields(object: unknown, fields: Fields): boolean {
+export function hasFields(object: unknown, fields: Fields): boolean {
   return Object.entries(fields).every(([path, wanted]) => {
     const value = fieldAtPath(object, path);
     if (value === undefined || value === null || value === '') return false;
@@ -87,11 +87,18 @@ function hasFields(object: unknown, fields: Fields): boolean {
 /** The part that stands for everybody outside the cluster. */
 const CLIENTS = 'clients';
 
+/** The number of external requests by result. */
+export function answersBefore(
+  trace: LessonTrace,
+  us: number,
+): readonly { readonly code: string; readonly count: number }[] {
+  const detail = trace.viewStateAt(CLIENTS, us - 1)?.detail;
+  return detail?.kind === 'clients' ? detail.answers : [];
+}
+
 /** How many requests from outside have come to such an end before an instant: at the instant itself others may begin, and the count with them. */
 export function requestsBefore(trace: LessonTrace, us: number, answer: string): number {
-  const detail = trace.viewStateAt(CLIENTS, us - 1)?.detail;
-  if (detail?.kind !== 'clients') return 0;
-  return detail.answers.reduce(
+  return answersBefore(trace, us).reduce(
     (sum, { code, count }) => sum + (matchesWildcard(code, answer) ? count : 0),
     0,
   );

@@ -22,6 +22,16 @@ export interface LessonProgress {
   readonly next: readonly LessonAction[] | 'time' | 'over';
   /** When the reader last did something else that may lead to what the next step waits for, and has not yet; 0 = nothing. */
   readonly triedAtUs: number;
+  /** Set while the next step's action has run, and its conditions do not hold. */
+  readonly awaited?: AwaitedStep;
+}
+
+interface AwaitedStep {
+  readonly step: LessonStep;
+  readonly sinceUs: number;
+  readonly until: readonly Condition[];
+  /** Empty except for the last step. */
+  readonly goal: readonly Condition[];
 }
 
 /** Place of the search in the trace. */
@@ -103,11 +113,18 @@ function followWith(
       if (isActionDue(acts, search) && reached === null) return progressWith(acts, search.triedAtUs);
       const overtaker = overtakerOf(trace, steps, moments.length, names);
       search.met ??= reached ?? findStep(trace, search, conditions(), overtaker);
-      if (search.met === null || !hasWaited(trace, search, step)) return progressWith('time');
+      if (search.met === null)
+        return { ...progressWith('time'), awaited: awaitedStep(step, search, conditions()) };
+      if (!hasWaited(trace, search, step)) return progressWith('time');
       moments = withMoment(moments, momentOf(trace, step, search.met, { search, names, moments }));
       search = { ...search, ...FRESH };
     }
   };
+}
+
+function awaitedStep(step: LessonStep, { sinceUs }: Search, conditions: readonly Condition[]): AwaitedStep {
+  const own = step.until === null ? 0 : 1;
+  return { step, sinceUs, until: conditions.slice(0, own), goal: conditions.slice(own) };
 }
 
 const isActionDue = (acts: readonly LessonAction[], { hasActed, met }: Search): boolean =>

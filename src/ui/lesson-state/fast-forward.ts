@@ -8,6 +8,7 @@ import type { LessonMoment } from '../../lessons/format/lesson-moment.ts';
 import { startTimeOf } from './free-terminal.ts';
 import { FIRST_OUTPUT_IN_US } from './learner-commands.ts';
 import { lessonNarrationOf } from './lesson-narration.ts';
+import { reportStall } from './stall.ts';
 
 const LOOK_EVERY_IN_US = 1_000_000;
 /** Longer than anything that a lesson waits for. */
@@ -21,11 +22,15 @@ async function goThrough(session: Session, lesson: Lesson, step: number): Promis
   const follow = lessonNarrationOf(lesson).progress;
   let since = BOOT_UNTIL_US;
   for (;;) {
-    const { moments, next, heldUs } = follow(session.wholeTrace);
+    const progress = follow(session.wholeTrace);
+    const { moments, next, heldUs } = progress;
     if (moments.length >= step || next === 'over') return moments[step - 1] ?? moments.at(-1);
     if (next === 'time') {
       const { frontierUs } = session.trace;
-      if (frontierUs > since + WAIT_MAX_IN_US) return undefined;
+      if (frontierUs > since + WAIT_MAX_IN_US) {
+        reportStall(session, lesson, progress);
+        return undefined;
+      }
       await session.waitForFrontier(frontierUs + LOOK_EVERY_IN_US);
       continue;
     }

@@ -97,6 +97,8 @@ export interface StorySource {
   readonly onward?: () => boolean;
   /** Whether the next beat needs nothing but time: then it is looked for, were it minutes away. */
   readonly awaits?: () => boolean;
+  /** Called when Next has found no step. Returns true if it has told the user why. */
+  readonly explainStall?: () => boolean;
   /** How long a caption stays, if not for its full reading time. */
   readonly secondsOf?: (storyStep: StoryStep) => number;
 }

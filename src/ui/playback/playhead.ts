@@ -59,11 +59,13 @@ const EVENTS_MAX = 4_000;
 /** So much quiet ahead means that nothing is left to tell; with a fault on, its consequences may take minutes. */
 const IDLE_AFTER_IN_US = 15_000_000;
 const IDLE_AFTER_FAULT_IN_US = 120_000_000;
-/** A step looks so far ahead for what it shall show: longer than any wait that ends by itself. */
+/** Longer than any wait that ends by itself. */
+export const STORY_SEARCH_MAX_IN_US = 660_000_000;
+/** How far a step looks ahead for something to show. */
 const SEARCH_MAX_IN_US: Readonly<Record<StepSize, number>> = {
   hop: 60_000_000,
   request: 60_000_000,
-  storyStep: 660_000_000,
+  storyStep: STORY_SEARCH_MAX_IN_US,
 };
 const NO_STORY_STEPS: readonly StoryStep[] = [];
 

@@ -169,7 +169,9 @@ export class Session {
       run: (untilUs, eventsMax) => this.#engine.runUntil(Math.floor(untilUs), eventsMax, this.#keepFromUs()),
       openAt: (atUs) => this.#engine.send({ kind: 'open-at', atUs }),
       earliestUs: () => this.#earliestUs(),
-      nothingFound: (span) => this.say(nothingFoundBanner(span)),
+      nothingFound: (span) => {
+        if (!source()?.explainStall?.()) this.say(nothingFoundBanner(span));
+      },
     });
   }
 

@@ -109,6 +109,8 @@ export interface Banner {
   readonly id: string;
   readonly tone: 'note' | 'problem';
   readonly text: TranslatableText;
+  /** Further sentences, each on its own line. */
+  readonly details?: readonly TranslatableText[];
   /** The actions that the text is about, listed below it. */
   readonly entries?: readonly JournalEntry[];
   /** The banner's button. */

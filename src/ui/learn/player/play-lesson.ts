@@ -12,6 +12,7 @@ import {
   lessonNarrationOf,
   registerLessonTexts,
 } from '../../lesson-state/lesson-narration.ts';
+import { reportStall, watchForStall } from '../../lesson-state/stall.ts';
 import { continueAfterReading, followSteps } from './playback-hooks.ts';
 
 /** What the player remembers besides the trace. */
@@ -81,6 +82,7 @@ export class LessonPlayer {
           if (step.ask !== null) this.#isOnlyWatching = false;
         },
       }),
+      watchForStall(session, lesson, () => this.#progress),
       continueAfterReading(session, lesson, {
         reading,
         frames,
@@ -92,6 +94,7 @@ export class LessonPlayer {
       storySteps: () => reading.storySteps(session.wholeTrace),
       onward: () => this.#continue('step'),
       awaits: () => this.#progress.next === 'time' || this.#isTrying(),
+      explainStall: () => reportStall(session, lesson, this.#progress),
     });
   }
 

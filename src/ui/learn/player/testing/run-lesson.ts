@@ -10,6 +10,7 @@ import { Session } from '../../../session/session.ts';
 import { prepareOpening } from '../../../lesson-state/fast-forward.ts';
 import { runFirstAction } from '../run-first-action.ts';
 import { lessonMomentAt } from '../../../lesson-state/lesson-narration.ts';
+import { STALL_BANNER } from '../../../lesson-state/stall.ts';
 import { type LessonPlayer, playLesson } from '../play-lesson.ts';
 
 /** How a person goes through it: playing at a speed, or by *Next step*. */
@@ -36,6 +37,8 @@ export interface LessonRunResult extends PlayedLesson {
   /** The same with its names. */
   readonly told: readonly string[];
   readonly isOver: boolean;
+  /** What the page says about a condition that never held, a sentence each. Empty if there is none. */
+  readonly stall: readonly string[];
   /** Where playing stood still, by the names of the steps. */
   readonly stops: readonly string[];
   /** Human seconds that it takes at the normal pace; 0 by steps. */
@@ -131,25 +134,30 @@ export async function runLesson(
     if (onlyLooks) played.show();
     session.playhead.play();
   };
-  if (manner === 'step') await byStep(session, isOver, listen);
-  else await byPlaying(session, { isOver, listen, goOn, frames, speed: manner });
+  const isDone = () => isOver() || stallOf(session) !== undefined;
+  if (manner === 'step') await byStep(session, isDone, listen);
+  else await byPlaying(session, { isOver: isDone, listen, goOn, frames, speed: manner });
+  const stall = stallOf(session);
   return {
     session,
     played,
     said,
     told,
     isOver: isOver(),
+    stall: stall ? [stall.text, ...(stall.details ?? [])].map(t.say) : [],
     stops,
     seconds: manner === 'step' ? 0 : (frames.nowInMs() / 1000) * manner,
   };
 }
+
+const stallOf = ({ state }: Session) => state.banners.find(({ id }) => id === STALL_BANNER);
 
 async function byStep(session: Session, isOver: () => boolean, listen: () => void): Promise<void> {
   for (let i = 0; i < STEPS_MAX && !isOver(); i += 1) {
     const toldUs = () => storyStepAt(session.storySteps, session.playhead.us)?.atUs;
     const before = toldUs();
     session.playhead.step(1, 'storyStep');
-    for (let j = 0; j < 4_000 && toldUs() === before; j += 1) await turn();
+    for (let j = 0; j < 4_000 && toldUs() === before && !stallOf(session); j += 1) await turn();
     listen();
   }
 }
