@@ -9,7 +9,7 @@ import { openYaml } from '../../src/base/schema/yaml-file.ts';
 import { readTextFile } from '../../src/host/node/text-file.ts';
 import { readLessonFile } from '../../src/lessons/format/lesson-file.ts';
 import type { BuiltInCard, Lesson, LessonLocale, LessonOutline } from '../../src/lessons/format/lesson.ts';
-import { readCounterexample, readLesson } from '../../src/lessons/format/read-lesson.ts';
+import { readCounterexample, type ReadLesson, readLesson } from '../../src/lessons/format/read-lesson.ts';
 import { readPicture } from '../../src/lessons/format/read-picture.ts';
 import { sceneOf } from '../../src/lessons/format/scene.ts';
 import { MERGED_LESSONS } from '../../src/lessons/merged-lessons.ts';
@@ -54,10 +54,7 @@ export function expectedAnswers(folder: string): readonly string[] | undefined {
 }
 
 /** Reads the folder of a lesson or a counter-world, and validates its optional files too. */
-export function readLessonFolder(folder: string): {
-  readonly lesson: Lesson;
-  readonly problems: readonly FileProblem[];
-} {
+export function readLessonFolder(folder: string): ReadLesson {
   const id = basename(folder);
   const missing: FileProblem[] = [];
   const read = (name: string): string => {
@@ -72,17 +69,17 @@ export function readLessonFolder(folder: string): {
     en: read('en.md'),
     chinese: read('zh-CN.md'),
   };
-  const { lesson, problems } = isScene ? readCounterexample(files) : readLesson(files);
+  const { lesson, problems, locate } = isScene ? readCounterexample(files) : readLesson(files);
   const optional = [...readPictureIn(folder).problems];
   readAnswersIn(folder, optional);
-  return { lesson, problems: missing.length > 0 ? missing : [...problems, ...optional] };
+  return { lesson, locate, problems: missing.length > 0 ? missing : [...problems, ...optional] };
 }
 
 /** The files of a lesson's folder; any other file is a lesson by itself. */
 const FOLDER_FILES: readonly string[] = ['lesson.yaml', 'scene.yaml', 'en.md', 'zh-CN.md', PICTURE, EXPECTED];
 
 /** Reads a lesson's folder, or its one file. */
-export function readLessonAt(path: string): ReturnType<typeof readLessonFolder> {
+export function readLessonAt(path: string): ReadLesson {
   if (statSync(path).isDirectory()) return readLessonFolder(path);
   const name = basename(path);
   return readLessonFile(name.replace(/\.[^.]*$/, ''), name, readTextFile(path));

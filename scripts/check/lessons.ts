@@ -8,10 +8,13 @@ import { runExperiment } from '../../src/host/experiment/experiment.ts';
 import { parseCommandLine } from '../../src/host/node/command-line.ts';
 import { experimentOf, figureOf } from '../../src/lessons/format/dial.ts';
 import type { Dial, Lesson } from '../../src/lessons/format/lesson.ts';
+import type { ReadLesson } from '../../src/lessons/format/read-lesson.ts';
+import { translatorFor } from '../../src/ui/kit/i18n.ts';
 import { answerProblems } from '../../src/ui/learn/player/testing/answer-problems.ts';
 import { runDialValue } from '../../src/ui/learn/dial/run-dial-value.ts';
-import { localEngine, type PlaybackMode, runLesson } from '../../src/ui/learn/player/testing/run-lesson.ts';
+import { localEngine, runLesson } from '../../src/ui/learn/player/testing/run-lesson.ts';
 import { secondsAtQuestions } from '../../src/ui/learn/player/testing/seconds-at-questions.ts';
+import { lessonWarnings } from '../../src/ui/lesson-state/lesson-warnings.ts';
 import {
   counterexampleFolders,
   lessonFolders,
@@ -21,30 +24,41 @@ import {
   readLessonFolder,
 } from '../build/lesson-files.ts';
 
-const MANNERS: readonly PlaybackMode[] = ['step', 2, 6, 16];
+const SPEEDS = [2, 6, 16];
 const MINUTES_MAX = 10;
+
+/** Prints the errors and warnings of a lesson, and returns the number of warnings. */
+function printFindings(read: ReadLesson): number {
+  const { say } = translatorFor('en');
+  const warnings = lessonWarnings(read).map((one) => ({ ...one, text: `warning: ${say(one.text)}` }));
+  for (const finding of [...read.problems, ...warnings]) console.log(problemLine(finding));
+  return warnings.length;
+}
 
 function validate(paths: readonly string[]): boolean {
   let isSound = true;
   const folders =
     paths.length > 0 ? paths.flatMap(lessonPathsAt) : [...lessonFolders(), ...counterexampleFolders()];
   for (const folder of folders) {
-    const { lesson, problems } = readLessonAt(folder);
-    for (const problem of problems) console.log(problemLine(problem));
+    const read = readLessonAt(folder);
+    const { lesson, problems } = read;
+    const count = printFindings(read);
+    const verdict = count === 0 ? 'sound' : `${count} ${count === 1 ? 'warning' : 'warnings'}`;
     if (problems.length > 0) isSound = false;
-    else console.log(`${lesson.id}: sound, ${lesson.steps.length} steps`);
+    else console.log(`${lesson.id}: ${verdict}, ${lesson.steps.length} steps`);
   }
   return isSound;
 }
 
 /** What the runs of a lesson say against it, and how long a reader takes who reads everything. */
 async function trial(lesson: Lesson, isTold: boolean) {
-  const [first, ...others] = await Promise.all(MANNERS.map((manner) => runLesson(lesson, manner)));
-  if (first === undefined) throw new Error('a lesson is played in one manner at least');
+  const first = await runLesson(lesson, 'step');
   if (isTold) for (const text of first.told) console.log(`  ${text}`);
+  if (first.stall.length > 0) return { complaints: first.stall, seconds: 0, sentences: first.said.length };
+  const others = await Promise.all(SPEEDS.map((speed) => runLesson(lesson, speed)));
   const complaints = [first, ...others].flatMap((run, i) => {
-    const manner = MANNERS[i] === 'step' ? 'by stepping' : `at speed ${MANNERS[i]}`;
-    if (!run.isOver) return [`${manner} it stops after "${run.said.at(-1)}"`];
+    const manner = i === 0 ? 'by stepping' : `at speed ${SPEEDS[i - 1]}`;
+    if (!run.isOver) return [`${manner} it stops after "${run.said.at(-1)}"`, ...run.stall];
     const at = run.said.findIndex((text, j) => text !== first.said[j]);
     const wrong = answerProblems(lesson, run).map((text) => `${manner} ${text}`);
     return at < 0 ? wrong : [`${manner} it says "${run.said[at]}" instead of "${first.said[at]}"`, ...wrong];
@@ -60,7 +74,9 @@ async function playOne(lesson: Lesson, isTold: boolean): Promise<boolean> {
   // A lesson plays in microtasks alone. Pending timers and WeakRefs keep its sessions until the event loop runs.
   await setTimeout();
   const name = lesson.id.padEnd(24);
-  console.log(`${complaints.length === 0 ? '✓' : '✗'} ${name} ${sentences} sentences, ${seconds} s`);
+  console.log(
+    `${complaints.length === 0 ? '✓' : '✗'} ${name} ${sentences} sentences${seconds > 0 ? `, ${seconds} s` : ''}`,
+  );
   for (const text of complaints) console.log(`    ${text}`);
   return complaints.length === 0;
 }
@@ -101,8 +117,9 @@ async function play(folders: readonly string[], isTold: boolean, runsDials: bool
   let isSound = true;
   const met = new Map<string, Lesson>();
   for (const folder of folders) {
-    const { lesson, problems } = readLessonAt(folder);
-    for (const problem of problems) console.log(problemLine(problem));
+    const read = readLessonAt(folder);
+    const { lesson, problems } = read;
+    printFindings(read);
     if (problems.length > 0) isSound = false;
     else isSound = (await playOne(lesson, isTold)) && isSound;
     if (problems.length === 0 && runsDials) isSound = (await runDial(lesson)) && isSound;

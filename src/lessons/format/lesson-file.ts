@@ -1,8 +1,8 @@
 import { hasLookalikes, normalizeLines, normalizeText } from '../../base/encoding/user-text.ts';
 import { normalizeYaml } from '../../base/encoding/user-yaml.ts';
 import type { FileProblem } from '../../base/schema/file-problem.ts';
-import type { Lesson, LessonLocale } from './lesson.ts';
-import { readLesson } from './read-lesson.ts';
+import type { LessonLocale } from './lesson.ts';
+import { type ReadLesson, readLesson } from './read-lesson.ts';
 
 /** Far more than a lesson of ten minutes needs, and little enough to be read at once. */
 export const LESSON_FILE_MAX = 100_000;
@@ -21,9 +21,7 @@ export interface FileParts {
   readonly problems: readonly FileProblem[];
 }
 
-export interface ReadLessonFile {
-  readonly lesson: Lesson;
-  readonly problems: readonly FileProblem[];
+export interface ReadLessonFile extends ReadLesson {
   /** Languages that it is written in. In the other one it speaks the first of these. */
   readonly locales: readonly LessonLocale[];
 }
@@ -84,7 +82,8 @@ export function readLessonFile(id: string, name: string, content: string): ReadL
     en: isBroken ? '' : textOf('en'),
     chinese: isBroken ? '' : textOf('zh-CN'),
   });
-  if (isBroken) return { lesson: read.lesson, problems, locales };
+  const locate: ReadLesson['locate'] = (...path) => ({ ...read.locate(...path), file: name });
+  if (isBroken) return { lesson: read.lesson, problems, locate, locales };
   const firstLineOf = (file: string): number | undefined => {
     if (file === `${id}/${PLAN}`) return 1;
     const locale = locales.find((one) => file === `${id}/${one}.md`);
@@ -104,7 +103,7 @@ export function readLessonFile(id: string, name: string, content: string): ReadL
         text: `"${text}" is still to be written`,
       })),
   );
-  return { lesson: read.lesson, problems: [...found, ...unwritten], locales };
+  return { lesson: read.lesson, problems: [...found, ...unwritten], locate, locales };
 }
 
 const lineOf = (markdown: string, id: string): number =>

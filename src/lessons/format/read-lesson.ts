@@ -1,5 +1,5 @@
 import type { FileProblem } from '../../base/schema/file-problem.ts';
-import type { Schema } from '../../base/schema/issue.ts';
+import type { Path, Schema } from '../../base/schema/issue.ts';
 import { openYaml } from '../../base/schema/yaml-file.ts';
 import { checkCounterexample, checkLesson } from './check-lesson.ts';
 import { EMPTY_PLAN, lessonSchema, type Plan, sceneSchema } from './lesson-schema.ts';
@@ -17,6 +17,8 @@ export interface LessonFiles {
 export interface ReadLesson {
   readonly lesson: Lesson;
   readonly problems: readonly FileProblem[];
+  /** Where a value of the plan is written. */
+  readonly locate: (...path: Path) => Omit<FileProblem, 'text'>;
 }
 
 /** Reads a lesson and holds it to the contract; whoever shows it must look at the problems first. */
@@ -40,9 +42,11 @@ function readFiles(
   const en = readTexts(`${id}/en.md`, files.en, problems);
   const chinese = readTexts(`${id}/zh-CN.md`, files.chinese, problems);
   const texts = { en: en.texts, 'zh-CN': chinese.texts };
-  const plan = openYaml(`${id}/${as.name}`, files.yaml, problems, 'the lesson')?.read(as.schema);
+  const file = `${id}/${as.name}`;
+  const yaml = openYaml(file, files.yaml, problems, 'the lesson');
+  const plan = yaml?.read(as.schema);
   const lesson: Lesson = { id, texts, ...(plan ?? EMPTY_PLAN) };
   // A file that cannot be read would bring complaints about everything that is not in it.
   if (problems.length === 0) problems.push(...as.check(lesson, { en: en.lines, 'zh-CN': chinese.lines }));
-  return { lesson, problems };
+  return { lesson, problems, locate: (...path) => ({ file, line: yaml?.lineOf(...path) ?? 1 }) };
 }
