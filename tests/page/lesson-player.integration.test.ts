@@ -100,6 +100,27 @@ test('a dropped lesson starts, follows the theme, and continues after a reload',
   await expect(page.getByRole('banner')).toContainText('Mine & <i>yours</i>');
 });
 
+test('a lesson with a misspelt option plays, and its warning leads to the editor', async () => {
+  const read = (name: string) => readFileSync(join(LESSONS, 'rolling-update', name), 'utf8');
+  const plan = read('lesson.yaml').replace('hide:limits', 'hide:limit');
+  const line = plan.split('\n').findIndex((text) => text.includes('hide:limit')) + 1;
+  const page = await openPage('/', WITHOUT_MOTION);
+  await page.drop(new File([`${plan}\n--- en\n${read('en.md')}`], 'mine.lesson'));
+  await expect(page.getByText(/^Step 1 of/)).toBeVisible();
+  await page.getByRole('button', { name: 'Show warnings' }).click();
+  await expect(page.getByRole('dialog', { name: 'Lesson warnings' })).toContainText(
+    `mine.lesson:${line} “hide:limit” is not an option of this form. Did you mean “hide:limits”?`,
+  );
+
+  await page.getByRole('button', { name: 'Fix in the editor' }).click();
+  const editor = page.getByRole('dialog', { name: 'Make a lesson' });
+  await expect(editor).toContainText('The lesson plays, but has 1 warning.');
+  await editor.getByRole('button', { name: 'Remove hide:limit' }).click();
+  await expect(editor).toContainText('The lesson is complete.');
+  await editor.getByRole('combobox', { name: 'Form', exact: true }).first().selectOption('owners');
+  expect(page.session.state.form?.form?.name).toBe('owners');
+});
+
 test('the step number on screen opens that step', async () => {
   const page = await openPage('/#how-the-scheduler-chooses:5');
   await expect(page.getByText(/^Step 5 of/)).toBeVisible();

@@ -17,6 +17,7 @@ export const offersGestures = (state: SessionState): boolean =>
   state.isMainSession &&
   state.lesson === null &&
   state.compare === null &&
+  state.overlay !== 'lesson-maker' &&
   (permits(state, 'gestures') || state.presenting !== null);
 
 /** Gestures leave out `-n default`, which is only right until the user sets another namespace. Their files name it. */

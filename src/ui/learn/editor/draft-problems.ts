@@ -1,6 +1,7 @@
 import { countWords } from '../../../lessons/format/check-lesson.ts';
 import type { DraftStep, LessonDraft } from '../../../lessons/format/lesson-draft.ts';
 import type { LessonLocale, StepCaption } from '../../../lessons/format/lesson.ts';
+import { shortNameOf } from '../../../lessons/format/pattern.ts';
 import type { Text } from '../../../protocol/text.ts';
 
 /** What a draft still lacks, and where; step -1 is the lesson as a whole. */
@@ -10,7 +11,7 @@ export interface DraftProblem {
 }
 
 const WORDS_MAX = 40;
-export const STEP_KINDS = ['question', 'say', 'predict', 'break', 'check', 'end'] as const;
+export const STEP_KINDS = ['question', 'say', 'predict', 'break', 'try', 'check', 'end'] as const;
 export type DraftStepKind = (typeof STEP_KINDS)[number];
 
 export const draftStepKind = (step: DraftStep): DraftStepKind =>
@@ -28,7 +29,14 @@ export function draftProblems({ plan, texts }: LessonDraft, locale: LessonLocale
   const { steps } = plan;
   for (const kind of ['predict', 'break', 'check'] as const)
     if (!steps.some((step) => draftStepKind(step) === kind)) add(-1, kind);
-  const names = new Set(['answer', 'said', ...steps.flatMap((step) => Object.keys(Object(step['names'])))]);
+  const defined = [plan['setup'], steps].flat().flatMap((step) => Object.keys(Object(Object(step).names)));
+  const names = new Set([
+    'answer',
+    'said',
+    ...Object.keys(Object(plan['renamed'])),
+    ...defined,
+    ...defined.map(shortNameOf),
+  ]);
   steps.forEach((step, i) => {
     const id = textIdOf(step);
     const hasAnswer = ['predict', 'check'].includes(draftStepKind(step));

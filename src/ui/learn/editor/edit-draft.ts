@@ -88,7 +88,7 @@ export function withQuestion(
     { [kind]: id, ...(kind === 'check' ? {} : { answer: { at: textIdOf(step) } }) },
     askable,
   );
-  const place = draftStepKind(steps[at - 1] ?? {}) === 'break' ? at - 1 : at;
+  const place = ['break', 'try'].includes(draftStepKind(steps[at - 1] ?? {})) ? at - 1 : at;
   const asked = withSteps(draft, steps.toSpliced(place, 0, question));
   const { locale, ask, after } = wording;
   return withStepText(withStepText(asked, locale, id, { what: ask }), locale, `${id}.after`, { what: after });

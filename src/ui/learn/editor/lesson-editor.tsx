@@ -4,6 +4,7 @@
  */
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
+import type { FileProblem } from '../../../base/schema/file-problem.ts';
 import type { LessonDraft } from '../../../lessons/format/lesson-draft.ts';
 import { readDraft, writeDraft } from '../../../lessons/format/lesson-draft.ts';
 import { readLessonFile } from '../../../lessons/format/lesson-file.ts';
@@ -12,7 +13,11 @@ import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { Sheet } from '../../kit/sheet.tsx';
 import { SegmentedControl } from '../../kit/tabs.tsx';
+import { lessonWarnings } from '../../lesson-state/lesson-warnings.ts';
+import { useTopology } from '../../scene/cluster/input/use-topology.ts';
+import type { RelatedForm } from '../../scene/stage/forms/related-forms.ts';
 import { useSession } from '../../session/hooks.ts';
+import { offeredForms } from './offered-forms.ts';
 import { recordedRunOf } from './recorded-run.ts';
 import { draftOfRun } from './draft-of-run.ts';
 import { type DraftProblem, draftProblems } from './draft-problems.ts';
@@ -44,7 +49,7 @@ export function LessonEditor() {
     <Sheet
       open
       place={bad === null ? 'dock' : 'center'}
-      title={t(bad === null ? 'lessons.make' : 'maker.unread')}
+      title={t(bad === null ? 'lessons.make' : bad.warnings ? 'maker.warnings' : 'maker.unread')}
       onOpenChange={(open) => !open && session.set({ overlay: null })}
     >
       {bad === null ? (
@@ -114,7 +119,12 @@ function Written({ draft, offers, onChange }: WrittenProps) {
   );
   const texts = draftTextsOf(draft, locale);
   const problems = draftProblems(draft, locale);
-  const of = (step: number) => problems.filter((problem) => problem.step === step);
+  const name = fileNameOf(texts.title, 'lesson');
+  const content = useMemo(() => writeDraft(draft), [draft]);
+  const read = useMemo(() => readLessonFile('draft', name, content), [name, content]);
+  const warnings = useMemo(() => lessonWarnings(read), [read]);
+  const of = (step: number) => [...problems, ...warnings].filter((problem) => problem.step === step);
+  const forms = useOfferedForms();
   return (
     <>
       <div className={css.row}>
@@ -152,20 +162,38 @@ function Written({ draft, offers, onChange }: WrittenProps) {
         {draft.plan.steps.map((step, at) => (
           <StepCard
             key={JSON.stringify(Object.values(step)[0])}
-            {...{ draft, at, locale, offers, onChange }}
+            {...{ draft, at, locale, offers, forms, onChange }}
             problems={of(at)}
           />
         ))}
       </ol>
-      <Footer draft={draft} title={texts.title} count={problems.length} />
+      <Footer
+        {...{ name, content }}
+        broken={read.problems}
+        count={problems.length}
+        warningCount={warnings.length}
+      />
     </>
   );
+}
+
+function useOfferedForms(): readonly RelatedForm[] {
+  const t = useText();
+  const session = useSession();
+  const topology = useTopology();
+  return useMemo(() => {
+    const { trace, playhead, state } = session;
+    // The overview of a federation draws no forms.
+    if (state.clusters.length > 0) return [];
+    const parts = state.roster.map(({ id }) => id);
+    return offeredForms({ trace, t, topology, us: Math.floor(playhead.us) }, parts);
+  }, [session, t, topology]);
 }
 
 function Problems({ problems }: { readonly problems: readonly DraftProblem[] }) {
   const t = useText();
   return problems.map(({ text }) => (
-    <p key={text.code} className={css.problem}>
+    <p key={t.say(text)} className={css.problem}>
       {t.say(text)}
     </p>
   ));
@@ -173,21 +201,26 @@ function Problems({ problems }: { readonly problems: readonly DraftProblem[] }) 
 
 /** Whether the contract is kept, and the ways on: the contract has the last word, in its own. */
 function Footer({
-  draft,
-  title,
+  name,
+  content,
+  broken,
   count,
+  warningCount,
 }: {
-  readonly draft: LessonDraft;
-  readonly title: string;
+  readonly name: string;
+  readonly content: string;
+  readonly broken: readonly FileProblem[];
   readonly count: number;
+  readonly warningCount: number;
 }) {
   const t = useText();
   const session = useSession();
-  const name = fileNameOf(title, 'lesson');
-  const content = useMemo(() => writeDraft(draft), [draft]);
-  const broken = useMemo(() => readLessonFile('draft', name, content).problems, [name, content]);
   const isUnsaved = useStore(draftStore, (state) => state.isUnsaved);
   const isSound = count === 0 && broken.length === 0;
+  const verdict =
+    warningCount > 0
+      ? t('maker.warnings.count', { n: warningCount })
+      : t('maker.sound', { address: `?lesson=${name}` });
   return (
     <div className={css.foot}>
       {isUnsaved && (
@@ -201,7 +234,7 @@ function Footer({
       <Button onClick={() => saveFile(name, content)}>{t('maker.save')}</Button>
       <span role="status">
         {isSound
-          ? t('maker.sound', { address: `?lesson=${name}` })
+          ? verdict
           : count > 0
             ? t('maker.problems', { n: count })
             : broken.map(({ line, text }) => `${line}: ${text}`).join(' · ')}

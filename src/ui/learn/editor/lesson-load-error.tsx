@@ -1,4 +1,4 @@
-/** Shows why a lesson file failed to open and lets the user correct it. */
+/** Shows why a lesson file failed to open, or its warnings, and lets the user correct it. */
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { LessonFileButton } from './lesson-file-button.tsx';
@@ -16,18 +16,22 @@ const PROBLEMS_MAX = 20;
 /** Why a lesson does not open, with the lines of its file; it can be mended here. */
 export function LessonLoadErrorView({ bad, onMend, onFile }: Props) {
   const t = useText();
+  const findings = [
+    ...bad.problems.slice(0, PROBLEMS_MAX),
+    ...(bad.warnings ?? []).map((warning) => ({ ...warning, text: t.say(warning.text) })),
+  ];
   return (
     <div className={css.lessonEditor}>
-      <div role="alert">
+      <div role="alert" className={css.lessonEditor}>
         {bad.text !== null && <p>{t.say(bad.text)}</p>}
-        {bad.problems.slice(0, PROBLEMS_MAX).map(({ file, line, text }, i) => (
+        {findings.map(({ file, line, text }, i) => (
           // oxlint-disable-next-line react/no-array-index-key -- the same may be wrong twice in a line
           <p key={i} className={css.problem}>
             {file}:{line} {text}
           </p>
         ))}
       </div>
-      <p>{t('maker.unread.kept')}</p>
+      <p>{t(bad.warnings ? 'maker.warnings.plays' : 'maker.unread.kept')}</p>
       <div className={css.row}>
         {bad.content !== '' && <Button onClick={onMend}>{t('maker.mend')}</Button>}
         <LessonFileButton label={t('maker.open')} onFile={onFile} />

@@ -31,7 +31,8 @@ function page(): Session {
   const said: unknown[] = [];
   const state = { locale: 'zh-CN', overlay: null as string | null };
   const set = (change: object) => Object.assign(state, change);
-  return { state, set, say: (banner: unknown) => said.push(banner), said } as unknown as Session;
+  const say = (banner: unknown) => said.push(banner);
+  return { state, set, say, unsay: vi.fn<() => void>(), said } as unknown as Session;
 }
 
 const answer = vi.fn<(address: URL) => Promise<Response>>();

@@ -8,12 +8,15 @@ import type { Session } from '../../session/session.ts';
 import { isPreset } from '../../storage/worlds.ts';
 import { startLesson } from '../../lesson-state/lesson-lifecycle.ts';
 import { saveCustomLesson, customLessonId } from '../../lesson-state/custom-lessons.ts';
+import { type LessonWarning, lessonWarnings } from '../../lesson-state/lesson-warnings.ts';
 import './texts.ts';
 
 /** A file or an address that is no lesson yet: why, and what may be mended. */
 export interface LessonLoadFailure {
   readonly text: Text | null;
   readonly problems: readonly FileProblem[];
+  /** Set if the lesson did open, and the sheet only lists these. */
+  readonly warnings?: readonly LessonWarning[];
   readonly name: string;
   readonly content: string;
 }
@@ -26,6 +29,7 @@ export const clearLessonLoadFailure = (session: Session): boolean => failures.de
 
 /** More nodes than that take a page minutes. */
 const NODES_MAX = 100;
+const WARNINGS_BANNER = 'lesson-warnings';
 
 /** Other YAML files that people drop on the page get a message that says where they belong. */
 function wrongFileCode(content: string): string {
@@ -46,7 +50,8 @@ export function importLessonFile(session: Session, name: string, content: string
   const id = customLessonId(name);
   if (!name.endsWith('.lesson') && !/^---[^\S\r\n]+\S/m.test(content))
     return showLessonLoadFailure(session, { name, text: { code: wrongFileCode(content), params: { name } } });
-  const { lesson, problems, locales } = readLessonFile(id, name, content);
+  const read = readLessonFile(id, name, content);
+  const { lesson, problems, locales } = read;
   if (problems.length > 0) return showLessonLoadFailure(session, { name, content, problems });
   const { minutes, texts, world } = lesson;
   if (!isPreset(world, NODES_MAX))
@@ -68,7 +73,29 @@ export function importLessonFile(session: Session, name: string, content: string
   const [first] = locales;
   if (first !== undefined && !locales.includes(session.state.locale))
     session.say({ id: 'lesson', tone: 'note', text: { code: `maker.only.${first}` } });
+  offerWarnings(session, name, content, lessonWarnings(read));
   return lesson;
+}
+
+/** A note only, because students open the same file. */
+function offerWarnings(
+  session: Session,
+  name: string,
+  content: string,
+  warnings: readonly LessonWarning[],
+): void {
+  if (warnings.length === 0) return session.unsay(WARNINGS_BANNER);
+  const go = () => {
+    session.unsay(WARNINGS_BANNER);
+    session.playhead.pause();
+    showLessonLoadFailure(session, { name, content, warnings });
+  };
+  session.say({
+    id: WARNINGS_BANNER,
+    tone: 'note',
+    text: { code: 'maker.warnings.banner', params: { name, n: warnings.length } },
+    back: { label: { code: 'maker.warnings.show' }, go },
+  });
 }
 
 /** Begins the lesson that a file holds, in a fresh cluster; what was done before stays on its own branch. */

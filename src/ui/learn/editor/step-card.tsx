@@ -3,6 +3,7 @@ import type { DraftStep, LessonDraft } from '../../../lessons/format/lesson-draf
 import type { LessonLocale, StepCaption } from '../../../lessons/format/lesson.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import type { RelatedForm } from '../../scene/stage/forms/related-forms.ts';
 import { useSession } from '../../session/hooks.ts';
 import { type DraftProblem, draftStepKind, textIdOf } from './draft-problems.ts';
 import type { StepSuggestions } from './draft-of-run.ts';
@@ -25,6 +26,7 @@ interface Props {
   readonly at: number;
   readonly locale: LessonLocale;
   readonly offers: Readonly<Record<string, StepSuggestions>>;
+  readonly forms: readonly RelatedForm[];
   readonly problems: readonly DraftProblem[];
   readonly onChange: (draft: LessonDraft) => void;
 }
@@ -33,7 +35,7 @@ const NO_WORDS: StepCaption = { what: '', why: '' };
 
 /** One step of the draft: its action, timing, texts and view. The canvas previews the step that has the focus. */
 export function StepCard(props: Props) {
-  const { draft, at, locale, offers, problems, onChange } = props;
+  const { draft, at, locale, offers, forms, problems, onChange } = props;
   const t = useText();
   const session = useSession();
   const step = draft.plan.steps[at] as DraftStep;
@@ -57,7 +59,7 @@ export function StepCard(props: Props) {
       )}
       <div className={css.head}>
         <strong>
-          {at + 1} · {t(`maker.${kind}`)}
+          {at + 1} · {t(kind === 'try' ? 'maker.task' : `maker.${kind}`)}
         </strong>
         {asks && (
           <Button look="quiet" size="small" onClick={() => onChange(withoutStep(draft, at))}>
@@ -97,7 +99,7 @@ export function StepCard(props: Props) {
           onChange={(what) => onChange(withStepText(draft, locale, `${id}.after`, { what }))}
         />
       )}
-      <StepViewFields step={step} onChange={(next) => onChange(withStep(draft, at, next))} />
+      <StepViewFields step={step} forms={forms} onChange={(next) => onChange(withStep(draft, at, next))} />
       <div className={css.fields}>
         <OptionalText {...props} id={`${id}.notes`} label={t('maker.notes')} />
         <OptionalText {...props} id={`${id}.name`} label={t('maker.stepName')} />

@@ -5,32 +5,35 @@ import type { DraftStep } from '../../../lessons/format/lesson-draft.ts';
 import { ARCHITECTURE_LAYERS } from '../../../protocol/step-view.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
+import { shapeIdsOf } from '../../narration/direction.ts';
+import type { RelatedForm } from '../../scene/stage/forms/related-forms.ts';
 import { useSession } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
-import {
-  expandSubject,
-  findPart,
-  partsAt,
-  portableName,
-  xrayViewsOf,
-} from '../../lesson-state/resolve-names.ts';
+import { expandSubject } from '../../lesson-state/resolve-names.ts';
 import css from './lesson-editor.module.css';
 import { podKeyPattern } from './pod-key-pattern.ts';
 import { SelectField } from './select-field.tsx';
-import { draftViewOf, withSubjects, withView, withXrayView } from './step-view.ts';
+import { StepFormFields } from './step-form-fields.tsx';
+import { draftDirectionOf, otherSubjectsOf, withForm } from './step-form.ts';
+import { draftViewOf, isDraftInScene, withSubjects, withView } from './step-view.ts';
 
 /** Shows a step's view and subjects on the canvas beside the editor, at the playhead. */
 export function previewStep(session: Session, step: DraftStep): void {
-  const { choice, xrayView, subjects } = draftViewOf(step);
+  const { choice } = draftViewOf(step);
   const [kind, value = ''] = choice.split(/:(.*)/);
-  const { us } = session.playhead;
+  const direction = draftDirectionOf(step);
+  const expand = (subjects: readonly string[]) =>
+    subjects.flatMap((subject) => expandSubject(session, session.playhead.us, subject));
+  const hasForm = direction.form !== undefined && isDraftInScene(step);
   session.set({
     view: kind === 'objects' || kind === 'architecture' ? kind : 'cluster',
     layer: ARCHITECTURE_LAYERS.find((layer) => layer === value) ?? 'control',
     depth: kind === 'components' ? 2 : 1,
-    xray: kind === 'xray' ? (findPart(session, { standUs: us, lights: [] }, value) ?? null) : null,
-    xrayView,
-    subjects: subjects.flatMap((subject) => expandSubject(session, us, subject)),
+    xray: null,
+    exhibits: [],
+    // An empty direction also hides the form of a lesson that is running.
+    form: hasForm ? { ...direction, subjects: expand(direction.subjects) } : { subjects: [] },
+    subjects: expand(hasForm ? direction.subjects : shapeIdsOf(direction)),
   });
 }
 
@@ -38,9 +41,10 @@ export function previewStep(session: Session, step: DraftStep): void {
 export function useRestoredView(): void {
   const session = useSession();
   useEffect(() => {
-    const { view, layer, depth, xray, xrayView, subjects, branch } = session.state;
+    const { view, layer, depth, xray, exhibits, form, subjects, branch } = session.state;
     return () => {
-      if (session.state.branch === branch) session.set({ view, layer, depth, xray, xrayView, subjects });
+      if (session.state.branch === branch)
+        session.set({ view, layer, depth, xray, exhibits, form, subjects });
     };
   }, [session]);
 }
@@ -61,44 +65,34 @@ function drawnSubjects(session: Session): readonly string[] {
 
 interface Props {
   readonly step: DraftStep;
+  readonly forms: readonly RelatedForm[];
   readonly onChange: (step: DraftStep) => void;
 }
 
-export function StepViewFields({ step, onChange }: Props) {
+export function StepViewFields({ step, forms, onChange }: Props) {
   const t = useText();
   const session = useSession();
-  const { choice, xrayView, subjects } = draftViewOf(step);
+  const { choice, subjects } = draftViewOf(step);
   const [drawn, setDrawn] = useState<readonly string[]>([]);
   const readCanvas = () => setDrawn(drawnSubjects(session));
   const change = (next: DraftStep) => {
     onChange(next);
     previewStep(session, next);
   };
-  const parts = new Set(partsAt(session, session.playhead.us).map(portableName));
-  const xrayViews = choice.startsWith('xray:') ? xrayViewsOf(choice.slice('xray:'.length)) : [];
+  const changeView = (next: string) => {
+    const keepsForm = isDraftInScene(withView(step, next));
+    change(withView(keepsForm ? step : withForm(step), next));
+  };
+  const others = otherSubjectsOf(step);
   const views: readonly (readonly [string, string])[] = [
     ...(['cluster', 'components', 'objects'] as const).map((id) => [id, t(`maker.view.${id}`)] as const),
     ...ARCHITECTURE_LAYERS.map((layer) => [`architecture:${layer}`, t(`maker.view.${layer}`)] as const),
-    ...[...parts].map((id) => [`xray:${id}`, t('maker.view.xray', { part: id })] as const),
     ...(choice === 'custom' ? [['custom', t('maker.view.custom')] as const] : []),
   ];
   return (
     <>
       <div className={css.fields}>
-        <SelectField
-          label={t('maker.view')}
-          value={choice}
-          options={views}
-          onChange={(next) => change(withView(step, next))}
-        />
-        {xrayViews.length > 0 && (
-          <SelectField
-            label={t('maker.xrayView')}
-            value={xrayView}
-            options={[['', t('maker.xrayView.default')], ...xrayViews.map((id) => [id, id] as const)]}
-            onChange={(view) => change(withXrayView(step, view))}
-          />
-        )}
+        <SelectField label={t('maker.view')} value={choice} options={views} onChange={changeView} />
         <div onFocus={readCanvas} onPointerDown={readCanvas}>
           <SelectField
             label={t('maker.subjects')}
@@ -111,9 +105,9 @@ export function StepViewFields({ step, onChange }: Props) {
           />
         </div>
       </div>
-      {subjects.length > 0 && (
+      {others.length > 0 && (
         <div className={css.row}>
-          {subjects.map((key) => (
+          {others.map((key) => (
             <Button
               key={key}
               size="small"
@@ -133,6 +127,7 @@ export function StepViewFields({ step, onChange }: Props) {
           ))}
         </div>
       )}
+      {isDraftInScene(step) && forms.length > 0 && <StepFormFields {...{ step, forms }} onChange={change} />}
     </>
   );
 }

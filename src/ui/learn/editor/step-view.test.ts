@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { type LessonDraft, readDraft, writeDraft } from '../../../lessons/format/lesson-draft.ts';
 import { readLessonFile } from '../../../lessons/format/lesson-file.ts';
 import { withOptionalText, withStep } from './edit-draft.ts';
-import { draftViewOf, withSubjects, withView, withXrayView } from './step-view.ts';
+import { otherSubjectsOf, withForm, withFormKey, withOption } from './step-form.ts';
+import { draftViewOf, withSubjects, withView } from './step-view.ts';
 
 const PLAN = `minutes: 1
 goal: [{ object: pods/default/web }]
@@ -22,6 +23,7 @@ const TEXTS = 'why asked where where.after stored stop button stopped again agai
 const draft = readDraft('a', `${PLAN}--- en\n# Title\n\nSubtitle\n\n${TEXTS.join('\n')}`)
   .draft as LessonDraft;
 const step = draft.plan.steps[1] ?? {};
+const inside = { ...step, xray: { part: 'etcd-1', view: 'v2' } };
 
 function lessonOf(edited: LessonDraft) {
   const { lesson, problems } = readLessonFile('a', 'a.lesson', writeDraft(edited));
@@ -34,15 +36,14 @@ test.each([
   ['components', { view: 'cluster', depth: 'components', xray: null }],
   ['objects', { view: 'objects', xray: null }],
   ['architecture:logs', { view: 'architecture', layer: 'logs', xray: null }],
-  ['xray:kubelet/node-1', { view: 'cluster', xray: { part: 'kubelet/node-1', view: '' } }],
 ])('the view %s replaces the previous one in the lesson file', (choice, expected) => {
-  const edited = withView(withXrayView(withView(step, 'xray:etcd-1'), 'v2'), choice);
+  const edited = withView(inside, choice);
   expect(draftViewOf(edited).choice).toBe(choice);
   expect(lessonOf(withStep(draft, 1, edited)).steps[1]).toMatchObject(expected);
 });
 
-test('subjects, the view within a component and speaker notes are written to the lesson file', () => {
-  const edited = withSubjects(withXrayView(withView(step, 'xray:etcd-1'), 'v2'), ['etcd-1', 'etcd-1']);
+test('subjects and speaker notes are written to the lesson file, which keeps its inside view', () => {
+  const edited = withSubjects(inside, ['etcd-1', 'etcd-1']);
   const noted = withOptionalText(withStep(draft, 1, edited), 'en', 'asked.notes', 'Ask first.');
   const lesson = lessonOf(withOptionalText(noted, 'en', 'asked.name', 'Request'));
   expect(lesson.steps[1]).toMatchObject({ subjects: ['etcd-1'], xray: { part: 'etcd-1', view: 'v2' } });
@@ -50,4 +51,26 @@ test('subjects, the view within a component and speaker notes are written to the
   expect(
     lessonOf(withOptionalText(noted, 'en', 'asked.notes', '')).texts.en.said['asked.notes'],
   ).toBeUndefined();
+});
+
+test('a form keeps its options for another key, and loses them to another form', () => {
+  const chosen = withForm({ subjects: ['clients', 'hide:outcome', 'pods/default/web'] }, 'routing:ingress');
+  const marked = withOption(withOption(chosen, 'with:host=HOST', 'a.example'), 'with:host', true);
+  expect(withOption(marked, 'with:host=HOST', 'b.example')['subjects']).toEqual([
+    'routing:ingress',
+    'pods/default/web',
+    'with:host=b.example',
+    'with:host',
+  ]);
+  expect(withOption(withOption(marked, 'with:host=HOST', ''), 'with:host', false)).toEqual(chosen);
+  expect(withForm(marked)['subjects']).toEqual(['pods/default/web']);
+  expect(withFormKey({ subjects: ['raft:logs', 'hide:quorum'] }, 'raft', 'wal')['subjects']).toEqual([
+    'raft:wal',
+    'hide:quorum',
+  ]);
+});
+
+test('a misspelt option can be removed like any other subject', () => {
+  const subjects = ['raft:logs', 'hide:quorum', 'hide:state', 'etcd-1'];
+  expect(otherSubjectsOf({ subjects })).toEqual(['hide:state', 'etcd-1']);
 });

@@ -2,26 +2,24 @@
 import type { DraftStep } from '../../../lessons/format/lesson-draft.ts';
 
 export interface DraftView {
-  /** `cluster`, `components`, `objects`, `architecture:LAYER` or `xray:PART`; `custom` for `show` and `inside`. */
+  /** `cluster`, `components`, `objects` or `architecture:LAYER`; `custom` for `show`, `xray` and `inside`. */
   readonly choice: string;
-  /** The view within an X-ray, or empty. */
-  readonly xrayView: string;
   readonly subjects: readonly string[];
 }
 
-const xrayOf = (step: DraftStep) => Object(step['xray']) as Readonly<Record<string, string | undefined>>;
+/** Only such a step can have a form. */
+export const isDraftInScene = ({ view = 'cluster', xray, inside }: DraftStep): boolean =>
+  view === 'cluster' && xray === undefined && inside === undefined;
 
 function choiceOf(step: DraftStep): string {
   const { view = 'cluster', layer = 'control', depth } = step as Readonly<Record<string, string | undefined>>;
-  if ('xray' in step) return `xray:${xrayOf(step)['part']}`;
-  if ('show' in step || 'inside' in step) return 'custom';
+  if ('show' in step || 'xray' in step || 'inside' in step) return 'custom';
   if (view === 'architecture') return `architecture:${layer}`;
   return view === 'cluster' && depth === 'components' ? 'components' : view;
 }
 
 export const draftViewOf = (step: DraftStep): DraftView => ({
   choice: choiceOf(step),
-  xrayView: xrayOf(step)['view'] ?? '',
   subjects: [step['subjects'] ?? []].flat().map(String),
 });
 
@@ -37,15 +35,9 @@ export function withView(step: DraftStep, choice: string): DraftStep {
     ...rest
   } = step;
   const [kind, value] = choice.split(/:(.*)/);
-  if (kind === 'xray') return { ...rest, xray: { part: value } };
   if (kind === 'architecture') return { ...rest, view: kind, layer: value };
   if (kind === 'components') return { ...rest, depth: kind };
   return kind === 'objects' ? { ...rest, view: kind } : rest;
-}
-
-export function withXrayView(step: DraftStep, view: string): DraftStep {
-  const { view: _view, ...xray } = xrayOf(step);
-  return { ...step, xray: view === '' ? xray : { ...xray, view } };
 }
 
 export function withSubjects(step: DraftStep, subjects: readonly string[]): DraftStep {

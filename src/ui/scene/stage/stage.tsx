@@ -67,7 +67,8 @@ function nearScreen(
 function useHasButtons(isWanted: boolean): boolean {
   const hasToolbar = Boolean(useSlot('canvas-tools'));
   return useSessionState(
-    ({ lesson, replay }) => isWanted && !hasToolbar && lesson === null && replay === null,
+    ({ lesson, replay, overlay }) =>
+      isWanted && !hasToolbar && lesson === null && replay === null && overlay !== 'lesson-maker',
   );
 }
 

@@ -39,7 +39,11 @@ export function drawableForms(context: FormContext, keys: readonly string[]): re
   const selections = keys.map((key) => selectionOf({ ...context, cluster }, key, key));
   return FORMS.flatMap((form) => {
     const views = form.appliesTo.filter((key) => !key.includes('*') && !isPlaceholder(key));
-    return [...new Set([...views, ...selections.flatMap((one) => keyFor(form, one) || [])])]
+    const related = selections.flatMap((one) => keyFor(form, one) || []);
+    // A lesson may open a form earlier than the eye menu would, such as before a Pod's first lookup.
+    const takesKeys = !form.appliesTo.some(isPlaceholder);
+    const objects = keys.filter((key) => takesKeys && cluster.get(key) && appliesTo(form, key));
+    return [...new Set([...related, ...views, ...objects])]
       .filter((key) => drawingOf({ ...context, cluster }, showForm(form.name, key)))
       .map((key) => ({ name: form.name, key }));
   });
