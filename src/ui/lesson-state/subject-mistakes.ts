@@ -65,8 +65,10 @@ export function subjectMistakes(
   hasShorthands = true,
 ): readonly SubjectMistake[] {
   const { form, terms } = termsOf(subjects, hasShorthands);
+  // A shorthand such as `ingress` takes precedence over `entrance:stream`, and older lessons name both.
+  const isByShorthand = form !== termsOf(subjects, false).form;
   return terms.flatMap((term) => {
-    const mistake = mistakeIn(term, form);
+    const mistake = isByShorthand && term.text === 'entrance:stream' ? undefined : mistakeIn(term, form);
     return mistake ? { ...mistake, index: term.index } : [];
   });
 }
