@@ -61,8 +61,7 @@ test('the first Pod can be followed on a phone', async ({ page }) => {
     await page.evaluate(() => window.__orrery.set({ inside: 'pods/default/web' }));
     await sceneOf(page).getByRole('button', { name: 'Details' }).tap();
     await expect(sceneOf(page)).toHaveCount(0);
-    await goToStoryStep(page, 'decision.winner');
-    await expect(page.getByRole('columnheader', { name: 'Total' })).toBeInViewport({ ratio: 1 });
+    await expect(page.getByRole('row', { name: /chosen/ })).toBeInViewport();
     await expectReadable(page);
 
     await page.getByRole('button', { name: 'Scene', exact: true }).tap();

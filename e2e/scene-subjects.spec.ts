@@ -58,7 +58,7 @@ test('whatever a teacher’s step points at is drawn, highlighted and unclipped'
     await expectAccessible(page, 'the scene with subjects');
   });
 
-  await test.step('a lesson file shows the subjects of its inside views', async () => {
+  await test.step('the inside views of an older lesson file open forms', async () => {
     await page.setViewportSize({ width: 1366, height: 768 });
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.evaluate(() => {
@@ -73,6 +73,6 @@ test('whatever a teacher’s step points at is drawn, highlighted and unclipped'
       await expect(running).toHaveAttribute('data-step', name);
       await expect.poll(() => subjectProblems(page), name).toEqual([]);
     }
-    await expect(page.locator('[data-subject^="termination:pods/default/shop-"]').first()).toBeVisible();
+    await expect(page.locator('[data-subject^="termination:"]').first()).toBeVisible();
   });
 });

@@ -18,12 +18,10 @@ test('a scheduling decision is accessible as a scene, a table and a comparison',
     await expectAccessible(page, 'the scene');
   });
 
-  await test.step('guess a node in the table', async () => {
+  await test.step('open the table', async () => {
     await scene.getByRole('button', { name: 'Details' }).click();
     await expect(page.getByRole('region', { name: 'Which node for Pod web?' })).toBeVisible();
-    await goToStoryStep(page, 'decision.ask.what');
-    await page.getByRole('button', { name: 'I guess node-1' }).click();
-    await expect(page.getByRole('row', { name: /^node-1/ })).toContainText('your guess');
+    await expect(page.getByRole('row', { name: /chosen/ })).toBeVisible();
     await expectAccessible(page, 'the table of a decision');
     await page.getByRole('button', { name: 'Scene', exact: true }).click();
     await expect(scene).toBeVisible();

@@ -12,10 +12,11 @@ const CONTROLLERS = 'kube-controller-manager/cp-1';
 /** At a fractional position, the browser reports 0.9999998 for an element that is wholly visible. */
 const WHOLE = { ratio: 0.999 };
 
-const open = (page: Page, xray: string, xrayView: string, subjects: readonly string[] = []) =>
-  page.evaluate((change) => window.__orrery.set(change), { xray, xrayView, subjects });
+const open = (page: Page, xray: string, xrayView: string) =>
+  page.evaluate((change) => window.__orrery.set(change), { xray, xrayView });
 const subject = (page: Page, name: string, container = '') =>
   page.locator(`${container} [data-subject~="${name}"]`);
+const stage = (page: Page, number: number) => page.locator('[data-xray] ol > li').nth(number - 1);
 const run = (page: Page, line: string, inUs: number) =>
   performAndAdvance(page, { kind: 'kubectl', session: 't1', line }, inUs);
 
@@ -32,17 +33,17 @@ test('inside views fit at 1280×720, grow on a projector, and are accessible', a
     await expect(page.getByRole('heading', { name: 'kube-apiserver' })).toBeVisible();
   });
 
-  await test.step('in Present, the subjects of etcd and the scheduler are in view', async () => {
+  await test.step('in Present, the main parts of etcd and the scheduler are in view', async () => {
     await page.keyboard.press('p');
     await page.evaluate(() => window.__orrery.set({ xrayAbout: 'pods/default/web' }));
-    for (const [xray, view, names] of [
-      ['etcd-1', 'members', ['raft:quorum']],
-      ['etcd-1', 'request', ['raft:layers']],
-      ['etcd-1', 'details', ['leader', 'quorum', 'log:etcd-2']],
-      ['kube-scheduler/cp-1', 'decision', ['winner', 'score:NodeResourcesFit', 'why-not']],
+    for (const [xray, view, shown] of [
+      ['etcd-1', 'members', subject(page, 'raft:quorum')],
+      ['etcd-1', 'request', subject(page, 'raft:layers')],
+      ['etcd-1', 'details', page.getByRole('region', { name: 'Members' })],
+      ['kube-scheduler/cp-1', 'decision', page.getByRole('region', { name: 'Why not' })],
     ] as const) {
       await open(page, xray, view);
-      for (const name of names) await expect(subject(page, name).first()).toBeInViewport(WHOLE);
+      await expect(shown.first()).toBeInViewport(WHOLE);
     }
   });
 
@@ -50,9 +51,9 @@ test('inside views fit at 1280×720, grow on a projector, and are accessible', a
     await open(page, `kubelet/${await nodeOf(page, 'web')}`, 'details');
     await expect(page.getByRole('application', { name: 'Cluster' })).toBeVisible();
     const scale = () =>
-      page
-        .locator('[data-xray] [data-subject="sandbox"]')
-        .evaluate((element: HTMLElement) => element.getBoundingClientRect().width / element.offsetWidth);
+      stage(page, 3).evaluate(
+        (element: HTMLElement) => element.getBoundingClientRect().width / element.offsetWidth,
+      );
     await expect.poll(scale).toBeCloseTo(1, 1);
     await page.setViewportSize({ width: 1920, height: 1080 });
     await expect.poll(scale).toBeGreaterThan(1.4);
@@ -61,23 +62,12 @@ test('inside views fit at 1280×720, grow on a projector, and are accessible', a
     await page.evaluate(() => window.__orrery.set({ xray: null, xrayAbout: '' }));
   });
 
-  await test.step('the views of kube-apiserver and the controllers fit, and show a requested subject', async () => {
+  await test.step('the views of kube-apiserver and the controllers fit', async () => {
     await run(page, 'kubectl create deployment shop --image=nginx:1.27 --replicas=5', 12_000_000);
     await open(page, API_SERVER, 'gates');
     await expect(page.getByRole('region', { name: 'Request pipeline' })).toBeInViewport(WHOLE);
     await open(page, CONTROLLERS, 'details');
     await expect(subject(page, CONTROLLERS, '[data-form]')).toBeInViewport(WHOLE);
-    await expect(subject(page, 'compare', '[data-xray]')).toBeInViewport({ ratio: 1 });
-    for (const [xray, view, name, container] of [
-      [API_SERVER, '', 'authorization', '[data-card="stage"]'],
-      [API_SERVER, '', 'groups', '[data-xray]'],
-      [API_SERVER, 'request', 'authorization', '[data-xray]'],
-      [CONTROLLERS, '', 'work-queue', '[data-xray]'],
-      [CONTROLLERS, 'loop', 'desired', '[data-xray]'],
-    ] as const) {
-      await open(page, xray, view, [name]);
-      await expect(subject(page, name, container)).toBeInViewport();
-    }
   });
 
   await test.step('they are accessible', async () => {
@@ -86,14 +76,13 @@ test('inside views fit at 1280×720, grow on a projector, and are accessible', a
     await expectAccessible(page, 'a reconcile loop');
     await run(page, 'kubectl run Shop --image=nginx:1.27', 3_000_000);
     await open(page, API_SERVER, '');
-    await expect(subject(page, 'response')).toHaveText('422 Invalid');
+    await expect(subject(page, 'gate:response')).toHaveText('422 Invalid');
     await expectAccessible(page, 'the request pipeline');
     await page.getByRole('radio', { name: 'Details' }).click();
-    await expect(subject(page, 'validation', '[data-xray]')).toBeVisible();
+    await expect(stage(page, 4)).toBeVisible();
     await expectAccessible(page, 'the details of a request');
     await page.getByRole('radio', { name: 'Watches' }).click();
-    await page.getByRole('radio', { name: 'All watchers' }).click();
-    await expect(page.getByRole('row', { name: /scheduler/ }).first()).toBeVisible();
+    await expect(page.locator('[data-subject^="watches:"]')).toBeVisible();
     await expectAccessible(page, 'the watchers');
   });
 });

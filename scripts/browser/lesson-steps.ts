@@ -8,7 +8,6 @@ const STEP_TIMEOUT_IN_MS = 120_000;
 /** A view may still be loading or laying itself out. */
 const VIEW_ATTEMPTS = 12;
 const ATTEMPT_INTERVAL_IN_MS = 250;
-const DECISION_PRESSES_MAX = 60;
 
 function waitForStep(page: Page, { text }: LessonStep): Promise<unknown> {
   return page.waitForFunction(
@@ -36,19 +35,6 @@ async function goOn(page: Page, from: LessonStep): Promise<void> {
   if (from.kind === 'try') await page.keyboard.press('PageDown');
 }
 
-/** A scheduling decision takes one key press for each check before the lesson continues. */
-async function passDecision(page: Page, from: LessonStep): Promise<void> {
-  for (let press = 0; press < DECISION_PRESSES_MAX; press += 1) {
-    await page.waitForFunction(
-      () => !window.__orrery.state.playing && !window.__orrery.state.searching,
-      undefined,
-      { timeout: STEP_TIMEOUT_IN_MS, polling: 50 },
-    );
-    if ((await page.locator('[data-step]').getAttribute('data-step')) !== from.text) return;
-    await goOn(page, from);
-  }
-}
-
 async function settledSubjectProblems(page: Page): Promise<readonly string[]> {
   await page.waitForFunction(
     () => document.querySelector('[class*="_loading_"], [data-xray] [aria-busy="true"]') === null,
@@ -74,7 +60,6 @@ export async function playLessonSteps(
   for (const [i, step] of steps.entries()) {
     const before = steps[i - 1];
     if (before !== undefined) await goOn(page, before);
-    if (before?.inside) await passDecision(page, before);
     await waitForStep(page, step).catch((cause: unknown) => {
       throw new Error(`The lesson did not reach the step "${step.text}".`, { cause });
     });

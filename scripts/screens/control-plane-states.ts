@@ -18,7 +18,7 @@ const after =
         12_000_000,
       );
     await page.evaluate((state) => window.__orrery.set(state), { xray, xrayView });
-    await page.locator('[data-xray] [data-subject]:visible').first().waitFor();
+    await page.locator('[data-xray]').waitFor();
   };
 
 export const CONTROL_PLANE_STATES: Readonly<Record<string, (page: Page) => Promise<void>>> = {

@@ -19,7 +19,11 @@ const at =
       const xray = parts.find(({ kind }) => kind === part)?.id ?? part;
       session.set({ xray, xrayView: view, xrayAbout: about });
     }, shown);
-    await page.locator(`[data-subject~="${subject}"], [data-subject^="${subject}:"]`).first().waitFor();
+    const selector = `[data-subject~="${subject}"], [data-subject^="${subject}:"]`;
+    await page
+      .locator(subject === '' ? '[data-xray] table' : selector)
+      .first()
+      .waitFor();
   };
 
 export const OBSERVABILITY_STATES: Readonly<Record<string, (page: Page) => Promise<void>>> = {
@@ -32,7 +36,6 @@ export const OBSERVABILITY_STATES: Readonly<Record<string, (page: Page) => Promi
   'prometheus-monitors': at('monitor-without-targets@7', 'targets', { part: 'prometheus', view: 'monitors' }),
   'logs-line': at('where-logs-live@8', 'log', { part: 'logstash', view: 'line' }),
   'logs-search': at('where-logs-live@8', 'hits', { part: 'logstash', view: 'search', about: 'sold' }),
-  'logs-shards': at('where-logs-live@10', 'shards', { part: 'elasticsearch' }),
+  'logs-shards': at('where-logs-live@10', '', { part: 'elasticsearch' }),
   'case-study-outage': at('who-wakes-you@6', 'alert', { part: 'outage' }),
-  'case-study-lost-requests': at('rolling-update-loses-requests@9', 'requests', { part: 'lost-requests' }),
 };

@@ -98,7 +98,7 @@ const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
   'decision-table': async (page) => {
     await firstPodAt(page, 'scene.schedule.score', { inside: 'pods/default/web' });
     await page.getByRole('button', { name: 'Details' }).click();
-    await goToStoryStep(page, 'decision.winner');
+    await page.getByRole('table').waitFor();
   },
   'first-pod-components': (page) => firstPodAt(page, 'captions.bind', { depth: 2 }),
   'caption-root-cause': (page) => failToPull(page, {}),

@@ -14,9 +14,6 @@ export const XRay = lazyView(async () => ({ default: (await import('../ui/xray/x
 export const OutageView = lazyView(async () => ({
   default: (await import('../ui/learn/case-studies/outage/outage.tsx')).OutageView,
 }));
-export const TerminationView = lazyView(async () => ({
-  default: (await import('../ui/xray/termination-view.tsx')).TerminationView,
-}));
 
 export const Composer = lazyView(async () => ({
   default: (await import('../ui/scene/hands-on/submit/composer.tsx')).Composer,

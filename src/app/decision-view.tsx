@@ -1,10 +1,10 @@
-/** A Pod's scheduling decision: the scene, or the table of every check. */
+/** A Pod's scheduling decision: the scene, or its table. */
 import { lazy, type ReactNode, useEffect, useState } from 'react';
 import { useSession, useSessionState } from '../ui/session/hooks.ts';
 import { podSceneComponent } from './load-pod-scene.ts';
 
-const DecisionStory = lazy(async () => ({
-  default: (await import('../ui/xray/scheduler/decision-story.tsx')).DecisionStory,
+const DecisionDetails = lazy(async () => ({
+  default: (await import('../ui/xray/scheduler/decision-details.tsx')).DecisionDetails,
 }));
 
 interface DecisionViewProps {
@@ -22,11 +22,11 @@ export function DecisionView({ pod, loading, earlyGuess = '' }: DecisionViewProp
   const session = useSession();
   useEffect(() => session.onView((command) => command === 'leave' && setShowsDetails(false)), [session]);
 
-  // Lessons have steps of their own, which follow the table.
+  // The scene's steps would replace those of a lesson.
   const hasOwnSteps = useSessionState((state) => state.lesson !== null && state.replay === null);
-  if (hasOwnSteps) return <DecisionStory pod={pod} />;
+  if (hasOwnSteps) return <DecisionDetails pod={pod} />;
   return showsDetails ? (
-    <DecisionStory pod={pod} onScene={() => setShowsDetails(false)} />
+    <DecisionDetails pod={pod} onScene={() => setShowsDetails(false)} />
   ) : (
     <PodScene
       key={pod}

@@ -10,7 +10,7 @@ import css from './stage.module.css';
 /** On a narrower canvas, the view needs all the room. A lesson's view must also fit without scrolling. */
 const WIDTH_MIN_IN_PX = { opened: 800, directed: 1240 } as const;
 /** These are about no single component. */
-const WHOLE_CANVAS = new Set(['runtimes', 'outage', 'lost-requests']);
+const WHOLE_CANVAS = new Set(['runtimes', 'outage']);
 
 /**
  * `directed`: a lesson step has opened the view, and its camera keeps the component beside it.

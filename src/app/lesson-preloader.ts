@@ -3,20 +3,14 @@ import { useEffect } from 'react';
 import type { LessonStep } from '../lessons/format/lesson.ts';
 import { preloadView } from '../ui/kit/lazy-view.ts';
 import { useCurrentLesson } from '../ui/lesson-state/current-lesson.ts';
-import {
-  ArchitectureView,
-  Exhibits,
-  ObjectsView,
-  OutageView,
-  TerminationView,
-  XRay,
-} from './canvas-views.ts';
+import { detailsOf } from '../ui/lesson-state/old-views/convert.ts';
+import { ArchitectureView, Exhibits, ObjectsView, OutageView, XRay } from './canvas-views.ts';
 
-async function viewsOf({ view, xray }: LessonStep): Promise<readonly object[]> {
+async function viewsOf(step: LessonStep): Promise<readonly object[]> {
+  const [{ view }, xray] = [step, detailsOf(step)];
   if (xray === null)
     return view === 'cluster' ? [Exhibits] : [view === 'objects' ? ObjectsView : ArchitectureView];
   if (xray.part === 'outage') return [OutageView];
-  if (xray.part === 'lost-requests') return [TerminationView];
   const { xrayViewOf } = await import('../ui/xray/views.ts');
   const kind = xray.part.replace(/\/.*|-\d+$/, '');
   return [XRay, xrayViewOf(kind === 'kernel' ? 'node-kernel' : kind)];

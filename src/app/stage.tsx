@@ -22,7 +22,6 @@ import {
   Exhibits,
   ObjectsView,
   OutageView,
-  TerminationView,
   XRay,
 } from './canvas-views.ts';
 import { SceneAndInside } from './inside-panel.tsx';
@@ -159,15 +158,7 @@ function CurrentView() {
 
 function InsideView({ part }: { readonly part: string }) {
   return (
-    <Suspense fallback={<Loading />}>
-      {part === 'outage' ? (
-        <OutageView />
-      ) : part === 'lost-requests' ? (
-        <TerminationView />
-      ) : (
-        <XRay part={part} />
-      )}
-    </Suspense>
+    <Suspense fallback={<Loading />}>{part === 'outage' ? <OutageView /> : <XRay part={part} />}</Suspense>
   );
 }
 

@@ -66,8 +66,6 @@ test('a log line is still found after its Pod and its file are deleted', async (
   await expect(logLine).toContainText(/order sold.*kubernetes\.pod\.name/);
   await runAndAdvance(page, 'kubectl delete pod shop --grace-period=1', 70_000_000);
   await expect(logLine).toContainText(/deleted.*found/);
-  await page.getByRole('radio', { name: 'Details' }).click();
-  await expect(page.getByRole('row', { name: /^Log file/ })).toContainText('deleted with its container');
   await page.getByRole('radio', { name: 'Search' }).click();
   await page.locator('[data-subject~="query"]').getByRole('textbox').fill('sold');
   await page.keyboard.press('Enter');

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { findBrokenReference } from '../../src/ui/lecture/playlist/references.ts';
+import { openComponent } from '../../src/ui/lecture/playlist/show-item.ts';
 import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { changeWorld } from './support/controls.ts';
@@ -7,7 +9,7 @@ import { buttonOf, insideViewOf, inspectorOf } from './support/regions.ts';
 import { goToEvent, nowUs, performAndAdvance, runAndAdvance } from './support/time.ts';
 
 const pictureOf = (page: TestPage, form: string) => page.locator(`[data-subject^="${form}:"]`);
-const subjectOf = (page: TestPage, name: string) => page.locator(`[data-xray] [data-subject~="${name}"]`);
+const stageOf = (page: TestPage, number: number) => page.locator('[data-xray] ol > li').nth(number - 1);
 const chooseView = (page: TestPage, name: string) => page.getByRole('radio', { name }).click();
 
 test('a double click opens the scheduler, and Whole cluster closes it', async () => {
@@ -34,9 +36,6 @@ test('the scene beside an inside view shows messages, and leads to other compone
 
   await card(/^etcd/).click();
   await expect(inside).toContainText('Quorum: 3 of 3 members are connected');
-  await expect(inside.getByRole('region', { name: 'Keys and revisions' })).toContainText(
-    'kube-apiserver watches',
-  );
 
   await card(/^node-3/).click();
   await expect(inside.getByRole('heading', { name: 'kubelet' })).toBeVisible();
@@ -53,25 +52,23 @@ test('kube-apiserver shows where a request stopped, an earlier request, and the 
   await runAndAdvance(page, RUN_WEB, 3_000_000);
   await runAndAdvance(page, 'kubectl run Shop --image=nginx:1.27', 3_000_000);
   page.session.set({ xray: 'kube-apiserver/cp-1' });
-  await expect(page.locator('[data-subject~="response"]')).toHaveText('422 Invalid');
+  await expect(page.locator('[data-subject~="gate:response"]')).toHaveText('422 Invalid');
   await expect(page.getByRole('region', { name: 'Request pipeline' })).toContainText('Invalid value: "Shop"');
 
   await chooseView(page, 'Details');
-  await expect(subjectOf(page, 'validation')).toContainText('422 Invalid');
-  await expect(subjectOf(page, 'storage')).toContainText('Not reached');
+  await expect(stageOf(page, 4)).toContainText('422 Invalid');
+  await expect(stageOf(page, 5)).toContainText('Not reached');
 
   const requests = page.getByRole('combobox', { name: 'Request to show' });
   await requests.selectOption(await requests.getByRole('option').nth(2).inputValue());
-  await expect(subjectOf(page, 'mutating-admission')).toContainText('serviceAccountName: default');
-  await expect(subjectOf(page, 'watch')).toContainText('scheduler');
+  await expect(stageOf(page, 3)).toContainText('serviceAccountName: default');
+  await expect(stageOf(page, 6)).toContainText('scheduler');
 
   await chooseView(page, 'Watches');
   await expect(pictureOf(page, 'watches')).toContainText('watch cache');
-  await chooseView(page, 'All watchers');
-  await expect(page.getByRole('row', { name: /scheduler/ })).toContainText('ADDED');
 });
 
-test('the controller manager shows what each controller compared and wrote', async () => {
+test('the controller manager shows the object that each controller reconciled', async () => {
   const page = await openPage();
   await runAndAdvance(page, 'kubectl create deployment shop --image=nginx:1.27 --replicas=3', 3_000_000);
   page.session.set({ xray: 'kube-controller-manager/cp-1' });
@@ -79,23 +76,29 @@ test('the controller manager shows what each controller compared and wrote', asy
   await page.getByRole('combobox', { name: 'Controller to show' }).selectOption('Deployment');
   await expect(pictureOf(page, 'owners')).toContainText('nginx:1.27');
   await chooseView(page, 'Details');
-  await expect(subjectOf(page, 'write')).toContainText('POST');
+  await expect(insideViewOf(page)).toContainText('replicaset');
 });
 
-test('an old view name, or a subject that the picture lacks, opens Details', async () => {
+test('a playlist that names a deleted view opens the form that replaces it', async () => {
   const page = await openPage();
   await runAndAdvance(page, 'kubectl create deployment shop --image=nginx:1.27', 3_000_000);
-  for (const [xray, xrayView, subject, view] of [
-    ['kube-apiserver/cp-1', '', 'authorization', 'Request'],
-    ['kube-apiserver/cp-1', '', 'groups', 'Details'],
-    ['kube-apiserver/cp-1', 'request', 'authorization', 'Details'],
-    ['kube-controller-manager/cp-1', '', 'work-queue', 'Details'],
-    ['kube-controller-manager/cp-1', 'loop', 'desired', 'Details'],
+  for (const [component, view, form] of [
+    ['kube-apiserver', 'watchers', 'watches'],
+    ['kube-controller-manager', 'loop', 'selector'],
+    ['etcd-1', 'keys', 'raft'],
   ] as const) {
-    await page.input(() => page.session.set({ xray, xrayView, subjects: [subject] }));
-    await expect(page.getByRole('radio', { name: view })).toBeChecked();
-    const container = page.locator(view === 'Request' ? '[data-card="stage"]' : '[data-xray]');
-    await expect(container.locator(`[data-subject~="${subject}"]`)).toBeVisible();
+    const item = {
+      kind: 'component',
+      component,
+      view,
+      world: '',
+      caption: '',
+      minutes: 1,
+      notes: '',
+    } as const;
+    expect(await findBrokenReference(item)).toBeNull();
+    await page.input(() => openComponent(page.session, item));
+    await expect(pictureOf(page, form).first()).toBeVisible();
   }
 });
 
@@ -108,7 +111,7 @@ test('the kubelet follows a Pod, and shows its IP address', async () => {
   await expect(page.getByRole('combobox', { name: 'Pod' })).toHaveValue('pods/default/web');
   await expect(pictureOf(page, 'processes')).toContainText(ip);
   await chooseView(page, 'Details');
-  await expect(page.locator('[data-xray] [data-subject="sandbox"]')).toContainText(ip);
+  await expect(stageOf(page, 3)).toContainText(ip);
 });
 
 test('Look inside on a CoreDNS Pod shows the latest lookup', async () => {
@@ -142,8 +145,6 @@ test('the dashboard’s Scale button shows its API request and the kubectl equiv
   await dashboard.getByRole('button', { name: 'Scale shop' }).click();
   await dashboard.getByRole('spinbutton').fill('5');
   await dashboard.getByRole('button', { name: 'Scale', exact: true }).click();
-  await expect(subjectOf(page, 'request')).toContainText(
-    'PATCH /apis/apps/v1/namespaces/default/deployments/shop/scale',
-  );
-  await expect(subjectOf(page, 'kubectl-equivalent')).toContainText('--replicas=5');
+  await expect(dashboard).toContainText('PATCH /apis/apps/v1/namespaces/default/deployments/shop/scale');
+  await expect(dashboard).toContainText('--replicas=5');
 });

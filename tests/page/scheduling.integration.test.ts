@@ -4,9 +4,7 @@ import { openPage } from './driver/test-browser.ts';
 import type { TestPage } from './driver/test-page.ts';
 import { changeWorld } from './support/controls.ts';
 import { buttonOf, insideViewOf } from './support/regions.ts';
-import { actionCount, goToInstant, goToStoryStep, nowUs, runAndAdvance } from './support/time.ts';
-
-const STEPS_MAX = 60;
+import { actionCount, goToInstant, goToStoryStep, runAndAdvance } from './support/time.ts';
 
 const apply = (page: TestPage, manifest: object, inUs: number) =>
   runAndAdvance(page, 'kubectl apply -f object.json', inUs, { 'object.json': JSON.stringify(manifest) });
@@ -20,31 +18,14 @@ const podRequesting = (requests: object) => ({
 
 const decisionOf = (page: TestPage) => page.getByRole('region', { name: 'Which node for Pod web?' });
 
-const currentStep = ({ session: { storySteps, playhead } }: TestPage): string =>
-  storySteps.find(({ standUs }) => standUs === playhead.us)?.what.code ?? '';
-
-/** Schedules a Pod, and opens the table of that decision at its first step. */
+/** Schedules a Pod, and opens the table of that decision. */
 async function openDecision(cpu: string): Promise<TestPage> {
   const page = await openPage();
   await apply(page, podRequesting({ cpu }), 1_000_000);
   page.session.set({ inside: FIRST_POD_KEY });
   await page.getByRole('button', { name: 'Details' }).click();
   await expect(decisionOf(page)).toBeVisible();
-  await goToStoryStep(page, 'decision.ask.what');
   return page;
-}
-
-/** Presses a key until a step is shown, and returns the steps on the way. */
-async function pressUntil(page: TestPage, key: string, last: string): Promise<readonly string[]> {
-  const steps = [currentStep(page)];
-  while (steps.at(-1) !== last && steps.length < STEPS_MAX) {
-    const fromUs = nowUs(page);
-    await page.keyboard.press(key);
-    await page.eventually(() => nowUs(page)).not.toBe(fromUs);
-    steps.push(currentStep(page));
-  }
-  expect(steps.at(-1)).toBe(last);
-  return steps;
 }
 
 test('the scene checks a guess, and What if asks the scheduler again', async () => {
@@ -84,45 +65,16 @@ test('the scene checks a guess, and What if asks the scheduler again', async () 
   await expect(scene).toHaveAttribute('data-motion', 'enqueue');
 });
 
-test('the table steps to the binding and back, and repeats the decision with a full node', async () => {
+test('the table has the whole decision, and the player keeps the scene’s steps', async () => {
   const page = await openDecision('2');
-  const decision = decisionOf(page);
-  const row = (node: string) => decision.getByRole('row', { name: new RegExp(`^${node}`) });
-  await decision.getByRole('button', { name: 'I guess node-2' }).click();
-  await expect(row('node-2')).toContainText('your guess');
-
-  const forward = await pressUntil(page, 'PageDown', 'decision.bound.what');
-  expect(forward.length).toBeGreaterThan(25);
-  await expect(decision.getByRole('row', { name: /chosen/ })).toHaveCount(1);
-  await expect(decision.getByRole('status')).toContainText(/Your guess was right|picked at random/);
-  expect(await pressUntil(page, 'PageUp', 'decision.ask.what')).toEqual([...forward].reverse());
-  await expect(decision.getByText('chosen')).toHaveCount(0);
-
-  await decision.getByRole('button', { name: 'The command and its API calls' }).click();
-  await expect(page.getByRole('dialog', { name: 'The command and its API calls' })).toContainText(
-    /What if node-1 were full\?\$ kubectl apply -f fill-node-1\.yaml.*kubectl taint nodes node-3/,
-  );
-  await page.keyboard.press('Escape');
-  await decision.getByRole('button', { name: 'What if node-1 were full?' }).click();
-  await expect(decision.getByRole('button', { name: 'node-1 is full' })).toHaveAttribute(
-    'aria-current',
-    'true',
-  );
-  await page.eventually(() => currentStep(page)).toBe('decision.ask.what');
-  await pressUntil(page, 'PageDown', 'decision.out.NodeResourcesFit.cpu');
-  await expect(row('node-1')).toContainText('0 free, needs 2');
-  await decision.getByRole('button', { name: 'First decision' }).click();
-  await expect(row('node-1')).toContainText('3.9 free, needs 2');
+  await expect(decisionOf(page).getByRole('row', { name: /chosen/ })).toHaveCount(1);
+  expect(page.session.storySteps.map(({ what }) => what.code)).toContain('scene.schedule.score');
 });
 
-test('an unschedulable Pod has no scores, and shows its Event and what it waits for', async () => {
-  const page = await openDecision('5');
-  const steps = await pressUntil(page, 'PageDown', 'decision.waits.what');
-  expect(steps.filter((step) => step.startsWith('decision.score'))).toEqual([]);
-  await expect(decisionOf(page)).toContainText(
-    'FailedScheduling 0/3 nodes are available: 3 Insufficient cpu.',
-  );
-  await expect(decisionOf(page)).toContainText('Waits for: Pod deleted, node added or changed.');
+test('an unschedulable Pod has no scores, and each node has its reason', async () => {
+  const decision = decisionOf(await openDecision('5'));
+  await expect(decision.getByRole('cell', { name: 'Insufficient cpu' })).toHaveCount(3);
+  await expect(decision.getByRole('row', { name: /chosen/ })).toHaveCount(0);
 });
 
 test('the scheduler explains why each node was rejected, and what would have to change', async () => {

@@ -214,8 +214,8 @@ export const XRAY_VIEWS_BY_KIND: ReadonlyMap<string, readonly string[]> = new Ma
   ['kube-scheduler', ['queues', 'decision', 'placement']],
   ['kernel', ['rules', 'sync', 'cost']],
   ['runtimes', ['chains', 'bundle', 'details']],
-  ['kube-apiserver', ['gates', 'watches', 'watchers', 'details', 'request']],
-  ['kube-controller-manager', ['compare', 'details', 'loop']],
+  ['kube-apiserver', ['gates', 'watches', 'details']],
+  ['kube-controller-manager', ['compare', 'details']],
   ['kubelet', ['timeline', 'probes', 'volumes', 'network', 'memory', 'details']],
   ['coredns', ['lookup', 'details']],
   ['ingress', ['routing', 'layers', 'details']],
@@ -228,7 +228,16 @@ export const XRAY_VIEWS_BY_KIND: ReadonlyMap<string, readonly string[]> = new Ma
   ['elasticsearch', LOG_VIEWS],
 ]);
 
-export const XRAY_VIEWS: readonly string[] = [...new Set([...XRAY_VIEWS_BY_KIND.values()].flat())];
+/** Views that older lessons and playlists name, and what replaces them. */
+export const FORMER_XRAY_VIEWS = [
+  { kind: 'kube-apiserver', was: 'watchers', now: 'watches' },
+  { kind: 'kube-apiserver', was: 'request', now: 'details' },
+  { kind: 'kube-controller-manager', was: 'loop', now: 'compare' },
+] as const;
+
+export const XRAY_VIEWS: readonly string[] = [
+  ...new Set([...[...XRAY_VIEWS_BY_KIND.values()].flat(), ...FORMER_XRAY_VIEWS.map(({ was }) => was)]),
+];
 
 export interface XrayView {
   /** A part's ID or kind, or the key of the Pod that it runs in. */
@@ -254,9 +263,9 @@ export interface LessonStep {
   /** What lights up beside what the event itself concerns. */
   readonly lights: readonly string[];
   readonly chapter: StepChapter;
-  /** Key of the Pod whose scheduling decision is told from inside during this step, or empty. */
+  /** In older files: the key of the Pod whose scheduling decision it shows, or empty. */
   readonly inside: string;
-  /** The part that is shown from inside during this step, and what of it; null = the map. */
+  /** The inside view that it names. Most of them open a form instead (`ui/lesson-state/old-views`). */
   readonly xray: XrayView | null;
   /** What the canvas shows during this step. */
   readonly view: (typeof CANVAS_VIEWS)[number];

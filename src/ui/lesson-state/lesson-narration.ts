@@ -8,6 +8,7 @@ import type { StoryStep } from '../narration/story-step.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import type { LessonMoment } from '../../lessons/format/lesson-moment.ts';
 import { type LearnerCommand, learnerCommandsOf, postponeSteps } from './learner-commands.ts';
+import { detailsOf } from './old-views/convert.ts';
 import { stepMotionOf } from './step-motion.ts';
 import { isInScene, type DirectionReader, directionReader } from './step-subjects.ts';
 
@@ -39,7 +40,7 @@ function storyStepOf(lesson: Lesson, moment: LessonMoment): StoryStep {
     event,
     lights,
     chapter: step.chapter,
-    isInside: step.xray !== null,
+    isInside: detailsOf(step) !== null,
     hasEvidence: step.show.length > 0,
     asksForCard: typeof step.ask?.places === 'string',
     position: { step: lesson.steps.indexOf(step) + 1, of: lesson.steps.length },
@@ -64,9 +65,7 @@ function storyStepsOf(
     if (before === undefined) return { ...step, motionInSeconds: 0 };
     const answers = commands.flatMap(({ answeredAtUs: us }) => (us !== null && us < moment.atUs ? [us] : []));
     const isCut = !isInScene(before.step) && !isInScene(moment.step);
-    // A scheduling decision fills the time until the next step with steps of its own.
-    const decidedUs = before.step.inside === '' ? 0 : moment.atUs - 1;
-    const heldUs = Math.max(before.standUs, decidedUs, ...answers);
+    const heldUs = Math.max(before.standUs, ...answers);
     return {
       ...step,
       ...stepMotionOf(trace, moment, { heldUs, isCut, direction: step, isFederation }),

@@ -2,7 +2,7 @@
 import { objectsMatching } from '../../lessons/format/condition.ts';
 import type { LessonMoment } from '../../lessons/format/lesson-moment.ts';
 import { matchesWildcard } from '../../lessons/format/pattern.ts';
-import { XRAY_VIEWS, XRAY_VIEWS_BY_KIND } from '../../lessons/format/lesson.ts';
+import { FORMER_XRAY_VIEWS, XRAY_VIEWS, XRAY_VIEWS_BY_KIND } from '../../lessons/format/lesson.ts';
 import { kindOfPart } from '../../lessons/format/measure.ts';
 import { clusterOf } from '../../protocol/cluster-id.ts';
 import type { RosterEntry } from '../../protocol/update.ts';
@@ -69,6 +69,10 @@ export function findPart(
 /** The views of the part with this ID or kind. For a Pod's key, which could hold any part, it is all of them. */
 export const xrayViewsOf = (name: string): readonly string[] =>
   name.startsWith('pods/') ? XRAY_VIEWS : (XRAY_VIEWS_BY_KIND.get(kindOfPart(name)) ?? []);
+
+/** Today's name for a view of the part with this ID or kind. */
+export const currentXrayView = (name: string, view: string): string =>
+  FORMER_XRAY_VIEWS.find(({ kind, was }) => kind === kindOfPart(name) && was === view)?.now ?? view;
 
 /** What a file should call a part. The ID of an add-on contains a generated Pod name, so its kind is used. */
 export const portableName = ({ id, kind }: RosterEntry): string => (id.startsWith('process/') ? kind : id);

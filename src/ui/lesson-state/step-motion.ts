@@ -6,6 +6,7 @@ import type { Direction } from '../narration/direction.ts';
 import type { Keyframe, StoryStep } from '../narration/story-step.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { isHandshake, isTraffic } from '../trace/traffic/traffic-log.ts';
+import { detailsOf } from './old-views/convert.ts';
 
 const HOPS_MAX = 4;
 const CHANGES_MAX = 8;
@@ -77,14 +78,8 @@ const isAboutRequests = ({ step }: LessonMoment, direction: Direction): boolean 
       direction.playsEvent,
   );
 
-const MOVING_VIEWS = ['pipeline', 'monitors', 'line', 'gates', 'compare', 'members', 'request'];
-const PARTS_WITH_MOVING_DEFAULT =
-  /etcd|prometheus|alertmanager|logstash|log-agent|filebeat|kube-apiserver|kube-controller-manager|js-controller/;
-
-/** These inside views are pictures that move with the step's progress. */
-export const opensMovingView = ({ step: { xray } }: LessonMoment): boolean =>
-  xray !== null &&
-  (xray.view === '' ? PARTS_WITH_MOVING_DEFAULT.test(xray.part) : MOVING_VIEWS.includes(xray.view));
+/** The view of the user's controller moves with the step's progress. */
+export const playsController = ({ step }: LessonMoment): boolean => detailsOf(step)?.part === 'js-controller';
 
 export type StepMotion = Required<Pick<StoryStep, 'atUs' | 'keyframes' | 'hops' | 'motionInSeconds'>>;
 
@@ -105,7 +100,7 @@ export function stepMotionOf(
 ): StepMotion {
   const [atUs, endUs] = [heldUs + MARGIN_IN_US, moment.standUs - MARGIN_IN_US];
   // These draw their requests or their waits themselves, so time runs evenly and slowly.
-  if (opensMovingView(moment) || (!isCut && isAboutRequests(moment, direction))) {
+  if (playsController(moment) || (!isCut && isAboutRequests(moment, direction))) {
     const keyframes = [[atUs, 0] as const, [moment.standUs, 1] as const];
     return { atUs, keyframes, hops: [], motionInSeconds: SECONDS.max };
   }

@@ -7,11 +7,11 @@ import type { Direction } from '../narration/direction.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { exhibitSourcesOf } from './exhibit-sources.ts';
 import { defaultSubjectsOf } from './form-defaults.ts';
+import { convertedDirectionOf, detailsOf } from './old-views/convert.ts';
 import { parseSubjects } from './parse-subjects.ts';
 
 /** The step's picture is the cluster scene, possibly with evidence beside it. */
-export const isInScene = ({ view, xray, inside }: LessonStep): boolean =>
-  view === 'cluster' && xray === null && inside === '';
+export const isInScene = (step: LessonStep): boolean => step.view === 'cluster' && detailsOf(step) === null;
 
 /** A question that is answered by clicking a card needs the whole cluster. */
 export const hasShorthands = (step: LessonStep): boolean =>
@@ -43,7 +43,7 @@ function expand(trace: TraceWindow, us: number, subject: string): readonly strin
 function placesOfXray(trace: TraceWindow, us: number, { part, about }: XrayView): readonly string[] {
   const addons = trace.dynamicComponents.presentAt(us).filter(({ kind }) => kind === part);
   if (addons[0]) return [`pods/${addons[0].id.split('/').slice(2, 4).join('/')}`];
-  return part === 'kubelet' || part === 'runtimes' || part === 'lost-requests' ? [about] : [part];
+  return part === 'kubelet' || part === 'runtimes' ? [about] : [part];
 }
 
 /** Beside the evidence there is room for one part of the cluster: the nodes, or else the control plane. */
@@ -58,9 +58,10 @@ function nearestOf(sources: readonly string[]): readonly string[] {
 
 function unresolvedDirectionOf(trace: TraceWindow, moment: LessonMoment): Direction {
   const { step, names, standUs: us } = moment;
-  const { xray, inside, subjects, show } = step;
+  const { subjects, show } = step;
   const fill = (text: string) => interpolateVariables(text, names);
-  if (inside !== '') return { subjects: ['kube-scheduler'] };
+  const [converted, xray] = [convertedDirectionOf(trace, moment), detailsOf(step)];
+  if (converted) return converted;
   // The camera goes to the component before it opens.
   if (xray !== null) return { subjects: placesOfXray(trace, us, xray).map(fill) };
   if (subjects.length > 0) return directionOf(moment);

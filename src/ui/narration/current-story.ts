@@ -1,7 +1,6 @@
-/** The story steps that the page shows: from the automatic narrator or a lesson, plus an open scheduling decision. */
+/** The story steps that the page shows: from the automatic narrator or a lesson, or those of the open scene. */
 import { type Locale, translatorFor } from '../kit/i18n.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
-import { decisionStorySteps, withDecision } from './decision-story-steps.ts';
 import type { Depth } from './depth.ts';
 import { readingSeconds, type StorySource, type StoryStep } from './story-step.ts';
 import { storyOf } from './story.ts';
@@ -9,8 +8,6 @@ import { storyOf } from './story.ts';
 export interface StorySettings {
   readonly depth: Depth;
   readonly locale: Locale;
-  /** Key of the Pod whose scheduling decision is shown step by step, or null. */
-  readonly inside: string | null;
   /** A replay's steps take precedence over all others. */
   readonly replay: { readonly story: StorySource } | null;
 }
@@ -49,16 +46,13 @@ export class CurrentStory {
 
   /** Returns the same array until the trace, the source or the settings change. */
   steps(settings: StorySettings): readonly StoryStep[] {
-    const { depth, inside, replay } = settings;
+    const { depth, replay } = settings;
     const trace = this.#trace;
     if (replay !== null) return replay.story.storySteps(trace);
     const source = this.activeSource(settings);
-    const key = `${trace.version} ${depth} ${inside ?? ''}`;
+    const key = `${trace.version} ${depth}`;
     if (this.#cacheKey !== key || this.#cachedSource !== source) {
-      const steps = source?.storySteps(trace) ?? storyOf(trace, depth);
-      // The steps of the scene already include the decision.
-      const decision = inside === null || this.#scene !== null ? [] : decisionStorySteps(trace, inside);
-      this.#steps = withDecision(steps, decision);
+      this.#steps = source?.storySteps(trace) ?? storyOf(trace, depth);
       this.#cachedSource = source;
       this.#cacheKey = key;
     }

@@ -10,7 +10,9 @@ export interface FormChoice {
   /** By name, such as `with:host`. An option may be repeated. */
   readonly settings: Readonly<Record<string, readonly string[]>>;
   /** The ID of the request, call or log line that it shows instead of its usual one. */
-  readonly following?: string;
+  readonly following?: string | undefined;
+  /** The shapes to outline, as patterns of their IDs. Each mark uses the first of its patterns that matches. */
+  readonly marks?: readonly (readonly string[])[];
 }
 
 /** What a question supposes about a subject, such as `stopped`. The change may be empty. */

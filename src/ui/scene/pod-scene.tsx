@@ -115,7 +115,7 @@ function StepCanvas({ root, screen, step, guess, onGuess }: StepCanvasProps) {
 }
 
 /** The step at the playhead. Before the story, it is the first one. */
-function usePodStep(pod: string): PodStep | undefined {
+export function usePodStep(pod: string): PodStep | undefined {
   const t = useText();
   const session = useSession();
   const story = useMemo(() => new PodStory(pod, t), [pod, t]);

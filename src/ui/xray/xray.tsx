@@ -17,7 +17,7 @@ import { Charts } from './charts/charts.tsx';
 import { roundPlayhead, formatTimeSpan } from './time-format.ts';
 import './etcd/texts.ts';
 import { useEtcdClusterSummary } from './etcd/use-cluster-summary.ts';
-import { useIsGuided, XrayBody, XrayFrame } from './frame/frame.tsx';
+import { useIsPresenting, XrayBody, XrayFrame } from './frame/frame.tsx';
 import { xrayViewOf } from './views.ts';
 import css from './xray.module.css';
 
@@ -42,17 +42,17 @@ const WITH_CHARTS = new Set(['etcd', 'kube-scheduler']);
 function PartXray({ part }: { readonly part: string }) {
   const t = useText();
   const entry = useRosterEntry(part);
-  const isGuided = useIsGuided();
+  const isPresenting = useIsPresenting();
   if (!entry) return null;
   const View = xrayViewOf(entry.kind);
   return (
     <XrayFrame id={part} label={t('xray.title', { part: entry.title })}>
-      <Header entry={entry} isGuided={isGuided} />
+      <Header entry={entry} isPresenting={isPresenting} />
       <XrayBody>
         <Suspense fallback={<span hidden aria-busy />}>
           <View part={part} />
         </Suspense>
-        {!isGuided && WITH_CHARTS.has(entry.kind) && (
+        {!isPresenting && WITH_CHARTS.has(entry.kind) && (
           <details className={css.charts}>
             <summary>{t('xray.charts')}</summary>
             <Charts part={part} />
@@ -63,7 +63,7 @@ function PartXray({ part }: { readonly part: string }) {
   );
 }
 
-function Header({ entry, isGuided }: { readonly entry: RosterEntry; readonly isGuided: boolean }) {
+function Header({ entry, isPresenting }: { readonly entry: RosterEntry; readonly isPresenting: boolean }) {
   const t = useText();
   const session = useSession();
   const viewState = useViewState(entry.id);
@@ -78,14 +78,12 @@ function Header({ entry, isGuided }: { readonly entry: RosterEntry; readonly isG
         {t('xray.map')}
       </Button>
       <PartIcon kind={entry.kind} size={24} coloured />
-      <h2 className="type-xray" data-subject={isEtcd ? undefined : entry.id}>
-        {isEtcd ? t('xray.etcd.title') : titleOf(t, entry)}
-      </h2>
-      <span className={css.where} data-optional={isGuided && (isEtcd || entry.kind === 'node-kernel')}>
+      <h2 className="type-xray">{isEtcd ? t('xray.etcd.title') : titleOf(t, entry)}</h2>
+      <span className={css.where} data-optional={isPresenting && (isEtcd || entry.kind === 'node-kernel')}>
         {isEtcd ? cluster : where}
       </span>
       <Slot name="xray-controls" className={css.controls} />
-      {!isGuided && (
+      {!isPresenting && (
         <>
           {!isPicture && <Neighbour part={entry.id} machine={entry.machine} kind={entry.kind} />}
           {!isEtcd && entry.kind !== 'js-controller' && viewState?.waitingFor && (

@@ -5,12 +5,12 @@ import { engineIdle, openSession } from '../../../src/host/testing/whole-session
 import type { TraceLimits } from '../../../src/host/worker/branch-window.ts';
 import type { Action } from '../../../src/protocol/action.ts';
 import type { Update } from '../../../src/protocol/update.ts';
+import { watchersOf } from '../../../src/ui/scene/stage/forms/api/watches/watchers.ts';
 import type { NewCommand } from '../../../src/ui/session/engine-connection.ts';
 import { loadTrace } from '../../../src/ui/session/load-trace.ts';
 import type { Session } from '../../../src/ui/session/session.ts';
 import { type Journal, memoryJournal } from '../../../src/ui/storage/journal.ts';
 import { runFingerprint } from '../../../src/ui/storage/link/run-fingerprint.ts';
-import { watchesModelOf } from '../../../src/ui/xray/apiserver/watches-model.ts';
 
 const SECOND = 1_000_000;
 const SMALL: TraceLimits = { storedMax: 6_000, windowMax: 6_000 };
@@ -73,10 +73,9 @@ async function pictureOf(session: Session) {
     parts,
     statuses: parts.map((part) => trace.viewStateAt(part, us)?.status),
     objects: trace.objectsAt(us),
-    watchers: watchesModelOf(trace, 'kube-apiserver/cp-1', 'pods', us)
-      .watchers.filter(({ state }) => state !== 'closed')
-      .map(({ id, state }) => `${id} ${state === 'connecting'}`)
-      .sort(),
+    watchers: watchersOf({ trace, us, key: 'pods/' } as Parameters<typeof watchersOf>[0])
+      .filter(({ state }) => state === 'open')
+      .map(({ request }) => request.id),
     faults: trace.faultsAt(us),
     inFlight: trace.hopsInFlight(us),
     terminal: trace.logsOf('t1', us),

@@ -4,12 +4,10 @@ import type { KubeObject } from '../../../src/kube/json/value.ts';
 import { authorizationOf } from '../../../src/ui/trace/api-requests/authorization.ts';
 import { requestModelOf } from '../../../src/ui/trace/api-requests/request-model.ts';
 import { requestAt } from '../../../src/ui/trace/api-requests/requests.ts';
-import { watchesModelOf } from '../../../src/ui/xray/apiserver/watches-model.ts';
 import { parseAbout } from '../../../src/ui/trace/api-requests/about.ts';
 import { watchEventsOf } from '../../../src/ui/trace/api-requests/watch-events.ts';
 import { startRun, type XrayRun } from './xray-run.ts';
 
-const SERVER = 'kube-apiserver/cp-1';
 const SCHEDULER = 'kube-scheduler/cp-1';
 
 async function shown({ session }: XrayRun, about = '') {
@@ -23,8 +21,6 @@ async function shown({ session }: XrayRun, about = '') {
   if (facts === undefined) throw new Error('The engine sent no facts.');
   return { ...model, facts, decision: authorizationOf(trace, facts, request.dueAtUs) };
 }
-
-const watches = ({ session }: XrayRun) => watchesModelOf(session.trace, SERVER, 'pods', session.playhead.us);
 
 test('a new Pod passes every stage in order, is changed by admission and reaches its watchers', async () => {
   const run = await startRun();
@@ -135,33 +131,8 @@ test('with three servers, each watcher is notified once', async () => {
   const run = await startRun('ha');
   await run.kubectl('run web --image=nginx:1.27');
   const clients = (await shown(run)).notified.map(({ client }) => client);
-  const watching = watches(run).watchers.filter(({ selector }) => !selector.includes('spec.nodeName'));
   expect(clients.length).toBeGreaterThan(1);
-  expect(clients.sort()).toEqual(watching.map(({ client }) => client).sort());
-});
-
-test('a kubelet receives only its own Pods, and a watch that is too old is listed again', async () => {
-  const run = await startRun();
-  await run.kubectl('run web --image=nginx:1.27', 15);
-  const { changes, watchers } = watches(run);
-  expect(changes.map(({ key }) => key)).toContain('pods/default/web');
-  const kubelets = watchers.filter(({ client }) => client.startsWith('kubelet/'));
-  expect(kubelets).toHaveLength(3);
-  expect(kubelets.filter(({ received }) => received.some((type) => type !== ''))).toHaveLength(1);
-  const latest = changes.at(-1)?.resourceVersion;
-  expect(kubelets.map(({ copy }) => String(copy)).sort()).toEqual([String(latest), 'none', 'none']);
-  const ofScheduler = () => watches(run).watchers.find(({ client }) => client === SCHEDULER);
-  expect(ofScheduler()?.copy).toBe(latest);
-  const stateOfScheduler = () => ofScheduler()?.state;
-  expect(stateOfScheduler()).toBe('listed');
-
-  await run.act({ kind: 'fault', fault: { kind: 'stop', part: SERVER } }, 1);
-  expect(['closed', 'connecting']).toContain(stateOfScheduler());
-  await run.act({ kind: 'heal-all' }, 30);
-  expect(stateOfScheduler()).toBe('relisted');
-  expect(ofScheduler()?.copy).toBe(latest);
-  await run.kubectl('delete pod web', 10);
-  expect(ofScheduler()?.copy).toBe('none');
+  expect(clients).toEqual([...new Set(clients)]);
 });
 
 test('watch events are found when etcd reports several changes in one message', async () => {
@@ -187,17 +158,13 @@ spec:
   names: { kind: Backup, plural: backups }
   versions: [{ name: v1, served: true, storage: true, schema: { openAPIV3Schema: { type: object } } }]`;
 
-test('a custom resource has watchers and a watch cache like any other', async () => {
+test('a custom resource has watchers like any other', async () => {
   const run = await startRun('standard');
   await run.kubectl('apply -f app.yaml', 5, BACKUPS);
   await run.act({ kind: 'kubectl', session: 't2', line: 'kubectl get backups --watch' });
   const backup = '{ apiVersion: example.com/v1, kind: Backup, metadata: { name: nightly } }';
   await run.kubectl('create -f app.yaml', 2, backup);
-  const { trace, playhead } = run.session;
   expect((await shown(run)).notified).toContainEqual({ client: 'kubectl', type: 'ADDED' });
-  const { cache, watchers } = watchesModelOf(trace, SERVER, 'backups', playhead.us);
-  expect(cache).toMatchObject({ objects: 1 });
-  expect(watchers).toContainEqual(expect.objectContaining({ client: 'kubectl', received: ['ADDED'] }));
 });
 
 test('an operator is shown as a watcher of its custom resource', async () => {
@@ -208,10 +175,6 @@ test('an operator is shown as a watcher of its custom resource', async () => {
   await run.kubectl('create -f app.yaml', 2, monitor);
   const operator = { client: expect.stringContaining('prometheus-operator') };
   expect((await shown(run)).notified).toContainEqual({ ...operator, type: 'ADDED' });
-  const { trace, playhead } = run.session;
-  expect(watchesModelOf(trace, SERVER, 'servicemonitors', playhead.us).watchers).toContainEqual(
-    expect.objectContaining({ ...operator, received: expect.arrayContaining(['ADDED']) }),
-  );
 });
 
 test('a token names the UID of the ServiceAccount that it was issued for', async () => {

@@ -22,10 +22,10 @@ steps:
     do: { kubectl: "run {pod} --image=nginx:1.27" }
     until: { object: "pods/default/{pod}", has: { status.phase: Running } }
     names: { node: spec.nodeName }
-    xray: { part: "kubelet/{node}", about: "pods/default/{pod}" }
+    xray: { part: "kubelet/{node}", view: details, about: "pods/default/{pod}" }
     subjects: ["pods/default/*", "kubectl~kube-apiserver/*"]
   - say: dns
-    xray: { part: "pods/kube-system/coredns-*" }
+    xray: { part: "pods/kube-system/coredns-*", view: details }
   - break: stop
     offer: [{ text: button, stop: etcd-1 }]
     show: { yaml: "pods/default/{pod}", mark: [spec.nodeName, status.phase] }

@@ -1,8 +1,10 @@
 /** Opens the view that a lesson step asks for, and resolves its subjects against the run. */
 import type { LessonMoment } from '../../../lessons/format/lesson-moment.ts';
 import type { Lesson, LessonStep } from '../../../lessons/format/lesson.ts';
-import { fieldAtPath, interpolateVariables, matchesWildcard } from '../../../lessons/format/pattern.ts';
+import { interpolateVariables } from '../../../lessons/format/pattern.ts';
 import { type Exhibit, exhibitSubjects } from '../../../protocol/step-view.ts';
+import { convertedDirectionOf, detailsOf } from '../../lesson-state/old-views/convert.ts';
+import { podOf } from '../../lesson-state/old-views/find-keys.ts';
 import { directionOf } from '../../lesson-state/step-subjects.ts';
 import { shapeIdsOf } from '../../narration/direction.ts';
 import { TRACKS } from '../../scene/cluster/model/subjects.ts';
@@ -10,7 +12,6 @@ import type { Session } from '../../session/session.ts';
 import { CARDS_CLOSED, type SessionState } from '../../session/state.ts';
 import { lessonTextCode } from '../../lesson-state/lesson-narration.ts';
 import { expandSubject, findPart } from '../../lesson-state/resolve-names.ts';
-import { viewForSubjects } from './subject-view.ts';
 
 /** A last step that has subjects shows them, and offers the summary. */
 const showsSummary = ({ summary }: Lesson, { kind, subjects }: LessonStep): boolean =>
@@ -25,29 +26,21 @@ export function summaryStateOf(lesson: Lesson): Partial<SessionState> {
   return { subjects: exhibitSubjects(exhibits), exhibits };
 }
 
-/** A kubelet's view is about one Pod: the newest one that matches `about`, on whichever node it is. */
-function kubeletOfPod({ trace }: Session, us: number, part: string, about: string): Partial<SessionState> {
-  if (!part.startsWith('kubelet') || about === '') return {};
-  const writes = trace.objectWrites.filter(({ atUs, key }) => atUs <= us && matchesWildcard(key, about));
-  const newest = [...new Set(writes.map(({ key }) => key))].at(-1);
-  const bound = writes.findLast(({ key, object }) => key === newest && object !== null);
-  const node = fieldAtPath(bound?.object, 'spec.nodeName');
-  return typeof node === 'string' ? { xray: `kubelet/${node}`, xrayAbout: newest ?? about } : {};
-}
-
 function xrayStateOf(session: Session, moment: LessonMoment): Partial<SessionState> {
-  const { step, names, standUs } = moment;
-  if (step.xray === null) return {};
-  const part = interpolateVariables(step.xray.part, names);
-  const xrayAbout = interpolateVariables(step.xray.about, names);
-  const xray = findPart(session, moment, part) ?? part;
-  const parts = [...session.state.roster, ...session.trace.dynamicComponents.presentAt(standUs)];
-  const kind = parts.find(({ id }) => id === xray)?.kind ?? part;
+  const { step, names, standUs: us } = moment;
+  const details = detailsOf(step);
+  if (details === null) return {};
+  const fill = (text: string) => interpolateVariables(text, names);
+  const [part, about] = [fill(details.part), fill(details.about)];
+  // A kubelet's Details are about one Pod, on whichever node it is.
+  const isOfPod = part.startsWith('kubelet') && about !== '';
+  const [key = about, pod] =
+    (isOfPod && podOf({ trace: session.trace, us, part, about, subjects: [] })) || [];
+  const node = pod?.spec.nodeName;
   return {
-    xray,
-    xrayView: viewForSubjects(kind, step.xray.view, step.subjects),
-    xrayAbout,
-    ...kubeletOfPod(session, standUs, part, xrayAbout),
+    xray: node ? `kubelet/${node}` : (findPart(session, moment, part) ?? part),
+    xrayView: details.view,
+    xrayAbout: key,
   };
 }
 
@@ -58,13 +51,12 @@ function stateOf(session: Session, lesson: Lesson, moment: LessonMoment): Partia
   const exhibits = step.show.map(
     (one): Exhibit => ({ ...one, of: fill(one.of), marks: one.marks.map(fill) }),
   );
-  const subjects = shapeIdsOf(directionOf(moment))
+  const subjects = shapeIdsOf(convertedDirectionOf(session.trace, moment) ?? directionOf(moment))
     .filter((subject) => subject !== TRACKS)
     .flatMap((subject) => expandSubject(session, standUs, subject));
   return {
     subjects: [...new Set([...subjects, ...exhibitSubjects(exhibits)])],
     exhibits,
-    ...(step.inside === '' ? {} : { inside: fill(step.inside) }),
     ...xrayStateOf(session, moment),
     ...(step.view === 'architecture' ? { layer: step.layer } : {}),
   };
@@ -74,8 +66,7 @@ function stateOf(session: Session, lesson: Lesson, moment: LessonMoment): Partia
 const closing = ({ step }: LessonMoment): Partial<SessionState> => ({
   subjects: [],
   exhibits: [],
-  ...(step.inside === '' ? {} : { inside: null }),
-  ...(step.xray && { xray: null, xrayView: '', xrayAbout: '' }),
+  ...(detailsOf(step) && { xray: null, xrayView: '', xrayAbout: '' }),
 });
 
 /** View and depth change only where the lesson changes them, so the learner's own choice lasts until then. */

@@ -6,7 +6,7 @@ import { readingSeconds, storyStepAt } from '../../narration/story-step.ts';
 import type { FrameSource } from '../../playback/frames.ts';
 import type { Session } from '../../session/session.ts';
 import { lessonMomentAt, type LessonNarration, lessonTextCode } from '../../lesson-state/lesson-narration.ts';
-import { opensMovingView } from '../../lesson-state/step-motion.ts';
+import { playsController } from '../../lesson-state/step-motion.ts';
 import { isInScene } from '../../lesson-state/step-subjects.ts';
 import { directView } from './direct-view.ts';
 
@@ -31,7 +31,7 @@ function directedMomentOf(
   const leavesScene =
     isInScene(reached.step) &&
     (!isInScene(coming.step) || (coming.step.kind === 'end' && coming.step.subjects.length === 0));
-  return leavesScene && !opensMovingView(coming) ? reached : coming;
+  return leavesScene && !playsController(coming) ? reached : coming;
 }
 
 /** Pauses at steps that need the learner, and opens the views that a step asks for. Returns a stop function. */

@@ -4,7 +4,7 @@ import { SelectField } from '../../learn/editor/select-field.tsx';
 import { TextAreaField } from '../../learn/editor/text-area-field.tsx';
 import { useLesson } from '../../lesson-state/current-lesson.ts';
 import { allLessonCards } from '../../lesson-state/custom-lessons.ts';
-import { xrayViewsOf } from '../../lesson-state/resolve-names.ts';
+import { currentXrayView, xrayViewsOf } from '../../lesson-state/resolve-names.ts';
 import { COMPONENT_WORLDS } from './new-item.ts';
 import css from './playlist-sheet.module.css';
 import {
@@ -138,7 +138,7 @@ function ComponentFields({ item, onChange }: Props<ItemOf<'component'>>) {
       />
       <SelectField
         label={t('playlist.field.view')}
-        value={item.view}
+        value={currentXrayView(item.component, item.view)}
         options={[['', t('playlist.field.view.default')], ...asOptions(xrayViewsOf(item.component))]}
         onChange={(view) => onChange({ ...item, view })}
       />

@@ -4,7 +4,7 @@ import { hasStepId } from '../../../lessons/format/step-ids.ts';
 import type { TranslatableText } from '../../kit/i18n.ts';
 import { isPreset } from '../../storage/worlds.ts';
 import { loadAnyLesson } from '../../lesson-state/custom-lessons.ts';
-import { xrayViewsOf } from '../../lesson-state/resolve-names.ts';
+import { currentXrayView, xrayViewsOf } from '../../lesson-state/resolve-names.ts';
 import type { ItemOf, Playlist, PlaylistItem } from './playlist.ts';
 
 /** Larger clusters take minutes to boot in a browser. */
@@ -39,7 +39,7 @@ async function checkLesson(item: ItemOf<'lesson'>): Promise<BrokenReference | nu
 function checkComponent({ component, view, world }: ItemOf<'component'>): BrokenReference | null {
   if (world !== '' && !isPreset(world, NODES_MAX)) return broken('world', 'world', { world });
   const views = xrayViewsOf(component);
-  if (view === '' || views.includes(view)) return null;
+  if (view === '' || views.includes(currentXrayView(component, view))) return null;
   return broken('view', 'view', { component, view, views: views.join(', ') || '–' });
 }
 

@@ -5,7 +5,7 @@ import { type TranslatableText, translatorFor } from '../../kit/i18n.ts';
 import { setMode } from '../../session/mode.ts';
 import type { Session } from '../../session/session.ts';
 import { whenReady } from '../../session/when-ready.ts';
-import { findPart } from '../../lesson-state/resolve-names.ts';
+import { currentXrayView, findPart } from '../../lesson-state/resolve-names.ts';
 import { isLessonStep, lessonPosition } from '../../lesson-state/current-lesson.ts';
 import { loadAnyLesson } from '../../lesson-state/custom-lessons.ts';
 import { fastForwardLesson } from '../../lesson-state/fast-forward.ts';
@@ -58,7 +58,7 @@ export function openComponent(session: Session, { component, view }: ItemOf<'com
     inside: null,
     hasActed: true,
     xray,
-    xrayView: view,
+    xrayView: currentXrayView(component, view),
     xrayAbout: '',
   });
   return true;

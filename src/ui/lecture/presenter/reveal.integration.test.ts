@@ -52,24 +52,6 @@ test.each(['kube-proxy-stopped', 'how-the-scheduler-chooses', ...(IS_FULL_RUN ? 
   },
 );
 
-test('a lesson that opens a scheduling decision shows its own caption, and asks for no second guess', async () => {
-  const lesson = lessonNamed('how-the-scheduler-chooses');
-  const steps = lesson.steps
-    .filter(({ text }) => text !== 'scored')
-    .map((step) => (step.text === 'from-inside' ? { ...step, inside: 'pods/default/web' } : step));
-  const { session, screen, next } = await present(lesson.id, { ...lesson, steps });
-  const captions = [];
-  for (let i = 0; i < 60 && screen().step !== 'bound'; i += 1) {
-    await next();
-    captions.push(storyStepAt(session.storySteps, session.playhead.us)?.what.code);
-  }
-  expect(captions).toEqual(
-    expect.arrayContaining(['lesson.how-the-scheduler-chooses.from-inside', 'decision.winner.what']),
-  );
-  expect(captions).not.toContain('decision.ask.what');
-  expect(captions.length, captions.join()).toBeLessThanOrEqual(11);
-});
-
 test('going back hides an answer, and the question can be asked again', async () => {
   const { lesson, session, screen, next } = await present('first-pod');
   const step = 'who-chose-the-node';

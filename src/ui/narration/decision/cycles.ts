@@ -2,17 +2,15 @@ import type { Decision, SchedulerDetail } from '../../../protocol/view-state.ts'
 import type { PartId } from '../../../protocol/ids.ts';
 import type { PhaseEvent } from '../../../protocol/trace.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import { type DecisionCheck, checksOf } from './checks.ts';
 import type { ExtensionPointSpan } from './extension-point-span.ts';
 
-/** One try to find a node for a Pod: what was decided, when each extension point was reached, and every check with an instant of its own. */
+/** One try to find a node for a Pod: what was decided, and when each extension point was reached. */
 export interface SchedulingCycle {
   readonly scheduler: PartId;
   readonly decision: Decision;
   /** Filters that every node may come before, in their order; the decision's own lists end where a node was refused. */
   readonly filters: readonly string[];
   readonly marks: readonly ExtensionPointSpan[];
-  readonly checks: readonly DecisionCheck[];
 }
 
 const CHARTS: ReadonlySet<string> = new Set(['scheduling-cycle', 'binding-cycle']);
@@ -96,7 +94,7 @@ function cycleOf(
     untilUs: phases[i + 1]?.atUs ?? phase.untilUs ?? phase.atUs,
     event: phase.id,
   }));
-  return { scheduler, decision, filters, marks, checks: checksOf(decision, marks) };
+  return { scheduler, decision, filters, marks };
 }
 
 function detailAt(trace: TraceWindow, scheduler: PartId, us: number): SchedulerDetail | undefined {

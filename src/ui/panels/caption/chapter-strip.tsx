@@ -87,7 +87,7 @@ export function RunProgress({ caption }: { readonly caption: CaptionState }) {
   const isDecision = useSessionState((state) => state.inside !== null);
   const position = caption.storyStep?.position;
   if (!hasActed) return null;
-  if (isDecision) return <DecisionMarks />;
+  if (isDecision && position === undefined) return <DecisionMarks />;
   return position === undefined ? <Milestones caption={caption} /> : <LessonProgress {...position} />;
 }
 

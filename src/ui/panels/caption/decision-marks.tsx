@@ -14,7 +14,7 @@ function decisionStepsAround(
   storySteps: readonly StoryStep[],
   storyStep: StoryStep | undefined,
 ): readonly StoryStep[] {
-  const isStep = (entry: StoryStep | undefined) => /^(?:decision|scene)\./.test(entry?.what.code ?? '');
+  const isStep = (entry: StoryStep | undefined) => entry?.what.code.startsWith('scene.') === true;
   const here = storyStep === undefined ? -1 : storySteps.indexOf(storyStep);
   let first = isStep(storySteps[here]) ? here : storySteps.findIndex((entry, i) => i > here && isStep(entry));
   if (first < 0) first = storySteps.findLastIndex(isStep);
@@ -42,14 +42,13 @@ export function DecisionMarks() {
     const current = marks.findLastIndex(({ first }) => first.atUs <= us);
     return {
       name: at < 0 ? stage : t('story.decision.at', { stage, at: at + 1, n: steps.length }),
-      marks: marks.map(({ first, isBad }, i) => ({
+      marks: marks.map(({ first }, i) => ({
         // Later captions would give the result away.
         label:
           i > current
             ? t('story.stageStep', { stage, step: steps.indexOf(first) + 1, of: steps.length })
             : t.say(first.what),
         state: i > current ? 'later' : i === current && at >= 0 ? 'now' : 'past',
-        isBad,
         go: pauseAt(playhead, first.standUs),
       })),
     };

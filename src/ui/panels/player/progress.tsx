@@ -6,7 +6,6 @@ export interface ProgressMark {
   /** For screen readers. */
   readonly label: string;
   readonly state: 'past' | 'now' | 'later';
-  readonly isBad?: boolean;
   /** Undefined if the step cannot be reached yet. */
   readonly go?: () => void;
 }
@@ -71,7 +70,6 @@ export function Progress({
                 type="button"
                 disabled={mark.go === undefined}
                 data-state={mark.state}
-                data-bad={mark.isBad}
                 aria-current={mark.state === 'now' ? 'step' : undefined}
                 aria-label={mark.label}
                 tabIndex={mark === tabStop ? 0 : -1}

@@ -1,25 +1,11 @@
 import type { StoryStep } from '../../narration/story-step.ts';
 
-/** What the scheduler does, one after the other, behind the reader's guess. */
-export type DecisionStageName =
-  | 'guess'
-  | 'filter'
-  | 'score'
-  | 'sum'
-  | 'pick'
-  | 'bind'
-  | 'submit'
-  | 'schedule'
-  | 'run'
-  | 'whatIf'
-  | 'restart'
-  | 'delete';
+/** The chapters of a Pod's path. */
+export type DecisionStageName = 'submit' | 'schedule' | 'run' | 'whatIf' | 'restart' | 'delete';
 
 /** One mark of the strip: a step of the decision, or several where there are too many. */
 export interface DecisionMark {
   readonly first: StoryStep;
-  /** A node is out, or the decision failed. */
-  readonly isBad: boolean;
 }
 
 export interface DecisionStage {
@@ -35,13 +21,7 @@ const STAGE_OF: readonly (readonly [RegExp, DecisionStageName])[] = [
   [/^scene\.whatIf\./, 'whatIf'],
   [/^scene\.restart\./, 'restart'],
   [/^scene\.delete\./, 'delete'],
-  [/^decision\.ask/, 'guess'],
-  [/^decision\.(score|normalize|weigh|all\.(score|equal))/, 'score'],
-  [/^decision\.sum/, 'sum'],
-  [/^decision\.(lot|winner)/, 'pick'],
-  [/^decision\.(bind|bound|refused)/, 'bind'],
 ];
-const BAD = /^decision\.(out|all\.out|none|refused|waits)/;
 
 /** Groups the steps of a decision; all stages together have about `marksMax` marks, however many nodes there are. */
 export function groupDecisionStages(
@@ -50,7 +30,7 @@ export function groupDecisionStages(
 ): readonly DecisionStage[] {
   const stages: { name: DecisionStageName; storySteps: StoryStep[] }[] = [];
   for (const storyStep of storySteps) {
-    const name = STAGE_OF.find(([codes]) => codes.test(storyStep.what.code))?.[1] ?? 'filter';
+    const name = STAGE_OF.find(([codes]) => codes.test(storyStep.what.code))?.[1] ?? 'schedule';
     const open = stages.at(-1);
     // A wait belongs to the stage that it interrupts.
     if (open !== undefined && (open.name === name || storyStep.what.code.startsWith('scene.wait.')))
@@ -66,7 +46,6 @@ function marksOf(storySteps: readonly StoryStep[], each: number): readonly Decis
   for (let i = 0; i < storySteps.length; i += each)
     marks.push({
       first: storySteps[i] as StoryStep,
-      isBad: storySteps.slice(i, i + each).some(({ what }) => BAD.test(what.code)),
     });
   return marks;
 }

@@ -128,31 +128,14 @@ test.each([
   expect(createsPods(line)).toBe(makes);
 });
 
-test('a decision has its stages in order, and few marks for many nodes', () => {
-  const codes = [
-    'ask',
-    'pass.x',
-    'out.x',
-    'left',
-    'score.x',
-    'weigh',
-    'sum',
-    'lot',
-    'winner',
-    'bind',
-    'bound',
-  ];
-  const told = codes.map((code, i) => storyStep(i, 'choose', undefined, `decision.${code}.what`));
-  const stages = groupDecisionStages(told, 48);
-  expect(stages.map(({ name, marks }) => [name, marks.length])).toEqual([
-    ['guess', 1],
-    ['filter', 3],
-    ['score', 2],
-    ['sum', 1],
-    ['pick', 2],
-    ['bind', 2],
+test('a Pod’s path has its stages in order, and a wait belongs to the stage that it interrupts', () => {
+  const codes = ['submit.send', 'schedule.filter', 'schedule.score', 'run.pull', 'wait.pull', 'run.start'];
+  const steps = codes.map((code, i) => storyStep(i, 'choose', undefined, `scene.${code}`));
+  expect(groupDecisionStages(steps, 48).map(({ name, marks }) => [name, marks.length])).toEqual([
+    ['submit', 1],
+    ['schedule', 2],
+    ['run', 3],
   ]);
-  expect(stages[1]?.marks.map(({ isBad }) => isBad)).toEqual([false, true, false]);
-  const many = Array.from({ length: 2_000 }, (_, i) => storyStep(i, 'choose', undefined, 'decision.pass.x'));
+  const many = Array.from({ length: 2_000 }, (_, i) => storyStep(i, 'choose', undefined, 'scene.run.x'));
   expect(groupDecisionStages(many, 48)[0]?.marks.length).toBeLessThanOrEqual(48);
 });

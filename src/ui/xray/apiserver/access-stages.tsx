@@ -3,7 +3,6 @@ import type { Attributes } from '../../../kube/api/rbac-rules.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import type { PolicyRule } from '../../../kube/types/rbac.ts';
 import { useText } from '../../kit/i18n.ts';
-import { subjectAttribute } from '../../kit/subject.ts';
 import { useSession } from '../../session/hooks.ts';
 import { nameOfKey } from '../stages/names.ts';
 import { authorizationOf } from '../../trace/api-requests/authorization.ts';
@@ -22,7 +21,7 @@ export function Authentication({ model, facts }: StageProps): ReactNode {
   if (claimed && stored && claimed.uid !== stored.metadata.uid)
     return (
       <>
-        <p className={css.conflict} data-subject="token-uid" data-small>
+        <p className={css.conflict} data-small>
           <span title={claimed.uid}>
             {t('xray.api.tokenUid')} <b>{shortUid(claimed.uid)}</b>
           </span>
@@ -52,11 +51,11 @@ export function Authentication({ model, facts }: StageProps): ReactNode {
   return (
     <>
       {credential}
-      <p className={css.user} data-subject="user">
+      <p className={css.user}>
         {prefix !== '' && <code>{prefix}</code>}
         <b>{name}</b>
       </p>
-      <p className={css.groups} data-subject="groups" title={facts.groups.join(', ')}>
+      <p className={css.groups} title={facts.groups.join(', ')}>
         <span>{t('xray.api.groups')}</span> <code>{facts.groups.join(', ')}</code>
       </p>
     </>
@@ -94,21 +93,19 @@ export function Authorization({ model, facts }: StageProps): ReactNode {
           : t('xray.api.inNamespace', { namespace: attributes.namespace })}
       </p>
       {(decision.by === 'superuser' || decision.by === 'node') && (
-        <p data-subject="rule">{t(`xray.api.allowed.${decision.by}`)}</p>
+        <p>{t(`xray.api.allowed.${decision.by}`)}</p>
       )}
       {decision.by === 'rbac' && decision.grant.rule !== undefined && (
         <div className={css.chain}>
           {(['binding', 'role'] as const).map((link) => {
-            const { key, kind, name } = decision.grant[link];
+            const { kind, name } = decision.grant[link];
             return (
-              <Row key={link} label={kind} subject={subjectAttribute(link, key)}>
+              <Row key={link} label={kind}>
                 {name}
               </Row>
             );
           })}
-          <Row label={t('xray.api.rule')} subject="rule">
-            {ruleText(decision.grant.rule, attributes)}
-          </Row>
+          <Row label={t('xray.api.rule')}>{ruleText(decision.grant.rule, attributes)}</Row>
         </div>
       )}
       {hasFailed && (

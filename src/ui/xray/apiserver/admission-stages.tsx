@@ -13,7 +13,7 @@ export function Mutation({ model, facts }: StageProps): ReactNode {
   const { defaulting, 'mutating-admission': admission } = model.steps;
   if (defaulting === 'failed' || admission === 'failed')
     return (
-      <div data-subject="defaulting mutating-admission">
+      <div>
         <Refusal model={model} lines={6} />
       </div>
     );
@@ -22,38 +22,27 @@ export function Mutation({ model, facts }: StageProps): ReactNode {
   const defaultLines = Math.min(defaults.length, mutations.length > 0 ? 1 : LINES_MAX);
   return (
     <>
-      <Changes
-        subject="defaulting"
-        title={t('xray.api.defaults')}
-        changes={facts.defaults}
-        lines={defaultLines}
-      />
+      <Changes title={t('xray.api.defaults')} changes={facts.defaults} lines={defaultLines} />
       {admission !== 'ahead' && (
-        <Changes
-          subject="mutating-admission"
-          title={t('xray.api.plugins')}
-          changes={mutations}
-          lines={LINES_MAX - defaultLines}
-        />
+        <Changes title={t('xray.api.plugins')} changes={mutations} lines={LINES_MAX - defaultLines} />
       )}
     </>
   );
 }
 
 interface ChangesProps {
-  readonly subject: string;
   readonly title: string;
   /** Null if they are not known. */
   readonly changes: readonly FieldChange[] | null;
   readonly lines: number;
 }
 
-function Changes({ subject, title, changes, lines }: ChangesProps): ReactNode {
+function Changes({ title, changes, lines }: ChangesProps): ReactNode {
   const t = useText();
   const sorted = byNotability(changes ?? []);
   const all = sorted.map(({ sign, path, value }) => `${sign} ${path}: ${value}`).join('\n');
   return (
-    <div className={css.changes} data-subject={subject} title={all}>
+    <div className={css.changes} title={all}>
       <h4>
         {title}{' '}
         <span>
@@ -79,7 +68,7 @@ export function Validation({ model }: StageProps): ReactNode {
   return (['validation', 'validating-admission'] as const).map((step) => {
     const state = model.steps[step];
     return (
-      <div key={step} className={css.check} data-subject={step} data-state={state}>
+      <div key={step} className={css.check} data-state={state}>
         <h4>
           {t(`xray.api.step.${step}`)} <StageMark state={state} />
           <span className={state === 'unreached' ? undefined : 'unseen'}>{t(`xray.stage.${state}`)}</span>

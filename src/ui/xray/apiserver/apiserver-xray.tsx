@@ -1,55 +1,42 @@
 import type { ReactNode } from 'react';
 import { useText } from '../../kit/i18n.ts';
+import { useIsPhone } from '../../kit/use-is-phone.ts';
 import { showForm } from '../../narration/direction.ts';
-import { isGateSubject } from '../../scene/stage/forms/api/gate/passage.ts';
-import { useSessionState, useThrottledAtPlayhead, useViewState } from '../../session/hooks.ts';
+import { useThrottledAtPlayhead, useViewState } from '../../session/hooks.ts';
 import { InScene } from '../frame/in-scene.tsx';
-import { usePictureOrDetails, XrayViewSwitch } from '../frame/view-switch.tsx';
-import { Fitted } from '../stages/fitted.tsx';
-import { MoreDetails } from '../stages/more-details.tsx';
+import { useXrayView, XrayViewSwitch } from '../frame/view-switch.tsx';
+import { GenericXray } from '../generic/generic-xray.tsx';
 import css from './request.module.css';
 import { RequestView } from './request-view.tsx';
 import './texts.ts';
-import { WatchesView } from './watches-view.tsx';
 
-const VIEWS = ['gates', 'watches', 'watchers', 'details'] as const;
+const VIEWS = ['gates', 'watches', 'details'] as const;
+/** A phone has no room for the gates. */
+const PHONE_VIEWS = ['details', 'gates', 'watches'] as const;
 
-/** kube-apiserver from inside: one request through its stages, or the watches on one resource. */
+/** kube-apiserver from inside: one request through its stages, or the watches on Pods. */
 export function ApiserverXray({ part }: { readonly part: string }): ReactNode {
   const t = useText();
-  const view = usePictureOrDetails(
-    VIEWS,
-    'request',
-    (subject) => subject === 'client' || isGateSubject(subject),
-  );
-  const resource = useSessionState(({ xrayAbout }) => xrayAbout || 'pods');
+  const views = useIsPhone() ? PHONE_VIEWS : VIEWS;
+  const view = useXrayView(views);
   const changed = useThrottledAtPlayhead(
     (trace, us) =>
-      trace.objectWrites.findLast(({ atUs, key }) => atUs <= us && key.startsWith(resource))?.key ?? '',
+      trace.objectWrites.findLast(({ atUs, key }) => atUs <= us && key.startsWith('pods/'))?.key ?? '',
   );
   const isStopped = useViewState(part)?.status === 'stopped';
   return (
     <>
       <XrayViewSwitch
-        views={VIEWS}
-        shown={view}
+        views={views}
         labelOf={(id) => t(id === 'details' ? 'xray.frame.details' : `xray.api.view.${id}`)}
       />
-      {isStopped && (
-        <p className={css.stopped} data-subject="stopped">
-          {t('xray.api.stopped')}
-        </p>
-      )}
-      {view === 'watches' || view === 'watchers' ? (
-        <InScene pictures={view === 'watches' ? [showForm('watches', changed)] : []}>
-          <Fitted>
-            <WatchesView part={part} />
-          </Fitted>
-        </InScene>
+      {isStopped && <p className={css.stopped}>{t('xray.api.stopped')}</p>}
+      {view === 'watches' ? (
+        <InScene pictures={[showForm('watches', changed)]} />
       ) : (
         <RequestView isDetails={view === 'details'} />
       )}
-      {view === 'details' && <MoreDetails part={part} />}
+      {view === 'details' && <GenericXray part={part} />}
     </>
   );
 }

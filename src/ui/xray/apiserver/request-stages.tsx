@@ -20,12 +20,6 @@ const CARDS = [
 ] as const;
 type Card = (typeof CARDS)[number][0];
 
-/** A card that has nothing to show yet stands in for the subjects inside it. */
-const INNER_SUBJECTS: Partial<Record<Card, string>> = {
-  mutation: 'defaulting mutating-admission',
-  checks: 'validation validating-admission',
-};
-
 function stateOf(card: Card, { steps }: RequestModel): StageState {
   if (card === 'mutation') return jointState(steps.defaulting, steps['mutating-admission']);
   return card === 'checks' ? jointState(steps.validation, steps['validating-admission']) : steps[card];
@@ -61,7 +55,6 @@ export function RequestStages({ model, facts }: RequestStagesProps): ReactNode {
             title={t(`xray.api.${card}`)}
             hint={isActive ? t(`xray.api.${card}.hint`) : ''}
             state={state}
-            subject={isActive ? card : `${card} ${INNER_SUBJECTS[card] ?? ''}`.trim()}
             className={index === 3 ? css.wraps : undefined}
             {...(index % 3 > 0 && { arrow: 'left' })}
           >

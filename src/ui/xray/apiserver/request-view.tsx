@@ -2,11 +2,9 @@ import type { ReactNode } from 'react';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
-import { subjectAttribute } from '../../kit/subject.ts';
 import { useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import { resourceOf } from '../../trace/request-resource.ts';
 import { useRequestFacts } from '../../widgets/use-request-facts.ts';
-import { useInsideStep } from '../frame/use-inside-step.ts';
 import { Fitted } from '../stages/fitted.tsx';
 import { InScene } from '../frame/in-scene.tsx';
 import { useGatesPicture } from './use-gates-picture.ts';
@@ -28,10 +26,7 @@ export function RequestView({ isDetails }: { readonly isDetails: boolean }): Rea
   const about = useSessionState((state) => state.xrayAbout);
   const selected = useSessionState(({ selection }) => (selection?.kind === 'hop' ? selection.id : ''));
   const [picked, pick] = useChoice(`${about} ${selected}`);
-  // A lesson's motion shows the request as it is at the step's hold.
-  const heldUs = useInsideStep()?.standUs;
-  const { model, options } = useThrottledAtPlayhead((trace, playheadUs) => {
-    const us = heldUs ?? playheadUs;
+  const { model, options } = useThrottledAtPlayhead((trace, us) => {
     const hop = trace.hopById(trace.hopById(Number(picked || selected))?.exchange ?? 0);
     const chosen = hop !== undefined && isApiRequest(hop) && hop.atUs <= us ? hop : undefined;
     const request = chosen ?? requestAt(trace, parseAbout(about), us);
@@ -47,9 +42,7 @@ export function RequestView({ isDetails }: { readonly isDetails: boolean }): Rea
   const facts = useRequestFacts(model);
   const picture = useGatesPicture(isDetails ? null : model);
   const notice = (
-    <p className={css.line} data-subject="request response">
-      {about === '' ? t('xray.api.none') : t('xray.api.noMatch', { about })}
-    </p>
+    <p className={css.line}>{about === '' ? t('xray.api.none') : t('xray.api.noMatch', { about })}</p>
   );
   return (
     <>
@@ -84,20 +77,20 @@ function RequestLine({ model }: { readonly model: RequestModel }): ReactNode {
   );
   return (
     <div className={css.line}>
-      <span className={css.client} data-subject={subjectAttribute('client', request.from)}>
+      <span className={css.client}>
         <PartIcon kind={clientKind(request.from)} size={18} /> {clientName(request.from)}
       </span>
-      <span className={css.request} data-subject="request">
+      <span className={css.request}>
         <b>{request.verb}</b>
         <code title={request.label}>{request.label.split('?')[0]?.replaceAll('/', '/\u200b')}</code>
       </span>
       {hasReplicas && (
-        <span className={css.note} data-subject={subjectAttribute('server', request.to)}>
+        <span className={css.note}>
           {t('xray.api.servedBy', { machine: request.to.split('/')[1] ?? '' })}
         </span>
       )}
       <span className={css.note}>{formatTimeSpan(durationInUs)}</span>
-      <span className={css.response} data-subject="response" data-class={code.charAt(0)}>
+      <span className={css.response} data-class={code.charAt(0)}>
         {code === '' ? t('xray.api.pending') : statusText(code)}
       </span>
     </div>

@@ -26,12 +26,7 @@ const shorten = (text: string, length: number): string =>
 export function Refusal({ model, lines, children }: RefusalProps): ReactNode {
   const message = reasonOf(model);
   return (
-    <p
-      className={css.refusal}
-      style={{ WebkitLineClamp: lines }}
-      title={model.message}
-      data-subject="refusal"
-    >
+    <p className={css.refusal} style={{ WebkitLineClamp: lines }} title={model.message}>
       <b>{statusText(model.code)}</b> {children ?? shorten(message, lines * CHARACTERS_PER_LINE)}
     </p>
   );
@@ -39,14 +34,13 @@ export function Refusal({ model, lines, children }: RefusalProps): ReactNode {
 
 interface RowProps {
   readonly label: string;
-  readonly subject?: string;
   readonly children: string;
 }
 
 /** A label and a value, on one line. */
-export function Row({ label, subject, children }: RowProps): ReactNode {
+export function Row({ label, children }: RowProps): ReactNode {
   return (
-    <p className={css.row} data-subject={subject}>
+    <p className={css.row}>
       <span>{label}</span>
       <code title={children}>{children}</code>
     </p>

@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react';
 import { type TextCode, useText } from '../../kit/i18n.ts';
 import { PartIcon } from '../../kit/part-icon.tsx';
-import { subjectAttribute } from '../../kit/subject.ts';
 import { clientName } from '../../narration/client-name.ts';
 import { clientKind } from '../stages/names.ts';
 import css from './request.module.css';
@@ -21,7 +20,7 @@ export function Storage({ model, facts }: StageProps): ReactNode {
   if (code === '409' && facts.sentVersion !== '' && model.message.includes('has been modified'))
     return (
       <>
-        <p className={css.conflict} data-subject="resource-version">
+        <p className={css.conflict}>
           <span>
             {t('xray.api.sentVersion')} <b>{facts.sentVersion}</b>
           </span>
@@ -40,7 +39,7 @@ export function Storage({ model, facts }: StageProps): ReactNode {
   const [operation = '', key = ''] = etcd.verb === 'Txn' ? etcd.label.split(' ') : [etcd.verb, etcd.label];
   return (
     <>
-      <div className={css.transaction} data-subject="transaction">
+      <div className={css.transaction}>
         {etcd.verb === 'Txn' && etcd.expects !== null && (
           <Row label="Txn if">
             {etcd.expects === 0 ? t('xray.api.keyIsNew') : `mod_revision = ${etcd.expects}`}
@@ -51,7 +50,7 @@ export function Storage({ model, facts }: StageProps): ReactNode {
           <code data-wraps>{key.replaceAll('/', '/\u200b')}</code>
         </p>
       </div>
-      <p className={css.version} data-subject="resource-version">
+      <p className={css.version}>
         {written === null ? (
           t(code === '' ? 'xray.api.waitsForEtcd' : readOutcome({ model, facts }))
         ) : (
@@ -75,17 +74,14 @@ export function FanOut({ model }: StageProps): ReactNode {
   return (
     <ul className={css.fan}>
       {shown.map(({ client, type }) => (
-        <li key={client} data-subject={subjectAttribute(client)}>
+        <li key={client}>
           <code>{type}</code>
           <PartIcon kind={clientKind(client)} size={15} />
           <b>{clientName(client)}</b>
         </li>
       ))}
       {rest.length > 0 && (
-        <li
-          title={rest.map(({ client }) => clientName(client)).join(', ')}
-          data-subject={subjectAttribute(...rest.map(({ client }) => client))}
-        >
+        <li title={rest.map(({ client }) => clientName(client)).join(', ')}>
           {t('xray.api.moreWatchers', { count: rest.length })}
         </li>
       )}

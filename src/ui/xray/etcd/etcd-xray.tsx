@@ -7,7 +7,6 @@ import { InScene } from '../frame/in-scene.tsx';
 import { useXrayView, XrayViewSwitch } from '../frame/view-switch.tsx';
 import css from './etcd-xray.module.css';
 import { Members } from './members.tsx';
-import { Revisions } from './revisions.tsx';
 import './texts.ts';
 
 const MemberDisk = lazy(async () => ({ default: (await import('./write-path/member-disk.tsx')).MemberDisk }));
@@ -19,15 +18,12 @@ const VIEWS = ['members', 'request', 'disk', 'keys', 'v2', 'stores', 'v3', 'deta
 /** How long a watch may have been away, in seconds. */
 const AWAY = [10, 60, 180, 600, 900] as const;
 
-/** That of the named object, or else of any that is not written routinely. */
-function LatestWrite({ about }: { readonly about: string }) {
+/** That of any object that is not written routinely. */
+function LatestWrite() {
   const key = useThrottledAtPlayhead(
     (trace, us) =>
-      trace.objectWrites.findLast(
-        (write) =>
-          write.atUs <= us &&
-          (about.includes('/') ? write.key === about : !/^(?:leases|events)\b/.test(write.key)),
-      )?.key ?? '',
+      trace.objectWrites.findLast((write) => write.atUs <= us && !/^(?:leases|events)\b/.test(write.key))
+        ?.key ?? '',
   );
   return <InScene pictures={[showForm('raft', 'layers', { subjects: [key] })]} />;
 }
@@ -38,7 +34,6 @@ export function EtcdXray() {
   const view = useXrayView(VIEWS);
   const roster = useSessionState((s) => s.roster);
   const about = useSessionState((s) => s.xrayAbout);
-  const isPresenting = useSessionState((s) => s.presenting !== null);
   // A lesson step sets the gap with `about`; the reader's choice lasts until `about` changes.
   const [chosen, setChosen] = useState({ about: '', seconds: 180 });
   const awayInSeconds =
@@ -73,10 +68,10 @@ export function EtcdXray() {
         {view === 'members' && (
           <InScene pictures={[showForm('raft', 'quorum', { keys: ['quorum', 'timers'] })]} />
         )}
-        {view === 'request' && <LatestWrite about={about} />}
+        {view === 'request' && <LatestWrite />}
         {view === 'details' && <Members members={members} />}
         {view === 'disk' && <MemberDisk members={ids} />}
-        {view === 'keys' && <Revisions members={ids} rowsMax={isPresenting ? 5 : 9} />}
+        {view === 'keys' && <InScene pictures={[showForm('raft', 'v3')]} />}
         {isStores && <StoreComparison members={ids} view={view} awayInUs={awayInSeconds * 1_000_000} />}
       </Suspense>
     </div>

@@ -19,7 +19,7 @@ export function MemberRow({ part, place, faults, isConnected }: MemberRowProps) 
   const viewState = useViewState(part);
   const detail = viewState?.detail.kind === 'etcd' ? viewState.detail : undefined;
   return (
-    <tr data-subject={detail ? `${part} ${detail.role.toLowerCase()}` : part}>
+    <tr>
       <th scope="row">
         <button type="button" onClick={() => session.select({ kind: 'part', id: part })}>
           {part}
@@ -34,28 +34,26 @@ export function MemberRow({ part, place, faults, isConnected }: MemberRowProps) 
           </small>
         ))}
       </th>
-      <td data-subject={`role role:${part}`}>
+      <td>
         <b>{detail ? t(`xray.etcd.role.${detail.role}`) : t('xray.etcd.stopped')}</b>
-        {detail && (
-          <small data-subject={`term term:${part}`}>{t('xray.etcd.term', { term: detail.term })}</small>
-        )}
+        {detail && <small>{t('xray.etcd.term', { term: detail.term })}</small>}
         {detail && !isConnected && <small data-problem>{t('xray.etcd.outside')}</small>}
       </td>
       {detail ? (
         <>
-          <td data-subject={`timer timer:${part}`}>
+          <td>
             <Timer {...detail} />
           </td>
-          <td data-subject={`log log:${part}`}>
+          <td>
             <b>{t('xray.etcd.from', { first: detail.firstIndex, last: detail.lastIndex })}</b>
-            <small data-subject="commit">
+            <small>
               {t('xray.etcd.committed')} {detail.committed}
             </small>
             <small>
               {t('xray.etcd.applied')} {detail.applied}
             </small>
           </td>
-          <td data-subject={`wal wal:${part}`}>
+          <td>
             <Disk {...detail} />
           </td>
         </>
@@ -104,7 +102,7 @@ function Disk({ wal, fsync, onDiskIndex, snapshotIndex }: EtcdDetail) {
           : t('xray.etcd.onDisk', { index: onDiskIndex })}
       </b>
       <small>{t('xray.etcd.segment', segment)}</small>
-      <small data-subject="snapshot">{t('xray.etcd.snapshot', { index: snapshotIndex })}</small>
+      <small>{t('xray.etcd.snapshot', { index: snapshotIndex })}</small>
     </>
   );
 }

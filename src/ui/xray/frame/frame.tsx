@@ -1,20 +1,11 @@
 import type { CSSProperties, ReactNode } from 'react';
 import { useSize } from '../../kit/resize.ts';
 import { useSessionState } from '../../session/hooks.ts';
-import type { SessionState } from '../../session/state.ts';
 import css from './frame.module.css';
-import { type XrayContext, xrayScale } from './scale.ts';
+import { xrayScale } from './scale.ts';
 
-function contextOf({ presenting, lesson, subjects }: SessionState): XrayContext {
-  if (presenting !== null) return 'presenting';
-  // A counterexample has subjects but is not a lesson.
-  return lesson === null && subjects.length === 0 ? 'normal' : 'lesson';
-}
-
-/** True in lessons and in Present, where an X-ray leaves out its debugging aids and must fit without scrolling. */
-export function useIsGuided(): boolean {
-  return useSessionState((state) => contextOf(state) !== 'normal');
-}
+/** In Present, an X-ray leaves out its debugging aids and must fit without scrolling. */
+export const useIsPresenting = (): boolean => useSessionState(({ presenting }) => presenting !== null);
 
 const UNMEASURED = { width: 0, height: 0 };
 const sizeOf = ({ width, height }: DOMRectReadOnly): typeof UNMEASURED => ({ width, height });
@@ -27,19 +18,12 @@ interface FrameProps {
 
 /** Fills the canvas and enlarges its content with the space, whatever units the content uses. */
 export function XrayFrame({ id, label, children }: FrameProps): ReactNode {
-  const context = useSessionState(contextOf);
+  const isPresenting = useIsPresenting();
   const { ref, size } = useSize<HTMLElement, typeof UNMEASURED>(UNMEASURED, sizeOf);
   const isHeader = useSessionState(({ xrayPicture }) => xrayPicture !== null);
-  const scale = isHeader ? 1 : xrayScale(context, size.width, size.height);
+  const scale = isHeader ? 1 : xrayScale(isPresenting ? 'presenting' : 'normal', size.width, size.height);
   return (
-    <section
-      ref={ref}
-      className={css.frame}
-      aria-label={label}
-      data-xray={id}
-      data-header={isHeader}
-      data-guided={context !== 'normal'}
-    >
+    <section ref={ref} className={css.frame} aria-label={label} data-xray={id} data-header={isHeader}>
       <div className={css.scaled} style={{ '--xray-scale': scale } as CSSProperties}>
         {children}
       </div>

@@ -11,10 +11,9 @@ it('enlarges less when a question takes part of the width', () => {
 });
 
 it('never shrinks a view', () => {
-  expect(xrayScale('lesson', 390, 300)).toBe(1);
+  expect(xrayScale('normal', 390, 300)).toBe(1);
 });
 
 it('stays close to the size of the surrounding page outside Present', () => {
   expect(xrayScale('normal', 3840, 2000)).toBe(1.25);
-  expect(xrayScale('lesson', 3840, 2000)).toBe(1.4);
 });

@@ -1,9 +1,8 @@
-export type XrayContext = 'normal' | 'lesson' | 'presenting';
+type XrayContext = 'normal' | 'presenting';
 
 /** The smallest space, header included, that views are laid out for, and how far they are enlarged. */
 const LIMITS: Readonly<Record<XrayContext, { widthInPx: number; heightInPx: number; max: number }>> = {
   normal: { widthInPx: 1100, heightInPx: 720, max: 1.25 },
-  lesson: { widthInPx: 1000, heightInPx: 520, max: 1.4 },
   presenting: { widthInPx: 920, heightInPx: 500, max: 4 },
 };
 

@@ -3,7 +3,6 @@ import { createPortal } from 'react-dom';
 import { useText } from '../../kit/i18n.ts';
 import { useSlot } from '../../kit/slot.tsx';
 import { SegmentedControl } from '../../kit/tabs.tsx';
-import { useIsPhone } from '../../kit/use-is-phone.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import './texts.ts';
 
@@ -11,23 +10,6 @@ import './texts.ts';
 export function useXrayView<View extends string>(views: readonly [View, ...View[]]): View {
   const wanted = useSessionState((state) => state.xrayView);
   return views.find((view) => view === wanted) ?? views[0];
-}
-
-/**
- * For a part whose default view is a picture. Details opens instead on a phone, for a subject that the picture
- * lacks, and for `formerView`, the name that its stage cards have in older lessons and playlists.
- */
-export function usePictureOrDetails<View extends string>(
-  views: readonly [View, ...View[]],
-  formerView: string,
-  isDrawn: (subject: string) => boolean = () => true,
-): View | 'details' {
-  const isPhone = useIsPhone();
-  return useSessionState(
-    ({ xrayView, subjects }) =>
-      views.find((view) => view === xrayView) ??
-      (isPhone || xrayView === formerView || !subjects.every(isDrawn) ? 'details' : views[0]),
-  );
 }
 
 /** Puts a view's own controls into the X-ray's header, so that they take no height from the picture. */
@@ -38,8 +20,6 @@ export function XrayControls({ children }: { readonly children: ReactNode }): Re
 
 interface ViewSwitchProps<View extends string> {
   readonly views: readonly [View, ...View[]];
-  /** The view that is shown, if `useXrayView` does not choose it. */
-  readonly shown?: View;
   readonly labelOf: (view: View) => string;
   /** Switching resets `xrayAbout`, for views in which it means different things. */
   readonly clearsAbout?: boolean;
@@ -50,7 +30,6 @@ interface ViewSwitchProps<View extends string> {
 /** The switch between a part's views. It appears in the header, wherever it is rendered. */
 export function XrayViewSwitch<View extends string>({
   views,
-  shown,
   labelOf,
   clearsAbout = false,
   children,
@@ -64,7 +43,7 @@ export function XrayViewSwitch<View extends string>({
         small
         label={t('xray.frame.views')}
         options={views.map((id) => ({ id, label: labelOf(id) }))}
-        value={shown ?? view}
+        value={view}
         onChange={(xrayView) => session.set(clearsAbout ? { xrayView, xrayAbout: '' } : { xrayView })}
       />
       {children}

@@ -9,16 +9,14 @@ interface CardProps {
   readonly aside?: string;
   readonly wide?: boolean;
   readonly empty?: string;
-  /** The value of `data-subject`. */
-  readonly subject?: string;
   readonly children?: ReactNode;
 }
 
 /** A list with its title and number; where nothing is in it, it says so. */
-export function Card({ title, count, aside, wide = false, empty, subject, children }: CardProps) {
+export function Card({ title, count, aside, wide = false, empty, children }: CardProps) {
   const t = useText();
   return (
-    <section className={css.card} data-wide={wide} aria-label={title} data-subject={subject}>
+    <section className={css.card} data-wide={wide} aria-label={title}>
       <h3>
         {title} {count !== undefined && <span className={css.count}>{count}</span>}
         {aside !== undefined && aside !== '' && <span className={css.aside}>{aside}</span>}

@@ -4,7 +4,6 @@ import { type Direction, showForm } from '../../narration/direction.ts';
 import { useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
 import type { SessionState } from '../../session/state.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import { useSubjects } from '../../widgets/subjects/use-subjects.ts';
 import { InScene } from '../frame/in-scene.tsx';
 import { useXrayView, XrayControls, XrayViewSwitch } from '../frame/view-switch.tsx';
 import { GenericXray } from '../generic/generic-xray.tsx';
@@ -61,11 +60,10 @@ function OnePod({ part, view }: { readonly part: string; readonly view: View }) 
   const runtime = useSessionState((state) => runtimeOf(state, part));
   const about = useSessionState((state) => state.xrayAbout);
   const selected = useSessionState((state) => state.selection?.id ?? '');
-  const subjects = useSubjects();
   const read = useCallback(
     (trace: TraceWindow, us: number) =>
-      podPictureAt(trace, { kubelet: part, runtime }, [about, ...subjects, selected], us),
-    [part, runtime, about, subjects, selected],
+      podPictureAt(trace, { kubelet: part, runtime }, [about, selected], us),
+    [part, runtime, about, selected],
   );
   const picture = useThrottledAtPlayhead(read);
   const isStopped = useThrottledAtPlayhead(
@@ -92,11 +90,7 @@ function OnePod({ part, view }: { readonly part: string; readonly view: View }) 
           <PodHeading picture={picture} />
           {view !== 'volumes' && <Stages stages={picture.stages} />}
           {(view === 'volumes' || picture.dataPaths.length > 0) && <VolumesView paths={picture.dataPaths} />}
-          {notice !== '' && (
-            <p className={css.problem} data-subject="problem">
-              {notice}
-            </p>
-          )}
+          {notice !== '' && <p className={css.problem}>{notice}</p>}
         </div>
       </InScene>
     </>

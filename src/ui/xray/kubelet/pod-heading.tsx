@@ -20,7 +20,7 @@ function glyphOf({ status, ready, presence }: PodPicture): GlyphStatus {
 export function PodPicker({ picture }: { readonly picture: PodPicture }): ReactNode {
   const session = useSession();
   return (
-    <label className={css.pod} data-subject={picture.key}>
+    <label className={css.pod}>
       <Box size="1.1em" aria-hidden />
       <select
         aria-label="Pod"
@@ -43,14 +43,14 @@ export function PodHeading({ picture }: { readonly picture: PodPicture }): React
   const glyph = glyphOf(picture);
   return (
     <div className={css.heading}>
-      <b className={css.fact} data-subject="status" style={{ color: `var(--st-${glyph})` }}>
+      <b className={css.fact} style={{ color: `var(--st-${glyph})` }}>
         <StatusShape status={glyph} size={18} />
         {picture.presence === 'gone' ? t('xray.kubelet.gone') : picture.status}
       </b>
-      <span className={css.fact} data-subject="ready">
+      <span className={css.fact}>
         <small>READY</small> <b>{picture.ready}</b>
       </span>
-      <span className={css.fact} data-subject="restarts">
+      <span className={css.fact}>
         <small>RESTARTS</small> <b>{picture.restarts}</b>
       </span>
     </div>
@@ -68,7 +68,7 @@ export function Stages({ stages = [] }: { readonly stages?: readonly Stage[] }):
       {STAGE_IDS.map((id, i) => {
         const { progress = 'ahead', text, value = '' } = stages[i] ?? {};
         return (
-          <li key={id} data-subject={id} data-progress={progress}>
+          <li key={id} data-progress={progress}>
             {i > 0 && <ChevronRight className={css.arrow} aria-hidden />}
             <h3>
               {t(`xray.kubelet.stage.${id}`)}

@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react';
 import { useText } from '../../kit/i18n.ts';
-import { subjectAttribute } from '../../kit/subject.ts';
 import { Card } from '../generic/card.tsx';
 import { Table } from '../generic/table.tsx';
 import type { DataPath, Entries } from './model/volumes.ts';
@@ -11,12 +10,7 @@ const LETTERS_MAX = 60;
 export function VolumesView({ paths }: { readonly paths: readonly DataPath[] }): ReactNode {
   const t = useText();
   return (
-    <Card
-      title={t('xray.kubelet.view.volumes')}
-      count={paths.length}
-      empty={t('xray.kubelet.data.none')}
-      subject="volumes"
-    >
+    <Card title={t('xray.kubelet.view.volumes')} count={paths.length} empty={t('xray.kubelet.data.none')}>
       <Table
         columns={[
           t('xray.kubelet.data.source'),
@@ -37,8 +31,8 @@ function Path({ path }: { readonly path: DataPath }) {
   const { source, onNode, kind, targets } = path;
   const isReady = onNode !== undefined;
   return (
-    <tr data-subject={path.subject}>
-      <td data-subject={subjectAttribute(source.key)}>
+    <tr>
+      <td>
         <b>{source.kind}</b> <code>{source.name}</code>
         {source.isMissing && <small data-problem>{t('xray.kubelet.data.missing')}</small>}
         <Values entries={source.entries} current={[]} />

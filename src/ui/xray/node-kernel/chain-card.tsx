@@ -42,7 +42,6 @@ export function ChainCard({
       aria-label={chain.name}
       data-linked={isStep || undefined}
       data-skipped={showsSkipped}
-      data-subject={purpose && `chain:${purpose}`}
     >
       <header>
         <h4>{chain.name}</h4>
@@ -75,7 +74,7 @@ function Rest({ count, outcome, isBehind = false }: RestProps) {
   if (count <= 0) return null;
   const isRead = outcome === 'passed-over' || (outcome === 'matched' && !isBehind);
   return (
-    <li className={css.rest} data-subject={isRead ? 'skipped-rules' : undefined}>
+    <li className={css.rest}>
       {t(isRead ? 'xray.kernel.moreRead' : 'xray.kernel.moreUnread', { n: count })}
     </li>
   );
@@ -100,12 +99,7 @@ function RuleRow({ rule, nameOf, isLast }: RuleRowProps) {
   const isRest = isLast && typeof words.asks !== 'string' && words.asks.code === 'xray.kernel.rule.every';
   const about = words.endpoint === '' ? words.about : nameOf(words.endpoint);
   return (
-    <li
-      className={css.rule}
-      data-outcome={rule.outcome}
-      title={rule.text}
-      data-subject={rule.outcome === 'matched' ? 'matched-rule' : undefined}
-    >
+    <li className={css.rule} data-outcome={rule.outcome} title={rule.text}>
       <span className={css.glyph}>
         {Glyph !== null && <Glyph size={14} strokeWidth={2.25} aria-hidden />}
         <span className="unseen">{t(`xray.kernel.outcome.${rule.outcome}`)}</span>

@@ -5,7 +5,7 @@ import { Button } from '../../kit/button.tsx';
 import { Chip } from '../../kit/chip.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { useViewState, useSession, useSessionState } from '../../session/hooks.ts';
-import { useIsGuided } from '../frame/frame.tsx';
+import { useIsPresenting } from '../frame/frame.tsx';
 import { useXrayView, XrayViewSwitch } from '../frame/view-switch.tsx';
 import { useEventDetail } from '../stages/use-event-detail.ts';
 import { ChainCard } from './chain-card.tsx';
@@ -20,9 +20,9 @@ import { Rejection } from './rejection.tsx';
 import { RulesOrigin } from './rules-origin.tsx';
 import { useRequest } from './use-request.ts';
 
-const GUIDED_VIEWS = ['rules', 'sync', 'cost'] as const;
+const PRESENTED_VIEWS = ['rules', 'sync', 'cost'] as const;
 
-/** Why a connection went where it did, rule by rule. Lessons and Present split this into three views. */
+/** Why a connection went where it did, rule by rule. Present splits this into three views. */
 export function KernelXray({ part }: { readonly part: string }) {
   const t = useText();
   const viewState = useViewState(part);
@@ -33,8 +33,8 @@ export function KernelXray({ part }: { readonly part: string }) {
   );
   const mode = useProxyMode(proxy?.id);
   const box = useRef<HTMLDivElement>(null);
-  const isGuided = useIsGuided();
-  const view = useXrayView(GUIDED_VIEWS);
+  const isPresenting = useIsPresenting();
+  const view = useXrayView(PRESENTED_VIEWS);
   if (viewState === undefined || viewState.detail.kind !== 'node-kernel')
     return <p className="t3">{t('xray.stopped')}</p>;
   const own = passage?.kernel === part ? passage : undefined;
@@ -42,7 +42,7 @@ export function KernelXray({ part }: { readonly part: string }) {
     own === undefined ? (
       <Untouched request={request} passage={passage} />
     ) : (
-      <Chains passage={own} mode={mode} isBrief={isGuided} key={own.event} />
+      <Chains passage={own} mode={mode} isBrief={isPresenting} key={own.event} />
     );
   const origin = (
     <>
@@ -50,16 +50,16 @@ export function KernelXray({ part }: { readonly part: string }) {
       <Recent detail={viewState.detail} />
     </>
   );
-  if (isGuided)
+  if (isPresenting)
     return (
       <div
-        className={`${css.whole} ${css.guided}`}
+        className={`${css.whole} ${css.presented}`}
         ref={box}
         data-request={request?.id ?? ''}
         data-view={view}
         data-mode={mode}
       >
-        <XrayViewSwitch views={GUIDED_VIEWS} labelOf={(id) => t(`xray.kernel.view.${id}`)}>
+        <XrayViewSwitch views={PRESENTED_VIEWS} labelOf={(id) => t(`xray.kernel.view.${id}`)}>
           <ProxyMode mode={mode} />
         </XrayViewSwitch>
         {{ rules, sync: origin, cost: <ListCost /> }[view]}
@@ -95,7 +95,7 @@ function ProxyMode({ mode }: { readonly mode: string }) {
   const t = useText();
   if (mode === '') return null;
   return (
-    <span className={css.mode} data-subject="mode">
+    <span className={css.mode}>
       <Chip>{mode === 'ipvs' ? 'IPVS' : mode}</Chip>
       {mode === 'ipvs' && t('xray.kernel.deprecated')}
     </span>
@@ -105,7 +105,7 @@ function ProxyMode({ mode }: { readonly mode: string }) {
 function FirstPacket({ passage }: { readonly passage: RuleTraversal }) {
   const t = useText();
   return (
-    <section className={css.packet} data-linked data-subject="packet">
+    <section className={css.packet} data-linked>
       <h3>
         {t('xray.kernel.first', {
           packet: passage.protocol === 'tcp' ? 'SYN' : passage.protocol.toUpperCase(),
@@ -148,7 +148,7 @@ function Chains({ passage, mode, isBrief }: ChainsProps) {
     return purpose !== undefined && (table === 'filter' || !inColumns.has(purpose));
   });
   return (
-    <section className={css.box} data-subject="rules" aria-label={t('xray.kernel.table')}>
+    <section className={css.box} aria-label={t('xray.kernel.table')}>
       <header className={css.boxHead}>
         {isBrief ? (
           <FirstPacket passage={passage} />
@@ -159,9 +159,7 @@ function Chains({ passage, mode, isBrief }: ChainsProps) {
           </>
         )}
         {isCounted && !isBrief && <span>{t('xray.kernel.counters')}</span>}
-        <span data-subject="rules-checked">
-          {t('xray.kernel.read', { read: passage.readCount, all: passage.ruleCount })}
-        </span>
+        <span data-checked>{t('xray.kernel.read', { read: passage.readCount, all: passage.ruleCount })}</span>
         {passage.isRewritten && !areRulesGone && <span>{t('xray.kernel.rewritten')}</span>}
       </header>
       {passage.isRejected ? (
@@ -227,18 +225,13 @@ function Untouched({ request, passage }: UntouchedProps) {
   const t = useText();
   const session = useSession();
   const nameOf = useEndpointNames();
-  if (request === undefined)
-    return (
-      <p className={css.none} data-subject="no-match">
-        {t('xray.kernel.none')}
-      </p>
-    );
+  if (request === undefined) return <p className={css.none}>{t('xray.kernel.none')}</p>;
   if (passage === null) return <p className={css.none}>{t('inspector.asking')}</p>;
   const isRefused = session.trace.byExchange(request.exchange).some(({ verb }) => REFUSALS.has(verb));
   const to = request.label.split(' → ').at(-1) ?? '';
   const knewItsPod = nameOf(to) !== to;
   return (
-    <section className={css.none} data-subject="no-match">
+    <section className={css.none}>
       <p>
         {passage?.isRejected
           ? t('xray.kernel.rejectedElsewhere', { node: nodeIn(passage.kernel) })
@@ -270,7 +263,7 @@ function Recent({ detail }: { readonly detail: NodeKernelDetail }) {
   const nameOf = useEndpointNames();
   if (detail.connections.length === 0) return null;
   return (
-    <section className={css.recent} data-subject="connections">
+    <section className={css.recent}>
       <h3>{t('xray.kernel.recent')}</h3>
       <ul>
         {detail.connections.map(({ from, asked, became }) => (

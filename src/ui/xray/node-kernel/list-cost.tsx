@@ -18,7 +18,7 @@ export function ListCost() {
     maximumFractionDigits: 1,
   });
   return (
-    <section className={css.cost} data-subject="cost">
+    <section className={css.cost}>
       <div>
         <h3>{t('xray.kernel.cost')}</h3>
         <p>{t('xray.kernel.cost.hint')}</p>
@@ -41,7 +41,7 @@ export function ListCost() {
             <th aria-hidden />
             {['read', 'writing'].flatMap((what) =>
               MODES.map((mode) => (
-                <th key={`${what} ${mode}`} scope="col" data-subject={mode}>
+                <th key={`${what} ${mode}`} scope="col">
                   {NAMES[mode]}
                 </th>
               )),

@@ -17,16 +17,14 @@ export function PacketOutcome({
   const { from, to, newFrom, newTo } = passage;
   return (
     <>
-      <section className={css.result} data-linked data-subject="dnat">
+      <section className={css.result} data-linked>
         <h4>{t('xray.kernel.now', { name: nameOf(newTo) })}</h4>
         <p className={css.ends}>
           <span>{newFrom}</span> → <b>{newTo}</b>
         </p>
-        {newFrom !== from && (
-          <p data-subject="snat">{t('xray.kernel.masqueraded', { from: hostOf(newFrom) })}</p>
-        )}
+        {newFrom !== from && <p>{t('xray.kernel.masqueraded', { from: hostOf(newFrom) })}</p>}
       </section>
-      <section className={css.memory} aria-label="conntrack" data-subject="conntrack">
+      <section className={css.memory} aria-label="conntrack">
         <h4>{t('xray.kernel.conntrack')}</h4>
         <dl>
           <dt>{t('xray.kernel.asked')}</dt>

@@ -24,7 +24,7 @@ export function RandomDraws({ chain, nameOf }: LotProps) {
   const rest = hit !== undefined && hit.drawn === undefined ? nameOf(describeRule(hit.text).endpoint) : '';
   const isOneRule = draws.every(({ slices }) => slices.every(({ endpoint }) => endpoint !== ''));
   return (
-    <section className={css.lot} data-subject="random" aria-label={t('xray.kernel.lot')}>
+    <section className={css.lot} aria-label={t('xray.kernel.lot')}>
       <header>
         <Dices size={16} strokeWidth={1.75} aria-hidden />
         <h4>{t('xray.kernel.lot')}</h4>

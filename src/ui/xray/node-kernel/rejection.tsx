@@ -14,7 +14,7 @@ export function Rejection({ passage }: { readonly passage: RuleTraversal }): Rea
   const lines = text.replaceAll(/ (?=-[mj] )/g, '\n');
   return (
     <div className={css.rejection}>
-      <section className={css.chain} data-linked data-subject="reject-rule matched-rule">
+      <section className={css.chain} data-linked>
         <h4>{chain === '' ? t('xray.kernel.removedRule') : t('xray.kernel.chainOf', { table, chain })}</h4>
         <code>
           {lines
@@ -22,7 +22,7 @@ export function Rejection({ passage }: { readonly passage: RuleTraversal }): Rea
             .map((piece, i) => (i % 2 === 0 ? piece : <b key={`${i} ${piece}`}>{piece}</b>))}
         </code>
       </section>
-      <section className={css.result} data-linked data-subject="rejected">
+      <section className={css.result} data-linked>
         <h4>Connection refused</h4>
         <p>{t('xray.kernel.rejected')}</p>
       </section>

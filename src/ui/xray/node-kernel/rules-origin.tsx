@@ -19,25 +19,18 @@ export function RulesOrigin({ proxy }: { readonly proxy: string }) {
     [session, written],
   );
   return (
-    <section className={css.from} data-subject="sync">
+    <section className={css.from}>
       <h3>{t('xray.kernel.from')}</h3>
       <div className={css.source}>
         <PartIcon kind="kube-apiserver" coloured />
         kube-apiserver
       </div>
-      <p data-wire="watch" data-subject="watch">
-        {reason === undefined ? t('xray.kernel.from.watch') : t.say(reason.words)}
-      </p>
-      <button
-        type="button"
-        className={css.source}
-        data-subject={proxy}
-        onClick={() => session.set({ xray: proxy })}
-      >
+      <p data-wire="watch">{reason === undefined ? t('xray.kernel.from.watch') : t.say(reason.words)}</p>
+      <button type="button" className={css.source} onClick={() => session.set({ xray: proxy })}>
         <PartIcon kind="kube-proxy" coloured />
         kube-proxy
       </button>
-      <p data-wire="netlink" data-subject="last-sync">
+      <p data-wire="netlink">
         {written === undefined
           ? t('xray.kernel.from.never')
           : t('xray.kernel.from.wrote', { ago: formatTimeSpan(us - written.atUs) })}

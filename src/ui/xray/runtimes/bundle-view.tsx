@@ -18,12 +18,12 @@ export function BundleView({ chains }: { readonly chains: readonly RuntimeChain[
   if (model === null || model.bundles.length === 0) return <p className="t3">{t('xray.roads.empty')}</p>;
   const { pod, node, tool, bundles } = model;
   return (
-    <Card title={t('xray.bundle.pod', { pod: nameOfKey(pod), node })} subject={pod}>
+    <Card title={t('xray.bundle.pod', { pod: nameOfKey(pod), node })}>
       <Table columns={COLUMNS.map((column) => t(`xray.bundle.${column}`))}>
         {bundles.map((bundle) => (
           <Row key={bundle.create} bundle={bundle} tool={tool} />
         ))}
-        <tr data-subject="kernel">
+        <tr>
           <td colSpan={COLUMNS.length}>
             <b>{t('xray.bundle.kernel', { node })}</b>
             <small>{t('xray.bundle.kernel.about')}</small>
@@ -47,7 +47,7 @@ function Row({ bundle, tool }: { readonly bundle: Bundle; readonly tool: string 
     ['limits', config?.limits ?? []],
   ] as const;
   return (
-    <tr aria-busy={json === undefined} data-subject={`bundle:${name}`}>
+    <tr aria-busy={json === undefined}>
       <th scope="row">
         <b>{name}</b>
         <small>rootfs/: {t('xray.bundle.rootfs', { image: nameOfKey(image) })}</small>
@@ -55,7 +55,7 @@ function Row({ bundle, tool }: { readonly bundle: Bundle; readonly tool: string 
       {facts.map(([fact, values]) => (
         <td key={fact}>{values.join(', ') || (config && t('xray.bundle.none'))}</td>
       ))}
-      <td data-subject={`processes process:${name}`}>
+      <td>
         <b>{t(`xray.bundle.state.${state}`)}</b>
         {state !== 'creating' && pid !== undefined && <small>PID {pid}</small>}
         <small>

@@ -44,7 +44,7 @@ export function Containers({ roads, picture }: ContainersProps) {
     found.every((one) => one !== null && one.digest === found[0]?.digest && one.command === found[0].command);
   const run = () => void session.kubectl(RUN.line, 't1', RUN.files);
   return (
-    <div className={css.containers} data-same={isSame} data-subject="containers">
+    <div className={css.containers} data-same={isSame}>
       {isSame && (
         <b className={css.same}>
           <Check size={14} aria-hidden /> {t('xray.roads.same')}
@@ -76,14 +76,13 @@ export function Containers({ roads, picture }: ContainersProps) {
               key={node}
               type="button"
               className={css.container}
-              data-subject={one.pod}
               title={`${one.pod}\n${one.command}\n${one.digest}`}
               onClick={() => session.select({ kind: 'pod', id: one.pod })}
             >
               <PartIcon kind="pod" />
               <b>{one.name}</b>
               <span>{programOf(one.command)}</span>
-              <small data-subject="image">{one.digest.slice(0, DIGITS_SHOWN)}…</small>
+              <small>{one.digest.slice(0, DIGITS_SHOWN)}…</small>
             </button>
           );
         })

@@ -46,7 +46,7 @@ export function DaemonRestarts({ roads, picture }: DaemonRestartsProps) {
   if (isLesson && deed === null) return null;
   const hasContainers = columns.some(({ container }) => container !== null);
   return (
-    <div className={css.deeds} data-subject="restarts">
+    <div className={css.deeds}>
       <div className={css.ask}>
         <Zap size={16} aria-hidden />
         <b>
@@ -106,7 +106,7 @@ function Verdict({ road, now, program }: VerdictProps) {
   const lives = outcome === 'lives';
   const why = lives ? (isOn ? 'kept' : program === 'pause' ? 'noPause' : 'notHere') : outcome;
   return (
-    <span className={css.verdict} data-lives={lives} data-subject={lives ? 'survived' : 'stopped'}>
+    <span className={css.verdict} data-lives={lives}>
       {lives ? <CircleCheck size={16} aria-hidden /> : <SquareX size={16} aria-hidden />}
       <b>{t(lives ? 'xray.roads.lives' : 'xray.roads.ends', names)}</b>
       <small>{t(`xray.roads.${why}`, names)}</small>

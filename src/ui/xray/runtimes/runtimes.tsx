@@ -5,7 +5,7 @@ import { useText } from '../../kit/i18n.ts';
 import { SegmentedControl } from '../../kit/tabs.tsx';
 import { showForm } from '../../narration/direction.ts';
 import { useSession, useSessionState, useThrottledAtPlayhead } from '../../session/hooks.ts';
-import { useIsGuided, XrayBody, XrayFrame } from '../frame/frame.tsx';
+import { useIsPresenting, XrayBody, XrayFrame } from '../frame/frame.tsx';
 import { InScene } from '../frame/in-scene.tsx';
 import { useXrayView } from '../frame/view-switch.tsx';
 import '../frame/texts.ts';
@@ -28,7 +28,7 @@ export function Runtimes() {
   const roster = useSessionState((state) => state.roster);
   const roads = useMemo(() => runtimeChainsOf(roster), [roster]);
   const [chosen, setChosen] = useState<string>(LATEST);
-  const isGuided = useIsGuided();
+  const isPresenting = useIsPresenting();
   const view = useXrayView(VIEWS);
   const read = useCallback(
     (trace: Parameters<typeof callSnapshotAt>[0], us: number): CallSnapshot =>
@@ -52,7 +52,7 @@ export function Runtimes() {
     <XrayFrame id="runtimes" label={t('xray.roads.title')}>
       <header className={css.head}>
         <ToMap />
-        {!isGuided && (
+        {!isPresenting && (
           <>
             <h2 className="type-xray">{t('xray.roads.title')}</h2>
             {view === 'chains' && (
@@ -60,7 +60,7 @@ export function Runtimes() {
             )}
           </>
         )}
-        <div className={css.bar} data-inline={isGuided}>
+        <div className={css.bar} data-inline={isPresenting}>
           <SegmentedControl
             small
             label={t('xray.frame.views')}

@@ -17,11 +17,7 @@ export function Cycles({ part, detail }: { readonly part: string; readonly detai
   const over = detail.cycle === null;
   return (
     <div className={css.whole}>
-      <section
-        className={css.cycle}
-        data-subject="scheduling-cycle"
-        aria-label={t('xray.scheduler.schedulingCycle')}
-      >
+      <section className={css.cycle} aria-label={t('xray.scheduler.schedulingCycle')}>
         <header>
           <b>{t('xray.scheduler.schedulingCycle')}</b>{' '}
           <span className="t3">{t('xray.scheduler.oneAtATime')}</span>
@@ -48,11 +44,7 @@ function BindingCycle({ detail }: { readonly detail: SchedulerDetail }) {
   const binding = detail.binding[0];
   const stage = binding?.points.findLast((mark) => mark.atUs <= us);
   return (
-    <section
-      className={`${css.cycle} ${css.binding}`}
-      data-subject="binding-cycle"
-      aria-label={t('xray.scheduler.bindingCycle')}
-    >
+    <section className={`${css.cycle} ${css.binding}`} aria-label={t('xray.scheduler.bindingCycle')}>
       <header>
         <b>{t('xray.scheduler.bindingCycle')}</b> <span className="t3">{t('xray.scheduler.beside')}</span>
       </header>
@@ -121,7 +113,6 @@ function Point({ name, marks, detail, over, below = false }: PointProps) {
   return (
     <li
       data-state={state}
-      data-subject={name.toLowerCase()}
       data-below={below}
       title={plugins.join(', ')}
       aria-current={state === 'now' ? 'step' : undefined}

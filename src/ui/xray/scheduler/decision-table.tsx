@@ -13,9 +13,6 @@ const ROWS = 12;
 const FILTERS_SHOWN = 2;
 const TOLD_FIRST: readonly string[] = ['TaintToleration', 'NodeResourcesFit'];
 
-/** While a decision is made, what is not there yet is no refusal: nobody has come to it. */
-const isMade = ({ chosen, message }: Decision): boolean => chosen !== '' || message !== '';
-
 /** The decision as the scheduler made it: each node, what each filter said, what each plugin scored, and the sum. */
 export function DecisionTable({ decision }: { readonly decision: Decision }) {
   const t = useText();
@@ -31,7 +28,6 @@ export function DecisionTable({ decision }: { readonly decision: Decision }) {
   return (
     <div
       className={css.scroll}
-      data-subject={`decision pods/${decision.pod}`}
       tabIndex={0}
       role="region"
       aria-label={t('xray.scheduler.table', { pod: decision.pod })}
@@ -73,15 +69,11 @@ function Head({ decision, filters, rest, scores }: Omit<RowProps, 'node' | 'best
         <th scope="col">
           <span className="unseen">{t('xray.scheduler.node')}</span>
         </th>
-        <th
-          colSpan={Math.max(1, filters.length + (rest.length > 0 ? 1 : 0))}
-          scope="colgroup"
-          data-subject="filter"
-        >
+        <th colSpan={Math.max(1, filters.length + (rest.length > 0 ? 1 : 0))} scope="colgroup">
           {t('xray.scheduler.filterHead')}
         </th>
         {scores.length > 0 && (
-          <th colSpan={scores.length + 1} scope="colgroup" className={css.edge} data-subject="score">
+          <th colSpan={scores.length + 1} scope="colgroup" className={css.edge}>
             <span className={css.scoreHead}>
               {t('xray.scheduler.scoreHead')}
               {skipped !== '' && <small>{t('xray.scheduler.skipped', { plugins: skipped })}</small>}
@@ -92,7 +84,7 @@ function Head({ decision, filters, rest, scores }: Omit<RowProps, 'node' | 'best
       <tr>
         <th scope="col">{t('xray.scheduler.node')}</th>
         {filters.map((plugin) => (
-          <th key={plugin} scope="col" data-subject={`filter:${plugin}`} data-own={isUserPlugin(plugin)}>
+          <th key={plugin} scope="col" data-own={isUserPlugin(plugin)}>
             <span className={css.full}>{plugin}</span>
             <span className={css.short} aria-hidden>
               {shortPluginName(plugin)}
@@ -105,21 +97,11 @@ function Head({ decision, filters, rest, scores }: Omit<RowProps, 'node' | 'best
           </th>
         )}
         {scores.map((plugin, i) => (
-          <th
-            key={plugin}
-            scope="col"
-            data-subject={`score:${plugin}`}
-            data-own={isUserPlugin(plugin)}
-            className={i === 0 ? css.edge : ''}
-          >
+          <th key={plugin} scope="col" data-own={isUserPlugin(plugin)} className={i === 0 ? css.edge : ''}>
             {shortPluginName(plugin)} <small>×{weightOf(plugin)}</small>
           </th>
         ))}
-        {scores.length > 0 && (
-          <th scope="col" data-subject="total">
-            {t('xray.scheduler.total')}
-          </th>
-        )}
+        {scores.length > 0 && <th scope="col">{t('xray.scheduler.total')}</th>}
       </tr>
     </thead>
   );
@@ -162,7 +144,7 @@ function Row({ node, decision, filters, rest, scores, best }: RowProps) {
       ? t('xray.scheduler.tie')
       : t('xray.scheduler.less', { by: best - node.total });
   return (
-    <tr data-chosen={chosen} data-subject={`nodes/${node.name}${chosen ? ' winner' : ''}`}>
+    <tr data-chosen={chosen}>
       <th scope="row">
         <button type="button" onClick={() => session.select({ kind: 'object', id: `nodes/${node.name}` })}>
           {chosen ? <Crosshair size={16} strokeWidth={1.75} aria-hidden /> : <PartIcon kind="node" />}{' '}
@@ -173,11 +155,7 @@ function Row({ node, decision, filters, rest, scores, best }: RowProps) {
         </small>
       </th>
       {filters.map((plugin) => (
-        <FilterCell
-          key={plugin}
-          verdict={node.filters.find((f) => f.plugin === plugin)}
-          later={!isMade(decision) && node.filters.every((f) => f.fits)}
-        />
+        <FilterCell key={plugin} verdict={node.filters.find((f) => f.plugin === plugin)} />
       ))}
       {rest.length > 0 && (
         <td className={css.fits} title={rest.join(', ')}>
@@ -190,7 +168,7 @@ function Row({ node, decision, filters, rest, scores, best }: RowProps) {
           ))
         : scores.length > 0 && (
             <td colSpan={scores.length} className={`${css.edge} t3`}>
-              {t(isMade(decision) ? 'xray.scheduler.notScored' : 'decision.cell.later')}
+              {t('xray.scheduler.notScored')}
             </td>
           )}
       {scores.length > 0 && (
@@ -210,18 +188,17 @@ function Row({ node, decision, filters, rest, scores, best }: RowProps) {
 
 interface FilterCellProps {
   readonly verdict: NodeRow['filters'][number] | undefined;
-  readonly later: boolean;
 }
 
-function FilterCell({ verdict, later }: FilterCellProps) {
+function FilterCell({ verdict }: FilterCellProps) {
   const t = useText();
-  if (!verdict) return <td className="t3">{t(later ? 'decision.cell.later' : 'xray.scheduler.notAsked')}</td>;
+  if (!verdict) return <td className="t3">{t('xray.scheduler.notAsked')}</td>;
   return verdict.fits ? (
     <td className={css.fits}>
       <Check size={14} aria-hidden /> {t('xray.scheduler.fits')}
     </td>
   ) : (
-    <td className={css.refuses} data-subject="rejected">
+    <td className={css.refuses}>
       <X size={14} aria-hidden /> {verdict.reasons.join(', ')}
     </td>
   );

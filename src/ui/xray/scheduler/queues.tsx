@@ -14,16 +14,14 @@ const SHOWN = 4;
 export function Queues({ detail }: { readonly detail: SchedulerDetail }) {
   const t = useText();
   return (
-    <div className={css.queues} data-subject="queues">
+    <div className={css.queues}>
       {detail.cycle ? (
         <PodInCycle
           pod={detail.cycle.pod}
           attempt={detail.decision?.pod === detail.cycle.pod ? detail.decision.attempt : 1}
         />
       ) : (
-        <p className={css.idle} data-subject="in-cycle">
-          {t('xray.scheduler.idle')}
-        </p>
+        <p className={css.idle}>{t('xray.scheduler.idle')}</p>
       )}
       <Queue name="active" rows={detail.active} hint={t('xray.scheduler.activeHint')} />
       <Queue name="backoff" rows={detail.backoff} hint={t('xray.scheduler.backoffHint')} />
@@ -53,7 +51,6 @@ function PodInCycle({ pod, attempt }: { readonly pod: string; readonly attempt: 
     <button
       type="button"
       className={css.inCycle}
-      data-subject={`in-cycle pods/${pod}`}
       onClick={() => session.select({ kind: 'pod', id: `pods/${pod}` })}
     >
       <b>
@@ -77,7 +74,7 @@ interface QueueProps {
 function Queue({ name, rows, hint }: QueueProps) {
   const t = useText();
   return (
-    <section className={css.queue} data-subject={`queue:${name}`} aria-label={t(`xray.scheduler.${name}`)}>
+    <section className={css.queue} aria-label={t(`xray.scheduler.${name}`)}>
       <header>
         <b>{t(`xray.scheduler.${name}`)}</b>
         <span className={css.count}>{rows.length}</span>
@@ -113,7 +110,6 @@ function QueuedPod({ row, resting }: { readonly row: QueuedPodRow; readonly rest
     <button
       type="button"
       className={css.waiting}
-      data-subject={`pods/${row.pod}`}
       onClick={() => session.select({ kind: 'pod', id: `pods/${row.pod}` })}
     >
       <span>

@@ -36,18 +36,13 @@ function OneNode({ decision }: { readonly decision: Decision }) {
   const chosen = decision.nodes.find((other) => other.name === decision.chosen);
   const pod = useObject(`pods/${decision.pod}`)?.object as Pod | undefined;
   const stored = useObject(`nodes/${node?.name ?? ''}`)?.object as Node | undefined;
-  if (!node)
-    return (
-      <section className={css.card} data-subject="why-not">
-        {t('xray.why.only')}
-      </section>
-    );
+  if (!node) return <section className={css.card}>{t('xray.why.only')}</section>;
   const refused = node.filters.some((f) => !f.fits);
   const sentences =
     refused || !chosen ? explainRejection(node, pod, stored) : explainLowerScore(node, chosen);
   const [first, second] = sentences;
   return (
-    <section className={css.card} data-subject="why-not" aria-label={t('xray.scheduler.whyNot')}>
+    <section className={css.card} aria-label={t('xray.scheduler.whyNot')}>
       <header>
         <label>
           <b>{t('xray.scheduler.whyNot')}</b>
@@ -98,7 +93,7 @@ function Preemption({ decision }: { readonly decision: Decision }) {
   const at = decision.message.indexOf(PREEMPTION);
   const said = at < 0 ? '' : decision.message.slice(at + PREEMPTION.length);
   return (
-    <section className={css.card} data-subject="preemption">
+    <section className={css.card}>
       <header>
         <b>{t('xray.scheduler.preemption')}</b>
         <span className={css.chip}>

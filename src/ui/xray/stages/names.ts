@@ -3,6 +3,3 @@ export const clientKind = (part: string): string => part.split('/')[0] ?? part;
 
 /** `deployments.apps/default/shop` → `shop` */
 export const nameOfKey = (key: string): string => key.slice(key.lastIndexOf('/') + 1);
-
-/** `a, b, c` → `a, …` */
-export const firstOfList = (list: string): string => list.replace(/,.*/, ', …');

@@ -9,23 +9,20 @@ interface StageCardProps {
   readonly title: string;
   readonly hint?: string;
   readonly state: StageState;
-  /** The value of `data-subject`. */
-  readonly subject: string;
   /** The side on which the arrow from the previous stage arrives. */
-  readonly arrow?: 'left' | 'right' | 'top';
+  readonly arrow?: 'left';
   readonly className?: string | undefined;
   readonly children: ReactNode;
 }
 
 /** One numbered stage of a pipeline or loop. Render it in an `ol`. */
 export function StageCard(props: StageCardProps): ReactNode {
-  const { number, title, hint, state, subject, arrow, className = '', children } = props;
+  const { number, title, hint, state, arrow, className = '', children } = props;
   const t = useText();
   return (
     <li
       className={`${css.stage} ${className}`}
       data-state={state}
-      data-subject={subject}
       aria-current={state === 'now' ? 'step' : undefined}
     >
       {arrow !== undefined && <i className={css.arrow} data-side={arrow} />}

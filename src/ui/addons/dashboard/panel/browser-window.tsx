@@ -33,7 +33,7 @@ export function BrowserWindow({ page, isPanel = false }: WindowProps): ReactNode
     <div className={frame.window}>
       <div className={frame.chrome}>
         <i aria-hidden />
-        <bdi className={frame.address} data-subject="address-bar">
+        <bdi className={frame.address}>
           {page.url}
           {page.view?.on}
         </bdi>

@@ -35,7 +35,7 @@ function Row({ row: { on, cells, createdAt }, columns, unixUs }: RowProps) {
   const operations = isScalable(on) ? (['scale', 'delete'] as const) : (['delete'] as const);
   return (
     <>
-      <tr data-subject={on} onPointerEnter={light.onPointerEnter} onPointerLeave={light.onPointerLeave}>
+      <tr onPointerEnter={light.onPointerEnter} onPointerLeave={light.onPointerLeave}>
         {cells.map((cell, i) => (
           <td key={columns[i]} className={classOf(columns[i])}>
             {i === nameAt ? (
@@ -62,7 +62,6 @@ function Row({ row: { on, cells, createdAt }, columns, unixUs }: RowProps) {
                 icon={OPERATION_ICONS[operation]}
                 aria-label={`${t(`dashboard.do.${operation}`)} ${cells[nameAt]}`}
                 aria-pressed={chosen === operation}
-                data-subject={`${operation}-button`}
                 onClick={() => setChosen(chosen === operation ? null : operation)}
               >
                 {t(`dashboard.do.${operation}`)}
@@ -99,7 +98,7 @@ export function ResourceListView({ view }: { readonly view: DashboardView }) {
   const goTo = (next: number) => click('list', on, String(next));
   return (
     <>
-      <table className={css.table} data-subject="list">
+      <table className={css.table}>
         <thead>
           <tr>
             {columns.map((column) => (

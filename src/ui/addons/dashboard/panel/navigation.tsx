@@ -39,7 +39,7 @@ export function Sidebar({ page }: { readonly page: DashboardPage }): ReactNode {
     { name: 'custom' as const, resources: custom },
   ].filter(({ resources }) => resources.length > 0);
   return (
-    <div className={frame.sidebar} data-subject="sidebar">
+    <div className={frame.sidebar}>
       <b>
         <LayoutDashboard aria-hidden /> Headlamp
       </b>
@@ -91,7 +91,7 @@ export function NavigationBar({
       )}
       {children}
       <span className={css.end}>
-        <span className={css.user} title={page.user} data-subject="signed-in-user">
+        <span className={css.user} title={page.user}>
           <UserRound size={14} aria-hidden /> <bdi>{shortUser(page.user)}</bdi>
         </span>
         <IconButton

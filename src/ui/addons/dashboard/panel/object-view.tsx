@@ -63,7 +63,6 @@ export function DashboardObjectView({ view }: { readonly view: DashboardView }) 
               size="small"
               icon={isAllowed === false ? Lock : OPERATION_ICONS[deed]}
               className={isAllowed === false ? (css.forbidden ?? '') : ''}
-              data-subject={`${deed}-button`}
               aria-pressed={chosen === deed}
               title={
                 isAllowed === false

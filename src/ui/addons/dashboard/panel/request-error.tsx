@@ -37,7 +37,7 @@ export function RequestError({ refusal, url }: RefusalProps) {
   const t = useText();
   const { code, message, missing, namespace } = refusal;
   return (
-    <div className={css.refusal} role="alert" data-subject="error">
+    <div className={css.refusal} role="alert">
       {code === 0 ? (
         <p>{t('dashboard.noAnswer', { url, why: message })}</p>
       ) : (

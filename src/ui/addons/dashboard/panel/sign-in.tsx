@@ -34,7 +34,7 @@ export function SignIn({ page }: { readonly page: DashboardPage }) {
   };
   const refusal = page.outcome?.refusal ?? null;
   return (
-    <div className={css.signIn} data-subject="sign-in">
+    <div className={css.signIn}>
       <h2 className="type-title">{t('dashboard.signIn')}</h2>
       <p>{t('dashboard.signIn.why')}</p>
       {refusal !== null && <RequestError refusal={refusal} url={page.url} />}

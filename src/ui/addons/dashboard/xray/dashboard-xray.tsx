@@ -5,7 +5,7 @@ import { showForm } from '../../../narration/direction.ts';
 import { useSessionState } from '../../../session/hooks.ts';
 import { FlowCanvas } from '../../../widgets/flow/flow.tsx';
 import { InScene } from '../../../xray/frame/in-scene.tsx';
-import { XrayViewSwitch } from '../../../xray/frame/view-switch.tsx';
+import { useXrayView, XrayViewSwitch } from '../../../xray/frame/view-switch.tsx';
 import { GenericXray } from '../../../xray/generic/generic-xray.tsx';
 import { BrowserWindow } from '../panel/browser-window.tsx';
 import { useDashboardPage } from '../panel/use-dashboard.ts';
@@ -17,16 +17,12 @@ const VIEWS = ['request', 'page', 'details'] as const;
 /** The request behind the latest click: its path in the scene, or its facts beside the web page. */
 export function DashboardXray({ part }: { readonly part: string }): ReactNode {
   const t = useText();
-  // A lesson's subjects are on the page and in its table.
-  const view = useSessionState(
-    ({ xrayView, subjects }) =>
-      VIEWS.find((one) => one === xrayView) ?? (subjects.length > 0 ? 'page' : 'request'),
-  );
+  const view = useXrayView(VIEWS);
   const page = useDashboardPage();
   const hasBrowser = useSessionState((state) => state.roster.some(({ kind }) => kind === 'browser'));
   return (
     <>
-      <XrayViewSwitch views={VIEWS} shown={view} labelOf={(id) => t(`dashboard.view.${id}`)} />
+      <XrayViewSwitch views={VIEWS} labelOf={(id) => t(`dashboard.view.${id}`)} />
       {view === 'details' && <GenericXray part={part} />}
       {view !== 'details' && (
         <InScene pictures={view === 'request' ? [showForm('dashboard', 'browser')] : []}>
@@ -34,7 +30,7 @@ export function DashboardXray({ part }: { readonly part: string }): ReactNode {
             <p>{t(hasBrowser ? 'shell.loading' : 'dashboard.noBrowser')}</p>
           ) : (
             <FlowCanvas className={css.canvas}>
-              <div className={css.window} data-subject="page">
+              <div className={css.window}>
                 <BrowserWindow page={page} />
               </div>
               <RequestTable />

@@ -2,7 +2,6 @@ import { Fragment, type ReactNode } from 'react';
 import { useText } from '../../../kit/i18n.ts';
 import { StatusGlyph } from '../../../kit/status-glyph.tsx';
 import { useRoster, useThrottledAtPlayhead } from '../../../session/hooks.ts';
-import { podOfProcess } from '../../../trace/dynamic-components.ts';
 import { shortUser } from '../panel/resources.ts';
 import css from './dashboard-xray.module.css';
 import { type ClickRequest, clickRequestAt } from './request-model.ts';
@@ -22,12 +21,11 @@ function Path({ uri }: { readonly uri: string }) {
 
 interface RowProps {
   readonly name: string;
-  readonly subjects: readonly string[];
   readonly children: ReactNode;
 }
 
-const Row = ({ name, subjects, children }: RowProps) => (
-  <div data-subject={subjects.join(' ')}>
+const Row = ({ name, children }: RowProps) => (
+  <div>
     <dt>{name}</dt>
     <dd>{children || '–'}</dd>
   </div>
@@ -41,13 +39,11 @@ const resultOf = (end: ClickRequest['end']): ReactNode =>
 export function RequestTable(): ReactNode {
   const t = useText();
   const request = useThrottledAtPlayhead(clickRequestAt);
-  const roster = useRoster();
-  const partsOf = (wanted: string) => roster.filter(({ kind }) => kind === wanted).map(({ id }) => id);
-  const servers = partsOf('dashboard');
+  const isDown = !useRoster().some(({ kind }) => kind === 'dashboard');
   const { end = 0, code = 0, user = '', kubectl = '' } = request ?? {};
   return (
     <dl className={css.facts}>
-      <Row name={t('dashboard.view.request')} subjects={['browser', 'request']}>
+      <Row name={t('dashboard.view.request')}>
         {request ? (
           <code>
             <b>{request.method}</b> <Path uri={request.uri} />
@@ -56,20 +52,14 @@ export function RequestTable(): ReactNode {
           t('dashboard.request.none')
         )}
       </Row>
-      <Row name={t('dashboard.tokenOf')} subjects={['identity']}>
-        {user && <b>{shortUser(user)}</b>}
-      </Row>
-      <Row name={t('dashboard.pod')} subjects={['dashboard', ...servers, ...servers.map(podOfProcess)]}>
-        {servers.length === 0 ? (
-          <StatusGlyph status="stopped" word={t('dashboard.pod.down')} />
-        ) : (
-          t('dashboard.pod.note')
-        )}
+      <Row name={t('dashboard.tokenOf')}>{user && <b>{shortUser(user)}</b>}</Row>
+      <Row name={t('dashboard.pod')}>
+        {isDown ? <StatusGlyph status="stopped" word={t('dashboard.pod.down')} /> : t('dashboard.pod.note')}
       </Row>
       {(['authentication', 'authorization'] as const).map((name) => {
         const check = request?.[name] ?? 'untried';
         return (
-          <Row key={name} name={t(`dashboard.${name}`)} subjects={[name]}>
+          <Row key={name} name={t(`dashboard.${name}`)}>
             {check !== 'untried' && (
               <StatusGlyph
                 status={STATUS[check]}
@@ -79,10 +69,8 @@ export function RequestTable(): ReactNode {
           </Row>
         );
       })}
-      <Row name={t('dashboard.response')} subjects={['status', ...partsOf('kube-apiserver')]}>
-        {resultOf(end || code)}
-      </Row>
-      <Row name={t('dashboard.kubectl')} subjects={['kubectl-equivalent']}>
+      <Row name={t('dashboard.response')}>{resultOf(end || code)}</Row>
+      <Row name={t('dashboard.kubectl')}>
         {kubectl && (
           <code>
             $ <b>{kubectl}</b>

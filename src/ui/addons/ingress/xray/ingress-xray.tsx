@@ -44,5 +44,5 @@ function Rules({ part }: { readonly part: string }) {
         <p>{t('ingress.stopped.why')}</p>
       </Card>
     );
-  return <RuleTable {...{ routing, part, about }} />;
+  return <RuleTable {...{ routing, about }} />;
 }

@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react';
 import { useText } from '../../../kit/i18n.ts';
 import { useSession } from '../../../session/hooks.ts';
-import { podOfProcess } from '../../../trace/dynamic-components.ts';
 import { Card } from '../../../xray/generic/card.tsx';
 import { Table } from '../../../xray/generic/table.tsx';
 import { nameOfKey } from '../../../xray/stages/names.ts';
@@ -10,22 +9,16 @@ import { type BackendShare, type Routing, routingHeadersOf } from './routing-mod
 /** The rules in effect, with the one that matched. Clicking a rule shows its backends. */
 export function RuleTable({
   routing,
-  part,
   about,
 }: {
   readonly routing: Routing;
-  readonly part: string;
   readonly about: string;
 }): ReactNode {
   const t = useText();
   const session = useSession();
   const { rules, moreRules, request, verdict, shown, backends, total } = routing;
   return (
-    <Card
-      title={t('ingress.rules')}
-      aside={t('ingress.rules.note')}
-      subject={`rules ${part} ${podOfProcess(part)}`}
-    >
+    <Card title={t('ingress.rules')} aside={t('ingress.rules.note')}>
       {request && verdict && (
         <p>
           <code>
@@ -40,11 +33,7 @@ export function RuleTable({
       {rules.length === 0 && <p>{t('ingress.rules.none')}</p>}
       <Table columns={[t('ingress.rule'), 'pathType', 'Service']}>
         {rules.map((rule) => (
-          <tr
-            key={rule.id}
-            aria-current={rule.id === request?.rule}
-            data-subject={rule.id === request?.rule ? `${rule.source} matched-rule` : rule.source}
-          >
+          <tr key={rule.id} aria-current={rule.id === request?.rule}>
             <th scope="row">
               <button
                 type="button"
@@ -65,7 +54,7 @@ export function RuleTable({
             </td>
           </tr>
         ))}
-        <tr aria-current={verdict === 'no-host' || verdict === 'no-path'} data-subject="default-backend">
+        <tr aria-current={verdict === 'no-host' || verdict === 'no-path'}>
           <td colSpan={3}>{t('ingress.rules.fallback')}</td>
         </tr>
       </Table>
@@ -78,7 +67,7 @@ function Backend({ backend, total }: { readonly backend: BackendShare; readonly 
   const t = useText();
   const { key, share, isCanary, override, count, pods, problem } = backend;
   return (
-    <div data-subject={key}>
+    <div>
       <b>{nameOfKey(key)}</b> · {t('ingress.weight')} {Math.round(share * 100)}%{' '}
       {isCanary && t('ingress.canary')}
       {override !== '' && <small>{t('ingress.override', { override })}</small>}

@@ -52,14 +52,14 @@ export function ElasticsearchXray({ part }: { readonly part: string }) {
   const hasMaster = reporter.master !== '';
   return (
     <div className={css.whole}>
-      <p className={css.health} data-subject="health">
+      <p className={css.health}>
         <StatusGlyph
           status={hasMaster ? healthStatus(reporter.health) : 'failed'}
           word={<b>{t(hasMaster ? `discover.health.${reporter.health}` : 'discover.noMaster')}</b>}
         />
         <span>{t(hasMaster ? `discover.health.${reporter.health}.why` : 'discover.noMaster.why')}</span>
       </p>
-      <table className={css.table} data-subject="shards">
+      <table className={css.table}>
         <thead>
           <tr>
             <th scope="col">{t('discover.index')}</th>
@@ -121,7 +121,7 @@ function IndexRow({ index: { name, health, copies }, members }: IndexRowProps) {
       ))}
       <td>
         {lost.map(({ shard, isPrimary, member, keptUntilUs }, i) => (
-          <span key={`${shard} ${i}`} className={css.shard} data-state="lost" data-subject="unassigned">
+          <span key={`${shard} ${i}`} className={css.shard} data-state="lost">
             {t(isPrimary ? 'discover.primary' : 'discover.replica', { n: shard })}
             <Kept member={member} untilUs={keptUntilUs} />
           </span>
@@ -142,11 +142,7 @@ interface ShardProps {
 function Shard({ number, isPrimary, isComing, docs }: ShardProps) {
   const t = useText();
   return (
-    <span
-      className={css.shard}
-      data-subject={isPrimary ? 'primary' : 'replica'}
-      data-state={isComing ? 'coming' : isPrimary ? 'primary' : 'replica'}
-    >
+    <span className={css.shard} data-state={isComing ? 'coming' : isPrimary ? 'primary' : 'replica'}>
       {t(isPrimary ? 'discover.primary' : 'discover.replica', { n: number })}
       <small>
         {isComing ? t('discover.coming') : docs === undefined ? '' : t('discover.documents', { n: docs })}

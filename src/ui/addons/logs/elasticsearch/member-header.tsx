@@ -2,7 +2,6 @@
 import type { ElasticsearchDetail } from '../../../../protocol/view-state.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { iconOf } from '../../../kit/part-icon.tsx';
-import { subjectAttribute } from '../../../kit/subject.ts';
 import { useSession } from '../../../session/hooks.ts';
 import css from './elasticsearch-xray.module.css';
 
@@ -20,15 +19,7 @@ export function MemberHeader({ id, machine, detail, isMaster }: MemberHeadProps)
   const { name, queue, queueMax, written, rejected, master } = detail;
   const Crown = iconOf('leader');
   return (
-    <th
-      scope="col"
-      className={css.member}
-      data-subject={subjectAttribute(
-        id,
-        `pods/${id.split('/').slice(2, 4).join('/')}`,
-        ...(isMaster ? ['master'] : []),
-      )}
-    >
+    <th scope="col" className={css.member}>
       <button type="button" onClick={() => session.select({ kind: 'part', id })}>
         {name}
       </button>

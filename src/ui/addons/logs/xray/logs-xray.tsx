@@ -19,7 +19,7 @@ export function LogsXray({ part }: { readonly part: string }) {
   return (
     <>
       <XrayViewSwitch views={views} labelOf={(id) => t(`logLine.view.${id}`)} clearsAbout />
-      {(view === 'line' || view === 'details') && <LineView about={about} isDetails={view === 'details'} />}
+      {view === 'line' && <LineView about={about} />}
       {view === 'search' && <SearchView query={about} />}
       {view === 'shards' && <ElasticsearchXray part={part} />}
       {view === 'details' && <GenericXray part={part} />}

@@ -1,18 +1,14 @@
 /** Chooses the log line that the X-ray follows. */
-import type { Pod } from '../../../../kube/types/pod.ts';
-import type { PrintedLine } from '../../../../protocol/addons/logs.ts';
 import type { LogEvent } from '../../../../protocol/trace.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 
-type LogTrace = Pick<TraceWindow, 'logSources' | 'logCount' | 'logsOf' | 'objectAt'>;
+type LogTrace = Pick<TraceWindow, 'logSources' | 'logCount' | 'logsOf'>;
 
 export interface PickedLine {
   /** The Pod's object key. */
   readonly key: string;
-  readonly node: string;
-  readonly isDeleted: boolean;
-  /** Undefined until the Pod has printed that line. */
-  readonly line: (PrintedLine & { readonly stream: string; readonly event: number }) | undefined;
+  /** The ID of the event with that line. Undefined until the Pod has printed it. */
+  readonly event: number | undefined;
   /** Counts from 1. */
   readonly number: number;
   readonly lineCount: number;
@@ -32,27 +28,16 @@ function linesOf(event: LogEvent): readonly string[] {
   return lines;
 }
 
-function nthLine(events: readonly LogEvent[], number: number): PickedLine['line'] {
-  let index = number - 1;
+function eventOfLine(events: readonly LogEvent[], number: number): number | undefined {
+  let left = number;
   for (const event of events) {
-    const text = linesOf(event)[index];
-    if (text !== undefined) {
-      const [, namespace, name, container = ''] = event.source.split('/');
-      return {
-        pod: `${namespace}/${name}`,
-        container,
-        atUs: event.atUs,
-        stream: event.stream,
-        event: event.id,
-        text,
-      };
-    }
-    index -= linesOf(event).length;
+    left -= linesOf(event).length;
+    if (left <= 0) return event.id;
   }
   return undefined;
 }
 
-export const isCollected = (key: string): boolean => !key.startsWith(UNCOLLECTED);
+const isCollected = (key: string): boolean => !key.startsWith(UNCOLLECTED);
 
 /** The keys of the Pods that have printed something, with the user's own before the system's. */
 export function podsWithLogs(trace: LogTrace, us: number): readonly string[] {
@@ -75,10 +60,5 @@ export function pickLine(trace: LogTrace, us: number, about: string): PickedLine
     .sort((a, b) => a.id - b.id);
   const lineCount = events.reduce((sum, event) => sum + linesOf(event).length, 0);
   const number = Math.max(1, position === 'last' ? lineCount : Math.trunc(Number(position)) || 1);
-  const line = nthLine(events, number);
-  const now = trace.objectAt(key, us)?.object as Pod | undefined;
-  // A Pod of the same name may since have been created on another node.
-  const then = line && (trace.objectAt(key, line.atUs)?.object as Pod | undefined);
-  const isDeleted = then !== undefined && then.metadata.uid !== now?.metadata.uid;
-  return { key, node: (then ?? now)?.spec.nodeName ?? '', isDeleted, line, number, lineCount };
+  return { key, event: eventOfLine(events, number), number, lineCount };
 }

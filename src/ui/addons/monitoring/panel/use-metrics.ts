@@ -14,8 +14,7 @@ export function useMetrics(
   queries: readonly string[],
   fromUs: number,
   stepInUs: number,
-  fixedUs?: number,
 ): MetricsQueryResults {
   const about = [stepInUs, ...queries].join('\n');
-  return useServerQuery(PROMETHEUS, about, { fromUs, stepInUs, queries }, fixedUs);
+  return useServerQuery(PROMETHEUS, about, { fromUs, stepInUs, queries });
 }

@@ -5,7 +5,7 @@ import { Updating } from '../../../widgets/server-query/query-panel.tsx';
 import { Note, Status } from '../../../widgets/stages/stages.tsx';
 import { useTimeWindow } from '../../../widgets/time-chart/use-time-window.ts';
 import { useSession, useSessionState } from '../../../session/hooks.ts';
-import { useIsGuided } from '../../../xray/frame/frame.tsx';
+import { useIsPresenting } from '../../../xray/frame/frame.tsx';
 import { PromqlQueryForm } from '../panel/query-form.tsx';
 import { useMetrics } from '../panel/use-metrics.ts';
 import { formatMetricValue } from '../panel/graph-scale.ts';
@@ -30,7 +30,7 @@ export function GraphView({ query }: { readonly query: string }) {
   const window = useTimeWindow(minutes * MINUTE_IN_US);
   const { now, isOutdated } = useMetrics([query], window.startUs, window.stepInUs);
   const result = now?.results[0];
-  const isGuided = useIsGuided();
+  const isPresenting = useIsPresenting();
   const { ref, size: height } = useSize<HTMLDivElement, number>(240, wholeHeight);
   const textInPx = Math.min(24, Math.max(13, Math.round(height / 19)));
   const {
@@ -44,7 +44,7 @@ export function GraphView({ query }: { readonly query: string }) {
     <div className={css.graph} data-subject="graph">
       <Updating isOutdated={isOutdated} />
       <div className={css.query}>
-        {isGuided ? (
+        {isPresenting ? (
           <code>{query}</code>
         ) : (
           <PromqlQueryForm key={query} query={query} onQuery={(xrayAbout) => session.set({ xrayAbout })} />

@@ -36,17 +36,17 @@ export function PipelineFacts({ pipeline, us }: { readonly pipeline: AlertPipeli
   const waiting = t(state === 'firing' ? 'prometheus.notice.sending' : 'prometheus.notice.none');
   const targets = (n: number) => t('prometheus.targets', { n });
   const health = ({ upCount: up, count: all }: JobHealth) => t('prometheus.scrape.up', { up, all });
-  const rows: FactRows = {
-    discovery: [
+  const rows: FactRows = [
+    [
       t('prometheus.discovery'),
       ...sources.map((one) => `${roleKindOf(one.role)}: ${targets(one.targetCount)}`),
     ],
-    targets: [t('metrics.view.targets'), ...jobs.map((job) => `${job.name}: ${health(job)}`)],
-    scrape: [t('prometheus.scrape'), ...(target ? scrapeFacts(t, target, us) : [])],
-    samples: [t('prometheus.samples'), target ? upQueryOf(target) : t('prometheus.samples.absent'), every],
-    rule: [t('prometheus.rule'), ...(rule ? ruleFacts(t, rule, us) : [t('metrics.noRules')])],
-    alert: [t('prometheus.alert'), state, firing, t(`prometheus.alert.${state}`)],
-    notification: ['Alertmanager', ...(notice ? noticeFacts(t, notice, us) : [waiting])],
-  };
+    [t('metrics.view.targets'), ...jobs.map((job) => `${job.name}: ${health(job)}`)],
+    [t('prometheus.scrape'), ...(target ? scrapeFacts(t, target, us) : [])],
+    [t('prometheus.samples'), target ? upQueryOf(target) : t('prometheus.samples.absent'), every],
+    [t('prometheus.rule'), ...(rule ? ruleFacts(t, rule, us) : [t('metrics.noRules')])],
+    [t('prometheus.alert'), state, firing, t(`prometheus.alert.${state}`)],
+    ['Alertmanager', ...(notice ? noticeFacts(t, notice, us) : [waiting])],
+  ];
   return <Facts title={t('prometheus.view.pipeline')} rows={rows} />;
 }

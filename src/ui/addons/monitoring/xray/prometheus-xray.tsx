@@ -5,7 +5,6 @@ import { type Direction, showForm } from '../../../narration/direction.ts';
 import { useObjects, useRosterEntry, useSession, useSessionState } from '../../../session/hooks.ts';
 import { Notice, Updating } from '../../../widgets/server-query/query-panel.tsx';
 import { Note, SubjectPicker } from '../../../widgets/stages/stages.tsx';
-import { useInsideStep } from '../../../xray/frame/use-inside-step.ts';
 import { InScene } from '../../../xray/frame/in-scene.tsx';
 import { useXrayView, XrayControls, XrayViewSwitch } from '../../../xray/frame/view-switch.tsx';
 import { GenericXray } from '../../../xray/generic/generic-xray.tsx';
@@ -74,8 +73,7 @@ function picturesOf({ job, instance, namespace, pod }: MetricLabels): readonly D
 function PipelineView({ about, isDetails }: { readonly about: string; readonly isDetails: boolean }) {
   const t = useText();
   const session = useSession();
-  const step = useInsideStep();
-  const { now, isOutdated } = useMetrics([], 0, 1, step?.standUs);
+  const { now, isOutdated } = useMetrics([], 0, 1);
   if (!now)
     return <Notice>{t(now === null && !isOutdated ? 'metrics.notRunning' : 'metrics.asking')}</Notice>;
   const pipeline = alertPipelineOf(now, about);

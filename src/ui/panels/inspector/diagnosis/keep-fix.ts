@@ -3,7 +3,7 @@ import type { Action, JournalEntry } from '../../../../protocol/action.ts';
 import { UPLOAD } from '../../../../protocol/terminal.ts';
 import type { Session } from '../../../session/session.ts';
 import type { SessionState } from '../../../session/state.ts';
-import { answered } from '../../../session/what-if.ts';
+import { answered } from '../../../session/apply-action.ts';
 import { editorTextOf, MANIFEST_NAME, setEditorText } from '../../../widgets/manifest/editor-text.ts';
 import { EDITOR, planSourceEdits } from './fix-sources.ts';
 import { CONFIRM_IN_US, type FixTrial, fixTrialStoreOf, type KeptFix, runToEnd } from './try-fix.ts';

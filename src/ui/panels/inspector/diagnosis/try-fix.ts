@@ -8,7 +8,7 @@ import { diagnosisAt, loadDiagnosis } from '../../../narration/diagnosis-at.ts';
 import type { Session } from '../../../session/session.ts';
 import { runningCommandsAt, skipToResult } from '../../../session/skip.ts';
 import type { Selection } from '../../../session/state.ts';
-import { answered, applyActionHere } from '../../../session/what-if.ts';
+import { answered, applyActionHere } from '../../../session/apply-action.ts';
 import { chainId } from '../../../widgets/diagnosis/shown-chain.ts';
 import { isInShell } from '../../../widgets/kubectl/run-in-terminal.ts';
 import { relationsAt } from '../../../trace/relations-at.ts';

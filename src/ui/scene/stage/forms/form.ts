@@ -1,5 +1,6 @@
 /** A form is a picture of one idea, such as a gauge or a boundary. It takes the cluster's place. */
 import type { Translate } from '../../../kit/i18n.ts';
+import type { FormChoice } from '../../../narration/direction.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import type { Topology } from '../../cluster/model/topology.ts';
@@ -44,6 +45,7 @@ export interface FormView {
   readonly subject: string;
   readonly label: string;
   readonly draw: Drawing;
+  readonly marks: FormChoice['marks'];
   /** A step has a motion. A form that the user has opened just follows the playhead. */
   readonly isOfStep: boolean;
 }

@@ -55,7 +55,7 @@ export function formReader(): (moment: Moment) => FormView | undefined {
     const { trace, t, topology, focus, viewing } = moment;
     const { form, subjects = [] } = viewing.form ?? focus?.step ?? {};
     if (form === undefined) return undefined;
-    const step = viewing.form === null || focus?.step.isInside ? focus?.step : undefined;
+    const step = viewing.form === null ? focus?.step : undefined;
     const { sinceUs, us } = spanOf(step, moment.us);
     const id = JSON.stringify([trace.cuts, sinceUs, us, form, subjects]);
     if (known?.id !== id) {
@@ -69,7 +69,7 @@ export function formReader(): (moment: Moment) => FormView | undefined {
         .filter((one, i) => i === 0 || WHOLE_FORM.test(one))
         .join(' ');
       const label = t.say({ code: `form.${form.name}` });
-      known = { id, view: draw && { subject, label, draw, isOfStep: step !== undefined } };
+      known = { id, view: draw && { subject, label, draw, marks: form.marks, isOfStep: step !== undefined } };
     }
     return known.view;
   };

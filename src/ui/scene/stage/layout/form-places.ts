@@ -18,6 +18,7 @@ import { foldedCard } from '../shapes/control-plane-cards.ts';
 import { nodeId } from '../things/node.ts';
 import { arrangementOf, type Canvas, type Placed } from './cluster-places.ts';
 import { MARGIN } from './places.ts';
+import { markWires } from './premise-marks.ts';
 
 export interface PlacedForm extends Placed, Pick<Frame, 'wires' | 'labels' | 'cargo' | 'playedTo'> {}
 
@@ -97,7 +98,7 @@ function railsOf(pose: ClusterPose, drawn: readonly Item[]): readonly [Box[], Bo
 
 function placedOf(
   pose: ClusterPose,
-  { subject, label }: FormView,
+  { subject, label, marks = [] }: FormView,
   canvas: Canvas,
   sketch: Sketch,
 ): PlacedForm {
@@ -119,7 +120,10 @@ function placedOf(
       { id: FORM_ID, parent: '', rect: reach, paint: undefined, cue: undefined, target },
       ...sketch.items,
     ],
-    wires: sketch.wires,
+    wires: [
+      ...sketch.wires,
+      ...markWires([...rails, ...sketch.items, ...sketch.labels], sketch.wires, marks),
+    ],
     labels: sketch.labels,
     cargo: sketch.cargo,
   };

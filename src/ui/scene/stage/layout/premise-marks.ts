@@ -1,4 +1,4 @@
-/** Outlines what a question is about, and tags it with the change that has not happened yet. */
+/** Outlines what a step is about. A question's subject is also tagged with the change that has not happened yet. */
 import { matchesWildcard } from '../../../../base/wildcard.ts';
 import { arrange, type Box, row } from '../../../diagram/box.ts';
 import type { Frame, Item, Wire } from '../../../diagram/frame.ts';
@@ -122,6 +122,27 @@ function outlineWire(id: string, at: Rect): Wire {
     start,
   ];
   return { id, points, colour: COLOUR, width: 3, isDashed: true };
+}
+
+/** One outline for each mark, around all the shapes that match it. */
+export function markWires(
+  items: readonly Item[],
+  wires: readonly Wire[],
+  marks: readonly (readonly string[])[],
+): readonly Wire[] {
+  const rectsOf = (pattern: string): readonly Rect[] => {
+    const matches = ({ id, target }: Item | Wire) =>
+      id !== FORM_ID &&
+      [id, target?.id ?? '', ...(target?.keys ?? [])].some((name) => matchesWildcard(name, pattern));
+    const own = items.filter(matches).map((item) => item.rect);
+    const lines = wires.filter(matches).flatMap(({ points }) => segmentsOf(points));
+    return own.length > 0 ? own : lines.map((line) => inflate(line, 4));
+  };
+  return marks.flatMap((patterns) => {
+    const rects = patterns.map(rectsOf).find(({ length }) => length > 0);
+    const id = `mark:${patterns.join('|')}`;
+    return rects ? { ...outlineWire(id, inflate(boundsOf(rects), 4)), isDashed: false } : [];
+  });
 }
 
 export function withPremises(frame: Frame, premises: readonly Premise[]): Frame {

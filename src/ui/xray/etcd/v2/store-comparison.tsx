@@ -3,7 +3,6 @@ import { Check, X } from 'lucide-react';
 import { type ReactNode, useMemo } from 'react';
 import { useText } from '../../../kit/i18n.ts';
 import { useSession, useThrottledAtPlayhead } from '../../../session/hooks.ts';
-import { useSubjects } from '../../../widgets/subjects/use-subjects.ts';
 import { formatTimeSpan } from '../../time-format.ts';
 import { type WatchCatchUp, compareStores, type Comparison, type KeyRow } from './compare.ts';
 import { Replay } from './replay.ts';
@@ -11,7 +10,7 @@ import { SnapshotText } from './snapshot-text.tsx';
 import css from './store-comparison.module.css';
 import { Tree } from './tree.tsx';
 
-const FACTS = ['history', 'keys', 'watches', 'disk'] as const;
+type FactName = 'history' | 'keys' | 'watches' | 'disk';
 
 interface StoresProps {
   readonly members: readonly string[];
@@ -24,7 +23,6 @@ interface StoresProps {
 export function StoreComparison({ members, view, awayInUs }: StoresProps) {
   const t = useText();
   const { trace } = useSession();
-  const subjects = useSubjects();
   const replay = useMemo(() => new Replay(trace), [trace]);
   const told = useThrottledAtPlayhead((_, us) => {
     const comparison = compareStores(replay, trace, members, us, awayInUs);
@@ -32,17 +30,9 @@ export function StoreComparison({ members, view, awayInUs }: StoresProps) {
   });
   if (told === null) return null;
   const { comparison, us } = told;
-  // Side by side in a lesson, there is room for two of the four facts.
-  const wanted = FACTS.filter((fact) => subjects.includes(fact));
-  const facts = [...new Set([...wanted, ...FACTS])].slice(0, Math.max(2, wanted.length));
   const card = { us, awayInUs: Math.min(us, awayInUs), rows: comparison.rows };
   return (
-    <section
-      className={css.cards}
-      data-view={view}
-      data-facts={facts.join(' ')}
-      aria-label={t('xray.etcd.view.stores')}
-    >
+    <section className={css.cards} data-view={view} aria-label={t('xray.etcd.view.stores')}>
       {view !== 'v3' && (
         <V2Store {...card} v2={comparison.v2} watches={comparison.v3.watches}>
           <SnapshotText replay={replay} />
@@ -68,7 +58,7 @@ interface OldProps extends CardProps {
 function V2Store({ us, awayInUs, rows, v2, watches, children }: OldProps) {
   const t = useText();
   return (
-    <article className={css.card} aria-label="etcd v2" data-subject="v2">
+    <article className={css.card} aria-label="etcd v2">
       <h3>
         etcd v2 <small>{t('xray.etcd.v2.when')}</small>
       </h3>
@@ -101,7 +91,7 @@ function V2Store({ us, awayInUs, rows, v2, watches, children }: OldProps) {
 function V3Store({ us, awayInUs, rows, v3 }: CardProps & { readonly v3: Comparison['v3'] }) {
   const t = useText();
   return (
-    <article className={css.card} aria-label="etcd v3" data-subject="v3">
+    <article className={css.card} aria-label="etcd v3">
       <h3>
         etcd v3 <small>{t('xray.etcd.v3.when')}</small>
       </h3>
@@ -114,7 +104,7 @@ function V3Store({ us, awayInUs, rows, v3 }: CardProps & { readonly v3: Comparis
         </p>
         <Answer caught={v3.caught} code="xray.etcd.v3.caught" />
         {'refusal' in v3.caught && (
-          <p className={css.gone} data-subject="gone">
+          <p className={css.gone}>
             <b>410 Gone</b> {t('xray.etcd.v3.gone')}
           </p>
         )}
@@ -133,10 +123,10 @@ function V3Store({ us, awayInUs, rows, v3 }: CardProps & { readonly v3: Comparis
   );
 }
 
-function Fact({ name, children }: { readonly name: (typeof FACTS)[number]; readonly children: ReactNode }) {
+function Fact({ name, children }: { readonly name: FactName; readonly children: ReactNode }) {
   const t = useText();
   return (
-    <section data-subject={name}>
+    <section data-fact={name}>
       <h4>{t(`xray.etcd.keep.${name}`)}</h4>
       <div>{children}</div>
     </section>
@@ -168,7 +158,7 @@ function Answer({ caught, code }: { readonly caught: WatchCatchUp; readonly code
   const isRefused = 'refusal' in caught;
   const Mark = isRefused ? X : Check;
   return (
-    <p className={css.answer} data-refused={isRefused} data-subject="watch-answer">
+    <p className={css.answer} data-refused={isRefused}>
       <Mark size={16} aria-hidden />
       <span>{isRefused ? caught.refusal : t.say({ code, params: { count: caught.changes } })}</span>
     </p>

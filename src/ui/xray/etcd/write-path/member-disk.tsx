@@ -24,7 +24,7 @@ export function MemberDisk({ members }: { readonly members: readonly string[] })
   const viewState = useViewState(member);
   const detail = viewState?.detail.kind === 'etcd' ? viewState.detail : undefined;
   return (
-    <section className={css.disk} data-subject={member} aria-label={t('xray.etcd.disk')}>
+    <section className={css.disk} aria-label={t('xray.etcd.disk')}>
       <header>
         <h3>{t('xray.etcd.disk')}</h3>
         <SegmentedControl
@@ -83,7 +83,7 @@ function split(about: string): readonly [string, string] {
 function Records({ detail }: { readonly detail: EtcdDetail }) {
   const t = useText();
   return (
-    <table className={css.records} data-subject="wal">
+    <table className={css.records}>
       <caption>{t('xray.etcd.records')}</caption>
       <thead>
         <tr>
@@ -125,7 +125,7 @@ function Snapshot({ detail }: { readonly detail: EtcdDetail }) {
   const age = useAtPlayhead((_, us) => formatTimeSpan(roundPlayhead(us - snapshotAtUs, 1_000_000)));
   const since = Math.max(0, onDiskIndex - snapshotIndex);
   return (
-    <div className={css.snapshot} data-subject="snapshot">
+    <div className={css.snapshot}>
       <h4>{t('xray.etcd.fullAndLog')}</h4>
       <div className={css.parts}>
         <span data-part="full">

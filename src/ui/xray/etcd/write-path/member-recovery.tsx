@@ -20,14 +20,14 @@ export function MemberRecovery({ recovery }: { readonly recovery: EtcdRecovery |
   const t = useText();
   if (recovery === null)
     return (
-      <div className={css.recovery} data-subject="recovery">
+      <div className={css.recovery}>
         <h4>{t('xray.etcd.recovery')}</h4>
         <p>{t('xray.etcd.recovery.none')}</p>
       </div>
     );
   const { snapshotIndex, readIndex, sinceUs, doneAtUs } = recovery;
   return (
-    <div className={css.recovery} data-subject="recovery">
+    <div className={css.recovery}>
       <h4>{t('xray.etcd.recovery')}</h4>
       <ol>
         <li>{t('xray.etcd.recovery.full', { index: snapshotIndex })}</li>

@@ -7,6 +7,7 @@ export const declaration = declareForm({
   appliesTo: ['browser'],
   alsoDraws: 'Pods, `kubectl`',
   options: ['hide:click', 'hide:verdict', 'hide:checks', 'with:delete', 'with:kubectl'],
+  conclusions: ['hide:verdict'],
   keyFor: ({ key, addOn }) => (key === 'browser' || addOn === 'dashboard') && 'browser',
 });
 

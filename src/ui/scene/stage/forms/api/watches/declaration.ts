@@ -7,6 +7,7 @@ export const declaration = declareForm({
   appliesTo: ['*/*'],
   alsoDraws: 'A watcher',
   options: ['hide:watches', 'hide:filters', 'hide:copies'],
+  conclusions: ['hide:watches'],
   isUnlisted: true,
 });
 

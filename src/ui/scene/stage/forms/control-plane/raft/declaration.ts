@@ -22,6 +22,7 @@ export const declaration = declareForm({
   ],
   alsoDraws: 'Members, their links, an object',
   options: ['hide:quorum', 'hide:states', 'with:missed'],
+  conclusions: ['hide:quorum'],
   isUnlisted: true,
 });
 

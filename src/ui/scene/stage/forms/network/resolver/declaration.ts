@@ -6,6 +6,7 @@ export const declaration = declareForm({
   summary: "A name's dots against `ndots`, and each name that was tried. `with:name` is the next lookup.",
   appliesTo: ['pods/*'],
   options: ['hide:lookup', 'with:name=NAME'],
+  conclusions: ['hide:lookup'],
   isUnlisted: true,
 });
 

@@ -7,6 +7,7 @@ export const declaration = declareForm({
   appliesTo: ['pods/*'],
   alsoDraws: 'Another Pod, a Secret',
   options: ['hide:file', 'hide:variable'],
+  conclusions: ['hide:file', 'hide:variable'],
 });
 
 export type Reading = ReadingOf<typeof declaration>;

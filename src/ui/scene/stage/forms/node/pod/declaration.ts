@@ -15,6 +15,7 @@ export const declaration = declareForm({
     'with:restarts',
     'with:duration',
   ],
+  conclusions: ['hide:restarter'],
   keyFor: ({ key, pod }) => pod?.spec.nodeName !== undefined && key,
 });
 

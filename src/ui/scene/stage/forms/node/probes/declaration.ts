@@ -8,6 +8,7 @@ export const declaration = declareForm({
   appliesTo: ['pods/*', 'services/*'],
   alsoDraws: 'Further Pods',
   options: ['hide:restarts', 'hide:healthy', 'with:pod=NAME', 'with:path=PATH'],
+  conclusions: ['hide:restarts'],
   keyFor: ({ key, pod }) =>
     (key.startsWith('services/') ||
       pod?.spec.containers.some((one) => one.readinessProbe ?? one.livenessProbe)) &&

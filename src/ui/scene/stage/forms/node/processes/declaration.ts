@@ -23,6 +23,7 @@ export const declaration = declareForm({
     'with:allowPrivilegeEscalation',
     'with:capabilities.drop',
   ],
+  conclusions: ['hide:kernel'],
 });
 
 export type Reading = ReadingOf<typeof declaration>;

@@ -16,6 +16,7 @@ export const declaration = declareForm({
     'with:updated',
     'with:tag=TAG',
   ],
+  conclusions: ['hide:time'],
   keyFor: ({ key, pod }) =>
     pod?.status?.containerStatuses?.some(({ state }) => state?.waiting?.reason?.includes('ImagePull')) && key,
   formerSubjects: [[/^with:tag:(.+)/, 'with:tag=$1']],

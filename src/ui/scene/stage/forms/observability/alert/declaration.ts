@@ -16,6 +16,7 @@ export const declaration = declareForm({
     'reached:sample',
     'reached:rule',
   ],
+  conclusions: ['hide:alert'],
   keyFor: ({ node }) => node && `kubelet/${node}`,
 });
 

@@ -19,6 +19,7 @@ export const declaration = declareForm({
     'with:mark=N',
     ...PLACEMENT_OPTIONS,
   ],
+  conclusions: ['hide:verdicts'],
   keyFor: ({ key, pod }) => pod && key,
   formerSubjects: [[/^with:(\d\d?)%$/, 'with:mark=$1']],
 });

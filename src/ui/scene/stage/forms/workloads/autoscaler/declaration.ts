@@ -7,6 +7,7 @@ export const declaration = declareForm({
   summary: "Each Pod's CPU usage against the target. Only for a CPU utilization target.",
   appliesTo: ['horizontalpodautoscalers.*'],
   options: ['hide:formula', 'hide:before', 'with:growth'],
+  conclusions: ['hide:formula'],
   keyFor: ({ key, cluster, workloadKey }) => {
     if (key.startsWith('horizontalpodautoscalers.')) return key;
     const { kind, metadata } = cluster.get(workloadKey) ?? {};

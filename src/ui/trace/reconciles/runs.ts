@@ -1,7 +1,7 @@
 /** Groups the controller manager's events into reconciles, each with the requests that it made. */
 import type { HopEvent, PhaseEvent, TraceEvent } from '../../../protocol/trace.ts';
-import { resourceOf } from '../../trace/request-resource.ts';
-import type { TraceWindow } from '../../trace/trace-window.ts';
+import { resourceOf } from '../request-resource.ts';
+import type { TraceWindow } from '../trace-window.ts';
 
 /** One reconcile that made requests. Those that find nothing to do leave no events. */
 export interface Run {

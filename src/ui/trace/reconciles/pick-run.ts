@@ -1,8 +1,8 @@
-/** Chooses the reconcile that the view shows. */
+/** Chooses the reconcile whose object is drawn. */
 import type { HopEvent } from '../../../protocol/trace.ts';
-import { countUpTo } from '../../trace/sorted-index.ts';
-import type { TraceWindow } from '../../trace/trace-window.ts';
-import { type About, matchesAny } from '../../trace/api-requests/about.ts';
+import { countUpTo } from '../sorted-index.ts';
+import type { TraceWindow } from '../trace-window.ts';
+import { type About, matchesAny } from '../api-requests/about.ts';
 import { CONTROLLER_KINDS, objectKeyOf } from './controller-kinds.ts';
 import { type Run, runsOf } from './runs.ts';
 
@@ -10,18 +10,18 @@ const LOOK_BACK = 5000;
 /** A watch event is on the wire for less than this. */
 const DELIVERY_IN_US = 2000;
 
-export const isStatusWrite = ({ label }: HopEvent): boolean => /\/status(\?|$)/.test(label);
+const isStatusWrite = ({ label }: HopEvent): boolean => /\/status(\?|$)/.test(label);
 
 /** Whether a request changes the cluster, as opposed to reading or bookkeeping. */
 function isAction(run: Run, request: HopEvent): boolean {
   if (request.verb === 'GET') return false;
-  if (isStatusWrite(request)) return run.controller === 'node-lifecycle';
+  if (isStatusWrite(request)) return false;
   // The Job controller removes finalizers, and the Deployment controller annotates its Deployment.
   if (run.controller === 'job') return request.verb !== 'PATCH';
   return run.controller !== 'deployment' || request.subject !== objectKeyOf(run);
 }
 
-export const hasActed = (run: Run): boolean => run.requests.some((request) => isAction(run, request));
+const hasActed = (run: Run): boolean => run.requests.some((request) => isAction(run, request));
 
 function matches(trace: TraceWindow, run: Run, about: About): boolean {
   if (!matchesAny(about.controller, run.controller)) return false;
