@@ -7,7 +7,6 @@ import type { KubeObject } from '../../kube/json/value.ts';
 import type { InitialObject } from '../../kube/kinds/first-objects.ts';
 import type { AddOnAnswer, AddOnQuery } from '../../protocol/addons/queries.ts';
 import type { AddOnDenial } from '../wires/admission.ts';
-import type { PrintedLineFinder } from '../wires/files.ts';
 import type { PartId } from '../../protocol/ids.ts';
 import type { AddOnName } from '../../protocol/presets.ts';
 import type { LinkEntry } from '../../protocol/update.ts';
@@ -72,9 +71,5 @@ export interface AddOn {
   /** Routes the add-on's own kinds of action to its parts. */
   readonly routeAction?: ActionRouter;
   /** Answers the page's queries from the state of its parts. Returns undefined for other add-ons' queries. */
-  readonly answerQuery?: (
-    query: AddOnQuery,
-    simulator: Simulator,
-    findPrintedLine: PrintedLineFinder,
-  ) => AddOnAnswer | undefined;
+  readonly answerQuery?: (query: AddOnQuery, simulator: Simulator) => AddOnAnswer | undefined;
 }

@@ -2,7 +2,6 @@
  * What a program asks of files on its node's disk that grow, are renamed and go while it reads them: the logs of containers. Paths are the program's own,
  * and lead to the disk through its mounts. The container runtime, whose part has the disk, answers on the wire of system calls.
  */
-import type { PrintedLine, PrintedLineOnNode } from '../../protocol/addons/logs.ts';
 export type FileCall =
   /** readdir and stat of everything that one of these patterns names. `*` stands for anything but a slash. */
   | {
@@ -64,9 +63,6 @@ export const isFileCall = (body: unknown): body is FileCall =>
 
 export const isFileAnswer = (body: unknown): body is FileAnswer =>
   typeof body === 'object' && body !== null && 'answer' in body;
-
-/** Looks for a line in a node's log files. Null if the node's runtime is not running. */
-export type PrintedLineFinder = (node: string, line: PrintedLine) => PrintedLineOnNode | null;
 
 /** A file as it is stored, with its owner and mode. */
 export interface Inode {

@@ -2,7 +2,6 @@
 import { named } from '../../base/graph/named-values.ts';
 import { fail } from '../../base/assert.ts';
 import type { AddOnAnswer, AddOnQuery } from '../../protocol/addons/queries.ts';
-import { printedLineFinderOf } from '../node/runtime/printed-line.ts';
 import type { AddOn, AddOnPreset, AddOnPresetName, AddOnProgram } from '../addons/descriptor.ts';
 import * as descriptors from '../addons/index.ts';
 import type { Catalogue } from '../os/catalogue.ts';
@@ -52,6 +51,5 @@ export const routeAddOnAction: ActionRouter = (action) =>
   ADD_ONS.flatMap(({ routeAction }) => routeAction?.(action) ?? [])[0];
 
 export const answerAddOnQuery = (query: AddOnQuery, simulator: Simulator): AddOnAnswer =>
-  ADD_ONS.flatMap(
-    ({ answerQuery }) => answerQuery?.(query, simulator, printedLineFinderOf(simulator)) ?? [],
-  )[0] ?? fail(`an add-on answers the query "${query.kind}"`);
+  ADD_ONS.flatMap(({ answerQuery }) => answerQuery?.(query, simulator) ?? [])[0] ??
+  fail(`an add-on answers the query "${query.kind}"`);

@@ -5,7 +5,6 @@ import type { AddOn } from '../descriptor.ts';
 import { logsAddOnObjects } from './elasticsearch-manifests.ts';
 import { createElasticsearchInContainer } from './elasticsearch/elasticsearch.ts';
 import { createLogAgentInContainer } from './filebeat/log-agent.ts';
-import { followLine } from './follow-line.ts';
 import { createLogstashInContainer } from './logstash/logstash.ts';
 import { logShippingObjects } from './pipeline-manifests.ts';
 import { queryLogs } from './query-logs.ts';
@@ -51,7 +50,6 @@ export const logs: AddOn = {
           import('./logstash/logstash.ts'),
           import('./elasticsearch/elasticsearch.ts'),
           import('./query-logs.ts'),
-          import('./follow-line.ts'),
           // The programs parse their YAML configuration at startup.
           import('../../../kube/manifest/manifest.ts'),
         ]),
@@ -115,11 +113,6 @@ export const logs: AddOn = {
       part: { kind: 'elasticsearch', create: (component) => createElasticsearchInContainer(component) },
     },
   ],
-  answerQuery: (query, simulator, findPrintedLine) => {
-    if (query.kind === 'ask-log-line')
-      return { kind: 'log-line', answer: followLine(simulator, query.question, findPrintedLine) };
-    return query.kind === 'ask-logs'
-      ? { kind: 'logs', answer: queryLogs(simulator, query.question) }
-      : undefined;
-  },
+  answerQuery: (query, simulator) =>
+    query.kind === 'ask-logs' ? { kind: 'logs', answer: queryLogs(simulator, query.question) } : undefined,
 };

@@ -185,23 +185,3 @@ export function readLines(
     isAtEnd: last === untilLine,
   };
 }
-
-/** The file that has a printed line, and the line as it is stored there; only its first piece if it is long. */
-export function storedLineOf(
-  log: LogFiles,
-  atUs: number,
-  text: string,
-  epochSeconds: number,
-): { readonly inode: number; readonly text: string } | undefined {
-  for (
-    let at = log.lines.search(({ line }) => line.atUs >= atUs);
-    log.lines.at(at)?.line.atUs === atUs;
-    at += 1
-  ) {
-    const stored = log.lines.at(at) as StoredLine;
-    if (stored.line.text !== text) continue;
-    const { inode } = log.files.findLast(({ fromLine }) => fromLine <= at) as LogFile;
-    return { inode, text: lineText(stored, () => epochSeconds).trimEnd() };
-  }
-  return undefined;
-}

@@ -27,7 +27,7 @@ interface Piece {
 }
 
 /** The member to query: one that has a master, if there is one. */
-export const queriedMemberOf = (members: readonly ElasticState[]): ElasticState | undefined =>
+const queriedMemberOf = (members: readonly ElasticState[]): ElasticState | undefined =>
   members.find(({ leader, applied }) => leader !== '' && applied !== null) ??
   members.find(({ applied }) => applied !== null) ??
   members[0];
@@ -57,12 +57,6 @@ function piecesOf(state: ClusterState, members: readonly ElasticState[]) {
     }
   }
   return { pieces, missing, documents };
-}
-
-/** Whether the running members have a usable copy of every shard. */
-export function hasAllShards(members: readonly ElasticState[]): boolean {
-  const state = queriedMemberOf(members)?.applied ?? null;
-  return state !== null && piecesOf(state, members).missing.length === 0;
 }
 
 interface Found {
