@@ -22,7 +22,6 @@ import {
 } from '../../../shapes/basics.ts';
 import { HIGHLIGHT, paper, standsFor } from '../../parts/shapes.ts';
 import type { Finding } from './findings.ts';
-import { namesOf } from './passage.ts';
 import type { GateView, Plan } from './plan.ts';
 
 const ICONS = {
@@ -41,7 +40,7 @@ export interface Look {
   readonly room: number;
 }
 
-export const targetOf = (name: string): Target => ({ ...standsFor(`gate:${name}`), keys: namesOf(name) });
+export const targetOf = (name: string): Target => standsFor(`gate:${name}`);
 
 export const markId = (name: string): string => `check:${name}`;
 

@@ -13,7 +13,7 @@ const { trace, roster, act, runTo } = openStoryHarness();
 function passage(line: string, ...subjects: readonly string[]) {
   act({ kind: 'kubectl', session: 't1', line });
   runTo(trace.frontierUs + 1_000_000);
-  return passageOf({ trace, keys: parseSubjects(subjects).form?.keys ?? [], subjects, us: trace.frontierUs });
+  return passageOf({ trace, keys: parseSubjects(subjects).form?.keys ?? [], us: trace.frontierUs });
 }
 
 test.each([
@@ -89,7 +89,6 @@ test("a click in the Dashboard is its request's client, until kubectl sends the 
     return passageOf({
       trace: cluster.trace,
       keys: ['response'],
-      subjects: [],
       us: cluster.trace.frontierUs,
     });
   };

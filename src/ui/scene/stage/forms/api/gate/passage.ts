@@ -21,33 +21,11 @@ import { BROWSER } from '../../../../cluster/model/topology.ts';
 import type { Reading } from './declaration.ts';
 
 const CALLS_MAX = 16;
-const GATE_PREFIX = 'gate:';
 export const GATES = ['authentication', 'authorization', 'mutation', 'validation', 'admission'] as const;
 /** Storage has no gate: it is the way to etcd. */
 export const STAGES = [...GATES, 'storage'] as const;
 export type GateName = (typeof GATES)[number];
 type Stage = (typeof STAGES)[number];
-
-/** What steps that open the inside view call the stages. */
-const OTHER_NAMES: Readonly<Record<string, readonly string[]>> = {
-  request: ['request'],
-  authentication: ['authentication', 'user'],
-  authorization: ['authorization', 'binding', 'role'],
-  mutation: ['mutation', 'defaulting', 'mutating-admission'],
-  validation: ['validation', 'checks'],
-  admission: ['validating-admission', 'checks'],
-  storage: ['storage'],
-  response: ['response', 'refusal'],
-};
-
-/** The subjects that point at a stage, the request or the response. */
-export const namesOf = (name: string): readonly string[] => [
-  GATE_PREFIX + name,
-  ...(OTHER_NAMES[name] ?? []),
-];
-
-export const isGateSubject = (subject: string): boolean =>
-  Object.keys(OTHER_NAMES).some((name) => namesOf(name).includes(subject));
 
 export interface Passage {
   readonly model: RequestModel;
@@ -66,11 +44,8 @@ export interface Passage {
   readonly click: DashboardClick | undefined;
 }
 
-export const isNamed = ({ keys, subjects }: Pick<Reading, 'keys' | 'subjects'>, name: string): boolean =>
-  keys.includes(name) || namesOf(name).some((one) => subjects.includes(one));
-
 /** The trace has none for the requests of the cluster's own components. */
-export function factsOf(trace: TraceWindow, { phase }: RequestModel): SceneFacts | undefined {
+function factsOf(trace: TraceWindow, { phase }: RequestModel): SceneFacts | undefined {
   const event = trace.eventById(phase);
   return event?.kind === 'phase' ? (event.data as { readonly facts?: SceneFacts }).facts : undefined;
 }
@@ -91,7 +66,7 @@ function clickBehind(trace: TraceWindow, { from, atUs }: HopEvent): DashboardCli
 
 /** The request with that ID, or else the user's latest. */
 export function passageOf(
-  { trace, us, ...named }: Pick<Reading, 'trace' | 'us' | 'keys' | 'subjects'>,
+  { trace, us, keys }: Pick<Reading, 'trace' | 'us' | 'keys'>,
   id = 0,
 ): Passage | undefined {
   const request = trace.hopById(id) ?? requestAt(trace, parseAbout(''), us);
@@ -103,7 +78,7 @@ export function passageOf(
     mutation: jointState(steps.defaulting, steps['mutating-admission']),
     admission: steps['validating-admission'],
   };
-  const isSubject = (name: string) => isNamed(named, name);
+  const isSubject = (name: string) => keys.includes(name);
   const wanted = isSubject('response') ? STAGES.length : STAGES.findLastIndex(isSubject) + 1;
   // A stale update fails in storage, and leaves the two checks before it unreached.
   const stop = STAGES.findIndex((stage) => ['failed', 'now', 'ahead'].includes(states[stage]));

@@ -9,7 +9,7 @@ import type { Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import type { FormRecord } from '../../parts/shapes.ts';
 import { changesOf, type Finding, findingOf, outcomeOf, podSecurityOf } from './findings.ts';
-import { type GateName, GATES, isNamed, type Passage, passageOf, STAGES } from './passage.ts';
+import { type GateName, GATES, type Passage, passageOf, STAGES } from './passage.ts';
 
 export interface GateView {
   readonly name: GateName;
@@ -55,9 +55,9 @@ const STATE_TONES: Readonly<Record<string, Tone>> = { done: 'good', failed: 'bad
 
 function gatesOf(reading: Reading, policy: Finding | undefined, passage?: Passage): readonly GateView[] {
   const { t } = reading;
-  const isAboutAll = isNamed(reading, 'response') || !GATES.some((name) => isNamed(reading, name));
+  const isAboutAll = reading.keys.includes('response') || !GATES.some((name) => reading.keys.includes(name));
   return GATES.map((name) => {
-    const [isSubject, own] = [isNamed(reading, name), name === 'admission' ? policy : undefined];
+    const [isSubject, own] = [reading.keys.includes(name), name === 'admission' ? policy : undefined];
     return {
       name,
       title: t(`gates.${name}`),
@@ -99,7 +99,7 @@ const unsentPlanOf = (reading: Reading, name: string): Plan => ({
   to: -1,
   stored: storedOf(reading, 'pods/default'),
   isUnsent: true,
-  asksForStorage: isNamed(reading, 'storage'),
+  asksForStorage: reading.keys.includes('storage'),
 });
 
 /** The name is empty for a collection, whose key ends with its namespace. */
