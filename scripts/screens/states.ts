@@ -96,7 +96,8 @@ const ENTER: Readonly<Record<string, ScreenState['enter']>> = {
     await goToStoryStep(page, 'scene.schedule.choose');
   },
   'decision-table': async (page) => {
-    await firstPodAt(page, 'scene.schedule.score', { inside: 'pods/default/web' });
+    await computeFirstPodLifecycle(page);
+    await show(page, { inside: 'pods/default/web' });
     await page.getByRole('button', { name: 'Details' }).click();
     await page.getByRole('table').waitFor();
   },

@@ -74,6 +74,7 @@ test.each(IS_FULL_RUN ? [...new Set(OLD_STEPS.map(({ id }) => id))] : ['what-a-c
       .flatMap(({ text }) => problemsOf(pictures.get(text) as StepPicture).map((one) => `${text}: ${one}`));
     expect(problems).toEqual([]);
     if (id !== 'what-a-container-is') return;
+    expect(pictures.get('how-many-kernels')?.step.form?.marks).toHaveLength(2);
     // The question must not show its answer.
     expect(pictures.get('how-many-kernels')?.svg).not.toContain('One Linux kernel');
     expect(pictures.get('one-kernel')?.svg).toContain('One Linux kernel');
