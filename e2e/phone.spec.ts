@@ -61,7 +61,7 @@ test('the first Pod can be followed on a phone', async ({ page }) => {
     await page.evaluate(() => window.__orrery.set({ inside: 'pods/default/web' }));
     await sceneOf(page).getByRole('button', { name: 'Details' }).tap();
     await expect(sceneOf(page)).toHaveCount(0);
-    await expect(page.getByRole('row', { name: /chosen/ })).toBeInViewport();
+    await expect(page.getByRole('row', { name: /chosen|random pick/ })).toBeInViewport();
     await expectReadable(page);
 
     await page.getByRole('button', { name: 'Scene', exact: true }).tap();

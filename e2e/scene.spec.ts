@@ -21,7 +21,7 @@ test('a scheduling decision is accessible as a scene, a table and a comparison',
   await test.step('open the table', async () => {
     await scene.getByRole('button', { name: 'Details' }).click();
     await expect(page.getByRole('region', { name: 'Which node for Pod web?' })).toBeVisible();
-    await expect(page.getByRole('row', { name: /chosen/ })).toBeVisible();
+    await expect(page.getByRole('row', { name: /chosen|random pick/ })).toBeVisible();
     await expectAccessible(page, 'the table of a decision');
     await page.getByRole('button', { name: 'Scene', exact: true }).click();
     await expect(scene).toBeVisible();

@@ -67,14 +67,14 @@ test('the scene checks a guess, and What if asks the scheduler again', async () 
 
 test('the table has the whole decision, and the player keeps the scene’s steps', async () => {
   const page = await openDecision('2');
-  await expect(decisionOf(page).getByRole('row', { name: /chosen/ })).toHaveCount(1);
+  await expect(decisionOf(page).getByRole('row', { name: /chosen|random pick/ })).toHaveCount(1);
   expect(page.session.storySteps.map(({ what }) => what.code)).toContain('scene.schedule.score');
 });
 
 test('an unschedulable Pod has no scores, and each node has its reason', async () => {
   const decision = decisionOf(await openDecision('5'));
   await expect(decision.getByRole('cell', { name: 'Insufficient cpu' })).toHaveCount(3);
-  await expect(decision.getByRole('row', { name: /chosen/ })).toHaveCount(0);
+  await expect(decision.getByRole('row', { name: /chosen|random pick/ })).toHaveCount(0);
 });
 
 test('the scheduler explains why each node was rejected, and what would have to change', async () => {

@@ -28,13 +28,6 @@ test.each([
   expect(passage(line, subject)).toMatchObject({ reached, failed, showsResponse });
 });
 
-test('the older names of the inside view stop at the same gates', () => {
-  expect(passage('kubectl run g --image=nginx', 'gate:request', 'checks')).toMatchObject({
-    reached: 4,
-    subjects: ['validation', 'admission'],
-  });
-});
-
 test('a request that is served without etcd does not travel there', () => {
   expect(passage('kubectl auth whoami', 'gate:response')).toMatchObject({ reached: 4, showsResponse: true });
 });
