@@ -32,7 +32,7 @@ test.each([
   ['my.lesson', readLessonFile('my', 'my.lesson', `${PLAN}--- en\n# Title\n\nSubtitle\n`)],
   ['my/lesson.yaml', readLesson({ id: 'my', yaml: PLAN, en: '', chinese: '' })],
 ])('the warnings of %s have their lines and the nearest valid spelling', (file, read) => {
-  expect(lessonWarnings(read, ({ xray }) => (xray ? [0] : [])).map(lineOf)).toEqual([
+  expect(lessonWarnings(read).map(lineOf)).toEqual([
     `${file}:7 “hide:limit” is not an option of this form. Did you mean “hide:limits”?`,
     `${file}:9 “hide:rules” is ignored, because this step has no form.`,
     `${file}:12 “member:etcd-1” no longer points at anything.`,

@@ -3,6 +3,7 @@ import type { LessonStep } from '../../lessons/format/lesson.ts';
 import type { ReadLesson } from '../../lessons/format/read-lesson.ts';
 import { readPreset } from '../../protocol/presets.ts';
 import type { Text } from '../../protocol/text.ts';
+import { unconvertedSubjects } from './old-views/convert.ts';
 import { termsOf } from './parse-subjects.ts';
 import { hasShorthands, isInScene } from './step-subjects.ts';
 import { type SubjectMistake, subjectMistakes } from './subject-mistakes.ts';
@@ -22,8 +23,7 @@ interface Mistake {
   readonly alternatives?: readonly string[];
 }
 
-/** The indexes of a step's subjects that belong to a view that no longer exists. */
-type LostSubjects = (step: LessonStep) => readonly number[];
+const isOld = ({ xray, inside }: LessonStep): boolean => xray !== null || inside !== '';
 
 const hasForm = (step: LessonStep): boolean =>
   isInScene(step) && termsOf(step.subjects, hasShorthands(step)).form !== undefined;
@@ -39,15 +39,17 @@ function textOf({ kind, alternatives = [] }: Mistake, subject = ''): Text {
   return { code: `lesson-warning.${kind}`, params };
 }
 
-export function lessonWarnings(
-  { lesson: { steps, dial, world }, locate }: Pick<ReadLesson, 'lesson' | 'locate'>,
-  lostSubjectsOf: LostSubjects = () => [],
-): readonly LessonWarning[] {
+export function lessonWarnings({
+  lesson: { steps, dial, world },
+  locate,
+}: Pick<ReadLesson, 'lesson' | 'locate'>): readonly LessonWarning[] {
   const isFederation = readPreset(world).kind === 'federation';
   const mistakesOf = (step: LessonStep): readonly Mistake[] => [
-    ...(isInScene(step) && !isFederation ? subjectMistakes(step.subjects, hasShorthands(step)) : []),
+    ...(isInScene(step) && !isOld(step) && !isFederation
+      ? subjectMistakes(step.subjects, hasShorthands(step))
+      : []),
     ...recallMistakes(step, steps),
-    ...lostSubjectsOf(step).map((index) => ({ index, kind: 'lost' as const })),
+    ...unconvertedSubjects(step).map((index) => ({ index, kind: 'lost' as const })),
   ];
   const dialSubjects = dial && 'subjects' in dial && !isFederation ? dial.subjects : [];
   return [

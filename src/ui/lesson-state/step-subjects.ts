@@ -4,6 +4,7 @@ import type { LessonMoment } from '../../lessons/format/lesson-moment.ts';
 import type { LessonStep, XrayView } from '../../lessons/format/lesson.ts';
 import { interpolateVariables, matchesWildcard } from '../../lessons/format/pattern.ts';
 import type { Direction } from '../narration/direction.ts';
+import { formNamed } from '../scene/stage/forms/catalog.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { exhibitSourcesOf } from './exhibit-sources.ts';
 import { defaultSubjectsOf } from './form-defaults.ts';
@@ -16,6 +17,13 @@ export const isInScene = (step: LessonStep): boolean => step.view === 'cluster' 
 /** A question that is answered by clicking a card needs the whole cluster. */
 export const hasShorthands = (step: LessonStep): boolean =>
   isInScene(step) && typeof step.ask?.places !== 'string';
+
+/** A prediction would show its answer, so its form hides the conclusion unless the author has chosen what to show. */
+function withoutConclusion(direction: Direction): Direction {
+  const { form, suppositions } = direction;
+  if (!form || suppositions || form.flags.length + Object.keys(form.settings).length > 0) return direction;
+  return { ...direction, form: { ...form, flags: formNamed(form.name)?.conclusions ?? [] } };
+}
 
 const parsed = new WeakMap<LessonStep, Direction>();
 
@@ -64,7 +72,8 @@ function unresolvedDirectionOf(trace: TraceWindow, moment: LessonMoment): Direct
   if (converted) return converted;
   // The camera goes to the component before it opens.
   if (xray !== null) return { subjects: placesOfXray(trace, us, xray).map(fill) };
-  if (subjects.length > 0) return directionOf(moment);
+  if (subjects.length > 0)
+    return step.kind === 'predict' ? withoutConclusion(directionOf(moment)) : directionOf(moment);
   const sources = show.flatMap((one) =>
     exhibitSourcesOf(
       trace,

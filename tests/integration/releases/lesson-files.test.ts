@@ -70,7 +70,9 @@ describe.each(SETS)('the lessons of $commit', ({ commit, count, sample }) => {
   test.each(ids)('%s loads in both languages', (id) => {
     const { texts } = importLesson(commit, id);
     expect(texts['zh-CN'].line).not.toBe(texts.en.line);
-    expect(page.state.banners).toEqual([]);
+    // Only this lesson has a subject that today's pictures lack.
+    const hasWarning = commit === '02c540e0' && id === 'created-but-not-there';
+    expect(page.state.banners).toHaveLength(Number(hasWarning));
   });
 
   test.each(Object.entries(sample))('%s keeps the steps that it is sampled for', (id, isCovered) => {

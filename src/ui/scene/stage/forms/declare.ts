@@ -50,7 +50,7 @@ export interface FormDeclaration {
   /** The other subjects that it draws, for the manual. */
   readonly alsoDraws?: string;
   readonly options: readonly FormOption[];
-  /** The options that keep an answer back. Older lesson files could not name them, so their questions get these. */
+  /** The options that keep an answer back. A prediction gets them if its step chooses no options itself. */
   readonly conclusions?: readonly `hide:${string}`[];
   /** Its key for a selection. The default is the selection's own key or its workload's, if it applies to that. */
   readonly keyFor?: (selection: Selection) => string | false | undefined;

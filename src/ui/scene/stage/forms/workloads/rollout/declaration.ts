@@ -6,6 +6,7 @@ export const declaration = declareForm({
   summary: 'Old and new Pods over time, between `maxSurge` and `maxUnavailable`',
   appliesTo: ['deployments.apps/*'],
   options: ['hide:limits', 'with:next=IMAGE', 'with:broken'],
+  conclusions: ['hide:limits'],
 });
 
 export type Reading = ReadingOf<typeof declaration>;
