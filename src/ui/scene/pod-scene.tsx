@@ -18,7 +18,7 @@ import { useProgress } from './stage/canvas/use-progress.ts';
 import { NO_SIZE, sizeOfRect, useRoom } from './stage/canvas/use-room.ts';
 import { useStable } from './stage/canvas/use-stable.ts';
 import { FrameView } from './stage/frame-view.tsx';
-import type { Canvas } from './stage/layout/cluster-places.ts';
+import type { Canvas } from './stage/layout/canvas-size.ts';
 import { replayFrameOf } from './stage/layout/layout.ts';
 import { motionFrames } from './stage/layout/motion-frames.ts';
 import { ROOMY_FROM_WIDTH } from './stage/layout/places.ts';

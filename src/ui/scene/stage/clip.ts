@@ -1,7 +1,7 @@
 /** A clip takes the cluster's place on the stage: the architecture, all clusters, or a step of a storyline. */
 import type { Frame } from '../../diagram/frame.ts';
 import { tween } from '../../diagram/tween.ts';
-import type { Canvas } from './layout/cluster-places.ts';
+import type { Canvas } from './layout/canvas-size.ts';
 
 export type Layout = (canvas: Canvas) => Frame;
 

@@ -4,8 +4,8 @@ import type { PartId } from '../../../protocol/ids.ts';
 import type { BalancerTarget } from '../cluster/model/cloud-balancer.ts';
 import type { LogCell } from '../cluster/model/log-view.ts';
 import type { Target } from '../../diagram/frame.ts';
+import type { FormView } from './forms/sketch.ts';
 import type { AppView, Gate, Note, PodView, RecordView, Barrier, Mark } from './pose.ts';
-import type { FormView } from './forms/form.ts';
 import type { IconName } from './shapes/icons.ts';
 import type { TimeStrip } from './time/strip.ts';
 

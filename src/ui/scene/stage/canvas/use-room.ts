@@ -5,7 +5,7 @@ import type { Size } from '../../../diagram/geometry.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
 import { useSessionState } from '../../../session/hooks.ts';
 import { evidenceRoom } from '../../../widgets/subjects/evidence-room.ts';
-import type { Canvas } from '../layout/cluster-places.ts';
+import type { Canvas } from '../layout/canvas-size.ts';
 import { useStable } from './use-stable.ts';
 
 /** On a larger screen, such as a projector's, the whole picture is enlarged. */

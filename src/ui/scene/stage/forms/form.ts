@@ -1,11 +1,10 @@
 /** A form is a picture of one idea, such as a gauge or a boundary. It takes the cluster's place. */
 import type { Translate } from '../../../kit/i18n.ts';
-import type { FormChoice } from '../../../narration/direction.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import type { Topology } from '../../cluster/model/topology.ts';
 import type { Snapshot } from '../story/snapshot.ts';
-import type { Sketch } from './sketch.ts';
+import type { Drawing } from './sketch.ts';
 
 type SettingName<Option> = Option extends `${infer Name}=${string}` ? Name : never;
 
@@ -35,20 +34,8 @@ export interface FormReading<Option extends string = never> {
   readonly stepBefore?: StoryStep | undefined;
 }
 
-/** It is called for one scale after another, until the result fits. */
-export type Drawing = (sketch: Sketch) => void;
-
 /** Undefined if there is nothing to draw. */
 export type Form<Reading = FormReading> = (reading: Reading) => Drawing | undefined;
-
-export interface FormView {
-  readonly subject: string;
-  readonly label: string;
-  readonly draw: Drawing;
-  readonly marks: FormChoice['marks'];
-  /** A step has a motion. A form that the user has opened just follows the playhead. */
-  readonly isOfStep: boolean;
-}
 
 /** How many of its stages a form shows. An option such as `reached:file` holds back the later ones. */
 export const stageCountOf = <Stage extends string>(

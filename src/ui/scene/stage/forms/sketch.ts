@@ -2,6 +2,7 @@
 import { arrange, type Box, carried, row } from '../../../diagram/box.ts';
 import type { Item, Paint, Wire } from '../../../diagram/frame.ts';
 import { type Point, type Rect, rect } from '../../../diagram/geometry.ts';
+import type { FormChoice } from '../../../narration/direction.ts';
 import { spanOf } from '../layout/timing.ts';
 import { LINE, type Scale } from '../shapes/basics.ts';
 import { trailLabel } from '../shapes/trail-label.ts';
@@ -103,4 +104,16 @@ export class Sketch {
   send(box: Box, points: readonly Point[], span: readonly [number, number]): void {
     this.cargo.push(...carried(box, { points, span }));
   }
+}
+
+/** It is called for one scale after another, until the result fits. */
+export type Drawing = (sketch: Sketch) => void;
+
+export interface FormView {
+  readonly subject: string;
+  readonly label: string;
+  readonly draw: Drawing;
+  readonly marks: FormChoice['marks'];
+  /** A step has a motion. A form that the user has opened just follows the playhead. */
+  readonly isOfStep: boolean;
 }

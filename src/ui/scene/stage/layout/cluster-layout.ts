@@ -13,10 +13,10 @@ import { agentBox } from '../shapes/node.ts';
 import { nodeId } from '../things/node.ts';
 import { stripHeightOf, stripItems } from '../time/strip-items.ts';
 import type { TimeStrip } from '../time/strip.ts';
-import { type Canvas, placeCluster, type Placed } from './cluster-places.ts';
+import { type Canvas, MARGIN } from './canvas-size.ts';
+import { placeCluster, type Placed } from './cluster-places.ts';
 import { clusterWires } from './cluster-wires.ts';
 import { type PlacedForm, placeForm } from './form-places.ts';
-import { MARGIN } from './places.ts';
 import { withPremises } from './premise-marks.ts';
 import { Routes } from './routes.ts';
 

@@ -18,20 +18,11 @@ import {
 import { etcdCard } from '../shapes/etcd-card.ts';
 import { NODE_CARD_MIN } from '../shapes/node-card.ts';
 import { trafficBox } from '../shapes/traffic.ts';
+import { type Canvas, MARGIN } from './canvas-size.ts';
 import { nodeGrid } from './node-grid.ts';
-import { MARGIN } from './places.ts';
 
 /** `wide` has columns for the clients and the traffic. `stacked` has the nodes below the control plane. */
 export type Arrangement = 'wide' | 'compact' | 'stacked';
-
-export interface Canvas extends Size {
-  /** How far the page's controls reach into the top left corner. */
-  readonly corner?: Size | undefined;
-  /** The user has zoomed in, so every card has this many times the room. */
-  readonly zoom?: number;
-  /** The zoom buttons float over its left edge. */
-  readonly hasButtons?: boolean;
-}
 
 export interface Placed {
   readonly items: readonly Item[];

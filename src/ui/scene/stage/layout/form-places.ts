@@ -11,13 +11,12 @@ import {
   rightOf,
 } from '../../../diagram/geometry.ts';
 import type { ClusterPose } from '../cluster-pose.ts';
-import type { Drawing, FormView } from '../forms/form.ts';
-import { FORM_ID, Sketch } from '../forms/sketch.ts';
+import { type Drawing, FORM_ID, type FormView, Sketch } from '../forms/sketch.ts';
 import { LARGE, MEDIUM, type Scale, SMALL } from '../shapes/basics.ts';
 import { foldedCard } from '../shapes/control-plane-cards.ts';
 import { nodeId } from '../things/node.ts';
-import { arrangementOf, type Canvas, type Placed } from './cluster-places.ts';
-import { MARGIN } from './places.ts';
+import { type Canvas, MARGIN } from './canvas-size.ts';
+import { arrangementOf, type Placed } from './cluster-places.ts';
 import { markWires } from './premise-marks.ts';
 
 export interface PlacedForm extends Placed, Pick<Frame, 'wires' | 'labels' | 'cargo' | 'playedTo'> {}

@@ -22,7 +22,7 @@ import { INDENT } from '../shapes/record-tree.ts';
 import type { Pose } from '../step-pose.ts';
 import { nodeId } from '../things/node.ts';
 import { recordId } from '../things/record.ts';
-import type { Canvas } from './cluster-places.ts';
+import type { Canvas } from './canvas-size.ts';
 import { withDecisionMarks } from './decision-marks.ts';
 import { type Places, placesOf } from './places.ts';
 import { Ports } from './ports.ts';

@@ -8,11 +8,11 @@ import { clientBox, controlPlanes, foldedPlane } from '../shapes/control-plane.t
 import { ghostBox } from '../shapes/track.ts';
 import { trackInsetOf } from '../shapes/tracked-node.ts';
 import type { Pose } from '../step-pose.ts';
+import { MARGIN } from './canvas-size.ts';
 import { nodesColumn } from './nodes.ts';
 import { openedOf } from './opened.ts';
 import { cuesOf } from './timing.ts';
 
-export const MARGIN = 6;
 /** In a narrower area, the nodes go below the control plane. */
 const BESIDE_FROM_WIDTH = 640;
 /** In a narrower area, requests come in from the left edge, where the terminal is. */

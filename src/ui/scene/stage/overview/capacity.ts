@@ -1,14 +1,12 @@
 /** Adds to the nodes what matters for placing Pods by hand: free CPU, labels, taints and cordons. */
 import { milliValueOf } from '../../../../kube/notation/quantity.ts';
-import { isPodTerminal } from '../../../../kube/pods/pod-status.ts';
 import type { Node } from '../../../../kube/types/node.ts';
-import type { Pod } from '../../../../kube/types/pod.ts';
 import { ZONE } from '../../../../scheduling/framework/node-info.ts';
 import { milliCpuToCores } from '../../../narration/decision/captions.ts';
 import { TRACKS } from '../../cluster/model/subjects.ts';
 import type { Capacity, MachineView } from '../cluster-pose.ts';
 import { barrierOf, marksOf } from '../views/marks.ts';
-import { scenePodOf, boundAtUs } from '../views/node-usage.ts';
+import { boundAtUs, heldMilliCpuOf, scenePodOf } from '../views/node-usage.ts';
 import { barriersOf } from '../views/nodes.ts';
 import type { Moment } from './moment.ts';
 
@@ -16,9 +14,6 @@ import type { Moment } from './moment.ts';
 const SIZED_SHARE_MIN = 0.1;
 /** More nodes have no room for tracks. */
 const TRACKS_MAX = 12;
-
-export const heldMilliCpuOf = (pod: Pod): number =>
-  isPodTerminal(pod) ? 0 : scenePodOf(pod).requests.milliCpu;
 
 export function withCapacity(
   { t, trace, viewing, cluster, pods: stored, subjects }: Moment,

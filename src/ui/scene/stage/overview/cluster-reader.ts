@@ -11,15 +11,16 @@ import type { StepCards } from '../../cluster/model/story-frame.ts';
 import { cardsOfKey, FOLDED, lastVersionOf } from '../../cluster/model/subjects.ts';
 import { APISERVER, ETCD, isNodeCard, type Topology } from '../../cluster/model/topology.ts';
 import type { ClusterPose } from '../cluster-pose.ts';
-import { formReader } from '../forms/read-form.ts';
 import { Snapshot } from '../story/snapshot.ts';
-import { stripOf } from '../time/read-strip.ts';
+import { timeStripOf } from '../time/read-strip.ts';
+import type { TimeStrip } from '../time/strip.ts';
 import { withCapacity } from './capacity.ts';
 import { apiserverOf, clientsOf, controllersOf, schedulerOf } from './components.ts';
 import { etcdOf } from './etcd.ts';
 import { latestCommandReader } from './latest-command.ts';
 import { machinesOf, summaryOf, volumeMovesOf } from './machines.ts';
 import type { Moment, Viewing } from './moment.ts';
+import { formReader } from './open-form.ts';
 import { premisesOf } from './premises.ts';
 import { trafficOf } from './traffic.ts';
 import '../../texts.ts';
@@ -48,6 +49,14 @@ function arrowsOf(moment: Moment): ClusterPose['arrows'] {
     ...subjectWires(focus?.step.subjects ?? []).filter((ends) => !isWired(ends)),
     ...volumeMovesOf(moment).map(({ name }) => [`left:${name}`, `volume:${name}`] as const),
   ];
+}
+
+/** The time strip of a step, or of the open menu's object if it has had to wait. */
+function stripOf(moment: Moment): TimeStrip | undefined {
+  const { focus, viewing } = moment;
+  if (focus?.step.timeStrip) return timeStripOf(moment, focus.step.timeStrip, focus.step.standUs);
+  const strip = viewing.menu === '' || focus?.step.position ? undefined : timeStripOf(moment, viewing.menu);
+  return strip?.lanes.some(({ spans }) => spans.some(({ kind }) => kind === 'wait')) ? strip : undefined;
 }
 
 /** Keeps the objects for as long as none of those that are drawn changes. */

@@ -23,7 +23,7 @@ import { isNodeCard, type Machine, USERS } from '../../cluster/model/topology.ts
 import { unscheduledReasons } from '../../cluster/model/unscheduled-pods.ts';
 import type { NamedPod, SandboxView } from '../cluster-pose.ts';
 import type { PodState } from '../pose.ts';
-import { heldMilliCpuOf } from './capacity.ts';
+import { heldMilliCpuOf } from '../views/node-usage.ts';
 import type { Moment } from './moment.ts';
 
 /** Short enough for a narrow block, and still different. */

@@ -7,8 +7,8 @@ import type { StoryStep } from '../../../narration/story-step.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { storyReader } from '../../cluster/model/story-frame.ts';
 import { topologyOf } from '../../cluster/model/topology.ts';
+import type { Canvas } from '../layout/canvas-size.ts';
 import { clusterFrameOf, placesFor } from '../layout/cluster-layout.ts';
-import type { Canvas } from '../layout/cluster-places.ts';
 import { clusterReader } from './cluster-reader.ts';
 import { DEFAULT_VIEWING } from './moment.ts';
 

@@ -8,8 +8,8 @@ import { type Direction, showForm, showTimeStrip } from '../../../narration/dire
 import type { StoryStep } from '../../../narration/story-step.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { partFaultOn } from '../../cluster/model/part-fault.ts';
-import { cpuTargetOf } from '../forms/workloads/autoscaler/form.ts';
 import { timeStripOf } from '../time/read-strip.ts';
+import { cpuTargetOf } from './cpu-target.ts';
 import { Snapshot } from './snapshot.ts';
 import type { StageStep } from './stage-step.ts';
 

@@ -8,8 +8,9 @@ import { TRACKS } from '../../cluster/model/subjects.ts';
 import type { Topology } from '../../cluster/model/topology.ts';
 import type { Scene } from '../canvas/use-scene.ts';
 import type { ClusterPose } from '../cluster-pose.ts';
+import type { Canvas } from '../layout/canvas-size.ts';
 import { clusterFrameOf, placesFor } from '../layout/cluster-layout.ts';
-import { arrangementOf, type Canvas } from '../layout/cluster-places.ts';
+import { arrangementOf } from '../layout/cluster-places.ts';
 
 export interface DrawnCluster extends Scene {
   readonly pose: ClusterPose;

@@ -1,6 +1,5 @@
 /** Chooses whose history the strip shows, and fits an axis to it. */
 import { SHAPE_IDS } from '../../../narration/direction.ts';
-import type { Moment } from '../overview/moment.ts';
 import { jobHistory } from './job-history.ts';
 import { nodeHistory } from './node-history.ts';
 import { podHistory } from './pod-history.ts';
@@ -54,12 +53,4 @@ export function timeStripOf(reading: Reading, key: string, untilUs = reading.us)
     ...(later?.lanes ?? []).flatMap(({ spans }) => spans.map(({ toUs }) => toUs)),
   );
   return fittedStrip(history, SHAPE_IDS.timeStrip(key), reading.us, lastUs);
-}
-
-/** That of a step, or of the open menu's object if it has had to wait. */
-export function stripOf(moment: Moment): TimeStrip | undefined {
-  const { focus, viewing } = moment;
-  if (focus?.step.timeStrip) return timeStripOf(moment, focus.step.timeStrip, focus.step.standUs);
-  const strip = viewing.menu === '' || focus?.step.position ? undefined : timeStripOf(moment, viewing.menu);
-  return strip?.lanes.some(({ spans }) => spans.some(({ kind }) => kind === 'wait')) ? strip : undefined;
 }

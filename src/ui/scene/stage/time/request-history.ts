@@ -1,7 +1,6 @@
 /** The requests from outside, as a lane: when they all succeed, and when some fail. */
 import { clientsAt } from '../../../trace/traffic/responses.ts';
 import { requestsBetween } from '../../../trace/traffic/sent-requests.ts';
-import { TONES } from '../shapes/basics.ts';
 import type { Lane, Reading, Span } from './strip.ts';
 
 const RECOVERED_AFTER = 15;
@@ -15,7 +14,7 @@ export function requestLane({ trace, us, t }: Reading, startUs: number, faultUs:
     kind: 'run',
     fromUs,
     toUs,
-    colour: TONES.good,
+    colour: 'var(--st-ready)',
     texts: [t('stage.time.allSucceed'), 'OK'],
   });
   const [name, fromUs] = [t('stage.time.requests'), Math.max(startUs, trace.traffic.sinceUs(us))];

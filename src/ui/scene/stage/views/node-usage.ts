@@ -82,3 +82,6 @@ export const largestOf = (nodes: readonly Pick<SceneNode, 'allocatable'>[]): Res
   milliCpu: Math.max(1, ...nodes.map(({ allocatable }) => allocatable.milliCpu)),
   memoryInBytes: Math.max(1, ...nodes.map(({ allocatable }) => allocatable.memoryInBytes)),
 });
+
+export const heldMilliCpuOf = (pod: Pod): number =>
+  isPodTerminal(pod) ? 0 : scenePodOf(pod).requests.milliCpu;

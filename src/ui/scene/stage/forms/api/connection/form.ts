@@ -26,7 +26,6 @@ import {
   TONES,
   word,
 } from '../../../shapes/basics.ts';
-import type { Drawing } from '../../form.ts';
 import { defineForm } from '../../declare.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { drawLanes, IDLE_LANE, type Lanes, REQUEST_COLOUR } from '../../parts/lanes.ts';
@@ -46,7 +45,7 @@ import {
 import { kubeconfigBox } from './kubeconfig.ts';
 import { drawWriters, writersBox } from './writers.ts';
 import { outsideConnection } from './outside-connection.ts';
-import type { Sketch } from '../../sketch.ts';
+import type { Drawing, Sketch } from '../../sketch.ts';
 import { pathSegmentsOf } from './path-segments.ts';
 
 const MONO_WIDTH_IN_EM = 0.6;

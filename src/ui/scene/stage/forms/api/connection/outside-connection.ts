@@ -22,7 +22,6 @@ import {
   TONES,
   word,
 } from '../../../shapes/basics.ts';
-import type { Drawing } from '../../form.ts';
 import type { Reading } from './declaration.ts';
 import { drawLanes, IDLE_LANE, type Lanes, REQUEST_COLOUR } from '../../parts/lanes.ts';
 import {
@@ -38,7 +37,7 @@ import {
   titleRow,
   HIGHLIGHT,
 } from '../../parts/shapes.ts';
-import { ANCHORS, type Sketch } from '../../sketch.ts';
+import { ANCHORS, type Drawing, type Sketch } from '../../sketch.ts';
 
 const MARKS_MAX = 8;
 const COPIES_MAX = 6;

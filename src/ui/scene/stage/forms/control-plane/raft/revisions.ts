@@ -21,10 +21,9 @@ import {
   word,
 } from '../../../shapes/basics.ts';
 import { etcdShape, etcdTitle } from '../../../things/etcd.ts';
-import type { Drawing } from '../../form.ts';
 import type { Reading } from './declaration.ts';
 import { outcomeMark, panel, statusBox, titleRow } from '../../parts/shapes.ts';
-import { ANCHORS, type Sketch } from '../../sketch.ts';
+import { ANCHORS, type Drawing, type Sketch } from '../../sketch.ts';
 import { type History, historyAt, V2_HISTORY_SIZE } from './history.ts';
 import { drawArrow, NOW, pillBox, tagBox, WELL } from './pieces.ts';
 

@@ -4,7 +4,6 @@ import type { HorizontalPodAutoscaler } from '../../../../../../kube/types/autos
 import { keyOf } from '../../../../../../kube/json/value.ts';
 import type { Pod } from '../../../../../../kube/types/pod.ts';
 import { viewStateDetailOf } from '../../../../cluster/model/view-state-detail.ts';
-import { heldMilliCpuOf } from '../../../overview/capacity.ts';
 import { type Box, column, row } from '../../../../../diagram/box.ts';
 import {
   bottomOf,
@@ -35,9 +34,11 @@ import {
   word,
 } from '../../../shapes/basics.ts';
 import { smallPod } from '../../../shapes/pod.ts';
+import { cpuTargetOf } from '../../../story/cpu-target.ts';
 import { podId } from '../../../things/pod.ts';
 import { recordId } from '../../../things/record.ts';
 import { plain, specOf } from '../../../views/fields.ts';
+import { heldMilliCpuOf } from '../../../views/node-usage.ts';
 import { defineForm } from '../../declare.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { drawGrowth, drawLevel, drawTank, drawThreshold } from '../../parts/gauge.ts';
@@ -323,11 +324,6 @@ function metricsNoteOf({ cluster, t }: Reading): Note {
   return isUp
     ? { text: t('form.autoscaler.measures'), tone: 'good' }
     : { text: t('canvas.fault.stop'), tone: 'bad', icon: 'fault' };
-}
-
-export function cpuTargetOf({ spec }: HorizontalPodAutoscaler): number | undefined {
-  const resource = spec.metrics?.[0]?.resource;
-  return resource?.name === 'cpu' ? resource.target?.averageUtilization : undefined;
 }
 
 const rateBox = (rate: string, { scale, isNarrow }: Sketch): Box =>
