@@ -3,7 +3,7 @@ import { forwardPacket, type NodeRoutes } from '../src/engine/network/node-kerne
 import { boundAddresses } from '../src/engine/network/node-kernel/rules.ts';
 import type { NodeKernelState } from '../src/engine/network/node-kernel/types.ts';
 import type { Packet } from '../src/engine/wires/packet.ts';
-import { ip, rulesFor } from '../src/ui/xray/node-kernel/testing/measure-cost.ts';
+import { ip, rulesFor } from '../src/ui/inside/node-kernel/testing/measure-cost.ts';
 
 const SIZES = [10, 1000, 5000] as const;
 const MODES = ['iptables', 'ipvs', 'nftables'] as const;

@@ -25,7 +25,19 @@ const UI_STATE = [
   'ui/storage',
   'ui/session',
 ];
-const UI_VIEWS = [...UI_STATE, 'ui/diagram', 'ui/widgets', 'ui/scene', 'ui/objects', 'ui/xray'];
+const UI_DRAWING = [...UI_STATE, 'ui/diagram', 'ui/widgets'];
+/** Each may import those before it. */
+const SCENE_LAYERS = [
+  'cluster-model',
+  'shapes',
+  'story',
+  'forms',
+  'pictures',
+  'canvas',
+  'hands-on',
+  'scene',
+].map((name) => `ui/${name}`);
+const UI_VIEWS = [...UI_DRAWING, ...SCENE_LAYERS, 'ui/objects', 'ui/inside'];
 const UI_SHARED = [...UI_VIEWS, 'lessons', 'ui/lesson-state', 'ui/search', 'ui/architecture'];
 const UI_FEATURES = [...UI_SHARED, 'ui/panels', 'ui/addons', 'ui/learn', 'ui/lecture'];
 
@@ -66,10 +78,12 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'ui/session': UI_STATE,
   'ui/diagram': [],
   'ui/widgets': [...UI_STATE, 'ui/diagram'],
-  'ui/scene': [...UI_STATE, 'ui/diagram', 'ui/widgets'],
-  'ui/objects': [...UI_STATE, 'ui/diagram', 'ui/widgets'],
-  'ui/xray': [...UI_STATE, 'ui/diagram', 'ui/widgets', 'ui/scene'],
-  'ui/lesson-state': [...UI_STATE, 'lessons', 'ui/scene'],
+  ...Object.fromEntries(
+    SCENE_LAYERS.map((layer, i) => [layer, [...UI_DRAWING, ...SCENE_LAYERS.slice(0, i)]]),
+  ),
+  'ui/objects': UI_DRAWING,
+  'ui/inside': [...UI_DRAWING, ...SCENE_LAYERS],
+  'ui/lesson-state': [...UI_STATE, 'lessons', 'ui/cluster-model', 'ui/story', 'ui/forms'],
   'ui/search': [...UI_STATE, 'lessons', 'ui/widgets'],
   'ui/architecture': UI_SHARED,
   // Neither of ui/panels and ui/learn imports the other. What needs both is in ui/lecture or app.
@@ -92,9 +106,15 @@ export const partOf = (path: string): string | undefined =>
 const addonOf = (path: string): string | undefined =>
   /^src\/((?:engine|ui)\/addons\/[^/]+)\//.exec(path)?.[1];
 
-/** The features of one package, such as two panels, may use each other, but never in a cycle. */
-const featureOf = (path: string): string | undefined =>
-  /^src\/((?:app|ui\/(?:panels|learn\/case-studies|learn|lecture|labs|addons))\/[^/]+)\//.exec(path)?.[1];
+/** The two sibling folders of the page that an import connects, if any. Packages have rules of their own. */
+function siblingsOf(from: string, to: string): readonly string[] {
+  if (!/^src\/(?:app|ui)\//.test(from) || packageOf(from) !== packageOf(to)) return [];
+  const [own = [], other = []] = [from, to].map((path) => path.split('/').slice(1, -1));
+  const depth = own.findIndex((name, i) => name !== other[i]);
+  return depth < 0 || depth >= other.length
+    ? []
+    : [own, other].map((names) => names.slice(0, depth + 1).join('/'));
+}
 
 const differ = (a: string | undefined, b: string | undefined): boolean =>
   a !== undefined && b !== undefined && a !== b;
@@ -112,18 +132,18 @@ function objectionTo(from: string, to: string): string | undefined {
   return undefined;
 }
 
-function featureCycles(imports: readonly (readonly [string, string])[]): readonly string[] {
+function folderCycles(imports: readonly (readonly [string, string])[]): readonly string[] {
   const graph = new Map<string, string[]>();
   const examples = new Map<string, string>();
   for (const [from, to] of imports) {
-    const [own, other] = [featureOf(from), featureOf(to)];
-    if (own === undefined || other === undefined || own === other) continue;
+    const [own, other] = siblingsOf(from, to);
+    if (own === undefined || other === undefined) continue;
     graph.set(own, [...new Set([...(graph.get(own) ?? []), other])]);
     examples.set(`${own} ${other}`, `\n    ${from} imports ${to}`);
   }
   return cyclesIn(graph).map((cycle) => {
     const evidence = cycle.slice(1).map((other, i) => examples.get(`${cycle[i]} ${other}`));
-    return `cycle between panels: ${cycle.join(' → ')}${evidence.join('')}`;
+    return `cycle between folders: ${cycle.join(' → ')}${evidence.join('')}`;
   });
 }
 
@@ -154,7 +174,7 @@ export function violationsIn(graph: ImportGraph): readonly string[] {
       return objection === undefined ? [] : [`${objection}: ${from} imports ${to}`];
     }),
     ...cyclesIn(graph).map((cycle) => `import cycle: ${cycle.join(' → ')}`),
-    ...featureCycles(productImports),
+    ...folderCycles(productImports),
     ...misnamedTests(graph),
   ];
 }

@@ -17,9 +17,9 @@ const isIntegrationTest = (path: string): boolean =>
 export const QUICK_PATHS: readonly string[] = [
   'src/engine/control-plane/controller-manager/',
   'src/engine/node/',
+  'src/ui/cluster-model/steps/steps.',
   'src/ui/narration/story/transcripts.',
-  'src/ui/scene/cluster/model/steps.',
-  'src/ui/scene/stage/overview/',
+  'src/ui/pictures/cluster/',
   'tests/integration/cluster/garbage-collection.',
   'tests/integration/cluster/network-policy.',
   'tests/integration/cluster/several-apiservers.',

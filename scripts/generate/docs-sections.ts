@@ -28,7 +28,7 @@ import { ADDONS } from '../../src/ui/addons/addons.ts';
 import { loadCatalog } from '../../src/ui/kit/catalog.ts';
 import { translatorFor } from '../../src/ui/kit/i18n.ts';
 import { baseLabel, clusterSizes } from '../../src/ui/panels/presets/choices.ts';
-import { FORMS } from '../../src/ui/scene/stage/forms/catalog.ts';
+import { FORMS } from '../../src/ui/forms/catalog.ts';
 import { registerAddons } from '../../src/ui/widgets/addon-registry.ts';
 import { markdownFiles, readMarkdown } from './docs-markdown.ts';
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { performAndAdvance, waitForWorld } from '../browser/moments.ts';
 
-const PODS = readFileSync(join(import.meta.dirname, '../../src/ui/xray/kubelet/testing/pods.yaml'), 'utf8');
+const PODS = readFileSync(join(import.meta.dirname, '../../src/ui/inside/kubelet/testing/pods.yaml'), 'utf8');
 const SECOND_IN_US = 1_000_000;
 
 const state = (xrayView: string, pod: string) => async (page: Page) => {

@@ -10,14 +10,14 @@ export const Exhibits = lazyView(async () => ({
 export const ArchitectureView = lazyView(async () => ({
   default: (await import('../ui/architecture/architecture-view.tsx')).ArchitectureView,
 }));
-export const XRay = lazyView(async () => ({ default: (await import('../ui/xray/xray.tsx')).XRay }));
+export const XRay = lazyView(async () => ({ default: (await import('../ui/inside/xray.tsx')).XRay }));
 export const OutageView = lazyView(async () => ({
   default: (await import('../ui/learn/case-studies/outage/outage.tsx')).OutageView,
 }));
 
 export const Composer = lazyView(async () => ({
-  default: (await import('../ui/scene/hands-on/submit/composer.tsx')).Composer,
+  default: (await import('../ui/hands-on/submit/composer.tsx')).Composer,
 }));
 export const PendingView = lazyView(async () => ({
-  default: (await import('../ui/scene/hands-on/pending/pending-view.tsx')).PendingView,
+  default: (await import('../ui/hands-on/pending/pending-view.tsx')).PendingView,
 }));

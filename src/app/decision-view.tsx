@@ -4,7 +4,7 @@ import { useSession, useSessionState } from '../ui/session/hooks.ts';
 import { podSceneComponent } from './load-pod-scene.ts';
 
 const DecisionDetails = lazy(async () => ({
-  default: (await import('../ui/xray/scheduler/decision-details.tsx')).DecisionDetails,
+  default: (await import('../ui/inside/scheduler/decision-details.tsx')).DecisionDetails,
 }));
 
 interface DecisionViewProps {

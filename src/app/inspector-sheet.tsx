@@ -3,7 +3,7 @@ import { lazy, type RefObject, Suspense, useLayoutEffect, useRef, useState } fro
 import { IconButton } from '../ui/kit/button.tsx';
 import { useText } from '../ui/kit/i18n.ts';
 import { SelectionBar } from '../ui/panels/faults/selection-bar.tsx';
-import { USERS } from '../ui/scene/cluster/model/topology.ts';
+import { USERS } from '../ui/cluster-model/components/topology.ts';
 import { usePermits, useSession, useSessionState } from '../ui/session/hooks.ts';
 import { permits } from '../ui/session/permissions.ts';
 import css from './inspector-sheet.module.css';

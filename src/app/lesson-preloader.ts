@@ -11,7 +11,7 @@ async function viewsOf(step: LessonStep): Promise<readonly object[]> {
   if (xray === null)
     return view === 'cluster' ? [Exhibits] : [view === 'objects' ? ObjectsView : ArchitectureView];
   if (xray.part === 'outage') return [OutageView];
-  const { xrayViewOf } = await import('../ui/xray/views.ts');
+  const { xrayViewOf } = await import('../ui/inside/views.ts');
   const kind = xray.part.replace(/\/.*|-\d+$/, '');
   return [XRay, xrayViewOf(kind === 'kernel' ? 'node-kernel' : kind)];
 }

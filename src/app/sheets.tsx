@@ -43,7 +43,7 @@ const PlaylistSheet = lazy(async () => ({
   default: (await import('../ui/lecture/playlist/playlist-sheet.tsx')).PlaylistSheet,
 }));
 const MovePad = lazy(async () => ({
-  default: (await import('../ui/scene/cluster/input/move-pad.tsx')).MovePad,
+  default: (await import('../ui/canvas/input/move-pad.tsx')).MovePad,
 }));
 
 const sheets = {

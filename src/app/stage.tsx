@@ -1,6 +1,6 @@
 /** The canvas: the Cluster, Objects or Architecture view, an X-ray, or a scheduling decision. */
 import { lazy, Suspense, useMemo, useRef } from 'react';
-import { ClusterPicture } from '../ui/scene/cluster/cluster-picture.tsx';
+import { ClusterPicture } from '../ui/scene/cluster-picture.tsx';
 import { useText } from '../ui/kit/i18n.ts';
 import { useIsBesideTerminal } from '../ui/kit/beside-terminal.ts';
 import { useIsPhone } from '../ui/kit/use-is-phone.ts';
@@ -47,7 +47,7 @@ const OutageButton = lazy(async () => ({
   default: (await import('../ui/learn/case-studies/outage/outage-button.tsx')).OutageButton,
 }));
 const CompareRuntimesButton = lazy(async () => ({
-  default: (await import('../ui/xray/runtimes/compare-runtimes-button.tsx')).CompareRuntimesButton,
+  default: (await import('../ui/inside/runtimes/compare-runtimes-button.tsx')).CompareRuntimesButton,
 }));
 
 /** `submit`, or the key of a Pending Pod, while its view takes the cluster's place. */

@@ -12,7 +12,7 @@ import {
   type Driver,
   makeUntidy,
   perform,
-} from '../../src/ui/scene/stage/testing/cases.ts';
+} from '../../src/ui/scene/testing/cases.ts';
 import { TraceWindow } from '../../src/ui/trace/trace-window.ts';
 
 const EVENTS_MAX = 20_000;

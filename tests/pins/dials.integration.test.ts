@@ -3,7 +3,7 @@ import { frameProblems } from '../../src/ui/diagram/testing/frame-problems.ts';
 import { runDialValue } from '../../src/ui/learn/dial/run-dial-value.ts';
 import { localEngine } from '../../src/ui/learn/player/testing/run-lesson.ts';
 import { parseSubjects } from '../../src/ui/lesson-state/parse-subjects.ts';
-import { type Run, stillFrameOf } from '../../src/ui/scene/stage/overview/still-frame.ts';
+import { type Run, stillFrameOf } from '../../src/ui/pictures/cluster/still-frame.ts';
 import { clientsAt } from '../../src/ui/trace/traffic/responses.ts';
 import { outlineOf } from './picture-text.ts';
 import { expectPin, PINNED, pinOf } from './pin-file.ts';

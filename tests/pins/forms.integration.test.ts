@@ -2,8 +2,8 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readLessonFolder } from '../../scripts/build/lesson-files.ts';
-import { type FormName, FORMS } from '../../src/ui/scene/stage/forms/catalog.ts';
-import { FORM_ID } from '../../src/ui/scene/stage/forms/sketch.ts';
+import { type FormName, FORMS } from '../../src/ui/forms/catalog.ts';
+import { FORM_ID } from '../../src/ui/shapes/sketch.ts';
 import { pinLesson } from './lesson-pin.ts';
 import { expectSections, readPin, sectionsOf } from './pin-file.ts';
 import { QUICK_CASES } from './replay-checks.ts';

@@ -5,10 +5,10 @@ import { loadCatalog } from '../../src/ui/kit/catalog.ts';
 import { translatorFor } from '../../src/ui/kit/i18n.ts';
 import { commandSteps } from '../../src/ui/narration/replay-steps.ts';
 import { openStoryHarness } from '../../src/ui/narration/story/testing/story-harness.ts';
-import { perform } from '../../src/ui/scene/stage/testing/cases.ts';
-import { storyProblems } from '../../src/ui/scene/stage/testing/story-problems.ts';
-import { transcriptOf } from '../../src/ui/scene/stage/testing/transcript.ts';
-import { actionStory } from '../../src/ui/scene/stage/story/action-story.ts';
+import { perform } from '../../src/ui/scene/testing/cases.ts';
+import { storyProblems } from '../../src/ui/scene/testing/story-problems.ts';
+import { transcriptOf } from '../../src/ui/scene/testing/transcript.ts';
+import { actionStory } from '../../src/ui/story/action-story.ts';
 import { expectPin, PINNED, pinnedStepOf, pinOf } from './pin-file.ts';
 
 await loadCatalog('zh-CN');

@@ -15,7 +15,7 @@ import { loadCatalog } from '../../src/ui/kit/catalog.ts';
 import { translatorFor } from '../../src/ui/kit/i18n.ts';
 import { answerProblems } from '../../src/ui/learn/player/testing/answer-problems.ts';
 import { type LessonRunResult, runLesson } from '../../src/ui/learn/player/testing/run-lesson.ts';
-import { AREAS } from '../../src/ui/scene/stage/testing/story-problems.ts';
+import { AREAS } from '../../src/ui/scene/testing/story-problems.ts';
 import { pinLesson } from './lesson-pin.ts';
 import { expectPin, PINNED } from './pin-file.ts';
 

@@ -3,11 +3,11 @@ import { test } from 'vitest';
 import type { Frame } from '../../src/ui/diagram/frame.ts';
 import { showForm } from '../../src/ui/narration/direction.ts';
 import { openStoryHarness } from '../../src/ui/narration/story/testing/story-harness.ts';
-import { topologyOf } from '../../src/ui/scene/cluster/model/topology.ts';
-import { relatedForms } from '../../src/ui/scene/stage/forms/related-forms.ts';
-import { clusterReader } from '../../src/ui/scene/stage/overview/cluster-reader.ts';
-import { DEFAULT_VIEWING, type Viewing } from '../../src/ui/scene/stage/overview/moment.ts';
-import { drawCluster } from '../../src/ui/scene/stage/testing/cluster-frames.ts';
+import { topologyOf } from '../../src/ui/cluster-model/components/topology.ts';
+import { relatedForms } from '../../src/ui/forms/related-forms.ts';
+import { clusterReader } from '../../src/ui/pictures/cluster/pose/cluster-reader.ts';
+import { DEFAULT_VIEWING, type Viewing } from '../../src/ui/pictures/cluster/pose/moment.ts';
+import { drawCluster } from '../../src/ui/scene/testing/cluster-frames.ts';
 import { outlineOf } from './picture-text.ts';
 import { expectPin, PINNED, type PinnedStep, pinOf } from './pin-file.ts';
 

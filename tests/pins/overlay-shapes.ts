@@ -4,7 +4,7 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import type { Overlays } from '../../scripts/screens/step-pictures.ts';
 import type { Frame, Item, Wire } from '../../src/ui/diagram/frame.ts';
 import { rect } from '../../src/ui/diagram/geometry.ts';
-import { FrameView, WireView } from '../../src/ui/scene/stage/frame-view.tsx';
+import { FrameView, WireView } from '../../src/ui/canvas/frame-view.tsx';
 
 /** The items' rectangles are not in the frame's coordinates, but the wires' points are. */
 export interface OverlayShapes {

@@ -5,7 +5,7 @@ import { expect } from 'vitest';
 import type { StepPicture } from '../../scripts/screens/step-pictures.ts';
 import type { Text } from '../../src/protocol/text.ts';
 import { translatorFor } from '../../src/ui/kit/i18n.ts';
-import { AREAS } from '../../src/ui/scene/stage/testing/story-problems.ts';
+import { AREAS } from '../../src/ui/scene/testing/story-problems.ts';
 import { type Line, printOutlines } from './outline.ts';
 import { overlayShapesOf } from './overlay-shapes.ts';
 import { outlineOf } from './picture-text.ts';

@@ -4,7 +4,7 @@ import { basename } from 'node:path';
 import { counterexampleFolders, lessonFolders, readLessonFolder } from '../../scripts/build/lesson-files.ts';
 import type { SceneDial } from '../../src/lessons/format/lesson.ts';
 import { ARCHITECTURE_LAYERS } from '../../src/protocol/step-view.ts';
-import { CASES } from '../../src/ui/scene/stage/testing/cases.ts';
+import { CASES } from '../../src/ui/scene/testing/cases.ts';
 import { SCENE_EXAMPLES } from '../../src/ui/scene/testing/examples.ts';
 
 export const sceneDials = (): (readonly [name: string, dial: SceneDial, world: string])[] =>

@@ -1,5 +1,5 @@
 import { afterAll, test } from 'vitest';
-import { CASES } from '../../src/ui/scene/stage/testing/cases.ts';
+import { CASES } from '../../src/ui/scene/testing/cases.ts';
 import { casePlayer } from './case-player.ts';
 import { checkReplay, QUICK_CASES } from './replay-checks.ts';
 

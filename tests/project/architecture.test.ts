@@ -28,6 +28,8 @@ test.each([
   ['ui/addons/logs/panel/a.ts', '../../monitoring/b.ts', 'no add-on may import another add-on'],
   ['engine/node/kubelet/a.ts', '../../cli/kubectl/b.ts', 'engine/node must not import engine/cli'],
   ['ui/scene/a.ts', '../../engine/sim/b.ts', 'ui/scene must not import engine/sim'],
+  ['ui/story/a.ts', '../forms/b.ts', 'ui/story must not import ui/forms'],
+  ['ui/canvas/a.ts', '../hands-on/b.ts', 'ui/canvas must not import ui/hands-on'],
   ['ui/learn/player/a.ts', '../../panels/caption/b.ts', 'ui/learn must not import ui/panels'],
   ['ui/panels/caption/a.ts', '../../learn/player/b.ts', 'ui/panels must not import ui/learn'],
   ['kube/a.ts', './testing/b.ts', 'product code must not import test code'],
@@ -43,6 +45,15 @@ test('finds a cycle between panels whose files form none', () => {
       'src/ui/panels/inspector/c.ts': "import '../faults/d.ts';",
     }),
   ).toEqual([expect.stringContaining('ui/panels/faults → ui/panels/inspector → ui/panels/faults')]);
+});
+
+test('finds a cycle between sibling folders at any depth', () => {
+  expect(
+    check({
+      'src/ui/forms/api/gate/a.ts': "import '../quota/b.ts';",
+      'src/ui/forms/api/quota/deep/c.ts': "import '../../gate/d.ts';",
+    }),
+  ).toEqual([expect.stringContaining('ui/forms/api/gate → ui/forms/api/quota → ui/forms/api/gate')]);
 });
 
 test('finds a unit test that loads the whole cluster', () => {

@@ -1,5 +1,5 @@
 import { Suspense, useRef } from 'react';
-import { ClusterPicture } from '../../ui/scene/cluster/cluster-picture.tsx';
+import { ClusterPicture } from '../../ui/scene/cluster-picture.tsx';
 import { createRoot } from 'react-dom/client';
 import { loadCatalog } from '../../ui/kit/catalog.ts';
 import { TextProvider, useText } from '../../ui/kit/i18n.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { loadCatalog } from '../../ui/kit/catalog.ts';
 import { type Locale, translatorFor } from '../../ui/kit/i18n.ts';
 import { FIRST_POD } from '../../ui/scene/first-pod.ts';
-import type { PodStep } from '../../ui/scene/stage/story/pod-story.ts';
+import type { PodStep } from '../../ui/story/pod-story.ts';
 import { playScene } from '../../ui/scene/testing/scene-harness.ts';
 import { type RecordedPose, withGuess } from './first-pose.ts';
 

@@ -1,5 +1,5 @@
 /** The contents of first-pose.json, which first-pose.integration.test.ts computes with the engine. */
-import type { Pose } from '../../ui/scene/stage/step-pose.ts';
+import type { Pose } from '../../ui/shapes/poses/step-pose.ts';
 
 /** It includes its words, because the scene's translation files load later. */
 export interface RecordedPose {

@@ -10,7 +10,7 @@ import { Debrief } from '../../ui/labs/debrief/debrief.tsx';
 import { WaitButton } from '../../ui/labs/player/wait-button.tsx';
 import { useLabs } from '../../ui/labs/state/store.ts';
 import { SessionPlayer } from '../../ui/panels/caption/session-player.tsx';
-import { preloadClusterPicture } from '../../ui/scene/cluster/cluster-picture.tsx';
+import { preloadClusterPicture } from '../../ui/scene/cluster-picture.tsx';
 import { useShortcuts } from '../palette/shortcut-listener.ts';
 import { usePermits, useSession, useSessionState } from '../../ui/session/hooks.ts';
 import { openTerminal } from '../../ui/session/open-terminal.ts';

@@ -1,8 +1,8 @@
 /** The stage with every system named, between the layers' toolbar and their caption. */
 import { useCallback } from 'react';
 import { useText } from '../kit/i18n.ts';
-import { useFederationClip } from '../scene/stage/federation/use-clip.ts';
-import { Stage } from '../scene/stage/stage.tsx';
+import { useFederationClip } from '../scene/use-federation-clip.ts';
+import { Stage } from '../scene/stage.tsx';
 import { useSessionState, useThrottledAtPlayhead } from '../session/hooks.ts';
 import { isPresentationLayout } from '../session/presenting.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';

@@ -6,7 +6,7 @@ import { ARCHITECTURE_LAYERS } from '../../protocol/step-view.ts';
 import { textsOf } from '../diagram/testing/frame-problems.ts';
 import { countHits, segmentsOf } from '../diagram/wiring.ts';
 import { translatorFor } from '../kit/i18n.ts';
-import { viewStateDetailOf } from '../scene/cluster/model/view-state-detail.ts';
+import { viewStateDetailOf } from '../cluster-model/components/view-state-detail.ts';
 import { setPace } from '../session/pace.ts';
 import type { Session } from '../session/session.ts';
 import type { SessionState } from '../session/state.ts';

@@ -4,7 +4,7 @@ import {
   type MachineFault,
   type PartFault,
   partFaultOn,
-} from '../scene/cluster/model/part-fault.ts';
+} from '../cluster-model/components/part-fault.ts';
 import { openPanel } from '../session/open-terminal.ts';
 import type { Session } from '../session/session.ts';
 import type { Selection } from '../session/state.ts';

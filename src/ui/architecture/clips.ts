@@ -1,10 +1,10 @@
 /** The pictures of a storyline's steps. */
 import type { Direction } from '../narration/direction.ts';
-import { cachedLayout, type Clip, clipBetween, type Layout } from '../scene/stage/clip.ts';
+import { cachedLayout, type Clip, clipBetween, type Layout } from '../pictures/clip.ts';
 import type { Translate } from '../kit/i18n.ts';
-import { federationClipOf } from '../scene/stage/federation/drawing.ts';
-import { type Federation, overviewAt } from '../scene/stage/federation/overview.ts';
-import { type Run, stillFrameOf } from '../scene/stage/overview/still-frame.ts';
+import { federationClipOf } from '../pictures/federation/drawing.ts';
+import { type Federation, overviewAt } from '../pictures/federation/overview.ts';
+import { type Run, stillFrameOf } from '../pictures/cluster/still-frame.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { architectureFrameOf } from './pose/frame.ts';
 import type { ArchitecturePose } from './pose/pose.ts';

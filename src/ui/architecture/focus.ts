@@ -1,5 +1,5 @@
 /** What a storyline, a fault or a lesson's subjects light. */
-import { APISERVER } from '../scene/cluster/model/topology.ts';
+import { APISERVER } from '../cluster-model/components/topology.ts';
 import type { ArchitectureLayer } from '../session/state.ts';
 import { type Card, cardsAlong, findCard } from './model/inventory.ts';
 import { type Link, linksOf } from './model/links.ts';

@@ -1,11 +1,11 @@
 /** The tour's cluster is not a member of a federation, so that picture comes from a run of its own. */
 import type { Translate } from '../kit/i18n.ts';
-import type { Layout } from '../scene/stage/clip.ts';
+import type { Layout } from '../pictures/clip.ts';
 import type { DisposableEngine } from '../session/engine-port.ts';
 import { SideRun } from '../session/side-run.ts';
 import { clusterOf } from '../../protocol/cluster-id.ts';
-import { federationClipOf } from '../scene/stage/federation/drawing.ts';
-import { overviewAt } from '../scene/stage/federation/overview.ts';
+import { federationClipOf } from '../pictures/federation/drawing.ts';
+import { overviewAt } from '../pictures/federation/overview.ts';
 import { applyAction, FEDERATED_APP } from './sample-app.ts';
 
 const DEPLOYED_IN_US = 6_000_000;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { shapeIdsOf } from '../narration/direction.ts';
-import { FORMS } from '../scene/stage/forms/catalog.ts';
+import { FORMS } from '../forms/catalog.ts';
 import { parseSubjects } from './parse-subjects.ts';
 import { subjectMistakes } from './subject-mistakes.ts';
 

@@ -1,7 +1,7 @@
 /** Parses the subject strings of a lesson step. docs/reference/lesson-views.md describes them. */
 import type { Direction, FormChoice } from '../narration/direction.ts';
-import { type DefinedForm, FORMS, formNamed } from '../scene/stage/forms/catalog.ts';
-import type { Rename } from '../scene/stage/forms/declare.ts';
+import { type DefinedForm, FORMS, formNamed } from '../forms/catalog.ts';
+import type { Rename } from '../forms/declare.ts';
 
 /** `hide:rules` has the prefix `hide` and the value `rules`. */
 export interface Term {

@@ -4,7 +4,7 @@ import type { LessonMoment } from '../../lessons/format/lesson-moment.ts';
 import type { LessonStep, XrayView } from '../../lessons/format/lesson.ts';
 import { interpolateVariables, matchesWildcard } from '../../lessons/format/pattern.ts';
 import type { Direction } from '../narration/direction.ts';
-import { formNamed } from '../scene/stage/forms/catalog.ts';
+import { formNamed } from '../forms/catalog.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
 import { exhibitSourcesOf } from './exhibit-sources.ts';
 import { defaultSubjectsOf } from './form-defaults.ts';

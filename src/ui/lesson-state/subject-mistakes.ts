@@ -1,7 +1,7 @@
 /** Compares a step's subjects with the declaration of its form. */
 import { closestName } from '../../base/edit-distance.ts';
-import { FORMS, formNamed } from '../scene/stage/forms/catalog.ts';
-import { appliesTo, type FormDeclaration } from '../scene/stage/forms/declare.ts';
+import { FORMS, formNamed } from '../forms/catalog.ts';
+import { appliesTo, type FormDeclaration } from '../forms/declare.ts';
 import { OPTION_PREFIXES, SCENE_PREFIXES, splitSetting, type Term, termsOf } from './parse-subjects.ts';
 
 export interface SubjectMistake {

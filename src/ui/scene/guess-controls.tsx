@@ -1,9 +1,9 @@
 /** Invisible buttons over the nodes that the frame has drawn, for guessing where a Pod will run. */
 import type { Frame } from '../diagram/frame.ts';
 import { useText } from '../kit/i18n.ts';
-import { placeIn } from './hands-on/controls/box-view.tsx';
-import type { NodeView } from './stage/pose.ts';
-import { nodeId } from './stage/things/node.ts';
+import { placeIn } from '../hands-on/controls/box-view.tsx';
+import type { NodeView } from '../shapes/poses/pose.ts';
+import { nodeId } from '../shapes/things/node.ts';
 import css from './scene.module.css';
 
 interface GuessProps {

@@ -2,11 +2,11 @@
 import type { Frame } from '../diagram/frame.ts';
 import { useText } from '../kit/i18n.ts';
 import { milliCpuToCores } from '../narration/decision/captions.ts';
-import { placeIn } from './hands-on/controls/box-view.tsx';
-import type { DecisionView } from './stage/close-up-pose.ts';
-import { SLIDER } from './stage/shapes/scheduler-view.ts';
-import { nodeId } from './stage/things/node.ts';
-import { switchId } from './stage/views/decision.ts';
+import { placeIn } from '../hands-on/controls/box-view.tsx';
+import type { DecisionView } from '../shapes/poses/close-up-pose.ts';
+import { SLIDER } from '../shapes/scheduling/scheduler-view.ts';
+import { nodeId } from '../shapes/things/node.ts';
+import { switchId } from '../story/poses/decision.ts';
 import type { WhatIf } from './use-what-if.ts';
 import css from './scene.module.css';
 

@@ -12,25 +12,25 @@ import { useAtPlayhead, useSession, useSessionState } from '../session/hooks.ts'
 import type { Session } from '../session/session.ts';
 import { GuessControls } from './guess-controls.tsx';
 import { WhatIfControls } from './pod-controls.tsx';
-import { FlowCanvas } from './stage/canvas/flow-canvas.tsx';
-import { useCamera } from './stage/canvas/use-camera.ts';
-import { useProgress } from './stage/canvas/use-progress.ts';
-import { NO_SIZE, sizeOfRect, useRoom } from './stage/canvas/use-room.ts';
-import { useStable } from './stage/canvas/use-stable.ts';
-import { FrameView } from './stage/frame-view.tsx';
-import type { Canvas } from './stage/layout/canvas-size.ts';
-import { replayFrameOf } from './stage/layout/layout.ts';
-import { motionFrames } from './stage/layout/motion-frames.ts';
-import { ROOMY_FROM_WIDTH } from './stage/layout/places.ts';
-import { lazy } from './stage/lazy.ts';
-import { needsRemedy } from './stage/motions/schedule.ts';
-import { type PodStep, PodStory } from './stage/story/pod-story.ts';
-import type { StageStep } from './stage/story/stage-step.ts';
+import { FlowCanvas } from '../canvas/flow-canvas.tsx';
+import { useCamera } from '../canvas/use-camera.ts';
+import { useProgress } from '../canvas/use-progress.ts';
+import { NO_SIZE, sizeOfRect, useRoom } from '../canvas/use-room.ts';
+import { useStable } from '../canvas/use-stable.ts';
+import { FrameView } from '../canvas/frame-view.tsx';
+import type { Canvas } from '../pictures/canvas-size.ts';
+import { replayFrameOf } from '../pictures/replay/layout.ts';
+import { motionFrames } from '../pictures/replay/motion-frames.ts';
+import { ROOMY_FROM_WIDTH } from '../pictures/replay/places.ts';
+import { lazy } from '../../base/lazy.ts';
+import { needsRemedy } from '../story/motions/schedule.ts';
+import { type PodStep, PodStory } from '../story/pod-story.ts';
+import type { StageStep } from '../story/stage-step.ts';
 import { useWhatIf } from './use-what-if.ts';
 import css from './scene.module.css';
 
 const PendingView = lazyView(async () => ({
-  default: (await import('./hands-on/pending/pending-view.tsx')).PendingView,
+  default: (await import('../hands-on/pending/pending-view.tsx')).PendingView,
 }));
 
 /** Opened at the very start of a motion, the scene holds the step before, so that Next plays that motion. */

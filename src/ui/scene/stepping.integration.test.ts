@@ -8,7 +8,7 @@ import type { StoryStep } from '../narration/story-step.ts';
 import { openDecision } from '../session/open-decision.ts';
 import { setPace } from '../session/pace.ts';
 import { TimedSession } from '../session/testing/timed-session.ts';
-import { PodStory } from './stage/story/pod-story.ts';
+import { PodStory } from '../story/pod-story.ts';
 
 const POD = 'pods/default/web';
 

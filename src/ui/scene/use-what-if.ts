@@ -4,7 +4,7 @@ import { nameFor } from '../../protocol/cluster-id.ts';
 import type { Decision } from '../../protocol/view-state.ts';
 import type { SchedulingChanges } from '../../protocol/what-if.ts';
 import { useSession } from '../session/hooks.ts';
-import type { Attempt } from './stage/motions/motion.ts';
+import type { Attempt } from '../story/poses/motion.ts';
 
 export interface WhatIf {
   readonly changes: SchedulingChanges;

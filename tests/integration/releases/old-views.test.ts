@@ -9,8 +9,8 @@ import type { Lesson } from '../../../src/lessons/format/lesson.ts';
 import { translatorFor } from '../../../src/ui/kit/i18n.ts';
 import { runLesson } from '../../../src/ui/learn/player/testing/run-lesson.ts';
 import { detailsOf, unconvertedSubjects } from '../../../src/ui/lesson-state/old-views/convert.ts';
-import { FORMS } from '../../../src/ui/scene/stage/forms/catalog.ts';
-import { AREAS } from '../../../src/ui/scene/stage/testing/story-problems.ts';
+import { FORMS } from '../../../src/ui/forms/catalog.ts';
+import { AREAS } from '../../../src/ui/scene/testing/story-problems.ts';
 import { type Release, releasedPath } from './released-data.ts';
 
 const lessonOf = (id: string, commit: Release = '02c540e0'): Lesson =>

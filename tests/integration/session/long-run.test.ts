@@ -5,7 +5,7 @@ import { engineIdle, openSession } from '../../../src/host/testing/whole-session
 import type { TraceLimits } from '../../../src/host/worker/branch-window.ts';
 import type { Action } from '../../../src/protocol/action.ts';
 import type { Update } from '../../../src/protocol/update.ts';
-import { watchersOf } from '../../../src/ui/scene/stage/forms/api/watches/watchers.ts';
+import { watchersOf } from '../../../src/ui/forms/api/watches/watchers.ts';
 import type { NewCommand } from '../../../src/ui/session/engine-connection.ts';
 import { loadTrace } from '../../../src/ui/session/load-trace.ts';
 import type { Session } from '../../../src/ui/session/session.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { describeEvent } from '../../../src/engine/inspect/event-detail.ts';
-import { recordRun, SECOND } from '../../../src/ui/xray/testing/record.ts';
-import { bundleConfigOf, podBundlesAt } from '../../../src/ui/xray/runtimes/bundles.ts';
-import { runtimeChains } from '../../../src/ui/xray/runtimes/testing/run.ts';
+import { recordRun, SECOND } from '../../../src/ui/inside/testing/record.ts';
+import { bundleConfigOf, podBundlesAt } from '../../../src/ui/inside/runtimes/bundles.ts';
+import { runtimeChains } from '../../../src/ui/inside/runtimes/testing/run.ts';
 
 const POD = `apiVersion: v1
 kind: Pod

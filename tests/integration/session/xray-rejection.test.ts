@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { describeEvent } from '../../../src/engine/inspect/event-detail.ts';
 import { createTimeline, createWorld } from '../../../src/engine/world/world.ts';
 import type { Action } from '../../../src/protocol/action.ts';
-import { SECOND } from '../../../src/ui/xray/testing/record.ts';
-import { rejectingRuleOf } from '../../../src/ui/xray/node-kernel/describe-rule.ts';
+import { SECOND } from '../../../src/ui/inside/testing/record.ts';
+import { rejectingRuleOf } from '../../../src/ui/inside/node-kernel/describe-rule.ts';
 
 function serviceWithoutEndpoints(preset: string) {
   const timeline = createTimeline(createWorld(preset, 1));

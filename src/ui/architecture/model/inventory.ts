@@ -2,8 +2,8 @@
 import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { RosterEntry } from '../../../protocol/update.ts';
-import { type PodView, podView } from '../../scene/cluster/model/pod-view.ts';
-import { APISERVER } from '../../scene/cluster/model/topology.ts';
+import { type PodView, podView } from '../../cluster-model/pods/pod-view.ts';
+import { APISERVER } from '../../cluster-model/components/topology.ts';
 import { type ComponentKind, PRODUCT_NAMES, podKindOf } from './components.ts';
 
 export interface Card {

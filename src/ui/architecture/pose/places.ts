@@ -2,12 +2,12 @@
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { type Box, type Child, column, firstFitting, row, SPACER, wrapped } from '../../diagram/box.ts';
 import type { Size } from '../../diagram/geometry.ts';
-import type { NamedPod } from '../../scene/stage/cluster-pose.ts';
-import { FLOOR, standsFor } from '../../scene/stage/forms/parts/shapes.ts';
-import { bold, centred, INK, LINE, surface, word } from '../../scene/stage/shapes/basics.ts';
-import { TRAY_SURFACE } from '../../scene/stage/shapes/card.ts';
-import { stacked } from '../../scene/stage/shapes/named-pod.ts';
-import { etcdShape, etcdTitle } from '../../scene/stage/things/etcd.ts';
+import type { NamedPod } from '../../shapes/poses/cluster-pose.ts';
+import { FLOOR, standsFor } from '../../forms/parts/shapes.ts';
+import { bold, centred, INK, LINE, surface, word } from '../../shapes/basics.ts';
+import { TRAY_SURFACE } from '../../shapes/card.ts';
+import { stacked } from '../../shapes/pods/named-pod.ts';
+import { etcdShape, etcdTitle } from '../../shapes/things/etcd.ts';
 import { isInControlPlane } from '../focus.ts';
 import { ADD_ON_KINDS, type ComponentKind } from '../model/components.ts';
 import type { ArchitecturePose, CardPose } from './pose.ts';

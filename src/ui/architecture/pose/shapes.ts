@@ -3,8 +3,8 @@ import { type Box, type BoxOptions, type Child, column, row, SPACER } from '../.
 import { type Target } from '../../diagram/frame.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { outcomeMark } from '../../scene/stage/forms/parts/shapes.ts';
-import { gateBox, GATES } from '../../scene/stage/shapes/apiserver.ts';
+import { outcomeMark } from '../../forms/parts/shapes.ts';
+import { gateBox, GATES } from '../../shapes/control-plane/apiserver.ts';
 import {
   bold,
   centred,
@@ -20,13 +20,13 @@ import {
   surface,
   TONES,
   word,
-} from '../../scene/stage/shapes/basics.ts';
-import { partId } from '../../scene/stage/shapes/card.ts';
-import type { IconName } from '../../scene/stage/shapes/icons.ts';
-import { nodeId } from '../../scene/stage/things/node.ts';
-import { panelPaint } from '../../scene/stage/things/panel.ts';
-import { closedPod, podId, podInk } from '../../scene/stage/things/pod.ts';
-import { recordId, recordPaint, recordTitle } from '../../scene/stage/things/record.ts';
+} from '../../shapes/basics.ts';
+import { partId } from '../../shapes/card.ts';
+import type { IconName } from '../../shapes/icons.ts';
+import { nodeId } from '../../shapes/things/node.ts';
+import { panelPaint } from '../../shapes/things/panel.ts';
+import { closedPod, podId, podInk } from '../../shapes/things/pod.ts';
+import { recordId, recordPaint, recordTitle } from '../../shapes/things/record.ts';
 import { ETCD_LAYERS } from '../focus.ts';
 import type { ComponentKind } from '../model/components.ts';
 import type { CardPose, SheetView } from './pose.ts';

@@ -16,11 +16,11 @@ import {
 import { Pathfinder } from '../../diagram/pathfinder.ts';
 import { routeThrough } from '../../diagram/route.ts';
 import { cheapest, countHits, type Path, segmentsOf } from '../../diagram/wiring.ts';
-import { envelope, outcomeMark } from '../../scene/stage/forms/parts/shapes.ts';
-import { isGate } from '../../scene/stage/shapes/apiserver.ts';
-import { MEDIUM, SMALL, tint } from '../../scene/stage/shapes/basics.ts';
-import { trailLabel } from '../../scene/stage/shapes/trail-label.ts';
-import { sheetSurface } from '../../scene/stage/things/record.ts';
+import { envelope, outcomeMark } from '../../forms/parts/shapes.ts';
+import { isGate } from '../../shapes/control-plane/apiserver.ts';
+import { MEDIUM, SMALL, tint } from '../../shapes/basics.ts';
+import { trailLabel } from '../../shapes/trail-label.ts';
+import { sheetSurface } from '../../shapes/things/record.ts';
 import type { ArchitecturePose, TrailPose } from './pose.ts';
 import { itemIdOf } from './shapes.ts';
 

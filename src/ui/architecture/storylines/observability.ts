@@ -1,8 +1,8 @@
 /** Storylines of the monitoring and logging add-ons. Timers separate their stages, so each is the next of its kind. */
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { showForm } from '../../narration/direction.ts';
-import { SCRAPE_TIMEOUT_IN_US } from '../../scene/stage/forms/observability/alert-history.ts';
-import { logJourneyOf } from '../../scene/stage/forms/parts/log-journey.ts';
+import { SCRAPE_TIMEOUT_IN_US } from '../../forms/observability/alert-history.ts';
+import { logJourneyOf } from '../../forms/parts/log-journey.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { appNameOf } from './requests.ts';
 import { cardOfPart, deliveryTo, responseTo, isProgram, lastHop } from '../../trace/hop-search.ts';

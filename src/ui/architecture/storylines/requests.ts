@@ -5,7 +5,7 @@ import type { Pod } from '../../../kube/types/pod.ts';
 import type { HopEvent } from '../../../protocol/trace.ts';
 import { isAnswer, isStream } from '../../narration/hop-labels.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
-import { viewStateDetailOf } from '../../scene/cluster/model/view-state-detail.ts';
+import { viewStateDetailOf } from '../../cluster-model/components/view-state-detail.ts';
 import { clientsAt } from '../../trace/traffic/responses.ts';
 import { hostAndPort, serviceForAddress, servicesAt } from '../../trace/traffic/services.ts';
 import { CLIENTS, isHandshake } from '../../trace/traffic/traffic-log.ts';

@@ -5,7 +5,7 @@ import type { Lesson } from '../../../lessons/format/lesson.ts';
 import { useText } from '../../kit/i18n.ts';
 import { lessonTextCode } from '../../lesson-state/lesson-narration.ts';
 import { parseSubjects } from '../../lesson-state/parse-subjects.ts';
-import { StillScene } from '../../scene/stage/canvas/still-scene.tsx';
+import { StillScene } from '../../canvas/still-scene.tsx';
 import { CodeText } from '../../widgets/diagnosis/code-text.tsx';
 import css from './scene-dial.module.css';
 import type { DialRuns } from './use-dial-runs.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { translatorFor } from '../../kit/i18n.ts';
 import { subjectMistakes } from '../../lesson-state/subject-mistakes.ts';
-import { topologyOf } from '../../scene/cluster/model/topology.ts';
-import { playCase } from '../../scene/stage/testing/cases.ts';
+import { topologyOf } from '../../cluster-model/components/topology.ts';
+import { playCase } from '../../scene/testing/cases.ts';
 import { offeredForms } from './offered-forms.ts';
 
 test('the editor offers valid forms, and none for a generated name', () => {

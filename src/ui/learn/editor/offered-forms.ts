@@ -2,8 +2,8 @@
 import { controllerOf } from '../../../kube/api/owner-references.ts';
 import type { KubeObject } from '../../../kube/json/value.ts';
 import { BOOT_UNTIL_US } from '../../../protocol/default-world.ts';
-import type { FormContext } from '../../scene/stage/forms/read-form.ts';
-import { drawableForms, type RelatedForm } from '../../scene/stage/forms/related-forms.ts';
+import type { FormContext } from '../../forms/read-form.ts';
+import { drawableForms, type RelatedForm } from '../../forms/related-forms.ts';
 
 const BOOKKEEPING = /^(?:events|leases|endpoints|endpointslices|controllerrevisions)[./]/;
 /** Of the objects that a new cluster has: its nodes, and what is in a namespace other than the system's. */

@@ -3,7 +3,7 @@ import type { DraftStep, LessonDraft } from '../../../lessons/format/lesson-draf
 import type { LessonLocale, StepCaption } from '../../../lessons/format/lesson.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
-import type { RelatedForm } from '../../scene/stage/forms/related-forms.ts';
+import type { RelatedForm } from '../../forms/related-forms.ts';
 import { useSession } from '../../session/hooks.ts';
 import { type DraftProblem, draftStepKind, textIdOf } from './draft-problems.ts';
 import type { StepSuggestions } from './draft-of-run.ts';

@@ -6,7 +6,7 @@ import { ARCHITECTURE_LAYERS } from '../../../protocol/step-view.ts';
 import { Button } from '../../kit/button.tsx';
 import { useText } from '../../kit/i18n.ts';
 import { shapeIdsOf } from '../../narration/direction.ts';
-import type { RelatedForm } from '../../scene/stage/forms/related-forms.ts';
+import type { RelatedForm } from '../../forms/related-forms.ts';
 import { useSession } from '../../session/hooks.ts';
 import type { Session } from '../../session/session.ts';
 import { expandSubject } from '../../lesson-state/resolve-names.ts';

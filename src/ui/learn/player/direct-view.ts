@@ -7,7 +7,7 @@ import { convertedDirectionOf, detailsOf } from '../../lesson-state/old-views/co
 import { podOf } from '../../lesson-state/old-views/find-keys.ts';
 import { directionOf } from '../../lesson-state/step-subjects.ts';
 import { shapeIdsOf } from '../../narration/direction.ts';
-import { TRACKS } from '../../scene/cluster/model/subjects.ts';
+import { TRACKS } from '../../cluster-model/steps/subjects.ts';
 import type { Session } from '../../session/session.ts';
 import { CARDS_CLOSED, type SessionState } from '../../session/state.ts';
 import { lessonTextCode } from '../../lesson-state/lesson-narration.ts';

@@ -4,7 +4,7 @@ import type { LessonStep, XrayView } from '../../../lessons/format/lesson.ts';
 import { kindOfPart } from '../../../lessons/format/measure.ts';
 import { interpolateVariables } from '../../../lessons/format/pattern.ts';
 import type { Direction } from '../../narration/direction.ts';
-import { formNamed } from '../../scene/stage/forms/catalog.ts';
+import { formNamed } from '../../forms/catalog.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { OPTION_PREFIXES, parseSubjects } from '../parse-subjects.ts';
 import { HIGHLIGHTING, type Picture, PICTURES, type Rules } from './table.ts';

@@ -2,9 +2,9 @@
 import { matchesWildcard } from '../../../base/wildcard.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import { schedulingCyclesOf } from '../../narration/decision/cycles.ts';
-import { claimNameOf } from '../../scene/cluster/model/volumes.ts';
-import { linesOfPod } from '../../scene/stage/forms/parts/log-journey.ts';
-import { stagesOf } from '../../scene/stage/views/decision.ts';
+import { claimNameOf } from '../../cluster-model/pods/volumes.ts';
+import { linesOfPod } from '../../forms/parts/log-journey.ts';
+import { stagesOf } from '../../story/poses/decision.ts';
 import { parseAbout } from '../../trace/api-requests/about.ts';
 import { requestAt } from '../../trace/api-requests/requests.ts';
 import { formOfReconciled, objectKeyOf } from '../../trace/reconciles/controller-kinds.ts';

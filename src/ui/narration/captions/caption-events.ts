@@ -10,7 +10,7 @@ import type {
 import { type CaptionLine, captionForHop } from './caption-hops.ts';
 import { hopSubjectName, objectName, partName, partLocationOf } from './caption-names.ts';
 import { urlPathOfLabel } from '../../trace/hop-path.ts';
-import { listAt, numberAt, textAt } from '../story/fields.ts';
+import { listAt, numberAt, textAt } from '../fields.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 
 const NEW_FROM_SHARE = 0.3;

@@ -4,7 +4,7 @@ import { type HasConditions, isReady } from '../../../kube/api/ready-condition.t
 import { parseTimeUs } from '../../../kube/notation/time.ts';
 import { containersOf, hasFailed, type PodContainer, waitingReasonOf } from '../../trace/pod-containers.ts';
 import type { EventId } from '../../../protocol/ids.ts';
-import { fieldOf, listAt, numberAt, textAt } from './fields.ts';
+import { fieldOf, listAt, numberAt, textAt } from '../fields.ts';
 
 /** What the story knows of a Pod. */
 export interface PodSnapshot {

@@ -5,7 +5,7 @@ import type { Service } from '../../../kube/types/service.ts';
 import { objectName } from '../captions/caption-names.ts';
 import { isKarmadaControlPlane, isPropagationPolicy } from './karmada.ts';
 import type { JobSnapshot, PodSnapshot, WorkloadSnapshot } from './cluster-state.ts';
-import { listAt, textAt } from './fields.ts';
+import { listAt, textAt } from '../fields.ts';
 import type { StoryRun } from './run.ts';
 import type { StepDraft, NarrationContext } from './narration.ts';
 

@@ -4,7 +4,7 @@ import type { Decision } from '../../../protocol/view-state.ts';
 import type { PhaseEvent } from '../../../protocol/trace.ts';
 import { objectName, partLocationOf } from '../captions/caption-names.ts';
 import { urlPathOfLabel } from '../../trace/hop-path.ts';
-import { listAt, numberAt, textAt } from './fields.ts';
+import { listAt, numberAt, textAt } from '../fields.ts';
 import type { Moment } from './moments.ts';
 import type { StoryRun } from './run.ts';
 import { narratePluginError, narrateUnschedulable } from './waits.ts';

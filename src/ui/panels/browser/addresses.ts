@@ -5,7 +5,7 @@ import type { Session } from '../../session/session.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { forwardedPortsAt } from '../../trace/traffic/forwarded-ports.ts';
 import { nodeEntryPointsAt } from '../../trace/traffic/services.ts';
-import { externalAccessTo, trafficTargetsAt } from '../../scene/cluster/model/external-access.ts';
+import { externalAccessTo, trafficTargetsAt } from '../../cluster-model/traffic/external-access.ts';
 
 export interface BrowserAddress {
   readonly url: string;

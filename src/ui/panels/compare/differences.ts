@@ -2,7 +2,7 @@ import type { ViewState } from '../../../protocol/view-state.ts';
 import { endsOfFault, type Fault } from '../../../protocol/fault.ts';
 import type { PartKind } from '../../../protocol/ids.ts';
 import type { RosterEntry } from '../../../protocol/update.ts';
-import { nodeOf, nodeView, podView } from '../../scene/cluster/model/pod-view.ts';
+import { nodeOf, nodeView, podView } from '../../cluster-model/pods/pod-view.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 
 /** One place of the map that is not the same on both branches. */

@@ -1,6 +1,6 @@
 import { type HasConditions, readyCondition } from '../../../kube/api/ready-condition.ts';
 import { podPrinter } from '../../../kube/printers/pods.ts';
-import { podView } from '../../scene/cluster/model/pod-view.ts';
+import { podView } from '../../cluster-model/pods/pod-view.ts';
 import type { GlyphStatus } from '../../kit/status-glyph.tsx';
 import type { ObjectNow } from '../../trace/trace-window.ts';
 import { listingOf } from '../../widgets/listings/kube-rows.ts';

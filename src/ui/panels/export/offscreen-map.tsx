@@ -2,7 +2,7 @@
 import { Suspense } from 'react';
 import { createRoot } from 'react-dom/client';
 import { flushSync } from 'react-dom';
-import { ClusterPicture } from '../../scene/cluster/cluster-picture.tsx';
+import { ClusterPicture } from '../../scene/cluster-picture.tsx';
 import { TextProvider } from '../../kit/i18n.ts';
 import { TooltipLayer } from '../../kit/tooltip.tsx';
 import { SessionProvider } from '../../session/hooks.ts';

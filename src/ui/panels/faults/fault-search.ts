@@ -3,7 +3,7 @@ import type { KubeObject } from '../../../kube/json/value.ts';
 import { isSystemObject } from '../../../kube/relations/app.ts';
 import type { PartId } from '../../../protocol/ids.ts';
 import type { RosterEntry } from '../../../protocol/update.ts';
-import { nodeOf } from '../../scene/cluster/model/pod-view.ts';
+import { nodeOf } from '../../cluster-model/pods/pod-view.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Selection } from '../../session/state.ts';
 import { CLIENTS } from '../../trace/traffic/traffic-log.ts';

@@ -1,6 +1,6 @@
 import type { ActiveFault } from '../../../protocol/fault.ts';
 import type { PartId } from '../../../protocol/ids.ts';
-import { nodeOf } from '../../scene/cluster/model/pod-view.ts';
+import { nodeOf } from '../../cluster-model/pods/pod-view.ts';
 import { nodeNameOfPart, podNameOfProcess } from '../../narration/captions/caption-names.ts';
 import type { Selection } from '../../session/state.ts';
 import { type FaultGroup, type FaultOption, type FaultContext, faultOption } from './fault-option.ts';

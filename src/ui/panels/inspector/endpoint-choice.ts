@@ -1,7 +1,7 @@
 /** Explains why a request was routed to one Pod rather than another. */
 import type { RuleTraversal } from '../../../protocol/view-state.ts';
 import type { TranslatableText } from '../../kit/i18n.ts';
-import { chainPurposeOf, describeRule } from '../../xray/node-kernel/describe-rule.ts';
+import { chainPurposeOf, describeRule } from '../../inside/node-kernel/describe-rule.ts';
 
 const say = (code: string, params: TranslatableText['params']): TranslatableText => ({
   code: `inspector.road.why.${code}`,

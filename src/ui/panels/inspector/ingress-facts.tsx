@@ -1,4 +1,4 @@
-import { ingressClassOf, ingressRoutesOf } from '../../scene/cluster/model/ingress-routes.ts';
+import { ingressClassOf, ingressRoutesOf } from '../../cluster-model/traffic/ingress-routes.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useObjects, useSession } from '../../session/hooks.ts';
 import { OpenInBrowser } from '../browser/open-button.tsx';

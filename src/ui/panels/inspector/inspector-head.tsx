@@ -7,7 +7,7 @@ import { nameInKey } from '../../narration/event-text.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import type { Selection } from '../../session/state.ts';
 import { usePartNames } from '../../session/use-part-names.ts';
-import { isOnNetwork } from '../../xray/node-kernel/connections.ts';
+import { isOnNetwork } from '../../inside/node-kernel/connections.ts';
 import { hopStatusAt } from './hop-status.ts';
 import css from './inspector.module.css';
 import { MessageName, MessageStatus } from './message-view.tsx';

@@ -5,7 +5,7 @@ import { StatusGlyph } from '../../kit/status-glyph.tsx';
 import { type TranslatableText, type Translate, useText } from '../../kit/i18n.ts';
 import { WirePill } from '../../kit/chip.tsx';
 import { formatClock, formatDuration } from '../../kit/template.ts';
-import { isOnNetwork } from '../../xray/node-kernel/connections.ts';
+import { isOnNetwork } from '../../inside/node-kernel/connections.ts';
 import { useSession, useSessionState } from '../../session/hooks.ts';
 import { BodyView, stageName, useEventDetail } from './body-view.tsx';
 import { CauseChainView } from './cause-chain-view.tsx';

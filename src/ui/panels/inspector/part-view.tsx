@@ -8,7 +8,7 @@ import { StatusGlyph } from '../../kit/status-glyph.tsx';
 import { formatClock, formatDuration } from '../../kit/template.ts';
 import { CommandButton } from '../../widgets/kubectl/command-button.tsx';
 import { useIsBesideTerminal } from '../../kit/beside-terminal.ts';
-import { FormButtons } from '../../scene/hands-on/menus/form-items.tsx';
+import { FormButtons } from '../../hands-on/menus/form-items.tsx';
 import { useViewState, useFaults, usePermits, useSession, useSessionState } from '../../session/hooks.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { activeFaultsOnPart } from '../faults/fault-targets.ts';

@@ -1,5 +1,5 @@
 /** The responses to client requests, counted by status code and by Pod. */
-import { ingressBackendViews, isProxyPod } from '../../scene/cluster/model/ingress-backends.ts';
+import { ingressBackendViews, isProxyPod } from '../../cluster-model/traffic/ingress-backends.ts';
 import { useText } from '../../kit/i18n.ts';
 import { useThrottledAtPlayhead } from '../../session/hooks.ts';
 import { responseCountOfPod, clientsAt } from '../../trace/traffic/responses.ts';

@@ -16,7 +16,7 @@ import {
   type ExternalAccess,
   externalAccessTo,
   trafficTargetsAt,
-} from '../../scene/cluster/model/external-access.ts';
+} from '../../cluster-model/traffic/external-access.ts';
 import { TrafficVerdict } from './traffic-verdict.tsx';
 
 /** Chooses the target and rate of external requests, and shows the responses. */

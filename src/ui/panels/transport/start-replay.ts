@@ -1,5 +1,5 @@
-import { actionStory, storyEndOf } from '../../scene/stage/story/action-story.ts';
-import { decisionSteps } from '../../scene/stage/story/steps.ts';
+import { actionStory, storyEndOf } from '../../story/action-story.ts';
+import { decisionSteps } from '../../story/steps.ts';
 import { loadTrace } from '../../session/load-trace.ts';
 import { replayAction, type ReplayOptions } from '../../session/replay.ts';
 import type { Session } from '../../session/session.ts';

@@ -3,7 +3,7 @@
 import type { Size } from '../../diagram/geometry.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { openStoryHarness, type StoryHarness } from '../../narration/story/testing/story-harness.ts';
-import { type PodStep, PodStory } from '../stage/story/pod-story.ts';
+import { type PodStep, PodStory } from '../../story/pod-story.ts';
 import { LATER_IN_US, type SceneExample } from './examples.ts';
 
 /** What the top bar and the player leave of each screen. */

@@ -3,9 +3,9 @@ import { type ReactNode } from 'react';
 import { useText } from '../../../kit/i18n.ts';
 import { showForm } from '../../../narration/direction.ts';
 import { useSession, useSessionState, useThrottledAtPlayhead } from '../../../session/hooks.ts';
-import { InScene } from '../../../xray/frame/in-scene.tsx';
-import { useXrayView, XrayViewSwitch } from '../../../xray/frame/view-switch.tsx';
-import { GenericXray } from '../../../xray/generic/generic-xray.tsx';
+import { InScene } from '../../../inside/frame/in-scene.tsx';
+import { useXrayView, XrayViewSwitch } from '../../../inside/frame/view-switch.tsx';
+import { GenericXray } from '../../../inside/generic/generic-xray.tsx';
 import css from './dns-xray.module.css';
 import { askingPodsAt } from '../../../trace/traffic/dns-lookup.ts';
 

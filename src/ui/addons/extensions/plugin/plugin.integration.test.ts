@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Comparison, Placement } from '../../../../protocol/addons/scheduler-plugins.ts';
 import { translatorFor } from '../../../kit/i18n.ts';
-import { PodStory } from '../../../scene/stage/story/pod-story.ts';
+import { PodStory } from '../../../story/pod-story.ts';
 import { TimedSession } from '../../../session/testing/timed-session.ts';
 import { webhookView } from '../webhook/view.ts';
 import { annotationsOf } from './annotations.ts';

@@ -6,7 +6,7 @@ import { Button } from '../../../kit/button.tsx';
 import { useText } from '../../../kit/i18n.ts';
 import { podDisplayName } from '../../../narration/decision/captions.ts';
 import { isPodMotion } from '../../../narration/story-step.ts';
-import { podPathsOf } from '../../../scene/stage/story/pod-path.ts';
+import { podPathsOf } from '../../../story/pod-path.ts';
 import { usePermits, useSession, useSessionState, useStoryStep } from '../../../session/hooks.ts';
 import { openDecision } from '../../../session/open-decision.ts';
 import { runOf } from './annotations.ts';

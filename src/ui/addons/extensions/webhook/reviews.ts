@@ -1,5 +1,5 @@
 /** A webhook's latest reviews at the playhead, and what the chosen one did on each line of the source. */
-import '../../../scene/cluster/webhook/texts.ts';
+import '../../../forms/api/admission/webhook-texts.ts';
 import { createStore, useStore } from 'zustand';
 import { fnv1a32 } from '../../../../base/hashing/hash.ts';
 import type { CodeLog, Extension } from '../../../../protocol/addons/extensions.ts';

@@ -8,8 +8,8 @@ import {
   type Outage,
   outageFaultsFor,
   outageOf,
-} from '../../../scene/stage/federation/cluster-view.ts';
-import { useAllClusters } from '../../../scene/stage/federation/use-all-clusters.ts';
+} from '../../../pictures/federation/cluster-view.ts';
+import { useAllClusters } from '../../../scene/use-all-clusters.ts';
 import { useSession, useSessionState } from '../../../session/hooks.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import css from './federation.module.css';

@@ -1,15 +1,11 @@
 import { expect, test } from 'vitest';
-import {
-  clusterView,
-  outageFaultsFor,
-  clusterFaultIds,
-} from '../../../scene/stage/federation/cluster-view.ts';
+import { clusterView, outageFaultsFor, clusterFaultIds } from '../../../pictures/federation/cluster-view.ts';
 import { messagesInFlight } from './messages.ts';
-import { type Overview, overviewAt } from '../../../scene/stage/federation/overview.ts';
-import { changesOf, replicasIn } from '../../../scene/stage/federation/changes.ts';
-import { memberClusterStatus, placementsOf } from '../../../scene/stage/federation/placement.ts';
+import { type Overview, overviewAt } from '../../../pictures/federation/overview.ts';
+import { changesOf, replicasIn } from '../../../pictures/federation/changes.ts';
+import { memberClusterStatus, placementsOf } from '../../../pictures/federation/placement.ts';
 import { tracedFederation } from './testing/traced-federation.ts';
-import { karmadaInputsOf, subjectObjectsOf } from '../../../scene/stage/federation/object-summaries.ts';
+import { karmadaInputsOf, subjectObjectsOf } from '../../../pictures/federation/object-summaries.ts';
 
 const MEMBERS = ['east', 'north', 'west'];
 const SHOP = `apiVersion: apps/v1

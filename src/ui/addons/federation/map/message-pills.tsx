@@ -1,7 +1,7 @@
 /** What Karmada and kubectl ask of a member, and its responses. A lesson shows only kubectl's. */
 import { useCallback, useRef } from 'react';
 import { ramp } from '../../../diagram/easing.ts';
-import { useAllClusters } from '../../../scene/stage/federation/use-all-clusters.ts';
+import { useAllClusters } from '../../../scene/use-all-clusters.ts';
 import { usePlayhead, useSession, useSessionState } from '../../../session/hooks.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import css from './federation.module.css';

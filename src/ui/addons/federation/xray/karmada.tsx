@@ -1,7 +1,7 @@
 import type { KarmadaDetail, KarmadaSchedulerDetail, PlacementRow } from '../../../../protocol/view-state.ts';
 import { type Translate, useText } from '../../../kit/i18n.ts';
-import { Card } from '../../../xray/generic/card.tsx';
-import css from '../../../xray/generic/generic-xray.module.css';
+import { Card } from '../../../inside/generic/card.tsx';
+import css from '../../../inside/generic/generic-xray.module.css';
 import '../texts.ts';
 
 /** What Karmada sends where: a card for each template with the policy behind it and what became of it in each cluster. */

@@ -4,10 +4,10 @@ import { useText } from '../../../kit/i18n.ts';
 import { showForm } from '../../../narration/direction.ts';
 import { useSessionState, useThrottledAtPlayhead } from '../../../session/hooks.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
-import { Card } from '../../../xray/generic/card.tsx';
-import { InScene } from '../../../xray/frame/in-scene.tsx';
-import { useXrayView, XrayViewSwitch } from '../../../xray/frame/view-switch.tsx';
-import { GenericXray } from '../../../xray/generic/generic-xray.tsx';
+import { Card } from '../../../inside/generic/card.tsx';
+import { InScene } from '../../../inside/frame/in-scene.tsx';
+import { useXrayView, XrayViewSwitch } from '../../../inside/frame/view-switch.tsx';
+import { GenericXray } from '../../../inside/generic/generic-xray.tsx';
 import { routingAt } from './routing-model.ts';
 import { RuleTable } from './rule-table.tsx';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { openStoryHarness } from '../../../narration/story/testing/story-harness.ts';
-import { trafficTargetsAt } from '../../../scene/cluster/model/external-access.ts';
+import { trafficTargetsAt } from '../../../cluster-model/traffic/external-access.ts';
 import { routingAt, routingHeadersOf } from './routing-model.ts';
 
 const SECOND = 1_000_000;

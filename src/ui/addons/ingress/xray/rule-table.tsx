@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 import { useText } from '../../../kit/i18n.ts';
 import { useSession } from '../../../session/hooks.ts';
-import { Card } from '../../../xray/generic/card.tsx';
-import { Table } from '../../../xray/generic/table.tsx';
-import { nameOfKey } from '../../../xray/stages/names.ts';
+import { Card } from '../../../inside/generic/card.tsx';
+import { Table } from '../../../inside/generic/table.tsx';
+import { nameOfKey } from '../../../inside/stages/names.ts';
 import { type BackendShare, type Routing, routingHeadersOf } from './routing-model.ts';
 
 /** The rules in effect, with the one that matched. Clicking a rule shows its backends. */

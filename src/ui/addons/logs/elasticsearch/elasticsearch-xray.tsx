@@ -4,7 +4,7 @@ import { useText } from '../../../kit/i18n.ts';
 import { StatusGlyph } from '../../../kit/status-glyph.tsx';
 import { useRoster, useThrottledAtPlayhead } from '../../../session/hooks.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
-import { roundPlayhead, formatTimeSpan } from '../../../xray/time-format.ts';
+import { roundPlayhead, formatTimeSpan } from '../../../inside/time-format.ts';
 import css from './elasticsearch-xray.module.css';
 import { healthStatus } from './health-status.ts';
 import { MemberHeader } from './member-header.tsx';

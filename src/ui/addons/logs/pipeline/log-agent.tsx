@@ -1,7 +1,7 @@
 import type { LogAgentDetail } from '../../../../protocol/view-state.ts';
 import { useText } from '../../../kit/i18n.ts';
-import { Card } from '../../../xray/generic/card.tsx';
-import table from '../../../xray/generic/generic-xray.module.css';
+import { Card } from '../../../inside/generic/card.tsx';
+import table from '../../../inside/generic/generic-xray.module.css';
 import { bytesText } from './bytes.ts';
 import { PipelineFlow, FlowStage, FlowLink } from './pipeline-flow.tsx';
 import css from './pipeline-flow.module.css';

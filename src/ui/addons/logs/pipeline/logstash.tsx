@@ -1,9 +1,9 @@
 import type { LogstashDetail } from '../../../../protocol/view-state.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { useAtPlayhead } from '../../../session/hooks.ts';
-import { roundPlayhead } from '../../../xray/time-format.ts';
-import { Card } from '../../../xray/generic/card.tsx';
-import table from '../../../xray/generic/generic-xray.module.css';
+import { roundPlayhead } from '../../../inside/time-format.ts';
+import { Card } from '../../../inside/generic/card.tsx';
+import table from '../../../inside/generic/generic-xray.module.css';
 import { PipelineFlow, FlowStage, FlowLink } from './pipeline-flow.tsx';
 import '../texts.ts';
 

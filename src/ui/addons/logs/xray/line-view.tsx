@@ -7,8 +7,8 @@ import { useSession, useThrottledAtPlayhead } from '../../../session/hooks.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { Notice } from '../../../widgets/server-query/query-panel.tsx';
 import { SubjectPicker } from '../../../widgets/stages/stages.tsx';
-import { InScene } from '../../../xray/frame/in-scene.tsx';
-import { XrayControls } from '../../../xray/frame/view-switch.tsx';
+import { InScene } from '../../../inside/frame/in-scene.tsx';
+import { XrayControls } from '../../../inside/frame/view-switch.tsx';
 import { type PickedLine, pickLine, podsWithLogs } from './pick-line.ts';
 
 /** One log line on its way from a container to a search result. */

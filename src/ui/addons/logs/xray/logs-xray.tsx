@@ -1,8 +1,8 @@
 import './texts.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { useRosterEntry, useSessionState } from '../../../session/hooks.ts';
-import { useXrayView, XrayViewSwitch } from '../../../xray/frame/view-switch.tsx';
-import { GenericXray } from '../../../xray/generic/generic-xray.tsx';
+import { useXrayView, XrayViewSwitch } from '../../../inside/frame/view-switch.tsx';
+import { GenericXray } from '../../../inside/generic/generic-xray.tsx';
 import { ElasticsearchXray } from '../elasticsearch/elasticsearch-xray.tsx';
 import { LineView } from './line-view.tsx';
 import { SearchView } from './search-view.tsx';

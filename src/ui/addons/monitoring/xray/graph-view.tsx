@@ -5,7 +5,7 @@ import { Updating } from '../../../widgets/server-query/query-panel.tsx';
 import { Note, Status } from '../../../widgets/stages/stages.tsx';
 import { useTimeWindow } from '../../../widgets/time-chart/use-time-window.ts';
 import { useSession, useSessionState } from '../../../session/hooks.ts';
-import { useIsPresenting } from '../../../xray/frame/frame.tsx';
+import { useIsPresenting } from '../../../inside/frame/frame.tsx';
 import { PromqlQueryForm } from '../panel/query-form.tsx';
 import { useMetrics } from '../panel/use-metrics.ts';
 import { formatMetricValue } from '../panel/graph-scale.ts';

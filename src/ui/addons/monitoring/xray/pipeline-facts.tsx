@@ -1,7 +1,7 @@
 /** The exact figures behind the pipeline's picture. */
 import type { MetricsNotice, MetricsRule, MetricsTarget } from '../../../../protocol/addons/metrics.ts';
 import { type Translate, useText } from '../../../kit/i18n.ts';
-import { type FactRows, Facts } from '../../../xray/generic/facts.tsx';
+import { type FactRows, Facts } from '../../../inside/generic/facts.tsx';
 import { type AlertPipeline, type JobHealth, upQueryOf } from './pipeline-model.ts';
 import { roleKindOf, settingText, waitTextOf, wholeSeconds } from './stage-props.ts';
 

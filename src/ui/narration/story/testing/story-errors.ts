@@ -6,7 +6,7 @@ import type { StoryStep } from '../../story-step.ts';
 import { objectName } from '../../captions/caption-names.ts';
 import { storyOf } from '../../story.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
-import { numberAt } from '../fields.ts';
+import { numberAt } from '../../fields.ts';
 import { actionFromLine, openStoryHarness } from './story-harness.ts';
 import { FILES } from './random-commands.ts';
 

@@ -3,7 +3,7 @@ import type { Chain } from '../../../../diagnosis/chain.ts';
 import { useText } from '../../../kit/i18n.ts';
 import { type GlyphStatus, StatusShape } from '../../../kit/status-glyph.tsx';
 import { SegmentedControl } from '../../../kit/tabs.tsx';
-import { WhyPendingButton } from '../../../scene/hands-on/pending/why-pending-button.tsx';
+import { WhyPendingButton } from '../../../hands-on/pending/why-pending-button.tsx';
 import { useSession } from '../../../session/hooks.ts';
 import { CodeText } from '../../../widgets/diagnosis/code-text.tsx';
 import { diagnosisStoreOf } from '../../../widgets/diagnosis/diagnosis-store.ts';

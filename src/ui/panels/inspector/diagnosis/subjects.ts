@@ -3,7 +3,7 @@ import type { HopEvent, LogEvent } from '../../../../protocol/trace.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { requestPathOf } from '../../../trace/traffic/request-path.ts';
 import { servicesAt } from '../../../trace/traffic/services.ts';
-import { isOnNetwork } from '../../../xray/node-kernel/connections.ts';
+import { isOnNetwork } from '../../../inside/node-kernel/connections.ts';
 import { COMMAND_PREFIX } from '../../../widgets/diagnosis/open-diagnosis.ts';
 import type { InspectorSubject } from '../subject.ts';
 

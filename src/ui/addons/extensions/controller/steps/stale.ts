@@ -1,7 +1,7 @@
 /** Compares a read from the informer cache with what kube-apiserver had stored at that instant. */
 import type { KubeObject } from '../../../../../kube/json/value.ts';
 import type { ApiCall, JsControllerDetail } from '../../../../../protocol/addons/extension-controller.ts';
-import { RECORDED_WITHIN_IN_US } from '../../../../scene/stage/forms/extensions/controller/controller-copies.ts';
+import { RECORDED_WITHIN_IN_US } from '../../../../forms/extensions/controller/controller-copies.ts';
 import type { TraceWindow } from '../../../../trace/trace-window.ts';
 
 const storedVersionOf = (trace: TraceWindow, key: string, us: number): number =>

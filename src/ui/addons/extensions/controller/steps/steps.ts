@@ -2,10 +2,7 @@
 import type { ApiCall, ControllerNotes } from '../../../../../protocol/addons/extension-controller.ts';
 import type { NoteEvent } from '../../../../../protocol/trace.ts';
 import type { StoryStep } from '../../../../narration/story-step.ts';
-import {
-  EVENT_TYPES,
-  type LoopMove,
-} from '../../../../scene/stage/forms/extensions/controller/controller-loop.ts';
+import { EVENT_TYPES, type LoopMove } from '../../../../forms/extensions/controller/controller-loop.ts';
 import { podOfProcess } from '../../../../trace/dynamic-components.ts';
 import { controllerDetailAt, podOfController } from '../../../../trace/js-controller.ts';
 import type { TraceWindow } from '../../../../trace/trace-window.ts';

@@ -4,11 +4,11 @@ import type { Frame } from '../../../../diagram/frame.ts';
 import type { Size } from '../../../../diagram/geometry.ts';
 import { instantAtProgress, progressAt, type StoryStep } from '../../../../narration/story-step.ts';
 import { LIVE_MOTION_IN_US } from '../../../../playback/live-clock.ts';
-import type { LoopView } from '../../../../scene/stage/forms/extensions/controller/controller-cards.ts';
-import { loopDrawing } from '../../../../scene/stage/forms/extensions/controller/controller-drawing.ts';
-import { type Loop, loopAt } from '../../../../scene/stage/forms/extensions/controller/controller-loop.ts';
-import '../../../../scene/stage/forms/texts.ts';
-import { drawingFrameOf } from '../../../../scene/stage/layout/form-places.ts';
+import type { LoopView } from '../../../../forms/extensions/controller/controller-cards.ts';
+import { loopDrawing } from '../../../../forms/extensions/controller/controller-drawing.ts';
+import { type Loop, loopAt } from '../../../../forms/extensions/controller/controller-loop.ts';
+import '../../../../forms/texts.ts';
+import { drawingFrameOf } from '../../../../pictures/cluster/layout/form-places.ts';
 import type { TraceWindow } from '../../../../trace/trace-window.ts';
 import type { ControllerStep } from '../steps/steps.ts';
 

@@ -4,7 +4,7 @@ import type { Action } from '../../../../../protocol/action.ts';
 import type { Command } from '../../../../../protocol/command.ts';
 import type { Update } from '../../../../../protocol/update.ts';
 import { TraceWindow } from '../../../../trace/trace-window.ts';
-import type { WorldParts } from '../../../../scene/stage/federation/cluster-view.ts';
+import type { WorldParts } from '../../../../pictures/federation/cluster-view.ts';
 
 const SECOND = 1_000_000;
 

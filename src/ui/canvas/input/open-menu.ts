@@ -1,0 +1,36 @@
+/** Which objects have actions, and what a click on one opens. */
+import { isPodTerminal } from '../../../kube/pods/pod-status.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import { offersGestures } from '../../session/gesture.ts';
+import type { Session } from '../../session/session.ts';
+import type { Selection, SessionState } from '../../session/state.ts';
+
+const WITH_ACTIONS =
+  /^(?:pods|nodes|replicationcontrollers|(?:deployments|statefulsets|daemonsets|replicasets)\.apps|(?:cron)?jobs\.batch)\//;
+
+export const hasActions = (key: string): boolean => WITH_ACTIONS.test(key);
+
+/** Whether the cluster's picture has its controls. */
+export const isHandsOn = (state: SessionState): boolean =>
+  offersGestures(state) && state.replay === null && state.xray === null && state.clusters.length === 0;
+
+export const isWaiting = (pod: Pod): boolean =>
+  !pod.spec.nodeName && !isPodTerminal(pod) && !pod.metadata.deletionTimestamp;
+
+export function openPlacing(session: Session, pod: string): void {
+  session.select(null);
+  session.set({ placing: pod, menu: null });
+}
+
+/** Selects a shape. Its actions open beside it, in place of the inspector. */
+export function selectOnScene(session: Session, selection: Selection): void {
+  const { state, trace, playhead } = session;
+  const object =
+    isHandsOn(state) && state.view !== 'architecture' && !state.pinned && hasActions(selection.id)
+      ? trace.objectAt(selection.id, playhead.us)?.object
+      : undefined;
+  if (object && selection.kind === 'pod' && isWaiting(object as Pod))
+    return openPlacing(session, selection.id);
+  session.set({ menu: object ? selection.id : null });
+  session.select(selection);
+}

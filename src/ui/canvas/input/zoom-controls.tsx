@@ -1,0 +1,82 @@
+import { Crosshair, LayoutDashboard, type LucideIcon, Maximize, Minus, Plus } from 'lucide-react';
+import { createPortal } from 'react-dom';
+import { type TextCode, useText } from '../../kit/i18n.ts';
+import { useSlot } from '../../kit/slot.tsx';
+import { Tooltip } from '../../kit/tooltip.tsx';
+import { useSession, useSessionState } from '../../session/hooks.ts';
+import type { ViewCommand } from '../../session/view-command.ts';
+import css from './zoom-controls.module.css';
+
+interface ZoomControlsProps {
+  readonly following: boolean;
+  /** The user has panned or zoomed. */
+  readonly isMoved: boolean;
+  /** Cards of this map were moved. */
+  readonly canPutBack: boolean;
+}
+
+/** They join the canvas's toolbar where it has one, and otherwise float over the scene. */
+export function ZoomControls({ following, isMoved, canPutBack }: ZoomControlsProps) {
+  const t = useText();
+  const session = useSession();
+  const toolbar = useSlot('canvas-tools');
+
+  const hasMessage = useSessionState((state) => state.selection?.kind === 'hop');
+  const control = (icon: LucideIcon, label: TextCode, command: ViewCommand, keyName: string) => (
+    <Control icon={icon} label={t(label)} keyName={keyName} onClick={() => session.view(command)} />
+  );
+  const controls = (
+    <div className={toolbar ? css.toolbar : css.controls} role="group" aria-label={t('canvas.zoom')}>
+      <div className={css.pair}>
+        {control(Plus, 'canvas.zoom.in', 'zoom-in', '+')}
+        {control(Minus, 'canvas.zoom.out', 'zoom-out', '−')}
+      </div>
+      <div className={css.pair}>
+        {(isMoved || !toolbar) && control(Maximize, 'canvas.zoom.fit', 'fit', '0')}
+        {canPutBack && (
+          <Control
+            icon={LayoutDashboard}
+            label={t('canvas.arrange.given')}
+            onClick={() => session.arrange({})}
+          />
+        )}
+      </div>
+      {(hasMessage || following) && (
+        <div className={css.pair}>
+          <Control
+            icon={Crosshair}
+            label={t('canvas.zoom.follow')}
+            keyName="F"
+            pressed={following}
+            onClick={() => session.view('follow')}
+          />
+        </div>
+      )}
+    </div>
+  );
+  return toolbar ? createPortal(controls, toolbar) : controls;
+}
+
+interface ControlProps {
+  readonly icon: LucideIcon;
+  readonly label: string;
+  readonly keyName?: string;
+  readonly pressed?: boolean;
+  readonly onClick: () => void;
+}
+
+function Control({ icon: Icon, label, keyName, pressed, onClick }: ControlProps) {
+  return (
+    <Tooltip text={label} keyName={keyName}>
+      <button
+        type="button"
+        className={css.control}
+        aria-label={label}
+        aria-pressed={pressed}
+        onClick={onClick}
+      >
+        <Icon size={16} strokeWidth={1.75} aria-hidden />
+      </button>
+    </Tooltip>
+  );
+}

@@ -1,0 +1,80 @@
+/** Makes a shape a button: it can be selected, highlighted, focused and broken. */
+import type { MouseEvent, ReactNode } from 'react';
+import { inflate, type Rect } from '../diagram/geometry.ts';
+import { subjectAttribute } from '../kit/subject.ts';
+import { useSession, useSessionState } from '../session/hooks.ts';
+import type { Selection } from '../session/state.ts';
+import { pointerHandlers } from './input/pointer-handlers.ts';
+import { useIsCaptionFocus, useIsHighlighted } from './input/use-part.ts';
+import { mapElementOf } from '../cluster-model/components/map-element.ts';
+import css from './stage.module.css';
+
+interface TargetProps {
+  readonly box: Rect;
+  readonly radius?: number;
+  /** All that the shape shows, for screen readers and the tooltip. */
+  readonly label: string;
+  readonly selection: Selection;
+  /** What a right click offers to break. */
+  readonly menu?: Selection | null;
+  /** The parts and objects that it stands for, if there are more than its selection. */
+  readonly keys?: readonly string[];
+  readonly onClick?: ((event: MouseEvent) => void) | undefined;
+  readonly onDoubleClick?: ((event: MouseEvent) => void) | undefined;
+  /** It is the object's record, and the object may also have a shape elsewhere. */
+  readonly isRecord?: boolean;
+  readonly children?: ReactNode;
+}
+
+export function Target({
+  box,
+  radius = 8,
+  label,
+  selection,
+  menu = null,
+  keys = [selection.id],
+  isRecord = false,
+  children,
+  ...own
+}: TargetProps) {
+  const session = useSession();
+  const isSelected = useSessionState((state) => keys.includes(mapElementOf(state.selection?.id ?? '')));
+  // A node stands for all of its parts.
+  const isOpen = useSessionState(
+    ({ xray, xrayPicture }) =>
+      xrayPicture === null && keys.some((key) => key === xray || key === `nodes/${xray?.split('/')[1]}`),
+  );
+  const isLit = useIsHighlighted(keys);
+  const isCurrent = useIsCaptionFocus(keys) && !isRecord;
+  const handlers = pointerHandlers(session, selection, menu);
+  return (
+    <g
+      role="button"
+      tabIndex={-1}
+      className={css.target}
+      aria-label={label}
+      aria-pressed={isSelected}
+      aria-current={isOpen ? 'page' : isCurrent ? 'step' : undefined}
+      data-lit={isLit || undefined}
+      data-focus={
+        selection.kind === 'part' ? `part:${selection.id}` : `${isRecord ? 'record:' : ''}${selection.id}`
+      }
+      data-subject={subjectAttribute(...keys)}
+      {...handlers}
+      onClick={own.onClick ?? handlers.onClick}
+      onDoubleClick={own.onDoubleClick ?? handlers.onDoubleClick}
+    >
+      <title>{label}</title>
+      {children}
+      <rect {...inflate(box, 1)} rx={radius + 1} className={css.outline} />
+    </g>
+  );
+}
+
+export function PartTarget({
+  part,
+  ...props
+}: Omit<TargetProps, 'selection' | 'menu'> & { readonly part: string }) {
+  const selection = { kind: 'part', id: part } as const;
+  return <Target {...props} selection={selection} menu={selection} />;
+}

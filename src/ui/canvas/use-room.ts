@@ -1,0 +1,74 @@
+/** The part of the screen that the picture may use. */
+import { type RefObject, useLayoutEffect, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import type { Size } from '../diagram/geometry.ts';
+import type { StoryStep } from '../narration/story-step.ts';
+import { useSessionState } from '../session/hooks.ts';
+import { evidenceRoom } from '../widgets/subjects/evidence-room.ts';
+import type { Canvas } from '../pictures/canvas-size.ts';
+import { useStable } from './use-stable.ts';
+
+/** On a larger screen, such as a projector's, the whole picture is enlarged. */
+const AREA_MAX: Size = { width: 1366, height: 560 };
+const LARGE_TEXT_ZOOM = 1.1;
+
+export const NO_SIZE: Size = { width: 0, height: 0 };
+export const sizeOfRect = ({ width, height }: DOMRectReadOnly): Size => ({ width, height });
+
+/** How far the view switch reaches into the top left corner. */
+function cornerOf(root: Element | null): Size {
+  const { left = 0, top = 0 } = root?.getBoundingClientRect() ?? {};
+  const { right = 0, bottom = 0 } =
+    root?.closest('main')?.querySelector('[data-view-switch]')?.getBoundingClientRect() ?? {};
+  return bottom > top && right > left
+    ? { width: Math.ceil(right - left), height: Math.ceil(bottom - top) }
+    : { width: 0, height: 0 };
+}
+
+export interface Room {
+  /** The zoom at which a picture that fits is shown. */
+  readonly zoom: number;
+  /** In the picture's units, without what a step's evidence or inside view covers. */
+  readonly canvasOf: (step: StoryStep | undefined) => Canvas;
+}
+
+export function useRoom(
+  root: RefObject<HTMLElement | null>,
+  screen: Size,
+  isStill: boolean,
+  hasButtons: boolean,
+): Room {
+  const evidence = useStore(evidenceRoom);
+  const isLarge = useSessionState(({ textSize, replay }) => textSize === 'large' && replay === null);
+  const [measured, setMeasured] = useState<Size>({ width: 0, height: 0 });
+  const page = useSessionState((state) =>
+    [
+      state.mode,
+      state.lesson,
+      state.xray,
+      state.locale,
+      state.presenting !== null,
+      screen.width,
+      screen.height,
+    ].join(),
+  );
+  // oxlint-disable-next-line react/set-state-in-effect -- the switch is measured before the picture is painted
+  useLayoutEffect(() => setMeasured(cornerOf(root.current)), [root, page]);
+  const corner = useStable(measured);
+  return useMemo(() => {
+    const zoom = Math.max(
+      isLarge ? LARGE_TEXT_ZOOM : 1,
+      Math.min(screen.width / AREA_MAX.width, screen.height / AREA_MAX.height),
+    );
+    const canvasOf = (step: StoryStep | undefined): Canvas => {
+      const { right = 0, bottom = 0 } = (isStill ? undefined : evidence[step?.what.code ?? '']) ?? {};
+      return {
+        hasButtons,
+        width: Math.max(1, screen.width - right) / zoom,
+        height: Math.max(1, screen.height - bottom) / zoom,
+        corner: { width: corner.width / zoom, height: corner.height / zoom },
+      };
+    };
+    return { zoom, canvasOf };
+  }, [screen, isLarge, isStill, hasButtons, evidence, corner]);
+}

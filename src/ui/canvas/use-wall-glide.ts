@@ -1,0 +1,68 @@
+/** Glides between frames in real time, for changes that are not part of the run. */
+import { type RefObject, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import type { Frame } from '../diagram/frame.ts';
+import { CHANGE_SHARE, MOVED_AT, tween } from '../diagram/tween.ts';
+import { useSession, useSessionState } from '../session/hooks.ts';
+import type { Session } from '../session/session.ts';
+
+/** Everything changes at once, whatever its turn in a step would be. */
+const withoutCues = ({ size, items, wires, labels }: Frame): Frame => ({
+  size,
+  items: items.map((item) => ({ ...item, cue: undefined, way: undefined })),
+  labels: labels.map((item) => ({ ...item, cue: undefined, way: undefined })),
+  wires: wires.map(({ span: _span, ...wire }) => wire),
+});
+
+/** Each new `from` starts a glide. */
+export function useWallGlide(from: Frame | undefined, to: Frame, durationInMs: number): Frame {
+  const isStill = useSessionState(({ reducedMotion }) => reducedMotion);
+  const [played, setPlayed] = useState({ from, share: 0 });
+  // A glide that was skipped must not start later, when motion is turned on.
+  const [skipped, setSkipped] = useState<Frame>();
+  if (isStill && skipped !== from) setSkipped(from);
+  const isSkipped = isStill || skipped === from;
+  useEffect(() => {
+    if (from === undefined || isSkipped) return undefined;
+    const startMs = performance.now();
+    let request = requestAnimationFrame(function tick(nowMs) {
+      const share = (nowMs - startMs) / durationInMs;
+      setPlayed({ from, share });
+      if (share < 1) request = requestAnimationFrame(tick);
+    });
+    return () => cancelAnimationFrame(request);
+  }, [from, isSkipped, durationInMs]);
+  const share = played.from === from ? played.share : 0;
+  const start = share < 1 && !isSkipped ? from : undefined;
+  const frameAt = useMemo(() => start && tween(start, withoutCues(to)), [start, to]);
+  return frameAt?.(share * (MOVED_AT + CHANGE_SHARE)) ?? to;
+}
+
+/** The value before the latest change of `occasion`. */
+export function useBefore<T>(value: T, occasion: unknown = value, first?: T): T | undefined {
+  const [known, setKnown] = useState({ occasion, value, before: first });
+  if (known.occasion === occasion && known.value === value) return known.before;
+  const before = known.occasion === occasion ? known.before : known.value;
+  setKnown({ occasion, value, before });
+  return before;
+}
+
+const onScreen = new WeakMap<Session, RefObject<Frame>>();
+
+/** The frame of the stage that this one replaces, which is still mounted during the first render. */
+export function useReplacedFrame(): Frame | undefined {
+  const session = useSession();
+  const [frame] = useState(() => onScreen.get(session)?.current);
+  return frame;
+}
+
+export function useOfferedFrame(frame: Frame): void {
+  const session = useSession();
+  const latest = useRef(frame);
+  useLayoutEffect(() => {
+    latest.current = frame;
+  });
+  useEffect(() => {
+    onScreen.set(session, latest);
+    return () => void (onScreen.get(session) === latest && onScreen.delete(session));
+  }, [session]);
+}

@@ -1,0 +1,90 @@
+/** What a write does to its object. Routine status writes have no effect, and are not shown. */
+import { jsonEqual, type KubeObject } from '../../../kube/json/value.ts';
+import { conditionOf, isPodReady, isPodTerminal } from '../../../kube/pods/pod-status.ts';
+import { SELECTED_NODE } from '../../../kube/pods/volumes.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import type { EndpointSlice } from '../../../kube/types/service.ts';
+import { objectStatus } from '../../widgets/objects/object-status.ts';
+import { fieldChanges } from './field-changes.ts';
+
+export type Effect =
+  | 'create'
+  | 'update'
+  | 'mark'
+  | 'remove'
+  | 'status'
+  | 'endpoints'
+  | 'bind'
+  | 'unschedulable'
+  | 'ready'
+  | 'unready'
+  | 'finish'
+  | 'fail';
+
+/** The picture derives their status from their Pods. */
+const COUNTED = /^(?:Deployment|ReplicaSet|ReplicationController|StatefulSet|DaemonSet|PodDisruptionBudget)$/;
+/** States that a Job passes through at once. */
+const TRANSIENT = /^(?:SuccessCriteriaMet|FailureTarget|Running)$/;
+const ROUTINE =
+  /^metadata\.(?:annotations|finalizers)|^spec\.(?:finalizers|claimRef|volumeName|taints\[.*:NoSchedule)/;
+
+export const isFailing = (object: KubeObject): boolean =>
+  object.kind === 'Pod' && ['warning', 'failed'].includes(objectStatus(object)?.glyph ?? '');
+
+/** Its kubelet did not admit it. */
+export const isRejected = ({ status }: Pod): boolean =>
+  status?.message?.startsWith('Pod was rejected') === true;
+
+export const isUnschedulable = (pod: Pod): boolean =>
+  conditionOf(pod.status, 'PodScheduled')?.status === 'False';
+
+export const readyAddressesOf = (slice: KubeObject | undefined): readonly string[] =>
+  ((slice as EndpointSlice | undefined)?.endpoints ?? [])
+    .flatMap(({ addresses, conditions }) => (conditions?.ready === false ? [] : addresses))
+    .toSorted();
+
+function podEffect(before: Pod, after: Pod): Effect | undefined {
+  const turns = (test: (pod: Pod) => unknown) => !test(before) && Boolean(test(after));
+  if (after.metadata.deletionTimestamp) return undefined;
+  if (turns(({ spec }) => spec.nodeName)) return 'bind';
+  if (turns(isUnschedulable)) return 'unschedulable';
+  if (turns(isPodTerminal)) return 'finish';
+  if (isFailing(after)) return objectStatus(before)?.word === objectStatus(after)?.word ? undefined : 'fail';
+  if (turns(isPodReady)) return 'ready';
+  return turns((pod) => objectStatus(pod)?.word.endsWith(' Running')) ? 'unready' : undefined;
+}
+
+function statusEffect(before: KubeObject, after: KubeObject): Effect | undefined {
+  if (after.kind === 'Pod') return podEffect(before as Pod, after as Pod);
+  const word = objectStatus(after)?.word;
+  return word === undefined ||
+    word === objectStatus(before)?.word ||
+    COUNTED.test(after.kind) ||
+    TRANSIENT.test(word)
+    ? undefined
+    : 'status';
+}
+
+/** Every write of the user's own has an effect. */
+export function effectOf(
+  before: KubeObject | undefined,
+  after: KubeObject | undefined,
+  isOwn: boolean,
+): Effect | undefined {
+  if (after === undefined) return 'remove';
+  if (after.kind === 'EndpointSlice' && !isOwn)
+    return before && readyAddressesOf(before).join() === readyAddressesOf(after).join()
+      ? undefined
+      : 'endpoints';
+  if (before === undefined) return 'create';
+  if (after.metadata.deletionTimestamp && !before.metadata.deletionTimestamp) return 'mark';
+  // A Job gets its default labels with its first status.
+  const isChanged =
+    (isOwn || jsonEqual(before['status'], after['status'])) &&
+    fieldChanges(before, after).some(
+      ({ path }) => isOwn || !ROUTINE.test(path) || path.endsWith(SELECTED_NODE),
+    );
+  const status = statusEffect(before, after);
+  if (isOwn && isChanged && status !== 'bind') return 'update';
+  return status ?? (isChanged ? 'update' : undefined);
+}

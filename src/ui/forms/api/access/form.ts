@@ -1,0 +1,205 @@
+/** A token is checked against its ServiceAccount, and then the request against a grid of verbs and resources. */
+import { type Box, column, row } from '../../../diagram/box.ts';
+import { centreOf, point, rightOf } from '../../../diagram/geometry.ts';
+import { elide } from '../../../diagram/measure-text.ts';
+import type { Grant } from '../../../trace/api-requests/authorization.ts';
+import { statusText } from '../../../trace/api-requests/status-text.ts';
+import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
+import { bold, centred, code, icon, inkOf, type Scale, tint, TONES, word } from '../../../shapes/basics.ts';
+import { recordId } from '../../../shapes/things/record.ts';
+import { plain } from '../../../story/poses/fields.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
+import { REQUEST_COLOUR } from '../../parts/lanes.ts';
+import { fieldRow, HIGHLIGHT, panel, paper, titleRow } from '../../parts/shapes.ts';
+import type { Sketch } from '../../../shapes/sketch.ts';
+import { type Access, accessOf } from './account-access.ts';
+import { ABSENT, noteOf, serverPanel, storePanel } from '../cards.ts';
+import { ANSWERED, ARRIVED, drawExchange, wayBetween } from '../exchange.ts';
+import { checkBox, gridBox, identityBox, scopeText } from './access-checks.ts';
+
+const RBAC_COLOUR = 'var(--t2)';
+const FAILURES = ['401', '403'];
+
+const uidRow = (value: string, scale: Scale): Box => fieldRow(plain('UID', value), REQUEST_COLOUR, scale);
+
+/** The two responses that a question compares. They are dashed, because no request has been sent. */
+const failuresBox = ({ t }: Reading, scale: Scale): Box =>
+  column(
+    { grow: 1, gap: scale.padding, justify: 'centre' },
+    ...FAILURES.map((status) =>
+      centred(
+        {
+          id: `failure:${status}`,
+          padding: [scale.subject > 16 ? scale.subject : 2, scale.gap],
+          paint: { ...ABSENT, fill: tint(TONES.bad), stroke: TONES.bad },
+        },
+        bold(t('form.access.why', { code: status }), scale.subject, TONES.bad),
+        word(statusText(status).replace(`${status} `, ''), scale.label, 'var(--t2)'),
+      ),
+    ),
+  );
+
+function drawFailures(sketch: Sketch, { t }: Reading): void {
+  const [{ x }, edge] = [sketch.rectOf('apiserver'), rightOf(sketch.rectOf('client:browser'))];
+  const look = { width: 3, isDashed: true, hasArrow: true };
+  for (const status of FAILURES) {
+    const { y } = centreOf(sketch.rectOf(`failure:${status}`));
+    sketch.wire(`asks:${status}`, [point(edge, y - 10), point(x, y - 10)], {
+      ...look,
+      colour: REQUEST_COLOUR,
+    });
+    sketch.wire(`fails:${status}`, [point(x, y + 14), point(edge, y + 14)], { ...look, colour: TONES.bad });
+    sketch.label(
+      `asks:${status}`,
+      bold(t('form.access.request'), sketch.scale.label, inkOf(REQUEST_COLOUR)),
+      point((edge + x) / 2, y - 30),
+    );
+  }
+}
+
+function clientBox(reading: Reading, { name, tokenUid, request }: Access, { scale, isNarrow }: Sketch): Box {
+  const [{ t }, next] = [reading, reading.setting('with:command')];
+  const token = column(
+    {
+      id: 'token',
+      gap: scale.gap / 2,
+      padding: [scale.gap, scale.padding * 1.2],
+      paint: { kind: 'ticket', fill: tint(REQUEST_COLOUR, 0.14), stroke: REQUEST_COLOUR, strokeWidth: 2 },
+    },
+    row(
+      { gap: scale.gap },
+      icon('authentication', scale.subject * 2, inkOf(REQUEST_COLOUR)),
+      column(
+        {},
+        word(t('form.dashboard.token'), scale.label, 'var(--t2)'),
+        code(elide(name, 9), scale.subject, inkOf(REQUEST_COLOUR)),
+      ),
+    ),
+    uidRow(`${tokenUid}…`, scale),
+  );
+  const namespace = request?.namespace ?? reading.setting('with:namespace') ?? '';
+  const scope = word(scopeText(reading, { namespace }), scale.label, 'var(--t2)');
+  const result = centred(
+    { gap: scale.gap / 2, grow: 1 },
+    ...(request
+      ? [
+          code(`${request.verb} ${elide(request.resource, 10)}`, scale.subject),
+          scope,
+          noteOf(statusText(String(request.code)), request.code < 300 ? 'good' : 'bad', scale, ANSWERED),
+        ]
+      : [
+          next !== undefined &&
+            centred({ padding: 4, paint: HIGHLIGHT }, code(`${next}?`, scale.subject), scope),
+        ]),
+  );
+  return panel(
+    { id: 'client:browser', width: scale.subject * 9.4 },
+    scale,
+    titleRow('browser', t('form.access.client'), scale),
+    (isNarrow ? row : column)(
+      { grow: 1, gap: scale.gap },
+      tokenUid === '' ? word(t('form.access.noToken'), scale.label, 'var(--t2)') : token,
+      reading.has('with:failures') ? failuresBox(reading, scale) : result,
+    ),
+  );
+}
+
+function recordsBox(reading: Reading, { name, accountUid, grant }: Access, { scale, isNarrow }: Sketch): Box {
+  const { key, t } = reading;
+  const small = { ...scale, lettersMax: 15 };
+  const account = paper(
+    { key, kind: 'ServiceAccount', name, colour: REQUEST_COLOUR, isAbsent: accountUid === '' },
+    small,
+    accountUid === ''
+      ? noteOf(t('form.api.deleted'), 'bad', scale, 0.3)
+      : uidRow(reading.has('hide:uid') ? '?' : `${accountUid}…`, scale),
+  );
+  const gap = scale.subject * (isNarrow ? 1.2 : 2);
+  const rbacBox = ({ binding, role, rule }: Grant): Box => {
+    const namespace = binding.kind === 'RoleBinding' ? (key.split('/')[1] ?? '') : '';
+    const scope = word(scopeText(reading, { namespace }), scale.label, 'var(--t2)');
+    const allowed = rule && word(`${elide(rule.verbs.join(', '), 16)} pods, …`, scale.label, 'var(--t2)');
+    // On a phone, a ClusterRoleBinding is too wide to share a row with its role.
+    return (isNarrow && namespace === '' ? column : row)(
+      { grow: 1, gap, align: 'stretch', cue: 0.3 },
+      { ...paper({ ...binding, colour: RBAC_COLOUR }, small, scope), grow: 1 },
+      { ...paper({ ...role, colour: RBAC_COLOUR }, small, !isNarrow && allowed), grow: 1 },
+    );
+  };
+  const unbound = centred(
+    { id: 'unbound', grow: 1, paint: ABSENT },
+    word(t('form.access.unbound'), scale.label, 'var(--t2)'),
+  );
+  return row(
+    { gap, align: 'stretch' },
+    { ...account, width: Math.max(account.width, isNarrow ? 0 : scale.subject * 9) },
+    !reading.has('hide:rules') && (grant ? rbacBox(grant) : unbound),
+  );
+}
+
+function drawLinks(sketch: Sketch, key: string, { grant, request }: Access): void {
+  const [server, store] = [sketch.rectOf('apiserver'), sketch.rectOf('etcd')];
+  sketch.wire('storage', wayBetween(server, store));
+  const arrow = (id: string, from: string, to: string, look = {}) =>
+    sketch.wire(id, wayBetween(sketch.rectOf(from), sketch.rectOf(to)), {
+      colour: RBAC_COLOUR,
+      width: 3,
+      hasArrow: true,
+      ...look,
+    });
+  if (grant) {
+    arrow('subject', recordId(grant.binding.key), recordId(key), { span: [0.4, 0.55] });
+    arrow('role', recordId(grant.binding.key), recordId(grant.role.key), { span: [0.4, 0.55] });
+  }
+  if (request === undefined) return;
+  if (request.authentication === 'passed')
+    arrow(`passed:${request.atUs}`, 'stage:authentication', 'stage:authorization', {
+      colour: REQUEST_COLOUR,
+      span: [ARRIVED, ARRIVED + 0.06],
+    });
+  const exchange = {
+    id: request.atUs,
+    request: request.method,
+    response: String(request.code),
+    isOk: request.code < 300,
+  };
+  drawExchange(sketch, sketch.rectOf('client:browser'), server, exchange);
+}
+
+export const accessForm = defineForm(declaration, (reading) => {
+  const { trace, key, us } = reading;
+  if (lastVersionOf(trace, key, us)?.kind !== 'ServiceAccount') return undefined;
+  const access = accessOf(reading);
+  const { authentication = 'untried', authorization = 'untried' } = access.request ?? {};
+
+  return (sketch) => {
+    const { scale, isNarrow } = sketch;
+    const server = serverPanel(
+      scale,
+      { grow: 1 },
+      (isNarrow ? column : row)(
+        { grow: 1, gap: scale.subject, align: 'stretch' },
+        checkBox(reading, 'authentication', authentication, scale, identityBox(reading, access, scale)),
+        checkBox(reading, 'authorization', authorization, scale, gridBox(reading, access, scale)),
+      ),
+    );
+    const [client, store] = [
+      clientBox(reading, access, sketch),
+      storePanel(scale, {}, recordsBox(reading, access, sketch)),
+    ];
+    const gap = row({ height: scale.subject * 0.6 });
+    sketch.fill(
+      isNarrow
+        ? column({}, client, row({ height: scale.subject * 2.4 }), server, gap, store)
+        : row(
+            { align: 'stretch' },
+            client,
+            row({ width: scale.subject * 4.2 }),
+            column({ grow: 1 }, store, gap, server),
+          ),
+    );
+    drawLinks(sketch, key, access);
+    if (reading.has('with:failures') && !isNarrow) drawFailures(sketch, reading);
+  };
+});

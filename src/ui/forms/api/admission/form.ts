@@ -1,0 +1,273 @@
+/** An object waits at the admission gate, goes out to a webhook, and comes back changed or rejected. */
+import { type Box, type Child, column, row } from '../../../diagram/box.ts';
+import { type Point, point, type Rect } from '../../../diagram/geometry.ts';
+import { elide } from '../../../diagram/measure-text.ts';
+import { hasFailed, isRejection, verdictOf } from '../../../trace/api-requests/webhook-calls.ts';
+import { KUBECTL } from '../../../cluster-model/components/topology.ts';
+import { REVIEW_COLOUR, replyTextOf } from './reply-text.ts';
+import { spanOf } from '../../../shapes/timing.ts';
+import type { Tone } from '../../../shapes/poses/pose.ts';
+import {
+  bold,
+  centred,
+  code,
+  GROUND,
+  inkOf,
+  type Scale,
+  surface,
+  TONES,
+  word,
+} from '../../../shapes/basics.ts';
+import { recordId } from '../../../shapes/things/record.ts';
+import { statusField } from '../../../story/poses/fields.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
+import { REQUEST_COLOUR } from '../../parts/lanes.ts';
+import { outcomeMark, paper } from '../../parts/shapes.ts';
+import { ANCHORS, cueOf, type Sketch } from '../../../shapes/sketch.ts';
+import {
+  ABSENT,
+  clientPanel,
+  exchangeGap,
+  gateMark,
+  kubectlPanel,
+  noteOf,
+  serverPanel,
+  storageGap,
+  storePanel,
+} from '../cards.ts';
+import { drawMessage, drawStorage, exchangeOf, wayBetween } from '../exchange.ts';
+import { type Reviewed, type WebhookReview, webhookReviewOf } from './webhook-review.ts';
+import { configurationBox, webhookBox } from './webhook-cards.ts';
+
+const LINES_MAX = 2;
+const VERDICT_TONES: Readonly<Record<string, Tone>> = {
+  patched: 'good',
+  allowed: 'good',
+  denied: 'bad',
+  rejected: 'bad',
+  'bad-patch': 'bad',
+};
+const turn = (index: number) => ({ index, count: 4 });
+const REPLIED = cueOf(turn(2));
+
+const chip = (name: string, colour: string, { subject, label }: Scale): Box =>
+  centred(
+    { padding: [2, 9], paint: surface(inkOf(colour)) },
+    code(elide(name, 18), name.length > 8 ? 13 : (subject + label) / 2, GROUND),
+  );
+
+/** A rejected object never gets an app's colour, so all of them have that of a request. */
+function objectBox(id: string, reviewed: Reviewed, isPatched: boolean, scale: Scale): Box {
+  const { call, containers, added, otherChanges } = reviewed;
+  const changes = isPatched ? [...added.map((name) => `+ ${name}`), ...otherChanges].slice(0, LINES_MAX) : [];
+  const { target: _target, ...sheet } = paper(
+    { key: call.subject, kind: elide(call.kind, 14), name: call.name, colour: REQUEST_COLOUR },
+    { ...scale, lettersMax: 11 },
+    ...containers.slice(0, LINES_MAX).map((name) => chip(elide(name, 8), REQUEST_COLOUR, scale)),
+    ...changes.map((line) => chip(line, REVIEW_COLOUR, scale)),
+  );
+  return { ...sheet, id, width: Math.max(sheet.width, scale.subject * 4.8) };
+}
+
+/** A coming Pod that a question is about, before or after admission. */
+function supposedBox(reading: Reading, isPatched: boolean, scale: Scale): Child {
+  const [name, sidecar] = [reading.setting('with:pod'), reading.setting('with:sidecar')];
+  return (
+    name !== undefined &&
+    column(
+      { id: `supposed:${isPatched}`, gap: scale.gap, padding: scale.gap, paint: ABSENT },
+      bold(isPatched ? 'Pod' : reading.t('form.admission.manifest'), scale.subject),
+      chip(name, REQUEST_COLOUR, scale),
+      isPatched && sidecar !== undefined && chip(`+ ${sidecar}?`, REVIEW_COLOUR, scale),
+    )
+  );
+}
+
+function drawSupposed(sketch: Sketch): void {
+  const stops = ['supposed:false', 'check:admission', 'supposed:true'].map((id) => sketch.rectOf(id));
+  for (const [i, stop] of stops.slice(1).entries())
+    sketch.wire(`supposed:${i}`, wayBetween(stops[i] as Rect, stop), {
+      colour: REQUEST_COLOUR,
+      width: 3,
+      isDashed: true,
+      hasArrow: true,
+    });
+  sketch.wire('client', wayBetween(sketch.rectOf('client'), sketch.rectOf('apiserver')));
+  drawRegistration(sketch, '?');
+}
+
+function gateRow(reading: Reading, { current, isWaiting }: WebhookReview, scale: Scale): Box {
+  const { t } = reading;
+  const verdict = current && (isWaiting ? 'waiting' : verdictOf(current.call));
+  const isRejected = current !== undefined && !isWaiting && isRejection(current.call);
+  const tone = verdict ? (VERDICT_TONES[verdict] ?? 'warning') : 'plain';
+  const side = (content: Child, cue: number) =>
+    centred({ width: scale.subject * 4.8, grow: 1, cue }, content);
+  const result = isRejected
+    ? outcomeMark(false, scale.subject * 2)
+    : current && !isWaiting && objectBox(`admitted:${current.call.uid}`, current, true, scale);
+  return column(
+    {
+      grow: 1,
+      gap: scale.gap / 2,
+      ...(reading.has('reached:reply') && { id: 'review' }),
+    },
+    row(
+      { grow: 1, gap: scale.gap / 2, height: scale.subject * 5.8 },
+      side(
+        current
+          ? objectBox(`sent:${current.call.uid}`, current, false, scale)
+          : supposedBox(reading, false, scale),
+        cueOf(turn(0)),
+      ),
+      centred(
+        { gap: 2 },
+        gateMark('admission', tone, scale.subject * 1.3),
+        word(t('scene.gate.admission'), scale.label, 'var(--t2)'),
+      ),
+      side(current ? result : supposedBox(reading, true, scale), REPLIED),
+    ),
+    row(
+      { justify: 'centre', height: scale.label * 1.5 },
+      verdict &&
+        verdict !== 'patched' &&
+        noteOf(t(`webhookScene.verdict.${verdict}`), tone, scale, isWaiting ? cueOf(turn(1)) : REPLIED),
+    ),
+  );
+}
+
+function storedBox(reviewed: Reviewed, scale: Scale): Box {
+  const { object, call } = reviewed;
+  const status = object && statusField(object);
+  const box = objectBox(recordId(call.subject), reviewed, true, scale);
+  return {
+    ...column(box, ...box.children, status && word(status.value, scale.label, 'var(--t2)')),
+    target: { kind: 'record', id: call.subject, label: `${call.name} (${call.kind})` },
+    cue: REPLIED,
+  };
+}
+
+function drawCall(sketch: Sketch, reading: Reading, current: Reviewed, isWaiting: boolean): void {
+  const [{ trace, t }, { call }, { scale, isNarrow }] = [reading, current, sketch];
+  const [client, server, webhook] = ['client', 'apiserver', 'webhook'].map((id) => sketch.rectOf(id)) as [
+    Rect,
+    Rect,
+    Rect,
+  ];
+  const request = trace.hopById(call.exchange);
+  const exchange = request && exchangeOf(reading, request);
+  drawMessage(sketch, `request:${call.uid}`, client, server, {
+    ...turn(0),
+    side: -1,
+    verb: exchange?.request ?? call.operation,
+    colour: REQUEST_COLOUR,
+  });
+  const carry = (index: number, way: readonly Point[]) =>
+    sketch.send(
+      objectBox(`carried:${index}`, current, index === 2, { ...scale, subject: scale.label }),
+      way,
+      // A step that continues a call has all its time for the reply.
+      call.note.atUs < reading.sinceUs ? [spanOf(0, 4)[0], REPLIED] : spanOf(index, 4),
+    );
+  if (!isWaiting && hasFailed(call)) {
+    const verb = replyTextOf(call, t);
+    const [, end] = drawMessage(sketch, `call:${call.uid}`, server, webhook, {
+      ...turn(1),
+      side: -1,
+      verb,
+      colour: TONES.bad,
+      isDashed: true,
+    });
+    sketch.label('failed', { ...outcomeMark(false, scale.subject * 0.9), cue: cueOf(turn(1)) }, end);
+  } else {
+    const verb = isNarrow ? t('form.admission.call') : 'AdmissionReview';
+    const way = drawMessage(sketch, `call:${call.uid}`, server, webhook, {
+      ...turn(1),
+      side: -1,
+      verb,
+      colour: REVIEW_COLOUR,
+      // Without an endpoint, nothing is sent.
+      isDashed: call.node === '',
+    });
+    if (isWaiting) return call.node === '' ? undefined : carry(1, way);
+    const colour = isRejection(call) ? TONES.bad : REVIEW_COLOUR;
+    carry(
+      2,
+      drawMessage(sketch, `reply:${call.uid}`, webhook, server, {
+        ...turn(2),
+        side: 1,
+        verb: replyTextOf(call, t),
+        colour,
+      }),
+    );
+  }
+  if (exchange?.response)
+    drawMessage(sketch, `response:${call.uid}`, server, client, {
+      ...turn(hasFailed(call) ? 2 : 3),
+      side: 1,
+      verb: exchange.response,
+      colour: TONES[exchange.isOk ? 'good' : 'bad'],
+    });
+}
+
+function drawRegistration(sketch: Sketch, label: string): void {
+  const way = wayBetween(sketch.rectOf('apiserver'), sketch.rectOf('webhook'));
+  sketch.wire('registered', way, { colour: 'var(--t2)', width: 3, isDashed: true, hasArrow: true });
+  const at = point(way[0].x - 12, (way[0].y + way[1].y) / 2);
+  sketch.label('registered', bold(label, sketch.scale.label, 'var(--t2)'), at, ANCHORS.right);
+}
+
+function clientBox(reading: Reading, { current, isWaiting }: WebhookReview, sketch: Sketch): Box {
+  const sender = (current && reading.trace.hopById(current.call.exchange)?.from) ?? KUBECTL;
+  const name = (sender.split('/')[0] ?? '').replaceAll('-', ' ');
+  // While the request waits, kubectl has printed nothing.
+  const us = current && isWaiting ? current.call.note.atUs : reading.us;
+  const box =
+    sender === KUBECTL
+      ? kubectlPanel({ ...reading, us }, sketch)
+      : clientPanel(sketch, { id: 'client', symbol: 'controllers', name });
+  return { ...box, grow: 0 };
+}
+
+function layoutOf(reading: Reading, review: WebhookReview, sketch: Sketch): Box {
+  const { scale, isNarrow } = sketch;
+  const [line, gap] = [{ align: 'stretch' } as const, row({ height: scale.subject * 2.7 })];
+  const client = clientBox(reading, review, sketch);
+  const server = serverPanel(scale, { grow: Number(!isNarrow) }, gateRow(reading, review, scale));
+  const store = storePanel(
+    scale,
+    { width: scale.subject * 8, grow: Number(isNarrow) },
+    (isNarrow ? row : column)(
+      { ...line, gap: scale.gap },
+      ...review.stored.map((one) => storedBox(one, scale)),
+    ),
+  );
+  const configuration = !reading.has('hide:configuration') && configurationBox(reading, review, sketch);
+  const webhook = webhookBox(reading, review, sketch);
+  if (isNarrow) {
+    const top = row({ ...line, gap: scale.padding, height: scale.subject * 9.5 }, client, store);
+    return column({}, top, gap, server, gap, webhook, row({ height: scale.subject }), configuration);
+  }
+  const below = row({ ...line, gap: scale.subject * 2, height: scale.subject * 6.9 }, configuration, webhook);
+  const above = row({ ...line, grow: 1 }, client, exchangeGap(sketch), server);
+  return row(line, column({ grow: 1 }, above, gap, below), storageGap(sketch), store);
+}
+
+export const admissionForm = defineForm(declaration, (reading) => {
+  const review = webhookReviewOf(reading);
+  if (review === undefined) return undefined;
+  const { key, current, isWaiting } = review;
+  const hasWritten = current?.object !== undefined && !isWaiting && !isRejection(current.call);
+
+  return (sketch) => {
+    sketch.fill(layoutOf(reading, review, sketch));
+    drawStorage(sketch, hasWritten ? current.call.exchange : undefined, REPLIED);
+    if (current) drawCall(sketch, reading, current, isWaiting);
+    else if (reading.setting('with:pod') !== undefined) drawSupposed(sketch);
+    if (reading.has('hide:configuration')) return;
+    if (!current) drawRegistration(sketch, reading.t('form.admission.registered'));
+    const way = wayBetween(sketch.rectOf(recordId(key)), sketch.rectOf('webhook'));
+    sketch.wire('service', way, { colour: 'var(--t2)', hasArrow: true });
+  };
+});

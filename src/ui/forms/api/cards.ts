@@ -1,0 +1,133 @@
+/** The cards that the forms about the API share: clients, kube-apiserver and etcd. */
+import { type Box, type BoxOptions, type Child, column, row } from '../../diagram/box.ts';
+import { elide, wrapText } from '../../diagram/measure-text.ts';
+import { latestCommandContaining, type TerminalCommand } from '../../trace/terminal-commands.ts';
+import { APISERVER, ETCD, KUBECTL } from '../../cluster-model/components/topology.ts';
+import type { Gate, Tone } from '../../shapes/poses/pose.ts';
+import { gateBox } from '../../shapes/control-plane/apiserver.ts';
+import { clipped, code, icon, INK, QUIET, type Scale, surface } from '../../shapes/basics.ts';
+import type { IconName } from '../../shapes/icons.ts';
+import { etcdShape, etcdTitle } from '../../shapes/things/etcd.ts';
+import { terminalBox, typedBox } from './connection/form.ts';
+import type { FormReading } from '../form.ts';
+import { panel, standsFor, statusBox, titleRow } from '../parts/shapes.ts';
+import type { Sketch } from '../../shapes/sketch.ts';
+import { ARRIVED } from './exchange.ts';
+
+/** The outline of what does not exist. */
+export const ABSENT = surface('none', { stroke: QUIET, strokeWidth: 2, isDashed: true, radius: 13 });
+
+export const noteOf = (text: string, tone: Tone, scale: Scale, cue = ARRIVED): Box => ({
+  ...statusBox({ text, tone }, scale),
+  cue,
+});
+
+export const serverPanel = (scale: Scale, options: BoxOptions, ...content: readonly Child[]): Box =>
+  panel(
+    { id: 'apiserver', target: standsFor(APISERVER), ...options },
+    scale,
+    titleRow('apiserver', APISERVER, scale),
+    ...content,
+  );
+
+export const storePanel = (scale: Scale, options: BoxOptions, ...content: readonly Child[]): Box =>
+  panel({ ...etcdShape(), target: standsFor(ETCD), ...options }, scale, etcdTitle(scale.subject), ...content);
+
+export const gateMark = (id: Gate['id'], tone: Tone, size: number): Box => ({
+  ...gateBox(id, tone, size),
+  id: `check:${id}`,
+  cue: ARRIVED,
+});
+
+export const clientWidthOf = ({ scale, isNarrow, area }: Sketch): number =>
+  isNarrow ? (area.width - scale.padding) / 2 : scale.subject * 10.5;
+
+/** Its name wraps, so that all clients are equally wide. */
+export function clientPanel(
+  sketch: Sketch,
+  { symbol, name, ...options }: BoxOptions & Readonly<{ symbol: IconName; name: string }>,
+  ...content: readonly Child[]
+): Box {
+  const [{ scale }, width] = [sketch, clientWidthOf(sketch)];
+  const room = width - 2 * scale.padding - scale.subject - scale.gap;
+  const lines = wrapText(name, { size: scale.subject, isBold: true }, room + scale.subject, 2);
+  return panel(
+    { width, grow: 1, ...options },
+    scale,
+    row(
+      { gap: scale.gap },
+      icon(symbol, scale.subject, INK),
+      column({}, ...lines.map((line) => clipped(line, scale.subject, room, INK, true))),
+    ),
+    ...content,
+  );
+}
+
+/** What people search for. */
+const KEY_PHRASE =
+  /no matches for kind \S+|failed calling webhook|denied the request|force deleted|exceeded quota: [\w.-]+|\S+ \S+ is invalid/;
+const WORD_LETTERS_MAX = 19;
+
+/** An error shrinks to its key phrase, or else to its last clause. */
+const shortErrorOf = (error: string): string =>
+  KEY_PHRASE.exec(error)?.[0] ?? error.split('\n')[0]?.split(': ').at(-1) ?? '';
+
+/** Without the namespace, and without a resource type that is too long for a line. */
+export function shortResultOf(line: string): string {
+  const result = KEY_PHRASE.exec(line)?.[0] ?? line.replace(/ from \S+ namespace/, '');
+  return result.indexOf(' ') > WORD_LETTERS_MAX ? result.replace(/^[^/ ]+[/ ]/, '') : result;
+}
+
+/** Without an image, or a namespace that would fill a line. Of a patch, only a field that it removes. */
+const shortCommandOf = (line: string): string =>
+  line
+    .replace(/ (?:-p|--patch|--type)\b.*/s, (patch) => ` … ${/"\w+":null/.exec(patch)?.[0] ?? ''}`.trimEnd())
+    .replaceAll(/ --image=\S+| -n \S{10,}/g, '')
+    .replaceAll(/\S+/g, (part) => elide(part, WORD_LETTERS_MAX));
+
+/** Output that takes several lines is left out. */
+const shortened = ({ prompt, output, exit }: TerminalCommand): TerminalCommand => ({
+  exit,
+  prompt: { ...prompt, text: shortCommandOf(prompt.text) },
+  output: output
+    .map((line) => ({ ...line, text: (line.stream === 'stderr' ? shortErrorOf : shortResultOf)(line.text) }))
+    .filter(({ text }) => !text.trim().includes('\n')),
+});
+
+/** The latest command, or the one that a question is about. */
+export function kubectlPanel(reading: FormReading<'with:command=TEXT' | 'hide:output'>, sketch: Sketch): Box {
+  const { scale } = sketch;
+  const [next, width] = [reading.setting('with:command'), clientWidthOf(sketch) - 2 * scale.padding];
+  const own = { id: 'client', symbol: 'client', name: KUBECTL, target: standsFor(KUBECTL) } as const;
+  if (next !== undefined) {
+    const typed = typedBox(next, scale, width);
+    return clientPanel(sketch, own, typed, reading.has('hide:output') && code('?', scale.subject * 1.5));
+  }
+  const command = latestCommandContaining(reading.trace, reading.us, '');
+  const larger = { ...scale, label: scale.label + 2 };
+  return clientPanel(
+    sketch,
+    own,
+    command?.prompt.text.startsWith(KUBECTL) && terminalBox(shortened(command), larger, width),
+  );
+}
+
+/** Room for the labels of an exchange, beside or between cards. */
+export const exchangeGap = ({ scale, isNarrow }: Sketch): Box =>
+  row(isNarrow ? { height: scale.subject * 3 } : { width: scale.subject * 5.7 });
+
+export const storageGap = ({ scale, isNarrow }: Sketch): Box =>
+  row(isNarrow ? { height: scale.subject * 1.4 } : { width: scale.subject * 1.6 });
+
+/** The clients, kube-apiserver and etcd, from left to right, or on a phone from top to bottom. */
+export function chainBox(sketch: Sketch, clients: readonly Child[], server: Box, store: Box): Box {
+  const { scale, isNarrow } = sketch;
+  return (isNarrow ? column : row)(
+    { align: 'stretch', grow: 1 },
+    (isNarrow ? row : column)({ gap: scale.padding, align: 'stretch' }, ...clients),
+    exchangeGap(sketch),
+    server,
+    storageGap(sketch),
+    store,
+  );
+}

@@ -1,0 +1,35 @@
+/** The settings that kubectl takes from its kubeconfig file. */
+import { KUBECONFIG } from '../../../../protocol/kubeconfig.ts';
+import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
+import { elide } from '../../../diagram/measure-text.ts';
+import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
+import { KUBECTL } from '../../../cluster-model/components/topology.ts';
+import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
+import { bold, code, icon, QUIET, type Scale, word } from '../../../shapes/basics.ts';
+import { sheetSurface } from '../../../shapes/things/record.ts';
+import type { Reading } from './declaration.ts';
+import { HIGHLIGHT } from '../../parts/shapes.ts';
+
+export function kubeconfigBox({ trace, us }: Reading, { label, subject, gap }: Scale): Box {
+  const namespace =
+    viewStateDetailOf(trace.viewStateAt(KUBECTL, us), 'kubectl')?.contextNamespace || 'default';
+  const command = latestCommandContaining(trace, us, '')?.prompt.text ?? '';
+  // Only a changed namespace is highlighted, unless a flag overrides it.
+  const isUsed =
+    namespace !== 'default' && (!command.includes('--namespace') || command.includes('set-context'));
+  const line = (name: string, value: Box) =>
+    row({ gap }, word(name, Math.max(13, label - 1), 'var(--t2)'), SPACER, value);
+  return column(
+    { id: 'kubeconfig', gap: 2, padding: gap, paint: sheetSurface(QUIET, 0.06) },
+    row({ gap: 4 }, icon('file', label, 'var(--t2)'), bold('kubeconfig', label)),
+    line('server', code(KUBECONFIG.server, Math.max(13, label - 1))),
+    line('user', code(KUBECONFIG.user, Math.max(13, label - 1))),
+    line(
+      'namespace',
+      row(
+        { padding: [0, 4], ...(isUsed && { paint: HIGHLIGHT }), cue: 0.6 },
+        code(elide(namespace, 12), Math.max(13, subject * 0.9)),
+      ),
+    ),
+  );
+}

@@ -1,0 +1,206 @@
+/** The requests from outside, with what each end makes of them. */
+import { isPodActive } from '../../../../kube/pods/pod-status.ts';
+import { appOf } from '../../../../kube/relations/app.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import { endsOfFault } from '../../../../protocol/fault.ts';
+import { type Box, column, row } from '../../../diagram/box.ts';
+import { bottomOf, point, rightOf } from '../../../diagram/geometry.ts';
+import type { Translate } from '../../../kit/i18n.ts';
+import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
+import { clientsAt, responsesOfPod } from '../../../trace/traffic/responses.ts';
+import { CLIENTS } from '../../../trace/traffic/traffic-log.ts';
+import { type DroppedPacket, droppedPacketAt } from '../../../cluster-model/traffic/dropped-packets.ts';
+import {
+  bold,
+  centred,
+  code,
+  icon,
+  INK,
+  QUIET,
+  type Scale,
+  surface,
+  TONES,
+  word,
+} from '../../../shapes/basics.ts';
+import type { Reading } from './declaration.ts';
+import { drawLanes, IDLE_LANE, type Lanes, REQUEST_COLOUR } from '../../parts/lanes.ts';
+import {
+  envelope,
+  FLOOR,
+  formPodOf,
+  outcomeMark,
+  panel,
+  podBlock,
+  podKeyOf,
+  SECOND_IN_US,
+  standsFor,
+  titleRow,
+  HIGHLIGHT,
+} from '../../parts/shapes.ts';
+import { ANCHORS, type Drawing, type Sketch } from '../../../shapes/sketch.ts';
+
+const MARKS_MAX = 8;
+const COPIES_MAX = 6;
+/** Without a fault, the two ends are compared over this long. */
+const TRAFFIC_SPAN_IN_US = 4 * SECOND_IN_US;
+
+/** Each copy that TCP has sent, at its time. */
+function drawCopies(sketch: Sketch, { offsetsInUs }: DroppedPacket, t: Translate): void {
+  const { scale } = sketch;
+  const [left, right] = [sketch.rectOf('server'), sketch.rectOf('users')];
+  const times = [...new Set(offsetsInUs.map((us) => Math.round(us / 100_000) / 10))].slice(0, COPIES_MAX);
+  const pitch =
+    Math.max(0, right.x - rightOf(left) - scale.label * (times.length * 2.8 + 2)) / (times.at(-1) || 1);
+  const copies = times.flatMap((seconds, i) => [
+    row({ width: pitch * (seconds - (times[i - 1] ?? 0)), height: 2, paint: surface(QUIET) }),
+    centred(
+      { gap: 2, cue: 0.45 + 0.07 * i },
+      row({}, envelope(`copy:${i}`, TONES.good, scale.label), icon('cross', scale.label, TONES.bad)),
+      word(t('form.alert.seconds', { n: seconds }), Math.max(13, scale.label - 2), 'var(--t2)'),
+    ),
+  ]);
+  sketch.place(
+    'copies',
+    centred(
+      { gap: scale.gap },
+      bold(t('form.connection.copies'), scale.label, 'var(--t2)'),
+      row({ gap: 2 }, ...copies),
+    ),
+    point((rightOf(left) + right.x) / 2, bottomOf(left)),
+    ANCHORS.bottom,
+  );
+}
+
+/** The request and the status in the access log line that `kubectl logs` has just printed. */
+function loggedLineOf({ trace, us, sinceUs }: Reading): string | undefined {
+  const command = latestCommandContaining(trace, us, ' logs ');
+  const [, request, status] = /"(\S+ \S+) HTTP[^"]*" (\d+)/.exec(command?.output.at(-1)?.text ?? '') ?? [];
+  return request && (command?.prompt.atUs ?? 0) >= sinceUs ? `"${request}" ${status}` : undefined;
+}
+
+function tallyBox(heading: string, ok: number, failed: number, verdict: string, scale: Scale): Box {
+  const total = ok + failed;
+  const okMarks = total <= MARKS_MAX ? ok : Math.round((MARKS_MAX * ok) / total);
+  const marks = Array.from({ length: Math.min(total, MARKS_MAX) }, (_, i) =>
+    outcomeMark(i < okMarks, scale.subject),
+  );
+  return column(
+    { gap: scale.gap, cue: 0.8 },
+    word(heading, scale.label, 'var(--t2)'),
+    bold(verdict, scale.subject * 1.3, total === 0 ? QUIET : TONES[failed > ok ? 'bad' : 'good']),
+    row({ gap: 3, height: scale.subject }, ...marks),
+  );
+}
+
+export function outsideConnection(reading: Reading): Drawing | undefined {
+  const { trace, us, t, cluster, subjects } = reading;
+  const clients = clientsAt(trace, us);
+  const pods = cluster.index
+    .list<Pod>('pods')
+    .filter(({ key, object }) => subjects.includes(key) && isPodActive(object));
+  const [first] = pods;
+  if (clients === null || first === undefined) return undefined;
+  const cuts = trace.faultsAt(us).flatMap(({ fault, sinceUs }) => {
+    const ends = fault.kind === 'cut' ? endsOfFault(fault) : null;
+    return ends && [ends.a, ends.b].includes(CLIENTS) ? { ...ends, sinceUs } : [];
+  });
+  const startUs = trace.traffic.sinceUs(us);
+  const sinceUs = Math.max(startUs, cuts[0]?.sinceUs ?? us - TRAFFIC_SPAN_IN_US);
+  const seen = (pattern: RegExp) => {
+    const countAt = (at: number) =>
+      (clientsAt(trace, at)?.answers ?? []).reduce(
+        (sum, { code: own, count }) => sum + (pattern.test(own) ? count : 0),
+        0,
+      );
+    return countAt(us) - (sinceUs === startUs ? 0 : countAt(sinceUs));
+  };
+  // A question about new connections has no outcomes yet.
+  const [isNew, isFirst] = [reading.has('with:new'), reading.has('with:first')];
+  const shown = (count: number) => (isNew ? 0 : isFirst ? Math.min(count, 1) : count);
+  const [ok, failed] = [shown(seen(/^[123]/)), shown(seen(/^[^123]/))];
+  const logged = shown(
+    pods.reduce((sum, { object }) => sum + responsesOfPod(trace, podKeyOf(object), sinceUs, us).ok, 0),
+  );
+  const isTorn = (from: boolean) => cuts.some(({ a, isOneWay }) => !isOneWay || (a === CLIENTS) === from);
+  const isHandshake = cuts.length > 0 && clients.keptConnections === 0;
+  const nothing = isNew ? '?' : t('form.connection.nothing');
+  const lanes: Lanes = {
+    isRefused: false,
+    isReversed: true,
+    request: {
+      state: isTorn(true) ? 'torn' : 'open',
+      colour: REQUEST_COLOUR,
+      verb: t(
+        isNew
+          ? 'form.connection.new'
+          : isHandshake
+            ? 'form.connection.syn'
+            : isFirst
+              ? 'form.connection.first'
+              : 'form.connection.requests',
+      ),
+    },
+    response: isTorn(true)
+      ? IDLE_LANE
+      : {
+          state: isTorn(false) ? 'torn' : 'open',
+          colour: TONES.good,
+          verb: t(
+            isNew
+              ? 'form.connection.back'
+              : isHandshake
+                ? 'form.connection.synAck'
+                : 'form.connection.responses',
+          ),
+        },
+  };
+
+  const [dropped, line] = [droppedPacketAt(trace, us), loggedLineOf(reading)];
+
+  return (sketch) => {
+    const { scale, isNarrow, area } = sketch;
+    const width = isNarrow ? 0 : scale.subject * 10.5;
+    const verdict =
+      failed > ok ? t('form.connection.timeouts', { count: failed }) : ok > 0 ? `${ok} × 200 OK` : nothing;
+    sketch.fill(
+      row(
+        { align: 'stretch', padding: [Math.max(0, (area.height - scale.subject * 19) / 2), 0] },
+        panel(
+          { id: 'server', width },
+          scale,
+          titleRow(
+            'cluster',
+            t('form.connection.cluster'),
+            isNarrow ? { ...scale, subject: scale.label } : scale,
+          ),
+          podBlock(
+            { ...formPodOf(first.object, reading), name: appOf(first.object).name, isSubject: false },
+            scale,
+            'Pod',
+            { grow: 1 },
+          ),
+          line !== undefined &&
+            centred(
+              { id: 'log-line', padding: scale.gap, paint: HIGHLIGHT, cue: 0.6 },
+              word('kubectl logs', scale.label, 'var(--t2)'),
+              code(line, scale.subject),
+            ),
+          tallyBox(t('form.connection.log'), logged, 0, logged > 0 ? `${logged} × 200 OK` : nothing, scale),
+        ),
+        row({ grow: 1, width: scale.subject * 7 }),
+        panel(
+          { id: 'users', width, target: standsFor(CLIENTS) },
+          scale,
+          centred(
+            { grow: 1, gap: scale.gap, paint: FLOOR },
+            icon('users', scale.subject * 2.4, INK),
+            bold(t('form.clients'), scale.subject),
+          ),
+          { ...tallyBox(t('form.connection.seen'), ok, failed, verdict, scale), id: 'seen' },
+        ),
+      ),
+    );
+    drawLanes(sketch, lanes, sketch.rectOf('server'), sketch.rectOf('users'));
+    if (dropped && !isNarrow && !isNew) drawCopies(sketch, dropped, t);
+  };
+}

@@ -1,0 +1,57 @@
+/** The other components that write to kube-apiserver after a command. */
+import { type Box, column, row } from '../../../diagram/box.ts';
+import { bottomOf, centreOf, point } from '../../../diagram/geometry.ts';
+import { bold, code, type Scale } from '../../../shapes/basics.ts';
+import { isApiRequest } from '../../../cluster-model/objects/writes.ts';
+import type { Reading } from './declaration.ts';
+import { REQUEST_COLOUR } from '../../parts/lanes.ts';
+import { panel } from '../../parts/shapes.ts';
+import { pathSegmentsOf } from './path-segments.ts';
+import type { Sketch } from '../../../shapes/sketch.ts';
+
+const WRITERS_MAX = 4;
+/** The controller that creates each resource of a Deployment. */
+const OWNERS: Readonly<Record<string, string>> = { replicasets: 'Deployment', pods: 'ReplicaSet' };
+
+/** The objects that other components have created since an instant, and the first report of a kubelet. */
+export function writersBox({ trace, us, t }: Reading, sinceUs: number, scale: Scale): Box {
+  const requests = trace
+    .eventsBetween(sinceUs, us)
+    .filter(isApiRequest)
+    .filter(({ from, label }) => from !== 'kubectl' && !/\/(?:events|leases|token|nodes)\b/.test(label));
+  const writes = [
+    ...requests.filter(({ verb }) => verb === 'POST'),
+    ...requests.filter(({ verb, from }) => verb === 'PATCH' && from.startsWith('kubelet/')).slice(0, 1),
+  ];
+  const cards = row(
+    { gap: scale.gap, align: 'stretch' },
+    ...writes.slice(0, WRITERS_MAX).map(({ from, verb, label }, i) => {
+      const resource = pathSegmentsOf(label).at(-1)?.text.slice(1) ?? '';
+      const owner = OWNERS[resource];
+      const name = owner ? t('stage.controller', { kind: owner }) : from.replace(/\/.*/, '');
+      return panel(
+        { id: `writer:${i}`, grow: 1, cue: 0.25 + 0.15 * i, gap: 0 },
+        scale,
+        bold(name, scale.label),
+        code(`${verb} ${resource}`, scale.label, REQUEST_COLOUR),
+      );
+    }),
+  );
+  return column({}, row({ height: scale.padding * 2.4 }), cards);
+}
+
+export function drawWriters(sketch: Sketch): void {
+  const server = sketch.rectOf('apiserver');
+  const cards = sketch.items.filter(({ id }) => /^writer:\d$/.test(id));
+  for (const [i, { id, rect }] of cards.entries()) {
+    const end = point(server.x + (server.width * (i + 1)) / (cards.length + 1), bottomOf(server));
+    const x = centreOf(rect).x;
+    const y = end.y + 16 + 10 * (x < end.x ? i : cards.length - 1 - i);
+    sketch.wire(id, [point(x, rect.y), point(x, y), point(end.x, y), end], {
+      colour: REQUEST_COLOUR,
+      width: 2.5,
+      hasArrow: true,
+      span: [0.25 + 0.15 * i, 0.4 + 0.15 * i],
+    });
+  }
+}

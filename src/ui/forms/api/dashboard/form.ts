@@ -1,0 +1,354 @@
+/** A click in the web UI, the Pod that forwards it, and kube-apiserver's verdict. */
+import { appOf } from '../../../../kube/relations/app.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import {
+  type DashboardClick,
+  type DashboardPage,
+  type DashboardRow,
+  readClick,
+} from '../../../../protocol/addons/dashboard.ts';
+import { KUBECONFIG } from '../../../../protocol/kubeconfig.ts';
+import { type Box, column, row } from '../../../diagram/box.ts';
+import { bottomOf, centreOf, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
+import { cardOfPart, lastHop, SECOND_IN_US } from '../../../trace/hop-search.ts';
+import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
+import { elide } from '../../../diagram/measure-text.ts';
+import { verbWithReason } from '../../../narration/event-text.ts';
+import {
+  type Check,
+  type ProxiedClick,
+  proxiedClickAt,
+} from '../../../trace/api-requests/dashboard-click.ts';
+import { APISERVER, BROWSER, KUBECTL } from '../../../cluster-model/components/topology.ts';
+import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
+import { gateBox } from '../../../shapes/control-plane/apiserver.ts';
+import {
+  bold,
+  centred,
+  code,
+  GROUND,
+  icon,
+  INK,
+  inkOf,
+  LINE,
+  type Scale,
+  surface,
+  tint,
+  TONES,
+  word,
+} from '../../../shapes/basics.ts';
+import { lanesOf, terminalBox } from '../connection/form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
+import { drawLanes, type Lanes, REQUEST_COLOUR } from '../../parts/lanes.ts';
+import {
+  addonPanel,
+  addonsAt,
+  FLOOR,
+  formPodOf,
+  outcomeMark,
+  panel,
+  podBlock,
+  standsFor,
+  statusBox,
+  subjectsBox,
+  titleRow,
+} from '../../parts/shapes.ts';
+import { drawPermissions } from './permissions.ts';
+import type { Sketch } from '../../../shapes/sketch.ts';
+
+const GATE_TONES = { untried: 'plain', passed: 'good', failed: 'bad' } as const satisfies Record<
+  Check,
+  string
+>;
+
+const accountOf = (name: string): string => name.split(/[:/]/).at(-1) ?? '';
+
+const ROWS_MAX = 3;
+const SHEET = surface(GROUND, { stroke: LINE });
+
+const tokenBox = (account: string, scale: Scale, { t }: Reading): Box =>
+  account === ''
+    ? word(t('form.dashboard.noToken'), scale.label, 'var(--t2)')
+    : row(
+        {
+          id: 'token',
+          gap: 6,
+          padding: [4, 12],
+          paint: {
+            kind: 'ticket',
+            fill: tint(REQUEST_COLOUR, 0.14),
+            stroke: REQUEST_COLOUR,
+            strokeWidth: 1.6,
+          },
+        },
+        icon('authorization', scale.label, inkOf(REQUEST_COLOUR)),
+        scale.subject > 16 && word(t('form.dashboard.token'), scale.label, 'var(--t2)'),
+        code(elide(account, 10), scale.subject, inkOf(REQUEST_COLOUR)),
+      );
+
+const nameIn = (key: string): string => elide(key.split('/').at(-1) ?? '', 15);
+
+const listBox = (rows: readonly DashboardRow[], { gap, label }: Scale): Box =>
+  column(
+    { gap: 2, padding: gap, paint: SHEET, cue: 0.9 },
+    ...rows
+      .slice(0, ROWS_MAX)
+      .map(({ on }) => code(nameIn(on.replace(/-\w{8,10}-(\w{5})$/, ' $1')), label, 'var(--t2)')),
+  );
+
+/** The click that has changed something, or the deletion that a question is about. */
+function clickOf(
+  reading: Reading,
+  request: ProxiedClick | undefined,
+): Pick<DashboardClick, 'do' | 'on'> | undefined {
+  if (request) return request.method === 'GET' ? undefined : readClick(request.click);
+  const pod = reading.subjects
+    .map((key) => reading.cluster.get(key))
+    .find((object) => object?.kind === 'Pod');
+  return pod && reading.has('with:delete') ? { do: 'delete', on: appOf(pod).name } : undefined;
+}
+
+function pageBox(
+  { user, copied, view }: DashboardPage,
+  request: ProxiedClick | undefined,
+  scale: Scale,
+  reading: Reading,
+): Box {
+  const [click, result] = [clickOf(reading, request), request?.code ?? 0];
+  return centred(
+    { grow: 1, gap: scale.gap, padding: scale.gap, paint: FLOOR },
+    tokenBox(accountOf(user || copied), scale, reading),
+    click
+      ? centred(
+          { gap: scale.gap, padding: scale.gap, paint: SHEET },
+          code(nameIn(click.on), scale.subject),
+          centred(
+            { padding: [3, scale.padding], paint: surface('var(--now)') },
+            bold(reading.t(`gates.click.${click.do}`), scale.label, 'var(--nowink)'),
+          ),
+        )
+      : result > 0 && view !== null && listBox(view.rows, scale),
+    result >= 300 && { ...statusBox({ text: verbWithReason(String(result)), tone: 'bad' }, scale), cue: 0.9 },
+  );
+}
+
+function proxyBox(reading: Reading, part: string | undefined, scale: Scale): Box {
+  const pod = part === undefined ? undefined : reading.cluster.index.get<Pod>(cardOfPart(part));
+  const own = { id: 'dashboard', symbol: 'container', name: 'Headlamp', part, justify: 'centre' } as const;
+  return addonPanel(
+    own,
+    scale,
+    reading.t,
+    pod &&
+      podBlock({ ...formPodOf(pod, reading), name: appOf(pod).name }, scale, 'Running', {
+        id: 'dashboard:pod',
+        padding: [2, 4],
+      }),
+  );
+}
+
+function drawDirect(sketch: Sketch, verb: string, server: Rect): void {
+  const from = sketch.rectOf('client');
+  const [{ x }, { y }] = [centreOf(server), centreOf(from)];
+  const points = [point(rightOf(from), y), point(x, y), point(x, bottomOf(server))];
+  const at = point((rightOf(from) + x) / 2, y);
+  sketch.trail('direct', points, { verb, at, colour: REQUEST_COLOUR, index: 0, count: 1 });
+}
+
+/** kubectl would send the same request with the same token. */
+function drawTwin(sketch: Sketch, { t }: Reading, status: number, server: Rect): void {
+  const [from, { subject, label }] = [sketch.rectOf('client'), sketch.scale];
+  const [x, y] = [
+    Math.min(rightOf(from) - subject, server.x - subject * 2),
+    bottomOf(server) - subject * 0.7,
+  ];
+  const [bend, turn] = [(from.y + bottomOf(server)) / 2, server.x - subject * 2];
+  const points = [
+    point(x, from.y),
+    ...(x < turn ? [point(x, bend), point(turn, bend)] : []),
+    point(turn, y),
+    point(server.x, y),
+  ];
+  sketch.wire('twin', points, { colour: REQUEST_COLOUR, width: 3, hasArrow: true, isDashed: true });
+  sketch.label(
+    'twin',
+    bold(t('form.dashboard.same', { status }), label, TONES[status < 300 ? 'good' : 'bad']),
+    point(x - 10, bend),
+    [1, 0.5],
+  );
+}
+
+type Checks = Pick<ProxiedClick, 'authentication' | 'authorization'>;
+
+function serverBox({ t }: Reading, user: string, request: Checks | undefined, scale: Scale): Box {
+  const gate = (name: 'authentication' | 'authorization') => {
+    const check = request?.[name] ?? 'untried';
+    const result =
+      name === 'authentication' && check === 'passed'
+        ? elide(accountOf(user), 16)
+        : t(`form.dashboard.${check}`);
+    return row(
+      { gap: scale.gap, grow: 1 },
+      { ...gateBox(name, GATE_TONES[check], scale.subject), id: `check:${name}`, cue: 0.6 },
+      column({}, word(t(`scene.gate.${name}`), scale.label, 'var(--t2)'), {
+        ...bold(result, result.length > 10 ? scale.label : scale.subject, inkOf(TONES[GATE_TONES[check]])),
+        cue: 0.6,
+      }),
+    );
+  };
+  return panel(
+    { id: 'apiserver', target: standsFor(APISERVER) },
+    scale,
+    titleRow('apiserver', APISERVER, scale),
+    gate('authentication'),
+    gate('authorization'),
+  );
+}
+
+const pathBox = (request: ProxiedClick, { scale, isNarrow }: Sketch): Box =>
+  row(
+    {
+      id: 'path',
+      gap: scale.gap,
+      padding: scale.gap,
+      paint: surface('var(--s1)', { stroke: LINE, radius: 10 }),
+    },
+    code(request.method, scale.label, REQUEST_COLOUR),
+    code(elide(request.uri.split('?')[0] ?? '', isNarrow ? 34 : 60), scale.label, INK),
+  );
+
+const browserBox = ({ scale, isNarrow }: Sketch, { t }: Reading, page: Box): Box =>
+  panel(
+    { id: 'client:browser', width: isNarrow ? 0 : scale.subject * 9.5, target: standsFor(BROWSER) },
+    scale,
+    titleRow('browser', t('canvas.browser'), scale),
+    page,
+  );
+
+/** The request's path, alone or as kubectl would send it. */
+function requestBox(
+  sketch: Sketch,
+  reading: Reading,
+  request: ProxiedClick | undefined,
+  account: string,
+): Box | undefined {
+  const [{ scale, isNarrow }, path] = [sketch, request && pathBox(request, sketch)];
+  if (!path || isNarrow || !reading.has('with:kubectl')) return path;
+  const token = { ...tokenBox(accountOf(account), scale, reading), id: 'token:kubectl' };
+  return panel(
+    { id: 'client', target: standsFor(KUBECTL) },
+    scale,
+    titleRow('client', KUBECTL, scale, token),
+    path,
+  );
+}
+
+/** The forwarded token, and the wire of the path's box. */
+function drawRequest(
+  sketch: Sketch,
+  reading: Reading,
+  request: ProxiedClick | undefined,
+  account: string,
+  proxy: Rect,
+): void {
+  if (request === undefined) return;
+  const [{ scale }, browser, server] = [sketch, sketch.rectOf('client:browser'), sketch.rectOf('apiserver')];
+  const token = tokenBox(accountOf(account), { ...scale, subject: 15, label: 13 }, reading);
+  const at = point((rightOf(proxy) + server.x) / 2, centreOf(proxy).y - scale.subject * 4.8);
+  if (!reading.has('hide:checks')) sketch.label('token:sent', { ...token, id: 'token:sent:ticket' }, at);
+  const x = browser.x + scale.subject;
+  if (!reading.has('with:kubectl'))
+    sketch.wire('path', [point(x, bottomOf(browser)), point(x, sketch.rectOf('path').y)]);
+  else if (request.code) drawTwin(sketch, reading, request.code, server);
+}
+
+function drawUnreachable(sketch: Sketch, part: string | undefined, browser: Rect, proxy: Rect): void {
+  const at = point((rightOf(browser) + proxy.x) / 2, centreOf(browser).y);
+  if (part === undefined) sketch.label('unreachable', outcomeMark(false, sketch.scale.subject * 1.5), at);
+}
+
+function shortLanesOf({ t }: Reading, request: ProxiedClick | undefined): Lanes {
+  const lanes = lanesOf(
+    request && { verb: request.method },
+    request?.code ? { verb: String(request.code) } : undefined,
+    t,
+  );
+  return { ...lanes, response: { ...lanes.response, verb: lanes.response.verb.slice(0, 3) } };
+}
+
+export const dashboardForm = defineForm(declaration, (reading) => {
+  const { trace, us } = reading;
+  const page = viewStateDetailOf(trace.viewStateAt(BROWSER, us), 'browser')?.page;
+  if (page === undefined) return undefined;
+  const [part] = addonsAt(reading, 'dashboard');
+  // The Pod that forwarded an earlier click may be gone.
+  const request =
+    part === undefined || reading.has('hide:click') ? undefined : (proxiedClickAt(trace, us) ?? undefined);
+  const command = reading.subjects.includes(KUBECTL) ? latestCommandContaining(trace, us, '') : undefined;
+  const direct =
+    command &&
+    lastHop(
+      trace,
+      us,
+      (us - command.prompt.atUs) / SECOND_IN_US,
+      ({ from, role }) => from === KUBECTL && role === 'request',
+    );
+  const isAllowed = direct && trace.answerOf(direct.id)?.verb.startsWith('2');
+  const shown = reading.has('hide:checks') ? undefined : request;
+  const checks: Checks | undefined = isAllowed
+    ? { authentication: 'passed', authorization: 'passed' }
+    : shown;
+  const [user, account] = [direct ? KUBECONFIG.user : page.user, page.user || page.copied];
+  const short = shortLanesOf(reading, shown);
+
+  return (sketch) => {
+    const { scale, isNarrow, area } = sketch;
+    const browser = browserBox(sketch, reading, pageBox(page, request, scale, reading));
+    const proxy = proxyBox(reading, part, scale);
+    const [server, lane] = [
+      serverBox(reading, user, checks, scale),
+      row({ grow: 1, width: scale.subject * (isNarrow ? 5 : 5.4) }),
+    ];
+    const results = subjectsBox(reading, scale);
+    const terminal =
+      command &&
+      panel(
+        { id: 'client', target: standsFor(KUBECTL) },
+        scale,
+        titleRow('client', KUBECTL, scale),
+        terminalBox(command, scale, isNarrow ? area.width - 20 : scale.subject * 22),
+      );
+
+    sketch.fill(
+      column(
+        { gap: scale.padding, justify: 'centre' },
+        row(
+          { align: 'stretch', height: Math.min(area.height * 0.62, scale.subject * 15) },
+          browser,
+          lane,
+          proxy,
+          ...(isNarrow ? [] : [lane, server, results && row({ width: scale.padding }), results]),
+        ),
+        isNarrow && server,
+        row(
+          { align: 'centre', height: scale.subject * 7 },
+          terminal ?? requestBox(sketch, reading, request, account),
+        ),
+        isNarrow && !terminal && results,
+      ),
+    );
+    const [first, second, third] = [
+      sketch.rectOf('client:browser'),
+      sketch.rectOf(proxy.id ?? ''),
+      sketch.rectOf('apiserver'),
+    ];
+    drawLanes(sketch, short, first, second, { index: 0, count: isNarrow ? 1 : 2 });
+    drawUnreachable(sketch, part, first, second);
+    if (isNarrow) return;
+    if (!terminal) drawRequest(sketch, reading, request, account, second);
+    drawLanes(sketch, short, second, third, { index: 1, count: 2 });
+    if (direct) drawDirect(sketch, direct.verb, third);
+    else if (shown === request) drawPermissions(sketch, reading, account, third);
+  };
+});

@@ -1,0 +1,275 @@
+/** kube-apiserver's shelf of kinds, which a CRD extends, with the custom resource in etcd and its operator. */
+import type { KubeObject } from '../../../../kube/json/value.ts';
+import type { Definition } from '../../../../kube/schema/custom-resources/definition.ts';
+import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.ts';
+import { elide } from '../../../diagram/measure-text.ts';
+import { requestModelOf } from '../../../trace/api-requests/request-model.ts';
+import { lastSegmentOf } from '../../../trace/hop-search.ts';
+import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
+import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
+import { KUBECTL } from '../../../cluster-model/components/topology.ts';
+import type { Field } from '../../../shapes/poses/pose.ts';
+import {
+  code,
+  GROUND,
+  inkOf,
+  LINE,
+  paragraph,
+  QUIET,
+  type Scale,
+  surface,
+  tint,
+  TONES,
+  word,
+} from '../../../shapes/basics.ts';
+import { sheetSurface } from '../../../shapes/things/record.ts';
+import { statusField, usualFields } from '../../../story/poses/fields.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
+import { REQUEST_COLOUR } from '../../parts/lanes.ts';
+import { fieldRow, HIGHLIGHT, paper } from '../../parts/shapes.ts';
+import type { Sketch } from '../../../shapes/sketch.ts';
+import {
+  ABSENT,
+  chainBox,
+  clientPanel,
+  clientWidthOf,
+  kubectlPanel,
+  noteOf,
+  serverPanel,
+  storePanel,
+} from '../cards.ts';
+import { ARRIVED, drawExchange, drawMessage, drawStorage, exchangeOf, shownWriteOf } from '../exchange.ts';
+import { podsWatching } from '../watching-pods.ts';
+import '../../../cluster-model/texts.ts';
+
+const DEFINITIONS = 'customresourcedefinitions.apiextensions.k8s.io/';
+const BUILT_IN = { Pod: 'pods', Service: 'services', Deployment: 'deployments.apps' } as const;
+const SHEETS_MAX = 3;
+const FIELDS_MAX = 2;
+const COLOUR = REQUEST_COLOUR;
+
+interface CustomKind {
+  readonly resource: string;
+  readonly name: string;
+  readonly definition: Definition | undefined;
+  /** Why validation has rejected the latest request. */
+  readonly message: string;
+}
+
+function drawerRow(
+  { t }: Reading,
+  kind: string,
+  count: number | undefined,
+  colour: string,
+  scale: Scale,
+): Box {
+  const sheet = row({
+    width: scale.label,
+    height: scale.subject,
+    paint: sheetSurface(colour, 0.5),
+    cue: ARRIVED,
+  });
+  return row(
+    { gap: 4 },
+    code(elide(kind, 14), scale.subject, colour === QUIET ? 'var(--t2)' : inkOf(colour)),
+    SPACER,
+    ...Array.from({ length: Math.min(count ?? 0, SHEETS_MAX) }, () => sheet),
+    count !== undefined && word(count === 0 ? t('form.kinds.none') : String(count), scale.label, 'var(--t1)'),
+  );
+}
+
+function schemaRows({ definition, message }: CustomKind, scale: Scale): readonly Child[] {
+  const version = definition?.spec.versions.find(({ storage }) => storage);
+  const fields = Object.entries(version?.schema?.openAPIV3Schema?.properties?.['spec']?.properties ?? {});
+  const [, invalid = '', value] = /(\w+): Invalid value: ([^:]+):/.exec(message) ?? [];
+  return [
+    word(elide(`/apis/${definition?.spec.group}/${version?.name}`, 26), scale.label, 'var(--t2)'),
+    ...fields
+      .slice(0, FIELDS_MAX)
+      .map(([name, { type = '', minimum }]) =>
+        row(
+          { gap: scale.gap, grow: 1, padding: [0, scale.gap], paint: surface(GROUND) },
+          code(elide(name, 10), (scale.subject + scale.label) / 2),
+          SPACER,
+          code(
+            minimum === undefined ? type : `${type} ≥ ${minimum}`,
+            scale.label,
+            name === invalid ? TONES.bad : 'var(--t2)',
+          ),
+        ),
+      ),
+    row({ height: scale.label * 1.5 }, invalid !== '' && noteOf(`${invalid}: ${value}`, 'bad', scale)),
+  ];
+}
+
+function shelfBox(reading: Reading, kind: CustomKind, { scale, isNarrow }: Sketch): Box {
+  const { trace, us, t } = reading;
+  const padding = [scale.gap, scale.padding] as const;
+  const builtIn = Object.entries(BUILT_IN)
+    .slice(0, isNarrow ? 1 : undefined)
+    .map(([name, resource]) => {
+      const count = reading.has(`with:${resource}`)
+        ? trace.objectsAt(us, `${resource}/default/`).length
+        : undefined;
+      const paint = count === undefined ? surface('var(--s2)', { stroke: LINE }) : HIGHLIGHT;
+      return column({ id: `kind:${name}`, padding, paint }, drawerRow(reading, name, count, QUIET, scale));
+    });
+  const own = { id: 'kind:custom', grow: 1, gap: scale.gap / 2, padding, cue: ARRIVED };
+  return column(
+    { grow: 1, gap: scale.gap },
+    word(t('form.kinds.served'), scale.label, 'var(--t2)'),
+    ...builtIn,
+    kind.definition
+      ? column(
+          { ...own, paint: surface(tint(COLOUR), { stroke: COLOUR, strokeWidth: 2.5 }) },
+          drawerRow(reading, kind.name, trace.objectsAt(us, `${kind.resource}/`).length, COLOUR, scale),
+          ...schemaRows(kind, scale),
+        )
+      : column(
+          { ...own, paint: ABSENT },
+          drawerRow(reading, kind.name, undefined, QUIET, scale),
+          noteOf(t('form.kinds.unknown'), 'bad', scale),
+        ),
+  );
+}
+
+function recordsOf(
+  reading: Reading,
+  { resource, name: kind, definition }: CustomKind,
+  scale: Scale,
+): readonly Child[] {
+  const { trace, us, cluster, t } = reading;
+  const key =
+    reading.subjects.find((one) => one.startsWith(`${resource}/`)) ??
+    trace.objectsAt(us, `${resource}/`)[0]?.key ??
+    trace.objectWrites.findLast(
+      (one) =>
+        (!definition || reading.has('with:deleted')) && one.atUs <= us && one.key.startsWith(`${resource}/`),
+    )?.key;
+  const object = cluster.get(key ?? '');
+  const deleted = noteOf(t('form.api.deleted'), 'bad', scale);
+  const fieldsOf = (own: KubeObject): readonly Field[] => [
+    ...usualFields(own, cluster, t).slice(0, FIELDS_MAX),
+    own['status']
+      ? (statusField(own) ?? { name: 'status', value: '…', look: 'text' })
+      : { name: 'status', value: t('form.kinds.empty'), look: 'blank' },
+  ];
+  const missing = reading.setting('with:missing');
+  const wide = { ...scale, subject: Math.min(scale.subject, 20), lettersMax: 28 };
+  return [
+    lastVersionOf(trace, DEFINITIONS + resource, us) &&
+      paper(
+        {
+          key: DEFINITIONS + resource,
+          kind: 'CustomResourceDefinition',
+          name: resource,
+          colour: COLOUR,
+          isAbsent: !definition,
+        },
+        wide,
+        !definition && deleted,
+      ),
+    key !== undefined &&
+      paper(
+        { key, kind, name: lastSegmentOf(key), colour: COLOUR, isAbsent: !object },
+        scale,
+        ...(object
+          ? fieldsOf(object).map((field) =>
+              fieldRow({ ...field, name: elide(field.name, 12) }, COLOUR, { ...scale, lettersMax: 12 }),
+            )
+          : [deleted]),
+      ),
+    missing !== undefined &&
+      paper(
+        { key: 'missing', kind: missing, name: lastSegmentOf(key ?? ''), colour: COLOUR, isAbsent: true },
+        scale,
+        word(t('form.kinds.wouldCreate'), scale.label, 'var(--t2)'),
+      ),
+  ].map((box) => box && { ...box, cue: ARRIVED });
+}
+
+function operatorBox({ t }: Reading, kind: string, pod: string | undefined, sketch: Sketch): Box {
+  const { scale, isNarrow } = sketch;
+  const width = clientWidthOf(sketch) - 2 * scale.padding;
+  return clientPanel(
+    sketch,
+    {
+      id: 'operator',
+      symbol: 'controllers',
+      name: t('clusterScene.operator', { kind }),
+      ...(!pod && { paint: ABSENT }),
+    },
+    noteOf(pod ? elide(lastSegmentOf(pod), 18) : t('form.api.notRunning'), pod ? 'good' : 'bad', scale, 0.3),
+    !isNarrow && paragraph(t('form.kinds.reconciles'), scale.label, width, 'var(--t2)'),
+  );
+}
+
+/** What an operator does. The arrows are dashed if none is running. */
+function drawLoop(sketch: Sketch, { t }: Reading, isRunning: boolean): void {
+  const [operator, server] = [sketch.rectOf('operator'), sketch.rectOf('apiserver')];
+  const look = {
+    count: 2,
+    colour: isRunning ? COLOUR : 'var(--t2)',
+    isDashed: !isRunning,
+    isNumbered: isRunning,
+  };
+  drawMessage(sketch, 'loop:watch', server, operator, {
+    ...look,
+    index: 0,
+    side: -1,
+    verb: t(isRunning ? 'form.kinds.watch' : 'form.kinds.wouldWatch'),
+  });
+  drawMessage(sketch, 'loop:write', operator, server, {
+    ...look,
+    index: 1,
+    side: 1,
+    verb: t(isRunning ? 'form.kinds.write' : 'form.kinds.wouldWrite'),
+  });
+}
+
+export const kindsForm = defineForm(declaration, (reading) => {
+  const { trace, us, key, subjects, cluster } = reading;
+  const named = key || (subjects.find((one) => cluster.get(one)) ?? '');
+  const resource = named.replace(DEFINITIONS, '').split('/')[0] ?? '';
+  const command = latestCommandContaining(trace, us, '');
+  const name =
+    (lastVersionOf(trace, DEFINITIONS + resource, us) as Definition | undefined)?.spec.names.kind ??
+    /no matches for kind "(\w+)"/.exec(command?.output.at(-1)?.text ?? '')?.[1];
+  if (name === undefined) return undefined;
+  const pod = podsWatching(trace, us, `${resource}/`)[0];
+  const hasOperator = pod !== undefined || reading.has('with:operator');
+  const request = shownWriteOf(
+    reading,
+    ({ from, subject, atUs }) =>
+      from === KUBECTL && subject.includes(resource) && atUs >= (command?.prompt.atUs ?? 0),
+  );
+  const exchange = request && !hasOperator ? exchangeOf(reading, request) : undefined;
+  const definition = cluster.index.get<Definition>(DEFINITIONS + resource);
+  const kind = {
+    resource,
+    name,
+    definition,
+    message: request ? requestModelOf(trace, request, us).message : '',
+  };
+
+  return (sketch) => {
+    const { scale } = sketch;
+    const records = recordsOf(reading, kind, scale);
+    sketch.fill(
+      chainBox(
+        sketch,
+        [kubectlPanel(reading, sketch), hasOperator && operatorBox(reading, name, pod, sketch)],
+        serverPanel(scale, { grow: 1, width: scale.subject * 13 }, shelfBox(reading, kind, sketch)),
+        storePanel(
+          scale,
+          { width: scale.subject * 12, height: scale.subject * 12, gap: scale.gap * 1.5 },
+          ...records,
+        ),
+      ),
+    );
+    drawStorage(sketch, exchange?.isOk ? exchange.id : undefined);
+    if (exchange) drawExchange(sketch, sketch.rectOf('client'), sketch.rectOf('apiserver'), exchange);
+    if (hasOperator) drawLoop(sketch, reading, pod !== undefined);
+  };
+});

@@ -1,0 +1,103 @@
+/** Who watches an object's resource, what each has received about it, and what the watch cache still has. */
+import { groupBy } from '../../../../base/collections/group-by.ts';
+import type { KubeObject } from '../../../../kube/json/value.ts';
+import type { HopEvent, ObjectEvent } from '../../../../protocol/trace.ts';
+import { isWatch, requestList } from '../../../trace/api-requests/requests.ts';
+import { resourceOf } from '../../../trace/request-resource.ts';
+import { CONTROLLERS, SCHEDULER } from '../../../cluster-model/components/topology.ts';
+import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
+import type { Reading } from './declaration.ts';
+import { versionOf } from '../editors.ts';
+
+const WATCHERS_MAX = 5;
+const CHANGES_MAX = 5;
+
+export interface Watcher {
+  readonly request: HopEvent;
+  /** `expired`: the server answered 410 Gone. */
+  readonly state: 'open' | 'expired' | 'closed';
+  readonly hasRelisted: boolean;
+  /** The version that it asked to resume from. */
+  readonly since: string;
+  /** The node whose Pods it is limited to, or empty. */
+  readonly node: string;
+  /** About the object, on the current watch and after its initial list. */
+  readonly events: readonly HopEvent[];
+  /** The version in its informer cache, or empty. */
+  readonly cached: string;
+}
+
+const watchRequests = requestList(isWatch);
+
+const rankOf = ({ request: { from } }: Watcher): number =>
+  [SCHEDULER, CONTROLLERS, 'kubelet', ''].findIndex((kind) => from.startsWith(kind));
+
+/** `history` has one client's watch requests, oldest first. */
+function watcherOf({ trace, us, key }: Reading, history: readonly HopEvent[]): Watcher {
+  const request = history.at(-1) as HopEvent;
+  const hopsOf = ({ id }: HopEvent) => trace.byExchange(id).filter(({ atUs }) => atUs <= us);
+  const hasExpired = (one: HopEvent | undefined) =>
+    one !== undefined && hopsOf(one).some(({ verb }) => verb === 'ERROR' || verb === '410');
+  const isEvent = ({ role, subject }: HopEvent) => role === 'event' && subject === key;
+  const isOpen = viewStateDetailOf(trace.viewStateAt(request.to, us), 'kube-apiserver')?.watches.some(
+    ({ client, uri }) => client === request.from && uri === request.label,
+  );
+  const query = new URLSearchParams(request.label.split('?')[1]);
+  const [own, last] = [hopsOf(request), history.flatMap(hopsOf).findLast(isEvent)];
+  // A bookmark ends the initial list.
+  const listed = query.has('sendInitialEvents') ? own.findIndex(({ verb }) => verb === 'BOOKMARK') : 0;
+  const copy = last?.verb === 'DELETED' ? undefined : last && trace.objectAt(key, last.atUs);
+  return {
+    request,
+    state: hasExpired(request) ? 'expired' : isOpen ? 'open' : 'closed',
+    hasRelisted: hasExpired(history.at(-2)),
+    since: query.get('resourceVersion') ?? '',
+    node: /spec\.nodeName=([^,]+)/.exec(query.get('fieldSelector') ?? '')?.[1] ?? '',
+    events: listed < 0 ? [] : own.slice(listed).filter(isEvent),
+    cached: versionOf(copy?.object as KubeObject | undefined),
+  };
+}
+
+const pluralOf = (key: string): string => key.split(/[./]/, 1)[0] ?? '';
+
+/** Replicas of a component count once. kubectl and Pods are left out once their watch has ended. */
+export function watchersOf(reading: Reading): readonly Watcher[] {
+  const requests = watchRequests(reading.trace, reading.us).filter(
+    ({ label }) => resourceOf(label) === pluralOf(reading.key),
+  );
+  const all = [...groupBy(requests, ({ from }) => from).values()]
+    .map((history) => watcherOf(reading, history))
+    .filter(({ state, request }) => state === 'open' || /^kube(?:-|let)/.test(request.from))
+    .toSorted((a, b) => rankOf(a) - rankOf(b) || a.request.from.localeCompare(b.request.from));
+  const distinct = [
+    ...groupBy(all, (one) => (rankOf(one) > 1 ? one.request.from : rankOf(one))).values(),
+  ].map(([first]) => first as Watcher);
+  // In a large cluster, the kubelets that have no copy give way.
+  const isIdle = ({ node, cached }: Watcher) => Number(node !== '' && cached === '');
+  const kept = distinct.toSorted((a, b) => isIdle(a) - isIdle(b)).slice(0, WATCHERS_MAX);
+  return distinct.filter((one) => kept.includes(one));
+}
+
+export interface WatchCache {
+  readonly changes: readonly Pick<ObjectEvent, 'verb' | 'resourceVersion'>[];
+  /** The version at which it was filled from etcd, if the object is older than that. */
+  readonly start: string;
+}
+
+export function watchCacheOf({ trace, us, key }: Reading, server: string): WatchCache {
+  const filledAtUs =
+    trace.hops.findLast(
+      ({ from, verb, label, atUs }) =>
+        atUs <= us && from === server && verb === 'Watch' && label.endsWith(`/${pluralOf(key)}/`),
+    )?.atUs ?? 0;
+  const history = trace.objectHistory(key).filter(({ atUs }) => atUs <= us);
+  const newest = trace.objectWrites.findLast(({ atUs, object }) => atUs <= filledAtUs && object);
+  return {
+    start: history.some(({ atUs }) => atUs < filledAtUs) ? versionOf(newest?.object as KubeObject) : '',
+    changes: history
+      .filter(({ atUs }) => atUs >= filledAtUs)
+      .slice(-CHANGES_MAX)
+      .flatMap(({ atUs }) => trace.eventsBetween(atUs - 1, atUs))
+      .flatMap((event) => (event.kind === 'object' && event.key === key ? event : [])),
+  };
+}

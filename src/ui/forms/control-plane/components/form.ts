@@ -1,0 +1,459 @@
+/** Every component around kube-apiserver, running or stopped, with a step's objects and the clients of its Pods. */
+import type { Pod } from '../../../../kube/types/pod.ts';
+import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.ts';
+import type { Target } from '../../../diagram/frame.ts';
+import { bottomOf, centreOf, type Point, point, rect, rightOf } from '../../../diagram/geometry.ts';
+import { CLIENTS } from '../../../trace/traffic/traffic-log.ts';
+import { APISERVER, KUBECTL } from '../../../cluster-model/components/topology.ts';
+import { spanOf } from '../../../shapes/timing.ts';
+import {
+  bold,
+  centred,
+  code,
+  faultBox,
+  icon,
+  INK,
+  LINE,
+  QUIET,
+  type Scale,
+  TONES,
+  word,
+} from '../../../shapes/basics.ts';
+import { trailLabel } from '../../../shapes/trail-label.ts';
+import { nodeId, nodeShape, nodeTitle } from '../../../shapes/things/node.ts';
+import { podId } from '../../../shapes/things/pod.ts';
+import { recordPaint } from '../../../shapes/things/record.ts';
+import { usualFields } from '../../../story/poses/fields.ts';
+import { nameOf } from '../../../story/poses/names.ts';
+import { shortResultOf } from '../../api/cards.ts';
+import { exchangeOf, terminalBox, typedBox } from '../../api/connection/form.ts';
+import { defineForm } from '../../declare.ts';
+import type { FormReading } from '../../form.ts';
+import { declaration, type Reading } from './declaration.ts';
+import { drawLanes, REQUEST_COLOUR } from '../../parts/lanes.ts';
+import {
+  envelope,
+  fieldRow,
+  FLOOR,
+  formPodOf,
+  HIGHLIGHT,
+  outcomeMark,
+  panel,
+  paper,
+  podBlock,
+  podKeyOf,
+  SECOND_IN_US,
+  standsFor,
+  titleRow,
+} from '../../parts/shapes.ts';
+import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
+import { type Component, type Plane, type PlaneNode, planeOf, TRAFFIC_SPAN_IN_SECONDS } from './plane.ts';
+
+interface Picture extends Plane {
+  readonly sketch: Sketch;
+  readonly reading: Reading;
+}
+
+type Role = 'etcd' | 'apiserver' | 'controllers' | 'scheduler' | 'kubelet';
+
+/** Its fault, or else its job. */
+const noteOf = ({ reading, reading: { t }, sketch }: Picture, { fault }: Component, role: Role): Child =>
+  fault
+    ? faultBox(t(`canvas.fault.${fault}`), sketch.scale.label)
+    : !sketch.isNarrow &&
+      !reading.has('hide:roles') &&
+      word(t(`form.components.role.${role}`), sketch.scale.label, 'var(--t2)');
+
+const targetOf = ({ id, parts }: Component, card = id): Target => ({
+  kind: 'part',
+  id: parts[0] ?? id,
+  label: id,
+  card,
+  keys: [card, ...parts],
+});
+
+/** The Nodes are still stored while a step's objects take their place. */
+const foldedNodesBox = ({ reading: { cluster, subjects, t }, nodes, traffic }: Picture): Child =>
+  !traffic &&
+  subjects.some((key) => !key.startsWith('nodes/') && cluster.get(key) !== undefined) &&
+  row(
+    { padding: [2, 16], paint: recordPaint({ colour: QUIET }) },
+    word(t('form.components.nodeObjects', { nodes: nodes.length }), 14, 'var(--t2)'),
+  );
+
+function componentBox(
+  picture: Picture,
+  id: Exclude<Role, 'kubelet'>,
+  name: string,
+  ...content: readonly Child[]
+): Box {
+  const [component, { scale, isNarrow }] = [picture[id], picture.sketch];
+  const isWide = id === 'etcd' && !isNarrow;
+  return panel(
+    {
+      id,
+      grow: id === 'apiserver' ? 2.4 : 1,
+      gap: 4,
+      padding: scale.gap,
+      justify: 'centre',
+      align: isWide ? 'stretch' : 'centre',
+      isBroken: component.fault !== null,
+      target: targetOf(component),
+    },
+    scale,
+    isNarrow
+      ? bold(name, scale.subject)
+      : titleRow(
+          id,
+          name,
+          scale,
+          isWide && foldedNodesBox(picture),
+          isWide && SPACER,
+          isWide && noteOf(picture, component, id),
+        ),
+    !isWide && row({ height: scale.label * 1.3 + 5 }, noteOf(picture, component, id)),
+    ...content,
+  );
+}
+
+/** What a kube-apiserver that has just started holds in its cache. */
+const loadedBox = ({ etcd, nodes, pods, sketch: { scale, isNarrow } }: Picture): Child =>
+  etcd.verb === 'load' &&
+  pods.length === 0 &&
+  !isNarrow &&
+  row(
+    { gap: scale.gap, cue: 0.8 },
+    ...nodes.map(({ id }) =>
+      row(
+        { padding: [2, 12], paint: recordPaint({ colour: REQUEST_COLOUR, isCopy: true }) },
+        code(id, scale.label),
+      ),
+    ),
+  );
+
+function recordsBox({ reading, sketch: { scale, isNarrow }, pods, nodes, traffic }: Picture): Box {
+  const { cluster, subjects, t } = reading;
+  const small: Scale = {
+    ...scale,
+    subject: Math.min(scale.subject, 20),
+    label: Math.min(scale.label, 14),
+    padding: 8,
+    gap: 2,
+  };
+  const owners = subjects.flatMap((key) => {
+    const object = /^(?:pods|nodes)\//.test(key) ? undefined : cluster.get(key);
+    if (object === undefined) return [];
+    const colour = cluster.colourOf(object);
+    const fields = usualFields(object, cluster, t)
+      .slice(0, 1)
+      .map((field) => fieldRow(field, colour, small));
+    return paper({ key, kind: object.kind, name: object.metadata.name ?? '', colour }, small, ...fields);
+  });
+  const podRecord = (pod: Pod) =>
+    paper(
+      {
+        key: podKeyOf(pod),
+        kind: `Pod · ${pod.status?.phase ?? ''}`,
+        name: nameOf(pod),
+        colour: cluster.colourOf(pod),
+      },
+      small,
+      pod.spec.nodeName
+        ? code(pod.spec.nodeName, small.label + 2)
+        : bold(t('form.components.noNode'), small.label + 2, TONES.warning),
+    );
+  const supposed =
+    reading.has('with:pending') &&
+    centred(
+      {
+        id: 'supposed',
+        padding: [2, 10],
+        paint: { ...HIGHLIGHT, stroke: TONES.warning, strokeWidth: 2, isDashed: true },
+      },
+      word(t('form.components.supposed'), scale.label, INK),
+      code('Pending', scale.subject),
+      bold(t('form.components.noNode'), scale.label),
+    );
+  const records = [
+    ...(supposed ? [supposed] : owners.slice(0, 1)),
+    ...(traffic ? [] : pods.slice(0, 2).map(podRecord)),
+  ].map((box) => ({
+    ...box,
+    cue: 0.8,
+  }));
+  const others = isNarrow
+    ? [word(t('form.components.empty'), scale.label)]
+    : nodes.map(({ id }) => paper({ key: `nodes/${id}`, kind: 'Node', name: id, colour: QUIET }, small));
+  return (isNarrow ? column : row)(
+    {
+      gap: scale.gap,
+      justify: 'centre',
+      align: records.length > 0 ? 'stretch' : 'centre',
+      height: small.subject * 4.4,
+    },
+    ...(records.length > 0 ? records : others),
+  );
+}
+
+function nodeBox(picture: Picture, node: PlaneNode): Box {
+  const {
+    reading,
+    sketch: { scale, isNarrow },
+  } = picture;
+  // A stopped kubelet has not heard of a new Pod.
+  const known = node.pods.filter(({ status }) => !node.fault || status?.phase !== 'Pending');
+  const blocks = known.slice(0, 1).map((pod) => {
+    const own = formPodOf(pod, reading);
+    const note = node.isOff ? reading.t('canvas.fault.power-off') : (pod.status?.phase ?? '');
+    return podBlock(
+      {
+        ...own,
+        name: picture.traffic ? own.app || own.name : own.name,
+        isSubject: false,
+        ...(node.isOff && { state: 'failing' }),
+      },
+      scale,
+      note,
+      { grow: 1, padding: 2, cue: 0.8 },
+    );
+  });
+  const target = { ...targetOf(node, `machine/${node.id}`), keys: [`nodes/${node.id}`, ...node.parts] };
+  return panel(
+    {
+      ...nodeShape(node.id, { isBroken: node.isOff }),
+      grow: 1,
+      gap: 4,
+      padding: scale.gap,
+      height: scale.subject * 5.6,
+      width: isNarrow ? 0 : scale.subject * (picture.traffic ? 6.6 : 9.6),
+      target,
+    },
+    scale,
+    nodeTitle(node.id, scale.subject, { hasIcon: !isNarrow }),
+    (isNarrow ? column : row)(
+      { gap: 4, height: scale.label * 1.3 + 5 },
+      (!node.isOff || isNarrow) &&
+        row(
+          { gap: 4 },
+          icon('kubelet', scale.label, node.fault ? TONES.bad : INK),
+          bold('kubelet', scale.label),
+        ),
+      node.isOff &&
+        !isNarrow &&
+        bold(reading.t('form.components.offFor', { seconds: node.offInSeconds }), scale.label, TONES.bad),
+      !node.isOff && !picture.traffic && noteOf(picture, node, 'kubelet'),
+    ),
+    ...blocks,
+  );
+}
+
+function planeBox(picture: Picture): Box {
+  const {
+    sketch: { scale, isNarrow },
+    reading: { t },
+    traffic,
+  } = picture;
+  const gap = row({ height: scale.subject * 1.5, grow: isNarrow ? 0.3 : 1 });
+  return column(
+    {
+      id: 'plane',
+      grow: isNarrow ? 1 : 0,
+      width: isNarrow ? 0 : scale.subject * (traffic ? 15.5 : 20.5),
+      padding: [4, scale.gap],
+      gap: 2,
+      paint: FLOOR,
+      target: standsFor('control-plane'),
+    },
+    bold(t('form.components.plane'), Math.min(scale.subject, 20), 'var(--t2)'),
+    { ...componentBox(picture, 'etcd', 'etcd', recordsBox(picture)), grow: 0 },
+    gap,
+    componentBox(picture, 'apiserver', APISERVER, loadedBox(picture)),
+    gap,
+    row(
+      { gap: scale.gap, align: 'stretch', padding: [2, 0], grow: 0.5 },
+      componentBox(picture, 'controllers', t('form.controllers')),
+      componentBox(picture, 'scheduler', 'scheduler'),
+    ),
+  );
+}
+
+/** A link needs both ends. The step's requests are numbered in the order in which a Pod passes them. */
+function drawLinks(picture: Picture): void {
+  const { sketch, reading, apiserver, etcd, controllers, scheduler, nodes } = picture;
+  const [server, { label, subject }] = [sketch.rectOf('apiserver'), sketch.scale];
+  const acting = [controllers, scheduler, nodes.find(({ verb }) => verb), etcd].filter((one) => one?.verb);
+  const link = (
+    component: Component,
+    points: readonly Point[],
+    mark: Point,
+    anchor = ANCHORS.left as readonly [number, number],
+  ) => {
+    const id = `link:${component.id}:`;
+    if (component.fault) return sketch.wire(`${id}off`, points, { colour: LINE, isDotted: true });
+    if (apiserver.fault) {
+      sketch.wire(`${id}cut`, points, { colour: TONES.bad, width: 3, isDotted: true });
+      return sketch.label(id, outcomeMark(false, label * 1.2), mark);
+    }
+    if (!component.verb)
+      return sketch.wire(`${id}idle`, points, { colour: QUIET, width: 2.5, hasArrow: true });
+    const index = acting.findIndex((one) => one?.verb === component.verb);
+    const span = spanOf(index, acting.length);
+    sketch.wire(`${id}${component.verb}`, component.verb === 'load' ? points.toReversed() : points, {
+      colour: REQUEST_COLOUR,
+      width: 4,
+      hasArrow: true,
+      span,
+    });
+    const verb = trailLabel(index, reading.t(`form.components.${component.verb}`), REQUEST_COLOUR, {
+      ...sketch.scale,
+      subject: label,
+    });
+    // Alone, the write to etcd is part of kubectl's request, whose lanes have the numbers.
+    const isNumbered = acting.length > 1 || component.verb !== 'store';
+    if (acting[index] === component && isNumbered && !sketch.isNarrow)
+      sketch.label(id, { ...verb, cue: span[0] }, point(mark.x + (anchor[0] === 0 ? 10 : 0), mark.y), anchor);
+  };
+  const vertical = (component: Component, x: number, from: number, to: number) =>
+    link(component, [point(x, from), point(x, to)], point(x, (from + to) / 2));
+  vertical(etcd, centreOf(server).x, server.y, bottomOf(sketch.rectOf('etcd')));
+  for (const [component, card] of [
+    [controllers, sketch.rectOf('controllers')],
+    [scheduler, sketch.rectOf('scheduler')],
+  ] as const)
+    vertical(component, card.x + subject * 1.6, card.y, bottomOf(server));
+  for (const [i, node] of nodes.entries()) {
+    const card = sketch.rectOf(nodeId(node.id));
+    const end = point(rightOf(server), server.y + (server.height * (i + 1)) / (nodes.length + 1));
+    const [x, y] = [end.x + subject * (i === 1 ? 1.3 : 0.9), i === 1 ? end.y : centreOf(card).y];
+    const points = i === 1 ? [point(card.x, y), end] : [point(card.x, y), point(x, y), point(x, end.y), end];
+    link(
+      node,
+      points,
+      point((x + card.x) / 2 + 4, y - (node.verb && !apiserver.fault ? 4 : 0)),
+      ANCHORS.bottom,
+    );
+  }
+}
+
+function clientsBox({ reading: { t }, sketch: { scale, isNarrow }, traffic }: Picture): Child {
+  const count = (isOk: boolean, text: string) =>
+    row(
+      { gap: 4, cue: 0.85 },
+      outcomeMark(isOk, scale.label),
+      bold(text, scale.label, TONES[isOk ? 'good' : 'bad']),
+    );
+  return (
+    traffic &&
+    panel(
+      {
+        id: 'users',
+        align: 'centre',
+        padding: scale.gap,
+        width: isNarrow ? 0 : scale.subject * 7,
+        target: standsFor(CLIENTS),
+      },
+      scale,
+      !isNarrow && icon('users', scale.subject * 2, INK),
+      bold(t('form.clients'), scale.subject),
+      word(t('form.components.span', { seconds: TRAFFIC_SPAN_IN_SECONDS }), scale.label, 'var(--t2)'),
+      count(true, `${traffic.ok} × 200 OK`),
+      traffic.failed > 0 && count(false, t('form.components.failed', { count: traffic.failed })),
+    )
+  );
+}
+
+/** The requests go straight to the Pods. */
+function drawTraffic({ sketch, nodes, reading, traffic }: Picture): void {
+  const [users, { subject, label }] = [sketch.rectOf('users'), sketch.scale];
+  for (const {
+    id,
+    pods: [pod],
+    served,
+    isOff,
+  } of nodes) {
+    const isFailing = isOff && (traffic?.failed ?? 0) > 0;
+    if (pod === undefined || (served === 0 && !isFailing)) continue;
+    const { y } = centreOf(sketch.rectOf(podId(podKeyOf(pod))));
+    const [x, end] = [
+      users.x - subject,
+      point(rightOf(sketch.rectOf(nodeId(id))) + (isFailing ? subject : 0), y),
+    ];
+    const points = [point(users.x, centreOf(users).y), point(x, centreOf(users).y), point(x, y), end];
+    const colour = isFailing ? TONES.bad : reading.cluster.colourOf(pod);
+    sketch.wire(`stream:${id}:${isFailing}`, points, { colour, width: 5, hasArrow: !isFailing });
+    for (const start of [0.1, 0.3, 0.5])
+      sketch.send(envelope(`request:${id}:${start}`, colour, label), points, [start, start + 0.35]);
+    if (isFailing) sketch.label(`lost:${id}`, outcomeMark(false, subject * 1.3), end);
+  }
+}
+
+export const componentsForm = defineForm(declaration, (reading) => {
+  const [plane, { command, lanes }] = [planeOf(reading), exchangeOf(reading as FormReading)];
+  const isAsked =
+    (command?.prompt.atUs ?? 0) >= reading.sinceUs - 1 ||
+    (lanes.isRefused && reading.us - reading.sinceUs < SECOND_IN_US);
+  const next = reading.setting('with:command');
+  const short = command && {
+    ...command,
+    prompt: { ...command.prompt, text: command.prompt.text.replace(/ --image=\S+/, '') },
+    output: command.output.map((line) =>
+      line.stream === 'stderr' ? line : { ...line, text: shortResultOf(line.text) },
+    ),
+  };
+  return (sketch) => {
+    const { scale, isNarrow, area } = sketch;
+    const picture: Picture = { ...plane, sketch, reading };
+    const width = isNarrow ? area.width * (plane.traffic ? 0.6 : 1) : scale.subject * 9.6;
+    const client = panel(
+      {
+        id: 'client',
+        width,
+        height: scale.subject * (isNarrow ? 0 : 4),
+        padding: scale.gap,
+        justify: 'centre',
+        target: standsFor(KUBECTL),
+      },
+      scale,
+      titleRow('client', KUBECTL, scale),
+      next !== undefined && typedBox(next, scale, width - 2 * scale.gap),
+      isAsked && short && terminalBox(short, { ...scale, label: scale.label + 2 }, width - 2 * scale.gap),
+    );
+    const [nodes, clients] = [
+      column({ gap: scale.gap }, ...plane.nodes.map((node) => nodeBox(picture, node))),
+      clientsBox(picture),
+    ];
+    const gap = (units: number, grow = 0) => row({ width: scale.subject * units, grow });
+    if (isNarrow) {
+      sketch.fill(
+        column(
+          { gap: scale.gap },
+          row({ gap: scale.gap, align: 'stretch' }, client, clients),
+          row({ grow: 1, align: 'stretch' }, planeBox(picture), gap(2.6), nodes),
+        ),
+      );
+      return drawLinks(picture);
+    }
+    sketch.fill(
+      row(
+        { align: 'stretch' },
+        row({ width }),
+        gap(5.6, 1),
+        planeBox(picture),
+        gap(clients ? 2.4 : 4.8, 0.3),
+        nodes,
+        ...(clients ? [gap(2.8), centred({}, clients)] : []),
+      ),
+    );
+    const server = sketch.rectOf('apiserver');
+    const at = sketch.fill(client, rect(area.x, centreOf(server).y - client.height / 2, width, 0));
+    if (isAsked) drawLanes(sketch, lanes, at, server);
+    else
+      sketch.wire(
+        'client',
+        [point(rightOf(at), centreOf(at).y), point(server.x, centreOf(at).y)],
+        plane.apiserver.fault ? { isDotted: true } : { colour: QUIET, width: 2.5, hasArrow: true },
+      );
+    drawLinks(picture);
+    drawTraffic(picture);
+  };
+});

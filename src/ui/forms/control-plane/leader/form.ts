@@ -1,0 +1,330 @@
+/** The replicas of a component around the Lease that decides which of them works. */
+import type { Pod } from '../../../../kube/types/pod.ts';
+import { type Box, column, row, SPACER, text } from '../../../diagram/box.ts';
+import { bottomOf, centreOf, clamp, point } from '../../../diagram/geometry.ts';
+import { partFaultOn } from '../../../cluster-model/components/part-fault.ts';
+import { SCHEDULER } from '../../../cluster-model/components/topology.ts';
+import {
+  bold,
+  centred,
+  code,
+  GROUND,
+  icon,
+  inkOf,
+  QUIET,
+  type Scale,
+  surface,
+  tint,
+  TONES,
+  word,
+} from '../../../shapes/basics.ts';
+import { partId } from '../../../shapes/card.ts';
+import { etcdShape, etcdTitle } from '../../../shapes/things/etcd.ts';
+import { recordId, recordShape } from '../../../shapes/things/record.ts';
+import { plain } from '../../../story/poses/fields.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
+import { fieldRow, outcomeMark, panel, paper, podKeyOf, SECOND_IN_US, titleRow } from '../../parts/shapes.ts';
+import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
+
+const REPLICAS_MAX = 3;
+const PODS_MAX = 2;
+
+interface LeaseState {
+  /** The machine of the replica that holds it. */
+  readonly holder: string;
+  readonly durationInSeconds: number;
+  readonly leftInSeconds: number;
+}
+
+function leaseAt({ trace }: Reading, key: string, us: number): LeaseState | undefined {
+  const stored = trace.objectAt(key, us);
+  if (stored === undefined) return undefined;
+  const { holderIdentity = '', leaseDurationSeconds = 15 } = (
+    stored.object as { spec: { holderIdentity?: string; leaseDurationSeconds?: number } }
+  ).spec;
+  return {
+    holder: holderIdentity.split('_')[0] ?? '',
+    durationInSeconds: leaseDurationSeconds,
+    leftInSeconds: Math.max(0, leaseDurationSeconds - (us - stored.atUs) / SECOND_IN_US),
+  };
+}
+
+interface Replica {
+  readonly part: string;
+  readonly machine: string;
+  readonly fault: string | undefined;
+  readonly isHolder: boolean;
+}
+
+function leaseBox(
+  reading: Reading,
+  key: string,
+  now: LeaseState,
+  before: LeaseState,
+  isAbandoned: boolean,
+  scale: Scale,
+): Box {
+  const { t } = reading;
+  const size = scale.subject * 5;
+  const shareOf = ({ leftInSeconds, durationInSeconds }: LeaseState) =>
+    clamp(leftInSeconds / durationInSeconds);
+  const hasChanged = before.holder !== now.holder;
+  const isBare = reading.has('hide:time');
+  return row(
+    {
+      ...recordShape(key, { colour: 'var(--t2)', role: 'source' }),
+      gap: scale.padding * 1.5,
+      padding: [scale.gap, scale.padding * 1.5],
+      target: { kind: 'record', id: key, label: 'Lease' },
+    },
+    centred(
+      {
+        id: 'ring',
+        width: size,
+        height: size,
+        paint: {
+          kind: 'ring',
+          start: hasChanged ? 0 : shareOf(before),
+          share: shareOf(now),
+          colour: TONES[isAbandoned ? 'warning' : 'good'],
+        },
+      },
+      bold(
+        isBare ? '?' : t('stage.seconds', { seconds: Math.round(now.leftInSeconds) }),
+        scale.subject * 1.15,
+      ),
+      word(t('form.leader.left'), scale.label, 'var(--t2)'),
+    ),
+    column(
+      { gap: scale.gap / 2 },
+      bold('Lease', scale.subject),
+      word(t('form.leader.heldBy'), scale.label, 'var(--t2)'),
+      row(
+        { gap: scale.gap },
+        hasChanged &&
+          text(before.holder, { size: scale.subject, colour: QUIET, isMono: true, isStruck: true }),
+        hasChanged && bold(t('form.leader.expired'), scale.label, TONES.bad),
+        row(
+          {
+            padding: [2, scale.gap],
+            paint: surface(isAbandoned ? TONES.bad : TONES.good),
+            ...(hasChanged && { cue: 0.7 }),
+          },
+          code(now.holder, scale.subject, GROUND),
+        ),
+      ),
+      hasChanged &&
+        bold(t('form.leader.waited', { seconds: before.durationInSeconds }), scale.label, TONES.warning),
+    ),
+  );
+}
+
+function replicaBox(
+  reading: Reading,
+  { part, machine, fault, isHolder }: Replica,
+  scale: Scale,
+  isNarrow: boolean,
+): Box {
+  const { t, key } = reading;
+  const [symbol, name, fill, ink] = fault
+    ? (['fault', fault, tint(TONES.bad, 0.14), inkOf(TONES.bad)] as const)
+    : reading.has('hide:lease')
+      ? (['check', t('form.leader.running'), 'var(--s3)', 'var(--t1)'] as const)
+      : isHolder
+        ? (['leader', t('form.leader.leader'), TONES.good, GROUND] as const)
+        : (['standby', t('form.leader.standby'), 'var(--s3)', 'var(--t2)'] as const);
+  return panel(
+    {
+      id: partId(part),
+      grow: 1,
+      isBroken: fault !== undefined,
+      target: { kind: 'part', id: part, label: `${part}, ${name}` },
+    },
+    scale,
+    row(
+      { gap: scale.gap },
+      !isNarrow && titleRow(key === SCHEDULER ? 'scheduler' : 'controllers', key.replace('kube-', ''), scale),
+      SPACER,
+      code(machine, scale.subject, 'var(--t2)'),
+    ),
+    row(
+      { gap: scale.gap, justify: 'centre', height: scale.subject * 2, paint: surface(fill) },
+      !isNarrow && icon(symbol, scale.subject, ink),
+      bold(name, isNarrow ? 14 : scale.subject, ink),
+    ),
+  );
+}
+
+function drawTraffic(
+  sketch: Sketch,
+  { t }: Reading,
+  { part, fault, isHolder }: Replica,
+  lease: string,
+  isNew: boolean,
+): void {
+  const { scale } = sketch;
+  const [card, server, record] = [
+    sketch.rectOf(partId(part)),
+    sketch.rectOf('apiserver'),
+    sketch.rectOf(recordId(lease)),
+  ];
+  const x = card.x + card.width * 0.3;
+  const [low, high, middle] = [
+    point(x, card.y),
+    point(x, bottomOf(server)),
+    point(x, (card.y + bottomOf(server)) / 2),
+  ];
+  const say = (content: string, colour: string) =>
+    sketch.label(
+      `says:${part}`,
+      bold(content, scale.label, colour),
+      { ...middle, x: x + scale.subject * 0.8 },
+      ANCHORS.left,
+    );
+  if (fault) {
+    sketch.wire(`link:${part}`, [low, high], { colour: TONES.bad, width: 3, isDotted: true });
+    sketch.label(`lost:${part}`, outcomeMark(false, scale.subject), middle);
+    if (isHolder) say(t('form.leader.silent'), TONES.bad);
+  } else if (isHolder) {
+    const [y, endX] = [bottomOf(server) - scale.gap * 3, centreOf(record).x];
+    sketch.wire(`renews:${part}`, [low, point(x, y), point(endX, y), point(endX, bottomOf(record))], {
+      colour: TONES.good,
+      width: 4,
+      hasArrow: true,
+      span: [0.35, 0.7],
+    });
+    say(t(isNew ? 'form.leader.takesOver' : 'form.leader.renews'), TONES.good);
+  } else {
+    sketch.wire(`reads:${part}`, [high, low], { colour: QUIET, width: 2.5, hasArrow: true });
+    say(t('form.leader.reads'), 'var(--t2)');
+  }
+}
+
+/** Without the Lease, any replica might bind the Pod. */
+function drawClaim(sketch: Sketch, { t }: Reading, { part }: Replica): void {
+  const card = sketch.rectOf(partId(part));
+  const [{ x }, y, id] = [centreOf(card), bottomOf(sketch.rectOf('apiserver')), `claims:${part}`];
+  sketch.wire(id, [point(x, card.y), point(x, y)], {
+    colour: QUIET,
+    width: 3,
+    hasArrow: true,
+    isDashed: true,
+  });
+  sketch.label(
+    id,
+    bold(t('form.leader.mayBind'), sketch.scale.label),
+    point(x + 8, (card.y + y) / 2),
+    ANCHORS.left,
+  );
+}
+
+function drawBinding(sketch: Sketch, { cluster, t }: Reading, { part }: Replica, pod: Pod): void {
+  const [card, server, record] = [
+    sketch.rectOf(partId(part)),
+    sketch.rectOf('apiserver'),
+    sketch.rectOf(recordId(podKeyOf(pod))),
+  ];
+  const [x, y, colour] = [
+    card.x + card.width * 0.78,
+    bottomOf(server) - sketch.scale.gap,
+    cluster.colourOf(pod),
+  ];
+  const end = point(centreOf(record).x, bottomOf(record));
+  sketch.wire(`binds:${part}`, [point(x, card.y), point(x, y), point(end.x, y), end], {
+    colour,
+    width: 4,
+    hasArrow: true,
+    span: [0.6, 0.8],
+  });
+  sketch.label(
+    `binds:${part}`,
+    { ...bold(t('form.leader.binds'), sketch.scale.label, inkOf(colour)), cue: 0.6 },
+    point(x + 10, (card.y + bottomOf(server)) / 2),
+    ANCHORS.left,
+  );
+}
+
+export const leaderForm = defineForm(declaration, (reading) => {
+  const { key, trace, us, sinceUs, t, topology, cluster, subjects } = reading;
+  const leaseKey = `leases.coordination.k8s.io/kube-system/${key}`;
+  const now = leaseAt(reading, leaseKey, us);
+  if (now === undefined) return undefined;
+  const before = leaseAt(reading, leaseKey, sinceUs) ?? now;
+  const replicas = (topology.components.find(({ id }) => id === key)?.parts ?? [])
+    .slice(0, REPLICAS_MAX)
+    .map((part): Replica => {
+      const [machine = '', fault] = [part.split('/')[1], partFaultOn(trace, us, part)];
+      return {
+        part,
+        machine,
+        fault: fault === null ? undefined : t(`canvas.fault.${fault}`),
+        isHolder: machine === now.holder,
+      };
+    });
+  const pods = subjects
+    .flatMap((own) => (own.startsWith('pods/') ? (cluster.index.get<Pod>(own) ?? []) : []))
+    .slice(0, PODS_MAX);
+
+  return (sketch) => {
+    const { scale, isNarrow } = sketch;
+    const podRecord = (pod: Pod) => {
+      const [colour, { nodeName }] = [cluster.colourOf(pod), pod.spec];
+      const field = { ...plain('', nodeName ?? 'Pending'), tone: nodeName ? 'good' : 'warning' } as const;
+      return paper({ key: podKeyOf(pod), kind: 'Pod', name: pod.metadata.name ?? '', colour }, scale, {
+        ...fieldRow(field, colour, scale),
+        cue: 0.8,
+      });
+    };
+    const lease = reading.has('hide:lease')
+      ? paper(
+          { key: 'next', kind: t('form.leader.nextPod'), name: 'nodeName: ?', colour: QUIET, isAbsent: true },
+          { ...scale, subject: scale.subject * 1.5, label: scale.subject, padding: scale.padding * 2 },
+        )
+      : leaseBox(
+          reading,
+          leaseKey,
+          now,
+          before,
+          replicas.some(({ isHolder, fault }) => isHolder && fault),
+          scale,
+        );
+    const records = row({ gap: scale.padding, grow: 1, justify: 'centre' }, ...pods.map(podRecord));
+    sketch.fill(
+      column(
+        {},
+        panel(
+          { ...etcdShape(), grow: 1, justify: 'centre' },
+          scale,
+          (isNarrow ? column : row)(
+            { gap: scale.padding, align: 'centre' },
+            row({ width: isNarrow ? 0 : scale.subject * 9 }, etcdTitle(scale.subject)),
+            ...(isNarrow
+              ? [records, lease]
+              : [reading.has('hide:lease') && row({ width: scale.subject * 7 }), lease, records]),
+          ),
+        ),
+        row({ height: scale.subject }),
+        panel(
+          { id: 'apiserver', height: scale.subject * 3.2 },
+          scale,
+          isNarrow ? bold('kube-apiserver', 14) : titleRow('apiserver', 'kube-apiserver', scale),
+        ),
+        row({ height: scale.subject * 2.8 }),
+        row(
+          { gap: isNarrow ? 4 : scale.padding, align: 'stretch' },
+          ...replicas.map((one) => ({
+            ...replicaBox(reading, one, scale, isNarrow),
+            width: (sketch.area.width - 2 * scale.padding) / replicas.length,
+          })),
+        ),
+      ),
+    );
+    for (const replica of replicas)
+      if (reading.has('hide:lease')) drawClaim(sketch, reading, replica);
+      else drawTraffic(sketch, reading, replica, leaseKey, before.holder !== now.holder);
+    const [bound] = pods.filter((pod) => pod.spec.nodeName);
+    const leader = replicas.find(({ isHolder, fault }) => isHolder && !fault);
+    if (bound && leader && key === SCHEDULER && !isNarrow) drawBinding(sketch, reading, leader, bound);
+  };
+});

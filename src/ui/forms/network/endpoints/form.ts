@@ -1,0 +1,274 @@
+/** From a Service's selector to its traffic: the Pods' labels, the EndpointSlice, a node's rules and the clients. */
+import { formatLabelSelector } from '../../../../kube/notation/labels.ts';
+import { isPodReady } from '../../../../kube/pods/pod-status.ts';
+import type { EndpointSlice, Service } from '../../../../kube/types/service.ts';
+import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
+import { bottomOf, centreOf, type Point, point, rightOf } from '../../../diagram/geometry.ts';
+import type { Translate } from '../../../kit/i18n.ts';
+import { addressOf, type Connection } from '../../../trace/traffic/connection.ts';
+import {
+  bold,
+  centred,
+  code,
+  inkOf,
+  QUIET,
+  type Scale,
+  surface,
+  tint,
+  TONES,
+  word,
+} from '../../../shapes/basics.ts';
+import { valueBox } from '../../../shapes/records/record.ts';
+import { podId } from '../../../shapes/things/pod.ts';
+import { recordId } from '../../../shapes/things/record.ts';
+import { plain } from '../../../story/poses/fields.ts';
+import { shortLabels } from '../../../story/poses/names.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
+import { fieldRow, FLOOR, type FormPod, formPodOf, paper, podBlock, statusBox } from '../../parts/shapes.ts';
+import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
+import { recentRequestsOf, resultOf } from '../../parts/requests.ts';
+import { addressOfPod, forwardedBy, neighboursOf, PODS_MAX, selects, slicesOf } from '../service.ts';
+import {
+  clientsPanel,
+  drawCross,
+  drawInlet,
+  kernelPanel,
+  lane,
+  pile,
+  repeated,
+  resultsBox,
+  sendStream,
+  slicePaper,
+} from '../../parts/traffic.ts';
+
+interface Candidate extends FormPod {
+  readonly address: string;
+  readonly label: string;
+  readonly isMatch: boolean;
+  readonly isReady: boolean;
+  readonly isInRules: boolean;
+  readonly count: number;
+}
+
+/** The Pods that match. If none does, those that have the selector's first key with another value. */
+function candidatesOf(
+  reading: Reading,
+  service: Service,
+  rules: readonly string[] | undefined,
+  requests: readonly Connection[],
+): readonly Candidate[] {
+  const [name = ''] = Object.keys(service.spec.selector ?? {});
+  const pods = neighboursOf(reading, service);
+  const matching = pods.filter((pod) => selects(service, pod));
+  return (
+    matching.length > 0 ? matching : pods.filter(({ metadata }) => metadata.labels?.[name] !== undefined)
+  )
+    .map((pod) => {
+      const [own, address] = [formPodOf(pod, reading), addressOfPod(pod)];
+      return {
+        ...own,
+        address,
+        label: shortLabels(`${name}=${pod.metadata.labels?.[name]}`),
+        isMatch: matching.length > 0,
+        isReady: isPodReady(pod),
+        isInRules: rules?.map(addressOf).includes(address) ?? false,
+        count: requests.filter(({ server }) => server === own.key).length,
+      };
+    })
+    .toSorted((a, b) => a.address.localeCompare(b.address));
+}
+
+/** The last endpoint has gone, but the node still forwards. */
+const isBehind = (rules: readonly string[] | undefined, slice: EndpointSlice | undefined): boolean =>
+  slice !== undefined && !slice.endpoints?.length && Boolean(rules?.length);
+
+function ruleBox(rules: readonly string[] | undefined, colour: string, scale: Scale, t: Translate): Box {
+  const size = { id: 'rule', padding: scale.gap, height: scale.subject * 3.2, cue: 0.5 };
+  if (rules === undefined) return centred({ ...size, paint: FLOOR }, bold('?', scale.subject * 1.5, QUIET));
+  const own = rules.length > 0 ? colour : TONES.bad;
+  return centred(
+    { ...size, paint: surface(tint(own, 0.14), { stroke: own, strokeWidth: 2 }) },
+    code(rules.length > 0 ? 'DNAT' : 'REJECT', scale.subject, inkOf(own)),
+    word(t('form.endpoints.count', { n: rules.length }), scale.label, 'var(--t2)'),
+  );
+}
+
+function podCell(pod: Candidate, hasCount: boolean, { scale, isNarrow }: Sketch, t: Translate): Box {
+  const tag = {
+    ...valueBox({ ...plain('', pod.label), look: 'label' }, pod.colour, scale),
+    id: `tag:${pod.key}`,
+  };
+  const block = podBlock(pod, scale, pod.address, { padding: [2, isNarrow ? 4 : scale.padding] });
+  if (isNarrow) return centred({ gap: 2 }, tag, block);
+  const ready = statusBox(
+    pod.isReady ? { text: 'Ready', tone: 'good' } : { text: t('form.probes.notReady'), tone: 'bad' },
+    scale,
+  );
+  return row(
+    { gap: scale.gap },
+    row({ width: scale.subject * 3.2 }),
+    tag,
+    centred({}, row({ height: ready.height }), block, ready),
+    column(
+      { width: scale.subject * 8.6, padding: [0, scale.padding], gap: scale.gap * 1.6 },
+      hasCount && {
+        ...bold(
+          t('form.routing.requests', { n: pod.count }),
+          scale.label,
+          pod.count > 0 ? inkOf(pod.colour) : QUIET,
+        ),
+        cue: 0.8,
+      },
+      hasCount && pile(repeated(pod.colour, pod.count), 16, 2, scale.subject * 0.48),
+    ),
+  );
+}
+
+function drawSelection(sketch: Sketch, { key, colour, isMatch }: Candidate, service: string): void {
+  const [from, tag] = [sketch.rectOf(recordId(service)), sketch.rectOf(`tag:${key}`)];
+  const [x, y] = [from.x + sketch.scale.subject * 0.8, centreOf(tag).y];
+  const points = sketch.isNarrow
+    ? [
+        point(x, bottomOf(from)),
+        point(x, tag.y - 30),
+        point(centreOf(tag).x, tag.y - 30),
+        point(centreOf(tag).x, tag.y),
+      ]
+    : [point(x, bottomOf(from)), point(x, y), point(tag.x, y)];
+  sketch.wire(`selects:${key}`, points, {
+    colour: isMatch ? colour : TONES.bad,
+    width: 3,
+    isDashed: !isMatch,
+  });
+  const [a, b] = points.slice(-2) as [Point, Point];
+  if (!isMatch) drawCross(sketch, `mismatch:${key}`, point((a.x + b.x) / 2, (a.y + b.y) / 2), 0.4);
+}
+
+function drawPipe(
+  sketch: Sketch,
+  { key, colour, count, isInRules }: Candidate,
+  inlet: readonly Point[],
+): void {
+  const [from, to] = [sketch.rectOf('kernel'), sketch.rectOf(podId(key))];
+  const [x, start, end] = [from.x - sketch.scale.subject, centreOf(from), centreOf(to)];
+  const y = (from.y + bottomOf(to)) / 2;
+  const points = sketch.isNarrow
+    ? [point(start.x, from.y), point(start.x, y), point(end.x, y), point(end.x, bottomOf(to))]
+    : [point(from.x, start.y), point(x, start.y), point(x, end.y), point(rightOf(to), end.y)];
+  sketch.wire(
+    `pipe:${key}`,
+    points,
+    isInRules ? { colour, width: 4, hasArrow: true, span: [0.5, 0.7] } : { colour: QUIET, isDotted: true },
+  );
+  if (isInRules && count > 0) sendStream(sketch, `packet:${key}`, [...inlet, ...points], colour, 2);
+}
+
+/** Each arrow names the component that keeps the next box up to date. */
+function drawUpdates(sketch: Sketch, service: string, slice: string, t: Translate): void {
+  const { scale, isNarrow } = sketch;
+  const [from, record, kernel] = [
+    sketch.rectOf(recordId(service)),
+    sketch.rectOf(recordId(slice)),
+    sketch.rectOf('kernel'),
+  ];
+  const [x, y] = [centreOf(record).x, centreOf(from).y];
+  const look = { colour: 'var(--t2)', width: 2.5, hasArrow: true };
+  sketch.wire('lists', [point(rightOf(from), y), point(record.x, y)], { ...look, span: [0.3, 0.5] });
+  if (isNarrow) return;
+  sketch.wire('writes', [point(x, bottomOf(record)), point(x, kernel.y)], { ...look, span: [0.5, 0.7] });
+  const name = (text: string) => bold(text, scale.label, 'var(--t2)');
+  sketch.label(
+    'controller',
+    name(t('form.endpoints.controller')),
+    point((rightOf(from) + record.x) / 2, y - 6),
+    ANCHORS.bottom,
+  );
+  sketch.label('proxy', name('kube-proxy'), point(x + 10, (bottomOf(record) + kernel.y) / 2), ANCHORS.left);
+}
+
+export const endpointsForm = defineForm(declaration, (reading) => {
+  const { key, cluster, t } = reading;
+  const service = cluster.index.get<Service>(key);
+  if (service?.spec.selector === undefined) return undefined;
+  const requests = recentRequestsOf(reading);
+  const node = requests.at(-1)?.node ?? '';
+  const rules = reading.has('hide:rules') ? undefined : forwardedBy(reading, node);
+  const all = candidatesOf(reading, service, rules, requests);
+  const pods = all.slice(0, PODS_MAX);
+  const [slice] = reading.has('hide:slice') ? [] : slicesOf(reading, service);
+  const colour = pods[0]?.colour ?? cluster.colourOf(service);
+  const hasMatches = !reading.has('hide:matches');
+  const selector = {
+    ...plain('selector', shortLabels(formatLabelSelector({ matchLabels: service.spec.selector }))),
+    look: pods[0]?.isMatch ? ('label' as const) : ('mismatch' as const),
+  };
+
+  const isStale = isBehind(rules, slice?.object);
+
+  return (sketch) => {
+    const { scale, isNarrow } = sketch;
+    const record = paper(
+      { key, kind: 'Service', name: service.metadata.name ?? '', colour },
+      scale,
+      fieldRow(selector, colour, scale),
+    );
+    const cells = (isNarrow ? row : column)(
+      { gap: isNarrow ? 4 : 0, justify: 'centre', grow: Number(!isNarrow) },
+      ...pods.map((pod) => podCell(pod, rules !== undefined && requests.length > 0, sketch, t)),
+      all.length > PODS_MAX && bold(`+${all.length - PODS_MAX}`, scale.label, QUIET),
+    );
+    const listed = slice && slicePaper(slice, colour, scale, t);
+
+    const kernel = kernelPanel(
+      node,
+      {},
+      scale,
+      t,
+      ruleBox(rules, colour, scale, t),
+      isStale && statusBox({ text: t('form.endpoints.stale'), tone: 'warning' }, scale),
+    );
+    const clients = clientsPanel(
+      sketch,
+      t,
+      resultsBox(
+        requests.map((one) => resultOf(one, t)),
+        sketch,
+        t,
+      ),
+    );
+    const lower = (box: Box) => centred({ height: scale.subject * 10, align: 'stretch' }, box);
+    sketch.fill(
+      isNarrow
+        ? column(
+            {},
+            row({ align: 'stretch' }, record, SPACER, listed),
+            lane(0, 42),
+            cells,
+            lane(0),
+            centred({}, kernel),
+            lane(0),
+            centred({}, clients),
+          )
+        : row(
+            { align: 'stretch' },
+            column({ gap: scale.gap }, row({}, record), cells),
+            lane(scale.subject * 1.5),
+            column(
+              {},
+              listed && { ...listed, height: Math.max(listed.height, scale.subject * 7.2) },
+              SPACER,
+              lower(kernel),
+            ),
+            lane(scale.subject * 2.6),
+            column({ justify: 'end' }, lower(clients)),
+          ),
+    );
+    const inlet = drawInlet(sketch, sketch.rectOf('kernel'), rules && requests.at(-1));
+    for (const pod of pods) {
+      if (hasMatches) drawSelection(sketch, pod, key);
+      if (pod.isInRules || rules === undefined) drawPipe(sketch, pod, inlet);
+    }
+    if (slice) drawUpdates(sketch, key, slice.key, t);
+  };
+});

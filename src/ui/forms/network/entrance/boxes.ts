@@ -1,0 +1,181 @@
+/** The boxes that a request passes, from the clients to a Pod. */
+import { groupBy } from '../../../../base/collections/group-by.ts';
+import { PENDING } from '../../../../protocol/request-outcome.ts';
+import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
+import { CLIENTS } from '../../../trace/traffic/traffic-log.ts';
+import {
+  bold,
+  centred,
+  code,
+  faultBox,
+  GROUND,
+  icon,
+  INK,
+  inkOf,
+  paragraph,
+  QUIET,
+  type Scale,
+  surface,
+  TONES,
+  word,
+} from '../../../shapes/basics.ts';
+import { nodeTitle } from '../../../shapes/things/node.ts';
+import type { Reading } from './declaration.ts';
+import { FLOOR, outcomeMark, panel, podBlock, standsFor } from '../../parts/shapes.ts';
+import type { Sketch } from '../../../shapes/sketch.ts';
+import { readyEndpointsOf } from './entrance.ts';
+import type { Plan } from './plan.ts';
+import type { NodeRow, Slot } from './rows.ts';
+
+export interface Picture extends Plan {
+  readonly reading: Reading;
+  readonly rows: readonly NodeRow[];
+  /** That of the Pods behind the Service. */
+  readonly colour: string;
+  /** The address of the load balancer that is drawn, or empty. */
+  readonly externalIp: string;
+}
+
+/** The counts appear once the requests have arrived. */
+const COUNTED_AT = 0.85;
+const PILE = { columns: 10, rows: 4 } as const;
+const OUTCOMES_MAX = 3;
+
+function pileBox({ rows, colour }: Picture, { served }: Slot, { scale, isNarrow }: Sketch): Box {
+  const most = Math.max(...rows.flatMap(({ slots }) => slots.map((slot) => slot.served)));
+  const count = Math.ceil(served * Math.min(1, (PILE.columns * PILE.rows) / Math.max(1, most)));
+  const pitch = scale.subject * 0.45;
+  return row(
+    { gap: scale.gap, cue: COUNTED_AT },
+    bold(String(served), scale.subject, served > 0 ? inkOf(colour) : QUIET),
+    !isNarrow &&
+      count > 0 &&
+      row({
+        width: pitch * Math.min(count, PILE.columns),
+        height: pitch * Math.ceil(count / PILE.columns),
+        paint: { kind: 'dots', pitch, columns: PILE.columns, colours: Array(count).fill(colour) },
+      }),
+  );
+}
+
+function slotBox({ reading: { t } }: Picture, { id, keys, pod, address }: Slot, scale: Scale): Box {
+  if (pod === undefined)
+    return centred(
+      { id, padding: [1, scale.gap], paint: FLOOR },
+      bold(t('entrance.morePods', { n: keys.length }), scale.label, 'var(--t2)'),
+    );
+  const name = pod.name.startsWith(pod.app) ? pod.name : `${pod.app}-${pod.name}`;
+  return podBlock({ ...pod, name, isSubject: false }, scale, address, { padding: [3, scale.padding * 0.7] });
+}
+
+/** A node's name, its fault and its Pods. */
+export function nodeContent(picture: Picture, { name, nodes, fault, slots }: NodeRow, sketch: Sketch): Box {
+  const { scale, isNarrow } = sketch;
+  const width = scale.subject * 5.4;
+  const hasPiles = !picture.hasTypes && picture.stream.length > 0;
+  const title = column(
+    { gap: 2, width },
+    name === ''
+      ? bold(picture.reading.t('entrance.moreNodes', { n: nodes.length }), scale.label)
+      : nodeTitle(name, scale.subject, { lettersMax: 14 }),
+    fault !== '' && paragraph(fault, scale.label, width, TONES.bad),
+  );
+  const pods = column(
+    { gap: scale.gap, align: 'end' },
+    ...slots.map((slot) =>
+      row({ gap: scale.gap }, hasPiles && pileBox(picture, slot, sketch), slotBox(picture, slot, scale)),
+    ),
+  );
+  // The piles have their room before the first request, so that nothing moves.
+  const own = { width: picture.hasTypes ? 0 : scale.subject * 17 };
+  return isNarrow ? column({ gap: 2 }, title, pods) : row(own, title, SPACER, pods);
+}
+
+/** The ClusterIP is dashed, because it exists only in each node's rules. */
+export function rulesBox(picture: Picture, { name, isOff, proxyFault }: NodeRow, scale: Scale): Box {
+  const { reading, service, hasTypes } = picture;
+  const [colour, title] = [isOff ? QUIET : picture.colour, reading.t('entrance.rules')];
+  const rules = centred(
+    {
+      id: `rules:${name}`,
+      padding: [2, scale.gap],
+      height: scale.subject * (name === '' || proxyFault !== undefined ? 2.2 : 4),
+      paint: surface(GROUND, { stroke: colour, strokeWidth: 2, isDashed: true, radius: 9 }),
+      ...(name !== '' && { target: { kind: 'part', id: `kernel/${name}`, label: `${title}, ${name}` } }),
+    },
+    hasTypes ? word(title, scale.label, 'var(--t2)') : bold(title, scale.subject, inkOf(colour)),
+    hasTypes && code(service?.clusterIP || 'None', scale.subject, inkOf(colour)),
+    readyEndpointsOf(picture).length === 0 && bold(reading.t('entrance.noEndpoints'), scale.label, TONES.bad),
+  );
+  if (proxyFault === undefined) return rules;
+  const proxy = (scale.subject > 16 ? row : centred)(
+    {
+      id: `proxy:${name}`,
+      gap: scale.subject > 16 ? scale.gap : 0,
+      padding: [2, scale.gap],
+      width: scale.subject > 16 ? scale.subject * 11.2 : 0,
+      justify: 'centre',
+      paint: surface(GROUND, { stroke: proxyFault ? TONES.bad : QUIET, strokeWidth: 1.6 }),
+      target: { kind: 'part', id: `kube-proxy/${name}`, label: `kube-proxy, ${name}` },
+    },
+    bold('kube-proxy', scale.subject),
+    faultBox(proxyFault || undefined, scale.label),
+  );
+  return column({ gap: scale.subject }, proxy, rules);
+}
+
+/** A port that no Service has opened is dashed. */
+export function portBox({ service, nodePort, colour }: Picture, isOff: boolean, scale: Scale): Box {
+  const own = isOff || !service ? QUIET : colour;
+  return centred(
+    { padding: scale.gap, paint: surface(GROUND, { stroke: own, strokeWidth: 2, isDashed: !service }) },
+    code(`:${nodePort || '00000'}`, scale.subject, inkOf(own)),
+  );
+}
+
+export const balancerBox = ({ reading: { t }, externalIp }: Picture, scale: Scale): Box =>
+  panel(
+    { gap: 0, padding: scale.gap, align: 'centre', target: standsFor('cloud-load-balancer') },
+    scale,
+    word(t('entrance.balancer'), scale.label, 'var(--t2)'),
+    code(externalIp, scale.subject),
+  );
+
+export function clientsBox(
+  { reading: { t }, stream, hasTypes }: Picture,
+  scale: Scale,
+  isStacked: boolean,
+): Box {
+  const nameOf = (outcome: string) =>
+    outcome === '' ? t('entrance.succeeded') : outcome === PENDING ? t('entrance.noResponse') : outcome;
+  const outcomes = [...groupBy(stream, ({ failedAt, outcome }) => (failedAt ? outcome : ''))]
+    .slice(0, OUTCOMES_MAX)
+    .map(([outcome, { length }]) =>
+      (isStacked ? row : centred)(
+        { gap: isStacked ? scale.gap : 0, cue: COUNTED_AT },
+        row(
+          { gap: scale.gap },
+          outcomeMark(outcome === '', scale.subject),
+          bold(String(length), scale.subject),
+        ),
+        word(nameOf(outcome), Math.max(13, scale.label - 2), 'var(--t2)'),
+      ),
+    );
+  return panel(
+    {
+      id: 'users',
+      width: scale.subject * 5.2,
+      align: 'centre',
+      justify: 'centre',
+      target: standsFor(CLIENTS),
+    },
+    scale,
+    (isStacked ? row : centred)(
+      { gap: 2 },
+      icon('users', scale.subject * 1.3, INK),
+      bold(t('form.clients'), scale.subject),
+    ),
+    hasTypes && outcomes.length === 0 && !isStacked && word(t('entrance.outside'), scale.label, 'var(--t2)'),
+    ...outcomes,
+  );
+}

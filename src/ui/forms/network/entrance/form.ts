@@ -1,0 +1,331 @@
+/** How requests reach a Service's Pods: through its ClusterIP, a node port or a load balancer. */
+import { groupBy } from '../../../../base/collections/group-by.ts';
+import { bottomOf, centreOf, lerpPoint, type Point, point } from '../../../diagram/geometry.ts';
+import { balancerTargetsAt } from '../../../cluster-model/traffic/cloud-balancer.ts';
+import { spanOf } from '../../../shapes/timing.ts';
+import {
+  bold,
+  centred,
+  failureMark,
+  GROUND,
+  INK,
+  inkOf,
+  QUIET,
+  surface,
+  TONES,
+} from '../../../shapes/basics.ts';
+import { specOf } from '../../../story/poses/fields.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration } from './declaration.ts';
+import { envelope, statusBox } from '../../parts/shapes.ts';
+import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
+import type { Picture } from './boxes.ts';
+import { readyEndpointsOf } from './entrance.ts';
+import { isStacked, placeBoxes } from './layout.ts';
+import type { Stop, TracedRequest } from '../outcomes.ts';
+import { type Path, Paths } from './paths.ts';
+import { planOf } from './plan.ts';
+import { rowsOf } from './rows.ts';
+
+const PACKET = 'var(--w-packet)';
+const PACKETS_MAX = 14;
+
+interface Stage {
+  readonly sketch: Sketch;
+  readonly picture: Picture;
+  readonly paths: Paths;
+}
+
+type Trail = readonly [id: string, path: Path, verb: string, at?: Point];
+
+/** The middle of its longest horizontal part. */
+function middleOf(path: Path): Point {
+  const parts = path.slice(1).map((to, i) => [path[i] ?? to, to] as const);
+  const [[from, to]] = parts.toSorted(([a, b], [c, d]) => Math.abs(c.x - d.x) - Math.abs(a.x - b.x)) as [
+    [Point, Point],
+  ];
+  return lerpPoint(from, to, 0.5);
+}
+
+function drawTrails({ sketch }: Stage, trails: readonly Trail[]): void {
+  for (const [index, [id, path, verb, at = middleOf(path)]] of trails.entries())
+    sketch.trail(id, path, {
+      index,
+      count: trails.length,
+      colour: PACKET,
+      at,
+      verb: isStacked(sketch) ? '' : verb,
+    });
+}
+
+function drawCross({ sketch }: Stage, id: string, { x, y }: Point, cue = 0.4): void {
+  if (sketch.labels.every((label) => label.id !== id))
+    sketch.label(id, { ...failureMark(sketch.scale.subject * 1.2), cue }, point(x + 2, y), ANCHORS.left);
+}
+
+function drawFailure(stage: Stage, request: TracedRequest): void {
+  const { failedAt, end } = request;
+  if (failedAt === undefined) return;
+  const at =
+    failedAt === end && stage.paths.isForwarded(request)
+      ? stage.paths.podOf(end)
+      : stage.paths.portOf(failedAt.node);
+  drawCross(stage, `failure:${Math.round(at.x)}:${Math.round(at.y)}`, at, 0.6);
+}
+
+function drawQuestion({ sketch }: Stage, path: Path, id = 'question', at = middleOf(path)): void {
+  const size = sketch.scale.subject * 1.7;
+  const paint = surface(GROUND, { stroke: INK, strokeWidth: 2, radius: size });
+  sketch.wire(id, path, {
+    colour: 'var(--t2)',
+    width: 3,
+    isDashed: true,
+    hasArrow: true,
+    span: spanOf(0, 1),
+  });
+  sketch.label(id, centred({ width: size, height: size, paint, cue: 0.5 }, bold('?', size * 0.65)), at);
+}
+
+/** The first Pod that could call the Service, because it is not behind it. */
+function callerOf(
+  { rows, endpoints }: Picture,
+  isWanted: (key: string) => boolean = () => true,
+): Stop | undefined {
+  return rows
+    .flatMap(({ name, slots }) => slots.flatMap(({ pod }) => (pod ? { node: name, pod: pod.key } : [])))
+    .find(({ pod }) => isWanted(pod) && endpoints.every((one) => one.pod !== pod));
+}
+
+/** What is there without any request. */
+function drawFixedWires(stage: Stage): void {
+  const { sketch, picture, paths } = stage;
+  const { rows, service, nodePort, externalIp, colour, reading } = picture;
+  const targets = externalIp === '' ? [] : balancerTargetsAt(reading.trace, reading.us);
+  for (const { name, nodes, isOff, proxyFault } of rows) {
+    const [node = ''] = nodes;
+    const own = targets.filter((target) => nodes.includes(target.node));
+    const isDown = own.every(({ isHealthy }) => !isHealthy);
+    if (service && nodePort > 0)
+      sketch.wire(`opens:${name}`, paths.portToRules(node), {
+        colour: isOff ? QUIET : colour,
+        width: 3,
+        span: [0.4, 0.5],
+      });
+    if (own.length > 0)
+      sketch.wire(
+        `balances:${name}`,
+        paths.fromBalancer(node),
+        isDown ? { colour: TONES.bad, isDotted: true, width: 3 } : { colour, span: [0.4, 0.55] },
+      );
+    if (own.length > 0 && isDown) drawCross(stage, `unhealthy:${name}`, paths.portOf(node));
+    if (service && proxyFault === '') {
+      const [proxy, rules] = [sketch.rectOf(`proxy:${name}`), sketch.rectOf(`rules:${name}`)];
+      const { x } = centreOf(rules);
+      sketch.wire(`writes:${name}`, [point(x, bottomOf(proxy)), point(x, rules.y)], {
+        colour: QUIET,
+        hasArrow: true,
+      });
+    }
+  }
+}
+
+/** Without a Service, the clients would have to know each Pod's address. */
+function drawPodCalls(stage: Stage): void {
+  const { rows, reading } = stage.picture;
+  for (const { pod } of rows.flatMap(({ slots }) => slots)) {
+    if (!pod || !reading.subjects.includes(pod.key)) continue;
+    const end = stage.paths.podOf({ node: '', pod: pod.key });
+    const at = point(end.x + stage.sketch.scale.subject * 4, end.y);
+    drawQuestion(stage, stage.paths.direct(end), `asks:${pod.key}`, at);
+  }
+}
+
+/** Without a node port, the clients outside get nowhere. */
+function drawDeadEnd(stage: Stage): void {
+  const { sketch, picture, paths } = stage;
+  const { rows, reading } = picture;
+  const [node = ''] = rows[isStacked(sketch) ? 0 : Math.floor((rows.length - 1) / 2)]?.nodes ?? [];
+  const path = paths.direct(paths.portOf(node));
+  sketch.wire('no-route', path, { colour: QUIET, width: 3, isDotted: true });
+  drawCross(stage, 'no-route:end', paths.portOf(node));
+  const { x, y } = middleOf(path);
+  const text = bold(reading.t('entrance.noRoute'), sketch.scale.subject, 'var(--t2)');
+  sketch.label('no-route:text', text, point(x, y + 8), ANCHORS.top);
+}
+
+/** From each node's rules to each ready Pod. With a load balancer, the three ways in are numbered. */
+function drawAddresses(stage: Stage): void {
+  const { sketch, picture, paths } = stage;
+  const { rows, service, nodePort, externalIp, colour, reading } = picture;
+  const nodes = rows.flatMap((one) => (one.isOff ? [] : one.nodes.slice(0, 1)));
+  if (!service?.clusterIP || nodes[0] === undefined) return;
+  const isLocal = specOf(reading.cluster.get(service.key)).externalTrafficPolicy === 'Local';
+  const look = { width: 3, hasArrow: true };
+  for (const node of nodes) {
+    const ends = readyEndpointsOf(picture).filter(
+      (end) => !isLocal || paths.rowOf(end.node) === paths.rowOf(node),
+    );
+    for (const [y, [end]] of groupBy(ends, (one) => paths.podOf(one).y))
+      sketch.wire(`way:${node}:${y}`, paths.forward(node, end as Stop), {
+        ...look,
+        colour,
+        span: spanOf(1, 2),
+      });
+  }
+  if (externalIp !== '') {
+    const direct = paths.direct(paths.portOf(nodes[0]));
+    const at = isStacked(sketch) ? lerpPoint(direct[0] as Point, middleOf(direct), 0.3) : middleOf(direct);
+    const verb = reading.t('entrance.nodePort');
+    const balancer = sketch.rectOf('balancer');
+    if (!isStacked(sketch))
+      sketch.label(
+        'external',
+        bold(reading.t('entrance.externalIp'), sketch.scale.subject, inkOf(PACKET)),
+        point(centreOf(balancer).x, bottomOf(balancer) + 4),
+        ANCHORS.top,
+      );
+    const caller = callerOf(picture) ?? { node: nodes[0], pod: '' };
+    const call = paths.call(caller);
+    return drawTrails(stage, [
+      [
+        'way:cluster-ip',
+        call,
+        reading.t('entrance.call'),
+        point((paths.podOf(caller).x + paths.laneX) / 2, call[2]?.y ?? 0),
+      ],
+      ...(nodePort > 0 ? [['way:node-port', direct, verb, at] as const] : []),
+      ['way:balancer', paths.toBalancer(), ''],
+    ]);
+  }
+  if (nodePort === 0) return;
+  for (const node of nodes)
+    sketch.wire(`way:${node}`, paths.direct(paths.portOf(node)), {
+      ...look,
+      colour: PACKET,
+      span: spanOf(0, 2),
+    });
+}
+
+function drawFollowed(stage: Stage, request: TracedRequest): void {
+  const { sketch, picture, paths } = stage;
+  const { entry, end } = request;
+  const { t } = picture.reading;
+  const [from, to] = [paths.nodeOf(entry.node), paths.podOf(end)];
+  const edge = to.y < from.y ? from.y - sketch.scale.gap : bottomOf(from) + sketch.scale.gap;
+  const call = paths.call(entry);
+  const outside: readonly Trail[] =
+    picture.balancer === ''
+      ? [
+          [
+            'request:connect',
+            paths.direct(paths.portOf(entry.node)),
+            t('entrance.connect', { address: picture.address }),
+          ],
+        ]
+      : [
+          ['request:connect', paths.toBalancer(), ''],
+          ['request:balance', paths.fromBalancer(entry.node), '', paths.fromBalancer(entry.node)[2] as Point],
+        ];
+  drawTrails(stage, [
+    ...(entry.pod === ''
+      ? outside
+      : [
+          [
+            'request:call',
+            call,
+            t('entrance.call'),
+            point((paths.podOf(entry).x + paths.laneX) / 2, call[2]?.y ?? 0),
+          ] as const,
+        ]),
+    ...(paths.isForwarded(request)
+      ? [
+          [
+            'request:forward',
+            paths.forward(entry.node, end),
+            t('entrance.forward'),
+            point(paths.laneX, edge),
+          ] as const,
+        ]
+      : []),
+  ]);
+  sketch.send(envelope('request:packet', PACKET, sketch.scale.subject), paths.whole(request), spanOf(0, 1));
+  drawFailure(stage, request);
+  const caller = sketch.items.find(({ target }) => target?.id === entry.pod)?.rect;
+  if (caller && request.outcome === '200' && !isStacked(sketch))
+    sketch.label(
+      'reply',
+      { ...statusBox({ text: '200 OK', tone: 'good' }, sketch.scale), cue: 0.85 },
+      point(caller.x - 6, caller.y),
+      [1, 0],
+    );
+}
+
+/** A path is as wide as its share of the requests. */
+function drawStream(stage: Stage): void {
+  const { sketch, picture, paths } = stage;
+  const { flows, stream, balancer } = picture;
+  const total = flows.reduce((sum, { count }) => sum + count, 0);
+  const legs = flows.flatMap(({ count, ...request }) => {
+    const { entry, end } = request;
+    const name = paths.rowOf(entry.node);
+    return [
+      ...(balancer === '' ? [] : [{ id: 'balancer', path: paths.toBalancer(), count }]),
+      { id: name, path: paths.inbound(entry.node), count },
+      ...(paths.isForwarded(request)
+        ? [{ id: `${name}:${paths.podOf(end).y}`, path: paths.forward(entry.node, end), count }]
+        : []),
+    ];
+  });
+  for (const [id, same] of groupBy(legs, (leg) => leg.id)) {
+    const width = 2.5 + (4 * same.reduce((sum, { count }) => sum + count, 0)) / total;
+    sketch.wire(`stream:${id}`, same[0]?.path ?? [], { colour: PACKET, width, hasArrow: true });
+  }
+  const last = flows.length === 0 ? stream.at(-1) : undefined;
+  if (last)
+    sketch.wire('stream', paths.inbound(last.entry.node), { colour: QUIET, width: 3, isDotted: true });
+  for (const flow of flows) drawFailure(stage, flow);
+  const stride = Math.ceil(stream.length / PACKETS_MAX);
+  for (const [i, request] of stream.entries()) {
+    if (i % stride !== 0) continue;
+    const start = 0.28 + (0.36 * i) / stream.length;
+    const packet = envelope(`packet:${i}`, request.failedAt ? TONES.bad : PACKET, sketch.scale.label);
+    sketch.send(packet, paths.whole(request), [start, start + 0.3]);
+  }
+}
+
+/** A question asks about a call from the Pod among its subjects, or else to the node among them. */
+function drawAskedCall(stage: Stage): void {
+  const { picture, paths } = stage;
+  const { subjects } = picture.reading;
+  const caller = picture.service && callerOf(picture, (key) => subjects.includes(key));
+  const node = picture.rows.find(({ name }) => subjects.includes(`nodes/${name}`))?.name;
+  if (caller) drawQuestion(stage, paths.call(caller));
+  else if (node !== undefined) drawQuestion(stage, paths.direct(paths.portOf(node)));
+}
+
+export const entranceForm = defineForm(declaration, (reading) => {
+  const plan = planOf(reading);
+  const { service, endpoints, hasTypes, hasAddresses, followed } = plan;
+  const rows = rowsOf(reading, plan);
+  if (rows.length === 0) return undefined;
+  const coloured =
+    reading.cluster.get(endpoints[0]?.pod ?? plan.stream[0]?.end.pod ?? '') ??
+    reading.cluster.get(service?.key ?? '');
+  const picture: Picture = {
+    ...plan,
+    reading,
+    rows,
+    colour: coloured ? reading.cluster.colourOf(coloured) : QUIET,
+    externalIp: plan.balancer || ((hasTypes || hasAddresses ? service?.balancers[0] : '') ?? ''),
+  };
+  return (sketch) => {
+    placeBoxes(sketch, picture);
+    const stage = { sketch, picture, paths: new Paths(sketch, picture) };
+    drawFixedWires(stage);
+    if (plan.nodePort === 0 && picture.externalIp === '') (service ? drawDeadEnd : drawPodCalls)(stage);
+    if (service && reading.has('hide:outcome')) drawAskedCall(stage);
+    else if (hasAddresses) drawAddresses(stage);
+    else if (followed) drawFollowed(stage, followed);
+    else drawStream(stage);
+  };
+});

@@ -1,0 +1,106 @@
+/** Chooses the nodes and Pods to draw. The least relevant ones share a row or a slot. */
+import { isPodActive } from '../../../../kube/pods/pod-status.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import { nodeStateAt } from '../../../cluster-model/nodes/node-state.ts';
+import { partFaultOn } from '../../../cluster-model/components/part-fault.ts';
+import { podId } from '../../../shapes/things/pod.ts';
+import type { Reading } from './declaration.ts';
+import { type FormPod, formPodOf } from '../../parts/shapes.ts';
+import { isServed } from '../outcomes.ts';
+import type { Plan } from './plan.ts';
+
+export interface Slot {
+  readonly id: string;
+  readonly keys: readonly string[];
+  /** Undefined if it stands for several. */
+  readonly pod: FormPod | undefined;
+  readonly address: string;
+  readonly served: number;
+}
+
+export interface NodeRow {
+  /** Empty if it stands for several. */
+  readonly name: string;
+  readonly nodes: readonly string[];
+  readonly fault: string;
+  readonly isOff: boolean;
+  /** Set if kube-proxy is a subject. It is empty while kube-proxy runs. */
+  readonly proxyFault: string | undefined;
+  readonly slots: readonly Slot[];
+}
+
+const NODES_MAX = 3;
+const PODS_MAX = 2;
+
+/** The most relevant ones in their given order, and the rest. */
+function split<T>(all: readonly T[], count: number, rankOf: (one: T) => number): readonly [T[], T[]] {
+  const kept = new Set(all.toSorted((a, b) => rankOf(b) - rankOf(a)).slice(0, count));
+  return [all.filter((one) => kept.has(one)), all.filter((one) => !kept.has(one))];
+}
+
+export function rowsOf(reading: Reading, plan: Plan): readonly NodeRow[] {
+  const { trace, us, t, topology, cluster, subjects } = reading;
+  const { service, endpoints, hasTypes, stream, flows, followed } = plan;
+  const stops = (followed ? [followed] : flows).flatMap(({ entry, end }) => [entry, end]);
+  const podRankOf = ({ key }: { readonly key: string }) =>
+    4 * Number(stops.some(({ pod }) => pod === key)) +
+    2 * Number(subjects.includes(key)) +
+    Number(endpoints.some(({ pod }) => pod === key));
+  // The namespace's other Pods could call the Service, or are those that its selector misses.
+  const isNeighbour = (key: string) =>
+    (hasTypes || endpoints.length === 0) && key.startsWith(`pods/${service?.namespace ?? 'default'}/`);
+  const pods = cluster.index
+    .list<Pod>('pods')
+    .filter((one) => podRankOf(one) > 0 || (isNeighbour(one.key) && isPodActive(one.object)))
+    .toSorted((a, b) => (a.key < b.key ? -1 : 1));
+  const podsOn = (nodes: readonly string[]) =>
+    pods.filter(({ object }) => nodes.includes(object.spec.nodeName ?? ''));
+  const slotOf = (id: string, keys: readonly string[], pod?: FormPod, address = ''): Slot => ({
+    id,
+    keys,
+    pod,
+    address,
+    served: stream.filter((request) => isServed(request) && keys.includes(request.end.pod)).length,
+  });
+  const rowOf = (name: string, nodes: readonly string[], fault = '', isOff = false): NodeRow => {
+    const all = podsOn(nodes);
+    const isCrowded = topology.machines.length > NODES_MAX && all.length > PODS_MAX;
+    const [named, rest] = split(all, name === '' ? 0 : PODS_MAX - Number(isCrowded), podRankOf);
+    const slots = named.map(({ key, object }) => {
+      const pod = formPodOf(object, reading);
+      return slotOf(podId(key), [key], isOff ? { ...pod, state: 'off' } : pod, object.status?.podIP);
+    });
+    if (rest.length > 0)
+      slots.push(
+        slotOf(
+          `more-pods:${name}`,
+          rest.map(({ key }) => key),
+        ),
+      );
+    const proxy = `kube-proxy/${name}`;
+    const stopped = partFaultOn(trace, us, proxy);
+    if (!subjects.includes(proxy)) return { name, nodes, fault, isOff, slots, proxyFault: undefined };
+    const proxyFault = stopped ? t(`canvas.fault.${stopped}`) : '';
+    return { name, nodes, isOff, slots, proxyFault, fault: fault.includes('kube-proxy') ? '' : fault };
+  };
+  const [named, rest] = split(
+    topology.machines.map((machine) => ({ name: machine.name, ...nodeStateAt(t, trace, us, machine) })),
+    NODES_MAX,
+    ({ name, fault }) =>
+      8 * Number(subjects.includes(`nodes/${name}`) || fault !== '') +
+      4 * Number(stops.some(({ node }) => node === name)) +
+      2 * Number(flows.some(({ entry }) => entry.node === name)) +
+      Number(podsOn([name]).length > 0),
+  );
+  return [
+    ...named.map(({ name, fault, isOff }) => rowOf(name, [name], fault, isOff)),
+    ...(rest.length > 0
+      ? [
+          rowOf(
+            '',
+            rest.map(({ name }) => name),
+          ),
+        ]
+      : []),
+  ];
+}

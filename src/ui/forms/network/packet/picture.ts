@@ -1,0 +1,174 @@
+/** Everything that a packet step draws apart from its motion: the opened nodes and what their kernels hold. */
+import type { Node } from '../../../../kube/types/node.ts';
+import type { TraceWindow } from '../../../trace/trace-window.ts';
+import { addressOf } from '../../../trace/traffic/connection.ts';
+import { nodeEntryPointsAt } from '../../../trace/traffic/services.ts';
+import { CLIENTS } from '../../../trace/traffic/traffic-log.ts';
+import { partFaultOn } from '../../../cluster-model/components/part-fault.ts';
+import { nodeView } from '../../../cluster-model/pods/pod-view.ts';
+import { type TracedRequest, tracedRequestsIn } from '../outcomes.ts';
+import type { Reading } from './declaration.ts';
+import {
+  desiredRulesAt,
+  policiesOf,
+  type PolicyLine,
+  type ServiceRules,
+  syncedAtUs,
+} from '../kernel-tables.ts';
+import { type BridgedPod, deletedPodsOn, podsOn } from './node-pods.ts';
+import { isMode, isTranslated, type PacketStep } from './packet-step.ts';
+
+const NODES_MAX = 3;
+const ENDPOINTS_MAX = 4;
+/** A step in which no time passes counts the requests of this span. */
+const RECENT_IN_US = 2_000_000;
+
+export interface ShownRules extends ServiceRules {
+  /** The endpoints that have no row. */
+  readonly hiddenCount: number;
+  /** The endpoints that the Service no longer has. */
+  readonly stale: readonly string[];
+}
+
+export interface OpenNode {
+  readonly node: string;
+  readonly address: string;
+  readonly isReady: boolean;
+  readonly isOff: boolean;
+  /** The part that writes its rules or its policies. */
+  readonly writer: string;
+  readonly isWriterDown: boolean;
+  readonly pods: readonly BridgedPod[];
+  readonly podCidr: string;
+  readonly mode: string;
+  readonly rules: ShownRules | undefined;
+  readonly policies: readonly PolicyLine[];
+}
+
+export interface PacketPicture {
+  readonly step: PacketStep;
+  readonly rows: readonly OpenNode[];
+  /** The stream's requests during the step. */
+  readonly requests: readonly TracedRequest[];
+}
+
+/** kube-proxy syncs at most once a second, and then needs time to write. */
+const SYNC_LAG_IN_US = 2_000_000;
+
+/** A step that shows rules being written also plays the sync that is due, unless that node's kube-proxy has fallen behind. */
+function writtenAtUs(trace: TraceWindow, { part, service }: PacketStep, node: string, us: number): number {
+  const syncedUs = syncedAtUs(trace, node, us);
+  if (part !== 'rules' || !service || partFaultOn(trace, us, `kube-proxy/${node}`) !== null) return syncedUs;
+  const [written, due] = [syncedUs, Math.max(syncedUs, us - SYNC_LAG_IN_US)].map((atUs) =>
+    JSON.stringify(desiredRulesAt(trace, service, atUs)),
+  );
+  return written === due ? us : syncedUs;
+}
+
+/** The rules as kube-proxy last wrote them on a node. The request's own endpoint always has a row. */
+function rulesOn(trace: TraceWindow, step: PacketStep, node: string, us: number): ShownRules | undefined {
+  const { service, connection } = step;
+  const rules = service && desiredRulesAt(trace, service, writtenAtUs(trace, step, node, us));
+  if (!service || !rules) return undefined;
+  const isOwn = connection?.node === node && isTranslated(connection);
+  // conntrack keeps an endpoint that the rules have lost.
+  const chosen = isOwn ? [connection.newDestination] : [];
+  const all = [...new Set([...chosen, ...rules.endpoints])];
+  const endpoints = all.slice(0, all.length > ENDPOINTS_MAX ? ENDPOINTS_MAX - 1 : ENDPOINTS_MAX).sort();
+  const current = desiredRulesAt(trace, service, us)?.endpoints ?? [];
+  return {
+    address:
+      isOwn || (connection?.node === node && !connection.client) ? connection.destination : rules.address,
+    endpoints,
+    hiddenCount: all.length - endpoints.length,
+    stale: endpoints.filter((endpoint) => !current.includes(endpoint)),
+  };
+}
+
+/** By node: the rules before a step that shows them being written. If the step changes none, it shows how they all came about. */
+export function rulesBefore(
+  trace: TraceWindow,
+  { step, rows }: PacketPicture,
+  us: number,
+): ReadonlyMap<string, ShownRules | undefined> {
+  const before = rows.map(({ node }) => [node, rulesOn(trace, step, node, us)] as const);
+  const isSame = before.every(([, old], i) => old?.endpoints.join() === rows[i]?.rules?.endpoints.join());
+  return new Map(
+    isSame ? before.filter(([node]) => partFaultOn(trace, step.us, `kube-proxy/${node}`) !== null) : before,
+  );
+}
+
+function policiesOn(trace: TraceWindow, step: PacketStep, node: string, pods: readonly BridgedPod[]) {
+  const { connection, part, subjects, us } = step;
+  if (connection === undefined) {
+    const lines = pods
+      .filter(({ key }) => part === 'policy' || subjects.includes(key))
+      .flatMap(({ key }) =>
+        (['Ingress', 'Egress'] as const).flatMap((direction) => policiesOf(trace, key, direction, us)),
+      );
+    return [...new Map(lines.map((line) => [`${line.name} ${line.direction}`, line])).values()];
+  }
+  const { client, server, first } = connection;
+  return [
+    ...(node === connection.node ? policiesOf(trace, client, 'Egress', first.atUs) : []),
+    ...(node === connection.serverNode ? policiesOf(trace, server, 'Ingress', first.atUs) : []),
+  ];
+}
+
+/** A request, or a step about certain Pods, opens only their nodes, and a second one for comparison. */
+function nodesOf(
+  reading: Reading,
+  { part, nodes, connection, service, subjects }: PacketStep,
+): readonly string[] {
+  const names = reading.topology.machines.map(({ name }) => name);
+  const named = subjects.flatMap((key) => /^(?:nodes|kernel|kube-proxy)\/([^~]+)$/.exec(key)?.[1] ?? []);
+  const own = new Set([...nodes, ...named].filter((name) => names.includes(name)));
+  const isAboutPods = (part === 'network' || part === 'cni') && !service && !reading.has('hide:rules');
+  const isLocal = connection ? !isMode(part) : isAboutPods && own.size > 0;
+  const count = isLocal ? Math.min(NODES_MAX, Math.max(2, own.size)) : NODES_MAX;
+  const shown = [...new Set([...own, ...names])].slice(0, count);
+  return names.filter((name) => shown.includes(name));
+}
+
+export function pictureOf(reading: Reading, step: PacketStep): PacketPicture {
+  const { trace, sinceUs } = reading;
+  const { part, connection, queries, stream, service, subjects } = step;
+  const us = connection?.first.dueAtUs ?? step.us;
+  const endpoints = (service && desiredRulesAt(trace, service, us)?.endpoints) ?? [];
+  const ends = [connection, ...queries, ...stream].flatMap((one) => (one ? [one.client, one.server] : []));
+  const wanted = [...ends, ...subjects.filter((key) => key.startsWith('pods/')), ...endpoints.map(addressOf)];
+  // A fault that begins or ends at the hold belongs to the next step.
+  const faultOn = (id: string) => partFaultOn(trace, step.us - 1, id);
+  const rows = nodesOf(reading, step).map((node): OpenNode => {
+    const pods = [
+      ...podsOn({ ...reading, us: step.us }, node, wanted),
+      ...deletedPodsOn(reading, node, step),
+    ];
+    const object = trace.objectAt(`nodes/${node}`, step.us)?.object;
+    const conditions = (object as Node | undefined)?.status?.conditions ?? [];
+    const writer = `${part === 'policy' ? 'network-agent' : 'kube-proxy'}/${node}`;
+    return {
+      node,
+      pods,
+      writer,
+      address: nodeEntryPointsAt(trace, us).find((one) => one.node === node)?.address ?? '',
+      isReady: conditions.some(({ type, status }) => type === 'Ready' && status === 'True'),
+      isOff: faultOn(`kernel/${node}`) === 'power-off',
+      isWriterDown: faultOn(writer) !== null,
+      podCidr: nodeView(object).podCidr,
+      mode:
+        trace.viewStateAt(`kube-proxy/${node}`, us)?.rows.find(({ name }) => name === 'mode')?.value ?? '',
+      rules: rulesOn(trace, step, node, us),
+      policies: policiesOn(trace, step, node, pods),
+    };
+  });
+  const span = { fromUs: us > sinceUs ? sinceUs : step.us - RECENT_IN_US, toUs: step.us };
+  return {
+    step,
+    rows,
+    requests: stream.length > 0 ? tracedRequestsIn(trace, span, (id) => id === CLIENTS) : [],
+  };
+}
+
+export const rowOf = ({ rows }: PacketPicture, node: string): OpenNode | undefined =>
+  rows.find((row) => row.node === node);

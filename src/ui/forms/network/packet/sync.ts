@@ -1,0 +1,119 @@
+/** How rules get into the kernels: a program on each node watches kube-apiserver and writes them. */
+import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
+import { glide, ramp } from '../../../diagram/easing.ts';
+import { bottomOf, centreOf, point, rightOf } from '../../../diagram/geometry.ts';
+import { APISERVER } from '../../../cluster-model/components/topology.ts';
+import { bold, code, inkOf } from '../../../shapes/basics.ts';
+import { nodeId } from '../../../shapes/things/node.ts';
+import { recordPaint } from '../../../shapes/things/record.ts';
+import { trailLabel } from '../../../shapes/trail-label.ts';
+import { panel, paper, standsFor } from '../../parts/shapes.ts';
+import { desiredRulesAt } from '../kernel-tables.ts';
+import { POLICY_COLOUR } from './kernel.ts';
+import { drawTrail, pointOn } from './paths.ts';
+import type { OpenNode } from './picture.ts';
+import { findRect, isSync, type Scene, station, WRITTEN } from './scene.ts';
+
+const WATCHED = 0.6;
+const ENDPOINTS_MAX = 3;
+
+const colourOf = ({ step, colour }: Scene): string => (step.part === 'policy' ? POLICY_COLOUR : colour);
+
+/** kube-apiserver with the object that is watched, and a Service's current endpoints. */
+export function sourceBox(scene: Scene): Box {
+  const {
+    sketch: { scale },
+    step: { part, service, subjects, us },
+    reading: { t, trace },
+    rows,
+    progress,
+    isStacked,
+  } = scene;
+  const policy =
+    subjects.find((one) => one.startsWith('networkpolicies.')) ??
+    rows.flatMap(({ policies }) => policies)[0]?.key;
+  const [kind, key] = part === 'policy' ? ['NetworkPolicy', policy] : ['Service', service?.key];
+  const [colour, endpoints] = [
+    colourOf(scene),
+    (service && desiredRulesAt(trace, service, us)?.endpoints) ?? [],
+  ];
+  const lines =
+    endpoints.length > ENDPOINTS_MAX ? [...endpoints.slice(0, 2), `+${endpoints.length - 2}`] : endpoints;
+  const server = panel(
+    { id: 'apiserver', target: standsFor(APISERVER) },
+    scale,
+    (isStacked ? row : column)(
+      { gap: scale.gap * 2 },
+      bold(APISERVER, scale.subject),
+      key !== undefined &&
+        paper(
+          { key, kind, name: key.split('/').at(-1) ?? '', colour },
+          scale,
+          ...(isStacked ? [] : lines).map((line) => code(line, scale.label, inkOf(colour))),
+        ),
+    ),
+  );
+  const verbs = column(
+    { gap: scale.gap, align: 'end' },
+    ...['watch', t('packet.write')]
+      .map((verb, i) =>
+        station(
+          scene,
+          `verb:${i}`,
+          trailLabel(i, verb, colour, scale),
+          ramp(progress, i * WATCHED, i * WATCHED + 0.1),
+        ),
+      )
+      .slice(0, isStacked ? 2 : 1),
+  );
+  return isStacked
+    ? row({}, row({ width: 16 }), server, SPACER, verbs)
+    : row({}, column({ gap: scale.gap }, server, verbs), row({ width: scale.subject * 1.6 }));
+}
+
+export function drawWrite(scene: Scene, { node, isWriterDown, policies }: OpenNode): void {
+  const { sketch, step, progress, reading, isStacked } = scene;
+  const [writer, kernel] = [findRect(scene, `proxy:${node}`), findRect(scene, `kernel:${node}`)];
+  if (!writer || !kernel || isWriterDown || (step.part === 'policy' && policies.length === 0)) return;
+  const [{ x, y }, colour] = [centreOf(writer), colourOf(scene)];
+  const drawn = isSync(step) ? glide(progress, WATCHED, WRITTEN) : 1;
+  const path = isStacked
+    ? [point(x, bottomOf(writer)), point(x, kernel.y + 2)]
+    : [point(rightOf(writer), y), point(kernel.x + 4, y)];
+  drawTrail(scene, `write:${node}`, path, { colour, drawn, hasArrow: true });
+  if (isStacked || drawn === 0) return;
+  const verb = reading.t('packet.write');
+  const box = isSync(step)
+    ? trailLabel(1, verb, colour, sketch.scale)
+    : bold(verb, sketch.scale.label, inkOf(colour));
+  if (node === scene.rows.find((one) => !one.isWriterDown)?.node)
+    sketch.label(
+      `write:${node}`,
+      { ...box, opacity: drawn },
+      point(kernel.x - 2, bottomOf(writer) + 3),
+      [1, 0],
+    );
+}
+
+export function drawWatch(scene: Scene, { node, isWriterDown }: OpenNode): void {
+  const { sketch, progress, isStacked } = scene;
+  const [server, card, writer] = [
+    sketch.rectOf('apiserver'),
+    sketch.rectOf(nodeId(node)),
+    findRect(scene, `proxy:${node}`),
+  ];
+  if (!writer || isWriterDown) return;
+  const [{ subject }, from, to] = [sketch.scale, centreOf(server), centreOf(writer)];
+  const [x, y] = [card.x - (isStacked ? 14 : subject * 0.8), card.y - subject * 0.4];
+  const path = isStacked
+    ? [point(server.x, from.y), point(x, from.y), point(x, to.y), point(writer.x, to.y)]
+    : [point(rightOf(server), from.y), point(x, from.y), point(x, y), point(to.x, y), point(to.x, writer.y)];
+  const [colour, drawn] = [colourOf(scene), glide(progress, 0, WATCHED)];
+  drawTrail(scene, `watch:${node}`, path, { colour, drawn, width: 3, isDotted: true, hasArrow: true });
+  const copy = row({
+    width: subject * 1.3,
+    height: subject * 1.6,
+    paint: recordPaint({ colour, isCopy: true }),
+  });
+  if (drawn > 0 && drawn < 1) sketch.label(`watch:${node}`, copy, pointOn(path, drawn));
+}

@@ -1,0 +1,18 @@
+import { declareForm, type ReadingOf } from '../../declare.ts';
+import { isolatedPodsOf, policiesOf } from '../../../cluster-model/objects/network-policies.ts';
+
+export const declaration = declareForm({
+  name: 'policy',
+  place: 'kernel',
+  summary:
+    'The NetworkPolicies that isolate the Pod, and what they allow. `with:request` asks about a client.',
+  appliesTo: ['pods/*'],
+  alsoDraws: 'Client Pods',
+  options: ['with:request=NAME'],
+  keyFor: ({ key, pod, cluster }) =>
+    key.startsWith('networkpolicies.')
+      ? isolatedPodsOf(cluster, key)[0]
+      : pod && policiesOf({ cluster }, pod).length > 0 && key,
+});
+
+export type Reading = ReadingOf<typeof declaration>;

@@ -1,0 +1,372 @@
+/** NetworkPolicies as a wall around a Pod and its replicas, with one door for each ingress rule. */
+import { controllerOf } from '../../../../kube/api/owner-references.ts';
+import { formatLabelSelector } from '../../../../kube/notation/labels.ts';
+import { isPodActive } from '../../../../kube/pods/pod-status.ts';
+import type { NetworkPolicy, NetworkPolicyRule } from '../../../../kube/types/network.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
+import { bottomOf, centreOf, type Point, point, rightOf } from '../../../diagram/geometry.ts';
+import { elide } from '../../../diagram/measure-text.ts';
+import type { Translate } from '../../../kit/i18n.ts';
+import { connectionOf, isDnsQuery, requestsUpTo } from '../../../trace/traffic/connection.ts';
+import { bold, centred, GROUND, INK, surface, tint, TONES, word } from '../../../shapes/basics.ts';
+import { valueBox } from '../../../shapes/records/record.ts';
+import { podId } from '../../../shapes/things/pod.ts';
+import { recordPaint, recordTitle } from '../../../shapes/things/record.ts';
+import { plain } from '../../../story/poses/fields.ts';
+import { shortLabels } from '../../../story/poses/names.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
+import { drawAsked } from '../../parts/traffic.ts';
+import {
+  envelope,
+  FLOOR,
+  floorTitle,
+  type FormPod,
+  formPodOf,
+  outcomeMark,
+  podBlock,
+  podKeyOf,
+  statusBox,
+} from '../../parts/shapes.ts';
+import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
+import { policiesOf } from '../../../cluster-model/objects/network-policies.ts';
+
+const DOORS_MAX = { wide: 2, narrow: 1 };
+const CLIENTS_MAX = 2;
+const POLICIES_MAX = 2;
+const REPLICAS_MAX = 3;
+
+interface Door {
+  readonly from: string;
+  readonly ports: string;
+}
+
+interface Client extends FormPod {
+  readonly label: string;
+  readonly isNeighbour: boolean;
+  /** The keys of the policies that isolate it. */
+  readonly policies: readonly string[];
+  /** A question asks about its next attempt. */
+  readonly isAsked: boolean;
+  /** Of its latest attempt under the current policies. */
+  readonly connects: boolean | undefined;
+}
+
+function doorOf({ from = [], ports = [] }: NetworkPolicyRule, t: Translate): Door {
+  const peers = from.map(
+    ({ podSelector, namespaceSelector, ipBlock }) =>
+      ipBlock?.cidr ??
+      [namespaceSelector, podSelector]
+        .flatMap((one) => (one ? shortLabels(formatLabelSelector(one)).replace('<none>', '*') : []))
+        .join(' / '),
+  );
+  return {
+    from: peers.join(', ') || t('form.policy.anyone'),
+    ports:
+      ports.map(({ protocol = 'TCP', port = '*' }) => `${protocol} ${port}`).join(', ') ||
+      t('form.policy.anyPort'),
+  };
+}
+
+/** The other Pods that exactly the same policies isolate. */
+function peersOf(reading: Reading, server: Pod): readonly Pod[] {
+  const wallOf = (pod: Pod) =>
+    policiesOf(reading, pod)
+      .map(({ key }) => key)
+      .join();
+  return reading.cluster.index
+    .list<Pod>('pods', server.metadata.namespace)
+    .flatMap(({ key, object }) =>
+      key !== reading.key && isPodActive(object) && wallOf(object) === wallOf(server) ? object : [],
+    );
+}
+
+function replicasOf(reading: Reading, server: Pod): readonly Pod[] {
+  const owner = controllerOf(server)?.uid;
+  return [server, ...peersOf(reading, server).filter((pod) => owner && controllerOf(pod)?.uid === owner)];
+}
+
+/** What the picture leaves out. */
+function omissionsOf(
+  reading: Reading,
+  server: Pod,
+  drawn: readonly string[],
+  doorCount: number,
+): readonly string[] {
+  const { t, cluster } = reading;
+  const policies = policiesOf(reading, server);
+  const [policyCount, ruleCount] = [
+    policies.length,
+    policies.flatMap(({ object }) => object.spec.ingress ?? []).length,
+  ];
+  const podCount = peersOf(reading, server).filter((pod) => !drawn.includes(podKeyOf(pod))).length;
+  const hasEgress = cluster.index
+    .list<NetworkPolicy>('networkpolicies.networking.k8s.io', server.metadata.namespace)
+    .some(({ object: { spec } }) => spec.policyTypes?.includes('Egress'));
+  return [
+    policyCount > POLICIES_MAX && t('form.policy.morePolicies', { count: policyCount - POLICIES_MAX }),
+    ruleCount > doorCount && t('form.policy.moreRules', { count: ruleCount - doorCount }),
+    policyCount > 0 && podCount > 0 && t('form.policy.morePods', { count: podCount }),
+    hasEgress && t('form.policy.noEgress'),
+  ].filter((text) => text !== false);
+}
+
+function replicasBox(reading: Reading, replicas: readonly Pod[], height: number, { scale }: Sketch): Box {
+  const shown = replicas.slice(0, REPLICAS_MAX);
+  const size = { width: scale.subject * 5, height: (height - scale.gap * (shown.length - 1)) / shown.length };
+  return column(
+    { gap: scale.gap },
+    ...shown.map((pod) =>
+      podBlock({ ...formPodOf(pod, reading), isSubject: false }, scale, '', {
+        ...size,
+        ...(shown.length > 1 && { padding: [scale.gap / 2, scale.padding] }),
+      }),
+    ),
+    replicas.length > shown.length && centred({}, bold(`+${replicas.length - shown.length}`, scale.label)),
+  );
+}
+
+function clientsOf(reading: Reading, server: Pod, changedAtUs: number): readonly Client[] {
+  const { trace, us, cluster, subjects } = reading;
+  const servers = replicasOf(reading, server).map(podKeyOf);
+  const attempts = requestsUpTo(trace, us)
+    .filter((hop) => hop.atUs > changedAtUs && !isDnsQuery(hop))
+    .slice(0, 20)
+    .map((hop) => connectionOf(trace, hop, us))
+    .filter((one) => servers.includes(one.server));
+  const keys = [...new Set([...subjects, ...attempts.map(({ client }) => client)])];
+  return keys.flatMap((own) => {
+    const pod = own.startsWith('pods/') && !servers.includes(own) ? cluster.index.get<Pod>(own) : undefined;
+    if (pod === undefined) return [];
+    const [label] = Object.entries(pod.metadata.labels ?? {});
+    const attempt = attempts.find(({ client }) => client === podKeyOf(pod));
+    return {
+      ...formPodOf(pod, reading),
+      isSubject: false,
+      label: label ? shortLabels(label.join('=')) : '',
+      isNeighbour: pod.metadata.namespace === server.metadata.namespace,
+      policies: policiesOf(reading, pod).map((one) => one.key),
+      isAsked: reading.settings('with:request').includes(pod.metadata.name ?? ''),
+      connects: attempt && attempt.outcome === 'answered',
+    };
+  });
+}
+
+/** From each policy to the walls that it builds. */
+function drawSelections(
+  sketch: Sketch,
+  policies: readonly string[],
+  client: Client | undefined,
+  t: Translate,
+): void {
+  const look = { colour: 'var(--t2)', isDotted: true, width: 3 };
+  for (const [i, key] of policies.entries()) {
+    const from = sketch.labels.find(({ id }) => id === `policy:${key}`)?.rect;
+    if (from === undefined) continue;
+    const { x, y } = centreOf(from);
+    sketch.wire(`selects:${key}`, [point(x, bottomOf(from)), point(x, sketch.rectOf('wall').y)], look);
+    if (i > 0 || !client?.policies.includes(key)) continue;
+    const wall = sketch.rectOf(`wall:${client.key}`);
+    const turn = point(centreOf(wall).x, y + sketch.scale.gap * 2);
+    sketch.wire(`selects:${client.key}`, [point(from.x, turn.y), turn, point(turn.x, wall.y)], look);
+    sketch.label(
+      'selects',
+      word(t('form.policy.isolates'), sketch.scale.label, 'var(--t2)'),
+      point((from.x + turn.x) / 2, turn.y + 4),
+      ANCHORS.top,
+    );
+  }
+}
+
+function drawAttempt(
+  sketch: Sketch,
+  { key, colour, connects, isNeighbour, isAsked }: Client,
+  server: string,
+  isWalled: boolean,
+): void {
+  if (connects === undefined && !isAsked) return;
+  const [from, to] = [
+    sketch.rectOf(podId(key)),
+    sketch.rectOf(connects || (isAsked && !isWalled) ? podId(server) : 'wall'),
+  ];
+  const { y } = centreOf(from);
+  const stop = connects ? 0 : sketch.scale.subject * 0.8;
+  const points: [Point, Point] = isNeighbour
+    ? [point(rightOf(from), y), point(to.x - stop, y)]
+    : [point(from.x, y), point(rightOf(to) + stop, y)];
+  if (isAsked) return drawAsked(sketch, `asked:${key}`, points, colour);
+  sketch.wire(`attempt:${key}:${connects}`, points, { colour, width: 4, hasArrow: true, span: [0.3, 0.7] });
+  sketch.send(envelope(`packet:${key}`, colour, sketch.scale.label), points, [0.3, 0.7]);
+  if (!connects)
+    sketch.label(
+      `dropped:${key}`,
+      { ...outcomeMark(false, sketch.scale.subject * 1.5), cue: 0.7 },
+      point(isNeighbour ? to.x : rightOf(to), y),
+    );
+}
+
+const tag = (content: string, colour: string, { scale }: Sketch) =>
+  valueBox({ ...plain('', content), look: 'label' }, colour, {
+    ...scale,
+    subject: scale.label,
+    lettersMax: 20,
+  });
+
+function drawDoors(sketch: Sketch, doors: readonly Door[], t: Translate): void {
+  const [{ scale, isNarrow }, at] = [sketch, sketch.rectOf('wall')];
+  for (const [i, { from, ports }] of doors.entries()) {
+    const y = centreOf(at).y + (i - (doors.length - 1) / 2) * scale.subject * 4.6;
+    sketch.paint(
+      `door:${i}`,
+      surface(tint(TONES.good, 0.3), { stroke: TONES.good, strokeWidth: 3 }),
+      { x: at.x - 11, y: y - scale.subject * 1.2, width: 22, height: scale.subject * 2.4 },
+      0.4,
+    );
+    const sign = column(
+      {
+        align: 'end',
+        gap: 3,
+        padding: isNarrow ? 3 : scale.gap,
+        paint: surface(GROUND, { stroke: TONES.good }),
+        cue: 0.4,
+      },
+      bold(t('form.policy.allows', { ports }), Math.max(13, scale.label - 2), TONES.good),
+      tag(from, TONES.good, sketch),
+    );
+    sketch.label(
+      `sign:${i}`,
+      sign,
+      point(at.x + (isNarrow ? 20 : -16), y - scale.subject * (isNarrow ? 3.8 : 0.5)),
+      [ANCHORS.right[0], 1],
+    );
+  }
+}
+
+export const policyForm = defineForm(declaration, (reading) => {
+  const { key, cluster, t, trace, us } = reading;
+  const server = cluster.index.get<Pod>(key);
+  if (server === undefined) return undefined;
+  const { namespace = '' } = server.metadata;
+  const policies = policiesOf(reading, server);
+  const rules = policies.flatMap(({ object }) => object.spec.ingress ?? []).map((rule) => doorOf(rule, t));
+  const clients = clientsOf(
+    reading,
+    server,
+    Math.max(0, ...policies.map((one) => trace.objectAt(one.key, us)?.atUs ?? 0)),
+  );
+  const [near, far] = [true, false].map((is) =>
+    clients.filter(({ isNeighbour }) => isNeighbour === is).slice(0, CLIENTS_MAX),
+  ) as [Client[], Client[]];
+
+  const replicas = replicasOf(reading, server);
+  const drawn = [...replicas.map(podKeyOf), ...near.map((one) => one.key)];
+
+  // One that also isolates a client is on that side.
+  const isShared = (policy: string) => Number(near[0]?.policies.includes(policy) ?? false);
+  const shown = policies.toSorted((a, b) => isShared(b.key) - isShared(a.key)).slice(0, POLICIES_MAX);
+
+  return (sketch) => {
+    const { scale, isNarrow } = sketch;
+    const doors = rules.slice(0, DOORS_MAX[isNarrow ? 'narrow' : 'wide']);
+    const omissions = omissionsOf(reading, server, drawn, doors.length);
+    const wallPaint = (isThere: boolean) =>
+      surface('none', {
+        radius: isNarrow ? 12 : 24,
+        stroke: isThere ? 'var(--t2)' : 'none',
+        strokeWidth: isNarrow ? 5 : 10,
+      });
+    const cell = (client: Client) =>
+      centred(
+        {
+          id: `wall:${client.key}`,
+          gap: scale.gap,
+          padding: isNarrow ? 7 : [scale.gap * 1.5, scale.padding * 1.3],
+          paint: wallPaint(client.policies.length > 0),
+        },
+        row({ height: scale.label * 1.6 }, client.label !== '' && tag(client.label, client.colour, sketch)),
+        podBlock(client, scale, '', {
+          width: scale.subject * (isNarrow ? 5.4 : 6),
+          height: scale.subject * 3,
+        }),
+        row(
+          { height: scale.label * 1.6, cue: 0.75 },
+          client.connects !== undefined &&
+            statusBox(
+              {
+                text: t(client.connects ? 'form.policy.connects' : 'form.policy.timesOut'),
+                tone: client.connects ? 'good' : 'bad',
+              },
+              scale,
+            ),
+        ),
+      );
+    const isWalled = policies.length > 0;
+    const wall = centred(
+      {
+        id: 'wall',
+        padding: [scale.subject * (isNarrow ? 6.5 : 2.4), scale.subject * (isNarrow ? 1 : 2.8)],
+        paint: wallPaint(isWalled),
+      },
+      replicasBox(
+        reading,
+        replicas,
+        scale.subject * (isNarrow || near.length > 1 || far.length > 1 ? 8 : 6.5),
+        sketch,
+      ),
+    );
+    const floor = (name: string, grow: number, ...content: Parameters<typeof row>[1][]) =>
+      column(
+        { id: `namespace:${name}`, grow, paint: FLOOR, padding: isNarrow ? 4 : scale.padding },
+        row({ height: scale.subject * 2.4, align: 'start' }, floorTitle(name, scale, t)),
+        row({ grow: 1 }, ...content),
+        ...(name === namespace ? omissions : []).map((text) => word(text, scale.label, 'var(--t2)')),
+      );
+    sketch.fill(
+      row(
+        { gap: isNarrow ? 4 : scale.padding, align: 'stretch' },
+        floor(
+          namespace,
+          3,
+          column({}, ...near.map(cell)),
+          SPACER,
+          wall,
+          near.length > 0 || isNarrow ? row({ width: isNarrow ? 8 : scale.subject * 2 }) : SPACER,
+        ),
+        far[0] &&
+          floor(far[0].key.split('/')[1] ?? '', isNarrow ? 0 : 1, SPACER, column({}, ...far.map(cell))),
+      ),
+    );
+    const at = sketch.rectOf('wall');
+    if (isWalled)
+      sketch.label(
+        'policies',
+        (isNarrow ? column : row)(
+          { gap: scale.gap },
+          ...shown.map(({ key: own, object }) =>
+            centred(
+              {
+                id: `policy:${own}`,
+                padding: [scale.gap / 2, scale.padding],
+                paint: recordPaint({ colour: INK, role: 'source' }),
+              },
+              recordTitle(
+                { kind: 'NetworkPolicy', name: elide(object.metadata.name ?? '', 18), colour: INK },
+                { ...scale, subject: scale.label },
+              ),
+            ),
+          ),
+        ),
+        point(centreOf(at).x, at.y - (isNarrow ? 0 : scale.subject * 2.5)),
+      );
+    if (!isNarrow)
+      drawSelections(
+        sketch,
+        shown.map((one) => one.key),
+        near[0],
+        t,
+      );
+    drawDoors(sketch, doors, t);
+    for (const client of [...near, ...far]) drawAttempt(sketch, client, key, isWalled);
+  };
+});

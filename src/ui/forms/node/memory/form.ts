@@ -1,0 +1,380 @@
+/** A gauge for each container on a node, against its request and limit, and one for the node. */
+import { keyOf } from '../../../../kube/json/value.ts';
+import { quantityError, valueOf } from '../../../../kube/notation/quantity.ts';
+import { EVICTION_MEMORY_IN_BYTES } from '../../../../kube/pods/node-resources.ts';
+import { isSystemObject } from '../../../../kube/relations/app.ts';
+import type { Container, Pod } from '../../../../kube/types/pod.ts';
+import type { KubeletDetail, ViewState } from '../../../../protocol/view-state.ts';
+import { type Box, row } from '../../../diagram/box.ts';
+import type { Surface } from '../../../diagram/frame.ts';
+import { bottomOf, centreOf, point, type Rect, rect, rightOf, rowOf } from '../../../diagram/geometry.ts';
+import { elide } from '../../../diagram/measure-text.ts';
+import type { Translate } from '../../../kit/i18n.ts';
+import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
+import { bold, centred, icon, INK, GROUND, surface, tint, TONES, word } from '../../../shapes/basics.ts';
+import { nodeShape, nodeTitle } from '../../../shapes/things/node.ts';
+import { statusField } from '../../../story/poses/fields.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
+import { drawGrowth, drawLevel, drawTank, drawThreshold } from '../../parts/gauge.ts';
+import {
+  type FormPod,
+  formPodOf,
+  outcomeMark,
+  panel,
+  podBlock,
+  standsFor,
+  statusBox,
+} from '../../parts/shapes.ts';
+import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
+
+const GAUGES_MAX = 4;
+const PEAK_SPAN_IN_US = 600_000_000;
+const MIB = 2 ** 20;
+const PLANNED = 'planned';
+
+/** Amounts are in bytes, and 0 if they are not set. */
+interface Gauge {
+  readonly id: string;
+  readonly pod: FormPod;
+  readonly status: string;
+  readonly used: number;
+  /** What it is going to allocate, if its command says so. For an evicted Pod, what it used at most. */
+  readonly demand: number;
+  readonly request: number;
+  readonly limit: number;
+  readonly restarts: number;
+  readonly exit: { readonly code: number } | undefined;
+  readonly qosClass: string;
+  readonly end: 'OOMKilled' | 'Evicted' | undefined;
+}
+
+const amountText = (bytes: number): string =>
+  bytes >= 1024 * MIB ? `${Math.round(bytes / MIB / 102.4) / 10} GiB` : `${Math.round(bytes / MIB)} MiB`;
+
+const wasKilled = (
+  state: string | undefined,
+  exit: { readonly reason: string } | null | undefined,
+): boolean => state !== 'Running' && exit?.reason === 'OOMKilled';
+
+function demandOf({ command = [], args = [] }: Container): number {
+  const [, amount, unit] = /--vm-bytes[ =](\d+)([KMG])/.exec([...command, ...args].join(' ')) ?? [];
+  return amount ? valueOf(`${amount}${unit}i`) : 0;
+}
+
+const qosClassOf = (pod: Pod): string => pod.status?.qosClass ?? '';
+const statusOf = (pod: Pod): string => statusField(pod)?.value ?? '';
+
+function gaugesOf(reading: Reading, node: string, kubelet: KubeletDetail): readonly Gauge[] {
+  const { trace, us, cluster, topology } = reading;
+  const runtime = topology.machines.find(({ name }) => name === node)?.runtime ?? '';
+  const containerOf = (pod: Pod, name: string) =>
+    kubelet.pods.find(({ uid }) => uid === pod.metadata.uid)?.containers.find((one) => one.name === name);
+  const gaugeOf = (pod: Pod, container: Container): Gauge => {
+    const { name, resources } = container;
+    const { state, exit, restarts = 0 } = containerOf(pod, name) ?? {};
+    const [request = 0, limit = 0] = [resources?.requests, resources?.limits].map((own) =>
+      valueOf(own?.['memory']),
+    );
+    const isEvicted = pod.status?.reason === 'Evicted';
+    const usageOf = (viewState: ViewState | undefined) =>
+      viewStateDetailOf(viewState, 'runtime')?.containers.find(
+        (one) => one.pod === keyOf(pod) && one.name === name && one.memoryInBytes > 0,
+      )?.memoryInBytes ?? 0;
+    const wanted = usageOf(trace.viewStateAt(runtime, us));
+    const peak = () =>
+      Math.max(
+        0,
+        ...[...trace.viewStatesFrom(runtime, us - PEAK_SPAN_IN_US)].map(({ atUs, viewState }) =>
+          atUs <= us ? usageOf(viewState) : 0,
+        ),
+      );
+    const isKilled = wasKilled(state, exit) || (limit > 0 && wanted > limit);
+    return {
+      id: `${keyOf(pod)}/${name}`,
+      pod: { ...formPodOf(pod, reading), ...(isKilled && { state: 'failing' }) },
+      status: isEvicted ? 'Failed' : statusOf(pod),
+      used: Math.min(wanted, limit || wanted),
+      demand: isEvicted ? peak() : demandOf(container),
+      request,
+      limit,
+      restarts,
+      exit,
+      qosClass: qosClassOf(pod),
+      end: isEvicted ? 'Evicted' : isKilled ? 'OOMKilled' : undefined,
+    };
+  };
+  return cluster.index
+    .list<Pod>('pods')
+    .map(({ object }) => object)
+    .filter((pod) => pod.spec.nodeName === node && !isSystemObject(pod))
+    .toSorted((a, b) =>
+      (a.metadata.creationTimestamp ?? '').localeCompare(b.metadata.creationTimestamp ?? ''),
+    )
+    .flatMap((pod) => pod.spec.containers.map((container) => gaugeOf(pod, container)));
+}
+
+/** The Pod that a task is about to create, from `with:next=NAME,NEED,REQUEST,LIMIT`. */
+function plannedOf(reading: Reading): readonly Gauge[] {
+  const { t } = reading;
+  const [name, ...amounts] = reading.setting('with:next')?.split(',') ?? [];
+  if (name === undefined) return [];
+  const [demand = 0, request = 0, limit = 0] = amounts.map((amount) =>
+    quantityError(amount) ? 0 : valueOf(amount),
+  );
+  const pod: FormPod = {
+    key: PLANNED,
+    app: '',
+    name,
+    colour: 'var(--barrier)',
+    state: 'starting',
+    isOutdated: false,
+    isSubject: false,
+  };
+  return [
+    {
+      id: PLANNED,
+      pod,
+      status: t('form.memory.planned'),
+      used: 0,
+      demand,
+      request,
+      limit,
+      restarts: 0,
+      exit: undefined,
+      qosClass: '',
+      end: undefined,
+    },
+  ];
+}
+
+const ghostOf = (colour: string): Surface =>
+  surface(tint(colour, 0.08), { stroke: colour, strokeWidth: 2, isDashed: true, radius: 7 });
+
+function drawKill(sketch: Sketch, { id, exit, restarts }: Gauge, tank: Rect, t: Translate): void {
+  const { scale, isNarrow } = sketch;
+  const { x } = centreOf(tank);
+  const rise = [point(x, bottomOf(tank) - scale.subject * 2), point(x, tank.y + scale.subject * 0.7)];
+  drawLevel(sketch, id, tank, TONES.bad, true);
+  sketch.wire(`rise:${id}`, rise, { colour: TONES.bad, width: 4, hasArrow: true, span: [0.3, 0.7] });
+  sketch.label(
+    `kill:${id}`,
+    centred(
+      { gap: 2, cue: 0.7 },
+      bold('OOMKilled', scale.subject, TONES.bad),
+      !isNarrow && bold(t('form.memory.byKernel'), scale.label, TONES.bad),
+      exit && bold(t('stage.time.exit', { code: exit.code }), scale.label, TONES.bad),
+      outcomeMark(false, scale.subject * 1.3),
+    ),
+    point(x, tank.y + scale.subject * 0.65),
+    ANCHORS.bottom,
+  );
+  if (restarts === 0) return;
+  sketch.place(
+    `restarts:${id}`,
+    row(
+      { gap: 4, padding: [2, 6], paint: surface(GROUND, { stroke: TONES.bad }) },
+      !isNarrow && icon('controllers', scale.label, TONES.bad),
+      bold(t('form.restarts', { count: restarts }), scale.label, TONES.bad),
+    ),
+    point(x, bottomOf(tank) - 6),
+    ANCHORS.bottom,
+  );
+}
+
+/** A level that leaves the scale has a gap in it. */
+function drawBreak(sketch: Sketch, id: string, slot: Rect): void {
+  const { subject } = sketch.scale;
+  const points = Array.from({ length: 9 }, (_, i) =>
+    point(slot.x - 2 + ((slot.width + 4) * i) / 8, slot.y + subject * (i % 2 === 0 ? 1.1 : 1.6)),
+  );
+  sketch.wire(`break:${id}`, points, { colour: GROUND, width: subject * 0.5 });
+}
+
+const endBox = (end: string, { scale, isNarrow }: Sketch, t: Translate): Box =>
+  centred(
+    {},
+    icon('eviction', scale.subject * 1.8, TONES.bad),
+    bold(end, scale.subject, TONES.bad),
+    end === 'Evicted' && !isNarrow && bold(t('form.memory.byKubelet'), scale.label, TONES.bad),
+  );
+
+function drawLevels(sketch: Sketch, gauge: Gauge, slot: Rect, top: number, t: Translate): void {
+  const { id, pod, used, demand, limit, end } = gauge;
+  const { scale } = sketch;
+  const yOf = (bytes: number) => bottomOf(slot) - slot.height * Math.min(1, bytes / top);
+  const upTo = (bytes: number) => rect(slot.x, yOf(bytes), slot.width, bottomOf(slot) - yOf(bytes));
+  const { x } = centreOf(slot);
+  drawTank(sketch, id, limit > 0 ? upTo(limit) : slot);
+  if (end === 'OOMKilled' && limit > 0) return drawKill(sketch, gauge, upTo(limit), t);
+  const isGhost = end !== undefined || used === 0;
+  const bytes = isGhost ? demand : used;
+  if (!isGhost) drawLevel(sketch, id, upTo(used), pod.colour);
+  else if (bytes > 0) sketch.paint(`demand:${id}`, ghostOf(pod.colour), upTo(bytes));
+  if (bytes > top) drawBreak(sketch, id, slot);
+  const verb = t(end ? 'form.memory.used' : 'form.memory.needs');
+  sketch.place(
+    `used:${id}`,
+    centred(
+      { cue: 0.3 },
+      end && endBox(end, sketch, t),
+      bytes > 0 && isGhost && word(verb, scale.label, INK),
+      bytes > 0 && bold(amountText(bytes), scale.subject),
+    ),
+    point(x, bottomOf(slot) - 8),
+    ANCHORS.bottom,
+  );
+}
+
+function drawGauge(sketch: Sketch, gauge: Gauge, slot: Rect, top: number, t: Translate): void {
+  const { id, pod, status } = gauge;
+  const { scale, isNarrow } = sketch;
+  drawLevels(sketch, gauge, slot, top, t);
+  if (gauge.request === 0 && gauge.limit === 0 && !isNarrow)
+    sketch.place(
+      `unset:${id}`,
+      centred({}, bold(gauge.qosClass, scale.label), word(t('form.memory.unset'), scale.label, INK)),
+      point(centreOf(slot).x, slot.y + scale.subject * 2.4),
+      ANCHORS.top,
+    );
+  const letters = Math.floor(slot.width / (scale.label * 0.6));
+  sketch.fill(
+    podBlock(pod, scale, elide(status, letters), {
+      id: `pod:${id}`,
+      padding: [2, 2],
+      ...(id === PLANNED && { target: standsFor(pod.name) }),
+    }),
+    rect(slot.x, bottomOf(slot) + scale.gap, slot.width, scale.subject * 2.8),
+  );
+}
+
+/** Neighbours with the same amount share a line, and its label is left of the first one. */
+function drawLines(
+  sketch: Sketch,
+  gauges: readonly Gauge[],
+  slots: readonly Rect[],
+  top: number,
+  t: Translate,
+): void {
+  for (const kind of ['request', 'limit'] as const)
+    for (const [i, gauge] of gauges.entries()) {
+      const bytes = gauge[kind];
+      if (bytes === 0 || gauges[i - 1]?.[kind] === bytes || (kind === 'request' && bytes === gauge.limit))
+        continue;
+      const end = gauges.findIndex((other, j) => j > i && other[kind] !== bytes);
+      const [first, last] = [slots[i], slots[(end < 0 ? gauges.length : end) - 1]] as [Rect, Rect];
+      drawThreshold(sketch, `${kind}:${gauge.id}`, {
+        from: first.x - 8,
+        to: rightOf(last) + 8,
+        y: bottomOf(first) - (first.height * bytes) / top,
+        isEnforced: kind === 'limit',
+        name: t(`form.memory.${kind}`),
+        value: amountText(bytes),
+        side: i === 0 ? 'left' : 'above',
+      });
+    }
+}
+
+function drawNode(
+  sketch: Sketch,
+  gauges: readonly Gauge[],
+  kubelet: KubeletDetail,
+  tank: Rect,
+  t: Translate,
+): void {
+  const { scale } = sketch;
+  const capacity = kubelet.memoryCapacityInBytes;
+  drawTank(sketch, 'node', tank);
+  let y = bottomOf(tank);
+  for (const { id, pod, used, demand, end } of gauges) {
+    const bytes = end === 'Evicted' && kubelet.hasMemoryPressure ? demand : end ? 0 : used;
+    const height = Math.min(y - tank.y, (tank.height * bytes) / capacity);
+    y -= height;
+    sketch.paint(
+      `share:${id}`,
+      end ? ghostOf(pod.colour) : surface(tint(pod.colour, 0.55), { radius: 2 }),
+      rect(tank.x + 3, y, tank.width - 6, height),
+    );
+  }
+  const thresholdY = tank.y + (tank.height * EVICTION_MEMORY_IN_BYTES) / capacity;
+  const { x } = centreOf(tank);
+  sketch.wire('eviction', [point(tank.x - 8, thresholdY), point(rightOf(tank) + 8, thresholdY)], {
+    colour: TONES.bad,
+    width: 3,
+  });
+  sketch.place(
+    'eviction',
+    bold(t('form.memory.eviction'), scale.label, TONES.bad),
+    point(x, thresholdY - 5),
+    ANCHORS.bottom,
+  );
+  const used = gauges.reduce((sum, one) => sum + (one.end ? 0 : one.used), 0);
+  sketch.place(
+    'capacity',
+    centred(
+      {},
+      bold(t('form.memory.node'), scale.label, INK),
+      word(
+        t('form.memory.of', { used: amountText(used), capacity: amountText(capacity) }),
+        Math.max(13, scale.label - 2),
+        'var(--t2)',
+      ),
+    ),
+    point(x, bottomOf(tank) + scale.gap),
+    ANCHORS.top,
+  );
+}
+
+/** The kubelet keeps the condition for a while, so that it does not flap. */
+const isRelieved = (gauges: readonly Gauge[], { memoryCapacityInBytes }: KubeletDetail): boolean =>
+  gauges.reduce((sum, { used }) => sum + used, 0) < memoryCapacityInBytes / 2;
+
+export const memoryForm = defineForm(declaration, (reading) => {
+  const { key, trace, us, t } = reading;
+  const node = key.slice('nodes/'.length);
+  const kubelet = viewStateDetailOf(trace.viewStateAt(`kubelet/${node}`, us), 'kubelet');
+  if (kubelet === undefined) return undefined;
+  const all = gaugesOf(reading, node, kubelet);
+  const planned = plannedOf(reading).filter(({ pod }) => !all.some((one) => one.pod.name === pod.name));
+  const gauges = [...all, ...planned]
+    .slice(-GAUGES_MAX)
+    .toSorted((a, b) => Number(b.limit > 0) - Number(a.limit > 0));
+  const marks = gauges.flatMap(({ limit, request }) => [limit, request]);
+  const top = 1.35 * (Math.max(0, ...marks) || Math.max(64 * MIB, ...gauges.map(({ used }) => used)));
+
+  return (sketch) => {
+    const { scale, area, isNarrow } = sketch;
+    const pressure = kubelet.hasMemoryPressure && statusBox({ text: 'MemoryPressure', tone: 'bad' }, scale);
+    const title = row(
+      { gap: scale.gap },
+      nodeTitle(node, scale.subject),
+      word(t('form.memory'), scale.label),
+      pressure,
+      pressure &&
+        !isNarrow &&
+        isRelieved(all, kubelet) &&
+        word(t('form.memory.lingers'), scale.label, 'var(--t2)'),
+    );
+    sketch.fill(panel(nodeShape(node), scale, title));
+    const [labels, nodeWidth] = isNarrow ? [62, 0] : [scale.subject * 5.6, scale.subject * 8.5];
+    const y = area.y + title.height + scale.padding * 2 + scale.label * 0.6;
+    const height = bottomOf(area) - y - scale.subject * 2.8 - scale.gap - scale.padding;
+    const plot = rect(area.x + labels, y, area.width - labels - nodeWidth - scale.padding * 2, height);
+    const width = Math.min(plot.width, gauges.length * scale.subject * 12);
+    const slots = rowOf(
+      { ...plot, x: plot.x + (plot.width - width) / 2, width },
+      gauges.length,
+      isNarrow ? 6 : scale.subject * 1.4,
+    );
+    for (const [i, gauge] of gauges.entries()) drawGauge(sketch, gauge, slots[i] as Rect, top, t);
+    drawLines(sketch, gauges, slots, top, t);
+    if (reading.has('with:growth') && slots[0] && gauges[0])
+      drawGrowth(
+        sketch,
+        { ...slots[0], y: y + height * 0.08, height: height * Math.max(0.2, 0.91 - gauges[0].demand / top) },
+        t('form.memory.growth'),
+      );
+    if (!isNarrow)
+      drawNode(sketch, all, kubelet, rect(rightOf(area) - nodeWidth * 0.76, y, nodeWidth * 0.44, height), t);
+  };
+});

@@ -1,0 +1,240 @@
+/** The kubelet restarts a container inside its Pod. Only a controller replaces the Pod. */
+import { controllerOf } from '../../../../kube/api/owner-references.ts';
+import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
+import { elide } from '../../../diagram/measure-text.ts';
+import { CONTROLLERS } from '../../../cluster-model/components/topology.ts';
+import {
+  bold,
+  centred,
+  code,
+  INK,
+  QUIET,
+  type Scale,
+  surface,
+  tint,
+  TONES,
+  word,
+} from '../../../shapes/basics.ts';
+import { partId } from '../../../shapes/card.ts';
+import { CRI } from '../../../shapes/nodes/open-node.ts';
+import { openPodShape, podId } from '../../../shapes/things/pod.ts';
+import { timeStripOf } from '../../../cluster-model/history/read-strip.ts';
+import type { TimeStrip } from '../../../cluster-model/history/strip.ts';
+import { plain, specOf } from '../../../story/poses/fields.ts';
+import type { Form } from '../../form.ts';
+import type { Reading } from './declaration.ts';
+import { REQUEST_COLOUR } from '../../parts/lanes.ts';
+import {
+  fieldRow,
+  figure,
+  HIGHLIGHT,
+  panel,
+  SECOND_IN_US,
+  standsFor,
+  statusBox,
+  titleRow,
+} from '../../parts/shapes.ts';
+import type { Sketch } from '../../../shapes/sketch.ts';
+import {
+  containerBlock,
+  drawArrow,
+  fillAboveStrip,
+  flow,
+  ONLY_TURN,
+  partOptions,
+  podFrame,
+  statusOf,
+} from '../../parts/containers.ts';
+import { containerStateOf, otherPodsOf, podOnNode, type PodOnNode } from '../../parts/pod-on-node.ts';
+
+const RUNS_MAX = 3;
+const BACKOFFS_IN_SECONDS = [10, 20, 40, 80, 160, 300];
+
+const isDeleted = ({ pod }: PodOnNode): boolean => pod.metadata.deletionTimestamp !== undefined;
+const runId = ({ key }: PodOnNode, run: number): string => `run:${key}:${run}`;
+
+/** The kubelet's delays to scale, with the current one marked. */
+function backoffBox(backoffInUs: number, { label, subject }: Scale, unit: string): Box {
+  const bar = (seconds: number) => {
+    const isCurrent = seconds * SECOND_IN_US === backoffInUs;
+    return column(
+      { align: 'centre', justify: 'end', gap: 3 },
+      row({
+        width: label * 2,
+        height: (subject * 2.4 * seconds) / 300,
+        paint: surface(isCurrent ? TONES.warning : tint(QUIET, 0.6), { radius: 1 }),
+      }),
+      isCurrent
+        ? row({ padding: [0, 6], paint: HIGHLIGHT }, bold(String(seconds), label))
+        : word(String(seconds), label, 'var(--t2)'),
+    );
+  };
+  return row(
+    { id: 'backoffs', gap: 4, align: 'end' },
+    ...BACKOFFS_IN_SECONDS.map(bar),
+    word(unit, label, 'var(--t2)'),
+  );
+}
+
+function kubeletBox(reading: Reading, own: PodOnNode, { scale, isNarrow }: Sketch): Box {
+  const { backoffInUs } = own.row?.containers[0] ?? {};
+  return panel(
+    {
+      ...partOptions(`kubelet/${own.node}`),
+      height: scale.subject * (isNarrow ? 0 : 3.9),
+      justify: 'centre',
+      padding: [2, scale.padding],
+    },
+    scale,
+    row(
+      { gap: scale.gap },
+      column({}, titleRow('kubelet', 'kubelet', scale), word(own.node, scale.label, 'var(--t2)')),
+      SPACER,
+      !!backoffInUs && backoffBox(backoffInUs, scale, reading.t('form.restart.seconds')),
+    ),
+  );
+}
+
+function podBox(reading: Reading, own: PodOnNode, isBare: boolean, sketch: Sketch): Box {
+  const [{ t }, { scale, isNarrow }] = [reading, sketch];
+  const { restarts, ...now } = containerStateOf(own, reading);
+  const [isGone, name] = [isDeleted(own), elide(own.main.name, 8)];
+  const count = Math.min(RUNS_MAX, restarts + 1);
+  const run = (number: number) =>
+    containerBlock(
+      {
+        name,
+        colour: own.colour,
+        ...(number === restarts && !isGone ? now : { state: 'off', note: t('form.pod.finished') }),
+      },
+      scale,
+      { id: runId(own, number), grow: number === restarts ? 2 : 1, cue: 0.7, height: scale.subject * 3 },
+    );
+  const ip = own.samples.findLast((sample) => sample.row.ip)?.row.ip ?? '';
+  const status = isGone ? ({ text: t('stage.gone'), tone: 'bad' } as const) : statusOf(own);
+  const policy =
+    !reading.has('hide:policy') &&
+    row(
+      { gap: scale.gap },
+      word('restartPolicy', scale.label, 'var(--t2)'),
+      code(own.pod.spec.restartPolicy ?? 'Always', scale.label),
+    );
+  return podFrame(
+    own,
+    sketch,
+    {
+      status: row(
+        { gap: scale.gap },
+        !isNarrow && code(ip, scale.subject, isGone ? QUIET : INK),
+        statusBox(status, scale),
+      ),
+      ...(isGone && openPodShape(own.key, QUIET, false)),
+    },
+    row(
+      { grow: 1, gap: scale.gap, align: 'stretch' },
+      ...Array.from({ length: count }, (_, i) => run(restarts - count + 1 + i)),
+      centred(
+        { id: `restarts:${own.key}`, padding: [0, scale.gap], cue: 0.7 },
+        bold(isBare ? '?' : String(restarts), scale.subject * 2),
+        code('RESTARTS', scale.label, 'var(--t2)'),
+      ),
+    ),
+    isNarrow ? row({}, code(ip, scale.subject), SPACER, policy) : policy,
+  );
+}
+
+/** The Pod's own lane is unbroken above the gaps in its container's. */
+function stripOf(reading: Reading, { name }: PodOnNode): TimeStrip | undefined {
+  const strip = timeStripOf(reading, reading.key);
+  if (strip === undefined) return undefined;
+  const span = { kind: 'run', fromUs: strip.startUs, toUs: reading.us, texts: [name] } as const;
+  return { ...strip, lanes: [{ name: 'Pod', spans: [span], ticks: [] }, ...strip.lanes] };
+}
+
+function controllerBox(
+  { t, cluster }: Reading,
+  own: PodOnNode,
+  hasReplaced: boolean,
+  { scale, isNarrow }: Sketch,
+): Box | undefined {
+  const owner = controllerOf(own.pod);
+  if (owner === undefined) return undefined;
+  const count = cluster.index
+    .list('pods', own.pod.metadata.namespace)
+    .filter(
+      ({ object }) => controllerOf(object)?.uid === owner.uid && !object.metadata.deletionTimestamp,
+    ).length;
+  const desired = cluster.index.all.find(({ object }) => object.metadata.uid === owner.uid)?.object;
+  const share = (actual: number) => `${actual}/${(desired && specOf(desired).replicas) ?? count}`;
+  const name = t('form.restart.pods');
+  return panel(
+    {
+      id: 'controllers',
+      target: standsFor(CONTROLLERS),
+      grow: Number(!hasReplaced),
+      height: scale.subject * (isNarrow ? 0 : 3.9),
+      justify: 'centre',
+      gap: 2,
+      padding: [hasReplaced ? 2 : scale.gap, scale.padding],
+    },
+    scale,
+    titleRow('controllers', t('form.restart.controller', { kind: owner.kind }), scale),
+    hasReplaced
+      ? fieldRow({ ...plain(name, share(count)), was: share(count - 1) }, INK, scale)
+      : !isNarrow && centred({ grow: 1 }, figure(share(count), name, 'var(--t2)', scale)),
+  );
+}
+
+/**
+ * For a Pod whose only container has been restarted, or a step that asks for it. Once it is deleted, another Pod
+ * among the subjects is its replacement.
+ */
+export const restartsForm: Form<Reading> = (reading) => {
+  const { t } = reading;
+  const own = podOnNode(reading);
+  const { restarts = 0 } = own?.row?.containers.length === 1 ? (own.row.containers[0] ?? {}) : {};
+  if (!own?.node || (restarts === 0 && !reading.has('with:restarts'))) return undefined;
+  const [next] = isDeleted(own) ? otherPodsOf(reading) : [];
+  const strip = next ? undefined : stripOf(reading, own);
+  const before = podOnNode({ ...reading, us: reading.sinceUs })?.row?.containers[0]?.restarts ?? 0;
+  return (sketch) => {
+    const { scale, isNarrow } = sketch;
+    const side = (actor: Box | undefined, pod: Box | undefined, grow: number) =>
+      column({ grow, gap: scale.subject * (next || isNarrow ? 3 : 1.9) }, actor, pod);
+    const [kubelet, controller] = [
+      partId(`kubelet/${own.node}`),
+      controllerBox(reading, own, next !== undefined, sketch),
+    ];
+    fillAboveStrip(
+      sketch,
+      flow(
+        sketch,
+        { gap: scale.padding * (isNarrow ? 1 : 2) },
+        side(kubeletBox(reading, own, sketch), podBox(reading, own, false, sketch), 1),
+        side(controller, next && podBox(reading, next, reading.has('hide:restarts'), sketch), next ? 1 : 0),
+      ),
+      strip,
+    );
+    if (next && controller)
+      drawArrow(sketch, 'controllers', podId(next.key), {
+        colour: REQUEST_COLOUR,
+        verb: t('form.restart.replaces'),
+        at: 0.2,
+        turn: ONLY_TURN,
+      });
+    if (own.row?.containers[0]?.backoffInUs)
+      drawArrow(sketch, kubelet, podId(own.key), {
+        colour: TONES.warning,
+        verb: t('form.restart.waits'),
+        at: 0.2,
+        isDotted: true,
+      });
+    else if (restarts > 0 && !reading.has('hide:restarter'))
+      drawArrow(sketch, kubelet, podId(own.key), {
+        colour: CRI,
+        verb: t(restarts > before ? 'form.restart.restarts' : 'form.restart.restarted'),
+        at: next || sketch.isNarrow ? 0.2 : 0.6,
+        turn: restarts > before ? ONLY_TURN : undefined,
+      });
+  };
+};

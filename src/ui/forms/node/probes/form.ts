@@ -1,0 +1,549 @@
+/** Each Pod's recent probe results on one time axis, and the requests that its Service sends it. */
+import { isPodActive, isPodReady } from '../../../../kube/pods/pod-status.ts';
+import { matchesLabelSelector } from '../../../../kube/notation/labels.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import type { Service } from '../../../../kube/types/service.ts';
+import { column, row, SPACER } from '../../../diagram/box.ts';
+import { bottomOf, centreOf, clamp, point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
+import { elide } from '../../../diagram/measure-text.ts';
+import type { Translate } from '../../../kit/i18n.ts';
+import { podHistories, pickPod } from '../../../trace/kubelet/pod-history.ts';
+import { type ProbeTick, probeTicks } from '../../../trace/kubelet/probe-ticks.ts';
+import { clientsAt, responsesOfPod } from '../../../trace/traffic/responses.ts';
+import { endpointsAt, serviceView } from '../../../trace/traffic/services.ts';
+import {
+  bold,
+  centred,
+  code,
+  GROUND,
+  icon,
+  INK,
+  inkOf,
+  LINE,
+  QUIET,
+  surface,
+  tint,
+  TONES,
+  word,
+} from '../../../shapes/basics.ts';
+import { nodeId } from '../../../shapes/things/node.ts';
+import { podId } from '../../../shapes/things/pod.ts';
+import { recordId, recordPaint } from '../../../shapes/things/record.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
+import { drawAsked } from '../../parts/traffic.ts';
+import {
+  envelope,
+  type FormPod,
+  formPodOf,
+  HIGHLIGHT,
+  outcomeMark,
+  panel,
+  serviceBox,
+  podBlock,
+  podKeyOf,
+  SECOND_IN_US,
+  statusBox,
+  titleRow,
+} from '../../parts/shapes.ts';
+import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
+
+const ROWS_MAX = 3;
+const KINDS = ['startup', 'readiness', 'liveness'] as const;
+/** The axis has room for this many runs of the slowest probe. */
+const RUNS = 7;
+const TRAFFIC_SPAN_IN_SECONDS = 3;
+
+interface Lane {
+  readonly kind: (typeof KINDS)[number];
+  readonly periodInUs: number;
+  readonly ticks: readonly ProbeTick[];
+}
+
+interface Row {
+  readonly pod: FormPod;
+  readonly node: string;
+  readonly isReady: boolean;
+  readonly isRunning: boolean;
+  readonly ip: string;
+  /** What its probes do, if they all do the same. */
+  readonly check: string;
+  /** The HTTP status of the latest failed probe, or empty. */
+  readonly failure: string;
+  /** Its lanes make way for those of a failing Pod. */
+  readonly isFolded?: boolean;
+  /** The number of failures after which its first probe counts as failed. */
+  readonly threshold: number;
+  readonly unreadyAtUs: number | undefined;
+  readonly isEndpoint: boolean;
+  readonly lanes: readonly Lane[];
+  readonly restartsAtUs: readonly number[];
+  readonly note: string;
+  readonly ok: number;
+  readonly failed: number;
+}
+
+const probesOf = ({
+  spec: {
+    containers: [container],
+  },
+}: Pod) =>
+  KINDS.flatMap((kind) => {
+    const probe = container?.[`${kind}Probe`];
+    return probe ? { kind, periodInUs: (probe.periodSeconds ?? 10) * SECOND_IN_US } : [];
+  });
+
+function checkOf(pod: Pod, t: Translate): string {
+  const [action = '', ...others] = probesOf(pod).map(({ kind }) => {
+    const { httpGet, exec } = pod.spec.containers[0]?.[`${kind}Probe`] ?? {};
+    return httpGet ? `GET ${httpGet.path ?? '/'}` : (exec?.command?.join(' ') ?? '');
+  });
+  return action && others.every((one) => one === action)
+    ? t('form.probes.runs', { action: elide(action, 24) })
+    : '';
+}
+
+const failureOf = ({ trace, us }: Reading, { metadata }: Pod): string =>
+  trace
+    .objectsAt(us, `events/${metadata.namespace}/${metadata.name}.`)
+    .flatMap(
+      ({ object }) =>
+        /statuscode: (\d+)/.exec((object as { readonly message?: string }).message ?? '')?.[1] ?? [],
+    )
+    .at(-1) ?? '';
+
+const isFailing = ({ lanes }: Row): boolean => lanes.some(({ ticks }) => ticks.some(({ isOk }) => !isOk));
+
+/** A Pod that the learner is about to create, with a liveness probe that has not run yet. */
+function drawPlanned(sketch: Sketch, name: string, path: string, t: Translate): void {
+  const { scale, area, isNarrow } = sketch;
+  const pod: FormPod = {
+    key: 'planned',
+    name,
+    app: '',
+    colour: INK,
+    state: 'off',
+    isOutdated: false,
+    isSubject: false,
+  };
+  const probe = centred(
+    { id: 'probe', padding: scale.padding, gap: scale.gap, paint: HIGHLIGHT },
+    bold('livenessProbe', scale.label),
+    code(`GET ${elide(path, 16)}`, scale.subject),
+  );
+  sketch.place(
+    'planned',
+    panel(
+      {},
+      scale,
+      titleRow('kubelet', 'kubelet', scale),
+      row(
+        { height: scale.subject * 7, gap: scale.subject * (isNarrow ? 3.5 : 14) },
+        probe,
+        podBlock(pod, scale, t('form.gateway.absent'), { height: scale.subject * 4 }),
+      ),
+    ),
+    centreOf(area),
+  );
+  const [from, to] = [sketch.rectOf('probe'), sketch.rectOf(podId(pod.key))];
+  const { y } = centreOf(from);
+  drawAsked(sketch, 'asked', [point(rightOf(from), y), point(to.x, y)], INK);
+}
+
+function thresholdOf({ spec }: Pod): number {
+  const { readinessProbe, livenessProbe } = spec.containers[0] ?? {};
+  return (readinessProbe ?? livenessProbe)?.failureThreshold ?? 3;
+}
+
+function rowOf(reading: Reading, pod: Pod, fromUs: number, endpoints: readonly string[]): Row {
+  const { trace, us, t } = reading;
+  const [key, node = '', name = ''] = [podKeyOf(pod), pod.spec.nodeName, pod.spec.containers[0]?.name];
+  const samples = (pickPod(podHistories(trace, `kubelet/${node}`, us), [key], us) ?? []).filter(
+    ({ atUs }) => atUs <= us,
+  );
+  const threshold = thresholdOf(pod);
+  const restartsOf = (i: number) =>
+    samples[i]?.row.containers.find((one) => one.name === name)?.restarts ?? 0;
+  return {
+    pod: { ...formPodOf(pod, reading), ...(!reading.key.startsWith('services/') && { isSubject: false }) },
+    node,
+    isReady: isPodReady(pod),
+    isRunning: pod.status?.containerStatuses?.[0]?.state?.running !== undefined,
+    ip: pod.status?.podIP ?? '',
+    check: checkOf(pod, t),
+    failure: failureOf(reading, pod),
+    threshold,
+    unreadyAtUs: probeTicks(samples, name, 'readiness', { fromUs, toUs: us }).findLast(
+      ({ isOk, streak }, i) => !isOk && (streak === threshold || (i === 0 && streak > threshold)),
+    )?.atUs,
+    isEndpoint: endpoints.includes(key),
+    lanes: probesOf(pod).map(({ kind, periodInUs }) => ({
+      kind,
+      periodInUs,
+      ticks: probeTicks(samples, name, kind, { fromUs, toUs: us }),
+    })),
+    note: reading.has('hide:restarts') ? '' : t('form.restarts', { count: restartsOf(samples.length - 1) }),
+    restartsAtUs: (reading.has('hide:restarts') ? [] : samples).flatMap(({ atUs }, i) =>
+      i > 0 && restartsOf(i) > restartsOf(i - 1) ? atUs : [],
+    ),
+    ...responsesOfPod(trace, key, us - TRAFFIC_SPAN_IN_SECONDS * SECOND_IN_US, us),
+  };
+}
+
+interface Axis {
+  readonly fromUs: number;
+  readonly toUs: number;
+  /** Later results appear one by one. */
+  readonly newFromUs: number;
+  readonly pitchInUs: number;
+}
+
+const cueOn = ({ newFromUs, toUs }: Axis, us: number): { readonly cue?: number } =>
+  us > newFromUs ? { cue: 0.28 + (0.55 * (us - newFromUs)) / (toUs - newFromUs) } : {};
+
+interface Marks {
+  readonly size: number;
+  readonly xOf: (us: number) => number;
+  readonly cueAt: (us: number) => { readonly cue?: number };
+}
+
+/** The stretch in which the Pod gets no traffic. */
+function drawUnready(
+  sketch: Sketch,
+  { pod, lanes, unreadyAtUs }: Row,
+  at: Rect,
+  { size, xOf, cueAt }: Marks,
+  t: Translate,
+): void {
+  const hasRoom = lanes.length === 1 || at.height / lanes.length > sketch.scale.subject * 3.2;
+  if (unreadyAtUs === undefined || !hasRoom) return;
+  const { scale } = sketch;
+  const index = lanes.findIndex(({ kind }) => kind === 'readiness');
+  const [from, y] = [xOf(unreadyAtUs) - size * 0.7, at.y + (at.height * (index + 0.5)) / lanes.length];
+  const readyUs = lanes[index]?.ticks.find(({ atUs, isOk }) => isOk && atUs > unreadyAtUs)?.atUs;
+  const to = readyUs === undefined ? rightOf(at) - 4 : xOf(readyUs) - size * 0.7;
+  const band = surface(tint(TONES.bad, 0.14), { isGrowing: true });
+  const label = bold(t('form.probes.noTraffic'), scale.label, inkOf(TONES.bad));
+  sketch.paint(
+    `unready:${pod.key}:band`,
+    band,
+    rect(from, y - size * 0.7, to - from, size * 1.4),
+    cueAt(unreadyAtUs).cue,
+  );
+  sketch.place(
+    `unready:${pod.key}`,
+    { ...label, ...cueAt(unreadyAtUs) },
+    point(Math.min(from, to - 6 - label.width), y + size * 0.7),
+    [0, 0],
+  );
+}
+
+function drawTicks(
+  sketch: Sketch,
+  { pod, lanes, threshold }: Row,
+  at: Rect,
+  { left, size, xOf, cueAt }: Marks & { readonly left: number },
+  t: Translate,
+): void {
+  const { scale } = sketch;
+  for (const [i, { kind, ticks, periodInUs }] of lanes.entries()) {
+    const [id, y] = [`${kind}:${pod.key}`, at.y + (at.height * (i + 0.5)) / lanes.length];
+    const hasPeriod = !sketch.isNarrow && at.height / lanes.length > scale.label * 2.5;
+    const name = column(
+      {},
+      bold(t(`form.probes.${kind}`), scale.label),
+      hasPeriod &&
+        word(
+          t('form.probes.period', { n: periodInUs / SECOND_IN_US }),
+          Math.max(13, scale.label - 3),
+          'var(--t2)',
+        ),
+    );
+    sketch.place(id, name, point(at.x, y), ANCHORS.left);
+    sketch.paint(`${id}:line`, surface(LINE), rect(left - size / 2, y - 1, rightOf(at) - left + size / 2, 2));
+    for (const [n, { atUs, isOk, streak }] of ticks.entries()) {
+      // A probe also runs out of turn after a restart.
+      if (
+        size >= 17 &&
+        xOf(ticks[n + 1]?.atUs ?? Number.POSITIVE_INFINITY) - xOf(atUs) < size * 0.9 &&
+        (isOk || streak > threshold)
+      )
+        continue;
+      const mark = outcomeMark(isOk, size, isOk || size < 17 || streak > threshold ? '' : String(streak));
+      sketch.place(`${id}:${atUs}`, { ...mark, ...cueAt(atUs) }, point(xOf(atUs), y));
+    }
+  }
+}
+
+function drawLanes(sketch: Sketch, own: Row, at: Rect, axis: Axis, t: Translate): void {
+  const { pod, lanes, restartsAtUs } = own;
+  const { scale } = sketch;
+  const names =
+    Math.max(...KINDS.map((kind) => bold(t(`form.probes.${kind}`), scale.label).width)) + scale.subject;
+  const [left, width] = [at.x + names, at.width - names - scale.subject * 1.3];
+  const xOf = (us: number) => left + (width * (us - axis.fromUs)) / (axis.toUs - axis.fromUs);
+  const size = clamp(xOf(axis.fromUs + axis.pitchInUs) - left - 2, 6, scale.subject * 1.25);
+  const cueAt = (us: number) => cueOn(axis, us);
+  const restartUs = restartsAtUs.findLast((us) => us > axis.fromUs);
+  // A quick restart would hide behind the failure that caused it.
+  const failureUs = lanes.at(-1)?.ticks.findLast(({ atUs }) => atUs <= (restartUs ?? 0))?.atUs ?? axis.fromUs;
+  const restartX = Math.max(xOf(restartUs ?? 0), xOf(failureUs) + (lanes.length === 1 ? size * 0.9 : 0));
+  if (size >= 17) drawUnready(sketch, own, at, { size, xOf, cueAt }, t);
+  if (restartUs !== undefined)
+    sketch.paint(
+      `restarted:${pod.key}`,
+      surface(INK),
+      rect(restartX - 1.5, at.y - 4, 3, at.height + 4),
+      cueAt(restartUs).cue,
+    );
+  drawTicks(sketch, own, at, { left, size, xOf, cueAt }, t);
+  if (!sketch.isNarrow && lanes.length === 1 && at.height > scale.subject * 6.5) {
+    const ago = t('form.probes.ago', { n: Math.round((axis.toUs - axis.fromUs) / SECOND_IN_US) });
+    sketch.place(`from:${pod.key}`, word(ago, scale.label), point(left, bottomOf(at)), ANCHORS.bottom);
+    sketch.place(
+      `to:${pod.key}`,
+      word(t('form.probes.now'), scale.label),
+      point(left + width, bottomOf(at)),
+      [0, 1],
+    );
+  }
+  if (lanes.length === 0)
+    sketch.place(`none:${pod.key}`, word(t('form.probes.none'), scale.label), centreOf(at));
+  if (restartUs === undefined) return;
+  sketch.label(
+    `restart:${pod.key}`,
+    row(
+      { gap: 4, padding: [0, 6], paint: surface(INK), ...cueAt(restartUs) },
+      icon('controllers', scale.label, GROUND),
+      bold(t('form.probes.restart'), scale.label, GROUND),
+    ),
+    point(Math.min(restartX, rightOf(at) - scale.subject * 2.4), at.y - 2),
+    ANCHORS.bottom,
+  );
+}
+
+function drawRow(sketch: Sketch, own: Row, at: Rect, axis: Axis, t: Translate): void {
+  const { scale, isNarrow } = sketch;
+  const { pod, node, isReady } = own;
+  const block = podBlock({ ...pod, ...(own.isRunning && { state: 'ready' }) }, scale, own.note, {
+    padding: [0, scale.gap],
+    width: scale.subject * 5.6,
+  });
+  // The restart's label needs the room.
+  const hasCheck = !isNarrow && own.check !== '' && (own.lanes.length === 1 || own.restartsAtUs.length === 0);
+  const title = row(
+    { gap: scale.gap },
+    icon('kubelet', scale.label, 'var(--t2)'),
+    bold('kubelet', scale.label),
+    !isNarrow && word(node, scale.label),
+    hasCheck && word(own.check, scale.label, INK),
+    hasCheck &&
+      own.failure !== '' &&
+      isFailing(own) &&
+      bold(`→ ${own.failure}`, scale.label, inkOf(TONES.bad)),
+  );
+  const status = statusBox(
+    isReady ? { text: 'Ready', tone: 'good' } : { text: t('form.probes.notReady'), tone: 'bad' },
+    scale,
+  );
+  // The Pod changes when the probe result that causes it has appeared.
+  const changedUs = Math.max(own.unreadyAtUs ?? 0, ...own.restartsAtUs);
+  const cue = cueOn(axis, changedUs);
+  const id = sketch.items.some((item) => item.id === nodeId(node)) ? `row:${pod.key}` : nodeId(node);
+  const drawn = sketch.fill(
+    panel(
+      { id, padding: scale.gap },
+      scale,
+      row(
+        { grow: 1, align: 'stretch' },
+        column(
+          { padding: [0, 4], gap: scale.gap },
+          title,
+          own.isFolded && statusBox({ text: t('form.probes.pass'), tone: 'good' }, scale),
+        ),
+        SPACER,
+        column({ gap: 3, justify: 'centre', ...cue }, block, row({ justify: 'centre' }, status)),
+      ),
+    ),
+    at,
+  );
+  if (own.isFolded) return;
+  const y = drawn.y + scale.gap + title.height + 2;
+  drawLanes(
+    sketch,
+    own,
+    rect(
+      drawn.x + scale.gap + 4,
+      y,
+      sketch.rectOf(podId(pod.key)).x - drawn.x - scale.gap - 4,
+      bottomOf(drawn) - y - scale.gap,
+    ),
+    axis,
+    t,
+  );
+}
+
+const tally = (count: number, isOk: boolean, size: number) =>
+  count > 0 &&
+  row({ gap: 4 }, outcomeMark(isOk, size), bold(String(count), size, inkOf(TONES[isOk ? 'good' : 'bad'])));
+
+function drawStream(sketch: Sketch, { pod, isEndpoint, ok, failed }: Row, service: Rect, t: Translate): void {
+  const { scale } = sketch;
+  const block = sketch.rectOf(podId(pod.key));
+  const [end, bendX] = [point(rightOf(block) + 2, centreOf(block).y), service.x - scale.subject];
+  const points = [
+    point(service.x, centreOf(service).y),
+    point(bendX, centreOf(service).y),
+    point(bendX, end.y),
+    end,
+  ];
+  const [id, colour] = [`stream:${pod.key}`, failed > ok && isEndpoint ? TONES.bad : pod.colour];
+  const middle = point((end.x + bendX) / 2 + 8, end.y);
+  sketch.wire(
+    id,
+    points,
+    isEndpoint ? { colour, width: 5, hasArrow: true } : { colour: QUIET, width: 3, isDotted: true },
+  );
+  if (!isEndpoint)
+    sketch.label(
+      `${id}:closed`,
+      centred(
+        { paint: surface('var(--bg)', { radius: 20 }), cue: 0.8 },
+        icon('barrier', scale.subject * 1.3, TONES.bad),
+      ),
+      middle,
+    );
+  const counts =
+    ok + failed > 0
+      ? row(
+          { gap: scale.padding, cue: 0.7 },
+          tally(ok, true, scale.subject),
+          tally(failed, false, scale.subject),
+        )
+      : bold(t('form.probes.noRequests'), scale.label, 'var(--t2)');
+  if (ok + failed > 0)
+    sketch.place(
+      `${id}:unit`,
+      word(t('form.probes.requests'), scale.label, 'var(--t2)'),
+      point(middle.x, middle.y + (isEndpoint ? 6 : scale.subject * 0.75)),
+      ANCHORS.top,
+    );
+  if (ok + failed > 0 || !isEndpoint)
+    sketch.place(
+      `${id}:count`,
+      counts,
+      point(middle.x, middle.y - (isEndpoint ? 8 : scale.subject * 0.75)),
+      ANCHORS.bottom,
+    );
+  for (const i of isEndpoint && ok + failed > 0 ? [0, 1, 2] : [])
+    sketch.send(envelope(`${id}:${i}`, colour, scale.label), points, [0.2 + i * 0.2, 0.5 + i * 0.2]);
+}
+
+function podsOf({ key, cluster, subjects }: Reading, service: Service | undefined): readonly Pod[] {
+  const isShown = (own: string, pod: Pod) =>
+    service
+      ? pod.metadata.namespace === service.metadata.namespace &&
+        service.spec.selector !== undefined &&
+        matchesLabelSelector({ matchLabels: service.spec.selector }, pod.metadata.labels)
+      : own === key || subjects.includes(own);
+  return cluster.index
+    .list<Pod>('pods')
+    .flatMap(({ key: own, object }) =>
+      isShown(own, object) && isPodActive(object) && object.spec.nodeName ? object : [],
+    )
+    .toSorted((a, b) => (a.spec.nodeName ?? '').localeCompare(b.spec.nodeName ?? ''))
+    .slice(0, ROWS_MAX);
+}
+
+export const probesForm = defineForm(declaration, (reading) => {
+  const { key, cluster, t, trace, us, sinceUs } = reading;
+  const [planned, path] = [reading.setting('with:pod'), reading.setting('with:path')];
+  if (planned && path) return (sketch) => drawPlanned(sketch, planned, path, t);
+  const service = key.startsWith('services/') ? cluster.index.get<Service>(key) : undefined;
+  const pods = podsOf(reading, service);
+  if (pods.length === 0) return undefined;
+  const periods = pods.flatMap(probesOf).map(({ periodInUs }) => periodInUs);
+  const fromUs = us - RUNS * Math.max(SECOND_IN_US, ...periods) * (new Set(periods).size > 1 ? 0.8 : 1);
+  const axis: Axis = {
+    fromUs,
+    toUs: us,
+    newFromUs: Math.max(fromUs, sinceUs),
+    pitchInUs: Math.min(...periods),
+  };
+  const endpoints = service
+    ? endpointsAt(trace, us, serviceView(key, service)).flatMap(({ pod, isReady }) => (isReady ? pod : []))
+    : [];
+  const rows = pods.map((pod) => rowOf(reading, pod, fromUs, endpoints));
+  const [ok, failed] = (['ok', 'failed'] as const).map((kind) =>
+    rows.reduce((sum, one) => sum + one[kind], 0),
+  ) as [number, number];
+  const failing = reading.has('hide:healthy') ? rows.filter(isFailing) : [];
+  const hasClients = clientsAt(trace, us) !== null;
+  const colour = rows[0]?.pod.colour ?? INK;
+
+  return (sketch) => {
+    const { scale, area, isNarrow } = sketch;
+    const hasSide = service !== undefined && !isNarrow;
+    const clients = panel(
+      { id: 'users' },
+      scale,
+      row({ gap: scale.gap }, icon('users', scale.subject, INK), bold(t('form.clients'), scale.subject)),
+      row(
+        { gap: scale.padding, height: scale.subject * 1.3, cue: 0.7 },
+        tally(ok, true, scale.subject),
+        tally(failed, false, scale.subject),
+      ),
+      word(t('form.probes.span', { seconds: TRAFFIC_SPAN_IN_SECONDS }), scale.label, 'var(--t2)'),
+    );
+    const width = area.width - (hasSide ? scale.subject * 17.5 : 0);
+    const bottom = isNarrow && hasClients ? clients.height + scale.gap : 0;
+    const height = Math.min(
+      scale.subject * (rows.length < 3 ? 10 : 8),
+      (area.height - bottom + scale.gap) / rows.length,
+    );
+    const top = area.y + (area.height - bottom + scale.gap - height * rows.length) / 2;
+    const open = hasSide && failing.length > 0 ? failing : rows;
+    const folded = scale.subject * 5.1;
+    let next = top;
+    for (const own of rows) {
+      const isFolded = !open.includes(own);
+      const share = isFolded ? folded : folded + ((height - folded) * rows.length) / open.length;
+      drawRow(sketch, { ...own, isFolded }, rect(area.x, next, width, share - scale.gap), axis, t);
+      next += share;
+    }
+    if (bottom > 0) sketch.fill(clients, rect(area.x, bottomOf(area) - clients.height, area.width, 0));
+    if (!hasSide) return;
+    const record = serviceBox(
+      key,
+      colour,
+      scale,
+      bold(t('form.probes.endpoints', { count: endpoints.length }), scale.label),
+    );
+    const sideWidth = scale.subject * 8;
+    const middle = sketch.rectOf(podId((rows[Math.floor((rows.length - 1) / 2)] as Row).pod.key));
+    const { y } = centreOf(open === rows || open[0] === rows[1] ? middle : area);
+    const at = sketch.fill(record, rect(rightOf(area) - sideWidth, y - record.height / 2, sideWidth, 0));
+    for (const own of rows) drawStream(sketch, own, sketch.rectOf(recordId(key)), t);
+    const addresses = rows.map(({ ip, isEndpoint }) =>
+      row(
+        { gap: 5, cue: 0.75 },
+        outcomeMark(isEndpoint, scale.label),
+        code(ip, scale.label, isEndpoint ? INK : TONES.bad),
+      ),
+    );
+    const slice = column(
+      { id: 'slice', gap: 2, padding: scale.gap, paint: recordPaint({ colour }) },
+      word('EndpointSlice', scale.label, 'var(--t2)'),
+      ...addresses,
+    );
+    const above = sketch.fill(slice, rect(at.x, area.y, sideWidth, 0));
+    sketch.wire('slice', [point(centreOf(at).x, bottomOf(above)), point(centreOf(at).x, at.y)]);
+    if (!hasClients) return;
+    const from = sketch.fill(clients, rect(at.x, bottomOf(area) - clients.height, sideWidth, 0));
+    sketch.wire('requests', [point(centreOf(at).x, from.y), point(centreOf(at).x, bottomOf(at))], {
+      colour,
+      width: 5,
+      hasArrow: true,
+    });
+  };
+});

@@ -1,0 +1,114 @@
+/** Which user a container runs as, and where that user may write. */
+import type { Volume } from '../../../../kube/types/pod.ts';
+import type { ImageRow } from '../../../../protocol/view-state.ts';
+import type { Reading } from './declaration.ts';
+import type { Message } from '../../parts/containers.ts';
+import { imageIn, type PodOnNode, runtimeAt } from '../../parts/pod-on-node.ts';
+
+const MOUNTS_MAX = 1;
+const WRITABLE_BY_ALL = 0o002;
+const READ_ONLY_VOLUMES = ['configMap', 'secret', 'projected', 'downwardAPI'];
+
+export interface SecurityContext {
+  readonly runAsUser?: number;
+  readonly runAsNonRoot?: boolean;
+  readonly fsGroup?: number;
+  readonly readOnlyRootFilesystem?: boolean;
+  readonly allowPrivilegeEscalation?: boolean;
+  readonly privileged?: boolean;
+  readonly capabilities?: { readonly drop?: readonly string[] };
+}
+
+export interface Directory {
+  readonly path: string;
+  readonly note: string;
+  readonly isVolume: boolean;
+  readonly isWritable: boolean;
+  /** The container's log reports a failed write in it. */
+  readonly hasFailed: boolean;
+}
+
+export interface Access {
+  /** Undefined until a node has the image, or if the model does not know its user. */
+  readonly imageUser: string | undefined;
+  readonly user: string | undefined;
+  readonly directories: readonly Directory[];
+  readonly problem: Message | undefined;
+}
+
+/** The container's settings take precedence over the Pod's. */
+export const securityContextOf = ({ pod, main }: PodOnNode): SecurityContext => ({
+  ...pod.spec.securityContext,
+  ...main.securityContext,
+});
+
+export const userName = (user: string): string => (user === '0' ? 'root' : user);
+
+function problemOf({ trace, us, t }: Reading, { key, main, row }: PodOnNode): Message | undefined {
+  const { state, message = '' } = row?.containers.find(({ name }) => name === main.name) ?? {};
+  if (state === 'CreateContainerConfigError')
+    return { title: t('form.security.event'), lines: [message.replace(/ \(pod: .*/, '')], isError: true };
+  const line = trace
+    .logsOf(`${key}/${main.name}`, us)
+    .slice(-2)
+    .flatMap(({ text }) => text.split('\n'))
+    .findLast((text) => /Permission denied|Read-only file system/.test(text));
+  return line === undefined
+    ? undefined
+    : { title: t('form.security.log'), lines: [line.replace(/^.*?\] /, '')], isError: true };
+}
+
+function volumesOf({ t }: Reading, own: PodOnNode): readonly Omit<Directory, 'hasFailed'>[] {
+  const { fsGroup } = securityContextOf(own);
+  const kindOf = (volume: Volume | undefined) =>
+    Object.keys(volume ?? {}).find((field) => field !== 'name') ?? '';
+  return (own.main.volumeMounts ?? [])
+    .filter(({ name }) => !name.startsWith('kube-api-access'))
+    .slice(0, MOUNTS_MAX)
+    .map(({ name, mountPath, readOnly }) => {
+      const kind = kindOf(own.pod.spec.volumes?.find((volume) => volume.name === name));
+      return {
+        path: mountPath,
+        note: fsGroup === undefined ? kind : `${kind} · ${t('form.security.group', { group: fsGroup })}`,
+        isVolume: true,
+        isWritable: readOnly !== true && !READ_ONLY_VOLUMES.includes(kind),
+      };
+    });
+}
+
+function imageDirectory(
+  { t }: Reading,
+  [path, uid, mode]: ImageRow['directories'][number],
+  user: string | undefined,
+  isReadOnly: boolean,
+): Omit<Directory, 'hasFailed'> {
+  const isOpen = (mode & WRITABLE_BY_ALL) !== 0;
+  const owner = isOpen
+    ? t('form.security.anyone')
+    : t('form.security.owner', { user: userName(String(uid)) });
+  return {
+    path,
+    note: isReadOnly ? t('form.security.readOnly') : owner,
+    isVolume: false,
+    isWritable: !isReadOnly && (isOpen || user === '0' || user === String(uid)),
+  };
+}
+
+export function accessOf(reading: Reading, own: PodOnNode): Access {
+  const { runAsUser, readOnlyRootFilesystem = false } = securityContextOf(own);
+  // An image is the same on every node, and this one may still be pulling it.
+  const imageOn = (part: string | undefined) => imageIn(runtimeAt(reading, part), own.main.image);
+  const image =
+    imageOn(own.runtime) ??
+    imageOn(reading.topology.machines.find(({ runtime }) => imageOn(runtime))?.runtime);
+  const imageUser = image && image.user !== null ? (image.user ?? '0') : undefined;
+  const user = runAsUser?.toString() ?? imageUser;
+  const [volumes, problem] = [volumesOf(reading, own), problemOf(reading, own)];
+  const directories = [
+    ...(image?.directories ?? [])
+      .filter(([path]) => volumes.every((volume) => volume.path !== path))
+      .map((one) => imageDirectory(reading, one, user, readOnlyRootFilesystem)),
+    ...volumes,
+  ].map((one) => ({ ...one, hasFailed: !one.isWritable && problem?.lines[0]?.includes(one.path) === true }));
+  return { imageUser, user, directories, problem };
+}

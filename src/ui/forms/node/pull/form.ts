@@ -1,0 +1,230 @@
+/** Each node pulls its Pods' images from the registry. After a failure, its kubelet waits and tries again. */
+import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
+import { elide } from '../../../diagram/measure-text.ts';
+import type { Field } from '../../../shapes/poses/pose.ts';
+import { centred, code, icon, INK, surface, tint, TONES, word } from '../../../shapes/basics.ts';
+import { partId } from '../../../shapes/card.ts';
+import { CRI } from '../../../shapes/nodes/open-node.ts';
+import { programBox } from '../../../shapes/nodes/tracked-node.ts';
+import { nodeId, nodeShape, nodeTitle } from '../../../shapes/things/node.ts';
+import { timeStripOf } from '../../../cluster-model/history/read-strip.ts';
+import type { Lane } from '../../../cluster-model/history/strip.ts';
+import { plain, statusField } from '../../../story/poses/fields.ts';
+import { shortImage } from '../../../story/poses/names.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
+import {
+  envelope,
+  fieldRow,
+  formPodOf,
+  outcomeMark,
+  panel,
+  paper,
+  podBlock,
+  SECOND_IN_US,
+} from '../../parts/shapes.ts';
+import type { Sketch } from '../../../shapes/sketch.ts';
+import { stampedIf } from '../../parts/pieces.ts';
+import { drawArrow, fillAboveStrip, messageBox, ONLY_TURN } from '../../parts/containers.ts';
+import { type Pull, type Pulls, pullsOf, type Workload } from './pulls.ts';
+
+function countsOf(reading: Reading, { kind, spec, status }: Workload): readonly Field[] {
+  const { replicas = 1, strategy } = spec;
+  if (reading.has('hide:states'))
+    return [
+      plain('replicas', replicas),
+      plain('maxUnavailable', strategy?.rollingUpdate?.maxUnavailable ?? '?'),
+    ];
+  const share = (name: 'updated' | 'ready', count = 0) =>
+    stampedIf(reading.has(`with:${name}`), plain(reading.t(`form.pull.${name}`), `${count}/${replicas}`));
+  return [
+    ...(kind === 'Deployment' ? [share('updated', status?.updatedReplicas)] : []),
+    ...(reading.has('hide:ready') ? [] : [share('ready', status?.readyReplicas)]),
+  ];
+}
+
+function workloadBox(reading: Reading, workload: Workload, { scale, isNarrow }: Sketch): Box {
+  const [{ key, cluster }, { kind, metadata, spec }] = [reading, workload];
+  const colour = cluster.colourOf(workload);
+  const image = plain('', elide(shortImage(spec.template?.spec.containers[0]?.image ?? ''), 14));
+  const record = paper(
+    { key, kind, name: metadata.name ?? '', colour },
+    scale,
+    (isNarrow ? row : column)(
+      { gap: scale.gap * (isNarrow ? 2 : 1) },
+      ...[image, ...countsOf(reading, workload)].map((field) => fieldRow(field, colour, scale)),
+    ),
+  );
+  return column({ justify: 'centre', width: isNarrow ? 0 : scale.subject * 10 }, record);
+}
+
+function podBox(
+  reading: Reading,
+  { own, state }: Pull,
+  hasFailure: boolean,
+  { scale, isNarrow }: Sketch,
+): Box {
+  const pod = formPodOf(own.pod, reading);
+  const options = {
+    grow: Number(isNarrow || state !== 'present' || !hasFailure),
+    padding: [0, scale.gap],
+    height: scale.subject * 2.3,
+    width: scale.subject * (isNarrow ? 0 : 5),
+  } as const;
+  const roomy = { ...scale, lettersMax: 26 };
+  if (state !== 'present')
+    return podBlock(
+      { ...pod, state: state === 'failed' ? 'failing' : 'starting' },
+      roomy,
+      statusField(own.pod)?.value,
+      options,
+    );
+  return reading.has('hide:states')
+    ? podBlock({ ...pod, state: 'starting' }, roomy, '?', options)
+    : podBlock(pod, roomy, elide(shortImage(own.main.image ?? ''), 12), options);
+}
+
+function nodeBox(
+  reading: Reading,
+  { name, pulls }: Pulls['nodes'][number],
+  failure: Pulls['failure'],
+  sketch: Sketch,
+): Box {
+  const { scale, isNarrow } = sketch;
+  const isOpen = failure?.own.node === name;
+  const title = nodeTitle(name, scale.subject);
+  return panel(
+    {
+      ...nodeShape(name),
+      grow: 1,
+      gap: scale.gap * (isNarrow ? 1 : 1.7),
+      padding: [scale.gap * 0.7, isNarrow ? 6 : scale.padding],
+    },
+    scale,
+    isNarrow && title,
+    row(
+      { grow: 1, gap: scale.gap, align: 'stretch' },
+      !isNarrow && row({ width: scale.subject * 5.4 }, title),
+      ...pulls.map((pull) => podBox(reading, pull, failure !== undefined, sketch)),
+    ),
+    isOpen &&
+      row(
+        { gap: scale.subject * 1.4 },
+        programBox(`kubelet/${name}`, 'kubelet', scale.subject, false),
+        !isNarrow && SPACER,
+        programBox(failure.own.runtime, 'container', scale.subject, false),
+      ),
+  );
+}
+
+function registryBox(
+  { t }: Reading,
+  { tags, registry, repository, failure }: Pulls,
+  { scale, isNarrow }: Sketch,
+): Box {
+  const tagBox = (tag: string, isFound: boolean) => {
+    const colour = TONES[isFound ? 'good' : 'bad'];
+    return centred(
+      {
+        id: `tag:${tag}`,
+        padding: isNarrow ? 4 : [3, scale.gap],
+        paint: surface(tint(colour), { stroke: colour, strokeWidth: 2, isDashed: !isFound }),
+        cue: 0.8,
+      },
+      row(
+        { gap: scale.gap },
+        outcomeMark(isFound, scale.label),
+        code(elide(tag, isNarrow ? 5 : 9), scale.subject),
+      ),
+      !isFound &&
+        failure?.message.endsWith('not found') &&
+        word(t('form.config.missing'), scale.label, TONES.bad),
+    );
+  };
+  return panel(
+    { id: 'registry', padding: isNarrow ? 4 : [scale.gap, scale.padding], justify: 'centre' },
+    scale,
+    centred(
+      {},
+      icon('registry', scale.subject * 1.4, INK),
+      word(t('form.pull.registry'), scale.label, 'var(--t2)'),
+      !isNarrow && word(elide(registry, 14), scale.label, 'var(--t2)'),
+      code(elide(repository, isNarrow ? 8 : 11), scale.subject),
+    ),
+    ...tags.map((tag) => tagBox(tag, true)),
+    failure && tagBox(failure.tag, false),
+  );
+}
+
+function drawPulls(reading: Reading, { nodes, failure }: Pulls, sketch: Sketch): void {
+  const verb = (tag: string) => (sketch.isNarrow ? '' : `${reading.t('form.pull.pull')} ${elide(tag, 6)}`);
+  if (failure === undefined) {
+    for (const { name, pulls } of nodes)
+      drawArrow(sketch, nodeId(name), 'registry', {
+        colour: TONES.good,
+        verb: verb(pulls.at(-1)?.tag ?? ''),
+      });
+    return;
+  }
+  const { node, runtime } = failure.own;
+  if (!reading.has('hide:caller'))
+    drawArrow(sketch, partId(`kubelet/${node}`), partId(runtime), {
+      colour: CRI,
+      verb: sketch.isNarrow ? '' : reading.t('form.pull.retries'),
+    });
+  drawArrow(sketch, partId(runtime), 'registry', {
+    colour: TONES.bad,
+    verb: verb(failure.tag),
+    fails: true,
+    turn: ONLY_TURN,
+    cargo: envelope('request', TONES.bad, sketch.scale.label),
+  });
+}
+
+const withNamedWaits = (lane: Lane, { t }: Reading): Lane => ({
+  ...lane,
+  spans: lane.spans.map((span) =>
+    span.kind === 'run'
+      ? span
+      : {
+          ...span,
+          texts: [
+            `ImagePullBackOff ${t('form.alert.seconds', { n: Math.round((span.toUs - span.fromUs) / SECOND_IN_US) })}`,
+            ...span.texts,
+          ],
+        },
+  ),
+});
+
+export const pullForm = defineForm(declaration, (reading) => {
+  const pulls = pullsOf(reading);
+  if (pulls === undefined) return undefined;
+  const { workload, nodes, failure } = pulls;
+  const event = failure &&
+    reading.has('with:event') && {
+      title: `Pod ${failure.own.name} · ${reading.t('form.security.event')}`,
+      lines: [failure.message],
+      isError: true,
+    };
+  const history =
+    failure && !event && !reading.has('hide:time') ? timeStripOf(reading, failure.own.key) : undefined;
+  const strip = history && { ...history, lanes: history.lanes.map((lane) => withNamedWaits(lane, reading)) };
+  return (sketch) => {
+    const { scale, isNarrow } = sketch;
+    const record = workload && workloadBox(reading, workload, sketch);
+    const main = row(
+      { grow: 1, align: 'stretch' },
+      !isNarrow && record,
+      !isNarrow && record && row({ width: scale.padding }),
+      column({ grow: 1, gap: scale.gap }, ...nodes.map((node) => nodeBox(reading, node, failure, sketch))),
+      row({ width: scale.subject * (isNarrow ? 2 : 6) }),
+      registryBox(reading, pulls, sketch),
+    );
+    fillAboveStrip(
+      sketch,
+      column({ gap: scale.gap * 1.5 }, isNarrow && record, main, event && messageBox(event, sketch)),
+      strip,
+    );
+    drawPulls(reading, pulls, sketch);
+  };
+});

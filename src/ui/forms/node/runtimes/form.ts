@@ -1,0 +1,292 @@
+/** Each node's chain from its kubelet to a container, in columns, so that a shorter chain shows what it skips. */
+import { isPodActive } from '../../../../kube/pods/pod-status.ts';
+import { isSystemObject } from '../../../../kube/relations/app.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import { type Box, row, text } from '../../../diagram/box.ts';
+import {
+  boundsOf,
+  centreOf,
+  inflate,
+  point,
+  type Rect,
+  rect,
+  rightOf,
+  rowOf,
+} from '../../../diagram/geometry.ts';
+import type { Translate } from '../../../kit/i18n.ts';
+import { spanOf } from '../../../shapes/timing.ts';
+import {
+  bold,
+  centred,
+  GROUND,
+  icon,
+  INK,
+  LINE,
+  panelSurface,
+  QUIET,
+  surface,
+  tint,
+  TONES,
+  word,
+} from '../../../shapes/basics.ts';
+import { partId } from '../../../shapes/card.ts';
+import { nodeId } from '../../../shapes/things/node.ts';
+import { stageCountOf } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
+import { REQUEST_COLOUR } from '../../parts/lanes.ts';
+import { type FormPod, formPodOf, outcomeMark, podBlock } from '../../parts/shapes.ts';
+import type { Sketch } from '../../../shapes/sketch.ts';
+
+const NODES_MAX = 4;
+const CRI = REQUEST_COLOUR;
+/** The kinds of part that may stand in each column. */
+const COLUMNS = [
+  ['kubelet', ['kubelet']],
+  ['adapter', ['dockershim', 'cri-dockerd']],
+  ['docker', ['dockerd']],
+  ['runtime', ['containerd', 'cri-o']],
+  ['oci', ['runc']],
+] as const;
+
+interface Link {
+  readonly part: string;
+  readonly name: string;
+  readonly column: number;
+  readonly isSubject: boolean;
+  readonly isRestarted: boolean;
+  /** A question supposes its restart. */
+  readonly mayRestart: boolean;
+  /** The step is about its removal from Kubernetes. */
+  readonly isRemoved: boolean;
+}
+
+interface Chain {
+  readonly node: string;
+  readonly version: string;
+  readonly links: readonly Link[];
+  /** The first column that a lesson has not revealed yet. */
+  readonly hiddenFrom: number | undefined;
+  readonly pod: (FormPod & { readonly note: string; readonly isReplaced: boolean }) | undefined;
+}
+
+function containerOf(reading: Reading, pod: Pod, links: readonly Link[]): Chain['pod'] {
+  const isReplaced =
+    Boolean(pod.status?.containerStatuses?.[0]?.restartCount) && links.some(({ isRestarted }) => isRestarted);
+  const image = pod.spec.containers[0]?.image ?? '';
+  return {
+    ...formPodOf(pod, reading),
+    isSubject: false,
+    isReplaced,
+    note: isReplaced ? reading.t('form.runtimes.new') : image,
+  };
+}
+
+const columnCountOf = (reading: Reading): number =>
+  stageCountOf(
+    reading,
+    COLUMNS.map(([name]) => name),
+  );
+
+function chainsOf(reading: Reading): readonly Chain[] {
+  const { trace, topology, cluster, subjects, sinceUs, us } = reading;
+  const parts = new Set(trace.parts());
+  const restarted = trace.notes.flatMap(({ code, atUs, params }) =>
+    code === 'root.fault' && params['fault'] === 'restart' && atUs >= sinceUs && atUs <= us
+      ? params['part']
+      : [],
+  );
+  const count = columnCountOf(reading);
+  return topology.machines.slice(0, NODES_MAX).map(({ name: node }) => {
+    const links = COLUMNS.slice(0, count).flatMap(([, kinds], column) =>
+      kinds.flatMap((kind) => {
+        const part = `${kind}/${node}`;
+        const name = column === 0 ? kind : (trace.viewStateAt(part, us)?.title ?? kind);
+        return parts.has(part)
+          ? {
+              part,
+              name: reading.has(`hide:${kind}`) ? '?' : name,
+              column,
+              isSubject: subjects.includes(part),
+              isRestarted: restarted.includes(part),
+              mayRestart: subjects.includes(part) && reading.has('with:restart'),
+              isRemoved: kind === 'dockershim' && reading.has('with:removal'),
+            }
+          : [];
+      }),
+    );
+    const pod = cluster.index
+      .list<Pod>('pods')
+      .find(
+        ({ object }) => object.spec.nodeName === node && isPodActive(object) && !isSystemObject(object),
+      )?.object;
+    const { status } = (cluster.get(`nodes/${node}`) ?? {}) as {
+      status?: { nodeInfo?: { kubeletVersion?: string } };
+    };
+    return {
+      node,
+      links,
+      hiddenFrom: count < COLUMNS.length ? Math.max(2, count) : undefined,
+      version: status?.nodeInfo?.kubeletVersion?.replace(/\.\d+$/, '') ?? '',
+      pod: pod && containerOf(reading, pod, links),
+    };
+  });
+}
+
+const transposed = ({ x, y, width, height }: Rect): Rect => rect(y, x, height, width);
+
+function linkBox(
+  { part, name, isSubject, isRestarted, mayRestart, isRemoved }: Link,
+  machine: string,
+  { scale, isNarrow }: Sketch,
+  t: Translate,
+): Box {
+  const isRed = isRestarted || isRemoved;
+  const note =
+    name === 'dockershim'
+      ? t(isRemoved && !isNarrow ? 'form.runtimes.removed' : 'form.runtimes.builtIn')
+      : machine;
+  const size = isNarrow ? 13 : Math.min(scale.subject, 21);
+  return centred(
+    {
+      id: partId(part),
+      target: { kind: 'part', id: part, label: part },
+      paint: surface(isSubject ? tint('var(--barrier)', 0.35) : 'var(--s2)', {
+        stroke: isRed ? TONES.bad : isSubject ? INK : LINE,
+        strokeWidth: isSubject || isRed ? 2.5 : 1.5,
+        radius: 9,
+      }),
+    },
+    text(name, { size, colour: INK, isBold: true, isStruck: isRemoved }),
+    note !== '' && word(note, Math.max(13, scale.label - 2), isRemoved ? TONES.bad : 'var(--t2)'),
+    mayRestart &&
+      row({ gap: 3 }, icon('controllers', scale.label, INK), bold(t('form.runtimes.restart'), scale.label)),
+    isRestarted &&
+      row(
+        { gap: 3 },
+        !isNarrow && icon('fault', scale.label, TONES.bad),
+        bold(t('form.runtimes.restarted'), scale.label, TONES.bad),
+      ),
+  );
+}
+
+/** A container that was replaced in this step stays beside its successor. */
+function drawContainer(sketch: Sketch, pod: NonNullable<Chain['pod']>, at: Rect, t: Translate): void {
+  const { scale, isNarrow } = sketch;
+  const width = pod.isReplaced && !isNarrow ? at.width * 0.44 : 0;
+  if (width > 0)
+    sketch.fill(
+      centred(
+        {
+          id: `stopped:${pod.key}`,
+          paint: surface(tint(TONES.bad, 0.1), { stroke: TONES.bad, isDashed: true, radius: 9 }),
+          cue: 0.5,
+        },
+        outcomeMark(false, scale.subject),
+        bold(t('form.runtimes.old'), scale.label, TONES.bad),
+      ),
+      { ...at, width: width - 4 },
+    );
+  sketch.fill(
+    podBlock({ ...pod, name: pod.app || pod.name }, scale, pod.note, { padding: 0, height: 0, cue: 0.85 }),
+    { ...at, x: at.x + width, width: at.width - width },
+  );
+}
+
+function drawChain(
+  sketch: Sketch,
+  { node, version, links, pod, hiddenFrom }: Chain,
+  band: Rect,
+  columns: readonly Rect[],
+  t: Translate,
+): void {
+  const { scale, isNarrow } = sketch;
+  // On a phone, the chains run downward.
+  const turn = (own: Rect) => (isNarrow ? transposed(own) : own);
+  const pointAt = (x: number, y: number) => (isNarrow ? point(y, x) : point(x, y));
+  const height = isNarrow ? band.height - 6 : Math.min(band.height - 2 * scale.gap, scale.subject * 2.9);
+  const cell = (column: number) => ({
+    ...(columns[column] as Rect),
+    y: centreOf(band).y - height / 2,
+    height,
+  });
+  const machine = isNarrow ? node : `${node} · ${version}`;
+  sketch.paint(nodeId(node), panelSurface(true), turn(band));
+  // dockershim is part of the kubelet's process.
+  const isBuiltIn = links.some(({ name }) => name === 'dockershim');
+  if (isBuiltIn)
+    sketch.paint(
+      `process:${node}`,
+      surface(tint(CRI, 0.12), { stroke: CRI, strokeWidth: 2, radius: 12 }),
+      turn(inflate(boundsOf([cell(0), cell(1)]), isNarrow ? 2 : 6)),
+    );
+  for (const [i, link] of links.entries()) {
+    const { part, column } = link;
+    const at = cell(column);
+    sketch.fill(linkBox(link, column > 0 ? '' : machine, sketch, t), turn(at));
+    const [next, { y }] = [cell(links[i + 1]?.column ?? hiddenFrom ?? COLUMNS.length), centreOf(at)];
+    const isCri = i === 0;
+    sketch.wire(`call:${part}`, [pointAt(rightOf(at), y), pointAt(next.x, y)], {
+      colour: isCri ? CRI : QUIET,
+      width: isCri ? 5 : 3,
+      hasArrow: true,
+      span: spanOf(i, links.length),
+    });
+    if (isCri && next.x - rightOf(at) > scale.subject * 4)
+      sketch.label(
+        `call:${part}`,
+        row(
+          { padding: [1, scale.gap], paint: surface(GROUND, { stroke: CRI, radius: 12 }) },
+          bold('CRI', scale.subject, CRI),
+        ),
+        pointAt((rightOf(at) + next.x) / 2, y),
+      );
+  }
+  if (hiddenFrom !== undefined)
+    sketch.fill(
+      centred(
+        {
+          id: `hidden:${node}`,
+          paint: surface('none', { stroke: LINE, strokeWidth: 2, isDashed: true, radius: 9 }),
+        },
+        bold('?', scale.subject, QUIET),
+      ),
+      turn(boundsOf([cell(hiddenFrom), cell(COLUMNS.length - 1)])),
+    );
+  if (pod) drawContainer(sketch, pod, turn(cell(COLUMNS.length)), t);
+}
+
+export const runtimesForm = defineForm(declaration, (reading) => {
+  const chains = chainsOf(reading);
+  const [{ t }, count] = [reading, columnCountOf(reading)];
+  return (sketch) => {
+    const { scale, isNarrow } = sketch;
+    const area = isNarrow ? transposed(sketch.area) : sketch.area;
+    const inset = isNarrow ? 3 : scale.padding;
+    const columns = rowOf(
+      { ...area, x: area.x + inset, width: area.width - 2 * inset },
+      COLUMNS.length + 1,
+      scale.subject * 1.4,
+    );
+    const top = isNarrow ? 0 : scale.label * 1.8;
+    for (const [i, name] of (isNarrow
+      ? []
+      : [...COLUMNS.map(([own]) => own), 'container' as const]
+    ).entries())
+      if (i > 0 && (i < count || name === 'runtime' || name === 'container'))
+        sketch.place(
+          `heading:${name}`,
+          bold(t(`form.runtimes.${name}`), scale.label, 'var(--t2)'),
+          point(centreOf(columns[i] as Rect).x, area.y + top / 2 - 2),
+        );
+    const pitch = (area.height - top + scale.gap) / Math.max(3, chains.length);
+    for (const [i, chain] of chains.entries())
+      drawChain(
+        sketch,
+        chain,
+        rect(area.x, area.y + top + i * pitch, area.width, pitch - scale.gap),
+        columns,
+        t,
+      );
+  };
+});

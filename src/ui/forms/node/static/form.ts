@@ -1,0 +1,307 @@
+/** Each of a node's manifest files, the container that the kubelet runs from it, and its mirror Pod in the API. */
+import type { Pod } from '../../../../kube/types/pod.ts';
+import { type Box, type BoxOptions, type Child, column, row } from '../../../diagram/box.ts';
+import { elide } from '../../../diagram/measure-text.ts';
+import { lastSegmentOf } from '../../../trace/hop-search.ts';
+import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
+import { partFaultOn } from '../../../cluster-model/components/part-fault.ts';
+import { APISERVER, type Machine } from '../../../cluster-model/components/topology.ts';
+import {
+  bold,
+  centred,
+  code,
+  icon,
+  INK,
+  QUIET,
+  type Scale,
+  surface,
+  tint,
+  TONES,
+  word,
+} from '../../../shapes/basics.ts';
+import { partId } from '../../../shapes/card.ts';
+import { CRI } from '../../../shapes/nodes/open-node.ts';
+import { nodeId, nodeShape, nodeTitle } from '../../../shapes/things/node.ts';
+import { podId } from '../../../shapes/things/pod.ts';
+import { recordId, recordPaint, sheetSurface } from '../../../shapes/things/record.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
+import { REQUEST_COLOUR } from '../../parts/lanes.ts';
+import { HIGHLIGHT, panel, standsFor, statusBox, titleRow } from '../../parts/shapes.ts';
+import type { Sketch } from '../../../shapes/sketch.ts';
+import { type StaticPodRow, staticPodsAt } from './manifests.ts';
+import {
+  containerBlock,
+  drawArrow,
+  EMPTY,
+  flow,
+  gapBox,
+  type Message,
+  messageBox,
+  ONLY_TURN,
+  partOptions,
+} from '../../parts/containers.ts';
+
+const ROWS_MAX = 5;
+const CONFIG_SOURCE = 'kubernetes.io/config.source';
+
+interface Row extends StaticPodRow {
+  /** The step is about it. */
+  readonly isOpen: boolean;
+  readonly before: StaticPodRow | undefined;
+  readonly mirror: Pod | undefined;
+  readonly isMirrorNew: boolean;
+}
+
+function rowsOf({ trace, us, sinceUs, subjects }: Reading, machine: Machine): readonly Row[] {
+  const earlier = staticPodsAt(trace, sinceUs, machine);
+  const all = staticPodsAt(trace, us, machine);
+  const open =
+    all.find(({ key }) => subjects.includes(key)) ?? all.find(({ isRunning }) => !isRunning) ?? all[0];
+  const first = Math.max(0, all.findIndex((one) => one === open) - ROWS_MAX + 1);
+  return all.slice(first, first + ROWS_MAX).map((one) => {
+    const [mirror, old] = [us, sinceUs].map(
+      (atUs) => trace.objectAt(one.key, atUs)?.object as Pod | undefined,
+    );
+    return {
+      ...one,
+      mirror,
+      isOpen: one === open,
+      before: earlier.find(({ key }) => key === one.key),
+      isMirrorNew: mirror !== undefined && mirror.metadata.uid !== old?.metadata.uid,
+    };
+  });
+}
+
+/** All cells of a row have the same height, so that the columns line up. */
+const cellOptions = ({ isOpen }: Row, { subject, label }: Scale): BoxOptions => ({
+  grow: isOpen ? 4 : 1,
+  gap: 2,
+  padding: [0, 8],
+  height: isOpen ? subject * 5.6 : label * 1.8,
+});
+
+const nameScale = ({ isOpen }: Row, scale: Scale): Scale =>
+  isOpen ? scale : { ...scale, subject: Math.max(13, scale.label - 2) };
+
+const nameBox = (name: string, own: Row, scale: Scale, colour = INK): Box =>
+  code(elide(name, own.isOpen ? 19 : 28), nameScale(own, scale).subject, colour);
+
+const changeLookOf = ({ isEdited, isRunning }: Row): readonly [paint: typeof HIGHLIGHT, ink: string] =>
+  isEdited && !isRunning ? [surface(tint(TONES.bad), { stroke: TONES.bad }), TONES.bad] : [HIGHLIGHT, INK];
+
+function fileBox(reading: Reading, own: Row, scale: Scale): Box {
+  const { file, isOpen, isEdited, newArgument, before } = own;
+  const options = { ...cellOptions(own, scale), id: `file:${file}`, width: scale.subject * 12.2 };
+  if (reading.has('hide:files')) return centred({ ...options, paint: EMPTY }, bold('?', scale.label, QUIET));
+  const flag = own.mirror?.spec.containers[0]?.command?.find((one) =>
+    reading.settings('with:flag').includes(one.replace(/=.*/, '')),
+  );
+  const [paint, ink] = changeLookOf(own);
+  const change = newArgument ?? flag ?? (isEdited ? reading.t('form.static.edited') : '');
+  return centred(
+    { ...options, paint: sheetSurface('var(--t2)', 0.05) },
+    nameBox(file, own, scale),
+    isOpen && change !== '' && row({ padding: [1, 4], paint }, code(elide(change, 20), scale.label, ink)),
+    isOpen &&
+      !isEdited &&
+      before?.newArgument !== undefined &&
+      statusBox({ text: reading.t('form.static.corrected'), tone: 'good' }, scale),
+  );
+}
+
+/** `former` is a note on the container that this one has replaced, if any. */
+function openCellBox(block: Box, own: Row, former: string, { scale, isNarrow }: Sketch): Box {
+  const isReplaced = former !== '';
+  // The kubelet's arrow to the mirror Pod passes through this room.
+  const room = isReplaced
+    ? centred({ height: scale.label * 2, paint: EMPTY }, word(former, scale.label, 'var(--t2)'))
+    : row({ width: scale.subject * 1.5, height: scale.label * 2 });
+  return (isNarrow && !isReplaced ? row : column)(
+    { ...cellOptions(own, scale), padding: 0, align: 'stretch' },
+    ...(isReplaced && !isNarrow ? [room, block] : [block, room]),
+  );
+}
+
+function containerBox({ t }: Reading, own: Row, sketch: Sketch): Box {
+  const { scale } = sketch;
+  const { key, container, isOpen, isRunning, restarts, isEdited, before } = own;
+  const note = t(isRunning ? 'form.pod.running' : 'form.pod.finished');
+  const isReplaced = isEdited && before?.isEdited === false && !isRunning;
+  const block = containerBlock(
+    {
+      name: elide(container, isOpen ? 15 : 23),
+      colour: isOpen ? REQUEST_COLOUR : QUIET,
+      state: isRunning ? 'ready' : 'failing',
+      note: isOpen && !isReplaced ? note : '',
+    },
+    nameScale(own, scale),
+    {
+      ...cellOptions(own, scale),
+      height: scale.label * 1.8,
+      id: podId(key),
+      target: { kind: 'pod', id: key, label: `${container}, ${note}` },
+      cue: 0.7,
+    },
+    isOpen &&
+      statusBox(
+        isReplaced
+          ? { text: t('form.static.new'), tone: 'bad' }
+          : { text: t('form.restarts', { count: restarts }), tone: restarts > 0 ? 'warning' : 'good' },
+        scale,
+      ),
+  );
+  return isOpen ? openCellBox(block, own, isReplaced ? t('form.static.old') : '', sketch) : block;
+}
+
+function mirrorBox({ t }: Reading, own: Row, scale: Scale, isDown: boolean, isBare: boolean): Box {
+  const { key, mirror, isOpen } = own;
+  const options = { ...cellOptions(own, scale), id: recordId(key), cue: 0.7 };
+  const name = (colour: string) => nameBox(lastSegmentOf(key), own, scale, colour);
+  if (isDown || mirror === undefined) {
+    const text = t(isDown ? 'form.static.unreachable' : 'stage.gone');
+    return centred(
+      { ...options, paint: EMPTY },
+      name(QUIET),
+      isOpen && statusBox({ text, tone: 'bad' }, scale),
+    );
+  }
+  const { ownerReferences = [], annotations = {} } = mirror.metadata;
+  const details = [
+    t('form.static.owner', { kind: ownerReferences[0]?.kind ?? '?' }),
+    `config.source: ${annotations[CONFIG_SOURCE] ?? '?'}`,
+  ];
+  return centred(
+    {
+      ...options,
+      paint: recordPaint({ colour: REQUEST_COLOUR, role: isOpen ? 'subject' : 'context' }),
+      target: { kind: 'record', id: key, label: `${lastSegmentOf(key)} (Pod)` },
+    },
+    name(INK),
+    ...(isOpen && !isBare ? details.map((line) => word(line, scale.label, 'var(--t2)')) : []),
+    isOpen && own.isMirrorNew && statusBox({ text: t('form.static.recreated'), tone: 'good' }, scale),
+  );
+}
+
+/** The latest command, as it would be typed on the machine. */
+function commandOf(reading: Reading): (Message & { readonly isLocal: boolean }) | undefined {
+  const command = reading.has('with:command')
+    ? latestCommandContaining(reading.trace, reading.us, '')
+    : undefined;
+  if (command === undefined) return undefined;
+  const [, host, line = ''] = /^(?:ssh (\S+) )?'?(.*?)'?$/s.exec(command.prompt.text) ?? [];
+  const last = command.output.at(-1);
+  return {
+    isLocal: host !== undefined,
+    title: `${host ?? ''}$ ${line
+      .replace(/\$\(.*\)/, 'CONTAINER_ID')
+      .replace('--namespace=', '-n ')
+      .replace(' --wait=false', '')}`,
+    lines: last?.stream === 'stderr' ? last.text.split('\n').slice(-1) : [],
+    // `crictl logs` passes on the container's stderr.
+    isError: last?.stream === 'stderr' && !line.startsWith('crictl logs'),
+  };
+}
+
+const cellsBox = (scale: Scale, heading: Child, cells: readonly Box[]): Box =>
+  column(
+    { grow: 1, gap: scale.gap },
+    heading && row({ height: scale.label * 1.4, justify: 'centre' }, heading),
+    ...cells,
+  );
+
+function nodeBox(reading: Reading, machine: Machine, rows: readonly Row[], sketch: Sketch): Box {
+  const [{ t }, { scale, isNarrow }] = [reading, sketch];
+  const isBare = reading.has('hide:files');
+  const heading = (text: string) => word(text, scale.label, 'var(--t2)');
+  const kubelet = (isNarrow ? row : column)(
+    {
+      ...partOptions(machine.kubelet),
+      align: 'centre',
+      gap: 4,
+      padding: [isNarrow ? 4 : 0, scale.gap],
+      paint: surface('var(--s3)', { radius: 10, stroke: QUIET }),
+    },
+    bold('kubelet', scale.subject),
+    isNarrow && icon('kubelet', scale.subject, INK),
+  );
+  return panel(
+    { ...nodeShape(machine.name), grow: 2 },
+    scale,
+    nodeTitle(machine.name, scale.subject),
+    flow(
+      sketch,
+      { grow: 1 },
+      cellsBox(
+        scale,
+        heading(isBare ? '?' : elide(rows[0]?.directory ?? '', 26)),
+        rows.map((own) => fileBox(reading, own, scale)),
+      ),
+      gapBox(sketch, 0.5, 0.6),
+      kubelet,
+      gapBox(sketch, 1, 1.4),
+      cellsBox(
+        scale,
+        !isNarrow && heading(t('form.static.containers')),
+        rows.map((own) => containerBox(reading, own, sketch)),
+      ),
+    ),
+  );
+}
+
+function drawRow(reading: Reading, own: Row, kubelet: string, isDown: boolean, sketch: Sketch): void {
+  const { key, file, isOpen, mirror, isMirrorNew, before, restarts, isRunning } = own;
+  const isStarted = restarts !== before?.restarts || isRunning !== before.isRunning;
+  if (reading.has('hide:files') || reading.has('hide:starter')) return;
+  drawArrow(sketch, `file:${file}`, podId(key), {
+    colour: isOpen ? CRI : QUIET,
+    turn: isStarted ? ONLY_TURN : undefined,
+  });
+  if (isDown || !isOpen || mirror === undefined) return;
+  drawArrow(sketch, partId(kubelet), recordId(key), {
+    ...(isMirrorNew && { colour: REQUEST_COLOUR, turn: ONLY_TURN }),
+    verb: sketch.isNarrow ? '' : reading.t(isMirrorNew ? 'form.static.creates' : 'form.static.reports'),
+    at: 0.98,
+  });
+}
+
+export const staticForm = defineForm(declaration, (reading) => {
+  const { trace, us, t, topology, key } = reading;
+  const machine = topology.machines.find(({ name }) => name === key.replace('nodes/', ''));
+  const all = machine ? rowsOf(reading, machine) : [];
+  if (machine === undefined || all.length === 0) return undefined;
+  const servers = topology.components.find(({ id }) => id === APISERVER)?.parts ?? [];
+  const [isDown, isBare] = [servers.every((part) => partFaultOn(trace, us, part)), reading.has('hide:files')];
+  const command = commandOf(reading);
+  return (sketch) => {
+    const { scale, isNarrow } = sketch;
+    const rows = all.filter(({ isOpen }) => isOpen || !isNarrow);
+    const api = panel(
+      { id: 'apiserver', target: standsFor(APISERVER), grow: 1, isBroken: isDown },
+      scale,
+      titleRow('apiserver', t(isDown ? 'form.static.down' : 'form.static.api'), scale),
+      cellsBox(
+        scale,
+        !isNarrow && word(t(isBare ? 'stage.time.pods' : 'form.static.mirrors'), scale.label, 'var(--t2)'),
+        rows.map((own) => mirrorBox(reading, own, scale, isDown, isBare)),
+      ),
+    );
+    sketch.fill(
+      column(
+        { gap: scale.subject * (isNarrow ? 0.6 : 2.6) },
+        flow(sketch, { grow: 1 }, nodeBox(reading, machine, rows, sketch), gapBox(sketch, 1, 0.6), api),
+        command && messageBox(command, sketch),
+      ),
+    );
+    for (const own of rows) drawRow(reading, own, machine.kubelet, isDown, sketch);
+    if (command === undefined || isNarrow) return;
+    const fails = isDown && !command.isLocal;
+    drawArrow(sketch, 'message', command.isLocal ? nodeId(machine.name) : 'apiserver', {
+      colour: fails ? TONES.bad : REQUEST_COLOUR,
+      verb: fails ? t('form.connection.refused') : (command.title.split(' ')[command.isLocal ? 1 : 2] ?? ''),
+      at: command.isLocal ? 0.8 : 0.3,
+      turn: ONLY_TURN,
+      fails,
+    });
+  };
+});

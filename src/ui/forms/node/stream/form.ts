@@ -1,0 +1,298 @@
+/** `kubectl logs` and `kubectl exec`: kube-apiserver calls the kubelet, which usually calls kube-apiserver. */
+import type { HopEvent } from '../../../../protocol/trace.ts';
+import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
+import { bottomOf, lerp, point } from '../../../diagram/geometry.ts';
+import { elide } from '../../../diagram/measure-text.ts';
+import { lastHop, nextHop, responseTo } from '../../../trace/hop-search.ts';
+import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
+import { partFaultOn } from '../../../cluster-model/components/part-fault.ts';
+import { APISERVER, ETCD, KUBECTL } from '../../../cluster-model/components/topology.ts';
+import {
+  bold,
+  centred,
+  code,
+  GROUND,
+  icon,
+  INK,
+  QUIET,
+  surface,
+  TONES,
+  word,
+} from '../../../shapes/basics.ts';
+import { partId } from '../../../shapes/card.ts';
+import type { IconName } from '../../../shapes/icons.ts';
+import { etcdShape, etcdTitle } from '../../../shapes/things/etcd.ts';
+import { nodeShape, nodeTitle } from '../../../shapes/things/node.ts';
+import { podId } from '../../../shapes/things/pod.ts';
+import { sheetSurface } from '../../../shapes/things/record.ts';
+import { stageCountOf } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
+import { REQUEST_COLOUR } from '../../parts/lanes.ts';
+import { linesOfPod } from '../../parts/log-journey.ts';
+import { envelope, formPodOf, panel, podBlock, standsFor, statusBox, titleRow } from '../../parts/shapes.ts';
+import type { Sketch } from '../../../shapes/sketch.ts';
+import {
+  type Arrow,
+  drawArrow,
+  flow,
+  gapBox,
+  type Message,
+  messageBox,
+  partOptions,
+} from '../../parts/containers.ts';
+import { containerStateOf, podOnNode, type PodOnNode } from '../../parts/pod-on-node.ts';
+
+const LOOK_BACK_IN_SECONDS = 60;
+const LINES_MAX = 2;
+const KUBELET_PORT = '10250';
+/** Where the arrows run along kube-apiserver's side. */
+const LANES = { heartbeat: 0.17, request: 0.53, response: 0.87 } as const;
+const PROMPT: Message = { title: '$', lines: [], isError: false };
+
+interface Call {
+  readonly kind: 'logs' | 'exec';
+  readonly outcome: 'pending' | 'answered' | 'failed';
+  readonly terminal: Message;
+}
+
+/** Without a timestamp and a level. */
+const lastLines = (texts: readonly { readonly text: string }[]): readonly string[] =>
+  texts
+    .slice(-LINES_MAX)
+    .flatMap(({ text }) => text.trim().split('\n'))
+    .slice(-LINES_MAX)
+    .map((line) => line.replace(/^\d.*?\] (?:\d+#\d+: )?/, ''));
+
+function outcomeOf(reading: Reading, response: HopEvent | undefined): Call['outcome'] {
+  if (response === undefined || stageCountOf(reading, ['request', 'response']) === 1) return 'pending';
+  return /^[12]/.test(response.verb) ? 'answered' : 'failed';
+}
+
+function callOf(reading: Reading, { key, node, pod, name }: PodOnNode): Call | undefined {
+  const { trace, us } = reading;
+  const kubelet = `kubelet/${node}`;
+  const request = lastHop(
+    trace,
+    us,
+    LOOK_BACK_IN_SECONDS,
+    ({ from, subject, label }) => from === KUBECTL && subject === key && /\/(?:log|exec)\b/.test(label),
+  );
+  const relayed = nextHop(
+    trace,
+    request,
+    us,
+    ({ to, subject, role }) => to === kubelet && subject === key && role === 'request',
+  );
+  // A call from before the kubelet failed or recovered says nothing about it now.
+  if (!relayed || partFaultOn(trace, relayed.atUs, kubelet) !== partFaultOn(trace, us, kubelet))
+    return undefined;
+  const kind = relayed.label.startsWith('/exec') ? 'exec' : 'logs';
+  const outcome = outcomeOf(reading, responseTo(trace, relayed, us));
+  const { prompt, output = [] } = latestCommandContaining(trace, us, kind) ?? {};
+  const lines =
+    outcome === 'pending' ? [] : lastLines(output).map((line) => line.replace(/ Get "\S+":/, ' …'));
+  const title = `$ ${prompt?.text.replace(pod.metadata.name ?? name, (full) => (full === name ? full : `…${name}`)) ?? kind}`;
+  return { kind, outcome, terminal: { title, lines, isError: outcome === 'failed' } };
+}
+
+function clientsBox({ t }: Reading, call: Call | undefined, sketch: Sketch): Box {
+  const { scale, isNarrow, area } = sketch;
+  const card = (id: string, subject: string, symbol: IconName) =>
+    panel(
+      { id, target: standsFor(subject), grow: 1, justify: 'centre', padding: scale.gap },
+      scale,
+      isNarrow
+        ? titleRow(symbol, subject, scale)
+        : centred({ gap: scale.gap }, icon(symbol, scale.subject * 1.5, INK), bold(subject, scale.subject)),
+    );
+  const etcd = panel(
+    { ...etcdShape(), target: standsFor(ETCD), padding: scale.gap, gap: 0, align: 'centre' },
+    scale,
+    etcdTitle(scale.subject),
+    !isNarrow && word(t('form.stream.objects'), scale.label, 'var(--t2)'),
+  );
+  const [client, server] = [card('client', KUBECTL, 'client'), card('apiserver', APISERVER, 'apiserver')];
+  const terminal = column(
+    { height: scale.label * 6.4 },
+    { ...messageBox(call?.terminal ?? PROMPT, sketch, area.width * (isNarrow ? 1 : 0.38)), grow: 1 },
+  );
+  if (isNarrow)
+    return column(
+      {},
+      terminal,
+      row({ height: 4 }),
+      { ...client, grow: 0 },
+      gapBox(sketch, 0),
+      row({ gap: scale.subject }, server, etcd),
+    );
+  return column(
+    { grow: 1, gap: scale.gap },
+    row({}, SPACER, etcd),
+    row({ height: scale.gap }),
+    row({ grow: 1, align: 'stretch' }, client, gapBox(sketch, 5.4), server),
+    terminal,
+  );
+}
+
+function nodeBox(reading: Reading, own: PodOnNode, sketch: Sketch): Box {
+  const [{ trace, us, t }, { scale, isNarrow }] = [reading, sketch];
+  const kubelet = `kubelet/${own.node}`;
+  const fault = partFaultOn(trace, us, kubelet);
+  const size = Math.max(13, scale.label - 2);
+  const { state, note } = reading.has('hide:states')
+    ? ({ state: 'starting', note: '?' } as const)
+    : containerStateOf(own, reading);
+  const file = column(
+    {
+      id: 'log-file',
+      padding: [scale.gap, scale.gap * 1.5],
+      paint: sheetSurface(own.colour, 0.06),
+      grow: 1,
+      justify: 'centre',
+    },
+    bold(t('form.log.file'), scale.subject),
+    ...lastLines(linesOfPod(trace, own.key, us)).map((line) =>
+      code(elide(line, isNarrow ? 12 : 23), size, 'var(--t2)'),
+    ),
+  );
+  const runtime = centred(
+    {
+      ...partOptions(own.runtime),
+      padding: scale.gap,
+      height: scale.subject * 2.6,
+      paint: surface('var(--s3)', { radius: 10, stroke: QUIET }),
+    },
+    bold(own.runtime.split('/')[0] ?? '', scale.subject),
+  );
+  return panel(
+    { ...nodeShape(own.node), grow: Number(isNarrow) },
+    scale,
+    !isNarrow && nodeTitle(own.node, scale.subject),
+    flow(
+      sketch,
+      { grow: 1 },
+      panel(
+        {
+          ...partOptions(kubelet),
+          isBroken: fault !== null,
+          padding: scale.gap,
+          align: 'centre',
+          height: scale.subject * 4,
+          justify: isNarrow ? 'end' : 'start',
+        },
+        scale,
+        (isNarrow ? row : column)(
+          { gap: scale.gap, align: 'centre' },
+          bold('kubelet', scale.subject),
+          fault === null
+            ? icon('kubelet', scale.subject * 1.4, TONES.good)
+            : statusBox({ text: t(`canvas.fault.${fault}`), tone: 'bad' }, { ...scale, label: size }),
+          fault === null &&
+            partFaultOn(trace, reading.sinceUs - 1, kubelet) !== null &&
+            bold(t('form.runtimes.restarted'), size, TONES.good),
+        ),
+      ),
+      gapBox(sketch, 4.6),
+      (isNarrow ? row : column)(
+        { grow: 1, align: 'stretch', gap: scale.subject * (isNarrow ? 1.4 : 2) },
+        file,
+        runtime,
+        podBlock({ ...formPodOf(own.pod, reading), state, isSubject: false }, scale, note, {
+          grow: 1,
+          padding: scale.gap,
+        }),
+      ),
+    ),
+    isNarrow && nodeTitle(own.node, scale.subject),
+  );
+}
+
+function drawPort(sketch: Sketch, kubelet: string, isOpen: boolean): void {
+  const [server, box, { scale, isNarrow }] = [sketch.rectOf('apiserver'), sketch.rectOf(kubelet), sketch];
+  const port = row(
+    { padding: 3, paint: surface(isOpen ? INK : TONES.bad) },
+    code(`:${KUBELET_PORT}`, scale.subject, GROUND),
+  );
+  const at = isNarrow
+    ? point(lerp(box.x, server.x + server.width, LANES.request), box.y)
+    : point(box.x, lerp(Math.max(server.y, box.y), bottomOf(server), LANES.request));
+  sketch.place('port', port, at, isNarrow ? [0.5, 0] : [0, 0.5]);
+}
+
+/** The request's way, and then the response's. Only the one that the step is about has trails. */
+function drawCall({ t }: Reading, own: PodOnNode, { kind, outcome }: Call, sketch: Sketch): void {
+  const [kubelet, isLogs] = [partId(`kubelet/${own.node}`), kind === 'logs'];
+  const source = isLogs ? 'log-file' : partId(own.runtime);
+  const isReturning = isLogs && outcome === 'answered';
+  const trail = (index: number, verb: string, colour: string): Arrow => ({
+    colour,
+    verb: sketch.isNarrow ? '' : verb,
+    turn: { index, count: 3 },
+    cargo: envelope(`packet:${index}`, colour, sketch.scale.label),
+  });
+  const request = (index: number) =>
+    isReturning
+      ? { colour: REQUEST_COLOUR, verb: t('form.stream.request') }
+      : trail(index, kind, REQUEST_COLOUR);
+  drawArrow(sketch, 'client', 'apiserver', { ...request(0), at: LANES.request });
+  drawArrow(sketch, 'apiserver', kubelet, { ...request(1), at: LANES.request, fails: outcome === 'failed' });
+  if (outcome === 'failed')
+    return drawArrow(sketch, 'apiserver', 'client', {
+      ...trail(2, t('form.stream.error'), TONES.bad),
+      at: LANES.response,
+    });
+  if (outcome === 'pending') return;
+  const response = (index: number, verb: string) =>
+    isReturning
+      ? trail(index, verb, TONES.good)
+      : { colour: TONES.good, verb: sketch.isNarrow ? '' : t('form.stream.output') };
+  drawArrow(sketch, kubelet, 'apiserver', { ...response(1, t('form.stream.lines')), at: LANES.response });
+  drawArrow(sketch, 'apiserver', 'client', { ...response(2, t('form.stream.lines')), at: LANES.response });
+  if (isLogs) return drawArrow(sketch, source, kubelet, response(0, t('form.usage.read')));
+  drawArrow(sketch, kubelet, source, { ...request(2), at: 0.3 });
+  drawArrow(sketch, source, kubelet, { colour: TONES.good, at: 0.75 });
+  drawArrow(sketch, source, podId(own.key), {
+    colour: REQUEST_COLOUR,
+    verb: sketch.isNarrow ? '' : t('form.stream.run'),
+    at: 0.1,
+  });
+}
+
+export const streamForm = defineForm(declaration, (reading) => {
+  const { trace, us, t } = reading;
+  const own = podOnNode(reading);
+  if (!own?.runtime) return undefined;
+  const [call, kubelet] = [
+    reading.has('hide:call') ? undefined : callOf(reading, own),
+    `kubelet/${own.node}`,
+  ];
+  const isUp = partFaultOn(trace, us, kubelet) === null;
+  return (sketch) => {
+    const { isNarrow } = sketch;
+    sketch.fill(
+      flow(
+        sketch,
+        {},
+        clientsBox(reading, call, sketch),
+        gapBox(sketch, 6.4, 3.4),
+        nodeBox(reading, own, sketch),
+      ),
+    );
+    drawPort(sketch, partId(kubelet), isUp);
+    drawArrow(sketch, 'apiserver', 'etcd');
+    const output = (verb: string) => ({ colour: own.colour, verb: isNarrow ? '' : verb, at: 0.55 });
+    // The output of `exec` bypasses the log.
+    if (call?.kind !== 'exec' && !reading.has('hide:states')) {
+      drawArrow(sketch, podId(own.key), partId(own.runtime), output('stdout'));
+      drawArrow(sketch, partId(own.runtime), 'log-file', output(t('form.security.write')));
+    }
+    if (isUp)
+      drawArrow(sketch, partId(kubelet), 'apiserver', {
+        colour: 'var(--t2)',
+        verb: t('form.stream.heartbeat'),
+        at: isNarrow ? 0.02 : LANES.heartbeat,
+      });
+    if (call) drawCall(reading, own, call, sketch);
+  };
+});

@@ -1,0 +1,307 @@
+/** Prometheus scrapes one target, evaluates a rule, and passes its alert to Alertmanager. */
+import type { Pod } from '../../../../kube/types/pod.ts';
+import { type Box, column, row } from '../../../diagram/box.ts';
+import { bottomOf, centreOf, inflate, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
+import { elide } from '../../../diagram/measure-text.ts';
+import type { Translate } from '../../../kit/i18n.ts';
+import { partFaultOn } from '../../../cluster-model/components/part-fault.ts';
+import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
+import type { Note } from '../../../shapes/poses/pose.ts';
+import {
+  bold,
+  centred,
+  code,
+  icon,
+  panelSurface,
+  type Scale,
+  surface,
+  tint,
+  TONES,
+  word,
+} from '../../../shapes/basics.ts';
+import { nodeShape, nodeTitle } from '../../../shapes/things/node.ts';
+import { type AlertChart, drawAlertChart } from './alert-chart.ts';
+import { type AlertHistory, alertHistoryOf, type Scrape, scrapesOf } from '../alert-history.ts';
+import { type CounterChart, type CounterSample, drawCounterChart } from './counter-chart.ts';
+import { stageCountOf } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
+import { drawLanes, IDLE_LANE, type Lanes, REQUEST_COLOUR } from '../../parts/lanes.ts';
+import { drawAsked } from '../../parts/traffic.ts';
+import {
+  addonPanel,
+  addonsAt,
+  formPodOf,
+  panel,
+  podBlock,
+  SECOND_IN_US,
+  standsFor,
+  statusBox,
+} from '../../parts/shapes.ts';
+import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
+
+const STAGES = ['request', 'response', 'sample', 'rule'] as const;
+const MINUTE_IN_US = 60 * SECOND_IN_US;
+const SPAN_MAX_IN_US = 3 * MINUTE_IN_US;
+
+function targetBox(reading: Reading, scale: Scale): Box {
+  const { key, cluster, trace, us, t } = reading;
+  const pod = cluster.index.get<Pod>(key);
+  const [kind = '', machine = ''] = pod ? ['', pod.spec.nodeName] : key.split('/');
+  const fault = partFaultOn(trace, us, pod ? `kubelet/${machine}` : key);
+  return panel(
+    { ...nodeShape(machine, { isBroken: fault !== null }), justify: 'centre', target: standsFor(key) },
+    scale,
+    nodeTitle(machine, scale.subject),
+    pod ? podBlock(formPodOf(pod, reading), scale) : bold(elide(kind, 14), scale.subject),
+    fault === null
+      ? word(t('form.alert.target'), scale.label, 'var(--t2)')
+      : statusBox({ text: t(`canvas.fault.${fault}`), tone: 'bad', icon: 'fault' }, scale),
+  );
+}
+
+function lanesOf(
+  scrape: Scrape | undefined,
+  sample: CounterSample | undefined,
+  stageCount: number,
+  isNarrow: boolean,
+  t: Translate,
+): Lanes {
+  const isLost = scrape?.code === '';
+  const verb = isLost ? t('form.alert.timeout') : isNarrow ? 'GET' : 'GET /metrics';
+  return {
+    isRefused: false,
+    isReversed: true,
+    request: scrape ? { state: isLost ? 'torn' : 'open', colour: REQUEST_COLOUR, verb } : IDLE_LANE,
+    response:
+      scrape && stageCount > 1 && !isLost
+        ? {
+            state: 'open',
+            verb: sample && !isNarrow ? `${elide(sample.name, 20)} ${sample.value}` : scrape.code,
+            colour: TONES[scrape.code === '200' ? 'good' : 'bad'],
+          }
+        : IDLE_LANE,
+  };
+}
+
+export function alertStateOf({ activeUs, firedUs, resolvedUs }: AlertHistory): Note {
+  if (activeUs === undefined || resolvedUs !== undefined) return { text: 'inactive', tone: 'good' };
+  return firedUs === undefined ? { text: 'pending', tone: 'warning' } : { text: 'firing', tone: 'bad' };
+}
+
+function noticeOf(history: AlertHistory | undefined, us: number, t: Translate): Note {
+  if (history?.firedUs === undefined) return { text: t('form.alert.none'), tone: 'plain', icon: 'standby' };
+  if (history.resolvedUs !== undefined) return { text: t('form.alert.resolved'), tone: 'good' };
+  return (history.notice?.toldAtUs ?? Number.POSITIVE_INFINITY) <= us
+    ? { text: t('form.alert.notified'), tone: 'bad', icon: 'alert' }
+    : { text: t('form.alert.grouping'), tone: 'warning' };
+}
+
+const between = (from: Rect, to: Rect) =>
+  [point(rightOf(from), centreOf(from).y), point(to.x, centreOf(from).y)] as const;
+
+/** The person on call, below Alertmanager. */
+function drawReceiver(
+  sketch: Sketch,
+  { us, t }: Reading,
+  history: AlertHistory | undefined,
+  manager: Rect,
+): void {
+  const { scale } = sketch;
+  const isRinging = noticeOf(history, us, t).icon === 'alert';
+  const colour = isRinging ? TONES.bad : 'var(--t2)';
+  const phone = centred(
+    {
+      gap: scale.gap,
+      width: scale.subject * 5.2,
+      height: scale.subject * 7.5,
+      cue: 0.85,
+      paint: surface(tint(colour, isRinging ? 0.2 : 0.04), { stroke: colour, strokeWidth: 3, radius: 16 }),
+    },
+    icon(isRinging ? 'alert' : 'users', scale.subject * 2, colour),
+    bold(t('form.alert.you'), scale.subject),
+    word(t('form.alert.receiver'), scale.label, 'var(--t2)'),
+  );
+  const at = sketch.place('receiver', phone, centreOf(sketch.rectOf('beside')));
+  const { x } = centreOf(at);
+  sketch.wire(
+    `notifies:${isRinging}`,
+    [point(x, bottomOf(manager)), point(x, at.y)],
+    isRinging ? { colour, width: 4, hasArrow: true, span: [0.7, 0.85] } : {},
+  );
+}
+
+function drawAlert(sketch: Sketch, history: AlertHistory | undefined, from: Rect, to: Rect): void {
+  const { scale } = sketch;
+  const { y } = centreOf(from);
+  const points = between(from, to);
+  const sent =
+    history?.firedUs === undefined
+      ? undefined
+      : history.resolvedUs === undefined
+        ? (['firing', TONES.bad] as const)
+        : (['resolved', TONES.good] as const);
+  if (sent === undefined) return sketch.wire('to alertmanager', points);
+  sketch.wire(`alert:${sent[0]}`, points, { colour: sent[1], width: 4, hasArrow: true, span: [0.75, 0.9] });
+  sketch.label(
+    `alert:${sent[0]}`,
+    { ...code(sent[0], scale.subject, sent[1]), cue: 0.8 },
+    point((rightOf(from) + to.x) / 2, y - 8),
+    ANCHORS.bottom,
+  );
+}
+
+/** Only for a Pod whose scrapes have all succeeded. A scrape takes well under a second. */
+function counterChartOf(
+  { trace, key, us, cluster }: Reading,
+  prometheus: string,
+  scrapes: readonly Scrape[],
+  stageCount: number,
+): CounterChart | undefined {
+  const samples = scrapes.flatMap(({ atUs }) => {
+    const viewState = trace.viewStateAt(prometheus, Math.min(us, atUs + SECOND_IN_US));
+    const counter = viewStateDetailOf(viewState, 'prometheus')?.counters[key];
+    return counter ? { ...counter, atUs } : [];
+  });
+  const pod = cluster.get(key);
+  return pod && samples.length > 0 && scrapes.every((scrape) => scrape.code === '200')
+    ? { samples, colour: cluster.colourOf(pod), isLastHidden: stageCount < 3 }
+    : undefined;
+}
+
+function chartOf(
+  reading: Reading,
+  scrapes: readonly Scrape[],
+  history: AlertHistory | undefined,
+  startUs: number,
+): AlertChart {
+  const { trace, key, us, sinceUs, t } = reading;
+  const stageCount = stageCountOf(reading, STAGES);
+  const fromUs = Math.max(startUs, (scrapes[0]?.atUs ?? us) - 5 * SECOND_IN_US);
+  const faultUs = trace.faultHistory.findLast(
+    ({ atUs }) =>
+      atUs > fromUs &&
+      atUs <= us &&
+      partFaultOn(trace, atUs, key) !== null &&
+      partFaultOn(trace, atUs - 1, key) === null,
+  )?.atUs;
+  return {
+    fromUs,
+    sinceUs,
+    us,
+    history,
+    faultUs,
+    fault: faultUs === undefined ? '' : t(`canvas.fault.${partFaultOn(trace, faultUs, key) ?? 'stop'}`),
+    toUs: fromUs + (us - fromUs < MINUTE_IN_US && faultUs === undefined ? MINUTE_IN_US : SPAN_MAX_IN_US),
+    scrapes: stageCount > 2 ? scrapes : scrapes.slice(0, -1),
+    isLastCued: stageCount === STAGES.length,
+  };
+}
+
+function serverBox(
+  { scale, isNarrow }: Sketch,
+  reading: Reading,
+  prometheus: string,
+  detail: Readonly<{ upCount: number; targetCount: number }>,
+  history: AlertHistory | undefined,
+): Box {
+  const [{ t }, stageCount] = [reading, stageCountOf(reading, STAGES)];
+  return addonPanel(
+    {
+      id: 'prometheus',
+      symbol: 'metrics',
+      name: 'Prometheus',
+      part: prometheus,
+      justify: 'centre',
+      width: isNarrow ? 0 : scale.subject * 11,
+    },
+    scale,
+    t,
+    word(t('form.alert.targets', { up: detail.upCount, n: detail.targetCount }), scale.label, 'var(--t2)'),
+    row(
+      { height: scale.label * 1.6 },
+      history &&
+        stageCount === STAGES.length &&
+        row(
+          { gap: scale.gap, cue: 0.8 },
+          !isNarrow && code(elide(history.rule.name, 12), scale.label),
+          reading.has('hide:alert') ? bold('?', scale.label) : statusBox(alertStateOf(history), scale),
+        ),
+    ),
+  );
+}
+
+function drawScrape(sketch: Sketch, reading: Reading, lanes: Lanes, node: Rect, from: Rect): void {
+  if (reading.has('with:push')) drawAsked(sketch, 'push', between(node, from), REQUEST_COLOUR);
+  else if (reading.has('hide:scrape')) sketch.wire('to target', between(node, from));
+  else drawLanes(sketch, lanes, node, from);
+}
+
+export const alertForm = defineForm(declaration, (reading) => {
+  const { trace, key, us, t } = reading;
+  const [[prometheus], [alertmanager]] = [addonsAt(reading, 'prometheus'), addonsAt(reading, 'alertmanager')];
+  const detail = viewStateDetailOf(trace.viewStateAt(prometheus ?? '', us), 'prometheus');
+  if (prometheus === undefined || detail === undefined) return undefined;
+  const stageCount = stageCountOf(reading, STAGES);
+  const startUs = Math.max(0, us - SPAN_MAX_IN_US + 10 * SECOND_IN_US);
+  const scrapes = scrapesOf(trace, prometheus, key, startUs, us);
+  const whole = alertHistoryOf(trace, [prometheus, alertmanager], key, startUs, us);
+  const history =
+    whole && (stageCount < STAGES.length || reading.has('hide:alert') ? { rule: whole.rule } : whole);
+  const chart = chartOf(reading, scrapes, history, startUs);
+  const counter = counterChartOf(reading, prometheus, scrapes, stageCount);
+  const [scrape, sample] = reading.has('hide:scrape') ? [] : [scrapes.at(-1), counter?.samples.at(-1)];
+
+  const rule = stageCount === STAGES.length ? history?.rule.expression : undefined;
+  const widths = counter ? ([15, 2] as const) : ([9, 6] as const);
+
+  return (sketch) => {
+    const { scale, isNarrow } = sketch;
+    const hasReceiver = !isNarrow && counter === undefined;
+    const target = targetBox(reading, scale);
+    const server = serverBox(sketch, reading, prometheus, detail, history);
+    const manager = addonPanel(
+      {
+        id: 'alertmanager',
+        symbol: 'alert',
+        name: 'Alertmanager',
+        part: alertmanager,
+        justify: 'centre',
+        width: scale.subject * 9.5,
+      },
+      scale,
+      t,
+      { ...statusBox(noticeOf(history, us, t), scale), cue: 0.85 },
+    );
+    const lane = (width: number) => row({ grow: 1, width: scale.subject * width });
+    sketch.fill(
+      column(
+        { gap: scale.padding },
+        row(
+          { align: 'stretch', height: scale.subject * (isNarrow ? 10 : 7.8) },
+          target,
+          lane(isNarrow ? 7 : widths[0]),
+          server,
+          !isNarrow && lane(widths[1]),
+          !isNarrow && manager,
+        ),
+        isNarrow && manager,
+        row(
+          { grow: 1, align: 'stretch', gap: scale.padding },
+          row({ id: 'chart', grow: 1, height: scale.label * 13, paint: panelSurface(true) }),
+          hasReceiver && row({ id: 'beside', width: scale.subject * 5.4 }),
+        ),
+      ),
+    );
+    const [from, to] = [sketch.rectOf(server.id ?? ''), sketch.rectOf(manager.id ?? '')];
+    const node = sketch.rectOf(target.id ?? '');
+    drawScrape(sketch, reading, lanesOf(scrape, sample, stageCount, isNarrow, t), node, from);
+    const plot = inflate(sketch.rectOf('chart'), -scale.padding * 0.7);
+    if (counter) drawCounterChart(sketch, { ...counter, rule }, plot, t);
+    else drawAlertChart(sketch, chart, plot, t);
+    if (hasReceiver) drawReceiver(sketch, reading, history, to);
+    if (isNarrow) return;
+    if (reading.has('with:send')) drawAsked(sketch, 'send', between(from, to), TONES.warning);
+    else drawAlert(sketch, history, from, to);
+  };
+});

@@ -1,0 +1,437 @@
+/** The log pipeline from left to right, with one line that travels through it and gains fields. */
+import type { Pod } from '../../../../kube/types/pod.ts';
+import type { LogEvent } from '../../../../protocol/trace.ts';
+import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.ts';
+import { elbowBetween } from '../../../diagram/elbow.ts';
+import { bottomOf, centreOf, clamp, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
+import { elide } from '../../../diagram/measure-text.ts';
+import { cardOfPart } from '../../../trace/hop-search.ts';
+import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
+import { KUBECTL } from '../../../cluster-model/components/topology.ts';
+import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
+import {
+  bold,
+  centred,
+  code,
+  icon,
+  INK,
+  inkOf,
+  LINE,
+  QUIET,
+  type Scale,
+  surface,
+  tint,
+  TONES,
+  word,
+} from '../../../shapes/basics.ts';
+import { trailLabel } from '../../../shapes/trail-label.ts';
+import { nodeId, nodeShape, nodeTitle } from '../../../shapes/things/node.ts';
+import { closedPod, podId } from '../../../shapes/things/pod.ts';
+import { sheetSurface } from '../../../shapes/things/record.ts';
+import { stageCountOf } from '../../form.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
+import { linesOfPod, LOG_STAGES, type LogJourney, logJourneyOf } from '../../parts/log-journey.ts';
+import { drawMatch, drawTerminal } from './log-query.ts';
+import {
+  addonPanel,
+  addonsAt,
+  formPodOf,
+  panel,
+  podBlock,
+  standsFor,
+  statusBox,
+  HIGHLIGHT,
+} from '../../parts/shapes.ts';
+import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
+
+const COLOUR = 'var(--w-etcd)';
+const PEERS_MAX = 2;
+const VERBS = ['write', 'read', 'ship', 'store'] as const;
+const FILE_LINES = 3;
+const HEALTH_TONES = { green: 'good', yellow: 'warning', red: 'bad' } as const;
+
+/** `followed` is the index of the line that the form follows. */
+function fileBox(
+  lines: readonly string[],
+  followed: number,
+  isGone: boolean,
+  { t }: Reading,
+  scale: Scale,
+): Box {
+  const size = Math.max(13, scale.label - 2);
+  return column(
+    {
+      id: 'log-file',
+      gap: 2,
+      padding: scale.gap,
+      paint: { ...sheetSurface(isGone ? QUIET : 'var(--t2)', 0.04), isDashed: isGone },
+    },
+    bold(t('form.log.file'), scale.label, isGone ? QUIET : INK),
+    column(
+      { height: size * 1.25 * FILE_LINES, width: size * 7.8, justify: 'centre' },
+      ...(isGone
+        ? [bold(t('form.log.deleted'), size, TONES.bad)]
+        : lines.map((line, i) =>
+            row(
+              i === followed ? { paint: HIGHLIGHT } : {},
+              code(line.length > 13 ? `${line.slice(0, 12)}…` : line, size, 'var(--t2)'),
+            ),
+          )),
+    ),
+  );
+}
+
+/** The members, each with the copy of the newest index that it has. */
+function membersOf(reading: Reading) {
+  const { trace, us } = reading;
+  const members = addonsAt(reading, 'elasticsearch').flatMap(
+    (part) => viewStateDetailOf(trace.viewStateAt(part, us), 'elasticsearch') ?? [],
+  );
+  const master = members.find(({ name, master: own }) => name === own) ?? members[0];
+  const copies = master?.indices[0]?.copies.filter(({ shard }) => shard === 0) ?? [];
+  const names = [
+    ...new Set([...members.map(({ name }) => name), ...copies.flatMap(({ member }) => member || [])]),
+  ]
+    .sort()
+    .slice(0, 3);
+  return {
+    master,
+    members: names.map((name) => {
+      const copy = copies.find(({ member }) => member === name);
+      const isUp = master?.members.includes(name) === true;
+      const colour = isUp ? (copy?.state === 'STARTED' ? COLOUR : LINE) : TONES.bad;
+      const role = isUp ? copy && (copy.isPrimary ? 'primary' : 'replica') : 'down';
+      return { name, copy, isUp, colour, role: role ? reading.t(`form.log.${role}`) : '' };
+    }),
+  };
+}
+
+/** Elasticsearch alone, with the followed line in each member that has a copy. */
+function drawMembers(sketch: Sketch, reading: Reading, message: string, ink: string): void {
+  const [{ scale, isNarrow }, { t }] = [sketch, reading];
+  const { subject, label, gap, padding } = scale;
+  const { master, members } = membersOf(reading);
+  const line = centred({ padding, paint: sheetSurface(ink) }, code(elide(message, 14), subject, inkOf(ink)));
+  const cards = members.map(({ name, copy, isUp, colour, role }) =>
+    column(
+      {
+        id: `member:${name}`,
+        gap,
+        padding,
+        align: 'centre',
+        width: subject * 12,
+        height: subject * (isNarrow ? 7 : 11),
+        paint: surface(tint(colour, 0.1), { stroke: colour, strokeWidth: 2, isDashed: !isUp, radius: 12 }),
+      },
+      code(elide(name, 18), subject),
+      centred(
+        { grow: 1, gap },
+        bold(role || t('form.log.noCopy'), subject, role ? inkOf(colour) : QUIET),
+        isUp && copy?.state === 'STARTED' && line,
+      ),
+    ),
+  );
+  const owner = reading.cluster.get(cardOfPart(addonsAt(reading, 'elasticsearch')[0] ?? ''))?.metadata
+    .ownerReferences?.[0]?.kind;
+  const title = row(
+    { gap: padding },
+    bold('Elasticsearch', subject),
+    word(owner ?? '', label, 'var(--t2)'),
+    SPACER,
+    master && statusBox({ text: master.health, tone: HEALTH_TONES[master.health] }, scale),
+  );
+  sketch.place(
+    'store',
+    panel(
+      { id: 'elasticsearch', gap: padding, target: standsFor('elasticsearch') },
+      scale,
+      title,
+      (isNarrow ? column : row)({ gap: padding }, ...cards),
+    ),
+    centreOf(sketch.area),
+  );
+}
+
+function storeBox(reading: Reading, stored: string | undefined, scale: Scale): Box {
+  const { master, members } = membersOf(reading);
+  const rows = members.map(({ name, copy, isUp, colour, role }) =>
+    row(
+      {
+        id: `member:${name}`,
+        gap: scale.gap,
+        padding: [2, scale.gap],
+        paint: surface(tint(colour, 0.1), { stroke: colour, strokeWidth: 1.6, isDashed: !isUp }),
+      },
+      code(name.replace('elasticsearch', 'es'), scale.label),
+      SPACER,
+      isUp &&
+        copy &&
+        stored !== undefined &&
+        row({ width: scale.label * 0.8, height: scale.label, paint: sheetSurface(stored, 0.5), cue: 0.5 }),
+      bold(role, scale.label, inkOf(colour)),
+    ),
+  );
+  return panel(
+    {
+      id: 'elasticsearch',
+      gap: 4,
+      isBroken: master === undefined,
+      target: standsFor('elasticsearch'),
+      justify: 'centre',
+    },
+    scale,
+    bold('Elasticsearch', scale.subject),
+    ...rows,
+    master && statusBox({ text: master.health, tone: HEALTH_TONES[master.health] }, scale),
+  );
+}
+
+function drawStages(
+  sketch: Sketch,
+  stations: readonly Rect[],
+  count: number,
+  isNumbered: boolean,
+  { t }: Reading,
+): void {
+  for (const [i, to] of stations.slice(1).entries()) {
+    const from = stations[i] as Rect;
+    // On a phone, the pipeline continues on a second row.
+    const y = (bottomOf(from) + to.y) / 2;
+    const points =
+      to.x < from.x
+        ? [
+            point(centreOf(from).x, bottomOf(from)),
+            point(centreOf(from).x, y),
+            point(centreOf(to).x, y),
+            point(centreOf(to).x, to.y),
+          ]
+        : elbowBetween(from, to);
+    const [start = to, end = to] = [points[0], points.at(-1)];
+    if (i + 1 >= count) sketch.wire(`pipe:${i}`, points);
+    else {
+      sketch.wire(`stage:${i}`, points, { colour: COLOUR, width: 3.5, hasArrow: true, span: [0.1, 0.45] });
+      const verb = VERBS[i];
+      if (verb && !isNumbered && !sketch.isNarrow)
+        sketch.label(
+          `verb:${i}`,
+          bold(t(`form.log.${verb}`), Math.max(13, sketch.scale.label - 3), inkOf(COLOUR)),
+          point(end.x - sketch.scale.subject * 0.95, start.y - 8),
+          ANCHORS.bottom,
+        );
+      if (isNumbered && !sketch.isNarrow)
+        sketch.label(
+          `stage:${i}`,
+          trailLabel(i, '', COLOUR, { ...sketch.scale, label: 14 }),
+          point((start.x + end.x) / 2, start.y - 10),
+          ANCHORS.bottom,
+        );
+    }
+  }
+}
+
+/** The other nodes' agents ship to the same place. */
+function drawPeers(sketch: Sketch, peers: readonly Box[], node: Rect, parser: Rect): void {
+  const area = sketch.rectOf('peers');
+  const { x } = centreOf(parser);
+  for (const [i, peer] of peers.entries()) {
+    const at = point(rightOf(node), area.y + (area.height * (i + 0.5)) / PEERS_MAX);
+    sketch.place(`peer:${i}`, peer, at, ANCHORS.right);
+    sketch.wire(`peer:${i}`, [at, point(x, at.y), point(x, parser.y)], { colour: QUIET, hasArrow: true });
+  }
+}
+
+/** What the line has gained in its first `count` stages. */
+function fieldsOf(
+  { trace, us, cluster }: Reading,
+  pod: Pod,
+  message: string,
+  journey: LogJourney,
+  count: number,
+): readonly (readonly string[])[] {
+  const hasMetadata = JSON.stringify(
+    cluster.index.list('configmaps').filter((one) => one.key.includes('filebeat')),
+  ).includes('add_kubernetes_metadata');
+  const index = viewStateDetailOf(trace.viewStateAt(journey.indexed?.to ?? '', us), 'elasticsearch')
+    ?.indices[0]?.name;
+  return [
+    ['message', message.split('\n')[0] ?? ''],
+    ...(count > 2 && hasMetadata
+      ? [
+          ['kubernetes.pod.name', pod.metadata.name ?? ''],
+          ['kubernetes.namespace', pod.metadata.namespace ?? ''],
+        ]
+      : []),
+    ...(count > 4 && index ? [['_index', index]] : []),
+  ];
+}
+
+/** `query` is empty until somebody searches. */
+const kibanaBox = (query: string, scale: Scale, { t }: Reading): Box =>
+  panel(
+    { id: 'part:kibana', justify: 'centre', align: 'centre', target: standsFor('kibana') },
+    scale,
+    icon('search', scale.subject * 1.4, INK),
+    bold('Kibana', scale.subject),
+    query !== '' && row({ padding: [2, 6], paint: HIGHLIGHT, cue: 0.3 }, code(elide(query, 8), scale.label)),
+    row(
+      { height: scale.label * 1.6 },
+      query !== '' && { ...statusBox({ text: t('form.log.found'), tone: 'good' }, scale), cue: 0.5 },
+    ),
+  );
+
+/** Below the station that the line has reached. */
+function drawDocument(sketch: Sketch, document: Box, at: Rect | undefined, colour: string): void {
+  if (at === undefined) return;
+  const { area, isNarrow } = sketch;
+  const [{ x }, top] = [centreOf(at), sketch.rectOf('below').y];
+  const left = clamp(x, area.x + document.width / 2, rightOf(area) - document.width / 2);
+  sketch.place('line', document, point(left, top), ANCHORS.top);
+  if (!isNarrow)
+    sketch.wire('pointer', [point(x, bottomOf(at)), point(x, top)], { colour, isDotted: true, width: 3 });
+}
+
+/** The file's lines from the followed one on, or up to one that the user has chosen. */
+function excerptOf(
+  lines: readonly LogEvent[],
+  line: LogEvent | undefined,
+  isChosen: boolean,
+): readonly LogEvent[] {
+  const first = Math.max(0, lines.indexOf(line as LogEvent) - (isChosen ? FILE_LINES - 1 : 0));
+  return lines.slice(first, first + FILE_LINES);
+}
+
+export const logForm = defineForm(declaration, (reading) => {
+  const { trace, us, t, key, subjects, cluster } = reading;
+  const pod = (cluster.index.get(key) ?? lastVersionOf(trace, key, us)) as Pod | undefined;
+  if (pod === undefined) return undefined;
+  const [isDeleted, node] = [cluster.index.get(key) === undefined, pod.spec.nodeName ?? ''];
+  const lines = linesOfPod(trace, key, us);
+  const line = lines.find(({ id }) => String(id) === reading.following) ?? lines[0];
+  const journey = logJourneyOf(trace, line, us);
+  const count = Math.min(
+    // Nobody searches unless the step says so.
+    Math.min(stageCountOf(reading, LOG_STAGES), LOG_STAGES.length - Number(!reading.has('reached:search'))),
+    [line, line, ...Object.values(journey)].filter((one) => one !== undefined).length,
+  );
+  const agent = addonsAt(reading, 'log-agent').find((part) => part.startsWith(`process/${node}/`));
+  const others = addonsAt(reading, 'log-agent')
+    .filter((part) => part !== agent)
+    .sort()
+    .slice(0, PEERS_MAX);
+  const hasFile =
+    !isDeleted ||
+    viewStateDetailOf(trace.viewStateAt(agent ?? '', us), 'log-agent')?.files.some(({ name }) =>
+      `pods/${name}`.startsWith(`${key}/`),
+    ) === true;
+  const message = line?.text ?? '';
+  const fields = fieldsOf(reading, pod, message, journey, count);
+  const own = formPodOf(pod, reading);
+  if (reading.has('with:members'))
+    return (sketch) => drawMembers(sketch, reading, message.trim(), own.colour);
+  const app = own.app || own.name;
+  const stored = count > 4 ? own.colour : undefined;
+  const litCount = isDeleted || subjects.includes(KUBECTL) ? 0 : count;
+  const isChosen = reading.following !== undefined;
+  const written = count < 2 ? [] : excerptOf(lines, line, isChosen);
+
+  return (sketch) => {
+    const { scale, isNarrow } = sketch;
+    const lane = row({ grow: 1, width: isNarrow ? 20 : scale.subject * 1.9 });
+    const shipper = centred(
+      {
+        id: agent ? podId(cardOfPart(agent)) : 'filebeat',
+        padding: scale.gap,
+        height: scale.subject * 2.6,
+        paint: surface(tint('var(--t2)', 0.16)),
+        target: standsFor('filebeat'),
+      },
+      bold('Filebeat', scale.subject, agent ? INK : TONES.bad),
+      word(agent ? 'DaemonSet' : t('form.noPod'), scale.label, 'var(--t2)'),
+    );
+    const source = podBlock(
+      { ...own, name: app, app: '', ...(isDeleted && { state: 'off' }), isSubject: false },
+      scale,
+      isDeleted ? t('form.log.deleted') : 'Pod',
+      isNarrow ? { height: scale.subject * 5.5 } : {},
+    );
+    const onNode = panel(
+      { ...nodeShape(node), grow: isNarrow ? 0 : 3 },
+      scale,
+      nodeTitle(node, scale.subject),
+      row(
+        { grow: 1 },
+        source,
+        lane,
+        fileBox(
+          written.map(({ text }) => text),
+          written.indexOf(line as LogEvent),
+          !hasFile,
+          reading,
+          scale,
+        ),
+        lane,
+        shipper,
+      ),
+      !isNarrow && row({ height: scale.subject * 1.25 }),
+    );
+    const parser = addonPanel(
+      {
+        id: 'logstash',
+        symbol: 'filter',
+        name: 'Logstash',
+        part: addonsAt(reading, 'logstash')[0],
+        justify: 'centre',
+        padding: scale.gap + 2,
+      },
+      { ...scale, subject: Math.min(20, scale.subject) },
+      t,
+    );
+    const search = kibanaBox(count > 5 ? app : '', scale, reading);
+    const rest: readonly Child[] = [parser, lane, storeBox(reading, stored, scale), lane, search];
+    const document = column(
+      { gap: 3, padding: scale.padding, paint: { ...sheetSurface(own.colour), strokeWidth: 2 } },
+      ...fields.map(([name = '', value = ''], i) =>
+        row(
+          { gap: scale.gap, ...(i > 0 && { cue: 0.5 }) },
+          count > 2 && word(name, scale.label, 'var(--t2)'),
+          code(elide(value, isNarrow ? 22 : 30), i === 0 ? scale.subject : scale.label, inkOf(own.colour)),
+          row({ width: 8 }),
+        ),
+      ),
+    );
+    const below = row({ id: 'below', height: scale.subject * 6.6 });
+    const peers = others.map((part) =>
+      closedPod(
+        cardOfPart(part),
+        { state: 'ready', colour: QUIET, isMuted: true },
+        { padding: [3, scale.gap] },
+        row(
+          { gap: scale.gap },
+          word(part.split('/')[1] ?? '', scale.label, 'var(--t2)'),
+          bold('Filebeat', scale.label),
+        ),
+      ),
+    );
+    sketch.fill(
+      isNarrow
+        ? column({ gap: 26, justify: 'centre' }, onNode, row({ align: 'stretch' }, ...rest), below)
+        : column(
+            { justify: 'centre', gap: scale.padding },
+            row({ id: 'peers', height: scale.label * 3.4 }),
+            row({ align: 'stretch' }, onNode, lane, row({ grow: 2 }, ...rest)),
+            row({ height: scale.gap }),
+            below,
+          ),
+    );
+    if (!isNarrow) drawPeers(sketch, peers, sketch.rectOf(nodeId(node)), sketch.rectOf(parser.id ?? ''));
+    const stations = [source, { id: 'log-file' }, shipper, parser, { id: 'elasticsearch' }, search].map(
+      ({ id = '' }) => sketch.rectOf(id),
+    );
+    drawStages(sketch, stations, litCount, isChosen, reading);
+    const top = sketch.rectOf('below').y;
+    if (!subjects.includes(KUBECTL) || drawTerminal(sketch, reading, top))
+      drawDocument(sketch, document, stations[count - 1], own.colour);
+    drawMatch(sketch);
+  };
+});

@@ -1,0 +1,102 @@
+/** Follows one ServiceMonitor: its selectors, the generated configuration, and what Prometheus scrapes. */
+import { decodeBase64 } from '../../../../base/encoding/base64.ts';
+import { keyOf, type KubeObject } from '../../../../kube/json/value.ts';
+import { matchesLabelSelector } from '../../../../kube/notation/labels.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import type { Service } from '../../../../kube/types/service.ts';
+import {
+  type GateName,
+  monitorsNamespace,
+  prometheusSelects,
+  selectorChainOf,
+} from '../../../../protocol/addons/prometheus-operator/chain.ts';
+import {
+  MONITORING_GROUP,
+  type Prometheus,
+  type ServiceMonitor,
+} from '../../../../protocol/addons/prometheus-operator/objects.ts';
+import { type AlertHistory, alertHistoryOf, type Scrape, scrapesOf } from '../alert-history.ts';
+import type { Reading } from './declaration.ts';
+import { addonsAt, podKeyOf, SECOND_IN_US } from '../../parts/shapes.ts';
+
+export const CHART_SPAN_IN_US = 480 * SECOND_IN_US;
+const PODS_MAX = 3;
+
+export interface Selection {
+  readonly monitor: ServiceMonitor;
+  /** Those that match, or else the likeliest candidates. */
+  readonly prometheus: Prometheus | undefined;
+  readonly service: Service | undefined;
+  readonly pods: readonly Pod[];
+  /** Whether each selector matches. Those behind a mismatch are not evaluated. */
+  readonly matches: Partial<Record<GateName, boolean>>;
+}
+
+export interface Scraping {
+  /** The Prometheus server. */
+  readonly part: string | undefined;
+  readonly secret: string;
+  readonly isWritten: boolean;
+  readonly isLoaded: boolean;
+  readonly targetCount: number;
+  readonly series: readonly { readonly pod: Pod; readonly scrapes: readonly Scrape[] }[];
+  readonly alert: AlertHistory | undefined;
+}
+
+export function selectionOf({ cluster }: Reading, monitor: ServiceMonitor): Selection {
+  const all = <T extends KubeObject>(resource: string, namespace?: string) =>
+    cluster.index.list<T>(resource, namespace).map(({ object }) => object);
+  const namespaces = new Map(
+    all('namespaces').map(({ metadata }) => [metadata.name ?? '', metadata.labels ?? {}]),
+  );
+  const [prometheuses, services] = [
+    all<Prometheus>(`prometheuses.${MONITORING_GROUP}`),
+    all<Service>('services'),
+  ];
+  const slices = all('endpointslices.discovery.k8s.io');
+  const { gates } = selectorChainOf(monitor, { prometheuses, namespaces, services, slices });
+  const { metadata, spec } = monitor;
+  const near = services.filter((one) =>
+    monitorsNamespace(metadata.namespace, spec.namespaceSelector, one.metadata.namespace),
+  );
+  const service =
+    near.find((one) => matchesLabelSelector(spec.selector, one.metadata.labels ?? {})) ??
+    near.find((one) => one.metadata.name === metadata.name) ??
+    near.find((one) => one.spec.selector);
+  const matchLabels = service?.spec.selector;
+  return {
+    monitor,
+    service,
+    prometheus:
+      prometheuses.find((one) =>
+        prometheusSelects(one, 'serviceMonitor', monitor, (name) => namespaces.get(name)),
+      ) ?? prometheuses[0],
+    pods: all<Pod>('pods', service?.metadata.namespace).filter(
+      (pod) => matchLabels && matchesLabelSelector({ matchLabels }, pod.metadata.labels ?? {}),
+    ),
+    matches: Object.fromEntries(gates.map(({ name, count }) => [name, count > 0])),
+  };
+}
+
+export function scrapingOf(reading: Reading, { monitor, prometheus, pods }: Selection): Scraping {
+  const { trace, cluster, us } = reading;
+  const [part] = addonsAt(reading, 'prometheus');
+  const job = `serviceMonitor/${keyOf(monitor)}/`;
+  const secret = `secrets/${prometheus?.metadata.namespace}/prometheus-${prometheus?.metadata.name ?? ''}`;
+  const data = cluster.get(secret)?.['data'] as Readonly<Record<string, string>> | undefined;
+  // The server has a row for each loaded job: `up / all`.
+  const rows = trace.viewStateAt(part ?? '', us)?.rows.filter(({ name }) => name.startsWith(job)) ?? [];
+  const fromUs = Math.max(0, us - CHART_SPAN_IN_US + 20 * SECOND_IN_US);
+  const series = pods
+    .slice(0, PODS_MAX)
+    .map((pod) => ({ pod, scrapes: scrapesOf(trace, part ?? '', podKeyOf(pod), fromUs, us) }));
+  return {
+    part,
+    secret,
+    series,
+    isWritten: decodeBase64(data?.['prometheus.yaml'] ?? '')?.includes(job) ?? false,
+    isLoaded: rows.length > 0,
+    targetCount: rows.reduce((sum, { value }) => sum + Number(value.split('/')[1]), 0),
+    alert: pods[0] && alertHistoryOf(trace, [part], podKeyOf(pods[0]), fromUs, us),
+  };
+}

@@ -1,0 +1,70 @@
+/** The pieces of a gauge: a tank, its level, and a line to compare it with. */
+import { column, row } from '../../diagram/box.ts';
+import { bottomOf, centreOf, point, type Rect } from '../../diagram/geometry.ts';
+import { bold, INK, LINE, QUIET, surface, tint, TONES, word } from '../../shapes/basics.ts';
+import { ANCHORS, type Sketch } from '../../shapes/sketch.ts';
+
+export const drawTank = (sketch: Sketch, id: string, at: Rect): void =>
+  sketch.paint(`tank:${id}`, surface(tint(QUIET, 0.07), { stroke: LINE, radius: 9 }), at);
+
+export function drawLevel(sketch: Sketch, id: string, at: Rect, colour: string, isFailed = false): void {
+  const paint = isFailed
+    ? surface(tint(colour, 0.06), { hatch: tint(colour, 0.22), radius: 7 })
+    : surface(tint(colour, 0.42), { radius: 7 });
+  sketch.paint(`level:${id}`, paint, { ...at, x: at.x + 3, width: at.width - 6 });
+}
+
+/** A question supposes that the level rises through this area. */
+export function drawGrowth(sketch: Sketch, at: Rect, question: string): void {
+  const [{ x }, { subject, gap }] = [centreOf(at), sketch.scale];
+  const colour = 'var(--barrier)';
+  sketch.paint(
+    'growth',
+    surface(tint(colour, 0.14), { stroke: colour, strokeWidth: 2, isDashed: true, radius: 7 }),
+    at,
+  );
+  sketch.wire('growth', [point(x, bottomOf(at) - gap), point(x, at.y + gap)], {
+    colour,
+    width: 5,
+    hasArrow: true,
+  });
+  sketch.label('growth:question', bold(question, subject), point(x, at.y - 2), ANCHORS.bottom);
+}
+
+interface Threshold {
+  readonly from: number;
+  readonly to: number;
+  readonly y: number;
+  /** An enforced line is solid. A target or a request is dashed. */
+  readonly isEnforced: boolean;
+  readonly name: string;
+  readonly value: string;
+  readonly side: 'left' | 'right' | 'above';
+}
+
+export function drawThreshold(
+  sketch: Sketch,
+  id: string,
+  { from, to, y, isEnforced, name, value, side }: Threshold,
+): void {
+  const { subject, label } = sketch.scale;
+  const colour = isEnforced ? TONES.bad : INK;
+  sketch.wire(id, [point(from, y), point(to, y)], {
+    colour,
+    width: isEnforced ? 3 : 2.5,
+    isDashed: !isEnforced,
+  });
+  if (side === 'above')
+    return sketch.label(id, row({}, bold(`${name} ${value}`, 13, colour)), point(from + 12, y + 3), [0, 0]);
+  const box = column(
+    { align: side === 'left' ? 'end' : 'start' },
+    word(name, label, colour),
+    bold(value, subject * 0.9 + 1.3, colour),
+  );
+  return sketch.label(
+    id,
+    box,
+    point(side === 'left' ? from - 6 : to + 6, y),
+    side === 'left' ? ANCHORS.right : ANCHORS.left,
+  );
+}

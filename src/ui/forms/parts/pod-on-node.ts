@@ -1,0 +1,91 @@
+/** A Pod as its kubelet and its runtime know it, which the API learns later. */
+import { keyOf } from '../../../kube/json/value.ts';
+import { parseImageReference } from '../../../kube/notation/image-reference.ts';
+import type { Container, Pod } from '../../../kube/types/pod.ts';
+import type { ImageRow, PodRow, RuntimeDetail } from '../../../protocol/view-state.ts';
+import { pickPod, podHistories, type PodSample } from '../../trace/kubelet/pod-history.ts';
+import { lastVersionOf } from '../../cluster-model/steps/subjects.ts';
+import { viewStateDetailOf } from '../../cluster-model/components/view-state-detail.ts';
+import type { PodState } from '../../shapes/poses/pose.ts';
+import { nameOf, shortImage } from '../../story/poses/names.ts';
+import type { FormReading } from '../form.ts';
+
+export interface PodOnNode {
+  readonly key: string;
+  readonly pod: Pod;
+  /** Its first app container. */
+  readonly main: Container;
+  readonly name: string;
+  readonly colour: string;
+  /** Empty until it is scheduled. */
+  readonly node: string;
+  readonly samples: readonly PodSample[];
+  readonly row: PodRow | undefined;
+  /** The ID of its node's runtime. */
+  readonly runtime: string;
+  readonly containers: RuntimeDetail['containers'];
+  readonly sandboxes: RuntimeDetail['sandboxes'];
+}
+
+export const runtimeAt = ({ trace, us }: FormReading, part = ''): RuntimeDetail | undefined =>
+  viewStateDetailOf(trace.viewStateAt(part, us), 'runtime');
+
+export function podOnNode(reading: FormReading, key = reading.key): PodOnNode | undefined {
+  const { trace, us, topology, cluster } = reading;
+  const pod = key.startsWith('pods/') ? (lastVersionOf(trace, key, us) as Pod | undefined) : undefined;
+  const main = pod?.spec.containers[0];
+  if (pod === undefined || main === undefined) return undefined;
+  const node = pod.spec.nodeName ?? '';
+  const runtime = topology.machines.find(({ name }) => name === node)?.runtime ?? '';
+  const { containers = [], sandboxes = [] } = runtimeAt(reading, runtime) ?? {};
+  const isOwn = (one: { readonly pod: string }) => one.pod === keyOf(pod);
+  const history = pickPod(podHistories(trace, `kubelet/${node}`, us), [key], us) ?? [];
+  const samples = history.filter(({ atUs, row }) => atUs <= us && row.key === keyOf(pod));
+  return {
+    key,
+    pod,
+    main,
+    node,
+    runtime,
+    samples,
+    name: nameOf(pod),
+    colour: cluster.colourOf(pod),
+    row: samples.at(-1)?.row,
+    containers: containers.filter(isOwn),
+    sandboxes: sandboxes.filter(isOwn),
+  };
+}
+
+/** The other Pods among the step's subjects. */
+export const otherPodsOf = (reading: FormReading): readonly PodOnNode[] =>
+  reading.subjects.flatMap((key) => (key === reading.key ? [] : (podOnNode(reading, key) ?? [])));
+
+interface ContainerState {
+  readonly state: PodState;
+  readonly note: string;
+  readonly restarts: number;
+}
+
+export function containerStateOf(
+  { containers, row, main }: PodOnNode,
+  { t }: FormReading,
+  name = main.name,
+): ContainerState {
+  const { state = '', restarts = 0, exit } = row?.containers.find((one) => one.name === name) ?? {};
+  const has = (pattern: RegExp) => containers.some((one) => one.name === name && pattern.test(one.state));
+  if (has(/Running|Stopping/)) return { state: 'ready', note: t('form.pod.running'), restarts };
+  if (exit?.code) return { state: 'failing', note: t('stage.time.exit', { code: exit.code }), restarts };
+  if (has(/Exited/)) return { state: 'finished', note: t('form.pod.finished'), restarts };
+  return /Err|BackOff|Invalid/.test(state)
+    ? { state: 'failing', note: t('form.node.notCreated'), restarts }
+    : { state: 'starting', note: t('form.pod.waiting'), restarts };
+}
+
+/** The image as a runtime has it, once it is pulled. */
+export function imageIn(runtime: RuntimeDetail | undefined, image = ''): ImageRow | undefined {
+  const reference = parseImageReference(image);
+  return runtime?.images.find(({ name }) => typeof reference !== 'string' && name === reference.full);
+}
+
+/** An image is usually named after its program. */
+export const programOf = (image = ''): string => shortImage(image).replace(/[:@].*/, '');

@@ -1,0 +1,174 @@
+/** The shapes that the network forms share. */
+import type { EndpointSlice } from '../../../kube/types/service.ts';
+import { type Box, type BoxOptions, type Child, column, row } from '../../diagram/box.ts';
+import { elbowBetween } from '../../diagram/elbow.ts';
+import { lerpPoint, type Point, type Rect } from '../../diagram/geometry.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import type { Connection } from '../../trace/traffic/connection.ts';
+import { CLIENTS } from '../../trace/traffic/traffic-log.ts';
+import type { Note } from '../../shapes/poses/pose.ts';
+import {
+  bold,
+  centred,
+  code,
+  GROUND,
+  icon,
+  QUIET,
+  type Scale,
+  surface,
+  tint,
+  TONES,
+  word,
+} from '../../shapes/basics.ts';
+import { valueBox } from '../../shapes/records/record.ts';
+import { plain } from '../../story/poses/fields.ts';
+import { nameOf } from '../../story/poses/names.ts';
+import { envelope, HIGHLIGHT, outcomeMark, panel, paper, standsFor, statusBox, titleRow } from './shapes.ts';
+import type { Sketch } from '../../shapes/sketch.ts';
+import { isRefused, SAMPLE_SIZE } from './requests.ts';
+
+export const PACKET_COLOUR = 'var(--w-packet)';
+const ENDPOINTS_MAX = 4;
+
+/** Room for wires between two boxes, in a row or in a column. */
+export const lane = (width: number, height = 30): Box => centred({ grow: 1, width, height });
+
+/** One dot for each request. */
+export const pile = (colours: readonly string[], columns: number, rows: number, pitch: number): Box =>
+  row({
+    width: columns * pitch,
+    height: rows * pitch,
+    paint: { kind: 'dots', pitch, colours: colours.slice(0, columns * rows), columns },
+    cue: 0.8,
+  });
+
+export const repeated = (colour: string, count: number): readonly string[] =>
+  Array.from({ length: Math.min(count, 256) }, () => colour);
+
+export const clientsPanel = ({ scale }: Sketch, t: Translate, ...content: readonly Child[]): Box =>
+  panel(
+    { id: 'users', target: standsFor(CLIENTS) },
+    scale,
+    titleRow('users', t('form.clients'), scale),
+    ...content,
+  );
+
+/** How the latest request ended, above one dot for each recent one. */
+export function resultsBox(results: readonly Note[], { scale, isNarrow }: Sketch, t: Translate): Child {
+  const [last, columns] = [results.at(-1), isNarrow ? 20 : 10];
+  return (
+    last &&
+    column(
+      { gap: scale.gap, align: 'start', width: scale.label * 12 },
+      { ...statusBox(last, scale), cue: 0.8 },
+      pile(
+        results.map(({ tone }) => TONES[tone]),
+        columns,
+        SAMPLE_SIZE / columns,
+        scale.label * (isNarrow ? 0.6 : 1.1),
+      ),
+      !isNarrow && word(t('form.request.latest', { n: results.length }), scale.label, 'var(--t2)'),
+    )
+  );
+}
+
+export const kernelPanel = (
+  node: string,
+  options: BoxOptions,
+  scale: Scale,
+  t: Translate,
+  ...content: readonly Child[]
+): Box =>
+  panel(
+    { id: 'kernel', ...options },
+    scale,
+    titleRow('kernel', node === '' ? t('form.kernel') : t('form.kernel.of', { node }), scale),
+    ...content,
+  );
+
+export function slicePaper(
+  { key, object }: { readonly key: string; readonly object: EndpointSlice },
+  colour: string,
+  scale: Scale,
+  t: Translate,
+  isPortMarked = false,
+): Box {
+  const [endpoints, port] = [object.endpoints ?? [], object.ports?.[0]?.port];
+  const lines = endpoints
+    .map(({ addresses, conditions }) => ({
+      address: addresses[0] ?? '',
+      isReady: conditions?.ready !== false,
+    }))
+    .toSorted((a, b) => a.address.localeCompare(b.address))
+    .map(({ address, isReady }) =>
+      row(
+        { gap: scale.gap },
+        icon(isReady ? 'good' : 'bad', scale.label, TONES[isReady ? 'good' : 'bad']),
+        row(
+          {},
+          code(address, scale.label),
+          port !== undefined && row(isPortMarked ? { paint: HIGHLIGHT } : {}, code(`:${port}`, scale.label)),
+        ),
+      ),
+    );
+  return paper(
+    { key, kind: 'EndpointSlice', name: nameOf(object), colour },
+    scale,
+    ...lines.slice(0, ENDPOINTS_MAX),
+    lines.length > ENDPOINTS_MAX && bold(`+${lines.length - ENDPOINTS_MAX}`, scale.label, QUIET),
+    lines.length === 0 &&
+      row({ cue: 0.7 }, valueBox({ ...plain('', t('form.endpoints.none')), tone: 'bad' }, colour, scale)),
+  );
+}
+
+export function drawCross(sketch: Sketch, id: string, at: Point, cue = 0.7): void {
+  sketch.label(id, { ...outcomeMark(false, sketch.scale.subject * 1.3), cue }, at);
+}
+
+/** A straight arrow whose outcome a question asks about. */
+export function drawAsked(sketch: Sketch, id: string, points: readonly [Point, Point], colour: string): void {
+  const size = sketch.scale.subject * 1.6;
+  const paint = surface(GROUND, { stroke: colour, strokeWidth: 2, radius: size });
+  sketch.wire(id, points, { colour, width: 3, isDashed: true, hasArrow: true });
+  sketch.label(
+    id,
+    centred({ width: size, height: size, paint }, bold('?', sketch.scale.subject)),
+    lerpPoint(...points, 0.45),
+  );
+}
+
+/** Envelopes that follow each other along a way. */
+export function sendStream(
+  sketch: Sketch,
+  id: string,
+  points: readonly Point[],
+  colour: string,
+  count = 3,
+): void {
+  for (let i = 0; i < count; i++)
+    sketch.send(envelope(`${id}:${i}`, colour, sketch.scale.label), points, [
+      0.3 + 0.09 * i,
+      0.62 + 0.09 * i,
+    ]);
+}
+
+/** From the clients to the box that they connect to. A refused connection ends at its edge. */
+export function drawInlet(sketch: Sketch, to: Rect, latest: Connection | undefined): readonly Point[] {
+  const points = elbowBetween(sketch.rectOf('users'), to);
+  if (latest === undefined) {
+    sketch.wire('idle', points, { colour: QUIET, isDotted: true });
+    return points;
+  }
+  const { scale, isNarrow } = sketch;
+  const colour = isRefused(latest) ? TONES.bad : PACKET_COLOUR;
+  sketch.wire('requests', points, {
+    colour: tint(colour, 0.35),
+    width: scale.subject * (isNarrow ? 0.6 : 1.2),
+  });
+  sketch.wire('direction', points, { colour, width: 3, hasArrow: true });
+  if (isRefused(latest)) {
+    sendStream(sketch, 'refused', [...points, ...points.toReversed()], colour);
+    drawCross(sketch, 'refusal', points.at(-1) as Point, 0.45);
+  }
+  return points;
+}

@@ -1,0 +1,39 @@
+/** Reads a form at one instant. */
+import type { Direction, FormChoice } from '../narration/direction.ts';
+import { Snapshot } from '../cluster-model/objects/snapshot.ts';
+import { formNamed } from './catalog.ts';
+import type { FormReading } from './form.ts';
+import type { Drawing } from '../shapes/sketch.ts';
+import './texts.ts';
+
+/** Outside a step, changes stay marked for this long. */
+export const RECENT_IN_US = 5_000_000;
+
+export type FormContext = Pick<FormReading, 'trace' | 't' | 'topology' | 'us'> &
+  Partial<Pick<FormReading, 'sinceUs' | 'cluster' | 'step' | 'stepBefore'>>;
+
+export function readingOf(
+  context: FormContext,
+  { keys, flags, settings, following }: Omit<FormChoice, 'name'>,
+  subjects: readonly string[] = [],
+): FormReading {
+  const { trace, us, sinceUs = Math.floor(us - RECENT_IN_US) } = context;
+  return {
+    ...context,
+    sinceUs,
+    cluster: context.cluster ?? new Snapshot(trace, us, [], new Set()),
+    key: keys[0] ?? '',
+    keys,
+    subjects,
+    following,
+    has: (flag) => flags.includes(flag),
+    setting: (name) => settings[name]?.[0],
+    settings: (name) => settings[name] ?? [],
+  };
+}
+
+/** Undefined if the direction has no form, or its form has nothing to draw. */
+export const drawingOf = (
+  context: FormContext,
+  { form, subjects }: Partial<Direction>,
+): Drawing | undefined => form && formNamed(form.name)?.read(readingOf(context, form, subjects));

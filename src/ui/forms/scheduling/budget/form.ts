@@ -1,0 +1,191 @@
+/** A PodDisruptionBudget: its ready Pods against the line that an eviction must not cross, between kubectl and the nodes. */
+import { matchesLabelSelector } from '../../../../kube/notation/labels.ts';
+import { isPodActive } from '../../../../kube/pods/pod-status.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import type { PodDisruptionBudget } from '../../../../kube/types/policy.ts';
+import { column, row } from '../../../diagram/box.ts';
+import { bottomOf, centreOf, point, type Rect, rect, rightOf, rowOf } from '../../../diagram/geometry.ts';
+import { bold, centred, icon, INK, surface, tint, TONES } from '../../../shapes/basics.ts';
+import { blockLook } from '../../../shapes/things/pod.ts';
+import { recordId } from '../../../shapes/things/record.ts';
+import { plain } from '../../../story/poses/fields.ts';
+import { podStateOf } from '../../../story/poses/nodes.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
+import { drawTank } from '../../parts/gauge.ts';
+import { fieldRow, outcomeMark, paper, podKeyOf } from '../../parts/shapes.ts';
+import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
+import { componentCard, schedulerCard } from '../components.ts';
+import { drawExchange, exchangeBox, isEviction, readExchange } from '../exchange.ts';
+import { slotCountOf } from '../node-rows.ts';
+import { restBox } from '../placement/form.ts';
+import { nodeRowsOf } from '../read-nodes.ts';
+import { readPlacement } from '../read-placement.ts';
+import { nodesBox } from '../zones.ts';
+
+const GAUGE_ID = 'gauge';
+
+interface Gauge {
+  readonly colour: string;
+  /** The ready ones first. */
+  readonly pods: readonly Pod[];
+  readonly ready: number;
+  readonly required: number;
+  /** An eviction is waiting, so a second stack shows what it would leave. */
+  readonly isAsked: boolean;
+}
+
+function drawStack(sketch: Sketch, gauge: Gauge, at: Rect, pitch: number, isEvicted: boolean): void {
+  const { colour, pods, ready, required } = gauge;
+  drawTank(sketch, `${isEvicted}`, at);
+  const inset = Math.min(4, pitch / 8);
+  for (const [i, pod] of pods.slice(0, isEvicted ? ready : undefined).entries()) {
+    const cell = rect(at.x + 6, bottomOf(at) - (i + 1) * pitch + inset, at.width - 12, pitch - 2 * inset);
+    const size = Math.min(cell.height * 0.7, cell.width * 0.7, sketch.scale.subject * 1.4);
+    const { paint, ink } = blockLook({ state: podStateOf(pod), isOutdated: false }, colour);
+    const tone = TONES[ready > required ? 'good' : 'bad'];
+    const box =
+      isEvicted && i === ready - 1
+        ? centred(
+            {
+              id: 'evicted',
+              cue: 0.5,
+              paint: surface(tint(tone), {
+                stroke: tone,
+                strokeWidth: 2,
+                isDashed: true,
+                hatch: tint(tone, 0.25),
+              }),
+            },
+            size >= 12 && (ready > required ? icon('eviction', size, tone) : outcomeMark(false, size)),
+          )
+        : centred(
+            { id: `level:${isEvicted}:${podKeyOf(pod)}`, paint },
+            size >= 12 && i < ready && icon('check', size, ink),
+          );
+    sketch.fill(box, cell);
+  }
+}
+
+function drawGauge(sketch: Sketch, gauge: Gauge, { t }: Reading): void {
+  const { pods, ready, required, isAsked } = gauge;
+  const { label, subject, gap } = sketch.scale;
+  const whole = sketch.rectOf(GAUGE_ID);
+  const area = { ...whole, height: whole.height - subject * 1.25 - gap };
+  const pitch = area.height / Math.max(4, pods.length, required + 1);
+  for (const [i, at] of rowOf(area, isAsked ? 2 : 1, gap * 2).entries()) {
+    drawStack(sketch, gauge, at, pitch, i === 1);
+    const count = Math.max(0, ready - i);
+    const words = t(i === 0 ? 'form.budget.ready' : 'form.budget.ifEvicted', { count });
+    sketch.place(
+      `count:${i}`,
+      bold(words, isAsked ? label : subject, count < required ? TONES.bad : INK),
+      point(centreOf(at).x, bottomOf(at) + gap),
+      ANCHORS.top,
+    );
+  }
+  const y = bottomOf(area) - required * pitch;
+  sketch.wire('required', [point(area.x - 5, y), point(rightOf(area) + 5, y)], {
+    colour: TONES.bad,
+    width: 4,
+  });
+  const sign = row(
+    { padding: [0, 8], paint: surface(TONES.bad) },
+    bold(t('form.budget.atLeast', { count: required }), label, 'var(--s1)'),
+  );
+  sketch.label('required', sign, point(centreOf(area).x, Math.min(y, bottomOf(area) - sign.height / 2)));
+}
+
+export const budgetForm = defineForm(declaration, (reading) => {
+  const { key, cluster, trace, sinceUs, t } = reading;
+  const budget = cluster.index.get<PodDisruptionBudget>(key);
+  if (budget?.kind !== 'PodDisruptionBudget') return undefined;
+  const { metadata, spec, status } = budget;
+  const pods = cluster.index
+    .list<Pod>('pods', metadata.namespace)
+    .map(({ object }) => object)
+    .filter((pod) => isPodActive(pod) && matchesLabelSelector(spec.selector, pod.metadata.labels))
+    .sort((a, b) => Number(podStateOf(a) !== 'ready') - Number(podStateOf(b) !== 'ready'));
+  const exchange = readExchange(
+    reading,
+    'drain',
+    (hop) => isEviction(hop) || hop.subject.startsWith('nodes/'),
+  );
+  const colour = cluster.colourOf(pods[0] ?? budget);
+  const gauge = {
+    colour,
+    pods,
+    ready: pods.filter((pod) => podStateOf(pod) === 'ready').length,
+    required: status?.desiredHealthy ?? 0,
+    isAsked: exchange.status === '429',
+  };
+  const before = trace.objectAt(key, sinceUs)?.object as PodDisruptionBudget | undefined;
+  const field = (name: string, read: (one: PodDisruptionBudget) => string | number | undefined) => ({
+    ...plain(name, read(budget) ?? ''),
+    ...(before && read(before) !== read(budget) && { look: 'stamp' as const }),
+  });
+  const rule = spec.maxUnavailable === undefined ? 'minAvailable' : 'maxUnavailable';
+  const fields = [
+    field(rule, (one) => one.spec[rule]),
+    ...(reading.has('hide:allowed')
+      ? []
+      : [field('disruptionsAllowed', (one) => one.status?.disruptionsAllowed)]),
+  ];
+  const placement = readPlacement(reading);
+  const blocked = gauge.isAsked ? exchange.request?.subject : '';
+  const rows = nodeRowsOf(placement).map((node) => ({
+    ...node,
+    zone: '',
+    pods: node.pods.map((pod) =>
+      pod.key === blocked ? { ...pod, isSubject: true, fate: t('form.budget.blocked') } : pod,
+    ),
+  }));
+
+  return (sketch) => {
+    const { area, scale, isNarrow } = sketch;
+    const gap = isNarrow ? 6 : 26;
+    const [sideWidth, cardWidth] = isNarrow
+      ? [(area.width - gap) / 2, (area.width - gap) / 2]
+      : [Math.min(316, area.width * 0.32), area.width * 0.27];
+    const side = column(
+      { width: sideWidth, gap: isNarrow ? 4 : scale.gap },
+      exchangeBox(exchange, reading, scale, sideWidth),
+      componentCard('controllers', reading, scale),
+      schedulerCard(placement, scale, { width: sideWidth, trackWidth: 0, isBrief: true }),
+    );
+    const card = paper(
+      { key, kind: 'PodDisruptionBudget', name: metadata.name ?? '', colour },
+      scale,
+      ...fields.map((one) => fieldRow(one, colour, scale)),
+      row({ id: GAUGE_ID, grow: 1, height: 150 }),
+    );
+    const top = row({ gap, align: 'stretch', grow: Number(isNarrow) }, side, {
+      ...card,
+      width: Math.max(card.width, cardWidth),
+    });
+    const rest = restBox(placement, rows, scale);
+    const style = {
+      width: area.width - (isNarrow ? 0 : top.width + gap),
+      height: isNarrow ? 0 : area.height - (rest ? rest.height : 0),
+      scale,
+      t,
+      verdicts: undefined,
+      trackInMilliCpu: 0,
+      slotCount: slotCountOf(rows, 3),
+      outsideShare: 0,
+      hasFoot: false,
+    };
+    const nodes = column({ grow: Number(!isNarrow) }, nodesBox(rows, undefined, style, isNarrow), rest);
+    sketch.fill((isNarrow ? column : row)({ gap, align: 'stretch' }, top, nodes));
+    drawGauge(sketch, gauge, reading);
+    drawExchange(sketch, exchange, reading);
+    if (!isEviction(exchange.request)) return;
+    const server = sketch.rectOf('apiserver');
+    const { y } = centreOf(server);
+    sketch.wire('check', [point(rightOf(server), y), point(sketch.rectOf(recordId(key)).x, y)], {
+      colour,
+      width: 3,
+      isDashed: true,
+    });
+  };
+});

@@ -1,0 +1,76 @@
+/** A Job's Pods in the order of their creation, and their time strip. */
+import type { Job } from '../../../../kube/types/batch.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import { jobHistory } from '../../../cluster-model/history/job-history.ts';
+import { fittedStrip } from '../../../cluster-model/history/read-strip.ts';
+import type { History, TimeStrip } from '../../../cluster-model/history/strip.ts';
+import type { Reading } from './declaration.ts';
+import { podKeyOf, SECOND_IN_US } from '../../parts/shapes.ts';
+import { createdAtUs } from '../../parts/pieces.ts';
+
+/** The axis rests during the first retries. */
+const AXIS_MIN_IN_US = 38 * SECOND_IN_US;
+
+export interface Attempt {
+  readonly pod: Pod;
+  readonly key: string;
+  readonly atUs: number;
+  /** Its number, or 0 if it does not follow a failure. */
+  readonly retry: number;
+}
+
+export interface Run {
+  readonly key: string;
+  readonly job: Job;
+  readonly colour: string;
+  readonly attempts: readonly Attempt[];
+  readonly history: History | undefined;
+}
+
+export const hasFailed = ({ status }: Pod): boolean => status?.phase === 'Failed';
+
+export function runOf(reading: Reading, key: string): readonly Run[] {
+  const { cluster } = reading;
+  const job = key.startsWith('jobs.batch/') ? cluster.index.get<Job>(key) : undefined;
+  if (job === undefined) return [];
+  const pods = cluster
+    .podsOf(job)
+    .map((pod) => ({ pod, key: podKeyOf(pod), atUs: createdAtUs(reading, podKeyOf(pod)) }))
+    .toSorted((a, b) => a.atUs - b.atUs);
+  const history = jobHistory(reading, key);
+  const attempts = pods.map((one, i) => ({
+    ...one,
+    retry:
+      history && i > 0 && hasFailed(pods[i - 1]?.pod as Pod)
+        ? pods.slice(0, i).filter(({ pod }) => hasFailed(pod)).length
+        : 0,
+  }));
+  return [{ key, job, colour: cluster.colourOf(job), attempts, history }];
+}
+
+/** Further Jobs share the first one's lane of Pods. The clock stops once all have finished. */
+export function stripOfRuns(reading: Reading, runs: readonly Run[]): TimeStrip | undefined {
+  const [history] = runs.map((run) => run.history);
+  const [pods, waits] = history?.lanes ?? [];
+  if (!history || !pods || !waits) return undefined;
+  const all = runs.flatMap(({ history: own, colour }) => (own?.lanes[0] ? { ...own.lanes[0], colour } : []));
+  const lanes = [
+    {
+      ...pods,
+      spans: all.flatMap(({ spans, colour }) => spans.map((span) => ({ ...span, texts: [], colour }))),
+      ticks: all.flatMap(({ ticks }) => ticks),
+    },
+    {
+      ...waits,
+      spans: reading.has('hide:retries') ? [] : waits.spans,
+      // Beside another Job, the result would seem to be that one's.
+      ticks: runs.length > 1 ? [] : waits.ticks,
+    },
+  ];
+  const nowUs = Math.max(...runs.map((run) => run.history?.lanes[1]?.ticks[0]?.atUs ?? reading.us));
+  const lastUs = Math.max(nowUs, history.startUs + AXIS_MIN_IN_US, ...waits.spans.map(({ toUs }) => toUs));
+  return {
+    ...fittedStrip({ ...history, lanes }, `time:${reading.key}`, nowUs, lastUs),
+    sinceUs: reading.sinceUs,
+  };
+}

@@ -1,0 +1,207 @@
+/** In the Helm client, a value drops into a template's gap and ends up in the manifest. */
+import { type Box, type Child, column, row, SPACER, text } from '../../../diagram/box.ts';
+import { bottomOf, centreOf, point } from '../../../diagram/geometry.ts';
+import { elide } from '../../../diagram/measure-text.ts';
+import {
+  bold,
+  centred,
+  code,
+  icon,
+  INK,
+  inkOf,
+  LINE,
+  QUIET,
+  type Scale,
+  surface,
+  TONES,
+  word,
+} from '../../../shapes/basics.ts';
+import { valueBox } from '../../../shapes/records/record.ts';
+import { plain } from '../../../story/poses/fields.ts';
+import type { Reading } from './declaration.ts';
+import { HIGHLIGHT, panel, titleRow } from '../../parts/shapes.ts';
+import type { Sketch } from '../../../shapes/sketch.ts';
+import { type ExcerptRow, excerptOf } from './manifest-excerpt.ts';
+import { arrow, stampedIf } from '../../parts/pieces.ts';
+import { type Release } from './release-history.ts';
+
+const ROWS_MAX = { values: 3, manifest: 8 };
+const LETTERS_MAX = 38;
+const SIGN_COLOURS = { '': INK, '+': inkOf(TONES.good), '-': inkOf(TONES.bad) };
+
+export interface Scene extends Release {
+  readonly reading: Reading;
+  readonly stageCount: number;
+  readonly isRendered: boolean;
+}
+
+const cut = (line: string, letters = LETTERS_MAX): string =>
+  line.length > letters ? `${line.slice(0, letters - 1)}…` : line;
+
+const file = (id: string, title: string, scale: Scale, remark: Child, ...lines: readonly Child[]): Box =>
+  column(
+    {
+      id,
+      gap: scale.gap / 2,
+      padding: [scale.gap, scale.gap],
+      paint: surface('var(--bg)', { stroke: LINE, strokeWidth: 1.5 }),
+    },
+    row(
+      { gap: 5 },
+      icon('file', scale.label, 'var(--t2)'),
+      word(title, scale.label, 'var(--t2)'),
+      SPACER,
+      remark,
+    ),
+    ...lines,
+  );
+
+const marked = (id: string, content: string, size: number): Box =>
+  row({ id, padding: [0, 4], paint: HIGHLIGHT }, code(content, size));
+
+/** A line of YAML whose value is marked. */
+function markedLine(id: string, line: string, size: number): Box {
+  const at = line.indexOf(': ') + 1;
+  return row({ gap: size / 3 }, code(line.slice(0, at), size), marked(id, line.slice(at).trim(), size));
+}
+
+function manifestFile({ reading, content: full, isRendered }: Scene, scale: Scale, rowsMax: number): Box {
+  const [{ t }, content] = [reading, reading.has('hide:changes') ? { ...full, previous: '' } : full];
+  const { rows, omittedCount } = excerptOf(content, rowsMax);
+  const { path = '', value = '' } = content.values[0] ?? {};
+  const filled = `${content.templateLines[path]?.split(':')[0]}: ${value}`;
+  const size = scale.subject;
+  const line = ({ text: own, sign, template }: ExcerptRow) => {
+    if (template !== undefined)
+      return bold(cut(`${sign} ${own}`.trim()), scale.label, sign === '' ? 'var(--t2)' : SIGN_COLOURS[sign]);
+    return row(
+      { padding: [0, scale.padding] },
+      own === filled && sign !== '-'
+        ? markedLine('release:filled', cut(own, 28), size)
+        : text(cut(`${sign} ${own}`.trim(), 28), {
+            size,
+            isMono: true,
+            isBold: true,
+            colour: SIGN_COLOURS[sign],
+          }),
+    );
+  };
+  const title = t(content.previous ? 'form.release.changes' : 'form.release.manifest');
+  const more = omittedCount > 0 && word(t('form.release.more', { n: omittedCount }), scale.label);
+  const sheet = isRendered
+    ? file('release:manifest', title, scale, more, {
+        ...column({ id: 'release:lines', gap: 1 }, ...rows.map(line)),
+        cue: 0.75,
+      })
+    : file(
+        'release:manifest',
+        title,
+        scale,
+        false,
+        centred({ grow: 1 }, bold('?', scale.subject * 1.6, QUIET)),
+      );
+  return { ...sheet, grow: 1 };
+}
+
+function valuesFile({ reading: { t }, content: { values } }: Scene, scale: Scale): Box {
+  const chartDefault = values[0]?.chartDefault ?? '';
+  const remark =
+    values.length > 1
+      ? t('form.release.count', { n: values.length })
+      : chartDefault && t('form.release.default', { value: cut(chartDefault, 12) });
+  return file(
+    'release:values',
+    t('form.release.values'),
+    scale,
+    remark !== '' && word(remark, scale.label),
+    ...values
+      .slice(0, ROWS_MAX.values)
+      .map(({ path, value }, i) =>
+        markedLine(`release:value:${i}`, cut(`${path}: ${value}`, 28), scale.subject),
+      ),
+    values.length === 0 && word(t('form.storage.none'), scale.subject),
+  );
+}
+
+function chartFile({ reading, content, chart, preparedAtUs, revisions }: Scene, scale: Scale): Box {
+  const path = content.values[0]?.path ?? '';
+  const line = content.templateLines[path];
+  // Of a long line, the part that names the value matters.
+  const template =
+    line && line.length > LETTERS_MAX
+      ? `${line.split(':')[0]}: …${line.slice(line.indexOf(`.Values.${path}`))}`
+      : line;
+  const isChanged =
+    preparedAtUs > reading.sinceUs && revisions.length > 1 && revisions.at(-2)?.chart !== chart;
+  return file(
+    'release:chart',
+    reading.t('form.release.chart'),
+    scale,
+    valueBox(stampedIf(isChanged, plain('', elide(chart, 20))), INK, scale),
+    template !== undefined && markedLine('release:gap', cut(template), scale.label),
+  );
+}
+
+/** What the manifest comes from. A rollback renders nothing. */
+function sourceFiles(scene: Scene, scale: Scale): readonly Box[] {
+  const [{ t }, n] = [scene.reading, scene.revisions.at(-1)?.restored];
+  if (scene.isUninstall) return [];
+  return n
+    ? [
+        file(
+          'release:stored',
+          t('form.release.read'),
+          scale,
+          false,
+          bold(t('form.release.stored', { n }), scale.subject),
+          word(t('form.release.reused'), scale.label, 'var(--t2)'),
+        ),
+      ]
+    : [valuesFile(scene, scale), chartFile(scene, scale)];
+}
+
+export function clientPanel(scene: Scene, { scale, isNarrow }: Sketch): Box {
+  const {
+    reading: { t, us },
+    exitedAtUs,
+  } = scene;
+  return panel(
+    { id: 'helm', gap: scale.gap },
+    scale,
+    titleRow(
+      'client',
+      'Helm',
+      scale,
+      word(t('form.release.client'), scale.label, 'var(--t2)'),
+      SPACER,
+      exitedAtUs <= us && bold(t('form.pod.finished'), scale.label),
+    ),
+    column(
+      { grow: 1, gap: scale.label * (isNarrow ? 1.3 : 1.7) },
+      ...sourceFiles(scene, scale),
+      manifestFile(scene, scale, isNarrow ? 3 : ROWS_MAX.manifest),
+    ),
+  );
+}
+
+export function drawRendering(sketch: Sketch, { reading, content, stageCount, preparedAtUs }: Scene): void {
+  const ids = ['release:stored', 'release:values', 'release:chart', 'release:manifest'].filter((id) =>
+    sketch.items.some((item) => item.id === id),
+  );
+  for (const [i, id] of ids.slice(1).entries()) {
+    const [from, to] = [sketch.rectOf(ids[i] ?? ''), sketch.rectOf(id)];
+    arrow(sketch, `fills:${i}`, [point(centreOf(from).x, bottomOf(from)), point(centreOf(to).x, to.y)], {
+      colour: 'var(--t2)',
+      width: 2.5,
+    });
+  }
+  const stops = ['release:value:0', 'release:gap', 'release:filled'].flatMap(
+    (id) => sketch.items.find((item) => item.id === id)?.rect ?? [],
+  );
+  if (stops.length < 3 || (stageCount > 2 && preparedAtUs <= reading.sinceUs)) return;
+  sketch.send(
+    marked('release:dropped', cut(content.values[0]?.value ?? '', 16), sketch.scale.subject * 1.4),
+    stops.map(centreOf),
+    [0.15, 0.75],
+  );
+}

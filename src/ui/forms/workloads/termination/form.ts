@@ -1,0 +1,332 @@
+/** A Pod's deletion forks: one path stops its container, and the other takes it out of the rules. Requests keep coming. */
+import { groupBy } from '../../../../base/collections/group-by.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import { type Box, column, row, SPACER, text, wrapped } from '../../../diagram/box.ts';
+import { bottomOf, centreOf, point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
+import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
+import {
+  bold,
+  centred,
+  code,
+  failureMark,
+  icon,
+  INK,
+  inkOf,
+  LINE,
+  QUIET,
+  surface,
+  tint,
+  TONES,
+  word,
+} from '../../../shapes/basics.ts';
+import { valueBox } from '../../../shapes/records/record.ts';
+import { blockLook, podId } from '../../../shapes/things/pod.ts';
+import { recordId } from '../../../shapes/things/record.ts';
+import { cueAt } from '../../../shapes/strip-items.ts';
+import type { TimeStrip } from '../../../cluster-model/history/strip.ts';
+import { imageOf, isOutdated, plain } from '../../../story/poses/fields.ts';
+import { nameOf } from '../../../story/poses/names.ts';
+import { defineForm } from '../../declare.ts';
+import { declaration, type Reading } from './declaration.ts';
+import { envelope, formPodOf, outcomeMark, panel, paper, podBlock, titleRow } from '../../parts/shapes.ts';
+import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
+import { arrow, drawStrip, pill, stampedIf, stripRoom } from '../../parts/pieces.ts';
+import { type Race, raceOf, raceStripOf } from './termination-race.ts';
+
+const PILE_MAX = 20;
+
+interface Scene extends Race {
+  readonly reading: Reading;
+  readonly colour: string;
+  readonly podOf: (key: string) => Pod;
+}
+
+function clientsPanel(
+  { reading: { t }, endings, perSecond, podOf }: Scene,
+  { scale, isNarrow }: Sketch,
+): Box {
+  const lost = endings.reduce((sum, { lostCount }) => sum + lostCount, 0);
+  const width = scale.subject * 6.6;
+  const piles = endings
+    .filter(({ lostCount }) => lostCount > 0 && !isNarrow)
+    .map(({ pod, lostCount }) =>
+      column(
+        { id: `pile:${pod}`, cue: 0.6 },
+        code(nameOf(podOf(pod)).slice(-12), Math.max(13, scale.label - 2), 'var(--t2)'),
+        wrapped(
+          width,
+          1,
+          Array.from({ length: Math.min(PILE_MAX, lostCount) }, () => failureMark(width / 10 - 1.1)),
+        ),
+      ),
+    );
+  const ink = inkOf(TONES[lost > 0 ? 'bad' : 'good']);
+  return panel(
+    { id: 'clients', gap: scale.gap / 2, width: width + 2 * scale.padding },
+    scale,
+    (isNarrow ? row : column)(
+      { gap: isNarrow ? scale.padding * 2 : 0 },
+      titleRow('users', t('form.clients'), scale),
+      word(t('form.perSecond', { count: perSecond }), scale.label, 'var(--t2)'),
+      row(
+        { gap: scale.gap },
+        bold(String(lost), scale.subject * 1.8, ink),
+        bold(t('form.termination.lost'), scale.subject, ink),
+      ),
+    ),
+    ...piles,
+  );
+}
+
+function rulesPanel({ reading: { us, t }, backends, ending }: Scene, { scale }: Sketch): Box {
+  const entry = ({ pod, address }: Race['backends'][number]) => {
+    const isRemoved = pod === ending?.pod && ending.removedAtUs <= us;
+    const isStale = pod === ending?.pod && !isRemoved && ending.exitAtUs <= us;
+    const colour = isRemoved ? QUIET : isStale ? TONES.bad : INK;
+    return row(
+      { id: `rule:${pod}`, height: scale.subject * 1.3, justify: 'end' },
+      text(address, { size: scale.label, isMono: true, isBold: true, colour, isStruck: isRemoved }),
+    );
+  };
+  return panel(
+    { id: 'rules', gap: 3, padding: [scale.gap * 0.6, scale.padding], height: scale.subject * 7.4 },
+    scale,
+    titleRow('proxy', t('form.termination.rules'), { ...scale, subject: Math.min(20, scale.subject) }),
+    ...backends.map(entry),
+  );
+}
+
+function drawForwarding(sketch: Sketch, key: string, block: Rect, colour: string, hasExited: boolean): void {
+  const { subject, label } = sketch.scale;
+  const { y } = centreOf(block);
+  const points = [
+    point(rightOf(sketch.rectOf('rules')), y),
+    point(block.x - (hasExited ? subject * 1.4 : 0), y),
+  ];
+  arrow(sketch, `forwards:${key}`, points, { colour: hasExited ? TONES.bad : tint(colour, 0.6), width: 4 });
+  if (hasExited)
+    sketch.label(`refused:${key}`, failureMark(subject * 1.1), point(block.x - 4, y), ANCHORS.right);
+  // The rows do not send in step.
+  const delay = (y % 7) / 50;
+  for (const start of [0.3 + delay, 0.55 + delay])
+    sketch.send(envelope(`request:${key}:${start}`, hasExited ? TONES.bad : colour, label), points, [
+      start,
+      start + 0.22,
+    ]);
+}
+
+function drawBackend(sketch: Sketch, { reading, ending, colour, podOf }: Scene, key: string): void {
+  const { us, t, cluster } = reading;
+  const { scale } = sketch;
+  const [{ y, height }, pod] = [sketch.rectOf(`rule:${key}`), podOf(key)];
+  const at = rect(sketch.rectOf('kubelet').x, y, scale.subject * 4.4, height);
+  const size = { height, padding: [0, 4] } as const;
+  const own = key === ending?.pod && ending;
+  if (!own && reading.has('hide:pods')) {
+    const { paint, ink } = blockLook({ state: 'ready', isOutdated: false }, colour);
+    const others = centred(
+      { id: 'others', paint, padding: [0, scale.gap] },
+      bold(t('form.termination.others'), scale.label, ink),
+    );
+    drawForwarding(
+      sketch,
+      key,
+      sketch.fill(others, { ...at, y: y + scale.gap, height: height * 2.6 }),
+      colour,
+      false,
+    );
+    return;
+  }
+  const hasExited = own && own.exitAtUs <= us;
+  const look = {
+    ...formPodOf(pod, reading),
+    app: '',
+    isOutdated: isOutdated(pod, cluster),
+    ...(hasExited && { state: 'off' as const }),
+  };
+  const block = sketch.fill(podBlock(look, { ...scale, subject: Math.min(22, scale.subject) }, '', size), at);
+  const note = hasExited
+    ? bold(t('form.pod.finished'), scale.label, inkOf(TONES.bad))
+    : word(imageOf(pod)?.split(':').at(-1)?.slice(0, 8) ?? '', scale.label, 'var(--t2)');
+  sketch.place(`note:${key}`, note, point(rightOf(block) + scale.gap, centreOf(block).y), ANCHORS.left);
+  if (!own || own.removedAtUs > us) drawForwarding(sketch, key, block, colour, hasExited);
+}
+
+/** Both paths play at once. One that has not been taken is dotted. */
+function drawFork(sketch: Sketch, { reading, ending, colour, backends: [followed] }: Scene): void {
+  const { us, t } = reading;
+  const { scale, isNarrow } = sketch;
+  const [record, slice, kubelet, rules, block] = [
+    recordId(followed.pod),
+    recordId(followed.slice),
+    'kubelet',
+    'rules',
+    podId(followed.pod),
+  ].map((id) => sketch.rectOf(id)) as [Rect, Rect, Rect, Rect, Rect];
+  const [{ y }, left, right] = [centreOf(record), centreOf(slice).x, centreOf(block).x];
+  const paths = {
+    slice: [point(record.x, y), point(rightOf(slice), y)],
+    kubelet: [point(rightOf(record), y), point(kubelet.x, y)],
+    rules: [point(left, bottomOf(slice)), point(left, rules.y)],
+    signal: [point(right, bottomOf(kubelet)), point(right, block.y)],
+  };
+  if (ending === undefined) {
+    for (const [id, points] of Object.entries(paths))
+      sketch.wire(`idle:${id}`, points, { colour: LINE, isDotted: true });
+    return;
+  }
+  const [first, second] = [
+    { colour: INK, span: [0.3, 0.5] },
+    { colour: INK, span: [0.55, 0.75] },
+  ] as const;
+  arrow(
+    sketch,
+    'fork:slice',
+    paths.slice,
+    first,
+    !isNarrow && pill(INK, scale, t('form.termination.update')),
+  );
+  arrow(
+    sketch,
+    'fork:kubelet',
+    paths.kubelet,
+    first,
+    !isNarrow && pill(INK, scale, t('form.termination.watch')),
+  );
+  const isSynced = ending.removedAtUs <= us;
+  const id = isSynced ? 'fork:synced' : 'fork:syncing';
+  arrow(sketch, id, paths.rules, isSynced ? second : { ...second, colour: TONES.warning, isDashed: true });
+  const beside = (own: string, box: Box, x: number, top: number) =>
+    sketch.label(own, { ...box, cue: 0.6 }, point(x, top), ANCHORS.left);
+  beside(
+    id,
+    bold(
+      t(isSynced ? 'form.termination.synced' : 'form.termination.syncing'),
+      scale.label,
+      isSynced ? INK : inkOf(TONES.warning),
+    ),
+    left + 12,
+    (bottomOf(slice) + rules.y) / 2,
+  );
+  const hasHook = ending.preStop !== '' || reading.has('with:preStop');
+  const hook =
+    ending.preStop === ''
+      ? pill(TONES.warning, scale, t('form.termination.noHook'))
+      : pill(TONES.warning, scale, 'preStop');
+  const signal = ending.termAtUs <= us && pill(INK, scale, 'SIGTERM');
+  arrow(
+    sketch,
+    'fork:signal',
+    paths.signal,
+    second,
+    (hasHook || signal) && column({ gap: 1, align: 'centre' }, hasHook && hook, signal),
+  );
+  if (!isNarrow)
+    sketch.label(
+      'deleted',
+      valueBox(stampedIf(true, plain('', t('stage.gone'))), colour, { ...scale, subject: scale.label }),
+      point(centreOf(record).x, bottomOf(record) + 4),
+      ANCHORS.top,
+    );
+}
+
+/** Requests that are close together pile up, the lost ones first. */
+function drawRequests(sketch: Sketch, { requestsIn, reading }: Scene, strip: TimeStrip): void {
+  const { xOf, lanes } = drawStrip(sketch, strip);
+  const lane = lanes[2] as Rect;
+  const size = Math.min(lane.height / 2 - 1, sketch.scale.subject * 0.85);
+  const wouldSucceed =
+    reading.has('with:preStop') &&
+    centred(
+      {
+        width: size,
+        height: size,
+        paint: surface('none', { stroke: TONES.good, radius: size, isDashed: true }),
+      },
+      icon('check', size * 0.75, TONES.good),
+    );
+  for (const [i, requests] of groupBy(requestsIn(strip.startUs, strip.endUs), ({ atUs }) =>
+    Math.round(xOf(atUs) / (size + 1)),
+  ))
+    for (const [level, { atUs, isLost }] of requests
+      .toSorted((a, b) => Number(b.isLost) - Number(a.isLost))
+      .slice(0, 2)
+      .entries())
+      sketch.place(
+        `sent:${atUs}`,
+        { ...((isLost && wouldSucceed) || outcomeMark(!isLost, size)), ...cueAt(strip, atUs) },
+        point(i * (size + 1), lane.y + 2 + level * (size + 1)),
+        ANCHORS.top,
+      );
+}
+
+export const terminationForm = defineForm(declaration, (reading) => {
+  const { trace, us, cluster } = reading;
+  const race = raceOf(reading);
+  if (race === undefined) return undefined;
+  const [followed] = race.backends;
+  const podOf = (key: string) =>
+    (cluster.get(key) ?? { kind: 'Pod', ...lastVersionOf(trace, key, us) }) as Pod;
+  if (race.backends.some(({ pod }) => lastVersionOf(trace, pod, us) === undefined)) return undefined;
+  const colour = cluster.colourOf(podOf(followed.pod));
+  // One entry stands for all hidden Pods, so that they cannot be counted.
+  const backends: Race['backends'] = reading.has('hide:pods')
+    ? [followed, ...race.backends.slice(1, 2).map((one) => ({ ...one, address: '…' }))]
+    : race.backends;
+  const scene = { ...race, backends, reading, colour, podOf };
+  const strip = raceStripOf(reading, race, colour);
+  const service = cluster.get(followed.slice)?.metadata.labels?.['kubernetes.io/service-name'] ?? '';
+
+  return (sketch) => {
+    const { scale, isNarrow } = sketch;
+    const rules = rulesPanel(scene, sketch);
+    const compact = { ...scale, padding: scale.padding * 0.75 };
+    const fork = column(
+      { grow: 1, gap: scale.label * (isNarrow ? 3 : 2.2) },
+      row(
+        { align: 'stretch', gap: scale.gap * 3 },
+        {
+          ...paper({ key: followed.slice, kind: 'EndpointSlice', name: service, colour }, compact),
+          width: isNarrow ? 110 : rules.width,
+        },
+        SPACER,
+        paper({ key: followed.pod, kind: 'Pod', name: nameOf(podOf(followed.pod)), colour }, compact),
+        SPACER,
+        panel(
+          {
+            id: 'kubelet',
+            gap: 0,
+            justify: 'centre',
+            padding: [0, scale.padding],
+            width: scale.subject * 8.6,
+          },
+          scale,
+          word(followed.node, scale.label, 'var(--t2)'),
+          titleRow('kubelet', 'kubelet', scale),
+        ),
+      ),
+      row({}, rules),
+    );
+    const clients = clientsPanel(scene, sketch);
+    sketch.fill(
+      column(
+        { gap: scale.gap },
+        isNarrow
+          ? column({ gap: scale.subject * 1.6 }, fork, clients)
+          : row({ gap: scale.subject * 2, align: 'stretch' }, clients, fork),
+        stripRoom(sketch, strip),
+      ),
+    );
+    const [from, to] = [sketch.rectOf('clients'), sketch.rectOf('rules')];
+    const { x, y } = centreOf(to);
+    arrow(
+      sketch,
+      'requests',
+      isNarrow ? [point(x, from.y), point(x, bottomOf(to))] : [point(rightOf(from), y), point(to.x, y)],
+      { colour: tint(colour, 0.6), width: 5 },
+    );
+    for (const { pod } of backends) drawBackend(sketch, scene, pod);
+    drawFork(sketch, scene);
+    drawRequests(sketch, scene, strip);
+  };
+});

@@ -1,0 +1,65 @@
+/** What the Playground adds around the cluster's picture. */
+import { useStore } from '@xyflow/react';
+import { useEffect, useMemo } from 'react';
+import { createPortal } from 'react-dom';
+import type { ActionOutcome } from '../../protocol/preview.ts';
+import type { Size } from '../diagram/geometry.ts';
+import { useSlot } from '../kit/slot.tsx';
+import { useSession, useSessionState } from '../session/hooks.ts';
+import type { Viewing } from '../pictures/cluster/pose/moment.ts';
+import { FormBar } from './form-bar.tsx';
+import { SceneMenu } from './menus/actions-menu.tsx';
+import { isHandsOn } from '../canvas/input/open-menu.ts';
+import { SubmitBar, ToolbarSubmit } from './submit/scene-controls.tsx';
+
+const BAR_HEIGHT = 48;
+/** Above an open editor, the picture needs all the height that is left. */
+const BAR_FROM_HEIGHT = 250;
+/** A smaller canvas has Submit in a bar. It is wide even with large text. */
+const SLOTS_FROM: Size = { width: 1170, height: 400 };
+
+/** `area` is what the controls leave to the picture. */
+export function useControlsPlacement(
+  screen: Size,
+  canAct: boolean,
+): { readonly controls: Viewing['controls']; readonly area: Size } {
+  const isOn = useSessionState(isHandsOn) && canAct;
+  const hasForm = useSessionState(({ form }) => form !== null);
+  return useMemo(() => {
+    if (!isOn || (screen.height < BAR_FROM_HEIGHT && !hasForm)) return { controls: 'none', area: screen };
+    const hasSlots = !hasForm && screen.width >= SLOTS_FROM.width && screen.height >= SLOTS_FROM.height;
+    return hasSlots
+      ? { controls: 'slots', area: screen }
+      : { controls: 'bar', area: { ...screen, height: screen.height - BAR_HEIGHT } };
+  }, [isOn, hasForm, screen]);
+}
+
+interface LayerProps {
+  readonly screen: Size;
+  readonly viewing: Viewing;
+  readonly outcome: ActionOutcome | null;
+}
+
+export function HandsOnLayer({ screen, viewing: { controls, menu, form }, outcome }: LayerProps) {
+  const session = useSession();
+  const toolbar = useSlot('canvas-tools');
+  const isReplay = useSessionState((state) => state.replay !== null && isHandsOn({ ...state, replay: null }));
+  const element = useStore(({ domNode }) => domNode?.parentElement);
+  /* Without its menu, the selection is shown in the inspector again. */
+  useEffect(
+    () => () => {
+      if (menu !== '' && session.state.menu === menu) session.set({ menu: null });
+    },
+    [session, menu, controls],
+  );
+  if (controls === 'none')
+    return isReplay && toolbar && screen.width >= SLOTS_FROM.width
+      ? createPortal(<ToolbarSubmit />, toolbar)
+      : null;
+  return (
+    <>
+      {controls === 'bar' && (form === null ? <SubmitBar /> : <FormBar subject={form.form?.keys[0] ?? ''} />)}
+      {menu !== '' && element && <SceneMenu key={menu} subject={menu} root={element} outcome={outcome} />}
+    </>
+  );
+}

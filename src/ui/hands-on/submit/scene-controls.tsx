@@ -1,0 +1,154 @@
+/** Submit, the scheduler's switches and Add node: in the slots that the layout keeps free, or in a bar below it. */
+import { ArrowLeft, Plus, SendHorizontal, SlidersHorizontal } from 'lucide-react';
+import type { CSSProperties } from 'react';
+import type { Frame } from '../../diagram/frame.ts';
+import { useText } from '../../kit/i18n.ts';
+import { milliCpuToCores } from '../../narration/decision/captions.ts';
+import { useSession, useSessionState } from '../../session/hooks.ts';
+import type { Session } from '../../session/session.ts';
+import type { Gesture } from '../../session/state.ts';
+import { nextMachineName } from '../../widgets/objects/node-machines.ts';
+import { SLOTS } from '../../shapes/poses/cluster-pose.ts';
+import { appStyle, placeIn } from '../controls/box-view.tsx';
+import controls from '../controls/controls.module.css';
+import { GestureButton } from '../controls/gesture-button.tsx';
+import { SlowMotionSwitch, Switch } from '../controls/switch.tsx';
+import '../texts.ts';
+import { CONSTRAINTS, podCountOf } from './draft.ts';
+import css from './scene-controls.module.css';
+import { changeDraft, useSubmission, type Submission } from './use-draft.ts';
+
+interface SubmissionProps {
+  readonly submission: Submission;
+}
+
+function SubmitButton({ submission: { gesture, onRun } }: SubmissionProps) {
+  const t = useText();
+  return (
+    <GestureButton className={controls.primary} gesture={gesture} onRun={onRun}>
+      <SendHorizontal size={20} aria-hidden />
+      {t('hands.submit')}
+    </GestureButton>
+  );
+}
+
+function openCard(session: Session): void {
+  session.select(null);
+  session.set({ menu: 'submit' });
+}
+
+function DraftButton({ submission: { draft, name, colour } }: SubmissionProps) {
+  const t = useText();
+  const session = useSession();
+  const [count, n] = [podCountOf(draft), CONSTRAINTS.filter((one) => draft[one]).length];
+
+  return (
+    <button
+      type="button"
+      className={`${controls.paper} ${css.draft}`}
+      style={appStyle(colour)}
+      aria-label={t('hands.change.label', { kind: draft.kind, name })}
+      onClick={() => openCard(session)}
+    >
+      <strong>{t('hands.new', { kind: draft.kind })}</strong>
+      <span>
+        <span className={controls.ghost}>{name}</span>
+        <small>
+          {count > 1 && `${count} × `}
+          {t('scene.cpus', { cpu: milliCpuToCores(draft.milliCpu) })}
+        </small>
+      </span>
+      <em>
+        <SlidersHorizontal size={16} aria-hidden />
+        <span>{n > 0 ? t('hands.constraints', { n }) : t('hands.change')}</span>
+      </em>
+    </button>
+  );
+}
+
+function AddNodeButton({ style }: { readonly style?: CSSProperties | undefined }) {
+  const t = useText();
+  const machine = useSessionState(({ roster }) => nextMachineName(roster));
+  if (machine === undefined) return null;
+  const gesture: Gesture = {
+    action: { kind: 'add-machine', machine },
+    comment: t('hands.addNode.comment', { machine }),
+    trigger: 'click',
+    isInstant: true,
+  };
+  return (
+    <GestureButton className={css.addNode} style={style} gesture={gesture} aria-label={t('hands.addNode')}>
+      <Plus size={18} aria-hidden />
+      <span>{t('hands.addNode')}</span>
+    </GestureButton>
+  );
+}
+
+export function SlotControls({ frame, zoom }: { readonly frame: Frame; readonly zoom: number }) {
+  const t = useText();
+  const submission = useSubmission();
+  const session = useSession();
+  const hasSelection = useSessionState(({ selection }) => selection !== null);
+  const [scheduler, hint, addNode] = [SLOTS.scheduler, SLOTS.hint, SLOTS.addNode].map((id) =>
+    placeIn(frame, id),
+  );
+  /* A form has no slots. */
+  if (!placeIn(frame, SLOTS.submit)) return null;
+  const placement = (id: 'pack' | 'hand') => (
+    <Switch
+      label={t(`hands.placement.${id}`)}
+      hint={t(`hands.placement.${id}.hint`)}
+      isOn={submission.draft.placement === id}
+      onChange={(isOn) => {
+        changeDraft({ placement: isOn ? id : 'spread' });
+        // It applies to the next Submit, and the open card shows the difference.
+        if (isOn) openCard(session);
+      }}
+    />
+  );
+  return (
+    <div className={`${css.slots} nopan`} style={{ scale: 1 / zoom }}>
+      <div className={css.card} style={placeIn(frame, SLOTS.submit)}>
+        <DraftButton submission={submission} />
+        <SubmitButton submission={submission} />
+        <SlowMotionSwitch />
+      </div>
+      {scheduler && (
+        <div className={css.switches} style={scheduler}>
+          {submission.canPack && placement('pack')}
+          {placement('hand')}
+        </div>
+      )}
+      {addNode && <AddNodeButton style={addNode} />}
+      {hint && !hasSelection && (
+        <p className={css.hint} style={hint}>
+          <ArrowLeft size={22} aria-hidden />
+          {t('hands.hint')}
+        </p>
+      )}
+    </div>
+  );
+}
+
+export function SubmitBar() {
+  const submission = useSubmission();
+  return (
+    <div className={css.bar} data-submit-bar>
+      <DraftButton submission={submission} />
+      <SubmitButton submission={submission} />
+      <SlowMotionSwitch />
+      <AddNodeButton />
+    </div>
+  );
+}
+
+/** A replay needs the whole canvas, so Submit moves to the toolbar. */
+export function ToolbarSubmit() {
+  const submission = useSubmission();
+  return (
+    <div className={css.toolbar}>
+      <SlowMotionSwitch />
+      <SubmitButton submission={submission} />
+    </div>
+  );
+}

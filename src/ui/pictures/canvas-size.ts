@@ -1,0 +1,13 @@
+/** The room that a picture has. */
+import type { Size } from '../diagram/geometry.ts';
+
+export const MARGIN = 6;
+
+export interface Canvas extends Size {
+  /** How far the page's controls reach into the top left corner. */
+  readonly corner?: Size | undefined;
+  /** The user has zoomed in, so every card has this many times the room. */
+  readonly zoom?: number;
+  /** The zoom buttons float over its left edge. */
+  readonly hasButtons?: boolean;
+}

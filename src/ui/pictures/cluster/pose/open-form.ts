@@ -1,0 +1,43 @@
+/** Reads the form that a step or the user has opened. */
+import { SHAPE_IDS } from '../../../narration/direction.ts';
+import type { StoryStep } from '../../../narration/story-step.ts';
+import type { FormReading } from '../../../forms/form.ts';
+import { drawingOf, RECENT_IN_US } from '../../../forms/read-form.ts';
+import type { FormView } from '../../../shapes/sketch.ts';
+import type { Moment } from './moment.ts';
+
+/** These also point at the whole form. */
+const WHOLE_FORM = /^(?:entrance:.*|packet:(?!conntrack|stale).*|ingress|dropped-packets)$/;
+
+function spanOf(step: StoryStep | undefined, nowUs: number): Pick<FormReading, 'sinceUs' | 'us'> {
+  if (step === undefined) return { sinceUs: Math.floor(nowUs - RECENT_IN_US), us: nowUs };
+  const { atUs, standUs } = step.recalled ?? step;
+  return { sinceUs: Math.floor(atUs), us: step.recalled ? standUs : Math.max(nowUs, standUs) };
+}
+
+/** A step's form is read at its hold, and the tween plays the way there. */
+export function formReader(): (moment: Moment) => FormView | undefined {
+  let known: { readonly id: string; readonly view: FormView | undefined } | undefined;
+  return (moment) => {
+    const { trace, t, topology, focus, viewing } = moment;
+    const { form, subjects = [] } = viewing.form ?? focus?.step ?? {};
+    if (form === undefined) return undefined;
+    const step = viewing.form === null ? focus?.step : undefined;
+    const { sinceUs, us } = spanOf(step, moment.us);
+    const id = JSON.stringify([trace.cuts, sinceUs, us, form, subjects]);
+    if (known?.id !== id) {
+      const cluster = us === moment.us ? moment.cluster : undefined;
+      const stepBefore = step && focus?.stepBefore;
+      const draw = drawingOf(
+        { trace, t, topology, sinceUs, us, cluster, step, stepBefore },
+        { form, subjects },
+      );
+      const subject = [...SHAPE_IDS.form(form), ...subjects]
+        .filter((one, i) => i === 0 || WHOLE_FORM.test(one))
+        .join(' ');
+      const label = t.say({ code: `form.${form.name}` });
+      known = { id, view: draw && { subject, label, draw, marks: form.marks, isOfStep: step !== undefined } };
+    }
+    return known.view;
+  };
+}

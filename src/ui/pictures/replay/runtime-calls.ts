@@ -1,0 +1,63 @@
+/** The arrows inside an open node. */
+import { elbowBetween } from '../../diagram/elbow.ts';
+import type { Wire } from '../../diagram/frame.ts';
+import { bottomOf, centreOf, clamp, point, type Rect, rightOf } from '../../diagram/geometry.ts';
+import type { Path } from '../../diagram/wiring.ts';
+import type { CloseUp, RuntimeView } from '../../shapes/poses/close-up-pose.ts';
+import { TONES } from '../../shapes/basics.ts';
+import { partId } from '../../shapes/card.ts';
+import { CALLED_AT, CRI } from '../../shapes/nodes/open-node.ts';
+import type { Ports } from './ports.ts';
+
+function upwards(from: Rect, to: Rect): Path {
+  const [{ x }, y] = [centreOf(from), from.y - 12];
+  const endX = clamp(x, to.x + 24, rightOf(to) - 24);
+  return [point(x, from.y), point(x, y), point(endX, y), point(endX, bottomOf(to))];
+}
+
+/** The kubelet calls the runtime, which then acts. */
+export function callWires(
+  ports: Ports,
+  { nodes, pod }: CloseUp,
+  { action, hasFailed, calls, containers }: RuntimeView,
+): readonly Wire[] {
+  const node = nodes.find(({ isSubject }) => isSubject);
+  const container = containers.findIndex(({ isSubject }) => isSubject);
+  const [kubelet, runtime, subject] = [
+    partId(`kubelet/${node?.name}`),
+    partId(`${node?.runtime}/${node?.name}`),
+    container < 0 ? `pod:${pod.key}` : `container:${container}`,
+  ];
+  const colour = hasFailed ? TONES.bad : pod.colour;
+  const arrow = (from: string, to: string, own: string, start: number, end: number): readonly Wire[] => {
+    const [a, b] = [ports.find(from), ports.find(to)];
+    return a && b
+      ? [
+          {
+            id: `arrow:${calls.at(-1)?.text}:${from}`,
+            points: to === subject ? upwards(a, b) : elbowBetween(a, b),
+            colour: own,
+            ...(from === kubelet &&
+              to === runtime && {
+                target: { kind: 'group', id: `${from}~${to}`.replaceAll(partId(''), ''), label: '' },
+              }),
+            width: 4,
+            hasArrow: true,
+            span: [start, end],
+          },
+        ]
+      : [];
+  };
+  if (action === 'probe') return arrow(kubelet, subject, TONES[hasFailed ? 'bad' : 'good'], 0.35, CALLED_AT);
+  if (action === 'pull')
+    return [
+      ...arrow(kubelet, runtime, CRI, 0.1, 0.26),
+      ...arrow(runtime, 'image', CRI, 0.22, 0.32).map((wire) => ({ ...wire, hasArrow: false, width: 2 })),
+      ...arrow('registry', 'image', colour, 0.3, 0.44),
+    ];
+  return [
+    ...arrow(kubelet, runtime, CRI, 0.3, 0.46),
+    ...arrow('image', runtime, colour, 0.44, 0.58),
+    ...arrow(runtime, subject, colour, 0.56, CALLED_AT),
+  ];
+}

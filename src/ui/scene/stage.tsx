@@ -1,0 +1,220 @@
+/** The canvas of the Cluster view in every mode, on React Flow. */
+import { ReactFlowProvider, type ReactFlowState, useStore } from '@xyflow/react';
+import { type RefObject, useCallback, useEffect, useMemo, useState } from 'react';
+import { shallow } from 'zustand/shallow';
+import { viewportFor, visibleRectOf } from '../diagram/camera.ts';
+import type { Frame } from '../diagram/frame.ts';
+import { inflate, type Point, point, type Rect, rect, scaled, type Size } from '../diagram/geometry.ts';
+import { useText } from '../kit/i18n.ts';
+import { useSize } from '../kit/resize.ts';
+import { useSlot } from '../kit/slot.tsx';
+import { useSession, useSessionState, useStoryStep } from '../session/hooks.ts';
+import { listenForKeys } from '../canvas/input/keyboard.ts';
+import { listenForLongPress } from '../canvas/input/long-press.ts';
+import { Minimap } from '../canvas/input/minimap.tsx';
+import { PodFilterBar } from '../canvas/input/pod-filter-bar.tsx';
+import { useStory } from '../canvas/input/use-story.ts';
+import { useTopology } from '../canvas/input/use-topology.ts';
+import { ZoomControls } from '../canvas/input/zoom-controls.tsx';
+import { HandsOnLayer, useControlsPlacement } from '../hands-on/layer.tsx';
+import { useOutcome } from '../hands-on/preview/use-outcome.ts';
+import { SlotControls } from '../hands-on/submit/scene-controls.tsx';
+import { ClipFlow, type PlayedClip } from './clip-flow.tsx';
+import { FlowCanvas } from '../canvas/flow-canvas.tsx';
+import type { FrameActions } from '../canvas/interactive-frame.tsx';
+import { Picture } from './picture.tsx';
+import { type Camera, useCamera } from '../canvas/use-camera.ts';
+import { NO_SIZE, sizeOfRect, useRoom } from '../canvas/use-room.ts';
+import { type Shown, useScene } from './use-scene.ts';
+import { useStable } from '../canvas/use-stable.ts';
+import { detailZoomOf, useViewing, zoomStepOf } from '../canvas/use-viewing.ts';
+import { useReplacedFrame } from '../canvas/use-wall-glide.ts';
+import { arrangementOf } from '../pictures/cluster/layout/cluster-places.ts';
+import { MessageLegend } from '../canvas/overlays/message-legend.tsx';
+import { isStageStep } from '../story/stage-step.ts';
+import css from '../canvas/stage.module.css';
+
+const DEPTH_NAMES = { 1: 'story', 2: 'components', 3: 'wire' } as const;
+/** Panning renders again only after this distance. */
+const CULLING_STEP = 300;
+
+interface StageProps {
+  /** For an export: no controls. */
+  readonly isStill: boolean;
+  /** Cards cannot be moved, for a page that has no way to put them back. */
+  readonly isFixed: boolean;
+  /** One half of a comparison: no controls, and highlights mark the differences. */
+  readonly isCompared?: boolean;
+  /** In place of the cluster, with its name for screen readers and its `data-form`. */
+  readonly clip?: PlayedClip & { readonly label: string; readonly help?: string; readonly form: string };
+}
+
+/** A zoomed-in large cluster draws only the cards near the screen. */
+function nearScreen(
+  { transform: [x, y, zoom], width, height }: ReactFlowState,
+  detailZoom: number,
+): Rect | undefined {
+  if (detailZoom < 2) return undefined;
+  const visible = scaled(visibleRectOf({ x, y, zoom }, { width, height }), detailZoom);
+  const snap = (value: number) => Math.round(value / CULLING_STEP) * CULLING_STEP;
+  return inflate(
+    rect(snap(visible.x), snap(visible.y), snap(visible.width), snap(visible.height)),
+    CULLING_STEP,
+  );
+}
+
+/** Without a toolbar, the zoom buttons get room beside the user's own cluster. Elsewhere they wait until they are needed. */
+function useHasButtons(isWanted: boolean): boolean {
+  const hasToolbar = Boolean(useSlot('canvas-tools'));
+  return useSessionState(
+    ({ lesson, replay, overlay }) =>
+      isWanted && !hasToolbar && lesson === null && replay === null && overlay !== 'lesson-maker',
+  );
+}
+
+function Controls({
+  shown: { canvas, cards, hasMoves },
+  camera,
+  isFixed,
+}: {
+  readonly shown: Shown;
+  readonly camera: Camera;
+  readonly isFixed: boolean;
+}) {
+  const hasToolbar = Boolean(useSlot('canvas-tools'));
+  const hasZoom = hasToolbar || canvas.hasButtons || camera.isMoved || hasMoves;
+  return (
+    <>
+      <PodFilterBar />
+      {cards.cards.size > 0 && <MessageLegend layout={cards} />}
+      {hasZoom && (
+        <ZoomControls
+          following={camera.isFollowing}
+          isMoved={camera.isMoved}
+          canPutBack={hasMoves && !isFixed}
+        />
+      )}
+    </>
+  );
+}
+
+function Flow({
+  root,
+  screen,
+  replaced,
+  isStill,
+  isFixed,
+  isCompared,
+}: StageProps & {
+  readonly root: RefObject<HTMLElement | null>;
+  readonly screen: Size;
+  readonly replaced: Frame | undefined;
+}) {
+  const session = useSession();
+  const topology = useTopology();
+  const isNarrow = arrangementOf(screen) === 'stacked';
+  const story = useStory(topology);
+  const canAct = !isStill && !isFixed;
+  const { controls, area } = useControlsPlacement(screen, canAct);
+  const outcome = useOutcome(controls !== 'none');
+  const room = useRoom(root, area, isStill, useHasButtons(!isStill && !isCompared && !isNarrow));
+  // A camera that only glides into place opens nothing.
+  const [isMoved, setIsMoved] = useState(false);
+  const zoomStep = useStore(({ transform }) => (isMoved ? zoomStepOf(transform[2] / room.zoom) : 1));
+  const [expanded, setExpanded] = useState<readonly string[]>([]);
+  const viewing = useViewing(zoomStep, expanded, controls);
+  const shown = useScene({
+    root,
+    topology,
+    story,
+    room,
+    viewing,
+    outcome,
+    isStill,
+    isFixed,
+    detailZoom: detailZoomOf(zoomStep, topology.machines.length),
+  });
+  const {
+    extent,
+    canvas: { width, height, zoom = 1 },
+  } = shown;
+  const fitted = useStable(viewportFor(extent, { width: width * room.zoom, height: height * room.zoom }));
+  const camera = useCamera(fitted, screen);
+  if (isMoved !== camera.isMoved) setIsMoved(camera.isMoved);
+  const { zoomTo, follow } = camera;
+  const actions = useMemo(
+    (): FrameActions => ({
+      zoomTo(box) {
+        // The first click of the double click has opened the inspector, which would cover the node.
+        if (!session.state.pinned) session.select(null);
+        zoomTo(scaled(box, 1 / zoom));
+      },
+      toggle: (id) =>
+        id.startsWith('system:')
+          ? session.set({ showSystem: !session.state.showSystem })
+          : setExpanded((ids) => (ids.includes(id) ? ids.filter((one) => one !== id) : [...ids, id])),
+    }),
+    [session, zoomTo, zoom],
+  );
+  const onSelectedAt = useCallback(({ x, y }: Point) => follow(point(x / zoom, y / zoom)), [follow, zoom]);
+  const visible = useStore((flow) => nearScreen(flow, zoom), shallow);
+  return (
+    <>
+      <FlowCanvas
+        {...{ fitted, camera }}
+        size={shown.canvas}
+        controls={
+          controls === 'slots' && shown.scene && <SlotControls frame={shown.scene.frame} zoom={zoom} />
+        }
+      >
+        <Picture {...{ shown, story, actions, visible, replaced, onSelectedAt }} />
+      </FlowCanvas>
+      {canAct && <HandsOnLayer {...{ viewing, outcome, screen }} />}
+      {camera.isMoved && shown.cards.cards.size > 0 && <Minimap layout={shown.cards} extent={extent} />}
+      {!isStill && !isCompared && <Controls {...{ shown, camera, isFixed }} />}
+    </>
+  );
+}
+
+export function Stage(props: StageProps) {
+  const t = useText();
+  const { ref, size } = useSize<HTMLDivElement, Size>(NO_SIZE, sizeOfRect, true);
+  // By the time this canvas has been measured, the previous one is gone.
+  const replaced = useReplacedFrame();
+  const { clip } = props;
+  const hasCluster = useSessionState(({ roster }) => roster.length > 0);
+  const depth = useSessionState((state) => state.depth);
+  const isLesson = useSessionState(({ lesson }) => lesson !== null);
+  const isReplayed = isStageStep(useStoryStep());
+  useEffect(() => (ref.current ? listenForKeys(ref.current) : undefined), [ref]);
+  useEffect(() => (ref.current ? listenForLongPress(ref.current) : undefined), [ref]);
+  return (
+    <div
+      ref={ref}
+      className={css.root}
+      role="application"
+      aria-label={clip?.label ?? t('canvas.label')}
+      aria-describedby="canvas-help"
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- one tab stop, with arrow keys inside
+      tabIndex={0}
+      data-canvas
+      data-depth={DEPTH_NAMES[depth]}
+      data-form={clip?.form ?? (isReplayed ? 'stage' : `scene-${arrangementOf(size)}`)}
+      data-lesson={isLesson || clip !== undefined}
+      data-compared={props.isCompared}
+    >
+      <p id="canvas-help" className="unseen">
+        {clip?.help ?? t('canvas.help')}
+      </p>
+      {hasCluster && size.width > 0 && size.height > 0 && (
+        <ReactFlowProvider>
+          {clip ? (
+            <ClipFlow {...{ clip, replaced }} root={ref} screen={size} />
+          ) : (
+            <Flow {...props} root={ref} screen={size} replaced={replaced} />
+          )}
+        </ReactFlowProvider>
+      )}
+    </div>
+  );
+}

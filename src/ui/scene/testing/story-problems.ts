@@ -1,0 +1,134 @@
+/** Checks that the steps of a story are true and legible, without a browser. */
+import type { Size } from '../../diagram/geometry.ts';
+import { frameProblems, textsOf } from '../../diagram/testing/frame-problems.ts';
+import { markedCode } from '../../kit/catalog.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import type { StoryStep } from '../../narration/story-step.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+import { replayFrameOf } from '../../pictures/replay/layout.ts';
+import { flatten, type Place, type Trail } from '../../shapes/poses/pose.ts';
+import { isStageStep, type StageStep } from '../../story/stage-step.ts';
+import { recordId } from '../../shapes/things/record.ts';
+
+/** The canvas in a 1280×720 window, beside the terminal, and on a phone. */
+export const AREAS = {
+  wide: { width: 1280, height: 514 },
+  beside: { width: 750, height: 560 },
+  phone: { width: 390, height: 560 },
+} as const satisfies Record<string, Size>;
+
+const PARTS: Readonly<Record<Place, RegExp>> = {
+  client: /^(?!kube-|kubelet)/,
+  controllers: /^kube-controller-manager/,
+  scheduler: /^kube-scheduler/,
+  nodes: /^kube(?:let|-proxy)\//,
+};
+
+function trailProblems(trace: TraceWindow, { kind, place, nodes, keys, hops }: Trail): readonly string[] {
+  return hops.flatMap((id) => {
+    const { from = '', to = '', subject = '', label = '' } = trace.hopById(id) ?? {};
+    const end = kind === 'write' ? from : to;
+    const isAtPlace =
+      PARTS[place].test(end) && (place !== 'nodes' || nodes.includes(end.split('/')[1] ?? ''));
+    // A request to a collection has no object's name, and a Binding has its Pod's.
+    const isAboutKey = keys.some(
+      (key) =>
+        key.startsWith(subject.replace(/^bindings/, 'pods')) || label.includes(`/${key.split(/[./]/)[0]}?`),
+    );
+    return isAtPlace && isAboutKey
+      ? []
+      : [`the trail of ${place} and ${keys.join()} is ${from} → ${to} for ${subject}`];
+  });
+}
+
+/** An elided text shows both ends of a name. */
+function shows(text: string, name: string): boolean {
+  const [start = '', end] = text.split('…');
+  return (
+    text.includes(name) ||
+    (end !== undefined && name.endsWith(end) && (name.startsWith(start) || start.endsWith('-')))
+  );
+}
+
+function captionProblems(step: StageStep, t: Translate): readonly string[] {
+  const [frame, before] = [
+    replayFrameOf(step.pose(), AREAS.wide),
+    replayFrameOf(step.poseBefore(), AREAS.wide),
+  ];
+  const texts = textsOf(frame);
+  const names = t
+    .say({ ...step.what, code: markedCode(step.what.code) })
+    .split('`')
+    .filter((_, i) => i % 2 === 1);
+  const actor = String(step.what.params?.['actor'] ?? '')
+    .replace(/^The /, '')
+    .trim()
+    .toLowerCase();
+  const isActorDrawn =
+    !t.say(step.what).toLowerCase().includes(actor) || texts.some((text) => shows(text.toLowerCase(), actor));
+  const earlier = [...textsOf(before)];
+  const hasNews = texts.some(
+    (text) => !earlier.includes(text) || earlier.splice(earlier.indexOf(text), 1).length === 0,
+  );
+  return [
+    ...names.filter((name) => !texts.some((text) => shows(text, name))).map((name) => `${name} is not drawn`),
+    ...(isActorDrawn ? [] : [`${actor} is not drawn`]),
+    ...(hasNews || step.pose() === step.poseBefore() || step.pose().trails.length > 0 || step.ending
+      ? []
+      : ['nothing new is drawn']),
+  ];
+}
+
+function layoutProblems(step: StageStep): readonly string[] {
+  const pose = step.pose();
+  const subjects = flatten([...pose.records, ...(pose.boundary ? [pose.boundary] : [])])
+    .filter(({ role }) => role === 'subject')
+    .map(({ key }) => recordId(key));
+  return Object.entries(AREAS).flatMap(([name, area]) => {
+    const frame = replayFrameOf(pose, area);
+    const hasSubject =
+      step.lights.length === 0 ||
+      textsOf(frame).some(
+        (text) => pose.closeUp && (text === pose.closeUp.pod.name || shows(text, pose.closeUp.pod.app)),
+      ) ||
+      frame.items.some(({ parent, paint }) => paint?.kind === 'text' && subjects.includes(parent));
+    return [...frameProblems(frame, area), ...(hasSubject ? [] : ['no subject has its name'])].map(
+      (problem) => `${name}: ${problem}`,
+    );
+  });
+}
+
+export function storyProblems(
+  trace: TraceWindow,
+  steps: readonly StoryStep[],
+  t: Translate,
+): readonly string[] {
+  // A later step may show a request again.
+  const stepOfRequest = new Map(
+    steps
+      .flatMap((step, i) =>
+        (isStageStep(step) ? step.pose().trails.filter(({ kind }) => kind === 'write') : []).flatMap(
+          ({ hops }) => hops.map((id) => [id, i] as const),
+        ),
+      )
+      .toReversed(),
+  );
+  return steps.flatMap((step, i) => {
+    const problems: string[] = [];
+    if (step.atUs <= (steps[i - 1]?.standUs ?? 0)) problems.push('it overlaps the previous step');
+    if (/(?:stage|scene|outline|captions)\.\w|\{\w+\}|undefined/.test(t.say(step.what) + t.say(step.why)))
+      problems.push('a text is missing');
+    if (isStageStep(step)) {
+      const { trails } = step.pose();
+      const causes = trails.flatMap(({ hops }) => hops.flatMap((id) => trace.causesOf(id).slice(1)));
+      if (causes.some(({ id }) => (stepOfRequest.get(id) ?? 0) > i))
+        problems.push('it comes before its cause');
+      problems.push(
+        ...trails.flatMap((trail) => trailProblems(trace, trail)),
+        ...captionProblems(step, t),
+        ...layoutProblems(step),
+      );
+    }
+    return problems.map((problem) => `${t.say(step.what)} ${problem}`);
+  });
+}

@@ -1,0 +1,261 @@
+/** etcd holds the records of the subject. The other apps are a list at rest, and otherwise a shelf of sheets. */
+import { groupBy } from '../../../base/collections/group-by.ts';
+import { type Box, column, firstFitting, row, SPACER, wrapped } from '../../diagram/box.ts';
+import { elide } from '../../diagram/measure-text.ts';
+import { type AppView, flatten, type RecordView } from '../poses/pose.ts';
+import type { Pose } from '../poses/step-pose.ts';
+import { sheetSurface } from '../things/record.ts';
+import {
+  centred,
+  code,
+  failureMark,
+  icon,
+  INK,
+  LARGE,
+  type Scale,
+  SMALL,
+  surface,
+  tint,
+  TONES,
+  word,
+  MEDIUM,
+  inkOf,
+} from '../basics.ts';
+import { cardHeader } from '../card.ts';
+import {
+  cardOf,
+  type CloseUpStyle,
+  isCloseUp,
+  panelOptions,
+  type StepStyle,
+  titleTarget,
+} from '../component.ts';
+import { appTile } from '../pods/pod.ts';
+import { raftLogsBox } from './raft-logs.ts';
+import { recordTree, type TreeFold } from '../records/record-tree.ts';
+import { enlarged, recordBox } from '../records/record.ts';
+
+export const BOUNDARY = 'boundary';
+const SHELF_MAX = 7;
+const SHEETS_MAX = 8;
+
+export const appSheet = (colour: string, isFailing: boolean, width = 13): Box =>
+  centred(
+    { width, height: (width * 17) / 13, paint: sheetSurface(isFailing ? TONES.bad : colour) },
+    isFailing && icon('cross', width - 2, TONES.bad),
+  );
+
+/** Failing apps come first. */
+const appSheets = (apps: readonly AppView[], count: number, size?: number): readonly Box[] =>
+  apps
+    .toSorted((a, b) => Math.sign(b.failingCount) - Math.sign(a.failingCount))
+    .slice(0, Math.max(0, count))
+    .map(({ colour, failingCount }) => appSheet(colour, failingCount > 0, size));
+
+export const shelf = (apps: readonly AppView[], label: string): Box =>
+  row({ id: 'shelf', gap: 4 }, word(label, SMALL.label), ...appSheets(apps, SHELF_MAX));
+
+export function appList(apps: readonly AppView[], { label, lettersMax }: Scale): Box {
+  const nameOf = ({ name }: AppView) => code(elide(name, lettersMax), label);
+  const width = Math.max(0, ...apps.map((app) => nameOf(app).width));
+  const line = (app: AppView) =>
+    row(
+      { id: `app:${app.id}`, gap: 6 },
+      appTile(app.name, app.colour, { height: 18 }),
+      row({ width }, nameOf(app)),
+      row(
+        { gap: 3 },
+        ...Array.from({ length: Math.min(SHEETS_MAX, app.podCount) }, (_, i) =>
+          appSheet(app.colour, i < app.failingCount),
+        ),
+      ),
+      app.podCount > SHEETS_MAX && word(`×${app.podCount}`, label),
+    );
+  const namespaces = [...groupBy(apps, ({ namespace }) => namespace)];
+  return column(
+    { gap: 2 },
+    ...namespaces.flatMap(([namespace, own]) => [
+      word(elide(namespace, lettersMax), SMALL.label),
+      ...own.map(line),
+    ]),
+  );
+}
+
+/** Each app's name above the records of its Pods. */
+export function appShelf(apps: readonly AppView[], width: number): Box {
+  const stand = ({ id, name, colour, podCount, failingCount }: AppView) =>
+    column(
+      { id: `app:${id}`, gap: 3, align: 'centre' },
+      code(elide(name, 14), MEDIUM.label, inkOf(colour)),
+      row(
+        { gap: 3 },
+        ...Array.from({ length: Math.min(4, podCount) }, (_, i) => appSheet(colour, i < failingCount, 24)),
+        podCount > 4 && word(`×${podCount}`, MEDIUM.label),
+      ),
+    );
+  return column({ grow: 1, justify: 'centre' }, wrapped(width, 16, apps.map(stand)));
+}
+
+/** The same list in less height: the apps of a namespace run on, and counts replace the sheets. */
+export function appChips(apps: readonly AppView[], width: number): Box {
+  const chip = ({ id, name, colour, podCount, failingCount }: AppView) =>
+    row(
+      { id: `app:${id}`, gap: 3, padding: [1, 4], paint: surface(tint(colour, 0.22), { radius: 4 }) },
+      code(elide(name, 18), SMALL.label),
+      podCount > 1 && word(`×${podCount}`, SMALL.label, INK),
+      failingCount > 0 && failureMark(13),
+    );
+  return column(
+    { gap: 4 },
+    ...[...groupBy(apps, ({ namespace }) => namespace)].map(([namespace, own]) =>
+      wrapped(width, 3, [row({}, word(elide(namespace, 20), SMALL.label)), ...own.map(chip)]),
+    ),
+  );
+}
+
+function within(boundary: RecordView | undefined, tree: Box, scale: Scale, cue: number): Box {
+  if (boundary === undefined) return tree;
+  return column(
+    {
+      id: BOUNDARY,
+      gap: scale.gap,
+      padding: scale.gap,
+      paint: surface(tint(boundary.colour, 0.04), {
+        stroke: boundary.colour,
+        strokeWidth: 2,
+        isDashed: true,
+        radius: 12,
+      }),
+    },
+    tree,
+    row({}, recordBox({ ...boundary, notes: [] }, 'line', scale, cue)),
+  );
+}
+
+function treeCard(style: StepStyle, fold: TreeFold): Box {
+  const { pose, scale, cues } = style;
+  const { records, apps, appsLabel, passage, logs, boundary } = pose;
+  const isListed = records.length === 0 && !passage && !logs && fold.drops === undefined;
+  const isOpen = records.length > 0 || isListed || logs !== undefined;
+  const [emphasis, subject] = isOpen
+    ? (['subject', scale.subject] as const)
+    : (['muted', scale.label] as const);
+  const view = { ...cardOf('etcd', pose), emphasis };
+  return column(
+    { ...panelOptions('etcd', view, style), gap: 0, grow: isOpen ? 4 : 0 },
+    row(
+      { gap: 8 },
+      titleTarget('etcd', view, cardHeader(view, { ...scale, subject }, Number.POSITIVE_INFINITY)),
+      SPACER,
+      !isListed && !passage && apps.length > 0 && shelf(apps, appsLabel),
+    ),
+    isOpen &&
+      centred(
+        { grow: 1, padding: [3, fold.isIndented || fold.drops === 'all' ? 12 : 0] },
+        logs
+          ? raftLogsBox(logs, scale, cues.records)
+          : isListed
+            ? appList(apps, scale)
+            : within(boundary, recordTree(records, fold, scale, cues.records), scale, cues.records),
+      ),
+  );
+}
+
+/** The record is largest in the step that stores it. */
+function storedRecord(
+  {
+    pose: {
+      records: [record],
+    },
+    closeUp: { draft },
+    scale,
+    fold,
+    cues,
+  }: CloseUpStyle,
+  width: number,
+): Box | undefined {
+  const large = [
+    { ...enlarged(scale), subject: scale.subject * 1.7, label: scale.label * 1.6 },
+    enlarged(scale),
+    LARGE,
+  ];
+  const sizes = [...(draft && fold < 2 ? large : []), scale, MEDIUM, SMALL, { ...SMALL, lettersMax: 14 }];
+  return record && firstFitting(sizes, { width }, (size) => recordBox(record, 'fields', size, cues.records));
+}
+
+function recordCard(style: CloseUpStyle): Box {
+  const {
+    pose,
+    closeUp: { draft },
+    scale: usual,
+    width,
+    fold,
+    isRoomy,
+    isStacked,
+  } = style;
+  const isOpen = draft?.to === 'etcd';
+  const scale = isOpen && isRoomy ? enlarged(usual) : usual;
+  const view = cardOf('etcd', pose);
+  const own = panelOptions('etcd', view, { ...style, scale });
+  const inner = width - 2 * scale.padding;
+  const paper = storedRecord(style, inner - scale.subject * 4);
+  const free = inner - (paper?.width ?? 0) - scale.gap;
+  const header = row({}, titleTarget('etcd', view, cardHeader(view, scale, free)));
+  const sheets = (size: number, room: number) =>
+    row({ id: 'shelf', gap: 5 }, ...appSheets(pose.apps, Math.floor(room / (size + 5)), size));
+  const label = row({}, pose.apps.length > 0 && word(pose.appsLabel, Math.max(SMALL.label, usual.label - 2)));
+  if (!paper && (pose.passage || isStacked || fold > 0))
+    return row(own, header, SPACER, isRoomy && label, sheets(scale.subject * 0.8, free / 3));
+  return row(
+    { ...own, align: 'stretch', grow: isOpen ? 8 : 1, height: usual.subject * (6.3 - fold) },
+    column(
+      { grow: 1, gap: 2, padding: [3, 0] },
+      header,
+      SPACER,
+      label.width <= free && label,
+      sheets(scale.subject * 1.3, free),
+    ),
+    paper && centred({}, paper),
+  );
+}
+
+const WHOLE: readonly TreeFold[] = [
+  { namedMax: 5, cards: 'all', opens: true },
+  { namedMax: 5, cards: 'single' },
+  { namedMax: 4, cards: 'single' },
+];
+const PARTIAL: readonly TreeFold[] = [
+  { namedMax: 3, cards: 'single' },
+  { namedMax: 4, cards: 'single', drops: 'owners' },
+  { namedMax: 1, cards: 'single' },
+  { namedMax: 3, cards: 'none', drops: 'owners' },
+  { namedMax: 1, cards: 'none', drops: 'owners' },
+  { namedMax: 0, cards: 'single' },
+  { namedMax: 0, cards: 'none', drops: 'owners' },
+];
+const INDENTED: readonly TreeFold[] = [4, 1].map((namedMax) => ({
+  namedMax,
+  cards: 'none',
+  isIndented: true,
+}));
+const SUBJECTS: readonly TreeFold[] = [
+  { namedMax: 1, cards: 'none', drops: 'owners', isIndented: true },
+  { namedMax: 4, cards: 'none', drops: 'all' },
+  { namedMax: 2, cards: 'none', drops: 'all' },
+  { namedMax: 2, cards: 'all', drops: 'all', isIndented: true },
+];
+/** etcd keeps one form through all the steps of a rollout. */
+function suits({ namedMax, cards }: TreeFold, { controllers, records }: Pose): boolean {
+  // A subject never folds to a sheet to keep its context large.
+  if (namedMax === 0 && flatten(records).some(({ kind, role }) => kind === 'Pod' && role === 'subject'))
+    return false;
+  return controllers.inside?.kind !== 'limits' || (namedMax <= 2 && cards !== 'single');
+}
+
+/** etcd's card, with more and more folding. A close-up has only one record, so there is nothing to fold. */
+export function* etcdBoxes(style: StepStyle): Generator<Box> {
+  const folds =
+    style.scale === LARGE ? [...WHOLE, ...PARTIAL] : [...WHOLE, ...INDENTED, ...PARTIAL, ...SUBJECTS];
+  if (isCloseUp(style)) yield recordCard(style);
+  else for (const fold of folds) if (suits(fold, style.pose)) yield treeCard(style, fold);
+}

@@ -1,0 +1,211 @@
+/** A node with its Pods. */
+import { type Box, type BoxOptions, column, row, SPACER, wrapped } from '../../diagram/box.ts';
+import { mix, type Target } from '../../diagram/frame.ts';
+import { elide } from '../../diagram/measure-text.ts';
+import type { NodeView, Note, PodView } from '../poses/pose.ts';
+import { nodeShape, nodeTarget, nodeTitle } from '../things/node.ts';
+import type { PanelLook } from '../things/panel.ts';
+import {
+  bold,
+  centred,
+  code,
+  GROUND,
+  icon,
+  INK,
+  inkOf,
+  LINE,
+  noteBox,
+  QUIET,
+  type Scale,
+  SMALL,
+  surface,
+  tint,
+  TONES,
+  word,
+} from '../basics.ts';
+import type { IconName } from '../icons.ts';
+import { podBox } from '../pods/pod.ts';
+
+/** `open` names the Pods of the subject's app, and `card` only the subjects. */
+export type NodeForm = 'open' | 'card' | 'tiles' | 'line' | 'strip' | 'cell';
+
+export interface NodeStyle {
+  readonly scale: Scale;
+  readonly width: number;
+  readonly cellSize: number;
+  readonly cue: number;
+}
+
+/** Leaves room for the kubelet, which sits on the left edge. */
+const INSET = 16;
+const TRAY = 4;
+
+const relevanceOf = ({ role, state, inside }: PodView): number =>
+  (inside ? 8 : 0) + { subject: 4, related: 1, other: 0 }[role] + (state === 'failing' ? 2 : 0);
+
+function mostRelevant(pods: readonly PodView[], count: number): readonly PodView[] {
+  const kept = new Set(pods.toSorted((a, b) => relevanceOf(b) - relevanceOf(a)).slice(0, count));
+  return pods.filter((pod) => kept.has(pod));
+}
+
+export function smallPods(
+  pods: readonly PodView[],
+  form: 'tile' | 'dot',
+  width: number,
+  { scale, cue }: Pick<NodeStyle, 'scale' | 'cue'>,
+): Box {
+  const count =
+    Math.max(3, Math.floor((width + 3) / (form === 'tile' ? 29 : 15))) * (form === 'tile' ? 2 : 1);
+  const shown = mostRelevant(pods, pods.length > count ? count - 2 : count);
+  const boxes = shown.map((pod) => podBox(pod, form, scale, cue));
+  const more = pods.length > count ? [row({}, word(`+${pods.length - shown.length}`, SMALL.label))] : [];
+  return form === 'dot' ? row({ gap: 3 }, ...boxes, ...more) : wrapped(width, 3, [...boxes, ...more]);
+}
+
+function rulesBox({ from, to, colour }: NonNullable<NodeView['rules']>, { scale, cue }: NodeStyle): Box {
+  const targets = to.slice(0, 3).map((address) => code(address, scale.label));
+  return row(
+    {
+      cue,
+      gap: scale.gap,
+      padding: scale.gap,
+      paint: surface(tint(colour), { stroke: colour, strokeWidth: 1.6 }),
+    },
+    column({}, ...from.map((address) => code(address, scale.label, inkOf(colour)))),
+    // One arrow, because each address leads to all the endpoints.
+    icon('plain', scale.label, inkOf(colour)),
+    column(
+      { padding: [0, 3], paint: surface(GROUND, { stroke: LINE, radius: 4 }) },
+      ...targets,
+      to.length > 3 && word(`+${to.length - 3}`, scale.label),
+    ),
+  );
+}
+
+function cellBox({ pods, notes, isSubject }: NodeView, size: number, own: BoxOptions): Box {
+  const isFailing = notes.some(({ tone }) => tone === 'bad') || pods.some(({ state }) => state === 'failing');
+  const colour = pods.find(({ role }) => role !== 'other')?.colour;
+  return centred(
+    {
+      ...own,
+      width: size,
+      height: size,
+      paint: surface(colour ? tint(colour, 0.7) : 'var(--s3)', { radius: 3, stroke: isSubject ? INK : LINE }),
+    },
+    isFailing ? icon('cross', size, TONES.bad) : notes.length > 0 && icon('barrier', size - 2, TONES.warning),
+  );
+}
+
+/** A taint first loses its value, and the effect that its icon stands for. */
+export function fittedNote(note: Note, width: number): Box {
+  const whole = noteBox(note, SMALL.label);
+  return whole.width <= width
+    ? whole
+    : noteBox(
+        { ...note, text: note.text.replace(/=[^:]*|:(?:Prefer)?NoSchedule$/g, '') },
+        SMALL.label,
+        Math.floor((width - 30) / 7.5),
+      );
+}
+
+function cardBox(node: NodeView, form: NodeForm, style: NodeStyle, own: BoxOptions): Box {
+  const { name, pods, notes, isSubject, agent, rules } = node;
+  const { scale, cue } = style;
+  const inset = scale === SMALL ? 8 : INSET;
+  const hasTray = form === 'open' && !rules;
+  const width = style.width - 2 * (inset + (hasTray ? TRAY : 0));
+  const isNamed = ({ role, inside }: PodView) =>
+    form !== 'tiles' &&
+    !rules &&
+    (role === 'subject' || inside !== undefined || (form === 'open' && role === 'related'));
+  const named = mostRelevant(pods.filter(isNamed), form === 'open' ? 4 : 2);
+  const others = pods.filter((pod) => !named.includes(pod));
+  const isAboutNode = isSubject && agent === undefined && pods.every(({ role }) => role !== 'subject');
+  const colour = isSubject ? INK : QUIET;
+  return column(
+    { ...own, grow: 1, width: style.width, padding: [scale.gap, inset], gap: scale.gap - 1 },
+    row(
+      { gap: 6 },
+      nodeTitle(name, scale.label + Number(scale !== SMALL), { colour }),
+      SPACER,
+      agent !== undefined && style.width > 150 && word(agent, SMALL.label, 'var(--t2)'),
+    ),
+    ...notes
+      .slice(0, 3)
+      .map((note) =>
+        column(
+          { cue },
+          isAboutNode ? noteBox(note, scale.label, 26) : fittedNote(note, style.width - 2 * inset),
+        ),
+      ),
+    rules && rulesBox(rules, style),
+    column(
+      {
+        grow: 1,
+        gap: scale.gap - 1,
+        ...(hasTray && { padding: TRAY, paint: surface(mix('transparent', QUIET, 0.07), { radius: 8 }) }),
+      },
+      named.length > 0 &&
+        wrapped(
+          width,
+          4,
+          named.map((pod) => podBox(pod, 'block', scale, cue)),
+        ),
+      others.length > 0 && smallPods(others, form === 'card' ? 'dot' : 'tile', width, style),
+    ),
+  );
+}
+
+export const nodeOptions = ({ name, notes, isSubject }: NodeView, look: PanelLook = {}): BoxOptions => ({
+  ...nodeShape(name, {
+    emphasis: isSubject ? undefined : 'muted',
+    isBroken: notes.some(({ tone }) => tone === 'bad'),
+    ...look,
+  }),
+  target: nodeTarget(name, ...notes.map((note) => note.text)),
+});
+
+export function nodeBox(node: NodeView, form: NodeForm, style: NodeStyle): Box {
+  const { name, pods, notes } = node;
+  const own = nodeOptions(node);
+  if (form === 'cell') return cellBox(node, style.cellSize, own);
+  if (form !== 'line' && form !== 'strip') return cardBox(node, form, style, own);
+  const [note] = notes;
+  const title = row(
+    { gap: 5 },
+    icon(note?.icon ?? note?.tone ?? 'node', 13, TONES[note?.tone ?? 'plain']),
+    form === 'line' && bold(elide(name, 14), SMALL.label, QUIET),
+  );
+  return row(
+    { ...own, width: style.width, padding: [form === 'line' ? 7 : 3, INSET], gap: 6 },
+    title,
+    smallPods(pods, 'dot', style.width - 2 * INSET - title.width - 6, style),
+  );
+}
+
+const KUBELET_SIZE = 24;
+
+export const agentId = (node: string): string => `agent:${node}`;
+
+/** The program that takes part, as a port on its node's edge. Without a colour, it is idle. */
+export const agentBox = (node: string, symbol: IconName, target: Target, colour?: string): Box =>
+  centred(
+    {
+      id: agentId(node),
+      target,
+      width: KUBELET_SIZE,
+      height: KUBELET_SIZE,
+      paint: surface('var(--s3)', { radius: KUBELET_SIZE, stroke: colour ?? LINE }),
+    },
+    icon(symbol, 15, colour ?? QUIET),
+  );
+
+/** Folded nodes, with their count. */
+export function cellsBox(cells: readonly Box[], width: number): Box {
+  const count = row(
+    { gap: 3, padding: [0, 2] },
+    icon('node', 13, QUIET),
+    word(`×${cells.length}`, SMALL.label),
+  );
+  return { ...wrapped(width, 2, [count, ...cells]), id: 'cells' };
+}

@@ -1,0 +1,238 @@
+/** A record with its fields, in forms from open to a bare sheet. */
+import { type Box, type BoxOptions, type Child, column, row, SPACER, text } from '../../diagram/box.ts';
+import type { Target } from '../../diagram/frame.ts';
+import { elide } from '../../diagram/measure-text.ts';
+import type { Field, RecordView } from '../poses/pose.ts';
+import { recordName, recordShape, recordTitle, sheetSurface } from '../things/record.ts';
+import {
+  bold,
+  centred,
+  code,
+  GROUND,
+  icon,
+  INK,
+  inkOf,
+  LINE,
+  noteBox,
+  QUIET,
+  type Scale,
+  SMALL,
+  surface,
+  TONES,
+  word,
+} from '../basics.ts';
+
+/** `open` is `fields`, enlarged. */
+export type RecordForm = 'open' | 'fields' | 'card' | 'line' | 'sheet';
+
+const SLOTS_MAX = 8;
+const NOTES_MAX = 5;
+/** On a line, these values need no name. */
+const SELF_EVIDENT = /^(?:nodeName|status|image|labels|selector|podIP|exitCode)$/;
+
+export function bar(share: number, width: number, height: number, colour: string): Box {
+  return row(
+    { width, paint: surface('var(--s3)', { radius: 3, stroke: LINE }) },
+    row({ width: width * Math.min(1, share), height, paint: surface(colour, { radius: 3 }) }),
+  );
+}
+
+function slotsBox({ filled, total }: NonNullable<Field['slots']>, colour: string, size: number): Box {
+  if (total > SLOTS_MAX) return bar(filled / total, size * 3.5, size * 0.7, colour);
+  const slot = (i: number) =>
+    row({
+      width: size * (total > 4 ? 0.65 : 1.05),
+      height: size * 0.9,
+      paint: i < filled ? sheetSurface(colour, 0.5) : sheetSurface(LINE),
+    });
+  return row({ gap: 3 }, ...Array.from({ length: total }, (_, i) => slot(i)));
+}
+
+function lookOf(
+  { value, look, tone = 'plain' }: Field,
+  colour: string,
+  { subject, label, lettersMax }: Scale,
+): Box {
+  const shown = elide(value, lettersMax);
+  const padding = [1, subject * 0.4] as const;
+  const marked = (ink: string) => [tone !== 'plain' && icon(tone, label, ink), code(shown, subject, ink)];
+  switch (look) {
+    case 'stamp':
+      return row(
+        { padding, gap: 5, paint: surface(tone === 'plain' ? 'var(--now)' : TONES[tone]) },
+        ...marked('var(--nowink)'),
+      );
+    case 'blank':
+      if (tone !== 'plain')
+        return row(
+          {
+            padding,
+            paint: surface('var(--bg)', { stroke: 'var(--now)', strokeWidth: 2.5, isDashed: true }),
+          },
+          word(shown, subject * 0.9 + 1.3, 'var(--now)'),
+        );
+      return row({ padding, paint: surface(GROUND, { stroke: QUIET, isDashed: true }) }, word(shown, label));
+    case 'label':
+      return row(
+        { padding, paint: { kind: 'tag', fill: inkOf(colour) } },
+        row({ width: 6 }),
+        code(shown, subject, GROUND),
+      );
+    case 'mismatch':
+      return row(
+        { padding, gap: 4, paint: { kind: 'tag', fill: GROUND, stroke: TONES.bad } },
+        row({}),
+        icon('cross', label, TONES.bad),
+        code(shown, subject, TONES.bad),
+      );
+    case 'text':
+      return row({ gap: 5 }, ...marked(tone === 'plain' ? INK : inkOf(TONES[tone])));
+  }
+}
+
+export function valueBox(field: Field, colour: string, scale: Scale, isStacked = false): Box {
+  const { was, slots } = field;
+  const old =
+    was !== undefined &&
+    text(elide(was, scale.lettersMax), { size: scale.label, colour: QUIET, isMono: true, isStruck: true });
+  const value = lookOf(field, colour, scale);
+  // A line through a digit or two makes them hard to read.
+  if (was !== undefined && was.length < 4)
+    return row(
+      { gap: 4 },
+      slots && isStacked && slotsBox(slots, colour, scale.subject),
+      code(was, scale.subject, QUIET),
+      icon('plain', scale.label, QUIET),
+      value,
+    );
+  if (isStacked && was !== undefined) return column({ align: 'end' }, old, value);
+  return row({ gap: 8 }, slots && slotsBox(slots, colour, scale.subject), old, value);
+}
+
+const fieldName = ({ name }: Field, { label, lettersMax }: Scale): Child =>
+  name !== '' && text(elide(name, lettersMax), { size: label, colour: 'var(--t2)', isMono: true });
+
+function notesOf({ notes }: RecordView, scale: Scale, countMax: number): readonly Child[] {
+  const count = notes.length > countMax ? countMax - 1 : countMax;
+  const kept = notes
+    .toSorted((a, b) => Number(a.tone === 'good') - Number(b.tone === 'good'))
+    .slice(0, count);
+  return [
+    ...notes
+      .filter((note) => kept.includes(note))
+      .map((note) => noteBox(note, scale.label, scale.lettersMax + 8)),
+    notes.length > count && word(`+${notes.length - count}`, scale.label),
+  ];
+}
+
+export const enlarged = (scale: Scale): Scale => ({
+  ...scale,
+  subject: scale.subject * 1.4,
+  label: scale.label * 1.3,
+  gap: scale.gap * 2,
+  padding: scale.padding * 1.6,
+  lettersMax: 34,
+});
+
+function sheetBox(
+  { state, colour, isFailing, isOutdated, fields }: RecordView,
+  size: number,
+  own: BoxOptions,
+): Box {
+  const isWarning = fields[0]?.tone === 'warning';
+  // An unfilled sheet would look like an empty slot.
+  const filled = state === 'stored' &&
+    !isFailing &&
+    !isWarning && { paint: sheetSurface(colour, isOutdated ? 0.2 : 0.5) };
+  return centred(
+    { ...own, ...filled, width: size * 1.15, height: size * 1.4 },
+    isFailing ? icon('cross', size, TONES.bad) : isWarning && icon('warning', size, TONES.warning),
+  );
+}
+
+const targetOf = ({ key, kind, fields, notes, aliases = [] }: RecordView): Target => ({
+  kind: 'record',
+  id: key,
+  keys: [key, ...aliases],
+  label: [
+    `${key.split('/').at(-1)} (${kind})`,
+    ...fields.map(({ name, value }) => `${name} ${value}`.trim()),
+    ...notes.map((note) => note.text),
+  ].join(', '),
+});
+
+const kindLineOf = ({ kind, revision }: RecordView, form: RecordForm, { subject }: Scale): string =>
+  elide(form === 'line' ? kind.replace('PersistentVolumeClaim', 'PVC') : kind, 24) +
+  (revision && subject > SMALL.subject ? ` · ${revision}` : '');
+
+export function recordBox(record: RecordView, form: RecordForm, given: Scale, cue: number): Box {
+  const { key, kind, colour, fields } = record;
+  const scale = form === 'open' ? enlarged(given) : given;
+  const { subject, label, gap, padding } = scale;
+  const own: BoxOptions = {
+    ...recordShape(key, record),
+    target: targetOf(record),
+    ...(record.role === 'subject' && { cue }),
+  };
+  if (form === 'sheet') return sheetBox(record, subject, own);
+  const shown = {
+    ...record,
+    name: elide(record.name, scale.lettersMax),
+    kind: kindLineOf(record, form, given),
+  };
+  const name = recordName(shown, subject);
+  const [first] = fields;
+  if (form === 'line') {
+    const needsName =
+      first !== undefined &&
+      (first.was !== undefined || first.slots === undefined) &&
+      !SELF_EVIDENT.test(first.name);
+    return column(
+      { ...own, padding: [gap - 1, padding], gap: 2 },
+      row(
+        { gap: 8, height: subject * 1.4 },
+        word(shown.kind, label, 'var(--t2)'),
+        name,
+        SPACER,
+        needsName && fieldName(first, scale),
+        first && valueBox(first, colour, scale),
+        row({ width: 6 * Math.sign(record.notes.length) }),
+      ),
+      ...notesOf(record, scale, 3),
+    );
+  }
+  const isWide = form !== 'card';
+  return column(
+    {
+      ...own,
+      padding: [padding * 0.7, padding],
+      gap: gap - 1,
+      width: subject * { open: 15, fields: 12.5, card: 8 }[form],
+    },
+    isWide
+      ? row(
+          { gap: 12 },
+          bold(kind, Math.max(SMALL.label, subject * 0.9), 'var(--t2)'),
+          name,
+          row({ width: 10 }),
+        )
+      : recordTitle(shown, { subject, label: (subject + label) / 2 }),
+    ...fields
+      .slice(
+        0,
+        isWide || first?.isPinned
+          ? 3
+          : Math.max(1, Math.min(2, fields.filter(({ look }) => look === 'stamp').length)),
+      )
+      .toSorted((a, b) => (kind === 'Pod' && !a.isPinned ? a.name.localeCompare(b.name) : 0))
+      .map((field) =>
+        (field.isPinned && field.name.length + field.value.length > scale.lettersMax + 8 ? column : row)(
+          { gap: field.isPinned ? 3 : 5, height: subject * 1.4 },
+          fieldName(field, scale),
+          SPACER,
+          valueBox(field, colour, scale, form === 'card'),
+        ),
+      ),
+    ...notesOf(record, scale, NOTES_MAX),
+  );
+}

@@ -1,0 +1,191 @@
+/** The story of a command or a fault, as Replay plays it. A pure function of the trace. */
+import type { KubeObject } from '../../kube/json/value.ts';
+import type { Pod } from '../../kube/types/pod.ts';
+import type { NoteEvent } from '../../protocol/trace.ts';
+import type { Translate } from '../kit/i18n.ts';
+import { narratedSteps, formSteps } from '../narration/outline/outline.ts';
+import { commandSteps } from '../narration/replay-steps.ts';
+import type { StoryStep } from '../narration/story-step.ts';
+import { notesOfCommand } from '../trace/command-notes.ts';
+import type { TraceWindow } from '../trace/trace-window.ts';
+import { isKubeletUnreachable } from '../cluster-model/components/part-fault.ts';
+import { consumerOf } from './motions/copies.ts';
+import type { Motion } from './poses/motion.ts';
+import { keysOf } from './motions/sender.ts';
+import { nodeFault } from './motions/wait.ts';
+import { statusField } from './poses/fields.ts';
+import { type Episode, selectMotions } from './select-motions.ts';
+import { withForms } from './step-forms.ts';
+import { MOTION_IN_US, stepsOf } from './steps.ts';
+import { writesOf } from '../cluster-model/objects/writes.ts';
+
+/** kube-proxy changes its rules at most once a second. */
+const SETTLE_IN_US = 1_900_000;
+/** The node monitor's grace period, the default toleration, and the start of the replacements. */
+const NODE_FAILURE_IN_US = 380_000_000;
+/** The kubelet syncs each Pod every 60 to 90 seconds. */
+const POD_SYNC_IN_US = 95_000_000;
+
+/** Long enough for a rollout, a short Job, or the first run of a CronJob or an autoscaler. */
+const NEXT_RUN_IN_US = 65_000_000;
+
+/** The node whose kubelet a fault cuts off. */
+function lostNodeOf(trace: TraceWindow, { code, atUs }: NoteEvent): string | undefined {
+  const isLost = (name: string, us: number) => isKubeletUnreachable(trace, us, `kubelet/${name}`);
+  const names =
+    code === 'root.fault' ? trace.objectsAt(atUs, 'nodes/').map(({ key }) => key.slice('nodes/'.length)) : [];
+  return names.find((name) => isLost(name, atUs) && !isLost(name, atUs - 1));
+}
+
+/** Infinite while the trace does not show yet where the story ends. */
+export function storyEndOf(trace: TraceWindow, action: NoteEvent): number {
+  const node = lostNodeOf(trace, action);
+  if (node !== undefined) {
+    const healed = trace.faultHistory.find(
+      ({ atUs }) => atUs > action.atUs && !isKubeletUnreachable(trace, atUs, `kubelet/${node}`),
+    );
+    return Math.min(action.atUs + NODE_FAILURE_IN_US, healed?.atUs ?? Number.POSITIVE_INFINITY);
+  }
+  const { steps, isComplete } = commandSteps(trace, 1, action.id);
+  return isComplete ? commandEndOf(trace, action, steps) : Number.POSITIVE_INFINITY;
+}
+
+function commandEndOf(trace: TraceWindow, action: NoteEvent, steps: readonly StoryStep[]): number {
+  const { subject = '', ending, standUs = action.atUs } = steps.at(-1) ?? {};
+  const endUs = standUs + SETTLE_IN_US;
+  // The narrator follows neither a save in the editor nor a download that comes late.
+  const resumed = notesOfCommand(trace, action.id, 'editor').findLast(
+    ({ cause, atUs }) => cause === 0 || atUs > standUs,
+  );
+  if (resumed) return Math.max(endUs, resumed.atUs + NEXT_RUN_IN_US);
+
+  const isTimed =
+    /^(?:cronjobs|horizontalpodautoscalers)\./.test(subject) ||
+    (subject.startsWith('jobs.') && ending === 'waits');
+  if (isTimed && trace.objectAt(subject, endUs)) return endUs + NEXT_RUN_IN_US;
+  const [write, other] = steps.some((step) => step.subject.startsWith('configmaps/'))
+    ? writesOf(trace, action, endUs, [])
+    : [];
+  return write && !other && consumerOf(trace, write)?.copies.some(({ source }) => source)
+    ? endUs + POD_SYNC_IN_US
+    : endUs;
+}
+
+function episodeOf(trace: TraceWindow, action: NoteEvent, node: string | undefined): Episode {
+  const untilUs = Math.min(storyEndOf(trace, action), trace.frontierUs);
+  const isOnNode = (key: string, object: unknown) =>
+    key === `nodes/${node}` || (key.startsWith('pods/') && (object as Pod).spec.nodeName === node);
+  const affected =
+    node === undefined ? [] : trace.objectsAt(action.atUs).filter(({ key, object }) => isOnNode(key, object));
+  return {
+    trace,
+    action,
+    untilUs,
+    writes: writesOf(
+      trace,
+      action,
+      untilUs,
+      affected.map(({ object }) => (object as KubeObject).metadata.uid),
+    ),
+  };
+}
+
+/** The action has not had its effect, and no write says why: a component is down, or a finalizer stays. */
+const stall = ({ writes }: Episode, { what, why, standUs, subject }: StoryStep): Motion => ({
+  atUs: standUs,
+  writes: [],
+  show(cluster, t) {
+    const subjects = cluster.index.get(subject) ? [subject] : keysOf(writes.slice(-1));
+    const fields = subjects.map((key) => {
+      const value = cluster.isGone(key)
+        ? t('stage.gone')
+        : (statusField(cluster.get(key) as KubeObject)?.value ?? t('stage.waiting'));
+      return [key, [{ name: 'status', value, look: 'stamp', tone: 'warning' }]] as const;
+    });
+    return { chapter: 'result', what, why, subjects, fields: new Map(fields) };
+  },
+});
+
+/** A form shows a true instant, so it keeps its time, and a motion that would overlap it plays afterwards. */
+function withFormSteps(
+  trace: TraceWindow,
+  steps: readonly StoryStep[],
+  forms: readonly StoryStep[],
+): readonly StoryStep[] {
+  // The narrator may show a packet only after its connection has ended.
+  const orderOf = (step: StoryStep) =>
+    forms.includes(step) ? Math.min(step.atUs, trace.eventById(step.event)?.atUs ?? step.atUs) : step.atUs;
+  let freeUs = 0;
+  return [...forms, ...steps]
+    .toSorted((a, b) => orderOf(a) - orderOf(b))
+    .map((step) => {
+      const atUs = Math.max(step.atUs, freeUs);
+      const standUs = Math.max(step.standUs, atUs + (forms.includes(step) ? 1 : MOTION_IN_US));
+      freeUs = standUs + 1;
+      return { ...step, atUs, standUs };
+    });
+}
+
+/** The narrator's ending may be about another object, or be overtaken by later writes. */
+function isLastWord({ subject, standUs }: StoryStep, writes: Episode['writes']): boolean {
+  const last = writes.findLast(({ key }) => key === subject);
+  return (
+    (subject === '' || last?.after !== undefined) &&
+    writes.every(({ event }) => event.atUs <= standUs + SETTLE_IN_US)
+  );
+}
+
+function endingOf(
+  episode: Episode,
+  motions: readonly Motion[],
+): { readonly closing: readonly Motion[]; readonly last: Partial<StoryStep> } {
+  const { trace, action, writes } = episode;
+  const end = commandSteps(trace, 1, action.id).steps.at(-1);
+  const isStuck = ({ effect }: Motion['writes'][number]) => effect === 'fail' || effect === 'unschedulable';
+  const stuck = [...new Map(writes.map((write) => [write.key, write])).values()].filter(isStuck);
+  if (stuck.length > 0)
+    return {
+      closing: [],
+      last: {
+        ending: 'waits',
+        concerns: keysOf(stuck.filter((write) => motions.at(-1)?.writes.includes(write))),
+      },
+    };
+  if (writes.length === 0 && action.code !== 'root.fault')
+    return { closing: [], last: { ending: motions.at(-1)?.isQuery ? 'done' : 'refused', concerns: [] } };
+  const isAboutStory = action.code !== 'root.fault' && end !== undefined && isLastWord(end, writes);
+  if (end?.ending === undefined || end.ending === 'done' || !isAboutStory)
+    return { closing: [], last: { ending: 'done', concerns: [] } };
+  const last = { ending: end.ending, concerns: end.concerns ?? [] };
+  return {
+    closing: [
+      end.ending === 'waits'
+        ? stall(episode, end)
+        : {
+            atUs: end.standUs,
+            writes: [],
+            show: () => ({ chapter: 'result', what: end.what, why: end.why, subjects: [] }),
+          },
+    ],
+    last,
+  };
+}
+
+/** An action that writes nothing and is not refused, such as a query, has the narrator's steps. */
+export function actionStory(trace: TraceWindow, action: NoteEvent, t: Translate): readonly StoryStep[] {
+  const node = lostNodeOf(trace, action);
+  const episode = episodeOf(trace, action, node);
+  const forms = formSteps(trace, action.id);
+  const isStaged =
+    node !== undefined ||
+    (action.code !== 'root.fault' &&
+      (episode.writes.some(({ isOwn }) => isOwn) || (episode.writes.length === 0 && forms.length === 0)));
+  const motions = isStaged
+    ? [...(node === undefined ? [] : [nodeFault(action, node)]), ...selectMotions(episode)]
+    : [];
+  if (motions.length === 0) return withForms(trace, action, narratedSteps(trace, action.id), t);
+  const { closing, last } = endingOf(episode, motions);
+  const steps = withFormSteps(trace, stepsOf(episode, [...motions, ...closing], t), forms);
+  const ended = steps.map((step) => (step === steps.at(-1) ? { ...step, ...last } : step));
+  return withForms(trace, action, ended, t);
+}

@@ -1,0 +1,161 @@
+/** A request passes kube-apiserver's checks, or is refused by one. */
+import { allows } from '../../../kube/api/rbac-rules.ts';
+import { isSystemObject } from '../../../kube/relations/app.ts';
+import type { Role } from '../../../kube/types/rbac.ts';
+import type { AccessFacts } from '../../../protocol/request-facts.ts';
+import type { HopEvent, PhaseEvent } from '../../../protocol/trace.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { authorizationOf } from '../../trace/api-requests/authorization.ts';
+import { reasonOf, requestModelOf } from '../../trace/api-requests/request-model.ts';
+import { resourceOf } from '../../trace/request-resource.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+import type { ChainLink, Gate, Passage } from '../../shapes/poses/pose.ts';
+import { GATES } from '../../shapes/control-plane/apiserver.ts';
+import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import { caption } from '../texts.ts';
+import { budgetOf } from './budget.ts';
+import type { Motion } from '../poses/motion.ts';
+import { verbOf } from './sender.ts';
+
+const STATUS_TEXTS: Readonly<Record<string, string>> = {
+  401: 'Unauthorized',
+  403: 'Forbidden',
+  422: 'Invalid',
+  429: 'Too Many Requests',
+};
+
+const shortUser = (user: string): string => user.replace(/^system:serviceaccount:[^:]*:/, '');
+
+/** The most complete path from the user to the permission. */
+function chainOf(
+  access: AccessFacts,
+  wanted: string,
+  { trace, us, index }: Snapshot,
+  t: Translate,
+): readonly ChainLink[] {
+  const decision = authorizationOf(trace, access, us);
+  const grant =
+    decision.by === 'rbac'
+      ? decision.grant
+      : (decision.by === 'nobody' ? decision.checked : []).find(
+          ({ binding }) => !binding.name.startsWith('system:'),
+        );
+  const link = (kind: string, name: string | undefined): ChainLink => ({
+    kind,
+    name: name ?? t('stage.none'),
+    isMissing: name === undefined,
+  });
+  const user = link(
+    shortUser(access.user) === access.user ? 'User' : 'ServiceAccount',
+    shortUser(access.user),
+  );
+  if (decision.by === 'superuser' || decision.by === 'node')
+    return [user, link('Group', decision.by === 'node' ? 'system:nodes' : 'system:masters')];
+  const rule = grant?.rule
+    ? link(t('stage.rule'), wanted)
+    : { kind: t('stage.noRule'), name: wanted, isMissing: true };
+  if (grant)
+    return [
+      user,
+      link(grant.binding.kind, grant.binding.name),
+      { ...link(grant.role.kind, grant.role.name), isMissing: index.get(grant.role.key) === undefined },
+      rule,
+    ];
+  const roles = [
+    ...index.list<Role>('roles.rbac.authorization.k8s.io', access.attributes.namespace),
+    ...index.list<Role>('clusterroles.rbac.authorization.k8s.io'),
+  ];
+  const role = roles.find(
+    ({ object }) => !isSystemObject(object) && object.rules?.some((one) => allows(one, access.attributes)),
+  )?.object;
+  return [
+    user,
+    link('RoleBinding', undefined),
+    link(role?.kind ?? 'Role', role?.metadata.name),
+    role ? link(t('stage.rule'), wanted) : rule,
+  ];
+}
+
+/** Empty for a request that fails for a reason that the gates do not show, such as a missing object. */
+export function gateMotions(trace: TraceWindow, request: HopEvent): readonly Motion[] {
+  const model = requestModelOf(trace, request, trace.frontierUs);
+  const { steps, code } = model;
+  const phase = trace.eventById(model.phase) as PhaseEvent | undefined;
+  const isRefused = Number(code) >= 400;
+  if (phase === undefined || (isRefused && STATUS_TEXTS[code] === undefined)) return [];
+  const { user, access } = phase.data as { readonly user: string; readonly access?: AccessFacts };
+  const failed = [
+    steps.authentication,
+    steps.authorization,
+    steps['mutating-admission'] === 'failed' ? 'failed' : steps['validating-admission'],
+  ].indexOf('failed');
+  const verb = access?.attributes.verb ?? verbOf(request);
+  const wanted = `${verb} ${resourceOf(request.label).replace('/eviction', '')}`;
+  const show: Motion['show'] = (cluster, t) => {
+    const results = [shortUser(user), wanted, t('scene.gate.admission.passed')];
+    const gates = GATES.map((id, i): Gate => {
+      const tone = failed < 0 || i < failed ? 'good' : i === failed ? 'bad' : 'plain';
+      return {
+        id,
+        tone,
+        name: t(`scene.gate.${id}`),
+        result: tone === 'good' ? (results[i] ?? '') : tone === 'bad' ? t('stage.denied') : '',
+      };
+    });
+    const chain = access && failed === 1 ? chainOf(access, wanted, cluster, t) : [];
+    const reason = GATES[failed] ?? (verb === 'evict' ? 'budget' : 'invalid');
+    const name = isRefused ? (`refused.${reason}` as const) : 'gates';
+    return {
+      chapter: 'request',
+      ...caption(name, chain[1]?.isMissing ? 'refused.unbound' : name, { name: shortUser(user), wanted }),
+      subjects: [],
+      passage: {
+        gates,
+        chain,
+        budget: code === '429' ? budgetOf(request.subject, cluster, t) : undefined,
+        request: verb,
+        response: isRefused ? `${code} ${code === '429' ? '' : STATUS_TEXTS[code]}`.trim() : '',
+        message: reasonOf(model),
+      },
+    };
+  };
+  return [{ atUs: isRefused ? phase.atUs : request.dueAtUs, writes: [], show }];
+}
+
+/** `kubectl auth can-i`: the question itself passes the gates, and the authorizer answers it. Empty for other requests. */
+export function reviewMotions(trace: TraceWindow, request: HopEvent): readonly Motion[] {
+  const phase = trace.eventById(requestModelOf(trace, request, trace.frontierUs).phase) as
+    | PhaseEvent
+    | undefined;
+  const { review } = (phase?.data ?? {}) as { readonly review?: AccessFacts };
+  if (review === undefined) return [];
+  const { verb, resource, subresource, path } = review.attributes;
+  const wanted = `${verb} ${resource ?? path}${subresource && `/${subresource}`}`;
+  return gateMotions(trace, request).map((motion) => ({
+    ...motion,
+    isQuery: true,
+    show(cluster, t) {
+      const shot = motion.show(cluster, t);
+      const passage = shot.passage as Passage;
+      const { by } = authorizationOf(trace, review, cluster.us);
+      const answer = by === 'nobody' ? 'no' : 'yes';
+      return {
+        ...shot,
+        ...caption(`review.${answer}`, by === 'nobody' || by === 'rbac' ? 'review' : 'review.builtIn', {
+          name: shortUser(review.user),
+          wanted,
+        }),
+        passage: {
+          ...passage,
+          request: 'can-i',
+          response: answer,
+          isAllowed: answer === 'yes',
+          chain: chainOf(review, wanted, cluster, t),
+          gates: passage.gates.map((gate) =>
+            gate.id === 'authorization' ? { ...gate, result: t('stage.mayAsk') } : gate,
+          ),
+        },
+      };
+    },
+  }));
+}

@@ -1,0 +1,260 @@
+/** A Pod's writes and watch events, one in each motion. */
+
+import { keyOf } from '../../../kube/json/value.ts';
+import { isPodActive, isPodReady } from '../../../kube/pods/pod-status.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import type { PartId } from '../../../protocol/ids.ts';
+import type { TraceEvent } from '../../../protocol/trace.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { partRoleOf, podNameOfProcess } from '../../narration/captions/caption-names.ts';
+import { milliCpuToCores } from '../../narration/decision/captions.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+import type { Stop } from '../../shapes/poses/close-up-pose.ts';
+import type { Field } from '../../shapes/poses/pose.ts';
+import { blockerAt } from '../writes/blockers.ts';
+import { isFailing } from '../../cluster-model/objects/effect.ts';
+import type { PodLife } from '../writes/pod-lives.ts';
+import { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import { isWatchEvent, nearestCause, type Write } from '../../cluster-model/objects/writes.ts';
+import { plain, statusField } from '../poses/fields.ts';
+import { scenePodOf } from '../poses/node-usage.ts';
+import { showsCpu } from '../poses/tracks.ts';
+import { gateMotions } from './gates.ts';
+import {
+  instantOf,
+  type MotionSpan,
+  pendingFields,
+  type PodMotion,
+  podMotion,
+  type PodMotionKind,
+  type PodStaging,
+  worded,
+  type Wording,
+} from './pod-motion.ts';
+import { comparison, countedOwnerOf, excessOf } from './reconcile.ts';
+import { placeOf, senderOf, writeTrail } from './sender.ts';
+import { stampedFields } from './write.ts';
+
+export const clientNameOf = (client: PartId): string => podNameOfProcess(client) ?? partRoleOf(client);
+
+/** The command line that sent a write, or empty. */
+export function commandOf(trace: TraceWindow, { request, isOwn }: Write): string {
+  const root = trace.causesOf(request.id).at(-1);
+  return isOwn && root?.kind === 'note' ? String(root.params['line'] ?? '') : '';
+}
+
+function writeStaging(
+  write: Write,
+  cluster: Snapshot,
+  t: Translate,
+  more: readonly Field[] = [],
+): PodStaging {
+  return {
+    ...senderOf(write, t).opens,
+    fields: new Map([[write.key, [...more, ...stampedFields(write, cluster, t)]]]),
+    trails: [writeTrail([write], cluster)],
+    followed: { command: commandOf(cluster.trace, write), isUndelivered: write.effect === 'bind' },
+  };
+}
+
+/** `more` are fields that the record does not usually show. */
+export function podWrite(
+  kind: PodMotionKind,
+  { pod }: PodLife,
+  write: Write,
+  wording: Wording,
+  more?: (t: Translate) => Field,
+): PodMotion {
+  const span = { fromUs: write.request.atUs, atUs: write.event.atUs, event: write.request.id };
+  return {
+    ...podMotion(kind, pod, span, wording, (cluster, t) =>
+      writeStaging(write, cluster, t, more && [{ ...more(t), look: 'stamp' }]),
+    ),
+    writes: [write],
+  };
+}
+
+function submitWording({ trace, pod, writes: [{ request }] }: PodLife): Wording {
+  const cpu = milliCpuToCores(scenePodOf(pod).requests.milliCpu);
+  const [owner] = pod.metadata.ownerReferences ?? [];
+  const what = cpu > 0 ? 'submit.cpu' : 'submit.plain';
+  if (placeOf(request.from) === 'controllers' && owner)
+    return [what, 'submit.owner', { cpu, kind: owner.kind }];
+  return [what, showsCpu(trace, pod, request.atUs) ? 'submit.blocks' : 'submit.tiles', { cpu }];
+}
+
+/** Why a controller creates the Pod. The counts are those of the instant in which it sends the request. */
+function reconcileMotions({ trace, pod, writes: [write] }: PodLife): readonly PodMotion[] {
+  if (placeOf(write.request.from) !== 'controllers') return [];
+  const cluster = new Snapshot(trace, write.request.atUs, [], new Set());
+  const owner = countedOwnerOf([write], cluster);
+  const excess = owner ? excessOf(owner.object, cluster) : 0;
+  if (owner === undefined || excess >= 0) return [];
+  const found = cluster.podsOf(owner.object).filter(isPodActive).length;
+  const wording = worded('submit.reconcile', { kind: owner.object.kind, found, desired: found - excess });
+  return [
+    {
+      ...podMotion('reconcile', pod, instantOf(write.request), wording, () => ({})),
+      show: (_, t) => comparison([write], owner).show(cluster, t),
+    },
+  ];
+}
+
+/** The record goes from its sender through the gates to etcd. */
+export function creationMotions(life: PodLife): readonly PodMotion[] {
+  const {
+    trace,
+    pod,
+    writes: [write],
+  } = life;
+  const { request, event } = write;
+  const stored = worded((write.object as Pod).spec.nodeName ? 'submit.storeBound' : 'submit.store');
+  const place = placeOf(request.from);
+  // A kubelet creates a mirror Pod for what it already runs.
+  if (place === 'nodes') return [podWrite('store', life, write, stored)];
+
+  const admittedUs =
+    nearestCause(trace, event, (one) => one.kind === 'hop' && one.verb === 'Txn')?.atUs ?? request.dueAtUs;
+  const leg = (
+    kind: PodMotionKind,
+    from: Stop,
+    to: Stop,
+    [fromUs, atUs]: readonly [number, number],
+    wording: Wording,
+  ) =>
+    podMotion(kind, pod, { fromUs, atUs, event: request.id }, wording, (cluster, t) => {
+      const staging = writeStaging(write, cluster, t);
+      const passage =
+        to === 'entrance' || to === 'exit'
+          ? gateMotions(trace, request)[0]?.show(cluster, t).passage
+          : undefined;
+      const gates =
+        passage?.gates.map((gate) => ({ ...gate, result: t(`scene.gate.${gate.id}.passed`) })) ?? [];
+      return {
+        ...staging,
+        ...(to === 'sender' && { trails: [] }),
+        ...(passage && { passage: { ...passage, gates } }),
+        followed: { ...staging.followed, isUndelivered: true, draft: { place, from, to } },
+      };
+    });
+  return [
+    leg('submit', 'sender', 'sender', [request.atUs, request.atUs], submitWording(life)),
+    ...reconcileMotions(life),
+    leg(
+      'request',
+      'sender',
+      'entrance',
+      [request.atUs, request.dueAtUs],
+      worded('submit.request', { client: clientNameOf(request.from) }),
+    ),
+    leg('admission', 'entrance', 'exit', [request.dueAtUs, admittedUs], worded('submit.admission')),
+    { ...leg('store', 'exit', 'etcd', [admittedUs, event.atUs], stored), writes: [write] },
+  ];
+}
+
+const ARRIVALS = {
+  enqueue: { onTime: worded('schedule.enqueue'), late: worded('schedule.late') },
+  deliver: { onTime: worded('run.deliver'), late: worded('run.late') },
+  terminate: { onTime: worded('delete.terminate'), late: ['delete.terminate.late', 'delete.terminate.why'] },
+} as const;
+
+/**
+ * The scheduler or a kubelet learns of a change. `reaction` is the first thing that it does about it. If a fault kept
+ * the watch event from it, the change arrives just before that.
+ */
+export function arrivalMotions(
+  kind: keyof typeof ARRIVALS,
+  { trace, pod, hops }: PodLife,
+  part: PartId,
+  reaction: Pick<TraceEvent, 'atUs' | 'id'> | undefined,
+): readonly PodMotion[] {
+  const [isQueued, node] = [kind === 'enqueue', pod.spec.nodeName ?? ''];
+  const watch = hops.find((hop) => isWatchEvent(hop) && hop.to === part);
+  const isOnTime =
+    watch !== undefined &&
+    watch.atUs <= (reaction?.atUs ?? watch.atUs) &&
+    !blockerAt(trace, watch.dueAtUs, [isQueued ? 'scheduler' : 'kubelet'], node);
+  const span = isOnTime
+    ? { fromUs: watch.atUs, atUs: watch.dueAtUs, event: watch.id }
+    : reaction && instantOf(reaction);
+  if (span === undefined) return [];
+  return [
+    podMotion(kind, pod, span, ARRIVALS[kind][isOnTime ? 'onTime' : 'late'], (cluster) => ({
+      // A component that has restarted finds the Pod in a list.
+      trails: [
+        {
+          kind: 'watch',
+          place: placeOf(part),
+          nodes: isQueued ? [] : [node],
+          keys: [`pods/${keyOf(pod)}`],
+          colour: cluster.colourOf(pod),
+          ...(watch && watch.atUs <= span.atUs
+            ? { verb: 'watch', hops: [watch.id] }
+            : { verb: 'list', hops: [] }),
+        },
+      ],
+      ...(kind === 'deliver' && { fields: pendingFields(pod, 'nodeName') }),
+      followed: { isQueued, showsWatches: kind === 'deliver' },
+    })),
+  ];
+}
+
+function statusWording(pod: Pod, occasion: 'start' | 'ready' | 'restart'): Wording {
+  if (isFailing(pod))
+    return [
+      occasion === 'restart' ? 'restart.problem' : 'run.problem',
+      'run.problem.why',
+      { status: statusField(pod)?.value ?? '' },
+    ];
+  if (occasion !== 'start') return worded(occasion === 'ready' ? 'run.ready' : 'restart.status');
+  return [
+    'run.status',
+    isPodReady(pod) ? 'run.status.why' : 'run.status.notReady',
+    { status: pod.status?.phase ?? '' },
+  ];
+}
+
+/** Empty unless the Pod's kubelet made the write. */
+export function statusMotions(
+  life: PodLife,
+  write: Write | undefined,
+  occasion: 'start' | 'ready' | 'restart',
+): readonly PodMotion[] {
+  if (write?.request.from !== `kubelet/${life.pod.spec.nodeName}`) return [];
+  const pod = write.object as Pod;
+  const { containerStatuses = [], phase = '' } = pod.status ?? {};
+  const field =
+    occasion === 'restart'
+      ? plain(
+          'restartCount',
+          containerStatuses.reduce((sum, { restartCount = 0 }) => sum + restartCount, 0),
+        )
+      : isPodReady(pod) || isFailing(pod)
+        ? undefined
+        : plain('phase', phase);
+  return [podWrite('status', life, write, statusWording(pod, occasion), field && (() => field))];
+}
+
+/** The Pod's whole path in one picture. */
+export function summaryMotion(
+  { trace, pod, writes: [write] }: PodLife,
+  span: MotionSpan,
+  path: readonly PodMotion[],
+): PodMotion {
+  const shown = (['store', 'enqueue', 'bind', 'deliver', 'status'] as const).flatMap(
+    (kind) => path.findLast((one) => one.kind === kind) ?? [],
+  );
+  return podMotion('summary', pod, span, worded('run.summary'), (cluster, t) => ({
+    ...senderOf(write, t).opens,
+    trails: shown.flatMap((motion) => motion.show(cluster, t).trails ?? []),
+    followed: {
+      command: commandOf(trace, write),
+      notes: {
+        ...(path.some(({ attempt }) => attempt) && {
+          scheduler: { text: t('scene.trail.decide'), tone: 'good' },
+        }),
+        kubelet: { text: t('scene.trail.start'), tone: 'good' },
+      },
+    },
+  }));
+}

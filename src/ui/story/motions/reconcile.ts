@@ -1,0 +1,93 @@
+/** A controller compares the number of Pods that it wants with those that it has. */
+import type { KubeObject } from '../../../kube/json/value.ts';
+import { isPodActive } from '../../../kube/pods/pod-status.ts';
+import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import type { HopEvent } from '../../../protocol/trace.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import type { Slots } from '../../shapes/poses/pose.ts';
+import type { Writes } from '../writes/causal-groups.ts';
+import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import type { Write } from '../../cluster-model/objects/writes.ts';
+import { caption } from '../texts.ts';
+import { specOf } from '../poses/fields.ts';
+import { nameOf } from '../poses/names.ts';
+import type { Motion } from '../poses/motion.ts';
+import { accountOf, senderOf, watchTrail } from './sender.ts';
+
+const COUNTING = /^(?:replicaset|replication|statefulset|job)-controller$/;
+
+function desiredOf(owner: KubeObject, cluster: Snapshot): number {
+  const { replicas = 1, parallelism = 1, completions = parallelism } = specOf(owner);
+  if (owner.kind !== 'Job') return replicas;
+  return Math.min(
+    parallelism,
+    completions - cluster.podsOf(owner).filter(({ status }) => status?.phase === 'Succeeded').length,
+  );
+}
+
+/** The owner whose count some writes correct, if they have exactly one. */
+export function countedOwnerOf(writes: Writes, cluster: Snapshot): KeyedObject | undefined {
+  const [first] = writes;
+  const isCounting =
+    COUNTING.test(accountOf(first)) &&
+    (first.effect === 'create' || (first.effect === 'mark' && accountOf(first) !== 'job-controller'));
+  const owners = new Set(
+    writes.filter(({ object }) => object.kind === 'Pod').map(({ object }) => cluster.ownerOf(object)),
+  );
+  return isCounting && owners.size === 1 ? [...owners][0] : undefined;
+}
+
+export const excessOf = (owner: KubeObject, cluster: Snapshot): number =>
+  cluster.podsOf(owner).filter(isPodActive).length - desiredOf(owner, cluster);
+
+export const slotsOf = (owner: KubeObject, cluster: Snapshot, t: Translate): Slots => ({
+  kind: 'slots',
+  desired: desiredOf(owner, cluster),
+  names: cluster.podsOf(owner).filter(isPodActive).map(nameOf),
+  colour: cluster.colourOf(owner),
+  words: {
+    empty: t('stage.noPod'),
+    extra: t('stage.extra'),
+    desired: t('stage.desired'),
+    actual: t('stage.actual'),
+  },
+});
+
+/** A program outside the control plane gets the watch event that it reacts to. */
+export const notification = (write: Write, event: HopEvent): Motion => ({
+  atUs: event.dueAtUs,
+  writes: [],
+  show(cluster, t) {
+    const { actor, opens } = senderOf(write, t);
+    const object = cluster.get(event.subject) ?? write.object;
+    return {
+      chapter: 'reconcile',
+      ...caption('notice', 'notice', { actor, n: 1, kind: object.kind, name: nameOf(object) }),
+      subjects: [event.subject],
+      trails: watchTrail([event], cluster),
+      ...opens,
+    };
+  },
+});
+
+/** `writes` are those that follow from the comparison. */
+export const comparison = ([write]: Writes, { key, object }: KeyedObject): Motion => ({
+  atUs: write.request.atUs,
+  writes: [],
+  show(cluster, t) {
+    const { actor, opens } = senderOf(write, t);
+    const inside = slotsOf(object, cluster, t);
+    const hasTerminating = cluster.podsOf(object).some(({ metadata }) => metadata.deletionTimestamp);
+    return {
+      chapter: 'reconcile',
+      ...caption('compare', hasTerminating ? 'compare.terminating' : 'compare', {
+        actor,
+        desired: inside.desired,
+        actual: inside.names.length,
+      }),
+      subjects: [key],
+      trails: watchTrail([write.trigger], cluster),
+      controllers: { ...opens.controllers, inside },
+    };
+  },
+});

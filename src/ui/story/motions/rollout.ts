@@ -1,0 +1,245 @@
+/** A Deployment replaces its Pods. Here the order is the point, so nothing is regrouped. */
+import type { KubeObject } from '../../../kube/json/value.ts';
+import { isPodActive } from '../../../kube/pods/pod-status.ts';
+import {
+  isRollingUpdate,
+  maxSurge,
+  maxUnavailable,
+  minAvailable,
+  replicasOf,
+} from '../../../kube/pods/rolling-update.ts';
+import { appOf, isWorkload } from '../../../kube/relations/app.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import type { Deployment } from '../../../kube/types/workload.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import type { Limits, StackedPod } from '../../shapes/poses/pose.ts';
+import type { Writes } from '../writes/causal-groups.ts';
+import { isUnschedulable } from '../../cluster-model/objects/effect.ts';
+import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import type { Write } from '../../cluster-model/objects/writes.ts';
+import { caption, type What } from '../texts.ts';
+import { imageOf, isOutdated, plain, revisionLabelOf, specOf, statusField } from '../poses/fields.ts';
+import { nameOf } from '../poses/names.ts';
+import { podStateOf } from '../poses/nodes.ts';
+import type { Motion, Shot } from '../poses/motion.ts';
+import { keysOf, senderOf, writeTrail } from './sender.ts';
+import { changesTemplate } from './write-caption.ts';
+import { objectParams, stampedFields } from './write.ts';
+
+type Turn = 'up' | 'down' | 'ready' | 'stuck';
+
+/** A change of the counts, with the writes that carry it out. */
+interface Round {
+  readonly turn: Turn;
+  readonly writes: [Write, ...Write[]];
+}
+
+const SINGLE_ROUNDS_MAX = 5;
+
+const sizeOf = (set: KubeObject | undefined): number => specOf(set).replicas ?? 0;
+
+function turnOf({ object, before, after, effect }: Write): Turn | undefined {
+  if (object.kind === 'ReplicaSet' && sizeOf(after) !== sizeOf(before))
+    return sizeOf(after) > sizeOf(before) ? 'up' : 'down';
+  return effect === 'ready' ? 'ready' : effect === 'fail' || effect === 'unschedulable' ? 'stuck' : undefined;
+}
+
+function roundsOf(writes: readonly Write[]): readonly Round[] {
+  const rounds: Round[] = [];
+  const indexOf = new Map<Write | string | undefined, number>();
+  for (const write of writes) {
+    const turn = turnOf(write);
+    // The next scaling can overtake the Pods of this one.
+    const isCarriedOut = turn === undefined && ['create', 'bind', 'mark'].includes(write.effect);
+    let index = Math.max(
+      (isCarriedOut ? indexOf.get(write.cause) : undefined) ?? rounds.length - 1,
+      indexOf.get(write.key) ?? -1,
+    );
+    if (turn !== undefined && turn !== rounds.at(-1)?.turn)
+      index = rounds.push({ turn, writes: [write] }) - 1;
+    else rounds[index]?.writes.push(write);
+    if (index >= 0) indexOf.set(write, index).set(write.key, index);
+  }
+  return rounds;
+}
+
+/** The available Pods first, and among them the old ones. */
+export function stackOf(
+  deployment: Deployment,
+  pods: readonly Pod[],
+  cluster: Snapshot,
+  t: Translate,
+  /** Pods are named by their image alone, because a rollback makes the old ones current again. */
+  isPlain = false,
+): readonly StackedPod[] {
+  const isSameImage = cluster
+    .dependentsOf(deployment)
+    .every(({ object }) => imageOf(object) === imageOf(deployment));
+  const isFirst = cluster.dependentsOf(deployment).length === 1;
+  const stacked = (pod: Pod): StackedPod => {
+    const state = isUnschedulable(pod) ? 'failing' : podStateOf(pod);
+    const isOld = isOutdated(pod, cluster);
+    const label =
+      state === 'failing'
+        ? (statusField(pod)?.value ?? '')
+        : isFirst || (isPlain && !isSameImage && state === 'ready')
+          ? `Pod ${imageOf(pod)}`
+          : t(`stage.pod.${isOld ? 'old' : state === 'ready' ? 'new' : 'starting'}`, {
+              image: (isSameImage ? revisionLabelOf(pod, cluster, t) : imageOf(pod)) ?? '',
+            });
+    return { state, isOutdated: isOld, label };
+  };
+  const orderOf = (pod: StackedPod) => 2 * Number(pod.state !== 'ready') + Number(!pod.isOutdated);
+  return pods.map(stacked).toSorted((a, b) => orderOf(a) - orderOf(b));
+}
+
+function historyOf(
+  deployment: Deployment,
+  rounds: readonly Round[],
+  cluster: Snapshot,
+  t: Translate,
+): Limits['history'] {
+  const pods = new Map(cluster.podsOf(deployment).map((pod) => [pod.metadata.uid, pod as Pod | undefined]));
+  const stack = () =>
+    stackOf(
+      deployment,
+      [...pods.values()].flatMap((pod) => (pod && isPodActive(pod) ? pod : [])),
+      cluster,
+      t,
+    );
+  const history = [stack()];
+  for (const { writes } of rounds.toReversed()) {
+    for (const { object, before } of writes.toReversed())
+      if (object.kind === 'Pod') pods.set(object.metadata.uid, before as Pod | undefined);
+    history.unshift(stack());
+  }
+  return history;
+}
+
+export function limitsOf(
+  deployment: Deployment,
+  history: Limits['history'],
+  cluster: Snapshot,
+  t: Translate,
+): Limits {
+  const [most, fewest] = [replicasOf(deployment) + maxSurge(deployment), minAvailable(deployment)];
+  const field = (text: string) => (isRollingUpdate(deployment) ? text : 'Recreate');
+  return {
+    kind: 'limits',
+    colour: cluster.colourOf(deployment),
+    ceiling: {
+      count: most,
+      label: t('stage.atMost', { count: most }),
+      field: field(`maxSurge ${maxSurge(deployment)}`),
+    },
+    floor: {
+      count: fewest,
+      label: t('stage.atLeast', { count: fewest }),
+      field: field(`maxUnavailable ${maxUnavailable(deployment)}`),
+    },
+    history,
+    axis: t('stage.time'),
+  };
+}
+
+function growthOf({ key, before }: Write, change: Write, { trace }: Snapshot): What {
+  if (before === undefined) return 'rollout.new';
+  return trace.objectAt(key, change.request.atUs) ? 'rollout.back' : 'rollout.up';
+}
+
+/** Shows the rounds from `from` to the last one of `rounds`. */
+function show(change: Write, rounds: readonly Round[], from: number, cluster: Snapshot, t: Translate): Shot {
+  const deployment = change.object as Deployment;
+  const shown = rounds.slice(from);
+  const { turn } = shown[0] as Round;
+  const turning = shown.flatMap(({ writes }) => writes.filter(turnOf));
+  const scalings = turning.filter(({ object }) => object.kind === 'ReplicaSet');
+  const writes = (scalings.length > 0 ? scalings : turning) as readonly Write[] as Writes;
+  const [first] = writes;
+  const fields = new Map(
+    writes.map((write) => {
+      const before = writes.find(({ key }) => key === write.key)?.before;
+      return [
+        write.key,
+        scalings.length > 0
+          ? [
+              {
+                ...plain('replicas', sizeOf(write.after)),
+                look: 'stamp',
+                ...(before && { was: String(sizeOf(before)) }),
+              } as const,
+            ]
+          : stampedFields(write, cluster, t),
+      ];
+    }),
+  );
+  const sets = cluster
+    .dependentsOf(deployment)
+    .filter(({ key, object }) => cluster.written.includes(key) || sizeOf(object) > 0);
+  for (const { key, object } of sets)
+    if (!fields.has(key)) fields.set(key, [plain('replicas', sizeOf(object))]);
+  const { actor, opens } = senderOf(
+    rounds.find((round) => round.turn === 'up' || round.turn === 'down')?.writes[0] ?? first,
+    t,
+  );
+  const params = {
+    ...objectParams(writes, t),
+    actor,
+    name: nameOf(first.object),
+    value: (scalings.length > 0 ? fields.get(first.key)?.[0] : statusField(first.object))?.value ?? '',
+  };
+  const isDone = cluster
+    .podsOf(deployment)
+    .filter(isPodActive)
+    .every((pod) => !isOutdated(pod, cluster) && podStateOf(pod) === 'ready');
+  const name = shown.length > 1 ? (isDone ? 'done' : 'more') : turn;
+
+  const why =
+    isRollingUpdate(deployment) || isDone
+      ? (`rollout.${isDone ? 'done' : name}` as const)
+      : 'rollout.recreate';
+  return {
+    chapter: 'rollout',
+    ...caption(name === 'up' ? growthOf(first, change, cluster) : `rollout.${name}`, why, params),
+    subjects: keysOf(writes),
+    sources: sets.map(({ key }) => key),
+    fields,
+    trails: [writeTrail(writes, cluster)],
+    aspect: 'template',
+    controllers: {
+      ...opens.controllers,
+      inside: limitsOf(deployment, historyOf(deployment, rounds, cluster, t), cluster, t),
+    },
+  };
+}
+
+/** Empty unless a write changes the template of a Deployment that has Pods. The first rounds get a step each. */
+export function rolloutMotions(writes: readonly Write[]): readonly Motion[] {
+  const changes = writes.filter((write) => write.object.kind === 'Deployment' && changesTemplate(write));
+  const [change] = changes;
+  if (change === undefined || changes.length > 1) return [];
+  const { id } = appOf(change.object);
+  const isMember = (write: Write | undefined): boolean =>
+    write !== undefined &&
+    !write.isOwn &&
+    (write.effect === 'endpoints'
+      ? isMember(write.cause)
+      : isWorkload(write.object) && appOf(write.object).id === id);
+  const rounds = roundsOf(writes.slice(writes.indexOf(change) + 1).filter(isMember));
+  const firsts = (['up', 'down', 'ready', 'stuck'] as const).map((turn) =>
+    rounds.findIndex((round) => round.turn === turn),
+  );
+  const count = Math.min(SINGLE_ROUNDS_MAX, Math.max(...firsts) + 1);
+  return rounds.slice(0, count + 1).map((_, from) => {
+    const reached = from === count ? rounds : rounds.slice(0, from + 1);
+    const own = reached
+      .slice(from)
+      .flatMap((round) => round.writes)
+      .toSorted((a, b) => a.event.id - b.event.id);
+    return {
+      atUs: (own.at(-1) as Write).event.atUs,
+      writes: own,
+      show: (cluster, t) => show(change, reached, from, cluster, t),
+    };
+  });
+}

@@ -1,0 +1,83 @@
+/** The captions of a scheduling decision. */
+
+import type { Decision } from '../../../protocol/view-state.ts';
+import { nodesInOrder, passesFilters, scoringNameOf } from '../../narration/decision/checks.ts';
+import type { DecisionStage } from '../../shapes/poses/close-up-pose.ts';
+import { decidingPluginOf, hasPluginText, rankedRowsOf } from '../poses/scores.ts';
+import type { Attempt } from '../poses/motion.ts';
+import { pluginWordingOf } from './plugin-caption.ts';
+import { worded, type Wording } from './pod-motion.ts';
+
+function filterWording(decision: Decision): Wording {
+  const rejected = nodesInOrder(decision).filter((node) => !passesFilters(node));
+  const count = decision.nodes.length;
+  const params = { count, rejected: rejected.length, node: rejected[0]?.name ?? '' };
+  if (count === 0) return ['schedule.filter.early', 'schedule.message', { message: decision.message }];
+  const isAboutResources = rejected.some(({ filters }) => filters.at(-1)?.lacks !== undefined);
+  const why = isAboutResources ? 'schedule.filter.requests' : 'schedule.filter.why';
+  if (count < decision.nodesInAll && rejected.length === 0) return ['schedule.filter.subset', why, params];
+  if (rejected.length === 0) return ['schedule.filter.all', why, params];
+  if (rejected.length === count) return ['schedule.filter.none', why, params];
+  return [rejected.length === 1 ? 'schedule.filter.one' : 'schedule.filter.some', why, params];
+}
+
+const DEFAULT_REQUEST_TEXTS: ReadonlyMap<string, string> = new Map([
+  ['NodeResourcesFit', 'schedule.choose.defaults'],
+  ['MostAllocated', 'schedule.choose.defaults.packed'],
+]);
+
+function chooseWording(decision: Decision): Wording {
+  const params = { node: decision.chosen, count: decision.tied.length };
+  if (decision.tied.length > 1) return worded('schedule.tie', params);
+  const plugin = decidingPluginOf(decision);
+  if (plugin === undefined) return worded('schedule.only', params);
+  const [winner, runnerUp] = rankedRowsOf(decision)
+    .slice(0, 2)
+    .map(({ node }) => decision.nodes.find(({ name }) => name === node));
+  const looksEqual =
+    winner?.freeMilliCpu === runnerUp?.freeMilliCpu &&
+    winner?.freeMemoryInBytes === runnerUp?.freeMemoryInBytes;
+  const hasRequests = decision.asks.milliCpu + decision.asks.memoryInBytes > 0;
+  const name = scoringNameOf(decision, plugin);
+  const defaults = DEFAULT_REQUEST_TEXTS.get(name);
+  if (defaults !== undefined && (looksEqual || !hasRequests)) return ['schedule.choose', defaults, params];
+  return [
+    'schedule.choose',
+    `schedule.choose.${hasPluginText(plugin) ? name : 'other'}`,
+    { ...params, plugin },
+  ];
+}
+
+function preemptWording({ preemption }: Decision): Wording {
+  return worded('schedule.preempt', {
+    node: preemption?.chosen?.node ?? '',
+    count: preemption?.chosen?.pods.length ?? 0,
+  });
+}
+
+function usualWording(stage: DecisionStage, { decision, isNominated }: Attempt): Wording {
+  switch (stage) {
+    case 'filter':
+      return isNominated
+        ? worded('schedule.filter.nominated', { node: decision.chosen })
+        : filterWording(decision);
+    case 'score':
+      return [
+        'schedule.score',
+        `schedule.score.${decision.strategy ?? 'why'}`,
+        { count: decision.nodes.filter(passesFilters).length },
+      ];
+    case 'choose':
+      return chooseWording(decision);
+    case 'preempt':
+      return preemptWording(decision);
+    case 'unschedulable':
+      return worded('schedule.pending');
+  }
+}
+
+export function decisionWording(stage: DecisionStage, attempt: Attempt): Wording {
+  const [usualWhat, usualWhy, usual] = usualWording(stage, attempt);
+  const { what = usualWhat, why = usualWhy, params } = pluginWordingOf(stage, attempt.decision) ?? {};
+  return [what, why, { ...usual, ...params }];
+}

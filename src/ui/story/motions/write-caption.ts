@@ -1,0 +1,199 @@
+/** Chooses the words for a group of writes. Any kind gets a caption, and known relations get a better reason. */
+import { jsonEqual } from '../../../kube/json/value.ts';
+import { relationsFromObject } from '../../../kube/relations/relations.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import { isReleaseSecretKey } from '../../../protocol/helm.ts';
+import type { Text } from '../../../protocol/text.ts';
+import type { Field } from '../../shapes/poses/pose.ts';
+import type { Writes } from '../writes/causal-groups.ts';
+import { readyAddressesOf, isRejected } from '../../cluster-model/objects/effect.ts';
+import { fieldChanges } from '../../cluster-model/objects/field-changes.ts';
+import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import type { Write } from '../../cluster-model/objects/writes.ts';
+import type { ChapterName, What, Why } from '../texts.ts';
+import { exitCodeOf, imageOf, specOf, statusField } from '../poses/fields.ts';
+import { nameOf } from '../poses/names.ts';
+import { accountOf, keysOf, placeOf, verbOf } from './sender.ts';
+
+type Wording = readonly [chapter: ChapterName, what: What, why: Why, params?: Text['params']];
+
+export const changesTemplate = ({ before, after }: Write): boolean =>
+  before !== undefined && after !== undefined && !jsonEqual(specOf(before).template, specOf(after).template);
+
+function selectorWording({ key, object }: Write, cluster: Snapshot): Wording {
+  const pods = relationsFromObject(cluster.index, { key, object }).filter(
+    ({ type, to }) => type === 'selects' && to.startsWith('pods/'),
+  );
+  const matches = new Set(pods.map(({ to }) => to)).size;
+  return ['store', 'select', matches > 0 ? 'select' : 'select.none', { matches }];
+}
+
+function ownCreateWording(writes: Writes, cluster: Snapshot): Wording {
+  const [{ object }] = writes;
+  if (writes.length === 1 && object.kind === 'Service' && specOf(object).selector)
+    return selectorWording(writes[0], cluster);
+  if (writes.length === 1 && object.kind === 'Secret') return ['store', 'create', 'create.secret'];
+  if (object.metadata.annotations?.['helm.sh/hook']) return ['store', 'create', 'helm.hook'];
+  return ['store', 'create', writes.some((write) => imageOf(write.object)) ? 'create.workload' : 'create'];
+}
+
+function podCreateWording(writes: Writes, pod: Write, cluster: Snapshot): Wording {
+  const owner = cluster.ownerOf(pod.object)?.object.kind;
+  const after = writes[0].cause?.effect;
+  const claims = writes.filter(({ object }) => object.kind !== 'Pod').length;
+  if (owner === 'StatefulSet' && writes.length === claims + 1)
+    return [
+      'reconcile',
+      claims > 0 ? 'create.claim' : 'create',
+      after === 'ready' ? 'create.ordered' : 'create.stateful',
+      { pod: nameOf(pod.object), claims },
+    ];
+  if (after === 'mark') return ['reconcile', 'create', 'create.replacement'];
+  return ['reconcile', 'create', owner === 'DaemonSet' ? 'create.daemon' : 'create.pods'];
+}
+
+function createWording(writes: Writes, cluster: Snapshot): Wording {
+  const [{ object, isOwn }] = writes;
+  if (isOwn) return ownCreateWording(writes, cluster);
+  const pod = writes.find((write) => write.object.kind === 'Pod');
+  if (pod) return podCreateWording(writes, pod, cluster);
+  if (object.kind === 'PersistentVolume') return ['storage', 'create', 'create.volume'];
+  return ['reconcile', 'create', object.kind === 'ReplicaSet' ? 'create.set' : 'react'];
+}
+
+function updateReason(write: Write, { name, value }: Field): Why {
+  if (changesTemplate(write)) return 'update.template';
+  if (name === 'replicas') return write.isOwn ? 'update.replicas' : 'update.set';
+  if (name === 'taints') return value.endsWith(':NoExecute') ? 'update.noExecute' : 'update.taint';
+
+  if (!jsonEqual(write.before?.metadata.labels, write.after?.metadata.labels)) return 'update.labels';
+  return write.isOwn ? 'update' : 'react';
+}
+
+function changeOf({ before, after }: Write): What {
+  const paths = fieldChanges(before, after).map(({ path }) => path);
+  if (paths.every((path) => path.includes('.labels.'))) return 'update.labels';
+  return paths.every((path) => path.includes('.annotations.')) ? 'update.annotations' : 'update';
+}
+
+function updateWording(writes: Writes, fields: readonly Field[], cluster: Snapshot): Wording {
+  const [[write], [field]] = [writes, fields];
+  const chapter = write.isOwn ? 'store' : 'reconcile';
+  if (field === undefined) return [chapter, 'update.many', 'update'];
+  if (field.name === 'unschedulable')
+    return field.value === 'true' ? [chapter, 'cordon', 'cordon'] : [chapter, 'uncordon', 'uncordon'];
+  if (field.name === 'taints')
+    return [chapter, field.was === undefined ? 'taint' : 'untaint', updateReason(write, field)];
+  if (field.name === 'ownerReferences' && !write.isOwn)
+    return [chapter, field.was === undefined ? 'adopt' : 'orphan', 'update.owner'];
+  if (field.name === 'selected-node') return ['storage', 'selectNode', 'selectNode'];
+  const isOne = keysOf(writes).length === 1;
+  if (isOne && field.look === 'label') return selectorWording(write, cluster);
+  const why = updateReason(writes.find(changesTemplate) ?? write, field);
+  return [
+    chapter,
+    isOne && fields.length === 1 ? changeOf(write) : 'update.many',
+    why,
+    { field: field.name },
+  ];
+}
+
+function markWording([write]: Writes): Wording {
+  const { kind, metadata } = write.object;
+  const params = { seconds: metadata.deletionGracePeriodSeconds ?? 0 };
+  if (placeOf(write.request.from) === 'scheduler') return ['schedule', 'preempt', 'preempt'];
+  if (verbOf(write.request) === 'evict') return ['delete', 'evict', 'evict'];
+  if (accountOf(write) === 'node-controller') return ['delete', 'evict', 'evict.taint'];
+  if (kind === 'Pod' && params.seconds > 0) return ['delete', 'mark', 'mark.pod', params];
+  if (kind === 'Namespace') return ['delete', 'mark', 'mark.namespace'];
+  return [
+    'delete',
+    'mark',
+    metadata.finalizers?.includes('foregroundDeletion') ? 'mark.foreground' : 'mark.finalizer',
+  ];
+}
+
+function removeWording(writes: Writes, cluster: Snapshot): Wording {
+  const [write] = writes;
+  const { object, request } = write;
+  const bare = writes.find((one) => !one.object.metadata.ownerReferences?.length);
+  if (placeOf(request.from) === 'nodes')
+    return ['stop', 'stopped', bare ? 'stopped.bare' : 'stopped', { pod: nameOf(bare?.object ?? object) }];
+  if (request.verb === 'PATCH' || request.verb === 'PUT') return ['delete', 'finalize', 'finalize'];
+  if (accountOf(write) === 'namespace-controller') return ['delete', 'remove', 'mark.namespace'];
+  if (accountOf(write) === 'generic-garbage-collector') return ['delete', 'remove', 'remove.collected'];
+  const hasDependents = writes.some((one) =>
+    cluster.dependentsOf(one.object).some(({ key }) => !cluster.isGone(key)),
+  );
+  return ['delete', 'remove', hasDependents ? 'remove.owner' : 'remove'];
+}
+
+function statusWording(writes: Writes): Wording {
+  const { kind } = writes[0].object;
+  if (kind.startsWith('PersistentVolume'))
+    return [
+      'storage',
+      writes.length > 1 && writes.every(({ object }) => statusField(object)?.value === 'Bound')
+        ? 'bound'
+        : 'status',
+      'status.volume',
+    ];
+  return kind === 'Job'
+    ? ['result', 'status', 'status.job']
+    : ['reconcile', 'status', kind === 'Node' ? 'status.node' : 'status'];
+}
+
+function releaseWording({
+  effect,
+  object: {
+    metadata: { labels = {} },
+  },
+}: Write): Wording {
+  const name = effect === 'create' ? 'helm.record' : effect === 'remove' ? 'helm.purge' : 'helm.status';
+  return ['store', name, name, { revision: labels['version'] ?? '', value: labels['status'] ?? '' }];
+}
+
+const bindReason = ({ request, isOwn }: Write): Why =>
+  placeOf(request.from) === 'scheduler' ? 'bind' : isOwn ? 'bind.own' : 'bind.external';
+
+function finishWording(pod: Pod): Wording {
+  if (isRejected(pod)) return ['run', 'fail', 'reject'];
+  return ['run', exitCodeOf(pod) === undefined ? 'fail' : 'finish', 'finish'];
+}
+
+/** `fields` are those that the first record shows. */
+export function wordingOf(writes: Writes, fields: readonly Field[], cluster: Snapshot): Wording {
+  const [{ effect, key, request, object, event }] = writes;
+  const place = placeOf(request.from);
+  if (isReleaseSecretKey(key) && /^helm$/i.test(event.manager)) return releaseWording(writes[0]);
+  switch (effect) {
+    case 'create':
+      return createWording(writes, cluster);
+    case 'update':
+      return updateWording(writes, fields, cluster);
+    case 'mark':
+      return markWording(writes);
+    case 'remove':
+      return removeWording(writes, cluster);
+    case 'status':
+      return statusWording(writes);
+    case 'endpoints':
+      return [
+        'service',
+        'endpoints',
+        'endpoints',
+        { ready: keysOf(writes).flatMap((one) => readyAddressesOf(cluster.get(one))).length },
+      ];
+    case 'bind':
+      return ['schedule', 'bind', bindReason(writes[0])];
+    case 'unschedulable':
+      return ['schedule', effect, effect];
+    case 'finish':
+      return finishWording(object as Pod);
+    case 'unready':
+      return place === 'nodes' ? ['run', effect, effect] : ['reconcile', 'unready.node', effect];
+    case 'ready':
+    case 'fail':
+      return ['run', effect, effect];
+  }
+}

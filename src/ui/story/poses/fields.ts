@@ -1,0 +1,215 @@
+/** The fields and notes that a record shows. */
+import { memoizeByIdentity } from '../../../base/collections/memo.ts';
+import { leavesOf } from '../../../kube/json/leaves.ts';
+import { keyOf, type KubeObject } from '../../../kube/json/value.ts';
+import { formatLabels, type Labels } from '../../../kube/notation/labels.ts';
+import { quantityText } from '../../../kube/notation/quantity.ts';
+import { podRequests } from '../../../kube/pods/pod-requests.ts';
+import { isPodActive, isPodTerminal } from '../../../kube/pods/pod-status.ts';
+import { revisionOf } from '../../../kube/pods/rolling-update.ts';
+import type { Job } from '../../../kube/types/batch.ts';
+import type { Pod, PodSpec } from '../../../kube/types/pod.ts';
+import type { Role } from '../../../kube/types/rbac.ts';
+import type { Endpoint, EndpointSlice, ServicePort } from '../../../kube/types/service.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { objectStatus } from '../../widgets/objects/object-status.ts';
+import type { Field, Note } from '../../shapes/poses/pose.ts';
+import { isFailing, isUnschedulable } from '../../cluster-model/objects/effect.ts';
+import { type FieldChange, fieldChanges } from '../../cluster-model/objects/field-changes.ts';
+import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import { shortImage, shortLabels } from './names.ts';
+
+interface Spec {
+  readonly replicas?: number;
+  readonly completions?: number;
+  readonly parallelism?: number;
+  readonly selector?: Labels;
+  readonly clusterIP?: string;
+  readonly externalTrafficPolicy?: string;
+  readonly finalizers?: readonly string[];
+  readonly ports?: readonly ServicePort[];
+  readonly template?: { readonly spec?: PodSpec };
+}
+
+/** The fields that say most about a new object of any kind come first. */
+const TELLING =
+  /\.(?:schedule|storage|minAvailable|maxUnavailable|m..Replicas|host|hard\..*)$|^(?:data\.|(?:roleRef|subjects).*name$|value$)/;
+const HIDDEN = '•••••';
+
+export const specOf = (object: KubeObject | undefined): Spec => object?.['spec'] ?? {};
+
+export const plain = (name: string, value: string | number): Field => ({
+  name,
+  value: String(value),
+  look: 'text',
+});
+
+export function imageOf(object: KubeObject): string | undefined {
+  const spec = object.kind === 'Pod' ? (object as Pod).spec : specOf(object).template?.spec;
+  const image = spec?.containers?.[0]?.image;
+  return typeof image === 'string' ? shortImage(image) : undefined;
+}
+
+/** The key of a map, or else the last word of the path. */
+function fieldNameOf(path: string): string {
+  const key = /(?:^data|\.labels|\.annotations|\.hard)\.(.+)$/.exec(path)?.[1];
+  if (key !== undefined) return key.slice(key.lastIndexOf('/') + 1);
+  const words = path.replaceAll(/\[[^\]]*\]/g, '').split('.');
+  return words.slice(/^(?:name|value|cpu|memory|key|app)$/.test(words.at(-1) ?? '') ? -2 : -1).join('.');
+}
+
+export function stampOf({ kind }: KubeObject, { path, before, after }: FieldChange, t: Translate): Field {
+  const name = fieldNameOf(path);
+  const shown = (value: string) =>
+    kind === 'Secret' && path.startsWith('data.')
+      ? HIDDEN
+      : name === 'image'
+        ? shortImage(value)
+        : value || '""';
+  return {
+    name,
+    look: 'stamp',
+    value: after === undefined ? t('stage.unset') : shown(after),
+    ...(before !== undefined && { was: shown(before) }),
+  };
+}
+
+export function statusField(object: KubeObject): Field | undefined {
+  const status = objectStatus(object);
+  if (object.metadata.deletionTimestamp) return plain('status', 'Terminating');
+  if (status === undefined) return undefined;
+  // The count of ready containers can be stale while the Pod is not Ready.
+  if (status.word.endsWith(' Running')) return { ...plain('Ready', 'False'), tone: 'warning' };
+  const isStuck = object.kind === 'Pod' && isUnschedulable(object as Pod);
+  const tone =
+    isFailing(object) || ['failed', 'unknown'].includes(status.glyph) ? 'bad' : isStuck ? 'warning' : 'plain';
+  return { ...plain('status', status.word), tone };
+}
+
+export const SIGKILL_EXIT_CODE = 137;
+
+export const exitCodeOf = (pod: Pod): number | undefined => {
+  const codes = (pod.status?.containerStatuses ?? []).flatMap(
+    ({ state }) => state?.terminated?.exitCode ?? [],
+  );
+  return codes.find((code) => code !== 0) ?? codes[0];
+};
+
+function podFields(pod: Pod, t: Translate): readonly (Field | undefined)[] {
+  const { nodeName } = pod.spec;
+  const node: Field = nodeName
+    ? plain('nodeName', nodeName)
+    : { name: 'nodeName', value: t('stage.noNode'), look: 'blank' };
+  const status = statusField(pod);
+  const exitCode = isPodTerminal(pod) && !pod.metadata.deletionTimestamp ? exitCodeOf(pod) : undefined;
+  if (exitCode !== undefined)
+    return [
+      { ...plain('exitCode', t('stage.exit', { exitCode })), tone: exitCode === 0 ? 'good' : 'bad' },
+      status,
+    ];
+  return status?.value === 'Pending' && status.tone === 'plain' ? [node, status] : [status, node];
+}
+
+export function countField(object: KubeObject, cluster: Snapshot): Field | undefined {
+  const { replicas, completions = 1 } = specOf(object);
+  const pods = cluster.podsOf(object);
+  if (object.kind === 'Job') {
+    // A Pod counts only once the controller has recorded it.
+    const stored = cluster.trace.objectAt(`jobs.batch/${keyOf(object)}`, cluster.us)?.object as
+      | Job
+      | undefined;
+    const filled = Math.min(
+      stored?.status?.succeeded ?? 0,
+      pods.filter(({ status }) => status?.phase === 'Succeeded').length,
+    );
+    return { ...plain('completions', `${filled}/${completions}`), slots: { filled, total: completions } };
+  }
+  return typeof replicas === 'number'
+    ? { ...plain('replicas', replicas), slots: { filled: pods.filter(isPodActive).length, total: replicas } }
+    : undefined;
+}
+
+function requestField(object: KubeObject): Field | undefined {
+  const cpu = object.kind === 'Pod' ? podRequests(object as Pod).get('cpu') : undefined;
+  return cpu && plain('requests.cpu', quantityText(cpu));
+}
+
+/** Of a ReplicaSet or its Pod. */
+export function revisionLabelOf(object: KubeObject, cluster: Snapshot, t: Translate): string | undefined {
+  const set = object.kind === 'Pod' ? cluster.ownerOf(object)?.object : object;
+  const n = set?.kind === 'ReplicaSet' ? revisionOf(set) : 0;
+  return n > 0 ? t('stage.revision', { n: String(n) }) : undefined;
+}
+
+function kindFields(object: KubeObject, cluster: Snapshot, t: Translate): readonly (Field | undefined)[] {
+  const { selector, clusterIP } = specOf(object);
+  const image = imageOf(object);
+  if (image !== undefined)
+    return [
+      ...(object.kind === 'Pod' ? podFields(object as Pod, t) : [countField(object, cluster)]),
+      requestField(object) ?? plain('image', image),
+    ];
+  if (object.kind === 'Service' && clusterIP !== undefined)
+    return [
+      selector && { ...plain('selector', shortLabels(formatLabels(selector))), look: 'label' },
+      plain('clusterIP', clusterIP),
+    ];
+  if (/^(?:EndpointSlice|Node|Namespace|ServiceAccount)$/.test(object.kind)) return [statusField(object)];
+  if (/^(?:Cluster)?Role$/.test(object.kind))
+    return ((object as Role).rules ?? []).map(({ verbs, resources = [] }) =>
+      plain(resources.join(), verbs.join()),
+    );
+  const values = fieldChanges(undefined, object)
+    .filter(({ path }) => !path.startsWith('metadata.'))
+    .toSorted((a, b) => Number(TELLING.test(b.path)) - Number(TELLING.test(a.path)))
+    .slice(0, 3)
+    .map((change): Field => ({ ...stampOf(object, change, t), look: 'text' }));
+  return object.kind.startsWith('PersistentVolume') ? [statusField(object), ...values] : values;
+}
+
+export const usualFields = (object: KubeObject, cluster: Snapshot, t: Translate): readonly Field[] =>
+  (object.metadata.deletionTimestamp ? [statusField(object)] : kindFields(object, cluster, t)).filter(
+    (field) => field !== undefined,
+  );
+
+const templateOf = memoizeByIdentity((owner: KubeObject): string =>
+  [...leavesOf(specOf(owner).template)]
+    .map(String)
+    .filter((leaf) => !leaf.includes('pod-template-hash'))
+    .sort()
+    .join(),
+);
+
+/** Whether a ReplicaSet or its Pod has another template than its Deployment. */
+export function isOutdated(object: KubeObject, cluster: Snapshot): boolean {
+  const set = object.kind === 'Pod' ? cluster.ownerOf(object)?.object : object;
+  const deployment = set?.kind === 'ReplicaSet' ? cluster.ownerOf(set)?.object : undefined;
+  return set !== undefined && deployment?.kind === 'Deployment' && templateOf(set) !== templateOf(deployment);
+}
+
+/** Those that are not ready come last. */
+export const endpointsOf = (slice: KubeObject): readonly Endpoint[] =>
+  ((slice as EndpointSlice).endpoints ?? []).toSorted(
+    (a, b) => Number(a.conditions?.ready === false) - Number(b.conditions?.ready === false),
+  );
+
+export function notesOf(object: KubeObject, t: Translate): readonly Note[] {
+  const { deletionTimestamp, finalizers = [] } = object.metadata;
+  if (deletionTimestamp)
+    return [...finalizers, ...(object.kind === 'Namespace' ? (specOf(object).finalizers ?? []) : [])].map(
+      (text) => ({ text, tone: 'warning', icon: 'lock' }),
+    );
+  if (object.kind === 'Service')
+    return (specOf(object).ports ?? [])
+      .slice(0, 2)
+      .flatMap(({ port, nodePort }) => [`port ${port}`, ...(nodePort ? [`nodePort ${nodePort}`] : [])])
+      .map((text) => ({ text, tone: 'plain' }));
+  if (object.kind !== 'EndpointSlice') return [];
+  const rows = endpointsOf(object).map(
+    ({ addresses: [address = ''], conditions }): Note =>
+      conditions?.ready === false
+        ? { text: t('stage.notReady', { address }), tone: 'warning' }
+        : { text: address, tone: 'good' },
+  );
+  return rows.length > 0 ? rows : [{ text: t('stage.noEndpoints'), tone: 'warning' }];
+}

@@ -1,0 +1,35 @@
+import type { KubeObject } from '../../../kube/json/value.ts';
+import { appOf, isWorkload } from '../../../kube/relations/app.ts';
+import { elide } from '../../diagram/measure-text.ts';
+
+const GENERATED_LETTERS = 5;
+const NAME_LETTERS_MAX = 26;
+const PREFIXED_LETTERS_MAX = 16;
+
+/** The name in records, blocks and captions. Next to its owner, a generated name needs only its suffix. */
+export function nameOf({
+  kind,
+  metadata: { name = '', generateName, ownerReferences: [owner] = [] },
+}: KubeObject): string {
+  if (kind === 'PersistentVolume') return elide(name, 11);
+  // A released Pod keeps the name that it had beside its owner.
+  if (kind === 'Pod' && generateName !== undefined && owner === undefined)
+    return name.slice(-GENERATED_LETTERS);
+  const suffix = owner && name.startsWith(`${owner.name}-`) ? name.slice(owner.name.length + 1) : '';
+  const isRedundant = kind === 'Pod' ? generateName !== undefined : name.length > PREFIXED_LETTERS_MAX;
+  return elide(isRedundant && suffix.length >= GENERATED_LETTERS ? suffix : name, NAME_LETTERS_MAX);
+}
+
+export function fullNameOf(object: KubeObject): string {
+  const [{ name = '' }, short] = [object.metadata, nameOf(object)];
+  if (short === name || !isWorkload(object)) return short;
+  if (!object.metadata.ownerReferences) return elide(name, NAME_LETTERS_MAX);
+  const elided = `${`${appOf(object).name}-`.slice(0, 15)}…${short.slice(-GENERATED_LETTERS)}`;
+  return name.length <= elided.length ? name : elided;
+}
+
+/** Without the prefixes of the keys. */
+export const shortLabels = (labels: string): string => labels.replaceAll(/[^,/]+\//g, '');
+
+/** Without the registry and the path. */
+export const shortImage = (image: string): string => image.slice(image.lastIndexOf('/') + 1);

@@ -1,0 +1,107 @@
+/** Puts what a motion shows into the whole cluster. */
+import { groupBy } from '../../../base/collections/group-by.ts';
+import { appOf, isSystemObject, isWorkload } from '../../../kube/relations/app.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { partFaultOn } from '../../cluster-model/components/part-fault.ts';
+import type { Staging } from './motion.ts';
+import { type AppView, type Component, flatten } from '../../shapes/poses/pose.ts';
+import type { Pose } from '../../shapes/poses/step-pose.ts';
+import { isFailing, isUnschedulable } from '../../cluster-model/objects/effect.ts';
+import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import { closeUpOf, followedRecord } from './close-up.ts';
+import { nodeViews } from './nodes.ts';
+import { RecordTrees } from './records.ts';
+
+export function appsOf(cluster: Snapshot): readonly AppView[] {
+  const pods = cluster.index.list<Pod>('pods').filter(({ object }) => !isSystemObject(object));
+  return [
+    ...groupBy(
+      pods.map(({ object }) => object),
+      (pod) => appOf(pod).id,
+    ).values(),
+  ].map((own) => ({
+    ...appOf(own[0] as Pod),
+    colour: cluster.colourOf(own[0] as Pod),
+    podCount: own.length,
+    failingCount: own.filter((pod) => isFailing(pod) || isUnschedulable(pod)).length,
+  }));
+}
+
+/** Every namespace has these, so they say nothing about its contents. */
+const BUILT_IN = /^(?:events|endpoints)[./]|^serviceaccounts\/.*\/default$|\/kube-root-ca\.crt$/;
+
+/** A namespace that is being deleted is a boundary around what is left in it. */
+function recordsOf(cluster: Snapshot, shot: Staging, t: Translate): Pick<Pose, 'records' | 'boundary'> {
+  const { followed } = shot;
+  if (followed)
+    return {
+      records: new RecordTrees(cluster, shot, t).leaves().map((record) => followedRecord(record, followed)),
+    };
+  const [key = '', ...others] = cluster.written.filter((one) => one.startsWith('namespaces/'));
+  const { name, deletionTimestamp } = cluster.index.get(key)?.metadata ?? {};
+  if (!deletionTimestamp || others.length > 0) return { records: new RecordTrees(cluster, shot, t).roots() };
+  const subjects = shot.subjects.filter((one) => one !== key);
+  const contents =
+    subjects.length > 0
+      ? []
+      : cluster.index.all.filter(
+          (one) =>
+            one.object.metadata.namespace === name &&
+            !one.object.metadata.ownerReferences &&
+            !BUILT_IN.test(one.key),
+        );
+  const all = new RecordTrees(
+    cluster,
+    { ...shot, sources: [key, ...contents.map((one) => one.key)] },
+    t,
+  ).roots();
+  const records = all.filter((one) => one.key !== key);
+  return records.length === 0 ? { records: all } : { records, boundary: all.find((one) => one.key === key) };
+}
+
+/** Without a shot, the cluster is at rest. */
+export function poseOf(cluster: Snapshot, shot: Staging | undefined, t: Translate): Pose {
+  const { trace, us } = cluster;
+  const parts = trace.parts();
+  // Replicas are drawn as one component.
+  const component = (name: string, own?: Partial<Component>): Component => {
+    const replicas = parts.filter((part) => part.startsWith(name));
+    const faults = replicas.flatMap((part) => partFaultOn(trace, us, part) ?? []);
+    const share = replicas.length > 1 ? ` ${faults.length}/${replicas.length}` : '';
+    return {
+      name,
+      part: replicas[0] ?? name,
+      fault: faults[0] && t(`canvas.fault.${faults[0]}`) + share,
+      ...own,
+    };
+  };
+  const { records, boundary } =
+    shot && !shot.logs ? recordsOf(cluster, shot, t) : { records: [], boundary: undefined };
+  const drawn = new Set(flatten(records).map(({ key }) => key));
+  const ownApps = new Set(
+    [...drawn]
+      .flatMap((key) => cluster.get(key) ?? [])
+      .filter(isWorkload)
+      .map((object) => appOf(object).id),
+  );
+  const apps = appsOf(cluster).filter(({ id }) => !ownApps.has(id));
+  const nodes = nodeViews(cluster, shot, ownApps, t);
+  return {
+    client: component('kubectl', shot?.client),
+    etcd: component('etcd'),
+    apiserver: component('kube-apiserver'),
+    controllers: component('kube-controller-manager', shot?.controllers),
+    scheduler: component('kube-scheduler', shot?.scheduler),
+    records,
+    boundary,
+    ownsLabel: t('stage.owns'),
+    apps,
+    appsLabel: t('stage.otherApps', { count: apps.length }),
+    nodes,
+    closeUp: shot?.followed && closeUpOf(cluster, shot.followed, nodes, t),
+    trails: shot?.trails ?? [],
+    logs: shot?.logs,
+    passage: shot?.passage,
+  };
+}

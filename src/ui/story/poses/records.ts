@@ -1,0 +1,244 @@
+/** The trees of records around the subjects of a step. */
+import { keyOf, type KubeObject } from '../../../kube/json/value.ts';
+import { formatLabels } from '../../../kube/notation/labels.ts';
+import { claimKeysOf } from '../../../kube/pods/volumes.ts';
+import type { KeyedObject } from '../../../kube/relations/object-index.ts';
+import type { Relation } from '../../../kube/relations/relation.ts';
+import { relationsFromObject } from '../../../kube/relations/relations.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import type { Shot } from './motion.ts';
+import type { Field, RecordView } from '../../shapes/poses/pose.ts';
+import { isFailing } from '../../cluster-model/objects/effect.ts';
+import type { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import {
+  countField,
+  endpointsOf,
+  imageOf,
+  isOutdated,
+  notesOf,
+  plain,
+  revisionLabelOf,
+  specOf,
+  usualFields,
+} from './fields.ts';
+import { fullNameOf, nameOf, shortLabels } from './names.ts';
+
+const BASE = {
+  role: 'context',
+  isOutdated: false,
+  isFailing: false,
+  notes: [],
+  link: 'refers',
+  children: [],
+} as const;
+
+type Subjects = Pick<Shot, 'subjects' | 'sources' | 'trails' | 'fields' | 'aspect'>;
+
+export class RecordTrees {
+  readonly #cluster: Snapshot;
+  readonly #shot: Subjects;
+  readonly #t: Translate;
+  readonly #subjects: ReadonlySet<string>;
+  readonly #sources: ReadonlySet<string>;
+  /** With several apps, each subject has only its direct owner. */
+  readonly #isNarrowed: boolean;
+  /** Each record is drawn once. */
+  readonly #drawn = new Set<string>();
+
+  constructor(cluster: Snapshot, shot: Subjects, t: Translate) {
+    this.#cluster = cluster;
+    this.#shot = shot;
+    this.#t = t;
+    this.#isNarrowed = cluster.spansApps(shot.subjects);
+    this.#subjects = new Set(shot.subjects);
+    this.#sources = new Set([...(shot.sources ?? []), ...(shot.trails ?? []).flatMap(({ keys }) => keys)]);
+  }
+
+  /** The subjects without their owners and dependents. */
+  leaves(): readonly RecordView[] {
+    return [...this.#subjects].flatMap((key) => this.#leaf(key, 'owns'));
+  }
+
+  roots(): readonly RecordView[] {
+    // The apps keep their rows from step to step.
+    const subjects = this.#isNarrowed ? [...this.#subjects].sort() : this.#subjects;
+    return [...subjects, ...this.#sources].flatMap((key) => {
+      const object = this.#drawn.has(key) ? undefined : this.#cluster.get(key);
+      if (object === undefined) return [];
+      const start = this.#userOf({ key, object });
+      const top = this.#cluster.ownersOf(start.object).at(this.#isNarrowed ? 0 : -1) ?? start;
+      return [...this.#tree(top.key, 'owns'), ...this.#tree(key, 'owns')];
+    });
+  }
+
+  /** A volume hangs from its claim, and a claim from its Pod. */
+  #userOf(entry: KeyedObject): KeyedObject {
+    if (!entry.key.startsWith('persistentvolume')) return entry;
+    const user = this.#cluster.index.all.find(({ object }) => this.#storageOf(object).includes(entry.key));
+    return user ? this.#userOf(user) : entry;
+  }
+
+  #storageOf(object: KubeObject): readonly string[] {
+    const { uid } = object.metadata;
+    if (object.kind === 'Pod')
+      return claimKeysOf(object as Pod).map((claim) => `persistentvolumeclaims/${claim}`);
+    if (object.kind !== 'PersistentVolumeClaim') return [];
+    const volumes = this.#cluster.index.list<{
+      readonly spec: { readonly claimRef?: { readonly uid?: string } };
+    }>('persistentvolumes');
+    return volumes.filter((volume) => volume.object.spec.claimRef?.uid === uid).map(({ key }) => key);
+  }
+
+  #isLit(key: string): boolean {
+    return this.#subjects.has(key) || this.#sources.has(key);
+  }
+
+  #isWorthDrawing({ key, object }: KeyedObject): boolean {
+    const cluster = this.#cluster;
+    if (this.#isLit(key)) return true;
+    if (this.#isNarrowed)
+      return this.#subjects.size <= 2 && !cluster.isGone(key) && cluster.written.includes(key);
+    // A rollback returns to a ReplicaSet that has no Pods.
+    if (object.kind === 'ReplicaSet' && this.#shot.aspect === 'template' && !isOutdated(object, cluster))
+      return true;
+    if (/^(?:ControllerRevision|Lease|CSINode)$/.test(object.kind)) return false;
+    if (object.kind === 'EndpointSlice' && this.#shot.aspect === 'relations') return false;
+    const isEmpty = cluster.isGone(key) || (object.kind === 'ReplicaSet' && specOf(object).replicas === 0);
+    return (
+      !isEmpty || cluster.dependentsOf(object).some((one) => this.#isLit(one.key) || !cluster.isGone(one.key))
+    );
+  }
+
+  #fieldsOf(key: string, object: KubeObject): readonly Field[] {
+    const given = this.#shot.fields?.get(key);
+    if (given) return given;
+    if (this.#cluster.isGone(key)) return [{ name: '', value: this.#t('stage.gone'), look: 'blank' }];
+    const { clusterIP } = specOf(object);
+    if (typeof clusterIP === 'string') return [plain('clusterIP', clusterIP)];
+    const image =
+      this.#shot.aspect === 'template' && !isFailing(object) && !object.metadata.deletionTimestamp
+        ? imageOf(object)
+        : undefined;
+    if (image === undefined) return usualFields(object, this.#cluster, this.#t);
+    return [plain('image', image), countField(object, this.#cluster)].filter((field) => field !== undefined);
+  }
+
+  #leaf(key: string, link: RecordView['link'], field?: Field): readonly RecordView[] {
+    const cluster = this.#cluster;
+    const object = cluster.get(key);
+    if (object === undefined || this.#drawn.has(key)) return [];
+    this.#drawn.add(key);
+    const isGone = cluster.isGone(key);
+    return [
+      {
+        key,
+        link,
+        kind: object.kind,
+        name: nameOf(object),
+        fullName: fullNameOf(object),
+        // A rollback renumbers its ReplicaSet in a routine write, which must not show before the controller acts.
+        revision:
+          this.#shot.aspect === 'template' &&
+          object.kind !== 'Pod' &&
+          (this.#isLit(key) || isOutdated(object, cluster))
+            ? revisionLabelOf(object, cluster, this.#t)
+            : undefined,
+        colour: cluster.colourOf(object),
+        state: isGone ? 'gone' : object.metadata.deletionTimestamp ? 'terminating' : 'stored',
+        role: this.#subjects.has(key)
+          ? 'subject'
+          : this.#sources.has(key) || field?.look === 'label'
+            ? 'source'
+            : 'context',
+        isOutdated: this.#shot.aspect === 'template' && isOutdated(object, cluster),
+        isFailing: isFailing(object),
+        fields: field ? [field] : this.#fieldsOf(key, object),
+        notes: isGone ? [] : notesOf(object, this.#t),
+        children: [],
+      },
+    ];
+  }
+
+  #related({ type, to, label, broken }: Relation): readonly RecordView[] {
+    if (broken?.reason === 'not-found') {
+      const fields = [{ ...plain('', this.#t('stage.missing')), tone: 'bad' } as const];
+      if (this.#drawn.has(to)) return [];
+      this.#drawn.add(to);
+      return [
+        {
+          ...BASE,
+          key: to,
+          kind: broken.kind,
+          name: broken.name,
+          fullName: broken.name,
+          colour: 'var(--st-failed)',
+          state: 'missing',
+          fields,
+        },
+      ];
+    }
+    if (broken?.reason === 'no-match') {
+      const { closestKey = '', closestLabels } = broken;
+      const closest = this.#cluster.get(closestKey);
+      const pods = closest ? this.#cluster.podsOf(closest).map((pod) => `pods/${keyOf(pod)}`) : [];
+      const field: Field = {
+        name: 'labels',
+        value: shortLabels(formatLabels(closestLabels)),
+        look: 'mismatch',
+      };
+      return (pods.length > 0 ? pods : [closestKey]).flatMap((key) => this.#leaf(key, 'none', field));
+    }
+    return this.#leaf(
+      to,
+      type === 'selects' ? type : 'refers',
+      type === 'selects' && label ? { name: 'labels', value: shortLabels(label), look: 'label' } : undefined,
+    );
+  }
+
+  #referredBy(entry: KeyedObject): readonly RecordView[] {
+    const { key, object } = entry;
+    if (this.#cluster.isGone(key)) return [];
+    if (object.kind === 'EndpointSlice')
+      return endpointsOf(object).flatMap(({ targetRef, conditions, addresses: [address = ''] }) =>
+        this.#leaf(
+          `pods/${targetRef?.namespace}/${targetRef?.name}`,
+          'refers',
+          conditions?.ready ? plain('podIP', address) : undefined,
+        ),
+      );
+    if (this.#shot.aspect === 'relations' && this.#subjects.has(key))
+      return relationsFromObject(this.#cluster.index, entry).flatMap((relation) => this.#related(relation));
+    const leadsToSubject = (one: string) => {
+      const next = this.#cluster.get(one);
+      return (
+        this.#isLit(one) ||
+        (object.kind === 'Pod' && !this.#isNarrowed) ||
+        (next !== undefined && this.#storageOf(next).some((volume) => this.#isLit(volume)))
+      );
+    };
+    return this.#storageOf(object)
+      .filter(leadsToSubject)
+      .flatMap((one) => this.#tree(one, 'refers'));
+  }
+
+  #tree(key: string, link: RecordView['link']): readonly RecordView[] {
+    // The last row is nearest to kube-apiserver.
+    const rowOf = (entry: KeyedObject) =>
+      Number(entry.object.kind === 'Pod' && this.#subjects.has(entry.key));
+    return this.#leaf(key, link).map((record) => {
+      const object = this.#cluster.get(key) as KubeObject;
+      const owned = this.#cluster
+        .dependentsOf(object)
+        .filter((entry) => this.#isWorthDrawing(entry))
+        .toSorted((a, b) => rowOf(a) - rowOf(b));
+      return {
+        ...record,
+        children: [
+          ...owned.flatMap((entry) => this.#tree(entry.key, 'owns')),
+          ...this.#referredBy({ key, object }),
+        ],
+      };
+    });
+  }
+}

@@ -1,0 +1,238 @@
+/** Chooses the motions of one action, by its events and their relations, never by the name of the command. */
+import { relationsFromObject } from '../../kube/relations/relations.ts';
+import type { Pod } from '../../kube/types/pod.ts';
+import { isReleaseSecretKey } from '../../protocol/helm.ts';
+import type { NoteEvent } from '../../protocol/trace.ts';
+import { schedulingCyclesOf } from '../narration/decision/cycles.ts';
+import type { TraceWindow } from '../trace/trace-window.ts';
+import { copyMotions } from './motions/copies.ts';
+import { gateMotions, reviewMotions } from './motions/gates.ts';
+import { isolationMotions } from './motions/isolation.ts';
+import type { Motion } from './poses/motion.ts';
+import { commandOf } from './motions/pod-messages.ts';
+import { proxyMotions } from './motions/proxy.ts';
+import { comparison, countedOwnerOf, excessOf, notification } from './motions/reconcile.ts';
+import { rolloutMotions } from './motions/rollout.ts';
+import { startupMotions } from './motions/runtime.ts';
+import { schedulingMotions } from './motions/schedule.ts';
+import { placeOf, writeTrail } from './motions/sender.ts';
+import { waitBefore } from './motions/wait.ts';
+import { remainder, writeMotion } from './motions/write.ts';
+import { causalGroups, likenessOf, type Writes } from './writes/causal-groups.ts';
+import { podLivesOf } from './writes/pod-lives.ts';
+import { Snapshot } from '../cluster-model/objects/snapshot.ts';
+import { isApiRequest, type Write } from '../cluster-model/objects/writes.ts';
+
+/** A longer story ends in a summary as soon as it repeats itself, and a much longer one in any case. */
+const GROUPS = { repeatsFrom: 6, usualMax: 10, max: 13 } as const;
+
+const SUCCESSION_IN_US = 500_000;
+
+export interface Episode {
+  readonly trace: TraceWindow;
+  readonly action: NoteEvent;
+  readonly untilUs: number;
+  readonly writes: readonly Write[];
+}
+
+/** How many of the groups get a step of their own. */
+function shownCountOf(groups: readonly Writes[]): number {
+  if (groups.length <= GROUPS.usualMax) return groups.length;
+  const kinds = groups.map(([write]) => likenessOf(write));
+  const repeat = kinds.findIndex(
+    (kind, i) => i >= GROUPS.repeatsFrom && groups[i]?.[0].effect === 'create' && kinds.indexOf(kind) < i,
+  );
+  return repeat >= 0
+    ? Math.min(repeat + 1, GROUPS.max)
+    : groups.length > GROUPS.max + 1
+      ? GROUPS.max
+      : groups.length;
+}
+
+/** A Pod that the user creates alone is followed closely. */
+function ownPodOf(writes: readonly Write[]): Write | undefined {
+  const pods = writes.filter(({ effect, object }) => effect === 'create' && object.kind === 'Pod');
+  const own = pods.filter(({ isOwn }) => isOwn);
+  return own.length === 1 ? own[0] : undefined;
+}
+
+/** Up to the start of the Pod's first container. */
+function firstStartup(trace: TraceWindow, report: Write): readonly Motion[] {
+  const life = podLivesOf(trace, report.key).find(
+    ({ pod }) => pod.metadata.uid === report.object.metadata.uid,
+  );
+  const motions = life ? startupMotions(life, report) : [];
+  return motions.slice(0, motions.findIndex(({ kind }) => kind === 'start') + 1 || undefined);
+}
+
+/** A step that is about nothing but the user's own Pod is a close-up, as on the first page. */
+const closely =
+  (creation: Write) =>
+  (motion: Motion): Motion => ({
+    ...motion,
+    show(cluster, t) {
+      const shot = motion.show(cluster, t);
+      const { key, object } = creation;
+      const isAtGates = shot.passage?.response === '';
+      const hasRelations =
+        shot.aspect === 'relations' && relationsFromObject(cluster.index, { key, object }).length > 0;
+      if (shot.followed || shot.openPod || hasRelations || !(isAtGates || shot.subjects.join() === key))
+        return shot;
+      const followed = { pod: object as Pod, command: commandOf(cluster.trace, creation) };
+      const trails = [writeTrail([creation], cluster)];
+      if (isAtGates)
+        return {
+          ...shot,
+          trails,
+          followed: { ...followed, draft: { place: 'client', from: 'sender', to: 'exit' } },
+        };
+      return motion.writes.includes(creation)
+        ? {
+            ...shot,
+            trails,
+            followed: {
+              ...followed,
+              isUndelivered: true,
+              draft: { place: 'client', from: 'exit', to: 'etcd' },
+            },
+          }
+        : {
+            ...shot,
+            followed: { pod: followed.pod, isQueued: motion.writes[0]?.effect === 'unschedulable' },
+          };
+    },
+  });
+
+/** Returns a function that gives the motions that explain a group of writes. Each explanation is given once. */
+function explainer({
+  trace,
+  action,
+  writes,
+}: Episode): (group: Writes, reached: ReadonlySet<Write>) => readonly Motion[] {
+  const ownPod = ownPodOf(writes);
+  const followed = ownPod ?? writes.find(({ effect }) => effect === 'unschedulable');
+  const given = new Set<string>();
+  const once = (name: string, motions: readonly Motion[]) =>
+    given.has(name) || motions.length === 0 ? [] : given.add(name) && motions;
+  const decision = (group: Writes) => {
+    const untilUs =
+      (group.find(({ key }) => key === followed?.key) ?? (group[0].effect === 'mark' ? group[0] : undefined))
+        ?.request.atUs ?? 0;
+    const cycle =
+      followed &&
+      schedulingCyclesOf(trace, followed.key).findLast((one) => one.decision.startedAtUs <= untilUs);
+    return cycle
+      ? once(
+          `decision ${cycle.decision.chosen}`,
+          schedulingMotions(trace, cycle, followed.object as Pod, true),
+        )
+      : [];
+  };
+  const atClient = ([first, second]: Writes, reached: ReadonlySet<Write>) => {
+    if (first.isOwn) return first === ownPod && second === undefined ? gateMotions(trace, first.request) : [];
+    const { trigger } = first;
+    return trigger && [...reached].some(({ key }) => key === trigger.subject)
+      ? once('notification', [notification(first, trigger)])
+      : [];
+  };
+  return (group, reached) => {
+    const [first] = group;
+    const place = placeOf(first.request.from);
+    const wait = waitBefore(group, writes, action);
+    if (wait) return once(`wait ${first.effect}`, [wait]);
+    if (place === 'client') return atClient(group, reached);
+    if (place === 'scheduler') return decision(group);
+    if (place === 'nodes' && first.key === ownPod?.key) return once('startup', firstStartup(trace, first));
+    if (place !== 'controllers' || given.has('comparison') || action.code === 'root.fault') return [];
+    const cluster = new Snapshot(trace, first.request.atUs, writes, reached);
+    const owner = countedOwnerOf(group, cluster);
+    return owner && excessOf(owner.object, cluster) !== 0
+      ? once('comparison', [comparison(group, owner)])
+      : [];
+  };
+}
+
+/** The command's access review or first refused request. Discovery and other reads that it can do without do not count. */
+function refusalOf({ trace, action, untilUs }: Episode): readonly Motion[] {
+  const requests = trace
+    .eventsBetween(action.atUs - 1, untilUs)
+    .filter(isApiRequest)
+    .filter(({ id, from }) => from === 'kubectl' && trace.causesOf(id).at(-1)?.id === action.id);
+  const review = requests.findLast(({ label }) => label.includes('selfsubjectaccessreviews'));
+  const answered = review ? reviewMotions(trace, review) : [];
+  if (answered.length > 0) return answered;
+  const refused = requests.filter(
+    (hop) => (hop.verb !== 'GET' || hop === requests.at(-1)) && Number(trace.answerOf(hop.id)?.verb) >= 400,
+  );
+  return refused
+    .slice(0, 3)
+    .flatMap((request) => gateMotions(trace, request))
+    .slice(0, 1);
+}
+
+/** Unless Helm waits, it records its success ahead of the first reactions to its objects. */
+function startOf({ writes: [first], atUs }: Motion): number {
+  let write = first;
+  const isNext = ({ isOwn, key, cause, request, object }: Write) =>
+    isOwn &&
+    object.metadata.labels?.['status'] !== 'failed' &&
+    isReleaseSecretKey(key) &&
+    cause?.isOwn &&
+    request.atUs - cause.event.atUs < SUCCESSION_IN_US;
+  while (write !== undefined && isNext(write)) write = write.cause;
+  return write?.event.atUs ?? atUs;
+}
+
+/** Old Pods stop while their replacements start. Shown afterwards, a quick stop would seem to wait for them. */
+function withPromptStops(parts: readonly (readonly Motion[])[]): readonly (readonly Motion[])[] {
+  const firsts = parts.map((motions) => motions.at(-1)?.writes[0]);
+  const stop = firsts.findIndex(
+    (write) => write?.effect === 'remove' && placeOf(write.request.from) === 'nodes',
+  );
+  const mark = firsts.findLastIndex((write, i) => i < stop && write?.effect === 'mark');
+  const bind = firsts.findIndex((write, i) => i > mark && i < stop && write?.effect === 'bind');
+  const own = parts[stop];
+  // A slow stop has a wait before it, and keeps its place.
+  return mark < 0 || bind < 0 || own?.length !== 1 ? parts : parts.toSpliced(stop, 1).toSpliced(bind, 0, own);
+}
+
+export function selectMotions(episode: Episode): readonly Motion[] {
+  const { trace, writes, untilUs } = episode;
+  const rollout = rolloutMotions(writes);
+  const rolledOut = new Set(rollout.flatMap((motion) => motion.writes));
+  const groups = causalGroups(writes.filter((write) => !rolledOut.has(write)));
+  const count = shownCountOf(groups);
+  const explain = explainer(episode);
+  const reached = new Set<Write>();
+  const parts = groups.slice(0, count).map((group) => {
+    const motions = [...explain(group, reached), writeMotion(group)];
+    for (const write of group) reached.add(write);
+    return motions;
+  });
+  const [next, ...rest] = groups
+    .slice(count)
+    .flat()
+    .toSorted((a, b) => a.event.id - b.event.id);
+  const seen = new Set([...reached].map(likenessOf));
+  const isRepetition = groups.slice(count).every(([write]) => seen.has(likenessOf(write)));
+  const others = [
+    ...rollout,
+    ...refusalOf(episode),
+    ...(next ? [remainder([next, ...rest], isRepetition)] : []),
+  ];
+  const ordered = [...parts, ...others.map((motion) => [motion])].toSorted(
+    (a, b) => startOf(a.at(-1) as Motion) - startOf(b.at(-1) as Motion),
+  );
+  const own = writes.filter(({ isOwn }) => isOwn);
+  const slice = own.some(({ object }) => object.kind === 'Service')
+    ? writes.findLast(({ effect }) => effect === 'endpoints')
+    : undefined;
+  const [main, ownPod] = [withPromptStops(ordered).flat(), ownPodOf(writes)];
+  return [
+    ...(ownPod ? main.map(closely(ownPod)) : main),
+    ...(slice ? proxyMotions(trace, slice, untilUs) : []),
+    ...(writes.length === 1
+      ? own.flatMap((write) => [...copyMotions(trace, write, untilUs), ...isolationMotions(trace, write)])
+      : []),
+  ];
+}

@@ -1,0 +1,13 @@
+import type { StoryStep } from '../narration/story-step.ts';
+import type { Pose } from '../shapes/poses/step-pose.ts';
+
+/** A story step that the stage draws. Its poses are computed when they are first needed. */
+export interface StageStep extends StoryStep {
+  readonly poseBefore: () => Pose;
+  /** The subjects as they were, if the previous step does not show them. */
+  readonly opening: () => Pose | undefined;
+  readonly pose: () => Pose;
+}
+
+export const isStageStep = (step: StoryStep | undefined): step is StageStep =>
+  step !== undefined && 'pose' in step;

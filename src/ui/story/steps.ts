@@ -1,0 +1,132 @@
+/** Turns motions into story steps, which the playhead and the caption follow. */
+import type { Translate } from '../kit/i18n.ts';
+import { failedRequestsOf } from '../narration/outline/failed-requests.ts';
+import type { StoryStep } from '../narration/story-step.ts';
+import type { TraceWindow } from '../trace/trace-window.ts';
+import { lazy } from '../../base/lazy.ts';
+import { gateMotions } from './motions/gates.ts';
+import type { Motion, Shot } from './poses/motion.ts';
+import { raftMotions } from './motions/raft.ts';
+import { senderOf } from './motions/sender.ts';
+import { remainder, writeMotion } from './motions/write.ts';
+import { flatten } from '../shapes/poses/pose.ts';
+import type { Pose } from '../shapes/poses/step-pose.ts';
+import { poseOf } from './poses/pose-of.ts';
+import { PodStory } from './pod-story.ts';
+import type { Episode } from './select-motions.ts';
+import { Snapshot } from '../cluster-model/objects/snapshot.ts';
+import type { StageStep } from './stage-step.ts';
+import type { Write } from '../cluster-model/objects/writes.ts';
+
+/** The virtual time in which a motion plays. Pausing rounds to a microsecond, which must not be a visible jump. */
+export const MOTION_IN_US = 100;
+const DETAILS_MAX = 30;
+
+/** The scheduling of a Pod, as its own story shows it. */
+export const decisionSteps = (trace: TraceWindow, pod: string, t: Translate): readonly StoryStep[] =>
+  new PodStory(pod, t)
+    .storySteps(trace)
+    .filter(({ chapter }) => chapter === 'choose')
+    .map(({ ending: _ending, ...step }) => step);
+
+const writePathOf = (trace: TraceWindow, write: Write): readonly Motion[] => [
+  ...(write.isOwn ? gateMotions(trace, write.request) : []),
+  ...raftMotions(trace, write),
+  { ...writeMotion([write]), isFinal: true },
+];
+
+/** A group expands into its writes in their exact order, and a single write into its way through etcd. */
+function detailsOf(
+  episode: Episode,
+  { writes, scheduled, isFinal }: Motion,
+  t: Translate,
+): StoryStep['details'] {
+  const [first] = writes;
+  if (isFinal) return undefined;
+  if (scheduled !== undefined) return () => decisionSteps(episode.trace, scheduled, t);
+  if (first === undefined) return undefined;
+  if (writes.length === 1) return () => stepsOf(episode, writePathOf(episode.trace, first), t, true);
+  const [next, ...rest] = writes.slice(DETAILS_MAX);
+  const motions = [
+    ...writes.slice(0, DETAILS_MAX).map((write) => writeMotion([write])),
+    ...(next ? [remainder([next, ...rest])] : []),
+  ];
+  return () => stepsOf(episode, motions, t, true);
+}
+
+/** Without it, a record that only changes would seem to be created. */
+function openingOf(cluster: Snapshot, shot: Shot, previous: Pose, t: Translate): Pose | undefined {
+  const { subjects, aspect, client = {} } = shot;
+  const drawn = new Set(flatten(previous.records).map(({ key }) => key));
+  const isNeeded =
+    subjects.some((key) => !drawn.has(key) && cluster.index.get(key) !== undefined) &&
+    !shot.controllers?.inside;
+  return isNeeded ? poseOf(cluster, { subjects, aspect, client }, t) : undefined;
+}
+
+/** With `isExact`, each step shows a true instant, including the writes that have no motion here. */
+export function stepsOf(
+  episode: Episode,
+  motions: readonly Motion[],
+  t: Translate,
+  isExact = false,
+): readonly StageStep[] {
+  const { trace, action, writes } = episode;
+  const upTo = (us: number) => writes.filter(({ event }) => event.atUs <= us);
+  let standUs = isExact
+    ? (motions.find((motion) => motion.writes.length > 0)?.writes[0]?.request.atUs ?? 0)
+    : action.atUs;
+  const reached = new Set<Write>(upTo(standUs));
+  const client = writes[0]?.isOwn && senderOf(writes[0], t).opens;
+  const startUs = standUs - 1;
+  let pose = lazy(() => poseOf(new Snapshot(trace, startUs, writes, new Set(upTo(startUs))), undefined, t));
+  return motions.map((motion): StageStep => {
+    const earlier = new Set(reached);
+    for (const write of isExact ? upTo(motion.atUs) : motion.writes) reached.add(write);
+    standUs = Math.max(motion.atUs, standUs + MOTION_IN_US + 2);
+    const cluster = new Snapshot(trace, standUs, writes, reached);
+    const shot = motion.show(cluster, t);
+    const poseBefore = pose;
+    pose = lazy(() => {
+      const failures =
+        writes.length > 0
+          ? failedRequestsOf(
+              trace,
+              action.atUs,
+              motion === motions.at(-1) && !isExact ? episode.untilUs : cluster.us,
+            )
+          : undefined;
+      return { ...poseOf(cluster, { ...client, ...shot }, t), impact: failures && t.say(failures) };
+    });
+    const { what, why, subjects, trails = [] } = shot;
+    return {
+      atUs: standUs - MOTION_IN_US,
+      standUs,
+      what,
+      why,
+      event: trails.find(({ kind }) => kind === 'write')?.hops[0] ?? 0,
+      lights: subjects,
+      ...shot.picture,
+      subject: subjects[0] ?? '',
+      chapter: 'control',
+      title: { code: `stage.${shot.chapter}.chapter` },
+      root: action.id,
+      motionInSeconds: Math.min(
+        3,
+        2 + 0.5 * trails.length + Number((shot.passage ?? shot.picture ?? shot.followed) !== undefined),
+      ),
+      details: detailsOf(episode, motion, t),
+      poseBefore,
+      opening: () =>
+        motion.writes.length === 0
+          ? undefined
+          : openingOf(
+              new Snapshot(trace, cluster.us, writes, earlier),
+              { ...client, ...shot },
+              poseBefore(),
+              t,
+            ),
+      pose,
+    };
+  });
+}

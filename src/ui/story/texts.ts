@@ -1,0 +1,37 @@
+import type { Text } from '../../protocol/text.ts';
+import { markedCode, registerTranslations, type Translations } from '../kit/catalog.ts';
+import en from '../kit/i18n/en/stage.json';
+import zhCN from '../kit/i18n/zh-CN/stage.json';
+import '../cluster-model/texts.ts';
+import '../cluster-model/scene-texts.ts';
+
+/** `{objects}` stands for one named object or a count. Backticks mark code, and are dropped where text is plain. */
+const expanded = (texts: Translations['en']): Translations['en'] =>
+  Object.fromEntries(
+    Object.entries(texts).flatMap(([code, template]) => {
+      const text = template.replace('{objects}', texts['stage.objects'] ?? '');
+      return [
+        [code, text.replaceAll('`', '')],
+        [markedCode(code), text],
+      ];
+    }),
+  );
+
+registerTranslations({ en: expanded(en), 'zh-CN': expanded(zhCN) });
+
+type Named<Suffix extends string, Code = keyof typeof en> = Code extends `stage.${infer Name}.${Suffix}`
+  ? Name
+  : never;
+
+export type What = Named<'what'>;
+export type Why = Named<'why'>;
+export type ChapterName = Named<'chapter'>;
+
+export const caption = (
+  what: What,
+  why: Why,
+  params: Text['params'] = {},
+): { readonly what: Text; readonly why: Text } => ({
+  what: { code: `stage.${what}.what`, params },
+  why: { code: `stage.${why}.why`, params },
+});

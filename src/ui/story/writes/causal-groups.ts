@@ -1,0 +1,48 @@
+/** Groups sibling writes, without ever putting an effect before its cause. */
+import { isReleaseSecretKey } from '../../../protocol/helm.ts';
+import type { Write } from '../../cluster-model/objects/writes.ts';
+
+export type Writes = readonly [Write, ...Write[]];
+
+/** A controller's writes that are further apart are separate decisions. */
+const SAME_DECISION_IN_US = 2_000_000;
+
+const isReport = ({ request, effect }: Write): boolean =>
+  request.from.startsWith('kubelet/') || effect === 'endpoints';
+
+/** Equal for writes that one sentence describes. */
+export function likenessOf({ request, user, effect, key, isOwn, object }: Write): string {
+  const sender = request.from.startsWith('kubelet/') ? 'kubelet' : user;
+  // A deletion spreads through the owners one level at a time.
+  const level =
+    !isOwn && (effect === 'mark' || effect === 'remove')
+      ? [object.kind === 'Pod', object.kind === 'Namespace', request.verb]
+      : '';
+  const release = isReleaseSecretKey(key) && (effect === 'remove' || key);
+  return [
+    sender,
+    effect,
+    level,
+    release,
+    effect === 'finish' && JSON.stringify(object['status']).includes('"Failed"'),
+  ].join();
+}
+
+export function causalGroups(writes: readonly Write[]): readonly Writes[] {
+  const groups: [Write, ...Write[]][] = [];
+  const indexOf = new Map<Write | string | undefined, number>();
+  for (const write of writes) {
+    const likeness = likenessOf(write);
+    let { cause } = write;
+    while (cause !== undefined && !indexOf.has(cause)) cause = cause.cause;
+    const earliest = Math.max(indexOf.get(cause) ?? 0, indexOf.get(write.key) ?? 0);
+    let index = indexOf.get(likeness) ?? -1;
+    const group = groups[index];
+    const isClose =
+      isReport(write) || write.event.atUs - (group?.at(-1)?.event.atUs ?? 0) < SAME_DECISION_IN_US;
+    if (group !== undefined && index >= earliest && isClose) group.push(write);
+    else index = groups.push([write]) - 1;
+    for (const key of [write, write.key, likeness]) indexOf.set(key, index);
+  }
+  return groups;
+}
