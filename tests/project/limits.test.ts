@@ -34,6 +34,7 @@ const REGEXP_CALLS = {
   'protocol/generated-names.ts': 1,
   // Only the name of a variable is inserted, and only short lines are searched.
   'ui/addons/extensions/editor/completion.ts': 2,
+  'ui/lesson-state/old-views/convert.ts': 1,
   'ui/panels/terminal/editor/ex/normal.ts': 1,
   // The exception: the Vim keymap's `n` needs one. It is the user's own pattern, without repeated groups.
   'ui/panels/terminal/editor/vim-state.ts': 1,

@@ -4,8 +4,10 @@ import { expect, test } from 'vitest';
 
 const UI = join(import.meta.dirname, '../../src/ui');
 
+const PICTURES = /^(?:shapes|forms|pictures|canvas|hands-on|scene|architecture.pose).*(?<!\.test)\.tsx?$/;
+
 const SOURCES = readdirSync(UI, { recursive: true, encoding: 'utf8' })
-  .filter((path) => /^(?:scene|architecture.pose).*(?<!\.test)\.tsx?$/.test(path) && !/\bthings\b/.test(path))
+  .filter((path) => PICTURES.test(path) && !/\bthings\b/.test(path))
   .map((path) => ({ path, text: readFileSync(join(UI, path), 'utf8') }));
 
 test.each([

@@ -243,6 +243,43 @@ function drawDoors(sketch: Sketch, doors: readonly Door[], t: Translate): void {
   }
 }
 
+function drawPolicies(
+  sketch: Sketch,
+  shown: ReturnType<typeof policiesOf>,
+  client: Client | undefined,
+  t: Translate,
+): void {
+  const { scale, isNarrow } = sketch;
+  const at = sketch.rectOf('wall');
+  sketch.label(
+    'policies',
+    (isNarrow ? column : row)(
+      { gap: scale.gap },
+      ...shown.map(({ key: own, object }) =>
+        centred(
+          {
+            id: `policy:${own}`,
+            padding: [scale.gap / 2, scale.padding],
+            paint: recordPaint({ colour: INK, role: 'source' }),
+          },
+          recordTitle(
+            { kind: 'NetworkPolicy', name: elide(object.metadata.name ?? '', 18), colour: INK },
+            { ...scale, subject: scale.label },
+          ),
+        ),
+      ),
+    ),
+    point(centreOf(at).x, at.y - (isNarrow ? 0 : scale.subject * 2.5)),
+  );
+  if (!isNarrow)
+    drawSelections(
+      sketch,
+      shown.map((one) => one.key),
+      client,
+      t,
+    );
+}
+
 export const policyForm = defineForm(declaration, (reading) => {
   const { key, cluster, t, trace, us } = reading;
   const server = cluster.index.get<Pod>(key);
@@ -337,35 +374,7 @@ export const policyForm = defineForm(declaration, (reading) => {
           floor(far[0].key.split('/')[1] ?? '', isNarrow ? 0 : 1, SPACER, column({}, ...far.map(cell))),
       ),
     );
-    const at = sketch.rectOf('wall');
-    if (isWalled)
-      sketch.label(
-        'policies',
-        (isNarrow ? column : row)(
-          { gap: scale.gap },
-          ...shown.map(({ key: own, object }) =>
-            centred(
-              {
-                id: `policy:${own}`,
-                padding: [scale.gap / 2, scale.padding],
-                paint: recordPaint({ colour: INK, role: 'source' }),
-              },
-              recordTitle(
-                { kind: 'NetworkPolicy', name: elide(object.metadata.name ?? '', 18), colour: INK },
-                { ...scale, subject: scale.label },
-              ),
-            ),
-          ),
-        ),
-        point(centreOf(at).x, at.y - (isNarrow ? 0 : scale.subject * 2.5)),
-      );
-    if (!isNarrow)
-      drawSelections(
-        sketch,
-        shown.map((one) => one.key),
-        near[0],
-        t,
-      );
+    if (isWalled) drawPolicies(sketch, shown, near[0], t);
     drawDoors(sketch, doors, t);
     for (const client of [...near, ...far]) drawAttempt(sketch, client, key, isWalled);
   };
