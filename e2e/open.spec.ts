@@ -1,9 +1,9 @@
 import type { Request } from '@playwright/test';
-import { computeFirstPodLifecycle } from '../scripts/browser/moments.ts';
+import { computeFirstPodLifecycle, waitForWorld } from '../scripts/browser/moments.ts';
+import { skipFirstPage } from '../scripts/browser/skip-first-page.ts';
 import { openTab } from './support/controls.ts';
 import { terminalOf, typeLine } from './support/terminal.ts';
 import { expect, test } from './support/test-fixture.ts';
-import { advanceBy, expectActionCount } from './support/time.ts';
 
 test.use({ hasFirstPage: true });
 
@@ -31,12 +31,15 @@ test('the page contacts no other host, except for a download that the user allow
     await expect(page.getByRole('dialog')).toHaveCount(0);
   });
 
-  await test.step('a first Pod', async () => {
-    await page.waitForFunction(() => window.__orrery?.state.isOnFirstPage);
-    await page.evaluate(() => window.__orrery.set({ isOnFirstPage: false }));
+  await test.step('a first Pod, with the lazily loaded panels', async () => {
+    await page.evaluate(skipFirstPage);
+    await page.goto('/');
     await computeFirstPodLifecycle(page);
-    await advanceBy(page, 10_000_000);
     await page.evaluate(() => window.__orrery.set({ depth: 2 }));
+    await page.getByRole('tab', { name: 'Editor' }).click();
+    for (const tab of ['Resources', 'Events', 'Trace', 'Faults']) await openTab(page, tab);
+    await page.evaluate(() => window.__orrery.set({ depth: 3 }));
+    await expect(page.getByRole('region', { name: 'Requests', exact: true })).toBeVisible();
   });
   expect(foreign.map((request) => request.url())).toEqual([]);
 
@@ -44,21 +47,13 @@ test('the page contacts no other host, except for a download that the user allow
     await context.addCookies([
       { name: 'id', value: '1', url: 'https://files.acme.io', sameSite: 'None', secure: true },
     ]);
+    await page.goto('/?mode=playground');
+    await waitForWorld(page);
     await typeLine(page, 'kubectl apply -f https://files.acme.io/map.yaml');
     await page.getByRole('button', { name: 'Allow' }).click();
-    await expectActionCount(page, 2);
-    await advanceBy(page, 2_000_000);
     await expect(terminalOf(page)).toContainText('configmap/downloaded created');
+    expect(foreign.map((request) => request.url())).toEqual(['https://files.acme.io/map.yaml']);
     const headers = await foreign[0]?.allHeaders();
     expect([headers?.['cookie'], headers?.['referer']]).toEqual([undefined, undefined]);
   });
-
-  // The trace comes last, because it is very slow to draw without a GPU.
-  await test.step('the lazily loaded panels', async () => {
-    await page.getByRole('tab', { name: 'Editor' }).click();
-    for (const tab of ['Resources', 'Events', 'Faults', 'Trace']) await openTab(page, tab);
-    await page.evaluate(() => window.__orrery.set({ depth: 3 }));
-    await expect(page.getByRole('region', { name: 'Requests', exact: true })).toBeVisible();
-  });
-  expect(foreign.map((request) => request.url())).toEqual(['https://files.acme.io/map.yaml']);
 });
