@@ -79,7 +79,7 @@ steps:
   - say: runs
     do: { kubectl: "run web --image=nginx:1.27" }
     until: { object: pods/default/web, has: { status.phase: Running } }
-    xray: { part: kubelet, about: pods/default/web }
+    xray: { part: kubelet, view: details, about: pods/default/web }
   - check: count
     choose: [0, 1]
     answer: { count: "pods/default/*" }
@@ -94,9 +94,7 @@ The kubelet
 ${['intro', 'phase', 'phase.after', 'runs', 'count', 'count.after', 'delete', 'button', 'summary'].map((id) => `## ${id}\nWhat now?`).join('\n\n')}
 `;
 
-test("a teacher's lesson fetches an inside view at its first step, and the scene draws it", async ({
-  page,
-}) => {
+test("a teacher's lesson fetches an inside view at its first step, and opens it later", async ({ page }) => {
   await page.route(
     (url) => url.pathname.endsWith('/inside.lesson'),
     (route) => route.fulfill({ body: INSIDE_LESSON }),
@@ -110,5 +108,5 @@ test("a teacher's lesson fetches an inside view at its first step, and the scene
     await page.waitForFunction(() => !window.__orrery.state.playing && !window.__orrery.state.searching);
     await page.keyboard.press('PageDown');
   }
-  await expect(page.locator('[data-subject^="processes:"]')).toContainText('nginx');
+  await expect(page.locator('[data-xray]')).toContainText('web');
 });

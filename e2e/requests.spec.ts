@@ -34,7 +34,7 @@ test('an app’s start, its traffic and its dashboard are accessible', async ({ 
     await run('kubectl exec client -- wget -qO- web');
     await page.evaluate(() => {
       const { playhead, storySteps } = window.__orrery;
-      const lookup = storySteps.findIndex(({ subjects }) => subjects?.[0] === 'packet:dns');
+      const lookup = storySteps.findIndex(({ form }) => form?.name === 'packet' && form.keys[0] === 'dns');
       playhead.seek(storySteps[lookup + 2]?.standUs ?? 0);
     });
     await expect(page.locator('[data-subject~="packet:conntrack"]')).toBeVisible();

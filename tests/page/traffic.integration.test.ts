@@ -120,7 +120,9 @@ test('stepping follows a request from a Pod through DNS and DNAT, and back', asy
     await runAndAdvance(page, `kubectl ${command}`, 8_000_000);
   const service = JSON.stringify(trace.objectAt('services/default/web', playhead.us));
   const clusterIp = /"clusterIP":"([\d.]+)"/.exec(service)?.[1] ?? 'no ClusterIP';
-  const lookup = page.session.storySteps.find(({ subjects }) => subjects?.[0] === 'packet:dns');
+  const lookup = page.session.storySteps.find(
+    ({ form }) => form?.name === 'packet' && form.keys[0] === 'dns',
+  );
   await goToInstant(page, lookup?.standUs ?? 0);
   const packet = page.locator('[data-subject="packet"]');
   const path = page.getByRole('region', { name: "A packet's path" });
