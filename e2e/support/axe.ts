@@ -28,9 +28,18 @@ async function loadAxe(page: Page): Promise<string[]> {
   }, GRAVE_IMPACTS);
 }
 
+/** A view that is still fading in has too little contrast. */
+const finishAnimations = (page: Page): Promise<void> =>
+  page.evaluate(() => {
+    for (const animation of document.getAnimations())
+      if (animation.playState === 'running' && animation.effect?.getComputedTiming().endTime !== Infinity)
+        animation.finish();
+  });
+
 /** No finding of axe that is serious or critical, by all rules or by those that are named. */
 export async function expectAccessible(page: Page, place: string, rules?: string[]): Promise<void> {
   const minorRules = await loadAxe(page);
+  await finishAnimations(page);
   // With its own source, the builder would load axe twice for every scan.
   const axe = new AxeBuilder({ page, axeSource: 'undefined' })
     // The other mode opens an extra page for every scan, to collect results from frames.
