@@ -1,9 +1,10 @@
 /** `npm run frames` renders the frames of replays and lessons onto contact sheets, without building or opening the page. */
-import { rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, rmSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { createElement as h } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { exitWithUsage, parseCommandLine } from '../../src/host/node/command-line.ts';
+import { formNamed } from '../../src/ui/forms/catalog.ts';
 import { loadCatalog } from '../../src/ui/kit/catalog.ts';
 import { translatorFor } from '../../src/ui/kit/i18n.ts';
 import { actionStory } from '../../src/ui/story/action-story.ts';
@@ -11,7 +12,7 @@ import { type Case, CASES, playCase } from '../../src/ui/scene/testing/cases.ts'
 import { SCENE_EXAMPLES, type SceneExample } from '../../src/ui/scene/testing/examples.ts';
 import { playScene } from '../../src/ui/scene/testing/scene-harness.ts';
 import { openBlankPage } from '../browser/blank-page.ts';
-import { lessonFolders, readLessonFolder } from '../build/lesson-files.ts';
+import { lessonFolders, readLessonAt } from '../build/lesson-files.ts';
 import type { CaptionedClip } from './clip-pictures.ts';
 import { loadStepPictures } from './load-step-pictures.ts';
 import type { StepPicture } from './step-pictures.ts';
@@ -22,7 +23,8 @@ const SHEET_WIDTH_MAX = 2800;
 
 const COMMAND = {
   name: 'npm run frames --',
-  operands: "[case]... | 'command'... | lessons [id]... | pods [example]... | architecture [layer | tour]...",
+  operands:
+    "[case]... | 'command'... | lessons [id | file]... | forms [name]... | pods [example]... | architecture [layer | tour]...",
   description:
     `Render the steps of a replay onto a contact sheet in ${FOLDER}. Of several commands, the last one is replayed. ` +
     `Fails if anything is cut, covered or too small. The cases are: ${Object.keys(CASES).join(', ')}.`,
@@ -33,6 +35,7 @@ const COMMAND = {
       description: 'The size of the canvas. The default is that of a 1280×720 window.',
     },
     { name: 'preset', value: 'PRESET', description: 'The cluster in which commands run.' },
+    { name: 'seeds', value: 'N,N', description: 'The random apps that forms draw. The default is 3.' },
     { name: 'expand', value: 'STEP', description: 'Render the details of one step, counted from 1.' },
     { name: 'dark', description: 'Use the dark theme.' },
     { name: 'chinese', description: 'Use Chinese.' },
@@ -57,7 +60,8 @@ function chooseCases(): readonly (readonly [string, Case])[] {
   return Object.entries(CASES).filter(([name]) => positionals.length === 0 || positionals.includes(name));
 }
 
-const { architectureClips, clipPictures, lessonPictures, stepPictures } = await loadStepPictures();
+const { architectureClips, clipPictures, formPictures, lessonPictures, stepPictures } =
+  await loadStepPictures();
 const settings = { t, area, shares: values.film ? FILM : [1] };
 
 type Picture = StepPicture<CaptionedClip['step']>;
@@ -83,13 +87,22 @@ function replaySheet([name, example]: readonly [string, Case]): Sheet {
   ];
 }
 
-function lessonSheets(ids: readonly string[]): readonly Sheet[] {
-  const lessons = lessonFolders().map((folder) => readLessonFolder(folder).lesson);
-  const unknown = ids.find((id) => lessons.every((lesson) => lesson.id !== id));
-  if (unknown !== undefined) exitWithUsage(COMMAND, `There is no lesson "${unknown}".`);
-  return lessons
-    .filter(({ id }) => ids.length === 0 || ids.includes(id))
+function lessonSheets(names: readonly string[]): readonly Sheet[] {
+  const folders = lessonFolders();
+  const pathOf = (name: string) =>
+    folders.find((folder) => basename(folder) === name) ??
+    (existsSync(name) ? name : exitWithUsage(COMMAND, `There is no lesson or file "${name}".`));
+  return (names.length > 0 ? names.map(pathOf) : folders)
+    .map((path) => readLessonAt(path).lesson)
     .map((lesson) => [lesson.id, () => lessonPictures(lesson, settings)]);
+}
+
+function formSheets(forms: readonly string[]): readonly Sheet[] {
+  const unknown = forms.find((name) => !formNamed(name));
+  if (unknown !== undefined) exitWithUsage(COMMAND, `There is no form "${unknown}".`);
+  return (values.seeds ?? '3')
+    .split(',')
+    .map((seed) => [`forms-${seed}`, () => formPictures(Number(seed), forms, settings)]);
 }
 
 const podSheets = (names: readonly string[]): readonly Sheet[] =>
@@ -114,14 +127,16 @@ const architectureSheets = async (names: readonly string[]): Promise<readonly Sh
     ]);
 
 const [first, ...names] = positionals;
-const sheets =
-  first === 'lessons'
-    ? lessonSheets(names)
-    : first === 'pods'
-      ? podSheets(names)
-      : first === 'architecture'
-        ? await architectureSheets(names)
-        : chooseCases().map(replaySheet);
+const makers = new Map<
+  string | undefined,
+  (operands: readonly string[]) => readonly Sheet[] | Promise<readonly Sheet[]>
+>([
+  ['lessons', lessonSheets],
+  ['forms', formSheets],
+  ['pods', podSheets],
+  ['architecture', architectureSheets],
+]);
+const sheets = (await makers.get(first)?.(names)) ?? chooseCases().map(replaySheet);
 const { page, close } = await openBlankPage();
 try {
   await page.addStyleTag({

@@ -25,6 +25,7 @@ import { Messages } from '../../src/ui/canvas/overlays/messages.tsx';
 import { Trails } from '../../src/ui/canvas/overlays/trails.tsx';
 import { clusterReader } from '../../src/ui/pictures/cluster/pose/cluster-reader.ts';
 import { DEFAULT_VIEWING, type Viewing } from '../../src/ui/pictures/cluster/pose/moment.ts';
+import { formCasesOf } from '../../src/ui/scene/testing/form-cases.ts';
 import type { Pose } from '../../src/ui/shapes/poses/step-pose.ts';
 import { stagedStep } from '../../src/ui/story/lesson-close-ups.ts';
 import { clusterProblems, drawCluster } from '../../src/ui/scene/testing/cluster-frames.ts';
@@ -32,7 +33,7 @@ import { SessionProvider } from '../../src/ui/session/hooks.ts';
 import type { Session } from '../../src/ui/session/session.ts';
 import type { SessionState } from '../../src/ui/session/state.ts';
 import type { TraceWindow } from '../../src/ui/trace/trace-window.ts';
-import { lessonClipOf } from './clip-pictures.ts';
+import { type CaptionedClip, lessonClipOf } from './clip-pictures.ts';
 
 export { architectureClips } from './clip-pictures.ts';
 
@@ -156,6 +157,17 @@ export const stepPictures = (
   steps: readonly StoryStep[],
   settings: PictureSettings,
 ): readonly StepPicture[] => steps.flatMap((step) => picturesOfStep(run, steps, step, settings));
+
+/** These forms, or all of them, for a random app. */
+export const formPictures = (
+  seed: number,
+  names: readonly string[],
+  { t, area }: PictureSettings,
+): readonly StepPicture<CaptionedClip['step']>[] =>
+  formCasesOf(seed, t, names).map(({ title, key, draw }) => {
+    const { frame, problems } = draw(area);
+    return pictureOf({ step: { what: { code: title }, why: { code: key } }, frame }, area, 1, () => problems);
+  });
 
 const svgOf = (frame: Frame, size: Size, ...overlays: readonly ReactNode[]) =>
   h(

@@ -37,3 +37,16 @@ export const drawingOf = (
   context: FormContext,
   { form, subjects }: Partial<Direction>,
 ): Drawing | undefined => form && formNamed(form.name)?.read(readingOf(context, form, subjects));
+
+/** Says why a form has nothing to draw. */
+export function noticeOf(
+  { trace, t, us }: Pick<FormReading, 'trace' | 't' | 'us'>,
+  { name, keys: [key = ''] }: FormChoice,
+): string {
+  const isObject = key.split('/').length === 3 || trace.objectHistory(key).length > 0;
+  const isMissing = isObject && !trace.objectAt(key, us)?.object;
+  const reason = isMissing
+    ? t('form.gap.missing', { name: key.split('/').at(-1) ?? '' })
+    : t.say({ code: `form.${name}.needs` });
+  return t('form.gap', { form: t.say({ code: `form.${name}` }), reason });
+}

@@ -2,8 +2,8 @@
 import { groupBy } from '../../../base/collections/group-by.ts';
 import { type Box, type Child, column, firstFitting, row, SPACER, wrapped } from '../../diagram/box.ts';
 import type { Size } from '../../diagram/geometry.ts';
+import { FLOOR, standsFor } from '../../forms/parts/panels.ts';
 import type { NamedPod } from '../../shapes/poses/cluster-pose.ts';
-import { FLOOR, standsFor } from '../../forms/parts/shapes.ts';
 import { bold, centred, INK, LINE, surface, word } from '../../shapes/basics.ts';
 import { TRAY_SURFACE } from '../../shapes/card.ts';
 import { stacked } from '../../shapes/pods/named-pod.ts';

@@ -2,8 +2,8 @@
 import { type Box, type BoxOptions, type Child, column, row, SPACER } from '../../diagram/box.ts';
 import { type Target } from '../../diagram/frame.ts';
 import { elide } from '../../diagram/measure-text.ts';
+import { outcomeMark } from '../../forms/parts/marks.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { outcomeMark } from '../../forms/parts/shapes.ts';
 import { gateBox, GATES } from '../../shapes/control-plane/apiserver.ts';
 import {
   bold,

@@ -16,7 +16,7 @@ import {
 import { Pathfinder } from '../../diagram/pathfinder.ts';
 import { routeThrough } from '../../diagram/route.ts';
 import { cheapest, countHits, type Path, segmentsOf } from '../../diagram/wiring.ts';
-import { envelope, outcomeMark } from '../../forms/parts/shapes.ts';
+import { envelope, outcomeMark } from '../../forms/parts/marks.ts';
 import { isGate } from '../../shapes/control-plane/apiserver.ts';
 import { MEDIUM, SMALL, tint } from '../../shapes/basics.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';

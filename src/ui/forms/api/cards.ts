@@ -2,15 +2,15 @@
 import { type Box, type BoxOptions, type Child, column, row } from '../../diagram/box.ts';
 import { elide, wrapText } from '../../diagram/measure-text.ts';
 import { latestCommandContaining, type TerminalCommand } from '../../trace/terminal-commands.ts';
-import { APISERVER, ETCD, KUBECTL } from '../../cluster-model/components/topology.ts';
+import { KUBECTL } from '../../cluster-model/components/topology.ts';
 import type { Gate, Tone } from '../../shapes/poses/pose.ts';
 import { gateBox } from '../../shapes/control-plane/apiserver.ts';
 import { clipped, code, icon, INK, QUIET, type Scale, surface } from '../../shapes/basics.ts';
 import type { IconName } from '../../shapes/icons.ts';
-import { etcdShape, etcdTitle } from '../../shapes/things/etcd.ts';
+import { statusBox } from '../parts/marks.ts';
+import { panel, standsFor } from '../parts/panels.ts';
 import { terminalBox, typedBox } from './connection/form.ts';
 import type { FormReading } from '../form.ts';
-import { panel, standsFor, statusBox, titleRow } from '../parts/shapes.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import { ARRIVED } from './exchange.ts';
 
@@ -21,17 +21,6 @@ export const noteOf = (text: string, tone: Tone, scale: Scale, cue = ARRIVED): B
   ...statusBox({ text, tone }, scale),
   cue,
 });
-
-export const serverPanel = (scale: Scale, options: BoxOptions, ...content: readonly Child[]): Box =>
-  panel(
-    { id: 'apiserver', target: standsFor(APISERVER), ...options },
-    scale,
-    titleRow('apiserver', APISERVER, scale),
-    ...content,
-  );
-
-export const storePanel = (scale: Scale, options: BoxOptions, ...content: readonly Child[]): Box =>
-  panel({ ...etcdShape(), target: standsFor(ETCD), ...options }, scale, etcdTitle(scale.subject), ...content);
 
 export const gateMark = (id: Gate['id'], tone: Tone, size: number): Box => ({
   ...gateBox(id, tone, size),

@@ -1,14 +1,15 @@
 /** A request and its response, between two cards that are beside or above each other. */
 import type { HopEvent } from '../../../protocol/trace.ts';
-import { bottomOf, type Point, point, type Rect, rightOf } from '../../diagram/geometry.ts';
+import { point, type Rect } from '../../diagram/geometry.ts';
 import { spanOf } from '../../shapes/timing.ts';
 import { bold, inkOf, LINE, TONES } from '../../shapes/basics.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
 import { answerAt, requestList } from '../../trace/api-requests/requests.ts';
 import type { FormReading } from '../form.ts';
+import { wayBetween } from '../parts/connect.ts';
 import { REQUEST_COLOUR } from '../parts/lanes.ts';
-import { envelope } from '../parts/shapes.ts';
 import { ANCHORS, cueOf, type Sketch, type Turn } from '../../shapes/sketch.ts';
+import { envelope } from '../parts/marks.ts';
 
 export interface Exchange {
   readonly id: number;
@@ -40,17 +41,6 @@ export const shownWriteOf = (
 export function exchangeOf({ trace, us }: FormReading, request: HopEvent): Exchange {
   const response = answerAt(trace, request, us)?.verb ?? '';
   return { id: request.id, request: request.verb, response, isOk: response.startsWith('2') };
-}
-
-/** The straight way between the facing edges. `shift` moves it down or to the right. */
-export function wayBetween(from: Rect, to: Rect, shift = 0): readonly [Point, Point] {
-  const x = (Math.max(from.x, to.x) + Math.min(rightOf(from), rightOf(to))) / 2 + shift;
-  const y = (Math.max(from.y, to.y) + Math.min(bottomOf(from), bottomOf(to))) / 2 + shift;
-  if (rightOf(from) <= to.x) return [point(rightOf(from), y), point(to.x, y)];
-  if (rightOf(to) <= from.x) return [point(from.x, y), point(rightOf(to), y)];
-  return from.y < to.y
-    ? [point(x, bottomOf(from)), point(x, to.y)]
-    : [point(x, from.y), point(x, bottomOf(to))];
 }
 
 interface Message extends Turn {

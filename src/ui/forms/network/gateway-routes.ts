@@ -3,7 +3,7 @@ import type { Condition, KubeObject } from '../../../kube/json/value.ts';
 import { endpointCountKey, type IngressDetail } from '../../../protocol/addons/ingress.ts';
 import { viewStateDetailOf } from '../../cluster-model/components/view-state-detail.ts';
 import type { FormReading } from '../form.ts';
-import { addonsAt } from '../parts/shapes.ts';
+import { addonsAt } from '../parts/panels.ts';
 
 export const ROUTES = 'httproutes.gateway.networking.k8s.io';
 

@@ -4,8 +4,8 @@ import { bottomOf, centreOf, point, type Rect, rect, rightOf } from '../../diagr
 import { spanOf } from '../../shapes/timing.ts';
 import { LINE, QUIET, surface, tint, TONES } from '../../shapes/basics.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
-import { envelope, outcomeMark } from './shapes.ts';
 import { ANCHORS, cueOf, type Sketch, type Turn } from '../../shapes/sketch.ts';
+import { envelope, outcomeMark } from './marks.ts';
 
 export const REQUEST_COLOUR = 'var(--w-http)';
 

@@ -1,10 +1,10 @@
 /** Reads the latest requests from outside the cluster, and how a request ended. */
 import type { Translate } from '../../kit/i18n.ts';
+import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { type Connection, connectionOf, requestsUpTo } from '../../trace/traffic/connection.ts';
 import { CLIENTS } from '../../trace/traffic/traffic-log.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
 import type { FormReading } from '../form.ts';
-import { SECOND_IN_US } from './shapes.ts';
 
 export const SAMPLE_SIZE = 40;
 const STATUS_LINES: Readonly<Record<string, string>> = { 200: '200 OK', 404: '404 Not Found' };

@@ -1,11 +1,10 @@
 /** The shapes that the network forms share. */
 import type { EndpointSlice } from '../../../kube/types/service.ts';
-import { type Box, type BoxOptions, type Child, column, row } from '../../diagram/box.ts';
+import { type Box, type Child, column, row } from '../../diagram/box.ts';
 import { elbowBetween } from '../../diagram/elbow.ts';
 import { lerpPoint, type Point, type Rect } from '../../diagram/geometry.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { Connection } from '../../trace/traffic/connection.ts';
-import { CLIENTS } from '../../trace/traffic/traffic-log.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
 import {
   bold,
@@ -23,15 +22,13 @@ import {
 import { valueBox } from '../../shapes/records/record.ts';
 import { plain } from '../../story/poses/fields.ts';
 import { nameOf } from '../../story/poses/names.ts';
-import { envelope, HIGHLIGHT, outcomeMark, panel, paper, standsFor, statusBox, titleRow } from './shapes.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
+import { envelope, HIGHLIGHT, outcomeMark, statusBox } from './marks.ts';
+import { paper } from './records.ts';
 import { isRefused, SAMPLE_SIZE } from './requests.ts';
 
 export const PACKET_COLOUR = 'var(--w-packet)';
 const ENDPOINTS_MAX = 4;
-
-/** Room for wires between two boxes, in a row or in a column. */
-export const lane = (width: number, height = 30): Box => centred({ grow: 1, width, height });
 
 /** One dot for each request. */
 export const pile = (colours: readonly string[], columns: number, rows: number, pitch: number): Box =>
@@ -44,14 +41,6 @@ export const pile = (colours: readonly string[], columns: number, rows: number, 
 
 export const repeated = (colour: string, count: number): readonly string[] =>
   Array.from({ length: Math.min(count, 256) }, () => colour);
-
-export const clientsPanel = ({ scale }: Sketch, t: Translate, ...content: readonly Child[]): Box =>
-  panel(
-    { id: 'users', target: standsFor(CLIENTS) },
-    scale,
-    titleRow('users', t('form.clients'), scale),
-    ...content,
-  );
 
 /** How the latest request ended, above one dot for each recent one. */
 export function resultsBox(results: readonly Note[], { scale, isNarrow }: Sketch, t: Translate): Child {
@@ -71,20 +60,6 @@ export function resultsBox(results: readonly Note[], { scale, isNarrow }: Sketch
     )
   );
 }
-
-export const kernelPanel = (
-  node: string,
-  options: BoxOptions,
-  scale: Scale,
-  t: Translate,
-  ...content: readonly Child[]
-): Box =>
-  panel(
-    { id: 'kernel', ...options },
-    scale,
-    titleRow('kernel', node === '' ? t('form.kernel') : t('form.kernel.of', { node }), scale),
-    ...content,
-  );
 
 export function slicePaper(
   { key, object }: { readonly key: string; readonly object: EndpointSlice },

@@ -12,7 +12,8 @@ import { bold, centred, paragraph, type Scale, SMALL, TONES, word } from '../../
 import { scoreLegend } from '../../shapes/scheduling/scores.ts';
 import { WELL_SURFACE } from '../../shapes/nodes/track.ts';
 import { specOf } from '../../story/poses/fields.ts';
-import { figure, panel, statusBox, titleRow } from '../parts/shapes.ts';
+import { figure, statusBox } from '../parts/marks.ts';
+import { panel, titleRow } from '../parts/panels.ts';
 import type { Reading } from './options.ts';
 import { disruptionOf, isNewlyBound, type Placement, tileOf } from './read-placement.ts';
 import { isEligible, templateSpecOf } from './rules.ts';

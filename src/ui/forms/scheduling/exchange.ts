@@ -4,6 +4,7 @@ import { type Box, column, row } from '../../diagram/box.ts';
 import { bottomOf, point, rightOf } from '../../diagram/geometry.ts';
 import { wrapText } from '../../diagram/measure-text.ts';
 import { verbWithReason } from '../../narration/event-text.ts';
+import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { latestCommandContaining, type TerminalCommand } from '../../trace/terminal-commands.ts';
 import { KUBECTL } from '../../cluster-model/components/topology.ts';
 import { spanOf } from '../../shapes/timing.ts';
@@ -20,8 +21,8 @@ import {
 } from '../../shapes/basics.ts';
 import { trailLabel } from '../../shapes/trail-label.ts';
 import { REQUEST_COLOUR } from '../parts/lanes.ts';
-import { envelope, outcomeMark, SECOND_IN_US } from '../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../shapes/sketch.ts';
+import { envelope, outcomeMark } from '../parts/marks.ts';
 import { componentCard } from './components.ts';
 import type { Reading } from './options.ts';
 

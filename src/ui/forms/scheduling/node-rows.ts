@@ -23,7 +23,7 @@ import { barrierPaint, marksBox, POST_WIDTH, postBox } from '../../shapes/nodes/
 import { scoreBar } from '../../shapes/scheduling/scores.ts';
 import { ghostBox, OVERFLOW_SURFACE, WELL_SURFACE } from '../../shapes/nodes/track.ts';
 import { nodeShape, nodeTarget, nodeTitle } from '../../shapes/things/node.ts';
-import { outcomeMark } from '../parts/shapes.ts';
+import { outcomeMark } from '../parts/marks.ts';
 import type { Ghost, NodeRow } from './read-nodes.ts';
 import type { PodTile } from './read-placement.ts';
 import { tileBox } from './tile.ts';

@@ -13,7 +13,7 @@ import { statusField } from '../../story/poses/fields.ts';
 import { fullNameOf, nameOf } from '../../story/poses/names.ts';
 import { largestOf, nodesAt, type SceneNode, scenePodOf } from '../../story/poses/node-usage.ts';
 import { podStateOf } from '../../story/poses/nodes.ts';
-import { podKeyOf } from '../parts/shapes.ts';
+import { podKeyOf } from '../parts/pods.ts';
 import type { Reading } from './options.ts';
 import { nodeRuleOf, templateSpecOf, toleratedKeyOf } from './rules.ts';
 

@@ -4,7 +4,7 @@ import { type Box, column, row } from '../../diagram/box.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import { bold, code, icon, INK, inkOf, paragraph, surface, TONES, word } from '../../shapes/basics.ts';
 import { OVERFLOW_SURFACE, WELL_SURFACE } from '../../shapes/nodes/track.ts';
-import { FLOOR } from '../parts/shapes.ts';
+import { FLOOR } from '../parts/panels.ts';
 import { nodeRowBox, type RowStyle } from './node-rows.ts';
 import type { NodeRow, Spread } from './read-nodes.ts';
 

@@ -5,7 +5,7 @@ import { parseSubjects } from '../../lesson-state/parse-subjects.ts';
 import { openStoryHarness } from '../../narration/story/testing/story-harness.ts';
 import { stillFrameOf } from '../../pictures/cluster/still-frame.ts';
 import { AREAS } from '../../scene/testing/story-problems.ts';
-import { SECOND_IN_US } from '../parts/shapes.ts';
+import { SECOND_IN_US } from '../../trace/hop-search.ts';
 
 const POD = {
   restartPolicy: 'Never',

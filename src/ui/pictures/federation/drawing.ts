@@ -1,9 +1,10 @@
 /** All clusters at once: Karmada at the top, and each member below its share of the replicas. */
 import { column, row } from '../../diagram/box.ts';
 import { bottomOf, centreOf, point } from '../../diagram/geometry.ts';
+import { outcomeMark, statusBox } from '../../forms/parts/marks.ts';
+import { standsFor } from '../../forms/parts/panels.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import { cachedLayout, type Clip, clipBetween } from '../clip.ts';
-import { outcomeMark, standsFor, statusBox } from '../../forms/parts/shapes.ts';
 import { ANCHORS, cueOf, type Drawing, type Sketch, type Turn } from '../../shapes/sketch.ts';
 import { drawingFrameOf } from '../cluster/layout/form-places.ts';
 import { spanOf } from '../../shapes/timing.ts';

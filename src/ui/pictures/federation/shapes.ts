@@ -3,8 +3,9 @@ import { nameIn } from '../../../protocol/cluster-id.ts';
 import { type Box, type Child, column, firstFitting, row, SPACER, wrapped } from '../../diagram/box.ts';
 import type { Target } from '../../diagram/frame.ts';
 import { elide } from '../../diagram/measure-text.ts';
+import { statusBox } from '../../forms/parts/marks.ts';
+import { panel, standsFor } from '../../forms/parts/panels.ts';
 import type { Translate } from '../../kit/i18n.ts';
-import { panel, standsFor, statusBox } from '../../forms/parts/shapes.ts';
 import type { PodState } from '../../shapes/poses/pose.ts';
 import {
   bold,

@@ -225,6 +225,8 @@ export interface ClusterPose {
   readonly arrows: readonly (readonly [from: string, to: string])[];
   /** In place of the cards. */
   readonly form: FormView | undefined;
+  /** Why the form that was asked for is not drawn. */
+  readonly notice: string | undefined;
   /** Below the cards. */
   readonly strip: TimeStrip | undefined;
 }

@@ -18,8 +18,9 @@ import {
   TONES,
   word,
 } from '../../../shapes/basics.ts';
+import { figure, HIGHLIGHT, outcomeMark } from '../../parts/marks.ts';
+import { FLOOR } from '../../parts/panels.ts';
 import type { Reading } from './declaration.ts';
-import { figure, FLOOR, HIGHLIGHT, outcomeMark } from '../../parts/shapes.ts';
 import { type Access, type Scope, VERBS } from './account-access.ts';
 import { gateMark, noteOf } from '../cards.ts';
 import { ARRIVED } from '../exchange.ts';

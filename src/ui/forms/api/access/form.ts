@@ -9,13 +9,16 @@ import { bold, centred, code, icon, inkOf, type Scale, tint, TONES, word } from 
 import { recordId } from '../../../shapes/things/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
 import { defineForm } from '../../declare.ts';
+import { wayBetween } from '../../parts/connect.ts';
+import { HIGHLIGHT } from '../../parts/marks.ts';
+import { apiserverPanel, etcdPanel, panel, titleRow } from '../../parts/panels.ts';
+import { fieldRow, paper } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
-import { fieldRow, HIGHLIGHT, panel, paper, titleRow } from '../../parts/shapes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 import { type Access, accessOf } from './account-access.ts';
-import { ABSENT, noteOf, serverPanel, storePanel } from '../cards.ts';
-import { ANSWERED, ARRIVED, drawExchange, wayBetween } from '../exchange.ts';
+import { ABSENT, noteOf } from '../cards.ts';
+import { ANSWERED, ARRIVED, drawExchange } from '../exchange.ts';
 import { checkBox, gridBox, identityBox, scopeText } from './access-checks.ts';
 
 const RBAC_COLOUR = 'var(--t2)';
@@ -175,7 +178,7 @@ export const accessForm = defineForm(declaration, (reading) => {
 
   return (sketch) => {
     const { scale, isNarrow } = sketch;
-    const server = serverPanel(
+    const server = apiserverPanel(
       scale,
       { grow: 1 },
       (isNarrow ? column : row)(
@@ -186,7 +189,7 @@ export const accessForm = defineForm(declaration, (reading) => {
     );
     const [client, store] = [
       clientBox(reading, access, sketch),
-      storePanel(scale, {}, recordsBox(reading, access, sketch)),
+      etcdPanel(scale, {}, recordsBox(reading, access, sketch)),
     ];
     const gap = row({ height: scale.subject * 0.6 });
     sketch.fill(

@@ -4,6 +4,10 @@ import { type Point, point, type Rect } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { hasFailed, isRejection, verdictOf } from '../../../trace/api-requests/webhook-calls.ts';
 import { KUBECTL } from '../../../cluster-model/components/topology.ts';
+import { wayBetween } from '../../parts/connect.ts';
+import { outcomeMark } from '../../parts/marks.ts';
+import { apiserverPanel, etcdPanel } from '../../parts/panels.ts';
+import { paper } from '../../parts/records.ts';
 import { REVIEW_COLOUR, replyTextOf } from './reply-text.ts';
 import { spanOf } from '../../../shapes/timing.ts';
 import type { Tone } from '../../../shapes/poses/pose.ts';
@@ -23,20 +27,9 @@ import { statusField } from '../../../story/poses/fields.ts';
 import { defineForm } from '../../declare.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
-import { outcomeMark, paper } from '../../parts/shapes.ts';
 import { ANCHORS, cueOf, type Sketch } from '../../../shapes/sketch.ts';
-import {
-  ABSENT,
-  clientPanel,
-  exchangeGap,
-  gateMark,
-  kubectlPanel,
-  noteOf,
-  serverPanel,
-  storageGap,
-  storePanel,
-} from '../cards.ts';
-import { drawMessage, drawStorage, exchangeOf, wayBetween } from '../exchange.ts';
+import { ABSENT, clientPanel, exchangeGap, gateMark, kubectlPanel, noteOf, storageGap } from '../cards.ts';
+import { drawMessage, drawStorage, exchangeOf } from '../exchange.ts';
 import { type Reviewed, type WebhookReview, webhookReviewOf } from './webhook-review.ts';
 import { configurationBox, webhookBox } from './webhook-cards.ts';
 
@@ -234,8 +227,8 @@ function layoutOf(reading: Reading, review: WebhookReview, sketch: Sketch): Box 
   const { scale, isNarrow } = sketch;
   const [line, gap] = [{ align: 'stretch' } as const, row({ height: scale.subject * 2.7 })];
   const client = clientBox(reading, review, sketch);
-  const server = serverPanel(scale, { grow: Number(!isNarrow) }, gateRow(reading, review, scale));
-  const store = storePanel(
+  const server = apiserverPanel(scale, { grow: Number(!isNarrow) }, gateRow(reading, review, scale));
+  const store = etcdPanel(
     scale,
     { width: scale.subject * 8, grow: Number(isNarrow) },
     (isNarrow ? row : column)(

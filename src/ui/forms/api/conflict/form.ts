@@ -8,10 +8,12 @@ import type { Field, Tone } from '../../../shapes/poses/pose.ts';
 import { bold, centred, code, INK, inkOf, type Scale, TONES, word } from '../../../shapes/basics.ts';
 import { imageOf, plain, specOf, usualFields } from '../../../story/poses/fields.ts';
 import { defineForm } from '../../declare.ts';
+import { outcomeMark } from '../../parts/marks.ts';
+import { etcdPanel, panel, standsFor, titleRow } from '../../parts/panels.ts';
+import { fieldRow, paper } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
-import { fieldRow, outcomeMark, panel, paper, standsFor, titleRow } from '../../parts/shapes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
-import { noteOf, storePanel } from '../cards.ts';
+import { noteOf } from '../cards.ts';
 import { type Attempt, type Editor, editorsOf, versionOf } from '../editors.ts';
 import { ANSWERED, ARRIVED, drawExchange, drawStorage, exchangeOf } from '../exchange.ts';
 
@@ -135,7 +137,7 @@ export const conflictForm = defineForm(declaration, (reading) => {
   return (sketch) => {
     const { scale, isNarrow } = sketch;
     const [left, right] = editors.map((editor, i) => editorBox(reading, editor, i, sketch));
-    const store = storePanel(
+    const store = etcdPanel(
       scale,
       { grow: isNarrow ? 0 : 1, width: scale.subject * 14 },
       { ...sheetBox(reading, { object: stored, base, tone: 'plain' }, sketch), cue: ARRIVED },

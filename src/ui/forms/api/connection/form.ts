@@ -27,21 +27,13 @@ import {
   word,
 } from '../../../shapes/basics.ts';
 import { defineForm } from '../../declare.ts';
+import { HIGHLIGHT, statusBox } from '../../parts/marks.ts';
+import { FLOOR, floorTitle, panel, standsFor, titleRow } from '../../parts/panels.ts';
+import { formPodOf, podBlock } from '../../parts/pods.ts';
+import { paper } from '../../parts/records.ts';
+import { subjectsBox } from '../../parts/subjects.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { drawLanes, IDLE_LANE, type Lanes, REQUEST_COLOUR } from '../../parts/lanes.ts';
-import {
-  FLOOR,
-  floorTitle,
-  formPodOf,
-  HIGHLIGHT,
-  panel,
-  paper,
-  podBlock,
-  standsFor,
-  statusBox,
-  subjectsBox,
-  titleRow,
-} from '../../parts/shapes.ts';
 import { kubeconfigBox } from './kubeconfig.ts';
 import { drawWriters, writersBox } from './writers.ts';
 import { outsideConnection } from './outside-connection.ts';

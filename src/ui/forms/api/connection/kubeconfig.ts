@@ -7,8 +7,8 @@ import { KUBECTL } from '../../../cluster-model/components/topology.ts';
 import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
 import { bold, code, icon, QUIET, type Scale, word } from '../../../shapes/basics.ts';
 import { sheetSurface } from '../../../shapes/things/record.ts';
+import { HIGHLIGHT } from '../../parts/marks.ts';
 import type { Reading } from './declaration.ts';
-import { HIGHLIGHT } from '../../parts/shapes.ts';
 
 export function kubeconfigBox({ trace, us }: Reading, { label, subject, gap }: Scale): Box {
   const namespace =

@@ -6,6 +6,7 @@ import { endsOfFault } from '../../../../protocol/fault.ts';
 import { type Box, column, row } from '../../../diagram/box.ts';
 import { bottomOf, point, rightOf } from '../../../diagram/geometry.ts';
 import type { Translate } from '../../../kit/i18n.ts';
+import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
 import { clientsAt, responsesOfPod } from '../../../trace/traffic/responses.ts';
 import { CLIENTS } from '../../../trace/traffic/traffic-log.ts';
@@ -22,21 +23,11 @@ import {
   TONES,
   word,
 } from '../../../shapes/basics.ts';
+import { envelope, HIGHLIGHT, outcomeMark } from '../../parts/marks.ts';
+import { FLOOR, panel, standsFor, titleRow } from '../../parts/panels.ts';
+import { formPodOf, podBlock, podKeyOf } from '../../parts/pods.ts';
 import type { Reading } from './declaration.ts';
 import { drawLanes, IDLE_LANE, type Lanes, REQUEST_COLOUR } from '../../parts/lanes.ts';
-import {
-  envelope,
-  FLOOR,
-  formPodOf,
-  outcomeMark,
-  panel,
-  podBlock,
-  podKeyOf,
-  SECOND_IN_US,
-  standsFor,
-  titleRow,
-  HIGHLIGHT,
-} from '../../parts/shapes.ts';
 import { ANCHORS, type Drawing, type Sketch } from '../../../shapes/sketch.ts';
 
 const MARKS_MAX = 8;

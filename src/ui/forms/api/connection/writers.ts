@@ -3,9 +3,9 @@ import { type Box, column, row } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point } from '../../../diagram/geometry.ts';
 import { bold, code, type Scale } from '../../../shapes/basics.ts';
 import { isApiRequest } from '../../../cluster-model/objects/writes.ts';
+import { panel } from '../../parts/panels.ts';
 import type { Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
-import { panel } from '../../parts/shapes.ts';
 import { pathSegmentsOf } from './path-segments.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 

@@ -37,23 +37,14 @@ import {
   TONES,
   word,
 } from '../../../shapes/basics.ts';
+import { outcomeMark, statusBox } from '../../parts/marks.ts';
+import { addonPanel, addonsAt, FLOOR, panel, standsFor, titleRow } from '../../parts/panels.ts';
+import { formPodOf, podBlock } from '../../parts/pods.ts';
+import { subjectsBox } from '../../parts/subjects.ts';
 import { lanesOf, terminalBox } from '../connection/form.ts';
 import { defineForm } from '../../declare.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { drawLanes, type Lanes, REQUEST_COLOUR } from '../../parts/lanes.ts';
-import {
-  addonPanel,
-  addonsAt,
-  FLOOR,
-  formPodOf,
-  outcomeMark,
-  panel,
-  podBlock,
-  standsFor,
-  statusBox,
-  subjectsBox,
-  titleRow,
-} from '../../parts/shapes.ts';
 import { drawPermissions } from './permissions.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 

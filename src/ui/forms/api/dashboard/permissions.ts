@@ -3,8 +3,9 @@ import { row } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
 import { authorizationOf } from '../../../trace/api-requests/authorization.ts';
 import { code, word } from '../../../shapes/basics.ts';
+import { outcomeMark } from '../../parts/marks.ts';
+import { paper } from '../../parts/records.ts';
 import type { Reading } from './declaration.ts';
-import { outcomeMark, paper } from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 
 const VERBS = ['list', 'delete'] as const;

@@ -5,7 +5,7 @@ import type { Namespace } from '../../../../kube/types/node.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { type Box, type Child, column, row, SPACER, text } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
-import { lastSegmentOf } from '../../../trace/hop-search.ts';
+import { lastSegmentOf, SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
 import { KUBECTL } from '../../../cluster-model/components/topology.ts';
 import {
@@ -27,28 +27,13 @@ import {
 import { GATES } from '../../../shapes/control-plane/apiserver.ts';
 import { plain, usualFields } from '../../../story/poses/fields.ts';
 import { defineForm } from '../../declare.ts';
+import { figure } from '../../parts/marks.ts';
+import { apiserverPanel, etcdPanel, FLOOR, floorTitle } from '../../parts/panels.ts';
+import { formPodOf, podBlock } from '../../parts/pods.ts';
+import { fieldRow, paper } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
-import {
-  fieldRow,
-  figure,
-  FLOOR,
-  floorTitle,
-  formPodOf,
-  paper,
-  podBlock,
-  SECOND_IN_US,
-} from '../../parts/shapes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
-import {
-  ABSENT,
-  chainBox,
-  clientPanel,
-  gateMark,
-  kubectlPanel,
-  noteOf,
-  serverPanel,
-  storePanel,
-} from '../cards.ts';
+import { ABSENT, chainBox, clientPanel, gateMark, kubectlPanel, noteOf } from '../cards.ts';
 import { ARRIVED, drawExchange, drawStorage, exchangeOf } from '../exchange.ts';
 import { podsWatching } from '../watching-pods.ts';
 import { BUILT_IN, type Deletion, deletionOf } from './deletion.ts';
@@ -255,12 +240,12 @@ export const finalizersForm = defineForm(declaration, (reading) => {
       recordBox(reading, deletion, scale),
       scale,
     );
-    const store = storePanel(
+    const store = etcdPanel(
       scale,
       { grow: 1, width: scale.subject * 15.4 },
       centred({ grow: 1, align: 'stretch' }, record),
     );
-    const server = serverPanel(
+    const server = apiserverPanel(
       scale,
       { height: scale.subject * 7.6 },
       decisionBox(reading, deletion, sketch),

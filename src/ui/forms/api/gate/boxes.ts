@@ -20,7 +20,9 @@ import {
   TONES,
   word,
 } from '../../../shapes/basics.ts';
-import { HIGHLIGHT, paper, standsFor } from '../../parts/shapes.ts';
+import { HIGHLIGHT } from '../../parts/marks.ts';
+import { standsFor } from '../../parts/panels.ts';
+import { paper } from '../../parts/records.ts';
 import type { Finding } from './findings.ts';
 import type { GateView, Plan } from './plan.ts';
 

@@ -15,10 +15,10 @@ import {
   word,
 } from '../../../shapes/basics.ts';
 import { nameOf } from '../../../story/poses/names.ts';
-import { storePanel } from '../cards.ts';
+import { etcdPanel, panel, standsFor, titleRow } from '../../parts/panels.ts';
+import { paper } from '../../parts/records.ts';
 import type { Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
-import { panel, paper, standsFor, titleRow } from '../../parts/shapes.ts';
 import { type Look, targetOf } from './boxes.ts';
 import type { Plan } from './plan.ts';
 
@@ -111,7 +111,7 @@ export function storageBox({ t, cluster }: Reading, plan: Plan, isReached: boole
   ];
   const own = { width: endWidthOf(look), target: { ...targetOf('storage'), keys: ['storage', 'etcd'] } };
   const options = { grow: 1, gap: scale.gap * 2, justify: 'centre' } as const;
-  if (isWide) return storePanel(scale, own, column(options, ...content));
-  const store = storePanel(scale, own);
+  if (isWide) return etcdPanel(scale, own, column(options, ...content));
+  const store = etcdPanel(scale, own);
   return row({ ...store, height: scale.subject * 4.2 }, ...store.children, row(options, ...content));
 }

@@ -13,12 +13,12 @@ import {
   rightOf,
 } from '../../../diagram/geometry.ts';
 import { bold, centred, GROUND, inkOf, surface, TONES } from '../../../shapes/basics.ts';
-import { serverPanel } from '../cards.ts';
-import { wayBetween } from '../exchange.ts';
 import { defineForm } from '../../declare.ts';
+import { wayBetween } from '../../parts/connect.ts';
+import { outcomeMark } from '../../parts/marks.ts';
+import { apiserverPanel } from '../../parts/panels.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
-import { outcomeMark } from '../../parts/shapes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 import { type Look, markId, requestBox, responseBox, stationBox } from './boxes.ts';
 import { endWidthOf, senderBox, storageBox } from './ends.ts';
@@ -71,14 +71,14 @@ function layoutOf(reading: Reading, plan: Plan, { at, returned }: Progress, sket
       {},
       sender,
       row({ height: scale.subject }),
-      serverPanel(scale, { grow: 1 }, inside),
+      apiserverPanel(scale, { grow: 1 }, inside),
       row({ height: scale.subject }),
       store,
     );
   }
   const tallest = requestBox({ ...plan, flaws: [], changes: ['+', '+', '+'] }, true, scale, width);
   const lane = row({ id: 'lane', grow: 1, height: tallest.height + STEM });
-  const server = serverPanel(
+  const server = apiserverPanel(
     scale,
     { grow: 1 },
     lane,

@@ -5,9 +5,9 @@ import { resourceOf } from '../../../trace/request-resource.ts';
 import { colourOfName } from '../../../widgets/objects/app-colour.ts';
 import { KUBECTL } from '../../../cluster-model/components/topology.ts';
 import type { Tone } from '../../../shapes/poses/pose.ts';
+import type { FormRecord } from '../../parts/records.ts';
 import type { Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
-import type { FormRecord } from '../../parts/shapes.ts';
 import { changesOf, type Finding, findingOf, outcomeOf, podSecurityOf } from './findings.ts';
 import { type GateName, GATES, type Passage, passageOf, STAGES } from './passage.ts';
 

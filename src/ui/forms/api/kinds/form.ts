@@ -25,20 +25,13 @@ import {
 import { sheetSurface } from '../../../shapes/things/record.ts';
 import { statusField, usualFields } from '../../../story/poses/fields.ts';
 import { defineForm } from '../../declare.ts';
+import { HIGHLIGHT } from '../../parts/marks.ts';
+import { apiserverPanel, etcdPanel } from '../../parts/panels.ts';
+import { fieldRow, paper } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
-import { fieldRow, HIGHLIGHT, paper } from '../../parts/shapes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
-import {
-  ABSENT,
-  chainBox,
-  clientPanel,
-  clientWidthOf,
-  kubectlPanel,
-  noteOf,
-  serverPanel,
-  storePanel,
-} from '../cards.ts';
+import { ABSENT, chainBox, clientPanel, clientWidthOf, kubectlPanel, noteOf } from '../cards.ts';
 import { ARRIVED, drawExchange, drawMessage, drawStorage, exchangeOf, shownWriteOf } from '../exchange.ts';
 import { podsWatching } from '../watching-pods.ts';
 import '../../../cluster-model/texts.ts';
@@ -260,8 +253,8 @@ export const kindsForm = defineForm(declaration, (reading) => {
       chainBox(
         sketch,
         [kubectlPanel(reading, sketch), hasOperator && operatorBox(reading, name, pod, sketch)],
-        serverPanel(scale, { grow: 1, width: scale.subject * 13 }, shelfBox(reading, kind, sketch)),
-        storePanel(
+        apiserverPanel(scale, { grow: 1, width: scale.subject * 13 }, shelfBox(reading, kind, sketch)),
+        etcdPanel(
           scale,
           { width: scale.subject * 12, height: scale.subject * 12, gap: scale.gap * 1.5 },
           ...records,

@@ -27,11 +27,14 @@ import { bar } from '../../../shapes/records/record.ts';
 import { recordPaint, sheetSurface } from '../../../shapes/things/record.ts';
 import { countField, plain, specOf } from '../../../story/poses/fields.ts';
 import { nameOf } from '../../../story/poses/names.ts';
+import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { defineForm } from '../../declare.ts';
+import { outcomeMark } from '../../parts/marks.ts';
+import { apiserverPanel, etcdPanel } from '../../parts/panels.ts';
+import { fieldRow, paper } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
-import { fieldRow, outcomeMark, paper, SECOND_IN_US } from '../../parts/shapes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
-import { chainBox, clientPanel, gateMark, kubectlPanel, noteOf, serverPanel, storePanel } from '../cards.ts';
+import { chainBox, clientPanel, gateMark, kubectlPanel, noteOf } from '../cards.ts';
 import { ANSWERED, ARRIVED, drawExchange, drawStorage, exchangeOf } from '../exchange.ts';
 import { type Activity, activityOf, latestOf } from './quota-activity.ts';
 
@@ -177,7 +180,7 @@ function serverBox(reading: Reading, quota: ResourceQuota, { request }: Activity
     request?.label.includes('/pods') && word('Pod', scale.label, 'var(--t2)'),
     outcomeMark(false, scale.subject * 1.3),
   );
-  return serverPanel(
+  return apiserverPanel(
     scale,
     { grow: 1, width: scale.subject * 11 },
     row(
@@ -207,7 +210,7 @@ function storeBox(reading: Reading, { owner }: Activity, { scale, isNarrow }: Sk
     const field = replicas !== undefined && fieldRow(plain('replicas', replicas), colour, scale);
     return { ...paper({ key, kind: object.kind, name: nameOf(object), colour }, scale, field), cue: ARRIVED };
   };
-  return storePanel(
+  return etcdPanel(
     scale,
     { width: scale.subject * 13.4 },
     column(

@@ -23,13 +23,16 @@ import {
 import type { IconName } from '../../../shapes/icons.ts';
 import { recordPaint } from '../../../shapes/things/record.ts';
 import { defineForm } from '../../declare.ts';
+import { wayBetween } from '../../parts/connect.ts';
+import { envelope } from '../../parts/marks.ts';
+import { etcdPanel, FLOOR, panel, standsFor, titleRow } from '../../parts/panels.ts';
+import { paper } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
-import { envelope, FLOOR, panel, paper, standsFor, titleRow } from '../../parts/shapes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
-import { noteOf, storePanel } from '../cards.ts';
+import { noteOf } from '../cards.ts';
 import { versionOf } from '../editors.ts';
-import { ANSWERED, drawExchange, type Exchange, wayBetween } from '../exchange.ts';
+import { ANSWERED, drawExchange, type Exchange } from '../exchange.ts';
 import { type WatchCache, watchCacheOf, type Watcher, watchersOf } from './watchers.ts';
 
 const LABELS_MAX = 2;
@@ -147,7 +150,7 @@ function storeBox({ key, cluster, t }: Reading, colour: string, { scale, isNarro
         labels.length > 0 && field('labels', scale.label, ...labels),
       ]
     : [field(t('form.watches.empty'), 0)];
-  return storePanel(
+  return etcdPanel(
     scale,
     { width: scale.subject * 7.4 },
     centred(

@@ -12,18 +12,12 @@ import type { IconName } from '../../../shapes/icons.ts';
 import { etcdShape, etcdTitle } from '../../../shapes/things/etcd.ts';
 import type { FormReading } from '../../form.ts';
 import { defineForm } from '../../declare.ts';
+import { outcomeMark, statusBox } from '../../parts/marks.ts';
+import { panel, standsFor, titleRow } from '../../parts/panels.ts';
+import { formPodOf, podBlock } from '../../parts/pods.ts';
+import { subjectsBox } from '../../parts/subjects.ts';
 import { declaration } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
-import {
-  formPodOf,
-  outcomeMark,
-  panel,
-  podBlock,
-  standsFor,
-  statusBox,
-  subjectsBox,
-  titleRow,
-} from '../../parts/shapes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 
 const SERVERS_MAX = 3;

@@ -3,6 +3,7 @@ import type { Pod } from '../../../../kube/types/pod.ts';
 import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.ts';
 import type { Target } from '../../../diagram/frame.ts';
 import { bottomOf, centreOf, type Point, point, rect, rightOf } from '../../../diagram/geometry.ts';
+import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { CLIENTS } from '../../../trace/traffic/traffic-log.ts';
 import { APISERVER, KUBECTL } from '../../../cluster-model/components/topology.ts';
 import { spanOf } from '../../../shapes/timing.ts';
@@ -29,23 +30,12 @@ import { shortResultOf } from '../../api/cards.ts';
 import { exchangeOf, terminalBox, typedBox } from '../../api/connection/form.ts';
 import { defineForm } from '../../declare.ts';
 import type { FormReading } from '../../form.ts';
+import { envelope, HIGHLIGHT, outcomeMark } from '../../parts/marks.ts';
+import { FLOOR, panel, standsFor, titleRow } from '../../parts/panels.ts';
+import { formPodOf, podBlock, podKeyOf } from '../../parts/pods.ts';
+import { fieldRow, paper } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { drawLanes, REQUEST_COLOUR } from '../../parts/lanes.ts';
-import {
-  envelope,
-  fieldRow,
-  FLOOR,
-  formPodOf,
-  HIGHLIGHT,
-  outcomeMark,
-  panel,
-  paper,
-  podBlock,
-  podKeyOf,
-  SECOND_IN_US,
-  standsFor,
-  titleRow,
-} from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 import { type Component, type Plane, type PlaneNode, planeOf, TRAFFIC_SPAN_IN_SECONDS } from './plane.ts';
 

@@ -1,11 +1,12 @@
 /** Which components run, and what each has done during a step. */
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
+import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { clientsAt, responsesOfPod } from '../../../trace/traffic/responses.ts';
 import { type PartFault, partFaultOn } from '../../../cluster-model/components/part-fault.ts';
 import { isApiRequest } from '../../../cluster-model/objects/writes.ts';
+import { podKeyOf } from '../../parts/pods.ts';
 import type { Reading } from './declaration.ts';
-import { podKeyOf, SECOND_IN_US } from '../../parts/shapes.ts';
 
 const NODES_MAX = 3;
 export const TRAFFIC_SPAN_IN_SECONDS = 5;

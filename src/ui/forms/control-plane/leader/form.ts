@@ -22,9 +22,13 @@ import { partId } from '../../../shapes/card.ts';
 import { etcdShape, etcdTitle } from '../../../shapes/things/etcd.ts';
 import { recordId, recordShape } from '../../../shapes/things/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
+import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { defineForm } from '../../declare.ts';
+import { outcomeMark } from '../../parts/marks.ts';
+import { panel, titleRow } from '../../parts/panels.ts';
+import { podKeyOf } from '../../parts/pods.ts';
+import { fieldRow, paper } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
-import { fieldRow, outcomeMark, panel, paper, podKeyOf, SECOND_IN_US, titleRow } from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 
 const REPLICAS_MAX = 3;

@@ -2,8 +2,9 @@
 import { type Box, row } from '../../../diagram/box.ts';
 import { centreOf, point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
 import { bold, centred, GROUND, surface, tint, TONES, word } from '../../../shapes/basics.ts';
-import { SECOND_IN_US, statusBox } from '../../parts/shapes.ts';
 import { ANCHORS } from '../../../shapes/sketch.ts';
+import { SECOND_IN_US } from '../../../trace/hop-search.ts';
+import { statusBox } from '../../parts/marks.ts';
 import { votersOf } from './margin.ts';
 import { type Member, quorumSizeOf, TIMEOUT_MAX_IN_US } from './members.ts';
 import { NOW, RAFT, type Scene, WELL } from './pieces.ts';

@@ -16,8 +16,8 @@ import {
   TONES,
   word,
 } from '../../../shapes/basics.ts';
-import { SECOND_IN_US } from '../../parts/shapes.ts';
 import { ANCHORS } from '../../../shapes/sketch.ts';
+import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { connectedOf, type Member, quorumSizeOf, TIMEOUT_MAX_IN_US } from './members.ts';
 import { NOW, RAFT, type Scene } from './pieces.ts';
 

@@ -21,8 +21,9 @@ import {
   word,
 } from '../../../shapes/basics.ts';
 import { etcdShape, etcdTitle } from '../../../shapes/things/etcd.ts';
+import { outcomeMark, statusBox } from '../../parts/marks.ts';
+import { panel, titleRow } from '../../parts/panels.ts';
 import type { Reading } from './declaration.ts';
-import { outcomeMark, panel, statusBox, titleRow } from '../../parts/shapes.ts';
 import { ANCHORS, type Drawing, type Sketch } from '../../../shapes/sketch.ts';
 import { type History, historyAt, V2_HISTORY_SIZE } from './history.ts';
 import { drawArrow, NOW, pillBox, tagBox, WELL } from './pieces.ts';

@@ -19,16 +19,10 @@ import {
   word,
 } from '../../../shapes/basics.ts';
 import type { IconName } from '../../../shapes/icons.ts';
-import {
-  type FormPod,
-  HIGHLIGHT,
-  panel,
-  podBlock,
-  standsFor,
-  statusBox,
-  titleRow,
-} from '../../parts/shapes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
+import { HIGHLIGHT, statusBox } from '../../parts/marks.ts';
+import { panel, standsFor, titleRow } from '../../parts/panels.ts';
+import { type FormPod, podBlock } from '../../parts/pods.ts';
 import type { Loop, LoopMove } from './controller-loop.ts';
 import { storeRows } from './controller-stores.ts';
 import { callsBox, sourceBox } from './controller-worker.ts';

@@ -15,8 +15,8 @@ import { spanOf } from '../../../shapes/timing.ts';
 import { bold, inkOf, LARGE, QUIET, surface, TONES, word } from '../../../shapes/basics.ts';
 import { trailLabel } from '../../../shapes/trail-label.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
-import { envelope, outcomeMark } from '../../parts/shapes.ts';
 import { type Anchor, ANCHORS, type Drawing, type Sketch } from '../../../shapes/sketch.ts';
+import { envelope, outcomeMark } from '../../parts/marks.ts';
 import { keyChip, loopBox, type LoopView, OWN_COLOUR, STACKED_BELOW } from './controller-cards.ts';
 import { type Loop, type LoopMove, ownedKindOf } from './controller-loop.ts';
 

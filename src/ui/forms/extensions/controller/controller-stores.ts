@@ -10,7 +10,7 @@ import { recordBox } from '../../../shapes/records/record.ts';
 import { sheetSurface } from '../../../shapes/things/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
 import { nameOf } from '../../../story/poses/names.ts';
-import { HIGHLIGHT } from '../../parts/shapes.ts';
+import { HIGHLIGHT } from '../../parts/marks.ts';
 import { type KindCopies, versionOf } from './controller-copies.ts';
 import { type Loop, ownedKindOf } from './controller-loop.ts';
 

@@ -17,7 +17,7 @@ import {
   word,
 } from '../../../shapes/basics.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
-import { HIGHLIGHT } from '../../parts/shapes.ts';
+import { HIGHLIGHT } from '../../parts/marks.ts';
 import type { Loop } from './controller-loop.ts';
 
 const LINES_MAX = 12;

@@ -7,8 +7,8 @@ import { extensionOf, EXTENSIONS_NAMESPACE } from '../../../../protocol/addons/e
 import { lastSegmentOf } from '../../../trace/hop-search.ts';
 import { Snapshot } from '../../../cluster-model/objects/snapshot.ts';
 import { defineForm } from '../../declare.ts';
+import { formPodOf } from '../../parts/pods.ts';
 import { declaration, type Reading } from './declaration.ts';
-import { formPodOf } from '../../parts/shapes.ts';
 import type { LoopView } from './controller-cards.ts';
 import { loopDrawing } from './controller-drawing.ts';
 import { calledMomentOf, type Loop, loopAt, queuedMomentOf } from './controller-loop.ts';

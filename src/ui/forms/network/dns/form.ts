@@ -28,20 +28,12 @@ import { spanOf } from '../../../shapes/timing.ts';
 import { podId } from '../../../shapes/things/pod.ts';
 import { recordId } from '../../../shapes/things/record.ts';
 import { defineForm } from '../../declare.ts';
+import { HIGHLIGHT, statusBox } from '../../parts/marks.ts';
+import { FLOOR, floorTitle, panel, titleRow } from '../../parts/panels.ts';
+import { type FormPod, formPodOf, podBlock } from '../../parts/pods.ts';
+import { servicePaper } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { drawAsked } from '../../parts/traffic.ts';
-import {
-  FLOOR,
-  floorTitle,
-  type FormPod,
-  formPodOf,
-  HIGHLIGHT,
-  panel,
-  podBlock,
-  serviceBox,
-  statusBox,
-  titleRow,
-} from '../../parts/shapes.ts';
 import { cueOf, type Sketch } from '../../../shapes/sketch.ts';
 
 export const RUNGS_MAX = 4;
@@ -152,7 +144,7 @@ function floorBox(
       own &&
         row(
           { gap: scale.subject, padding: [scale.gap, 0] },
-          serviceBox(own.key, own.colour, scale, code(own.service.spec.clusterIP ?? '', scale.label)),
+          servicePaper(own.key, own.colour, scale, code(own.service.spec.clusterIP ?? '', scale.label)),
           own.pod &&
             scale.subject > 13 &&
             podBlock({ ...own.pod, name: own.pod.app || own.pod.name, app: '' }, scale),

@@ -24,17 +24,18 @@ import { recordId } from '../../../shapes/things/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
 import { shortLabels } from '../../../story/poses/names.ts';
 import { defineForm } from '../../declare.ts';
+import { lane } from '../../parts/layout.ts';
+import { statusBox } from '../../parts/marks.ts';
+import { clientsPanel, FLOOR, kernelPanel } from '../../parts/panels.ts';
+import { type FormPod, formPodOf, podBlock } from '../../parts/pods.ts';
+import { fieldRow, paper } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
-import { fieldRow, FLOOR, type FormPod, formPodOf, paper, podBlock, statusBox } from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 import { recentRequestsOf, resultOf } from '../../parts/requests.ts';
 import { addressOfPod, forwardedBy, neighboursOf, PODS_MAX, selects, slicesOf } from '../service.ts';
 import {
-  clientsPanel,
   drawCross,
   drawInlet,
-  kernelPanel,
-  lane,
   pile,
   repeated,
   resultsBox,

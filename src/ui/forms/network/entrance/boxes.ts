@@ -20,8 +20,10 @@ import {
   word,
 } from '../../../shapes/basics.ts';
 import { nodeTitle } from '../../../shapes/things/node.ts';
+import { outcomeMark } from '../../parts/marks.ts';
+import { FLOOR, panel, standsFor } from '../../parts/panels.ts';
+import { podBlock } from '../../parts/pods.ts';
 import type { Reading } from './declaration.ts';
-import { FLOOR, outcomeMark, panel, podBlock, standsFor } from '../../parts/shapes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 import { readyEndpointsOf } from './entrance.ts';
 import type { Plan } from './plan.ts';

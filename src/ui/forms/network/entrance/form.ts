@@ -16,8 +16,8 @@ import {
 } from '../../../shapes/basics.ts';
 import { specOf } from '../../../story/poses/fields.ts';
 import { defineForm } from '../../declare.ts';
+import { envelope, statusBox } from '../../parts/marks.ts';
 import { declaration } from './declaration.ts';
-import { envelope, statusBox } from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 import type { Picture } from './boxes.ts';
 import { readyEndpointsOf } from './entrance.ts';

@@ -8,8 +8,9 @@ import { bottomOf, centreOf, point, type Rect, rect, rightOf } from '../../../di
 import { elide } from '../../../diagram/measure-text.ts';
 import { bold, centred, code, INK, inkOf, surface } from '../../../shapes/basics.ts';
 import { nodeId, nodeShape, nodeTarget } from '../../../shapes/things/node.ts';
-import { panel, paper, standsFor } from '../../parts/shapes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
+import { panel, standsFor } from '../../parts/panels.ts';
+import { paper } from '../../parts/records.ts';
 import { balancerBox, clientsBox, nodeContent, type Picture, portBox, rulesBox } from './boxes.ts';
 import type { NodeRow } from './rows.ts';
 

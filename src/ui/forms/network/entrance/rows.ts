@@ -4,8 +4,8 @@ import type { Pod } from '../../../../kube/types/pod.ts';
 import { nodeStateAt } from '../../../cluster-model/nodes/node-state.ts';
 import { partFaultOn } from '../../../cluster-model/components/part-fault.ts';
 import { podId } from '../../../shapes/things/pod.ts';
+import { type FormPod, formPodOf } from '../../parts/pods.ts';
 import type { Reading } from './declaration.ts';
-import { type FormPod, formPodOf } from '../../parts/shapes.ts';
 import { isServed } from '../outcomes.ts';
 import type { Plan } from './plan.ts';
 

@@ -31,18 +31,11 @@ import {
 import { recordId, sheetSurface } from '../../../shapes/things/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
 import { defineForm } from '../../declare.ts';
+import { lane } from '../../parts/layout.ts';
+import { HIGHLIGHT, outcomeMark, statusBox } from '../../parts/marks.ts';
+import { clientsPanel, FLOOR, floorTitle, standsFor } from '../../parts/panels.ts';
+import { fieldRow, paper, servicePaper } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
-import {
-  fieldRow,
-  FLOOR,
-  floorTitle,
-  HIGHLIGHT,
-  outcomeMark,
-  paper,
-  serviceBox,
-  standsFor,
-  statusBox,
-} from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 import {
   type Gateway,
@@ -54,16 +47,7 @@ import {
   ROUTES,
 } from '../gateway-routes.ts';
 import { recentRequestsOf, resultOf } from '../../parts/requests.ts';
-import {
-  clientsPanel,
-  drawAsked,
-  drawInlet,
-  lane,
-  PACKET_COLOUR,
-  pile,
-  repeated,
-  sendStream,
-} from '../../parts/traffic.ts';
+import { drawAsked, drawInlet, PACKET_COLOUR, pile, repeated, sendStream } from '../../parts/traffic.ts';
 
 const COLOUR = 'var(--w-http)';
 const RULES_MAX = 3;
@@ -183,7 +167,7 @@ function servicesBox(services: Services, hasCounts: boolean, { scale, isNarrow }
     ...services.map(({ key, colour, count }) =>
       centred(
         { gap: scale.gap / 2 },
-        serviceBox(
+        servicePaper(
           key,
           colour,
           scale,

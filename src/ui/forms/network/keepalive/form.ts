@@ -20,31 +20,16 @@ import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
 import { bold, centred, code, inkOf, QUIET, type Scale, tint, TONES, word } from '../../../shapes/basics.ts';
 import { podId } from '../../../shapes/things/pod.ts';
 import { defineForm } from '../../declare.ts';
+import { lane } from '../../parts/layout.ts';
+import { envelope, HIGHLIGHT, statusBox } from '../../parts/marks.ts';
+import { clientsPanel, kernelPanel } from '../../parts/panels.ts';
+import { type FormPod, formPodOf, podBlock, podKeyOf } from '../../parts/pods.ts';
+import { servicePaper } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
-import {
-  envelope,
-  type FormPod,
-  formPodOf,
-  HIGHLIGHT,
-  podBlock,
-  podKeyOf,
-  serviceBox,
-  statusBox,
-} from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 import { recentRequestsOf, resultOf, SAMPLE_SIZE } from '../../parts/requests.ts';
 import { addressOfPod, forwardedBy, neighboursOf, PODS_MAX, selects } from '../service.ts';
-import {
-  clientsPanel,
-  drawCross,
-  drawInlet,
-  kernelPanel,
-  lane,
-  pile,
-  repeated,
-  resultsBox,
-  sendStream,
-} from '../../parts/traffic.ts';
+import { drawCross, drawInlet, pile, repeated, resultsBox, sendStream } from '../../parts/traffic.ts';
 
 const ENTRIES_MAX = 3;
 
@@ -240,7 +225,7 @@ export const keepaliveForm = defineForm(declaration, (reading) => {
 
   return (sketch) => {
     const { scale, isNarrow } = sketch;
-    const address = serviceBox(
+    const address = servicePaper(
       key,
       colour,
       scale,

@@ -19,8 +19,9 @@ import {
   word,
 } from '../../../shapes/basics.ts';
 import { trailLabel } from '../../../shapes/trail-label.ts';
+import { standsFor } from '../../parts/panels.ts';
+import { paper } from '../../parts/records.ts';
 import { PACKET_COLOUR } from '../../parts/traffic.ts';
-import { paper, standsFor } from '../../parts/shapes.ts';
 import { answerColourOf } from './capsule.ts';
 import { cniCallBox } from './cni.ts';
 import { isTranslated } from './packet-step.ts';

@@ -20,9 +20,10 @@ import {
 } from '../../../shapes/basics.ts';
 import { nodeShape, nodeTitle } from '../../../shapes/things/node.ts';
 import { panelPaint } from '../../../shapes/things/panel.ts';
+import { envelope } from '../../parts/marks.ts';
+import { panel } from '../../parts/panels.ts';
 import type { Reading } from './declaration.ts';
 import { PACKET_COLOUR } from '../../parts/traffic.ts';
-import { envelope, panel } from '../../parts/shapes.ts';
 import { capsuleBox, requestCapsule } from './capsule.ts';
 import { type ServiceTable, serviceTableAt, syncedAtUs } from '../kernel-tables.ts';
 import { type Mode, MODES } from './packet-step.ts';

@@ -2,8 +2,8 @@
 import { isSystemObject } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { addressOf } from '../../../trace/traffic/connection.ts';
+import { type FormPod, formPodOf, podKeyOf } from '../../parts/pods.ts';
 import type { Reading } from './declaration.ts';
-import { type FormPod, formPodOf, podKeyOf } from '../../parts/shapes.ts';
 import { syncedAtUs } from '../kernel-tables.ts';
 import type { PacketStep } from './packet-step.ts';
 

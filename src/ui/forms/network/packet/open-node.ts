@@ -15,8 +15,9 @@ import {
   word,
 } from '../../../shapes/basics.ts';
 import { nodeShape, nodeTarget, nodeTitle } from '../../../shapes/things/node.ts';
+import { standsFor } from '../../parts/panels.ts';
+import { podBlock } from '../../parts/pods.ts';
 import { PACKET_COLOUR } from '../../parts/traffic.ts';
-import { podBlock, standsFor } from '../../parts/shapes.ts';
 import { CONNECTED, newPodOn } from './cni.ts';
 import { kernelBox } from './kernel.ts';
 import { type BridgedPod, shownPods } from './node-pods.ts';

@@ -13,12 +13,13 @@ import {
   rightOf,
   type Size,
 } from '../../../diagram/geometry.ts';
+import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { addressOf, type Connection, type Outcome } from '../../../trace/traffic/connection.ts';
 import { bold, centred, GROUND, icon, INK, noteBox, surface, TONES } from '../../../shapes/basics.ts';
 import { nodeId } from '../../../shapes/things/node.ts';
 import { podId } from '../../../shapes/things/pod.ts';
+import { standsFor } from '../../parts/panels.ts';
 import { PACKET_COLOUR } from '../../parts/traffic.ts';
-import { SECOND_IN_US, standsFor } from '../../parts/shapes.ts';
 import { type Capsule, capsuleBox, capsulesOf, requestCapsule } from './capsule.ts';
 import { hasFailed } from './packet-step.ts';
 import { drawTrail, laneOf, lastOf, type Legs, legsOf, linkOf, type Path, pointOn, vethOf } from './paths.ts';

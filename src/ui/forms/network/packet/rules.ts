@@ -2,7 +2,7 @@
 import { type Box, column, row } from '../../../diagram/box.ts';
 import type { Surface } from '../../../diagram/frame.ts';
 import { bold, centred, code, GROUND, icon, inkOf, surface, tint, TONES } from '../../../shapes/basics.ts';
-import { standsFor } from '../../parts/shapes.ts';
+import { standsFor } from '../../parts/panels.ts';
 import { capsuleBox, capsulesOf } from './capsule.ts';
 import type { OpenNode, ShownRules } from './picture.ts';
 import { type Scene, station, WRITTEN } from './scene.ts';

@@ -1,7 +1,7 @@
 /** What a packet can travel on: the veth pairs, the tracks through the rules, and the links between the nodes. */
 import { centreOf, point, rightOf } from '../../../diagram/geometry.ts';
 import { bold, centred, GROUND, icon, INK, LINE, surface, TONES, word } from '../../../shapes/basics.ts';
-import { standsFor } from '../../parts/shapes.ts';
+import { standsFor } from '../../parts/panels.ts';
 import { CONNECTED, newPodOn } from './cni.ts';
 import { hasBridges } from './open-node.ts';
 import { drawTrail, laneOf, linkOf, switchOf, vethOf } from './paths.ts';

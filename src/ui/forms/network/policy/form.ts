@@ -16,19 +16,11 @@ import { recordPaint, recordTitle } from '../../../shapes/things/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
 import { shortLabels } from '../../../story/poses/names.ts';
 import { defineForm } from '../../declare.ts';
+import { envelope, outcomeMark, statusBox } from '../../parts/marks.ts';
+import { FLOOR, floorTitle } from '../../parts/panels.ts';
+import { type FormPod, formPodOf, podBlock, podKeyOf } from '../../parts/pods.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { drawAsked } from '../../parts/traffic.ts';
-import {
-  envelope,
-  FLOOR,
-  floorTitle,
-  type FormPod,
-  formPodOf,
-  outcomeMark,
-  podBlock,
-  podKeyOf,
-  statusBox,
-} from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 import { policiesOf } from '../../../cluster-model/objects/network-policies.ts';
 

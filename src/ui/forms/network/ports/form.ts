@@ -24,13 +24,17 @@ import { recordId } from '../../../shapes/things/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
 import { nameOf } from '../../../story/poses/names.ts';
 import { defineForm } from '../../declare.ts';
+import { lane } from '../../parts/layout.ts';
+import { envelope, HIGHLIGHT, statusBox } from '../../parts/marks.ts';
+import { kernelPanel } from '../../parts/panels.ts';
+import { podBlock } from '../../parts/pods.ts';
+import { fieldRow, paper, servicePaper } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
-import { envelope, fieldRow, HIGHLIGHT, paper, podBlock, serviceBox, statusBox } from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 import { type Attempt, type PortMapping, portMappingOf, type Server } from './port-mapping.ts';
 import { resultOf } from '../../parts/requests.ts';
 import { slicesOf } from '../service.ts';
-import { drawCross, kernelPanel, lane, PACKET_COLOUR, slicePaper } from '../../parts/traffic.ts';
+import { drawCross, PACKET_COLOUR, slicePaper } from '../../parts/traffic.ts';
 
 const SENT = [0.3, 0.5] as const;
 const FORWARDED = [0.55, 0.75] as const;
@@ -279,7 +283,7 @@ function arrangement(sketch: Sketch, reading: Reading, mapping: PortMapping, col
   const { subject, label, gap } = scale;
   const { key, t } = reading;
   const { service, client, node, servers, attempts } = mapping;
-  const address = serviceBox(
+  const address = servicePaper(
     key,
     colour,
     scale,

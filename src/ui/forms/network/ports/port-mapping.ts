@@ -9,8 +9,8 @@ import {
   requestsUpTo,
 } from '../../../trace/traffic/connection.ts';
 import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
+import { type FormPod, formPodOf, podKeyOf } from '../../parts/pods.ts';
 import type { Reading } from './declaration.ts';
-import { type FormPod, formPodOf, podKeyOf } from '../../parts/shapes.ts';
 import { addressOfPod, forwardedBy, neighboursOf, selects, slicesOf } from '../service.ts';
 
 const SERVERS_MAX = 3;

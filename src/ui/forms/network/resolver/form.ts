@@ -19,22 +19,15 @@ import {
   surface,
   word,
 } from '../../../shapes/basics.ts';
+import { lane } from '../../parts/layout.ts';
+import { envelope, HIGHLIGHT, statusBox } from '../../parts/marks.ts';
+import { addonsAt, panel, titleRow } from '../../parts/panels.ts';
+import { type FormPod, formPodOf, podBlock } from '../../parts/pods.ts';
 import { rungBox, RUNGS_MAX, toneOf, untriedRung } from '../dns/form.ts';
 import { defineForm } from '../../declare.ts';
 import { declaration, type Reading } from './declaration.ts';
-import {
-  addonsAt,
-  envelope,
-  type FormPod,
-  formPodOf,
-  HIGHLIGHT,
-  panel,
-  podBlock,
-  statusBox,
-  titleRow,
-} from '../../parts/shapes.ts';
 import { ANCHORS, cueOf, type Sketch } from '../../../shapes/sketch.ts';
-import { drawCross, lane } from '../../parts/traffic.ts';
+import { drawCross } from '../../parts/traffic.ts';
 
 const SLOTS_MAX = 8;
 const SERVERS_MAX = 2;

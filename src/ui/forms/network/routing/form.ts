@@ -32,31 +32,15 @@ import {
 import { recordId } from '../../../shapes/things/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
 import { defineForm } from '../../declare.ts';
+import { lane } from '../../parts/layout.ts';
+import { HIGHLIGHT, statusBox } from '../../parts/marks.ts';
+import { addonPanel, addonsAt, clientsPanel, FLOOR, standsFor } from '../../parts/panels.ts';
+import { type FormPod, formPodOf, podBlock } from '../../parts/pods.ts';
+import { fieldRow, paper } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { proxyOf, ROUTES } from '../gateway-routes.ts';
 import { recentRequestsOf, resultOf } from '../../parts/requests.ts';
-import {
-  clientsPanel,
-  drawInlet,
-  lane,
-  PACKET_COLOUR,
-  pile,
-  repeated,
-  sendStream,
-} from '../../parts/traffic.ts';
-import {
-  addonPanel,
-  addonsAt,
-  fieldRow,
-  FLOOR,
-  type FormPod,
-  formPodOf,
-  HIGHLIGHT,
-  paper,
-  podBlock,
-  standsFor,
-  statusBox,
-} from '../../parts/shapes.ts';
+import { drawInlet, PACKET_COLOUR, pile, repeated, sendStream } from '../../parts/traffic.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 
 const PODS_MAX = 4;

@@ -19,20 +19,16 @@ import { valueBox } from '../../../shapes/records/record.ts';
 import { recordId } from '../../../shapes/things/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
 import { defineForm } from '../../declare.ts';
+import { type Connector, connect, ONLY_TURN } from '../../parts/connect.ts';
+import { EMPTY, statusBox } from '../../parts/marks.ts';
+import { panel } from '../../parts/panels.ts';
+import { paper } from '../../parts/records.ts';
+import { fillAboveStrip } from '../../parts/strip.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
-import { panel, paper, statusBox } from '../../parts/shapes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 import { configStripOf, type ConfigUse, configUsesOf, latestValueOf, storedValueAt } from './config-uses.ts';
-import {
-  type Arrow,
-  drawArrow,
-  EMPTY,
-  fillAboveStrip,
-  ONLY_TURN,
-  podFrame,
-  statusOf,
-} from '../../parts/containers.ts';
+import { podFrame, statusOf } from '../../parts/containers.ts';
 import { containerStateOf, otherPodsOf, podOnNode, type PodOnNode } from '../../parts/pod-on-node.ts';
 
 const PODS_MAX = 2;
@@ -129,7 +125,7 @@ function arrowOf(
   copy: Copy,
   colour: string,
   { scale, isNarrow }: Sketch,
-): Arrow | undefined {
+): Connector | undefined {
   const { kind, state, value = '' } = copy;
   const verb = (name: 'mounted' | 'set' | 'sync' | 'waits' | 'once' | 'missing') =>
     isNarrow ? '' : reading.t(`form.config.${name}`);
@@ -218,9 +214,9 @@ export const configForm = defineForm(declaration, (reading) => {
     fillAboveStrip(sketch, column({ gap: scale.gap * 1.5 }, top, secret), strip);
     for (const copy of pods.flatMap(({ copies }) => copies)) {
       const arrow = arrowOf(reading, copy, own.colour, sketch);
-      if (arrow) drawArrow(sketch, recordId(first.source), copy.id, arrow);
+      if (arrow) connect(sketch, recordId(first.source), copy.id, arrow);
     }
     if (secret)
-      drawArrow(sketch, 'secret', 'decoded', { colour: REQUEST_COLOUR, verb: 'base64 -d', turn: ONLY_TURN });
+      connect(sketch, 'secret', 'decoded', { colour: REQUEST_COLOUR, verb: 'base64 -d', turn: ONLY_TURN });
   };
 });

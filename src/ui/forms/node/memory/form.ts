@@ -15,17 +15,11 @@ import { bold, centred, icon, INK, GROUND, surface, tint, TONES, word } from '..
 import { nodeShape, nodeTitle } from '../../../shapes/things/node.ts';
 import { statusField } from '../../../story/poses/fields.ts';
 import { defineForm } from '../../declare.ts';
+import { outcomeMark, statusBox } from '../../parts/marks.ts';
+import { panel, standsFor } from '../../parts/panels.ts';
+import { type FormPod, formPodOf, podBlock } from '../../parts/pods.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { drawGrowth, drawLevel, drawTank, drawThreshold } from '../../parts/gauge.ts';
-import {
-  type FormPod,
-  formPodOf,
-  outcomeMark,
-  panel,
-  podBlock,
-  standsFor,
-  statusBox,
-} from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 
 const GAUGES_MAX = 4;

@@ -29,12 +29,13 @@ import { blockLook, openPodShape } from '../../../shapes/things/pod.ts';
 import { nameOf } from '../../../story/poses/names.ts';
 import type { Form } from '../../form.ts';
 import { defineForm } from '../../declare.ts';
+import { statusBox } from '../../parts/marks.ts';
+import { panel } from '../../parts/panels.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { drawExpectedRun, drawLifetimes } from './lifetimes.ts';
 import { restartsForm } from './restarts.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
-import { panel, statusBox } from '../../parts/shapes.ts';
 
 const CONTAINERS_MAX = 4;
 const VOLUMES_MAX = 2;

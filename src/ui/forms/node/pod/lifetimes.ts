@@ -4,11 +4,12 @@ import type { ContainerRow } from '../../../../protocol/view-state.ts';
 import { point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
+import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import type { PodSample } from '../../../trace/kubelet/pod-history.ts';
 import { bold, centred, code, LINE, QUIET, surface, tint, TONES, word } from '../../../shapes/basics.ts';
 import { blockLook } from '../../../shapes/things/pod.ts';
-import { outcomeMark, SECOND_IN_US } from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
+import { outcomeMark } from '../../parts/marks.ts';
 
 /** Older runs would be too thin to see. */
 const SPAN_MAX_IN_US = 120 * SECOND_IN_US;

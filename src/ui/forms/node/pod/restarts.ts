@@ -21,30 +21,18 @@ import { openPodShape, podId } from '../../../shapes/things/pod.ts';
 import { timeStripOf } from '../../../cluster-model/history/read-strip.ts';
 import type { TimeStrip } from '../../../cluster-model/history/strip.ts';
 import { plain, specOf } from '../../../story/poses/fields.ts';
+import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import type { Form } from '../../form.ts';
+import { connect, ONLY_TURN } from '../../parts/connect.ts';
+import { flow } from '../../parts/layout.ts';
+import { figure, HIGHLIGHT, statusBox } from '../../parts/marks.ts';
+import { panel, partOptions, standsFor, titleRow } from '../../parts/panels.ts';
+import { fieldRow } from '../../parts/records.ts';
+import { fillAboveStrip } from '../../parts/strip.ts';
 import type { Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
-import {
-  fieldRow,
-  figure,
-  HIGHLIGHT,
-  panel,
-  SECOND_IN_US,
-  standsFor,
-  statusBox,
-  titleRow,
-} from '../../parts/shapes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
-import {
-  containerBlock,
-  drawArrow,
-  fillAboveStrip,
-  flow,
-  ONLY_TURN,
-  partOptions,
-  podFrame,
-  statusOf,
-} from '../../parts/containers.ts';
+import { containerBlock, podFrame, statusOf } from '../../parts/containers.ts';
 import { containerStateOf, otherPodsOf, podOnNode, type PodOnNode } from '../../parts/pod-on-node.ts';
 
 const RUNS_MAX = 3;
@@ -216,21 +204,21 @@ export const restartsForm: Form<Reading> = (reading) => {
       strip,
     );
     if (next && controller)
-      drawArrow(sketch, 'controllers', podId(next.key), {
+      connect(sketch, 'controllers', podId(next.key), {
         colour: REQUEST_COLOUR,
         verb: t('form.restart.replaces'),
         at: 0.2,
         turn: ONLY_TURN,
       });
     if (own.row?.containers[0]?.backoffInUs)
-      drawArrow(sketch, kubelet, podId(own.key), {
+      connect(sketch, kubelet, podId(own.key), {
         colour: TONES.warning,
         verb: t('form.restart.waits'),
         at: 0.2,
         isDotted: true,
       });
     else if (restarts > 0 && !reading.has('hide:restarter'))
-      drawArrow(sketch, kubelet, podId(own.key), {
+      connect(sketch, kubelet, podId(own.key), {
         colour: CRI,
         verb: t(restarts > before ? 'form.restart.restarts' : 'form.restart.restarted'),
         at: next || sketch.isNarrow ? 0.2 : 0.6,

@@ -7,6 +7,7 @@ import { column, row, SPACER } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, clamp, point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
+import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { podHistories, pickPod } from '../../../trace/kubelet/pod-history.ts';
 import { type ProbeTick, probeTicks } from '../../../trace/kubelet/probe-ticks.ts';
 import { clientsAt, responsesOfPod } from '../../../trace/traffic/responses.ts';
@@ -30,22 +31,12 @@ import { nodeId } from '../../../shapes/things/node.ts';
 import { podId } from '../../../shapes/things/pod.ts';
 import { recordId, recordPaint } from '../../../shapes/things/record.ts';
 import { defineForm } from '../../declare.ts';
+import { envelope, HIGHLIGHT, outcomeMark, statusBox } from '../../parts/marks.ts';
+import { panel, titleRow } from '../../parts/panels.ts';
+import { type FormPod, formPodOf, podBlock, podKeyOf } from '../../parts/pods.ts';
+import { servicePaper } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { drawAsked } from '../../parts/traffic.ts';
-import {
-  envelope,
-  type FormPod,
-  formPodOf,
-  HIGHLIGHT,
-  outcomeMark,
-  panel,
-  serviceBox,
-  podBlock,
-  podKeyOf,
-  SECOND_IN_US,
-  statusBox,
-  titleRow,
-} from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 
 const ROWS_MAX = 3;
@@ -513,7 +504,7 @@ export const probesForm = defineForm(declaration, (reading) => {
     }
     if (bottom > 0) sketch.fill(clients, rect(area.x, bottomOf(area) - clients.height, area.width, 0));
     if (!hasSide) return;
-    const record = serviceBox(
+    const record = servicePaper(
       key,
       colour,
       scale,

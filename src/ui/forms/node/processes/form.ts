@@ -25,21 +25,13 @@ import { sheetSurface } from '../../../shapes/things/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
 import { defineForm } from '../../declare.ts';
 import type { Form } from '../../form.ts';
+import { connect, ONLY_TURN } from '../../parts/connect.ts';
+import { flow, gapBox } from '../../parts/layout.ts';
+import { EMPTY, statusBox } from '../../parts/marks.ts';
+import { panel, partOptions } from '../../parts/panels.ts';
 import { declaration, type Reading } from './declaration.ts';
-import { panel, statusBox } from '../../parts/shapes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
-import {
-  containerBlock,
-  type ContainerView,
-  drawArrow,
-  EMPTY,
-  flow,
-  gapBox,
-  imageBox,
-  ONLY_TURN,
-  partOptions,
-  podFrame,
-} from '../../parts/containers.ts';
+import { containerBlock, type ContainerView, imageBox, podFrame } from '../../parts/containers.ts';
 import {
   containerStateOf,
   imageIn,
@@ -270,30 +262,30 @@ function drawCalls({ t }: Reading, { own, tools, hasBundle, change, sandbox }: S
   const ids = tools.map(partId);
   const [last = '', hasRunc] = [ids.at(-1), tools.length > 1];
   const at = sketch.isNarrow ? 0.03 : 0.5;
-  for (const [i, id] of ids.slice(1).entries()) drawArrow(sketch, ids[i] ?? '', id, { colour: CRI });
-  if (hasBundle) drawArrow(sketch, 'image', 'bundle');
+  for (const [i, id] of ids.slice(1).entries()) connect(sketch, ids[i] ?? '', id, { colour: CRI });
+  if (hasBundle) connect(sketch, 'image', 'bundle');
   if (change === 'create') {
-    drawArrow(sketch, ids[0] ?? '', 'image', {
+    connect(sketch, ids[0] ?? '', 'image', {
       colour: CRI,
       verb: t('form.pull.pull'),
       turn: { index: 0, count: 2 },
     });
-    drawArrow(sketch, 'bundle', last, { colour: CRI, verb: 'create', turn: { index: 1, count: 2 }, at });
+    connect(sketch, 'bundle', last, { colour: CRI, verb: 'create', turn: { index: 1, count: 2 }, at });
   } else if (change !== undefined) {
     const verb =
       hasRunc && change === 'start'
         ? 'runc start'
         : t(change === 'sandbox' ? 'form.processes.sandbox' : 'form.processes.start');
-    drawArrow(sketch, last, podId(own.key), { colour: CRI, verb, turn: ONLY_TURN, at });
+    connect(sketch, last, podId(own.key), { colour: CRI, verb, turn: ONLY_TURN, at });
   } else if (sandbox === 'lost')
-    drawArrow(sketch, last, podId(own.key), {
+    connect(sketch, last, podId(own.key), {
       colour: CRI,
       verb: t('form.processes.stop'),
       turn: ONLY_TURN,
       at,
     });
   else if (isRunning(own) && isSupervisor(tools.at(-1)))
-    drawArrow(sketch, last, podId(own.key), { colour: CRI, verb: t('form.processes.stays'), at });
+    connect(sketch, last, podId(own.key), { colour: CRI, verb: t('form.processes.stays'), at });
 }
 
 const sandboxForm: Form<Reading> = (reading) => {

@@ -17,9 +17,13 @@ import {
 } from '../../../shapes/basics.ts';
 import { recordId } from '../../../shapes/things/record.ts';
 import type { Form } from '../../form.ts';
+import { connect, ONLY_TURN } from '../../parts/connect.ts';
+import { flow, gapBox } from '../../parts/layout.ts';
+import { HIGHLIGHT, outlinedIf, statusBox } from '../../parts/marks.ts';
+import { panel } from '../../parts/panels.ts';
+import { paper } from '../../parts/records.ts';
 import type { Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
-import { HIGHLIGHT, panel, paper, statusBox } from '../../parts/shapes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 import {
   type Access,
@@ -29,18 +33,7 @@ import {
   securityContextOf,
   userName,
 } from './access.ts';
-import {
-  containerBlock,
-  drawArrow,
-  flow,
-  gapBox,
-  imageBox,
-  messageBox,
-  ONLY_TURN,
-  outlinedIf,
-  podFrame,
-  statusOf,
-} from '../../parts/containers.ts';
+import { containerBlock, imageBox, messageBox, podFrame, statusOf } from '../../parts/containers.ts';
 import { containerStateOf, podOnNode, type PodOnNode, programOf } from '../../parts/pod-on-node.ts';
 
 /** Every runtime grants these by default. */
@@ -174,14 +167,14 @@ function drawWrites({ t }: Reading, { directories }: Access, isRunning: boolean,
   for (const { path, isWritable, hasFailed } of directories) {
     const to = `directory:${path}`;
     if (hasFailed)
-      drawArrow(sketch, 'process', to, {
+      connect(sketch, 'process', to, {
         colour: TONES.bad,
         verb: verb('write'),
         fails: true,
         turn: ONLY_TURN,
       });
     else if (isWritable && isRunning)
-      drawArrow(sketch, 'process', to, { colour: TONES.good, verb: verb('canWrite') });
+      connect(sketch, 'process', to, { colour: TONES.good, verb: verb('canWrite') });
   }
 }
 
@@ -226,7 +219,7 @@ export const securityForm: Form<Reading> = (reading) => {
     if (isBare) return;
     drawWrites(reading, access, containerStateOf(own, reading).state === 'ready', sketch);
     if (isNarrow) return;
-    drawArrow(
+    connect(
       sketch,
       context.runAsUser === undefined ? 'image-card' : recordId('spec'),
       isRefused ? 'pod' : 'process',

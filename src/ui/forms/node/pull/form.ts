@@ -11,21 +11,17 @@ import { timeStripOf } from '../../../cluster-model/history/read-strip.ts';
 import type { Lane } from '../../../cluster-model/history/strip.ts';
 import { plain, statusField } from '../../../story/poses/fields.ts';
 import { shortImage } from '../../../story/poses/names.ts';
+import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { defineForm } from '../../declare.ts';
+import { connect, ONLY_TURN } from '../../parts/connect.ts';
+import { envelope, outcomeMark } from '../../parts/marks.ts';
+import { panel } from '../../parts/panels.ts';
+import { formPodOf, podBlock } from '../../parts/pods.ts';
+import { fieldRow, paper, stampedIf } from '../../parts/records.ts';
+import { fillAboveStrip } from '../../parts/strip.ts';
 import { declaration, type Reading } from './declaration.ts';
-import {
-  envelope,
-  fieldRow,
-  formPodOf,
-  outcomeMark,
-  panel,
-  paper,
-  podBlock,
-  SECOND_IN_US,
-} from '../../parts/shapes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
-import { stampedIf } from '../../parts/pieces.ts';
-import { drawArrow, fillAboveStrip, messageBox, ONLY_TURN } from '../../parts/containers.ts';
+import { messageBox } from '../../parts/containers.ts';
 import { type Pull, type Pulls, pullsOf, type Workload } from './pulls.ts';
 
 function countsOf(reading: Reading, { kind, spec, status }: Workload): readonly Field[] {
@@ -160,7 +156,7 @@ function drawPulls(reading: Reading, { nodes, failure }: Pulls, sketch: Sketch):
   const verb = (tag: string) => (sketch.isNarrow ? '' : `${reading.t('form.pull.pull')} ${elide(tag, 6)}`);
   if (failure === undefined) {
     for (const { name, pulls } of nodes)
-      drawArrow(sketch, nodeId(name), 'registry', {
+      connect(sketch, nodeId(name), 'registry', {
         colour: TONES.good,
         verb: verb(pulls.at(-1)?.tag ?? ''),
       });
@@ -168,11 +164,11 @@ function drawPulls(reading: Reading, { nodes, failure }: Pulls, sketch: Sketch):
   }
   const { node, runtime } = failure.own;
   if (!reading.has('hide:caller'))
-    drawArrow(sketch, partId(`kubelet/${node}`), partId(runtime), {
+    connect(sketch, partId(`kubelet/${node}`), partId(runtime), {
       colour: CRI,
       verb: sketch.isNarrow ? '' : reading.t('form.pull.retries'),
     });
-  drawArrow(sketch, partId(runtime), 'registry', {
+  connect(sketch, partId(runtime), 'registry', {
     colour: TONES.bad,
     verb: verb(failure.tag),
     fails: true,

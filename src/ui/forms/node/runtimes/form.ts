@@ -33,9 +33,10 @@ import { partId } from '../../../shapes/card.ts';
 import { nodeId } from '../../../shapes/things/node.ts';
 import { stageCountOf } from '../../form.ts';
 import { defineForm } from '../../declare.ts';
+import { outcomeMark } from '../../parts/marks.ts';
+import { type FormPod, formPodOf, podBlock } from '../../parts/pods.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
-import { type FormPod, formPodOf, outcomeMark, podBlock } from '../../parts/shapes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 
 const NODES_MAX = 4;

@@ -25,22 +25,15 @@ import { nodeId, nodeShape, nodeTitle } from '../../../shapes/things/node.ts';
 import { podId } from '../../../shapes/things/pod.ts';
 import { recordId, recordPaint, sheetSurface } from '../../../shapes/things/record.ts';
 import { defineForm } from '../../declare.ts';
+import { connect, ONLY_TURN } from '../../parts/connect.ts';
+import { flow, gapBox } from '../../parts/layout.ts';
+import { EMPTY, HIGHLIGHT, statusBox } from '../../parts/marks.ts';
+import { panel, partOptions, standsFor, titleRow } from '../../parts/panels.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
-import { HIGHLIGHT, panel, standsFor, statusBox, titleRow } from '../../parts/shapes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 import { type StaticPodRow, staticPodsAt } from './manifests.ts';
-import {
-  containerBlock,
-  drawArrow,
-  EMPTY,
-  flow,
-  gapBox,
-  type Message,
-  messageBox,
-  ONLY_TURN,
-  partOptions,
-} from '../../parts/containers.ts';
+import { containerBlock, type Message, messageBox } from '../../parts/containers.ts';
 
 const ROWS_MAX = 5;
 const CONFIG_SOURCE = 'kubernetes.io/config.source';
@@ -253,12 +246,12 @@ function drawRow(reading: Reading, own: Row, kubelet: string, isDown: boolean, s
   const { key, file, isOpen, mirror, isMirrorNew, before, restarts, isRunning } = own;
   const isStarted = restarts !== before?.restarts || isRunning !== before.isRunning;
   if (reading.has('hide:files') || reading.has('hide:starter')) return;
-  drawArrow(sketch, `file:${file}`, podId(key), {
+  connect(sketch, `file:${file}`, podId(key), {
     colour: isOpen ? CRI : QUIET,
     turn: isStarted ? ONLY_TURN : undefined,
   });
   if (isDown || !isOpen || mirror === undefined) return;
-  drawArrow(sketch, partId(kubelet), recordId(key), {
+  connect(sketch, partId(kubelet), recordId(key), {
     ...(isMirrorNew && { colour: REQUEST_COLOUR, turn: ONLY_TURN }),
     verb: sketch.isNarrow ? '' : reading.t(isMirrorNew ? 'form.static.creates' : 'form.static.reports'),
     at: 0.98,
@@ -296,7 +289,7 @@ export const staticForm = defineForm(declaration, (reading) => {
     for (const own of rows) drawRow(reading, own, machine.kubelet, isDown, sketch);
     if (command === undefined || isNarrow) return;
     const fails = isDown && !command.isLocal;
-    drawArrow(sketch, 'message', command.isLocal ? nodeId(machine.name) : 'apiserver', {
+    connect(sketch, 'message', command.isLocal ? nodeId(machine.name) : 'apiserver', {
       colour: fails ? TONES.bad : REQUEST_COLOUR,
       verb: fails ? t('form.connection.refused') : (command.title.split(' ')[command.isLocal ? 1 : 2] ?? ''),
       at: command.isLocal ? 0.8 : 0.3,

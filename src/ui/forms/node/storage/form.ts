@@ -40,18 +40,11 @@ import { nameOf } from '../../../story/poses/names.ts';
 import { barriersOf } from '../../../story/poses/nodes.ts';
 import { defineForm } from '../../declare.ts';
 import type { FormReading } from '../../form.ts';
+import { statusBox } from '../../parts/marks.ts';
+import { panel } from '../../parts/panels.ts';
+import { type FormPod, formPodOf, podBlock, podKeyOf } from '../../parts/pods.ts';
+import { fieldRow, type FormRecord, paper } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
-import {
-  fieldRow,
-  type FormPod,
-  formPodOf,
-  type FormRecord,
-  panel,
-  paper,
-  podBlock,
-  podKeyOf,
-  statusBox,
-} from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 
 const NODES_MAX = 3;

@@ -27,20 +27,16 @@ import { podId } from '../../../shapes/things/pod.ts';
 import { sheetSurface } from '../../../shapes/things/record.ts';
 import { stageCountOf } from '../../form.ts';
 import { defineForm } from '../../declare.ts';
+import { type Connector, connect } from '../../parts/connect.ts';
+import { flow, gapBox } from '../../parts/layout.ts';
+import { envelope, statusBox } from '../../parts/marks.ts';
+import { panel, partOptions, standsFor, titleRow } from '../../parts/panels.ts';
+import { formPodOf, podBlock } from '../../parts/pods.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { linesOfPod } from '../../parts/log-journey.ts';
-import { envelope, formPodOf, panel, podBlock, standsFor, statusBox, titleRow } from '../../parts/shapes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
-import {
-  type Arrow,
-  drawArrow,
-  flow,
-  gapBox,
-  type Message,
-  messageBox,
-  partOptions,
-} from '../../parts/containers.ts';
+import { type Message, messageBox } from '../../parts/containers.ts';
 import { containerStateOf, podOnNode, type PodOnNode } from '../../parts/pod-on-node.ts';
 
 const LOOK_BACK_IN_SECONDS = 60;
@@ -225,7 +221,7 @@ function drawCall({ t }: Reading, own: PodOnNode, { kind, outcome }: Call, sketc
   const [kubelet, isLogs] = [partId(`kubelet/${own.node}`), kind === 'logs'];
   const source = isLogs ? 'log-file' : partId(own.runtime);
   const isReturning = isLogs && outcome === 'answered';
-  const trail = (index: number, verb: string, colour: string): Arrow => ({
+  const trail = (index: number, verb: string, colour: string): Connector => ({
     colour,
     verb: sketch.isNarrow ? '' : verb,
     turn: { index, count: 3 },
@@ -235,24 +231,27 @@ function drawCall({ t }: Reading, own: PodOnNode, { kind, outcome }: Call, sketc
     isReturning
       ? { colour: REQUEST_COLOUR, verb: t('form.stream.request') }
       : trail(index, kind, REQUEST_COLOUR);
-  drawArrow(sketch, 'client', 'apiserver', { ...request(0), at: LANES.request });
-  drawArrow(sketch, 'apiserver', kubelet, { ...request(1), at: LANES.request, fails: outcome === 'failed' });
+  connect(sketch, 'client', 'apiserver', { ...request(0), at: LANES.request });
+  connect(sketch, 'apiserver', kubelet, { ...request(1), at: LANES.request, fails: outcome === 'failed' });
   if (outcome === 'failed')
-    return drawArrow(sketch, 'apiserver', 'client', {
+    connect(sketch, 'apiserver', 'client', {
       ...trail(2, t('form.stream.error'), TONES.bad),
       at: LANES.response,
     });
-  if (outcome === 'pending') return;
+  if (outcome === 'failed' || outcome === 'pending') return;
   const response = (index: number, verb: string) =>
     isReturning
       ? trail(index, verb, TONES.good)
       : { colour: TONES.good, verb: sketch.isNarrow ? '' : t('form.stream.output') };
-  drawArrow(sketch, kubelet, 'apiserver', { ...response(1, t('form.stream.lines')), at: LANES.response });
-  drawArrow(sketch, 'apiserver', 'client', { ...response(2, t('form.stream.lines')), at: LANES.response });
-  if (isLogs) return drawArrow(sketch, source, kubelet, response(0, t('form.usage.read')));
-  drawArrow(sketch, kubelet, source, { ...request(2), at: 0.3 });
-  drawArrow(sketch, source, kubelet, { colour: TONES.good, at: 0.75 });
-  drawArrow(sketch, source, podId(own.key), {
+  connect(sketch, kubelet, 'apiserver', { ...response(1, t('form.stream.lines')), at: LANES.response });
+  connect(sketch, 'apiserver', 'client', { ...response(2, t('form.stream.lines')), at: LANES.response });
+  if (isLogs) {
+    connect(sketch, source, kubelet, response(0, t('form.usage.read')));
+    return;
+  }
+  connect(sketch, kubelet, source, { ...request(2), at: 0.3 });
+  connect(sketch, source, kubelet, { colour: TONES.good, at: 0.75 });
+  connect(sketch, source, podId(own.key), {
     colour: REQUEST_COLOUR,
     verb: sketch.isNarrow ? '' : t('form.stream.run'),
     at: 0.1,
@@ -280,15 +279,15 @@ export const streamForm = defineForm(declaration, (reading) => {
       ),
     );
     drawPort(sketch, partId(kubelet), isUp);
-    drawArrow(sketch, 'apiserver', 'etcd');
+    connect(sketch, 'apiserver', 'etcd');
     const output = (verb: string) => ({ colour: own.colour, verb: isNarrow ? '' : verb, at: 0.55 });
     // The output of `exec` bypasses the log.
     if (call?.kind !== 'exec' && !reading.has('hide:states')) {
-      drawArrow(sketch, podId(own.key), partId(own.runtime), output('stdout'));
-      drawArrow(sketch, partId(own.runtime), 'log-file', output(t('form.security.write')));
+      connect(sketch, podId(own.key), partId(own.runtime), output('stdout'));
+      connect(sketch, partId(own.runtime), 'log-file', output(t('form.security.write')));
     }
     if (isUp)
-      drawArrow(sketch, partId(kubelet), 'apiserver', {
+      connect(sketch, partId(kubelet), 'apiserver', {
         colour: 'var(--t2)',
         verb: t('form.stream.heartbeat'),
         at: isNarrow ? 0.02 : LANES.heartbeat,

@@ -18,8 +18,9 @@ import {
   TONES,
   word,
 } from '../../../shapes/basics.ts';
+import { SECOND_IN_US } from '../../../trace/hop-search.ts';
+import { outcomeMark } from '../../parts/marks.ts';
 import type { AlertHistory, Scrape } from '../alert-history.ts';
-import { outcomeMark, SECOND_IN_US } from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 
 export interface AlertChart {

@@ -5,8 +5,9 @@ import { bottomOf, point, type Rect, rect, rightOf } from '../../../diagram/geom
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { bold, code, INK, inkOf, LINE, QUIET, surface, TONES, word } from '../../../shapes/basics.ts';
-import { outcomeMark, SECOND_IN_US, HIGHLIGHT } from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
+import { SECOND_IN_US } from '../../../trace/hop-search.ts';
+import { HIGHLIGHT, outcomeMark } from '../../parts/marks.ts';
 
 export interface CounterSample extends ScrapedCounter {
   readonly atUs: number;

@@ -20,6 +20,10 @@ import {
   word,
 } from '../../../shapes/basics.ts';
 import { nodeShape, nodeTitle } from '../../../shapes/things/node.ts';
+import { SECOND_IN_US } from '../../../trace/hop-search.ts';
+import { statusBox } from '../../parts/marks.ts';
+import { addonPanel, addonsAt, panel, standsFor } from '../../parts/panels.ts';
+import { formPodOf, podBlock } from '../../parts/pods.ts';
 import { type AlertChart, drawAlertChart } from './alert-chart.ts';
 import { type AlertHistory, alertHistoryOf, type Scrape, scrapesOf } from '../alert-history.ts';
 import { type CounterChart, type CounterSample, drawCounterChart } from './counter-chart.ts';
@@ -28,16 +32,6 @@ import { defineForm } from '../../declare.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { drawLanes, IDLE_LANE, type Lanes, REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { drawAsked } from '../../parts/traffic.ts';
-import {
-  addonPanel,
-  addonsAt,
-  formPodOf,
-  panel,
-  podBlock,
-  SECOND_IN_US,
-  standsFor,
-  statusBox,
-} from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 
 const STAGES = ['request', 'response', 'sample', 'rule'] as const;

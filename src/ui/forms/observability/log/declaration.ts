@@ -1,5 +1,5 @@
 import { declareForm, type ReadingOf } from '../../declare.ts';
-import { addonsAt } from '../../parts/shapes.ts';
+import { addonsAt } from '../../parts/panels.ts';
 
 export const declaration = declareForm({
   name: 'log',

@@ -30,19 +30,12 @@ import { closedPod, podId } from '../../../shapes/things/pod.ts';
 import { sheetSurface } from '../../../shapes/things/record.ts';
 import { stageCountOf } from '../../form.ts';
 import { defineForm } from '../../declare.ts';
+import { HIGHLIGHT, statusBox } from '../../parts/marks.ts';
+import { addonPanel, addonsAt, panel, standsFor } from '../../parts/panels.ts';
+import { formPodOf, podBlock } from '../../parts/pods.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { linesOfPod, LOG_STAGES, type LogJourney, logJourneyOf } from '../../parts/log-journey.ts';
 import { drawMatch, drawTerminal } from './log-query.ts';
-import {
-  addonPanel,
-  addonsAt,
-  formPodOf,
-  panel,
-  podBlock,
-  standsFor,
-  statusBox,
-  HIGHLIGHT,
-} from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 
 const COLOUR = 'var(--w-etcd)';

@@ -6,9 +6,9 @@ import { elide } from '../../../diagram/measure-text.ts';
 import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
 import { APISERVER, KUBECTL } from '../../../cluster-model/components/topology.ts';
 import { bold, code, INK, type Scale, TONES, word } from '../../../shapes/basics.ts';
+import { panel, standsFor } from '../../parts/panels.ts';
 import type { Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
-import { panel, standsFor } from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 
 function terminalBox(

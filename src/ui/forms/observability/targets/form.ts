@@ -4,7 +4,7 @@ import type { ServiceMonitor } from '../../../../protocol/addons/prometheus-oper
 import { type Box, column, row } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, inflate, point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
-import { lastSegmentOf } from '../../../trace/hop-search.ts';
+import { lastSegmentOf, SECOND_IN_US } from '../../../trace/hop-search.ts';
 import {
   bold,
   centred,
@@ -21,22 +21,14 @@ import {
 } from '../../../shapes/basics.ts';
 import { recordId } from '../../../shapes/things/record.ts';
 import { nameOf } from '../../../story/poses/names.ts';
+import { envelope, HIGHLIGHT, outcomeMark, statusBox } from '../../parts/marks.ts';
+import { panel, standsFor, titleRow } from '../../parts/panels.ts';
+import { paper } from '../../parts/records.ts';
 import { alertStateOf } from '../alert/form.ts';
 import { stageCountOf } from '../../form.ts';
 import { defineForm } from '../../declare.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
-import {
-  envelope,
-  HIGHLIGHT,
-  outcomeMark,
-  panel,
-  paper,
-  SECOND_IN_US,
-  standsFor,
-  statusBox,
-  titleRow,
-} from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 import { chainBox, drawGates, drawOrder, prometheusId } from './targets-chain.ts';
 import {

@@ -12,8 +12,11 @@ import { valueBox } from '../../../shapes/records/record.ts';
 import { recordId } from '../../../shapes/things/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
 import { shortLabels } from '../../../story/poses/names.ts';
+import { HIGHLIGHT, outcomeMark } from '../../parts/marks.ts';
+import { FLOOR } from '../../parts/panels.ts';
+import { formPodOf, podBlock } from '../../parts/pods.ts';
+import { paper } from '../../parts/records.ts';
 import type { Reading } from './declaration.ts';
-import { FLOOR, formPodOf, HIGHLIGHT, outcomeMark, paper, podBlock } from '../../parts/shapes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 import type { Selection } from './targets-reading.ts';
 

@@ -15,9 +15,11 @@ import {
   type Prometheus,
   type ServiceMonitor,
 } from '../../../../protocol/addons/prometheus-operator/objects.ts';
+import { SECOND_IN_US } from '../../../trace/hop-search.ts';
+import { addonsAt } from '../../parts/panels.ts';
+import { podKeyOf } from '../../parts/pods.ts';
 import { type AlertHistory, alertHistoryOf, type Scrape, scrapesOf } from '../alert-history.ts';
 import type { Reading } from './declaration.ts';
-import { addonsAt, podKeyOf, SECOND_IN_US } from '../../parts/shapes.ts';
 
 export const CHART_SPAN_IN_US = 480 * SECOND_IN_US;
 const PODS_MAX = 3;

@@ -9,8 +9,8 @@ import { viewStateDetailOf } from '../../../cluster-model/components/view-state-
 import { code, surface, word } from '../../../shapes/basics.ts';
 import { nodeId, nodeShape, nodeTitle } from '../../../shapes/things/node.ts';
 import { defineForm } from '../../declare.ts';
+import { addonPanel, addonsAt, FLOOR, panel, standsFor, titleRow } from '../../parts/panels.ts';
 import { declaration } from './declaration.ts';
-import { addonPanel, addonsAt, FLOOR, panel, standsFor, titleRow } from '../../parts/shapes.ts';
 
 const COLOUR = 'var(--w-cri)';
 const NODES_MAX = 3;

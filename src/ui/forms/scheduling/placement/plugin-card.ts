@@ -4,8 +4,8 @@ import { EXTENSIONS_NAMESPACE, extensionOf, fileNameOf } from '../../../../proto
 import { type Child, column, row, text } from '../../../diagram/box.ts';
 import { elide, MONO_ADVANCE_IN_EM } from '../../../diagram/measure-text.ts';
 import { code, INK, QUIET, type Scale, SMALL, surface, tint, TONES } from '../../../shapes/basics.ts';
+import { HIGHLIGHT } from '../../parts/marks.ts';
 import type { Reading } from './declaration.ts';
-import { HIGHLIGHT } from '../../parts/shapes.ts';
 import { sheet } from './records.ts';
 
 const CODE_LINES_MAX = 12;

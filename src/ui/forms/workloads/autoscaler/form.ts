@@ -32,19 +32,12 @@ import { recordId } from '../../../shapes/things/record.ts';
 import { plain, specOf } from '../../../story/poses/fields.ts';
 import { heldMilliCpuOf } from '../../../story/poses/node-usage.ts';
 import { defineForm } from '../../declare.ts';
+import { statusBox } from '../../parts/marks.ts';
+import { panel, titleRow } from '../../parts/panels.ts';
+import { type FormPod, formPodOf, podBlock, podKeyOf } from '../../parts/pods.ts';
+import { fieldRow, paper } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { drawGrowth, drawLevel, drawTank, drawThreshold } from '../../parts/gauge.ts';
-import {
-  fieldRow,
-  type FormPod,
-  formPodOf,
-  panel,
-  paper,
-  podBlock,
-  podKeyOf,
-  statusBox,
-  titleRow,
-} from '../../parts/shapes.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 

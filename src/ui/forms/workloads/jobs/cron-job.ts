@@ -23,21 +23,17 @@ import { fittedStrip } from '../../../cluster-model/history/read-strip.ts';
 import { cueAt } from '../../../shapes/strip-items.ts';
 import type { Lane, Span, Tick, TimeStrip } from '../../../cluster-model/history/strip.ts';
 import { plain, statusField } from '../../../story/poses/fields.ts';
+import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import type { Form } from '../../form.ts';
+import { arrow } from '../../parts/connect.ts';
+import { HIGHLIGHT, statusBox } from '../../parts/marks.ts';
+import { formPodOf, podBlock } from '../../parts/pods.ts';
+import { paper, stackedField, stampedIf, widePaper } from '../../parts/records.ts';
+import { drawStrip, stripRoom } from '../../parts/strip.ts';
+import { commandOf, resultOf } from '../history.ts';
 import type { Reading } from './declaration.ts';
-import { formPodOf, HIGHLIGHT, paper, podBlock, SECOND_IN_US, statusBox } from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 import { missReasonOf, type ScheduledJob, type ScheduledTime, scheduledTimesOf } from './cron-runs.ts';
-import {
-  arrow,
-  commandOf,
-  drawStrip,
-  resultOf,
-  stackedField,
-  stampedIf,
-  stripRoom,
-  widePaper,
-} from '../../parts/pieces.ts';
 
 const TIMES_MAX = { wide: 7, narrow: 5 };
 /** An edit stays marked for this long. */

@@ -7,9 +7,9 @@ import type { CronJob, Job } from '../../../../kube/types/batch.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { EPOCH_SECONDS } from '../../../../protocol/epoch.ts';
 import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
+import { SECOND_IN_US } from '../../../trace/hop-search.ts';
+import { createdAtUs, resultOf } from '../history.ts';
 import type { Reading } from './declaration.ts';
-import { SECOND_IN_US } from '../../parts/shapes.ts';
-import { createdAtUs, resultOf } from '../../parts/pieces.ts';
 
 const SCHEDULED_AT = 'batch.kubernetes.io/cronjob-scheduled-timestamp';
 const TIMES_MIN = 4;

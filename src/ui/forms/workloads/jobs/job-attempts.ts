@@ -4,9 +4,10 @@ import type { Pod } from '../../../../kube/types/pod.ts';
 import { jobHistory } from '../../../cluster-model/history/job-history.ts';
 import { fittedStrip } from '../../../cluster-model/history/read-strip.ts';
 import type { History, TimeStrip } from '../../../cluster-model/history/strip.ts';
+import { SECOND_IN_US } from '../../../trace/hop-search.ts';
+import { podKeyOf } from '../../parts/pods.ts';
+import { createdAtUs } from '../history.ts';
 import type { Reading } from './declaration.ts';
-import { podKeyOf, SECOND_IN_US } from '../../parts/shapes.ts';
-import { createdAtUs } from '../../parts/pieces.ts';
 
 /** The axis rests during the first retries. */
 const AXIS_MIN_IN_US = 38 * SECOND_IN_US;

@@ -20,22 +20,15 @@ import { recordId } from '../../../shapes/things/record.ts';
 import { cueAt } from '../../../shapes/strip-items.ts';
 import { exitCodeOf, plain, statusField } from '../../../story/poses/fields.ts';
 import type { Form } from '../../form.ts';
+import { arrow } from '../../parts/connect.ts';
+import { outcomeMark, pill } from '../../parts/marks.ts';
+import { emptyBlock, formPodOf, podBlock } from '../../parts/pods.ts';
+import { stackedField, stampedIf, widePaper } from '../../parts/records.ts';
+import { drawStrip, stripRoom } from '../../parts/strip.ts';
+import { commandOf, resultOf } from '../history.ts';
 import type { Reading } from './declaration.ts';
-import { formPodOf, outcomeMark, podBlock } from '../../parts/shapes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 import { type Attempt, hasFailed, type Run, runOf, stripOfRuns } from './job-attempts.ts';
-import {
-  arrow,
-  commandOf,
-  drawStrip,
-  emptyBlock,
-  pill,
-  resultOf,
-  stackedField,
-  stampedIf,
-  stripRoom,
-  widePaper,
-} from '../../parts/pieces.ts';
 
 const PODS_MAX = { wide: 7, narrow: 3 };
 const LOGS_MAX = 5;

@@ -25,22 +25,18 @@ import { podId } from '../../../shapes/things/pod.ts';
 import { recordId } from '../../../shapes/things/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
 import { defineForm } from '../../declare.ts';
+import { arrow } from '../../parts/connect.ts';
+import { statusBox } from '../../parts/marks.ts';
+import { FLOOR, panel } from '../../parts/panels.ts';
+import { emptyBlock, formPodOf, podBlock } from '../../parts/pods.ts';
+import { paper, stackedField, stampedIf, widePaper } from '../../parts/records.ts';
+import { drawStrip, stripRoom } from '../../parts/strip.ts';
+import { createdAtUs } from '../history.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { containerBlock } from '../../parts/containers.ts';
-import { FLOOR, formPodOf, panel, paper, podBlock, statusBox } from '../../parts/shapes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 import { diskOf } from '../../node/storage/form.ts';
 import { outageOf, type Slot, slotOf } from './ordinal-slot.ts';
-import {
-  arrow,
-  createdAtUs,
-  drawStrip,
-  emptyBlock,
-  stackedField,
-  stampedIf,
-  stripRoom,
-  widePaper,
-} from '../../parts/pieces.ts';
 
 const SLOTS_MAX = 3;
 

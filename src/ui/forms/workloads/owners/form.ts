@@ -11,11 +11,14 @@ import { blockLook, podId } from '../../../shapes/things/pod.ts';
 import { recordId } from '../../../shapes/things/record.ts';
 import { countField, imageOf, isOutdated, plain, specOf } from '../../../story/poses/fields.ts';
 import { defineForm } from '../../declare.ts';
+import { arrow } from '../../parts/connect.ts';
+import { outlinedIf, pill, statusBox } from '../../parts/marks.ts';
+import { FLOOR } from '../../parts/panels.ts';
+import { emptyBlock, formPodOf, podBlock, podKeyOf } from '../../parts/pods.ts';
+import { fieldRow, paper, stampedIf } from '../../parts/records.ts';
+import { createdAtUs } from '../history.ts';
 import { declaration, type Reading } from './declaration.ts';
-import { outlinedIf } from '../../parts/containers.ts';
-import { fieldRow, FLOOR, formPodOf, paper, podBlock, podKeyOf, statusBox } from '../../parts/shapes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
-import { arrow, createdAtUs, emptyBlock, pill, stampedIf } from '../../parts/pieces.ts';
 
 const SETS_MAX = 2;
 const PODS_MAX = 3;

@@ -9,19 +9,14 @@ import { recordId } from '../../../shapes/things/record.ts';
 import { imageOf, isOutdated, plain, specOf } from '../../../story/poses/fields.ts';
 import { stageCountOf } from '../../form.ts';
 import { defineForm } from '../../declare.ts';
+import { arrow } from '../../parts/connect.ts';
+import { outlinedIf, pill, statusBox } from '../../parts/marks.ts';
+import { panel, titleRow } from '../../parts/panels.ts';
+import { emptyBlock, formPodOf, podBlock } from '../../parts/pods.ts';
+import { paper, stackedField, stampedIf, widePaper } from '../../parts/records.ts';
+import { createdAtUs } from '../history.ts';
 import { declaration } from './declaration.ts';
-import { outlinedIf } from '../../parts/containers.ts';
-import { formPodOf, panel, paper, podBlock, statusBox, titleRow } from '../../parts/shapes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
-import {
-  arrow,
-  createdAtUs,
-  emptyBlock,
-  pill,
-  stackedField,
-  stampedIf,
-  widePaper,
-} from '../../parts/pieces.ts';
 import { clientPanel, drawRendering, type Scene } from './release-client.ts';
 import { releaseOf, type Revision } from './release-history.ts';
 

@@ -18,11 +18,13 @@ import {
 } from '../../../shapes/basics.ts';
 import { valueBox } from '../../../shapes/records/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
+import { arrow } from '../../parts/connect.ts';
+import { HIGHLIGHT } from '../../parts/marks.ts';
+import { panel, titleRow } from '../../parts/panels.ts';
+import { stampedIf } from '../../parts/records.ts';
 import type { Reading } from './declaration.ts';
-import { HIGHLIGHT, panel, titleRow } from '../../parts/shapes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 import { type ExcerptRow, excerptOf } from './manifest-excerpt.ts';
-import { arrow, stampedIf } from '../../parts/pieces.ts';
 import { type Release } from './release-history.ts';
 
 const ROWS_MAX = { values: 3, manifest: 8 };

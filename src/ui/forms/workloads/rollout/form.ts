@@ -13,9 +13,13 @@ import { bold, centred, code, icon, INK, QUIET, word } from '../../../shapes/bas
 import { limitsBox } from '../../../shapes/control-plane/limits.ts';
 import { blockLook } from '../../../shapes/things/pod.ts';
 import { imageOf, isOutdated, plain, specOf } from '../../../story/poses/fields.ts';
+import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { defineForm } from '../../declare.ts';
+import { statusBox } from '../../parts/marks.ts';
+import { panel, titleRow } from '../../parts/panels.ts';
+import { podKeyOf } from '../../parts/pods.ts';
+import { fieldRow, paper } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
-import { fieldRow, panel, paper, podKeyOf, SECOND_IN_US, statusBox, titleRow } from '../../parts/shapes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 
 const SETS_MAX = 3;

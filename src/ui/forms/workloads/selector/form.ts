@@ -26,17 +26,11 @@ import { recordId } from '../../../shapes/things/record.ts';
 import { plain, specOf } from '../../../story/poses/fields.ts';
 import { shortLabels } from '../../../story/poses/names.ts';
 import { defineForm } from '../../declare.ts';
+import { figure, HIGHLIGHT } from '../../parts/marks.ts';
+import { panel } from '../../parts/panels.ts';
+import { type FormPod, formPodOf, podBlock } from '../../parts/pods.ts';
+import { fieldRow, paper } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
-import {
-  fieldRow,
-  figure,
-  type FormPod,
-  formPodOf,
-  HIGHLIGHT,
-  panel,
-  paper,
-  podBlock,
-} from '../../parts/shapes.ts';
 import { ANCHORS, cueOf, type Sketch, type Turn } from '../../../shapes/sketch.ts';
 
 const INSIDE_MAX = 5;

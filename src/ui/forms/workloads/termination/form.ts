@@ -27,10 +27,14 @@ import type { TimeStrip } from '../../../cluster-model/history/strip.ts';
 import { imageOf, isOutdated, plain } from '../../../story/poses/fields.ts';
 import { nameOf } from '../../../story/poses/names.ts';
 import { defineForm } from '../../declare.ts';
+import { arrow } from '../../parts/connect.ts';
+import { envelope, outcomeMark, pill } from '../../parts/marks.ts';
+import { panel, titleRow } from '../../parts/panels.ts';
+import { formPodOf, podBlock } from '../../parts/pods.ts';
+import { paper, stampedIf } from '../../parts/records.ts';
+import { drawStrip, stripRoom } from '../../parts/strip.ts';
 import { declaration, type Reading } from './declaration.ts';
-import { envelope, formPodOf, outcomeMark, panel, paper, podBlock, titleRow } from '../../parts/shapes.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
-import { arrow, drawStrip, pill, stampedIf, stripRoom } from '../../parts/pieces.ts';
 import { type Race, raceOf, raceStripOf } from './termination-race.ts';
 
 const PILE_MAX = 20;

@@ -1,4 +1,5 @@
 /** When a Pod behind a Service stopped, when it left the rules, and what became of its requests. */
+import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { clientsAt } from '../../../trace/traffic/responses.ts';
 import type { SentRequest } from '../../../trace/traffic/sent-requests.ts';
 import {
@@ -13,7 +14,6 @@ import { podLanesOf } from '../../../widgets/lost-requests/request-analysis.ts';
 import { fittedStrip } from '../../../cluster-model/history/read-strip.ts';
 import type { Axis, Span, TimeStrip } from '../../../cluster-model/history/strip.ts';
 import type { Reading } from './declaration.ts';
-import { SECOND_IN_US } from '../../parts/shapes.ts';
 
 const ENDINGS_MAX = 3;
 const PODS_MAX = 4;

@@ -1,13 +1,13 @@
 /** Turns the whole cluster's pose into a frame, with the cards where the user has put them. */
 
-import { arrange } from '../../../diagram/box.ts';
+import { arrange, row } from '../../../diagram/box.ts';
 import { type CardOffsets, offsetBy } from '../../../diagram/card-offsets.ts';
 import type { Frame, Item } from '../../../diagram/frame.ts';
 import { bottomOf, type Point, rect, rectAround } from '../../../diagram/geometry.ts';
 import type { Topology } from '../../../cluster-model/components/topology.ts';
 import type { ClusterPose } from '../../../shapes/poses/cluster-pose.ts';
 import { isGate } from '../../../shapes/control-plane/apiserver.ts';
-import { TONES } from '../../../shapes/basics.ts';
+import { icon, INK, paragraph, surface, tint, TONES } from '../../../shapes/basics.ts';
 import { partId } from '../../../shapes/card.ts';
 import { agentBox } from '../../../shapes/nodes/node.ts';
 import { nodeId } from '../../../shapes/things/node.ts';
@@ -49,8 +49,26 @@ function placeWithStrip(pose: ClusterPose, strip: TimeStrip, canvas: Canvas): Pl
   };
 }
 
+function placeWithNotice(pose: ClusterPose, notice: string, canvas: Canvas): Placed {
+  const colour = TONES.warning;
+  const box = row(
+    { id: 'notice', gap: 8, padding: [5, 10], paint: surface(tint(colour), { stroke: colour }) },
+    icon('warning', 18, colour),
+    paragraph(notice, 15, canvas.width - 8 * MARGIN - 46, INK),
+  );
+  const placed = placeCluster(pose, { ...canvas, height: canvas.height - box.height - MARGIN });
+  const { size, items } = placed;
+  const at = rect((size.width - box.width) / 2, size.height, box.width, box.height);
+  return {
+    ...placed,
+    size: { ...size, height: bottomOf(at) + MARGIN },
+    items: [...items, ...arrange(box, at)],
+  };
+}
+
 export function placesFor(pose: ClusterPose, canvas: Canvas): Placed | PlacedForm {
   if (pose.form) return placeForm(pose, pose.form, canvas);
+  if (pose.notice) return placeWithNotice(pose, pose.notice, canvas);
   return (pose.strip && placeWithStrip(pose, pose.strip, canvas)) ?? placeCluster(pose, canvas);
 }
 

@@ -27,6 +27,7 @@ const SCALES: readonly Scale[] = [
   { ...LARGE, label: 14, gap: 4, padding: 8 },
   MEDIUM,
   SMALL,
+  { ...SMALL, lettersMax: 16 },
 ];
 const RAILS_FROM = 1000;
 const RAIL_WIDTH = 56;
@@ -50,14 +51,17 @@ function fits(sketch: Sketch): boolean {
   );
 }
 
+/** A picture that is too wide at every scale is stacked as on a phone. If that fails too, the page shrinks it. */
 function fittedSketch(draw: Drawing, area: Rect, canvasWidth: number): Sketch {
-  let sketch = new Sketch(area, SMALL, false);
-  for (const scale of SCALES) {
-    sketch = new Sketch(area, scale, canvasWidth < NARROW_BELOW);
-    draw(sketch);
-    if (fits(sketch)) break;
-  }
-  return sketch;
+  let smallest: Sketch | undefined;
+  for (const isNarrow of canvasWidth < NARROW_BELOW ? [true] : [false, true])
+    for (const scale of SCALES) {
+      const sketch = new Sketch(area, scale, isNarrow);
+      draw(sketch);
+      if (fits(sketch)) return sketch;
+      if (scale === SCALES.at(-1)) smallest ??= sketch;
+    }
+  return smallest as Sketch;
 }
 
 /** A drawing that has the canvas to itself. */

@@ -159,7 +159,7 @@ export function clusterReader(trace: TraceWindow, topology: Topology, t: Transla
       summary: summaryOf(moment),
       traffic: trafficOf(moment, traffic),
       arrows: arrowsOf(moment),
-      form: formAt(moment),
+      ...formAt(moment),
       strip: stripOf(moment),
     };
   };

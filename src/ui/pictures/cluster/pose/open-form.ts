@@ -2,9 +2,11 @@
 import { SHAPE_IDS } from '../../../narration/direction.ts';
 import type { StoryStep } from '../../../narration/story-step.ts';
 import type { FormReading } from '../../../forms/form.ts';
-import { drawingOf, RECENT_IN_US } from '../../../forms/read-form.ts';
-import type { FormView } from '../../../shapes/sketch.ts';
+import { drawingOf, noticeOf, RECENT_IN_US } from '../../../forms/read-form.ts';
+import type { ClusterPose } from '../../../shapes/poses/cluster-pose.ts';
 import type { Moment } from './moment.ts';
+
+type OpenForm = Pick<ClusterPose, 'form' | 'notice'>;
 
 /** These also point at the whole form. */
 const WHOLE_FORM = /^(?:entrance:.*|packet:(?!conntrack|stale).*|ingress|dropped-packets)$/;
@@ -16,12 +18,12 @@ function spanOf(step: StoryStep | undefined, nowUs: number): Pick<FormReading, '
 }
 
 /** A step's form is read at its hold, and the tween plays the way there. */
-export function formReader(): (moment: Moment) => FormView | undefined {
-  let known: { readonly id: string; readonly view: FormView | undefined } | undefined;
+export function formReader(): (moment: Moment) => OpenForm {
+  let known: { readonly id: string; readonly view: OpenForm } | undefined;
   return (moment) => {
     const { trace, t, topology, focus, viewing } = moment;
     const { form, subjects = [] } = viewing.form ?? focus?.step ?? {};
-    if (form === undefined) return undefined;
+    if (form === undefined) return { form: undefined, notice: undefined };
     const step = viewing.form === null ? focus?.step : undefined;
     const { sinceUs, us } = spanOf(step, moment.us);
     const id = JSON.stringify([trace.cuts, sinceUs, us, form, subjects]);
@@ -36,7 +38,8 @@ export function formReader(): (moment: Moment) => FormView | undefined {
         .filter((one, i) => i === 0 || WHOLE_FORM.test(one))
         .join(' ');
       const label = t.say({ code: `form.${form.name}` });
-      known = { id, view: draw && { subject, label, draw, marks: form.marks, isOfStep: step !== undefined } };
+      const view = draw && { subject, label, draw, marks: form.marks, isOfStep: step !== undefined };
+      known = { id, view: { form: view, notice: view ? undefined : noticeOf({ trace, t, us }, form) } };
     }
     return known.view;
   };

@@ -1,0 +1,107 @@
+/** Every form that applies to an object of a random app, and what is wrong with its picture. */
+import type { KubeObject } from '../../../kube/json/value.ts';
+import { isPodActive } from '../../../kube/pods/pod-status.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import { topologyOf } from '../../cluster-model/components/topology.ts';
+import type { Frame } from '../../diagram/frame.ts';
+import type { Size } from '../../diagram/geometry.ts';
+import { frameProblems, textsOf } from '../../diagram/testing/frame-problems.ts';
+import type { FormName } from '../../forms/catalog.ts';
+import { drawableForms, type RelatedForm } from '../../forms/related-forms.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { showForm } from '../../narration/direction.ts';
+import { stillFrameOf } from '../../pictures/cluster/still-frame.ts';
+import { SECOND_IN_US } from '../../trace/hop-search.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+import { OTHER_NAMESPACE, playRandomApp, type RandomApp } from './random-app.ts';
+
+export interface FormCase extends RelatedForm {
+  /** The form, and its view or the resource of its key. */
+  readonly title: string;
+  readonly draw: (area: Size) => { readonly frame: Frame; readonly problems: readonly string[] };
+}
+
+/** The cases that need not draw or count all of the app's Pods, and why. */
+const UNCOUNTED: readonly (readonly [title: RegExp, reason: string])[] = [
+  [/^(?:conflict|finalizers|watches):/, 'It follows one object.'],
+
+  [/^(?:config|log|pod|processes|stream):pods/, 'It opens one Pod.'],
+
+  [/^(?:dns|resolver):/, 'It follows one lookup.'],
+
+  [/^placement:pods/, 'It follows one decision.'],
+];
+/** Their other objects are those of add-ons. */
+const CLUSTER_KEYS =
+  /^(?:nodes\/cp-1$|customresourcedefinitions.*backups|validatingwebhook|pods\/orrery-extensions|secrets\/default)/;
+
+const podsIn = ({ items, labels }: Frame): readonly string[] =>
+  [...items, ...labels]
+    .flatMap(({ target }) => (target ? [target.id, ...(target.keys ?? [])] : []))
+    .filter((key) => key.startsWith('pods/'));
+
+/** A picture that is about the app, or shows one of its replicas, has to account for all of them. */
+function countProblems(frame: Frame, pods: readonly string[], isAboutApp: boolean): readonly string[] {
+  const drawn = podsIn(frame);
+  const missing = pods.filter((key) => !drawn.includes(key)).length;
+  if (missing === 0 || (missing === pods.length && !isAboutApp)) return [];
+  return [`${missing} of ${pods.length} Pods are neither drawn nor counted`];
+}
+
+const strangersIn = (frame: Frame): readonly string[] =>
+  podsIn(frame)
+    .filter((key) => key.startsWith(`pods/${OTHER_NAMESPACE}/`))
+    .map((key) => `${key} is another app's`);
+
+function replicasOf(trace: TraceWindow, us: number, { namespace }: RandomApp, app: string): string[] {
+  return trace
+    .objectsAt(us, `pods/${namespace}/`)
+    .filter(
+      ({ object }) => (object as KubeObject).metadata.labels?.['app'] === app && isPodActive(object as Pod),
+    )
+    .map(({ key }) => key);
+}
+
+export function formCasesOf(seed: number, t: Translate, names: readonly string[] = []): readonly FormCase[] {
+  const { trace, roster, app, instantsUs } = playRandomApp(seed);
+  const topology = topologyOf(roster, []);
+  const titleOf = ({ name, key }: RelatedForm) => `${name}:${key.split('/')[0]}`;
+  const isFirst = (form: RelatedForm, i: number, all: readonly RelatedForm[]) =>
+    all.findIndex((other) => titleOf(other) === titleOf(form)) === i;
+  return instantsUs.flatMap((us) => {
+    const [pods, stores] = [
+      replicasOf(trace, us, app, app.name),
+      replicasOf(trace, us, app, `${app.name}-db`),
+    ];
+    const keys = trace
+      .objectsAt(us)
+      .map(({ key }) => key)
+      .filter(
+        (key) => (key.includes(`/${app.namespace}/`) || CLUSTER_KEYS.test(key)) && !key.startsWith('events/'),
+      );
+    const run = { trace, roster, us, sinceUs: us - 5 * SECOND_IN_US };
+    const caseOf = ({ name, key }: { name: FormName; key: string }): FormCase => {
+      const title = titleOf({ name, key });
+      const isCounted = !UNCOUNTED.some(([pattern]) => pattern.test(title));
+      const isAboutApp =
+        /^(?:deployments|horizontalpod|poddisruption|services\/)/.test(key) && key.endsWith(`/${app.name}`);
+      const draw: FormCase['draw'] = (area) => {
+        const frame = stillFrameOf(run, showForm(name, key), area, t);
+        const problems = [
+          ...frameProblems(frame, area),
+          ...textsOf(frame).filter((text) => /undefined|NaN|\{\w+\}|^form\./.test(text)),
+          ...(isCounted ? countProblems(frame, pods, isAboutApp) : []),
+          ...(isCounted ? countProblems(frame, stores, key.startsWith('statefulsets.')) : []),
+          ...(isAboutApp && name !== 'budget' ? strangersIn(frame) : []),
+        ];
+        return { frame, problems };
+      };
+      return { name, key, title, draw };
+    };
+    // Of several objects of a kind, the first stands for the others.
+    return drawableForms({ trace, t, topology, us }, [...pods.slice(0, 1), 'nodes/node-1', ...keys])
+      .filter(({ name }) => names.length === 0 || names.includes(name))
+      .filter(isFirst)
+      .map(caseOf);
+  });
+}
