@@ -15,12 +15,12 @@ import {
   QUIET,
   SMALL,
   surface,
-  tint,
   TONES,
   word,
 } from './basics.ts';
 import { cardHeader, cardOptions, type CardStyle, innerWidthOf, toggleBox } from './card.ts';
 import { bar } from './records/record.ts';
+import { recordPaint } from './things/record.ts';
 
 const DOTS_MAX = 6;
 const NAMED_TARGETS_MAX = 3;
@@ -97,7 +97,7 @@ function balancerCard(balancer: BalancerView, style: CardStyle): Box {
   );
 }
 
-/** It is dashed, because a Service is not a process. */
+/** Paper, because a Service is an API object and not a process. */
 function serviceCard(
   { target, name, colour, note, endpoints, isSubject }: ServiceCard,
   { scale, width: outer }: CardStyle,
@@ -106,7 +106,7 @@ function serviceCard(
   const ready = endpoints.filter(({ isReady }) => isReady).length;
   const dots = row(
     { gap: 3 },
-    ...(endpoints.length > DOTS_MAX
+    ...(endpoints.length > Math.min(DOTS_MAX, (width - 50) / 12)
       ? [word(`${ready}/${endpoints.length}`, SMALL.label, INK)]
       : endpoints.map(({ isReady }) =>
           row({ width: 9, height: 9, paint: surface(isReady ? colour : 'none', { stroke: colour }) }),
@@ -120,14 +120,9 @@ function serviceCard(
       width: outer,
       padding: [5, 8],
       justify: 'centre',
-      paint: surface(tint(colour), {
-        stroke: colour,
-        strokeWidth: isSubject ? 2.2 : 1.4,
-        isDashed: true,
-        radius: 11,
-      }),
+      paint: recordPaint({ colour, role: isSubject ? 'subject' : 'source' }),
     },
-    row({}, word('Service', SMALL.label, 'var(--t2)'), SPACER, dots),
+    row({}, word('Service', SMALL.label, 'var(--t2)'), SPACER, dots, row({ width: 6 })),
     title,
     clipped(
       note.text,

@@ -9,7 +9,6 @@ import {
   bold,
   centred,
   code,
-  GROUND,
   icon,
   INK,
   inkOf,
@@ -170,11 +169,7 @@ export function chipBox(card: CardPose, style: Style, hasName = true): Box {
     hasName && bold(card.title, size, inkFor(card)),
     ...[...new Set(card.services)].map((service) =>
       row(
-        {
-          padding: [1, 7],
-          gap: 4,
-          paint: surface(GROUND, { stroke: 'var(--w-packet)', strokeWidth: 1.6, isDashed: true, radius: 12 }),
-        },
+        { padding: [1, 7], gap: 4, paint: recordPaint({ colour: 'var(--w-packet)', role: 'source' }) },
         word('Service', NOTE_SIZE, SOFT),
         code(elide(service.replace(/-controller$/, ''), 13), NOTE_SIZE + 1),
       ),

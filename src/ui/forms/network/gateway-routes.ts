@@ -54,6 +54,7 @@ export interface RouteRule {
   readonly path: string;
   /** The method, headers and query parameters that it also tests. */
   readonly conditions: string;
+  readonly otherMatchCount: number;
   readonly isNew: boolean;
   /** The latest request took it. */
   readonly isMatched: boolean;
@@ -65,6 +66,8 @@ export interface Route {
   /** Undefined until the controller has decided. */
   readonly accepted: Condition | undefined;
   readonly rules: readonly RouteRule[];
+  /** The Gateway's other routes. */
+  readonly otherCount: number;
 }
 
 export function proxyOf(reading: FormReading<'hide:requests'>): IngressDetail | undefined {
@@ -93,17 +96,21 @@ function rulesOf(reading: FormReading, key: string, { metadata, spec }: HttpRout
   const rules = spec.rules ?? [];
   const before = reading.trace.objectAt(key, reading.sinceUs)?.object as HttpRoute | undefined;
   const matched = rules.findIndex(({ matches = [{}] }) => matches.some(isTaken));
-  return rules.map(({ matches: [match = {}] = [], backendRefs = [] }, i) => ({
-    path: match.path?.value ?? '/',
-    conditions: conditionsOf(match).join(', '),
-    isNew: i >= (before?.spec.rules ?? rules).length,
-    isMatched: i === matched,
-    backends: backendRefs.map(({ name, namespace = metadata.namespace, weight = 1 }) => ({
-      key: `services/${namespace}/${name}`,
-      weight,
-      count: i === matched ? countOf(`${namespace}/${name}`) : 0,
-    })),
-  }));
+  return rules.map(({ matches = [], backendRefs = [] }, i) => {
+    const match = matches.find(isTaken) ?? matches[0] ?? {};
+    return {
+      otherMatchCount: matches.length - 1,
+      path: match.path?.value ?? '/',
+      conditions: conditionsOf(match).join(', '),
+      isNew: i >= (before?.spec.rules ?? rules).length,
+      isMatched: i === matched,
+      backends: backendRefs.map(({ name, namespace = metadata.namespace, weight = 1 }) => ({
+        key: `services/${namespace}/${name}`,
+        weight,
+        count: i === matched ? countOf(`${namespace}/${name}`) : 0,
+      })),
+    };
+  });
 }
 
 /** The route among the subjects, or else the first that refers to the Gateway. */
@@ -121,5 +128,6 @@ export function routeOf(reading: FormReading, { metadata }: Gateway): Route | un
     key,
     accepted: status?.conditions.find(({ type }) => type === 'Accepted'),
     rules: rulesOf(reading, key, object),
+    otherCount: routes.length - 1,
   };
 }

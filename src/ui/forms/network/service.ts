@@ -3,10 +3,17 @@ import { matchesLabelSelector } from '../../../kube/notation/labels.ts';
 import { isPodActive } from '../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../kube/types/pod.ts';
 import type { EndpointSlice, Service } from '../../../kube/types/service.ts';
+import { addressOf, type Connection } from '../../trace/traffic/connection.ts';
+import { foldPods, type FormPod } from '../parts/pods.ts';
+import { recentRequestsOf } from '../parts/requests.ts';
 import { desiredRulesAt, syncedAtUs } from './kernel-tables.ts';
 import type { FormReading } from '../form.ts';
 
-export const PODS_MAX = 4;
+/** If some Pods have to be folded, their count takes one of the places. */
+export const fitPods = <One extends FormPod>(pods: readonly One[], places = 4) =>
+  foldPods(pods, pods.length > places ? places - 1 : places);
+
+export const namespaceIn = (key: string): string => key.split('/')[1] ?? '';
 
 export const addressOfPod = ({ status }: Pod): string => status?.podIP ?? '';
 
@@ -22,6 +29,20 @@ export const neighboursOf = ({ cluster }: FormReading, { metadata }: Service): r
     .toSorted((a, b) =>
       (a.metadata.creationTimestamp ?? '').localeCompare(b.metadata.creationTimestamp ?? ''),
     );
+
+export const selectedBy = (reading: FormReading, service: Service): readonly Pod[] =>
+  neighboursOf(reading, service).filter((pod) => selects(service, pod));
+
+/** The clients' recent requests, without those to another Service. */
+export function requestsOf(reading: FormReading<'hide:requests'>): readonly Connection[] {
+  const others = reading.cluster.index.list<Service>('services').filter(({ key }) => key !== reading.key);
+  const leadsTo = (destination: string, { spec, status }: Service) =>
+    spec.ports?.some(({ nodePort }) => destination.endsWith(`:${nodePort}`)) ||
+    status?.loadBalancer?.ingress?.some(({ ip }) => ip === addressOf(destination));
+  return recentRequestsOf(reading).filter(
+    ({ destination }) => !others.some(({ object }) => leadsTo(destination, object)),
+  );
+}
 
 export const slicesOf = ({ cluster }: FormReading, { metadata }: Service) =>
   cluster.index

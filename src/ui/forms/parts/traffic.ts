@@ -1,9 +1,9 @@
 /** The shapes that the network forms share. */
-import type { EndpointSlice } from '../../../kube/types/service.ts';
+import type { EndpointSlice, Service } from '../../../kube/types/service.ts';
 import { type Box, type Child, column, row } from '../../diagram/box.ts';
 import { elbowBetween } from '../../diagram/elbow.ts';
 import { lerpPoint, type Point, type Rect } from '../../diagram/geometry.ts';
-import type { Translate } from '../../kit/i18n.ts';
+import type { TextCode, Translate } from '../../kit/i18n.ts';
 import type { Connection } from '../../trace/traffic/connection.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
 import {
@@ -12,6 +12,7 @@ import {
   code,
   GROUND,
   icon,
+  inkOf,
   QUIET,
   type Scale,
   surface,
@@ -23,7 +24,9 @@ import { valueBox } from '../../shapes/records/record.ts';
 import { plain } from '../../story/poses/fields.ts';
 import { nameOf } from '../../story/poses/names.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
+import { connect } from './connect.ts';
 import { envelope, HIGHLIGHT, outcomeMark, statusBox } from './marks.ts';
+import { FLOOR } from './panels.ts';
 import { paper } from './records.ts';
 import { isRefused, SAMPLE_SIZE } from './requests.ts';
 
@@ -61,6 +64,48 @@ export function resultsBox(results: readonly Note[], { scale, isNarrow }: Sketch
   );
 }
 
+/** Counts what a list leaves out. */
+export const moreLine = (
+  n: number,
+  { label }: Scale,
+  t: Translate,
+  key: TextCode = 'form.pods.more',
+): Child => n > 0 && word(t(key, { n }), label, 'var(--t2)');
+
+export const hasClusterIp = ({ spec }: Service): boolean => (spec.clusterIP || 'None') !== 'None';
+
+interface Rule {
+  readonly service: Service;
+  /** Of its endpoints. Undefined if a question hides it. */
+  readonly count: number | undefined;
+  readonly colour: string;
+  /** Outside a kernel's panel, it has to say what it is. */
+  readonly isAlone?: boolean;
+}
+
+/** What a kernel does with the packets for a Service. */
+export function kernelRule({ service, count, colour, isAlone }: Rule, scale: Scale, t: Translate): Box {
+  const { subject, label, gap } = scale;
+  const size = { id: 'rule', padding: gap, height: isAlone ? 0 : subject * 3.2 };
+  if (!hasClusterIp(service))
+    return centred(
+      { ...size, paint: FLOOR },
+      bold(t('form.kernel.noRule'), label),
+      word(t('form.kernel.noIp'), label, 'var(--t2)'),
+    );
+  if (count === undefined) return centred({ ...size, paint: FLOOR }, bold('?', subject * 1.5, QUIET));
+  const [own, action] = count > 0 ? [colour, 'DNAT'] : [TONES.bad, 'REJECT'];
+  return centred(
+    { ...size, paint: surface(tint(own, 0.14), { stroke: own, strokeWidth: 2 }) },
+    isAlone ? bold(t('form.kernel.rule'), label, inkOf(own)) : code(action, subject, inkOf(own)),
+    word(t('form.endpoints.count', { n: count }), label, 'var(--t2)'),
+  );
+}
+
+/** From an API object to what is configured from it. */
+export const drawSource = (sketch: Sketch, from: string, to: string, colour: string): readonly Point[] =>
+  connect(sketch, from, to, { id: 'rule-of', colour, width: 2, isDashed: true });
+
 export function slicePaper(
   { key, object }: { readonly key: string; readonly object: EndpointSlice },
   colour: string,
@@ -74,6 +119,8 @@ export function slicePaper(
       address: addresses[0] ?? '',
       isReady: conditions?.ready !== false,
     }))
+    .toSorted((a, b) => Number(a.isReady) - Number(b.isReady) || a.address.localeCompare(b.address))
+    .slice(0, ENDPOINTS_MAX)
     .toSorted((a, b) => a.address.localeCompare(b.address))
     .map(({ address, isReady }) =>
       row(
@@ -89,8 +136,8 @@ export function slicePaper(
   return paper(
     { key, kind: 'EndpointSlice', name: nameOf(object), colour },
     scale,
-    ...lines.slice(0, ENDPOINTS_MAX),
-    lines.length > ENDPOINTS_MAX && bold(`+${lines.length - ENDPOINTS_MAX}`, scale.label, QUIET),
+    ...lines,
+    moreLine(endpoints.length - lines.length, scale, t),
     lines.length === 0 &&
       row({ cue: 0.7 }, valueBox({ ...plain('', t('form.endpoints.none')), tone: 'bad' }, colour, scale)),
   );

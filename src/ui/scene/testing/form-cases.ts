@@ -28,6 +28,7 @@ const UNCOUNTED: readonly (readonly [title: RegExp, reason: string])[] = [
   [/^(?:config|log|pod|processes|stream):pods/, 'It opens one Pod.'],
 
   [/^(?:dns|resolver):/, 'It follows one lookup.'],
+  [/^probes:pods/, 'It shows the probes of the Pods that a step names.'],
 
   [/^placement:pods/, 'It follows one decision.'],
 ];

@@ -1,6 +1,5 @@
 /** Namespaces as floors, and a Pod's latest lookup as one row for each search domain. */
 import { isSystemObject } from '../../../../kube/relations/app.ts';
-import { matchesLabelSelector } from '../../../../kube/notation/labels.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Service } from '../../../../kube/types/service.ts';
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
@@ -28,30 +27,57 @@ import { spanOf } from '../../../shapes/timing.ts';
 import { podId } from '../../../shapes/things/pod.ts';
 import { recordId } from '../../../shapes/things/record.ts';
 import { defineForm } from '../../declare.ts';
+import { connect } from '../../parts/connect.ts';
+import { flow } from '../../parts/layout.ts';
 import { HIGHLIGHT, statusBox } from '../../parts/marks.ts';
 import { FLOOR, floorTitle, panel, titleRow } from '../../parts/panels.ts';
-import { type FormPod, formPodOf, podBlock } from '../../parts/pods.ts';
+import { foldPods, type FormPod, formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
 import { servicePaper } from '../../parts/records.ts';
+import { forwardedBy, namespaceIn, selectedBy } from '../service.ts';
 import { declaration, type Reading } from './declaration.ts';
-import { drawAsked } from '../../parts/traffic.ts';
+import { drawAsked, drawSource, hasClusterIp, kernelRule, moreLine } from '../../parts/traffic.ts';
 import { cueOf, type Sketch } from '../../../shapes/sketch.ts';
 
 export const RUNGS_MAX = 4;
+const CLIENTS_MAX = 3;
 
 interface Target {
   readonly key: string;
   readonly service: Service;
   readonly colour: string;
+  readonly endpointCount: number;
+  /** The one that answered the client, if one did. */
   readonly pod: FormPod | undefined;
+  readonly folded: readonly FormPod[];
+  readonly isConnected: boolean;
 }
 
-const namespaceOf = (key: string): string => key.split('/')[1] ?? '';
 export const untriedRung = (suffix: string): Rung => ({ suffix, outcome: 'untried', query: null }) as Rung;
 export const toneOf = ({ outcome }: Rung): string =>
   outcome === 'found' ? TONES.good : outcome === 'untried' || outcome === 'waiting' ? QUIET : TONES.bad;
 
+/** The last name that was tried always has a row. */
+export function shownRungs(rungs: readonly Rung[]): readonly Rung[] {
+  const last = Math.max(
+    RUNGS_MAX - 1,
+    rungs.findLastIndex(({ outcome }) => outcome !== 'untried'),
+  );
+  return rungs.filter((_, i) => i < RUNGS_MAX - 1 || i === last);
+}
+
+/** The Pod that answered the client's latest request. */
+function serverOf({ trace, us, key }: Reading): string | undefined {
+  const last = requestsUpTo(trace, us).find(({ from }) => podOfProcess(from) === key);
+  const connection = last && !isDnsQuery(last) ? connectionOf(trace, last, us) : undefined;
+  return connection?.outcome === 'answered' ? connection.server : undefined;
+}
+
 /** The Service among the subjects, or else the one that the lookup found or might have meant. */
-function targetOf(reading: Reading, { rungs, name }: Lookup): Target | undefined {
+function targetOf(
+  reading: Reading,
+  { rungs, name, result }: Lookup,
+  clients: readonly FormPod[],
+): Target | undefined {
   const { cluster, subjects } = reading;
   const wanted = [
     ...subjects,
@@ -62,29 +88,33 @@ function targetOf(reading: Reading, { rungs, name }: Lookup): Target | undefined
     services.find(({ key }) => wanted.includes(key)) ??
     services.find(({ object }) => !isSystemObject(object) && object.metadata.name === name.split('.')[0]);
   if (found === undefined) return undefined;
-  const { metadata, spec } = found.object;
-  const pod = cluster.index
-    .list<Pod>('pods', metadata.namespace)
-    .find(
-      ({ object }) =>
-        spec.selector && matchesLabelSelector({ matchLabels: spec.selector }, object.metadata.labels),
-    );
+  const { key, object: service } = found;
+  const server = name !== '' && result === 'found' && serverOf(reading);
+  const pods = selectedBy(reading, service)
+    .map((one) => ({ ...formPodOf(one, reading), isSubject: podKeyOf(one) === server }))
+    .filter((one) => clients.every((client) => client.key !== one.key));
+  const [[pod], folded] = foldPods(pods, 1);
   return {
-    key: found.key,
-    service: found.object,
-    colour: cluster.colourOf(pod?.object ?? found.object),
-    pod: pod && formPodOf(pod.object, reading),
+    key,
+    service,
+    colour: pod?.colour ?? cluster.colourOf(service),
+    endpointCount: forwardedBy({ ...reading, key }, '')?.length ?? 0,
+    pod: pod && { ...pod, name: (folded.length === 0 && pod.app) || pod.name, app: '', isSubject: false },
+    folded,
+    isConnected: pod?.key === server,
   };
 }
 
 export function rungBox(name: string, rung: Rung, i: number, scale: Scale, isNarrow: boolean): Box {
   const [colour, isTried] = [toneOf(rung), rung.outcome !== 'untried'];
   const size = isNarrow ? 13 : scale.subject * 0.9 + 1.3;
+  const [letters, suffix] = [isNarrow ? 42 : scale.lettersMax * 2.5, rung.suffix && `.${rung.suffix}`];
+  const shown = elide(name, Math.floor(Math.max(letters / 3, letters - suffix.length)));
   const cell = (content: string, fill: string, ink: string) =>
     content !== '' &&
     row(
       { padding: [scale.gap / 2, isNarrow ? 2 : scale.gap], paint: surface(fill) },
-      code(elide(content, 36), size, ink),
+      code(content, size, ink),
     );
   return row(
     {},
@@ -99,8 +129,12 @@ export function rungBox(name: string, rung: Rung, i: number, scale: Scale, isNar
           isDashed: !isTried,
         }),
       },
-      cell(name, GROUND, isTried ? INK : QUIET),
-      cell(rung.suffix && `.${rung.suffix}`, tint(colour, 0.14), isTried || name === '' ? INK : QUIET),
+      cell(shown, GROUND, isTried ? INK : QUIET),
+      cell(
+        elide(suffix, Math.floor(letters - shown.length)),
+        tint(colour, 0.14),
+        isTried || name === '' ? INK : QUIET,
+      ),
     ),
   );
 }
@@ -110,14 +144,31 @@ function answerOf({ outcome, query }: Rung, t: Translate): string {
   return outcome === 'nxdomain' ? t('form.dns.nxdomain') : query?.rcode || t('form.dns.noAnswer');
 }
 
+function targetBox(target: Target, sketch: Sketch, t: Translate): Box {
+  const [{ key, service, colour, pod }, { scale }] = [target, sketch];
+  const { clusterIP, externalName = '' } = service.spec;
+  return flow(
+    sketch,
+    { gap: scale.subject * 1.2, padding: [scale.gap, 0], align: 'centre' },
+    servicePaper(key, colour, scale, code(clusterIP || elide(externalName, scale.lettersMax), scale.label)),
+    row(
+      { gap: scale.subject * 1.2 },
+      hasClusterIp(service) &&
+        kernelRule({ service, count: target.endpointCount, colour, isAlone: true }, scale, t),
+      pod && column({ gap: 2 }, morePods(target.folded, scale, t), podBlock(pod, scale)),
+    ),
+  );
+}
+
 function floorBox(
   namespace: string,
   clients: readonly FormPod[],
   target: Target | undefined,
-  scale: Scale,
+  sketch: Sketch,
   t: Translate,
 ): Box {
-  const own = target && namespaceOf(target.key) === namespace ? target : undefined;
+  const { scale } = sketch;
+  const own = target && namespaceIn(target.key) === namespace ? target : undefined;
   return column(
     {
       id: `namespace:${namespace}`,
@@ -134,21 +185,14 @@ function floorBox(
         row(
           { gap: scale.gap },
           ...clients
-            .filter(({ key }) => namespaceOf(key) === namespace)
+            .filter(({ key }) => namespaceIn(key) === namespace)
             .map((pod) =>
               podBlock(pod, scale, 'Pod', { width: scale.subject * 5.5, padding: [2, scale.gap] }),
             ),
         ),
       ),
       own && SPACER,
-      own &&
-        row(
-          { gap: scale.subject, padding: [scale.gap, 0] },
-          servicePaper(own.key, own.colour, scale, code(own.service.spec.clusterIP ?? '', scale.label)),
-          own.pod &&
-            scale.subject > 13 &&
-            podBlock({ ...own.pod, name: own.pod.app || own.pod.name, app: '' }, scale),
-        ),
+      own && targetBox(own, sketch, t),
     ),
     row({ height: scale.label * 1.2 }),
   );
@@ -163,10 +207,11 @@ function recordBox({ key, colour }: Target, { label, gap }: Scale, t: Translate)
   );
 }
 
-/** It passes below the other Pods, on the floors' lower edge. */
+/** It passes below the other Pods, and ends at the kernel's rule. A headless Service has none. */
 function drawConnection(sketch: Sketch, client: FormPod, target: Target, index: number, verb: string): void {
-  const [from, to] = [sketch.rectOf(podId(client.key)), sketch.rectOf(recordId(target.key))];
-  const y = bottomOf(sketch.rectOf(`namespace:${namespaceOf(target.key)}`)) - sketch.scale.label * 0.9;
+  const end = hasClusterIp(target.service) ? 'rule' : podId(target.pod?.key ?? '');
+  const [from, to] = [sketch.rectOf(podId(client.key)), sketch.rectOf(end)];
+  const y = bottomOf(sketch.rectOf(`namespace:${namespaceIn(target.key)}`)) - sketch.scale.label * 0.9;
   const [startX, endX] = [rightOf(from) - sketch.scale.subject, centreOf(to).x];
   sketch.trail(
     'connect',
@@ -181,9 +226,16 @@ function drawConnection(sketch: Sketch, client: FormPod, target: Target, index: 
   );
 }
 
-function isConnected({ trace, us, key }: Reading): boolean {
-  const last = requestsUpTo(trace, us).find(({ from }) => podOfProcess(from) === key);
-  return last !== undefined && !isDnsQuery(last) && connectionOf(trace, last, us).outcome === 'answered';
+function drawTarget(sketch: Sketch, { key, service, colour, pod, isConnected }: Target): void {
+  const hasRule = hasClusterIp(service);
+  if (hasRule) drawSource(sketch, recordId(key), 'rule', colour);
+  if (pod)
+    connect(sketch, hasRule ? 'rule' : recordId(key), podId(pod.key), {
+      id: 'endpoint',
+      colour,
+      width: 3,
+      hasArrow: hasRule && isConnected,
+    });
 }
 
 /** `next` is the name that a question asks about. */
@@ -196,15 +248,18 @@ function headingBox(
 ): Box {
   return row(
     { gap: scale.gap * 1.5, height: scale.subject * 1.4 },
-    code(client.name, scale.subject, inkOf(client.colour)),
+    code(elide(client.name, scale.lettersMax / 2), scale.subject, inkOf(client.colour)),
     word(
       t(next ? 'form.dns.next' : lookup.name === '' ? 'form.dns.searchList' : 'form.dns.looksUp'),
       scale.label,
       'var(--t2)',
     ),
     next !== undefined &&
-      row({ id: 'next', padding: [0, scale.gap], paint: HIGHLIGHT }, code(elide(next, 24), scale.subject)),
-    lookup.name !== '' && code(elide(lookup.name, 24), scale.subject),
+      row(
+        { id: 'next', padding: [0, scale.gap], paint: HIGHLIGHT },
+        code(elide(next, scale.lettersMax), scale.subject),
+      ),
+    lookup.name !== '' && code(elide(lookup.name, scale.lettersMax), scale.subject),
     SPACER,
     lookup.name !== '' &&
       lookup.result === 'not-found' && {
@@ -217,25 +272,24 @@ function headingBox(
 export const dnsForm = defineForm(declaration, (reading) => {
   const { key, cluster, t, trace, us, subjects } = reading;
   const found = lookupAt(trace, us, key);
-  const clients = [...new Set([key, ...subjects])].flatMap((own) => {
+  const named = [...new Set([key, ...subjects])].flatMap((own) => {
     const pod = own.startsWith('pods/') ? cluster.index.get<Pod>(own) : undefined;
     return pod ? { ...formPodOf(pod, reading), isSubject: false } : [];
   });
-  const [client] = clients;
+  const [clients, client] = [named.slice(0, CLIENTS_MAX), named[0]];
   if (found === null || client === undefined) return undefined;
   const lookup = reading.has('hide:lookup') ? { ...found, name: '', rungs: [] } : found;
   const next = reading.setting('with:name');
-  const target = targetOf(reading, lookup);
-  const rungs = (lookup.name === '' ? lookup.conf.search.map(untriedRung) : lookup.rungs).slice(0, RUNGS_MAX);
+  const target = targetOf(reading, lookup, clients);
+  const all = lookup.name === '' ? lookup.conf.search.map(untriedRung) : lookup.rungs;
+  const rungs = shownRungs(all);
   const tried = rungs.filter(({ outcome }) => outcome !== 'untried');
-  const connects =
-    target !== undefined && lookup.name !== '' && lookup.result === 'found' && isConnected(reading);
-  const count = tried.length + Number(connects);
+  const count = tried.length + Number(target?.isConnected ?? false);
   // The Service's namespace is on the right, where its Pods are.
   const namespaces = [
-    ...new Set([...clients, ...(target ? [target] : [])].map((one) => namespaceOf(one.key))),
+    ...new Set([...clients, ...(target ? [target] : [])].map((one) => namespaceIn(one.key))),
   ].toSorted(
-    (a, b) => Number(a === namespaceOf(target?.key ?? '')) - Number(b === namespaceOf(target?.key ?? '')),
+    (a, b) => Number(a === namespaceIn(target?.key ?? '')) - Number(b === namespaceIn(target?.key ?? '')),
   );
 
   return (sketch) => {
@@ -257,7 +311,8 @@ export const dnsForm = defineForm(declaration, (reading) => {
         { gap: scale.subject },
         row(
           { gap: isNarrow ? 4 : scale.padding, align: 'stretch' },
-          ...namespaces.map((namespace) => floorBox(namespace, clients, target, scale, t)),
+          ...namespaces.map((namespace) => floorBox(namespace, clients, target, sketch, t)),
+          morePods(named.slice(CLIENTS_MAX), scale, t),
         ),
         row(
           { gap: scale.subject * 1.5, align: 'stretch', grow: 1 },
@@ -272,6 +327,7 @@ export const dnsForm = defineForm(declaration, (reading) => {
             heading,
             next !== undefined && word(t('form.resolver'), scale.label, 'var(--t2)'),
             ...lines,
+            moreLine(all.length - rungs.length, scale, t, 'form.dns.moreNames'),
           ),
           !isNarrow &&
             panel(
@@ -306,18 +362,12 @@ export const dnsForm = defineForm(declaration, (reading) => {
       });
       sketch.label(`answer:${i}`, answer(rung, i), point(server.x + scale.gap, y), [0, 0.5]);
     }
-    if (target?.pod && scale.subject > 13) {
-      const [from, to] = [sketch.rectOf(recordId(target.key)), sketch.rectOf(podId(target.pod.key))];
-      sketch.wire('endpoint', [point(rightOf(from), centreOf(to).y), point(to.x, centreOf(to).y)], {
-        colour: target.colour,
-        width: 3,
-      });
-    }
+    if (target) drawTarget(sketch, target);
     if (next !== undefined && !isNarrow) {
       const name = sketch.rectOf('next');
       const { y } = centreOf(name);
       drawAsked(sketch, 'asked', [point(rightOf(name), y), point(server.x, y)], client.colour);
     }
-    if (connects) drawConnection(sketch, client, target, tried.length, t('form.dns.connect'));
+    if (target?.isConnected) drawConnection(sketch, client, target, tried.length, t('form.dns.connect'));
   };
 });

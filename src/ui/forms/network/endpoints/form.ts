@@ -4,38 +4,40 @@ import { isPodReady } from '../../../../kube/pods/pod-status.ts';
 import type { EndpointSlice, Service } from '../../../../kube/types/service.ts';
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, type Point, point, rightOf } from '../../../diagram/geometry.ts';
+import { MONO_ADVANCE_IN_EM } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { addressOf, type Connection } from '../../../trace/traffic/connection.ts';
-import {
-  bold,
-  centred,
-  code,
-  inkOf,
-  QUIET,
-  type Scale,
-  surface,
-  tint,
-  TONES,
-  word,
-} from '../../../shapes/basics.ts';
+import { bold, centred, inkOf, QUIET, TONES } from '../../../shapes/basics.ts';
 import { valueBox } from '../../../shapes/records/record.ts';
 import { podId } from '../../../shapes/things/pod.ts';
 import { recordId } from '../../../shapes/things/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
 import { shortLabels } from '../../../story/poses/names.ts';
 import { defineForm } from '../../declare.ts';
-import { lane } from '../../parts/layout.ts';
+import { crossFlow, lane } from '../../parts/layout.ts';
 import { statusBox } from '../../parts/marks.ts';
-import { clientsPanel, FLOOR, kernelPanel } from '../../parts/panels.ts';
-import { type FormPod, formPodOf, podBlock } from '../../parts/pods.ts';
-import { fieldRow, paper } from '../../parts/records.ts';
+import { clientsPanel, kernelPanel } from '../../parts/panels.ts';
+import { type FormPod, formPodOf, morePods, podBlock } from '../../parts/pods.ts';
+import { fieldRow, servicePaper, stackedField } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
-import { recentRequestsOf, resultOf } from '../../parts/requests.ts';
-import { addressOfPod, forwardedBy, neighboursOf, PODS_MAX, selects, slicesOf } from '../service.ts';
+import { resultOf } from '../../parts/requests.ts';
+import {
+  addressOfPod,
+  fitPods,
+  forwardedBy,
+  neighboursOf,
+  requestsOf,
+  selectedBy,
+  selects,
+  slicesOf,
+} from '../service.ts';
 import {
   drawCross,
   drawInlet,
+  hasClusterIp,
+  kernelRule,
+  moreLine,
   pile,
   repeated,
   resultsBox,
@@ -52,25 +54,31 @@ interface Candidate extends FormPod {
   readonly count: number;
 }
 
-/** The Pods that match. If none does, those that have the selector's first key with another value. */
+/** The Pods that match. If none does, those that have the selector's first key, with the label that differs. */
 function candidatesOf(
   reading: Reading,
   service: Service,
   rules: readonly string[] | undefined,
   requests: readonly Connection[],
 ): readonly Candidate[] {
-  const [name = ''] = Object.keys(service.spec.selector ?? {});
-  const pods = neighboursOf(reading, service);
-  const matching = pods.filter((pod) => selects(service, pod));
+  const { selector = {} } = service.spec;
+  const names = Object.keys(selector);
+  const [[first = ''], pods, matching] = [
+    names,
+    neighboursOf(reading, service),
+    selectedBy(reading, service),
+  ];
   return (
-    matching.length > 0 ? matching : pods.filter(({ metadata }) => metadata.labels?.[name] !== undefined)
+    matching.length > 0 ? matching : pods.filter(({ metadata }) => metadata.labels?.[first] !== undefined)
   )
     .map((pod) => {
       const [own, address] = [formPodOf(pod, reading), addressOfPod(pod)];
+      const { labels = {} } = pod.metadata;
+      const name = names.find((one) => labels[one] !== selector[one]) ?? first;
       return {
         ...own,
         address,
-        label: shortLabels(`${name}=${pod.metadata.labels?.[name]}`),
+        label: shortLabels(`${name}=${labels[name] ?? ''}`),
         isMatch: matching.length > 0,
         isReady: isPodReady(pod),
         isInRules: rules?.map(addressOf).includes(address) ?? false,
@@ -84,20 +92,23 @@ function candidatesOf(
 const isBehind = (rules: readonly string[] | undefined, slice: EndpointSlice | undefined): boolean =>
   slice !== undefined && !slice.endpoints?.length && Boolean(rules?.length);
 
-function ruleBox(rules: readonly string[] | undefined, colour: string, scale: Scale, t: Translate): Box {
-  const size = { id: 'rule', padding: scale.gap, height: scale.subject * 3.2, cue: 0.5 };
-  if (rules === undefined) return centred({ ...size, paint: FLOOR }, bold('?', scale.subject * 1.5, QUIET));
-  const own = rules.length > 0 ? colour : TONES.bad;
-  return centred(
-    { ...size, paint: surface(tint(own, 0.14), { stroke: own, strokeWidth: 2 }) },
-    code(rules.length > 0 ? 'DNAT' : 'REJECT', scale.subject, inkOf(own)),
-    word(t('form.endpoints.count', { n: rules.length }), scale.label, 'var(--t2)'),
+function podCell(
+  pod: Candidate,
+  hasCount: boolean,
+  width: number,
+  { scale, isNarrow }: Sketch,
+  t: Translate,
+): Box {
+  const lettersMax = Math.min(
+    scale.lettersMax,
+    Math.floor((width - 30) / scale.subject / MONO_ADVANCE_IN_EM),
   );
-}
-
-function podCell(pod: Candidate, hasCount: boolean, { scale, isNarrow }: Sketch, t: Translate): Box {
   const tag = {
-    ...valueBox({ ...plain('', pod.label), look: 'label' }, pod.colour, scale),
+    ...valueBox(
+      { ...plain('', pod.label), look: 'label' },
+      pod.colour,
+      isNarrow ? { ...scale, lettersMax } : scale,
+    ),
     id: `tag:${pod.key}`,
   };
   const block = podBlock(pod, scale, pod.address, { padding: [2, isNarrow ? 4 : scale.padding] });
@@ -192,12 +203,11 @@ export const endpointsForm = defineForm(declaration, (reading) => {
   const { key, cluster, t } = reading;
   const service = cluster.index.get<Service>(key);
   if (service?.spec.selector === undefined) return undefined;
-  const requests = recentRequestsOf(reading);
+  const requests = requestsOf(reading);
   const node = requests.at(-1)?.node ?? '';
   const rules = reading.has('hide:rules') ? undefined : forwardedBy(reading, node);
-  const all = candidatesOf(reading, service, rules, requests);
-  const pods = all.slice(0, PODS_MAX);
-  const [slice] = reading.has('hide:slice') ? [] : slicesOf(reading, service);
+  const [pods, folded] = fitPods(candidatesOf(reading, service, rules, requests));
+  const [slice, ...otherSlices] = reading.has('hide:slice') ? [] : slicesOf(reading, service);
   const colour = pods[0]?.colour ?? cluster.colourOf(service);
   const hasMatches = !reading.has('hide:matches');
   const selector = {
@@ -209,15 +219,19 @@ export const endpointsForm = defineForm(declaration, (reading) => {
 
   return (sketch) => {
     const { scale, isNarrow } = sketch;
-    const record = paper(
-      { key, kind: 'Service', name: service.metadata.name ?? '', colour },
+    const record = servicePaper(
+      key,
+      colour,
       scale,
-      fieldRow(selector, colour, scale),
+      (isNarrow ? stackedField : fieldRow)(selector, colour, scale),
     );
-    const cells = (isNarrow ? row : column)(
+    const more = morePods(folded, scale, t);
+    const width = (sketch.area.width - (more ? more.width : 0)) / pods.length;
+    const cells = crossFlow(
+      sketch,
       { gap: isNarrow ? 4 : 0, justify: 'centre', grow: Number(!isNarrow) },
-      ...pods.map((pod) => podCell(pod, rules !== undefined && requests.length > 0, sketch, t)),
-      all.length > PODS_MAX && bold(`+${all.length - PODS_MAX}`, scale.label, QUIET),
+      ...pods.map((pod) => podCell(pod, rules !== undefined && requests.length > 0, width, sketch, t)),
+      more && centred({}, more),
     );
     const listed = slice && slicePaper(slice, colour, scale, t);
 
@@ -226,7 +240,7 @@ export const endpointsForm = defineForm(declaration, (reading) => {
       {},
       scale,
       t,
-      ruleBox(rules, colour, scale, t),
+      { ...kernelRule({ service, count: rules?.length, colour }, scale, t), cue: 0.5 },
       isStale && statusBox({ text: t('form.endpoints.stale'), tone: 'warning' }, scale),
     );
     const clients = clientsPanel(
@@ -243,7 +257,8 @@ export const endpointsForm = defineForm(declaration, (reading) => {
       isNarrow
         ? column(
             {},
-            row({ align: 'stretch' }, record, SPACER, listed),
+            row({ align: 'stretch' }, record, lane(scale.subject, 0), listed),
+            row({ justify: 'end' }, moreLine(otherSlices.length, scale, t, 'form.endpoints.moreSlices')),
             lane(0, 42),
             cells,
             lane(0),
@@ -262,13 +277,18 @@ export const endpointsForm = defineForm(declaration, (reading) => {
               lower(kernel),
             ),
             lane(scale.subject * 2.6),
-            column({ justify: 'end' }, lower(clients)),
+            column(
+              {},
+              moreLine(otherSlices.length, scale, t, 'form.endpoints.moreSlices'),
+              SPACER,
+              lower(clients),
+            ),
           ),
     );
     const inlet = drawInlet(sketch, sketch.rectOf('kernel'), rules && requests.at(-1));
     for (const pod of pods) {
       if (hasMatches) drawSelection(sketch, pod, key);
-      if (pod.isInRules || rules === undefined) drawPipe(sketch, pod, inlet);
+      if (pod.isInRules || (rules === undefined && hasClusterIp(service))) drawPipe(sketch, pod, inlet);
     }
     if (slice) drawUpdates(sketch, key, slice.key, t);
   };

@@ -1,6 +1,9 @@
-/** A Gateway and an HTTPRoute in their namespaces. The route attaches to the listener, or bounces off it. */
+/**
+ * A Gateway and an HTTPRoute in their namespaces. The route attaches to the listener, or bounces off it.
+ * Traffic passes neither: the proxy sends it straight to the Pods.
+ */
+import type { Service } from '../../../../kube/types/service.ts';
 import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.ts';
-import { elbowBetween } from '../../../diagram/elbow.ts';
 import {
   bottomOf,
   centreOf,
@@ -12,15 +15,12 @@ import {
 } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
-import type { Connection } from '../../../trace/traffic/connection.ts';
 import {
   bold,
   centred,
   code,
   GROUND,
-  inkOf,
   LINE,
-  paragraph,
   QUIET,
   type Scale,
   surface,
@@ -31,10 +31,13 @@ import {
 import { recordId, sheetSurface } from '../../../shapes/things/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
 import { defineForm } from '../../declare.ts';
-import { lane } from '../../parts/layout.ts';
+import { connect } from '../../parts/connect.ts';
+import { crossFlow, flow, lane } from '../../parts/layout.ts';
 import { HIGHLIGHT, outcomeMark, statusBox } from '../../parts/marks.ts';
-import { clientsPanel, FLOOR, floorTitle, standsFor } from '../../parts/panels.ts';
-import { fieldRow, paper, servicePaper } from '../../parts/records.ts';
+import { addonPanel, addonsAt, clientsPanel, FLOOR, floorTitle, standsFor } from '../../parts/panels.ts';
+import { emptyBlock, formPodOf, podBlock } from '../../parts/pods.ts';
+import { fieldRow, paper } from '../../parts/records.ts';
+import { namespaceIn, selectedBy } from '../service.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 import {
@@ -47,7 +50,16 @@ import {
   ROUTES,
 } from '../gateway-routes.ts';
 import { recentRequestsOf, resultOf } from '../../parts/requests.ts';
-import { drawAsked, drawInlet, PACKET_COLOUR, pile, repeated, sendStream } from '../../parts/traffic.ts';
+import {
+  drawAsked,
+  drawInlet,
+  drawSource,
+  moreLine,
+  PACKET_COLOUR,
+  pile,
+  repeated,
+  sendStream,
+} from '../../parts/traffic.ts';
 
 const COLOUR = 'var(--w-http)';
 const RULES_MAX = 3;
@@ -55,7 +67,6 @@ const BACKENDS_MAX = 2;
 const CLASSES = 'gatewayclasses.gateway.networking.k8s.io';
 
 const nameIn = (key: string): string => key.split('/').at(-1) ?? '';
-const namespaceIn = (key: string): string => key.split('/')[1] ?? '';
 const isAttached = (route: Route | undefined): boolean => route?.accepted?.status === 'True';
 
 function gatewayPaper(reading: Reading, { metadata, spec }: Gateway, scale: Scale): Box {
@@ -91,6 +102,7 @@ function gatewayPaper(reading: Reading, { metadata, spec }: Gateway, scale: Scal
           fieldRow(allowed, COLOUR, scale),
         ),
     ),
+    moreLine(spec.listeners.length - 1, scale, t),
   );
 }
 
@@ -106,7 +118,19 @@ const classPaper = (key: string, controller: string, { scale, isNarrow }: Sketch
       ),
   );
 
-const ruleBox = ({ path, conditions, isNew, isMatched, backends }: RouteRule, i: number, scale: Scale): Box =>
+/** With their indexes. The matched rule always has a place. */
+const shownRules = (rules: readonly RouteRule[]) =>
+  [...rules.entries()]
+    .toSorted(([, a], [, b]) => Number(b.isMatched) - Number(a.isMatched))
+    .slice(0, RULES_MAX)
+    .toSorted(([a], [b]) => a - b);
+
+const ruleBox = (
+  { path, conditions, otherMatchCount, isNew, isMatched, backends }: RouteRule,
+  i: number,
+  scale: Scale,
+  t: Translate,
+): Box =>
   column(
     {
       id: `rule:${i}`,
@@ -118,6 +142,7 @@ const ruleBox = ({ path, conditions, isNew, isMatched, backends }: RouteRule, i:
     },
     code(elide(`path ${path}`, 18), scale.subject),
     conditions !== '' && code(elide(`+ ${conditions}`, 18), scale.subject),
+    moreLine(otherMatchCount, scale, t, 'form.gateway.moreMatches'),
     ...backends
       .slice(0, BACKENDS_MAX)
       .map(({ key, weight }) =>
@@ -128,6 +153,7 @@ const ruleBox = ({ path, conditions, isNew, isMatched, backends }: RouteRule, i:
           backends.length > 1 && word(`weight ${weight}`, scale.label, 'var(--t2)'),
         ),
       ),
+    moreLine(backends.length - BACKENDS_MAX, scale, t),
   );
 
 function routePaper(key: string, route: Route | undefined, scale: Scale, t: Translate): Box {
@@ -135,7 +161,8 @@ function routePaper(key: string, route: Route | undefined, scale: Scale, t: Tran
   const record = paper(
     { key, kind: 'HTTPRoute', name: nameIn(key), colour: COLOUR, isAbsent: route === undefined },
     scale,
-    ...rules.slice(0, RULES_MAX).map((rule, i) => ruleBox(rule, i, scale)),
+    ...shownRules(rules).map(([i, rule]) => ruleBox(rule, i, scale, t)),
+    moreLine(rules.length - RULES_MAX, scale, t, 'form.routing.moreRules'),
     route === undefined && word(t('form.gateway.absent'), scale.label, 'var(--t2)'),
     accepted && {
       ...statusBox({ text: accepted.reason ?? '', tone: isAttached(route) ? 'good' : 'bad' }, scale),
@@ -149,42 +176,60 @@ function routePaper(key: string, route: Route | undefined, scale: Scale, t: Tran
   };
 }
 
-/** Each Service once, with the requests that the matched rule has sent to it. */
-function servicesOf({ cluster }: Reading, route: Route | undefined) {
-  const backends = (route?.rules ?? []).flatMap((rule) => rule.backends);
-  return [...new Set(backends.map(({ key }) => key))].slice(0, BACKENDS_MAX).map((key) => {
-    const service = cluster.get(key);
-    const count = backends.reduce((sum, one) => sum + (one.key === key ? one.count : 0), 0);
-    return { key, count, colour: service ? cluster.colourOf(service) : QUIET };
-  });
+/** Each Service once, with its Pods and its part of the matched rule's requests. That rule's Services come first. */
+function servicesOf(reading: Reading, rules: readonly RouteRule[]) {
+  const matched = rules.find(({ isMatched }) => isMatched)?.backends ?? [];
+  const keys = [...new Set(rules.flatMap(({ backends }) => backends.map(({ key }) => key)))];
+  const first = [...new Set([...matched.map(({ key }) => key), ...keys])].slice(0, BACKENDS_MAX);
+  const most = Math.max(1, ...matched.map(({ weight }) => weight));
+  const shown = keys
+    .filter((key) => first.includes(key))
+    .map((key) => {
+      const service = reading.cluster.index.get<Service>(key);
+      const { count = 0, weight = 0 } = matched.find((one) => one.key === key) ?? {};
+      return {
+        key,
+        count,
+        share: weight / most,
+        isAbsent: service === undefined,
+        colour: service ? reading.cluster.colourOf(service) : QUIET,
+        pods: (service ? selectedBy(reading, service) : []).map((pod) => formPodOf(pod, reading)),
+      };
+    });
+  return { shown, otherCount: keys.length - shown.length };
 }
 
-type Services = ReturnType<typeof servicesOf>;
+type Backend = ReturnType<typeof servicesOf>['shown'][number];
 
-function servicesBox(services: Services, hasCounts: boolean, { scale, isNarrow }: Sketch, t: Translate): Box {
+/** One block stands for all of the Service's Pods. It is failing if one of them is. */
+function backendBox(
+  { key, colour, count, pods, isAbsent }: Backend,
+  hasCount: boolean,
+  sketch: Sketch,
+  t: Translate,
+): Box {
+  const { scale, isNarrow } = sketch;
+  const [id, name] = [`pods:${key}`, t('form.gateway.pods', { n: pods.length })];
+  const pod =
+    pods.find(({ state }) => state === 'failing') ?? pods.find(({ state }) => state === 'ready') ?? pods[0];
+  const target = { kind: 'group', id, label: name, keys: pods.map((one) => one.key) } as const;
+  const note = hasCount ? t('form.routing.requests', { n: count }) : '';
   return column(
-    { gap: scale.padding, justify: 'centre', width: scale.subject * 7 },
-    ...services.map(({ key, colour, count }) =>
-      centred(
-        { gap: scale.gap / 2 },
-        servicePaper(
-          key,
-          colour,
-          scale,
-          hasCounts
-            ? {
-                ...bold(
-                  t('form.routing.requests', { n: count }),
-                  scale.label,
-                  count > 0 ? inkOf(colour) : QUIET,
-                ),
-                cue: 0.8,
-              }
-            : row({}),
-        ),
-        !isNarrow && pile(repeated(colour, count), 16, 7, scale.subject * 0.44),
-      ),
+    { gap: scale.gap },
+    flow(
+      sketch,
+      { gap: scale.subject * 0.7, align: 'centre' },
+      pod
+        ? podBlock({ ...pod, name, app: '', isSubject: false }, scale, note, {
+            id,
+            target,
+            padding: [2, scale.gap],
+            width: scale.label * 7,
+          })
+        : emptyBlock(id, t('form.noPod'), scale),
+      paper({ key, kind: 'Service', name: nameIn(key), colour, isAbsent }, scale),
     ),
+    !isNarrow && pile(repeated(colour, count), 24, 5, scale.subject * 0.44),
   );
 }
 
@@ -196,7 +241,7 @@ function linkOf(sketch: Sketch, route: string, gateway: string): readonly [Point
     : [point(rightOf(from), y), point(to.x, y)];
 }
 
-function drawAttachment(sketch: Sketch, route: Route, gateway: string): readonly Point[] {
+function drawAttachment(sketch: Sketch, route: Route, gateway: string): void {
   const { scale, isNarrow } = sketch;
   const [start, end] = linkOf(sketch, route.key, gateway);
   const { x, y } = start;
@@ -238,63 +283,50 @@ function drawAttachment(sketch: Sketch, route: Route, gateway: string): readonly
   sketch.label(
     'refers',
     bold('parentRefs', scale.label, 'var(--t2)'),
-    isNarrow ? point(x - scale.subject, middle.y) : point(middle.x, y - scale.subject * 0.7),
+    isNarrow
+      ? point(x - scale.subject, sketch.rectOf('team:application').y - scale.subject * 0.7)
+      : point(middle.x, y - scale.subject * 0.7),
     isNarrow ? ANCHORS.right : ANCHORS.bottom,
   );
-  return [end, start];
 }
 
-/** From each backend of a rule to its Service. The matched rule's pipes are as wide as their weights. */
-function drawBackends(
-  sketch: Sketch,
-  { key: route, rules }: Route,
-  services: Services,
-  inlet: readonly Point[],
-): void {
-  const { subject } = sketch.scale;
+/** From each backend of a rule to its Service. */
+function drawReferences(sketch: Sketch, { key: route, rules }: Route, services: readonly Backend[]): void {
   const from = sketch.rectOf(recordId(route));
-  for (const [i, { backends, isMatched }] of rules.slice(0, RULES_MAX).entries())
-    for (const { key, weight } of backends.slice(0, BACKENDS_MAX)) {
-      const service = services.find((one) => one.key === key);
-      if (service === undefined) continue;
-      const [to, { y }] = [sketch.rectOf(recordId(key)), centreOf(sketch.rectOf(`backend:${i}:${key}`))];
-      const x = (from.x + rightOf(to)) / 2;
-      const points = [
-        point(from.x, y),
-        point(x, y),
-        point(x, centreOf(to).y),
-        point(rightOf(to), centreOf(to).y),
-      ];
-      const share = weight / Math.max(1, ...backends.map((one) => one.weight));
-      const isUsed = isMatched && share > 0;
-      sketch.wire(
-        `pipe:${i}:${key}`,
-        points,
-        isUsed
-          ? { colour: tint(service.colour, 0.6), width: Math.max(3, subject * 0.8 * share) }
-          : { colour: QUIET, isDotted: true },
-      );
-      if (isUsed)
-        sendStream(sketch, `packet:${key}`, [...inlet, ...points], service.colour, Math.ceil(3 * share));
+  for (const [i, { backends }] of shownRules(rules))
+    for (const { key } of backends.slice(0, BACKENDS_MAX)) {
+      const { y } = centreOf(sketch.rectOf(`backend:${i}:${key}`));
+      const [to, look] = [sketch.rectOf(recordId(key)), { colour: QUIET, isDotted: true }];
+      const [x, end] = [from.x - sketch.scale.subject * 0.7, point(rightOf(to), centreOf(to).y)];
+      if (services.some((one) => one.key === key))
+        sketch.wire(`refers:${i}:${key}`, [point(from.x, y), point(x, y), point(x, end.y), end], look);
     }
 }
 
-/** The picture's traffic passes through API objects, but real traffic does not. */
-function drawProxyNote(sketch: Sketch, gateway: Rect, t: Translate): void {
-  const { label, gap } = sketch.scale;
-  const note = paragraph(t('form.gateway.proxy'), label, gateway.width, 'var(--t2)');
-  if (!sketch.isNarrow) sketch.label('proxy', note, point(gateway.x, bottomOf(gateway) + gap), [0, 0]);
-}
+const pitchOf = ({ scale, isNarrow }: Sketch): number => scale.subject * (isNarrow ? 0.5 : 0.8);
 
-function drawRequests(sketch: Sketch, at: Rect, latest: Connection | undefined): readonly Point[] {
-  const { isNarrow } = sketch;
-  const inlet = isNarrow ? [] : drawInlet(sketch, at, latest);
-  if (isNarrow)
-    sketch.wire('requests', elbowBetween(sketch.rectOf('users'), sketch.rectOf('team:platform')), {
-      colour: latest ? PACKET_COLOUR : QUIET,
-      width: 3,
+/** From the proxy around the API objects to the Pods. A pipe is as wide as its weight. */
+function drawPipes(sketch: Sketch, proxy: Rect, services: readonly Backend[], inlet: readonly Point[]): void {
+  const [{ isNarrow, area }, pitch] = [sketch, pitchOf(sketch)];
+  // The farthest Pods have the outer pipe, so that none cross.
+  for (const [i, { key, colour, share, pods }] of (isNarrow ? services.toReversed() : services).entries()) {
+    if (pods.length === 0) continue;
+    connect(sketch, recordId(key), `pods:${key}`, {
+      id: `selects:${key}`,
+      colour: tint(colour, 0.35),
+      width: pitch,
+      hasArrow: false,
     });
-  return inlet;
+    if (share === 0) continue;
+    const to = sketch.rectOf(`pods:${key}`);
+    const [x, y] = [area.x + pitch * (i + 0.4), centreOf(proxy).y + (i - 0.5) * (isNarrow ? pitch : -pitch)];
+    const points = [point(proxy.x, y), point(x, y), point(x, centreOf(to).y), point(to.x, centreOf(to).y)];
+    sketch.wire(`pipe:${key}`, points, {
+      colour: tint(colour, 0.6),
+      width: Math.max(3, pitch * 0.8 * share),
+    });
+    sendStream(sketch, `packet:${key}`, [...inlet, ...points], colour, Math.ceil(3 * share));
+  }
 }
 
 export const gatewayForm = defineForm(declaration, (reading) => {
@@ -307,7 +339,8 @@ export const gatewayForm = defineForm(declaration, (reading) => {
   const controller = reading.has('hide:class')
     ? undefined
     : cluster.index.get<GatewayClass>(classKey)?.spec.controllerName;
-  const services = servicesOf(reading, route);
+  const { shown: services, otherCount } = servicesOf(reading, route?.rules ?? []);
+  const [part] = addonsAt(reading, 'ingress');
   const [latest] = recentRequestsOf(reading, 1);
   const { host = '', path = '', headers = [] } = proxyOf({ ...reading, has: () => false })?.latest ?? {};
   const lines = [
@@ -317,15 +350,17 @@ export const gatewayForm = defineForm(declaration, (reading) => {
 
   return (sketch) => {
     const { scale, isNarrow } = sketch;
-    const floor = (team: 'platform' | 'application', owned: string, content: Child) =>
+    const floor = (team: 'platform' | 'application', owned: string, content: Child, note?: Child) =>
       column(
         { id: `team:${team}`, paint: FLOOR, padding: scale.padding, gap: scale.gap, grow: 1 },
-        (isNarrow ? row : column)(
-          { gap: isNarrow ? scale.padding : 0 },
+        crossFlow(
+          sketch,
+          { gap: isNarrow ? scale.padding : 0, align: isNarrow ? 'centre' : 'start' },
           bold(t(`form.gateway.${team}`), scale.subject),
           floorTitle(namespaceIn(owned), scale, t),
         ),
         centred({ grow: 1, align: 'stretch' }, content),
+        note,
       );
     const margin = row({ width: isNarrow ? 0 : scale.subject * 2.2 });
     const application =
@@ -335,18 +370,28 @@ export const gatewayForm = defineForm(declaration, (reading) => {
         routeKey,
         row(
           {},
-          servicesBox(services, latest !== undefined, sketch, t),
+          column(
+            { gap: scale.gap, width: scale.subject * 7 },
+            ...services.map((one) => backendBox(one, latest !== undefined, sketch, t)),
+            moreLine(otherCount, scale, t),
+          ),
           lane(scale.subject * (isNarrow ? 1 : 1.8)),
           routePaper(routeKey, route, scale, t),
           margin,
         ),
       );
+    const kind = controller !== undefined && classPaper(classKey, controller, sketch);
     const platform = floor(
       'platform',
       key,
       row({ justify: isNarrow ? 'end' : 'centre' }, margin, gatewayPaper(reading, gateway, scale)),
+      moreLine(route?.otherCount ?? 0, scale, t, 'form.gateway.moreRoutes'),
     );
-    const kind = controller !== undefined && classPaper(classKey, controller, sketch);
+    const proxy = addonPanel(
+      { id: 'ingress', symbol: 'balancer', name: t('form.routing.proxy'), part },
+      scale,
+      t,
+    );
     const clients = clientsPanel(
       sketch,
       t,
@@ -356,24 +401,33 @@ export const gatewayForm = defineForm(declaration, (reading) => {
         .map((line) => code(elide(line, 16), scale.label)),
       latest && statusBox(resultOf(latest, t), scale),
     );
+    const [gutter, gap] = [row({ width: pitchOf(sketch) * 2 }), scale.subject * 1.4];
     sketch.fill(
       isNarrow
-        ? column({ gap: scale.subject * 1.4 }, row({}, kind, SPACER, clients), platform, application)
-        : row(
-            { align: 'stretch', gap: scale.padding },
-            application,
-            platform,
-            row({ width: scale.subject * 0.5 }),
+        ? row(
+            { align: 'stretch' },
+            gutter,
             column(
-              {},
-              column({ grow: 1, height: scale.subject * 5 }, kind),
-              clients,
-              row({ grow: 1, height: scale.subject * 2.4 }),
+              { gap, grow: 1 },
+              row({}, proxy, lane(gap, 0), clients),
+              row({ gap: scale.gap, align: 'stretch' }, kind && centred({}, kind), platform),
+              application,
             ),
+          )
+        : row(
+            { align: 'stretch' },
+            gutter,
+            application &&
+              column({ grow: 1, gap: scale.gap * 2 }, application, row({ height: proxy.height })),
+            row({ width: scale.padding }),
+            column({ grow: 1, gap: scale.gap * 2 }, platform, row({ justify: 'end' }, proxy)),
+            row({ width: gap }),
+            column({}, kind, SPACER, clients),
           ),
     );
-    const at = sketch.rectOf(recordId(key));
-    const inlet = drawRequests(sketch, at, latest);
+    const [at, entry] = [sketch.rectOf(recordId(key)), sketch.rectOf(proxy.id ?? '')];
+    drawPipes(sketch, entry, services, drawInlet(sketch, entry, latest));
+    if (!isNarrow && cluster.get(classKey)) drawSource(sketch, recordId(key), proxy.id ?? '', COLOUR);
     if (kind && !isNarrow) {
       const [to, x] = [sketch.rectOf(recordId(classKey)), rightOf(at) - scale.subject * 1.2];
       const { y } = centreOf(to);
@@ -381,7 +435,8 @@ export const gatewayForm = defineForm(declaration, (reading) => {
     }
     if (routeKey !== undefined && reading.has('with:attachment'))
       drawAsked(sketch, 'asked', linkOf(sketch, routeKey, key), COLOUR);
-    if (latest) drawProxyNote(sketch, at, t);
-    if (route) drawBackends(sketch, route, services, [...inlet, ...drawAttachment(sketch, route, key)]);
+    if (route === undefined) return;
+    drawAttachment(sketch, route, key);
+    drawReferences(sketch, route, services);
   };
 });

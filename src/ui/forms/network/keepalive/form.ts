@@ -12,24 +12,34 @@ import {
   type Rect,
   rightOf,
 } from '../../../diagram/geometry.ts';
-import { LINE_HEIGHT_IN_EM } from '../../../diagram/measure-text.ts';
+import { elide, LINE_HEIGHT_IN_EM } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
+import { recordId } from '../../../shapes/things/record.ts';
 import { addressOf, type Connection } from '../../../trace/traffic/connection.ts';
 import { clientsAt } from '../../../trace/traffic/responses.ts';
 import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
 import { bold, centred, code, inkOf, QUIET, type Scale, tint, TONES, word } from '../../../shapes/basics.ts';
 import { podId } from '../../../shapes/things/pod.ts';
 import { defineForm } from '../../declare.ts';
-import { lane } from '../../parts/layout.ts';
+import { crossFlow, flow, lane } from '../../parts/layout.ts';
 import { envelope, HIGHLIGHT, statusBox } from '../../parts/marks.ts';
 import { clientsPanel, kernelPanel } from '../../parts/panels.ts';
-import { type FormPod, formPodOf, podBlock, podKeyOf } from '../../parts/pods.ts';
+import { emptyBlock, type FormPod, formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
 import { servicePaper } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
-import { recentRequestsOf, resultOf, SAMPLE_SIZE } from '../../parts/requests.ts';
-import { addressOfPod, forwardedBy, neighboursOf, PODS_MAX, selects } from '../service.ts';
-import { drawCross, drawInlet, pile, repeated, resultsBox, sendStream } from '../../parts/traffic.ts';
+import { resultOf, SAMPLE_SIZE } from '../../parts/requests.ts';
+import { addressOfPod, fitPods, forwardedBy, requestsOf, selectedBy, selects } from '../service.ts';
+import {
+  drawCross,
+  drawInlet,
+  drawSource,
+  kernelRule,
+  pile,
+  repeated,
+  resultsBox,
+  sendStream,
+} from '../../parts/traffic.ts';
 
 const ENTRIES_MAX = 3;
 
@@ -43,6 +53,8 @@ interface Pipe {
   /** The client's port identifies the connection. */
   readonly port: string;
   readonly pod: Backend;
+  /** The ID of its Pod's block, or of the folded Pods. */
+  readonly end: string;
 }
 
 const portOf = ({ first }: Connection): string => /:(\d+) → /.exec(first.label)?.[1] ?? '';
@@ -63,16 +75,14 @@ function backendsOf(
   { requests, rules }: { readonly requests: readonly Connection[]; readonly rules: readonly string[] },
 ): readonly Backend[] {
   const { trace, us } = reading;
-  const active = neighboursOf(reading, service).filter((pod) => selects(service, pod));
+  const active = selectedBy(reading, service);
   const gone = connected
     .filter((key) => !active.map(podKeyOf).includes(key))
     .flatMap((key) => (lastVersionOf(trace, key, us) as Pod | undefined) ?? [])
-    .filter((pod) => selects(service, pod))
-    .slice(0, 1);
-  const isConnected = (pod: Pod) => connected.includes(podKeyOf(pod));
-  const kept = active.toSorted((a, b) => Number(isConnected(b)) - Number(isConnected(a))).slice(0, PODS_MAX);
-  return [...gone, ...active.filter((pod) => kept.includes(pod))].map((pod) => ({
+    .filter((pod) => selects(service, pod));
+  return [...gone, ...active].map((pod) => ({
     ...formPodOf(pod, reading),
+    isSubject: connected.includes(podKeyOf(pod)),
     ...(gone.includes(pod) && { state: 'off' }),
     isGone: gone.includes(pod),
     isInRules: rules.map(addressOf).includes(addressOfPod(pod)),
@@ -109,7 +119,7 @@ function backendBox(pod: Backend, hasCount: boolean, { scale, isNarrow }: Sketch
       ),
     ),
     podBlock(
-      pod,
+      { ...pod, app: isNarrow ? '' : pod.app, isSubject: false },
       scale,
       noteOf(pod, isNarrow, t),
       isNarrow ? { padding: 3 } : { width: scale.subject * 5.5, height: scale.subject * 3.5 },
@@ -119,7 +129,7 @@ function backendBox(pod: Backend, hasCount: boolean, { scale, isNarrow }: Sketch
 
 const conntrackBox = (pipes: readonly Pipe[], scale: Scale, t: Translate): Box =>
   column(
-    { id: 'conntrack', padding: scale.gap, paint: HIGHLIGHT, cue: 0.5 },
+    { id: 'conntrack', justify: 'centre', padding: scale.gap, paint: HIGHLIGHT, cue: 0.5 },
     bold('conntrack', scale.subject),
     ...pipes
       .toSorted((a, b) => a.port.localeCompare(b.port))
@@ -128,7 +138,7 @@ const conntrackBox = (pipes: readonly Pipe[], scale: Scale, t: Translate): Box =
         row(
           { gap: scale.gap },
           word(t('form.keepalive.port'), scale.label, 'var(--t2)'),
-          code(`${port} → ${pod.name}`, scale.label),
+          code(`${port} → ${elide(pod.name, scale.lettersMax / 2)}`, scale.label),
         ),
       ),
     pipes.length > ENTRIES_MAX && bold(`+${pipes.length - ENTRIES_MAX}`, scale.label, 'var(--t2)'),
@@ -159,19 +169,13 @@ function drawPipes(sketch: Sketch, pipes: readonly Pipe[], hub: string, open: nu
   const [users, kernel] = [sketch.rectOf('users'), sketch.rectOf(hub)];
   const pitch = Math.min(scale.subject * 2.2, (scale.subject * 7) / pipes.length);
   const width = Math.max(1.5, pitch * 0.6 - 1);
-  for (const [i, { port, pod }] of pipes.entries()) {
-    const own = pipes.filter((one) => one.pod === pod);
+  for (const [i, { port, pod, end: to }] of pipes.entries()) {
+    const own = pipes.filter((one) => one.end === to);
     const place = own.findIndex((one) => one.port === port) - (own.length - 1) / 2;
     const offset = (i - (pipes.length - 1) / 2) * pitch;
     const legs = [
       between(sketch, users, kernel, offset),
-      between(
-        sketch,
-        kernel,
-        sketch.rectOf(podId(pod.key)),
-        offset,
-        (place * scale.subject * 2.4) / own.length,
-      ),
+      between(sketch, kernel, sketch.rectOf(to), offset, (place * scale.subject * 2.4) / own.length),
     ] as const;
     const colour = pod.isGone ? TONES.bad : pod.colour;
     const start = 0.3 + (0.3 * i) / pipes.length;
@@ -206,9 +210,9 @@ function drawPipes(sketch: Sketch, pipes: readonly Pipe[], hub: string, open: nu
 export const keepaliveForm = defineForm(declaration, (reading) => {
   const { key, cluster, t } = reading;
   const service = cluster.index.get<Service>(key);
-  const all = recentRequestsOf(reading);
+  const all = requestsOf(reading);
   const [requests, latest] = [reading.has('hide:pods') ? [] : all, all.at(-1)];
-  if (service === undefined || latest === undefined) return undefined;
+  if (service === undefined) return undefined;
   const rules = forwardedBy(reading, '') ?? [];
   const kept = connectionsOf(reading, all);
   const connections = requests.length > 0 ? kept : [];
@@ -216,51 +220,60 @@ export const keepaliveForm = defineForm(declaration, (reading) => {
     requests,
     rules,
   });
-  const pipes = backends.flatMap((pod) =>
-    connections.flatMap(({ port, server }) => (server === pod.key ? { port, pod } : [])),
-  );
+  const [shown, folded] = fitPods(backends);
+  const pipes = [...shown, ...folded].flatMap((pod) => {
+    const end = shown.includes(pod) ? podId(pod.key) : 'more';
+    return connections.flatMap(({ port, server }) => (server === pod.key ? { port, pod, end } : []));
+  });
   const colour = backends[0]?.colour ?? cluster.colourOf(service);
   const results = all.map((one) => resultOf(one, t));
   const open = kept.length - pipes.filter(({ pod }) => pod.isGone).length;
 
   return (sketch) => {
     const { scale, isNarrow } = sketch;
-    const address = servicePaper(
-      key,
-      colour,
+    const hub = reading.has('with:conntrack')
+      ? conntrackBox(pipes, scale, t)
+      : kernelRule({ service, count: rules.length, colour }, scale, t);
+    const kernel = kernelPanel(
+      latest?.node ?? '',
+      { height: scale.subject * (isNarrow ? 7 : 10), width: scale.subject * 11.4 },
       scale,
-      word(t('form.endpoints.count', { n: rules.length }), scale.label, 'var(--t2)'),
+      t,
+      { ...hub, grow: 1 },
+      // As high as the title, so that the hub is level with the pipes.
+      !isNarrow && row({ height: scale.subject * LINE_HEIGHT_IN_EM }),
     );
-    const conntrack = reading.has('with:conntrack') && conntrackBox(pipes, scale, t);
-    const isThrough = conntrack !== false && !isNarrow;
+    const source = crossFlow(
+      sketch,
+      { align: 'centre' },
+      servicePaper(key, colour, scale),
+      row({ width: scale.subject * 1.3, height: scale.subject * 1.3 }),
+    );
+    const balance = isNarrow
+      ? { width: Math.min(source.width, sketch.area.width - kernel.width - source.width) }
+      : { height: source.height };
     // The earlier requests succeeded, which would contradict the reset.
     const outcome = pipes.at(-1)?.pod.isGone
       ? centred({ width: scale.label * 12 }, statusBox({ text: t('form.request.reset'), tone: 'bad' }, scale))
       : resultsBox(results, sketch, t);
     sketch.fill(
-      (isNarrow ? column : row)(
+      flow(
+        sketch,
         { align: 'centre' },
-        (isNarrow ? row : column)(
+        crossFlow(
+          sketch,
           { id: 'backends', gap: isNarrow ? 4 : scale.subject * 0.7, align: 'end' },
-          ...backends.map((pod) => backendBox(pod, requests.length > 0, sketch, t)),
+          ...shown.map((pod) => backendBox(pod, requests.length > 0, sketch, t)),
+          morePods(folded, scale, t, { id: 'more', height: scale.subject * 2.6 }),
+          backends.length === 0 && emptyBlock('no-pod', t('form.noPod'), scale),
         ),
         lane(scale.subject * 4.6, 50),
-        kernelPanel(
-          latest.node,
-          { height: scale.subject * (isNarrow ? 8 : 15), width: scale.subject * 11.4 },
-          scale,
-          t,
-          centred({ grow: 1 }, address),
-          conntrack,
-          // As high as the title and the Service, so that conntrack is level with the pipes.
-          isThrough &&
-            row({ grow: 1, height: address.height + scale.subject * LINE_HEIGHT_IN_EM + scale.gap }),
-        ),
+        crossFlow(sketch, {}, source, kernel, row(balance)),
         lane(scale.subject * 8.2, 50),
         clientsPanel(sketch, t, outcome),
       ),
     );
-    for (const { key: own } of backends.filter(
+    for (const { key: own } of shown.filter(
       (pod) => pod.isInRules && pipes.every((pipe) => pipe.pod !== pod),
     ))
       sketch.wire(`endpoint:${own}`, between(sketch, sketch.rectOf('kernel'), sketch.rectOf(podId(own)), 0), {
@@ -268,6 +281,7 @@ export const keepaliveForm = defineForm(declaration, (reading) => {
         isDotted: true,
       });
     if (pipes.length === 0) drawInlet(sketch, sketch.rectOf('kernel'), latest);
-    drawPipes(sketch, pipes, isThrough ? 'conntrack' : 'kernel', open, t);
+    drawSource(sketch, recordId(key), 'kernel', colour);
+    drawPipes(sketch, pipes, isNarrow ? 'kernel' : (hub.id ?? ''), open, t);
   };
 });

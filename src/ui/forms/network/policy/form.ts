@@ -2,6 +2,7 @@
 import { controllerOf } from '../../../../kube/api/owner-references.ts';
 import { formatLabelSelector } from '../../../../kube/notation/labels.ts';
 import { isPodActive } from '../../../../kube/pods/pod-status.ts';
+import { appOf } from '../../../../kube/relations/app.ts';
 import type { NetworkPolicy, NetworkPolicyRule } from '../../../../kube/types/network.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
@@ -18,7 +19,9 @@ import { shortLabels } from '../../../story/poses/names.ts';
 import { defineForm } from '../../declare.ts';
 import { envelope, outcomeMark, statusBox } from '../../parts/marks.ts';
 import { FLOOR, floorTitle } from '../../parts/panels.ts';
-import { type FormPod, formPodOf, podBlock, podKeyOf } from '../../parts/pods.ts';
+import { foldPods, type FormPod, formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
+import { isRefused } from '../../parts/requests.ts';
+import { fitPods, namespaceIn } from '../service.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { drawAsked } from '../../parts/traffic.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
@@ -75,8 +78,10 @@ function peersOf(reading: Reading, server: Pod): readonly Pod[] {
 }
 
 function replicasOf(reading: Reading, server: Pod): readonly Pod[] {
-  const owner = controllerOf(server)?.uid;
-  return [server, ...peersOf(reading, server).filter((pod) => owner && controllerOf(pod)?.uid === owner)];
+  // During a rollout, they have different ReplicaSets.
+  const isReplica = (pod: Pod) =>
+    controllerOf(pod) && controllerOf(server) && appOf(pod).name === appOf(server).name;
+  return [server, ...peersOf(reading, server).filter(isReplica)];
 }
 
 /** What the picture leaves out. */
@@ -105,17 +110,18 @@ function omissionsOf(
 }
 
 function replicasBox(reading: Reading, replicas: readonly Pod[], height: number, { scale }: Sketch): Box {
-  const shown = replicas.slice(0, REPLICAS_MAX);
+  const pods = replicas.map((pod, i) => ({ ...formPodOf(pod, reading), isSubject: i === 0 }));
+  const [shown, folded] = fitPods(pods, REPLICAS_MAX);
   const size = { width: scale.subject * 5, height: (height - scale.gap * (shown.length - 1)) / shown.length };
   return column(
     { gap: scale.gap },
     ...shown.map((pod) =>
-      podBlock({ ...formPodOf(pod, reading), isSubject: false }, scale, '', {
+      podBlock({ ...pod, isSubject: false }, scale, '', {
         ...size,
         ...(shown.length > 1 && { padding: [scale.gap / 2, scale.padding] }),
       }),
     ),
-    replicas.length > shown.length && centred({}, bold(`+${replicas.length - shown.length}`, scale.label)),
+    morePods(folded, scale, reading.t),
   );
 }
 
@@ -126,7 +132,7 @@ function clientsOf(reading: Reading, server: Pod, changedAtUs: number): readonly
     .filter((hop) => hop.atUs > changedAtUs && !isDnsQuery(hop))
     .slice(0, 20)
     .map((hop) => connectionOf(trace, hop, us))
-    .filter((one) => servers.includes(one.server));
+    .filter((one) => servers.includes(one.server) && !isRefused(one));
   const keys = [...new Set([...subjects, ...attempts.map(({ client }) => client)])];
   return keys.flatMap((own) => {
     const pod = own.startsWith('pods/') && !servers.includes(own) ? cluster.index.get<Pod>(own) : undefined;
@@ -135,7 +141,7 @@ function clientsOf(reading: Reading, server: Pod, changedAtUs: number): readonly
     const attempt = attempts.find(({ client }) => client === podKeyOf(pod));
     return {
       ...formPodOf(pod, reading),
-      isSubject: false,
+      isSubject: subjects.includes(own) || (attempt !== undefined && attempt.outcome !== 'answered'),
       label: label ? shortLabels(label.join('=')) : '',
       isNeighbour: pod.metadata.namespace === server.metadata.namespace,
       policies: policiesOf(reading, pod).map((one) => one.key),
@@ -223,7 +229,11 @@ function drawDoors(sketch: Sketch, doors: readonly Door[], t: Translate): void {
         paint: surface(GROUND, { stroke: TONES.good }),
         cue: 0.4,
       },
-      bold(t('form.policy.allows', { ports }), Math.max(13, scale.label - 2), TONES.good),
+      bold(
+        t('form.policy.allows', { ports: elide(ports, scale.lettersMax) }),
+        Math.max(13, scale.label - 2),
+        TONES.good,
+      ),
       tag(from, TONES.good, sketch),
     );
     sketch.label(
@@ -284,12 +294,17 @@ export const policyForm = defineForm(declaration, (reading) => {
     server,
     Math.max(0, ...policies.map((one) => trace.objectAt(one.key, us)?.atUs ?? 0)),
   );
-  const [near, far] = [true, false].map((is) =>
-    clients.filter(({ isNeighbour }) => isNeighbour === is).slice(0, CLIENTS_MAX),
-  ) as [Client[], Client[]];
-
+  // There is room for one other namespace.
+  const farNamespace = namespaceIn(clients.find(({ isNeighbour }) => !isNeighbour)?.key ?? '');
+  const clientsIn = (name: string) =>
+    foldPods(
+      clients.filter((one) => namespaceIn(one.key) === name),
+      CLIENTS_MAX,
+    )[0];
+  const [near, far] = [clientsIn(namespace), clientsIn(farNamespace)];
+  const folded = clients.filter((one) => ![...near, ...far].includes(one));
   const replicas = replicasOf(reading, server);
-  const drawn = [...replicas.map(podKeyOf), ...near.map((one) => one.key)];
+  const drawn = [...replicas.map(podKeyOf), ...clients.map((one) => one.key)];
 
   // One that also isolates a client is on that side.
   const isShared = (policy: string) => Number(near[0]?.policies.includes(policy) ?? false);
@@ -314,7 +329,7 @@ export const policyForm = defineForm(declaration, (reading) => {
           paint: wallPaint(client.policies.length > 0),
         },
         row({ height: scale.label * 1.6 }, client.label !== '' && tag(client.label, client.colour, sketch)),
-        podBlock(client, scale, '', {
+        podBlock({ ...client, isSubject: false }, scale, '', {
           width: scale.subject * (isNarrow ? 5.4 : 6),
           height: scale.subject * 3,
         }),
@@ -349,7 +364,12 @@ export const policyForm = defineForm(declaration, (reading) => {
         { id: `namespace:${name}`, grow, paint: FLOOR, padding: isNarrow ? 4 : scale.padding },
         row({ height: scale.subject * 2.4, align: 'start' }, floorTitle(name, scale, t)),
         row({ grow: 1 }, ...content),
-        ...(name === namespace ? omissions : []).map((text) => word(text, scale.label, 'var(--t2)')),
+        ...(name === namespace
+          ? [
+              row({}, morePods(folded, scale, t)),
+              ...omissions.map((text) => word(text, scale.label, 'var(--t2)')),
+            ]
+          : []),
       );
     sketch.fill(
       row(
@@ -362,8 +382,7 @@ export const policyForm = defineForm(declaration, (reading) => {
           wall,
           near.length > 0 || isNarrow ? row({ width: isNarrow ? 8 : scale.subject * 2 }) : SPACER,
         ),
-        far[0] &&
-          floor(far[0].key.split('/')[1] ?? '', isNarrow ? 0 : 1, SPACER, column({}, ...far.map(cell))),
+        far[0] && floor(farNamespace, isNarrow ? 0 : 1, SPACER, column({}, ...far.map(cell))),
       ),
     );
     if (isWalled) drawPolicies(sketch, shown, near[0], t);

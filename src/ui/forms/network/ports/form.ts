@@ -24,17 +24,18 @@ import { recordId } from '../../../shapes/things/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
 import { nameOf } from '../../../story/poses/names.ts';
 import { defineForm } from '../../declare.ts';
-import { lane } from '../../parts/layout.ts';
+import { connect } from '../../parts/connect.ts';
+import { crossFlow, flow, lane } from '../../parts/layout.ts';
 import { envelope, HIGHLIGHT, statusBox } from '../../parts/marks.ts';
 import { kernelPanel } from '../../parts/panels.ts';
-import { podBlock } from '../../parts/pods.ts';
+import { emptyBlock, morePods, podBlock } from '../../parts/pods.ts';
 import { fieldRow, paper, servicePaper } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 import { type Attempt, type PortMapping, portMappingOf, type Server } from './port-mapping.ts';
 import { resultOf } from '../../parts/requests.ts';
 import { slicesOf } from '../service.ts';
-import { drawCross, PACKET_COLOUR, slicePaper } from '../../parts/traffic.ts';
+import { drawCross, drawSource, moreLine, PACKET_COLOUR, slicePaper } from '../../parts/traffic.ts';
 
 const SENT = [0.3, 0.5] as const;
 const FORWARDED = [0.55, 0.75] as const;
@@ -63,7 +64,8 @@ const socketBox = (
     ),
   );
 
-function serverBox(server: Server, height: number, { scale, isNarrow }: Sketch, t: Translate): Box {
+function serverBox(server: Server, height: number, sketch: Sketch, t: Translate): Box {
+  const { scale, isNarrow } = sketch;
   const sockets = server.sockets.map(({ port, isOpen }) =>
     socketBox(
       socketId(server.key, port),
@@ -73,17 +75,26 @@ function serverBox(server: Server, height: number, { scale, isNarrow }: Sketch, 
       scale,
     ),
   );
-  return (isNarrow ? column : row)(
-    { align: 'stretch' },
-    (isNarrow ? row : column)({ gap: scale.subject, justify: 'centre' }, ...sockets),
-    podBlock(server, scale, server.address, { height: isNarrow ? 0 : height, width: scale.subject * 6.5 }),
+  return flow(
+    sketch,
+    {},
+    crossFlow(
+      sketch,
+      { gap: scale.subject, justify: 'centre' },
+      ...sockets,
+      moreLine(server.otherSocketCount, scale, t),
+    ),
+    podBlock({ ...server, isSubject: false }, scale, server.address, {
+      height: isNarrow ? 0 : height,
+      width: scale.subject * 6.5,
+    }),
   );
 }
 
 /** Without endpoints, the rule rejects what it matches. */
 function ruleBox(
   reading: Reading,
-  { port, servers, isTargetChanged }: PortMapping,
+  { port, targets, isTargetChanged }: PortMapping,
   colour: string,
   scale: Scale,
 ): Box {
@@ -91,9 +102,7 @@ function ruleBox(
   const { protocol = 'TCP' } = port;
   const isPlain = reading.has('hide:targetPort');
   // A rule holds numbers, even if the Service names the port.
-  const numbers = reading.has('hide:rules')
-    ? '?'
-    : [...new Set(servers.flatMap((one) => one.target ?? []))].join();
+  const numbers = reading.has('hide:rules') ? '?' : targets.join();
   const [name, value] = isPlain ? [t('form.ports.rewrite'), 'DNAT'] : ['targetPort', numbers];
   const paint = outline(colour, isTargetChanged && numbers !== '?' ? { fill: HIGHLIGHT.fill } : {});
   const target = numbers
@@ -292,6 +301,7 @@ function arrangement(sketch: Sketch, reading: Reading, mapping: PortMapping, col
       word('ClusterIP', label, 'var(--t2)'),
       code(service.spec.clusterIP ?? '', label),
     ),
+    moreLine((service.spec.ports?.length ?? 1) - 1, scale, t, 'form.ports.morePorts'),
   );
   const [rule, records] = [
     ruleBox(reading, mapping, colour, scale),
@@ -302,6 +312,7 @@ function arrangement(sketch: Sketch, reading: Reading, mapping: PortMapping, col
   const pods = servers.map((server) =>
     serverBox(server, subject * (servers.length > 1 ? 3.9 : 11), sketch, t),
   );
+  const more = morePods(mapping.folded, scale, t);
   if (isNarrow)
     return column(
       { padding: [0, 12], gap },
@@ -311,30 +322,44 @@ function arrangement(sketch: Sketch, reading: Reading, mapping: PortMapping, col
         sender,
         row({ id: `lane:${attempts[0]?.path ?? 'rule'}`, grow: 1, height: subject * 5.4 }),
       ),
-      kernelPanel(node, {}, scale, t, centred({}, address), row({ height: 4 }), rule),
+      row({ justify: 'end' }, address),
+      row({ height: 8 }),
+      kernelPanel(node, {}, scale, t, rule),
       row(
         { grow: 1, height: subject * 5, align: 'start' },
         row({ id: 'lane:forwarded', width: subject * 12, height: subject * 3.4 }),
       ),
-      row({ id: 'servers', gap, justify: 'centre', align: 'end' }, ...pods),
+      row({ id: 'servers', gap, justify: 'centre', align: 'end' }, more, ...pods),
+      attempts[0]?.path === 'direct' && row({ height: 18 }),
       row({ gap, justify: 'centre', height: 14, align: 'start' }, ...records),
     );
   const below = attempts.filter(({ path }) => path !== 'rule');
   const kernel = kernelPanel(node, {}, scale, t);
-  const head = column({ gap, padding: [gap, 0], align: 'centre' }, ...kernel.children, address);
-  const topHeight = row({}, head, ...records).height;
-  const middleHeight = Math.max(subject * 7, column({ gap: subject * 0.3 }, ...pods).height);
+  const title = row({ padding: [gap, 0] }, ...kernel.children);
+  const topHeight = Math.max(address.height + subject * 1.5, row({}, ...records).height + subject * 0.5);
+  const middleHeight = Math.max(
+    rule.height + title.height * 2,
+    column({ gap: subject * 0.3 }, more, ...pods).height,
+  );
   // Every column has the same bands, so that the wires between them are straight.
-  const bands = (top: Child, middle: Child, id = '') => [
-    centred({ height: topHeight, justify: 'start' }, top),
+  const bands = (head: Child, middle: Child, id = '') => [
+    centred({ height: topHeight, justify: 'start' }, head),
     centred({ grow: 1, height: middleHeight, align: 'stretch' }, middle),
     ...below.map(({ path }) => row({ height: label * 5.2, ...(id !== '' && { id: `${id}:${path}` }) })),
   ];
+  const [top, ...lower] = bands(
+    address,
+    column({ grow: 1 }, title, centred({ grow: 1, align: 'stretch' }, rule), row({ height: title.height })),
+  );
   return row(
     { align: 'stretch' },
     column({}, ...bands(undefined, sender)),
     column({ grow: 1, width: label * 13.6 }, ...bands(undefined, row({ id: 'lane:rule' }), 'lane')),
-    column({ ...kernel, padding: [0, scale.padding], gap: 0, width: subject * 14.2 }, ...bands(head, rule)),
+    column(
+      {},
+      top,
+      column({ ...kernel, padding: [0, scale.padding], gap: 0, grow: 1, width: subject * 14.2 }, ...lower),
+    ),
     column(
       { grow: 1, width: label * 12.6 },
       ...bands(records[0], row({}, row({ id: 'lane:forwarded', grow: 1 }), row({ width: subject * 1.6 }))),
@@ -345,15 +370,9 @@ function arrangement(sketch: Sketch, reading: Reading, mapping: PortMapping, col
         records[1],
         column(
           { id: 'servers', gap: subject * 0.3 },
+          more && row({}, more),
           ...pods,
-          pods.length === 0 &&
-            centred(
-              {
-                height: subject * 7,
-                paint: surface('none', { stroke: QUIET, strokeWidth: 2, isDashed: true, radius: 9 }),
-              },
-              bold(t('form.noPod'), subject, QUIET),
-            ),
+          pods.length === 0 && emptyBlock('no-pod', t('form.noPod'), scale, { height: subject * 7 }),
         ),
       ),
     ),
@@ -377,7 +396,7 @@ function drawSources(sketch: Sketch, reading: Reading, mapping: PortMapping, col
   beside(
     'everywhere',
     word(t('form.ports.everyNode'), scale.label, 'var(--t2)'),
-    dropOf(sketch, recordId(key), 'rule'),
+    dropOf(sketch, recordId(key), 'kernel'),
   );
   if (reading.has('with:default'))
     sketch.label(
@@ -402,7 +421,7 @@ function drawSources(sketch: Sketch, reading: Reading, mapping: PortMapping, col
   const slice = slicesOf(reading, service).find((one) => subjects.includes(one.key));
   if (slice === undefined || reading.has('hide:endpoints')) return;
   const [record, pod] = [sketch.rectOf(recordId(slice.key)), sketch.rectOf(recordId(first.key))];
-  const [{ x, y }, turn] = [centreOf(record), target.y - scale.subject * 2];
+  const [{ x, y }, turn] = [centreOf(record), target.y - scale.subject * 1.2];
   const written = [
     point(x, bottomOf(record)),
     point(x, turn),
@@ -431,12 +450,8 @@ export const portsForm = defineForm(declaration, (reading) => {
     const latest = all.attempts.toSorted((a, b) => b.first.id - a.first.id).slice(0, 1);
     const mapping = sketch.isNarrow ? { ...all, attempts: latest } : all;
     sketch.fill(arrangement(sketch, reading, mapping, colour));
-    sketch.wire('rule-of', dropOf(sketch, recordId(key), 'rule'), { colour, isDashed: true });
-    sketch.wire('maps', elbowBetween(sketch.rectOf('slot'), sketch.rectOf('target')), {
-      colour,
-      width: 4,
-      hasArrow: true,
-    });
+    drawSource(sketch, recordId(key), 'kernel', colour);
+    connect(sketch, 'slot', 'target', { id: 'maps', colour, width: 4 });
     for (const server of mapping.servers.filter(({ target }) => target !== undefined))
       sketch.wire(`cable:${server.key}`, cableOf(sketch, server), { colour: tint(colour, 0.45), width: 9 });
     if (mapping.client && reading.has('with:ping'))

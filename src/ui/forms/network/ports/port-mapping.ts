@@ -10,8 +10,9 @@ import {
 } from '../../../trace/traffic/connection.ts';
 import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
 import { type FormPod, formPodOf, podKeyOf } from '../../parts/pods.ts';
+import { hasClusterIp } from '../../parts/traffic.ts';
 import type { Reading } from './declaration.ts';
-import { addressOfPod, forwardedBy, neighboursOf, selects, slicesOf } from '../service.ts';
+import { addressOfPod, fitPods, forwardedBy, selectedBy, slicesOf } from '../service.ts';
 
 const SERVERS_MAX = 3;
 const LISTENING_MAX = 2;
@@ -24,6 +25,7 @@ interface Socket {
 export interface Server extends FormPod {
   readonly address: string;
   readonly sockets: readonly Socket[];
+  readonly otherSocketCount: number;
   /** The port that the node's rules forward to. */
   readonly target: number | undefined;
   readonly declared: { readonly containerPort: number; readonly name?: string } | undefined;
@@ -44,27 +46,35 @@ export interface PortMapping {
   readonly isTargetChanged: boolean;
   readonly client: FormPod | undefined;
   readonly node: string;
+  /** The ports that the node's rule forwards to. */
+  readonly targets: readonly number[];
   readonly servers: readonly Server[];
+  readonly folded: readonly Server[];
   /** The latest on each path since the Service or its endpoints changed, in the order of the paths. */
   readonly attempts: readonly Attempt[];
 }
 
-function serverOf(reading: Reading, pod: Pod, node: string): Server {
-  const rules = reading.has('hide:rules') ? [] : (forwardedBy(reading, node) ?? []);
+const portOf = (endpoint: string): number => Number(endpoint.split(':').at(-1));
+
+function serverOf(reading: Reading, pod: Pod, { targetPort }: ServicePort, rules: readonly string[]): Server {
   const { trace, us } = reading;
   const address = addressOfPod(pod);
   const kernel = viewStateDetailOf(trace.viewStateAt(`kernel/${pod.spec.nodeName}`, us), 'node-kernel');
   const listening = kernel?.listening[address] ?? [];
-  const targets = rules.filter((one) => addressOf(one) === address).map((one) => Number(one.split(':')[1]));
+  const targets = rules.filter((one) => addressOf(one) === address).map(portOf);
   const ports = new Set([...listening.filter(Boolean).slice(0, LISTENING_MAX), ...targets]);
+  const declared = pod.spec.containers.flatMap(({ ports: own = [] }) => own);
   return {
     ...formPodOf(pod, reading),
-    isSubject: false,
     address: reading.has('hide:addresses') ? 'IP ?' : address,
     // Port 0 stands for every port.
     sockets: [...ports].map((port) => ({ port, isOpen: listening.includes(port) || listening.includes(0) })),
+    otherSocketCount: listening.filter((port) => port > 0 && !ports.has(port)).length,
     target: targets[0],
-    declared: pod.spec.containers.flatMap(({ ports: own = [] }) => own)[0],
+    declared:
+      declared.find(
+        ({ name, containerPort }) => (name ?? '') === targetPort || containerPort === targetPort,
+      ) ?? declared[0],
   };
 }
 
@@ -84,8 +94,10 @@ function attemptsOf(
     .slice(0, 20)
     .map((hop) => connectionOf(trace, hop, us));
   const pathOf = ({ destination }: Connection) => {
+    if (destination === `${clusterIP}:${port.port}`) return 'rule';
+    // The Service's other ports have rules that are not drawn.
     if (addressOf(destination) === clusterIP)
-      return destination === `${clusterIP}:${port.port}` ? 'rule' : 'miss';
+      return service.spec.ports?.some((one) => one.port === portOf(destination)) ? undefined : 'miss';
     return pods.map(addressOfPod).includes(addressOf(destination)) ? 'direct' : undefined;
   };
   const client = recent.find(pathOf)?.client;
@@ -106,15 +118,18 @@ export function portMappingOf(reading: Reading): PortMapping | undefined {
   const { key, cluster, subjects } = reading;
   const service = cluster.index.get<Service>(key);
   const port = service?.spec.ports?.[0];
-  if (service === undefined || port === undefined || !/^\d/.test(service.spec.clusterIP ?? ''))
-    return undefined;
-  const pods = neighboursOf(reading, service).filter((pod) => selects(service, pod));
+  if (service === undefined || port === undefined || !hasClusterIp(service)) return undefined;
+  const pods = selectedBy(reading, service);
   const attempts = attemptsOf(reading, service, port, pods);
   const named = subjects.find((one) => one.startsWith('pods/') && !pods.map(podKeyOf).includes(one));
   const client = cluster.index.get<Pod>(attempts[0]?.client ?? named ?? '');
   const node = client?.spec.nodeName ?? '';
+  const rules = reading.has('hide:rules') ? [] : (forwardedBy(reading, node) ?? []);
   const isReached = (pod: Pod) => attempts.some(({ server }) => server === podKeyOf(pod));
-  const shown = pods.toSorted((a, b) => Number(isReached(b)) - Number(isReached(a))).slice(0, SERVERS_MAX);
+  const [shown, folded] = fitPods(
+    pods.map((pod) => ({ ...serverOf(reading, pod, port, rules), isSubject: isReached(pod) })),
+    SERVERS_MAX,
+  );
   // A packet to a Pod's own IP arrives from below.
   const direct = attempts.find(({ path }) => path === 'direct')?.server;
   return {
@@ -123,11 +138,9 @@ export function portMappingOf(reading: Reading): PortMapping | undefined {
     isTargetChanged: attempts.length === 0 && wasRetargeted(reading, port),
     client: client && { ...formPodOf(client, reading), isSubject: false },
     node,
-    servers: pods
-      .filter((pod) => shown.includes(pod))
-      .map((pod) => serverOf(reading, pod, node))
-      .toReversed()
-      .toSorted((a, b) => Number(a.key === direct) - Number(b.key === direct)),
+    targets: [...new Set(rules.map(portOf))],
+    folded,
+    servers: shown.toReversed().toSorted((a, b) => Number(a.key === direct) - Number(b.key === direct)),
     attempts,
   };
 }

@@ -22,12 +22,12 @@ import {
 import { lane } from '../../parts/layout.ts';
 import { envelope, HIGHLIGHT, statusBox } from '../../parts/marks.ts';
 import { addonsAt, panel, titleRow } from '../../parts/panels.ts';
-import { type FormPod, formPodOf, podBlock } from '../../parts/pods.ts';
-import { rungBox, RUNGS_MAX, toneOf, untriedRung } from '../dns/form.ts';
+import { foldPods, type FormPod, formPodOf, morePods, podBlock } from '../../parts/pods.ts';
+import { rungBox, RUNGS_MAX, shownRungs, toneOf, untriedRung } from '../dns/form.ts';
 import { defineForm } from '../../declare.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { ANCHORS, cueOf, type Sketch } from '../../../shapes/sketch.ts';
-import { drawCross } from '../../parts/traffic.ts';
+import { drawCross, moreLine } from '../../parts/traffic.ts';
 
 const SLOTS_MAX = 8;
 const SERVERS_MAX = 2;
@@ -39,7 +39,14 @@ function confBox({ conf }: Lookup, scale: Scale, t: Translate): Box {
     { id: 'resolv-conf', gap: 1 },
     scale,
     titleRow('file', '/etc/resolv.conf', { ...scale, subject: scale.label }),
-    line('nameserver', code(conf.servers[0] ?? '', scale.label)),
+    line(
+      'nameserver',
+      row(
+        { gap: scale.gap },
+        code(conf.servers[0] ?? '', scale.label),
+        moreLine(conf.servers.length - 1, scale, t),
+      ),
+    ),
     line('search', bold(t('form.resolver.domains', { n: conf.search.length }), scale.label)),
     line('options', code(`ndots:${conf.ndots}`, scale.subject)),
   );
@@ -67,9 +74,9 @@ function dotsBox({ name, conf: { ndots } }: Lookup, scale: Scale, t: Translate):
       ...elide(name, 28)
         .split(/(\.)/)
         .filter(Boolean)
-        .map((part, i, all) =>
+        .map((part, i, parts) =>
           row(
-            part === '.' && (!isAbsolute || i === all.length - 1) ? { paint: HIGHLIGHT } : {},
+            part === '.' && (!isAbsolute || i === parts.length - 1) ? { paint: HIGHLIGHT } : {},
             code(part, scale.subject * 1.4),
           ),
         ),
@@ -114,13 +121,12 @@ const serversOf = (reading: Reading): readonly FormPod[] =>
     return pod && isPodActive(pod) ? { ...formPodOf(pod, reading), app: '', isSubject: false } : [];
   });
 
+const isTried = ({ outcome }: Rung): boolean => outcome !== 'untried' && outcome !== 'waiting';
+
 /** The names that a lookup skips keep their rows. */
 function rungsOf({ name, rungs, conf }: Lookup): readonly Rung[] {
   const skipped = name === '' || name.endsWith('.') ? conf.search.map(untriedRung) : [];
-  const all = [...rungs, ...skipped];
-  return all.length > RUNGS_MAX && skipped.length === 0 && all.at(-1)?.outcome !== 'untried'
-    ? [...all.slice(0, RUNGS_MAX - 1), ...all.slice(-1)]
-    : all.slice(0, RUNGS_MAX);
+  return [...rungs, ...skipped];
 }
 
 function drawQuery(
@@ -159,9 +165,10 @@ export const resolverForm = defineForm(declaration, (reading) => {
   const lookup: Lookup = reading.has('hide:lookup')
     ? { ...found, name: '', rungs: [], queryCount: 0, result: 'none' }
     : found;
-  const [rungs, servers] = [rungsOf(lookup), serversOf(reading)];
-  const tried = rungs.filter(({ outcome }) => outcome !== 'untried' && outcome !== 'waiting');
-  const perName = Math.min(2, Math.ceil(lookup.queryCount / Math.max(1, tried.length)));
+  const [all, servers] = [rungsOf(lookup), serversOf(reading)];
+  const [rungs, [shown, folded]] = [shownRungs(all), foldPods(servers, SERVERS_MAX)];
+  const tried = rungs.filter(isTried);
+  const perName = Math.min(2, Math.ceil(lookup.queryCount / Math.max(1, all.filter(isTried).length)));
   const unanswered = rungs.find(({ outcome }) => outcome === 'unanswered');
   const hasFailed = lookup.result === 'not-found' || lookup.result === 'unanswered';
 
@@ -189,6 +196,7 @@ export const resolverForm = defineForm(declaration, (reading) => {
         }),
         subject,
       ),
+      moreLine(all.length - rungs.length, scale, t, 'form.dns.moreNames'),
       hasFailed && {
         ...statusBox({ text: t(unanswered ? 'form.dns.noAnswer' : 'form.dns.notFound'), tone: 'bad' }, scale),
         cue: 0.85,
@@ -200,12 +208,13 @@ export const resolverForm = defineForm(declaration, (reading) => {
     const title = row(
       { gap },
       titleRow('dns', 'CoreDNS', scale),
-      ...servers.slice(0, SERVERS_MAX).map((one) =>
+      ...shown.map((one) =>
         podBlock({ ...one, name: 'Pod' }, { ...scale, subject: label }, '', {
           padding: [0, gap],
           height: subject * 1.4,
         }),
       ),
+      morePods(folded, scale, t),
       servers.length === 0 && statusBox({ text: t('form.noPod'), tone: 'bad' }, scale),
     );
     // The ladder and the servers have the same bands, so that each answer is level with its query.

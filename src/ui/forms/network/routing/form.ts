@@ -2,6 +2,7 @@
 import { isPodActive } from '../../../../kube/pods/pod-status.ts';
 import type { Ingress } from '../../../../kube/types/network.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import type { Service } from '../../../../kube/types/service.ts';
 import {
   endpointCountKey,
   type IngressDetail,
@@ -11,6 +12,8 @@ import { type Box, type Child, column, row } from '../../../diagram/box.ts';
 import { elbowBetween } from '../../../diagram/elbow.ts';
 import { bottomOf, centreOf, type Point, point, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
+import type { Translate } from '../../../kit/i18n.ts';
+import { podId } from '../../../shapes/things/pod.ts';
 import { clientsAt } from '../../../trace/traffic/responses.ts';
 import { hostAndPort } from '../../../trace/traffic/services.ts';
 import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
@@ -32,25 +35,26 @@ import {
 import { recordId } from '../../../shapes/things/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
 import { defineForm } from '../../declare.ts';
-import { lane } from '../../parts/layout.ts';
+import { crossFlow, lane } from '../../parts/layout.ts';
 import { HIGHLIGHT, statusBox } from '../../parts/marks.ts';
 import { addonPanel, addonsAt, clientsPanel, FLOOR, standsFor } from '../../parts/panels.ts';
-import { type FormPod, formPodOf, podBlock } from '../../parts/pods.ts';
+import { type FormPod, formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
 import { fieldRow, paper } from '../../parts/records.ts';
+import { fitPods, selectedBy } from '../service.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { proxyOf, ROUTES } from '../gateway-routes.ts';
 import { recentRequestsOf, resultOf } from '../../parts/requests.ts';
-import { drawInlet, PACKET_COLOUR, pile, repeated, sendStream } from '../../parts/traffic.ts';
+import { drawInlet, moreLine, PACKET_COLOUR, pile, repeated, sendStream } from '../../parts/traffic.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 
-const PODS_MAX = 4;
+const BACKENDS_MAX = 2;
 const RULES_MAX = 2;
 const DOTS = { columns: 16, rows: 16 } as const;
 const WEIGHT = 'nginx.ingress.kubernetes.io/canary-weight';
 const NO_CONTROLLER: IngressDetail = { kind: 'ingress', rules: [], moreRules: 0, latest: null, counts: {} };
 
-interface Backend {
-  readonly pod: FormPod;
+interface Backend extends FormPod {
+  readonly phase: string;
   /** Its configured share of the rule's requests. */
   readonly share: number;
   /** Since the rule last changed. */
@@ -59,29 +63,32 @@ interface Backend {
   readonly isAsked: boolean;
 }
 
-/** The Pods of the matched rule, and those among the subjects that get nothing. */
+/** The Pods of the matched rule's Services, and those among the subjects. Each backend's first Pod is a subject. */
 function backendsOf(reading: Reading, { rules, latest, counts }: IngressDetail): readonly Backend[] {
   const rule = rules.find(({ id }) => id === latest?.rule);
+  const selected = (rule?.backends ?? []).flatMap(({ service }) => {
+    const object = reading.cluster.index.get<Service>(`services/${service}`);
+    return object ? selectedBy(reading, object).map(podKeyOf) : [];
+  });
   return reading.cluster.index
     .list<Pod>('pods')
     .flatMap(({ key, object }) => {
       const address = object.status?.podIP ?? '';
       const own = rule?.backends.find(({ addresses }) => addresses.includes(address));
-      if (!isPodActive(object) || (own === undefined && !reading.subjects.includes(key))) return [];
+      if (!isPodActive(object) || (own === undefined && ![...selected, ...reading.subjects].includes(key)))
+        return [];
       return {
-        pod: { ...formPodOf(object, reading), isSubject: false },
+        ...formPodOf(object, reading),
+        isSubject: own?.addresses[0] === address,
+        phase: object.status?.phase ?? '',
         isAsked: reading.setting('with:weight') !== undefined,
         share: own ? own.share / own.addresses.length : 0,
         count: counts[endpointCountKey(rule?.id ?? '', own?.name ?? '', address)] ?? 0,
       };
     })
-    .slice(0, PODS_MAX)
-    .map(({ pod, ...backend }, _, all) => {
-      const isReplica = all.filter((one) => one.pod.app === pod.app).length > 1;
-      return {
-        ...backend,
-        pod: { ...pod, name: [pod.app, (isReplica || !pod.app) && pod.name].filter(Boolean).join('-') },
-      };
+    .map((pod, _, all) => {
+      const isReplica = all.filter(({ app }) => app === pod.app).length > 1;
+      return { ...pod, name: [pod.app, (isReplica || !pod.app) && pod.name].filter(Boolean).join('-') };
     });
 }
 
@@ -122,7 +129,7 @@ function requestBox(reading: Reading, { rules, latest }: IngressDetail, scale: S
   ];
 }
 
-const framed = (colour: string | undefined, scale: Scale, ...content: readonly Box[]): Box =>
+const framed = (colour: string | undefined, scale: Scale, ...content: readonly Child[]): Box =>
   column(
     {
       gap: 2,
@@ -132,17 +139,25 @@ const framed = (colour: string | undefined, scale: Scale, ...content: readonly B
     ...content,
   );
 
-const ruleBox = ({ host, path, conditions, backends }: IngressRule, isMatched: boolean, scale: Scale): Box =>
+const ruleBox = (
+  { host, path, conditions, backends }: IngressRule,
+  isMatched: boolean,
+  scale: Scale,
+  t: Translate,
+): Box =>
   framed(
     isMatched ? PACKET_COLOUR : undefined,
     scale,
     code(elide(host + path, 18), scale.subject),
-    ...conditions.slice(0, 1).map((condition) => code(elide(condition, 22), scale.label)),
-    ...backends.slice(0, 2).map(({ service }) => line('→ Service', service.split('/').at(-1) ?? '', scale)),
+    conditions.length > 0 && code(elide(conditions.join(', '), 22), scale.label),
+    ...backends
+      .slice(0, BACKENDS_MAX)
+      .map(({ service }) => line('→ Service', service.split('/').at(-1) ?? '', scale)),
+    moreLine(backends.length - BACKENDS_MAX, scale, t),
   );
 
 /** A missing controller leaves a dashed place. */
-function controllerBox(reading: Reading, { rules, latest }: IngressDetail, scale: Scale): Box {
+function controllerBox(reading: Reading, { rules, moreRules, latest }: IngressDetail, scale: Scale): Box {
   const { t } = reading;
   const [part] = addonsAt(reading, 'ingress');
   const shown = rules
@@ -180,7 +195,8 @@ function controllerBox(reading: Reading, { rules, latest }: IngressDetail, scale
     { id: 'ingress', symbol: 'balancer', name, part },
     scale,
     t,
-    ...shown.map((rule) => ({ ...ruleBox(rule, rule.id === latest?.rule, scale), cue: 0.5 })),
+    ...shown.map((rule) => ({ ...ruleBox(rule, rule.id === latest?.rule, scale, t), cue: 0.5 })),
+    moreLine(rules.length + moreRules - shown.length, scale, t, 'form.routing.moreRules'),
     latest?.rule === '' &&
       framed(
         TONES.bad,
@@ -201,10 +217,12 @@ function addressField({ status }: Ingress, reading: Reading): Field {
 
 /** The first rule of an Ingress, and the address that a controller has given it. */
 function ruleFields(ingress: Ingress, reading: Reading): readonly Field[] {
-  const [rule] = ingress.spec?.rules ?? [];
+  const { rules = [] } = ingress.spec ?? {};
+  const [[rule], n] = [rules, rules.flatMap(({ http }) => http?.paths ?? []).length - 1];
   return [
     plain('host', rule?.host ?? '*'),
     plain('Service', rule?.http?.paths?.[0]?.backend?.service?.name ?? ''),
+    ...(n > 0 ? [plain('', reading.t('form.routing.moreRules', { n }))] : []),
     addressField(ingress, reading),
   ];
 }
@@ -254,15 +272,11 @@ function plannedCanary(reading: Reading, scale: Scale): readonly Box[] {
   ];
 }
 
-function backendBox(
-  { pod, count, isAsked }: Backend,
-  rows: number,
-  { scale, isNarrow }: Sketch,
-  { t }: Reading,
-): Box {
+function backendBox(pod: Backend, rows: number, { scale, isNarrow }: Sketch, { t }: Reading): Box {
+  const { count, isAsked } = pod;
   return column(
     { id: `backend:${pod.key}`, gap: scale.gap, justify: 'centre' },
-    podBlock(pod, scale, 'Running', { padding: [2, scale.gap] }),
+    podBlock({ ...pod, isSubject: false }, scale, pod.phase, { padding: [2, scale.gap] }),
     bold(isAsked ? '' : t('form.routing.requests', { n: count }), scale.label, inkOf(pod.colour)),
     !isNarrow && pile(repeated(pod.colour, isAsked ? 0 : count), DOTS.columns, rows, scale.label * 0.8),
   );
@@ -279,10 +293,10 @@ function drawPipes(
   const from = sketch.rectOf(controller);
   const full = scale.subject * (isNarrow ? 0.6 : 1.2);
   // Replicas of one app always have equal shares.
-  const hasShares =
-    !isNarrow && (backends.length === 1 || new Set(backends.map(({ pod }) => pod.app)).size > 1);
-  for (const [i, { pod, share, isAsked }] of backends.entries()) {
-    const to = sketch.rectOf(`pod:${pod.key}`);
+  const hasShares = !isNarrow && (backends.length === 1 || new Set(backends.map(({ app }) => app)).size > 1);
+  for (const [i, pod] of backends.entries()) {
+    const { share, isAsked } = pod;
+    const to = sketch.rectOf(podId(pod.key));
     const y = centreOf(from).y + (i - (backends.length - 1) / 2) * full * 1.4;
     // Lower pipes turn earlier when they go down, and later when they go up, so that none merge.
     const turn = backends.length > 2 ? 0.8 * (1 + (centreOf(to).y < y ? i : backends.length - 1 - i)) : 1.6;
@@ -338,16 +352,21 @@ export const routingForm = defineForm(declaration, (reading) => {
   const { t, subjects } = reading;
   const detail = proxyOf(reading) ?? NO_CONTROLLER;
   if (detail.latest === null && !subjects.some(isRecord)) return undefined;
-  const backends = backendsOf(reading, detail);
+  const [backends, folded] = fitPods(backendsOf(reading, detail));
+  // The folded Pods share one pipe.
+  const share = folded.reduce((sum, one) => sum + one.share, 0);
+  const ends = [...backends, ...folded.slice(0, 1).map((one) => ({ ...one, key: 'more', share }))];
   const [request] = recentRequestsOf(reading, 1);
-  const rows = Math.floor(DOTS.rows / backends.length ** (backends.length > 2 ? 1.5 : 1));
+  const rows = Math.floor(DOTS.rows / ends.length ** (ends.length > 2 ? 1.5 : 1));
 
   return (sketch) => {
     const { scale, isNarrow } = sketch;
     const controller = controllerBox(reading, detail, scale);
-    const pods = (isNarrow ? row : column)(
+    const pods = crossFlow(
+      sketch,
       { id: 'backends', gap: scale.padding, justify: 'centre' },
       ...backends.map((backend) => backendBox(backend, rows, sketch, reading)),
+      morePods(folded, scale, t, { id: podId('more') }),
     );
     const result = request && { ...statusBox(resultOf(request, t), scale), cue: 0.7 };
     const clients = clientsPanel(sketch, t, ...requestBox(reading, detail, scale), result);
@@ -374,7 +393,7 @@ export const routingForm = defineForm(declaration, (reading) => {
         : row({}, pods, gap(6), column({}, drop, controller), gap(2.5), column({}, drop, clients)),
     );
     const id = controller.id ?? '';
-    drawPipes(sketch, backends, id, drawInlet(sketch, sketch.rectOf(id), request));
+    drawPipes(sketch, ends, id, drawInlet(sketch, sketch.rectOf(id), request));
     if (!isNarrow && records.length > 0) drawRecords(sketch, reading, records, id);
   };
 });

@@ -1,9 +1,8 @@
 /** Each Pod's recent probe results on one time axis, and the requests that its Service sends it. */
 import { isPodActive, isPodReady } from '../../../../kube/pods/pod-status.ts';
-import { matchesLabelSelector } from '../../../../kube/notation/labels.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Service } from '../../../../kube/types/service.ts';
-import { column, row, SPACER } from '../../../diagram/box.ts';
+import { type Child, column, row, SPACER } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, clamp, point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
@@ -31,12 +30,15 @@ import { nodeId } from '../../../shapes/things/node.ts';
 import { podId } from '../../../shapes/things/pod.ts';
 import { recordId, recordPaint } from '../../../shapes/things/record.ts';
 import { defineForm } from '../../declare.ts';
+import { selectedBy } from '../../network/service.ts';
+import { connect } from '../../parts/connect.ts';
+import { lane } from '../../parts/layout.ts';
 import { envelope, HIGHLIGHT, outcomeMark, statusBox } from '../../parts/marks.ts';
-import { panel, titleRow } from '../../parts/panels.ts';
-import { type FormPod, formPodOf, podBlock, podKeyOf } from '../../parts/pods.ts';
+import { clientsPanel, panel, titleRow } from '../../parts/panels.ts';
+import { foldPods, type FormPod, formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
 import { servicePaper } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
-import { drawAsked } from '../../parts/traffic.ts';
+import { drawAsked, drawSource, kernelRule, moreLine } from '../../parts/traffic.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 
 const ROWS_MAX = 3;
@@ -55,6 +57,8 @@ interface Row {
   readonly pod: FormPod;
   readonly node: string;
   readonly isReady: boolean;
+  /** Names the container whose probes are drawn, if the Pod has several. */
+  readonly container: string;
   readonly isRunning: boolean;
   readonly ip: string;
   /** What its probes do, if they all do the same. */
@@ -74,21 +78,20 @@ interface Row {
   readonly failed: number;
 }
 
-const probesOf = ({
-  spec: {
-    containers: [container],
-  },
-}: Pod) =>
+/** The first container that has a probe. */
+const probedOf = ({ spec: { containers } }: Pod) =>
+  containers.find((one) => KINDS.some((kind) => one[`${kind}Probe`])) ?? containers[0];
+
+const probesOf = (pod: Pod) =>
   KINDS.flatMap((kind) => {
-    const probe = container?.[`${kind}Probe`];
-    return probe ? { kind, periodInUs: (probe.periodSeconds ?? 10) * SECOND_IN_US } : [];
+    const probe = probedOf(pod)?.[`${kind}Probe`];
+    return probe ? { kind, probe, periodInUs: (probe.periodSeconds ?? 10) * SECOND_IN_US } : [];
   });
 
 function checkOf(pod: Pod, t: Translate): string {
-  const [action = '', ...others] = probesOf(pod).map(({ kind }) => {
-    const { httpGet, exec } = pod.spec.containers[0]?.[`${kind}Probe`] ?? {};
-    return httpGet ? `GET ${httpGet.path ?? '/'}` : (exec?.command?.join(' ') ?? '');
-  });
+  const [action = '', ...others] = probesOf(pod).map(({ probe: { httpGet, exec } }) =>
+    httpGet ? `GET ${httpGet.path ?? '/'}` : (exec?.command?.join(' ') ?? ''),
+  );
   return action && others.every((one) => one === action)
     ? t('form.probes.runs', { action: elide(action, 24) })
     : '';
@@ -141,25 +144,28 @@ function drawPlanned(sketch: Sketch, name: string, path: string, t: Translate): 
   drawAsked(sketch, 'asked', [point(rightOf(from), y), point(to.x, y)], INK);
 }
 
-function thresholdOf({ spec }: Pod): number {
-  const { readinessProbe, livenessProbe } = spec.containers[0] ?? {};
-  return (readinessProbe ?? livenessProbe)?.failureThreshold ?? 3;
-}
+const responsesOf = ({ trace, us }: Reading, key: string) =>
+  responsesOfPod(trace, key, us - TRAFFIC_SPAN_IN_SECONDS * SECOND_IN_US, us);
 
 function rowOf(reading: Reading, pod: Pod, fromUs: number, endpoints: readonly string[]): Row {
   const { trace, us, t } = reading;
-  const [key, node = '', name = ''] = [podKeyOf(pod), pod.spec.nodeName, pod.spec.containers[0]?.name];
+  const [key, { nodeName: node = '', containers }] = [podKeyOf(pod), pod.spec];
+  const { name = '', readinessProbe, livenessProbe } = probedOf(pod) ?? {};
   const samples = (pickPod(podHistories(trace, `kubelet/${node}`, us), [key], us) ?? []).filter(
     ({ atUs }) => atUs <= us,
   );
-  const threshold = thresholdOf(pod);
+  const threshold = (readinessProbe ?? livenessProbe)?.failureThreshold ?? 3;
   const restartsOf = (i: number) =>
     samples[i]?.row.containers.find((one) => one.name === name)?.restarts ?? 0;
   return {
     pod: { ...formPodOf(pod, reading), ...(!reading.key.startsWith('services/') && { isSubject: false }) },
     node,
     isReady: isPodReady(pod),
-    isRunning: pod.status?.containerStatuses?.[0]?.state?.running !== undefined,
+    container:
+      containers.length > 1
+        ? t('form.probes.container', { name: elide(name, 12), n: containers.length })
+        : '',
+    isRunning: pod.status?.containerStatuses?.find((one) => one.name === name)?.state?.running !== undefined,
     ip: pod.status?.podIP ?? '',
     check: checkOf(pod, t),
     failure: failureOf(reading, pod),
@@ -177,7 +183,7 @@ function rowOf(reading: Reading, pod: Pod, fromUs: number, endpoints: readonly s
     restartsAtUs: (reading.has('hide:restarts') ? [] : samples).flatMap(({ atUs }, i) =>
       i > 0 && restartsOf(i) > restartsOf(i - 1) ? atUs : [],
     ),
-    ...responsesOfPod(trace, key, us - TRAFFIC_SPAN_IN_SECONDS * SECOND_IN_US, us),
+    ...responsesOf(reading, key),
   };
 }
 
@@ -327,6 +333,7 @@ function drawRow(sketch: Sketch, own: Row, at: Rect, axis: Axis, t: Translate): 
     icon('kubelet', scale.label, 'var(--t2)'),
     bold('kubelet', scale.label),
     !isNarrow && word(node, scale.label),
+    own.container !== '' && word(own.container, scale.label, INK),
     hasCheck && word(own.check, scale.label, INK),
     hasCheck &&
       own.failure !== '' &&
@@ -378,16 +385,11 @@ const tally = (count: number, isOk: boolean, size: number) =>
   count > 0 &&
   row({ gap: 4 }, outcomeMark(isOk, size), bold(String(count), size, inkOf(TONES[isOk ? 'good' : 'bad'])));
 
-function drawStream(sketch: Sketch, { pod, isEndpoint, ok, failed }: Row, service: Rect, t: Translate): void {
-  const { scale } = sketch;
+function drawStream(sketch: Sketch, { pod, isEndpoint, ok, failed }: Row, t: Translate): void {
+  const [{ scale }, rule] = [sketch, sketch.rectOf('rule')];
   const block = sketch.rectOf(podId(pod.key));
-  const [end, bendX] = [point(rightOf(block) + 2, centreOf(block).y), service.x - scale.subject];
-  const points = [
-    point(service.x, centreOf(service).y),
-    point(bendX, centreOf(service).y),
-    point(bendX, end.y),
-    end,
-  ];
+  const [end, bendX] = [point(rightOf(block) + 2, centreOf(block).y), rule.x - scale.subject];
+  const points = [point(rule.x, centreOf(rule).y), point(bendX, centreOf(rule).y), point(bendX, end.y), end];
   const [id, colour] = [`stream:${pod.key}`, failed > ok && isEndpoint ? TONES.bad : pod.colour];
   const middle = point((end.x + bendX) / 2 + 8, end.y);
   sketch.wire(
@@ -430,20 +432,65 @@ function drawStream(sketch: Sketch, { pod, isEndpoint, ok, failed }: Row, servic
     sketch.send(envelope(`${id}:${i}`, colour, scale.label), points, [0.2 + i * 0.2, 0.5 + i * 0.2]);
 }
 
-function podsOf({ key, cluster, subjects }: Reading, service: Service | undefined): readonly Pod[] {
-  const isShown = (own: string, pod: Pod) =>
-    service
-      ? pod.metadata.namespace === service.metadata.namespace &&
-        service.spec.selector !== undefined &&
-        matchesLabelSelector({ matchLabels: service.spec.selector }, pod.metadata.labels)
-      : own === key || subjects.includes(own);
-  return cluster.index
+/** Those that get a row, and the others. One that is not ready gets a row first. */
+function podsOf(reading: Reading, service: Service | undefined) {
+  const { key, cluster, subjects } = reading;
+  const named = cluster.index
     .list<Pod>('pods')
-    .flatMap(({ key: own, object }) =>
-      isShown(own, object) && isPodActive(object) && object.spec.nodeName ? object : [],
-    )
+    .flatMap((one) => (one.key === key || subjects.includes(one.key) ? one.object : []));
+  const all = (service ? selectedBy(reading, service) : named.filter(isPodActive))
     .toSorted((a, b) => (a.spec.nodeName ?? '').localeCompare(b.spec.nodeName ?? ''))
-    .slice(0, ROWS_MAX);
+    .map((pod) => ({
+      ...formPodOf(pod, reading),
+      pod,
+      isSubject: podKeyOf(pod) === key || !isPodReady(pod),
+    }));
+  const [shown] = foldPods(
+    all.filter(({ pod }) => pod.spec.nodeName),
+    ROWS_MAX,
+  );
+  return [shown.map(({ pod }) => pod), all.filter((one) => !shown.includes(one))] as const;
+}
+
+interface Side {
+  readonly service: Service;
+  readonly rows: readonly Row[];
+  readonly endpoints: readonly { readonly isReady: boolean }[];
+  readonly clients: Child;
+}
+
+/** The Service and its EndpointSlice configure the kernel's rule, which the requests pass. */
+function drawSide(sketch: Sketch, { service, rows, endpoints, clients }: Side, { key, t }: Reading): void {
+  const { scale, area } = sketch;
+  const [colour, count] = [rows[0]?.pod.colour ?? INK, endpoints.filter(({ isReady }) => isReady).length];
+  const listed = rows.filter(({ ip }) => ip !== '');
+  const slice = column(
+    { id: 'slice', gap: 2, padding: scale.gap, paint: recordPaint({ colour }) },
+    word('EndpointSlice', scale.label, 'var(--t2)'),
+    ...listed.map(({ ip, isEndpoint }) =>
+      row(
+        { gap: 5, cue: 0.75 },
+        outcomeMark(isEndpoint, scale.label),
+        code(ip, scale.label, isEndpoint ? INK : TONES.bad),
+      ),
+    ),
+    moreLine(endpoints.length - listed.length, scale, t),
+  );
+  const side = column(
+    { width: scale.subject * 8, justify: 'centre' },
+    servicePaper(key, colour, { ...scale, lettersMax: 16 }),
+    row({ height: scale.subject * 0.6 }),
+    slice,
+    row({ height: scale.subject * 1.3 }),
+    kernelRule({ service, count, colour, isAlone: true }, scale, t),
+    clients && lane(0, scale.subject * 1.5),
+    clients,
+  );
+  sketch.fill(side, rect(rightOf(area) - side.width, area.y, 0, area.height));
+  for (const own of rows) drawStream(sketch, own, t);
+  connect(sketch, 'slice', recordId(key), { id: 'slice', colour: LINE, width: 2, hasArrow: false });
+  drawSource(sketch, 'slice', 'rule', colour);
+  if (clients) connect(sketch, 'users', 'rule', { id: 'requests', colour, width: 5 });
 }
 
 export const probesForm = defineForm(declaration, (reading) => {
@@ -451,7 +498,7 @@ export const probesForm = defineForm(declaration, (reading) => {
   const [planned, path] = [reading.setting('with:pod'), reading.setting('with:path')];
   if (planned && path) return (sketch) => drawPlanned(sketch, planned, path, t);
   const service = key.startsWith('services/') ? cluster.index.get<Service>(key) : undefined;
-  const pods = podsOf(reading, service);
+  const [pods, others] = podsOf(reading, service);
   if (pods.length === 0) return undefined;
   const periods = pods.flatMap(probesOf).map(({ periodInUs }) => periodInUs);
   const fromUs = us - RUNS * Math.max(SECOND_IN_US, ...periods) * (new Set(periods).size > 1 ? 0.8 : 1);
@@ -461,33 +508,30 @@ export const probesForm = defineForm(declaration, (reading) => {
     newFromUs: Math.max(fromUs, sinceUs),
     pitchInUs: Math.min(...periods),
   };
-  const endpoints = service
-    ? endpointsAt(trace, us, serviceView(key, service)).flatMap(({ pod, isReady }) => (isReady ? pod : []))
-    : [];
-  const rows = pods.map((pod) => rowOf(reading, pod, fromUs, endpoints));
-  const [ok, failed] = (['ok', 'failed'] as const).map((kind) =>
-    rows.reduce((sum, one) => sum + one[kind], 0),
-  ) as [number, number];
+  const endpoints = service ? endpointsAt(trace, us, serviceView(key, service)) : [];
+  const ready = endpoints.flatMap(({ pod, isReady }) => (isReady ? pod : []));
+  const rows = pods.map((pod) => rowOf(reading, pod, fromUs, ready));
+  const responses = [...rows, ...others.map((one) => responsesOf(reading, one.key))];
+  const total = (kind: 'ok' | 'failed') => responses.reduce((sum, one) => sum + one[kind], 0);
   const failing = reading.has('hide:healthy') ? rows.filter(isFailing) : [];
   const hasClients = clientsAt(trace, us) !== null;
-  const colour = rows[0]?.pod.colour ?? INK;
 
   return (sketch) => {
     const { scale, area, isNarrow } = sketch;
     const hasSide = service !== undefined && !isNarrow;
-    const clients = panel(
-      { id: 'users' },
-      scale,
-      row({ gap: scale.gap }, icon('users', scale.subject, INK), bold(t('form.clients'), scale.subject)),
+    const clients = clientsPanel(
+      sketch,
+      t,
       row(
         { gap: scale.padding, height: scale.subject * 1.3, cue: 0.7 },
-        tally(ok, true, scale.subject),
-        tally(failed, false, scale.subject),
+        tally(total('ok'), true, scale.subject),
+        tally(total('failed'), false, scale.subject),
       ),
       word(t('form.probes.span', { seconds: TRAFFIC_SPAN_IN_SECONDS }), scale.label, 'var(--t2)'),
     );
     const width = area.width - (hasSide ? scale.subject * 17.5 : 0);
-    const bottom = isNarrow && hasClients ? clients.height + scale.gap : 0;
+    const footer = column({ gap: scale.gap }, morePods(others, scale, t), isNarrow && hasClients && clients);
+    const bottom = footer.height && footer.height + scale.gap;
     const height = Math.min(
       scale.subject * (rows.length < 3 ? 10 : 8),
       (area.height - bottom + scale.gap) / rows.length,
@@ -502,39 +546,7 @@ export const probesForm = defineForm(declaration, (reading) => {
       drawRow(sketch, { ...own, isFolded }, rect(area.x, next, width, share - scale.gap), axis, t);
       next += share;
     }
-    if (bottom > 0) sketch.fill(clients, rect(area.x, bottomOf(area) - clients.height, area.width, 0));
-    if (!hasSide) return;
-    const record = servicePaper(
-      key,
-      colour,
-      scale,
-      bold(t('form.probes.endpoints', { count: endpoints.length }), scale.label),
-    );
-    const sideWidth = scale.subject * 8;
-    const middle = sketch.rectOf(podId((rows[Math.floor((rows.length - 1) / 2)] as Row).pod.key));
-    const { y } = centreOf(open === rows || open[0] === rows[1] ? middle : area);
-    const at = sketch.fill(record, rect(rightOf(area) - sideWidth, y - record.height / 2, sideWidth, 0));
-    for (const own of rows) drawStream(sketch, own, sketch.rectOf(recordId(key)), t);
-    const addresses = rows.map(({ ip, isEndpoint }) =>
-      row(
-        { gap: 5, cue: 0.75 },
-        outcomeMark(isEndpoint, scale.label),
-        code(ip, scale.label, isEndpoint ? INK : TONES.bad),
-      ),
-    );
-    const slice = column(
-      { id: 'slice', gap: 2, padding: scale.gap, paint: recordPaint({ colour }) },
-      word('EndpointSlice', scale.label, 'var(--t2)'),
-      ...addresses,
-    );
-    const above = sketch.fill(slice, rect(at.x, area.y, sideWidth, 0));
-    sketch.wire('slice', [point(centreOf(at).x, bottomOf(above)), point(centreOf(at).x, at.y)]);
-    if (!hasClients) return;
-    const from = sketch.fill(clients, rect(at.x, bottomOf(area) - clients.height, sideWidth, 0));
-    sketch.wire('requests', [point(centreOf(at).x, from.y), point(centreOf(at).x, bottomOf(at))], {
-      colour,
-      width: 5,
-      hasArrow: true,
-    });
+    if (bottom > 0) sketch.fill(footer, rect(area.x, bottomOf(area) - footer.height, width, 0));
+    if (hasSide) drawSide(sketch, { service, rows, endpoints, clients: hasClients && clients }, reading);
   };
 });
