@@ -329,6 +329,49 @@ function drawPipes(sketch: Sketch, proxy: Rect, services: readonly Backend[], in
   }
 }
 
+/** The Gateway names its class, whose controller configures the proxy. */
+function drawClass(sketch: Sketch, gateway: string, shownClass: string | false, proxy: string): void {
+  drawSource(sketch, recordId(gateway), proxy, COLOUR);
+  if (!shownClass) return;
+  const [from, to] = [sketch.rectOf(recordId(gateway)), sketch.rectOf(recordId(shownClass))];
+  const [x, { y }] = [rightOf(from) - sketch.scale.subject * 1.2, centreOf(to)];
+  sketch.wire('class', [point(x, from.y), point(x, y), point(to.x, y)], { colour: COLOUR, hasArrow: true });
+}
+
+type Places = Record<'platform' | 'proxy' | 'clients', Box> & Record<'application' | 'kind', Child>;
+
+/** The pipes run in a gutter on the left. */
+function arrangement(sketch: Sketch, { application, platform, kind, proxy, clients }: Places): Box {
+  const { subject, gap, padding } = sketch.scale;
+  const gutter = row({ width: pitchOf(sketch) * 2 });
+  if (sketch.isNarrow)
+    return row(
+      { align: 'stretch' },
+      gutter,
+      column(
+        { gap: subject * 1.4, grow: 1 },
+        row({}, proxy, lane(subject * 1.4, 0), clients),
+        row({ gap, align: 'stretch' }, kind && centred({}, kind), platform),
+        application,
+      ),
+    );
+  // The proxy reaches past the clients' middle, so that the wire between them is straight.
+  const height = Math.max(proxy.height, clients.height / 2 + 19);
+  return row(
+    { align: 'stretch' },
+    gutter,
+    application && column({ grow: 1, gap: gap * 2 }, application, row({ height })),
+    row({ width: padding }),
+    column(
+      { grow: 1, gap: gap * 2 },
+      platform,
+      row({ justify: 'end' }, { ...proxy, height, justify: 'centre' }),
+    ),
+    row({ width: subject * 1.8 }),
+    column({}, kind, SPACER, clients),
+  );
+}
+
 export const gatewayForm = defineForm(declaration, (reading) => {
   const { key, cluster, t, subjects } = reading;
   const gateway = cluster.index.get<Gateway>(key);
@@ -401,38 +444,10 @@ export const gatewayForm = defineForm(declaration, (reading) => {
         .map((line) => code(elide(line, 16), scale.label)),
       latest && statusBox(resultOf(latest, t), scale),
     );
-    const [gutter, gap] = [row({ width: pitchOf(sketch) * 2 }), scale.subject * 1.4];
-    sketch.fill(
-      isNarrow
-        ? row(
-            { align: 'stretch' },
-            gutter,
-            column(
-              { gap, grow: 1 },
-              row({}, proxy, lane(gap, 0), clients),
-              row({ gap: scale.gap, align: 'stretch' }, kind && centred({}, kind), platform),
-              application,
-            ),
-          )
-        : row(
-            { align: 'stretch' },
-            gutter,
-            application &&
-              column({ grow: 1, gap: scale.gap * 2 }, application, row({ height: proxy.height })),
-            row({ width: scale.padding }),
-            column({ grow: 1, gap: scale.gap * 2 }, platform, row({ justify: 'end' }, proxy)),
-            row({ width: gap }),
-            column({}, kind, SPACER, clients),
-          ),
-    );
-    const [at, entry] = [sketch.rectOf(recordId(key)), sketch.rectOf(proxy.id ?? '')];
+    sketch.fill(arrangement(sketch, { application, platform, kind, proxy, clients }));
+    const entry = sketch.rectOf(proxy.id ?? '');
     drawPipes(sketch, entry, services, drawInlet(sketch, entry, latest));
-    if (!isNarrow && cluster.get(classKey)) drawSource(sketch, recordId(key), proxy.id ?? '', COLOUR);
-    if (kind && !isNarrow) {
-      const [to, x] = [sketch.rectOf(recordId(classKey)), rightOf(at) - scale.subject * 1.2];
-      const { y } = centreOf(to);
-      sketch.wire('class', [point(x, at.y), point(x, y), point(to.x, y)], { colour: COLOUR, hasArrow: true });
-    }
+    if (!isNarrow && cluster.get(classKey)) drawClass(sketch, key, kind && classKey, proxy.id ?? '');
     if (routeKey !== undefined && reading.has('with:attachment'))
       drawAsked(sketch, 'asked', linkOf(sketch, routeKey, key), COLOUR);
     if (route === undefined) return;
