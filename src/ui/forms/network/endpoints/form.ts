@@ -252,6 +252,8 @@ export const endpointsForm = defineForm(declaration, (reading) => {
         t,
       ),
     );
+    // For the controller's name, if no Pod makes the column wide enough.
+    const room = row({ width: bold(t('form.endpoints.controller'), scale.label).width - scale.subject });
     const lower = (box: Box) => centred({ height: scale.subject * 10, align: 'stretch' }, box);
     sketch.fill(
       isNarrow
@@ -268,7 +270,7 @@ export const endpointsForm = defineForm(declaration, (reading) => {
           )
         : row(
             { align: 'stretch' },
-            column({ gap: scale.gap }, row({}, record), cells),
+            column({ gap: scale.gap }, row({}, record, room), cells),
             lane(scale.subject * 1.5),
             column(
               {},
