@@ -17,6 +17,8 @@ export interface ServiceRules {
   /** The ClusterIP and port. */
   readonly address: string;
   readonly endpoints: readonly string[];
+  /** The Service's other ports, which have rules of their own. */
+  readonly otherPortCount: number;
 }
 
 const SLICES = 'endpointslices.discovery.k8s.io/';
@@ -39,7 +41,8 @@ export function desiredRulesAt(
       .filter(({ conditions }) => conditions?.ready !== false)
       .map(({ addresses }) => `${addresses[0]}:${target.port}`);
   });
-  return { address: `${service.spec.clusterIP}:${own.port}`, endpoints: endpoints.sort() };
+  const { clusterIP, ports: all = [] } = service.spec;
+  return { address: `${clusterIP}:${own.port}`, endpoints: endpoints.sort(), otherPortCount: all.length - 1 };
 }
 
 /**

@@ -50,7 +50,7 @@ export interface AlertHistory {
 
 const isAbout = (labels: MetricLabels, target: string): boolean =>
   target.startsWith('pods/')
-    ? target.endsWith(`/${labels['pod']}`)
+    ? target.endsWith(`${labels['namespace'] ? `/${labels['namespace']}` : ''}/${labels['pod']}`)
     : target.endsWith(`/${labels['instance']}`) && target.startsWith(`${labels['job']}/`);
 
 function* detailsOf<Kind extends 'prometheus' | 'alertmanager'>(

@@ -23,13 +23,13 @@ export const linesOfPod = (trace: TraceWindow, pod: string, us: number): readonl
     .sort((a, b) => a.id - b.id);
 
 export function logJourneyOf(trace: TraceWindow, line: LogEvent | undefined, us: number): LogJourney {
-  const [, namespace, name] = line?.source.split('/') ?? [];
+  const [, namespace, name, container] = line?.source.split('/') ?? [];
   // The kubelet links each log as `POD_NAMESPACE_CONTAINER-ID.log`.
   const read = nextHop(
     trace,
     line,
     us,
-    ({ verb, label }) => verb === 'read' && label.includes(`/${name}_${namespace}_`),
+    ({ verb, label }) => verb === 'read' && label.includes(`/${name}_${namespace}_${container}-`),
   );
   const shipped = nextHop(trace, read, us, ({ from, verb }) => from === read?.from && verb === 'events');
   const received = deliveryTo(trace, shipped, us);

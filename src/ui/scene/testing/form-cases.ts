@@ -26,9 +26,11 @@ const UNCOUNTED: readonly (readonly [title: RegExp, reason: string])[] = [
   [/^(?:conflict|finalizers|watches):/, 'It follows one object.'],
 
   [/^(?:config|log|pod|processes|stream):pods/, 'It opens one Pod.'],
+  [/^alert:/, 'It follows one scrape target.'],
 
   [/^(?:dns|resolver):/, 'It follows one lookup.'],
   [/^probes:pods/, 'It shows the probes of the Pods that a step names.'],
+  [/^packet:(?:dns|send|dnat|route|drop|reply|snat)/, 'It opens only the nodes that one request passes.'],
 
   [/^placement:pods/, 'It follows one decision.'],
 ];

@@ -1,7 +1,7 @@
 /** The boxes that a request passes, from the clients to a Pod. */
 import { groupBy } from '../../../../base/collections/group-by.ts';
 import { PENDING } from '../../../../protocol/request-outcome.ts';
-import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
+import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.ts';
 import { CLIENTS } from '../../../trace/traffic/traffic-log.ts';
 import {
   bold,
@@ -21,8 +21,9 @@ import {
 } from '../../../shapes/basics.ts';
 import { nodeTitle } from '../../../shapes/things/node.ts';
 import { outcomeMark } from '../../parts/marks.ts';
-import { FLOOR, panel, standsFor } from '../../parts/panels.ts';
-import { podBlock } from '../../parts/pods.ts';
+import { panel, standsFor } from '../../parts/panels.ts';
+import { morePods, podBlock } from '../../parts/pods.ts';
+import { pile, repeated } from '../../parts/traffic.ts';
 import type { Reading } from './declaration.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 import { readyEndpointsOf } from './entrance.ts';
@@ -51,21 +52,20 @@ function pileBox({ rows, colour }: Picture, { served }: Slot, { scale, isNarrow 
     { gap: scale.gap, cue: COUNTED_AT },
     bold(String(served), scale.subject, served > 0 ? inkOf(colour) : QUIET),
     !isNarrow &&
-      count > 0 &&
-      row({
-        width: pitch * Math.min(count, PILE.columns),
-        height: pitch * Math.ceil(count / PILE.columns),
-        paint: { kind: 'dots', pitch, columns: PILE.columns, colours: Array(count).fill(colour) },
-      }),
+      count > 0 && {
+        ...pile(
+          repeated(colour, count),
+          Math.min(count, PILE.columns),
+          Math.ceil(count / PILE.columns),
+          pitch,
+        ),
+        cue: COUNTED_AT,
+      },
   );
 }
 
-function slotBox({ reading: { t } }: Picture, { id, keys, pod, address }: Slot, scale: Scale): Box {
-  if (pod === undefined)
-    return centred(
-      { id, padding: [1, scale.gap], paint: FLOOR },
-      bold(t('entrance.morePods', { n: keys.length }), scale.label, 'var(--t2)'),
-    );
+function slotBox({ reading: { t } }: Picture, { id, pods, pod, address }: Slot, scale: Scale): Child {
+  if (pod === undefined) return morePods(pods, scale, t, { id });
   const name = pod.name.startsWith(pod.app) ? pod.name : `${pod.app}-${pod.name}`;
   return podBlock({ ...pod, name, isSubject: false }, scale, address, { padding: [3, scale.padding * 0.7] });
 }
@@ -127,11 +127,13 @@ export function rulesBox(picture: Picture, { name, isOff, proxyFault }: NodeRow,
 }
 
 /** A port that no Service has opened is dashed. */
-export function portBox({ service, nodePort, colour }: Picture, isOff: boolean, scale: Scale): Box {
+export function portBox({ reading, service, nodePort, colour }: Picture, isOff: boolean, scale: Scale): Box {
   const own = isOff || !service ? QUIET : colour;
+  const n = service?.ports.filter((one) => one.nodePort > 0 && one.nodePort !== nodePort).length ?? 0;
   return centred(
     { padding: scale.gap, paint: surface(GROUND, { stroke: own, strokeWidth: 2, isDashed: !service }) },
     code(`:${nodePort || '00000'}`, scale.subject, inkOf(own)),
+    n > 0 && word(reading.t('entrance.morePorts', { n }), scale.label, 'var(--t2)'),
   );
 }
 
@@ -150,9 +152,10 @@ export function clientsBox(
 ): Box {
   const nameOf = (outcome: string) =>
     outcome === '' ? t('entrance.succeeded') : outcome === PENDING ? t('entrance.noResponse') : outcome;
-  const outcomes = [...groupBy(stream, ({ failedAt, outcome }) => (failedAt ? outcome : ''))]
-    .slice(0, OUTCOMES_MAX)
-    .map(([outcome, { length }]) =>
+  const all = stream.map(({ failedAt, outcome }) => (failedAt ? outcome : ''));
+  const named = new Set(all).size > OUTCOMES_MAX ? ['', all.find(Boolean)] : all;
+  const outcomes = [...groupBy(all, (one) => (named.includes(one) ? one : t('entrance.otherErrors')))].map(
+    ([outcome, { length }]) =>
       (isStacked ? row : centred)(
         { gap: isStacked ? scale.gap : 0, cue: COUNTED_AT },
         row(
@@ -162,7 +165,7 @@ export function clientsBox(
         ),
         word(nameOf(outcome), Math.max(13, scale.label - 2), 'var(--t2)'),
       ),
-    );
+  );
   return panel(
     {
       id: 'users',

@@ -16,7 +16,9 @@ import {
 } from '../../../shapes/basics.ts';
 import { specOf } from '../../../story/poses/fields.ts';
 import { defineForm } from '../../declare.ts';
+import { connect } from '../../parts/connect.ts';
 import { envelope, statusBox } from '../../parts/marks.ts';
+import { PACKET_COLOUR } from '../../parts/traffic.ts';
 import { declaration } from './declaration.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 import type { Picture } from './boxes.ts';
@@ -27,7 +29,6 @@ import { type Path, Paths } from './paths.ts';
 import { planOf } from './plan.ts';
 import { rowsOf } from './rows.ts';
 
-const PACKET = 'var(--w-packet)';
 const PACKETS_MAX = 14;
 
 interface Stage {
@@ -52,10 +53,16 @@ function drawTrails({ sketch }: Stage, trails: readonly Trail[]): void {
     sketch.trail(id, path, {
       index,
       count: trails.length,
-      colour: PACKET,
+      colour: PACKET_COLOUR,
       at,
       verb: isStacked(sketch) ? '' : verb,
     });
+}
+
+function callTrail({ picture, paths }: Stage, id: string, caller: Stop): Trail {
+  const path = paths.call(caller);
+  const at = point((paths.podOf(caller).x + paths.laneX) / 2, path[2]?.y ?? 0);
+  return [id, path, picture.reading.t('entrance.call'), at];
 }
 
 function drawCross({ sketch }: Stage, id: string, { x, y }: Point, cue = 0.4): void {
@@ -118,14 +125,8 @@ function drawFixedWires(stage: Stage): void {
         isDown ? { colour: TONES.bad, isDotted: true, width: 3 } : { colour, span: [0.4, 0.55] },
       );
     if (own.length > 0 && isDown) drawCross(stage, `unhealthy:${name}`, paths.portOf(node));
-    if (service && proxyFault === '') {
-      const [proxy, rules] = [sketch.rectOf(`proxy:${name}`), sketch.rectOf(`rules:${name}`)];
-      const { x } = centreOf(rules);
-      sketch.wire(`writes:${name}`, [point(x, bottomOf(proxy)), point(x, rules.y)], {
-        colour: QUIET,
-        hasArrow: true,
-      });
-    }
+    if (service && proxyFault === '')
+      connect(sketch, `proxy:${name}`, `rules:${name}`, { id: `writes:${name}`, width: 2 });
   }
 }
 
@@ -180,19 +181,12 @@ function drawAddresses(stage: Stage): void {
     if (!isStacked(sketch))
       sketch.label(
         'external',
-        bold(reading.t('entrance.externalIp'), sketch.scale.subject, inkOf(PACKET)),
+        bold(reading.t('entrance.externalIp'), sketch.scale.subject, inkOf(PACKET_COLOUR)),
         point(centreOf(balancer).x, bottomOf(balancer) + 4),
         ANCHORS.top,
       );
-    const caller = callerOf(picture) ?? { node: nodes[0], pod: '' };
-    const call = paths.call(caller);
     return drawTrails(stage, [
-      [
-        'way:cluster-ip',
-        call,
-        reading.t('entrance.call'),
-        point((paths.podOf(caller).x + paths.laneX) / 2, call[2]?.y ?? 0),
-      ],
+      callTrail(stage, 'way:cluster-ip', callerOf(picture) ?? { node: nodes[0], pod: '' }),
       ...(nodePort > 0 ? [['way:node-port', direct, verb, at] as const] : []),
       ['way:balancer', paths.toBalancer(), ''],
     ]);
@@ -201,7 +195,7 @@ function drawAddresses(stage: Stage): void {
   for (const node of nodes)
     sketch.wire(`way:${node}`, paths.direct(paths.portOf(node)), {
       ...look,
-      colour: PACKET,
+      colour: PACKET_COLOUR,
       span: spanOf(0, 2),
     });
 }
@@ -212,43 +206,29 @@ function drawFollowed(stage: Stage, request: TracedRequest): void {
   const { t } = picture.reading;
   const [from, to] = [paths.nodeOf(entry.node), paths.podOf(end)];
   const edge = to.y < from.y ? from.y - sketch.scale.gap : bottomOf(from) + sketch.scale.gap;
-  const call = paths.call(entry);
-  const outside: readonly Trail[] =
-    picture.balancer === ''
-      ? [
-          [
-            'request:connect',
-            paths.direct(paths.portOf(entry.node)),
-            t('entrance.connect', { address: picture.address }),
-          ],
-        ]
-      : [
-          ['request:connect', paths.toBalancer(), ''],
-          ['request:balance', paths.fromBalancer(entry.node), '', paths.fromBalancer(entry.node)[2] as Point],
-        ];
-  drawTrails(stage, [
-    ...(entry.pod === ''
-      ? outside
-      : [
-          [
-            'request:call',
-            call,
-            t('entrance.call'),
-            point((paths.podOf(entry).x + paths.laneX) / 2, call[2]?.y ?? 0),
-          ] as const,
-        ]),
-    ...(paths.isForwarded(request)
-      ? [
-          [
-            'request:forward',
-            paths.forward(entry.node, end),
-            t('entrance.forward'),
-            point(paths.laneX, edge),
-          ] as const,
-        ]
-      : []),
-  ]);
-  sketch.send(envelope('request:packet', PACKET, sketch.scale.subject), paths.whole(request), spanOf(0, 1));
+  const inbound = paths.inbound(entry.node);
+  const trails: Trail[] = [];
+  if (entry.pod !== '') trails.push(callTrail(stage, 'request:call', entry));
+  else if (picture.balancer === '')
+    trails.push(['request:connect', inbound, t('entrance.connect', { address: picture.address })]);
+  else
+    trails.push(
+      ['request:connect', paths.toBalancer(), ''],
+      ['request:balance', inbound, '', inbound[2] as Point],
+    );
+  if (paths.isForwarded(request))
+    trails.push([
+      'request:forward',
+      paths.forward(entry.node, end),
+      t('entrance.forward'),
+      point(paths.laneX, edge),
+    ]);
+  drawTrails(stage, trails);
+  sketch.send(
+    envelope('request:packet', PACKET_COLOUR, sketch.scale.subject),
+    paths.whole(request),
+    spanOf(0, 1),
+  );
   drawFailure(stage, request);
   const caller = sketch.items.find(({ target }) => target?.id === entry.pod)?.rect;
   if (caller && request.outcome === '200' && !isStacked(sketch))
@@ -278,7 +258,7 @@ function drawStream(stage: Stage): void {
   });
   for (const [id, same] of groupBy(legs, (leg) => leg.id)) {
     const width = 2.5 + (4 * same.reduce((sum, { count }) => sum + count, 0)) / total;
-    sketch.wire(`stream:${id}`, same[0]?.path ?? [], { colour: PACKET, width, hasArrow: true });
+    sketch.wire(`stream:${id}`, same[0]?.path ?? [], { colour: PACKET_COLOUR, width, hasArrow: true });
   }
   const last = flows.length === 0 ? stream.at(-1) : undefined;
   if (last)
@@ -288,7 +268,7 @@ function drawStream(stage: Stage): void {
   for (const [i, request] of stream.entries()) {
     if (i % stride !== 0) continue;
     const start = 0.28 + (0.36 * i) / stream.length;
-    const packet = envelope(`packet:${i}`, request.failedAt ? TONES.bad : PACKET, sketch.scale.label);
+    const packet = envelope(`packet:${i}`, request.failedAt ? TONES.bad : PACKET_COLOUR, sketch.scale.label);
     sketch.send(packet, paths.whole(request), [start, start + 0.3]);
   }
 }

@@ -5,12 +5,11 @@
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { mix } from '../../../diagram/frame.ts';
 import { bottomOf, centreOf, point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
-import { elide } from '../../../diagram/measure-text.ts';
-import { bold, centred, code, INK, inkOf, surface } from '../../../shapes/basics.ts';
+import { bold, centred, code, INK, inkOf, type Scale, surface } from '../../../shapes/basics.ts';
 import { nodeId, nodeShape, nodeTarget } from '../../../shapes/things/node.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 import { panel, standsFor } from '../../parts/panels.ts';
-import { paper } from '../../parts/records.ts';
+import { servicePaper } from '../../parts/records.ts';
 import { balancerBox, clientsBox, nodeContent, type Picture, portBox, rulesBox } from './boxes.ts';
 import type { NodeRow } from './rows.ts';
 
@@ -25,6 +24,9 @@ const isBare = ({ service, nodePort, externalIp }: Picture): boolean =>
   !service && nodePort === 0 && externalIp === '';
 
 const widest = (boxes: readonly Box[]): number => Math.max(...boxes.map(({ width }) => width));
+
+const recordBox = ({ service, hasTypes, colour }: Picture, scale: Scale): Box | undefined =>
+  service && servicePaper(service.key, colour, { ...scale, ...(hasTypes && { lettersMax: 12 }) });
 
 function nodeBox({ reading }: Picture, { name, fault }: NodeRow, content: Box, sketch: Sketch): Box {
   const key = `nodes/${name}`;
@@ -78,7 +80,10 @@ function placeColumns(sketch: Sketch, picture: Picture, nodes: Box): void {
         own('bus', unit * 2.6, stacked ? 0 : 1),
         ...outside,
       ];
-  const titles = unit * 1.8 + 9;
+  const titles = Math.max(
+    unit * 1.8 + 9,
+    hasTypes ? 0 : (recordBox(picture, scale)?.height ?? 0) + scale.gap,
+  );
   const free = area.height - above - titles - 14;
   sketch.fill(
     column(
@@ -94,9 +99,10 @@ function placeColumns(sketch: Sketch, picture: Picture, nodes: Box): void {
   );
 }
 
-function drawOutlines(sketch: Sketch, { service, hasTypes, colour }: Picture): void {
-  if (service === undefined) return;
-  const { scale } = sketch;
+function drawOutlines(sketch: Sketch, picture: Picture): void {
+  const [{ scale }, { service, hasTypes, externalIp, colour }] = [sketch, picture];
+  const record = recordBox(picture, scale);
+  if (!service || !record) return;
   const at = (id: string): Rect => sketch.rectOf(`column:${id}`);
   const [rules, stacked] = [at('rules'), isStacked(sketch)];
   const edges = [
@@ -116,9 +122,7 @@ function drawOutlines(sketch: Sketch, { service, hasTypes, colour }: Picture): v
         align: 'end',
         padding: [4 + (stacked && level === 2 ? 0 : inset), 0],
         paint: surface(mix('transparent', colour, 0.07), { ...look, radius: 10 + inset, isGrowing: true }),
-        target: hasTypes
-          ? standsFor('service')
-          : { kind: 'record', id: service.key, label: title, keys: [service.key, 'service'] },
+        target: standsFor('service'),
       },
       centred(
         { width: right - titleFrom, cue: 0.42 },
@@ -130,18 +134,19 @@ function drawOutlines(sketch: Sketch, { service, hasTypes, colour }: Picture): v
       rect(edges[0] - inset, top, right - edges[0] + inset, bottomOf(rules) + 4 + inset - top),
     );
   };
-  if (!hasTypes)
-    return outline(
-      `Service ${elide(service.name, 14)}`,
-      service.type === 'ClusterIP' ? 0 : 1,
-      edges[0],
-      true,
-    );
-  const outer = TYPES.indexOf(service.type);
+  const outer = Math.min(TYPES.indexOf(service.type), hasTypes || externalIp !== '' ? 2 : 1);
   for (let level = outer; level >= 0; level--)
     outline(TYPES[level] ?? '', level, edges[stacked && level === 2 ? 0 : level] ?? 0, level === outer);
-  if (stacked) return;
-  const record = paper({ key: service.key, kind: 'Service', name: elide(service.name, 8), colour }, scale);
+  if (!hasTypes) {
+    const sheet = sketch.place('record', record, point(at('pods').x, rules.y - scale.gap), [0, 1]);
+    const y = rules.y - scale.subject;
+    if (outer >= 0)
+      sketch.wire('type', [point(rightOf(sheet), y), point(edges[0] - 4 * outer, y)], {
+        colour,
+        isDotted: true,
+      });
+  }
+  if (stacked || !hasTypes) return;
   const top = rules.y - scale.subject * 1.8 - 8;
   const { x } = sketch.place('record', record, point(rightOf(at('clients')), top), [1, 0]);
   if (outer < 0) return;
@@ -179,7 +184,11 @@ export function placeBoxes(sketch: Sketch, picture: Picture): void {
       nodeBox(
         picture,
         one,
-        { ...(contents[i] as Box), width, height: one.name === '' ? scale.subject * 2.8 : height },
+        {
+          ...(contents[i] as Box),
+          width,
+          height: one.name === '' ? Math.max(scale.subject * 2.8, contents[i]?.height ?? 0) : height,
+        },
         sketch,
       ),
     ),

@@ -47,7 +47,9 @@ export class Paths {
 
   /** The side of a Pod that faces the lane. A Pod that has been deleted leaves an empty place. */
   podOf({ node, pod }: Stop): Point {
-    const slot = this.#picture.rows.flatMap(({ slots }) => slots).find(({ keys }) => keys.includes(pod));
+    const slot = this.#picture.rows
+      .flatMap(({ slots }) => slots)
+      .find(({ pods }) => pods.some(({ key }) => key === pod));
     const x = this.#sketch.rectOf('column:lane').x;
     return slot ? rightEnd(this.#sketch.rectOf(slot.id)) : point(x, centreOf(this.nodeOf(node)).y);
   }

@@ -1,5 +1,6 @@
 /** Chooses the nodes and Pods to draw. The least relevant ones share a row or a slot. */
 import { isPodActive } from '../../../../kube/pods/pod-status.ts';
+import { isSystemObject } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { nodeStateAt } from '../../../cluster-model/nodes/node-state.ts';
 import { partFaultOn } from '../../../cluster-model/components/part-fault.ts';
@@ -11,8 +12,8 @@ import type { Plan } from './plan.ts';
 
 export interface Slot {
   readonly id: string;
-  readonly keys: readonly string[];
-  /** Undefined if it stands for several. */
+  readonly pods: readonly FormPod[];
+  /** Undefined if it only counts its Pods. */
   readonly pod: FormPod | undefined;
   readonly address: string;
   readonly served: number;
@@ -47,36 +48,33 @@ export function rowsOf(reading: Reading, plan: Plan): readonly NodeRow[] {
     2 * Number(subjects.includes(key)) +
     Number(endpoints.some(({ pod }) => pod === key));
   // The namespace's other Pods could call the Service, or are those that its selector misses.
-  const isNeighbour = (key: string) =>
-    (hasTypes || endpoints.length === 0) && key.startsWith(`pods/${service?.namespace ?? 'default'}/`);
+  const isNeighbour = (pod: Pod) =>
+    (hasTypes || endpoints.length === 0) &&
+    isPodActive(pod) &&
+    (service ? pod.metadata.namespace === service.namespace : !isSystemObject(pod));
   const pods = cluster.index
     .list<Pod>('pods')
-    .filter((one) => podRankOf(one) > 0 || (isNeighbour(one.key) && isPodActive(one.object)))
+    .filter((one) => podRankOf(one) > 0 || isNeighbour(one.object))
     .toSorted((a, b) => (a.key < b.key ? -1 : 1));
   const podsOn = (nodes: readonly string[]) =>
     pods.filter(({ object }) => nodes.includes(object.spec.nodeName ?? ''));
-  const slotOf = (id: string, keys: readonly string[], pod?: FormPod, address = ''): Slot => ({
+  const slotOf = (id: string, own: readonly FormPod[], pod?: FormPod): Slot => ({
     id,
-    keys,
+    pods: own,
     pod,
-    address,
-    served: stream.filter((request) => isServed(request) && keys.includes(request.end.pod)).length,
+    address: cluster.index.get<Pod>(pod?.key ?? '')?.status?.podIP ?? '',
+    served: stream.filter((one) => isServed(one) && own.some(({ key }) => key === one.end.pod)).length,
   });
-  const rowOf = (name: string, nodes: readonly string[], fault = '', isOff = false): NodeRow => {
-    const all = podsOn(nodes);
+  const rowOf = (name: string, nodes: readonly string[], fault: string, isOff = false): NodeRow => {
+    const all = podsOn(nodes).map(({ object }) => formPodOf(object, reading));
     const isCrowded = topology.machines.length > NODES_MAX && all.length > PODS_MAX;
-    const [named, rest] = split(all, name === '' ? 0 : PODS_MAX - Number(isCrowded), podRankOf);
-    const slots = named.map(({ key, object }) => {
-      const pod = formPodOf(object, reading);
-      return slotOf(podId(key), [key], isOff ? { ...pod, state: 'off' } : pod, object.status?.podIP);
-    });
-    if (rest.length > 0)
-      slots.push(
-        slotOf(
-          `more-pods:${name}`,
-          rest.map(({ key }) => key),
-        ),
-      );
+    const [named, rest] = split(
+      all,
+      name === '' ? 0 : PODS_MAX - Number(isCrowded),
+      (pod) => podRankOf(pod) + 4 * Number(pod.state === 'failing'),
+    );
+    const slots = named.map((pod) => slotOf(podId(pod.key), [pod], isOff ? { ...pod, state: 'off' } : pod));
+    if (rest.length > 0) slots.push(slotOf(`more-pods:${name}`, rest));
     const proxy = `kube-proxy/${name}`;
     const stopped = partFaultOn(trace, us, proxy);
     if (!subjects.includes(proxy)) return { name, nodes, fault, isOff, slots, proxyFault: undefined };
@@ -92,15 +90,7 @@ export function rowsOf(reading: Reading, plan: Plan): readonly NodeRow[] {
       2 * Number(flows.some(({ entry }) => entry.node === name)) +
       Number(podsOn([name]).length > 0),
   );
-  return [
-    ...named.map(({ name, fault, isOff }) => rowOf(name, [name], fault, isOff)),
-    ...(rest.length > 0
-      ? [
-          rowOf(
-            '',
-            rest.map(({ name }) => name),
-          ),
-        ]
-      : []),
-  ];
+  const rows = named.map(({ name, fault, isOff }) => rowOf(name, [name], fault, isOff));
+  const [others, n] = [rest.map(({ name }) => name), rest.filter(({ fault }) => fault !== '').length];
+  return others.length === 0 ? rows : [...rows, rowOf('', others, n > 0 ? t('entrance.faulty', { n }) : '')];
 }

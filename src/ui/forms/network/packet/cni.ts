@@ -16,7 +16,7 @@ export const newPodOn = ({ step: { part, subjects } }: Scene, { pods }: OpenNode
   pods.find(({ key }) => part === 'cni' && key === subjects.find((one) => one.startsWith('pods/')));
 
 export function cniCallBox(scene: Scene, open: OpenNode): Child {
-  const [{ subject, label, gap }, { t }] = [scene.sketch.scale, scene.reading];
+  const [{ subject, label, gap }, { t }] = [scene.scale, scene];
   const program = (id: string, name: string, stroke: string) =>
     centred(
       { id, padding: gap, paint: surface(GROUND, { stroke, strokeWidth: 2 }) },

@@ -36,8 +36,8 @@ const ENTRY = surface(GROUND, { stroke: TONES.plain, strokeWidth: 1.6 });
 
 function routesBox(scene: Scene, open: OpenNode): Box {
   const {
-    sketch: { scale },
-    reading: { t },
+    scale,
+    t,
     step: { part, connection },
     rows,
     at,
@@ -68,7 +68,7 @@ function routesBox(scene: Scene, open: OpenNode): Box {
 
 /** The node's share of the cluster's Pod addresses. */
 function rangeBox(scene: Scene, open: OpenNode): Box {
-  const { subject, gap } = scene.sketch.scale;
+  const { subject, gap } = scene.scale;
   const { machines } = scene.reading.topology;
   const nodes =
     machines.length > SHARES_MAX ? scene.rows.map(({ node }) => node) : machines.map(({ name }) => name);
@@ -89,8 +89,8 @@ function rangeBox(scene: Scene, open: OpenNode): Box {
 /** While a policy is being written, the older ones stay. */
 function policiesBox(scene: Scene, { node, policies }: OpenNode): Box {
   const {
-    sketch: { scale },
-    reading: { t },
+    scale,
+    t,
     step: { part, subjects },
     progress,
   } = scene;
@@ -147,7 +147,7 @@ function queriesBox(scene: Scene): Box {
 }
 
 function snatBox(scene: Scene, { node }: OpenNode): Box {
-  const [{ subject }, { source = '', newSource = '' }] = [scene.sketch.scale, scene.step.connection ?? {}];
+  const [{ subject }, { source = '', newSource = '' }] = [scene.scale, scene.step.connection ?? {}];
   return station(
     scene,
     `snat:${node}`,
@@ -164,7 +164,7 @@ function snatBox(scene: Scene, { node }: OpenNode): Box {
 /** The entry lies on the lane, because every later packet of the connection passes it instead of the rules. */
 function conntrackBox(scene: Scene, { node }: OpenNode): Child {
   const {
-    sketch: { scale },
+    scale,
     step: { part, connection, stream, views },
     at,
     isStacked,
@@ -196,8 +196,8 @@ function conntrackBox(scene: Scene, { node }: OpenNode): Child {
 /** Names the two things that the rules do to the first packet. */
 function choiceBox(scene: Scene, { mode, rules }: OpenNode): Child {
   const {
-    sketch: { scale },
-    reading: { t },
+    scale,
+    t,
     step: { part, connection },
     at,
   } = scene;
@@ -217,17 +217,24 @@ function choiceBox(scene: Scene, { mode, rules }: OpenNode): Child {
   );
 }
 
+/** Says that there are no rules, or that those of further ports are left out. */
+function rulesNoteBox({ step, before, scale, t }: Scene, { node, rules }: OpenNode): Child {
+  const n = step.connection ? 0 : (rules?.otherPortCount ?? 0);
+  if (!rules && !before?.get(node)) return word(t('packet.noRules'), scale.label, TONES.plain);
+  return n > 0 && word(t('entrance.morePorts', { n }), scale.label, TONES.plain);
+}
+
 function contentOf(scene: Scene, open: OpenNode, view: KernelView): readonly [title: string, ...Child[]] {
-  const { t } = scene.reading;
+  const { t } = scene;
   const rules = t('packet.rules', { mode: open.mode === 'ipvs' ? 'IPVS' : open.mode || 'iptables' });
   if (open.isOff) return [t('packet.off')];
   switch (view) {
     case 'rules':
-      return [rules, choiceBox(scene, open), rulesBox(scene, open, false)];
+      return [rules, choiceBox(scene, open), rulesBox(scene, open, false), rulesNoteBox(scene, open)];
     case 'idle':
       return [t('packet.kernel'), !scene.isStacked && rulesBox(scene, open, true)];
     case 'hidden':
-      return [rules, centred({}, bold('?', scene.sketch.scale.subject * 2, TONES.plain))];
+      return [rules, centred({}, bold('?', scene.scale.subject * 2, TONES.plain))];
     case 'routes':
       return [t('packet.routes'), routesBox(scene, open)];
     case 'range':
@@ -253,11 +260,7 @@ function isFolded(
 
 /** `laneHeight` is the room that the lane from the bridge needs at its bottom. */
 export function kernelBox(scene: Scene, open: OpenNode, laneHeight: number): Box | undefined {
-  const {
-    sketch: { scale },
-    reading: { t },
-    isStacked,
-  } = scene;
+  const { scale, t, isStacked } = scene;
   const [view, conntrack, { node }] = [kernelViewOf(scene, open), conntrackBox(scene, open), open];
   if (isStacked && !conntrack && !open.isOff && isFolded(scene, open, view)) return undefined;
   const [title, ...content] = contentOf(scene, open, view);

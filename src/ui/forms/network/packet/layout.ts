@@ -1,6 +1,7 @@
 /** Places the nodes in a column, with kube-apiserver on their left and the outside on their right, or both above them. */
 import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.ts';
 import { point, rect, rightOf } from '../../../diagram/geometry.ts';
+import { TONES, word } from '../../../shapes/basics.ts';
 import { nodeId } from '../../../shapes/things/node.ts';
 import { hasBridges, nodeBoxes } from './open-node.ts';
 import { hasBypass } from './paths.ts';
@@ -14,7 +15,19 @@ const STRETCH_MAX = { wide: 1.5, stacked: 1.3 } as const;
 
 /** Room for the links between the nodes. */
 const linksBox = (scene: Scene): Child =>
-  hasBridges(scene) && row({ width: scene.sketch.scale.subject * (hasBypass(scene) ? 2.9 : 1.8) });
+  hasBridges(scene) && row({ width: scene.scale.subject * (hasBypass(scene) ? 2.9 : 1.8) });
+
+function beyondBox({ beyond, scale, t }: Scene): Child {
+  const { nodeCount = 0, pods: keys = [] } = beyond ?? {};
+  const label = [
+    nodeCount > 0 && t('entrance.moreNodes', { n: nodeCount }),
+    keys.length > 0 && t('packet.podsBeyond', { n: keys.length }),
+  ]
+    .filter(Boolean)
+    .join(' · ');
+  const target = { kind: 'group', id: 'beyond', label, keys } as const;
+  return label !== '' && row({ id: 'beyond', padding: 2, target }, word(label, scale.label, TONES.plain));
+}
 
 export function placeNodes(scene: Scene): void {
   const { sketch, step, rows, isStacked } = scene;
@@ -31,7 +44,11 @@ export function placeNodes(scene: Scene): void {
     if (source && !isStacked) return row({ height: subject * 0.8 });
     return i > 0 && column({ height: gap * 2, align: 'end' }, i === 1 && routeBox(scene));
   };
-  const nodes = column({ grow: 1 }, ...nodeBoxes(scene).flatMap((box, i) => [above(i), box]));
+  const nodes = column(
+    { grow: 1 },
+    ...nodeBoxes(scene).flatMap((box, i) => [above(i), box]),
+    beyondBox(scene),
+  );
   const links = linksBox(scene);
   const body = (...boxes: readonly Child[]): Box => row({ grow: 1, align: 'stretch' }, ...boxes);
   const whole = isStacked

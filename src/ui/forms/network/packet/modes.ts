@@ -18,10 +18,9 @@ import {
   TONES,
   word,
 } from '../../../shapes/basics.ts';
-import { nodeShape, nodeTitle } from '../../../shapes/things/node.ts';
 import { panelPaint } from '../../../shapes/things/panel.ts';
 import { envelope } from '../../parts/marks.ts';
-import { panel } from '../../parts/panels.ts';
+import { nodePanel, panel } from '../../parts/panels.ts';
 import type { Reading } from './declaration.ts';
 import { PACKET_COLOUR } from '../../parts/traffic.ts';
 import { capsuleBox, requestCapsule } from './capsule.ts';
@@ -51,14 +50,7 @@ function shareOf({ step, reading, progress }: Scene, mode: Mode): number {
 }
 
 function cellBoxes(scene: Scene, mode: Mode, { names, index, count, own }: Lookup): readonly Box[] {
-  const [
-    {
-      sketch: { scale },
-      reading: { t },
-      colour,
-    },
-    share,
-  ] = [scene, shareOf(scene, mode)];
+  const [{ scale, t, colour }, share] = [scene, shareOf(scene, mode)];
   return Array.from({ length: count }, (_, i) => {
     const [isFound, isRead] = [i === own && share === 1, mode === 'iptables' && i + 1 <= share * (own + 1)];
     const name = names[i === own ? index : i] ?? t('packet.nodePorts');
@@ -77,13 +69,8 @@ function cellBoxes(scene: Scene, mode: Mode, { names, index, count, own }: Looku
 }
 
 function laneBox(scene: Scene, mode: Mode, lookup: Lookup): Box {
-  const {
-    sketch: { scale },
-    reading,
-    step,
-    isStacked,
-  } = scene;
-  const [{ t }, { subject, label, gap }, share] = [reading, scale, shareOf(scene, mode)];
+  const { scale, t, step, isStacked } = scene;
+  const [{ subject, label, gap }, share] = [scale, shareOf(scene, mode)];
   const isLit = step.views.includes(mode);
   const name = (isStacked ? row : column)(
     { width: subject * 6, gap: isStacked ? gap * 2 : 0 },
@@ -154,11 +141,12 @@ export function modesDrawing(
     n: tableOn(name).names.length,
   }));
   return (scene) => {
-    const [{ sketch, isStacked }, { scale }] = [scene, scene.sketch];
+    const { sketch, scale, isStacked } = scene;
     const nodes = sizes.map(({ name, n }) =>
-      column(
-        { ...nodeShape(name), padding: [scale.gap, isStacked && sizes.length > 1 ? 4 : scale.padding] },
-        nodeTitle(name, scale.subject),
+      nodePanel(
+        name,
+        scale,
+        { gap: 0, padding: [scale.gap, isStacked && sizes.length > 1 ? 4 : scale.padding] },
         word(t('packet.ports', { n }), scale.label, TONES.plain),
       ),
     );

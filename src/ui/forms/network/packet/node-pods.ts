@@ -1,4 +1,5 @@
 /** The Pods on an opened node's bridge. */
+import { isPodTerminal } from '../../../../kube/pods/pod-status.ts';
 import { isSystemObject } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { addressOf } from '../../../trace/traffic/connection.ts';
@@ -14,6 +15,8 @@ export interface BridgedPod extends FormPod {
   readonly rank: number | undefined;
   readonly isDeleted: boolean;
 }
+
+const isUserPod = (pod: Pod): boolean => !isSystemObject(pod) && !isPodTerminal(pod);
 
 const podsAt = ({ trace }: Reading, node: string, us: number): readonly Pod[] =>
   trace
@@ -33,10 +36,16 @@ export function podsOn(reading: Reading, node: string, wanted: readonly string[]
   return podsAt(reading, node, reading.us).flatMap((pod) => {
     const rank = wanted.findIndex((one) => one === podKeyOf(pod) || one === pod.status?.podIP);
     if (rank >= 0) return bridged(pod, reading, rank);
-    if (pod.status?.phase !== 'Running' || isSystemObject(pod)) return [];
-    return bridged(pod, reading, wanted.length === 0 ? 0 : undefined);
+    return isUserPod(pod) ? bridged(pod, reading, wanted.length === 0 ? 0 : undefined) : [];
   });
 }
+
+/** The user's Pods that are on other nodes, or not yet scheduled. */
+export const podsBeyond = ({ cluster }: Reading, nodes: readonly string[]): readonly string[] =>
+  cluster.index
+    .list<Pod>('pods')
+    .filter(({ object }) => isUserPod(object) && !nodes.includes(object.spec.nodeName ?? ''))
+    .map(({ key }) => key);
 
 /** The Pods that stale rules still send the step's requests to. */
 export function deletedPodsOn(
@@ -57,11 +66,14 @@ export function deletedPodsOn(
     }));
 }
 
-/** Those that get one of the slots, in their own order. */
+/** Those that get one of the slots, in their own order. Among equals, failing Pods come first. */
 export function shownPods(pods: readonly BridgedPod[], slots: number): readonly BridgedPod[] {
   const best = pods
     .filter(({ rank }) => rank !== undefined)
-    .sort((a, b) => (a.rank ?? 0) - (b.rank ?? 0))
+    .sort(
+      (a, b) =>
+        (a.rank ?? 0) - (b.rank ?? 0) || Number(b.state === 'failing') - Number(a.state === 'failing'),
+    )
     .slice(0, slots);
   return pods.filter((pod) => best.includes(pod));
 }

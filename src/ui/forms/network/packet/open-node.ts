@@ -1,5 +1,6 @@
 /** An opened node: its Pods on a bridge, the program that writes its rules, and its kernel. */
 import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.ts';
+import { elide } from '../../../diagram/measure-text.ts';
 import {
   bold,
   centred,
@@ -12,11 +13,10 @@ import {
   surface,
   tint,
   TONES,
-  word,
 } from '../../../shapes/basics.ts';
 import { nodeShape, nodeTarget, nodeTitle } from '../../../shapes/things/node.ts';
 import { standsFor } from '../../parts/panels.ts';
-import { podBlock } from '../../parts/pods.ts';
+import { morePods, podBlock } from '../../parts/pods.ts';
 import { PACKET_COLOUR } from '../../parts/traffic.ts';
 import { CONNECTED, newPodOn } from './cni.ts';
 import { kernelBox } from './kernel.ts';
@@ -32,15 +32,7 @@ export const hasBridges = ({ step, reading }: Scene): boolean =>
 
 /** It is never on a packet's path. */
 function writerBox(scene: Scene, open: OpenNode): Child {
-  const [
-    {
-      sketch: { scale },
-      reading,
-      step,
-      isStacked,
-    },
-    { node, writer, isWriterDown },
-  ] = [scene, open];
+  const [{ scale, reading, step, isStacked }, { node, writer, isWriterDown }] = [scene, open];
   const isLit = isWriterDown || isSync(step) || step.subjects.includes(writer);
   if (reading.has('hide:writer') || !(isLit || (!isStacked && kernelViewOf(scene, open) === 'rules')))
     return false;
@@ -71,14 +63,7 @@ const readinessBox = ({ sketch, reading }: Scene, isReady: boolean): Box =>
   );
 
 function podBox(scene: Scene, open: OpenNode, pod: BridgedPod): Box {
-  const {
-    sketch: { scale },
-    reading: { t },
-    step,
-    rows,
-    progress,
-    isStacked,
-  } = scene;
+  const { scale, t, step, rows, progress, isStacked } = scene;
   const isWaiting = pod.address === '' || (pod === newPodOn(scene, open) && progress < CONNECTED);
   const namespaces = new Set(
     rows.flatMap(({ pods }) => shownPods(pods, 3).map(({ key }) => key.split('/')[1])),
@@ -95,7 +80,9 @@ function podBox(scene: Scene, open: OpenNode, pod: BridgedPod): Box {
     },
   );
   const notes = [
-    !step.connection && namespaces.size > 1 && code(pod.key.split('/')[1] ?? '', scale.label, TONES.plain),
+    !step.connection &&
+      namespaces.size > 1 &&
+      code(elide(pod.key.split('/')[1] ?? '', scale.lettersMax * 0.7), scale.label, TONES.plain),
     (isUnready || step.views.includes('ready')) && readinessBox(scene, pod.state === 'ready'),
     servedBox(scene, pod),
   ];
@@ -104,7 +91,7 @@ function podBox(scene: Scene, open: OpenNode, pod: BridgedPod): Box {
 
 function factBox(scene: Scene, open: OpenNode): Child {
   const {
-    sketch: { scale },
+    scale,
     step: { views, service },
   } = scene;
   if (views.includes('ready') && !service) return readinessBox(scene, open.isReady);
@@ -125,14 +112,18 @@ function halvesOf(scene: Scene, open: OpenNode): Halves {
   } = scene;
   const [{ gap, subject, label }, { node }] = [scale, open];
   const shown = shownPods(open.pods, isNarrow ? 2 : 3);
-  const more = open.pods.length - shown.length;
-  const title = row(
-    { gap },
-    nodeTitle(node, subject),
-    more > 0 &&
-      word(isNarrow ? `+${more}` : scene.reading.t('entrance.morePods', { n: more }), label, TONES.plain),
+  const title = nodeTitle(node, subject);
+  const more = morePods(
+    open.pods.filter((pod) => !shown.includes(pod)),
+    scale,
+    scene.t,
+    { id: `more-pods:${node}` },
   );
-  const blocks = row({ gap: gap * 2, align: 'end' }, ...shown.map((pod) => podBox(scene, open, pod)));
+  const blocks = row(
+    { gap: gap * 2, align: 'end' },
+    ...shown.map((pod) => podBox(scene, open, pod)),
+    !isNarrow && more,
+  );
   const [fact, writer, packet] = [factBox(scene, open), writerBox(scene, open), packetSizeOf(scene)];
   const laneHeight = hasBridges(scene) ? packet.height : 0;
   const bridge =
@@ -150,7 +141,7 @@ function halvesOf(scene: Scene, open: OpenNode): Halves {
         { grow: 1 },
         row(
           { gap, align: 'start' },
-          column({ gap: 2, align: 'start' }, title, fact, writer),
+          column({ gap: 2, align: 'start' }, title, fact, isNarrow && more, writer),
           SPACER,
           blocks,
           row({ width: subject * 0.6 }),
@@ -169,7 +160,7 @@ function halvesOf(scene: Scene, open: OpenNode): Halves {
 
 /** The kernels of all nodes line up. */
 export function nodeBoxes(scene: Scene): readonly Box[] {
-  const [{ scale }, { isStacked, step }] = [scene.sketch, scene];
+  const { scale, isStacked, step } = scene;
   const halves = scene.rows.map((open) => halvesOf(scene, open));
   const widthOf = (half: 'pods' | 'kernel') => Math.max(...halves.map((one) => one[half]?.width ?? 0));
   return halves.map(({ open, pods, kernel }) =>

@@ -54,7 +54,7 @@ export const hasBypass = ({ rows, step }: Scene): boolean =>
 export function linkOf(scene: Scene, from: string, to: string): { readonly path: Path; readonly cut: Point } {
   const [a, b] = [laneOf(scene, from).edge, laneOf(scene, to).edge];
   const skips = hasBypass(scene) && ![from, to].includes(scene.rows[1]?.node ?? '');
-  const x = a.x + scene.sketch.scale.subject * (skips ? 2 : 0.9);
+  const x = a.x + scene.scale.subject * (skips ? 2 : 0.9);
   return { path: [a, point(x, a.y), point(x, b.y), b], cut: point(x, (a.y + b.y) / 2) };
 }
 

@@ -15,7 +15,7 @@ import {
   type ServiceRules,
   syncedAtUs,
 } from '../kernel-tables.ts';
-import { type BridgedPod, deletedPodsOn, podsOn } from './node-pods.ts';
+import { type BridgedPod, deletedPodsOn, podsBeyond, podsOn } from './node-pods.ts';
 import { isMode, isTranslated, type PacketStep } from './packet-step.ts';
 
 const NODES_MAX = 3;
@@ -48,6 +48,8 @@ export interface OpenNode {
 export interface PacketPicture {
   readonly step: PacketStep;
   readonly rows: readonly OpenNode[];
+  /** What an overview of the cluster has no room for. */
+  readonly beyond: { readonly nodeCount: number; readonly pods: readonly string[] } | undefined;
   /** The stream's requests during the step. */
   readonly requests: readonly TracedRequest[];
 }
@@ -77,6 +79,7 @@ function rulesOn(trace: TraceWindow, step: PacketStep, node: string, us: number)
   const endpoints = all.slice(0, all.length > ENDPOINTS_MAX ? ENDPOINTS_MAX - 1 : ENDPOINTS_MAX).sort();
   const current = desiredRulesAt(trace, service, us)?.endpoints ?? [];
   return {
+    ...rules,
     address:
       isOwn || (connection?.node === node && !connection.client) ? connection.destination : rules.address,
     endpoints,
@@ -139,7 +142,8 @@ export function pictureOf(reading: Reading, step: PacketStep): PacketPicture {
   const wanted = [...ends, ...subjects.filter((key) => key.startsWith('pods/')), ...endpoints.map(addressOf)];
   // A fault that begins or ends at the hold belongs to the next step.
   const faultOn = (id: string) => partFaultOn(trace, step.us - 1, id);
-  const rows = nodesOf(reading, step).map((node): OpenNode => {
+  const names = nodesOf(reading, step);
+  const rows = names.map((node): OpenNode => {
     const pods = [
       ...podsOn({ ...reading, us: step.us }, node, wanted),
       ...deletedPodsOn(reading, node, step),
@@ -163,9 +167,12 @@ export function pictureOf(reading: Reading, step: PacketStep): PacketPicture {
     };
   });
   const span = { fromUs: us > sinceUs ? sinceUs : step.us - RECENT_IN_US, toUs: step.us };
+  const nodeCount = reading.topology.machines.length - rows.length;
+  const isOverview = !connection && (nodeCount === 0 || rows.length === NODES_MAX);
   return {
     step,
     rows,
+    beyond: isOverview ? { nodeCount, pods: podsBeyond(reading, names) } : undefined,
     requests: stream.length > 0 ? tracedRequestsIn(trace, span, (id) => id === CLIENTS) : [],
   };
 }

@@ -30,13 +30,13 @@ import { findRect, type Scene, station } from './scene.ts';
 
 const isOnward = ({ step: { part } }: Scene): boolean => part === 'route' || part === 'drop';
 
-const questionBox = ({ sketch, reading: { t } }: Scene, address: string): Box =>
+const questionBox = ({ sketch, t }: Scene, address: string): Box =>
   capsuleBox(requestCapsule([t('packet.from'), '?'], [t('packet.to'), address]), sketch.scale);
 
 /** The room that a packet needs on a lane. */
 export function packetSizeOf(scene: Scene): Size {
   const {
-    sketch: { scale },
+    scale,
     step: { connection, queries, stream },
     reading,
   } = scene;
@@ -64,9 +64,9 @@ function reasonOf(
 /** Says why the request failed, on the node where it did. */
 export function failureBox(scene: Scene, open: OpenNode): Child {
   const {
-    sketch: { scale },
+    scale,
     step: { connection, us },
-    reading: { t },
+    t,
     at,
   } = scene;
   if (!connection || !isOnward(scene)) return false;
@@ -89,9 +89,9 @@ export function failureBox(scene: Scene, open: OpenNode): Child {
 /** The route between two nodes, where the kernel shows a Service's rules instead of its routes. */
 export function routeBox(scene: Scene): Child {
   const {
-    sketch: { scale },
+    scale,
     step: { part, connection, service },
-    reading: { t },
+    t,
     at,
   } = scene;
   const target = connection?.client && rowOf(scene, connection.serverNode);

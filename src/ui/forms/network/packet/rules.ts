@@ -13,7 +13,7 @@ const FLASHES = 5;
 const dashed = (colour: string): Surface =>
   surface(tint(colour), { stroke: colour, strokeWidth: 1.8, isDashed: true });
 
-export const pill = ({ sketch: { scale } }: Scene, paint: Surface, ...content: readonly Box[]): Box =>
+export const pill = ({ scale }: Scene, paint: Surface, ...content: readonly Box[]): Box =>
   row({ padding: [2, scale.gap + 1], gap: scale.gap, justify: 'centre', paint }, ...content);
 
 export const rulesNowOf = ({ before, progress }: Scene, { node, rules }: OpenNode): ShownRules | undefined =>
@@ -33,7 +33,7 @@ function isLit(
 }
 
 function endpointBox(scene: Scene, rules: ShownRules, endpoint: string): Box {
-  const [{ subject, label }, ink] = [scene.sketch.scale, inkOf(scene.colour)];
+  const [{ subject, label }, ink] = [scene.scale, inkOf(scene.colour)];
   if (rules.stale.includes(endpoint))
     return {
       ...pill(scene, dashed(TONES.bad), icon('cross', label, TONES.bad), code(endpoint, subject, TONES.bad)),
@@ -46,9 +46,9 @@ function endpointBox(scene: Scene, rules: ShownRules, endpoint: string): Box {
 
 function endpointBoxes(scene: Scene, rules: ShownRules | undefined): readonly Box[] {
   if (rules === undefined) return [];
-  const { subject } = scene.sketch.scale;
+  const { subject } = scene.scale;
   if (rules.endpoints.length === 0)
-    return [pill(scene, dashed(TONES.bad), bold(scene.reading.t('packet.noEndpoints'), subject, TONES.bad))];
+    return [pill(scene, dashed(TONES.bad), bold(scene.t('packet.noEndpoints'), subject, TONES.bad))];
   return [
     ...rules.endpoints.map((endpoint) => endpointBox(scene, rules, endpoint)),
     ...(rules.hiddenCount > 0 ? [pill(scene, surface(GROUND), bold(`+${rules.hiddenCount}`, subject))] : []),
@@ -56,18 +56,14 @@ function endpointBoxes(scene: Scene, rules: ShownRules | undefined): readonly Bo
 }
 
 const addressBox = (scene: Scene, rules: ShownRules | undefined): Box => ({
-  ...pill(
-    scene,
-    dashed(scene.colour),
-    code(rules?.address ?? '', scene.sketch.scale.subject, inkOf(scene.colour)),
-  ),
+  ...pill(scene, dashed(scene.colour), code(rules?.address ?? '', scene.scale.subject, inkOf(scene.colour))),
   target: standsFor(scene.step.service?.key ?? ''),
 });
 
 /** Rules that the step's packet does not pass keep their shape and lose their addresses. */
 export function rulesBox(scene: Scene, open: OpenNode, isIdle: boolean): Box {
   const {
-    sketch: { scale },
+    scale,
     step: { part, connection },
     colour,
     at,

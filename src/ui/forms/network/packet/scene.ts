@@ -1,6 +1,8 @@
 /** What every part of the picture is drawn from, and what each kernel shows. */
 import { type Box, row } from '../../../diagram/box.ts';
 import { centreOf, type Rect } from '../../../diagram/geometry.ts';
+import type { Translate } from '../../../kit/i18n.ts';
+import type { Scale } from '../../../shapes/basics.ts';
 import type { Connection } from '../../../trace/traffic/connection.ts';
 import { isSevered } from '../../../cluster-model/components/severed.ts';
 import type { Reading } from './declaration.ts';
@@ -11,7 +13,9 @@ import type { OpenNode, PacketPicture, ShownRules } from './picture.ts';
 
 export interface Scene extends PacketPicture {
   readonly sketch: Sketch;
+  readonly scale: Scale;
   readonly reading: Reading;
+  readonly t: Translate;
   /** Each kernel is below its Pods, not beside them. */
   readonly isStacked: boolean;
   /** That of the Service. */

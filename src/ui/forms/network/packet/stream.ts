@@ -22,7 +22,7 @@ const countOf = ({ requests, progress }: Scene, test: (request: TracedRequest) =
   requests.slice(0, Math.round(requests.length * ramp(progress, 0.4, 1))).filter(test).length;
 
 /** It has the room of its last value from the start. */
-const counter = ({ sketch: { scale }, requests }: Scene, count: number, colour: string): Box =>
+const counter = ({ scale, requests }: Scene, count: number, colour: string): Box =>
   centred(
     { width: String(requests.length).length * scale.subject * 0.7 },
     bold(String(count), scale.subject, colour),
@@ -30,12 +30,7 @@ const counter = ({ sketch: { scale }, requests }: Scene, count: number, colour: 
 
 /** The requests that a Pod has received during the step. */
 export function servedBox(scene: Scene, { key, colour, isDeleted }: BridgedPod): Child {
-  const {
-    sketch: { scale },
-    requests,
-    rows,
-    isStacked,
-  } = scene;
+  const { scale, requests, rows, isStacked } = scene;
   if (requests.length === 0 || isDeleted) return false;
   const count = countOf(scene, (one) => isServed(one) && one.end.pod === key);
   const dots = Math.ceil(count * Math.min(1, (PILE.columns * PILE.rows * 1.8) / requests.length));
@@ -56,9 +51,9 @@ export function servedBox(scene: Scene, { key, colour, isDeleted }: BridgedPod):
 
 export function outsideBox(scene: Scene): Box | undefined {
   const {
-    sketch: { scale },
+    scale,
     step: { connection },
-    reading: { t },
+    t,
     requests,
     isStacked,
   } = scene;

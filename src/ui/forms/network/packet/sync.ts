@@ -2,13 +2,13 @@
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { glide, ramp } from '../../../diagram/easing.ts';
 import { bottomOf, centreOf, point, rightOf } from '../../../diagram/geometry.ts';
-import { APISERVER } from '../../../cluster-model/components/topology.ts';
 import { bold, code, inkOf } from '../../../shapes/basics.ts';
 import { nodeId } from '../../../shapes/things/node.ts';
 import { recordPaint } from '../../../shapes/things/record.ts';
 import { trailLabel } from '../../../shapes/trail-label.ts';
-import { panel, standsFor } from '../../parts/panels.ts';
-import { paper } from '../../parts/records.ts';
+import { lastSegmentOf } from '../../../trace/hop-search.ts';
+import { apiserverPanel } from '../../parts/panels.ts';
+import { paper, servicePaper } from '../../parts/records.ts';
 import { desiredRulesAt } from '../kernel-tables.ts';
 import { POLICY_COLOUR } from './kernel.ts';
 import { drawTrail, pointOn } from './paths.ts';
@@ -23,7 +23,7 @@ const colourOf = ({ step, colour }: Scene): string => (step.part === 'policy' ? 
 /** kube-apiserver with the object that is watched, and a Service's current endpoints. */
 export function sourceBox(scene: Scene): Box {
   const {
-    sketch: { scale },
+    scale,
     step: { part, service, subjects, us },
     reading: { t, trace },
     rows,
@@ -33,27 +33,19 @@ export function sourceBox(scene: Scene): Box {
   const policy =
     subjects.find((one) => one.startsWith('networkpolicies.')) ??
     rows.flatMap(({ policies }) => policies)[0]?.key;
-  const [kind, key] = part === 'policy' ? ['NetworkPolicy', policy] : ['Service', service?.key];
   const [colour, endpoints] = [
     colourOf(scene),
     (service && desiredRulesAt(trace, service, us)?.endpoints) ?? [],
   ];
   const lines =
     endpoints.length > ENDPOINTS_MAX ? [...endpoints.slice(0, 2), `+${endpoints.length - 2}`] : endpoints;
-  const server = panel(
-    { id: 'apiserver', target: standsFor(APISERVER) },
-    scale,
-    (isStacked ? row : column)(
-      { gap: scale.gap * 2 },
-      bold(APISERVER, scale.subject),
-      key !== undefined &&
-        paper(
-          { key, kind, name: key.split('/').at(-1) ?? '', colour },
-          scale,
-          ...(isStacked ? [] : lines).map((line) => code(line, scale.label, inkOf(colour))),
-        ),
-    ),
-  );
+  const content = isStacked ? [] : lines.map((line) => code(line, scale.label, inkOf(colour)));
+  const record =
+    part === 'policy'
+      ? policy !== undefined &&
+        paper({ key: policy, kind: 'NetworkPolicy', name: lastSegmentOf(policy), colour }, scale)
+      : service && servicePaper(service.key, colour, scale, ...content);
+  const server = isStacked ? apiserverPanel(scale, { note: record }) : apiserverPanel(scale, {}, record);
   const verbs = column(
     { gap: scale.gap, align: 'end' },
     ...['watch', t('packet.write')]

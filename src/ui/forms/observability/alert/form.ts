@@ -1,7 +1,8 @@
 /** Prometheus scrapes one target, evaluates a rule, and passes its alert to Alertmanager. */
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
 import { type Box, column, row } from '../../../diagram/box.ts';
-import { bottomOf, centreOf, inflate, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
+import { centreOf, inflate, lerpPoint, point, type Rect } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { partFaultOn } from '../../../cluster-model/components/part-fault.ts';
@@ -12,6 +13,7 @@ import {
   centred,
   code,
   icon,
+  LINE,
   panelSurface,
   type Scale,
   surface,
@@ -19,10 +21,10 @@ import {
   TONES,
   word,
 } from '../../../shapes/basics.ts';
-import { nodeShape, nodeTitle } from '../../../shapes/things/node.ts';
-import { SECOND_IN_US } from '../../../trace/hop-search.ts';
+import { lastSegmentOf, SECOND_IN_US } from '../../../trace/hop-search.ts';
+import { connect, wayBetween } from '../../parts/connect.ts';
 import { statusBox } from '../../parts/marks.ts';
-import { addonPanel, addonsAt, panel, standsFor } from '../../parts/panels.ts';
+import { addonPanel, addonsAt, nodePanel, standsFor } from '../../parts/panels.ts';
 import { formPodOf, podBlock } from '../../parts/pods.ts';
 import { type AlertChart, drawAlertChart } from './alert-chart.ts';
 import { type AlertHistory, alertHistoryOf, type Scrape, scrapesOf } from '../alert-history.ts';
@@ -38,18 +40,25 @@ const STAGES = ['request', 'response', 'sample', 'rule'] as const;
 const MINUTE_IN_US = 60 * SECOND_IN_US;
 const SPAN_MAX_IN_US = 3 * MINUTE_IN_US;
 
-function targetBox(reading: Reading, scale: Scale): Box {
-  const { key, cluster, trace, us, t } = reading;
-  const pod = cluster.index.get<Pod>(key);
-  const [kind = '', machine = ''] = pod ? ['', pod.spec.nodeName] : key.split('/');
-  const fault = partFaultOn(trace, us, pod ? `kubelet/${machine}` : key);
-  return panel(
-    { ...nodeShape(machine, { isBroken: fault !== null }), justify: 'centre', target: standsFor(key) },
+/** A kubelet, or a Pod, which may have been deleted. `node` is empty if it is not scheduled. */
+function targetOf({ key, trace, us }: Reading): { readonly node: string; readonly pod?: Pod | undefined } {
+  if (!key.startsWith('pods/')) return { node: lastSegmentOf(key) };
+  const pod = lastVersionOf(trace, key, us) as Pod | undefined;
+  return { pod, node: pod?.spec.nodeName ?? '' };
+}
+
+function targetBox(reading: Reading, isScraped: boolean, scale: Scale): Box {
+  const [{ key, cluster, trace, us, t }, { node, pod }] = [reading, targetOf(reading)];
+  const fault = partFaultOn(trace, us, pod ? `kubelet/${node}` : key);
+  return nodePanel(
+    node,
     scale,
-    nodeTitle(machine, scale.subject),
-    pod ? podBlock(formPodOf(pod, reading), scale) : bold(elide(kind, 14), scale.subject),
+    { isBroken: fault !== null, justify: 'centre', target: standsFor(key) },
+    pod
+      ? podBlock({ ...formPodOf(pod, reading), ...(!cluster.get(key) && { state: 'off' }) }, scale)
+      : bold(elide(key.split('/')[0] ?? '', 14), scale.subject),
     fault === null
-      ? word(t('form.alert.target'), scale.label, 'var(--t2)')
+      ? word(t(isScraped ? 'form.alert.target' : 'form.alert.unscraped'), scale.label, 'var(--t2)')
       : statusBox({ text: t(`canvas.fault.${fault}`), tone: 'bad', icon: 'fault' }, scale),
   );
 }
@@ -91,15 +100,12 @@ function noticeOf(history: AlertHistory | undefined, us: number, t: Translate): 
     : { text: t('form.alert.grouping'), tone: 'warning' };
 }
 
-const between = (from: Rect, to: Rect) =>
-  [point(rightOf(from), centreOf(from).y), point(to.x, centreOf(from).y)] as const;
-
 /** The person on call, below Alertmanager. */
 function drawReceiver(
   sketch: Sketch,
   { us, t }: Reading,
   history: AlertHistory | undefined,
-  manager: Rect,
+  manager: string,
 ): void {
   const { scale } = sketch;
   const isRinging = noticeOf(history, us, t).icon === 'alert';
@@ -116,33 +122,21 @@ function drawReceiver(
     bold(t('form.alert.you'), scale.subject),
     word(t('form.alert.receiver'), scale.label, 'var(--t2)'),
   );
-  const at = sketch.place('receiver', phone, centreOf(sketch.rectOf('beside')));
-  const { x } = centreOf(at);
-  sketch.wire(
-    `notifies:${isRinging}`,
-    [point(x, bottomOf(manager)), point(x, at.y)],
-    isRinging ? { colour, width: 4, hasArrow: true, span: [0.7, 0.85] } : {},
-  );
+  sketch.place('receiver', phone, centreOf(sketch.rectOf('beside')));
+  connect(sketch, manager, 'receiver', {
+    id: `notifies:${isRinging}`,
+    ...(isRinging ? { colour, width: 4, span: [0.7, 0.85] } : { colour: LINE, width: 2, hasArrow: false }),
+  });
 }
 
 function drawAlert(sketch: Sketch, history: AlertHistory | undefined, from: Rect, to: Rect): void {
-  const { scale } = sketch;
-  const { y } = centreOf(from);
-  const points = between(from, to);
-  const sent =
-    history?.firedUs === undefined
-      ? undefined
-      : history.resolvedUs === undefined
-        ? (['firing', TONES.bad] as const)
-        : (['resolved', TONES.good] as const);
-  if (sent === undefined) return sketch.wire('to alertmanager', points);
-  sketch.wire(`alert:${sent[0]}`, points, { colour: sent[1], width: 4, hasArrow: true, span: [0.75, 0.9] });
-  sketch.label(
-    `alert:${sent[0]}`,
-    { ...code(sent[0], scale.subject, sent[1]), cue: 0.8 },
-    point((rightOf(from) + to.x) / 2, y - 8),
-    ANCHORS.bottom,
-  );
+  const points = wayBetween(from, to);
+  if (history?.firedUs === undefined) return sketch.wire('to alertmanager', points);
+  const [state, colour] = history.resolvedUs === undefined ? ['firing', TONES.bad] : ['resolved', TONES.good];
+  const { x, y } = lerpPoint(...points, 0.5);
+  sketch.wire(`alert:${state}`, points, { colour, width: 4, hasArrow: true, span: [0.75, 0.9] });
+  const name = { ...code(state, sketch.scale.subject, colour), cue: 0.8 };
+  sketch.label(`alert:${state}`, name, point(x, y - 8), ANCHORS.bottom);
 }
 
 /** Only for a Pod whose scrapes have all succeeded. A scrape takes well under a second. */
@@ -226,8 +220,8 @@ function serverBox(
 }
 
 function drawScrape(sketch: Sketch, reading: Reading, lanes: Lanes, node: Rect, from: Rect): void {
-  if (reading.has('with:push')) drawAsked(sketch, 'push', between(node, from), REQUEST_COLOUR);
-  else if (reading.has('hide:scrape')) sketch.wire('to target', between(node, from));
+  if (reading.has('with:push')) drawAsked(sketch, 'push', wayBetween(node, from), REQUEST_COLOUR);
+  else if (reading.has('hide:scrape')) sketch.wire('to target', wayBetween(node, from));
   else drawLanes(sketch, lanes, node, from);
 }
 
@@ -235,7 +229,7 @@ export const alertForm = defineForm(declaration, (reading) => {
   const { trace, key, us, t } = reading;
   const [[prometheus], [alertmanager]] = [addonsAt(reading, 'prometheus'), addonsAt(reading, 'alertmanager')];
   const detail = viewStateDetailOf(trace.viewStateAt(prometheus ?? '', us), 'prometheus');
-  if (prometheus === undefined || detail === undefined) return undefined;
+  if (prometheus === undefined || detail === undefined || targetOf(reading).node === '') return undefined;
   const stageCount = stageCountOf(reading, STAGES);
   const startUs = Math.max(0, us - SPAN_MAX_IN_US + 10 * SECOND_IN_US);
   const scrapes = scrapesOf(trace, prometheus, key, startUs, us);
@@ -252,7 +246,7 @@ export const alertForm = defineForm(declaration, (reading) => {
   return (sketch) => {
     const { scale, isNarrow } = sketch;
     const hasReceiver = !isNarrow && counter === undefined;
-    const target = targetBox(reading, scale);
+    const target = targetBox(reading, scrapes.length > 0 || reading.has('hide:scrape'), scale);
     const server = serverBox(sketch, reading, prometheus, detail, history);
     const manager = addonPanel(
       {
@@ -265,7 +259,7 @@ export const alertForm = defineForm(declaration, (reading) => {
       },
       scale,
       t,
-      { ...statusBox(noticeOf(history, us, t), scale), cue: 0.85 },
+      alertmanager !== undefined && { ...statusBox(noticeOf(history, us, t), scale), cue: 0.85 },
     );
     const lane = (width: number) => row({ grow: 1, width: scale.subject * width });
     sketch.fill(
@@ -293,9 +287,9 @@ export const alertForm = defineForm(declaration, (reading) => {
     const plot = inflate(sketch.rectOf('chart'), -scale.padding * 0.7);
     if (counter) drawCounterChart(sketch, { ...counter, rule }, plot, t);
     else drawAlertChart(sketch, chart, plot, t);
-    if (hasReceiver) drawReceiver(sketch, reading, history, to);
+    if (hasReceiver) drawReceiver(sketch, reading, history, manager.id ?? '');
     if (isNarrow) return;
-    if (reading.has('with:send')) drawAsked(sketch, 'send', between(from, to), TONES.warning);
+    if (reading.has('with:send')) drawAsked(sketch, 'send', wayBetween(from, to), TONES.warning);
     else drawAlert(sketch, history, from, to);
   };
 });

@@ -5,6 +5,7 @@ import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.
 import { elbowBetween } from '../../../diagram/elbow.ts';
 import { bottomOf, centreOf, clamp, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
+import type { Translate } from '../../../kit/i18n.ts';
 import { cardOfPart } from '../../../trace/hop-search.ts';
 import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
 import { KUBECTL } from '../../../cluster-model/components/topology.ts';
@@ -25,13 +26,15 @@ import {
   word,
 } from '../../../shapes/basics.ts';
 import { trailLabel } from '../../../shapes/trail-label.ts';
-import { nodeId, nodeShape, nodeTitle } from '../../../shapes/things/node.ts';
+import { nodeId } from '../../../shapes/things/node.ts';
 import { closedPod, podId } from '../../../shapes/things/pod.ts';
 import { sheetSurface } from '../../../shapes/things/record.ts';
 import { stageCountOf } from '../../form.ts';
 import { defineForm } from '../../declare.ts';
+import { arrow } from '../../parts/connect.ts';
+import { flow } from '../../parts/layout.ts';
 import { HIGHLIGHT, statusBox } from '../../parts/marks.ts';
-import { addonPanel, addonsAt, panel, standsFor } from '../../parts/panels.ts';
+import { addonPanel, addonsAt, nodePanel, panel, standsFor } from '../../parts/panels.ts';
 import { formPodOf, podBlock } from '../../parts/pods.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { linesOfPod, LOG_STAGES, type LogJourney, logJourneyOf } from '../../parts/log-journey.ts';
@@ -40,9 +43,13 @@ import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 
 const COLOUR = 'var(--w-etcd)';
 const PEERS_MAX = 2;
+const MEMBERS_MAX = 3;
 const VERBS = ['write', 'read', 'ship', 'store'] as const;
 const FILE_LINES = 3;
 const HEALTH_TONES = { green: 'good', yellow: 'warning', red: 'bad' } as const;
+
+/** A lane has room for its verb. */
+const laneWidthOf = ({ subject }: Scale): number => Math.max(28, subject * 1.9);
 
 /** `followed` is the index of the line that the form follows. */
 function fileBox(
@@ -76,7 +83,7 @@ function fileBox(
 }
 
 /** The members, each with the copy of the newest index that it has. */
-function membersOf(reading: Reading) {
+function membersOf(reading: Reading, scale: Scale) {
   const { trace, us } = reading;
   const members = addonsAt(reading, 'elasticsearch').flatMap(
     (part) => viewStateDetailOf(trace.viewStateAt(part, us), 'elasticsearch') ?? [],
@@ -85,12 +92,18 @@ function membersOf(reading: Reading) {
   const copies = master?.indices[0]?.copies.filter(({ shard }) => shard === 0) ?? [];
   const names = [
     ...new Set([...members.map(({ name }) => name), ...copies.flatMap(({ member }) => member || [])]),
-  ]
-    .sort()
-    .slice(0, 3);
+  ].sort();
+  const isNotable = (name: string) =>
+    !master?.members.includes(name) || copies.some(({ member }) => member === name);
+  const shown = names
+    .toSorted((a, b) => Number(isNotable(b)) - Number(isNotable(a)))
+    .slice(0, MEMBERS_MAX)
+    .sort();
+  const n = names.length - shown.length;
   return {
-    master,
-    members: names.map((name) => {
+    more: n > 0 && word(reading.t('form.pods.more', { n }), scale.label, 'var(--t2)'),
+    health: master && statusBox({ text: master.health, tone: HEALTH_TONES[master.health] }, scale),
+    members: shown.map((name) => {
       const copy = copies.find(({ member }) => member === name);
       const isUp = master?.members.includes(name) === true;
       const colour = isUp ? (copy?.state === 'STARTED' ? COLOUR : LINE) : TONES.bad;
@@ -104,7 +117,7 @@ function membersOf(reading: Reading) {
 function drawMembers(sketch: Sketch, reading: Reading, message: string, ink: string): void {
   const [{ scale, isNarrow }, { t }] = [sketch, reading];
   const { subject, label, gap, padding } = scale;
-  const { master, members } = membersOf(reading);
+  const { health, members, more } = membersOf(reading, scale);
   const line = centred({ padding, paint: sheetSurface(ink) }, code(elide(message, 14), subject, inkOf(ink)));
   const cards = members.map(({ name, copy, isUp, colour, role }) =>
     column(
@@ -132,7 +145,8 @@ function drawMembers(sketch: Sketch, reading: Reading, message: string, ink: str
     bold('Elasticsearch', subject),
     word(owner ?? '', label, 'var(--t2)'),
     SPACER,
-    master && statusBox({ text: master.health, tone: HEALTH_TONES[master.health] }, scale),
+    more,
+    health,
   );
   sketch.place(
     'store',
@@ -140,14 +154,14 @@ function drawMembers(sketch: Sketch, reading: Reading, message: string, ink: str
       { id: 'elasticsearch', gap: padding, target: standsFor('elasticsearch') },
       scale,
       title,
-      (isNarrow ? column : row)({ gap: padding }, ...cards),
+      flow(sketch, { gap: padding }, ...cards),
     ),
     centreOf(sketch.area),
   );
 }
 
 function storeBox(reading: Reading, stored: string | undefined, scale: Scale): Box {
-  const { master, members } = membersOf(reading);
+  const { health, members, more } = membersOf(reading, scale);
   const rows = members.map(({ name, copy, isUp, colour, role }) =>
     row(
       {
@@ -169,14 +183,15 @@ function storeBox(reading: Reading, stored: string | undefined, scale: Scale): B
     {
       id: 'elasticsearch',
       gap: 4,
-      isBroken: master === undefined,
+      isBroken: health === undefined,
       target: standsFor('elasticsearch'),
       justify: 'centre',
     },
     scale,
     bold('Elasticsearch', scale.subject),
     ...rows,
-    master && statusBox({ text: master.health, tone: HEALTH_TONES[master.health] }, scale),
+    more,
+    health,
   );
 }
 
@@ -187,47 +202,41 @@ function drawStages(
   isNumbered: boolean,
   { t }: Reading,
 ): void {
+  const { scale, isNarrow } = sketch;
   for (const [i, to] of stations.slice(1).entries()) {
     const from = stations[i] as Rect;
     // On a phone, the pipeline continues on a second row.
-    const y = (bottomOf(from) + to.y) / 2;
+    const [a, b, y] = [centreOf(from).x, centreOf(to).x, (bottomOf(from) + to.y) / 2];
     const points =
       to.x < from.x
-        ? [
-            point(centreOf(from).x, bottomOf(from)),
-            point(centreOf(from).x, y),
-            point(centreOf(to).x, y),
-            point(centreOf(to).x, to.y),
-          ]
+        ? [point(a, bottomOf(from)), point(a, y), point(b, y), point(b, to.y)]
         : elbowBetween(from, to);
-    const [start = to, end = to] = [points[0], points.at(-1)];
-    if (i + 1 >= count) sketch.wire(`pipe:${i}`, points);
-    else {
-      sketch.wire(`stage:${i}`, points, { colour: COLOUR, width: 3.5, hasArrow: true, span: [0.1, 0.45] });
-      const verb = VERBS[i];
-      if (verb && !isNumbered && !sketch.isNarrow)
-        sketch.label(
-          `verb:${i}`,
-          bold(t(`form.log.${verb}`), Math.max(13, sketch.scale.label - 3), inkOf(COLOUR)),
-          point(end.x - sketch.scale.subject * 0.95, start.y - 8),
-          ANCHORS.bottom,
-        );
-      if (isNumbered && !sketch.isNarrow)
-        sketch.label(
-          `stage:${i}`,
-          trailLabel(i, '', COLOUR, { ...sketch.scale, label: 14 }),
-          point((start.x + end.x) / 2, start.y - 10),
-          ANCHORS.bottom,
-        );
+    const [[start = to], end = to, verb, isReached] = [points, points.at(-1), VERBS[i], i + 1 < count];
+    if (isReached) arrow(sketch, `stage:${i}`, points, { colour: COLOUR, width: 3.5, span: [0.1, 0.45] });
+    else sketch.wire(`pipe:${i}`, points);
+    if (!isReached || isNarrow) continue;
+    if (isNumbered) {
+      const number = trailLabel(i, '', COLOUR, { ...scale, label: 14 });
+      sketch.label(`stage:${i}`, number, point((start.x + end.x) / 2, start.y - 10), ANCHORS.bottom);
+    } else if (verb) {
+      const name = bold(t(`form.log.${verb}`), Math.max(13, scale.label - 3), inkOf(COLOUR));
+      sketch.label(`verb:${i}`, name, point(end.x - laneWidthOf(scale) / 2, start.y - 8), ANCHORS.bottom);
     }
   }
 }
 
 /** The other nodes' agents ship to the same place. */
-function drawPeers(sketch: Sketch, peers: readonly Box[], node: Rect, parser: Rect): void {
-  const area = sketch.rectOf('peers');
-  const { x } = centreOf(parser);
-  for (const [i, peer] of peers.entries()) {
+function drawPeers(sketch: Sketch, agents: readonly string[], t: Translate, node: Rect, parser: Rect): void {
+  const [{ gap, label }, area, { x }] = [sketch.scale, sketch.rectOf('peers'), centreOf(parser)];
+  for (const [i, part] of agents.slice(0, PEERS_MAX).entries()) {
+    const n = i === PEERS_MAX - 1 ? agents.length - i : 1;
+    const name = n > 1 ? t('entrance.moreNodes', { n }) : elide(part.split('/')[1] ?? '', 16);
+    const peer = closedPod(
+      cardOfPart(part),
+      { state: 'ready', colour: QUIET, isMuted: true },
+      { padding: [3, gap] },
+      row({ gap }, word(name, label, 'var(--t2)'), bold('Filebeat', label)),
+    );
     const at = point(rightOf(node), area.y + (area.height * (i + 0.5)) / PEERS_MAX);
     sketch.place(`peer:${i}`, peer, at, ANCHORS.right);
     sketch.wire(`peer:${i}`, [at, point(x, at.y), point(x, parser.y)], { colour: QUIET, hasArrow: true });
@@ -297,8 +306,8 @@ function excerptOf(
 export const logForm = defineForm(declaration, (reading) => {
   const { trace, us, t, key, subjects, cluster } = reading;
   const pod = (cluster.index.get(key) ?? lastVersionOf(trace, key, us)) as Pod | undefined;
-  if (pod === undefined) return undefined;
-  const [isDeleted, node] = [cluster.index.get(key) === undefined, pod.spec.nodeName ?? ''];
+  const [isDeleted, node] = [cluster.index.get(key) === undefined, pod?.spec.nodeName];
+  if (!pod || !node) return undefined;
   const lines = linesOfPod(trace, key, us);
   const line = lines.find(({ id }) => String(id) === reading.following) ?? lines[0];
   const journey = logJourneyOf(trace, line, us);
@@ -310,8 +319,7 @@ export const logForm = defineForm(declaration, (reading) => {
   const agent = addonsAt(reading, 'log-agent').find((part) => part.startsWith(`process/${node}/`));
   const others = addonsAt(reading, 'log-agent')
     .filter((part) => part !== agent)
-    .sort()
-    .slice(0, PEERS_MAX);
+    .sort();
   const hasFile =
     !isDeleted ||
     viewStateDetailOf(trace.viewStateAt(agent ?? '', us), 'log-agent')?.files.some(({ name }) =>
@@ -330,7 +338,7 @@ export const logForm = defineForm(declaration, (reading) => {
 
   return (sketch) => {
     const { scale, isNarrow } = sketch;
-    const lane = row({ grow: 1, width: isNarrow ? 20 : scale.subject * 1.9 });
+    const lane = row({ grow: 1, width: isNarrow ? 20 : laneWidthOf(scale) });
     const shipper = centred(
       {
         id: agent ? podId(cardOfPart(agent)) : 'filebeat',
@@ -348,10 +356,10 @@ export const logForm = defineForm(declaration, (reading) => {
       isDeleted ? t('form.log.deleted') : 'Pod',
       isNarrow ? { height: scale.subject * 5.5 } : {},
     );
-    const onNode = panel(
-      { ...nodeShape(node), grow: isNarrow ? 0 : 3 },
+    const onNode = nodePanel(
+      node,
       scale,
-      nodeTitle(node, scale.subject),
+      { grow: isNarrow ? 0 : 3 },
       row(
         { grow: 1 },
         source,
@@ -394,18 +402,6 @@ export const logForm = defineForm(declaration, (reading) => {
       ),
     );
     const below = row({ id: 'below', height: scale.subject * 6.6 });
-    const peers = others.map((part) =>
-      closedPod(
-        cardOfPart(part),
-        { state: 'ready', colour: QUIET, isMuted: true },
-        { padding: [3, scale.gap] },
-        row(
-          { gap: scale.gap },
-          word(part.split('/')[1] ?? '', scale.label, 'var(--t2)'),
-          bold('Filebeat', scale.label),
-        ),
-      ),
-    );
     sketch.fill(
       isNarrow
         ? column({ gap: 26, justify: 'centre' }, onNode, row({ align: 'stretch' }, ...rest), below)
@@ -417,7 +413,7 @@ export const logForm = defineForm(declaration, (reading) => {
             below,
           ),
     );
-    if (!isNarrow) drawPeers(sketch, peers, sketch.rectOf(nodeId(node)), sketch.rectOf(parser.id ?? ''));
+    if (!isNarrow) drawPeers(sketch, others, t, sketch.rectOf(nodeId(node)), sketch.rectOf(parser.id ?? ''));
     const stations = [source, { id: 'log-file' }, shipper, parser, { id: 'elasticsearch' }, search].map(
       ({ id = '' }) => sketch.rectOf(id),
     );

@@ -1,15 +1,18 @@
 /** The latest command that reads logs, and where its answer comes from. */
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Box } from '../../../diagram/box.ts';
-import { bottomOf, centreOf, clamp, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
+import { centreOf, clamp, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
 import { APISERVER, KUBECTL } from '../../../cluster-model/components/topology.ts';
 import { bold, code, INK, type Scale, TONES, word } from '../../../shapes/basics.ts';
+import { connect } from '../../parts/connect.ts';
 import { panel, standsFor } from '../../parts/panels.ts';
 import type { Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
+
+const LINES_MAX = 3;
 
 function terminalBox(
   reading: Reading,
@@ -26,11 +29,15 @@ function terminalBox(
     /"count":\d+/.exec(output)?.[0],
     command.output.some(({ stream }) => stream === 'stderr'),
   ];
+  if (!count && !isFailure && !/\blogs\b/.test(command.prompt.text)) return undefined;
+  const all = output.split('\n');
   const lines = count
     ? [t('form.log.matches', { n: Number(count.split(':')[1]) })]
     : isFailure
       ? [/\(\w+\)/.exec(output)?.[0] ?? output, output.split('): ').at(-1)?.split(' in ')[0] ?? '']
-      : output.split('\n').slice(0, 3);
+      : all.length > LINES_MAX
+        ? [...all.slice(0, LINES_MAX - 1), t('form.log.moreLines', { n: all.length - LINES_MAX + 1 })]
+        : all;
   return {
     isFailure,
     source: count ? 'elasticsearch' : 'log-file',
@@ -49,32 +56,25 @@ function terminalBox(
   };
 }
 
-const ARROW = { colour: REQUEST_COLOUR, width: 3, hasArrow: true } as const;
+const ARROW = { colour: REQUEST_COLOUR, width: 3 } as const;
 
 /** From the file through the kubelet and kube-apiserver to the terminal. */
-function drawRelay(sketch: Sketch, terminal: Box, file: Rect, top: number, node: string): void {
+function drawRelay(sketch: Sketch, terminal: Box, top: number, note: string): void {
   const { scale } = sketch;
-  const y = top + terminal.height / 2;
-  const hop = (name: string, note = '') =>
-    panel({ gap: 0 }, scale, bold(name, scale.subject), note !== '' && word(note, scale.label, 'var(--t2)'));
-  let last = sketch.place('relay:kubelet', hop('kubelet', node), point(centreOf(file).x, y));
-  sketch.wire('relay', [point(centreOf(file).x, bottomOf(file)), point(centreOf(file).x, last.y)], {
-    ...ARROW,
-    span: [0.3, 0.42],
-  });
-  for (const [i, box] of [hop(APISERVER), terminal].entries()) {
-    const next = sketch.place(
-      i === 0 ? 'apiserver' : 'client',
-      box,
-      point(rightOf(last) + scale.subject * 2.4, y),
-      ANCHORS.left,
-    );
-    sketch.wire(`relay:${i}`, [point(rightOf(last), y), point(next.x, y)], {
-      ...ARROW,
-      span: [0.44 + 0.13 * i, 0.56 + 0.13 * i],
-    });
-    last = next;
-  }
+  const kubelet = panel(
+    { gap: 0 },
+    scale,
+    bold('kubelet', scale.subject),
+    word(note, scale.label, 'var(--t2)'),
+  );
+  const server = panel({}, scale, bold(APISERVER, scale.subject));
+  const at = point(centreOf(sketch.rectOf('log-file')).x, top + terminal.height / 2);
+  const placeAfter = (last: Rect, id: string, box: Box) =>
+    sketch.place(id, box, point(rightOf(last) + scale.subject * 2.4, at.y), ANCHORS.left);
+  placeAfter(placeAfter(sketch.place('relay:kubelet', kubelet, at), 'apiserver', server), 'client', terminal);
+  connect(sketch, 'log-file', 'relay:kubelet', { ...ARROW, id: 'relay', span: [0.3, 0.42] });
+  connect(sketch, 'relay:kubelet', 'apiserver', { ...ARROW, id: 'relay:0', span: [0.44, 0.56] });
+  connect(sketch, 'apiserver', 'client', { ...ARROW, id: 'relay:1', span: [0.57, 0.69] });
 }
 
 /** Returns whether the followed line still has room beside it. */
@@ -85,26 +85,17 @@ export function drawTerminal(sketch: Sketch, reading: Reading, top: number): boo
   const { area, isNarrow } = sketch;
   const from = sketch.rectOf('log-file');
   if (source === 'log-file' && !isFailure && !isNarrow) {
-    drawRelay(
-      sketch,
-      box,
-      from,
-      top,
-      reading.t('form.log.on', { node: reading.cluster.index.get<Pod>(reading.key)?.spec.nodeName ?? '' }),
-    );
+    const node = reading.cluster.index.get<Pod>(reading.key)?.spec.nodeName ?? '';
+    drawRelay(sketch, box, top, reading.t('form.log.on', { node }));
     return false;
   }
   if (isFailure && !isNarrow) {
     const { scale } = sketch;
     const y = top + box.height / 2;
-    const server = sketch.place(
-      'apiserver',
-      panel({}, scale, bold(APISERVER, scale.label)),
-      point(area.x, y),
-      ANCHORS.left,
-    );
-    const client = sketch.place('client', box, point(rightOf(server) + scale.subject * 1.8, y), ANCHORS.left);
-    sketch.wire('error', [point(rightOf(server), y), point(client.x, y)], { ...ARROW, colour: TONES.bad });
+    const server = panel({}, scale, bold(APISERVER, scale.label));
+    const at = sketch.place('apiserver', server, point(area.x, y), ANCHORS.left);
+    sketch.place('client', box, point(rightOf(at) + scale.subject * 1.8, y), ANCHORS.left);
+    connect(sketch, 'apiserver', 'client', { ...ARROW, id: 'error', colour: TONES.bad });
     return true;
   }
   const x = clamp(centreOf(from).x, area.x + box.width / 2, rightOf(area) - box.width / 2);
@@ -114,8 +105,6 @@ export function drawTerminal(sketch: Sketch, reading: Reading, top: number): boo
 
 /** From the stored line to the search that counts it. */
 export function drawMatch(sketch: Sketch): void {
-  const [search, line] = ['search', 'line'].map((id) => sketch.items.find((item) => item.id === id)?.rect);
-  if (search === undefined || line === undefined) return;
-  const { y } = centreOf(search);
-  sketch.wire('match', [point(line.x, y), point(rightOf(search), y)], { ...ARROW, span: [0.35, 0.7] });
+  if (['search', 'line'].every((id) => sketch.items.some((item) => item.id === id)))
+    connect(sketch, 'line', 'search', { ...ARROW, id: 'match', span: [0.35, 0.7] });
 }

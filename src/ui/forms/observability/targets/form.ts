@@ -21,6 +21,7 @@ import {
 } from '../../../shapes/basics.ts';
 import { recordId } from '../../../shapes/things/record.ts';
 import { nameOf } from '../../../story/poses/names.ts';
+import { arrow, wayBetween } from '../../parts/connect.ts';
 import { envelope, HIGHLIGHT, outcomeMark, statusBox } from '../../parts/marks.ts';
 import { panel, standsFor, titleRow } from '../../parts/panels.ts';
 import { paper } from '../../parts/records.ts';
@@ -45,11 +46,12 @@ const SHOWN_GATES: readonly (readonly GateName[])[] = [
   ['service', 'port', 'pods'],
   ['monitor', 'service', 'port', 'pods'],
 ];
+const SERIES_MAX = 3;
 /** A series with no sample for this long has a gap. */
 const GAP_IN_US = 70 * SECOND_IN_US;
 
 function secretBox({ t, key }: Reading, { secret, isWritten }: Scraping, { scale }: Sketch): Box {
-  const name = elide(lastSegmentOf(key), 10);
+  const name = elide(lastSegmentOf(key), Math.min(10, scale.lettersMax / 2));
   const text = t(isWritten ? 'form.targets.job' : 'form.targets.noJob', { name });
   const record = paper(
     { key: secret, kind: 'Secret', name: lastSegmentOf(secret), colour: INK },
@@ -99,7 +101,13 @@ function serverBox(
 }
 
 /** Each target's `up` series, one mark for each scrape. */
-function drawSeries(sketch: Sketch, reading: Reading, { series, targetCount }: Scraping, area: Rect): void {
+function drawSeries(
+  sketch: Sketch,
+  reading: Reading,
+  { series: all, targetCount }: Scraping,
+  area: Rect,
+): void {
+  const series = all.slice(0, SERIES_MAX);
   const [{ scale, isNarrow }, { t, us, sinceUs, cluster }] = [sketch, reading];
   const times = series.flatMap(({ scrapes }) => scrapes.map(({ atUs }) => atUs)).toSorted((a, b) => a - b);
   const fromUs = (times[0] ?? us) - 10 * SECOND_IN_US;
@@ -110,7 +118,9 @@ function drawSeries(sketch: Sketch, reading: Reading, { series, targetCount }: S
   const size = Math.min(scale.subject, (width * 15 * SECOND_IN_US) / CHART_SPAN_IN_US - 1);
   const legend = (isUp: boolean) =>
     row({ gap: scale.gap }, outcomeMark(isUp, scale.label), code(`up = ${+isUp}`, scale.label));
-  sketch.place('legend', row({ gap: scale.label * 2.5 }, legend(true), legend(false)), area, [0, 0]);
+  const more =
+    all.length > series.length && word(t('form.pods.more', { n: all.length - series.length }), scale.label);
+  sketch.place('legend', row({ gap: scale.label * 2.5 }, legend(true), legend(false), more), area, [0, 0]);
   for (let n = 0; n < CHART_SPAN_IN_US / (60 * SECOND_IN_US); n += isNarrow ? 3 : 2) {
     const at = point(xOf(fromUs + n * 60 * SECOND_IN_US), bottomOf(area));
     sketch.place(`minute:${n}`, word(t('form.targets.minutes', { n }), scale.label), at, ANCHORS.bottom);
@@ -148,20 +158,15 @@ function drawSeries(sketch: Sketch, reading: Reading, { series, targetCount }: S
 function drawDelivery(sketch: Sketch, reading: Reading, selection: Selection, scraping: Scraping): void {
   const [{ scale, isNarrow }, { t }] = [sketch, reading];
   const [secret, server] = [sketch.rectOf(recordId(scraping.secret)), sketch.rectOf('prometheus')];
-  const { y } = centreOf(secret);
   const isPending = scraping.isWritten !== scraping.isLoaded;
   const colour = isPending ? TONES.warning : 'var(--t2)';
-  const reload = [point(rightOf(secret), y), point(server.x, y)];
-  sketch.wire(`reload:${isPending}`, reload, { colour, width: 3, hasArrow: true, isDashed: isPending });
+  const reload = wayBetween(secret, server);
+  arrow(sketch, `reload:${isPending}`, reload, { colour, isDashed: isPending });
   if (isNarrow) return;
   const state = bold(t(isPending ? 'form.targets.notLoaded' : 'form.targets.loaded'), scale.label, colour);
-  sketch.label('state', state, point((rightOf(secret) + server.x) / 2, y - 8), ANCHORS.bottom);
+  sketch.label('state', state, point((rightOf(secret) + server.x) / 2, reload[0].y - 8), ANCHORS.bottom);
   const [x, top] = [secret.x + scale.padding * 2, bottomOf(sketch.rectOf(prometheusId(selection)))];
-  sketch.wire('operator', [point(x, top), point(x, secret.y)], {
-    colour: 'var(--t2)',
-    width: 3,
-    hasArrow: true,
-  });
+  arrow(sketch, 'operator', [point(x, top), point(x, secret.y)], { colour: 'var(--t2)' });
   const verb = bold(t('form.targets.writes'), scale.label, 'var(--t2)');
   sketch.label('writes', verb, point(x + 10, (top + server.y) / 2), ANCHORS.left);
 }
@@ -175,7 +180,7 @@ function drawScrape(sketch: Sketch, { us }: Reading, { series, targetCount }: Sc
   const [from, to] = [centreOf(server).x, centreOf(pods).x];
   const points = [point(from, server.y), point(from, y), point(to, y), point(to, bottomOf(pods))];
   const { label } = sketch.scale;
-  sketch.wire('scrape', points, { colour: REQUEST_COLOUR, width: 3, hasArrow: true, span: [0.6, 0.85] });
+  arrow(sketch, 'scrape', points, { colour: REQUEST_COLOUR, span: [0.6, 0.85] });
   sketch.send(envelope(`scrape:${us}`, REQUEST_COLOUR, label), points, [0.6, 0.85]);
   const verb = row(
     { gap: 6, padding: [2, 8], cue: 0.7, paint: { ...panelSurface(true), stroke: REQUEST_COLOUR } },

@@ -3,7 +3,7 @@ import { keyOf, type KubeObject, type LabelSelector } from '../../../../kube/jso
 import { formatLabelSelector, matchesLabelSelector } from '../../../../kube/notation/labels.ts';
 import type { GateName } from '../../../../protocol/addons/prometheus-operator/chain.ts';
 import { MONITORING_GROUP } from '../../../../protocol/addons/prometheus-operator/objects.ts';
-import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
+import { type Box, type Child, column, row, SPACER } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, lerpPoint, type Point, point, rightOf } from '../../../diagram/geometry.ts';
 import { spanOf } from '../../../shapes/timing.ts';
 import type { Field } from '../../../shapes/poses/pose.ts';
@@ -14,8 +14,8 @@ import { plain } from '../../../story/poses/fields.ts';
 import { shortLabels } from '../../../story/poses/names.ts';
 import { HIGHLIGHT, outcomeMark } from '../../parts/marks.ts';
 import { FLOOR } from '../../parts/panels.ts';
-import { formPodOf, podBlock } from '../../parts/pods.ts';
-import { paper } from '../../parts/records.ts';
+import { foldPods, formPodOf, morePods, podBlock } from '../../parts/pods.ts';
+import { paper, servicePaper } from '../../parts/records.ts';
 import type { Reading } from './declaration.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 import type { Selection } from './targets-reading.ts';
@@ -65,13 +65,18 @@ function fieldsOf({
 
 export function chainBox(reading: Reading, selection: Selection, { scale, isNarrow }: Sketch): Box {
   const { cluster, t } = reading;
-  const { prometheus, monitor, service, pods } = selection;
+  const { prometheus, monitor, service, pods, otherServiceCount: n } = selection;
   const [fields, colour] = [fieldsOf(selection), cluster.colourOf(service ?? monitor)];
-  const values = { ...scale, subject: isNarrow ? scale.label : scale.label + 2, lettersMax: 16 };
+  const values = {
+    ...scale,
+    subject: isNarrow ? scale.label : scale.label + 2,
+    lettersMax: Math.min(16, scale.lettersMax * 0.75),
+  };
+  const titles = { ...scale, lettersMax: 20 };
   const isPointedAt = reading.has('with:label');
   const line = (gate: GateName, end: 0 | 1) => {
     const field = fields[gate][end];
-    const shown: Field =
+    const value: Field =
       field.value === '' ? { ...field, value: t('form.targets.missing'), look: 'blank' } : field;
     return row(
       {
@@ -82,26 +87,31 @@ export function chainBox(reading: Reading, selection: Selection, { scale, isNarr
       },
       word(t(`form.targets.${field.name as 'port'}`), scale.label, 'var(--t2)'),
       SPACER,
-      valueBox(shown, colour, values),
+      valueBox(value, colour, values),
     );
   };
-  const record = (key: string, kind: string, object: KubeObject | undefined, ...lines: readonly Box[]) => {
+  const record = (key: string, kind: string, object: KubeObject | undefined, ...lines: readonly Child[]) => {
     const name = object?.metadata.name ?? t('form.targets.missing');
     const own = { key, kind, name, colour: kind === 'Prometheus' ? INK : colour, isAbsent: !object };
-    return { ...paper(own, { ...scale, lettersMax: 20 }, ...lines), grow: 1 };
+    return { ...paper(own, titles, ...lines), grow: 1 };
   };
   const small = { ...scale, subject: scale.label, lettersMax: 16 };
+  const [shown, folded] = foldPods(
+    pods.map((pod) => ({ ...formPodOf(pod, reading), app: '' })),
+    pods.length > PODS_MAX ? PODS_MAX - 1 : PODS_MAX,
+  );
+  const serviceLines = [
+    line('pods', 0),
+    line('service', 1),
+    line('port', 1),
+    n > 0 && word(t('form.targets.moreServices', { n }), scale.label, 'var(--t2)'),
+  ];
   const cards = [
     record(prometheusKeyOf(selection), 'Prometheus', prometheus, line('monitor', 0)),
     record(reading.key, 'ServiceMonitor', monitor, line('monitor', 1), line('service', 0), line('port', 0)),
-    record(
-      `services/${service ? keyOf(service) : ''}`,
-      'Service',
-      service,
-      line('pods', 0),
-      line('service', 1),
-      line('port', 1),
-    ),
+    service
+      ? { ...servicePaper(`services/${keyOf(service)}`, colour, titles, ...serviceLines), grow: 1 }
+      : record('services/', 'Service', undefined, ...serviceLines),
     column(
       {
         id: 'pods',
@@ -117,11 +127,8 @@ export function chainBox(reading: Reading, selection: Selection, { scale, isNarr
       line('pods', 1),
       row(
         { gap: scale.gap, grow: 1, align: 'end' },
-        ...pods
-          .slice(0, PODS_MAX)
-          .map((pod) =>
-            podBlock({ ...formPodOf(pod, reading), app: '' }, small, '', { grow: 1, padding: 4 }),
-          ),
+        ...shown.map((pod) => podBlock(pod, small, '', { grow: 1, padding: 4 })),
+        morePods(folded, scale, t, { id: 'more-pods' }),
       ),
     ),
   ] as const;
@@ -130,7 +137,7 @@ export function chainBox(reading: Reading, selection: Selection, { scale, isNarr
   const height = cards[1].height;
   return row(
     { align: 'stretch', gap: 30 },
-    half({ ...cards[0], height }, { ...cards[3], height }),
+    half({ ...cards[0], height }, { ...cards[3], height: Math.max(height, cards[3].height) }),
     half(cards[1], cards[2]),
   );
 }

@@ -22,7 +22,6 @@ import { type AlertHistory, alertHistoryOf, type Scrape, scrapesOf } from '../al
 import type { Reading } from './declaration.ts';
 
 export const CHART_SPAN_IN_US = 480 * SECOND_IN_US;
-const PODS_MAX = 3;
 
 export interface Selection {
   readonly monitor: ServiceMonitor;
@@ -30,6 +29,8 @@ export interface Selection {
   readonly prometheus: Prometheus | undefined;
   readonly service: Service | undefined;
   readonly pods: readonly Pod[];
+  /** The further Services that match. */
+  readonly otherServiceCount: number;
   /** Whether each selector matches. Those behind a mismatch are not evaluated. */
   readonly matches: Partial<Record<GateName, boolean>>;
 }
@@ -41,6 +42,7 @@ export interface Scraping {
   readonly isWritten: boolean;
   readonly isLoaded: boolean;
   readonly targetCount: number;
+  /** Those whose latest scrape failed are first. */
   readonly series: readonly { readonly pod: Pod; readonly scrapes: readonly Scrape[] }[];
   readonly alert: AlertHistory | undefined;
 }
@@ -61,14 +63,16 @@ export function selectionOf({ cluster }: Reading, monitor: ServiceMonitor): Sele
   const near = services.filter((one) =>
     monitorsNamespace(metadata.namespace, spec.namespaceSelector, one.metadata.namespace),
   );
+  const [first, ...others] = near.filter((one) =>
+    matchesLabelSelector(spec.selector, one.metadata.labels ?? {}),
+  );
   const service =
-    near.find((one) => matchesLabelSelector(spec.selector, one.metadata.labels ?? {})) ??
-    near.find((one) => one.metadata.name === metadata.name) ??
-    near.find((one) => one.spec.selector);
+    first ?? near.find((one) => one.metadata.name === metadata.name) ?? near.find((one) => one.spec.selector);
   const matchLabels = service?.spec.selector;
   return {
     monitor,
     service,
+    otherServiceCount: others.length,
     prometheus:
       prometheuses.find((one) =>
         prometheusSelects(one, 'serviceMonitor', monitor, (name) => namespaces.get(name)),
@@ -80,6 +84,8 @@ export function selectionOf({ cluster }: Reading, monitor: ServiceMonitor): Sele
   };
 }
 
+const isDown = (scrapes: readonly Scrape[]): boolean => (scrapes.at(-1)?.code ?? '200') !== '200';
+
 export function scrapingOf(reading: Reading, { monitor, prometheus, pods }: Selection): Scraping {
   const { trace, cluster, us } = reading;
   const [part] = addonsAt(reading, 'prometheus');
@@ -90,8 +96,8 @@ export function scrapingOf(reading: Reading, { monitor, prometheus, pods }: Sele
   const rows = trace.viewStateAt(part ?? '', us)?.rows.filter(({ name }) => name.startsWith(job)) ?? [];
   const fromUs = Math.max(0, us - CHART_SPAN_IN_US + 20 * SECOND_IN_US);
   const series = pods
-    .slice(0, PODS_MAX)
-    .map((pod) => ({ pod, scrapes: scrapesOf(trace, part ?? '', podKeyOf(pod), fromUs, us) }));
+    .map((pod) => ({ pod, scrapes: scrapesOf(trace, part ?? '', podKeyOf(pod), fromUs, us) }))
+    .toSorted((a, b) => Number(isDown(b.scrapes)) - Number(isDown(a.scrapes)));
   return {
     part,
     secret,
@@ -99,6 +105,6 @@ export function scrapingOf(reading: Reading, { monitor, prometheus, pods }: Sele
     isWritten: decodeBase64(data?.['prometheus.yaml'] ?? '')?.includes(job) ?? false,
     isLoaded: rows.length > 0,
     targetCount: rows.reduce((sum, { value }) => sum + Number(value.split('/')[1]), 0),
-    alert: pods[0] && alertHistoryOf(trace, [part], podKeyOf(pods[0]), fromUs, us),
+    alert: series[0] && alertHistoryOf(trace, [part], podKeyOf(series[0].pod), fromUs, us),
   };
 }

@@ -1,15 +1,20 @@
 /** metrics-server polls each kubelet, and serves the Pods' current CPU usage. */
-import { appOf } from '../../../../kube/relations/app.ts';
+import { keyOf } from '../../../../kube/json/value.ts';
+import { isPodActive } from '../../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
-import { column, row, SPACER } from '../../../diagram/box.ts';
-import { elbowBetween } from '../../../diagram/elbow.ts';
-import { centreOf, point, rightOf } from '../../../diagram/geometry.ts';
+import { partFaultOn } from '../../../cluster-model/components/part-fault.ts';
+import { column, row } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
 import { code, surface, word } from '../../../shapes/basics.ts';
-import { nodeId, nodeShape, nodeTitle } from '../../../shapes/things/node.ts';
+import { nodeId } from '../../../shapes/things/node.ts';
+import { podTarget } from '../../../shapes/things/pod.ts';
 import { defineForm } from '../../declare.ts';
-import { addonPanel, addonsAt, FLOOR, panel, standsFor, titleRow } from '../../parts/panels.ts';
+import { connect } from '../../parts/connect.ts';
+import { REQUEST_COLOUR } from '../../parts/lanes.ts';
+import { crossFlow, flow, lane } from '../../parts/layout.ts';
+import { addonPanel, addonsAt, FLOOR, nodePanel, panel, titleRow } from '../../parts/panels.ts';
+import { formPodOf, morePods } from '../../parts/pods.ts';
 import { declaration } from './declaration.ts';
 
 const COLOUR = 'var(--w-cri)';
@@ -21,24 +26,31 @@ export const usageForm = defineForm(declaration, (reading) => {
   const [part] = addonsAt(reading, 'metrics-server');
   const detail = viewStateDetailOf(trace.viewStateAt(part ?? '', us), 'metrics-server');
   if (detail === undefined) return undefined;
-  const pods = Object.entries(detail.milliCpu)
-    .flatMap(([key, milliCpu]) => {
-      const pod = cluster.index.get<Pod>(`pods/${key}`);
-      return pod ? { pod, milliCpu } : [];
-    })
-    .toSorted((a, b) => b.milliCpu - a.milliCpu)
-    .slice(0, PODS_MAX);
-  const nodes = topology.machines.slice(0, NODES_MAX);
+  const all = cluster.index
+    .list<Pod>('pods')
+    .filter(({ object }) => isPodActive(object))
+    .map(({ object: pod }) => ({
+      ...formPodOf(pod, reading),
+      pod,
+      milliCpu: detail.milliCpu[keyOf(pod)] ?? -1,
+    }))
+    .toSorted((a, b) => b.milliCpu - a.milliCpu);
+  const pods = all.filter(({ milliCpu }) => milliCpu >= 0).slice(0, PODS_MAX);
   const most = Math.max(1, pods[0]?.milliCpu ?? 0);
+  const nodes = topology.machines
+    .map(({ name }) => ({ name, isBroken: partFaultOn(trace, us, `kubelet/${name}`) !== null }))
+    .toSorted((a, b) => Number(b.isBroken) - Number(a.isBroken))
+    .slice(0, NODES_MAX);
+  const n = topology.machines.length - nodes.length;
 
   return (sketch) => {
-    const { scale, isNarrow } = sketch;
-    const bars = pods.map(({ pod, milliCpu }) =>
+    const { scale } = sketch;
+    const bars = pods.map(({ key, pod, milliCpu }) =>
       row(
-        { gap: scale.gap, cue: 0.62 },
-        row({ width: scale.label * 8 }, code(elide(appOf(pod).name, 13), scale.label)),
+        { id: `usage:${key}`, gap: scale.gap, cue: 0.62, target: podTarget(key, `${milliCpu}m`) },
+        row({ width: scale.label * 11 }, code(elide(pod.metadata.name ?? '', 18), scale.label)),
         row({
-          width: Math.max(3, (scale.subject * 6 * milliCpu) / most),
+          width: Math.max(3, (scale.subject * 5 * milliCpu) / most),
           height: scale.subject,
           paint: surface(COLOUR, { radius: 3, isGrowing: true }),
         }),
@@ -51,17 +63,18 @@ export const usageForm = defineForm(declaration, (reading) => {
       t,
       column(
         { gap: scale.gap, padding: scale.gap, paint: FLOOR },
-        word(t('form.usage.cpu'), scale.label, 'var(--t2)'),
+        word(t(pods.length > 0 ? 'form.usage.cpu' : 'form.usage.none'), scale.label, 'var(--t2)'),
         ...bars,
+        pods.length > 0 && morePods(all.slice(pods.length), scale, t, { id: 'more-pods' }),
       ),
     );
-    const kubelets = nodes.map(({ name }) =>
-      panel(
-        { ...nodeShape(name), target: standsFor(`nodes/${name}`) },
-        scale,
-        nodeTitle(name, scale.label),
-        titleRow('kubelet', 'kubelet', scale),
+    const kubelets = crossFlow(
+      sketch,
+      { gap: scale.padding * (sketch.isNarrow ? 1 : 2), justify: 'centre', align: 'centre' },
+      ...nodes.map(({ name, isBroken }) =>
+        nodePanel(name, scale, { isBroken }, titleRow('kubelet', 'kubelet', scale)),
       ),
+      n > 0 && word(t('entrance.moreNodes', { n }), scale.label, 'var(--t2)'),
     );
     const reader = panel(
       { id: 'apiserver' },
@@ -70,44 +83,24 @@ export const usageForm = defineForm(declaration, (reading) => {
       code('kubectl top', scale.label),
       code('HPA', scale.label),
     );
-    const lane = row({ grow: 1, width: scale.subject * 6.5, height: 50 });
+    const room = lane(scale.subject * 6.5, 50);
     sketch.fill(
-      isNarrow
-        ? column(
-            {},
-            row({}, ...kubelets.flatMap((box, i) => [i > 0 && SPACER, box])),
-            lane,
-            server,
-            lane,
-            reader,
-          )
-        : row({}, reader, lane, server, lane, column({ gap: scale.padding * 2 }, ...kubelets)),
+      flow(sketch, { align: sketch.isNarrow ? 'stretch' : 'centre' }, reader, room, server, room, kubelets),
     );
-    const [middle, api] = [sketch.rectOf(server.id ?? ''), sketch.rectOf('apiserver')];
-    const paths = nodes.map(({ name }) => elbowBetween(middle, sketch.rectOf(nodeId(name))));
-    const { x, y } = centreOf(middle);
-    const first = sketch.rectOf(nodeId(nodes[0]?.name ?? ''));
-    for (const [i, points] of paths.entries())
-      if (i > 0)
-        sketch.wire(`poll:${i}`, points, { colour: COLOUR, width: 3, hasArrow: true, span: [0.33, 0.58] });
-      else
-        sketch.trail('poll', points, {
-          verb: t('form.usage.poll'),
-          colour: COLOUR,
-          index: 0,
-          count: 2,
-          at: isNarrow
-            ? point(x + 50, middle.y - 14)
-            : point((rightOf(middle) + first.x) / 2, centreOf(first).y - scale.subject * 1.2),
-        });
-    sketch.trail('serve', elbowBetween(api, middle), {
+    for (const [i, { name, isBroken }] of nodes.entries())
+      connect(sketch, server.id ?? '', nodeId(name), {
+        id: i === 0 ? 'poll' : `poll:${i}`,
+        verb: i === 0 ? t('form.usage.poll') : '',
+        colour: COLOUR,
+        turn: { index: 0, count: 2 },
+        fails: isBroken,
+      });
+    const turn = { index: 1, count: 2 };
+    connect(sketch, 'apiserver', server.id ?? '', {
+      id: 'serve',
       verb: t('form.usage.read'),
-      colour: 'var(--w-http)',
-      index: 1,
-      count: 2,
-      at: isNarrow
-        ? point(x + 50, api.y - 20)
-        : point((rightOf(api) + middle.x) / 2, y - scale.subject * 1.2),
+      colour: REQUEST_COLOUR,
+      turn,
     });
   };
 });
