@@ -82,7 +82,7 @@ function placeColumns(sketch: Sketch, picture: Picture, nodes: Box): void {
       ];
   const titles = Math.max(
     unit * 1.8 + 9,
-    hasTypes ? 0 : (recordBox(picture, scale)?.height ?? 0) + scale.gap,
+    hasTypes ? 0 : (recordBox(picture, scale)?.height ?? 0) + scale.gap * 3,
   );
   const free = area.height - above - titles - 14;
   sketch.fill(

@@ -42,8 +42,9 @@ function requestToFollow(
   // A step that changes the type shows only that.
   const before = service && trace.objectAt(service.key, span.fromUs)?.object;
   if (!before || serviceView('', before).type !== service.type) return undefined;
-  const inside = tracedRequestsIn(trace, span, (part) => part.startsWith('process/')).findLast(({ end }) =>
-    endpoints.some(({ pod }) => pod === end.pod),
+  // A request that a proxy passes on has the outside client's path, and so no Pod as its entry.
+  const inside = tracedRequestsIn(trace, span, (part) => part.startsWith('process/')).findLast(
+    ({ entry, end }) => entry.pod !== '' && endpoints.some(({ pod }) => pod === end.pod),
   );
   const own = outside.filter(({ atUs }) => atUs > span.fromUs);
   // One that crosses to another node shows the most.
