@@ -1,18 +1,21 @@
 /** The cards that the forms about the API share: clients, kube-apiserver and etcd. */
+import type { KubeObject } from '../../../kube/json/value.ts';
 import { type Box, type BoxOptions, type Child, column, row } from '../../diagram/box.ts';
 import { elide, wrapText } from '../../diagram/measure-text.ts';
 import { latestCommandContaining, type TerminalCommand } from '../../trace/terminal-commands.ts';
 import { KUBECTL } from '../../cluster-model/components/topology.ts';
 import type { Gate, Tone } from '../../shapes/poses/pose.ts';
 import { gateBox } from '../../shapes/control-plane/apiserver.ts';
-import { clipped, code, icon, INK, QUIET, type Scale, surface } from '../../shapes/basics.ts';
+import { bold, centred, clipped, code, icon, INK, QUIET, type Scale, surface } from '../../shapes/basics.ts';
 import type { IconName } from '../../shapes/icons.ts';
+import { crossFlow, flow, gapBox } from '../parts/layout.ts';
 import { statusBox } from '../parts/marks.ts';
 import { panel, standsFor } from '../parts/panels.ts';
-import { terminalBox, typedBox } from './connection/form.ts';
 import type { FormReading } from '../form.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
-import { ARRIVED } from './exchange.ts';
+import type { FormRecord } from '../parts/records.ts';
+import { ARRIVED, drawExchange, drawStorage, type Exchange } from './exchange.ts';
+import { terminalBox, typedBox } from './terminal.ts';
 
 /** The outline of what does not exist. */
 export const ABSENT = surface('none', { stroke: QUIET, strokeWidth: 2, isDashed: true, radius: 13 });
@@ -22,11 +25,17 @@ export const noteOf = (text: string, tone: Tone, scale: Scale, cue = ARRIVED): B
   cue,
 });
 
+export const CHECK_TONES = { untried: 'plain', passed: 'good', failed: 'bad' } as const;
+
 export const gateMark = (id: Gate['id'], tone: Tone, size: number): Box => ({
   ...gateBox(id, tone, size),
   id: `check:${id}`,
   cue: ARRIVED,
 });
+
+/** A button on the dashboard's page. */
+export const clickButton = (label: string, scale: Scale, padding: NonNullable<BoxOptions['padding']>): Box =>
+  centred({ padding, paint: surface('var(--now)') }, bold(label, scale.label, 'var(--nowink)'));
 
 export const clientWidthOf = ({ scale, isNarrow, area }: Sketch): number =>
   isNarrow ? (area.width - scale.padding) / 2 : scale.subject * 10.5;
@@ -101,22 +110,22 @@ export function kubectlPanel(reading: FormReading<'with:command=TEXT' | 'hide:ou
   );
 }
 
-/** Room for the labels of an exchange, beside or between cards. */
-export const exchangeGap = ({ scale, isNarrow }: Sketch): Box =>
-  row(isNarrow ? { height: scale.subject * 3 } : { width: scale.subject * 5.7 });
-
-export const storageGap = ({ scale, isNarrow }: Sketch): Box =>
-  row(isNarrow ? { height: scale.subject * 1.4 } : { width: scale.subject * 1.6 });
+export const recordOf = (
+  { cluster }: FormReading,
+  key: string,
+  object: KubeObject,
+  name = object.metadata.name ?? '',
+): FormRecord => ({ key, kind: object.kind, name, colour: cluster.colourOf(object) });
 
 /** The clients, kube-apiserver and etcd, from left to right, or on a phone from top to bottom. */
-export function chainBox(sketch: Sketch, clients: readonly Child[], server: Box, store: Box): Box {
-  const { scale, isNarrow } = sketch;
-  return (isNarrow ? column : row)(
-    { align: 'stretch', grow: 1 },
-    (isNarrow ? row : column)({ gap: scale.padding, align: 'stretch' }, ...clients),
-    exchangeGap(sketch),
-    server,
-    storageGap(sketch),
-    store,
-  );
+export function drawChain(
+  sketch: Sketch,
+  [clients, server, store]: readonly [readonly Child[], Box, Box],
+  exchange: Exchange | undefined,
+  { sender = 'client', hasWritten = true } = {},
+): void {
+  const senders = crossFlow(sketch, { gap: sketch.scale.padding }, ...clients);
+  sketch.fill(flow(sketch, {}, senders, gapBox(sketch, 5.7, 3), server, gapBox(sketch, 1.6, 1.4), store));
+  drawStorage(sketch, hasWritten && exchange?.isOk ? exchange.id : undefined);
+  if (exchange) drawExchange(sketch, sketch.rectOf(sender), sketch.rectOf('apiserver'), exchange);
 }

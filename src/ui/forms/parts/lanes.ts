@@ -20,9 +20,9 @@ export interface Lanes {
   readonly request: Lane;
   readonly response: Lane;
   /** The server's port is closed, so the request turns at its edge. */
-  readonly isRefused: boolean;
+  readonly isRefused?: boolean;
   /** The client is on the right. */
-  readonly isReversed: boolean;
+  readonly isReversed?: boolean;
 }
 
 export const IDLE_LANE: Lane = { state: 'idle', verb: '', colour: QUIET };
@@ -62,7 +62,7 @@ function drawLane(
 /** Between two cards that are level with each other. The last parameter is its place in a chain of connections. */
 export function drawLanes(
   sketch: Sketch,
-  { request, response, isRefused, isReversed }: Lanes,
+  { request, response, isRefused, isReversed = false }: Lanes,
   left: Rect,
   right: Rect,
   { index, count }: Turn = { index: 0, count: 1 },

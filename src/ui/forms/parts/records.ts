@@ -40,6 +40,8 @@ export function paper(
   ...content: readonly Child[]
 ): Box {
   const look = { colour, state: isAbsent ? 'gone' : 'stored' } as const;
+  // A long kind is shortened only at the smallest scale.
+  const shortKind = scale.lettersMax === 16 ? elide(kind, 20) : kind;
   return column(
     {
       ...recordShape(key, look),
@@ -47,7 +49,7 @@ export function paper(
       padding: [scale.padding * 0.7, scale.padding],
       ...(!isAbsent && { target: { kind: 'record', id: key, label: `${name} (${kind})` } }),
     },
-    recordTitle({ ...look, kind, name: elide(name, scale.lettersMax * 0.7) }, scale),
+    recordTitle({ ...look, kind: shortKind, name: elide(name, scale.lettersMax * 0.7) }, scale),
     ...content,
   );
 }

@@ -24,6 +24,7 @@ export interface FormCase extends RelatedForm {
 /** The cases that need not draw or count all of the app's Pods, and why. */
 const UNCOUNTED: readonly (readonly [title: RegExp, reason: string])[] = [
   [/^(?:conflict|finalizers|watches):/, 'It follows one object.'],
+  [/^admission:/, 'It has only the objects that its webhook has reviewed.'],
 
   [/^(?:config|log|pod|processes|stream):pods/, 'It opens one Pod.'],
   [/^alert:/, 'It follows one scrape target.'],

@@ -20,12 +20,12 @@ import {
 } from '../../../shapes/basics.ts';
 import { figure, HIGHLIGHT, outcomeMark } from '../../parts/marks.ts';
 import { FLOOR } from '../../parts/panels.ts';
+import type { Scope } from '../request-scope.ts';
 import type { Reading } from './declaration.ts';
-import { type Access, type Scope, VERBS } from './account-access.ts';
-import { gateMark, noteOf } from '../cards.ts';
+import { type Access, VERBS } from './account-access.ts';
+import { CHECK_TONES, gateMark, noteOf } from '../cards.ts';
 import { ARRIVED } from '../exchange.ts';
 
-const CHECK_TONES = { untried: 'plain', passed: 'good', failed: 'bad' } as const;
 const FAILURE_CODES = { authentication: '401', authorization: '403' } as const;
 export const scopeText = ({ t }: Reading, { namespace }: Pick<Scope, 'namespace'>): string =>
   namespace === '' ? t('form.access.everywhere') : t('form.access.in', { namespace: elide(namespace, 12) });

@@ -1,21 +1,14 @@
 /** A ServiceAccount's token, its latest request from the dashboard, and what RBAC allows it. */
 import type { KubeObject } from '../../../../kube/json/value.ts';
-import { authorizationOf, type Grant } from '../../../trace/api-requests/authorization.ts';
+import type { Grant } from '../../../trace/api-requests/authorization.ts';
 import { type ProxiedClick, proxiedClickAt } from '../../../trace/api-requests/dashboard-click.ts';
-import { resourceOf } from '../../../trace/request-resource.ts';
+import { decisionOf, type Scope, scopeOf } from '../request-scope.ts';
 import type { Reading } from './declaration.ts';
 import { lastWriteOf } from '../exchange.ts';
 
 export const VERBS = ['list', 'create', 'delete'] as const;
 const VERB_OF_METHOD: Readonly<Record<string, string>> = { GET: 'list', POST: 'create', DELETE: 'delete' };
 const UID_LETTERS = 4;
-
-export interface Scope {
-  readonly group: string;
-  readonly resource: string;
-  /** Empty for all namespaces. */
-  readonly namespace: string;
-}
 
 export interface Access {
   readonly name: string;
@@ -37,10 +30,8 @@ function requestOf(reading: Reading, user: string, records: readonly string[]): 
   if (changes.some(({ atUs }) => atUs > click.atUs && atUs <= us)) return undefined;
   return {
     ...click,
+    ...scopeOf(click.uri),
     verb: VERB_OF_METHOD[click.method] ?? click.method.toLowerCase(),
-    group: /^\/apis\/([^/]+)/.exec(click.uri)?.[1] ?? '',
-    resource: resourceOf(click.uri),
-    namespace: /\/namespaces\/([^/]+)\//.exec(click.uri)?.[1] ?? '',
   };
 }
 
@@ -50,14 +41,10 @@ export function accessOf(reading: Reading): Access {
   const user = `system:serviceaccount:${namespace}:${name}`;
   const uidAt = (atUs: number) =>
     (trace.objectAt(key, atUs)?.object as KubeObject | undefined)?.metadata.uid?.slice(0, UID_LETTERS) ?? '';
-  const decide = (verb: string, scope: Scope, groups: readonly string[]) => {
-    const attributes = { ...scope, verb, subresource: '', name: '', path: '' };
-    return authorizationOf(trace, { user, groups, attributes, isNodeAuthorized: false }, us);
-  };
   const issued = lastWriteOf(reading, ({ label }) =>
     label.includes(`/namespaces/${namespace}/serviceaccounts/${name}/token`),
   );
-  const pods = decide('list', { group: '', resource: 'pods', namespace }, []);
+  const pods = decisionOf(reading, user, 'list', { group: '', resource: 'pods', namespace });
   const grant = pods.by === 'rbac' ? pods.grant : pods.by === 'nobody' ? pods.checked[0] : undefined;
   const request = requestOf(reading, user, [key, grant?.binding.key ?? '']);
   const { group = '', resource = 'pods' } = request ?? {};
@@ -66,6 +53,9 @@ export function accessOf(reading: Reading): Access {
     { group, resource, namespace: '' },
     { group, resource, namespace: request?.namespace || namespace },
     { group: '', resource: resource === 'secrets' ? 'pods' : 'secrets', namespace },
-  ].map((scope) => ({ ...scope, allowed: VERBS.map((verb) => decide(verb, scope, groups).by === 'rbac') }));
+  ].map((scope) => ({
+    ...scope,
+    allowed: VERBS.map((verb) => decisionOf(reading, user, verb, scope, groups).by === 'rbac'),
+  }));
   return { name, accountUid: uidAt(us), tokenUid: issued ? uidAt(issued.dueAtUs) : '', request, rows, grant };
 }

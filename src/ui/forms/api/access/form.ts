@@ -9,7 +9,8 @@ import { bold, centred, code, icon, inkOf, type Scale, tint, TONES, word } from 
 import { recordId } from '../../../shapes/things/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
 import { defineForm } from '../../declare.ts';
-import { wayBetween } from '../../parts/connect.ts';
+import { connect } from '../../parts/connect.ts';
+import { flow, gapBox } from '../../parts/layout.ts';
 import { HIGHLIGHT } from '../../parts/marks.ts';
 import { apiserverPanel, etcdPanel, panel, titleRow } from '../../parts/panels.ts';
 import { fieldRow, paper } from '../../parts/records.ts';
@@ -18,7 +19,7 @@ import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 import { type Access, accessOf } from './account-access.ts';
 import { ABSENT, noteOf } from '../cards.ts';
-import { ANSWERED, ARRIVED, drawExchange } from '../exchange.ts';
+import { ANSWERED, ARRIVED, drawExchange, drawStorage } from '../exchange.ts';
 import { checkBox, gridBox, identityBox, scopeText } from './access-checks.ts';
 
 const RBAC_COLOUR = 'var(--t2)';
@@ -141,25 +142,22 @@ function recordsBox(reading: Reading, { name, accountUid, grant }: Access, { sca
   );
 }
 
-function drawLinks(sketch: Sketch, key: string, { grant, request }: Access): void {
-  const [server, store] = [sketch.rectOf('apiserver'), sketch.rectOf('etcd')];
-  sketch.wire('storage', wayBetween(server, store));
-  const arrow = (id: string, from: string, to: string, look = {}) =>
-    sketch.wire(id, wayBetween(sketch.rectOf(from), sketch.rectOf(to)), {
-      colour: RBAC_COLOUR,
-      width: 3,
-      hasArrow: true,
-      ...look,
-    });
-  if (grant) {
-    arrow('subject', recordId(grant.binding.key), recordId(key), { span: [0.4, 0.55] });
-    arrow('role', recordId(grant.binding.key), recordId(grant.role.key), { span: [0.4, 0.55] });
-  }
+function drawLinks(sketch: Sketch, key: string, { grant, request }: Access, hasRules: boolean): void {
+  drawStorage(sketch);
+  if (grant && hasRules)
+    for (const [id, to] of Object.entries({ subject: key, role: grant.role.key }))
+      connect(sketch, recordId(grant.binding.key), recordId(to), {
+        id,
+        colour: RBAC_COLOUR,
+        width: 3,
+        span: [0.4, 0.55],
+      });
   if (request === undefined) return;
+  const passed = { colour: REQUEST_COLOUR, width: 3, span: [ARRIVED, ARRIVED + 0.06] } as const;
   if (request.authentication === 'passed')
-    arrow(`passed:${request.atUs}`, 'stage:authentication', 'stage:authorization', {
-      colour: REQUEST_COLOUR,
-      span: [ARRIVED, ARRIVED + 0.06],
+    connect(sketch, 'stage:authentication', 'stage:authorization', {
+      ...passed,
+      id: `passed:${request.atUs}`,
     });
   const exchange = {
     id: request.atUs,
@@ -167,7 +165,7 @@ function drawLinks(sketch: Sketch, key: string, { grant, request }: Access): voi
     response: String(request.code),
     isOk: request.code < 300,
   };
-  drawExchange(sketch, sketch.rectOf('client:browser'), server, exchange);
+  drawExchange(sketch, sketch.rectOf('client:browser'), sketch.rectOf('apiserver'), exchange);
 }
 
 export const accessForm = defineForm(declaration, (reading) => {
@@ -181,8 +179,9 @@ export const accessForm = defineForm(declaration, (reading) => {
     const server = apiserverPanel(
       scale,
       { grow: 1 },
-      (isNarrow ? column : row)(
-        { grow: 1, gap: scale.subject, align: 'stretch' },
+      flow(
+        sketch,
+        { grow: 1, gap: scale.subject },
         checkBox(reading, 'authentication', authentication, scale, identityBox(reading, access, scale)),
         checkBox(reading, 'authorization', authorization, scale, gridBox(reading, access, scale)),
       ),
@@ -192,17 +191,9 @@ export const accessForm = defineForm(declaration, (reading) => {
       etcdPanel(scale, {}, recordsBox(reading, access, sketch)),
     ];
     const gap = row({ height: scale.subject * 0.6 });
-    sketch.fill(
-      isNarrow
-        ? column({}, client, row({ height: scale.subject * 2.4 }), server, gap, store)
-        : row(
-            { align: 'stretch' },
-            client,
-            row({ width: scale.subject * 4.2 }),
-            column({ grow: 1 }, store, gap, server),
-          ),
-    );
-    drawLinks(sketch, key, access);
+    const plane = isNarrow ? column({}, server, gap, store) : column({}, store, gap, server);
+    sketch.fill(flow(sketch, {}, client, gapBox(sketch, 4.2, 2.4), { ...plane, grow: 1 }));
+    drawLinks(sketch, key, access, !reading.has('hide:rules'));
     if (reading.has('with:failures') && !isNarrow) drawFailures(sketch, reading);
   };
 });

@@ -1,13 +1,15 @@
 /** An object waits at the admission gate, goes out to a webhook, and comes back changed or rejected. */
 import { type Box, type Child, column, row } from '../../../diagram/box.ts';
-import { type Point, point, type Rect } from '../../../diagram/geometry.ts';
+import { type Point, point } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { hasFailed, isRejection, verdictOf } from '../../../trace/api-requests/webhook-calls.ts';
 import { KUBECTL } from '../../../cluster-model/components/topology.ts';
-import { wayBetween } from '../../parts/connect.ts';
+import { connect, wayBetween } from '../../parts/connect.ts';
+import { crossFlow, gapBox } from '../../parts/layout.ts';
 import { outcomeMark } from '../../parts/marks.ts';
 import { apiserverPanel, etcdPanel } from '../../parts/panels.ts';
 import { paper } from '../../parts/records.ts';
+import { moreNote } from '../fold.ts';
 import { REVIEW_COLOUR, replyTextOf } from './reply-text.ts';
 import { spanOf } from '../../../shapes/timing.ts';
 import type { Tone } from '../../../shapes/poses/pose.ts';
@@ -28,12 +30,13 @@ import { defineForm } from '../../declare.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { ANCHORS, cueOf, type Sketch } from '../../../shapes/sketch.ts';
-import { ABSENT, clientPanel, exchangeGap, gateMark, kubectlPanel, noteOf, storageGap } from '../cards.ts';
+import { ABSENT, clientPanel, gateMark, kubectlPanel, noteOf } from '../cards.ts';
 import { drawMessage, drawStorage, exchangeOf } from '../exchange.ts';
-import { type Reviewed, type WebhookReview, webhookReviewOf } from './webhook-review.ts';
+import { type Reviewed, reviewedOf, type WebhookReview, webhookReviewOf } from './webhook-review.ts';
 import { configurationBox, webhookBox } from './webhook-cards.ts';
 
 const LINES_MAX = 2;
+const RECORDS_MAX = 2;
 const VERDICT_TONES: Readonly<Record<string, Tone>> = {
   patched: 'good',
   allowed: 'good',
@@ -41,6 +44,12 @@ const VERDICT_TONES: Readonly<Record<string, Tone>> = {
   rejected: 'bad',
   'bad-patch': 'bad',
 };
+const MESSAGES = {
+  request: ['client', 'apiserver', -1],
+  call: ['apiserver', 'webhook', -1],
+  reply: ['webhook', 'apiserver', 1],
+  response: ['apiserver', 'client', 1],
+} as const;
 const turn = (index: number) => ({ index, count: 4 });
 const REPLIED = cueOf(turn(2));
 
@@ -53,12 +62,14 @@ const chip = (name: string, colour: string, { subject, label }: Scale): Box =>
 /** A rejected object never gets an app's colour, so all of them have that of a request. */
 function objectBox(id: string, reviewed: Reviewed, isPatched: boolean, scale: Scale): Box {
   const { call, containers, added, otherChanges } = reviewed;
-  const changes = isPatched ? [...added.map((name) => `+ ${name}`), ...otherChanges].slice(0, LINES_MAX) : [];
+  const changes = isPatched ? [...added.map((name) => `+ ${name}`), ...otherChanges] : [];
+  const hidden = Math.max(0, containers.length - LINES_MAX) + Math.max(0, changes.length - LINES_MAX);
   const { target: _target, ...sheet } = paper(
     { key: call.subject, kind: elide(call.kind, 14), name: call.name, colour: REQUEST_COLOUR },
     { ...scale, lettersMax: 11 },
     ...containers.slice(0, LINES_MAX).map((name) => chip(elide(name, 8), REQUEST_COLOUR, scale)),
-    ...changes.map((line) => chip(line, REVIEW_COLOUR, scale)),
+    ...changes.slice(0, LINES_MAX).map((line) => chip(line, REVIEW_COLOUR, scale)),
+    hidden > 0 && word(`+${hidden}`, scale.label, 'var(--t2)'),
   );
   return { ...sheet, id, width: Math.max(sheet.width, scale.subject * 4.8) };
 }
@@ -78,14 +89,9 @@ function supposedBox(reading: Reading, isPatched: boolean, scale: Scale): Child 
 }
 
 function drawSupposed(sketch: Sketch): void {
-  const stops = ['supposed:false', 'check:admission', 'supposed:true'].map((id) => sketch.rectOf(id));
-  for (const [i, stop] of stops.slice(1).entries())
-    sketch.wire(`supposed:${i}`, wayBetween(stops[i] as Rect, stop), {
-      colour: REQUEST_COLOUR,
-      width: 3,
-      isDashed: true,
-      hasArrow: true,
-    });
+  const look = { colour: REQUEST_COLOUR, width: 3, isDashed: true };
+  connect(sketch, 'supposed:false', 'check:admission', { ...look, id: 'supposed:0' });
+  connect(sketch, 'check:admission', 'supposed:true', { ...look, id: 'supposed:1' });
   sketch.wire('client', wayBetween(sketch.rectOf('client'), sketch.rectOf('apiserver')));
   drawRegistration(sketch, '?');
 }
@@ -143,19 +149,19 @@ function storedBox(reviewed: Reviewed, scale: Scale): Box {
 
 function drawCall(sketch: Sketch, reading: Reading, current: Reviewed, isWaiting: boolean): void {
   const [{ trace, t }, { call }, { scale, isNarrow }] = [reading, current, sketch];
-  const [client, server, webhook] = ['client', 'apiserver', 'webhook'].map((id) => sketch.rectOf(id)) as [
-    Rect,
-    Rect,
-    Rect,
-  ];
   const request = trace.hopById(call.exchange);
   const exchange = request && exchangeOf(reading, request);
-  drawMessage(sketch, `request:${call.uid}`, client, server, {
-    ...turn(0),
-    side: -1,
-    verb: exchange?.request ?? call.operation,
-    colour: REQUEST_COLOUR,
-  });
+  const send = (
+    name: keyof typeof MESSAGES,
+    index: number,
+    verb: string,
+    colour: string,
+    isDashed = false,
+  ) => {
+    const [from, to, side] = MESSAGES[name];
+    const message = { ...turn(index), side, verb, colour, isDashed };
+    return drawMessage(sketch, `${name}:${call.uid}`, sketch.rectOf(from), sketch.rectOf(to), message);
+  };
   const carry = (index: number, way: readonly Point[]) =>
     sketch.send(
       objectBox(`carried:${index}`, current, index === 2, { ...scale, subject: scale.label }),
@@ -163,45 +169,24 @@ function drawCall(sketch: Sketch, reading: Reading, current: Reviewed, isWaiting
       // A step that continues a call has all its time for the reply.
       call.note.atUs < reading.sinceUs ? [spanOf(0, 4)[0], REPLIED] : spanOf(index, 4),
     );
+  send('request', 0, exchange?.request ?? call.operation, REQUEST_COLOUR);
   if (!isWaiting && hasFailed(call)) {
-    const verb = replyTextOf(call, t);
-    const [, end] = drawMessage(sketch, `call:${call.uid}`, server, webhook, {
-      ...turn(1),
-      side: -1,
-      verb,
-      colour: TONES.bad,
-      isDashed: true,
-    });
+    const [, end] = send('call', 1, replyTextOf(call, t), TONES.bad, true);
     sketch.label('failed', { ...outcomeMark(false, scale.subject * 0.9), cue: cueOf(turn(1)) }, end);
   } else {
-    const verb = isNarrow ? t('form.admission.call') : 'AdmissionReview';
-    const way = drawMessage(sketch, `call:${call.uid}`, server, webhook, {
-      ...turn(1),
-      side: -1,
-      verb,
-      colour: REVIEW_COLOUR,
-      // Without an endpoint, nothing is sent.
-      isDashed: call.node === '',
-    });
-    if (isWaiting) return call.node === '' ? undefined : carry(1, way);
-    const colour = isRejection(call) ? TONES.bad : REVIEW_COLOUR;
-    carry(
-      2,
-      drawMessage(sketch, `reply:${call.uid}`, webhook, server, {
-        ...turn(2),
-        side: 1,
-        verb: replyTextOf(call, t),
-        colour,
-      }),
+    // Without an endpoint, nothing is sent.
+    const way = send(
+      'call',
+      1,
+      isNarrow ? t('form.admission.call') : 'AdmissionReview',
+      REVIEW_COLOUR,
+      call.node === '',
     );
+    if (isWaiting) return call.node === '' ? undefined : carry(1, way);
+    carry(2, send('reply', 2, replyTextOf(call, t), isRejection(call) ? TONES.bad : REVIEW_COLOUR));
   }
   if (exchange?.response)
-    drawMessage(sketch, `response:${call.uid}`, server, client, {
-      ...turn(hasFailed(call) ? 2 : 3),
-      side: 1,
-      verb: exchange.response,
-      colour: TONES[exchange.isOk ? 'good' : 'bad'],
-    });
+    send('response', hasFailed(call) ? 2 : 3, exchange.response, TONES[exchange.isOk ? 'good' : 'bad']);
 }
 
 function drawRegistration(sketch: Sketch, label: string): void {
@@ -228,13 +213,16 @@ function layoutOf(reading: Reading, review: WebhookReview, sketch: Sketch): Box 
   const [line, gap] = [{ align: 'stretch' } as const, row({ height: scale.subject * 2.7 })];
   const client = clientBox(reading, review, sketch);
   const server = apiserverPanel(scale, { grow: Number(!isNarrow) }, gateRow(reading, review, scale));
+  const records = review.stored.slice(scale.lettersMax > 16 ? -RECORDS_MAX : -1);
   const store = etcdPanel(
     scale,
     { width: scale.subject * 8, grow: Number(isNarrow) },
-    (isNarrow ? row : column)(
-      { ...line, gap: scale.gap },
-      ...review.stored.map((one) => storedBox(one, scale)),
+    crossFlow(
+      sketch,
+      { gap: scale.gap },
+      ...records.map((one) => storedBox(reviewedOf(reading, one), scale)),
     ),
+    moreNote(review.stored.length - records.length, scale, reading.t),
   );
   const configuration = !reading.has('hide:configuration') && configurationBox(reading, review, sketch);
   const webhook = webhookBox(reading, review, sketch);
@@ -243,8 +231,8 @@ function layoutOf(reading: Reading, review: WebhookReview, sketch: Sketch): Box 
     return column({}, top, gap, server, gap, webhook, row({ height: scale.subject }), configuration);
   }
   const below = row({ ...line, gap: scale.subject * 2, height: scale.subject * 6.9 }, configuration, webhook);
-  const above = row({ ...line, grow: 1 }, client, exchangeGap(sketch), server);
-  return row(line, column({ grow: 1 }, above, gap, below), storageGap(sketch), store);
+  const above = row({ ...line, grow: 1 }, client, gapBox(sketch, 5.7), server);
+  return row(line, column({ grow: 1 }, above, gap, below), gapBox(sketch, 1.6), store);
 }
 
 export const admissionForm = defineForm(declaration, (reading) => {
@@ -260,7 +248,6 @@ export const admissionForm = defineForm(declaration, (reading) => {
     else if (reading.setting('with:pod') !== undefined) drawSupposed(sketch);
     if (reading.has('hide:configuration')) return;
     if (!current) drawRegistration(sketch, reading.t('form.admission.registered'));
-    const way = wayBetween(sketch.rectOf(recordId(key)), sketch.rectOf('webhook'));
-    sketch.wire('service', way, { colour: 'var(--t2)', hasArrow: true });
+    connect(sketch, recordId(key), 'webhook', { id: 'service', colour: 'var(--t2)', width: 2 });
   };
 });

@@ -5,10 +5,10 @@ import { type Box, column, row } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { hasFailed } from '../../../trace/api-requests/webhook-calls.ts';
 import type { Field } from '../../../shapes/poses/pose.ts';
-import { centred, code } from '../../../shapes/basics.ts';
+import { centred, code, word } from '../../../shapes/basics.ts';
 import { plain } from '../../../story/poses/fields.ts';
 import { panel, titleRow } from '../../parts/panels.ts';
-import { formPodOf, podBlock } from '../../parts/pods.ts';
+import { formPodOf, morePods, podBlock } from '../../parts/pods.ts';
 import { fieldRow, paper } from '../../parts/records.ts';
 import type { Reading } from './declaration.ts';
 import { type Sketch } from '../../../shapes/sketch.ts';
@@ -16,8 +16,14 @@ import { ABSENT, noteOf } from '../cards.ts';
 import { type WebhookReview } from './webhook-review.ts';
 
 const CODE_LINES_MAX = 7;
-const matchFieldsOf = ({ t }: Reading, { rules: [rule] = [], clientConfig }: Webhook): readonly Field[] => [
-  plain(t('form.admission.rule'), [rule?.operations, rule?.resources].join(' ')),
+const matchFieldsOf = (
+  { t }: Reading,
+  { rules: [rule, ...others] = [], clientConfig }: Webhook,
+): readonly Field[] => [
+  plain(
+    t('form.admission.rule'),
+    [rule?.operations, rule?.resources, ...(others.length > 0 ? [`+${others.length}`] : [])].join(' '),
+  ),
   clientConfig?.service
     ? plain('Service', clientConfig.service.name ?? '')
     : plain('url', clientConfig?.url ?? ''),
@@ -36,11 +42,13 @@ export function configurationBox(
     look: isMarked ? 'stamp' : 'text',
   };
   const fields = [...matchFieldsOf(reading, webhook), ...(reading.has('hide:policy') ? [] : [policy])];
+  const others = (configuration.webhooks?.length ?? 0) - 1;
   const small = { ...scale, subject: Math.min(scale.subject, 20), lettersMax: 18 };
   const box = paper(
     { key, kind: configuration.kind, name: configuration.metadata.name ?? '', colour: 'var(--t2)' },
     { ...small, lettersMax: 28, gap: 2 },
     ...fields.map((field) => fieldRow(field, 'var(--t2)', small)),
+    others > 0 && word(reading.t('form.admission.others', { n: others }), scale.label, 'var(--t2)'),
   );
   return { ...box, width: Math.max(box.width, isNarrow ? 0 : scale.subject * 14.2) };
 }
@@ -51,15 +59,15 @@ function sourceOf({ cluster }: Reading, { metadata, spec }: Pod): readonly strin
     ?.map((volume) => (volume as { configMap?: { name?: string } }).configMap?.name)
     .find(Boolean);
   const data = cluster.get(`configmaps/${metadata.namespace}/${name}`)?.['data'] ?? {};
-  return String(Object.values(data)[0] ?? '')
+  const lines = String(Object.values(data)[0] ?? '')
     .trim()
-    .split('\n')
-    .slice(0, CODE_LINES_MAX);
+    .split('\n');
+  return lines.length > CODE_LINES_MAX ? [...lines.slice(0, CODE_LINES_MAX - 1), '…'] : lines;
 }
 
 export function webhookBox(
   reading: Reading,
-  { pod, webhook, configuration }: WebhookReview,
+  { pods: [pod, ...others], webhook, configuration }: WebhookReview,
   { scale, isNarrow }: Sketch,
 ): Box {
   const { t } = reading;
@@ -80,6 +88,11 @@ export function webhookBox(
         { gap: scale.gap, grow: Number(source.length === 0) },
         titleRow('program', 'Webhook', scale),
         centred({ grow: 1 }, isMissing ? noteOf(t('form.noPod'), 'bad', scale, 0.3) : block),
+        morePods(
+          others.map((one) => formPodOf(one, reading)),
+          scale,
+          t,
+        ),
       ),
       source.length > 0 &&
         column(

@@ -13,8 +13,6 @@ import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
 import { specOf } from '../../../story/poses/fields.ts';
 import type { Reading } from './declaration.ts';
 
-const CALLS_MAX = 20;
-const RECORDS_MAX = 2;
 const ADDED_CONTAINER = /^\+ (?:initC|c)ontainers: /;
 
 /** An object with what the webhook has done to it. */
@@ -32,17 +30,18 @@ export interface WebhookReview {
   readonly key: string;
   readonly configuration: WebhookConfiguration;
   readonly webhook: Webhook;
-  readonly pod: Pod | undefined;
+  readonly pods: readonly Pod[];
   readonly current: Reviewed | undefined;
   /** The step ends before the reply. */
   readonly isWaiting: boolean;
-  readonly stored: readonly Reviewed[];
+  /** The latest call for each object that is stored, oldest first. */
+  readonly stored: readonly WebhookCall[];
 }
 
 const configurationKeyOf = ({ phase, configuration }: WebhookCall): string =>
   `${WEBHOOK_KINDS[phase].toLowerCase()}s.admissionregistration.k8s.io/${configuration}`;
 
-function reviewedOf({ cluster, trace }: Reading, call: WebhookCall): Reviewed {
+export function reviewedOf({ cluster, trace }: Reading, call: WebhookCall): Reviewed {
   const object = cluster.get(call.subject);
   const lines = patchOf(call).map(shortPatchLine);
   const added = lines
@@ -58,13 +57,13 @@ function reviewedOf({ cluster, trace }: Reading, call: WebhookCall): Reviewed {
   return { call, object, added, otherChanges, containers: all.filter((name) => !added.includes(name)) };
 }
 
-function podOf({ cluster }: Reading, { clientConfig }: Webhook): Pod | undefined {
+function podsOf({ cluster }: Reading, { clientConfig }: Webhook): readonly Pod[] {
   const { namespace, name } = clientConfig?.service ?? {};
   const { selector } = specOf(cluster.get(`services/${namespace}/${name}`));
   return cluster.index
     .list<Pod>('pods', namespace)
-    .find(({ object }) => selector && matchesLabelSelector({ matchLabels: selector }, object.metadata.labels))
-    ?.object;
+    .map(({ object }) => object)
+    .filter(({ metadata }) => selector && matchesLabelSelector({ matchLabels: selector }, metadata.labels));
 }
 
 const isHeldBack = (reading: Reading): boolean =>
@@ -80,7 +79,7 @@ export function webhookReviewOf(reading: Reading): WebhookReview | undefined {
   const calls = webhookCallsAt(
     trace,
     us,
-    CALLS_MAX,
+    Number.POSITIVE_INFINITY,
     (one) => reading.key === '' || configurationKeyOf(one) === reading.key,
   );
   const call = calls.find(({ uid }) => uid === reading.following) ?? calls.at(-1);
@@ -92,9 +91,8 @@ export function webhookReviewOf(reading: Reading): WebhookReview | undefined {
   const current = call && isCurrent(reading, call) ? reviewedOf(reading, call) : undefined;
   const isWaiting = isHeldBack(reading) || call?.result === undefined;
   const own = calls.filter((one) => configurationKeyOf(one) === key && !(isWaiting && one === call));
-  const stored = [...new Map(own.map((one) => [one.subject, one])).values()]
-    .map((one) => reviewedOf(reading, one))
-    .filter(({ object }) => object)
-    .slice(-RECORDS_MAX);
-  return { key, configuration, webhook, current, isWaiting, stored, pod: podOf(reading, webhook) };
+  const stored = [...new Map(own.map((one) => [one.subject, one])).values()].filter(({ subject }) =>
+    cluster.get(subject),
+  );
+  return { key, configuration, webhook, current, isWaiting, stored, pods: podsOf(reading, webhook) };
 }

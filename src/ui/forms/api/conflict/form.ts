@@ -8,9 +8,10 @@ import type { Field, Tone } from '../../../shapes/poses/pose.ts';
 import { bold, centred, code, INK, inkOf, type Scale, TONES, word } from '../../../shapes/basics.ts';
 import { imageOf, plain, specOf, usualFields } from '../../../story/poses/fields.ts';
 import { defineForm } from '../../declare.ts';
+import { flow } from '../../parts/layout.ts';
 import { outcomeMark } from '../../parts/marks.ts';
 import { etcdPanel, panel, standsFor, titleRow } from '../../parts/panels.ts';
-import { fieldRow, paper } from '../../parts/records.ts';
+import { fieldRow, paper, stackedField } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 import { noteOf } from '../cards.ts';
@@ -23,7 +24,9 @@ function fieldsOf({ cluster, t }: Reading, object: KubeObject): readonly Field[]
   const [{ replicas }, image] = [specOf(object), imageOf(object)];
   return replicas !== undefined && image !== undefined
     ? [plain('replicas', replicas), plain('image', image)]
-    : usualFields(object, cluster, t).slice(0, 2);
+    : usualFields(object, cluster, t)
+        .slice(0, 2)
+        .map(({ name, value }) => plain(name, value));
 }
 
 interface Sheet {
@@ -36,10 +39,11 @@ interface Sheet {
 function sheetBox(reading: Reading, { object, base, tone }: Sheet, { scale, isNarrow }: Sketch): Box {
   const { key, cluster } = reading;
   const [colour, before] = [cluster.colourOf(cluster.get(key) ?? object), fieldsOf(reading, base ?? object)];
-  const small = { ...scale, lettersMax: 12 };
+  // At the smallest scale, a field's name and value do not fit on one line.
+  const [fieldBox, lettersMax] = scale.lettersMax > 16 ? [fieldRow, 12] : [stackedField, 16];
   return paper(
     { key, kind: object.kind, name: object.metadata.name ?? '', colour },
-    { ...scale, lettersMax: 22 },
+    { ...scale, lettersMax: Math.min(scale.lettersMax, 22) },
     row(
       { gap: scale.gap },
       word('resourceVersion', scale.label, 'var(--t2)'),
@@ -48,10 +52,14 @@ function sheetBox(reading: Reading, { object, base, tone }: Sheet, { scale, isNa
       code(versionOf(object), scale.subject * (isNarrow ? 1.1 : 1.5), tone === 'plain' ? INK : TONES[tone]),
     ),
     ...fieldsOf(reading, object).map((field, i) =>
-      fieldRow(
-        { ...field, name: elide(field.name, 12), look: field.value === before[i]?.value ? 'text' : 'stamp' },
+      fieldBox(
+        {
+          ...field,
+          name: elide(field.name, lettersMax),
+          look: field.value === before[i]?.value ? 'text' : 'stamp',
+        },
         colour,
-        small,
+        { ...scale, lettersMax },
       ),
     ),
   );
@@ -85,6 +93,7 @@ function editorBox(reading: Reading, { attempts, copy }: Editor, index: number, 
       row(
         { gap: 4, cue: ANSWERED },
         marks.length > 0 && !sketch.isNarrow && word(t('form.conflict.tries'), scale.label, 'var(--t2)'),
+        writes.length > MARKS_MAX && word('…', scale.label),
         ...marks,
       ),
     ),
@@ -151,7 +160,8 @@ export const conflictForm = defineForm(declaration, (reading) => {
         height: scale.subject * 3.4,
       },
       scale,
-      (isNarrow ? column : row)(
+      flow(
+        sketch,
         { gap: scale.gap, height: isNarrow ? scale.subject * 5 : 0 },
         row({ width: scale.subject * 13 }, titleRow('apiserver', APISERVER, scale)),
         comparisonBox(reading, latest, scale),

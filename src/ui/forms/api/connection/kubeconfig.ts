@@ -3,16 +3,14 @@ import { KUBECONFIG } from '../../../../protocol/kubeconfig.ts';
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
-import { KUBECTL } from '../../../cluster-model/components/topology.ts';
-import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
 import { bold, code, icon, QUIET, type Scale, word } from '../../../shapes/basics.ts';
 import { sheetSurface } from '../../../shapes/things/record.ts';
 import { HIGHLIGHT } from '../../parts/marks.ts';
+import { contextNamespaceOf } from '../kubectl-request.ts';
 import type { Reading } from './declaration.ts';
 
-export function kubeconfigBox({ trace, us }: Reading, { label, subject, gap }: Scale): Box {
-  const namespace =
-    viewStateDetailOf(trace.viewStateAt(KUBECTL, us), 'kubectl')?.contextNamespace || 'default';
+export function kubeconfigBox(reading: Reading, { label, subject, gap }: Scale): Box {
+  const [{ trace, us }, namespace] = [reading, contextNamespaceOf(reading)];
   const command = latestCommandContaining(trace, us, '')?.prompt.text ?? '';
   // Only a changed namespace is highlighted, unless a flag overrides it.
   const isUsed =

@@ -25,9 +25,11 @@ import {
 } from '../../../shapes/basics.ts';
 import { envelope, HIGHLIGHT, outcomeMark } from '../../parts/marks.ts';
 import { FLOOR, panel, standsFor, titleRow } from '../../parts/panels.ts';
-import { formPodOf, podBlock, podKeyOf } from '../../parts/pods.ts';
+import { formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
+import { responsesOf } from '../client-responses.ts';
+import { subjectPodsOf } from '../subject-pods.ts';
 import type { Reading } from './declaration.ts';
-import { drawLanes, IDLE_LANE, type Lanes, REQUEST_COLOUR } from '../../parts/lanes.ts';
+import { drawLanes, IDLE_LANE, type Lane, REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { ANCHORS, type Drawing, type Sketch } from '../../../shapes/sketch.ts';
 
 const MARKS_MAX = 8;
@@ -84,12 +86,10 @@ function tallyBox(heading: string, ok: number, failed: number, verdict: string, 
 }
 
 export function outsideConnection(reading: Reading): Drawing | undefined {
-  const { trace, us, t, cluster, subjects } = reading;
+  const { trace, us, t } = reading;
   const clients = clientsAt(trace, us);
-  const pods = cluster.index
-    .list<Pod>('pods')
-    .filter(({ key, object }) => subjects.includes(key) && isPodActive(object));
-  const [first] = pods;
+  const pods = subjectPodsOf(reading).filter(isPodActive);
+  const [first, ...others] = pods;
   if (clients === null || first === undefined) return undefined;
   const cuts = trace.faultsAt(us).flatMap(({ fault, sinceUs }) => {
     const ends = fault.kind === 'cut' ? endsOfFault(fault) : null;
@@ -97,62 +97,39 @@ export function outsideConnection(reading: Reading): Drawing | undefined {
   });
   const startUs = trace.traffic.sinceUs(us);
   const sinceUs = Math.max(startUs, cuts[0]?.sinceUs ?? us - TRAFFIC_SPAN_IN_US);
-  const seen = (pattern: RegExp) => {
-    const countAt = (at: number) =>
-      (clientsAt(trace, at)?.answers ?? []).reduce(
-        (sum, { code: own, count }) => sum + (pattern.test(own) ? count : 0),
-        0,
-      );
-    return countAt(us) - (sinceUs === startUs ? 0 : countAt(sinceUs));
-  };
+  const seen = responsesOf(reading, sinceUs === startUs ? undefined : sinceUs);
   // A question about new connections has no outcomes yet.
   const [isNew, isFirst] = [reading.has('with:new'), reading.has('with:first')];
   const shown = (count: number) => (isNew ? 0 : isFirst ? Math.min(count, 1) : count);
-  const [ok, failed] = [shown(seen(/^[123]/)), shown(seen(/^[^123]/))];
+  const [ok, failed] = [shown(seen.ok), shown(seen.failed)];
   const logged = shown(
-    pods.reduce((sum, { object }) => sum + responsesOfPod(trace, podKeyOf(object), sinceUs, us).ok, 0),
+    pods.reduce((sum, pod) => sum + responsesOfPod(trace, podKeyOf(pod), sinceUs, us).ok, 0),
   );
   const isTorn = (from: boolean) => cuts.some(({ a, isOneWay }) => !isOneWay || (a === CLIENTS) === from);
   const isHandshake = cuts.length > 0 && clients.keptConnections === 0;
   const nothing = isNew ? '?' : t('form.connection.nothing');
-  const lanes: Lanes = {
-    isRefused: false,
+  const [request, response] = isNew
+    ? (['new', 'back'] as const)
+    : isHandshake
+      ? (['syn', 'synAck'] as const)
+      : ([isFirst ? 'first' : 'requests', 'responses'] as const);
+  const laneOf = (isRequest: boolean): Lane => ({
+    state: isTorn(isRequest) ? 'torn' : 'open',
+    colour: isRequest ? REQUEST_COLOUR : TONES.good,
+    verb: t(`form.connection.${isRequest ? request : response}`),
+  });
+  const lanes = {
     isReversed: true,
-    request: {
-      state: isTorn(true) ? 'torn' : 'open',
-      colour: REQUEST_COLOUR,
-      verb: t(
-        isNew
-          ? 'form.connection.new'
-          : isHandshake
-            ? 'form.connection.syn'
-            : isFirst
-              ? 'form.connection.first'
-              : 'form.connection.requests',
-      ),
-    },
-    response: isTorn(true)
-      ? IDLE_LANE
-      : {
-          state: isTorn(false) ? 'torn' : 'open',
-          colour: TONES.good,
-          verb: t(
-            isNew
-              ? 'form.connection.back'
-              : isHandshake
-                ? 'form.connection.synAck'
-                : 'form.connection.responses',
-          ),
-        },
+    request: laneOf(true),
+    response: isTorn(true) ? IDLE_LANE : laneOf(false),
   };
-
+  const failures = t(seen.hasErrors ? 'form.api.failed' : 'form.connection.timeouts', { count: failed });
   const [dropped, line] = [droppedPacketAt(trace, us), loggedLineOf(reading)];
 
   return (sketch) => {
     const { scale, isNarrow, area } = sketch;
     const width = isNarrow ? 0 : scale.subject * 10.5;
-    const verdict =
-      failed > ok ? t('form.connection.timeouts', { count: failed }) : ok > 0 ? `${ok} × 200 OK` : nothing;
+    const verdict = failed > ok ? failures : ok > 0 ? `${ok} × 200 OK` : nothing;
     sketch.fill(
       row(
         { align: 'stretch', padding: [Math.max(0, (area.height - scale.subject * 19) / 2), 0] },
@@ -165,10 +142,15 @@ export function outsideConnection(reading: Reading): Drawing | undefined {
             isNarrow ? { ...scale, subject: scale.label } : scale,
           ),
           podBlock(
-            { ...formPodOf(first.object, reading), name: appOf(first.object).name, isSubject: false },
+            { ...formPodOf(first, reading), name: appOf(first).name, isSubject: false },
             scale,
             'Pod',
             { grow: 1 },
+          ),
+          morePods(
+            others.map((pod) => formPodOf(pod, reading)),
+            scale,
+            t,
           ),
           line !== undefined &&
             centred(

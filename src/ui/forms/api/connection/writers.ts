@@ -1,20 +1,23 @@
 /** The other components that write to kube-apiserver after a command. */
+import { groupBy } from '../../../../base/collections/group-by.ts';
+import type { HopEvent } from '../../../../protocol/trace.ts';
+import { CONTROLLERS } from '../../../cluster-model/components/topology.ts';
 import { type Box, column, row } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point } from '../../../diagram/geometry.ts';
 import { bold, code, type Scale } from '../../../shapes/basics.ts';
 import { isApiRequest } from '../../../cluster-model/objects/writes.ts';
+import { requestModelOf } from '../../../trace/api-requests/request-model.ts';
 import { panel } from '../../parts/panels.ts';
+import { bounded } from '../fold.ts';
 import type { Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { pathSegmentsOf } from './path-segments.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 
 const WRITERS_MAX = 4;
-/** The controller that creates each resource of a Deployment. */
-const OWNERS: Readonly<Record<string, string>> = { replicasets: 'Deployment', pods: 'ReplicaSet' };
 
 /** The objects that other components have created since an instant, and the first report of a kubelet. */
-export function writersBox({ trace, us, t }: Reading, sinceUs: number, scale: Scale): Box {
+export function writersBox({ trace, us, t, cluster }: Reading, sinceUs: number, scale: Scale): Box {
   const requests = trace
     .eventsBetween(sinceUs, us)
     .filter(isApiRequest)
@@ -23,20 +26,24 @@ export function writersBox({ trace, us, t }: Reading, sinceUs: number, scale: Sc
     ...requests.filter(({ verb }) => verb === 'POST'),
     ...requests.filter(({ verb, from }) => verb === 'PATCH' && from.startsWith('kubelet/')).slice(0, 1),
   ];
-  const cards = row(
-    { gap: scale.gap, align: 'stretch' },
-    ...writes.slice(0, WRITERS_MAX).map(({ from, verb, label }, i) => {
-      const resource = pathSegmentsOf(label).at(-1)?.text.slice(1) ?? '';
-      const owner = OWNERS[resource];
-      const name = owner ? t('stage.controller', { kind: owner }) : from.replace(/\/.*/, '');
-      return panel(
-        { id: `writer:${i}`, grow: 1, cue: 0.25 + 0.15 * i, gap: 0 },
-        scale,
-        bold(name, scale.label),
-        code(`${verb} ${resource}`, scale.label, REQUEST_COLOUR),
-      );
-    }),
-  );
+  const controllerOf = (request: HopEvent) =>
+    request.from.startsWith(CONTROLLERS) &&
+    cluster.get(requestModelOf(trace, request, us).written?.key ?? '')?.metadata.ownerReferences?.[0]?.kind;
+  const groups = groupBy(writes, (request) => {
+    const kind = controllerOf(request);
+    const name = kind ? t('stage.controller', { kind }) : request.from.replace(/\/.*/, '');
+    return `${name}\n${request.verb} ${pathSegmentsOf(request.label).at(-1)?.text.slice(1)}`;
+  });
+  const boxes = [...groups].map(([lines, { length }], i) => {
+    const [name = '', request = ''] = lines.split('\n');
+    return panel(
+      { id: `writer:${i}`, grow: 1, cue: 0.25 + 0.15 * i, gap: 0 },
+      scale,
+      bold(name, scale.label),
+      code(length > 1 ? `${request} ×${length}` : request, scale.label, REQUEST_COLOUR),
+    );
+  });
+  const cards = row({ gap: scale.gap, align: 'stretch' }, ...bounded(boxes, WRITERS_MAX, scale, t));
   return column({}, row({ height: scale.padding * 2.4 }), cards);
 }
 

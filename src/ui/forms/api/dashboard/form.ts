@@ -14,12 +14,8 @@ import { cardOfPart, lastHop, SECOND_IN_US } from '../../../trace/hop-search.ts'
 import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import { verbWithReason } from '../../../narration/event-text.ts';
-import {
-  type Check,
-  type ProxiedClick,
-  proxiedClickAt,
-} from '../../../trace/api-requests/dashboard-click.ts';
-import { APISERVER, BROWSER, KUBECTL } from '../../../cluster-model/components/topology.ts';
+import { type ProxiedClick, proxiedClickAt } from '../../../trace/api-requests/dashboard-click.ts';
+import { BROWSER, KUBECTL } from '../../../cluster-model/components/topology.ts';
 import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
 import { gateBox } from '../../../shapes/control-plane/apiserver.ts';
 import {
@@ -38,20 +34,27 @@ import {
   word,
 } from '../../../shapes/basics.ts';
 import { outcomeMark, statusBox } from '../../parts/marks.ts';
-import { addonPanel, addonsAt, FLOOR, panel, standsFor, titleRow } from '../../parts/panels.ts';
+import {
+  addonPanel,
+  addonsAt,
+  apiserverPanel,
+  FLOOR,
+  panel,
+  standsFor,
+  titleRow,
+} from '../../parts/panels.ts';
 import { formPodOf, podBlock } from '../../parts/pods.ts';
 import { subjectsBox } from '../../parts/subjects.ts';
-import { lanesOf, terminalBox } from '../connection/form.ts';
 import { defineForm } from '../../declare.ts';
+import { CHECK_TONES, clickButton } from '../cards.ts';
+import { bounded } from '../fold.ts';
+import { lanesOf } from '../kubectl-request.ts';
+import { subjectPodsOf } from '../subject-pods.ts';
+import { terminalBox, terminalPanel } from '../terminal.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { drawLanes, type Lanes, REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { drawPermissions } from './permissions.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
-
-const GATE_TONES = { untried: 'plain', passed: 'good', failed: 'bad' } as const satisfies Record<
-  Check,
-  string
->;
 
 const accountOf = (name: string): string => name.split(/[:/]/).at(-1) ?? '';
 
@@ -80,13 +83,15 @@ const tokenBox = (account: string, scale: Scale, { t }: Reading): Box =>
 
 const nameIn = (key: string): string => elide(key.split('/').at(-1) ?? '', 15);
 
-const listBox = (rows: readonly DashboardRow[], { gap, label }: Scale): Box =>
-  column(
-    { gap: 2, padding: gap, paint: SHEET, cue: 0.9 },
-    ...rows
-      .slice(0, ROWS_MAX)
-      .map(({ on }) => code(nameIn(on.replace(/-\w{8,10}-(\w{5})$/, ' $1')), label, 'var(--t2)')),
+function listBox(rows: readonly DashboardRow[], scale: Scale, { t }: Reading): Box {
+  const names = rows.map(({ on }) =>
+    code(nameIn(on.replace(/-\w{8,10}-(\w{5})$/, ' $1')), scale.label, 'var(--t2)'),
   );
+  return column(
+    { gap: 2, padding: scale.gap, paint: SHEET, cue: 0.9 },
+    ...bounded(names, ROWS_MAX, scale, t),
+  );
+}
 
 /** The click that has changed something, or the deletion that a question is about. */
 function clickOf(
@@ -94,9 +99,7 @@ function clickOf(
   request: ProxiedClick | undefined,
 ): Pick<DashboardClick, 'do' | 'on'> | undefined {
   if (request) return request.method === 'GET' ? undefined : readClick(request.click);
-  const pod = reading.subjects
-    .map((key) => reading.cluster.get(key))
-    .find((object) => object?.kind === 'Pod');
+  const [pod] = subjectPodsOf(reading);
   return pod && reading.has('with:delete') ? { do: 'delete', on: appOf(pod).name } : undefined;
 }
 
@@ -114,12 +117,9 @@ function pageBox(
       ? centred(
           { gap: scale.gap, padding: scale.gap, paint: SHEET },
           code(nameIn(click.on), scale.subject),
-          centred(
-            { padding: [3, scale.padding], paint: surface('var(--now)') },
-            bold(reading.t(`gates.click.${click.do}`), scale.label, 'var(--nowink)'),
-          ),
+          clickButton(reading.t(`gates.click.${click.do}`), scale, [3, scale.padding]),
         )
-      : result > 0 && view !== null && listBox(view.rows, scale),
+      : result > 0 && view !== null && listBox(view.rows, scale, reading),
     result >= 300 && { ...statusBox({ text: verbWithReason(String(result)), tone: 'bad' }, scale), cue: 0.9 },
   );
 }
@@ -181,30 +181,19 @@ function serverBox({ t }: Reading, user: string, request: Checks | undefined, sc
         : t(`form.dashboard.${check}`);
     return row(
       { gap: scale.gap, grow: 1 },
-      { ...gateBox(name, GATE_TONES[check], scale.subject), id: `check:${name}`, cue: 0.6 },
+      { ...gateBox(name, CHECK_TONES[check], scale.subject), id: `check:${name}`, cue: 0.6 },
       column({}, word(t(`scene.gate.${name}`), scale.label, 'var(--t2)'), {
-        ...bold(result, result.length > 10 ? scale.label : scale.subject, inkOf(TONES[GATE_TONES[check]])),
+        ...bold(result, result.length > 10 ? scale.label : scale.subject, inkOf(TONES[CHECK_TONES[check]])),
         cue: 0.6,
       }),
     );
   };
-  return panel(
-    { id: 'apiserver', target: standsFor(APISERVER) },
-    scale,
-    titleRow('apiserver', APISERVER, scale),
-    gate('authentication'),
-    gate('authorization'),
-  );
+  return apiserverPanel(scale, {}, gate('authentication'), gate('authorization'));
 }
 
 const pathBox = (request: ProxiedClick, { scale, isNarrow }: Sketch): Box =>
   row(
-    {
-      id: 'path',
-      gap: scale.gap,
-      padding: scale.gap,
-      paint: surface('var(--s1)', { stroke: LINE, radius: 10 }),
-    },
+    { id: 'path', gap: scale.gap, padding: scale.gap, paint: { ...SHEET, radius: 10 } },
     code(request.method, scale.label, REQUEST_COLOUR),
     code(elide(request.uri.split('?')[0] ?? '', isNarrow ? 34 : 60), scale.label, INK),
   );
@@ -227,12 +216,7 @@ function requestBox(
   const [{ scale, isNarrow }, path] = [sketch, request && pathBox(request, sketch)];
   if (!path || isNarrow || !reading.has('with:kubectl')) return path;
   const token = { ...tokenBox(accountOf(account), scale, reading), id: 'token:kubectl' };
-  return panel(
-    { id: 'client', target: standsFor(KUBECTL) },
-    scale,
-    titleRow('client', KUBECTL, scale, token),
-    path,
-  );
+  return terminalPanel(scale, { note: token }, path);
 }
 
 /** The forwarded token, and the wire of the path's box. */
@@ -260,11 +244,7 @@ function drawUnreachable(sketch: Sketch, part: string | undefined, browser: Rect
 }
 
 function shortLanesOf({ t }: Reading, request: ProxiedClick | undefined): Lanes {
-  const lanes = lanesOf(
-    request && { verb: request.method },
-    request?.code ? { verb: String(request.code) } : undefined,
-    t,
-  );
+  const lanes = lanesOf(t, request?.method, String(request?.code || ''));
   return { ...lanes, response: { ...lanes.response, verb: lanes.response.verb.slice(0, 3) } };
 }
 
@@ -304,12 +284,7 @@ export const dashboardForm = defineForm(declaration, (reading) => {
     const results = subjectsBox(reading, scale);
     const terminal =
       command &&
-      panel(
-        { id: 'client', target: standsFor(KUBECTL) },
-        scale,
-        titleRow('client', KUBECTL, scale),
-        terminalBox(command, scale, isNarrow ? area.width - 20 : scale.subject * 22),
-      );
+      terminalPanel(scale, {}, terminalBox(command, scale, isNarrow ? area.width - 20 : scale.subject * 22));
 
     sketch.fill(
       column(
@@ -340,6 +315,6 @@ export const dashboardForm = defineForm(declaration, (reading) => {
     if (!terminal) drawRequest(sketch, reading, request, account, second);
     drawLanes(sketch, short, second, third, { index: 1, count: 2 });
     if (direct) drawDirect(sketch, direct.verb, third);
-    else if (shown === request) drawPermissions(sketch, reading, account, third);
+    else if (shown === request) drawPermissions(sketch, reading, account, request);
   };
 });

@@ -1,43 +1,43 @@
-/** What RBAC lets a ServiceAccount do with Deployments, below kube-apiserver's authorization gate. */
+/** What RBAC lets a ServiceAccount do with the requested resource, below kube-apiserver's authorization gate. */
 import { row } from '../../../diagram/box.ts';
-import { bottomOf, centreOf, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
-import { authorizationOf } from '../../../trace/api-requests/authorization.ts';
+import { bottomOf, centreOf, point, rightOf } from '../../../diagram/geometry.ts';
+import { elide } from '../../../diagram/measure-text.ts';
 import { code, word } from '../../../shapes/basics.ts';
+import type { ProxiedClick } from '../../../trace/api-requests/dashboard-click.ts';
+import { arrow } from '../../parts/connect.ts';
 import { outcomeMark } from '../../parts/marks.ts';
 import { paper } from '../../parts/records.ts';
+import { contextNamespaceOf } from '../kubectl-request.ts';
+import { decisionOf, scopeOf } from '../request-scope.ts';
 import type { Reading } from './declaration.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 
 const VERBS = ['list', 'delete'] as const;
+/** For a page that has read or deleted nothing. */
+const DEPLOYMENTS = { group: 'apps', resource: 'deployments' };
 const COLOUR = 'var(--t2)';
 
 /** `account` is a user name, or `NAMESPACE/NAME`. */
-export function drawPermissions(sketch: Sketch, reading: Reading, account: string, server: Rect): void {
-  const { trace, us, t } = reading;
-  const { scale, area } = sketch;
+export function drawPermissions(
+  sketch: Sketch,
+  reading: Reading,
+  account: string,
+  request: ProxiedClick | undefined,
+): void {
+  const [{ t }, { scale, area }, server] = [reading, sketch, sketch.rectOf('apiserver')];
   const user = account.includes('/') ? `system:serviceaccount:${account.replace('/', ':')}` : account;
-  const decisions = VERBS.map((verb) => {
-    const attributes = {
-      verb,
-      group: 'apps',
-      resource: 'deployments',
-      subresource: '',
-      name: '',
-      namespace: 'default',
-      path: '',
-    };
-    return {
-      verb,
-      decision: authorizationOf(trace, { user, groups: [], attributes, isNodeAuthorized: false }, us),
-    };
-  });
+  const scope =
+    request && ['GET', 'DELETE'].includes(request.method)
+      ? scopeOf(request.uri)
+      : { ...DEPLOYMENTS, namespace: contextNamespaceOf(reading) };
+  const decisions = VERBS.map((verb) => ({ verb, decision: decisionOf(reading, user, verb, scope) }));
   const [grant] = decisions.flatMap(({ decision }) => (decision.by === 'rbac' ? decision.grant : []));
   if (grant === undefined) return;
   const { key, kind, name } = grant.role;
   const card = paper(
     {
       key,
-      kind: t('form.dashboard.role', { kind, user: user.split(':').at(-1) ?? '' }),
+      kind: t('form.dashboard.role', { kind, user: elide(user.split(':').at(-1) ?? '', 12) }),
       name,
       colour: COLOUR,
     },
@@ -62,9 +62,5 @@ export function drawPermissions(sketch: Sketch, reading: Reading, account: strin
     point(Math.min(x, rightOf(area) - card.width / 2), bottomOf(server) + scale.subject * 1.2),
     ANCHORS.top,
   );
-  sketch.wire('permissions', [point(x, at.y), point(x, bottomOf(server))], {
-    colour: COLOUR,
-    width: 3,
-    hasArrow: true,
-  });
+  arrow(sketch, 'permissions', [point(x, at.y), point(x, bottomOf(server))], { colour: COLOUR });
 }

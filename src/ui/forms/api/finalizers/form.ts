@@ -27,14 +27,16 @@ import {
 import { GATES } from '../../../shapes/control-plane/apiserver.ts';
 import { plain, usualFields } from '../../../story/poses/fields.ts';
 import { defineForm } from '../../declare.ts';
+import { crossFlow } from '../../parts/layout.ts';
 import { figure } from '../../parts/marks.ts';
 import { apiserverPanel, etcdPanel, FLOOR, floorTitle } from '../../parts/panels.ts';
-import { formPodOf, podBlock } from '../../parts/pods.ts';
+import { formPodOf, morePods, podBlock } from '../../parts/pods.ts';
 import { fieldRow, paper } from '../../parts/records.ts';
+import { bounded } from '../fold.ts';
 import { declaration, type Reading } from './declaration.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
-import { ABSENT, chainBox, clientPanel, gateMark, kubectlPanel, noteOf } from '../cards.ts';
-import { ARRIVED, drawExchange, drawStorage, exchangeOf } from '../exchange.ts';
+import { ABSENT, clientPanel, drawChain, gateMark, kubectlPanel, noteOf } from '../cards.ts';
+import { ARRIVED, exchangeOf } from '../exchange.ts';
 import { podsWatching } from '../watching-pods.ts';
 import { BUILT_IN, type Deletion, deletionOf } from './deletion.ts';
 
@@ -77,7 +79,7 @@ function recordBox(
 ): Box {
   const { key, cluster, t } = reading;
   const listed = (object.metadata.finalizers ?? []).map((one) => plain('finalizers', lastSegmentOf(one)));
-  const locks = finalizers.slice(0, LOCKS_MAX).map((one) => lockBox(one, isGone, scale));
+  const locks = finalizers.map((one) => lockBox(one, isGone, scale));
   return paper(
     { key, kind: object.kind, name: lastSegmentOf(key), colour: cluster.colourOf(object), isAbsent: isGone },
     scale,
@@ -91,7 +93,7 @@ function recordBox(
         cue: ARRIVED,
       },
     ...(locks.length > 0
-      ? [word('finalizers', scale.label, 'var(--t2)'), ...locks]
+      ? [word('finalizers', scale.label, 'var(--t2)'), ...bounded(locks, LOCKS_MAX, scale, t)]
       : [...usualFields(object, cluster, t).slice(0, listed.length > 0 ? 1 : 2), ...listed]
           .slice(0, 2)
           .map((field) => fieldRow(field, cluster.colourOf(object), { ...scale, lettersMax: 14 }))),
@@ -127,27 +129,24 @@ function inNamespace(
 
 function usersBox(reading: Reading, { object }: Deletion, scale: Scale): Child {
   const { cluster, t } = reading;
-  const pod = cluster.index
+  const [pod, ...others] = cluster.index
     .list<Pod>('pods', object.metadata.namespace)
-    .find(
+    .filter(
       (one) =>
         !isPodTerminal(one.object) &&
         claimNamesOf(one.object).some(({ name }) => name === object.metadata.name),
-    );
-  if (object.kind !== 'PersistentVolumeClaim') return false;
+    )
+    .map((one) => formPodOf(one.object, reading));
   if (pod === undefined) return noteOf(t('form.finalizers.unused'), 'good', scale, 0.3);
   return column(
     { gap: scale.gap / 2 },
     !reading.has('hide:locks') && word(t('form.finalizers.waitsFor'), scale.label, 'var(--t2)'),
-    podBlock(
-      formPodOf(pod.object, reading),
-      scale,
-      t('form.finalizers.uses', { claim: elide(object.metadata.name ?? '', 10) }),
-    ),
+    podBlock(pod, scale, t('form.finalizers.uses', { claim: elide(object.metadata.name ?? '', 10) })),
+    morePods(others, scale, t),
   );
 }
 
-function controllerBox(reading: Reading, deletion: Deletion, sketch: Sketch): Box {
+function controllerBox(reading: Reading, deletion: Deletion, sketch: Sketch): Box | undefined {
   const [{ trace, us, key, t }, { scale, isNarrow }] = [reading, sketch];
   const [finalizer] = deletion.finalizers;
   const own = {
@@ -155,9 +154,14 @@ function controllerBox(reading: Reading, deletion: Deletion, sketch: Sketch): Bo
     symbol: 'authorization',
     height: isNarrow ? 0 : scale.subject * 8.4,
   } as const;
-  const users = centred({ grow: 1, align: 'stretch' }, usersBox(reading, deletion, scale));
+  const isClaim = deletion.object.kind === 'PersistentVolumeClaim';
+  const users = isClaim
+    ? centred({ grow: 1, align: 'stretch' }, usersBox(reading, deletion, scale))
+    : undefined;
   if (finalizer === undefined)
-    return clientPanel(sketch, { ...own, id: 'users', symbol: 'node', name: t('form.nodes') }, users);
+    return (
+      users && clientPanel(sketch, { ...own, id: 'users', symbol: 'node', name: t('form.nodes') }, users)
+    );
   const duty = row(
     { gap: scale.gap / 2 },
     !deletion.isGone && icon('lock', scale.subject, LOCK_COLOUR),
@@ -185,9 +189,10 @@ function controllerBox(reading: Reading, deletion: Deletion, sketch: Sketch): Bo
 
 function decisionBox(
   { t, us }: Reading,
-  { finalizers, isGone, markedAtUs }: Deletion,
-  { scale, isNarrow }: Sketch,
+  { object, finalizers, isGone, markedAtUs }: Deletion,
+  sketch: Sketch,
 ): Child {
+  const { scale } = sketch;
   if (markedAtUs === undefined)
     return row(
       { grow: 1, gap: scale.gap, justify: 'centre' },
@@ -197,7 +202,8 @@ function decisionBox(
   const [count, width] = [isGone ? 0 : finalizers.length, scale.subject * 8];
   const piece = (length: number, opacity: number) =>
     row({ width: length, height: scale.subject, opacity, paint: surface(LOCK_COLOUR, { radius: 2 }) });
-  return (isNarrow ? row : column)(
+  return crossFlow(
+    sketch,
     { id: 'decision', grow: 1, gap: scale.subject, align: 'centre', justify: 'centre', cue: ARRIVED },
     figure(
       String(count),
@@ -220,7 +226,9 @@ function decisionBox(
             piece((width * 0.75 * seconds) / (seconds + HALF_BAR_IN_SECONDS), 1),
             ...BAR_TAIL_OPACITIES.map((opacity) => piece(width * 0.06, opacity)),
           ),
-          word(t('form.finalizers.noTimeout'), scale.label, 'var(--t2)'),
+          // Without a finalizer, the object waits for something else, such as its grace period.
+          Boolean(object.metadata.finalizers?.length) &&
+            word(t('form.finalizers.noTimeout'), scale.label, 'var(--t2)'),
         ),
   );
 }
@@ -250,14 +258,10 @@ export const finalizersForm = defineForm(declaration, (reading) => {
       { height: scale.subject * 7.6 },
       decisionBox(reading, deletion, sketch),
     );
-    sketch.fill(chainBox(sketch, [kubectlPanel(reading, sketch), controller], server, store));
-    drawStorage(sketch, hasWritten && exchange?.isOk ? exchange.id : undefined);
-    if (request && exchange)
-      drawExchange(
-        sketch,
-        sketch.rectOf(request.from === KUBECTL ? 'client' : (controller.id ?? '')),
-        sketch.rectOf('apiserver'),
-        exchange,
-      );
+    const sender = request?.from === KUBECTL ? 'client' : (controller?.id ?? 'client');
+    drawChain(sketch, [[kubectlPanel(reading, sketch), controller], server, store], exchange, {
+      sender,
+      hasWritten,
+    });
   };
 });

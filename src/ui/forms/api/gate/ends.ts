@@ -2,21 +2,11 @@
 import { type Box, type Child, column, row } from '../../../diagram/box.ts';
 import { elide, wrapText } from '../../../diagram/measure-text.ts';
 import { BROWSER, KUBECTL } from '../../../cluster-model/components/topology.ts';
-import {
-  bold,
-  centred,
-  clipped,
-  code,
-  INK,
-  inkOf,
-  paragraph,
-  surface,
-  TONES,
-  word,
-} from '../../../shapes/basics.ts';
+import { bold, centred, clipped, code, INK, inkOf, paragraph, TONES, word } from '../../../shapes/basics.ts';
 import { nameOf } from '../../../story/poses/names.ts';
 import { etcdPanel, panel, standsFor, titleRow } from '../../parts/panels.ts';
 import { paper } from '../../parts/records.ts';
+import { clickButton, recordOf } from '../cards.ts';
 import type { Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { type Look, targetOf } from './boxes.ts';
@@ -32,10 +22,7 @@ function browserBox({ t }: Reading, click: NonNullable<Plan['click']>, { scale, 
       { gap: scale.gap },
       titleRow('browser', t('canvas.browser'), scale),
       code(elide(click.on.split('/').at(-1) ?? '', 11), scale.label),
-      centred(
-        { padding: 3, paint: surface('var(--now)') },
-        bold(t(`gates.click.${click.do}`), scale.label, 'var(--nowink)'),
-      ),
+      clickButton(t(`gates.click.${click.do}`), scale, 3),
     ),
   );
 }
@@ -76,8 +63,8 @@ export function senderBox(
   return column({ gap }, browser, sender);
 }
 
-export function storageBox({ t, cluster }: Reading, plan: Plan, isReached: boolean, look: Look): Box {
-  const { scale, isWide } = look;
+export function storageBox(reading: Reading, plan: Plan, isReached: boolean, look: Look): Box {
+  const [{ t, cluster }, { scale, isWide }] = [reading, look];
   const records = plan.stored.filter((key) => isReached || key !== plan.createdKey);
   const shown = records.slice(0, isWide ? 3 : 1);
   const content: readonly Child[] = [
@@ -86,12 +73,7 @@ export function storageBox({ t, cluster }: Reading, plan: Plan, isReached: boole
       return (
         object &&
         paper(
-          {
-            key,
-            kind: elide(object.kind ?? '', 11),
-            name: nameOf(object),
-            colour: cluster.colourOf(object),
-          },
+          { ...recordOf(reading, key, object, nameOf(object)), kind: elide(object.kind, 11) },
           { ...scale, padding: 8, lettersMax: 11 },
         )
       );
@@ -103,7 +85,7 @@ export function storageBox({ t, cluster }: Reading, plan: Plan, isReached: boole
       centred(
         {},
         paragraph(
-          t('gates.noPods', { namespace: plan.namespace }),
+          t('gates.noPods', { namespace: elide(plan.namespace, 12) }),
           scale.label,
           scale.subject * (isWide ? 5.2 : 12),
         ),

@@ -14,7 +14,7 @@ import {
 } from '../../../diagram/geometry.ts';
 import { bold, centred, GROUND, inkOf, surface, TONES } from '../../../shapes/basics.ts';
 import { defineForm } from '../../declare.ts';
-import { wayBetween } from '../../parts/connect.ts';
+import { connect, wayBetween } from '../../parts/connect.ts';
 import { outcomeMark } from '../../parts/marks.ts';
 import { apiserverPanel } from '../../parts/panels.ts';
 import { declaration, type Reading } from './declaration.ts';
@@ -140,17 +140,13 @@ function drawRequest(sketch: Sketch, plan: Plan, { at }: Progress): void {
 }
 
 function drawClientWires(sketch: Sketch, { click, response }: Plan, { returned }: Progress): void {
-  const [client, arrow] = [sketch.rectOf('client'), { width: 3, hasArrow: true }];
-  if (click)
-    sketch.wire('click', wayBetween(sketch.rectOf('client:browser'), client), {
-      ...arrow,
-      colour: REQUEST_COLOUR,
-    });
+  const client = sketch.rectOf('client');
+  if (click) connect(sketch, 'client:browser', 'client', { id: 'click', width: 3, colour: REQUEST_COLOUR });
   if (response === undefined || returned === 0) return;
   const way = lookOf(sketch).isWide
     ? wayBetween(sketch.rectOf('response'), client)
     : wayBetween(sketch.rectOf('apiserver'), sketch.rectOf('response'), client.width * 0.4);
-  sketch.wire('returned', way, { ...arrow, colour: TONES[response.tone], drawn: returned });
+  sketch.wire('returned', way, { width: 3, hasArrow: true, colour: TONES[response.tone], drawn: returned });
 }
 
 export const gateForm = defineForm(declaration, (reading) => {

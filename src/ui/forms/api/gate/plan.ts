@@ -6,6 +6,7 @@ import { colourOfName } from '../../../widgets/objects/app-colour.ts';
 import { KUBECTL } from '../../../cluster-model/components/topology.ts';
 import type { Tone } from '../../../shapes/poses/pose.ts';
 import type { FormRecord } from '../../parts/records.ts';
+import { contextNamespaceOf } from '../kubectl-request.ts';
 import type { Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { changesOf, type Finding, findingOf, outcomeOf, podSecurityOf } from './findings.ts';
@@ -82,25 +83,28 @@ function formerNameOf(reading: Reading, name: string): string | undefined {
   return former === name ? undefined : former;
 }
 
-const unsentPlanOf = (reading: Reading, name: string): Plan => ({
-  id: name,
-  client: KUBECTL,
-  verb: 'POST',
-  resource: 'pods',
-  record: { key: name, kind: 'Pod', name, colour: REQUEST_COLOUR },
-  formerName: formerNameOf(reading, name),
-  flaws: (['invalid', 'violation'] as const)
-    .filter((flaw) => reading.has(`with:${flaw}`))
-    .map((flaw) => reading.t(`gates.flaw.${flaw}`)),
-  namespace: 'default',
-  changes: [],
-  gates: gatesOf(reading, podSecurityOf(reading, 'default', reading.us)),
-  from: -1,
-  to: -1,
-  stored: storedOf(reading, 'pods/default'),
-  isUnsent: true,
-  asksForStorage: reading.keys.includes('storage'),
-});
+function unsentPlanOf(reading: Reading, name: string): Plan {
+  const [{ us, t }, namespace] = [reading, contextNamespaceOf(reading)];
+  return {
+    id: name,
+    client: KUBECTL,
+    verb: 'POST',
+    resource: 'pods',
+    record: { key: name, kind: 'Pod', name, colour: REQUEST_COLOUR },
+    formerName: formerNameOf(reading, name),
+    flaws: (['invalid', 'violation'] as const)
+      .filter((flaw) => reading.has(`with:${flaw}`))
+      .map((flaw) => t(`gates.flaw.${flaw}`)),
+    namespace,
+    changes: [],
+    gates: gatesOf(reading, podSecurityOf(reading, namespace, us)),
+    from: -1,
+    to: -1,
+    stored: storedOf(reading, `pods/${namespace}`),
+    isUnsent: true,
+    asksForStorage: reading.keys.includes('storage'),
+  };
+}
 
 /** The name is empty for a collection, whose key ends with its namespace. */
 function addressOf({ written, request: { subject, label } }: Passage['model']) {

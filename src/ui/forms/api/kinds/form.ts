@@ -28,15 +28,16 @@ import { defineForm } from '../../declare.ts';
 import { HIGHLIGHT } from '../../parts/marks.ts';
 import { apiserverPanel, etcdPanel } from '../../parts/panels.ts';
 import { fieldRow, paper } from '../../parts/records.ts';
+import { keepTop, moreNote } from '../fold.ts';
+import { contextNamespaceOf } from '../kubectl-request.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
-import { ABSENT, chainBox, clientPanel, clientWidthOf, kubectlPanel, noteOf } from '../cards.ts';
-import { ARRIVED, drawExchange, drawMessage, drawStorage, exchangeOf, shownWriteOf } from '../exchange.ts';
-import { podsWatching } from '../watching-pods.ts';
+import { ABSENT, clientPanel, clientWidthOf, drawChain, kubectlPanel, noteOf } from '../cards.ts';
+import { ARRIVED, drawMessage, exchangeOf, shownWriteOf } from '../exchange.ts';
+import { DEFINITIONS, podsWatching } from '../watching-pods.ts';
 import '../../../cluster-model/texts.ts';
 
-const DEFINITIONS = 'customresourcedefinitions.apiextensions.k8s.io/';
 const BUILT_IN = { Pod: 'pods', Service: 'services', Deployment: 'deployments.apps' } as const;
 const SHEETS_MAX = 3;
 const FIELDS_MAX = 2;
@@ -72,15 +73,14 @@ function drawerRow(
   );
 }
 
-function schemaRows({ definition, message }: CustomKind, scale: Scale): readonly Child[] {
+function schemaRows({ t }: Reading, { definition, message }: CustomKind, scale: Scale): readonly Child[] {
   const version = definition?.spec.versions.find(({ storage }) => storage);
   const fields = Object.entries(version?.schema?.openAPIV3Schema?.properties?.['spec']?.properties ?? {});
   const [, invalid = '', value] = /(\w+): Invalid value: ([^:]+):/.exec(message) ?? [];
   return [
     word(elide(`/apis/${definition?.spec.group}/${version?.name}`, 26), scale.label, 'var(--t2)'),
-    ...fields
-      .slice(0, FIELDS_MAX)
-      .map(([name, { type = '', minimum }]) =>
+    ...keepTop(fields, FIELDS_MAX, ([name]) => Number(name === invalid)).map(
+      ([name, { type = '', minimum }]) =>
         row(
           { gap: scale.gap, grow: 1, padding: [0, scale.gap], paint: surface(GROUND) },
           code(elide(name, 10), (scale.subject + scale.label) / 2),
@@ -91,8 +91,13 @@ function schemaRows({ definition, message }: CustomKind, scale: Scale): readonly
             name === invalid ? TONES.bad : 'var(--t2)',
           ),
         ),
-      ),
-    row({ height: scale.label * 1.5 }, invalid !== '' && noteOf(`${invalid}: ${value}`, 'bad', scale)),
+    ),
+    row(
+      { height: scale.label * 1.5 },
+      invalid !== '' && noteOf(elide(`${invalid}: ${value}`, 22), 'bad', scale),
+      SPACER,
+      moreNote(fields.length - FIELDS_MAX, scale, t),
+    ),
   ];
 }
 
@@ -103,7 +108,7 @@ function shelfBox(reading: Reading, kind: CustomKind, { scale, isNarrow }: Sketc
     .slice(0, isNarrow ? 1 : undefined)
     .map(([name, resource]) => {
       const count = reading.has(`with:${resource}`)
-        ? trace.objectsAt(us, `${resource}/default/`).length
+        ? trace.objectsAt(us, `${resource}/${contextNamespaceOf(reading)}/`).length
         : undefined;
       const paint = count === undefined ? surface('var(--s2)', { stroke: LINE }) : HIGHLIGHT;
       return column({ id: `kind:${name}`, padding, paint }, drawerRow(reading, name, count, QUIET, scale));
@@ -117,7 +122,7 @@ function shelfBox(reading: Reading, kind: CustomKind, { scale, isNarrow }: Sketc
       ? column(
           { ...own, paint: surface(tint(COLOUR), { stroke: COLOUR, strokeWidth: 2.5 }) },
           drawerRow(reading, kind.name, trace.objectsAt(us, `${kind.resource}/`).length, COLOUR, scale),
-          ...schemaRows(kind, scale),
+          ...schemaRows(reading, kind, scale),
         )
       : column(
           { ...own, paint: ABSENT },
@@ -248,21 +253,18 @@ export const kindsForm = defineForm(declaration, (reading) => {
 
   return (sketch) => {
     const { scale } = sketch;
-    const records = recordsOf(reading, kind, scale);
-    sketch.fill(
-      chainBox(
-        sketch,
-        [kubectlPanel(reading, sketch), hasOperator && operatorBox(reading, name, pod, sketch)],
-        apiserverPanel(scale, { grow: 1, width: scale.subject * 13 }, shelfBox(reading, kind, sketch)),
-        etcdPanel(
-          scale,
-          { width: scale.subject * 12, height: scale.subject * 12, gap: scale.gap * 1.5 },
-          ...records,
-        ),
-      ),
+    const clients = [kubectlPanel(reading, sketch), hasOperator && operatorBox(reading, name, pod, sketch)];
+    const server = apiserverPanel(
+      scale,
+      { grow: 1, width: scale.subject * 13 },
+      shelfBox(reading, kind, sketch),
     );
-    drawStorage(sketch, exchange?.isOk ? exchange.id : undefined);
-    if (exchange) drawExchange(sketch, sketch.rectOf('client'), sketch.rectOf('apiserver'), exchange);
+    const size = { width: scale.subject * 12, height: scale.subject * 12, gap: scale.gap * 1.5 };
+    drawChain(
+      sketch,
+      [clients, server, etcdPanel(scale, size, ...recordsOf(reading, kind, scale))],
+      exchange,
+    );
     if (hasOperator) drawLoop(sketch, reading, pod !== undefined);
   };
 });

@@ -32,10 +32,11 @@ import { defineForm } from '../../declare.ts';
 import { outcomeMark } from '../../parts/marks.ts';
 import { apiserverPanel, etcdPanel } from '../../parts/panels.ts';
 import { fieldRow, paper } from '../../parts/records.ts';
+import { keepTop, moreNote } from '../fold.ts';
 import { declaration, type Reading } from './declaration.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
-import { chainBox, clientPanel, gateMark, kubectlPanel, noteOf } from '../cards.ts';
-import { ANSWERED, ARRIVED, drawExchange, drawStorage, exchangeOf } from '../exchange.ts';
+import { clientPanel, drawChain, gateMark, kubectlPanel, noteOf, recordOf } from '../cards.ts';
+import { ANSWERED, ARRIVED, exchangeOf } from '../exchange.ts';
 import { type Activity, activityOf, latestOf } from './quota-activity.ts';
 
 const SLOTS_MAX = 6;
@@ -66,25 +67,25 @@ function slotsBox({ cluster, key }: Reading, total: number, { scale, isNarrow }:
 
 function quotaBox(reading: Reading, { metadata, spec, status }: ResourceQuota, sketch: Sketch): Box {
   const { scale } = sketch;
-  const limits = Object.entries(spec?.hard ?? {})
-    .slice(0, LIMITS_MAX)
-    .flatMap(([name, hard], _, all) => {
-      const used = status?.used?.[name] ?? '0';
-      const hasSlots = name === 'pods' && Number(hard) <= SLOTS_MAX && all.length === 1;
-      return [
-        fieldRow(plain(elide(name, 15), `${used}/${hard}`), COLOUR, scale),
-        hasSlots
-          ? slotsBox(reading, Number(hard), sketch)
-          : bar(
-              milliValueOf(used) / Math.max(1, milliValueOf(hard)),
-              scale.subject * 7.5,
-              scale.label,
-              COLOUR,
-            ),
-      ];
-    });
+  const all = Object.entries(spec?.hard ?? {}).map(([name, hard]) => {
+    const used = status?.used?.[name] ?? '0';
+    return { name, hard, used, share: milliValueOf(used) / Math.max(1, milliValueOf(hard)) };
+  });
+  // A quota with scopes counts only some of the namespace's Pods.
+  const isPlain = all.length === 1 && !spec?.scopes?.length && !spec?.scopeSelector;
+  const limits = keepTop(all, LIMITS_MAX, ({ share }) => share).flatMap(({ name, hard, used, share }) => [
+    fieldRow(plain(elide(name, 15), `${used}/${hard}`), COLOUR, scale),
+    isPlain && name === 'pods' && Number(hard) <= SLOTS_MAX && share <= 1
+      ? slotsBox(reading, Number(hard), sketch)
+      : bar(Math.min(share, 1), scale.subject * 7.5, scale.label, COLOUR),
+  ]);
   const record = { key: reading.key, kind: 'ResourceQuota', name: metadata.name ?? '', colour: COLOUR };
-  return paper(record, { ...scale, lettersMax: 18 }, ...limits);
+  return paper(
+    record,
+    { ...scale, lettersMax: 18 },
+    ...limits,
+    moreNote(all.length - LIMITS_MAX, scale, reading.t),
+  );
 }
 
 function ownerBox(reading: Reading, { key, object }: KeyedObject, scale: Scale): Box {
@@ -103,7 +104,7 @@ function ownerBox(reading: Reading, { key, object }: KeyedObject, scale: Scale):
       i >= filled && word('?', scale.subject),
     );
   return paper(
-    { key, kind: object.kind, name: nameOf(object), colour },
+    recordOf(reading, key, object, nameOf(object)),
     scale,
     slots &&
       row(
@@ -232,16 +233,12 @@ export const quotaForm = defineForm(declaration, (reading) => {
 
   return (sketch) => {
     const clients = [kubectlPanel(reading, sketch), controllerBox(reading, activity, sketch)];
-    sketch.fill(
-      chainBox(
-        sketch,
-        clients,
-        serverBox(reading, quota, activity, sketch),
-        storeBox(reading, activity, sketch),
-      ),
-    );
-    drawStorage(sketch, exchange?.isOk ? exchange.id : undefined);
-    const sender = sketch.rectOf(request === created ? 'controllers' : 'client');
-    if (exchange) drawExchange(sketch, sender, sketch.rectOf('apiserver'), exchange);
+    const [server, store] = [
+      serverBox(reading, quota, activity, sketch),
+      storeBox(reading, activity, sketch),
+    ];
+    drawChain(sketch, [clients, server, store], exchange, {
+      sender: request === created ? 'controllers' : 'client',
+    });
   };
 });

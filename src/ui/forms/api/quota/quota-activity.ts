@@ -35,6 +35,6 @@ export function activityOf(reading: Reading): Activity {
       (hop) => isControllers(hop) || (hop.from === KUBECTL && hop.label.includes(path)),
     ),
     created: lastWriteOf(reading, isControllers),
-    owner: latestOf(reading, 'replicasets.apps', 'statefulsets.apps', 'jobs.batch'),
+    owner: latestOf(reading, 'replicasets.apps', 'statefulsets.apps', 'daemonsets.apps', 'jobs.batch'),
   };
 }

@@ -1,6 +1,7 @@
 /** One object's changes, from etcd through the watch cache and the open watches to each informer's copy. */
 import { groupBy } from '../../../../base/collections/group-by.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
+import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { centreOf, point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
@@ -15,7 +16,6 @@ import {
   INK,
   inkOf,
   QUIET,
-  type Scale,
   surface,
   tint,
   word,
@@ -24,9 +24,11 @@ import type { IconName } from '../../../shapes/icons.ts';
 import { recordPaint } from '../../../shapes/things/record.ts';
 import { defineForm } from '../../declare.ts';
 import { wayBetween } from '../../parts/connect.ts';
-import { envelope } from '../../parts/marks.ts';
+import { flow } from '../../parts/layout.ts';
+import { envelope, HIGHLIGHT } from '../../parts/marks.ts';
 import { etcdPanel, FLOOR, panel, standsFor, titleRow } from '../../parts/panels.ts';
 import { paper } from '../../parts/records.ts';
+import { keepTop, moreNote } from '../fold.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
@@ -35,6 +37,8 @@ import { versionOf } from '../editors.ts';
 import { ANSWERED, drawExchange, type Exchange } from '../exchange.ts';
 import { type WatchCache, watchCacheOf, type Watcher, watchersOf } from './watchers.ts';
 
+const WATCHERS_MAX = 5;
+const CHANGES_MAX = 5;
 const LABELS_MAX = 2;
 /** A change reaches the cache, and then all watchers at once. */
 const TO_CACHE = [0.33, 0.45] as const;
@@ -103,11 +107,12 @@ function cacheBox(
     start !== '' && isRecovering && !isNarrow && noteOf(t('form.watches.erased'), 'bad', scale, 0.3),
     start !== '' &&
       centred(
-        { id: 'cache:start', padding: [scale.gap, 0], paint: surface(tint('var(--barrier)', 0.35)) },
+        { id: 'cache:start', padding: [scale.gap, 0], paint: HIGHLIGHT },
         word(t('form.watches.start'), scale.label, 'var(--t2)'),
         code(start, scale.subject * 1.4),
       ),
-    ...changes.map(({ verb, resourceVersion }) =>
+    moreNote(changes.length - CHANGES_MAX, scale, t),
+    ...changes.slice(-CHANGES_MAX).map(({ verb, resourceVersion }) =>
       row(
         {
           id: `change:${resourceVersion}`,
@@ -124,11 +129,11 @@ function cacheBox(
   );
 }
 
-function storeBox({ key, cluster, t }: Reading, colour: string, { scale, isNarrow }: Sketch): Box {
-  const object = cluster.get(key);
+function storeBox({ trace, us, key, cluster, t }: Reading, colour: string, sketch: Sketch): Box {
+  const [{ scale, isNarrow }, object, last] = [sketch, cluster.get(key), lastVersionOf(trace, key, us)];
   const record = {
     key,
-    kind: object?.kind ?? (key.startsWith('pods/') ? 'Pod' : (key.split(/[./]/)[0] ?? '')),
+    kind: last?.kind ?? (key.startsWith('pods/') ? 'Pod' : (key.split(/[./]/)[0] ?? '')),
     name: lastSegmentOf(key),
     colour,
     isAbsent: !object,
@@ -140,16 +145,15 @@ function storeBox({ key, cluster, t }: Reading, colour: string, { scale, isNarro
       ...values.map((value) => code(elide(value, 11), size)),
     );
   const node = (object as Partial<Pod> | undefined)?.spec?.nodeName;
-  const labels = Object.entries(object?.metadata.labels ?? {})
-    .slice(-LABELS_MAX)
-    .map((pair) => pair.join('='));
+  const labels = Object.entries(object?.metadata.labels ?? {}).map((pair) => pair.join('='));
   const fields = object
     ? [
         field('resourceVersion', scale.subject * 1.4, versionOf(object)),
         node !== undefined && field('nodeName', scale.subject, node),
-        labels.length > 0 && field('labels', scale.label, ...labels),
+        labels.length > 0 && field('labels', scale.label, ...labels.slice(-LABELS_MAX)),
+        moreNote(labels.length - LABELS_MAX, scale, t),
       ]
-    : [field(t('form.watches.empty'), 0)];
+    : [field(t(last ? 'form.api.deleted' : 'form.watches.empty'), 0)];
   return etcdPanel(
     scale,
     { width: scale.subject * 7.4 },
@@ -162,13 +166,7 @@ function storeBox({ key, cluster, t }: Reading, colour: string, { scale, isNarro
 
 /** The request that opened the watch, as long as nothing has happened on it since. */
 function openingOf({ t }: Reading, watcher: Watcher, isNarrow: boolean): Exchange | undefined {
-  const {
-    request: { id },
-    state,
-    since,
-    hasRelisted,
-    events,
-  } = watcher;
+  const [{ id }, { state, since, hasRelisted, events }] = [watcher.request, watcher];
   if (state === 'closed' || events.length > 0) return undefined;
   if (state === 'expired')
     return {
@@ -182,8 +180,10 @@ function openingOf({ t }: Reading, watcher: Watcher, isNarrow: boolean): Exchang
   return { id, request: t(`form.watches.${name}`), response: t(`form.watches.${name}.response`), isOk: true };
 }
 
-function eventsBox({ events }: Watcher, colour: string, scale: Scale, isNarrow: boolean): Box {
-  return (isNarrow ? column : row)(
+function eventsBox({ events }: Watcher, colour: string, sketch: Sketch): Box {
+  const { scale, isNarrow } = sketch;
+  return flow(
+    sketch,
     { gap: isNarrow ? 1 : 4, cue: TO_WATCHERS[1] },
     ...[...groupBy(events, ({ verb }) => verb)]
       .slice(-2)
@@ -229,12 +229,16 @@ function drawWatch(sketch: Sketch, reading: Reading, watcher: Watcher, colour: s
   const own = `${id}:${events.at(-1)?.id}`;
   sketch.wire(own, way, { colour, width: 3, hasArrow: true, span: TO_WATCHERS });
   sketch.send(envelope(`packet:${from}`, colour, scale.subject), way, TO_WATCHERS);
-  sketch.label(own, eventsBox(watcher, colour, scale, isNarrow), middle);
+  sketch.label(own, eventsBox(watcher, colour, sketch), middle);
 }
 
 export const watchesForm = defineForm(declaration, (reading) => {
   const { key, cluster, t } = reading;
-  const watchers = watchersOf(reading);
+  const all = watchersOf(reading);
+  // In a large cluster, the kubelets that have no copy give way.
+  const watchers = keepTop(all, WATCHERS_MAX, ({ state, request, node, cached }) =>
+    state !== 'open' || reading.subjects.includes(request.from) ? 2 : Number(node === '' || cached !== ''),
+  );
   if (watchers[0] === undefined) return undefined;
   const object = cluster.get(key);
   const colour = object ? cluster.colourOf(object) : QUIET;
@@ -261,6 +265,7 @@ export const watchesForm = defineForm(declaration, (reading) => {
           hasCopies && word(t('form.watches.informer'), scale.label, 'var(--t2)'),
         ),
         ...watchers.map((one) => watcherBox(reading, one, colour, sketch)),
+        moreNote(all.length - watchers.length, scale, t),
       ),
     ];
     sketch.fill(

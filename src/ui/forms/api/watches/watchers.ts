@@ -3,14 +3,11 @@ import { groupBy } from '../../../../base/collections/group-by.ts';
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import type { HopEvent, ObjectEvent } from '../../../../protocol/trace.ts';
 import { isWatch, requestList } from '../../../trace/api-requests/requests.ts';
-import { resourceOf } from '../../../trace/request-resource.ts';
 import { CONTROLLERS, SCHEDULER } from '../../../cluster-model/components/topology.ts';
 import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
+import { scopeOf } from '../request-scope.ts';
 import type { Reading } from './declaration.ts';
 import { versionOf } from '../editors.ts';
-
-const WATCHERS_MAX = 5;
-const CHANGES_MAX = 5;
 
 export interface Watcher {
   readonly request: HopEvent;
@@ -60,22 +57,24 @@ function watcherOf({ trace, us, key }: Reading, history: readonly HopEvent[]): W
 
 const pluralOf = (key: string): string => key.split(/[./]/, 1)[0] ?? '';
 
+/** A watch may be limited to one namespace or one name. */
+function covers(uri: string, key: string): boolean {
+  const { resource, namespace } = scopeOf(uri);
+  if (resource !== pluralOf(key) || (namespace !== '' && !key.includes(`/${namespace}/`))) return false;
+  const name = /metadata\.name(?:=|%3D)([^,&]+)/.exec(uri)?.[1];
+  return name === undefined || key.endsWith(`/${name}`);
+}
+
 /** Replicas of a component count once. kubectl and Pods are left out once their watch has ended. */
 export function watchersOf(reading: Reading): readonly Watcher[] {
-  const requests = watchRequests(reading.trace, reading.us).filter(
-    ({ label }) => resourceOf(label) === pluralOf(reading.key),
-  );
+  const { trace, us, key } = reading;
+  const requests = watchRequests(trace, us).filter(({ label }) => covers(label, key));
   const all = [...groupBy(requests, ({ from }) => from).values()]
     .map((history) => watcherOf(reading, history))
     .filter(({ state, request }) => state === 'open' || /^kube(?:-|let)/.test(request.from))
     .toSorted((a, b) => rankOf(a) - rankOf(b) || a.request.from.localeCompare(b.request.from));
-  const distinct = [
-    ...groupBy(all, (one) => (rankOf(one) > 1 ? one.request.from : rankOf(one))).values(),
-  ].map(([first]) => first as Watcher);
-  // In a large cluster, the kubelets that have no copy give way.
-  const isIdle = ({ node, cached }: Watcher) => Number(node !== '' && cached === '');
-  const kept = distinct.toSorted((a, b) => isIdle(a) - isIdle(b)).slice(0, WATCHERS_MAX);
-  return distinct.filter((one) => kept.includes(one));
+  const components = groupBy(all, (one) => (rankOf(one) > 1 ? one.request.from : rankOf(one)));
+  return [...components.values()].map(([first]) => first as Watcher);
 }
 
 export interface WatchCache {
@@ -96,7 +95,6 @@ export function watchCacheOf({ trace, us, key }: Reading, server: string): Watch
     start: history.some(({ atUs }) => atUs < filledAtUs) ? versionOf(newest?.object as KubeObject) : '',
     changes: history
       .filter(({ atUs }) => atUs >= filledAtUs)
-      .slice(-CHANGES_MAX)
       .flatMap(({ atUs }) => trace.eventsBetween(atUs - 1, atUs))
       .flatMap((event) => (event.kind === 'object' && event.key === key ? event : [])),
   };

@@ -1,6 +1,5 @@
 /** The API servers behind their load balancer, with a line from each client to the replica that it uses. */
 import { appOf } from '../../../../kube/relations/app.ts';
-import type { Pod } from '../../../../kube/types/pod.ts';
 import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point, rightOf } from '../../../diagram/geometry.ts';
 import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
@@ -9,19 +8,20 @@ import { viewStateDetailOf } from '../../../cluster-model/components/view-state-
 import { bold, code, icon, QUIET, surface, TONES, word } from '../../../shapes/basics.ts';
 import { partId } from '../../../shapes/card.ts';
 import type { IconName } from '../../../shapes/icons.ts';
-import { etcdShape, etcdTitle } from '../../../shapes/things/etcd.ts';
+import { keepTop, moreNote } from '../../api/fold.ts';
+import { subjectPodsOf } from '../../api/subject-pods.ts';
 import type { FormReading } from '../../form.ts';
 import { defineForm } from '../../declare.ts';
+import { connect } from '../../parts/connect.ts';
 import { outcomeMark, statusBox } from '../../parts/marks.ts';
-import { panel, standsFor, titleRow } from '../../parts/panels.ts';
-import { formPodOf, podBlock } from '../../parts/pods.ts';
+import { etcdPanel, panel, partOptions, standsFor, titleRow } from '../../parts/panels.ts';
+import { foldPods, formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
 import { subjectsBox } from '../../parts/subjects.ts';
 import { declaration } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 
-const SERVERS_MAX = 3;
-const KUBELETS_MAX = 3;
+const CLIENTS_MAX = 6;
 const PODS_MAX = 3;
 
 interface Client {
@@ -45,9 +45,7 @@ function clientsOf({ trace, topology, us, sinceUs }: FormReading, balancer: stri
     ['kubectl', 'kubectl', 'client'],
     [first('kube-scheduler'), 'scheduler', 'scheduler'],
     [first('kube-controller-manager'), 'controllers', 'controllers'],
-    ...topology.machines
-      .slice(0, KUBELETS_MAX)
-      .map(({ kubelet, name }) => [kubelet, name, 'kubelet'] as const),
+    ...topology.machines.map(({ kubelet, name }) => [kubelet, name, 'kubelet'] as const),
   ];
   return all.map(([part, name, symbol]) => {
     const [server, before] = [serverAt(part, us), serverAt(part, sinceUs)];
@@ -62,23 +60,17 @@ function clientBox(
   { part, name, symbol, server, hasMoved }: Client,
   { scale, isNarrow }: Sketch,
 ): Box {
-  const { trace, us, sinceUs, cluster, subjects, t } = reading;
-  const pods = cluster.index
-    .list<Pod>('pods')
-    .filter(({ key, object }) => !isNarrow && subjects.includes(key) && object.spec.nodeName === name)
-    .slice(0, PODS_MAX)
-    .map(({ key, object }) =>
-      podBlock(
-        {
-          ...formPodOf(object, reading),
-          name: appOf(object).name,
-          isSubject: trace.objectAt(key, sinceUs) === undefined,
-        },
-        { ...scale, subject: Math.min(scale.subject, 20), label: 13 },
-        object.status?.phase,
-        { padding: [2, 8], height: 0 },
-      ),
-    );
+  const { trace, us, sinceUs, t } = reading;
+  const here = subjectPodsOf(reading)
+    .filter(({ spec }) => !isNarrow && spec.nodeName === name)
+    .map((pod) => ({
+      ...formPodOf(pod, reading),
+      name: appOf(pod).name,
+      phase: pod.status?.phase,
+      isSubject: trace.objectAt(podKeyOf(pod), sinceUs) === undefined,
+    }));
+  const [pods, folded] = foldPods(here, PODS_MAX);
+  const small = { ...scale, subject: Math.min(scale.subject, 20), label: 13 };
   const prompt = latestCommandContaining(trace, us, '')?.prompt;
   const verb = prompt && prompt.atUs >= sinceUs ? prompt.text.split(' ')[1] : undefined;
   const note = verb
@@ -86,12 +78,11 @@ function clientBox(
     : server === undefined && word(t('form.balancer.idle'), scale.label);
   return panel(
     {
-      id: partId(part),
+      ...partOptions(part),
       gap: 6,
       padding: [5, isNarrow ? 4 : scale.gap],
       width: isNarrow ? 0 : scale.subject * 7.4,
       height: symbol === 'kubelet' && !isNarrow ? scale.subject * 3.6 : 0,
-      target: { kind: 'part', id: part, label: part },
     },
     scale,
     row(
@@ -100,7 +91,12 @@ function clientBox(
       !isNarrow && bold(name, scale.label, hasMoved ? REQUEST_COLOUR : undefined),
       !isNarrow && part === 'kubectl' && note,
     ),
-    pods.length > 0 && row({ gap: scale.gap }, ...pods),
+    pods.length > 0 &&
+      row(
+        { gap: scale.gap },
+        ...pods.map((pod) => podBlock(pod, small, pod.phase, { padding: [2, 8], height: 0 })),
+        morePods(folded, small, t),
+      ),
   );
 }
 
@@ -151,10 +147,11 @@ function drawConnections(sketch: Sketch, clients: readonly Client[], isDown: boo
 export const balancerForm = defineForm(declaration, (reading) => {
   const { trace, topology, us, t, key } = reading;
   const { balancer } = topology;
-  const servers = topology.components.find(({ id }) => id === key)?.parts.slice(0, SERVERS_MAX) ?? [];
+  const servers = topology.components.find(({ id }) => id === key)?.parts ?? [];
   if (balancer === undefined) return undefined;
-  const clients = clientsOf(reading, balancer).map((one) =>
-    servers.includes(one.server ?? '') ? one : { ...one, server: undefined },
+  const all = clientsOf(reading, balancer);
+  const clients = keepTop(all, CLIENTS_MAX, ({ symbol, lost }) =>
+    symbol === 'kubelet' ? Number(Boolean(lost)) : 2,
   );
   const noteOf = (part: string) => {
     const fault = partFaultOn(trace, us, part);
@@ -167,13 +164,7 @@ export const balancerForm = defineForm(declaration, (reading) => {
     const { scale, isNarrow } = sketch;
     const server = (part: string) =>
       panel(
-        {
-          id: partId(part),
-          isBroken: noteOf(part) !== undefined,
-          grow: 1,
-          justify: 'centre',
-          target: { kind: 'part', id: part, label: part },
-        },
+        { ...partOptions(part), isBroken: noteOf(part) !== undefined, grow: 1, justify: 'centre' },
         scale,
         bold('kube-apiserver', isNarrow ? scale.label : scale.subject),
         row(
@@ -188,10 +179,9 @@ export const balancerForm = defineForm(declaration, (reading) => {
     const label = isNarrow
       ? icon('balancer', scale.subject, 'var(--t1)')
       : titleRow('balancer', t('form.balancer'), scale);
-    const store = panel(
-      { ...etcdShape(), justify: 'centre' },
+    const store = etcdPanel(
       scale,
-      etcdTitle(scale.subject),
+      { justify: 'centre' },
       subjectsBox(
         { ...reading, subjects: reading.subjects.filter((one) => !one.startsWith('pods/')) },
         { ...scale, padding: 8, gap: 4 },
@@ -202,6 +192,7 @@ export const balancerForm = defineForm(declaration, (reading) => {
       column(
         { gap: scale.padding, justify: 'centre' },
         ...clients.map((one) => clientBox(reading, one, sketch)),
+        moreNote(all.length - clients.length, scale, t),
       ),
       row({ grow: 2, width: scale.subject * 3 }),
       column(
@@ -239,13 +230,11 @@ export const balancerForm = defineForm(declaration, (reading) => {
         point(centreOf(box).x, bottomOf(box) + scale.subject),
       );
     }
-    for (const part of isNarrow ? [] : servers) {
-      const [from, to] = [sketch.rectOf(partId(part)), sketch.rectOf('etcd')];
-      sketch.wire(`store:${part}`, [point(rightOf(from), centreOf(from).y), point(to.x, centreOf(from).y)], {
-        colour: QUIET,
-        width: 2.5,
-        isDotted: noteOf(part) !== undefined,
+    for (const part of isNarrow ? [] : servers)
+      connect(sketch, partId(part), 'etcd', {
+        id: `store:${part}`,
+        hasArrow: false,
+        isDotted: Boolean(noteOf(part)),
       });
-    }
   };
 });

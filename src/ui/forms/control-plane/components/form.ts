@@ -5,7 +5,7 @@ import type { Target } from '../../../diagram/frame.ts';
 import { bottomOf, centreOf, type Point, point, rect, rightOf } from '../../../diagram/geometry.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { CLIENTS } from '../../../trace/traffic/traffic-log.ts';
-import { APISERVER, KUBECTL } from '../../../cluster-model/components/topology.ts';
+import { APISERVER } from '../../../cluster-model/components/topology.ts';
 import { spanOf } from '../../../shapes/timing.ts';
 import {
   bold,
@@ -26,13 +26,15 @@ import { podId } from '../../../shapes/things/pod.ts';
 import { recordPaint } from '../../../shapes/things/record.ts';
 import { usualFields } from '../../../story/poses/fields.ts';
 import { nameOf } from '../../../story/poses/names.ts';
-import { shortResultOf } from '../../api/cards.ts';
-import { exchangeOf, terminalBox, typedBox } from '../../api/connection/form.ts';
+import { recordOf, shortResultOf } from '../../api/cards.ts';
+import { moreNote } from '../../api/fold.ts';
+import { kubectlRequestOf } from '../../api/kubectl-request.ts';
+import { terminalBox, terminalPanel, typedBox } from '../../api/terminal.ts';
 import { defineForm } from '../../declare.ts';
-import type { FormReading } from '../../form.ts';
+import { connect, wayBetween } from '../../parts/connect.ts';
 import { envelope, HIGHLIGHT, outcomeMark } from '../../parts/marks.ts';
 import { FLOOR, panel, standsFor, titleRow } from '../../parts/panels.ts';
-import { formPodOf, podBlock, podKeyOf } from '../../parts/pods.ts';
+import { formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
 import { fieldRow, paper } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { drawLanes, REQUEST_COLOUR } from '../../parts/lanes.ts';
@@ -63,12 +65,12 @@ const targetOf = ({ id, parts }: Component, card = id): Target => ({
 });
 
 /** The Nodes are still stored while a step's objects take their place. */
-const foldedNodesBox = ({ reading: { cluster, subjects, t }, nodes, traffic }: Picture): Child =>
+const foldedNodesBox = ({ reading: { cluster, subjects, t }, nodeCount, traffic }: Picture): Child =>
   !traffic &&
   subjects.some((key) => !key.startsWith('nodes/') && cluster.get(key) !== undefined) &&
   row(
     { padding: [2, 16], paint: recordPaint({ colour: QUIET }) },
-    word(t('form.components.nodeObjects', { nodes: nodes.length }), 14, 'var(--t2)'),
+    word(t('form.components.nodeObjects', { nodes: nodeCount }), 14, 'var(--t2)'),
   );
 
 function componentBox(
@@ -107,7 +109,14 @@ function componentBox(
 }
 
 /** What a kube-apiserver that has just started holds in its cache. */
-const loadedBox = ({ etcd, nodes, pods, sketch: { scale, isNarrow } }: Picture): Child =>
+const loadedBox = ({
+  reading: { t },
+  etcd,
+  nodes,
+  nodeCount,
+  pods,
+  sketch: { scale, isNarrow },
+}: Picture): Child =>
   etcd.verb === 'load' &&
   pods.length === 0 &&
   !isNarrow &&
@@ -119,9 +128,10 @@ const loadedBox = ({ etcd, nodes, pods, sketch: { scale, isNarrow } }: Picture):
         code(id, scale.label),
       ),
     ),
+    moreNote(nodeCount - nodes.length, scale, t),
   );
 
-function recordsBox({ reading, sketch: { scale, isNarrow }, pods, nodes, traffic }: Picture): Box {
+function recordsBox({ reading, sketch: { scale, isNarrow }, pods, nodes, nodeCount, traffic }: Picture): Box {
   const { cluster, subjects, t } = reading;
   const small: Scale = {
     ...scale,
@@ -137,16 +147,11 @@ function recordsBox({ reading, sketch: { scale, isNarrow }, pods, nodes, traffic
     const fields = usualFields(object, cluster, t)
       .slice(0, 1)
       .map((field) => fieldRow(field, colour, small));
-    return paper({ key, kind: object.kind, name: object.metadata.name ?? '', colour }, small, ...fields);
+    return paper(recordOf(reading, key, object), small, ...fields);
   });
   const podRecord = (pod: Pod) =>
     paper(
-      {
-        key: podKeyOf(pod),
-        kind: `Pod · ${pod.status?.phase ?? ''}`,
-        name: nameOf(pod),
-        colour: cluster.colourOf(pod),
-      },
+      { ...recordOf(reading, podKeyOf(pod), pod, nameOf(pod)), kind: `Pod · ${pod.status?.phase ?? ''}` },
       small,
       pod.spec.nodeName
         ? code(pod.spec.nodeName, small.label + 2)
@@ -167,13 +172,14 @@ function recordsBox({ reading, sketch: { scale, isNarrow }, pods, nodes, traffic
   const records = [
     ...(supposed ? [supposed] : owners.slice(0, 1)),
     ...(traffic ? [] : pods.slice(0, 2).map(podRecord)),
-  ].map((box) => ({
-    ...box,
-    cue: 0.8,
-  }));
+  ].map((box) => ({ ...box, cue: 0.8 }));
+  const hidden = owners.slice(1).length + (traffic ? 0 : pods.slice(2).length);
   const others = isNarrow
     ? [word(t('form.components.empty'), scale.label)]
-    : nodes.map(({ id }) => paper({ key: `nodes/${id}`, kind: 'Node', name: id, colour: QUIET }, small));
+    : [
+        ...nodes.map(({ id }) => paper({ key: `nodes/${id}`, kind: 'Node', name: id, colour: QUIET }, small)),
+        moreNote(nodeCount - nodes.length, small, t),
+      ];
   return (isNarrow ? column : row)(
     {
       gap: scale.gap,
@@ -181,32 +187,13 @@ function recordsBox({ reading, sketch: { scale, isNarrow }, pods, nodes, traffic
       align: records.length > 0 ? 'stretch' : 'centre',
       height: small.subject * 4.4,
     },
-    ...(records.length > 0 ? records : others),
+    ...(records.length > 0 ? [...records, hidden > 0 && centred({}, moreNote(hidden, small, t))] : others),
   );
 }
 
 function nodeBox(picture: Picture, node: PlaneNode): Box {
-  const {
-    reading,
-    sketch: { scale, isNarrow },
-  } = picture;
-  // A stopped kubelet has not heard of a new Pod.
-  const known = node.pods.filter(({ status }) => !node.fault || status?.phase !== 'Pending');
-  const blocks = known.slice(0, 1).map((pod) => {
-    const own = formPodOf(pod, reading);
-    const note = node.isOff ? reading.t('canvas.fault.power-off') : (pod.status?.phase ?? '');
-    return podBlock(
-      {
-        ...own,
-        name: picture.traffic ? own.app || own.name : own.name,
-        isSubject: false,
-        ...(node.isOff && { state: 'failing' }),
-      },
-      scale,
-      note,
-      { grow: 1, padding: 2, cue: 0.8 },
-    );
-  });
+  const [{ reading }, { scale, isNarrow }] = [picture, picture.sketch];
+  const [first, ...others] = node.pods.map((pod) => formPodOf(pod, reading));
   const target = { ...targetOf(node, `machine/${node.id}`), keys: [`nodes/${node.id}`, ...node.parts] };
   return panel(
     {
@@ -233,16 +220,24 @@ function nodeBox(picture: Picture, node: PlaneNode): Box {
         bold(reading.t('form.components.offFor', { seconds: node.offInSeconds }), scale.label, TONES.bad),
       !node.isOff && !picture.traffic && noteOf(picture, node, 'kubelet'),
     ),
-    ...blocks,
+    first &&
+      podBlock(
+        {
+          ...first,
+          name: (picture.traffic && first.app) || first.name,
+          isSubject: false,
+          ...(node.isOff && { state: 'failing' }),
+        },
+        scale,
+        node.isOff ? reading.t('canvas.fault.power-off') : node.pods[0]?.status?.phase,
+        { grow: 1, padding: 2, cue: 0.8 },
+      ),
+    morePods(others, scale, reading.t),
   );
 }
 
 function planeBox(picture: Picture): Box {
-  const {
-    sketch: { scale, isNarrow },
-    reading: { t },
-    traffic,
-  } = picture;
+  const [{ traffic }, { scale, isNarrow }, { t }] = [picture, picture.sketch, picture.reading];
   const gap = row({ height: scale.subject * 1.5, grow: isNarrow ? 0.3 : 1 });
   return column(
     {
@@ -314,8 +309,9 @@ function drawLinks(picture: Picture): void {
   for (const [i, node] of nodes.entries()) {
     const card = sketch.rectOf(nodeId(node.id));
     const end = point(rightOf(server), server.y + (server.height * (i + 1)) / (nodes.length + 1));
-    const [x, y] = [end.x + subject * (i === 1 ? 1.3 : 0.9), i === 1 ? end.y : centreOf(card).y];
-    const points = i === 1 ? [point(card.x, y), end] : [point(card.x, y), point(x, y), point(x, end.y), end];
+    const isMiddle = 2 * i + 1 === nodes.length;
+    const [x, y] = [end.x + subject * (isMiddle ? 1.3 : 0.9), isMiddle ? end.y : centreOf(card).y];
+    const points = isMiddle ? [point(card.x, y), end] : [point(card.x, y), point(x, y), point(x, end.y), end];
     link(
       node,
       points,
@@ -347,7 +343,11 @@ function clientsBox({ reading: { t }, sketch: { scale, isNarrow }, traffic }: Pi
       bold(t('form.clients'), scale.subject),
       word(t('form.components.span', { seconds: TRAFFIC_SPAN_IN_SECONDS }), scale.label, 'var(--t2)'),
       count(true, `${traffic.ok} × 200 OK`),
-      traffic.failed > 0 && count(false, t('form.components.failed', { count: traffic.failed })),
+      traffic.failed > 0 &&
+        count(
+          false,
+          t(traffic.hasErrors ? 'form.api.failed' : 'form.components.failed', { count: traffic.failed }),
+        ),
     )
   );
 }
@@ -355,13 +355,8 @@ function clientsBox({ reading: { t }, sketch: { scale, isNarrow }, traffic }: Pi
 /** The requests go straight to the Pods. */
 function drawTraffic({ sketch, nodes, reading, traffic }: Picture): void {
   const [users, { subject, label }] = [sketch.rectOf('users'), sketch.scale];
-  for (const {
-    id,
-    pods: [pod],
-    served,
-    isOff,
-  } of nodes) {
-    const isFailing = isOff && (traffic?.failed ?? 0) > 0;
+  for (const { id, pods, served, isOff } of nodes) {
+    const [pod, isFailing] = [pods[0], isOff && (traffic?.failed ?? 0) > 0];
     if (pod === undefined || (served === 0 && !isFailing)) continue;
     const { y } = centreOf(sketch.rectOf(podId(podKeyOf(pod))));
     const [x, end] = [
@@ -378,7 +373,7 @@ function drawTraffic({ sketch, nodes, reading, traffic }: Picture): void {
 }
 
 export const componentsForm = defineForm(declaration, (reading) => {
-  const [plane, { command, lanes }] = [planeOf(reading), exchangeOf(reading as FormReading)];
+  const [plane, { command, lanes }] = [planeOf(reading), kubectlRequestOf(reading)];
   const isAsked =
     (command?.prompt.atUs ?? 0) >= reading.sinceUs - 1 ||
     (lanes.isRefused && reading.us - reading.sinceUs < SECOND_IN_US);
@@ -394,22 +389,18 @@ export const componentsForm = defineForm(declaration, (reading) => {
     const { scale, isNarrow, area } = sketch;
     const picture: Picture = { ...plane, sketch, reading };
     const width = isNarrow ? area.width * (plane.traffic ? 0.6 : 1) : scale.subject * 9.6;
-    const client = panel(
-      {
-        id: 'client',
-        width,
-        height: scale.subject * (isNarrow ? 0 : 4),
-        padding: scale.gap,
-        justify: 'centre',
-        target: standsFor(KUBECTL),
-      },
+    const client = terminalPanel(
       scale,
-      titleRow('client', KUBECTL, scale),
+      { width, height: scale.subject * (isNarrow ? 0 : 4), padding: scale.gap, justify: 'centre' },
       next !== undefined && typedBox(next, scale, width - 2 * scale.gap),
       isAsked && short && terminalBox(short, { ...scale, label: scale.label + 2 }, width - 2 * scale.gap),
     );
     const [nodes, clients] = [
-      column({ gap: scale.gap }, ...plane.nodes.map((node) => nodeBox(picture, node))),
+      column(
+        { gap: scale.gap },
+        ...plane.nodes.map((node) => nodeBox(picture, node)),
+        moreNote(plane.nodeCount - plane.nodes.length, scale, reading.t),
+      ),
       clientsBox(picture),
     ];
     const gap = (units: number, grow = 0) => row({ width: scale.subject * units, grow });
@@ -437,12 +428,8 @@ export const componentsForm = defineForm(declaration, (reading) => {
     const server = sketch.rectOf('apiserver');
     const at = sketch.fill(client, rect(area.x, centreOf(server).y - client.height / 2, width, 0));
     if (isAsked) drawLanes(sketch, lanes, at, server);
-    else
-      sketch.wire(
-        'client',
-        [point(rightOf(at), centreOf(at).y), point(server.x, centreOf(at).y)],
-        plane.apiserver.fault ? { isDotted: true } : { colour: QUIET, width: 2.5, hasArrow: true },
-      );
+    else if (plane.apiserver.fault) sketch.wire('client', wayBetween(at, server), { isDotted: true });
+    else connect(sketch, 'client', 'apiserver', { id: 'client' });
     drawLinks(picture);
     drawTraffic(picture);
   };

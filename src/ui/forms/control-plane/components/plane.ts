@@ -1,10 +1,14 @@
 /** Which components run, and what each has done during a step. */
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { PartId } from '../../../../protocol/ids.ts';
+import { podStateOf } from '../../../story/poses/nodes.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { clientsAt, responsesOfPod } from '../../../trace/traffic/responses.ts';
 import { type PartFault, partFaultOn } from '../../../cluster-model/components/part-fault.ts';
 import { isApiRequest } from '../../../cluster-model/objects/writes.ts';
+import { type Responses, responsesOf } from '../../api/client-responses.ts';
+import { keepTop } from '../../api/fold.ts';
+import { subjectPodsOf } from '../../api/subject-pods.ts';
 import { podKeyOf } from '../../parts/pods.ts';
 import type { Reading } from './declaration.ts';
 
@@ -33,28 +37,16 @@ export interface Plane {
   readonly apiserver: Component;
   readonly controllers: Component;
   readonly scheduler: Component;
+  /** Those that are drawn. */
   readonly nodes: readonly PlaneNode[];
+  readonly nodeCount: number;
   readonly pods: readonly Pod[];
-  readonly traffic: { readonly ok: number; readonly failed: number } | undefined;
-}
-
-function trafficOf({ trace, us }: Reading, sinceUs: number): Plane['traffic'] {
-  const countOf = (pattern: RegExp) => {
-    const at = (atUs: number) =>
-      (clientsAt(trace, atUs)?.answers ?? []).reduce(
-        (sum, { code, count }) => sum + (pattern.test(code) ? count : 0),
-        0,
-      );
-    return Math.max(0, at(us) - at(sinceUs));
-  };
-  return clientsAt(trace, us)?.perSecond ? { ok: countOf(/^[123]/), failed: countOf(/^[^123]/) } : undefined;
+  readonly traffic: Responses | undefined;
 }
 
 export function planeOf(reading: Reading): Plane {
-  const { trace, topology, cluster, subjects, sinceUs, us } = reading;
-  const pods = subjects.flatMap((key) =>
-    key.startsWith('pods/') ? (cluster.index.get<Pod>(key) ?? []) : [],
-  );
+  const { trace, topology, subjects, sinceUs, us } = reading;
+  const pods = subjectPodsOf(reading);
   const requests = trace.eventsBetween(sinceUs, us).filter(isApiRequest);
   const own = `/namespaces/${pods[0]?.metadata.namespace}/pods`;
   // A fault at the instant of a hold belongs to the next step.
@@ -81,25 +73,27 @@ export function planeOf(reading: Reading): Plane {
     trace.objectHistory(key).some(({ atUs }) => atUs > sinceUs && atUs <= us),
   );
   const trafficUs = us - TRAFFIC_SPAN_IN_SECONDS * SECOND_IN_US;
+  const nodes = topology.machines.map(({ name }): PlaneNode => {
+    const kubelet = componentOf(name, [`kubelet/${name}`], 'status', 'PATCH');
+    const here = pods
+      // A stopped kubelet has not heard of a new Pod.
+      .filter(({ spec, status }) => spec.nodeName === name && (!kubelet.fault || status?.phase !== 'Pending'))
+      .toSorted((a, b) => Number(podStateOf(b) === 'failing') - Number(podStateOf(a) === 'failing'));
+    const served = here.reduce((sum, pod) => sum + responsesOfPod(trace, podKeyOf(pod), trafficUs, us).ok, 0);
+    const off = trace
+      .faultsAt(us - 1)
+      .find(({ fault }) => fault.kind === 'power-off' && fault.machine === name);
+    const offInSeconds = Math.round((us - (off?.sinceUs ?? us)) / SECOND_IN_US);
+    return { ...kubelet, pods: here, served, offInSeconds, isOff: kubelet.fault === 'power-off' };
+  });
   return {
     apiserver,
     pods,
     etcd: { ...named('etcd'), verb: hasStartedServer ? 'load' : hasStored ? 'store' : undefined },
     controllers: named('kube-controller-manager', 'create'),
     scheduler: named('kube-scheduler', 'bind'),
-    traffic: trafficOf(reading, trafficUs),
-    nodes: topology.machines.slice(0, NODES_MAX).map(({ name }) => {
-      const kubelet = componentOf(name, [`kubelet/${name}`], 'status', 'PATCH');
-      const here = pods.filter(({ spec }) => spec.nodeName === name);
-      const served = here.reduce(
-        (sum, pod) => sum + responsesOfPod(trace, podKeyOf(pod), trafficUs, us).ok,
-        0,
-      );
-      const off = trace
-        .faultsAt(us - 1)
-        .find(({ fault }) => fault.kind === 'power-off' && fault.machine === name);
-      const offInSeconds = Math.round((us - (off?.sinceUs ?? us)) / SECOND_IN_US);
-      return { ...kubelet, pods: here, served, offInSeconds, isOff: kubelet.fault === 'power-off' };
-    }),
+    traffic: clientsAt(trace, us)?.perSecond ? responsesOf(reading, trafficUs) : undefined,
+    nodes: keepTop(nodes, NODES_MAX, (node) => (node.fault ? 2 : Number(node.pods.length > 0))),
+    nodeCount: nodes.length,
   };
 }

@@ -1,7 +1,7 @@
 /** The replicas of a component around the Lease that decides which of them works. */
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { type Box, column, row, SPACER, text } from '../../../diagram/box.ts';
-import { bottomOf, centreOf, clamp, point } from '../../../diagram/geometry.ts';
+import { bottomOf, centreOf, clamp, lerpPoint, point, type Point } from '../../../diagram/geometry.ts';
 import { partFaultOn } from '../../../cluster-model/components/part-fault.ts';
 import { SCHEDULER } from '../../../cluster-model/components/topology.ts';
 import {
@@ -23,9 +23,14 @@ import { etcdShape, etcdTitle } from '../../../shapes/things/etcd.ts';
 import { recordId, recordShape } from '../../../shapes/things/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
+import { recordOf } from '../../api/cards.ts';
+import { bounded, keepTop, moreNote } from '../../api/fold.ts';
+import { subjectPodsOf } from '../../api/subject-pods.ts';
 import { defineForm } from '../../declare.ts';
+import { arrow, connect, wayBetween } from '../../parts/connect.ts';
+import { flow } from '../../parts/layout.ts';
 import { outcomeMark } from '../../parts/marks.ts';
-import { panel, titleRow } from '../../parts/panels.ts';
+import { apiserverPanel, panel, titleRow } from '../../parts/panels.ts';
 import { podKeyOf } from '../../parts/pods.ts';
 import { fieldRow, paper } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
@@ -48,7 +53,7 @@ function leaseAt({ trace }: Reading, key: string, us: number): LeaseState | unde
     stored.object as { spec: { holderIdentity?: string; leaseDurationSeconds?: number } }
   ).spec;
   return {
-    holder: holderIdentity.split('_')[0] ?? '',
+    holder: holderIdentity.split('_')[0] || '–',
     durationInSeconds: leaseDurationSeconds,
     leftInSeconds: Math.max(0, leaseDurationSeconds - (us - stored.atUs) / SECOND_IN_US),
   };
@@ -168,17 +173,9 @@ function drawTraffic(
   isNew: boolean,
 ): void {
   const { scale } = sketch;
-  const [card, server, record] = [
-    sketch.rectOf(partId(part)),
-    sketch.rectOf('apiserver'),
-    sketch.rectOf(recordId(lease)),
-  ];
-  const x = card.x + card.width * 0.3;
-  const [low, high, middle] = [
-    point(x, card.y),
-    point(x, bottomOf(server)),
-    point(x, (card.y + bottomOf(server)) / 2),
-  ];
+  const [server, record] = [sketch.rectOf('apiserver'), sketch.rectOf(recordId(lease))];
+  const [low, high] = wayBetween(sketch.rectOf(partId(part)), server, 0, 0.3);
+  const [{ x }, middle] = [low, lerpPoint(low, high, 0.5)];
   const say = (content: string, colour: string) =>
     sketch.label(
       `says:${part}`,
@@ -192,12 +189,8 @@ function drawTraffic(
     if (isHolder) say(t('form.leader.silent'), TONES.bad);
   } else if (isHolder) {
     const [y, endX] = [bottomOf(server) - scale.gap * 3, centreOf(record).x];
-    sketch.wire(`renews:${part}`, [low, point(x, y), point(endX, y), point(endX, bottomOf(record))], {
-      colour: TONES.good,
-      width: 4,
-      hasArrow: true,
-      span: [0.35, 0.7],
-    });
+    const points = [low, point(x, y), point(endX, y), point(endX, bottomOf(record))];
+    arrow(sketch, `renews:${part}`, points, { colour: TONES.good, width: 4, span: [0.35, 0.7] });
     say(t(isNew ? 'form.leader.takesOver' : 'form.leader.renews'), TONES.good);
   } else {
     sketch.wire(`reads:${part}`, [high, low], { colour: QUIET, width: 2.5, hasArrow: true });
@@ -207,20 +200,13 @@ function drawTraffic(
 
 /** Without the Lease, any replica might bind the Pod. */
 function drawClaim(sketch: Sketch, { t }: Reading, { part }: Replica): void {
-  const card = sketch.rectOf(partId(part));
-  const [{ x }, y, id] = [centreOf(card), bottomOf(sketch.rectOf('apiserver')), `claims:${part}`];
-  sketch.wire(id, [point(x, card.y), point(x, y)], {
-    colour: QUIET,
-    width: 3,
-    hasArrow: true,
-    isDashed: true,
-  });
-  sketch.label(
-    id,
-    bold(t('form.leader.mayBind'), sketch.scale.label),
-    point(x + 8, (card.y + y) / 2),
-    ANCHORS.left,
-  );
+  const id = `claims:${part}`;
+  const [from, to] = connect(sketch, partId(part), 'apiserver', { id, width: 3, isDashed: true }) as [
+    Point,
+    Point,
+  ];
+  const at = point(from.x + 8, (from.y + to.y) / 2);
+  sketch.label(id, bold(t('form.leader.mayBind'), sketch.scale.label), at, ANCHORS.left);
 }
 
 function drawBinding(sketch: Sketch, { cluster, t }: Reading, { part }: Replica, pod: Pod): void {
@@ -235,12 +221,8 @@ function drawBinding(sketch: Sketch, { cluster, t }: Reading, { part }: Replica,
     cluster.colourOf(pod),
   ];
   const end = point(centreOf(record).x, bottomOf(record));
-  sketch.wire(`binds:${part}`, [point(x, card.y), point(x, y), point(end.x, y), end], {
-    colour,
-    width: 4,
-    hasArrow: true,
-    span: [0.6, 0.8],
-  });
+  const points = [point(x, card.y), point(x, y), point(end.x, y), end];
+  arrow(sketch, `binds:${part}`, points, { colour, width: 4, span: [0.6, 0.8] });
   sketch.label(
     `binds:${part}`,
     { ...bold(t('form.leader.binds'), sketch.scale.label, inkOf(colour)), cue: 0.6 },
@@ -250,32 +232,31 @@ function drawBinding(sketch: Sketch, { cluster, t }: Reading, { part }: Replica,
 }
 
 export const leaderForm = defineForm(declaration, (reading) => {
-  const { key, trace, us, sinceUs, t, topology, cluster, subjects } = reading;
+  const { key, trace, us, sinceUs, t, topology, cluster } = reading;
   const leaseKey = `leases.coordination.k8s.io/kube-system/${key}`;
   const now = leaseAt(reading, leaseKey, us);
   if (now === undefined) return undefined;
   const before = leaseAt(reading, leaseKey, sinceUs) ?? now;
-  const replicas = (topology.components.find(({ id }) => id === key)?.parts ?? [])
-    .slice(0, REPLICAS_MAX)
-    .map((part): Replica => {
-      const [machine = '', fault] = [part.split('/')[1], partFaultOn(trace, us, part)];
-      return {
-        part,
-        machine,
-        fault: fault === null ? undefined : t(`canvas.fault.${fault}`),
-        isHolder: machine === now.holder,
-      };
-    });
-  const pods = subjects
-    .flatMap((own) => (own.startsWith('pods/') ? (cluster.index.get<Pod>(own) ?? []) : []))
-    .slice(0, PODS_MAX);
+  const all = (topology.components.find(({ id }) => id === key)?.parts ?? []).map((part): Replica => {
+    const [machine = '', fault] = [part.split('/')[1], partFaultOn(trace, us, part)];
+    return {
+      part,
+      machine,
+      fault: fault === null ? undefined : t(`canvas.fault.${fault}`),
+      isHolder: machine === now.holder,
+    };
+  });
+  const replicas = keepTop(all, REPLICAS_MAX, ({ isHolder, fault }) =>
+    isHolder ? 2 : Number(Boolean(fault)),
+  );
+  const pods = subjectPodsOf(reading);
 
   return (sketch) => {
     const { scale, isNarrow } = sketch;
     const podRecord = (pod: Pod) => {
       const [colour, { nodeName }] = [cluster.colourOf(pod), pod.spec];
       const field = { ...plain('', nodeName ?? 'Pending'), tone: nodeName ? 'good' : 'warning' } as const;
-      return paper({ key: podKeyOf(pod), kind: 'Pod', name: pod.metadata.name ?? '', colour }, scale, {
+      return paper(recordOf(reading, podKeyOf(pod), pod), scale, {
         ...fieldRow(field, colour, scale),
         cue: 0.8,
       });
@@ -293,14 +274,18 @@ export const leaderForm = defineForm(declaration, (reading) => {
           replicas.some(({ isHolder, fault }) => isHolder && fault),
           scale,
         );
-    const records = row({ gap: scale.padding, grow: 1, justify: 'centre' }, ...pods.map(podRecord));
+    const records = row(
+      { gap: scale.padding, grow: 1, justify: 'centre' },
+      ...bounded(pods.map(podRecord), PODS_MAX, scale, t),
+    );
     sketch.fill(
       column(
         {},
         panel(
           { ...etcdShape(), grow: 1, justify: 'centre' },
           scale,
-          (isNarrow ? column : row)(
+          flow(
+            sketch,
             { gap: scale.padding, align: 'centre' },
             row({ width: isNarrow ? 0 : scale.subject * 9 }, etcdTitle(scale.subject)),
             ...(isNarrow
@@ -309,11 +294,8 @@ export const leaderForm = defineForm(declaration, (reading) => {
           ),
         ),
         row({ height: scale.subject }),
-        panel(
-          { id: 'apiserver', height: scale.subject * 3.2 },
-          scale,
-          isNarrow ? bold('kube-apiserver', 14) : titleRow('apiserver', 'kube-apiserver', scale),
-        ),
+        // On a phone, a larger title would lie on the leader's wire.
+        apiserverPanel(isNarrow ? { ...scale, subject: 14 } : scale, { height: scale.subject * 3.2 }),
         row({ height: scale.subject * 2.8 }),
         row(
           { gap: isNarrow ? 4 : scale.padding, align: 'stretch' },
@@ -322,12 +304,13 @@ export const leaderForm = defineForm(declaration, (reading) => {
             width: (sketch.area.width - 2 * scale.padding) / replicas.length,
           })),
         ),
+        moreNote(all.length - replicas.length, scale, t),
       ),
     );
     for (const replica of replicas)
       if (reading.has('hide:lease')) drawClaim(sketch, reading, replica);
       else drawTraffic(sketch, reading, replica, leaseKey, before.holder !== now.holder);
-    const [bound] = pods.filter((pod) => pod.spec.nodeName);
+    const bound = pods.slice(0, PODS_MAX).find((pod) => pod.spec.nodeName);
     const leader = replicas.find(({ isHolder, fault }) => isHolder && !fault);
     if (bound && leader && key === SCHEDULER && !isNarrow) drawBinding(sketch, reading, leader, bound);
   };

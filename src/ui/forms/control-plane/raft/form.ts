@@ -1,14 +1,13 @@
 /** etcd opens into its members with their logs or their layers, or into its history. */
 import { isPodActive } from '../../../../kube/pods/pod-status.ts';
-import type { Pod } from '../../../../kube/types/pod.ts';
-import { column, row } from '../../../diagram/box.ts';
+import { column } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point, rect, rightOf } from '../../../diagram/geometry.ts';
 import { wrapText } from '../../../diagram/measure-text.ts';
-import { APISERVER, ETCD } from '../../../cluster-model/components/topology.ts';
+import { ETCD } from '../../../cluster-model/components/topology.ts';
 import { code, TONES } from '../../../shapes/basics.ts';
-import { etcdShape, etcdTitle } from '../../../shapes/things/etcd.ts';
+import { subjectPodsOf } from '../../api/subject-pods.ts';
 import { defineForm } from '../../declare.ts';
-import { panel, standsFor, titleRow } from '../../parts/panels.ts';
+import { apiserverPanel, etcdPanel, panel } from '../../parts/panels.ts';
 import { formPodOf, podBlock } from '../../parts/pods.ts';
 import { declaration } from './declaration.ts';
 import { ANCHORS } from '../../../shapes/sketch.ts';
@@ -29,16 +28,12 @@ function drawClient({ sketch, layout, pose, reading, step }: Scene): void {
   const { unit, clientY, panel: etcd } = layout;
   const [left, height] = [layout.body.x - unit * 1.6, bottomOf(area) - clientY];
   const card = sketch.fill(
-    panel(
-      { id: 'apiserver', padding: 0, align: 'centre', justify: 'centre', target: standsFor(APISERVER) },
-      scale,
-      titleRow('apiserver', APISERVER, scale),
-    ),
+    apiserverPanel(scale, { padding: 0, align: 'centre', justify: 'centre' }),
     rect(left, clientY, rightOf(area) - left, height),
   );
-  const pod = (step.parts.includes('quorum') ? reading.subjects : [])
-    .flatMap((key) => (key.startsWith('pods/') ? (reading.cluster.index.get<Pod>(key) ?? []) : []))
-    .find((one) => one.status?.phase === 'Running' && isPodActive(one));
+  const pod = (step.parts.includes('quorum') ? subjectPodsOf(reading) : []).find(
+    (one) => one.status?.phase === 'Running' && isPodActive(one),
+  );
   if (pod?.spec.nodeName) {
     const state = isNarrow ? 'Running' : reading.t('raft.onNode', { node: pod.spec.nodeName });
     const note = reading.has('hide:states') ? pod.spec.nodeName : state;
@@ -86,17 +81,12 @@ export const raftForm = defineForm(declaration, (reading) => {
     const scene: Scene = { sketch, reading, layout, step, pose: poseAt(motion, sketch.play()) };
     const { scale } = sketch;
     sketch.fill(
-      panel(
-        {
-          ...etcdShape(),
-          // With larger text, a phone would have room for only one entry.
-          width: scale.subject * (step.form === 'election' ? 22 : 26),
-          padding: [scale.gap, scale.padding],
-          target: { kind: 'group', id: ETCD, label: ETCD, keys },
-        },
-        scale,
-        row({}, etcdTitle(scale.subject)),
-      ),
+      etcdPanel(scale, {
+        // With larger text, a phone would have room for only one entry.
+        width: scale.subject * (step.form === 'election' ? 22 : 26),
+        padding: [scale.gap, scale.padding],
+        target: { kind: 'group', id: ETCD, label: ETCD, keys },
+      }),
       layout.panel,
     );
     for (const draw of [drawLinks, drawMembers, drawBody, drawVotes, drawQuorum, drawClient]) draw(scene);

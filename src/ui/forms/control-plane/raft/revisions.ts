@@ -20,9 +20,8 @@ import {
   TONES,
   word,
 } from '../../../shapes/basics.ts';
-import { etcdShape, etcdTitle } from '../../../shapes/things/etcd.ts';
 import { outcomeMark, statusBox } from '../../parts/marks.ts';
-import { panel, titleRow } from '../../parts/panels.ts';
+import { etcdPanel, panel, titleRow } from '../../parts/panels.ts';
 import type { Reading } from './declaration.ts';
 import { ANCHORS, type Drawing, type Sketch } from '../../../shapes/sketch.ts';
 import { type History, historyAt, V2_HISTORY_SIZE } from './history.ts';
@@ -356,16 +355,14 @@ export function revisionsDrawing(reading: Reading, members: readonly PartId[], h
       colour,
     );
     sketch.fill(
-      panel(
+      etcdPanel(
+        scale,
         {
-          ...etcdShape(),
           // With larger text, a phone would have no room for the bars.
           width: unit * 22,
           padding: [scale.gap, scale.padding],
           target: { kind: 'group', id: ETCD, label: ETCD, keys },
         },
-        scale,
-        etcdTitle(scale.subject),
         row({ grow: 1 }),
         stored,
       ),

@@ -11,7 +11,6 @@ import {
   code,
   LINE,
   panelSurface,
-  QUIET,
   type Scale,
   surface,
   tint,
@@ -22,7 +21,7 @@ import type { IconName } from '../../../shapes/icons.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 import { HIGHLIGHT, statusBox } from '../../parts/marks.ts';
 import { panel, standsFor, titleRow } from '../../parts/panels.ts';
-import { type FormPod, podBlock } from '../../parts/pods.ts';
+import { foldPods, type FormPod, morePods, podBlock } from '../../parts/pods.ts';
 import type { Loop, LoopMove } from './controller-loop.ts';
 import { storeRows } from './controller-stores.ts';
 import { callsBox, sourceBox } from './controller-worker.ts';
@@ -35,8 +34,8 @@ export interface LoopView {
   readonly markedLines?: readonly number[];
   /** Without it, the worker lists its calls. */
   readonly source?: string | undefined;
-  /** The Pods that the key has led to, each with its node. */
-  readonly pods?: readonly (readonly [FormPod, string])[];
+  /** The Pods that the key has led to. */
+  readonly pods?: readonly (FormPod & { readonly node: string })[];
   readonly hasChanged?: (key: string, object: KubeObject) => boolean;
 }
 
@@ -107,30 +106,23 @@ function storeCard(cards: Cards, isCache: boolean): Box {
   const { loop, scale, t, isNarrow, hasChanged = () => false } = cards;
   const cue = spanOfMove(loop, isCache ? 'watch' : 'request')[1];
   const rows = storeRows(loop, { scale, t, isNarrow, isCache, cue, hasChanged });
-  const count = loop.kinds.reduce((sum, { otherCount }) => sum + otherCount, 0);
+  const count = loop.otherCount;
   const others = count > 0 && loop.detail && word(t('form.controller.others', { count }), scale.label);
   const stale =
     loop.delayedCount > 0 && statusBox({ text: t('form.controller.stale'), tone: 'warning' }, scale);
-  const options = { grow: 1, height: scale.subject * 6 };
   const note = (isCache && stale) || others;
-  const [beside, below] = isNarrow ? [false as const, note && row({}, note)] : [note, false as const];
-  return isCache
-    ? card(
-        cards,
-        'informer-cache',
-        ['system', t('form.controller.cache'), SPACER, beside],
-        options,
-        ...rows,
-        below,
-      )
-    : card(
-        cards,
-        'kube-apiserver',
-        ['apiserver', 'kube-apiserver', SPACER, beside],
-        { ...options, id: 'apiserver' },
-        ...rows,
-        below,
-      );
+  const [id, subject, symbol, title] = isCache
+    ? (['informer-cache', 'informer-cache', 'system', t('form.controller.cache')] as const)
+    : (['apiserver', 'kube-apiserver', 'apiserver', 'kube-apiserver'] as const);
+  const options = { id, grow: 1, height: scale.subject * 6 };
+  return card(
+    cards,
+    subject,
+    [symbol, title, SPACER, !isNarrow && note],
+    options,
+    ...rows,
+    isNarrow && note && row({}, note),
+  );
 }
 
 function queueCard(cards: Cards, slotCount: number): Box {
@@ -212,23 +204,21 @@ function workerCard(cards: Cards, width: number): Box {
 }
 
 function podsRow({ pods, scale, isNarrow, t }: Cards): Child {
-  const shown = pods?.slice(0, PODS_MAX) ?? [];
-  const more = (pods?.length ?? 0) - shown.length;
+  if (pods === undefined) return undefined;
+  // On a phone, the count takes the place of two Pods.
+  const [shown, folded] = foldPods(pods, isNarrow && pods.length > PODS_MAX ? 1 : PODS_MAX);
   const own = { ...scale, subject: scale.label, label: Math.max(13, scale.label - 2), lettersMax: 16 };
   const options = { padding: [2, isNarrow ? 3 : scale.gap], height: scale.label * 3, cue: 0.6 } as const;
-  return (
-    pods !== undefined &&
-    row(
-      { id: 'pods', gap: isNarrow ? 2 : scale.gap, height: scale.label * 3 + scale.gap, align: 'end' },
-      !isNarrow &&
-        shown.length > 0 &&
-        centred(
-          { height: options.height },
-          word(t('form.controller.count', { count: pods.length, kind: 'Pod' }), scale.label, 'var(--t2)'),
-        ),
-      ...shown.map(([pod, node]) => podBlock(pod, own, isNarrow ? '' : node, options)),
-      more > 0 && centred({ height: options.height }, word(`+${more}`, scale.label, QUIET)),
-    )
+  const count = word(
+    t('form.controller.count', { count: pods.length, kind: 'Pod' }),
+    scale.label,
+    'var(--t2)',
+  );
+  return row(
+    { id: 'pods', gap: isNarrow ? 2 : scale.gap, height: scale.label * 3 + scale.gap, align: 'end' },
+    !isNarrow && shown.length > 0 && centred({ height: options.height }, count),
+    ...shown.map((pod) => podBlock(pod, own, isNarrow ? '' : pod.node, options)),
+    morePods(folded, own, t, options),
   );
 }
 

@@ -12,6 +12,7 @@ import { cardOfPart } from '../../../trace/hop-search.ts';
 import { controllerDetailAt, podOfController } from '../../../trace/js-controller.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { appColoursOf } from '../../../widgets/objects/app-colour.ts';
+import { keepTop } from '../../api/fold.ts';
 import { copiesOf, type KindCopies, RECORDED_WITHIN_IN_US } from './controller-copies.ts';
 
 const KINDS_MAX = 3;
@@ -63,6 +64,8 @@ export interface Loop extends LoopMoment {
   /** The running one, or else that key's last. */
   readonly reconcile: Reconcile | undefined;
   readonly kinds: readonly KindCopies[];
+  /** The user's objects that have no row. */
+  readonly otherCount: number;
   /** Watch events that are overdue. */
   readonly delayedCount: number;
   readonly colourOf: (object: KubeObject) => string;
@@ -126,7 +129,7 @@ function kindsOf(
   key: string,
   caches: JsControllerDetail['caches'],
   calls: readonly ApiCall[],
-): readonly KindCopies[] {
+): Pick<Loop, 'kinds' | 'otherCount'> {
   const objects = [...calls, ...moves.flatMap(({ object }) => object ?? [])];
   const gone = moves.find(({ isGone }) => isGone)?.object;
   const versions = [...objects, ...caches.flatMap(({ entries }) => entries)];
@@ -139,11 +142,12 @@ function kindsOf(
     deleted: gone ? `${gone.kind} ${gone.key}` : '',
   };
   const current = objects.at(-1)?.kind;
-  const shown = caches
-    .toSorted((a, b) => Number(b.kind === current) - Number(a.kind === current))
-    .filter((cache) => cache !== caches[0])
-    .slice(0, KINDS_MAX - 1);
-  return caches.filter((cache, i) => i === 0 || shown.includes(cache)).map((cache) => copiesOf(query, cache));
+  const all = caches.map((cache) => copiesOf(query, cache));
+  const kinds = keepTop(all, KINDS_MAX, ({ cache }) =>
+    cache === caches[0] ? 2 : Number(cache.kind === current),
+  );
+  const countOf = (one: KindCopies) => one.otherCount + (kinds.includes(one) ? 0 : one.stored.length);
+  return { kinds, otherCount: all.reduce((sum, one) => sum + countOf(one), 0) };
 }
 
 export function loopAt(trace: TraceWindow, name: string, moment: LoopMoment): Loop {
@@ -153,7 +157,13 @@ export function loopAt(trace: TraceWindow, name: string, moment: LoopMoment): Lo
   const key = moves.at(-1)?.key ?? (note?.data as { key: string } | undefined)?.key ?? '';
   const reconcile = detail?.running ?? detail?.last.find((one) => one.key === key);
   const caches = cachesOf(detail, note && controllerDetailAt(trace, name, note.atUs));
-  const kinds = kindsOf(trace, moment, key, caches, reconcile?.key === key ? reconcile.calls : []);
+  const { kinds, otherCount } = kindsOf(
+    trace,
+    moment,
+    key,
+    caches,
+    reconcile?.key === key ? reconcile.calls : [],
+  );
   const unseen = kinds.flatMap(({ unseenAtUs }) => unseenAtUs);
   const isLate =
     moves.some(({ isStale }) => isStale) || unseen.some((atUs) => atUs < us - RECORDED_WITHIN_IN_US);
@@ -166,6 +176,7 @@ export function loopAt(trace: TraceWindow, name: string, moment: LoopMoment): Lo
     key,
     reconcile,
     kinds,
+    otherCount,
     colourOf,
     delayedCount: isLate ? unseen.length : 0,
   };

@@ -2,10 +2,10 @@
 import { keyOf, type KubeObject } from '../../../../kube/json/value.ts';
 import { summaryOf } from '../../../../protocol/addons/extension-controller.ts';
 import { type Box, type BoxOptions, type Child, row, SPACER } from '../../../diagram/box.ts';
-import { elide } from '../../../diagram/measure-text.ts';
+import { elide, wrapText } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import type { Field } from '../../../shapes/poses/pose.ts';
-import { bold, inkOf, QUIET, type Scale, surface, TONES, word } from '../../../shapes/basics.ts';
+import { bold, centred, inkOf, QUIET, type Scale, surface, TONES, word } from '../../../shapes/basics.ts';
 import { recordBox } from '../../../shapes/records/record.ts';
 import { sheetSurface } from '../../../shapes/things/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
@@ -97,11 +97,17 @@ function emptyRow(loop: Loop, copies: KindCopies, look: StoreLook, options: BoxO
   const isLit = look.isCache && (isWrong || isMet);
   const colour = isLit ? inkOf(TONES.warning) : QUIET;
   const paint = surface(isLit ? HIGHLIGHT.fill : 'none', { stroke: colour, isDashed: true });
-  const text = (isLit ? bold : word)(emptyText(loop, copies, look), look.scale.label, colour);
+  const size = look.scale.label;
+  const lines = wrapText(
+    emptyText(loop, copies, look),
+    { size, isBold: isLit },
+    size * (look.isNarrow ? 12 : 30),
+    2,
+  );
+  const text = centred({}, ...lines.map((line) => (isLit ? bold : word)(line, size, colour)));
   const isOwned = look.isCache && !look.isNarrow && ownedKindOf(loop) === cache.kind;
   const name = elide(loop.key.split('/').at(-1) ?? '', 8);
-  const owner =
-    isOwned && bold(look.t('form.controller.ownedBy', { name }), look.scale.label, inkOf('var(--own)'));
+  const owner = isOwned && bold(look.t('form.controller.ownedBy', { name }), size, inkOf('var(--own)'));
   return row({ ...options, paint, gap: look.scale.padding, justify: 'centre' }, text, owner);
 }
 

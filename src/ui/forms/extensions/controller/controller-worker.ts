@@ -16,6 +16,7 @@ import {
   TONES,
   word,
 } from '../../../shapes/basics.ts';
+import { moreNote } from '../../api/fold.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { HIGHLIGHT } from '../../parts/marks.ts';
 import type { Loop } from './controller-loop.ts';
@@ -117,9 +118,12 @@ export function callsBox({ detail, reconcile }: Loop, scale: Scale, t: Translate
       word(t('form.controller.line', { line: number }), scale.label, 'var(--t2)'),
     );
   const hasThrown = error !== undefined && calls.at(-1)?.error === undefined;
-  const skipped = Math.max(0, calls.length + Number(hasThrown) - CALLS_MAX);
+  const excess = calls.length + Number(hasThrown) - CALLS_MAX;
+  // The count of the earlier calls takes a line itself.
+  const skipped = excess > 0 ? excess + 1 : 0;
   return column(
     { height: CALLS_MAX * (scale.label * 1.25 + 2) },
+    moreNote(skipped, scale, t),
     ...calls.slice(skipped).map((call, i) => {
       const [mark, colour] = CALL_MARKS[call.outcome];
       const isCurrent = call === detail?.running?.calls.at(-1);

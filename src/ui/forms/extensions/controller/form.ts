@@ -23,10 +23,11 @@ function podsOf(reading: Reading, { key, kinds, us }: Loop): NonNullable<LoopVie
   return cluster.index
     .list<Pod>('pods')
     .filter(({ object }) => object.spec.nodeName && !object.metadata.deletionTimestamp && isOwn(object))
-    .map(({ object }) => [
-      { ...formPodOf(object, { ...reading, cluster }), app: '' },
-      object.spec.nodeName ?? '',
-    ]);
+    .map(({ object }) => ({
+      ...formPodOf(object, { ...reading, cluster }),
+      app: '',
+      node: object.spec.nodeName ?? '',
+    }));
 }
 
 export const controllerForm = defineForm(declaration, (reading) => {
