@@ -67,6 +67,7 @@ export function storageBox(reading: Reading, plan: Plan, isReached: boolean, loo
   const [{ t, cluster }, { scale, isWide }] = [reading, look];
   const records = plan.stored.filter((key) => isReached || key !== plan.createdKey);
   const shown = records.slice(0, isWide ? 3 : 1);
+  const [keys, more] = [records.slice(shown.length), `+${records.length - shown.length}`];
   const content: readonly Child[] = [
     ...shown.map((key) => {
       const object = cluster.get(key);
@@ -78,7 +79,8 @@ export function storageBox(reading: Reading, plan: Plan, isReached: boolean, loo
         )
       );
     }),
-    records.length > shown.length && word(`+${records.length - shown.length}`, scale.label, 'var(--t2)'),
+    keys.length > 0 &&
+      row({ id: 'stored:more', target: { ...standsFor(more), keys } }, word(more, scale.label, 'var(--t2)')),
     plan.asksForStorage && centred({}, bold('?', scale.subject * 2, inkOf(TONES.warning))),
     records.length === 0 &&
       plan.record.kind === 'Pod' &&
