@@ -86,6 +86,9 @@ export function containerBlock(
   );
 }
 
+/** A program on the node, such as the runtime. */
+export const TOOL = surface('var(--s3)', { radius: 10, stroke: QUIET });
+
 /** An image, as a stack of layers. */
 export function imageBox(image: string, colour: string | undefined, { subject, label }: Scale): Box {
   const layer = (i: number) =>

@@ -1,8 +1,9 @@
 /** A Pod as its kubelet and its runtime know it, which the API learns later. */
 import { keyOf } from '../../../kube/json/value.ts';
 import { parseImageReference } from '../../../kube/notation/image-reference.ts';
-import type { Container, Pod } from '../../../kube/types/pod.ts';
-import type { ImageRow, PodRow, RuntimeDetail } from '../../../protocol/view-state.ts';
+import type { Container, Pod, Volume } from '../../../kube/types/pod.ts';
+import type { ContainerRow, ImageRow, PodRow, RuntimeDetail } from '../../../protocol/view-state.ts';
+import type { Translate } from '../../kit/i18n.ts';
 import { pickPod, podHistories, type PodSample } from '../../trace/kubelet/pod-history.ts';
 import { lastVersionOf } from '../../cluster-model/steps/subjects.ts';
 import { viewStateDetailOf } from '../../cluster-model/components/view-state-detail.ts';
@@ -13,7 +14,7 @@ import type { FormReading } from '../form.ts';
 export interface PodOnNode {
   readonly key: string;
   readonly pod: Pod;
-  /** Its first app container. */
+  /** The container that the picture is about. By default, the first app container. */
   readonly main: Container;
   readonly name: string;
   readonly colour: string;
@@ -56,6 +57,35 @@ export function podOnNode(reading: FormReading, key = reading.key): PodOnNode | 
   };
 }
 
+/** In the order in which they start. */
+export const containersOf = ({ spec }: Pick<Pod, 'spec'>): readonly Container[] => [
+  ...(spec.initContainers ?? []),
+  ...spec.containers,
+];
+
+export const containerRowOf = ({ row, main }: PodOnNode, name = main.name): ContainerRow | undefined =>
+  row?.containers.find((one) => one.name === name);
+
+/** Without the init containers that have done their work. */
+export const activeContainersOf = (own: PodOnNode): readonly Container[] =>
+  containersOf(own.pod).filter(({ name }) => {
+    const { kind, exit, state } = containerRowOf(own, name) ?? {};
+    return kind !== 'init' || state === 'Running' || exit?.code !== 0;
+  });
+
+/** Makes the first container that passes the test the main one, if there is one. */
+export const focusedOn = (own: PodOnNode, test: (one: Container) => boolean): PodOnNode => ({
+  ...own,
+  main: containersOf(own.pod).find(test) ?? own.main,
+});
+
+/** Every Pod has this volume, without asking for it. */
+export const isTokenVolume = ({ name }: { readonly name: string }): boolean =>
+  name.startsWith('kube-api-access');
+
+export const volumeKindOf = (volume: Volume | undefined): string =>
+  Object.keys(volume ?? {}).find((field) => field !== 'name') ?? '';
+
 /** The other Pods among the step's subjects. */
 export const otherPodsOf = (reading: FormReading): readonly PodOnNode[] =>
   reading.subjects.flatMap((key) => (key === reading.key ? [] : (podOnNode(reading, key) ?? [])));
@@ -66,6 +96,9 @@ interface ContainerState {
   readonly restarts: number;
 }
 
+export const exitNoteOf = ({ code, reason }: NonNullable<ContainerRow['exit']>, t: Translate): string =>
+  reason === 'OOMKilled' ? reason : t('stage.time.exit', { code });
+
 export function containerStateOf(
   { containers, row, main }: PodOnNode,
   { t }: FormReading,
@@ -74,7 +107,7 @@ export function containerStateOf(
   const { state = '', restarts = 0, exit } = row?.containers.find((one) => one.name === name) ?? {};
   const has = (pattern: RegExp) => containers.some((one) => one.name === name && pattern.test(one.state));
   if (has(/Running|Stopping/)) return { state: 'ready', note: t('form.pod.running'), restarts };
-  if (exit?.code) return { state: 'failing', note: t('stage.time.exit', { code: exit.code }), restarts };
+  if (exit?.code) return { state: 'failing', note: exitNoteOf(exit, t), restarts };
   if (has(/Exited/)) return { state: 'finished', note: t('form.pod.finished'), restarts };
   return /Err|BackOff|Invalid/.test(state)
     ? { state: 'failing', note: t('form.node.notCreated'), restarts }

@@ -28,6 +28,9 @@ const UNCOUNTED: readonly (readonly [title: RegExp, reason: string])[] = [
 
   [/^(?:config|log|pod|processes|stream):pods/, 'It opens one Pod.'],
   [/^alert:/, 'It follows one scrape target.'],
+  [/^pull:(?:pods|replicasets)/, 'It follows one Pod, or the Pods of one ReplicaSet.'],
+  [/^memory:/, 'It draws or counts the Pods of one node.'],
+  [/^storage:/, 'It draws or counts the Pods that use one claim.'],
 
   [/^(?:dns|resolver):/, 'It follows one lookup.'],
   [/^probes:pods/, 'It shows the probes of the Pods that a step names.'],

@@ -1,4 +1,4 @@
-/** The copies of a ConfigMap's value in a container: a mounted file and an environment variable. */
+/** The copies of ConfigMap and Secret values in a Pod's containers: mounted files and environment variables. */
 import { keyOf } from '../../../../kube/json/value.ts';
 import type { ConfigMap } from '../../../../kube/types/config.ts';
 import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
@@ -6,7 +6,7 @@ import { SECOND_IN_US, type Span, type TimeStrip, versionsOf } from '../../../cl
 import { timeStripOf } from '../../../cluster-model/history/read-strip.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Reading } from './declaration.ts';
-import type { PodOnNode } from '../../parts/pod-on-node.ts';
+import { isTokenVolume, type PodOnNode } from '../../parts/pod-on-node.ts';
 
 /** The kubelet's view state has only the start of a file. */
 const VALUE_LENGTH_MAX = 200;
@@ -15,84 +15,150 @@ export interface ConfigUse {
   readonly kind: 'file' | 'variable';
   /** The file's path or the variable's name. */
   readonly place: string;
-  /** The ConfigMap's key in the trace, and the key in its data. */
+  readonly container: string;
+  /** The key of the ConfigMap or Secret in the trace, and the key in its data. */
   readonly source: string;
   readonly entry: string;
+  /** The kubelet keeps it up to date. Otherwise, it is read when the container is created. */
+  readonly isSynced: boolean;
+  /** The kubelet's view state has only the first few files, and none from a Secret. */
+  readonly isReported: boolean;
   /** Undefined until the container has a copy. */
   readonly valueAt: (us: number) => string | undefined;
   /** When its value may have changed. */
   readonly instantsUs: readonly number[];
 }
 
-const dataAt = ({ trace }: Reading, source: string, us: number) =>
-  (trace.objectAt(source, us)?.object as ConfigMap | undefined)?.data;
+type Entry = Pick<ConfigUse, 'source' | 'entry'>;
 
-export const storedValueAt = (
-  reading: Reading,
-  { source, entry }: Pick<ConfigUse, 'source' | 'entry'>,
-  us: number,
-): string | undefined => dataAt(reading, source, us)?.[entry]?.slice(0, VALUE_LENGTH_MAX);
+interface Reference {
+  readonly name?: string;
+  readonly secretName?: string;
+  readonly items?: readonly { readonly key: string; readonly path: string }[];
+}
 
-/** Even if the ConfigMap has been deleted since. */
-export const latestValueOf = ({ trace, us }: Reading, { source, entry }: ConfigUse): string | undefined =>
-  (lastVersionOf(trace, source, us) as ConfigMap | undefined)?.data?.[entry]?.slice(0, VALUE_LENGTH_MAX);
+type Sources = Partial<Record<'configMap' | 'secret', Reference | undefined>> & {
+  readonly projected?: { readonly sources?: readonly Sources[] };
+};
 
-const sourceKey = ({ pod }: PodOnNode, name = '') => `configmaps/${pod.metadata.namespace}/${name}`;
+export const kindOf = ({ source }: Entry): string => (source.startsWith('secrets/') ? 'Secret' : 'ConfigMap');
 
-const creationsOf = ({ trace }: Reading, { runtime, pod, main }: PodOnNode): readonly number[] =>
-  trace
-    .phasesOf(runtime)
-    .flatMap(({ subject, to, atUs }) =>
-      subject === `${keyOf(pod)}/${main.name}` && to === 'Created' ? atUs : [],
+const dataOf = (object: unknown) => (object as ConfigMap | undefined)?.data ?? {};
+
+/** Each value that an entry has had, and since when. */
+const valuesOf = (reading: Reading, { source, entry }: Entry) =>
+  versionsOf(reading, source)
+    .map(({ atUs }) => ({ atUs, value: dataOf(reading.trace.objectAt(source, atUs)?.object)[entry] }))
+    .filter(({ value }, i, all) => value !== undefined && value !== all[i - 1]?.value);
+
+/** A Secret's value is masked, and numbered so that its copies can be compared. */
+function shownValue(reading: Reading, use: Entry, object: unknown): string | undefined {
+  const value = dataOf(object)[use.entry];
+  if (value === undefined || kindOf(use) !== 'Secret') return value?.slice(0, VALUE_LENGTH_MAX);
+  return `*** v${valuesOf(reading, use).findIndex((one) => one.value === value) + 1}`;
+}
+
+export const storedValueAt = (reading: Reading, use: Entry, us: number): string | undefined =>
+  shownValue(reading, use, reading.trace.objectAt(use.source, us)?.object);
+
+/** Even if its source has been deleted since. */
+export const latestValueOf = (reading: Reading, use: Entry): string | undefined =>
+  shownValue(reading, use, lastVersionOf(reading.trace, use.source, reading.us));
+
+/** The entries that a reference selects, each with its name in the container. */
+function entriesOf(
+  { trace, us }: Reading,
+  own: PodOnNode,
+  sources: Sources,
+): readonly (Entry & { name: string })[] {
+  const reference = sources.configMap ?? sources.secret;
+  if (reference === undefined) return [];
+  const source = `${sources.configMap ? 'configmaps' : 'secrets'}/${own.pod.metadata.namespace}/${reference.secretName ?? reference.name}`;
+  const object = lastVersionOf(trace, source, us);
+  const items =
+    reference.items ?? (object ? Object.keys(dataOf(object)) : ['?']).map((key) => ({ key, path: key }));
+  return items.map(({ key, path }) => ({ source, entry: key, name: path }));
+}
+
+function variablesOf(reading: Reading, own: PodOnNode, creationsUs: readonly number[]): readonly ConfigUse[] {
+  const { name: container, env = [], envFrom = [] } = own.main;
+  const named = env.flatMap(({ name, valueFrom: { configMapKeyRef, secretKeyRef } = {} }) => {
+    const select = (one: typeof secretKeyRef) => one && { ...one, items: [{ key: one.key, path: name }] };
+    return entriesOf(reading, own, { configMap: select(configMapKeyRef), secret: select(secretKeyRef) });
+  });
+  const imported = envFrom
+    .flatMap(({ configMapRef, secretRef, prefix = '' }) =>
+      entriesOf(reading, own, { configMap: configMapRef, secret: secretRef }).map((one) => ({
+        ...one,
+        name: prefix + one.name,
+      })),
+    )
+    // `env` overrides `envFrom`, and a later source overrides an earlier one.
+    .filter(
+      ({ name }, i, all) => name === '?' || [...env, ...all.slice(i + 1)].every((one) => one.name !== name),
     );
-
-function variableOf(reading: Reading, own: PodOnNode): ConfigUse | undefined {
-  const { env = [], envFrom = [] } = own.main;
-  const named = env.find(({ valueFrom }) => valueFrom?.configMapKeyRef);
-  const keyRef = named?.valueFrom?.configMapKeyRef;
-  const { configMapRef, prefix = '' } = envFrom.find((one) => one.configMapRef) ?? {};
-  const reference = keyRef ?? configMapRef;
-  if (reference === undefined) return undefined;
-  const source = sourceKey(own, reference.name);
-  const [first = '?'] = Object.keys(dataAt(reading, source, reading.us) ?? {});
-  const entry = keyRef?.key ?? first;
-  const instantsUs = creationsOf(reading, own);
-  const valueAt = (us: number) =>
-    storedValueAt(reading, { source, entry }, instantsUs.findLast((atUs) => atUs <= us) ?? -1);
-  return { kind: 'variable', place: `$${named?.name ?? prefix + entry}`, source, entry, valueAt, instantsUs };
+  return [...named, ...imported].map(({ name, ...entry }) => ({
+    ...entry,
+    container,
+    kind: 'variable',
+    place: `$${name}`,
+    isSynced: false,
+    isReported: true,
+    valueAt: (us) => storedValueAt(reading, entry, creationsUs.findLast((atUs) => atUs <= us) ?? -1),
+    instantsUs: creationsUs,
+  }));
 }
 
-function fileOf(reading: Reading, own: PodOnNode): ConfigUse | undefined {
-  const volumeOf = (name: string) =>
-    own.pod.spec.volumes?.find((one) => one.name === name)?.configMap as
-      | { readonly name?: string; readonly items?: readonly { key: string; path: string }[] }
-      | undefined;
-  const mount = own.main.volumeMounts?.find(({ name }) => volumeOf(name));
-  if (mount === undefined) return undefined;
-  const { name, mountPath, subPath } = mount;
-  const path = subPath ?? own.row?.files?.find(([volume]) => volume === name)?.[1] ?? '?';
-  const creations = creationsOf(reading, own);
-  const valueAt = (us: number) => {
-    // A `subPath` mount keeps the file that it found when the container was created.
-    const readUs = subPath === undefined ? us : (creations.findLast((atUs) => atUs <= us) ?? -1);
-    const { files = [] } = own.samples.findLast(({ atUs }) => atUs <= readUs)?.row ?? {};
-    return files.find(([volume, file]) => volume === name && file === path)?.[2];
-  };
-  return {
-    kind: 'file',
-    place: subPath === undefined ? `${mountPath}/${path}` : mountPath,
-    source: sourceKey(own, volumeOf(name)?.name),
-    entry: volumeOf(name)?.items?.find((item) => item.path === path)?.key ?? path,
-    valueAt,
-    instantsUs: own.samples.map(({ atUs }) => atUs),
-  };
+function filesOf(reading: Reading, own: PodOnNode, creationsUs: readonly number[]): readonly ConfigUse[] {
+  const mounts = own.main.volumeMounts?.filter((mount) => !isTokenVolume(mount)) ?? [];
+  return mounts.flatMap(({ name: volume, mountPath, subPath }) => {
+    const sources = (own.pod.spec.volumes?.find(({ name }) => name === volume) ?? {}) as Sources;
+    return (sources.projected?.sources ?? [sources])
+      .flatMap((one) => entriesOf(reading, own, one))
+      .filter(({ name }) => !subPath || name === subPath || name === '?')
+      .map(({ name, ...entry }): ConfigUse => {
+        const textAt = (us: number) =>
+          own.samples
+            .findLast(({ atUs }) => atUs <= us)
+            ?.row.files?.find((file) => file[0] === volume && file[1] === name)?.[2];
+        return {
+          ...entry,
+          container: own.main.name,
+          kind: 'file',
+          place: subPath ? mountPath : `${mountPath}/${name}`,
+          isSynced: !subPath,
+          isReported: !own.row?.isMounted || name === '?' || textAt(reading.us) !== undefined,
+          valueAt: (us) => textAt(subPath ? (creationsUs.findLast((atUs) => atUs <= us) ?? -1) : us),
+          instantsUs: own.samples.map(({ atUs }) => atUs),
+        };
+      });
+  });
 }
 
-/** Its first file and its first variable. */
+/** Those of the app containers come first. */
 export const configUsesOf = (reading: Reading, own: PodOnNode): readonly ConfigUse[] =>
-  [fileOf(reading, own), variableOf(reading, own)].filter((use) => use !== undefined);
+  [...own.pod.spec.containers, ...(own.pod.spec.initContainers ?? [])].flatMap((main) => {
+    const creationsUs = reading.trace
+      .phasesOf(own.runtime)
+      .flatMap(({ subject, to, atUs }) =>
+        subject === `${keyOf(own.pod)}/${main.name}` && to === 'Created' ? atUs : [],
+      );
+    return [filesOf, variablesOf].flatMap((read) => read(reading, { ...own, main }, creationsUs));
+  });
 
-/** One span for each value. A copy waits while it differs from the ConfigMap. */
+/** The value that the picture follows: one that is missing, or else the one that changed last. */
+export function followedOf(reading: Reading, uses: readonly ConfigUse[]): ConfigUse | undefined {
+  const rankOf = (use: ConfigUse) =>
+    storedValueAt(reading, use, reading.us) === undefined
+      ? reading.us + 1
+      : (valuesOf(reading, use).slice(1).at(-1)?.atUs ?? Number(kindOf(use) === 'ConfigMap'));
+  return uses
+    .filter(({ isReported }) => isReported)
+    .map((use) => ({ use, rank: rankOf(use) }))
+    .toSorted((a, b) => b.rank - a.rank)[0]?.use;
+}
+
+/** One span for each value. A copy waits while it differs from its source. */
 function spansOf(reading: Reading, use: ConfigUse, valueAt: ConfigUse['valueAt']): readonly Span[] {
   const { us, t } = reading;
   const writes = versionsOf(reading, use.source).map(({ atUs }) => atUs);
@@ -120,12 +186,14 @@ export function configStripOf(reading: Reading, uses: readonly ConfigUse[]): Tim
   if (first === undefined || strip === undefined) return undefined;
   const lanes = [
     {
-      name: 'ConfigMap',
+      name: kindOf(first),
       spans: spansOf(reading, first, (us) => storedValueAt(reading, first, us)),
       ticks: [],
     },
     ...uses.map((use) => ({
-      name: reading.t(`form.config.${use.kind}`),
+      name: uses.some((one) => one.container !== use.container)
+        ? elide(use.container, 10)
+        : reading.t(`form.config.${use.kind}`),
       spans: spansOf(reading, use, use.valueAt),
       ticks: [],
     })),

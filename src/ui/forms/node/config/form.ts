@@ -22,27 +22,47 @@ import { defineForm } from '../../declare.ts';
 import { type Connector, connect, ONLY_TURN } from '../../parts/connect.ts';
 import { EMPTY, statusBox } from '../../parts/marks.ts';
 import { panel } from '../../parts/panels.ts';
+import { formPodOf, morePods } from '../../parts/pods.ts';
 import { paper } from '../../parts/records.ts';
 import { fillAboveStrip } from '../../parts/strip.ts';
+import { keep, moreBox } from '../left-out.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
-import { configStripOf, type ConfigUse, configUsesOf, latestValueOf, storedValueAt } from './config-uses.ts';
+import {
+  configStripOf,
+  type ConfigUse,
+  configUsesOf,
+  followedOf,
+  kindOf,
+  latestValueOf,
+  storedValueAt,
+} from './config-uses.ts';
 import { podFrame, statusOf } from '../../parts/containers.ts';
-import { containerStateOf, otherPodsOf, podOnNode, type PodOnNode } from '../../parts/pod-on-node.ts';
+import {
+  containersOf,
+  containerStateOf,
+  otherPodsOf,
+  podOnNode,
+  type PodOnNode,
+} from '../../parts/pod-on-node.ts';
 
 const PODS_MAX = 2;
+const COPIES_MAX = 2;
 
 interface Copy extends ConfigUse {
   readonly id: string;
+  readonly title: string;
   readonly value: string | undefined;
   readonly state: 'hidden' | 'absent' | 'current' | 'new' | 'old';
 }
 
-function copyOf(reading: Reading, { key }: PodOnNode, use: ConfigUse): Copy {
+function copyOf(reading: Reading, { key, pod }: PodOnNode, use: ConfigUse, idSuffix: string): Copy {
   const { us, sinceUs } = reading;
   const value = use.valueAt(us);
-  const own = { ...use, value, id: `copy:${key}:${use.kind}` };
+  const kind = reading.t(`form.config.${use.kind}`);
+  const title = containersOf(pod).length > 1 ? `${kind} · ${elide(use.container, 12)}` : kind;
+  const own = { ...use, value, title, id: `copy:${key}:${use.kind}${idSuffix}` };
   if (reading.has(`hide:${use.kind}`)) return { ...own, state: 'hidden', value: '?' };
   if (value === undefined) return { ...own, state: 'absent' };
   if (value !== latestValueOf(reading, use)) return { ...own, state: 'old' };
@@ -57,8 +77,7 @@ const valueScale = (value: string, scale: Scale, factor: number): Scale => ({
 });
 
 function copyBox(
-  { t }: Reading,
-  { id, kind, place, value, state }: Copy,
+  { id, title, kind, place, value, state }: Copy,
   colour: string,
   { scale, isNarrow }: Sketch,
 ): Box {
@@ -78,11 +97,7 @@ function copyBox(
       cue: 0.8,
     },
     !isNarrow && icon(kind === 'file' ? 'file' : 'client', scale.subject * 1.4, 'var(--t2)'),
-    column(
-      {},
-      word(t(`form.config.${kind}`), scale.label, 'var(--t2)'),
-      code(elide(place, isNarrow ? 15 : 22), scale.subject),
-    ),
+    column({}, word(title, scale.label, 'var(--t2)'), code(elide(place, isNarrow ? 15 : 22), scale.subject)),
     SPACER,
     value !== undefined && valueBox(plain('', value), colour, valueScale(value, scale, 1.9)),
   );
@@ -96,7 +111,7 @@ function sourceBox(reading: Reading, use: ConfigUse, colour: string, { scale, is
     ...(before !== undefined && before !== value && { was: before }),
   };
   return paper(
-    { key: use.source, kind: 'ConfigMap', name: lastSegmentOf(use.source), colour, isAbsent },
+    { key: use.source, kind: kindOf(use), name: lastSegmentOf(use.source), colour, isAbsent },
     scale,
     centred(
       { grow: 1, width: scale.subject * (isNarrow ? 0 : 9.2) },
@@ -126,10 +141,9 @@ function arrowOf(
   colour: string,
   { scale, isNarrow }: Sketch,
 ): Connector | undefined {
-  const { kind, state, value = '' } = copy;
+  const { kind, isSynced, state, value = '' } = copy;
   const verb = (name: 'mounted' | 'set' | 'sync' | 'waits' | 'once' | 'missing') =>
     isNarrow ? '' : reading.t(`form.config.${name}`);
-  const isFile = kind === 'file';
   if (state !== 'hidden' && storedValueAt(reading, copy, reading.us) === undefined)
     return state === 'absent'
       ? { colour: TONES.bad, verb: verb('missing'), fails: true, turn: ONLY_TURN }
@@ -138,29 +152,31 @@ function arrowOf(
     case 'absent':
       return { isDotted: true };
     case 'old':
-      return { colour: TONES.warning, verb: verb(isFile ? 'waits' : 'once'), isDotted: true };
+      return { colour: TONES.warning, verb: verb(isSynced ? 'waits' : 'once'), isDotted: true };
     case 'new': {
       const cargo = row(
         { id: `${copy.id}:value`, padding: [2, 10], paint: surface(inkOf(colour)) },
         code(elide(value, 8), scale.subject, GROUND),
       );
-      return { colour: REQUEST_COLOUR, verb: verb(isFile ? 'sync' : 'once'), turn: ONLY_TURN, cargo };
+      return { colour: REQUEST_COLOUR, verb: verb(isSynced ? 'sync' : 'once'), turn: ONLY_TURN, cargo };
     }
     default:
-      return { colour: 'var(--t2)', verb: verb(isFile ? 'mounted' : 'set') };
+      return { colour: 'var(--t2)', verb: verb(kind === 'file' ? 'mounted' : 'set') };
   }
 }
 
 /** Only a Secret that the step names is decoded. */
 function secretBox({ subjects, cluster, t }: Reading, { scale, isNarrow }: Sketch): Box | undefined {
   const key = subjects.find((one) => one.startsWith('secrets/')) ?? '';
-  const [name, encoded] = Object.entries(cluster.index.get<Secret>(key)?.data ?? {})[0] ?? [];
+  const entries = Object.entries(cluster.index.get<Secret>(key)?.data ?? {});
+  const [name, encoded] = entries[0] ?? [];
   if (name === undefined || encoded === undefined) return undefined;
   const value = (content: string) => code(elide(content, 12), scale.subject * (isNarrow ? 1.1 : 1.9));
   const record = paper(
     { key, kind: 'Secret', name: lastSegmentOf(key), colour: REQUEST_COLOUR },
     scale,
     centred({ grow: 1 }, code(elide(name, 14), scale.subject, 'var(--t2)'), value(encoded)),
+    moreBox('values', entries.length - 1, scale, t),
   );
   return row(
     { grow: 8, align: 'stretch', gap: scale.subject * (isNarrow ? 6 : 11) },
@@ -177,20 +193,27 @@ function secretBox({ subjects, cluster, t }: Reading, { scale, isNarrow }: Sketc
 export const configForm = defineForm(declaration, (reading) => {
   const { t } = reading;
   const own = podOnNode(reading);
-  const [first] = own ? configUsesOf(reading, own) : [];
+  const first = own && followedOf(reading, configUsesOf(reading, own));
   if (own === undefined || first === undefined) return undefined;
-  const pods = [own, ...otherPodsOf(reading)].slice(0, PODS_MAX).map((pod) => ({
-    pod,
-    copies: configUsesOf(reading, pod)
-      .filter(({ source, entry }) => source === first.source && entry === first.entry)
-      .map((use) => copyOf(reading, pod, use)),
-  }));
+  const all = [own, ...otherPodsOf(reading)];
+  const folded = all.slice(PODS_MAX).map(({ pod }) => formPodOf(pod, reading));
+  const pods = all.slice(0, PODS_MAX).map((pod) => {
+    const uses = configUsesOf(reading, pod);
+    const copies = uses
+      .filter(
+        ({ source, entry, isReported }) => isReported && source === first.source && entry === first.entry,
+      )
+      .map((use, i, same) =>
+        copyOf(reading, pod, use, same.findIndex(({ kind }) => kind === use.kind) < i ? `:${i}` : ''),
+      );
+    return { pod, copies: keep(copies, COPIES_MAX, ({ state }) => state === 'old'), count: uses.length };
+  });
   const shown = pods[0]?.copies.filter(({ state }) => state !== 'hidden') ?? [];
   const hasStrip = pods.length === 1 && storedValueAt(reading, first, reading.us) !== undefined;
   const strip = hasStrip ? configStripOf(reading, shown) : undefined;
   return (sketch) => {
     const { scale, isNarrow } = sketch;
-    const frames = pods.map(({ pod, copies }) => {
+    const frames = pods.map(({ pod, copies, count }) => {
       const [status, { restarts }] = [statusOf(pod), containerStateOf(pod, reading)];
       const text =
         status.tone === 'good' && !isNarrow
@@ -202,14 +225,15 @@ export const configForm = defineForm(declaration, (reading) => {
         sketch,
         { status: !isNarrow && badge, grow: copies.length },
         isNarrow && badge,
-        ...copies.map((copy) => copyBox(reading, copy, pod.colour, sketch)),
+        ...copies.map((copy) => copyBox(copy, pod.colour, sketch)),
+        moreBox('values', count - copies.length, scale, t),
       );
     });
     const secret = secretBox(reading, sketch);
     const top = row(
       { grow: 1, align: 'stretch', gap: scale.subject * (isNarrow ? 2 : 11) },
       sourceBox(reading, first, own.colour, sketch),
-      column({ grow: 1, gap: scale.gap }, ...frames),
+      column({ grow: 1, gap: scale.gap }, ...frames, morePods(folded, scale, t)),
     );
     fillAboveStrip(sketch, column({ gap: scale.gap * 1.5 }, top, secret), strip);
     for (const copy of pods.flatMap(({ copies }) => copies)) {

@@ -2,10 +2,11 @@
 import { keyOf } from '../../../../kube/json/value.ts';
 import { quantityError, valueOf } from '../../../../kube/notation/quantity.ts';
 import { EVICTION_MEMORY_IN_BYTES } from '../../../../kube/pods/node-resources.ts';
+import { isPodTerminal } from '../../../../kube/pods/pod-status.ts';
 import { isSystemObject } from '../../../../kube/relations/app.ts';
 import type { Container, Pod } from '../../../../kube/types/pod.ts';
 import type { KubeletDetail, ViewState } from '../../../../protocol/view-state.ts';
-import { type Box, row } from '../../../diagram/box.ts';
+import { type Box, row, SPACER } from '../../../diagram/box.ts';
 import type { Surface } from '../../../diagram/frame.ts';
 import { bottomOf, centreOf, point, type Rect, rect, rightOf, rowOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
@@ -17,7 +18,15 @@ import { statusField } from '../../../story/poses/fields.ts';
 import { defineForm } from '../../declare.ts';
 import { outcomeMark, statusBox } from '../../parts/marks.ts';
 import { panel, standsFor } from '../../parts/panels.ts';
-import { type FormPod, formPodOf, podBlock } from '../../parts/pods.ts';
+import {
+  activeContainersOf,
+  containerRowOf,
+  containersOf,
+  podOnNode,
+  type PodOnNode,
+} from '../../parts/pod-on-node.ts';
+import { type FormPod, formPodOf, morePods, podBlock } from '../../parts/pods.ts';
+import { keep } from '../left-out.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { drawGrowth, drawLevel, drawTank, drawThreshold } from '../../parts/gauge.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
@@ -31,82 +40,81 @@ const PLANNED = 'planned';
 interface Gauge {
   readonly id: string;
   readonly pod: FormPod;
-  readonly status: string;
+  /** The container's name if the Pod has several, and otherwise the Pod's status. */
+  readonly note: string;
   readonly used: number;
   /** What it is going to allocate, if its command says so. For an evicted Pod, what it used at most. */
   readonly demand: number;
   readonly request: number;
   readonly limit: number;
-  readonly restarts: number;
-  readonly exit: { readonly code: number } | undefined;
-  readonly qosClass: string;
-  readonly end: 'OOMKilled' | 'Evicted' | undefined;
+  readonly restarts?: number;
+  readonly exit?: { readonly code: number } | undefined;
+  readonly qosClass?: string | undefined;
+  readonly end?: 'OOMKilled' | 'Evicted' | undefined;
 }
 
 const amountText = (bytes: number): string =>
   bytes >= 1024 * MIB ? `${Math.round(bytes / MIB / 102.4) / 10} GiB` : `${Math.round(bytes / MIB)} MiB`;
-
-const wasKilled = (
-  state: string | undefined,
-  exit: { readonly reason: string } | null | undefined,
-): boolean => state !== 'Running' && exit?.reason === 'OOMKilled';
 
 function demandOf({ command = [], args = [] }: Container): number {
   const [, amount, unit] = /--vm-bytes[ =](\d+)([KMG])/.exec([...command, ...args].join(' ')) ?? [];
   return amount ? valueOf(`${amount}${unit}i`) : 0;
 }
 
-const qosClassOf = (pod: Pod): string => pod.status?.qosClass ?? '';
-const statusOf = (pod: Pod): string => statusField(pod)?.value ?? '';
-
-function gaugesOf(reading: Reading, node: string, kubelet: KubeletDetail): readonly Gauge[] {
-  const { trace, us, cluster, topology } = reading;
-  const runtime = topology.machines.find(({ name }) => name === node)?.runtime ?? '';
-  const containerOf = (pod: Pod, name: string) =>
-    kubelet.pods.find(({ uid }) => uid === pod.metadata.uid)?.containers.find((one) => one.name === name);
-  const gaugeOf = (pod: Pod, container: Container): Gauge => {
-    const { name, resources } = container;
-    const { state, exit, restarts = 0 } = containerOf(pod, name) ?? {};
-    const [request = 0, limit = 0] = [resources?.requests, resources?.limits].map((own) =>
-      valueOf(own?.['memory']),
-    );
-    const isEvicted = pod.status?.reason === 'Evicted';
-    const usageOf = (viewState: ViewState | undefined) =>
-      viewStateDetailOf(viewState, 'runtime')?.containers.find(
-        (one) => one.pod === keyOf(pod) && one.name === name && one.memoryInBytes > 0,
-      )?.memoryInBytes ?? 0;
-    const wanted = usageOf(trace.viewStateAt(runtime, us));
-    const peak = () =>
-      Math.max(
-        0,
-        ...[...trace.viewStatesFrom(runtime, us - PEAK_SPAN_IN_US)].map(({ atUs, viewState }) =>
-          atUs <= us ? usageOf(viewState) : 0,
-        ),
-      );
-    const isKilled = wasKilled(state, exit) || (limit > 0 && wanted > limit);
-    return {
-      id: `${keyOf(pod)}/${name}`,
-      pod: { ...formPodOf(pod, reading), ...(isKilled && { state: 'failing' }) },
-      status: isEvicted ? 'Failed' : statusOf(pod),
-      used: Math.min(wanted, limit || wanted),
-      demand: isEvicted ? peak() : demandOf(container),
-      request,
-      limit,
-      restarts,
-      exit,
-      qosClass: qosClassOf(pod),
-      end: isEvicted ? 'Evicted' : isKilled ? 'OOMKilled' : undefined,
-    };
-  };
-  return cluster.index
-    .list<Pod>('pods')
-    .map(({ object }) => object)
-    .filter((pod) => pod.spec.nodeName === node && !isSystemObject(pod))
-    .toSorted((a, b) =>
-      (a.metadata.creationTimestamp ?? '').localeCompare(b.metadata.creationTimestamp ?? ''),
-    )
-    .flatMap((pod) => pod.spec.containers.map((container) => gaugeOf(pod, container)));
+function noteOf({ pod, main }: PodOnNode): string {
+  if (containersOf(pod).length > 1) return main.name;
+  return pod.status?.reason === 'Evicted' ? 'Failed' : (statusField(pod)?.value ?? '');
 }
+
+function gaugeOf(reading: Reading, own: PodOnNode): Gauge {
+  const [{ trace, us }, { pod, main, runtime }] = [reading, own];
+  const { state, exit, restarts = 0 } = containerRowOf(own) ?? {};
+  const [request = 0, limit = 0] = [main.resources?.requests, main.resources?.limits].map((amounts) =>
+    valueOf(amounts?.['memory']),
+  );
+  const isEvicted = pod.status?.reason === 'Evicted';
+  const usageOf = (viewState: ViewState | undefined) =>
+    viewStateDetailOf(viewState, 'runtime')?.containers.find(
+      (one) => one.pod === keyOf(pod) && one.name === main.name && one.memoryInBytes > 0,
+    )?.memoryInBytes ?? 0;
+  const wanted = usageOf(trace.viewStateAt(runtime, us));
+  const peak = () =>
+    Math.max(
+      0,
+      ...[...trace.viewStatesFrom(runtime, us - PEAK_SPAN_IN_US)].map(({ atUs, viewState }) =>
+        atUs <= us ? usageOf(viewState) : 0,
+      ),
+    );
+  const isKilled = (state !== 'Running' && exit?.reason === 'OOMKilled') || (limit > 0 && wanted > limit);
+  return {
+    id: `${keyOf(pod)}/${main.name}`,
+    pod: { ...formPodOf(pod, reading), ...(isKilled && { state: 'failing' }) },
+    note: noteOf(own),
+    used: Math.min(wanted, limit || wanted),
+    demand: isEvicted ? peak() : demandOf(main),
+    request,
+    limit,
+    restarts,
+    exit,
+    qosClass: pod.status?.qosClass,
+    end: isEvicted ? 'Evicted' : isKilled ? 'OOMKilled' : undefined,
+  };
+}
+
+/** Oldest first. A Pod that has ended holds no memory, and is shown only if memory was the cause. */
+const gaugesOf = (reading: Reading, node: string): readonly Gauge[] =>
+  reading.cluster.index
+    .list<Pod>('pods')
+    .filter(({ object }) => object.spec.nodeName === node && !isSystemObject(object))
+    .flatMap(({ key }) => podOnNode(reading, key) ?? [])
+    .toSorted((a, b) =>
+      (a.pod.metadata.creationTimestamp ?? '').localeCompare(b.pod.metadata.creationTimestamp ?? ''),
+    )
+    .flatMap((own) =>
+      activeContainersOf(own)
+        .map((main) => gaugeOf(reading, { ...own, main }))
+        .filter(({ end }) => end !== undefined || !isPodTerminal(own.pod)),
+    );
 
 /** The Pod that a task is about to create, from `with:next=NAME,NEED,REQUEST,LIMIT`. */
 function plannedOf(reading: Reading): readonly Gauge[] {
@@ -125,32 +133,26 @@ function plannedOf(reading: Reading): readonly Gauge[] {
     isOutdated: false,
     isSubject: false,
   };
-  return [
-    {
-      id: PLANNED,
-      pod,
-      status: t('form.memory.planned'),
-      used: 0,
-      demand,
-      request,
-      limit,
-      restarts: 0,
-      exit: undefined,
-      qosClass: '',
-      end: undefined,
-    },
-  ];
+  return [{ id: PLANNED, pod, note: t('form.memory.planned'), used: 0, demand, request, limit }];
 }
 
 const ghostOf = (colour: string): Surface =>
   surface(tint(colour, 0.08), { stroke: colour, strokeWidth: 2, isDashed: true, radius: 7 });
 
-function drawKill(sketch: Sketch, { id, exit, restarts }: Gauge, tank: Rect, t: Translate): void {
+function drawKill(sketch: Sketch, { id, exit, restarts = 0 }: Gauge, tank: Rect, t: Translate): void {
   const { scale, isNarrow } = sketch;
   const { x } = centreOf(tank);
-  const rise = [point(x, bottomOf(tank) - scale.subject * 2), point(x, tank.y + scale.subject * 0.7)];
+  // A small limit beside large ones leaves no room for the arrow.
+  const y = bottomOf(tank) - scale.subject * 2;
+  const tip = Math.min(y, tank.y + scale.subject * 0.7);
   drawLevel(sketch, id, tank, TONES.bad, true);
-  sketch.wire(`rise:${id}`, rise, { colour: TONES.bad, width: 4, hasArrow: true, span: [0.3, 0.7] });
+  if (tip < y)
+    sketch.wire(`rise:${id}`, [point(x, y), point(x, tip)], {
+      colour: TONES.bad,
+      width: 4,
+      hasArrow: true,
+      span: [0.3, 0.7],
+    });
   sketch.label(
     `kill:${id}`,
     centred(
@@ -160,7 +162,7 @@ function drawKill(sketch: Sketch, { id, exit, restarts }: Gauge, tank: Rect, t: 
       exit && bold(t('stage.time.exit', { code: exit.code }), scale.label, TONES.bad),
       outcomeMark(false, scale.subject * 1.3),
     ),
-    point(x, tank.y + scale.subject * 0.65),
+    point(x, tip),
     ANCHORS.bottom,
   );
   if (restarts === 0) return;
@@ -206,7 +208,7 @@ function drawLevels(sketch: Sketch, gauge: Gauge, slot: Rect, top: number, t: Tr
   if (!isGhost) drawLevel(sketch, id, upTo(used), pod.colour);
   else if (bytes > 0) sketch.paint(`demand:${id}`, ghostOf(pod.colour), upTo(bytes));
   if (bytes > top) drawBreak(sketch, id, slot);
-  const verb = t(end ? 'form.memory.used' : 'form.memory.needs');
+  const verb = t(end ? 'form.memory.used' : 'form.memory.willNeed');
   sketch.place(
     `used:${id}`,
     centred(
@@ -221,19 +223,19 @@ function drawLevels(sketch: Sketch, gauge: Gauge, slot: Rect, top: number, t: Tr
 }
 
 function drawGauge(sketch: Sketch, gauge: Gauge, slot: Rect, top: number, t: Translate): void {
-  const { id, pod, status } = gauge;
+  const { id, pod, note } = gauge;
   const { scale, isNarrow } = sketch;
   drawLevels(sketch, gauge, slot, top, t);
   if (gauge.request === 0 && gauge.limit === 0 && !isNarrow)
     sketch.place(
       `unset:${id}`,
-      centred({}, bold(gauge.qosClass, scale.label), word(t('form.memory.unset'), scale.label, INK)),
+      centred({}, bold(gauge.qosClass ?? '', scale.label), word(t('form.memory.unset'), scale.label, INK)),
       point(centreOf(slot).x, slot.y + scale.subject * 2.4),
       ANCHORS.top,
     );
   const letters = Math.floor(slot.width / (scale.label * 0.6));
   sketch.fill(
-    podBlock(pod, scale, elide(status, letters), {
+    podBlock(pod, scale, elide(note, letters), {
       id: `pod:${id}`,
       padding: [2, 2],
       ...(id === PLANNED && { target: standsFor(pod.name) }),
@@ -252,11 +254,13 @@ function drawLines(
 ): void {
   for (const kind of ['request', 'limit'] as const)
     for (const [i, gauge] of gauges.entries()) {
-      const bytes = gauge[kind];
-      if (bytes === 0 || gauges[i - 1]?.[kind] === bytes || (kind === 'request' && bytes === gauge.limit))
-        continue;
-      const end = gauges.findIndex((other, j) => j > i && other[kind] !== bytes);
+      const amountOf = (one?: Gauge) => (kind === 'request' && one?.request === one?.limit ? 0 : one?.[kind]);
+      const bytes = amountOf(gauge);
+      if (!bytes || amountOf(gauges[i - 1]) === bytes) continue;
+      const end = gauges.findIndex((other, j) => j > i && amountOf(other) !== bytes);
       const [first, last] = [slots[i], slots[(end < 0 ? gauges.length : end) - 1]] as [Rect, Rect];
+      const room = (first.height * Math.abs(gauge.limit - bytes)) / top;
+      const isCrowded = kind === 'request' && gauge.limit > 0 && room < sketch.scale.label * 2.8;
       drawThreshold(sketch, `${kind}:${gauge.id}`, {
         from: first.x - 8,
         to: rightOf(last) + 8,
@@ -264,7 +268,7 @@ function drawLines(
         isEnforced: kind === 'limit',
         name: t(`form.memory.${kind}`),
         value: amountText(bytes),
-        side: i === 0 ? 'left' : 'above',
+        side: i === 0 && !isCrowded ? 'left' : 'above',
       });
     }
 }
@@ -328,11 +332,17 @@ export const memoryForm = defineForm(declaration, (reading) => {
   const node = key.slice('nodes/'.length);
   const kubelet = viewStateDetailOf(trace.viewStateAt(`kubelet/${node}`, us), 'kubelet');
   if (kubelet === undefined) return undefined;
-  const all = gaugesOf(reading, node, kubelet);
+  const all = gaugesOf(reading, node);
   const planned = plannedOf(reading).filter(({ pod }) => !all.some((one) => one.pod.name === pod.name));
-  const gauges = [...all, ...planned]
-    .slice(-GAUGES_MAX)
+  const gauges = keep(
+    [...all, ...planned].toReversed(),
+    GAUGES_MAX,
+    ({ id, pod }) => id === PLANNED || pod.isSubject,
+    ({ end }) => end !== undefined,
+  )
+    .toReversed()
     .toSorted((a, b) => Number(b.limit > 0) - Number(a.limit > 0));
+  const folded = all.filter((one) => !gauges.includes(one)).map(({ pod }) => pod);
   const marks = gauges.flatMap(({ limit, request }) => [limit, request]);
   const top = 1.35 * (Math.max(0, ...marks) || Math.max(64 * MIB, ...gauges.map(({ used }) => used)));
 
@@ -348,8 +358,11 @@ export const memoryForm = defineForm(declaration, (reading) => {
         !isNarrow &&
         isRelieved(all, kubelet) &&
         word(t('form.memory.lingers'), scale.label, 'var(--t2)'),
+      SPACER,
+      morePods(folded, scale, t),
     );
-    sketch.fill(panel(nodeShape(node), scale, title));
+    const vacancy = gauges.length === 0 && centred({ grow: 1 }, word(t('form.node.noPods'), scale.label));
+    sketch.fill(panel(nodeShape(node), scale, title, vacancy));
     const [labels, nodeWidth] = isNarrow ? [62, 0] : [scale.subject * 5.6, scale.subject * 8.5];
     const y = area.y + title.height + scale.padding * 2 + scale.label * 0.6;
     const height = bottomOf(area) - y - scale.subject * 2.8 - scale.gap - scale.padding;

@@ -1,11 +1,9 @@
 /** A Pod's containers in the order in which they start, with the network and the volumes that they share. */
-import type { Container, ContainerStatus, Pod } from '../../../../kube/types/pod.ts';
+import type { Container, Volume } from '../../../../kube/types/pod.ts';
 import { type Box, type BoxOptions, column, row, SPACER } from '../../../diagram/box.ts';
-import { bottomOf, centreOf, point, rightOf } from '../../../diagram/geometry.ts';
+import { bottomOf, point, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
-import { pickPod, podHistories, sampleAt } from '../../../trace/kubelet/pod-history.ts';
-import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
 import type { ContainerRow } from '../../../../protocol/view-state.ts';
 import type { PodState } from '../../../shapes/poses/pose.ts';
 import {
@@ -24,16 +22,24 @@ import {
   word,
 } from '../../../shapes/basics.ts';
 import { trailLabel } from '../../../shapes/trail-label.ts';
-import { nodeShape, nodeTitle } from '../../../shapes/things/node.ts';
 import { blockLook, openPodShape } from '../../../shapes/things/pod.ts';
-import { nameOf } from '../../../story/poses/names.ts';
 import type { Form } from '../../form.ts';
 import { defineForm } from '../../declare.ts';
 import { statusBox } from '../../parts/marks.ts';
-import { panel } from '../../parts/panels.ts';
+import { nodePanel } from '../../parts/panels.ts';
+import {
+  containerRowOf,
+  containersOf,
+  exitNoteOf,
+  isTokenVolume,
+  podOnNode,
+  type PodOnNode,
+  volumeKindOf,
+} from '../../parts/pod-on-node.ts';
+import { keep, moreBox } from '../left-out.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
-import { drawExpectedRun, drawLifetimes } from './lifetimes.ts';
+import { drawExpectedRun, drawLifetimes, runStateOf } from './lifetimes.ts';
 import { restartsForm } from './restarts.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 
@@ -52,27 +58,35 @@ interface Member {
   readonly turn: number | undefined;
 }
 
-const isTokenVolume = (name: string): boolean => name.startsWith('kube-api-access');
-
-function stateOf(
-  now: ContainerRow | undefined,
-  status: ContainerStatus | undefined,
-  t: Translate,
-): Pick<Member, 'state' | 'note'> {
-  const { state, exit, stopping, backoffInUs } = now ?? {};
-  if (state === 'Running' && stopping && stopping.phase !== 'turn')
-    return { state: 'terminating', note: t('form.pod.stopping') };
-  if (state === 'Running') return { state: 'ready', note: t('form.pod.running') };
-  if (exit?.code === 0) return { state: 'finished', note: t('form.pod.finished') };
-  if (exit)
-    return {
-      state: 'failing',
-      note: backoffInUs ? 'CrashLoopBackOff' : t('stage.time.exit', { code: exit.code }),
-    };
-  const reason = status?.state?.waiting?.reason ?? '';
-  return /Err|BackOff/.test(reason)
-    ? { state: 'failing', note: reason }
+function stateOf(row: ContainerRow | undefined, t: Translate): Pick<Member, 'state' | 'note'> {
+  const { state = '', exit, backoffInUs } = row ?? {};
+  const running = runStateOf(row);
+  if (running)
+    return { state: running, note: t(running === 'ready' ? 'form.pod.running' : 'form.pod.stopping') };
+  if (exit?.code === 0 && !backoffInUs) return { state: 'finished', note: t('form.pod.finished') };
+  if (exit) return { state: 'failing', note: backoffInUs ? 'CrashLoopBackOff' : exitNoteOf(exit, t) };
+  return /Err|BackOff|Invalid/.test(state)
+    ? { state: 'failing', note: state }
     : { state: 'starting', note: t('form.pod.waiting') };
+}
+
+function membersOf(reading: Reading, own: PodOnNode, isStopping: boolean): readonly Member[] {
+  const { containers, initContainers = [] } = own.pod.spec;
+  const sidecars = initContainers.filter(({ restartPolicy }) => restartPolicy === 'Always');
+  return containersOf(own.pod).map((spec, i): Member => {
+    const kind = containers.includes(spec) ? 'app' : sidecars.includes(spec) ? 'sidecar' : 'init';
+    if (reading.has('hide:states'))
+      return { spec, kind, state: 'starting', note: '?', restarts: 0, turn: undefined };
+    const found = containerRowOf(own, spec.name);
+    const stopTurn = { app: 0, sidecar: sidecars.length - sidecars.indexOf(spec), init: undefined }[kind];
+    return {
+      spec,
+      kind,
+      turn: isStopping ? stopTurn : i,
+      restarts: found?.restarts ?? 0,
+      ...stateOf(found, reading.t),
+    };
+  });
 }
 
 function memberBox(
@@ -85,7 +99,7 @@ function memberBox(
 ): Box {
   const { paint, ink } = blockLook({ state, isOutdated: false }, colour);
   const role = t(`form.pod.${kind}`);
-  const path = spec.volumeMounts?.find(({ name }) => !isTokenVolume(name))?.mountPath ?? '';
+  const path = spec.volumeMounts?.find((mount) => !isTokenVolume(mount))?.mountPath ?? '';
   const pathWidth =
     (Math.min(path.length, PATH_LETTERS_MAX) + 1) * scale.label * LETTER_IN_EM +
     scale.subject +
@@ -111,12 +125,12 @@ function memberBox(
         padding: scale.gap,
         height: scale.subject * 3.4,
         paint: { ...paint, radius: 10 },
-        cue: 0.3 + 0.15 * (turn ?? i),
+        cue: 0.3 + 0.15 * Math.min(turn ?? i, CONTAINERS_MAX - 1),
       },
-      code(elide(spec.name, 14), scale.subject, ink),
+      code(elide(spec.name, Math.floor(scale.lettersMax * 0.6)), scale.subject, ink),
       (scale.subject > 16 ? row : column)(
         { gap: scale.subject > 16 ? scale.gap : 0, align: 'centre' },
-        bold(note, scale.label, ink),
+        bold(elide(note, scale.lettersMax), scale.label, ink),
         restarts > 0 && bold(`(${t('form.restarts', { count: restarts })})`, scale.label, ink),
       ),
     ),
@@ -135,86 +149,98 @@ const emphasisOf = (reading: Reading): BoxOptions =>
       }
     : {};
 
-const isBeingDeleted = ({ metadata }: Pod, isGone: boolean): boolean =>
-  metadata.deletionTimestamp !== undefined && !isGone;
+/** Wires from the containers to a volume, each with its mount path. */
+function drawMounts(sketch: Sketch, members: readonly Member[], volume: string, colour: string): void {
+  const { scale } = sketch;
+  for (const { spec } of members) {
+    const mount = spec.volumeMounts?.find(({ name }) => name === volume);
+    if (mount === undefined) continue;
+    const from = sketch.rectOf(`container:${spec.name}`);
+    const [x, top, { y }] = [from.x + scale.subject, bottomOf(from), sketch.rectOf(`volume:${volume}`)];
+    sketch.wire(`mount:0:${spec.name}`, [point(x, top), point(x, y)], {
+      colour: tint(colour, 0.6),
+      width: scale.subject * 0.4,
+    });
+    const letters = Math.floor((rightOf(from) - x - scale.gap * 2) / (scale.label * LETTER_IN_EM));
+    sketch.place(
+      `path:0:${spec.name}`,
+      code(elide(mount.mountPath, Math.max(3, letters)), scale.label, inkOf(colour)),
+      point(x + scale.gap * 1.5, (top + y) / 2),
+      [0, 0.5],
+    );
+  }
+}
+
+function headerBox(reading: Reading, own: PodOnNode, isGone: boolean, { scale, isNarrow }: Sketch): Box {
+  const { t } = reading;
+  const { ip = '', status = '', ready = '' } = own.row ?? {};
+  const [readyCount, count] = ready.split('/');
+  const text = isGone
+    ? t('form.log.deleted')
+    : `${elide(status, scale.lettersMax)} · ${t('form.pod.ready', { ready })}`;
+  return row(
+    { gap: scale.gap },
+    word('Pod', scale.label, 'var(--t2)'),
+    code(elide(own.name, isNarrow ? 12 : scale.lettersMax), scale.subject, inkOf(own.colour)),
+    ip !== '' &&
+      !isNarrow &&
+      row(
+        { id: 'network', gap: scale.gap, padding: [2, scale.padding], ...emphasisOf(reading) },
+        icon('proxy', scale.label, 'var(--t2)'),
+        word(t('form.pod.network'), scale.label, 'var(--t2)'),
+        code(ip, scale.label),
+      ),
+    SPACER,
+    own.row &&
+      !reading.has('hide:states') &&
+      statusBox({ text, tone: readyCount === count ? 'good' : 'warning' }, scale),
+  );
+}
 
 const containersForm: Form<Reading> = (reading) => {
-  const { key, trace, us, t, cluster } = reading;
-  const pod = lastVersionOf(trace, key, us) as Pod | undefined;
-  const node = pod?.spec.nodeName;
-  if (pod === undefined || node === undefined) return undefined;
-  const history = pickPod(podHistories(trace, `kubelet/${node}`, us), [key], us);
-  const samples = (history ?? []).filter(({ atUs }) => atUs <= us);
+  const [{ key, us, t }, own] = [reading, podOnNode(reading)];
+  if (!own?.node) return undefined;
+  const { pod, node, samples, colour } = own;
   const [isBare, isGone] = [reading.has('hide:states'), samples.at(-1)?.presence === 'gone'];
-  const isStopping = isBeingDeleted(pod, isGone);
-  const own = history && sampleAt(history, us).row;
-  const statuses = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])];
-  const members = [...(pod.spec.initContainers ?? []), ...pod.spec.containers]
-    .slice(0, CONTAINERS_MAX)
-    .map((spec, i, all): Member => {
-      const found = own?.containers.find(({ name }) => name === spec.name);
-      const kind = pod.spec.containers.includes(spec)
-        ? 'app'
-        : spec.restartPolicy === 'Always'
-          ? 'sidecar'
-          : 'init';
-      const state = isBare
-        ? { state: 'starting' as const, note: '?' }
-        : stateOf(
-            found,
-            statuses.find(({ name }) => name === spec.name),
-            t,
-          );
-      const stopTurn = { app: 0, sidecar: all.length - pod.spec.containers.length - i, init: undefined }[
-        kind
-      ];
-      const turn = isBare ? undefined : isStopping ? stopTurn : i;
-      return { spec, kind, turn, restarts: isBare ? 0 : (found?.restarts ?? 0), ...state };
-    });
-  const volumes = (pod.spec.volumes ?? []).filter(({ name }) => !isTokenVolume(name)).slice(0, VOLUMES_MAX);
-  const colour = cluster.colourOf(pod);
-  const emphasis = emphasisOf(reading);
-  const [ready = '0', total] = own?.ready.split('/') ?? [];
-
-  const header = ({ scale, isNarrow }: Sketch): Box =>
-    row(
-      { gap: scale.gap },
-      word('Pod', scale.label, 'var(--t2)'),
-      code(nameOf(pod), scale.subject, inkOf(colour)),
-      (own?.ip ?? '') !== '' &&
-        !isNarrow &&
-        row(
-          { id: 'network', gap: scale.gap, padding: [2, scale.padding], ...emphasis },
-          icon('proxy', scale.label, 'var(--t2)'),
-          word(t('form.pod.network'), scale.label, 'var(--t2)'),
-          code(own?.ip ?? '', scale.label),
-        ),
-      SPACER,
-      own &&
-        !isBare &&
-        statusBox(
-          {
-            text: isGone
-              ? t('form.log.deleted')
-              : `${own.status} · ${t('form.pod.ready', { ready: own.ready })}`,
-            tone: ready === total ? 'good' : 'warning',
-          },
-          scale,
-        ),
+  const isStopping = pod.metadata.deletionTimestamp !== undefined && !isGone;
+  const all = membersOf(reading, own, isStopping);
+  const usersOf = ({ name }: Volume) =>
+    containersOf(pod).flatMap((one) =>
+      one.volumeMounts?.some((mount) => mount.name === name) ? one.name : [],
     );
+  // Only the first volume has room for wires, so it is the one that most containers share.
+  const volumes = (pod.spec.volumes ?? [])
+    .filter((volume) => !isTokenVolume(volume))
+    .toSorted((a, b) => usersOf(b).length - usersOf(a).length);
 
   return (sketch) => {
     const { scale, isNarrow } = sketch;
-    const shared = (id: string, ...content: readonly Box[]) =>
+    const members = keep(
+      all,
+      isNarrow ? CONTAINERS_MAX - 1 : CONTAINERS_MAX,
+      ({ state }) => state === 'failing',
+      ({ spec }) => spec === own.main,
+      ({ state }) => state !== 'finished',
+    );
+    const volumeBox = (volume: Volume, i: number) =>
       row(
         {
-          id,
+          id: `volume:${volume.name}`,
           gap: scale.gap,
           padding: [scale.gap, scale.padding],
           paint: surface(GROUND, { stroke: LINE, strokeWidth: 1.5, radius: 9 }),
-          ...emphasis,
+          ...emphasisOf(reading),
         },
-        ...content,
+        icon('volume', scale.subject, 'var(--t2)'),
+        word(volumeKindOf(volume), scale.label, 'var(--t2)'),
+        code(elide(volume.name, 16), scale.subject),
+        SPACER,
+        i > 0 &&
+          code(
+            elide(usersOf(volume).join(', '), scale.lettersMax * (isNarrow ? 0.5 : 2)),
+            scale.label,
+            inkOf(colour),
+          ),
       );
     const arrow = (from: Member | undefined, to: Member) => {
       const isCalled =
@@ -228,19 +254,20 @@ const containersForm: Form<Reading> = (reading) => {
           : icon('plain', scale.subject, isBare || isStopping ? 'none' : QUIET),
       );
     };
+    const more = row(
+      { gap: scale.gap },
+      moreBox('containers', all.length - members.length, scale, t),
+      moreBox('volumes', volumes.length - VOLUMES_MAX, scale, t),
+    );
     sketch.fill(
-      panel(
-        nodeShape(node),
+      nodePanel(
+        node,
         scale,
-        nodeTitle(node, scale.subject),
+        {},
         column(
-          {
-            ...openPodShape(key, colour),
-            grow: 1,
-            gap: scale.gap,
-            padding: isNarrow ? 4 : scale.padding,
-          },
-          header(sketch),
+          { ...openPodShape(key, colour), grow: 1, gap: scale.gap, padding: isNarrow ? 4 : scale.padding },
+          headerBox(reading, own, isGone, sketch),
+          more.height > 0 && more,
           row(
             { grow: 1, align: 'stretch' },
             ...members.flatMap((member, i) => [
@@ -249,54 +276,15 @@ const containersForm: Form<Reading> = (reading) => {
             ]),
           ),
           volumes.length > 0 && row({ height: scale.label * 0.9 }),
-          ...volumes.map((volume) =>
-            shared(
-              `volume:${volume.name}`,
-              icon('volume', scale.subject, 'var(--t2)'),
-              word(Object.keys(volume).find((field) => field !== 'name') ?? '', scale.label, 'var(--t2)'),
-              code(elide(volume.name, 16), scale.subject),
-            ),
-          ),
+          ...volumes.slice(0, VOLUMES_MAX).map(volumeBox),
           row({ id: 'lifetimes', height: scale.label * (1.3 + 1.9 * members.length) }),
         ),
       ),
     );
-    drawLifetimes(
-      sketch,
-      isBare ? [] : samples,
-      members.map(({ spec }) => spec.name),
-      colour,
-      us,
-      t,
-    );
-    if (reading.has('with:duration'))
-      drawExpectedRun(
-        sketch,
-        members.map(({ spec }) => spec),
-        colour,
-        t,
-      );
-    for (const [i, { name }] of volumes.slice(0, 1).entries())
-      for (const { spec } of members) {
-        const mount = spec.volumeMounts?.find((one) => one.name === name);
-        const [from, to] = [sketch.rectOf(`container:${spec.name}`), sketch.rectOf(`volume:${name}`)];
-        if (mount === undefined) continue;
-        const x = from.x + scale.subject;
-        sketch.wire(`mount:${i}:${spec.name}`, [point(x, bottomOf(from)), point(x, to.y)], {
-          colour: tint(colour, 0.6),
-          width: scale.subject * 0.4,
-        });
-        const letters = Math.floor((rightOf(from) - x - scale.gap * 2) / (scale.label * LETTER_IN_EM));
-        sketch.place(
-          `path:${i}:${spec.name}`,
-          code(elide(mount.mountPath, letters), scale.label, inkOf(colour)),
-          point(
-            x + scale.gap * 1.5,
-            centreOf({ ...from, y: bottomOf(from), height: to.y - bottomOf(from) }).y,
-          ),
-          [0, 0.5],
-        );
-      }
+    const specs = members.map(({ spec }) => spec);
+    drawLifetimes(sketch, isBare ? [] : samples, specs, colour, us, t);
+    if (reading.has('with:duration')) drawExpectedRun(sketch, specs, colour, t);
+    if (volumes[0]) drawMounts(sketch, members, volumes[0].name, colour);
   };
 };
 

@@ -6,7 +6,7 @@ import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import type { PodSample } from '../../../trace/kubelet/pod-history.ts';
-import { bold, centred, code, LINE, QUIET, surface, tint, TONES, word } from '../../../shapes/basics.ts';
+import { bold, centred, code, LINE, surface, tint, TONES, word } from '../../../shapes/basics.ts';
 import { blockLook } from '../../../shapes/things/pod.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 import { outcomeMark } from '../../parts/marks.ts';
@@ -22,7 +22,7 @@ interface Run {
   exitCode?: number | undefined;
 }
 
-function stateOf(row: ContainerRow | undefined): Run['state'] | undefined {
+export function runStateOf(row: ContainerRow | undefined): Run['state'] | undefined {
   if (row?.state !== 'Running') return undefined;
   return row.stopping && row.stopping.phase !== 'turn' ? 'terminating' : 'ready';
 }
@@ -32,7 +32,7 @@ function runsOf(samples: readonly PodSample[], name: string, endUs: number): rea
   let open: Run | undefined;
   for (const { atUs, row, presence } of samples) {
     const own = row.containers.find((one) => one.name === name);
-    const state = presence === 'gone' ? undefined : stateOf(own);
+    const state = presence === 'gone' ? undefined : runStateOf(own);
     if (open?.state === state) continue;
     if (open) Object.assign(open, { toUs: atUs, exitCode: state ? undefined : own?.exit?.code });
     open = state && { state, fromUs: atUs, toUs: endUs };
@@ -85,7 +85,7 @@ export function drawExpectedRun(
 export function drawLifetimes(
   sketch: Sketch,
   samples: readonly PodSample[],
-  names: readonly string[],
+  containers: readonly Container[],
   colour: string,
   us: number,
   t: Translate,
@@ -94,8 +94,9 @@ export function drawLifetimes(
   const area: Rect = sketch.rectOf('lifetimes');
   const last = samples.at(-1);
   const endUs = last?.presence === 'gone' ? last.atUs : us;
-  const lanes = names.map((name) => ({ name, runs: runsOf(samples, name, endUs) }));
-  const fromUs = Math.max(endUs - SPAN_MAX_IN_US, lanes[0]?.runs[0]?.fromUs ?? endUs);
+  const lanes = containers.map(({ name }) => ({ name, runs: runsOf(samples, name, endUs) }));
+  const firstUs = Math.min(...lanes.map(({ runs }) => runs[0]?.fromUs ?? endUs));
+  const fromUs = Math.max(endUs - SPAN_MAX_IN_US, firstUs);
   const spanInUs = Math.max(SPAN_MIN_IN_SECONDS * SECOND_IN_US, endUs - fromUs);
   const [left, pitch] = [area.x + scale.label * 8, pitchOf(sketch, lanes.length)];
   const xOf = (at: number) => left + ((rightOf(area) - left - pitch) * Math.max(0, at - fromUs)) / spanInUs;
@@ -138,17 +139,9 @@ export function drawLifetimes(
         );
     }
   }
-  const bottom = area.y + area.height;
-  sketch.place(
-    'life:start',
-    word(t('form.alert.seconds', { n: 0 }), scale.label, QUIET),
-    point(left, bottom),
-    [0, 1],
-  );
-  sketch.place(
-    'life:end',
-    word(t('form.alert.seconds', { n: Math.round(spanInUs / SECOND_IN_US) }), scale.label, QUIET),
-    point(xOf(fromUs + spanInUs), bottom),
-    [1, 1],
-  );
+  for (const [end, id] of ['life:start', 'life:end'].entries()) {
+    const atUs = fromUs + end * spanInUs;
+    const time = t('form.alert.seconds', { n: Math.round((atUs - firstUs) / SECOND_IN_US) });
+    sketch.place(id, word(time, scale.label), point(xOf(atUs), area.y + area.height), [end, 1]);
+  }
 }

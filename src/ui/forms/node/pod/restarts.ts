@@ -29,11 +29,20 @@ import { figure, HIGHLIGHT, statusBox } from '../../parts/marks.ts';
 import { panel, partOptions, standsFor, titleRow } from '../../parts/panels.ts';
 import { fieldRow } from '../../parts/records.ts';
 import { fillAboveStrip } from '../../parts/strip.ts';
+import { moreBox } from '../left-out.ts';
 import type { Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 import { containerBlock, podFrame, statusOf } from '../../parts/containers.ts';
-import { containerStateOf, otherPodsOf, podOnNode, type PodOnNode } from '../../parts/pod-on-node.ts';
+import {
+  containerRowOf,
+  containersOf,
+  containerStateOf,
+  focusedOn,
+  otherPodsOf,
+  podOnNode,
+  type PodOnNode,
+} from '../../parts/pod-on-node.ts';
 
 const RUNS_MAX = 3;
 const BACKOFFS_IN_SECONDS = [10, 20, 40, 80, 160, 300];
@@ -65,7 +74,7 @@ function backoffBox(backoffInUs: number, { label, subject }: Scale, unit: string
 }
 
 function kubeletBox(reading: Reading, own: PodOnNode, { scale, isNarrow }: Sketch): Box {
-  const { backoffInUs } = own.row?.containers[0] ?? {};
+  const { backoffInUs } = containerRowOf(own) ?? {};
   return panel(
     {
       ...partOptions(`kubelet/${own.node}`),
@@ -127,6 +136,7 @@ function podBox(reading: Reading, own: PodOnNode, isBare: boolean, sketch: Sketc
         code('RESTARTS', scale.label, 'var(--t2)'),
       ),
     ),
+    moreBox('containers', containersOf(own.pod).length - 1, scale, t),
     isNarrow ? row({}, code(ip, scale.subject), SPACER, policy) : policy,
   );
 }
@@ -146,15 +156,17 @@ function controllerBox(
   { scale, isNarrow }: Sketch,
 ): Box | undefined {
   const owner = controllerOf(own.pod);
-  if (owner === undefined) return undefined;
+  // A mirror Pod is owned by its node, which replaces nothing.
+  if (owner === undefined || owner.kind === 'Node') return undefined;
   const count = cluster.index
     .list('pods', own.pod.metadata.namespace)
     .filter(
       ({ object }) => controllerOf(object)?.uid === owner.uid && !object.metadata.deletionTimestamp,
     ).length;
   const desired = cluster.index.all.find(({ object }) => object.metadata.uid === owner.uid)?.object;
-  const share = (actual: number) => `${actual}/${(desired && specOf(desired).replicas) ?? count}`;
-  const name = t('form.restart.pods');
+  const replicas = desired && specOf(desired).replicas;
+  const share = (actual: number) => (replicas === undefined ? String(actual) : `${actual}/${replicas}`);
+  const name = t(replicas === undefined ? 'stage.time.pods' : 'form.restart.pods');
   return panel(
     {
       id: 'controllers',
@@ -179,12 +191,16 @@ function controllerBox(
  */
 export const restartsForm: Form<Reading> = (reading) => {
   const { t } = reading;
-  const own = podOnNode(reading);
-  const { restarts = 0 } = own?.row?.containers.length === 1 ? (own.row.containers[0] ?? {}) : {};
-  if (!own?.node || (restarts === 0 && !reading.has('with:restarts'))) return undefined;
+  const found = podOnNode(reading);
+  if (!found?.node) return undefined;
+  const rows = found.row?.containers ?? [];
+  const { name, restarts = 0, backoffInUs } = rows.toSorted((a, b) => b.restarts - a.restarts)[0] ?? {};
+  if ((restarts === 0 || rows.length > 1) && !reading.has('with:restarts')) return undefined;
+  const own = focusedOn(found, (one) => restarts > 0 && one.name === name);
   const [next] = isDeleted(own) ? otherPodsOf(reading) : [];
   const strip = next ? undefined : stripOf(reading, own);
-  const before = podOnNode({ ...reading, us: reading.sinceUs })?.row?.containers[0]?.restarts ?? 0;
+  const earlier = podOnNode({ ...reading, us: reading.sinceUs });
+  const before = (earlier && containerRowOf(earlier, name)?.restarts) ?? 0;
   return (sketch) => {
     const { scale, isNarrow } = sketch;
     const side = (actor: Box | undefined, pod: Box | undefined, grow: number) =>
@@ -210,7 +226,7 @@ export const restartsForm: Form<Reading> = (reading) => {
         at: 0.2,
         turn: ONLY_TURN,
       });
-    if (own.row?.containers[0]?.backoffInUs)
+    if (backoffInUs)
       connect(sketch, kubelet, podId(own.key), {
         colour: TONES.warning,
         verb: t('form.restart.waits'),

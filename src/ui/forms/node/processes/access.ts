@@ -1,11 +1,11 @@
 /** Which user a container runs as, and where that user may write. */
-import type { Volume } from '../../../../kube/types/pod.ts';
 import type { ImageRow } from '../../../../protocol/view-state.ts';
+import { keep } from '../left-out.ts';
 import type { Reading } from './declaration.ts';
 import type { Message } from '../../parts/containers.ts';
-import { imageIn, type PodOnNode, runtimeAt } from '../../parts/pod-on-node.ts';
+import { imageIn, isTokenVolume, type PodOnNode, runtimeAt, volumeKindOf } from '../../parts/pod-on-node.ts';
 
-const MOUNTS_MAX = 1;
+const MOUNTS_MAX = 2;
 const WRITABLE_BY_ALL = 0o002;
 const READ_ONLY_VOLUMES = ['configMap', 'secret', 'projected', 'downwardAPI'];
 
@@ -16,7 +16,7 @@ export interface SecurityContext {
   readonly readOnlyRootFilesystem?: boolean;
   readonly allowPrivilegeEscalation?: boolean;
   readonly privileged?: boolean;
-  readonly capabilities?: { readonly drop?: readonly string[] };
+  readonly capabilities?: { readonly drop?: readonly string[]; readonly add?: readonly string[] };
 }
 
 export interface Directory {
@@ -33,6 +33,7 @@ export interface Access {
   readonly imageUser: string | undefined;
   readonly user: string | undefined;
   readonly directories: readonly Directory[];
+  readonly foldedMountCount: number;
   readonly problem: Message | undefined;
 }
 
@@ -60,13 +61,10 @@ function problemOf({ trace, us, t }: Reading, { key, main, row }: PodOnNode): Me
 
 function volumesOf({ t }: Reading, own: PodOnNode): readonly Omit<Directory, 'hasFailed'>[] {
   const { fsGroup } = securityContextOf(own);
-  const kindOf = (volume: Volume | undefined) =>
-    Object.keys(volume ?? {}).find((field) => field !== 'name') ?? '';
   return (own.main.volumeMounts ?? [])
-    .filter(({ name }) => !name.startsWith('kube-api-access'))
-    .slice(0, MOUNTS_MAX)
+    .filter((mount) => !isTokenVolume(mount))
     .map(({ name, mountPath, readOnly }) => {
-      const kind = kindOf(own.pod.spec.volumes?.find((volume) => volume.name === name));
+      const kind = volumeKindOf(own.pod.spec.volumes?.find((volume) => volume.name === name));
       return {
         path: mountPath,
         note: fsGroup === undefined ? kind : `${kind} · ${t('form.security.group', { group: fsGroup })}`,
@@ -110,5 +108,16 @@ export function accessOf(reading: Reading, own: PodOnNode): Access {
       .map((one) => imageDirectory(reading, one, user, readOnlyRootFilesystem)),
     ...volumes,
   ].map((one) => ({ ...one, hasFailed: !one.isWritable && problem?.lines[0]?.includes(one.path) === true }));
-  return { imageUser, user, directories, problem };
+  const mounts = keep(
+    directories.filter(({ isVolume }) => isVolume),
+    MOUNTS_MAX,
+    ({ hasFailed }) => hasFailed,
+  );
+  return {
+    imageUser,
+    user,
+    problem,
+    directories: directories.filter((one) => !one.isVolume || mounts.includes(one)),
+    foldedMountCount: volumes.length - mounts.length,
+  };
 }

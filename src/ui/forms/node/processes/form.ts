@@ -19,7 +19,6 @@ import {
 import { partId } from '../../../shapes/card.ts';
 import { CRI } from '../../../shapes/nodes/open-node.ts';
 import { valueBox } from '../../../shapes/records/record.ts';
-import { nodeShape, nodeTitle } from '../../../shapes/things/node.ts';
 import { podId } from '../../../shapes/things/pod.ts';
 import { sheetSurface } from '../../../shapes/things/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
@@ -28,12 +27,17 @@ import type { Form } from '../../form.ts';
 import { connect, ONLY_TURN } from '../../parts/connect.ts';
 import { flow, gapBox } from '../../parts/layout.ts';
 import { EMPTY, statusBox } from '../../parts/marks.ts';
-import { panel, partOptions } from '../../parts/panels.ts';
+import { nodePanel, partOptions } from '../../parts/panels.ts';
+import { keep, moreBox } from '../left-out.ts';
 import { declaration, type Reading } from './declaration.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
-import { containerBlock, type ContainerView, imageBox, podFrame } from '../../parts/containers.ts';
+import { containerBlock, type ContainerView, imageBox, podFrame, TOOL } from '../../parts/containers.ts';
 import {
+  activeContainersOf,
+  containerRowOf,
+  containersOf,
   containerStateOf,
+  focusedOn,
   imageIn,
   podOnNode,
   type PodOnNode,
@@ -76,10 +80,17 @@ function processesOf(reading: Reading, own: PodOnNode, sandbox: Scene['sandbox']
     rows
       .find(({ name, value }) => name === `${keyOf(pod)}/${container}` && value.startsWith('running'))
       ?.value.match(/PID \d+/)?.[0];
-  const apps = pod.spec.containers.slice(0, CONTAINERS_MAX).map(({ name, image = name }) => {
+  const apps = keep(
+    activeContainersOf(own),
+    CONTAINERS_MAX,
+    (one) => one === own.main,
+    ({ name }) => containerStateOf(own, reading, name).state === 'failing',
+  ).map(({ name, image = name }) => {
     const { state, note } = containerStateOf(own, reading, name);
     const shown = { ready: pidOf(name) ?? note, starting: '?' }[state as string] ?? note;
-    return { id: `container:${name}`, name: elide(programOf(image), 12), colour, state, note: shown };
+    // Several containers may run the same program.
+    const title = containersOf(pod).length > 1 ? name : programOf(image);
+    return { id: `container:${name}`, name: elide(title, 12), colour, state, note: shown };
   });
   // CRI-O pins the namespaces without a process.
   if (sandbox === 'none' || runtime.startsWith('cri-o')) return apps;
@@ -128,7 +139,7 @@ function toolsBox(reading: Reading, { own, tools, hasBundle, change }: Scene, sk
         height: scale.subject * 3,
         padding: [0, scale.gap],
         width: scale.subject * 4,
-        paint: hasExited ? EMPTY : surface('var(--s3)', { radius: 10, stroke: QUIET }),
+        paint: hasExited ? EMPTY : TOOL,
       },
       bold(
         (part === own.runtime ? trace.viewStateAt(part, us)?.title : part.split('/')[0]) ?? '',
@@ -194,7 +205,7 @@ function sandboxBox(reading: Reading, scene: Scene, sketch: Sketch): Box {
   const { t } = reading;
   const [{ own, sandbox, ip, formerIp, processes }, { scale, isNarrow }] = [scene, sketch];
   const isLost = sandbox === 'lost';
-  const restarts = own.row?.containers.find(({ name }) => name === own.main.name)?.restarts ?? 0;
+  const restarts = containerRowOf(own)?.restarts ?? 0;
   const address = { ...plain('', ip), ...(formerIp !== ip && formerIp !== '' && { was: formerIp }) };
   const namespaces = centred(
     {
@@ -216,6 +227,7 @@ function sandboxBox(reading: Reading, scene: Scene, sketch: Sketch): Box {
       status:
         restarts > 0 && statusBox({ text: t('form.restarts', { count: restarts }), tone: 'warning' }, scale),
     },
+    moreBox('containers', activeContainersOf(own).length - CONTAINERS_MAX, scale, t),
     sandbox !== 'none' && namespaces,
     sandbox !== 'none' && row({ height: scale.subject * 0.9 }),
     row(
@@ -271,34 +283,29 @@ function drawCalls({ t }: Reading, { own, tools, hasBundle, change, sandbox }: S
       turn: { index: 0, count: 2 },
     });
     connect(sketch, 'bundle', last, { colour: CRI, verb: 'create', turn: { index: 1, count: 2 }, at });
-  } else if (change !== undefined) {
-    const verb =
-      hasRunc && change === 'start'
-        ? 'runc start'
-        : t(change === 'sandbox' ? 'form.processes.sandbox' : 'form.processes.start');
+  } else if (change !== undefined || sandbox === 'lost') {
+    const verb = hasRunc && change === 'start' ? 'runc start' : t(`form.processes.${change ?? 'stop'}`);
     connect(sketch, last, podId(own.key), { colour: CRI, verb, turn: ONLY_TURN, at });
-  } else if (sandbox === 'lost')
-    connect(sketch, last, podId(own.key), {
-      colour: CRI,
-      verb: t('form.processes.stop'),
-      turn: ONLY_TURN,
-      at,
-    });
-  else if (isRunning(own) && isSupervisor(tools.at(-1)))
+  } else if (isRunning(own) && isSupervisor(tools.at(-1)))
     connect(sketch, last, podId(own.key), { colour: CRI, verb: t('form.processes.stays'), at });
 }
 
 const sandboxForm: Form<Reading> = (reading) => {
-  const own = podOnNode(reading);
-  if (!own?.runtime) return undefined;
+  const found = podOnNode(reading);
+  if (!found?.runtime) return undefined;
+  // An init container that has yet to finish holds back the others.
+  const own = focusedOn(
+    found,
+    (one) => activeContainersOf(found).includes(one) && one.restartPolicy !== 'Always',
+  );
   const [scene, hasKernel] = [sceneOf(reading, own), !reading.has('hide:kernel')];
   return (sketch) => {
     const { scale } = sketch;
     sketch.fill(
-      panel(
-        nodeShape(own.node),
+      nodePanel(
+        own.node,
         scale,
-        nodeTitle(own.node, scale.subject),
+        {},
         flow(
           sketch,
           { grow: 1 },

@@ -18,10 +18,11 @@ import {
 import { recordId } from '../../../shapes/things/record.ts';
 import type { Form } from '../../form.ts';
 import { connect, ONLY_TURN } from '../../parts/connect.ts';
-import { flow, gapBox } from '../../parts/layout.ts';
+import { crossFlow, flow, gapBox } from '../../parts/layout.ts';
 import { HIGHLIGHT, outlinedIf, statusBox } from '../../parts/marks.ts';
 import { panel } from '../../parts/panels.ts';
 import { paper } from '../../parts/records.ts';
+import { moreBox } from '../left-out.ts';
 import type { Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
@@ -34,7 +35,14 @@ import {
   userName,
 } from './access.ts';
 import { containerBlock, imageBox, messageBox, podFrame, statusOf } from '../../parts/containers.ts';
-import { containerStateOf, podOnNode, type PodOnNode, programOf } from '../../parts/pod-on-node.ts';
+import {
+  containersOf,
+  containerStateOf,
+  focusedOn,
+  podOnNode,
+  type PodOnNode,
+  programOf,
+} from '../../parts/pod-on-node.ts';
 
 /** Every runtime grants these by default. */
 const USUAL_CAPABILITIES = ['CHOWN', 'SETUID', 'KILL'];
@@ -76,8 +84,15 @@ function specBox(reading: Reading, own: PodOnNode, { imageUser }: Access, sketch
     const settings = settingsOf(context).filter(
       ([name]) => !reading.has('hide:capabilities') || !/capabilities|Privilege/.test(name),
     );
-    return settings.length > 0
-      ? [bold(t(`form.security.${path}`), scale.label, 'var(--t2)'), ...settings.map(setting)]
+    const { capabilities = {}, ...fields } = context;
+    const more = moreBox(
+      'settings',
+      Object.keys({ ...fields, ...capabilities }).length - settingsOf(context).length,
+      scale,
+      t,
+    );
+    return settings.length > 0 || more
+      ? [bold(t(`form.security.${path}`), scale.label, 'var(--t2)'), ...settings.map(setting), more]
       : [];
   };
   const lines = [
@@ -98,7 +113,8 @@ function specBox(reading: Reading, own: PodOnNode, { imageUser }: Access, sketch
       panel(
         { id: 'image-card', padding: scale.gap },
         scale,
-        (isNarrow ? row : column)(
+        crossFlow(
+          sketch,
           { align: 'centre', justify: 'centre', gap: isNarrow ? scale.subject : 0 },
           imageBox(own.main.image ?? '', own.colour, scale),
           code(`USER ${user}`, scale.subject),
@@ -118,11 +134,16 @@ function processBox(reading: Reading, own: PodOnNode, { user }: Access, { scale 
   const colour = name === 'root' ? TONES.warning : INK;
   const card = (...content: readonly Box[]) =>
     centred({ padding: [scale.gap / 2, scale.gap], paint: surface(GROUND, { stroke: LINE }) }, ...content);
-  const dropped = capabilities?.drop?.includes('ALL') ? [...USUAL_CAPABILITIES, '…'] : capabilities?.drop;
+  const { drop, add = [] } = capabilities ?? {};
+  const dropped = (drop?.includes('ALL') ? [...USUAL_CAPABILITIES, '…'] : drop)?.filter(
+    (one) => !add.includes(one),
+  );
   const struck = (one: string) =>
     text(elide(one, 12), { size: scale.label, colour: 'var(--t2)', isMono: true, isStruck: one !== '…' });
+  const title =
+    containersOf(own.pod).length > 1 ? own.main.name : programOf(own.main.image).replace(/-.*/, '');
   return containerBlock(
-    { name: elide(programOf(own.main.image).replace(/-.*/, ''), 9), colour: own.colour, state, note },
+    { name: elide(title, 9), colour: own.colour, state, note },
     scale,
     { id: 'process', width: scale.subject * 6, gap: scale.gap },
     card(
@@ -137,7 +158,7 @@ function processBox(reading: Reading, own: PodOnNode, { user }: Access, { scale 
       !reading.has('hide:capabilities') &&
       card(
         word(reading.t('form.security.capabilities'), scale.label, 'var(--t2)'),
-        ...dropped.slice(0, 4).map(struck),
+        ...(dropped.length > 4 ? [...dropped.slice(0, 3), '…'] : dropped).map(struck),
       ),
   );
 }
@@ -178,17 +199,23 @@ function drawWrites({ t }: Reading, { directories }: Access, isRunning: boolean,
   }
 }
 
+/** A container that fails, or else one with settings of its own. */
+function focusOf(reading: Reading, own: PodOnNode): PodOnNode {
+  const set = own.main.securityContext ? own : focusedOn(own, (one) => one.securityContext !== undefined);
+  return focusedOn(set, ({ name }) => containerStateOf(own, reading, name).state === 'failing');
+}
+
 /** For a Pod with a security context, or a step that asks for it. */
 export const securityForm: Form<Reading> = (reading) => {
   const found = podOnNode(reading);
   // Here colour means allowed or denied, and some app colours are close to those.
-  const own = found && { ...found, colour: TONES.plain };
+  const own = found && { ...focusOf(reading, found), colour: TONES.plain };
   const context = own && securityContextOf(own);
   if (!own || !context || (settingsOf(context).length === 0 && !reading.has('with:security')))
     return undefined;
   const [access, isBare] = [accessOf(reading, own), reading.has('hide:states')];
   const status = statusOf(own);
-  const isRefused = status.text === 'CreateContainerConfigError';
+  const isRefused = status.text.endsWith('CreateContainerConfigError');
   return (sketch) => {
     const { scale, isNarrow } = sketch;
     const pod = podFrame(
@@ -206,8 +233,10 @@ export const securityForm: Form<Reading> = (reading) => {
               directoryBox(one, isBare || isRefused, sketch),
             ),
           ),
+          moreBox('mounts', access.foldedMountCount, scale, reading.t),
         ),
       ),
+      moreBox('containers', containersOf(own.pod).length - 1, scale, reading.t),
     );
     sketch.fill(
       column(

@@ -14,39 +14,71 @@ import { shortImage } from '../../../story/poses/names.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { defineForm } from '../../declare.ts';
 import { connect, ONLY_TURN } from '../../parts/connect.ts';
+import { crossFlow } from '../../parts/layout.ts';
 import { envelope, outcomeMark } from '../../parts/marks.ts';
 import { panel } from '../../parts/panels.ts';
-import { formPodOf, podBlock } from '../../parts/pods.ts';
+import { containersOf } from '../../parts/pod-on-node.ts';
+import { formPodOf, morePods, podBlock } from '../../parts/pods.ts';
 import { fieldRow, paper, stampedIf } from '../../parts/records.ts';
 import { fillAboveStrip } from '../../parts/strip.ts';
+import { keep, moreBox } from '../left-out.ts';
 import { declaration, type Reading } from './declaration.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 import { messageBox } from '../../parts/containers.ts';
 import { type Pull, type Pulls, pullsOf, type Workload } from './pulls.ts';
 
-function countsOf(reading: Reading, { kind, spec, status }: Workload): readonly Field[] {
-  const { replicas = 1, strategy } = spec;
+const NODES_MAX = 3;
+const TAGS_MAX = 2;
+
+interface Host {
+  readonly name: string;
+  readonly pulls: readonly Pull[];
+}
+
+/** Failed pulls get a place first, and then the newest Pods, which have the image that a rollout is about. */
+function hostsOf({ topology, subjects }: Reading, { all, failure }: Pulls, podsMax: number): readonly Host[] {
+  const tests = [
+    ({ own }: Pull) => own === failure?.own,
+    ({ own }: Pull) => subjects.includes(own.key),
+    ({ state }: Pull) => state === 'failed',
+  ];
+  const hosts = topology.machines.flatMap(({ name }) => {
+    const here = all.filter(({ own }) => own.node === name).toReversed();
+    return here.length > 0 ? { name, pulls: keep(here, podsMax, ...tests).toReversed() } : [];
+  });
+  return keep(hosts, NODES_MAX, ...tests.map((test) => (host: Host) => host.pulls.some(test)));
+}
+
+function countsOf(reading: Reading, { kind, spec, status = {} }: Workload): readonly Field[] {
+  const { replicas = status.desiredNumberScheduled ?? 1, strategy } = spec;
   if (reading.has('hide:states'))
     return [
       plain('replicas', replicas),
-      plain('maxUnavailable', strategy?.rollingUpdate?.maxUnavailable ?? '?'),
+      ...(strategy?.rollingUpdate
+        ? [plain('maxUnavailable', strategy.rollingUpdate.maxUnavailable ?? '?')]
+        : []),
     ];
   const share = (name: 'updated' | 'ready', count = 0) =>
     stampedIf(reading.has(`with:${name}`), plain(reading.t(`form.pull.${name}`), `${count}/${replicas}`));
   return [
-    ...(kind === 'Deployment' ? [share('updated', status?.updatedReplicas)] : []),
-    ...(reading.has('hide:ready') ? [] : [share('ready', status?.readyReplicas)]),
+    ...(kind === 'Deployment' ? [share('updated', status.updatedReplicas)] : []),
+    ...(reading.has('hide:ready') ? [] : [share('ready', status.readyReplicas ?? status.numberReady)]),
   ];
 }
 
-function workloadBox(reading: Reading, workload: Workload, { scale, isNarrow }: Sketch): Box {
+function workloadBox(reading: Reading, workload: Workload, { failure }: Pulls, sketch: Sketch): Box {
+  const { scale, isNarrow } = sketch;
   const [{ key, cluster }, { kind, metadata, spec }] = [reading, workload];
   const colour = cluster.colourOf(workload);
-  const image = plain('', elide(shortImage(spec.template?.spec.containers[0]?.image ?? ''), 14));
+  const containers = spec.template ? containersOf(spec.template) : [];
+  const container =
+    containers.find(({ name }) => name === failure?.own.main.name) ?? spec.template?.spec.containers[0];
+  const image = plain('', elide(shortImage(container?.image ?? ''), 14));
   const record = paper(
     { key, kind, name: metadata.name ?? '', colour },
     scale,
-    (isNarrow ? row : column)(
+    crossFlow(
+      sketch,
       { gap: scale.gap * (isNarrow ? 2 : 1) },
       ...[image, ...countsOf(reading, workload)].map((field) => fieldRow(field, colour, scale)),
     ),
@@ -67,7 +99,7 @@ function podBox(
     height: scale.subject * 2.3,
     width: scale.subject * (isNarrow ? 0 : 5),
   } as const;
-  const roomy = { ...scale, lettersMax: 26 };
+  const roomy = isNarrow ? scale : { ...scale, lettersMax: 26 };
   if (state !== 'present')
     return podBlock(
       { ...pod, state: state === 'failed' ? 'failing' : 'starting' },
@@ -80,12 +112,7 @@ function podBox(
     : podBlock(pod, roomy, elide(shortImage(own.main.image ?? ''), 12), options);
 }
 
-function nodeBox(
-  reading: Reading,
-  { name, pulls }: Pulls['nodes'][number],
-  failure: Pulls['failure'],
-  sketch: Sketch,
-): Box {
+function nodeBox(reading: Reading, { name, pulls }: Host, failure: Pulls['failure'], sketch: Sketch): Box {
   const { scale, isNarrow } = sketch;
   const isOpen = failure?.own.node === name;
   const title = nodeTitle(name, scale.subject);
@@ -115,7 +142,7 @@ function nodeBox(
 
 function registryBox(
   { t }: Reading,
-  { tags, registry, repository, failure }: Pulls,
+  { all, tags, registry, repository, otherImageCount, failure }: Pulls,
   { scale, isNarrow }: Sketch,
 ): Box {
   const tagBox = (tag: string, isFound: boolean) => {
@@ -147,19 +174,21 @@ function registryBox(
       !isNarrow && word(elide(registry, 14), scale.label, 'var(--t2)'),
       code(elide(repository, isNarrow ? 8 : 11), scale.subject),
     ),
-    ...tags.map((tag) => tagBox(tag, true)),
+    ...keep(tags, TAGS_MAX, (tag) => all.some((one) => one.tag === tag)).map((tag) => tagBox(tag, true)),
     failure && tagBox(failure.tag, false),
+    moreBox('tags', tags.length - TAGS_MAX, scale, t),
+    moreBox('images', otherImageCount, scale, t),
   );
 }
 
-function drawPulls(reading: Reading, { nodes, failure }: Pulls, sketch: Sketch): void {
+function drawPulls(reading: Reading, nodes: readonly Host[], { failure }: Pulls, sketch: Sketch): void {
   const verb = (tag: string) => (sketch.isNarrow ? '' : `${reading.t('form.pull.pull')} ${elide(tag, 6)}`);
   if (failure === undefined) {
-    for (const { name, pulls } of nodes)
-      connect(sketch, nodeId(name), 'registry', {
-        colour: TONES.good,
-        verb: verb(pulls.at(-1)?.tag ?? ''),
-      });
+    for (const { name, pulls } of nodes) {
+      const pull = pulls.findLast(({ own }) => own.main.imagePullPolicy !== 'Never');
+      const look = pull?.state === 'present' ? { colour: TONES.good } : { isDotted: true };
+      if (pull) connect(sketch, nodeId(name), 'registry', { ...look, verb: verb(pull.tag) });
+    }
     return;
   }
   const { node, runtime } = failure.own;
@@ -195,7 +224,7 @@ const withNamedWaits = (lane: Lane, { t }: Reading): Lane => ({
 export const pullForm = defineForm(declaration, (reading) => {
   const pulls = pullsOf(reading);
   if (pulls === undefined) return undefined;
-  const { workload, nodes, failure } = pulls;
+  const { workload, all, failure } = pulls;
   const event = failure &&
     reading.has('with:event') && {
       title: `Pod ${failure.own.name} · ${reading.t('form.security.event')}`,
@@ -207,12 +236,20 @@ export const pullForm = defineForm(declaration, (reading) => {
   const strip = history && { ...history, lanes: history.lanes.map((lane) => withNamedWaits(lane, reading)) };
   return (sketch) => {
     const { scale, isNarrow } = sketch;
-    const record = workload && workloadBox(reading, workload, sketch);
+    const record = workload && workloadBox(reading, workload, pulls, sketch);
+    const nodes = hostsOf(reading, pulls, isNarrow ? 2 : 3);
+    const folded = all
+      .filter((pull) => nodes.every((node) => !node.pulls.includes(pull)))
+      .map(({ own }) => formPodOf(own.pod, reading));
     const main = row(
       { grow: 1, align: 'stretch' },
       !isNarrow && record,
       !isNarrow && record && row({ width: scale.padding }),
-      column({ grow: 1, gap: scale.gap }, ...nodes.map((node) => nodeBox(reading, node, failure, sketch))),
+      column(
+        { grow: 1, gap: scale.gap },
+        ...nodes.map((node) => nodeBox(reading, node, failure, sketch)),
+        morePods(folded, scale, reading.t),
+      ),
       row({ width: scale.subject * (isNarrow ? 2 : 6) }),
       registryBox(reading, pulls, sketch),
     );
@@ -221,6 +258,6 @@ export const pullForm = defineForm(declaration, (reading) => {
       column({ gap: scale.gap * 1.5 }, isNarrow && record, main, event && messageBox(event, sketch)),
       strip,
     );
-    drawPulls(reading, pulls, sketch);
+    drawPulls(reading, nodes, pulls, sketch);
   };
 });

@@ -2,13 +2,17 @@
 import type { KubeObject } from '../../../../kube/json/value.ts';
 import { parseImageReference } from '../../../../kube/notation/image-reference.ts';
 import { matchesLabelSelector } from '../../../../kube/notation/labels.ts';
-import type { Pod } from '../../../../kube/types/pod.ts';
+import type { Container, Pod } from '../../../../kube/types/pod.ts';
 import type { Reading } from './declaration.ts';
-import { imageIn, podOnNode, type PodOnNode, runtimeAt } from '../../parts/pod-on-node.ts';
-
-const NODES_MAX = 3;
-const PODS_MAX = 3;
-const TAGS_MAX = 2;
+import {
+  containerRowOf,
+  containersOf,
+  focusedOn,
+  imageIn,
+  podOnNode,
+  type PodOnNode,
+  runtimeAt,
+} from '../../parts/pod-on-node.ts';
 
 export interface Workload extends KubeObject {
   readonly spec: {
@@ -17,10 +21,13 @@ export interface Workload extends KubeObject {
     readonly template?: Pick<Pod, 'spec'>;
     readonly strategy?: { readonly rollingUpdate?: { readonly maxUnavailable?: number | string } };
   };
-  readonly status?: { readonly readyReplicas?: number; readonly updatedReplicas?: number };
+  readonly status?: Partial<
+    Record<'readyReplicas' | 'updatedReplicas' | 'desiredNumberScheduled' | 'numberReady', number>
+  >;
 }
 
 export interface Pull {
+  /** Its main container is the one whose pull has failed, if any. */
   readonly own: PodOnNode;
   readonly tag: string;
   readonly state: 'present' | 'pending' | 'failed';
@@ -29,29 +36,37 @@ export interface Pull {
 export interface Pulls {
   /** Undefined for a single Pod. */
   readonly workload: Workload | undefined;
-  readonly nodes: readonly { readonly name: string; readonly pulls: readonly Pull[] }[];
+  /** One for each Pod, oldest first. */
+  readonly all: readonly Pull[];
   readonly registry: string;
   readonly repository: string;
   /** Those that a node has pulled, and those that `with:tag` adds. */
   readonly tags: readonly string[];
+  /** How many other images the Pod needs. */
+  readonly otherImageCount: number;
   /** The first Pod whose pull has failed, with the message of its Event. */
   readonly failure: (Pull & { readonly message: string }) | undefined;
 }
 
-function pullOf(reading: Reading, own: PodOnNode): Pull {
+function pullOf(reading: Reading, found: PodOnNode): Pull {
+  const isPresent = ({ image }: Container) => imageIn(runtimeAt(reading, found.runtime), image) !== undefined;
+  const hasFailed = (one: Container) =>
+    /ErrImagePull|ImagePullBackOff/.test(containerRowOf(found, one.name)?.state ?? '') ||
+    (found.samples.at(-1)?.pullBackoff?.key === `${found.row?.uid}_${one.image}` && !isPresent(one));
+  const own = focusedOn(found, hasFailed);
   const reference = parseImageReference(own.main.image ?? '');
   const tag = typeof reference === 'string' ? '?' : reference.tag || reference.digest;
-  if (imageIn(runtimeAt(reading, own.runtime), own.main.image)) return { own, tag, state: 'present' };
-  return { own, tag, state: own.samples.at(-1)?.pullBackoff ? 'failed' : 'pending' };
+  return { own, tag, state: hasFailed(own.main) ? 'failed' : isPresent(own.main) ? 'present' : 'pending' };
 }
 
 /** The start of the kubelet's message, and its cause at the end. */
-function messageOf({ trace, us }: Reading, { pod, row }: PodOnNode): string {
+function messageOf({ trace, us }: Reading, own: PodOnNode): string {
+  const { pod, main } = own;
   const event = trace
     .objectsAt(us, `events/${pod.metadata.namespace}/${pod.metadata.name}.`)
     .map(({ object }) => (object as { readonly message?: string }).message ?? '')
-    .find((message) => message.startsWith('Failed to pull'));
-  const clauses = (event ?? row?.containers[0]?.message ?? '').split(': ');
+    .find((message) => message.startsWith(`Failed to pull image "${main.image}"`));
+  const clauses = (event ?? containerRowOf(own)?.message ?? '').split(': ');
   return clauses.length > 2 ? `${clauses[0]}: … ${clauses.at(-1)}` : clauses.join(': ');
 }
 
@@ -72,20 +87,13 @@ export function pullsOf(reading: Reading): Pulls | undefined {
             b.object.metadata.creationTimestamp ?? '',
           ),
         )
-        .slice(-NODES_MAX * PODS_MAX)
         .map((one) => one.key)
     : [key];
-  const pulls = keys
-    .flatMap((one) => podOnNode(reading, one) ?? [])
-    .filter(({ node }) => node !== '')
-    .map((own) => pullOf(reading, own));
-  const failed = pulls.find(({ state }) => state === 'failed');
-  const reference = parseImageReference((failed ?? pulls.at(-1))?.own.main.image ?? '');
-  if (typeof reference === 'string') return undefined;
-  const used = topology.machines
-    .map(({ name }) => ({ name, pulls: pulls.filter(({ own }) => own.node === name).slice(-PODS_MAX) }))
-    .filter((node) => node.pulls.length > 0);
-  const first = Math.max(0, used.findIndex(({ name }) => name === failed?.own.node) - NODES_MAX + 1);
+  const all = keys.flatMap((one) => podOnNode(reading, one) ?? []).map((own) => pullOf(reading, own));
+  const failed = all.find(({ state }) => state === 'failed');
+  const { own } = failed ?? all.findLast((pull) => pull.own.node !== '') ?? {};
+  const reference = parseImageReference(own?.main.image ?? '');
+  if (own === undefined || typeof reference === 'string') return undefined;
   const prefix = `${reference.registry}/${reference.repository}:`;
   const tags = topology.machines
     .flatMap(({ runtime }) => runtimeAt(reading, runtime)?.images ?? [])
@@ -93,8 +101,9 @@ export function pullsOf(reading: Reading): Pulls | undefined {
     .concat(reading.settings('with:tag'));
   return {
     workload,
-    tags: [...new Set(tags)].toSorted().slice(-TAGS_MAX),
-    nodes: used.slice(first, first + NODES_MAX),
+    tags: [...new Set(tags)].filter((tag) => tag !== failed?.tag).toSorted(),
+    all,
+    otherImageCount: new Set(containersOf(own.pod).map(({ image }) => image)).size - 1,
     registry: reference.registry,
     repository: reference.repository.replace('library/', ''),
     failure: failed && { ...failed, message: messageOf(reading, failed.own) },

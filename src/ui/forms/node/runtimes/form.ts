@@ -2,8 +2,9 @@
 import { isPodActive } from '../../../../kube/pods/pod-status.ts';
 import { isSystemObject } from '../../../../kube/relations/app.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
-import { type Box, row, text } from '../../../diagram/box.ts';
+import { type Box, row, SPACER, text } from '../../../diagram/box.ts';
 import {
+  bottomOf,
   boundsOf,
   centreOf,
   inflate,
@@ -31,10 +32,13 @@ import {
 } from '../../../shapes/basics.ts';
 import { partId } from '../../../shapes/card.ts';
 import { nodeId } from '../../../shapes/things/node.ts';
+import { shortImage } from '../../../story/poses/names.ts';
+import { podStateOf } from '../../../story/poses/nodes.ts';
 import { stageCountOf } from '../../form.ts';
 import { defineForm } from '../../declare.ts';
-import { outcomeMark } from '../../parts/marks.ts';
-import { type FormPod, formPodOf, podBlock } from '../../parts/pods.ts';
+import { EMPTY, outcomeMark } from '../../parts/marks.ts';
+import { type FormPod, formPodOf, morePods, podBlock } from '../../parts/pods.ts';
+import { keep, moreBox } from '../left-out.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
@@ -74,7 +78,7 @@ interface Chain {
 function containerOf(reading: Reading, pod: Pod, links: readonly Link[]): Chain['pod'] {
   const isReplaced =
     Boolean(pod.status?.containerStatuses?.[0]?.restartCount) && links.some(({ isRestarted }) => isRestarted);
-  const image = pod.spec.containers[0]?.image ?? '';
+  const image = shortImage(pod.spec.containers[0]?.image ?? '');
   return {
     ...formPodOf(pod, reading),
     isSubject: false,
@@ -89,8 +93,8 @@ const columnCountOf = (reading: Reading): number =>
     COLUMNS.map(([name]) => name),
   );
 
-function chainsOf(reading: Reading): readonly Chain[] {
-  const { trace, topology, cluster, subjects, sinceUs, us } = reading;
+function chainsOf(reading: Reading, pods: readonly Pod[]): readonly Chain[] {
+  const { trace, topology, cluster, key, subjects, sinceUs, us } = reading;
   const parts = new Set(trace.parts());
   const restarted = trace.notes.flatMap(({ code, atUs, params }) =>
     code === 'root.fault' && params['fault'] === 'restart' && atUs >= sinceUs && atUs <= us
@@ -98,7 +102,12 @@ function chainsOf(reading: Reading): readonly Chain[] {
       : [],
   );
   const count = columnCountOf(reading);
-  return topology.machines.slice(0, NODES_MAX).map(({ name: node }) => {
+  return keep(
+    topology.machines,
+    NODES_MAX,
+    ({ name }) => [key, ...subjects].some((one) => one.split('/')[1] === name),
+    ({ name }) => pods.some(({ spec }) => spec.nodeName === name),
+  ).map(({ name: node }) => {
     const links = COLUMNS.slice(0, count).flatMap(([, kinds], column) =>
       kinds.flatMap((kind) => {
         const part = `${kind}/${node}`;
@@ -116,11 +125,11 @@ function chainsOf(reading: Reading): readonly Chain[] {
           : [];
       }),
     );
-    const pod = cluster.index
-      .list<Pod>('pods')
-      .find(
-        ({ object }) => object.spec.nodeName === node && isPodActive(object) && !isSystemObject(object),
-      )?.object;
+    const [pod] = keep(
+      pods.filter(({ spec }) => spec.nodeName === node),
+      1,
+      (one) => podStateOf(one) === 'failing',
+    );
     const { status } = (cluster.get(`nodes/${node}`) ?? {}) as {
       status?: { nodeInfo?: { kubeletVersion?: string } };
     };
@@ -245,24 +254,39 @@ function drawChain(
   }
   if (hiddenFrom !== undefined)
     sketch.fill(
-      centred(
-        {
-          id: `hidden:${node}`,
-          paint: surface('none', { stroke: LINE, strokeWidth: 2, isDashed: true, radius: 9 }),
-        },
-        bold('?', scale.subject, QUIET),
-      ),
+      centred({ id: `hidden:${node}`, paint: EMPTY }, bold('?', scale.subject, QUIET)),
       turn(boundsOf([cell(hiddenFrom), cell(COLUMNS.length - 1)])),
     );
-  if (pod) drawContainer(sketch, pod, turn(cell(COLUMNS.length)), t);
+  const end = turn(cell(COLUMNS.length));
+  if (pod) drawContainer(sketch, pod, end, t);
+  else sketch.fill(centred({ id: `vacant:${node}`, paint: EMPTY }, word(t('form.node.noPods'), 13)), end);
 }
 
 export const runtimesForm = defineForm(declaration, (reading) => {
-  const chains = chainsOf(reading);
+  const pods = reading.cluster.index
+    .list<Pod>('pods')
+    .map(({ object }) => object)
+    .filter((pod) => isPodActive(pod) && !isSystemObject(pod));
+  const chains = chainsOf(reading, pods);
+  if (chains.length === 0) return undefined;
+  const folded = pods
+    .map((pod) => formPodOf(pod, reading))
+    .filter(({ key }) => chains.every(({ pod }) => pod?.key !== key));
   const [{ t }, count] = [reading, columnCountOf(reading)];
   return (sketch) => {
     const { scale, isNarrow } = sketch;
-    const area = isNarrow ? transposed(sketch.area) : sketch.area;
+    const footer = row(
+      { gap: scale.gap },
+      moreBox('nodes', reading.topology.machines.length - chains.length, scale, t),
+      SPACER,
+      morePods(folded, scale, t),
+    );
+    const whole = {
+      ...sketch.area,
+      height: sketch.area.height - (footer.height && footer.height + scale.gap),
+    };
+    sketch.fill(footer, { ...whole, y: bottomOf(sketch.area) - footer.height, height: 0 });
+    const area = isNarrow ? transposed(whole) : whole;
     const inset = isNarrow ? 3 : scale.padding;
     const columns = rowOf(
       { ...area, x: area.x + inset, width: area.width - 2 * inset },

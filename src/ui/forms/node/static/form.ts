@@ -21,19 +21,20 @@ import {
 } from '../../../shapes/basics.ts';
 import { partId } from '../../../shapes/card.ts';
 import { CRI } from '../../../shapes/nodes/open-node.ts';
-import { nodeId, nodeShape, nodeTitle } from '../../../shapes/things/node.ts';
+import { nodeId } from '../../../shapes/things/node.ts';
 import { podId } from '../../../shapes/things/pod.ts';
 import { recordId, recordPaint, sheetSurface } from '../../../shapes/things/record.ts';
 import { defineForm } from '../../declare.ts';
 import { connect, ONLY_TURN } from '../../parts/connect.ts';
-import { flow, gapBox } from '../../parts/layout.ts';
+import { crossFlow, flow, gapBox } from '../../parts/layout.ts';
 import { EMPTY, HIGHLIGHT, statusBox } from '../../parts/marks.ts';
-import { panel, partOptions, standsFor, titleRow } from '../../parts/panels.ts';
+import { nodePanel, panel, partOptions, standsFor, titleRow } from '../../parts/panels.ts';
+import { keep, moreBox } from '../left-out.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 import { type StaticPodRow, staticPodsAt } from './manifests.ts';
-import { containerBlock, type Message, messageBox } from '../../parts/containers.ts';
+import { containerBlock, type Message, messageBox, TOOL } from '../../parts/containers.ts';
 
 const ROWS_MAX = 5;
 const CONFIG_SOURCE = 'kubernetes.io/config.source';
@@ -51,8 +52,7 @@ function rowsOf({ trace, us, sinceUs, subjects }: Reading, machine: Machine): re
   const all = staticPodsAt(trace, us, machine);
   const open =
     all.find(({ key }) => subjects.includes(key)) ?? all.find(({ isRunning }) => !isRunning) ?? all[0];
-  const first = Math.max(0, all.findIndex((one) => one === open) - ROWS_MAX + 1);
-  return all.slice(first, first + ROWS_MAX).map((one) => {
+  return all.map((one) => {
     const [mirror, old] = [us, sinceUs].map(
       (atUs) => trace.objectAt(one.key, atUs)?.object as Pod | undefined,
     );
@@ -118,12 +118,14 @@ function openCellBox(block: Box, own: Row, former: string, { scale, isNarrow }: 
 
 function containerBox({ t }: Reading, own: Row, sketch: Sketch): Box {
   const { scale } = sketch;
-  const { key, container, isOpen, isRunning, restarts, isEdited, before } = own;
-  const note = t(isRunning ? 'form.pod.running' : 'form.pod.finished');
+  const { key, container, containerCount, isOpen, isRunning, restarts, isEdited, before } = own;
+  const note = t(
+    isRunning ? 'form.pod.running' : own.isCreated ? 'form.pod.finished' : 'form.node.notCreated',
+  );
   const isReplaced = isEdited && before?.isEdited === false && !isRunning;
   const block = containerBlock(
     {
-      name: elide(container, isOpen ? 15 : 23),
+      name: elide(containerCount > 1 ? `${container} +${containerCount - 1}` : container, isOpen ? 15 : 23),
       colour: isOpen ? REQUEST_COLOUR : QUIET,
       state: isRunning ? 'ready' : 'failing',
       note: isOpen && !isReplaced ? note : '',
@@ -203,25 +205,32 @@ const cellsBox = (scale: Scale, heading: Child, cells: readonly Box[]): Box =>
     ...cells,
   );
 
-function nodeBox(reading: Reading, machine: Machine, rows: readonly Row[], sketch: Sketch): Box {
+function nodeBox(
+  reading: Reading,
+  machine: Machine,
+  rows: readonly Row[],
+  foldedCount: number,
+  sketch: Sketch,
+): Box {
   const [{ t }, { scale, isNarrow }] = [reading, sketch];
   const isBare = reading.has('hide:files');
   const heading = (text: string) => word(text, scale.label, 'var(--t2)');
-  const kubelet = (isNarrow ? row : column)(
+  const kubelet = crossFlow(
+    sketch,
     {
       ...partOptions(machine.kubelet),
       align: 'centre',
       gap: 4,
       padding: [isNarrow ? 4 : 0, scale.gap],
-      paint: surface('var(--s3)', { radius: 10, stroke: QUIET }),
+      paint: TOOL,
     },
     bold('kubelet', scale.subject),
     isNarrow && icon('kubelet', scale.subject, INK),
   );
-  return panel(
-    { ...nodeShape(machine.name), grow: 2 },
+  return nodePanel(
+    machine.name,
     scale,
-    nodeTitle(machine.name, scale.subject),
+    { grow: 2, note: !isBare && moreBox('files', foldedCount, scale, t) },
     flow(
       sketch,
       { grow: 1 },
@@ -268,7 +277,12 @@ export const staticForm = defineForm(declaration, (reading) => {
   const command = commandOf(reading);
   return (sketch) => {
     const { scale, isNarrow } = sketch;
-    const rows = all.filter(({ isOpen }) => isOpen || !isNarrow);
+    const rows = keep(
+      all,
+      isNarrow ? 1 : ROWS_MAX,
+      ({ isOpen }) => isOpen,
+      ({ isRunning }) => !isRunning,
+    );
     const api = panel(
       { id: 'apiserver', target: standsFor(APISERVER), grow: 1, isBroken: isDown },
       scale,
@@ -282,7 +296,13 @@ export const staticForm = defineForm(declaration, (reading) => {
     sketch.fill(
       column(
         { gap: scale.subject * (isNarrow ? 0.6 : 2.6) },
-        flow(sketch, { grow: 1 }, nodeBox(reading, machine, rows, sketch), gapBox(sketch, 1, 0.6), api),
+        flow(
+          sketch,
+          { grow: 1 },
+          nodeBox(reading, machine, rows, all.length - rows.length, sketch),
+          gapBox(sketch, 1, 0.6),
+          api,
+        ),
         command && messageBox(command, sketch),
       ),
     );

@@ -13,7 +13,10 @@ export interface StaticPodRow {
   /** The file no longer defines the Pod that the cluster started with. */
   readonly isEdited: boolean;
   readonly newArgument: string | undefined;
+  /** The first app container. */
   readonly container: string;
+  readonly containerCount: number;
+  readonly isCreated: boolean;
   readonly isRunning: boolean;
   readonly restarts: number;
 }
@@ -26,15 +29,20 @@ export function staticPodsAt(trace: TraceWindow, us: number, machine: Machine): 
     .map(({ pod, file, newArguments }) => {
       const [row, original] = [now, first].map((one) => one?.pods.findLast(({ key }) => key === pod));
       const name = lastSegmentOf(file);
+      const main = row?.containers.find(({ kind }) => kind === undefined);
+      const own =
+        runtime?.containers.filter((one) => one.pod === pod && one.name === (main?.name ?? one.name)) ?? [];
       return {
         key: `pods/${pod}`,
         directory: file.slice(0, -name.length - 1),
         file: name,
         isEdited: row !== undefined && original !== undefined && row.uid !== original.uid,
         newArgument: newArguments?.[0],
-        container: row?.containers[0]?.name ?? name.replace(/\.\w+$/, ''),
-        isRunning: runtime?.containers.some((one) => one.pod === pod && one.state === 'Running') === true,
-        restarts: row?.containers[0]?.restarts ?? 0,
+        container: main?.name ?? name.replace(/\.\w+$/, ''),
+        isRunning: own.some(({ state }) => state === 'Running'),
+        isCreated: own.length > 0 || main?.exit !== undefined,
+        containerCount: row?.containers.length ?? 1,
+        restarts: main?.restarts ?? 0,
       };
     })
     .toSorted((a, b) => Number(a.file > b.file) - Number(a.file < b.file));

@@ -1,5 +1,6 @@
 /** A Pod, its claim and its volume as records, above the node that has the disk. Data never passes through the records. */
 import { isPodActive } from '../../../../kube/pods/pod-status.ts';
+import { PROVISIONED_BY } from '../../../../kube/pods/volumes.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type {
   PersistentVolume,
@@ -13,7 +14,7 @@ import type { Translate } from '../../../kit/i18n.ts';
 import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
 import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
 import { claimNameOf, pinnedNodeOf } from '../../../cluster-model/pods/volumes.ts';
-import type { Field, Note } from '../../../shapes/poses/pose.ts';
+import type { Field } from '../../../shapes/poses/pose.ts';
 import {
   bold,
   centred,
@@ -31,8 +32,7 @@ import {
   word,
 } from '../../../shapes/basics.ts';
 import { isUnschedulable } from '../../../cluster-model/objects/effect.ts';
-import { etcdShape, etcdTitle } from '../../../shapes/things/etcd.ts';
-import { nodeShape, nodeTitle } from '../../../shapes/things/node.ts';
+import { etcdShape } from '../../../shapes/things/etcd.ts';
 import { blockLook, podId } from '../../../shapes/things/pod.ts';
 import { recordId } from '../../../shapes/things/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
@@ -40,10 +40,12 @@ import { nameOf } from '../../../story/poses/names.ts';
 import { barriersOf } from '../../../story/poses/nodes.ts';
 import { defineForm } from '../../declare.ts';
 import type { FormReading } from '../../form.ts';
+import { connect } from '../../parts/connect.ts';
 import { statusBox } from '../../parts/marks.ts';
-import { panel } from '../../parts/panels.ts';
-import { type FormPod, formPodOf, podBlock, podKeyOf } from '../../parts/pods.ts';
+import { etcdPanel, nodePanel } from '../../parts/panels.ts';
+import { foldPods, type FormPod, formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
 import { fieldRow, type FormRecord, paper } from '../../parts/records.ts';
+import { keep, moreBox } from '../left-out.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 
@@ -58,7 +60,12 @@ interface Disk {
   readonly node: string;
   readonly isGone: boolean;
   readonly files: readonly (readonly [name: string, text: string])[];
+  /** A node does not report the files of a volume that was created by hand. */
+  readonly isKnown: boolean;
 }
+
+const isProvisioned = (volume: PersistentVolume | undefined): boolean =>
+  volume?.metadata.annotations?.[PROVISIONED_BY] !== undefined;
 
 export function diskOf(
   { trace, us, sinceUs, topology }: FormReading,
@@ -76,10 +83,11 @@ export function diskOf(
   ).flatMap(([own, content]) =>
     own.startsWith(`${path}/`) ? [[own.slice(path.length + 1), content] as const] : [],
   );
-  return node === undefined ? undefined : { node, isGone, files: files.slice(0, FILES_MAX) };
+  const isKnown = files.length > 0 || (isProvisioned(volume) && path !== '?');
+  return node === undefined ? undefined : { node, isGone, files, isKnown };
 }
 
-function diskBox({ files, isGone }: Disk, colour: string, scale: Scale, t: Translate): Box {
+function diskBox({ files, isGone, isKnown }: Disk, colour: string, scale: Scale, t: Translate): Box {
   const stroke = isGone ? TONES.bad : 'var(--t2)';
   return centred(
     {
@@ -93,11 +101,11 @@ function diskBox({ files, isGone }: Disk, colour: string, scale: Scale, t: Trans
     row({ height: scale.subject }),
     (files.length === 0 || isGone) &&
       bold(
-        t(isGone ? 'form.storage.dataGone' : 'form.storage.empty'),
+        t(isGone ? 'form.storage.dataGone' : isKnown ? 'form.storage.empty' : 'form.storage.unknown'),
         scale.label,
         isGone ? TONES.bad : QUIET,
       ),
-    ...files.map(([name, content]) =>
+    ...files.slice(0, FILES_MAX).map(([name, content]) =>
       centred(
         { id: `file:${name}`, cue: 0.7, padding: [2, scale.gap], paint: surface(tint(colour, 0.16)) },
         row(
@@ -114,11 +122,12 @@ function diskBox({ files, isGone }: Disk, colour: string, scale: Scale, t: Trans
         }),
       ),
     ),
+    moreBox('files', files.length - FILES_MAX, scale, t),
   );
 }
 
 /** A node before there is a disk. A question may add a Pod whose data needs one. */
-function vacancyBox(reading: Reading, colour: string, { scale, isNarrow }: Sketch): Box {
+function vacancyBox(reading: Reading, colour: string, isBound: boolean, { scale, isNarrow }: Sketch): Box {
   const [{ t }, { subject, label, gap }] = [reading, scale];
   const hasData = reading.has('with:data');
   const { paint, ink } = blockLook({ state: 'starting', isOutdated: false }, colour);
@@ -140,7 +149,7 @@ function vacancyBox(reading: Reading, colour: string, { scale, isNarrow }: Sketc
       row({ height: subject }),
       reading.has('hide:states')
         ? bold('?', subject * 1.4)
-        : word(t('form.storage.noDisk'), label, 'var(--t2)'),
+        : word(t(isBound ? 'form.storage.unmounted' : 'form.storage.noDisk'), label, 'var(--t2)'),
     ),
   );
 }
@@ -168,9 +177,20 @@ const classField = ({ volumeBindingMode, reclaimPolicy }: StorageClass, isBound:
 const sizeField = (label: string, amounts: Readonly<Record<string, unknown>> | undefined): Field =>
   plain(label, String(amounts?.['storage'] ?? ''));
 
-function affinityFields(reading: Reading, volume: PersistentVolume): readonly Field[] {
-  const node = pinnedNodeOf(volume);
-  return node && !reading.has('hide:affinity') ? [plain(reading.t('form.storage.pinned'), node)] : [];
+function volumeFields(
+  reading: Reading,
+  volume: PersistentVolume,
+  classPolicy: string | undefined,
+): readonly Field[] {
+  const [node, policy] = [pinnedNodeOf(volume), volume.spec.persistentVolumeReclaimPolicy];
+  return [
+    sizeField(reading.t('form.storage.capacity'), volume.spec.capacity),
+    ...(node && !reading.has('hide:affinity') ? [plain(reading.t('form.storage.pinned'), node)] : []),
+    // The volume's own policy is the one that applies.
+    ...(policy && policy !== classPolicy && !reading.has('hide:policy')
+      ? [plain('reclaimPolicy', policy)]
+      : []),
+  ];
 }
 
 function cardsOf(reading: Reading, { claim, volume, pod }: Storage, colour: string): readonly Card[] {
@@ -179,10 +199,10 @@ function cardsOf(reading: Reading, { claim, volume, pod }: Storage, colour: stri
   const classKey = `storageclasses.storage.k8s.io/${storageClassName}`;
   const storageClass = cluster.index.get<StorageClass>(classKey);
   const volumeKey = `persistentvolumes/${volume?.metadata.name}`;
-  const stored = (own: string, fields: readonly Field[]) =>
+  const stored = (own: string, fields: readonly Field[], absence = t('stage.gone')) =>
     cluster.index.get(own)
       ? { fields }
-      : { isAbsent: true, fields: [{ ...plain('', t('stage.gone')), tone: 'bad' } as const] };
+      : { isAbsent: true, fields: [{ ...plain('', absence), tone: 'bad' } as const] };
 
   const none = { name: t('form.storage.none'), isAbsent: true, fields: [] };
   const policy =
@@ -218,46 +238,40 @@ function cardsOf(reading: Reading, { claim, volume, pod }: Storage, colour: stri
         ? {
             key: volumeKey,
             name: nameOf(volume),
-            ...stored(volumeKey, [
-              sizeField(t('form.storage.capacity'), volume.spec.capacity),
-              ...affinityFields(reading, volume),
-            ]),
+            ...stored(volumeKey, volumeFields(reading, volume, storageClass?.reclaimPolicy)),
           }
         : { ...none, key: 'volume', ...(reading.has('hide:states') && { name: '?' }) }),
     },
-    ...(storageClass
-      ? [{ key: classKey, kind: 'StorageClass', name: storageClassName, colour: 'var(--t2)', fields: policy }]
+    // A class that does not exist matters only while the claim waits for a volume.
+    ...(storageClass || (storageClassName && !volume)
+      ? [
+          {
+            key: classKey,
+            kind: 'StorageClass',
+            name: storageClassName,
+            colour: 'var(--t2)',
+            ...stored(classKey, policy, t('form.config.missing')),
+          },
+        ]
       : []),
   ];
 }
 
-const isAwaitedBy = (pod: Card, claim: Card): boolean =>
-  pod.isAbsent === true && pod.fields.length > 0 && !claim.isAbsent;
-
-function drawLinks(sketch: Sketch, cards: readonly Card[], t: Translate): void {
-  const words = [t('form.storage.uses'), t('form.storage.bound'), t('form.storage.creates')];
-  for (const [i, verb] of words.entries()) {
+function drawLinks(sketch: Sketch, cards: readonly Card[], isDynamic: boolean, t: Translate): void {
+  for (const [i, name] of (['uses', 'bound', 'creates'] as const).entries()) {
     const [left, right] = [cards[i], cards[i + 1]];
-    if (left === undefined || right === undefined) continue;
-    const [a, b] = [sketch.rectOf(recordId(left.key)), sketch.rectOf(recordId(right.key))];
-    if (b.x < rightOf(a)) continue;
-    const [y, isLinked] = [centreOf(a).y + sketch.scale.label / 2, !left.isAbsent && !right.isAbsent];
-    const ends = [point(rightOf(a), y), point(b.x, y)];
-    const isAwaited = i === 0 && isAwaitedBy(left, right);
-    sketch.wire(
-      `link:${i}`,
-      i === 2 || isAwaited ? ends.toReversed() : ends,
-      isLinked
-        ? { colour: INK, width: 2.5, hasArrow: i !== 1 }
-        : { colour: isAwaited ? INK : QUIET, width: 2.5, isDotted: true, hasArrow: isAwaited },
-    );
-    if ((isLinked || isAwaited) && !sketch.isNarrow)
-      sketch.place(
-        `link:${i}`,
-        bold(isAwaited ? t('form.storage.waits') : verb, Math.max(13, sketch.scale.label - 2), 'var(--t2)'),
-        point((rightOf(a) + b.x) / 2, y - 8),
-        ANCHORS.bottom,
-      );
+    // On a phone, the claim and the volume are in different rows.
+    if (left === undefined || right === undefined || (name === 'bound' && sketch.isNarrow)) continue;
+    const isAwaited = name === 'uses' && left.isAbsent === true && left.fields.length > 0 && !right.isAbsent;
+    const isLinked = !left.isAbsent && !right.isAbsent && (name !== 'creates' || isDynamic);
+    const [from, to] = name === 'creates' || isAwaited ? [right, left] : [left, right];
+    const verb = sketch.isNarrow ? '' : t(`form.storage.${isAwaited ? 'waits' : name}`);
+    connect(sketch, recordId(from.key), recordId(to.key), {
+      id: `link:${i}`,
+      hasArrow: false,
+      ...(!isLinked && { isDotted: true }),
+      ...((isLinked || isAwaited) && { colour: INK, verb, hasArrow: name !== 'bound' }),
+    });
   }
 }
 
@@ -277,11 +291,6 @@ function drawRequest(sketch: Sketch, [, claim, , storageClass]: readonly Card[],
     ),
     point((a + b) / 2, y),
   );
-}
-
-interface Host {
-  readonly name: string;
-  readonly notes: readonly Note[];
 }
 
 function drawMount(sketch: Sketch, pod: FormPod, disk: Rect, path: string): void {
@@ -312,8 +321,15 @@ export const storageForm = defineForm(declaration, (reading) => {
       .objectsAt(at, `pods/${namespace}/`)
       .map(({ object }) => object as Pod)
       .filter((pod) => isPodActive(pod) && pod.spec.volumes?.some((one) => claimNameOf(one) === name));
-  const [pod] = usersAt(us);
-  const former = usersAt(sinceUs).find((one) => one.spec.nodeName && one.metadata.uid !== pod?.metadata.uid);
+  const users = usersAt(us);
+  const [[first], others] = foldPods(
+    users.map((one) => ({ ...formPodOf(one, reading), object: one })),
+    1,
+  );
+  const pod = first?.object;
+  const former = usersAt(sinceUs).find(
+    ({ spec, metadata }) => spec.nodeName && users.every((one) => one.metadata.uid !== metadata.uid),
+  );
   const colour = cluster.colourOf(claim);
   const cards = cardsOf(reading, { claim, volume, pod }, colour);
   const disk = volume && diskOf(reading, volume, cluster.index.get(volumeKey) === undefined, pod);
@@ -321,12 +337,12 @@ export const storageForm = defineForm(declaration, (reading) => {
   const mounted = pod?.spec.nodeName === disk?.node ? pod : undefined;
   const own = mounted?.spec.volumes?.find((one) => claimNameOf(one) === name)?.name;
   const path =
-    mounted?.spec.containers.flatMap(({ volumeMounts = [] }) => volumeMounts).find((one) => one.name === own)
-      ?.mountPath ?? '';
+    [...(mounted?.spec.containers ?? []), ...(mounted?.spec.initContainers ?? [])]
+      .flatMap(({ volumeMounts = [] }) => volumeMounts)
+      .find((one) => one.name === own)?.mountPath ?? '';
   const nodes = cluster.index
     .list('nodes')
-    .map(({ object }): Host => ({ name: object.metadata.name ?? '', notes: barriersOf(object, t) }));
-  const first = Math.max(0, nodes.findIndex((one) => one.name === disk?.node) - NODES_MAX + 1);
+    .map(({ object }) => ({ name: object.metadata.name ?? '', notes: barriersOf(object, t) }));
 
   return (sketch) => {
     const { scale, isNarrow } = sketch;
@@ -337,12 +353,13 @@ export const storageForm = defineForm(declaration, (reading) => {
         ...one.fields.map((field) =>
           fieldRow(field, colour, field.value.length > 13 ? { ...scale, subject: scale.label } : scale),
         ),
+        one.kind === 'Pod' && morePods(others, scale, t),
       ),
       grow: 1,
     });
     const line = (some: readonly Card[]) =>
-      row({ gap: isNarrow ? 22 : scale.label * 4.2, align: 'stretch' }, ...some.map(card));
-    const host = ({ name: node, notes }: Host) => {
+      row({ gap: isNarrow ? 22 : scale.label * 4.4, align: 'stretch' }, ...some.map(card));
+    const host = ({ name: node, notes }: (typeof nodes)[number]) => {
       const isHome = node === disk?.node;
       const isRuledOut =
         disk !== undefined &&
@@ -350,15 +367,11 @@ export const storageForm = defineForm(declaration, (reading) => {
         pod !== undefined &&
         isUnschedulable(pod) &&
         !reading.has('hide:verdicts');
-      return panel(
-        { ...nodeShape(node), grow: isHome ? 3 : 1 },
+      return nodePanel(
+        node,
         scale,
-        row(
-          { gap: scale.gap },
-          nodeTitle(node, scale.subject),
-          ...notes.slice(0, isHome ? 1 : 0).map((note) => statusBox(note, scale)),
-        ),
-        disk === undefined && vacancyBox(reading, colour, sketch),
+        { grow: isHome ? 3 : 1, note: isHome && notes[0] && statusBox(notes[0], scale) },
+        disk === undefined && vacancyBox(reading, colour, volume !== undefined, sketch),
         isRuledOut &&
           centred(
             { grow: 1, gap: scale.gap, cue: 0.6 },
@@ -386,22 +399,30 @@ export const storageForm = defineForm(declaration, (reading) => {
           ),
       );
     };
-    const hosts = nodes
-      .slice(first, first + NODES_MAX)
-      .filter((one) => !isNarrow || disk === undefined || one.name === disk.node);
+    const hosts = keep(
+      nodes,
+      isNarrow && disk ? 1 : NODES_MAX,
+      (one) => one.name === disk?.node,
+      ({ notes }) => notes.length === 0,
+    );
     sketch.fill(
       column(
         { gap: scale.subject * 1.3 },
-        column(
-          { ...etcdShape({ emphasis: 'normal' }), padding: [scale.gap, scale.padding], gap: scale.gap },
-          etcdTitle(scale.label),
+        etcdPanel(
+          { ...scale, subject: scale.label },
+          { ...etcdShape({ emphasis: 'normal' }), padding: [scale.gap, scale.padding] },
           ...(isNarrow ? [cards.slice(0, 2), cards.slice(2)] : [cards]).map(line),
         ),
-        row({ gap: scale.padding, align: 'stretch', grow: 1 }, ...hosts.map(host)),
+        column(
+          { grow: 1, gap: scale.gap },
+          row({ gap: scale.padding, align: 'stretch', grow: 1 }, ...hosts.map(host)),
+          moreBox('nodes', nodes.length - hosts.length, scale, t),
+        ),
       ),
     );
-    drawLinks(sketch, cards, t);
-    if (disk === undefined) return isNarrow ? undefined : drawRequest(sketch, cards, t);
+    drawLinks(sketch, cards, isProvisioned(volume), t);
+    if (volume === undefined && !isNarrow) drawRequest(sketch, cards, t);
+    if (disk === undefined) return;
     const [from, to] = [sketch.rectOf(recordId(volumeKey)), sketch.rectOf('disk')];
     const y = bottomOf(sketch.rectOf('etcd')) + scale.subject * 0.6;
     if (!disk.isGone)

@@ -6,38 +6,31 @@ import { elide } from '../../../diagram/measure-text.ts';
 import { lastHop, nextHop, responseTo } from '../../../trace/hop-search.ts';
 import { latestCommandContaining } from '../../../trace/terminal-commands.ts';
 import { partFaultOn } from '../../../cluster-model/components/part-fault.ts';
-import { APISERVER, ETCD, KUBECTL } from '../../../cluster-model/components/topology.ts';
-import {
-  bold,
-  centred,
-  code,
-  GROUND,
-  icon,
-  INK,
-  QUIET,
-  surface,
-  TONES,
-  word,
-} from '../../../shapes/basics.ts';
+import { APISERVER, KUBECTL } from '../../../cluster-model/components/topology.ts';
+import { bold, centred, code, GROUND, icon, INK, surface, TONES, word } from '../../../shapes/basics.ts';
 import { partId } from '../../../shapes/card.ts';
 import type { IconName } from '../../../shapes/icons.ts';
-import { etcdShape, etcdTitle } from '../../../shapes/things/etcd.ts';
 import { nodeShape, nodeTitle } from '../../../shapes/things/node.ts';
 import { podId } from '../../../shapes/things/pod.ts';
 import { sheetSurface } from '../../../shapes/things/record.ts';
 import { stageCountOf } from '../../form.ts';
 import { defineForm } from '../../declare.ts';
 import { type Connector, connect } from '../../parts/connect.ts';
-import { flow, gapBox } from '../../parts/layout.ts';
+import { crossFlow, flow, gapBox } from '../../parts/layout.ts';
 import { envelope, statusBox } from '../../parts/marks.ts';
-import { panel, partOptions, standsFor, titleRow } from '../../parts/panels.ts';
+import { etcdPanel, panel, partOptions, standsFor, titleRow } from '../../parts/panels.ts';
 import { formPodOf, podBlock } from '../../parts/pods.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
-import { linesOfPod } from '../../parts/log-journey.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
-import { type Message, messageBox } from '../../parts/containers.ts';
-import { containerStateOf, podOnNode, type PodOnNode } from '../../parts/pod-on-node.ts';
+import { type Message, messageBox, TOOL } from '../../parts/containers.ts';
+import {
+  containersOf,
+  containerStateOf,
+  focusedOn,
+  podOnNode,
+  type PodOnNode,
+} from '../../parts/pod-on-node.ts';
 
 const LOOK_BACK_IN_SECONDS = 60;
 const LINES_MAX = 2;
@@ -50,6 +43,8 @@ interface Call {
   readonly kind: 'logs' | 'exec';
   readonly outcome: 'pending' | 'answered' | 'failed';
   readonly terminal: Message;
+  /** The container that the command names. */
+  readonly container: string | undefined;
 }
 
 /** Without a timestamp and a level. */
@@ -85,11 +80,14 @@ function callOf(reading: Reading, { key, node, pod, name }: PodOnNode): Call | u
     return undefined;
   const kind = relayed.label.startsWith('/exec') ? 'exec' : 'logs';
   const outcome = outcomeOf(reading, responseTo(trace, relayed, us));
-  const { prompt, output = [] } = latestCommandContaining(trace, us, kind) ?? {};
+  const command = latestCommandContaining(trace, us, kind);
+  // A later command is about another Pod.
+  const { prompt, output = [] } = command && command.prompt.atUs <= relayed.atUs ? command : {};
   const lines =
     outcome === 'pending' ? [] : lastLines(output).map((line) => line.replace(/ Get "\S+":/, ' …'));
   const title = `$ ${prompt?.text.replace(pod.metadata.name ?? name, (full) => (full === name ? full : `…${name}`)) ?? kind}`;
-  return { kind, outcome, terminal: { title, lines, isError: outcome === 'failed' } };
+  const container = / (?:-c|--container)[ =]?(\S+)/.exec(prompt?.text.split(' -- ')[0] ?? '')?.[1];
+  return { kind, outcome, container, terminal: { title, lines, isError: outcome === 'failed' } };
 }
 
 function clientsBox({ t }: Reading, call: Call | undefined, sketch: Sketch): Box {
@@ -102,10 +100,9 @@ function clientsBox({ t }: Reading, call: Call | undefined, sketch: Sketch): Box
         ? titleRow(symbol, subject, scale)
         : centred({ gap: scale.gap }, icon(symbol, scale.subject * 1.5, INK), bold(subject, scale.subject)),
     );
-  const etcd = panel(
-    { ...etcdShape(), target: standsFor(ETCD), padding: scale.gap, gap: 0, align: 'centre' },
+  const etcd = etcdPanel(
     scale,
-    etcdTitle(scale.subject),
+    { padding: scale.gap, gap: 0, align: 'centre' },
     !isNarrow && word(t('form.stream.objects'), scale.label, 'var(--t2)'),
   );
   const [client, server] = [card('client', KUBECTL, 'client'), card('apiserver', APISERVER, 'apiserver')];
@@ -148,7 +145,8 @@ function nodeBox(reading: Reading, own: PodOnNode, sketch: Sketch): Box {
       justify: 'centre',
     },
     bold(t('form.log.file'), scale.subject),
-    ...lastLines(linesOfPod(trace, own.key, us)).map((line) =>
+    containersOf(own.pod).length > 1 && code(elide(own.main.name, 12), size),
+    ...lastLines(trace.logsOf(`${own.key}/${own.main.name}`, us)).map((line) =>
       code(elide(line, isNarrow ? 12 : 23), size, 'var(--t2)'),
     ),
   );
@@ -157,7 +155,7 @@ function nodeBox(reading: Reading, own: PodOnNode, sketch: Sketch): Box {
       ...partOptions(own.runtime),
       padding: scale.gap,
       height: scale.subject * 2.6,
-      paint: surface('var(--s3)', { radius: 10, stroke: QUIET }),
+      paint: TOOL,
     },
     bold(own.runtime.split('/')[0] ?? '', scale.subject),
   );
@@ -178,7 +176,8 @@ function nodeBox(reading: Reading, own: PodOnNode, sketch: Sketch): Box {
           justify: isNarrow ? 'end' : 'start',
         },
         scale,
-        (isNarrow ? row : column)(
+        crossFlow(
+          sketch,
           { gap: scale.gap, align: 'centre' },
           bold('kubelet', scale.subject),
           fault === null
@@ -190,8 +189,9 @@ function nodeBox(reading: Reading, own: PodOnNode, sketch: Sketch): Box {
         ),
       ),
       gapBox(sketch, 4.6),
-      (isNarrow ? row : column)(
-        { grow: 1, align: 'stretch', gap: scale.subject * (isNarrow ? 1.4 : 2) },
+      crossFlow(
+        sketch,
+        { grow: 1, gap: scale.subject * (isNarrow ? 1.4 : 2) },
         file,
         runtime,
         podBlock({ ...formPodOf(own.pod, reading), state, isSubject: false }, scale, note, {
@@ -275,7 +275,11 @@ export const streamForm = defineForm(declaration, (reading) => {
         {},
         clientsBox(reading, call, sketch),
         gapBox(sketch, 6.4, 3.4),
-        nodeBox(reading, own, sketch),
+        nodeBox(
+          reading,
+          focusedOn(own, ({ name }) => name === call?.container),
+          sketch,
+        ),
       ),
     );
     drawPort(sketch, partId(kubelet), isUp);
