@@ -8,8 +8,17 @@ import type { Container, Pod } from '../../../../kube/types/pod.ts';
 import type { KubeletDetail, ViewState } from '../../../../protocol/view-state.ts';
 import { type Box, row, SPACER } from '../../../diagram/box.ts';
 import type { Surface } from '../../../diagram/frame.ts';
-import { bottomOf, centreOf, point, type Rect, rect, rightOf, rowOf } from '../../../diagram/geometry.ts';
-import { elide } from '../../../diagram/measure-text.ts';
+import {
+  bottomOf,
+  centreOf,
+  overlaps,
+  point,
+  type Rect,
+  rect,
+  rightOf,
+  rowOf,
+} from '../../../diagram/geometry.ts';
+import { elide, wrapText } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { viewStateDetailOf } from '../../../cluster-model/components/view-state-detail.ts';
 import { bold, centred, icon, INK, GROUND, surface, tint, TONES, word } from '../../../shapes/basics.ts';
@@ -142,11 +151,12 @@ const ghostOf = (colour: string): Surface =>
 function drawKill(sketch: Sketch, { id, exit, restarts = 0 }: Gauge, tank: Rect, t: Translate): void {
   const { scale, isNarrow } = sketch;
   const { x } = centreOf(tank);
-  // A small limit beside large ones leaves no room for the arrow.
+  // A low tank, or a label in it, leaves no room for the arrow.
   const y = bottomOf(tank) - scale.subject * 2;
   const tip = Math.min(y, tank.y + scale.subject * 0.7);
   drawLevel(sketch, id, tank, TONES.bad, true);
-  if (tip < y)
+  const way = rect(x - 2, tip, 4, y - tip);
+  if (tip < y && sketch.labels.every((label) => !overlaps(label.rect, way)))
     sketch.wire(`rise:${id}`, [point(x, y), point(x, tip)], {
       colour: TONES.bad,
       width: 4,
@@ -229,7 +239,13 @@ function drawGauge(sketch: Sketch, gauge: Gauge, slot: Rect, top: number, t: Tra
   if (gauge.request === 0 && gauge.limit === 0 && !isNarrow)
     sketch.place(
       `unset:${id}`,
-      centred({}, bold(gauge.qosClass ?? '', scale.label), word(t('form.memory.unset'), scale.label, INK)),
+      centred(
+        {},
+        bold(gauge.qosClass ?? '', scale.label),
+        ...wrapText(t('form.memory.unset'), { size: scale.label }, slot.width, 2).map((line) =>
+          word(line, scale.label, INK),
+        ),
+      ),
       point(centreOf(slot).x, slot.y + scale.subject * 2.4),
       ANCHORS.top,
     );
@@ -334,14 +350,20 @@ export const memoryForm = defineForm(declaration, (reading) => {
   if (kubelet === undefined) return undefined;
   const all = gaugesOf(reading, node);
   const planned = plannedOf(reading).filter(({ pod }) => !all.some((one) => one.pod.name === pod.name));
+  // Only the first gauge has room for its labels beside it, and a kill's marks would cover them elsewhere.
+  const rankOf = ({ id, limit, end }: Gauge) =>
+    limit > 0
+      ? 1 + Number(end === 'OOMKilled' && all.every((one) => one.id === id || one.limit !== limit))
+      : 0;
   const gauges = keep(
     [...all, ...planned].toReversed(),
     GAUGES_MAX,
     ({ id, pod }) => id === PLANNED || pod.isSubject,
     ({ end }) => end !== undefined,
+    ({ limit }) => limit > 0,
   )
     .toReversed()
-    .toSorted((a, b) => Number(b.limit > 0) - Number(a.limit > 0));
+    .toSorted((a, b) => rankOf(b) - rankOf(a));
   const folded = all.filter((one) => !gauges.includes(one)).map(({ pod }) => pod);
   const marks = gauges.flatMap(({ limit, request }) => [limit, request]);
   const top = 1.35 * (Math.max(0, ...marks) || Math.max(64 * MIB, ...gauges.map(({ used }) => used)));
@@ -363,7 +385,7 @@ export const memoryForm = defineForm(declaration, (reading) => {
     );
     const vacancy = gauges.length === 0 && centred({ grow: 1 }, word(t('form.node.noPods'), scale.label));
     sketch.fill(panel(nodeShape(node), scale, title, vacancy));
-    const [labels, nodeWidth] = isNarrow ? [62, 0] : [scale.subject * 5.6, scale.subject * 8.5];
+    const [labels, nodeWidth] = isNarrow ? [68, 0] : [scale.subject * 5.6, scale.subject * 8.5];
     const y = area.y + title.height + scale.padding * 2 + scale.label * 0.6;
     const height = bottomOf(area) - y - scale.subject * 2.8 - scale.gap - scale.padding;
     const plot = rect(area.x + labels, y, area.width - labels - nodeWidth - scale.padding * 2, height);
@@ -373,8 +395,8 @@ export const memoryForm = defineForm(declaration, (reading) => {
       gauges.length,
       isNarrow ? 6 : scale.subject * 1.4,
     );
-    for (const [i, gauge] of gauges.entries()) drawGauge(sketch, gauge, slots[i] as Rect, top, t);
     drawLines(sketch, gauges, slots, top, t);
+    for (const [i, gauge] of gauges.entries()) drawGauge(sketch, gauge, slots[i] as Rect, top, t);
     if (reading.has('with:growth') && slots[0] && gauges[0])
       drawGrowth(
         sketch,

@@ -131,7 +131,11 @@ export function drawLifetimes(
       const note = state === 'terminating' && bold(t('form.pod.stopping'), Math.max(13, scale.label - 3));
       if (note && note.width + pitch < xOf(toUs) - xOf(start))
         sketch.place(`${id}:name`, note, point(xOf(start) + 4, y), ANCHORS.left);
-      if (exitCode !== undefined)
+      // Of exits in quick succession, the last one is marked.
+      const isCovered = runs.some(
+        (run) => run.exitCode !== undefined && run.toUs > toUs && xOf(run.toUs) - xOf(toUs) < pitch * 0.8,
+      );
+      if (exitCode !== undefined && !isCovered)
         sketch.label(
           `${id}:exit`,
           { ...outcomeMark(exitCode === 0, pitch * 0.8), cue: 0.5 },

@@ -99,7 +99,7 @@ function podBox(
     height: scale.subject * 2.3,
     width: scale.subject * (isNarrow ? 0 : 5),
   } as const;
-  const roomy = isNarrow ? scale : { ...scale, lettersMax: 26 };
+  const roomy = isNarrow ? scale : { ...scale, lettersMax: 28 };
   if (state !== 'present')
     return podBlock(
       { ...pod, state: state === 'failed' ? 'failing' : 'starting' },

@@ -14,6 +14,7 @@ import {
   rightOf,
   rowOf,
 } from '../../../diagram/geometry.ts';
+import { elide } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { spanOf } from '../../../shapes/timing.ts';
 import {
@@ -44,6 +45,7 @@ import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 
 const NODES_MAX = 4;
+const NAME_WIDTH_IN_EM = 6;
 const CRI = REQUEST_COLOUR;
 /** The kinds of part that may stand in each column. */
 const COLUMNS = [
@@ -148,6 +150,7 @@ const transposed = ({ x, y, width, height }: Rect): Rect => rect(y, x, height, w
 function linkBox(
   { part, name, isSubject, isRestarted, mayRestart, isRemoved }: Link,
   machine: string,
+  width: number,
   { scale, isNarrow }: Sketch,
   t: Translate,
 ): Box {
@@ -156,7 +159,7 @@ function linkBox(
     name === 'dockershim'
       ? t(isRemoved && !isNarrow ? 'form.runtimes.removed' : 'form.runtimes.builtIn')
       : machine;
-  const size = isNarrow ? 13 : Math.min(scale.subject, 21);
+  const size = isNarrow ? 13 : Math.max(13, Math.min(scale.subject, 21, width / NAME_WIDTH_IN_EM));
   return centred(
     {
       id: partId(part),
@@ -184,6 +187,7 @@ function linkBox(
 function drawContainer(sketch: Sketch, pod: NonNullable<Chain['pod']>, at: Rect, t: Translate): void {
   const { scale, isNarrow } = sketch;
   const width = pod.isReplaced && !isNarrow ? at.width * 0.44 : 0;
+  const note = elide(pod.note, Math.max(8, Math.floor(at.width / (scale.label * 0.56))));
   if (width > 0)
     sketch.fill(
       centred(
@@ -198,7 +202,7 @@ function drawContainer(sketch: Sketch, pod: NonNullable<Chain['pod']>, at: Rect,
       { ...at, width: width - 4 },
     );
   sketch.fill(
-    podBlock({ ...pod, name: pod.app || pod.name }, scale, pod.note, { padding: 0, height: 0, cue: 0.85 }),
+    podBlock({ ...pod, name: pod.app || pod.name }, scale, note, { padding: 0, height: 0, cue: 0.85 }),
     { ...at, x: at.x + width, width: at.width - width },
   );
 }
@@ -233,7 +237,7 @@ function drawChain(
   for (const [i, link] of links.entries()) {
     const { part, column } = link;
     const at = cell(column);
-    sketch.fill(linkBox(link, column > 0 ? '' : machine, sketch, t), turn(at));
+    sketch.fill(linkBox(link, column > 0 ? '' : machine, at.width, sketch, t), turn(at));
     const [next, { y }] = [cell(links[i + 1]?.column ?? hiddenFrom ?? COLUMNS.length), centreOf(at)];
     const isCri = i === 0;
     sketch.wire(`call:${part}`, [pointAt(rightOf(at), y), pointAt(next.x, y)], {

@@ -33,6 +33,7 @@ import {
 } from '../../../shapes/basics.ts';
 import { isUnschedulable } from '../../../cluster-model/objects/effect.ts';
 import { etcdShape } from '../../../shapes/things/etcd.ts';
+import { nodeShape, nodeTarget, nodeTitle } from '../../../shapes/things/node.ts';
 import { blockLook, podId } from '../../../shapes/things/pod.ts';
 import { recordId } from '../../../shapes/things/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
@@ -42,7 +43,7 @@ import { defineForm } from '../../declare.ts';
 import type { FormReading } from '../../form.ts';
 import { connect } from '../../parts/connect.ts';
 import { statusBox } from '../../parts/marks.ts';
-import { etcdPanel, nodePanel } from '../../parts/panels.ts';
+import { etcdPanel, panel } from '../../parts/panels.ts';
 import { foldPods, type FormPod, formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
 import { fieldRow, type FormRecord, paper } from '../../parts/records.ts';
 import { keep, moreBox } from '../left-out.ts';
@@ -367,10 +368,15 @@ export const storageForm = defineForm(declaration, (reading) => {
         pod !== undefined &&
         isUnschedulable(pod) &&
         !reading.has('hide:verdicts');
-      return nodePanel(
-        node,
+      // The note stays beside the name, because the wire to the disk comes down on the right.
+      return panel(
+        { ...nodeShape(node), target: nodeTarget(node), grow: isHome ? 3 : 1 },
         scale,
-        { grow: isHome ? 3 : 1, note: isHome && notes[0] && statusBox(notes[0], scale) },
+        row(
+          { gap: scale.gap },
+          nodeTitle(node, scale.subject),
+          isHome && notes[0] && statusBox(notes[0], scale),
+        ),
         disk === undefined && vacancyBox(reading, colour, volume !== undefined, sketch),
         isRuledOut &&
           centred(
