@@ -236,8 +236,9 @@ function drawChain(
     );
   for (const [i, link] of links.entries()) {
     const { part, column } = link;
-    const at = cell(column);
-    sketch.fill(linkBox(link, column > 0 ? '' : machine, at.width, sketch, t), turn(at));
+    const box = linkBox(link, column > 0 ? '' : machine, cell(column).width, sketch, t);
+    // A box with long text is wider than its cell.
+    const at = turn(sketch.fill(box, turn(cell(column))));
     const [next, { y }] = [cell(links[i + 1]?.column ?? hiddenFrom ?? COLUMNS.length), centreOf(at)];
     const isCri = i === 0;
     sketch.wire(`call:${part}`, [pointAt(rightOf(at), y), pointAt(next.x, y)], {
