@@ -1,6 +1,7 @@
 /** A time strip inside a form. */
 import type { TimeStrip } from '../../cluster-model/history/strip.ts';
 import { type Box, column, row } from '../../diagram/box.ts';
+import type { Item } from '../../diagram/frame.ts';
 import type { Rect } from '../../diagram/geometry.ts';
 import { FORM_ID, type Sketch } from '../../shapes/sketch.ts';
 import {
@@ -24,19 +25,19 @@ const metricsOf = ({ scale: { subject, label }, isNarrow }: Sketch): StripMetric
 export const stripRoom = (sketch: Sketch, strip: TimeStrip, grow = 1): Box =>
   row({ id: STRIP_ID, grow, height: stripHeightOf(strip, sketch.area.width, metricsOf(sketch)) });
 
+function addItems(sketch: Sketch, items: readonly Item[]): void {
+  sketch.items.push(...items.map((item) => ({ ...item, parent: item.parent || FORM_ID })));
+}
+
 export function drawStrip(sketch: Sketch, strip: TimeStrip): StripPlaces & { readonly area: Rect } {
   const [area, metrics] = [sketch.rectOf(STRIP_ID), metricsOf(sketch)];
-  sketch.items.push(
-    ...stripItems(strip, area, metrics).map((item) => ({ ...item, parent: item.parent || FORM_ID })),
-  );
+  addItems(sketch, stripItems(strip, area, metrics));
   return { ...stripPlacesOf(strip, area, metrics), area };
 }
 
 /** Fills the sketch with a picture, and the time strip below it. */
 export function fillAboveStrip(sketch: Sketch, picture: Box, strip: TimeStrip | undefined): void {
-  const room = strip && row({ id: 'strip', height: stripHeightOf(strip, sketch.area.width) });
+  const room = strip && row({ id: STRIP_ID, height: stripHeightOf(strip, sketch.area.width) });
   sketch.fill(column({ gap: sketch.scale.gap * 1.5 }, { ...picture, grow: 1 }, room));
-  if (strip === undefined) return;
-  const items = stripItems(strip, sketch.rectOf('strip'));
-  sketch.items.push(...items.map((item) => ({ ...item, parent: item.parent || FORM_ID })));
+  if (strip) addItems(sketch, stripItems(strip, sketch.rectOf(STRIP_ID)));
 }

@@ -5,10 +5,9 @@ import { type Box, column } from '../../diagram/box.ts';
 import type { Scale } from '../../shapes/basics.ts';
 import { nodeTitle } from '../../shapes/things/node.ts';
 import { plain, statusField, usualFields } from '../../story/poses/fields.ts';
-import { nameOf } from '../../story/poses/names.ts';
 import type { FormReading } from '../form.ts';
 import { panel } from './panels.ts';
-import { formPodOf, podBlock } from './pods.ts';
+import { foldPods, formPodOf, morePods, podBlock } from './pods.ts';
 import { fieldRow, paper } from './records.ts';
 
 const PODS_MAX = 4;
@@ -19,7 +18,12 @@ export function subjectsBox(reading: FormReading, scale: Scale): Box | false {
   const objects = subjects.flatMap((key) =>
     cluster.get(key) ? { key, object: cluster.get(key) as Pod } : [],
   );
-  const pods = objects.filter(({ key }) => key.startsWith('pods/')).slice(0, PODS_MAX);
+  const [pods, folded] = foldPods(
+    objects.flatMap(({ key, object }) =>
+      key.startsWith('pods/') ? { ...formPodOf(object, reading), object, isSubject: false } : [],
+    ),
+    PODS_MAX,
+  );
   const records = objects.filter(({ key }) => !/^(?:pods|nodes)\//.test(key)).slice(0, 1);
   const small = { ...scale, subject: Math.min(scale.subject, 20) };
   return (
@@ -46,18 +50,15 @@ export function subjectsBox(reading: FormReading, scale: Scale): Box | false {
           { id: 'results:nodes' },
           small,
           nodeTitle(t('form.nodes'), scale.label),
-          ...pods.map(({ object }) =>
+          ...pods.map(({ object, ...pod }) =>
             podBlock(
-              { ...formPodOf(object, reading), name: appOf(object).name, isSubject: false },
+              { ...pod, name: appOf(object).name },
               small,
-              [formPodOf(object, reading).app && nameOf(object), statusField(object)?.value]
-                .filter(Boolean)
-                .join(' · '),
-              {
-                padding: [0, scale.gap],
-              },
+              [pod.app && pod.name, statusField(object)?.value].filter(Boolean).join(' · '),
+              { padding: [0, scale.gap] },
             ),
           ),
+          morePods(folded, small, t),
         ),
     )
   );

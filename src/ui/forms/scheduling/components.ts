@@ -14,6 +14,7 @@ import { WELL_SURFACE } from '../../shapes/nodes/track.ts';
 import { specOf } from '../../story/poses/fields.ts';
 import { figure, statusBox } from '../parts/marks.ts';
 import { panel, titleRow } from '../parts/panels.ts';
+import { foldPods, morePods } from '../parts/pods.ts';
 import type { Reading } from './options.ts';
 import { disruptionOf, isNewlyBound, type Placement, tileOf } from './read-placement.ts';
 import { isEligible, templateSpecOf } from './rules.ts';
@@ -100,22 +101,24 @@ function queueBox(placement: Placement, scale: Scale, width: number, trackWidth:
   const { waiting, reading, trackInMilliCpu } = placement;
   const { t } = reading;
   const [inner, height] = [width - 12, Math.max(40, scale.subject * (waiting.length > 2 ? 2.3 : 2.9))];
-  const tiles = waiting
-    .slice(0, QUEUED_MAX)
-    .map((pod) => tileOf(pod, placement))
-    .sort((a, b) => (b.priority?.value ?? 0) - (a.priority?.value ?? 0))
-    .map((tile) => {
-      if (trackInMilliCpu === 0)
-        return tileBox(tile, { width: waiting.length > 1 ? inner / 2 - 2 : inner, height }, scale, t);
-      const note = t('scene.cpus', { cpu: milliCpuToCores(tile.milliCpu) });
-      const own = clamp((tile.milliCpu / trackInMilliCpu) * trackWidth, Math.min(inner, 130), inner);
-      return tileBox({ ...tile, note }, { width: own, height }, scale, t);
-    });
+  const [shown, folded] = foldPods(
+    waiting
+      .map((pod) => tileOf(pod, placement))
+      .sort((a, b) => (b.priority?.value ?? 0) - (a.priority?.value ?? 0)),
+    QUEUED_MAX,
+  );
+  const tiles = shown.map((tile) => {
+    if (trackInMilliCpu === 0)
+      return tileBox(tile, { width: waiting.length > 1 ? inner / 2 - 2 : inner, height }, scale, t);
+    const note = t('scene.cpus', { cpu: milliCpuToCores(tile.milliCpu) });
+    const own = clamp((tile.milliCpu / trackInMilliCpu) * trackWidth, Math.min(inner, 130), inner);
+    return tileBox({ ...tile, note }, { width: own, height }, scale, t);
+  });
   return centred(
     { id: 'queue', padding: 6, paint: WELL_SURFACE, height: height + 12 },
     tiles.length === 0 && word(t('form.placement.emptyQueue'), scale.label, 'var(--t2)'),
     wrapped(inner + 1, 4, tiles),
-    waiting.length > QUEUED_MAX && word(`+${waiting.length - QUEUED_MAX}`, scale.label),
+    morePods(folded, scale, t),
   );
 }
 

@@ -24,6 +24,7 @@ import { scoreBar } from '../../shapes/scheduling/scores.ts';
 import { ghostBox, OVERFLOW_SURFACE, WELL_SURFACE } from '../../shapes/nodes/track.ts';
 import { nodeShape, nodeTarget, nodeTitle } from '../../shapes/things/node.ts';
 import { outcomeMark } from '../parts/marks.ts';
+import { foldPods, morePods } from '../parts/pods.ts';
 import type { Ghost, NodeRow } from './read-nodes.ts';
 import type { PodTile } from './read-placement.ts';
 import { tileBox } from './tile.ts';
@@ -80,12 +81,17 @@ function blocksOf(
   const { scale, t, trackInMilliCpu, slotCount } = style;
   const { name, ghost } = node;
   const isCrowded = trackInMilliCpu === 0 && node.pods.length > slotCount;
-  const pods = isCrowded ? node.pods.slice(0, slotCount - 1) : node.pods;
+  const [pods, folded] = foldPods(node.pods, isCrowded ? slotCount - 1 : node.pods.length);
   const block = (pod: PodTile, own = height) =>
     slot(widthOf(pod), (width) => tileBox(pod, { width, height: own }, scale, t));
+  // A slot is too narrow for the words of `morePods`.
+  const more = morePods(folded, scale, t);
   const rest =
-    isCrowded &&
-    centred({ width: widthOf({ milliCpu: 0 }) }, word(`+${node.pods.length - pods.length}`, SMALL.label));
+    more &&
+    centred(
+      { ...more, padding: 0, width: widthOf({ milliCpu: 0 }), height },
+      bold(`+${folded.length}`, SMALL.label),
+    );
   if (ghost?.kind !== 'nominated') return row({}, ...pods.map((pod) => block(pod)), rest);
   const half = height / 2 - 1;
   return row(
@@ -103,6 +109,7 @@ function blocksOf(
         ghostBox(`tried:${name}`, ghost.name, ghost.colour, { width, height: half }, scale),
       ),
     ),
+    rest,
   );
 }
 

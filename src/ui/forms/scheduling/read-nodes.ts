@@ -11,6 +11,7 @@ import type { Barrier, Mark } from '../../shapes/poses/pose.ts';
 import { shortLabelKey } from '../../story/poses/constraints.ts';
 import { marksOf, shortTaintText } from '../../story/poses/marks.ts';
 import { type SceneNode, scenePodOf } from '../../story/poses/node-usage.ts';
+import { podStateOf } from '../../story/poses/nodes.ts';
 import { SECOND_IN_US } from '../../trace/hop-search.ts';
 import { podKeyOf } from '../parts/pods.ts';
 import type { Reading } from './options.ts';
@@ -32,6 +33,7 @@ export interface Ghost {
 export interface NodeRow {
   readonly name: string;
   readonly allocatableInMilliCpu: number;
+  /** Its free CPU, or the Pods that are left out. */
   readonly free: string;
   readonly pods: readonly PodTile[];
   /** A Pod that has left during the step. */
@@ -191,17 +193,27 @@ function rowOf(node: SceneNode, placement: Placement): NodeRow {
   const own = new Set(ownPods.map(podKeyOf));
   const gone = reading.has('hide:deleted') ? undefined : goneFrom(name, reading);
   const candidate = candidateOf(name, placement);
+  const relevant = pods.filter(({ key, isSystem, requests }) =>
+    trackInMilliCpu > 0 ? requests.milliCpu : !isSystem || own.has(key),
+  );
+  // Unless they compete for CPU, the Pods of other namespaces would only be mistaken for the subject's.
+  const namespace = trackInMilliCpu > 0 ? undefined : placement.object?.metadata.namespace;
+  const shown = relevant.filter(
+    ({ key }) => !namespace || key.startsWith(`pods/${namespace}/`) || reading.subjects.includes(key),
+  );
+  const count = relevant.length - shown.length;
   return {
     name,
     candidate,
     ...marksOn(node, placement),
     allocatableInMilliCpu: allocatable.milliCpu,
-    free: trackInMilliCpu > 0 ? freeOn(node, reading) : '',
-    pods: pods
-      .filter(({ key, isSystem, requests }) =>
-        trackInMilliCpu > 0 ? requests.milliCpu : !isSystem || own.has(key),
-      )
-      .map((pod) => tileOf(pod.object, placement)),
+    free:
+      trackInMilliCpu > 0
+        ? freeOn(node, reading)
+        : count > 0
+          ? reading.t('form.placement.elsewhere', { count })
+          : '',
+    pods: shown.map((pod) => tileOf(pod.object, placement)),
     gone: gone && !scenePodOf(gone).isSystem ? tileOf(gone, placement) : undefined,
     ghost: ghostOn(node, candidate, placement),
     barrier: object.spec.unschedulable ? 'rope' : hardTaintsOf(object).length > 0 ? 'fence' : undefined,
@@ -215,11 +227,16 @@ function rowOf(node: SceneNode, placement: Placement): NodeRow {
 export function nodeRowsOf(placement: Placement): readonly NodeRow[] {
   const { nodes, ownPods, reading, spec } = placement;
   const rankOf = ({ name, object }: SceneNode) =>
-    8 * Number([reading.key, ...reading.subjects].includes(`nodes/${name}`)) +
+    16 * Number([reading.key, ...reading.subjects].includes(`nodes/${name}`)) +
+    8 * Number(ownPods.some((pod) => pod.spec.nodeName === name && podStateOf(pod) === 'failing')) +
     4 * Number(ownPods.some((pod) => [pod.spec.nodeName, pod.status?.nominatedNodeName].includes(name))) +
     2 * Number(spec !== undefined && matchesRequiredNodeAffinity(spec, object)) +
     Number(object.spec.unschedulable === true);
-  const shown = new Set(nodes.toSorted((a, b) => rankOf(b) - rankOf(a)).slice(0, NODES_MAX));
+  const ranked = nodes.toSorted((a, b) => rankOf(b) - rankOf(a));
+  // A spread constraint needs a node from each zone.
+  const zones = ranked.map((node) => (spreadOf(placement) ? zoneOf(node, placement) : ''));
+  const leaders = ranked.filter((_, i) => zones.indexOf(zones[i] ?? '') === i);
+  const shown = new Set([...new Set([...leaders, ...ranked])].slice(0, NODES_MAX));
   return nodes.filter((node) => shown.has(node)).map((node) => rowOf(node, placement));
 }
 

@@ -39,6 +39,15 @@ interface NodeRule {
   readonly text: string;
 }
 
+const expressionRuleOf = (
+  rule: Readonly<{ key: string; operator: string; values?: readonly string[] }> | undefined,
+): NodeRule | undefined =>
+  rule && {
+    field: 'nodeAffinity',
+    labelKey: rule.key,
+    text: [shortLabelKey(rule.key), rule.operator, rule.values?.join()].join(' ').trim(),
+  };
+
 /** The first rule that restricts it to certain nodes. */
 export function nodeRuleOf({ nodeSelector = {}, affinity }: PodSpec): NodeRule | undefined {
   const [[labelKey, value] = []] = Object.entries(nodeSelector);
@@ -47,12 +56,45 @@ export function nodeRuleOf({ nodeSelector = {}, affinity }: PodSpec): NodeRule |
   const term = required?.nodeSelectorTerms[0];
   const byName = term?.matchFields?.[0];
   if (byName?.operator === 'In') return { field: 'nodeAffinity', labelKey: '', text: String(byName.values) };
-  const rule = term?.matchExpressions?.[0];
-  return (
-    rule && {
-      field: 'nodeAffinity',
-      labelKey: rule.key,
-      text: [shortLabelKey(rule.key), rule.operator, rule.values?.join()].join(' ').trim(),
-    }
+  return expressionRuleOf(term?.matchExpressions?.[0]);
+}
+
+/** Its first preference for certain nodes. */
+export const preferredRuleOf = ({ affinity }: PodSpec): NodeRule | undefined =>
+  expressionRuleOf(
+    affinity?.nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution?.[0]?.preference
+      .matchExpressions?.[0],
   );
+
+/** Its affinity and anti-affinity to other Pods, the required terms first. */
+export function podRulesOf({ affinity }: PodSpec) {
+  const fields = ['podAntiAffinity', 'podAffinity'] as const;
+  return [
+    ...fields.flatMap((field) =>
+      (affinity?.[field]?.requiredDuringSchedulingIgnoredDuringExecution ?? []).map((term) => ({
+        field,
+        term,
+        isRequired: true,
+      })),
+    ),
+    ...fields.flatMap((field) =>
+      (affinity?.[field]?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(
+        ({ podAffinityTerm: term }) => ({ field, term, isRequired: false }),
+      ),
+    ),
+  ];
+}
+
+/** All of its rules about nodes, Pods and topology. */
+export function ruleCountOf(spec: PodSpec): number {
+  const { nodeSelector = {}, affinity: { nodeAffinity } = {}, topologySpreadConstraints = [] } = spec;
+  return [
+    Object.keys(nodeSelector),
+    (nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? []).flatMap(
+      ({ matchFields = [], matchExpressions = [] }) => [...matchFields, ...matchExpressions],
+    ),
+    nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? [],
+    podRulesOf(spec),
+    topologySpreadConstraints,
+  ].reduce((sum, { length }) => sum + length, 0);
 }

@@ -4,9 +4,12 @@ import { type Box, column, row } from '../../diagram/box.ts';
 import { elide } from '../../diagram/measure-text.ts';
 import { bold, code, icon, INK, inkOf, paragraph, surface, TONES, word } from '../../shapes/basics.ts';
 import { OVERFLOW_SURFACE, WELL_SURFACE } from '../../shapes/nodes/track.ts';
+import type { Sketch } from '../../shapes/sketch.ts';
 import { FLOOR } from '../parts/panels.ts';
+import { podKeyOf } from '../parts/pods.ts';
 import { nodeRowBox, type RowStyle } from './node-rows.ts';
 import type { NodeRow, Spread } from './read-nodes.ts';
+import type { Placement } from './read-placement.ts';
 
 const CELLS_MAX = 40;
 
@@ -74,7 +77,7 @@ function zoneHead(
 }
 
 /** `style` has the size of all rows together. */
-export function nodesBox(
+function floorsBox(
   rows: readonly NodeRow[],
   spread: Spread | undefined,
   style: RowStyle,
@@ -107,4 +110,25 @@ export function nodesBox(
         : row({ ...options, gap: 14 }, stack(own, inner - headWidth - 14, height), head);
     }),
   );
+}
+
+/** The rows, and a count of the nodes that have none and of the subject's Pods on those. */
+export function nodesBox(
+  { nodes, ownPods, reading }: Placement,
+  rows: readonly NodeRow[],
+  spread: Spread | undefined,
+  style: Omit<RowStyle, 'scale' | 't'>,
+  { scale, isNarrow }: Sketch,
+): Box {
+  const { t } = reading;
+  const keys = ownPods
+    .filter(({ spec: { nodeName } }) => nodeName && rows.every(({ name }) => name !== nodeName))
+    .map(podKeyOf);
+  const label = t('form.placement.moreNodes', { count: nodes.length - rows.length, pods: keys.length });
+  const target = { kind: 'group', id: 'nodes:more', label, keys } as const;
+  const rest =
+    nodes.length > rows.length &&
+    row({ id: target.id, ...(keys.length > 0 && { target }) }, word(label, scale.label));
+  const height = style.height - (rest ? rest.height : 0);
+  return column({ grow: 1 }, floorsBox(rows, spread, { ...style, height, scale, t }, isNarrow), rest);
 }

@@ -52,7 +52,7 @@ test.each([
   ['jobs:cronjobs.batch/default/nightly', '01-06'],
   ['jobs:cronjobs.batch/default/uneven', '09:30'],
   ['ordinals:statefulsets.apps/default/a-set-without-claims', '5/5'],
-  ['owners:deployments.apps/default/a-deployment-with-a-long-name', '+5'],
+  ['owners:deployments.apps/default/a-deployment-with-a-long-name', '+5 more'],
   ['release:cache', 'revision 1'],
   ['helm:manifest', 'redis-1.0.0'],
 ])('%s fits, and shows %s', (subject, text) => {

@@ -15,7 +15,6 @@ import {
   type Scale,
   SMALL,
   surface,
-  tint,
   TONES,
   word,
 } from '../basics.ts';
@@ -28,8 +27,6 @@ interface Room extends Size {
   readonly firstNew: number;
   /** The label of the columns before the last. */
   readonly past: string;
-  /** Shown below the columns that have no ready Pod. */
-  readonly outage: string;
 }
 
 interface Metrics {
@@ -40,25 +37,6 @@ interface Metrics {
 
 /** A floor of 0 has no Pods beside its label, and so needs room of its own. */
 const floorHeightOf = ({ subject, label }: Scale): number => subject + label * 1.9 + 4;
-
-function outageCell(
-  id: string,
-  pods: readonly StackedPod[],
-  label: string,
-  scale: Scale,
-  width: number,
-): Box {
-  const isDown = pods.every(({ state }) => state !== 'ready');
-  return column(
-    { width, padding: [4, 0] },
-    centred(
-      { id, grow: 1, ...(isDown && { paint: surface(tint(TONES.bad, 0.2), { stroke: TONES.bad }) }) },
-      label === ''
-        ? isDown && icon('cross', Math.min(width, scale.subject), TONES.bad)
-        : bold(label, scale.label, TONES.bad),
-    ),
-  );
-}
 
 function metricsOf(top: number, hasFloor: boolean, scale: Scale, room: Room | undefined): Metrics {
   const below = scale.label * 1.6 + 12 + (hasFloor ? 0 : floorHeightOf(scale));
@@ -95,7 +73,6 @@ export function limitsBox({ ceiling, floor, history, colour, axis }: Limits, sca
     );
   const lastWidth = Math.max(
     subject * 5,
-    bold(room?.outage ?? '', label).width + 14,
     ...(history.at(-1) ?? []).map((pod) => (labelOf(pod) || row({})).width + 14),
   );
   const limitBox = (limit: Limits['ceiling'], ink: string, isColumn: boolean) =>
@@ -108,13 +85,15 @@ export function limitsBox({ ceiling, floor, history, colour, axis }: Limits, sca
   const gap = shown.length > 12 ? 2 : scale.gap;
   const free = (room?.width ?? 0) - lastWidth - limitBox(floor, INK, true).width - 2 * gap - 12 - subject;
   const width = room
-    ? clamp(free / Math.max(1, shown.length - 1) - gap, 4, subject * (floor.count > 0 ? 1.1 : 3.5))
+    ? clamp(free / Math.max(1, shown.length - 1) - gap, 4, subject * 1.1)
     : subject * (isSmall ? 0.9 : 1.3);
   const cueOf = (time: number) =>
     room && time >= room.firstNew
       ? { cue: 0.28 + (0.55 * (time - room.firstNew)) / (history.length - room.firstNew) }
       : {};
   const hasPast = room !== undefined && shown.length > 1;
+  // An ellipsis stands for the columns that are left out.
+  const labelled = room && shown.length < history.length ? { ...room, past: `… ${room.past}` } : room;
   const stack = (from: number, to: number) =>
     shown.map(([time, pods]) => {
       const isLast = time === history.length - 1;
@@ -135,21 +114,19 @@ export function limitsBox({ ceiling, floor, history, colour, axis }: Limits, sca
       );
       const spare = room ? Math.max(0, free - (shown.length - 1) * (width + gap)) : 0;
       const breadth = isLast ? lastWidth + spare : width;
-      const own =
-        room?.outage && to === 0
-          ? outageCell(
-              `limits:outage:${isLast ? 'now' : time}`,
-              pods,
-              isLast ? room.outage : '',
-              scale,
-              breadth,
-            )
-          : column({ width: breadth, height: unit * (to - from), justify: 'end' }, ...cells.toReversed());
+      const own = column(
+        { width: breadth, height: unit * (to - from), justify: 'end' },
+        ...cells.toReversed(),
+      );
       return isLast && hasPast
         ? row(
             { align: 'stretch', gap: subject / 2 - 1 },
             row({}),
-            row({ id: `limits:divider:${to === 0 ? 'outage' : from}`, width: 2, paint: surface(LINE) }),
+            row({
+              id: `limits:divider:${from}${to === from ? ':empty' : ''}`,
+              width: 2,
+              paint: surface(LINE),
+            }),
             own,
           )
         : own;
@@ -175,6 +152,6 @@ export function limitsBox({ ceiling, floor, history, colour, axis }: Limits, sca
     top > ceiling.count && row({ gap }, ...stack(ceiling.count, top)),
     ...band(ceiling, INK, floor.count, ceiling.count),
     ...band(floor, TONES.good, 0, floor.count),
-    axisBox(axis, note, room, hasPast ? (shown.length - 1) * (width + gap) + subject : 0),
+    axisBox(axis, note, labelled, hasPast ? (shown.length - 1) * (width + gap) + subject : 0),
   );
 }

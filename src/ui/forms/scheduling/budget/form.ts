@@ -11,16 +11,17 @@ import { recordId } from '../../../shapes/things/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
 import { podStateOf } from '../../../story/poses/nodes.ts';
 import { defineForm } from '../../declare.ts';
+import { connect } from '../../parts/connect.ts';
+import { flow } from '../../parts/layout.ts';
 import { outcomeMark } from '../../parts/marks.ts';
 import { podKeyOf } from '../../parts/pods.ts';
-import { fieldRow, paper } from '../../parts/records.ts';
+import { fieldRow, paper, stampedIf } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { drawTank } from '../../parts/gauge.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 import { componentCard, schedulerCard } from '../components.ts';
 import { drawExchange, exchangeBox, isEviction, readExchange } from '../exchange.ts';
 import { slotCountOf } from '../node-rows.ts';
-import { restBox } from '../placement/form.ts';
 import { nodeRowsOf } from '../read-nodes.ts';
 import { readPlacement } from '../read-placement.ts';
 import { nodesBox } from '../zones.ts';
@@ -122,10 +123,8 @@ export const budgetForm = defineForm(declaration, (reading) => {
     isAsked: exchange.status === '429',
   };
   const before = trace.objectAt(key, sinceUs)?.object as PodDisruptionBudget | undefined;
-  const field = (name: string, read: (one: PodDisruptionBudget) => string | number | undefined) => ({
-    ...plain(name, read(budget) ?? ''),
-    ...(before && read(before) !== read(budget) && { look: 'stamp' as const }),
-  });
+  const field = (name: string, read: (one: PodDisruptionBudget) => string | number | undefined) =>
+    stampedIf(read(before ?? budget) !== read(budget), plain(name, read(budget) ?? ''));
   const rule = spec.maxUnavailable === undefined ? 'minAvailable' : 'maxUnavailable';
   const fields = [
     field(rule, (one) => one.spec[rule]),
@@ -165,29 +164,26 @@ export const budgetForm = defineForm(declaration, (reading) => {
       ...card,
       width: Math.max(card.width, cardWidth),
     });
-    const rest = restBox(placement, rows, scale);
     const style = {
       width: area.width - (isNarrow ? 0 : top.width + gap),
-      height: isNarrow ? 0 : area.height - (rest ? rest.height : 0),
-      scale,
-      t,
+      height: isNarrow ? 0 : area.height,
       verdicts: undefined,
       trackInMilliCpu: 0,
       slotCount: slotCountOf(rows, 3),
       outsideShare: 0,
       hasFoot: false,
     };
-    const nodes = column({ grow: Number(!isNarrow) }, nodesBox(rows, undefined, style, isNarrow), rest);
-    sketch.fill((isNarrow ? column : row)({ gap, align: 'stretch' }, top, nodes));
+    const nodes = { ...nodesBox(placement, rows, undefined, style, sketch), grow: Number(!isNarrow) };
+    sketch.fill(flow(sketch, { gap }, top, nodes));
     drawGauge(sketch, gauge, reading);
     drawExchange(sketch, exchange, reading);
-    if (!isEviction(exchange.request)) return;
-    const server = sketch.rectOf('apiserver');
-    const { y } = centreOf(server);
-    sketch.wire('check', [point(rightOf(server), y), point(sketch.rectOf(recordId(key)).x, y)], {
-      colour,
-      width: 3,
-      isDashed: true,
-    });
+    if (isEviction(exchange.request))
+      connect(sketch, 'apiserver', recordId(key), {
+        id: 'check',
+        colour,
+        width: 3,
+        isDashed: true,
+        hasArrow: false,
+      });
   };
 });

@@ -4,9 +4,10 @@ import { type Box, type Child, column, row } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, overlaps, point, rect, rightOf } from '../../../diagram/geometry.ts';
 import { failedRunOf } from '../../../narration/decision/user-plugins.ts';
 import { SCHEDULER } from '../../../cluster-model/components/topology.ts';
-import { bold, type Scale, TONES, word } from '../../../shapes/basics.ts';
+import { bold, TONES } from '../../../shapes/basics.ts';
 import { nodeId } from '../../../shapes/things/node.ts';
 import { defineForm } from '../../declare.ts';
+import { flow } from '../../parts/layout.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 import { componentCard, controllersCard, schedulerCard } from '../components.ts';
@@ -132,15 +133,6 @@ function withRefusedMove(
     : node;
 }
 
-/** The nodes that have no row. */
-export const restBox = (
-  { nodes, reading }: Placement,
-  rows: readonly NodeRow[],
-  { label }: Scale,
-): Box | false =>
-  nodes.length > rows.length &&
-  word(reading.t('form.placement.moreNodes', { count: nodes.length - rows.length }), label);
-
 export const placementForm = defineForm(declaration, (reading) => {
   const placement = readPlacement(reading);
   const exchange = reading.has('with:kubectl') ? readExchange(reading, '', () => true) : undefined;
@@ -153,24 +145,19 @@ export const placementForm = defineForm(declaration, (reading) => {
     trackInMilliCpu > 0 || rows.some(({ gone, ghost }) => gone !== undefined || ghost?.kind === 'barred');
 
   return (sketch) => {
-    const { area, scale, isNarrow } = sketch;
+    const { area, isNarrow } = sketch;
     const side = sideBox(placement, exchange, sketch);
-    const rest = restBox(placement, rows, scale);
     const style = {
       width: area.width - (side && !isNarrow ? side.width + CHANNEL_WIDTH : 0),
-      height: area.height - (side && isNarrow ? side.height + 6 : 0) - (rest ? rest.height : 0),
-      scale,
-      t: reading.t,
+      height: area.height - (side && isNarrow ? side.height + 6 : 0),
       verdicts,
       trackInMilliCpu,
       slotCount: slotCountOf(rows, 4),
       outsideShare: hasOutside ? OUTSIDE_SHARE : 0,
       hasFoot: rows.some(needsFoot),
     };
-    const nodes = column({ grow: 1 }, nodesBox(rows, spread, style, isNarrow), rest);
-    sketch.fill(
-      isNarrow ? column({ gap: 6 }, side, nodes) : row({ gap: CHANNEL_WIDTH, align: 'stretch' }, side, nodes),
-    );
+    const nodes = nodesBox(placement, rows, spread, style, sketch);
+    sketch.fill(flow(sketch, { gap: isNarrow ? 6 : CHANNEL_WIDTH }, side, nodes));
     if (!isNarrow) drawRule(sketch, placement, rows);
     if (exchange) drawExchange(sketch, exchange, reading);
     if (trackInMilliCpu > 0) drawShare(sketch, reading.setting('with:mark'), rows);

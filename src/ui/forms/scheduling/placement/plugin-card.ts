@@ -25,11 +25,11 @@ export function pluginCard(reading: Reading, scale: Scale, width: number, hasFai
   const [plugin, names] = [pluginAt(reading, reading.us), shownFunctionsOf(reading)];
   if (!plugin || names.length === 0) return false;
   const before = pluginAt(reading, reading.sinceUs)?.source ?? plugin.source;
-  const lines = plugin.source
+  const source = plugin.source
     .split(/^(?=export function )/m)
     .filter((part) => names.some((name) => part.startsWith(`export function ${name}`)))
-    .flatMap((part) => part.trimEnd().split('\n'))
-    .slice(0, CODE_LINES_MAX);
+    .flatMap((part) => part.trimEnd().split('\n'));
+  const lines = source.slice(0, CODE_LINES_MAX);
   const inner = width - 2 * scale.padding;
   const size = Math.max(
     SMALL.label,
@@ -63,6 +63,6 @@ export function pluginCard(reading: Reading, scale: Scale, width: number, hasFai
     'var(--own)',
     scale,
     code(elide(fileNameOf(plugin.name), 24), scale.subject, 'var(--own)'),
-    column({}, ...shown.map(lineBox)),
+    column({}, ...shown.map(lineBox), source.length > lines.length && code('…', size, QUIET)),
   );
 }

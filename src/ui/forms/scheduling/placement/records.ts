@@ -1,5 +1,6 @@
 /** The records beside the nodes: the subject with its rules, an Event, the PriorityClasses and the user's plugin. */
 import { keyOf, type KubeObject } from '../../../../kube/json/value.ts';
+import { formatLabelSelector } from '../../../../kube/notation/labels.ts';
 import type { Node } from '../../../../kube/types/node.ts';
 import type { Pod, PodSpec } from '../../../../kube/types/pod.ts';
 import { type Box, type Child, column, firstFitting, row, SPACER } from '../../../diagram/box.ts';
@@ -15,37 +16,44 @@ import { plain, specOf, statusField } from '../../../story/poses/fields.ts';
 import { marksOf, userTaintsOf } from '../../../story/poses/marks.ts';
 import { fullNameOf, shortLabels } from '../../../story/poses/names.ts';
 import { scenePodOf } from '../../../story/poses/node-usage.ts';
-import { selectorsOf } from '../../../story/poses/rejection.ts';
 import { HIGHLIGHT } from '../../parts/marks.ts';
 import { paper } from '../../parts/records.ts';
 import { isNewlyBound, nominationOf, type Placement, tolerationOf } from '../read-placement.ts';
-import { nodeRuleOf } from '../rules.ts';
+import { nodeRuleOf, podRulesOf, preferredRuleOf, ruleCountOf } from '../rules.ts';
 import { keyBox, priorityBars, tagBox } from '../tile.ts';
 import type { Reading } from './declaration.ts';
 
 export const RULE_ID = 'rule';
 const CLASSES_MAX = 4;
+const MARKS_MAX = 2;
 
 type Entry = readonly [name: string, value: Field | Box] | false | undefined;
 
 const stamp = (value: string | number): Field => ({ ...plain('', value), look: 'stamp' });
 const blank = (value: string): Field => ({ ...plain('', value), look: 'blank' });
 
-function topologyEntries(spec: PodSpec, { reading }: Placement, label: number): readonly Entry[] {
-  const rule = nodeRuleOf(spec);
-  const [apart] = spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
-  const [spread] = spec.topologySpreadConstraints ?? [];
-  const term = spread ?? apart;
+/** The first rule of each kind, and a count of the others. */
+function topologyEntries(spec: PodSpec, { reading: { t } }: Placement, label: number): readonly Entry[] {
+  const [rule, [podRule], [spread]] = [
+    nodeRuleOf(spec),
+    podRulesOf(spec),
+    spec.topologySpreadConstraints ?? [],
+  ];
+  const preferred = preferredRuleOf(spec);
+  const term = spread ?? podRule?.term;
   const hasStrength = term !== undefined || (rule?.field === 'nodeAffinity' && rule.labelKey !== '');
-  const strength = spread?.whenUnsatisfiable === 'ScheduleAnyway' ? 'preferred' : 'required';
+  const isSoft = spread ? spread.whenUnsatisfiable === 'ScheduleAnyway' : podRule?.isRequired === false;
+  const count = ruleCountOf(spec) - [rule, podRule, spread, preferred].filter(Boolean).length;
   return [
-    apart && [
-      'podAntiAffinity',
-      tagBox(elide(shortLabels(selectorsOf(spec.affinity?.podAntiAffinity)), 18), label),
+    podRule && [
+      podRule.field,
+      tagBox(elide(shortLabels(formatLabelSelector(podRule.term.labelSelector ?? {})), 18), label),
     ],
     spread && ['maxSkew', plain('', spread.maxSkew)],
     term && ['topologyKey', plain('', shortLabelKey(term.topologyKey))],
-    hasStrength && [reading.t('form.placement.rule'), plain('', strength)],
+    hasStrength && [t('form.placement.rule'), plain('', isSoft ? 'preferred' : 'required')],
+    preferred && [t('form.placement.prefers'), tagBox(elide(preferred.text, 18), label)],
+    count > 0 && [t('form.placement.moreRules'), plain('', count)],
   ];
 }
 
@@ -138,7 +146,7 @@ export function nodeCard({ reading, nodes }: Placement, scale: Scale, width: num
     word(name, scale.label, 'var(--t2)'),
     own.length === 0 && row({ padding: 4 }, valueBox(blank(none), '', scale)),
     ...own
-      .slice(0, 2)
+      .slice(0, MARKS_MAX)
       .map((mark) =>
         row(
           {},
@@ -148,6 +156,7 @@ export function nodeCard({ reading, nodes }: Placement, scale: Scale, width: num
           ),
         ),
       ),
+    own.length > MARKS_MAX && word(t('form.pods.more', { n: own.length - MARKS_MAX }), scale.label),
   ];
   return paper(
     { key, kind: 'Node', name: node.name, colour: 'var(--t2)' },
@@ -214,24 +223,27 @@ export function classesCard({ reading }: Placement<Reading>, scale: Scale): Chil
     .list('priorityclasses.scheduling.k8s.io')
     .map(({ object }) => ({ name: object.metadata.name ?? '', value: Number(object['value']) }))
     .filter(({ name }) => !name.startsWith('system-'))
-    .sort((a, b) => b.value - a.value)
-    .slice(0, CLASSES_MAX);
+    .sort((a, b) => b.value - a.value);
   return column(
     { gap: scale.gap },
-    ...classes.map(({ name, value }, i) =>
-      sheet(
-        `class:${name}`,
-        'var(--t2)',
-        scale,
-        word('PriorityClass', scale.label, 'var(--t2)'),
-        row(
-          { gap: scale.gap },
-          code(elide(name, 9), scale.subject),
-          SPACER,
-          priorityBars(1 - i / classes.length, scale.label, INK),
-          code(`${value}`, scale.subject),
+    ...classes
+      .slice(0, CLASSES_MAX)
+      .map(({ name, value }, i) =>
+        sheet(
+          `class:${name}`,
+          'var(--t2)',
+          scale,
+          word('PriorityClass', scale.label, 'var(--t2)'),
+          row(
+            { gap: scale.gap },
+            code(elide(name, 9), scale.subject),
+            SPACER,
+            priorityBars(1 - i / classes.length, scale.label, INK),
+            code(`${value}`, scale.subject),
+          ),
         ),
       ),
-    ),
+    classes.length > CLASSES_MAX &&
+      word(reading.t('form.pods.more', { n: classes.length - CLASSES_MAX }), scale.label),
   );
 }

@@ -27,21 +27,24 @@ import {
 } from '../../../shapes/basics.ts';
 import { smallPod } from '../../../shapes/pods/pod.ts';
 import { cpuTargetOf } from '../../../cluster-model/objects/cpu-target.ts';
-import { podId } from '../../../shapes/things/pod.ts';
+import { podId, podTarget } from '../../../shapes/things/pod.ts';
 import { recordId } from '../../../shapes/things/record.ts';
 import { plain, specOf } from '../../../story/poses/fields.ts';
 import { heldMilliCpuOf } from '../../../story/poses/node-usage.ts';
 import { defineForm } from '../../declare.ts';
+import { connect } from '../../parts/connect.ts';
 import { statusBox } from '../../parts/marks.ts';
 import { panel, titleRow } from '../../parts/panels.ts';
-import { type FormPod, formPodOf, podBlock, podKeyOf } from '../../parts/pods.ts';
+import { foldPods, type FormPod, formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
 import { fieldRow, paper } from '../../parts/records.ts';
+import { earlierOf, recordOf } from '../history.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { drawGrowth, drawLevel, drawTank, drawThreshold } from '../../parts/gauge.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 
 const PODS_MAX = 20;
+const POD_PITCH_MIN = 16;
 /** The scale covers this many, so that it rests while the load falls. */
 const MEASUREMENTS_MAX = 20;
 
@@ -90,6 +93,9 @@ interface Load {
   readonly target: number;
   readonly top: number;
   readonly now: Measurement | undefined;
+  readonly spec: HorizontalPodAutoscaler['spec'];
+  /** How many Pods a later scale-up will add. */
+  readonly missing: number;
   readonly isSliced: boolean;
   readonly isGrowing: boolean;
   /** The first Pod's highest recent load, if other Pods have taken some of it since. */
@@ -201,11 +207,9 @@ function drawUsage(
 }
 
 function drawLoad(sketch: Sketch, load: Load, plot: Rect, t: Translate): void {
-  const { pods, target, top, now } = load;
+  const { pods, target, top, missing } = load;
   const { scale } = sketch;
   const yOf = (percent: number) => bottomOf(plot) - (plot.height * percent) / top;
-  const missing =
-    load.isSliced && now && wantedOf(now, target) > now.desired ? wantedOf(now, target) - pods.length : 0;
   const slots = rowOf(
     plot,
     Math.max(4, pods.length + Number(missing > 0)),
@@ -219,7 +223,10 @@ function drawLoad(sketch: Sketch, load: Load, plot: Rect, t: Translate): void {
     sketch.fill(
       block.width <= slot.width
         ? block
-        : smallPod({ ...pod, role: 'subject', status: '' }, false, { id: podId(pod.key) }),
+        : smallPod({ ...pod, role: 'subject', status: '' }, false, {
+            id: podId(pod.key),
+            target: podTarget(pod.key),
+          }),
       rect(slot.x, bottomOf(plot) + scale.gap, slot.width, scale.subject * 1.9),
     );
   }
@@ -273,7 +280,7 @@ function comparisonOf({ now, target }: Load, scale: Scale, t: Translate): Box {
 }
 
 /** The count may differ from the formula's: within the tolerance, during a fast scale-up, or before a scale-down. */
-function formulaOf({ now, target, colour }: Load, scale: Scale, t: Translate): Box {
+function formulaOf({ now, target, colour, spec }: Load, scale: Scale, t: Translate): Box {
   if (!now?.percents.size)
     return row(
       { gap: 6 },
@@ -281,6 +288,14 @@ function formulaOf({ now, target, colour }: Load, scale: Scale, t: Translate): B
       bold(t('form.autoscaler.unknown'), scale.subject, inkOf(TONES.warning)),
     );
   const wanted = wantedOf(now, target);
+  const { minReplicas = 1, maxReplicas, metrics = [] } = spec;
+  const count = now.desired;
+  const delay =
+    count < wanted ? (count === maxReplicas ? 'atMax' : 'first') : count === minReplicas ? 'atMin' : 'held';
+  const notes = [
+    count !== wanted && t(`form.autoscaler.${delay}`, { count }),
+    metrics.length > 1 && t('form.autoscaler.others', { count: metrics.length - 1 }),
+  ];
   const term = (value: string, name: string, ink = INK) => termBox(value, name, scale, ink);
   return column(
     { gap: scale.gap },
@@ -292,13 +307,7 @@ function formulaOf({ now, target, colour }: Load, scale: Scale, t: Translate): B
       term('≈', ''),
       term(String(wanted), t('form.autoscaler.pods', { count: wanted }), inkOf(colour)),
     ),
-    now.desired !== wanted &&
-      paragraph(
-        t(now.desired < wanted ? 'form.autoscaler.first' : 'form.autoscaler.held', { count: now.desired }),
-        scale.label,
-        scale.subject * 11,
-        'var(--t2)',
-      ),
+    ...notes.map((note) => note !== false && paragraph(note, scale.label, scale.subject * 11, 'var(--t2)')),
   );
 }
 
@@ -322,28 +331,37 @@ const rateBox = (rate: string, { scale, isNarrow }: Sketch): Box =>
 const requestField = (pod: Pod | undefined, count: Field, t: Translate): Field =>
   plain(t('form.autoscaler.request'), pod && count.value !== '?' ? `${heldMilliCpuOf(pod)}m` : '?');
 
-function loadOf(reading: Reading, pods: readonly Pod[], target: number, colour: string): Load {
+function loadOf(
+  reading: Reading,
+  { spec }: HorizontalPodAutoscaler,
+  pods: readonly Pod[],
+  target: number,
+  colour: string,
+): Load {
   const all = measurementsOf(reading, pods);
   const now = all.at(-1);
   const peak = Math.max(0, ...all.map(({ percents }) => (pods[0] && percents.get(podKeyOf(pods[0]))) ?? 0));
   // A question shows the measurement without the Pods that it leads to.
   const isUndecided = reading.has('hide:formula');
   const shown = isUndecided ? pods.filter((pod) => now?.percents.has(podKeyOf(pod))) : pods;
+  const wanted = now && !isUndecided ? Math.min(spec.maxReplicas ?? Infinity, wantedOf(now, target)) : 0;
   return {
     colour,
     target,
     now,
+    spec,
+    missing: now?.percents.size && wanted > now.desired ? wanted - pods.length : 0,
     isSliced: !isUndecided,
     isGrowing: reading.has('with:growth'),
     top: Math.max(250, target * 1.2, ...all.map(peakOf)) * 1.1,
     before:
       now && !reading.has('hide:before') && pods.length > 1 && peak > peakOf(now) + 50 ? peak : undefined,
-    pods: shown.slice(0, PODS_MAX).map((pod) => formPodOf(pod, reading)),
+    pods: shown.map((pod) => formPodOf(pod, reading)),
   };
 }
 
 export const autoscalerForm = defineForm(declaration, (reading) => {
-  const { key, cluster, t, trace, us, sinceUs } = reading;
+  const { key, cluster, t, trace, us } = reading;
   const autoscaler = cluster.index.get<HorizontalPodAutoscaler>(key);
   const target = autoscaler && cpuTargetOf(autoscaler);
   const { scaleTargetRef } = autoscaler?.spec ?? {};
@@ -361,10 +379,10 @@ export const autoscalerForm = defineForm(declaration, (reading) => {
       (a.metadata.creationTimestamp ?? '').localeCompare(b.metadata.creationTimestamp ?? ''),
     );
   const colour = cluster.colourOf(workload.object);
-  const load = loadOf(reading, pods, target, colour);
+  const load = loadOf(reading, autoscaler, pods, target, colour);
   const { now, isSliced } = load;
   const replicas = specOf(workload.object).replicas ?? 1;
-  const was = specOf(trace.objectAt(workload.key, sinceUs)?.object as never).replicas ?? replicas;
+  const was = specOf(earlierOf(reading, workload.key)).replicas ?? replicas;
   const count: Field =
     was === replicas
       ? plain('replicas', replicas)
@@ -382,12 +400,7 @@ export const autoscalerForm = defineForm(declaration, (reading) => {
       (isSliced ? formulaOf : comparisonOf)(load, scale, t),
     );
     const record = paper(
-      {
-        key: workload.key,
-        kind: workload.object.kind ?? '',
-        name: workload.object.metadata.name ?? '',
-        colour,
-      },
+      recordOf(workload.key, workload.object, colour),
       scale,
       fieldRow(count, colour, scale),
       !isNarrow && fieldRow(requestField(pods[0], count, t), colour, scale),
@@ -402,21 +415,15 @@ export const autoscalerForm = defineForm(declaration, (reading) => {
       ? column({ gap: scale.gap }, source, row({ gap: scale.gap, align: 'stretch' }, decision, record))
       : column({ gap: scale.subject * 1.5, width: scale.subject * 12.6 }, source, decision, record);
     sketch.fill(side, isNarrow ? { ...area, height: 0 } : { ...area, width: 0 });
-    const links = isNarrow
-      ? []
-      : [
-          ['metrics', 'controllers'],
-          ['controllers', recordId(workload.key)],
-        ];
-    for (const ends of links) {
-      const [from, to] = ends.map((id) => sketch.rectOf(id)) as [Rect, Rect];
-      const { x } = centreOf(from);
-      const isLive = Boolean(now?.percents.size) && (ends[0] !== 'metrics' || metrics.tone !== 'bad');
-      sketch.wire(
-        `to:${ends[1]}`,
-        [point(x, bottomOf(from)), point(x, to.y)],
-        isLive ? { colour: INK, width: 3, hasArrow: true } : { colour: QUIET, width: 3, isDotted: true },
-      );
+    const link = (from: string, to: string, isLive: boolean) =>
+      connect(sketch, from, to, {
+        id: `to:${to}`,
+        width: 3,
+        ...(isLive && now?.percents.size ? { colour: INK } : { hasArrow: false, isDotted: true }),
+      });
+    if (!isNarrow) {
+      link('metrics', 'controllers', metrics.tone !== 'bad');
+      link('controllers', recordId(workload.key), true);
     }
     const [x, y] = isNarrow ? [0, side.height + scale.gap] : [side.width + scale.padding * 1.5, 0];
     const room = rect(area.x + x, area.y + y, area.width - x, area.height - y);
@@ -426,18 +433,13 @@ export const autoscalerForm = defineForm(declaration, (reading) => {
       row({ grow: 1 }),
       (perSecond > 0 || load.isGrowing) && rateBox(t('form.perSecond', { count: perSecond }), sketch),
     );
-    sketch.fill(panel({ id: 'load' }, scale, title), room);
-    const [left, right, top] = [scale.label * 5.8, scale.subject * 4.2, title.height + scale.padding * 2];
-    drawLoad(
-      sketch,
-      load,
-      rect(
-        room.x + left,
-        room.y + top,
-        room.width - left - right,
-        room.height - top - scale.subject * 1.9 - scale.gap - scale.padding,
-      ),
-      t,
-    );
+    const [left, right] = [scale.label * 5.8, scale.subject * 4.2];
+    const width = room.width - left - right;
+    const [shown, folded] = foldPods(load.pods, Math.min(PODS_MAX, Math.floor(width / POD_PITCH_MIN) - 1));
+    const heading = column({}, title, row({}, morePods(folded, scale, t)));
+    sketch.fill(panel({ id: 'load' }, scale, heading), room);
+    const top = heading.height + scale.padding * 2;
+    const height = room.height - top - scale.subject * 1.9 - scale.gap - scale.padding;
+    drawLoad(sketch, { ...load, pods: shown }, rect(room.x + left, room.y + top, width, height), t);
   };
 });

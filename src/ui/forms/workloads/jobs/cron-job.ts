@@ -21,7 +21,7 @@ import {
 import { recordId } from '../../../shapes/things/record.ts';
 import { fittedStrip } from '../../../cluster-model/history/read-strip.ts';
 import { cueAt } from '../../../shapes/strip-items.ts';
-import type { Lane, Span, Tick, TimeStrip } from '../../../cluster-model/history/strip.ts';
+import type { Lane, TimeStrip } from '../../../cluster-model/history/strip.ts';
 import { plain, statusField } from '../../../story/poses/fields.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import type { Form } from '../../form.ts';
@@ -30,10 +30,11 @@ import { HIGHLIGHT, statusBox } from '../../parts/marks.ts';
 import { formPodOf, podBlock } from '../../parts/pods.ts';
 import { paper, stackedField, stampedIf, widePaper } from '../../parts/records.ts';
 import { drawStrip, stripRoom } from '../../parts/strip.ts';
-import { commandOf, resultOf } from '../history.ts';
+import { commandOf, recordOf } from '../history.ts';
 import type { Reading } from './declaration.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 import { missReasonOf, type ScheduledJob, type ScheduledTime, scheduledTimesOf } from './cron-runs.ts';
+import { runLanesOf } from './run-lanes.ts';
 
 const TIMES_MAX = { wide: 7, narrow: 5 };
 /** An edit stays marked for this long. */
@@ -45,22 +46,6 @@ const UNITS = ['minute', 'hour', 'day', 'month', 'weekday'] as const;
 
 const dateOf = (us: number): string => formatSeconds(EPOCH_SECONDS + Math.floor(us / SECOND_IN_US));
 
-/** Runs that overlap get lanes of their own. */
-function runLanesOf({ us, t }: Reading, times: readonly ScheduledTime[]): readonly Lane[] {
-  const lanes: { name: string; spans: Span[]; ticks: Tick[] }[] = [
-    { name: t('form.jobs.runs'), spans: [], ticks: [] },
-  ];
-  for (const { job, fromUs, toUs } of times.flatMap(({ run }) => run ?? [])) {
-    const free = lanes.find(({ spans }) => (spans.at(-1)?.toUs ?? 0) <= fromUs);
-    const lane = free ?? { name: '', spans: [], ticks: [] };
-    if (free === undefined) lanes.push(lane);
-    lane.spans.push({ kind: 'run', fromUs, toUs: toUs ?? us, texts: toUs ? [] : [t('form.pod.running')] });
-    if (toUs)
-      lane.ticks.push({ kind: resultOf(job)?.type === 'Complete' ? 'success' : 'failure', atUs: toUs });
-  }
-  return lanes;
-}
-
 function stripOfTimes(reading: Reading, times: readonly ScheduledTime[], colour: string): TimeStrip {
   const { us, sinceUs, t, key } = reading;
   const [firstUs, lastUs] = [times[0]?.atUs ?? us, times.at(-1)?.atUs ?? us];
@@ -71,7 +56,11 @@ function stripOfTimes(reading: Reading, times: readonly ScheduledTime[], colour:
     lane(t('form.jobs.due'), 1.4),
     lane(t('form.jobs.jobs'), 3.1),
     lane(t('stage.time.pods'), 2.4),
-    ...runLanesOf(reading, times),
+    ...runLanesOf(
+      reading,
+      t('form.jobs.runs'),
+      times.flatMap(({ run }) => run ?? []),
+    ),
   ];
   return {
     ...fittedStrip({ startUs, zeroUs: 0, colour, lanes }, `time:${key}`, us, lastUs),
@@ -90,7 +79,7 @@ function cronPaper(reading: Reading, cronJob: CronJob, colour: string, { scale, 
     stackedField(stampedIf(value !== was, plain(name, value)), colour, scale);
   const parts = schedule.trim().split(/\s+/);
   return widePaper(
-    { key, kind: 'CronJob', name: cronJob.metadata.name ?? '', colour },
+    recordOf(key, cronJob, colour),
     scale,
     area.width,
     parts.length === UNITS.length
@@ -100,11 +89,13 @@ function cronPaper(reading: Reading, cronJob: CronJob, colour: string, { scale, 
             centred(
               {},
               word(t(`form.jobs.${unit}`), scale.label, 'var(--t2)'),
-              row({ height: scale.subject * 1.4 }, code((parts[i] ?? '').slice(0, 12), scale.subject)),
+              row({ height: scale.subject * 1.4 }, code(elide(parts[i] ?? '', 12), scale.subject)),
             ),
           ),
         )
       : field('schedule', schedule),
+    cronJob.spec.timeZone !== undefined && field('timeZone', cronJob.spec.timeZone),
+    cronJob.spec.suspend === true && field('suspend', 'true', String(before.suspend)),
     field('jobTemplate', commandOf(jobTemplate.spec.template), commandOf(before.jobTemplate.spec.template)),
     !reading.has('hide:history') &&
       column(
@@ -152,7 +143,7 @@ function cardScaleOf(scale: Scale, width: number): Scale {
 /** The Job, and below it its Pod. */
 function runBoxes(
   reading: Reading,
-  { key, job, pod, isDeleted }: ScheduledJob,
+  { key, job, pod, podCount, isDeleted }: ScheduledJob,
   colour: string,
   scale: Scale,
   width: number,
@@ -168,7 +159,8 @@ function runBoxes(
   if (pod === undefined) return [card];
   const status = isDeleted ? t('stage.gone') : (statusField(pod)?.value ?? '').replace(/^Container/, '');
   const look = { ...formPodOf(pod, reading), app: '', colour, ...(isDeleted && { state: 'off' as const }) };
-  return [card, podBlock(look, scale, isWide ? elide(status, 12) : '', { padding: 2 })];
+  const name = podCount > 1 ? t('form.jobs.oneOf', { count: podCount }) : look.name;
+  return [card, podBlock({ ...look, name }, scale, isWide ? elide(status, 12) : '', { padding: 2 })];
 }
 
 function drawTime(
@@ -245,9 +237,7 @@ export const cronJobForm: Form<Reading> = (reading) => {
     if (!reading.has('hide:history'))
       drawKept(
         sketch,
-        times
-          .filter(({ run }) => run && !run.isDeleted && resultOf(run.job)?.type === 'Complete')
-          .map(({ atUs }) => xOf(atUs)),
+        times.filter(({ run }) => run?.isOk && !run.isDeleted).map(({ atUs }) => xOf(atUs)),
         width,
         lanes[1] as Rect,
       );

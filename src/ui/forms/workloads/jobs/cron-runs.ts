@@ -22,6 +22,8 @@ export interface ScheduledJob {
   readonly isDeleted: boolean;
   /** Its newest Pod. */
   readonly pod: Pod | undefined;
+  readonly podCount: number;
+  readonly isOk: boolean;
   readonly fromUs: number;
   /** Undefined while it runs. */
   readonly toUs: number | undefined;
@@ -52,6 +54,8 @@ function scheduledJobOf(reading: Reading, cronJob: CronJob, atUs: number): Sched
     job,
     isDeleted: cluster.index.get(key) === undefined,
     pod: pods.find((pod) => !isPodTerminal(pod)) ?? pods.at(-1),
+    podCount: pods.length,
+    isOk: resultOf(job)?.type === 'Complete',
     fromUs: createdAtUs(reading, key),
     toUs: end?.atUs,
   };

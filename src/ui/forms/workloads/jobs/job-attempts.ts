@@ -1,4 +1,5 @@
 /** A Job's Pods in the order of their creation, and their time strip. */
+import { isPodTerminal } from '../../../../kube/pods/pod-status.ts';
 import type { Job } from '../../../../kube/types/batch.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { jobHistory } from '../../../cluster-model/history/job-history.ts';
@@ -8,9 +9,11 @@ import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { podKeyOf } from '../../parts/pods.ts';
 import { createdAtUs } from '../history.ts';
 import type { Reading } from './declaration.ts';
+import { runLanesOf } from './run-lanes.ts';
 
 /** The axis rests during the first retries. */
 const AXIS_MIN_IN_US = 38 * SECOND_IN_US;
+const LANES_MAX = 6;
 
 export interface Attempt {
   readonly pod: Pod;
@@ -49,11 +52,30 @@ export function runOf(reading: Reading, key: string): readonly Run[] {
   return [{ key, job, colour: cluster.colourOf(job), attempts, history }];
 }
 
+/** A lane for each Pod that runs at the same time. Undefined if they are too many. */
+function parallelStripOf(reading: Reading, { key, colour, attempts }: Run): TimeStrip | undefined {
+  const { trace, us, sinceUs, t } = reading;
+  const runs = attempts.map(({ pod, key: own, atUs: fromUs }) => ({
+    fromUs,
+    toUs: trace
+      .objectHistory(own)
+      .find(({ atUs, object }) => atUs <= us && object && isPodTerminal(object as Pod))?.atUs,
+    isOk: !hasFailed(pod),
+  }));
+  const lanes = runLanesOf(reading, t('stage.time.pods'), runs);
+  if (runs.length === 0 || lanes.length > LANES_MAX) return undefined;
+  const [startUs, nowUs] = [createdAtUs(reading, key), Math.max(...runs.map(({ toUs }) => toUs ?? us))];
+  return {
+    ...fittedStrip({ startUs, zeroUs: startUs, colour, lanes }, `time:${key}`, nowUs, nowUs),
+    sinceUs,
+  };
+}
+
 /** Further Jobs share the first one's lane of Pods. The clock stops once all have finished. */
 export function stripOfRuns(reading: Reading, runs: readonly Run[]): TimeStrip | undefined {
   const [history] = runs.map((run) => run.history);
   const [pods, waits] = history?.lanes ?? [];
-  if (!history || !pods || !waits) return undefined;
+  if (!history || !pods || !waits) return runs[0] && parallelStripOf(reading, runs[0]);
   const all = runs.flatMap(({ history: own, colour }) => (own?.lanes[0] ? { ...own.lanes[0], colour } : []));
   const lanes = [
     {

@@ -21,11 +21,12 @@ import { cueAt } from '../../../shapes/strip-items.ts';
 import { exitCodeOf, plain, statusField } from '../../../story/poses/fields.ts';
 import type { Form } from '../../form.ts';
 import { arrow } from '../../parts/connect.ts';
+import { flow } from '../../parts/layout.ts';
 import { outcomeMark, pill } from '../../parts/marks.ts';
-import { emptyBlock, formPodOf, podBlock } from '../../parts/pods.ts';
+import { emptyBlock, foldPods, formPodOf, morePods, podBlock } from '../../parts/pods.ts';
 import { stackedField, stampedIf, widePaper } from '../../parts/records.ts';
 import { drawStrip, stripRoom } from '../../parts/strip.ts';
-import { commandOf, resultOf } from '../history.ts';
+import { commandOf, recordOf, resultOf } from '../history.ts';
 import type { Reading } from './declaration.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 import { type Attempt, hasFailed, type Run, runOf, stripOfRuns } from './job-attempts.ts';
@@ -65,19 +66,22 @@ function limitField(reading: Reading, { key, job, colour, attempts }: Run, scale
 
 function jobPaper(reading: Reading, run: Run, scale: Scale, width: number, isAlone: boolean): Box {
   const { key, job, colour, attempts } = run;
-  const { template } = job.spec;
+  const { template, parallelism = 1, completions = 1 } = job.spec;
+  const isPlain = parallelism === 1 && completions === 1;
   const { type, reason = '' } = resultOf(job) ?? {};
   const field = (name: string, value: string) => stackedField(plain(name, value), colour, scale);
   const status =
     type !== undefined &&
     stampedIf(true, { ...plain('status', type), tone: type === 'Failed' ? 'bad' : 'good' });
   return widePaper(
-    { key, kind: 'Job', name: job.metadata.name ?? '', colour },
+    recordOf(key, job, colour),
     scale,
     width,
+    !isPlain && field('parallelism', `${parallelism}`),
+    !isPlain && field('completions', `${job.status?.succeeded ?? 0}/${job.spec.completions ?? '–'}`),
     (isAlone || attempts.length > 1) && limitField(reading, run, scale),
     isAlone && field('restartPolicy', template.spec?.restartPolicy ?? ''),
-    isAlone && type !== 'Failed' && field('command', commandOf(template)),
+    isAlone && isPlain && type !== 'Failed' && field('command', commandOf(template)),
     status && { ...stackedField(status, colour, scale), cue: 0.7 },
     isAlone && type === 'Failed' && { ...field('reason', reason), cue: 0.7 },
   );
@@ -147,16 +151,25 @@ function drawAttempt(
     );
 }
 
+/** From the newest to the oldest. The newest always gets a place. */
+const foldAttempts = (reading: Reading, { attempts }: Run, max: number) =>
+  foldPods(
+    attempts
+      .toReversed()
+      .map((one, i) => ({ ...formPodOf(one.pod, reading), ...one, ...(i === 0 && { isSubject: true }) })),
+    attempts.length > max ? Math.max(2, max - 2) : max,
+  );
+
 export const jobForm: Form<Reading> = (reading) => {
-  const { key, subjects, sinceUs } = reading;
+  const { key, subjects, sinceUs, t } = reading;
   const runs = [...new Set([key, ...subjects])].flatMap((one) => runOf(reading, one)).slice(0, 2);
   if (runs[0]?.key !== key) return undefined;
   const strip = reading.has('hide:pods') ? undefined : stripOfRuns(reading, runs);
 
   return (sketch) => {
     const { scale, area, isNarrow } = sketch;
-    const shownOf = ({ attempts }: Run) =>
-      reading.has('hide:pods') ? [] : attempts.slice(-PODS_MAX[isNarrow ? 'narrow' : 'wide']);
+    const fold = (run: Run) => foldAttempts(reading, run, PODS_MAX[isNarrow ? 'narrow' : 'wide']);
+    const shownOf = (run: Run) => (reading.has('hide:pods') ? [] : fold(run)[0].toReversed());
     const cell = (content: Box) =>
       row({ grow: 1, justify: 'centre', width: scale.subject * (isNarrow ? 6.5 : 5.6) }, content);
     const jobColumn = (run: Run, i: number) => {
@@ -172,20 +185,26 @@ export const jobForm: Form<Reading> = (reading) => {
         jobPaper(reading, run, scale, area.width, runs.length === 1),
         reading.has('hide:pods')
           ? emptyBlock(`pods:${run.key}`, 'Pods: ?', scale, { height: scale.subject * (isNarrow ? 4 : 13) })
-          : row({ align: 'start', gap: scale.gap, height: scale.subject * 4.2 }, ...cells, ...free),
+          : row(
+              { align: 'start', gap: scale.gap, height: scale.subject * 4.2 },
+              morePods(fold(run)[1], scale, t, { height: scale.subject * 2.6 }),
+              run.attempts.length === 0 && emptyBlock(`pods:${run.key}`, t('form.owners.none'), scale),
+              ...cells,
+              ...free,
+            ),
       );
     };
     sketch.fill(
       column(
         { gap: scale.subject * (isNarrow ? 1 : 1.9) },
-        (isNarrow ? column : row)({ gap: scale.padding * 2, align: 'stretch' }, ...runs.map(jobColumn)),
+        flow(sketch, { gap: scale.padding * 2 }, ...runs.map(jobColumn)),
         strip && stripRoom(sketch, strip),
       ),
     );
     for (const run of runs) for (const attempt of shownOf(run)) drawAttempt(sketch, reading, run, attempt);
     if (strip === undefined) return;
     const { xOf, lanes, area: room } = drawStrip(sketch, strip);
-    for (const { key: own, atUs } of isNarrow ? [] : runs.flatMap(shownOf)) {
+    for (const { key: own, atUs } of isNarrow || !runs[0]?.history ? [] : runs.flatMap(shownOf)) {
       const from = sketch.rectOf(`attempt:${own}`);
       const x = xOf(atUs) + 2;
       sketch.wire(

@@ -1,9 +1,8 @@
 /** A StatefulSet's ordinals side by side. Each has one claim, one volume and at most one Pod. */
-import { isPodReady } from '../../../../kube/pods/pod-status.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import type { StatefulSet } from '../../../../kube/types/workload.ts';
-import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
-import { bottomOf, centreOf, point, rightOf } from '../../../diagram/geometry.ts';
+import { type Box, column, row, SPACER, wrapped } from '../../../diagram/box.ts';
+import { bottomOf, centreOf, clamp, point, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import {
   bold,
@@ -21,30 +20,34 @@ import {
   word,
 } from '../../../shapes/basics.ts';
 import { nodeTitle } from '../../../shapes/things/node.ts';
-import { podId } from '../../../shapes/things/pod.ts';
+import { closedPod, podId, podInk, podTarget } from '../../../shapes/things/pod.ts';
 import { recordId } from '../../../shapes/things/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
+import { podStateOf } from '../../../story/poses/nodes.ts';
 import { defineForm } from '../../declare.ts';
 import { arrow } from '../../parts/connect.ts';
 import { statusBox } from '../../parts/marks.ts';
 import { FLOOR, panel } from '../../parts/panels.ts';
-import { emptyBlock, formPodOf, podBlock } from '../../parts/pods.ts';
+import { emptyBlock, foldPods, formPodOf, morePods, podBlock } from '../../parts/pods.ts';
 import { paper, stackedField, stampedIf, widePaper } from '../../parts/records.ts';
 import { drawStrip, stripRoom } from '../../parts/strip.ts';
-import { createdAtUs } from '../history.ts';
+import { createdAtUs, earlierOf, recordOf } from '../history.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { containerBlock } from '../../parts/containers.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 import { diskOf } from '../../node/storage/form.ts';
-import { outageOf, type Slot, slotOf } from './ordinal-slot.ts';
+import { outageOf, type Slot, slotsOf } from './ordinal-slot.ts';
 
 const SLOTS_MAX = 3;
+const OTHERS_MAX = 12;
 
 interface Look {
   readonly colour: string;
   /** Pods and disks take the height that a time strip leaves free. */
   readonly stretch: number;
 }
+
+const isReady = ({ pod }: Slot): boolean => pod !== undefined && podStateOf(pod) === 'ready';
 
 const uidOf = ({ metadata }: Pod): string => `UID ${metadata.uid?.slice(0, 4)}`;
 
@@ -189,6 +192,37 @@ function slotBox(reading: Reading, slot: Slot, look: Look, { scale, isNarrow }: 
   );
 }
 
+/** The ordinals that have no column, as small blocks. */
+function othersBox(reading: Reading, slots: readonly Slot[], colour: string, { scale, area }: Sketch): Box {
+  const [shown, folded] = foldPods(
+    slots.map((slot) => ({ ...slot, isSubject: false, state: slot.pod ? podStateOf(slot.pod) : 'off' })),
+    OTHERS_MAX,
+  );
+  const blocks = shown.map(({ key, ordinal, state, pod }) =>
+    closedPod(
+      key,
+      { state, colour },
+      {
+        width: scale.subject * 1.6,
+        height: scale.subject * 1.4,
+        padding: [0, 3],
+        ...(pod && { target: podTarget(key) }),
+      },
+      code(`${ordinal}${state === 'failing' ? '!' : ''}`, scale.label, podInk({ state, colour })),
+    ),
+  );
+  const more = morePods(
+    folded.filter(({ pod }) => pod),
+    scale,
+    reading.t,
+  );
+  return column(
+    {},
+    word(reading.t('form.ordinals.others'), scale.label, 'var(--t2)'),
+    wrapped(area.width * 0.55, 3, more ? [...blocks, more] : blocks),
+  );
+}
+
 function drawLinks(
   sketch: Sketch,
   { key, pod, volume, claimKey, former, fault }: Slot,
@@ -200,10 +234,8 @@ function drawLinks(
     sketch.rectOf(`disk:${key}`),
     sketch.rectOf(podId(key)),
   ];
-  const { x, y } = {
-    x: centreOf(disk).x,
-    y: Math.min(Math.max(centreOf(block).y, disk.y + disk.height * 0.25), disk.y + disk.height * 0.78),
-  };
+  const { x } = centreOf(disk);
+  const y = clamp(centreOf(block).y, disk.y + disk.height * 0.25, disk.y + disk.height * 0.78);
   if (!sketch.isNarrow)
     arrow(sketch, `bound:${key}`, [point(x, bottomOf(claim)), point(x, disk.y)], {
       colour: 'var(--t2)',
@@ -226,46 +258,43 @@ function drawLinks(
 }
 
 export const ordinalsForm = defineForm(declaration, (reading) => {
-  const { key, cluster, t, trace, sinceUs } = reading;
+  const { key, cluster, t, sinceUs } = reading;
   const set = cluster.index.get<StatefulSet>(key);
   if (set?.kind !== 'StatefulSet') return undefined;
-  const { replicas = 1, ordinals: { start = 0 } = {}, volumeClaimTemplates: [template] = [] } = set.spec;
+  const { replicas = 1, ordinals: { start = 0 } = {}, volumeClaimTemplates: templates = [] } = set.spec;
   const colour = cluster.colourOf(set);
-  // Of many ordinals, those around the first one that is not ready.
-  const ready = new Set(
-    cluster
-      .podsOf(set)
-      .flatMap((pod) => (isPodReady(pod) && !pod.metadata.deletionTimestamp ? [pod.metadata.name] : [])),
-  );
-  let unready = 0;
-  while (ready.has(`${set.metadata.name}-${start + unready}`)) unready += 1;
-  const first = start + (unready < replicas ? Math.max(0, unready - SLOTS_MAX + 1) : 0);
-  const slots = Array.from({ length: Math.min(replicas, SLOTS_MAX) }, (_, i) =>
-    slotOf(reading, set, first + i),
-  );
+  const all = slotsOf(reading, set);
+  // Of many ordinals, those up to the one that matters most.
+  const focus =
+    all.find((slot) => reading.subjects.includes(slot.key)) ??
+    all.find(({ fault }) => fault) ??
+    all.find((slot) => !isReady(slot)) ??
+    all.findLast((slot) => createdAtUs(reading, slot.key) > sinceUs);
+  const first = Math.max(0, (focus?.ordinal ?? start) - start - SLOTS_MAX + 1);
+  const slots = all.slice(first, first + SLOTS_MAX);
   const lost = slots.find(({ fault }) => fault);
   const strip = lost && outageOf(reading, lost);
-  const readyBefore = (trace.objectAt(key, sinceUs)?.object as StatefulSet | undefined)?.status
-    ?.readyReplicas;
+  const readyBefore = earlierOf<StatefulSet>(reading, key)?.status?.readyReplicas;
+  const claims = `${templates[0]?.metadata.name}${templates.length > 1 ? ` +${templates.length - 1}` : ''}`;
   const created = slots.filter((slot) => slot.pod && createdAtUs(reading, slot.key) > sinceUs);
 
   return (sketch) => {
     const { scale, area, isNarrow } = sketch;
     const count = stampedIf(
       readyBefore !== set.status?.readyReplicas,
-      plain(t('form.ordinals.ready'), `${ready.size}/${replicas}`),
+      plain(t('form.ordinals.ready'), `${all.filter(isReady).length}/${replicas}`),
     );
     const next = start + replicas;
     sketch.fill(
       column(
         { gap: scale.gap * 2 },
         widePaper(
-          { key, kind: 'StatefulSet', name: set.metadata.name ?? '', colour },
+          recordOf(key, set, colour),
           scale,
           area.width,
           stackedField(count, colour, scale),
-          template &&
-            stackedField(plain('volumeClaimTemplates', template.metadata.name ?? ''), colour, scale),
+          templates.length > 0 && stackedField(plain('volumeClaimTemplates', claims), colour, scale),
+          all.length > slots.length && othersBox(reading, all.toSpliced(first, SLOTS_MAX), colour, sketch),
         ),
         row(
           { gap: isNarrow ? 3 : scale.gap, grow: 1, align: 'stretch' },
@@ -273,6 +302,7 @@ export const ordinalsForm = defineForm(declaration, (reading) => {
             ...slotBox(reading, slot, { colour, stretch: strip ? 1 : 1.5 }, sketch),
             ...(created.includes(slot) && { cue: 0.35 + (0.4 * created.indexOf(slot)) / created.length }),
           })),
+          slots.length === 0 && emptyBlock('none', t('form.owners.none'), scale, { grow: 1 }),
           reading.has('with:next') &&
             !isNarrow &&
             centred(

@@ -8,6 +8,7 @@ import { pinnedNodeOf } from '../../../cluster-model/pods/volumes.ts';
 import type { Note } from '../../../shapes/poses/pose.ts';
 import { timeStripOf } from '../../../cluster-model/history/read-strip.ts';
 import { SECOND_IN_US, type Span, type TimeStrip } from '../../../cluster-model/history/strip.ts';
+import { earlierOf } from '../history.ts';
 import type { Reading } from './declaration.ts';
 
 export interface Slot {
@@ -45,14 +46,11 @@ function faultOf({ trace, us, cluster, t }: Reading, name: string): Note | undef
   return node && nodeView(node).word.startsWith('NotReady') ? { text: 'NotReady', tone: 'bad' } : undefined;
 }
 
-export function slotOf(reading: Reading, { metadata, spec }: StatefulSet, ordinal: number): Slot {
-  const { cluster, trace, sinceUs } = reading;
+function slotOf(reading: Reading, { metadata, spec }: StatefulSet, ordinal: number): Slot {
+  const { cluster } = reading;
   const name = `${metadata.name}-${ordinal}`;
   const key = `pods/${metadata.namespace}/${name}`;
-  const [pod, before] = [
-    cluster.index.get<Pod>(key),
-    trace.objectAt(key, sinceUs)?.object as Pod | undefined,
-  ];
+  const [pod, before] = [cluster.index.get<Pod>(key), earlierOf<Pod>(reading, key)];
   const template = spec.volumeClaimTemplates?.[0]?.metadata.name;
   const claimKey = template && `persistentvolumeclaims/${metadata.namespace}/${template}-${name}`;
   const claim = cluster.index.get<PersistentVolumeClaim>(claimKey ?? '');
@@ -60,4 +58,15 @@ export function slotOf(reading: Reading, { metadata, spec }: StatefulSet, ordina
   const node = pod?.spec.nodeName ?? (volume && pinnedNodeOf(volume));
   const former = before?.metadata.uid === pod?.metadata.uid ? undefined : before;
   return { ordinal, name, key, pod, former, claimKey, volume, node, fault: faultOf(reading, node ?? '') };
+}
+
+/** After a scale-down, an ordinal stays for as long as it has a Pod or a claim. */
+export function slotsOf(reading: Reading, set: StatefulSet): readonly Slot[] {
+  const { replicas = 1, ordinals: { start = 0 } = {} } = set.spec;
+  const slots: Slot[] = [];
+  for (;;) {
+    const slot = slotOf(reading, set, start + slots.length);
+    if (slots.length >= replicas && !slot.pod && !reading.cluster.get(slot.claimKey ?? '')) return slots;
+    slots.push(slot);
+  }
 }

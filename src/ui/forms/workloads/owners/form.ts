@@ -6,7 +6,17 @@ import type { Pod } from '../../../../kube/types/pod.ts';
 import { type Box, column, row, text } from '../../../diagram/box.ts';
 import { centreOf, point, type Rect, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
-import { bold, centred, code, INK, paragraph, QUIET, type Scale, word } from '../../../shapes/basics.ts';
+import {
+  bold,
+  centred,
+  code,
+  INK,
+  paragraph,
+  QUIET,
+  type Scale,
+  SMALL,
+  word,
+} from '../../../shapes/basics.ts';
 import { blockLook, podId } from '../../../shapes/things/pod.ts';
 import { recordId } from '../../../shapes/things/record.ts';
 import { countField, imageOf, isOutdated, plain, specOf } from '../../../story/poses/fields.ts';
@@ -14,9 +24,17 @@ import { defineForm } from '../../declare.ts';
 import { arrow } from '../../parts/connect.ts';
 import { outlinedIf, pill, statusBox } from '../../parts/marks.ts';
 import { FLOOR } from '../../parts/panels.ts';
-import { emptyBlock, formPodOf, podBlock, podKeyOf } from '../../parts/pods.ts';
+import {
+  emptyBlock,
+  foldPods,
+  type FormPod,
+  formPodOf,
+  morePods,
+  podBlock,
+  podKeyOf,
+} from '../../parts/pods.ts';
 import { fieldRow, paper, stampedIf } from '../../parts/records.ts';
-import { createdAtUs } from '../history.ts';
+import { createdAtUs, earlierOf, recordOf } from '../history.ts';
 import { declaration, type Reading } from './declaration.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 
@@ -28,6 +46,8 @@ const LEVELS = [
   ['pod', 'Pods'],
 ] as const;
 
+type OwnedPod = FormPod & { readonly object: Pod };
+
 interface Version {
   readonly key: string;
   readonly set: KubeObject;
@@ -35,10 +55,10 @@ interface Version {
   readonly before: KubeObject | undefined;
   readonly isDeleted: boolean;
   readonly isOld: boolean;
-  readonly pods: readonly Pod[];
+  readonly pods: readonly OwnedPod[];
 }
 
-/** The newest revisions in the order of their creation, with those that the step has deleted. */
+/** The newest revision first, and then those with Pods. Includes those that the step has deleted. */
 function versionsOf(reading: Reading, deployment: KubeObject): readonly Version[] {
   const { cluster, trace, sinceUs, us } = reading;
   const { namespace, uid } = deployment.metadata;
@@ -52,7 +72,6 @@ function versionsOf(reading: Reading, deployment: KubeObject): readonly Version[
   const pods = cluster.index.list<Pod>('pods', namespace).map(({ object }) => object);
   return [...new Map([...earlier, ...setsAt(us)])]
     .toSorted(([, a], [, b]) => revisionOf(b) - revisionOf(a))
-    .slice(0, SETS_MAX)
     .map(([key, set]) => ({
       key,
       set,
@@ -61,9 +80,12 @@ function versionsOf(reading: Reading, deployment: KubeObject): readonly Version[
       isOld: isOutdated(set, cluster),
       pods: pods
         .filter((pod) => controllerOf(pod)?.uid === set.metadata.uid)
-        .toSorted((a, b) => createdAtUs(reading, podKeyOf(a)) - createdAtUs(reading, podKeyOf(b))),
+        .toSorted((a, b) => createdAtUs(reading, podKeyOf(a)) - createdAtUs(reading, podKeyOf(b)))
+        .map((object) => ({ ...formPodOf(object, reading), object })),
     }))
-    .toSorted((a, b) => createdAtUs(reading, a.key) - createdAtUs(reading, b.key));
+    .toSorted(
+      (a, b) => Number(a.isOld) - Number(b.isOld) || Math.sign(b.pods.length) - Math.sign(a.pods.length),
+    );
 }
 
 /** It has a Pod's shape, because Pods are copies of it. */
@@ -79,21 +101,15 @@ function templateBox(
   return centred(
     { id, padding: [2, scale.gap], paint },
     name !== '' && word(name, scale.label, ink),
-    code(elide(imageOf(owner) ?? '', 14), scale.subject, ink),
+    code(elide(imageOf(owner) ?? '', Math.min(14, scale.lettersMax * 0.75)), scale.subject, ink),
   );
 }
 
 function setPaper(reading: Reading, version: Version, colour: string, scale: Scale): Box {
   const { t, cluster, trace, sinceUs } = reading;
   const { key, set, before, isDeleted, isOld } = version;
-  const record = {
-    key,
-    kind: 'ReplicaSet',
-    name: set.metadata.name ?? '',
-    colour: isOld ? QUIET : colour,
-    isAbsent: isDeleted,
-  };
-  const wide = { ...scale, lettersMax: 26 };
+  const record = { ...recordOf(key, set, isOld ? QUIET : colour), kind: 'ReplicaSet', isAbsent: isDeleted };
+  const wide = scale.subject > SMALL.subject ? { ...scale, lettersMax: 26 } : scale;
   if (isDeleted)
     return paper(
       record,
@@ -135,34 +151,35 @@ function podsColumn(
   const gone = trace
     .objectsAt(sinceUs, `pods/${set.metadata.namespace}/${set.metadata.name}-`)
     .filter((one) => !cluster.get(one.key))
-    .slice(0, PODS_MAX)
     .map((one) =>
       text(one.key.slice(-5), { size: scale.label, colour: 'var(--t2)', isMono: true, isStruck: true }),
     );
-  const block = (pod: Pod) => {
-    const own = { ...formPodOf(pod, reading), colour, isOutdated: isOld || isDeleted };
+  const [shown, folded] = foldPods(pods, PODS_MAX);
+  const isRoomy = isAlone && folded.length === 0;
+  const block = ({ object: pod, ...look }: OwnedPod) => {
+    const own = { ...look, colour, isOutdated: isOld || isDeleted };
     return podBlock(
       isNarrow ? own : { ...own, name: pod.metadata.name ?? '' },
       { ...scale, lettersMax: 42 },
       isDeleted ? t('form.owners.orphan') : elide(imageOf(pod) ?? '', 14),
       {
         padding: [0, scale.gap],
-        height: scale.subject * (isAlone ? 3.8 : 2.6),
+        height: scale.subject * (isRoomy ? 3.8 : 2.6),
         ...(createdAtUs(reading, own.key) > reading.sinceUs && { cue: 0.8 }),
       },
     );
   };
   return column(
-    { id: `pods:${key}`, gap: scale.gap * (isAlone ? 4 : 0.75), justify: 'centre' },
-    ...pods.slice(0, PODS_MAX).map(block),
-    pods.length > PODS_MAX && word(`+${pods.length - PODS_MAX}`, scale.label, 'var(--t2)'),
+    { id: `pods:${key}`, gap: scale.gap * (isRoomy ? 4 : 0.75), justify: 'centre' },
+    ...shown.map(block),
+    morePods(folded, scale, t),
     pods.length === 0 && emptyBlock(`none:${key}`, t('form.owners.none'), scale),
     gone.length > 0 &&
       !isNarrow &&
       row(
         { gap: scale.gap, justify: 'centre' },
         statusBox({ text: t('stage.gone'), tone: 'bad' }, scale),
-        ...gone,
+        ...(gone.length > PODS_MAX ? [bold(`×${gone.length}`, scale.label)] : gone),
       ),
   );
 }
@@ -197,12 +214,16 @@ function drawLink(
 }
 
 export const ownersForm = defineForm(declaration, (reading) => {
-  const { key, cluster, t, trace, sinceUs } = reading;
+  const { key, cluster, t } = reading;
   const deployment = cluster.get(key);
   if (deployment?.kind !== 'Deployment') return undefined;
   const colour = cluster.colourOf(deployment);
-  const versions = versionsOf(reading, deployment);
-  const before = (trace.objectAt(key, sinceUs)?.object as KubeObject | undefined) ?? deployment;
+  const all = versionsOf(reading, deployment);
+  const older = all.slice(SETS_MAX);
+  const versions = all
+    .slice(0, SETS_MAX)
+    .toSorted((a, b) => createdAtUs(reading, a.key) - createdAtUs(reading, b.key));
+  const before = earlierOf(reading, key) ?? deployment;
 
   return (sketch) => {
     const { scale, isNarrow, area } = sketch;
@@ -224,7 +245,7 @@ export const ownersForm = defineForm(declaration, (reading) => {
       t('form.owners.template'),
     );
     const record = paper(
-      { key, kind: 'Deployment', name: deployment.metadata.name ?? '', colour },
+      recordOf(key, deployment, colour),
       scale,
       imageOf(before) === imageOf(deployment)
         ? template
@@ -267,6 +288,23 @@ export const ownersForm = defineForm(declaration, (reading) => {
           column(
             { gap: scale.padding },
             ...(levels.length > 0 ? levels : [level(unknown, emptyBlock('none', '?', scale))]),
+            older.length > 0 &&
+              row(
+                { gap },
+                cell(
+                  1,
+                  paragraph(
+                    t('form.rollout.older', { count: older.length }),
+                    scale.label,
+                    widths[1] as number,
+                  ),
+                ),
+                morePods(
+                  older.flatMap(({ pods }) => pods),
+                  scale,
+                  t,
+                ),
+              ),
           ),
         ),
       ),
@@ -286,14 +324,15 @@ export const ownersForm = defineForm(declaration, (reading) => {
         span: [0.3, 0.55],
         hasLabel: true,
       });
-      for (const podKey of pods.slice(0, PODS_MAX).map(podKeyOf))
+      const [shown] = foldPods(pods, PODS_MAX);
+      for (const [i, { key: podKey }] of shown.entries())
         drawLink(sketch, reading, {
           ...look,
           key: podKey,
           from: sheet,
           to: sketch.rectOf(podId(podKey)),
           span: [0.58, 0.83],
-          hasLabel: podKey === podKeyOf(pods[pods.length > 2 ? 1 : 0] as Pod),
+          hasLabel: i === (shown.length > 2 ? 1 : 0),
         });
     }
   };

@@ -1,5 +1,4 @@
 /** Helm fills a chart's templates with values. The cluster gets the objects, and a Secret for each revision. */
-import type { KubeObject } from '../../../../kube/json/value.ts';
 import { type Box, column, row } from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point, rightOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
@@ -9,12 +8,13 @@ import { recordId } from '../../../shapes/things/record.ts';
 import { imageOf, isOutdated, plain, specOf } from '../../../story/poses/fields.ts';
 import { stageCountOf } from '../../form.ts';
 import { defineForm } from '../../declare.ts';
-import { arrow } from '../../parts/connect.ts';
+import { arrow, connect } from '../../parts/connect.ts';
+import { flow } from '../../parts/layout.ts';
 import { outlinedIf, pill, statusBox } from '../../parts/marks.ts';
-import { panel, titleRow } from '../../parts/panels.ts';
-import { emptyBlock, formPodOf, podBlock } from '../../parts/pods.ts';
+import { apiserverPanel, panel } from '../../parts/panels.ts';
+import { emptyBlock, foldPods, formPodOf, morePods, podBlock } from '../../parts/pods.ts';
 import { paper, stackedField, stampedIf, widePaper } from '../../parts/records.ts';
-import { createdAtUs } from '../history.ts';
+import { createdAtUs, earlierOf, recordOf } from '../history.ts';
 import { declaration } from './declaration.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 import { clientPanel, drawRendering, type Scene } from './release-client.ts';
@@ -60,14 +60,14 @@ function revisionPaper(
 }
 
 function workloadPaper({ reading, workload, stageCount }: Scene, scale: Scale): Box {
-  const { cluster, t, trace, sinceUs } = reading;
+  const { cluster, t } = reading;
   if (workload === undefined || stageCount < 3)
     return emptyBlock('release:objects', stageCount < 3 ? '?' : t('form.release.noObjects'), scale, {
       height: scale.subject * 3.3,
     });
   const { key, object } = workload;
   const [colour, isAbsent] = [cluster.colourOf(object), cluster.get(key) === undefined];
-  const before = (trace.objectAt(key, sinceUs)?.object as KubeObject | undefined) ?? object;
+  const before = earlierOf(reading, key) ?? object;
   const small = { ...scale, subject: Math.min(20, scale.subject), lettersMax: 20 };
   const { replicas } = specOf(object);
   const fields = [
@@ -76,7 +76,7 @@ function workloadPaper({ reading, workload, stageCount }: Scene, scale: Scale): 
   ];
   return {
     ...widePaper(
-      { key, kind: object.kind, name: object.metadata.name ?? '', colour, isAbsent },
+      { ...recordOf(key, object, colour), isAbsent },
       small,
       Number.POSITIVE_INFINITY,
       ...(isAbsent
@@ -91,21 +91,19 @@ function clusterColumn(scene: Scene, { scale, isNarrow }: Sketch): Box {
   const { reading, revisions, workload, stageCount, otherCount } = scene;
   const { t, cluster } = reading;
   const shown = stageCount > 3 ? revisions.map((one) => revisionPaper(scene, one, scale)) : [];
-  const pods = workload && stageCount > 2 ? cluster.podsOf(workload.object).slice(0, PODS_MAX) : [];
-  const blocks = pods.map((pod) =>
-    podBlock(
-      { ...formPodOf(pod, reading), isOutdated: isOutdated(pod, cluster) },
-      { ...scale, label: Math.max(13, scale.label - 2) },
-      elide(imageOf(pod) ?? '', 12),
-      { padding: [0, scale.gap], cue: 0.8 },
-    ),
-  );
+  const pods = (workload && stageCount > 2 ? cluster.podsOf(workload.object) : []).map((pod) => ({
+    ...formPodOf(pod, reading),
+    isOutdated: isOutdated(pod, cluster),
+    image: elide(imageOf(pod) ?? '', 12),
+  }));
+  const [placed, folded] = foldPods(pods, pods.length > PODS_MAX ? PODS_MAX - 1 : PODS_MAX);
+  const small = { ...scale, label: Math.max(13, scale.label - 2) };
+  const blocks = placed.map((pod) => podBlock(pod, small, pod.image, { padding: [0, scale.gap], cue: 0.8 }));
   return column(
     { grow: 1, gap: scale.label * 1.4 },
-    panel(
-      { id: 'apiserver', grow: 1 },
+    apiserverPanel(
       scale,
-      titleRow('apiserver', 'kube-apiserver', scale),
+      { grow: 1 },
       !isNarrow &&
         row(
           { id: 'release:title', height: scale.label * 1.3 },
@@ -128,7 +126,7 @@ function clusterColumn(scene: Scene, { scale, isNarrow }: Sketch): Box {
         }),
         stageCount > 2 &&
           otherCount > 0 &&
-          word(t('form.release.others', { n: otherCount }), Math.max(13, scale.label - 2), 'var(--t2)'),
+          word(t('form.release.others', { n: otherCount }), small.label, 'var(--t2)'),
       ),
     ),
     panel(
@@ -138,6 +136,7 @@ function clusterColumn(scene: Scene, { scale, isNarrow }: Sketch): Box {
       row(
         { gap: scale.gap, height: scale.subject * 2.6 },
         ...blocks,
+        morePods(folded, small, t),
         blocks.length === 0 &&
           emptyBlock('release:pods', stageCount < 3 ? '?' : t('form.owners.none'), scale, { grow: 1 }),
       ),
@@ -153,11 +152,7 @@ function drawWrites(
   const { t, us, sinceUs, subjects, cluster } = reading;
   const hasWritten = preparedAtUs < us && exitedAtUs > sinceUs;
   const { scale, isNarrow } = sketch;
-  const [helm, server, nodes] = [
-    sketch.rectOf('helm'),
-    sketch.rectOf('apiserver'),
-    sketch.rectOf('release:nodes'),
-  ];
+  const [helm, server] = [sketch.rectOf('helm'), sketch.rectOf('apiserver')];
   const latest = stageCount > 3 ? revisions.at(-1) : undefined;
   const write = (verb: 'apply' | 'store', id: string, share: number) => {
     const [{ y }, x] = [centreOf(sketch.rectOf(id)), helm.x + helm.width * share];
@@ -174,9 +169,10 @@ function drawWrites(
   };
   if (latest && (hasWritten || subjects.includes(latest.key))) write('store', 'release:history', 0.3);
   if (workload && stageCount > 2 && cluster.get(workload.key)) {
-    const sheet = sketch.rectOf(recordId(workload.key));
     if (hasWritten) write('apply', recordId(workload.key), 0.7);
-    arrow(sketch, 'runs', [point(centreOf(sheet).x, bottomOf(sheet)), point(centreOf(sheet).x, nodes.y)], {
+    connect(sketch, recordId(workload.key), 'release:nodes', {
+      id: 'runs',
+      width: 3,
       colour: cluster.colourOf(workload.object),
       span: [0.6, 0.8],
     });
@@ -213,8 +209,9 @@ export const releaseForm = defineForm(declaration, (reading) => {
     const { scale, isNarrow, area } = sketch;
     const client = clientPanel(scene, sketch);
     sketch.fill(
-      (isNarrow ? column : row)(
-        { gap: scale.label * (isNarrow ? 2 : 3.8), align: 'stretch' },
+      flow(
+        sketch,
+        { gap: scale.label * (isNarrow ? 2 : 3.8) },
         { ...client, width: Math.max(client.width, area.width * 0.41) },
         clusterColumn(scene, sketch),
       ),

@@ -1,6 +1,6 @@
 /** In the Helm client, a value drops into a template's gap and ends up in the manifest. */
 import { type Box, type Child, column, row, SPACER, text } from '../../../diagram/box.ts';
-import { bottomOf, centreOf, point } from '../../../diagram/geometry.ts';
+import { centreOf } from '../../../diagram/geometry.ts';
 import { elide } from '../../../diagram/measure-text.ts';
 import {
   bold,
@@ -18,7 +18,7 @@ import {
 } from '../../../shapes/basics.ts';
 import { valueBox } from '../../../shapes/records/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
-import { arrow } from '../../parts/connect.ts';
+import { connect } from '../../parts/connect.ts';
 import { HIGHLIGHT } from '../../parts/marks.ts';
 import { panel, titleRow } from '../../parts/panels.ts';
 import { stampedIf } from '../../parts/records.ts';
@@ -190,13 +190,8 @@ export function drawRendering(sketch: Sketch, { reading, content, stageCount, pr
   const ids = ['release:stored', 'release:values', 'release:chart', 'release:manifest'].filter((id) =>
     sketch.items.some((item) => item.id === id),
   );
-  for (const [i, id] of ids.slice(1).entries()) {
-    const [from, to] = [sketch.rectOf(ids[i] ?? ''), sketch.rectOf(id)];
-    arrow(sketch, `fills:${i}`, [point(centreOf(from).x, bottomOf(from)), point(centreOf(to).x, to.y)], {
-      colour: 'var(--t2)',
-      width: 2.5,
-    });
-  }
+  for (const [i, id] of ids.slice(1).entries())
+    connect(sketch, ids[i] ?? '', id, { id: `fills:${i}`, colour: 'var(--t2)' });
   const stops = ['release:value:0', 'release:gap', 'release:filled'].flatMap(
     (id) => sketch.items.find((item) => item.id === id)?.rect ?? [],
   );

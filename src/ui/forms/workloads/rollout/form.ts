@@ -1,13 +1,10 @@
-/** A Deployment's Pods since its template last changed, between its two limits. */
-import { jsonEqual, type KubeObject } from '../../../../kube/json/value.ts';
-import { isPodActive, isPodTerminal } from '../../../../kube/pods/pod-status.ts';
+/** A Deployment's Pods since it was last updated or scaled, between its two limits. */
+import type { KubeObject } from '../../../../kube/json/value.ts';
 import { isRollingUpdate, maxSurge, replicasOf, revisionOf } from '../../../../kube/pods/rolling-update.ts';
-import type { Pod } from '../../../../kube/types/pod.ts';
 import type { Deployment } from '../../../../kube/types/workload.ts';
-import { type Box, column, row } from '../../../diagram/box.ts';
-import { rect } from '../../../diagram/geometry.ts';
+import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
 import { elide } from '../../../diagram/measure-text.ts';
-import { limitsOf, stackOf } from '../../../story/motions/rollout.ts';
+import { limitsOf } from '../../../story/motions/rollout.ts';
 import type { Limits, StackedPod } from '../../../shapes/poses/pose.ts';
 import { bold, centred, code, icon, INK, QUIET, word } from '../../../shapes/basics.ts';
 import { limitsBox } from '../../../shapes/control-plane/limits.ts';
@@ -15,89 +12,20 @@ import { blockLook } from '../../../shapes/things/pod.ts';
 import { imageOf, isOutdated, plain, specOf } from '../../../story/poses/fields.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { defineForm } from '../../declare.ts';
+import { crossFlow, flow } from '../../parts/layout.ts';
 import { statusBox } from '../../parts/marks.ts';
 import { panel, titleRow } from '../../parts/panels.ts';
-import { podKeyOf } from '../../parts/pods.ts';
-import { fieldRow, paper } from '../../parts/records.ts';
+import { fieldRow, paper, stampedIf } from '../../parts/records.ts';
+import { createdAtUs, earlierOf, recordOf } from '../history.ts';
+import { changedAtUs, type Column, columnsOf, isReady, outageOf } from './columns.ts';
 import { declaration, type Reading } from './declaration.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
+import { PHASES_MAX, phasesBox } from './phases.ts';
 
 const SETS_MAX = 3;
+/** More Pods leave no room for labels, so the heading counts them. */
+const LABELLED_MAX = 6;
 const LABEL_LETTERS_MAX = 18;
-
-interface Column {
-  /** Of the first and the last change that it shows. */
-  readonly firstAtUs: number;
-  readonly atUs: number;
-  /** Set if no Pod is ready: since when. */
-  readonly downSinceUs?: number | undefined;
-  readonly pods: readonly StackedPod[];
-}
-
-const isReady = ({ state }: StackedPod): boolean => state === 'ready';
-
-const templateOf = (object: unknown): unknown => (object as Deployment | null | undefined)?.spec.template;
-
-/** Undefined while it has its first template. */
-const changedAtUs = ({ trace, key, us }: Reading): number | undefined =>
-  trace
-    .objectHistory(key)
-    .findLast(
-      ({ atUs, object }, i, all) =>
-        atUs <= us && all[i - 1]?.object && !jsonEqual(templateOf(object), templateOf(all[i - 1]?.object)),
-    )?.atUs;
-
-/** Changes of the same kind share a column. */
-function columnsOf(reading: Reading, deployment: Deployment, fromUs: number): readonly Column[] {
-  const { trace, us, cluster, t } = reading;
-  const sets = new Set(cluster.dependentsOf(deployment).map(({ object }) => object.metadata.uid));
-  const isOwn = (pod: unknown) =>
-    (pod as KubeObject | null)?.metadata.ownerReferences?.some(({ uid }) => sets.has(uid)) === true;
-  const pods = new Map(
-    trace
-      .objectsAt(fromUs, `pods/${deployment.metadata.namespace}/`)
-      .flatMap(({ object }) => (isOwn(object) ? [[podKeyOf(object as Pod), object as Pod] as const] : [])),
-  );
-  // A rolling update does not count the Pods that are stopping, but Recreate waits for them.
-  const isCounted = isRollingUpdate(deployment) ? isPodActive : (pod: Pod) => !isPodTerminal(pod);
-  const stack = () =>
-    stackOf(deployment, [...pods.values()].filter(isCounted), cluster, t, true).map((pod) =>
-      pod.state === 'terminating' ? { ...pod, label: t('form.rollout.stopping') } : pod,
-    );
-  const columns: Column[] = [{ firstAtUs: fromUs, atUs: fromUs, pods: stack() }];
-  let lastTurn = Number.NaN;
-  for (const { key, object, atUs } of trace.objectWrites.slice(
-    trace.objectEpoch(fromUs),
-    trace.objectEpoch(us),
-  )) {
-    if (!key.startsWith('pods/') || !(pods.has(key) || isOwn(object))) continue;
-    if (object) pods.set(key, object as Pod);
-    else pods.delete(key);
-    const [before, now] = [(columns.at(-1) as Column).pods, stack()];
-    if (jsonEqual(before, now)) continue;
-    const turn = Math.sign(now.length - before.length);
-    const downSinceUs = now.some(isReady)
-      ? undefined
-      : before.some(isReady)
-        ? atUs
-        : columns.at(-1)?.downSinceUs;
-    // The column that shows an outage stays when the first Pod gets ready.
-    const merged =
-      turn === lastTurn && (before.some(isReady) || !now.some(isReady)) ? columns.pop() : undefined;
-    columns.push({ atUs, firstAtUs: merged?.firstAtUs ?? atUs, downSinceUs, pods: now });
-    lastTurn = turn;
-  }
-  return columns;
-}
-
-/** Empty unless the rollout has left the Deployment without a ready Pod. */
-function outageOf({ t }: Reading, columns: readonly Column[]): string {
-  const index = columns.findLastIndex(({ downSinceUs }) => downSinceUs !== undefined);
-  const [sinceUs, untilUs] = [columns[index]?.downSinceUs, columns[index + 1]?.firstAtUs];
-  if (sinceUs === undefined) return '';
-  if (untilUs === undefined) return t('form.rollout.down');
-  return t('form.rollout.wasDown', { seconds: ((untilUs - sinceUs) / SECOND_IN_US).toFixed(1) });
-}
 
 /** The version that a question is about, from `with:next=IMAGE`. */
 function nextBox(reading: Reading, image: string, colour: string, { scale, isNarrow }: Sketch): Box {
@@ -115,15 +43,6 @@ function nextBox(reading: Reading, image: string, colour: string, { scale, isNar
   );
 }
 
-function axisOf({ t }: Reading, { pods, atUs }: Column, startUs: number, isDone: boolean): string {
-  if (isDone) return t('form.rollout.done', { seconds: Math.ceil((atUs - startUs) / SECOND_IN_US) });
-  return t(
-    pods.some((pod) => pod.state === 'failing' && !pod.isOutdated)
-      ? 'form.rollout.stuck'
-      : 'form.rollout.axis',
-  );
-}
-
 /** The present column also says which Pods are ready, where that fits. */
 const withReadiness = ({ history }: Limits, { t }: Reading): Limits['history'] =>
   history.map((pods) =>
@@ -134,22 +53,23 @@ const withReadiness = ({ history }: Limits, { t }: Reading): Limits['history'] =
     ),
   );
 
-export const rolloutForm = defineForm(declaration, (reading) => {
-  const { key, cluster, t, us, sinceUs, trace } = reading;
-  const deployment = cluster.index.get<Deployment>(key);
-  if (deployment?.kind !== 'Deployment') return undefined;
-  const colour = cluster.colourOf(deployment);
-  const next = reading.setting('with:next');
-  const startUs = next ? undefined : changedAtUs(reading);
+/** The present column also has the Pods that are stopping, as far as there is room below the ceiling. */
+function readRollout(reading: Reading, deployment: Deployment) {
+  const { cluster, t, us } = reading;
+  const [updatedUs, scaledUs] = [changedAtUs(reading, 'template'), changedAtUs(reading, 'replicas')];
+  const isAsked = reading.setting('with:next') !== undefined;
+  const startUs = isAsked ? undefined : (scaledUs ?? 0) > (updatedUs ?? 0) ? scaledUs : updatedUs;
   const columns = columnsOf(reading, deployment, startUs ?? us);
   const last = columns.at(-1) as Column;
-  const isDone = columns.length > 1 && last.pods.every((pod) => pod.state === 'ready' && !pod.isOutdated);
-  const hasRoom =
-    isRollingUpdate(deployment) && last.pods.length < replicasOf(deployment) + maxSurge(deployment);
-  const leaving = cluster
+  const isComplete = ({ pods }: Column, i = columns.length - 1) =>
+    i > 0 && pods.length === replicasOf(deployment) && pods.every((pod) => isReady(pod) && !pod.isOutdated);
+  const done = isComplete(last) ? columns.find(isComplete) : undefined;
+  const isRolling = isRollingUpdate(deployment);
+  const stopping = cluster
     .podsOf(deployment)
-    .filter(({ metadata }) => hasRoom && !isDone && metadata.deletionTimestamp !== undefined)
-    .slice(0, 1)
+    .filter(({ metadata }) => isRolling && !done && metadata.deletionTimestamp);
+  const leaving = stopping
+    .slice(0, Math.max(0, replicasOf(deployment) + maxSurge(deployment) - last.pods.length))
     .map(
       (pod): StackedPod => ({
         state: 'terminating',
@@ -157,107 +77,111 @@ export const rolloutForm = defineForm(declaration, (reading) => {
         label: t('form.rollout.leaving', { image: imageOf(pod) ?? '' }),
       }),
     );
-  const limits = {
-    ...limitsOf(
-      deployment,
-      columns.map(({ pods }, i) => (i === columns.length - 1 ? [...pods, ...leaving] : pods)),
-      cluster,
-      t,
-    ),
-    axis: startUs === undefined ? '' : axisOf(reading, last, startUs, isDone),
+  const history = columns.map(({ pods }) => pods).with(-1, [...last.pods, ...leaving]);
+  const isStuck = last.pods.some((pod) => pod.state === 'failing' && !pod.isOutdated);
+  const axis = done
+    ? t('form.rollout.done', { seconds: Math.ceil((done.atUs - (startUs ?? us)) / SECOND_IN_US) })
+    : t(isStuck ? 'form.rollout.stuck' : 'form.rollout.axis');
+  return {
+    startUs,
+    columns,
+    last,
+    limits: { ...limitsOf(deployment, history, cluster, t), axis: startUs === undefined ? '' : axis },
+    hasPhases: !isRolling && startUs === updatedUs && columns.length > 1 && columns.length <= PHASES_MAX,
   };
-  const options = {
-    past: t('form.rollout.past'),
-    outage: outageOf(reading, columns),
-    isBare: reading.has('hide:limits'),
-    firstNew: columns.filter(({ atUs }) => atUs <= sinceUs).length,
-  };
-  const earlier = (own: string) => trace.objectAt(own, sinceUs)?.object as KubeObject | undefined;
-  const changed = (name: string, now: string | number | undefined, was: string | number | undefined) => ({
-    ...plain(name, now ?? ''),
-    ...(was !== now && { look: 'stamp' as const }),
-  });
-  const createdAtUs = (own: string) => trace.objectHistory(own)[0]?.atUs ?? 0;
-  const isJustChanged = startUs !== undefined && startUs > sinceUs - 3 * SECOND_IN_US;
+}
+
+/** The Deployment, and its newest ReplicaSets. */
+function recordsBox(sketch: Sketch, reading: Reading, deployment: Deployment, startUs = -1): Box {
+  const [{ scale, isNarrow }, { key, cluster, trace, sinceUs, t }] = [sketch, reading];
+  const colour = cluster.colourOf(deployment);
+  const field = (name: string, now: string | number | undefined, was = now) =>
+    fieldRow(stampedIf(was !== now, plain(name, now ?? '')), colour, scale);
+  const isJustChanged = startUs > Math.max(0, sinceUs - 3 * SECOND_IN_US);
   const former = isJustChanged ? (trace.objectAt(key, startUs - 1)?.object as KubeObject) : deployment;
-  const sets = cluster
-    .dependentsOf(deployment)
+  const all = cluster.dependentsOf(deployment);
+  const sets = all
     .toSorted((a, b) => revisionOf(b.object) - revisionOf(a.object))
     .filter(({ object }, i) => i < 2 || specOf(object).replicas)
     .slice(0, SETS_MAX)
-    .toSorted((a, b) => createdAtUs(b.key) - createdAtUs(a.key));
+    .toSorted((a, b) => createdAtUs(reading, b.key) - createdAtUs(reading, a.key));
+  const papers = sets.map(({ key: own, object }) => {
+    const isOld = isOutdated(object, cluster);
+    const { paint } = blockLook({ state: 'ready', isOutdated: isOld }, colour);
+    const kind = t(`form.rollout.${isOld ? 'oldSet' : sets.length > 1 ? 'newSet' : 'set'}`);
+    return paper(
+      { ...recordOf(own, object, isOld ? QUIET : colour), kind },
+      scale,
+      !isNarrow &&
+        row(
+          { gap: scale.gap },
+          row({ width: scale.label * 1.6, height: scale.label, paint }),
+          code(elide(imageOf(object) ?? '', 16), scale.label),
+        ),
+      field('replicas', specOf(object).replicas, specOf(earlierOf(reading, own)).replicas ?? -1),
+    );
+  });
+  return column(
+    { gap: scale.gap, justify: 'centre', width: isNarrow ? 0 : scale.subject * 11.5 },
+    !isNarrow &&
+      paper(
+        recordOf(key, deployment, colour),
+        scale,
+        field('image', imageOf(deployment), imageOf(former)),
+        !isRollingUpdate(deployment) && field('strategy', 'Recreate'),
+      ),
+    crossFlow(sketch, { gap: scale.gap, justify: 'centre' }, ...papers),
+    all.length > sets.length &&
+      word(t('form.rollout.older', { count: all.length - sets.length }), scale.label, 'var(--t2)'),
+  );
+}
 
-  const olderCount = cluster.dependentsOf(deployment).length - sets.length;
+export const rolloutForm = defineForm(declaration, (reading) => {
+  const { key, cluster, t, sinceUs } = reading;
+  const deployment = cluster.index.get<Deployment>(key);
+  if (deployment?.kind !== 'Deployment') return undefined;
+  const { startUs, columns, last, limits, hasPhases } = readRollout(reading, deployment);
+  const [next, isBare] = [reading.setting('with:next'), reading.has('hide:limits')];
+  const outage = hasPhases || isBare ? '' : outageOf(reading, columns);
+  const firstNew = columns.filter(({ atUs }) => atUs <= sinceUs).length;
+  const { length: total } = last.pods;
+  const count = t('form.rollout.count', { ready: last.pods.filter(isReady).length, total });
+  const target = { kind: 'group', id: 'rollout', label: count, keys: last.keys } as const;
 
   return (sketch) => {
     const { scale, area, isNarrow } = sketch;
-    const records = (isNarrow ? row : column)(
-      { gap: scale.gap, align: 'stretch', justify: 'centre', width: isNarrow ? 0 : scale.subject * 11.5 },
-      !isNarrow &&
-        paper(
-          { key, kind: 'Deployment', name: deployment.metadata.name ?? '', colour },
-          scale,
-          fieldRow(changed('image', imageOf(deployment), imageOf(former)), colour, scale),
-        ),
-      ...sets.map(({ key: own, object }) => {
-        const isOld = isOutdated(object, cluster);
-        return paper(
-          {
-            key: own,
-            kind: t(
-              isOld ? 'form.rollout.oldSet' : sets.length > 1 ? 'form.rollout.newSet' : 'form.rollout.set',
-            ),
-            name: object.metadata.name ?? '',
-            colour: isOld ? QUIET : colour,
-          },
-          scale,
-          !isNarrow &&
-            row(
-              { gap: scale.gap },
-              row({
-                width: scale.label * 1.6,
-                height: scale.label,
-                paint: blockLook({ state: 'ready', isOutdated: isOld }, colour).paint,
-              }),
-              code(elide(imageOf(object) ?? '', 16), scale.label),
-            ),
-          fieldRow(
-            changed('replicas', specOf(object).replicas, specOf(earlier(own)).replicas),
-            colour,
-            scale,
-          ),
-        );
-      }),
-      !isNarrow &&
-        olderCount > 0 &&
-        word(t('form.rollout.older', { count: olderCount }), scale.label, 'var(--t2)'),
+    const records = recordsBox(sketch, reading, deployment, startUs);
+    const gap = isNarrow ? scale.gap : scale.padding * 1.5;
+    const isCounted = total === 0 || total > LABELLED_MAX;
+    const title = column(
+      { gap: scale.gap },
+      titleRow('container', t('form.rollout.pods'), scale, SPACER, isCounted && bold(count, scale.label)),
+      outage !== '' && statusBox({ text: outage, tone: 'bad' }, scale),
     );
-    const [x, y] = isNarrow ? [0, records.height + scale.gap] : [records.width + scale.padding * 1.5, 0];
-    const room = rect(area.x + x, area.y + y, area.width - x, area.height - y);
-    sketch.fill(records, isNarrow ? { ...area, height: 0 } : { ...area, width: 0 });
-    const title = titleRow('container', t('form.rollout.pods'), scale);
-    const coming = next === undefined ? undefined : nextBox(reading, next, colour, sketch);
-    const chart = {
+    const coming = next === undefined ? undefined : nextBox(reading, next, limits.colour, sketch);
+    const room = {
+      width: area.width - (isNarrow ? 0 : records.width + gap) - 2 * scale.padding - (coming?.width ?? 0),
+      height:
+        area.height - (isNarrow ? records.height + gap : 0) - title.height - scale.gap - 2 * scale.padding,
+    };
+    const labelled = {
       ...limits,
       ...(scale.subject > 16 && { history: withReadiness(limits, reading) }),
-      ...(options.isBare && { floor: { ...limits.floor, label: '', field: '' } }),
+      ...(isBare && { floor: { ...limits.floor, label: '', field: '' } }),
     };
-    const inner = {
-      width: room.width - 2 * scale.padding - (coming?.width ?? 0),
-      height: room.height - title.height - scale.gap - 2 * scale.padding,
-    };
-    sketch.fill(
-      panel(
-        { id: 'rollout' },
-        scale,
-        title,
-        row(
-          { grow: 1, align: 'stretch' },
-          column({ grow: 1, justify: 'end' }, limitsBox(chart, scale, { ...inner, ...options })),
-          coming && column({ justify: 'centre' }, row({ height: inner.height / 6 }), coming),
-        ),
+    const chart = hasPhases
+      ? phasesBox(reading, columns, limits.colour, scale, room)
+      : limitsBox(labelled, scale, { ...room, isBare, firstNew, past: t('form.rollout.past') });
+    const pods = panel(
+      { id: 'rollout', grow: 1, target },
+      scale,
+      title,
+      row(
+        { grow: 1, align: 'stretch' },
+        column({ grow: 1, justify: 'end' }, chart),
+        coming && column({ justify: 'centre' }, row({ height: room.height / 6 }), coming),
       ),
-      room,
     );
+    sketch.fill(flow(sketch, { gap }, records, pods));
   };
 });

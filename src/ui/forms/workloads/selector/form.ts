@@ -1,12 +1,15 @@
 /** A selector as an outline around the Pods that match it. A workload also counts them, and owns them. */
-import { controllerOf } from '../../../../kube/api/owner-references.ts';
-import type { KubeObject, LabelSelector } from '../../../../kube/json/value.ts';
-import { formatLabelSelector, matchesLabelSelector } from '../../../../kube/notation/labels.ts';
-import { isPodActive } from '../../../../kube/pods/pod-status.ts';
-import { selectorAt } from '../../../../kube/relations/selectors.ts';
-import type { Pod } from '../../../../kube/types/pod.ts';
-import { type Box, column, row, SPACER } from '../../../diagram/box.ts';
+import {
+  type Box,
+  type BoxOptions,
+  type Child,
+  column,
+  firstFitting,
+  row,
+  SPACER,
+} from '../../../diagram/box.ts';
 import { bottomOf, centreOf, point } from '../../../diagram/geometry.ts';
+import { elide } from '../../../diagram/measure-text.ts';
 import {
   bold,
   centred,
@@ -14,343 +17,253 @@ import {
   inkOf,
   QUIET,
   type Scale,
+  SMALL,
   surface,
   tint,
   TONES,
   word,
 } from '../../../shapes/basics.ts';
 import { valueBox } from '../../../shapes/records/record.ts';
-import { trailLabel } from '../../../shapes/trail-label.ts';
+import { ANCHORS, cueOf, type Sketch } from '../../../shapes/sketch.ts';
 import { podId } from '../../../shapes/things/pod.ts';
 import { recordId } from '../../../shapes/things/record.ts';
-import { plain, specOf } from '../../../story/poses/fields.ts';
-import { shortLabels } from '../../../story/poses/names.ts';
+import { trailLabel } from '../../../shapes/trail-label.ts';
+import { plain } from '../../../story/poses/fields.ts';
 import { defineForm } from '../../declare.ts';
+import { flow } from '../../parts/layout.ts';
 import { figure, HIGHLIGHT } from '../../parts/marks.ts';
 import { panel } from '../../parts/panels.ts';
-import { type FormPod, formPodOf, podBlock } from '../../parts/pods.ts';
+import { foldPods, morePods, podBlock } from '../../parts/pods.ts';
 import { fieldRow, paper } from '../../parts/records.ts';
+import { recordOf } from '../history.ts';
 import { declaration, type Reading } from './declaration.ts';
-import { ANCHORS, cueOf, type Sketch, type Turn } from '../../../shapes/sketch.ts';
+import { type Candidate, readSelection, type Selection } from './read-selection.ts';
 
 const INSIDE_MAX = 5;
 const OUTSIDE_MAX = 2;
+const MISSING_MAX = 2;
 
-type Verb = 'create' | 'adopt' | 'release' | 'delete';
-
-interface Change {
-  readonly key: string;
-  readonly verb: Verb;
-}
-
-interface Candidate extends FormPod {
-  readonly labels: string;
-  readonly isMatch: boolean;
-  readonly isOwned: boolean;
-  readonly isGone: boolean;
-}
-
-interface Selection {
-  readonly selects: (pod: Pod) => boolean;
-  readonly owns: (pod: Pod | undefined) => boolean;
-  readonly prefix: string;
-}
-
-function selectorOf(key: string, object: KubeObject): LabelSelector | undefined {
-  const selector = selectorAt({ key, object }, 'spec.selector');
-  return object.kind === 'Service' && selector ? ({ matchLabels: selector } as LabelSelector) : selector;
-}
-
-function verbOf(before: Pod | undefined, after: Pod | undefined, { owns }: Selection): Verb | undefined {
-  // A Pod without a node has no grace period.
-  if (after === undefined) return owns(before) && !before?.metadata.deletionTimestamp ? 'delete' : undefined;
-  if (owns(after) && !owns(before)) return before === undefined ? 'create' : 'adopt';
-  if (owns(before) && !owns(after)) return 'release';
-  return owns(after) && after.metadata.deletionTimestamp && !before?.metadata.deletionTimestamp
-    ? 'delete'
-    : undefined;
-}
-
-/** What the owner did during the step, every count that it met, and the last version of each Pod. */
-function changesOf({ trace, sinceUs, us }: Reading, selection: Selection) {
-  const pods = new Map(
-    trace.objectsAt(sinceUs, selection.prefix).map(({ key, object }) => [key, object as Pod]),
-  );
-  const gone = new Set<string>();
-  const count = () =>
-    [...pods].filter(([key, pod]) => !gone.has(key) && isPodActive(pod) && selection.selects(pod)).length;
-  const [changes, counts] = [[] as Change[], [] as number[]];
-  for (const { key, object } of trace.objectWrites.slice(trace.objectEpoch(sinceUs), trace.objectEpoch(us))) {
-    if (!key.startsWith(selection.prefix)) continue;
-    const after = (object ?? undefined) as Pod | undefined;
-    const verb = verbOf(pods.get(key), after, selection);
-    if (verb) changes.push({ key, verb });
-    if (after) pods.set(key, after);
-    else gone.add(key);
-    counts.push(count());
-  }
-  for (const key of gone) if (changes.every((change) => change.key !== key)) pods.delete(key);
-  return { changes, counts, pods, gone, count: count() };
-}
-
-const tagBox = (labels: string, isMatch: boolean, colour: string, scale: Scale): Box =>
-  valueBox({ ...plain('', labels), look: 'label' }, isMatch ? colour : QUIET, scale);
-
-function drawOwnership(
-  sketch: Sketch,
-  key: string,
-  colour: string,
-  pods: readonly Candidate[],
-  owns: string,
-): void {
-  const record = sketch.rectOf(recordId(key));
-  const [x, y] = [centreOf(record).x, bottomOf(record) + sketch.scale.label * 1.8];
-  for (const pod of pods.filter(({ isOwned, isGone }) => isOwned && !isGone)) {
-    const block = sketch.rectOf(podId(pod.key));
-    const end = point(centreOf(block).x, block.y);
-    sketch.wire(`owns:${pod.key}`, [point(x, bottomOf(record)), point(x, y), point(end.x, y), end], {
-      colour,
-    });
-  }
-  if (pods.some(({ isOwned }) => isOwned))
-    sketch.label('owns', word(owns, sketch.scale.label, inkOf(colour)), point(x + 8, y - 4), [0, 1]);
-}
+const tagBox = (label: string, colour: string, scale: Scale): Box =>
+  valueBox({ ...plain('', label), look: 'label' }, colour, scale);
 
 const podSizeOf = ({ scale, isNarrow }: Sketch) => ({
   width: scale.subject * (isNarrow ? 5.4 : 6.2),
   height: scale.subject * (isNarrow ? 3.6 : 4.4),
 });
 
-/** A Pod that a question supposes. */
-const plannedCell = (name: string, labels: string, colour: string, sketch: Sketch): Box =>
-  centred(
-    { gap: sketch.scale.gap },
-    podBlock(
-      { key: 'planned', name, app: '', colour, state: 'off', isOutdated: false, isSubject: false },
-      sketch.scale,
-      '',
-      podSizeOf(sketch),
-    ),
-    tagBox(labels, true, colour, sketch.scale),
-  );
-
-function drawVerbs(
+/** The Pods that the step points at or changes get a place first. */
+function podCells(
   sketch: Sketch,
-  shown: readonly Candidate[],
-  turnsOf: (pod: Candidate) => readonly (Turn & { verb: Verb })[],
   { t }: Reading,
-): void {
+  pods: readonly Candidate[],
+  colour: string,
+  max: number,
+): readonly Child[] {
   const { scale, isNarrow } = sketch;
-  for (const pod of shown) {
-    const block = sketch.rectOf(podId(pod.key));
-    const labels = turnsOf(pod).map((turn) => ({
-      ...trailLabel(
-        turn.index,
-        t(`form.selector.${turn.verb}`),
-        turn.verb === 'delete' ? TONES.bad : INK,
-        isNarrow ? scale : { ...scale, subject: scale.label },
+  const small = { ...scale, subject: isNarrow ? 13 : scale.subject * 0.85 + 2, lettersMax: 16 };
+  const [shown, folded] = foldPods(
+    pods.map((pod) => ({ ...pod, pod, isSubject: pod.isSubject || pod.turns.length > 0 })),
+    max,
+  );
+  const cells = shown.map(({ pod, turns: [first] }) =>
+    column(
+      { gap: scale.gap, align: 'centre', ...(first?.verb === 'create' && { cue: cueOf(first) }) },
+      podBlock(pod, scale, pod.note, podSizeOf(sketch)),
+      { ...tagBox(pod.label, colour, small), id: `tag:${pod.key}` },
+    ),
+  );
+  return [...cells, morePods(folded, scale, t, { height: podSizeOf(sketch).height })];
+}
+
+function missingCells(sketch: Sketch, { t }: Reading, count: number): readonly Box[] {
+  const paint = surface(tint(TONES.warning), {
+    stroke: TONES.warning,
+    strokeWidth: 2,
+    isDashed: true,
+    radius: 9,
+  });
+  const isFolded = count > MISSING_MAX;
+  const text = isFolded ? t('form.selector.missing', { count }) : t('stage.noPod');
+  return Array.from({ length: isFolded ? 1 : Math.max(0, count) }, (_, i) =>
+    centred(
+      { id: `missing:${i}`, ...podSizeOf(sketch), paint },
+      bold(text, sketch.scale.label, inkOf(TONES.warning)),
+    ),
+  );
+}
+
+/** The Pods inside the selector, the one that a question supposes, and those outside. */
+function groupsBox(sketch: Sketch, reading: Reading, selection: Selection, max: number): Box {
+  const [{ scale, isNarrow }, { t }] = [sketch, reading];
+  const { candidates, colour, text, desired = 0, count } = selection;
+  const [inside, outside] = [
+    candidates.filter((pod) => pod.isMatch),
+    candidates.filter((pod) => !pod.isMatch),
+  ];
+  const name = reading.setting('with:pod');
+  const group = (options: BoxOptions, cells: readonly Child[], caption: Box) =>
+    column(
+      { gap: scale.padding, padding: isNarrow ? 4 : scale.padding * 1.3, justify: 'end', ...options },
+      row(
+        {
+          gap: isNarrow ? 3 : scale.padding * 1.6,
+          justify: 'centre',
+          align: 'start',
+          height: scale.subject * 4,
+        },
+        ...cells,
       ),
-      cue: cueOf(turn) - 0.1,
-    }));
-    if (labels.length > 0)
-      sketch.label(
-        `verbs:${pod.key}`,
-        centred({ gap: 2 }, ...labels),
-        point(centreOf(block).x, block.y - 4),
-        ANCHORS.bottom,
-      );
+      caption,
+    );
+  const remark = (words: string) =>
+    centred({ height: isNarrow ? 0 : scale.subject * 1.4 }, bold(words, scale.label, 'var(--t2)'));
+  const paint = surface(tint(colour, 0.09), { stroke: colour, strokeWidth: 2.5, isDashed: true, radius: 22 });
+  const planned = {
+    key: 'planned',
+    app: '',
+    colour,
+    state: 'off',
+    isOutdated: false,
+    isSubject: false,
+  } as const;
+  return flow(
+    sketch,
+    { gap: isNarrow ? scale.subject * 2.2 : scale.padding },
+    group(
+      { id: 'matching', paint, grow: Number(!isNarrow) },
+      [...podCells(sketch, reading, inside, colour, max), ...missingCells(sketch, reading, desired - count)],
+      row(
+        { gap: scale.gap, justify: 'centre' },
+        bold(
+          t(inside.length > 0 ? 'form.selector.matches' : 'form.selector.none'),
+          scale.subject,
+          inkOf(colour),
+        ),
+        tagBox(text, colour, scale),
+      ),
+    ),
+    name !== undefined &&
+      group(
+        { id: 'planned' },
+        [
+          centred(
+            { gap: scale.gap },
+            podBlock({ ...planned, name }, scale, '', podSizeOf(sketch)),
+            tagBox(text, colour, scale),
+          ),
+        ],
+        remark(t('form.gateway.absent')),
+      ),
+    outside.length > 0 &&
+      group(
+        { id: 'others' },
+        podCells(sketch, reading, outside, QUIET, max < INSIDE_MAX && !isNarrow ? 1 : OUTSIDE_MAX),
+        remark(t('form.selector.others')),
+      ),
+  );
+}
+
+function controllerPanel({ scale, isNarrow }: Sketch, { t }: Reading, selection: Selection): Box {
+  const { object, desired, count, was, changeCount } = selection;
+  const tone = TONES[count === desired ? 'good' : 'warning'];
+  const cue = changeCount > 0 && { cue: cueOf({ index: changeCount - 1, count: changeCount }) };
+  return panel(
+    { id: 'controllers', justify: 'centre', width: isNarrow ? 0 : scale.subject * 16 },
+    scale,
+    bold(t('stage.controller', { kind: object.kind ?? '' }), scale.label, 'var(--t2)'),
+    row(
+      { gap: scale.padding, justify: 'centre', align: 'start' },
+      figure(String(desired), t('stage.desired'), INK, scale),
+      row(
+        { gap: scale.padding, align: 'start', ...cue },
+        figure(count === desired ? '=' : '≠', '', tone, scale),
+        figure(String(count), t('form.selector.matching'), tone, scale),
+      ),
+    ),
+    was !== undefined &&
+      centred({ paint: HIGHLIGHT, ...cue }, bold(t('form.selector.was', { was, count }), scale.subject)),
+  );
+}
+
+function drawOwnership(
+  sketch: Sketch,
+  { key, t }: Reading,
+  pods: readonly Candidate[],
+  colour: string,
+): void {
+  const record = sketch.rectOf(recordId(key));
+  const [x, y] = [centreOf(record).x, bottomOf(record) + sketch.scale.label * 1.8];
+  for (const pod of pods) {
+    const block = sketch.rectOf(podId(pod.key));
+    const end = point(centreOf(block).x, block.y);
+    sketch.wire(`owns:${pod.key}`, [point(x, bottomOf(record)), point(x, y), point(end.x, y), end], {
+      colour,
+    });
   }
+  if (pods.length > 0)
+    sketch.label(
+      'owns',
+      word(t('stage.owns'), sketch.scale.label, inkOf(colour)),
+      point(x + 8, y - 4),
+      [0, 1],
+    );
+}
+
+function drawVerbs(sketch: Sketch, { t }: Reading, { key, turns }: Candidate): void {
+  const scale = sketch.isNarrow ? sketch.scale : { ...sketch.scale, subject: sketch.scale.label };
+  const block = sketch.rectOf(podId(key));
+  const labels = turns.map(({ verb, ...turn }) => ({
+    ...trailLabel(turn.index, t(`form.selector.${verb}`), verb === 'delete' ? TONES.bad : INK, scale),
+    cue: cueOf(turn) - 0.1,
+  }));
+  if (labels.length > 0)
+    sketch.label(
+      `verbs:${key}`,
+      centred({ gap: 2 }, ...labels),
+      point(centreOf(block).x, block.y - 4),
+      ANCHORS.bottom,
+    );
 }
 
 export const selectorForm = defineForm(declaration, (reading) => {
-  const { key, cluster, t } = reading;
-  const object = cluster.get(key);
-  const selector = object && selectorOf(key, object);
-  if (object === undefined || selector === undefined) return undefined;
-  const { name = '', namespace, uid } = object.metadata;
-  const selection: Selection = {
-    prefix: `pods/${namespace}/`,
-    selects: (pod) => matchesLabelSelector(selector, pod.metadata.labels),
-    owns: (pod) => pod !== undefined && controllerOf(pod)?.uid === uid,
-  };
-  const { changes, counts, pods, gone, count } = changesOf(reading, selection);
-  const colour = cluster.colourOf(object);
-  const [labelKey = ''] = Object.keys(selector.matchLabels ?? {});
-  // A new Pod keeps its place in the next step.
-  const byAge = [...pods].toSorted(
-    ([a, one], [b, other]) =>
-      (one.metadata.creationTimestamp ?? '').localeCompare(other.metadata.creationTimestamp ?? '') ||
-      a.localeCompare(b),
-  );
-  const candidates = byAge.map(([podKey, pod]): Candidate => {
-    const isGone = gone.has(podKey) || !isPodActive(pod);
-    const value = pod.metadata.labels?.[labelKey];
-    return {
-      ...formPodOf(pod, reading),
-      // A relabelled Pod is still the same Pod.
-      ...(pod.metadata.name?.startsWith(name) && { colour }),
-      ...(isGone && { state: 'off' }),
-      app: '',
-      isGone,
-      isMatch: selection.selects(pod),
-      isOwned: selection.owns(pod),
-      labels: value === undefined ? t('form.selector.noLabel') : shortLabels(`${labelKey}=${value}`),
-    };
-  });
-  const desired = object.kind === 'Service' ? undefined : (specOf(object).replicas ?? 1);
-  const was = counts.findLast((one) => one !== count);
-  const text = shortLabels(formatLabelSelector(selector));
-  const [inside, outside] = [true, false].map((isMatch) =>
-    candidates.filter((pod) => pod.isMatch === isMatch),
-  ) as [Candidate[], Candidate[]];
-  const planned = reading.setting('with:pod');
-  const turnsOf = (pod: Candidate) =>
-    changes.flatMap(({ key: own, verb }, index): (Turn & { verb: Verb })[] =>
-      own === pod.key ? [{ verb, index, count: changes.length }] : [],
-    );
+  const selection = readSelection(reading);
+  if (selection === undefined) return undefined;
+  const { object, colour, text, desired, candidates } = selection;
+  const isCrowded = candidates.filter((pod) => pod.isMatch).length > INSIDE_MAX;
 
   return (sketch) => {
-    const { scale, isNarrow } = sketch;
-    const size = podSizeOf(sketch);
-    const cell = (pod: Candidate) => {
-      const turns = turnsOf(pod);
-      const note = pod.isGone
-        ? t('stage.gone')
-        : desired !== undefined && !pod.isOwned
-          ? t('form.selector.noOwner')
-          : '';
-      return column(
-        { gap: scale.gap, align: 'centre', ...(turns[0]?.verb === 'create' && { cue: cueOf(turns[0]) }) },
-        podBlock(pod, scale, note, size),
-        {
-          ...tagBox(pod.labels, pod.isMatch, colour, {
-            ...scale,
-            subject: isNarrow ? 13 : scale.subject * 0.85 + 2,
-          }),
-          id: `tag:${pod.key}`,
-        },
-      );
-    };
-    const rest = (all: readonly Candidate[], max: number) =>
-      all.length > max && bold(`+${all.length - max}`, scale.subject, QUIET);
-    const missing = Array.from({ length: Math.min(2, Math.max(0, (desired ?? 0) - count)) }, (_, i) =>
-      centred(
-        {
-          id: `missing:${i}`,
-          ...size,
-          paint: surface(tint(TONES.warning), {
-            stroke: TONES.warning,
-            strokeWidth: 2,
-            isDashed: true,
-            radius: 9,
-          }),
-        },
-        bold(t('stage.noPod'), scale.label, inkOf(TONES.warning)),
-      ),
-    );
-    const group = (
-      id: string,
-      cells: readonly (Box | false)[],
-      caption: Box,
-      paint: Box['paint'],
-      grow: number,
-    ) =>
-      column(
-        {
-          id,
-          grow,
-          gap: scale.padding,
-          padding: isNarrow ? 4 : scale.padding * 1.3,
-          justify: 'end',
-          ...(paint && { paint }),
-        },
-        row(
-          {
-            gap: isNarrow ? 3 : scale.padding * 1.6,
-            justify: 'centre',
-            align: 'start',
-            height: scale.subject * 4,
-          },
-          ...cells,
-        ),
-        caption,
-      );
-    const tone = TONES[count === desired ? 'good' : 'warning'];
-    const cue =
-      changes.length > 0 ? { cue: cueOf({ index: changes.length - 1, count: changes.length }) } : {};
-    const controllerBox = (wanted: number) =>
-      panel(
-        { id: 'controllers', justify: 'centre', width: isNarrow ? 0 : scale.subject * 16 },
-        scale,
-        bold(t('stage.controller', { kind: object.kind ?? '' }), scale.label, 'var(--t2)'),
-        row(
-          { gap: scale.padding, justify: 'centre', align: 'start' },
-          figure(String(wanted), t('stage.desired'), INK, scale),
-          row(
-            { gap: scale.padding, align: 'start', ...cue },
-            figure(count === wanted ? '=' : '≠', '', tone, scale),
-            figure(String(count), t('form.selector.matching'), tone, scale),
-          ),
-        ),
-        was !== undefined &&
-          changes.length > 0 &&
-          centred({ paint: HIGHLIGHT, ...cue }, bold(t('form.selector.was', { was, count }), scale.subject)),
-      );
+    const { scale, isNarrow, area } = sketch;
+    // A few Pods get smaller text before any of them folds away.
+    const fewest = scale.subject === SMALL.subject ? 1 : isCrowded ? 3 : INSIDE_MAX;
+    const counts = Array.from({ length: INSIDE_MAX - fewest + 1 }, (_, i) => INSIDE_MAX - i);
     sketch.fill(
       column(
         {},
         row(
           { gap: scale.padding, align: 'stretch', justify: 'centre' },
           paper(
-            { key, kind: object.kind ?? '', name, colour },
+            recordOf(reading.key, object, colour),
             scale,
-            fieldRow({ ...plain('selector', text), look: 'label' }, colour, scale),
+            fieldRow(
+              { ...plain('selector', isNarrow ? elide(text, 13) : text), look: 'label' },
+              colour,
+              scale,
+            ),
             desired !== undefined && fieldRow(plain('replicas', desired), colour, scale),
           ),
-          desired !== undefined && SPACER,
-          desired !== undefined && controllerBox(desired),
+          ...(desired === undefined ? [] : [SPACER, controllerPanel(sketch, reading, selection)]),
         ),
         row({ grow: 1, height: scale.label * (isNarrow ? 5 : 5.4) }),
-        (isNarrow ? column : row)(
-          { gap: isNarrow ? scale.subject * 2.2 : scale.padding, align: 'stretch' },
-          group(
-            'matching',
-            [...inside.slice(0, INSIDE_MAX).map(cell), ...missing, rest(inside, INSIDE_MAX)],
-            row(
-              { gap: scale.gap, justify: 'centre' },
-              bold(t('form.selector.matches'), scale.subject, inkOf(colour)),
-              tagBox(text, true, colour, scale),
-            ),
-            surface(tint(colour, 0.09), { stroke: colour, strokeWidth: 2.5, isDashed: true, radius: 22 }),
-            isNarrow ? 0 : 1,
-          ),
-          planned !== undefined &&
-            group(
-              'planned',
-              [plannedCell(planned, text, colour, sketch)],
-              centred(
-                { height: scale.subject * 1.4 },
-                bold(t('form.gateway.absent'), scale.label, 'var(--t2)'),
-              ),
-              undefined,
-              0,
-            ),
-          outside.length > 0 &&
-            group(
-              'others',
-              [...outside.slice(0, OUTSIDE_MAX).map(cell), rest(outside, OUTSIDE_MAX)],
-              row(
-                { justify: 'centre', height: isNarrow ? 0 : scale.subject * 1.4 },
-                bold(t('form.selector.others'), scale.label, 'var(--t2)'),
-              ),
-              undefined,
-              0,
-            ),
-        ),
+        firstFitting(counts, { width: area.width }, (max) => groupsBox(sketch, reading, selection, max)),
       ),
     );
-    const shown = [...inside.slice(0, INSIDE_MAX), ...outside.slice(0, OUTSIDE_MAX)];
-    drawOwnership(sketch, key, colour, shown, t('stage.owns'));
-    drawVerbs(sketch, shown, turnsOf, reading);
+    const shown = candidates.filter(({ key }) => sketch.items.some(({ id }) => id === podId(key)));
+    drawOwnership(
+      sketch,
+      reading,
+      shown.filter(({ isOwned }) => isOwned),
+      colour,
+    );
+    for (const pod of shown) drawVerbs(sketch, reading, pod);
   };
 });

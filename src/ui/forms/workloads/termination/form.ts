@@ -2,7 +2,15 @@
 import { groupBy } from '../../../../base/collections/group-by.ts';
 import type { Pod } from '../../../../kube/types/pod.ts';
 import { type Box, column, row, SPACER, text, wrapped } from '../../../diagram/box.ts';
-import { bottomOf, centreOf, point, type Rect, rect, rightOf } from '../../../diagram/geometry.ts';
+import {
+  bottomOf,
+  centreOf,
+  point,
+  type Point,
+  type Rect,
+  rect,
+  rightOf,
+} from '../../../diagram/geometry.ts';
 import { lastVersionOf } from '../../../cluster-model/steps/subjects.ts';
 import {
   bold,
@@ -27,10 +35,10 @@ import type { TimeStrip } from '../../../cluster-model/history/strip.ts';
 import { imageOf, isOutdated, plain } from '../../../story/poses/fields.ts';
 import { nameOf } from '../../../story/poses/names.ts';
 import { defineForm } from '../../declare.ts';
-import { arrow } from '../../parts/connect.ts';
+import { arrow, connect } from '../../parts/connect.ts';
 import { envelope, outcomeMark, pill } from '../../parts/marks.ts';
 import { panel, titleRow } from '../../parts/panels.ts';
-import { formPodOf, podBlock } from '../../parts/pods.ts';
+import { formPodOf, morePods, podBlock } from '../../parts/pods.ts';
 import { paper, stampedIf } from '../../parts/records.ts';
 import { drawStrip, stripRoom } from '../../parts/strip.ts';
 import { declaration, type Reading } from './declaration.ts';
@@ -46,7 +54,7 @@ interface Scene extends Race {
 }
 
 function clientsPanel(
-  { reading: { t }, endings, perSecond, podOf }: Scene,
+  { reading: { t }, endings, hasEarlier, perSecond, podOf }: Scene,
   { scale, isNarrow }: Sketch,
 ): Box {
   const lost = endings.reduce((sum, { lostCount }) => sum + lostCount, 0);
@@ -78,11 +86,13 @@ function clientsPanel(
         bold(t('form.termination.lost'), scale.subject, ink),
       ),
     ),
+    hasEarlier && word(t('form.termination.latest', { count: endings.length }), 13, 'var(--t2)'),
     ...piles,
   );
 }
 
-function rulesPanel({ reading: { us, t }, backends, ending }: Scene, { scale }: Sketch): Box {
+function rulesPanel({ reading, backends, folded, ending }: Scene, { scale }: Sketch): Box {
+  const { us, t } = reading;
   const entry = ({ pod, address }: Race['backends'][number]) => {
     const isRemoved = pod === ending?.pod && ending.removedAtUs <= us;
     const isStale = pod === ending?.pod && !isRemoved && ending.exitAtUs <= us;
@@ -97,6 +107,12 @@ function rulesPanel({ reading: { us, t }, backends, ending }: Scene, { scale }: 
     scale,
     titleRow('proxy', t('form.termination.rules'), { ...scale, subject: Math.min(20, scale.subject) }),
     ...backends.map(entry),
+    !reading.has('hide:pods') &&
+      morePods(
+        folded.map(({ pod }) => ({ key: pod, state: 'ready' })),
+        scale,
+        t,
+      ),
   );
 }
 
@@ -160,76 +176,57 @@ function drawBackend(sketch: Sketch, { reading, ending, colour, podOf }: Scene, 
 function drawFork(sketch: Sketch, { reading, ending, colour, backends: [followed] }: Scene): void {
   const { us, t } = reading;
   const { scale, isNarrow } = sketch;
-  const [record, slice, kubelet, rules, block] = [
-    recordId(followed.pod),
-    recordId(followed.slice),
-    'kubelet',
-    'rules',
-    podId(followed.pod),
-  ].map((id) => sketch.rectOf(id)) as [Rect, Rect, Rect, Rect, Rect];
-  const [{ y }, left, right] = [centreOf(record), centreOf(slice).x, centreOf(block).x];
+  const [record, slice] = [recordId(followed.pod), recordId(followed.slice)];
   const paths = {
-    slice: [point(record.x, y), point(rightOf(slice), y)],
-    kubelet: [point(rightOf(record), y), point(kubelet.x, y)],
-    rules: [point(left, bottomOf(slice)), point(left, rules.y)],
-    signal: [point(right, bottomOf(kubelet)), point(right, block.y)],
-  };
+    slice: [record, slice],
+    kubelet: [record, 'kubelet'],
+    rules: [slice, 'rules'],
+    signal: ['kubelet', podId(followed.pod)],
+  } as const;
   if (ending === undefined) {
-    for (const [id, points] of Object.entries(paths))
-      sketch.wire(`idle:${id}`, points, { colour: LINE, isDotted: true });
+    for (const [id, [from, to]] of Object.entries(paths))
+      connect(sketch, from, to, {
+        id: `idle:${id}`,
+        colour: LINE,
+        width: 2,
+        isDotted: true,
+        hasArrow: false,
+      });
     return;
   }
-  const [first, second] = [
-    { colour: INK, span: [0.3, 0.5] },
-    { colour: INK, span: [0.55, 0.75] },
-  ] as const;
-  arrow(
-    sketch,
-    'fork:slice',
-    paths.slice,
-    first,
-    !isNarrow && pill(INK, scale, t('form.termination.update')),
-  );
-  arrow(
-    sketch,
-    'fork:kubelet',
-    paths.kubelet,
-    first,
-    !isNarrow && pill(INK, scale, t('form.termination.watch')),
-  );
-  const isSynced = ending.removedAtUs <= us;
-  const id = isSynced ? 'fork:synced' : 'fork:syncing';
-  arrow(sketch, id, paths.rules, isSynced ? second : { ...second, colour: TONES.warning, isDashed: true });
-  const beside = (own: string, box: Box, x: number, top: number) =>
-    sketch.label(own, { ...box, cue: 0.6 }, point(x, top), ANCHORS.left);
-  beside(
-    id,
-    bold(
-      t(isSynced ? 'form.termination.synced' : 'form.termination.syncing'),
-      scale.label,
-      isSynced ? INK : inkOf(TONES.warning),
-    ),
-    left + 12,
-    (bottomOf(slice) + rules.y) / 2,
+  const first = { colour: INK, width: 3, span: [0.3, 0.5] } as const;
+  const second = { ...first, span: [0.55, 0.75] } as const;
+  for (const [path, verb] of [
+    ['slice', 'update'],
+    ['kubelet', 'watch'],
+  ] as const) {
+    const name = !isNarrow && pill(INK, scale, t(`form.termination.${verb}`));
+    connect(sketch, record, paths[path][1], { ...first, id: `fork:${path}`, label: name });
+  }
+  const sync = ending.removedAtUs <= us ? 'synced' : 'syncing';
+  const late = sync === 'syncing' && { colour: TONES.warning, isDashed: true };
+  const [top, bottom] = connect(sketch, ...paths.rules, { ...second, ...late, id: `fork:${sync}` }) as [
+    Point,
+    Point,
+  ];
+  sketch.label(
+    `fork:${sync}`,
+    { ...bold(t(`form.termination.${sync}`), scale.label, late ? inkOf(TONES.warning) : INK), cue: 0.6 },
+    point(top.x + 12, (top.y + bottom.y) / 2),
+    ANCHORS.left,
   );
   const hasHook = ending.preStop !== '' || reading.has('with:preStop');
   const hook =
-    ending.preStop === ''
-      ? pill(TONES.warning, scale, t('form.termination.noHook'))
-      : pill(TONES.warning, scale, 'preStop');
+    hasHook && pill(TONES.warning, scale, ending.preStop === '' ? t('form.termination.noHook') : 'preStop');
   const signal = ending.termAtUs <= us && pill(INK, scale, 'SIGTERM');
-  arrow(
-    sketch,
-    'fork:signal',
-    paths.signal,
-    second,
-    (hasHook || signal) && column({ gap: 1, align: 'centre' }, hasHook && hook, signal),
-  );
+  const label = (hook || signal) && column({ gap: 1, align: 'centre' }, hook, signal);
+  connect(sketch, ...paths.signal, { ...second, id: 'fork:signal', label });
+  const sheet = sketch.rectOf(record);
   if (!isNarrow)
     sketch.label(
       'deleted',
       valueBox(stampedIf(true, plain('', t('stage.gone'))), colour, { ...scale, subject: scale.label }),
-      point(centreOf(record).x, bottomOf(record) + 4),
+      point(centreOf(sheet).x, bottomOf(sheet) + 4),
       ANCHORS.top,
     );
 }
@@ -285,14 +282,12 @@ export const terminationForm = defineForm(declaration, (reading) => {
     const { scale, isNarrow } = sketch;
     const rules = rulesPanel(scene, sketch);
     const compact = { ...scale, padding: scale.padding * 0.75 };
+    const slice = paper({ key: followed.slice, kind: 'EndpointSlice', name: service, colour }, compact);
     const fork = column(
       { grow: 1, gap: scale.label * (isNarrow ? 3 : 2.2) },
       row(
         { align: 'stretch', gap: scale.gap * 3 },
-        {
-          ...paper({ key: followed.slice, kind: 'EndpointSlice', name: service, colour }, compact),
-          width: isNarrow ? 110 : rules.width,
-        },
+        { ...slice, width: Math.max(slice.width, isNarrow ? 110 : rules.width) },
         SPACER,
         paper({ key: followed.pod, kind: 'Pod', name: nameOf(podOf(followed.pod)), colour }, compact),
         SPACER,
@@ -321,14 +316,7 @@ export const terminationForm = defineForm(declaration, (reading) => {
         stripRoom(sketch, strip),
       ),
     );
-    const [from, to] = [sketch.rectOf('clients'), sketch.rectOf('rules')];
-    const { x, y } = centreOf(to);
-    arrow(
-      sketch,
-      'requests',
-      isNarrow ? [point(x, from.y), point(x, bottomOf(to))] : [point(rightOf(from), y), point(to.x, y)],
-      { colour: tint(colour, 0.6), width: 5 },
-    );
+    connect(sketch, 'clients', 'rules', { id: 'requests', colour: tint(colour, 0.6), width: 5 });
     for (const { pod } of backends) drawBackend(sketch, scene, pod);
     drawFork(sketch, scene);
     drawRequests(sketch, scene, strip);

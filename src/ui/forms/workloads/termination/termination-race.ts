@@ -29,10 +29,14 @@ export interface Ending extends PodTermination {
 export interface Race {
   /** The Pod that the picture follows comes first. */
   readonly backends: readonly [BackendPod, ...BackendPod[]];
+  /** The other Pods that serve. */
+  readonly folded: readonly BackendPod[];
   /** Undefined until that Pod is deleted. */
   readonly ending: Ending | undefined;
   /** The latest ones, oldest first. */
   readonly endings: readonly Ending[];
+  /** There were earlier ones. */
+  readonly hasEarlier: boolean;
   readonly perSecond: number;
   readonly requestsIn: (fromUs: number, toUs: number) => readonly SentRequest[];
 }
@@ -61,8 +65,11 @@ export function raceOf({ trace, key, us }: Reading): Race | undefined {
     ? seats.find(({ pod }) => pod === key)
     : (ended.at(-1) ?? serving[0]);
   if (followed === undefined) return undefined;
+  const others = serving.filter((seat) => seat !== followed);
   return {
-    backends: [followed, ...serving.filter((seat) => seat !== followed).slice(0, PODS_MAX - 1)],
+    backends: [followed, ...others.slice(0, PODS_MAX - 1)],
+    folded: others.slice(PODS_MAX - 1),
+    hasEarlier: ended.length > ENDINGS_MAX,
     ending: ended.includes(followed) ? endingOf(followed) : undefined,
     endings: ended.slice(-ENDINGS_MAX).map(endingOf),
     perSecond: clientsAt(trace, us)?.perSecond ?? 0,

@@ -1,0 +1,129 @@
+/** Which Pods a selector matches, and what its owner did to them during the step. */
+import { controllerOf } from '../../../../kube/api/owner-references.ts';
+import type { KubeObject, LabelSelector } from '../../../../kube/json/value.ts';
+import { formatLabelSelector, matchesLabelSelector } from '../../../../kube/notation/labels.ts';
+import { isPodActive } from '../../../../kube/pods/pod-status.ts';
+import { selectorAt } from '../../../../kube/relations/selectors.ts';
+import type { Pod } from '../../../../kube/types/pod.ts';
+import type { Turn } from '../../../shapes/sketch.ts';
+import { specOf } from '../../../story/poses/fields.ts';
+import { shortLabels } from '../../../story/poses/names.ts';
+import { type FormPod, formPodOf } from '../../parts/pods.ts';
+import type { Reading } from './declaration.ts';
+
+type Verb = 'create' | 'adopt' | 'release' | 'delete';
+
+export interface Candidate extends FormPod {
+  /** The label that decides whether it matches. */
+  readonly label: string;
+  readonly note: string;
+  readonly isMatch: boolean;
+  readonly isOwned: boolean;
+  readonly turns: readonly (Turn & { readonly verb: Verb })[];
+}
+
+export interface Selection {
+  readonly object: KubeObject;
+  readonly colour: string;
+  readonly text: string;
+  readonly candidates: readonly Candidate[];
+  /** Undefined for a Service. */
+  readonly desired: number | undefined;
+  readonly count: number;
+  /** The last different count during the step. */
+  readonly was: number | undefined;
+  readonly changeCount: number;
+}
+
+function verbOf(before: Pod | undefined, after: Pod | undefined, { metadata }: KubeObject): Verb | undefined {
+  const [owned, owns] = [before, after].map((pod) => pod && controllerOf(pod)?.uid === metadata.uid);
+  const wasLeaving = before?.metadata.deletionTimestamp;
+  // A Pod without a node has no grace period.
+  if (after === undefined) return owned && !wasLeaving ? 'delete' : undefined;
+  if (owns && !owned) return before === undefined ? 'create' : 'adopt';
+  if (owned && !owns) return 'release';
+  return owns && after.metadata.deletionTimestamp && !wasLeaving ? 'delete' : undefined;
+}
+
+/** What the owner did during the step, every count that it met, and the last version of each Pod. */
+function changesOf({ trace, sinceUs, us }: Reading, owner: KubeObject, selector: LabelSelector) {
+  const { namespace, uid } = owner.metadata;
+  const prefix = `pods/${namespace}/`;
+  const pods = new Map(trace.objectsAt(sinceUs, prefix).map(({ key, object }) => [key, object as Pod]));
+  const gone = new Set<string>();
+  // A ReplicaSet ignores the Pods of another controller.
+  const isCounted = (pod: Pod) =>
+    isPodActive(pod) &&
+    matchesLabelSelector(selector, pod.metadata.labels) &&
+    (controllerOf(pod)?.uid ?? uid) === uid;
+  const count = () => [...pods].filter(([key, pod]) => !gone.has(key) && isCounted(pod)).length;
+  const [changes, counts] = [[] as { key: string; verb: Verb }[], [] as number[]];
+  for (const { key, object } of trace.objectWrites.slice(trace.objectEpoch(sinceUs), trace.objectEpoch(us))) {
+    if (!key.startsWith(prefix)) continue;
+    const after = (object ?? undefined) as Pod | undefined;
+    const verb = verbOf(pods.get(key), after, owner);
+    if (verb) changes.push({ key, verb });
+    if (after) pods.set(key, after);
+    gone[after ? 'delete' : 'add'](key);
+    counts.push(count());
+  }
+  for (const key of gone) if (changes.every((change) => change.key !== key)) pods.delete(key);
+  return { changes, counts, pods, gone, count: count() };
+}
+
+/** The key of the first requirement that the Pod fails, or else of the first one. */
+function decisiveKeyOf(
+  { matchLabels = {}, matchExpressions = [] }: LabelSelector,
+  { metadata }: Pod,
+): string {
+  const failed = [
+    ...Object.keys(matchLabels).filter((key) => metadata.labels?.[key] !== matchLabels[key]),
+    ...matchExpressions.flatMap((one) =>
+      matchesLabelSelector({ matchExpressions: [one] }, metadata.labels) ? [] : one.key,
+    ),
+  ];
+  return failed[0] ?? Object.keys(matchLabels)[0] ?? matchExpressions[0]?.key ?? '';
+}
+
+export function readSelection(reading: Reading): Selection | undefined {
+  const { key, cluster, t } = reading;
+  const object = cluster.get(key);
+  const given = object && selectorAt({ key, object }, 'spec.selector');
+  if (object === undefined || given === undefined) return undefined;
+  const isService = object.kind === 'Service';
+  const selector = isService ? ({ matchLabels: given } as LabelSelector) : given;
+  const { changes, counts, pods, gone, count } = changesOf(reading, object, selector);
+  const colour = cluster.colourOf(object);
+  const candidateOf = ([own, pod]: readonly [string, Pod]): Candidate => {
+    const { name = '', labels, deletionTimestamp } = pod.metadata;
+    const isGone = gone.has(own) || deletionTimestamp !== undefined;
+    const [labelKey, owner] = [decisiveKeyOf(selector, pod), controllerOf(pod)];
+    const value = labels?.[labelKey];
+    return {
+      ...formPodOf(pod, reading),
+      // A relabelled Pod is still the same Pod.
+      ...(!isService && name.startsWith(object.metadata.name ?? '') && { colour }),
+      ...(isGone && { state: 'off' }),
+      app: '',
+      note: isGone ? t('stage.gone') : isService || owner ? '' : t('form.selector.noOwner'),
+      isMatch: matchesLabelSelector(selector, labels),
+      isOwned: !isGone && owner?.uid === object.metadata.uid,
+      label: value === undefined ? t('form.selector.noLabel') : shortLabels(`${labelKey}=${value}`),
+      turns: changes.flatMap((one, index) =>
+        one.key === own ? { verb: one.verb, index, count: changes.length } : [],
+      ),
+    };
+  };
+  // A new Pod keeps its place in the next step.
+  const ageOf = ([own, pod]: readonly [string, Pod]) => `${pod.metadata.creationTimestamp} ${own}`;
+  return {
+    object,
+    colour,
+    count,
+    text: shortLabels(formatLabelSelector(selector)),
+    candidates: [...pods].toSorted((a, b) => ageOf(a).localeCompare(ageOf(b))).map(candidateOf),
+    desired: isService ? undefined : (specOf(object).replicas ?? 1),
+    was: changes.length > 0 ? counts.findLast((one) => one !== count) : undefined,
+    changeCount: changes.length,
+  };
+}
