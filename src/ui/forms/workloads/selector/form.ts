@@ -51,7 +51,7 @@ const podSizeOf = ({ scale, isNarrow }: Sketch) => ({
   height: scale.subject * (isNarrow ? 3.6 : 4.4),
 });
 
-/** The Pods that the step points at or changes get a place first. */
+/** The Pods that the step points at or changes get a place first, and other deleted ones last. */
 function podCells(
   sketch: Sketch,
   { t }: Reading,
@@ -61,8 +61,10 @@ function podCells(
 ): readonly Child[] {
   const { scale, isNarrow } = sketch;
   const small = { ...scale, subject: isNarrow ? 13 : scale.subject * 0.85 + 2, lettersMax: 16 };
+  const isLast = ({ state }: Candidate) => Number(pods.length > max && state === 'off');
+  const ordered = pods.toSorted((a, b) => isLast(a) - isLast(b));
   const [shown, folded] = foldPods(
-    pods.map((pod) => ({ ...pod, pod, isSubject: pod.isSubject || pod.turns.length > 0 })),
+    ordered.map((pod) => ({ ...pod, pod, isSubject: pod.isSubject || pod.turns.length > 0 })),
     max,
   );
   const cells = shown.map(({ pod, turns: [first] }) =>
