@@ -22,6 +22,7 @@ import { blockLook, closedPod, podInk, podTarget } from '../../shapes/things/pod
 import { nameOf } from '../../story/poses/names.ts';
 import { podStateOf } from '../../story/poses/nodes.ts';
 import type { FormReading } from '../form.ts';
+import { keepTop } from './fold.ts';
 
 export const podKeyOf = (pod: KubeObject): string => `pods/${keyOf(pod)}`;
 
@@ -81,16 +82,16 @@ export const emptyBlock = (id: string, name: string, scale: Scale, options: BoxO
     code(name, scale.subject, QUIET),
   );
 
-const rankOf = ({ isSubject, state }: Pick<FormPod, 'isSubject' | 'state'>): number =>
-  isSubject ? 0 : state === 'failing' ? 1 : 2;
+const priorityOf = ({ isSubject, state }: Pick<FormPod, 'isSubject' | 'state'>): number =>
+  isSubject ? 2 : Number(state === 'failing');
 
 /** The Pods that get a place and the others, both in their order. Subjects and failing Pods get one first. */
 export function foldPods<One extends Pick<FormPod, 'isSubject' | 'state'>>(
   pods: readonly One[],
   max: number,
 ): readonly [shown: readonly One[], folded: readonly One[]] {
-  const shown = new Set(pods.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, max));
-  return [pods.filter((pod) => shown.has(pod)), pods.filter((pod) => !shown.has(pod))];
+  const shown = keepTop(pods, max, priorityOf);
+  return [shown, pods.filter((pod) => !shown.includes(pod))];
 }
 
 /** Counts the Pods that have no place, and those among them that are not ready. */

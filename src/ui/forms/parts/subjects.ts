@@ -63,3 +63,7 @@ export function subjectsBox(reading: FormReading, scale: Scale): Box | false {
     )
   );
 }
+
+/** The Pods among a step's subjects. */
+export const subjectPodsOf = ({ cluster, subjects }: FormReading): readonly Pod[] =>
+  subjects.flatMap((key) => (key.startsWith('pods/') ? (cluster.index.get<Pod>(key) ?? []) : []));

@@ -3,7 +3,7 @@ import type { EndpointSlice, Service } from '../../../kube/types/service.ts';
 import { type Box, type Child, column, row } from '../../diagram/box.ts';
 import { elbowBetween } from '../../diagram/elbow.ts';
 import { lerpPoint, type Point, type Rect } from '../../diagram/geometry.ts';
-import type { TextCode, Translate } from '../../kit/i18n.ts';
+import type { Translate } from '../../kit/i18n.ts';
 import type { Connection } from '../../trace/traffic/connection.ts';
 import type { Note } from '../../shapes/poses/pose.ts';
 import {
@@ -25,6 +25,7 @@ import { plain } from '../../story/poses/fields.ts';
 import { nameOf } from '../../story/poses/names.ts';
 import type { Sketch } from '../../shapes/sketch.ts';
 import { connect } from './connect.ts';
+import { moreLine } from './fold.ts';
 import { envelope, HIGHLIGHT, outcomeMark, statusBox } from './marks.ts';
 import { FLOOR } from './panels.ts';
 import { paper } from './records.ts';
@@ -63,14 +64,6 @@ export function resultsBox(results: readonly Note[], { scale, isNarrow }: Sketch
     )
   );
 }
-
-/** Counts what a list leaves out. */
-export const moreLine = (
-  n: number,
-  { label }: Scale,
-  t: Translate,
-  key: TextCode = 'form.pods.more',
-): Child => n > 0 && word(t(key, { n }), label, 'var(--t2)');
 
 export const hasClusterIp = ({ spec }: Service): boolean => (spec.clusterIP || 'None') !== 'None';
 

@@ -13,7 +13,7 @@ const STRATEGIES = [
   { type: 'RollingUpdate', rollingUpdate: { maxSurge: '100%', maxUnavailable: 0 } },
 ];
 export const OTHER_NAMESPACE = 'other';
-const PRESET = 'ha+standbys+dns+ingress+cloud+fast-metrics+prometheus-operator+logs+dashboard';
+const ADD_ONS = 'ingress+cloud+fast-metrics+prometheus-operator+logs+dashboard';
 const FILES = {
   'hook.js': `export const validate = () => true;`,
   'watcher.js': `export const reconciles = 'ConfigMap'; export function reconcile() {}`,
@@ -201,6 +201,7 @@ export interface RandomRun extends Pick<StoryHarness, 'trace' | 'roster'> {
 }
 
 export function playRandomApp(seed: number): RandomRun {
-  const [app, harness] = [randomApp(seed), openStoryHarness(42, PRESET)];
+  const base = seed % 4 === 0 ? 'kubeadm+single-cp' : 'ha+standbys+dns';
+  const [app, harness] = [randomApp(seed), openStoryHarness(42, `${base}+${ADD_ONS}`)];
   return { ...harness, app, instantsUs: play(harness, app) };
 }

@@ -5,11 +5,11 @@ import { elide } from '../../../diagram/measure-text.ts';
 import { hasFailed, isRejection, verdictOf } from '../../../trace/api-requests/webhook-calls.ts';
 import { KUBECTL } from '../../../cluster-model/components/topology.ts';
 import { connect, wayBetween } from '../../parts/connect.ts';
+import { moreLine } from '../../parts/fold.ts';
 import { crossFlow, gapBox } from '../../parts/layout.ts';
 import { outcomeMark } from '../../parts/marks.ts';
 import { apiserverPanel, etcdPanel } from '../../parts/panels.ts';
 import { paper } from '../../parts/records.ts';
-import { moreNote } from '../fold.ts';
 import { REVIEW_COLOUR, replyTextOf } from './reply-text.ts';
 import { spanOf } from '../../../shapes/timing.ts';
 import type { Tone } from '../../../shapes/poses/pose.ts';
@@ -222,7 +222,7 @@ function layoutOf(reading: Reading, review: WebhookReview, sketch: Sketch): Box 
       { gap: scale.gap },
       ...records.map((one) => storedBox(reviewedOf(reading, one), scale)),
     ),
-    moreNote(review.stored.length - records.length, scale, reading.t),
+    moreLine(review.stored.length - records.length, scale, reading.t),
   );
   const configuration = !reading.has('hide:configuration') && configurationBox(reading, review, sketch);
   const webhook = webhookBox(reading, review, sketch);

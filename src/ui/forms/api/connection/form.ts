@@ -22,6 +22,7 @@ import {
   word,
 } from '../../../shapes/basics.ts';
 import { defineForm } from '../../declare.ts';
+import { bounded } from '../../parts/fold.ts';
 import { flow } from '../../parts/layout.ts';
 import { HIGHLIGHT, statusBox } from '../../parts/marks.ts';
 import { FLOOR, floorTitle, panel, standsFor, titleRow } from '../../parts/panels.ts';
@@ -29,7 +30,6 @@ import { formPodOf, podBlock } from '../../parts/pods.ts';
 import { paper } from '../../parts/records.ts';
 import { subjectsBox } from '../../parts/subjects.ts';
 import { recordOf } from '../cards.ts';
-import { bounded } from '../fold.ts';
 import { type KubectlRequest, kubectlRequestOf, lanesOf } from '../kubectl-request.ts';
 import { terminalBox, terminalPanel, typedBox } from '../terminal.ts';
 import { declaration, type Reading } from './declaration.ts';

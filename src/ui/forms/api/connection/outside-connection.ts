@@ -26,8 +26,8 @@ import {
 import { envelope, HIGHLIGHT, outcomeMark } from '../../parts/marks.ts';
 import { FLOOR, panel, standsFor, titleRow } from '../../parts/panels.ts';
 import { formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
+import { subjectPodsOf } from '../../parts/subjects.ts';
 import { responsesOf } from '../client-responses.ts';
-import { subjectPodsOf } from '../subject-pods.ts';
 import type { Reading } from './declaration.ts';
 import { drawLanes, IDLE_LANE, type Lane, REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { ANCHORS, type Drawing, type Sketch } from '../../../shapes/sketch.ts';

@@ -33,6 +33,7 @@ import {
   TONES,
   word,
 } from '../../../shapes/basics.ts';
+import { bounded } from '../../parts/fold.ts';
 import { outcomeMark, statusBox } from '../../parts/marks.ts';
 import {
   addonPanel,
@@ -44,12 +45,10 @@ import {
   titleRow,
 } from '../../parts/panels.ts';
 import { formPodOf, podBlock } from '../../parts/pods.ts';
-import { subjectsBox } from '../../parts/subjects.ts';
+import { subjectPodsOf, subjectsBox } from '../../parts/subjects.ts';
 import { defineForm } from '../../declare.ts';
 import { CHECK_TONES, clickButton } from '../cards.ts';
-import { bounded } from '../fold.ts';
 import { lanesOf } from '../kubectl-request.ts';
-import { subjectPodsOf } from '../subject-pods.ts';
 import { terminalBox, terminalPanel } from '../terminal.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { drawLanes, type Lanes, REQUEST_COLOUR } from '../../parts/lanes.ts';

@@ -27,12 +27,12 @@ import {
 import { GATES } from '../../../shapes/control-plane/apiserver.ts';
 import { plain, usualFields } from '../../../story/poses/fields.ts';
 import { defineForm } from '../../declare.ts';
+import { bounded } from '../../parts/fold.ts';
 import { crossFlow } from '../../parts/layout.ts';
 import { figure } from '../../parts/marks.ts';
 import { apiserverPanel, etcdPanel, FLOOR, floorTitle } from '../../parts/panels.ts';
 import { formPodOf, morePods, podBlock } from '../../parts/pods.ts';
 import { fieldRow, paper } from '../../parts/records.ts';
-import { bounded } from '../fold.ts';
 import { declaration, type Reading } from './declaration.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 import { ABSENT, clientPanel, drawChain, gateMark, kubectlPanel, noteOf } from '../cards.ts';

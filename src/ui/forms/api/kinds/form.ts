@@ -25,10 +25,10 @@ import {
 import { sheetSurface } from '../../../shapes/things/record.ts';
 import { statusField, usualFields } from '../../../story/poses/fields.ts';
 import { defineForm } from '../../declare.ts';
+import { keepTop, moreLine } from '../../parts/fold.ts';
 import { HIGHLIGHT } from '../../parts/marks.ts';
 import { apiserverPanel, etcdPanel } from '../../parts/panels.ts';
 import { fieldRow, paper } from '../../parts/records.ts';
-import { keepTop, moreNote } from '../fold.ts';
 import { contextNamespaceOf } from '../kubectl-request.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
@@ -96,7 +96,7 @@ function schemaRows({ t }: Reading, { definition, message }: CustomKind, scale: 
       { height: scale.label * 1.5 },
       invalid !== '' && noteOf(elide(`${invalid}: ${value}`, 22), 'bad', scale),
       SPACER,
-      moreNote(fields.length - FIELDS_MAX, scale, t),
+      moreLine(fields.length - FIELDS_MAX, scale, t),
     ),
   ];
 }

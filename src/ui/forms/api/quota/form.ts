@@ -29,10 +29,10 @@ import { countField, plain, specOf } from '../../../story/poses/fields.ts';
 import { nameOf } from '../../../story/poses/names.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { defineForm } from '../../declare.ts';
+import { keepTop, moreLine } from '../../parts/fold.ts';
 import { outcomeMark } from '../../parts/marks.ts';
 import { apiserverPanel, etcdPanel } from '../../parts/panels.ts';
 import { fieldRow, paper } from '../../parts/records.ts';
-import { keepTop, moreNote } from '../fold.ts';
 import { declaration, type Reading } from './declaration.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
 import { clientPanel, drawChain, gateMark, kubectlPanel, noteOf, recordOf } from '../cards.ts';
@@ -84,7 +84,7 @@ function quotaBox(reading: Reading, { metadata, spec, status }: ResourceQuota, s
     record,
     { ...scale, lettersMax: 18 },
     ...limits,
-    moreNote(all.length - LIMITS_MAX, scale, reading.t),
+    moreLine(all.length - LIMITS_MAX, scale, reading.t),
   );
 }
 

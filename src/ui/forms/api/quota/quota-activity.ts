@@ -2,6 +2,7 @@
 import type { KeyedObject } from '../../../../kube/relations/object-index.ts';
 import type { HopEvent } from '../../../../protocol/trace.ts';
 import { CONTROLLERS, KUBECTL } from '../../../cluster-model/components/topology.ts';
+import { specOf } from '../../../story/poses/fields.ts';
 import type { Reading } from './declaration.ts';
 import { lastWriteOf, shownWriteOf } from '../exchange.ts';
 
@@ -13,12 +14,13 @@ export interface Activity {
   readonly owner: KeyedObject | undefined;
 }
 
-/** The one that was written last. */
+/** The one that was written last. One that is scaled to zero asks for no Pods, so any other comes first. */
 export function latestOf(
   { cluster, trace, us, key }: Reading,
   ...resources: readonly string[]
 ): KeyedObject | undefined {
-  const timeOf = (one: KeyedObject) => trace.objectAt(one.key, us)?.atUs ?? 0;
+  const timeOf = (one: KeyedObject) =>
+    specOf(one.object).replicas === 0 ? -1 : (trace.objectAt(one.key, us)?.atUs ?? 0);
   return resources
     .flatMap((resource) => cluster.index.list(resource, key.split('/')[1]))
     .toSorted((a, b) => timeOf(a) - timeOf(b))

@@ -24,11 +24,11 @@ import type { IconName } from '../../../shapes/icons.ts';
 import { recordPaint } from '../../../shapes/things/record.ts';
 import { defineForm } from '../../declare.ts';
 import { wayBetween } from '../../parts/connect.ts';
+import { keepTop, moreLine } from '../../parts/fold.ts';
 import { flow } from '../../parts/layout.ts';
 import { envelope, HIGHLIGHT } from '../../parts/marks.ts';
 import { etcdPanel, FLOOR, panel, standsFor, titleRow } from '../../parts/panels.ts';
 import { paper } from '../../parts/records.ts';
-import { keepTop, moreNote } from '../fold.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
@@ -111,7 +111,7 @@ function cacheBox(
         word(t('form.watches.start'), scale.label, 'var(--t2)'),
         code(start, scale.subject * 1.4),
       ),
-    moreNote(changes.length - CHANGES_MAX, scale, t),
+    moreLine(changes.length - CHANGES_MAX, scale, t),
     ...changes.slice(-CHANGES_MAX).map(({ verb, resourceVersion }) =>
       row(
         {
@@ -151,7 +151,7 @@ function storeBox({ trace, us, key, cluster, t }: Reading, colour: string, sketc
         field('resourceVersion', scale.subject * 1.4, versionOf(object)),
         node !== undefined && field('nodeName', scale.subject, node),
         labels.length > 0 && field('labels', scale.label, ...labels.slice(-LABELS_MAX)),
-        moreNote(labels.length - LABELS_MAX, scale, t),
+        moreLine(labels.length - LABELS_MAX, scale, t),
       ]
     : [field(t(last ? 'form.api.deleted' : 'form.watches.empty'), 0)];
   return etcdPanel(
@@ -265,7 +265,7 @@ export const watchesForm = defineForm(declaration, (reading) => {
           hasCopies && word(t('form.watches.informer'), scale.label, 'var(--t2)'),
         ),
         ...watchers.map((one) => watcherBox(reading, one, colour, sketch)),
-        moreNote(all.length - watchers.length, scale, t),
+        moreLine(all.length - watchers.length, scale, t),
       ),
     ];
     sketch.fill(

@@ -8,15 +8,14 @@ import { viewStateDetailOf } from '../../../cluster-model/components/view-state-
 import { bold, code, icon, QUIET, surface, TONES, word } from '../../../shapes/basics.ts';
 import { partId } from '../../../shapes/card.ts';
 import type { IconName } from '../../../shapes/icons.ts';
-import { keepTop, moreNote } from '../../api/fold.ts';
-import { subjectPodsOf } from '../../api/subject-pods.ts';
 import type { FormReading } from '../../form.ts';
 import { defineForm } from '../../declare.ts';
 import { connect } from '../../parts/connect.ts';
+import { keepTop, moreLine } from '../../parts/fold.ts';
 import { outcomeMark, statusBox } from '../../parts/marks.ts';
 import { etcdPanel, panel, partOptions, standsFor, titleRow } from '../../parts/panels.ts';
 import { foldPods, formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
-import { subjectsBox } from '../../parts/subjects.ts';
+import { subjectPodsOf, subjectsBox } from '../../parts/subjects.ts';
 import { declaration } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';
@@ -192,7 +191,7 @@ export const balancerForm = defineForm(declaration, (reading) => {
       column(
         { gap: scale.padding, justify: 'centre' },
         ...clients.map((one) => clientBox(reading, one, sketch)),
-        moreNote(all.length - clients.length, scale, t),
+        moreLine(all.length - clients.length, scale, t),
       ),
       row({ grow: 2, width: scale.subject * 3 }),
       column(

@@ -27,11 +27,11 @@ import { recordPaint } from '../../../shapes/things/record.ts';
 import { usualFields } from '../../../story/poses/fields.ts';
 import { nameOf } from '../../../story/poses/names.ts';
 import { recordOf, shortResultOf } from '../../api/cards.ts';
-import { moreNote } from '../../api/fold.ts';
 import { kubectlRequestOf } from '../../api/kubectl-request.ts';
 import { terminalBox, terminalPanel, typedBox } from '../../api/terminal.ts';
 import { defineForm } from '../../declare.ts';
 import { connect, wayBetween } from '../../parts/connect.ts';
+import { moreLine } from '../../parts/fold.ts';
 import { envelope, HIGHLIGHT, outcomeMark } from '../../parts/marks.ts';
 import { FLOOR, panel, standsFor, titleRow } from '../../parts/panels.ts';
 import { formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
@@ -128,7 +128,7 @@ const loadedBox = ({
         code(id, scale.label),
       ),
     ),
-    moreNote(nodeCount - nodes.length, scale, t),
+    moreLine(nodeCount - nodes.length, scale, t),
   );
 
 function recordsBox({ reading, sketch: { scale, isNarrow }, pods, nodes, nodeCount, traffic }: Picture): Box {
@@ -178,7 +178,7 @@ function recordsBox({ reading, sketch: { scale, isNarrow }, pods, nodes, nodeCou
     ? [word(t('form.components.empty'), scale.label)]
     : [
         ...nodes.map(({ id }) => paper({ key: `nodes/${id}`, kind: 'Node', name: id, colour: QUIET }, small)),
-        moreNote(nodeCount - nodes.length, small, t),
+        moreLine(nodeCount - nodes.length, small, t),
       ];
   return (isNarrow ? column : row)(
     {
@@ -187,7 +187,7 @@ function recordsBox({ reading, sketch: { scale, isNarrow }, pods, nodes, nodeCou
       align: records.length > 0 ? 'stretch' : 'centre',
       height: small.subject * 4.4,
     },
-    ...(records.length > 0 ? [...records, hidden > 0 && centred({}, moreNote(hidden, small, t))] : others),
+    ...(records.length > 0 ? [...records, hidden > 0 && centred({}, moreLine(hidden, small, t))] : others),
   );
 }
 
@@ -399,7 +399,7 @@ export const componentsForm = defineForm(declaration, (reading) => {
       column(
         { gap: scale.gap },
         ...plane.nodes.map((node) => nodeBox(picture, node)),
-        moreNote(plane.nodeCount - plane.nodes.length, scale, reading.t),
+        moreLine(plane.nodeCount - plane.nodes.length, scale, reading.t),
       ),
       clientsBox(picture),
     ];

@@ -7,9 +7,9 @@ import { clientsAt, responsesOfPod } from '../../../trace/traffic/responses.ts';
 import { type PartFault, partFaultOn } from '../../../cluster-model/components/part-fault.ts';
 import { isApiRequest } from '../../../cluster-model/objects/writes.ts';
 import { type Responses, responsesOf } from '../../api/client-responses.ts';
-import { keepTop } from '../../api/fold.ts';
-import { subjectPodsOf } from '../../api/subject-pods.ts';
+import { keepTop } from '../../parts/fold.ts';
 import { podKeyOf } from '../../parts/pods.ts';
+import { subjectPodsOf } from '../../parts/subjects.ts';
 import type { Reading } from './declaration.ts';
 
 const NODES_MAX = 3;

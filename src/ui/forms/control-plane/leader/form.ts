@@ -24,15 +24,15 @@ import { recordId, recordShape } from '../../../shapes/things/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
 import { SECOND_IN_US } from '../../../trace/hop-search.ts';
 import { recordOf } from '../../api/cards.ts';
-import { bounded, keepTop, moreNote } from '../../api/fold.ts';
-import { subjectPodsOf } from '../../api/subject-pods.ts';
 import { defineForm } from '../../declare.ts';
 import { arrow, connect, wayBetween } from '../../parts/connect.ts';
+import { bounded, keepTop, moreLine } from '../../parts/fold.ts';
 import { flow } from '../../parts/layout.ts';
 import { outcomeMark } from '../../parts/marks.ts';
 import { apiserverPanel, panel, titleRow } from '../../parts/panels.ts';
 import { podKeyOf } from '../../parts/pods.ts';
 import { fieldRow, paper } from '../../parts/records.ts';
+import { subjectPodsOf } from '../../parts/subjects.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 
@@ -304,7 +304,7 @@ export const leaderForm = defineForm(declaration, (reading) => {
             width: (sketch.area.width - 2 * scale.padding) / replicas.length,
           })),
         ),
-        moreNote(all.length - replicas.length, scale, t),
+        moreLine(all.length - replicas.length, scale, t),
       ),
     );
     for (const replica of replicas)

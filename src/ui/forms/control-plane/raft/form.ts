@@ -5,10 +5,10 @@ import { bottomOf, centreOf, point, rect, rightOf } from '../../../diagram/geome
 import { wrapText } from '../../../diagram/measure-text.ts';
 import { ETCD } from '../../../cluster-model/components/topology.ts';
 import { code, TONES } from '../../../shapes/basics.ts';
-import { subjectPodsOf } from '../../api/subject-pods.ts';
 import { defineForm } from '../../declare.ts';
 import { apiserverPanel, etcdPanel, panel } from '../../parts/panels.ts';
 import { formPodOf, podBlock } from '../../parts/pods.ts';
+import { subjectPodsOf } from '../../parts/subjects.ts';
 import { declaration } from './declaration.ts';
 import { ANCHORS } from '../../../shapes/sketch.ts';
 import { drawElection } from './election.ts';

@@ -12,7 +12,7 @@ import { cardOfPart } from '../../../trace/hop-search.ts';
 import { controllerDetailAt, podOfController } from '../../../trace/js-controller.ts';
 import type { TraceWindow } from '../../../trace/trace-window.ts';
 import { appColoursOf } from '../../../widgets/objects/app-colour.ts';
-import { keepTop } from '../../api/fold.ts';
+import { keepTop } from '../../parts/fold.ts';
 import { copiesOf, type KindCopies, RECORDED_WITHIN_IN_US } from './controller-copies.ts';
 
 const KINDS_MAX = 3;

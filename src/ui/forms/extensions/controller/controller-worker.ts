@@ -16,7 +16,7 @@ import {
   TONES,
   word,
 } from '../../../shapes/basics.ts';
-import { moreNote } from '../../api/fold.ts';
+import { moreLine } from '../../parts/fold.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { HIGHLIGHT } from '../../parts/marks.ts';
 import type { Loop } from './controller-loop.ts';
@@ -123,7 +123,7 @@ export function callsBox({ detail, reconcile }: Loop, scale: Scale, t: Translate
   const skipped = excess > 0 ? excess + 1 : 0;
   return column(
     { height: CALLS_MAX * (scale.label * 1.25 + 2) },
-    moreNote(skipped, scale, t),
+    moreLine(skipped, scale, t),
     ...calls.slice(skipped).map((call, i) => {
       const [mark, colour] = CALL_MARKS[call.outcome];
       const isCurrent = call === detail?.running?.calls.at(-1);

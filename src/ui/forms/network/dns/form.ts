@@ -28,6 +28,7 @@ import { podId } from '../../../shapes/things/pod.ts';
 import { recordId } from '../../../shapes/things/record.ts';
 import { defineForm } from '../../declare.ts';
 import { connect } from '../../parts/connect.ts';
+import { moreLine } from '../../parts/fold.ts';
 import { flow } from '../../parts/layout.ts';
 import { HIGHLIGHT, statusBox } from '../../parts/marks.ts';
 import { FLOOR, floorTitle, panel, titleRow } from '../../parts/panels.ts';
@@ -35,7 +36,7 @@ import { foldPods, type FormPod, formPodOf, morePods, podBlock, podKeyOf } from 
 import { servicePaper } from '../../parts/records.ts';
 import { forwardedBy, namespaceIn, selectedBy } from '../service.ts';
 import { declaration, type Reading } from './declaration.ts';
-import { drawAsked, drawSource, hasClusterIp, kernelRule, moreLine } from '../../parts/traffic.ts';
+import { drawAsked, drawSource, hasClusterIp, kernelRule } from '../../parts/traffic.ts';
 import { cueOf, type Sketch } from '../../../shapes/sketch.ts';
 
 export const RUNGS_MAX = 4;

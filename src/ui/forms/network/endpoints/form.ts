@@ -14,6 +14,7 @@ import { recordId } from '../../../shapes/things/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
 import { shortLabels } from '../../../story/poses/names.ts';
 import { defineForm } from '../../declare.ts';
+import { moreLine } from '../../parts/fold.ts';
 import { crossFlow, lane } from '../../parts/layout.ts';
 import { statusBox } from '../../parts/marks.ts';
 import { clientsPanel, kernelPanel } from '../../parts/panels.ts';
@@ -37,7 +38,6 @@ import {
   drawInlet,
   hasClusterIp,
   kernelRule,
-  moreLine,
   pile,
   repeated,
   resultsBox,

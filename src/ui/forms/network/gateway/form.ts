@@ -32,6 +32,7 @@ import { recordId, sheetSurface } from '../../../shapes/things/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
 import { defineForm } from '../../declare.ts';
 import { connect } from '../../parts/connect.ts';
+import { moreLine } from '../../parts/fold.ts';
 import { crossFlow, flow, lane } from '../../parts/layout.ts';
 import { HIGHLIGHT, outcomeMark, statusBox } from '../../parts/marks.ts';
 import { addonPanel, addonsAt, clientsPanel, FLOOR, floorTitle, standsFor } from '../../parts/panels.ts';
@@ -54,7 +55,6 @@ import {
   drawAsked,
   drawInlet,
   drawSource,
-  moreLine,
   PACKET_COLOUR,
   pile,
   repeated,

@@ -25,6 +25,7 @@ import { plain } from '../../../story/poses/fields.ts';
 import { nameOf } from '../../../story/poses/names.ts';
 import { defineForm } from '../../declare.ts';
 import { connect } from '../../parts/connect.ts';
+import { moreLine } from '../../parts/fold.ts';
 import { crossFlow, flow, lane } from '../../parts/layout.ts';
 import { envelope, HIGHLIGHT, statusBox } from '../../parts/marks.ts';
 import { kernelPanel } from '../../parts/panels.ts';
@@ -35,7 +36,7 @@ import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 import { type Attempt, type PortMapping, portMappingOf, type Server } from './port-mapping.ts';
 import { resultOf } from '../../parts/requests.ts';
 import { slicesOf } from '../service.ts';
-import { drawCross, drawSource, moreLine, PACKET_COLOUR, slicePaper } from '../../parts/traffic.ts';
+import { drawCross, drawSource, PACKET_COLOUR, slicePaper } from '../../parts/traffic.ts';
 
 const SENT = [0.3, 0.5] as const;
 const FORWARDED = [0.55, 0.75] as const;

@@ -19,6 +19,7 @@ import {
   surface,
   word,
 } from '../../../shapes/basics.ts';
+import { moreLine } from '../../parts/fold.ts';
 import { lane } from '../../parts/layout.ts';
 import { envelope, HIGHLIGHT, statusBox } from '../../parts/marks.ts';
 import { addonsAt, panel, titleRow } from '../../parts/panels.ts';
@@ -27,7 +28,7 @@ import { rungBox, RUNGS_MAX, shownRungs, toneOf, untriedRung } from '../dns/form
 import { defineForm } from '../../declare.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { ANCHORS, cueOf, type Sketch } from '../../../shapes/sketch.ts';
-import { drawCross, moreLine } from '../../parts/traffic.ts';
+import { drawCross } from '../../parts/traffic.ts';
 
 const SLOTS_MAX = 8;
 const SERVERS_MAX = 2;

@@ -35,6 +35,7 @@ import {
 import { recordId } from '../../../shapes/things/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
 import { defineForm } from '../../declare.ts';
+import { moreLine } from '../../parts/fold.ts';
 import { crossFlow, lane } from '../../parts/layout.ts';
 import { HIGHLIGHT, statusBox } from '../../parts/marks.ts';
 import { addonPanel, addonsAt, clientsPanel, FLOOR, standsFor } from '../../parts/panels.ts';
@@ -44,7 +45,7 @@ import { fitPods, selectedBy } from '../service.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { proxyOf, ROUTES } from '../gateway-routes.ts';
 import { recentRequestsOf, resultOf } from '../../parts/requests.ts';
-import { drawInlet, moreLine, PACKET_COLOUR, pile, repeated, sendStream } from '../../parts/traffic.ts';
+import { drawInlet, PACKET_COLOUR, pile, repeated, sendStream } from '../../parts/traffic.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 
 const BACKENDS_MAX = 2;

@@ -25,6 +25,7 @@ import { bold, centred, icon, INK, GROUND, surface, tint, TONES, word } from '..
 import { nodeShape, nodeTitle } from '../../../shapes/things/node.ts';
 import { statusField } from '../../../story/poses/fields.ts';
 import { defineForm } from '../../declare.ts';
+import { keep } from '../../parts/fold.ts';
 import { outcomeMark, statusBox } from '../../parts/marks.ts';
 import { panel, standsFor } from '../../parts/panels.ts';
 import {
@@ -35,7 +36,6 @@ import {
   type PodOnNode,
 } from '../../parts/pod-on-node.ts';
 import { type FormPod, formPodOf, morePods, podBlock } from '../../parts/pods.ts';
-import { keep } from '../left-out.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { drawGrowth, drawLevel, drawTank, drawThreshold } from '../../parts/gauge.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';

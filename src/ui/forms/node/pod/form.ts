@@ -25,6 +25,7 @@ import { trailLabel } from '../../../shapes/trail-label.ts';
 import { blockLook, openPodShape } from '../../../shapes/things/pod.ts';
 import type { Form } from '../../form.ts';
 import { defineForm } from '../../declare.ts';
+import { keep, moreBox } from '../../parts/fold.ts';
 import { statusBox } from '../../parts/marks.ts';
 import { nodePanel } from '../../parts/panels.ts';
 import {
@@ -36,7 +37,6 @@ import {
   type PodOnNode,
   volumeKindOf,
 } from '../../parts/pod-on-node.ts';
-import { keep, moreBox } from '../left-out.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import { drawExpectedRun, drawLifetimes, runStateOf } from './lifetimes.ts';

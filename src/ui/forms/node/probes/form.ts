@@ -32,13 +32,14 @@ import { recordId, recordPaint } from '../../../shapes/things/record.ts';
 import { defineForm } from '../../declare.ts';
 import { selectedBy } from '../../network/service.ts';
 import { connect } from '../../parts/connect.ts';
+import { moreLine } from '../../parts/fold.ts';
 import { lane } from '../../parts/layout.ts';
 import { envelope, HIGHLIGHT, outcomeMark, statusBox } from '../../parts/marks.ts';
 import { clientsPanel, panel, titleRow } from '../../parts/panels.ts';
 import { foldPods, type FormPod, formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
 import { servicePaper } from '../../parts/records.ts';
 import { declaration, type Reading } from './declaration.ts';
-import { drawAsked, drawSource, kernelRule, moreLine } from '../../parts/traffic.ts';
+import { drawAsked, drawSource, kernelRule } from '../../parts/traffic.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 
 const ROWS_MAX = 3;

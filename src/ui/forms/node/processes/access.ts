@@ -1,6 +1,6 @@
 /** Which user a container runs as, and where that user may write. */
 import type { ImageRow } from '../../../../protocol/view-state.ts';
-import { keep } from '../left-out.ts';
+import { keep } from '../../parts/fold.ts';
 import type { Reading } from './declaration.ts';
 import type { Message } from '../../parts/containers.ts';
 import { imageIn, isTokenVolume, type PodOnNode, runtimeAt, volumeKindOf } from '../../parts/pod-on-node.ts';

@@ -18,11 +18,11 @@ import {
 import { recordId } from '../../../shapes/things/record.ts';
 import type { Form } from '../../form.ts';
 import { connect, ONLY_TURN } from '../../parts/connect.ts';
+import { moreBox } from '../../parts/fold.ts';
 import { crossFlow, flow, gapBox } from '../../parts/layout.ts';
 import { HIGHLIGHT, outlinedIf, statusBox } from '../../parts/marks.ts';
 import { panel } from '../../parts/panels.ts';
 import { paper } from '../../parts/records.ts';
-import { moreBox } from '../left-out.ts';
 import type { Reading } from './declaration.ts';
 import { REQUEST_COLOUR } from '../../parts/lanes.ts';
 import type { Sketch } from '../../../shapes/sketch.ts';

@@ -42,11 +42,11 @@ import { barriersOf } from '../../../story/poses/nodes.ts';
 import { defineForm } from '../../declare.ts';
 import type { FormReading } from '../../form.ts';
 import { connect } from '../../parts/connect.ts';
+import { keep, moreBox } from '../../parts/fold.ts';
 import { statusBox } from '../../parts/marks.ts';
 import { etcdPanel, panel } from '../../parts/panels.ts';
 import { foldPods, type FormPod, formPodOf, morePods, podBlock, podKeyOf } from '../../parts/pods.ts';
 import { fieldRow, type FormRecord, paper } from '../../parts/records.ts';
-import { keep, moreBox } from '../left-out.ts';
 import { declaration, type Reading } from './declaration.ts';
 import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 
