@@ -163,3 +163,7 @@ export const lessonPlugin: Plugin = {
     return { code: `export default ${JSON.stringify(value)}`, map: null };
   },
 };
+
+/** The folder of the built-in lesson with this ID, or else the file of this name. */
+export const findLesson = (name: string): string | undefined =>
+  lessonFolders().find((folder) => basename(folder) === name) ?? (existsSync(name) ? name : undefined);

@@ -187,13 +187,14 @@ function optionList(options: readonly string[]): string {
 
 const formTable = (): string =>
   table(
-    ['Form', 'Keys', 'Drawn as', 'Also draws', 'Options'],
-    FORMS.map(({ name, appliesTo, summary, alsoDraws = '', options }) => [
+    ['Form', 'Keys', 'Drawn as', 'Also draws', 'Options', 'Conclusion'],
+    FORMS.map(({ name, appliesTo, summary, alsoDraws = '', options, conclusions = [] }) => [
       code(name),
       codeList(appliesTo),
       summary,
       alsoDraws,
       optionList(options),
+      optionList(conclusions),
     ]),
   );
 

@@ -1,6 +1,6 @@
 /** `npm run frames` renders the frames of replays and lessons onto contact sheets, without building or opening the page. */
-import { existsSync, rmSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { createElement as h } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { exitWithUsage, parseCommandLine } from '../../src/host/node/command-line.ts';
@@ -12,7 +12,7 @@ import { type Case, CASES, playCase } from '../../src/ui/scene/testing/cases.ts'
 import { SCENE_EXAMPLES, type SceneExample } from '../../src/ui/scene/testing/examples.ts';
 import { playScene } from '../../src/ui/scene/testing/scene-harness.ts';
 import { openBlankPage } from '../browser/blank-page.ts';
-import { lessonFolders, readLessonAt } from '../build/lesson-files.ts';
+import { findLesson, lessonFolders, readLessonAt } from '../build/lesson-files.ts';
 import type { CaptionedClip } from './clip-pictures.ts';
 import { loadStepPictures } from './load-step-pictures.ts';
 import type { StepPicture } from './step-pictures.ts';
@@ -88,11 +88,9 @@ function replaySheet([name, example]: readonly [string, Case]): Sheet {
 }
 
 function lessonSheets(names: readonly string[]): readonly Sheet[] {
-  const folders = lessonFolders();
   const pathOf = (name: string) =>
-    folders.find((folder) => basename(folder) === name) ??
-    (existsSync(name) ? name : exitWithUsage(COMMAND, `There is no lesson or file "${name}".`));
-  return (names.length > 0 ? names.map(pathOf) : folders)
+    findLesson(name) ?? exitWithUsage(COMMAND, `There is no lesson or file "${name}".`);
+  return (names.length > 0 ? names.map(pathOf) : lessonFolders())
     .map((path) => readLessonAt(path).lesson)
     .map((lesson) => [lesson.id, () => lessonPictures(lesson, settings)]);
 }

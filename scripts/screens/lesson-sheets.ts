@@ -18,17 +18,28 @@ export interface LessonSheetOptions {
   readonly size: { readonly width: number; readonly height: number };
   readonly look: Pick<SessionState, 'theme' | 'locale'>;
   readonly isPresenting: boolean;
+  /** For a lesson that is not built in. */
+  readonly file?: string | undefined;
 }
 
 /** Writes `ID.png`, and each step's screenshot and available subjects to `ID/`. Returns the problems. */
 export async function renderLessonSheet(
   harness: PageHarness,
   lesson: Lesson,
-  { folder, size, look, isPresenting }: LessonSheetOptions,
+  { folder, size, look, isPresenting, file }: LessonSheetOptions,
 ): Promise<readonly string[]> {
   const own = join(folder, lesson.id);
   rmSync(own, { recursive: true, force: true });
-  const page = await harness.open({ reducedMotion: 'reduce', viewport: size }, undefined, `/#${lesson.id}@1`);
+  const page = await harness.open(
+    { reducedMotion: 'reduce', viewport: size },
+    async (blank) => {
+      await blank.route(
+        ({ pathname }) => pathname === '/own.lesson',
+        (route) => route.fulfill({ path: file }),
+      );
+    },
+    file ? '/?lesson=own.lesson' : `/#${lesson.id}@1`,
+  );
   const shots: Screenshot[] = [];
   const found: string[] = [];
   try {

@@ -1,9 +1,8 @@
 /** `npm run screens` renders named states of the page onto contact sheets and checks their text. */
-import { existsSync, mkdirSync } from 'node:fs';
+import { existsSync, mkdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { exitWithUsage, parseCommandLine } from '../../src/host/node/command-line.ts';
-import type { Lesson } from '../../src/lessons/format/lesson.ts';
 import type { Size } from '../../src/ui/diagram/geometry.ts';
 import { SCENE_EXAMPLES, type SceneExample } from '../../src/ui/scene/testing/examples.ts';
 import { openLab } from '../browser/labs.ts';
@@ -11,7 +10,7 @@ import { settle } from '../browser/moments.ts';
 import { openPageHarness, type PageHarness } from '../browser/page.ts';
 import { smallTexts } from '../browser/small-texts.ts';
 import { textProblems } from '../browser/text-problems.ts';
-import { lessonFolders, readLessonFolder } from '../build/lesson-files.ts';
+import { findLesson, lessonFolders, readLessonAt } from '../build/lesson-files.ts';
 import { CLUSTER_STORIES, type ClusterStory } from './cluster-stories.ts';
 import { type Screenshot, saveContactSheet } from './contact-sheet.ts';
 import { renderLessonSheet } from './lesson-sheets.ts';
@@ -43,7 +42,7 @@ const LOOKS = [
 
 const COMMAND = {
   name: 'npm run screens --',
-  operands: '[word | manifest.yaml]... | lessons [id]... | labs [id]... | scene [example]...',
+  operands: '[word | manifest.yaml]... | lessons [id | file]... | labs [id]... | scene [example]...',
   description:
     `Render states of the page at four sizes, in both themes and languages, onto contact sheets in ${FOLDER}. ` +
     'Fails if any text is clipped, overlaps other text or is too small. A word selects the states whose name ' +
@@ -133,11 +132,10 @@ async function render(
   return problems;
 }
 
-function chooseLessons(ids: readonly string[]): readonly Lesson[] {
-  const lessons = lessonFolders().map((folder) => readLessonFolder(folder).lesson);
-  const unknown = ids.find((id) => lessons.every((lesson) => lesson.id !== id));
-  if (unknown !== undefined) return exitWithUsage(COMMAND, `There is no lesson "${unknown}".`);
-  return lessons.filter(({ id }) => ids.length === 0 || ids.includes(id));
+function chooseLessons(names: readonly string[]): readonly string[] {
+  const pathOf = (name: string) =>
+    findLesson(name) ?? exitWithUsage(COMMAND, `There is no lesson or file "${name}".`);
+  return names.length > 0 ? names.map(pathOf) : lessonFolders();
 }
 
 function chooseExamples(names: readonly string[]): readonly (readonly [string, Example])[] {
@@ -175,13 +173,15 @@ async function renderState(harness: PageHarness, state: ScreenState): Promise<vo
   report(state.name, lines);
 }
 
-async function renderLesson(harness: PageHarness, lesson: Lesson): Promise<void> {
+async function renderLesson(harness: PageHarness, path: string): Promise<void> {
+  const { lesson } = readLessonAt(path);
   const name = `lessons${values.present ? '-present' : ''}${values.chinese ? '-chinese' : ''}`;
   const problems = await renderLessonSheet(harness, lesson, {
     folder: join(OUTPUT, name),
     size: sizes[0] ?? SIZES[0],
     look: LOOKS[values.chinese ? 1 : 0],
     isPresenting: values.present,
+    file: statSync(path).isFile() ? path : undefined,
   });
   report(`${name}/${lesson.id}`, problems);
 }

@@ -11,10 +11,10 @@ export function interpolateVariables(text: string, names: LessonVariables): stri
   return text.replaceAll(/\{(\w+)\}/g, (whole, name: string) => names[name] ?? whole);
 }
 
-/** A field by its dotted path; list items by number: `spec.containers.0.image`. */
+/** A field by its dotted path; list items by number: `spec.containers.0.image` or `spec.containers[0].image`. */
 export function fieldAtPath(object: unknown, path: string): unknown {
   let value = object;
-  for (const name of path.split('.')) {
+  for (const name of path.replaceAll(/\[(\d+)\]/g, '.$1').split('.')) {
     if (typeof value !== 'object' || value === null || !Object.hasOwn(value, name)) return undefined;
     value = (value as Readonly<Record<string, unknown>>)[name];
   }

@@ -53,7 +53,7 @@ test.each([1, 3, 12])(
     run(`kubectl run db --image=redis:7; echo '${JSON.stringify(POLICY)}' | kubectl apply -f -`, 3);
     const frame = draw('policy', trace.objectsAt(trace.frontierUs, 'pods/default/shop-')[0]?.key ?? '');
     const walled = frame.items.filter(({ parent, target }) => parent === 'wall' && target?.kind === 'pod');
-    const folded = textsOf(frame).find((text) => /^\+\d+$/.test(text)) ?? 0;
+    const folded = /\+(\d+) more,/.exec(textsOf(frame).join())?.[1] ?? 0;
     expect(walled.length + Number(folded)).toBe(replicas);
     expect(textsOf(frame)).toEqual(
       expect.arrayContaining(['+2 ingress rules', 'The same rules apply to 1 more Pod']),

@@ -113,7 +113,7 @@ test.each([
   ['memory:nodes/node-1', 'OOMKilled'],
   ['storage:persistentvolumeclaims/default/shared', '+1 more'],
   ['storage:persistentvolumeclaims/default/typo', 'not found'],
-  ['runtimes:nodes', 'runc'],
+  ['runtimes:nodes', 'containerd'],
 ])('%s fits a laptop and a phone, and shows %s', (subject, text) => {
   const draw = drawingFor(subject) ?? expect.unreachable();
   for (const area of [AREAS.wide, AREAS.phone]) {

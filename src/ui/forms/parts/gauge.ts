@@ -39,13 +39,15 @@ interface Threshold {
   readonly isEnforced: boolean;
   readonly name: string;
   readonly value: string;
+  /** For a label that has no room at its line. */
+  readonly labelY?: number;
   readonly side: 'left' | 'right' | 'above';
 }
 
 export function drawThreshold(
   sketch: Sketch,
   id: string,
-  { from, to, y, isEnforced, name, value, side }: Threshold,
+  { from, to, y, isEnforced, name, value, side, labelY = y }: Threshold,
 ): void {
   const { subject, label } = sketch.scale;
   const colour = isEnforced ? TONES.bad : INK;
@@ -55,7 +57,12 @@ export function drawThreshold(
     isDashed: !isEnforced,
   });
   if (side === 'above')
-    return sketch.label(id, row({}, bold(`${name} ${value}`, 13, colour)), point(from + 12, y + 3), [0, 0]);
+    return sketch.label(
+      id,
+      row({}, bold(`${name} ${value}`, 13, colour)),
+      point(from + 12, labelY + 3),
+      [0, 0],
+    );
   const box = column(
     { align: side === 'left' ? 'end' : 'start' },
     word(name, label, colour),

@@ -276,7 +276,7 @@ export function nodeRowBox(node: NodeRow, style: RowStyle): Box {
   const isChosen = candidate?.isChosen === true;
   return column(
     {
-      ...nodeShape(name, { outline: isChosen && 'var(--now)' }),
+      ...nodeShape(name, { outline: isChosen ? 'var(--now)' : node.isSubject === true && 'var(--barrier)' }),
       grow: 1,
       width: style.width,
       justify: 'centre',

@@ -31,6 +31,8 @@ export interface Ghost {
 }
 
 export interface NodeRow {
+  /** The step points at it. */
+  readonly isSubject?: boolean;
   readonly name: string;
   readonly allocatableInMilliCpu: number;
   /** Its free CPU, or the Pods that are left out. */

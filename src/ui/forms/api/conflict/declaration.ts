@@ -6,6 +6,7 @@ export const declaration = declareForm({
   summary: "Two terminals' applied copies beside the record, and the version check",
   appliesTo: ['*/*'],
   options: ['hide:verdict', 'hide:request', 'with:editors=A,B'],
+  conclusions: ['hide:verdict'],
   isUnlisted: true,
 });
 

@@ -8,6 +8,7 @@ export const declaration = declareForm({
   appliesTo: ['pods/*'],
   alsoDraws: 'Other client Pods, a Service',
   options: ['hide:lookup', 'with:name=NAME'],
+  conclusions: ['hide:lookup'],
   keyFor: ({ trace, us, key, pod }) => Boolean(pod && lookupAt(trace, us, key)?.name) && key,
 });
 

@@ -217,6 +217,8 @@ export const endpointsForm = defineForm(declaration, (reading) => {
 
   const isStale = isBehind(rules, slice?.object);
 
+  const [port] = service.spec.ports ?? [];
+
   return (sketch) => {
     const { scale, isNarrow } = sketch;
     const record = servicePaper(
@@ -224,6 +226,7 @@ export const endpointsForm = defineForm(declaration, (reading) => {
       colour,
       scale,
       (isNarrow ? stackedField : fieldRow)(selector, colour, scale),
+      !isNarrow && port && fieldRow(plain('port', port.port), colour, scale),
     );
     const more = morePods(folded, scale, t);
     const width = (sketch.area.width - (more ? more.width : 0)) / pods.length;

@@ -7,6 +7,7 @@ export const declaration = declareForm({
   appliesTo: ['stream', 'types', 'addresses'],
   alsoDraws: 'A Service, Pods, nodes',
   options: ['hide:outcome'],
+  conclusions: ['hide:outcome'],
   isUnlisted: true,
 });
 

@@ -313,7 +313,9 @@ function arrangement(sketch: Sketch, reading: Reading, mapping: PortMapping, col
   const pods = servers.map((server) =>
     serverBox(server, subject * (servers.length > 1 ? 3.9 : 11), sketch, t),
   );
-  const more = morePods(mapping.folded, scale, t);
+  const folded = morePods(mapping.folded, scale, t);
+  // Above the sockets, it would seem to count ports.
+  const more = folded && row({ justify: 'end' }, folded);
   if (isNarrow)
     return column(
       { padding: [0, 12], gap },

@@ -42,6 +42,7 @@ import { ANCHORS, type Sketch } from '../../../shapes/sketch.ts';
 
 const GAUGES_MAX = 4;
 const PEAK_SPAN_IN_US = 600_000_000;
+const LABEL_HEIGHT = 20;
 const MIB = 2 ** 20;
 const PLANNED = 'planned';
 
@@ -260,6 +261,10 @@ function drawGauge(sketch: Sketch, gauge: Gauge, slot: Rect, top: number, t: Tra
   );
 }
 
+/** A line near the bottom has no room below it, so its label goes to the top of the column. */
+const labelPlaceOf = (kind: 'request' | 'limit', slot: Rect, share: number): { readonly labelY?: number } =>
+  slot.height * share < LABEL_HEIGHT ? { labelY: slot.y + (kind === 'request' ? LABEL_HEIGHT : 0) } : {};
+
 /** Neighbours with the same amount share a line, and its label is left of the first one. */
 function drawLines(
   sketch: Sketch,
@@ -285,6 +290,7 @@ function drawLines(
         name: t(`form.memory.${kind}`),
         value: amountText(bytes),
         side: i === 0 && !isCrowded ? 'left' : 'above',
+        ...labelPlaceOf(kind, first, bytes / top),
       });
     }
 }

@@ -14,7 +14,7 @@ import {
   rightOf,
   rowOf,
 } from '../../../diagram/geometry.ts';
-import { elide } from '../../../diagram/measure-text.ts';
+import { elide, MONO_ADVANCE_IN_EM } from '../../../diagram/measure-text.ts';
 import type { Translate } from '../../../kit/i18n.ts';
 import { spanOf } from '../../../shapes/timing.ts';
 import {
@@ -202,7 +202,18 @@ function drawContainer(sketch: Sketch, pod: NonNullable<Chain['pod']>, at: Rect,
       { ...at, width: width - 4 },
     );
   sketch.fill(
-    podBlock({ ...pod, name: pod.app || pod.name }, scale, note, { padding: 0, height: 0, cue: 0.85 }),
+    podBlock(
+      {
+        ...pod,
+        name: elide(
+          pod.app || pod.name,
+          Math.max(6, Math.floor((at.width - width) / (scale.subject * MONO_ADVANCE_IN_EM))),
+        ),
+      },
+      scale,
+      note,
+      { padding: 0, height: 0, cue: 0.85 },
+    ),
     { ...at, x: at.x + width, width: at.width - width },
   );
 }

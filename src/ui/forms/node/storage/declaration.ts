@@ -7,6 +7,7 @@ export const declaration = declareForm({
   summary: 'The Pod, its claim, the volume and its files',
   appliesTo: ['persistentvolumeclaims/*'],
   options: ['hide:policy', 'hide:states', 'hide:affinity', 'hide:verdicts', 'with:data'],
+  conclusions: ['hide:verdicts'],
   keyFor: ({ key, pod }) => {
     const claim = pod?.spec.volumes?.map(claimNameOf).find(Boolean);
     if (claim) return `persistentvolumeclaims/${pod?.metadata.namespace}/${claim}`;

@@ -14,6 +14,7 @@ export const declaration = declareForm({
     'reached:service',
     'reached:secret',
   ],
+  conclusions: ['hide:targets'],
 });
 
 export type Reading = ReadingOf<typeof declaration>;

@@ -8,6 +8,7 @@ export const declaration = declareForm({
   appliesTo: ['poddisruptionbudgets.*'],
   alsoDraws: 'A node',
   options: ['hide:allowed', ...PLACEMENT_OPTIONS],
+  conclusions: ['hide:allowed'],
 });
 
 export type Reading = ReadingOf<typeof declaration>;

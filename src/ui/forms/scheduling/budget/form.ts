@@ -10,6 +10,7 @@ import { blockLook } from '../../../shapes/things/pod.ts';
 import { recordId } from '../../../shapes/things/record.ts';
 import { plain } from '../../../story/poses/fields.ts';
 import { podStateOf } from '../../../story/poses/nodes.ts';
+import { lastHop } from '../../../trace/hop-search.ts';
 import { defineForm } from '../../declare.ts';
 import { connect } from '../../parts/connect.ts';
 import { flow } from '../../parts/layout.ts';
@@ -27,6 +28,8 @@ import { readPlacement } from '../read-placement.ts';
 import { nodesBox } from '../zones.ts';
 
 const GAUGE_ID = 'gauge';
+/** kubectl drain asks again every 5 seconds. */
+const RETRY_IN_SECONDS = 6;
 
 interface Gauge {
   readonly colour: string;
@@ -133,12 +136,21 @@ export const budgetForm = defineForm(declaration, (reading) => {
       : [field('disruptionsAllowed', (one) => one.status?.disruptionsAllowed)]),
   ];
   const placement = readPlacement(reading);
-  const blocked = gauge.isAsked ? exchange.request?.subject : '';
+  const isBlocked = (pod: string) =>
+    gauge.isAsked &&
+    (pod === exchange.request?.subject ||
+      lastHop(
+        trace,
+        reading.us,
+        RETRY_IN_SECONDS,
+        (hop) => hop.role === 'answer' && hop.subject === pod && isEviction(hop),
+      )?.verb === '429');
   const rows = nodeRowsOf(placement).map((node) => ({
     ...node,
     zone: '',
+    isSubject: reading.subjects.includes(`nodes/${node.name}`),
     pods: node.pods.map((pod) =>
-      pod.key === blocked ? { ...pod, isSubject: true, fate: t('form.budget.blocked') } : pod,
+      isBlocked(pod.key) ? { ...pod, isSubject: true, fate: t('form.budget.blocked') } : pod,
     ),
   }));
 

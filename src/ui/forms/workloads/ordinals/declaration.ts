@@ -7,6 +7,7 @@ export const declaration = declareForm({
   appliesTo: ['statefulsets.apps/*'],
   alsoDraws: 'Pods',
   options: ['hide:replacement', 'with:next'],
+  conclusions: ['hide:replacement'],
 });
 
 export type Reading = ReadingOf<typeof declaration>;

@@ -51,10 +51,14 @@ function fits(sketch: Sketch): boolean {
   );
 }
 
-/** A picture that is too wide at every scale is stacked as on a phone. If that fails too, the page shrinks it. */
+/** A picture that is too wide at every scale is stacked as on a phone, unless the canvas is wide. If that fails too, the page shrinks it. */
 function fittedSketch(draw: Drawing, area: Rect, canvasWidth: number): Sketch {
   let smallest: Sketch | undefined;
-  for (const isNarrow of canvasWidth < NARROW_BELOW ? [true] : [false, true])
+  for (const isNarrow of canvasWidth < NARROW_BELOW
+    ? [true]
+    : canvasWidth < RAILS_FROM
+      ? [false, true]
+      : [false])
     for (const scale of SCALES) {
       const sketch = new Sketch(area, scale, isNarrow);
       draw(sketch);
