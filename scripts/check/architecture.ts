@@ -32,6 +32,7 @@ const SCENE_LAYERS = [
   'shapes',
   'story',
   'forms',
+  'replay',
   'pictures',
   'canvas',
   'hands-on',

@@ -1,5 +1,5 @@
 /** `npm run frames` renders the frames of replays and lessons onto contact sheets, without building or opening the page. */
-import { rmSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { createElement as h } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
@@ -7,7 +7,7 @@ import { exitWithUsage, parseCommandLine } from '../../src/host/node/command-lin
 import { formNamed } from '../../src/ui/forms/catalog.ts';
 import { loadCatalog } from '../../src/ui/kit/catalog.ts';
 import { translatorFor } from '../../src/ui/kit/i18n.ts';
-import { actionStory } from '../../src/ui/story/action-story.ts';
+import { actionStory } from '../../src/ui/replay/action-story.ts';
 import { type Case, CASES, playCase } from '../../src/ui/scene/testing/cases.ts';
 import { SCENE_EXAMPLES, type SceneExample } from '../../src/ui/scene/testing/examples.ts';
 import { playScene } from '../../src/ui/scene/testing/scene-harness.ts';
@@ -35,6 +35,8 @@ const COMMAND = {
       description: 'The size of the canvas. The default is that of a 1280×720 window.',
     },
     { name: 'preset', value: 'PRESET', description: 'The cluster in which commands run.' },
+    { name: 'files', value: 'FOLDER', description: 'The files that commands can read.' },
+    { name: 'last', value: 'N', description: 'Replay the last N commands.' },
     { name: 'seeds', value: 'N,N', description: 'The random apps that forms draw. The default is 3.' },
     { name: 'expand', value: 'STEP', description: 'Render the details of one step, counted from 1.' },
     { name: 'dark', description: 'Use the dark theme.' },
@@ -52,9 +54,16 @@ const area = { width: Number(width), height: Number(height) };
 await loadCatalog('zh-CN');
 const t = translatorFor(values.chinese ? 'zh-CN' : 'en');
 
+const filesIn = (folder: string | undefined) =>
+  Object.fromEntries(
+    (folder === undefined ? [] : readdirSync(folder, { withFileTypes: true }))
+      .filter((entry) => entry.isFile())
+      .map(({ name, parentPath }) => [name, readFileSync(join(parentPath, name), 'utf8')]),
+  );
+
 function chooseCases(): readonly (readonly [string, Case])[] {
   if (positionals.some((operand) => operand.includes(' ')))
-    return [['commands', { lines: positionals, preset: values.preset }]];
+    return [['commands', { lines: positionals, preset: values.preset, files: filesIn(values.files) }]];
   const unknown = positionals.find((name) => !Object.hasOwn(CASES, name));
   if (unknown !== undefined) exitWithUsage(COMMAND, `There is no case "${unknown}".`);
   return Object.entries(CASES).filter(([name]) => positionals.length === 0 || positionals.includes(name));
@@ -78,11 +87,13 @@ function replaySheet([name, example]: readonly [string, Case]): Sheet {
   return [
     name,
     () => {
-      const { trace, roster, action } = playCase(example);
-      const story = actionStory(trace, action, t);
-      const steps = values.expand === undefined ? story : story[Number(values.expand) - 1]?.details?.();
-      if (!steps?.length) exitWithUsage(COMMAND, `There are no such steps in ${name}.`);
-      return stepPictures({ trace, roster }, steps, settings);
+      const { trace, roster, actions } = playCase(example);
+      return actions.slice(-Number(values.last ?? 1)).flatMap((action) => {
+        const story = actionStory(trace, action, t);
+        const steps = values.expand === undefined ? story : story[Number(values.expand) - 1]?.details?.();
+        if (!steps?.length) exitWithUsage(COMMAND, `There are no such steps in ${name}.`);
+        return stepPictures({ trace, roster }, steps, settings);
+      });
     },
   ];
 }

@@ -30,4 +30,8 @@ export interface RequestFacts {
 /** The facts that the page gets with the trace, for the requests of clients outside the system. */
 export interface SceneFacts extends RequestFacts {
   readonly kind: string | undefined;
+  /** The client and its subcommand, such as `kubectl get` or `helm`. */
+  readonly program: string;
+  /** The body of a request that stored nothing, because it was refused or a dry run. */
+  readonly sent?: unknown;
 }

@@ -29,6 +29,8 @@ export interface HopEvent extends TraceBase {
   readonly subject: string;
   /** Bytes on the wire, estimated from the JSON text. */
   readonly sizeInBytes: number;
+  /** Only on the page, for a list that kubectl gets: its objects, as `NAMESPACE/NAME` or `NAME`. */
+  readonly items?: readonly string[];
 }
 
 /** A part, or one thing inside a part (`subject`), went from one named state into another, or a stage of work began. */

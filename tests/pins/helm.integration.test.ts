@@ -8,7 +8,7 @@ import { openStoryHarness } from '../../src/ui/narration/story/testing/story-har
 import { perform } from '../../src/ui/scene/testing/cases.ts';
 import { storyProblems } from '../../src/ui/scene/testing/story-problems.ts';
 import { transcriptOf } from '../../src/ui/scene/testing/transcript.ts';
-import { actionStory } from '../../src/ui/story/action-story.ts';
+import { actionStory } from '../../src/ui/replay/action-story.ts';
 import { expectPin, PINNED, pinnedStepOf, pinOf } from './pin-file.ts';
 
 await loadCatalog('zh-CN');

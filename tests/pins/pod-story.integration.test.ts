@@ -14,7 +14,7 @@ import { SCHEDULER_VIEW } from '../../src/ui/shapes/scheduling/scheduler-view.ts
 import type { Pose } from '../../src/ui/shapes/poses/step-pose.ts';
 import { storyProblems } from '../../src/ui/scene/testing/story-problems.ts';
 import { nodeId } from '../../src/ui/shapes/things/node.ts';
-import { actionStory } from '../../src/ui/story/action-story.ts';
+import { actionStory } from '../../src/ui/replay/action-story.ts';
 import type { PodStep } from '../../src/ui/story/pod-story.ts';
 import { isStageStep, type StageStep } from '../../src/ui/story/stage-step.ts';
 import { expectPin, PINNED, pinnedStepOf, pinOf } from './pin-file.ts';

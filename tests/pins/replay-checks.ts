@@ -8,7 +8,7 @@ import { SHAPE_IDS, shapeIdsOf, showForm } from '../../src/ui/narration/directio
 import type { StoryStep } from '../../src/ui/narration/story-step.ts';
 import { layout } from '../../src/ui/pictures/replay/layout.ts';
 import { stillFrameOf } from '../../src/ui/pictures/cluster/still-frame.ts';
-import { actionStory } from '../../src/ui/story/action-story.ts';
+import { actionStory } from '../../src/ui/replay/action-story.ts';
 import { isStageStep, type StageStep } from '../../src/ui/story/stage-step.ts';
 import { CASES } from '../../src/ui/scene/testing/cases.ts';
 import { AREAS, storyProblems } from '../../src/ui/scene/testing/story-problems.ts';

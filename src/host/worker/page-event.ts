@@ -1,7 +1,8 @@
 /** Prepares a trace event for the page. */
+import { keyOf, type KubeObject } from '../../kube/json/value.ts';
 import type { PhaseEvent, TraceEvent } from '../../protocol/trace.ts';
 import type { SceneFacts } from '../../protocol/request-facts.ts';
-import type { HttpRequest } from '../../engine/wires/http.ts';
+import type { HttpRequest, HttpResponse } from '../../engine/wires/http.ts';
 import {
   accessFactsOf,
   requestFactsOf,
@@ -18,7 +19,23 @@ export function eventForPage(trace: Simulator['trace'], event: TraceEvent): Trac
   const body = trace.payloadOf(event.id);
   if (typeof body !== 'object' || body === null) return event;
   // The trace creates a new object each time that it hands out a hop.
-  return Object.assign(event, { sizeInBytes: sizeOnWire(body) });
+  const items = event.to === 'kubectl' && event.role === 'answer' ? itemsOf(body as HttpResponse) : undefined;
+  return Object.assign(event, { sizeInBytes: sizeOnWire(body) }, items && { items });
+}
+
+interface Listing {
+  readonly kind?: string;
+  readonly items?: readonly Partial<KubeObject>[];
+  readonly rows?: readonly { readonly object?: Partial<KubeObject> }[];
+}
+
+function itemsOf({ body }: HttpResponse): readonly string[] | undefined {
+  const { kind = '', items, rows } = (body ?? {}) as Listing;
+  // A custom resource may have fields of these names.
+  if (!/(?:List|^Table)$/.test(kind)) return undefined;
+  return (rows?.map(({ object }) => object) ?? items)?.flatMap((one) =>
+    one?.metadata ? keyOf(one as KubeObject) : [],
+  );
 }
 
 /** Their requests are too many to compare the bodies of each. */
@@ -28,7 +45,14 @@ function sceneFactsOf(trace: Simulator['trace'], event: PhaseEvent): SceneFacts 
   const data = event.data as PipelineData;
   if (event.chart !== 'request-pipeline' || event.background || SYSTEM_USER.test(data.user)) return undefined;
   const request = trace.payloadOf(Number(event.subject.slice('req '.length))) as HttpRequest | undefined;
-  return request && { ...requestFactsOf(request, data), kind: data.info.resource?.kind };
+  if (request === undefined) return undefined;
+  const isUnstored = event.to === 'refused' || request.query.some(([name]) => name === 'dryRun');
+  return {
+    ...requestFactsOf(request, data),
+    kind: data.info.resource?.kind,
+    program: request.kubectlCommand || (request.userAgent.split('/')[0] ?? '').toLowerCase(),
+    ...(isUnstored && { sent: request.body }),
+  };
 }
 
 /** Bodies stay in the worker until the inspector asks. Numbers, strings and stage marks are sent. */

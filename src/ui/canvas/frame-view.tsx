@@ -125,6 +125,16 @@ function PaintView({ paint, rect }: { readonly paint: Paint; readonly rect: Rect
       />
     );
   }
+  if (paint.kind === 'band') {
+    const [a, b, c, d] = [...paint.left, ...paint.right].map((offset) => rect.y + offset);
+    const [middle, end] = [rect.x + rect.width / 2, rect.x + rect.width];
+    return (
+      <path
+        d={`M${rect.x} ${a}C${middle} ${a} ${middle} ${c} ${end} ${c}V${d}C${middle} ${d} ${middle} ${b} ${rect.x} ${b}z`}
+        fill={paint.colour}
+      />
+    );
+  }
   if (paint.kind === 'barrier') {
     const View = BARRIER_VIEWS[paint.shape];
     return <View rect={rect} colour={paint.colour} />;

@@ -15,9 +15,11 @@ function sideways(from: Rect, to: Rect): readonly Point[] {
   return start.y === end.y ? [start, end] : [start, point(x, start.y), point(x, end.y), end];
 }
 
-/** It crosses the wider gap between them, so it enters neither. */
-export function elbowBetween(from: Rect, to: Rect): readonly Point[] {
+/** By default it crosses the wider gap between them, so it enters neither. */
+export function elbowBetween(from: Rect, to: Rect, way?: 'sideways'): readonly Point[] {
   const gapX = Math.max(to.x - rightOf(from), from.x - rightOf(to));
   const gapY = Math.max(to.y - bottomOf(from), from.y - bottomOf(to));
-  return gapX >= gapY ? sideways(from, to) : sideways(flip(from), flip(to)).map(flipPoint);
+  return way === 'sideways' || gapX >= gapY
+    ? sideways(from, to)
+    : sideways(flip(from), flip(to)).map(flipPoint);
 }

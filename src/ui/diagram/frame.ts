@@ -29,6 +29,8 @@ export type Paint =
   | Surface
   /** A band between two ranges, in px from its left edge. */
   | { readonly kind: 'ribbon'; readonly colour: string; readonly top: Range; readonly bottom: Range }
+  /** The same from left to right, in px from its top. */
+  | { readonly kind: 'band'; readonly colour: string; readonly left: Range; readonly right: Range }
   | {
       readonly kind: 'dots';
       readonly pitch: number;

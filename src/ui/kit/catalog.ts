@@ -40,6 +40,12 @@ import type enPlaylist from './i18n/en/playlist.json';
 import type enPresenter from './i18n/en/presenter.json';
 import type enClusterScene from './i18n/en/cluster-scene.json';
 import type enPacket from './i18n/en/packet.json';
+import type enReplay from './i18n/en/replay.json';
+import type enReplayRead from './i18n/en/replay-read.json';
+import type enReplayCatalog from './i18n/en/replay-catalog.json';
+import type enReplayStream from './i18n/en/replay-stream.json';
+import type enReplayNoChange from './i18n/en/replay-no-change.json';
+import type enReplayOutcome from './i18n/en/replay-outcome.json';
 import type enScene from './i18n/en/scene.json';
 import type enRaft from './i18n/en/raft.json';
 import type enWebhookScene from './i18n/en/webhook-scene.json';
@@ -123,6 +129,12 @@ export type TextCode =
   | keyof typeof enPresenter
   | keyof typeof enClusterScene
   | keyof typeof enPacket
+  | keyof typeof enReplay
+  | keyof typeof enReplayRead
+  | keyof typeof enReplayCatalog
+  | keyof typeof enReplayStream
+  | keyof typeof enReplayNoChange
+  | keyof typeof enReplayOutcome
   | keyof typeof enScene
   | keyof typeof enRaft
   | keyof typeof enWebhookScene

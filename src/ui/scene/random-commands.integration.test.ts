@@ -6,7 +6,7 @@ import { openStoryHarness } from '../narration/story/testing/story-harness.ts';
 import { topologyOf } from '../cluster-model/components/topology.ts';
 import { clusterReader } from '../pictures/cluster/pose/cluster-reader.ts';
 import { DEFAULT_VIEWING } from '../pictures/cluster/pose/moment.ts';
-import { actionStory } from '../story/action-story.ts';
+import { actionStory } from '../replay/action-story.ts';
 import { PodStory } from '../story/pod-story.ts';
 import { isStageStep } from '../story/stage-step.ts';
 import { perform } from './testing/cases.ts';

@@ -31,7 +31,7 @@ import { detailZoomOf, useViewing, zoomStepOf } from '../canvas/use-viewing.ts';
 import { useReplacedFrame } from '../canvas/use-wall-glide.ts';
 import { arrangementOf } from '../pictures/cluster/layout/cluster-places.ts';
 import { MessageLegend } from '../canvas/overlays/message-legend.tsx';
-import { isStageStep } from '../story/stage-step.ts';
+import { isDrawnStep, isStageStep } from '../story/stage-step.ts';
 import css from '../canvas/stage.module.css';
 
 const DEPTH_NAMES = { 1: 'story', 2: 'components', 3: 'wire' } as const;
@@ -185,7 +185,8 @@ export function Stage(props: StageProps) {
   const hasCluster = useSessionState(({ roster }) => roster.length > 0);
   const depth = useSessionState((state) => state.depth);
   const isLesson = useSessionState(({ lesson }) => lesson !== null);
-  const isReplayed = isStageStep(useStoryStep());
+  const step = useStoryStep();
+  const isReplayed = isStageStep(step) || isDrawnStep(step);
   useEffect(() => (ref.current ? listenForKeys(ref.current) : undefined), [ref]);
   useEffect(() => (ref.current ? listenForLongPress(ref.current) : undefined), [ref]);
   return (

@@ -116,4 +116,6 @@ export interface FormView {
   readonly marks: FormChoice['marks'];
   /** A step has a motion. A form that the user has opened just follows the playhead. */
   readonly isOfStep: boolean;
+  /** It draws the folded components and nodes itself. */
+  readonly isWhole?: boolean;
 }

@@ -1,5 +1,6 @@
 import type { StoryStep } from '../narration/story-step.ts';
 import type { Pose } from '../shapes/poses/step-pose.ts';
+import type { Drawing } from '../shapes/sketch.ts';
 
 /** A story step that the stage draws. Its poses are computed when they are first needed. */
 export interface StageStep extends StoryStep {
@@ -11,3 +12,11 @@ export interface StageStep extends StoryStep {
 
 export const isStageStep = (step: StoryStep | undefined): step is StageStep =>
   step !== undefined && 'pose' in step;
+
+/** A step with a drawing of its own, which gets the whole canvas. */
+export interface DrawnStep extends StoryStep {
+  readonly draw: Drawing;
+}
+
+export const isDrawnStep = (step: StoryStep | undefined): step is DrawnStep =>
+  step !== undefined && 'draw' in step;

@@ -17,7 +17,10 @@ const expanded = (texts: Translations['en']): Translations['en'] =>
     }),
   );
 
-registerTranslations({ en: expanded(en), 'zh-CN': expanded(zhCN) });
+export const registerCaptions = (english: Translations['en'], chinese: Translations['en']): void =>
+  registerTranslations({ en: expanded(english), 'zh-CN': expanded(chinese) });
+
+registerCaptions(en, zhCN);
 
 type Named<Suffix extends string, Code = keyof typeof en> = Code extends `stage.${infer Name}.${Suffix}`
   ? Name

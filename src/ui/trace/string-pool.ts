@@ -28,6 +28,7 @@ export class StringPool {
         exchange: event.exchange,
         subject: this.#one(event.subject),
         sizeInBytes: event.sizeInBytes,
+        ...(event.items && { items: event.items }),
       };
     if (kind === 'phase') {
       const { untilUs, data } = event;

@@ -85,7 +85,7 @@ function narratedCardsOf({ trace, topology }: SceneContext, step: StoryStep): Ca
 
 function cardsOf(context: SceneContext, step: StoryStep): StepCards {
   const unfolded = unfoldedOf(context, step);
-  if (step.form) return { step, unfolded, cards: new Set(), hasOwnMessages: true };
+  if (step.form ?? 'draw' in step) return { step, unfolded, cards: new Set(), hasOwnMessages: true };
   if (step.asksForCard) return { step, unfolded: { ...unfolded, pods: [] }, cards: new Set() };
   return { step, unfolded, ...(step.position ? lessonCardsOf : narratedCardsOf)(context, step) };
 }

@@ -3,7 +3,7 @@ import type { Action } from '../../../protocol/action.ts';
 import { bookmarksOf } from '../../playback/bookmarks.ts';
 import { translatorFor } from '../../kit/i18n.ts';
 import type { NoteEvent } from '../../../protocol/trace.ts';
-import { actionStory } from '../../story/action-story.ts';
+import { actionStory } from '../../replay/action-story.ts';
 import { narratedSteps } from '../outline/outline.ts';
 import { storyOf } from '../story.ts';
 import { openStoryHarness, type StoryHarness } from './testing/story-harness.ts';

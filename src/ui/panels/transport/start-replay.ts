@@ -1,4 +1,5 @@
-import { actionStory, storyEndOf } from '../../story/action-story.ts';
+import { actionStory } from '../../replay/action-story.ts';
+import { storyEndOf } from '../../replay/story-end.ts';
 import { decisionSteps } from '../../story/steps.ts';
 import { loadTrace } from '../../session/load-trace.ts';
 import { replayAction, type ReplayOptions } from '../../session/replay.ts';

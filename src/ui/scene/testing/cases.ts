@@ -5,7 +5,7 @@ import {
   openStoryHarness,
   type StoryHarness,
 } from '../../narration/story/testing/story-harness.ts';
-import { storyEndOf } from '../../story/action-story.ts';
+import { storyEndOf } from '../../replay/story-end.ts';
 
 const SECOND_IN_US = 1_000_000;
 
@@ -62,6 +62,8 @@ export interface Case {
   /** The last one is replayed. */
   readonly lines: readonly string[];
   readonly preset?: string | undefined;
+  /** By path, beside those of the examples. */
+  readonly files?: Readonly<Record<string, string>>;
 }
 
 export const CASES = {
@@ -181,8 +183,10 @@ export function makeUntidy({ trace, act, runTo, roster }: Driver): void {
 export function playCase({
   lines,
   preset = CASE_PRESET,
-}: Case): StoryHarness & { readonly action: NoteEvent } {
+  files,
+}: Case): StoryHarness & { readonly action: NoteEvent; readonly actions: readonly NoteEvent[] } {
   const harness = openStoryHarness(CASE_SEED, preset);
   makeUntidy(harness);
-  return { ...harness, action: lines.map((line) => perform(harness, line)).at(-1) as NoteEvent };
+  const actions = lines.map((line) => perform(harness, line, { ...FILES, ...files }));
+  return { ...harness, actions, action: actions.at(-1) as NoteEvent };
 }

@@ -4,10 +4,11 @@ import { frameProblems, textsOf } from '../../diagram/testing/frame-problems.ts'
 import { markedCode } from '../../kit/catalog.ts';
 import type { Translate } from '../../kit/i18n.ts';
 import type { StoryStep } from '../../narration/story-step.ts';
+import { drawingFrameOf } from '../../pictures/cluster/layout/form-places.ts';
 import type { TraceWindow } from '../../trace/trace-window.ts';
 import { replayFrameOf } from '../../pictures/replay/layout.ts';
 import { flatten, type Place, type Trail } from '../../shapes/poses/pose.ts';
-import { isStageStep, type StageStep } from '../../story/stage-step.ts';
+import { type DrawnStep, isDrawnStep, isStageStep, type StageStep } from '../../story/stage-step.ts';
 import { recordId } from '../../shapes/things/record.ts';
 
 /** The canvas in a 1280×720 window, beside the terminal, and on a phone. */
@@ -50,16 +51,30 @@ function shows(text: string, name: string): boolean {
   );
 }
 
+const nameProblems = ({ what }: StoryStep, texts: readonly string[], t: Translate): readonly string[] =>
+  t
+    .say({ ...what, code: markedCode(what.code) })
+    .split('`')
+    .filter((name, i) => i % 2 === 1 && !texts.some((text) => shows(text, name)))
+    .map((name) => `${name} is not drawn`);
+
+const drawingProblems = (step: DrawnStep, t: Translate): readonly string[] =>
+  Object.entries(AREAS).flatMap(([name, area]) => {
+    const frame = drawingFrameOf(step.draw, area, true);
+    const texts = textsOf(frame);
+    return [
+      ...frameProblems(frame, area),
+      ...texts.filter((text) => /^replay\.|\{\w+\}$|^undefined$|NaN/.test(text)),
+      ...(name === 'wide' ? nameProblems(step, texts, t) : []),
+    ].map((problem) => `${name}: ${problem}`);
+  });
+
 function captionProblems(step: StageStep, t: Translate): readonly string[] {
   const [frame, before] = [
     replayFrameOf(step.pose(), AREAS.wide),
     replayFrameOf(step.poseBefore(), AREAS.wide),
   ];
   const texts = textsOf(frame);
-  const names = t
-    .say({ ...step.what, code: markedCode(step.what.code) })
-    .split('`')
-    .filter((_, i) => i % 2 === 1);
   const actor = String(step.what.params?.['actor'] ?? '')
     .replace(/^The /, '')
     .trim()
@@ -71,7 +86,7 @@ function captionProblems(step: StageStep, t: Translate): readonly string[] {
     (text) => !earlier.includes(text) || earlier.splice(earlier.indexOf(text), 1).length === 0,
   );
   return [
-    ...names.filter((name) => !texts.some((text) => shows(text, name))).map((name) => `${name} is not drawn`),
+    ...nameProblems(step, texts, t),
     ...(isActorDrawn ? [] : [`${actor} is not drawn`]),
     ...(hasNews || step.pose() === step.poseBefore() || step.pose().trails.length > 0 || step.ending
       ? []
@@ -116,8 +131,11 @@ export function storyProblems(
   return steps.flatMap((step, i) => {
     const problems: string[] = [];
     if (step.atUs <= (steps[i - 1]?.standUs ?? 0)) problems.push('it overlaps the previous step');
-    if (/(?:stage|scene|outline|captions)\.\w|\{\w+\}|undefined/.test(t.say(step.what) + t.say(step.why)))
+    if (
+      /(?:stage|scene|outline|captions|replay)\.\w|\{\w+\}|undefined/.test(t.say(step.what) + t.say(step.why))
+    )
       problems.push('a text is missing');
+    if (isDrawnStep(step)) problems.push(...drawingProblems(step, t));
     if (isStageStep(step)) {
       const { trails } = step.pose();
       const causes = trails.flatMap(({ hops }) => hops.flatMap((id) => trace.causesOf(id).slice(1)));

@@ -9,7 +9,7 @@ import {
   verdictOf,
   webhookCallsAt,
 } from '../../../trace/api-requests/webhook-calls.ts';
-import { actionStory } from '../../../story/action-story.ts';
+import { actionStory } from '../../../replay/action-story.ts';
 import { isStageStep } from '../../../story/stage-step.ts';
 import { FlightPlan } from '../../../cluster-model/messages/flights.ts';
 import { topologyOf } from '../../../cluster-model/components/topology.ts';

@@ -51,15 +51,15 @@ function fits(sketch: Sketch): boolean {
   );
 }
 
-/** A picture that is too wide at every scale is stacked as on a phone, unless the canvas is wide. If that fails too, the page shrinks it. */
-function fittedSketch(draw: Drawing, area: Rect, canvasWidth: number): Sketch {
+/** A picture that is too wide at every scale is stacked as on a phone, unless the canvas is wide. */
+function fittedSketch(draw: Drawing, area: Rect, canvasWidth: number, isWhole = false): Sketch {
   let smallest: Sketch | undefined;
   for (const isNarrow of canvasWidth < NARROW_BELOW
     ? [true]
     : canvasWidth < RAILS_FROM
       ? [false, true]
       : [false])
-    for (const scale of SCALES) {
+    for (const scale of SCALES.slice(Number(isWhole))) {
       const sketch = new Sketch(area, scale, isNarrow);
       draw(sketch);
       if (fits(sketch)) return sketch;
@@ -69,9 +69,14 @@ function fittedSketch(draw: Drawing, area: Rect, canvasWidth: number): Sketch {
 }
 
 /** A drawing that has the canvas to itself. */
-export function drawingFrameOf(draw: Drawing, { width, height, corner }: Canvas): Frame {
+export function drawingFrameOf(draw: Drawing, { width, height, corner }: Canvas, isWhole = false): Frame {
   const top = MARGIN + (corner?.height ?? 0);
-  const sketch = fittedSketch(draw, rect(MARGIN, top, width - 2 * MARGIN, height - top - MARGIN), width);
+  const sketch = fittedSketch(
+    draw,
+    rect(MARGIN, top, width - 2 * MARGIN, height - top - MARGIN),
+    width,
+    isWhole,
+  );
   const { items, wires, labels, cargo } = sketch;
   const reach = reachOf(sketch);
   return {
@@ -105,12 +110,12 @@ function railsOf(pose: ClusterPose, drawn: readonly Item[]): readonly [Box[], Bo
 
 function placedOf(
   pose: ClusterPose,
-  { subject, label, marks = [] }: FormView,
+  { subject, label, marks = [], isWhole }: FormView,
   canvas: Canvas,
   sketch: Sketch,
 ): PlacedForm {
   const { width, height } = canvas;
-  const hasRails = width >= RAILS_FROM;
+  const hasRails = width >= RAILS_FROM && !isWhole;
   const reach = reachOf(sketch);
   const rails = (hasRails ? railsOf(pose, sketch.items) : []).flatMap((cards, i) =>
     arrange(
@@ -138,13 +143,13 @@ function placedOf(
 
 export function placeForm(pose: ClusterPose, form: FormView, canvas: Canvas): PlacedForm {
   const { width, height, corner = { width: 0, height: 0 } } = canvas;
-  const hasRails = width >= RAILS_FROM;
+  const hasRails = width >= RAILS_FROM && !form.isWhole;
   const [left, right] = hasRails
     ? [Math.max(RAIL_WIDTH, corner.width + MARGIN), RAIL_WIDTH]
     : [MARGIN, MARGIN];
   const top = MARGIN + (hasRails ? 0 : corner.height);
   const area = rect(left, top, width - left - right, height - top - MARGIN);
-  const sketch = fittedSketch(form.draw, area, width);
+  const sketch = fittedSketch(form.draw, area, width, form.isWhole);
   const placed = placedOf(pose, form, canvas, sketch);
   if (!sketch.isPlayed || !form.isOfStep) return placed;
   const playedTo = (progress: number): Frame => {

@@ -4,6 +4,7 @@ import type { StoryStep } from '../../../narration/story-step.ts';
 import type { FormReading } from '../../../forms/form.ts';
 import { drawingOf, noticeOf, RECENT_IN_US } from '../../../forms/read-form.ts';
 import type { ClusterPose } from '../../../shapes/poses/cluster-pose.ts';
+import { isDrawnStep } from '../../../story/stage-step.ts';
 import type { Moment } from './moment.ts';
 
 type OpenForm = Pick<ClusterPose, 'form' | 'notice'>;
@@ -22,6 +23,11 @@ export function formReader(): (moment: Moment) => OpenForm {
   let known: { readonly id: string; readonly view: OpenForm } | undefined;
   return (moment) => {
     const { trace, t, topology, focus, viewing } = moment;
+    if (viewing.form === null && isDrawnStep(focus?.step)) {
+      const { draw, what } = focus.step;
+      const whole = { subject: 'replay', label: t.say(what), draw, marks: [], isOfStep: true, isWhole: true };
+      return { form: whole, notice: undefined };
+    }
     const { form, subjects = [] } = viewing.form ?? focus?.step ?? {};
     if (form === undefined) return { form: undefined, notice: undefined };
     const step = viewing.form === null ? focus?.step : undefined;

@@ -6,70 +6,18 @@ import type { Translate } from '../kit/i18n.ts';
 import { narratedSteps, formSteps } from '../narration/outline/outline.ts';
 import { commandSteps } from '../narration/replay-steps.ts';
 import type { StoryStep } from '../narration/story-step.ts';
-import { notesOfCommand } from '../trace/command-notes.ts';
 import type { TraceWindow } from '../trace/trace-window.ts';
-import { isKubeletUnreachable } from '../cluster-model/components/part-fault.ts';
-import { consumerOf } from './motions/copies.ts';
-import type { Motion } from './poses/motion.ts';
-import { keysOf } from './motions/sender.ts';
-import { nodeFault } from './motions/wait.ts';
-import { statusField } from './poses/fields.ts';
-import { type Episode, selectMotions } from './select-motions.ts';
+import type { Motion } from '../story/poses/motion.ts';
+import { keysOf } from '../story/motions/sender.ts';
+import { nodeFault } from '../story/motions/wait.ts';
+import { statusField } from '../story/poses/fields.ts';
+import { type Episode, selectMotions } from '../story/select-motions.ts';
+import { readCommand } from './command/exchanges.ts';
+import { endingOfCommand, exchangeSteps, PICTURES } from './exchange-steps.ts';
 import { withForms } from './step-forms.ts';
-import { MOTION_IN_US, stepsOf } from './steps.ts';
+import { MOTION_IN_US, stepsOf } from '../story/steps.ts';
 import { writesOf } from '../cluster-model/objects/writes.ts';
-
-/** kube-proxy changes its rules at most once a second. */
-const SETTLE_IN_US = 1_900_000;
-/** The node monitor's grace period, the default toleration, and the start of the replacements. */
-const NODE_FAILURE_IN_US = 380_000_000;
-/** The kubelet syncs each Pod every 60 to 90 seconds. */
-const POD_SYNC_IN_US = 95_000_000;
-
-/** Long enough for a rollout, a short Job, or the first run of a CronJob or an autoscaler. */
-const NEXT_RUN_IN_US = 65_000_000;
-
-/** The node whose kubelet a fault cuts off. */
-function lostNodeOf(trace: TraceWindow, { code, atUs }: NoteEvent): string | undefined {
-  const isLost = (name: string, us: number) => isKubeletUnreachable(trace, us, `kubelet/${name}`);
-  const names =
-    code === 'root.fault' ? trace.objectsAt(atUs, 'nodes/').map(({ key }) => key.slice('nodes/'.length)) : [];
-  return names.find((name) => isLost(name, atUs) && !isLost(name, atUs - 1));
-}
-
-/** Infinite while the trace does not show yet where the story ends. */
-export function storyEndOf(trace: TraceWindow, action: NoteEvent): number {
-  const node = lostNodeOf(trace, action);
-  if (node !== undefined) {
-    const healed = trace.faultHistory.find(
-      ({ atUs }) => atUs > action.atUs && !isKubeletUnreachable(trace, atUs, `kubelet/${node}`),
-    );
-    return Math.min(action.atUs + NODE_FAILURE_IN_US, healed?.atUs ?? Number.POSITIVE_INFINITY);
-  }
-  const { steps, isComplete } = commandSteps(trace, 1, action.id);
-  return isComplete ? commandEndOf(trace, action, steps) : Number.POSITIVE_INFINITY;
-}
-
-function commandEndOf(trace: TraceWindow, action: NoteEvent, steps: readonly StoryStep[]): number {
-  const { subject = '', ending, standUs = action.atUs } = steps.at(-1) ?? {};
-  const endUs = standUs + SETTLE_IN_US;
-  // The narrator follows neither a save in the editor nor a download that comes late.
-  const resumed = notesOfCommand(trace, action.id, 'editor').findLast(
-    ({ cause, atUs }) => cause === 0 || atUs > standUs,
-  );
-  if (resumed) return Math.max(endUs, resumed.atUs + NEXT_RUN_IN_US);
-
-  const isTimed =
-    /^(?:cronjobs|horizontalpodautoscalers)\./.test(subject) ||
-    (subject.startsWith('jobs.') && ending === 'waits');
-  if (isTimed && trace.objectAt(subject, endUs)) return endUs + NEXT_RUN_IN_US;
-  const [write, other] = steps.some((step) => step.subject.startsWith('configmaps/'))
-    ? writesOf(trace, action, endUs, [])
-    : [];
-  return write && !other && consumerOf(trace, write)?.copies.some(({ source }) => source)
-    ? endUs + POD_SYNC_IN_US
-    : endUs;
-}
+import { lostNodeOf, SETTLE_IN_US, storyEndOf } from './story-end.ts';
 
 function episodeOf(trace: TraceWindow, action: NoteEvent, node: string | undefined): Episode {
   const untilUs = Math.min(storyEndOf(trace, action), trace.frontierUs);
@@ -171,15 +119,26 @@ function endingOf(
   };
 }
 
-/** An action that writes nothing and is not refused, such as a query, has the narrator's steps. */
+/** Writes become motions, and every other exchange gets the picture of its kind. */
 export function actionStory(trace: TraceWindow, action: NoteEvent, t: Translate): readonly StoryStep[] {
   const node = lostNodeOf(trace, action);
   const episode = episodeOf(trace, action, node);
-  const forms = formSteps(trace, action.id);
+  const command = readCommand(trace, action);
+  const forms = [...formSteps(trace, action.id), ...(command ? exchangeSteps(command, t) : [])];
+  const hasWrites = action.code !== 'root.fault' && episode.writes.some(({ isOwn }) => isOwn);
+  if (command && !hasWrites && command.exchanges.every(({ kind }) => PICTURES[kind])) {
+    const steps = withFormSteps(trace, [], forms);
+    return withForms(
+      trace,
+      action,
+      steps.map((step, i) => (i === steps.length - 1 ? { ...step, ...endingOfCommand(command) } : step)),
+      t,
+    );
+  }
   const isStaged =
     node !== undefined ||
-    (action.code !== 'root.fault' &&
-      (episode.writes.some(({ isOwn }) => isOwn) || (episode.writes.length === 0 && forms.length === 0)));
+    hasWrites ||
+    (action.code !== 'root.fault' && episode.writes.length === 0 && forms.length === 0);
   const motions = isStaged
     ? [...(node === undefined ? [] : [nodeFault(action, node)]), ...selectMotions(episode)]
     : [];

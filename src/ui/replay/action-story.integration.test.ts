@@ -11,7 +11,7 @@ import { motionFrames } from '../pictures/replay/motion-frames.ts';
 import { CASES, perform, playCase } from '../scene/testing/cases.ts';
 import { AREAS, storyProblems } from '../scene/testing/story-problems.ts';
 import { actionStory } from './action-story.ts';
-import { isStageStep, type StageStep } from './stage-step.ts';
+import { isStageStep, type StageStep } from '../story/stage-step.ts';
 
 const t = translatorFor('en');
 const WEB = 'kubectl create deployment web --image=nginx:1.27 --replicas=3';

@@ -11,7 +11,7 @@ import { partFaultOn } from '../cluster-model/components/part-fault.ts';
 import { timeStripOf } from '../cluster-model/history/read-strip.ts';
 import { cpuTargetOf } from '../cluster-model/objects/cpu-target.ts';
 import { Snapshot } from '../cluster-model/objects/snapshot.ts';
-import type { StageStep } from './stage-step.ts';
+import type { StageStep } from '../story/stage-step.ts';
 
 interface Ending {
   readonly action: NoteEvent;

@@ -1,0 +1,105 @@
+/** The requests that a command sent to kube-apiserver, and the kind of each. */
+import type { Attributes } from '../../../kube/api/rbac-rules.ts';
+import type { SceneFacts } from '../../../protocol/request-facts.ts';
+import type { HopEvent, PhaseEvent } from '../../../protocol/trace.ts';
+import { writeOf } from '../../trace/api-requests/watch-events.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+
+/** Of the requests of one program, those of the first kind in this list are the point of it. */
+export const CALL_KINDS = [
+  'write',
+  'unanswered',
+  'rejected',
+  'port-forward',
+  'exec',
+  'log',
+  'proxy',
+  'aggregated',
+  'dry-run',
+  'unchanged',
+  'review',
+  'watch',
+  'read',
+  'catalog',
+] as const;
+
+export type CallKind = (typeof CALL_KINDS)[number];
+
+export interface Call {
+  readonly kind: CallKind;
+  readonly request: HopEvent;
+  /** The response, or the first message of a stream. */
+  readonly response: HopEvent | undefined;
+  /** 0 without an HTTP response. */
+  readonly code: number;
+  /** The message of a failed request's Status. */
+  readonly message: string;
+  /** Undefined if the request never reached kube-apiserver. */
+  readonly facts: SceneFacts | undefined;
+  readonly attributes: Attributes;
+  readonly query: URLSearchParams;
+  /** Its way through kube-apiserver. */
+  readonly phases: readonly PhaseEvent[];
+  /** What kube-apiserver sent on to a kubelet, a Pod or an extension API server. */
+  readonly onward: HopEvent | undefined;
+}
+
+const UNKNOWN: Attributes = {
+  verb: '',
+  resource: null,
+  group: '',
+  subresource: '',
+  namespace: '',
+  name: '',
+  path: '',
+};
+
+const STREAMS: Readonly<Record<string, CallKind>> = {
+  log: 'log',
+  exec: 'exec',
+  attach: 'exec',
+  portforward: 'port-forward',
+  proxy: 'proxy',
+};
+
+function kindOf(trace: TraceWindow, call: Omit<Call, 'kind'>): CallKind {
+  const { request, response, code, attributes, query, onward, facts } = call;
+  const { verb, resource, subresource } = attributes;
+  const isRead = request.verb === 'GET';
+  if (facts === undefined || code === 0) return 'unanswered';
+  // A stream that fails on the node has passed kube-apiserver.
+  if (onward) return STREAMS[subresource] ?? 'aggregated';
+  if (code >= 400 && !(isRead && code === 404)) return 'rejected';
+  if (resource === null) return 'catalog';
+  if (resource.endsWith('reviews') || subresource === 'token') return 'review';
+  if (isRead) return verb === 'watch' ? 'watch' : 'read';
+  if (query.has('dryRun')) return 'dry-run';
+  return ((response && writeOf(trace, response)) ?? !/^P(?:UT|ATCH)$/.test(request.verb))
+    ? 'write'
+    : 'unchanged';
+}
+
+export function callOf(trace: TraceWindow, request: HopEvent, phases: readonly PhaseEvent[]): Call {
+  const { facts, message = '' } = (phases.at(-1)?.data ?? {}) as { facts?: SceneFacts; message?: string };
+  const response = trace.byExchange(request.id).find(({ to }) => to === request.from);
+  const onward = phases
+    .filter(({ to }) => to === 'kubelet')
+    .flatMap(({ id }) => trace.effectsOf(id))
+    .find((event) => event.kind === 'hop');
+  const call = {
+    request,
+    response,
+    code: Number(response?.verb) || 0,
+    message,
+    facts,
+    attributes: facts?.attributes ?? UNKNOWN,
+    query: new URLSearchParams(request.label.split('?')[1]),
+    phases,
+    onward,
+  };
+  return { ...call, kind: kindOf(trace, call) };
+}
+
+/** How object keys begin: `pods`, `deployments.apps`. */
+export const resourceKeyOf = ({ attributes: { resource, group } }: Call): string =>
+  [resource, group].filter(Boolean).join('.');

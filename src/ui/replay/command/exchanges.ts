@@ -1,0 +1,139 @@
+/** Splits what a command line did into exchanges: the requests of one program, with the output that they led to. */
+import { groupBy } from '../../../base/collections/group-by.ts';
+import type { EventId } from '../../../protocol/ids.ts';
+import type { HopEvent, LogEvent, NoteEvent, PhaseEvent, TraceEvent } from '../../../protocol/trace.ts';
+import { KUBECTL } from '../../cluster-model/components/topology.ts';
+import { isApiRequest } from '../../cluster-model/objects/writes.ts';
+import { notesOfCommand } from '../../trace/command-notes.ts';
+import { commandsIn, type TerminalCommand } from '../../trace/terminal-commands.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+import { type Call, CALL_KINDS, type CallKind, callOf } from './calls.ts';
+
+/**
+ * Three kinds send no API request. `tunnel` uses a stream that an earlier command opened, `network` connects to
+ * something other than kube-apiserver, and `local` sends nothing.
+ */
+export type ExchangeKind = CallKind | 'tunnel' | 'network' | 'local';
+
+export interface Exchange {
+  readonly kind: ExchangeKind;
+  /** Such as `kubectl get` or `helm`. Empty if no request says so. */
+  readonly program: string;
+  /** The requests of its kind. */
+  readonly calls: readonly Call[];
+  /** All of its requests, including discovery and preliminary reads. */
+  readonly allCalls: readonly Call[];
+  /** What a `tunnel` or a `network` exchange sent. */
+  readonly hops: readonly HopEvent[];
+  readonly output: readonly LogEvent[];
+  /** Another exchange follows in the same line. */
+  readonly isFollowed: boolean;
+}
+
+export interface Command extends TerminalCommand {
+  readonly trace: TraceWindow;
+  readonly action: NoteEvent;
+  /** At least one. */
+  readonly exchanges: readonly Exchange[];
+}
+
+/** Bounds the reading of a command that runs for long, such as a loop. */
+const EVENTS_MAX = 20_000;
+
+/** What the terminal sent, and the phases of its requests. What other components do in turn is left out. */
+function ownEventsOf(trace: TraceWindow, action: NoteEvent, untilUs: number): readonly TraceEvent[] {
+  const own = new Set<EventId>([action, ...notesOfCommand(trace, action.id, 'editor')].map(({ id }) => id));
+  const [events, requests] = [[] as TraceEvent[], new Set<string>()];
+  for (const event of trace.eventsBetween(action.atUs - 1, untilUs)) {
+    if (events.length === EVENTS_MAX) break;
+    if (event.kind === 'phase' && requests.has(event.subject)) events.push(event);
+    if (!own.has(event.cause) && !(event.kind === 'hop' && requests.has(`req ${event.exchange}`))) continue;
+    own.add(event.id);
+    if (event.kind !== 'hop' || event.from !== KUBECTL || event.role === 'answer') continue;
+    events.push(event);
+    requests.add(`req ${event.id}`);
+  }
+  return events;
+}
+
+/** A request that never arrived does not say who sent it, and counts as the previous program's. */
+function byProgram(calls: readonly Call[]): readonly (readonly Call[])[] {
+  const groups: Call[][] = [];
+  let program: string | undefined;
+  for (const call of calls) {
+    const own = call.facts?.program ?? program ?? '';
+    if (own !== program) groups.push([]);
+    groups.at(-1)?.push(call);
+    program = own;
+  }
+  return groups;
+}
+
+const isError = ({ stream, text }: LogEvent): boolean => stream === 'stderr' && !text.startsWith('Warning');
+
+function kindsOf(calls: readonly Call[], output: readonly LogEvent[]): readonly CallKind[] {
+  // A failure that the client prints nothing about was retried, or did not matter.
+  const hasFailed = output.some(isError);
+  const counts = ({ kind, request }: Call) =>
+    (kind !== 'rejected' && kind !== 'unanswered') || request === calls.at(-1)?.request || hasFailed;
+  const kinds = CALL_KINDS.filter((kind) => calls.some((call) => call.kind === kind && counts(call)));
+  const [first = 'catalog'] = kinds;
+  if (first === 'write') return kinds.filter((kind) => ['write', 'rejected', 'exec', 'log'].includes(kind));
+  // Client-side apply finds out by itself that there is nothing to send.
+  const isEqual = output.some(({ text }) => / (?:unchanged|\(no change\)|not labeled)$/m.test(text));
+  return [first === 'read' && isEqual ? 'unchanged' : first];
+}
+
+function exchangesOf(
+  events: readonly TraceEvent[],
+  trace: TraceWindow,
+  output: readonly LogEvent[],
+): readonly Exchange[] {
+  const phases = groupBy(
+    events.filter((event): event is PhaseEvent => event.kind === 'phase'),
+    ({ subject }) => subject,
+  );
+  const hops = events.filter((event) => event.kind === 'hop');
+  const groups = byProgram(
+    hops.filter(isApiRequest).map((request) => callOf(trace, request, phases.get(`req ${request.id}`) ?? [])),
+  );
+  if (groups.length === 0) {
+    const kind =
+      hops.length === 0 ? 'local' : hops.some(({ to }) => to.includes('apiserver')) ? 'tunnel' : 'network';
+    return [{ kind, program: '', calls: [], allCalls: [], hops, output, isFollowed: false }];
+  }
+  return groups.flatMap((allCalls, i) => {
+    const [fromId, toId] = [
+      i === 0 ? 0 : (allCalls[0]?.request.id ?? 0),
+      groups[i + 1]?.[0]?.request.id ?? Number.POSITIVE_INFINITY,
+    ];
+    const own = output.filter(({ id }) => id > fromId && id < toId);
+    return kindsOf(allCalls, own).map((kind) => {
+      const calls = allCalls.filter((call) => call.kind === kind);
+      return {
+        kind,
+        program: allCalls.find(({ facts }) => facts)?.facts?.program ?? '',
+        calls: calls.length > 0 ? calls : allCalls.filter((call) => call.kind === 'read'),
+        allCalls,
+        hops: [],
+        output: own,
+        isFollowed: i < groups.length - 1,
+      };
+    });
+  });
+}
+
+/** Undefined for an action that was not typed in a terminal. */
+export function readCommand(trace: TraceWindow, action: NoteEvent): Command | undefined {
+  const prompt = trace
+    .effectsOf(action.id)
+    .find((event) => event.kind === 'log' && event.stream === 'prompt');
+  if (prompt?.kind !== 'log') return undefined;
+  const commands = commandsIn(trace.logsOf(prompt.source, trace.frontierUs));
+  const index = commands.findIndex((one) => one.prompt.id === prompt.id);
+  const command = commands[index] ?? { prompt, output: [], exit: null };
+  // A command in the background goes on after its exit code.
+  const untilUs = prompt.text.includes('&') ? undefined : command.exit?.atUs;
+  const events = ownEventsOf(trace, action, untilUs ?? commands[index + 1]?.prompt.atUs ?? trace.frontierUs);
+  return { ...command, trace, action, exchanges: exchangesOf(events, trace, command.output) };
+}

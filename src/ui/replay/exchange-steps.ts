@@ -1,0 +1,73 @@
+/** Chooses each exchange's picture by its kind, and turns the pictures into steps. */
+import type { Translate } from '../kit/i18n.ts';
+import type { StoryStep } from '../narration/story-step.ts';
+import type { DrawnStep } from '../story/stage-step.ts';
+import { MOTION_IN_US } from '../story/steps.ts';
+import type { Command, ExchangeKind } from './command/exchanges.ts';
+import type { Picture, Shot } from './parts/shot.ts';
+import { readPicture } from './read/read.ts';
+
+const DRAWING_IN_SECONDS = 3;
+/** A loop repeats itself. */
+const EXCHANGES_MAX = 6;
+
+export const PICTURES: Readonly<Record<ExchangeKind, Picture | undefined>> = {
+  // Motions draw these.
+  write: () => [],
+
+  read: readPicture,
+
+  watch: undefined,
+  catalog: undefined,
+  review: undefined,
+
+  log: undefined,
+  exec: undefined,
+  'port-forward': undefined,
+  proxy: undefined,
+  aggregated: undefined,
+  tunnel: undefined,
+  network: undefined,
+
+  rejected: undefined,
+  unanswered: undefined,
+  unchanged: undefined,
+  'dry-run': undefined,
+  local: undefined,
+};
+
+function drawnStepOf(
+  { atUs, chapter, subjects = [], ...shot }: Shot,
+  { id, atUs: startUs }: Command['action'],
+): DrawnStep {
+  const standUs = Math.max(atUs, startUs + MOTION_IN_US + 1);
+  return {
+    ...shot,
+    atUs: standUs - MOTION_IN_US,
+    standUs,
+    event: 0,
+    lights: subjects,
+    subjects: [],
+    subject: subjects[0] ?? '',
+    chapter: 'ask',
+    title: { code: `replay.${chapter}.chapter` },
+    root: id,
+    motionInSeconds: DRAWING_IN_SECONDS,
+  };
+}
+
+export function exchangeSteps(command: Command, t: Translate): readonly DrawnStep[] {
+  const { exchanges, action } = command;
+  return exchanges
+    .filter((_, i) => i < EXCHANGES_MAX - 1 || i === exchanges.length - 1)
+    .flatMap((exchange) => PICTURES[exchange.kind]?.(exchange, command, t) ?? [])
+    .map((shot) => drawnStepOf(shot, action));
+}
+
+/** A command that writes nothing ends on its answer. Ctrl-C is no failure. */
+export function endingOfCommand({ exit, prompt }: Command): Pick<StoryStep, 'ending' | 'concerns'> {
+  const hasFailed = exit !== null && exit.text !== '0' && exit.text !== '130';
+  return hasFailed
+    ? { ending: 'refused', concerns: [`commands/${prompt.id}`] }
+    : { ending: 'done', concerns: [] };
+}

@@ -1,0 +1,243 @@
+/** The places of a replay's picture: the client, the control plane and the nodes. Those that do not open are folded. */
+import { isSystemObject } from '../../../kube/relations/app.ts';
+import type { Pod } from '../../../kube/types/pod.ts';
+import { isKubeletUnreachable, partFaultOn } from '../../cluster-model/components/part-fault.ts';
+import { APISERVER } from '../../cluster-model/components/topology.ts';
+import { Snapshot } from '../../cluster-model/objects/snapshot.ts';
+import { type Box, type BoxOptions, type Child, column, row, SPACER, wrapped } from '../../diagram/box.ts';
+import { elbowBetween } from '../../diagram/elbow.ts';
+import { bottomOf, clamp, rect } from '../../diagram/geometry.ts';
+import { FLOOR } from '../../forms/parts/panels.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import { compareNames } from '../../narration/decision/checks.ts';
+import { failureMark, INK, QUIET, surface, tint, word } from '../../shapes/basics.ts';
+import type { IconName } from '../../shapes/icons.ts';
+import type { Sketch } from '../../shapes/sketch.ts';
+import { nodeId, nodeTarget } from '../../shapes/things/node.ts';
+import { panelPaint, panelTitle } from '../../shapes/things/panel.ts';
+import { blockLook } from '../../shapes/things/pod.ts';
+import { sheetSurface } from '../../shapes/things/record.ts';
+import { podStateOf } from '../../story/poses/nodes.ts';
+import type { TraceWindow } from '../../trace/trace-window.ts';
+
+const NODES_MAX = 3;
+const SHEETS_MAX = 5;
+const PODS_MAX = 8;
+const FOLDED_SIZE = 14;
+const NODE_WIDTH = 104;
+/** Below this width, folded nodes are only icons. */
+const ROOMY_FROM = 1000;
+
+/** Behind a part of an open component, such as its cache. */
+export const INSET = surface(tint(QUIET, 0.08), { radius: 10 });
+
+export const clusterAt = (trace: TraceWindow, us: number): Snapshot => new Snapshot(trace, us, [], new Set());
+
+export interface Places {
+  readonly cluster: Snapshot;
+  readonly t: Translate;
+  /** With the ID `client`. It is placed level with kube-apiserver. */
+  readonly client: Box;
+  readonly apiserver?: Box;
+  readonly etcd?: Box;
+  /** At the end of the folded etcd's heading. */
+  readonly etcdNote?: Child;
+  /** The nodes that open, by name. */
+  readonly nodes?: ReadonlyMap<string, Box>;
+  /** Room for trails: from the client to kube-apiserver, from there to etcd, and to the nodes. */
+  readonly inlet: number;
+  readonly rise?: number;
+  readonly outlet?: number;
+  /** A control plane that grows in width keeps its own height. */
+  readonly isLow?: boolean;
+}
+
+const isRoomy = ({ area, isNarrow }: Sketch): boolean => area.width >= ROOMY_FROM && !isNarrow;
+
+/** The width that the folded nodes take, with the gap before them. */
+export const foldedNodesWidthOf = (sketch: Sketch): number =>
+  sketch.isNarrow ? 0 : isRoomy(sketch) ? NODE_WIDTH + 22 : 48;
+
+/** The height that the folded components take from the control plane. */
+export const foldedHeightOf = ({ isNarrow }: Sketch): number => (isNarrow ? 50 : 106);
+
+function foldedBox(
+  symbol: IconName,
+  name: string,
+  { isBroken, ...options }: BoxOptions & { isBroken: boolean },
+  ...rest: readonly Child[]
+): Box {
+  return row(
+    { gap: 6, padding: [6, 8], paint: panelPaint({ emphasis: 'muted', isBroken }), ...options },
+    panelTitle(symbol, name, FOLDED_SIZE, { colour: isBroken ? INK : QUIET, lettersMax: 24 }),
+    isBroken && failureMark(FOLDED_SIZE),
+    ...rest,
+  );
+}
+
+/** True if no replica of the component runs. */
+export function isDown({ trace, us }: Snapshot, component: string): boolean {
+  const parts = trace.parts().filter((part) => part.startsWith(component));
+  return parts.length > 0 && parts.every((part) => ![null, 'slow'].includes(partFaultOn(trace, us, part)));
+}
+
+export const sheetsBox = (colours: readonly string[], height: number, isCopy = false): Box =>
+  row(
+    { gap: height / 5 },
+    ...colours.map((colour) =>
+      row({ width: height * 0.78, height, paint: { ...sheetSurface(colour), isDashed: isCopy } }),
+    ),
+  );
+
+const userPodsOf = (cluster: Snapshot): readonly Pod[] =>
+  cluster.index.list<Pod>('pods').flatMap(({ object }) => (isSystemObject(object) ? [] : object));
+
+function foldedEtcd({ cluster, etcdNote }: Places, { isNarrow }: Sketch): Box {
+  const colours = [...new Set(userPodsOf(cluster).map((pod) => cluster.colourOf(pod)))].slice(0, SHEETS_MAX);
+  const options = { id: 'etcd', isBroken: isDown(cluster, 'etcd') };
+  return foldedBox(
+    'etcd',
+    'etcd',
+    options,
+    !isNarrow && sheetsBox(colours, 16),
+    etcdNote && SPACER,
+    etcdNote,
+  );
+}
+
+function foldedNode(cluster: Snapshot, name: string, sketch: Sketch, isCompact: boolean): Box {
+  const isBroken = isKubeletUnreachable(cluster.trace, cluster.us, `kubelet/${name}`);
+  const options = { id: nodeId(name), target: nodeTarget(name), isBroken };
+  if (isCompact || sketch.isNarrow) return foldedBox('node', name, options);
+  if (!isRoomy(sketch)) return foldedBox('node', '', { ...options, grow: 1, gap: 0, padding: 6 });
+  const blocks = userPodsOf(cluster)
+    .filter(({ spec }) => spec.nodeName === name)
+    .slice(0, PODS_MAX)
+    .map((pod) =>
+      row({
+        width: 18,
+        height: 18,
+        paint: { ...blockLook({ state: podStateOf(pod) }, cluster.colourOf(pod)).paint, radius: 4 },
+      }),
+    );
+  return column(
+    {
+      ...options,
+      grow: 1,
+      width: NODE_WIDTH,
+      gap: 6,
+      padding: [6, 8],
+      paint: panelPaint({ emphasis: 'muted', isBroken }),
+    },
+    row(
+      { gap: 4 },
+      panelTitle('node', name, FOLDED_SIZE, { colour: QUIET, lettersMax: 9 }),
+      isBroken && failureMark(FOLDED_SIZE),
+    ),
+    wrapped(NODE_WIDTH - 12, 4, blocks),
+  );
+}
+
+/** Open nodes first get a place, and they keep their order. */
+function nodeBoxes({ cluster, nodes = new Map(), t }: Places, sketch: Sketch): readonly Box[] {
+  if (sketch.isNarrow) return [...nodes.values()];
+  const known = cluster.index.list('nodes').map(({ key }) => key.slice('nodes/'.length));
+  const all = [
+    ...new Set([
+      ...nodes.keys(),
+      ...known.toSorted(
+        (a, b) => Number(a.startsWith('cp-')) - Number(b.startsWith('cp-')) || compareNames(a, b),
+      ),
+    ]),
+  ];
+  const shown = all.slice(0, Math.max(NODES_MAX, nodes.size)).toSorted(compareNames);
+  const more = all.length - shown.length;
+  return [
+    ...shown.map((name) => nodes.get(name) ?? foldedNode(cluster, name, sketch, nodes.size > 0)),
+    ...(more > 0
+      ? [word(isRoomy(sketch) ? t('replay.moreNodes', { n: more }) : `+${more}`, FOLDED_SIZE)]
+      : []),
+  ];
+}
+
+function planeBox(places: Places, sketch: Sketch): Box {
+  const { cluster, rise = 10, apiserver, etcd = foldedEtcd(places, sketch) } = places;
+  const server =
+    apiserver ?? foldedBox('apiserver', APISERVER, { id: 'apiserver', isBroken: isDown(cluster, APISERVER) });
+  const options = { id: 'plane', paint: FLOOR, padding: 6, grow: apiserver?.grow ?? etcd.grow ?? 0 };
+  if (sketch.isNarrow) return column(options, server, row({ height: rise }), etcd);
+  const isWide = isRoomy(sketch) && options.grow > 0;
+  const folded = (id: 'controllers' | 'scheduler', name: string) =>
+    foldedBox(id, isWide ? name : '', {
+      id,
+      grow: 1,
+      justify: isWide ? 'start' : 'centre',
+      isBroken: isDown(cluster, name),
+    });
+  return column(
+    options,
+    etcd,
+    row({ height: rise }),
+    server,
+    row({ height: 10 }),
+    row(
+      { gap: 6, align: 'stretch' },
+      folded('controllers', 'kube-controller-manager'),
+      folded('scheduler', 'kube-scheduler'),
+    ),
+  );
+}
+
+/** The connections that are always there. Trails are drawn on top of them. */
+function drawIdleWires(sketch: Sketch, nodes: readonly Box[]): void {
+  const server = sketch.rectOf('apiserver');
+  const folded = nodes.filter(({ id, paint }) => id !== undefined && paint !== undefined);
+  for (const { id = '' } of sketch.isNarrow ? [] : folded)
+    sketch.wire(
+      `wire:${id}`,
+      elbowBetween(
+        sketch.rectOf(id),
+        { ...server, y: server.y + server.height / 2 - 1, height: 2 },
+        'sideways',
+      ),
+      { width: 1.2 },
+    );
+}
+
+/** Whatever has a `grow` shares the free room: the client, the control plane or the open nodes. */
+export function drawPlaces(sketch: Sketch, places: Places): void {
+  const { area, isNarrow } = sketch;
+  const { client, inlet, outlet = isRoomy(sketch) ? 22 : 12, nodes: open = new Map<string, Box>() } = places;
+  const [plane, nodes] = [planeBox(places, sketch), nodeBoxes(places, sketch)];
+  const grow = Math.max(0, ...[...open.values()].map((box) => box.grow ?? 0));
+  if (isNarrow) {
+    sketch.fill(
+      column(
+        { justify: 'centre' },
+        client,
+        row({ height: inlet }),
+        plane,
+        nodes.length > 0 && row({ height: outlet }),
+        column({ gap: 6, grow }, ...nodes),
+      ),
+    );
+    return;
+  }
+  sketch.fill(
+    row(
+      { align: 'stretch' },
+      row({ id: 'client-place', width: client.width, height: client.height, grow: client.grow ?? 0 }),
+      row({ width: inlet }),
+      plane.grow && !places.isLow
+        ? plane
+        : column({ justify: 'centre', grow: plane.grow ?? 0 }, { ...plane, grow: 0 }),
+      row({ width: outlet }),
+      column({ gap: 6, grow, justify: 'centre' }, ...nodes),
+    ),
+  );
+  const [place, server] = [sketch.rectOf('client-place'), sketch.rectOf('apiserver')];
+  const height = Math.max(client.height, server.height);
+  const y = clamp(server.y - (height - server.height) / 2, area.y, Math.max(area.y, bottomOf(area) - height));
+  sketch.fill(client, rect(place.x, y, place.width, height));
+  drawIdleWires(sketch, nodes);
+}

@@ -1,0 +1,31 @@
+/** What the picture of an exchange is made from, and what it returns. */
+import type { Text } from '../../../protocol/text.ts';
+import type { Translate } from '../../kit/i18n.ts';
+import type { Drawing } from '../../shapes/sketch.ts';
+import type { Command, Exchange } from '../command/exchanges.ts';
+import type { Named } from './texts.ts';
+
+/** One click. */
+export interface Shot {
+  /** The instant that it shows. */
+  readonly atUs: number;
+  readonly chapter: Named<'chapter'>;
+  readonly what: Text;
+  readonly why: Text;
+  /** The keys of the objects that it is about. */
+  readonly subjects?: readonly string[];
+  readonly draw: Drawing;
+}
+
+export type Picture = (exchange: Exchange, command: Command, t: Translate) => readonly Shot[];
+
+/** When the user had the whole answer. */
+export const answeredAtUs = ({ output, calls, hops }: Exchange, { prompt }: Command): number =>
+  output.at(-1)?.atUs ??
+  calls.at(-1)?.response?.dueAtUs ??
+  (calls.at(-1)?.request ?? hops.at(-1))?.dueAtUs ??
+  prompt.atUs;
+
+/** `kubectl` or `helm`, or else the first word of the line. */
+export const clientOf = ({ program }: Exchange, { prompt }: Command): string =>
+  (program || prompt.text).trim().split(/\s/)[0] ?? '';
